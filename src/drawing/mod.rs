@@ -7,6 +7,7 @@
 //! Floats are allowed only here and in the views, and only with operations that are bit-exact everywhere: `+ - * /`, `sqrt`,
 //! rounding. A picture is therefore identical natively and in wasm.
 
+pub(crate) mod actors;
 pub(crate) mod arrangement;
 mod crowd;
 pub mod geometry;

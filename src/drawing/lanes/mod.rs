@@ -12,7 +12,7 @@ mod sheet;
 pub(crate) use axis::TimeAxis;
 pub(crate) use figure::Figure;
 pub(crate) use marks::{Head, SpanStyle};
-pub(crate) use sheet::{Label, Sheet};
+pub(crate) use sheet::{Label, Sheet, fitting, rounded};
 
 use super::geometry::{Area, Point};
 use super::layout::{NARROW, ViewOptions};

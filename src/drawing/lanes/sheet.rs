@@ -168,6 +168,16 @@ impl Sheet {
     }
 }
 
+/// An area as a rectangle with round corners.
+pub(crate) fn rounded(area: Area, radius: f64) -> Shape {
+    Shape::rect(area.corner(), area.width, area.height, radius.min(area.width / 2.0).min(area.height / 2.0))
+}
+
+/// The first label that fits into a width and a height.
+pub(crate) fn fitting(labels: impl IntoIterator<Item = Label>, width: f64, height: f64) -> Option<Label> {
+    labels.into_iter().find(|label| label.width() <= width && label.height() <= height)
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;

@@ -80,7 +80,7 @@ impl<'a> Cell<'a> {
             sheet.write(&label, area.middle(), Anchor::Middle);
         }
         let id = || format!("cell:{}:{}", self.row.number, self.acceptor.0);
-        if let Some((role, width)) = frame.highlight(id) {
+        if let Some((role, width)) = frame.actors().highlight(id) {
             sheet.push(rounded(area.inset(-2.0), 8.0).outlined(role, width));
         }
         sheet.describe(area, id, || self.sentence(frame));

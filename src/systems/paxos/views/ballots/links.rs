@@ -63,10 +63,10 @@ impl Network {
             }
             let object = Selectable::Link(link.from, link.to);
             let (from, to) = layout.ends(link.from, link.to, if is_severed { 0.0 } else { 2.0 });
-            let (role, width) = frame.highlight(|| object.id()).unwrap_or((Role::Line, 1.0));
+            let (role, width) = frame.actors().highlight(|| object.id()).unwrap_or((Role::Line, 1.0));
             let strength = if frame.is_down(link.from) || frame.is_down(link.to) { 0.3 } else { 0.8 };
             let line = Shape::line(from, to).stroked(role, width, Dash::Dashed).faded(strength);
-            sheet.push(frame.named(line, object, || words::link_label(frame.options.lang, link, &frame.names)));
+            sheet.push(frame.actors().named(line, object, || words::link_label(frame.options.lang, link, &frame.names)));
             if link.cut {
                 let (at, across, arm) =
                     (from.towards(to, BAR_AT), from.direction(to).right(), (layout.table.top / 36.0).min(7.0));
@@ -93,13 +93,17 @@ impl Network {
                     continue;
                 }
                 let (object, (from, to)) = (Selectable::Link(server, proposer), layout.ends(proposer, server, 0.0));
-                let line = match frame.highlight(|| object.id()) {
+                let line = match frame.actors().highlight(|| object.id()) {
                     Some((role, width)) => Shape::line(from, to).outlined(role, width),
                     None => {
                         Shape::line(from, to).outlined(Role::Line, 1.0).faded(if frame.is_down(proposer) { 0.25 } else { 0.5 })
                     }
                 };
-                sheet.push(frame.named(line, object, || words::healthy_link(frame.options.lang, server, proposer, &frame.names)));
+                sheet.push(
+                    frame
+                        .actors()
+                        .named(line, object, || words::healthy_link(frame.options.lang, server, proposer, &frame.names)),
+                );
             }
         }
     }

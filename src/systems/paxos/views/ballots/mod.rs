@@ -20,11 +20,11 @@ use crate::base::NodeId;
 use crate::contract::inspect::{MessageView, NodeStatus, NodeView};
 use crate::contract::run::Run;
 use crate::contract::system::CheckedWorld;
+use crate::drawing::actors::Actors;
 use crate::drawing::geometry::Area;
-use crate::drawing::lanes::{Label, Sheet};
+use crate::drawing::lanes::{Label, Sheet, fitting, rounded};
 use crate::drawing::layout::{Naming, ViewOptions};
-use crate::drawing::scene::{Anchor, Role, Scene, Shape};
-use crate::drawing::selectable::Selectable;
+use crate::drawing::scene::{Anchor, Role, Scene};
 use crate::sim::World;
 use crate::systems::paxos::checks::Checks;
 use crate::systems::paxos::core::config::Config;
@@ -103,33 +103,16 @@ impl<'a> Frame<'a> {
         (self.config.servers()..self.config.servers() + self.config.clients).map(NodeId)
     }
 
-    /// A node that is about to start for the first time counts as running.
+    fn actors(&self) -> Actors<'a> {
+        Actors { names: self.names, now_us: self.now_us, options: self.options }
+    }
+
     fn status(&self, node: NodeId) -> NodeStatus {
-        match self.nodes[node.index()].status {
-            NodeStatus::NotStarted if self.now_us == 0.0 => NodeStatus::Running,
-            status => status,
-        }
+        self.actors().status(&self.nodes[node.index()])
     }
 
     fn is_down(&self, node: NodeId) -> bool {
-        !matches!(self.status(node), NodeStatus::Running | NodeStatus::Paused)
-    }
-
-    /// The outline that shows the selection, the keyboard's focus or the pointer on a shape: its color and width.
-    fn highlight(&self, id: impl FnOnce() -> String) -> Option<(Role, f64)> {
-        let ViewOptions { selected, focus, hover, .. } = self.options;
-        let looks = [(selected, Role::Ink, 3.0), (focus, Role::Ink, 2.0), (hover, Role::Line, 1.5)];
-        let id = looks.iter().any(|(id, ..)| id.is_some()).then(id)?;
-        looks.into_iter().find(|(other, ..)| other.as_ref() == Some(&id)).map(|(_, role, width)| (role, width))
-    }
-
-    /// Gives a shape the id that it has in the cluster view, and a label, if the options ask for them.
-    fn named(&self, shape: Shape, object: Selectable, label: impl FnOnce() -> String) -> Shape {
-        match self.options.naming {
-            Naming::Full => shape.named(object.id(), label()),
-            Naming::Ids => shape.named(object.id(), ""),
-            Naming::None => shape,
-        }
+        self.actors().is_down(&self.nodes[node.index()])
     }
 }
 
@@ -165,15 +148,6 @@ impl Frame<'_> {
 /// The color of a ballot; gray for none.
 fn hue(ballot: Ballot) -> Role {
     if ballot == 0 { Role::Muted } else { Role::epoch(ballot) }
-}
-
-fn rounded(area: Area, radius: f64) -> Shape {
-    Shape::rect(area.corner(), area.width, area.height, radius.min(area.width / 2.0).min(area.height / 2.0))
-}
-
-/// The first label that fits into a width and a height.
-fn fitting(labels: impl IntoIterator<Item = Label>, width: f64, height: f64) -> Option<Label> {
-    labels.into_iter().find(|label| label.width() <= width && label.height() <= height)
 }
 
 /// Groups ascending nodes into runs of neighbors, each given by its first and last node.

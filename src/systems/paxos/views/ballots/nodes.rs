@@ -4,7 +4,7 @@ use super::layout::Layout;
 use super::{Frame, fitting, hue, rounded};
 use crate::base::NodeId;
 use crate::contract::inspect::NodeStatus;
-use crate::drawing::geometry::{Area, Point, direction_at};
+use crate::drawing::geometry::{Area, Point};
 use crate::drawing::lanes::{Label, Sheet};
 use crate::drawing::layout::Placement;
 use crate::drawing::scene::{Anchor, Dash, Role, Shape};
@@ -17,7 +17,7 @@ use crate::words;
 pub(super) fn draw(sheet: &mut Sheet, frame: &Frame<'_>, layout: &Layout) {
     for node in frame.proposers().chain((0..frame.config.servers()).map(NodeId)) {
         let place = layout.nodes[node.index()];
-        draw_rings(sheet, frame, node, place);
+        frame.actors().draw_rings(sheet, &frame.nodes[node.index()], place);
         draw_circle(sheet, frame, node, place);
         // On a very low stage, the messages need the room below the proposers.
         let has_room = place.radius >= 10.0 && (node.0 < frame.config.servers() || layout.table.top >= 100.0);
@@ -29,20 +29,6 @@ pub(super) fn draw(sheet: &mut Sheet, frame: &Frame<'_>, layout: &Layout) {
             };
             draw_capsule(sheet, frame, node, place, width);
         }
-    }
-}
-
-/// The ring of a proposer's timer, and that of the selection.
-fn draw_rings(sheet: &mut Sheet, frame: &Frame<'_>, node: NodeId, Placement { center, radius }: Placement) {
-    let timer = frame.nodes[node.index()].timers.iter().find(|timer| timer.main);
-    if let Some(timer) = timer.filter(|_| radius >= Placement::NAMED && !frame.is_down(node)) {
-        let left = (timer.due_us as f64 - frame.now_us) / timer.due_us.saturating_sub(timer.set_us).max(1) as f64;
-        let left = if frame.options.reduced_motion { (left * 4.0).ceil() / 4.0 } else { left };
-        sheet.push(Shape::arc(center, radius + 5.0, 1.0 - left.clamp(0.004, 0.996), 1.0).outlined(Role::Line, 2.5));
-    }
-    let together = frame.options.chosen.contains(&node).then_some((Role::Ink, 3.0));
-    if let Some((role, width)) = together.or_else(|| frame.highlight(|| Selectable::Node(node).id())) {
-        sheet.push(Shape::circle(center, radius + if radius < Placement::NAMED { 4.0 } else { 8.5 }).outlined(role, width));
     }
 }
 
@@ -58,18 +44,8 @@ fn draw_circle(sheet: &mut Sheet, frame: &Frame<'_>, node: NodeId, Placement { c
         false if is_voteless => (circle.stroked(Role::Muted, line, Dash::Dotted), Role::Muted, Role::Muted),
         false => (circle.outlined(hue, line), Role::Ink, Role::Ink),
     };
-    sheet.push(frame.named(circle, Selectable::Node(node), || words::node_label(lang, view, &frame.names)));
-    if status == NodeStatus::Crashed {
-        let (near, far) = if radius < 10.0 { (0.0, radius) } else { ((radius * 0.72).max(11.0), (radius * 1.2).max(16.0)) };
-        let arm = |turns| (center.along(direction_at(turns), near), center.along(direction_at(turns), far));
-        sheet.push(Shape::hatch([0.125, 0.375, 0.625, 0.875].map(arm).into()).outlined(Role::Ink, line * 1.25));
-    }
-    if status == NodeStatus::Paused {
-        let (at, half) = (center.along(direction_at(0.875), radius + 1.0), (radius * 0.25).min(4.5));
-        sheet.push(Shape::circle(at, half * 2.1).filled(Role::Ink));
-        let bar = |x: f64| (at.by(x * half, -half), at.by(x * half, half));
-        sheet.push(Shape::hatch(vec![bar(-0.6), bar(0.6)]).outlined(Role::Paper, half * 0.65));
-    }
+    sheet.push(frame.actors().named(circle, Selectable::Node(node), || words::node_label(lang, view, &frame.names)));
+    frame.actors().draw_status(sheet, view, Placement { center, radius });
     let role = if status == NodeStatus::Running { words::word(lang, view.role.key) } else { words::status(lang, status) };
     let name = |size: f64| Label::new(frame.name(node), size.floor(), ink).bold();
     let titled = (radius >= Placement::TITLED).then(|| name(radius * 0.5).line(role, (radius * 0.3).floor().min(14.0), muted));

@@ -1,0 +1,143 @@
+//! Nodes and messages in a system's own view, with the looks and ids that they have in the cluster view.
+
+use super::geometry::{Area, Point, direction_at};
+use super::glyph::glyph;
+use super::lanes::Sheet;
+use super::layout::{Naming, Placement, ViewOptions};
+use super::scene::{Role, Shape};
+use super::selectable::Selectable;
+use crate::contract::inspect::{MessageView, NodeStatus, NodeView};
+use crate::node::Class;
+use crate::words::{self, Names};
+
+/// The part of its way at which a message starts. Nearer to the sender, a broadcast's messages would cover each other.
+const START: f64 = 0.25;
+/// The part of its time after which a lost message is shown as lost, and the part of its way that it has then covered.
+const VANISHES: f64 = 0.85;
+const LOST_AT: f64 = 0.75;
+
+/// The moment and the viewer's options, on which the looks of nodes and messages depend.
+#[derive(Clone, Copy)]
+pub(crate) struct Actors<'a> {
+    pub(crate) names: Names,
+    pub(crate) now_us: f64,
+    pub(crate) options: &'a ViewOptions,
+}
+
+impl Actors<'_> {
+    /// The outline that shows the selection, the keyboard's focus or the pointer on a shape: its color and width.
+    pub(crate) fn highlight(&self, id: impl FnOnce() -> String) -> Option<(Role, f64)> {
+        let ViewOptions { selected, focus, hover, .. } = self.options;
+        let looks = [(selected, Role::Ink, 3.0), (focus, Role::Ink, 2.0), (hover, Role::Line, 1.5)];
+        let id = looks.iter().any(|(id, ..)| id.is_some()).then(id)?;
+        looks.into_iter().find(|(other, ..)| other.as_ref() == Some(&id)).map(|(_, role, width)| (role, width))
+    }
+
+    /// Gives a shape an object's id and a label, if the options ask for them.
+    pub(crate) fn named(&self, shape: Shape, object: Selectable, label: impl FnOnce() -> String) -> Shape {
+        match self.options.naming {
+            Naming::Full => shape.named(object.id(), label()),
+            Naming::Ids => shape.named(object.id(), ""),
+            Naming::None => shape,
+        }
+    }
+}
+
+/// Nodes.
+impl Actors<'_> {
+    /// A node that is about to start for the first time counts as running.
+    pub(crate) fn status(&self, node: &NodeView) -> NodeStatus {
+        match node.status {
+            NodeStatus::NotStarted if self.now_us == 0.0 => NodeStatus::Running,
+            status => status,
+        }
+    }
+
+    pub(crate) fn is_down(&self, node: &NodeView) -> bool {
+        !matches!(self.status(node), NodeStatus::Running | NodeStatus::Paused)
+    }
+
+    /// Draws the ring of a node's main timer, and that of the selection.
+    pub(crate) fn draw_rings(&self, sheet: &mut Sheet, node: &NodeView, Placement { center, radius }: Placement) {
+        let timer = node.timers.iter().find(|timer| timer.main);
+        if let Some(timer) = timer.filter(|_| radius >= Placement::NAMED && !self.is_down(node)) {
+            let left = (timer.due_us as f64 - self.now_us) / timer.due_us.saturating_sub(timer.set_us).max(1) as f64;
+            let left = if self.options.reduced_motion { (left * 4.0).ceil() / 4.0 } else { left };
+            sheet.push(Shape::arc(center, radius + 5.0, 1.0 - left.clamp(0.004, 0.996), 1.0).outlined(Role::Line, 2.5));
+        }
+        let together = self.options.chosen.contains(&node.id).then_some((Role::Ink, 3.0));
+        if let Some((role, width)) = together.or_else(|| self.highlight(|| Selectable::Node(node.id).id())) {
+            sheet.push(Shape::circle(center, radius + if radius < Placement::NAMED { 4.0 } else { 8.5 }).outlined(role, width));
+        }
+    }
+
+    /// Crosses a crashed node out, and marks a paused one.
+    pub(crate) fn draw_status(&self, sheet: &mut Sheet, node: &NodeView, Placement { center, radius }: Placement) {
+        if node.status == NodeStatus::Crashed {
+            let (near, far) = if radius < 10.0 { (0.0, radius) } else { ((radius * 0.72).max(11.0), (radius * 1.2).max(16.0)) };
+            let arm = |turns| (center.along(direction_at(turns), near), center.along(direction_at(turns), far));
+            let arms = Shape::hatch([0.125, 0.375, 0.625, 0.875].map(arm).into());
+            sheet.push(arms.outlined(Role::Ink, (radius / 6.0).min(2.0) * 1.25));
+        }
+        if node.status == NodeStatus::Paused {
+            let (at, half) = (center.along(direction_at(0.875), radius + 1.0), (radius * 0.25).min(4.5));
+            sheet.push(Shape::circle(at, half * 2.1).filled(Role::Ink));
+            let bar = |x: f64| (at.by(x * half, -half), at.by(x * half, half));
+            sheet.push(Shape::hatch(vec![bar(-0.6), bar(0.6)]).outlined(Role::Paper, half * 0.65));
+        }
+    }
+}
+
+/// Messages.
+impl Actors<'_> {
+    /// The part of its time that a message has behind it. With reduced motion it hops.
+    pub(crate) fn part(&self, message: &MessageView) -> f64 {
+        self.part_between(message.sent_us, message.due_us.unwrap_or(message.sent_us))
+    }
+
+    pub(crate) fn part_between(&self, sent_us: u64, due_us: u64) -> f64 {
+        let (sent, due) = (sent_us as f64, due_us as f64);
+        let part = if due > sent { ((self.now_us - sent) / (due - sent)).clamp(0.0, 1.0) } else { 1.0 };
+        if self.options.reduced_motion { ((part * 3.0).floor().min(2.0) + 0.5) / 3.0 } else { part }
+    }
+
+    /// The part of its way that a message has behind it.
+    pub(crate) fn way(&self, message: &MessageView) -> f64 {
+        match self.part(message) {
+            _ if message.waiting || message.due_us.is_none() => 0.6,
+            part if message.lost => START + (LOST_AT - START) * (part / VANISHES).min(1.0),
+            part => START + (0.95 - START) * part,
+        }
+    }
+
+    pub(crate) fn is_vanishing(&self, message: &MessageView) -> bool {
+        message.lost && !message.waiting && self.part(message) >= VANISHES
+    }
+
+    pub(crate) fn draw_message(&self, sheet: &mut Sheet, message: &MessageView, at: Point, half: f64, hue: Role) {
+        let (kind, object) = (&self.names.messages[usize::from(message.kind)], Selectable::Message(message.id));
+        let strength = if self.is_vanishing(message) { 0.3 } else { 1.0 };
+        if message.copy {
+            sheet.push(glyph(kind.shape, at, half + 3.5).outlined(hue, 1.5).faded(strength));
+        }
+        let shape = glyph(kind.shape, at, half).filled(if kind.class == Class::Reply { Role::Paper } else { hue });
+        let label = || words::message_label(self.options.lang, message, &self.names);
+        sheet.push(self.named(shape.outlined(hue, 2.0).faded(strength), object, label));
+        if let Some(is_yes) = message.answer {
+            let arm = half * 0.42;
+            let marks = [(at.by(-arm, 0.0), at.by(arm, 0.0)), (at.by(0.0, -arm), at.by(0.0, arm))];
+            sheet.push(Shape::hatch(marks[..1 + usize::from(is_yes)].to_vec()).outlined(hue, 1.5).faded(strength));
+        }
+        if message.waiting {
+            let bars = [half + 4.0, half + 8.0].map(|x| (at.by(x, -5.0), at.by(x, 5.0)));
+            sheet.push(Shape::hatch(bars.into()).outlined(Role::Ink, 2.0));
+        }
+        if self.is_vanishing(message) {
+            sheet.cross(at, half);
+        }
+        if let Some((role, width)) = self.highlight(|| object.id()) {
+            sheet.push(Shape::circle(at, half + 7.0).outlined(role, width));
+        }
+        sheet.reserve(Area::around(at, half + 1.0, half + 1.0));
+    }
+}
