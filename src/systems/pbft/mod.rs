@@ -6,6 +6,7 @@ pub(crate) mod checks;
 pub(crate) mod core;
 pub(crate) mod frame;
 pub(crate) mod show;
+mod views;
 
 use self::core::config::{Config, Settings};
 use self::core::message::{Message, Record};
@@ -24,6 +25,7 @@ use crate::judge::Model;
 use crate::node::{Message as _, TimerName};
 use crate::sim::plan::Plan;
 use crate::sim::traitor::{Lie, LieKind};
+use crate::systems::controls::Controls;
 use crate::systems::{Category, Entry, live, raft};
 use std::sync::OnceLock;
 
@@ -33,6 +35,8 @@ pub static ENTRY: Entry = Entry {
     rules: include_str!("core/rules.rs"),
     says: checks::notes::ALL,
     words: crate::words::index::pbft::TEXTS,
+    views: &[views::REPLICAS, views::NUMBERS],
+    controls: Controls { overlay: views::overlay, ..Controls::NONE },
     shelf: Category { id: "byzantine", broken_rules: true },
     template: "pbft/silent-primary",
     usual_verb: "put",
@@ -89,7 +93,7 @@ impl Presented for Replica {
             scopes: &[],
             choices: &[],
             verbs: raft::requests::VERBS,
-            views: &["cluster", "space-time", "history"],
+            views: &["replicas", "numbers", "cluster", "space-time", "history"],
             promises: Promises { survives_damaged_disks: true, ..Promises::default() },
             notes: Vec::leak([core::notes::ALL, core::shared::notes::ALL, show::claims::ALL].concat()),
             roles: &[PRIMARY, BACKUP, CHANGING, show::RETIRED, raft::show::CLIENT],

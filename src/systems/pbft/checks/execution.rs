@@ -39,7 +39,7 @@ struct Client {
 encode_fields!(Client { requested, last_effect, results });
 
 #[derive(Clone, Debug)]
-pub(super) struct Execution {
+pub(crate) struct Execution {
     /// By number. Position 0 is the empty prefix.
     positions: Chunked<Position>,
     /// By replica: the last position that it has executed.
@@ -65,6 +65,11 @@ impl Execution {
     pub(super) fn request(&mut self, id: OpId, op: Op) {
         let client = usize::from(self.id(id).client);
         self.clients[client].requested.push(op);
+    }
+
+    /// The operation of a request; `None` if no client has made it.
+    pub(crate) fn operation(&self, id: RequestId) -> Option<&Op> {
+        self.clients.get(usize::from(id.client))?.requested.get(id.n as usize)
     }
 
     /// Records a digest unless the position has one, and returns the earlier one.

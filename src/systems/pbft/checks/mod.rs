@@ -1,5 +1,6 @@
 //! The live checks of PBFT and HotStuff. Apart from the check of signatures, they judge honest nodes only.
 
+pub(crate) mod chronicle;
 mod execution;
 pub(crate) mod ledger;
 #[allow(unreachable_pub)]
@@ -8,6 +9,7 @@ mod progress;
 #[cfg(test)]
 mod tests;
 
+use self::chronicle::Chronicle;
 use self::execution::Execution;
 use self::ledger::Ledger;
 use self::progress::Progress;
@@ -42,7 +44,8 @@ pub(crate) struct Checks {
     /// The number of the history's returns that were read.
     returns: usize,
     pub(crate) ledger: Ledger,
-    execution: Execution,
+    pub(crate) chronicle: Chronicle,
+    pub(crate) execution: Execution,
     progress: Progress,
     violations: Violations,
 }
@@ -79,6 +82,7 @@ impl Checks {
             events_seen: EventsSeen::default(),
             returns: 0,
             ledger: Ledger::new(group.replicas),
+            chronicle: Chronicle::default(),
             execution: Execution::new(group.replicas, clients),
             progress: Progress::default(),
             violations: Violations::default(),
@@ -100,7 +104,10 @@ impl Checks {
         for observation in &world.core(node).observed {
             match observation {
                 Observation::Certified(statement) => self.ledger.certify(*statement, finder),
+                Observation::Decided(commits) => self.chronicle.decide(*commits),
+                Observation::Entered(view) => self.chronicle.enter(*view, event.at_us),
                 Observation::Executed { number, digest, effect } => {
+                    self.chronicle.execute(node, *number, *digest);
                     self.execution.execute(*number, *digest, effect.as_ref(), finder)
                 }
                 Observation::Reached { number, state } => self.execution.reach(*number, *state, finder),

@@ -167,6 +167,7 @@ impl Replica {
 
     pub(super) fn decide(&mut self, decision: Arc<Certified>, out: &mut Output<'_>) {
         let number = decision.proposal.statement().number;
+        out.observe(Observation::Decided(decision.votes));
         self.log.entry(number).or_default().decision = Some(decision);
         self.execute(out);
     }

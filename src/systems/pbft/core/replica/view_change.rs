@@ -6,6 +6,7 @@ use crate::systems::pbft::core::message::{Message, Record};
 use crate::systems::pbft::core::notes;
 use crate::systems::pbft::core::proofs::{NewView, Proposal, ViewChange, newest_checkpoint, reissued};
 use crate::systems::pbft::core::shared::node::Timer;
+use crate::systems::pbft::core::shared::output::Observation;
 use crate::systems::pbft::core::shared::signature::Signers;
 use std::sync::Arc;
 
@@ -126,6 +127,7 @@ impl Replica {
         let write = out.save(Record::NewView(start.clone()));
         self.set_view(start.view(), out);
         self.is_changing = false;
+        out.observe(Observation::Entered(start.view()));
         self.reports.retain(|report| report.view() > start.view());
         self.new_view = Some(start.clone());
         let low = self.low_watermark();

@@ -2,7 +2,7 @@
 
 use super::node::{Node, Protocol, Timer};
 use super::request::SignedRequest;
-use super::signature::{Digest, Statement};
+use super::signature::{Certificate, Digest, Statement};
 use crate::base::{NodeId, Note, NoteKind, WriteId};
 use crate::node::Effects;
 use crate::systems::replicated::kv::KvResult;
@@ -12,6 +12,10 @@ use crate::systems::replicated::kv::KvResult;
 pub(crate) enum Observation {
     /// The replica holds enough votes for a proposal.
     Certified(Statement),
+    /// The replica has decided a sequence number, on these COMMITs.
+    Decided(Certificate),
+    /// The replica has accepted the start of a view.
+    Entered(u64),
     /// The replica executed a position. `effect` is the request and its result, unless it was empty or a repetition.
     Executed { number: u64, digest: Digest, effect: Option<(SignedRequest, KvResult)> },
     /// The replica has this state after a position: at a checkpoint, from its disk or from a peer.

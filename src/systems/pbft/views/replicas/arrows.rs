@@ -1,0 +1,132 @@
+//! The arrows from the speaker to the other replicas, each with what that replica was told.
+
+use super::layout::{Layout, Row};
+use super::story::Story;
+use super::told::{self, Told};
+use crate::drawing::geometry::{Area, Point};
+use crate::drawing::lanes::{Label, Sheet};
+use crate::drawing::layout::Placement;
+use crate::drawing::scene::{Anchor, Dash, Role, Shape};
+use crate::drawing::selectable::Selectable;
+use crate::systems::pbft::views::chips::{self, Fill};
+use crate::systems::pbft::views::frame::Frame;
+use crate::words;
+
+/// The number of straight pieces in a curve.
+const PIECES: u32 = 24;
+
+/// A cubic Bézier curve.
+#[derive(Clone, Copy)]
+pub(super) struct Curve(pub(super) [Point; 4]);
+
+impl Curve {
+    pub(super) fn at(self, part: f64) -> Point {
+        let [a, b, c, d] = self.0;
+        let (near, middle, far) = (a.towards(b, part), b.towards(c, part), c.towards(d, part));
+        near.towards(middle, part).towards(middle.towards(far, part), part)
+    }
+}
+
+/// An arrow: a curve, and then a straight line to the tip.
+pub(super) struct Arrow {
+    curve: Curve,
+    tip: Point,
+    /// The place of its label.
+    label: Point,
+}
+
+impl Arrow {
+    pub(super) fn new(layout: &Layout, row: &Row) -> Option<Arrow> {
+        let (from, Placement { center, radius }) = (row.origin?, row.disc);
+        let tip = center.by(-radius - if radius >= Placement::NAMED { 17.0 } else { 10.0 }, 0.0);
+        // Where arrows run close together, they bend early and have their labels on the straight part.
+        let is_crowded = layout.rows.len() > 4 || layout.rows.iter().all(|other| other.origin == row.origin);
+        let bend = (tip.x - from.x)
+            * if !layout.is_wide {
+                0.0
+            } else if is_crowded {
+                0.4
+            } else {
+                1.0
+            };
+        let (middle, end) = (from.x + bend / 2.0, Point::new(from.x + bend, tip.y));
+        let curve = Curve([from, Point::new(middle, from.y), Point::new(middle, tip.y), end]);
+        Some(Arrow { curve, tip, label: if is_crowded { end.towards(tip, 0.5) } else { curve.at(0.5) } })
+    }
+
+    pub(super) fn at(&self, part: f64) -> Point {
+        let [from, .., end] = self.curve.0;
+        let curved = from.distance(end) / (from.distance(end) + end.distance(self.tip));
+        if part < curved || curved == 1.0 {
+            self.curve.at(part / curved)
+        } else {
+            end.towards(self.tip, (part - curved) / (1.0 - curved))
+        }
+    }
+
+    fn line(&self) -> Shape {
+        Shape::polyline((0..=PIECES).map(|n| self.curve.at(f64::from(n) / f64::from(PIECES))).chain([self.tip]).collect())
+    }
+}
+
+pub(super) fn draw(sheet: &mut Sheet, frame: &Frame<'_>, story: &Story<'_>, layout: &Layout) {
+    if !layout.trunk.is_empty() {
+        sheet.push(Shape::polyline(layout.trunk.clone()).outlined(Role::Muted, 2.0));
+    }
+    for row in layout.rows.iter().rev() {
+        let Some(arrow) = Arrow::new(layout, row) else { continue };
+        let (told, tip) = (told::latest(frame, story, row.node), arrow.tip);
+        let (role, width, dash) = match told {
+            Some(Told::Request(request)) => (chips::hue(request), 2.5, Dash::Solid),
+            Some(Told::Lie(_)) => (Role::Ink, 2.0, Dash::Solid),
+            Some(Told::Nothing) => (Role::Muted, 1.5, Dash::Dashed),
+            None => (Role::Line, 1.0, Dash::Solid),
+        };
+        let (object, line) = (Selectable::Link(story.speaker, row.node), arrow.line());
+        if let Some((role, more)) = frame.actors.highlight(|| object.id()) {
+            sheet.push(line.clone().outlined(role, width + 2.0 * more).faded(0.35));
+        }
+        sheet.push(frame.actors.named(line.stroked(role, width, dash), object, || {
+            let (from, to) = (frame.name(story.speaker), frame.name(row.node));
+            frame.say(
+                if told.is_some() { "arrow.told" } else { "arrow" },
+                &[("from", &from), ("to", &to), ("told", &told.map(|it| it.text(frame)).unwrap_or_default())],
+            )
+        }));
+        if frame.world.kernel().links.is_cut((story.speaker, row.node)) {
+            sheet.push(Shape::line(tip.by(0.0, -9.0), tip.by(0.0, 9.0)).outlined(Role::Ink, 3.0));
+        } else if matches!(told, Some(Told::Request(_) | Told::Lie(_))) {
+            sheet.push(Shape::polygon(vec![tip.by(-2.0, -6.0), tip.by(8.0, 0.0), tip.by(-2.0, 6.0)]).filled(role));
+        }
+        told.into_iter().for_each(|told| draw_label(sheet, frame, told, &arrow, row));
+    }
+}
+
+fn draw_label(sheet: &mut Sheet, frame: &Frame<'_>, told: Told, arrow: &Arrow, row: &Row) {
+    let room = arrow.tip.x - arrow.curve.0[0].x;
+    let height = (room * 0.55).min(row.card.height).min(32.0);
+    match told {
+        Told::Request(request) => {
+            let chip = Area::around(arrow.label, chips::width(request, height).min(room - 4.0) / 2.0, height / 2.0);
+            chips::draw(sheet, chip, chips::hue(request), Fill::Solid, [chips::label(request)]);
+            sheet.reserve(chip);
+        }
+        Told::Nothing if room < 64.0 => {
+            chips::draw(sheet, Area::around(arrow.label, height / 2.0, height / 2.0), Role::Muted, Fill::Dashed, ["–".to_owned()])
+        }
+        Told::Nothing => chips::draw_pill(sheet, &told.text(frame), arrow.label, Role::Muted, room + 8.0),
+        Told::Lie(_) => chips::draw_pill(sheet, &told.text(frame), arrow.label, Role::Ink, room + 8.0),
+    }
+}
+
+/// Says beside each arrow which of the speaker's two faces the replica hears.
+pub(super) fn label_faces(sheet: &mut Sheet, frame: &Frame<'_>, story: &Story<'_>, layout: &Layout) {
+    let Some(audience) = frame.second_audience(story.speaker) else { return };
+    for row in layout.rows.iter().filter(|row| frame.second_audience(row.node).is_none()) {
+        let Some(arrow) = Arrow::new(layout, row) else { continue };
+        let n = if audience.contains(&row.node) { "2" } else { "1" };
+        let label = Label::new(words::format(frame.options.lang, "traitor.pill.hears.short", &[("n", n)]), 12.0, Role::Ink);
+        let places = [-20.0, -25.0, 25.0].map(|down| (arrow.label.by(0.0, down), Anchor::Middle));
+        sheet.label(&label, &places);
+    }
+}

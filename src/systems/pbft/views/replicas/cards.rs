@@ -1,0 +1,165 @@
+//! A replica's card: the proposal, a line of votes for each phase, and a sentence. A smaller card leaves out more.
+
+use super::nodes;
+use super::votes::{self, Votes};
+use crate::drawing::geometry::{Area, Point};
+use crate::drawing::lanes::{Label, Sheet, fitting, rounded};
+use crate::drawing::scene::{Anchor, Role, Shape};
+use crate::systems::pbft::core::shared::signature::{Digest, Kind};
+use crate::systems::pbft::views::chips::{self, Fill, LETTERED};
+use crate::systems::pbft::views::frame::Frame;
+use crate::systems::pbft::views::standing::{Stage, Standing};
+use crate::systems::replicated::text::op_text;
+
+/// The least heights of a card with a heading, with a sentence, and with two lines of votes.
+const HEADED: f64 = 104.0;
+const WITH_SENTENCE: f64 = 54.0;
+const TWO_LINES: f64 = 34.0;
+/// The least width of a card with words beside its votes.
+const WORDED: f64 = 200.0;
+const VOTE_WIDTH: f64 = 56.0;
+
+pub(super) fn draw(sheet: &mut Sheet, frame: &Frame<'_>, standing: &Standing<'_>, card: Area) {
+    if card.width < 24.0 {
+        return;
+    }
+    chips::draw_card(sheet, card, standing.is_disputed(frame));
+    let inner = Area::around(card.middle(), card.width / 2.0 - (card.width * 0.035).clamp(4.0, 14.0), card.height / 2.0 - 2.0);
+    if card.width >= WORDED && card.height >= HEADED {
+        let (head, body) = inner.split_top((card.height * 0.26).min(44.0));
+        let sentence = sentence(frame, standing, inner.width, if card.height >= 114.0 { 2 } else { 1 });
+        let (lines, foot) = body.split_top(body.height - (body.height * 0.3).max(sentence.height() + 2.0));
+        draw_heading(sheet, frame, standing, head);
+        let rule = Shape::line(Point::new(card.left, head.bottom()), Point::new(card.right(), head.bottom()));
+        sheet.push(rule.outlined(Role::Line, 1.0).faded(0.3));
+        draw_phases(sheet, frame, standing, lines.split_top(lines.height * 0.08).1);
+        sheet.write(&sentence, Point::new(foot.left, foot.middle().y), Anchor::Start);
+    } else if card.width >= WORDED && card.height >= WITH_SENTENCE {
+        let sentence = sentence(frame, standing, inner.width, if card.height >= 76.0 { 2 } else { 1 });
+        let (lines, foot) = inner.split_top(inner.height - (inner.height * 0.3).max(sentence.height()));
+        let lines = draw_request(sheet, standing, lines);
+        draw_phases(sheet, frame, standing, lines);
+        sheet.write(&sentence, Point::new(foot.left, foot.middle().y), Anchor::Start);
+    } else {
+        let mut lines = draw_request(sheet, standing, inner);
+        if lines.width >= 290.0 {
+            lines.width -= 104.0;
+            let state = Label::new(nodes::short_state(frame, standing), 12.0, Role::Ink).within(98.0);
+            sheet.write(&state, Point::new(inner.right(), inner.middle().y), Anchor::End);
+        }
+        draw_phases(sheet, frame, standing, lines);
+    }
+}
+
+fn sentence(frame: &Frame<'_>, standing: &Standing<'_>, width: f64, lines: usize) -> Label {
+    let (text, role) = (votes::sentence(frame, standing), if standing.is_disputed(frame) { Role::Violated } else { Role::Ink });
+    let plain = |size| Label::new(&text, size, role);
+    let large = (standing.stage == Stage::Executed && lines > 1).then(|| plain(15.0).bold());
+    let fitted = fitting(large.into_iter().chain([plain(13.0), plain(12.0)]), width, f64::MAX);
+    let short = || (lines == 1).then(|| Label::new(nodes::state(frame, standing), 12.0, role).within(width));
+    fitted.or_else(short).unwrap_or_else(|| Label::new("", 12.0, role).wrapped(&text, 12.0, role, width, lines))
+}
+
+/// "R0 proposed", the request's chip, and its operation.
+fn draw_heading(sheet: &mut Sheet, frame: &Frame<'_>, standing: &Standing<'_>, area: Area) {
+    let (words, request) = match votes::proposal(standing) {
+        Some((primary, request)) if frame.is_you(primary) => (frame.word("you-proposed"), Some(request)),
+        Some((primary, request)) => (frame.about("proposed", primary, None, 0), Some(request)),
+        None if standing.request.is_some() => (frame.word("decided"), standing.request),
+        None if standing.stage == Stage::Executed => (standing.text(frame), None),
+        None => (frame.word("no-proposal"), None),
+    };
+    let (words, y) = (Label::new(words, 13.0, Role::Muted).within(area.width), area.middle().y);
+    sheet.write(&words, Point::new(area.left, y), Anchor::Start);
+    let Some(request) = request else { return };
+    let at = Point::new(area.left + words.width() + 7.0, y);
+    let left = chips::draw_request(sheet, request, at, (area.height - 8.0).min(26.0), Fill::Solid) + 8.0;
+    let operation = Label::new(operation(frame, request), 15.0, chips::hue(request)).bold();
+    sheet.write(&operation.within(area.right() - left), Point::new(left, y), Anchor::Start);
+}
+
+/// A request's operation; empty for the no-op and for an invented request.
+pub(super) fn operation(frame: &Frame<'_>, request: Digest) -> String {
+    request.request.and_then(|id| frame.checks.execution.operation(id)).map(op_text).unwrap_or_default()
+}
+
+/// Draws the request's chip at the left of an area, if that has room, and returns the rest.
+fn draw_request(sheet: &mut Sheet, standing: &Standing<'_>, area: Area) -> Area {
+    if area.width < 70.0 {
+        return area;
+    }
+    let (room, rest) = area.split_left(if area.width < 260.0 { 34.0 } else { 48.0 });
+    let chip = Area::around(room.middle().by(-3.0, 0.0), room.width / 2.0 - 3.0, (room.height / 2.0 - 1.0).min(14.0));
+    match standing.request {
+        Some(request) => chips::draw(sheet, chip, chips::hue(request), standing.stage.fill(), [chips::label(request)]),
+        None if standing.stage == Stage::Executed => chips::draw(sheet, chip, Role::Muted, Fill::Solid, None),
+        None => chips::draw(sheet, chip, Role::Line, Fill::Dashed, None),
+    }
+    rest
+}
+
+fn draw_phases(sheet: &mut Sheet, frame: &Frame<'_>, standing: &Standing<'_>, area: Area) {
+    if standing.stage == Stage::Executed && standing.slot.is_none() {
+        let labels = ["discarded", "discarded.short"].map(|key| Label::new(frame.word(key), 12.0, Role::Muted));
+        let label = fitting(labels, area.width, area.height);
+        return label.iter().for_each(|label| sheet.write(label, Point::new(area.left, area.middle().y), Anchor::Start));
+    }
+    let (first, second) = match area.height + 4.0 < TWO_LINES && area.width >= 120.0 {
+        true => (Area { width: area.width / 2.0 - 8.0, ..area }, area.split_left(area.width / 2.0).1),
+        false => area.split_top(area.height / 2.0),
+    };
+    draw_votes(sheet, frame, &Votes::new(frame, standing, Kind::Prepare), first);
+    draw_votes(sheet, frame, &Votes::new(frame, standing, Kind::Commit), second);
+}
+
+/// The phase's name, a place for each vote, and the count.
+fn draw_votes(sheet: &mut Sheet, frame: &Frame<'_>, votes: &Votes, line: Area) {
+    let (mut room, y) = (line, line.middle().y);
+    if line.height >= LETTERED && line.width >= 60.0 {
+        let (name, width) =
+            if line.width >= 180.0 { (votes.name, (line.width * 0.24).clamp(60.0, 76.0)) } else { (&votes.name[..1], 13.0) };
+        sheet.write(&Label::new(name, 12.0, Role::Muted), Point::new(line.left, y), Anchor::Start);
+        room = room.split_left(width).1;
+    }
+    if line.height >= LETTERED && room.width >= 110.0 {
+        let size = if line.height >= 26.0 && line.width >= 290.0 { 15.0 } else { 12.0 };
+        let widest = Label::new(frame.say("count", &[("n", "0"), ("all", "0")]), size, Role::Ink).bold().width();
+        let count = Label::new(votes.count(frame), size, Role::Ink).bold();
+        sheet.write(&count, Point::new(line.right(), y), Anchor::End);
+        room.width -= widest + if frame.config.quorum() > 9 { size * 1.5 } else { 0.0 } + 4.0;
+    }
+    let places = votes.needed.max(votes.cast.len());
+    let step = (room.width / places.max(frame.config.quorum()) as f64).min(VOTE_WIDTH);
+    let half = (line.height * 0.44).min(13.0);
+    let span = |first: usize, count: usize| Area {
+        left: room.left + step * first as f64,
+        top: y - half,
+        width: step * count as f64,
+        height: 2.0 * half,
+    };
+    if step < 10.0 {
+        // Many votes become one bar.
+        sheet.push(rounded(span(0, places), 2.0).filled(Role::Line).faded(0.2));
+        let mut first = 0;
+        for equal in votes.cast.chunk_by(|one, next| one.1 == next.1) {
+            sheet.push(rounded(span(first, equal.len()), 2.0).filled(chips::hue(equal[0].1)));
+            first += equal.len();
+        }
+        return;
+    }
+    for n in 0..places {
+        let place = Area { width: step - (step * 0.1).clamp(2.0, 4.0), ..span(n, 1) };
+        match votes.cast.get(n) {
+            Some(&(voter, request)) => {
+                let name = frame.name(voter);
+                chips::draw_small(
+                    sheet,
+                    place,
+                    chips::hue(request),
+                    [format!("{name}: {}", chips::label(request)), name, voter.0.to_string()],
+                );
+            }
+            None => chips::draw(sheet, place, Role::Line, Fill::Dashed, None),
+        }
+    }
+}

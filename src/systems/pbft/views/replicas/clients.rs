@@ -1,0 +1,107 @@
+//! The clients, each as a tile with its latest request and the outcome.
+
+use super::cards;
+use super::layout::Layout;
+use super::story::Story;
+use crate::base::NodeId;
+use crate::contract::inspect::OperationView;
+use crate::drawing::geometry::{Area, Point};
+use crate::drawing::lanes::{Label, Sheet, fitting, rounded};
+use crate::drawing::scene::{Anchor, Dash, Role};
+use crate::drawing::selectable::Selectable;
+use crate::systems::pbft::core::shared::node::NodeKind;
+use crate::systems::pbft::core::shared::request::{Reply, RequestId};
+use crate::systems::pbft::core::shared::signature::Digest;
+use crate::systems::pbft::show;
+use crate::systems::pbft::views::chips::{self, Fill, LETTERED};
+use crate::systems::pbft::views::frame::Frame;
+use crate::words;
+
+pub(super) fn draw(sheet: &mut Sheet, frame: &Frame<'_>, story: &Story<'_>, layout: &Layout) {
+    let heading = layout.clients_heading;
+    if heading.height > 0.0 && !layout.clients.is_empty() {
+        let label = Label::new(frame.word("requests"), 13.0, Role::Muted).within(heading.width - 4.0);
+        sheet.write(&label, Point::new(heading.left + 3.0, heading.middle().y), Anchor::Start);
+    }
+    for (client, tile) in (0..).zip(&layout.clients) {
+        let node = NodeId(frame.config.group.replicas + client);
+        let (object, operation) = (Selectable::Node(node), frame.run.latest_operations(node).pop());
+        let (role, width) = frame.actors.highlight(|| object.id()).unwrap_or((Role::Line, 0.7));
+        let outline = rounded(*tile, 6.0).stroked(role, width, if frame.is_down(node) { Dash::Dashed } else { Dash::Solid });
+        sheet.push(frame.actors.named(outline, object, || {
+            let label = words::node_label(frame.options.lang, &frame.nodes[node.index()], &frame.actors.names);
+            let request = operation.iter().map(|it| format!(". {}: {}", show::label(RequestId { client, n: it.n }), it.request));
+            request.fold(label, |all, request| all + &request) + ". " + &remarks(frame, story, node, operation.as_ref())[0]
+        }));
+        draw_content(sheet, frame, story, node, operation.as_ref(), *tile);
+        sheet.reserve(*tile);
+    }
+}
+
+fn draw_content(
+    sheet: &mut Sheet,
+    frame: &Frame<'_>,
+    story: &Story<'_>,
+    node: NodeId,
+    operation: Option<&OperationView>,
+    tile: Area,
+) {
+    let (y, margin) = (tile.middle().y, (tile.height * 0.16).min(8.0));
+    let (mut left, right) = (tile.left + margin, tile.right() - margin - 2.0);
+    if let Some(operation) = operation {
+        let id = RequestId { client: node.0 - frame.config.group.replicas, n: operation.n };
+        let request = Digest::of_request(Some(id));
+        let fill = if operation.returned_us.is_some() || holds(frame, story.speaker, id) { Fill::Solid } else { Fill::Hollow };
+        if tile.width < 90.0 || tile.height < LETTERED + 2.0 {
+            return chips::draw(sheet, tile.inset(1.5), chips::hue(request), fill, [chips::label(request)]);
+        }
+        left = chips::draw_request(sheet, request, Point::new(left, y), (tile.height - 2.0 * margin).max(LETTERED), fill) + 7.0;
+        let text =
+            Label::new(cards::operation(frame, request), (tile.height * 0.5).floor().min(15.0), Role::Ink).within(right - left);
+        sheet.write(&text, Point::new(left, y), Anchor::Start);
+        left += text.width() + 10.0;
+    }
+    let name = frame.name(node);
+    let role = if operation.is_some_and(|it| it.returned_us.is_some()) { Role::Ink } else { Role::Muted };
+    let remarks = remarks(frame, story, node, operation);
+    let two_lines = remarks.iter().map(|text| Label::new(&name, 12.0, Role::Muted).line(text, 12.0, role));
+    let one_line =
+        remarks.iter().map(|text| format!("{name}: {text}")).chain(remarks.iter().filter(|_| operation.is_some()).cloned());
+    let labels = two_lines.chain(one_line.chain([name.clone()]).map(|text| Label::new(text, 12.0, role)));
+    if let Some(label) = fitting(labels, right - left, tile.height) {
+        sheet.write(&label, Point::new(right, y), Anchor::End);
+    }
+}
+
+/// Whether a replica has received a request. A traitor's two faces count as one replica.
+fn holds(frame: &Frame<'_>, replica: NodeId, id: RequestId) -> bool {
+    let mut services = frame.world.faces(replica).filter_map(|face| Some(&face.replica()?.service));
+    services.any(|service| service.pending.iter().any(|request| request.id() == id) || service.state.recent.contains(&id))
+}
+
+/// The wordings of a client's state, longest first.
+fn remarks(frame: &Frame<'_>, story: &Story<'_>, node: NodeId, operation: Option<&OperationView>) -> Vec<String> {
+    let lang = frame.options.lang;
+    let mut texts = match (&frame.world.core(node).kind, operation) {
+        _ if frame.is_down(node) => vec![words::status(lang, frame.nodes[node.index()].status).to_owned()],
+        (NodeKind::Client(client), _) if !client.replies.is_empty() => replies(frame, &client.replies),
+        (_, Some(operation)) => vec![words::stage::outcome(lang, frame.run, operation)],
+        (_, None) => vec![frame.word("no-request")],
+    };
+    if let Some(audience) = frame.second_audience(story.speaker) {
+        let face = words::format(lang, "traitor.pill.hears.short", &[("n", if audience.contains(&node) { "2" } else { "1" })]);
+        texts.insert(0, format!("{face}, {}", texts[0]));
+    }
+    texts
+}
+
+/// The count of equal replies, first with the replies themselves.
+fn replies(frame: &Frame<'_>, replies: &[(NodeId, Reply)]) -> Vec<String> {
+    let equal = replies.iter().map(|(_, one)| replies.iter().filter(|(_, other)| other.result == one.result).count()).max();
+    let needed = frame.config.rules.replies_needed(frame.config.group.tolerated.into());
+    let (n, all) = (equal.unwrap_or(0).to_string(), needed.to_string());
+    let [long, short] = ["replies", "count"].map(|key| frame.say(key, &[("n", &n), ("all", &all)]));
+    let each = |(from, reply): &(NodeId, Reply)| format!("{}: {}", frame.name(*from), show::reply_claim(reply).label);
+    let listed = (replies.len() <= 3).then(|| format!("{} ({short})", replies.iter().map(each).collect::<Vec<_>>().join(", ")));
+    listed.into_iter().chain([long, short]).collect()
+}

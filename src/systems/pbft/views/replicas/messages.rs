@@ -1,0 +1,93 @@
+//! Messages in flight, in the color of their request. Those of the speaker follow its arrows.
+
+use super::arrows::{Arrow, Curve};
+use super::layout::Layout;
+use super::story::Story;
+use crate::base::NodeId;
+use crate::drawing::geometry::Point;
+use crate::drawing::lanes::{Label, Sheet};
+use crate::drawing::scene::{Anchor, Role, Shape};
+use crate::systems::pbft::core::message::Message;
+use crate::systems::pbft::core::shared::signature::Digest;
+use crate::systems::pbft::views::chips;
+use crate::systems::pbft::views::frame::Frame;
+
+/// The greatest number of messages that are drawn in full. More become dots.
+const GLYPHS_MAX: usize = 60;
+
+pub(super) fn draw(sheet: &mut Sheet, frame: &Frame<'_>, story: &Story<'_>, layout: &Layout) {
+    let kernel = frame.world.kernel();
+    if kernel.flights().nth(GLYPHS_MAX).is_some() {
+        return draw_dots(sheet, frame, story, layout);
+    }
+    let half = if layout.is_wide && layout.rows.len() <= 6 { 7.0 } else { 5.0 };
+    let mut labels: Vec<(String, Role, Point)> = Vec::new();
+    for message in frame.run.messages() {
+        let request = kernel.find(message.id).and_then(|slot| frame.world.payload(slot)).and_then(request);
+        let at = place(frame, story, layout, (message.from, message.to), frame.actors.way(&message));
+        let hue = request.map_or(Role::Muted, chips::hue);
+        frame.actors.draw_message(sheet, &message, at, half, hue);
+        let name = frame.actors.names.messages[usize::from(message.kind)].name;
+        labels.push((request.map_or(name.to_owned(), |request| format!("{name} {}", chips::label(request))), hue, at));
+    }
+    // Messages that say the same share one label.
+    let mut written: Vec<&str> = Vec::new();
+    for (text, hue, at) in &labels {
+        let room = half + 5.0;
+        let beside = [(at.by(-room, 0.0), Anchor::End), (at.by(room, 0.0), Anchor::Start)];
+        let places = [beside, [-1.0, 1.0].map(|down| (at.by(0.0, down * (room + 5.0)), Anchor::Middle))].concat();
+        if !written.contains(&text.as_str()) && sheet.label(&Label::new(text, 12.0, *hue).bold(), &places).is_some() {
+            written.push(text);
+        }
+    }
+}
+
+fn draw_dots(sheet: &mut Sheet, frame: &Frame<'_>, story: &Story<'_>, layout: &Layout) {
+    let mut groups: Vec<(Role, Vec<Point>)> = Vec::new();
+    for (slot, flight) in frame.world.kernel().flights() {
+        let hue = frame.world.payload(slot).and_then(request).map_or(Role::Muted, chips::hue);
+        let part = frame.actors.part_between(flight.sent_us, flight.due_us);
+        let at = place(frame, story, layout, (flight.envelope.from, flight.envelope.to), part);
+        match groups.iter_mut().find(|(known, _)| *known == hue) {
+            Some((_, dots)) => dots.push(at),
+            None => groups.push((hue, vec![at])),
+        }
+    }
+    groups.into_iter().for_each(|(hue, dots)| sheet.push(Shape::dots(dots, 1.5).filled(hue).faded(0.7)));
+}
+
+/// The request that a message is about.
+fn request(message: &Message) -> Option<Digest> {
+    match message {
+        Message::Reply(reply) => Some(Digest::of_request(Some(reply.request))),
+        Message::Checkpoint(_) | Message::ViewChange(_) | Message::NewView(_) | Message::State(..) => None,
+        _ => message.statement().map(|statement| statement.digest),
+    }
+}
+
+/// The point at a part of the way between two nodes.
+fn place(frame: &Frame<'_>, story: &Story<'_>, layout: &Layout, (from, to): (NodeId, NodeId), part: f64) -> Point {
+    let arrow = |one, other| layout.row(other).filter(|_| one == story.speaker).and_then(|row| Arrow::new(layout, row));
+    if let Some(arrow) = arrow(from, to) {
+        return arrow.at(part);
+    }
+    if let Some(arrow) = arrow(to, from) {
+        return arrow.at(1.0 - part).by(0.0, 9.0);
+    }
+    let ((start, leaves), (end, arrives)) = (port(frame, story, layout, from, to), port(frame, story, layout, to, from));
+    // The two directions between two replicas bulge differently, so that their messages do not meet.
+    let reach = (start.distance(end) * if from < to { 0.12 } else { 0.24 }).min(if layout.is_wide { 90.0 } else { 36.0 });
+    Curve([start, start.by(leaves * reach, 0.0), end.by(arrives * reach, 0.0), end]).at(part)
+}
+
+/// The point at which a node's messages to and from another one meet it, and their direction there: -1 left, 1 right.
+fn port(frame: &Frame<'_>, story: &Story<'_>, layout: &Layout, node: NodeId, other: NodeId) -> (Point, f64) {
+    match node.index().checked_sub(frame.config.group.replicas.into()).map(|client| layout.clients[client]) {
+        Some(tile) if other == story.speaker || !layout.is_wide => (Point::new(tile.left, tile.middle().y), -1.0),
+        Some(tile) => (Point::new(tile.right(), tile.middle().y), 1.0),
+        None => {
+            let (disc, side) = (layout.disc(node), if node == story.speaker { 1.0 } else { -1.0 });
+            (disc.center.by(side * disc.radius, 0.0), side)
+        }
+    }
+}

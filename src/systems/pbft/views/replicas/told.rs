@@ -1,0 +1,129 @@
+//! What the speaker has told each replica about the sequence number, and the table that shows it for a traitor.
+
+use super::layout::{Layout, TABLE_HEAD};
+use super::story::Story;
+use crate::base::NodeId;
+use crate::drawing::geometry::{Area, Point};
+use crate::drawing::lanes::{Label, Sheet};
+use crate::drawing::scene::{Anchor, Role};
+use crate::sim::traitor::{Conduct, SILENT, TRUTH, Version, find_lie};
+use crate::systems::pbft::core::message::Message;
+use crate::systems::pbft::core::shared::signature::{Digest, Kind, Statement};
+use crate::systems::pbft::views::chips::{self, Fill};
+use crate::systems::pbft::views::frame::Frame;
+use crate::words;
+
+const PHASES: [(Kind, &str); 3] = [(Kind::PrePrepare, "PRE-PREPARE"), (Kind::Prepare, "PREPARE"), (Kind::Commit, "COMMIT")];
+
+#[derive(Clone, Copy)]
+pub(super) enum Told {
+    Request(Digest),
+    /// A version that no request's label tells apart from the others, by the id of its lie.
+    Lie(&'static str),
+    Nothing,
+}
+
+impl Told {
+    fn of(version: &Version<Message>) -> Told {
+        match &version.message {
+            None => Told::Nothing,
+            Some(message) => match phase(message).filter(|_| [TRUTH, "equivocate"].contains(&version.lie)) {
+                Some(statement) => Told::Request(statement.digest),
+                None => Told::Lie(version.lie),
+            },
+        }
+    }
+
+    pub(super) fn text(self, frame: &Frame<'_>) -> String {
+        match self {
+            Told::Request(request) => chips::label(request),
+            Told::Lie(lie) => words::lie_text(frame.options.lang, "pbft", lie, "name").unwrap_or(lie).to_owned(),
+            Told::Nothing => words::word(frame.options.lang, "traitor.nothing").to_owned(),
+        }
+    }
+}
+
+/// The statement of a message of the three phases.
+fn phase(message: &Message) -> Option<Statement> {
+    message.statement().filter(|_| matches!(message, Message::PrePrepare(_) | Message::Prepare(_) | Message::Commit(_)))
+}
+
+/// The content of a replica's arrow: the unsent choice of a turn, or else the latest phase.
+pub(super) fn latest(frame: &Frame<'_>, story: &Story<'_>, to: NodeId) -> Option<Told> {
+    let draft = frame.world.traitor(story.speaker).and_then(|traitor| traitor.drafts.front());
+    if let Some(draft) = draft.filter(|draft| draft.receivers.contains(&to) && story.dispute.is_none()) {
+        let chosen = frame.options.choices.iter().find(|(node, _)| *node == to).map_or(TRUTH, |(_, lie)| lie);
+        let lie = find_lie(chosen, frame.run.lies()?).ok()?;
+        return frame.world.version(story.speaker, lie.id, to, &draft.message).as_ref().map(Told::of);
+    }
+    PHASES.iter().rev().find_map(|(kind, _)| in_phase(frame, story, to, *kind))
+}
+
+/// The viewer's own choices are on record. Of any other speaker, only the receiver's log tells.
+fn in_phase(frame: &Frame<'_>, story: &Story<'_>, to: NodeId, kind: Kind) -> Option<Told> {
+    let (own, theirs) = (&story.standings[story.speaker.index()], &story.standings[to.index()]);
+    let traitor = frame.world.traitor(story.speaker);
+    let sent = traitor.into_iter().flat_map(|traitor| traitor.sent.iter().rev());
+    let sent = sent.filter_map(|sent| Some((phase(&sent.truth).filter(|it| it.number == story.number)?, &sent.versions)));
+    let mut view = None;
+    let of_last_view = sent.filter(|(it, _)| *view.get_or_insert(it.view) == it.view && it.kind == kind);
+    if let Some(version) = of_last_view.flat_map(|(_, versions)| versions).find(|version| version.to == to) {
+        return Some(Told::of(version));
+    }
+    let received = theirs.slot.and_then(|slot| match kind {
+        Kind::PrePrepare => slot.proposal.as_ref().filter(|it| it.signature.signer() == story.speaker).map(|it| it.statement()),
+        _ => slot
+            .votes
+            .iter()
+            .find(|it| it.statement().kind == kind && it.verified().contains(story.speaker))
+            .map(|it| it.statement()),
+    });
+    let is_silent = matches!(traitor.map(|it| &it.conduct), Some(Conduct::Behave { lie: SILENT, to: deceived }) if deceived.is_empty() || deceived.contains(&to));
+    let is_due = own.slot.is_some_and(|slot| match kind {
+        Kind::PrePrepare => slot.proposal.as_ref().is_some_and(|it| it.signature.signer() == story.speaker),
+        _ => slot.votes.iter().any(|it| it.statement().kind == kind && it.signers().contains(story.speaker)),
+    });
+    received.map(|statement| Told::Request(statement.digest)).or((is_silent && is_due).then_some(Told::Nothing))
+}
+
+/// Draws a line for each replica at the origin of its arrow, and a column for each phase.
+pub(super) fn draw_table(sheet: &mut Sheet, frame: &Frame<'_>, story: &Story<'_>, layout: &Layout, area: Area) {
+    chips::draw_card(sheet, area, false);
+    let inner = area.inset(16.0);
+    let title = frame.about(if frame.is_you(story.speaker) { "told.you" } else { "told" }, story.speaker, None, story.number);
+    sheet.write(&Label::new(title, 15.0, Role::Ink).bold().within(inner.width), inner.corner().by(0.0, 6.0), Anchor::Start);
+    let origins: Vec<(NodeId, Point)> = layout.rows.iter().filter_map(|row| Some((row.node, row.origin?))).collect();
+    let step = origins.get(1).map_or(f64::MAX, |(_, second)| second.y - origins[0].1.y);
+    if step < 18.0 {
+        return;
+    }
+    let column = (inner.width - 40.0) / 3.0;
+    let x = |n: usize| inner.left + 40.0 + column * (n as f64 + 0.5);
+    for (n, (_, name)) in PHASES.iter().enumerate() {
+        sheet.write(&Label::new(*name, 12.0, Role::Muted), Point::new(x(n), area.top + TABLE_HEAD - 12.0), Anchor::Middle);
+    }
+    for (node, Point { y, .. }) in origins {
+        sheet.write(
+            &Label::new(frame.name(node), (step * 0.5).min(16.0), Role::Ink).bold(),
+            Point::new(inner.left, y),
+            Anchor::Start,
+        );
+        for (n, (kind, _)) in PHASES.iter().enumerate() {
+            let cell = Area::around(Point::new(x(n), y), column / 2.0 - 5.0, (step * 0.42).min(20.0));
+            match in_phase(frame, story, node, *kind) {
+                Some(Told::Request(request)) => {
+                    chips::draw(sheet, cell, chips::hue(request), Fill::Solid, [chips::label(request)])
+                }
+                Some(told) => {
+                    chips::draw(sheet, cell, Role::Muted, Fill::Hollow, None);
+                    sheet.write(
+                        &Label::new(told.text(frame), 13.0, Role::Ink).within(cell.width - 4.0),
+                        cell.middle(),
+                        Anchor::Middle,
+                    );
+                }
+                None => chips::draw(sheet, cell, Role::Line, Fill::Dashed, None),
+            }
+        }
+    }
+}

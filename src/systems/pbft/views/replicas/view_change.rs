@@ -1,0 +1,182 @@
+//! A view change: each replica's report with its certificates, and below them what the NEW-VIEW makes of them.
+
+use crate::base::NodeId;
+use crate::drawing::geometry::{Area, Point};
+use crate::drawing::lanes::{Label, Sheet, fitting};
+use crate::drawing::scene::{Anchor, Role, Shape};
+use crate::systems::pbft::core::proofs::{NewView, ViewChange, newest_checkpoint};
+use crate::systems::pbft::core::replica::Replica;
+use crate::systems::pbft::core::shared::signature::Statement;
+use crate::systems::pbft::views::chips::{self, Fill};
+use crate::systems::pbft::views::frame::Frame;
+use std::sync::Arc;
+
+pub(super) struct Change<'a> {
+    view: u64,
+    /// The reports in the NEW-VIEW, or else those that the next primary has received.
+    reports: Vec<&'a ViewChange>,
+    /// The NEW-VIEW that an honest replica has accepted.
+    start: Option<&'a NewView>,
+}
+
+impl<'a> Change<'a> {
+    /// The change that honest replicas ask for, or else the last one, until the picture is past the first new number after it.
+    pub(super) fn new(frame: &Frame<'a>, entered: u64, number: u64) -> Option<Change<'a>> {
+        let asking = || frame.honest().filter(|replica| replica.view > entered);
+        // A few replicas can ask in vain forever, while the others go on.
+        let is_left_behind = asking().map(Replica::executed).max() < frame.honest().map(Replica::executed).max();
+        let matters = asking().count() > frame.config.group.tolerated.into() || !is_left_behind;
+        if let Some(view) = asking().map(|replica| replica.view).min().filter(|_| matters) {
+            let primary = frame.replica(frame.config.primary(view));
+            let held =
+                primary.into_iter().flat_map(|it| it.reports.iter().chain(it.new_view.iter().flat_map(|start| &start.reports)));
+            return Some(Change { view, reports: held.map(Arc::as_ref).filter(|it| it.view() == view).collect(), start: None });
+        }
+        let start = frame.honest().filter_map(|replica| replica.new_view.as_deref()).find(|start| start.view() == entered)?;
+        let last =
+            start.proposals.last().map_or_else(|| newest_checkpoint(&start.reports).statement(), |it| it.statement()).number;
+        (number <= last + 1).then(|| Change {
+            view: entered,
+            reports: start.reports.iter().map(Arc::as_ref).collect(),
+            start: Some(start),
+        })
+    }
+
+    fn title(&self, frame: &Frame<'_>) -> String {
+        frame.about("change", frame.config.primary(self.view), None, self.view)
+    }
+
+    /// A replica's report, and whether the primary has it.
+    fn report(&self, frame: &Frame<'a>, node: NodeId) -> Option<(&'a ViewChange, bool)> {
+        let is_wanted = |report: &&ViewChange| report.signature.signer() == node && report.view() == self.view;
+        let own = frame.replica(node).filter(|_| self.start.is_none() && !frame.world.is_traitor(node));
+        let sent = || own?.reports.iter().map(Arc::as_ref).find(is_wanted).map(|report| (report, false));
+        self.reports.iter().copied().find(is_wanted).map(|report| (report, true)).or_else(sent)
+    }
+
+    fn result(&self, frame: &Frame<'_>) -> String {
+        let (node, quorum) = (frame.name(frame.config.primary(self.view)), frame.config.quorum());
+        let key = match self.start {
+            Some(start) if start.proposals.is_empty() => "change.empty",
+            Some(_) => "change.proposes",
+            None if self.reports.len() < quorum => "change.collects",
+            None => "change.unaccepted",
+        };
+        frame.say(key, &[("node", &node), ("n", &self.reports.len().to_string()), ("all", &quorum.to_string())])
+    }
+
+    fn proposals(&self) -> Vec<Statement> {
+        self.start.iter().flat_map(|start| &start.proposals).map(|proposal| proposal.statement()).collect()
+    }
+
+    pub(super) fn sentences(&self, frame: &Frame<'_>) -> Vec<String> {
+        let listed = |statements: Vec<Statement>| {
+            let each = |it: &Statement| frame.about("change.entry", NodeId(0), Some(it.digest), it.number);
+            statements.iter().map(each).collect::<Vec<_>>().join(", ")
+        };
+        let reports = self.reports.iter().map(|report| {
+            let content =
+                if report.prepared.is_empty() { frame.word("change.no-certificate") } else { listed(certificates(report)) };
+            format!("{}: {content}", frame.about("change.report", report.signature.signer(), None, 0))
+        });
+        let result = format!("{} {}", self.result(frame), listed(self.proposals())).trim_end().to_owned();
+        [self.title(frame)].into_iter().chain(reports).chain([result]).collect()
+    }
+
+    pub(super) fn draw(&self, sheet: &mut Sheet, frame: &Frame<'a>, area: Area) {
+        chips::draw_card(sheet, area, false);
+        let is_large = area.height >= 190.0;
+        let (size, line) =
+            if is_large { (15.0, (area.height * 0.13).min(44.0)) } else { (12.0, (area.height * 0.25).clamp(16.0, 28.0)) };
+        let inner = Area::around(area.middle(), area.width / 2.0 - if is_large { 16.0 } else { 7.0 }, area.height / 2.0 - 2.0);
+        let (title, rest) = inner.split_top(line);
+        let (reports, result) = rest.split_top(rest.height - line * if is_large { 1.3 } else { 1.1 });
+        let start = |area: Area| Point::new(area.left, area.middle().y);
+        sheet.write(&Label::new(self.title(frame), size, Role::Ink).bold().within(inner.width), start(title), Anchor::Start);
+        if reports.height >= 16.0 {
+            self.draw_reports(sheet, frame, reports);
+        }
+        let rule = Shape::line(Point::new(area.left, result.top), Point::new(area.right(), result.top));
+        sheet.push(rule.outlined(Role::Line, 1.0).faded(0.4));
+        let proposals = self.proposals();
+        let words = Label::new(self.result(frame), size - 1.0, Role::Ink)
+            .within(inner.width - if proposals.is_empty() { 0.0 } else { 60.0 });
+        sheet.write(&words, start(result), Anchor::Start);
+        draw_entries(sheet, frame, &proposals, result.split_left(words.width() + 8.0).1, Fill::Solid);
+    }
+
+    /// Draws a line for each replica, in as many columns as it takes.
+    fn draw_reports(&self, sheet: &mut Sheet, frame: &Frame<'a>, area: Area) {
+        let count = usize::from(frame.config.group.replicas);
+        let columns = count.div_ceil(((area.height / 17.0) as usize).max(1));
+        let rows = count.div_ceil(columns);
+        let (width, height) = (area.width / columns as f64, (area.height / rows as f64).min(64.0));
+        for node in frame.config.group.ids() {
+            let (left, top) =
+                (area.left + width * (node.index() / rows) as f64, area.top + height * (node.index() % rows) as f64);
+            let (cell, report) = (Area { left, top, width: width - 4.0, height }, self.report(frame, node));
+            let fill = if report.is_some_and(|(_, has_arrived)| has_arrived) { Fill::Solid } else { Fill::Hollow };
+            if width < 76.0 {
+                let last = report.map(|(report, _)| certificates(report).last().map_or(Role::Muted, |it| chips::hue(it.digest)));
+                let fill = if report.is_some() { fill } else { Fill::Dashed };
+                chips::draw(
+                    sheet,
+                    Area { width: width - 1.0, ..cell }.inset(1.0),
+                    last.unwrap_or(Role::Line),
+                    fill,
+                    [frame.name(node)],
+                );
+                continue;
+            }
+            let size = (height * 0.45).floor().clamp(12.0, 15.0);
+            let name = Label::new(frame.name(node), size, if report.is_some() { Role::Ink } else { Role::Muted }).bold();
+            sheet.write(&name, Point::new(left, cell.middle().y), Anchor::Start);
+            let content = cell.split_left(size * if count > 10 { 2.6 } else { 2.1 }).1;
+            let keys = match report {
+                Some((report, _)) if !report.prepared.is_empty() => {
+                    draw_entries(sheet, frame, &certificates(report), content, fill);
+                    continue;
+                }
+                Some(_) if fill == Fill::Solid => ["change.no-certificate", "change.none"],
+                Some(_) => ["change.sent", "change.sent.short"],
+                None if self.start.is_some() => ["change.unused", "change.missing"],
+                None => ["change.no-report", "change.missing"],
+            };
+            let role = if fill == Fill::Solid { Role::Ink } else { Role::Muted };
+            if let Some(label) = fitting(keys.map(|key| Label::new(frame.word(key), size - 1.0, role)), content.width, height) {
+                sheet.write(&label, Point::new(content.left, cell.middle().y), Anchor::Start);
+            }
+        }
+    }
+}
+
+fn certificates(report: &ViewChange) -> Vec<Statement> {
+    report.prepared.iter().map(|certified| certified.proposal.statement()).collect()
+}
+
+/// Draws a chip for each proposal, in the longest wording that fits. If none does, an ellipsis replaces the earliest ones.
+fn draw_entries(sheet: &mut Sheet, frame: &Frame<'_>, entries: &[Statement], area: Area, fill: Fill) {
+    let half = (area.height * 0.44).min(15.0);
+    let wording = |key: &str| -> Vec<(String, f64)> {
+        let text = |it: &Statement| {
+            frame
+                .say(key, &[("n", &it.number.to_string()), ("request", &chips::label(it.digest)), ("view", &it.view.to_string())])
+        };
+        let width = |text: &String| Label::new(text, if half > 12.0 { 13.0 } else { 12.0 }, Role::Ink).bold().width() + 10.0;
+        entries.iter().map(text).map(|text| (text.clone(), width(&text))).collect()
+    };
+    let total = |texts: &[(String, f64)]| texts.iter().map(|(_, width)| width + 4.0).sum::<f64>() - 4.0;
+    let long = (entries.len() <= 3).then(|| wording("change.chip.long")).filter(|texts| total(texts) <= area.width);
+    let texts = long.unwrap_or_else(|| wording("change.chip"));
+    let fits = |skipped: &usize| total(&texts[*skipped..]) + if *skipped > 0 { 16.0 } else { 0.0 } <= area.width;
+    let Some(skipped) = (0..=texts.len()).find(fits) else { return };
+    let (mut left, y) = (area.left, area.middle().y);
+    if skipped > 0 {
+        sheet.write(&Label::new("…", 12.0, Role::Muted), Point::new(left, y), Anchor::Start);
+        left += 16.0;
+    }
+    for (entry, (text, width)) in entries.iter().zip(texts).skip(skipped) {
+        chips::draw(sheet, Area { left, top: y - half, width, height: 2.0 * half }, chips::hue(entry.digest), fill, [text]);
+        left += width + 4.0;
+    }
+}
