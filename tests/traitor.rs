@@ -466,3 +466,57 @@ fn raft_survives_random_silence_and_delay_but_not_random_second_faces() {
     assert_eq!((0..60).find(|seed| random_run(*seed, false) > 0), None);
     assert!((0..120).filter(|seed| random_run(*seed, true) > 0).count() >= 10);
 }
+
+// ---- a system's own lies
+
+const R0: NodeId = NodeId(0);
+const REPLICAS: [NodeId; 3] = [NodeId(1), NodeId(2), NodeId(3)];
+
+/// Four PBFT replicas. The primary R0 has taken this action, and has then received the requests B and A.
+fn pbft(action: Action) -> Session {
+    let mut session = at(MS, Plan { cluster: Cluster { servers: 4, clients: 2 }, ..Plan::new("pbft", 4, 1) });
+    play(&mut session, [action, put(NodeId(4), 1), put(NodeId(5), 2)], 6);
+    session
+}
+
+#[test]
+fn an_equivocation_deceives_the_later_half_by_default() {
+    for (listed, deceived) in [(&[][..], "R3"), (&REPLICAS[..1], "R1")] {
+        let lies: Vec<String> =
+            sentences(pbft(behave(R0, "equivocate", listed))).into_iter().filter(|it| it.contains(" lies to ")).collect();
+        assert!(lies.contains(&format!("R0 lies to {deceived} in its PrePrepare: Another request.")), "{lies:?}");
+        assert!(lies.iter().all(|lie| lie.contains(deceived)), "{lies:?}");
+    }
+}
+
+#[test]
+fn a_turn_offers_only_the_lies_that_apply() {
+    let mut session = pbft(write_by_hand(R0));
+    let (to, choices) = traitor(&session).turn.expect("a turn").receivers.swap_remove(0);
+    let offered: Vec<&str> = choices.iter().map(|choice| choice.lie).collect();
+    assert_eq!(offered, ["truth", "equivocate", "wrong-number", "forge-request", "silent"]);
+    let refused = session.act(tell(R0, &[(to, "wrong-reply")]));
+    assert!(matches!(refused, Err(Error::Refused(Refusal::NothingToDo("lie-does-not-apply")))));
+}
+
+#[test]
+fn the_time_bar_says_what_each_receiver_was_told_if_labels_can_show_it() {
+    for (lie, label) in
+        [("equivocate", "You sent PrePrepare: B, nothing, A."), ("wrong-number", "You make R0 lie to R3 and send nothing to R2.")]
+    {
+        let mut session = pbft(write_by_hand(R0));
+        play(&mut session, [tell(R0, &[(REPLICAS[1], "silent"), (REPLICAS[2], lie)])], 0);
+        let marks = Playback::new(session, Lang::En, Goals::default(), 33.0).marks();
+        assert_eq!(marks.last().expect("a mark").label, label);
+    }
+}
+
+#[test]
+fn a_condition_sees_a_conviction_in_the_event_that_brings_it() {
+    let mut session = pbft(write_by_hand(R0));
+    play(&mut session, [tell(R0, &[(REPLICAS[2], "equivocate")])], 0);
+    check(&session, "R0.convicted = no and event traitor.lies at R0");
+    session.run_until(predicate::parse_in("R0.convicted = yes", session.whole()).unwrap(), 100 * MS);
+    let conviction = traitor(&session).conviction.expect("two receivers compare");
+    assert_eq!(conviction.messages.map(|message| message.at_us).into_iter().max(), Some(session.run().now_us()));
+}
