@@ -151,6 +151,7 @@ fn two_faced() -> Session {
 fn two_faces_split_raft_and_the_verdicts_name_the_traitor() {
     let session = two_faced();
     check(&session, "2 operations ok and all servers: last = 2, applied = 2 and event world.traitor.split at S1");
+    assert!(session.run().fired().of(FaultKind::SecondFace) > 0);
     assert_ne!(session.run().stored(S2).items, session.run().stored(S3).items);
     assert_eq!(session.run().stored(S1).items, session.run().stored(S2).items);
     let violated: Vec<_> = session.run().verdicts().into_iter().filter(|verdict| verdict.status == Status::Violated).collect();
@@ -515,6 +516,7 @@ fn the_time_bar_says_what_each_receiver_was_told_if_labels_can_show_it() {
 fn a_condition_sees_a_conviction_in_the_event_that_brings_it() {
     let mut session = pbft(write_by_hand(R0));
     play(&mut session, [tell(R0, &[(REPLICAS[2], "equivocate")])], 0);
+    assert_eq!(session.run().fired().of(FaultKind::Lie), 1);
     check(&session, "R0.convicted = no and event traitor.lies at R0");
     session.run_until(predicate::parse_in("R0.convicted = yes", session.whole()).unwrap(), 100 * MS);
     let conviction = traitor(&session).conviction.expect("two receivers compare");
