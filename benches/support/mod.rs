@@ -26,7 +26,9 @@ use netsplit::contract::system::{CheckedWorld, System};
 use netsplit::sim::nemesis::{Spec, generate};
 use netsplit::sim::plan::{Cluster, Generator, Plan, Setting};
 use netsplit::sim::trace::{Event, EventKind, NoTrace, Sink};
+use netsplit::systems::hotstuff::HotStuff;
 use netsplit::systems::paxos::Paxos;
+use netsplit::systems::pbft::Pbft;
 use netsplit::systems::raft::Raft;
 
 /// The platform that a benchmark runs on.
@@ -90,6 +92,16 @@ pub const CASES: &[Case] = &[
     Case { name: "Raft, 5 servers, without checkers", unit: "message events/s", run: || raft_messages(false) },
     Case { name: "Raft, 5 servers, with all checkers", unit: "message events/s", run: || raft_messages(true) },
     Case { name: "Multi-Paxos, 5 servers, with all checkers", unit: "message events/s", run: multi_paxos_messages },
+    Case {
+        name: "PBFT, 5 replicas, with all checkers",
+        unit: "message events/s",
+        run: || log_messages::<Pbft>(Vec::new(), true),
+    },
+    Case {
+        name: "HotStuff, 5 replicas, with all checkers",
+        unit: "message events/s",
+        run: || log_messages::<HotStuff>(Vec::new(), true),
+    },
     Case { name: "Raft, 3 servers, swarm of faults, all checkers", unit: "times real time", run: raft_under_faults },
     Case { name: "clocks, 5 processes, without checkers", unit: "events/s", run: || clocks::events(false) },
     Case { name: "clocks, 5 processes, every pair checked", unit: "events/s", run: || clocks::events(true) },

@@ -2,6 +2,7 @@
 //! settings and disks that lose data.
 
 use crate::settings::{self, Edge};
+use crate::traitors::treason;
 use netsplit::base::NodeId;
 use netsplit::base::random::{Purpose, Sequence};
 use netsplit::base::time::{MS, SECOND};
@@ -53,6 +54,7 @@ pub(crate) fn draw(info: &SystemInfo, seed: u64, edge: &Edge, events_max: u64) -
     plan.faults = generate(&plan, &spec);
     let run = open(&idle).expect("it opened before");
     plan.faults.extend(system_actions(&plan, &spec, run.action_verbs(), |action| run.accepts(action).is_ok()));
+    plan.faults.extend(treason(&idle, 0, FAULTS_END_US, draws));
     add_crash_loop(&mut plan, draws);
     add_slow_client(&mut plan, draws);
     if !is_varied {

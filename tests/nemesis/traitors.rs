@@ -84,16 +84,19 @@ fn faults(plan: &Plan, draws: &mut Sequence) -> Vec<PlannedAction> {
     faults
 }
 
-/// The acts of f + `extra` traitors, who are often the first leaders. Each changes its conduct up to three times.
-fn treason(plan: &Plan, extra: u16, draws: &mut Sequence) -> Vec<PlannedAction> {
-    let lies = open(plan).expect("the plan opens").lies().expect("the system has traitors");
+/// The acts of f + `extra` traitors, who are often the first leaders. Each changes its conduct up to three times
+/// before `end_us`. A system without lies of its own does not tolerate traitors, and gets none.
+pub(crate) fn treason(plan: &Plan, extra: u16, end_us: u64, draws: &mut Sequence) -> Vec<PlannedAction> {
+    let Some(lies) = open(plan).expect("the plan opens").lies().filter(|lies| !lies.is_empty()) else { return Vec::new() };
     let lies: Vec<&str> = lies.iter().map(|lie| lie.id).chain([SILENT, TRUTH]).collect();
     let mut servers: Vec<NodeId> = (0..plan.cluster.servers).map(NodeId).collect();
     if draws.chance(500_000) {
         draws.shuffle(&mut servers);
     }
+    let most = (plan.cluster.servers - 1) / 3;
+    let tolerated = plan.setting("tolerated").filter(|f| *f > 0).map_or(most, |f| most.min(f as u16));
     let (shared_audience, mut acts) = (some_nodes(plan, draws), Vec::new());
-    for node in servers.into_iter().take(usize::from((plan.cluster.servers - 1) / 3 + extra)) {
+    for node in servers.into_iter().take(usize::from(tolerated + extra)) {
         for nth in 0..draws.range(1, 4) {
             let audience = if draws.chance(500_000) { shared_audience.clone() } else { some_nodes(plan, draws) };
             let audience = audience.into_iter().filter(|other| *other != node).collect();
@@ -102,7 +105,7 @@ fn treason(plan: &Plan, extra: u16, draws: &mut Sequence) -> Vec<PlannedAction> 
                 1 => TraitorAct::Split(audience),
                 _ => TraitorAct::Write,
             };
-            acts.push(planned(if nth == 0 { 0 } else { draws.range(0, CALM_US) }, Action::Traitor { node, act }));
+            acts.push(planned(if nth == 0 { 0 } else { draws.range(0, end_us) }, Action::Traitor { node, act }));
         }
     }
     acts
@@ -111,7 +114,7 @@ fn treason(plan: &Plan, extra: u16, draws: &mut Sequence) -> Vec<PlannedAction> 
 fn plan(info: &SystemInfo, seed: u64, extra_traitors: u16) -> Plan {
     let draws = &mut Sequence::new(seed, Purpose::Search, 2);
     let mut plan = cluster(info, seed, draws);
-    plan.faults = [treason(&plan, extra_traitors, draws), faults(&plan, draws)].concat();
+    plan.faults = [treason(&plan, extra_traitors, CALM_US, draws), faults(&plan, draws)].concat();
     plan.faults.sort_by_key(|planned| planned.at_us);
     plan
 }

@@ -11,8 +11,10 @@ use netsplit::sim::plan::{Action, ClockAct, Operation, Plan, PlannedAction, Plan
 use netsplit::sim::trace::NoTrace;
 use netsplit::systems::clock::Clocks;
 use netsplit::systems::commit::TwoPhaseCommit;
+use netsplit::systems::hotstuff::HotStuff;
 use netsplit::systems::lock::Locks;
 use netsplit::systems::paxos::Paxos;
+use netsplit::systems::pbft::Pbft;
 use netsplit::systems::raft::Raft;
 use netsplit::systems::region::GlobalTable;
 use netsplit::systems::router::Router;
@@ -50,6 +52,8 @@ fn equal_states_offer_equal_choices_and_reach_equal_successors() {
         explore::<GlobalTable>(6, &[("mode", 1)], &[put, get]),
         explore::<GlobalTable>(5, &[("regions", 2), ("mode", 2), ("batch_us", 0)], &[put, get]),
         explore::<TwoPhaseCommit>(3, &[], &[put, put, ("veto", &[1])]),
+        explore::<Pbft>(4, &[("checkpoint_period", 1)], &[put, get]),
+        explore::<HotStuff>(4, &[("views_per_leader", 4)], &[put, get]),
     ];
     let wrong: Vec<&str> = results.iter().filter_map(|(_, result)| result.as_ref().err().map(String::as_str)).collect();
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));

@@ -1,6 +1,6 @@
 //! Chained HotStuff: Byzantine agreement on a chain of blocks, with a linear number of messages per block.
 
-#[allow(unreachable_pub)]
+#[allow(unreachable_pub, private_interfaces, private_bounds)] // The traits expose its types, which stay opaque.
 mod core;
 
 use self::core::config::{Config, Settings};
@@ -42,7 +42,7 @@ pub static ENTRY: Entry = Entry {
 const BEHAVIOUR: u32 = 1;
 
 /// The deployment of HotStuff.
-type HotStuff = Replicas<Replica>;
+pub type HotStuff = Replicas<Replica>;
 
 const SETTINGS: &[SettingOf<Settings>] = &[
     setting("tolerated", 0..=21, |all| &mut all.shared.tolerated),

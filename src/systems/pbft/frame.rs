@@ -28,7 +28,7 @@ use crate::systems::replicated::text::{answer_text, op_text};
 use std::sync::Arc;
 
 /// The parts of a system that depend on its protocol, apart from the replica itself.
-pub(crate) trait Presented: Protocol {
+pub trait Presented: Protocol {
     const LIES: &'static [Lie];
 
     fn info() -> &'static SystemInfo;
@@ -44,7 +44,7 @@ pub(crate) trait Presented: Protocol {
 
 /// The deployment of a protocol.
 #[derive(Clone, Debug)]
-pub(crate) struct Replicas<P: Protocol> {
+pub struct Replicas<P: Protocol> {
     pub(crate) config: Arc<P::Config>,
     cluster: Cluster,
     /// Whether the request of an action goes before generated ones, as in Raft.

@@ -2,8 +2,9 @@
 
 #[allow(unreachable_pub)]
 pub(crate) mod checks;
-#[allow(unreachable_pub)]
+#[allow(unreachable_pub, private_interfaces, private_bounds)] // The traits expose its types, which stay opaque.
 pub(crate) mod core;
+#[allow(unreachable_pub, private_interfaces)]
 pub(crate) mod frame;
 pub(crate) mod show;
 mod views;
@@ -48,7 +49,7 @@ pub static ENTRY: Entry = Entry {
 const BEHAVIOUR: u32 = 1;
 
 /// The deployment of PBFT.
-type Pbft = Replicas<Replica>;
+pub type Pbft = Replicas<Replica>;
 
 const SETTINGS: &[SettingOf<Settings>] = &[
     setting("tolerated", 0..=21, |all| &mut all.shared.tolerated),

@@ -26,7 +26,7 @@ impl Position {
 }
 
 #[derive(Clone, Debug)]
-pub(crate) enum Message {
+pub enum Message {
     Request(SignedRequest),
     /// A block, with the timeouts that opened its view if its parent's certificate did not.
     Proposal(Arc<Block>, Option<Arc<Certificate>>),
@@ -122,7 +122,7 @@ impl From<Reply> for Message {
 
 /// The facts that a replica must not forget. Its lock and its commits follow from the blocks and certificates.
 #[derive(Clone, Debug)]
-pub(crate) enum Record {
+pub enum Record {
     Block(Arc<Block>),
     /// A certificate of votes or timeouts that came without a block.
     Certificate(Arc<Certificate>),

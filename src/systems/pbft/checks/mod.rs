@@ -38,7 +38,7 @@ properties! {
 
 /// All checks of a run.
 #[derive(Clone, Debug)]
-pub(crate) struct Checks {
+pub struct Checks {
     group: Group,
     events_seen: EventsSeen,
     /// The number of the history's returns that were read.

@@ -22,7 +22,7 @@ impl Default for Settings {
 
 /// Everything that the nodes of a cluster share.
 #[derive(Clone, Debug)]
-pub(crate) struct Config {
+pub struct Config {
     pub(crate) group: Group,
     pub(crate) rules: Rules,
     pub(crate) checkpoint_period: u64,

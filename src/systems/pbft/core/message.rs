@@ -9,7 +9,7 @@ use crate::node::{self, RecordSummary, messages};
 use std::sync::Arc;
 
 #[derive(Clone, Debug)]
-pub(crate) enum Message {
+pub enum Message {
     Request(SignedRequest),
     PrePrepare(Arc<Proposal>),
     Prepare(Signature),
@@ -109,7 +109,7 @@ impl From<Reply> for Message {
 
 /// The facts that a replica must not forget, because its signed messages rest on them.
 #[derive(Clone, Debug)]
-pub(crate) enum Record {
+pub enum Record {
     Accepted(Arc<Proposal>),
     Prepared(Arc<Certified>),
     Snapshot(Arc<State>),

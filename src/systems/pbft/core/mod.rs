@@ -3,10 +3,8 @@
 pub(crate) mod config;
 pub(crate) mod lies;
 pub(crate) mod message;
-#[allow(unreachable_pub)]
 pub(crate) mod notes;
 pub(crate) mod proofs;
 pub(crate) mod replica;
-#[allow(unreachable_pub)]
 pub(crate) mod rules;
 pub(crate) mod shared;

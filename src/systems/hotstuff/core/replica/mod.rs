@@ -22,7 +22,7 @@ use std::sync::Arc;
 type Output<'a> = output::Output<'a, Replica>;
 
 #[derive(Clone, Debug)]
-pub(crate) struct Replica {
+pub struct Replica {
     pub(super) key: Key,
     pub(crate) config: Arc<Config>,
     pub(crate) tree: Tree,

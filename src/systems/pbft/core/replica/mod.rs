@@ -48,7 +48,7 @@ impl Slot {
 }
 
 #[derive(Clone, Debug)]
-pub(crate) struct Replica {
+pub struct Replica {
     pub(super) key: Key,
     pub(crate) config: Arc<Config>,
     /// The view in which it works, or for which it asks.

@@ -3,7 +3,6 @@
 pub(crate) mod client;
 pub(crate) mod config;
 pub(crate) mod node;
-#[allow(unreachable_pub)]
 pub(crate) mod notes;
 pub(crate) mod output;
 pub(crate) mod request;

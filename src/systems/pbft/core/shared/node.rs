@@ -41,7 +41,7 @@ pub(crate) struct Running {
 encode_fields!(Running { view, resend, propose });
 
 /// A replica of a protocol that orders requests.
-pub(crate) trait Protocol: Clone + Debug + Encode + 'static {
+pub trait Protocol: Clone + Debug + Encode + 'static {
     type Config: Clone + Debug;
     type Message: Message + From<SignedRequest> + From<Reply>;
     type Record: Clone + Debug + Encode;
@@ -71,7 +71,7 @@ pub(crate) trait Protocol: Clone + Debug + Encode + 'static {
 
 /// A replica or a client.
 #[derive(Clone, Debug)]
-pub(crate) struct Node<P: Protocol> {
+pub struct Node<P: Protocol> {
     id: NodeId,
     config: Arc<P::Config>,
     pub(crate) kind: NodeKind<P>,
