@@ -89,10 +89,10 @@ fn a_quorum_is_right_for_every_size() {
 #[test]
 fn a_replica_that_was_away_catches_up() {
     for (system, how) in [("pbft", "pbft.installs-state"), ("hotstuff", "hotstuff.fetches")] {
-        let faults = vec![at(1, Action::Cut(Cut::Isolate(NodeId(3)))), at(3_950, Action::Heal(Vec::new()))];
-        let (run, seen) = watch(&Plan { faults, ..writes(system, 4, (1..=42).map(|n| n * 100)) }, 8 * SECOND);
+        let faults = vec![at(1, Action::Cut(Cut::Isolate(NodeId(3)))), at(8_950, Action::Heal(Vec::new()))];
+        let (run, seen) = watch(&Plan { faults, ..writes(system, 4, (1..=20).map(|n| n * 500)) }, 12 * SECOND);
         assert!(seen.notes.contains(&how), "{system}");
-        assert_eq!(field(&*run, NodeId(3), "last-request"), Some(FieldValue::Data("A42".to_owned())), "{system}");
+        assert_eq!(field(&*run, NodeId(3), "last-request"), Some(FieldValue::Data("A20".to_owned())), "{system}");
         assert_eq!(others(&*run, Status::Holds), [""; 0]);
     }
 }

@@ -66,6 +66,7 @@ const FIELDS: &[(&str, FieldKind)] = &[
     ("hotstuff.field.committed-view", FieldKind::Int),
 ];
 
+#[allow(private_interfaces)] // The trait cannot be named outside the crate.
 impl Presented for Replica {
     const LIES: &[Lie] = &[
         Lie { id: "equivocate", kind: LieKind::Equivocation },

@@ -163,8 +163,12 @@ impl<P: Presented> System for Replicas<P> {
 
     fn conviction(checks: &Checks, node: NodeId) -> Option<Conviction> {
         let receipts = checks.ledger.convictions.get(&node)?;
-        let messages =
+        let mut messages =
             receipts.map(|it| Testimony { claim: show::claim(it.statement), to: it.to, event: it.event, at_us: it.at_us });
+        // Two blocks can differ and still hold the same request.
+        if messages[0].claim.label == messages[1].claim.label {
+            messages[1].claim.label.push('′');
+        }
         Some(Conviction { node, messages })
     }
 

@@ -69,6 +69,7 @@ const CHANGING: RoleView = RoleView { key: "pbft.role.changing", letter: 'C', fi
 const FIELDS: &[(&str, FieldKind)] =
     &[("pbft.field.primary", FieldKind::Node), ("pbft.field.prepared", FieldKind::Int), ("pbft.field.stable", FieldKind::Int)];
 
+#[allow(private_interfaces)] // The trait cannot be named outside the crate.
 impl Presented for Replica {
     const LIES: &[Lie] = &[
         Lie { id: "equivocate", kind: LieKind::Equivocation },

@@ -37,13 +37,22 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ),
     // Pictures
     ("view.numbers.name", "Sequence numbers"),
-    ("pbft.legend.replicas.bar", "A request or a vote for it. The color shows the request. “2 of 3” means 2 votes of the 3 that are needed"),
+    (
+        "pbft.legend.replicas.bar",
+        "A request or a vote for it. The color shows the request. “2 of 3” means 2 votes of the 3 that are needed",
+    ),
     ("pbft.legend.replicas.dashed-bar", "A vote or a message that is missing"),
     ("pbft.legend.replicas.hollow-bar", "A request or a report that has not arrived"),
-    ("pbft.legend.replicas.arrow", "The latest thing that the replica at the top left has told another one, or your unsent choice"),
+    (
+        "pbft.legend.replicas.arrow",
+        "The latest thing that the replica at the top left has told another one, or your unsent choice",
+    ),
     ("pbft.legend.replicas.ring", "A replica that is not prepared"),
     ("pbft.legend.replicas.pale-disc", "A prepared replica"),
-    ("pbft.legend.replicas.disc", "A replica that has executed the request of its color. A disc in the color of the text is a traitor"),
+    (
+        "pbft.legend.replicas.disc",
+        "A replica that has executed the request of its color. A disc in the color of the text is a traitor",
+    ),
     ("pbft.legend.replicas.small-square", "A message in flight, in the color of its request"),
     ("pbft.legend.replicas.violated-bar", "Honest replicas have executed different requests"),
     ("pbft.legend.replicas.cross", "A lost message or a crashed replica"),
@@ -286,6 +295,7 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("one-certificate.name", "One certificate"),
     ("one-certificate.about", "Of two rival proposals in a view, at most one gets a quorum of votes at an honest replica."),
     ("pbft.one-certificate.holds", "No two rival proposals had a quorum of votes."),
+    ("pbft.one-certificate.violated-block", "At {at}, {node} has a certificate for a second block of view {view}."),
     (
         "pbft.one-certificate.violated",
         "At {at}, {node} has enough votes for {request} in view {view}, but so had the rival proposal, {other_request}.",
@@ -293,6 +303,7 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("one-vote.name", "One vote"),
     ("one-vote.about", "An honest replica never signs two messages that contradict each other."),
     ("pbft.one-vote.holds", "No honest replica has contradicted itself."),
+    ("pbft.one-vote.violated-block", "At {at}, it turns out that {node} has voted for two blocks of view {view}."),
     (
         "pbft.one-vote.violated",
         "At {at}, it turns out that {node} has signed both {other_request} and {request} for one place in view {view}.",
@@ -312,14 +323,15 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
         "bft-progress.about",
         "With a calm network and at most f faulty replicas, a waiting request succeeds, even while traitors go on lying.",
     ),
-    ("pbft.bft-progress.holds", "No request has waited too long."),
+    ("pbft.bft-progress.holds", "The cluster has not stalled while requests were waiting."),
+    ("pbft.bft-progress.given-up", "The last request got no result, and no client is waiting now. Send another one to find out."),
     (
         "pbft.bft-progress.violated",
         "At {at}, no request has succeeded for {for}, although the cluster should tolerate its faults.",
     ),
     (
         "pbft.bft-progress.faulty",
-        "Requests wait. {faulty} of {replicas} replicas {faulty|is|are} faulty, and progress is promised for at most {limit}.",
+        "Requests get no result. {faulty} of {replicas} replicas {faulty|is|are} faulty; progress is promised for at most {limit}.",
     ),
     (
         "pbft.bft-progress.network",

@@ -12,6 +12,10 @@ pub(crate) fn tell(lie: &str, traitor: &Replica, to: NodeId, truth: &Message) ->
     let (key, group) = (traitor.key, &traitor.config.group);
     let with_request = |block: &Block, request| Block::new(key, block.view(), block.justify, request);
     let alternative = |block: &Block| traitor.service.alternative_to(block.id().digest.request);
+    let hidden = |position: &Position| {
+        (position.highest.statement() != genesis())
+            .then(|| Position { highest: Certificate::unsigned(genesis()), ..*position }.into())
+    };
     Some(match (lie, truth) {
         ("equivocate", Message::Proposal(block, timeouts)) => {
             Message::Proposal(with_request(block, alternative(block)?), timeouts.clone())
@@ -21,9 +25,9 @@ pub(crate) fn tell(lie: &str, traitor: &Replica, to: NodeId, truth: &Message) ->
             Message::Vote(key.sign(with_request(block, alternative(block)?).id()))
         }
         ("wrong-reply", Message::Reply(reply)) => Message::Reply(reply.falsified()?),
-        ("hide-certificate", Message::Timeout(vote, position)) if position.highest.statement() != genesis() => {
-            Message::Timeout(*vote, Position { highest: Certificate::unsigned(genesis()), ..**position }.into())
-        }
+        ("hide-certificate", Message::Timeout(vote, position)) => Message::Timeout(*vote, hidden(position)?),
+        ("hide-certificate", Message::Status(position)) => Message::Status(hidden(position)?),
+        ("hide-certificate", Message::CatchUp(position)) => Message::CatchUp(hidden(position)?),
         // Only after a timeout does a block's view not follow from its certificate.
         ("old-certificate", Message::Proposal(block, Some(timeouts))) => {
             let oldest = traitor.tree.branch(block.parent()).last()?;

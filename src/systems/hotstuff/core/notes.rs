@@ -10,8 +10,10 @@ note_kinds! {
     PROPOSES_EMPTY = "hotstuff.proposes-empty", Story, None, ["view": Int, "parent": Int];
     /// A replica votes for a block.
     VOTES = "hotstuff.votes", Protocol, Some("is_safe"), ["view": Int, "leader": Node];
-    /// A replica does not vote because it has voted in the view, or has timed out.
+    /// A replica does not vote because it has voted in the view.
     HAS_VOTED = "hotstuff.has-voted", Protocol, Some("may_vote"), ["view": Int];
+    /// A replica does not vote because it has asked for the next leader.
+    HAS_TIMED_OUT = "hotstuff.has-timed-out", Protocol, None, ["view": Int];
     /// A replica does not vote because it is in another view.
     OTHER_VIEW = "hotstuff.other-view", Protocol, None, ["view": Int, "own": Int];
     /// A replica does not vote for a block that conflicts with its lock.

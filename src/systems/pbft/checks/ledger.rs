@@ -107,7 +107,17 @@ impl Ledger {
             if self.convictions.get(&signer).is_none() {
                 self.convictions.insert(signer, [first, second]);
             }
-            if !is_traitor(signer) {
+            if is_traitor(signer) {
+                continue;
+            }
+            if statement.digest.request == first.statement.digest.request {
+                finder.report(
+                    PropertyId::OneVote,
+                    &notes::TWO_VOTED_BLOCKS,
+                    [signer.0.into(), statement.view],
+                    Some((signer, first.event)),
+                );
+            } else {
                 let args = [signer.0.into(), statement.view, statement.digest.word(), first.statement.digest.word()];
                 finder.report(PropertyId::OneVote, &notes::TWO_VOTES, args, Some((signer, first.event)));
             }
@@ -117,9 +127,20 @@ impl Ledger {
     /// Records that the finder's node takes a proposal for certified.
     pub(super) fn certify(&mut self, statement: Statement, finder: &mut Finder<'_>) {
         let mut rivals = self.rows(statement).iter().filter(|row| contradict(row.statement, statement));
-        if let Some(rival) = rivals.find(|row| row.certified.is_some()) {
-            let args = [finder.node.0.into(), statement.view, statement.digest.word(), rival.statement.digest.word()];
-            finder.report(PropertyId::OneCertificate, &notes::TWO_CERTIFICATES, args, rival.certified);
+        match rivals.find(|row| row.certified.is_some()) {
+            Some(rival) if rival.statement.digest.request == statement.digest.request => {
+                finder.report(
+                    PropertyId::OneCertificate,
+                    &notes::TWO_CERTIFIED_BLOCKS,
+                    [finder.node.0.into(), statement.view],
+                    rival.certified,
+                );
+            }
+            Some(rival) => {
+                let args = [finder.node.0.into(), statement.view, statement.digest.word(), rival.statement.digest.word()];
+                finder.report(PropertyId::OneCertificate, &notes::TWO_CERTIFICATES, args, rival.certified);
+            }
+            None => {}
         }
         if let Some(row) = self.row_mut(statement) {
             row.certified.get_or_insert((finder.node, finder.event.id));

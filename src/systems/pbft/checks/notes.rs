@@ -23,10 +23,14 @@ note_kinds! {
     ONE_CERTIFICATE_HOLDS = "pbft.one-certificate.holds", [];
     /// A second proposal has a certificate.
     TWO_CERTIFICATES = "pbft.one-certificate.violated", ["at": TimeUs, "node": Node, "view": Int, "request": Key, "other_request": Key];
+    /// A second block with the same request has a certificate.
+    TWO_CERTIFIED_BLOCKS = "pbft.one-certificate.violated-block", ["at": TimeUs, "node": Node, "view": Int];
     /// No honest replica has signed two messages that contradict each other.
     ONE_VOTE_HOLDS = "pbft.one-vote.holds", [];
     /// An honest replica has signed two.
     TWO_VOTES = "pbft.one-vote.violated", ["at": TimeUs, "node": Node, "view": Int, "request": Key, "other_request": Key];
+    /// An honest replica has voted for two blocks with the same request.
+    TWO_VOTED_BLOCKS = "pbft.one-vote.violated-block", ["at": TimeUs, "node": Node, "view": Int];
     /// Every accepted result was computed by an honest replica.
     TRUE_REPLIES_HOLDS = "pbft.true-replies.holds", [];
     /// A client accepts a result that no honest replica has computed.
@@ -39,6 +43,8 @@ note_kinds! {
     PROGRESS_HOLDS = "pbft.bft-progress.holds", [];
     /// No request has succeeded for this long, although the faults are within the limit.
     STALLED = "pbft.bft-progress.violated", ["at": TimeUs, "for": DurationUs];
+    /// The clients have stopped waiting, and no request has succeeded since.
+    GIVEN_UP = "pbft.bft-progress.given-up", [];
     /// Requests wait, and more replicas are faulty than the cluster can do without.
     TOO_MANY_FAULTY = "pbft.bft-progress.faulty", ["faulty": Int, "replicas": Int, "limit": Int];
     /// Requests wait, and the network is or was faulty.

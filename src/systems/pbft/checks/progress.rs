@@ -57,9 +57,14 @@ impl Progress {
 
     /// The reason why progress cannot be demanded, if requests have waited for longer than a view timeout.
     pub(super) fn why_unknown(&self, faulty: u64, group: &Group, world: &World<impl Deployment>) -> Option<Note> {
-        let waited_us = self.waited_us + world.kernel().now_us().saturating_sub(self.open_at_us?);
+        let waited_us = self.waited_us + self.open_at_us.map_or(0, |at_us| world.kernel().now_us().saturating_sub(at_us));
+        let given_up = || self.open_at_us.is_none().then(|| Note::new(&notes::GIVEN_UP, []));
         let loss = || self.has_lost_messages.then(|| Note::new(&notes::NETWORK_FAULT, []));
-        if waited_us > group.settings.view_timeout_us { obstacle(faulty, group, world).or_else(loss) } else { None }
+        if waited_us > group.settings.view_timeout_us {
+            obstacle(faulty, group, world).or_else(given_up).or_else(loss)
+        } else {
+            None
+        }
     }
 }
 

@@ -4,6 +4,7 @@ use super::{Output, Replica};
 use crate::systems::hotstuff::core::block::{Block, BlockId};
 use crate::systems::hotstuff::core::message::{Position, Record};
 use crate::systems::hotstuff::core::notes;
+use crate::systems::pbft::core::shared::node::Timer;
 use crate::systems::pbft::core::shared::output::Observation;
 use crate::systems::pbft::core::shared::signature::Certificate;
 use std::sync::Arc;
@@ -55,9 +56,12 @@ impl Replica {
 
     fn commit(&mut self, id: BlockId, out: &mut Output<'_>) {
         for block in self.tree.commit(id) {
-            self.failed_leaders = 0;
+            if std::mem::take(&mut self.failed_leaders) > 0 {
+                out.keep_timer(Timer::View, &mut self.running.view, None);
+            }
             if self.service.execute(block.id().digest, block.request, self.view(), out) {
                 out.say(&notes::EXECUTES, [block.view(), block.id().digest.word()]);
+                self.has_news = self.leader() == self.id();
             } else {
                 out.say(&notes::COMMITS_EMPTY, [block.view()]);
             }

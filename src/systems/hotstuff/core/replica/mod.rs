@@ -41,7 +41,7 @@ pub struct Replica {
     own_votes: Vec<(WriteId, Signature)>,
     /// The messages that wait for a missing block, with their senders.
     deferred: Vec<(NodeId, Message)>,
-    /// Whether it has executed a request with a certificate that no other replica has seen.
+    /// Whether it has executed a request as the leader since its last proposal. The others still need that certificate.
     has_news: bool,
     /// The number of leaders that were replaced since the last commit.
     failed_leaders: u32,
@@ -185,6 +185,7 @@ impl Protocol for Replica {
                 }
             }
         });
+        self.has_news = false;
         self.service.install(self.service.state.clone(), out);
         self.announce_role(out);
         if is_restart {

@@ -19,6 +19,7 @@ impl Replica {
         self.position = position;
         let (certified, view) = (position.highest.statement().view, self.view());
         self.tally.retain(|vote| vote.view > if vote.kind == Kind::Vote { certified } else { view });
+        self.has_news &= self.leader() == self.id();
         if view > old_view {
             out.keep_timer(Timer::View, &mut self.running.view, None);
         }

@@ -41,7 +41,9 @@ impl Replica {
             out.say(&notes::IGNORES_OLD, [view, self.tree.root().view]);
         } else if view != self.view() {
             out.say(&notes::OTHER_VIEW, [view, self.view()]);
-        } else if self.has_timed_out() || !rules.may_vote(view, self.last_voted) {
+        } else if self.has_timed_out() {
+            out.say(&notes::HAS_TIMED_OUT, [view]);
+        } else if !rules.may_vote(view, self.last_voted) {
             out.say(&notes::HAS_VOTED, [view]);
         } else if !rules.is_safe(extends_lock, parent.view, self.lock.view) {
             out.say(&notes::KEEPS_LOCK, [view, self.lock.view]);
@@ -71,8 +73,6 @@ impl Replica {
                 .say(&notes::COUNTS_VOTE, [vote.signer().0.into(), block.view, votes.signers().count() as u64, needed as u64]);
         }
         out.say(&notes::CERTIFIES, [block.view, votes.signers().0]);
-        let last_executed = self.service.state.recent.last().copied();
         self.handle_or_fetch(from, Message::CatchUp(Position { highest: votes, timeouts: None }.into()), out);
-        self.has_news |= last_executed != self.service.state.recent.last().copied();
     }
 }

@@ -4,7 +4,6 @@ use super::{Output, Replica, shared_notes};
 use crate::base::NodeId;
 use crate::systems::pbft::core::message::{Message, Record};
 use crate::systems::pbft::core::notes;
-use crate::systems::pbft::core::shared::node::Timer;
 use crate::systems::pbft::core::shared::output::Observation;
 use crate::systems::pbft::core::shared::service::State;
 use crate::systems::pbft::core::shared::signature::{Certificate, Kind, Signature, Statement};
@@ -74,9 +73,10 @@ impl Replica {
             }
             out.say(&notes::INSTALLS_STATE, [from.0.into(), number]);
             out.save(Record::Snapshot(state.clone()));
+            let wait = self.wait();
             self.service.install(State::clone(&state), out);
             self.snapshots.push(state);
-            out.keep_timer(Timer::View, &mut self.running.view, None);
+            self.restart_view_timer_unless(wait, out);
             // The peers may have gone on beyond the checkpoint.
             self.is_behind = true;
         }

@@ -176,17 +176,14 @@ impl Replica {
     pub(super) fn execute(&mut self, out: &mut Output<'_>) {
         while let Some(proposal) = self.log.get(&(self.executed() + 1)).and_then(|slot| Some(slot.decision.as_ref()?.proposal)) {
             let Statement { number, digest, .. } = proposal.statement();
-            let oldest = self.service.pending.first().map(SignedRequest::id);
+            let wait = self.wait();
             if self.service.execute(digest, proposal.request, self.view, out) {
                 out.say(&notes::EXECUTES, [digest.word(), number]);
                 self.failed_views = if self.is_changing { self.failed_views } else { 0 };
             } else {
                 out.say(&notes::PASSES, [number]);
             }
-            // Only the oldest request restarts the view timer, so a primary cannot starve one client by serving the others.
-            if !self.is_changing && oldest != self.service.pending.first().map(SignedRequest::id) {
-                out.keep_timer(Timer::View, &mut self.running.view, None);
-            }
+            self.restart_view_timer_unless(wait, out);
             out.keep_timer(Timer::Resend, &mut self.running.resend, None);
             if number.is_multiple_of(self.config.checkpoint_period) {
                 self.take_checkpoint(out);

@@ -5,16 +5,19 @@ use crate::base::NodeId;
 use crate::systems::pbft::core::message::{Message, Status};
 use crate::systems::pbft::core::notes;
 use crate::systems::pbft::core::proofs::Certified;
-use crate::systems::pbft::core::shared::signature::{Kind, Statement};
+use crate::systems::pbft::core::shared::signature::{Certificate, Kind, Statement};
 use std::sync::Arc;
 
 impl Replica {
     pub(super) fn has_unfinished_work(&self) -> bool {
+        // The votes of traitors alone prove no work.
+        let is_backed = |votes: &Certificate| votes.signers().count() > self.config.group.tolerated.into();
+        let has_begun = |slot: &Slot| slot.proposal.is_some() || slot.decision.is_some() || slot.votes.iter().any(is_backed);
         self.is_changing
             || self.is_behind
             || !self.service.pending.is_empty()
             || self.executed() < self.low_watermark()
-            || self.log.last_key_value().is_some_and(|(last, _)| *last > self.executed())
+            || self.log.range(self.executed() + 1..).any(|(_, slot)| has_begun(slot))
             || self.checkpoint_votes.iter().next().is_some()
     }
 

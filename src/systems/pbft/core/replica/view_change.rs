@@ -7,6 +7,7 @@ use crate::systems::pbft::core::notes;
 use crate::systems::pbft::core::proofs::{NewView, Proposal, ViewChange, newest_checkpoint, reissued};
 use crate::systems::pbft::core::shared::node::Timer;
 use crate::systems::pbft::core::shared::output::Observation;
+use crate::systems::pbft::core::shared::request::{RequestId, SignedRequest};
 use crate::systems::pbft::core::shared::signature::Signers;
 use std::sync::Arc;
 
@@ -17,6 +18,18 @@ impl Replica {
             return self.asking_for(self.view).count() >= self.config.quorum();
         }
         !self.is_primary() && !self.service.pending.is_empty()
+    }
+
+    /// The request that has waited longest, and the time that the primary gets for it.
+    pub(super) fn wait(&self) -> (Option<RequestId>, u64) {
+        (self.service.pending.first().map(SignedRequest::id), self.view_timeout_us())
+    }
+
+    /// The timer keeps running while the oldest request waits, so a primary cannot starve one client by serving the others.
+    pub(super) fn restart_view_timer_unless(&mut self, same_wait: (Option<RequestId>, u64), out: &mut Output<'_>) {
+        if !self.is_changing && self.wait() != same_wait {
+            out.keep_timer(Timer::View, &mut self.running.view, None);
+        }
     }
 
     /// The replicas that have asked for this view or a later one.
