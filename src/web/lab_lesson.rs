@@ -3,6 +3,8 @@
 use super::answers::row;
 use super::lab::Lab;
 use crate::scenario::verify::with_steps;
+use crate::sim::plan::{Action, Intervention};
+use crate::sim::traitor::TraitorAct;
 use crate::view::rows::LessonParts;
 use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
@@ -19,12 +21,15 @@ impl Lab {
     }
 
     /// The plan of the lesson's run with the fix, including the actions of its steps; null if it has none. Open it with the same
-    /// scenario to get the fix's steps and explanation.
+    /// scenario to get the fix's steps and explanation. A traitor's first turn, and all that follows it, is left to the user.
     #[wasm_bindgen(js_name = fixPlan, unchecked_return_type = "object | null")]
     pub fn fix_plan(&self) -> JsValue {
         self.get(JsValue::NULL, |opened| {
             let fix = opened.lesson.as_ref()?.fix.as_ref()?;
-            Some(opened.saved(with_steps(&fix.scenario).ok()?))
+            let mut plan = with_steps(&fix.scenario).ok()?;
+            let is_turn = |done: &Intervention| matches!(done.action, Action::Traitor { act: TraitorAct::Tell(_), .. });
+            plan.interventions.truncate(plan.interventions.iter().position(is_turn).unwrap_or(usize::MAX));
+            Some(opened.saved(plan))
         })
     }
 
