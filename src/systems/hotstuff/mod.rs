@@ -2,6 +2,7 @@
 
 #[allow(unreachable_pub, private_interfaces, private_bounds)] // The traits expose its types, which stay opaque.
 mod core;
+mod views;
 
 use self::core::config::{Config, Settings};
 use self::core::message::{Message, Record};
@@ -31,6 +32,7 @@ pub static ENTRY: Entry = Entry {
     rules: include_str!("core/rules.rs"),
     says: checks::notes::ALL,
     words: crate::words::index::hotstuff::TEXTS,
+    views: &[views::BLOCKS],
     shelf: Category { id: "byzantine", broken_rules: true },
     template: "hotstuff/three-blocks",
     usual_verb: "put",
@@ -66,6 +68,14 @@ const FIELDS: &[(&str, FieldKind)] = &[
     ("hotstuff.field.committed-view", FieldKind::Int),
 ];
 
+fn role(replica: &Replica) -> RoleView {
+    match (replica.has_timed_out(), replica.leader() == replica.id()) {
+        (true, _) => TIMED_OUT,
+        (_, true) => LEADER,
+        _ => FOLLOWER,
+    }
+}
+
 #[allow(private_interfaces)] // The trait cannot be named outside the crate.
 impl Presented for Replica {
     const LIES: &[Lie] = &[
@@ -90,7 +100,7 @@ impl Presented for Replica {
             scopes: &[],
             choices: &[],
             verbs: raft::requests::VERBS,
-            views: &["cluster", "space-time", "history"],
+            views: &["blocks", "cluster", "space-time", "history"],
             promises: Promises { survives_damaged_disks: true, ..Promises::default() },
             notes: Vec::leak([core::notes::ALL, shared_notes::ALL, show::claims::ALL].concat()),
             roles: &[LEADER, FOLLOWER, TIMED_OUT, show::RETIRED, raft::show::CLIENT],
@@ -104,11 +114,6 @@ impl Presented for Replica {
     }
 
     fn portray(&self, detail: Detail) -> NodeDisplay {
-        let role = match (self.has_timed_out(), self.leader() == self.id()) {
-            (true, _) => TIMED_OUT,
-            (_, true) => LEADER,
-            _ => FOLLOWER,
-        };
         let mut fields = Vec::new();
         if detail == Detail::Whole {
             fields.push(field("hotstuff.field.leader", FieldValue::Node(Some(self.leader()))));
@@ -118,7 +123,7 @@ impl Presented for Replica {
             fields.push(field("hotstuff.field.committed-view", int(self.tree.root().view)));
             fields.extend(show::service_fields(&self.service));
         }
-        NodeDisplay { epoch: Some(self.view()), ..NodeDisplay::plain(role, fields, Some(Timer::View)) }
+        NodeDisplay { epoch: Some(self.view()), ..NodeDisplay::plain(role(self), fields, Some(Timer::View)) }
     }
 
     fn statement(message: &Message) -> Option<Statement> {

@@ -1,5 +1,6 @@
 //! The live checks of PBFT and HotStuff. Apart from the check of signatures, they judge honest nodes only.
 
+pub(crate) mod blocks;
 pub(crate) mod chronicle;
 mod execution;
 pub(crate) mod ledger;
@@ -9,6 +10,7 @@ mod progress;
 #[cfg(test)]
 mod tests;
 
+use self::blocks::SeenBlocks;
 use self::chronicle::Chronicle;
 use self::execution::Execution;
 use self::ledger::Ledger;
@@ -47,6 +49,7 @@ pub struct Checks {
     pub(crate) chronicle: Chronicle,
     pub(crate) execution: Execution,
     progress: Progress,
+    pub(crate) blocks: SeenBlocks,
     violations: Violations,
 }
 
@@ -85,6 +88,7 @@ impl Checks {
             chronicle: Chronicle::default(),
             execution: Execution::new(group.replicas, clients),
             progress: Progress::default(),
+            blocks: SeenBlocks::default(),
             violations: Violations::default(),
             group,
         }
@@ -98,6 +102,7 @@ impl Checks {
                 signatures.iter().for_each(|them| self.ledger.receive(*from, them, &|node| world.is_traitor(node), finder));
             }
         }
+        world.faces(node).flat_map(|face| &face.observed).for_each(|observation| self.blocks.record(node, observation));
         if world.is_traitor(node) {
             return;
         }
@@ -111,6 +116,7 @@ impl Checks {
                     self.execution.execute(*number, *digest, effect.as_ref(), finder)
                 }
                 Observation::Reached { number, state } => self.execution.reach(*number, *state, finder),
+                Observation::Block { .. } | Observation::Voted(_) => {}
             }
         }
     }

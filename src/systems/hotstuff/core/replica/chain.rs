@@ -12,6 +12,7 @@ use std::sync::Arc;
 impl Replica {
     /// Adds a block and takes its certificate. Says whether the block is open now.
     pub(super) fn insert(&mut self, block: &Arc<Block>, out: &mut Output<'_>) -> bool {
+        out.observe(Observation::Block { id: block.id(), parent: block.parent() });
         if self.tree.can_extend(block.parent()) && self.tree.lacks(block.id()) {
             out.save(Record::Block(block.clone()));
             self.tree.open.push(block.clone());

@@ -5,6 +5,7 @@ use crate::base::NodeId;
 use crate::systems::hotstuff::core::block::Block;
 use crate::systems::hotstuff::core::message::{Message, Position, Record};
 use crate::systems::hotstuff::core::notes;
+use crate::systems::pbft::core::shared::output::Observation;
 use crate::systems::pbft::core::shared::request::SignedRequest;
 use crate::systems::pbft::core::shared::signature::{Certificate, Signature};
 use std::sync::Arc;
@@ -55,6 +56,7 @@ impl Replica {
 
     fn vote(&mut self, block: &Block, out: &mut Output<'_>) {
         self.last_voted = block.view();
+        out.observe(Observation::Voted(block.id()));
         let (write, vote) = (out.save(Record::Voted(block.view())), self.key.sign(block.id()));
         match self.config.leader(block.view() + 1) {
             leader if leader == self.id() => self.own_votes.push((write, vote)),

@@ -20,6 +20,10 @@ pub(crate) enum Observation {
     Executed { number: u64, digest: Digest, effect: Option<(SignedRequest, KvResult)> },
     /// The replica has this state after a position: at a checkpoint, from its disk or from a peer.
     Reached { number: u64, state: Digest },
+    /// The replica has made or received a valid block.
+    Block { id: Statement, parent: Statement },
+    /// The replica has voted for a block.
+    Voted(Statement),
 }
 
 /// The effects of a step. No message leaves before all earlier writes are on disk.

@@ -1,0 +1,134 @@
+//! The run at the cursor: which blocks are committed, dead or in conflict, and the words for them.
+
+use crate::base::NodeId;
+use crate::contract::run::Run;
+use crate::contract::system::CheckedWorld;
+use crate::drawing::layout::ViewOptions;
+use crate::drawing::scene::Role;
+use crate::sim::World;
+use crate::systems::ViewInput;
+use crate::systems::hotstuff::HotStuff;
+use crate::systems::hotstuff::core::block::{BlockId, genesis};
+use crate::systems::hotstuff::core::config::Config;
+use crate::systems::hotstuff::core::replica::Replica;
+use crate::systems::pbft::checks::blocks::{SeenBlock, SeenBlocks};
+use crate::systems::pbft::show;
+use crate::words::{self, Names};
+
+pub(super) struct Frame<'a> {
+    pub(super) run: &'a dyn Run,
+    pub(super) world: &'a World<HotStuff>,
+    pub(super) config: &'a Config,
+    pub(super) blocks: &'a SeenBlocks,
+    /// The honest replicas, including those that are down. The one with the newest commit is first.
+    pub(super) honest: Vec<&'a Replica>,
+    /// Two honest replicas that have committed different blocks, each with the first such block.
+    pub(super) conflict: Option<[(&'a Replica, BlockId); 2]>,
+    pub(super) names: Names,
+    pub(super) options: &'a ViewOptions,
+}
+
+impl<'a> Frame<'a> {
+    pub(super) fn new(&ViewInput { run, names, options, .. }: &ViewInput<'a>) -> Option<Frame<'a>> {
+        let live = CheckedWorld::<HotStuff>::of(run)?;
+        let (world, blocks) = (live.world(), &live.checks().blocks);
+        let config = &*world.deployment().config;
+        let ids = config.group.ids().filter(|id| !world.is_traitor(*id));
+        let mut honest: Vec<&Replica> = ids.filter_map(|id| world.core(id).replica()).collect();
+        honest.sort_by_key(|replica| std::cmp::Reverse(replica.tree.root().view));
+        let conflict = honest.iter().find_map(|other| first_difference([other, honest[0]]));
+        Some(Frame { run, world, config, blocks, honest, conflict, names, options })
+    }
+
+    /// The cores of all replicas, including second faces.
+    pub(super) fn faces(&self) -> impl Iterator<Item = &'a Replica> + use<'a> {
+        let world = self.world;
+        self.config.group.ids().flat_map(move |id| world.faces(id)).filter_map(|face| face.replica())
+    }
+
+    /// The newest block that an honest replica has committed, and that of the other side of a conflict.
+    pub(super) fn roots(&self) -> impl Iterator<Item = BlockId> {
+        let newest = self.honest.first().map_or_else(genesis, |replica| replica.tree.root());
+        [newest].into_iter().chain(self.conflict.map(|[(other, _), _]| other.tree.root()))
+    }
+
+    /// The honest replicas that have committed a block.
+    pub(super) fn committers(&self, id: BlockId) -> impl Iterator<Item = NodeId> {
+        self.honest.iter().filter(move |replica| has_committed(replica, id)).map(|replica| replica.id())
+    }
+
+    pub(super) fn is_committed(&self, id: BlockId) -> bool {
+        id == genesis() || self.committers(id).next().is_some()
+    }
+
+    /// Whether a block is committed on only one side of a conflict.
+    pub(super) fn is_disputed(&self, id: BlockId) -> bool {
+        self.conflict.is_some_and(|[(one, _), (other, _)]| has_committed(one, id) != has_committed(other, id))
+    }
+
+    /// Whether a rival of the block or of one of its ancestors is committed.
+    pub(super) fn is_dead(&self, id: BlockId) -> bool {
+        let extends =
+            |root: BlockId| self.blocks.chain(id).take_while(|block| block.id.view > root.view).any(|block| block.parent == root);
+        !self.is_committed(id) && !self.roots().any(extends)
+    }
+
+    /// The newest block that is not dead.
+    pub(super) fn tip(&self) -> Option<&'a SeenBlock> {
+        let blocks = self.blocks;
+        blocks.views_before(u64::MAX).flat_map(|view| blocks.of_view(view)).find(|block| !self.is_dead(block.id))
+    }
+
+    /// The highest view that has a block, or that an honest replica has entered.
+    pub(super) fn newest_view(&self) -> u64 {
+        self.honest.iter().map(|replica| replica.view()).chain(self.blocks.views_before(u64::MAX).next()).max().unwrap_or(1)
+    }
+}
+
+/// Words. Keys are given without their prefix `hotstuff.blocks.`.
+impl Frame<'_> {
+    pub(super) fn say(&self, key: &str, args: &[(&str, &str)]) -> String {
+        words::format(self.options.lang, &format!("hotstuff.blocks.{key}"), args)
+    }
+
+    pub(super) fn word(&self, key: &str) -> String {
+        self.say(key, &[])
+    }
+
+    pub(super) fn name(&self, node: NodeId) -> String {
+        words::node_name(self.options.lang, node, self.names.nodes)
+    }
+
+    /// A block's view, with a letter if the view has several blocks: 3, 4a, 4b.
+    pub(super) fn block_name(&self, id: BlockId) -> String {
+        let rivals = self.blocks.of_view(id.view);
+        let letter = rivals.iter().zip('a'..='z').find(|(block, _)| block.id == id && rivals.len() > 1);
+        letter.map_or_else(|| id.view.to_string(), |(_, letter)| format!("{}{letter}", id.view))
+    }
+
+    /// The label of a block's request, or the word for an empty block.
+    pub(super) fn content(&self, id: BlockId) -> String {
+        id.digest.request.map_or_else(|| self.word(if id == genesis() { "genesis" } else { "empty" }), show::label)
+    }
+}
+
+/// The color of a block's request; gray for an empty block.
+pub(super) fn hue(id: BlockId) -> Role {
+    id.digest.request.map_or(Role::Muted, |request| Role::epoch(show::hue(request).into()))
+}
+
+pub(super) fn has_committed(replica: &Replica, id: BlockId) -> bool {
+    id.view <= replica.tree.root().view && replica.tree.get(id).is_some()
+}
+
+/// The blocks at the first height at which two committed chains differ. They differ at all later heights too.
+fn first_difference(replicas: [&Replica; 2]) -> Option<[(&Replica, BlockId); 2]> {
+    let [one, other] = replicas.map(|replica| &replica.tree.committed);
+    let common = one.len().min(other.len());
+    let (mut low, mut high) = (0, common);
+    while low < high {
+        let middle = low.midpoint(high);
+        (low, high) = if one[middle].id() == other[middle].id() { (middle + 1, high) } else { (low, middle) };
+    }
+    (low < common).then(|| replicas.map(|replica| (replica, replica.tree.committed[low].id())))
+}

@@ -1,0 +1,176 @@
+//! The columns of views, the lanes of branches, and the heights of the picture's parts.
+
+use super::frame::{Frame, has_committed};
+use super::reasons::Reason;
+use crate::drawing::geometry::Area;
+use crate::drawing::layout::ViewOptions;
+use crate::systems::hotstuff::core::block::{BlockId, genesis};
+use crate::systems::pbft::checks::blocks::SeenBlock;
+use crate::systems::pbft::core::shared::signature::Signers;
+
+const MARGIN: f64 = 6.0;
+const COLUMNS_MAX: usize = 16;
+/// The least height of a row with words in it.
+pub(super) const LETTERED: f64 = 15.0;
+
+/// One view, or several that are folded.
+#[derive(Clone, Copy)]
+pub(super) struct Column {
+    pub(super) first: u64,
+    pub(super) last: u64,
+    /// Whether its views have blocks that are left out.
+    pub(super) hides_blocks: bool,
+}
+
+/// A visible block and its place.
+pub(super) struct Placed {
+    pub(super) block: SeenBlock,
+    pub(super) is_dead: bool,
+    /// Its newest visible ancestor.
+    pub(super) ancestor: Option<BlockId>,
+    lane: usize,
+}
+
+pub(super) struct Layout {
+    pub(super) is_narrow: bool,
+    pub(super) columns: Vec<Column>,
+    pub(super) placed: Vec<Placed>,
+    /// The width of the replicas' names, left of the columns.
+    pub(super) names: f64,
+    pub(super) head: Area,
+    pub(super) tree: Area,
+    /// A line for each reason that has room.
+    pub(super) reasons: Vec<Area>,
+    pub(super) rows: Area,
+    /// The line that explains the pins, if it has room.
+    pub(super) key: Option<Area>,
+    lanes: usize,
+}
+
+pub(super) fn rows_that_fit(options: &ViewOptions) -> usize {
+    (options.height * 0.45 / LETTERED) as usize
+}
+
+impl Layout {
+    pub(super) fn new(frame: &Frame<'_>, reasons: &[Reason], rows: usize) -> Layout {
+        let stage = Area { left: 0.0, top: 0.0, width: frame.options.width, height: frame.options.height }.inset(MARGIN);
+        let is_narrow = stage.width < 600.0;
+        let (names, column) = if is_narrow { (52.0, 48.0) } else { (136.0, (stage.width / 10.5).clamp(76.0, 104.0)) };
+        let room = (((stage.width - names) / column) as usize).clamp(1, COLUMNS_MAX);
+        let columns = columns(frame, reasons.iter().map(|reason| reason.views.1).fold(frame.newest_view(), u64::max), room);
+        let placed = place(frame, &columns);
+        let lanes = placed.iter().map(|placed| placed.lane + 1).max().unwrap_or(1);
+
+        // Every part gets its least height, and then the same share of what it could use beyond that. Two lanes and two reasons
+        // are set aside if they fit, so that the picture rarely jumps.
+        let is_low = stage.height < 300.0;
+        let (lanes, lines) = if is_low { (lanes, 1) } else { (lanes.max(2), 2) };
+        let key = if stage.height >= 230.0 { 20.0 } else { 0.0 };
+        let parts = [(1, 30.0, 44.0), (lanes, 20.0, 88.0), (lines, 23.0, 36.0), (rows, LETTERED, 44.0)];
+        let [least, most] = [0, 1].map(|end| parts.iter().map(|(n, low, high)| *n as f64 * [low, high][end]).sum::<f64>());
+        let share = ((stage.height - key - least) / (most - least)).clamp(0.0, 1.0);
+        let [head, tree, lines_height, rows] = parts.map(|(n, low, high)| n as f64 * (low + (high - low) * share));
+        let squeeze = ((stage.height - key - head - lines_height) / (tree + rows)).clamp(0.01, 1.0);
+
+        let (head, rest) = stage.split_top(head);
+        let (tree, rest) = rest.split_top(tree * squeeze);
+        let height = lines_height / lines as f64;
+        let reasons = (0..lines).map(|n| Area { top: rest.top + height * n as f64, height, ..rest }).collect();
+        let (rows, rest) = rest.split_top(lines_height).1.split_top(rows * squeeze);
+        let key = (key > 0.0).then_some(Area { top: rest.top + 4.0, height: key - 4.0, ..rest });
+        Layout { is_narrow, columns, placed, names, head, tree, reasons, rows, key, lanes }
+    }
+
+    /// The column with this index, from the head down to the last row.
+    pub(super) fn column(&self, index: usize) -> Area {
+        let width = (self.head.width - self.names) / self.columns.len() as f64;
+        Area { left: self.head.left + self.names + width * index as f64, width, ..self.head.union(self.rows) }
+    }
+
+    pub(super) fn column_of(&self, view: u64) -> Area {
+        self.column(index_of(&self.columns, view))
+    }
+
+    /// Half the space between the blocks of two columns.
+    pub(super) fn gutter(&self) -> f64 {
+        if self.is_narrow { 5.0 } else { self.column(0).width * 0.12 }
+    }
+
+    pub(super) fn block(&self, placed: &Placed) -> Area {
+        let (column, lane) = (self.column_of(placed.block.id.view), self.tree.height / self.lanes as f64);
+        let (top, height) = (self.tree.top + lane * (placed.lane as f64 + 0.1), lane * 0.8);
+        Area { left: column.left + self.gutter(), top, width: column.width - 2.0 * self.gutter(), height }
+    }
+
+    pub(super) fn find(&self, id: BlockId) -> Option<&Placed> {
+        self.placed.iter().find(|placed| placed.block.id == id)
+    }
+}
+
+/// The column that contains a view; the last one for a later view.
+pub(super) fn index_of(columns: &[Column], view: u64) -> usize {
+    columns.partition_point(|column| column.last < view).min(columns.len() - 1)
+}
+
+/// The newest views up to `last` that fit, and those of a conflict. Spare columns show the views to come.
+fn columns(frame: &Frame<'_>, last: u64, room: usize) -> Vec<Column> {
+    let newest = frame.newest_view();
+    let wanted: Vec<u64> = (newest..=last).rev().chain(frame.blocks.views_before(newest)).chain([0]).take(room).collect();
+    let disputed = frame.conflict.into_iter().flatten().map(|(_, id)| id.view);
+    let mut columns = Vec::new();
+    for count in (1..=wanted.len()).rev() {
+        let mut views: Vec<u64> = wanted[..count].iter().copied().chain(disputed.clone()).collect();
+        views.sort_unstable();
+        views.dedup();
+        columns = with_folds(frame, &views);
+        if columns.len() <= room {
+            break;
+        }
+    }
+    let spare = if columns[0].hides_blocks { 0 } else { room.saturating_sub(columns.len()) };
+    columns.extend((last + 1..).take(spare).map(|view| Column { first: view, last: view, hides_blocks: false }));
+    columns
+}
+
+/// A column for each of these ascending views, and one for each range between them.
+fn with_folds(frame: &Frame<'_>, views: &[u64]) -> Vec<Column> {
+    let (mut columns, mut first) = (Vec::new(), 0);
+    for &view in views {
+        if view > first {
+            let hides_blocks = view > first + 1 && frame.blocks.views_before(view).next().unwrap_or(0) >= first;
+            columns.push(Column { first, last: view - 1, hides_blocks });
+        }
+        columns.push(Column { first: view, last: view, hides_blocks: false });
+        first = view + 1;
+    }
+    columns
+}
+
+/// Gives each visible block its ancestor's lane, or else the first one in which its arrow has room. Dead branches come last.
+fn place(frame: &Frame<'_>, columns: &[Column]) -> Vec<Placed> {
+    let root = SeenBlock { id: genesis(), parent: genesis(), voters: Signers::default(), is_certified: true };
+    let views = columns.iter().filter(|column| !column.hides_blocks).map(|column| column.first);
+    let blocks = views.flat_map(|view| (view == 0).then_some(&root).into_iter().chain(frame.blocks.of_view(view)));
+    let mut blocks: Vec<(bool, SeenBlock)> = blocks.map(|block| (frame.is_dead(block.id), *block)).collect();
+    blocks.sort_by_key(|(is_dead, _)| *is_dead);
+
+    // For each lane, a bit for each column that is taken.
+    let (mut placed, mut lanes) = (Vec::<Placed>::new(), vec![0_u32; blocks.len()]);
+    for (is_dead, block) in blocks {
+        let parent = placed.iter().find(|other| other.block.id == block.parent);
+        let ancestor = parent.or_else(|| placed.iter().rfind(|other| descends(frame, block.id, other.block.id)));
+        let own = index_of(columns, block.id.view);
+        let from = ancestor.map_or(index_of(columns, block.parent.view), |it| index_of(columns, it.block.id.view) + 1);
+        let needed = (from.min(own)..=own).fold(0, |bits, column| bits | 1 << column);
+        let lane = ancestor.map(|it| it.lane).into_iter().chain(0..lanes.len()).find(|lane| lanes[*lane] & needed == 0);
+        let (lane, ancestor) = (lane.unwrap_or(0), ancestor.map(|it| it.block.id));
+        lanes[lane] |= needed;
+        placed.push(Placed { block, is_dead, ancestor, lane });
+    }
+    placed
+}
+
+/// Whether a replica holds a block on top of an older one that it has committed.
+fn descends(frame: &Frame<'_>, id: BlockId, older: BlockId) -> bool {
+    older.view < id.view && frame.faces().any(|face| has_committed(face, older) && face.tree.get(id).is_some())
+}

@@ -1,0 +1,39 @@
+//! The picture of HotStuff: one tree of blocks with views as columns, and below it a row of pins for each replica.
+//!
+//! [`frame`] reads the run, [`reasons`] finds out why a block is committed or not, and [`layout`] gives everything its place.
+
+mod frame;
+mod layout;
+mod reasons;
+mod rows;
+mod tree;
+
+use self::frame::Frame;
+use self::layout::Layout;
+use crate::drawing::lanes::Sheet;
+use crate::drawing::layout::Naming;
+use crate::drawing::scene::Scene;
+use crate::systems::{Axis, View, ViewInput};
+
+/// The view.
+pub(super) const BLOCKS: View = View { id: "blocks", axis: Axis::None, draw };
+
+fn draw(input: &ViewInput<'_>) -> Scene {
+    let mut sheet = Sheet::new(input.options);
+    let Some(frame) = Frame::new(input) else { return sheet.finish(String::new()) };
+    let (reasons, mut rows) = (reasons::find(&frame), rows::find(&frame));
+    if rows.len() > layout::rows_that_fit(input.options) {
+        rows = rows::grouped(rows);
+    }
+    let layout = Layout::new(&frame, &reasons, rows.len());
+
+    tree::draw(&mut sheet, &frame, &layout);
+    reasons::draw(&mut sheet, &reasons, &layout);
+    rows::draw(&mut sheet, &frame, &rows, &layout);
+
+    let summary = || {
+        let reasons = reasons.iter().map(|reason| reason.texts[0].clone());
+        [tree::summary(&frame)].into_iter().chain(reasons).collect::<Vec<_>>().join(". ") + "."
+    };
+    sheet.finish(if input.options.naming == Naming::Full { summary() } else { String::new() })
+}

@@ -1,0 +1,156 @@
+//! The heads of the columns, the blocks, and the arrows to their parents.
+
+use super::frame::{Frame, hue};
+use super::layout::{Column, Layout, Placed};
+use crate::drawing::geometry::{Area, Point};
+use crate::drawing::lanes::{Head, Label, Sheet, fitting, rounded};
+use crate::drawing::scene::{Anchor, Dash, Role, Shape};
+use crate::words;
+
+/// The opacity of a dead branch's lines.
+const FAINT: f64 = 0.45;
+
+pub(super) fn draw(sheet: &mut Sheet, frame: &Frame<'_>, layout: &Layout) {
+    let titles = Label::new(frame.word("head.view"), 12.0, Role::Muted).line(frame.word("head.leader"), 12.0, Role::Muted);
+    sheet.write(&titles, Point::new(layout.head.left + 3.0, layout.head.middle().y), Anchor::Start);
+    for (index, column) in layout.columns.iter().enumerate() {
+        draw_column(sheet, frame, layout, *column, layout.column(index));
+    }
+    // Dead branches lie below the others where arrows meet.
+    layout.placed.iter().rev().for_each(|placed| draw_arrow(sheet, frame, layout, placed));
+    layout.placed.iter().for_each(|placed| draw_block(sheet, frame, placed, layout.block(placed)));
+}
+
+fn draw_column(sheet: &mut Sheet, frame: &Frame<'_>, layout: &Layout, column: Column, area: Area) {
+    let (Column { first, last, hides_blocks }, newest) = (column, frame.newest_view());
+    let ink = if first == last && last <= newest { Role::Ink } else { Role::Muted };
+    let size = if layout.head.height >= 36.0 { 15.0 } else { 12.0 };
+    let [from, to] = [first, last].map(|view| view.to_string());
+    let (long, short) = (frame.say("range", &[("first", &from), ("last", &to)]), format!("{from}–{to}"));
+    let titles = if first == last { vec![from] } else { vec![long, short] };
+    let leader = frame.config.leader(first);
+    let has_leader = first > 0 && !hides_blocks && (first..=last).all(|view| frame.config.leader(view) == leader);
+    let leader = if has_leader { frame.name(leader) } else { " ".to_owned() };
+    let label = |title: &String, size| Label::new(title, size, ink).bold().line(&leader, 12.0, Role::Muted);
+    let labels = titles.iter().flat_map(|title| [label(title, size), label(title, 12.0)]).chain([label(&"…".to_owned(), 12.0)]);
+    if let Some(label) = fitting(labels, area.width - 2.0, layout.head.height) {
+        sheet.write(&label, Point::new(area.middle().x, layout.head.middle().y), Anchor::Middle);
+    }
+
+    let band = Area { left: area.left + 1.0, width: area.width - 2.0, ..area.split_top(layout.tree.bottom() - area.top).0 };
+    if first == newest {
+        sheet.push(rounded(band, 8.0).filled(Role::Line).faded(0.14));
+    } else if first > 0 && first < newest && !hides_blocks && frame.blocks.of_view(first).is_empty() {
+        let gap = Area { top: layout.tree.top, height: layout.tree.height, ..band }.inset(2.0);
+        sheet.push(rounded(gap, 6.0).stroked(Role::Line, 1.5, Dash::Dotted));
+        let texts = [frame.word("gap"), frame.word("gap.short")].map(|text| Label::new(text, 12.0, Role::Muted));
+        if let Some(label) = fitting(texts, gap.width, gap.height / 2.0 - 2.0) {
+            sheet.label(&label, &[(Point::new(gap.middle().x, gap.bottom() - 9.0), Anchor::Middle)]);
+        }
+        sheet.describe(gap, || format!("gap:{first}"), || frame.say("gap.long", &[("views", &titles[0])]));
+    }
+}
+
+/// Draws the arrow from a block to its parent. It is dotted from where it enters a column of hidden blocks.
+fn draw_arrow(sheet: &mut Sheet, frame: &Frame<'_>, layout: &Layout, placed: &Placed) {
+    let (block, area) = (placed.block, layout.block(placed));
+    if block.id.view == 0 {
+        return;
+    }
+    let (role, width) = match placed.is_dead {
+        true => (Role::Line, 1.0),
+        false => (if frame.is_disputed(block.id) { Role::Violated } else { Role::Ink }, if layout.is_narrow { 1.0 } else { 1.5 }),
+    };
+    let (start, target) = (Point::new(area.left, area.middle().y), placed.ancestor.and_then(|id| layout.find(id)));
+    let hidden = layout.column_of(block.parent.view);
+    let tip = target
+        .map(|it| layout.block(it))
+        .map_or(Point::new(hidden.middle().x, start.y), |it| Point::new(it.right(), it.middle().y));
+    let bend = tip.x + layout.gutter() * 1.6;
+    let way = |from: Point| vec![from, Point::new(bend, from.y), Point::new(bend, tip.y)];
+    if placed.ancestor == Some(block.parent) {
+        sheet.push(Shape::polyline(way(start)).outlined(role, width));
+        return sheet.arrow(Point::new(bend, tip.y), tip, role, width, Head::Filled);
+    }
+    let entry = Point::new(hidden.right() - layout.gutter(), start.y);
+    sheet.arrow(start, entry, role, width, Head::Filled);
+    sheet.push(Shape::polyline([way(entry.by(-4.0, 0.0)), vec![tip]].concat()).stroked(role, 2.0, Dash::Dotted));
+}
+
+fn draw_block(sheet: &mut Sheet, frame: &Frame<'_>, placed: &Placed, area: Area) {
+    let (id, shape) = (placed.block.id, rounded(area, 6.0));
+    let (hue, is_committed) = (hue(id), frame.is_committed(id));
+    let strength = if placed.is_dead { FAINT } else { 1.0 };
+    sheet.push(shape.clone().filled(if is_committed { hue } else { Role::Paper }));
+    if !is_committed && placed.block.is_certified {
+        sheet.push(shape.clone().filled(hue).faded(0.14 * strength));
+        sheet.push(shape.outlined(hue, 2.0).faded(strength));
+    } else if !is_committed {
+        sheet.push(shape.stroked(hue, 1.5, Dash::Dashed).faded(strength));
+    }
+    if frame.is_disputed(id) {
+        sheet.push(rounded(area.inset(-(area.height * 0.08).min(3.5)), 9.0).outlined(Role::Violated, 2.5));
+    }
+
+    let (ink, muted) = match placed.is_dead {
+        _ if is_committed => (Role::OnEpoch, Role::OnEpoch),
+        true => (Role::Muted, Role::Muted),
+        false => (hue, Role::Ink),
+    };
+    let (content, has_request) = (frame.content(id), id.digest.request.is_some());
+    let title = |text: &str, size| if has_request { Label::new(text, size, ink).bold() } else { Label::new(text, size, ink) };
+    let large = (area.height * 0.36).clamp(12.0, if has_request { 22.0 } else { 15.0 }).floor();
+    let mut titles = vec![title(&content, large), title(&content, 12.0), title(if has_request { "…" } else { "–" }, 12.0)];
+    if frame.blocks.of_view(id.view).len() > 1 {
+        let name = frame.block_name(id);
+        let (both, brief) = (format!("{name}: {content}"), if has_request { format!("{name} {content}") } else { name });
+        titles.splice(0..0, [title(&both, large), title(&both, 12.0), title(&brief, 12.0)]);
+    }
+    let states = state(frame, placed);
+    let full = titles.iter().flat_map(|title| states.iter().map(|state| title.clone().line(state, 12.0, muted)));
+    if let Some(label) = fitting(full.chain(titles.clone()), area.width, area.height + 1.0) {
+        sheet.write(&label, area.middle(), Anchor::Middle);
+    }
+    let shape_id = || format!("block:{}", frame.block_name(id));
+    sheet.describe(area, shape_id, || sentence(frame, placed, &states[0]));
+}
+
+/// Alternative texts for how far a block has come, longest first. Votes count once the next leader has them.
+fn state(frame: &Frame<'_>, Placed { block, is_dead, .. }: &Placed) -> Vec<String> {
+    let texts = |key: &str| vec![frame.word(key), frame.word(&format!("{key}.short"))];
+    match block.is_certified {
+        _ if block.id.view == 0 => vec![String::new()],
+        _ if frame.is_committed(block.id) => texts("state.committed"),
+        _ if *is_dead => texts("state.dead"),
+        true => texts("state.certified"),
+        false if frame.tip().is_some_and(|tip| tip.id.view > block.id.view) => texts("state.uncertified"),
+        false => {
+            let votes = frame.faces().map(|face| face.tally.of(block.id).signers().count()).max().unwrap_or(0).to_string();
+            let all = frame.config.quorum().to_string();
+            let [long, medium] = ["state.votes", "state.votes.short"].map(|key| frame.say(key, &[("n", &votes), ("all", &all)]));
+            vec![long, medium, format!("{votes}/{all}")]
+        }
+    }
+}
+
+/// A block for screen readers.
+fn sentence(frame: &Frame<'_>, placed: &Placed, state: &str) -> String {
+    let id = placed.block.id;
+    if id.view == 0 {
+        return frame.word("genesis.long");
+    }
+    let mut committers: Vec<_> = frame.committers(id).collect();
+    committers.sort_unstable();
+    let nodes = words::render::nodes(frame.options.lang, &committers, frame.names.nodes);
+    let key = if frame.is_disputed(id) { "state.disputed" } else { "state.committed-by" };
+    let state = if committers.is_empty() { state.to_owned() } else { frame.say(key, &[("nodes", &nodes)]) };
+    let [block, parent] = [id, placed.block.parent].map(|id| frame.block_name(id));
+    let (leader, content) = (frame.name(frame.config.leader(id.view)), frame.content(id));
+    frame.say("block", &[("block", &block), ("leader", &leader), ("content", &content), ("parent", &parent), ("state", &state)])
+}
+
+/// The first sentence of the picture's summary.
+pub(super) fn summary(frame: &Frame<'_>) -> String {
+    let view = frame.newest_view();
+    frame.say("summary", &[("n", &view.to_string()), ("leader", &frame.name(frame.config.leader(view)))])
+}
