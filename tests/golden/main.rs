@@ -8,6 +8,7 @@ mod history;
 mod intervals;
 mod leases;
 mod legible;
+mod pbft;
 mod pictures;
 mod plot;
 mod region_map;

@@ -4,13 +4,12 @@ use super::layout::{Layout, Row};
 use super::story::Story;
 use super::told::{self, Told};
 use crate::drawing::geometry::{Area, Point};
-use crate::drawing::lanes::{Label, Sheet};
+use crate::drawing::lanes::{Label, Sheet, rounded};
 use crate::drawing::layout::Placement;
 use crate::drawing::scene::{Anchor, Dash, Role, Shape};
 use crate::drawing::selectable::Selectable;
 use crate::systems::pbft::views::chips::{self, Fill};
 use crate::systems::pbft::views::frame::Frame;
-use crate::words;
 
 /// The number of straight pieces in a curve.
 const PIECES: u32 = 24;
@@ -64,8 +63,10 @@ impl Arrow {
         }
     }
 
-    fn line(&self) -> Shape {
-        Shape::polyline((0..=PIECES).map(|n| self.curve.at(f64::from(n) / f64::from(PIECES))).chain([self.tip]).collect())
+    /// On a narrow stage, the curve is a part of the trunk.
+    fn line(&self, is_wide: bool) -> Shape {
+        let first = if is_wide { 0 } else { PIECES };
+        Shape::polyline((first..=PIECES).map(|n| self.curve.at(f64::from(n) / f64::from(PIECES))).chain([self.tip]).collect())
     }
 }
 
@@ -82,7 +83,7 @@ pub(super) fn draw(sheet: &mut Sheet, frame: &Frame<'_>, story: &Story<'_>, layo
             Some(Told::Nothing) => (Role::Muted, 1.5, Dash::Dashed),
             None => (Role::Line, 1.0, Dash::Solid),
         };
-        let (object, line) = (Selectable::Link(story.speaker, row.node), arrow.line());
+        let (object, line) = (Selectable::Link(story.speaker, row.node), arrow.line(layout.is_wide));
         if let Some((role, more)) = frame.actors.highlight(|| object.id()) {
             sheet.push(line.clone().outlined(role, width + 2.0 * more).faded(0.35));
         }
@@ -98,7 +99,14 @@ pub(super) fn draw(sheet: &mut Sheet, frame: &Frame<'_>, story: &Story<'_>, layo
         } else if matches!(told, Some(Told::Request(_) | Told::Lie(_))) {
             sheet.push(Shape::polygon(vec![tip.by(-2.0, -6.0), tip.by(8.0, 0.0), tip.by(-2.0, 6.0)]).filled(role));
         }
-        told.into_iter().for_each(|told| draw_label(sheet, frame, told, &arrow, row));
+    }
+}
+
+pub(super) fn draw_labels(sheet: &mut Sheet, frame: &Frame<'_>, story: &Story<'_>, layout: &Layout) {
+    for row in &layout.rows {
+        if let Some(arrow) = Arrow::new(layout, row) {
+            told::latest(frame, story, row.node).into_iter().for_each(|told| draw_label(sheet, frame, told, &arrow, row));
+        }
     }
 }
 
@@ -108,6 +116,7 @@ fn draw_label(sheet: &mut Sheet, frame: &Frame<'_>, told: Told, arrow: &Arrow, r
     match told {
         Told::Request(request) => {
             let chip = Area::around(arrow.label, chips::width(request, height).min(room - 4.0) / 2.0, height / 2.0);
+            sheet.push(rounded(chip.inset(-2.0), 7.0).filled(Role::Paper));
             chips::draw(sheet, chip, chips::hue(request), Fill::Solid, [chips::label(request)]);
             sheet.reserve(chip);
         }
@@ -124,9 +133,8 @@ pub(super) fn label_faces(sheet: &mut Sheet, frame: &Frame<'_>, story: &Story<'_
     let Some(audience) = frame.second_audience(story.speaker) else { return };
     for row in layout.rows.iter().filter(|row| frame.second_audience(row.node).is_none()) {
         let Some(arrow) = Arrow::new(layout, row) else { continue };
-        let n = if audience.contains(&row.node) { "2" } else { "1" };
-        let label = Label::new(words::format(frame.options.lang, "traitor.pill.hears.short", &[("n", n)]), 12.0, Role::Ink);
-        let places = [-20.0, -25.0, 25.0].map(|down| (arrow.label.by(0.0, down), Anchor::Middle));
+        let label = Label::new(frame.numbered("face", 1 + u64::from(audience.contains(&row.node))), 12.0, Role::Ink);
+        let places = [-20.0, -26.0, 26.0].map(|down| (arrow.label.by(0.0, down), Anchor::Middle));
         sheet.label(&label, &places);
     }
 }

@@ -137,7 +137,7 @@ fn draw_votes(sheet: &mut Sheet, frame: &Frame<'_>, votes: &Votes, line: Area) {
         width: step * count as f64,
         height: 2.0 * half,
     };
-    if step < 10.0 {
+    if step < 10.0 || (step < 22.0 && places > 7) {
         // Many votes become one bar.
         sheet.push(rounded(span(0, places), 2.0).filled(Role::Line).faded(0.2));
         let mut first = 0;
@@ -152,12 +152,7 @@ fn draw_votes(sheet: &mut Sheet, frame: &Frame<'_>, votes: &Votes, line: Area) {
         match votes.cast.get(n) {
             Some(&(voter, request)) => {
                 let name = frame.name(voter);
-                chips::draw_small(
-                    sheet,
-                    place,
-                    chips::hue(request),
-                    [format!("{name}: {}", chips::label(request)), name, voter.0.to_string()],
-                );
+                chips::draw_small(sheet, place, chips::hue(request), [format!("{name}: {}", chips::label(request)), name]);
             }
             None => chips::draw(sheet, place, Role::Line, Fill::Dashed, None),
         }

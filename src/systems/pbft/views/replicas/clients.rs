@@ -15,6 +15,7 @@ use crate::systems::pbft::core::shared::signature::Digest;
 use crate::systems::pbft::show;
 use crate::systems::pbft::views::chips::{self, Fill, LETTERED};
 use crate::systems::pbft::views::frame::Frame;
+use crate::systems::replicated::kv::KvResult;
 use crate::words;
 
 pub(super) fn draw(sheet: &mut Sheet, frame: &Frame<'_>, story: &Story<'_>, layout: &Layout) {
@@ -26,7 +27,8 @@ pub(super) fn draw(sheet: &mut Sheet, frame: &Frame<'_>, story: &Story<'_>, layo
     for (client, tile) in (0..).zip(&layout.clients) {
         let node = NodeId(frame.config.group.replicas + client);
         let (object, operation) = (Selectable::Node(node), frame.run.latest_operations(node).pop());
-        let (role, width) = frame.actors.highlight(|| object.id()).unwrap_or((Role::Line, 0.7));
+        let plain = if is_deceived(frame, operation.as_ref()) { (Role::Violated, 2.0) } else { (Role::Line, 0.7) };
+        let (role, width) = frame.actors.highlight(|| object.id()).unwrap_or(plain);
         let outline = rounded(*tile, 6.0).stroked(role, width, if frame.is_down(node) { Dash::Dashed } else { Dash::Solid });
         sheet.push(frame.actors.named(outline, object, || {
             let label = words::node_label(frame.options.lang, &frame.nodes[node.index()], &frame.actors.names);
@@ -73,6 +75,13 @@ fn draw_content(
     }
 }
 
+/// Whether an operation's result is the evidence of a false reply.
+fn is_deceived(frame: &Frame<'_>, operation: Option<&OperationView>) -> bool {
+    let Some(operation) = operation.filter(|it| it.returned_us.is_some() && frame.run.fallen() > 0) else { return false };
+    let evidence = frame.run.verdicts().into_iter().find(|it| it.property == "true-replies").and_then(|it| it.witness);
+    evidence.is_some_and(|it| Some(it.at_us) == operation.returned_us && it.nodes.contains(&operation.client))
+}
+
 /// Whether a replica has received a request. A traitor's two faces count as one replica.
 fn holds(frame: &Frame<'_>, replica: NodeId, id: RequestId) -> bool {
     let mut services = frame.world.faces(replica).filter_map(|face| Some(&face.replica()?.service));
@@ -85,11 +94,15 @@ fn remarks(frame: &Frame<'_>, story: &Story<'_>, node: NodeId, operation: Option
     let mut texts = match (&frame.world.core(node).kind, operation) {
         _ if frame.is_down(node) => vec![words::status(lang, frame.nodes[node.index()].status).to_owned()],
         (NodeKind::Client(client), _) if !client.replies.is_empty() => replies(frame, &client.replies),
+        (_, Some(it)) if is_deceived(frame, operation) => {
+            let result = words::stage::outcome(lang, frame.run, it);
+            vec![frame.say("false-result", &[("result", &result)]), result]
+        }
         (_, Some(operation)) => vec![words::stage::outcome(lang, frame.run, operation)],
         (_, None) => vec![frame.word("no-request")],
     };
     if let Some(audience) = frame.second_audience(story.speaker) {
-        let face = words::format(lang, "traitor.pill.hears.short", &[("n", if audience.contains(&node) { "2" } else { "1" })]);
+        let face = frame.numbered("face", 1 + u64::from(audience.contains(&node)));
         texts.insert(0, format!("{face}, {}", texts[0]));
     }
     texts
@@ -102,6 +115,8 @@ fn replies(frame: &Frame<'_>, replies: &[(NodeId, Reply)]) -> Vec<String> {
     let (n, all) = (equal.unwrap_or(0).to_string(), needed.to_string());
     let [long, short] = ["replies", "count"].map(|key| frame.say(key, &[("n", &n), ("all", &all)]));
     let each = |(from, reply): &(NodeId, Reply)| format!("{}: {}", frame.name(*from), show::reply_claim(reply).label);
-    let listed = (replies.len() <= 3).then(|| format!("{} ({short})", replies.iter().map(each).collect::<Vec<_>>().join(", ")));
+    let has_values = replies.iter().any(|(_, reply)| matches!(reply.result, KvResult::Value(Some(_))));
+    let listed = (has_values && replies.len() <= 3)
+        .then(|| format!("{} ({short})", replies.iter().map(each).collect::<Vec<_>>().join(", ")));
     listed.into_iter().chain([long, short]).collect()
 }

@@ -18,7 +18,10 @@ impl<'a> Dispute<'a> {
     pub(super) fn new(frame: &Frame<'a>) -> Option<Dispute<'a>> {
         let number = frame.checks.chronicle.disputed?;
         let mut decisions = frame.checks.chronicle.executed(number);
-        Some(Dispute { number, decisions: [decisions.next()?, decisions.next()?] })
+        let (one, other) = (decisions.next()?, decisions.next()?);
+        // The lines are in the order of the replicas' cards.
+        let is_in_order = one.executed_by.iter().next() <= other.executed_by.iter().next();
+        Some(Dispute { number, decisions: if is_in_order { [one, other] } else { [other, one] } })
     }
 
     /// The replicas whose COMMITs are in both sets.
@@ -52,8 +55,7 @@ impl<'a> Dispute<'a> {
     }
 
     pub(super) fn sentences(&self, frame: &Frame<'_>) -> Vec<String> {
-        let quorum =
-            |it: &Decision| format!("{} ({}: {})", Dispute::executed(frame, it), "COMMIT", frame.list(it.commits.signers()));
+        let quorum = |it: &Decision| format!("{} (COMMIT: {})", Dispute::executed(frame, it), frame.list(it.commits.signers()));
         [frame.numbered("dispute", self.number)]
             .into_iter()
             .chain(self.decisions.map(quorum))
@@ -103,7 +105,7 @@ impl<'a> Dispute<'a> {
         let places = if has_captions { area } else { area.split_left(82.0).1 };
         let step = (places.width / f64::from(frame.config.group.replicas)).min(104.0);
         let (upper, lower) = area.split_top(area.height / 2.0);
-        let half = if has_captions { (upper.height * 0.24).min(22.0) } else { (upper.height * 0.43).min(14.0) };
+        let half = if has_captions { ((upper.height - 33.0) / 2.0).min(22.0) } else { (upper.height * 0.43).min(14.0) };
         let gap = if has_captions { 7.0 } else { upper.height / 2.0 - half };
         let place = |node: NodeId, down: f64| {
             let center = Point::new(places.left + step * (f64::from(node.0) + 0.5), lower.top + down * (half + gap));
@@ -127,7 +129,7 @@ impl<'a> Dispute<'a> {
                 true => (
                     frame.say("dispute.commits", &[("executed", &Dispute::executed(frame, decision))]),
                     area.width,
-                    2.0 * half + gap + 18.0,
+                    2.0 * half + gap + 16.0,
                 ),
                 false => (format!("COMMIT {request}"), 80.0, half + gap),
             };

@@ -111,7 +111,7 @@ impl Layout {
 
     fn narrow(frame: &Frame<'_>, story: &Story<'_>, stage: Area) -> Layout {
         let (head, below) = stage.split_top((stage.height * 0.19).clamp(30.0, 92.0));
-        let radius = (head.height / 2.0 - 6.0).min(36.0);
+        let radius = (head.height / 2.0 - 7.0).min(36.0);
         let speaker = Placement { center: head.corner().by(radius.max(26.0) + 6.0, radius + 2.0), radius };
         let (clients_heading, clients) = head.split_left(speaker.center.x - head.left + radius.max(26.0) + 22.0).1.split_top(0.0);
         let panel = story.dispute.as_ref().map(|_| Panel::Dispute).or(story.change.as_ref().map(|_| Panel::ViewChange));
@@ -121,11 +121,13 @@ impl Layout {
         let mut rows = rows(frame, story, body, (stage.width * 0.17).clamp(58.0, 96.0), (stage.width * 0.06).min(34.0));
         let bend = Point::new(stage.left + 4.0, head.bottom() + 8.0);
         rows.iter_mut().filter_map(|row| row.origin.as_mut()).for_each(|origin| *origin = bend);
-        let has_arrows = rows.iter().any(|row| row.origin.is_some());
+        let last = rows.last().filter(|row| row.origin.is_some());
+        let trunk =
+            last.map(|row| vec![speaker.center, Point::new(bend.x, speaker.center.y), Point::new(bend.x, row.disc.center.y)]);
         Layout {
             is_wide: false,
             speaker,
-            trunk: if has_arrows { vec![speaker.center, Point::new(bend.x, speaker.center.y), bend] } else { Vec::new() },
+            trunk: trunk.unwrap_or_default(),
             clients_heading,
             clients: client_tiles(frame, clients),
             heading: above_cards(heading, &rows),
@@ -150,7 +152,7 @@ fn wide_panel(frame: &Frame<'_>, story: &Story<'_>, room: Area, rows: usize) -> 
     let (panel, height) = match () {
         () if story.dispute.is_some() => (Panel::Dispute, 340.0),
         () if has_turn && room.width >= FORM.0 && room.height >= FORM.1 => (Panel::Turn, 145.0 + 65.0 * rows.max(3) as f64),
-        () if story.change.is_some() => (Panel::ViewChange, 420.0),
+        () if story.change.is_some() => (Panel::ViewChange, 340.0),
         () if frame.world.is_traitor(story.speaker) && TABLE_HEAD + ROW_MIN * rows as f64 <= room.height => {
             (Panel::Told, 145.0 + 65.0 * rows as f64)
         }
@@ -179,11 +181,10 @@ fn rows(frame: &Frame<'_>, story: &Story<'_>, body: Area, gap: f64, radius_max: 
     others.into_iter().zip(cells).map(row).collect()
 }
 
+/// Above tiles, the heading stays clear of the speaker's pill.
 fn above_cards(heading: Area, rows: &[Row]) -> Area {
-    let left = rows
-        .first()
-        .map_or(heading.left, |row| if row.origin.is_some() { row.card.left } else { row.disc.center.x - row.disc.radius });
-    heading.split_left(left - heading.left).1
+    let card = rows.first().filter(|row| row.origin.is_some()).map(|row| row.card.left - heading.left);
+    heading.split_left(card.unwrap_or(80.0)).1
 }
 
 fn client_tiles(frame: &Frame<'_>, area: Area) -> Vec<Area> {

@@ -15,25 +15,33 @@ use crate::systems::pbft::views::frame::Frame;
 /// The greatest number of messages that are drawn in full. More become dots.
 const GLYPHS_MAX: usize = 60;
 
-pub(super) fn draw(sheet: &mut Sheet, frame: &Frame<'_>, story: &Story<'_>, layout: &Layout) {
+/// The words for a message, with its color and place.
+pub(super) type Caption = (String, Role, Point);
+
+pub(super) fn draw(sheet: &mut Sheet, frame: &Frame<'_>, story: &Story<'_>, layout: &Layout) -> Vec<Caption> {
     let kernel = frame.world.kernel();
     if kernel.flights().nth(GLYPHS_MAX).is_some() {
-        return draw_dots(sheet, frame, story, layout);
+        draw_dots(sheet, frame, story, layout);
+        return Vec::new();
     }
     let half = if layout.is_wide && layout.rows.len() <= 6 { 7.0 } else { 5.0 };
-    let mut labels: Vec<(String, Role, Point)> = Vec::new();
+    let mut captions = Vec::new();
     for message in frame.run.messages() {
         let request = kernel.find(message.id).and_then(|slot| frame.world.payload(slot)).and_then(request);
         let at = place(frame, story, layout, (message.from, message.to), frame.actors.way(&message));
         let hue = request.map_or(Role::Muted, chips::hue);
         frame.actors.draw_message(sheet, &message, at, half, hue);
         let name = frame.actors.names.messages[usize::from(message.kind)].name;
-        labels.push((request.map_or(name.to_owned(), |request| format!("{name} {}", chips::label(request))), hue, at));
+        captions.push((request.map_or(name.to_owned(), |request| format!("{name} {}", chips::label(request))), hue, at));
     }
-    // Messages that say the same share one label.
+    captions
+}
+
+/// Messages that say the same share one label.
+pub(super) fn label(sheet: &mut Sheet, captions: &[Caption]) {
     let mut written: Vec<&str> = Vec::new();
-    for (text, hue, at) in &labels {
-        let room = half + 5.0;
+    for (text, hue, at) in captions {
+        let room = 12.0;
         let beside = [(at.by(-room, 0.0), Anchor::End), (at.by(room, 0.0), Anchor::Start)];
         let places = [beside, [-1.0, 1.0].map(|down| (at.by(0.0, down * (room + 5.0)), Anchor::Middle))].concat();
         if !written.contains(&text.as_str()) && sheet.label(&Label::new(text, 12.0, *hue).bold(), &places).is_some() {
@@ -53,7 +61,7 @@ fn draw_dots(sheet: &mut Sheet, frame: &Frame<'_>, story: &Story<'_>, layout: &L
             None => groups.push((hue, vec![at])),
         }
     }
-    groups.into_iter().for_each(|(hue, dots)| sheet.push(Shape::dots(dots, 1.5).filled(hue).faded(0.7)));
+    groups.into_iter().for_each(|(hue, dots)| sheet.push(Shape::dots(dots, 1.5).filled(hue).faded(0.5)));
 }
 
 /// The request that a message is about.
@@ -72,7 +80,8 @@ fn place(frame: &Frame<'_>, story: &Story<'_>, layout: &Layout, (from, to): (Nod
         return arrow.at(part);
     }
     if let Some(arrow) = arrow(to, from) {
-        return arrow.at(1.0 - part).by(0.0, 9.0);
+        // An answer runs beside the arrow, so that it is not taken for a message of the speaker.
+        return arrow.at(1.0 - part).by(if layout.is_wide { 10.0 } else { 8.0 }, (layout.disc(from).radius * 0.7).min(34.0));
     }
     let ((start, leaves), (end, arrives)) = (port(frame, story, layout, from, to), port(frame, story, layout, to, from));
     // The two directions between two replicas bulge differently, so that their messages do not meet.

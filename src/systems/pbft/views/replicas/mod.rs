@@ -37,6 +37,8 @@ fn draw(input: &ViewInput<'_>) -> Scene {
 
     nodes::draw_sides(&mut sheet, &frame, &story, &layout);
     arrows::draw(&mut sheet, &frame, &story, &layout);
+    let captions = messages::draw(&mut sheet, &frame, &story, &layout);
+    arrows::draw_labels(&mut sheet, &frame, &story, &layout);
     draw_panel(&mut sheet, &frame, &story, &layout);
     draw_heading(&mut sheet, &frame, &story, layout.heading);
     for row in &layout.rows {
@@ -46,7 +48,7 @@ fn draw(input: &ViewInput<'_>) -> Scene {
     clients::draw(&mut sheet, &frame, &story, &layout);
     arrows::label_faces(&mut sheet, &frame, &story, &layout);
     nodes::label_sides(&mut sheet, &frame, &story, &layout);
-    messages::draw(&mut sheet, &frame, &story, &layout);
+    messages::label(&mut sheet, &captions);
 
     sheet.finish(if input.options.naming == Naming::Full { summary(&frame, &story) } else { String::new() })
 }

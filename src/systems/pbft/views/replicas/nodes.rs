@@ -78,18 +78,19 @@ fn role(frame: &Frame<'_>, standing: &Standing<'_>) -> String {
 
 /// The speaker on a narrow stage has no room for its role in the disc, so its pill shows that.
 fn draw_pill(sheet: &mut Sheet, frame: &Frame<'_>, standing: &Standing<'_>, place: Placement, is_narrow: bool) {
-    let (node, lang) = (standing.node, frame.options.lang);
+    let node = standing.node;
     let is_plain = frame.is_down(node) || asked_view(frame, standing).is_some();
     let (text, role) = match standing.request {
         _ if frame.is_down(node) => (state(frame, standing), Role::Muted),
-        _ if frame.second_audience(node).is_some() => (words::word(lang, "traitor.pill.split.short").to_owned(), Role::Ink),
+        _ if frame.second_audience(node).is_some() && place.radius >= Placement::TITLED => (frame.word("faces"), Role::Ink),
         _ if frame.world.is_traitor(node) => (state(frame, standing), Role::Ink),
         _ if is_narrow && place.radius < Placement::TITLED => (role(frame, standing), Role::Ink),
         Some(request) if !is_plain => (short_state(frame, standing), chips::hue(request)),
         _ if standing.stage == Stage::Empty && !is_plain && standing.replica.is_some() => return,
+        _ if place.radius >= 42.0 => (state(frame, standing), Role::Ink),
         _ => (short_state(frame, standing), Role::Ink),
     };
-    let at = place.center.by(0.0, place.radius + if place.radius < Placement::TITLED { 1.0 } else { -2.0 });
+    let at = place.center.by(0.0, place.radius + if place.radius < Placement::TITLED { 5.0 } else { -2.0 });
     chips::draw_pill(sheet, &text, at, role, (2.0 * place.radius + 42.0).min(2.0 * at.x - 2.0));
 }
 

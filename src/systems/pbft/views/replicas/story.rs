@@ -8,6 +8,9 @@ use crate::systems::pbft::core::replica::Replica;
 use crate::systems::pbft::views::frame::Frame;
 use crate::systems::pbft::views::standing::{Stage, Standing};
 
+/// The greatest number of replicas among which a traitor takes an honest primary's place in the picture.
+const FEW: u16 = 13;
+
 pub(super) struct Story<'a> {
     /// The latest view that an honest replica has entered.
     pub(super) view: u64,
@@ -39,12 +42,13 @@ impl<'a> Story<'a> {
     }
 }
 
-/// The traitor whose turn it is, else one that the viewer plays, else any traitor, else the primary.
+/// The traitor whose turn it is, else one that the viewer plays, else a traitor among a few replicas, else the primary.
 fn speaker(frame: &Frame<'_>, primary: NodeId) -> NodeId {
     let traitors = || frame.config.group.ids().filter(|node| frame.world.is_traitor(*node));
     let has_turn = |node: &NodeId| frame.world.traitor(*node).is_some_and(|traitor| !traitor.drafts.is_empty());
     let played = traitors().find(has_turn).or_else(|| traitors().find(|node| frame.is_you(*node)));
-    played.or_else(|| traitors().find(|node| *node == primary)).or_else(|| traitors().next()).unwrap_or(primary)
+    let shown = traitors().next().filter(|_| frame.config.group.replicas <= FEW && !frame.world.is_traitor(primary));
+    played.or(shown).unwrap_or(primary)
 }
 
 /// The first unfinished number for which honest replicas hold different requests, else the oldest unfinished one, else the last.

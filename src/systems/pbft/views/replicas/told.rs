@@ -97,9 +97,13 @@ pub(super) fn draw_table(sheet: &mut Sheet, frame: &Frame<'_>, story: &Story<'_>
     if step < 18.0 {
         return;
     }
-    let column = (inner.width - 40.0) / 3.0;
+    // A primary sends no PREPARE, and a backup no PRE-PREPARE.
+    let idle = if frame.config.primary(story.view) == story.speaker { Kind::Prepare } else { Kind::PrePrepare };
+    let is_used = |kind: Kind| kind != idle || origins.iter().any(|(node, _)| in_phase(frame, story, *node, kind).is_some());
+    let phases: Vec<_> = PHASES.into_iter().filter(|(kind, _)| is_used(*kind)).collect();
+    let column = (inner.width - 40.0) / phases.len() as f64;
     let x = |n: usize| inner.left + 40.0 + column * (n as f64 + 0.5);
-    for (n, (_, name)) in PHASES.iter().enumerate() {
+    for (n, (_, name)) in phases.iter().enumerate() {
         sheet.write(&Label::new(*name, 12.0, Role::Muted), Point::new(x(n), area.top + TABLE_HEAD - 12.0), Anchor::Middle);
     }
     for (node, Point { y, .. }) in origins {
@@ -108,7 +112,7 @@ pub(super) fn draw_table(sheet: &mut Sheet, frame: &Frame<'_>, story: &Story<'_>
             Point::new(inner.left, y),
             Anchor::Start,
         );
-        for (n, (kind, _)) in PHASES.iter().enumerate() {
+        for (n, (kind, _)) in phases.iter().enumerate() {
             let cell = Area::around(Point::new(x(n), y), column / 2.0 - 5.0, (step * 0.42).min(20.0));
             match in_phase(frame, story, node, *kind) {
                 Some(Told::Request(request)) => {

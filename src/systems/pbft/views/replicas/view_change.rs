@@ -2,13 +2,15 @@
 
 use crate::base::NodeId;
 use crate::drawing::geometry::{Area, Point};
-use crate::drawing::lanes::{Label, Sheet, fitting};
-use crate::drawing::scene::{Anchor, Role, Shape};
+use crate::drawing::lanes::{Label, Sheet, fitting, rounded};
+use crate::drawing::scene::{Anchor, Dash, Role, Shape};
+use crate::drawing::text::wrap;
 use crate::systems::pbft::core::proofs::{NewView, ViewChange, newest_checkpoint};
 use crate::systems::pbft::core::replica::Replica;
 use crate::systems::pbft::core::shared::signature::Statement;
 use crate::systems::pbft::views::chips::{self, Fill};
 use crate::systems::pbft::views::frame::Frame;
+use crate::words;
 use std::sync::Arc;
 
 pub(super) struct Change<'a> {
@@ -71,7 +73,7 @@ impl<'a> Change<'a> {
 
     pub(super) fn sentences(&self, frame: &Frame<'_>) -> Vec<String> {
         let listed = |statements: Vec<Statement>| {
-            let each = |it: &Statement| frame.about("change.entry", NodeId(0), Some(it.digest), it.number);
+            let each = |it: &Statement| entry_text(frame, "change.chip.long", it);
             statements.iter().map(each).collect::<Vec<_>>().join(", ")
         };
         let reports = self.reports.iter().map(|report| {
@@ -93,7 +95,9 @@ impl<'a> Change<'a> {
         let (reports, result) = rest.split_top(rest.height - line * if is_large { 1.3 } else { 1.1 });
         let start = |area: Area| Point::new(area.left, area.middle().y);
         sheet.write(&Label::new(self.title(frame), size, Role::Ink).bold().within(inner.width), start(title), Anchor::Start);
-        if reports.height >= 16.0 {
+        if is_large && reports.width / f64::from(frame.config.group.replicas) >= 54.0 {
+            self.draw_report_cards(sheet, frame, reports);
+        } else if reports.height >= 16.0 {
             self.draw_reports(sheet, frame, reports);
         }
         let rule = Shape::line(Point::new(area.left, result.top), Point::new(area.right(), result.top));
@@ -103,6 +107,48 @@ impl<'a> Change<'a> {
             .within(inner.width - if proposals.is_empty() { 0.0 } else { 60.0 });
         sheet.write(&words, start(result), Anchor::Start);
         draw_entries(sheet, frame, &proposals, result.split_left(words.width() + 8.0).1, Fill::Solid);
+    }
+
+    /// The keys of the long and the short words for a report without certificates, or for a missing one.
+    fn remarks(&self, report: Option<(&ViewChange, bool)>) -> [&'static str; 2] {
+        match report {
+            Some((_, true)) => ["change.no-certificate", "change.none"],
+            Some((_, false)) => ["change.sent", "change.sent.short"],
+            None if self.start.is_some() => ["change.unused", "change.missing"],
+            None => ["change.no-report", "change.missing"],
+        }
+    }
+
+    /// Draws a card for each replica, with an arrow down to the result from each report that counts.
+    fn draw_report_cards(&self, sheet: &mut Sheet, frame: &Frame<'a>, area: Area) {
+        let step = area.width / f64::from(frame.config.group.replicas);
+        for node in frame.config.group.ids() {
+            let card = Area { left: area.left + step * f64::from(node.0), width: step - 6.0, height: area.height - 36.0, ..area };
+            let (report, x) = (self.report(frame, node), card.middle().x);
+            let has_arrived = report.is_some_and(|(_, has_arrived)| has_arrived);
+            let (role, dash) = if has_arrived { (Role::Ink, Dash::Solid) } else { (Role::Muted, Dash::Dashed) };
+            sheet.push(rounded(card, 8.0).stroked(Role::Line, 1.0, dash));
+            let (name, content) = card.inset(3.0).split_top(28.0);
+            sheet.write(&Label::new(frame.name(node), 16.0, role).bold(), name.middle(), Anchor::Middle);
+            let held = report.map(|(report, _)| certificates(report)).unwrap_or_default();
+            if held.is_empty() {
+                let wrapped = |key| {
+                    wrap(&frame.word(key), 12.0, content.width, 4)
+                        .into_iter()
+                        .fold(Label::new("", 12.0, role), |all, line| all.line(line, 12.0, role))
+                };
+                let label = fitting(self.remarks(report).map(wrapped), content.width, content.height);
+                label.iter().for_each(|label| sheet.write(label, content.middle(), Anchor::Middle));
+            } else {
+                draw_certificates(sheet, frame, &held, content, if has_arrived { Fill::Solid } else { Fill::Hollow });
+            }
+            if has_arrived {
+                let (hue, tip) =
+                    (held.last().map_or(Role::Muted, |it| chips::hue(it.digest)), Point::new(x, area.bottom() - 3.0));
+                sheet.push(Shape::line(Point::new(x, card.bottom()), tip.by(0.0, -8.0)).outlined(hue, 2.0));
+                sheet.push(Shape::polygon(vec![tip, tip.by(-6.0, -10.0), tip.by(6.0, -10.0)]).filled(hue));
+            }
+        }
     }
 
     /// Draws a line for each replica, in as many columns as it takes.
@@ -132,16 +178,11 @@ impl<'a> Change<'a> {
             let name = Label::new(frame.name(node), size, if report.is_some() { Role::Ink } else { Role::Muted }).bold();
             sheet.write(&name, Point::new(left, cell.middle().y), Anchor::Start);
             let content = cell.split_left(size * if count > 10 { 2.6 } else { 2.1 }).1;
-            let keys = match report {
-                Some((report, _)) if !report.prepared.is_empty() => {
-                    draw_entries(sheet, frame, &certificates(report), content, fill);
-                    continue;
-                }
-                Some(_) if fill == Fill::Solid => ["change.no-certificate", "change.none"],
-                Some(_) => ["change.sent", "change.sent.short"],
-                None if self.start.is_some() => ["change.unused", "change.missing"],
-                None => ["change.no-report", "change.missing"],
-            };
+            if let Some((report, _)) = report.filter(|(report, _)| !report.prepared.is_empty()) {
+                draw_entries(sheet, frame, &certificates(report), content, fill);
+                continue;
+            }
+            let keys = self.remarks(report);
             let role = if fill == Fill::Solid { Role::Ink } else { Role::Muted };
             if let Some(label) = fitting(keys.map(|key| Label::new(frame.word(key), size - 1.0, role)), content.width, height) {
                 sheet.write(&label, Point::new(content.left, cell.middle().y), Anchor::Start);
@@ -154,14 +195,53 @@ fn certificates(report: &ViewChange) -> Vec<Statement> {
     report.prepared.iter().map(|certified| certified.proposal.statement()).collect()
 }
 
+/// Draws the latest certificates below each other, with their views if there is room. An ellipsis replaces earlier ones.
+fn draw_certificates(sheet: &mut Sheet, frame: &Frame<'_>, held: &[Statement], area: Area, fill: Fill) {
+    if let ([entry], true) = (held, area.height >= 90.0 && area.width >= 76.0) {
+        let muted = |text| Label::new(text, 12.0, Role::Muted);
+        let chip = Area::around(area.middle().by(0.0, -8.0), 26.0_f64.max(chips::width(entry.digest, 32.0) / 2.0), 16.0);
+        let below = muted(frame.numbered("change.number", entry.number)).line(
+            words::epoch(frame.options.lang, "pbft", entry.view),
+            12.0,
+            Role::Muted,
+        );
+        sheet.write(&muted(frame.word("change.certificate")), chip.middle().by(0.0, -28.0), Anchor::Middle);
+        chips::draw(sheet, chip, chips::hue(entry.digest), fill, [chips::label(entry.digest)]);
+        return sheet.write(&below, chip.middle().by(0.0, 35.0), Anchor::Middle);
+    }
+    let step = (area.height / held.len() as f64).clamp(20.0, 58.0);
+    let shown = if step * held.len() as f64 <= area.height + 0.5 { held.len() } else { ((area.height - 14.0) / step) as usize };
+    let mut top = area.middle().y - step * shown as f64 / 2.0;
+    if shown < held.len() {
+        top += 7.0;
+        sheet.write(&Label::new("…", 12.0, Role::Muted), Point::new(area.middle().x, top - 8.0), Anchor::Middle);
+    }
+    for entry in &held[held.len() - shown..] {
+        let has_view = step >= 42.0;
+        let chip =
+            Area { left: area.left + 3.0, top, width: area.width - 6.0, height: if has_view { step - 24.0 } else { step - 3.0 } };
+        let texts = ["change.entry", "change.chip"].map(|key| entry_text(frame, key, entry));
+        chips::draw(sheet, chip, chips::hue(entry.digest), fill, texts.into_iter().chain([chips::label(entry.digest)]));
+        if has_view {
+            let view = Label::new(words::epoch(frame.options.lang, "pbft", entry.view), 12.0, Role::Muted).within(area.width);
+            sheet.write(&view, Point::new(area.middle().x, chip.bottom() + 10.0), Anchor::Middle);
+        }
+        top += step;
+    }
+}
+
+fn entry_text(frame: &Frame<'_>, key: &str, entry: &Statement) -> String {
+    frame.say(
+        key,
+        &[("n", &entry.number.to_string()), ("request", &chips::label(entry.digest)), ("view", &entry.view.to_string())],
+    )
+}
+
 /// Draws a chip for each proposal, in the longest wording that fits. If none does, an ellipsis replaces the earliest ones.
 fn draw_entries(sheet: &mut Sheet, frame: &Frame<'_>, entries: &[Statement], area: Area, fill: Fill) {
     let half = (area.height * 0.44).min(15.0);
     let wording = |key: &str| -> Vec<(String, f64)> {
-        let text = |it: &Statement| {
-            frame
-                .say(key, &[("n", &it.number.to_string()), ("request", &chips::label(it.digest)), ("view", &it.view.to_string())])
-        };
+        let text = |it| entry_text(frame, key, it);
         let width = |text: &String| Label::new(text, if half > 12.0 { 13.0 } else { 12.0 }, Role::Ink).bold().width() + 10.0;
         entries.iter().map(text).map(|text| (text.clone(), width(&text))).collect()
     };

@@ -24,11 +24,17 @@ impl Votes {
         let mut votes = Votes { name, cast: Vec::new(), needed: needed.unwrap_or(quorum) };
         let Some((replica, slot)) = standing.replica.zip(standing.slot) else { return votes };
         let (proposed, voters) = (slot.proposal.as_ref().map(|it| it.statement()), replica.voters(slot, kind));
-        // A certificate outlasts the votes of its view, and a peer can send a decision whose votes the replica never got.
-        let kept = match kind {
-            Kind::Prepare => slot.prepared.as_ref().filter(|_| proposed.is_none() && standing.stage != Stage::Empty),
-            _ => slot.decision.as_ref().filter(|it| proposed != Some(it.proposal.statement()) || voters.count() < votes.needed),
-        };
+        // A certificate shows the votes on which the replica acted. It gives way to the votes of a later view for its request,
+        // and to those that a broken rule has counted in addition.
+        let held = if kind == Kind::Prepare { slot.prepared.as_ref() } else { slot.decision.as_ref() };
+        let kept = held.filter(|held| match proposed {
+            None => standing.stage != Stage::Empty,
+            Some(proposed) if proposed == held.proposal.statement() => held.votes.signers().count() >= votes.needed,
+            Some(proposed) => {
+                let held = held.proposal.statement();
+                kind == Kind::Commit && (held.digest != proposed.digest || held.view > proposed.view)
+            }
+        });
         if let Some(kept) = kept {
             let primary =
                 if kind == Kind::Prepare { Signers::only(kept.proposal.signature.signer()) } else { Signers::default() };
