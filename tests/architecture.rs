@@ -232,7 +232,7 @@ fn pages_ask_no_other_site_and_evaluate_nothing() {
 }
 
 /// Roles of some system that are words of the page, too.
-const EVERYDAY: [&str; 5] = ["away", "client", "full", "node", "server"];
+const EVERYDAY: [&str; 6] = ["away", "client", "full", "node", "primary", "server"];
 
 /// What belongs to a system: its id, its own views, the roles of its nodes, and its events, as far as their names are no single word.
 fn names_of_systems() -> BTreeSet<&'static str> {

@@ -49,6 +49,9 @@ pub static SYSTEMS: &[&Entry] = &[
     &hotstuff::ENTRY,
 ];
 
+/// The scenarios in another catalog section than their system's: pairs of a scenario's id and that section's id.
+const SHELVED_ELSEWHERE: &[(&str, &str)] = &[("raft/two-faced-server", "byzantine")];
+
 /// A system's entry in the registry.
 #[derive(Debug)]
 pub struct Entry {
@@ -79,8 +82,6 @@ pub struct Entry {
     pub controls: controls::Controls,
     /// The catalog section that lists its scenarios.
     pub shelf: Category,
-    /// The scenarios that another section lists: pairs of a scenario's id and that section's id.
-    pub shelved_elsewhere: &'static [(&'static str, &'static str)],
     /// The scenario whose nodes, settings, network and pace an empty cluster starts with.
     pub template: &'static str,
     /// The request form's default verb. If the run does not support it, the form uses the first supported verb.
@@ -111,7 +112,6 @@ impl Entry {
             views: &[],
             controls: controls::Controls::NONE,
             shelf: Category { id, broken_rules: true },
-            shelved_elsewhere: &[],
             template: "",
             usual_verb: "",
             numbers: &[],
@@ -120,7 +120,7 @@ impl Entry {
 
     /// The catalog section that lists one of its scenarios.
     pub fn shelf_of(&self, scenario: &str) -> Category {
-        let other = self.shelved_elsewhere.iter().find(|(id, _)| *id == scenario);
+        let other = SHELVED_ELSEWHERE.iter().find(|(id, _)| *id == scenario);
         other.map_or(self.shelf, |(_, id)| Category { id, ..self.shelf })
     }
 

@@ -62,7 +62,7 @@ fn no_system_breaks_a_promise_under_the_nemesis() {
     }
     if seeds >= SEEDS && tallies.len() == systems().len() {
         let fired = |kind: &FaultKind| tallies.iter().any(|tally| tally.coverage.fired.of(*kind) > 0);
-        let never = FaultKind::ALL.iter().filter(|kind| is_drawn(kind) && !fired(kind));
+        let never = FaultKind::ALL.iter().filter(|kind| !BY_HAND.contains(kind) && !fired(kind));
         wrong.extend(never.map(|kind| format!("this fault never fired: {}", kind.name())));
     }
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
@@ -252,16 +252,11 @@ fn report(seeds: u64, tallies: &[Tally]) {
     lines.push(line("events", &|tally| tally.events.to_string()));
     lines.push(line("operations acknowledged", &|tally| tally.acknowledged.to_string()));
     lines.push(line("violations with an excuse", &|tally| tally.excused.to_string()));
-    let faults = FaultKind::ALL.into_iter().filter(is_drawn);
+    let faults = FaultKind::ALL.into_iter().filter(|kind| !BY_HAND.contains(kind));
     lines.extend(faults.map(|kind| line(kind.name(), &|tally| tally.coverage.fired.of(kind).to_string())));
     let text = lines.join("\n");
     println!("{text}");
     let _ = std::fs::write(concat!(env!("CARGO_TARGET_TMPDIR"), "/nemesis.txt"), text + "\n");
-}
-
-/// Whether this swarm draws a fault. Traitors have a swarm of their own, in `traitors.rs`.
-fn is_drawn(kind: &FaultKind) -> bool {
-    !BY_HAND.contains(kind) && !matches!(kind, FaultKind::Lie | FaultKind::Silence | FaultKind::SecondFace)
 }
 
 /// Faults that need a hand: `tests/faults.rs` fires them one by one, and sees what they do.

@@ -9,6 +9,7 @@ use netsplit::contract::inspect::{Fill, NodeStatus, NodeView, SystemInfo};
 use netsplit::contract::run::Run;
 use netsplit::contract::verdict::Status;
 use netsplit::sim::fault_counts::FaultCounts;
+use netsplit::sim::plan::Action;
 use netsplit::sim::trace::{Event, EventKind, Sink};
 use netsplit::systems::open;
 use std::collections::{BTreeMap, BTreeSet};
@@ -166,7 +167,9 @@ impl Watch {
             _ => {}
         }
         let status = run.status(node);
-        if !matches!(status, Some(NodeStatus::Crashed | NodeStatus::Halted)) {
+        // A node can turn traitor while it is down.
+        let is_treason = event.kind == EventKind::Acted && Action::KEYS[event.detail as usize] == "world.traitor";
+        if is_treason || !matches!(status, Some(NodeStatus::Crashed | NodeStatus::Halted)) {
             return;
         }
         let view = view();

@@ -80,12 +80,25 @@ fn faults(plan: &Plan, draws: &mut Sequence) -> Vec<PlannedAction> {
         };
         faults.extend([planned(at_us, begin), planned(CALM_US.min(at_us + draws.range(1, longest_us)), end)]);
     }
+    // The proposals, votes or timeouts of one replica are lost, so that some replicas get a phase further than others.
+    for _ in 0..*draws.pick(&[0, 4, 20]).expect("three") {
+        let from = vec![NodeId(draws.range(0, u64::from(plan.cluster.servers) - 1) as u16)];
+        let select = Selector { from, kind: Some(draws.range(1, 4) as u8), ..Selector::default() };
+        let lose = |ppm| {
+            Action::Channel(ChannelRule {
+                select: select.clone(),
+                set: ChannelPatch { loss_ppm: Some(ppm), ..ChannelPatch::default() },
+            })
+        };
+        let at_us = draws.range(0, CALM_US - MS);
+        faults.extend([planned(at_us, lose(1_000_000)), planned(CALM_US.min(at_us + draws.range(1, 400 * MS)), lose(0))]);
+    }
     faults.push(planned(CALM_US, Action::ResetChannels));
     faults
 }
 
-/// The acts of f + `extra` traitors, who are often the first leaders. Each changes its conduct up to three times
-/// before `end_us`. A system without lies of its own does not tolerate traitors, and gets none.
+/// The acts of f + `extra` traitors, who are often the first leaders. Some change their conduct
+/// until `end_us`. A system without lies of its own does not tolerate traitors, and gets none.
 pub(crate) fn treason(plan: &Plan, extra: u16, end_us: u64, draws: &mut Sequence) -> Vec<PlannedAction> {
     let Some(lies) = open(plan).expect("the plan opens").lies().filter(|lies| !lies.is_empty()) else { return Vec::new() };
     let lies: Vec<&str> = lies.iter().map(|lie| lie.id).chain([SILENT, TRUTH]).collect();
@@ -97,11 +110,15 @@ pub(crate) fn treason(plan: &Plan, extra: u16, end_us: u64, draws: &mut Sequence
     let tolerated = plan.setting("tolerated").filter(|f| *f > 0).map_or(most, |f| most.min(f as u16));
     let (shared_audience, mut acts) = (some_nodes(plan, draws), Vec::new());
     for node in servers.into_iter().take(usize::from(tolerated + extra)) {
-        for nth in 0..draws.range(1, 4) {
+        let (favorite, changes) = (draws.range(0, 2), *draws.pick(&[0, 0, 3, 3, 100]).expect("five"));
+        for nth in 0..=changes {
             let audience = if draws.chance(500_000) { shared_audience.clone() } else { some_nodes(plan, draws) };
             let audience = audience.into_iter().filter(|other| *other != node).collect();
-            let act = match draws.range(0, 2) {
-                0 => TraitorAct::Behave { lie: (*draws.pick(&lies).expect("a lie")).to_owned(), to: audience },
+            let act = match if draws.chance(800_000) { favorite } else { draws.range(0, 2) } {
+                0 => {
+                    let to = if draws.chance(500_000) { audience } else { Vec::new() };
+                    TraitorAct::Behave { lie: (*draws.pick(&lies).expect("a lie")).to_owned(), to }
+                }
                 1 => TraitorAct::Split(audience),
                 _ => TraitorAct::Write,
             };
@@ -214,7 +231,11 @@ fn up_to_f_traitors_reveal_broken_rules() {
     for info in systems() {
         let is_found = |mutant: &&Mutant| {
             let broken = |seed: u64| Plan { mutants: vec![mutant.id.to_owned()], ..plan(info, seed, 0) };
-            let seed = (0..3_000).find(|seed| Game::of(&broken(*seed)).violated().contains(&mutant.falls));
+            let fails = |mut game: Game| match mutant.falls {
+                "bft-progress" => !game.decides_again(),
+                property => game.violated().contains(&property),
+            };
+            let seed = (0..variable("MAXS", 20_000)).find(|seed| fails(Game::of(&broken(*seed))));
             seed.inspect(|seed| println!("{} {}: seed {seed}", info.id, mutant.id)).is_some()
         };
         let missed: Vec<&str> = info.mutants.iter().filter(|mutant| !is_found(mutant)).map(|mutant| mutant.id).collect();

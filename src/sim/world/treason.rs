@@ -32,11 +32,6 @@ impl<D: Deployment> World<D> {
         [self.core(node)].into_iter().chain(self.second_face(node).map(|second| &second.core))
     }
 
-    /// Whether a node is a traitor that may currently send anything but the truth.
-    pub(crate) fn withholds(&self, node: NodeId) -> bool {
-        self.traitor(node).is_some_and(|traitor| !matches!(traitor.conduct, Conduct::Behave { lie: TRUTH, .. }))
-    }
-
     /// A copy of the world with a node's second face in place of its core, so that the system can describe that face.
     pub(crate) fn showing_second_face(&self, node: NodeId) -> Option<World<D>> {
         let core = self.second_face(node)?.core.clone();

@@ -43,7 +43,6 @@ pub static ENTRY: Entry = Entry {
     words: crate::words::index::raft::TEXTS,
     views: &[log_grid::VIEW],
     shelf: Category { id: "agree", broken_rules: false },
-    shelved_elsewhere: &[("raft/two-faced-server", "byzantine")],
     template: "raft/leader-crash",
     usual_verb: "put",
     numbers: requests::NUMBERS,
