@@ -96,10 +96,11 @@ fn no_system_breaks_a_promise_at_the_edges_of_its_settings() {
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
 }
 
-/// With four runs for each broken rule, at least a quarter of each system's broken rules violate a property.
+/// With four runs for each broken rule, at least a quarter of each system's broken rules violate a property. Most of HotStuff's
+/// need a certain lie at a certain moment, so `traitors.rs` searches for each of them instead.
 #[test]
 fn the_nemesis_finds_broken_rules_of_every_system() {
-    for info in chosen_systems() {
+    for info in chosen_systems().filter(|info| info.id != "hotstuff") {
         let found = Mutex::new(BTreeSet::new());
         swarm(0..info.mutants.len() as u64 * 4, |seed| {
             let mutant = info.mutants[seed as usize % info.mutants.len()];
