@@ -420,6 +420,30 @@ fn in_a_pair_an_act_reaches_the_runs_that_have_traitors() {
 }
 
 #[test]
+fn two_protocols_refuse_one_hand_for_both() {
+    let second = Some(SecondRun { system: Some("hotstuff".to_owned()), ..SecondRun::default() });
+    let mut session = at(20 * MS, Plan { second, ..Plan::new("pbft", 4, 1) });
+    assert!(matches!(session.act(write_by_hand(S1)), Err(Error::Refused(Refusal::NothingToDo("two-protocols")))));
+}
+
+#[test]
+fn a_paused_traitor_sends_no_draft() {
+    let mut session = drafted();
+    play(&mut session, [Action::Pause(S1)], 1);
+    assert!(matches!(session.act(tell(S1, &[])), Err(Error::Refused(Refusal::NothingToDo("handler-paused")))));
+}
+
+#[test]
+fn undoing_an_answer_removes_the_later_answers_too() {
+    let mut session = eventful();
+    let is_answer = |action: &Action| matches!(action, Action::Traitor { act: TraitorAct::Tell(_), .. });
+    let answers = |session: &Session| session.plan().interventions.into_iter().filter(|done| is_answer(&done.action));
+    let (numbers, all) = (answers(&session).map(|done| done.n).collect::<Vec<_>>(), session.plan().interventions.len());
+    session.undo_number(numbers[0]).expect("it is in the script");
+    assert_eq!((numbers.len(), answers(&session).count(), session.plan().interventions.len()), (2, 0, all - 2));
+}
+
+#[test]
 fn resizing_keeps_a_conduct_and_drops_single_messages() {
     let smaller = resized(&eventful().plan(), Cluster { servers: 2, clients: 2 });
     let acts =

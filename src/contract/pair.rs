@@ -19,7 +19,7 @@ use crate::sim::fault_counts::FaultCounts;
 use crate::sim::naming::NodeNames;
 use crate::sim::plan::{Action, Cluster, Cut, Operation, Refusal};
 use crate::sim::trace::{Event, Sink};
-use crate::sim::traitor::Lie;
+use crate::sim::traitor::{Lie, TraitorAct};
 use std::any::Any;
 use std::collections::VecDeque;
 
@@ -187,6 +187,11 @@ impl Run for Pair {
         let simultaneous = self.executed().saturating_sub(self.earlier.iter().sum());
         let renumbered = systems_of(self).action_in_second(action);
         let [first, second] = &mut self.runs;
+        // One answer goes to both runs, so both must send the same kinds of message.
+        let is_ambiguous = first.info().id != second.info().id && first.lies().is_some() && second.lies().is_some();
+        if is_ambiguous && matches!(action, Action::Traitor { act: TraitorAct::Write, .. }) {
+            return Err(Refusal::NothingToDo("two-protocols"));
+        }
         let in_second = action.reaches(RunSide::Second);
         match action.reaches(RunSide::First).then(|| first.act(n, action, sink)) {
             Some(Ok(event)) => {

@@ -4,6 +4,7 @@ use super::changes::changes;
 use super::compile::Compiled;
 use super::lesson::Lesson;
 use super::schema::{self, FixPlan, Scenario};
+use crate::base::NodeId;
 use crate::sim::plan::{Cluster, Plan};
 use crate::sim::resize::resized;
 use serde::{Deserialize, Serialize};
@@ -76,7 +77,8 @@ fn has_same_script(a: &Plan, b: &Plan) -> bool {
 
 /// Like [`has_same_script`], for any number of servers.
 fn has_same_script_at_any_size(original: &Plan, plan: &Plan) -> bool {
-    has_same_script(&resized(original, Cluster { servers: plan.cluster.servers, ..original.cluster }), plan)
+    let cluster = Cluster { servers: plan.cluster.servers, ..original.cluster };
+    cluster.nodes() <= NodeId::MAX_NODES && has_same_script(&resized(original, cluster), plan)
 }
 
 /// Whether two plans differ only in the user's actions, and in the order or spelling of their settings and rules.

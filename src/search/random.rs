@@ -20,6 +20,7 @@ use crate::contract::inspect::Status;
 use crate::sim::nemesis;
 use crate::sim::plan::{Action, Intervention, Moment, Plan};
 use crate::sim::trace::NoTrace;
+use crate::sim::traitor::{Conduct, SILENT, TraitorAct};
 use crate::timeline::player::{Player, Stepped};
 use crate::timeline::session::Session;
 
@@ -256,15 +257,30 @@ impl RandomSearch {
         let redraw = (now, Action::Redraw(seed as u32));
         let mut done: Vec<_> =
             [redraw].into_iter().chain(faults.into_iter().map(|(at_us, action)| (after(at_us), action))).collect();
-        // The user's later requests may be the only workload that the run has.
+        done.splice(1..1, self.behaviors_for_writers(seed).map(|action| (now, action)));
+        // The user's later requests may be the only workload that the run has, and the later traitors its only lies.
+        let stays = |action: &Action| match action {
+            Action::Traitor { act, .. } => matches!(act, TraitorAct::Behave { .. } | TraitorAct::Split(_)),
+            action => matches!(action, Action::Request { .. }),
+        };
         let later = self.plan.interventions.iter().skip(self.past.len());
-        for request in later.filter(|later| matches!(later.action, Action::Request { .. })) {
+        for request in later.filter(|later| stays(&later.action)) {
             let at = after(request.at.at_us);
             done.insert(done.partition_point(|(other, _)| *other <= at), (at, request.action.clone()));
         }
         let first = self.past.iter().map(|done| done.n.saturating_add(1)).max().unwrap_or(0);
         let done = done.into_iter().zip(first..).map(|((at, action), n)| Intervention { at, n, action });
         self.past.iter().cloned().chain(done).collect()
+    }
+
+    /// Nobody answers a traitor's drafts in a trial, so each traitor that the user writes for gets a random behavior.
+    fn behaviors_for_writers(&self, seed: u64) -> impl Iterator<Item = Action> {
+        let (run, mut draws) = (self.start.run(), Sequence::new(seed, Purpose::Search, 2));
+        let lies: Vec<&str> = run.lies().unwrap_or_default().iter().map(|lie| lie.id).chain([SILENT]).collect();
+        run.traitors().into_iter().filter(|traitor| traitor.conduct == Conduct::Write).filter_map(move |traitor| {
+            let act = TraitorAct::Behave { lie: (*draws.pick(&lies)?).to_owned(), to: Vec::new() };
+            Some(Action::Traitor { node: traitor.node, act })
+        })
     }
 
     fn faults(&self, n: u64, seed: u64) -> Vec<(u64, Action)> {

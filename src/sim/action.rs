@@ -123,6 +123,11 @@ pub enum Action {
 }
 
 impl Action {
+    /// The traitor whose draft the action sends, if it sends one.
+    pub(crate) fn teller(&self) -> Option<NodeId> {
+        if let Action::Traitor { node, act: TraitorAct::Tell(_) } = self { Some(*node) } else { None }
+    }
+
     /// Catalog keys of the actions' events, indexed by [`Action::number`].
     pub const KEYS: [&'static str; 21] = [
         "world.crashed",

@@ -546,6 +546,8 @@ pub(super) static TEXTS: &[(&str, &str)] = &[
     ("error.nothing-to-do.not-a-client.hint", "Choose a client."),
     ("error.nothing-to-do.no-draft", "The node has no message waiting to be sent."),
     ("error.nothing-to-do.no-draft.hint", "Write its messages by hand, and play until it sends one."),
+    ("error.nothing-to-do.two-protocols", "The two systems send different messages, so one answer cannot fit both."),
+    ("error.nothing-to-do.two-protocols.hint", "Choose a behavior or two faces, or open one run alone."),
     ("error.nothing-to-do.not-a-receiver", "The waiting message is not addressed to that node."),
     ("error.nothing-to-do.not-a-receiver.hint", "Choose only among its receivers."),
     ("error.nothing-to-do.lie-does-not-apply", "That lie does not apply to the waiting message."),

@@ -2,8 +2,7 @@
 
 use super::Playback;
 use crate::base::EventId;
-use crate::sim::plan::{Action, Intervention};
-use crate::sim::traitor::TraitorAct;
+use crate::sim::plan::Intervention;
 use crate::view::rows::{LieRow, TraitorRow, TurnRow};
 
 impl Playback {
@@ -31,7 +30,7 @@ impl Playback {
 
     /// After an undo, seeks to the first of the removed actions that sent a draft. Any later, the traitor would have been slow.
     pub(super) fn return_to_turn(&mut self, removed: &[Intervention]) {
-        if let Some(told) = removed.iter().find(|done| matches!(done.action, Action::Traitor { act: TraitorAct::Tell(_), .. })) {
+        if let Some(told) = removed.iter().find(|done| done.action.teller().is_some()) {
             self.session.seek_moment_begin(told.at);
         }
     }

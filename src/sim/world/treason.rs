@@ -4,7 +4,7 @@ use super::{Deployment, MessageOf, RecordOf, World};
 use crate::base::{Encoder, EventId, NodeId, Note};
 use crate::node::{Core, Effect, Effects, Input, Message, Slot, TimerName};
 use crate::sim::fault_counts::FaultKind;
-use crate::sim::kernel::{EventPlace, Flight};
+use crate::sim::kernel::{EventPlace, Flight, Process};
 use crate::sim::plan::{Action, Refusal};
 use crate::sim::trace::{Event, EventKind, NoTrace, Sink};
 use crate::sim::traitor::{
@@ -150,6 +150,9 @@ impl<D: Deployment> World<D> {
         sink: &mut (impl Sink + ?Sized),
     ) -> Result<Event, Refusal> {
         let draft = self.traitor(node).and_then(|traitor| traitor.drafts.front()).ok_or(Refusal::NothingToDo("no-draft"))?;
+        if self.process(node) == Process::Paused {
+            return Err(Refusal::NothingToDo("handler-paused"));
+        }
         if told.iter().any(|(to, _)| !draft.receivers.contains(to)) {
             return Err(Refusal::NothingToDo("not-a-receiver"));
         }

@@ -81,7 +81,10 @@ impl Session {
         let planned = self.plan.faults.iter().filter(|fault| is_ahead(fault.at_us)).map(|fault| &fault.action);
         let recorded = self.tree.branch(self.here.branch).script.iter().skip(player.next_intervention());
         let later = recorded.map(|done| &done.action).chain(planned);
-        let settles = |traitor: NodeId, action: &Action| matches!(action, Action::Traitor { node, act } if *node == traitor && *act != TraitorAct::Write);
+        let settles = |traitor: NodeId, action: &Action| match action {
+            Action::Traitor { node, act } => *node == traitor && *act != TraitorAct::Write,
+            action => *action == Action::Crash(traitor),
+        };
         let writers = run.traitors().into_iter().filter(|traitor| traitor.turn.is_some());
         writers.map(|traitor| traitor.node).find(|node| !later.clone().any(|action| settles(*node, action)))
     }

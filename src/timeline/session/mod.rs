@@ -11,7 +11,7 @@ use super::predicate::Predicate;
 use super::steps::{End, Steps};
 use super::trace::Reading;
 use super::watch::Watch;
-use crate::base::{Fingerprint, Level, Note, RunSide};
+use crate::base::{Fingerprint, Level, NodeId, Note, RunSide};
 use crate::contract::mixed::Systems;
 use crate::contract::pair::{Pair, part, systems_of};
 use crate::contract::run::Run;
@@ -628,7 +628,10 @@ impl Session {
         let mut script = branch.script.clone();
         let index = range.start;
         let position = branch.done.get(index).copied();
-        let all: Vec<Intervention> = script.drain(range).collect();
+        let mut all: Vec<Intervention> = script.drain(range).collect();
+        // A traitor answers its drafts in order, so its later answers would go to the wrong messages.
+        let writers: Vec<NodeId> = all.iter().filter_map(|gone| gone.action.teller()).collect();
+        all.extend(script.extract_if(index.., |later| later.action.teller().is_some_and(|node| writers.contains(&node))));
         let missed = |gone: &Intervention| branch.missed.iter().any(|missed| missed.n == gone.n);
         // Each removed intervention was an event, so later ones at the same time have that many fewer events before them.
         let executed: Vec<Moment> = all.iter().filter(|gone| !missed(gone)).map(|gone| gone.at).collect();

@@ -30,6 +30,7 @@ use crate::base::{Encoder, NodeId, Note, WriteId};
 use crate::contract::checker::{Checker, EventsSeen};
 use crate::contract::verdict::Verdict;
 use crate::contract::violation::{FirstViolation, Property, property_table};
+use crate::sim::fault_counts::FaultKind;
 use crate::sim::kernel::Process;
 use crate::sim::plan::Cluster;
 use crate::sim::trace::{Event, EventKind};
@@ -64,7 +65,7 @@ pub struct RaftChecks {
     events_seen: EventsSeen,
     /// How many violations the cores have reported.
     reported: usize,
-    /// The first server that had two faces, and since when, microseconds.
+    /// The first server whose second face has sent a message, and since when, microseconds.
     two_faced: Option<(NodeId, u64)>,
     election_safety: ElectionSafety,
     leader_append_only: LeaderAppendOnly,
@@ -74,6 +75,12 @@ pub struct RaftChecks {
     monotonic_term: MonotonicTerm,
     monotonic_commit: MonotonicIndex,
     monotonic_applied: MonotonicIndex,
+}
+
+/// Whether a second face has spoken, and neither a broken rule nor a lost disk explains a violation as well.
+fn is_only_treason<D: Deployment>(world: &World<D>) -> bool {
+    let fired = world.fault_counts();
+    fired.of(FaultKind::SecondFace) > 0 && fired.of(FaultKind::RestartEmpty) == 0 && world.plan().mutants.is_empty()
 }
 
 impl RaftChecks {
@@ -179,7 +186,7 @@ impl<D: Deployment<Node: RunsRaft>> Checker<D> for RaftChecks {
         if !self.events_seen.advance(world) {
             return;
         }
-        if D::LIES.is_some() && event.is_traitor_act() && self.two_faced.is_none() {
+        if D::LIES.is_some() && self.two_faced.is_none() && is_only_treason(world) {
             let mut servers = (0..self.servers.len() as u16).map(NodeId);
             self.two_faced = servers.find(|node| world.faces(*node).count() > 1).map(|node| (node, event.at_us));
         }
