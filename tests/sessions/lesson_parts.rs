@@ -130,7 +130,7 @@ fn a_switch_of_sizes_renumbers_the_clients_and_keeps_the_steps_of_the_fix() {
         let plan = switched(option, acted.clone());
         assert_eq!(json!(LessonParts::new(Lang::En, &scenario.lesson, &plan))["switches"][0]["chosen"], option);
         assert_eq!((plan.cluster.servers, plan.interventions.len()), (servers, acted.interventions.len()));
-        assert!(open(&plan).is_ok() && !scenario.clone().for_plan(&plan).lesson.is_fix);
+        assert!(opened(&scenario, plan.clone()).goal_reached() && !scenario.clone().for_plan(&plan).lesson.is_fix);
         assert_eq!(switched(1, plan), acted);
         let fixed = switched(option, scenario.lesson.fix.as_ref().expect("a fix").scenario.plan.clone());
         assert!(scenario.clone().for_plan(&fixed).lesson.is_fix);
