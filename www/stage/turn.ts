@@ -120,6 +120,8 @@ class TurnForm extends Part {
     for (const { node, choices } of this.#turn?.receivers ?? [])
       if (choices.some(({ lie, forged }) => forged && lie === chosen.get(node))) chosen.set(node, choices[0]?.lie ?? "");
     this.app.changed("look");
+    this.#draw();
+    this.#reveal();
   }
 
   #send(event: Event, { node }: Turn) {
@@ -172,11 +174,13 @@ class TurnForm extends Part {
     if (!this.#turn || document.querySelector("dialog")) return;
     if (!this.contains(document.activeElement)) this.#back = document.activeElement;
     this.querySelector<HTMLElement>("input:checked")?.focus({ preventScroll: true });
-    if (this.dataset.place === "below") this.#reveal();
+    this.#reveal();
   }
 
   /** Scrolls a phone's page until the form ends above the time bar and the panel, which cover its lower part. */
   #reveal() {
+    if (this.dataset.place !== "below") return;
+    this.parentElement?.scrollTo(0, this.offsetTop);
     const { left, top, bottom } = this.getBoundingClientRect();
     const covers = [...document.querySelectorAll("netsplit-time, netsplit-panel:not([hidden])")].map((each) =>
       each.getBoundingClientRect(),

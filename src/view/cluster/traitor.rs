@@ -40,7 +40,9 @@ pub(super) fn draw_pill(shapes: &mut Vec<Shape>, frame: &Frame<'_>, node: &NodeV
     let half_width = if node.client { placement.client_half_width() } else { placement.radius };
     // On a client or a small node, the pill would cover the name.
     let lift = if node.client || placement.radius < Placement::TITLED { 6.0 } else { 0.0 };
-    let at = placement.center.by(0.0, -placement.radius - lift);
+    let top = placement.center.y - placement.radius;
+    // At the upper edge of the stage, the pill moves down to stay whole.
+    let at = Point::new(placement.center.x, (top - lift).max(10.0).min(top + 4.0));
     let texts = wordings.into_iter().map(|text| Shape::text(at, text, 12.0).bold());
     let Some(text) = texts.into_iter().find(|text| text.area().width <= (half_width * PILL_RADII).max(56.0)) else { return };
     let width = text.area().width + 10.0;
