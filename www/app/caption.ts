@@ -47,7 +47,12 @@ export class Captions {
 
   /** The caption as it is shown at the cursor. */
   get text() {
-    return this.run.waits && !this.current.verdict ? `${t("The run waits for you.")} ${this.#sentence}`.trim() : this.#sentence;
+    return this.run.waits && !this.showsResult ? `${t("The run waits for you.")} ${this.#sentence}`.trim() : this.#sentence;
+  }
+
+  /** Whether the stage shows a violation or a finished lesson. A turn does not cover that until the user plays on. */
+  get showsResult() {
+    return !this.run.asked && (this.current.verdict !== null || (this.run.lab?.goal() ?? false));
   }
 
   get #sentence() {

@@ -60,6 +60,8 @@ export class OpenRun {
   provenance: Provenance | null = null;
   /** Whether the plan has a second run. */
   isPair = false;
+  /** Whether playback has asked the user for the turn at the cursor. */
+  asked = false;
   /** The run of a pair that the Lab's rows describe. */
   focus: Which = "first";
 
@@ -98,6 +100,7 @@ export class OpenRun {
 
   /** The run or the cursor moved. */
   moved() {
+    this.asked = false;
     if (this.kept) this.kept.event = this.need().cursor().event;
     this.#followFocus();
     this.frames.changed("moment");

@@ -58,7 +58,12 @@ export class Time {
     if (tick.paused_by === "goal") this.#watch(null);
     if (tick.paused_by === "step") this.#stepEnded();
     if ((tick.paused_by === "goal" || tick.paused_by === "step") && lab.goal()) this.caption.tellAnswer();
-    else if ((tick.paused_by === "turn" || tick.paused_by === "step") && this.run.waits) this.frames.changed("turn");
+    else if ((isTurn || tick.paused_by === "step") && this.run.waits) this.#askForTurn();
+  }
+
+  #askForTurn() {
+    this.run.asked = true;
+    this.frames.changed("turn", "caption");
   }
 
   /** The caption when no event is due. */
@@ -97,7 +102,7 @@ export class Time {
   }
 
   play() {
-    if (this.run.waits) return this.frames.changed("turn");
+    if (this.run.waits) return this.#askForTurn();
     this.run.need().play();
     this.frames.changed("moment");
   }

@@ -21,8 +21,21 @@ export function conviction(app: App, { verdict, conviction }: Traitor) {
 export const secondFace = ({ second_face }: Traitor) =>
   second_face && html`<h4>${t("Second face")}</h4>${fieldList(second_face.map(({ label, value }) => [label, value]))}`;
 
-/** Selects a traitor and opens its details. */
-export function showConviction(app: App, node: number) {
+const convicted = (app: App) => app.lab?.traitors().filter(({ conviction }) => conviction) ?? [];
+
+/** The label of the button that shows a conviction. Empty if there is none. */
+export function proofLabel(app: App) {
+  const [first, ...others] = convicted(app);
+  if (!first) return "";
+  const n = others.length + 1;
+  return n > 1 ? t("Proof against {n} {n|traitor|traitors}", { n }) : t("Proof that {node} lied", { node: first.name });
+}
+
+/** Inspects the first convicted traitor, or the next one after the selected node. */
+export function showProof(app: App) {
+  const nodes = convicted(app).map(({ node }) => node);
+  const node = nodes.find((node) => node > (app.look.selectedNode ?? -1)) ?? nodes[0];
+  if (node === undefined) return;
   app.look.chooseNone();
   app.look.select(`node:${node}`);
   app.look.openPanel("inspect");

@@ -1,6 +1,7 @@
 /** `<netsplit-actions>`: the toolbar for injecting and repairing faults. */
 
 import { singleKey } from "../app/preferences.ts";
+import { proofLabel, showProof } from "../details/traitor.ts";
 import { openBoard } from "../map/board.ts";
 import { boardsOf } from "../map/switches.ts";
 import type { Board } from "../netsplit.js";
@@ -36,11 +37,13 @@ class Actions extends Part {
     const boards = boardsOf(this.app);
     this.classList.toggle("with-boards", boards.length > 0);
     const byHand = lab?.byHand() ?? null;
-    redraw(this, [hurt, down, boards, byHand, requestLabel(this.app), hasOwnLies(this.app)], () => [
+    const proof = proofLabel(this.app);
+    redraw(this, [hurt, down, boards, byHand, requestLabel(this.app), hasOwnLies(this.app), proof], () => [
       boards.length > 0 ? this.#own(boards) : this.#common(),
       byHand !== null && this.#byHand(byHand),
       hurt && this.#button("heal", t("Heal the network"), () => heal(this.app)),
       down && boards.length === 0 && this.#button("restart", t("Restart…"), (at) => openRestart(this.app, at)),
+      proof !== "" && this.#button("proof", proof, () => showProof(this.app)),
     ]);
     this.#stopAt(this.#buttons.find((button) => button.dataset.key === this.#stop) ?? this.#buttons[0]);
     // Repairing the last fault removes its button, so keep the focus in the toolbar.

@@ -34,17 +34,18 @@ class TurnForm extends Part {
 
   setUp() {
     this.hidden = true;
-    this.on(["open", "moment", "look", "mode", "settings"], () => this.#draw());
+    this.on(["open", "moment", "look", "mode", "settings", "caption"], () => this.#draw());
     this.on(["turn"], () => this.#focus());
   }
 
   #draw() {
-    const { lab, run, look } = this.app;
-    const offered = run.playing || run.busy || look.cut ? null : (lab?.turn() ?? null);
+    const { lab, run, look, caption } = this.app;
+    const yields = look.cut !== null || caption.showsResult;
+    const offered = run.playing || run.busy || yields ? null : (lab?.turn() ?? null);
     // In the past, a different answer starts a branch.
     const turn = offered && (offered.waits || !lab?.cursor().at_end) ? offered : null;
     if (JSON.stringify(turn) !== JSON.stringify(this.#turn)) this.#begin(turn);
-    const keepsRoom = this.#dockedIn === `${run.n} ${look.view}` && !look.cut;
+    const keepsRoom = this.#dockedIn === `${run.n} ${look.view}` && !yields;
     const writer = turn || !keepsRoom ? undefined : lab?.traitors().find(({ conduct }) => conduct === "write");
     const hadFocus = this.contains(document.activeElement);
     render(turn ? this.#form(turn) : writer ? this.#idle(writer.node) : null, this);

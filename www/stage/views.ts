@@ -1,7 +1,7 @@
 /** `<netsplit-views>`: the view tabs, the properties chip and the Details button. */
 
 import { singleKey } from "../app/preferences.ts";
-import { showConviction } from "../details/traitor.ts";
+import { proofLabel } from "../details/traitor.ts";
 import type { RunSummary } from "../netsplit.js";
 import { h, redraw, setText } from "../ui/dom.ts";
 import { verdictIcon } from "../ui/icons.ts";
@@ -31,8 +31,8 @@ class Views extends Part {
   #chip = h("button", { type: "button", class: "chip", onclick: () => this.#openChecks() });
   /** Announces the broken rules, which are otherwise only on the canvas. */
   #broken = h("p", { role: "status", class: "hidden" });
-  /** Leads to the proof against a traitor, and announces it. */
-  #convicted = h("span", { role: "status", class: "convicted" });
+  /** Announces the toolbar's button for the proof against a traitor. */
+  #convicted = h("p", { role: "status", class: "hidden" });
   #details = h(
     "button",
     { type: "button", "aria-expanded": "false", "aria-keyshortcuts": singleKey("d"), onclick: () => this.app.look.togglePanel() },
@@ -43,7 +43,7 @@ class Views extends Part {
     this.append(this.#tabs, h("span", { class: "space" }), this.#broken, this.#convicted, this.#chip, this.#details);
     this.on(["open", "look"], () => this.#drawTabs());
     this.on(["open", "moment"], () => this.#drawChips(), { slow: true });
-    this.on(["open", "moment"], () => this.#drawConvicted(), { slow: true });
+    this.on(["open", "moment"], () => setText(this.#convicted, proofLabel(this.app)), { slow: true });
     this.on(["panel"], () => this.#details.setAttribute("aria-expanded", String(this.app.look.tab !== null)));
   }
 
@@ -88,17 +88,6 @@ class Views extends Part {
     this.#drawTabs();
     document.getElementById(`view-${to}`)?.focus();
     event.preventDefault();
-  }
-
-  #drawConvicted() {
-    const convicted = this.app.lab?.traitors().filter(({ conviction }) => conviction) ?? [];
-    const [first] = convicted;
-    redraw(this.#convicted, [first?.node, first?.name, convicted.length], () => {
-      if (!first) return [];
-      const [node, n] = [first.name, convicted.length];
-      const text = n > 1 ? t("Proof against {n} {n|traitor|traitors}", { n }) : t("Proof that {node} lied", { node });
-      return [h("button", { type: "button", class: "strong", onclick: () => showConviction(this.app, first.node) }, text)];
-    });
   }
 
   #drawChips() {

@@ -4,6 +4,7 @@
 pub(crate) static TEXTS: &[(&str, &str)] = &[
     // In the catalog and in forms
     ("system.hotstuff", "HotStuff"),
+    ("hotstuff.turn.question", "Your turn: what do you tell each replica?"),
     ("hotstuff.asked", "All replicas"),
     ("hotstuff.unanswered", "After a timeout the client sends the request to all replicas."),
     ("hotstuff.epoch.name", "view"),
