@@ -274,3 +274,23 @@ test("the Lab stops for a draft unless the plan sends it, and refuses a bad answ
   assert.deepEqual([seen.isRefused, seen.drafts, seen.none], [true, 1, null]);
   assert.deepEqual([seen.lies[0], seen.lies[1], seen.lies.at(-1)], ["truth", "equivocate", "silent"]);
 });
+
+test("the lesson is played through the form, which lies on the picture's own place for it", async (t) => {
+  const { page } = await lab.visit(t, { path: "#pbft/you-are-the-traitor" });
+  await form(page).waitFor();
+  await drawn(page);
+  assert.ok(!(await isFocused(choice(page, "R1", /^The truth/))), "the reader starts with the story");
+  const [place, box] = [await page.locator("#stage-turn").boundingBox(), await form(page).boundingBox()];
+  for (const side of ["x", "y", "width", "height"]) assert.ok(Math.abs(place[side] - box[side]) <= 1, side);
+
+  const picture = () => page.locator("#stage > canvas").evaluate((canvas) => canvas.toDataURL());
+  const before = await picture();
+  await choice(page, "R3", /^Another request/).check();
+  await until(page, picture, (now) => now !== before);
+  await sendUntil(page, "COMMIT");
+  assert.equal(await page.locator(".steps li.done").count(), 1);
+  await button(page, "Send and continue").click();
+  await until(page, async () => (await read(page, "goal")) && !(await read(page, "cursor")).playing, Boolean);
+  await page.locator(".story-end .testimonies").waitFor();
+  assert.equal(await form(page).count(), 0);
+});

@@ -38,7 +38,7 @@ export class Time {
   /** @param elapsed milliseconds */
   advance(elapsed: number) {
     const lab = this.run.need();
-    const tick = lab.tick(elapsed);
+    const [tick, wasWatched] = [lab.tick(elapsed), this.watched !== null];
     if (tick.moved) this.run.moved();
     this.run.keepPlanIfDue();
     // On a pause, show the event now, because no further frame will.
@@ -58,7 +58,8 @@ export class Time {
     if (tick.paused_by === "goal") this.#watch(null);
     if (tick.paused_by === "step") this.#stepEnded();
     if ((tick.paused_by === "goal" || tick.paused_by === "step") && lab.goal()) this.caption.tellAnswer();
-    else if ((isTurn || tick.paused_by === "step") && this.run.waits) this.#askForTurn();
+    // A run that opens at a turn leaves the focus with its story.
+    else if ((isTurn || tick.paused_by === "step") && (tick.events > 0 || wasWatched) && this.run.waits) this.#askForTurn();
   }
 
   #askForTurn() {

@@ -11,7 +11,7 @@ import { time } from "../ui/words.ts";
 export function conviction(app: App, { verdict, conviction }: Traitor) {
   const card = ({ about, label, hue, receiver, at_us, event_n }: Testimony) => html`
     <button type="button" ?disabled=${event_n === null} @click=${() => event_n !== null && app.time.lookUp(event_n + 1)}>
-      ${label ? html`<b data-hue=${hue ?? nothing}>${label}</b>` : null}
+      ${label ? html`<b class="claimed" data-hue=${hue ?? nothing}>${label}</b>` : null}
       <span>${about}</span>
       <small>${t("Received by {node} at {time}", { node: receiver, time: time(at_us) })}</small>
     </button>`;

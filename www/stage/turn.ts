@@ -51,7 +51,7 @@ class TurnForm extends Part {
     render(turn ? this.#form(turn) : writer ? this.#idle(writer.node) : null, this);
     this.hidden = !turn && !writer;
     if (turn) this.#place();
-    else if (!writer) this.#dockedIn = this.dataset.place = "";
+    else if (!writer) this.#leave();
     if (hadFocus && !this.contains(document.activeElement)) this.#giveFocusBack();
   }
 
@@ -68,7 +68,7 @@ class TurnForm extends Part {
     const forge = html`<button type="button" aria-pressed=${this.#forges} @click=${() => this.#toggleForging()}>${t("Forge…")}</button>`;
     return html`
       <form aria-labelledby="turn-question" aria-describedby="turn-about" @submit=${(event: Event) => this.#send(event, turn)}>
-        <div class="turn-head">
+        <div class="turn-head" @click=${() => this.#reveal()}>
           <h2 id="turn-question">${icon("pause")}${turn.question}</h2>
           <p id="turn-about">${turn.about}${turn.waits ? null : html`. ${t("Any action here starts a new branch.")}`}</p>
         </div>
@@ -155,8 +155,15 @@ class TurnForm extends Part {
       top: top - region.top + (shape?.y ?? 0) * zoom,
       width: (shape?.width ?? 0) * zoom,
       height: shape ? shape.height * zoom : height,
+      "own-height": this.offsetHeight,
     };
     for (const [name, pixels] of Object.entries(box)) this.style.setProperty(`--${name}`, `${Math.round(pixels)}px`);
+  }
+
+  /** A phone's page returns to the story, which the form has scrolled away. */
+  #leave() {
+    if (this.dataset.place === "below") scrollTo(0, 0);
+    this.#dockedIn = this.dataset.place = "";
   }
 
   #shapeIn(stage: Stage) {
@@ -182,12 +189,14 @@ class TurnForm extends Part {
   #reveal() {
     if (this.dataset.place !== "below") return;
     this.parentElement?.scrollTo(0, this.offsetTop);
-    const { left, top, bottom } = this.getBoundingClientRect();
+    const { left, height } = this.getBoundingClientRect();
+    // The form may be stuck above its place, which is below the caption.
+    const top = this.previousElementSibling?.getBoundingClientRect().bottom ?? 0;
     const covers = [...document.querySelectorAll("netsplit-time, netsplit-panel:not([hidden])")].map((each) =>
       each.getBoundingClientRect(),
     );
     const limit = Math.min(innerHeight, ...covers.filter((cover) => cover.left <= left).map((cover) => cover.top));
-    scrollBy(0, Math.min(top, Math.max(0, bottom - limit)));
+    scrollBy(0, Math.min(top, Math.max(0, top + height - limit)));
   }
 
   #giveFocusBack() {
