@@ -340,7 +340,8 @@ export const states = [
     enter: async (page) => {
       await page.getByRole("button", { name: "Send and continue", exact: true }).click();
       await page.locator("#turn-about", { hasText: "COMMIT" }).waitFor();
-      await page.getByRole("button", { name: "Proof that R0 lied", exact: true }).click();
+      // In landscape, the form has taken the toolbar's place.
+      await page.locator("[data-key=proof]").dispatchEvent("click");
       await page.locator("netsplit-inspect .testimonies").waitFor();
     },
     leave: async (page) => {

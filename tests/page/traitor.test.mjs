@@ -61,7 +61,7 @@ test("the primary tells two stories, and its two signed messages convict it", as
   const { page } = visit;
   assert.match(await caption(page), /^The run waits for you\./);
   assert.match(await form(page).innerText(), /From R0: PRE-PREPARE for sequence number 1, view 0/);
-  assert.match((await twin(page)).join("\n"), /R0 is a traitor whose messages you write/);
+  assert.equal((await read(page, "faults"))[0].spoken, "R0 is a traitor whose messages you write.");
   assert.equal(await page.getByRole("button", { name: /^Proof/ }).count(), 0);
   await visit.assertAccessible();
 
@@ -259,7 +259,8 @@ test("the Lab stops for a draft unless the plan sends it, and refuses a bad answ
       for (let frame = 0; frame < 1000 && !paused; frame += 1) paused = lab.tick(16).paused_by;
       return { lab, paused, about: lab.turn()?.about };
     };
-    const [own, planned] = [play([]), play([{ at_us: 20_000, action: traitor({ tell: [] }) }])];
+    const own = play([]);
+    const planned = play([{ at_us: own.lab.cursor().at_us + 5000, action: traitor({ tell: [] }) }]);
     return {
       own: [own.paused, own.about],
       planned: [planned.paused, planned.about],
