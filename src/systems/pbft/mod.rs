@@ -26,7 +26,6 @@ use crate::judge::Model;
 use crate::node::{Message as _, TimerName};
 use crate::sim::plan::Plan;
 use crate::sim::traitor::{Lie, LieKind};
-use crate::systems::controls::Controls;
 use crate::systems::{Category, Entry, live, raft};
 use std::sync::OnceLock;
 
@@ -37,7 +36,6 @@ pub static ENTRY: Entry = Entry {
     says: checks::notes::ALL,
     words: crate::words::index::pbft::TEXTS,
     views: &[views::REPLICAS, views::NUMBERS],
-    controls: Controls { overlay: views::overlay, ..Controls::NONE },
     shelf: Category { id: "byzantine", broken_rules: true },
     template: "pbft/silent-primary",
     usual_verb: "put",

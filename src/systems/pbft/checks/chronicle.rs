@@ -24,8 +24,8 @@ pub(crate) struct Chronicle {
     decisions: Chunked<Vec<Decision>>,
     /// The first number for which different requests were executed.
     pub(crate) disputed: Option<u64>,
-    /// The views after view 0, each with the time at which the first replica entered it.
-    pub(crate) views: Chunked<(u64, u64)>,
+    /// The latest view that a replica has entered.
+    pub(crate) view: u64,
 }
 
 impl Chronicle {
@@ -46,14 +46,8 @@ impl Chronicle {
         }
     }
 
-    pub(super) fn enter(&mut self, view: u64, at_us: u64) {
-        if view > self.latest_view() {
-            self.views.push((view, at_us));
-        }
-    }
-
-    pub(crate) fn latest_view(&self) -> u64 {
-        self.views.last().map_or(0, |(view, _)| *view)
+    pub(super) fn enter(&mut self, view: u64) {
+        self.view = self.view.max(view);
     }
 
     /// The decisions for a number that a replica has executed, earliest first.

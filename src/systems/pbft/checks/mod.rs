@@ -110,7 +110,7 @@ impl Checks {
             match observation {
                 Observation::Certified(statement) => self.ledger.certify(*statement, finder),
                 Observation::Decided(commits) => self.chronicle.decide(*commits),
-                Observation::Entered(view) => self.chronicle.enter(*view, event.at_us),
+                Observation::Entered(view) => self.chronicle.enter(*view),
                 Observation::Executed { number, digest, effect } => {
                     self.chronicle.execute(node, *number, *digest);
                     self.execution.execute(*number, *digest, effect.as_ref(), finder)

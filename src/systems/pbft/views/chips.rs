@@ -54,7 +54,8 @@ pub(super) fn draw(sheet: &mut Sheet, area: Area, hue: Role, fill: Fill, texts: 
     }
 }
 
-fn text_size(height: f64) -> f64 {
+/// The font size in a chip of this height.
+pub(super) fn text_size(height: f64) -> f64 {
     (height * 0.56).floor().clamp(12.0, 18.0)
 }
 

@@ -54,10 +54,15 @@ pub(super) fn draw(sheet: &mut Sheet, frame: &Frame<'_>, standing: &Standing<'_>
 fn sentence(frame: &Frame<'_>, standing: &Standing<'_>, width: f64, lines: usize) -> Label {
     let (text, role) = (votes::sentence(frame, standing), if standing.is_disputed(frame) { Role::Violated } else { Role::Ink });
     let plain = |size| Label::new(&text, size, role);
-    let large = (standing.stage == Stage::Executed && lines > 1).then(|| plain(15.0).bold());
+    let large =
+        (standing.stage == Stage::Executed && !frame.world.is_traitor(standing.node) && lines > 1).then(|| plain(15.0).bold());
     let fitted = fitting(large.into_iter().chain([plain(13.0), plain(12.0)]), width, f64::MAX);
-    let short = || (lines == 1).then(|| Label::new(nodes::state(frame, standing), 12.0, role).within(width));
-    fitted.or_else(short).unwrap_or_else(|| Label::new("", 12.0, role).wrapped(&text, 12.0, role, width, lines))
+    let short = || {
+        let unnamed = text.strip_prefix(&frame.name(standing.node)).map(|rest| Label::new(rest.trim_start(), 12.0, role));
+        fitting(unnamed, width, f64::MAX).unwrap_or_else(|| Label::new(nodes::state(frame, standing), 12.0, role).within(width))
+    };
+    fitted
+        .unwrap_or_else(|| if lines == 1 { short() } else { Label::new("", 12.0, role).wrapped(&text, 12.0, role, width, lines) })
 }
 
 /// "R0 proposed", the request's chip, and its operation.

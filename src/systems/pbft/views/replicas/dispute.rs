@@ -50,8 +50,8 @@ impl<'a> Dispute<'a> {
     }
 
     fn executed(frame: &Frame<'_>, decision: &Decision) -> String {
-        let (nodes, n) = (frame.list(decision.executed_by), decision.executed_by.count().to_string());
-        frame.say("dispute.executed", &[("nodes", &nodes), ("n", &n), ("request", &chips::label(decision.digest()))])
+        let (nodes, request) = (frame.list(decision.executed_by), chips::label(decision.digest()));
+        frame.say("dispute.executed", &[("nodes", &nodes), ("request", &request)])
     }
 
     pub(super) fn sentences(&self, frame: &Frame<'_>) -> Vec<String> {

@@ -105,7 +105,7 @@ impl Layout {
             heading: above_cards(heading, &rows),
             rows,
             panel: Some((panel, area)),
-            numbers: (rest.height >= 42.0 + (17.0 * (count + 1.0)).min(110.0)).then_some(rest),
+            numbers: (rest.height >= 42.0 + (17.0 * (count + 1.0)).min(68.0)).then_some(rest),
         }
     }
 

@@ -14,6 +14,8 @@ use crate::systems::pbft::views::frame::Frame;
 
 /// The greatest number of messages that are drawn in full. More become dots.
 const GLYPHS_MAX: usize = 60;
+/// The number of dots above which only a sample is drawn.
+const DOTS_MAX: usize = 2_000;
 
 /// The words for a message, with its color and place.
 pub(super) type Caption = (String, Role, Point);
@@ -31,8 +33,10 @@ pub(super) fn draw(sheet: &mut Sheet, frame: &Frame<'_>, story: &Story<'_>, layo
         let at = place(frame, story, layout, (message.from, message.to), frame.actors.way(&message));
         let hue = request.map_or(Role::Muted, chips::hue);
         frame.actors.draw_message(sheet, &message, at, half, hue);
-        let name = frame.actors.names.messages[usize::from(message.kind)].name;
-        captions.push((request.map_or(name.to_owned(), |request| format!("{name} {}", chips::label(request))), hue, at));
+        let is_answer = message.to == story.speaker && layout.row(message.from).is_some();
+        let name =
+            format!("{}{}", if is_answer { "← " } else { "" }, frame.actors.names.messages[usize::from(message.kind)].name);
+        captions.push((request.map_or(name.clone(), |request| format!("{name} {}", chips::label(request))), hue, at));
     }
     captions
 }
@@ -52,7 +56,9 @@ pub(super) fn label(sheet: &mut Sheet, captions: &[Caption]) {
 
 fn draw_dots(sheet: &mut Sheet, frame: &Frame<'_>, story: &Story<'_>, layout: &Layout) {
     let mut groups: Vec<(Role, Vec<Point>)> = Vec::new();
-    for (slot, flight) in frame.world.kernel().flights() {
+    // A message keeps its slot, so it stays in the sample while the stride does not change.
+    let stride = frame.world.kernel().flights().count().div_ceil(DOTS_MAX).next_power_of_two() as u32;
+    for (slot, flight) in frame.world.kernel().flights().filter(|(slot, _)| slot % stride == 0) {
         let hue = frame.world.payload(slot).and_then(request).map_or(Role::Muted, chips::hue);
         let part = frame.actors.part_between(flight.sent_us, flight.due_us);
         let at = place(frame, story, layout, (flight.envelope.from, flight.envelope.to), part);

@@ -27,7 +27,7 @@ pub(super) struct Story<'a> {
 
 impl<'a> Story<'a> {
     pub(super) fn new(frame: &Frame<'a>) -> Story<'a> {
-        let (view, dispute) = (frame.checks.chronicle.latest_view(), Dispute::new(frame));
+        let (view, dispute) = (frame.checks.chronicle.view, Dispute::new(frame));
         let number = frame.checks.chronicle.disputed.unwrap_or_else(|| open_number(frame));
         let sides = || sides_of(frame.nodes.len(), &frame.run.cut_links(), &frame.run.cuts());
         Story {

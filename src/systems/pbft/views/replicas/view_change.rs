@@ -239,10 +239,10 @@ fn entry_text(frame: &Frame<'_>, key: &str, entry: &Statement) -> String {
 
 /// Draws a chip for each proposal, in the longest wording that fits. If none does, an ellipsis replaces the earliest ones.
 fn draw_entries(sheet: &mut Sheet, frame: &Frame<'_>, entries: &[Statement], area: Area, fill: Fill) {
-    let half = (area.height * 0.44).min(15.0);
+    let half = (area.height * 0.44).min(12.0);
     let wording = |key: &str| -> Vec<(String, f64)> {
         let text = |it| entry_text(frame, key, it);
-        let width = |text: &String| Label::new(text, if half > 12.0 { 13.0 } else { 12.0 }, Role::Ink).bold().width() + 10.0;
+        let width = |text: &String| Label::new(text, chips::text_size(2.0 * half), Role::Ink).bold().width() + 10.0;
         entries.iter().map(text).map(|text| (text.clone(), width(&text))).collect()
     };
     let total = |texts: &[(String, f64)]| texts.iter().map(|(_, width)| width + 4.0).sum::<f64>() - 4.0;
