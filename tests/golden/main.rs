@@ -3,6 +3,7 @@
 //! `NETSPLIT_REWRITE=1 cargo test --test golden` writes the files anew; look at them before committing.
 
 mod ballots;
+mod blocks;
 mod clocks;
 mod history;
 mod intervals;

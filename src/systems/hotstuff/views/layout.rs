@@ -7,9 +7,11 @@ use crate::drawing::layout::ViewOptions;
 use crate::systems::hotstuff::core::block::{BlockId, genesis};
 use crate::systems::pbft::checks::blocks::SeenBlock;
 use crate::systems::pbft::core::shared::signature::Signers;
+use std::collections::BTreeSet;
 
 const MARGIN: f64 = 6.0;
-const COLUMNS_MAX: usize = 16;
+/// The greatest number of views that are shown only because they are new.
+const NEWEST_MAX: usize = 16;
 /// The least height of a row with words in it.
 pub(super) const LETTERED: f64 = 15.0;
 
@@ -20,6 +22,24 @@ pub(super) struct Column {
     pub(super) last: u64,
     /// Whether its views have blocks that are left out.
     pub(super) hides_blocks: bool,
+    /// False for a gap, for hidden blocks and for the genesis block.
+    is_wide: bool,
+}
+
+/// The width that the columns share, and the widths that they need.
+struct Room {
+    width: f64,
+    narrow: f64,
+    /// The least width of a wide column, and the one at which all words fit.
+    wide: [f64; 2],
+}
+
+impl Room {
+    /// The width that each wide column can have.
+    fn share(&self, columns: &[Column]) -> f64 {
+        let wide = columns.iter().filter(|column| column.is_wide).count();
+        (self.width - self.narrow * (columns.len() - wide) as f64) / wide as f64
+    }
 }
 
 /// A visible block and its place.
@@ -45,19 +65,20 @@ pub(super) struct Layout {
     /// The line that explains the pins, if it has room.
     pub(super) key: Option<Area>,
     lanes: usize,
+    room: Room,
 }
 
 pub(super) fn rows_that_fit(options: &ViewOptions) -> usize {
-    (options.height * 0.45 / LETTERED) as usize
+    (options.height * 0.33 / LETTERED) as usize
 }
 
 impl Layout {
     pub(super) fn new(frame: &Frame<'_>, reasons: &[Reason], rows: usize) -> Layout {
         let stage = Area { left: 0.0, top: 0.0, width: frame.options.width, height: frame.options.height }.inset(MARGIN);
         let is_narrow = stage.width < 600.0;
-        let (names, column) = if is_narrow { (52.0, 48.0) } else { (136.0, (stage.width / 10.5).clamp(76.0, 104.0)) };
-        let room = (((stage.width - names) / column) as usize).clamp(1, COLUMNS_MAX);
-        let columns = columns(frame, reasons.iter().map(|reason| reason.views.1).fold(frame.newest_view(), u64::max), room);
+        let (names, narrow, wide) = if is_narrow { (52.0, 40.0, [44.0, 52.0]) } else { (124.0, 44.0, [66.0, 92.0]) };
+        let room = Room { width: stage.width - names, narrow, wide };
+        let columns = columns(frame, reasons, &room);
         let placed = place(frame, &columns);
         let lanes = placed.iter().map(|placed| placed.lane + 1).max().unwrap_or(1);
 
@@ -66,7 +87,7 @@ impl Layout {
         let is_low = stage.height < 300.0;
         let (lanes, lines) = if is_low { (lanes, 1) } else { (lanes.max(2), 2) };
         let key = if stage.height >= 230.0 { 20.0 } else { 0.0 };
-        let parts = [(1, 30.0, 44.0), (lanes, 20.0, 88.0), (lines, 23.0, 36.0), (rows, LETTERED, 44.0)];
+        let parts = [(1, 30.0, 44.0), (lanes, 22.0, 96.0), (lines, 23.0, 36.0), (rows, LETTERED, 38.0)];
         let [least, most] = [0, 1].map(|end| parts.iter().map(|(n, low, high)| *n as f64 * [low, high][end]).sum::<f64>());
         let share = ((stage.height - key - least) / (most - least)).clamp(0.0, 1.0);
         let [head, tree, lines_height, rows] = parts.map(|(n, low, high)| n as f64 * (low + (high - low) * share));
@@ -78,13 +99,15 @@ impl Layout {
         let reasons = (0..lines).map(|n| Area { top: rest.top + height * n as f64, height, ..rest }).collect();
         let (rows, rest) = rest.split_top(lines_height).1.split_top(rows * squeeze);
         let key = (key > 0.0).then_some(Area { top: rest.top + 4.0, height: key - 4.0, ..rest });
-        Layout { is_narrow, columns, placed, names, head, tree, reasons, rows, key, lanes }
+        Layout { is_narrow, columns, placed, names, head, tree, reasons, rows, key, lanes, room }
     }
 
     /// The column with this index, from the head down to the last row.
     pub(super) fn column(&self, index: usize) -> Area {
-        let width = (self.head.width - self.names) / self.columns.len() as f64;
-        Area { left: self.head.left + self.names + width * index as f64, width, ..self.head.union(self.rows) }
+        let wide = self.room.share(&self.columns);
+        let width = |column: &Column| if column.is_wide { wide } else { self.room.narrow };
+        let left = self.head.left + self.names + self.columns[..index].iter().map(width).sum::<f64>();
+        Area { left, width: width(&self.columns[index]), ..self.head.union(self.rows) }
     }
 
     pub(super) fn column_of(&self, view: u64) -> Area {
@@ -93,13 +116,14 @@ impl Layout {
 
     /// Half the space between the blocks of two columns.
     pub(super) fn gutter(&self) -> f64 {
-        if self.is_narrow { 5.0 } else { self.column(0).width * 0.12 }
+        if self.is_narrow { 5.0 } else { self.room.share(&self.columns) * 0.11 }
     }
 
     pub(super) fn block(&self, placed: &Placed) -> Area {
         let (column, lane) = (self.column_of(placed.block.id.view), self.tree.height / self.lanes as f64);
         let (top, height) = (self.tree.top + lane * (placed.lane as f64 + 0.1), lane * 0.8);
-        Area { left: column.left + self.gutter(), top, width: column.width - 2.0 * self.gutter(), height }
+        let left = column.left + if placed.block.id == genesis() { 0.0 } else { self.gutter() };
+        Area { left, top, width: column.right() - self.gutter() - left, height }
     }
 
     pub(super) fn find(&self, id: BlockId) -> Option<&Placed> {
@@ -112,35 +136,35 @@ pub(super) fn index_of(columns: &[Column], view: u64) -> usize {
     columns.partition_point(|column| column.last < view).min(columns.len() - 1)
 }
 
-/// The newest views up to `last` that fit, and those of a conflict. Spare columns show the views to come.
-fn columns(frame: &Frame<'_>, last: u64, room: usize) -> Vec<Column> {
+/// Chooses the views that get a column: first those that the reasons and the newest request need, then the newest that fit.
+fn columns(frame: &Frame<'_>, reasons: &[Reason], room: &Room) -> Vec<Column> {
     let newest = frame.newest_view();
-    let wanted: Vec<u64> = (newest..=last).rev().chain(frame.blocks.views_before(newest)).chain([0]).take(room).collect();
-    let disputed = frame.conflict.into_iter().flatten().map(|(_, id)| id.view);
-    let mut columns = Vec::new();
-    for count in (1..=wanted.len()).rev() {
-        let mut views: Vec<u64> = wanted[..count].iter().copied().chain(disputed.clone()).collect();
-        views.sort_unstable();
-        views.dedup();
-        columns = with_folds(frame, &views);
-        if columns.len() <= room {
-            break;
+    let recent = || frame.blocks.views_before(newest + 1).take(NEWEST_MAX);
+    let request = recent().find(|view| frame.blocks.of_view(*view).iter().any(|block| block.id.digest.request.is_some()));
+    let mut views = BTreeSet::from([newest]);
+    let mut add = |view: u64, width: f64| {
+        if views.insert(view) && room.share(&with_folds(frame, &views)) < width {
+            views.remove(&view);
         }
-    }
-    let spare = if columns[0].hides_blocks { 0 } else { room.saturating_sub(columns.len()) };
-    columns.extend((last + 1..).take(spare).map(|view| Column { first: view, last: view, hides_blocks: false }));
-    columns
+        views.contains(&view)
+    };
+    let [least, ample] = room.wide;
+    reasons.iter().flat_map(|reason| reason.views.iter().copied()).chain(request).for_each(|view| _ = add(view, least));
+    // Spare room shows the views to come, so that the first blocks of a run keep their places.
+    _ = recent().chain((newest + 1..).take(NEWEST_MAX)).all(|view| add(view, ample));
+    with_folds(frame, &views)
 }
 
-/// A column for each of these ascending views, and one for each range between them.
-fn with_folds(frame: &Frame<'_>, views: &[u64]) -> Vec<Column> {
+/// A column for each of these views, and one for each range before them.
+fn with_folds(frame: &Frame<'_>, views: &BTreeSet<u64>) -> Vec<Column> {
     let (mut columns, mut first) = (Vec::new(), 0);
     for &view in views {
         if view > first {
-            let hides_blocks = view > first + 1 && frame.blocks.views_before(view).next().unwrap_or(0) >= first;
-            columns.push(Column { first, last: view - 1, hides_blocks });
+            let has_blocks = frame.blocks.views_before(view).next().unwrap_or(0) >= first;
+            let hides_blocks = has_blocks && view > first + 1;
+            columns.push(Column { first, last: view - 1, hides_blocks, is_wide: has_blocks && !hides_blocks && first > 0 });
         }
-        columns.push(Column { first: view, last: view, hides_blocks: false });
+        columns.push(Column { first: view, last: view, hides_blocks: false, is_wide: true });
         first = view + 1;
     }
     columns
@@ -155,7 +179,7 @@ fn place(frame: &Frame<'_>, columns: &[Column]) -> Vec<Placed> {
     blocks.sort_by_key(|(is_dead, _)| *is_dead);
 
     // For each lane, a bit for each column that is taken.
-    let (mut placed, mut lanes) = (Vec::<Placed>::new(), vec![0_u32; blocks.len()]);
+    let (mut placed, mut lanes) = (Vec::<Placed>::new(), vec![0_u128; blocks.len()]);
     for (is_dead, block) in blocks {
         let parent = placed.iter().find(|other| other.block.id == block.parent);
         let ancestor = parent.or_else(|| placed.iter().rfind(|other| descends(frame, block.id, other.block.id)));

@@ -9,6 +9,7 @@ use crate::drawing::geometry::{Area, Point};
 use crate::drawing::lanes::{Label, Sheet, fitting, rounded};
 use crate::drawing::scene::{Anchor, Dash, Role, Shape};
 use crate::drawing::selectable::Selectable;
+use crate::drawing::sides::sides_of;
 use crate::systems::hotstuff::core::block::BlockId;
 use crate::systems::hotstuff::core::replica::Replica;
 use crate::systems::hotstuff::{FOLLOWER, role};
@@ -36,6 +37,8 @@ struct Look {
     is_traitor: bool,
     /// 1 or 2 if the replica has two faces.
     face: Option<usize>,
+    /// Its side of a partition.
+    side: Option<usize>,
     /// The view that it asks for after a timeout.
     asks_for: Option<u64>,
     /// The genesis block gets no pins.
@@ -43,7 +46,8 @@ struct Look {
 }
 
 pub(super) fn find(frame: &Frame<'_>) -> Vec<Row> {
-    let mut rows = Vec::new();
+    let cut = || sides_of(frame.run.cluster().nodes(), &frame.run.cut_links(), &frame.run.cuts());
+    let (sides, mut rows) = (frame.options.draft.clone().unwrap_or_else(cut), Vec::new());
     for node in frame.config.group.ids() {
         let status = frame.run.status(node).filter(|status| *status != NodeStatus::NotStarted || frame.run.now_us() > 0);
         let is_split = frame.world.faces(node).count() > 1;
@@ -53,6 +57,7 @@ pub(super) fn find(frame: &Frame<'_>) -> Vec<Row> {
                 status: status.unwrap_or(NodeStatus::Running),
                 is_traitor: frame.world.is_traitor(node),
                 face: is_split.then_some(index + 1),
+                side: sides.iter().position(|side| side.contains(&node)),
                 asks_for: replica.filter(|replica| replica.has_timed_out()).map(|replica| replica.asked_for),
                 pins: replica.map(|replica| pins(frame, replica)).unwrap_or_default(),
             };
@@ -91,6 +96,9 @@ pub(super) fn draw(sheet: &mut Sheet, frame: &Frame<'_>, rows: &[Row], layout: &
     for (index, row) in rows.iter().enumerate() {
         let area = Area { top: layout.rows.top + height * index as f64, height, ..layout.rows };
         sheet.push(Shape::line(area.corner(), Point::new(area.right(), area.top)).outlined(Role::Line, 1.0).faded(0.3));
+        if let Some(side) = row.look.side.filter(|_| !frame.options.hueless) {
+            sheet.push(rounded(area, 0.0).filled(Role::epoch(side as u64 + 2)).faded(0.11));
+        }
         row.draw_name(sheet, frame, Area { width: layout.names, ..area });
         row.draw_pins(sheet, frame, layout, area);
     }
@@ -107,7 +115,9 @@ impl Row {
     /// Draws the name, in an ink capsule for a traitor, and gives each of the row's nodes a part of the area.
     fn draw_name(&self, sheet: &mut Sheet, frame: &Frame<'_>, area: Area) {
         let actors = Actors { names: frame.names, now_us: frame.run.now_us() as f64, options: frame.options };
-        let highlight = self.nodes.iter().find_map(|node| Some((*node, actors.highlight(|| Selectable::Node(*node).id())?)));
+        let chosen = |node| frame.options.chosen.contains(node).then_some((Role::Ink, 3.0));
+        let outline = |node| chosen(node).or_else(|| actors.highlight(|| Selectable::Node(*node).id()));
+        let highlight = self.nodes.iter().find_map(|node| Some((*node, outline(node)?)));
         if let Some((_, (role, width))) = highlight {
             sheet.push(rounded(area, 6.0).outlined(role, width));
         }
@@ -137,9 +147,9 @@ impl Row {
         }
     }
 
-    /// Alternative labels for the role or the status, and for a traitor's face. The fullest is first.
+    /// Alternative labels for a traitor's face, the role or the status, and the side. The fullest is first.
     fn remarks(&self, frame: &Frame<'_>) -> Vec<Label> {
-        let (lang, Look { role, status, is_traitor, face, asks_for, .. }) = (frame.options.lang, &self.look);
+        let (lang, Look { role, status, is_traitor, face, side, asks_for, .. }) = (frame.options.lang, &self.look);
         let (state, sign) = match (status, asks_for) {
             (NodeStatus::Paused, _) => (words::status(lang, *status).to_owned(), "II".to_owned()),
             _ if self.is_down() => (words::status(lang, *status).to_owned(), "×".to_owned()),
@@ -151,12 +161,15 @@ impl Row {
         let treason = face.map(|n| frame.say("face", &[("n", &n.to_string())]));
         let treason = treason.or(is_traitor.then(|| words::word(lang, "traitor.pill").to_owned()));
         let sign = format!("{}{}", face.map(|n| n.to_string()).unwrap_or_default(), if is_notable { &sign } else { "" });
-        let labels = match treason {
-            Some(word) if is_notable => vec![muted(&word).line(&state, 12.0, Role::Muted), muted(&format!("{word}, {state}"))],
-            Some(word) => vec![muted(&word)],
-            None => vec![muted(&state)],
+        // A follower's role gives way to everything else.
+        let side = side.map(|side| words::side_letter(lang, side));
+        let state = (is_notable || treason.is_none() && side.is_none()).then_some(state);
+        let parts: Vec<String> = [treason, state, side].into_iter().flatten().collect();
+        let first = |count: usize| {
+            let stacked = parts[1..count].iter().fold(muted(&parts[0]), |label, part| label.line(part, 12.0, Role::Muted));
+            [stacked, muted(&parts[..count].join(", "))]
         };
-        labels.into_iter().chain([muted(&sign)]).collect()
+        (1..=parts.len()).rev().flat_map(first).chain([muted(&sign)]).collect()
     }
 
     fn draw_pins(&self, sheet: &mut Sheet, frame: &Frame<'_>, layout: &Layout, row: Area) {
@@ -165,18 +178,19 @@ impl Row {
         pins.sort_by_key(|(_, id)| id.view);
         for pins in pins.chunk_by(|one, other| column_of(one.1) == column_of(other.1)) {
             let cell = Area { top: row.top, height: row.height, ..layout.column(column_of(pins[0].1)) };
-            let half = (row.height * 0.3).min(6.0).min(cell.width / pins.len() as f64 / 2.6);
+            let half = (row.height * 0.3).min(6.0).min((cell.width - 8.0) / pins.len() as f64 / 2.6);
             let (pin, id) = pins[0];
             let is_disputed = pin == Pin::Commit && !self.look.is_traitor && frame.is_disputed(id);
             if is_disputed {
-                sheet.push(rounded(cell.inset((row.height * 0.12).min(5.0)), 6.0).filled(Role::Violated));
+                sheet.push(rounded(cell.inset((row.height * 0.1).min(3.0)), 6.0).filled(Role::Violated));
             }
             // A pin names its block unless that is the only one in the column.
             let is_plain = layout.find(id).is_some() && frame.blocks.of_view(id.view).len() == 1;
             let names = pins.iter().map(|(_, id)| frame.block_name(*id)).filter(|_| !is_plain);
             let mut names: Vec<String> = names.collect();
             names.dedup();
-            let (name, word) = (names.join(" "), if pins.len() == 1 { frame.word(pin.key()) } else { String::new() });
+            let (name, word) =
+                (names.join(" "), if pins.len() == 1 && !layout.is_narrow { frame.word(pin.key()) } else { String::new() });
             let ink = if is_disputed {
                 Role::OnEpoch
             } else if self.is_down() {
@@ -215,6 +229,7 @@ impl Row {
         parts.extend(look.face.map(|n| frame.say("face", &[("n", &n.to_string())])));
         parts.extend((!self.is_down()).then(|| words::word(lang, look.role.key).to_owned()));
         parts.push(words::status(lang, look.status).to_owned());
+        parts.extend(look.side.map(|side| words::side_letter(lang, side)));
         let pin = |(pin, id): &(Pin, BlockId)| frame.say(&format!("{}.long", pin.key()), &[("block", &frame.block_name(*id))]);
         parts.extend(look.pins.iter().map(pin));
         parts.join(", ")

@@ -22,17 +22,18 @@ pub(super) fn draw(sheet: &mut Sheet, frame: &Frame<'_>, layout: &Layout) {
 }
 
 fn draw_column(sheet: &mut Sheet, frame: &Frame<'_>, layout: &Layout, column: Column, area: Area) {
-    let (Column { first, last, hides_blocks }, newest) = (column, frame.newest_view());
+    let (Column { first, last, hides_blocks, .. }, newest) = (column, frame.newest_view());
     let ink = if first == last && last <= newest { Role::Ink } else { Role::Muted };
     let size = if layout.head.height >= 36.0 { 15.0 } else { 12.0 };
     let [from, to] = [first, last].map(|view| view.to_string());
-    let (long, short) = (frame.say("range", &[("first", &from), ("last", &to)]), format!("{from}–{to}"));
-    let titles = if first == last { vec![from] } else { vec![long, short] };
+    let title = if first == last { from.clone() } else { format!("{from}–{to}") };
     let leader = frame.config.leader(first);
     let has_leader = first > 0 && !hides_blocks && (first..=last).all(|view| frame.config.leader(view) == leader);
     let leader = if has_leader { frame.name(leader) } else { " ".to_owned() };
-    let label = |title: &String, size| Label::new(title, size, ink).bold().line(&leader, 12.0, Role::Muted);
-    let labels = titles.iter().flat_map(|title| [label(title, size), label(title, 12.0)]).chain([label(&"…".to_owned(), 12.0)]);
+    let title = Label::new(title, if first == last { size } else { 12.0 }, ink);
+    let title = if first == last { title.bold() } else { title };
+    let stacked = Label::new(format!("{from}–"), 12.0, ink).line(&to, 12.0, ink);
+    let labels = [title.line(leader, 12.0, Role::Muted)].into_iter().chain((first < last).then_some(stacked));
     if let Some(label) = fitting(labels, area.width - 2.0, layout.head.height) {
         sheet.write(&label, Point::new(area.middle().x, layout.head.middle().y), Anchor::Middle);
     }
@@ -41,13 +42,13 @@ fn draw_column(sheet: &mut Sheet, frame: &Frame<'_>, layout: &Layout, column: Co
     if first == newest {
         sheet.push(rounded(band, 8.0).filled(Role::Line).faded(0.14));
     } else if first > 0 && first < newest && !hides_blocks && frame.blocks.of_view(first).is_empty() {
-        let gap = Area { top: layout.tree.top, height: layout.tree.height, ..band }.inset(2.0);
+        let gap = Area { top: layout.tree.top, height: layout.tree.height, ..band };
         sheet.push(rounded(gap, 6.0).stroked(Role::Line, 1.5, Dash::Dotted));
-        let texts = [frame.word("gap"), frame.word("gap.short")].map(|text| Label::new(text, 12.0, Role::Muted));
-        if let Some(label) = fitting(texts, gap.width, gap.height / 2.0 - 2.0) {
+        if let Some(label) = fitting([Label::new(frame.word("gap"), 12.0, Role::Muted)], gap.width, gap.height / 2.0 - 2.0) {
             sheet.label(&label, &[(Point::new(gap.middle().x, gap.bottom() - 9.0), Anchor::Middle)]);
         }
-        sheet.describe(gap, || format!("gap:{first}"), || frame.say("gap.long", &[("views", &titles[0])]));
+        let key = if first == last { "gap.one" } else { "gap.several" };
+        sheet.describe(gap, || format!("gap:{first}"), || frame.say(key, &[("first", &from), ("last", &to)]));
     }
 }
 
@@ -66,7 +67,7 @@ fn draw_arrow(sheet: &mut Sheet, frame: &Frame<'_>, layout: &Layout, placed: &Pl
     let tip = target
         .map(|it| layout.block(it))
         .map_or(Point::new(hidden.middle().x, start.y), |it| Point::new(it.right(), it.middle().y));
-    let bend = tip.x + layout.gutter() * 1.6;
+    let bend = tip.x + layout.gutter() * 1.3;
     let way = |from: Point| vec![from, Point::new(bend, from.y), Point::new(bend, tip.y)];
     if placed.ancestor == Some(block.parent) {
         sheet.push(Shape::polyline(way(start)).outlined(role, width));
@@ -89,7 +90,7 @@ fn draw_block(sheet: &mut Sheet, frame: &Frame<'_>, placed: &Placed, area: Area)
         sheet.push(shape.stroked(hue, 1.5, Dash::Dashed).faded(strength));
     }
     if frame.is_disputed(id) {
-        sheet.push(rounded(area.inset(-(area.height * 0.08).min(3.5)), 9.0).outlined(Role::Violated, 2.5));
+        sheet.push(rounded(area.inset(-(area.height.min(area.width) * 0.06).min(3.5)), 9.0).outlined(Role::Violated, 2.5));
     }
 
     let (ink, muted) = match placed.is_dead {
@@ -108,7 +109,7 @@ fn draw_block(sheet: &mut Sheet, frame: &Frame<'_>, placed: &Placed, area: Area)
     }
     let states = state(frame, placed);
     let full = titles.iter().flat_map(|title| states.iter().map(|state| title.clone().line(state, 12.0, muted)));
-    if let Some(label) = fitting(full.chain(titles.clone()), area.width, area.height + 1.0) {
+    if let Some(label) = fitting(full.chain(titles.clone()), area.width - 2.0, area.height + 1.0) {
         sheet.write(&label, area.middle(), Anchor::Middle);
     }
     let shape_id = || format!("block:{}", frame.block_name(id));

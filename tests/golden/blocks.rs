@@ -1,0 +1,117 @@
+//! The tree of blocks: its pictures, what it says at the end of lessons, and its agreement with any run.
+
+use super::leases::last_picture;
+use super::legible::{assert_legible, texts};
+use super::pictures::golden;
+use netsplit::base::NodeId;
+use netsplit::contract::inspect::{FieldValue, Status};
+use netsplit::contract::run::Run;
+use netsplit::drawing::layout::ViewOptions;
+use netsplit::drawing::palette::Theme;
+use netsplit::drawing::scene::{Role, Scene};
+use netsplit::lab::playback::{Goals, Playback};
+use netsplit::scenario::library;
+use netsplit::scenario::verify::{ends_us, with_steps};
+use netsplit::sim::plan::{Action, Generator, Plan, PlannedAction};
+use netsplit::sim::traitor::TraitorAct;
+use netsplit::systems::open;
+use netsplit::timeline::{Config, Session};
+use netsplit::words::Lang;
+
+const SIZES: [(f64, f64); 6] = [(1100.0, 600.0), (940.0, 440.0), (550.0, 440.0), (640.0, 300.0), (360.0, 280.0), (288.0, 180.0)];
+
+fn wide(id: &str) -> Scene {
+    last_picture(id, "blocks", &ViewOptions::sized(1100.0, 600.0))
+}
+
+fn label<'a>(scene: &'a Scene, id: &str) -> &'a str {
+    scene.find(id).and_then(|shape| shape.label.as_deref()).unwrap_or_else(|| panic!("{id} is missing"))
+}
+
+/// Compares the pins of each replica with the views in its fields, and the conflict with the verdict.
+fn assert_agrees(scene: &Scene, run: &dyn Run, what: &str) {
+    let pins =
+        [("committed-view", "up to"), ("locked", "locked on"), ("certified", "certificate for"), ("last-voted", "vote for")];
+    for node in run.nodes().into_iter().filter(|node| !node.client) {
+        let sentence = label(scene, &format!("node:{}", node.id.0));
+        for (field, pin) in pins {
+            let field = node.fields.iter().find(|known| known.key.ends_with(field));
+            let digits = sentence
+                .split_once(&format!("{pin} block "))
+                .and_then(|(_, rest)| rest.split(|c: char| !c.is_ascii_digit()).next());
+            assert_eq!(
+                field.map_or(FieldValue::Int(0), |field| field.value.clone()),
+                FieldValue::Int(digits.map_or(0, |view| view.parse().expect("a view"))),
+                "{what}: {sentence}"
+            );
+        }
+    }
+    let is_violated = run.verdicts().iter().any(|verdict| verdict.property == "same-order" && verdict.status == Status::Violated);
+    assert_eq!(scene.shapes.iter().any(|shape| shape.fill == Some(Role::Violated)), is_violated, "{what}");
+}
+
+/// Checks the pictures of a run at some moments, in every size and language.
+fn assert_always_right(plan: Plan, until_us: u64, what: &str) {
+    let session = Session::open(plan, Config::default(), open).expect("it opens");
+    let mut lab = Playback::new(session, Lang::En, Goals::default(), 33.0);
+    for at_us in (0..=12).map(|part| until_us * part / 12) {
+        lab.seek_time(at_us);
+        lab.work(&mut |_| false);
+        for ((width, height), lang) in SIZES.into_iter().flat_map(|size| [(size, Lang::En), (size, Lang::De)]) {
+            let options = ViewOptions { lang, verdicts_elsewhere: true, ..ViewOptions::sized(width, height) };
+            let (scene, what) = (lab.scene("blocks", &options).expect("HotStuff has this view"), format!("{what} at {at_us} us"));
+            assert_legible(&scene, &what);
+            if lang == Lang::En && !lab.is_pair() {
+                assert_agrees(&scene, lab.session().run(), &what);
+            }
+        }
+    }
+}
+
+#[test]
+fn three_blocks_commit_the_first() {
+    let scene = wide("hotstuff/three-blocks");
+    assert!(scene.label.contains("Three certified blocks in consecutive views commit block"), "{}", scene.label);
+    golden("blocks-commit", &scene, Theme::Light);
+}
+
+#[test]
+fn two_chains_grow_in_the_gaps_of_each_other() {
+    let scene = wide("hotstuff/any-three-blocks");
+    assert!(scene.label.contains("R0 has committed block 1 (A), but R1 has committed block 5 (B)"), "{}", scene.label);
+    assert!(label(&scene, "block:1").starts_with("Block 1 (A) from R0, on top of block 0: committed by R0, in conflict"));
+    assert!(scene.label.contains("although the three views are not consecutive"), "{}", scene.label);
+    golden("blocks-gaps", &scene, Theme::Light);
+}
+
+#[test]
+fn a_conflict_on_a_phone() {
+    let options = ViewOptions { lang: Lang::De, ..ViewOptions::sized(360.0, 310.0) };
+    let scene = last_picture("hotstuff/short-quorum", "blocks", &options);
+    assert!(texts(&scene).iter().any(|(text, _)| text.starts_with("Konflikt")));
+    golden("blocks-conflict-dark-360", &scene, Theme::Dark);
+}
+
+#[test]
+fn every_moment_of_every_scenario_is_legible_and_true() {
+    let ids: Vec<&str> = library::all().iter().map(|it| it.id.as_str()).filter(|id| id.starts_with("hotstuff/")).collect();
+    assert!(!ids.is_empty());
+    for id in ids {
+        let scenario = library::compiled(id).expect("it exists").expect("it compiles");
+        assert_always_right(with_steps(&scenario).expect("it runs"), ends_us(&scenario).expect("it runs"), id);
+    }
+}
+
+#[test]
+fn clusters_of_any_size_are_legible_and_true() {
+    for servers in [2, 4, 7, 31, 64] {
+        let mut plan = Plan::new("hotstuff", servers, 1);
+        plan.cluster.clients = 3;
+        let mix = [("put".to_owned(), 1)].into();
+        plan.workload.generator =
+            Some(Generator { start_us: 0, end_us: 1_200_000, every_us_min: 5_000, every_us_max: 200_000, keys: 1, mix });
+        let act = TraitorAct::Split((servers / 2..servers).map(NodeId).collect());
+        plan.faults.push(PlannedAction { at_us: 0, action: Action::Traitor { node: NodeId(0), act } });
+        assert_always_right(plan, 1_200_000, &format!("{servers} replicas"));
+    }
+}
