@@ -85,6 +85,13 @@ fn two_chains_grow_in_the_gaps_of_each_other() {
 }
 
 #[test]
+fn each_face_votes_on_its_own_branch() {
+    let scene = wide("hotstuff/short-quorum");
+    let [first, second] = ["node:0", "face:0"].map(|id| label(&scene, id).split_once("last vote").expect("it has voted").1);
+    assert_ne!(first, second);
+}
+
+#[test]
 fn a_conflict_on_a_phone() {
     let options = ViewOptions { lang: Lang::De, ..ViewOptions::sized(360.0, 310.0) };
     let scene = last_picture("hotstuff/short-quorum", "blocks", &options);

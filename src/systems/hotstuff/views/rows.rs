@@ -176,6 +176,8 @@ impl Row {
         let column_of = |id: BlockId| index_of(&layout.columns, id.view);
         let mut pins = self.look.pins.clone();
         pins.sort_by_key(|(_, id)| id.view);
+        // The line to the commit starts behind any older pin.
+        let mut free = layout.column(0).left + 4.0;
         for pins in pins.chunk_by(|one, other| column_of(one.1) == column_of(other.1)) {
             let cell = Area { top: row.top, height: row.height, ..layout.column(column_of(pins[0].1)) };
             let half = (row.height * 0.3).min(6.0).min((cell.width - 8.0) / pins.len() as f64 / 2.6);
@@ -213,11 +215,12 @@ impl Row {
             if let Some(label) = label {
                 sheet.write(&label, start.by(signs, 0.0), Anchor::Start);
             }
-            if pin == Pin::Commit && column_of(id) > 0 {
-                let (from, to) = (Point::new(layout.column(0).left + 4.0, start.y), Point::new(cell.left, start.y));
+            if pin == Pin::Commit && free < cell.left {
+                let (from, to) = (Point::new(free, start.y), Point::new(cell.left, start.y));
                 let dash = if self.is_down() { Dash::Dashed } else { Dash::Solid };
                 sheet.push(Shape::line(from, to).stroked(if is_disputed { Role::Violated } else { Role::Line }, 1.5, dash));
             }
+            free = cell.right();
         }
     }
 

@@ -29,7 +29,7 @@ fn draw_column(sheet: &mut Sheet, frame: &Frame<'_>, layout: &Layout, column: Co
     let title = if first == last { from.clone() } else { format!("{from}–{to}") };
     let leader = frame.config.leader(first);
     let has_leader = first > 0 && !hides_blocks && (first..=last).all(|view| frame.config.leader(view) == leader);
-    let leader = if has_leader { frame.name(leader) } else { " ".to_owned() };
+    let leader = if has_leader { frame.name(leader) } else { if hides_blocks { "…" } else { " " }.to_owned() };
     let title = Label::new(title, if first == last { size } else { 12.0 }, ink);
     let title = if first == last { title.bold() } else { title };
     let stacked = Label::new(format!("{from}–"), 12.0, ink).line(&to, 12.0, ink);

@@ -129,7 +129,9 @@ impl<P: Protocol> Core for Node<P> {
     type Response = KvResult;
 
     fn handle(&mut self, _: LocalTime, input: Input<Node<P>>, effects: &mut Effects<Node<P>>) {
-        self.observed.clear();
+        // A second face's writes complete within the same event, before the checks have read what it saw.
+        let is_saved = matches!(input, Input::Persisted(_));
+        self.observed.retain(|observation| is_saved && observation.is_repeatable());
         if let Input::Message { from, message } = &input {
             self.received.0 = *from;
             self.received.1.clear();

@@ -26,6 +26,13 @@ pub(crate) enum Observation {
     Voted(Statement),
 }
 
+impl Observation {
+    /// Whether the checks may read it twice without any effect.
+    pub(super) fn is_repeatable(&self) -> bool {
+        matches!(self, Observation::Certified(_) | Observation::Block { .. } | Observation::Voted(_))
+    }
+}
+
 /// The effects of a step. No message leaves before all earlier writes are on disk.
 pub(crate) struct Output<'a, P: Protocol> {
     pub(super) me: NodeId,
