@@ -13,7 +13,7 @@ note_kinds! {
     /// A message becomes a draft.
     DRAFTS = "traitor.drafts", Protocol, None, ["message": Message];
     /// A draft is sent. The arguments from `labels` onward hold the label of each receiver's version, as text.
-    TELLS = "traitor.tells", Story, None, ["message": Message, "labels": Int];
+    TELLS = "traitor.tells", Story, None, ["message": Message, "labels": Int, "more": Int, "yet_more": Int, "rest": Int];
     /// The second face handles the event. This note comes before the core's own.
     SECOND_FACE = "traitor.second-face", Everything, None, [];
 }
@@ -26,7 +26,7 @@ pub(crate) fn lie_number(id: &str) -> u64 {
 /// A [`TELLS`] note; `None` if the labels do not fit. An empty label stands for silence.
 pub(crate) fn tells(message: u8, labels: &[&str]) -> Option<Note> {
     let text = labels.join("\n");
-    let mut note = Note::new(&TELLS, [message.into(), 0]);
+    let mut note = Note::new(&TELLS, [message.into(), 0, 0, 0, 0]);
     for (at, byte) in text.bytes().enumerate() {
         *note.args.get_mut(1 + at / 8)? |= u64::from(byte) << (at % 8 * 8);
     }

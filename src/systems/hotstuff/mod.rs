@@ -102,7 +102,7 @@ impl Presented for Replica {
             verbs: raft::requests::VERBS,
             views: &["blocks", "cluster", "space-time", "history"],
             promises: Promises { survives_damaged_disks: true, ..Promises::default() },
-            notes: Vec::leak([core::notes::ALL, shared_notes::ALL, show::claims::ALL].concat()),
+            notes: Vec::leak([core::notes::ALL, shared_notes::ALL].concat()),
             roles: &[LEADER, FOLLOWER, TIMED_OUT, show::RETIRED, raft::show::CLIENT],
             fields: Vec::leak([FIELDS, show::FIELDS].concat()),
         })

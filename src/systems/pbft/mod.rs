@@ -95,7 +95,7 @@ impl Presented for Replica {
             verbs: raft::requests::VERBS,
             views: &["replicas", "numbers", "cluster", "space-time", "history"],
             promises: Promises { survives_damaged_disks: true, ..Promises::default() },
-            notes: Vec::leak([core::notes::ALL, core::shared::notes::ALL, show::claims::ALL].concat()),
+            notes: Vec::leak([core::notes::ALL, core::shared::notes::ALL].concat()),
             roles: &[PRIMARY, BACKUP, CHANGING, show::RETIRED, raft::show::CLIENT],
             fields: Vec::leak([FIELDS, show::FIELDS].concat()),
         })

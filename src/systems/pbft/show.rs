@@ -18,8 +18,8 @@ use crate::systems::replicated::machine::ApplyResult;
 use crate::systems::replicated::text::{answer_text, op_text, store_text};
 
 /// The subjects of signed messages.
-#[allow(unreachable_pub)]
-pub(crate) mod claims {
+#[allow(unreachable_pub, dead_code)] // They are headings, not sentences, so no system lists them.
+mod claims {
     crate::base::note_kinds! {
         /// A client's request.
         REQUEST = "pbft.claim.request", [];

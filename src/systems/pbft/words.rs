@@ -316,7 +316,7 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("bft-progress.name", "Progress"),
     (
         "bft-progress.about",
-        "With a calm network and at most f faulty replicas, a waiting request succeeds, even while traitors go on lying.",
+        "With a calm network and at most f faulty replicas, a waiting request succeeds, even while traitors lie.",
     ),
     ("pbft.bft-progress.holds", "The cluster has not stalled while requests were waiting."),
     ("pbft.bft-progress.given-up", "The last request got no result, and no client is waiting now. Send another one to find out."),
@@ -326,7 +326,7 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ),
     (
         "pbft.bft-progress.faulty",
-        "Requests get no result. {faulty} of {replicas} replicas {faulty|is|are} faulty; progress is promised for at most {limit}.",
+        "Requests get no result. {faulty} {faulty|replica is|replicas are} faulty, and progress is promised for at most {limit}.",
     ),
     (
         "pbft.bft-progress.network",

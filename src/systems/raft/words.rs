@@ -263,8 +263,14 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
         "Monotonic term is violated at {at}: {node} forgets that it voted for itself in term {term}.",
     ),
     ("raft.monotonic-commit.violated", "Monotonic commit index is violated at {at}: {node} goes back from {before} to {after}."),
-    ("raft.diverged-by-traitor", "At {at}, {a} and {b} apply different entries at index {index}: {traitor} has two faces. Raft needs honest servers."),
-    ("raft.split-by-traitor", "At {at}, {a} and {b} have different logs up to entry {index}: {traitor} has two faces. Raft needs honest servers."),
+    (
+        "raft.diverged-by-traitor",
+        "At {at}, {a} and {b} apply different entries at index {index}: {traitor} has two faces. Raft needs honest servers.",
+    ),
+    (
+        "raft.split-by-traitor",
+        "At {at}, {a} and {b} have different logs up to entry {index}: {traitor} has two faces. Raft needs honest servers.",
+    ),
     ("raft.broken-by-traitor", "This check fails at {at}, after {traitor} got a second face. Raft needs honest servers."),
     (
         "raft.monotonic-applied.violated",

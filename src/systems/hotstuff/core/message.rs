@@ -135,14 +135,14 @@ pub enum Record {
 encode_fields!(enum Record { 1 => Block(block), 2 => Certificate(certificate), 3 => Voted(view), 4 => TimedOut(view) });
 
 impl Record {
-    pub(crate) const KINDS: &[&str] = &["installed", "block", "certificate", "vote", "timeout"];
+    pub(crate) const KINDS: &[&str] = &["block", "certificate", "vote", "timeout"];
 
     pub(super) fn summary(&self) -> RecordSummary {
         let (kind, view) = match self {
-            Record::Block(block) => (1, block.view()),
-            Record::Certificate(certificate) => (2, certificate.statement().view),
-            Record::Voted(view) => (3, *view),
-            Record::TimedOut(view) => (4, *view),
+            Record::Block(block) => (0, block.view()),
+            Record::Certificate(certificate) => (1, certificate.statement().view),
+            Record::Voted(view) => (2, *view),
+            Record::TimedOut(view) => (3, *view),
         };
         RecordSummary::plain(kind, view as u32)
     }

@@ -46,7 +46,7 @@ note_kinds! {
     /// The clients have stopped waiting, and no request has succeeded since.
     GIVEN_UP = "pbft.bft-progress.given-up", [];
     /// Requests wait, and more replicas are faulty than the cluster can do without.
-    TOO_MANY_FAULTY = "pbft.bft-progress.faulty", ["faulty": Int, "replicas": Int, "limit": Int];
+    TOO_MANY_FAULTY = "pbft.bft-progress.faulty", ["faulty": Int, "limit": Int];
     /// Requests wait, and the network is or was faulty.
     NETWORK_FAULT = "pbft.bft-progress.network", [];
     /// Requests wait, and a node is paused or slow, or its clock drifts.

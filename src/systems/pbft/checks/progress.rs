@@ -85,7 +85,7 @@ fn obstacle(faulty: u64, group: &Group, world: &World<impl Deployment>) -> Optio
     let (replicas, tolerated) = (u64::from(group.replicas), u64::from(group.tolerated));
     let limit = tolerated.min((replicas - tolerated - 1) / 2);
     if faulty > limit {
-        return Some(Note::new(&notes::TOO_MANY_FAULTY, [faulty, replicas, limit]));
+        return Some(Note::new(&notes::TOO_MANY_FAULTY, [faulty, limit]));
     }
     let is_hindered = |node: &NodeState| node.process == Process::Paused || node.slow.is_some() || node.clock.rate_ppm() != 0;
     if let Some(node) = (0..world.hosts().len() as u16).find(|node| kernel.node(NodeId(*node)).is_some_and(is_hindered)) {

@@ -124,16 +124,16 @@ encode_fields!(enum Record {
 });
 
 impl Record {
-    pub(crate) const KINDS: &[&str] = &["installed", "accepted", "prepared", "snapshot", "stable", "view-change", "new-view"];
+    pub(crate) const KINDS: &[&str] = &["accepted", "prepared", "snapshot", "stable", "view-change", "new-view"];
 
     pub(super) fn summary(&self) -> RecordSummary {
         let (kind, figure) = match self {
-            Record::Accepted(proposal) => (1, proposal.statement().number),
-            Record::Prepared(prepared) => (2, prepared.proposal.statement().number),
-            Record::Snapshot(state) => (3, state.executed),
-            Record::Stable(proof) => (4, proof.statement().number),
-            Record::ViewChange(report) => (5, report.view()),
-            Record::NewView(start) => (6, start.view()),
+            Record::Accepted(proposal) => (0, proposal.statement().number),
+            Record::Prepared(prepared) => (1, prepared.proposal.statement().number),
+            Record::Snapshot(state) => (2, state.executed),
+            Record::Stable(proof) => (3, proof.statement().number),
+            Record::ViewChange(report) => (4, report.view()),
+            Record::NewView(start) => (5, start.view()),
         };
         RecordSummary::plain(kind, figure as u32)
     }

@@ -56,7 +56,6 @@ pub trait Protocol: Clone + Debug + Encode + 'static {
     fn as_reply(message: &Self::Message) -> Option<&Reply>;
     /// Appends all signatures in a message, including nested ones.
     fn signatures(message: &Self::Message, all: &mut Vec<Certificate>);
-    /// The summary of a record. Kind 0 is the record of the installation.
     fn summary(record: &Self::Record) -> RecordSummary;
 
     fn recover(&mut self, records: Vec<Self::Record>, out: &mut Output<'_, Self>);
@@ -159,6 +158,7 @@ impl<P: Protocol> Core for Node<P> {
         replica.settle(out);
     }
 
+    /// The record of the installation is never written during a run.
     fn told(record: &Option<P::Record>) -> RecordSummary {
         record.as_ref().map_or(RecordSummary::plain(0, 0), P::summary)
     }
