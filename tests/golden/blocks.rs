@@ -88,7 +88,7 @@ fn two_chains_grow_in_the_gaps_of_each_other() {
 fn each_face_votes_on_its_own_branch() {
     let scene = wide("hotstuff/short-quorum");
     let [first, second] = ["node:0", "face:0"].map(|id| label(&scene, id).split_once("last vote").expect("it has voted").1);
-    assert_ne!(first, second);
+    assert!(first.ends_with('a') && second.ends_with('b'), "{first}, {second}");
 }
 
 #[test]

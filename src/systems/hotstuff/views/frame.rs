@@ -101,9 +101,8 @@ impl Frame<'_> {
 
     /// A block's view, with a letter if the view has several blocks: 3, 4a, 4b.
     pub(super) fn block_name(&self, id: BlockId) -> String {
-        let rivals = self.blocks.of_view(id.view);
-        let letter = rivals.iter().zip('a'..='z').find(|(block, _)| block.id == id && rivals.len() > 1);
-        letter.map_or_else(|| id.view.to_string(), |(_, letter)| format!("{}{letter}", id.view))
+        let rival = self.blocks.get(id).filter(|_| self.blocks.of_view(id.view).len() > 1);
+        rival.map_or_else(|| id.view.to_string(), |block| format!("{}{}", id.view, block.letter))
     }
 
     /// The label of a block's request, or the word for an empty block.

@@ -172,7 +172,7 @@ fn with_folds(frame: &Frame<'_>, views: &BTreeSet<u64>) -> Vec<Column> {
 
 /// Gives each visible block its ancestor's lane, or else the first one in which its arrow has room. Dead branches come last.
 fn place(frame: &Frame<'_>, columns: &[Column]) -> Vec<Placed> {
-    let root = SeenBlock { id: genesis(), parent: genesis(), voters: Signers::default(), is_certified: true };
+    let root = SeenBlock { id: genesis(), parent: genesis(), letter: 'a', voters: Signers::default(), is_certified: true };
     let views = columns.iter().filter(|column| !column.hides_blocks).map(|column| column.first);
     let blocks = views.flat_map(|view| (view == 0).then_some(&root).into_iter().chain(frame.blocks.of_view(view)));
     let mut blocks: Vec<(bool, SeenBlock)> = blocks.map(|block| (frame.is_dead(block.id), *block)).collect();

@@ -27,11 +27,11 @@ enum Pin {
 /// One face of a replica, or of several that look the same.
 pub(super) struct Row {
     nodes: Vec<NodeId>,
-    look: Look,
+    state: RowState,
 }
 
 #[derive(PartialEq)]
-struct Look {
+struct RowState {
     role: RoleView,
     status: NodeStatus,
     is_traitor: bool,
@@ -52,7 +52,7 @@ pub(super) fn find(frame: &Frame<'_>) -> Vec<Row> {
         let status = frame.run.status(node).filter(|status| *status != NodeStatus::NotStarted || frame.run.now_us() > 0);
         let is_split = frame.world.faces(node).count() > 1;
         for (index, replica) in frame.world.faces(node).map(|face| face.replica()).enumerate() {
-            let look = Look {
+            let state = RowState {
                 role: replica.map_or(RETIRED, role),
                 status: status.unwrap_or(NodeStatus::Running),
                 is_traitor: frame.world.is_traitor(node),
@@ -61,7 +61,7 @@ pub(super) fn find(frame: &Frame<'_>) -> Vec<Row> {
                 asks_for: replica.filter(|replica| replica.has_timed_out()).map(|replica| replica.asked_for),
                 pins: replica.map(|replica| pins(frame, replica)).unwrap_or_default(),
             };
-            rows.push(Row { nodes: vec![node], look });
+            rows.push(Row { nodes: vec![node], state });
         }
     }
     rows
@@ -83,7 +83,7 @@ fn pins(frame: &Frame<'_>, replica: &Replica) -> Vec<(Pin, BlockId)> {
 pub(super) fn grouped(rows: Vec<Row>) -> Vec<Row> {
     let mut groups: Vec<Row> = Vec::new();
     for row in rows {
-        match groups.iter_mut().find(|group| group.look == row.look) {
+        match groups.iter_mut().find(|group| group.state == row.state) {
             Some(group) => group.nodes.extend(row.nodes),
             None => groups.push(row),
         }
@@ -96,7 +96,7 @@ pub(super) fn draw(sheet: &mut Sheet, frame: &Frame<'_>, rows: &[Row], layout: &
     for (index, row) in rows.iter().enumerate() {
         let area = Area { top: layout.rows.top + height * index as f64, height, ..layout.rows };
         sheet.push(Shape::line(area.corner(), Point::new(area.right(), area.top)).outlined(Role::Line, 1.0).faded(0.3));
-        if let Some(side) = row.look.side.filter(|_| !frame.options.hueless) {
+        if let Some(side) = row.state.side.filter(|_| !frame.options.hueless) {
             sheet.push(rounded(area, 0.0).filled(Role::epoch(side as u64 + 2)).faded(0.11));
         }
         row.draw_name(sheet, frame, Area { width: layout.names, ..area });
@@ -109,7 +109,7 @@ pub(super) fn draw(sheet: &mut Sheet, frame: &Frame<'_>, rows: &[Row], layout: &
 
 impl Row {
     fn is_down(&self) -> bool {
-        !matches!(self.look.status, NodeStatus::Running | NodeStatus::Paused)
+        !matches!(self.state.status, NodeStatus::Running | NodeStatus::Paused)
     }
 
     /// Draws the name, in an ink capsule for a traitor, and gives each of the row's nodes a part of the area.
@@ -123,7 +123,7 @@ impl Row {
         }
         let width = area.width / self.nodes.len() as f64;
         for (index, node) in self.nodes.iter().enumerate() {
-            let id = || if self.look.face == Some(2) { format!("face:{}", node.0) } else { Selectable::Node(*node).id() };
+            let id = || if self.state.face == Some(2) { format!("face:{}", node.0) } else { Selectable::Node(*node).id() };
             sheet.describe(Area { left: area.left + width * index as f64, width, ..area }, id, || self.sentence(frame, *node));
         }
         if area.height < LETTERED - 2.0 {
@@ -133,11 +133,11 @@ impl Row {
         let name = if self.nodes.len() > 1 { format!("{first}+{}", self.nodes.len() - 1) } else { first };
         let ink = if self.is_down() { Role::Muted } else { Role::Ink };
         let size = if area.height >= 24.0 && area.width > 100.0 { 15.0 } else { 12.0 };
-        let name = Label::new(name, size, if self.look.is_traitor { Role::Paper } else { ink }).within(area.width - 2.0);
+        let name = Label::new(name, size, if self.state.is_traitor { Role::Paper } else { ink }).within(area.width - 2.0);
         let name = fitting([name.clone().bold()], area.width - 8.0, f64::MAX).unwrap_or(name);
         let half = (name.width() / 2.0 + 4.0).min(area.width / 2.0);
         let capsule = Area::around(Point::new(area.left + half, area.middle().y), half, (size * 0.75).min(area.height * 0.46));
-        if self.look.is_traitor {
+        if self.state.is_traitor {
             sheet.push(rounded(capsule, 6.0).filled(ink));
         }
         sheet.write(&name, capsule.middle(), Anchor::Middle);
@@ -149,7 +149,7 @@ impl Row {
 
     /// Alternative labels for a traitor's face, the role or the status, and the side. The fullest is first.
     fn remarks(&self, frame: &Frame<'_>) -> Vec<Label> {
-        let (lang, Look { role, status, is_traitor, face, side, asks_for, .. }) = (frame.options.lang, &self.look);
+        let (lang, RowState { role, status, is_traitor, face, side, asks_for, .. }) = (frame.options.lang, &self.state);
         let (state, sign) = match (status, asks_for) {
             (NodeStatus::Paused, _) => (words::status(lang, *status).to_owned(), "II".to_owned()),
             _ if self.is_down() => (words::status(lang, *status).to_owned(), "×".to_owned()),
@@ -174,7 +174,7 @@ impl Row {
 
     fn draw_pins(&self, sheet: &mut Sheet, frame: &Frame<'_>, layout: &Layout, row: Area) {
         let column_of = |id: BlockId| index_of(&layout.columns, id.view);
-        let mut pins = self.look.pins.clone();
+        let mut pins = self.state.pins.clone();
         pins.sort_by_key(|(_, id)| id.view);
         // The line to the commit starts behind any older pin.
         let mut free = layout.column(0).left + 4.0;
@@ -182,7 +182,7 @@ impl Row {
             let cell = Area { top: row.top, height: row.height, ..layout.column(column_of(pins[0].1)) };
             let half = (row.height * 0.3).min(6.0).min((cell.width - 8.0) / pins.len() as f64 / 2.6);
             let (pin, id) = pins[0];
-            let is_disputed = pin == Pin::Commit && !self.look.is_traitor && frame.is_disputed(id);
+            let is_disputed = pin == Pin::Commit && !self.state.is_traitor && frame.is_disputed(id);
             if is_disputed {
                 sheet.push(rounded(cell.inset((row.height * 0.1).min(3.0)), 6.0).filled(Role::Violated));
             }
@@ -226,15 +226,15 @@ impl Row {
 
     /// One of the row's replicas for screen readers.
     fn sentence(&self, frame: &Frame<'_>, node: NodeId) -> String {
-        let (lang, look) = (frame.options.lang, &self.look);
+        let (lang, state) = (frame.options.lang, &self.state);
         let mut parts = vec![frame.name(node)];
-        parts.extend(look.is_traitor.then(|| words::word(lang, "traitor.pill").to_owned()));
-        parts.extend(look.face.map(|n| frame.say("face", &[("n", &n.to_string())])));
-        parts.extend((!self.is_down()).then(|| words::word(lang, look.role.key).to_owned()));
-        parts.push(words::status(lang, look.status).to_owned());
-        parts.extend(look.side.map(|side| words::side_letter(lang, side)));
+        parts.extend(state.is_traitor.then(|| words::word(lang, "traitor.pill").to_owned()));
+        parts.extend(state.face.map(|n| frame.say("face", &[("n", &n.to_string())])));
+        parts.extend((!self.is_down()).then(|| words::word(lang, state.role.key).to_owned()));
+        parts.push(words::status(lang, state.status).to_owned());
+        parts.extend(state.side.map(|side| words::side_letter(lang, side)));
         let pin = |(pin, id): &(Pin, BlockId)| frame.say(&format!("{}.long", pin.key()), &[("block", &frame.block_name(*id))]);
-        parts.extend(look.pins.iter().map(pin));
+        parts.extend(state.pins.iter().map(pin));
         parts.join(", ")
     }
 }

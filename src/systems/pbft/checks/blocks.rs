@@ -10,6 +10,8 @@ use crate::systems::pbft::core::shared::signature::{Kind, Signers, Statement};
 pub(crate) struct SeenBlock {
     pub(crate) id: Statement,
     pub(crate) parent: Statement,
+    /// The letter that tells it from the other blocks of its view. It is the parent's if that is free.
+    pub(crate) letter: char,
     /// The replicas whose cores have voted for it, whether or not the vote has arrived.
     pub(crate) voters: Signers,
     /// Whether any replica has held its certificate.
@@ -25,9 +27,12 @@ impl SeenBlocks {
     pub(super) fn record(&mut self, node: NodeId, observation: &Observation) {
         match *observation {
             Observation::Block { id, parent } if self.get(id).is_none() => {
+                let mut letters = self.get(parent).map(|parent| parent.letter).into_iter().chain('a'..='z');
+                let letter =
+                    letters.find(|letter| self.of_view(id.view).iter().all(|rival| rival.letter != *letter)).unwrap_or('z');
                 self.0.extend((self.0.len()..=id.view as usize).map(|_| Vec::new()));
                 if let Some(blocks) = self.0.get_mut(id.view as usize) {
-                    blocks.push(SeenBlock { id, parent, voters: Signers::default(), is_certified: false });
+                    blocks.push(SeenBlock { id, parent, letter, voters: Signers::default(), is_certified: false });
                 }
             }
             Observation::Voted(id) => self.update(id, |block| block.voters = block.voters.with(Signers::only(node))),
