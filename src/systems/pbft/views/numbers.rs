@@ -2,7 +2,7 @@
 
 use super::chips::{self, Fill, LETTERED};
 use super::frame::Frame;
-use super::standing::{Stage, Standing};
+use super::standing::{SlotStatus, Stage};
 use crate::base::NodeId;
 use crate::drawing::geometry::{Area, Point};
 use crate::drawing::lanes::{Label, Sheet, fitting, rounded};
@@ -130,7 +130,7 @@ impl Table {
         let band = Area { left, top: row.top + self.row * 0.04, width: right - left, height: self.row * 0.92 };
         sheet.push(window(band));
         for number in self.numbers.clone() {
-            let (standing, cell) = (Standing::new(frame, node, number), self.cell(node, number));
+            let (standing, cell) = (SlotStatus::new(frame, node, number), self.cell(node, number));
             let label = |request| chips::label(request) + if standing.stage == Stage::Decided { "✓" } else { "" };
             match standing.request {
                 Some(request) => {
@@ -153,7 +153,7 @@ impl Table {
             let name =
                 frame.actors.highlight(|| object.id()).into_iter().fold(name, |name, (role, width)| name.outlined(role, width));
             sheet.push(frame.actors.named(name, object, || describe(frame, node)));
-            let standings = self.numbers.clone().map(|number| Standing::new(frame, node, number));
+            let standings = self.numbers.clone().map(|number| SlotStatus::new(frame, node, number));
             for standing in standings.filter(|standing| standing.stage != Stage::Empty) {
                 let number = standing.number;
                 let text = || format!("{}: {}", frame.about("numbers.cell", node, None, number), standing.text(frame));

@@ -37,7 +37,7 @@ impl Stage {
 }
 
 #[derive(Clone, Copy)]
-pub(super) struct Standing<'a> {
+pub(super) struct SlotStatus<'a> {
     pub(super) node: NodeId,
     pub(super) number: u64,
     pub(super) replica: Option<&'a Replica>,
@@ -47,8 +47,8 @@ pub(super) struct Standing<'a> {
     pub(super) request: Option<Digest>,
 }
 
-impl<'a> Standing<'a> {
-    pub(super) fn new(frame: &Frame<'a>, node: NodeId, number: u64) -> Standing<'a> {
+impl<'a> SlotStatus<'a> {
+    pub(super) fn new(frame: &Frame<'a>, node: NodeId, number: u64) -> SlotStatus<'a> {
         let replica = frame.replica(node);
         let slot = replica.and_then(|replica| replica.log.get(&number));
         let decided = slot.and_then(|slot| Some(slot.decision.as_ref()?.proposal.statement().digest));
@@ -65,7 +65,7 @@ impl<'a> Standing<'a> {
             _ if proposed.is_some() => (Stage::Accepted, proposed),
             _ => (Stage::Empty, None),
         };
-        Standing { node, number, replica, slot, stage, request }
+        SlotStatus { node, number, replica, slot, stage, request }
     }
 
     /// Whether the replica is one of those that have executed different requests for the number.

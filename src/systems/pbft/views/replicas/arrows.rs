@@ -2,7 +2,7 @@
 
 use super::layout::{Layout, Row};
 use super::story::Story;
-use super::told::{self, Told};
+use super::told::{self, Content};
 use crate::drawing::geometry::{Area, Point};
 use crate::drawing::lanes::{Label, Sheet, rounded};
 use crate::drawing::layout::Placement;
@@ -78,9 +78,9 @@ pub(super) fn draw(sheet: &mut Sheet, frame: &Frame<'_>, story: &Story<'_>, layo
         let Some(arrow) = Arrow::new(layout, row) else { continue };
         let (told, tip) = (told::latest(frame, story, row.node), arrow.tip);
         let (role, width, dash) = match told {
-            Some(Told::Request(request)) => (chips::hue(request), 2.5, Dash::Solid),
-            Some(Told::Lie(_)) => (Role::Ink, 2.0, Dash::Solid),
-            Some(Told::Nothing) => (Role::Muted, 1.5, Dash::Dashed),
+            Some(Content::Request(request)) => (chips::hue(request), 2.5, Dash::Solid),
+            Some(Content::Lie(_)) => (Role::Ink, 2.0, Dash::Solid),
+            Some(Content::Nothing) => (Role::Muted, 1.5, Dash::Dashed),
             None => (Role::Line, 1.0, Dash::Solid),
         };
         let (object, line) = (Selectable::Link(story.speaker, row.node), arrow.line(layout.is_wide));
@@ -96,7 +96,7 @@ pub(super) fn draw(sheet: &mut Sheet, frame: &Frame<'_>, story: &Story<'_>, layo
         }));
         if frame.world.kernel().links.is_cut((story.speaker, row.node)) {
             sheet.push(Shape::line(tip.by(0.0, -9.0), tip.by(0.0, 9.0)).outlined(Role::Ink, 3.0));
-        } else if matches!(told, Some(Told::Request(_) | Told::Lie(_))) {
+        } else if matches!(told, Some(Content::Request(_) | Content::Lie(_))) {
             sheet.push(Shape::polygon(vec![tip.by(-2.0, -6.0), tip.by(8.0, 0.0), tip.by(-2.0, 6.0)]).filled(role));
         }
     }
@@ -110,21 +110,21 @@ pub(super) fn draw_labels(sheet: &mut Sheet, frame: &Frame<'_>, story: &Story<'_
     }
 }
 
-fn draw_label(sheet: &mut Sheet, frame: &Frame<'_>, told: Told, arrow: &Arrow, row: &Row) {
+fn draw_label(sheet: &mut Sheet, frame: &Frame<'_>, told: Content, arrow: &Arrow, row: &Row) {
     let room = arrow.tip.x - arrow.curve.0[0].x;
     let height = (room * 0.55).min(row.card.height).min(32.0);
     match told {
-        Told::Request(request) => {
+        Content::Request(request) => {
             let chip = Area::around(arrow.label, chips::width(request, height).min(room - 4.0) / 2.0, height / 2.0);
             sheet.push(rounded(chip.inset(-2.0), 7.0).filled(Role::Paper));
             chips::draw(sheet, chip, chips::hue(request), Fill::Solid, [chips::label(request)]);
             sheet.reserve(chip);
         }
-        Told::Nothing if room < 64.0 => {
+        Content::Nothing if room < 64.0 => {
             chips::draw(sheet, Area::around(arrow.label, height / 2.0, height / 2.0), Role::Muted, Fill::Dashed, ["–".to_owned()])
         }
-        Told::Nothing => chips::draw_pill(sheet, &told.text(frame), arrow.label, Role::Muted, room + 8.0),
-        Told::Lie(_) => chips::draw_pill(sheet, &told.text(frame), arrow.label, Role::Ink, room + 8.0),
+        Content::Nothing => chips::draw_pill(sheet, &told.text(frame), arrow.label, Role::Muted, room + 8.0),
+        Content::Lie(_) => chips::draw_pill(sheet, &told.text(frame), arrow.label, Role::Ink, room + 8.0),
     }
 }
 

@@ -8,7 +8,7 @@ use crate::drawing::scene::{Anchor, Role, Shape};
 use crate::systems::pbft::core::shared::signature::{Digest, Kind};
 use crate::systems::pbft::views::chips::{self, Fill, LETTERED};
 use crate::systems::pbft::views::frame::Frame;
-use crate::systems::pbft::views::standing::{Stage, Standing};
+use crate::systems::pbft::views::standing::{SlotStatus, Stage};
 use crate::systems::replicated::text::op_text;
 
 /// The least heights of a card with a heading, with a sentence, and with two lines of votes.
@@ -19,7 +19,7 @@ const TWO_LINES: f64 = 34.0;
 const WORDED: f64 = 200.0;
 const VOTE_WIDTH: f64 = 56.0;
 
-pub(super) fn draw(sheet: &mut Sheet, frame: &Frame<'_>, standing: &Standing<'_>, card: Area) {
+pub(super) fn draw(sheet: &mut Sheet, frame: &Frame<'_>, standing: &SlotStatus<'_>, card: Area) {
     if card.width < 24.0 {
         return;
     }
@@ -51,7 +51,7 @@ pub(super) fn draw(sheet: &mut Sheet, frame: &Frame<'_>, standing: &Standing<'_>
     }
 }
 
-fn sentence(frame: &Frame<'_>, standing: &Standing<'_>, width: f64, lines: usize) -> Label {
+fn sentence(frame: &Frame<'_>, standing: &SlotStatus<'_>, width: f64, lines: usize) -> Label {
     let (text, role) = (votes::sentence(frame, standing), if standing.is_disputed(frame) { Role::Violated } else { Role::Ink });
     let plain = |size| Label::new(&text, size, role);
     let large =
@@ -66,7 +66,7 @@ fn sentence(frame: &Frame<'_>, standing: &Standing<'_>, width: f64, lines: usize
 }
 
 /// "R0 proposed", the request's chip, and its operation.
-fn draw_heading(sheet: &mut Sheet, frame: &Frame<'_>, standing: &Standing<'_>, area: Area) {
+fn draw_heading(sheet: &mut Sheet, frame: &Frame<'_>, standing: &SlotStatus<'_>, area: Area) {
     let (words, request) = match votes::proposal(standing) {
         Some((primary, request)) if frame.is_you(primary) => (frame.word("you-proposed"), Some(request)),
         Some((primary, request)) => (frame.about("proposed", primary, None, 0), Some(request)),
@@ -89,7 +89,7 @@ pub(super) fn operation(frame: &Frame<'_>, request: Digest) -> String {
 }
 
 /// Draws the request's chip at the left of an area, if that has room, and returns the rest.
-fn draw_request(sheet: &mut Sheet, standing: &Standing<'_>, area: Area) -> Area {
+fn draw_request(sheet: &mut Sheet, standing: &SlotStatus<'_>, area: Area) -> Area {
     if area.width < 70.0 {
         return area;
     }
@@ -103,7 +103,7 @@ fn draw_request(sheet: &mut Sheet, standing: &Standing<'_>, area: Area) -> Area 
     rest
 }
 
-fn draw_phases(sheet: &mut Sheet, frame: &Frame<'_>, standing: &Standing<'_>, area: Area) {
+fn draw_phases(sheet: &mut Sheet, frame: &Frame<'_>, standing: &SlotStatus<'_>, area: Area) {
     if standing.stage == Stage::Executed && standing.slot.is_none() {
         let labels = ["discarded", "discarded.short"].map(|key| Label::new(frame.word(key), 12.0, Role::Muted));
         let label = fitting(labels, area.width, area.height);

@@ -11,7 +11,7 @@ use crate::drawing::scene::{Anchor, Dash, Role, Shape};
 use crate::drawing::selectable::Selectable;
 use crate::systems::pbft::views::chips::{self, Fill};
 use crate::systems::pbft::views::frame::Frame;
-use crate::systems::pbft::views::standing::{Stage, Standing};
+use crate::systems::pbft::views::standing::{SlotStatus, Stage};
 use crate::words;
 
 pub(super) fn draw(sheet: &mut Sheet, frame: &Frame<'_>, story: &Story<'_>, layout: &Layout) {
@@ -31,7 +31,7 @@ pub(super) fn draw(sheet: &mut Sheet, frame: &Frame<'_>, story: &Story<'_>, layo
     }
 }
 
-fn draw_disc(sheet: &mut Sheet, frame: &Frame<'_>, standing: &Standing<'_>, Placement { center, radius }: Placement) {
+fn draw_disc(sheet: &mut Sheet, frame: &Frame<'_>, standing: &SlotStatus<'_>, Placement { center, radius }: Placement) {
     let (node, hue) = (standing.node, standing.request.map_or(Role::Line, chips::hue));
     let (circle, line) = (Shape::circle(center, radius).filled(Role::Paper), (radius / 7.0).min(2.0));
     let fill = if frame.is_down(node) { Fill::Dashed } else { standing.stage.fill() };
@@ -67,7 +67,7 @@ fn draw_disc(sheet: &mut Sheet, frame: &Frame<'_>, standing: &Standing<'_>, Plac
 }
 
 /// The word below a replica's name. Among traitors, it matters more that a backup is honest.
-fn role(frame: &Frame<'_>, standing: &Standing<'_>) -> String {
+fn role(frame: &Frame<'_>, standing: &SlotStatus<'_>) -> String {
     let has_traitors = || frame.config.group.ids().any(|node| frame.world.is_traitor(node));
     match standing.replica {
         Some(replica) if replica.is_primary() => words::word(frame.options.lang, "pbft.role.primary").to_owned(),
@@ -77,7 +77,7 @@ fn role(frame: &Frame<'_>, standing: &Standing<'_>) -> String {
 }
 
 /// The speaker on a narrow stage has no room for its role in the disc, so its pill shows that.
-fn draw_pill(sheet: &mut Sheet, frame: &Frame<'_>, standing: &Standing<'_>, place: Placement, is_narrow: bool) {
+fn draw_pill(sheet: &mut Sheet, frame: &Frame<'_>, standing: &SlotStatus<'_>, place: Placement, is_narrow: bool) {
     let node = standing.node;
     let is_plain = frame.is_down(node) || asked_view(frame, standing).is_some();
     let (text, role) = match standing.request {
@@ -95,12 +95,12 @@ fn draw_pill(sheet: &mut Sheet, frame: &Frame<'_>, standing: &Standing<'_>, plac
 }
 
 /// The view for which a replica asks, unless its part in a dispute matters more.
-fn asked_view(frame: &Frame<'_>, standing: &Standing<'_>) -> Option<u64> {
+fn asked_view(frame: &Frame<'_>, standing: &SlotStatus<'_>) -> Option<u64> {
     standing.replica.filter(|replica| replica.is_changing && !standing.is_disputed(frame)).map(|replica| replica.view)
 }
 
 /// A replica's state in a few words.
-pub(super) fn state(frame: &Frame<'_>, standing: &Standing<'_>) -> String {
+pub(super) fn state(frame: &Frame<'_>, standing: &SlotStatus<'_>) -> String {
     let (node, lang) = (standing.node, frame.options.lang);
     match asked_view(frame, standing) {
         _ if frame.is_down(node) => words::status(lang, frame.nodes[node.index()].status).to_owned(),
@@ -112,7 +112,7 @@ pub(super) fn state(frame: &Frame<'_>, standing: &Standing<'_>) -> String {
 }
 
 /// The state for a pill, whose color already names the request.
-pub(super) fn short_state(frame: &Frame<'_>, standing: &Standing<'_>) -> String {
+pub(super) fn short_state(frame: &Frame<'_>, standing: &SlotStatus<'_>) -> String {
     match (asked_view(frame, standing), standing.stage) {
         _ if frame.is_down(standing.node) || frame.world.is_traitor(standing.node) => state(frame, standing),
         (Some(view), _) => frame.numbered("asks.short", view),
@@ -122,7 +122,7 @@ pub(super) fn short_state(frame: &Frame<'_>, standing: &Standing<'_>) -> String 
     }
 }
 
-fn describe(frame: &Frame<'_>, standing: &Standing<'_>) -> String {
+fn describe(frame: &Frame<'_>, standing: &SlotStatus<'_>) -> String {
     let label = words::node_label(frame.options.lang, &frame.nodes[standing.node.index()], &frame.actors.names);
     let number = frame.numbered("number", standing.number);
     format!("{label}. {number}: {}. {}", state(frame, standing), votes::describe(frame, standing))

@@ -6,7 +6,7 @@ use crate::base::NodeId;
 use crate::drawing::sides::sides_of;
 use crate::systems::pbft::core::replica::Replica;
 use crate::systems::pbft::views::frame::Frame;
-use crate::systems::pbft::views::standing::{Stage, Standing};
+use crate::systems::pbft::views::standing::{SlotStatus, Stage};
 
 /// The greatest number of replicas among which a traitor takes an honest primary's place in the picture.
 const FEW: u16 = 13;
@@ -18,7 +18,7 @@ pub(super) struct Story<'a> {
     /// The replica at the top left: a traitor, or else the primary.
     pub(super) speaker: NodeId,
     /// By replica.
-    pub(super) standings: Vec<Standing<'a>>,
+    pub(super) standings: Vec<SlotStatus<'a>>,
     pub(super) dispute: Option<Dispute<'a>>,
     pub(super) change: Option<Change<'a>>,
     /// The sides of the partition, or of the one that the user is drawing.
@@ -34,7 +34,7 @@ impl<'a> Story<'a> {
             view,
             number,
             speaker: speaker(frame, frame.config.primary(view)),
-            standings: frame.config.group.ids().map(|node| Standing::new(frame, node, number)).collect(),
+            standings: frame.config.group.ids().map(|node| SlotStatus::new(frame, node, number)).collect(),
             dispute,
             change: Change::new(frame, view, number),
             sides: frame.options.draft.clone().unwrap_or_else(sides),
@@ -58,10 +58,10 @@ fn open_number(frame: &Frame<'_>) -> u64 {
     let is_near = |executed: &u64| executed + frame.config.in_flight >= front;
     let finished = frame.honest().map(Replica::executed).filter(is_near).min().unwrap_or(0);
     let is_contested = |number: &u64| {
-        let mut requests = frame.honest().filter_map(|replica| Standing::new(frame, replica.id(), *number).request);
+        let mut requests = frame.honest().filter_map(|replica| SlotStatus::new(frame, replica.id(), *number).request);
         requests.next().is_some_and(|first| requests.any(|other| other != first))
     };
-    let has_begun = |node| !frame.is_down(node) && Standing::new(frame, node, finished + 1).stage != Stage::Empty;
+    let has_begun = |node| !frame.is_down(node) && SlotStatus::new(frame, node, finished + 1).stage != Stage::Empty;
     let contested = (finished + 1..=front + frame.config.in_flight).find(is_contested);
     contested.unwrap_or_else(|| if frame.config.group.ids().any(has_begun) { finished + 1 } else { finished.max(1) })
 }

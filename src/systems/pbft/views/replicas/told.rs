@@ -16,29 +16,29 @@ use crate::words;
 const PHASES: [(Kind, &str); 3] = [(Kind::PrePrepare, "PRE-PREPARE"), (Kind::Prepare, "PREPARE"), (Kind::Commit, "COMMIT")];
 
 #[derive(Clone, Copy)]
-pub(super) enum Told {
+pub(super) enum Content {
     Request(Digest),
     /// A version that no request's label tells apart from the others, by the id of its lie.
     Lie(&'static str),
     Nothing,
 }
 
-impl Told {
-    fn of(version: &Version<Message>) -> Told {
+impl Content {
+    fn of(version: &Version<Message>) -> Content {
         match &version.message {
-            None => Told::Nothing,
+            None => Content::Nothing,
             Some(message) => match phase(message).filter(|_| [TRUTH, "equivocate"].contains(&version.lie)) {
-                Some(statement) => Told::Request(statement.digest),
-                None => Told::Lie(version.lie),
+                Some(statement) => Content::Request(statement.digest),
+                None => Content::Lie(version.lie),
             },
         }
     }
 
     pub(super) fn text(self, frame: &Frame<'_>) -> String {
         match self {
-            Told::Request(request) => chips::label(request),
-            Told::Lie(lie) => words::lie_text(frame.options.lang, "pbft", lie, "name").unwrap_or(lie).to_owned(),
-            Told::Nothing => words::word(frame.options.lang, "traitor.nothing").to_owned(),
+            Content::Request(request) => chips::label(request),
+            Content::Lie(lie) => words::lie_text(frame.options.lang, "pbft", lie, "name").unwrap_or(lie).to_owned(),
+            Content::Nothing => words::word(frame.options.lang, "traitor.nothing").to_owned(),
         }
     }
 }
@@ -49,18 +49,18 @@ fn phase(message: &Message) -> Option<Statement> {
 }
 
 /// The content of a replica's arrow: the unsent choice of a turn, or else the latest phase.
-pub(super) fn latest(frame: &Frame<'_>, story: &Story<'_>, to: NodeId) -> Option<Told> {
+pub(super) fn latest(frame: &Frame<'_>, story: &Story<'_>, to: NodeId) -> Option<Content> {
     let draft = frame.world.traitor(story.speaker).and_then(|traitor| traitor.drafts.front());
     if let Some(draft) = draft.filter(|draft| draft.receivers.contains(&to) && story.dispute.is_none()) {
         let chosen = frame.options.choices.iter().find(|(node, _)| *node == to).map_or(TRUTH, |(_, lie)| lie);
         let lie = find_lie(chosen, frame.run.lies()?).ok()?;
-        return frame.world.version(story.speaker, lie.id, to, &draft.message).as_ref().map(Told::of);
+        return frame.world.version(story.speaker, lie.id, to, &draft.message).as_ref().map(Content::of);
     }
     PHASES.iter().rev().find_map(|(kind, _)| in_phase(frame, story, to, *kind))
 }
 
 /// The viewer's own choices are on record. Of any other speaker, only the receiver's log tells.
-fn in_phase(frame: &Frame<'_>, story: &Story<'_>, to: NodeId, kind: Kind) -> Option<Told> {
+fn in_phase(frame: &Frame<'_>, story: &Story<'_>, to: NodeId, kind: Kind) -> Option<Content> {
     let (own, theirs) = (&story.standings[story.speaker.index()], &story.standings[to.index()]);
     let traitor = frame.world.traitor(story.speaker);
     let sent = traitor.into_iter().flat_map(|traitor| traitor.sent.iter().rev());
@@ -68,7 +68,7 @@ fn in_phase(frame: &Frame<'_>, story: &Story<'_>, to: NodeId, kind: Kind) -> Opt
     let mut view = None;
     let of_last_view = sent.filter(|(it, _)| *view.get_or_insert(it.view) == it.view && it.kind == kind);
     if let Some(version) = of_last_view.flat_map(|(_, versions)| versions).find(|version| version.to == to) {
-        return Some(Told::of(version));
+        return Some(Content::of(version));
     }
     let received = theirs.slot.and_then(|slot| match kind {
         Kind::PrePrepare => slot.proposal.as_ref().filter(|it| it.signature.signer() == story.speaker).map(|it| it.statement()),
@@ -83,7 +83,7 @@ fn in_phase(frame: &Frame<'_>, story: &Story<'_>, to: NodeId, kind: Kind) -> Opt
         Kind::PrePrepare => slot.proposal.as_ref().is_some_and(|it| it.signature.signer() == story.speaker),
         _ => slot.votes.iter().any(|it| it.statement().kind == kind && it.signers().contains(story.speaker)),
     });
-    received.map(|statement| Told::Request(statement.digest)).or((is_silent && is_due).then_some(Told::Nothing))
+    received.map(|statement| Content::Request(statement.digest)).or((is_silent && is_due).then_some(Content::Nothing))
 }
 
 /// Draws a line for each replica at the origin of its arrow, and a column for each phase.
@@ -115,7 +115,7 @@ pub(super) fn draw_table(sheet: &mut Sheet, frame: &Frame<'_>, story: &Story<'_>
         for (n, (kind, _)) in phases.iter().enumerate() {
             let cell = Area::around(Point::new(x(n), y), column / 2.0 - 5.0, (step * 0.42).min(20.0));
             match in_phase(frame, story, node, *kind) {
-                Some(Told::Request(request)) => {
+                Some(Content::Request(request)) => {
                     chips::draw(sheet, cell, chips::hue(request), Fill::Solid, [chips::label(request)])
                 }
                 Some(told) => {

@@ -4,7 +4,7 @@ use crate::base::NodeId;
 use crate::systems::pbft::core::shared::signature::{Certificate, Digest, Kind, Signers};
 use crate::systems::pbft::views::chips;
 use crate::systems::pbft::views::frame::Frame;
-use crate::systems::pbft::views::standing::{Stage, Standing};
+use crate::systems::pbft::views::standing::{SlotStatus, Stage};
 
 /// The votes of one phase that count.
 pub(super) struct Votes {
@@ -15,7 +15,7 @@ pub(super) struct Votes {
 }
 
 impl Votes {
-    pub(super) fn new(frame: &Frame<'_>, standing: &Standing<'_>, kind: Kind) -> Votes {
+    pub(super) fn new(frame: &Frame<'_>, standing: &SlotStatus<'_>, kind: Kind) -> Votes {
         let (rules, quorum) = (frame.config.rules, frame.config.quorum());
         let (name, needed) = match kind {
             Kind::Prepare => ("PREPARE", (0..quorum).find(|count| rules.is_prepared(*count, quorum))),
@@ -59,7 +59,7 @@ impl Votes {
 }
 
 /// The votes of a kind in the replica's view that are not for the request that it has accepted.
-fn rivals<'a>(standing: &Standing<'a>, kind: Kind) -> impl Iterator<Item = &'a Certificate> {
+fn rivals<'a>(standing: &SlotStatus<'a>, kind: Kind) -> impl Iterator<Item = &'a Certificate> {
     let accepted = standing.slot.and_then(|slot| Some(slot.proposal.as_ref()?.statement().digest));
     let view = standing.replica.map(|replica| replica.view);
     let all = standing.slot.into_iter().flat_map(|slot| slot.votes.iter());
@@ -69,14 +69,14 @@ fn rivals<'a>(standing: &Standing<'a>, kind: Kind) -> impl Iterator<Item = &'a C
 }
 
 /// The request in the PRE-PREPARE that a replica has accepted, with the primary that signed it.
-pub(super) fn proposal(standing: &Standing<'_>) -> Option<(NodeId, Digest)> {
+pub(super) fn proposal(standing: &SlotStatus<'_>) -> Option<(NodeId, Digest)> {
     let slot = standing.slot?;
     let earlier = || slot.prepared.as_ref().filter(|_| standing.stage != Stage::Empty).map(|it| &it.proposal);
     slot.proposal.as_deref().or_else(earlier).map(|it| (it.signature.signer(), it.statement().digest))
 }
 
-pub(super) fn sentence(frame: &Frame<'_>, standing: &Standing<'_>) -> String {
-    let Standing { node, number, request, stage, slot, .. } = *standing;
+pub(super) fn sentence(frame: &Frame<'_>, standing: &SlotStatus<'_>) -> String {
+    let SlotStatus { node, number, request, stage, slot, .. } = *standing;
     let say = |key| frame.about(key, node, request, 0);
     let Some(replica) = standing.replica else { return say("says.retired") };
     let earlier = frame.checks.chronicle.executed_by(node, number);
@@ -106,7 +106,7 @@ pub(super) fn sentence(frame: &Frame<'_>, standing: &Standing<'_>) -> String {
 }
 
 /// Says why a phase is not complete.
-fn lack(frame: &Frame<'_>, standing: &Standing<'_>, kind: Kind) -> String {
+fn lack(frame: &Frame<'_>, standing: &SlotStatus<'_>, kind: Kind) -> String {
     let votes = Votes::new(frame, standing, kind);
     let missing = votes.needed.saturating_sub(votes.cast.len()) as u64;
     let counted = votes.cast.iter().fold(Signers::default(), |all, (voter, _)| all.with(Signers::only(*voter)));
@@ -126,7 +126,7 @@ fn lack(frame: &Frame<'_>, standing: &Standing<'_>, kind: Kind) -> String {
 }
 
 /// A card for screen readers.
-pub(super) fn describe(frame: &Frame<'_>, standing: &Standing<'_>) -> String {
+pub(super) fn describe(frame: &Frame<'_>, standing: &SlotStatus<'_>) -> String {
     let phase = |kind| {
         let votes = Votes::new(frame, standing, kind);
         let voters = votes.cast.iter().fold(Signers::default(), |all, (voter, _)| all.with(Signers::only(*voter)));
