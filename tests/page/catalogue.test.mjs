@@ -26,6 +26,7 @@ test("shelves by what one wants; the whole card is one link; the run keeps its p
     "Replicated stores",
     "Keep data in many regions",
     "Paxos and two-phase commit",
+    "Byzantine faults",
     "Break a rule",
   ]);
   const first = layer(page).locator("section").first().locator(".card a").first();

@@ -241,7 +241,7 @@ fn partners_are_the_systems_that_take_the_same_requests() {
     let titles = |plan: Plan| played(plan, 0).partners().into_iter().map(|partner| partner.title).collect::<Vec<_>>();
     let plan = compiled(&text("", "")).plan;
     let of_raft = titles(plan.alone(RunSide::First));
-    assert_eq!(of_raft, ["Multi-Paxos", "CP store", "AP store", "Two-phase commit"]);
+    assert_eq!(of_raft, ["Multi-Paxos", "PBFT", "HotStuff", "CP store", "AP store", "Two-phase commit"]);
     assert!(titles(plan.alone(RunSide::Second)).contains(&"Raft".to_owned()));
     assert_eq!(titles(Plan::new("clock", 3, 1)), [""; 0]);
 }

@@ -37,14 +37,26 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ),
     // Pictures
     ("view.numbers.name", "Sequence numbers"),
-    ("pbft.legend.replicas.bar", "A request or a vote for it. The color shows the request. “2 of 3” means 2 votes of the 3 that are needed"),
+    (
+        "pbft.legend.replicas.bar",
+        "A request or a vote for it. The color shows the request. “2 of 3” means 2 votes of the 3 that are needed",
+    ),
     ("pbft.legend.replicas.dashed-bar", "A vote or a message that is missing"),
     ("pbft.legend.replicas.hollow-bar", "A request or a report that has not arrived"),
-    ("pbft.legend.replicas.arrow", "The latest thing that the replica at the top left has told another one, or your unsent choice"),
+    (
+        "pbft.legend.replicas.arrow",
+        "The latest thing that the replica at the top left has told another one, or your unsent choice",
+    ),
     ("pbft.legend.replicas.ring", "A replica that is not prepared"),
     ("pbft.legend.replicas.pale-disc", "A prepared replica"),
-    ("pbft.legend.replicas.disc", "A replica that has executed the request of its color. A disc in the color of the text is a traitor"),
-    ("pbft.legend.replicas.small-square", "A message in flight, in the color of its request. Of many thousands, a sample is shown"),
+    (
+        "pbft.legend.replicas.disc",
+        "A replica that has executed the request of its color. A disc in the color of the text is a traitor",
+    ),
+    (
+        "pbft.legend.replicas.small-square",
+        "A message in flight, in the color of its request. Of many thousands, a sample is shown",
+    ),
     ("pbft.legend.replicas.violated-bar", "Honest replicas have executed different requests"),
     ("pbft.legend.replicas.cross", "A lost message or a crashed replica"),
     ("pbft.legend.numbers.hollow-bar", "The replica has accepted this request for the number"),
@@ -297,7 +309,7 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ),
     ("one-vote.name", "One vote"),
     ("one-vote.about", "An honest replica never signs two messages that contradict each other."),
-    ("pbft.one-vote.holds", "No honest replica has contradicted itself."),
+    ("pbft.one-vote.holds", "Honest replicas have received no contradictory messages from each other."),
     ("pbft.one-vote.violated-block", "At {at}, it turns out that {node} has voted for two blocks of view {view}."),
     (
         "pbft.one-vote.violated",
