@@ -10,7 +10,7 @@ use crate::systems::pbft::views::frame::Frame;
 /// The least size of a stage with two columns.
 const WIDE: (f64, f64) = (760.0, 290.0);
 /// The least size of the form in which the viewer answers a turn.
-const FORM: (f64, f64) = (380.0, 270.0);
+const FORM: (f64, f64) = (430.0, 300.0);
 /// The least height of a row with an arrow. Lower rows become tiles in several columns.
 const ROW_MIN: f64 = 24.0;
 const ROW_MAX: f64 = 190.0;

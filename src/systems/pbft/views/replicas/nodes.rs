@@ -22,16 +22,17 @@ pub(super) fn draw(sheet: &mut Sheet, frame: &Frame<'_>, story: &Story<'_>, layo
             sheet.push(face.filled(Role::Paper).stroked(Role::Ink, 1.5, Dash::Dashed));
         }
         frame.actors.draw_rings(sheet, view, place);
-        draw_disc(sheet, frame, standing, place);
-        frame.actors.draw_status(sheet, view, place);
         let is_speaker = standing.node == story.speaker;
+        draw_disc(sheet, frame, standing, place, is_speaker);
+        frame.actors.draw_status(sheet, view, place);
         if place.radius >= Placement::TITLED || (is_speaker && place.radius >= 16.0) {
             draw_pill(sheet, frame, standing, place, is_speaker && !layout.is_wide);
         }
     }
 }
 
-fn draw_disc(sheet: &mut Sheet, frame: &Frame<'_>, standing: &SlotStatus<'_>, Placement { center, radius }: Placement) {
+fn draw_disc(sheet: &mut Sheet, frame: &Frame<'_>, standing: &SlotStatus<'_>, place: Placement, is_speaker: bool) {
+    let Placement { center, radius } = place;
     let (node, hue) = (standing.node, standing.request.map_or(Role::Line, chips::hue));
     let (circle, line) = (Shape::circle(center, radius).filled(Role::Paper), (radius / 7.0).min(2.0));
     let fill = if frame.is_down(node) { Fill::Dashed } else { standing.stage.fill() };
@@ -58,7 +59,8 @@ fn draw_disc(sheet: &mut Sheet, frame: &Frame<'_>, standing: &SlotStatus<'_>, Pl
             false => labels.push(title(&name, radius * 0.46).line(role, size, ink)),
         }
     }
-    labels.extend(frame.is_you(node).then(|| title(&frame.word("you"), radius * 0.62)));
+    // The viewer may play several traitors, and the others need their names.
+    labels.extend((is_speaker && frame.is_you(node)).then(|| title(&frame.word("you"), radius * 0.62)));
     labels.extend([title(&name, radius * 0.62), Label::new(node.0.to_string(), 12.0, ink)]);
     if let Some(label) = fitting(labels, 2.0 * radius - 3.0, 2.0 * radius) {
         sheet.write(&label, center.by(0.0, if radius >= Placement::TITLED { -4.0 } else { 0.0 }), Anchor::Middle);

@@ -1,6 +1,7 @@
 //! The subject of the picture: the speaker, the sequence number that matters now, and a dispute or a view change.
 
 use super::dispute::Dispute;
+use super::told;
 use super::view_change::Change;
 use crate::base::NodeId;
 use crate::drawing::sides::sides_of;
@@ -28,12 +29,14 @@ pub(super) struct Story<'a> {
 impl<'a> Story<'a> {
     pub(super) fn new(frame: &Frame<'a>) -> Story<'a> {
         let (view, dispute) = (frame.checks.chronicle.view, Dispute::new(frame));
-        let number = frame.checks.chronicle.disputed.unwrap_or_else(|| open_number(frame));
+        let speaker = speaker(frame, frame.config.primary(view));
+        let number =
+            frame.checks.chronicle.disputed.or_else(|| drafted_number(frame, speaker)).unwrap_or_else(|| open_number(frame));
         let sides = || sides_of(frame.nodes.len(), &frame.run.cut_links(), &frame.run.cuts());
         Story {
             view,
             number,
-            speaker: speaker(frame, frame.config.primary(view)),
+            speaker,
             standings: frame.config.group.ids().map(|node| SlotStatus::new(frame, node, number)).collect(),
             dispute,
             change: Change::new(frame, view, number),
@@ -49,6 +52,11 @@ fn speaker(frame: &Frame<'_>, primary: NodeId) -> NodeId {
     let played = traitors().find(has_turn).or_else(|| traitors().find(|node| frame.is_you(*node)));
     let shown = traitors().next().filter(|_| frame.config.group.replicas <= FEW && !frame.world.is_traitor(primary));
     played.or(shown).unwrap_or(primary)
+}
+
+/// The number that the speaker's turn is about.
+fn drafted_number(frame: &Frame<'_>, speaker: NodeId) -> Option<u64> {
+    Some(told::phase(&frame.world.traitor(speaker)?.drafts.front()?.message)?.number)
 }
 
 /// The first unfinished number for which honest replicas hold different requests, else the oldest unfinished one, else the last.

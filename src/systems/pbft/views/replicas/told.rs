@@ -44,7 +44,7 @@ impl Content {
 }
 
 /// The statement of a message of the three phases.
-fn phase(message: &Message) -> Option<Statement> {
+pub(super) fn phase(message: &Message) -> Option<Statement> {
     message.statement().filter(|_| matches!(message, Message::PrePrepare(_) | Message::Prepare(_) | Message::Commit(_)))
 }
 
