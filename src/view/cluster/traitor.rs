@@ -43,9 +43,13 @@ pub(super) fn draw_pill(shapes: &mut Vec<Shape>, frame: &Frame<'_>, node: &NodeV
     let top = placement.center.y - placement.radius;
     // At the upper edge of the stage, the pill moves down to stay whole.
     let at = Point::new(placement.center.x, (top - lift).max(10.0).min(top + 4.0));
-    let texts = wordings.into_iter().map(|text| Shape::text(at, text, 12.0).bold());
-    let Some(text) = texts.into_iter().find(|text| text.area().width <= (half_width * PILL_RADII).max(56.0)) else { return };
-    let width = text.area().width + 10.0;
+    let mut measured = wordings.into_iter().map(|text| (Shape::text(at, text.clone(), 12.0).bold().area().width, text));
+    let Some((width, wording)) = measured.find(|(width, _)| *width <= (half_width * PILL_RADII).max(56.0)) else { return };
+    let width = width + 10.0;
+    // At the left or right edge, it moves inward as far as it overhangs its node.
+    let (margin, overhang) = (width / 2.0 + 2.0, (width / 2.0 + 2.0 - half_width).max(0.0));
+    let at = at.by((at.x.min(frame.options.width - margin).max(margin) - at.x).clamp(-overhang, overhang), 0.0);
+    let text = Shape::text(at, wording, 12.0).bold();
     let pill = Shape::rect(Point::new(at.x - width / 2.0, at.y - 8.5), width, 17.0, 8.5);
     shapes.extend(if frame.traitor(node.id).is_none() && !is_second {
         [pill.filled(Role::Ink), text.filled(Role::Paper)]
