@@ -1501,7 +1501,7 @@ export interface TimeBar {
     from_us: Microseconds;
     /** Virtual time of the end; null if the period has not ended. */
     to_us: Microseconds | null;
-    /** One of the four epoch hues, from 1. Lock holders have the hue of their leases. */
+    /** One of the four epoch hues, from 1, or 0 for the gray of epoch 0. Lock holders have the hue of their leases. */
     hue: number;
     /** Alternative labels, longest first. */
     labels: Array<string>;

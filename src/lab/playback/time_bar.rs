@@ -40,7 +40,7 @@ pub struct RoleSpanRow {
     pub from_us: u64,
     /// Virtual time of the end; `None` if the period has not ended.
     pub to_us: Option<u64>,
-    /// One of the four epoch hues, from 1. Lock holders have the hue of their leases.
+    /// One of the four epoch hues, from 1, or 0 for the gray of epoch 0. Lock holders have the hue of their leases.
     pub hue: u8,
     /// Alternative labels, longest first.
     pub labels: Vec<String>,
@@ -99,7 +99,8 @@ impl Playback {
             None => vec![format!("{name}, {role}"), name],
         };
         let turn = epoch.map_or(u64::from(node.0.saturating_sub(names.cluster.servers)), |epoch| epoch.wrapping_sub(1));
-        Some(RoleSpanRow { from_us: span.from.at_us, to_us: span.to.map(|to| to.at_us), hue: (turn % 4) as u8 + 1, labels })
+        let hue = if epoch == Some(0) { 0 } else { (turn % 4) as u8 + 1 };
+        Some(RoleSpanRow { from_us: span.from.at_us, to_us: span.to.map(|to| to.at_us), hue, labels })
     }
 
     fn short_mark(&self, mark: &Mark) -> Option<ShortMarkRow> {
