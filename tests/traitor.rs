@@ -509,7 +509,7 @@ fn an_equivocation_deceives_the_later_half_by_default() {
     for (listed, deceived) in [(&[][..], "R3"), (&REPLICAS[..1], "R1")] {
         let lies: Vec<String> =
             sentences(pbft(behave(R0, "equivocate", listed))).into_iter().filter(|it| it.contains(" lies to ")).collect();
-        assert!(lies.contains(&format!("R0 lies to {deceived} in its PrePrepare: Another request.")), "{lies:?}");
+        assert!(lies.contains(&format!("R0 lies to {deceived} in its PRE-PREPARE: Another request.")), "{lies:?}");
         assert!(lies.iter().all(|lie| lie.contains(deceived)), "{lies:?}");
     }
 }
@@ -526,9 +526,10 @@ fn a_turn_offers_only_the_lies_that_apply() {
 
 #[test]
 fn the_time_bar_says_what_each_receiver_was_told_if_labels_can_show_it() {
-    for (lie, label) in
-        [("equivocate", "You sent PrePrepare: B, nothing, A."), ("wrong-number", "You make R0 lie to R3 and send nothing to R2.")]
-    {
+    for (lie, label) in [
+        ("equivocate", "You sent PRE-PREPARE: B, nothing, A."),
+        ("wrong-number", "You make R0 lie to R3 and send nothing to R2."),
+    ] {
         let mut session = pbft(write_by_hand(R0));
         play(&mut session, [tell(R0, &[(REPLICAS[1], "silent"), (REPLICAS[2], lie)])], 0);
         let marks = Playback::new(session, Lang::En, Goals::default(), 33.0).marks();

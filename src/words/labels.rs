@@ -210,9 +210,7 @@ fn kind_name(message: &MessageView, names: &Names) -> &'static str {
 
 /// A message's label on the stage: its kind and epoch.
 pub fn message_short(lang: Lang, message: &MessageView, names: &Names) -> String {
-    let name = kind_name(message, names);
-    let name = text(lang, &format!("{}.message.{name}", names.system)).unwrap_or(name);
-    let mut short = name.to_owned();
+    let mut short = render::message_kind(lang, names, message.kind as usize).to_owned();
     if let Some(n) = message.epoch.filter(|&n| n > 0) {
         short.push_str(&format!(" {n}"));
     }

@@ -83,11 +83,17 @@ pub(crate) fn typed(lang: Lang, ty: ArgType, value: u64, names: &Names) -> Arg {
         ArgType::DurationUs => duration(lang, value).into(),
         ArgType::TimeUs => time(lang, value).into(),
         ArgType::Key => crate::contract::keys::name(value).into(),
-        ArgType::Message => names.messages.get(value as usize).map_or("?", |kind| kind.name).into(),
+        ArgType::Message => message_kind(lang, names, value as usize).into(),
         ArgType::Timer => super::timer(lang, names, value as usize).into(),
         ArgType::Signed => (value as i64).to_string().into(),
         ArgType::Ppm => per_cent(lang, value).into(),
     }
+}
+
+/// The name of a kind of message as pictures show it: the system's text, such as `pbft.message.NewView`, or else its name in the code.
+pub(crate) fn message_kind(lang: Lang, names: &Names, kind: usize) -> &'static str {
+    let name = names.messages.get(kind).map_or("?", |kind| kind.name);
+    text(lang, &format!("{}.message.{name}", names.system)).unwrap_or(name)
 }
 
 /// A node's name: `S1`, `client 1`.

@@ -295,3 +295,22 @@ test("the lesson is played through the form, which lies on the picture's own pla
   await page.locator(".story-end .testimonies").waitFor();
   assert.equal(await form(page).count(), 0);
 });
+
+test("an empty cluster asks for a request, and the picture follows the number of the turn", async (t) => {
+  const { page } = await lab.visit(t, { path: "#pbft", calm: true });
+  await chooseTraitor(page, /^Write/);
+  await says(page, /Send a request to see what it does\./);
+
+  await page.evaluate(() => {
+    const { actions } = document.querySelector("netsplit-lab").app;
+    for (const client of [4, 5]) actions.request(client, { verb: "put", key: "x", args: [client] });
+  });
+  await button(page, "Play").click();
+  await form(page).waitFor();
+  await sendUntil(page, "PRE-PREPARE for sequence number 2");
+  await until(
+    page,
+    () => twin(page),
+    (shapes) => JSON.stringify(shapes).includes("Sequence number 2: "),
+  );
+});

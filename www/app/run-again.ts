@@ -79,7 +79,7 @@ export function runWithCorrectRules(app: App) {
 /** Starts the lesson's second run, which performs its steps by itself. */
 export function runWithFix(app: App) {
   const plan = app.run.need().fixPlan();
-  if (!plan || !restart(app, plan, t("The run restarts with the fix."))) return;
+  if (!plan || !restart(app, plan, t("The second run starts."))) return;
   app.time.setSpeed(app.run.scenario?.pace ?? app.run.need().cursor().speed);
   app.time.playUntilStep(app.run.need().steps().length);
 }

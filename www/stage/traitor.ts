@@ -94,11 +94,18 @@ export function openTraitor(app: App, server?: number) {
     form.addEventListener("submit", (event) => {
       event.preventDefault();
       close();
-      app.actions.act({ traitor: { node, act: act() } });
+      app.actions.actAll([{ traitor: { node, act: act() } }], isIdle(app) ? t("Send a request to see what it does.") : undefined);
     });
     return [form];
   });
   form.querySelector("select")?.focus();
+}
+
+/** Whether no request has been sent or planned, so that a traitor has nothing to lie about. */
+function isIdle(app: App) {
+  const lab = app.run.need();
+  const { workload } = lab.plan() as { workload: { generator: object | null; operations: object[] } };
+  return !app.run.scenario?.id && !workload.generator && workload.operations.length + lab.operations(1).length === 0;
 }
 
 /** The server whose role no other server has. */

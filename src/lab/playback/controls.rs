@@ -84,9 +84,11 @@ impl Playback {
         if own.is_empty() && has_twin { (board.groups)(self.session.part(self.focus().other()), &plan, lang) } else { own }
     }
 
-    /// The words of the run's mode for a term of the page, such as `clients`; `None` if the page's usual words apply.
+    /// The words of the run's mode or system for a term of the page, such as `clients`; `None` if the page's usual words apply.
     pub fn term(&self, term: &str) -> Option<&'static str> {
-        words::text(self.row_context().lang, &format!("{}.page.{term}", mode_of(self.session.run())?.id))
+        let run = self.session.run();
+        let prefix = mode_of(run).map_or(run.info().id, |mode| mode.id);
+        words::text(self.row_context().lang, &format!("{prefix}.page.{term}"))
     }
 
     /// For each node, the names of the settings that it can override.

@@ -33,6 +33,7 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
         "A, B, A2: Names of requests. A is the first request of client 1, B the first of client 2, and A2 the second of client 1.",
     ),
     // Roles, fields and lies
+    ("hotstuff.page.mark.epoch", "leader"),
     ("hotstuff.role.leader", "leader"),
     ("hotstuff.role.follower", "follower"),
     ("hotstuff.role.timed-out", "waiting replica"),

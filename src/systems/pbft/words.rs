@@ -36,7 +36,7 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
         "A, B, A2: Names of requests. A is the first request of client 1, B the first of client 2, and A2 the second of client 1.",
     ),
     // Pictures
-    ("view.numbers.name", "Sequence numbers"),
+    ("view.numbers.name", "Numbers"),
     (
         "pbft.legend.replicas.bar",
         "A request or a vote for it. The color shows the request. “2 of 3” means 2 votes of the 3 that are needed",
@@ -66,6 +66,7 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("pbft.legend.numbers.tick", "The replica's stable checkpoint"),
     ("pbft.legend.numbers.violated-bar", "Honest replicas have executed different requests for this number"),
     ("pbft.picture.number", "Sequence number {n}"),
+    ("pbft.picture.numbers", "Sequence numbers"),
     ("pbft.picture.you", "You"),
     ("pbft.picture.honest", "honest"),
     ("pbft.picture.faces", "two faces"),
@@ -154,6 +155,7 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("pbft.picture.change.empty", "The NEW-VIEW has nothing to propose again"),
     ("pbft.picture.change.proposes", "The NEW-VIEW proposes"),
     // Roles and fields
+    ("pbft.page.mark.epoch", "primary"),
     ("pbft.role.primary", "primary"),
     ("pbft.role.backup", "backup"),
     ("pbft.role.changing", "waiting replica"),
@@ -182,7 +184,7 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("lie.hide-certificate.behavior", "Hide a certificate"),
     ("lie.wrong-number.name", "The next number"),
     ("lie.wrong-number.about", "The message names the same request, but a sequence number that is one too high."),
-    ("lie.wrong-new-view.name", "Other requests"),
+    ("lie.wrong-new-view.name", "A wrong NEW-VIEW"),
     ("lie.wrong-new-view.about", "The NEW-VIEW proposes other requests than its reports demand."),
     ("lie.wrong-state.name", "A wrong state"),
     ("lie.wrong-state.about", "The transferred state contains a value that no client has written."),
@@ -253,6 +255,11 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("pbft.enters-view", "{me} accepts {primary}'s NEW-VIEW and enters view {view}."),
     ("pbft.refuses-new-view", "{me} refuses {primary}'s NEW-VIEW for view {view}: the signed reports demand other requests."),
     // Routine events
+    ("pbft.message.PrePrepare", "PRE-PREPARE"),
+    ("pbft.message.Prepare", "PREPARE"),
+    ("pbft.message.Commit", "COMMIT"),
+    ("pbft.message.ViewChange", "VIEW-CHANGE"),
+    ("pbft.message.NewView", "NEW-VIEW"),
     ("pbft.called.Request", "the request"),
     ("pbft.called.PrePrepare", "the PRE-PREPARE"),
     ("pbft.called.Prepare", "the PREPARE"),

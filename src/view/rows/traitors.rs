@@ -183,7 +183,7 @@ impl RowContext {
         };
         let subject = match &turn.claim {
             Some(claim) => words::sentence(self.lang, &claim.about, Some(traitor.node), &self.names),
-            None => self.names.messages.get(usize::from(turn.kind)).map_or("", |kind| kind.name).to_owned(),
+            None => render::message_kind(self.lang, &self.names, turn.kind.into()).to_owned(),
         };
         let receiver = |(node, choices): &(NodeId, Vec<Choice>)| ReceiverRow {
             node: *node,

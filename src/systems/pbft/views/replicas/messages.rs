@@ -11,6 +11,7 @@ use crate::systems::pbft::core::message::Message;
 use crate::systems::pbft::core::shared::signature::Digest;
 use crate::systems::pbft::views::chips;
 use crate::systems::pbft::views::frame::Frame;
+use crate::words::render;
 
 /// The greatest number of messages that are drawn in full. More become dots.
 const GLYPHS_MAX: usize = 60;
@@ -34,8 +35,8 @@ pub(super) fn draw(sheet: &mut Sheet, frame: &Frame<'_>, story: &Story<'_>, layo
         let hue = request.map_or(Role::Muted, chips::hue);
         frame.actors.draw_message(sheet, &message, at, half, hue);
         let is_answer = message.to == story.speaker && layout.row(message.from).is_some();
-        let name =
-            format!("{}{}", if is_answer { "← " } else { "" }, frame.actors.names.messages[usize::from(message.kind)].name);
+        let kind = render::message_kind(frame.options.lang, &frame.actors.names, message.kind.into());
+        let name = format!("{}{kind}", if is_answer { "← " } else { "" });
         captions.push((request.map_or(name.clone(), |request| format!("{name} {}", chips::label(request))), hue, at));
     }
     captions

@@ -67,7 +67,7 @@ fn draw_panel(sheet: &mut Sheet, frame: &Frame<'_>, story: &Story<'_>, layout: &
     }
     if let Some(area) = layout.numbers {
         let (title, table) = area.split_top(20.0);
-        let label = Label::new(words::word(frame.options.lang, "view.numbers.name"), 13.0, Role::Muted);
+        let label = Label::new(frame.word("numbers"), 13.0, Role::Muted);
         sheet.write(&label, title.corner().by(3.0, 10.0), Anchor::Start);
         Table::new(frame, table, 36.0).draw(sheet, frame);
         sheet.reserve(area);
