@@ -85,7 +85,7 @@ test("an unlike run says so on the stage, and why", async (t) => {
     page,
     /^This run differs from the shared run, starting (between events \d+ and|before event) \d+\. The link is damaged/,
   );
-  const broken = page.locator("netsplit-views [role=status]");
+  const broken = page.locator("netsplit-views [role=status]").first();
   assert.match((await broken.textContent()) ?? "", /This run differs from the shared run/);
   await page.getByRole("button", { name: "Share" }).click();
   await page.getByRole("button", { name: "Save a picture (SVG)" }).waitFor();
