@@ -166,7 +166,7 @@ impl System for Bells {
 static ENTRY: Entry = Entry::new("bells", Bells::info, live::<Bells>);
 
 fn action(verb: &str, node: NodeId, args: &[u64]) -> Action {
-    Action::System { verb: verb.to_owned(), node, args: args.to_vec() }
+    Action::System { verb: verb.to_owned(), node, args: args.to_vec(), text: String::new() }
 }
 
 /// Three servers and a client. The actions are planned for 1 s.

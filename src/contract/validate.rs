@@ -133,7 +133,7 @@ pub(crate) fn check_system_actions(plan: &Plan, run: &dyn Run) -> Result<(), Ope
     let verbs = &verbs[..];
     let error = |place: String, why: String| OpenError::new(place, "bad-operation", why, known_verbs(verbs));
     let is_known = |action: &Action| match action {
-        Action::System { verb, args, .. } => check_verb(verb, args, verbs),
+        Action::System { verb, args, text, .. } => check_verb(verb, args, text, verbs),
         _ => Ok(()),
     };
     for (n, planned) in plan.faults.iter().enumerate() {

@@ -610,6 +610,9 @@ pub enum Action {
         /// The verb's numbers, if it has any.
         #[serde(default)]
         args: Vec<u64>,
+        /// The verb's text, if it has one.
+        #[serde(default)]
+        text: String,
     },
     /// A server becomes a traitor with a standing lie.
     Traitor {

@@ -3,13 +3,16 @@
 use super::plan::{ChannelRule, Operation};
 use super::traitor::TraitorAct;
 use crate::base::{EventId, NodeId};
-use serde::{Deserialize, Serialize};
+use serde::ser::SerializeStruct;
+use serde::{Deserialize, Serialize, Serializer};
 use std::fmt;
 
 /// The longest verb of a system's own action, bytes.
 const VERB_MAX: usize = 32;
 /// The greatest number of arguments of a system's own action.
 const ARGS_MAX: usize = 8;
+/// The longest text of a system's own action, bytes.
+const TEXT_MAX: usize = 16 * 1024;
 
 /// Everything that the plan, the nemesis or the user can do to a world. `redraw` takes a new seed below 2^32.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -103,6 +106,7 @@ pub enum Action {
     /// Reseed all future draws: delays, timeouts and losses. Past draws are unchanged, and the same number gives the same draws.
     Redraw(u32),
     /// An action in the system's own terms, such as a failover. It is no client operation.
+    #[serde(serialize_with = "system_action")]
     System {
         /// One of the verbs that the system declares.
         verb: String,
@@ -111,6 +115,10 @@ pub enum Action {
         /// At most 8 numbers, whose meaning depends on the verb.
         #[serde(default)]
         args: Vec<u64>,
+        /// At most 16 KB of text, whose meaning depends on the verb. Most verbs take none.
+        #[serde(default)]
+        #[cfg_attr(test, ts(as = "Option<_>", optional))]
+        text: String,
     },
     /// A server becomes a traitor, or a traitor acts. Only some systems have traitors.
     Traitor {
@@ -120,6 +128,19 @@ pub enum Action {
         #[cfg_attr(test, ts(inline))]
         act: TraitorAct,
     },
+}
+
+/// Serializes the fields of [`Action::System`]. JSON omits an empty text; packed formats cannot omit a field.
+fn system_action<S: Serializer>(verb: &str, node: &NodeId, args: &[u64], text: &str, to: S) -> Result<S::Ok, S::Error> {
+    let with_text = !text.is_empty() || !to.is_human_readable();
+    let mut to = to.serialize_struct("System", 3 + usize::from(with_text))?;
+    to.serialize_field("verb", verb)?;
+    to.serialize_field("node", node)?;
+    to.serialize_field("args", args)?;
+    if with_text {
+        to.serialize_field("text", text)?;
+    }
+    to.end()
 }
 
 impl Action {
@@ -185,7 +206,7 @@ impl Action {
 }
 
 /// Checks what no setting can change about a system's own action: its size, and that its verb is one of `known`.
-pub(crate) fn check_verb(verb: &str, args: &[u64], known: &[&str]) -> Result<(), String> {
+pub(crate) fn check_verb(verb: &str, args: &[u64], text: &str, known: &[&str]) -> Result<(), String> {
     if verb.len() > VERB_MAX {
         return Err(format!("the verb of an action has at most {VERB_MAX} characters"));
     }
@@ -194,6 +215,9 @@ pub(crate) fn check_verb(verb: &str, args: &[u64], known: &[&str]) -> Result<(),
     }
     if args.len() > ARGS_MAX {
         return Err(format!("an action has at most {ARGS_MAX} arguments"));
+    }
+    if text.len() > TEXT_MAX {
+        return Err(format!("the text of an action has at most {TEXT_MAX} bytes"));
     }
     Ok(())
 }

@@ -115,7 +115,7 @@ pub fn system_actions(plan: &Plan, spec: &Spec, verbs: &[&str], accepts: impl Fn
             let verb = (*draws.pick(verbs)?).to_owned();
             let node = NodeId(draws.range(0, u64::from(plan.cluster.servers.saturating_sub(1))) as u16);
             let args = (0..draws.range(0, 2)).map(|_| draws.range(0, plan.cluster.nodes() as u64)).collect();
-            Some(Action::System { verb, node, args })
+            Some(Action::System { verb, node, args, text: String::new() })
         });
         actions.extend(tries.find(&accepts).map(|action| PlannedAction { at_us, action }));
         at_us += draws.range(gap_us / 2, gap_us * 3 / 2);

@@ -50,9 +50,12 @@ pub struct Plan {
     /// A second run beside this one, under the same faults, requests and user actions.
     #[serde(default)]
     pub second: Option<SecondRun>,
+    /// The structure of the system that settings cannot express: the JSON text of an object, which the system defines and validates.
+    #[serde(default)]
+    pub design: Option<String>,
 }
 
-/// JSON omits an absent `second`, so that labs without that field still open such links. Packed formats cannot omit a field.
+/// JSON omits an absent `second` and `design`, so that labs without these fields still open such links. Packed formats cannot omit a field.
 impl Serialize for Plan {
     fn serialize<S: Serializer>(&self, to: S) -> Result<S::Ok, S::Error> {
         #[derive(Serialize)]
@@ -74,9 +77,10 @@ impl Serialize for Plan {
             nodes,
             pairs,
             second,
+            design,
         } = self;
-        let with_second = second.is_some() || !to.is_human_readable();
-        let mut to = to.serialize_struct("Plan", 13 + usize::from(with_second))?;
+        let [with_second, with_design] = [second.is_some(), design.is_some()].map(|is_set| is_set || !to.is_human_readable());
+        let mut to = to.serialize_struct("Plan", 13 + usize::from(with_second) + usize::from(with_design))?;
         to.serialize_field("system", system)?;
         to.serialize_field("seed", &Seed(*seed))?;
         to.serialize_field("cluster", cluster)?;
@@ -92,6 +96,9 @@ impl Serialize for Plan {
         to.serialize_field("pairs", pairs)?;
         if with_second {
             to.serialize_field("second", second)?;
+        }
+        if with_design {
+            to.serialize_field("design", design)?;
         }
         to.end()
     }
@@ -115,6 +122,7 @@ impl Plan {
             nodes: Vec::new(),
             pairs: Vec::new(),
             second: None,
+            design: None,
         }
     }
 

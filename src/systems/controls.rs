@@ -34,6 +34,8 @@ pub struct Controls {
     pub mode: fn(&dyn Run) -> Option<&'static Mode>,
     /// Whether the toolbar offers to deliver every message by hand.
     pub delivers_by_hand: bool,
+    /// The number of servers that a plan's settings and design call for. `None` if the user chooses it, or if the design is invalid.
+    pub servers: fn(&Plan) -> Option<u16>,
 }
 
 /// What the page offers in one mode of a system.
@@ -66,6 +68,7 @@ impl Controls {
         overlay: |_, _| None,
         mode: |_| None,
         delivers_by_hand: false,
+        servers: |_| None,
     };
 }
 

@@ -323,7 +323,7 @@ fn actions() -> Vec<Action> {
         Action::Release(vec![(a, b), (b, a), (a, a)]),
         Action::Request { client: NodeId(5), operation },
         Action::Redraw(7),
-        Action::System { verb: "failover".to_owned(), node: a, args: vec![2] },
+        Action::System { verb: "failover".to_owned(), node: a, args: vec![2], text: String::new() },
     ];
     let behave = |lie: &str, to| TraitorAct::Behave { lie: lie.to_owned(), to };
     let tell = |lies: &[&str]| TraitorAct::Tell((1..).map(NodeId).zip(lies.iter().map(|lie| (*lie).to_owned())).collect());
@@ -365,8 +365,8 @@ fn every_verb_of_a_system_has_its_three_texts() {
                 assert!(text(lang, &format!("{key}{ending}")).is_some(), "{key}{ending}");
             }
             let args = vec![2; 8];
-            assert_eq!(crate::sim::action::check_verb(verb, &args, run.action_verbs()), Ok(()));
-            let action = Action::System { verb: (*verb).to_owned(), node: NodeId(0), args };
+            assert_eq!(crate::sim::action::check_verb(verb, &args, "", run.action_verbs()), Ok(()));
+            let action = Action::System { verb: (*verb).to_owned(), node: NodeId(0), args, text: String::new() };
             for by_user in [false, true] {
                 check_sentence(lang, &key, &action_sentence(lang, &action, by_user, None, &names));
             }

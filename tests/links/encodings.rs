@@ -123,18 +123,20 @@ fn traitor_act() -> impl Strategy<Value = TraitorAct> {
 }
 
 fn action() -> impl Strategy<Value = Action> {
-    let at_nodes = prop_oneof![
-        node().prop_map(Action::Crash),
-        (node(), any::<bool>()).prop_map(|(node, empty)| Action::Restart { node, empty }),
-        node().prop_map(Action::Pause),
-        node().prop_map(Action::Resume),
-        (node(), any::<u64>(), any::<u32>()).prop_map(|(node, service_us, queue)| Action::Slow { node, service_us, queue }),
-        (node(), clock_act()).prop_map(|(node, act)| Action::Clock { node, act }),
-        (node(), disk_act()).prop_map(|(node, act)| Action::Disk { node, act }),
-        (node(), operation()).prop_map(|(client, operation)| Action::Request { client, operation }),
-        (any::<String>(), node(), vec(any::<u64>(), 0..4)).prop_map(|(verb, node, args)| Action::System { verb, node, args }),
-        (node(), traitor_act()).prop_map(|(node, act)| Action::Traitor { node, act }),
-    ];
+    let at_nodes =
+        prop_oneof![
+            node().prop_map(Action::Crash),
+            (node(), any::<bool>()).prop_map(|(node, empty)| Action::Restart { node, empty }),
+            node().prop_map(Action::Pause),
+            node().prop_map(Action::Resume),
+            (node(), any::<u64>(), any::<u32>()).prop_map(|(node, service_us, queue)| Action::Slow { node, service_us, queue }),
+            (node(), clock_act()).prop_map(|(node, act)| Action::Clock { node, act }),
+            (node(), disk_act()).prop_map(|(node, act)| Action::Disk { node, act }),
+            (node(), operation()).prop_map(|(client, operation)| Action::Request { client, operation }),
+            (any::<String>(), node(), vec(any::<u64>(), 0..4), any::<String>())
+                .prop_map(|(verb, node, args, text)| Action::System { verb, node, args, text }),
+            (node(), traitor_act()).prop_map(|(node, act)| Action::Traitor { node, act }),
+        ];
     let on_links = prop_oneof![
         cut().prop_map(Action::Cut),
         links().prop_map(Action::Heal),
@@ -204,6 +206,7 @@ fn plan() -> impl Strategy<Value = Plan> {
             ..SecondRun::default()
         });
         Plan {
+            design: None,
             system,
             seed,
             cluster,

@@ -53,7 +53,7 @@ pub(crate) fn keep_busy(plan: &mut Plan, until_s: u64, mix: &[&str]) {
 }
 
 pub(crate) fn order(verb: &str, node: NodeId) -> Action {
-    Action::System { verb: verb.to_owned(), node, args: Vec::new() }
+    Action::System { verb: verb.to_owned(), node, args: Vec::new(), text: String::new() }
 }
 
 fn restart(node: NodeId) -> Action {

@@ -520,7 +520,7 @@ impl<S: System> Run for CheckedWorld<S> {
 
     fn accepts(&self, action: &Action) -> Result<(), Refusal> {
         match action {
-            Action::System { verb, node, args } => self.world.translate(verb, *node, args).map(drop),
+            Action::System { verb, node, args, text } => self.world.translate(verb, *node, args, text).map(drop),
             Action::Traitor { node, act } => act.check(*node, S::LIES, self.cluster()),
             _ => Ok(()),
         }

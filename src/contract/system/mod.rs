@@ -35,6 +35,9 @@ pub trait System: Deployment + 'static {
     /// Whether a client refuses requests of unsupported data types at once. They are neither judged nor counted as refused.
     const REFUSES_UNSUPPORTED: bool = false;
 
+    /// Whether [`System::deploy`] reads [`Plan::design`]. A plan with a design opens only if one of its systems does.
+    const HAS_DESIGN: bool = false;
+
     /// The static description of the system.
     fn info() -> &'static SystemInfo;
 

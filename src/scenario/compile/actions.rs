@@ -62,13 +62,18 @@ impl Compiler<'_> {
                 return None;
             }
             Text::Choose(item) => Action::Choose(self.item(&at("choose"), item)?),
-            Text::System { verb, node, args } => {
+            Text::System { verb, node, args, text } => {
                 if let Some(verbs) = self.action_verbs
-                    && let Err(why) = check_verb(verb, args, verbs)
+                    && let Err(why) = check_verb(verb, args, text, verbs)
                 {
                     self.error(at("system"), why, known_verbs(verbs));
                 }
-                Action::System { verb: verb.clone(), node: self.node(&at("system.node"), node)?, args: args.clone() }
+                Action::System {
+                    verb: verb.clone(),
+                    node: self.node(&at("system.node"), node)?,
+                    args: args.clone(),
+                    text: text.clone(),
+                }
             }
             Text::Traitor { node, lie, to } => {
                 let act = TraitorAct::Behave { lie: self.lie(&at("traitor.lie"), lie), to: self.nodes(&at("traitor.to"), to) };

@@ -423,6 +423,7 @@ const SYSTEM_ACTION: Shape = Table(&[
     required("verb", &Text("failover"), "One of the system's verbs."),
     required("node", &NODE, "The node that the action is about."),
     key("args", &List(&Seed), "The verb's numbers, at most 8. Default: none."),
+    key("text", &PROSE, "The verb's text, at most 16 KB. Default: none."),
 ]);
 
 const LATER: Shape = Table(&[required("message", &MESSAGE, "The message."), required("by", &TIME, "The extra delay.")]);

@@ -184,8 +184,8 @@ impl Writer<'_> {
                 of: operation.target.map(|node| self.node(node)),
             },
             Action::Choose(item) => Text::Choose(self.item(*item)),
-            Action::System { verb, node, args } => {
-                Text::System { verb: verb.clone(), node: self.node(*node), args: args.clone() }
+            Action::System { verb, node, args, text } => {
+                Text::System { verb: verb.clone(), node: self.node(*node), args: args.clone(), text: text.clone() }
             }
             Action::Traitor { node, act } => self.traitor(self.node(*node), act),
             Action::Redraw(_) => return None,

@@ -91,8 +91,8 @@ impl<D: Deployment> World<D> {
                 let request = self.deployment.parse_action(operation).map_err(Refusal::BadOperation)?;
                 return Ok(self.invoke(*client, request, item, item, sink));
             }
-            Action::System { verb, node, args } => {
-                let (handler, request) = self.translate(verb, *node, args)?;
+            Action::System { verb, node, args, text } => {
+                let (handler, request) = self.translate(verb, *node, args, text)?;
                 self.expect(handler, |p| p != Process::Paused, "handler-paused")?;
                 self.expect(handler, |p| p == Process::Running, "handler-down")?;
                 let event = self.kernel.event(EventKind::Acted, EventPlace::Node(handler), item, item);
@@ -145,11 +145,17 @@ impl<D: Deployment> World<D> {
     }
 
     /// The node that handles one of the system's own actions, and its request. The result does not depend on the world's state.
-    pub(crate) fn translate(&self, verb: &str, node: NodeId, args: &[u64]) -> Result<(NodeId, RequestOf<D>), Refusal> {
-        check_verb(verb, args, D::ACTIONS)
+    pub(crate) fn translate(
+        &self,
+        verb: &str,
+        node: NodeId,
+        args: &[u64],
+        text: &str,
+    ) -> Result<(NodeId, RequestOf<D>), Refusal> {
+        check_verb(verb, args, text, D::ACTIONS)
             .map_err(|why| Refusal::BadOperation(format!("{why} ({})", known_verbs(D::ACTIONS))))?;
         self.node(node)?;
-        let (handler, request) = self.deployment.action(verb, node, args).map_err(Refusal::BadOperation)?;
+        let (handler, request) = self.deployment.action_with_text(verb, node, args, text).map_err(Refusal::BadOperation)?;
         self.node(handler)?;
         Ok((handler, request))
     }

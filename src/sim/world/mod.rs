@@ -71,6 +71,17 @@ pub trait Deployment: Clone {
         Err(format!("there is no action \"{verb}\""))
     }
 
+    /// Like [`Deployment::action`], with the action's text. The world calls this method; override it if a verb takes a text.
+    fn action_with_text(
+        &self,
+        verb: &str,
+        node: NodeId,
+        args: &[u64],
+        text: &str,
+    ) -> Result<(NodeId, <Self::Node as Core>::Request), String> {
+        if text.is_empty() { self.action(verb, node, args) } else { Err(format!("the action \"{verb}\" takes no text")) }
+    }
+
     /// The message that `to` gets in place of `truth` if a traitor with this core tells a lie from [`Deployment::LIES`]. `None` if
     /// the lie does not apply to the message.
     fn lie(&self, _lie: &str, _traitor: &Self::Node, _to: NodeId, _truth: &MessageOf<Self>) -> Option<MessageOf<Self>> {

@@ -145,7 +145,7 @@ fn action_words(lang: Lang, action: &Action, before: Option<&NodeView>, names: &
         }
         Action::Choose(item) => choose_words(lang, item.in_run(RunSide::First), names),
         Action::Redraw(number) => ("world.redrawn", vec![("n", Arg::Number(u64::from(*number)))]),
-        Action::System { verb, node, args: numbers } => {
+        Action::System { verb, node, args: numbers, .. } => {
             let mut args = of(node);
             args.push(("action", numbers.iter().fold(verb.clone(), |words, n| format!("{words} {n}")).into()));
             args.extend(["0", "1", "2", "3", "4", "5", "6", "7"].into_iter().zip(numbers.iter().map(|n| Arg::Number(*n))));

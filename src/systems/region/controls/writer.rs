@@ -17,7 +17,7 @@ pub(super) fn switches(run: &dyn Run, _: &Plan, lang: Lang) -> Vec<SwitchGroup> 
         let (node, assignment) = (region.node, controller.assignment());
         let (is_writer, is_next) = (assignment.writer == region.number, assignment.successor == Some(region.number));
         let switch = |verb: &str, on: bool| {
-            let action = Action::System { verb: verb.to_owned(), node, args: Vec::new() };
+            let action = Action::System { verb: verb.to_owned(), node, args: Vec::new(), text: String::new() };
             Switch {
                 label: region.word(&format!("region.switch.{verb}")),
                 command: region.sentence(&format!("region.switch.{verb}.on")),
