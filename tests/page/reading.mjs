@@ -35,8 +35,11 @@ export const cursorWhere = (page, wanted) => until(page, () => cursor(page), wan
 export const go = (page, hash) => page.evaluate((hash) => void (location.hash = hash), hash);
 
 /** @param scenario waits until it is open */
-export const opens = (page, scenario) =>
-  page.waitForFunction((id) => document.querySelector("netsplit-lab").app.run.scenario?.id === id, scenario).then(() => {});
+export async function opens(page, scenario) {
+  await page.waitForFunction((id) => document.querySelector("netsplit-lab").app.run.scenario?.id === id, scenario);
+  // The page draws a new run in the next frame.
+  await page.evaluate(() => new Promise(requestAnimationFrame));
+}
 
 /** @returns names of the branches, as the time bar lists them */
 export const branches = (page) => page.locator(".branches .branch").allInnerTexts();
