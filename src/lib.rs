@@ -30,7 +30,7 @@
 //! # Ok::<(), netsplit::contract::validate::OpenError>(())
 //! ```
 //!
-//! The layers, from lowest to highest: [`base`], [`judge`], [`node`], [`import`], [`sim`], [`contract`], [`words`], [`drawing`],
+//! The layers, from lowest to highest: [`base`], [`judge`], [`node`], [`import`], [`pattern`], [`sim`], [`contract`], [`words`], [`drawing`],
 //! [`systems`], [`timeline`], [`search`], [`scenario`], [`share`], [`view`], [`lab`], and `web`, the only one that uses the browser.
 //! ARCHITECTURE.md has the map and the invariants.
 
@@ -48,6 +48,7 @@ pub mod import;
 pub mod judge;
 pub mod lab;
 pub mod node;
+pub mod pattern;
 pub mod scenario;
 pub mod search;
 pub mod share;

@@ -7,9 +7,9 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 /// The top-level modules, lowest first. Each may use itself and those before it.
-const LAYERS: [&str; 17] = [
-    "base", "judge", "node", "import", "sim", "contract", "words", "drawing", "systems", "timeline", "search", "scenario",
-    "share", "view", "lab", "web", "released",
+const LAYERS: [&str; 18] = [
+    "base", "judge", "node", "import", "pattern", "sim", "contract", "words", "drawing", "systems", "timeline", "search",
+    "scenario", "share", "view", "lab", "web", "released",
 ];
 
 /// Systems that use another one. What is in `replicated` is for all of them.
@@ -26,8 +26,11 @@ const SERVICES: [(&str, &str); 8] = [
 
 /// The modules that each part of a system may use.
 const PARTS: [(&str, &[&str]); 2] = [
-    ("core", &["base", "node", "systems::*::core", "systems::replicated"]),
-    ("checks", &["base", "judge", "node", "contract", "sim", "systems::*::core", "systems::*::checks", "systems::replicated"]),
+    ("core", &["base", "node", "pattern", "systems::*::core", "systems::replicated"]),
+    (
+        "checks",
+        &["base", "judge", "node", "pattern", "contract", "sim", "systems::*::core", "systems::*::checks", "systems::replicated"],
+    ),
 ];
 
 /// Words that a module must not contain, and why. A star stands for any system.

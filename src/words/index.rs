@@ -5,6 +5,7 @@
 
 use super::{common, judge};
 use crate::base::sorted;
+use crate::pattern;
 use std::sync::LazyLock;
 
 include!(concat!(env!("OUT_DIR"), "/english.rs"));
@@ -22,5 +23,5 @@ pub(super) fn text(key: &str) -> Option<&'static str> {
 
 /// The common texts, followed by each system's.
 pub(super) fn all() -> impl Iterator<Item = (&'static str, &'static str)> {
-    common::TEXTS.iter().chain(judge::TEXTS).chain(SYSTEM_TEXTS.iter().copied().flatten()).copied()
+    common::TEXTS.iter().chain(judge::TEXTS).chain(pattern::texts::TEXTS).chain(SYSTEM_TEXTS.iter().copied().flatten()).copied()
 }

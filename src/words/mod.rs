@@ -12,6 +12,7 @@ mod labels;
 pub(crate) mod lang;
 mod names;
 mod notes;
+mod patterns;
 pub(crate) mod render;
 mod rules;
 pub(crate) mod stage;
@@ -31,6 +32,7 @@ pub use errors::{error, refusal};
 pub use labels::*;
 pub use lang::{Lang, learn};
 pub use notes::*;
+pub use patterns::{pattern_decision, pattern_refusal};
 pub use render::exact_time;
 pub use rules::*;
 

@@ -1,0 +1,77 @@
+//! Tests for strings: wildcards, and comparisons that ignore case.
+
+use super::{Cause, STARS_MAX};
+
+/// A test that accepts only strings.
+#[derive(Clone, Debug)]
+pub(super) enum StringTest {
+    Equals(String),
+    Prefix(String),
+    Suffix(String),
+    EqualsIgnoreCase(Caseless),
+    PrefixIgnoreCase(Caseless),
+    SuffixIgnoreCase(Caseless),
+    /// The texts before the first star, between the stars, and after the last star.
+    Wildcard(String, Vec<String>, String),
+}
+
+impl StringTest {
+    pub(super) fn wildcard(text: &str) -> Result<StringTest, Cause> {
+        let (mut parts, mut last) = (Vec::new(), String::new());
+        let mut letters = text.chars();
+        while let Some(letter) = letters.next() {
+            match letter {
+                '*' if last.is_empty() && !parts.is_empty() => return Err(Cause::WildcardDoubleStar),
+                '*' => parts.push(std::mem::take(&mut last)),
+                '\\' => last.push(letters.next().filter(|next| matches!(next, '*' | '\\')).ok_or(Cause::WildcardEscape)?),
+                letter => last.push(letter),
+            }
+        }
+        match parts.len() {
+            0 => Ok(StringTest::Equals(last)),
+            1..=STARS_MAX => Ok(StringTest::Wildcard(parts.remove(0), parts, last)),
+            _ => Err(Cause::WildcardTooComplex),
+        }
+    }
+
+    pub(super) fn accepts(&self, text: &str) -> bool {
+        match self {
+            StringTest::Equals(own) => text == own,
+            StringTest::Prefix(own) => text.starts_with(own),
+            StringTest::Suffix(own) => text.ends_with(own),
+            StringTest::EqualsIgnoreCase(own) => {
+                let mut letters = text.chars();
+                take_all(own.0.iter(), &mut letters) && letters.next().is_none()
+            }
+            StringTest::PrefixIgnoreCase(own) => take_all(own.0.iter(), text.chars()),
+            StringTest::SuffixIgnoreCase(own) => take_all(own.0.iter().rev(), text.chars().rev()),
+            StringTest::Wildcard(first, middle, last) => {
+                // The leftmost occurrence of a part leaves the most room for the others, so nothing is tried twice.
+                let rest = text.strip_prefix(first).and_then(|rest| rest.strip_suffix(last));
+                rest.and_then(|rest| middle.iter().try_fold(rest, |rest, part| Some(rest.split_once(part)?.1))).is_some()
+            }
+        }
+    }
+}
+
+/// A text in which each letter stands for itself, its lower case and its upper case. One letter never stands for two, as ß does for SS.
+#[derive(Clone, Debug)]
+pub(super) struct Caseless(Vec<[char; 3]>);
+
+impl Caseless {
+    pub(super) fn new(text: &str) -> Caseless {
+        fn single(mut letters: impl Iterator<Item = char>) -> Option<char> {
+            letters.next().filter(|_| letters.next().is_none())
+        }
+        let forms = |letter: char| match letter {
+            'Σ' | 'σ' | 'ς' => ['Σ', 'σ', 'ς'],
+            _ => [letter, single(letter.to_lowercase()).unwrap_or(letter), single(letter.to_uppercase()).unwrap_or(letter)],
+        };
+        Caseless(text.chars().map(forms).collect())
+    }
+}
+
+/// Whether the next letters are, one by one, among these forms.
+fn take_all<'a>(mut forms: impl Iterator<Item = &'a [char; 3]>, mut letters: impl Iterator<Item = char>) -> bool {
+    forms.all(|forms| letters.next().is_some_and(|letter| forms.contains(&letter)))
+}

@@ -1,0 +1,50 @@
+//! Sentences for the refusals and decisions of event patterns. The English texts are in `pattern::texts`.
+
+use super::render::{Arg, fill};
+use super::{Lang, word};
+use crate::pattern::{Decision, Place, Reason, Refusal};
+
+/// A refusal with its place: `Field detail.total: An array must not be empty.`
+pub fn pattern_refusal(lang: Lang, refusal: &Refusal) -> String {
+    let cause = ("cause", Arg::from(fill(word(lang, &refusal.key()), &[("what", refusal.what.as_str().into())])));
+    match &refusal.place {
+        Place::Whole => fill("{cause}", &[cause]),
+        Place::Field(path) => fill(word(lang, "pattern.at-field"), &[("field", path.as_str().into()), cause]),
+        Place::Text { line, column } => {
+            fill(word(lang, "pattern.at-text"), &[("line", number(*line)), ("column", number(*column)), cause])
+        }
+    }
+}
+
+/// Says whether the event matches, and then which field decided and why.
+pub fn pattern_decision(lang: Lang, decision: &Decision) -> String {
+    let say = |key: &str, args: &[(&str, Arg)]| fill(word(lang, key), args);
+    let field = ("field", Arg::from(decision.field.as_str()));
+    let reason = match &decision.reason {
+        Reason::Accepted { value, test } => {
+            say("pattern.accepted", &[field, ("value", value.as_str().into()), ("test", test.as_str().into())])
+        }
+        Reason::AcceptedAbsent => say("pattern.accepted-absent", &[field]),
+        Reason::AcceptedInElement => say("pattern.accepted-in-element", &[field]),
+        Reason::Absent => say("pattern.absent", &[field]),
+        Reason::Rejected { value, values } => {
+            let key = if *values == 1 { "pattern.rejected" } else { "pattern.rejected-all" };
+            say(key, &[field, ("value", value.as_str().into()), ("n", number(*values))])
+        }
+        Reason::DifferentElements => say("pattern.different-elements", &[field]),
+        Reason::PresentInElement => say("pattern.present-in-element", &[field]),
+        Reason::Undecided => return say("pattern.refused.too-ambiguous", &[]),
+    };
+    let (key, n) = match (decision.matches, decision.combinations, decision.fields) {
+        (true, 1, 1) => ("pattern.match", 1),
+        (true, 1, fields) => ("pattern.match-fields", fields),
+        (true, combinations, _) => ("pattern.match-or", combinations),
+        (false, 1, _) => ("pattern.no-match", 1),
+        (false, combinations, _) => ("pattern.no-match-or", combinations),
+    };
+    format!("{} {reason}", say(key, &[("n", number(n))]))
+}
+
+fn number(n: usize) -> Arg {
+    Arg::Number(n as u64)
+}
