@@ -233,6 +233,10 @@ fn a_bad_action_is_refused_with_its_reason() {
         (action("ring", S1, &[]), "this bell is muted"),
         (action(&"x".repeat(33), S2, &[]), "the verb of an action has at most 32 characters"),
         (action("ring", S2, &[1; 9]), "an action has at most 8 arguments"),
+        (
+            Action::System { verb: "ring".into(), node: S2, args: Vec::new(), text: "loud".into() },
+            "the action \"ring\" takes no text",
+        ),
     ] {
         let error = open_with(&ENTRY, &plan(&[Action::Crash(S2), bad.clone()])).err().expect("it does not open");
         assert_eq!((&*error.place, &*error.message, &*error.hint), ("faults[1]", why, "known: ring, knock"));
@@ -312,6 +316,7 @@ fn a_saved_run_keeps_the_action() {
     assert_eq!(SavedRun::from_json(&json).unwrap().plan, plan);
     let short: Action = serde_json::from_str(r#"{"system":{"verb":"ring","node":2}}"#).unwrap();
     assert_eq!(short, action("ring", S3, &[]));
+    assert_eq!(serde_json::to_string(&short).unwrap(), r#"{"system":{"verb":"ring","node":2,"args":[]}}"#);
 }
 
 const FILE: &str = r#"

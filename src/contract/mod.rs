@@ -6,6 +6,7 @@ pub mod conflict;
 pub mod consistency;
 pub mod corrections;
 pub(crate) mod cost;
+pub(crate) mod design;
 pub mod excerpts;
 pub(crate) mod holds;
 pub mod inspect;

@@ -287,6 +287,7 @@ impl Run for Pair {
         counterpart(other: &OperationView) -> Option<OperationView>;
         tally() -> Tally;
         understands(operation: &Operation) -> bool;
+        has_design() -> bool;
         action_verbs() -> &'static [&'static str];
         traitors() -> Vec<TraitorView>;
         consistency() -> Option<&Consistency>;

@@ -172,6 +172,10 @@ pub trait Run {
     }
     /// Whether its clients support this operation.
     fn understands(&self, operation: &Operation) -> bool;
+    /// Whether its system reads the plan's design.
+    fn has_design(&self) -> bool {
+        false
+    }
     /// The verbs of the system's own actions.
     fn action_verbs(&self) -> &'static [&'static str] {
         &[]

@@ -65,9 +65,10 @@ pub fn check_operations<R>(
     }
 }
 
-/// Validates the cluster, settings, broken rules, network, workload, clocks, disks and faults of a plan.
+/// Validates the design, cluster, settings, broken rules, network, workload, clocks, disks and faults of a plan.
 pub(crate) fn check(plan: &Plan, info: &SystemInfo) -> Result<(), OpenError> {
     let error = |place: &str, message: &str, hint: &str| Err(OpenError::new(place, "bad-value", message, hint));
+    super::design::check(plan)?;
     if plan.cluster.servers == 0 {
         return error("cluster.servers", "a cluster needs a server", "at least 1");
     }

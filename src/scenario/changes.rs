@@ -9,6 +9,7 @@ use crate::sim::plan::Plan;
 use crate::sim::resize::resized;
 use crate::systems;
 use crate::systems::corrections::{as_of, since};
+use crate::systems::size::servers_for;
 use crate::timeline::predicate::Predicate;
 use crate::timeline::steps::Steps;
 
@@ -17,6 +18,7 @@ use crate::timeline::steps::Steps;
 pub(crate) enum Change {
     Servers(u16),
     Clients(u16),
+    Design,
     /// Thousandths of a request per client and second.
     Load(u64),
     /// The run is of another system.
@@ -51,7 +53,10 @@ impl Change {
 pub(crate) fn changes(original: &Plan, plan: &Plan) -> Vec<Change> {
     let settings = systems::info(&plan.system).map_or(&[][..], |info| info.settings);
     let mut changes = Vec::new();
-    changes.extend((plan.cluster.servers != original.cluster.servers).then_some(Change::Servers(plan.cluster.servers)));
+    changes.extend((plan.design != original.design).then_some(Change::Design));
+    // A number of servers that follows from another change is not a change of its own.
+    let is_resized = plan.cluster.servers != original.cluster.servers && servers_for(plan).is_none();
+    changes.extend(is_resized.then_some(Change::Servers(plan.cluster.servers)));
     changes.extend((plan.cluster.clients != original.cluster.clients).then_some(Change::Clients(plan.cluster.clients)));
     changes.extend((load(plan) != load(original)).then_some(Change::Load(load(plan))));
     for &run in plan.runs() {

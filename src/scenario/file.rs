@@ -29,8 +29,8 @@ pub fn read_changed(name: &str, text: &str, change: impl FnOnce(&mut Scenario)) 
         let hint = did_you_mean(&scenario.system, systems::systems().iter().map(|info| info.id));
         return Err(source.report(vec![Diagnostic::at("system", format!("unknown system `{}`", scenario.system), hint)]));
     };
-    // A placeholder must not make other values look wrong: names depend on the cluster, and times on the end.
-    if source.is_damaged("plan.cluster") || source.is_damaged("plan.nodes") {
+    // A placeholder must not make other values look wrong: names depend on the cluster and the design, and times on the end.
+    if ["plan.cluster", "plan.nodes", "plan.design"].iter().any(|path| source.is_damaged(path)) {
         return Err(source.report(Vec::new()));
     }
     if source.is_damaged("plan.end") {

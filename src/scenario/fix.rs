@@ -64,6 +64,7 @@ fn changed(mut plan: schema::Plan, fix: FixPlan) -> schema::Plan {
         generator: fix.generator.or(plan.generator),
         faults: fix.faults.unwrap_or(plan.faults),
         second: fix.second.or(plan.second),
+        design: fix.design.or(plan.design),
         ..plan
     }
 }

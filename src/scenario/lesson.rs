@@ -11,7 +11,7 @@ use crate::base::{NodeId, RunSide};
 use crate::contract::inspect::{NodeStatus, NodeView};
 use crate::contract::pair::systems_of;
 use crate::contract::run::Run;
-use crate::sim::plan::Action;
+use crate::sim::plan::{Action, Plan};
 use crate::sim::trace::NoTrace;
 use crate::timeline::predicate::Predicate;
 use crate::timeline::steps::{Steps, TRIAL_N};
@@ -134,6 +134,18 @@ pub struct Twin {
     pub without: Vec<String>,
     /// The expectations that it must meet, in addition to passing all checks.
     pub expect: Vec<Expectation>,
+    /// The design that replaces the scenario's.
+    #[serde(default)]
+    pub design: Option<String>,
+}
+
+impl Twin {
+    /// The twin's plan, given the scenario's.
+    pub fn plan(&self, scenario: &Plan) -> Plan {
+        let mut plan = Plan { design: self.design.clone().or_else(|| scenario.design.clone()), ..scenario.clone() };
+        plan.fix(&self.without);
+        plan
+    }
 }
 
 impl LessonStep {

@@ -13,6 +13,8 @@
 
 pub(crate) mod changes;
 pub mod compile;
+#[cfg(test)]
+mod design_tests;
 pub mod diagnostic;
 pub mod file;
 mod fix;

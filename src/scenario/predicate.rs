@@ -497,7 +497,12 @@ impl Parser<'_> {
 
     fn no_such_node(&self, name: &str, column: u32) -> Diagnostic {
         let message = format!("no node is named `{name}`");
-        Diagnostic::at("", message, names_of(&self.cluster)).at_column(column)
+        let mut hint = names_of(&self.cluster);
+        let begins_name = |node: &NodeId| self.cluster.given(*node).is_some_and(|given| given.starts_with(&format!("{name} ")));
+        if let Some(node) = (0..self.cluster.nodes() as u16).map(NodeId).find(begins_name) {
+            hint += &format!("; a condition has a hyphen for each space: `{}`", self.cluster.word(node));
+        }
+        Diagnostic::at("", message, hint).at_column(column)
     }
 }
 

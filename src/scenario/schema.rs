@@ -7,7 +7,7 @@
 //! `toml/grammar.rs`.
 
 pub use super::units::{Chance, Pace, Shift, Span, Time};
-use serde::{Deserialize, Serialize};
+use serde::{Deserialize, Deserializer, Serialize, Serializer};
 use std::collections::BTreeMap;
 
 /// One scenario: its question, its plan and its expectations. Only `system` and `plan` are required.
@@ -140,6 +140,7 @@ pub struct FixPlan {
     pub generator: Option<Generator>,
     pub faults: Option<Vec<Fault>>,
     pub second: Option<Second>,
+    pub design: Option<Design>,
 }
 
 /// A choice between a few values of settings and rules.
@@ -235,6 +236,9 @@ pub struct Twin {
     /// The expectations that the run must meet.
     #[serde(default)]
     pub expect: Vec<Expect>,
+    /// A design with the same nodes that replaces the plan's.
+    #[serde(default)]
+    pub design: Option<Design>,
 }
 
 /// The input of the run.
@@ -284,6 +288,30 @@ pub struct Plan {
     /// A second run beside this one.
     #[serde(default)]
     pub second: Option<Second>,
+    /// The structure of a system that takes one.
+    #[serde(default)]
+    pub design: Option<Design>,
+}
+
+/// The JSON text of a design. In TOML and JSON it is written as the object itself, not as text.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Design(pub String);
+
+impl Serialize for Design {
+    fn serialize<S: Serializer>(&self, to: S) -> Result<S::Ok, S::Error> {
+        match serde_json::from_str::<serde_json::Value>(&self.0) {
+            Ok(object) if to.is_human_readable() => object.serialize(to),
+            _ => self.0.serialize(to),
+        }
+    }
+}
+
+impl<'de> Deserialize<'de> for Design {
+    fn deserialize<D: Deserializer<'de>>(from: D) -> Result<Design, D::Error> {
+        let json =
+            if from.is_human_readable() { serde_json::Value::deserialize(from)?.to_string() } else { String::deserialize(from)? };
+        Ok(Design(json))
+    }
 }
 
 fn default_seed() -> u64 {
@@ -309,6 +337,7 @@ impl Default for Plan {
             generator: None,
             faults: Vec::new(),
             second: None,
+            design: None,
         }
     }
 }
@@ -331,7 +360,8 @@ pub struct Second {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Cluster {
-    /// Servers, named S1, S2, ...
+    /// Servers, named S1, S2, ... A system that derives their number from its settings and design needs none.
+    #[serde(default)]
     pub servers: u16,
     /// Clients, named client 1, client 2, ...
     #[serde(default)]

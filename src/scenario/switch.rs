@@ -63,7 +63,7 @@ impl SwitchOption {
             mutants.retain(|mutant| mutant != id);
             mutants.extend(is_broken.then(|| id.clone()));
         }
-        plan
+        systems::sized(plan)
     }
 }
 

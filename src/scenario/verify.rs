@@ -111,8 +111,7 @@ fn unexplained_violations(run: &dyn Run, Compiled { plan, lesson }: &Compiled) -
 /// Runs a scenario without the mutants that its twin switches off: every property must hold. `None` if it has no twin.
 pub fn verify_twin(scenario: &Compiled) -> Result<Option<Report>, OpenError> {
     let Some(twin) = &scenario.lesson.twin else { return Ok(None) };
-    let mut plan = scenario.plan.clone();
-    plan.fix(&twin.without);
+    let plan = twin.plan(&scenario.plan);
     let mut reader = Reader::new(scenario, &plan, &twin.expect)?;
     reader.read();
     let mut checks = reader.expected();
@@ -120,7 +119,7 @@ pub fn verify_twin(scenario: &Compiled) -> Result<Option<Report>, OpenError> {
     let expected: Vec<&str> = conditions(&twin.expect).flat_map(|condition| violations(condition, true)).collect();
     checks.extend(properties(&*reader.run, &plan, &expected));
     let has_goal = scenario.lesson.goal != Predicate::Time { at_us: scenario.lesson.end_us };
-    if has_goal && harmed.iter().all(|property| consistency::model(property).is_some()) {
+    if has_goal && !twin.without.is_empty() && harmed.iter().all(|property| consistency::model(property).is_some()) {
         checks.push(reader.spared());
     }
     Ok(Some(reader.report(checks)))

@@ -15,10 +15,16 @@ pub mod region;
 pub mod replicated;
 pub mod router;
 pub mod rpc;
+pub(crate) mod size;
 pub mod store;
+#[cfg(test)]
+pub(crate) mod toy;
+
+pub use size::sized;
 
 use crate::base::{NoteKind, RunSide};
 use crate::contract::corrections::Correction;
+use crate::contract::design;
 use crate::contract::excerpts::{self, Excerpts};
 use crate::contract::inspect::SystemInfo;
 use crate::contract::mixed::Systems;
@@ -220,6 +226,10 @@ pub fn live<S: System>(plan: &Plan) -> Result<Box<dyn Run>, OpenError> {
 
 /// Looks up a system's registry entry by name.
 pub fn entry(name: &str) -> Option<&'static Entry> {
+    #[cfg(test)]
+    if name == toy::ENTRY.id {
+        return Some(&toy::ENTRY);
+    }
     SYSTEMS.iter().copied().find(|entry| entry.id == name)
 }
 
@@ -281,17 +291,19 @@ pub(crate) fn beside<'a>(first: &'a SystemInfo, plan: &Plan) -> Systems<'a> {
 /// Like [`open`], for a system that need not be in [`SYSTEMS`].
 pub fn open_with(entry: &Entry, plan: &Plan) -> Result<Box<dyn Run>, OpenError> {
     let run = if plan.second.is_some() { open_pair(entry, plan) } else { open_single(entry, plan) }?;
+    design::check_read(plan, &*run)?;
     validate::check_system_actions(plan, &*run)?;
     Ok(run)
 }
 
-/// The plan of one run of a pair, without the planned actions that only the other run accepts, and the rules for messages
-/// that only the other run has. Unlike [`Plan::alone`], it opens whenever the pair does.
+/// The plan of one run of a pair, without what only the other run takes: planned actions, rules for its messages, and the
+/// design. Unlike [`Plan::alone`], it opens whenever the pair does.
 pub fn alone(plan: &Plan, which: RunSide) -> Plan {
     let Ok(pair) = open(plan) else { return plan.alone(which) };
     let systems = systems_of(&*pair);
     let mut alone = systems.plan_alone(&systems.without_rules_of(which.other(), plan), which);
     alone.faults.retain(|planned| part(&*pair, which).accepts(&planned.action).is_ok());
+    alone.design.take_if(|_| !part(&*pair, which).has_design());
     alone
 }
 
@@ -315,6 +327,9 @@ fn open_pair(entry: &Entry, plan: &Plan) -> Result<Box<dyn Run>, OpenError> {
 
 /// Places an error of the second run. If its system is another one, that system is at fault for what both runs share.
 fn in_second_run(error: OpenError, other: Option<&Entry>) -> OpenError {
+    if error.is_in_design() {
+        return error;
+    }
     let OpenError { place, code, message, hint } = error;
     match other.filter(|_| !place.starts_with("settings") && place != "mutants") {
         Some(Entry { id, .. }) => {

@@ -87,7 +87,8 @@ pub(super) struct OpenLab {
 impl Lab {
     /// Opens a built-in scenario or a plan, either from `plan()` or your own. Given both, it runs the plan with the scenario's
     /// texts and steps. It also opens a link from `link()` at the link's cursor; a long replay continues in `tick`, and `arrive`
-    /// waits for it. Given only a system, it opens an empty cluster.
+    /// waits for it. Given only a system, it opens an empty cluster. If the system derives the number of servers from a plan's
+    /// settings and design, the plan gets that number.
     #[wasm_bindgen(unchecked_return_type = "Result<Lab>")]
     pub fn open(
         #[wasm_bindgen(unchecked_param_type = "LabSource")] source: JsValue,
@@ -124,7 +125,7 @@ impl Lab {
             }
             (Some(plan), id) => {
                 let lesson = lesson_for(read, id.as_deref(), own.as_deref())?;
-                (plan, lesson)
+                (systems::sized(plan), lesson)
             }
         };
         let seed = if is_absent(&seed) { plan.seed } else { read.seed(&seed, "source.seed")? };
@@ -368,7 +369,8 @@ impl Lab {
         self.get(JsValue::NULL, |opened| opened.playback.rules())
     }
 
-    /// This run's plan for a different number of servers and clients; null if the numbers are invalid.
+    /// This run's plan for a different number of servers and clients; null if the numbers are invalid. A number of servers that
+    /// follows from the settings and the design stays.
     #[wasm_bindgen(js_name = planFor, unchecked_return_type = "object | null")]
     pub fn plan_for(
         &self,
@@ -378,8 +380,10 @@ impl Lab {
         let plan = self.with(|opened, read| {
             let [servers, clients] =
                 [("servers", &servers), ("clients", &clients)].map(|(name, n)| read.whole(n, name, MAX_NODES as u64));
-            let cluster = Cluster { servers: servers? as u16, clients: clients? as u16 };
-            Ok(row(&opened.saved(resized(&opened.playback.session().plan(), cluster))))
+            let plan = opened.playback.session().plan();
+            let cluster =
+                Cluster { servers: systems::size::servers_for(&plan).unwrap_or(servers? as u16), clients: clients? as u16 };
+            Ok(row(&opened.saved(resized(&plan, cluster))))
         });
         plan.unwrap_or(JsValue::NULL)
     }

@@ -126,6 +126,8 @@ export type Action = {
     node: NodeId;
     /** At most 8 numbers, whose meaning depends on the verb. */
     args: Array<number>;
+    /** At most 16 KB of text, whose meaning depends on the verb. Most verbs take none. */
+    text?: string;
   };
 } | {
   "traitor": {

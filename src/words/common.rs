@@ -231,6 +231,7 @@ pub(super) static TEXTS: &[(&str, &str)] = &[
     ("branch.found", "violation at {at}: {action}"),
     ("branch.shortest", "shortest violation at {at}: {action}"),
     ("change.system", "a second run ({run})"),
+    ("change.design", "another design"),
     ("change.servers", "Servers: {n}"),
     ("change.clients", "Clients: {n}"),
     ("change.token", "1 token"),

@@ -206,7 +206,7 @@ fn plan() -> impl Strategy<Value = Plan> {
             ..SecondRun::default()
         });
         Plan {
-            design: None,
+            design: (seed % 3 == 1).then(|| system.clone()),
             system,
             seed,
             cluster,

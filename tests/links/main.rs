@@ -162,7 +162,7 @@ fn links() -> Vec<Link> {
 #[test]
 fn a_link_keeps_an_action_in_the_terms_of_a_system() {
     let mut link = playback(plan_of(SCENARIO)).link(None);
-    let action = Action::System { verb: "failover".into(), node: NodeId(1), args: vec![3, u64::MAX], text: String::new() };
+    let action = Action::System { verb: "failover".into(), node: NodeId(1), args: vec![3, u64::MAX], text: "<b>\"ä\"\n".into() };
     link.plan.interventions.push(Intervention { at: link.cursor, n: 0, action });
     assert_eq!(link_text::read(&link_text::write(&link).expect("short enough")).expect("it opens"), link);
 }

@@ -4,7 +4,7 @@ use netsplit::base::NodeId;
 use netsplit::base::random::Sequence;
 use netsplit::contract::inspect::{Scope, SettingInfo, SystemInfo};
 use netsplit::sim::plan::{NodePlan, Plan, Setting};
-use netsplit::systems::open;
+use netsplit::systems::{open, sized};
 
 /// The usual greatest number of servers.
 const SERVERS_MAX: u16 = 7;
@@ -83,11 +83,13 @@ fn value(info: &SystemInfo, plan: &Plan, own: &SettingInfo, draws: &mut Sequence
     value.clamp(min, max)
 }
 
-/// Adds settings if the plan then opens with its present number of servers or with one of `sizes`.
+/// Adds settings if the plan then opens with its present number of servers or with one of `sizes`. A number that the
+/// settings call for replaces both.
 fn add(plan: &mut Plan, settings: &[Setting], sizes: &[u16]) -> bool {
     let mut wider = Plan { settings: [&plan.settings, settings].concat(), ..plan.clone() };
     let opens = [plan.cluster.servers].iter().chain(sizes).any(|servers| {
         wider.cluster.servers = *servers;
+        wider = sized(wider.clone());
         open(&wider).is_ok()
     });
     if opens {

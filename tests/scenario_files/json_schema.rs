@@ -31,6 +31,7 @@ fn of_shape(shape: &Shape, definitions: &mut Map<String, Value>) -> Value {
         Shape::OneOrList(inner) => json!({ "anyOf": [of_shape(inner, definitions), of_shape(&Shape::List(inner), definitions)] }),
         Shape::Two(inner) => json!({ "type": "array", "items": of_shape(inner, definitions), "minItems": 2, "maxItems": 2 }),
         Shape::Map(_, inner) => json!({ "type": "object", "additionalProperties": of_shape(inner, definitions) }),
+        Shape::Design => json!({ "type": "object" }),
         Shape::Table(keys) => of_table(keys, |key| key.required, definitions),
         Shape::OneOf(what, keys) => {
             let choice = |key: &Key| match key.shape {

@@ -222,10 +222,11 @@ function clusterFields(plan: Plan, lab: Lab): Field[] {
       return (lab.planFor(servers, clients) as Plan | null) ?? plan;
     },
   });
-  const fields = [
-    sized("servers", lab.term("servers") ?? t("Servers"), 1),
-    sized("clients", lab.term("clients") ?? t("Clients"), 0),
-  ];
+  const servers = sized("servers", lab.term("servers") ?? t("Servers"), 1);
+  const clients = sized("clients", lab.term("clients") ?? t("Clients"), 0);
+  // The lab keeps a number of servers that follows from the settings and the design.
+  const isDerived = (lab.planFor(cluster.servers + 1, cluster.clients) as Plan | null)?.cluster.servers === cluster.servers;
+  const fields = isDerived ? [clients] : [servers, clients];
   if (!generator) return fields;
   const mean = (generator.every_us_min + generator.every_us_max) / 2;
   const slower = (value: number) => (us: number) => Math.max(1, Math.round((us * 1e9) / value / mean));

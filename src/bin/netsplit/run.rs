@@ -149,7 +149,7 @@ impl Arguments {
             let hint = "remove --twin: it needs a scenario with a broken rule";
             let twin = scenario.lesson.twin.as_ref();
             let twin = twin.ok_or_else(|| Diagnostic::at("twin", "this scenario has no twin", hint))?;
-            scenario.plan.fix(&twin.without);
+            scenario.plan = twin.plan(&scenario.plan);
         }
         if self.fix {
             scenario = super::fix_of(scenario)?;

@@ -90,7 +90,10 @@ fn tell(
         return Ok(row.passed);
     }
     let state = if row.passed { "ok    " } else { "FAILED" };
-    let without = scenario.lesson.twin.as_ref().filter(|_| twin).map(|twin| format!(" without {}", twin.without.join(", ")));
+    let without = scenario.lesson.twin.as_ref().filter(|_| twin).map(|twin| match twin.without.as_slice() {
+        [] => " with another design".to_owned(),
+        rules => format!(" without {}", rules.join(", ")),
+    });
     let without = without.or_else(|| row.fix.then(|| " with its fix".to_owned()));
     let both = if scenario.plan.second.is_some() { " in two runs" } else { "" };
     writeln!(

@@ -514,6 +514,10 @@ impl<S: System> Run for CheckedWorld<S> {
         self.world.deployment().parse(operation).is_ok()
     }
 
+    fn has_design(&self) -> bool {
+        S::HAS_DESIGN
+    }
+
     fn action_verbs(&self) -> &'static [&'static str] {
         S::ACTIONS
     }

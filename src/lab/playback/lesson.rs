@@ -126,6 +126,7 @@ impl Playback {
         match change {
             Change::Servers(n) => sized("servers", n.to_string()),
             Change::Clients(n) => sized("clients", n.to_string()),
+            Change::Design => words::format(lang, "change.design", &[]),
             Change::System(run) => words::format(lang, "change.system", &[("run", &self.run_name(*run))]),
             Change::Load(rate) => counted("change.load", words::render::thousandths(lang, *rate)),
             Change::Setting { of: owner, setting, value } => {

@@ -6,6 +6,7 @@ use crate::scenario::diagnostic::{Diagnostic, did_you_mean};
 use crate::scenario::lesson::{Expectation, Lesson, LessonStep, Prediction, Twin, When};
 use crate::scenario::{predicate, schema as text};
 use crate::sim::plan::Plan;
+use crate::systems;
 use crate::timeline::predicate::Predicate;
 
 impl Compiler<'_> {
@@ -160,11 +161,28 @@ impl Compiler<'_> {
             let hint = did_you_mean(id, mutants.iter().map(String::as_str));
             self.error(format!("twin.without[{i}]"), format!("`{id}` is not listed in plan.mutants"), hint);
         }
-        if mutants.is_empty() {
+        if mutants.is_empty() && twin.design.is_none() {
             self.error("twin", "a twin needs a broken rule to switch off", "name one in plan.mutants");
         }
         let without = if twin.without.is_empty() { mutants } else { twin.without.clone() };
-        Twin { without, expect: self.expectations("twin.expect", &twin.expect, end) }
+        let design = twin.design.clone().map(|design| design.0);
+        let twin = Twin { without, expect: self.expectations("twin.expect", &twin.expect, end), design };
+        if twin.design.is_some() && self.errors.is_empty() && self.knows_names {
+            self.check_twin_design(&twin.plan(plan));
+        }
+        twin
+    }
+
+    /// The steps and faults name the nodes of the scenario's design, so the twin's must give the same ones.
+    fn check_twin_design(&mut self, twin: &Plan) {
+        let has_same_nodes = match systems::open(&systems::sized(twin.clone())) {
+            Ok(run) => run.naming() == self.cluster,
+            Err(error) if error.is_in_design() => return self.error(format!("twin.{}", error.place), error.message, error.hint),
+            Err(error) => return self.error("twin.design", format!("with this design: {}", error.message), error.hint),
+        };
+        if !has_same_nodes {
+            self.error("twin.design", "this design has other nodes than the plan's", "use `[fix]` for a design with other nodes");
+        }
     }
 
     fn predicate(&mut self, path: &str, text: &str) -> Option<Predicate> {

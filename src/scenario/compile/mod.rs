@@ -4,6 +4,7 @@ mod actions;
 mod lesson;
 mod names;
 mod plan;
+mod size;
 mod switches;
 
 use super::diagnostic::{Diagnostic, did_you_mean};
@@ -44,14 +45,13 @@ pub fn compile(scenario: &text::Scenario, info: &SystemInfo) -> Result<Compiled,
 /// Like [`compile`]. With `has_errors` the scenario comes from a file that could be read only in part, so a setting may be missing.
 /// The result can then be an empty list of errors.
 pub(super) fn compile_draft(scenario: &text::Scenario, info: &SystemInfo, has_errors: bool) -> Result<Compiled, Vec<Diagnostic>> {
-    let text::Cluster { servers, clients } = scenario.plan.cluster;
-    let cluster = Cluster { servers: servers.min(SERVERS_MAX), clients: clients.min(CLIENTS_MAX) };
-    let mut compiler = Compiler { is_draft: has_errors, ..Compiler::new(cluster.into(), Systems([info; 2])) };
+    let no_nodes = Cluster { servers: 0, clients: 0 };
+    let mut compiler = Compiler { is_draft: has_errors, ..Compiler::new(no_nodes.into(), Systems([info; 2])) };
     compiler.system(&scenario.system);
     if let Some(name) = scenario.plan.second.as_ref().and_then(|second| second.system.as_deref()) {
         compiler.systems.0[1] = second_system(name, info).map_err(|unknown| vec![unknown])?;
     }
-    let plan = compiler.plan(&scenario.system, &scenario.plan);
+    let Some(plan) = compiler.plan(&scenario.system, &scenario.plan) else { return Err(compiler.errors) };
     let lesson = compiler.lesson(scenario, &plan);
     if !compiler.errors.is_empty() || !compiler.knows_names {
         return Err(compiler.errors);

@@ -1,50 +1,33 @@
 //! Compiles a scenario's plan: cluster, settings, network, clocks, disks, workload and faults.
 
-use super::{CLIENTS_MAX, Compiler, SERVERS_MAX, operation};
+use super::{Compiler, operation};
 use crate::base::{NodeId, RunSide};
+use crate::contract::design::NO_DESIGN;
 use crate::contract::inspect::Scope;
-use crate::contract::validate::MAX_NODES;
 use crate::node::Class;
 use crate::scenario::diagnostic::did_you_mean;
 use crate::scenario::predicate::names_of;
 use crate::scenario::schema as text;
 use crate::sim::pair::SecondRun;
 use crate::sim::plan::{
-    Channel, ChannelPatch, ChannelRule, ClockPlan, DiskSettings, Generator, KEPT_BEHAVIOUR, Network, NodePlan, Operation,
-    PairPlan, Plan, PlannedAction, PlannedOperation, Selector, Setting, Workload,
+    Channel, ChannelPatch, ChannelRule, ClockPlan, Cluster, DiskSettings, Generator, KEPT_BEHAVIOUR, Network, NodePlan,
+    Operation, PairPlan, Plan, PlannedAction, PlannedOperation, Selector, Setting, Workload,
 };
+use crate::systems;
 use std::collections::BTreeMap;
 
 impl Compiler<'_> {
-    pub(super) fn plan(&mut self, system: &str, plan: &text::Plan) -> Plan {
-        if !(1..=SERVERS_MAX).contains(&plan.cluster.servers) {
-            self.error(
-                "plan.cluster.servers",
-                format!("a cluster cannot have {} servers", plan.cluster.servers),
-                format!("1 to {SERVERS_MAX}"),
-            );
-        }
-        if plan.cluster.clients > CLIENTS_MAX {
-            self.error(
-                "plan.cluster.clients",
-                format!("a cluster cannot have {} clients", plan.cluster.clients),
-                format!("at most {CLIENTS_MAX}"),
-            );
-        }
-        if plan.cluster.servers <= SERVERS_MAX
-            && plan.cluster.clients <= CLIENTS_MAX
-            && usize::from(plan.cluster.servers) + usize::from(plan.cluster.clients) > MAX_NODES
-        {
-            self.error(
-                "plan.cluster",
-                format!("{} servers and {} clients are too many in total", plan.cluster.servers, plan.cluster.clients),
-                format!("at most {MAX_NODES} nodes"),
-            );
-        }
+    /// `None` after an error that leaves the nodes unknown.
+    pub(super) fn plan(&mut self, system: &str, plan: &text::Plan) -> Option<Plan> {
+        let settings = self.settings("plan", Scope::All, &plan.settings, &plan.choices);
+        let second = plan.second.as_ref().map(|second| self.in_run(RunSide::Second, |own| own.second(second, &settings)));
+        let design = plan.design.clone().map(|design| design.0);
+        let bare = Plan { settings, second, design, ..Plan::new(system, 0, plan.seed) };
+        let cluster = self.size(plan.cluster, &bare)?;
         if plan.end.us == 0 {
             self.error("plan.end", "the run must be longer than 0 s", "for example `10 s`");
         }
-        let named = self.named_plan(system, plan);
+        let named = self.named_plan(Plan { cluster, second: None, ..bare.clone() }, plan);
         for (i, id) in plan.mutants.iter().enumerate() {
             self.mutant(&format!("plan.mutants[{i}]"), id);
         }
@@ -52,17 +35,18 @@ impl Compiler<'_> {
         let clocks = plan.clocks.iter().enumerate().filter_map(|(i, clock)| self.clock(i, clock)).collect();
         let workload = self.workload(plan);
         let faults = plan.faults.iter().enumerate().filter_map(|(i, fault)| self.fault(i, fault, plan.end)).collect();
-        Plan {
-            seed: plan.seed,
+        let Plan { second, design, .. } = bare;
+        Some(Plan {
             mutants: plan.mutants.clone(),
             network,
             clocks,
             disk: disk(&plan.disk),
             workload,
             faults,
-            second: plan.second.as_ref().map(|second| self.in_run(RunSide::Second, |own| own.second(second, &named.settings))),
+            second,
+            design,
             ..named
-        }
+        })
     }
 
     fn second(&mut self, second: &text::Second, first: &[Setting]) -> SecondRun {
@@ -76,10 +60,15 @@ impl Compiler<'_> {
         SecondRun { settings: inherited.chain(&own).cloned().collect(), mutants: second.mutants.clone(), system, behaviour: None }
     }
 
-    /// A plan with only the cluster, settings and overrides. Also names the nodes for the rest of the compilation.
-    fn named_plan(&mut self, system: &str, plan: &text::Plan) -> Plan {
-        let settings = self.settings("plan", Scope::All, &plan.settings, &plan.choices);
-        let mut named = Plan { cluster: *self.cluster, settings, ..Plan::new(system, self.cluster.servers, plan.seed) };
+    /// Adds the overrides to the first run's cluster, settings and design. Also names the nodes for the rest of the compilation.
+    fn named_plan(&mut self, mut named: Plan, plan: &text::Plan) -> Plan {
+        if named.design.is_some() && self.systems.differ() && systems::open(&named).is_err_and(|error| error.code == NO_DESIGN) {
+            // The design is for the second run.
+            named.design = None;
+        }
+        // An override names its node by number, or as the system does without any override.
+        let by_number = plan.nodes.iter().all(|own| named.cluster.node(&own.node).is_some());
+        self.cluster = if by_number { named.cluster.into() } else { systems::naming(&named).0 };
         for (i, own) in plan.nodes.iter().enumerate() {
             let path = format!("plan.nodes[{i}]");
             let settings = self.settings(&path, Scope::Node, &own.settings, &own.choices);
@@ -87,6 +76,7 @@ impl Compiler<'_> {
             named.nodes.push(NodePlan { node, name: own.name.clone(), settings });
         }
         self.name_nodes(&named);
+        self.check_override_names(&plan.nodes, &named.nodes);
         for (i, own) in plan.pairs.iter().enumerate() {
             let path = format!("plan.pairs[{i}]");
             let settings = self.settings(&path, Scope::Pair, &own.settings, &own.choices);
@@ -98,6 +88,16 @@ impl Compiler<'_> {
             }
         }
         named
+    }
+
+    /// Refuses an override by a name that the settings of the overrides take from that node.
+    fn check_override_names(&mut self, written: &[text::Node], compiled: &[NodePlan]) {
+        for (i, (own, compiled)) in written.iter().zip(compiled).enumerate() {
+            if self.knows_names && own.name.is_none() && self.cluster.node(&own.node) != Some(compiled.node) {
+                let hint = format!("these settings rename it, so write `{}`", Cluster::name(&self.cluster, compiled.node));
+                self.error(format!("plan.nodes[{i}].node"), format!("`{}` is not the number of a node", own.node), hint);
+            }
+        }
     }
 
     pub(super) fn settings(

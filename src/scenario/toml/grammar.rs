@@ -2,7 +2,7 @@
 //! Schema all come from these tables.
 
 use super::schema::{Chance, Pace, Shift, Span, Time};
-use Shape::{List, Map, Nothing, Number, OneOf, OneOrList, Seed, Setting, Switch, Table, Text, Two};
+use Shape::{Design, List, Map, Nothing, Number, OneOf, OneOrList, Seed, Setting, Switch, Table, Text, Two};
 
 /// The form of a value.
 #[derive(Clone, Copy, Debug)]
@@ -34,6 +34,8 @@ pub enum Shape {
     Table(&'static [Key]),
     /// One of several alternatives, with a noun for them.
     OneOf(&'static str, &'static [Key]),
+    /// A table of any values that JSON can hold, which the system defines.
+    Design,
 }
 
 /// A kind of number with a unit.
@@ -77,7 +79,7 @@ impl Shape {
             List(_) => "a list".into(),
             OneOrList(inner) => format!("{} or a list", inner.describe()),
             Two(_) => "a list of two".into(),
-            Map(..) | Table(_) => "a table".into(),
+            Map(..) | Table(_) | Design => "a table".into(),
             OneOf(what, _) => format!("exactly one {what}"),
         }
     }
@@ -85,7 +87,7 @@ impl Shape {
     /// A value of this shape, in TOML.
     pub fn example(&self) -> String {
         match self {
-            Nothing => "{}".into(),
+            Nothing | Design => "{}".into(),
             Switch => "true".into(),
             Number(..) => "3".into(),
             Seed | Setting => "1".into(),
@@ -215,6 +217,7 @@ const FIX_PLAN: Shape = Table(&[
     key("nodes", &List(&OWN_NODE), REPLACES),
     key("pairs", &List(&PAIR), REPLACES),
     key("second", &SECOND, REPLACES),
+    key("design", &Design, REPLACES),
 ]);
 
 const SWITCH: Shape = Table(&[
@@ -258,7 +261,11 @@ const EXPECTATION: Shape = Table(&[
     key("why", &PROSE, "Printed if it does not."),
 ]);
 
-const TWIN: Shape = Table(&[key("without", &MUTANTS, "The broken rules to fix. Default: all."), EXPECT]);
+const TWIN: Shape = Table(&[
+    key("without", &MUTANTS, "The broken rules to fix. Default: all."),
+    key("design", &Design, "Replaces the plan's. It must give the same nodes."),
+    EXPECT,
+]);
 
 pub(super) const PLAN: Shape = Table(&[
     required("cluster", &CLUSTER, "The numbers of nodes."),
@@ -276,6 +283,7 @@ pub(super) const PLAN: Shape = Table(&[
     key("nodes", &List(&OWN_NODE), "Nodes with a name or settings of their own."),
     key("pairs", &List(&PAIR), "Pairs of nodes with settings of their own."),
     key("second", &SECOND, "How a second run beside this one differs."),
+    key("design", &Design, "The structure of a system that takes one. The system's page lists its keys."),
     key("actions", &List(&RECORDED), "The user's actions in a saved run, in order of time."),
 ]);
 
@@ -288,7 +296,11 @@ const RECORDED: Shape = Table(&[
 ]);
 
 pub(super) const CLUSTER: Shape = Table(&[
-    required("servers", &Number(0, u16::MAX as i64), "They are named S1, S2 and so on."),
+    key(
+        "servers",
+        &Number(0, u16::MAX as i64),
+        "They are named S1, S2 and so on. Required unless the system derives their number.",
+    ),
     key("clients", &Number(0, u16::MAX as i64), "They are named client 1, client 2 and so on. Default: 0."),
 ]);
 

@@ -3,6 +3,7 @@
 //! `syntax` parses the text, `reader` checks the document against the [`grammar`], and `value` hands the result to serde. The
 //! build script reads the built-in scenarios with these files, so they use only `schema` and `diagnostic`.
 
+mod design;
 pub mod grammar;
 mod reader;
 mod syntax;

@@ -4,7 +4,7 @@ use super::diagnostic::{Diagnostic, did_you_mean, nearest};
 use super::grammar::{self, Key, Shape};
 use super::schema::Shift;
 use super::value::Value;
-use super::{MOST, Source};
+use super::{MOST, Source, design};
 use toml_edit::{Item, TableLike};
 
 pub(super) struct Reader<'a> {
@@ -34,7 +34,7 @@ impl Reader<'_> {
             };
             match shape {
                 Shape::List(Shape::Table(_)) if item.is_table() => hint = format!("use double brackets: `[[{path}]]`"),
-                Shape::Table(_) if item.is_array_of_tables() => hint = format!("use single brackets: `[{path}]`"),
+                Shape::Table(_) | Shape::Design if item.is_array_of_tables() => hint = format!("use single brackets: `[{path}]`"),
                 Shape::Setting => hint += "; a setting with named values goes in `choices`",
                 _ => {}
             }
@@ -84,6 +84,13 @@ impl Reader<'_> {
                 Value::Table(item.as_table_like()?.iter().map(entry).collect())
             }
             Shape::Table(keys) => self.table(item.as_table_like()?, keys, path, at),
+            Shape::Design => {
+                item.as_table_like()?;
+                design::read(self.source, item, path, at).unwrap_or_else(|(at, wrong)| {
+                    self.wrong(at, &wrong.place.path, wrong.message, wrong.hint);
+                    self.placeholder(shape, path)
+                })
+            }
             Shape::OneOf(what, keys) => {
                 let (name, inner, at) = match item.as_table_like().filter(|table| table.len() == 1) {
                     Some(table) => table.iter().next().map(|(name, item)| (name, Some(item), key_at(table, name, at)))?,
@@ -171,7 +178,7 @@ fn any_value(shape: &Shape) -> Value {
         Shape::List(_) => Value::List(Vec::new()),
         Shape::OneOrList(inner) => any_value(inner),
         Shape::Two(inner) => Value::List(vec![any_value(inner), any_value(inner)]),
-        Shape::Map(..) => Value::Table(Vec::new()),
+        Shape::Map(..) | Shape::Design => Value::Table(Vec::new()),
         Shape::Table(keys) => Value::Table(keys.iter().filter(|key| key.required).map(entry).collect()),
         Shape::OneOf(_, keys) => Value::Table(keys.iter().take(1).map(entry).collect()),
     }
@@ -188,7 +195,7 @@ fn home(name: &str) -> Option<String> {
     let of = |shape: &Shape| find(shape.keys(), name);
     let in_plan = |key: &Key| match key.shape {
         Shape::List(Shape::Table(_)) => format!("it belongs in the plan: `[[plan.{}]]`", key.name),
-        Shape::Table(_) | Shape::Map(..) => format!("it belongs in the plan: `[plan.{}]`", key.name),
+        Shape::Table(_) | Shape::Map(..) | Shape::Design => format!("it belongs in the plan: `[plan.{}]`", key.name),
         _ => "move it directly below `[plan]`".to_owned(),
     };
     of(&grammar::SCENARIO)
@@ -197,7 +204,7 @@ fn home(name: &str) -> Option<String> {
         .or_else(|| of(&grammar::CLUSTER).map(|_| "the plan needs `cluster = { servers = 3, clients = 1 }`".to_owned()))
 }
 
-fn key_at(table: &dyn TableLike, name: &str, near: usize) -> usize {
+pub(super) fn key_at(table: &dyn TableLike, name: &str, near: usize) -> usize {
     table.get_key_value(name).and_then(|(key, _)| key.span()).map_or(near, |span| span.start)
 }
 

@@ -1,5 +1,6 @@
 //! Lays out a scenario as TOML: one line for each key, and for each step, fault or action.
 
+use super::design;
 use crate::base::json::to_json;
 use crate::scenario::recorded::Recorded;
 use crate::scenario::schema::Scenario;
@@ -16,17 +17,26 @@ pub(super) fn document(scenario: &Scenario, actions: &[Recorded]) -> String {
     let mut text: String = keys.into_iter().map(|(key, value)| line(key, value)).collect();
     for (name, table) in tables {
         text += &format!("\n[{name}]\n");
-        text.extend(entries(table).filter(|(key, _)| *key != "plan").filter(is_set).map(|(key, value)| line(key, value)));
+        text.extend(
+            entries(table)
+                .filter(|(key, _)| *key != "plan" && *key != "design")
+                .filter(is_set)
+                .map(|(key, value)| line(key, value)),
+        );
         if let Some(changes) = table["plan"].as_object() {
             // An empty list of a fix replaces the plan's, so it is written too.
             text += &format!("\n[{name}.plan]\n");
-            text.extend(changes.iter().filter(|(_, value)| !value.is_null()).map(|(key, value)| line(key, value)));
+            text.extend(
+                changes.iter().filter(|(key, value)| !value.is_null() && *key != "design").map(|(key, value)| line(key, value)),
+            );
         }
         if name == "plan" && !actions.is_empty() {
             text += &line("actions", &tree(actions));
         }
     }
-    text
+    text += &design::table("plan", scenario.plan.design.as_ref());
+    text += &design::table("twin", scenario.twin.as_ref().and_then(|twin| twin.design.as_ref()));
+    text + &design::table("fix.plan", scenario.fix.as_ref().and_then(|fix| fix.plan.design.as_ref()))
 }
 
 fn tree<T: Serialize + ?Sized>(value: &T) -> Value {
@@ -37,6 +47,7 @@ fn tree<T: Serialize + ?Sized>(value: &T) -> Value {
 fn entries(table: &Value) -> impl Iterator<Item = (&String, &Value)> {
     table.as_object().into_iter().flatten().filter(|(key, value)| match value {
         Value::Null => false,
+        Value::String(text) if *key == "text" && table.get("verb").is_some() => !text.is_empty(),
         _ if ["do", "heal", "second", "twin"].contains(&key.as_str()) => true,
         _ => !is_empty(value),
     })
@@ -82,7 +93,7 @@ fn inline_key(key: &str) -> String {
     if key.contains(' ') { quoted(key) } else { key.to_owned() }
 }
 
-fn quoted(text: &str) -> String {
+pub(super) fn quoted(text: &str) -> String {
     let mut quoted = String::from('"');
     for letter in text.chars() {
         match letter {

@@ -1,5 +1,6 @@
 //! Writes scenario files: a lesson for a link to carry, or a run with the user's actions.
 
+mod design;
 mod layout;
 mod plan;
 
@@ -24,6 +25,9 @@ pub fn lesson(scenario: &Scenario) -> String {
 /// expectations only if the run is unchanged. Fails if the format cannot express the plan.
 pub fn run(plan: &Plan, story: Option<&Scenario>, until_us: u64) -> Result<String, Diagnostic> {
     let info = systems::info(&plan.system).ok_or_else(|| unwritable(&format!("unknown system `{}`", plan.system)))?;
+    if !plan.design.as_deref().is_none_or(design::is_writable) {
+        return Err(unwritable("its design has a value that TOML lacks, such as null"));
+    }
     let template = story.or_else(|| library::find(systems::entry(&plan.system)?.template));
     let writer = Writer { plan, info };
     let end_us = last_us(plan).max(until_us).max(template.map_or(0, |template| template.plan.end.us));

@@ -70,6 +70,7 @@ impl Writer<'_> {
             generator,
             faults: faults.collect(),
             second: plan.second.as_ref().map(|second| self.second(second)),
+            design: plan.design.clone().map(text::Design),
         }
     }
 

@@ -1,0 +1,49 @@
+//! The limits of a plan's design. Its content is the business of the system.
+
+use super::pair::part;
+use super::run::Run;
+use super::validate::OpenError;
+use crate::base::RunSide;
+use crate::base::json::too_deep;
+use crate::sim::plan::Plan;
+use serde_json::Value;
+
+/// The maximum length of a design, bytes.
+const LENGTH_MAX: usize = 64 * 1024;
+/// The maximum nesting depth of a design.
+const DEPTH_MAX: usize = 32;
+/// The code of the error for a design that no system of the plan reads.
+pub(crate) const NO_DESIGN: &str = "no-design";
+
+/// Checks that the plan's design, if it has one, is a JSON object within the limits.
+pub(crate) fn check(plan: &Plan) -> Result<(), OpenError> {
+    let Some(design) = &plan.design else { return Ok(()) };
+    let error = |message: String, hint: String| Err(OpenError::new("design", "bad-design", message, hint));
+    if design.len() > LENGTH_MAX {
+        return error(format!("the design has {} bytes as JSON", design.len()), format!("at most {LENGTH_MAX}"));
+    }
+    if too_deep(design, DEPTH_MAX).is_some() {
+        return error("the design is nested too deeply".into(), format!("at most {DEPTH_MAX} levels"));
+    }
+    let hint = "write the JSON text of an object";
+    match serde_json::from_str(design) {
+        Ok(Value::Object(_)) => Ok(()),
+        Ok(_) => error("the design is not an object".into(), hint.into()),
+        Err(why) => error(format!("the design is not JSON: {why}"), hint.into()),
+    }
+}
+
+/// Checks that a system of the run has read the plan's design, if it has one.
+pub(crate) fn check_read(plan: &Plan, run: &dyn Run) -> Result<(), OpenError> {
+    if plan.design.is_none() || RunSide::BOTH.into_iter().any(|which| part(run, which).has_design()) {
+        return Ok(());
+    }
+    Err(OpenError::new("design", NO_DESIGN, format!("{} takes no design", plan.system), "remove the design"))
+}
+
+impl OpenError {
+    /// Whether the design or a part of it is at fault.
+    pub(crate) fn is_in_design(&self) -> bool {
+        self.place.split(['.', '[']).next() == Some("design")
+    }
+}

@@ -1,0 +1,25 @@
+//! The size of a cluster whose servers follow from the settings and the design.
+
+use super::entry;
+use crate::contract::design;
+use crate::contract::validate::MAX_NODES;
+use crate::sim::plan::{Cluster, Plan};
+use crate::sim::resize::resized;
+
+/// The number of servers that a plan calls for; `None` if the user chooses it, or if the design is invalid. In a pair, the first
+/// run that calls for a number decides.
+pub(crate) fn servers_for(plan: &Plan) -> Option<u16> {
+    design::check(plan).ok()?;
+    let mut runs = plan.runs().iter().map(|which| plan.alone(*which));
+    runs.find_map(|alone| (entry(&alone.system)?.controls.servers)(&alone))
+}
+
+/// The plan with the number of servers that its settings and design call for. See [`resized`] for what happens to its nodes.
+pub fn sized(plan: Plan) -> Plan {
+    let cluster = Cluster { servers: servers_for(&plan).unwrap_or(plan.cluster.servers), ..plan.cluster };
+    if cluster == plan.cluster || cluster.nodes() > MAX_NODES {
+        // Opening the plan reports that it has too many nodes.
+        return Plan { cluster, ..plan };
+    }
+    resized(&plan, cluster)
+}
