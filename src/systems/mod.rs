@@ -1,5 +1,6 @@
 //! The systems of the lab, a folder each. [`SYSTEMS`] is the only list of them.
 
+pub mod bus;
 pub mod clock;
 pub mod commit;
 pub mod controls;
@@ -53,6 +54,7 @@ pub static SYSTEMS: &[&Entry] = &[
     &commit::ENTRY,
     &pbft::ENTRY,
     &hotstuff::ENTRY,
+    &bus::ENTRY,
 ];
 
 /// The scenarios in another catalog section than their system's: pairs of a scenario's id and that section's id.

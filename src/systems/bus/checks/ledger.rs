@@ -1,0 +1,174 @@
+//! The ledger: the path of each business event, from its service's disk to each consumer's.
+
+use super::Case;
+use crate::base::{EventId, NodeId, encode_fields};
+use crate::sim::trace::{Event, EventKind};
+use crate::systems::bus::core::event::{BusinessEvent, BusinessId};
+use crate::systems::bus::core::jobs::Change;
+use crate::systems::bus::core::node::Role;
+use crate::systems::bus::core::record::{Handled, Handling, Record};
+use crate::systems::bus::core::table::Table;
+use crate::systems::bus::design::{Design, Part};
+
+#[derive(Clone, Debug)]
+pub(crate) struct Ledger {
+    /// By publishing node and serial number.
+    trails: Vec<Table<Option<Trail>>>,
+    /// The business events of each order, in the order in which they became known.
+    pub(crate) orders: Table<Vec<BusinessId>>,
+    /// The sums of all visits, by node.
+    pub(crate) totals: Vec<Visits>,
+    /// The number of saved events that the bus has not accepted yet.
+    pub(crate) unpublished: u64,
+}
+
+encode_fields!(Ledger { trails; skip orders, totals, unpublished });
+
+/// The path of one business event.
+#[derive(Clone, Debug)]
+pub(crate) struct Trail {
+    pub(crate) event: BusinessEvent,
+    /// The event whose handling published this one.
+    pub(crate) cause: Option<BusinessId>,
+    /// The time at which a disk first had it, microseconds.
+    pub(crate) since_us: u64,
+    /// The step in which its service's transaction reached the disk.
+    pub(crate) saved: Option<EventId>,
+    /// Whether an unsent row of an outbox holds it.
+    pub(crate) in_outbox: bool,
+    /// The numbers of copies that the bus has accepted from PutEvents, and from replays.
+    pub(crate) published: u32,
+    pub(crate) replayed: u32,
+    /// The rules that have matched a copy, a bit each.
+    pub(crate) rules: u32,
+    /// The consumers that it was routed to.
+    pub(crate) consumers: Vec<(NodeId, Visits)>,
+}
+
+encode_fields!(Trail { event, cause, saved => saved.is_some(), in_outbox, published, rules, consumers; skip since_us, replayed });
+
+/// The copies of an event at one consumer.
+#[derive(Clone, Copy, Debug, Default)]
+pub(crate) struct Visits {
+    /// The copies that have reached its process.
+    pub(crate) delivered: u32,
+    pub(crate) failed: u32,
+    /// The copies that it has finished, with or without an effect.
+    pub(crate) handled: u32,
+    /// The finished copies that its inbox listed.
+    pub(crate) skipped: u32,
+    pub(crate) effects: u32,
+    /// The step in which the first effect reached the disk.
+    pub(crate) first_effect: Option<EventId>,
+}
+
+encode_fields!(Visits { handled => *handled > 0, effects; skip delivered, failed, skipped, first_effect });
+
+impl Trail {
+    pub(crate) fn at(&self, consumer: NodeId) -> Visits {
+        self.consumers.iter().find(|(node, _)| *node == consumer).map(|(_, visits)| *visits).unwrap_or_default()
+    }
+
+    pub(super) fn visits(&mut self, consumer: NodeId) -> &mut Visits {
+        let at = self.consumers.iter().position(|(node, _)| *node == consumer).unwrap_or_else(|| {
+            self.consumers.push((consumer, Visits::default()));
+            self.consumers.len() - 1
+        });
+        &mut self.consumers[at].1
+    }
+
+    /// Whether the event is published, and each consumer that it was routed to has handled it.
+    pub(crate) fn is_at_rest(&self) -> bool {
+        self.published > 0 && self.consumers.iter().all(|(_, visits)| visits.handled > 0)
+    }
+}
+
+impl Ledger {
+    pub(super) fn new(design: &Design) -> Ledger {
+        let servers = design.servers().into();
+        Ledger {
+            trails: vec![Table::default(); servers],
+            orders: Table::default(),
+            totals: vec![Visits::default(); servers],
+            unpublished: 0,
+        }
+    }
+
+    pub(crate) fn trail(&self, id: BusinessId) -> Option<&Trail> {
+        self.trails[id.source.index()].get(id.serial)?.as_ref()
+    }
+
+    /// The trails of an order's events.
+    pub(crate) fn trails_of(&self, order: u32) -> impl DoubleEndedIterator<Item = &Trail> {
+        self.orders.get(order).into_iter().flatten().filter_map(|id| self.trail(*id))
+    }
+
+    /// The event's trail, which begins now if it is new.
+    pub(super) fn open(&mut self, event: &BusinessEvent, now_us: u64) -> &mut Trail {
+        self.trails[event.id.source.index()].row(event.id.serial).get_or_insert_with(|| {
+            self.orders.row(event.order).push(event.id);
+            let (cause, saved, in_outbox, published, replayed, rules, consumers) = Default::default();
+            Trail { event: *event, cause, since_us: now_us, saved, in_outbox, published, replayed, rules, consumers }
+        })
+    }
+
+    /// Enters a record that has reached a node's disk in `step`.
+    pub(super) fn enter(&mut self, step: &Event, node: NodeId, record: &Record) {
+        match record {
+            Record::Saved { event, in_outbox } => self.save(step, event, None, *in_outbox),
+            Record::TimedOut { publishes: Some(event), .. } => self.save(step, event, None, true),
+            Record::Marked(ids) => {
+                for id in ids.iter() {
+                    self.trails[id.source.index()].row(id.serial).iter_mut().for_each(|trail| trail.in_outbox = false);
+                }
+            }
+            Record::Accepted { events, .. } => {
+                for envelope in events.iter().map(|routed| &routed.envelope) {
+                    let trail = self.open(&envelope.event, step.at_us);
+                    let was_waiting = envelope.replay == 0 && trail.published == 0 && trail.saved.is_some();
+                    *(if envelope.replay == 0 { &mut trail.published } else { &mut trail.replayed }) += 1;
+                    self.unpublished -= u64::from(was_waiting);
+                }
+            }
+            Record::Handled { messages, .. } => messages.iter().for_each(|handling| self.handle(step, node, handling)),
+            _ => {}
+        }
+    }
+
+    fn save(&mut self, step: &Event, event: &BusinessEvent, cause: Option<BusinessId>, in_outbox: bool) {
+        let trail = self.open(event, step.at_us);
+        if trail.saved.is_none() {
+            (trail.saved, trail.cause, trail.in_outbox) = (Some(step.id), cause, in_outbox);
+            self.unpublished += u64::from(trail.published == 0);
+        }
+    }
+
+    fn handle(&mut self, step: &Event, consumer: NodeId, Handling { message, result, publishes }: &Handling) {
+        let event = &message.envelope.event;
+        self.count(event, consumer, step.at_us, |visits| {
+            visits.failed += u32::from(*result == Handled::Failed);
+            visits.skipped += u32::from(*result == Handled::Skipped);
+            visits.handled += u32::from(matches!(result, Handled::Skipped | Handled::Done(_)));
+            if matches!(result, Handled::Done(change) if *change != Change::None) {
+                visits.effects += 1;
+                visits.first_effect.get_or_insert(step.id);
+            }
+        });
+        publishes.iter().for_each(|next| self.save(step, next, Some(event.id), true));
+    }
+
+    /// Counts the messages of a batch that has just reached a consumer.
+    pub(super) fn count_receipts(&mut self, case: &Case<'_>, node: NodeId) {
+        let is_from_queue =
+            case.event.kind == EventKind::Delivered && matches!(case.design.part(case.event.peer), Part::Queue(_));
+        let Some(Role::Consumer(consumer)) = case.memory(node).filter(|_| is_from_queue && case.event.detail > 0) else { return };
+        for message in consumer.working.back().into_iter().flat_map(|(_, batch)| batch) {
+            self.count(&message.envelope.event, node, case.event.at_us, |visits| visits.delivered += 1);
+        }
+    }
+
+    fn count(&mut self, event: &BusinessEvent, consumer: NodeId, now_us: u64, change: impl Fn(&mut Visits)) {
+        change(self.open(event, now_us).visits(consumer));
+        change(&mut self.totals[consumer.index()]);
+    }
+}

@@ -1,0 +1,206 @@
+//! The live checks. They read each record as it reaches a disk, and enter it in the [`ledger`], which the views show too.
+
+pub(crate) mod delivery;
+mod handling;
+pub(crate) mod ledger;
+pub(crate) mod notes;
+mod publishing;
+mod saga;
+#[cfg(test)]
+mod tests;
+
+use self::delivery::Deliveries;
+use self::handling::Handlings;
+use self::ledger::Ledger;
+use self::publishing::Publications;
+use self::saga::Sagas;
+use super::EventBus;
+use super::core::jobs::Job;
+use super::core::node::Role;
+use super::core::record::Record;
+use super::design::{Design, Part};
+use crate::base::{Encoder, EventId, NodeId, Note, NoteKind};
+use crate::contract::checker::{Checker, EventsSeen};
+use crate::contract::verdict::{Status, Verdict};
+use crate::contract::violation::properties;
+use crate::node::Slot;
+use crate::sim::World;
+use crate::sim::kernel::Process;
+use crate::sim::trace::{Event, EventKind};
+use std::sync::Arc;
+
+properties! {
+    "bus";
+    Published, "saved-is-published", PUBLISHED_HOLDS, PUBLISHED_UNKNOWN;
+    Delivered, "nothing-dropped", DELIVERED_HOLDS, DELIVERED_UNKNOWN;
+    Accounted, "all-accounted-for", ACCOUNTED_HOLDS, ACCOUNTED_UNKNOWN;
+    Handled, "deleted-is-handled", HANDLED_HOLDS, HANDLED_UNKNOWN;
+    OneEffect, "one-effect", EFFECT_HOLDS, EFFECT_UNKNOWN;
+    Replay, "replay-is-harmless", REPLAY_HOLDS, REPLAY_UNKNOWN;
+    GroupOrder, "group-order", GROUP_HOLDS, GROUP_UNKNOWN;
+    Status, "newest-status", STATUS_HOLDS, STATUS_UNKNOWN;
+    NoLoop, "no-rule-loop", LOOP_HOLDS, LOOP_UNKNOWN;
+    AllOrNothing, "all-or-nothing", SAGA_HOLDS, SAGA_UNKNOWN;
+    StepOnce, "step-once", STEP_HOLDS, STEP_UNKNOWN;
+    UndoneWasDone, "undone-was-done", UNDONE_HOLDS, UNDONE_UNKNOWN;
+    Balance, "books-balance", BALANCE_HOLDS, BALANCE_UNKNOWN;
+}
+
+/// The checkers of the event bus.
+#[derive(Clone, Debug)]
+pub struct Checks {
+    design: Arc<Design>,
+    events_seen: EventsSeen,
+    /// Each server's disk after its previous event: the number of slots, and the write that completes next.
+    disks: Vec<(usize, Option<Record>)>,
+    pub(crate) ledger: Ledger,
+    pub(crate) deliveries: Deliveries,
+    publications: Publications,
+    handlings: Handlings,
+    sagas: Sagas,
+    violations: Violations,
+}
+
+/// The event under judgment, with the world after it and the place for violations.
+struct Case<'a> {
+    event: &'a Event,
+    world: &'a World<EventBus>,
+    design: &'a Design,
+    violations: &'a mut Violations,
+}
+
+impl Case<'_> {
+    /// Records a violation. Its sentence has the time as the first argument, and then these.
+    fn violates(&mut self, property: PropertyId, kind: &'static NoteKind, args: &[u64], earlier: &[EventId], nodes: &[NodeId]) {
+        let mut note = Note { kind, args: [0; Note::MAX_ARGS] };
+        note.args[0] = self.event.at_us;
+        note.args[1..=args.len()].copy_from_slice(args);
+        self.violations.at(property, self.event, note, earlier, nodes);
+    }
+
+    /// The memory of a node whose process exists.
+    fn memory(&self, node: NodeId) -> Option<&Role> {
+        let exists = self.world.has_started(node) && !matches!(self.world.process(node), Process::Crashed | Process::Halted);
+        exists.then(|| &self.world.core(node).0)
+    }
+
+    /// The records on their way to a node's disk.
+    fn unsynced(&self, node: NodeId) -> impl Iterator<Item = &Record> {
+        self.world.hosts()[node.index()].disk.pending().map(|pending| &pending.record)
+    }
+
+    /// The memory of a node that has nothing but what its disk has.
+    fn synced_memory(&self, node: NodeId) -> Option<&Role> {
+        self.memory(node).filter(|_| self.unsynced(node).next().is_none())
+    }
+}
+
+impl Checks {
+    pub(super) fn new(design: Arc<Design>) -> Checks {
+        Checks {
+            events_seen: EventsSeen::default(),
+            disks: vec![(0, None); design.servers().into()],
+            ledger: Ledger::new(&design),
+            deliveries: Deliveries::new(&design),
+            publications: Publications::default(),
+            handlings: Handlings::new(&design),
+            sagas: Sagas::default(),
+            violations: Violations::default(),
+            design,
+        }
+    }
+
+    /// The number of sagas that are neither all done nor all undone yet.
+    pub(crate) fn open_sagas(&self) -> u32 {
+        self.sagas.open
+    }
+
+    /// The records that have reached a server's disk in this event.
+    fn new_records(&mut self, event: &Event, node: NodeId, world: &World<EventBus>) -> Vec<Record> {
+        let disk = &world.hosts()[node.index()].disk;
+        let now = (disk.slots().len(), disk.head().map(|pending| pending.record.clone()));
+        let (slots, head) = std::mem::replace(&mut self.disks[node.index()], now);
+        match event.kind {
+            EventKind::Persisted => Vec::from_iter(head),
+            // Pending writes may still reach the disk in a crash.
+            EventKind::Crashed => disk.slots().iter_from(slots).cloned().filter_map(Slot::intact).collect(),
+            _ => Vec::new(),
+        }
+    }
+
+    /// Whether a property says anything about this design.
+    fn applies(&self, property: &str, world: &World<EventBus>) -> bool {
+        let consumers = &self.design.consumers;
+        match property {
+            "group-order" => world.deployment().has_fifo_queue(),
+            "newest-status" => consumers.iter().any(|consumer| consumer.job == Job::Track),
+            "no-rule-loop" => consumers.iter().any(|consumer| consumer.publishes.is_some()),
+            "all-or-nothing" | "step-once" | "undone-was-done" | "books-balance" => self.design.has_saga(),
+            _ => true,
+        }
+    }
+
+    /// The sentence of a passing check that has figures to report.
+    fn figures(&self, property: &str) -> Option<Note> {
+        let count = self.deliveries.count();
+        match property {
+            "all-accounted-for" if count.matched > 0 => Some(Note::new(
+                &notes::ACCOUNTED_COUNTS,
+                [count.matched, count.pending, count.delivered, count.dead, count.dropped],
+            )),
+            "saved-is-published" if self.ledger.unpublished > 0 => {
+                Some(Note::new(&notes::PUBLISHED_WAITING, [self.ledger.unpublished]))
+            }
+            "all-or-nothing" if self.sagas.open > 0 => Some(Note::new(&notes::SAGA_OPEN, [self.sagas.open.into()])),
+            _ => None,
+        }
+    }
+}
+
+impl Checker<EventBus> for Checks {
+    fn step(&mut self, event: &Event, world: &World<EventBus>) {
+        if !self.events_seen.advance(world) {
+            return;
+        }
+        let server = event.node().filter(|node| node.index() < self.disks.len());
+        let records = server.map(|node| self.new_records(event, node, world)).unwrap_or_default();
+        let case = &mut Case { event, world, design: &self.design, violations: &mut self.violations };
+        if let Some(node) = server {
+            for record in &records {
+                self.ledger.enter(event, node, record);
+                self.deliveries.on_record(case, node, record, &mut self.ledger);
+                self.handlings.on_record(case, node, record, &self.ledger);
+                self.publications.on_record(case, record, &self.ledger);
+                self.sagas.on_record(case, node, record, &self.ledger);
+            }
+            match self.design.part(node) {
+                Part::Bus => self.deliveries.compare(case),
+                Part::Queue(queue) => self.handlings.compare(case, queue),
+                Part::Consumer(_) => self.ledger.count_receipts(case, node),
+                _ => {}
+            }
+        }
+        self.deliveries.find_overdue(case);
+        self.publications.find_lost(case, &self.ledger);
+        self.handlings.find_lost(case, &self.ledger);
+    }
+
+    fn verdicts(&self, world: &World<EventBus>) -> Vec<Verdict> {
+        let verdicts = self.violations.verdicts(&TABLE, self.events_seen.unchecked(world));
+        let with_figures = |verdict: Verdict| match self.figures(verdict.property).filter(|_| verdict.status == Status::Holds) {
+            Some(note) => Verdict { note, ..verdict },
+            None => verdict,
+        };
+        verdicts.filter(|verdict| self.applies(verdict.property, world)).map(with_figures).collect()
+    }
+
+    fn fallen(&self) -> u32 {
+        self.violations.count()
+    }
+
+    fn encode_state(&self, _: &World<EventBus>, to: &mut Encoder) {
+        self.violations.encode(to);
+        to.put(&(&self.ledger, &self.deliveries, &self.publications));
+        to.put(&(&self.handlings, &self.sagas));
+    }
+}

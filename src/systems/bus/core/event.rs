@@ -1,0 +1,138 @@
+//! Business events, and the envelope in which the bus carries a copy of one.
+
+use crate::base::{NodeId, encode_fields};
+
+/// The identity of a business event: its publisher and that one's number for it. All copies of the event share it.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) struct BusinessId {
+    pub(crate) source: NodeId,
+    pub(crate) serial: u32,
+}
+
+encode_fields!(BusinessId { source, serial });
+
+/// A detail type, as an index into the design's list. The built-in ones come first.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) struct Kind(pub(crate) u8);
+
+encode_fields!(Kind(index));
+
+macro_rules! built_in_kinds {
+    ($($index:literal $constant:ident $name:literal,)*) => {
+        impl Kind {
+            $(pub(crate) const $constant: Kind = Kind($index);)*
+            pub(crate) const BUILT_IN: &[&str] = &[$($name),*];
+        }
+    };
+}
+
+built_in_kinds! {
+    0 ORDER_PLACED "OrderPlaced",
+    1 ORDER_CANCELED "OrderCanceled",
+    2 RESERVE_STOCK "ReserveStock",
+    3 STOCK_RESERVED "StockReserved",
+    4 STOCK_REFUSED "StockRefused",
+    5 RELEASE_STOCK "ReleaseStock",
+    6 STOCK_RELEASED "StockReleased",
+    7 CHARGE_CARD "ChargeCard",
+    8 CARD_CHARGED "CardCharged",
+    9 CARD_DECLINED "CardDeclined",
+    10 REFUND_CARD "RefundCard",
+    11 CARD_REFUNDED "CardRefunded",
+    12 SHIP_ORDER "ShipOrder",
+    13 ORDER_SHIPPED "OrderShipped",
+    14 SHIPPING_REFUSED "ShippingRefused",
+}
+
+/// The contents of an order.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) struct Basket {
+    /// A short word, as [`keys::word`](crate::contract::keys::word) packs it.
+    pub(crate) item: u64,
+    /// The price in dollars.
+    pub(crate) total: u32,
+    pub(crate) ship: bool,
+    /// Whether the order has a field that makes some consumers fail.
+    pub(crate) poison: bool,
+}
+
+encode_fields!(Basket { item, total, ship, poison });
+
+/// A change of one order, or a command about it.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) struct BusinessEvent {
+    pub(crate) id: BusinessId,
+    pub(crate) kind: Kind,
+    pub(crate) order: u32,
+    /// The order's version: 1 when placed, 2 when canceled.
+    pub(crate) version: u8,
+    pub(crate) basket: Basket,
+    pub(crate) lineage: Lineage,
+}
+
+encode_fields!(BusinessEvent { id, kind, order, version, basket, lineage });
+
+/// The path that led to an event, like a tracing header. The bus reads it to end a rule loop.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(crate) struct Lineage {
+    /// The consumers that have published in the current round, a bit each.
+    consumers: u16,
+    /// The number of times that the path has come back to a consumer.
+    pub(crate) rounds: u8,
+}
+
+encode_fields!(Lineage { consumers, rounds });
+
+impl Lineage {
+    /// The lineage of an event that the consumer with this index publishes.
+    pub(crate) fn through(self, consumer: usize) -> Lineage {
+        let bit = 1 << consumer;
+        if self.consumers & bit == 0 {
+            return Lineage { consumers: self.consumers | bit, ..self };
+        }
+        Lineage { consumers: bit, rounds: self.rounds.saturating_add(1) }
+    }
+}
+
+/// One copy of a business event on the bus.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) struct Envelope {
+    /// The bus's id. Each PutEvents entry and each replayed event gets a new one.
+    pub(crate) id: u32,
+    /// The bus's wall clock when it first accepted the event, seconds.
+    pub(crate) time_s: u32,
+    /// The number of the replay that sent this copy; 0 for an original.
+    pub(crate) replay: u32,
+    pub(crate) event: BusinessEvent,
+}
+
+encode_fields!(Envelope { id, time_s, replay, event });
+
+/// An event on its way to one target.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) struct Delivery {
+    pub(crate) envelope: Envelope,
+    /// An index into the design's targets.
+    pub(crate) target: u8,
+}
+
+encode_fields!(Delivery { envelope, target });
+
+impl Delivery {
+    /// The number of this pair of event and target. Later events have greater numbers.
+    pub(crate) fn key(&self) -> u64 {
+        u64::from(self.envelope.id) << 8 | u64::from(self.target)
+    }
+}
+
+/// A message of a queue.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) struct Queued {
+    /// The queue's number for it, in the order of arrival.
+    pub(crate) id: u32,
+    /// The receive count. With the id it forms the receipt handle.
+    pub(crate) receives: u32,
+    pub(crate) envelope: Envelope,
+}
+
+encode_fields!(Queued { id, receives, envelope });

@@ -1,0 +1,177 @@
+//! A queue with its dead-letter queue: a receive hides a message, and only a delete removes it.
+
+use super::config::{BUS, Config, DEDUPLICATION_US, QueueType};
+use super::event::{Delivery, Queued};
+use super::message::{Message, Request, Timer};
+use super::node::{Node, wake_at};
+use super::notes::{self, note};
+use super::record::Record;
+use crate::base::{Chunked, LocalTime, NodeId, WriteId, encode_fields};
+use crate::node::{Effects, Input, Slot};
+use std::collections::{BTreeMap, VecDeque};
+
+#[derive(Clone, Debug)]
+pub(crate) struct Queue {
+    pub(crate) config: Config,
+    consumer: Option<NodeId>,
+    last_id: u32,
+    /// The visible messages, by id.
+    pub(crate) waiting: BTreeMap<u32, Queued>,
+    /// The hidden messages with the ends of their visibility timeouts, earliest first.
+    pub(crate) in_flight: VecDeque<(u64, Queued)>,
+    pub(crate) dead: Chunked<Queued>,
+    /// In a FIFO queue: the wall clock at which each recent event arrived, by the bus's id.
+    recent: BTreeMap<u32, i64>,
+    /// The end of the consumer's long poll, and the number of messages that it asks for.
+    poll: Option<(u64, u8)>,
+    last_write: Option<WriteId>,
+}
+
+encode_fields!(Queue { last_id, waiting, in_flight, dead, recent, poll; skip config, consumer, last_write });
+
+impl Queue {
+    pub(super) fn new(config: Config, consumer: Option<NodeId>) -> Queue {
+        let (waiting, in_flight, dead, recent) = Default::default();
+        Queue { config, consumer, last_id: 0, waiting, in_flight, dead, recent, poll: None, last_write: None }
+    }
+
+    pub(super) fn handle(&mut self, now: LocalTime, input: Input<Node>, out: &mut Effects<Node>) {
+        match input {
+            Input::Started { disk } => {
+                disk.into_iter().filter_map(Slot::intact).for_each(|record| self.apply(&record));
+                // An empty batch ends a long poll that the queue has forgotten.
+                self.consumer.into_iter().for_each(|consumer| out.send(consumer, Message::Batch(Vec::new())));
+            }
+            Input::Message { message: Message::Deliver(deliveries), .. } => self.enqueue(now, deliveries, out),
+            Input::Message { message: Message::Receive(count), .. } => {
+                self.poll = Some((now.monotonic_us + self.config.long_poll_us, count));
+            }
+            Input::Message { message: Message::Delete(messages), .. } => self.delete(&messages, out),
+            Input::Timer(_) => self.end_timeouts(now, out),
+            Input::Request { request: Request::Redrive, .. } => {
+                out.note(note(&notes::REDRIVES, [self.dead.len() as u32]));
+                self.write(Record::Redriven { wall_us: now.wall_us }, out);
+            }
+            _ => return,
+        }
+        self.answer_poll(now, out);
+        wake_at(Timer::Visibility, self.in_flight.front().map(|(due_us, _)| *due_us), now, out);
+    }
+
+    fn write(&mut self, record: Record, out: &mut Effects<Node>) {
+        self.apply(&record);
+        self.last_write = Some(out.persist(record));
+    }
+
+    fn apply(&mut self, record: &Record) {
+        match record {
+            Record::Enqueued { deliveries, wall_us } => {
+                for (Delivery { envelope, .. }, id) in deliveries.iter() {
+                    let Some(id) = *id else { continue };
+                    self.last_id = id;
+                    self.waiting.insert(id, Queued { id, receives: 0, envelope: *envelope });
+                    if self.config.queue_type != QueueType::Standard {
+                        self.recent.insert(envelope.id, *wall_us);
+                    }
+                }
+            }
+            Record::Deleted(ids) => ids.iter().for_each(|id| _ = self.remove(*id)),
+            Record::DeadLettered(ids) => {
+                let moved: Vec<Queued> = ids.iter().filter_map(|id| self.remove(*id)).collect();
+                self.dead.extend(moved);
+            }
+            Record::Redriven { .. } => {
+                for message in std::mem::take(&mut self.dead).iter() {
+                    self.last_id += 1;
+                    self.waiting.insert(self.last_id, Queued { id: self.last_id, receives: 0, ..*message });
+                }
+            }
+            _ => {}
+        }
+    }
+
+    fn remove(&mut self, id: u32) -> Option<Queued> {
+        self.waiting.remove(&id).or_else(|| {
+            let at = self.in_flight.iter().rposition(|(_, message)| message.id == id)?;
+            self.in_flight.remove(at).map(|(_, message)| message)
+        })
+    }
+
+    /// Saves deliveries and then acknowledges them. A FIFO queue also acknowledges the duplicates that it drops.
+    fn enqueue(&mut self, now: LocalTime, deliveries: Vec<Delivery>, out: &mut Effects<Node>) {
+        let is_fifo = self.config.queue_type != QueueType::Standard;
+        let age_us = |seen_us: &i64| now.wall_us.saturating_sub(*seen_us);
+        while self.recent.first_key_value().is_some_and(|(_, seen_us)| age_us(seen_us) >= DEDUPLICATION_US) {
+            self.recent.pop_first();
+        }
+        let (mut last_id, mut numbered) = (self.last_id, Vec::<(Delivery, Option<u32>)>::with_capacity(deliveries.len()));
+        for delivery in &deliveries {
+            let is_in_batch = numbered.iter().any(|(earlier, _)| earlier.envelope.id == delivery.envelope.id);
+            let seen_ago_us = if is_in_batch { Some(0) } else { self.recent.get(&delivery.envelope.id).map(age_us) };
+            let is_new = !self.config.rules.is_duplicate_send(is_fifo, seen_ago_us);
+            last_id += u32::from(is_new);
+            out.note(note(if is_new { &notes::ENQUEUES } else { &notes::DEDUPLICATES }, [delivery.envelope.event.order]));
+            numbered.push((*delivery, is_new.then_some(last_id)));
+        }
+        self.write(Record::Enqueued { deliveries: numbered.into(), wall_us: now.wall_us }, out);
+        out.send_after(BUS, Message::Accepted(deliveries), self.last_write);
+    }
+
+    /// Deletes the messages whose receipt handles are the latest.
+    fn delete(&mut self, messages: &[Queued], out: &mut Effects<Node>) {
+        let mut ids = Vec::with_capacity(messages.len());
+        for message in messages {
+            let hidden = || self.in_flight.iter().rev().map(|(_, own)| own).find(|own| own.id == message.id);
+            let Some(own) = self.waiting.get(&message.id).or_else(hidden) else { continue };
+            let is_latest = own.receives == message.receives;
+            out.note(note(if is_latest { &notes::DELETES } else { &notes::OLD_HANDLE }, [message.envelope.event.order]));
+            ids.extend(is_latest.then_some(message.id));
+        }
+        if !ids.is_empty() {
+            self.write(Record::Deleted(ids.into()), out);
+        }
+    }
+
+    fn end_timeouts(&mut self, now: LocalTime, out: &mut Effects<Node>) {
+        let mut exhausted = Vec::new();
+        while let Some((_, message)) = self.in_flight.pop_front_if(|(due_us, _)| *due_us <= now.monotonic_us) {
+            let is_dead = self.config.rules.is_dead_letter(message.receives, self.config.max_receives);
+            let kind = if is_dead { &notes::DEAD_LETTERS } else { &notes::VISIBLE_AGAIN };
+            out.note(note(kind, [message.envelope.event.order, message.receives]));
+            exhausted.extend(is_dead.then_some(message.id));
+            self.waiting.insert(message.id, message);
+        }
+        if !exhausted.is_empty() {
+            self.write(Record::DeadLettered(exhausted.into()), out);
+        }
+    }
+
+    /// Gives the oldest available messages to a waiting consumer, and hides them.
+    fn answer_poll(&mut self, now: LocalTime, out: &mut Effects<Node>) {
+        let (Some(consumer), Some((until_us, count))) = (self.consumer, self.poll) else { return };
+        let ids = if now.monotonic_us <= until_us { self.available(count.into()) } else { Vec::new() };
+        if ids.is_empty() {
+            return;
+        }
+        let taken = ids.iter().filter_map(|id| self.waiting.remove(id));
+        let batch: Vec<Queued> = taken.map(|message| Queued { receives: message.receives + 1, ..message }).collect();
+        for message in &batch {
+            out.note(note(&notes::HIDES, [message.envelope.event.order, consumer.0.into(), message.receives]));
+            self.in_flight.push_back((now.monotonic_us + self.config.visibility_timeout_us, *message));
+        }
+        self.poll = None;
+        out.send_after(consumer, Message::Batch(batch), self.last_write);
+    }
+
+    /// The ids of the oldest visible messages whose groups have none in flight.
+    fn available(&self, count: usize) -> Vec<u32> {
+        let group = |message: &Queued| self.config.queue_type.group(message.envelope.event.order);
+        let mut busy: Vec<u32> = self.in_flight.iter().map_while(|(_, message)| group(message)).collect();
+        if self.config.queue_type == QueueType::FifoOneGroup && !busy.is_empty() {
+            return Vec::new();
+        }
+        busy.sort_unstable();
+        let is_free = |message: &&Queued| self.config.rules.may_receive(group(message), &busy);
+        self.waiting.values().filter(is_free).take(count).map(|message| message.id).collect()
+    }
+}

@@ -1,0 +1,52 @@
+//! An event as JSON, the form in which patterns see it.
+
+use super::Design;
+use crate::contract::keys;
+use crate::pattern::Json;
+use crate::systems::bus::core::event::Envelope;
+use std::borrow::Cow;
+
+impl Design {
+    /// The whole envelope. Fields that the design declares for the event's type replace the order's own.
+    pub(crate) fn json(&self, envelope: &Envelope) -> Json<'_> {
+        let (event, basket) = (&envelope.event, &envelope.event.basket);
+        let kind = &self.kinds[usize::from(event.kind.0)];
+        let text = |text| Json::String(Cow::Borrowed(text));
+        let mut detail = vec![
+            ("order".into(), Json::Number(event.order.into())),
+            ("version".into(), Json::Number(event.version.into())),
+            ("item".into(), Json::String(keys::name(basket.item).into())),
+            ("total".into(), Json::Number(basket.total.into())),
+            ("ship".into(), Json::Bool(basket.ship)),
+        ];
+        detail.extend(basket.poison.then(|| ("coupon".into(), Json::Null)));
+        detail.retain(|(key, _): &(Cow<'_, str>, _)| kind.detail.iter().all(|(declared, _)| declared != key));
+        detail.extend(kind.detail.iter().cloned());
+        let mut fields = vec![
+            ("version".into(), text("0")),
+            ("id".into(), Json::String(envelope.id.to_string().into())),
+            ("detail-type".into(), text(&kind.name)),
+            ("source".into(), text(kind.source.as_ref().unwrap_or(&self.sources[event.id.source.index()]))),
+            ("account".into(), text("000000000000")),
+            ("time".into(), Json::String(time_stamp(envelope.time_s).into())),
+            ("region".into(), text("us-east-1")),
+            ("resources".into(), Json::Array(Vec::new())),
+            ("detail".into(), Json::Object(detail)),
+        ];
+        fields.extend(
+            (envelope.replay > 0).then(|| ("replay-name".into(), Json::String(format!("replay-{}", envelope.replay).into()))),
+        );
+        Json::Object(fields)
+    }
+}
+
+/// A time in RFC 3339. A run starts on the first of January 2026, and the date stays at the end of that month.
+fn time_stamp(time_s: u32) -> String {
+    let day = (time_s / 86_400 + 1).min(31);
+    let mut stamp = String::with_capacity(20);
+    stamp.push_str("2026-01-");
+    for (part, after) in [(day, 'T'), (time_s / 3_600 % 24, ':'), (time_s / 60 % 60, ':'), (time_s % 60, 'Z')] {
+        stamp.extend([char::from(b'0' + (part / 10) as u8), char::from(b'0' + (part % 10) as u8), after]);
+    }
+    stamp
+}

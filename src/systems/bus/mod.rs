@@ -1,0 +1,198 @@
+//! An event bus: services publish through an outbox, rules route to queues, and consumers cope with duplicates and failures.
+
+#[allow(unreachable_pub)]
+mod checks;
+#[allow(private_interfaces, unreachable_pub)] // The traits expose its node and message types, which stay opaque.
+mod core;
+mod design;
+mod requests;
+mod setup;
+mod show;
+
+use self::checks::Checks;
+use self::core::config::{Config, QueueType};
+use self::core::message::{Message, Request, Timer};
+use self::core::node::Node;
+use self::core::record::Record;
+use self::core::rules::MUTANTS;
+use self::design::Design;
+use crate::base::NodeId;
+use crate::base::random::Sequence;
+use crate::base::time::SECOND;
+use crate::contract::inspect::{Field, Mutant, SystemInfo};
+use crate::contract::promises::{Premise, Promises, Recovery};
+use crate::contract::requirements::{Condition, Requirement, Subject};
+use crate::contract::run::Run;
+use crate::contract::settings;
+use crate::contract::system::{CheckedWorld, Description, NodeDisplay, System};
+use crate::contract::validate::{OpenError, check_operations};
+use crate::node::{Message as _, TimerName};
+use crate::sim::plan::{Cluster, Generator, Operation, Plan};
+use crate::sim::{Deployment, World};
+use crate::systems::controls::Controls;
+use crate::systems::{DefaultValue, Entry, Number, live};
+use std::sync::{Arc, OnceLock};
+
+const TOTAL: Number = Number { key: "bus.ask.total", usual: DefaultValue::Is(80) };
+
+/// This system's registry entry.
+pub static ENTRY: Entry = Entry {
+    records: Record::KINDS,
+    rules: include_str!("core/rules.rs"),
+    says: checks::notes::ALL,
+    words: crate::words::index::bus::TEXTS,
+    controls: Controls {
+        servers: |plan| setup::design(plan).ok().map(|design| design.servers()),
+        uses_setting,
+        ..Controls::NONE
+    },
+    template: "bus/shop",
+    usual_verb: "order",
+    numbers: &[
+        ("order", &[TOTAL]),
+        ("download", &[TOTAL]),
+        ("cancel", &[Number { key: "bus.ask.order", usual: DefaultValue::Is(1) }]),
+        ("publish", &[Number { key: "bus.ask.event", usual: DefaultValue::Is(1) }]),
+    ],
+    ..Entry::new("bus", info, live::<EventBus>)
+};
+
+/// Version of the behavior: bumped whenever a pinned fingerprint changes.
+const BEHAVIOUR: u32 = 1;
+
+/// An order service with its relay, a bus, queues with their consumers, and customers.
+#[derive(Clone, Debug)]
+pub struct EventBus {
+    design: Arc<Design>,
+    /// The settings of each node.
+    configs: Vec<Config>,
+}
+
+impl EventBus {
+    fn clients(&self) -> u16 {
+        self.configs.len() as u16 - self.design.servers()
+    }
+
+    fn queue_type(&self, queue: usize) -> QueueType {
+        self.configs[self.design.queue_node(queue).index()].queue_type
+    }
+
+    fn has_fifo_queue(&self) -> bool {
+        (0..self.design.queues.len()).any(|queue| self.queue_type(queue) != QueueType::Standard)
+    }
+}
+
+fn uses_setting(run: &dyn Run, node: NodeId, setting: &str) -> bool {
+    CheckedWorld::<EventBus>::of(run).is_some_and(|run| setup::uses(run.world().deployment().design.part(node), setting))
+}
+
+impl Deployment for EventBus {
+    type Node = Node;
+
+    const ACTIONS: &'static [&'static str] = requests::ACTIONS;
+
+    fn boot(&self, node: NodeId) -> Node {
+        Node::new(node, self.configs[node.index()], &self.design, self.clients())
+    }
+
+    fn node_name(&self, node: NodeId) -> Option<String> {
+        self.design.names().nth(node.index()).map(str::to_owned)
+    }
+
+    fn generate(&self, generator: &Generator, client: NodeId, n: u32, draws: &mut Sequence) -> Request {
+        let turn = (client.0 - self.design.servers(), self.clients(), n);
+        Request::Purchase(requests::generate(&self.design, &self.configs[client.index()], generator, turn, draws))
+    }
+
+    fn parse(&self, operation: &Operation) -> Result<Request, String> {
+        requests::parse(&self.design, operation).map(Request::Purchase)
+    }
+
+    fn action_with_text(&self, verb: &str, node: NodeId, args: &[u64], text: &str) -> Result<(NodeId, Request), String> {
+        requests::action(&self.design, verb, node, args, text).map(|request| (node, request))
+    }
+}
+
+impl System for EventBus {
+    type Checks = Checks;
+
+    const HAS_DESIGN: bool = true;
+
+    const REQUIREMENTS: &[Requirement] = &[
+        Subject::Disks(Cluster::is_client).need(&[]),
+        Subject::Rules(&["saves_inbox_with_effect", "inbox_key", "is_known"]).need(&[Condition::Is("inbox", 1)]),
+        Subject::Rules(&["goes_on_after_failure"]).need(&[Condition::Above("queue_type", 0)]),
+    ];
+
+    fn info() -> &'static SystemInfo {
+        info()
+    }
+
+    fn deploy(plan: &Plan) -> Result<EventBus, OpenError> {
+        let design = setup::design(plan)?;
+        let configs = setup::configs(plan, &design)?;
+        let verbs = &requests::VERBS[..requests::VERBS.len() - usize::from(design.declared.is_empty())];
+        check_operations(plan, verbs, |operation| requests::parse(&design, operation))?;
+        Ok(EventBus { design: Arc::new(design), configs })
+    }
+
+    fn checks(&self, _: Cluster) -> Checks {
+        Checks::new(self.design.clone())
+    }
+
+    fn portray(world: &World<EventBus>, node: NodeId) -> NodeDisplay {
+        show::describe_node(world, node)
+    }
+
+    fn checked_fields(world: &World<EventBus>, checks: &Checks, node: NodeId) -> Vec<Field> {
+        show::measured(world, checks, node)
+    }
+
+    fn describe(message: &Message) -> Description {
+        show::describe(message)
+    }
+
+    fn request_text(request: &Request) -> String {
+        if let Request::Purchase(purchase) = request { requests::text(purchase) } else { String::new() }
+    }
+
+    fn response_text(order: &u32) -> String {
+        format!("#{order}")
+    }
+}
+
+/// The properties that need a setting at its default.
+const PREMISES: &[(&str, Premise)] = &[
+    ("nothing-dropped", Premise::Default("dead_letters")),
+    ("one-effect", Premise::Default("inbox")),
+    ("replay-is-harmless", Premise::Default("inbox")),
+    ("step-once", Premise::Default("inbox")),
+    ("books-balance", Premise::Default("inbox")),
+    ("newest-status", Premise::Default("versions")),
+];
+
+fn info() -> &'static SystemInfo {
+    static INFO: OnceLock<SystemInfo> = OnceLock::new();
+    INFO.get_or_init(|| SystemInfo {
+        id: "bus",
+        behaviour: BEHAVIOUR,
+        messages: Message::KINDS,
+        timers: Timer::NAMES,
+        properties: checks::PROPERTIES,
+        mutants: Mutant::catalog(MUTANTS),
+        settings: settings::catalog(setup::SETTINGS),
+        scopes: setup::SCOPES,
+        choices: setup::CHOICES,
+        verbs: requests::VERBS,
+        views: &["cluster", "space-time"],
+        promises: Promises {
+            premises: PREMISES,
+            recovery: Some(Recovery { verb: "order", args: &[80], after_us: 3 * SECOND }),
+            ..Promises::default()
+        },
+        notes: core::notes::ALL,
+        roles: show::ROLES,
+        fields: show::FIELDS,
+        ..SystemInfo::default()
+    })
+}
