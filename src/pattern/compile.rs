@@ -4,7 +4,7 @@ use super::field_set::FieldSet;
 use super::json::excerpt;
 use super::number::Number;
 use super::paths::Paths;
-use super::value_test::Test;
+use super::value_test::{AnyOf, Test};
 use super::{CHARACTERS_MAX, COMBINATIONS_MAX, Cause, Field, Json, Pattern, Refusal, operators, read};
 use crate::base::json::outside_strings;
 
@@ -90,10 +90,10 @@ impl<'v> Compiler<'v> {
         if values.is_empty() {
             return Err(Refusal::new(Cause::EmptyArray, ""));
         }
-        let tests =
+        let written =
             values.iter().map(|value| Ok((operators::test(value)?, excerpt(value)))).collect::<Result<Vec<_>, Refusal>>()?;
         let (path, index) = (self.keys.join("."), self.pattern.fields.len());
-        if tests.iter().any(|(test, _)| matches!(test, Test::Exists(false))) {
+        if written.iter().any(|(test, _)| matches!(test, Test::Exists(false))) {
             self.pattern.may_be_absent.insert(index);
         }
         let replaced: FieldSet = self.pattern.paths.insert(&path, index).iter().copied().collect();
@@ -101,7 +101,8 @@ impl<'v> Compiler<'v> {
             *combination = *combination - replaced;
             combination.insert(index);
         }
-        self.pattern.fields.push(Field { path, tests, in_branch: self.open_branches > 0 });
+        let tests = AnyOf::new(written.iter().map(|(test, _)| test.clone()));
+        self.pattern.fields.push(Field { path, tests, written, in_branch: self.open_branches > 0 });
         Ok(())
     }
 }

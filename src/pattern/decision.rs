@@ -75,12 +75,13 @@ fn explain_match<N: Numeric>(pattern: &Pattern, event: &Json<'_, N>, fields: &Fi
     let field = fields.iter().max_by_key(|field| pattern.fields[*field].in_branch).unwrap_or_default();
     let values = Values::of(pattern, event, field);
     let accepted = |value: &Json<'_, N>| {
-        let (_, test) = pattern.fields[field].tests.iter().find(|(test, _)| test.accepts(value))?;
+        let (_, test) = pattern.fields[field].written.iter().find(|(test, _)| test.accepts(value))?;
         Some(Reason::Accepted { value: excerpt(value), test: test.clone() })
     };
     // With several elements, the first accepted value may be in another element than the one that matched.
     let certain = !values.in_elements || fields.len() == 1 || values.all.len() == 1 && !pattern.may_be_absent.contains(field);
-    let reason = values.all.iter().filter(|_| certain).find_map(|value| accepted(value));
+    let reason =
+        values.all.iter().find(|value| certain && pattern.fields[field].tests.accepts(value)).and_then(|value| accepted(value));
     (field, reason.unwrap_or(if values.all.is_empty() { Reason::AcceptedAbsent } else { Reason::AcceptedInElement }))
 }
 

@@ -19,7 +19,7 @@ impl Found {
     pub(super) fn add_leaf<N: Numeric>(&mut self, pattern: &Pattern, fields: &[usize], value: &Json<'_, N>) {
         for &field in fields {
             self.present.insert(field);
-            if !self.accepted.contains(field) && pattern.fields[field].tests.iter().any(|(test, _)| test.accepts(value)) {
+            if !self.accepted.contains(field) && pattern.fields[field].tests.accepts(value) {
                 self.accepted.insert(field);
             }
         }
@@ -65,7 +65,9 @@ impl<'p, 'e, N: Numeric> Matching<'p, 'e, N> {
         if self.failing(fields) != FieldSet::default() {
             return Ok(false);
         }
-        if !fields.intersects(&self.in_elements) {
+        // A single accepted field gets the elements that it needs.
+        let in_elements = *fields & self.in_elements;
+        if in_elements.len() <= 1 && in_elements.is_subset(&self.found.accepted) {
             return Ok(true);
         }
         let elements = self.elements.get_or_insert_with(|| Elements::new(self.pattern, self.event));

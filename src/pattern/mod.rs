@@ -37,7 +37,7 @@ pub use refusal::{Cause, Place, Refusal};
 use field_set::FieldSet;
 use number::Number;
 use paths::Paths;
-use value_test::Test;
+use value_test::{AnyOf, Test};
 
 /// The most bytes of a JSON text, be it an event or a pattern.
 pub const BYTES_MAX: usize = 1 << 20;
@@ -66,8 +66,9 @@ pub struct Pattern {
 #[derive(Clone, Debug)]
 struct Field {
     path: String,
-    /// Each test with its JSON text.
-    tests: Vec<(Test, String)>,
+    tests: AnyOf,
+    /// The tests as they were written, each with its JSON text, to name one in a decision.
+    written: Vec<(Test, String)>,
     in_branch: bool,
 }
 

@@ -4,7 +4,7 @@ use super::cidr::Block;
 use super::json::excerpt;
 use super::number::Number;
 use super::strings::{Caseless, StringTest};
-use super::value_test::{Comparison, Test};
+use super::value_test::{AnyOf, Comparison, Test};
 use super::{Cause, Json, Refusal};
 use std::cmp::Ordering;
 
@@ -32,7 +32,7 @@ fn operator(test: &Value<'_>) -> Result<Test, Refusal> {
         ("exists", Json::Bool(exists)) => Ok(Test::Exists(*exists)),
         ("exists", _) => Err(refuse(Cause::ExistsOperand, operand)),
         ("numeric", _) => numeric(operand).map(Test::Numeric),
-        ("anything-but", _) => anything_but(operand).map(Test::AnythingBut),
+        ("anything-but", _) => anything_but(operand).map(|tests| Test::AnythingBut(AnyOf::new(tests))),
         _ => Err(Refusal::new(Cause::UnknownOperator, name)),
     }
 }

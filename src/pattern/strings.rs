@@ -48,10 +48,16 @@ impl StringTest {
             StringTest::Wildcard(first, middle, last) => {
                 // The leftmost occurrence of a part leaves the most room for the others, so nothing is tried twice.
                 let rest = text.strip_prefix(first).and_then(|rest| rest.strip_suffix(last));
-                rest.and_then(|rest| middle.iter().try_fold(rest, |rest, part| Some(rest.split_once(part)?.1))).is_some()
+                rest.and_then(|rest| middle.iter().try_fold(rest, |rest, part| after(rest, part))).is_some()
             }
         }
     }
+}
+
+/// The text after the first occurrence of `part`. The quick checks save the setup of a search, which dominates for short texts.
+fn after<'t>(text: &'t str, part: &str) -> Option<&'t str> {
+    let may_occur = text.len() >= part.len() && text.as_bytes().contains(part.as_bytes().last()?);
+    if may_occur { Some(text.split_once(part)?.1) } else { None }
 }
 
 /// A text in which each letter stands for itself, its lower case and its upper case. One letter never stands for two, as ß does for SS.

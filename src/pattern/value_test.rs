@@ -4,6 +4,7 @@ use super::Json;
 use super::cidr::Block;
 use super::number::{Number, Numeric};
 use super::strings::StringTest;
+use crate::base::sorted;
 use std::cmp::Ordering;
 
 #[derive(Clone, Debug)]
@@ -16,7 +17,7 @@ pub(super) enum Test {
     Numeric(Vec<Comparison>),
     Cidr(Block),
     Exists(bool),
-    AnythingBut(Vec<Test>),
+    AnythingBut(AnyOf),
 }
 
 /// A bound, and whether an order relative to it is accepted.
@@ -35,8 +36,43 @@ impl Test {
             }
             (Test::Cidr(block), Json::String(text)) => block.contains(text),
             (Test::Exists(exists), _) => *exists,
-            (Test::AnythingBut(tests), _) => !tests.iter().any(|test| test.accepts(leaf)),
+            (Test::AnythingBut(tests), _) => !tests.accepts(leaf),
             _ => false,
         }
+    }
+}
+
+/// Tests of which one must accept. Plain strings and numbers are sorted, because a list can have thousands of them.
+#[derive(Clone, Debug, Default)]
+pub(super) struct AnyOf {
+    strings: Vec<String>,
+    numbers: Vec<f64>,
+    others: Vec<Test>,
+}
+
+impl AnyOf {
+    pub(super) fn new(tests: impl IntoIterator<Item = Test>) -> AnyOf {
+        let mut all = AnyOf::default();
+        for test in tests {
+            match test {
+                Test::String(StringTest::Equals(text)) => all.strings.push(text),
+                Test::Number(number) if let Some(exact) = number.exact() => all.numbers.push(exact + 0.0),
+                other => all.others.push(other),
+            }
+        }
+        sorted::sort_by(&mut all.strings, Ord::cmp);
+        sorted::sort_by(&mut all.numbers, f64::total_cmp);
+        all
+    }
+
+    pub(super) fn accepts<N: Numeric>(&self, leaf: &Json<'_, N>) -> bool {
+        // Adding 0.0 turns -0 into 0.
+        let has_number = |number: f64| self.numbers.binary_search_by(|own| own.total_cmp(&(number + 0.0))).is_ok();
+        let is_listed = match leaf {
+            Json::String(text) => self.strings.binary_search_by(|own| own.as_str().cmp(text)).is_ok(),
+            Json::Number(number) => number.number().exact().is_some_and(has_number),
+            _ => false,
+        };
+        is_listed || self.others.iter().any(|test| test.accepts(leaf))
     }
 }
