@@ -526,3 +526,29 @@ fn integers_beyond_those_of_javascript_are_strings_in_both_directions() {
     let plan = Handle(ok(Lab::open(source, JsValue::UNDEFINED))).with("plan", "[]");
     assert_eq!((text(&plan, "seed").as_str(), number(&get(&plan, "disk"), "fsync_us_max")), ("18446744073709551615", 5000.0));
 }
+
+#[wasm_bindgen_test]
+fn patterns_match_texts_and_objects_and_no_argument_throws() {
+    let call = |pattern: &str, event: &str| netsplit::web::patterns::match_pattern(js(pattern), js(event), JsValue::UNDEFINED);
+    let matched = ok(call("({a: {b: [{prefix: 'x'}]}})", r#"'{"a.b": "y", "a.b": "xy"}'"#));
+    assert!(get(&matched, "matches").is_truthy() && text(&matched, "field") == "a.b", "{}", shown(&matched));
+    let failed = ok(call(r#"'{"id": [9007199254740993]}'"#, "({id: 9007199254740992})"));
+    assert!(get(&failed, "matches").is_falsy() && text(&failed, "text").contains("9007199254740992"), "{}", shown(&failed));
+
+    let deep = r#"'{"a":' + '[{"b":1},'.repeat(998) + '{"b":1,"c":2}' + ']'.repeat(998) + '}'"#;
+    assert!(get(&ok(call("({a: {b: [1], c: [2]}})", deep)), "matches").is_truthy());
+
+    for (pattern, event, expected, place) in [
+        ("({a: []})", "({})", "empty-array", "pattern.a"),
+        ("({a: [1]})", r#"'{\n "a": x}'"#, "expected-value", "event:2:7"),
+        ("({a: [1]})", "[1]", "no-object", "event"),
+        ("({a: [1]})", "'['.repeat(5000)", "too-deep", "event:1:1001"),
+        ("({a: [1]})", "({a: 'x'.repeat(1 << 25)})", "too-large", "event"),
+        ("undefined", "({})", "bad-data", "pattern"),
+        ("({a: [1]})", "(() => { const a = {}; a.a = a; return a; })()", "bad-data", "event"),
+    ] {
+        let answer = call(pattern, event);
+        assert_eq!((code(&answer), text(&get(&answer, "error"), "place")), (expected.to_owned(), place.to_owned()));
+    }
+    assert_eq!(code(&netsplit::web::patterns::match_pattern(js("({a: [1]})"), js("({})"), js("({lang: 'xx'})"))), "bad-choice");
+}

@@ -8,6 +8,7 @@ pub mod findings;
 pub mod help;
 pub mod history;
 pub mod notices;
+pub mod pattern_match;
 pub mod problem;
 pub mod rows;
 pub mod sentences;

@@ -126,11 +126,7 @@ impl Arguments {
     /// its text can be bounded. The copy is untyped, so that arguments and links share one decoder for each type.
     fn copy(self, value: &JsValue, place: &str) -> Fallible<Value> {
         let wrong = |why: &str| self.problem("bad-data", place, &[("why", why)]);
-        let json = JSON::stringify(value).map_err(|thrown| wrong(&reason(&thrown)))?;
-        // A value without a JSON form (undefined, a function) gives undefined.
-        if !json.is_string() {
-            return Err(wrong("not plain data"));
-        }
+        let json = self.json(value, place)?;
         if json.length() > LENGTH_MAX {
             return Err(wrong("too long"));
         }
@@ -139,6 +135,14 @@ impl Arguments {
             return Err(wrong("nested too deeply"));
         }
         JSON::parse(&text).and_then(|copy| Ok(serde_wasm_bindgen::from_value(copy)?)).map_err(|thrown| wrong(&reason(&thrown)))
+    }
+
+    /// The JSON text of a value.
+    pub(super) fn json(self, value: &JsValue, place: &str) -> Fallible<js_sys::JsString> {
+        let wrong = |why: &str| self.problem("bad-data", place, &[("why", why)]);
+        let json = JSON::stringify(value).map_err(|thrown| wrong(&reason(&thrown)))?;
+        // A value without a JSON form (undefined, a function) gives undefined.
+        if json.is_string() { Ok(json) } else { Err(wrong("not plain data")) }
     }
 
     /// A property of an object; undefined if it has none, or if `value` is undefined or null.

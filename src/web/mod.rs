@@ -32,6 +32,7 @@ mod lab_search;
 mod lab_space_time;
 mod lab_time;
 pub mod panic;
+pub mod patterns;
 mod promises;
 mod record;
 mod rows;

@@ -940,6 +940,18 @@ export interface Partner {
   second: object;
 }
 
+/** Whether an event matches a pattern, and which field decided. */
+export interface PatternMatch {
+  /** Whether the event matches. */
+  matches: boolean;
+  /** The path of the deciding field, such as `detail.total`. */
+  field: string;
+  /** Why that field matches or fails: a code that does not change with the language. */
+  reason: string;
+  /** The result and its reason in sentences. */
+  text: string;
+}
+
 /** A part of a paragraph in one color. */
 export interface Phrase {
   text: string;

@@ -79,6 +79,7 @@ fn declarations() -> String {
         crate::scenario::library { Card }
         crate::systems::controls { SwitchGroup }
         view::notices { NoticeRow }
+        view::pattern_match { PatternMatch }
         view::problem { Problem }
         view::rows { AskRow, CutRow, EnabledRow, EntryRow, FateRow, LinkRow, MessageRow, NodeRow, OperationRow }
         view::rows { LessonParts, RulesText, ScenarioText, ShelfRow, SystemText, VerdictRow }

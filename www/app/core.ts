@@ -103,6 +103,11 @@ export class Core {
     return this.#guard(() => this.#glue.checkPattern(which, pattern, language()));
   }
 
+  /** Tests an event against an event pattern. Both are JSON texts or plain objects. */
+  matchPattern(pattern: string | object, event: string | object) {
+    return this.#guard(() => this.#glue.matchPattern(pattern, event, { lang: language() }));
+  }
+
   /** Wraps every method to detect traps. */
   #guarded<T extends object>(lab: T): T {
     return new Proxy(lab, {

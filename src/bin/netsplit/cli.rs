@@ -10,6 +10,7 @@ mod convert;
 mod diff;
 mod input;
 mod link;
+mod match_event;
 mod memory;
 mod mutants;
 mod new;
@@ -67,6 +68,8 @@ enum Command {
     Convert(convert::Arguments),
     /// Compare two recorded executions and show where they differ
     Diff(diff::Arguments),
+    /// Test an event against an EventBridge event pattern, and say which field decided
+    Match(match_event::Arguments),
     /// List a system's broken rules and the property that each one violates
     Mutants(mutants::Arguments),
     /// Print a completion script for a shell
@@ -160,6 +163,7 @@ pub(crate) fn main() -> ExitCode {
         Command::Check(arguments) => check::run(&arguments, &mut out),
         Command::Convert(arguments) => convert::run(&arguments, &mut out),
         Command::Diff(arguments) => diff::run(&arguments, &mut out),
+        Command::Match(arguments) => match_event::run(&arguments, &mut out),
         Command::Mutants(arguments) => mutants::run(&arguments, &mut out),
         Command::New(arguments) => new::run(&arguments, &mut out),
         Command::Completions(arguments) => completions::run(&arguments, &mut out),

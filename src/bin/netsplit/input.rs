@@ -23,6 +23,7 @@ pub(super) enum Kind {
     Scenario,
     Trace,
     History,
+    Json,
 }
 
 impl Kind {
@@ -38,6 +39,7 @@ impl Kind {
             Kind::Scenario => (150, 0),
             Kind::Trace => (5, 400),
             Kind::History => (1, 150),
+            Kind::Json => (30, 0),
         };
         (piece.len() * per_byte + records * per_record) as u64
     }
@@ -93,8 +95,8 @@ pub(super) fn stream(path: &Path, kind: Kind, mut take: impl FnMut(&[u8]) -> Res
         seen += piece.len() as u64;
         cost += kind.cost(&piece);
         let fits = if gauge.is_low() { earlier } else { (room as f64 / cost as f64 * seen as f64) as u64 };
-        // A history's text is not kept, and its reader has limits of its own.
-        if kind != Kind::History && length.max(seen).min(fits) > BYTES_MAX as u64 {
+        // The readers of histories and of JSON have limits of their own.
+        if matches!(kind, Kind::Scenario | Kind::Trace) && length.max(seen).min(fits) > BYTES_MAX as u64 {
             return Err(Diagnostic::at(name, "the file is too large: at most 1 GB fits", "split the file"));
         }
         if length.max(seen) > fits {
