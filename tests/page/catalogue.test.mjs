@@ -27,6 +27,7 @@ test("shelves by what one wants; the whole card is one link; the run keeps its p
     "Keep data in many regions",
     "Paxos and two-phase commit",
     "Byzantine faults",
+    "Events, queues and sagas",
     "Break a rule",
   ]);
   const first = layer(page).locator("section").first().locator(".card a").first();
