@@ -237,7 +237,7 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("bus.called.Receive", "a long poll"),
     ("bus.called.Batch", "a batch"),
     ("bus.called.Delete", "a delete request"),
-    ("bus.hears.Order", "{me} receives request {n} from {peer}."),
+    ("bus.hears.Order", "{me} starts to process request {n} from {peer}."),
     ("bus.hears.Confirm", "{me} gets the reply to request {n}, for which it no longer waits."),
     ("bus.hears.Ready", "{me} hears that {peer} is ready to publish."),
     ("bus.hears.Rows", "{me} reads {n} unsent {n|event|events} from the outbox."),
