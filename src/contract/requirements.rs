@@ -28,7 +28,7 @@ pub enum Subject {
     Disks(fn(&Cluster, NodeId) -> bool),
 }
 
-/// A fact about the settings or broken rules of a plan.
+/// A fact about the settings, the broken rules or the design of a plan.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Condition {
@@ -40,6 +40,8 @@ pub enum Condition {
     BelowServers(&'static str),
     /// The broken rule with this id is on.
     Broken(&'static str),
+    /// The plan has no design of its own.
+    NoDesign,
 }
 
 impl Subject {
@@ -63,6 +65,7 @@ impl Requirement {
             Condition::Above(name, least) => any_value(name, &|value| value > least),
             Condition::BelowServers(name) => any_value(name, &|value| value < plan.cluster.servers.into()),
             Condition::Broken(id) => plan.mutants.iter().any(|on| on == id),
+            Condition::NoDesign => plan.design.is_none(),
         })
     }
 }

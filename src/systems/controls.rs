@@ -36,6 +36,10 @@ pub struct Controls {
     pub delivers_by_hand: bool,
     /// The number of servers that a plan's settings and design call for. `None` if the user chooses it, or if the design is invalid.
     pub servers: fn(&Plan) -> Option<u16>,
+    /// The commands at the cursor, in the order of the toolbar. Every view offers them.
+    pub commands: fn(&dyn Run, Lang) -> Vec<CommandGroup>,
+    /// The request form's values for a verb at the cursor.
+    pub prefill: fn(&dyn Run, &str) -> Prefill,
 }
 
 /// What the page offers in one mode of a system.
@@ -69,7 +73,50 @@ impl Controls {
         mode: |_| None,
         delivers_by_hand: false,
         servers: |_| None,
+        commands: |_, _| Vec::new(),
+        prefill: |_, _| Prefill::default(),
     };
+}
+
+/// Values that the run supplies to the request form.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Prefill {
+    /// The key of a verb that has no use for one. The form then has no field for it.
+    pub fixed_key: Option<&'static str>,
+    /// Initial values in place of those in [`Entry::numbers`](super::Entry::numbers); may be empty.
+    pub numbers: Vec<u64>,
+}
+
+/// Commands of one kind, such as a redrive of each queue. The page offers several as a menu, and a single one directly.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub struct CommandGroup {
+    /// A name that does not change with the language.
+    pub id: &'static str,
+    /// The title of its menu or dialog.
+    pub title: String,
+    /// Whether it has a toolbar button of its own, where there is room for one.
+    pub featured: bool,
+    /// If set, the text of each action is an event pattern. The user first edits it, and tests it against this JSON event.
+    pub sample_event: Option<String>,
+    /// The commands, in display order.
+    pub commands: Vec<Command>,
+}
+
+/// An action that the user can take. Unlike a [`Switch`], it has no state.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub struct Command {
+    /// The menu item: `Redrive Fraud queue`.
+    pub label: String,
+    /// A few words on what it would affect, or the reason why it is disabled; may be empty.
+    pub note: String,
+    /// Whether it can be used at the cursor. The lab disables the commands of a node that is not running.
+    pub enabled: bool,
+    /// The node that handles it, and whose menu offers it.
+    pub node: NodeId,
+    /// The action for `act`.
+    pub action: Action,
 }
 
 /// A system's own additions to the time bar.

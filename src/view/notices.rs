@@ -86,6 +86,7 @@ impl RowContext {
             Condition::Broken(id) => {
                 return words::format(self.lang, "no-effect.needs.rule", &[("name", words::mutant_name(self.lang, info.id, id))]);
             }
+            Condition::NoDesign => return words::word(self.lang, "no-effect.needs.no-design").to_owned(),
             Condition::BelowServers(name) => ("no-effect.needs.below-servers", name, 0),
             Condition::Is(name, value) => ("no-effect.needs.value", name, value),
             Condition::Above(name, value) if info.choices(name).is_empty() => ("no-effect.needs.above", name, value),
@@ -102,6 +103,7 @@ fn in_file(condition: Condition, info: &SystemInfo) -> String {
     let choice = |name, value: i64| info.choices(name).get(value as usize);
     match condition {
         Condition::Broken(id) => format!("add \"{id}\" to `mutants`"),
+        Condition::NoDesign => "remove `[plan.design]`".to_owned(),
         Condition::BelowServers(name) => format!("use more servers than `{name}`"),
         Condition::Is(name, value) => match choice(name, value) {
             Some(word) => format!("set `{name} = \"{word}\"` in `choices`"),

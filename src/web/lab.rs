@@ -348,6 +348,12 @@ impl Lab {
         self.get(empty_list(), |opened| opened.playback.switches(&board.as_string().unwrap_or_default()))
     }
 
+    /// The system's commands at the cursor, in groups.
+    #[wasm_bindgen(unchecked_return_type = "CommandGroup[]")]
+    pub fn commands(&self) -> JsValue {
+        self.get(empty_list(), |opened| opened.playback.commands())
+    }
+
     /// For each node, the names of the settings that it can override.
     #[wasm_bindgen(js_name = nodeSettings, unchecked_return_type = "string[][]")]
     pub fn node_settings(&self) -> JsValue {

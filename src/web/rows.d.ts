@@ -286,6 +286,34 @@ export interface Choice {
   forged: boolean;
 }
 
+/** An action that the user can take. Unlike a `Switch`, it has no state. */
+export interface Command {
+  /** The menu item: `Redrive Fraud queue`. */
+  label: string;
+  /** A few words on what it would affect, or the reason why it is disabled; may be empty. */
+  note: string;
+  /** Whether it can be used at the cursor. The lab disables the commands of a node that is not running. */
+  enabled: boolean;
+  /** The node that handles it, and whose menu offers it. */
+  node: NodeId;
+  /** The action for `act`. */
+  action: Action;
+}
+
+/** Commands of one kind, such as a redrive of each queue. The page offers several as a menu, and a single one directly. */
+export interface CommandGroup {
+  /** A name that does not change with the language. */
+  id: string;
+  /** The title of its menu or dialog. */
+  title: string;
+  /** Whether it has a toolbar button of its own, where there is room for one. */
+  featured: boolean;
+  /** If set, the text of each action is an event pattern. The user first edits it, and tests it against this JSON event. */
+  sample_event: string | null;
+  /** The commands, in display order. */
+  commands: Array<Command>;
+}
+
 /** The compared branch at its own cursor. */
 export interface Compared {
   /** The branch's id. */
@@ -991,6 +1019,10 @@ export interface RequestForm {
   client_keys: Array<string>;
   /** The servers that the request may be sent to. */
   targets: Array<NodeId>;
+  /** Whether the verb has no use for a key, so that the form sends `key` without asking. */
+  fixed_key: boolean;
+  /** Initial values in place of the usual ones of the numeric arguments; may be empty. */
+  numbers: Array<number>;
 }
 
 /** The route from a client to the server that a request names. */

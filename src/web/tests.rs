@@ -77,7 +77,7 @@ fn declarations() -> String {
         crate::contract::excerpts { Excerpts }
         crate::drawing::scene { Target }
         crate::scenario::library { Card }
-        crate::systems::controls { SwitchGroup }
+        crate::systems::controls { CommandGroup, SwitchGroup }
         view::notices { NoticeRow }
         view::pattern_match { PatternMatch }
         view::problem { Problem }

@@ -484,6 +484,7 @@ pub(super) static TEXTS: &[(&str, &str)] = &[
     ("no-effect.needs.above", "“{name}” above {value}"),
     ("no-effect.needs.other", "another “{name}” than “{value}”"),
     ("no-effect.needs.below-servers", "more servers than “{name}”"),
+    ("no-effect.needs.no-design", "a scenario without a design of its own"),
     ("no-effect.needs.rule", "the broken rule “{name}”"),
     ("no-effect.or", "or"),
     ("link.not-sent", "This run differs from the shared run."),

@@ -309,6 +309,32 @@ export const states = [
     },
   },
   {
+    name: "flow",
+    enter: async (page) => {
+      await page.evaluate(() => void (location.hash = "#bus"));
+      await page.locator("#view-flow[aria-selected=true]").waitFor();
+      await page.evaluate(() => document.querySelector("netsplit-lab").app.time.seekTime(1e6));
+    },
+  },
+  {
+    name: "menu of commands",
+    enter: async (page) => {
+      await page.getByRole("button", { name: "More actions…", exact: true }).click();
+      await page.getByRole("menuitem", { name: "Redrive…" }).click();
+      await page.getByRole("menu", { name: "Redrive" }).waitFor();
+    },
+    leave: pressEscape,
+  },
+  {
+    name: "dialog edit a rule",
+    enter: async (page) => {
+      await page.getByRole("button", { name: "Edit a rule…", exact: true }).click();
+      await page.getByLabel("Pattern", { exact: true }).fill('{"source": "orders"}');
+      await page.getByText("The pattern is refused.").waitFor();
+    },
+    leave: (page) => closeDialog(page, "Edit a rule"),
+  },
+  {
     name: "dialog choose a traitor",
     enter: async (page) => {
       await page.evaluate(() => void (location.hash = "#pbft"));

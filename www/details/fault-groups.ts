@@ -9,6 +9,7 @@ import { preset, shapeHints, startCut } from "../stage/cutting.ts";
 import { groupActions, messageActions, nodeActions } from "../stage/node-actions.ts";
 import { h, redraw, setText } from "../ui/dom.ts";
 import { t } from "../ui/language.ts";
+import { itemButton } from "../ui/menu.ts";
 import { duration, list } from "../ui/words.ts";
 import { button, checkRange, fields, type Group, nodeChoice, number, PPM, passing, row } from "./fault-fields.ts";
 import { links } from "./fault-links.ts";
@@ -28,10 +29,8 @@ function nodes(app: App): Group {
   const draw = () => {
     const { rows } = node;
     const items = rows.length === 1 && rows[0] ? nodeActions(app, rows[0]) : groupActions(app, rows);
-    redraw(
-      actions,
-      [items.map(({ label }) => label), rows.map((each) => [each.id, each.status, each.timers.map((timer) => timer.item)])],
-      () => items.map(({ label, run }) => h("button", { type: "button", key: label, onclick: run }, label)),
+    redraw(actions, [items, rows.map((each) => [each.id, each.status, each.timers.map((timer) => timer.item)])], () =>
+      items.map(itemButton),
     );
   };
   node.control.addEventListener("change", draw);
@@ -61,9 +60,7 @@ function messages(app: App): Group {
     setText(none, rows.length === 0 ? t("No message is in flight.") : "");
     const message = rows.find(({ id }) => id === choice.control.value);
     const items = message ? messageActions(app, message) : [];
-    redraw(actions, [message?.id, items.map(({ label }) => label)], () =>
-      items.map(({ label, run }) => h("button", { type: "button", key: label, onclick: run }, label)),
-    );
+    redraw(actions, [message?.id, items], () => items.map(itemButton));
   };
   choice.control.addEventListener("change", draw);
   return { content: [choice.label, none, actions], draw };

@@ -4,19 +4,21 @@
  */
 
 import { html, render } from "lit-html";
+import { guard } from "lit-html/directives/guard.js";
 import { currentBranchOf } from "../app/branches.ts";
 import type { OpenRun } from "../app/run.ts";
 import type { EventRow, Link, MessageRow, NodeRow } from "../netsplit.js";
+import { openNodeSettings, settingsOf } from "../settings/settings.ts";
 import { linkActions, linkOf, toldLink } from "../stage/link-actions.ts";
 import { groupActions, messageActions, nodeActions, severalOf } from "../stage/node-actions.ts";
 import { namesOf } from "../stage/several.ts";
 import type { Stage } from "../stage/stage.ts";
 import { hasReason, openWhy } from "../story/why.ts";
 import { h, redraw } from "../ui/dom.ts";
-import { t } from "../ui/language.ts";
-import type { Item } from "../ui/menu.ts";
+import { language, t } from "../ui/language.ts";
+import { type Item, itemButton } from "../ui/menu.ts";
 import { TabPart } from "../ui/part.ts";
-import { fieldList, table } from "../ui/templates.ts";
+import { button, fieldList, table } from "../ui/templates.ts";
 import { count, duration, time } from "../ui/words.ts";
 import { compareNodes, drawCompared } from "./inspect-several.ts";
 import { conviction, secondFace } from "./traitor.ts";
@@ -117,9 +119,26 @@ class Inspect extends TabPart {
       if (before_us !== timer.due_us) this.#was.set(t("{timer} timer", { timer: timer.name }), value);
     }
     render(
-      [this.#table([...fields, ...timers]), this.#log(node), this.#peers(node, name), traitor && secondFace(traitor)],
+      [
+        this.#table([...fields, ...timers]),
+        this.#log(node),
+        this.#peers(node, name),
+        traitor && secondFace(traitor),
+        this.#ownSettings(node),
+      ],
       this.#state,
     );
+  }
+
+  /** The settings that a node can have for itself. They last as long as the run, so they are read once. */
+  #ownSettings({ id, name }: NodeRow) {
+    const { run } = this.app;
+    const section = () => {
+      const values = settingsOf(this.app, id);
+      const change = button(t("Change the settings of {node}", { node: name }), () => openNodeSettings(this.app, id));
+      return values.length > 0 ? html`<h4>${t("Settings")}</h4>${fieldList(values)}<p>${change}</p>` : null;
+    };
+    return html`${guard([run.lab, run.focus, id, language()], section)}`;
   }
 
   #log({ id, log }: NodeRow) {
@@ -288,9 +307,7 @@ class Inspect extends TabPart {
 
   /** @param of the state that the actions depend on */
   #drawActions(of: unknown[], items: Item[]) {
-    redraw(this.#actions, [of, items.map(({ label }) => label)], () =>
-      items.map(({ label, run }) => h("button", { type: "button", key: label, onclick: run }, label)),
-    );
+    redraw(this.#actions, [of, items], () => items.map(itemButton));
   }
 
   #table(fields: Field[]) {

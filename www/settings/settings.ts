@@ -1,5 +1,6 @@
 /** `<netsplit-settings>`: cluster size, load and the system's own settings. A change restarts the run. */
 
+import type { App } from "../app/app.ts";
 import { replayWith, runAgain } from "../app/run-again.ts";
 import type { Lab, NoticeRow, RulesText, SystemText, Which } from "../netsplit.js";
 import { pairingButton, unpairingButton } from "../pair/pairing.ts";
@@ -33,6 +34,29 @@ interface Field {
 const COUNT: Unit = { name: "", size: 1 };
 const NODES_MAX = 999;
 
+/** The node that the tab shows when it opens next. */
+let firstNode: number | null = null;
+
+export function openNodeSettings(app: App, node: number) {
+  firstNode = node;
+  app.look.openPanel("settings");
+}
+
+/** The settings that a node can have for itself, as pairs of a label and a value. */
+export function settingsOf({ run }: App, node: number): string[][] {
+  const lab = run.need();
+  const names = lab.nodeSettings()[node] ?? [];
+  if (names.length === 0) return [];
+  const plan = lab.plan() as Plan;
+  const own = lab.rules().settings.filter(({ name }) => names.includes(name));
+  return own.map((setting) => {
+    const field = settingField(plan, run.focus, setting, node);
+    return [field.label, "choices" in field ? (field.choices[field.value] ?? "") : amount(field.value, field.unit)];
+  });
+}
+
+const amount = (value: number, unit: Unit) => `${numbers(value / unit.size)} ${unit.name}`.trim();
+
 class Settings extends TabPart {
   /** The node whose own settings are shown; null for those of all nodes. */
   #node: number | null = null;
@@ -42,6 +66,7 @@ class Settings extends TabPart {
   #edits = 0;
 
   setUp() {
+    [this.#node, firstNode] = [firstNode, null];
     this.on(["open"], () => {
       this.#refused = null;
     });
@@ -123,7 +148,7 @@ class Settings extends TabPart {
       const typed = Math.round(input.valueAsNumber * unit.size);
       if (Number.isNaN(typed) || typed < min || typed > max) {
         this.#show({ key, reason: t("{setting} must be {range}.", { setting: label, range: hint }) });
-      } else this.#run(field.set(typed), field, `${numbers(typed / unit.size)} ${unit.name}`.trim());
+      } else this.#run(field.set(typed), field, amount(typed, unit));
     });
     return h(
       "div",
@@ -154,13 +179,14 @@ class Settings extends TabPart {
   }
 
   #run(plan: Plan, { key, label }: Field | Choice, value: string) {
-    const bare = this.#otherMode(plan);
+    const otherNodes = this.#otherNodes(plan);
+    const bare = otherNodes ?? this.#otherMode(plan);
     const tried = bare ? null : this.app.wasm.core?.open({ plan });
     if (bare) {
-      const said = t("{setting}: {value}. This mode has other requests, so a new run starts without the scenario.", {
-        setting: label,
-        value,
-      });
+      const change = { setting: label, value };
+      const said = otherNodes
+        ? t("{setting}: {value}. That takes other nodes, so a new run starts without the scenario.", change)
+        : t("{setting}: {value}. This mode has other requests, so a new run starts without the scenario.", change);
       if (this.app.runs.openBeside({ plan: bare })) this.app.caption.say(`${said} ${t("Your previous run is saved.")}`);
       this.#show(null);
     } else if (tried?.ok) {
@@ -169,6 +195,21 @@ class Settings extends TabPart {
       else runAgain(this.app, plan, t("The scenario restarts. {setting}: {value}.", { setting: label, value }));
       this.#show(null);
     } else if (tried) this.#show({ key, reason: explain(tried.error, this.app.run.need().rules().settings) });
+  }
+
+  /** The plan without its parts about single nodes, if the servers follow from the settings and have changed. Otherwise null. */
+  #otherNodes(plan: Plan) {
+    const lab = this.app.run.need();
+    if (this.app.run.isPair || !hasDerivedServers(lab)) return null;
+    const bare = (of: object) => ({ ...of, nodes: [], clocks: [], pairs: [], faults: [], interventions: [], lesson: undefined });
+    const [before, after] = [lab.plan(), plan].map((each) => {
+      const tried = this.app.wasm.core?.open({ plan: bare(each) });
+      if (!tried?.ok) return null;
+      const names = tried.value.nodes().flatMap(({ client, name }) => (client ? [] : name));
+      tried.value.free();
+      return names.join();
+    });
+    return after === null || after === before ? null : bare(plan);
   }
 
   /** The plan without requests, faults and actions, if its mode has another request form than the open run. Otherwise null. */
@@ -206,6 +247,12 @@ interface Choice {
   set: (value: number) => Plan;
 }
 
+/** Whether the number of servers follows from the settings and the design. The lab then keeps it. */
+function hasDerivedServers(lab: Lab) {
+  const { servers, clients } = (lab.plan() as Plan).cluster;
+  return (lab.planFor(servers + 1, clients) as Plan | null)?.cluster.servers === servers;
+}
+
 /** Fields for the node counts and the request rate. */
 function clusterFields(plan: Plan, lab: Lab): Field[] {
   const { cluster } = plan;
@@ -224,9 +271,7 @@ function clusterFields(plan: Plan, lab: Lab): Field[] {
   });
   const servers = sized("servers", lab.term("servers") ?? t("Servers"), 1);
   const clients = sized("clients", lab.term("clients") ?? t("Clients"), 0);
-  // The lab keeps a number of servers that follows from the settings and the design.
-  const isDerived = (lab.planFor(cluster.servers + 1, cluster.clients) as Plan | null)?.cluster.servers === cluster.servers;
-  const fields = isDerived ? [clients] : [servers, clients];
+  const fields = hasDerivedServers(lab) ? [clients] : [servers, clients];
   if (!generator) return fields;
   const mean = (generator.every_us_min + generator.every_us_max) / 2;
   const slower = (value: number) => (us: number) => Math.max(1, Math.round((us * 1e9) / value / mean));

@@ -7,12 +7,17 @@ import { boardsOf } from "../map/switches.ts";
 import type { Board } from "../netsplit.js";
 import { h, redraw } from "../ui/dom.ts";
 import { t } from "../ui/language.ts";
+import { openMenu } from "../ui/menu.ts";
 import { Part } from "../ui/part.ts";
 import { heal, toggleByHand } from "./by-hand.ts";
+import { commandItems, groupLabel, runGroup } from "./commands.ts";
 import { openCrash, openRestart } from "./crash-menu.ts";
 import { startCut } from "./cutting.ts";
 import { openRequest, requestLabel } from "./request.ts";
 import { hasOwnLies, openTraitor } from "./traitor.ts";
+
+/** A small window has room for four buttons. */
+const SMALL = matchMedia("(width < 768px), (height < 500px)");
 
 class Actions extends Part {
   /** The toolbar's single tab stop. Arrow keys reach the other buttons. */
@@ -22,6 +27,7 @@ class Actions extends Part {
     this.addEventListener("focusin", ({ target }) => this.#stopAt(target as HTMLElement));
     this.addEventListener("keydown", (event) => this.#key(event));
     this.on(["open", "moment", "mode", "look"], () => this.#draw(), { slow: true });
+    this.onWindow("resize", () => this.#draw());
     this.#draw();
   }
 
@@ -38,8 +44,11 @@ class Actions extends Part {
     this.classList.toggle("with-boards", boards.length > 0);
     const byHand = lab?.byHand() ?? null;
     const proof = proofLabel(this.app);
-    redraw(this, [hurt, down, boards, byHand, requestLabel(this.app), hasOwnLies(this.app), proof], () => [
-      boards.length > 0 ? this.#own(boards) : this.#common(),
+    const groups = lab?.commands() ?? [];
+    const featured = groups.filter((group) => group.featured).slice(0, SMALL.matches ? 1 : 2);
+    const commands = groups.length > 0 && featured.map((group) => ({ id: group.id, label: groupLabel(group) }));
+    redraw(this, [hurt, down, boards, commands, byHand, requestLabel(this.app), hasOwnLies(this.app), proof], () => [
+      boards.length > 0 ? this.#own(boards) : commands ? this.#commands(commands) : this.#common(),
       byHand !== null && this.#byHand(byHand),
       hurt && this.#button("heal", t("Heal the network"), () => heal(this.app)),
       down && boards.length === 0 && this.#button("restart", t("Restart…"), (at) => openRestart(this.app, at)),
@@ -58,6 +67,25 @@ class Actions extends Part {
       this.#request(),
       hasOwnLies(this.app) && this.#button("traitor", t("Choose a traitor…"), () => openTraitor(this.app)),
       this.#button("faults", t("More faults"), () => this.app.look.openPanel("faults")),
+    ];
+  }
+
+  /** The buttons of a system with commands. Those without a button of their own are in a menu, with the other faults. */
+  #commands(featured: { id: string; label: string }[]) {
+    const { app } = this;
+    const more = (at: HTMLElement) => {
+      const items = [
+        ...commandItems(app).filter((item) => !featured.some(({ label }) => label === item.label)),
+        { label: t("Partition…"), run: () => startCut(app) },
+        { label: t("More faults"), run: () => app.look.openPanel("faults") },
+      ];
+      openMenu(t("More actions"), items, at);
+    };
+    return [
+      this.#request(),
+      this.#button("crash", t("Crash…"), (at) => openCrash(app, at)),
+      ...featured.map(({ id, label }) => this.#button(id, label, (at) => runGroup(app, id, at))),
+      this.#button("more", t("More actions…"), more),
     ];
   }
 

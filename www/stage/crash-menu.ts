@@ -1,6 +1,7 @@
 /** The toolbar's Crash and Restart menus. */
 
 import type { App } from "../app/app.ts";
+import type { NodeRow } from "../netsplit.js";
 import { t } from "../ui/language.ts";
 import { openMenu } from "../ui/menu.ts";
 import { actOnAll } from "./several.ts";
@@ -8,6 +9,9 @@ import { actOnAll } from "./several.ts";
 /** Larger clusters are not listed in a menu. */
 const CROWD = 60;
 const MOST = 12;
+
+/** Whether the role would only repeat the name, as in "Billing queue, queue". */
+const namesItsRole = ({ name, role }: NodeRow) => name.toLowerCase().endsWith(role.name.toLowerCase());
 
 export function openCrash(app: App, at: Element) {
   const up = app.lab?.nodes().filter((node) => node.status === "running" || node.status === "paused") ?? [];
@@ -20,7 +24,7 @@ export function openCrash(app: App, at: Element) {
   openMenu(
     some.length < up.length ? t("Crash (select other nodes in the cluster)") : t("Crash"),
     (some.length ? some : up.slice(0, MOST)).map((node) => ({
-      label: node.client ? node.name : `${node.name}, ${node.role.name}`,
+      label: node.client || namesItsRole(node) ? node.name : `${node.name}, ${node.role.name}`,
       run: () => void app.actions.act({ crash: node.id }),
     })),
     at,

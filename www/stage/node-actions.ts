@@ -8,6 +8,7 @@ import type { Action, MessageRow, NodeRow } from "../netsplit.js";
 import { t } from "../ui/language.ts";
 import { type Item, openMenu } from "../ui/menu.ts";
 import { duration } from "../ui/words.ts";
+import { commandItems } from "./commands.ts";
 import { openLinkActions } from "./link-actions.ts";
 import { openRequest, requestLabel } from "./request.ts";
 import { actOnAll } from "./several.ts";
@@ -21,6 +22,7 @@ export function nodeActions(app: App, node: NodeRow): Item[] {
   const up = status === "running" || status === "paused";
   return [
     ...(node.client && up ? [{ label: requestLabel(app), run: () => openRequest(app, id) }] : []),
+    ...commandItems(app, id),
     ...(up ? [item(t("Crash"), { crash: id })] : []),
     ...(status !== "crashed" && status !== "halted"
       ? []

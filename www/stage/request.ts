@@ -39,7 +39,7 @@ export function openRequest(app: App, client?: number) {
 
   const verb = select(
     "verb",
-    asks.map(({ verb }) => [verb, verb]),
+    asks.map(({ verb }) => [verb, term(`request.verb.${verb}`) ?? verb]),
     (asks.find(({ usual }) => usual) ?? asks[0])?.verb,
   );
   const chosen = () => asks.find((ask) => ask.verb === verb.value) as Ask;
@@ -59,10 +59,11 @@ export function openRequest(app: App, client?: number) {
   const key = h("input", { name: "key", autocomplete: "off", spellcheck: "false", required: true, maxlength });
   const offerKey = () => {
     const form = app.run.need().formFor(verb.value);
-    if (!form || isKeyChosen || chosen().names_server) return;
+    if (!form || form.fixed_key || isKeyChosen || chosen().names_server) return;
     key.value = form.client_keys[from.selectedIndex % form.client_keys.length] ?? form.key;
   };
   let isKeyChosen = false;
+  let fixedKey: string | null = null;
   key.addEventListener("input", () => {
     isKeyChosen = true;
   });
@@ -121,15 +122,23 @@ export function openRequest(app: App, client?: number) {
     const names = app.run.need().serversFor(verb.value);
     const name = names.includes(server.value) ? server.value : names.at(-1);
     server.replaceChildren(...names.map((value) => h("option", { value, selected: value === name }, shown(value))));
-    keyField.hidden = key.disabled = names_server;
+    fixedKey = form?.fixed_key ? form.key : null;
+    keyField.hidden = key.disabled = names_server || fixedKey !== null;
     serverField.hidden = !names_server;
     to.hidden = !hasTarget;
     drawRoute();
     numbers.replaceChildren(
-      ...asked.map(({ name, usual }) =>
+      ...asked.map(({ name, usual }, n) =>
         field(
           name,
-          h("input", { type: "number", name: "number", min: 0, step: 1, required: true, value: String(numberFor(usual)) }),
+          h("input", {
+            type: "number",
+            name: "number",
+            min: 0,
+            step: 1,
+            required: true,
+            value: String(form?.numbers[n] ?? numberFor(usual)),
+          }),
         ),
       ),
     );
@@ -153,7 +162,7 @@ export function openRequest(app: App, client?: number) {
           const first = move.checked ? moves() : [];
           const operation = {
             verb: verb.value,
-            key: chosen().names_server ? server.value : key.value.trim(),
+            key: chosen().names_server ? server.value : (fixedKey ?? key.value.trim()),
             args,
             ...(target.value === "" || to.hidden ? {} : { target: Number(target.value) }),
           };
@@ -171,7 +180,13 @@ export function openRequest(app: App, client?: number) {
           if (app.run.comparing?.bar.waits) app.time.pause();
         },
       },
-      h("div", { class: "fields" }, isNamed ? fromField : field(t("Operation"), verb), keyField, serverField),
+      h(
+        "div",
+        { class: "fields" },
+        isNamed ? fromField : field(term("request.verb") ?? t("Operation"), verb),
+        keyField,
+        serverField,
+      ),
       about,
       numbers,
       h("div", { class: "fields" }, !isNamed && fromField, to),

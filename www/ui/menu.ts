@@ -2,7 +2,26 @@
 
 import { h } from "./dom.ts";
 
-export type Item = { label: string; run: () => void };
+export interface Item {
+  label: string;
+  /** A second line: what the item affects, or why it is disabled. */
+  note?: string;
+  /** A disabled item still takes the focus, so that its note can be read. */
+  disabled?: boolean;
+  /** @param at the anchor for a further menu */
+  run: (at: Element | DOMRect) => void;
+}
+
+function button({ label, note, disabled }: Item, props: Record<string, unknown>, press: () => void) {
+  const all = { type: "button", ...props, "aria-disabled": disabled && "true", onclick: () => disabled || press() };
+  return note ? h("button", { ...all, class: "with-note" }, label, " ", h("small", null, note)) : h("button", all, label);
+}
+
+/** An item as a button of a panel. */
+export function itemButton(item: Item): HTMLElement {
+  const made = button(item, { key: item.label }, () => item.run(made));
+  return made;
+}
 
 class Menu extends HTMLElement {
   #back: HTMLElement | null = null;
@@ -24,13 +43,11 @@ class Menu extends HTMLElement {
     if (this.matches(":popover-open")) this.hidePopover();
     this.#back = document.activeElement as HTMLElement | null;
     this.setAttribute("aria-label", title);
-    const buttons = items.map(({ label, run }) =>
-      h("button", { type: "button", role: "menuitem", tabindex: -1, onclick: () => this.#run(run) }, label),
-    );
+    const buttons = items.map((item) => button(item, { role: "menuitem", tabindex: -1 }, () => this.#run(item, at)));
     this.replaceChildren(h("p", { class: "menu-title", role: "presentation" }, title), ...buttons);
     this.showPopover();
     this.#place(at);
-    buttons[0]?.focus();
+    (buttons.find((each) => !each.ariaDisabled) ?? buttons[0])?.focus();
   }
 
   #place(at: DOMRect) {
@@ -42,9 +59,9 @@ class Menu extends HTMLElement {
     this.style.left = `${Math.max(gap, Math.min(at.left, innerWidth - width - gap))}px`;
   }
 
-  #run(run: () => void) {
+  #run(item: Item, at: DOMRect) {
     this.hidePopover();
-    run();
+    item.run(at);
   }
 
   #closed() {

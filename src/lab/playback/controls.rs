@@ -4,7 +4,7 @@ use super::Playback;
 use crate::base::NodeId;
 use crate::contract::inspect::{NodeStatus, Scope};
 use crate::sim::plan::Cut;
-use crate::systems::controls::{Board, Controls, SwitchGroup};
+use crate::systems::controls::{Board, CommandGroup, Controls, SwitchGroup};
 use crate::systems::{entry, mode_of};
 use crate::view::notices::NoticeRow;
 use crate::words;
@@ -39,14 +39,8 @@ impl Playback {
     /// The active faults: nodes that are down or paused, traitors, system-specific faults, and all other partitions and cut links.
     pub fn faults(&self) -> Vec<FaultRow> {
         let (run, lang) = (self.session.run(), self.row_context().lang);
-        let stopped = (0..run.cluster().nodes() as u16).map(NodeId).filter_map(|node| {
-            let status = run.status(node).filter(|status| !matches!(status, NodeStatus::Running | NodeStatus::NotStarted))?;
-            let args = [
-                ("node", &*words::node_name(lang, node, self.row_context().names.nodes)),
-                ("status", words::status(lang, status)),
-            ];
-            Some(FaultRow { spoken: words::format_sentence(lang, "fault.node", &args), cut: false })
-        });
+        let stopped = (0..run.cluster().nodes() as u16).filter_map(|node| self.node_fault(NodeId(node)));
+        let stopped = stopped.map(|spoken| FaultRow { spoken, cut: false });
         let (mut cuts, mut named) = (run.cuts(), (self.controls().faults)(run, lang));
         // A partition is one fault, even if it happens to blind a checker.
         let single: Vec<_> =
@@ -63,6 +57,28 @@ impl Playback {
             .chain(named)
             .chain(cuts.iter().map(|cut| FaultRow { spoken: self.row_context().cut(cut).spoken, cut: true }))
             .collect()
+    }
+
+    /// The sentence about a node that is down or paused.
+    fn node_fault(&self, node: NodeId) -> Option<String> {
+        let status = self.session.run().status(node)?;
+        let lang = self.row_context().lang;
+        (!matches!(status, NodeStatus::Running | NodeStatus::NotStarted)).then(|| {
+            let name = words::node_name(lang, node, self.row_context().names.nodes);
+            words::format_sentence(lang, "fault.node", &[("node", &name), ("status", words::status(lang, status))])
+        })
+    }
+
+    /// The system's commands at the cursor, without empty groups.
+    pub fn commands(&self) -> Vec<CommandGroup> {
+        let mut groups = (self.controls().commands)(self.session.run(), self.row_context().lang);
+        groups.retain(|group| !group.commands.is_empty());
+        for command in groups.iter_mut().flat_map(|group| &mut group.commands) {
+            if let Some(fault) = self.node_fault(command.node) {
+                (command.enabled, command.note) = (false, fault);
+            }
+        }
+        groups
     }
 
     /// The system's panels of switches.

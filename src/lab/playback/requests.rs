@@ -6,6 +6,7 @@ use crate::contract::inspect::{NodeStatus, OperationView};
 use crate::contract::keys;
 use crate::drawing::sides::sides_of;
 use crate::sim::plan::{Action, Cut, Operation};
+use crate::systems::controls::Prefill;
 use crate::systems::mode_of;
 use crate::view::rows::EventRow;
 use crate::view::sentences;
@@ -41,6 +42,10 @@ pub struct RequestForm {
     pub client_keys: &'static [&'static str],
     /// The servers that the request may be sent to.
     pub targets: Vec<NodeId>,
+    /// Whether the verb has no use for a key, so that the form sends `key` without asking.
+    pub fixed_key: bool,
+    /// Initial values in place of the usual ones of the numeric arguments; may be empty.
+    pub numbers: Vec<u64>,
 }
 
 impl Playback {
@@ -53,13 +58,14 @@ impl Playback {
             Action::Request { operation, .. } => Some(keys::seat(&operation.key).map(keys::name)),
             _ => None,
         });
-        let key = seat.flatten().unwrap_or_else(|| text(".key").unwrap_or("x").to_owned());
+        let Prefill { fixed_key, numbers } = (self.controls().prefill)(self.session.run(), verb);
+        let key = fixed_key.map(str::to_owned).or(seat.flatten()).unwrap_or_else(|| text(".key").unwrap_or("x").to_owned());
         let operation = Operation { verb: verb.into(), key: key.clone(), args: vec![1; ask.least], target: None };
         // If the key names a server, the possible targets depend on it.
         let any = (0..self.session.run().cluster().servers).map(NodeId).filter(|_| ask.target);
         let targets = if ask.names_server { any.collect() } else { self.targets(&operation).collect() };
         let client_keys = mode_of(self.session.run()).map_or(&[][..], |mode| mode.client_keys);
-        Some(RequestForm { about: text("").unwrap_or(""), key, client_keys, targets })
+        Some(RequestForm { about: text("").unwrap_or(""), key, client_keys, targets, fixed_key: fixed_key.is_some(), numbers })
     }
 
     /// The servers that an operation may name as its target.

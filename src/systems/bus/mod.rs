@@ -2,6 +2,7 @@
 
 #[allow(unreachable_pub)]
 mod checks;
+mod controls;
 #[allow(private_interfaces, unreachable_pub)] // The traits expose its node and message types, which stay opaque.
 mod core;
 mod design;
@@ -44,6 +45,8 @@ pub static ENTRY: Entry = Entry {
     controls: Controls {
         servers: |plan| setup::design(plan).ok().map(|design| design.servers()),
         uses_setting,
+        commands: controls::commands,
+        prefill: controls::prefill,
         ..Controls::NONE
     },
     template: "bus/shop",
@@ -120,6 +123,7 @@ impl System for EventBus {
 
     const REQUIREMENTS: &[Requirement] = &[
         Subject::Disks(Cluster::is_client).need(&[]),
+        Subject::Settings(&["saga"]).need(&[Condition::NoDesign]),
         Subject::Rules(&["saves_inbox_with_effect", "inbox_key", "is_known"]).need(&[Condition::Is("inbox", 1)]),
         Subject::Rules(&["goes_on_after_failure"]).need(&[Condition::Above("queue_type", 0)]),
     ];

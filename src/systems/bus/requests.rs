@@ -23,8 +23,8 @@ const ITEMS: [&str; 6] = ["book", "lamp", "chair", "kettle", "radio", "bike"];
 
 pub(super) fn parse(design: &Design, operation: &Operation) -> Result<Purchase, String> {
     let item = keys::word(&operation.key)?;
-    if operation.target.is_some_and(|target| design.part(target) != Part::Orders) {
-        return Err("only the order service accepts requests".to_owned());
+    if operation.target.is_some() {
+        return Err("a request takes no target: it always goes to the order service".to_owned());
     }
     let place = |kind, total, ship, poison| Ok(Purchase::Place(kind, Basket { item, total, ship, poison }));
     match (operation.verb.as_str(), &operation.args[..]) {

@@ -141,14 +141,15 @@ fn action_words(lang: Lang, action: &Action, before: Option<&NodeView>, names: &
         Action::Disk { node, act } => disk_words(lang, act, name(node)),
         Action::Request { client, operation } => {
             let key = operation.key.as_str().into();
-            ("world.invoked", vec![("node", name(client)), ("operation", operation_words(operation).into()), ("key", key)])
+            let args = [("node", name(client)), ("operation", operation_words(operation).into()), ("key", key)];
+            ("world.invoked", args.into_iter().chain(numbered(&operation.args)).collect())
         }
         Action::Choose(item) => choose_words(lang, item.in_run(RunSide::First), names),
         Action::Redraw(number) => ("world.redrawn", vec![("n", Arg::Number(u64::from(*number)))]),
         Action::System { verb, node, args: numbers, .. } => {
             let mut args = of(node);
             args.push(("action", numbers.iter().fold(verb.clone(), |words, n| format!("{words} {n}")).into()));
-            args.extend(["0", "1", "2", "3", "4", "5", "6", "7"].into_iter().zip(numbers.iter().map(|n| Arg::Number(*n))));
+            args.extend(numbered(numbers));
             ("world.system", args)
         }
         Action::Traitor { node, act } => {
@@ -367,6 +368,11 @@ fn ended(lang: Lang, key: &str, ending: &str, args: &Args) -> String {
 pub fn cut_label(lang: Lang, cut: &Cut, names: &Names) -> String {
     let (key, args) = cut_words(lang, cut, names);
     ended(lang, key, "", &args)
+}
+
+/// The numbers of an action or a request, as the placeholders `{0}` to `{7}`.
+fn numbered(numbers: &[u64]) -> impl Iterator<Item = (&'static str, Arg)> {
+    ["0", "1", "2", "3", "4", "5", "6", "7"].into_iter().zip(numbers.iter().map(|n| Arg::Number(*n)))
 }
 
 /// An operation as text: `put x 7`.
