@@ -136,7 +136,7 @@ class Inspect extends TabPart {
     const section = () => {
       const values = settingsOf(this.app, id);
       const change = button(t("Change the settings of {node}", { node: name }), () => openNodeSettings(this.app, id));
-      return values.length > 0 ? html`<h4>${t("Settings")}</h4>${fieldList(values)}<p>${change}</p>` : null;
+      return values.length > 0 ? html`<h4>${t("Settings")}</h4>${fieldList(values)}<p class="row">${change}</p>` : null;
     };
     return html`${guard([run.lab, run.focus, id, language()], section)}`;
   }

@@ -146,6 +146,9 @@ export function openRequest(app: App, client?: number) {
   verb.addEventListener("change", draw);
   draw();
 
+  const verbField = field(term("request.verb") ?? t("Operation"), verb);
+  // A system's names for its verbs are longer than the verbs.
+  verbField.classList.toggle("whole-row", term("request.verb") !== null);
   const fromField = field(term("request.from") ?? t("From"), from);
   // A mode with a title of its own names the operation there.
   const isNamed = term("request") !== null && asks.length === 1;
@@ -180,13 +183,7 @@ export function openRequest(app: App, client?: number) {
           if (app.run.comparing?.bar.waits) app.time.pause();
         },
       },
-      h(
-        "div",
-        { class: "fields" },
-        isNamed ? fromField : field(term("request.verb") ?? t("Operation"), verb),
-        keyField,
-        serverField,
-      ),
+      h("div", { class: "fields" }, isNamed ? fromField : verbField, keyField, serverField),
       about,
       numbers,
       h("div", { class: "fields" }, !isNamed && fromField, to),

@@ -102,7 +102,7 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("bus.page.request.bad-operation", "Use up to 8 letters or digits for the item, a total up to $1,000,000, and an existing order or event."),
     ("bus.page.all-servers", "All parts"),
     ("bus.page.load", "Orders per client per second"),
-    ("bus.page.unreachable", "No client is on the side of {names}."),
+    ("bus.page.unreachable", "One side has no client."),
     ("bus.form.order.key", "book"),
     ("bus.form.download.key", "book"),
     ("bus.form.poison.key", "book"),
