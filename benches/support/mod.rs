@@ -4,6 +4,7 @@
 
 #[cfg(target_arch = "wasm32")]
 pub mod browser;
+pub mod bus;
 pub mod clocks;
 pub mod commit;
 pub mod histories;
@@ -121,6 +122,9 @@ pub const CASES: &[Case] = &[
     Case { name: "router, 21 regions, 21,000 requests/s, all checkers", unit: "times real time", run: router::hour },
     Case { name: "regions, 5 with 10 writes/s each, all checkers", unit: "times real time", run: || regions::ten_minutes(5) },
     Case { name: "two-phase commit, 4 participants, all checkers", unit: "events/s", run: commit::ten_minutes },
+    Case { name: "bus, 100,000 events in batches, three rules, all checkers", unit: "s", run: bus::busy },
+    Case { name: "bus, 100,000 events one by one, three rules, all checkers", unit: "s", run: bus::one_by_one },
+    Case { name: "bus, 100 events for a target that is down for 25 hours", unit: "s", run: bus::target_down },
     Case { name: "the router's map, 21 regions and 200 bands, without painting", unit: "frames/s", run: map::frames },
 ];
 
@@ -144,10 +148,13 @@ pub fn median(place: &Place, case: &Case) -> String {
     place.figure(&Figure { name: case.name, value: rates[RUNS / 2], unit: case.unit, fingerprint })
 }
 
-/// The amount per second; for runs of virtual time, virtual seconds per second.
+/// The amount per second; for runs of virtual time, virtual seconds per second; for a single job, its duration.
 fn rate(case: &Case, amount: u64, seconds: f64) -> f64 {
-    let amount = if case.unit == "times real time" { amount as f64 / 1e6 } else { amount as f64 };
-    amount / seconds
+    match case.unit {
+        "s" => seconds,
+        "times real time" => amount as f64 / 1e6 / seconds,
+        _ => amount as f64 / seconds,
+    }
 }
 
 fn tokens(hosts: u16, tokens: u32, events: u64) -> Work {

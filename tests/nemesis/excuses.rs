@@ -78,6 +78,12 @@ pub(crate) fn excuse(info: &SystemInfo, plan: &Plan, kind: &str, earlier: &[Mish
             let copies = if sloppy == 1 && n < plan.cluster.servers.into() { 1 } else { w };
             (0..plan.cluster.servers).filter(|node| lost(*node)).count() as u64 >= copies
         }
+        // Each part keeps its orders, messages or inbox on its own disk only.
+        ("bus", _) if info.properties.contains(&kind) && (server_wiped || any(Harm::Damaged, &|_| true)) => true,
+        // A single consumer can have no inbox, too.
+        ("bus", "one-effect" | "replay-is-harmless" | "step-once" | "books-balance") => {
+            plan.nodes.iter().any(|own| plan.setting_at(own.node, "inbox") == Some(0))
+        }
         _ => false,
     }
 }

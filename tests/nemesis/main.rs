@@ -8,6 +8,7 @@
 //! `NETSPLIT_NEMESIS_SEEDS=100000 cargo test --features cli --test nemesis` runs more seeds of each system than the default;
 //! `NETSPLIT_NEMESIS_FIRST=7000` begins elsewhere, `NETSPLIT_NEMESIS_SYSTEM=lock` runs one system only.
 
+mod bus;
 mod excuses;
 mod paxos;
 mod plans;

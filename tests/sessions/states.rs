@@ -9,6 +9,7 @@ use netsplit::contract::system::{CheckedWorld, System};
 use netsplit::sim::choices::{Budgets, Choice};
 use netsplit::sim::plan::{Action, ClockAct, Operation, Plan, PlannedAction, PlannedOperation, Setting};
 use netsplit::sim::trace::NoTrace;
+use netsplit::systems::bus::EventBus;
 use netsplit::systems::clock::Clocks;
 use netsplit::systems::commit::TwoPhaseCommit;
 use netsplit::systems::hotstuff::HotStuff;
@@ -54,6 +55,8 @@ fn equal_states_offer_equal_choices_and_reach_equal_successors() {
         explore::<TwoPhaseCommit>(3, &[], &[put, put, ("veto", &[1])]),
         explore::<Pbft>(4, &[("checkpoint_period", 1)], &[put, get]),
         explore::<HotStuff>(4, &[("views_per_leader", 4)], &[put, get]),
+        explore::<EventBus>(9, &[("queue_type", 1)], &[("order", &[80]), ("poison", &[])]),
+        explore::<EventBus>(11, &[("saga", 1)], &[("order", &[80])]),
     ];
     let wrong: Vec<&str> = results.iter().filter_map(|(_, result)| result.as_ref().err().map(String::as_str)).collect();
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));

@@ -1,5 +1,6 @@
 //! The systems as a whole: what each promises, what its broken rules break, and what its figures are.
 
+mod bus;
 mod byzantine;
 mod clocks;
 mod commit;
