@@ -17,7 +17,8 @@ fn shop(orders: u64, every_us: u64) -> Plan {
     let mut plan = Plan::new("bus", 9, 7);
     plan.cluster.clients = 1;
     let (mix, end_us) = (vec![("order".to_owned(), 3), ("download".to_owned(), 1)], orders * every_us);
-    plan.workload.generator = Some(Generator { start_us: 0, end_us, every_us_min: every_us, every_us_max: every_us, keys: 6, mix });
+    plan.workload.generator =
+        Some(Generator { start_us: 0, end_us, every_us_min: every_us, every_us_max: every_us, keys: 6, mix });
     plan
 }
 

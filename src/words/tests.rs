@@ -357,7 +357,9 @@ fn every_action_is_told_in_the_second_and_in_the_third_person() {
 fn every_verb_of_a_system_has_its_three_texts() {
     for (lang, info) in Lang::ALL.into_iter().flat_map(|lang| crate::systems::systems().into_iter().map(move |info| (lang, info)))
     {
-        let run = (1..=7).find_map(|servers| crate::systems::open(&crate::systems::sized(Plan::new(info.id, servers, 1))).ok()).expect("it opens");
+        let run = (1..=7)
+            .find_map(|servers| crate::systems::open(&crate::systems::sized(Plan::new(info.id, servers, 1))).ok())
+            .expect("it opens");
         let names = Names::new(info, run.cluster());
         for verb in run.action_verbs() {
             let key = format!("{}.action.{verb}", info.id);
@@ -527,7 +529,9 @@ fn every_setting_has_a_label_and_an_explanation_in_every_language() {
 #[test]
 fn events_that_were_not_checked_are_told_of_every_property() {
     for info in crate::systems::systems() {
-        let mut run = (1..=7).find_map(|servers| crate::systems::open(&crate::systems::sized(Plan::new(info.id, servers, 1))).ok()).expect("it opens");
+        let mut run = (1..=7)
+            .find_map(|servers| crate::systems::open(&crate::systems::sized(Plan::new(info.id, servers, 1))).ok())
+            .expect("it opens");
         run.set_checking(false);
         run.step(&mut NoTrace).expect("a node starts");
         for verdict in run.verdicts() {

@@ -7,7 +7,9 @@ use netsplit::base::time::{MS, SECOND};
 use netsplit::contract::inspect::{FieldValue, SystemInfo};
 use netsplit::contract::run::Run;
 use netsplit::contract::verdict::Status;
-use netsplit::sim::plan::{Action, Channel, ChannelPatch, ChannelRule, Cut, DiskSettings, Generator, Plan, PlannedAction, Selector, Setting};
+use netsplit::sim::plan::{
+    Action, Channel, ChannelPatch, ChannelRule, Cut, DiskSettings, Generator, Plan, PlannedAction, Selector, Setting,
+};
 use netsplit::sim::trace::NoTrace;
 use netsplit::systems::{open, sized};
 use std::sync::atomic::{AtomicU64, Ordering};
@@ -47,7 +49,8 @@ fn stormy(seed: u64) -> Plan {
         ("step_timeout_us", 50 * MS, SECOND),
         ("stock", 5, 40),
     ];
-    plan.settings = ranges.map(|(name, min, max)| Setting { name: name.to_owned(), value: draws.range(min, max) as i64 }).to_vec();
+    plan.settings =
+        ranges.map(|(name, min, max)| Setting { name: name.to_owned(), value: draws.range(min, max) as i64 }).to_vec();
     let mut plan = sized(plan);
     plan.network.default = Channel {
         delay_us_min: MS,
@@ -58,8 +61,10 @@ fn stormy(seed: u64) -> Plan {
         reorder_us_max: draws.range(5, 400) * MS,
     };
     plan.disk = DiskSettings { fsync_us_min: 500, fsync_us_max: 10 * MS, lose_unsynced_ppm: 500_000, torn_tail_ppm: 500_000 };
-    let mix = [("order", 8), ("download", 2), ("cancel", 3), ("poison", 1)].map(|(verb, weight)| (verb.to_owned(), weight)).to_vec();
-    plan.workload.generator = Some(Generator { start_us: 0, end_us: CALM_US, every_us_min: MS, every_us_max: 120 * MS, keys: 2, mix });
+    let mix =
+        [("order", 8), ("download", 2), ("cancel", 3), ("poison", 1)].map(|(verb, weight)| (verb.to_owned(), weight)).to_vec();
+    plan.workload.generator =
+        Some(Generator { start_us: 0, end_us: CALM_US, every_us_min: MS, every_us_max: 120 * MS, keys: 2, mix });
     let (idle, servers) = (open(&plan).expect("it opens"), plan.cluster.servers);
     let mut faults = Vec::new();
     for _ in 0..draws.range(0, 40) {
@@ -68,7 +73,12 @@ fn stormy(seed: u64) -> Plan {
         match draws.range(0, 5) {
             0..=2 => faults.extend([(at_us, Action::Crash(node)), (back_us, Action::Restart { node, empty: false })]),
             3 => faults.extend([(at_us, Action::Cut(Cut::Islands(vec![vec![node]]))), (back_us, Action::Heal(Vec::new()))]),
-            _ => faults.extend(["fail", "decline", "replay", "redrive"].map(|verb| (at_us, system(verb, node.0))).into_iter().filter(|_| draws.chance(500_000))),
+            _ => faults.extend(
+                ["fail", "decline", "replay", "redrive"]
+                    .map(|verb| (at_us, system(verb, node.0)))
+                    .into_iter()
+                    .filter(|_| draws.chance(500_000)),
+            ),
         }
     }
     let set = ChannelPatch { loss_ppm: Some(0), duplicate_ppm: Some(0), reorder_ppm: Some(0), ..ChannelPatch::default() };
@@ -77,7 +87,11 @@ fn stormy(seed: u64) -> Plan {
         faults.push((CALM_US, system("repair", node)));
         faults.extend([REDRIVE_US / 2, REDRIVE_US].map(|at_us| (at_us, system("redrive", node))));
     }
-    plan.faults = faults.into_iter().filter(|(_, action)| idle.accepts(action).is_ok()).map(|(at_us, action)| PlannedAction { at_us, action }).collect();
+    plan.faults = faults
+        .into_iter()
+        .filter(|(_, action)| idle.accepts(action).is_ok())
+        .map(|(at_us, action)| PlannedAction { at_us, action })
+        .collect();
     plan
 }
 

@@ -107,16 +107,25 @@ fn plain_line() -> Value {
 
 #[test]
 fn the_shop_routes_each_order_by_its_contents() {
-    let shop = Shop::new(&[]).ask(10, "order", &[80]).ask(20, "download", &[500]).ask(30, "download", &[501]).ask(40, "order", &[900]);
+    let shop =
+        Shop::new(&[]).ask(10, "order", &[80]).ask(20, "download", &[500]).ask(30, "download", &[501]).ask(40, "order", &[900]);
     let played = shop.until(1_000).passing();
-    assert_eq!(["Billing", "Shipping", "Fraud check"].map(|name| played.of(name, ["delivered", "effects"])), [[4, 4], [2, 2], [2, 2]]);
+    assert_eq!(
+        ["Billing", "Shipping", "Fraud check"].map(|name| played.of(name, ["delivered", "effects"])),
+        [[4, 4], [2, 2], [2, 2]]
+    );
     assert_eq!(played.of("Bus", ["archived", "pending"]), [4, 0]);
     assert_eq!(played.0.operations_with("ok"), 4);
 }
 
 #[test]
 fn only_an_order_that_stands_can_be_canceled() {
-    let played = Shop::new(&[]).ask(10, "order", &[80]).ask(20, "cancel", &[1]).ask(30, "cancel", &[1]).ask(40, "cancel", &[77]).until(1_000);
+    let played = Shop::new(&[])
+        .ask(10, "order", &[80])
+        .ask(20, "cancel", &[1])
+        .ask(30, "cancel", &[1])
+        .ask(40, "cancel", &[77])
+        .until(1_000);
     assert_eq!((played.0.operations_with("ok"), played.0.operations_with("fail")), (2, 2));
     assert_eq!(played.passing().of("Bus", ["archived"]), [2]);
 }
@@ -160,10 +169,14 @@ fn each_target_has_a_policy_of_its_own() {
         "Patient",
     ]);
     let names = ["Once", "Brief", "Bare", "Patient"];
-    let design = json!({ "rules": [{ "name": "All", "pattern": r#"{"source": ["orders"]}"#, "targets": targets }], "queues": names });
+    let design =
+        json!({ "rules": [{ "name": "All", "pattern": r#"{"source": ["orders"]}"#, "targets": targets }], "queues": names });
     let shop = names.iter().fold(Shop::designed(&design, &[]).orders(10, 1), |shop, name| shop.down(name, 5, 100_000));
     let states = |ms| shop.until(ms).of("Bus", ["pending", "dead", "dropped"]);
-    assert_eq!([states(400), states(1_100), states(8_000), states(59_900), states(60_100)], [[4, 0, 0], [3, 1, 0], [2, 1, 1], [2, 1, 1], [1, 2, 1]]);
+    assert_eq!(
+        [states(400), states(1_100), states(8_000), states(59_900), states(60_100)],
+        [[4, 0, 0], [3, 1, 0], [2, 1, 1], [2, 1, 1], [1, 2, 1]]
+    );
     let played = shop.act(300_000, "redrive", "Bus").until(301_000);
     assert_eq!(names.map(|name| played.of(name, ["waiting"])), [[1], [1], [0], [1]]);
     assert_eq!(played.violated(), ["nothing-dropped"]);
@@ -185,7 +198,10 @@ fn a_poison_message_is_received_as_often_as_permitted_and_returns_by_a_redrive()
         let played = shop.until(ms).passing();
         (played.of("Fraud queue", ["hidden", "dead"]), played.of("Fraud check", ["failed", "effects"]))
     };
-    assert_eq!([state(29_000), state(31_000), state(89_000), state(91_000)], [([1, 0], [1, 0]), ([1, 0], [2, 0]), ([1, 0], [3, 0]), ([0, 1], [3, 0])]);
+    assert_eq!(
+        [state(29_000), state(31_000), state(89_000), state(91_000)],
+        [([1, 0], [1, 0]), ([1, 0], [2, 0]), ([1, 0], [3, 0]), ([0, 1], [3, 0])]
+    );
     assert_eq!(state(104_000), ([0, 0], [3, 1]));
     assert_eq!(Shop::new(&[("max_receives", 0)]).ask(10, "poison", &[]).until(HOUR_MS).of("Fraud queue", ["dead"]), [0]);
 }
@@ -221,9 +237,13 @@ fn a_consumer_that_outlasts_the_visibility_timeout_gets_a_second_delivery_even_f
 #[test]
 fn a_replay_reaches_an_edited_rule_and_is_not_archived() {
     let cheap = r#"{"replay-name": [{"prefix": "replay"}], "detail": {"total": [{"numeric": ["<", 100]}]}}"#;
-    let shop = Shop::new(&[]).orders(10, 2).act_with(1_000, "edit-rule", "Bus", &[3], cheap).down("Bus", 1_100, 1_200).orders(1_500, 1);
+    let shop =
+        Shop::new(&[]).orders(10, 2).act_with(1_000, "edit-rule", "Bus", &[3], cheap).down("Bus", 1_100, 1_200).orders(1_500, 1);
     let played = shop.clone().act_with(2_000, "replay-to", "Bus", &[3], "").until(3_000).passing();
-    assert_eq!([played.of("Fraud check", ["effects"]), played.of("Billing", ["delivered"]), played.of("Bus", ["archived"])], [[3], [3], [3]]);
+    assert_eq!(
+        [played.of("Fraud check", ["effects"]), played.of("Billing", ["delivered"]), played.of("Bus", ["archived"])],
+        [[3], [3], [3]]
+    );
     assert_eq!(shop.act(2_000, "replay", "Bus").until(3_000).passing().of("Billing", ["delivered", "effects"]), [6, 3]);
 }
 
@@ -234,7 +254,10 @@ fn a_replay_out_of_order_turns_a_status_back_unless_versions_are_compared() {
         let played = shop.orders(10, 1).ask(500, "cancel", &[1]).act(1_000, "replay", "Bus").until(2_000);
         (field(&*played.0, NodeId(4), "tracked"), played.violated())
     };
-    assert_eq!(tracked(0), (Some(FieldValue::Word("bus.status.placed")), vec!["one-effect", "replay-is-harmless", "newest-status"]));
+    assert_eq!(
+        tracked(0),
+        (Some(FieldValue::Word("bus.status.placed")), vec!["one-effect", "replay-is-harmless", "newest-status"])
+    );
     assert_eq!(tracked(1), (Some(FieldValue::Word("bus.status.canceled")), vec![]));
 }
 
@@ -270,13 +293,14 @@ fn a_rule_loop_ends_with_a_finding_however_widely_it_fans_out() {
         let played = shop.until(600_000);
         assert_eq!(played.violated(), ["no-rule-loop"], "{count}");
         assert_eq!([played.of("Queue 0", ["waiting", "hidden"]), played.of("Bus", ["pending", "dead"])], [[0, 0]; 2], "{count}");
-        assert!(played.of("Bus", ["archived"])[0] < 100_000, "{count}: {:?}", played.of("Bus", ["archived"]));
+        assert!(played.of("Bus", ["archived"])[0] < 10_000, "{count}: {:?}", played.of("Bus", ["archived"]));
     }
 }
 
 /// The items taken, the dollars charged, the orders shipped, and the open sagas.
 fn books(played: &Played) -> [i64; 4] {
-    [("Stock", "reserved"), ("Payment", "charged"), ("Shipping", "shipped"), ("Orders", "sagas")].map(|(node, name)| played.of(node, [name])[0])
+    [("Stock", "reserved"), ("Payment", "charged"), ("Shipping", "shipped"), ("Orders", "sagas")]
+        .map(|(node, name)| played.of(node, [name])[0])
 }
 
 #[test]

@@ -12,11 +12,11 @@ mod show;
 
 use self::checks::Checks;
 use self::core::config::{Config, QueueType};
+use self::core::design::Design;
 use self::core::message::{Message, Request, Timer};
 use self::core::node::Node;
 use self::core::record::Record;
 use self::core::rules::MUTANTS;
-use self::design::Design;
 use crate::base::NodeId;
 use crate::base::random::Sequence;
 use crate::base::time::SECOND;

@@ -2,9 +2,9 @@
 
 use super::core::client::request_number;
 use super::core::config::Config;
+use super::core::design::{Design, Part, RulePattern};
 use super::core::event::{Basket, Kind};
 use super::core::message::{Purchase, Request};
-use super::design::{Design, Part, RulePattern};
 use crate::base::NodeId;
 use crate::base::random::Sequence;
 use crate::contract::keys;

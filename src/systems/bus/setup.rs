@@ -1,12 +1,13 @@
 //! The settings, and the design that a plan runs.
 
-use super::core::config::{BATCH_MAX, Config};
+use super::core::config::{BATCH_MAX, Config, QueueType, Saga};
+use super::core::design::{Design, Part};
 use super::core::rules::Rules;
-use super::design::{self, Design, Part};
+use super::design;
 use crate::base::NodeId;
 use crate::base::time::SECOND;
 use crate::contract::inspect::Scope;
-use crate::contract::settings::{self, HOUR_US, SettingOf, setting};
+use crate::contract::settings::{self, HOUR_US, OneOf, SettingOf, setting};
 use crate::contract::validate::OpenError;
 use crate::sim::plan::Plan;
 
@@ -39,6 +40,14 @@ pub(super) const SETTINGS: &[SettingOf<Config>] = &[
     setting("first_order", 1..=1_000, |config| &mut config.first_order),
     setting("client_timeout_us", 1_000..=HOUR_US, |config| &mut config.client_timeout_us),
 ];
+
+impl OneOf for Saga {
+    const ALL: &'static [Saga] = &[Saga::None, Saga::Orchestrated, Saga::Choreographed];
+}
+
+impl OneOf for QueueType {
+    const ALL: &'static [QueueType] = &[QueueType::Standard, QueueType::Fifo, QueueType::FifoOneGroup];
+}
 
 pub(super) const CHOICES: &[(&str, &[&str])] =
     &[("saga", &["none", "orchestrated", "choreographed"]), ("queue_type", &["standard", "fifo", "fifo-one-group"])];

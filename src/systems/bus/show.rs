@@ -3,11 +3,11 @@
 use super::EventBus;
 use super::checks::Checks;
 use super::core::consumer::Consumer;
+use super::core::design::Part;
 use super::core::event::Kind;
 use super::core::jobs::{Change, Job};
 use super::core::message::{Message, Timer};
 use super::core::node::Role;
-use super::design::Part;
 use super::requests;
 use crate::base::NodeId;
 use crate::contract::inspect::{Field, FieldKind, FieldValue, Fill, RoleView, field, int};

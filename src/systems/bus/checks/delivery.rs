@@ -8,10 +8,10 @@ use crate::base::{NodeId, encode_fields};
 use crate::sim::kernel::Process;
 use crate::sim::trace::EventKind;
 use crate::systems::bus::core::config::BUS;
+use crate::systems::bus::core::design::{Design, RulePattern};
 use crate::systems::bus::core::event::Delivery;
 use crate::systems::bus::core::node::Role;
 use crate::systems::bus::core::record::{Fate, Record, Routed};
-use crate::systems::bus::design::{Design, RulePattern};
 use std::collections::BTreeMap;
 use std::sync::Arc;
 

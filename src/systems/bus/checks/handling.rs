@@ -5,12 +5,12 @@ use super::ledger::Ledger;
 use super::{Case, PropertyId, notes};
 use crate::base::{NodeId, encode_fields};
 use crate::systems::bus::core::config::QueueType;
+use crate::systems::bus::core::design::{Design, Part};
 use crate::systems::bus::core::event::{BusinessEvent, BusinessId, Queued};
 use crate::systems::bus::core::jobs::Change;
 use crate::systems::bus::core::node::Role;
 use crate::systems::bus::core::record::{Handled, Handling, Record};
 use crate::systems::bus::core::table::Table;
-use crate::systems::bus::design::{Design, Part};
 use std::collections::{BTreeMap, VecDeque};
 
 #[derive(Clone, Debug)]

@@ -3,12 +3,12 @@
 use super::Case;
 use crate::base::{EventId, NodeId, encode_fields};
 use crate::sim::trace::{Event, EventKind};
+use crate::systems::bus::core::design::{Design, Part};
 use crate::systems::bus::core::event::{BusinessEvent, BusinessId};
 use crate::systems::bus::core::jobs::Change;
 use crate::systems::bus::core::node::Role;
 use crate::systems::bus::core::record::{Handled, Handling, Record};
 use crate::systems::bus::core::table::Table;
-use crate::systems::bus::design::{Design, Part};
 
 #[derive(Clone, Debug)]
 pub(crate) struct Ledger {

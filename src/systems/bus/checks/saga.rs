@@ -3,11 +3,11 @@
 use super::ledger::{Ledger, Trail};
 use super::{Case, PropertyId, notes};
 use crate::base::{NodeId, encode_fields};
+use crate::systems::bus::core::design::Part;
 use crate::systems::bus::core::jobs::{Change, Job, Phase, Step};
 use crate::systems::bus::core::node::Role;
 use crate::systems::bus::core::record::{Handled, Record};
 use crate::systems::bus::core::table::Table;
-use crate::systems::bus::design::Part;
 
 #[derive(Clone, Debug, Default)]
 pub(super) struct Sagas {

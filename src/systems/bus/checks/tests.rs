@@ -15,7 +15,9 @@ use std::sync::Arc;
 /// One order for a queue that is down.
 fn plan(source: &str, max_age_s: u32) -> Plan {
     let target = format!(r#"{{"queue": "Work", "max_age_s": {max_age_s}}}"#);
-    let design = format!(r#"{{"queues": ["Work"], "rules": [{{"name": "All", "pattern": {{"source": ["{source}"]}}, "targets": [{target}]}}]}}"#);
+    let design = format!(
+        r#"{{"queues": ["Work"], "rules": [{{"name": "All", "pattern": {{"source": ["{source}"]}}, "targets": [{target}]}}]}}"#
+    );
     let mut plan = Plan { design: Some(design), ..Plan::new("bus", 4, 1) };
     plan.cluster.clients = 1;
     let operation = Operation { verb: "order".to_owned(), key: "book".to_owned(), args: vec![80], target: None };
@@ -32,7 +34,12 @@ fn findings(played: Plan, expected: &Plan) -> Vec<&'static str> {
     while let Some(event) = world.step(&mut NoTrace).filter(|event| event.at_us < 7_200 * SECOND) {
         checks.step(&event, &world);
     }
-    checks.verdicts(&world).iter().filter(|verdict| verdict.status == Status::Violated).map(|verdict| verdict.note.kind.key).collect()
+    checks
+        .verdicts(&world)
+        .iter()
+        .filter(|verdict| verdict.status == Status::Violated)
+        .map(|verdict| verdict.note.kind.key)
+        .collect()
 }
 
 #[test]

@@ -1,6 +1,7 @@
 //! The bus: it matches events against its rules, retries each target under that target's policy, and keeps an archive.
 
 use super::config::{BATCH_MAX, Config};
+use super::design::{Design, RulePattern};
 use super::event::{BusinessEvent, Delivery, Envelope};
 use super::message::{Message, Request, Timer};
 use super::node::{Node, wake_at};
@@ -10,13 +11,12 @@ use crate::base::random::{Purpose, mix};
 use crate::base::time::SECOND;
 use crate::base::{Chunked, LocalTime, NodeId, WriteId, encode_fields};
 use crate::node::{Effects, Input, Slot};
-use crate::systems::bus::design::{Design, RulePattern};
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BinaryHeap};
 use std::sync::Arc;
 
 /// The number of rounds after which the lab ends a rule loop. A real bus goes on.
-const ROUNDS_MAX: u8 = 3;
+const ROUNDS_MAX: u8 = 2;
 
 #[derive(Clone, Debug)]
 pub(crate) struct Bus {

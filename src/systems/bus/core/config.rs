@@ -3,7 +3,6 @@
 use super::rules::Rules;
 use crate::base::NodeId;
 use crate::base::time::{MS, SECOND};
-use crate::contract::settings::OneOf;
 
 pub(crate) const ORDERS: NodeId = NodeId(0);
 pub(crate) const RELAY: NodeId = NodeId(1);
@@ -25,10 +24,6 @@ pub(crate) enum Saga {
     Choreographed,
 }
 
-impl OneOf for Saga {
-    const ALL: &'static [Saga] = &[Saga::None, Saga::Orchestrated, Saga::Choreographed];
-}
-
 /// The type of a queue, with the message groups of a FIFO queue.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum QueueType {
@@ -37,10 +32,6 @@ pub(crate) enum QueueType {
     Fifo,
     /// FIFO, with one group for all messages.
     FifoOneGroup,
-}
-
-impl OneOf for QueueType {
-    const ALL: &'static [QueueType] = &[QueueType::Standard, QueueType::Fifo, QueueType::FifoOneGroup];
 }
 
 impl QueueType {

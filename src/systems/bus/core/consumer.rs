@@ -1,6 +1,7 @@
 //! A consumer polls its queue, handles each batch in one transaction, and then deletes the messages that have succeeded.
 
 use super::config::{Config, QueueType};
+use super::design::Design;
 use super::event::{BusinessEvent, BusinessId, Kind, Queued};
 use super::inbox::{Inbox, InboxKey};
 use super::jobs::{Books, Change, Job, Reaction};
@@ -12,7 +13,6 @@ use super::record::{Handled, Handling, Record};
 use super::relay::Relay;
 use crate::base::{LocalTime, NodeId, WriteId, encode_fields};
 use crate::node::{Effects, Input, Slot};
-use crate::systems::bus::design::Design;
 use std::collections::VecDeque;
 use std::sync::Arc;
 

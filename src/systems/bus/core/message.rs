@@ -1,9 +1,9 @@
 //! Requests, messages and timers.
 
+use super::design::RulePattern;
 use super::event::{Basket, BusinessEvent, BusinessId, Delivery, Kind, Queued};
 use crate::base::encode_fields;
 use crate::node::{self, messages, timers};
-use crate::systems::bus::design::RulePattern;
 use std::sync::Arc;
 
 /// A client's change to the shop's database.

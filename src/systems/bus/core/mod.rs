@@ -6,6 +6,8 @@ pub(crate) mod bus;
 pub(crate) mod client;
 pub(crate) mod config;
 pub(crate) mod consumer;
+pub(crate) mod design;
+mod envelope;
 pub(crate) mod event;
 pub(crate) mod inbox;
 pub(crate) mod jobs;

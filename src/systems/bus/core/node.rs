@@ -4,6 +4,7 @@ use super::bus::Bus;
 use super::client::Client;
 use super::config::Config;
 use super::consumer::Consumer;
+use super::design::{Design, Part};
 use super::message::{Message, Request, Timer};
 use super::notes::{self, note};
 use super::orders::Orders;
@@ -12,7 +13,6 @@ use super::record::Record;
 use super::relay::Relay;
 use crate::base::{LocalTime, NodeId, encode_fields};
 use crate::node::{Core, Effects, Input, RecordSummary};
-use crate::systems::bus::design::{Design, Part};
 use std::sync::Arc;
 
 #[derive(Clone, Debug)]

@@ -1,11 +1,11 @@
 //! The records on the disks. Each one is a local transaction.
 
+use super::design::RulePattern;
 use super::event::{BusinessEvent, BusinessId, Delivery, Envelope, Queued};
 use super::inbox::InboxKey;
 use super::jobs::Change;
 use crate::base::encode_fields;
 use crate::node::RecordSummary;
-use crate::systems::bus::design::RulePattern;
 use std::sync::Arc;
 
 /// A `wall_us` is the writer's wall clock.

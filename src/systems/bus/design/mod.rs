@@ -1,20 +1,28 @@
-//! The design of a run: its event types, rules, queues and consumers, and the node that each part is.
+//! Reads a design from its JSON text. Each refusal names its place, such as `design.rules[1].pattern`.
 
-mod envelope;
-mod read;
+use super::core::design::{ConsumerPlan, Design, EventType, Rule, RulePattern, Target};
+use crate::base::NodeId;
+use crate::base::time::SECOND;
+use crate::contract::validate::OpenError;
+use crate::pattern::Json;
+use crate::sim::naming::{NAME_MAX, NodeNames};
+use crate::sim::plan::Plan;
+use crate::systems::bus::core::config::{Config, Saga};
+use crate::systems::bus::core::event::Kind;
+use crate::systems::bus::core::jobs::Job;
+use serde_json::Value;
+use std::ops::RangeInclusive;
 
-pub(crate) use self::read::read;
-
-use super::core::config::{BUS, ORDERS, RELAY, Saga};
-use super::core::event::Kind;
-use super::core::jobs::Job;
-use crate::base::{Encode, Encoder, NodeId};
-use crate::pattern::{Json, Pattern, Refusal};
-use std::borrow::Cow;
-use std::sync::Arc;
-
-/// The names of the nodes that every design has.
-const FIXED: [&str; 3] = ["Orders", "Relay", "Bus"];
+/// Sets of rules are the bits of a `u32`, and sets of consumers those of a `u16`.
+const RULES_MAX: usize = 32;
+const CONSUMERS_MAX: usize = 16;
+const QUEUES_MAX: usize = 16;
+const EVENTS_MAX: usize = 64;
+/// EventBridge's limits for a rule.
+const TARGETS_MAX: usize = 5;
+const RULE_NAME_MAX: usize = 64;
+/// EventBridge's limit for a detail type, which also serves for a source.
+const TYPE_NAME_MAX: usize = 128;
 
 /// The text of a built-in design.
 pub(crate) fn built_in(saga: Saga) -> &'static str {
@@ -25,131 +33,227 @@ pub(crate) fn built_in(saga: Saga) -> &'static str {
     }
 }
 
-/// The parts of a run. Its servers are the order service, the relay, the bus, then the queues, then the consumers.
-#[derive(Clone, Debug)]
-pub(crate) struct Design {
-    /// The event types, by [`Kind`].
-    pub(crate) kinds: Vec<EventType>,
-    /// The types that the design lists under `events`, in that order.
-    pub(crate) declared: Vec<Kind>,
-    pub(crate) rules: Vec<Rule>,
-    /// The targets of all rules.
-    pub(crate) targets: Vec<Target>,
-    /// The names of the queues.
-    pub(crate) queues: Vec<String>,
-    pub(crate) consumers: Vec<ConsumerPlan>,
-    /// For each server, the `source` of its events: its name in lower case.
-    sources: Vec<String>,
-}
-
-#[derive(Clone, Debug)]
-pub(crate) struct EventType {
-    /// The `detail-type`.
-    pub(crate) name: String,
-    /// A `source` in place of the publisher's name.
-    source: Option<String>,
-    /// Further fields of `detail`.
-    detail: Vec<(Cow<'static, str>, Json<'static>)>,
-}
-
-#[derive(Clone, Debug)]
-pub(crate) struct Rule {
-    pub(crate) name: String,
-    /// The pattern at the start of the run.
-    pub(crate) pattern: Arc<RulePattern>,
-}
-
-/// A pattern with the text that it was read from.
-#[derive(Debug)]
-pub(crate) struct RulePattern {
-    pub(crate) text: String,
-    pub(crate) pattern: Pattern,
-}
-
-impl RulePattern {
-    pub(crate) fn parse(text: &str) -> Result<Arc<RulePattern>, Refusal> {
-        Ok(Arc::new(RulePattern { pattern: Pattern::parse(text)?, text: text.trim().to_owned() }))
+/// Reads a design. Targets without a policy of their own get that of `defaults`.
+pub(crate) fn read(text: &str, defaults: &Config) -> Result<Design, OpenError> {
+    let value: Value =
+        serde_json::from_str(text).map_err(|wrong| OpenError::new("design", "bad-value", wrong.to_string(), "write JSON"))?;
+    let top = Place { value: &value, path: "design".to_owned() }.table(&["events", "rules", "queues", "consumers"])?;
+    let kinds = Kind::BUILT_IN.iter().map(|name| EventType { name: (*name).to_owned(), source: None, detail: Vec::new() });
+    let (declared, rules, targets, queues, consumers, sources) = Default::default();
+    let mut design = Design { kinds: kinds.collect(), declared, rules, targets, queues, consumers, sources };
+    for event in top.list("events", EVENTS_MAX)? {
+        design.add_event(event)?;
     }
-}
-
-impl Encode for RulePattern {
-    fn encode(&self, to: &mut Encoder) {
-        to.text(&self.text);
+    for queue in top.list("queues", QUEUES_MAX)? {
+        let hint = "write only its name here, and its settings under `nodes`";
+        let name = if queue.value.is_object() { Err(queue.error("a queue is a name", hint)) } else { design.new_name(&queue) }?;
+        design.queues.push(name);
     }
-}
-
-/// A queue as the target of a rule, with its retry policy.
-#[derive(Clone, Copy, Debug)]
-pub(crate) struct Target {
-    pub(crate) rule: usize,
-    pub(crate) queue: usize,
-    pub(crate) retries: u32,
-    pub(crate) max_age_us: u64,
-    pub(crate) dead_letters: bool,
-}
-
-#[derive(Clone, Debug)]
-pub(crate) struct ConsumerPlan {
-    pub(crate) name: String,
-    pub(crate) queue: usize,
-    pub(crate) job: Job,
-    pub(crate) publishes: Option<Kind>,
-    pub(crate) survives_poison: bool,
-}
-
-/// The part that a node plays, with its index among the parts of its kind.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Part {
-    Orders,
-    Relay,
-    Bus,
-    Queue(usize),
-    Consumer(usize),
-    Client(u16),
+    for rule in top.list("rules", RULES_MAX)? {
+        design.add_rule(rule, defaults)?;
+    }
+    for consumer in top.list("consumers", CONSUMERS_MAX)? {
+        design.add_consumer(consumer)?;
+    }
+    design.check_saga()?;
+    design.sources = design.names().map(str::to_lowercase).collect();
+    Ok(design)
 }
 
 impl Design {
-    pub(crate) fn servers(&self) -> u16 {
-        (FIXED.len() + self.queues.len() + self.consumers.len()) as u16
+    /// The event type with this name, which is added if it is new.
+    fn kind_named(&mut self, name: &str) -> Kind {
+        let index = self.kinds.iter().position(|kind| kind.name == name).unwrap_or_else(|| {
+            self.kinds.push(EventType { name: name.to_owned(), source: None, detail: Vec::new() });
+            self.kinds.len() - 1
+        });
+        Kind(index as u8)
     }
 
-    pub(crate) fn queue_node(&self, queue: usize) -> NodeId {
-        NodeId((FIXED.len() + queue) as u16)
+    fn add_event(&mut self, event: Place<'_>) -> Result<(), OpenError> {
+        let event = event.table(&["detail-type", "source", "detail"])?;
+        let name = event.required("detail-type")?;
+        let kind = self.kind_named(name.text(TYPE_NAME_MAX)?);
+        if self.declared.contains(&kind) {
+            return Err(name.error("another event has this detail type", "give each event a type of its own"));
+        }
+        self.declared.push(kind);
+        let own = &mut self.kinds[usize::from(kind.0)];
+        own.source = event.get("source").map(|source| source.text(TYPE_NAME_MAX).map(str::to_owned)).transpose()?;
+        if let Some(detail) = event.get("detail") {
+            let Ok(Json::Object(fields)) = Json::parse(&detail.json()).map(Json::into_owned) else {
+                return Err(detail.error("the detail is not a JSON object", "for example `detail = { country = \"DE\" }`"));
+            };
+            own.detail = fields;
+        }
+        Ok(())
     }
 
-    pub(crate) fn consumer_node(&self, consumer: usize) -> NodeId {
-        self.queue_node(self.queues.len() + consumer)
-    }
-
-    pub(crate) fn part(&self, node: NodeId) -> Part {
-        match node {
-            ORDERS => Part::Orders,
-            RELAY => Part::Relay,
-            BUS => Part::Bus,
-            _ if node < self.consumer_node(0) => Part::Queue(node.index() - FIXED.len()),
-            _ if node.0 < self.servers() => Part::Consumer(node.index() - self.consumer_node(0).index()),
-            _ => Part::Client(node.0 - self.servers()),
+    /// The name of a new node, if the lab can tell it from the others.
+    fn new_name(&self, place: &Place<'_>) -> Result<String, OpenError> {
+        let name = place.text(NAME_MAX)?;
+        let names: Vec<&str> = self.names().chain([name]).collect();
+        let mut plan = Plan::new("", names.len() as u16, 0);
+        plan.cluster.clients = 1;
+        match NodeNames::problem(&plan, |node: NodeId| names.get(node.index()).map(|name| (*name).to_owned())) {
+            Some(problem) => Err(place.error(problem, "use a name of its own, of letters, digits, spaces, - and _")),
+            None => Ok(name.to_owned()),
         }
     }
 
-    /// The names of the servers, in order.
-    pub(crate) fn names(&self) -> impl Iterator<Item = &str> {
-        let own = self.queues.iter().chain(self.consumers.iter().map(|consumer| &consumer.name));
-        FIXED.into_iter().chain(own.map(String::as_str))
+    fn queue_named(&self, place: &Place<'_>) -> Result<usize, OpenError> {
+        let name = place.text(NAME_MAX)?;
+        let hint = || {
+            if self.queues.is_empty() {
+                "list it under `queues`".to_owned()
+            } else {
+                format!("known: {}", self.queues.join(", "))
+            }
+        };
+        let found = self.queues.iter().position(|queue| queue.to_lowercase() == name.to_lowercase());
+        found.ok_or_else(|| place.error(format!("there is no queue \"{name}\""), hint()))
     }
 
-    /// The consumer of a queue, if it has one.
-    pub(crate) fn reader_of(&self, queue: usize) -> Option<NodeId> {
-        self.consumers.iter().position(|consumer| consumer.queue == queue).map(|consumer| self.consumer_node(consumer))
+    fn add_rule(&mut self, rule: Place<'_>, defaults: &Config) -> Result<(), OpenError> {
+        let rule = rule.table(&["name", "pattern", "targets"])?;
+        let name = rule.required("name")?.text(RULE_NAME_MAX)?.to_owned();
+        let pattern = rule.required("pattern")?;
+        let hint = "for example `pattern = '{\"source\": [\"orders\"]}'`";
+        let pattern = RulePattern::parse(&pattern.json()).map_err(|refusal| pattern.error(refusal.to_string(), hint))?;
+        for target in rule.list("targets", TARGETS_MAX)? {
+            let target = self.target(target, defaults)?;
+            self.targets.push(target);
+        }
+        self.rules.push(Rule { name, pattern });
+        Ok(())
     }
 
-    /// The first consumer with this job.
-    pub(crate) fn node_with(&self, job: Job) -> Option<NodeId> {
-        self.consumers.iter().position(|consumer| consumer.job == job).map(|consumer| self.consumer_node(consumer))
+    /// A target of the next rule: the name of a queue, or a table with a policy.
+    fn target(&self, target: Place<'_>, defaults: &Config) -> Result<Target, OpenError> {
+        let Config { retries, max_age_us, dead_letters, .. } = *defaults;
+        if !target.value.is_object() {
+            return Ok(Target { rule: self.rules.len(), queue: self.queue_named(&target)?, retries, max_age_us, dead_letters });
+        }
+        let target = target.table(&["queue", "retries", "max_age_s", "dead_letters"])?;
+        Ok(Target {
+            rule: self.rules.len(),
+            queue: self.queue_named(&target.required("queue")?)?,
+            retries: target.number("retries", 0..=185)?.map_or(retries, |retries| retries as u32),
+            max_age_us: target.number("max_age_s", 60..=86_400)?.map_or(max_age_us, |age_s| age_s * SECOND),
+            dead_letters: target.switch("dead_letters")?.unwrap_or(dead_letters),
+        })
     }
 
-    /// Whether the consumers form a saga.
-    pub(crate) fn has_saga(&self) -> bool {
-        self.node_with(Job::Stock).is_some()
+    fn add_consumer(&mut self, consumer: Place<'_>) -> Result<(), OpenError> {
+        let consumer = consumer.table(&["name", "queue", "job", "publishes", "survives_poison"])?;
+        let (name, place) = (self.new_name(&consumer.required("name")?)?, consumer.required("queue")?);
+        let queue = self.queue_named(&place)?;
+        if self.reader_of(queue).is_some() {
+            return Err(place.error("this queue already has a consumer", "add a queue, or raise that consumer's `concurrency`"));
+        }
+        let job = consumer.get("job").map_or(Ok(Job::Handle), |job| self.job(&job))?;
+        let publishes = match consumer.get("publishes") {
+            Some(place) if is_in_saga(job) => {
+                return Err(place.error("a part of the saga publishes its own events", "remove this key"));
+            }
+            Some(place) => Some(self.kind_named(place.text(TYPE_NAME_MAX)?)),
+            None => None,
+        };
+        let survives_poison = consumer.switch("survives_poison")?.unwrap_or(false);
+        self.consumers.push(ConsumerPlan { name, queue, job, publishes, survives_poison });
+        Ok(())
+    }
+
+    fn job(&self, place: &Place<'_>) -> Result<Job, OpenError> {
+        let name = place.text(NAME_MAX)?;
+        match Job::ALL.iter().find(|(known, _)| known.eq_ignore_ascii_case(name)) {
+            Some((_, job)) if is_in_saga(*job) && self.node_with(*job).is_some() => {
+                Err(place.error("another consumer has this job", "a saga has each job once"))
+            }
+            Some((_, job)) => Ok(*job),
+            None => Err(place
+                .error(format!("there is no job \"{name}\""), format!("known: {}", Job::ALL.map(|(name, _)| name).join(", ")))),
+        }
+    }
+
+    fn check_saga(&self) -> Result<(), OpenError> {
+        let is_begun = self.consumers.iter().any(|consumer| is_in_saga(consumer.job));
+        match Job::ALL.iter().find(|(_, job)| is_begun && job.step().is_some() && self.node_with(*job).is_none()) {
+            Some((name, _)) => {
+                let hint = format!("add a consumer with `job = \"{name}\"`");
+                Err(OpenError::new("design.consumers", "bad-value", "the saga lacks a participant", hint))
+            }
+            None => Ok(()),
+        }
+    }
+}
+
+fn is_in_saga(job: Job) -> bool {
+    job.step().is_some() || job == Job::Orchestrate
+}
+
+/// A value of the design with its path.
+struct Place<'a> {
+    value: &'a Value,
+    path: String,
+}
+
+impl<'a> Place<'a> {
+    fn error(&self, message: impl Into<String>, hint: impl Into<String>) -> OpenError {
+        OpenError::new(self.path.clone(), "bad-value", message.into(), hint.into())
+    }
+
+    /// Checks that the value is a table with no other keys than these.
+    fn table(self, keys: &[&str]) -> Result<Place<'a>, OpenError> {
+        let known = || format!("known keys: {}", keys.join(", "));
+        let table = self.value.as_object().ok_or_else(|| self.error("a table is expected here", known()))?;
+        match table.keys().find(|key| !keys.contains(&key.as_str())) {
+            Some(key) => {
+                Err(OpenError::new(format!("{}.{key}", self.path), "bad-value", format!("there is no key `{key}`"), known()))
+            }
+            None => Ok(self),
+        }
+    }
+
+    fn get(&self, key: &str) -> Option<Place<'a>> {
+        self.value.get(key).map(|value| Place { value, path: format!("{}.{key}", self.path) })
+    }
+
+    fn required(&self, key: &str) -> Result<Place<'a>, OpenError> {
+        self.get(key).ok_or_else(|| self.error(format!("`{key}` is missing"), format!("add `{key}`")))
+    }
+
+    /// The items of a list, which may be absent.
+    fn list(&self, key: &str, most: usize) -> Result<Vec<Place<'a>>, OpenError> {
+        let Some(list) = self.get(key) else { return Ok(Vec::new()) };
+        let items =
+            list.value.as_array().ok_or_else(|| list.error(format!("`{key}` is not a list"), "write it in square brackets"))?;
+        if items.len() > most {
+            return Err(list.error(format!("there are {} {key}", items.len()), format!("use at most {most}")));
+        }
+        Ok(items.iter().enumerate().map(|(n, value)| Place { value, path: format!("{}[{n}]", list.path) }).collect())
+    }
+
+    fn text(&self, most: usize) -> Result<&'a str, OpenError> {
+        let text = self.value.as_str().map(str::trim).filter(|text| (1..=most).contains(&text.chars().count()));
+        let text = text.filter(|text| !text.contains(char::is_control));
+        text.ok_or_else(|| self.error("a name is expected here", format!("one line of 1 to {most} characters, in quotes")))
+    }
+
+    /// The value as JSON text. A string is taken to hold such a text.
+    fn json(&self) -> String {
+        self.value.as_str().map_or_else(|| self.value.to_string(), str::to_owned)
+    }
+
+    fn number(&self, key: &str, range: RangeInclusive<u64>) -> Result<Option<u64>, OpenError> {
+        let Some(place) = self.get(key) else { return Ok(None) };
+        let hint = format!("a whole number from {} to {}", range.start(), range.end());
+        place.value.as_u64().filter(|number| range.contains(number)).map(Some).ok_or_else(|| place.error("out of range", hint))
+    }
+
+    fn switch(&self, key: &str) -> Result<Option<bool>, OpenError> {
+        self.get(key)
+            .map(|place| place.value.as_bool().ok_or_else(|| place.error("a switch is expected here", "true or false")))
+            .transpose()
     }
 }

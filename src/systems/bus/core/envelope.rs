@@ -1,9 +1,9 @@
 //! An event as JSON, the form in which patterns see it.
 
-use super::Design;
+use super::design::Design;
+use super::event::Envelope;
 use crate::contract::keys;
 use crate::pattern::Json;
-use crate::systems::bus::core::event::Envelope;
 use std::borrow::Cow;
 
 impl Design {

@@ -1,0 +1,141 @@
+//! The design of a run: its event types, rules, queues and consumers, and the node that each part is.
+
+use super::config::{BUS, ORDERS, RELAY};
+use super::event::Kind;
+use super::jobs::Job;
+use crate::base::{Encode, Encoder, NodeId};
+use crate::pattern::{Json, Pattern, Refusal};
+use std::borrow::Cow;
+use std::sync::Arc;
+
+/// The names of the nodes that every design has.
+const FIXED: [&str; 3] = ["Orders", "Relay", "Bus"];
+
+/// The parts of a run. Its servers are the order service, the relay, the bus, then the queues, then the consumers.
+#[derive(Clone, Debug)]
+pub(crate) struct Design {
+    /// The event types, by [`Kind`].
+    pub(crate) kinds: Vec<EventType>,
+    /// The types that the design lists under `events`, in that order.
+    pub(crate) declared: Vec<Kind>,
+    pub(crate) rules: Vec<Rule>,
+    /// The targets of all rules.
+    pub(crate) targets: Vec<Target>,
+    /// The names of the queues.
+    pub(crate) queues: Vec<String>,
+    pub(crate) consumers: Vec<ConsumerPlan>,
+    /// For each server, the `source` of its events: its name in lower case.
+    pub(crate) sources: Vec<String>,
+}
+
+#[derive(Clone, Debug)]
+pub(crate) struct EventType {
+    /// The `detail-type`.
+    pub(crate) name: String,
+    /// A `source` in place of the publisher's name.
+    pub(crate) source: Option<String>,
+    /// Further fields of `detail`.
+    pub(crate) detail: Vec<(Cow<'static, str>, Json<'static>)>,
+}
+
+#[derive(Clone, Debug)]
+pub(crate) struct Rule {
+    pub(crate) name: String,
+    /// The pattern at the start of the run.
+    pub(crate) pattern: Arc<RulePattern>,
+}
+
+/// A pattern with the text that it was read from.
+#[derive(Debug)]
+pub(crate) struct RulePattern {
+    pub(crate) text: String,
+    pub(crate) pattern: Pattern,
+}
+
+impl RulePattern {
+    pub(crate) fn parse(text: &str) -> Result<Arc<RulePattern>, Refusal> {
+        Ok(Arc::new(RulePattern { pattern: Pattern::parse(text)?, text: text.trim().to_owned() }))
+    }
+}
+
+impl Encode for RulePattern {
+    fn encode(&self, to: &mut Encoder) {
+        to.text(&self.text);
+    }
+}
+
+/// A queue as the target of a rule, with its retry policy.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct Target {
+    pub(crate) rule: usize,
+    pub(crate) queue: usize,
+    pub(crate) retries: u32,
+    pub(crate) max_age_us: u64,
+    pub(crate) dead_letters: bool,
+}
+
+#[derive(Clone, Debug)]
+pub(crate) struct ConsumerPlan {
+    pub(crate) name: String,
+    pub(crate) queue: usize,
+    pub(crate) job: Job,
+    pub(crate) publishes: Option<Kind>,
+    pub(crate) survives_poison: bool,
+}
+
+/// The part that a node plays, with its index among the parts of its kind.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Part {
+    Orders,
+    Relay,
+    Bus,
+    Queue(usize),
+    Consumer(usize),
+    Client(u16),
+}
+
+impl Design {
+    pub(crate) fn servers(&self) -> u16 {
+        (FIXED.len() + self.queues.len() + self.consumers.len()) as u16
+    }
+
+    pub(crate) fn queue_node(&self, queue: usize) -> NodeId {
+        NodeId((FIXED.len() + queue) as u16)
+    }
+
+    pub(crate) fn consumer_node(&self, consumer: usize) -> NodeId {
+        self.queue_node(self.queues.len() + consumer)
+    }
+
+    pub(crate) fn part(&self, node: NodeId) -> Part {
+        match node {
+            ORDERS => Part::Orders,
+            RELAY => Part::Relay,
+            BUS => Part::Bus,
+            _ if node < self.consumer_node(0) => Part::Queue(node.index() - FIXED.len()),
+            _ if node.0 < self.servers() => Part::Consumer(node.index() - self.consumer_node(0).index()),
+            _ => Part::Client(node.0 - self.servers()),
+        }
+    }
+
+    /// The names of the servers, in order.
+    pub(crate) fn names(&self) -> impl Iterator<Item = &str> {
+        let own = self.queues.iter().chain(self.consumers.iter().map(|consumer| &consumer.name));
+        FIXED.into_iter().chain(own.map(String::as_str))
+    }
+
+    /// The consumer of a queue, if it has one.
+    pub(crate) fn reader_of(&self, queue: usize) -> Option<NodeId> {
+        self.consumers.iter().position(|consumer| consumer.queue == queue).map(|consumer| self.consumer_node(consumer))
+    }
+
+    /// The first consumer with this job.
+    pub(crate) fn node_with(&self, job: Job) -> Option<NodeId> {
+        self.consumers.iter().position(|consumer| consumer.job == job).map(|consumer| self.consumer_node(consumer))
+    }
+
+    /// Whether the consumers form a saga.
+    pub(crate) fn has_saga(&self) -> bool {
+        self.node_with(Job::Stock).is_some()
+    }
+}
