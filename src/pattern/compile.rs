@@ -15,6 +15,10 @@ const RESERVED: &str = "exactly prefix suffix equals-ignore-case wildcard numeri
     not-wildcard not-equals-ignore-case date-after date-on-or-after date-before date-on-or-before in-date-range \
     ip-address-in-range ip-address-not-in-range";
 
+fn is_reserved(key: &str) -> bool {
+    RESERVED.split(' ').any(|name| name == key)
+}
+
 pub(super) fn pattern(text: &str) -> Result<Pattern, Refusal> {
     let root = read::object(text)?;
     let spaces = outside_strings(text).filter(|(_, byte)| byte.is_ascii_whitespace()).count();
@@ -25,10 +29,10 @@ pub(super) fn pattern(text: &str) -> Result<Pattern, Refusal> {
     let combinations = vec![FieldSet::default()];
     let pattern = Pattern { paths: Paths::new(), fields: Vec::new(), combinations, may_be_absent: FieldSet::default() };
     let mut compiler = Compiler { pattern, keys: Vec::new(), open_branches: 0, product: 1 };
-    match compiler.object(&root) {
-        Ok(()) => Ok(compiler.pattern),
-        Err(refusal) => Err(refusal.at_field(&compiler.keys)),
-    }
+    compiler.object(&root).map_err(|refusal| refusal.at_field(&compiler.keys))?;
+    let mut pattern = compiler.pattern;
+    pattern.paths.retain(|field| pattern.combinations.iter().any(|combination| combination.contains(field)));
+    Ok(pattern)
 }
 
 struct Compiler<'v> {
@@ -53,8 +57,13 @@ impl<'v> Compiler<'v> {
                 continue;
             }
             self.keys.push(key);
-            if self.open_branches > 0 && RESERVED.split(' ').any(|name| name == key) {
+            if self.open_branches > 0 && is_reserved(key) {
                 return Err(Refusal::new(Cause::ReservedName, key));
+            }
+            // A test without its array, such as `{"a": {"prefix": "x"}}`: the brackets belong around the whole test.
+            if self.keys.len() > 1 && is_reserved(key) && !matches!(value, Json::Array(_) | Json::Object(_)) {
+                self.keys.pop();
+                return Err(Refusal::new(Cause::BareValue, &excerpt(object)));
             }
             if let Json::Array(tests) = value { self.field(tests) } else { self.object(value) }?;
             self.keys.pop();

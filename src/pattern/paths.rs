@@ -44,6 +44,11 @@ impl Paths {
         &self.0[node].fields
     }
 
+    /// Forgets the other fields, which later ones have replaced.
+    pub(super) fn retain(&mut self, is_used: impl Fn(usize) -> bool) {
+        self.0.iter_mut().for_each(|node| node.fields.retain(|field| is_used(*field)));
+    }
+
     /// The node that a key, with or without dots, leads to from `node`.
     fn find(&self, mut node: usize, mut key: &str) -> Option<usize> {
         loop {

@@ -71,6 +71,7 @@ impl Caseless {
         }
         let forms = |letter: char| match letter {
             'Σ' | 'σ' | 'ς' => ['Σ', 'σ', 'ς'],
+            'ß' | 'ẞ' => ['ß', 'ẞ', 'ß'],
             _ => [letter, single(letter.to_lowercase()).unwrap_or(letter), single(letter.to_uppercase()).unwrap_or(letter)],
         };
         Caseless(text.chars().map(forms).collect())

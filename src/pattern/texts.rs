@@ -6,7 +6,7 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("pattern.at-text", "Line {line}, column {column}: {cause}"),
     ("pattern.unreadable", "A byte here is not valid UTF-8 or UTF-16."),
     ("pattern.match", "The event matches."),
-    ("pattern.match-fields", "The event matches in all {n} fields."),
+    ("pattern.match-fields", "The event matches in each of the {n} fields."),
     ("pattern.match-or", "The event matches one of the {n} combinations of $or."),
     ("pattern.no-match", "The event does not match."),
     ("pattern.no-match-or", "The event matches none of the {n} combinations of $or."),
@@ -40,7 +40,7 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("pattern.refused.no-object", "The top level must be a JSON object."),
     (
         "pattern.refused.too-ambiguous",
-        "The event's arrays offer too many ways to choose elements for this pattern. Remove duplicate keys, or use fewer $or branches.",
+        "The event's arrays offer too many ways to choose elements for this pattern. Give each path only one key, or use fewer $or branches.",
     ),
     ("pattern.refused.too-long", "The pattern has {what} characters without white space. The limit is 4,096."),
     ("pattern.refused.empty-object", "An object must have at least one field."),

@@ -61,6 +61,7 @@ fn bad_structure_and_bad_json_are_refused_with_their_place() {
         {"a": {"b": {}}} | empty-object | a.b
         {"a": [], "a": [1]} | empty-array | a
         {"a": {"b": "x"}} | bare-value | a.b
+        {"a": {"prefix": "x"}} | bare-value | a
         {"a": {"$or": {"b": [1]}}} | or-branches | a
         {"$or": [{"b": [1]}]} | or-branches | -
         {"$or": ["a", "b"]} | or-branches | -
