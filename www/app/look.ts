@@ -11,7 +11,7 @@ import type { Time } from "./time.ts";
 export type Tab = "messages" | "inspect" | "events" | "properties" | "faults" | "rules" | "settings";
 
 /** Whether a URL can select the item with this id. */
-export const isLinkable = (id: string) => /^(node|message|link|entry|cell|event|edge|pick):./.test(id);
+export const isLinkable = (id: string) => /^(node|message|link|entry|cell|event|edge|pick|item):./.test(id);
 
 export type CutKind = "islands" | "isolate" | "bridge" | "ring" | "one-way";
 

@@ -9,6 +9,7 @@ mod design;
 mod requests;
 mod setup;
 mod show;
+mod views;
 
 use self::checks::Checks;
 use self::core::config::{Config, QueueType};
@@ -47,8 +48,11 @@ pub static ENTRY: Entry = Entry {
         uses_setting,
         commands: controls::commands,
         prefill: controls::prefill,
+        table_rows: views::ledger::rows,
+        overlay: views::overlay,
         ..Controls::NONE
     },
+    views: &[views::flow::VIEW, views::ledger::VIEW],
     template: "bus/shop",
     usual_verb: "order",
     numbers: &[
@@ -188,7 +192,7 @@ fn info() -> &'static SystemInfo {
         scopes: setup::SCOPES,
         choices: setup::CHOICES,
         verbs: requests::VERBS,
-        views: &["cluster", "space-time"],
+        views: &["flow", "ledger", "cluster", "space-time"],
         promises: Promises {
             premises: PREMISES,
             recovery: Some(Recovery { verb: "order", args: &[80], after_us: 3 * SECOND }),

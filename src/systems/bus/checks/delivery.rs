@@ -1,7 +1,7 @@
 //! Checks the bus: each pair of an accepted event and a matching target is pending, delivered, dead-lettered or dropped, and none
 //! is dropped or overdue.
 
-use super::ledger::Ledger;
+use super::ledger::{IncidentKind, Ledger};
 use super::{Case, PropertyId, notes};
 use crate::base::time::SECOND;
 use crate::base::{NodeId, encode_fields};
@@ -84,7 +84,7 @@ impl Deliveries {
                     self.pending.get_mut(&key).or(self.dead.get_mut(&key)).into_iter().for_each(|pair| pair.has_arrived = true);
                 }
             }
-            Record::Settled(fates) => fates.iter().for_each(|(key, fate)| self.settle(case, *key, *fate)),
+            Record::Settled(fates) => fates.iter().for_each(|(key, fate)| self.settle(case, *key, *fate, ledger)),
             Record::Redriven { wall_us } if node == BUS => {
                 let again = std::mem::take(&mut self.dead).into_iter();
                 self.pending.extend(again.map(|(key, pair)| (key, Pair { since_us: *wall_us, ..pair })));
@@ -110,12 +110,15 @@ impl Deliveries {
         }
     }
 
-    fn settle(&mut self, case: &mut Case<'_>, key: u64, fate: Fate) {
+    fn settle(&mut self, case: &mut Case<'_>, key: u64, fate: Fate, ledger: &mut Ledger) {
         let Some(pair) = self.pending.remove(&key) else { return };
         let queue = pair.queue(case.design);
         let args = [pair.order.into(), queue.0.into()];
         match fate {
-            Fate::DeadLettered => _ = self.dead.insert(key, pair),
+            Fate::DeadLettered => {
+                self.dead.insert(key, pair);
+                ledger.report(case.event, pair.order, queue, IncidentKind::DeadLettered);
+            }
             Fate::Delivered => self.delivered += 1,
             Fate::Dropped => self.dropped += 1,
         }
@@ -125,6 +128,7 @@ impl Deliveries {
                 case.violates(PropertyId::Accounted, &notes::NOT_ARRIVED, &args, &[], &[BUS, queue])
             }
             Fate::Dropped if !pair.has_arrived => {
+                ledger.report(case.event, pair.order, queue, IncidentKind::Dropped);
                 case.violates(PropertyId::Delivered, &notes::DROPPED, &args, &[], &[BUS, queue])
             }
             _ => {}

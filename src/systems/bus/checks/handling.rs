@@ -1,7 +1,7 @@
 //! Checks queues and consumers: no message vanishes or overtakes another of its group, no event has two effects, and no status
 //! goes back.
 
-use super::ledger::Ledger;
+use super::ledger::{IncidentKind, Ledger};
 use super::{Case, PropertyId, notes};
 use crate::base::{NodeId, encode_fields};
 use crate::systems::bus::core::config::QueueType;
@@ -57,9 +57,9 @@ impl Handlings {
         Handlings { queues, versions, unhandled: VecDeque::new() }
     }
 
-    pub(super) fn on_record(&mut self, case: &mut Case<'_>, node: NodeId, record: &Record, ledger: &Ledger) {
+    pub(super) fn on_record(&mut self, case: &mut Case<'_>, node: NodeId, record: &Record, ledger: &mut Ledger) {
         match (case.design.part(node), record) {
-            (Part::Queue(queue), _) => self.at_queue(case, queue, record),
+            (Part::Queue(queue), _) => self.at_queue(case, queue, record, ledger),
             (Part::Consumer(consumer), Record::Handled { messages, .. }) => {
                 for Handling { message, result, .. } in messages.iter() {
                     if matches!(result, Handled::Done(_) | Handled::Skipped) {
@@ -74,7 +74,7 @@ impl Handlings {
         }
     }
 
-    fn at_queue(&mut self, case: &Case<'_>, queue: usize, record: &Record) {
+    fn at_queue(&mut self, case: &Case<'_>, queue: usize, record: &Record, ledger: &mut Ledger) {
         let (contents, queue_type) = (&mut self.queues[queue], case.world.deployment().queue_type(queue));
         match record {
             Record::Enqueued { deliveries, .. } => {
@@ -91,6 +91,7 @@ impl Handlings {
                     let Some(event) = contents.messages.remove(&u64::from(*id)) else { continue };
                     place_in_line(queue_type, *id, &event).and_then(|place| contents.in_line.remove(&place));
                     contents.dead.push(event);
+                    ledger.report(case.event, event.order, case.design.queue_node(queue), IncidentKind::DeadLettered);
                 }
             }
             Record::Redriven { .. } => {
@@ -151,7 +152,7 @@ impl Handlings {
     }
 
     /// The oldest deleted message is lost once its consumer no longer works on it.
-    pub(super) fn find_lost(&mut self, case: &mut Case<'_>, ledger: &Ledger) {
+    pub(super) fn find_lost(&mut self, case: &mut Case<'_>, ledger: &mut Ledger) {
         let is_handled =
             |(consumer, id): (NodeId, BusinessId)| ledger.trail(id).is_none_or(|trail| trail.at(consumer).handled > 0);
         while self.unhandled.pop_front_if(|deleted| is_handled(*deleted)).is_some() {}
@@ -159,6 +160,7 @@ impl Handlings {
             return;
         };
         let order = ledger.trail(id).map_or(0, |trail| trail.event.order);
+        ledger.report(case.event, order, consumer, IncidentKind::Lost);
         case.violates(PropertyId::Handled, &notes::NEVER_HANDLED, &[order.into(), consumer.0.into()], &[], &[consumer]);
     }
 }

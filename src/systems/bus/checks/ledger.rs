@@ -1,11 +1,11 @@
 //! The ledger: the path of each business event, from its service's disk to each consumer's.
 
 use super::Case;
-use crate::base::{EventId, NodeId, encode_fields};
+use crate::base::{Chunked, EventId, NodeId, encode_fields};
 use crate::sim::trace::{Event, EventKind};
 use crate::systems::bus::core::design::{Design, Part};
 use crate::systems::bus::core::event::{BusinessEvent, BusinessId};
-use crate::systems::bus::core::jobs::Change;
+use crate::systems::bus::core::jobs::{Change, Step};
 use crate::systems::bus::core::node::Role;
 use crate::systems::bus::core::record::{Handled, Handling, Record};
 use crate::systems::bus::core::table::Table;
@@ -20,9 +20,37 @@ pub(crate) struct Ledger {
     pub(crate) totals: Vec<Visits>,
     /// The number of saved events that the bus has not accepted yet.
     pub(crate) unpublished: u64,
+    /// The numbers of all orders, in the order in which they became known.
+    pub(crate) known: Chunked<u32>,
+    /// Oldest first. Only the views read them.
+    pub(crate) incidents: Chunked<Incident>,
 }
 
-encode_fields!(Ledger { trails; skip orders, totals, unpublished });
+encode_fields!(Ledger { trails; skip orders, totals, unpublished, known, incidents });
+
+/// A departure of one of an order's events from the usual path.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct Incident {
+    pub(crate) at_us: u64,
+    pub(crate) order: u32,
+    /// The publisher, queue or consumer that it concerns.
+    pub(crate) node: NodeId,
+    pub(crate) kind: IncidentKind,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum IncidentKind {
+    PublishedAgain,
+    /// The first failure of a consumer on the event.
+    Failed,
+    /// A participant of a saga refuses its step.
+    Refused,
+    DeadLettered,
+    /// The bus drops the event for a queue that does not have it.
+    Dropped,
+    /// A consumer's message is deleted without being handled.
+    Lost,
+}
 
 /// The path of one business event.
 #[derive(Clone, Debug)]
@@ -32,6 +60,8 @@ pub(crate) struct Trail {
     pub(crate) cause: Option<BusinessId>,
     /// The time at which a disk first had it, microseconds.
     pub(crate) since_us: u64,
+    /// The time of its latest step, microseconds.
+    pub(crate) latest_us: u64,
     /// The step in which its service's transaction reached the disk.
     pub(crate) saved: Option<EventId>,
     /// Whether an unsent row of an outbox holds it.
@@ -45,7 +75,7 @@ pub(crate) struct Trail {
     pub(crate) consumers: Vec<(NodeId, Visits)>,
 }
 
-encode_fields!(Trail { event, cause, saved => saved.is_some(), in_outbox, published, rules, consumers; skip since_us, replayed });
+encode_fields!(Trail { event, cause, saved => saved.is_some(), in_outbox, published, rules, consumers; skip since_us, latest_us, replayed });
 
 /// The copies of an event at one consumer.
 #[derive(Clone, Copy, Debug, Default)]
@@ -60,9 +90,13 @@ pub(crate) struct Visits {
     pub(crate) effects: u32,
     /// The step in which the first effect reached the disk.
     pub(crate) first_effect: Option<EventId>,
+    /// The latest effect.
+    pub(crate) change: Change,
+    /// The number of copies that the consumer had finished when its job last saw this event; 0 if it never has.
+    pub(crate) turn: u32,
 }
 
-encode_fields!(Visits { handled => *handled > 0, effects; skip delivered, failed, skipped, first_effect });
+encode_fields!(Visits { handled => *handled > 0, effects; skip delivered, failed, skipped, first_effect, change, turn });
 
 impl Trail {
     pub(crate) fn at(&self, consumer: NodeId) -> Visits {
@@ -91,6 +125,8 @@ impl Ledger {
             orders: Table::default(),
             totals: vec![Visits::default(); servers],
             unpublished: 0,
+            known: Chunked::new(),
+            incidents: Chunked::new(),
         }
     }
 
@@ -105,11 +141,30 @@ impl Ledger {
 
     /// The event's trail, which begins now if it is new.
     pub(super) fn open(&mut self, event: &BusinessEvent, now_us: u64) -> &mut Trail {
-        self.trails[event.id.source.index()].row(event.id.serial).get_or_insert_with(|| {
-            self.orders.row(event.order).push(event.id);
+        let trail = self.trails[event.id.source.index()].row(event.id.serial).get_or_insert_with(|| {
+            let events = self.orders.row(event.order);
+            self.known.extend(events.is_empty().then_some(event.order));
+            events.push(event.id);
             let (cause, saved, in_outbox, published, replayed, rules, consumers) = Default::default();
-            Trail { event: *event, cause, since_us: now_us, saved, in_outbox, published, replayed, rules, consumers }
-        })
+            Trail {
+                event: *event,
+                cause,
+                since_us: now_us,
+                latest_us: 0,
+                saved,
+                in_outbox,
+                published,
+                replayed,
+                rules,
+                consumers,
+            }
+        });
+        trail.latest_us = now_us;
+        trail
+    }
+
+    pub(super) fn report(&mut self, step: &Event, order: u32, node: NodeId, kind: IncidentKind) {
+        self.incidents.push(Incident { at_us: step.at_us, order, node, kind });
     }
 
     /// Enters a record that has reached a node's disk in `step`.
@@ -127,6 +182,9 @@ impl Ledger {
                     let trail = self.open(&envelope.event, step.at_us);
                     let was_waiting = envelope.replay == 0 && trail.published == 0 && trail.saved.is_some();
                     *(if envelope.replay == 0 { &mut trail.published } else { &mut trail.replayed }) += 1;
+                    if envelope.replay == 0 && trail.published > 1 {
+                        self.report(step, envelope.event.order, envelope.event.id.source, IncidentKind::PublishedAgain);
+                    }
                     self.unpublished -= u64::from(was_waiting);
                 }
             }
@@ -154,6 +212,17 @@ impl Ledger {
                 visits.first_effect.get_or_insert(step.id);
             }
         });
+        let turn = self.totals[consumer.index()].handled;
+        let visits = self.open(event, step.at_us).visits(consumer);
+        match *result {
+            Handled::Failed if visits.failed == 1 => self.report(step, event.order, consumer, IncidentKind::Failed),
+            Handled::Done(Change::None) => visits.turn = turn,
+            Handled::Done(change) => (visits.turn, visits.change) = (turn, change),
+            _ => {}
+        }
+        if *result == Handled::Done(Change::Step(Step::Refused)) {
+            self.report(step, event.order, consumer, IncidentKind::Refused);
+        }
         publishes.iter().for_each(|next| self.save(step, next, Some(event.id), true));
     }
 

@@ -4,7 +4,7 @@ pub(crate) mod delivery;
 mod handling;
 pub(crate) mod ledger;
 pub(crate) mod notes;
-mod publishing;
+pub(crate) mod publishing;
 mod saga;
 #[cfg(test)]
 mod tests;
@@ -55,7 +55,7 @@ pub struct Checks {
     disks: Vec<(usize, Option<Record>)>,
     pub(crate) ledger: Ledger,
     pub(crate) deliveries: Deliveries,
-    publications: Publications,
+    pub(crate) publications: Publications,
     handlings: Handlings,
     sagas: Sagas,
     violations: Violations,
@@ -169,7 +169,7 @@ impl Checker<EventBus> for Checks {
             for record in &records {
                 self.ledger.enter(event, node, record);
                 self.deliveries.on_record(case, node, record, &mut self.ledger);
-                self.handlings.on_record(case, node, record, &self.ledger);
+                self.handlings.on_record(case, node, record, &mut self.ledger);
                 self.publications.on_record(case, record, &self.ledger);
                 self.sagas.on_record(case, node, record, &self.ledger);
             }
@@ -182,7 +182,7 @@ impl Checker<EventBus> for Checks {
         }
         self.deliveries.find_overdue(case);
         self.publications.find_lost(case, &self.ledger);
-        self.handlings.find_lost(case, &self.ledger);
+        self.handlings.find_lost(case, &mut self.ledger);
     }
 
     fn verdicts(&self, world: &World<EventBus>) -> Vec<Verdict> {

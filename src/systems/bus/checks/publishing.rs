@@ -14,7 +14,7 @@ use std::collections::VecDeque;
 
 /// The events that only volatile state can still complete, oldest first. With an outbox both lists stay empty.
 #[derive(Clone, Debug, Default)]
-pub(super) struct Publications {
+pub(crate) struct Publications {
     /// Saved, but neither published nor in an outbox.
     unpublished: VecDeque<BusinessId>,
     /// Published, but not saved.
@@ -24,6 +24,16 @@ pub(super) struct Publications {
 encode_fields!(Publications { unpublished, unsaved });
 
 impl Publications {
+    /// Whether the event is saved and will never be published.
+    pub(crate) fn is_lost(&self, trail: &Trail) -> bool {
+        trail.saved.is_some() && trail.published == 0 && !trail.in_outbox && !self.unpublished.contains(&trail.event.id)
+    }
+
+    /// Whether the event is published and will never be saved.
+    pub(crate) fn is_phantom(&self, trail: &Trail) -> bool {
+        trail.saved.is_none() && trail.published > 0 && !self.unsaved.contains(&trail.event.id)
+    }
+
     pub(super) fn on_record(&mut self, case: &mut Case<'_>, record: &Record, ledger: &Ledger) {
         match record {
             Record::Saved { event, in_outbox: false } => self.unpublished.push_back(event.id),

@@ -1,0 +1,195 @@
+//! The queues and their consumers.
+
+use super::foot::archived;
+use super::layout::Layout;
+use super::panel::{Panel, sizes};
+use crate::base::NodeId;
+use crate::drawing::geometry::{Area, Point};
+use crate::drawing::scene::{Anchor, Dash, Role, Shape};
+use crate::systems::bus::core::config::QueueType;
+use crate::systems::bus::core::consumer::Consumer;
+use crate::systems::bus::core::event::{Envelope, Queued};
+use crate::systems::bus::core::jobs::Job;
+use crate::systems::bus::core::queue::Queue;
+use crate::systems::bus::views::canvas::{Canvas, Chip, LINE, Phrase, Tone, padded, spread};
+use crate::systems::bus::views::frame::{Frame, READ_MAX, joined};
+use crate::systems::bus::views::outcome::{Outcome, visits_at};
+
+/// The most chips of other orders that a row is offered.
+const CHIPS_MAX: usize = 10;
+
+pub(super) fn draw(canvas: &mut Canvas<'_>, layout: &Layout) {
+    let (frame, archive) = (canvas.frame, archived(canvas.frame));
+    for lane in &layout.lanes {
+        frame.queue(lane.queue).into_iter().for_each(|queue| draw_queue(canvas, lane.queue_area, lane.queue, queue));
+        let Some(consumer) = lane.consumer else { continue };
+        let (node, outcome) = (frame.design.consumer_node(consumer), Outcome::new(frame, &frame.trails, consumer));
+        let Some(panel) = frame.consumer(node).map(|core| consumer_panel(frame, node, core, &outcome, &archive)) else {
+            continue;
+        };
+        let tone = match outcome.tone {
+            Tone::Violated => Tone::Violated,
+            _ if outcome.delivered > 0 => Tone::Followed,
+            _ => Tone::Plain,
+        };
+        canvas.node(lane.consumer_area, node, Role::Paper, tone, || panel.text());
+        panel.draw(canvas, lane.consumer_area);
+    }
+}
+
+/// The first messages of a list, and those of the followed order among its first and last ones.
+fn sample<'a>(frame: &Frame<'_>, mut messages: impl DoubleEndedIterator<Item = &'a Queued>) -> Vec<&'a Queued> {
+    let is_followed = |message: &&Queued| frame.follows(message.envelope.event.order);
+    let mut sample: Vec<&Queued> = messages.by_ref().take(CHIPS_MAX).collect();
+    sample.extend(messages.by_ref().take(READ_MAX).filter(is_followed));
+    sample.extend(messages.rev().take(READ_MAX).filter(is_followed));
+    sample
+}
+
+fn draw_queue(canvas: &mut Canvas<'_>, area: Area, index: usize, queue: &Queue) {
+    let (frame, node) = (canvas.frame, canvas.frame.design.queue_node(index));
+    let (waiting, hidden) = (sample(frame, queue.waiting.values()), sample(frame, queue.in_flight.iter().map(|(_, own)| own)));
+    let remark = frame
+        .state(node)
+        .map_or_else(|| queue_remark(frame, index, queue, &[&hidden[..], &waiting].concat()), |state| Tone::Strong.of(state));
+    let fifo = if queue.config.queue_type == QueueType::Standard { "" } else { "FIFO" };
+    let counts = [frame.counted("waiting", queue.waiting.len()), frame.counted("in-flight", queue.in_flight.len())];
+    let has_arrived = has_reached(frame, index);
+    let tone = if has_arrived { Tone::Followed } else { Tone::Quiet };
+    canvas.node(area, node, Role::Paper, tone, || joined([fifo, &counts[0], &counts[1], &remark.text], ", "));
+
+    let (inner, chip_height) = (padded(area), sizes(area).1);
+    let has_counts = area.height >= 2.0 * LINE + chip_height + 6.0;
+    let rows = spread(inner, &[LINE - 0.4, chip_height, LINE][..2 + usize::from(has_counts)]);
+    let name = Tone::Plain.of(frame.name(node)).sized(if chip_height > 24.0 { 13.0 } else { 12.0 });
+    if has_counts && !remark.text.is_empty() && frame.state(node).is_none() {
+        canvas.write_ends(rows[0], &name, &Tone::Strong.of(fifo));
+        let waiting = Tone::Quiet.of(&counts[0]);
+        let has_room = waiting.width() + remark.width() + 7.0 <= inner.width;
+        canvas.write_ends(rows[2], &if has_room { waiting } else { Phrase::default() }, &remark);
+    } else if remark.text.is_empty() || inner.width > 150.0 {
+        canvas.write_ends(rows[0], &name, &if remark.text.is_empty() { Tone::Strong.of(fifo) } else { remark });
+        if has_counts && inner.width > 130.0 {
+            let count = |text: &str, n: usize| if n > 0 { Tone::Plain } else { Tone::Quiet }.of(text);
+            canvas.write_ends(rows[2], &count(&counts[0], queue.waiting.len()), &count(&counts[1], queue.in_flight.len()));
+        }
+    } else {
+        canvas.write(Area { left: area.left + 2.0, width: area.width - 4.0, ..rows[0] }, Anchor::Middle, &remark);
+    }
+    draw_messages(canvas, rows[1], [(&waiting, queue.waiting.len()), (&hidden, queue.in_flight.len())]);
+}
+
+/// Whether the followed order is in this queue, or has passed through it.
+fn has_reached(frame: &Frame<'_>, queue: usize) -> bool {
+    let is_delivered = |node| frame.trails.iter().any(|trail| trail.at(node).delivered > 0);
+    let holds = |own: &Queue| {
+        sample(frame, own.waiting.values().chain(own.in_flight.iter().map(|(_, own)| own)))
+            .iter()
+            .any(|message| frame.follows(message.envelope.event.order))
+    };
+    frame.design.reader_of(queue).is_some_and(is_delivered) || frame.queue(queue).is_some_and(holds)
+}
+
+/// The waiting messages with the oldest on the right, and beyond a dashed line those in flight. Each list comes with its full length.
+fn draw_messages(canvas: &mut Canvas<'_>, row: Area, [waiting, hidden]: [(&Vec<&Queued>, usize); 2]) {
+    let frame = canvas.frame;
+    let chips = |messages: &[&Queued], is_hidden| -> Vec<Chip> {
+        messages.iter().map(|message| Chip::of(frame, &message.envelope.event).open(is_hidden)).collect()
+    };
+    let lists = [(chips(waiting.0, false), waiting.1), (chips(hidden.0, true), hidden.1)];
+    let width = |chips: &[Chip]| chips.iter().map(|chip| chip.width(row.height) + 4.0).sum::<f64>();
+    let least = lists[1].0.iter().map(|chip| chip.width(row.height)).fold(row.height + 4.0, f64::max) + 4.0;
+    let right = width(&lists[1].0).min((row.width - width(&lists[0].0)).max(row.width / 2.0)).max(least).min(row.width);
+    let (left, right) = row.split_left(row.width - right);
+    let line = Shape::line(Point::new(right.left, row.top - 1.0), Point::new(right.left, row.bottom() + 1.0));
+    canvas.sheet.push(line.stroked(Role::Line, 1.0, Dash::Dashed));
+    for (area, (chips, all)) in [Area { width: left.width - 4.0, ..left }, right.split_left(4.0).1].into_iter().zip(lists) {
+        canvas.chips_of_many(area, Anchor::End, &chips, all);
+    }
+}
+
+/// The receive count of a message that has come back, or the fact that the followed event is here again.
+fn queue_remark(frame: &Frame<'_>, index: usize, queue: &Queue, messages: &[&Queued]) -> Phrase {
+    let visits = |message: &Queued| {
+        let trail = frame.ledger.trail(message.envelope.event.id);
+        trail.zip(frame.design.reader_of(index)).map(|(trail, consumer)| trail.at(consumer)).unwrap_or_default()
+    };
+    let followed = || messages.iter().filter(|message| frame.follows(message.envelope.event.order));
+    if let Some(message) = followed().find(|message| message.receives > 1 || (message.receives > 0 && visits(message).failed > 0))
+    {
+        let (n, most) = (message.receives.to_string(), queue.config.max_receives);
+        return Tone::Followed
+            .of(frame.text(if most == 0 { "receive" } else { "receive-of" }, &[("n", &n), ("most", &most.to_string())]));
+    }
+    let is_repeated = |message: &&&Queued| {
+        visits(message).delivered > message.receives.min(1)
+            || followed().any(|other| other.id < message.id && other.envelope.event.id == message.envelope.event.id)
+    };
+    match followed().find(|message| message.envelope.replay > 0).or_else(|| followed().find(is_repeated)) {
+        Some(message) => {
+            Tone::Followed.of(frame.word(if message.envelope.replay > 0 { "replayed-copy" } else { "another-copy" }))
+        }
+        None => Phrase::default(),
+    }
+}
+
+fn consumer_panel(frame: &Frame<'_>, node: NodeId, core: &Consumer, outcome: &Outcome, archive: &[Envelope]) -> Panel {
+    let (state, visits) = (frame.state(node), visits_at(&frame.trails, node));
+    let skipped: u32 = visits.iter().map(|(_, own)| own.skipped).sum();
+    let copies = visits.iter().map(|(_, own)| own.delivered).max().unwrap_or(0);
+    let batch = core.working.front().map_or(&[][..], |(_, batch)| batch);
+    let working = batch.iter().map(|message| message.envelope.event.order).min_by_key(|order| !frame.follows(*order));
+    let note = match (&state, working) {
+        (Some(state), _) => Tone::Strong.of(state),
+        (_, Some(order)) if frame.follows(order) => Tone::Plain.of(frame.counted("working", order)),
+        _ if skipped > 0 => Tone::Plain.of(frame.counted("skipped", skipped)),
+        _ if core.books.job.step().is_some() => Tone::Quiet.of(balance(frame, core)),
+        _ if copies > 1 => Tone::Plain.of(frame.repeated("delivered", copies)),
+        (_, Some(order)) => Tone::Quiet.of(frame.counted("working", order)),
+        _ => Tone::Quiet.of(frame.word("idle")),
+    };
+    let (lead, chips) = if core.books.job == Job::Track && visits.len() > 1 {
+        let handled = visits.iter().rev().filter(|(_, own)| own.turn > 0);
+        ("arrived", handled.map(|(event, _)| Chip::of(frame, event)).collect())
+    } else if core.config.inbox {
+        ("inbox", inbox(frame, node, core, archive))
+    } else {
+        ("no-inbox", Vec::new())
+    };
+    let copies = if copies > 1 { Tone::Plain.of(frame.counted("copies", copies)) } else { Phrase::default() };
+    Panel {
+        title: frame.name(node),
+        verdict: outcome.phrase(),
+        is_note_urgent: state.is_some(),
+        aside: if state.is_some() && !outcome.verdict.is_empty() { note.clone() } else { copies },
+        lead: frame.word(lead),
+        chips,
+        note,
+    }
+}
+
+/// A participant's books, for all orders.
+pub(super) fn balance(frame: &Frame<'_>, core: &Consumer) -> String {
+    let name = match core.books.job {
+        Job::Stock => "balance.stock",
+        Job::Payment => "balance.money",
+        _ => "balance.shipped",
+    };
+    frame.counted(name, core.books.balance)
+}
+
+/// The archived events that a consumer's inbox lists, newest first. An order of a saga gets one chip for all its events.
+fn inbox(frame: &Frame<'_>, node: NodeId, core: &Consumer, archive: &[Envelope]) -> Vec<Chip> {
+    let (rules, wall_us) = (core.config.rules, frame.world.local_time(node).wall_us);
+    let (mut keys, mut chips) = (Vec::new(), Vec::<Chip>::new());
+    for envelope in archive.iter().rev() {
+        let key = rules.inbox_key(envelope);
+        let age_us = core.inbox.handled_us(key).map(|handled_us| wall_us.saturating_sub(handled_us));
+        let is_listed = frame.design.has_saga() && chips.iter().any(|chip| chip.order == envelope.event.order);
+        if rules.is_known(age_us, core.config.visibility_timeout_us) && !keys.contains(&key) && !is_listed {
+            keys.push(key);
+            chips.push(Chip::of(frame, &envelope.event));
+        }
+    }
+    chips
+}

@@ -1,0 +1,177 @@
+//! The places of the Flow view. If not all rules and queues fit, those on the followed order's path are shown.
+
+use crate::base::sorted;
+use crate::drawing::geometry::Area;
+use crate::drawing::layout::ViewOptions;
+use crate::drawing::selectable::Selectable;
+use crate::systems::bus::core::jobs::Job;
+use crate::systems::bus::views::frame::Frame;
+
+/// The least distance from one rule or queue to the next.
+const PITCH_MIN: f64 = 34.0;
+
+pub(super) struct Layout {
+    /// On a wide stage the order service is left of the bus, and on a narrow one above it.
+    pub(super) is_wide: bool,
+    pub(super) headings: Option<[Area; 4]>,
+    pub(super) database: Area,
+    /// The relay, or the service's memory if it has no outbox.
+    pub(super) relay: Area,
+    pub(super) bus: Area,
+    /// The rules in view, by index.
+    pub(super) rules: Vec<(usize, Area)>,
+    pub(super) lanes: Vec<Lane>,
+    /// The x of the line on which consumers' events return to the bus.
+    pub(super) return_x: f64,
+    pub(super) foot: Foot,
+}
+
+/// A queue and its consumer, by their indexes.
+pub(super) struct Lane {
+    pub(super) queue: usize,
+    pub(super) queue_area: Area,
+    pub(super) consumer: Option<usize>,
+    pub(super) consumer_area: Area,
+}
+
+pub(super) enum Foot {
+    /// One line on a low stage.
+    Line(Area),
+    /// A narrow stage has no card of the event and no archive.
+    Panels { card_and_archive: Option<(Area, Area)>, dead: Area, receipt: Area },
+}
+
+/// The part of an area between two fractions of its width.
+fn columns(area: Area, from: f64, to: f64) -> Area {
+    Area { left: (area.left + area.width * from).round(), width: (area.width * (to - from)).round(), ..area }
+}
+
+/// Whether a consumer sends events of its own to the bus.
+pub(super) fn publishes(frame: &Frame<'_>, consumer: usize) -> bool {
+    let own = &frame.design.consumers[consumer];
+    own.publishes.is_some() || own.job.step().is_some() || own.job == Job::Orchestrate
+}
+
+impl Layout {
+    pub(super) fn new(frame: &Frame<'_>) -> Layout {
+        let ViewOptions { width, height, .. } = *frame.input.options;
+        let is_wide = width >= 780.0 && height >= 300.0;
+        let stage =
+            Area::around(Area { left: 0.0, top: 0.0, width, height }.middle(), width.min(1500.0) / 2.0, height.min(820.0) / 2.0);
+        let stage = if is_wide {
+            Area { top: stage.top + 4.0, height: stage.height - 12.0, ..stage.inset(14.0) }
+        } else {
+            stage.inset(4.0)
+        };
+        let (main, foot) = Foot::below(stage, is_wide);
+        let has_return = (0..frame.design.consumers.len()).any(|consumer| publishes(frame, consumer));
+        let main = Area {
+            width: main.width
+                - if !has_return {
+                    0.0
+                } else if is_wide {
+                    24.0
+                } else {
+                    9.0
+                },
+            ..main
+        };
+        let (top, body) = main.split_top(if is_wide { 28.0 } else { (main.height * 0.2).clamp(40.0, 64.0) + 20.0 });
+        let (database, relay, [bus, queues, consumers]) = if is_wide {
+            let (service, relay) = (columns(body, 0.0, 0.165), (body.height * 0.2).clamp(44.0, 76.0));
+            let parts = [(0.22, 0.48), (0.525, 0.725), (0.77, 1.0)].map(|(from, to)| columns(body, from, to));
+            (service.split_top(body.height - relay - 32.0).0, service.split_top(body.height - relay).1, parts)
+        } else {
+            let service = top.split_top(top.height - 20.0).0;
+            let parts = [(0.0, 0.29), (0.335, 0.585), (0.63, 1.0)].map(|(from, to)| columns(body, from, to));
+            (columns(service, 0.0, 0.52), columns(service, 0.61, 1.0), parts)
+        };
+        // The bus has a line for its name or status, beside which events return to it.
+        let (head, indent, margin) = if is_wide { (14.0, 24.0, 9.0) } else { (18.0, 11.0, 3.0) };
+        let rows = Area { top: body.top + head, height: body.height - head - margin / 3.0, ..body };
+        let rules = place(rows, frame.design.rules.len(), |rule| {
+            frame.trails.iter().filter(|own| own.rules >> rule & 1 == 1).count().min(1)
+        });
+        let lane = |(queue, row): (usize, Area)| Lane {
+            queue,
+            queue_area: Area { left: queues.left, width: queues.width, ..row },
+            consumer: frame.design.consumers.iter().position(|own| own.queue == queue),
+            consumer_area: Area { left: consumers.left, width: consumers.width, ..row },
+        };
+        let heading = |below: Area| Area { left: below.left, width: below.width + 30.0, height: 24.0, ..top };
+        Layout {
+            is_wide,
+            headings: is_wide.then(|| [database, bus, queues, Area { width: consumers.width - 30.0, ..consumers }].map(heading)),
+            database,
+            relay,
+            bus,
+            rules: rules
+                .into_iter()
+                .map(|(rule, row)| (rule, Area { left: bus.left + indent, width: bus.width - indent - margin, ..row }))
+                .collect(),
+            lanes: place(rows, frame.design.queues.len(), |queue| weight(frame, queue)).into_iter().map(lane).collect(),
+            return_x: stage.right() - if is_wide { 6.0 } else { 1.0 },
+            foot,
+        }
+    }
+
+    pub(super) fn lane(&self, queue: usize) -> Option<&Lane> {
+        self.lanes.iter().find(|lane| lane.queue == queue)
+    }
+}
+
+impl Foot {
+    /// The rest of the stage, and the foot below it.
+    fn below(stage: Area, is_wide: bool) -> (Area, Foot) {
+        let has_panels = stage.height >= if is_wide { 350.0 } else { 400.0 };
+        let (height, gap) =
+            if has_panels { ((stage.height * 0.25).clamp(108.0, 170.0), (stage.height * 0.045).min(28.0)) } else { (19.0, 3.0) };
+        let (main, area) = (stage.split_top(stage.height - height - gap).0, stage.split_top(stage.height - height).1);
+        let part = |from, to| columns(area, from, to);
+        let foot = match (has_panels, is_wide) {
+            (false, _) => Foot::Line(area),
+            (true, false) => Foot::Panels { card_and_archive: None, dead: part(0.0, 0.42), receipt: part(0.44, 1.0) },
+            (true, true) => {
+                let card_and_archive = Some((part(0.0, 0.225), part(0.238, 0.432)));
+                Foot::Panels { card_and_archive, dead: part(0.445, 0.682), receipt: part(0.695, 1.0) }
+            }
+        };
+        (main, foot)
+    }
+}
+
+/// The claim of a queue and its consumer to a place.
+fn weight(frame: &Frame<'_>, queue: usize) -> usize {
+    let nodes = || std::iter::once(frame.design.queue_node(queue)).chain(frame.design.reader_of(queue));
+    let selected = frame.input.options.selected.as_deref().and_then(Selectable::parse);
+    let claims = [
+        nodes().any(|node| selected == Some(Selectable::Node(node))),
+        nodes().any(|node| frame.order.is_some_and(|order| frame.blames(order, node))),
+        frame.dead.iter().any(|letter| letter.queue == queue && frame.follows(letter.event.order)),
+        is_on_path(frame, queue),
+        nodes().any(|node| frame.is_down(node)),
+    ];
+    claims.into_iter().fold(0, |weight, has_claim| 2 * weight + usize::from(has_claim))
+}
+
+/// Whether a rule has sent an event of the followed order to this queue.
+fn is_on_path(frame: &Frame<'_>, queue: usize) -> bool {
+    let rules = frame.trails.iter().fold(0, |rules, trail| rules | trail.rules);
+    frame.design.targets.iter().any(|target| target.queue == queue && rules >> target.rule & 1 == 1)
+}
+
+/// Rows for as many of `count` items as fit, the weightiest ones, in their own order.
+fn place(area: Area, count: usize, weight: impl Fn(usize) -> usize) -> Vec<(usize, Area)> {
+    let mut items: Vec<usize> = (0..count).collect();
+    let room = (area.height / PITCH_MIN) as usize;
+    if count > room {
+        let weights: Vec<usize> = (0..count).map(weight).collect();
+        sorted::sort_by_key(&mut items, |item| (usize::MAX - weights[*item], *item));
+        items.truncate(room);
+        sorted::sort_by_key(&mut items, |item| *item);
+    }
+    let pitch = area.height / items.len().max(1) as f64;
+    let height = (pitch - ((pitch - 40.0) * 0.25).clamp(2.5, 24.0)).min(112.0);
+    let row = |n: usize| Area { top: area.top + pitch * (n as f64 + 0.5) - height / 2.0, height, ..area };
+    items.into_iter().enumerate().map(|(n, item)| (item, row(n))).collect()
+}

@@ -1,0 +1,53 @@
+//! The Flow view: the order service, the bus with its rules, the queues and their consumers, with one order followed through them.
+
+mod bus;
+mod foot;
+mod lanes;
+mod layout;
+mod panel;
+mod receipt;
+mod service;
+mod wires;
+
+use self::layout::Layout;
+use super::canvas::{Canvas, Tone};
+use super::frame::Frame;
+use super::outcome;
+use crate::drawing::scene::{Anchor, Scene};
+use crate::systems::{Axis, View, ViewInput};
+
+/// The view.
+pub(crate) const VIEW: View = View { id: "flow", axis: Axis::None, draw };
+
+fn draw(input: &ViewInput<'_>) -> Scene {
+    let Some(frame) = &Frame::new(input) else { return Scene::new(input.options.width, input.options.height, "") };
+    let (mut canvas, layout) = (Canvas::new(frame), Layout::new(frame));
+    draw_headings(&mut canvas, &layout);
+    service::draw(&mut canvas, &layout);
+    bus::draw(&mut canvas, &layout);
+    lanes::draw(&mut canvas, &layout);
+    foot::draw(&mut canvas, &layout);
+    wires::draw(&mut canvas, &layout);
+    let summary = frame.order.map_or_else(|| frame.word("no-order"), |order| outcome::describe(frame, order));
+    canvas.finish(summary, |order| outcome::describe(frame, order))
+}
+
+fn draw_headings(canvas: &mut Canvas<'_>, layout: &Layout) {
+    let (frame, Some(areas)) = (canvas.frame, layout.headings) else { return };
+    let more = |hidden: usize| if hidden > 0 { frame.counted("more", hidden) } else { String::new() };
+    let rules = match frame.design.rules.len() {
+        all if all == layout.rules.len() => frame.counted("rules", all),
+        all => frame.text("rules-of", &[("n", &layout.rules.len().to_string()), ("all", &all.to_string())]),
+    };
+    let consumers = layout.lanes.iter().filter(|lane| lane.consumer.is_some()).count();
+    let headings = [
+        ("heading.service", String::new()),
+        ("heading.bus", rules),
+        ("heading.queues", more(frame.design.queues.len() - layout.lanes.len())),
+        ("heading.consumers", more(frame.design.consumers.len() - consumers)),
+    ];
+    for (area, (name, remark)) in areas.into_iter().zip(headings) {
+        let rest = canvas.write(area, Anchor::Start, &Tone::Strong.of(frame.word(name)).sized(16.0));
+        canvas.write(rest, Anchor::Start, &Tone::Quiet.of(remark).sized(13.0));
+    }
+}

@@ -1,0 +1,112 @@
+//! The followed order's ledger: its deliveries and effects at each consumer, or the steps of its saga.
+
+use super::lanes::balance;
+use crate::base::sorted;
+use crate::drawing::geometry::Area;
+use crate::drawing::lanes::rounded;
+use crate::drawing::scene::{Anchor, Role, Shape};
+use crate::systems::bus::core::config::BUS;
+use crate::systems::bus::core::jobs::Job;
+use crate::systems::bus::views::canvas::{Canvas, LINE, Phrase, Tone, padded};
+use crate::systems::bus::views::frame::{Frame, joined};
+use crate::systems::bus::views::outcome::{self, Outcome};
+
+const ROW_MIN: f64 = 18.0;
+
+struct Row {
+    name: String,
+    history: String,
+    effect: Phrase,
+}
+
+pub(super) fn draw(canvas: &mut Canvas<'_>, area: Area) {
+    let (frame, is_saga) = (canvas.frame, canvas.frame.design.has_saga());
+    let (rows, balances) = (rows(frame), if is_saga { balances(frame) } else { Phrase::default() });
+    let is_violated = rows.iter().any(|row| row.effect.tone == Tone::Violated) || balances.tone == Tone::Violated;
+    let tone = if is_violated { Tone::Violated } else { Tone::Followed };
+    canvas.sheet.push(rounded(area, 8.0).filled(tone.color()).faded(0.08));
+    canvas.sheet.push(rounded(area, 8.0).outlined(tone.color(), 2.0));
+    let (head, rest) = padded(area).split_top(if area.height > 125.0 { 31.0 } else { 25.0 });
+    let Some(order) = frame.order else {
+        canvas.write(head, Anchor::Start, &Tone::Quiet.of(frame.word("no-order")).sized(13.0));
+        return;
+    };
+    canvas.sheet.describe(area, || "ledger".to_owned(), || joined([outcome::describe(frame, order), balances.text.clone()], " "));
+    let rest = Area { height: rest.height - 4.0, ..rest };
+    let (small, table) = if is_saga {
+        let (table, foot) = rest.split_top(rest.height - LINE - 2.0);
+        (foot, table)
+    } else {
+        rest.split_top(LINE + 1.0)
+    };
+    let shown = &rows[..rows.len().min((table.height / ROW_MIN) as usize)];
+    let aside = match frame.design.consumers.iter().position(|own| own.job == Job::Orchestrate) {
+        Some(saga) if shown.len() == rows.len() => Outcome::new(frame, &frame.trails, saga).phrase(),
+        _ if shown.len() < rows.len() => Tone::Quiet.of(frame.counted("more", rows.len() - shown.len())),
+        _ => Phrase::default(),
+    };
+    canvas.write_ends(head, &tone.of(frame.counted(if is_saga { "saga-of" } else { "ledger-of" }, order)).sized(14.0), &aside);
+    let height = (table.height / shown.len().max(1) as f64).min(32.0);
+    let size = (height * 0.72).min(19.0).floor();
+    let widest = |width: &dyn Fn(&Row) -> f64| shown.iter().map(width).fold(0.0, f64::max) + 8.0;
+    let effects = widest(&|row| row.effect.sized(size).width()).clamp(table.width * 0.27, table.width * 0.42);
+    let histories = widest(&|row| Tone::Plain.of(&row.history).sized(14.0).width()).clamp(table.width * 0.27, table.width * 0.36);
+    let cells = |row: Area| {
+        let (left, effect) = row.split_left(row.width - effects);
+        let (name, history) = left.split_left(left.width - histories);
+        [name, history, effect]
+    };
+    if is_saga {
+        canvas.write(small, Anchor::Start, &balances);
+    } else {
+        canvas.write(cells(small)[1], Anchor::Middle, &Tone::Quiet.of(frame.word("column.delivered")));
+        canvas.write(cells(small)[2], Anchor::Middle, &Tone::Quiet.of(frame.word("column.effect")));
+    }
+    for (n, row) in shown.iter().enumerate() {
+        let place = Area { top: table.top + height * n as f64, height, ..table };
+        canvas.sheet.push(Shape::line(place.corner(), place.corner().by(place.width, 0.0)).outlined(Role::Line, 1.0).faded(0.4));
+        let ([name, history, effect], is_idle) = (cells(place.inset(0.2)), row.effect.tone == Tone::Quiet);
+        let plain = if is_idle { Tone::Quiet } else { Tone::Plain };
+        canvas.write(name, Anchor::Start, &plain.of(&row.name).sized(14.0));
+        canvas.write(history, Anchor::Middle, &plain.of(&row.history).sized(14.0));
+        canvas.write(effect, Anchor::Middle, &row.effect.sized(if is_idle { 14.0 } else { size }));
+    }
+}
+
+/// The rows, the most telling ones first. The database and the bus have one when a consumer may disagree with them.
+fn rows(frame: &Frame<'_>) -> Vec<Row> {
+    let (design, trails, mut rows) = (frame.design, &frame.trails, Vec::new());
+    let (saved, is_lost) = (outcome::in_database(frame, trails), outcome::is_lost(frame, trails));
+    let version =
+        outcome::changes(trails).filter(|trail| trail.saved.is_some()).map(|trail| trail.event.version).max().unwrap_or(0);
+    if is_lost || version > 1 || !frame.has_outbox() {
+        let history = if version > 1 { format!("v{version}") } else { String::new() };
+        rows.push(Row { name: frame.word("database"), history, effect: saved });
+    }
+    if is_lost {
+        rows.push(Row { name: frame.name(BUS), history: "0".to_owned(), effect: Tone::Violated.of(frame.word("event-lost")) });
+    }
+    let consumers = (0..design.consumers.len()).filter(|consumer| design.consumers[*consumer].job != Job::Orchestrate);
+    let mut outcomes: Vec<(usize, Outcome)> =
+        consumers.map(|consumer| (consumer, Outcome::new(frame, trails, consumer))).collect();
+    if rows.len() + outcomes.len() > 3 {
+        sorted::sort_by_key(&mut outcomes, |(at, own)| {
+            (own.tone != Tone::Violated, own.tone != Tone::Strong, !own.is_routed, *at)
+        });
+    }
+    rows.extend(outcomes.into_iter().map(|(consumer, own)| {
+        let name = frame.name(design.consumer_node(consumer));
+        match own.effect.as_str() {
+            "0" if design.has_saga() => Row { name, history: String::new(), effect: own.tone.of(frame.word("step.none")) },
+            _ => Row { name, history: own.history, effect: own.tone.of(own.effect) },
+        }
+    }));
+    rows
+}
+
+/// The stock and the money of all sagas.
+pub(super) fn balances(frame: &Frame<'_>) -> Phrase {
+    let books = [Job::Stock, Job::Payment].into_iter().filter_map(|job| frame.consumer(frame.design.node_with(job)?));
+    let text = frame.text("balances", &[("balances", &joined(books.map(|core| balance(frame, core)), ", "))]);
+    if frame.violates("books-balance") { Tone::Violated } else { Tone::Plain }.of(text)
+}

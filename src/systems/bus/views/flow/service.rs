@@ -1,0 +1,177 @@
+//! The order service: its database with the orders and the outbox, and the relay. Without an outbox, its memory replaces the relay.
+
+use super::layout::Layout;
+use super::panel::Panel;
+use crate::base::sorted;
+use crate::drawing::geometry::Area;
+use crate::drawing::scene::{Anchor, Role as Color};
+use crate::systems::bus::checks::ledger::Trail;
+use crate::systems::bus::core::config::{ORDERS, RELAY};
+use crate::systems::bus::core::event::BusinessEvent;
+use crate::systems::bus::core::node::Role;
+use crate::systems::bus::views::canvas::{Canvas, Chip, LINE, Phrase, Tone, padded, spread};
+use crate::systems::bus::views::frame::Frame;
+use crate::systems::bus::views::outcome::{self, changes};
+use std::collections::vec_deque;
+
+/// The most rows of a table, and the most chips of the relay.
+const ROWS_MAX: usize = 5;
+/// The distance from the followed order's number within which its neighbors are looked for.
+const NEAR: u32 = 40;
+
+/// A row of the database.
+type Row = (Chip, String);
+
+pub(super) fn draw(canvas: &mut Canvas<'_>, layout: &Layout) {
+    let frame = canvas.frame;
+    let summary = summary(frame);
+    canvas.node(layout.database, ORDERS, Color::Raised, Tone::Plain, || summary.text());
+    if layout.is_wide {
+        draw_database(canvas, layout.database);
+    } else {
+        summary.draw(canvas, layout.database);
+    }
+    let (node, panel) = if frame.has_outbox() { (RELAY, relay(frame)) } else { (ORDERS, memory(frame)) };
+    let is_passed = outcome::times_published(&frame.trails) > 0 || panel.chips.iter().any(|chip| chip.is_followed);
+    let tone = if outcome::is_lost(frame, &frame.trails) {
+        Tone::Violated
+    } else if is_passed {
+        Tone::Followed
+    } else {
+        Tone::Plain
+    };
+    canvas.node(layout.relay, node, Color::Paper, tone, || panel.text());
+    panel.draw(canvas, layout.relay);
+}
+
+/// The followed order's state in the database, for a narrow stage and for screen readers.
+fn summary(frame: &Frame<'_>) -> Panel {
+    let state = Tone::Strong.of(frame.state(ORDERS).unwrap_or_default());
+    let Some(order) = frame.order else { return Panel { title: frame.name(ORDERS), verdict: state, ..Panel::default() } };
+    let saved = outcome::in_database(frame, &frame.trails);
+    let row = changes(&frame.trails).next_back().filter(|trail| frame.has_outbox() && trail.saved.is_some());
+    let outbox = row.map(|trail| format!("{}: {}", frame.word("outbox"), outbox_row(frame, trail).1));
+    Panel {
+        title: frame.name(ORDERS),
+        verdict: saved.tone.of(format!("{order} {}", saved.text)),
+        note: if state.text.is_empty() { Tone::Plain.of(outbox.unwrap_or_default()) } else { state },
+        ..Panel::default()
+    }
+}
+
+fn draw_database(canvas: &mut Canvas<'_>, area: Area) {
+    let (frame, inner) = (canvas.frame, padded(area));
+    let (tables, row_height) = (1 + usize::from(frame.has_outbox()), if area.height > 220.0 { 25.0 } else { 20.0 });
+    let count = ((area.height - 32.0 - tables as f64 * (LINE + 4.0)) / tables as f64 / (row_height + 3.0))
+        .clamp(1.0, ROWS_MAX as f64) as usize;
+    let table_height = LINE + 1.0 + count as f64 * (row_height + 3.0);
+    let parts = spread(inner, &[20.0, table_height, table_height][..=tables]);
+    let state = Tone::Strong.of(frame.state(ORDERS).unwrap_or_default());
+    canvas.write_ends(parts[0], &Tone::Strong.of(frame.word("database")).sized(14.0), &state);
+    let orders = neighbors(frame, count);
+    let unsent = unsent(frame).len();
+    let unsent = Tone::Plain.of(if unsent > 0 { frame.counted("unsent", unsent) } else { String::new() });
+    let contents = [
+        ("table.orders", Phrase::default(), orders.iter().map(|order| order_row(frame, *order)).collect()),
+        ("outbox", unsent, outbox_rows(frame, &orders, count)),
+    ];
+    for (part, (name, remark, rows)) in parts[1..].iter().zip(contents) {
+        canvas.write_ends(part.split_top(LINE).0, &Tone::Quiet.of(frame.word(name)), &remark);
+        for (n, row) in rows.iter().enumerate() {
+            draw_row(
+                canvas,
+                Area { top: part.top + LINE + 2.0 + n as f64 * (row_height + 3.0), height: row_height, ..*part },
+                row,
+            );
+        }
+    }
+}
+
+fn draw_row(canvas: &mut Canvas<'_>, area: Area, (chip, text): &Row) {
+    let color = canvas.chip_body(area, chip);
+    let rest = canvas.write_in(padded(area), Anchor::Start, &Tone::Strong.of(&chip.text).sized(13.0), color);
+    canvas.write_in(rest, Anchor::End, &Tone::Plain.of(text).sized(13.0), color);
+    canvas.selects(area, chip.order);
+}
+
+/// The followed order and the saved ones nearest to it, in ascending order.
+fn neighbors(frame: &Frame<'_>, count: usize) -> Vec<u32> {
+    let Some(order) = frame.order else { return Vec::new() };
+    let is_saved = |order: &u32| frame.ledger.trails_of(*order).next().is_some_and(|trail| trail.saved.is_some());
+    let near = (1..NEAR).flat_map(|distance| [order.checked_add(distance), order.checked_sub(distance)]).flatten();
+    let mut orders: Vec<u32> = std::iter::once(order).chain(near.filter(is_saved)).take(count).collect();
+    sorted::sort_by_key(&mut orders, |order| *order);
+    orders
+}
+
+fn order_row(frame: &Frame<'_>, order: u32) -> Row {
+    let trails = frame.trails_of(order);
+    let (state, saved) = (outcome::in_database(frame, &trails), changes(&trails).rfind(|trail| trail.saved.is_some()));
+    let chip = saved.map_or_else(|| Chip::of_order(frame, order).open(true), |trail| Chip::of(frame, &trail.event));
+    let is_violated = state.tone == Tone::Violated;
+    let total = saved
+        .filter(|trail| trail.event.version == 1 && !is_violated)
+        .map(|trail| frame.counted("dollars", trail.event.basket.total));
+    (Chip { is_violated, ..chip }, total.unwrap_or(state.text))
+}
+
+/// The events that the service still has to publish, oldest first.
+fn unsent<'a>(frame: &Frame<'a>) -> vec_deque::Iter<'a, BusinessEvent> {
+    if let Role::Orders(orders) = frame.role(ORDERS) { orders.outbox.rows.iter() } else { Default::default() }
+}
+
+/// The rows of the followed order, then the oldest unsent ones, then those of these orders.
+fn outbox_rows(frame: &Frame<'_>, orders: &[u32], count: usize) -> Vec<Row> {
+    let unsent = unsent(frame).take(count).filter_map(|event| frame.ledger.trail(event.id));
+    let others = orders.iter().rev().flat_map(|order| frame.ledger.trails_of(*order).next());
+    let mut trails: Vec<&Trail> = Vec::new();
+    for trail in changes(&frame.trails).rev().chain(unsent).chain(others) {
+        if trails.len() < count && trail.saved.is_some() && trails.iter().all(|own| own.event.id != trail.event.id) {
+            trails.push(trail);
+        }
+    }
+    sorted::sort_by_key(&mut trails, |trail| trail.event.id.serial);
+    trails.into_iter().map(|trail| outbox_row(frame, trail)).collect()
+}
+
+fn outbox_row(frame: &Frame<'_>, trail: &Trail) -> Row {
+    let chip = Chip { is_violated: frame.checks.publications.is_lost(trail), ..Chip::of(frame, &trail.event) };
+    (chip.open(trail.in_outbox), frame.word(if trail.in_outbox { "row.unsent" } else { "row.sent" }))
+}
+
+/// The fate of the followed order's event on its way to the bus.
+fn publication(frame: &Frame<'_>) -> Phrase {
+    let order = frame.order.unwrap_or(0).to_string();
+    match outcome::times_published(&frame.trails) {
+        _ if outcome::is_lost(frame, &frame.trails) => Tone::Violated.of(frame.counted("lost-event", order)),
+        0 => Phrase::default(),
+        copies => Tone::Plain.of(frame.text("has-published", &[("n", &order), ("times", &frame.times(copies))])),
+    }
+}
+
+fn relay(frame: &Frame<'_>) -> Panel {
+    let held = match frame.role(RELAY) {
+        Role::Relay(relay) if !frame.is_down(RELAY) => relay.waiting.iter().chain(&relay.published).take(2 * ROWS_MAX).collect(),
+        _ => Vec::new(),
+    };
+    Panel {
+        title: frame.name(RELAY),
+        verdict: Tone::Strong.of(frame.state(RELAY).unwrap_or_default()),
+        chips: held.into_iter().rev().map(|event| Chip::of(frame, event)).collect(),
+        is_note_urgent: outcome::is_lost(frame, &frame.trails),
+        note: publication(frame),
+        ..Panel::default()
+    }
+}
+
+/// The events that exist only in the service's memory.
+fn memory(frame: &Frame<'_>) -> Panel {
+    let held = unsent(frame).take(if frame.is_down(ORDERS) { 0 } else { ROWS_MAX });
+    let lost = changes(&frame.trails).filter(|trail| frame.checks.publications.is_lost(trail));
+    let lost = lost.map(|trail| Chip { is_violated: true, ..Chip::of(frame, &trail.event) });
+    let chips: Vec<Chip> = held.map(|event| Chip::of(frame, event)).chain(lost).map(|chip| chip.open(true)).collect();
+    let is_waiting =
+        chips.iter().any(|chip| chip.is_followed && !chip.is_violated) && outcome::times_published(&frame.trails) == 0;
+    let note = if is_waiting { Tone::Followed.of(frame.word("only-in-memory")) } else { publication(frame) };
+    Panel { title: frame.word("memory"), chips, note, is_note_urgent: true, ..Panel::default() }
+}

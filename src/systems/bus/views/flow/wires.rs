@@ -1,0 +1,303 @@
+//! The arrows between the parts, and the messages that travel along them.
+
+use super::bus::has_matched;
+use super::layout::{Foot, Lane, Layout, publishes};
+use crate::base::NodeId;
+use crate::contract::inspect::MessageView;
+use crate::drawing::geometry::{Area, Point};
+use crate::drawing::lanes::{Head, rounded};
+use crate::drawing::scene::{Anchor, Dash, Role, Shape};
+use crate::drawing::selectable::Selectable;
+use crate::node::Class;
+use crate::systems::bus::core::config::{BUS, ORDERS, RELAY};
+use crate::systems::bus::core::message::{Message, Purchase};
+use crate::systems::bus::design::Part;
+use crate::systems::bus::views::canvas::{Canvas, Chip, HUE, Tone};
+use crate::systems::bus::views::frame::Frame;
+use crate::systems::bus::views::outcome::{self, changes};
+use crate::words;
+
+/// The most messages that are drawn.
+const MESSAGES_MAX: usize = 60;
+
+/// The corners of an arrow, in the direction in which events travel.
+type Path = Vec<Point>;
+
+fn left(area: Area) -> Point {
+    Point::new(area.left, area.middle().y)
+}
+
+fn right(area: Area) -> Point {
+    Point::new(area.right(), area.middle().y)
+}
+
+/// The point at a part of a path's length.
+fn along(path: &[Point], part: f64) -> Point {
+    let mut rest = part * path.windows(2).map(|ends| ends[0].distance(ends[1])).sum::<f64>();
+    for ends in path.windows(2) {
+        let length = ends[0].distance(ends[1]);
+        if rest < length {
+            return ends[0].towards(ends[1], rest / length);
+        }
+        rest -= length;
+    }
+    path.last().copied().unwrap_or_default()
+}
+
+impl Layout {
+    /// The x of the line inside the bus from which the rules branch off.
+    fn trunk_x(&self) -> f64 {
+        self.bus.left + if self.is_wide { 11.0 } else { 5.0 }
+    }
+
+    /// The point at which the order service's events reach that line.
+    fn entrance(&self) -> Point {
+        Point::new(
+            self.trunk_x(),
+            if self.is_wide {
+                self.rules.get(self.rules.len() / 2).map_or(self.bus, |(_, area)| *area).middle().y
+            } else {
+                self.bus.top
+            },
+        )
+    }
+
+    fn to_database(&self) -> Path {
+        let end = Point::new(self.database.right(), self.database.top + if self.is_wide { 18.0 } else { 6.0 });
+        vec![end.by(if self.is_wide { self.bus.left - end.x - 14.0 } else { 24.0 }, 0.0), end]
+    }
+
+    fn to_relay(&self) -> Path {
+        let x = self.relay.middle().x;
+        if self.is_wide {
+            vec![Point::new(x, self.database.bottom()), Point::new(x, self.relay.top)]
+        } else {
+            vec![right(self.database), left(self.relay)]
+        }
+    }
+
+    fn to_bus(&self) -> Path {
+        let end = self.entrance();
+        if self.is_wide {
+            let (start, x) = (right(self.relay), (self.relay.right() + self.bus.left) / 2.0);
+            return vec![start, Point::new(x, start.y), Point::new(x, end.y), Point::new(self.bus.left, end.y)];
+        }
+        let (start, y) = (Point::new(self.relay.middle().x, self.relay.bottom()), self.relay.bottom() + 10.0);
+        vec![start, Point::new(start.x, y), Point::new(end.x, y), end]
+    }
+
+    /// From a rule, or from the bus's edge if the rule is out of view.
+    fn to_queue(&self, rule: Option<usize>, lane: &Lane) -> Path {
+        let end = left(lane.queue_area);
+        match self.rules.iter().find(|(own, _)| Some(*own) == rule).map(|(_, area)| right(*area)) {
+            Some(start) if (start.y - end.y).abs() > 0.5 => {
+                vec![start, Point::new(self.bus.right() + 2.0, start.y), end.by(-11.0, 0.0), end]
+            }
+            start => vec![start.unwrap_or(Point::new(self.bus.right(), end.y)), end],
+        }
+    }
+
+    fn back_to_bus(&self, lane: &Lane) -> Path {
+        let (start, y) = (right(lane.consumer_area), self.bus.top + 8.0);
+        vec![start, Point::new(self.return_x, start.y), Point::new(self.return_x, y), Point::new(self.bus.right(), y)]
+    }
+}
+
+fn to_consumer(lane: &Lane) -> Path {
+    vec![right(lane.queue_area), left(lane.consumer_area)]
+}
+
+/// An arrow with its color, and the nodes at its ends.
+struct Wire {
+    path: Path,
+    color: Role,
+    link: Option<(NodeId, NodeId)>,
+    has_head: bool,
+}
+
+pub(super) fn draw(canvas: &mut Canvas<'_>, layout: &Layout) {
+    let wires = wires(canvas.frame, layout);
+    for color in [Role::Line, HUE, Role::Violated] {
+        wires.iter().filter(|wire| wire.color == color).for_each(|wire| draw_wire(canvas, layout, wire));
+    }
+    draw_pills(canvas, layout);
+    draw_messages(canvas, layout);
+}
+
+fn wires(frame: &Frame<'_>, layout: &Layout) -> Vec<Wire> {
+    let (design, trails) = (frame.design, &frame.trails);
+    let wire = |path, is_lit, link| Wire { path, color: if is_lit { HUE } else { Role::Line }, link, has_head: true };
+    let (publisher, is_published) = (if frame.has_outbox() { RELAY } else { ORDERS }, outcome::times_published(trails) > 0);
+    let mut wires = vec![
+        wire(layout.to_relay(), changes(trails).next().is_some(), Some((ORDERS, publisher))),
+        Wire { has_head: false, ..wire(layout.to_bus(), is_published, Some((publisher, BUS))) },
+    ];
+    for (rule, area) in &layout.rules {
+        let (entrance, end) = (layout.entrance(), left(*area));
+        let path = vec![
+            Point::new(layout.bus.left.max(if layout.is_wide { 0.0 } else { entrance.x }), entrance.y),
+            entrance,
+            Point::new(entrance.x, end.y),
+            end,
+        ];
+        wires.push(Wire { has_head: false, ..wire(path, has_matched(frame, *rule), None) });
+    }
+    for lane in &layout.lanes {
+        let queue = design.queue_node(lane.queue);
+        for target in design.targets.iter().filter(|target| target.queue == lane.queue) {
+            wires.push(wire(layout.to_queue(Some(target.rule), lane), has_matched(frame, target.rule), Some((BUS, queue))));
+        }
+        let Some((consumer, node)) = lane.consumer.map(|consumer| (consumer, design.consumer_node(consumer))) else { continue };
+        wires.push(wire(to_consumer(lane), trails.iter().any(|trail| trail.at(node).delivered > 0), Some((queue, node))));
+        if publishes(frame, consumer) {
+            let has_published = trails.iter().any(|trail| trail.event.id.source == node && trail.published > 0);
+            let back = wire(layout.back_to_bus(lane), has_published, Some((node, BUS)));
+            wires.push(if has_published && frame.violates("no-rule-loop") {
+                Wire { color: Role::Violated, ..back }
+            } else {
+                back
+            });
+        }
+    }
+    let Foot::Panels { card_and_archive, dead, .. } = layout.foot else { return wires };
+    let down = |x: f64| vec![Point::new(x, layout.bus.bottom()), Point::new(x, dead.top)];
+    wires.extend(card_and_archive.map(|(_, archive)| wire(down(archive.middle().x), is_published, None)));
+    let letters = |queue: Option<usize>| frame.dead.iter().filter(move |letter| letter.receives.map(|_| letter.queue) == queue);
+    let from_queues = layout.lanes.iter().map(|lane| {
+        let start = Point::new(lane.queue_area.left, lane.queue_area.bottom() - 9.0);
+        let x = (layout.bus.right() + start.x) / 2.0 - 3.0;
+        (Some(lane.queue), vec![start, Point::new(x, start.y), Point::new(x, dead.top)])
+    });
+    for (queue, path) in from_queues.chain([(None, down(dead.left + 12.0))]).filter(|(queue, _)| letters(*queue).next().is_some())
+    {
+        wires.push(wire(path, letters(queue).any(|letter| frame.follows(letter.event.order)), None));
+    }
+    wires
+}
+
+fn draw_wire(canvas: &mut Canvas<'_>, layout: &Layout, Wire { path, color, link, has_head }: &Wire) {
+    let is_cut = link.is_some_and(|(a, b)| a != b && canvas.frame.is_cut(a, b));
+    let width = if *color == Role::Line {
+        1.25
+    } else if layout.is_wide {
+        3.0
+    } else {
+        2.0
+    };
+    let (mut line, last) = (path.clone(), path.len() - 1);
+    if *has_head {
+        let length = (5.0 + 3.0 * f64::min(width, 2.2)).min(path[last].distance(path[last - 1]));
+        line[last] = path[last].along(path[last].direction(path[last - 1]), length);
+        canvas.sheet.arrow(line[last], path[last], *color, width.min(2.2), Head::Filled);
+    }
+    canvas.sheet.push(Shape::polyline(line).stroked(
+        *color,
+        if is_cut { 1.25 } else { width },
+        if is_cut { Dash::Dashed } else { Dash::Solid },
+    ));
+    if is_cut {
+        let at = if path.len() > 3 { path[1].towards(path[2], 0.2) } else { along(path, 0.45) };
+        canvas.sheet.cross(at, if layout.is_wide { 7.0 } else { 5.0 });
+    }
+}
+
+/// Says on the arrows into the bus that an event was published again, was lost, or is in a loop.
+fn draw_pills(canvas: &mut Canvas<'_>, layout: &Layout) {
+    let (frame, path) = (canvas.frame, layout.to_bus());
+    let at = if layout.is_wide { path[1].towards(path[2], 0.55) } else { path[1].towards(path[2], 0.5) };
+    match outcome::times_published(&frame.trails) {
+        _ if outcome::is_lost(frame, &frame.trails) => draw_pill(canvas, at, &frame.word("lost"), Role::Violated),
+        copies @ 2.. if layout.is_wide => draw_pill(canvas, at, &format!("{copies} ×"), HUE),
+        copies @ 2.. => draw_pill(canvas, at, &frame.repeated("published", copies), HUE),
+        _ => {}
+    }
+    if frame.violates("no-rule-loop") {
+        let at = Point::new((layout.bus.right() + layout.return_x) / 2.0, layout.bus.top + 7.0);
+        draw_pill(canvas, at, &frame.counted("loop", frame.trails.len()), Role::Violated);
+    }
+}
+
+fn draw_pill(canvas: &mut Canvas<'_>, at: Point, text: &str, color: Role) {
+    let phrase = Tone::Strong.of(text);
+    let area = Area::around(at, phrase.width() / 2.0 + 7.0, 9.0);
+    if canvas.sheet.is_free(area.inset(2.0)) {
+        canvas.sheet.push(rounded(area, 9.0).filled(color));
+        canvas.write_in(area, Anchor::Middle, &phrase, Role::OnEpoch);
+    }
+}
+
+/// The path between two nodes, if `to` comes after `from` in the flow and both are in view.
+fn path_between(frame: &Frame<'_>, layout: &Layout, (from, to): (NodeId, NodeId), message: &Message) -> Option<Path> {
+    let lane_of = |consumer: usize| layout.lane(frame.design.consumers[consumer].queue);
+    match (frame.design.part(from), frame.design.part(to)) {
+        (Part::Client(_), Part::Orders) => Some(layout.to_database()),
+        (Part::Orders, Part::Relay) => Some(layout.to_relay()),
+        (Part::Orders | Part::Relay, Part::Bus) => Some(layout.to_bus()),
+        (Part::Bus, Part::Queue(queue)) => {
+            let first = if let Message::Deliver(all) | Message::Accepted(all) = message { all.first() } else { None };
+            Some(layout.to_queue(first.map(|own| frame.design.targets[usize::from(own.target)].rule), layout.lane(queue)?))
+        }
+        (Part::Queue(_), Part::Consumer(consumer)) => lane_of(consumer).map(to_consumer),
+        (Part::Consumer(consumer), Part::Bus) => lane_of(consumer).map(|lane| layout.back_to_bus(lane)),
+        _ => None,
+    }
+}
+
+/// Events travel as chips where there is room. Acknowledgments travel back as small marks, and long polls are left out.
+fn draw_messages(canvas: &mut Canvas<'_>, layout: &Layout) {
+    let (frame, kernel) = (canvas.frame, canvas.frame.world.kernel());
+    let payload = |id| kernel.flights().find(|(_, flight)| flight.id == id).and_then(|(slot, _)| frame.world.payload(slot));
+    for view in frame.input.run.message_sketches().iter().filter(|view| !view.faint).take(MESSAGES_MAX) {
+        let Some(message) = payload(view.id) else { continue };
+        let part = match canvas.actors.part(view) {
+            _ if view.waiting || view.due_us.is_none() => 0.6,
+            part => part * if view.lost { 0.5 } else { 1.0 },
+        };
+        let chip = chip_of(frame, message);
+        let color = if chip.as_ref().is_some_and(|chip| chip.is_followed) { HUE } else { Role::Muted };
+        if let Some(path) = path_between(frame, layout, (view.from, view.to), message) {
+            let at = along(&path, 0.12 + 0.76 * part);
+            if !chip.is_some_and(|chip| draw_chip(canvas, view, at, &chip)) {
+                canvas.actors.draw_message(&mut canvas.sheet, view, at, 5.0, color);
+            }
+        } else if let Some(path) = path_between(frame, layout, (view.to, view.from), message) {
+            let is_reply = frame.input.names.messages[usize::from(view.kind)].class == Class::Reply;
+            canvas.actors.draw_message(
+                &mut canvas.sheet,
+                view,
+                along(&path, 1.0 - part),
+                if is_reply { 5.0 } else { 4.0 },
+                color,
+            );
+        }
+    }
+}
+
+/// The followed order if the message is about it, or else its first one, with the number of further events.
+fn chip_of(frame: &Frame<'_>, message: &Message) -> Option<Chip> {
+    if let Message::Order(_, Purchase::Cancel(order)) | Message::Order(order, _) = message {
+        return Some(Chip::of_order(frame, *order));
+    }
+    let events = message.events();
+    let chip = Chip::of(frame, events.iter().min_by_key(|event| !frame.follows(event.order))?);
+    Some(if events.len() > 1 { Chip { text: format!("{}+{}", chip.text, events.len() - 1), ..chip } } else { chip })
+}
+
+/// Draws a message as a chip, unless it would cover a text or needs the marks of a lost or held message.
+fn draw_chip(canvas: &mut Canvas<'_>, view: &MessageView, at: Point, chip: &Chip) -> bool {
+    let (area, object) = (Area::around(at, chip.width(20.0) / 2.0, 10.0), Selectable::Message(view.id));
+    if !canvas.sheet.is_free(area) || view.waiting || canvas.actors.is_vanishing(view) {
+        return false;
+    }
+    canvas.plain_chip(area, chip);
+    if let Some((role, width)) = canvas.actors.highlight(|| object.id()) {
+        canvas.sheet.push(rounded(area.inset(-3.5), 8.0).outlined(role, width));
+    }
+    let input = canvas.frame.input;
+    canvas.sheet.describe(
+        area,
+        || object.id(),
+        || format!("{} ({})", words::message_label(input.options.lang, view, &input.names), chip.text),
+    );
+    true
+}

@@ -1,0 +1,61 @@
+//! The choice of the order that the views follow.
+
+use crate::base::ids::PlaceKind;
+use crate::sim::World;
+use crate::systems::bus::EventBus;
+use crate::systems::bus::checks::ledger::{Incident, IncidentKind, Ledger};
+use crate::systems::bus::core::client::request_number;
+use crate::systems::bus::core::message::{Purchase, Request};
+use std::cmp::Reverse;
+
+/// The number of latest incidents, and of latest requests, that are read.
+const LATEST: usize = 256;
+/// The number of newer orders after which a repeated or refused order is no longer followed.
+const NEWER_MAX: usize = 10;
+
+/// The start of the id that all shapes of an order share.
+const ID: &str = "item:";
+
+pub(super) fn id(order: u32) -> String {
+    format!("{ID}{order}")
+}
+
+pub(super) fn parse_id(id: &str) -> Option<u32> {
+    id.strip_prefix(ID)?.parse().ok()
+}
+
+/// The latest incidents, oldest first.
+pub(super) fn incidents(ledger: &Ledger) -> impl DoubleEndedIterator<Item = &Incident> {
+    (ledger.incidents.len().saturating_sub(LATEST)..ledger.incidents.len()).map(|at| &ledger.incidents[at])
+}
+
+/// The order that a run without a violation is about. In order of preference: one on which a consumer is failing, the later of the
+/// last dead letter and the reader's last request, a recent one with any incident, the newest.
+pub(super) fn of_story(world: &World<EventBus>, ledger: &Ledger) -> Option<u32> {
+    let dead = || incidents(ledger).filter(|incident| incident.kind == IncidentKind::DeadLettered);
+    let is_failing = |failure: &&Incident| {
+        let visits = || ledger.trails_of(failure.order).map(|trail| trail.at(failure.node));
+        failure.kind == IncidentKind::Failed
+            && visits().any(|visits| visits.failed > 0 && visits.handled == 0)
+            && dead().all(|letter| letter.order != failure.order)
+    };
+    let is_recent = |order: &u32| ledger.known.iter_from(ledger.known.len().saturating_sub(NEWER_MAX)).any(|own| own == order);
+    // Of dead letters that move together, the first is the one that has failed.
+    let dead_letter = dead().min_by_key(|letter| Reverse(letter.at_us)).map(|letter| (letter.at_us, letter.order));
+    (incidents(ledger).rev().find(is_failing).map(|failure| failure.order))
+        .or_else(|| dead_letter.max(readers_request(world)).map(|(_, order)| order))
+        .or_else(|| incidents(ledger).next_back().map(|incident| incident.order).filter(is_recent))
+        .or(ledger.known.last().copied())
+}
+
+/// The time and the order of the latest request that is an action, not part of the workload.
+fn readers_request(world: &World<EventBus>) -> Option<(u64, u32)> {
+    let (all, system) = (world.history().operations(), world.deployment());
+    let mut latest = (0..all.len()).rev().take(LATEST).map(|at| &all[at]);
+    let own = latest.find(|own| matches!(own.invoked.1.place().kind(), PlaceKind::Hand | PlaceKind::Plan))?;
+    let order = match own.request {
+        Request::Purchase(Purchase::Cancel(order)) => order,
+        _ => request_number(system.configs[0].first_order, own.op.client.0 - system.design.servers(), system.clients(), own.op.n),
+    };
+    Some((own.invoked.0, order))
+}

@@ -1,0 +1,204 @@
+//! The run at the cursor, as both views read it.
+
+use super::followed;
+use crate::base::{Chunked, NodeId};
+use crate::contract::inspect::NodeStatus;
+use crate::contract::system::CheckedWorld;
+use crate::contract::verdict::Verdict;
+use crate::sim::World;
+use crate::systems::ViewInput;
+use crate::systems::bus::EventBus;
+use crate::systems::bus::checks::Checks;
+use crate::systems::bus::checks::ledger::{Ledger, Trail};
+use crate::systems::bus::core::bus::Bus;
+use crate::systems::bus::core::config::{BUS, Config, ORDERS};
+use crate::systems::bus::core::consumer::Consumer;
+use crate::systems::bus::core::event::BusinessEvent;
+use crate::systems::bus::core::node::Role;
+use crate::systems::bus::core::queue::Queue;
+use crate::systems::bus::core::rules::Publishing;
+use crate::systems::bus::design::Design;
+use crate::words;
+
+/// The most entries of a list that a frame reads.
+pub(super) const READ_MAX: usize = 256;
+
+pub(super) struct Frame<'a> {
+    pub(super) input: &'a ViewInput<'a>,
+    pub(super) world: &'a World<EventBus>,
+    pub(super) design: &'a Design,
+    pub(super) checks: &'a Checks,
+    pub(super) ledger: &'a Ledger,
+    violations: Vec<Verdict>,
+    /// The number of the followed order; `None` before the first one.
+    pub(super) order: Option<u32>,
+    /// The events of the followed order, oldest first.
+    pub(super) trails: Vec<&'a Trail>,
+    /// The dead letters that are read, oldest first for each queue and then for the bus.
+    pub(super) dead: Vec<DeadLetter<'a>>,
+}
+
+pub(super) struct DeadLetter<'a> {
+    pub(super) event: &'a BusinessEvent,
+    pub(super) queue: usize,
+    /// The receive count; `None` if the bus could not deliver the event to the queue.
+    pub(super) receives: Option<u32>,
+}
+
+/// The last entries of a list, oldest first.
+pub(super) fn latest<T: Clone>(list: &Chunked<T>, most: usize) -> impl Iterator<Item = &T> {
+    list.iter_from(list.len().saturating_sub(most))
+}
+
+/// The order that a violation is about.
+fn order_of(verdict: &Verdict) -> Option<u32> {
+    let at = verdict.note.kind.args.iter().position(|(name, _)| *name == "order")?;
+    u32::try_from(verdict.note.args[at]).ok()
+}
+
+impl<'a> Frame<'a> {
+    pub(super) fn new(input: &'a ViewInput<'a>) -> Option<Frame<'a>> {
+        let live = CheckedWorld::<EventBus>::of(input.run)?;
+        let (world, checks) = (live.world(), live.checks());
+        let mut violations = if input.run.fallen() > 0 { input.run.verdicts() } else { Vec::new() };
+        violations.retain(|verdict| verdict.witness.is_some());
+        let violators = violations.iter().filter_map(|verdict| Some((verdict.witness.as_ref()?.at_us, order_of(verdict)?)));
+        let order = (input.options.selected.as_deref().and_then(followed::parse_id))
+            .filter(|order| checks.ledger.trails_of(*order).next().is_some())
+            .or(violators.max().map(|(_, order)| order))
+            .or_else(|| followed::of_story(world, &checks.ledger));
+        let (design, ledger) = (&*world.deployment().design, &checks.ledger);
+        let mut frame = Frame { input, world, design, checks, ledger, violations, order, trails: Vec::new(), dead: Vec::new() };
+        frame.trails = order.map(|order| frame.trails_of(order)).unwrap_or_default();
+        frame.dead = frame.dead_letters();
+        Some(frame)
+    }
+
+    pub(super) fn trails_of(&self, order: u32) -> Vec<&'a Trail> {
+        self.ledger.trails_of(order).take(READ_MAX).collect()
+    }
+
+    fn dead_letters(&self) -> Vec<DeadLetter<'a>> {
+        let mut letters = Vec::new();
+        for queue in 0..self.design.queues.len() {
+            let messages = self.queue(queue).into_iter().flat_map(|own| latest(&own.dead, READ_MAX));
+            letters.extend(messages.map(|own| DeadLetter { event: &own.envelope.event, queue, receives: Some(own.receives) }));
+        }
+        for own in self.bus().into_iter().flat_map(|bus| latest(&bus.dead, READ_MAX)) {
+            let queue = self.design.targets[usize::from(own.target)].queue;
+            letters.push(DeadLetter { event: &own.envelope.event, queue, receives: None });
+        }
+        letters
+    }
+
+    pub(super) fn follows(&self, order: u32) -> bool {
+        self.order == Some(order)
+    }
+
+    /// Whether the evidence of a violation names this order and this node.
+    pub(super) fn blames(&self, order: u32, node: NodeId) -> bool {
+        let names_node = |verdict: &Verdict| verdict.witness.as_ref().is_some_and(|evidence| evidence.nodes.contains(&node));
+        self.violations.iter().any(|verdict| order_of(verdict) == Some(order) && names_node(verdict))
+    }
+
+    /// Whether a property is violated, by the followed order or by no order in particular.
+    pub(super) fn violates(&self, property: &str) -> bool {
+        self.violations.iter().any(|own| own.property == property && order_of(own).is_none_or(|order| self.follows(order)))
+    }
+}
+
+/// Nodes. A crashed one has the state that it had last.
+impl<'a> Frame<'a> {
+    pub(super) fn role(&self, node: NodeId) -> &'a Role {
+        &self.world.core(node).0
+    }
+
+    pub(super) fn bus(&self) -> Option<&'a Bus> {
+        if let Role::Bus(bus) = self.role(BUS) { Some(bus) } else { None }
+    }
+
+    pub(super) fn queue(&self, queue: usize) -> Option<&'a Queue> {
+        if let Role::Queue(queue) = self.role(self.design.queue_node(queue)) { Some(queue) } else { None }
+    }
+
+    pub(super) fn consumer(&self, node: NodeId) -> Option<&'a Consumer> {
+        if let Role::Consumer(consumer) = self.role(node) { Some(consumer) } else { None }
+    }
+
+    pub(super) fn config(&self, node: NodeId) -> &'a Config {
+        &self.world.deployment().configs[node.index()]
+    }
+
+    pub(super) fn has_outbox(&self) -> bool {
+        self.config(ORDERS).rules.publishing() == Publishing::Outbox
+    }
+
+    pub(super) fn status(&self, node: NodeId) -> NodeStatus {
+        self.input.run.status(node).filter(|status| *status != NodeStatus::NotStarted).unwrap_or(NodeStatus::Running)
+    }
+
+    pub(super) fn is_down(&self, node: NodeId) -> bool {
+        matches!(self.status(node), NodeStatus::Crashed | NodeStatus::Halted)
+    }
+
+    pub(super) fn is_cut(&self, a: NodeId, b: NodeId) -> bool {
+        let links = &self.world.kernel().links;
+        links.is_cut((a, b)) || links.is_cut((b, a))
+    }
+}
+
+/// Words.
+impl Frame<'_> {
+    pub(super) fn text(&self, name: &str, args: &[(&str, &str)]) -> String {
+        words::format(self.input.options.lang, &format!("bus.view.{name}"), args)
+    }
+
+    pub(super) fn word(&self, name: &str) -> String {
+        self.text(name, &[])
+    }
+
+    /// A text with one number, `{n}`.
+    pub(super) fn counted(&self, name: &str, n: impl ToString) -> String {
+        self.text(name, &[("n", &n.to_string())])
+    }
+
+    /// `0`, `once`, `twice`, `3 times`.
+    pub(super) fn times(&self, n: u32) -> String {
+        match n {
+            0 => "0".to_owned(),
+            1 => self.word("once"),
+            2 => self.word("twice"),
+            _ => self.counted("times", n),
+        }
+    }
+
+    /// A text that says how many times something has happened.
+    pub(super) fn repeated(&self, name: &str, n: u32) -> String {
+        self.text(name, &[("times", &self.times(n))])
+    }
+
+    pub(super) fn name(&self, node: NodeId) -> String {
+        words::node_name(self.input.options.lang, node, self.input.names.nodes)
+    }
+
+    /// Only the names of a built-in design are translated.
+    pub(super) fn rule_name(&self, rule: usize) -> String {
+        let name = &self.design.rules[rule].name;
+        let translated = words::text(self.input.options.lang, &format!("bus.name.{name}"));
+        translated.filter(|_| self.world.plan().design.is_none()).unwrap_or(name).to_owned()
+    }
+
+    /// A node's side while the reader draws a partition, or else its status unless it is running.
+    pub(super) fn state(&self, node: NodeId) -> Option<String> {
+        let (lang, status) = (self.input.options.lang, self.status(node));
+        let side = self.input.options.draft.iter().flatten().position(|side| side.contains(&node));
+        let side = side.map(|side| self.text("side", &[("side", &words::side_letter(lang, side))]));
+        side.or_else(|| (status != NodeStatus::Running).then(|| words::status(lang, status).to_owned()))
+    }
+}
+
+/// The texts that are not empty, as one.
+pub(super) fn joined<T: AsRef<str>>(texts: impl IntoIterator<Item = T>, separator: &str) -> String {
+    let texts = texts.into_iter().filter(|text| !text.as_ref().is_empty());
+    texts.fold(String::new(), |all, text| [all.as_str(), if all.is_empty() { "" } else { separator }, text.as_ref()].concat())
+}

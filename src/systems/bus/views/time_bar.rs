@@ -1,0 +1,41 @@
+//! The time bar: one order as a band, and the latest incidents as marks.
+
+use super::followed;
+use super::frame::latest;
+use crate::contract::run::Run;
+use crate::contract::system::CheckedWorld;
+use crate::systems::bus::EventBus;
+use crate::systems::bus::checks::ledger::{Incident, IncidentKind};
+use crate::systems::controls::{Overlay, Phase};
+use crate::words::{self, Lang};
+
+/// The most incidents that get a mark.
+const MARKS_MAX: usize = 24;
+
+/// The band is that of the order that the views follow unless another is selected or violates a property.
+pub(in crate::systems::bus) fn overlay(run: &dyn Run, lang: Lang) -> Option<Overlay> {
+    let live = CheckedWorld::<EventBus>::of(run)?;
+    let ledger = &live.checks().ledger;
+    let text = |name: &str, order: u32| words::format(lang, &format!("bus.view.{name}"), &[("n", &order.to_string())]);
+    let band = followed::of_story(live.world(), ledger).and_then(|order| {
+        let from_us = ledger.trails_of(order).next()?.since_us;
+        let to_us = ledger.trails_of(order).map(|trail| trail.latest_us).max();
+        Some(Phase { from_us, to_us, hue: Some(1), labels: vec![text("order", order), order.to_string()] })
+    });
+    let mark = |&Incident { at_us, order, kind, .. }: &Incident| {
+        let name = match kind {
+            IncidentKind::PublishedAgain => "mark.published-again",
+            IncidentKind::Failed => "mark.failed",
+            IncidentKind::Refused => "mark.refused",
+            IncidentKind::DeadLettered => "mark.dead-lettered",
+            IncidentKind::Dropped => "mark.dropped",
+            IncidentKind::Lost => "mark.lost",
+        };
+        let labels = vec![text(name, order), text(&format!("{name}.short"), order)];
+        Phase { from_us: at_us, to_us: Some(at_us), hue: None, labels }
+    };
+    Some(Overlay {
+        phases: band.into_iter().chain(latest(&ledger.incidents, MARKS_MAX).map(mark)).collect(),
+        ..Overlay::default()
+    })
+}
