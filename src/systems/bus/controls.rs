@@ -5,7 +5,7 @@ use super::core::bus::Bus;
 use super::core::config::{BUS, ORDERS};
 use super::core::event::{Basket, BusinessEvent, BusinessId, Envelope, Kind, Lineage};
 use super::core::node::Role;
-use super::design::Design;
+use super::core::design::Design;
 use crate::base::NodeId;
 use crate::contract::inspect::NodeStatus;
 use crate::contract::keys;
