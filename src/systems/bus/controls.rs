@@ -3,9 +3,9 @@
 use super::EventBus;
 use super::core::bus::Bus;
 use super::core::config::{BUS, ORDERS};
+use super::core::design::Design;
 use super::core::event::{Basket, BusinessEvent, BusinessId, Envelope, Kind, Lineage};
 use super::core::node::Role;
-use super::core::design::Design;
 use crate::base::NodeId;
 use crate::contract::inspect::NodeStatus;
 use crate::contract::keys;
