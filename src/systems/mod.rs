@@ -318,11 +318,16 @@ fn open_single(entry: &Entry, plan: &Plan) -> Result<Box<dyn Run>, OpenError> {
 fn open_pair(entry: &Entry, plan: &Plan) -> Result<Box<dyn Run>, OpenError> {
     let first = open_single(entry, &plan.alone(RunSide::First))?;
     let other = plan.other_system().map(|name| known(name, "second.system")).transpose()?;
+    let hint = "use settings that give both runs the same nodes";
+    let different_nodes =
+        || OpenError::new("second.settings", "bad-value", "the nodes of the two runs have different names", hint);
+    if other.is_none() && (entry.controls.servers)(&plan.alone(RunSide::Second)).is_some_and(|own| own != plan.cluster.servers) {
+        return Err(different_nodes());
+    }
     let second = open_single(other.unwrap_or(entry), &beside(first.info(), plan).plan_alone(plan, RunSide::Second))
         .map_err(|error| in_second_run(error, other))?;
     if other.is_none() && first.naming() != second.naming() {
-        let hint = "use settings that give both runs the same nodes";
-        return Err(OpenError::new("second.settings", "bad-value", "the nodes of the two runs have different names", hint));
+        return Err(different_nodes());
     }
     Ok(Box::new(Pair::new([first, second])))
 }

@@ -81,7 +81,7 @@ pub(crate) fn excuse(info: &SystemInfo, plan: &Plan, kind: &str, earlier: &[Mish
         // Each part keeps its orders, messages or inbox on its own disk only.
         ("bus", _) if info.properties.contains(&kind) && (server_wiped || any(Harm::Damaged, &|_| true)) => true,
         // A single consumer can have no inbox, too.
-        ("bus", "one-effect" | "replay-is-harmless" | "step-once" | "books-balance") => {
+        ("bus", "one-effect" | "replay-is-harmless" | "step-once" | "all-or-nothing" | "books-balance") => {
             plan.nodes.iter().any(|own| plan.setting_at(own.node, "inbox") == Some(0))
         }
         _ => false,

@@ -7,6 +7,7 @@ use netsplit::contract::inspect::FieldValue;
 use netsplit::contract::run::Run;
 use netsplit::contract::verdict::Status;
 use netsplit::sim::plan::{Action, Cluster, Cut, NodePlan, Plan, Setting};
+use netsplit::sim::trace::NoTrace;
 use netsplit::systems::{naming, open, sized};
 use serde_json::{Value, json};
 
@@ -357,6 +358,63 @@ fn an_empty_disk_shows_as_missing_messages() {
         let shop = shop.fault(500, Action::Crash(node)).fault(600, Action::Restart { node, empty: true });
         assert_eq!(shop.until(700).violated(), ["all-accounted-for"], "{wiped}");
     }
+}
+
+#[test]
+fn an_empty_disk_shows_in_an_outbox_and_in_ids_that_are_used_again() {
+    let wiped = |shop: Shop, name| {
+        let node = shop.node(name);
+        shop.orders(10, 1).fault(500, Action::Crash(node)).fault(600, Action::Restart { node, empty: true }).orders(1_000, 1)
+    };
+    let cases = [
+        wiped(Shop::new(&[]).down("Relay", 5, 800), "Orders"),
+        wiped(Shop::new(&[("queue_type", 1)]), "Bus"),
+        wiped(Shop::designed(&publishers(1, false), &[]), "Worker 0"),
+    ];
+    for (n, shop) in cases.iter().enumerate() {
+        assert_eq!(shop.until(3_000).violated(), ["all-accounted-for"], "case {n}");
+    }
+}
+
+#[test]
+fn a_dropped_event_ends_its_saga_half_done() {
+    let shop = Shop::new(&[("saga", 2), ("retries", 0), ("dead_letters", 0)]).down("Shipping queue", 5, 5_000).orders(10, 1);
+    assert_eq!(shop.until(6_000).violated(), ["nothing-dropped", "all-or-nothing", "books-balance"]);
+}
+
+#[test]
+fn a_loop_between_services_that_ignore_their_own_events_ends_too() {
+    let mut design = publishers(16, true);
+    for n in 0..16 {
+        design["rules"][n]["pattern"] = json!({ "source": [{ "anything-but": format!("worker {n}") }] });
+    }
+    let played = Shop::designed(&design, &[]).orders(10, 1).until(600_000);
+    assert_eq!(played.violated(), ["no-rule-loop"]);
+    assert!(played.of("Bus", ["archived"])[0] < 10_000);
+}
+
+#[test]
+fn a_consumer_works_on_no_more_batches_than_its_concurrency() {
+    let mut shop = Shop::designed(&plain_line(), &[("concurrency", 3), ("batch_size", 1), ("work_us", S / 10)]).orders(500, 60);
+    shop.0.network.default.delay_us_max = 40 * MS;
+    (shop.0.disk.fsync_us_min, shop.0.disk.fsync_us_max) = (0, 0);
+    let (mut played, mut most) = (shop.until(0), 0);
+    while played.0.now_us() < 5 * SECOND {
+        played.0.step(&mut NoTrace);
+        let [delivered, effects] = played.of("Worker", ["delivered", "effects"]);
+        most = most.max(delivered - effects);
+    }
+    assert_eq!(most, 3);
+}
+
+#[test]
+fn samples_of_one_type_differ_in_their_fields_and_totals() {
+    let mut design: Value = serde_json::from_str(include_str!("../../src/systems/bus/design/choreographed.json")).unwrap();
+    let sample = |country, total| json!({ "detail-type": "OrderPlaced", "detail": { "country": country, "total": total } });
+    design["events"] = json!([sample("DE", 10), sample("CH", 300)]);
+    design["rules"][0]["pattern"] = json!({ "detail": { "country": ["CH"] } });
+    let played = Shop::designed(&design, &[]).ask(10, "publish", &[1]).ask(20, "publish", &[2]).until(2_000).passing();
+    assert_eq!(books(&played), [1, 300, 1, 0]);
 }
 
 #[test]

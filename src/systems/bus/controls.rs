@@ -70,7 +70,8 @@ impl Offer<'_> {
         let newest = self.bus.archive.len().checked_sub(1).map(|last| self.bus.archive[last]);
         let envelope = newest.unwrap_or_else(|| {
             let order = self.world.deployment().configs[ORDERS.index()].first_order;
-            let basket = Basket { item: keys::word(ITEM).unwrap_or_default(), total: 80, ship: true, poison: false };
+            let basket =
+                Basket { item: keys::word(ITEM).unwrap_or_default(), total: 80, ship: true, poison: false, sample: None };
             let id = BusinessId { source: ORDERS, serial: order };
             let event = BusinessEvent { id, kind: Kind::ORDER_PLACED, order, version: 1, basket, lineage: Lineage::default() };
             Envelope { id: 1, time_s: 0, replay: 0, event }

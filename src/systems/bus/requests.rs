@@ -8,6 +8,7 @@ use super::core::message::{Purchase, Request};
 use crate::base::NodeId;
 use crate::base::random::Sequence;
 use crate::contract::keys;
+use crate::pattern::Json;
 use crate::sim::plan::{Generator, Operation};
 
 pub(super) const VERBS: &[&str] = &["order", "download", "poison", "cancel", "publish"];
@@ -16,7 +17,7 @@ pub(super) const ACTIONS: &[&str] = &["replay", "replay-to", "redrive", "fail", 
 const TOTAL_MAX: u64 = 1_000_000;
 /// The total of a poison order: high enough for the shop's fraud check.
 const POISON_TOTAL: u32 = 990;
-/// The total of an order that only carries a declared event.
+/// The total of an order that carries a declared event without one.
 const DECLARED_TOTAL: u32 = 80;
 /// The items of generated orders.
 const ITEMS: [&str; 6] = ["book", "lamp", "chair", "kettle", "radio", "bike"];
@@ -26,7 +27,7 @@ pub(super) fn parse(design: &Design, operation: &Operation) -> Result<Purchase, 
     if operation.target.is_some() {
         return Err("a request takes no target: it always goes to the order service".to_owned());
     }
-    let place = |kind, total, ship, poison| Ok(Purchase::Place(kind, Basket { item, total, ship, poison }));
+    let place = |kind, total, ship, poison| Ok(Purchase::Place(kind, Basket { item, total, ship, poison, sample: None }));
     match (operation.verb.as_str(), &operation.args[..]) {
         (verb @ ("order" | "download"), &[total @ 0..=TOTAL_MAX]) => {
             place(Kind::ORDER_PLACED, total as u32, verb == "order", false)
@@ -39,14 +40,26 @@ pub(super) fn parse(design: &Design, operation: &Operation) -> Result<Purchase, 
         ("cancel", &[order]) => u32::try_from(order).map(Purchase::Cancel).map_err(|_| format!("there is no order {order}")),
         ("cancel", _) => Err("cancel takes the number of an order, for example `cancel order 42`".to_owned()),
         ("publish", _) if design.declared.is_empty() => Err("the design declares no events to publish".to_owned()),
-        ("publish", &[n]) if (1..=design.declared.len() as u64).contains(&n) => {
-            place(design.declared[n as usize - 1], DECLARED_TOTAL, true, false)
-        }
+        ("publish", &[n]) if (1..=design.declared.len() as u64).contains(&n) => Ok(with_declared(design, n as usize - 1, item)),
         ("publish", _) => {
             Err(format!("publish takes an item and the number of a declared event, from 1 to {}", design.declared.len()))
         }
         (verb, _) => Err(format!("\"{verb}\" is not a request of the shop; known: {}", VERBS.join(", "))),
     }
+}
+
+/// An order that carries a declared event. It takes a whole `total` and a `ship` from that event's detail.
+fn with_declared(design: &Design, index: usize, item: u64) -> Purchase {
+    let declared = &design.declared[index];
+    let mut basket = Basket { item, total: DECLARED_TOTAL, ship: true, poison: false, sample: Some(index as u8) };
+    for (key, value) in &declared.detail {
+        match (&**key, value) {
+            ("total", Json::Number(total)) => basket.total = (*total as u32).min(TOTAL_MAX as u32),
+            ("ship", Json::Bool(ship)) => basket.ship = *ship,
+            _ => {}
+        }
+    }
+    Purchase::Place(declared.kind, basket)
 }
 
 /// The `n`-th generated request of the client with this index. One order in six is over $500, and a cancellation is that of the
@@ -60,14 +73,16 @@ pub(super) fn generate(
 ) -> Purchase {
     let item = ITEMS[draws.range(0, u64::from(generator.keys).clamp(1, ITEMS.len() as u64) - 1) as usize];
     let total = if draws.range(0, 5) == 0 { draws.range(102, 180) } else { draws.range(2, 60) } as u32 * 5;
-    let basket = Basket { item: keys::word(item).unwrap_or_default(), total, ship: true, poison: false };
+    let basket = Basket { item: keys::word(item).unwrap_or_default(), total, ship: true, poison: false, sample: None };
     match generator.verb(draws) {
         Some("cancel") => Purchase::Cancel(request_number(config.first_order, index, clients, n.saturating_sub(1))),
         Some("download") => Purchase::Place(Kind::ORDER_PLACED, Basket { ship: false, ..basket }),
         Some("poison") => {
             Purchase::Place(Kind::ORDER_PLACED, Basket { total: POISON_TOTAL, ship: false, poison: true, ..basket })
         }
-        Some("publish") => Purchase::Place(draws.pick(&design.declared).copied().unwrap_or(Kind::ORDER_PLACED), basket),
+        Some("publish") if !design.declared.is_empty() => {
+            with_declared(design, draws.range(0, design.declared.len() as u64 - 1) as usize, basket.item)
+        }
         _ => Purchase::Place(Kind::ORDER_PLACED, basket),
     }
 }
@@ -103,10 +118,10 @@ pub(super) fn action(design: &Design, verb: &str, node: NodeId, args: &[u64], te
 pub(super) fn text(purchase: &Purchase) -> String {
     match *purchase {
         Purchase::Cancel(order) => format!("cancel order {order}"),
+        Purchase::Place(_, Basket { item, sample: Some(index), .. }) => format!("publish {} {}", keys::name(item), index + 1),
         Purchase::Place(_, Basket { item, poison: true, .. }) => format!("poison {}", keys::name(item)),
-        Purchase::Place(Kind::ORDER_PLACED, Basket { item, total, ship, .. }) => {
+        Purchase::Place(_, Basket { item, total, ship, .. }) => {
             format!("{} {} {total}", if ship { "order" } else { "download" }, keys::name(item))
         }
-        Purchase::Place(_, Basket { item, .. }) => format!("publish {}", keys::name(item)),
     }
 }

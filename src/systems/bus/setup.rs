@@ -15,7 +15,7 @@ const SECOND_US: i64 = SECOND as i64;
 /// Order numbers take turns among the clients, so each one makes the tables of orders sparser.
 const CLIENTS_MAX: u16 = 16;
 
-/// The ranges of the bus, the queues and the batches are those of AWS, except for short times, which a lesson needs.
+/// The retry policy and the visibility timeout have the limits and defaults of AWS.
 pub(super) const SETTINGS: &[SettingOf<Config>] = &[
     setting("saga", 0..=2, |config| &mut config.saga),
     setting("inbox", 0..=1, |config| &mut config.inbox),

@@ -198,6 +198,8 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
         "{me} gives up on order {order} for {queue} after {n} {n|attempt|attempts} and keeps it as a dead letter.",
     ),
     ("bus.drops", "{me} gives up on order {order} for {queue} after {n} {n|attempt|attempts} and drops it."),
+    ("bus.gives-up-old", "{me} gives up on order {order} for {queue} at the age limit and keeps it as a dead letter."),
+    ("bus.drops-old", "{me} gives up on order {order} for {queue} at the age limit and drops it."),
     ("bus.replays", "{me} replays {n} archived {n|event|events} with new ids."),
     ("bus.redrives", "{me} takes {n} {n|message|messages} back from its dead-letter queue."),
     // Queues
@@ -265,6 +267,7 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
         "Deliveries: {all} in all, {pending} pending, {delivered} delivered, {dead} dead-lettered, {dropped} dropped.",
     ),
     ("bus.all-accounted-for.miscounted", "At {at}, {node} holds {held} {held|message|messages}, but should hold {owed}."),
+    ("bus.all-accounted-for.same-id", "At {at}, {service} gives an event of order {order} the id of another event, of order {earlier}."),
     ("bus.all-accounted-for.not-arrived", "At {at}, the bus counts order {order} as delivered, but {queue} has never saved it."),
     ("bus.deleted-is-handled.holds", "No deleted message was left unhandled."),
     (

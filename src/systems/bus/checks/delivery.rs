@@ -9,7 +9,7 @@ use crate::sim::kernel::Process;
 use crate::sim::trace::EventKind;
 use crate::systems::bus::core::config::BUS;
 use crate::systems::bus::core::design::{Design, RulePattern};
-use crate::systems::bus::core::event::Delivery;
+use crate::systems::bus::core::event::{BusinessId, Delivery};
 use crate::systems::bus::core::node::Role;
 use crate::systems::bus::core::record::{Fate, Record, Routed};
 use std::collections::BTreeMap;
@@ -36,6 +36,7 @@ encode_fields!(Deliveries { patterns, pending, dead; skip matched, delivered, dr
 
 #[derive(Clone, Copy, Debug)]
 struct Pair {
+    id: BusinessId,
     order: u32,
     target: u8,
     /// The bus's wall clock when it began.
@@ -44,7 +45,7 @@ struct Pair {
     has_arrived: bool,
 }
 
-encode_fields!(Pair { order, has_arrived; skip target, since_us });
+encode_fields!(Pair { order, has_arrived; skip id, target, since_us });
 
 /// The numbers of pairs in each state. The last four add up to the first.
 #[derive(Clone, Copy, Debug)]
@@ -80,9 +81,7 @@ impl Deliveries {
             Record::Rule(rule, pattern) => self.patterns[usize::from(*rule)] = pattern.clone(),
             Record::Accepted { events, wall_us } => events.iter().for_each(|routed| self.route(case, routed, *wall_us, ledger)),
             Record::Enqueued { deliveries, .. } => {
-                for key in deliveries.iter().map(|(delivery, _)| delivery.key()) {
-                    self.pending.get_mut(&key).or(self.dead.get_mut(&key)).into_iter().for_each(|pair| pair.has_arrived = true);
-                }
+                deliveries.iter().for_each(|(delivery, id)| self.arrive(case, delivery, id.is_some(), ledger));
             }
             Record::Settled(fates) => fates.iter().for_each(|(key, fate)| self.settle(case, *key, *fate, ledger)),
             Record::Redriven { wall_us } if node == BUS => {
@@ -102,11 +101,21 @@ impl Deliveries {
         for (rule, _) in fitting {
             trail.rules |= 1 << rule;
             for (own, target) in case.design.targets.iter().zip(0..).filter(|(own, _)| own.rule == rule) {
-                let pair = Pair { order: envelope.event.order, target, since_us, has_arrived: false };
+                let pair = Pair { id: envelope.event.id, order: envelope.event.order, target, since_us, has_arrived: false };
                 self.pending.insert(Delivery { envelope, target }.key(), pair);
                 self.matched += 1;
-                case.design.reader_of(own.queue).into_iter().for_each(|consumer| _ = trail.visits(consumer));
+                case.design.reader_of(own.queue).into_iter().for_each(|consumer| trail.visits(consumer).is_lost = false);
             }
+        }
+    }
+
+    /// A copy that a queue drops has arrived only if that queue has saved the same business event before.
+    fn arrive(&mut self, case: &Case<'_>, delivery: &Delivery, is_saved: bool, ledger: &mut Ledger) {
+        let (key, queue) = (delivery.key(), case.design.targets[usize::from(delivery.target)].queue);
+        let trail = ledger.open(&delivery.envelope.event, case.event.at_us);
+        trail.queues |= u16::from(is_saved) << queue;
+        if let Some(pair) = self.pending.get_mut(&key).or_else(|| self.dead.get_mut(&key)) {
+            pair.has_arrived = trail.queues >> queue & 1 == 1;
         }
     }
 
@@ -128,6 +137,8 @@ impl Deliveries {
                 case.violates(PropertyId::Accounted, &notes::NOT_ARRIVED, &args, &[], &[BUS, queue])
             }
             Fate::Dropped if !pair.has_arrived => {
+                let consumer = case.design.reader_of(case.design.targets[usize::from(pair.target)].queue);
+                consumer.into_iter().for_each(|consumer| ledger.lose(pair.id, consumer));
                 ledger.report(case.event, pair.order, queue, IncidentKind::Dropped);
                 case.violates(PropertyId::Delivered, &notes::DROPPED, &args, &[], &[BUS, queue])
             }

@@ -161,6 +161,7 @@ impl Handlings {
         };
         let order = ledger.trail(id).map_or(0, |trail| trail.event.order);
         ledger.report(case.event, order, consumer, IncidentKind::Lost);
+        ledger.lose(id, consumer);
         case.violates(PropertyId::Handled, &notes::NEVER_HANDLED, &[order.into(), consumer.0.into()], &[], &[consumer]);
     }
 }

@@ -1,6 +1,6 @@
 //! The ledger: the path of each business event, from its service's disk to each consumer's.
 
-use super::Case;
+use super::{Case, PropertyId, notes};
 use crate::base::{Chunked, EventId, NodeId, encode_fields};
 use crate::sim::trace::{Event, EventKind};
 use crate::systems::bus::core::design::{Design, Part};
@@ -20,13 +20,15 @@ pub(crate) struct Ledger {
     pub(crate) totals: Vec<Visits>,
     /// The number of saved events that the bus has not accepted yet.
     pub(crate) unpublished: u64,
+    /// The number of unsent rows in each node's outbox.
+    unsent: Vec<u64>,
     /// The numbers of all orders, in the order in which they became known.
     pub(crate) known: Chunked<u32>,
-    /// Oldest first. Only the views read them.
+    /// Oldest first.
     pub(crate) incidents: Chunked<Incident>,
 }
 
-encode_fields!(Ledger { trails; skip orders, totals, unpublished, known, incidents });
+encode_fields!(Ledger { trails; skip orders, totals, unpublished, unsent, known, incidents });
 
 /// A departure of one of an order's events from the usual path.
 #[derive(Clone, Copy, Debug)]
@@ -71,11 +73,13 @@ pub(crate) struct Trail {
     pub(crate) replayed: u32,
     /// The rules that have matched a copy, a bit each.
     pub(crate) rules: u32,
+    /// The queues that have saved a copy, a bit each.
+    pub(super) queues: u16,
     /// The consumers that it was routed to.
     pub(crate) consumers: Vec<(NodeId, Visits)>,
 }
 
-encode_fields!(Trail { event, cause, saved => saved.is_some(), in_outbox, published, rules, consumers; skip since_us, latest_us, replayed });
+encode_fields!(Trail { event, cause, saved => saved.is_some(), in_outbox, published, rules, queues, consumers; skip since_us, latest_us, replayed });
 
 /// The copies of an event at one consumer.
 #[derive(Clone, Copy, Debug, Default)]
@@ -88,6 +92,8 @@ pub(crate) struct Visits {
     /// The finished copies that its inbox listed.
     pub(crate) skipped: u32,
     pub(crate) effects: u32,
+    /// Whether the latest copy was dropped, or deleted without being handled.
+    pub(super) is_lost: bool,
     /// The step in which the first effect reached the disk.
     pub(crate) first_effect: Option<EventId>,
     /// The latest effect.
@@ -96,7 +102,7 @@ pub(crate) struct Visits {
     pub(crate) turn: u32,
 }
 
-encode_fields!(Visits { handled => *handled > 0, effects; skip delivered, failed, skipped, first_effect, change, turn });
+encode_fields!(Visits { handled => *handled > 0, effects, is_lost; skip delivered, failed, skipped, first_effect, change, turn });
 
 impl Trail {
     pub(crate) fn at(&self, consumer: NodeId) -> Visits {
@@ -110,11 +116,6 @@ impl Trail {
         });
         &mut self.consumers[at].1
     }
-
-    /// Whether the event is published, and each consumer that it was routed to has handled it.
-    pub(crate) fn is_at_rest(&self) -> bool {
-        self.published > 0 && self.consumers.iter().all(|(_, visits)| visits.handled > 0)
-    }
 }
 
 impl Ledger {
@@ -125,6 +126,7 @@ impl Ledger {
             orders: Table::default(),
             totals: vec![Visits::default(); servers],
             unpublished: 0,
+            unsent: vec![0; servers],
             known: Chunked::new(),
             incidents: Chunked::new(),
         }
@@ -145,7 +147,7 @@ impl Ledger {
             let events = self.orders.row(event.order);
             self.known.extend(events.is_empty().then_some(event.order));
             events.push(event.id);
-            let (cause, saved, in_outbox, published, replayed, rules, consumers) = Default::default();
+            let (cause, saved, in_outbox, published, replayed, rules, queues, consumers) = Default::default();
             Trail {
                 event: *event,
                 cause,
@@ -156,6 +158,7 @@ impl Ledger {
                 published,
                 replayed,
                 rules,
+                queues,
                 consumers,
             }
         });
@@ -167,14 +170,21 @@ impl Ledger {
         self.incidents.push(Incident { at_us: step.at_us, order, node, kind });
     }
 
-    /// Enters a record that has reached a node's disk in `step`.
-    pub(super) fn enter(&mut self, step: &Event, node: NodeId, record: &Record) {
+    /// Notes that an event will not reach a consumer.
+    pub(super) fn lose(&mut self, id: BusinessId, consumer: NodeId) {
+        self.trails[id.source.index()].row(id.serial).iter_mut().for_each(|trail| trail.visits(consumer).is_lost = true);
+    }
+
+    /// Enters a record that has just reached a node's disk.
+    pub(super) fn enter(&mut self, case: &mut Case<'_>, node: NodeId, record: &Record) {
+        let step = case.event;
         match record {
-            Record::Saved { event, in_outbox } => self.save(step, event, None, *in_outbox),
-            Record::TimedOut { publishes: Some(event), .. } => self.save(step, event, None, true),
+            Record::Saved { event, in_outbox } => self.save(case, event, None, *in_outbox),
+            Record::TimedOut { publishes: Some(event), .. } => self.save(case, event, None, true),
             Record::Marked(ids) => {
                 for id in ids.iter() {
-                    self.trails[id.source.index()].row(id.serial).iter_mut().for_each(|trail| trail.in_outbox = false);
+                    let Some(trail) = self.trails[id.source.index()].row(id.serial) else { continue };
+                    self.unsent[id.source.index()] -= u64::from(std::mem::take(&mut trail.in_outbox));
                 }
             }
             Record::Accepted { events, .. } => {
@@ -188,21 +198,38 @@ impl Ledger {
                     self.unpublished -= u64::from(was_waiting);
                 }
             }
-            Record::Handled { messages, .. } => messages.iter().for_each(|handling| self.handle(step, node, handling)),
+            Record::Handled { messages, .. } => messages.iter().for_each(|handling| self.handle(case, node, handling)),
             _ => {}
         }
     }
 
-    fn save(&mut self, step: &Event, event: &BusinessEvent, cause: Option<BusinessId>, in_outbox: bool) {
-        let trail = self.open(event, step.at_us);
+    fn save(&mut self, case: &mut Case<'_>, event: &BusinessEvent, cause: Option<BusinessId>, in_outbox: bool) {
+        let (trail, source) = (self.open(event, case.event.at_us), event.id.source);
         if trail.saved.is_none() {
-            (trail.saved, trail.cause, trail.in_outbox) = (Some(step.id), cause, in_outbox);
+            (trail.saved, trail.cause, trail.in_outbox) = (Some(case.event.id), cause, in_outbox);
             self.unpublished += u64::from(trail.published == 0);
+            self.unsent[source.index()] += u64::from(in_outbox);
+        } else if trail.event != *event {
+            let args = [source.0.into(), event.order.into(), trail.event.order.into()];
+            case.violates(PropertyId::Accounted, &notes::SAME_ID, &args, trail.saved.as_slice(), &[source]);
         }
     }
 
-    fn handle(&mut self, step: &Event, consumer: NodeId, Handling { message, result, publishes }: &Handling) {
-        let event = &message.envelope.event;
+    /// Compares the unsent rows on a service's disk with those that the service has.
+    pub(super) fn compare(&self, case: &mut Case<'_>, node: NodeId) {
+        let held = match case.synced_memory(node) {
+            Some(Role::Orders(orders)) => orders.outbox.rows.len() as u64,
+            Some(Role::Consumer(consumer)) => consumer.outbox.rows.len() as u64,
+            _ => return,
+        };
+        let owed = self.unsent[node.index()];
+        if held < owed {
+            case.violates(PropertyId::Accounted, &notes::MISCOUNTED, &[node.0.into(), owed, held], &[], &[node]);
+        }
+    }
+
+    fn handle(&mut self, case: &mut Case<'_>, consumer: NodeId, Handling { message, result, publishes }: &Handling) {
+        let (event, step) = (&message.envelope.event, case.event);
         self.count(event, consumer, step.at_us, |visits| {
             visits.failed += u32::from(*result == Handled::Failed);
             visits.skipped += u32::from(*result == Handled::Skipped);
@@ -223,7 +250,7 @@ impl Ledger {
         if *result == Handled::Done(Change::Step(Step::Refused)) {
             self.report(step, event.order, consumer, IncidentKind::Refused);
         }
-        publishes.iter().for_each(|next| self.save(step, next, Some(event.id), true));
+        publishes.iter().for_each(|next| self.save(case, next, Some(event.id), true));
     }
 
     /// Counts the messages of a batch that has just reached a consumer.

@@ -164,10 +164,11 @@ impl Checker<EventBus> for Checks {
         }
         let server = event.node().filter(|node| node.index() < self.disks.len());
         let records = server.map(|node| self.new_records(event, node, world)).unwrap_or_default();
+        let earlier_incidents = self.ledger.incidents.len();
         let case = &mut Case { event, world, design: &self.design, violations: &mut self.violations };
         if let Some(node) = server {
             for record in &records {
-                self.ledger.enter(event, node, record);
+                self.ledger.enter(case, node, record);
                 self.deliveries.on_record(case, node, record, &mut self.ledger);
                 self.handlings.on_record(case, node, record, &mut self.ledger);
                 self.publications.on_record(case, record, &self.ledger);
@@ -179,10 +180,15 @@ impl Checker<EventBus> for Checks {
                 Part::Consumer(_) => self.ledger.count_receipts(case, node),
                 _ => {}
             }
+            self.ledger.compare(case, node);
         }
         self.deliveries.find_overdue(case);
         self.publications.find_lost(case, &self.ledger);
         self.handlings.find_lost(case, &mut self.ledger);
+        // A lost event may have ended its saga.
+        for incident in self.ledger.incidents.iter_from(earlier_incidents) {
+            self.sagas.judge(case, &[incident.order], &self.ledger);
+        }
     }
 
     fn verdicts(&self, world: &World<EventBus>) -> Vec<Verdict> {

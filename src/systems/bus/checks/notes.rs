@@ -21,6 +21,8 @@ crate::base::note_kinds! {
     ACCOUNTED_COUNTS = "bus.all-accounted-for.counts", ["all": Int, "pending": Int, "delivered": Int, "dead": Int, "dropped": Int];
     /// A node has other messages than it has accepted.
     MISCOUNTED = "bus.all-accounted-for.miscounted", ["at": TimeUs, "node": Node, "owed": Int, "held": Int];
+    /// Two different events have the same business id.
+    SAME_ID = "bus.all-accounted-for.same-id", ["at": TimeUs, "service": Node, "order": Int, "earlier": Int];
     /// A delivery counts as done without having arrived.
     NOT_ARRIVED = "bus.all-accounted-for.not-arrived", ["at": TimeUs, "order": Int, "queue": Node];
     /// No message is lost at a consumer.

@@ -1,9 +1,10 @@
-//! Checks sagas. One is at rest when each of its events is published and handled, and the orchestrator has no timeout running.
+//! Checks sagas. One is at rest when each of its events is published, the parts of the saga have handled or lost it, and the
+//! orchestrator has no timeout running.
 
 use super::ledger::{Ledger, Trail};
 use super::{Case, PropertyId, notes};
 use crate::base::{NodeId, encode_fields};
-use crate::systems::bus::core::design::Part;
+use crate::systems::bus::core::design::{Design, Part};
 use crate::systems::bus::core::jobs::{Change, Job, Phase, Step};
 use crate::systems::bus::core::node::Role;
 use crate::systems::bus::core::record::{Handled, Record};
@@ -52,7 +53,15 @@ impl Sagas {
             }
             _ => return,
         };
-        orders.into_iter().for_each(|order| self.judge_end(case, order, ledger));
+        self.judge(case, &orders, ledger);
+    }
+
+    /// Judges the sagas of these orders if they have come to rest.
+    pub(super) fn judge(&mut self, case: &mut Case<'_>, orders: &[u32], ledger: &Ledger) {
+        if !case.design.has_saga() {
+            return;
+        }
+        orders.iter().for_each(|order| self.judge_end(case, *order, ledger));
         if self.open == 0 {
             self.judge_books(case);
         }
@@ -84,7 +93,7 @@ impl Sagas {
 
     fn judge_end(&mut self, case: &mut Case<'_>, order: u32, ledger: &Ledger) {
         let saga = self.orders.row(order);
-        let is_open = saga.has_timeout || !ledger.trails_of(order).rev().all(Trail::is_at_rest);
+        let is_open = saga.has_timeout || !ledger.trails_of(order).rev().all(|trail| is_at_rest(case.design, trail));
         self.open = self.open + u32::from(is_open) - u32::from(saga.is_open);
         saga.is_open = is_open;
         let node_where = |stands: bool| {
@@ -116,4 +125,9 @@ impl Sagas {
             }
         }
     }
+}
+
+fn is_at_rest(design: &Design, trail: &Trail) -> bool {
+    let is_in_saga = |node| matches!(design.part(node), Part::Consumer(index) if design.consumers[index].job.is_in_saga());
+    trail.published > 0 && trail.consumers.iter().all(|(node, visits)| visits.handled > 0 || visits.is_lost || !is_in_saga(*node))
 }

@@ -2,7 +2,7 @@
 
 use super::config::{BATCH_MAX, Config};
 use super::design::{Design, RulePattern};
-use super::event::{BusinessEvent, Delivery, Envelope};
+use super::event::{BusinessEvent, Delivery, Envelope, Lineage};
 use super::message::{Message, Request, Timer};
 use super::node::{Node, wake_at};
 use super::notes::{self, note};
@@ -15,8 +15,8 @@ use std::cmp::Reverse;
 use std::collections::{BTreeMap, BinaryHeap};
 use std::sync::Arc;
 
-/// The number of rounds after which the lab ends a rule loop. A real bus goes on.
-const ROUNDS_MAX: u8 = 2;
+/// The number of events of a rule loop that the bus routes once the loop has closed. A real bus goes on.
+const LOOPING_EVENTS_MAX: u32 = 2;
 
 #[derive(Clone, Debug)]
 pub(crate) struct Bus {
@@ -33,8 +33,8 @@ pub(crate) struct Bus {
     schedule: BinaryHeap<Reverse<(u64, u64)>>,
     /// The dead letters of all targets.
     pub(crate) dead: Chunked<Delivery>,
-    /// The orders whose loops have been ended since the last change of a rule, in ascending order.
-    looping: Vec<u32>,
+    /// The orders in a loop since the last change of a rule, with the number of their events since it closed.
+    looping: BTreeMap<u32, u32>,
     /// The number of next entries that fail.
     pub(crate) failing: u32,
     last_write: Option<WriteId>,
@@ -66,7 +66,7 @@ impl Bus {
             pending: BTreeMap::new(),
             schedule: BinaryHeap::new(),
             dead: Chunked::new(),
-            looping: Vec::new(),
+            looping: BTreeMap::new(),
             failing: 0,
             last_write: None,
         }
@@ -165,17 +165,14 @@ impl Bus {
         Routed { envelope, offered, matched: offered & self.patterns.iter().enumerate().map(fits).sum::<u32>() }
     }
 
-    /// Once one event of an order has gone around often enough, no consumer's event about that order is routed. So a loop ends
-    /// however widely it fans out.
+    /// Counts the consumers' events about an order from the first one that closes a loop. So a loop ends however widely it fans out.
     fn is_in_ended_loop(&mut self, event: &BusinessEvent) -> bool {
-        match self.looping.binary_search(&event.order) {
-            Ok(_) => event.lineage != Default::default(),
-            Err(at) if event.lineage.rounds >= ROUNDS_MAX => {
-                self.looping.insert(at, event.order);
-                true
-            }
-            Err(_) => false,
+        if event.lineage == Lineage::default() || !(event.lineage.repeats || self.looping.contains_key(&event.order)) {
+            return false;
         }
+        let count = self.looping.entry(event.order).or_default();
+        *count = count.saturating_add(1);
+        *count > LOOPING_EVENTS_MAX
     }
 
     fn operate(&mut self, now: LocalTime, request: Request, out: &mut Effects<Node>) {
@@ -246,7 +243,13 @@ impl Bus {
         let age_us = now.wall_us.saturating_sub(pending.since_us).max(0) as u64;
         if !rules.may_attempt(pending.attempts, policy.retries, age_us, policy.max_age_us) {
             let fate = rules.after_last_attempt(policy.dead_letters);
-            out.note(note(if fate == Fate::Dropped { &notes::DROPS } else { &notes::GIVES_UP_TARGET }, figures));
+            let [order, queue, _] = figures;
+            out.note(match (fate, pending.attempts > policy.retries) {
+                (Fate::Dropped, true) => note(&notes::DROPS, figures),
+                (Fate::Dropped, false) => note(&notes::DROPS_OLD, [order, queue]),
+                (_, true) => note(&notes::GIVES_UP_TARGET, figures),
+                (_, false) => note(&notes::GIVES_UP_OLD, [order, queue]),
+            });
             // A second entry of the schedule must not end it again.
             pending.due_us = u64::MAX;
             return Err(fate);

@@ -30,6 +30,8 @@ pub(crate) struct Consumer {
     pub(crate) failing: u32,
     /// The batches in progress with the times at which they end, earliest first.
     pub(crate) working: VecDeque<(u64, Vec<Queued>)>,
+    /// Whether a long poll is open.
+    is_polling: bool,
     pub(crate) inbox: Inbox,
     pub(crate) books: Books,
     pub(crate) outbox: Outbox,
@@ -40,7 +42,7 @@ pub(crate) struct Consumer {
 }
 
 encode_fields!(Consumer {
-    survives_poison, failing, working, inbox, books, outbox, last_serial, deadlines; skip config, me, index, queue, publishes, last_write
+    survives_poison, failing, working, is_polling, inbox, books, outbox, last_serial, deadlines; skip config, me, index, queue, publishes, last_write
 });
 
 impl Consumer {
@@ -55,6 +57,7 @@ impl Consumer {
             survives_poison: own.survives_poison,
             failing: 0,
             working: VecDeque::new(),
+            is_polling: false,
             inbox: Inbox::default(),
             books: Books::new(own.job),
             outbox: Outbox::new(config, Some(Relay::new(config))),
@@ -73,7 +76,7 @@ impl Consumer {
                 self.poll(out);
             }
             Input::Message { message: Message::Batch(batch), .. } => self.on_batch(now, batch, out),
-            Input::Timer(Timer::Poll) => self.poll(out),
+            Input::Timer(Timer::Poll) => self.on_batch(now, Vec::new(), out),
             Input::Timer(Timer::Work) => {
                 while let Some((_, batch)) = self.working.pop_front_if(|(due_us, _)| *due_us <= now.monotonic_us) {
                     self.finish(now, &batch, out);
@@ -126,17 +129,19 @@ impl Consumer {
         }
     }
 
-    /// Starts a long poll, unless the consumer is fully busy. The poll follows its deletes.
+    /// Starts a long poll, unless one is open or the consumer is fully busy. The poll follows its deletes.
     fn poll(&mut self, out: &mut Effects<Node>) {
-        if self.working.len() < self.config.concurrency {
+        if !self.is_polling && self.working.len() < self.config.concurrency {
+            self.is_polling = true;
             out.send_after(self.queue, Message::Receive(self.config.batch_size as u8), self.last_write);
             out.set_timer(Timer::Poll, self.config.long_poll_us, self.config.long_poll_us);
-        } else {
-            out.cancel_timer(Timer::Poll);
         }
     }
 
+    /// Ends the long poll with a batch, which may be empty.
     fn on_batch(&mut self, now: LocalTime, batch: Vec<Queued>, out: &mut Effects<Node>) {
+        self.is_polling = false;
+        out.cancel_timer(Timer::Poll);
         if !batch.is_empty() {
             let deletes_first = self.config.rules.deletes_before_handling();
             let kind = if deletes_first { &notes::DELETES_FIRST } else { &notes::RECEIVES };

@@ -14,10 +14,10 @@ const FIXED: [&str; 3] = ["Orders", "Relay", "Bus"];
 /// The parts of a run. Its servers are the order service, the relay, the bus, then the queues, then the consumers.
 #[derive(Clone, Debug)]
 pub(crate) struct Design {
-    /// The event types, by [`Kind`].
-    pub(crate) kinds: Vec<EventType>,
-    /// The types that the design lists under `events`, in that order.
-    pub(crate) declared: Vec<Kind>,
+    /// The detail types, by [`Kind`].
+    pub(crate) kinds: Vec<String>,
+    /// The design's `events`. Several may have the same type.
+    pub(crate) declared: Vec<Declared>,
     pub(crate) rules: Vec<Rule>,
     /// The targets of all rules.
     pub(crate) targets: Vec<Target>,
@@ -29,9 +29,8 @@ pub(crate) struct Design {
 }
 
 #[derive(Clone, Debug)]
-pub(crate) struct EventType {
-    /// The `detail-type`.
-    pub(crate) name: String,
+pub(crate) struct Declared {
+    pub(crate) kind: Kind,
     /// A `source` in place of the publisher's name.
     pub(crate) source: Option<String>,
     /// Further fields of `detail`.

@@ -7,10 +7,12 @@ use crate::pattern::Json;
 use std::borrow::Cow;
 
 impl Design {
-    /// The whole envelope. Fields that the design declares for the event's type replace the order's own.
+    /// The whole envelope. The order's sample, or else the first declared event of this type, adds fields or replaces the order's own.
     pub(crate) fn json(&self, envelope: &Envelope) -> Json<'_> {
         let (event, basket) = (&envelope.event, &envelope.event.basket);
-        let kind = &self.kinds[usize::from(event.kind.0)];
+        let sample = basket.sample.and_then(|index| self.declared.get(usize::from(index)));
+        let declared = sample.into_iter().chain(&self.declared).find(|declared| declared.kind == event.kind);
+        let (source, own_detail) = declared.map_or((None, &[][..]), |declared| (declared.source.as_ref(), &declared.detail[..]));
         let text = |text| Json::String(Cow::Borrowed(text));
         let mut detail = vec![
             ("order".into(), Json::Number(event.order.into())),
@@ -20,13 +22,13 @@ impl Design {
             ("ship".into(), Json::Bool(basket.ship)),
         ];
         detail.extend(basket.poison.then(|| ("coupon".into(), Json::Null)));
-        detail.retain(|(key, _): &(Cow<'_, str>, _)| kind.detail.iter().all(|(declared, _)| declared != key));
-        detail.extend(kind.detail.iter().cloned());
+        detail.retain(|(key, _): &(Cow<'_, str>, _)| own_detail.iter().all(|(declared, _)| declared != key));
+        detail.extend(own_detail.iter().cloned());
         let mut fields = vec![
             ("version".into(), text("0")),
             ("id".into(), Json::String(envelope.id.to_string().into())),
-            ("detail-type".into(), text(&kind.name)),
-            ("source".into(), text(kind.source.as_ref().unwrap_or(&self.sources[event.id.source.index()]))),
+            ("detail-type".into(), text(&self.kinds[usize::from(event.kind.0)])),
+            ("source".into(), text(source.unwrap_or(&self.sources[event.id.source.index()]))),
             ("account".into(), text("000000000000")),
             ("time".into(), Json::String(time_stamp(envelope.time_s).into())),
             ("region".into(), text("us-east-1")),

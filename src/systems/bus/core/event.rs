@@ -54,9 +54,11 @@ pub(crate) struct Basket {
     pub(crate) ship: bool,
     /// Whether the order has a field that makes some consumers fail.
     pub(crate) poison: bool,
+    /// The index of the declared event that the order carries.
+    pub(crate) sample: Option<u8>,
 }
 
-encode_fields!(Basket { item, total, ship, poison });
+encode_fields!(Basket { item, total, ship, poison, sample });
 
 /// A change of one order, or a command about it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -75,22 +77,19 @@ encode_fields!(BusinessEvent { id, kind, order, version, basket, lineage });
 /// The path that led to an event, like a tracing header. The bus reads it to end a rule loop.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Lineage {
-    /// The consumers that have published in the current round, a bit each.
+    /// The consumers that have published along it, a bit each.
     consumers: u16,
-    /// The number of times that the path has come back to a consumer.
-    pub(crate) rounds: u8,
+    /// Whether it has come back to one of them.
+    pub(crate) repeats: bool,
 }
 
-encode_fields!(Lineage { consumers, rounds });
+encode_fields!(Lineage { consumers, repeats });
 
 impl Lineage {
     /// The lineage of an event that the consumer with this index publishes.
     pub(crate) fn through(self, consumer: usize) -> Lineage {
         let bit = 1 << consumer;
-        if self.consumers & bit == 0 {
-            return Lineage { consumers: self.consumers | bit, ..self };
-        }
-        Lineage { consumers: bit, rounds: self.rounds.saturating_add(1) }
+        Lineage { consumers: self.consumers | bit, repeats: self.repeats || self.consumers & bit != 0 }
     }
 }
 

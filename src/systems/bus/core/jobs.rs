@@ -14,7 +14,7 @@ pub(crate) enum Job {
     Charge,
     Ship,
     Check,
-    /// Keeps each order's latest status.
+    /// Keeps each order's latest status: placed or canceled.
     Track,
     Stock,
     Payment,
@@ -38,6 +38,11 @@ impl Job {
 
     /// The participants of the saga, in the order of their steps. The last step cannot be undone.
     pub(crate) const STEPS: [Job; 3] = [Job::Stock, Job::Payment, Job::Shipping];
+
+    /// Whether it is a participant or the orchestrator.
+    pub(crate) fn is_in_saga(self) -> bool {
+        self.step().is_some() || self == Job::Orchestrate
+    }
 
     /// The index of its step, if it is a participant.
     pub(crate) fn step(self) -> Option<usize> {
@@ -167,7 +172,7 @@ impl Books {
         let reacted = match (self.job, self.job.step()) {
             (_, Some(step)) => self.participate(config, &PARTICIPANTS[step], event),
             (Job::Orchestrate, _) => self.orchestrate(event),
-            (Job::Track, _) => Some(self.track(config, event)),
+            (Job::Track, _) => matches!(event.kind, Kind::ORDER_PLACED | Kind::ORDER_CANCELED).then(|| self.track(config, event)),
             (Job::Charge, _) => Some(effect(&notes::CHARGES)),
             (Job::Ship, _) => Some(effect(&notes::SHIPS)),
             (Job::Check, _) => Some(effect(&notes::CHECKS)),

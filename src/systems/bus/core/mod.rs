@@ -1,6 +1,6 @@
 //! An order service with an outbox, an event bus after EventBridge's classic one, queues after SQS, and consumers with an inbox.
 //!
-//! Every node with a disk changes its durable state in one function, `apply`, both when it writes a record and when it restarts.
+//! A node that restarts rebuilds its state from the records on its disk.
 
 pub(crate) mod bus;
 pub(crate) mod client;

@@ -54,6 +54,10 @@ note_kinds! {
     GIVES_UP_TARGET = "bus.gives-up-target", Story, Some("after_last_attempt"), ["order": Int, "queue": Node, "n": Int] { weighty: true };
     /// A delivery is dropped.
     DROPS = "bus.drops", Story, Some("after_last_attempt"), ["order": Int, "queue": Node, "n": Int] { weighty: true };
+    /// A delivery that is too old becomes a dead letter.
+    GIVES_UP_OLD = "bus.gives-up-old", Story, Some("after_last_attempt"), ["order": Int, "queue": Node] { weighty: true };
+    /// A delivery that is too old is dropped.
+    DROPS_OLD = "bus.drops-old", Story, Some("after_last_attempt"), ["order": Int, "queue": Node] { weighty: true };
     /// The bus replays its archive.
     REPLAYS = "bus.replays", Story, Some("replay_slice"), ["n": Int];
     /// The bus or a queue takes its dead letters back.

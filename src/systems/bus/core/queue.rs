@@ -149,7 +149,8 @@ impl Queue {
     /// Gives the oldest available messages to a waiting consumer, and hides them.
     fn answer_poll(&mut self, now: LocalTime, out: &mut Effects<Node>) {
         let (Some(consumer), Some((until_us, count))) = (self.consumer, self.poll) else { return };
-        let ids = if now.monotonic_us <= until_us { self.available(count.into()) } else { Vec::new() };
+        let ids =
+            if now.monotonic_us <= until_us && !self.waiting.is_empty() { self.available(count.into()) } else { Vec::new() };
         if ids.is_empty() {
             return;
         }

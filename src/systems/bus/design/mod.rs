@@ -1,6 +1,6 @@
 //! Reads a design from its JSON text. Each refusal names its place, such as `design.rules[1].pattern`.
 
-use super::core::design::{ConsumerPlan, Design, EventType, Rule, RulePattern, Target};
+use super::core::design::{ConsumerPlan, Declared, Design, Rule, RulePattern, Target};
 use crate::base::NodeId;
 use crate::base::time::SECOND;
 use crate::contract::validate::OpenError;
@@ -38,7 +38,7 @@ pub(crate) fn read(text: &str, defaults: &Config) -> Result<Design, OpenError> {
     let value: Value =
         serde_json::from_str(text).map_err(|wrong| OpenError::new("design", "bad-value", wrong.to_string(), "write JSON"))?;
     let top = Place { value: &value, path: "design".to_owned() }.table(&["events", "rules", "queues", "consumers"])?;
-    let kinds = Kind::BUILT_IN.iter().map(|name| EventType { name: (*name).to_owned(), source: None, detail: Vec::new() });
+    let kinds = Kind::BUILT_IN.iter().map(|name| (*name).to_owned());
     let (declared, rules, targets, queues, consumers, sources) = Default::default();
     let mut design = Design { kinds: kinds.collect(), declared, rules, targets, queues, consumers, sources };
     for event in top.list("events", EVENTS_MAX)? {
@@ -63,8 +63,8 @@ pub(crate) fn read(text: &str, defaults: &Config) -> Result<Design, OpenError> {
 impl Design {
     /// The event type with this name, which is added if it is new.
     fn kind_named(&mut self, name: &str) -> Kind {
-        let index = self.kinds.iter().position(|kind| kind.name == name).unwrap_or_else(|| {
-            self.kinds.push(EventType { name: name.to_owned(), source: None, detail: Vec::new() });
+        let index = self.kinds.iter().position(|kind| kind == name).unwrap_or_else(|| {
+            self.kinds.push(name.to_owned());
             self.kinds.len() - 1
         });
         Kind(index as u8)
@@ -72,20 +72,13 @@ impl Design {
 
     fn add_event(&mut self, event: Place<'_>) -> Result<(), OpenError> {
         let event = event.table(&["detail-type", "source", "detail"])?;
-        let name = event.required("detail-type")?;
-        let kind = self.kind_named(name.text(TYPE_NAME_MAX)?);
-        if self.declared.contains(&kind) {
-            return Err(name.error("another event has this detail type", "give each event a type of its own"));
-        }
-        self.declared.push(kind);
-        let own = &mut self.kinds[usize::from(kind.0)];
-        own.source = event.get("source").map(|source| source.text(TYPE_NAME_MAX).map(str::to_owned)).transpose()?;
-        if let Some(detail) = event.get("detail") {
-            let Ok(Json::Object(fields)) = Json::parse(&detail.json()).map(Json::into_owned) else {
-                return Err(detail.error("the detail is not a JSON object", "for example `detail = { country = \"DE\" }`"));
-            };
-            own.detail = fields;
-        }
+        let kind = self.kind_named(event.required("detail-type")?.text(TYPE_NAME_MAX)?);
+        let source = event.get("source").map(|source| source.text(TYPE_NAME_MAX).map(str::to_owned)).transpose()?;
+        let fields = |detail: Place<'_>| match Json::parse(&detail.json()).map(Json::into_owned) {
+            Ok(Json::Object(fields)) => Ok(fields),
+            _ => Err(detail.error("the detail is not a JSON object", "for example `detail = { country = \"DE\" }`")),
+        };
+        self.declared.push(Declared { kind, source, detail: event.get("detail").map(fields).transpose()?.unwrap_or_default() });
         Ok(())
     }
 
@@ -96,20 +89,18 @@ impl Design {
         let mut plan = Plan::new("", names.len() as u16, 0);
         plan.cluster.clients = 1;
         match NodeNames::problem(&plan, |node: NodeId| names.get(node.index()).map(|name| (*name).to_owned())) {
-            Some(problem) => Err(place.error(problem, "use a name of its own, of letters, digits, spaces, - and _")),
+            Some(problem) => {
+                let hint =
+                    "use letters, digits, spaces, - and _; names must differ in more than case, also from Orders, Relay and Bus";
+                Err(place.error(problem, hint))
+            }
             None => Ok(name.to_owned()),
         }
     }
 
     fn queue_named(&self, place: &Place<'_>) -> Result<usize, OpenError> {
         let name = place.text(NAME_MAX)?;
-        let hint = || {
-            if self.queues.is_empty() {
-                "list it under `queues`".to_owned()
-            } else {
-                format!("known: {}", self.queues.join(", "))
-            }
-        };
+        let hint = || format!("targets and consumers name a queue that `queues` lists: [{}]", self.queues.join(", "));
         let found = self.queues.iter().position(|queue| queue.to_lowercase() == name.to_lowercase());
         found.ok_or_else(|| place.error(format!("there is no queue \"{name}\""), hint()))
     }
@@ -153,7 +144,7 @@ impl Design {
         }
         let job = consumer.get("job").map_or(Ok(Job::Handle), |job| self.job(&job))?;
         let publishes = match consumer.get("publishes") {
-            Some(place) if is_in_saga(job) => {
+            Some(place) if job.is_in_saga() => {
                 return Err(place.error("a part of the saga publishes its own events", "remove this key"));
             }
             Some(place) => Some(self.kind_named(place.text(TYPE_NAME_MAX)?)),
@@ -167,7 +158,7 @@ impl Design {
     fn job(&self, place: &Place<'_>) -> Result<Job, OpenError> {
         let name = place.text(NAME_MAX)?;
         match Job::ALL.iter().find(|(known, _)| known.eq_ignore_ascii_case(name)) {
-            Some((_, job)) if is_in_saga(*job) && self.node_with(*job).is_some() => {
+            Some((_, job)) if job.is_in_saga() && self.node_with(*job).is_some() => {
                 Err(place.error("another consumer has this job", "a saga has each job once"))
             }
             Some((_, job)) => Ok(*job),
@@ -177,7 +168,7 @@ impl Design {
     }
 
     fn check_saga(&self) -> Result<(), OpenError> {
-        let is_begun = self.consumers.iter().any(|consumer| is_in_saga(consumer.job));
+        let is_begun = self.consumers.iter().any(|consumer| consumer.job.is_in_saga());
         match Job::ALL.iter().find(|(_, job)| is_begun && job.step().is_some() && self.node_with(*job).is_none()) {
             Some((name, _)) => {
                 let hint = format!("add a consumer with `job = \"{name}\"`");
@@ -186,10 +177,6 @@ impl Design {
             None => Ok(()),
         }
     }
-}
-
-fn is_in_saga(job: Job) -> bool {
-    job.step().is_some() || job == Job::Orchestrate
 }
 
 /// A value of the design with its path.
@@ -235,9 +222,12 @@ impl<'a> Place<'a> {
     }
 
     fn text(&self, most: usize) -> Result<&'a str, OpenError> {
-        let text = self.value.as_str().map(str::trim).filter(|text| (1..=most).contains(&text.chars().count()));
-        let text = text.filter(|text| !text.contains(char::is_control));
-        text.ok_or_else(|| self.error("a name is expected here", format!("one line of 1 to {most} characters, in quotes")))
+        let hint = || format!("one line of 1 to {most} characters, in quotes");
+        match self.value.as_str().map(str::trim).filter(|text| !text.is_empty() && !text.contains(char::is_control)) {
+            Some(text) if text.chars().count() > most => Err(self.error("this name is too long", hint())),
+            Some(text) => Ok(text),
+            None => Err(self.error("a name is expected here", hint())),
+        }
     }
 
     /// The value as JSON text. A string is taken to hold such a text.

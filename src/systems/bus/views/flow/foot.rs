@@ -66,7 +66,7 @@ fn draw_card(canvas: &mut Canvas<'_>, area: Area) {
         canvas.write(head, Anchor::Start, &Tone::Quiet.of(frame.word("no-event")).sized(13.0));
         return;
     };
-    let (name, head) = (&frame.design.kinds[usize::from(event.kind.0)].name, Area::around(head.middle(), head.width / 2.0, 11.0));
+    let (name, head) = (&frame.design.kinds[usize::from(event.kind.0)], Area::around(head.middle(), head.width / 2.0, 11.0));
     let rest = canvas.chips(head, Anchor::Start, &[Chip::of(frame, &event)]);
     canvas.write(rest.split_left(3.0).1, Anchor::Start, &Tone::Followed.of(name).sized(15.0));
     let Json::Object(fields) = frame.design.json(&Envelope { id: 0, time_s: 0, replay: 0, event }) else { return };
