@@ -6,6 +6,7 @@ use super::core::config::{BUS, ORDERS};
 use super::core::design::Design;
 use super::core::event::{Basket, BusinessEvent, BusinessId, Envelope, Kind, Lineage};
 use super::core::node::Role;
+use super::show::rule_name;
 use crate::base::NodeId;
 use crate::contract::inspect::NodeStatus;
 use crate::contract::keys;
@@ -137,7 +138,7 @@ impl Offer<'_> {
     }
 
     fn about_rule(&self, key: &str, rule: usize) -> String {
-        words::format(self.lang, key, &[("n", &(rule + 1).to_string()), ("rule", &self.design.rules[rule].name)])
+        words::format(self.lang, key, &[("n", &(rule + 1).to_string()), ("rule", rule_name(self.world, self.lang, rule))])
     }
 
     /// Notes the number of events that a command would send, and disables it if there are none.

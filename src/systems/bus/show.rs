@@ -13,6 +13,7 @@ use crate::base::NodeId;
 use crate::contract::inspect::{Field, FieldKind, FieldValue, Fill, RoleView, field, int};
 use crate::contract::system::{Description, NodeDisplay};
 use crate::sim::World;
+use crate::words::{self, Lang};
 
 const SERVICE: RoleView = RoleView { key: "bus.role.service", letter: 'O', fill: Fill::Outline };
 const RELAY: RoleView = RoleView { key: "bus.role.relay", letter: 'Y', fill: Fill::Outline };
@@ -47,6 +48,12 @@ pub(super) const FIELDS: &[(&str, FieldKind)] = &[
 
 fn count(key: &'static str, count: usize) -> Field {
     field(key, int(count as u64))
+}
+
+/// Only the rules of a built-in design have translated names.
+pub(super) fn rule_name(world: &World<EventBus>, lang: Lang, rule: usize) -> &str {
+    let name = &world.deployment().design.rules[rule].name;
+    words::text(lang, &format!("bus.name.{name}")).filter(|_| world.plan().design.is_none()).unwrap_or(name)
 }
 
 pub(super) fn describe_node(world: &World<EventBus>, node: NodeId) -> NodeDisplay {

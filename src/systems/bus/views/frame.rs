@@ -181,11 +181,8 @@ impl Frame<'_> {
         words::node_name(self.input.options.lang, node, self.input.names.nodes)
     }
 
-    /// Only the names of a built-in design are translated.
     pub(super) fn rule_name(&self, rule: usize) -> String {
-        let name = &self.design.rules[rule].name;
-        let translated = words::text(self.input.options.lang, &format!("bus.name.{name}"));
-        translated.filter(|_| self.world.plan().design.is_none()).unwrap_or(name).to_owned()
+        crate::systems::bus::show::rule_name(self.world, self.input.options.lang, rule).to_owned()
     }
 
     /// A node's side while the reader draws a partition, or else its status unless it is running.
