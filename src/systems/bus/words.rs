@@ -522,7 +522,6 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("bus.view.more", "+ {n} more"),
     ("bus.view.more-orders", "+ {n} older {n|order|orders}"),
     ("bus.view.more-consumers", "+ {n} {n|consumer|consumers}"),
-    ("bus.view.side", "side {side}"),
     ("bus.view.once", "once"),
     ("bus.view.twice", "twice"),
     ("bus.view.times", "{n} times"),

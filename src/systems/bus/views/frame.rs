@@ -189,7 +189,7 @@ impl Frame<'_> {
     pub(super) fn state(&self, node: NodeId) -> Option<String> {
         let (lang, status) = (self.input.options.lang, self.status(node));
         let side = self.input.options.draft.iter().flatten().position(|side| side.contains(&node));
-        let side = side.map(|side| self.text("side", &[("side", &words::side_letter(lang, side))]));
+        let side = side.map(|side| words::side_letter(lang, side));
         side.or_else(|| (status != NodeStatus::Running).then(|| words::status(lang, status).to_owned()))
     }
 }
