@@ -328,7 +328,7 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("bus.hears.PutResult", "{me} gets the result of a call to the bus."),
     ("bus.hears.Deliver", "{me} receives {n} {n|event|events} from {peer}."),
     ("bus.hears.Accepted", "{me} hears that {peer} has saved {n} {n|event|events}."),
-    ("bus.hears.Receive", "{me} receives a long poll from {peer}."),
+    ("bus.hears.Receive", "{me} accepts a long poll from {peer}."),
     ("bus.hears.Batch", "{me} receives {n} {n|message|messages} from {peer}."),
     ("bus.hears.Batch.none", "{me} hears that {peer} has started."),
     ("bus.hears.Delete", "{me} is asked to delete {n} {n|message|messages}."),
