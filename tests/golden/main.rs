@@ -5,6 +5,7 @@
 mod ballots;
 mod blocks;
 mod clocks;
+mod flow;
 mod history;
 mod intervals;
 mod leases;

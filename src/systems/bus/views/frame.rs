@@ -10,7 +10,7 @@ use crate::systems::ViewInput;
 use crate::systems::bus::EventBus;
 use crate::systems::bus::checks::Checks;
 use crate::systems::bus::checks::ledger::{Ledger, Trail};
-use crate::systems::bus::core::bus::Bus;
+use crate::systems::bus::core::bus::{Bus, Pending};
 use crate::systems::bus::core::config::{BUS, Config, ORDERS};
 use crate::systems::bus::core::consumer::Consumer;
 use crate::systems::bus::core::design::Design;
@@ -18,6 +18,7 @@ use crate::systems::bus::core::event::BusinessEvent;
 use crate::systems::bus::core::node::Role;
 use crate::systems::bus::core::queue::Queue;
 use crate::systems::bus::core::rules::Publishing;
+use crate::systems::bus::design::{Design, Target};
 use crate::words;
 
 /// The most entries of a list that a frame reads.
@@ -36,6 +37,8 @@ pub(super) struct Frame<'a> {
     pub(super) trails: Vec<&'a Trail>,
     /// The dead letters that are read, oldest first for each queue and then for the bus.
     pub(super) dead: Vec<DeadLetter<'a>>,
+    /// The oldest deliveries that the bus has retried, or whose queue is out of reach.
+    pub(super) stuck: Vec<&'a Pending>,
 }
 
 pub(super) struct DeadLetter<'a> {
@@ -68,9 +71,21 @@ impl<'a> Frame<'a> {
             .or(violators.max().map(|(_, order)| order))
             .or_else(|| followed::of_story(world, &checks.ledger));
         let (design, ledger) = (&*world.deployment().design, &checks.ledger);
-        let mut frame = Frame { input, world, design, checks, ledger, violations, order, trails: Vec::new(), dead: Vec::new() };
+        let mut frame = Frame {
+            input,
+            world,
+            design,
+            checks,
+            ledger,
+            violations,
+            order,
+            trails: Vec::new(),
+            dead: Vec::new(),
+            stuck: Vec::new(),
+        };
         frame.trails = order.map(|order| frame.trails_of(order)).unwrap_or_default();
         frame.dead = frame.dead_letters();
+        frame.stuck = frame.stuck_deliveries();
         Some(frame)
     }
 
@@ -89,6 +104,18 @@ impl<'a> Frame<'a> {
             letters.push(DeadLetter { event: &own.envelope.event, queue, receives: None });
         }
         letters
+    }
+
+    fn stuck_deliveries(&self) -> Vec<&'a Pending> {
+        let is_stuck = |pending: &&Pending| {
+            let queue = self.design.queue_node(self.target(pending).queue);
+            pending.attempts > 1 || self.is_down(queue) || self.is_cut(BUS, queue)
+        };
+        self.bus().into_iter().flat_map(|bus| bus.pending.values().take(READ_MAX)).filter(is_stuck).collect()
+    }
+
+    pub(super) fn target(&self, pending: &Pending) -> Target {
+        self.design.targets[usize::from(pending.delivery.target)]
     }
 
     pub(super) fn follows(&self, order: u32) -> bool {

@@ -148,6 +148,8 @@ fn trouble(frame: &Frame<'_>, order: u32, consumer: usize, visits: &[(&BusinessE
         Some(Tone::Violated.of(frame.word("dropped")))
     } else if has(IncidentKind::Lost, frame.design.consumer_node(consumer)) {
         Some(Tone::Violated.of(frame.word("lost")))
+    } else if frame.stuck.iter().any(|own| (own.delivery.envelope.event.order, frame.target(own).queue) == (order, queue)) {
+        Some(Tone::Strong.of(frame.word("pending")))
     } else {
         (failures > 0).then(|| Tone::Strong.of(frame.repeated("failed", failures)))
     }

@@ -4,7 +4,8 @@ use super::layout::Layout;
 use super::panel::sizes;
 use crate::drawing::geometry::Area;
 use crate::drawing::lanes::rounded;
-use crate::drawing::scene::{Anchor, Role};
+use crate::drawing::scene::{Anchor, Role, Text};
+use crate::drawing::text::wrap;
 use crate::systems::bus::core::config::BUS;
 use crate::systems::bus::views::canvas::{Canvas, Chip, HUE, LINE, Phrase, Tone, padded, spread};
 use crate::systems::bus::views::frame::{Frame, READ_MAX, joined};
@@ -38,25 +39,45 @@ pub(super) fn has_matched(frame: &Frame<'_>, rule: usize) -> bool {
 fn answer(frame: &Frame<'_>, rule: usize) -> Phrase {
     match frame.trails.iter().rfind(|trail| trail.published > 0) {
         None => Phrase::default(),
-        Some(trail) if trail.rules >> rule & 1 == 1 => Tone::Followed.of(frame.word("match")),
+        // The lab does not route the last event of a loop.
+        Some(trail) if trail.rules >> rule & 1 == 1 || (frame.violates("no-rule-loop") && has_matched(frame, rule)) => {
+            Tone::Followed.of(frame.word("match"))
+        }
         Some(_) => Tone::Quiet.of(frame.word(if has_matched(frame, rule) { "matched-earlier" } else { "no-match" })),
     }
 }
 
-/// The deliveries of a rule that have been retried, or whose queue is out of reach.
+/// The deliveries of a rule that are stuck, and their number with the attempts at the followed or oldest one.
 fn retries(frame: &Frame<'_>, rule: usize) -> (Vec<Chip>, Phrase) {
-    let mut stuck = Vec::new();
-    for pending in frame.bus().into_iter().flat_map(|bus| bus.pending.values().take(READ_MAX)) {
-        let target = frame.design.targets[usize::from(pending.delivery.target)];
-        let queue = frame.design.queue_node(target.queue);
-        if target.rule == rule && (pending.attempts > 1 || frame.is_down(queue) || frame.is_cut(BUS, queue)) {
-            stuck.push((Chip::of(frame, &pending.delivery.envelope.event).open(true), pending.attempts));
+    let stuck: Vec<_> = frame.stuck.iter().filter(|pending| frame.target(pending).rule == rule).collect();
+    let Some(shown) = stuck.iter().min_by_key(|own| !frame.follows(own.delivery.envelope.event.order)) else {
+        return Default::default();
+    };
+    let text = joined([pending_count(frame, stuck.len()), frame.counted("attempt", shown.attempts)], ", ");
+    (stuck.iter().map(|own| Chip::of(frame, &own.delivery.envelope.event).open(true)).collect(), Tone::Strong.of(text))
+}
+
+/// The count is a lower bound if the bus has more deliveries than a frame reads.
+fn pending_count(frame: &Frame<'_>, count: usize) -> String {
+    let is_all = frame.bus().is_some_and(|bus| bus.pending.len() <= READ_MAX);
+    frame.counted("n-pending", format!("{count}{}", if is_all { "" } else { "+" }))
+}
+
+/// A rule without its pattern. A long name takes the line of the answer, which shrinks to a tick.
+fn draw_narrow_rule(canvas: &mut Canvas<'_>, area: Area, name: &str, answer: &Phrase) {
+    let (rows, mut lines) = (spread(area, &[LINE; 2]), wrap(name, Text::LEAST, area.width, 2).into_iter());
+    canvas.write(rows[0], Anchor::Start, &Tone::Plain.of(lines.next().unwrap_or_default()));
+    match lines.next().filter(|_| answer.tone != Tone::Strong) {
+        Some(rest) => {
+            let row = canvas.write(Area { width: area.width + 4.0, ..rows[1] }, Anchor::End, &tick(answer));
+            canvas.write(row, Anchor::Start, &Tone::Plain.of(rest));
         }
+        None => _ = canvas.write(Area { width: area.width + 4.0, ..rows[1] }, Anchor::Start, answer),
     }
-    let shown = stuck.iter().find(|(chip, _)| chip.is_followed).or(stuck.first());
-    let attempt =
-        shown.map(|(chip, n)| if chip.is_followed { Tone::Followed } else { Tone::Plain }.of(frame.counted("attempt", n)));
-    (stuck.into_iter().map(|(chip, _)| chip).collect(), attempt.unwrap_or_default())
+}
+
+fn tick(answer: &Phrase) -> Phrase {
+    answer.tone.of(if answer.tone == Tone::Followed { "✓" } else { "" })
 }
 
 fn draw_rule(canvas: &mut Canvas<'_>, area: Area, rule: usize) {
@@ -70,15 +91,14 @@ fn draw_rule(canvas: &mut Canvas<'_>, area: Area, rule: usize) {
     let (name, answer) = (Tone::Strong.of(frame.rule_name(rule)).sized(size), answer(frame, rule).sized(size - 2.0));
     let (chips, attempt) = retries(frame, rule);
     if area.width < 150.0 {
-        let rows = spread(inner, &[LINE; 2]);
-        canvas.write(rows[0], Anchor::Start, &Tone::Plain.of(name.text));
-        canvas.write(rows[1], Anchor::Start, if chips.is_empty() { &answer } else { &attempt });
-        return;
+        let pending = Tone::Strong.of(pending_count(frame, chips.len()));
+        return draw_narrow_rule(canvas, inner, &name.text, if chips.is_empty() { &answer } else { &pending });
     }
     let (title, retry) = (size * 1.25 + 0.1, if chips.is_empty() { 0.0 } else { (area.height - 20.0).clamp(LINE, 21.0) });
     let lines = ((area.height - title - retry - if area.height > 50.0 { 8.0 } else { 0.0 }) / LINE).floor().clamp(0.0, 3.0);
     let rows = spread(inner, &[title, lines * LINE + 0.1, retry][..2 + usize::from(retry > 0.0)]);
-    canvas.write_ends(rows[0], &name, &answer);
+    let has_room = name.sized(size - 2.0).width() + answer.width() + 8.0 <= inner.width;
+    canvas.write_ends(rows[0], &name, &if has_room { answer } else { tick(&answer) });
     canvas.write_code(rows[1], &frame.bus().map(|bus| spaced(&bus.patterns[rule].text)).unwrap_or_default());
     if let Some(row) = rows.get(2) {
         let rest = canvas.write(*row, Anchor::Start, &attempt);

@@ -51,10 +51,15 @@ fn draw_line(canvas: &mut Canvas<'_>, area: Area, layout: &Layout) {
     let (panel, tone) =
         if frame.dead.is_empty() { (archive_panel(frame), Tone::Quiet) } else { (dead_panel(frame), Tone::Strong) };
     let rest = canvas.write(area, Anchor::Start, &tone.of(&panel.title));
-    let chips: Vec<Chip> =
-        panel.chips.iter().filter(|chip| chip.is_followed || !frame.dead.is_empty()).take(4).cloned().collect();
+    let mut chips: Vec<Chip> =
+        panel.chips.iter().filter(|chip| chip.is_followed || !frame.dead.is_empty()).take(3).cloned().collect();
+    chips.reverse();
     let rest = canvas.chips(rest, Anchor::Start, &chips);
-    canvas.write(rest, Anchor::Start, &Tone::Quiet.of(if frame.dead.is_empty() { panel.verdict.text } else { panel.note.text }));
+    canvas.write(
+        rest.split_left(3.0).1,
+        Anchor::Start,
+        &Tone::Quiet.of(if frame.dead.is_empty() { panel.verdict.text } else { panel.note.text }),
+    );
 }
 
 /// The followed order's latest event, with the fields that rules usually look at.
@@ -69,7 +74,12 @@ fn draw_card(canvas: &mut Canvas<'_>, area: Area) {
     let (name, head) = (&frame.design.kinds[usize::from(event.kind.0)], Area::around(head.middle(), head.width / 2.0, 11.0));
     let rest = canvas.chips(head, Anchor::Start, &[Chip::of(frame, &event)]);
     canvas.write(rest.split_left(3.0).1, Anchor::Start, &Tone::Followed.of(name).sized(15.0));
-    let Json::Object(fields) = frame.design.json(&Envelope { id: 0, time_s: 0, replay: 0, event }) else { return };
+    let Json::Object(mut fields) = frame.design.json(&Envelope { id: 0, time_s: 0, replay: 0, event }) else { return };
+    if let Some((_, Json::Object(detail))) = fields.iter_mut().find(|(key, _)| key == "detail") {
+        // The last fields tell most, and the card may not have room for all.
+        detail.retain(|(key, _)| key != "version" || event.version > 1);
+        detail.split_first_mut().into_iter().for_each(|(_, rest)| rest.reverse());
+    }
     let shown = fields.iter().filter(|(key, _)| ["source", "detail"].contains(&&**key));
     let code = joined(shown.map(|(key, value)| spaced(&format!("\"{key}\":{value}"))), ",\n");
     // A key stays on the line of its value.
@@ -109,6 +119,12 @@ fn archive_panel(frame: &Frame<'_>) -> Panel {
     }
 }
 
+/// The reason why there is no dead letter: none has come, or the queues keep their messages forever.
+fn dead_letter_policy(frame: &Frame<'_>) -> String {
+    let has_limit = |queue| frame.config(frame.design.queue_node(queue)).max_receives > 0;
+    frame.word(if (0..frame.design.queues.len()).any(has_limit) { "empty" } else { "no-receive-limit" })
+}
+
 /// The dead letters of all queues and of the bus. The note is about the followed order's, or else the last one.
 fn dead_panel(frame: &Frame<'_>) -> Panel {
     let in_queues = (0..frame.design.queues.len()).filter_map(|queue| frame.queue(queue)).map(|queue| queue.dead.len());
@@ -117,7 +133,7 @@ fn dead_panel(frame: &Frame<'_>) -> Panel {
     let others = frame.dead.iter().rev().filter(|letter| !is_followed(letter)).take(12);
     let chips = frame.dead.iter().filter(is_followed).chain(others).map(|letter| Chip::of(frame, letter.event)).collect();
     let (verdict, note) = match frame.dead.iter().find(is_followed).or(frame.dead.last()) {
-        None => (Phrase::default(), Tone::Quiet.of(frame.word("empty"))),
+        None => (Phrase::default(), Tone::Quiet.of(dead_letter_policy(frame))),
         Some(letter) => {
             let queue = frame.name(frame.design.queue_node(letter.queue));
             let origin = frame.text(if letter.receives.is_some() { "from-queue" } else { "for-queue" }, &[("queue", &queue)]);

@@ -48,55 +48,52 @@ fn sample<'a>(frame: &Frame<'_>, mut messages: impl DoubleEndedIterator<Item = &
 
 fn draw_queue(canvas: &mut Canvas<'_>, area: Area, index: usize, queue: &Queue) {
     let (frame, node) = (canvas.frame, canvas.frame.design.queue_node(index));
-    let (waiting, hidden) = (sample(frame, queue.waiting.values()), sample(frame, queue.in_flight.iter().map(|(_, own)| own)));
-    let remark = frame
-        .state(node)
-        .map_or_else(|| queue_remark(frame, index, queue, &[&hidden[..], &waiting].concat()), |state| Tone::Strong.of(state));
-    let fifo = if queue.config.queue_type == QueueType::Standard { "" } else { "FIFO" };
-    let counts = [frame.counted("waiting", queue.waiting.len()), frame.counted("in-flight", queue.in_flight.len())];
-    let has_arrived = has_reached(frame, index);
-    let tone = if has_arrived { Tone::Followed } else { Tone::Quiet };
-    canvas.node(area, node, Role::Paper, tone, || joined([fifo, &counts[0], &counts[1], &remark.text], ", "));
+    let mut waiting = (sample(frame, queue.waiting.values()), queue.waiting.len());
+    let mut hidden = (sample(frame, queue.in_flight.iter().map(|(_, own)| own)), queue.in_flight.len());
+    let messages = [&hidden.0[..], &waiting.0].concat();
+    if frame.is_down(node) {
+        // Only the queue's memory knew which messages were hidden.
+        (waiting, hidden) = ((messages.clone(), waiting.1 + hidden.1), (Vec::new(), 0));
+    }
+    let remark = frame.state(node).map_or_else(|| queue_remark(frame, index, queue, &messages), |state| Tone::Strong.of(state));
+    let fifo = Tone::Strong.of(if queue.config.queue_type == QueueType::Standard { "" } else { "FIFO" });
+    let count = |name, n: usize| if n > 0 { Tone::Plain } else { Tone::Quiet }.of(frame.counted(name, n));
+    let counts = [count("waiting", waiting.1), count("in-flight", hidden.1)];
+    let has_passed =
+        frame.design.reader_of(index).is_some_and(|reader| frame.trails.iter().any(|own| own.at(reader).delivered > 0));
+    let is_lit = has_passed || messages.iter().any(|message| frame.follows(message.envelope.event.order));
+    let about = || joined([&fifo.text, &counts[0].text, &counts[1].text, &remark.text], ", ");
+    canvas.node(area, node, Role::Paper, if is_lit { Tone::Followed } else { Tone::Quiet }, about);
 
     let (inner, chip_height) = (padded(area), sizes(area).1);
-    let has_counts = area.height >= 2.0 * LINE + chip_height + 6.0;
-    let rows = spread(inner, &[LINE - 0.4, chip_height, LINE][..2 + usize::from(has_counts)]);
-    let name = Tone::Plain.of(frame.name(node)).sized(if chip_height > 24.0 { 13.0 } else { 12.0 });
-    if has_counts && !remark.text.is_empty() && frame.state(node).is_none() {
-        canvas.write_ends(rows[0], &name, &Tone::Strong.of(fifo));
-        let waiting = Tone::Quiet.of(&counts[0]);
-        let has_room = waiting.width() + remark.width() + 7.0 <= inner.width;
-        canvas.write_ends(rows[2], &if has_room { waiting } else { Phrase::default() }, &remark);
-    } else if remark.text.is_empty() || inner.width > 150.0 {
-        canvas.write_ends(rows[0], &name, &if remark.text.is_empty() { Tone::Strong.of(fifo) } else { remark });
-        if has_counts && inner.width > 130.0 {
-            let count = |text: &str, n: usize| if n > 0 { Tone::Plain } else { Tone::Quiet }.of(text);
-            canvas.write_ends(rows[2], &count(&counts[0], queue.waiting.len()), &count(&counts[1], queue.in_flight.len()));
-        }
-    } else {
-        canvas.write(Area { left: area.left + 2.0, width: area.width - 4.0, ..rows[0] }, Anchor::Middle, &remark);
+    let has_third_row = area.height >= 2.0 * LINE + chip_height + 6.0;
+    let rows = spread(inner, &[LINE - 0.4, chip_height, LINE][..2 + usize::from(has_third_row)]);
+    let name = Some(Tone::Plain.of(frame.name(node))).filter(|name| name.width() <= inner.width || inner.width > 130.0);
+    let name = name.unwrap_or_else(|| Tone::Quiet.of(frame.word("queue"))).sized(if chip_height > 24.0 { 13.0 } else { 12.0 });
+    let has_remark = !remark.text.is_empty();
+    write_both_or_right(canvas, rows[0], &name, if has_remark && !has_third_row { &remark } else { &fifo });
+    if let Some(row) = rows.get(2) {
+        write_both_or_right(canvas, *row, &counts[0], if has_remark { &remark } else { &counts[1] });
     }
-    draw_messages(canvas, rows[1], [(&waiting, queue.waiting.len()), (&hidden, queue.in_flight.len())]);
+    draw_messages(canvas, rows[1], [waiting, hidden]);
 }
 
-/// Whether the followed order is in this queue, or has passed through it.
-fn has_reached(frame: &Frame<'_>, queue: usize) -> bool {
-    let is_delivered = |node| frame.trails.iter().any(|trail| trail.at(node).delivered > 0);
-    let holds = |own: &Queue| {
-        sample(frame, own.waiting.values().chain(own.in_flight.iter().map(|(_, own)| own)))
-            .iter()
-            .any(|message| frame.follows(message.envelope.event.order))
-    };
-    frame.design.reader_of(queue).is_some_and(is_delivered) || frame.queue(queue).is_some_and(holds)
+/// Writes two phrases at the ends of a row. If the right one leaves little room, it stands alone and may use the margins.
+fn write_both_or_right(canvas: &mut Canvas<'_>, row: Area, left: &Phrase, right: &Phrase) {
+    if right.text.is_empty() || row.width - right.width() - 7.0 >= left.width().min(70.0) {
+        canvas.write_ends(row, left, right);
+    } else {
+        canvas.write(Area { left: row.left - 5.0, width: row.width + 10.0, ..row }, Anchor::Middle, right);
+    }
 }
 
 /// The waiting messages with the oldest on the right, and beyond a dashed line those in flight. Each list comes with its full length.
-fn draw_messages(canvas: &mut Canvas<'_>, row: Area, [waiting, hidden]: [(&Vec<&Queued>, usize); 2]) {
+fn draw_messages(canvas: &mut Canvas<'_>, row: Area, [waiting, hidden]: [(Vec<&Queued>, usize); 2]) {
     let frame = canvas.frame;
     let chips = |messages: &[&Queued], is_hidden| -> Vec<Chip> {
         messages.iter().map(|message| Chip::of(frame, &message.envelope.event).open(is_hidden)).collect()
     };
-    let lists = [(chips(waiting.0, false), waiting.1), (chips(hidden.0, true), hidden.1)];
+    let lists = [(chips(&waiting.0, false), waiting.1), (chips(&hidden.0, true), hidden.1)];
     let width = |chips: &[Chip]| chips.iter().map(|chip| chip.width(row.height) + 4.0).sum::<f64>();
     let least = lists[1].0.iter().map(|chip| chip.width(row.height)).fold(row.height + 4.0, f64::max) + 4.0;
     let right = width(&lists[1].0).min((row.width - width(&lists[0].0)).max(row.width / 2.0)).max(least).min(row.width);
@@ -151,17 +148,22 @@ fn consumer_panel(frame: &Frame<'_>, node: NodeId, core: &Consumer, outcome: &Ou
     let (lead, chips) = if core.books.job == Job::Track && visits.len() > 1 {
         let handled = visits.iter().rev().filter(|(_, own)| own.turn > 0);
         ("arrived", handled.map(|(event, _)| Chip::of(frame, event)).collect())
-    } else if core.config.inbox {
-        ("inbox", inbox(frame, node, core, archive))
-    } else {
+    } else if !core.config.inbox {
         ("no-inbox", Vec::new())
+    } else if frame.is_down(node) {
+        // The process may have listed events that never reached its disk.
+        ("inbox-on-disk", Vec::new())
+    } else {
+        let chips = inbox(frame, node, core, archive);
+        (if chips.is_empty() && frame.ledger.totals[node.index()].handled == 0 { "empty-inbox" } else { "inbox" }, chips)
     };
-    let copies = if copies > 1 { Tone::Plain.of(frame.counted("copies", copies)) } else { Phrase::default() };
+    let count = if copies > 1 { Tone::Plain.of(frame.counted("copies", copies)) } else { Phrase::default() };
     Panel {
         title: frame.name(node),
         verdict: outcome.phrase(),
-        is_note_urgent: state.is_some(),
-        aside: if state.is_some() && !outcome.verdict.is_empty() { note.clone() } else { copies },
+        short_verdict: outcome.effect.clone(),
+        is_note_urgent: state.is_some() || (core.books.job != Job::Track && copies > 1),
+        aside: if state.is_some() && !outcome.verdict.is_empty() { note.clone() } else { count },
         lead: frame.word(lead),
         chips,
         note,
@@ -172,6 +174,7 @@ fn consumer_panel(frame: &Frame<'_>, node: NodeId, core: &Consumer, outcome: &Ou
 pub(super) fn balance(frame: &Frame<'_>, core: &Consumer) -> String {
     let name = match core.books.job {
         Job::Stock => "balance.stock",
+        Job::Payment if core.books.balance < 0 => return frame.counted("balance.debt", -core.books.balance),
         Job::Payment => "balance.money",
         _ => "balance.shipped",
     };

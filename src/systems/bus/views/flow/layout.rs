@@ -55,7 +55,7 @@ pub(super) fn publishes(frame: &Frame<'_>, consumer: usize) -> bool {
 impl Layout {
     pub(super) fn new(frame: &Frame<'_>) -> Layout {
         let ViewOptions { width, height, .. } = *frame.input.options;
-        let is_wide = width >= 780.0 && height >= 300.0;
+        let is_wide = width >= 740.0 && height >= 300.0;
         let stage =
             Area::around(Area { left: 0.0, top: 0.0, width, height }.middle(), width.min(1500.0) / 2.0, height.min(820.0) / 2.0);
         let stage = if is_wide {

@@ -10,7 +10,9 @@ pub(super) struct Panel {
     pub(super) title: String,
     /// The main fact: beside the title if it fits there, or else below it.
     pub(super) verdict: Phrase,
-    /// A short fact that stands beside the title while the verdict does not.
+    /// The verdict's text where it is too long.
+    pub(super) short_verdict: String,
+    /// A short fact that stands beside the title if there is room, and the note is left out.
     pub(super) aside: Phrase,
     /// The word before the chips.
     pub(super) lead: String,
@@ -46,38 +48,56 @@ impl Panel {
 
     pub(super) fn draw(&self, canvas: &mut Canvas<'_>, area: Area) {
         let (area, (size, chip_height)) = (padded(area), sizes(area));
-        let (title, verdict) = (Tone::Strong.of(&self.title).sized(size), self.verdict.sized((size - 1.0).min(14.0)));
-        let is_inline = title.width() + verdict.width() + 8.0 <= area.width;
-        let height = |row: &Row| match row {
+        let title = Tone::Strong.of(&self.title).sized(size);
+        let is_long = self.verdict.width() > area.width && !self.short_verdict.is_empty();
+        let verdict = if is_long { self.verdict.tone.of(&self.short_verdict) } else { self.verdict.clone() };
+        let fits_beside = |phrase: &Phrase| title.width() + phrase.width() + 8.0 <= area.width;
+        let (is_inline, verdict) = (fits_beside(&verdict), verdict.sized((size - 1.0).min(14.0)));
+        let height = |row: Row| match row {
             Row::Title | Row::Verdict => size * 1.25 + 0.1,
             Row::Chips => chip_height,
             Row::Note => LINE,
         };
-        let chips = (Row::Chips, !self.chips.is_empty() || !self.lead.is_empty());
-        let note = (Row::Note, !self.note.text.is_empty());
-        let last = if self.is_note_urgent { [note, chips] } else { [chips, note] };
-        let wanted = [(Row::Title, true), (Row::Verdict, !is_inline && !verdict.text.is_empty())].into_iter().chain(last);
-        let (mut room, mut kept) = (area.height - 1.0, Vec::new());
-        for (row, _) in wanted.filter(|(_, is_wanted)| *is_wanted) {
-            if height(&row) <= room {
-                room -= height(&row) + if area.height > 40.0 { 2.0 } else { 0.0 };
-                kept.push(row);
-            }
-        }
-        let rows: Vec<Row> =
-            [Row::Title, Row::Verdict, Row::Chips, Row::Note].into_iter().filter(|row| kept.contains(row)).collect();
-        for (row, place) in rows.iter().zip(spread(area, &rows.iter().map(height).collect::<Vec<f64>>())) {
+        let rows = self.rows(area.height, !is_inline && !verdict.text.is_empty(), height);
+        for (row, place) in rows.iter().zip(spread(area, &rows.iter().copied().map(height).collect::<Vec<f64>>())) {
             match row {
-                Row::Title if is_inline && !verdict.text.is_empty() => canvas.write_ends(place, &title, &verdict),
-                Row::Title => canvas.write_ends(place, &title, &self.aside),
-                Row::Verdict => _ = canvas.write(place, Anchor::Start, &verdict),
-                Row::Chips => {
-                    let rest = canvas.write(place, Anchor::Start, &Tone::Quiet.of(&self.lead));
-                    let chips: Vec<Chip> = fitting(&self.chips, rest).into_iter().rev().cloned().collect();
-                    canvas.chips(rest, Anchor::Start, &chips);
+                Row::Title => {
+                    let rest = canvas.write(place, Anchor::Start, &title);
+                    if is_inline && !verdict.text.is_empty() {
+                        canvas.write(rest, Anchor::End, &verdict);
+                    } else if !rows.contains(&Row::Note) && fits_beside(&self.aside) {
+                        canvas.write(rest, Anchor::End, &self.aside);
+                    }
                 }
+                Row::Verdict => _ = canvas.write(place, Anchor::Start, &verdict),
+                Row::Chips => self.draw_chips(canvas, place),
                 Row::Note => _ = canvas.write(place, Anchor::Start, &self.note.sized(size - 3.0)),
             }
         }
+    }
+
+    /// The rows that fit, from the top. An empty row keeps its place if there is room, so that the others do not jump.
+    fn rows(&self, mut room: f64, has_verdict: bool, height: impl Fn(Row) -> f64) -> Vec<Row> {
+        let has_chips = !self.chips.is_empty() || !self.lead.is_empty();
+        let is_note_first = !self.note.text.is_empty() && (self.is_note_urgent || !has_chips);
+        let last = if is_note_first { [Row::Note, Row::Chips] } else { [Row::Chips, Row::Note] };
+        let (gap, mut kept) = (if room > 40.0 { 4.0 } else { 0.5 }, Vec::new());
+        for row in std::iter::once(Row::Title).chain(has_verdict.then_some(Row::Verdict)).chain(last) {
+            if height(row) + gap <= room {
+                room -= height(row) + gap;
+                kept.push(row);
+            }
+        }
+        [Row::Title, Row::Verdict, Row::Chips, Row::Note].into_iter().filter(|row| kept.contains(row)).collect()
+    }
+
+    /// The lead gives way to the second chip of the followed order.
+    fn draw_chips(&self, canvas: &mut Canvas<'_>, row: Area) {
+        let lead = Tone::Quiet.of(&self.lead);
+        let followed = |row| fitting(&self.chips, row).iter().filter(|chip| chip.is_followed).count().min(2);
+        let has_room = followed(row.split_left(lead.width() + 7.0).1) == followed(row);
+        let rest = if has_room { canvas.write(row, Anchor::Start, &lead) } else { row };
+        let chips: Vec<Chip> = fitting(&self.chips, rest).into_iter().rev().cloned().collect();
+        canvas.chips(rest, Anchor::Start, &chips);
     }
 }

@@ -59,7 +59,11 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, area: Area) {
     if is_saga {
         canvas.write(small, Anchor::Start, &balances);
     } else {
-        canvas.write(cells(small)[1], Anchor::Middle, &Tone::Quiet.of(frame.word("column.delivered")));
+        canvas.write(
+            Area { width: histories - 5.0, ..cells(small)[1] },
+            Anchor::Middle,
+            &Tone::Quiet.of(frame.word("column.delivered")),
+        );
         canvas.write(cells(small)[2], Anchor::Middle, &Tone::Quiet.of(frame.word("column.effect")));
     }
     for (n, row) in shown.iter().enumerate() {
@@ -68,8 +72,9 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, area: Area) {
         let ([name, history, effect], is_idle) = (cells(place.inset(0.2)), row.effect.tone == Tone::Quiet);
         let plain = if is_idle { Tone::Quiet } else { Tone::Plain };
         canvas.write(name, Anchor::Start, &plain.of(&row.name).sized(14.0));
-        canvas.write(history, Anchor::Middle, &plain.of(&row.history).sized(14.0));
-        canvas.write(effect, Anchor::Middle, &row.effect.sized(if is_idle { 14.0 } else { size }));
+        let anchors = if is_saga { (Anchor::End, Anchor::Start) } else { (Anchor::Middle, Anchor::Middle) };
+        canvas.write(Area { width: history.width - 5.0, ..history }, anchors.0, &plain.of(&row.history).sized(14.0));
+        canvas.write(effect, anchors.1, &row.effect.sized(if is_idle { 14.0 } else { size }));
     }
 }
 

@@ -1,0 +1,154 @@
+//! The Flow and Ledger views of the event bus.
+
+use super::leases::last_picture;
+use super::legible::{assert_legible, texts};
+use super::pictures::golden;
+use netsplit::drawing::layout::ViewOptions;
+use netsplit::drawing::palette::Theme;
+use netsplit::drawing::scene::Scene;
+use netsplit::lab::playback::{Goals, Playback};
+use netsplit::scenario::library;
+use netsplit::scenario::verify::with_steps;
+use netsplit::sim::plan::Plan;
+use netsplit::systems::open;
+use netsplit::timeline::{Config, Session};
+use netsplit::words::Lang;
+
+const SECOND: u64 = 1_000_000;
+
+fn wide() -> ViewOptions {
+    ViewOptions::sized(1100.0, 600.0)
+}
+
+fn phone() -> ViewOptions {
+    ViewOptions::sized(360.0, 280.0)
+}
+
+/// The plan of a lesson with its steps.
+fn plan_of(id: &str) -> Plan {
+    with_steps(&library::compiled(id).expect("it exists").expect("it compiles")).expect("it runs")
+}
+
+fn lab_at(plan: Plan, at_us: u64) -> Playback {
+    let mut lab =
+        Playback::new(Session::open(plan, Config::default(), open).expect("it opens"), Lang::En, Goals::default(), 33.0);
+    lab.seek_time(at_us);
+    lab.work(&mut |_| false);
+    lab
+}
+
+#[track_caller]
+fn assert_shows(scene: &Scene, expected: &[&str]) {
+    let shown: Vec<&str> = texts(scene).into_iter().map(|(text, _)| text).collect();
+    for text in expected {
+        assert!(shown.contains(text), "{} x {}: {text} is not among {shown:?}", scene.width, scene.height);
+    }
+}
+
+#[test]
+fn an_order_is_charged_twice() {
+    golden("flow-twice", &last_picture("bus/delivered-twice", "flow", &wide()), Theme::Light);
+}
+
+#[test]
+fn a_saga_turns_back() {
+    golden("flow-saga", &last_picture("bus/payment-fails", "flow", &wide()), Theme::Light);
+}
+
+#[test]
+fn a_poison_message_on_a_phone() {
+    golden(
+        "flow-poison-360",
+        &last_picture("bus/poison-message", "flow", &ViewOptions { lang: Lang::De, ..phone() }),
+        Theme::Dark,
+    );
+}
+
+#[test]
+fn the_ledger_lists_the_newest_orders() {
+    golden("ledger-poison", &last_picture("bus/poison-message", "ledger", &ViewOptions::sized(1100.0, 300.0)), Theme::Light);
+}
+
+#[test]
+fn the_last_picture_of_a_lesson_shows_its_answer() {
+    let answers: [(&str, &[&str]); 7] = [
+        ("bus/saved-not-published", &["event of 42 is lost", "lost"]),
+        ("bus/delivered-twice", &["published 42 twice", "charged twice", "no inbox"]),
+        ("bus/poison-message", &["receive 4", "failed 4 times"]),
+        ("bus/out-of-order", &["status: placed", "42 v1", "42 v2"]),
+        ("bus/payment-fails", &["declined", "released", "In all: 0 items taken, $0 charged"]),
+        ("bus/slow-consumer", &["Dead-letter queue", "after 3 receives"]),
+        ("bus/rule-loop", &["loop: 5 events from one order"]),
+    ];
+    for (lesson, answer) in answers {
+        [wide(), phone()].iter().for_each(|options| assert_shows(&last_picture(lesson, "flow", options), answer));
+    }
+}
+
+#[test]
+fn a_selected_order_is_followed() {
+    let follow = |id: &str| last_picture("bus/poison-message", "flow", &ViewOptions { selected: Some(id.to_owned()), ..wide() });
+    assert_shows(&follow("item:41"), &["Ledger of order 41", "checked once"]);
+    assert_shows(&follow("item:999"), &["Ledger of order 42"]);
+    let orders: Vec<String> =
+        follow("item:43").targets().into_iter().map(|own| own.id).filter(|id| id.starts_with("item:")).collect();
+    assert_eq!(orders, ["item:41", "item:42", "item:43"]);
+}
+
+#[test]
+fn deliveries_to_a_crashed_queue_are_pending_and_then_dead_letters() {
+    let flow = |at_us| lab_at(plan_of("bus/target-down"), at_us).scene("flow", &wide()).expect("it has the view");
+    assert_shows(&flow(120 * SECOND), &["crashed", "pending"]);
+    assert_shows(&flow(25 * 3_600 * SECOND), &["100 for Billing queue", "dead letter"]);
+}
+
+#[test]
+fn the_ledger_scrolls_to_the_oldest_order() {
+    let (lab, mut options) = (lab_at(plan_of("bus/target-down"), 120 * SECOND), wide());
+    let has = |options: &ViewOptions, id| lab.scene("ledger", options).expect("it has the view").find(id).is_some();
+    assert_eq!((has(&options, "item:100"), has(&options, "item:1"), lab.log_part(&options).of), (true, false, 100));
+    options.log.row = 1_000;
+    assert_eq!((has(&options, "item:100"), has(&options, "item:1")), (false, true));
+}
+
+/// A design with long names, in which only the last rule matches. Each rule has up to five targets.
+fn design(rules: usize, queues: usize, consumers: usize) -> String {
+    let list = |count: usize, item: &dyn Fn(usize) -> String| (0..count).map(item).collect::<Vec<_>>().join(",");
+    let queue = |n: usize| format!(r#""WWWWWWWW queue {n}""#);
+    let rule = |n: usize| {
+        let source = if n + 1 == rules { "orders".to_owned() } else { "x".repeat(900) };
+        let targets = list(queues.min(5), &|target| queue(queues - 1 - (n + 1 + target * 3) % queues));
+        format!(r#"{{"name":"{n} {}","pattern":{{"source":["{source}"]}},"targets":[{targets}]}}"#, "W".repeat(60))
+    };
+    let consumer = |n: usize| format!(r#"{{"name":"WWWWWWW reader {n}","queue":{},"job":"charge"}}"#, queue(n));
+    format!(
+        r#"{{"rules":[{}],"queues":[{}],"consumers":[{}]}}"#,
+        list(rules, &rule),
+        list(queues, &queue),
+        list(consumers, &consumer)
+    )
+}
+
+#[test]
+fn any_design_is_legible_at_any_size() {
+    for (rules, queues, consumers) in [(0, 1, 0), (32, 1, 1), (1, 16, 3), (32, 16, 16)] {
+        let mut plan = library::compiled("bus/target-down").expect("it exists").expect("it compiles").plan.clone();
+        (plan.design, plan.cluster.servers) = (Some(design(rules, queues, consumers)), (3 + queues + consumers) as u16);
+        for at_us in [0, 30 * SECOND + 30_000, 30 * SECOND + 900_000] {
+            let lab = lab_at(plan.clone(), at_us);
+            for (width, height) in
+                [(1.0, 1.0), (320.0, 200.0), (360.0, 280.0), (640.0, 460.0), (740.0, 300.0), (940.0, 430.0), (2500.0, 1300.0)]
+            {
+                for (view, lang) in [("flow", Lang::En), ("flow", Lang::De), ("ledger", Lang::De)] {
+                    let scene =
+                        lab.scene(view, &ViewOptions { lang, ..ViewOptions::sized(width, height) }).expect("it has the view");
+                    assert_legible(&scene, &format!("{view} of {rules} rules and {queues} queues"));
+                }
+            }
+        }
+        if consumers == 16 {
+            let scene = lab_at(plan, 30 * SECOND + 900_000).scene("flow", &wide()).expect("it has the view");
+            assert_shows(&scene, &["charged once", "✓"]);
+        }
+    }
+}
