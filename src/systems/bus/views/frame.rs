@@ -13,12 +13,11 @@ use crate::systems::bus::checks::ledger::{Ledger, Trail};
 use crate::systems::bus::core::bus::{Bus, Pending};
 use crate::systems::bus::core::config::{BUS, Config, ORDERS};
 use crate::systems::bus::core::consumer::Consumer;
-use crate::systems::bus::core::design::Design;
+use crate::systems::bus::core::design::{Design, Target};
 use crate::systems::bus::core::event::BusinessEvent;
 use crate::systems::bus::core::node::Role;
 use crate::systems::bus::core::queue::Queue;
 use crate::systems::bus::core::rules::Publishing;
-use crate::systems::bus::design::{Design, Target};
 use crate::words;
 
 /// The most entries of a list that a frame reads.
