@@ -73,7 +73,7 @@ fn the_ledger_lists_the_newest_orders() {
 fn the_last_picture_of_a_lesson_shows_its_answer() {
     let answers: [(&str, &[&str]); 7] = [
         ("bus/saved-not-published", &["event of 42 is lost", "lost"]),
-        ("bus/delivered-twice", &["published 42 twice", "charged twice", "no inbox"]),
+        ("bus/delivered-twice", &["published twice", "charged twice", "no inbox"]),
         ("bus/poison-message", &["receive 4", "failed 4 times"]),
         ("bus/out-of-order", &["status: placed", "42 v1", "42 v2"]),
         ("bus/payment-fails", &["declined", "released", "In all: 0 items taken, $0 charged"]),
@@ -100,6 +100,12 @@ fn deliveries_to_a_crashed_queue_are_pending_and_then_dead_letters() {
     let flow = |at_us| lab_at(plan_of("bus/target-down"), at_us).scene("flow", &wide()).expect("it has the view");
     assert_shows(&flow(120 * SECOND), &["crashed", "pending"]);
     assert_shows(&flow(25 * 3_600 * SECOND), &["100 for Billing queue", "dead letter"]);
+}
+
+#[test]
+fn an_order_stays_followed_while_it_is_on_its_way() {
+    let scene = lab_at(plan_of("bus/target-down"), 10 * SECOND).scene("flow", &wide()).expect("it has the view");
+    assert_shows(&scene, &["Ledger of order 1"]);
 }
 
 #[test]

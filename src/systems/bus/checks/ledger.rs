@@ -10,6 +10,9 @@ use crate::systems::bus::core::node::Role;
 use crate::systems::bus::core::record::{Handled, Handling, Record};
 use crate::systems::bus::core::table::Table;
 
+/// The number of newer orders after which the featured order is replaced, even if it is still on its way.
+const FEATURED_FOR: usize = 20;
+
 #[derive(Clone, Debug)]
 pub(crate) struct Ledger {
     /// By publishing node and serial number.
@@ -24,11 +27,13 @@ pub(crate) struct Ledger {
     unsent: Vec<u64>,
     /// The numbers of all orders, in the order in which they became known.
     pub(crate) known: Chunked<u32>,
+    /// The order that the views follow when nothing else stands out. It stays until it is handled, so that it can be watched.
+    pub(crate) featured: Option<u32>,
     /// Oldest first.
     pub(crate) incidents: Chunked<Incident>,
 }
 
-encode_fields!(Ledger { trails; skip orders, totals, unpublished, unsent, known, incidents });
+encode_fields!(Ledger { trails; skip orders, totals, unpublished, unsent, known, featured, incidents });
 
 /// A departure of one of an order's events from the usual path.
 #[derive(Clone, Copy, Debug)]
@@ -93,7 +98,7 @@ pub(crate) struct Visits {
     pub(crate) skipped: u32,
     pub(crate) effects: u32,
     /// Whether the latest copy was dropped, or deleted without being handled.
-    pub(super) is_lost: bool,
+    pub(crate) is_lost: bool,
     /// The step in which the first effect reached the disk.
     pub(crate) first_effect: Option<EventId>,
     /// The latest effect.
@@ -128,6 +133,7 @@ impl Ledger {
             unpublished: 0,
             unsent: vec![0; servers],
             known: Chunked::new(),
+            featured: None,
             incidents: Chunked::new(),
         }
     }
@@ -143,10 +149,11 @@ impl Ledger {
 
     /// The event's trail, which begins now if it is new.
     pub(super) fn open(&mut self, event: &BusinessEvent, now_us: u64) -> &mut Trail {
+        if self.orders.get(event.order).is_none_or(Vec::is_empty) {
+            self.add_order(event.order);
+        }
         let trail = self.trails[event.id.source.index()].row(event.id.serial).get_or_insert_with(|| {
-            let events = self.orders.row(event.order);
-            self.known.extend(events.is_empty().then_some(event.order));
-            events.push(event.id);
+            self.orders.row(event.order).push(event.id);
             let (cause, saved, in_outbox, published, replayed, rules, queues, consumers) = Default::default();
             Trail {
                 event: *event,
@@ -164,6 +171,14 @@ impl Ledger {
         });
         trail.latest_us = now_us;
         trail
+    }
+
+    fn add_order(&mut self, order: u32) {
+        let is_recent = |own: &u32| self.known.iter_from(self.known.len().saturating_sub(FEATURED_FOR)).any(|known| known == own);
+        let is_on_its_way = |trail: &Trail| trail.published == 0 || trail.consumers.iter().any(|(_, own)| own.handled == 0);
+        let open = self.featured.filter(|own| self.trails_of(*own).any(is_on_its_way)).filter(is_recent);
+        self.featured = open.or(Some(order));
+        self.known.push(order);
     }
 
     pub(super) fn report(&mut self, step: &Event, order: u32, node: NodeId, kind: IncidentKind) {

@@ -30,7 +30,7 @@ pub(super) fn incidents(ledger: &Ledger) -> impl DoubleEndedIterator<Item = &Inc
 }
 
 /// The order that a run without a violation is about. In order of preference: one on which a consumer is failing, the later of the
-/// last dead letter and the reader's last request, a recent one with any incident, the newest.
+/// last dead letter and the reader's last request, a recent one with any incident, the featured one.
 pub(super) fn of_story(world: &World<EventBus>, ledger: &Ledger) -> Option<u32> {
     let dead = || incidents(ledger).filter(|incident| incident.kind == IncidentKind::DeadLettered);
     let is_failing = |failure: &&Incident| {
@@ -45,7 +45,7 @@ pub(super) fn of_story(world: &World<EventBus>, ledger: &Ledger) -> Option<u32> 
     (incidents(ledger).rev().find(is_failing).map(|failure| failure.order))
         .or_else(|| dead_letter.max(readers_request(world)).map(|(_, order)| order))
         .or_else(|| incidents(ledger).next_back().map(|incident| incident.order).filter(is_recent))
-        .or(ledger.known.last().copied())
+        .or(ledger.featured)
 }
 
 /// The time and the order of the latest request that is an action, not part of the workload.

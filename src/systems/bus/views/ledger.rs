@@ -131,8 +131,7 @@ fn draw_row(canvas: &mut Canvas<'_>, layout: &Layout, row: Area, order: u32) {
 /// A result, and a small line below it.
 fn cell(frame: &Frame<'_>, trails: &[&Trail], column: Column, width: f64) -> (Phrase, String) {
     let count = |n: u32| if n == 0 { Tone::Quiet.of("0") } else { Tone::Followed.of(frame.times(n)) };
-    let fitting =
-        |long: String, short: String| if Tone::Strong.of(&long).width() <= width && !long.is_empty() { long } else { short };
+    let fitting = |long: String, short: String| if Tone::Strong.of(&long).width() <= width { long } else { short };
     match column {
         Column::Database => {
             let total = trails.first().map(|trail| frame.counted("dollars", trail.event.basket.total));
@@ -148,6 +147,7 @@ fn cell(frame: &Frame<'_>, trails: &[&Trail], column: Column, width: f64) -> (Ph
             Outcome { is_routed: false, .. } => (Tone::Quiet.of("–"), String::new()),
             Outcome { delivered, effect, verdict, tone, .. } => {
                 let long = if delivered == 0 { frame.word("not-delivered") } else { frame.repeated("delivered", delivered) };
+                let verdict = if verdict.is_empty() { frame.word("no-effect") } else { verdict };
                 (tone.of(fitting(verdict, effect)), fitting(long, frame.counted("copies", delivered)))
             }
         },

@@ -146,7 +146,7 @@ fn trouble(frame: &Frame<'_>, order: u32, consumer: usize, visits: &[(&BusinessE
         Some(Tone::Strong.of(frame.word("dead-letter")))
     } else if has(IncidentKind::Dropped, frame.design.queue_node(queue)) {
         Some(Tone::Violated.of(frame.word("dropped")))
-    } else if has(IncidentKind::Lost, frame.design.consumer_node(consumer)) {
+    } else if visits.iter().any(|(_, own)| own.is_lost && own.handled == 0) {
         Some(Tone::Violated.of(frame.word("lost")))
     } else if frame.stuck.iter().any(|own| (own.delivery.envelope.event.order, frame.target(own).queue) == (order, queue)) {
         Some(Tone::Strong.of(frame.word("pending")))

@@ -9,7 +9,7 @@ use crate::drawing::lanes::rounded;
 use crate::drawing::scene::{Anchor, Dash, Role};
 use crate::pattern::Json;
 use crate::systems::bus::checks::ledger::Trail;
-use crate::systems::bus::core::event::Envelope;
+use crate::systems::bus::core::event::{BusinessEvent, Envelope};
 use crate::systems::bus::views::canvas::{Canvas, Chip, HUE, Phrase, Tone, padded};
 use crate::systems::bus::views::frame::{DeadLetter, Frame, joined, latest};
 
@@ -74,7 +74,7 @@ fn draw_card(canvas: &mut Canvas<'_>, area: Area) {
     let (name, head) = (&frame.design.kinds[usize::from(event.kind.0)], Area::around(head.middle(), head.width / 2.0, 11.0));
     let rest = canvas.chips(head, Anchor::Start, &[Chip::of(frame, &event)]);
     canvas.write(rest.split_left(3.0).1, Anchor::Start, &Tone::Followed.of(name).sized(15.0));
-    let Json::Object(mut fields) = frame.design.json(&Envelope { id: 0, time_s: 0, replay: 0, event }) else { return };
+    let Json::Object(mut fields) = frame.design.json(&without_id(event)) else { return };
     if let Some((_, Json::Object(detail))) = fields.iter_mut().find(|(key, _)| key == "detail") {
         // The last fields tell most, and the card may not have room for all.
         detail.retain(|(key, _)| key != "version" || event.version > 1);
@@ -87,13 +87,18 @@ fn draw_card(canvas: &mut Canvas<'_>, area: Area) {
     canvas.sheet.describe(area, || "event".to_owned(), || format!("{name}: {code}"));
 }
 
+/// An event in an envelope that no copy on the bus has.
+pub(super) fn without_id(event: BusinessEvent) -> Envelope {
+    Envelope { id: 0, time_s: 0, replay: 0, event }
+}
+
 /// The latest events of the archive, oldest first. Older ones of the followed order come before them, without their ids.
 pub(super) fn archived(frame: &Frame<'_>) -> Vec<Envelope> {
     let recent: Vec<Envelope> = frame.bus().into_iter().flat_map(|bus| latest(&bus.archive, ARCHIVED_MAX)).copied().collect();
     let mut all = Vec::new();
     for trail in frame.trails.iter().take(ARCHIVED_MAX) {
         let older = trail.published.saturating_sub(recent.iter().filter(|own| own.event.id == trail.event.id).count() as u32);
-        all.extend((0..older.min(COPIES_MAX)).map(|_| Envelope { id: 0, time_s: 0, replay: 0, event: trail.event }));
+        all.extend((0..older.min(COPIES_MAX)).map(|_| without_id(trail.event)));
     }
     all.extend(recent);
     all

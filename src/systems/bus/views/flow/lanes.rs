@@ -1,6 +1,6 @@
 //! The queues and their consumers.
 
-use super::foot::archived;
+use super::foot::{archived, without_id};
 use super::layout::Layout;
 use super::panel::{Panel, sizes};
 use crate::base::NodeId;
@@ -8,7 +8,7 @@ use crate::drawing::geometry::{Area, Point};
 use crate::drawing::scene::{Anchor, Dash, Role, Shape};
 use crate::systems::bus::core::config::QueueType;
 use crate::systems::bus::core::consumer::Consumer;
-use crate::systems::bus::core::event::{Envelope, Queued};
+use crate::systems::bus::core::event::{BusinessId, Envelope, Queued};
 use crate::systems::bus::core::jobs::Job;
 use crate::systems::bus::core::queue::Queue;
 use crate::systems::bus::views::canvas::{Canvas, Chip, LINE, Phrase, Tone, padded, spread};
@@ -66,7 +66,7 @@ fn draw_queue(canvas: &mut Canvas<'_>, area: Area, index: usize, queue: &Queue) 
     canvas.node(area, node, Role::Paper, if is_lit { Tone::Followed } else { Tone::Quiet }, about);
 
     let (inner, chip_height) = (padded(area), sizes(area).1);
-    let has_third_row = area.height >= 2.0 * LINE + chip_height + 6.0;
+    let has_third_row = area.height >= 2.0 * LINE + chip_height + 9.0;
     let rows = spread(inner, &[LINE - 0.4, chip_height, LINE][..2 + usize::from(has_third_row)]);
     let name = Some(Tone::Plain.of(frame.name(node))).filter(|name| name.width() <= inner.width || inner.width > 130.0);
     let name = name.unwrap_or_else(|| Tone::Quiet.of(frame.word("queue"))).sized(if chip_height > 24.0 { 13.0 } else { 12.0 });
@@ -181,11 +181,15 @@ pub(super) fn balance(frame: &Frame<'_>, core: &Consumer) -> String {
     frame.counted(name, core.books.balance)
 }
 
-/// The archived events that a consumer's inbox lists, newest first. An order of a saga gets one chip for all its events.
+/// The latest events that a consumer's inbox lists, newest first. An order of a saga gets one chip for all its events.
 fn inbox(frame: &Frame<'_>, node: NodeId, core: &Consumer, archive: &[Envelope]) -> Vec<Chip> {
     let (rules, wall_us) = (core.config.rules, frame.world.local_time(node).wall_us);
     let (mut keys, mut chips) = (Vec::new(), Vec::<Chip>::new());
-    for envelope in archive.iter().rev() {
+    // A consumer that lags behind has none of the archive's latest events.
+    let own =
+        core.inbox.latest(CHIPS_MAX).into_iter().filter_map(|(source, serial)| frame.ledger.trail(BusinessId { source, serial }));
+    let own: Vec<Envelope> = own.map(|trail| without_id(trail.event)).collect();
+    for envelope in own.iter().chain(archive).rev() {
         let key = rules.inbox_key(envelope);
         let age_us = core.inbox.handled_us(key).map(|handled_us| wall_us.saturating_sub(handled_us));
         let is_listed = frame.design.has_saga() && chips.iter().any(|chip| chip.order == envelope.event.order);

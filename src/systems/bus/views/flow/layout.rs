@@ -61,7 +61,7 @@ impl Layout {
         let stage = if is_wide {
             Area { top: stage.top + 4.0, height: stage.height - 12.0, ..stage.inset(14.0) }
         } else {
-            stage.inset(4.0)
+            stage.inset(5.0)
         };
         let (main, foot) = Foot::below(stage, is_wide);
         let has_return = (0..frame.design.consumers.len()).any(|consumer| publishes(frame, consumer));

@@ -53,7 +53,7 @@ fn summary(frame: &Frame<'_>) -> Panel {
     let outbox = row.map(|trail| format!("{}: {}", frame.word("outbox"), outbox_row(frame, trail).1));
     Panel {
         title: frame.name(ORDERS),
-        verdict: saved.tone.of(format!("{order} {}", saved.text)),
+        verdict: saved.tone.of(format!("#{order} {}", saved.text)),
         note: if state.text.is_empty() { Tone::Plain.of(outbox.unwrap_or_default()) } else { state },
         ..Panel::default()
     }
@@ -145,7 +145,7 @@ fn publication(frame: &Frame<'_>) -> Phrase {
     match outcome::times_published(&frame.trails) {
         _ if outcome::is_lost(frame, &frame.trails) => Tone::Violated.of(frame.counted("lost-event", order)),
         0 => Phrase::default(),
-        copies => Tone::Plain.of(frame.text("has-published", &[("n", &order), ("times", &frame.times(copies))])),
+        copies => Tone::Plain.of(frame.repeated("has-published", copies)),
     }
 }
 
