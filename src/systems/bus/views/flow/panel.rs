@@ -81,7 +81,7 @@ impl Panel {
         let has_chips = !self.chips.is_empty() || !self.lead.is_empty();
         let is_note_first = !self.note.text.is_empty() && (self.is_note_urgent || !has_chips);
         let last = if is_note_first { [Row::Note, Row::Chips] } else { [Row::Chips, Row::Note] };
-        let (gap, mut kept) = (if room > 40.0 { 4.0 } else { 0.5 }, Vec::new());
+        let (gap, mut kept) = (if room > 47.0 { 4.0 } else { 0.5 }, Vec::new());
         for row in std::iter::once(Row::Title).chain(has_verdict.then_some(Row::Verdict)).chain(last) {
             if height(row) + gap <= room {
                 room -= height(row) + gap;
