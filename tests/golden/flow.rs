@@ -78,7 +78,7 @@ fn the_last_picture_of_a_lesson_shows_its_answer() {
         ("bus/out-of-order", &["status: placed", "42 v1", "42 v2"]),
         ("bus/payment-fails", &["declined", "released", "In all: 0 items taken, $0 charged"]),
         ("bus/slow-consumer", &["Dead-letter queue", "after 3 receives"]),
-        ("bus/rule-loop", &["loop: 4 events from one order"]),
+        ("bus/rule-loop", &["loop: 5 events from one order"]),
     ];
     for (lesson, answer) in answers {
         [wide(), phone()].iter().for_each(|options| assert_shows(&last_picture(lesson, "flow", options), answer));
