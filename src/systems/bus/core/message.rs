@@ -88,13 +88,30 @@ impl node::Message for Message {
     fn figure(&self) -> u32 {
         match self {
             Message::Order(number, _) | Message::Confirm(number, _) => *number,
-            Message::Mark(ids) => ids.len() as u32,
-            _ => self.events().len() as u32,
+            _ => self.entries(),
         }
+    }
+
+    /// An estimate: a header, and about 50 bytes for an event or 8 for an id.
+    fn size_bytes(&self) -> u32 {
+        let has_events = matches!(self, Message::Rows(_) | Message::PutEvents(_) | Message::Deliver(_) | Message::Batch(_));
+        24 + self.entries() * if has_events { 50 } else { 8 }
     }
 }
 
 impl Message {
+    fn entries(&self) -> u32 {
+        let count = match self {
+            Message::Rows(events) | Message::PutEvents(events) => events.len(),
+            Message::Mark(ids) => ids.len(),
+            Message::PutResult(results) => results.len(),
+            Message::Deliver(deliveries) | Message::Accepted(deliveries) => deliveries.len(),
+            Message::Batch(messages) | Message::Delete(messages) => messages.len(),
+            Message::Order(..) | Message::Confirm(..) | Message::Ready | Message::Receive(_) => 0,
+        };
+        count as u32
+    }
+
     /// The business events that the message carries or answers for.
     pub(crate) fn events(&self) -> Vec<&BusinessEvent> {
         match self {
