@@ -52,6 +52,7 @@ impl SwitchOption {
         if let Some(servers) = self.servers.filter(|servers| *servers != plan.cluster.servers) {
             plan = resized(&plan, Cluster { servers, ..plan.cluster });
         }
+        let (names, _) = systems::naming(&plan);
         for (run, name, value) in &self.settings {
             let (settings, _) = lists_of(&mut plan, *run);
             let place = settings.iter().position(|setting| setting.name == *name).unwrap_or(settings.len());
@@ -63,7 +64,7 @@ impl SwitchOption {
             mutants.retain(|mutant| mutant != id);
             mutants.extend(is_broken.then(|| id.clone()));
         }
-        systems::sized(plan)
+        systems::sized_by_name(plan, names)
     }
 }
 

@@ -22,6 +22,7 @@ pub mod store;
 pub(crate) mod toy;
 
 pub use size::sized;
+pub(crate) use size::sized_by_name;
 
 use crate::base::{NoteKind, RunSide};
 use crate::contract::corrections::Correction;

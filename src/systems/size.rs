@@ -1,10 +1,11 @@
 //! The size of a cluster whose servers follow from the settings and the design.
 
-use super::entry;
+use super::{entry, naming};
 use crate::contract::design;
 use crate::contract::validate::MAX_NODES;
+use crate::sim::naming::NodeNames;
 use crate::sim::plan::{Cluster, Plan};
-use crate::sim::resize::resized;
+use crate::sim::resize::{renumbered, resized};
 
 /// The number of servers that a plan calls for; `None` if the user chooses it, or if the design is invalid. In a pair, the first
 /// run that calls for a number decides.
@@ -22,4 +23,12 @@ pub fn sized(plan: Plan) -> Plan {
         return Plan { cluster, ..plan };
     }
     resized(&plan, cluster)
+}
+
+/// Like [`sized`], for a plan whose settings have changed: each node follows its name, and one whose name is gone is dropped.
+pub(crate) fn sized_by_name(plan: Plan, before: NodeNames) -> Plan {
+    let Some(servers) = servers_for(&plan).filter(|servers| *servers != plan.cluster.servers) else { return plan };
+    let cluster = Cluster { servers, ..plan.cluster };
+    let (after, _) = naming(&renumbered(&plan, cluster, &|_| None));
+    renumbered(&plan, cluster, &|node| after.node(&before.name(node)))
 }

@@ -162,8 +162,8 @@ impl State {
     fn evaluate(&mut self, run: &dyn Run, stale: &Scope) {
         match self {
             State::Nodes { of, tests, pass, .. } => {
-                // A traitor is convicted by an event at another node.
-                if *stale == Scope::All || tests.iter().any(|test| test.field == "convicted") {
+                // Events at other nodes convict a traitor, and end a saga.
+                if *stale == Scope::All || tests.iter().any(|test| test.field == "convicted" || test.field == "sagas") {
                     if of.is_empty() {
                         of.extend((0..run.cluster().servers).map(NodeId));
                     }

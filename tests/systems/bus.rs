@@ -418,6 +418,15 @@ fn samples_of_one_type_differ_in_their_fields_and_totals() {
 }
 
 #[test]
+fn a_switch_between_sagas_keeps_each_action_at_the_node_with_its_name() {
+    let lesson = netsplit::scenario::library::find("bus/payment-fails").expect("the library holds it");
+    let lesson = netsplit::scenario::compile(lesson, netsplit::systems::info("bus").unwrap()).unwrap();
+    let before = Shop(lesson.plan.clone()).down("Saga", 1, 2).act(3, "decline", "Payment");
+    let after = Shop(lesson.lesson.switches[0].switched(1, before.0).expect("the option exists"));
+    assert_eq!(after.0.faults, Shop(Plan { faults: Vec::new(), ..after.0.clone() }).act(3, "decline", "Payment").0.faults);
+}
+
+#[test]
 fn only_the_checks_that_fit_the_design_are_listed() {
     let count = |shop: Shop| shop.until(1).0.verdicts().len();
     assert_eq!([Shop::new(&[]), Shop::new(&[("queue_type", 1)]), Shop::new(&[("saga", 1)])].map(count), [6, 7, 10]);

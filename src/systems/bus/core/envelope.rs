@@ -2,7 +2,6 @@
 
 use super::design::Design;
 use super::event::Envelope;
-use crate::contract::keys;
 use crate::pattern::Json;
 use std::borrow::Cow;
 
@@ -17,7 +16,10 @@ impl Design {
         let mut detail = vec![
             ("order".into(), Json::Number(event.order.into())),
             ("version".into(), Json::Number(event.version.into())),
-            ("item".into(), Json::String(keys::name(basket.item).into())),
+            (
+                "item".into(),
+                Json::String(String::from_utf8_lossy(&basket.item.to_be_bytes()).trim_end_matches('\0').to_owned().into()),
+            ),
             ("total".into(), Json::Number(basket.total.into())),
             ("ship".into(), Json::Bool(basket.ship)),
         ];

@@ -47,7 +47,7 @@ built_in_kinds! {
 /// The contents of an order.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct Basket {
-    /// A short word, as [`keys::word`](crate::contract::keys::word) packs it.
+    /// The UTF-8 bytes of a short word, the first one highest, padded with zeros.
     pub(crate) item: u64,
     /// The price in dollars.
     pub(crate) total: u32,

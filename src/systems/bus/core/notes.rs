@@ -18,6 +18,8 @@ note_kinds! {
     // Services and relays
     /// A change and its event are on disk.
     SAVES_BOTH = "bus.saves-both", Story, Some("publishing"), ["order": Int];
+    /// A cancellation and its event are on disk.
+    SAVES_CANCELLATION = "bus.saves-cancellation", Story, Some("publishing"), ["order": Int];
     /// A change is on disk, and its event only in memory.
     SAVES_ORDER = "bus.saves-order", Story, Some("publishing"), ["order": Int];
     /// The service publishes before it saves.

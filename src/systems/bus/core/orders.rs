@@ -41,8 +41,14 @@ impl Orders {
             }
             Input::Message { from, message: Message::Order(number, purchase) } => self.on_order(from, number, purchase, out),
             Input::Persisted(write) => {
-                let kind = if self.publishing == Publishing::Outbox { &notes::SAVES_BOTH } else { &notes::SAVES_ORDER };
-                self.outbox.on_persisted(write, out).iter().for_each(|event| out.note(note(kind, [event.order])));
+                for event in self.outbox.on_persisted(write, out) {
+                    let kind = match (self.publishing, event.kind) {
+                        (Publishing::Outbox, Kind::ORDER_CANCELED) => &notes::SAVES_CANCELLATION,
+                        (Publishing::Outbox, _) => &notes::SAVES_BOTH,
+                        _ => &notes::SAVES_ORDER,
+                    };
+                    out.note(note(kind, [event.order]));
+                }
             }
             input => {
                 let sent = self.outbox.handle(input, out);
