@@ -204,6 +204,5 @@ fn info() -> &'static SystemInfo {
         notes: core::notes::ALL,
         roles: show::ROLES,
         fields: show::FIELDS,
-        ..SystemInfo::default()
     })
 }
