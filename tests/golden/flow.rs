@@ -142,9 +142,16 @@ fn any_design_is_legible_at_any_size() {
         (plan.design, plan.cluster.servers) = (Some(design(rules, queues, consumers)), (3 + queues + consumers) as u16);
         for at_us in [0, 30 * SECOND + 30_000, 30 * SECOND + 900_000] {
             let lab = lab_at(plan.clone(), at_us);
-            for (width, height) in
-                [(1.0, 1.0), (320.0, 200.0), (360.0, 280.0), (640.0, 460.0), (740.0, 300.0), (940.0, 430.0), (2500.0, 1300.0)]
-            {
+            for (width, height) in [
+                (1.0, 1.0),
+                (20.0, 600.0),
+                (320.0, 200.0),
+                (360.0, 280.0),
+                (640.0, 460.0),
+                (740.0, 300.0),
+                (940.0, 430.0),
+                (2500.0, 1300.0),
+            ] {
                 for (view, lang) in [("flow", Lang::En), ("flow", Lang::De), ("ledger", Lang::De)] {
                     let scene =
                         lab.scene(view, &ViewOptions { lang, ..ViewOptions::sized(width, height) }).expect("it has the view");

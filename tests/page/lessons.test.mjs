@@ -166,7 +166,7 @@ test("every empty cluster opens with its nodes started, also after a change of s
   const { page } = await lab.visit(t, { path: "?tab=settings#raft", calm: true });
   await set(page, "Clients", "3");
   assert.equal((await census(page)).running, 8);
-  for (const system of ["clock", "lock", "rpc", "router", "store", "region", "commit", "raft"]) {
+  for (const system of ["clock", "lock", "rpc", "router", "store", "region", "commit", "bus", "raft"]) {
     await go(page, `#${system}`);
     await page.waitForFunction((id) => {
       const { run } = document.querySelector("netsplit-lab").app;

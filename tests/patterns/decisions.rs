@@ -10,7 +10,7 @@ fn a_decision_names_its_field_and_its_reason() {
         {"a": [1], "b": [0, {"prefix": "x"}]} | {"a": 1, "b": ["y", "xy"]} | b | accepted | "xy", which the test {"prefix":"x"}
         {"$or": [{"a": [1]}, {"b": [1]}], "c": [1]} | {"b": 1, "c": 1} | b | accepted | one of the 2 combinations
         {"a": [{"exists": false}]} | {} | a | accepted-absent | matches. The field a has no value
-        {"i.a": [1], "i.b": [1, 2]} | {"i": [{"b": 1}, {"a": 1, "b": 2}]} | i.b | accepted-in-element | all 2 fields
+        {"i.a": [1], "i.b": [1, 2]} | {"i": [{"b": 1}, {"a": 1, "b": 2}]} | i.b | accepted-in-element | each of the 2 fields
         {"a": [1], "b.c": [1], "d": [1]} | {"a": 1} | b.c | absent | does not match. The field b.c has no value
         {"a": [1]} | {"a": 12345678901234567890} | a | rejected | the value 12345678901234567890,
         {"a": [1]} | {"a": [-1.5e-400, 3]} | a | rejected | 2 values, and its tests accept none of them. The first is -1.5e-400.

@@ -25,7 +25,8 @@ fn opened(scenario: &Compiled, plan: &Plan) -> Playback {
     let session = Session::open(plan.clone(), timeline::Config::default(), open).expect("the plan opens");
     let mut lab = Playback::of_lesson(session, Lang::En, scenario.clone());
     lab.set_pause_on(PauseOn { violation: false, step: true, goal: true });
-    lab.set_speed(7_777.0);
+    // A scenario that covers a day needs its own pace.
+    lab.set_speed(f64::max(7_777.0, scenario.lesson.pace_us_per_ms as f64));
     seek(&mut lab, scenario.lesson.start_us);
     lab
 }

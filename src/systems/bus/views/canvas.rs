@@ -134,7 +134,7 @@ pub(super) fn spread(area: Area, heights: &[f64]) -> Vec<Area> {
 /// An area without the margins at its left and right.
 pub(super) fn padded(area: Area) -> Area {
     let margin = if area.width < 150.0 { 6.0 } else { 11.0 };
-    Area { left: area.left + margin, width: area.width - 2.0 * margin, ..area }
+    Area { left: area.left + margin, width: (area.width - 2.0 * margin).max(0.0), ..area }
 }
 
 pub(super) struct Canvas<'a> {

@@ -34,7 +34,7 @@ pub(super) fn incidents(ledger: &Ledger) -> impl DoubleEndedIterator<Item = &Inc
 pub(super) fn of_story(world: &World<EventBus>, ledger: &Ledger) -> Option<u32> {
     let dead = || incidents(ledger).filter(|incident| incident.kind == IncidentKind::DeadLettered);
     let is_failing = |failure: &&Incident| {
-        let visits = || ledger.trails_of(failure.order).map(|trail| trail.at(failure.node));
+        let visits = || ledger.trails_of(failure.order).take(LATEST).map(|trail| trail.at(failure.node));
         failure.kind == IncidentKind::Failed
             && visits().any(|visits| visits.failed > 0 && visits.handled == 0)
             && dead().all(|letter| letter.order != failure.order)
@@ -43,18 +43,18 @@ pub(super) fn of_story(world: &World<EventBus>, ledger: &Ledger) -> Option<u32> 
     // Of dead letters that move together, the first is the one that has failed.
     let dead_letter = dead().min_by_key(|letter| Reverse(letter.at_us)).map(|letter| (letter.at_us, letter.order));
     (incidents(ledger).rev().find(is_failing).map(|failure| failure.order))
-        .or_else(|| dead_letter.max(readers_request(world)).map(|(_, order)| order))
+        .or_else(|| dead_letter.max(readers_request(world, ledger)).map(|(_, order)| order))
         .or_else(|| incidents(ledger).next_back().map(|incident| incident.order).filter(is_recent))
         .or(ledger.featured)
 }
 
 /// The time and the order of the latest request that is an action, not part of the workload.
-fn readers_request(world: &World<EventBus>) -> Option<(u64, u32)> {
+fn readers_request(world: &World<EventBus>, ledger: &Ledger) -> Option<(u64, u32)> {
     let (all, system) = (world.history().operations(), world.deployment());
     let mut latest = (0..all.len()).rev().take(LATEST).map(|at| &all[at]);
     let own = latest.find(|own| matches!(own.invoked.1.place().kind(), PlaceKind::Hand | PlaceKind::Plan))?;
     let order = match own.request {
-        Request::Purchase(Purchase::Cancel(order)) => order,
+        Request::Purchase(Purchase::Cancel(order)) => ledger.trails_of(order).next()?.event.order,
         _ => request_number(system.configs[0].first_order, own.op.client.0 - system.design.servers(), system.clients(), own.op.n),
     };
     Some((own.invoked.0, order))

@@ -1,6 +1,7 @@
 //! The time bar: one order as a band, and the latest incidents as marks.
 
 use super::followed;
+use super::frame::READ_MAX;
 use super::frame::latest;
 use crate::contract::run::Run;
 use crate::contract::system::CheckedWorld;
@@ -19,7 +20,7 @@ pub(in crate::systems::bus) fn overlay(run: &dyn Run, lang: Lang) -> Option<Over
     let text = |name: &str, order: u32| words::format(lang, &format!("bus.view.{name}"), &[("n", &order.to_string())]);
     let band = followed::of_story(live.world(), ledger).and_then(|order| {
         let from_us = ledger.trails_of(order).next()?.since_us;
-        let to_us = ledger.trails_of(order).map(|trail| trail.latest_us).max();
+        let to_us = ledger.trails_of(order).rev().take(READ_MAX).map(|trail| trail.latest_us).max();
         Some(Phase { from_us, to_us, hue: Some(1), labels: vec![text("order", order), order.to_string()] })
     });
     let mark = |&Incident { at_us, order, kind, .. }: &Incident| {
