@@ -75,7 +75,7 @@ fn the_last_picture_of_a_lesson_shows_its_answer() {
         ("bus/saved-not-published", &["event of 42 is lost", "lost"]),
         ("bus/delivered-twice", &["published twice", "charged twice", "no inbox"]),
         ("bus/poison-message", &["receive 4", "failed 4 times"]),
-        ("bus/out-of-order", &["status: placed", "42 v1", "42 v2"]),
+        ("bus/out-of-order", &["status: placed", "42 v1", "42 v2", "published 2 events"]),
         ("bus/payment-fails", &["declined", "released", "In all: 0 items taken, $0 charged"]),
         ("bus/slow-consumer", &["Dead-letter queue", "after 3 receives"]),
         ("bus/rule-loop", &["loop: 5 events from one order"]),
@@ -106,6 +106,25 @@ fn deliveries_to_a_crashed_queue_are_pending_and_then_dead_letters() {
 fn an_order_stays_followed_while_it_is_on_its_way() {
     let scene = lab_at(plan_of("bus/target-down"), 10 * SECOND).scene("flow", &wide()).expect("it has the view");
     assert_shows(&scene, &["Ledger of order 1"]);
+}
+
+#[test]
+fn an_edited_rule_does_not_claim_its_old_answer() {
+    let text = r#"system = "bus"
+[plan]
+cluster = { clients = 1 }
+end = "5 s"
+operations = [{ at = "100 ms", client = "client 1", ask = "order book 80" }]
+faults = [
+    { at = "2 s", do = { system = { verb = "edit-rule", node = "Bus", args = [1], text = '{"source": ["x"]}' } } },
+    { at = "2 s", do = { system = { verb = "edit-rule", node = "Bus", args = [3], text = '{"source": ["orders"]}' } } },
+]
+"#;
+    let plan = netsplit::scenario::file::read("edit.toml", text).expect("it compiles").1.plan;
+    assert_shows(
+        &lab_at(plan, 3 * SECOND).scene("flow", &wide()).expect("it has the view"),
+        &["matched", "match", "would match"],
+    );
 }
 
 #[test]

@@ -1,6 +1,8 @@
 //! The choice of the order that the views follow.
 
 use crate::base::ids::PlaceKind;
+use crate::contract::run::Run;
+use crate::contract::verdict::Verdict;
 use crate::sim::World;
 use crate::systems::bus::EventBus;
 use crate::systems::bus::checks::ledger::{Incident, IncidentKind, Ledger};
@@ -29,9 +31,28 @@ pub(super) fn incidents(ledger: &Ledger) -> impl DoubleEndedIterator<Item = &Inc
     (ledger.incidents.len().saturating_sub(LATEST)..ledger.incidents.len()).map(|at| &ledger.incidents[at])
 }
 
+/// The verdicts of the violated properties.
+pub(super) fn violations(run: &dyn Run) -> Vec<Verdict> {
+    let mut verdicts = if run.fallen() > 0 { run.verdicts() } else { Vec::new() };
+    verdicts.retain(|verdict| verdict.witness.is_some());
+    verdicts
+}
+
+/// The order that a violation is about.
+pub(super) fn order_of(verdict: &Verdict) -> Option<u32> {
+    let at = verdict.note.kind.args.iter().position(|(name, _)| *name == "order")?;
+    u32::try_from(verdict.note.args[at]).ok()
+}
+
+/// The order that is followed while none is selected: that of the latest violation, if there is one.
+pub(super) fn by_default(world: &World<EventBus>, ledger: &Ledger, violations: &[Verdict]) -> Option<u32> {
+    let violators = violations.iter().filter_map(|verdict| Some((verdict.witness.as_ref()?.at_us, order_of(verdict)?)));
+    violators.max().map(|(_, order)| order).or_else(|| of_story(world, ledger))
+}
+
 /// The order that a run without a violation is about. In order of preference: one on which a consumer is failing, the later of the
 /// last dead letter and the reader's last request, a recent one with any incident, the featured one.
-pub(super) fn of_story(world: &World<EventBus>, ledger: &Ledger) -> Option<u32> {
+fn of_story(world: &World<EventBus>, ledger: &Ledger) -> Option<u32> {
     let dead = || incidents(ledger).filter(|incident| incident.kind == IncidentKind::DeadLettered);
     let is_failing = |failure: &&Incident| {
         let visits = || ledger.trails_of(failure.order).take(LATEST).map(|trail| trail.at(failure.node));

@@ -1,6 +1,6 @@
 //! The run at the cursor, as both views read it.
 
-use super::followed;
+use super::followed::{self, order_of};
 use crate::base::{Chunked, NodeId};
 use crate::contract::inspect::NodeStatus;
 use crate::contract::system::CheckedWorld;
@@ -52,23 +52,14 @@ pub(super) fn latest<T: Clone>(list: &Chunked<T>, most: usize) -> impl Iterator<
     list.iter_from(list.len().saturating_sub(most))
 }
 
-/// The order that a violation is about.
-fn order_of(verdict: &Verdict) -> Option<u32> {
-    let at = verdict.note.kind.args.iter().position(|(name, _)| *name == "order")?;
-    u32::try_from(verdict.note.args[at]).ok()
-}
-
 impl<'a> Frame<'a> {
     pub(super) fn new(input: &'a ViewInput<'a>) -> Option<Frame<'a>> {
         let live = CheckedWorld::<EventBus>::of(input.run)?;
         let (world, checks) = (live.world(), live.checks());
-        let mut violations = if input.run.fallen() > 0 { input.run.verdicts() } else { Vec::new() };
-        violations.retain(|verdict| verdict.witness.is_some());
-        let violators = violations.iter().filter_map(|verdict| Some((verdict.witness.as_ref()?.at_us, order_of(verdict)?)));
+        let violations = followed::violations(input.run);
         let order = (input.options.selected.as_deref().and_then(followed::parse_id))
             .filter(|order| checks.ledger.trails_of(*order).next().is_some())
-            .or(violators.max().map(|(_, order)| order))
-            .or_else(|| followed::of_story(world, &checks.ledger));
+            .or_else(|| followed::by_default(world, &checks.ledger, &violations));
         let (design, ledger) = (&*world.deployment().design, &checks.ledger);
         let mut frame = Frame {
             input,

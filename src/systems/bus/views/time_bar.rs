@@ -13,12 +13,12 @@ use crate::words::{self, Lang};
 /// The most incidents that get a mark.
 const MARKS_MAX: usize = 24;
 
-/// The band is that of the order that the views follow unless another is selected or violates a property.
+/// The band is that of the order that the views follow unless another is selected.
 pub(in crate::systems::bus) fn overlay(run: &dyn Run, lang: Lang) -> Option<Overlay> {
     let live = CheckedWorld::<EventBus>::of(run)?;
     let ledger = &live.checks().ledger;
     let text = |name: &str, order: u32| words::format(lang, &format!("bus.view.{name}"), &[("n", &order.to_string())]);
-    let band = followed::of_story(live.world(), ledger).and_then(|order| {
+    let band = followed::by_default(live.world(), ledger, &followed::violations(run)).and_then(|order| {
         let from_us = ledger.trails_of(order).next()?.since_us;
         let to_us = ledger.trails_of(order).rev().take(READ_MAX).map(|trail| trail.latest_us).max();
         Some(Phase { from_us, to_us, hue: Some(1), labels: vec![text("order", order), order.to_string()] })

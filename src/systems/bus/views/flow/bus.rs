@@ -1,5 +1,6 @@
 //! The bus and its rules: each with its pattern, its answer to the followed event, and the deliveries that it still retries.
 
+use super::foot::without_id;
 use super::layout::Layout;
 use super::panel::sizes;
 use crate::drawing::geometry::Area;
@@ -7,8 +8,9 @@ use crate::drawing::lanes::rounded;
 use crate::drawing::scene::{Anchor, Role, Text};
 use crate::drawing::text::wrap;
 use crate::systems::bus::core::config::BUS;
+use crate::systems::bus::core::event::BusinessEvent;
 use crate::systems::bus::views::canvas::{Canvas, Chip, HUE, LINE, Phrase, Tone, padded, spread};
-use crate::systems::bus::views::frame::{Frame, READ_MAX, joined};
+use crate::systems::bus::views::frame::{Frame, READ_MAX, joined, latest};
 
 /// The most characters of a pattern that are read.
 const PATTERN_MAX: usize = 600;
@@ -37,14 +39,23 @@ pub(super) fn has_matched(frame: &Frame<'_>, rule: usize) -> bool {
 
 /// The rule's answer to the followed order's latest event on the bus.
 fn answer(frame: &Frame<'_>, rule: usize) -> Phrase {
-    match frame.trails.iter().rfind(|trail| trail.published > 0) {
-        None => Phrase::default(),
-        // The lab does not route the last event of a loop.
-        Some(trail) if trail.rules >> rule & 1 == 1 || (frame.violates("no-rule-loop") && has_matched(frame, rule)) => {
-            Tone::Followed.of(frame.word("match"))
-        }
-        Some(_) => Tone::Quiet.of(frame.word(if has_matched(frame, rule) { "matched-earlier" } else { "no-match" })),
-    }
+    let Some(trail) = frame.trails.iter().rfind(|trail| trail.published > 0) else { return Phrase::default() };
+    // The lab does not route the last event of a loop.
+    let is_routed = trail.rules >> rule & 1 == 1 || (frame.violates("no-rule-loop") && has_matched(frame, rule));
+    let word = match (is_routed, edited_answer(frame, rule, trail.event)) {
+        (true, None | Some(true)) => return Tone::Followed.of(frame.word("match")),
+        _ if has_matched(frame, rule) => "matched-earlier",
+        (_, Some(true)) => "would-match",
+        _ => "no-match",
+    };
+    Tone::Quiet.of(frame.word(word))
+}
+
+/// Whether an edited rule matches an event now; `None` if the rule still has its first pattern.
+fn edited_answer(frame: &Frame<'_>, rule: usize, event: BusinessEvent) -> Option<bool> {
+    let bus = frame.bus().filter(|bus| bus.patterns[rule].text != frame.design.rules[rule].pattern.text)?;
+    let copy = latest(&bus.archive, READ_MAX).find(|copy| copy.event.id == event.id).copied();
+    Some(bus.patterns[rule].pattern.matches(&frame.design.json(&copy.unwrap_or_else(|| without_id(event)))))
 }
 
 /// The deliveries of a rule that are stuck, and their number with the attempts at the followed or oldest one.

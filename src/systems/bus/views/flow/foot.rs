@@ -78,7 +78,8 @@ fn draw_card(canvas: &mut Canvas<'_>, area: Area) {
     if let Some((_, Json::Object(detail))) = fields.iter_mut().find(|(key, _)| key == "detail") {
         // The last fields tell most, and the card may not have room for all.
         detail.retain(|(key, _)| key != "version" || event.version > 1);
-        detail.split_first_mut().into_iter().for_each(|(_, rest)| rest.reverse());
+        let identity = detail.iter().take_while(|(key, _)| key == "order" || key == "version").count();
+        detail[identity..].reverse();
     }
     let shown = fields.iter().filter(|(key, _)| ["source", "detail"].contains(&&**key));
     let code = joined(shown.map(|(key, value)| spaced(&format!("\"{key}\":{value}"))), ",\n");

@@ -133,7 +133,10 @@ fn queue_remark(frame: &Frame<'_>, index: usize, queue: &Queue, messages: &[&Que
 fn consumer_panel(frame: &Frame<'_>, node: NodeId, core: &Consumer, outcome: &Outcome, archive: &[Envelope]) -> Panel {
     let (state, visits) = (frame.state(node), visits_at(&frame.trails, node));
     let skipped: u32 = visits.iter().map(|(_, own)| own.skipped).sum();
-    let copies = visits.iter().map(|(_, own)| own.delivered).max().unwrap_or(0);
+    let most_delivered = visits.iter().max_by_key(|(_, own)| own.delivered);
+    let (copies, failed) = most_delivered.map_or((0, 0), |(_, own)| (own.delivered, own.failed));
+    let version = most_delivered.filter(|_| core.books.job == Job::Track).map(|(event, _)| format!("v{}", event.version));
+    let effects = frame.ledger.totals[node.index()].effects;
     let batch = core.working.front().map_or(&[][..], |(_, batch)| batch);
     let working = batch.iter().map(|message| message.envelope.event.order).min_by_key(|order| !frame.follows(*order));
     let note = match (&state, working) {
@@ -141,8 +144,9 @@ fn consumer_panel(frame: &Frame<'_>, node: NodeId, core: &Consumer, outcome: &Ou
         (_, Some(order)) if frame.follows(order) => Tone::Plain.of(frame.counted("working", order)),
         _ if skipped > 0 => Tone::Plain.of(frame.counted("skipped", skipped)),
         _ if core.books.job.step().is_some() => Tone::Quiet.of(balance(frame, core)),
-        _ if copies > 1 => Tone::Plain.of(frame.repeated("delivered", copies)),
+        _ if copies > 1 => Tone::Plain.of(joined([version.unwrap_or_default(), frame.repeated("delivered", copies)], " ")),
         (_, Some(order)) => Tone::Quiet.of(frame.counted("working", order)),
+        _ if effects > 1 && core.books.job != Job::Orchestrate => Tone::Quiet.of(frame.counted("total-effects", effects)),
         _ => Tone::Quiet.of(frame.word("idle")),
     };
     let (lead, chips) = if core.books.job == Job::Track && visits.len() > 1 {
@@ -157,7 +161,8 @@ fn consumer_panel(frame: &Frame<'_>, node: NodeId, core: &Consumer, outcome: &Ou
         let chips = inbox(frame, node, core, archive);
         (if chips.is_empty() && frame.ledger.totals[node.index()].handled == 0 { "empty-inbox" } else { "inbox" }, chips)
     };
-    let count = if copies > 1 { Tone::Plain.of(frame.counted("copies", copies)) } else { Phrase::default() };
+    let unit = if failed > 0 { "attempts" } else { "copies" };
+    let count = if copies > 1 { Tone::Plain.of(frame.counted(unit, copies)) } else { Phrase::default() };
     Panel {
         title: frame.name(node),
         verdict: outcome.phrase(),

@@ -71,7 +71,12 @@ impl Panel {
                 }
                 Row::Verdict => _ = canvas.write(place, Anchor::Start, &verdict),
                 Row::Chips => self.draw_chips(canvas, place),
-                Row::Note => _ = canvas.write(place, Anchor::Start, &self.note.sized(size - 3.0)),
+                Row::Note => {
+                    let rest = canvas.write(place, Anchor::Start, &self.note.sized(size - 3.0));
+                    if !rows.contains(&Row::Chips) {
+                        self.draw_followed_chip(canvas, rest);
+                    }
+                }
             }
         }
     }
@@ -89,6 +94,16 @@ impl Panel {
             }
         }
         [Row::Title, Row::Verdict, Row::Chips, Row::Note].into_iter().filter(|row| kept.contains(row)).collect()
+    }
+
+    /// The lead and the followed order's chip at the end of the note's row, if both fit.
+    fn draw_followed_chip(&self, canvas: &mut Canvas<'_>, row: Area) {
+        let (lead, row) = (Tone::Quiet.of(&self.lead), Area::around(row.middle(), row.width / 2.0, 9.0));
+        let Some(chip) = self.chips.iter().find(|chip| chip.is_followed) else { return };
+        if !lead.text.is_empty() && lead.width() + chip.width(row.height) + 10.0 <= row.width {
+            let rest = canvas.chips(row, Anchor::End, std::slice::from_ref(chip));
+            canvas.write(rest, Anchor::End, &lead);
+        }
     }
 
     /// The lead gives way to the second chip of the followed order.

@@ -142,9 +142,11 @@ fn outbox_row(frame: &Frame<'_>, trail: &Trail) -> Row {
 /// The fate of the followed order's event on its way to the bus.
 fn publication(frame: &Frame<'_>) -> Phrase {
     let order = frame.order.unwrap_or(0).to_string();
+    let events = changes(&frame.trails).filter(|trail| trail.published > 0).count();
     match outcome::times_published(&frame.trails) {
         _ if outcome::is_lost(frame, &frame.trails) => Tone::Violated.of(frame.counted("lost-event", order)),
         0 => Phrase::default(),
+        1 if events > 1 => Tone::Plain.of(frame.counted("published-events", events)),
         copies => Tone::Plain.of(frame.repeated("has-published", copies)),
     }
 }
