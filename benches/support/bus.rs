@@ -45,6 +45,6 @@ pub fn one_by_one() -> Work {
 
 /// 100 orders wait for a queue that is down for 25 hours.
 pub fn target_down() -> Work {
-    let faults = vec![PlannedAction { at_us: 0, action: Action::Crash(BILLING_QUEUE) }];
+    let faults = vec![PlannedAction { at_us: 1, action: Action::Crash(BILLING_QUEUE) }];
     play(&Plan { faults, ..shop(100, 100 * MS) }, 25 * 3_600 * SECOND, (BUS, "bus.field.dead", 100))
 }
