@@ -55,12 +55,12 @@ impl Lab {
         self.set_playing(false);
     }
 
-    /// Sets the pace: virtual microseconds for each real millisecond, from 0.0001 to 1,000,000; 1000 is real time.
+    /// Sets the pace: virtual microseconds for each real millisecond, from 0.0001 to 100,000,000; 1000 is real time.
     #[wasm_bindgen(js_name = setSpeed, unchecked_return_type = "Result<null>")]
     pub fn set_speed(&self, #[wasm_bindgen(unchecked_param_type = "number")] us_per_ms: JsValue) -> JsValue {
         answer(self.with(|opened, read| {
             let fine = us_per_ms.as_f64().is_some_and(|speed| opened.playback.set_speed(speed));
-            let range = [("min", "0.0001"), ("max", "1000000")];
+            let range = [("min", "0.0001"), ("max", "100000000")];
             if fine { Ok(JsValue::NULL) } else { Err(read.problem("bad-speed", "us_per_ms", &range)) }
         }))
     }

@@ -164,7 +164,7 @@ fn time_passes_at_the_pace_of_the_viewer_between_events_too() {
     assert_eq!((cursor.at_us, cursor.fraction), (24, 0.0));
     lab.tick(4.0, &mut |_| false);
     assert_eq!((lab.cursor().at_us, lab.cursor().fraction), (24, 0.25));
-    for speed in [0.0, -1.0, f64::NAN, f64::INFINITY, 1e7] {
+    for speed in [0.0, -1.0, f64::NAN, f64::INFINITY, 1e9] {
         assert!(!lab.set_speed(speed), "{speed}");
     }
     assert_eq!(lab.cursor().speed, 0.0625);

@@ -4,7 +4,7 @@ import { language, t } from "./language.ts";
 
 const LADDER_US_PER_MS = [1, 2, 5, 10, 20, 33, 50, 100, 200, 500, 1000, 2000, 5000, 10_000, 60_000];
 /** The maximum speed: as many events as fit in a frame. */
-const FASTEST = 1_000_000;
+const FASTEST = 100_000_000;
 
 /** Virtual time, cut off and not rounded: `1.204 s` as the command line writes it, and from one hour on `23:36:47.812`. */
 export function time(us: number) {

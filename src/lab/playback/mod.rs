@@ -147,8 +147,8 @@ impl From<&Lesson> for Goals {
 
 /// The slowest speed, in virtual microseconds per real millisecond: one microsecond in ten seconds.
 pub const SPEED_MIN: f64 = 0.0001;
-/// The fastest speed: a thousand virtual seconds per real second.
-pub const SPEED_MAX: f64 = 1e6;
+/// The fastest speed: a little more than a virtual day per real second.
+pub const SPEED_MAX: f64 = 1e8;
 /// The maximum real time that one tick plays, in milliseconds, so that a hidden tab does not jump ahead when shown again.
 const TICK_MS_MAX: f64 = 100.0;
 /// Number of events between checks of the time budget.
