@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { laboratory } from "./harness.mjs";
-import { drawn, placeOf, twin, until } from "./reading.mjs";
+import { drawn, placeOf, still, twin, until } from "./reading.mjs";
 
 const lab = laboratory();
 
@@ -28,9 +28,11 @@ test("messages are delivered and dropped by hand above the table of ballots", as
     [/Accept from P2 to A4/, "Drop"],
     [/Accept from P2 to A5/, "Deliver now"],
   ])) {
-    const { x, y } = await placeOf(page, message);
+    const { x, y } = await still(page, message);
     await page.mouse.click(x, y, { button: "right" });
     await page.getByRole("menuitem", { name: command }).click();
+    await page.getByRole("menu").waitFor({ state: "hidden" });
+    await drawn(page);
     await page.keyboard.press("ArrowRight");
     await drawn(page);
   }
