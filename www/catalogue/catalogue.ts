@@ -16,6 +16,7 @@ import { language, t } from "../ui/language.ts";
 import { sentenceOf } from "../ui/notice.ts";
 import { list, unchecked } from "../ui/words.ts";
 import { pictureOf } from "./pictures.ts";
+import { searchCards } from "./search.ts";
 
 type Filter = { name: string; label: string; any: string; of: (card: Card) => string[]; word: (value: string) => string };
 
@@ -276,6 +277,7 @@ class Catalogue {
       return value ? [{ filter, value }] : [];
     });
     const found = searchCards(
+      this.#app,
       this.#app.wasm.catalogue.filter((card) => chosen.every(({ filter, value }) => filter.of(card).includes(value))),
       this.#search.value,
       (card) => this.#filters.flatMap((filter) => filter.of(card).map(filter.word)),
@@ -453,30 +455,4 @@ class Catalogue {
     this.leave();
     this.#app.navigation.visit(id);
   }
-}
-
-/** Its words in lower case, separated by single spaces. */
-const normalize = (text: string): string =>
-  text
-    .toLowerCase()
-    .replace(/[\s\p{P}]+/gu, " ")
-    .trim();
-
-/**
- * The cards that contain every word; those with the whole phrase in their title or a keyword come first.
- * @param labels the labels under which the filters list a card
- */
-function searchCards(cards: Card[], query: string, labels: (card: Card) => string[]): Card[] {
-  const phrase = normalize(query);
-  const words = phrase.split(" ");
-  const found = cards.filter((card) => {
-    const text = [card.id, card.title, card.question, card.looks_for, ...card.mutants, ...card.keywords, ...labels(card)].join(
-      " ",
-    );
-    // Also without hyphens, so that "prevote" finds "pre-vote".
-    const searched = normalize(`${text} ${text.replaceAll("-", "")}`);
-    return words.every((word) => searched.includes(word));
-  });
-  const hasPhrase = (card: Card) => [card.title, ...card.keywords].some((text) => normalize(text).includes(phrase));
-  return [...found.filter(hasPhrase), ...found.filter((card) => !hasPhrase(card))];
 }
