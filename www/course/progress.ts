@@ -1,0 +1,33 @@
+/** The scenarios that the reader has finished. Each has its own key in the storage, so tabs never overwrite each other. */
+
+import { Store } from "./storage.ts";
+
+const store = new Store("localStorage", "netsplit.finished.");
+const listeners = new Set<() => void>();
+
+export const isFinished = (id: string) => store.get(id) === "1";
+
+/** Does nothing in an embed. */
+export function finish(id: string) {
+  if ("embed" in document.documentElement.dataset || isFinished(id)) return;
+  store.set(id, "1");
+  notify();
+}
+
+export function clearProgress() {
+  store.clear();
+  notify();
+}
+
+/** Calls `listener` when the progress changes, in this tab or another. Returns the function that unsubscribes it. */
+export function onProgress(listener: () => void): () => void {
+  listeners.add(listener);
+  return () => void listeners.delete(listener);
+}
+
+function notify() {
+  for (const listener of [...listeners]) listener();
+}
+
+// The key is null when the whole storage was cleared.
+addEventListener("storage", ({ key }) => (key === null || key.startsWith(store.prefix)) && notify());
