@@ -136,10 +136,11 @@ impl Compiled {
     }
 
     /// The steps for a run of this plan. Only the scenario's own plan is known to meet them. In any other, even one with another
-    /// seed or an older behavior, no wait takes longer than the whole scenario.
+    /// seed or an older behavior, no wait takes longer than the whole scenario. That is also a challenge's time limit.
     pub(crate) fn steps_of(&self, plan: &Plan) -> Steps {
         let is_own = Plan { interventions: self.plan.interventions.clone(), ..plan.clone() } == self.plan;
-        let limit_us = (!is_own).then(|| self.lesson.end_us.saturating_sub(self.lesson.start_us));
+        let limit_us =
+            (!is_own || self.lesson.challenge.is_some()).then(|| self.lesson.end_us.saturating_sub(self.lesson.start_us));
         Steps { limit_us, ..self.lesson.judged() }
     }
 }

@@ -7,7 +7,9 @@ use super::{recorded, toml};
 use crate::systems;
 
 /// Values that are judged against another one, and that other value. They are not judged against a placeholder.
-const DEPENDENT: [(&str, &str); 5] = [
+const DEPENDENT: [(&str, &str); 7] = [
+    ("challenge", "goal"),
+    ("challenge.solution", "switches"),
     ("switches", "plan"),
     ("twin", "plan.mutants"),
     ("prediction.right", "prediction.answers"),

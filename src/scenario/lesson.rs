@@ -1,5 +1,6 @@
 //! A scenario's texts, steps and expectations: everything except the input of the run.
 
+use super::challenge::Challenge;
 use super::compile;
 use super::diagnostic::Diagnostic;
 use super::fix::Fix;
@@ -77,6 +78,12 @@ pub struct Lesson {
     /// The choices that the page offers beside the stage.
     #[serde(default)]
     pub switches: Vec<Switch>,
+    /// The rules under which the reader must reach the goal, if this is a challenge.
+    #[serde(default)]
+    pub challenge: Option<Challenge>,
+    /// The published outage or test that it replays.
+    #[serde(default)]
+    pub incident: Option<schema::Incident>,
 }
 
 /// A step for the reader.

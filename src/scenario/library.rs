@@ -3,6 +3,7 @@
 //! The build script has read them from `src/systems/*/scenarios/`; here they are decoded from its blob.
 
 use super::compile::{Compiled, compile};
+use super::course;
 use super::diagnostic::Diagnostic;
 use super::schema::{Action, Level, Network, Scenario};
 use crate::base::sorted;
@@ -95,13 +96,19 @@ pub struct Card {
     /// The kinds of faults in its plan and steps: `crash`, `pause`, `cut`, `messages`, `clock`, `disk`.
     #[cfg_attr(test, ts(type = "Array<FaultKind>"))]
     pub faults: Vec<&'static str>,
-    /// `lesson`, or `variant` for a further case of a lesson.
-    #[cfg_attr(test, ts(type = "'lesson' | 'variant'"))]
+    /// `lesson`, `variant` for a further case of a lesson, `challenge` or `incident`.
+    #[cfg_attr(test, ts(type = "'lesson' | 'variant' | 'challenge' | 'incident'"))]
     pub kind: &'static str,
     /// The id of a variant's lesson.
     pub parent: Option<&'static str>,
     /// A lesson's position in its track's teaching order, from 1.
     pub lesson: Option<u32>,
+    /// The id of its track in the course.
+    pub track: &'static str,
+    /// The conclusion in one line; may be empty.
+    pub takeaway: &'static str,
+    /// Further phrases that people type to find it, in the card's language.
+    pub local_keywords: Vec<&'static str>,
 }
 
 /// A card for each scenario, in the order of [`all`].
@@ -122,11 +129,23 @@ pub fn cards() -> Vec<Card> {
         falls: violated_properties(scenario),
         falls_names: violated_properties(scenario),
         faults: faults(scenario),
-        kind: if scenario.lesson.is_some() { "lesson" } else { "variant" },
+        kind: kind(scenario),
         parent: scenario.parent.as_deref(),
         lesson: scenario.lesson,
+        track: course::track_of(scenario),
+        takeaway: &scenario.takeaway,
+        local_keywords: Vec::new(),
     };
     all().iter().map(card).collect()
+}
+
+fn kind(scenario: &Scenario) -> &'static str {
+    match scenario {
+        Scenario { challenge: Some(_), .. } => "challenge",
+        Scenario { incident: Some(_), .. } => "incident",
+        Scenario { lesson: Some(_), .. } => "lesson",
+        _ => "variant",
+    }
 }
 
 /// The properties that a scenario's broken rules violate. One that they violate only together, such as recovery from an overload,

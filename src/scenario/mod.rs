@@ -11,8 +11,10 @@
 //!
 //! An error is a [`Diagnostic`] with a location, a message and a hint. No input makes this module panic.
 
+pub(crate) mod challenge;
 pub(crate) mod changes;
 pub mod compile;
+pub(crate) mod course;
 #[cfg(test)]
 mod design_tests;
 pub mod diagnostic;
@@ -30,6 +32,7 @@ mod units;
 pub mod verify;
 pub mod write;
 
+pub use challenge::Challenge;
 pub use compile::{Compiled, compile};
 pub use diagnostic::{Diagnostic, Location};
 pub use fix::Fix;

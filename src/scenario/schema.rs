@@ -96,6 +96,56 @@ pub struct Scenario {
     /// The choices that the page offers beside the stage.
     #[serde(default)]
     pub switches: Vec<Switch>,
+    /// The rules under which the reader must reach the goal without instructions.
+    #[serde(default)]
+    pub challenge: Option<Challenge>,
+    /// The published outage or test whose mechanism the scenario replays.
+    #[serde(default)]
+    pub incident: Option<Incident>,
+}
+
+/// What the reader may do in a challenge, besides moving its switches.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(default, deny_unknown_fields)]
+#[non_exhaustive]
+pub struct Challenge {
+    /// The allowed actions: names of [`Action`]s as a file spells them, or the system's own verbs.
+    pub may: Vec<String>,
+    /// The greatest number of actions.
+    pub actions: Option<u32>,
+    /// The greatest number of switches that may leave the plan's position.
+    pub changes: Option<u32>,
+    /// The hints, which the reader opens one by one.
+    pub hints: Vec<String>,
+    /// One way to solve it.
+    pub solution: Option<Solution>,
+}
+
+/// A solution of a challenge.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(default, deny_unknown_fields)]
+#[non_exhaustive]
+pub struct Solution {
+    /// The label of one option for each switch; the plan's positions by default.
+    pub options: Vec<String>,
+    /// The actions, as the steps of a lesson.
+    pub steps: Vec<Step>,
+}
+
+/// A published outage or test.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+#[serde(default, deny_unknown_fields)]
+#[non_exhaustive]
+pub struct Incident {
+    /// An account of what happened.
+    pub report: String,
+    /// The publisher and title of the original report.
+    pub source: String,
+    /// The original's address, which starts with `https://`; may be empty.
+    pub url: String,
+    /// The parts of the incident that the model lacks.
+    pub leaves_out: String,
 }
 
 /// A lesson's second run, with its own explanation.

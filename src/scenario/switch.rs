@@ -31,6 +31,11 @@ impl Switch {
     pub fn switched(&self, option: usize, plan: Plan) -> Option<Plan> {
         Some(self.options.get(option)?.applied(plan))
     }
+
+    /// The index of the option that a plan has; `None` if it has other values.
+    pub(crate) fn chosen(&self, plan: &Plan) -> Option<usize> {
+        self.options.iter().position(|option| option.is_chosen(plan))
+    }
 }
 
 impl SwitchOption {

@@ -9,6 +9,7 @@
 //! Some mutants break liveness, which no checker covers, or a consistency model, which is violated only if a client sees the harm.
 //! In their scenarios the goal describes the harm itself, and it must not be reached without the mutant.
 
+use super::challenge::Standing;
 use super::compile::Compiled;
 use super::lesson::{Expectation, When};
 use super::predicate::Shown;
@@ -22,7 +23,7 @@ use crate::sim::plan::{Action, Intervention, Moment, Plan};
 use crate::sim::trace::{Event, Sink};
 use crate::systems::{self, open};
 use crate::timeline::steps::{Findings, Judge, Point, Steps};
-use crate::timeline::{Predicate, Watch};
+use crate::timeline::{Predicate, Session, Watch};
 
 /// The result of verifying a run.
 #[derive(Clone, Debug)]
@@ -57,8 +58,11 @@ pub struct Check {
     pub failure: Option<String>,
 }
 
-/// The scenario's plan with the actions that [`verify`] performs for its steps.
+/// The scenario's plan with the actions that [`verify`] performs for its steps. For a challenge it is the solution's.
 pub fn with_steps(scenario: &Compiled) -> Result<Plan, OpenError> {
+    if let Some(solution) = scenario.solution() {
+        return with_steps(&solution);
+    }
     let mut reader = Reader::new(scenario, &scenario.plan, &scenario.lesson.expect)?;
     reader.read();
     Ok(Plan { interventions: reader.interventions, ..scenario.plan.clone() })
@@ -66,6 +70,9 @@ pub fn with_steps(scenario: &Compiled) -> Result<Plan, OpenError> {
 
 /// The time at which a reader has completed the steps and reached the goal; the plan's end if that never happens.
 pub fn ends_us(scenario: &Compiled) -> Result<u64, OpenError> {
+    if let Some(solution) = scenario.solution() {
+        return ends_us(&solution);
+    }
     let mut reader = Reader::new(scenario, &scenario.plan, &[])?;
     reader.read();
     let ends = (0..=scenario.lesson.steps.len()).map(|index| reader.reached_us(index).unwrap_or(scenario.lesson.end_us));
@@ -75,6 +82,9 @@ pub fn ends_us(scenario: &Compiled) -> Result<u64, OpenError> {
 /// Runs a scenario to its end.
 pub fn verify(scenario: &Compiled) -> Result<Report, OpenError> {
     let lesson = &scenario.lesson;
+    if lesson.challenge.is_some() {
+        return verify_challenge(scenario);
+    }
     let mut reader = Reader::new(scenario, &scenario.plan, &lesson.expect)?;
     reader.read();
     let mut checks = reader.reached();
@@ -90,6 +100,40 @@ pub fn verify(scenario: &Compiled) -> Result<Report, OpenError> {
     checks.extend(properties(&*reader.run, &scenario.plan, &expected));
     checks.extend(check_violated(&reader.run.verdicts(), &plays_on));
     Ok(reader.report(checks))
+}
+
+/// Checks that doing nothing does not solve a challenge, and that its solution does and meets the expectations.
+fn verify_challenge(scenario: &Compiled) -> Result<Report, OpenError> {
+    let solution = scenario.solution();
+    let played = solution.as_ref().unwrap_or(scenario);
+    let mut reader = Reader::new(played, &played.plan, &played.lesson.expect)?;
+    reader.read();
+    let idle = standing(scenario, Plan { interventions: Vec::new(), ..scenario.plan.clone() })?;
+    let failure = (idle != Standing::Missed).then(|| "the goal is reached without the reader".to_owned());
+    let mut checks = vec![Check { what: "doing nothing does not solve it".to_owned(), at_us: None, failure }];
+    if solution.is_some() {
+        let failure = match standing(scenario, Plan { interventions: reader.interventions.clone(), ..played.plan.clone() })? {
+            Standing::Solved { .. } => None,
+            Standing::Open | Standing::Missed => Some("it does not reach the goal".to_owned()),
+            Standing::OtherPlan => Some("two of its switches set the same setting or rule".to_owned()),
+            Standing::Forbidden(name) => Some(format!("`{name}` is not listed in `challenge.may`")),
+            Standing::TooManyActions => Some("it has more actions than `challenge.actions`".to_owned()),
+            Standing::TooManyChanges => Some("it moves more switches than `challenge.changes`".to_owned()),
+        };
+        checks.extend(reader.reached());
+        checks.push(Check { what: "the solution solves it".to_owned(), at_us: None, failure });
+    }
+    checks.extend(reader.expected());
+    Ok(reader.report(checks))
+}
+
+/// The result of a run of this plan at the challenge's time limit.
+fn standing(challenge: &Compiled, plan: Plan) -> Result<Standing, OpenError> {
+    let steps = challenge.steps_of(&plan);
+    let mut session = Session::open(plan, Default::default(), open)?;
+    session.set_steps(steps);
+    session.seek_time(challenge.lesson.end_us);
+    Ok(challenge.attempt(&mut session).map_or(Standing::Open, |attempt| attempt.standing))
 }
 
 /// Runs a lesson's fix to its end. `None` if it has no fix.

@@ -40,6 +40,13 @@ pub fn shelves(#[wasm_bindgen(unchecked_optional_param_type = "Lang")] lang: JsV
     row(&rows::shelves(lang))
 }
 
+/// The course: a short tour, and the tracks with their lessons and challenges.
+#[wasm_bindgen(unchecked_return_type = "Course")]
+pub fn course(#[wasm_bindgen(unchecked_optional_param_type = "Lang")] lang: JsValue) -> JsValue {
+    let lang = Arguments { lang: Lang::En }.lang(&lang, "lang").unwrap_or_default();
+    row(&rows::course(lang))
+}
+
 /// Adds a language to every lab, given the `lab` part of `data/words/<code>.json`. Until then its texts are in English.
 #[wasm_bindgen(js_name = addLanguage, unchecked_return_type = "Result<null>")]
 pub fn add_language(

@@ -1,4 +1,4 @@
-//! The Lab's calls for a lesson's explanation, fix and switches.
+//! The Lab's calls for a lesson's explanation, fix and switches, and for a challenge.
 
 use super::answers::row;
 use super::lab::Lab;
@@ -18,6 +18,12 @@ impl Lab {
             let lesson = opened.lesson.as_ref()?;
             Some(LessonParts::new(opened.read().lang, lesson, &opened.playback.session().plan()))
         })
+    }
+
+    /// The challenge's rules and hints, and its result at the cursor; null if the scenario is not a challenge.
+    #[wasm_bindgen(unchecked_return_type = "Challenge | null")]
+    pub fn challenge(&self) -> JsValue {
+        self.get(JsValue::NULL, |opened| opened.playback.challenge())
     }
 
     /// The plan of the lesson's run with the fix, including the actions of its steps; null if it has none. Open it with the same

@@ -682,6 +682,7 @@ export interface LegendRow {
 
 /** A lesson's explanation, fix and switches. */
 export interface LessonParts {
+  incident: Incident | null;
   /** The explanation of what happened. */
   paragraphs: Array<Array<Phrase>>;
   /** The conclusion in one line; may be empty. */
@@ -1156,7 +1157,10 @@ export interface ScenarioCard {
   /** The kinds of faults in its plan and steps: `crash`, `pause`, `cut`, `messages`, `clock`, `disk`. */
   faults: Array<FaultKind>;
   /** `lesson`, or `variant` for a further case of a lesson. */
-  kind: "lesson" | "variant";
+  kind: "lesson" | "variant" | "challenge" | "incident";
+  track: string;
+  takeaway: string;
+  local_keywords: Array<string>;
   /** The id of a variant's lesson. */
   parent: string | null;
   /** A lesson's position in its track's teaching order, from 1. */
@@ -1778,3 +1782,8 @@ export interface ViewText {
 
 /** One of the two runs of a plan. A plan's only run is the first. */
 export type Which = "first" | "second";
+
+export interface Incident { report: string; source: string; url: string; leaves_out: string; }
+export interface Course { tour: Array<string>; tracks: Array<Track>; }
+export interface Track { id: string; name: string; question: string; lessons: Array<string>; challenge: string | null; }
+export interface Challenge { status: "open" | "solved" | "missed" | "forbidden"; sentence: string; solved_us: Microseconds | null; end_us: Microseconds; may: Array<string>; actions: number; actions_max: number | null; changes: number; changes_max: number | null; hints: Array<string>; }

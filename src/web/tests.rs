@@ -83,6 +83,7 @@ fn declarations() -> String {
         view::problem { Problem }
         view::rows { AskRow, CutRow, EnabledRow, EntryRow, FateRow, LinkRow, MessageRow, NodeRow, OperationRow }
         view::rows { LessonParts, RulesText, ScenarioText, ShelfRow, SystemText, VerdictRow }
+        view::rows { ChallengeRow, CourseRow }
         view::rows { LieRow, TraitorRow, TurnRow }
         view::trace_checks { TraceCheckRow }
         view::trace_diff { TraceDiffRow }

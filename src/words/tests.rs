@@ -150,6 +150,10 @@ fn every_language_tells_every_scenario_in_all_its_parts_and_nothing_else() {
                 parts.push(format!("switches.{n}"));
                 parts.extend((1..=switch.options.len()).map(|m| format!("switches.{n}.{m}")));
             }
+            let hints = scenario.challenge.as_ref().map_or(0, |challenge| challenge.hints.len());
+            parts.extend((1..=hints).map(|n| format!("hints.{n}")));
+            parts.extend(scenario.incident.iter().flat_map(|_| ["incident.report", "incident.leaves_out"].map(str::to_owned)));
+            known.insert(format!("{}.keywords", scenario.id));
             for part in parts {
                 let text = scenario_text(lang, &scenario.id, &part);
                 let text = text.unwrap_or_else(|| panic!("{} has no {}.{part}", lang.code(), scenario.id));

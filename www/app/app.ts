@@ -104,7 +104,7 @@ export class App {
     keepInAddress();
     if (!core || core !== this.wasm.core || !this.lab) return;
     this.lab.setLanguage(code);
-    this.wasm.cards = null;
+    this.wasm.forgetTexts();
     this.run.scenario = toldOf(this.lab);
     this.run.system = this.lab.system();
     this.runs.translate();

@@ -65,6 +65,11 @@ export class Core {
     return this.#guard(() => this.#glue.shelves(language()));
   }
 
+  /** The tour and the tracks. */
+  course() {
+    return this.#guard(() => this.#glue.course(language()));
+  }
+
   /** A random seed. */
   freshSeed() {
     return this.#guard(() => this.#glue.freshSeed());

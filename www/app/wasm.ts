@@ -1,6 +1,6 @@
 /** Loads the wasm and reads its static data. */
 
-import type { ScenarioCard } from "../netsplit.js";
+import type { Course, ScenarioCard } from "../netsplit.js";
 import { Core, type OnTrap } from "./core.ts";
 
 export class Wasm {
@@ -8,14 +8,26 @@ export class Wasm {
   /** Null until the wasm has loaded. */
   core: Core | null = null;
   /** The cached catalog, or null before first use. */
-  cards: ScenarioCard[] | null = null;
+  #cards: ScenarioCard[] | null = null;
+  #course: Course | null = null;
 
   constructor(private readonly onTrap: OnTrap) {}
 
   /** The built-in scenarios, read lazily. Empty while the wasm loads. */
   get catalogue() {
-    this.cards ??= this.core?.scenarios() ?? null;
-    return this.cards ?? [];
+    this.#cards ??= this.core?.scenarios() ?? null;
+    return this.#cards ?? [];
+  }
+
+  /** The tour and the tracks, read lazily. Empty while the wasm loads. */
+  get course(): Course {
+    this.#course ??= this.core?.course() ?? null;
+    return this.#course ?? { tour: [], tracks: [] };
+  }
+
+  /** Drops the cached texts after a change of language. */
+  forgetTexts() {
+    this.#cards = this.#course = null;
   }
 
   /** Loads the wasm: a fresh instance each time. */

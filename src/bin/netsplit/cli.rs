@@ -3,6 +3,7 @@
 //! Results go to standard output. Errors go to standard error, with a hint. The exit status is 2 for unusable input, 1 for a
 //! failed check and 3 for an undecided one.
 
+mod challenge;
 mod check;
 mod check_raft;
 mod completions;

@@ -3,7 +3,8 @@
 use super::{Done, Failure, duration, load_changed};
 use netsplit::lab::playback::{Goals, Playback};
 use netsplit::scenario::schema::Scenario;
-use netsplit::scenario::{Compiled, file, library, write};
+use netsplit::scenario::verify::{ends_us, with_steps};
+use netsplit::scenario::{Diagnostic, file, library, write};
 use netsplit::share::{Link, link_text};
 use netsplit::timeline::Session;
 use netsplit::words::Lang;
@@ -20,14 +21,24 @@ pub(super) struct Arguments {
     /// Simulated time at which the link opens, such as `3.2s` (default: the scenario's start)
     #[arg(long, value_parser = duration)]
     at: Option<u64>,
+    /// Link to a challenge's solution, at its goal
+    #[arg(long)]
+    solution: bool,
 }
 
 pub(super) fn run(arguments: &Arguments, out: &mut impl Write) -> Done {
     let mut story = Scenario::default();
-    let Compiled { plan, lesson } = load_changed(&arguments.scenario, |text| story = text.clone())?;
+    let scenario = load_changed(&arguments.scenario, |text| story = text.clone())?;
+    let (plan, opens_us) = if arguments.solution {
+        let missing = || Diagnostic::at("--solution", "this scenario has no solution", "add `[challenge.solution]`");
+        let solution = scenario.solution().ok_or_else(missing)?;
+        (with_steps(&solution)?, ends_us(&solution)?)
+    } else {
+        (scenario.plan, scenario.lesson.start_us)
+    };
     let session = Session::open(plan, Default::default(), netsplit::systems::open)?;
     let mut playback = Playback::new(session, Lang::En, Goals::default(), 1.0);
-    let at_us = arguments.at.unwrap_or(lesson.start_us);
+    let at_us = arguments.at.unwrap_or(opens_us);
     if at_us > 0 {
         playback.seek_time(at_us);
         playback.work(&mut |_| false);

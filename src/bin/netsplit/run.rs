@@ -55,7 +55,7 @@ pub(super) struct Arguments {
     /// Run the lesson's fix, with its steps
     #[arg(long, conflicts_with_all = ["twin", "link", "seed", "set", "clients", "runs"])]
     fix: bool,
-    /// Perform the actions of the lesson's steps, as `verify` does
+    /// Perform the actions of the lesson's steps, or a challenge's solution, as `verify` does
     #[arg(long, conflicts_with_all = ["link", "runs"])]
     steps: bool,
     /// Of two runs, play only this one: first or second
@@ -67,6 +67,9 @@ pub(super) struct Arguments {
     /// Also save the run, with its actions, as a scenario file
     #[arg(long, value_name = "FILE", conflicts_with = "runs")]
     save: Option<PathBuf>,
+    /// Judge the link as a solution of this challenge, a built-in one or a TOML file. Exits with 0 only if it is solved
+    #[arg(long, value_name = "ID_OR_FILE", requires = "link", conflicts_with_all = ["scenario", "until", "to", "level", "save"])]
+    challenge: Option<PathBuf>,
     #[command(flatten)]
     lang: Language,
 }
@@ -119,7 +122,7 @@ impl Arguments {
             story = Some(text.clone());
             if !self.set.is_empty() || self.clients.is_some() {
                 // They are written for the lesson's own plan.
-                (text.fix, text.switches) = (None, Vec::new());
+                (text.fix, text.challenge, text.switches) = (None, None, Vec::new());
             }
             text.plan.cluster.clients = self.clients.unwrap_or(text.plan.cluster.clients);
             let (systems, settings): (Vec<_>, Vec<_>) = self.set.iter().partition(|(name, _)| name == "second.system");
@@ -199,7 +202,10 @@ pub(super) fn run(arguments: &Arguments, out: &mut impl Write) -> Done {
         return trace(to, arguments, out);
     }
     if let Some((link, lesson)) = arguments.source.link()? {
-        return follow(&link, lesson.as_ref(), arguments, out);
+        return match &arguments.challenge {
+            Some(challenge) => super::challenge::judge(link, challenge, arguments.lang.lang, arguments.json, out),
+            None => follow(&link, lesson.as_ref(), arguments, out),
+        };
     }
     let scenario = arguments.load()?;
     let end_us = arguments.until.unwrap_or(scenario.lesson.end_us);

@@ -2,8 +2,8 @@
 
 use super::{Done, Language, json_line};
 use netsplit::scenario::Card;
-use netsplit::systems::SYSTEMS;
 use netsplit::view::rows;
+use netsplit::words::Lang;
 use std::io::Write;
 
 #[derive(clap::Args)]
@@ -25,20 +25,25 @@ pub(super) fn run(arguments: &Arguments, out: &mut impl Write) -> Done {
         if arguments.json {
             json_line(out, "scenario", card)?;
         } else {
-            let number = card.lesson.map_or(String::new(), |n| format!(" (lesson {n})"));
+            let number = match card.lesson {
+                Some(n) => format!(" (lesson {n})"),
+                None if card.parent.is_some() => String::new(),
+                None => format!(" ({})", card.kind),
+            };
             writeln!(out, "{:width$}  {}{number}\n{:width$}  Look for: {}", card.id, card.title, "", card.looks_for)?;
         }
     }
     Ok(())
 }
 
-/// Each system's lessons by number, each followed by its variants.
+/// Each track's lessons by number, each followed by its variants, and then the track's challenge and incidents.
 fn in_teaching_order(cards: &[Card]) -> Vec<Card> {
     let number = |id: &str| cards.iter().find(|card| card.id == id)?.lesson;
+    let tracks = rows::course(Lang::En).tracks;
     let mut ordered = cards.to_vec();
     ordered.sort_by_cached_key(|card| {
-        let system = SYSTEMS.iter().position(|entry| entry.id == card.system);
-        (system, number(card.parent.unwrap_or(card.id)), card.parent.is_some())
+        let track = tracks.iter().position(|track| track.id == card.track);
+        (track, number(card.parent.unwrap_or(card.id)).unwrap_or(u32::MAX), card.parent.is_some(), card.kind)
     });
     ordered
 }

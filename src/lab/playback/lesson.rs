@@ -9,6 +9,7 @@ use crate::scenario::{Compiled, When, library};
 use crate::sim::plan::Action;
 use crate::timeline::steps::{End, Point};
 use crate::timeline::{Predicate, Session};
+use crate::view::rows::ChallengeRow;
 use crate::words;
 use serde::Serialize;
 
@@ -94,6 +95,13 @@ impl Playback {
         let ends = self.session.step_ends();
         ends.get(self.session.step_count())?;
         ends.into_iter().collect::<Option<Vec<End>>>()?.into_iter().map(|end| end.point).max()
+    }
+
+    /// The challenge's rules and its result at the cursor; `None` if the scenario is not a challenge.
+    pub fn challenge(&mut self) -> Option<ChallengeRow> {
+        let scenario = self.scenario.as_deref()?;
+        let attempt = scenario.attempt(&mut self.session)?;
+        Some(ChallengeRow::new(self.row_context().lang, &scenario.lesson, scenario.lesson.challenge.as_ref()?, attempt))
     }
 
     /// The differences between the run and its scenario or, without a scenario, its system's empty cluster.

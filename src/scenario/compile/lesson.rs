@@ -19,7 +19,7 @@ impl Compiler<'_> {
             self.error("view", format!("{} has no view `{}`", self.systems.either(), scenario.view), hint);
         }
         self.within("start_at", scenario.start_at, scenario.plan.end);
-        let steps = scenario.steps.iter().enumerate().filter_map(|(i, step)| self.step(i, step)).collect();
+        let steps = self.steps("steps", &scenario.steps);
         let goal = if scenario.goal.is_empty() { None } else { self.predicate("goal", &scenario.goal) };
         for (i, property) in scenario.plays_on.iter().enumerate() {
             if !properties.contains(&property.as_str()) {
@@ -31,7 +31,11 @@ impl Compiler<'_> {
         let expect = self.expectations("expect", &scenario.expect, end);
         let twin = scenario.twin.as_ref().map(|twin| self.twin(twin, plan, end));
         let switch = |(i, switch)| self.switch(&format!("switches[{i}]"), switch, &scenario.plan, plan);
-        let switches = scenario.switches.iter().enumerate().map(switch).collect();
+        let switches: Vec<_> = scenario.switches.iter().enumerate().map(switch).collect();
+        let challenge = self.challenge(scenario, &switches, plan);
+        if scenario.incident.as_ref().is_some_and(|incident| !incident.url.is_empty() && !incident.url.starts_with("https://")) {
+            self.error("incident.url", "this is not the address of a web page", "begin it with `https://`");
+        }
         Lesson {
             id: scenario.id.clone(),
             system: scenario.system.clone(),
@@ -59,11 +63,16 @@ impl Compiler<'_> {
             fix: None,
             is_fix: false,
             switches,
+            challenge,
+            incident: scenario.incident.clone(),
         }
     }
 
-    fn step(&mut self, i: usize, step: &text::Step) -> Option<LessonStep> {
-        let path = format!("steps[{i}]");
+    pub(super) fn steps(&mut self, path: &str, steps: &[text::Step]) -> Vec<LessonStep> {
+        steps.iter().enumerate().filter_map(|(i, step)| self.step(&format!("{path}[{i}]"), step)).collect()
+    }
+
+    fn step(&mut self, path: &str, step: &text::Step) -> Option<LessonStep> {
         if step.text.trim().is_empty() {
             self.error(format!("{path}.text"), "the step has no text", "write what to do, for example `Crash the leader`");
         }

@@ -1,6 +1,7 @@
 //! Compiles a parsed scenario into a [`Plan`] and a [`Lesson`], and reports all semantic errors.
 
 mod actions;
+mod challenge;
 mod lesson;
 mod names;
 mod plan;

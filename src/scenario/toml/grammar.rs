@@ -172,6 +172,8 @@ pub const SCENARIO: Shape = Table(&[
     key("takeaway", &PROSE, "The conclusion in one line."),
     key("fix", &FIX, "A second run with its own explanation."),
     key("switches", &List(&SWITCH), "Choices beside the stage."),
+    key("challenge", &CHALLENGE, "Makes the goal a task for the reader, with rules instead of steps."),
+    key("incident", &INCIDENT, "The published outage that the scenario replays."),
     key("prediction", &PREDICTION, "A question to answer before the run."),
     key("view", &Text("cluster"), "The view that opens. Default: the system's first."),
     key("pace", &PACE, "Speed of playback. Default: real time."),
@@ -188,6 +190,26 @@ pub const SCENARIO: Shape = Table(&[
     key("start", &COUNT, "For the catalog: the position among those for newcomers."),
     key("lesson", &COUNT, "For the catalog: a lesson's position in its track's teaching order."),
     key("parent", &Text("raft/leader-crash"), "For the catalog: the lesson that a variant belongs to."),
+]);
+
+const CHALLENGE: Shape = Table(&[
+    key("may", &List(&Text("crash")), "The allowed actions, named as after `do`, or the system's own verbs. Default: none."),
+    key("actions", &COUNT, "The greatest number of actions. Default: any."),
+    key("changes", &COUNT, "The greatest number of switches that the reader may move. Default: all."),
+    key("hints", &List(&PROSE), "Hints, which the reader opens one by one."),
+    key("solution", &SOLUTION, "One solution, which `netsplit verify` checks. Links leave it out."),
+]);
+
+const SOLUTION: Shape = Table(&[
+    key("options", &List(&Text("on")), "The label of one option for each switch. Default: the plan's positions."),
+    key("steps", &List(&STEP), "The actions, as the steps of a lesson."),
+]);
+
+const INCIDENT: Shape = Table(&[
+    required("report", &PROSE, "What happened."),
+    required("source", &PROSE, "The publisher and title of the original report."),
+    key("url", &Text("https://status.example/report"), "The original's address."),
+    key("leaves_out", &PROSE, "What the model leaves out."),
 ]);
 
 const FIX: Shape = Table(&[
@@ -369,7 +391,7 @@ const SECOND: Shape = Table(&[
     key("mutants", &MUTANTS, "Its broken rules. It inherits none."),
 ]);
 
-const ACTION: Shape = OneOf(
+pub(crate) const ACTION: Shape = OneOf(
     "action",
     &[
         key("crash", &NODE, "The process crashes and loses its volatile state."),

@@ -48,7 +48,7 @@ fn entries(table: &Value) -> impl Iterator<Item = (&String, &Value)> {
     table.as_object().into_iter().flatten().filter(|(key, value)| match value {
         Value::Null => false,
         Value::String(text) if *key == "text" && table.get("verb").is_some() => !text.is_empty(),
-        _ if ["do", "heal", "second", "twin"].contains(&key.as_str()) => true,
+        _ if ["challenge", "do", "heal", "second", "twin"].contains(&key.as_str()) => true,
         _ => !is_empty(value),
     })
 }

@@ -14,9 +14,18 @@ use crate::systems;
 use crate::timeline::Session;
 use plan::Writer;
 
-/// A scenario as TOML. Links and saved runs carry this text, so the author's comments stay private.
+/// A scenario as TOML. Links and saved runs carry this text, so the author's comments and a challenge's solution stay private.
 pub fn lesson(scenario: &Scenario) -> String {
-    layout::document(scenario, &[])
+    layout::document(&unsolved(scenario), &[])
+}
+
+/// The scenario without a challenge's solution and the expectations about it.
+fn unsolved(scenario: &Scenario) -> Scenario {
+    let mut scenario = scenario.clone();
+    if scenario.challenge.as_mut().and_then(|challenge| challenge.solution.take()).is_some() {
+        scenario.expect.clear();
+    }
+    scenario
 }
 
 /// A scenario file that replays a run with the same fingerprint. It lasts at least until `until_us`.
@@ -33,7 +42,7 @@ pub fn run(plan: &Plan, story: Option<&Scenario>, until_us: u64) -> Result<Strin
     let end_us = last_us(plan).max(until_us).max(template.map_or(0, |template| template.plan.end.us));
     let (written, actions) = (writer.plan(Time { us: end_us }), writer.actions());
     let readable = |scenario: &Scenario| {
-        let text = layout::document(scenario, &actions);
+        let text = layout::document(&unsolved(scenario), &actions);
         file::read("run.toml", &text).map(|(_, compiled)| (text, compiled.plan))
     };
     let is_fix = |story: &&Scenario| compile(story, info).is_ok_and(|compiled| compiled.for_plan(plan).lesson.is_fix);

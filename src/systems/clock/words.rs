@@ -21,6 +21,7 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     // Roles and fields
     ("system.clock", "Clock"),
     ("shelf.order", "Time and ordering"),
+    ("shelf.order.question", "Which event came first, if no clock is right?"),
     ("clock.role.process", "process"),
     ("clock.role.newcomer", "newcomer"),
     ("clock.role.replica", "replica"),

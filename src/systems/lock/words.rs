@@ -29,6 +29,7 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("lock.epoch", "term {n}"),
     ("system.lock", "Lock"),
     ("shelf.lock", "Locks and leases"),
+    ("shelf.lock.question", "How can two clients hold the same lock?"),
     ("view.leases.name", "Leases"),
     ("lock.ask.work", "Work (ms)"),
     ("lock.stored.token", "fencing token"),

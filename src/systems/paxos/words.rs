@@ -4,7 +4,8 @@
 pub(crate) static TEXTS: &[(&str, &str)] = &[
     // In the catalog and in forms
     ("system.paxos", "Paxos"),
-    ("shelf.paxos", "Paxos and two-phase commit"),
+    ("shelf.paxos", "Paxos and commit"),
+    ("shelf.paxos.question", "How does a decision outlive the node that made it?"),
     // The table of ballots
     ("view.ballots.name", "Ballots"),
     ("legend.ballots.bar", "A vote. The color shows the ballot"),

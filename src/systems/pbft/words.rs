@@ -5,6 +5,7 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     // In the catalog and in forms
     ("system.pbft", "PBFT"),
     ("shelf.byzantine", "Byzantine faults"),
+    ("shelf.byzantine.question", "What changes when a node lies?"),
     ("pbft.turn.question", "Your turn: what do you tell each replica?"),
     ("pbft.asked", "The primary"),
     ("pbft.unanswered", "After a timeout the client sends the request to all replicas."),

@@ -4,7 +4,8 @@
 pub(crate) static TEXTS: &[(&str, &str)] = &[
     // In the catalog and in forms
     ("system.region", "Regions"),
-    ("shelf.region", "Keep data in many regions"),
+    ("shelf.region", "Multi-region data"),
+    ("shelf.region.question", "What happens when two regions change the same item?"),
     ("region.ask.expected", "Expected value (0: none)"),
     ("region.asked", "The region that DNS names"),
     ("region.unanswered", "The user keeps trying this region until the request times out."),

@@ -30,7 +30,8 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("glossary.router.percentile", "p50, p95, p99: The latency that 50%, 95% or 99% of requests do not exceed."),
     // In the catalog and in forms
     ("system.router", "Router"),
-    ("shelf.router", "Route users to regions"),
+    ("shelf.router", "Routing and failover"),
+    ("shelf.router.question", "What do users see when a whole region fails?"),
     ("router.ask.amount", "Amount"),
     ("router.ask.percent", "Failing requests (%)"),
     ("router.ask.delay", "Extra delay (ms)"),

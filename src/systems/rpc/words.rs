@@ -38,6 +38,7 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     // Roles and fields
     ("system.rpc", "RPC"),
     ("shelf.rpc", "Requests and retries"),
+    ("shelf.rpc.question", "When does trying again make things worse?"),
     ("view.requests.name", "Requests"),
     ("view.plot.name", "Plot"),
     ("rpc.ask.amount", "Amount"),

@@ -8,7 +8,7 @@ pub use reading::Before;
 use super::branch::{Branch, BranchId, BranchInfo, BranchName, Divergence, Tree};
 use super::player::{Opened, Player, Stepped};
 use super::predicate::Predicate;
-use super::steps::{End, Steps};
+use super::steps::{End, Point, Steps};
 use super::trace::Reading;
 use super::watch::Watch;
 use crate::base::{Fingerprint, Level, NodeId, Note, RunSide};
@@ -531,6 +531,20 @@ impl Session {
     pub(crate) fn step_ends(&self) -> Vec<Option<End>> {
         let found = self.tree.branch(self.here.branch).findings.until(self.here.player.point());
         (0..self.step_count() + usize::from(self.tree.steps.goal.is_some())).map(|index| found.end(index)).collect()
+    }
+
+    /// The number of this branch's interventions that come before a past point or, without one, before the cursor.
+    pub(crate) fn interventions_before(&mut self, point: Option<Point>) -> usize {
+        let at_cursor = self.here.player.next_intervention();
+        let Some(point) = point else { return at_cursor };
+        let script = &self.tree.branch(self.here.branch).script[..at_cursor];
+        let earlier = script.partition_point(|done| done.at.at_us < point.at_us);
+        if script.get(earlier).is_none_or(|done| done.at.at_us > point.at_us) {
+            return earlier;
+        }
+        // Only a replay tells the order within one microsecond.
+        let player = point.position.checked_sub(1).and_then(|index| self.player_after(index));
+        player.map_or(earlier, |player| player.next_intervention())
     }
 
     /// The number of a step's actions that the reader has taken during its turn, at or before the cursor.

@@ -63,6 +63,8 @@ pub fn cards(lang: Lang) -> Vec<Card> {
             title: text("title", card.title),
             question: text("question", card.question),
             looks_for: text("looks_for", card.looks_for),
+            takeaway: text("takeaway", card.takeaway),
+            local_keywords: text("keywords", "").split(',').map(str::trim).filter(|phrase| !phrase.is_empty()).collect(),
             system_name: system_name(lang, card.system),
             falls_names: card.falls.iter().map(|id| words::property_name(lang, id)).collect(),
             ..card

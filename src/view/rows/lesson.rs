@@ -2,6 +2,7 @@
 
 use super::prose::{Phrase, paragraphs};
 use crate::scenario::Lesson;
+use crate::scenario::schema::Incident;
 use crate::sim::plan::Plan;
 use crate::words::{self, Lang};
 use serde::Serialize;
@@ -22,6 +23,8 @@ pub struct LessonParts {
     /// The id of the property whose violation ends the lesson, if any.
     violates: Option<String>,
     switches: Vec<LessonSwitch>,
+    /// The published outage or test that the scenario replays.
+    incident: Option<Incident>,
 }
 
 /// A choice that the page offers beside the stage.
@@ -47,7 +50,7 @@ impl LessonParts {
         let switches = (1..).zip(&lesson.switches).map(|(n, switch)| LessonSwitch {
             label: text(&format!("switches.{n}"), &switch.label),
             options: (1..).zip(&switch.options).map(|(m, option)| text(&format!("switches.{n}.{m}"), &option.label)).collect(),
-            chosen: switch.options.iter().position(|option| option.is_chosen(plan)),
+            chosen: switch.chosen(plan),
         });
         LessonParts {
             paragraphs: paragraphs(&text("happened", &lesson.happened)),
@@ -56,6 +59,11 @@ impl LessonParts {
             is_fix: lesson.is_fix,
             violates: lesson.violates().map(str::to_owned),
             switches: switches.collect(),
+            incident: lesson.incident.clone().map(|incident| Incident {
+                report: text("incident.report", &incident.report),
+                leaves_out: text("incident.leaves_out", &incident.leaves_out),
+                ..incident
+            }),
         }
     }
 }

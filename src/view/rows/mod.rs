@@ -5,6 +5,8 @@
 //! are serialized as text (see [`EventId`](crate::base::EventId)).
 
 mod catalog;
+mod challenge;
+mod course;
 mod events;
 mod lesson;
 mod nodes;
@@ -13,6 +15,8 @@ mod system;
 mod traitors;
 
 pub use catalog::*;
+pub use challenge::ChallengeRow;
+pub use course::*;
 pub use events::*;
 pub use lesson::LessonParts;
 pub use nodes::*;

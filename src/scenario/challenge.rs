@@ -1,0 +1,164 @@
+//! A challenge: a goal that the reader must reach in time, with only the switches and actions that its rules allow.
+//!
+//! The page, `netsplit run --challenge` and `verify` all judge a run with [`Compiled::attempt`].
+
+use super::compile::Compiled;
+use super::lesson::{Lesson, LessonStep};
+use super::switch::Switch;
+use crate::base::sorted;
+use crate::sim::plan::{Action, ClockAct, MessageAct, Plan, Setting};
+use crate::sim::traitor::TraitorAct;
+use crate::systems;
+use crate::timeline::Session;
+use serde::{Deserialize, Serialize};
+
+/// The rules, hints and solution of a challenge.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Challenge {
+    /// The allowed actions, by their [names](name_of).
+    pub(crate) may: Vec<String>,
+    pub(crate) actions_max: Option<u32>,
+    /// The greatest number of switches that may leave the plan's position.
+    pub(crate) changes_max: Option<u32>,
+    pub(crate) hints: Vec<String>,
+    pub(super) solution: Option<Solution>,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub(super) struct Solution {
+    /// The index of an option for each switch; empty for the plan's positions.
+    pub(super) options: Vec<usize>,
+    pub(super) steps: Vec<LessonStep>,
+}
+
+/// A run of a challenge, as of the cursor. What happens after the goal or the time limit does not count.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct Attempt {
+    pub(crate) actions: u32,
+    /// The number of switches that are not in the plan's position.
+    pub(crate) changes: u32,
+    pub(crate) standing: Standing,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) enum Standing {
+    Open,
+    Solved {
+        at_us: u64,
+    },
+    /// The time limit has passed.
+    Missed,
+    /// The plan differs from the challenge's in more than its switches.
+    OtherPlan,
+    /// The run has an action with this name, which the rules do not allow.
+    Forbidden(String),
+    TooManyActions,
+    TooManyChanges,
+}
+
+impl Compiled {
+    /// A challenge's solution as a lesson: the plan with its options, and its steps. `None` if there is no solution.
+    pub fn solution(&self) -> Option<Compiled> {
+        let Solution { options, steps } = self.lesson.challenge.as_ref()?.solution.as_ref()?;
+        let mut switches = self.lesson.switches.iter().zip(options);
+        let plan = Plan { interventions: Vec::new(), ..self.plan.clone() };
+        let plan = switches.try_fold(plan, |plan, (switch, option)| switch.switched(*option, plan))?;
+        Some(Compiled { plan, lesson: Lesson { steps: steps.clone(), challenge: None, ..self.lesson.clone() } })
+    }
+
+    /// Judges a session that has this scenario's [steps](Compiled::steps_of). `None` if the scenario is not a challenge.
+    pub(crate) fn attempt(&self, session: &mut Session) -> Option<Attempt> {
+        let challenge = self.lesson.challenge.as_ref()?;
+        let plan = session.plan();
+        let end = session.step_ends().pop().flatten();
+        let taken = &plan.interventions[..session.interventions_before(end.map(|end| end.point))];
+        let forbidden = taken.iter().map(|done| name_of(&done.action)).find(|name| !challenge.may.iter().any(|may| may == name));
+        let is_moved = |switch: &&Switch| switch.chosen(&plan) != switch.chosen(&self.plan);
+        let (actions, changes) = (taken.len() as u32, self.lesson.switches.iter().filter(is_moved).count() as u32);
+        let standing = if !self.offers(&plan) {
+            Standing::OtherPlan
+        } else if challenge.changes_max.is_some_and(|most| changes > most) {
+            Standing::TooManyChanges
+        } else if let Some(name) = forbidden {
+            Standing::Forbidden(name.to_owned())
+        } else if challenge.actions_max.is_some_and(|most| actions > most) {
+            Standing::TooManyActions
+        } else {
+            match end {
+                None => Standing::Open,
+                Some(end) if end.met && end.point.at_us <= self.lesson.end_us => Standing::Solved { at_us: end.point.at_us },
+                Some(_) => Standing::Missed,
+            }
+        };
+        Some(Attempt { actions, changes, standing })
+    }
+
+    /// Whether some position of the switches gives this plan, apart from the user's actions.
+    fn offers(&self, plan: &Plan) -> bool {
+        let switch = |own: Plan, switch: &Switch| switch.switched(switch.chosen(plan)?, own);
+        self.lesson
+            .switches
+            .iter()
+            .try_fold(self.plan.clone(), switch)
+            .is_some_and(|own| canonical(own) == canonical(plan.clone()))
+    }
+}
+
+/// A plan without the user's actions, and with one spelling of its settings and broken rules. A setting that keeps an old version
+/// of the system stays, so such a run is another plan.
+fn canonical(mut plan: Plan) -> Plan {
+    let second_system = plan.other_system().unwrap_or(&plan.system).to_owned();
+    plan.interventions.clear();
+    tidy(&plan.system, &mut plan.settings, &mut plan.mutants);
+    if let Some(second) = &mut plan.second {
+        tidy(&second_system, &mut second.settings, &mut second.mutants);
+    }
+    plan
+}
+
+fn tidy(system: &str, settings: &mut Vec<Setting>, mutants: &mut Vec<String>) {
+    let known = systems::info(system).map_or(&[][..], |info| info.settings);
+    let is_default = |setting: &Setting| known.iter().any(|known| known.name == setting.name && known.default == setting.value);
+    // The last mention of a setting wins, and the sort is stable.
+    settings.reverse();
+    settings.sort_by(|a, b| a.name.cmp(&b.name));
+    settings.dedup_by(|a, b| a.name == b.name);
+    settings.retain(|setting| !is_default(setting));
+    sorted::sort_by(mutants, Ord::cmp);
+}
+
+/// An action's name in scenario files, or the verb of a system's own action.
+fn name_of(action: &Action) -> &str {
+    match action {
+        Action::Crash(_) => "crash",
+        Action::Restart { empty: false, .. } => "restart",
+        Action::Restart { empty: true, .. } => "restart-empty",
+        Action::Pause(_) => "pause",
+        Action::Resume(_) => "resume",
+        Action::Slow { .. } => "slow",
+        Action::Cut(_) => "cut",
+        Action::Heal(_) => "heal",
+        Action::Channel(_) => "channel",
+        Action::ResetChannels => "reset-channels",
+        Action::Clog { .. } => "clog",
+        Action::SwizzleClog { .. } => "swizzle-clog",
+        Action::Hold(_) => "hold",
+        Action::Release(_) => "release",
+        Action::Message { act: MessageAct::Deliver, .. } => "deliver",
+        Action::Message { act: MessageAct::Drop, .. } => "drop",
+        Action::Message { act: MessageAct::Duplicate, .. } => "duplicate",
+        Action::Message { act: MessageAct::Delay(_), .. } => "delay",
+        Action::Message { act: MessageAct::Swap(_), .. } => "swap",
+        Action::Clock { act: ClockAct::Jump(_), .. } => "clock-jump",
+        Action::Clock { act: ClockAct::Rate(_), .. } => "clock-rate",
+        Action::Disk { .. } => "disk",
+        Action::Request { .. } => "request",
+        Action::Choose(_) => "choose",
+        Action::Redraw(_) => "redraw",
+        Action::System { verb, .. } => verb,
+        Action::Traitor { act: TraitorAct::Behave { .. }, .. } => "traitor",
+        Action::Traitor { act: TraitorAct::Split(_), .. } => "two-faces",
+        Action::Traitor { act: TraitorAct::Write, .. } => "write-by-hand",
+        Action::Traitor { act: TraitorAct::Tell(_), .. } => "tell",
+    }
+}

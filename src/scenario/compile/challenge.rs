@@ -1,0 +1,75 @@
+//! Compiles a challenge: its rules and its solution.
+
+use super::Compiler;
+use crate::scenario::challenge::{Challenge, Solution};
+use crate::scenario::diagnostic::did_you_mean;
+use crate::scenario::schema as text;
+use crate::scenario::switch::Switch;
+use crate::scenario::toml::grammar;
+use crate::sim::plan::Plan;
+use crate::systems;
+
+impl Compiler<'_> {
+    pub(super) fn challenge(&mut self, scenario: &text::Scenario, switches: &[Switch], plan: &Plan) -> Option<Challenge> {
+        let challenge = scenario.challenge.as_ref()?;
+        if scenario.goal.is_empty() {
+            self.error("challenge", "a challenge needs a goal", "add `goal` above the first table");
+        }
+        if !scenario.steps.is_empty() {
+            self.error("steps", "a challenge has no steps", "move them to `challenge.solution.steps`");
+        }
+        if scenario.fix.is_some() {
+            self.error("fix", "a challenge has no fix", "write it as `challenge.solution`");
+        }
+        self.check_same_nodes(switches, plan);
+        Some(Challenge {
+            may: challenge.may.iter().enumerate().map(|(i, name)| self.allowed(&format!("challenge.may[{i}]"), name)).collect(),
+            actions_max: challenge.actions,
+            changes_max: challenge.changes,
+            hints: challenge.hints.clone(),
+            solution: challenge.solution.as_ref().map(|solution| self.solution(solution, switches)),
+        })
+    }
+
+    fn allowed(&mut self, path: &str, written: &str) -> String {
+        let name = written.trim().to_ascii_lowercase().replace(['_', ' '], "-");
+        let common = grammar::ACTION.keys().iter().map(|key| key.name).filter(|name| *name != "system");
+        let known: Vec<&str> = common.chain(self.action_verbs.unwrap_or_default().iter().copied()).collect();
+        if self.action_verbs.is_some() && !known.contains(&name.as_str()) {
+            self.error(path, format!("there is no action `{written}`"), did_you_mean(&name, known));
+        }
+        name
+    }
+
+    /// The goal names nodes by their numbers, so every option must keep them.
+    fn check_same_nodes(&mut self, switches: &[Switch], plan: &Plan) {
+        if !self.errors.is_empty() || !self.knows_names {
+            return;
+        }
+        for (i, switch) in switches.iter().enumerate() {
+            let mut plans = (0..switch.options.len()).filter_map(|option| switch.switched(option, plan.clone()));
+            if plans.any(|switched| systems::naming(&switched).0 != self.cluster) {
+                let hint = "keep the same nodes in all options";
+                self.error(format!("switches[{i}]"), "the switch of a challenge cannot add, remove or rename nodes", hint);
+            }
+        }
+    }
+
+    fn solution(&mut self, solution: &text::Solution, switches: &[Switch]) -> Solution {
+        const OPTIONS: &str = "challenge.solution.options";
+        if !solution.options.is_empty() && solution.options.len() != switches.len() {
+            let message = format!("there are {} switches, and this list has {}", switches.len(), solution.options.len());
+            self.error(OPTIONS, message, "name one option of each switch, in order");
+        }
+        let option = |(i, (label, switch)): (usize, (&String, &Switch))| {
+            let labels = || switch.options.iter().map(|option| option.label.as_str());
+            labels().position(|known| known.eq_ignore_ascii_case(label.trim())).unwrap_or_else(|| {
+                let message = format!("the switch `{}` has no option `{label}`", switch.label);
+                self.error(format!("{OPTIONS}[{i}]"), message, did_you_mean(label, labels()));
+                0
+            })
+        };
+        let options = solution.options.iter().zip(switches).enumerate().map(option).collect();
+        Solution { options, steps: self.steps("challenge.solution.steps", &solution.steps) }
+    }
+}

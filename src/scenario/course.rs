@@ -1,0 +1,48 @@
+//! The course: the built-in lessons in teaching order. Each section of the catalog is a track.
+
+use super::library;
+use super::schema::Scenario;
+use crate::systems::{SYSTEMS, entry};
+
+/// The teaching order of the tracks. A section that is not listed comes after them.
+const ORDER: [&str; 10] = ["stores", "agree", "paxos", "byzantine", "order", "lock", "rpc", "router", "region", "bus"];
+
+/// The ids of all tracks, in teaching order.
+pub(crate) fn tracks() -> Vec<&'static str> {
+    let mut tracks = ORDER.to_vec();
+    for entry in SYSTEMS {
+        if !tracks.contains(&entry.shelf.id) {
+            tracks.push(entry.shelf.id);
+        }
+    }
+    tracks
+}
+
+/// The id of a built-in scenario's track.
+pub(super) fn track_of(scenario: &Scenario) -> &'static str {
+    entry(&scenario.system).map_or("", |entry| entry.shelf_of(&scenario.id).id)
+}
+
+/// The ids of the lessons that a newcomer sees first.
+pub(crate) fn tour() -> Vec<&'static str> {
+    numbered(|scenario| scenario.start)
+}
+
+/// The ids of a track's lessons.
+pub(crate) fn lessons(track: &str) -> Vec<&'static str> {
+    numbered(|scenario| scenario.lesson.filter(|_| track_of(scenario) == track))
+}
+
+/// The id of the challenge that ends a track.
+pub(crate) fn challenge(track: &str) -> Option<&'static str> {
+    let found = library::all().iter().find(|scenario| scenario.challenge.is_some() && track_of(scenario) == track);
+    found.map(|scenario| scenario.id.as_str())
+}
+
+/// The ids of the scenarios that have a number, in its order.
+fn numbered(number: impl Fn(&Scenario) -> Option<u32>) -> Vec<&'static str> {
+    let mut found: Vec<_> =
+        library::all().iter().filter_map(|scenario| Some((number(scenario)?, scenario.id.as_str()))).collect();
+    crate::base::sorted::sort_by(&mut found, Ord::cmp);
+    found.into_iter().map(|(_, id)| id).collect()
+}

@@ -1,0 +1,74 @@
+//! The row of a challenge: its rules and hints, and how the run stands.
+
+use super::lesson::lesson_text;
+use crate::scenario::challenge::{Attempt, Standing};
+use crate::scenario::{Challenge, Lesson};
+use crate::words::{self, Lang};
+use serde::Serialize;
+
+/// A challenge, and its result at the cursor.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Challenge"))]
+#[non_exhaustive]
+pub struct ChallengeRow {
+    /// `solved`; `open` while there is time; `missed` after the time limit; `forbidden` if the run breaks the challenge's rules.
+    #[cfg_attr(test, ts(type = "'open' | 'solved' | 'missed' | 'forbidden'"))]
+    pub status: &'static str,
+    /// The result as a sentence.
+    pub sentence: String,
+    /// The time at which the challenge was solved, microseconds.
+    pub solved_us: Option<u64>,
+    /// The time limit, microseconds.
+    pub end_us: u64,
+    /// The names of the allowed actions.
+    pub may: Vec<String>,
+    /// The number of actions that count.
+    pub actions: u32,
+    /// The limit on actions.
+    pub actions_max: Option<u32>,
+    /// The number of switches that were moved.
+    pub changes: u32,
+    /// The limit on moved switches.
+    pub changes_max: Option<u32>,
+    /// The hints, from the slightest to the strongest.
+    pub hints: Vec<String>,
+}
+
+impl ChallengeRow {
+    pub(crate) fn new(lang: Lang, lesson: &Lesson, challenge: &Challenge, attempt: Attempt) -> ChallengeRow {
+        let Attempt { actions, changes, standing } = attempt;
+        let say = |key: &str, args: &[(&str, &str)]| words::format(lang, &format!("challenge.{key}"), args);
+        let over = |key, n: u32, most: Option<u32>| say(key, &[("n", &n.to_string()), ("most", &most.unwrap_or(0).to_string())]);
+        let at = |key, at_us| say(key, &[("time", &words::duration(lang, at_us))]);
+        let name = |action: &str| action_name(lang, &lesson.system, action);
+        let (status, sentence) = match &standing {
+            Standing::Open => ("open", at("open", lesson.end_us)),
+            Standing::Solved { at_us } => ("solved", say("solved", &[("time", &words::time(lang, *at_us))])),
+            Standing::Missed => ("missed", at("missed", lesson.end_us)),
+            Standing::OtherPlan => ("forbidden", say("other-plan", &[])),
+            Standing::Forbidden(action) => ("forbidden", say("forbidden", &[("action", &name(action))])),
+            Standing::TooManyActions => ("forbidden", over("too-many-actions", actions, challenge.actions_max)),
+            Standing::TooManyChanges => ("forbidden", over("too-many-changes", changes, challenge.changes_max)),
+        };
+        let hint = |(n, own): (u32, &String)| lesson_text(lang, lesson, &format!("hints.{n}"), own).to_owned();
+        ChallengeRow {
+            status,
+            sentence,
+            solved_us: if let Standing::Solved { at_us } = standing { Some(at_us) } else { None },
+            end_us: lesson.end_us,
+            may: challenge.may.iter().map(|action| name(action)).collect(),
+            actions,
+            actions_max: challenge.actions_max,
+            changes,
+            changes_max: challenge.changes_max,
+            hints: (1..).zip(&challenge.hints).map(hint).collect(),
+        }
+    }
+}
+
+/// The display name of a kind of action. A system's own verb has its title, without a node or number.
+fn action_name(lang: Lang, system: &str, action: &str) -> String {
+    let keys = [format!("challenge.may.{action}"), format!("{system}.action.{action}.title")];
+    let key = keys.iter().find(|key| words::text(lang, key).is_some());
+    key.map_or_else(|| action.to_owned(), |key| words::format(lang, key, &[("node", "…"), ("0", "…"), ("1", "…")]))
+}
