@@ -7,6 +7,7 @@
 //! - [`file`](mod@file): reads and compiles a file, and reports all its errors together;
 //! - [`verify`](mod@verify): runs a scenario and checks that it behaves as expected;
 //! - [`library`]: the scenarios that come with the laboratory;
+//! - `interview`: questions whose answers point to those scenarios;
 //! - [`write`](mod@write): a run as a scenario file.
 //!
 //! An error is a [`Diagnostic`] with a location, a message and a hint. No input makes this module panic.
@@ -20,6 +21,8 @@ mod design_tests;
 pub mod diagnostic;
 pub mod file;
 mod fix;
+#[cfg(any(test, target_arch = "wasm32"))]
+pub(crate) mod interview;
 pub mod lesson;
 pub mod library;
 mod names;

@@ -19,6 +19,7 @@ mod entropy;
 pub mod foreign;
 pub mod foreign_diagram;
 pub mod history_file;
+pub mod interview;
 pub mod lab;
 mod lab_branches;
 mod lab_compare;

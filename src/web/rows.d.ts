@@ -658,6 +658,40 @@ export interface HistoryReport {
 /** An event, a message in flight or an armed item: (place, n). Ordered by place, then n: the order in which simultaneous items run. As text it names nodes by number: `n0#12` (at a node), `n0>n1#3` (on a link), `n0.timer#1`, `n3.work.1#0` (the other part of a client's workload), `plan#0`. Formats for people (JSON, the page) write that text; packed ones write the 64 bits. */
 export type Id = string;
 
+/** Interview questions of one kind. */
+export interface InterviewGroup {
+  /** The group's id, the same in every language. */
+  id: string;
+  /** The heading. */
+  name: string;
+  /** The reader's task with these questions. */
+  about: string;
+  /** The questions, in display order. */
+  questions: Array<InterviewQuestion>;
+}
+
+/** An interview question with its model answer and its experiment. */
+export interface InterviewQuestion {
+  /** The question's id, the same in every language. */
+  id: string;
+  /** A question, or a quoted remark to respond to. */
+  question: string;
+  /** The model answer. */
+  answer: string;
+  /** A common misconception; empty if the question has none. */
+  often_said: string;
+  /** The correction of `often_said`. */
+  in_fact: string;
+  /** The interviewer's next question. */
+  follow_up: string;
+  /** The answer to `follow_up`. */
+  follow_up_answer: string;
+  /** The id of the scenario that serves as the experiment. */
+  scenario: string;
+  /** The result of that scenario and its fix, in one sentence. */
+  experiment: string;
+}
+
 /** An error as a value. A call that returns one has changed nothing. */
 export interface LabError {
   /** The kind of error: does not change with the language. */

@@ -76,6 +76,7 @@ fn declarations() -> String {
     visit! { all:
         crate::contract::excerpts { Excerpts }
         crate::drawing::scene { Target }
+        crate::scenario::interview { InterviewGroup }
         crate::scenario::library { Card }
         crate::systems::controls { CommandGroup, SwitchGroup }
         view::notices { NoticeRow }
