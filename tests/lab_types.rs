@@ -204,6 +204,7 @@ fn cards_and_texts_of_all_scenarios_fit_their_declared_types() {
     let mut seen = Seen { types: declarations(), count: BTreeMap::new() };
     seen.all("ScenarioCard", &netsplit::view::rows::cards(Lang::En));
     seen.all("Shelf", &netsplit::view::rows::shelves(Lang::En));
+    seen.check("Course", &netsplit::view::rows::course(Lang::En));
     for scenario in netsplit::scenario::library::all() {
         let info = netsplit::systems::info(&scenario.system).expect("the system exists");
         let compiled = netsplit::scenario::compile(scenario, info).expect("built-in scenarios compile");

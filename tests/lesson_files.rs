@@ -2,6 +2,7 @@
 
 #![cfg(feature = "cli")]
 
+use netsplit::scenario::schema::Scenario;
 use netsplit::scenario::{file, library, verify, write};
 use netsplit::share::{Link, link_text};
 use netsplit::sim::plan::{Action, Intervention, MessageAct, Moment, Plan};
@@ -41,7 +42,9 @@ fn every_built_in_scenario_survives_saving_with_actions() {
     for story in library::all() {
         let read = |text: &str| file::read("saved.toml", text).unwrap_or_else(|wrong| panic!("{wrong:?}\n{text}"));
         let (again, compiled) = read(&write::lesson(story));
-        assert_eq!(&again, story);
+        // A link leaves out a challenge's solution; see `challenges.rs`.
+        let whole = Scenario { challenge: story.challenge.clone(), expect: story.expect.clone(), ..again.clone() };
+        assert_eq!(if story.challenge.is_some() { &whole } else { &again }, story);
 
         let mut session = played(compiled.plan, 20_000);
         session.step();

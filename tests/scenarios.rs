@@ -15,6 +15,11 @@ use netsplit::words::Lang;
 use proptest::prelude::*;
 use std::collections::BTreeSet;
 
+/// The scenarios that have steps: all but the challenges, which have their own tests.
+fn guided() -> impl Iterator<Item = &'static Scenario> {
+    library::all().iter().filter(|scenario| scenario.challenge.is_none())
+}
+
 fn compiled(scenario: &Scenario) -> Compiled {
     let info = systems::info(&scenario.system).expect("a system of the catalog");
     scenario::compile(scenario, info).unwrap_or_else(|wrong| panic!("{}: {wrong:#?}", scenario.id))
@@ -91,7 +96,7 @@ fn everything_comes_of_every_scenario_that_should_and_leaves_time_to_guess() {
 
 #[test]
 fn every_scenario_with_a_broken_rule_has_a_twin_in_which_all_properties_hold() {
-    let broken: Vec<&Scenario> = library::all().iter().filter(|scenario| !scenario.plan.mutants.is_empty()).collect();
+    let broken: Vec<&Scenario> = guided().filter(|scenario| !scenario.plan.mutants.is_empty()).collect();
     assert!(broken.len() >= 8);
     for scenario in broken {
         let report = scenario::verify_twin(&compiled(scenario)).unwrap().expect("a twin");
@@ -156,7 +161,7 @@ fn a_violation_after_a_rule_was_repaired_pauses_playback() {
 
 #[test]
 fn a_story_of_other_rules_comes_to_its_end() {
-    for scenario in library::all().iter().filter(|scenario| !scenario.plan.mutants.is_empty()) {
+    for scenario in guided().filter(|scenario| !scenario.plan.mutants.is_empty()) {
         let compiled = compiled(scenario);
         let plan = Plan { mutants: Vec::new(), ..compiled.plan.clone() };
         let lesson = compiled.clone().lesson_of(&plan);
@@ -304,9 +309,12 @@ fn built_in_scenarios_have_all_their_texts() {
         assert!(!id.ends_with(title), "{id}: no title");
         assert!([question, about, looks_for, happened, view, goal].iter().all(|text| !text.trim().is_empty()), "{id}");
         assert!(title.chars().count() <= scenario::compile::TITLE_MAX, "{id}: title");
-        let most = scenario::compile::HAPPENED_WORDS_MAX * if scenario.lesson.is_some() { 5 } else { 4 } / 4;
+        let most = scenario::compile::HAPPENED_WORDS_MAX
+            * if scenario.lesson.is_some() || scenario.incident.is_some() { 5 } else { 4 }
+            / 4;
         assert!(happened.split_whitespace().count() <= most, "{id}: happened");
-        assert!((1..=60).contains(&scenario.minutes) && (1..=7).contains(&scenario.steps.len()), "{id}");
+        assert!((1..=60).contains(&scenario.minutes), "{id}");
+        assert!(scenario.challenge.is_some() || (1..=7).contains(&scenario.steps.len()), "{id}");
         assert!(!scenario.sources.is_empty() && !scenario.expect.is_empty(), "{id}");
         assert!(scenario.prediction.iter().all(|prediction| prediction.answers.len() <= 4), "{id}: answers");
     }
@@ -328,7 +336,9 @@ fn each_track_has_a_few_numbered_lessons_and_every_other_scenario_is_a_variant_o
         for pair in lessons.windows(2) {
             assert_eq!(pair[0].next[0], pair[1].id, "a lesson leads to the next one");
         }
-        for variant in own().filter(|scenario| scenario.lesson.is_none()) {
+        for variant in
+            own().filter(|scenario| scenario.lesson.is_none() && scenario.challenge.is_none() && scenario.incident.is_none())
+        {
             let is_parent = |lesson: &&Scenario| Some(&lesson.id) == variant.parent.as_ref() && lesson.system == variant.system;
             assert!(lessons.iter().any(is_parent), "{}", variant.id);
         }
@@ -349,6 +359,35 @@ fn a_lesson_has_a_prediction_actions_paragraphs_a_takeaway_switches_and_a_tested
         }
         let report = scenario::verify_fix(&compiled(scenario)).unwrap().expect("a fix");
         assert!(report.passed() && !fix.expect.is_empty(), "the fix of {id}: {report:#?}");
+    }
+}
+
+#[test]
+fn the_course_has_ten_tracks_with_every_lesson_once_and_a_tour_of_some_of_them() {
+    let course = netsplit::view::rows::course(Lang::En);
+    let lessons: Vec<&str> = course.tracks.iter().flat_map(|track| track.lessons.iter().copied()).collect();
+    let cards = library::cards();
+    assert_eq!(course.tracks.len(), 10);
+    assert_eq!(lessons.len(), cards.iter().filter(|card| card.kind == "lesson").count());
+    for card in &cards {
+        let track = course.tracks.iter().find(|track| track.id == card.track).expect(card.id);
+        assert!(track.question.ends_with('?'), "{}", track.id);
+        assert_eq!(card.lesson, (1..).zip(&track.lessons).find(|(_, id)| **id == card.id).map(|(n, _)| n), "{}", card.id);
+    }
+    assert!((3..=7).contains(&course.tour.len()) && course.tour.iter().all(|id| lessons.contains(id)));
+}
+
+#[test]
+fn an_incident_has_a_report_with_its_source_the_limits_of_its_model_and_a_tested_fix() {
+    let incidents: Vec<_> = library::all().iter().filter_map(|scenario| Some((scenario, scenario.incident.as_ref()?))).collect();
+    assert!(incidents.len() >= 8);
+    for (scenario, incident) in incidents {
+        let (id, words) = (&scenario.id, |text: &str| text.split_whitespace().count());
+        assert!((1..=70).contains(&words(&incident.report)) && (1..=45).contains(&words(&incident.leaves_out)), "{id}");
+        assert!(!incident.source.is_empty() && !incident.url.is_empty(), "{id}: source");
+        assert!(!id.contains("jepsen") || incident.report.contains("test"), "{id} is a test, not an outage");
+        let report = scenario::verify_fix(&compiled(scenario)).unwrap().expect("a fix");
+        assert!(report.passed() && scenario.fix.iter().all(|fix| !fix.expect.is_empty()), "the fix of {id}: {report:#?}");
     }
 }
 

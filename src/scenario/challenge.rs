@@ -121,7 +121,7 @@ fn tidy(system: &str, settings: &mut Vec<Setting>, mutants: &mut Vec<String>) {
     let is_default = |setting: &Setting| known.iter().any(|known| known.name == setting.name && known.default == setting.value);
     // The last mention of a setting wins, and the sort is stable.
     settings.reverse();
-    settings.sort_by(|a, b| a.name.cmp(&b.name));
+    sorted::sort_by(settings, |a, b| a.name.cmp(&b.name));
     settings.dedup_by(|a, b| a.name == b.name);
     settings.retain(|setting| !is_default(setting));
     sorted::sort_by(mutants, Ord::cmp);

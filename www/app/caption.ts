@@ -152,7 +152,9 @@ export class Captions {
     const { violates, takeaway } = lab.lessonParts() ?? {};
     // A new leader or the results of two runs are themselves the answer.
     const isAnswer = this.current.event?.weighty || this.current.event?.key === "pair.results";
-    if (violates) this.tellViolation(violates);
+    const challenge = lab.challenge();
+    if (challenge && !(violates && challenge.status === "solved")) this.say(challenge.sentence);
+    else if (violates) this.tellViolation(violates);
     else if (takeaway && !isAnswer && !lab.missed() && lab.changes().length === 0)
       this.say(t("The run is complete. {takeaway}", { takeaway }));
   }

@@ -83,3 +83,15 @@ export function runWithFix(app: App) {
   app.time.setSpeed(app.run.scenario?.pace ?? app.run.need().cursor().speed);
   app.time.playUntilStep(app.run.need().steps().length);
 }
+
+/** Restarts a challenge without the reader's actions. The switches stay, unless the plan itself breaks the rules. */
+export function startOver(app: App) {
+  const lab = app.run.need();
+  const plan: { lesson?: string; interventions: never[] } = { ...lab.plan(), interventions: [] };
+  const challenge = lab.challenge();
+  const said = t("The challenge starts over.");
+  if (challenge?.status !== "forbidden" || challenge.actions > 0) return void restart(app, plan, said);
+  const own = plan.lesson === undefined ? null : app.wasm.core?.readScenario("lesson", plan.lesson);
+  if (own?.ok && own.value.plan) restart(app, own.value.plan, said);
+  else app.navigation.visit(app.run.scenario?.id ?? "");
+}

@@ -338,7 +338,8 @@ function lessonOf(lab: Lab): ScenarioText | null {
     sentences: lab.lessonParts()?.is_fix ? t("This is the lesson's second run.") : lesson.sentences || invitation,
   };
   const changes = lab.changes();
-  if (changes.length === 0) return texts;
+  // A challenge asks for changes.
+  if (changes.length === 0 || lab.challenge()) return texts;
   if (changes.every(({ rule }) => rule))
     return {
       ...texts,

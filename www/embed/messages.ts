@@ -7,6 +7,7 @@
  */
 
 import type { App } from "../app/app.ts";
+import type { Lab } from "../netsplit.js";
 import { t } from "../ui/language.ts";
 import { type Command, type MessageId, readCommand, VERSION } from "./commands.ts";
 import type { Embed } from "./embed.ts";
@@ -162,7 +163,7 @@ function stateOf(app: App | null) {
     end_us,
     caption: app.caption.text,
     steps: lab.steps().map((step) => step.done),
-    goal: lab.goal(),
+    goal: isComplete(lab),
     verdicts: { holds: many("holds"), violated: many("violated"), unknown: many("unknown") },
     // A fingerprint describes one moment, so only a paused run has one.
     fingerprint: playing ? null : lab.fingerprint(),
@@ -207,7 +208,7 @@ function notice(app: App, tell: (type: string, content: object) => void) {
         },
       });
     }
-    if (lab.goal() && completed !== app.run.n) {
+    if (isComplete(lab) && completed !== app.run.n) {
       completed = app.run.n;
       tell("completed", { state });
     }
@@ -217,6 +218,9 @@ function notice(app: App, tell: (type: string, content: object) => void) {
     if (due === 0) due = window.setTimeout(look, NOTICE_MS);
   });
 }
+
+/** A challenge also ends at its time limit or after a forbidden action, and is then not complete. */
+const isComplete = (lab: Lab) => lab.goal() && (lab.challenge()?.status ?? "solved") === "solved";
 
 /** The status of each property. */
 const statusesOf = (app: App): Map<string, string> =>

@@ -5,7 +5,7 @@
 
 import { HOME, isLink, parseAddress } from "../app/address.ts";
 import { conviction } from "../details/traitor.ts";
-import type { Change, LessonParts, ScenarioText, StepState } from "../netsplit.js";
+import type { Challenge, Change, LessonParts, ScenarioText, StepState } from "../netsplit.js";
 import { drawChoices } from "../pair/featured.ts";
 import { h, redraw, setText } from "../ui/dom.ts";
 import { icon } from "../ui/icons.ts";
@@ -13,6 +13,8 @@ import { language, t } from "../ui/language.ts";
 import { Part } from "../ui/part.ts";
 import { fragment } from "../ui/templates.ts";
 import { time, unbroken } from "../ui/words.ts";
+import { ChallengeStory } from "./challenge.ts";
+import { incidentReport, leftOut } from "./incident.ts";
 import { explanation, measured, onward, runAgainButton } from "./outcome.ts";
 import { answerTo, predictionForm, predictionResult, saveAnswer } from "./prediction.ts";
 
@@ -26,6 +28,7 @@ class Story extends Part {
   #measured = h("div", { class: "story-measured" });
   #changes: Change[] = [];
   #parts: LessonParts | null = null;
+  #challenge: ChallengeStory | null = null;
   #title = "";
   /** Tells screen readers that the goal is met. */
   #said = h("p", { role: "status", class: "hidden" });
@@ -56,7 +59,8 @@ class Story extends Part {
     const focused = this.contains(document.activeElement);
     const other = scenario.title !== this.#title;
     this.#title = scenario.title;
-    redraw(this.#head, [scenario.question, scenario.sentences], () => [
+    const incident = this.#parts?.incident;
+    redraw(this.#head, [scenario.question, scenario.sentences, incident], () => [
       h(
         "h2",
         { tabindex: -1 },
@@ -67,6 +71,7 @@ class Story extends Part {
         ),
         h("span", { class: "question" }, unbroken(scenario.question)),
       ),
+      incident && !this.#parts?.is_fix && incidentReport(incident),
       h("p", null, scenario.sentences),
     ]);
     if (focused && other) this.#head.querySelector("h2")?.focus();
@@ -82,6 +87,9 @@ class Story extends Part {
     const { lab } = this.app;
     const { scenario } = this.app.run;
     if (!lab || !scenario) return;
+    const challenge = lab.challenge();
+    this.toggleAttribute("data-challenge", challenge !== null);
+    if (challenge) return this.#drawChallenge(scenario, challenge);
     const goal = lab.goal();
     const steps: Pick<StepState, "done" | "text" | "missed_us">[] = lab.steps();
     // The goal may be reached some time after the last step.
@@ -145,6 +153,20 @@ class Story extends Part {
     if (lost && told) this.#toEnd();
     else if (lost) step?.focus();
     if (advanced && step && open > 0 && !told) this.#reveal(step);
+  }
+
+  #drawChallenge(scenario: ScenarioText, challenge: Challenge) {
+    const isSolved = challenge.status === "solved";
+    const wasPressed = document.activeElement?.matches("[data-key=step]");
+    this.#challenge ??= new ChallengeStory(this.app, { rules: this.#guess, result: this.#steps, end: this.#end }, () =>
+      this.#unfold(),
+    );
+    this.#challenge.draw(scenario, challenge);
+    this.removeAttribute("data-asking");
+    this.#head.querySelector("p")?.toggleAttribute("hidden", isSolved);
+    for (const on of this.#end.querySelectorAll(".told, .next")) on.classList.toggle("primary", isSolved);
+    setText(this.#said, challenge.status === "open" ? "" : challenge.sentence);
+    if (isSolved && wasPressed) this.#toEnd();
   }
 
   /** Scrolls down to a step. `scrollIntoView` would also scroll the page around the story. */
@@ -218,6 +240,7 @@ class Story extends Part {
         result,
         h("h3", { tabindex: -1, class: result && "hidden" }, t("What happened")),
         explained ? explanation(app, scenario, explained, this.#changes) : this.#measured,
+        this.#parts?.incident && leftOut(this.#parts.incident),
         convicted && h("div", null, fragment(conviction(app, convicted))),
         !this.#parts?.switches.length && this.#choices,
         runAgainButton(app, this.#parts),

@@ -1,0 +1,274 @@
+//! Challenges: the judge that the page and the command line share, and the built-in ones.
+
+#![cfg(feature = "cli")]
+
+use netsplit::base::NodeId;
+use netsplit::lab::playback::Playback;
+use netsplit::scenario::verify::with_steps;
+use netsplit::scenario::{Compiled, file, library, verify, write};
+use netsplit::share::{Link, link_text};
+use netsplit::sim::plan::{Action, Intervention, Moment, Plan, Setting};
+use netsplit::systems;
+use netsplit::timeline::Session;
+use netsplit::view::rows::{self, ChallengeRow};
+use netsplit::words::Lang;
+use std::io::Write;
+use std::path::PathBuf;
+use std::process::{Command, Stdio};
+
+const TWO_DOWN: &str = r#"system = "raft"
+question = "Take two servers down."
+goal = "2 servers with status = crashed"
+expect = [{ that = "S2.status = crashed" }]
+
+[plan]
+cluster = { servers = 3 }
+end = "1 s"
+
+[[switches]]
+label = "Pre-vote"
+options = [{ label = "on", settings = { pre_vote = 1 } }, { label = "off", settings = { pre_vote = 0 } }]
+
+[[switches]]
+label = "Broken rule"
+options = [{ label = "none" }, { label = "lost vote", mutants = ["no_persist_vote"] }]
+
+[challenge]
+may = ["crash", "restart"]
+actions = 2
+changes = 1
+hints = ["Start with S1."]
+
+[challenge.solution]
+options = ["off", "none"]
+steps = [{ text = "Crash two", do = [{ crash = "S1" }, { crash = "S2" }], until = "S2.status = crashed" }]
+"#;
+
+fn read(text: &str) -> Compiled {
+    file::read("challenge.toml", text).unwrap_or_else(|wrong| panic!("{wrong:#?}")).1
+}
+
+fn crash(node: u16) -> Action {
+    Action::Crash(NodeId(node))
+}
+
+fn opened(challenge: &Compiled, plan: Plan) -> Playback {
+    let session = Session::open(plan, Default::default(), systems::open).expect("the plan opens");
+    Playback::of_lesson(session, Lang::En, challenge.clone())
+}
+
+fn seek(lab: &mut Playback, at_us: u64) -> ChallengeRow {
+    lab.seek_time(at_us);
+    lab.work(&mut |_| false);
+    lab.challenge().expect("a challenge")
+}
+
+/// The result of a plan well after the time limit.
+fn judged(challenge: &Compiled, plan: Plan) -> ChallengeRow {
+    seek(&mut opened(challenge, plan), challenge.lesson.end_us + challenge.lesson.end_us / 8)
+}
+
+/// The plan with these actions, at times in milliseconds.
+fn acted(plan: &Plan, actions: &[(u64, Action)]) -> Plan {
+    let done = |(n, (ms, action)): (u32, &(u64, Action))| Intervention {
+        at: Moment { at_us: ms * 1_000, executed: u32::MAX },
+        n,
+        action: action.clone(),
+    };
+    Plan { interventions: (0..).zip(actions).map(done).collect(), ..plan.clone() }
+}
+
+fn built_in() -> impl Iterator<Item = Compiled> {
+    let ids = rows::course(Lang::En).tracks.into_iter().map(|track| track.challenge.expect("every track ends in a challenge"));
+    ids.map(|id| library::compiled(id).expect("it exists").expect("it compiles"))
+}
+
+#[test]
+fn every_built_in_challenge_is_solved_by_its_solution_and_not_by_waiting_or_cheating() {
+    for challenge in built_in() {
+        let id = &challenge.lesson.id;
+        let solution = with_steps(&challenge.solution().expect("a solution")).expect("it opens");
+        let solved = judged(&challenge, solution.clone());
+        assert_eq!(solved.status, "solved", "{id}");
+        assert!((2..=4).contains(&solved.hints.len()), "{id}: hints");
+        assert_eq!(judged(&challenge, challenge.plan.clone()).status, "missed", "{id}: doing nothing");
+
+        // This action changes nothing, so the goal is still reached.
+        let mut cheat = solution.clone();
+        cheat.interventions.insert(0, Intervention { at: Moment::default(), n: 99, action: Action::ResetChannels });
+        let row = judged(&challenge, cheat);
+        assert!(row.status == "forbidden" && row.sentence.contains("Reset all links"), "{id}: {row:?}");
+        assert_eq!(judged(&challenge, Plan { seed: solution.seed + 1, ..solution }).status, "forbidden", "{id}: another seed");
+    }
+    assert_eq!(library::cards().iter().filter(|card| card.kind == "challenge").count(), built_in().count(), "one for each track");
+}
+
+#[test]
+fn the_limits_on_actions_and_time_hold_to_the_last_action_and_millisecond() {
+    let challenge = read(TWO_DOWN);
+    let result = |actions: &[(u64, Action)]| judged(&challenge, acted(&challenge.plan, actions));
+    let restart = Action::Restart { node: NodeId(0), empty: false };
+    let wipe = Action::Restart { node: NodeId(0), empty: true };
+
+    let solved = result(&[(100, crash(0)), (1_000, crash(1))]);
+    assert_eq!((solved.status, solved.solved_us, solved.actions), ("solved", Some(1_000_000), 2));
+    assert_eq!(result(&[(100, crash(0)), (1_001, crash(1))]).sentence, "Not solved: the goal was not reached by 1 s.");
+    let three = result(&[(100, crash(0)), (200, restart), (300, crash(1))]);
+    assert_eq!(three.sentence, "Not allowed: this run has 3 actions, and the limit is 2.");
+    assert!(result(&[(100, crash(0)), (200, wipe)]).sentence.contains("with an empty disk"));
+}
+
+#[test]
+fn actions_after_the_goal_do_not_count_even_in_the_same_microsecond() {
+    let challenge = read(TWO_DOWN);
+    let pause = Action::Pause(NodeId(2));
+    let after = judged(&challenge, acted(&challenge.plan, &[(100, crash(0)), (100, crash(1)), (100, pause.clone())]));
+    assert_eq!((after.status, after.actions), ("solved", 2));
+    let before = judged(&challenge, acted(&challenge.plan, &[(100, crash(0)), (100, pause), (100, crash(1))]));
+    assert_eq!((before.status, before.actions), ("forbidden", 3));
+}
+
+#[test]
+fn the_result_follows_the_cursor_and_undo() {
+    let challenge = read(TWO_DOWN);
+    let mut lab = opened(&challenge, challenge.plan.clone());
+    assert_eq!(seek(&mut lab, 100_000).status, "open");
+    lab.act(Action::Pause(NodeId(2))).expect("it runs");
+    assert_eq!(lab.challenge().map(|row| row.status), Some("forbidden"));
+    lab.undo().expect("an action");
+    seek(&mut lab, 200_000);
+    lab.act_all(vec![crash(0), crash(1)]).expect("they run");
+    assert_eq!(lab.challenge().map(|row| (row.status, row.actions)), Some(("solved", 2)));
+    let earlier = seek(&mut lab, 150_000);
+    assert_eq!((earlier.status, earlier.actions), ("open", 0));
+}
+
+#[test]
+fn only_the_switches_may_change_the_plan() {
+    let challenge = read(TWO_DOWN);
+    let solved = acted(&challenge.plan, &[(100, crash(0)), (200, crash(1))]);
+    let changed = |settings: &[(&str, i64)], mutants: &[&str]| Plan {
+        settings: settings.iter().map(|(name, value)| Setting { name: (*name).to_owned(), value: *value }).collect(),
+        mutants: mutants.iter().map(|id| (*id).to_owned()).collect(),
+        ..solved.clone()
+    };
+    let sentence = |plan: Plan| judged(&challenge, plan).sentence;
+    for allowed in [changed(&[("pre_vote", 0)], &[]), changed(&[("pre_vote", 0), ("pre_vote", 1)], &["no_persist_vote"])] {
+        assert_eq!(sentence(allowed), "Solved at 0.200 s.");
+    }
+    assert!(sentence(changed(&[("pre_vote", 0)], &["no_persist_vote"])).contains("changes 2 switches"));
+    let mut faulty = solved.clone();
+    faulty.faults.push(netsplit::sim::plan::PlannedAction { at_us: 5, action: crash(2) });
+    let others = [
+        changed(&[("heartbeat_us", 7_000)], &[]),
+        changed(&[("behaviour", 1)], &[]),
+        changed(&[], &["even_majority"]),
+        Plan::new("raft", 5, 1),
+        library::empty_cluster("store").expect("a system"),
+        faulty,
+    ];
+    for plan in others {
+        assert!(sentence(plan.clone()).contains("does not offer"), "{plan:?}");
+    }
+}
+
+#[test]
+fn verify_finds_a_wrong_solution_and_a_goal_that_needs_no_reader() {
+    let failures = |from: &str, to: &str| {
+        let report = verify(&read(&TWO_DOWN.replace(from, to))).expect("it opens");
+        report.checks.into_iter().filter_map(|check| check.failure).collect::<Vec<_>>().join("; ")
+    };
+    assert_eq!(failures("hints", "hints"), "");
+    assert!(failures("actions = 2", "actions = 1").contains("more actions"));
+    assert!(failures("changes = 1", "changes = 0").contains("more switches"));
+    assert!(failures(r#"["crash", "restart"]"#, r#"["pause"]"#).contains("`crash` is not listed"));
+    assert!(failures("2 servers with", "3 servers with").contains("does not reach the goal"));
+    assert!(failures("2 servers with status = crashed", "time >= 0.9 s").contains("without the reader"));
+}
+
+#[test]
+fn mistakes_in_a_challenge_have_a_place_and_a_hint() {
+    for (from, to, path, hint) in [
+        (r#""restart"]"#, r#""restrat"]"#, "challenge.may[1]", "restart"),
+        (r#"["off", "none"]"#, r#"["of", "none"]"#, "challenge.solution.options[0]", "off"),
+        (r#"["off", "none"]"#, r#"["off"]"#, "challenge.solution.options", "each switch"),
+        ("goal = ", "takeaway = ", "challenge", "goal"),
+        ("expect = ", "steps = [{ text = 'Wait', until = 'after 1 s' }]\nexpect = ", "steps", "challenge.solution.steps"),
+        ("settings = { pre_vote = 0 }", "servers = 5", "switches[0]", "same nodes"),
+        ("[plan]", "[incident]\nreport = 'a'\nsource = 'b'\nurl = 'javascript:x'\n[plan]", "incident.url", "https://"),
+    ] {
+        let wrong = file::read("challenge.toml", &TWO_DOWN.replace(from, to)).expect_err(to);
+        assert!(wrong.len() == 1 && wrong[0].place.path == path && wrong[0].hint.contains(hint), "{to}: {wrong:#?}");
+    }
+}
+
+#[test]
+fn links_and_saved_runs_keep_the_rules_and_leave_out_the_solution() {
+    let (scenario, challenge) = file::read("challenge.toml", TWO_DOWN).expect("it compiles");
+    for text in [write::lesson(&scenario), write::run(&challenge.plan, Some(&scenario), 0).expect("it can be saved")] {
+        assert!(!text.contains("solution") && !text.contains("S2"), "{text}");
+        let copy = read(&text);
+        assert_eq!(judged(&copy, copy.plan.clone()), judged(&challenge, challenge.plan.clone()));
+    }
+}
+
+// ---- the command line
+
+/// The exit status and the output.
+fn netsplit(arguments: &[&str], input: &str) -> (i32, String) {
+    let mut command = Command::new(env!("CARGO_BIN_EXE_netsplit"));
+    let mut child = command.args(arguments).stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped()).spawn().unwrap();
+    child.stdin.take().unwrap().write_all(input.as_bytes()).unwrap();
+    let output = child.wait_with_output().unwrap();
+    (output.status.code().unwrap(), String::from_utf8([output.stdout, output.stderr].concat()).unwrap().trim().to_owned())
+}
+
+fn saved(name: &str, text: &str) -> String {
+    let path = PathBuf::from(env!("CARGO_TARGET_TMPDIR")).join(name);
+    std::fs::write(&path, text).unwrap();
+    path.display().to_string()
+}
+
+#[test]
+fn a_built_in_solution_is_a_link_that_exits_with_0() {
+    for Compiled { lesson, .. } in built_in() {
+        let grade = |link: &str| netsplit(&["run", "--link", link, "--challenge", &lesson.id], "").0;
+        assert_eq!(grade(&netsplit(&["link", &lesson.id, "--solution"], "").1), 0, "{}", lesson.id);
+        assert_eq!(grade(&netsplit(&["link", &lesson.id], "").1), 1, "{}", lesson.id);
+    }
+}
+
+#[test]
+fn a_link_is_judged_by_the_lecturers_copy_and_not_by_the_lesson_that_it_carries() {
+    let strict = saved("strict.toml", &TWO_DOWN.replace("actions = 2", "actions = 1"));
+    let lenient = saved("lenient.toml", TWO_DOWN);
+    let (_, link) = netsplit(&["link", &lenient, "--solution", "--at", "0s", "--base", "https://course.example/"], "");
+    assert_eq!(netsplit(&["run", "--link", "-", "--challenge", &lenient], &link), (0, "Solved at 0.000 s.".to_owned()));
+    let (status, json) = netsplit(&["run", "--link", &link, "--challenge", &strict, "--json"], "");
+    let row: serde_json::Value = serde_json::from_str(&json).expect("one line of JSON");
+    assert_eq!((status, &row["status"], &row["actions"]), (1, &"forbidden".into(), &2.into()));
+}
+
+#[test]
+fn a_link_that_claims_an_old_version_does_not_count() {
+    let file = saved("old.toml", TWO_DOWN);
+    let link = link_text::read(&netsplit(&["link", &file, "--solution"], "").1).expect("a link");
+    let old = link_text::write(&Link { behaviour: 1, ..link }).expect("it fits");
+    let (status, said) = netsplit(&["run", "--link", &old, "--challenge", &file], "");
+    assert!(status == 1 && said.contains("version"), "{said}");
+}
+
+#[test]
+fn unusable_links_and_challenges_exit_with_2() {
+    let (_, link) = netsplit(&["link", "raft/leader-crash"], "");
+    let challenge = &built_in().next().expect("a challenge").lesson.id;
+    for (arguments, says) in [
+        (&["run", "--link", &link, "--challenge", "raft/leader-crash"][..], "not a challenge"),
+        (&["run", "--link", &link[..link.len() - 9], "--challenge", challenge], "ends after"),
+        (&["run", "raft/leader-crash", "--challenge", challenge], "--challenge"),
+        (&["link", "raft/leader-crash", "--solution"], "no solution"),
+    ] {
+        let (status, said) = netsplit(arguments, "");
+        assert!(status == 2 && said.contains(says), "{arguments:?}: {said}");
+    }
+}

@@ -1,0 +1,28 @@
+/** The parts of a story that tell a published incident: the report before the run, and the model's limits after it. */
+
+import type { Incident } from "../netsplit.js";
+import { h } from "../ui/dom.ts";
+import { t } from "../ui/language.ts";
+import { unbroken } from "../ui/words.ts";
+
+/** What happened in reality, with a link to the original. */
+export function incidentReport({ report, source, url }: Incident) {
+  return h(
+    "blockquote",
+    { class: "incident" },
+    h("div", null, unbroken(report)),
+    h(
+      "cite",
+      null,
+      t("Source:"),
+      " ",
+      url ? h("a", { href: url, target: "_blank", rel: "noopener noreferrer" }, source) : source,
+    ),
+  );
+}
+
+export function leftOut({ leaves_out }: Incident) {
+  return (
+    leaves_out !== "" && h("p", { class: "left-out" }, h("b", null, t("What the model leaves out.")), " ", unbroken(leaves_out))
+  );
+}
