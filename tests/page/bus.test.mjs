@@ -81,7 +81,7 @@ async function editRule(page, pattern) {
 }
 
 test("an empty cluster from the catalog takes an order, and has the same toolbar in its views", async (t) => {
-  const { page } = await lab.visit(t, { path: "#scenarios", calm: true });
+  const { page } = await lab.visit(t, { path: "#scenarios?section=all", calm: true });
   await page.getByRole("link", { name: "Empty cluster: Event bus" }).click();
   await button(page, "Place an order…").waitFor();
   for (const view of ["Cluster", "Ledger", "Flow"]) {

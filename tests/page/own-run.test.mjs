@@ -8,7 +8,7 @@ const lab = laboratory();
 const planOf = (page) => page.evaluate(() => document.querySelector("netsplit-lab").app.lab.plan());
 
 test("break a rule in an empty cluster, find a failure, and run the same faults with the correct rule", async (t) => {
-  const { page } = await lab.visit(t, { path: "?tab=rules#scenarios", calm: true });
+  const { page } = await lab.visit(t, { path: "?tab=rules#scenarios?section=all", calm: true });
   await page.getByRole("link", { name: "Empty cluster: Raft" }).click();
   await page.locator(".crumb", { hasText: "Custom run" }).waitFor();
   assert.match(page.url(), /#raft$/);
@@ -87,7 +87,7 @@ test("the time bar names leaders, faults and violations without overlaps", async
 });
 
 test("the catalogue sorts properties by system and name", async (t) => {
-  const { page } = await lab.visit(t, { path: "#scenarios", calm: true });
+  const { page } = await lab.visit(t, { path: "#scenarios?section=all", calm: true });
   const options = page.locator("optgroup[label=Raft] option");
   await options.nth(2).waitFor({ state: "attached" });
   const names = await options.allTextContents();

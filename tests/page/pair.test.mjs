@@ -35,6 +35,7 @@ test("a newcomer answers 'CP or AP?' from the opening page", async (t) => {
   const visit = await lab.visit(t, { calm: true });
   const { page } = visit;
   await button(page, "Scenarios").click();
+  await button(page, "Tour of the main ideas").click();
   await page
     .getByRole("link", { name: /CP or AP\?/ })
     .first()

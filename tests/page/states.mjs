@@ -29,6 +29,17 @@ const dialog = (button, ready = async () => {}) => ({
   },
 });
 
+/** @returns a state of the catalog other than its first screen */
+const catalog = (name, ready) => ({
+  ...dialog("Scenarios", ready),
+  name: `catalog ${name}`,
+  leave: async (page) => {
+    await page.getByRole("dialog").getByRole("button", { name: "Close" }).click();
+    await gone(page);
+    await page.waitForFunction(() => !location.hash.startsWith("#scenarios"));
+  },
+});
+
 const tab = (name, ready = async () => {}) => ({
   name: `tab ${name.toLowerCase()}`,
   enter: async (page) => {
@@ -223,6 +234,22 @@ export const states = [
     },
   },
   dialog("Scenarios", (page) => page.locator(".card img").first().waitFor({ state: "attached" })),
+  catalog("variants", async (page) => {
+    await page.locator(".card-foot button").first().click();
+    await page.locator(".variant-list").waitFor();
+  }),
+  catalog("search", async (page) => {
+    await page.getByRole("searchbox", { name: "Search" }).fill("fencing token");
+    await page.getByRole("heading", { name: "Search results" }).waitFor();
+  }),
+  catalog("incidents", async (page) => {
+    await page.getByRole("link", { name: "Real incidents" }).click();
+    await page.getByRole("heading", { name: "Real incidents" }).waitFor();
+  }),
+  catalog("all", async (page) => {
+    await page.getByRole("link", { name: "All scenarios" }).click();
+    await page.getByRole("heading", { name: "All scenarios" }).waitFor();
+  }),
   dialog("Share", async (page) => {
     await page.getByText("Embed", { exact: true }).click();
     // The embed loads only when visible.

@@ -1,0 +1,112 @@
+/** Below the course: the entrances to the other sections, the reader's own files, and *Clear progress*. */
+
+import { html } from "lit-html";
+import { CATALOGUE } from "../app/address.ts";
+import type { OpenTrace } from "../app/runs.ts";
+import { clearProgress, finish, isFinished } from "../course/progress.ts";
+import { openFile } from "../share/open-file.ts";
+import { showTrace } from "../traces/open.ts";
+import { t } from "../ui/language.ts";
+import { button } from "../ui/templates.ts";
+import { cardGrid, type Host, lineIcon } from "./cards.ts";
+import { inTeachingOrder } from "./filters.ts";
+
+type Section = {
+  name: string;
+  hint: string;
+  /** An SVG path in a square of 24. */
+  icon: string;
+  /** Returns a template, or an element that the catalog keeps. *All scenarios* has none, because the search shares its list. */
+  draw?: (host: Host) => unknown;
+};
+
+/** The sections by their value of the URL's `section` parameter. */
+export const sections = (): Record<string, Section> => ({
+  incidents: {
+    name: t("Real incidents"),
+    hint: t("Replay a published outage"),
+    icon: "M12 3 22.5 21h-21ZM12 10v5M12 17.5v.5",
+    draw: incidents,
+  },
+  all: {
+    name: t("All scenarios"),
+    hint: t("Filters and empty clusters"),
+    icon: "M3 3h7v7H3ZM14 3h7v7h-7ZM3 14h7v7H3ZM14 14h7v7h-7Z",
+  },
+});
+
+const FILE_ICON = "M5 2h9l5 5v15H5ZM14 2v5h5";
+
+function incidents(host: Host) {
+  const cards = inTeachingOrder(host.app).filter(({ kind }) => kind === "incident");
+  return html`
+    <section>
+      <h3>${t("Real incidents")}</h3>
+      <p>${t("Each scenario replays the mechanism of a published outage or test on a small model, and lets you try the fix.")}</p>
+      ${cardGrid(host, cards)}
+    </section>`;
+}
+
+export class Entrances {
+  #openFile;
+  /** The scenarios that were finished before *Clear progress*. */
+  #cleared: string[] = [];
+
+  constructor(private readonly host: Host) {
+    this.#openFile = openFile(host.app, () => host.close());
+  }
+
+  template() {
+    const { traces } = this.host.app.runs;
+    const entrance = ([id, { name, hint, icon }]: [string, Section]) => html`
+      <li>
+        <a class="entrance" href="${CATALOGUE}?section=${id}" data-section=${id} @click=${(event: MouseEvent) => this.host.enter(event, id)}>
+          ${lineIcon(icon)}<strong>${name}</strong> <span>${hint}</span>
+        </a>
+      </li>`;
+    return html`
+      <ul class="entrances">
+        ${Object.entries(sections()).map(entrance)}
+        <li class="entrance own-files">${lineIcon(FILE_ICON)}${this.#openFile}</li>
+      </ul>
+      ${traces.length > 0 ? html`<section><h3>${t("Your files")}</h3><ul class="traces">${traces.map((trace) => this.#trace(trace))}</ul></section>` : null}
+      ${this.#clearProgress()}`;
+  }
+
+  /** An imported trace, held in memory until the page closes. */
+  #trace(trace: OpenTrace) {
+    const { app } = this.host;
+    const { executions, partial } = trace.file.about();
+    const show = () => {
+      this.host.close();
+      void showTrace(app, trace);
+    };
+    const events = executions.reduce((sum, { events }) => sum + events, 0);
+    const about = [t("Imported"), partial && t("Partial"), t("{n} {n|event|events}", { n: events })].filter(Boolean);
+    return html`
+      <li>
+        <button type="button" aria-current=${trace === app.runs.trace ? "page" : "false"} @click=${show}>
+          <strong>${trace.name}</strong> <small>${about.join(", ")}</small>
+        </button>
+      </li>`;
+  }
+
+  /** One button clears and undoes, so that it keeps the focus. */
+  #clearProgress() {
+    const finished = this.host.app.wasm.catalogue.map(({ id }) => id).filter(isFinished);
+    const canUndo = this.#cleared.length > 0;
+    if (finished.length === 0 && !canUndo) return null;
+    const toggle = () => {
+      const restored = this.#cleared;
+      this.#cleared = canUndo ? [] : finished;
+      if (!canUndo) clearProgress();
+      for (const id of restored) finish(id);
+      this.host.draw();
+    };
+    return html`
+      <p class="clear-progress">
+        <small>${canUndo ? t("Your progress is cleared.") : t("Your progress is stored only in this browser.")}</small>
+        ${button(canUndo ? t("Undo") : t("Clear progress"), toggle, { class: "quiet" })}
+      </p>`;
+  }
+}
