@@ -122,9 +122,9 @@ test("a lesson's variants are listed below it", async (t) => {
     await toggle.click();
     const list = layer(page).getByRole("list", { name: 'Variants of "Crash the leader"' });
     assert.deepEqual(await idsOf(list.getByRole("link")), variants);
-    const [lesson, below] = [await cards(page).first().boundingBox(), await list.boundingBox()];
+    const [lesson, below] = [await cards(page).first().boundingBox(), await layer(page).locator(".track-variants").boundingBox()];
     const gap = below.y - lesson.y - lesson.height;
-    assert.ok(gap > 0 && gap < 32, `${gap} px`);
+    assert.ok(gap > 0 && gap < 16, `${gap} px`);
     await toggle.click();
     await list.waitFor({ state: "detached" });
   }
@@ -218,7 +218,7 @@ test("search and filters are kept in the address, and say what they leave", asyn
   await layer(page).getByRole("searchbox").fill("half the votes");
   await cards(page).nth(1).waitFor({ state: "detached" });
   assert.match(await cards(page).innerText(), /^Two leaders, each with half the votes/);
-  assert.match(page.url(), /search=half\+the\+votes&/);
+  assert.match(page.url(), /property=election-safety&search=half\+the\+votes$/);
   await page.reload();
   await visit.started();
   await cards(page).first().waitFor();

@@ -162,12 +162,13 @@ export class Course {
     const content = html`${picture(this.host, card)}
       <strong>${isChallenge ? html`<small>${t("Challenge")}</small> ` : mark}${card.title}</strong>
       <span class="card-text">${unbroken((finished && card.takeaway) || card.question)}</span>
+      ${finished ? html`<span class="hidden">${finishedWord(card)}</span>` : null}
       ${next ? html`<span class="card-action">${actionOf(row)}</span>` : null}`;
     const unfinished = isChallenge ? t("The lab checks your run") : minutesOf(card);
     return html`
       <li class="card ${card.kind}-card ${finished ? "finished" : ""} ${next ? "next" : ""}">
         ${scenarioLink(this.host, card, content)}
-        <div class="card-foot"><small>${finished ? finishedWord(card) : unfinished}</small>${this.#variantsButton(card)}</div>
+        <div class="card-foot"><small aria-hidden=${finished}>${finished ? finishedWord(card) : unfinished}</small>${this.#variantsButton(card)}</div>
       </li>
       ${card.id === this.#listed ? html`<li class="track-variants"><h4>${t('Variants of "{title}"', { title: card.title })}</h4>${variantList(this.host, card)}</li>` : null}`;
   }
