@@ -1,14 +1,14 @@
 /** *All scenarios*, and the results of a search or a filter. */
 
 import { html } from "lit-html";
-import { linkTo } from "../app/address.ts";
+import { CATALOGUE, linkTo } from "../app/address.ts";
 import type { ScenarioCard as Card } from "../netsplit.js";
 import { t } from "../ui/language.ts";
 import { button } from "../ui/templates.ts";
 import { list } from "../ui/words.ts";
 import { cardGrid, cardsOf, fullCard, type Host, variantList } from "./cards.ts";
 import { type Filters, inTeachingOrder, systemsOf } from "./filters.ts";
-import { notCovered, searchCards } from "./search.ts";
+import { notCovered, searchCards, seeksInterview } from "./search.ts";
 
 /** The scenarios that the URL's search and filters select, and their number. */
 export function listing(host: Host, filters: Filters, query: URLSearchParams) {
@@ -23,6 +23,7 @@ export function listing(host: Host, filters: Filters, query: URLSearchParams) {
   const results = () => {
     if (sought.length === 0) return html`${emptyClusters(host)}${byTrack(host, found)}`;
     if (found.length > 0) return cardGrid(host, found);
+    if (seeksInterview(text)) return null;
     const isCovered = search(app.wasm.catalogue).length > 0;
     return html`
       <div class="nothing-found">
@@ -34,9 +35,15 @@ export function listing(host: Host, filters: Filters, query: URLSearchParams) {
     <section class="scenario-list">
       <h3>${text ? t("Search results") : t("All scenarios")}</h3>
       ${filters.template(query)}
+      ${seeksInterview(text) ? interviewLink(host) : null}
       ${results()}
     </section>`;
   return { count: found.length, content };
+}
+
+function interviewLink(host: Host) {
+  return html`<p><a href="${CATALOGUE}?section=interview" @click=${(event: MouseEvent) => host.enter(event, "interview")}
+    >${t("Practice with the interview questions")}</a></p>`;
 }
 
 function emptyClusters(host: Host) {
