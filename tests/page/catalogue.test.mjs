@@ -144,6 +144,12 @@ test("a section takes the focus, and its link or Back returns to its entrance", 
   }
 });
 
+test("Real incidents lists the incidents", async (t) => {
+  const { page, all } = await catalog(t, { path: "#scenarios?section=incidents" });
+  const incidents = all.filter(({ kind }) => kind === "incident").map(({ id }) => id);
+  assert.deepEqual((await idsOf(cards(page).getByRole("link"))).sort(), incidents.sort());
+});
+
 test("All scenarios lists each scenario once, variants after their lesson, and marks the finished ones", async (t) => {
   const finished = ["raft/leader-crash", "raft/split-vote"];
   const { page, course, all, card } = await catalog(t, { path: "#scenarios?section=all", finished });

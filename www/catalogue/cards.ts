@@ -58,7 +58,7 @@ export const star = (filled: boolean) =>
     <path d="m12 1.8 2.7 7.3 7.8.3-6.1 4.8 2.1 7.5-6.5-4.3-6.5 4.3 2.1-7.5L1.5 9.4l7.8-.3Z" />
   </svg>`;
 
-const isOpen = ({ run }: App, { id }: Card) => id === run.scenario?.id;
+export const isOpen = ({ run }: App, { id }: Card) => id === run.scenario?.id;
 
 export const scenarioLink = (host: Host, card: Card, content: unknown) =>
   html`<a href=${linkTo(card.id)} aria-current=${isOpen(host.app, card) ? "page" : nothing}

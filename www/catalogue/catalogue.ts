@@ -89,16 +89,18 @@ class Catalogue implements Host {
     this.#dialog.close();
   }
 
-  /** Shows what the URL asks for. The focus moves to the heading of a section, or back to the section's entrance. */
+  /** Shows what the URL asks for. The focus moves to a section's heading, or back to the section's entrance. */
   #read() {
     const left = this.#query.get("section");
     this.#query = withoutShelf(new URLSearchParams(location.hash.slice(CATALOGUE.length + 1)));
     this.#search.value = this.#query.get("search") ?? "";
     this.draw();
-    if (this.#query.get("section") === left) return;
+    if (this.#query.get("section") === left && this.#dialog.contains(document.activeElement)) return;
     this.#dialog.scrollTop = 0;
     const entrances = [...this.#content.querySelectorAll<HTMLElement>("[data-section]")];
-    const target = entrances.find(({ dataset }) => dataset.section === left) ?? this.#content.querySelector("h3");
+    const target =
+      entrances.find(({ dataset }) => dataset.section === left) ??
+      this.#content.querySelector<HTMLElement>("section > h3, .track button");
     if (target?.matches("h3")) target.tabIndex = -1;
     target?.focus();
   }
@@ -123,7 +125,12 @@ class Catalogue implements Host {
   enter(event: MouseEvent, section: string) {
     if (isForBrowser(event)) return;
     event.preventDefault();
-    history.pushState({ over: history.state?.over, fromCourse: true }, "", addressOf(new URLSearchParams({ section })));
+    // The course is the entry before a section, also if the link was among search results.
+    if (!cameFromCourse()) {
+      history.replaceState(history.state, "", CATALOGUE);
+      history.pushState({ over: history.state?.over, fromCourse: true }, "");
+    }
+    history.replaceState(history.state, "", addressOf(new URLSearchParams({ section })));
     this.#read();
   }
 
@@ -133,7 +140,6 @@ class Catalogue implements Host {
     if (cameFromCourse()) return history.back();
     history.replaceState(history.state, "", CATALOGUE);
     this.#read();
-    if (!this.#content.contains(document.activeElement)) this.#content.querySelector<HTMLElement>("button, a")?.focus();
   }
 
   #returnToRun() {

@@ -12,6 +12,7 @@ import {
   cardsOf,
   finishedWord,
   type Host,
+  isOpen,
   lineIcon,
   minutesOf,
   picture,
@@ -164,13 +165,18 @@ export class Course {
       <span class="card-text">${unbroken((finished && card.takeaway) || card.question)}</span>
       ${finished ? html`<span class="hidden">${finishedWord(card)}</span>` : null}
       ${next ? html`<span class="card-action">${actionOf(row)}</span>` : null}`;
-    const unfinished = isChallenge ? t("The lab checks your run") : minutesOf(card);
     return html`
       <li class="card ${card.kind}-card ${finished ? "finished" : ""} ${next ? "next" : ""}">
         ${scenarioLink(this.host, card, content)}
-        <div class="card-foot"><small aria-hidden=${finished}>${finished ? finishedWord(card) : unfinished}</small>${this.#variantsButton(card)}</div>
+        <div class="card-foot"><small aria-hidden=${finished}>${finished ? finishedWord(card) : this.#note(card)}</small>${this.#variantsButton(card)}</div>
       </li>
       ${card.id === this.#listed ? html`<li class="track-variants"><h4>${t('Variants of "{title}"', { title: card.title })}</h4>${variantList(this.host, card)}</li>` : null}`;
+  }
+
+  /** The line at the foot of an unfinished card. */
+  #note(card: Card) {
+    if (isOpen(this.host.app, card)) return t("Open now");
+    return card.kind === "challenge" ? t("The lab checks your run") : minutesOf(card);
   }
 
   #variantsButton(card: Card) {
