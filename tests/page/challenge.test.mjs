@@ -47,7 +47,11 @@ test("waiting misses a challenge, and the right switches solve it and mark it as
   await page.evaluate(() => document.querySelector("netsplit-lab").app.time.setSpeed(20_000));
   await filled(page).click();
   await result(page, /^Not solved: the goal was not reached by 4\.5/);
-  await until(page, () => caption(page), (text) => text.startsWith("Not solved"));
+  await until(
+    page,
+    () => caption(page),
+    (text) => text.startsWith("Not solved"),
+  );
   assert.equal(await story(page).locator(".takeaway").count(), 0);
   assert.equal(await isSolved(page, id), false);
 

@@ -61,10 +61,10 @@ export class ChallengeStory {
     );
   }
 
-  #drawResult({ status, sentence }: Challenge) {
+  #drawResult({ status, sentence, actions, actions_max }: Challenge) {
     const { app } = this;
     const { playing } = app.run;
-    redraw(this.places.result, [app.run.n, status, sentence, playing], () => {
+    redraw(this.places.result, [app.run.n, status, sentence, actions, playing], () => {
       if (status === "solved") return [h("li", { class: "done solved" }, icon("tick"), h("b", null, unbroken(sentence)))];
       const [label, press] =
         status !== "open"
@@ -77,8 +77,11 @@ export class ChallengeStory {
         { type: "button", class: playing && status === "open" ? "" : "primary", key: "step", onclick: press },
         label,
       );
-      const text = status === "open" ? t("Not solved yet.") : sentence;
-      return [h("li", { class: status, "aria-current": "step" }, h("div", null, h("p", null, unbroken(text)), button))];
+      // The rules, which count the actions, are folded away in a strip.
+      const left = actions_max !== null && t("{n} {n|action|actions} left.", { n: actions_max - actions });
+      const text =
+        status === "open" ? [t("Not solved yet."), left && h("span", { class: "left" }, " ", left)] : unbroken(sentence);
+      return [h("li", { class: status, "aria-current": "step" }, h("div", null, h("p", null, text), button))];
     });
   }
 

@@ -88,8 +88,8 @@ class Story extends Part {
     const { scenario } = this.app.run;
     if (!lab || !scenario) return;
     const challenge = lab.challenge();
-    this.toggleAttribute("data-challenge", challenge !== null);
     if (challenge) return this.#drawChallenge(scenario, challenge);
+    this.removeAttribute("data-challenge");
     const goal = lab.goal();
     const steps: Pick<StepState, "done" | "text" | "missed_us">[] = lab.steps();
     // The goal may be reached some time after the last step.
@@ -162,6 +162,7 @@ class Story extends Part {
       this.#unfold(),
     );
     this.#challenge.draw(scenario, challenge);
+    this.dataset.challenge = challenge.may.length > 0 || isSolved ? "actions" : "switches";
     this.removeAttribute("data-asking");
     this.#head.querySelector("p")?.toggleAttribute("hidden", isSolved);
     for (const on of this.#end.querySelectorAll(".told, .next")) on.classList.toggle("primary", isSolved);
