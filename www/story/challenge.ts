@@ -32,8 +32,11 @@ export class ChallengeStory {
     redraw(rules, [this.app.run.n, isSolved, actions, changes, may], () => [!isSolved && this.#rules(challenge)]);
     this.#drawResult(challenge);
     const shown = this.#hints.get(scenario.question) ?? 0;
-    redraw(end, [this.app.run.n, isSolved, shown, challenge.hints], () => [
+    // After a miss, the figures that the goal names tell the reader how close the run came.
+    const figures = status === "missed" ? this.app.run.need().measured() : [];
+    redraw(end, [this.app.run.n, isSolved, shown, challenge.hints, figures], () => [
       h("button", { type: "button", class: "told", onclick: this.unfold }, isSolved ? t("What happened") : t("Rules and hints")),
+      ...figures.map((figure) => h("p", null, unbroken(figure))),
       ...(isSolved ? this.#solved(scenario) : this.#help(scenario, challenge, shown)),
     ]);
   }
