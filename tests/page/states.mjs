@@ -242,6 +242,13 @@ export const states = [
     await page.getByRole("searchbox", { name: "Search" }).fill("fencing token");
     await page.getByRole("heading", { name: "Search results" }).waitFor();
   }),
+  catalog("interview", async (page) => {
+    await page.getByRole("link", { name: "Interview questions" }).click();
+    // The question stays unfolded from an earlier visit.
+    const question = page.locator(".interview-question").first();
+    if ((await question.getAttribute("open")) === null) await question.locator("summary").first().click();
+    await page.getByRole("link", { name: "Run the experiment" }).waitFor();
+  }),
   catalog("incidents", async (page) => {
     await page.getByRole("link", { name: "Real incidents" }).click();
     await page.getByRole("heading", { name: "Real incidents" }).waitFor();

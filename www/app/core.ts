@@ -70,6 +70,11 @@ export class Core {
     return this.#guard(() => this.#glue.course(language()));
   }
 
+  /** The interview questions, in their groups. */
+  interview() {
+    return this.#guard(() => this.#glue.interview(language()));
+  }
+
   /** A random seed. */
   freshSeed() {
     return this.#guard(() => this.#glue.freshSeed());

@@ -10,6 +10,7 @@ import { t } from "../ui/language.ts";
 import { button } from "../ui/templates.ts";
 import { cardGrid, type Host, lineIcon } from "./cards.ts";
 import { inTeachingOrder } from "./filters.ts";
+import { interviewSection } from "./interview.ts";
 
 type Section = {
   name: string;
@@ -22,6 +23,12 @@ type Section = {
 
 /** The sections by their value of the URL's `section` parameter. */
 export const sections = (): Record<string, Section> => ({
+  interview: {
+    name: t("Interview questions"),
+    hint: t("Answer, then test it in the lab"),
+    icon: "M2 3h20v15H10l-5 4v-4H2ZM9.5 8.5a2.5 2.5 0 1 1 3.7 2.2c-.8.4-1.2.8-1.2 1.6M12 14.7v.3",
+    draw: interviewSection,
+  },
   incidents: {
     name: t("Real incidents"),
     hint: t("Replay a published outage"),
