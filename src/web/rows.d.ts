@@ -234,6 +234,30 @@ export interface Census {
   cut: boolean;
 }
 
+/** A challenge, and its result at the cursor. */
+export interface Challenge {
+  /** `solved`; `open` while there is time; `missed` after the time limit; `forbidden` if the run breaks the challenge's rules. */
+  status: "open" | "solved" | "missed" | "forbidden";
+  /** The result as a sentence. */
+  sentence: string;
+  /** The time at which the challenge was solved, microseconds. */
+  solved_us: Microseconds | null;
+  /** The time limit, microseconds. */
+  end_us: Microseconds;
+  /** The names of the allowed actions. */
+  may: Array<string>;
+  /** The number of actions that count. */
+  actions: number;
+  /** The limit on actions. */
+  actions_max: number | null;
+  /** The number of switches that were moved. */
+  changes: number;
+  /** The limit on moved switches. */
+  changes_max: number | null;
+  /** The hints, from the slightest to the strongest. */
+  hints: Array<string>;
+}
+
 /** A setting or rule in which a run differs from its scenario. */
 export interface Change {
   /** True for a broken or corrected rule, false for a setting. */
@@ -328,6 +352,14 @@ export interface Compared {
   event: number;
   /** The newest story event before that time. */
   latest: EventRow | null;
+}
+
+/** The built-in lessons in teaching order. */
+export interface Course {
+  /** The ids of the lessons that a newcomer sees first. */
+  tour: Array<string>;
+  /** The tracks, in teaching order. */
+  tracks: Array<Track>;
 }
 
 /** The cursor's position. */
@@ -658,6 +690,18 @@ export interface HistoryReport {
 /** An event, a message in flight or an armed item: (place, n). Ordered by place, then n: the order in which simultaneous items run. As text it names nodes by number: `n0#12` (at a node), `n0>n1#3` (on a link), `n0.timer#1`, `n3.work.1#0` (the other part of a client's workload), `plan#0`. Formats for people (JSON, the page) write that text; packed ones write the 64 bits. */
 export type Id = string;
 
+/** A published outage or test. */
+export interface Incident {
+  /** An account of what happened. */
+  report: string;
+  /** The publisher and title of the original report. */
+  source: string;
+  /** The original's address, which starts with `https://`; may be empty. */
+  url: string;
+  /** The parts of the incident that the model lacks. */
+  leaves_out: string;
+}
+
 /** Interview questions of one kind. */
 export interface InterviewGroup {
   /** The group's id, the same in every language. */
@@ -716,7 +760,6 @@ export interface LegendRow {
 
 /** A lesson's explanation, fix and switches. */
 export interface LessonParts {
-  incident: Incident | null;
   /** The explanation of what happened. */
   paragraphs: Array<Array<Phrase>>;
   /** The conclusion in one line; may be empty. */
@@ -728,6 +771,8 @@ export interface LessonParts {
   /** The id of the property whose violation ends the lesson, if any. */
   violates: string | null;
   switches: Array<LessonSwitch>;
+  /** The published outage or test that the scenario replays. */
+  incident: Incident | null;
 }
 
 /** A choice that the page offers beside the stage. */
@@ -1190,15 +1235,18 @@ export interface ScenarioCard {
   falls_names: Array<string>;
   /** The kinds of faults in its plan and steps: `crash`, `pause`, `cut`, `messages`, `clock`, `disk`. */
   faults: Array<FaultKind>;
-  /** `lesson`, or `variant` for a further case of a lesson. */
+  /** `lesson`, `variant` for a further case of a lesson, `challenge` or `incident`. */
   kind: "lesson" | "variant" | "challenge" | "incident";
-  track: string;
-  takeaway: string;
-  local_keywords: Array<string>;
   /** The id of a variant's lesson. */
   parent: string | null;
   /** A lesson's position in its track's teaching order, from 1. */
   lesson: number | null;
+  /** The id of its track in the course. */
+  track: string;
+  /** The conclusion in one line; may be empty. */
+  takeaway: string;
+  /** Further phrases that people type to find it, in the card's language. */
+  local_keywords: Array<string>;
 }
 
 /** The result of reading a scenario file. */
@@ -1732,6 +1780,20 @@ export interface TraceText {
   unlisted: number;
 }
 
+/** A few lessons on one subject, and a challenge. */
+export interface Track {
+  /** The track's id, as used in URLs. */
+  id: string;
+  /** The display name. */
+  name: string;
+  /** The question that its lessons answer. */
+  question: string;
+  /** The ids of its lessons, in teaching order. */
+  lessons: Array<string>;
+  /** The id of its challenge. */
+  challenge: string | null;
+}
+
 /** A traitor at the cursor. */
 export interface Traitor {
   /** Node number, from 0. */
@@ -1816,8 +1878,3 @@ export interface ViewText {
 
 /** One of the two runs of a plan. A plan's only run is the first. */
 export type Which = "first" | "second";
-
-export interface Incident { report: string; source: string; url: string; leaves_out: string; }
-export interface Course { tour: Array<string>; tracks: Array<Track>; }
-export interface Track { id: string; name: string; question: string; lessons: Array<string>; challenge: string | null; }
-export interface Challenge { status: "open" | "solved" | "missed" | "forbidden"; sentence: string; solved_us: Microseconds | null; end_us: Microseconds; may: Array<string>; actions: number; actions_max: number | null; changes: number; changes_max: number | null; hints: Array<string>; }
