@@ -129,6 +129,21 @@ fn actions_after_the_goal_do_not_count_even_in_the_same_microsecond() {
 }
 
 #[test]
+fn an_action_before_the_start_is_not_allowed_and_choosing_a_message_counts_as_delivering_it() {
+    let challenge = read(&format!("start_at = '100 ms'\n{}", TWO_DOWN.replace("restart", "deliver")));
+    let status = |first_ms| judged(&challenge, acted(&challenge.plan, &[(first_ms, crash(0)), (200, crash(1))])).status;
+    assert_eq!((status(99), status(100)), ("forbidden", "solved"));
+
+    let mut lab = opened(&challenge, challenge.plan.clone());
+    seek(&mut lab, 100_000);
+    while lab.session().run().messages().is_empty() {
+        lab.step().expect("an election begins");
+    }
+    lab.act(Action::Choose(lab.session().run().messages()[0].id)).expect("it is in flight");
+    assert_eq!(lab.challenge().map(|row| (row.status, row.actions)), Some(("open", 1)));
+}
+
+#[test]
 fn the_result_follows_the_cursor_and_undo() {
     let challenge = read(TWO_DOWN);
     let mut lab = opened(&challenge, challenge.plan.clone());

@@ -5,6 +5,7 @@
 use super::compile::Compiled;
 use super::lesson::{Lesson, LessonStep};
 use super::switch::Switch;
+use crate::base::ids::PlaceKind;
 use crate::base::sorted;
 use crate::sim::plan::{Action, ClockAct, MessageAct, Plan, Setting};
 use crate::sim::traitor::TraitorAct;
@@ -52,6 +53,8 @@ pub(crate) enum Standing {
     OtherPlan,
     /// The run has an action with this name, which the rules do not allow.
     Forbidden(String),
+    /// The run has an action before the challenge opens.
+    TooEarly,
     TooManyActions,
     TooManyChanges,
 }
@@ -81,6 +84,8 @@ impl Compiled {
             Standing::TooManyChanges
         } else if let Some(name) = forbidden {
             Standing::Forbidden(name.to_owned())
+        } else if taken.first().is_some_and(|first| first.at.at_us < self.lesson.start_us) {
+            Standing::TooEarly
         } else if challenge.actions_max.is_some_and(|most| actions > most) {
             Standing::TooManyActions
         } else {
@@ -153,6 +158,10 @@ fn name_of(action: &Action) -> &str {
         Action::Clock { act: ClockAct::Rate(_), .. } => "clock-rate",
         Action::Disk { .. } => "disk",
         Action::Request { .. } => "request",
+        // The page delivers a message by choosing it.
+        Action::Choose(item) if matches!(item.place().kind(), PlaceKind::Link | PlaceKind::Copy | PlaceKind::HandCopy) => {
+            "deliver"
+        }
         Action::Choose(_) => "choose",
         Action::Redraw(_) => "redraw",
         Action::System { verb, .. } => verb,

@@ -47,6 +47,7 @@ impl ChallengeRow {
             Standing::Missed => ("missed", at("missed", lesson.end_us)),
             Standing::OtherPlan => ("forbidden", say("other-plan", &[])),
             Standing::Forbidden(action) => ("forbidden", say("forbidden", &[("action", &name(action))])),
+            Standing::TooEarly => ("forbidden", at("too-early", lesson.start_us)),
             Standing::TooManyActions => ("forbidden", over("too-many-actions", actions, challenge.actions_max)),
             Standing::TooManyChanges => ("forbidden", over("too-many-changes", changes, challenge.changes_max)),
         };
