@@ -103,7 +103,7 @@ test("an embed that is asked for more shows it; what it cannot use it says", asy
 });
 
 test("Open in the full lab: the same run at the same event, in a window of its own", async (t) => {
-  const { page, visit } = await course(t, ({ lab }) => frame(`${lab}embed.html?actions=1`));
+  const { page, visit } = await course(t, ({ lab }) => frame(`${lab}embed.html?actions=1&perform=0`));
   const embed = page.frameLocator("iframe");
   await embed.getByRole("button", { name: "Play" }).click();
   await embed.getByRole("button", { name: "Pause", exact: true }).waitFor();
@@ -418,7 +418,7 @@ test("a frame of any size has room for all of the embed, with what was asked for
     await page.getByRole("button", { name: "Pause", exact: true }).click();
     await page.getByRole("button", { name: "Play", exact: true }).waitFor();
     // Sentences have two lines, or three: always the same one is looked at.
-    await page.evaluate(() => document.querySelector("netsplit-lab").app.time.seekTime(800_000));
+    await page.evaluate(() => document.querySelector("netsplit-lab").app.time.seekTime(799_000));
     await page.locator(".caption-text", { hasText: "commits entry 3" }).waitFor();
     for (const [width, height] of frames) {
       await page.setViewportSize({ width, height });
@@ -490,7 +490,7 @@ test("Share makes an embed: the preview shows it, and the snippet works in a pag
   );
 });
 
-test("on a slide an embed has larger text, passes Page Down on, and prints within its frame", async (t) => {
+test("with slides=1 an embed has larger text, passes Page Down on, and prints within its frame", async (t) => {
   const { page } = await course(t, ({ lab, host }) =>
     frame(`${lab}embed.html?slides=1&parent=${host}`, 'width="1200" height="600"'),
   );

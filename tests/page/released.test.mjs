@@ -28,7 +28,7 @@ test("every message of version 1 is still understood", () => {
 
 test("an embed still says what it said, under the same keys", async () => {
   const messages = await read("www/embed/messages.ts");
-  const source = messages + (await read("www/embed/commands.ts"));
+  const source = messages + (await read("www/embed/commands.ts")) + (await read("www/embed/slides.ts"));
   for (const [type, keys] of Object.entries(released.answers)) {
     const told = messages
       .split(";\n")

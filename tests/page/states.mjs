@@ -56,12 +56,9 @@ const tab = (name, ready = async () => {}) => ({
 
 /** Performs the story's next step. */
 async function nextStep(page) {
-  // Presentation mode has no story, so use the menu.
+  // Presentation mode has no story, so use the clicker.
   if (await page.locator("button.primary").isVisible()) await page.locator("button.primary").click();
-  else {
-    await page.getByRole("button", { name: "Crash…", exact: true }).click();
-    await page.getByRole("menuitem", { name: /leader/ }).click();
-  }
+  else await page.keyboard.press("PageDown");
   await page.locator(".steps li.done").first().waitFor({ state: "attached" });
 }
 

@@ -16,6 +16,7 @@ import { type Change, Frames } from "./frames.ts";
 import { Look } from "./look.ts";
 import { Navigation } from "./navigation.ts";
 import { Settings } from "./preferences.ts";
+import { Presenter } from "./presenter.ts";
 import { Recovery } from "./recovery.ts";
 import { regrowLeft } from "./reload.ts";
 import { OpenRun } from "./run.ts";
@@ -31,7 +32,7 @@ export class App {
   readonly frames: Frames = new Frames({
     playing: () => this.run.playing,
     busy: () => this.run.busy,
-    advance: (elapsedMs) => this.time.advance(elapsedMs),
+    advance: (elapsedMs) => this.presenter.advance(elapsedMs),
     changed: (changes) => {
       if (this.lab && changes.some((change) => CHANGES_BRANCHES.includes(change))) forgetBranches(this.lab);
     },
@@ -45,6 +46,7 @@ export class App {
   readonly caption = new Captions(this.frames, this.run);
   readonly time = new Time(this.frames, this.run, this.caption);
   readonly actions = new Actions(this.frames, this.run, this.caption, this.time);
+  readonly presenter = new Presenter(this.settings, this.frames, this.run, this.caption, this.time, this.actions);
   readonly look = new Look(this.settings, this.frames, this.run, this.caption, this.time);
   readonly address: AddressBar = new AddressBar(this.settings, this.run, this.look, (look) => showNotice(this, look));
   readonly runs = new Runs(this.settings, this.frames, this.run, this.caption, this.time, this.look, this.address, this.wasm);

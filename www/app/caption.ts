@@ -31,6 +31,8 @@ const FRAME_EVENTS_MAX = 8;
 
 export class Captions {
   current: Caption = { text: "", event: null, verdict: null };
+  /** False while a lesson's progress and takeaway have a line of their own. */
+  tellsLesson = true;
   #captionSince = 0;
   /** The newest story event waiting to be shown. */
   #waiting: EventRow | null = null;
@@ -155,7 +157,7 @@ export class Captions {
     const challenge = lab.challenge();
     if (challenge && !(violates && challenge.status === "solved")) this.say(challenge.sentence);
     else if (violates) this.tellViolation(violates);
-    else if (takeaway && !isAnswer && !lab.missed() && lab.changes().length === 0)
+    else if (takeaway && this.tellsLesson && !isAnswer && !lab.missed() && lab.changes().length === 0)
       this.say(t("The run is complete. {takeaway}", { takeaway }));
   }
 

@@ -12,12 +12,38 @@ export function listenToKeys(app: App) {
   addEventListener("keydown", (event) => {
     const target = event.target as HTMLElement;
     if (event.defaultPrevented || !app.lab || app.run.failure) return;
+    if (isClicker(app, event)) return click(app, event);
     const fields = "dialog, [popover], textarea, select, [contenteditable], input:not([type=range], [type=checkbox])";
     // The form of a turn takes the focus by itself, so it leaves all keys but its own to the lab.
     if (target.matches("netsplit-turn input") ? /^(Arrow| )/.test(event.key) : target.closest(fields)) return;
     const done = event.key === "Escape" ? leave(app) : holdsOn(app, event) || shortcut(app, event, target);
     if (done) event.preventDefault();
   });
+}
+
+/** Clickers send Page Up and Page Down. They must also work after the mouse has left the focus on the speed or the time bar. */
+const isClicker = (app: App, { key, target, ctrlKey, metaKey, altKey }: KeyboardEvent) =>
+  app.presenter.takesPageKeys &&
+  /^Page(Up|Down)$/.test(key) &&
+  !(
+    ctrlKey ||
+    metaKey ||
+    altKey ||
+    app.runs.trace ||
+    (target as Element).closest("dialog, [popover], textarea, [data-embed] netsplit-panel")
+  );
+
+/** In presentation mode, the explanation follows the last step. An embed leaves a key that it has no use for to its page. */
+function click({ presenter, settings, run }: App, event: KeyboardEvent) {
+  const { present } = settings.values;
+  const isForward = event.key === "PageDown";
+  if (event.repeat && presenter.hasSteps) return event.preventDefault();
+  if (presenter.explains && !isForward) presenter.explain(false);
+  else if (!(isForward ? presenter.forward() : presenter.back())) {
+    if (!present) return;
+    if (isForward && run.need().goal()) presenter.explain(true);
+  }
+  event.preventDefault();
 }
 
 /** Key repeat stops at a violation, as playback does. */
@@ -47,22 +73,15 @@ function shortcut(app: App, event: KeyboardEvent, target: HTMLElement) {
       // Several events may happen at time 0: the start is before the first.
       void (event.key === "Home" ? app.time.seekEvent(0) : app.time.seekTime(app.lab?.cursor().end_us ?? 0));
       return true;
-    // Presentation clickers send these keys. Otherwise they scroll.
-    case "PageUp":
-    case "PageDown":
-      if (!app.settings.values.present) return false;
-      if (event.key === "PageUp") app.time.stepBack("story");
-      else app.time.step("story");
-      return true;
   }
   if (!app.settings.values.shortcuts) return false;
   switch (event.key.toLowerCase()) {
     case " ":
       if (target.closest("button, a, summary, [type=checkbox], [role=option]")) return false;
-      app.time.togglePlay();
+      app.presenter.togglePlay();
       return true;
     case "k":
-      app.time.togglePlay();
+      app.presenter.togglePlay();
       return true;
     case "+":
     case "=":
@@ -104,6 +123,7 @@ function toEvidence(app: App) {
 /** Each Esc dismisses one thing: mode, multiple selection, panel, selection. Menus and dialogs close themselves. */
 function leave(app: App) {
   if (app.look.cut) app.look.endCut();
+  else if (app.presenter.explains) app.presenter.explain(false);
   else if (app.look.sight.chosen.size > 0 || app.look.sight.choosing) app.look.chooseNone();
   else if (app.run.comparing) app.run.comparing.end();
   else if (app.look.tab) app.look.openPanel(null);

@@ -12,6 +12,7 @@ import { listenToKeys } from "./keys.ts";
 import { LabRoot } from "./root.ts";
 import { followRun } from "./run-address.ts";
 import { followVersion } from "./version.ts";
+import "../story/presented.ts";
 import "../ui/header.ts";
 import "../story/story.ts";
 import "../story/switches.ts";

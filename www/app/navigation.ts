@@ -179,6 +179,7 @@ export class Navigation {
       return void (packed.scenario && this.address.report([{ name: "scenario", value: packed.scenario }]));
     }
     const run = this.run.n;
+    if (left) this.run.isRecording = left.isRecording;
     await this.#arrive();
     if (second && wanted()) await this.restore.comparison(`#${second}`, fromSecond !== undefined);
     // The URL has been rewritten by now.

@@ -13,6 +13,8 @@ export type Left = {
   event: number;
   at_us: number;
   playing: boolean;
+  /** A reload turns any run with actions into a link. This tells whether it was one before. */
+  isRecording: boolean;
   branch: number;
   /** Number, name, and link as text. */
   branches: [number, string, string | null][];
@@ -23,7 +25,7 @@ const KEY = "netsplit.left";
 /** Saves the state on page unload. */
 export function keepForReload(app: App) {
   const { lab } = app;
-  const { kept, playing } = app.run;
+  const { kept, playing, isRecording } = app.run;
   try {
     sessionStorage.removeItem(KEY);
     if (!lab || !kept || app.runs.trace || !app.address.addressed) return;
@@ -35,6 +37,7 @@ export function keepForReload(app: App) {
       event: lab.cursor().event,
       at_us: lab.cursor().at_us,
       playing,
+      isRecording,
       branch: kept.branch,
       branches: branches.map(([id, { name, link }]) => [id, name, link && textNow(link)]),
     };

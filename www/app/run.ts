@@ -58,6 +58,8 @@ export class OpenRun {
   hasNoAddress = false;
   /** Whether the replay matches the shared run. Null unless opened from a link. */
   provenance: Provenance | null = null;
+  /** True for a run from a link with actions. */
+  isRecording = false;
   /** Whether the plan has a second run. */
   isPair = false;
   /** Whether playback has asked the user for the turn at the cursor. */

@@ -83,7 +83,7 @@ export class Runs {
     {
       event,
       at_us,
-      play = this.opensPlaying && !this.settings.reducedMotion,
+      play = this.opensPlaying && !this.settings.reducedMotion && !this.settings.values.present,
     }: { event?: number; at_us?: number; play?: boolean } = {},
   ): Promise<boolean> {
     if (!this.wasm.core) return false;
@@ -181,6 +181,7 @@ export class Runs {
     this.run.hasNoAddress = false;
     this.run.kept = { scenario: scenario.id, seed: lab.seed(), link: null, plan: null, event: 0, branch: 0, branches: new Map() };
     this.run.provenance = lab.provenance();
+    this.run.isRecording = this.run.provenance !== null && Boolean(currentBranchOf(lab)?.interventions.length);
     this.look.selected = this.look.hovered = this.look.cut = null;
     this.look.sight.reset();
     // A setting may have changed the mode, and with it the views.

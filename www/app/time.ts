@@ -87,6 +87,7 @@ export class Time {
     const n = watched + 1;
     if (step.missed_us !== null) return this.caption.say(t("Step {n} ended without its expected result.", { n }));
     if (!this.caption.isUnread) this.caption.tellLatest(this.#levelOfCause());
+    if (!this.caption.tellsLesson) return;
     const { current } = this.caption;
     this.caption.show({ ...current, text: `${current.event?.text ?? current.text} ${t("Step {n} is done.", { n })}` });
   }
@@ -148,10 +149,11 @@ export class Time {
     this.setSpeed(nextSpeed(speed, pace, way));
   }
 
-  async step(kind: "event" | "story") {
+  /** @param limit_us the latest time for a story event */
+  async step(kind: "event" | "story", limit_us = Infinity) {
     const lab = this.run.need();
     lab.pause();
-    if (kind === "story") return this.#stepStory();
+    if (kind === "story") return this.#stepStory(limit_us);
     const stepped = this.caption.accept(lab.step());
     if (stepped) this.#stepped(stepped.value, this.#quiet);
   }
@@ -247,12 +249,12 @@ export class Time {
   }
 
   /** Calls made during a step are queued. */
-  async #stepStory() {
+  async #stepStory(limit_us: number) {
     this.#asked = Math.min(this.#asked + 1, STEPS_MAX);
     if (this.#stepping) return;
     this.#stepping = true;
     try {
-      for (; this.#asked > 0; this.#asked -= 1) if (!(await this.#stepOnce())) return;
+      for (; this.#asked > 0; this.#asked -= 1) if (!(await this.#stepOnce(limit_us))) return;
     } finally {
       this.#asked = 0;
       this.#stepping = false;
@@ -260,15 +262,17 @@ export class Time {
   }
 
   /** Returns whether there was an event to step to. */
-  async #stepOnce(): Promise<boolean> {
+  async #stepOnce(limit_us: number): Promise<boolean> {
     const lab = this.run.need();
-    const stepped = await lab.stepStory({ limit_us: lab.cursor().at_us + FAR_US });
+    const { at_us } = lab.cursor();
+    const far_us = Math.min(FAR_US, limit_us - at_us);
+    const stepped = await lab.stepStory({ limit_us: at_us + far_us });
     // The user has moved elsewhere.
     if (lab !== this.run.lab || (!stepped.ok && stepped.error.code === "replaced")) return false;
     const done = this.caption.accept(stepped);
     if (!done) return false;
     const { ended, event } = done.value;
-    const none = t("No key event happens in the next {time}. The run continues.", { time: duration(FAR_US) });
+    const none = t("No key event happens in the next {time}. The run continues.", { time: duration(far_us) });
     this.#stepped(event, ended === "quiet" ? this.#quiet : none);
     return ended === "reached";
   }

@@ -8,6 +8,7 @@ import { isOutdated, reload } from "../app/version.ts";
 import { t } from "../ui/language.ts";
 import { readOptions } from "./options.ts";
 import { drawPoster } from "./poster.ts";
+import { followSlides } from "./slides.ts";
 
 export class Embed {
   readonly poster;
@@ -82,15 +83,18 @@ export class Embed {
     if (this.#outdated) return reload();
     // The poster shows the error.
     const app = await this.load().catch(() => null);
-    if (app?.lab && !app.run.playing) app.time.play();
+    if (app?.lab) await app.presenter.play();
   }
 }
 
 const embed = new Embed();
+followSlides(embed);
 if (embed.options.parent) void import("./messages.ts").then(({ listen }) => listen(embed));
 
 // A page key that the embed has no use for returns the keyboard to the surrounding page.
-addEventListener("keydown", ({ key, target, defaultPrevented }) => {
-  if (!/^Page(Up|Down)$/.test(key) || defaultPrevented || embed.app?.settings.values.present) return;
-  if (!(target as Element).closest("dialog, [popover], select, netsplit-panel")) parent.focus();
+addEventListener("keydown", (event) => {
+  if (!/^Page(Up|Down)$/.test(event.key) || (event.target as Element).closest("dialog, [popover], select, netsplit-panel"))
+    return;
+  // The lab's own listener comes later.
+  setTimeout(() => event.defaultPrevented || parent.focus());
 });

@@ -13,6 +13,7 @@ import { preparePrint } from "../ui/print.ts";
 import { list } from "../ui/words.ts";
 import { type EmbedOptions, NAMES } from "./options.ts";
 import "../story/story.ts";
+import "../story/presented.ts";
 import "../story/switches.ts";
 import "../stage/action-bar.ts";
 import "../stage/views.ts";
@@ -34,6 +35,8 @@ export async function openLab(options: EmbedOptions): Promise<App> {
   const root = new LabRoot();
   const { app } = root;
   app.runs.opensPlaying = false;
+  app.presenter.hidesStory = !options.story;
+  app.presenter.mayPerform = options.performs;
   app.address.readElsewhere = NAMES;
   root.append(...regions(options));
   document.body.append(root);
@@ -70,13 +73,20 @@ function regions({ story, actions, views }: EmbedOptions) {
       "main",
       { "aria-label": t("Stage") },
       h("h1", { class: "hidden" }, "Netsplit"),
-      h("div", { class: `embed-bar${views ? " with-views" : ""}` }, part("netsplit-views"), part("netsplit-full")),
+      h(
+        "div",
+        { class: `embed-bar${views ? " with-views" : ""}` },
+        !story && part("netsplit-question"),
+        part("netsplit-views"),
+        part("netsplit-full"),
+      ),
       part("netsplit-titles"),
       part("netsplit-stage"),
       part("netsplit-results"),
       actions && region("netsplit-actions", "toolbar", t("Actions")),
       story && actions && part("netsplit-switches"),
       region("netsplit-cut-bar", "group", t("Partition the network")),
+      part("netsplit-step"),
       part("netsplit-caption"),
       part("netsplit-turn"),
       part("netsplit-failure"),

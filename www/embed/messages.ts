@@ -36,24 +36,11 @@ export function listen(embed: Embed) {
   const tell = (type: string, content: object = {}) => parent.postMessage({ netsplit: VERSION, type, ...content }, origin);
   const refuse = (id: MessageId, code: string, message: string) => tell("error", { id, code, message });
 
-  // Keys never leave a frame, so pass a clicker's keys on in the format of reveal.js.
-  let onSlide = embed.options.slides;
-  const turnSlide = (event: KeyboardEvent) => {
-    const method = { PageDown: "next", PageUp: "prev" }[event.key];
-    if (!onSlide || !method || embed.app?.settings.values.present || document.querySelector("dialog[open]")) return;
-    event.preventDefault();
-    event.stopPropagation();
-    parent.postMessage(JSON.stringify({ method, args: [] }), origin);
-    parent.focus();
-  };
-  addEventListener("keydown", turnSlide, { capture: true });
-
   /** Commands run in arrival order. */
   let before = Promise.resolve();
   addEventListener("message", (event) => {
     if (event.source !== parent || event.origin !== origin) return;
     if (event.data === "slide:start" || event.data === "slide:stop") {
-      onSlide = true;
       before = before.then(() => turn(embed, event.data === "slide:start")).catch(() => {});
       return;
     }
@@ -116,7 +103,7 @@ async function obey(embed: Embed, command: Command): Promise<{ code: string; mes
   if (!lab) return stopped();
   switch (command.type) {
     case "play":
-      app.time.play();
+      await app.presenter.play();
       return null;
     case "pause":
       app.time.pause();

@@ -16,6 +16,8 @@ export type EmbedOptions = {
   parent: string | null;
   /** Play while the embed's slide is shown. */
   slides: boolean;
+  /** Let Play and a clicker perform the lesson's steps. */
+  performs: boolean;
   /** The scenario shown on the poster. */
   picture: string | null;
   /** `light`, `dark`, or null for the system theme. */
@@ -25,7 +27,7 @@ export type EmbedOptions = {
 };
 
 /** Parameters that only the embed reads. */
-export const NAMES = ["story", "actions", "views", "parent", "slides", "picture"];
+export const NAMES = ["story", "actions", "views", "parent", "slides", "perform", "picture"];
 
 export function readOptions(search: string, hash: string): EmbedOptions {
   const query = new URLSearchParams(search);
@@ -44,6 +46,7 @@ export function readOptions(search: string, hash: string): EmbedOptions {
     views: flag("views"),
     parent: read("parent", isOrigin),
     slides: flag("slides"),
+    performs: read("perform", (value) => value === "0" || value === "1") !== "0",
     picture: read("picture", isId) ?? pictured(hash),
     theme: theme === "light" || theme === "dark" ? theme : null,
     wrong,

@@ -21,7 +21,7 @@ class TimeBar extends Part {
     type: "button",
     class: "play",
     "aria-keyshortcuts": singleKey("k Space"),
-    onclick: () => this.app.time.togglePlay(),
+    onclick: () => this.app.presenter.togglePlay(),
   });
   #speed = h("select", { "aria-label": t("Speed"), onchange: () => this.#choose() });
   #now = h("output", { class: "now", "aria-label": t("Time"), "aria-live": "off" });
@@ -126,8 +126,9 @@ class TimeBar extends Part {
     return this.#branches.querySelector("netsplit-branches");
   }
 
-  /** Page keys jump from story event to story event; the arrows are left to the lab's keys. */
+  /** Page keys jump from story event to story event, unless they are a clicker's. Left and Right are left to the lab's keys. */
   #key(event: KeyboardEvent) {
+    if (this.app.presenter.takesPageKeys && event.key.startsWith("Page")) return;
     if (event.key === "PageUp") this.app.time.stepBack("story");
     else if (event.key === "PageDown") this.app.time.step("story");
     else if (event.key === "ArrowUp") this.app.time.step("event");

@@ -94,7 +94,7 @@ export function holdRun(): () => void {
     holds = false;
     holders -= 1;
     if (holders > 0) return;
-    if (app && held && held === app.lab && !app.runs.trace) app.time.play();
+    if (app && held && held === app.lab && !app.runs.trace) void app.presenter.play();
     held = null;
   };
 }

@@ -40,7 +40,7 @@ export function openDisplay(app: App) {
     }),
     toggle(t("Pause when a property is violated"), settings.values.stopAtViolation, (on) => settings.set("stopAtViolation", on)),
     // Presentation mode lives in the URL and is not stored, so the next visit starts without it.
-    toggle(t("Presentation mode: larger text, no instructions"), settings.values.present, (on) =>
+    toggle(t("Presentation mode: larger text, steps with Page Down"), settings.values.present, (on) =>
       settings.override("present", on),
     ),
   ]);

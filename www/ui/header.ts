@@ -20,6 +20,7 @@ class Header extends Part {
       html`
         <h1>Netsplit</h1>
         ${crumb}
+        <netsplit-question></netsplit-question>
         <nav aria-label=${t("Lab")}>
           ${button(t("Scenarios"), () => openCatalogue(this.app), { class: "quiet" })}
           ${button(t("Share"), () => openShare(this.app), { class: "quiet", key: "share" })}

@@ -24,7 +24,7 @@ const keys: () => [string[], string][] = () => [
   [[t("Space"), "K"], t("Play or pause")],
   [[t("Left"), t("Right")], t("One event back or forward")],
   [[t("Shift + Left"), t("Shift + Right")], t("Previous or next key event")],
-  [[t("Page up"), t("Page down")], t("Previous or next key event (on the time bar, or anywhere in presentation mode)")],
+  [[t("Page up"), t("Page down")], t("Previous or next step in presentation mode; otherwise key event, on the time bar")],
   [[t("Home"), t("End")], t("Go to the start or to the furthest point played")],
   [["+", "-"], t("Faster, slower")],
   [["F"], t("Fork: start a new branch here")],

@@ -1,0 +1,226 @@
+/**
+ * Performs a lesson's steps where the reader has no buttons for them: in presentation mode and in embeds. Play performs all
+ * steps, and a clicker one per press. Each action comes when its step's turn begins, as in `netsplit verify`.
+ */
+
+import type { Lab } from "../netsplit.js";
+import type { Actions } from "./actions.ts";
+import { currentBranchOf } from "./branches.ts";
+import type { Captions } from "./caption.ts";
+import type { Frames } from "./frames.ts";
+import type { Settings } from "./preferences.ts";
+import type { OpenRun } from "./run.ts";
+import type { Time } from "./time.ts";
+
+/** How long Play shows a finished step before the next one, at the lesson's own speed. */
+const REST_MS = 1400;
+/** A press during a step plays the rest of it this many times faster. */
+const HASTE = 8;
+
+/** The cursor at the start of a step. */
+type Start = { step: number; event: number; at_us: number };
+
+/** A step's index, where the one after the last step is the goal, and how far it has come. */
+export type Progress = { step: number; state: "next" | "playing" | "done" | "stalled" };
+
+export class Presenter {
+  /** True in an embed without the story. */
+  hidesStory = false;
+  /** False in an embed that leaves the steps to its reader or its page. */
+  mayPerform = true;
+  /** Whether the explanation is open, one press after the takeaway. */
+  explains = false;
+  /** The step that is playing. `all` goes on to the end of the lesson. */
+  #playing: { step: number; all: boolean; haste: number; limit_us: number } | null = null;
+  /** The time left before Play performs the next step. The run counts as playing meanwhile, so that Pause works. */
+  #restMs = 0;
+  /** Where the latest press or step left the cursor. */
+  #stop: (Progress & { place: string }) | null = null;
+  /** The starts of the steps performed so far, for each run. */
+  #startsOf = new WeakMap<Lab, Start[]>();
+
+  constructor(
+    private readonly settings: Settings,
+    private readonly frames: Frames,
+    private readonly run: OpenRun,
+    caption: Captions,
+    private readonly time: Time,
+    private readonly actions: Actions,
+  ) {
+    frames.on(["open", "moment", "settings"], () => {
+      caption.tellsLesson = !this.isOn;
+      if (!run.playing && !run.busy) this.#playing = null;
+      this.explains &&= run.lab?.goal() ?? false;
+    });
+  }
+
+  /** Whether Play and the page keys stand in for the story's buttons. */
+  get isOn() {
+    return this.settings.values.present || (this.hidesStory && this.mayPerform);
+  }
+
+  /** Elsewhere the page keys scroll, or turn the slides around an embed. */
+  get takesPageKeys() {
+    return this.settings.values.present || (this.isOn && this.hasSteps);
+  }
+
+  /** False for a challenge, a run without steps, and a link with its author's actions, to which nothing may be added. */
+  get hasSteps() {
+    const { lab, scenario, isRecording } = this.run;
+    return this.mayPerform && lab !== null && Boolean(scenario?.steps.length) && !isRecording && lab.challenge() === null;
+  }
+
+  get progress(): Progress {
+    if (this.#stop?.place === this.#place && (this.#restMs > 0 || !this.run.playing)) return this.#stop;
+    return { step: this.#open, state: this.run.playing ? "playing" : "next" };
+  }
+
+  async play() {
+    if (this.run.playing) return;
+    if (this.isOn && this.hasSteps && !this.run.need().goal()) await this.#perform(true);
+    else this.time.play();
+  }
+
+  togglePlay() {
+    if (this.run.playing) this.time.pause();
+    else void this.play();
+  }
+
+  /** Plays the next step, or hurries the one that is playing. Returns false at the end. */
+  forward(): boolean {
+    if (!this.hasSteps) return this.#toKeyEvent();
+    if (this.run.need().goal() || this.progress.state === "stalled") return false;
+    if (this.#playing && this.run.playing && this.#restMs === 0) Object.assign(this.#playing, { all: false, haste: HASTE });
+    else if (!this.run.busy) void this.#perform(false);
+    return true;
+  }
+
+  /** Goes back to the start of the current or previous step. Returns false at the start of the lesson. */
+  back(): boolean {
+    if (!this.hasSteps) {
+      this.time.stepBack("story");
+      return true;
+    }
+    const { event, at_us } = this.run.need().cursor();
+    const start = this.#starts.findLast((each) => each.event < event || (each.event === event && each.at_us < at_us));
+    if (!start) return this.#starts[0]?.step !== 0 && this.#returnToOpening();
+    void this.#returnTo(start);
+    return true;
+  }
+
+  explain(explains: boolean) {
+    this.explains = explains;
+    this.frames.changed("moment");
+  }
+
+  /** Does one frame's playback. */
+  advance(elapsedMs: number) {
+    const playing = this.run.playing && !this.run.busy ? this.#playing : null;
+    if (!playing) {
+      this.#restMs = 0;
+      return this.time.advance(elapsedMs);
+    }
+    if (this.#restMs > 0) {
+      const { speed } = this.run.need().cursor();
+      this.#restMs -= elapsedMs * Math.max(1, speed / (this.run.scenario?.pace ?? speed));
+      if (this.#restMs <= 0) void this.#perform(true);
+      return;
+    }
+    for (let n = 0; n < playing.haste && this.run.playing; n++) this.time.advance(elapsedMs);
+    // After an action of the reader, a step's result may never come.
+    if (this.run.playing && this.run.need().cursor().at_us > playing.limit_us) this.time.pause();
+    if (!this.run.playing) this.#stopped(playing.step, playing.all);
+  }
+
+  async #perform(all: boolean) {
+    const lab = this.run.need();
+    this.#restMs = 0;
+    this.time.pause();
+    const { step: shown, state } = this.progress;
+    const step = state === "next" ? shown : this.#open;
+    const { event, at_us } = lab.cursor();
+    if (!this.#starts.some((start) => start.step === step && start.event <= event))
+      this.#startsOf.set(lab, [...this.#starts.filter((start) => start.step < step), { step, event, at_us }]);
+    if (this.#isRecordedAhead(step)) this.time.playUntilStep(step);
+    else await this.actions.doStep(step);
+    if (lab !== this.run.lab) return;
+    // A step whose action is refused may be met without it.
+    if (!this.run.playing && !this.#isDone(step) && !this.run.waits) this.time.playUntilStep(step);
+    const { start_us = 0, end_us = 0 } = this.run.scenario ?? {};
+    // With changed settings, the lab itself gives a step up.
+    const limit_us = lab.changes().length > 0 ? Infinity : at_us + end_us - start_us;
+    if (this.run.playing) this.#playing = { step, all, haste: 1, limit_us };
+    else this.#stopped(step, all);
+  }
+
+  #stopped(step: number, all: boolean) {
+    const isDone = this.#isDone(step);
+    this.#stop = { step, state: isDone ? "done" : "stalled", place: this.#place };
+    this.#playing = null;
+    this.frames.changed("moment");
+    if (!isDone || !all || this.run.need().goal()) return;
+    this.#playing = { step, all, haste: 1, limit_us: Infinity };
+    this.#restMs = REST_MS;
+    this.run.need().play();
+  }
+
+  #isDone(step: number) {
+    const lab = this.run.need();
+    return lab.steps()[step]?.done ?? lab.goal();
+  }
+
+  /** Whether playback will replay actions, so that acting now would start a branch. */
+  #isRecordedAhead(step: number) {
+    const lab = this.run.need();
+    const { at_us, at_end } = lab.cursor();
+    const due = JSON.stringify(lab.steps()[step]?.actions[0]);
+    const isAhead = (done: { at_us: number; action: unknown }) =>
+      done.at_us > at_us || (done.at_us === at_us && JSON.stringify(done.action) === due);
+    return !at_end && this.#recorded.some(isAhead);
+  }
+
+  async #returnTo({ step, event, at_us }: Start) {
+    this.time.pause();
+    // A seek to a time includes the actions at that time.
+    await this.time.seekEvent(event, this.#recorded.some((done) => done.at_us === at_us) ? at_us - 1 : at_us);
+    if (this.run.lab) this.#stop = { step, state: "next", place: this.#place };
+    this.frames.changed("moment");
+  }
+
+  /** For a lesson that was begun elsewhere, such as before a reload. */
+  #returnToOpening() {
+    const start_us = this.run.scenario?.start_us ?? 0;
+    if (this.run.need().cursor().at_us < start_us + (this.#recorded[0]?.at_us === start_us ? 0 : 1)) return false;
+    this.time.pause();
+    void this.time.seekTime(Math.max(0, this.#recorded[0]?.at_us === start_us ? start_us - 1 : start_us));
+    return true;
+  }
+
+  /** Without steps, a press goes to the next key event, and no further than the goal or the scenario's end. */
+  #toKeyEvent() {
+    const lab = this.run.need();
+    const { at_us } = lab.cursor();
+    if (lab.goal() && !this.#recorded.some((done) => done.at_us > at_us)) return false;
+    const end_us = this.run.scenario?.end_us ?? 0;
+    void this.time.step("story", end_us > at_us ? end_us : undefined);
+    return true;
+  }
+
+  get #starts() {
+    return this.#startsOf.get(this.run.need()) ?? [];
+  }
+
+  /** The index of the first step that is not done. */
+  get #open() {
+    return [...this.run.need().steps(), { done: false }].findIndex(({ done }) => !done);
+  }
+
+  get #recorded() {
+    return currentBranchOf(this.run.need())?.interventions ?? [];
+  }
+
+  get #place() {
+    const { branch, event, at_us } = this.run.need().cursor();
+    return `${this.run.n} ${branch} ${event} ${at_us}`;
+  }
+}

@@ -1,0 +1,75 @@
+/** What remains of the story in presentation mode and in embeds: `<netsplit-question>`, and `<netsplit-step>` below the stage. */
+
+import type { LessonParts, ScenarioText } from "../netsplit.js";
+import { h, redraw, setText } from "../ui/dom.ts";
+import { icon } from "../ui/icons.ts";
+import { t } from "../ui/language.ts";
+import { Part } from "../ui/part.ts";
+import { unbroken } from "../ui/words.ts";
+import { explanation, measured, runAgainButton } from "./outcome.ts";
+
+class Question extends Part {
+  setUp() {
+    this.on(["open"], () => setText(this, this.app.runs.trace?.name ?? unbroken(this.app.run.scenario?.question ?? "")));
+  }
+}
+customElements.define("netsplit-question", Question);
+
+/** The step that is being performed, and at the end the takeaway. */
+class Step extends Part {
+  #line = h("p", { role: "status" });
+  #buttons = h("div", { class: "row" });
+  #explanation = h("div", { class: "step-explanation", role: "region", "aria-label": t("What happened"), tabindex: 0 });
+
+  setUp() {
+    this.hidden = true;
+    this.append(this.#line, this.#buttons, this.#explanation);
+    this.on(["open", "moment", "settings"], () => this.#draw(), { slow: true });
+  }
+
+  #draw() {
+    const { lab, run, runs, presenter } = this.app;
+    const parts = presenter.isOn && !runs.trace && lab?.challenge() === null ? lab.lessonParts() : null;
+    const isOver = parts !== null && Boolean(lab?.goal());
+    this.hidden = !parts || !(isOver || presenter.hasSteps);
+    this.#explanation.hidden = !isOver || !presenter.explains;
+    if (this.hidden || !parts || !run.scenario) return;
+    this.dataset.state = isOver ? "over" : presenter.progress.state;
+    if (isOver) this.#drawEnd(run.scenario, parts);
+    else this.#drawStep();
+  }
+
+  #drawStep() {
+    const { step, state } = this.app.presenter.progress;
+    const steps = this.app.run.need().steps();
+    const text = unbroken(steps[step]?.text ?? t("Watch how it ends"));
+    const place = { n: step + 1, all: steps.length };
+    const label = state === "next" ? t("Next:") : step < steps.length && t("Step {n} of {all}:", place);
+    redraw(this.#line, [label, text, state], () => [
+      state === "done" && icon("tick"),
+      label && h("span", { class: "muted" }, label, " "),
+      text,
+      state === "stalled" && h("span", { class: "muted" }, " ", t("The expected result did not come.")),
+    ]);
+    redraw(this.#buttons, null, () => []);
+  }
+
+  #drawEnd(scenario: ScenarioText, parts: LessonParts) {
+    const { app } = this;
+    const lab = app.run.need();
+    const applies = !lab.missed() && lab.changes().length === 0;
+    const results = applies && parts.paragraphs.length > 0 ? null : measured(app, scenario, lab.changes());
+    const text = (applies && parts.takeaway) || t("The run is complete.");
+    redraw(this.#line, text, () => [unbroken(text)]);
+    const { explains } = app.presenter;
+    const toggle = () => app.presenter.explain(!explains);
+    redraw(this.#buttons, [explains, parts.fix, app.run.n], () => [
+      h("button", { type: "button", key: "told", "aria-expanded": String(explains), onclick: toggle }, t("What happened")),
+      parts.fix !== null && runAgainButton(app, parts),
+    ]);
+    redraw(this.#explanation, [results, parts.paragraphs], () =>
+      results ? results.map((each) => h("p", null, unbroken(each))) : explanation(app, scenario, { ...parts, takeaway: "" }, []),
+    );
+  }
+}
+customElements.define("netsplit-step", Step);
