@@ -128,7 +128,7 @@ class TimeBar extends Part {
 
   /** Page keys jump from story event to story event, unless they are a clicker's. Left and Right are left to the lab's keys. */
   #key(event: KeyboardEvent) {
-    if (this.app.presenter.takesPageKeys && event.key.startsWith("Page")) return;
+    if (this.app.presenter.takesPageKeys && /^Page/.test(event.key)) return;
     if (event.key === "PageUp") this.app.time.stepBack("story");
     else if (event.key === "PageDown") this.app.time.step("story");
     else if (event.key === "ArrowUp") this.app.time.step("event");
