@@ -6,6 +6,7 @@ import { copyFileSync, existsSync, readdirSync, readFileSync, writeFileSync } fr
 import { basename, dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { build } from "esbuild";
+import { SHORT } from "./esbuild-options.mjs";
 import { crateLicenses } from "./licenses.mjs";
 import { writeManual } from "./manual.mjs";
 
@@ -13,8 +14,6 @@ const www = join(dirname(fileURLToPath(import.meta.url)), "../www");
 const site = process.env.TRUNK_STAGING_DIR;
 if (!site) throw new Error("Trunk runs this: `trunk build`");
 
-/** @type {import("esbuild").BuildOptions} */
-const SHORT = { bundle: true, minify: true, target: ["es2022", "chrome120", "firefox120", "safari17"], logLevel: "warning" };
 /** The entry module of each HTML file. */
 const PAGES = { "index.html": "app/main.ts", "embed.html": "embed/embed.ts" };
 /** Published as `lab/link.js`, for others to import. */
@@ -86,7 +85,29 @@ for (const [page, name] of Object.entries(PAGES)) {
   const html = readFileSync(path, "utf8")
     .replace('<meta name="version" content="" />', `<meta name="version" content="${version}" />`)
     .replace(`<script type="module" src="./${name}">`, `${preloads}<script type="module" src="./lab/${file}">`);
-  writeFileSync(path, await withStyles(html));
+  writeFileSync(path, await withStyles(await withExplanation(html)));
+}
+
+/**
+ * Inlines app/blocked.ts with its translations. The CSP allows it by hash.
+ * @param {string} html
+ * @returns {Promise<string>}
+ */
+async function withExplanation(html) {
+  const entry = join(www, "app/blocked.ts");
+  const source = readFileSync(entry, "utf8");
+  const texts = readdirSync(join(www, "data/words")).map((file) => {
+    const { page } = JSON.parse(readFileSync(join(www, "data/words", file), "utf8"));
+    const used = Object.entries(page).filter(([english]) => source.includes(`t("${english}")`));
+    return [basename(file, ".json"), Object.fromEntries(used)];
+  });
+  const define = { TEXTS: JSON.stringify(Object.fromEntries(texts)) };
+  const { outputFiles } = await build({ ...SHORT, entryPoints: [entry], define, write: false });
+  const script = outputFiles[0]?.text ?? "";
+  const digest = createHash("sha256").update(script).digest("base64");
+  return html
+    .replace("</title>", () => `</title>\n    <script>${script}</script>`)
+    .replace("'wasm-unsafe-eval'", `$& 'sha256-${digest}'`);
 }
 
 /**

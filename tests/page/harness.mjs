@@ -16,6 +16,7 @@
  * there, or asked any other site for anything.
  */
 import assert from "node:assert/strict";
+import { createHash } from "node:crypto";
 import { existsSync } from "node:fs";
 import { readFile } from "node:fs/promises";
 import { createServer } from "node:http";
@@ -28,7 +29,7 @@ import { gzip } from "node:zlib";
 import { chromium } from "playwright-core";
 
 const ROOT = fileURLToPath(new URL("../../", import.meta.url));
-const DIST = join(ROOT, "dist");
+export const DIST = join(ROOT, "dist");
 
 /** The page must run below any path of a host; the tests run it below this one. */
 const BASE = "/some/where/";
@@ -54,12 +55,13 @@ const MIME = {
   ".wasm": "application/wasm",
 };
 
-/** Cache of compressed files, by path. */
+/** Cache of compressed files, by the hash of their content. */
 const compressed = new Map();
 
-function compress(file, content) {
-  const known = compressed.get(file) ?? promisify(gzip)(content);
-  compressed.set(file, known);
+function compress(content) {
+  const key = createHash("sha1").update(content).digest("hex");
+  const known = compressed.get(key) ?? promisify(gzip)(content);
+  compressed.set(key, known);
   return known;
 }
 
@@ -67,9 +69,11 @@ function compress(file, content) {
  * Serves a folder like a static host: MIME types, gzip, 404 for missing files, no fallback, no special headers.
  * @param [folder] defaults to the built page
  * @param [base] URL prefix, with slashes at both ends
- * @returns the URL of `base`
+ * @param [caching] the `Cache-Control` header
+ * @returns the URL of `base`, and the paths of the files that were sent
  */
-export async function serve(folder = DIST, base = BASE) {
+export async function serve(folder = DIST, base = BASE, caching = "no-store") {
+  const sent = [];
   const server = createServer(async (request, response) => {
     const path = decodeURIComponent(new URL(request.url ?? "/", "http://localhost").pathname);
     const file = join(folder, normalize(`/${path.slice(base.length)}`), path.endsWith("/") ? "index.html" : "");
@@ -77,10 +81,11 @@ export async function serve(folder = DIST, base = BASE) {
       if (!path.startsWith(base)) throw new Error("outside of the site");
       const content = await readFile(file);
       const type = MIME[extname(file)] ?? "application/octet-stream";
-      const headers = { "content-type": type, "cache-control": "no-store" };
+      const headers = { "content-type": type, "cache-control": caching };
+      if (request.method === "GET") sent.push(path);
       if (type === MIME[".png"] || !request.headers["accept-encoding"]?.includes("gzip"))
         response.writeHead(200, headers).end(content);
-      else response.writeHead(200, { ...headers, "content-encoding": "gzip" }).end(await compress(file, content));
+      else response.writeHead(200, { ...headers, "content-encoding": "gzip" }).end(await compress(content));
     } catch {
       response.writeHead(404, { "content-type": "text/plain" }).end("not found");
     }
@@ -89,6 +94,7 @@ export async function serve(folder = DIST, base = BASE) {
   const { port } = server.address();
   return {
     url: `http://127.0.0.1:${port}${base}`,
+    sent,
     stop: () =>
       new Promise((stopped) => {
         server.close(() => stopped());
@@ -167,7 +173,8 @@ export function laboratory() {
      */
     async visit(t, options = {}) {
       const { path = "", started = true } = options;
-      const profile = { hasTouch: options.touch ?? false, locale: options.locale ?? "en-US" };
+      // A service worker would answer requests before `page.route` sees them.
+      const profile = { hasTouch: options.touch ?? false, locale: options.locale ?? "en-US", serviceWorkers: "block" };
       const unused = free.get(JSON.stringify(profile)) ?? [];
       free.set(JSON.stringify(profile), unused);
       // A fake clock cannot be removed from a profile.

@@ -3,13 +3,12 @@
  *
  * Panics are reported wherever they occur: in a call, an async task or a finalizer. Lab methods never throw, so any exception
  * from one is a trap. Either kills the instance: the failure is reported once, further calls are blocked, pending promises are
- * rejected, and callers unwind with {@link Stopped}. Importing the glue under a new URL creates a fresh instance.
+ * rejected, and callers unwind with {@link Stopped}.
  */
 
 import type { HistoryFile, HistoryOptions, Lab, PanicReport, Result, TraceFile, TraceOptions } from "../netsplit.js";
 import { labTexts, language } from "../ui/language.ts";
-
-type Glue = typeof import("../netsplit.js");
+import { type Glue, loadWasm } from "./files.ts";
 
 export type Source = Parameters<typeof Lab.open>[0];
 
@@ -41,10 +40,7 @@ export class Core {
 
   /** Loads the wasm. `again` is 0 for the first instance; every other number is an instance of its own. */
   static async load(again: number, onTrap: OnTrap) {
-    const glue: Glue =
-      again === 0 ? await import("../netsplit.js") : await import(new URL(`../netsplit.js?again=${again}`, import.meta.url).href);
-    await glue.default();
-    const core = new Core(glue, again, onTrap);
+    const core = new Core(await loadWasm(again), again, onTrap);
     core.learn();
     return core;
   }

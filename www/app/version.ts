@@ -5,9 +5,14 @@ import { t } from "../ui/language.ts";
 
 const versionOf = (page: Document) => page.querySelector("meta[name=version]")?.getAttribute("content") ?? null;
 
+/** Whether `make build` finished this site. Development builds have no one-file copy and no service worker. */
+export const isPublished = () => document.querySelector("meta[name=version][data-published]") !== null;
+
 /** Compares this page's version with the published HTML. */
 export async function isOutdated() {
   const own = versionOf(document);
+  // The one-file copy has no version, and makes no requests.
+  if (own === null) return false;
   try {
     const answer = await fetch(location.pathname, { cache: "no-cache" });
     const page = new DOMParser().parseFromString(await answer.text(), "text/html");

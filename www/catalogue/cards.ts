@@ -2,6 +2,7 @@
 
 import { html, nothing } from "lit-html";
 import { repeat } from "lit-html/directives/repeat.js";
+import { until } from "lit-html/directives/until.js";
 import { linkTo } from "../app/address.ts";
 import type { App } from "../app/app.ts";
 import { isFinished } from "../course/progress.ts";
@@ -77,7 +78,7 @@ export function picture(host: Host, card: Card) {
     host.draw();
   };
   const source = pictureOf(card.id, host.app.look.theme === "dark" ? "dark" : "light");
-  return html`<img class="card-picture" loading="lazy" decoding="async" src=${source} alt="" width="480" height="300" @error=${lost} />`;
+  return html`<img class="card-picture" loading="lazy" decoding="async" src=${until(source)} alt="" width="480" height="300" @error=${lost} />`;
 }
 
 /** A card that stands outside its track, so it names its kind and track. */

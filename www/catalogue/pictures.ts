@@ -1,12 +1,13 @@
 /** The pictures of scenarios, as the build draws them: in both themes and in every language. */
 
+import { imageUrl } from "../app/files.ts";
 import { language } from "../ui/language.ts";
 
 /**
  * The URL of a scenario's picture.
  * @param theme `light` or `dark`
  */
-export function pictureOf(id: string, theme: string, moment: "telling" | "opening" = "telling"): string {
+export function pictureOf(id: string, theme: string, moment: "telling" | "opening" = "telling"): string | Promise<string> {
   const words = `${moment === "opening" ? "opening." : ""}${language() === "en" ? "" : `${language()}.`}`;
-  return new URL(`../data/pictures/${id.replaceAll("/", "-")}.${words}${theme}.svg`, import.meta.url).href;
+  return imageUrl(`data/pictures/${id.replaceAll("/", "-")}.${words}${theme}.svg`);
 }

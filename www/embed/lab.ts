@@ -4,10 +4,11 @@
 import "../app/root.ts";
 import type { App } from "../app/app.ts";
 import { silenceStopped } from "../app/core.ts";
+import { loadStyles } from "../app/files.ts";
 import { listenToKeys } from "../app/keys.ts";
 import { LabRoot } from "../app/root.ts";
 import { prepareLongRuns } from "../time/zoom.ts";
-import { dress, h } from "../ui/dom.ts";
+import { h } from "../ui/dom.ts";
 import { t } from "../ui/language.ts";
 import { preparePrint } from "../ui/print.ts";
 import { list } from "../ui/words.ts";
@@ -31,13 +32,13 @@ import "./link.ts";
 /** Opens the URL's run, paused. Resolves once the run or an error is shown. */
 export async function openLab(options: EmbedOptions): Promise<App> {
   silenceStopped();
-  await dress(new URL("../styles/embed-lab.css", import.meta.url));
+  await loadStyles("styles/embed-lab.css");
   const root = new LabRoot();
   const { app } = root;
   app.runs.opensPlaying = false;
   app.presenter.hidesStory = !options.story;
   app.presenter.mayPerform = options.performs;
-  app.address.readElsewhere = NAMES;
+  app.address.readElsewhere = [...NAMES, "embed"];
   root.append(...regions(options));
   document.body.append(root);
   app.look.viewFixed = !options.views;

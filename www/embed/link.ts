@@ -3,6 +3,7 @@
 import { textOf } from "../app/link.ts";
 import { h } from "../ui/dom.ts";
 import { t } from "../ui/language.ts";
+import { openTab } from "../ui/new-tab.ts";
 import { Part } from "../ui/part.ts";
 import { addressOf, fullLab } from "./options.ts";
 
@@ -30,7 +31,7 @@ class FullLink extends Part {
     event.preventDefault();
     this.app.time.pause();
     await this.#write();
-    window.open(this.#link.href, "_blank", "noopener");
+    openTab(this.#link.href);
   }
 }
 customElements.define("netsplit-full", FullLink);

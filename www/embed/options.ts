@@ -4,6 +4,7 @@
  */
 
 import { HOME, isLink, parseAddress } from "../app/address.ts";
+import { pageUrl } from "../app/files.ts";
 
 export type EmbedOptions = {
   /** Show the scenario's question and steps. */
@@ -78,7 +79,7 @@ export function fullLab(hash: string) {
 }
 
 export function addressOf(hash: string) {
-  const url = new URL("../", import.meta.url);
+  const url = pageUrl("");
   const query = new URLSearchParams(location.search);
   for (const name of ["lang", "theme", "view"]) {
     const value = query.get(name);

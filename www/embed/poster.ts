@@ -1,5 +1,6 @@
 /** The poster an embed shows before Play: the opening picture, the question and the controls. */
 
+import { fetchFile } from "../app/files.ts";
 import { pictureOf } from "../catalogue/pictures.ts";
 import { h } from "../ui/dom.ts";
 import { icon } from "../ui/icons.ts";
@@ -31,8 +32,8 @@ export function drawPoster(options: EmbedOptions, play: () => void) {
     if (question.textContent === "") question.textContent = words.question;
     document.title = `${words.title} - Netsplit`;
     const source = (theme: string) => pictureOf(scenario, theme, "opening");
-    const img = h("img", { alt: words.picture, src: source(options.theme ?? "light") });
-    const dark = options.theme === null && h("source", { media: "(prefers-color-scheme: dark)", srcset: source("dark") });
+    const img = h("img", { alt: words.picture, src: await source(options.theme ?? "light") });
+    const dark = options.theme === null && h("source", { media: "(prefers-color-scheme: dark)", srcset: await source("dark") });
     picture.append(h("picture", null, dark, img));
   }
 
@@ -68,7 +69,7 @@ export function drawPoster(options: EmbedOptions, play: () => void) {
 
 async function wordsOf(scenario: string): Promise<Words | null> {
   try {
-    const response = await fetch(new URL(`../data/pictures/${scenario.replaceAll("/", "-")}.json`, import.meta.url));
+    const response = await fetchFile(`data/pictures/${scenario.replaceAll("/", "-")}.json`);
     if (!response.ok) return null;
     const words: Record<string, Words> = await response.json();
     return words[language()] ?? words.en ?? null;

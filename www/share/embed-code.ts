@@ -2,6 +2,7 @@
 
 import { formatAddress } from "../app/address.ts";
 import type { App } from "../app/app.ts";
+import { IS_ONE_FILE, pageUrl } from "../app/files.ts";
 import { isOrigin } from "../embed/options.ts";
 import { manualLink } from "../ui/dialog.ts";
 import { h } from "../ui/dom.ts";
@@ -54,7 +55,7 @@ export function embedOptions(app: App, link: string): HTMLElement {
   const snippet = h("textarea", { readonly: true, rows: 5, onfocus: () => snippet.select() });
 
   const address = () => {
-    const url = new URL("../embed.html", import.meta.url);
+    const url = pageUrl("embed.html");
     for (const { input } of flags) if (input.checked) url.searchParams.set(input.name, "1");
     if (theme.value) url.searchParams.set("theme", theme.value);
     if (language() !== "en") url.searchParams.set("lang", language());
@@ -78,6 +79,8 @@ export function embedOptions(app: App, link: string): HTMLElement {
       width,
       height,
     });
+    if (IS_ONE_FILE)
+      return preview.replaceChildren(h("p", { class: "muted" }, t("The offline copy loads no frames, so it has no preview.")));
     const scale = Math.min(1, (preview.clientWidth || width) / width);
     // Create a new frame each time, because navigating one adds a history entry.
     const frame = h("iframe", { title: t("Preview of the embed"), sandbox: SANDBOX, src: address() });

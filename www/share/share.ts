@@ -5,6 +5,7 @@ import type { App } from "../app/app.ts";
 import { currentBranchOf } from "../app/branches.ts";
 import { textOf } from "../app/link.ts";
 import type { OpenTrace } from "../app/runs.ts";
+import { isSandboxed } from "../app/sandboxed.ts";
 import type { Lab } from "../netsplit.js";
 import { holdRun, openDialog } from "../ui/dialog.ts";
 import { h } from "../ui/dom.ts";
@@ -13,6 +14,7 @@ import { t } from "../ui/language.ts";
 import { button } from "../ui/templates.ts";
 import { count, refusal } from "../ui/words.ts";
 import { embedOptions } from "./embed-code.ts";
+import { offlineCopy } from "./one-file.ts";
 import { fileName, runText, save } from "./run-file.ts";
 
 const PICTURE = { width: 960, height: 600, dpr: 1 };
@@ -38,7 +40,9 @@ export async function openShare(app: App) {
         ${button(t("Save the run (JSON)"), () => save(`${name}.json`, "application/json", runText(lab.plan())))}
         ${scenarioFile(lab, name)}
         ${traces(lab, name)}
-      </div>`,
+      </div>
+      ${isSandboxed() ? html`<p>${t("This frame may block downloads. If nothing is saved, open the link in a tab of its own.")}</p>` : ""}
+      ${offlineCopy()}`,
   );
   dialog.addEventListener("close", goOn);
 }
@@ -51,6 +55,13 @@ function linked(app: App, text: string, event: number) {
   return [
     h("p", null, t("The link includes all your actions and opens at event {n}.", { n: count(event) })),
     copyable(t("Link"), lineToCopy(new URL(text, location.href).href)),
+    location.protocol === "file:"
+      ? h(
+          "p",
+          null,
+          t("This link names a file on your disk. Others can add the part from # onward to the address of their own copy."),
+        )
+      : "",
     copyable(t("Command"), lineToCopy(`netsplit run --link '${text}'`)),
     embed(app, text),
   ];

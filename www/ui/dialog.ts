@@ -6,6 +6,7 @@
 import type { TemplateResult } from "lit-html";
 import { html } from "lit-html";
 import type { App } from "../app/app.ts";
+import { pageUrl } from "../app/files.ts";
 import type { LabRoot } from "../app/root.ts";
 import type { Lab } from "../netsplit.js";
 import { h } from "./dom.ts";
@@ -104,4 +105,4 @@ export function holdRun(): () => void {
  * @param page file name without `.html`
  */
 export const manualLink = (page: string, text: string) =>
-  h("a", { href: `docs/${page}.html`, hreflang: "en", target: "_blank", rel: "noopener" }, text);
+  h("a", { href: pageUrl(`docs/${page}.html`).href, hreflang: "en", target: "_blank", rel: "noopener" }, text);

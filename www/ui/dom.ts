@@ -81,15 +81,3 @@ export function focusNear(place: Element) {
 export function setText(element: Element, text: string) {
   if (element.textContent !== text) element.textContent = text;
 }
-
-/** Style sheets by URL. */
-const sheets: Map<string, Promise<unknown>> = new Map();
-
-/** Loads a style sheet once. Await it to avoid showing unstyled content. */
-export function dress({ href }: URL) {
-  const sheet =
-    sheets.get(href) ??
-    new Promise((done) => document.head.append(h("link", { rel: "stylesheet", href, onload: done, onerror: done })));
-  sheets.set(href, sheet);
-  return sheet;
-}

@@ -9,6 +9,7 @@
  * Importing modules run only after the initial language has loaded.
  */
 
+import { fetchFile } from "../app/files.ts";
 import { stored } from "../app/preferences.ts";
 import type { Lang } from "../netsplit.js";
 
@@ -31,7 +32,7 @@ export const labTexts = () => texts.lab;
 export const ruleTexts = () => texts.rules;
 
 async function textsIn(wanted: Lang): Promise<Texts> {
-  const response = await fetch(new URL(`../data/words/${wanted}.json`, import.meta.url));
+  const response = await fetchFile(`data/words/${wanted}.json`);
   if (!response.ok) throw new Error(`the language cannot be loaded: ${response.status}`);
   return response.json();
 }
@@ -98,4 +99,10 @@ function preferred() {
   return asked.map((each) => each?.split("-")[0] ?? "").find(known) ?? "en";
 }
 
-if (preferred() !== "en") await speak(preferred());
+/** Loads the language that the page starts in. */
+export async function speakPreferred() {
+  if (preferred() !== "en") await speak(preferred());
+}
+
+// The one-file copy calls this from its entry point instead; see `scripts/one-file.mjs`.
+await speakPreferred();

@@ -1,0 +1,10 @@
+/**
+ * The options of every bundle: minified, for the supported browsers.
+ * @type {import("esbuild").BuildOptions}
+ */
+export const SHORT = {
+  bundle: true,
+  minify: true,
+  target: ["es2022", "chrome120", "firefox120", "safari17"],
+  logLevel: "warning",
+};

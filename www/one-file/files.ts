@@ -1,0 +1,55 @@
+/** `app/files.ts` for `netsplit.html`: every file comes from the archive, and every page is this one with another query. */
+
+import createGlue from "netsplit:glue";
+import type * as Site from "../app/files.ts";
+import { h } from "../ui/dom.ts";
+import { need, read } from "./archive.ts";
+
+export const IS_ONE_FILE = true;
+
+export const fetchFile: typeof Site.fetchFile = async (path) => {
+  const file = await read(path);
+  return new Response(file, { status: file ? 200 : 404 });
+};
+
+const images: Map<string, string | Promise<string>> = new Map();
+
+export const imageUrl: typeof Site.imageUrl = (path) => {
+  const image =
+    images.get(path) ??
+    read(path).then((file) => {
+      // A missing image is empty, so its element reports an error as it does on the site.
+      const url = URL.createObjectURL(file ?? new Blob());
+      images.set(path, url);
+      return url;
+    });
+  images.set(path, image);
+  return image;
+};
+
+export const pageUrl: typeof Site.pageUrl = (path) => {
+  const url = new URL(location.href);
+  url.hash = "";
+  url.search = path === "embed.html" ? "embed=1" : path.startsWith("docs/") ? `manual=${path.slice("docs/".length)}` : "";
+  return url;
+};
+
+const sheets: Map<string, Promise<unknown>> = new Map();
+
+/** The security policy lists the hash of each style sheet. */
+export const loadStyles: typeof Site.loadStyles = (path) => {
+  const sheet = sheets.get(path) ?? need(path).then(async (file) => document.head.append(h("style", null, await file.text())));
+  sheets.set(path, sheet);
+  return sheet;
+};
+
+let current: ReturnType<typeof createGlue> | null = null;
+
+export const loadWasm: typeof Site.loadWasm = async () => {
+  // All instances share one script here, so a late trap in an abandoned one would look like a trap in the new one.
+  current?.retire();
+  const glue = createGlue();
+  current = glue;
+  await glue.default({ module_or_path: await (await need("netsplit_bg.wasm")).arrayBuffer() });
+  return glue;
+};

@@ -1,0 +1,51 @@
+/** Entry point of `netsplit.html`. The query decides which page of the site it becomes: the lab, an embed, or the manual. */
+
+import { read } from "./archive.ts";
+import { imageUrl, loadStyles, pageUrl } from "./files.ts";
+import { adaptToSandbox } from "./sandbox.ts";
+
+adaptToSandbox();
+void start(new URLSearchParams(location.search));
+
+async function start(query: URLSearchParams) {
+  const manual = query.get("manual");
+  if (manual !== null) return showManual(`docs/${manual}`);
+  const isEmbed = query.get("embed") === "1";
+  show(await parse(isEmbed ? "embed.html" : "index.html"));
+  // Modules read the document and the language when they are imported.
+  const { speakPreferred } = await import("../ui/language.ts");
+  await speakPreferred();
+  await (isEmbed ? import("../embed/embed.ts") : import("../app/main.ts"));
+}
+
+/** A page of the site. An unknown path gives the manual's overview. */
+async function parse(path: string) {
+  const file = (path.endsWith(".html") && (await read(path))) || (await read("docs/index.html"));
+  return new DOMParser().parseFromString((await file?.text()) ?? "", "text/html");
+}
+
+function show(page: Document) {
+  Object.assign(document.documentElement.dataset, page.documentElement.dataset);
+  document.title = page.title;
+  document.head.append(...page.head.querySelectorAll("style"));
+  for (const fallback of page.querySelectorAll("noscript")) fallback.remove();
+  document.body.replaceWith(page.body);
+}
+
+/** Shows a page of the manual, with its links and images pointing into this file. */
+async function showManual(path: string) {
+  const page = await parse(path);
+  const resolve = (relative: string | null) => new URL(relative ?? "", `site:/${path}`);
+  for (const link of page.querySelectorAll("a")) {
+    const { protocol, pathname, hash } = resolve(link.getAttribute("href"));
+    if (protocol !== "site:") continue;
+    const target = pathname.slice(1);
+    if (target.endsWith(".html")) link.href = pageUrl(target).href + hash;
+    else Object.assign(link, { href: await imageUrl(target), download: target.split("/").at(-1) });
+  }
+  for (const image of page.querySelectorAll("img"))
+    image.src = await imageUrl(resolve(image.getAttribute("src")).pathname.slice(1));
+  await loadStyles("styles/manual.css");
+  show(page);
+  document.getElementById(location.hash.slice(1))?.scrollIntoView();
+}

@@ -1,0 +1,28 @@
+/** Opens a new tab from a frame whose sandbox may forbid that. */
+
+import { isSandboxed } from "../app/sandboxed.ts";
+import { h } from "./dom.ts";
+import { t } from "./language.ts";
+
+export function openTab(href: string) {
+  if (!isSandboxed()) return void window.open(href, "_blank", "noopener");
+  // With `noopener` the result would always be null. A sandboxed frame may not open files, even if it may open tabs.
+  if (href.startsWith("file:") || !window.open(href, "_blank")) showAddress(href);
+}
+
+/** A plain dialog, because an embed's poster has neither the lab nor its styles. */
+function showAddress(href: string) {
+  const address = h("input", { readonly: true, value: href, size: 24, "aria-label": t("Link"), onfocus: () => address.select() });
+  const dialog = h(
+    "dialog",
+    { "aria-label": t("Link"), onclose: () => dialog.remove() },
+    h(
+      "div",
+      { class: "dialog-body" },
+      h("p", null, t("This frame is not allowed to open a new tab. Copy the address and open it yourself.")),
+      h("p", { class: "row" }, address, " ", h("button", { type: "button", onclick: () => dialog.close() }, t("Close"))),
+    ),
+  );
+  document.body.append(dialog);
+  dialog.showModal();
+}
