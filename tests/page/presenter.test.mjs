@@ -4,7 +4,7 @@ import { execFile } from "node:child_process";
 import { test } from "node:test";
 import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
-import { laboratory, serve } from "./harness.mjs";
+import { laboratory } from "./harness.mjs";
 import { misplaced } from "./layout.mjs";
 import { drawn, go, opens } from "./reading.mjs";
 
@@ -222,9 +222,17 @@ async function presentDeck(page) {
 const anyStepDone = () => document.querySelector("netsplit-lab").app.presenter.progress.step > 0;
 const lineDiffers = (before) => document.querySelector("netsplit-step > p").innerText.replaceAll("\u00a0", " ") !== before;
 
-test("the example deck: one clicker goes through slides and steps, and back", async (t) => {
-  const site = await serve(ROOT, "/");
-  t.after(site.stop);
-  const { page } = await lab.visit(t, { path: `${site.url}examples/slides/`, started: false, sites: [new URL(site.url).origin] });
+test("the example deck, from a disk without a network: one clicker goes through slides and steps, and back", async (t) => {
+  const deck = new URL("../../examples/slides/index.html", import.meta.url).href;
+  const { page, requests } = await lab.visit(t, { path: deck, started: false, sites: ["null"] });
   await presentDeck(page);
+
+  await page.goto("about:blank");
+  await page.goto(`${deck}#/3`);
+  const frame = await (await page.waitForSelector("section.present iframe")).contentFrame();
+  await frame.waitForFunction(() => document.hasFocus() && document.querySelector("netsplit-step:not([hidden])"));
+  assert.deepEqual(
+    requests.filter((url) => !url.startsWith("file:")),
+    [],
+  );
 });

@@ -11,11 +11,27 @@ async function start(query: URLSearchParams) {
   const manual = query.get("manual");
   if (manual !== null) return showManual(`docs/${manual}`);
   const isEmbed = query.get("embed") === "1";
+  const release = holdMessages();
   show(await parse(isEmbed ? "embed.html" : "index.html"));
   // Modules read the document and the language when they are imported.
   const { speakPreferred } = await import("../ui/language.ts");
   await speakPreferred();
   await (isEmbed ? import("../embed/embed.ts") : import("../app/main.ts"));
+  release();
+}
+
+/** A deck announces its slide as soon as the frame has loaded, which is before the embed is unpacked. */
+function holdMessages() {
+  const held: MessageEvent[] = [];
+  const hold = (event: MessageEvent) => {
+    event.stopImmediatePropagation();
+    held.push(event);
+  };
+  addEventListener("message", hold);
+  return () => {
+    removeEventListener("message", hold);
+    for (const { data, origin, source } of held) dispatchEvent(new MessageEvent("message", { data, origin, source }));
+  };
 }
 
 /** A page of the site. An unknown path gives the manual's overview. */
