@@ -1,7 +1,8 @@
-/** What a visitor waits for, on a slow telephone and on a desktop: the first picture, and a stage that reacts; and what is transferred until then. */
+/** What a visitor waits for, on a slow telephone and on a desktop: the first picture, and a stage that reacts; what is transferred until then; and the wait on a second visit. */
+import assert from "node:assert/strict";
 import { readdirSync, readFileSync } from "node:fs";
 import { brotliCompressSync, gzipSync } from "node:zlib";
-import { launch, serve, sizes } from "./harness.mjs";
+import { DIST, launch, serve, sizes } from "./harness.mjs";
 import { slow, transfers } from "./network.mjs";
 
 /** Of so many visits the medians are told. */
@@ -11,7 +12,8 @@ const figure = (name, value, unit) =>
   console.log(JSON.stringify({ name: `page: ${name}`, value, unit, peer: null, peer_value: null }));
 const median = (values) => values.toSorted((a, b) => a - b)[values.length >> 1] ?? NaN;
 
-const site = await serve();
+// As on GitHub Pages, the browser may cache files for ten minutes.
+const site = await serve(DIST, "/", "max-age=600");
 const browser = await launch();
 try {
   for (const [where, size, prepare] of [
@@ -19,9 +21,10 @@ try {
     ["a slow telephone (CPU 4 times slower, fast 3G)", sizes.phone, slow],
   ]) {
     const visits = [];
-    for (let n = 0; n < VISITS; n++) visits.push(await visit(size, prepare));
+    for (let n = 0; n < VISITS; n++) visits.push(await visitTwice(size, prepare));
     figure(`first picture on ${where}`, Math.round(median(visits.map(({ picture }) => picture))), "ms");
     figure(`stage reacts on ${where}`, Math.round(median(visits.map(({ reacts }) => reacts))), "ms");
+    figure(`stage reacts on ${where}, second visit`, Math.round(median(visits.map(({ again }) => again))), "ms");
     if (prepare) continue;
     figure("transferred until the stage reacts, gzip", median(visits.map(({ bytes }) => bytes)), "B");
     figure("requests until the stage reacts", median(visits.map(({ requests }) => requests)), "");
@@ -42,8 +45,25 @@ figure(
   "B",
 );
 
-async function visit(size, prepare) {
-  const page = await (await browser.newContext({ viewport: size })).newPage();
+async function visitTwice(size, prepare) {
+  const context = await browser.newContext({ viewport: size });
+  const page = await context.newPage();
+  const first = await visit(page, prepare);
+  await page.waitForFunction(() => navigator.serviceWorker.controller, null, { timeout: 120_000 });
+  await page.close();
+  site.sent.length = 0;
+  const second = await visit(await context.newPage(), prepare);
+  // Throttling does not reach the worker's requests. Its check for an update is the only one allowed, and nothing waits for it.
+  assert.deepEqual(
+    site.sent.filter((path) => path !== "/service-worker.js"),
+    [],
+    "downloads on the second visit",
+  );
+  await context.close();
+  return { ...first, again: second.reacts };
+}
+
+async function visit(page, prepare) {
   const transferred = await transfers(page);
   await prepare?.(page);
   await page.addInitScript(() => {
@@ -59,6 +79,5 @@ async function visit(size, prepare) {
   const [picture = NaN, reacts = NaN] = await page.evaluate(() =>
     ["first-contentful-paint", "ready"].map((name) => performance.getEntriesByName(name)[0]?.startTime),
   );
-  await page.context().close();
   return { picture, reacts, bytes: ended.reduce((sum, { bytes }) => sum + bytes, 0), requests: ended.length };
 }

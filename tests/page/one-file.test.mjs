@@ -131,7 +131,8 @@ test("in a sandbox, the embed obeys the course page, even if the browser refuses
 });
 
 test("in a sandbox, the lab's forms work", async (t) => {
-  const { frame } = await framed(t, course.url, "netsplit.html");
+  const { visit, frame } = await framed(t, course.url, "netsplit.html");
+  visit.expectComplaint(/Blocked autofocusing/);
   await ready(frame);
   await frame.getByRole("button", { name: "Send a request" }).click();
   await frame.locator("form button[type=submit]:visible").click();

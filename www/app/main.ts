@@ -9,9 +9,10 @@ import { preparePrint } from "../ui/print.ts";
 import { silenceStopped } from "./core.ts";
 import { pressEarly } from "./early.ts";
 import { listenToKeys } from "./keys.ts";
+import { followWorker, keepOffline, onNewWorker } from "./offline.ts";
 import { LabRoot } from "./root.ts";
 import { followRun } from "./run-address.ts";
-import { followVersion } from "./version.ts";
+import { offerNewVersion } from "./version.ts";
 import "../story/presented.ts";
 import "../ui/header.ts";
 import "../story/story.ts";
@@ -38,6 +39,17 @@ if (root instanceof LabRoot) {
   offerSecondView(root.app);
   prepareLongRuns(root.app);
   preparePrint(root.app);
-  followVersion();
-  void root.app.start();
+  followVersion(root.app.start());
+}
+
+/** Looks for a new version once the lab has started, and whenever the user returns to the tab. */
+function followVersion(started: Promise<unknown>) {
+  followWorker();
+  onNewWorker(offerNewVersion);
+  void started.then(keepOffline);
+  document.addEventListener("visibilitychange", () => {
+    if (document.hidden) return;
+    void offerNewVersion();
+    void started.then(keepOffline);
+  });
 }

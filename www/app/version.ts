@@ -5,12 +5,14 @@ import { t } from "../ui/language.ts";
 
 const versionOf = (page: Document) => page.querySelector("meta[name=version]")?.getAttribute("content") ?? null;
 
+export const ownVersion = () => versionOf(document);
+
 /** Whether `make build` finished this site. Development builds have no one-file copy and no service worker. */
 export const isPublished = () => document.querySelector("meta[name=version][data-published]") !== null;
 
-/** Compares this page's version with the published HTML. */
+/** Compares this page's version with that of the HTML that a reload would get. */
 export async function isOutdated() {
-  const own = versionOf(document);
+  const own = ownVersion();
   // The one-file copy has no version, and makes no requests.
   if (own === null) return false;
   try {
@@ -23,16 +25,14 @@ export async function isOutdated() {
   }
 }
 
-/** Checks for a new version whenever the user returns to the tab. */
-export function followVersion() {
-  document.addEventListener("visibilitychange", async () => {
-    if (document.hidden || !(await isOutdated()) || document.querySelector(".new-version")) return;
-    const text = h("p", { role: "status" });
-    const button = h("button", { type: "button", onclick: () => void reload() }, t("Reload"));
-    document.querySelector("netsplit-caption")?.before(h("div", { class: "new-version" }, text, button));
-    // Set the text after insertion, so that screen readers announce it.
-    requestAnimationFrame(() => (text.textContent = t("A new version of this page is available.")));
-  });
+/** Offers a reload if there is a new version. */
+export async function offerNewVersion() {
+  if (!(await isOutdated()) || document.querySelector(".new-version")) return;
+  const text = h("p", { role: "status" });
+  const button = h("button", { type: "button", onclick: () => void reload() }, t("Reload"));
+  document.querySelector("netsplit-caption")?.before(h("div", { class: "new-version" }, text, button));
+  // Set the text after insertion, so that screen readers announce it.
+  requestAnimationFrame(() => (text.textContent = t("A new version of this page is available.")));
 }
 
 /** The wasm and its glue have no hash in their names, so refresh the cached copies first. */

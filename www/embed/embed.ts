@@ -4,6 +4,7 @@
  */
 
 import type { App } from "../app/app.ts";
+import { followWorker, keepOffline } from "../app/offline.ts";
 import { isOutdated, reload } from "../app/version.ts";
 import { t } from "../ui/language.ts";
 import { readOptions } from "./options.ts";
@@ -88,6 +89,8 @@ export class Embed {
 }
 
 const embed = new Embed();
+followWorker();
+void embed.loaded.then(keepOffline);
 followSlides(embed);
 if (embed.options.parent) void import("./messages.ts").then(({ listen }) => listen(embed));
 

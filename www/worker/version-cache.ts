@@ -1,0 +1,131 @@
+/** One version of the site in Cache Storage. It accepts only files with the hashes of that version's build. */
+
+/** The SHA-256 of each file, by its path in the site. */
+type Hashes = Record<string, string>;
+
+/** Stored last, so a cache that has this list is complete. */
+const LIST = "files.json";
+/** Everything that the lab needs to run. Other files are cached on first use. */
+const NEEDED = /^(index\.html|embed\.html|netsplit\.js|netsplit_bg\.wasm|lab\/.*\.js|styles\/.*|data\/words\/.*)$/;
+/** Empty entries below this path record the tabs and frames that run this version. */
+const CLIENTS = "clients/";
+
+/** The site's folder. */
+export const BASE = new URL("./", location.href).href;
+/** Ends with a space, which no URL contains, so it is no prefix of another copy's names. */
+const PREFIX = `netsplit ${BASE} `;
+
+export class VersionCache {
+  readonly #name;
+
+  constructor(readonly version: string) {
+    this.#name = PREFIX + version;
+  }
+
+  /** The versions of this copy of the site. */
+  static async all() {
+    const names = (await caches.keys()).filter((name) => name.startsWith(PREFIX));
+    return names.map((name) => new VersionCache(name.slice(PREFIX.length)));
+  }
+
+  async isComplete() {
+    return (await this.#stored(LIST)) !== undefined;
+  }
+
+  /** Stores all needed files, or nothing. */
+  async install(listHash: string) {
+    if (await this.isComplete()) return;
+    try {
+      const list = await download(LIST, listHash);
+      const hashes: Hashes = await list.clone().json();
+      const needed = Object.entries(hashes).filter(([path]) => NEEDED.test(path));
+      const files = await Promise.all(needed.map(async ([path, hash]) => [path, await download(path, hash)] as const));
+      for (const [path, file] of files) await this.#store(path, file);
+      await this.#store(LIST, list);
+    } catch (error) {
+      await this.delete();
+      throw error;
+    }
+  }
+
+  /**
+   * A file of this version, which is downloaded on first use.
+   * @returns null if the version has no such file. Rejects if the host has another version of it, or is unreachable.
+   */
+  async get(path: string): Promise<Response | null> {
+    const stored = await this.#stored(path);
+    if (stored) return stored;
+    const hashes: Hashes = (await (await this.#stored(LIST))?.json()) ?? {};
+    if (!Object.hasOwn(hashes, path)) return null;
+    const file = await download(path, hashes[path] ?? "");
+    // A full disk does not keep the page from getting the file.
+    await this.#store(path, file.clone()).catch(() => {});
+    return file;
+  }
+
+  /** Caches those of the files that are available. */
+  async keep(paths: string[]) {
+    for (const path of paths) await this.get(path).catch(() => {});
+  }
+
+  /** The paths of all entries. */
+  async paths() {
+    const requests = await (await caches.open(this.#name)).keys();
+    return requests.map(({ url }) => url.slice(BASE.length));
+  }
+
+  async files() {
+    return (await this.paths()).filter((path) => !path.startsWith(CLIENTS));
+  }
+
+  addClient(id: string) {
+    return this.#store(CLIENTS + id, new Response());
+  }
+
+  async hasClient(id: string) {
+    return (await this.#stored(CLIENTS + id)) !== undefined;
+  }
+
+  /** Forgets the clients that have closed, and returns whether any remain. */
+  async pruneClients(isOpen: (id: string) => Promise<boolean>) {
+    let inUse = false;
+    for (const path of (await this.paths()).filter((path) => path.startsWith(CLIENTS))) {
+      if (await isOpen(path.slice(CLIENTS.length))) inUse = true;
+      else await (await caches.open(this.#name)).delete(BASE + path);
+    }
+    return inUse;
+  }
+
+  delete() {
+    return caches.delete(this.#name);
+  }
+
+  #stored(path: string) {
+    return caches.match(BASE + path, { cacheName: this.#name });
+  }
+
+  async #store(path: string, response: Response) {
+    await (await caches.open(this.#name)).put(BASE + path, response);
+  }
+}
+
+/** Gets the file with this hash from the cheapest source: an earlier version, the HTTP cache, or the host. */
+async function download(path: string, hash: string): Promise<Response> {
+  const url = BASE + path;
+  for (const source of [
+    () => caches.match(url),
+    () => fetch(url, { cache: "force-cache" }),
+    () => fetch(url, { cache: "reload" }),
+  ]) {
+    const response = await source();
+    if (!response?.ok) continue;
+    const bytes = await response.arrayBuffer();
+    const digest = new Uint8Array(await crypto.subtle.digest("SHA-256", bytes));
+    if (btoa(String.fromCharCode(...digest)) !== hash) continue;
+    // A new response, because a page cannot be served from one that was redirected.
+    const headers = new Headers(response.headers);
+    for (const name of ["content-encoding", "content-length", "vary"]) headers.delete(name);
+    return new Response(bytes, { headers });
+  }
+  throw new Error(`the host does not have this version of ${path}`);
+}
