@@ -253,6 +253,11 @@ export const states = [
     await page.getByRole("link", { name: "Real incidents" }).click();
     await page.getByRole("heading", { name: "Real incidents" }).waitFor();
   }),
+  catalog("own track", async (page) => {
+    await page.getByRole("link", { name: "Your own track" }).click();
+    await page.getByRole("button", { name: "Add", exact: true }).click();
+    await page.getByRole("button", { name: "Copy link" }).waitFor();
+  }),
   catalog("all", async (page) => {
     await page.getByRole("link", { name: "All scenarios" }).click();
     await page.getByRole("heading", { name: "All scenarios" }).waitFor();

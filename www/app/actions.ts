@@ -36,19 +36,14 @@ export class Actions {
     const playsOn = this.run.playing && this.time.watched === null;
     if (!playsOn) this.time.pause();
     if (!(actions.length > 1 ? this.actAll(actions) : this.act(action))) {
-      this.#refusedAt = this.#place;
+      this.#refusedAt = this.run.place;
       this.frames.changed("moment");
     } else if (!playsOn && !lab.steps()[n]?.done) this.time.playUntilStep(n);
   }
 
   /** Whether a step's button takes its action. After a refusal it plays on instead, because the step may be met without it. */
   isDue(n: number) {
-    return (this.run.need().steps()[n]?.due ?? false) && this.#refusedAt !== this.#place;
-  }
-
-  get #place() {
-    const { branch, event } = this.run.need().cursor();
-    return `${this.run.n} ${branch} ${event}`;
+    return (this.run.need().steps()[n]?.due ?? false) && this.#refusedAt !== this.run.place;
   }
 
   /** The user's actions on this branch up to a time. */

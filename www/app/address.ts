@@ -63,6 +63,12 @@ export function alone(hash: string): string {
 /** Whether the hash encodes a whole run. */
 export const isLink = (hash: string) => /^#v\d+\./.test(hash);
 
+/** Whether the hash encodes a lecturer's track (see course/own-track-link.ts). */
+export const isTrackLink = (hash: string) => /^#track\d+\./.test(hash);
+
+/** The id of a lesson file in a lecturer's track begins with this. */
+export const OWN_LESSON = "lesson.";
+
 /** The hash of the catalog overlay. Opening it keeps the run. */
 export const CATALOGUE = "#scenarios";
 
@@ -130,6 +136,9 @@ export function formatAddress(scenario: string, seed: string | null) {
 export function linkTo(scenario: string) {
   return `${location.pathname}${location.search}${formatAddress(scenario, null)}`;
 }
+
+/** The link to a section of the catalog. */
+export const linkToSection = (section: string) => `${location.pathname}${location.search}${CATALOGUE}?section=${section}`;
 
 function decode(text: string) {
   try {

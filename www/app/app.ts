@@ -5,6 +5,8 @@
  */
 
 import { resumeComparison } from "../compare/compare.ts";
+import { followCourse } from "../course/path.ts";
+import { recordProgress } from "../course/record.ts";
 import type { Lang } from "../netsplit.js";
 import { keepInAddress, speak, t } from "../ui/language.ts";
 import { showNotice } from "../ui/notice.ts";
@@ -70,6 +72,9 @@ export class App {
   readonly changed = this.frames.changed.bind(this.frames);
 
   constructor() {
+    // Before any element subscribes, so that elements draw the new place and progress.
+    followCourse(this);
+    recordProgress(this);
     this.settings.addEventListener("change", () => {
       this.lab?.pauseOn("violation", this.settings.values.stopAtViolation);
       this.changed("settings");

@@ -19,7 +19,7 @@ type Unpacked = {
 
 export const PREFIX = "#v1.";
 /** Maximum decompressed size in bytes. Matches the lab's limit (`tests/links/`). */
-const PACKED_MAX = 1 << 18;
+export const PACKED_MAX = 1 << 18;
 const LETTERS = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_";
 const HEAD = 4;
 /** A stored block of `HEAD` bytes that is not the last. */
@@ -151,10 +151,10 @@ async function scenarioIn(bytes: Uint8Array): Promise<string | null> {
   return scenarioOf(found);
 }
 
-class TooLong extends Error {}
+export class TooLong extends Error {}
 
 /** @param most output limit in bytes */
-async function through(bytes: Uint8Array, stream: CompressionStream | DecompressionStream, most: number) {
+export async function through(bytes: Uint8Array, stream: CompressionStream | DecompressionStream, most: number) {
   const writer = stream.writable.getWriter();
   const write = async () => {
     for (let at = 0; at < bytes.length; at += PIECE) await writer.write(new Uint8Array(bytes.subarray(at, at + PIECE)));
@@ -192,7 +192,7 @@ function announced(bytes: Uint8Array): number {
   return low | (middle << 8) | (high << 16);
 }
 
-function toBase64(bytes: Uint8Array) {
+export function toBase64(bytes: Uint8Array) {
   let text = "";
   for (let at = 0; at < bytes.length; at += 3) {
     const [a = 0, b = 0, c = 0] = bytes.subarray(at, at + 3);
@@ -203,12 +203,12 @@ function toBase64(bytes: Uint8Array) {
   return text;
 }
 
-/** Returns the bytes, or the position of an invalid character. */
-function fromBase64(hash: string): Uint8Array | number {
+/** Returns the bytes after the prefix, or the position of an invalid character. */
+export function fromBase64(hash: string, prefix = PREFIX): Uint8Array | number {
   const values = new Map([...LETTERS].map((letter, value) => [letter, value]));
-  const bytes = new Uint8Array(Math.floor(((hash.length - PREFIX.length) * 3) / 4));
+  const bytes = new Uint8Array(Math.floor(((hash.length - prefix.length) * 3) / 4));
   let [bits, held, length] = [0, 0, 0];
-  for (let at = PREFIX.length; at < hash.length; at++) {
+  for (let at = prefix.length; at < hash.length; at++) {
     const value = values.get(hash[at] ?? "");
     if (value === undefined) return at;
     bits = ((bits << 6) | value) & 0xfffff;

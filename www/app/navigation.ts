@@ -1,7 +1,24 @@
 /** Opens the run that the URL names, and follows links and the browser's history. */
 
+import { adoptTrack, OWN_TRACK, planOfOwnLesson } from "../course/own-track.ts";
+import { trackOfLink } from "../course/own-track-link.ts";
+import { followTrack } from "../course/path.ts";
+import { isFinished } from "../course/progress.ts";
+import { t } from "../ui/language.ts";
 import { refusal } from "../ui/words.ts";
-import { BETWEEN, formatAddress, HOME, isCatalogue, isLink, type LookQuery, type Problem, parseAddress } from "./address.ts";
+import {
+  BETWEEN,
+  CATALOGUE,
+  formatAddress,
+  HOME,
+  isCatalogue,
+  isLink,
+  isTrackLink,
+  type LookQuery,
+  OWN_LESSON,
+  type Problem,
+  parseAddress,
+} from "./address.ts";
 import type { AddressBar } from "./address-bar.ts";
 import type { Captions } from "./caption.ts";
 import type { Frames } from "./frames.ts";
@@ -117,7 +134,7 @@ export class Navigation {
     if (!isCatalogue(location.hash)) this.address.opened = location.hash;
   }
 
-  async openAddress() {
+  async openAddress(): Promise<void> {
     if (this.run.failure) return void (this.run.failure.loading || this.restore.lab());
     this.readAddress();
     // The URL is read again once the wasm has loaded.
@@ -126,8 +143,10 @@ export class Navigation {
     const hash = this.address.opened;
     const left = leftAt(hash);
     if (isLink(hash)) return this.#openLink(hash, left);
+    if (isTrackLink(hash)) return this.#openTrack(hash);
     const address = parseAddress(hash);
     const scenario = address.scenario ?? HOME;
+    if (scenario.startsWith(OWN_LESSON)) return this.#openOwnLesson(hash, scenario);
     // A bare system id opens that system's empty cluster.
     const named = this.wasm.catalogue.some(({ system }) => system === scenario) ? { system: scenario } : { scenario };
     const source = { ...named, ...(address.seed === null ? {} : { seed: address.seed }) };
@@ -183,6 +202,33 @@ export class Navigation {
     if (second && wanted()) await this.restore.comparison(`#${second}`, fromSecond !== undefined);
     // The URL has been rewritten by now.
     if (left && run === this.run.n) await this.restore.branches(left);
+  }
+
+  /** Opens a lecturer's track at its first unfinished item, below the catalog that lists the track. */
+  async #openTrack(hash: string) {
+    const read = await trackOfLink(hash);
+    if (hash !== this.address.opened || this.run.failure) return;
+    if (!read.ok) return this.#refuse(hash, read.message);
+    const ids = adoptTrack(this.wasm, read.track);
+    followTrack(OWN_TRACK);
+    const first = formatAddress(ids.find((id) => !isFinished(id)) ?? ids[0] ?? HOME, null);
+    history.replaceState(null, "", first);
+    await this.openAddress();
+    // The header opens the catalog when it draws the run.
+    history.pushState({ over: first }, "", CATALOGUE);
+  }
+
+  async #openOwnLesson(hash: string, id: string) {
+    const plan = planOfOwnLesson(this.wasm, id);
+    if (plan) await this.runs.openWithoutAddress({ plan });
+    else await this.#refuse(hash, t("This lesson belongs to a track that is not open here. Open the track's link first."));
+  }
+
+  /** Says why a URL cannot be opened, and keeps the open run. */
+  async #refuse(hash: string, message: string) {
+    this.caption.say(message);
+    await this.#openHome();
+    this.#forget(hash);
   }
 
   /** Replaces an invalid URL with the open run's, so that a reload restores the run. */

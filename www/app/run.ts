@@ -86,6 +86,12 @@ export class OpenRun {
     return this.lab !== null && this.failure === null && this.lab.cursor().busy;
   }
 
+  /** A key for the run, the branch and the event at the cursor. */
+  get place() {
+    const { branch, event } = this.need().cursor();
+    return `${this.n} ${branch} ${event}`;
+  }
+
   /** Returns the Lab. A run must be open. */
   need() {
     if (!this.lab) throw new Stopped("no run is open");

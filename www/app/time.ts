@@ -28,6 +28,8 @@ export class Time {
   #stepping = false;
   /** The cursor position before the user went back to look something up. */
   #stood: { branch: number; event: number; at_us: number } | null = null;
+  /** The place at which playback last ran out of events. */
+  #quietAt = "";
 
   constructor(
     private readonly frames: Frames,
@@ -54,7 +56,10 @@ export class Time {
       if (lab.steps()[this.watched]?.done ?? lab.goal()) this.#watch(null);
       else lab.play();
     }
-    if (tick.paused_by === "quiet") this.caption.say(this.#quiet);
+    if (tick.paused_by === "quiet") {
+      this.#quietAt = this.run.place;
+      this.caption.say(this.#quiet);
+    }
     if (tick.paused_by === "goal") this.#watch(null);
     if (tick.paused_by === "step") this.#stepEnded();
     if ((tick.paused_by === "goal" || tick.paused_by === "step") && lab.goal()) this.caption.tellAnswer();
@@ -67,10 +72,19 @@ export class Time {
     this.frames.changed("turn", "caption");
   }
 
+  /** Whether playback has shown that nothing more will happen after the cursor. */
+  get isOver() {
+    return this.#quietAt === this.run.place && !this.#waitsForDelivery;
+  }
+
+  get #waitsForDelivery() {
+    const lab = this.run.need();
+    return lab.byHand() && lab.messages().length > 0;
+  }
+
   /** The caption when no event is due. */
   get #quiet() {
-    const lab = this.run.need();
-    return lab.byHand() && lab.messages().length > 0
+    return this.#waitsForDelivery
       ? t("Nothing more happens until you deliver a message.")
       : t("Nothing more will happen in this run.");
   }

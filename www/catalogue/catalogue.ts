@@ -8,6 +8,7 @@
 import { html, render } from "lit-html";
 import { CATALOGUE, formatAddress, isCatalogue } from "../app/address.ts";
 import type { App } from "../app/app.ts";
+import { ownTrackRow } from "../course/own-track-row.ts";
 import { onProgress } from "../course/progress.ts";
 import { openDialog } from "../ui/dialog.ts";
 import { h, setText } from "../ui/dom.ts";
@@ -203,7 +204,7 @@ class Catalogue implements Host {
     }
     const status = this.#course.summary();
     const draw = sections()[section]?.draw;
-    if (!draw) return { status, content: front(this.#course.template()) };
+    if (!draw) return { status, content: front(html`${ownTrackRow(this)}${this.#course.template()}`) };
     const content = this.#sections.get(section) ?? draw(this);
     if (content instanceof Node) this.#sections.set(section, content);
     return { status, content: html`${back}${content}` };

@@ -1,9 +1,10 @@
 /** Below the course: the entrances to the other sections, the reader's own files, and *Clear progress*. */
 
 import { html } from "lit-html";
-import { CATALOGUE } from "../app/address.ts";
+import { linkToSection } from "../app/address.ts";
 import type { OpenTrace } from "../app/runs.ts";
-import { clearProgress, finish, isFinished } from "../course/progress.ts";
+import { ownTrackSection } from "../course/own-track-editor.ts";
+import { clearProgress, finish, finishedIds } from "../course/progress.ts";
 import { openFile } from "../share/open-file.ts";
 import { showTrace } from "../traces/open.ts";
 import { t } from "../ui/language.ts";
@@ -40,6 +41,12 @@ export const sections = (): Record<string, Section> => ({
     hint: t("Filters and empty clusters"),
     icon: "M3 3h7v7H3ZM14 3h7v7h-7ZM3 14h7v7H3ZM14 14h7v7h-7Z",
   },
+  own: {
+    name: t("Your own track"),
+    hint: t("One link for your class"),
+    icon: "M3 5h2M9 5h12M3 12h2M9 12h12M3 19h2M9 19h5M19 16v6M16 19h6",
+    draw: (host) => ownTrackSection(host.app),
+  },
 });
 
 const FILE_ICON = "M5 2h9l5 5v15H5ZM14 2v5h5";
@@ -67,7 +74,7 @@ export class Entrances {
     const { traces } = this.host.app.runs;
     const entrance = ([id, { name, hint, icon }]: [string, Section]) => html`
       <li>
-        <a class="entrance" href="${CATALOGUE}?section=${id}" data-section=${id} @click=${(event: MouseEvent) => this.host.enter(event, id)}>
+        <a class="entrance" href=${linkToSection(id)} data-section=${id} @click=${(event: MouseEvent) => this.host.enter(event, id)}>
           ${lineIcon(icon)}<strong>${name}</strong> <span>${hint}</span>
         </a>
       </li>`;
@@ -100,7 +107,7 @@ export class Entrances {
 
   /** One button clears and undoes, so that it keeps the focus. */
   #clearProgress() {
-    const finished = this.host.app.wasm.catalogue.map(({ id }) => id).filter(isFinished);
+    const finished = finishedIds();
     const canUndo = this.#cleared.length > 0;
     if (finished.length === 0 && !canUndo) return null;
     const toggle = () => {

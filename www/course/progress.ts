@@ -1,21 +1,23 @@
 /** The scenarios that the reader has finished. Each has its own key in the storage, so tabs never overwrite each other. */
 
-import { Store } from "./storage.ts";
+import { isEmbed, Store } from "./storage.ts";
 
 const store = new Store("localStorage", "netsplit.finished.");
 const listeners = new Set<() => void>();
 
 export const isFinished = (id: string) => store.get(id) === "1";
 
+export const finishedIds = () => store.keys().filter(isFinished);
+
 /** Does nothing in an embed. */
 export function finish(id: string) {
-  if ("embed" in document.documentElement.dataset || isFinished(id)) return;
+  if (isEmbed() || isFinished(id)) return;
   store.set(id, "1");
   notify();
 }
 
 export function clearProgress() {
-  store.clear();
+  for (const id of store.keys()) store.set(id, null);
   notify();
 }
 

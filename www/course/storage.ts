@@ -1,4 +1,6 @@
-/** Texts in the browser's storage. If the browser refuses to store one, it is kept in memory for this visit. */
+/** Texts in the browser's storage. In an embed, or if the browser refuses to store them, they are kept in memory for this visit. */
+
+export const isEmbed = () => "embed" in document.documentElement.dataset;
 
 export class Store {
   /** The values that could not be stored. Null marks one that could not be removed. */
@@ -14,7 +16,7 @@ export class Store {
     const unsaved = this.#unsaved.get(key);
     if (unsaved !== undefined) return unsaved;
     try {
-      return window[this.area].getItem(this.prefix + key);
+      return this.#storage.getItem(this.prefix + key);
     } catch {
       return null;
     }
@@ -23,21 +25,26 @@ export class Store {
   /** @param value null removes the key */
   set(key: string, value: string | null) {
     try {
-      if (value === null) window[this.area].removeItem(this.prefix + key);
-      else window[this.area].setItem(this.prefix + key, value);
+      if (value === null) this.#storage.removeItem(this.prefix + key);
+      else this.#storage.setItem(this.prefix + key, value);
       this.#unsaved.delete(key);
     } catch {
       this.#unsaved.set(key, value);
     }
   }
 
-  clear() {
-    for (const key of [...this.#unsaved.keys(), ...this.#storedKeys()]) this.set(key, null);
+  keys() {
+    return [...new Set([...this.#unsaved.keys(), ...this.#storedKeys()])].filter((key) => this.get(key) !== null);
+  }
+
+  get #storage() {
+    if (isEmbed()) throw new Error("an embed stores nothing");
+    return window[this.area];
   }
 
   #storedKeys() {
     try {
-      const keys = Object.keys(window[this.area]).filter((key) => key.startsWith(this.prefix));
+      const keys = Object.keys(this.#storage).filter((key) => key.startsWith(this.prefix));
       return keys.map((key) => key.slice(this.prefix.length));
     } catch {
       return [];

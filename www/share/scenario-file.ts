@@ -20,20 +20,25 @@ export const isScenario = (name: string, head: string) =>
   /\.toml$/i.test(name) || (/^[ \t]*system\s*=\s*["']/m.test(head) && /^[ \t]*(\[+\s*plan\b|plan\s*[.=])/m.test(head));
 
 export async function openScenario(app: App, file: File) {
+  const plan = await readScenarioFile(app, file);
+  if (!plan) return;
+  const wrong = await app.runs.openPlan(plan, file.name);
+  if (wrong === null) showFileNotice(app);
+  else refuse(`${file.name}: ${wrong}`);
+}
+
+/** Returns the file's plan with its lesson, or null after showing the file's errors. */
+export async function readScenarioFile(app: App, file: File): Promise<object | null> {
   if (file.size > SIZE_MAX)
     return refuse(t("{file} is too large for a run. The limit is {n} MB.", { file: file.name, n: SIZE_MAX >> 20 }));
   const text = await textIn(file);
   const read = app.wasm.core?.readScenario(file.name, text);
-  if (!read) return;
+  if (!read) return null;
   if (!read.ok) return refuse(`${file.name}: ${refusal(read.error)}`);
   const { plan, diagnostics } = read.value;
-  if (!plan) {
-    const summary = t("The scenario file {file} has {n} {n|error|errors}.", { file: file.name, n: diagnostics.length });
-    return refuse(summary, listed(diagnostics, text));
-  }
-  const wrong = await app.runs.openPlan(plan, file.name);
-  if (wrong === null) showFileNotice(app);
-  else refuse(`${file.name}: ${wrong}`);
+  if (plan) return plan;
+  const summary = t("The scenario file {file} has {n} {n|error|errors}.", { file: file.name, n: diagnostics.length });
+  return refuse(summary, listed(diagnostics, text));
 }
 
 function listed(diagnostics: ScenarioFile["diagnostics"], text: string) {
@@ -52,4 +57,5 @@ function refuse(why: string, ...details: Node[]) {
     ...details,
     h("p", { class: "manual" }, manualLink("scenario-format", t("Scenario format"))),
   ]);
+  return null;
 }

@@ -2,14 +2,15 @@
 
 import type { App } from "../app/app.ts";
 import { startOver } from "../app/run-again.ts";
-import { finish } from "../course/progress.ts";
+import { whereNext } from "../course/next.ts";
 import type { Challenge, ScenarioText } from "../netsplit.js";
 import { openShare } from "../share/share.ts";
 import { h, redraw } from "../ui/dom.ts";
 import { icon } from "../ui/icons.ts";
 import { t } from "../ui/language.ts";
 import { duration, unbroken } from "../ui/words.ts";
-import { explanation, onward } from "./outcome.ts";
+import { onward } from "./onward.ts";
+import { explanation } from "./outcome.ts";
 
 type Places = { rules: HTMLElement; result: HTMLElement; end: HTMLElement };
 
@@ -28,13 +29,12 @@ export class ChallengeStory {
     const { rules, end } = this.places;
     const { status, actions, changes, may } = challenge;
     const isSolved = status === "solved";
-    if (isSolved && scenario.id !== "" && !this.app.run.provenance) finish(scenario.id);
     redraw(rules, [this.app.run.n, isSolved, actions, changes, may], () => [!isSolved && this.#rules(challenge)]);
     this.#drawResult(challenge);
     const shown = this.#hints.get(scenario.question) ?? 0;
     // After a miss, the figures that the goal names tell the reader how close the run came.
     const figures = status === "missed" ? this.app.run.need().measured() : [];
-    redraw(end, [this.app.run.n, isSolved, shown, challenge.hints, figures], () => [
+    redraw(end, [this.app.run.n, isSolved, shown, challenge.hints, figures, whereNext(this.app)], () => [
       h("button", { type: "button", class: "told", onclick: this.unfold }, isSolved ? t("What happened") : t("Rules and hints")),
       ...figures.map((figure) => h("p", null, unbroken(figure))),
       ...(isSolved ? this.#solved(scenario) : this.#help(scenario, challenge, shown)),

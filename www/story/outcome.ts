@@ -1,9 +1,8 @@
-/** The end of the story: the explanation or what was measured, the takeaway, the run with the fix, and where to go next. */
+/** The end of the story: the explanation or what was measured, the takeaway, and the run with the fix. */
 
-import { linkTo } from "../app/address.ts";
 import type { App } from "../app/app.ts";
 import { runWithCorrectRules, runWithFix } from "../app/run-again.ts";
-import type { Change, LessonParts, ScenarioCard, ScenarioText } from "../netsplit.js";
+import type { Change, LessonParts, ScenarioText } from "../netsplit.js";
 import { h } from "../ui/dom.ts";
 import { t } from "../ui/language.ts";
 import { list, unbroken } from "../ui/words.ts";
@@ -56,30 +55,4 @@ export function runAgainButton(app: App, parts: LessonParts | null) {
         .mutants.filter(({ on }) => on).length;
   const label = t("Run again with the correct {n|rule|rules}", { n });
   return n > 0 && h("button", { type: "button", class: "correct", key: "fix", onclick: () => runWithCorrectRules(app) }, label);
-}
-
-/** Links to the next scenarios, to a variant's lesson and to a lesson's variants. */
-export function onward({ wasm: { catalogue } }: App, scenario: ScenarioText) {
-  const link = (card: ScenarioCard) => h("a", { href: linkTo(card.id) }, card.title);
-  const parent = catalogue.find(({ id }) => id === catalogue.find((card) => card.id === scenario.id)?.parent);
-  const variants = catalogue.filter((card) => card.parent === scenario.id);
-  const [next, ...rest] = scenario.next.flatMap((id) => catalogue.filter((card) => card.id === id));
-  const others = rest.filter((card) => card !== parent && !variants.includes(card));
-  return [
-    next && h("a", { class: "next", href: linkTo(next.id) }, t("Next:"), " ", next.title),
-    others.length > 0 && h("p", null, t("Or:"), " ", ...others.flatMap((card, n) => [n > 0 && ", ", link(card)]), "."),
-    parent && parent !== next && h("p", null, t("A variant of:"), " ", link(parent)),
-    variants.length > 0 &&
-      h(
-        "details",
-        { class: "variants" },
-        h("summary", null, t("{n} {n|variant|variants} of this lesson", { n: variants.length })),
-        h(
-          "ul",
-          null,
-          variants.map((card) => h("li", null, link(card))),
-        ),
-      ),
-    scenario.sources.length > 0 && h("p", { class: "sources" }, scenario.sources.join("; ")),
-  ];
 }

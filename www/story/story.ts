@@ -4,6 +4,8 @@
  */
 
 import { HOME, isLink, parseAddress } from "../app/address.ts";
+import { whereNext } from "../course/next.ts";
+import { onProgress } from "../course/progress.ts";
 import { conviction } from "../details/traitor.ts";
 import type { Challenge, Change, LessonParts, ScenarioText, StepState } from "../netsplit.js";
 import { drawChoices } from "../pair/featured.ts";
@@ -15,8 +17,10 @@ import { fragment } from "../ui/templates.ts";
 import { time, unbroken } from "../ui/words.ts";
 import { ChallengeStory } from "./challenge.ts";
 import { incidentReport, leftOut } from "./incident.ts";
-import { explanation, measured, onward, runAgainButton } from "./outcome.ts";
+import { onward } from "./onward.ts";
+import { explanation, measured, runAgainButton } from "./outcome.ts";
 import { answerTo, predictionForm, predictionResult, saveAnswer } from "./prediction.ts";
+import { StuckSteps, wayBack, whyStuck } from "./stuck.ts";
 
 class Story extends Part {
   #head = h("div", { class: "story-head" });
@@ -30,12 +34,13 @@ class Story extends Part {
   #parts: LessonParts | null = null;
   #challenge: ChallengeStory | null = null;
   #title = "";
-  /** Tells screen readers that the goal is met. */
+  /** Tells screen readers that the goal is met, or that a step is stuck. */
   #said = h("p", { role: "status", class: "hidden" });
   /** Index of the chosen answer. */
   #answer: number | null = null;
   /** Whether the user asked for the explanation before finishing the steps. */
   #asked = false;
+  #stuck = new StuckSteps();
 
   setUp() {
     // The prerendered story is the default scenario's, in English.
@@ -44,6 +49,7 @@ class Story extends Part {
     this.append(this.#head, this.#guess, this.#steps, this.#end, this.#said);
     this.on(["open"], () => this.#opened());
     this.on(["open", "moment"], () => this.#draw(), { slow: true });
+    this.onDisconnect(onProgress(() => this.app.changed("moment")));
   }
 
   #opened() {
@@ -91,10 +97,10 @@ class Story extends Part {
     if (challenge) return this.#drawChallenge(scenario, challenge);
     this.removeAttribute("data-challenge");
     const goal = lab.goal();
-    const steps: Pick<StepState, "done" | "text" | "missed_us">[] = lab.steps();
+    const steps: Pick<StepState, "done" | "text" | "missed_us" | "action">[] = lab.steps();
     // The goal may be reached some time after the last step.
     if (steps[0] && !goal && steps.every((step) => step.done))
-      steps.push({ done: false, text: t("Watch how it ends"), missed_us: null });
+      steps.push({ done: false, text: t("Watch how it ends"), missed_us: null, action: null });
     const done = steps.map((step) => step.done);
     const open = done.indexOf(false);
     const acts = this.app.actions.isDue(open);
@@ -102,7 +108,8 @@ class Story extends Part {
     const pressed = document.activeElement?.matches("[data-key=step]");
     const watched = !acts && this.app.run.playing && this.app.time.watched !== null;
     const missed = steps.map((step) => step.missed_us);
-    const advanced = redraw(this.#steps, [scenario.steps, done, missed, goal, acts, watched], () =>
+    const stuck = this.#stuck.check(this.app, open, steps[open]);
+    const advanced = redraw(this.#steps, [scenario.steps, done, missed, goal, acts, watched, stuck], () =>
       steps.map((step, n) => {
         if (step.missed_us !== null) {
           const result = unbroken(t("The expected result did not come by {time}.", { time: time(step.missed_us) }));
@@ -117,6 +124,7 @@ class Story extends Part {
             h("span", { class: "hidden" }, " ", t("Done.")),
           );
         if (n !== open) return h("li", null, h("span", null, step.text));
+        if (stuck) return h("li", { "aria-current": "step", class: "stuck" }, wayBack(this.app, step.text, n, stuck));
         // While playing to a step, the button pauses.
         const press = () => (watched ? this.app.time.pause() : void this.app.actions.doStep(n));
         const label = acts ? step.text : watched ? t("Stop") : t("Play to the next step");
@@ -146,7 +154,10 @@ class Story extends Part {
     // This is the primary button only when no step is left.
     for (const on of this.#end.querySelectorAll(this.#parts?.fix ? ".told, .fix" : ".told, .next"))
       on.classList.toggle("primary", goal);
-    setText(this.#said, goal ? t('The scenario is complete. See "What happened" for the explanation.') : "");
+    setText(
+      this.#said,
+      goal ? t('The scenario is complete. See "What happened" for the explanation.') : stuck ? whyStuck(stuck) : "",
+    );
     // The focused button disappears after the last step or when the explanation opens.
     const step = this.#steps.querySelector("[data-key=step]") as HTMLElement | null;
     const lost = pressed ? !step : focused && document.activeElement === document.body;
@@ -227,7 +238,7 @@ class Story extends Part {
       convicted?.conviction,
       scenario.next,
       scenario.sources,
-      told ? app.wasm.catalogue.length : begun,
+      told ? whereNext(app) : begun,
       told && explained,
       app.run.n,
     ];

@@ -4,7 +4,7 @@ import { html, nothing, render } from "lit-html";
 import { isCatalogue } from "../app/address.ts";
 import { singleKey } from "../app/preferences.ts";
 import { followCatalogue, openCatalogue } from "../catalogue/catalogue.ts";
-import type { ScenarioText } from "../netsplit.js";
+import { placeInWords } from "../course/path.ts";
 import { openShare } from "../share/share.ts";
 import { openDisplay } from "./display.ts";
 import { h, setText } from "./dom.ts";
@@ -37,17 +37,8 @@ class Header extends Part {
       const { scenario } = this.app.run;
       const { trace } = this.app.runs;
       if (trace) setText(crumb, `${t("Your files")} / ${trace.name}`);
-      else if (scenario) setText(crumb, `${this.#place(scenario)} / ${scenario.title}`);
+      else if (scenario) setText(crumb, `${placeInWords(this.app) ?? scenario.system_name} / ${scenario.title}`);
     });
-  }
-
-  /** The system's name and, for a lesson, its position in its track. */
-  #place({ id, system_name }: ScenarioText) {
-    const { core, catalogue } = this.app.wasm;
-    const track = core?.shelves()?.find(({ scenarios }) => scenarios.includes(id))?.scenarios ?? [];
-    const lessons = catalogue.filter((card) => card.kind === "lesson" && track.includes(card.id));
-    const n = lessons.find((card) => card.id === id)?.lesson;
-    return n ? t("{system}, lesson {n} of {all}", { system: system_name, n, all: lessons.length }) : system_name;
   }
 }
 customElements.define("netsplit-header", Header);

@@ -46,6 +46,11 @@ export class Part extends HTMLElement {
     this.#stops.push(() => clearTimeout(timer));
   }
 
+  /** Calls `stop` on disconnect. */
+  onDisconnect(stop: () => void) {
+    this.#stops.push(stop);
+  }
+
   disconnectedCallback() {
     for (const stop of this.#stops) stop();
   }

@@ -1,0 +1,25 @@
+// A student who presses only the main button gets through the whole course.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { course, finished, follow, main, openId, playToNext } from "./course.mjs";
+import { laboratory } from "./harness.mjs";
+
+const lab = laboratory();
+
+test("the main button leads from the opening page through the tour and all tracks, without a dead end or a repeat", async (t) => {
+  const { page } = await lab.visit(t, { size: { width: 1280, height: 720 } });
+  const { tour, tracks } = await course(page);
+  const lessons = [...new Set([...tour, ...tracks.flatMap(({ lessons }) => lessons)])];
+  assert.ok(lessons.length >= 50, `${lessons.length} lessons`);
+  for (const [n, id] of lessons.entries()) {
+    if (n > 0) await follow(page);
+    assert.equal(await openId(page), id);
+    await playToNext(page);
+    assert.deepEqual(await finished(page), lessons.slice(0, n + 1).sort(), `after ${id}`);
+    assert.match(await main(page).innerText(), /^Next: /);
+  }
+  assert.equal(await page.locator(".story-end .place").innerText(), "You have finished all lessons of the course.");
+  await page.locator(".story-end").getByRole("link", { name: "Real incidents" }).waitFor();
+  await page.locator(".story-end").getByRole("link", { name: "Interview questions" }).click();
+  await page.getByRole("dialog").waitFor();
+});

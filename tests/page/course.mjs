@@ -1,0 +1,72 @@
+/** What the tests of the course share: pressing the main button, and reading the progress. */
+import assert from "node:assert/strict";
+import { drawn } from "./reading.mjs";
+
+/** The visible filled buttons. A step's button loses its fill to a traitor's form. */
+const FILLED = ".primary:not(netsplit-lab:has(netsplit-turn form) .steps *)";
+
+export const main = (page) => page.locator(FILLED).filter({ visible: true });
+
+export const course = (page) => page.evaluate(() => document.querySelector("netsplit-lab").app.wasm.course);
+
+export const openId = (page) => page.evaluate(() => document.querySelector("netsplit-lab").app.run.scenario.id);
+
+export const finished = (page) =>
+  page.evaluate(() =>
+    Object.keys(localStorage)
+      .flatMap((key) => key.match(/^netsplit\.finished\.(.*)/)?.[1] ?? [])
+      .sort(),
+  );
+
+/** Stores scenarios as finished, as earlier visits would have. */
+export const finishBefore = (page, ids) =>
+  page.evaluate((ids) => {
+    for (const id of ids) localStorage.setItem(`netsplit.finished.${id}`, "1");
+  }, ids);
+
+/** Waits until the run stands still and is drawn. A run that opens playing is left to play. */
+async function settled(page) {
+  await drawn(page);
+  await page.waitForFunction((filled) => {
+    const { run, time } = document.querySelector("netsplit-lab").app;
+    const isShown = [...document.querySelectorAll(filled)].some((each) => each.checkVisibility());
+    return !run.busy && (!run.playing || (time.watched === null && isShown));
+  }, FILLED);
+  await drawn(page);
+}
+
+/** Chooses full speed as soon as a run plays to a step. A second run sets its own speed when it starts. */
+const hurry = (page) =>
+  page.evaluate(() => {
+    const { time } = document.querySelector("netsplit-lab").app;
+    if (time.watched !== null) time.setSpeed(Number([...document.querySelector("netsplit-time select").options].at(-1).value));
+  });
+
+/**
+ * Presses the main button until it is a link, and checks each time that there is exactly one.
+ * @param [press] how to press it
+ * @returns the labels that were pressed
+ */
+export async function playToNext(page, press = (button) => button.click()) {
+  const labels = [];
+  for (;;) {
+    await settled(page);
+    const shown = await main(page).evaluateAll((all) => all.map((each) => [each.localName, each.innerText]));
+    const story = `${await openId(page)}: ${labels.join(" > ")}`;
+    assert.equal(shown.length, 1, `one main button after ${story}`);
+    const [[tag, label]] = shown;
+    if (tag === "a") return labels;
+    assert.doesNotMatch(label, /^(Start over|Go back to step)/, `a dead end after ${story}`);
+    assert.ok(labels.push(label) <= 30, `no end after ${story}`);
+    await press(main(page));
+    await hurry(page);
+  }
+}
+
+/** Follows a link to another run, and waits until that is drawn. */
+export async function follow(page, link = main(page), press = (link) => link.click()) {
+  const before = await page.evaluate(() => document.querySelector("netsplit-lab").app.run.n);
+  await press(link);
+  await page.waitForFunction((before) => document.querySelector("netsplit-lab").app.run.n !== before, before);
+  await drawn(page);
+}

@@ -1,0 +1,69 @@
+/** Where Next leads from the open scenario. It never leads to a finished scenario, or to the open one. */
+
+import type { App } from "../app/app.ts";
+import { idOfRun, OWN_TRACK } from "./own-track.ts";
+import { currentTrack, type Track, tourOf } from "./path.ts";
+import { isFinished } from "./progress.ts";
+
+export type WayOn = {
+  /** The scenario behind the main button. Null if nothing is left. */
+  next: string | null;
+  /** The track in which `next` is to be opened. */
+  track: Track | null;
+  /** The unsolved challenge of the track that ends here. */
+  challenge: string | null;
+  /** Whether `next` lies beyond the lessons, because no other lesson is left. */
+  isPastLessons: boolean;
+  isTrackFinished: boolean;
+  isCourseFinished: boolean;
+};
+
+export function whereNext(app: App): WayOn {
+  const { catalogue, course } = app.wasm;
+  const here = idOfRun(app);
+  const card = catalogue.find(({ id }) => id === here);
+  const from = currentTrack(app);
+  const isOpen = (id: string) => id !== here && !isFinished(id);
+  const ofKind = (kind: string) =>
+    rotated(
+      catalogue.filter((each) => each.kind === kind).map(({ id }) => id),
+      here,
+    );
+
+  const ahead = from
+    ? restOf(from, here, card?.parent).find(isOpen)
+    : card?.kind === "incident" && ofKind("incident").find(isOpen);
+  const track = ahead ? from : tracksAfter(app, from).find(({ lessons }) => lessons.some(isOpen));
+  const lesson = ahead || track?.lessons.find(isOpen);
+  const challenge = !ahead && from?.challenge && isOpen(from.challenge) ? from.challenge : null;
+  const challenges = course.tracks.flatMap((each) => each.challenge ?? []);
+  return {
+    next: lesson ?? challenge ?? [...rotated(challenges, here), ...ofKind("incident")].find(isOpen) ?? null,
+    track: track ?? null,
+    challenge: lesson ? challenge : null,
+    isPastLessons: !lesson,
+    isTrackFinished: from?.lessons.every(isFinished) ?? false,
+    isCourseFinished: course.tracks.every(({ lessons }) => lessons.every(isFinished)),
+  };
+}
+
+/** The lessons of a track that come after `here`. A variant continues at its lesson, and a challenge at the track's start. */
+function restOf({ id, lessons }: Track, here: string, parent?: string | null) {
+  // A lecturer's track is left only when it is finished.
+  if (id === OWN_TRACK) return rotated(lessons, lessons.includes(here) ? here : (parent ?? ""));
+  return lessons.slice(Math.max(0, lessons.indexOf(parent ?? here)));
+}
+
+/** The course's tracks in the order in which they follow `from`. The last one is followed by the first. */
+function tracksAfter(app: App, from: Track | undefined): Track[] {
+  const { tracks } = app.wasm.course;
+  if (!from || from.id === OWN_TRACK) return [tourOf(app), ...tracks];
+  const next = tracks.findIndex(({ id }) => id === from.id) + 1;
+  return [...tracks.slice(next), ...tracks.slice(0, next)];
+}
+
+/** The ids from `first` on, followed by those before it. */
+function rotated(ids: string[], first: string) {
+  const at = Math.max(0, ids.indexOf(first));
+  return [...ids.slice(at), ...ids.slice(0, at)];
+}
