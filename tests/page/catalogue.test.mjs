@@ -132,7 +132,7 @@ test("a lesson's variants are listed below it", async (t) => {
 
 test("a section takes the focus, and its link or Back returns to its entrance", async (t) => {
   const { page } = await catalog(t);
-  for (const name of ["Real incidents", "All scenarios"]) {
+  for (const name of ["Interview questions", "Real incidents", "All scenarios"]) {
     for (const back of [() => layer(page).getByRole("link", { name: "Back to the course" }).click(), () => page.goBack()]) {
       await layer(page).getByRole("link", { name }).press("Enter");
       await focused(layer(page).getByRole("heading", { name, level: 3 }));

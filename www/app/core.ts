@@ -60,11 +60,6 @@ export class Core {
     return this.#guard(() => this.#glue.scenarios(language()));
   }
 
-  /** The catalog shelves that the systems declare. */
-  shelves() {
-    return this.#guard(() => this.#glue.shelves(language()));
-  }
-
   /** The tour and the tracks. */
   course() {
     return this.#guard(() => this.#glue.course(language()));

@@ -88,7 +88,9 @@ export function fullCard(host: Host, card: Card) {
   const [parent] = cardsOf(app, [card.parent]);
   const notes = [
     parent && `${t("A variant of:")} ${parent.title}`,
-    card.falls.length > 0 &&
+    // The violated properties would answer an incident's question.
+    card.kind !== "incident" &&
+      card.falls.length > 0 &&
       (unchecked()[card.falls[0] ?? ""] ?? t("Violates: {properties}", { properties: list(card.falls_names) })),
     `${card.system_name}, ${minutesOf(card)}, ${levels()[card.level] ?? card.level}`,
   ];

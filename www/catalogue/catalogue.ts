@@ -197,7 +197,7 @@ class Catalogue implements Host {
     const front = (course: unknown) => html`<div class="course">${course}</div>${this.#entrances.template()}`;
     if (!filters) return { status: t("Loading the lab"), content: front(null) };
     const section = this.#query.get("section") ?? "";
-    const back = html`<a class="to-course" href=${CATALOGUE} @click=${(event: MouseEvent) => this.#backToCourse(event)}>${t("Back to the course")}</a>`;
+    const back = html`<a class="to-course" href=${location.pathname + location.search + CATALOGUE} @click=${(event: MouseEvent) => this.#backToCourse(event)}>${t("Back to the course")}</a>`;
     if (section === "all" || this.#query.get("search") || filters.chosen(this.#query).length > 0) {
       const { count, content } = listing(this, filters, this.#query);
       return { status: t("{n} {n|scenario|scenarios}", { n: count }), content: html`${back}${content}` };

@@ -175,7 +175,7 @@ export class Course {
 
   /** The line at the foot of an unfinished card. */
   #note(card: Card) {
-    if (isOpen(this.host.app, card)) return t("Open now");
+    if (isOpen(this.host.app, card)) return t("Current#scenario");
     return card.kind === "challenge" ? t("The lab checks your run") : minutesOf(card);
   }
 

@@ -49,12 +49,10 @@ export const sections = (): Record<string, Section> => ({
   },
 });
 
-const FILE_ICON = "M5 2h9l5 5v15H5ZM14 2v5h5";
-
 function incidents(host: Host) {
   const cards = inTeachingOrder(host.app).filter(({ kind }) => kind === "incident");
   return html`
-    <section>
+    <section class="incidents">
       <h3>${t("Real incidents")}</h3>
       <p>${t("Each scenario replays the mechanism of a published outage or test on a small model, and lets you try the fix.")}</p>
       ${cardGrid(host, cards)}
@@ -79,12 +77,9 @@ export class Entrances {
         </a>
       </li>`;
     return html`
-      <ul class="entrances">
-        ${Object.entries(sections()).map(entrance)}
-        <li class="entrance own-files">${lineIcon(FILE_ICON)}${this.#openFile}</li>
-      </ul>
-      ${traces.length > 0 ? html`<section><h3>${t("Your files")}</h3><ul class="traces">${traces.map((trace) => this.#trace(trace))}</ul></section>` : null}
-      ${this.#clearProgress()}`;
+      <ul class="entrances">${Object.entries(sections()).map(entrance)}</ul>
+      <div class="course-foot">${this.#openFile}${this.#clearProgress()}</div>
+      ${traces.length > 0 ? html`<section><h3>${t("Your files")}</h3><ul class="traces">${traces.map((trace) => this.#trace(trace))}</ul></section>` : null}`;
   }
 
   /** An imported trace, held in memory until the page closes. */

@@ -1,7 +1,7 @@
 /** *All scenarios*, and the results of a search or a filter. */
 
 import { html } from "lit-html";
-import { CATALOGUE, linkTo } from "../app/address.ts";
+import { linkTo, linkToSection } from "../app/address.ts";
 import type { ScenarioCard as Card } from "../netsplit.js";
 import { t } from "../ui/language.ts";
 import { button } from "../ui/templates.ts";
@@ -42,7 +42,7 @@ export function listing(host: Host, filters: Filters, query: URLSearchParams) {
 }
 
 function interviewLink(host: Host) {
-  return html`<p><a href="${CATALOGUE}?section=interview" @click=${(event: MouseEvent) => host.enter(event, "interview")}
+  return html`<p><a href=${linkToSection("interview")} @click=${(event: MouseEvent) => host.enter(event, "interview")}
     >${t("Practice with the interview questions")}</a></p>`;
 }
 
