@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { course, finished, follow, main, openId, playToNext } from "./course.mjs";
 import { laboratory } from "./harness.mjs";
+import { drawn, go } from "./reading.mjs";
 
 const lab = laboratory();
 
@@ -22,4 +23,20 @@ test("the main button leads from the opening page through the tour and all track
   await page.locator(".story-end").getByRole("link", { name: "Real incidents" }).waitFor();
   await page.locator(".story-end").getByRole("link", { name: "Interview questions" }).click();
   await page.getByRole("dialog").waitFor();
+});
+
+test("the main button leads through all incidents, which wait for their reader", async (t) => {
+  const { page } = await lab.visit(t, { size: { width: 1280, height: 720 } });
+  const cards = await page.evaluate(() => document.querySelector("netsplit-lab").app.wasm.catalogue);
+  const incidents = cards.filter(({ kind }) => kind === "incident").map(({ id }) => id);
+  await follow(page, null, () => go(page, `#${incidents[0]}`));
+  for (const id of incidents) {
+    assert.equal(await openId(page), id);
+    await page.waitForFunction(() => !document.querySelector("netsplit-lab").app.run.busy);
+    await drawn(page);
+    assert.ok(await page.getByRole("button", { name: "Play", exact: true }).isVisible(), `${id} opens paused`);
+    await playToNext(page);
+    await follow(page);
+  }
+  assert.deepEqual(await finished(page), incidents.toSorted());
 });

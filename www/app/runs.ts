@@ -208,10 +208,10 @@ export class Runs {
     if (!this.#opening) return;
     this.#opening = false;
     if (this.caption.current.text === "") this.caption.tellLatest();
-    // A scenario whose first step is to watch waits for the user to press Play. So does a lesson, whose steps are timed.
+    // A scenario whose first step is to watch waits for the user to press Play. So do lessons and incidents, whose steps are timed.
     const { id = "", prediction } = this.run.scenario ?? {};
-    const isLesson = id === "" ? prediction : this.wasm.catalogue.some((card) => card.id === id && card.kind === "lesson");
-    if (this.#plays && this.run.lab?.steps()[0]?.action && (id === HOME || !isLesson)) this.time.play();
+    const isTimed = id === "" ? prediction : this.wasm.catalogue.some((card) => card.id === id && card.kind !== "variant");
+    if (this.#plays && this.run.lab?.steps()[0]?.action && (id === HOME || !isTimed)) this.time.play();
     document.documentElement.dataset.lab = "ready";
   }
 
