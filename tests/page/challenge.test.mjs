@@ -132,3 +132,8 @@ test("an incident tells its report with the source first, and the model's limits
   await page.getByText("What the model leaves out.").waitFor();
   await story(page).locator(".fix").waitFor();
 });
+
+test("an incident waits for its first step while the reader reads the report", async (t) => {
+  const { page } = await lab.visit(t, { path: "#lock/jepsen-etcd" });
+  assert.equal(await page.evaluate(() => document.querySelector("netsplit-lab").app.run.playing), false);
+});
