@@ -313,6 +313,20 @@ fn the_picture_of_a_timed_trace_can_have_a_time_axis() {
 }
 
 #[test]
+fn a_thumbnail_shows_the_end_of_a_lesson_and_the_opening_of_a_challenge() {
+    let folder = std::path::Path::new(env!("CARGO_TARGET_TMPDIR")).join("thumbnails");
+    let challenge = library::all().iter().find(|scenario| scenario.challenge.is_some() && scenario.system == "raft").unwrap();
+    assert!(netsplit(&["pictures", folder.to_str().unwrap(), "rpc/reply-lost", &challenge.id]).status.success());
+    let read =
+        |id: &str, ending: &str| std::fs::read_to_string(folder.join(format!("{}.{ending}.svg", id.replace('/', "-")))).unwrap();
+    let lesson = read("rpc/reply-lost", "light");
+    assert!(lesson.contains(r#"width="288" height="180""#) && lesson.contains(">10</text>") && !lesson.contains("Rule broken"));
+    let description = |ending| read(&challenge.id, ending).lines().nth(1).unwrap().to_owned();
+    assert_eq!(description("light"), description("opening.light"));
+    unusable(&["pictures", folder.to_str().unwrap(), "rpc/reply-lots"], "unknown scenario", "rpc/reply-lost");
+}
+
+#[test]
 fn a_log_of_several_executions_loses_none_of_them() {
     let file = std::path::Path::new(env!("CARGO_TARGET_TMPDIR")).join("nameless.log");
     let log = "(?<host>\\S*) (?<clock>{.*})\\n(?<event>.*)\n^---$\na {\"a\":1}\nx\n---\na {\"a\":1}\ny\n";

@@ -187,6 +187,8 @@ impl Placement {
 pub(crate) const NARROW: f64 = 640.0;
 /// Height of the strip for chips, and of that for a legend.
 pub(crate) const STRIP: f64 = 30.0;
+/// Height of a chip.
+pub(crate) const CHIP: f64 = 24.0;
 
 /// Every node's position while there is no partition, indexed by node number. `head` pixels at the top are kept free.
 pub fn place(cluster: Cluster, options: &ViewOptions, head: f64) -> Vec<Placement> {

@@ -22,5 +22,6 @@ pub(crate) mod selectable;
 pub(crate) mod sides;
 pub mod svg;
 pub(crate) mod text;
+pub mod thumbnail;
 
 released_names!(drawing);

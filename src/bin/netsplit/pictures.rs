@@ -1,14 +1,17 @@
-//! `netsplit pictures`: draws each scenario at its key moment (for lists) and at its opening moment (for embeds before Play), and
-//! writes the captions.
+//! `netsplit pictures`: draws a thumbnail of each scenario's key moment (for cards) and its opening moment (for embeds before
+//! Play), and writes the captions.
 
 use super::{Done, Failure, compile};
-use netsplit::contract::inspect::Status;
 use netsplit::drawing::layout::ViewOptions;
 use netsplit::drawing::palette::Theme;
+use netsplit::drawing::scene::Scene;
 use netsplit::drawing::svg::to_svg;
-use netsplit::lab::playback::Playback;
+use netsplit::drawing::thumbnail::thumbnail;
+use netsplit::lab::playback::{Goals, Playback};
+use netsplit::scenario::diagnostic::did_you_mean;
+use netsplit::scenario::schema::Scenario;
+use netsplit::scenario::verify::{ends_us, with_steps};
 use netsplit::scenario::{Compiled, Diagnostic, library};
-use netsplit::sim::plan::Action;
 use netsplit::timeline::Session;
 use netsplit::view::rows::ScenarioText;
 use netsplit::words::Lang;
@@ -22,7 +25,9 @@ pub(super) struct Arguments {
     /// `raft-leader-crash.de.light.svg`. Pictures of the opening moment start with `raft-leader-crash.opening`.
     /// `raft-leader-crash.json` has the title, the question and a description of the opening picture in every language
     folder: PathBuf,
-    /// Width in logical pixels; the default fits a scenario card without scaling down
+    /// Ids of the scenarios to draw (default: all)
+    scenarios: Vec<String>,
+    /// Width in logical pixels; the default suits a scenario card
     #[arg(long, default_value_t = 288, value_parser = clap::value_parser!(u32).range(64..=16_384))]
     width: u32,
     /// Height in logical pixels
@@ -31,32 +36,54 @@ pub(super) struct Arguments {
 }
 
 pub(super) fn run(arguments: &Arguments) -> Done {
+    let scenarios = match &arguments.scenarios[..] {
+        [] => library::all().iter().collect(),
+        ids => ids.iter().map(|id| find(id)).collect::<Result<Vec<_>, _>>()?,
+    };
     fs::create_dir_all(&arguments.folder)?;
-    // The caption names the violated property. The picture itself names the broken rule.
-    let sized = |(width, height)| ViewOptions { verdicts_elsewhere: true, ..ViewOptions::sized(width, height) };
-    for scenario in library::all() {
+    let (width, height) = (f64::from(arguments.width), f64::from(arguments.height));
+    // The embed's caption names the violated property. The picture itself names the broken rule.
+    let embed = ViewOptions { verdicts_elsewhere: true, ..ViewOptions::sized(EMBED.0, EMBED.1) };
+    let stage = ViewOptions::sized(width * STAGE, height * STAGE);
+    for scenario in scenarios {
         let compiled = compile(scenario).map_err(Failure::Unusable)?;
         let name = arguments.folder.join(scenario.id.replace('/', "-"));
         let mut opening = opened(&compiled)?;
-        fs::write(name.with_added_extension("json"), words(&compiled, &opening, &sized(EMBED)))?;
-        draw(&name.with_added_extension("opening"), &compiled, &mut opening, &sized(EMBED))?;
-        draw(&name, &compiled, &mut telling(&compiled)?, &sized((arguments.width.into(), arguments.height.into())))?;
+        fs::write(name.with_added_extension("json"), words(&compiled, &opening, &embed))?;
+        draw(&name.with_added_extension("opening"), &compiled, &mut opening, &embed, |scene| scene)?;
+        // The end of a challenge would give its solution away.
+        let mut key_moment = if scenario.challenge.is_some() { opening } else { ended(&compiled)? };
+        let is_pair = compiled.plan.second.is_some();
+        draw(&name, &compiled, &mut key_moment, &stage, |scene| thumbnail(scene, is_pair, width, height))?;
     }
     Ok(())
 }
 
+fn find(id: &str) -> Result<&'static Scenario, Diagnostic> {
+    let ids = library::all().iter().map(|scenario| scenario.id.as_str());
+    library::find(id).ok_or_else(|| Diagnostic::at(id, "unknown scenario", did_you_mean(id, ids)))
+}
+
 /// Width and height of the stage in an embed of the usual size, logical pixels.
 const EMBED: (f64, f64) = (640.0, 300.0);
+/// How many times larger than a thumbnail its view is drawn. At the default size, views then have their full layout.
+const STAGE: f64 = 1.95;
 
 /// Draws the current state in every language and theme, into files whose names start with `name`.
-fn draw(name: &Path, scenario: &Compiled, playback: &mut Playback, options: &ViewOptions) -> Done {
+fn draw(
+    name: &Path,
+    scenario: &Compiled,
+    playback: &mut Playback,
+    options: &ViewOptions,
+    finish: impl Fn(Scene) -> Scene,
+) -> Done {
     let view = &scenario.lesson.view;
     for lang in Lang::ALL {
         let options = ViewOptions { lang, ..options.clone() };
         // Its chips are rows of the lab.
         playback.set_lang(lang);
         let unknown = || Diagnostic::at(&scenario.lesson.id, format!("unknown view `{view}`"), "use one of the system's views");
-        let scene = playback.whole_scene(view, &options).ok_or_else(unknown)?;
+        let scene = finish(playback.whole_scene(view, &options).ok_or_else(unknown)?);
         for (kind, theme) in [("light", Theme::Light), ("dark", Theme::Dark)] {
             let ending = if lang == Lang::En { kind.to_owned() } else { format!("{}.{kind}", lang.code()) };
             fs::write(name.with_added_extension(format!("{ending}.svg")), to_svg(&scene, theme.palette()))?;
@@ -88,35 +115,10 @@ fn opened(scenario: &Compiled) -> Result<Playback, Failure> {
     Ok(playback)
 }
 
-/// Performs the steps and plays until the goal is reached and, with a broken rule, until its property is violated.
-fn telling(scenario: &Compiled) -> Result<Playback, Failure> {
-    let lesson = &scenario.lesson;
-    let mut playback = opened(scenario)?;
-    let mut offered = 0;
-    while playback.cursor().at_us < lesson.end_us && !(playback.goal_reached() && shows_violation(&playback, scenario)) {
-        let done = playback.steps_done().iter().take_while(|done| **done).count();
-        if done >= offered {
-            offered = done + 1;
-            let actions = lesson.actions(done, 0, playback.session().run());
-            // Healing would hide why two runs gave different answers.
-            if matches!(actions.first(), Some(Action::Heal(_))) && playback.session().difference().is_some() {
-                break;
-            }
-            if !actions.is_empty() {
-                // Skip a step that is not possible right now; `verify` reports those.
-                let _ = playback.act_all(actions);
-            }
-        }
-        if playback.step().is_none() {
-            break;
-        }
-    }
-    Ok(playback)
-}
-
-/// Whether the broken rules have violated their properties, as far as checkers cover them.
-fn shows_violation(playback: &Playback, scenario: &Compiled) -> bool {
-    let run = playback.session().run();
-    run.info().falls_with(&scenario.plan.mutants).is_empty()
-        || run.verdicts().iter().any(|verdict| verdict.status == Status::Violated)
+/// A run at the moment at which a reader has performed the steps and reached the goal.
+fn ended(scenario: &Compiled) -> Result<Playback, Failure> {
+    let mut session = Session::open(with_steps(scenario)?, Default::default(), netsplit::systems::open)?;
+    session.seek_time_begin(ends_us(scenario)?);
+    session.finish();
+    Ok(Playback::new(session, Lang::En, Goals::default(), scenario.lesson.pace_us_per_ms as f64))
 }

@@ -244,7 +244,7 @@ fn chip_width(words: &str) -> f64 {
 fn draw_chip(shapes: &mut Vec<Shape>, at: Point, violated: bool, words: Option<&str>) -> f64 {
     let width = words.map_or(CHIP_SIGN + 2.0, chip_width);
     let role = if violated { Role::Violated } else { Role::Ink };
-    shapes.push(Shape::rect(at.by(0.0, -12.0), width, 24.0, 6.0).filled(Role::Raised).outlined(role, 1.0));
+    shapes.push(Shape::rect(at.by(0.0, -layout::CHIP / 2.0), width, layout::CHIP, 6.0).filled(Role::Raised).outlined(role, 1.0));
     let center = at.by(15.0, 0.0);
     if violated {
         shapes.push(Shape::polygon(octagon(center, 8.0)).filled(Role::Violated));

@@ -1,0 +1,83 @@
+//! Reduces any view's scene to a thumbnail: a headline, the large shapes and a few labels that are still legible.
+//!
+//! The reduction reads only sizes, weights and colors, so a view needs no code for it.
+
+mod fit;
+mod headline;
+mod labels;
+#[cfg(test)]
+mod tests;
+
+use super::geometry::Area;
+use super::scene::{Form, Role, Scene, Shape, Text};
+use fit::Fit;
+use headline::Headline;
+
+/// The free space along the thumbnail's edges, in pixels.
+const MARGIN: f64 = 8.0;
+/// The smallest font size in a thumbnail, which a card shows at about two thirds of its size.
+const LEGIBLE: f64 = 15.0;
+
+/// The thumbnail of a scene, `width` by `height` pixels. It has no text that the scene does not have. The scene of a pair gets no
+/// headline, which would be true of one run only.
+pub fn thumbnail(scene: Scene, is_pair: bool, width: f64, height: f64) -> Scene {
+    let mut thumbnail = Scene::new(width, height, scene.label);
+    let painted = scene.shapes.into_iter().filter(|shape| shape.fill.is_some() || shape.stroke.is_some());
+    let mut shapes: Vec<Shape> = painted.map(|shape| Shape { id: None, label: None, ..shape }).collect();
+    let headline = if is_pair { None } else { Headline::take(&mut shapes) };
+    let room = Area { left: 0.0, top: 0.0, width, height }.inset(MARGIN);
+    let (head, room) = room.split_top(headline.as_ref().map_or(0.0, |headline| headline.size(room.width)));
+    let mut labels = labels::take(&mut shapes);
+    labels.retain(|label| headline.as_ref().is_none_or(|headline| headline.words != label.text.content));
+    drop_stray_marks(&mut shapes);
+    if let Some(content) = shapes.iter().filter(|shape| !is_mask(shape) && !is_lane(shape)).map(Shape::area).reduce(Area::union) {
+        let fit = Fit::new(labels::crop(&mut labels, content), room);
+        let fitted = shapes.into_iter().map(|shape| fit.apply(shape));
+        thumbnail.shapes.extend(fitted.filter(|shape| room.inset(-1.0).overlaps(shape.area())));
+        let labels = labels::place(labels, fit, &thumbnail.shapes, room.inset(-MARGIN / 2.0));
+        thumbnail.shapes.extend(labels);
+    }
+    thumbnail.shapes.extend(headline.into_iter().flat_map(|headline| headline.draw(head)));
+    thumbnail
+}
+
+/// Drops the small marks that touch nothing larger: they are part of a legend, or mean nothing without their text.
+fn drop_stray_marks(shapes: &mut Vec<Shape>) {
+    let is_mark = |shape: &Shape| {
+        let Area { width, height, .. } = shape.area();
+        width.max(height) <= 30.0 && width.min(height) <= 20.0
+    };
+    let large: Vec<Area> = shapes.iter().filter(|shape| !is_mark(shape) && !is_mask(shape)).map(Shape::area).collect();
+    shapes.retain(|shape| is_mask(shape) || large.iter().any(|area| area.inset(-1.0).overlaps(shape.area())));
+}
+
+fn text_of(shape: &Shape) -> Option<&Text> {
+    if let Form::Text(text) = &shape.form { Some(text) } else { None }
+}
+
+/// Whether a text has letters and was not shortened.
+fn is_wording(text: &Text) -> bool {
+    text.content.contains(char::is_alphabetic) && !text.content.contains('…')
+}
+
+/// Whether a shape only hides what lies beneath it.
+fn is_mask(shape: &Shape) -> bool {
+    shape.fill == Some(Role::Paper) && shape.stroke.is_none()
+}
+
+/// Whether a shape is a horizontal hairline, which may run off the thumbnail.
+fn is_lane(shape: &Shape) -> bool {
+    matches!(shape.form, Form::Line { .. })
+        && shape.area().height == 0.0
+        && shape.stroke.is_some_and(|stroke| stroke.role == Role::Line)
+}
+
+fn is_box(shape: &Shape) -> bool {
+    matches!(shape.form, Form::Rect { .. } | Form::Circle { .. }) && !is_mask(shape)
+}
+
+/// The smallest box around a text.
+fn box_around(shapes: &[Shape], text: Area) -> Option<Area> {
+    let around = shapes.iter().filter(|shape| is_box(shape)).map(Shape::area).filter(|area| area.contains(text.inset(3.0)));
+    around.min_by_key(|area| (area.width * area.height) as u64)
+}
