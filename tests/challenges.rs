@@ -119,6 +119,17 @@ fn the_limits_on_actions_and_time_hold_to_the_last_action_and_millisecond() {
 }
 
 #[test]
+fn an_action_that_is_allowed_once_cannot_be_repeated() {
+    let challenge = read(&TWO_DOWN.replace("actions = 2", "once = ['pause']"));
+    let pauses = |n: u16| {
+        let actions: Vec<_> =
+            (0..n).map(|node| (50, Action::Pause(NodeId(2 - node)))).chain([(100, crash(0)), (200, crash(1))]).collect();
+        judged(&challenge, acted(&challenge.plan, &actions)).sentence
+    };
+    assert_eq!([pauses(1), pauses(2)], ["Solved at 0.200 s.", "Not allowed: you may use \"Pause a node\" only once."]);
+}
+
+#[test]
 fn actions_after_the_goal_do_not_count_even_in_the_same_microsecond() {
     let challenge = read(TWO_DOWN);
     let pause = Action::Pause(NodeId(2));

@@ -18,6 +18,8 @@ use serde::{Deserialize, Serialize};
 pub struct Challenge {
     /// The allowed actions, by their [names](name_of).
     pub(crate) may: Vec<String>,
+    /// The actions that are allowed a single time.
+    pub(crate) once: Vec<String>,
     pub(crate) actions_max: Option<u32>,
     /// The greatest number of switches that may leave the plan's position.
     pub(crate) changes_max: Option<u32>,
@@ -53,6 +55,8 @@ pub(crate) enum Standing {
     OtherPlan,
     /// The run has an action with this name, which the rules do not allow.
     Forbidden(String),
+    /// The run has this action more than once, although the rules allow it only once.
+    Repeated(String),
     /// The run has an action before the challenge opens.
     TooEarly,
     TooManyActions,
@@ -75,7 +79,9 @@ impl Compiled {
         let plan = session.plan();
         let end = session.step_ends().pop().flatten();
         let taken = &plan.interventions[..session.interventions_before(end.map(|end| end.point))];
-        let forbidden = taken.iter().map(|done| name_of(&done.action)).find(|name| !challenge.may.iter().any(|may| may == name));
+        let names = || taken.iter().map(|done| name_of(&done.action));
+        let forbidden = names().find(|name| !challenge.may.iter().chain(&challenge.once).any(|allowed| allowed == name));
+        let repeated = challenge.once.iter().find(|once| names().filter(|name| name == once).count() > 1);
         let is_moved = |switch: &&Switch| switch.chosen(&plan) != switch.chosen(&self.plan);
         let (actions, changes) = (taken.len() as u32, self.lesson.switches.iter().filter(is_moved).count() as u32);
         let standing = if !self.offers(&plan) {
@@ -84,6 +90,8 @@ impl Compiled {
             Standing::TooManyChanges
         } else if let Some(name) = forbidden {
             Standing::Forbidden(name.to_owned())
+        } else if let Some(name) = repeated {
+            Standing::Repeated(name.clone())
         } else if taken.first().is_some_and(|first| first.at.at_us < self.lesson.start_us) {
             Standing::TooEarly
         } else if challenge.actions_max.is_some_and(|most| actions > most) {

@@ -111,6 +111,8 @@ pub struct Scenario {
 pub struct Challenge {
     /// The allowed actions: names of [`Action`]s as a file spells them, or the system's own verbs.
     pub may: Vec<String>,
+    /// Further actions, each of which is allowed a single time.
+    pub once: Vec<String>,
     /// The greatest number of actions.
     pub actions: Option<u32>,
     /// The greatest number of switches that may leave the plan's position.

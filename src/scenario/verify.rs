@@ -117,6 +117,7 @@ fn verify_challenge(scenario: &Compiled) -> Result<Report, OpenError> {
             Standing::Open | Standing::Missed => Some("it does not reach the goal".to_owned()),
             Standing::OtherPlan => Some("two of its switches set the same setting or rule".to_owned()),
             Standing::Forbidden(name) => Some(format!("`{name}` is not listed in `challenge.may`")),
+            Standing::Repeated(name) => Some(format!("it uses `{name}` more than once")),
             Standing::TooEarly => Some("it acts before `start_at`".to_owned()),
             Standing::TooManyActions => Some("it has more actions than `challenge.actions`".to_owned()),
             Standing::TooManyChanges => Some("it moves more switches than `challenge.changes`".to_owned()),

@@ -245,6 +245,8 @@ pub(super) static TEXTS: &[(&str, &str)] = &[
     ("challenge.missed", "Not solved: the goal was not reached by {time}."),
     ("challenge.other-plan", "Not allowed: this run has a setting, rule, seed or version that the challenge does not offer."),
     ("challenge.forbidden", "Not allowed: \"{action}\" is not among the actions of this challenge."),
+    ("challenge.once", "{action}, once"),
+    ("challenge.repeated", "Not allowed: you may use \"{action}\" only once."),
     ("challenge.too-early", "Not allowed: this run has an action before the challenge begins at {time}."),
     ("challenge.too-many-actions", "Not allowed: this run has {n} {n|action|actions}, and the limit is {most}."),
     ("challenge.too-many-changes", "Not allowed: this run changes {n} {n|switch|switches}, and the limit is {most}."),

@@ -88,9 +88,8 @@ export function runWithFix(app: App) {
 export function startOver(app: App) {
   const lab = app.run.need();
   const plan: { lesson?: string; interventions: never[] } = { ...lab.plan(), interventions: [] };
-  const challenge = lab.challenge();
   const said = t("The challenge starts over.");
-  if (challenge?.status !== "forbidden" || challenge.actions > 0) return void restart(app, plan, said);
+  if (!restart(app, plan, said) || app.lab?.challenge()?.status !== "forbidden") return;
   const own = plan.lesson === undefined ? null : app.wasm.core?.readScenario("lesson", plan.lesson);
   if (own?.ok && own.value.plan) restart(app, own.value.plan, said);
   else app.navigation.visit(app.run.scenario?.id ?? "");

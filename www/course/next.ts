@@ -24,6 +24,8 @@ export function whereNext(app: App): WayOn {
   const card = catalogue.find(({ id }) => id === here);
   const from = currentTrack(app);
   const isOpen = (id: string) => id !== here && !isFinished(id);
+  const challenges = course.tracks.flatMap((each) => each.challenge ?? []);
+  const isChallenge = (id: string) => challenges.includes(id);
   const ofKind = (kind: string) =>
     rotated(
       catalogue.filter((each) => each.kind === kind).map(({ id }) => id),
@@ -31,14 +33,15 @@ export function whereNext(app: App): WayOn {
     );
 
   const ahead = from
-    ? restOf(from, here, card?.parent).find(isOpen)
+    ? restOf(from, here, card?.parent, isChallenge).find(isOpen)
     : card?.kind === "incident" && ofKind("incident").find(isOpen);
   const track = ahead ? from : tracksAfter(app, from).find(({ lessons }) => lessons.some(isOpen));
   const lesson = ahead || track?.lessons.find(isOpen);
   const challenge = !ahead && from?.challenge && isOpen(from.challenge) ? from.challenge : null;
-  const challenges = course.tracks.flatMap((each) => each.challenge ?? []);
+  // The reader may skip challenges, so going back to an earlier one could make a loop.
+  const later = challenges.slice(challenges.indexOf(here) + 1);
   return {
-    next: lesson ?? challenge ?? [...rotated(challenges, here), ...ofKind("incident")].find(isOpen) ?? null,
+    next: lesson ?? challenge ?? [...later, ...ofKind("incident")].find(isOpen) ?? null,
     track: track ?? null,
     challenge: lesson ? challenge : null,
     isPastLessons: !lesson,
@@ -48,9 +51,12 @@ export function whereNext(app: App): WayOn {
 }
 
 /** The lessons of a track that come after `here`. A variant continues at its lesson, and a challenge at the track's start. */
-function restOf({ id, lessons }: Track, here: string, parent?: string | null) {
-  // A lecturer's track is left only when it is finished.
-  if (id === OWN_TRACK) return rotated(lessons, lessons.includes(here) ? here : (parent ?? ""));
+function restOf({ id, lessons }: Track, here: string, parent: string | null | undefined, isChallenge: (id: string) => boolean) {
+  // A lecturer's track is left only when all but its challenges are finished.
+  if (id === OWN_TRACK) {
+    const at = Math.max(0, lessons.indexOf(lessons.includes(here) ? here : (parent ?? "")));
+    return [...lessons.slice(at), ...lessons.slice(0, at).filter((each) => !isChallenge(each))];
+  }
   return lessons.slice(Math.max(0, lessons.indexOf(parent ?? here)));
 }
 

@@ -34,7 +34,7 @@ export class ChallengeStory {
     const shown = this.#hints.get(scenario.question) ?? 0;
     // After a miss, the figures that the goal names tell the reader how close the run came.
     const figures = status === "missed" ? this.app.run.need().measured() : [];
-    redraw(end, [this.app.run.n, isSolved, shown, challenge.hints, figures, whereNext(this.app)], () => [
+    redraw(end, [this.app.run.n, isSolved, shown, isUnderWay(challenge), challenge.hints, figures, whereNext(this.app)], () => [
       h("button", { type: "button", class: "told", onclick: this.unfold }, isSolved ? t("What happened") : t("Rules and hints")),
       ...figures.map((figure) => h("p", null, unbroken(figure))),
       ...(isSolved ? this.#solved(scenario) : this.#help(scenario, challenge, shown)),
@@ -103,6 +103,8 @@ export class ChallengeStory {
           { class: "hints", "aria-label": t("Hints") },
           hints.slice(0, shown).map((hint) => h("li", { tabindex: -1 }, unbroken(hint))),
         ),
+      isUnderWay(challenge) &&
+        h("button", { type: "button", class: "quiet", key: "over", onclick: () => startOver(this.app) }, t("Start over")),
       shown < hints.length && h("button", { type: "button", class: "quiet", key: "hint", onclick: reveal }, label),
       onward(this.app, { ...scenario, sources: [] }),
     ];
@@ -123,3 +125,6 @@ export class ChallengeStory {
     ];
   }
 }
+
+/** Whether the reader has acted and the run is not decided yet. Once it is, the main button starts over. */
+const isUnderWay = ({ status, actions }: Challenge) => status === "open" && actions > 0;

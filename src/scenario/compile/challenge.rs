@@ -23,7 +23,8 @@ impl Compiler<'_> {
         }
         self.check_same_nodes(switches, plan);
         Some(Challenge {
-            may: challenge.may.iter().enumerate().map(|(i, name)| self.allowed(&format!("challenge.may[{i}]"), name)).collect(),
+            may: self.actions_named("challenge.may", &challenge.may),
+            once: self.actions_named("challenge.once", &challenge.once),
             actions_max: challenge.actions,
             changes_max: challenge.changes,
             hints: challenge.hints.clone(),
@@ -31,7 +32,11 @@ impl Compiler<'_> {
         })
     }
 
-    fn allowed(&mut self, path: &str, written: &str) -> String {
+    fn actions_named(&mut self, path: &str, names: &[String]) -> Vec<String> {
+        names.iter().enumerate().map(|(i, name)| self.action_named(&format!("{path}[{i}]"), name)).collect()
+    }
+
+    fn action_named(&mut self, path: &str, written: &str) -> String {
         let name = written.trim().to_ascii_lowercase().replace(['_', ' '], "-");
         let common = grammar::ACTION.keys().iter().map(|key| key.name).filter(|name| *name != "system");
         let known: Vec<&str> = common.chain(self.action_verbs.unwrap_or_default().iter().copied()).collect();

@@ -194,6 +194,7 @@ pub const SCENARIO: Shape = Table(&[
 
 const CHALLENGE: Shape = Table(&[
     key("may", &List(&Text("crash")), "The allowed actions, named as after `do`, or the system's own verbs. Default: none."),
+    key("once", &List(&Text("restart-empty")), "Further actions, each of which is allowed a single time."),
     key("actions", &COUNT, "The greatest number of actions. Default: any."),
     key("changes", &COUNT, "The greatest number of switches that the reader may move. Default: all."),
     key("hints", &List(&PROSE), "Hints, which the reader opens one by one."),

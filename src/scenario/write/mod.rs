@@ -22,7 +22,8 @@ pub fn lesson(scenario: &Scenario) -> String {
 /// The scenario without a challenge's solution and the expectations about it.
 fn unsolved(scenario: &Scenario) -> Scenario {
     let mut scenario = scenario.clone();
-    if scenario.challenge.as_mut().and_then(|challenge| challenge.solution.take()).is_some() {
+    if let Some(challenge) = &mut scenario.challenge {
+        challenge.solution = None;
         scenario.expect.clear();
     }
     scenario

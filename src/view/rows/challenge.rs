@@ -47,17 +47,19 @@ impl ChallengeRow {
             Standing::Missed => ("missed", at("missed", lesson.end_us)),
             Standing::OtherPlan => ("forbidden", say("other-plan", &[])),
             Standing::Forbidden(action) => ("forbidden", say("forbidden", &[("action", &name(action))])),
+            Standing::Repeated(action) => ("forbidden", say("repeated", &[("action", &name(action))])),
             Standing::TooEarly => ("forbidden", at("too-early", lesson.start_us)),
             Standing::TooManyActions => ("forbidden", over("too-many-actions", actions, challenge.actions_max)),
             Standing::TooManyChanges => ("forbidden", over("too-many-changes", changes, challenge.changes_max)),
         };
+        let once = challenge.once.iter().map(|action| say("once", &[("action", &name(action))]));
         let hint = |(n, own): (u32, &String)| lesson_text(lang, lesson, &format!("hints.{n}"), own).to_owned();
         ChallengeRow {
             status,
             sentence,
             solved_us: if let Standing::Solved { at_us } = standing { Some(at_us) } else { None },
             end_us: lesson.end_us,
-            may: challenge.may.iter().map(|action| name(action)).collect(),
+            may: challenge.may.iter().map(|action| name(action)).chain(once).collect(),
             actions,
             actions_max: challenge.actions_max,
             changes,
