@@ -90,7 +90,23 @@ test("progress shows in words and marks, and Continue opens the next unfinished 
     .getByRole("link", { name: `Continue: ${locks.name}` })
     .click();
   await page.waitForURL(new RegExp(`#${locks.lessons[1]}$`));
-  assert.equal(await page.evaluate(() => sessionStorage.getItem("netsplit.path.track")), "lock");
+});
+
+test("a lesson of the tour belongs to the row from which it is opened", async (t) => {
+  const { page, course } = await catalog(t, { path: "#raft/split-vote" });
+  const { name } = course.tracks.find(({ id }) => id === "lock");
+  for (const [heading, place] of [
+    ["Tour of the main ideas", "Tour"],
+    [name, name],
+  ]) {
+    await row(page, { name: heading }).getByRole("heading").getByRole("button").click();
+    await cards(page).getByText("A paused client without fencing tokens").click();
+    await page.locator(".crumb", { hasText: new RegExp(`^${place}.*A paused client`) }).waitFor();
+    await page.locator("dialog").waitFor({ state: "detached" });
+    await page.goBack();
+    await page.locator(".crumb", { hasText: "A split vote" }).waitFor();
+    await page.getByRole("button", { name: "Scenarios" }).click();
+  }
 });
 
 test("a finished track offers a review, a finished tour is gone, and clearing the progress can be undone", async (t) => {
