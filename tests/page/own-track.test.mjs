@@ -75,6 +75,7 @@ test("a track made in the editor leads a student through its items, also after a
   const { page } = student;
   assert.deepEqual(await listed(page), ["<b>Drill</b>", "Charged twice: no idempotency key"]);
   await page.getByRole("heading", { name: "<i>Week 3</i>" }).waitFor();
+  assert.equal(await page.locator(".track.unfolded").count(), 0, "no other track competes for the student");
   await student.assertAccessible();
   await follow(page, page.locator(".own-track-action"));
   await button(page, "Crash S1").click();

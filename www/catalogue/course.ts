@@ -3,6 +3,7 @@
 import { html } from "lit-html";
 import { repeat } from "lit-html/directives/repeat.js";
 import { linkTo } from "../app/address.ts";
+import { openableIds, openedTrack } from "../course/own-track.ts";
 import { followTrack } from "../course/path.ts";
 import { isFinished } from "../course/progress.ts";
 import type { ScenarioCard as Card } from "../netsplit.js";
@@ -113,9 +114,11 @@ export class Course {
     };
   }
 
-  /** The open scenario's track, or else the first unfinished one. */
+  /** The open scenario's track, or else the first unfinished one. None while a lecturer's track is unfinished. */
   #firstUnfolded(tracks: Row[]) {
     const { app } = this.host;
+    const own = openedTrack();
+    if (own && !openableIds(app.wasm, own).every(isFinished)) return null;
     const [open] = cardsOf(app, [app.run.scenario?.id ?? null]);
     return open?.track ?? tracks.find(nextOf)?.id ?? null;
   }
