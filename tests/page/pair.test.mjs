@@ -62,7 +62,8 @@ test("a newcomer answers 'CP or AP?' from the opening page", async (t) => {
   await page.locator("netsplit-story").getByText("This is the CAP theorem").waitFor();
   await visit.assertAccessible();
 
-  await page.getByRole("link", { name: /^Next:/ }).click();
+  assert.equal(await page.locator(".story-end .place").innerText(), "Tour, 5 of 6");
+  await page.getByRole("link", { name: /^What consistency costs/ }).click();
   await page.getByRole("heading", { name: /^Nothing fails/ }).waitFor();
   await steps(page, 3);
   const [cp, ap] = await Promise.all(
