@@ -76,7 +76,8 @@ export function picture(host: Host, card: Card) {
     pictures = false;
     host.draw();
   };
-  const source = pictureOf(card.id, host.app.look.theme === "dark" ? "dark" : "light");
+  const moment = card.kind === "lesson" && !isFinished(card.id) ? "teaser" : "telling";
+  const source = pictureOf(card.id, host.app.look.theme === "dark" ? "dark" : "light", moment);
   return html`<img class="card-picture" loading="lazy" decoding="async" src=${source} alt="" width="480" height="300" @error=${lost} />`;
 }
 

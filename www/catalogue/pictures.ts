@@ -6,7 +6,7 @@ import { language } from "../ui/language.ts";
  * The URL of a scenario's picture.
  * @param theme `light` or `dark`
  */
-export function pictureOf(id: string, theme: string, moment: "telling" | "opening" = "telling"): string {
-  const words = `${moment === "opening" ? "opening." : ""}${language() === "en" ? "" : `${language()}.`}`;
+export function pictureOf(id: string, theme: string, moment: "telling" | "teaser" | "opening" = "telling"): string {
+  const words = `${moment === "telling" ? "" : `${moment}.`}${language() === "en" ? "" : `${language()}.`}`;
   return new URL(`../data/pictures/${id.replaceAll("/", "-")}.${words}${theme}.svg`, import.meta.url).href;
 }

@@ -6,7 +6,7 @@ use netsplit::drawing::layout::ViewOptions;
 use netsplit::drawing::palette::Theme;
 use netsplit::drawing::scene::Scene;
 use netsplit::drawing::svg::to_svg;
-use netsplit::drawing::thumbnail::thumbnail;
+use netsplit::drawing::thumbnail::{teaser, thumbnail};
 use netsplit::lab::playback::{Goals, Playback};
 use netsplit::scenario::diagnostic::did_you_mean;
 use netsplit::scenario::schema::Scenario;
@@ -22,7 +22,8 @@ use std::path::{Path, PathBuf};
 #[derive(clap::Args)]
 pub(super) struct Arguments {
     /// Output folder. Files are named like `raft-leader-crash.light.svg`, `raft-leader-crash.dark.svg` and, in German,
-    /// `raft-leader-crash.de.light.svg`. Pictures of the opening moment start with `raft-leader-crash.opening`.
+    /// `raft-leader-crash.de.light.svg`. Pictures of the opening moment start with `raft-leader-crash.opening`, and a
+    /// lesson's thumbnail without its result with `raft-leader-crash.teaser`.
     /// `raft-leader-crash.json` has the title, the question and a description of the opening picture in every language
     folder: PathBuf,
     /// Ids of the scenarios to draw (default: all)
@@ -55,6 +56,10 @@ pub(super) fn run(arguments: &Arguments) -> Done {
         let mut key_moment = if scenario.challenge.is_some() { opening } else { ended(&compiled)? };
         let is_pair = compiled.plan.second.is_some();
         draw(&name, &compiled, &mut key_moment, &stage, |scene| thumbnail(scene, is_pair, width, height))?;
+        if scenario.lesson.is_some() {
+            let name = name.with_added_extension("teaser");
+            draw(&name, &compiled, &mut key_moment, &stage, |scene| teaser(scene, is_pair, width, height))?;
+        }
     }
     Ok(())
 }

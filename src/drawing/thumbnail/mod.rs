@@ -21,10 +21,19 @@ const LEGIBLE: f64 = 15.0;
 /// The thumbnail of a scene, `width` by `height` pixels. It has no text that the scene does not have. The scene of a pair gets no
 /// headline, which would be true of one run only.
 pub fn thumbnail(scene: Scene, is_pair: bool, width: f64, height: f64) -> Scene {
+    reduce(scene, |shapes| if is_pair { None } else { Headline::take(shapes) }, width, height)
+}
+
+/// Like [`thumbnail`], with a question mark in place of the headline's words, which may answer a lesson's prediction.
+pub fn teaser(scene: Scene, is_pair: bool, width: f64, height: f64) -> Scene {
+    reduce(scene, |shapes| if is_pair { None } else { Some(Headline::take(shapes)?.withheld(shapes)) }, width, height)
+}
+
+fn reduce(scene: Scene, headline: impl FnOnce(&mut Vec<Shape>) -> Option<Headline>, width: f64, height: f64) -> Scene {
     let mut thumbnail = Scene::new(width, height, scene.label);
     let painted = scene.shapes.into_iter().filter(|shape| shape.fill.is_some() || shape.stroke.is_some());
     let mut shapes: Vec<Shape> = painted.map(|shape| Shape { id: None, label: None, ..shape }).collect();
-    let headline = if is_pair { None } else { Headline::take(&mut shapes) };
+    let headline = headline(&mut shapes);
     let room = Area { left: 0.0, top: 0.0, width, height }.inset(MARGIN);
     let (head, room) = room.split_top(headline.as_ref().map_or(0.0, |headline| headline.size(room.width)));
     let mut labels = labels::take(&mut shapes);
