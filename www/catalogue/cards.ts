@@ -77,7 +77,8 @@ export function picture(host: Host, card: Card) {
     pictures = false;
     host.draw();
   };
-  const source = pictureOf(card.id, host.app.look.theme === "dark" ? "dark" : "light");
+  const moment = card.kind === "lesson" && !isFinished(card.id) ? "teaser" : "telling";
+  const source = pictureOf(card.id, host.app.look.theme === "dark" ? "dark" : "light", moment);
   return html`<img class="card-picture" loading="lazy" decoding="async" src=${until(source)} alt="" width="480" height="300" @error=${lost} />`;
 }
 
@@ -89,7 +90,9 @@ export function fullCard(host: Host, card: Card) {
   const [parent] = cardsOf(app, [card.parent]);
   const notes = [
     parent && `${t("A variant of:")} ${parent.title}`,
-    card.falls.length > 0 &&
+    // The violated properties would answer an incident's question.
+    card.kind !== "incident" &&
+      card.falls.length > 0 &&
       (unchecked()[card.falls[0] ?? ""] ?? t("Violates: {properties}", { properties: list(card.falls_names) })),
     `${card.system_name}, ${minutesOf(card)}, ${levels()[card.level] ?? card.level}`,
   ];

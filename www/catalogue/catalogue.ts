@@ -8,6 +8,7 @@
 import { html, render } from "lit-html";
 import { CATALOGUE, formatAddress, isCatalogue } from "../app/address.ts";
 import type { App } from "../app/app.ts";
+import { ownTrackRow } from "../course/own-track-row.ts";
 import { onProgress } from "../course/progress.ts";
 import { openDialog } from "../ui/dialog.ts";
 import { h, setText } from "../ui/dom.ts";
@@ -196,14 +197,14 @@ class Catalogue implements Host {
     const front = (course: unknown) => html`<div class="course">${course}</div>${this.#entrances.template()}`;
     if (!filters) return { status: t("Loading the lab"), content: front(null) };
     const section = this.#query.get("section") ?? "";
-    const back = html`<a class="to-course" href=${CATALOGUE} @click=${(event: MouseEvent) => this.#backToCourse(event)}>${t("Back to the course")}</a>`;
+    const back = html`<a class="to-course" href=${location.pathname + location.search + CATALOGUE} @click=${(event: MouseEvent) => this.#backToCourse(event)}>${t("Back to the course")}</a>`;
     if (section === "all" || this.#query.get("search") || filters.chosen(this.#query).length > 0) {
       const { count, content } = listing(this, filters, this.#query);
       return { status: t("{n} {n|scenario|scenarios}", { n: count }), content: html`${back}${content}` };
     }
     const status = this.#course.summary();
     const draw = sections()[section]?.draw;
-    if (!draw) return { status, content: front(this.#course.template()) };
+    if (!draw) return { status, content: front(html`${ownTrackRow(this)}${this.#course.template()}`) };
     const content = this.#sections.get(section) ?? draw(this);
     if (content instanceof Node) this.#sections.set(section, content);
     return { status, content: html`${back}${content}` };

@@ -1,9 +1,10 @@
 /** Below the course: the entrances to the other sections, the reader's own files, and *Clear progress*. */
 
 import { html } from "lit-html";
-import { CATALOGUE } from "../app/address.ts";
+import { linkToSection } from "../app/address.ts";
 import type { OpenTrace } from "../app/runs.ts";
-import { clearProgress, finish, isFinished } from "../course/progress.ts";
+import { ownTrackSection } from "../course/own-track-editor.ts";
+import { clearProgress, finish, finishedIds } from "../course/progress.ts";
 import { openFile } from "../share/open-file.ts";
 import { showTrace } from "../traces/open.ts";
 import { t } from "../ui/language.ts";
@@ -40,14 +41,18 @@ export const sections = (): Record<string, Section> => ({
     hint: t("Filters and empty clusters"),
     icon: "M3 3h7v7H3ZM14 3h7v7h-7ZM3 14h7v7H3ZM14 14h7v7h-7Z",
   },
+  own: {
+    name: t("Your own track"),
+    hint: t("One link for your class"),
+    icon: "M3 5h2M9 5h12M3 12h2M9 12h12M3 19h2M9 19h5M19 16v6M16 19h6",
+    draw: (host) => ownTrackSection(host.app),
+  },
 });
-
-const FILE_ICON = "M5 2h9l5 5v15H5ZM14 2v5h5";
 
 function incidents(host: Host) {
   const cards = inTeachingOrder(host.app).filter(({ kind }) => kind === "incident");
   return html`
-    <section>
+    <section class="incidents">
       <h3>${t("Real incidents")}</h3>
       <p>${t("Each scenario replays the mechanism of a published outage or test on a small model, and lets you try the fix.")}</p>
       ${cardGrid(host, cards)}
@@ -67,17 +72,14 @@ export class Entrances {
     const { traces } = this.host.app.runs;
     const entrance = ([id, { name, hint, icon }]: [string, Section]) => html`
       <li>
-        <a class="entrance" href="${CATALOGUE}?section=${id}" data-section=${id} @click=${(event: MouseEvent) => this.host.enter(event, id)}>
+        <a class="entrance" href=${linkToSection(id)} data-section=${id} @click=${(event: MouseEvent) => this.host.enter(event, id)}>
           ${lineIcon(icon)}<strong>${name}</strong> <span>${hint}</span>
         </a>
       </li>`;
     return html`
-      <ul class="entrances">
-        ${Object.entries(sections()).map(entrance)}
-        <li class="entrance own-files">${lineIcon(FILE_ICON)}${this.#openFile}</li>
-      </ul>
-      ${traces.length > 0 ? html`<section><h3>${t("Your files")}</h3><ul class="traces">${traces.map((trace) => this.#trace(trace))}</ul></section>` : null}
-      ${this.#clearProgress()}`;
+      <ul class="entrances">${Object.entries(sections()).map(entrance)}</ul>
+      <div class="course-foot">${this.#openFile}${this.#clearProgress()}</div>
+      ${traces.length > 0 ? html`<section><h3>${t("Your files")}</h3><ul class="traces">${traces.map((trace) => this.#trace(trace))}</ul></section>` : null}`;
   }
 
   /** An imported trace, held in memory until the page closes. */
@@ -100,7 +102,7 @@ export class Entrances {
 
   /** One button clears and undoes, so that it keeps the focus. */
   #clearProgress() {
-    const finished = this.host.app.wasm.catalogue.map(({ id }) => id).filter(isFinished);
+    const finished = finishedIds();
     const canUndo = this.#cleared.length > 0;
     if (finished.length === 0 && !canUndo) return null;
     const toggle = () => {
