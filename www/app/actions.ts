@@ -35,7 +35,8 @@ export class Actions {
     if (typeof action === "object" && ("choose" in action || "message" in action)) this.run.setFocus("first");
     const playsOn = this.run.playing && this.time.watched === null;
     if (!playsOn) this.time.pause();
-    if (!(actions.length > 1 ? this.actAll(actions) : this.act(action))) {
+    // A step is the author's, so an embed's choice of actions does not apply to it.
+    if (!(actions.length > 1 ? this.#actAll(actions) : this.#act(action))) {
       this.#refusedAt = this.run.place;
       this.frames.changed("moment");
     } else if (!playsOn && !lab.steps()[n]?.done) this.time.playUntilStep(n);
@@ -56,11 +57,43 @@ export class Actions {
    * @returns whether it was applied
    */
   act(action: Action): boolean {
+    return this.#admits([action]) && this.#act(action);
+  }
+
+  #act(action: Action): boolean {
     const lab = this.run.need();
     const parent = currentBranchOf(lab)?.name;
-    const acted = this.caption.accept(lab.act(action), () => this.act(action));
+    const acted = this.caption.accept(lab.act(action), () => this.#act(action));
     if (acted) this.#acted(acted.value, parent);
     return acted !== null;
+  }
+
+  /**
+   * Applies an action of an embed's host page. A refusal does not reach the caption.
+   * @returns why the action was refused, or null
+   */
+  actForHost(action: Action): string | null {
+    const lab = this.run.need();
+    const parent = currentBranchOf(lab)?.name;
+    const forbidden = this.#whyForbidden([action]);
+    if (forbidden) return forbidden;
+    const result = lab.act(action);
+    if (result.ok) this.#acted(result.value, parent);
+    return result.ok ? null : refusal(result.error);
+  }
+
+  /** Why the embed's limits rule out these actions at the cursor, or null. */
+  #whyForbidden(actions: Action[], at_us = this.run.need().cursor().at_us) {
+    const { limits } = this.run;
+    const isAllowed = limits.clamp(at_us) === at_us && actions.every((action) => limits.allows(action));
+    return isAllowed ? null : t("This embed does not allow that action.");
+  }
+
+  /** Reports a forbidden action in the caption. */
+  #admits(actions: Action[], at_us?: number) {
+    const forbidden = this.#whyForbidden(actions, at_us);
+    if (forbidden) this.caption.say(forbidden);
+    return forbidden === null;
   }
 
   /**
@@ -69,9 +102,13 @@ export class Actions {
    * @returns false if some were applied and others rejected
    */
   actAll(actions: Action[], told?: string): boolean {
+    return this.#admits(actions) && this.#actAll(actions, told);
+  }
+
+  #actAll(actions: Action[], told?: string): boolean {
     const lab = this.run.need();
     const parent = currentBranchOf(lab)?.name;
-    const acted = this.caption.accept(lab.actAll(actions), () => this.actAll(actions, told));
+    const acted = this.caption.accept(lab.actAll(actions), () => this.#actAll(actions, told));
     if (!acted) return true;
     this.#acted(acted.value, parent);
     const { done } = acted.value;
@@ -92,6 +129,8 @@ export class Actions {
   request(client: number, operation: Operation): string | null {
     const lab = this.run.need();
     const parent = currentBranchOf(lab)?.name;
+    const forbidden = this.#whyForbidden([{ request: { client, operation } }]);
+    if (forbidden) return forbidden;
     const result = lab.request(client, operation);
     const own = !result.ok && this.run.term(`request.${result.error.code}`);
     if (own) return own;
@@ -126,8 +165,22 @@ export class Actions {
     );
   }
 
+  /** Whether there is an action to undo. In an embed, it must be one that the reader could have taken. */
+  get canUndo() {
+    const last = this.doneUntil(this.run.limits.to_us).at(-1);
+    return last !== undefined && this.#whyForbidden([last.action], last.at_us) === null;
+  }
+
+  /** The actions that may be the last before the cursor. In the past, the cursor may be before those of its own time. */
+  get #mayBeLast() {
+    const { at_us, at_end } = this.run.need().cursor();
+    const done = this.doneUntil(at_us);
+    return done.slice(at_end ? -1 : Math.max(0, this.doneUntil(at_us - 1).length - 1));
+  }
+
   undo() {
     const lab = this.run.need();
+    if (!this.#mayBeLast.every(({ action, at_us }) => this.#admits([action], at_us))) return;
     const before = currentBranchOf(lab);
     if (!this.caption.accept(lab.undo(), () => this.undo())) return;
     this.caption.tellLatest();

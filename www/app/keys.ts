@@ -98,6 +98,7 @@ function shortcut(app: App, event: KeyboardEvent, target: HTMLElement) {
       else app.caption.say(t("This run has only one branch."));
       return true;
     case "c":
+      if (!app.run.limits.offers("request")) return false;
       openRequest(app);
       return true;
     case "d":

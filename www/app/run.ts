@@ -6,6 +6,7 @@ import { fill } from "../ui/language.ts";
 import { currentBranchOf } from "./branches.ts";
 import { Stopped } from "./core.ts";
 import type { Frames } from "./frames.ts";
+import { Limits } from "./limits.ts";
 import type { Again } from "./recovery.ts";
 
 export type Kept = {
@@ -66,6 +67,8 @@ export class OpenRun {
   asked = false;
   /** The run of a pair that the Lab's rows describe. */
   focus: Which = "first";
+  /** An embed's limits. They apply to every run that it opens. */
+  limits = new Limits();
 
   constructor(private readonly frames: Frames) {}
 

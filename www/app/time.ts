@@ -2,7 +2,7 @@
 
 import type { EventRow } from "../netsplit.js";
 import { t } from "../ui/language.ts";
-import { duration, nextSpeed, speeds } from "../ui/words.ts";
+import { duration, nextSpeed, speeds, time } from "../ui/words.ts";
 import type { Captions } from "./caption.ts";
 import type { Frames } from "./frames.ts";
 import type { OpenRun } from "./run.ts";
@@ -35,11 +35,51 @@ export class Time {
     private readonly frames: Frames,
     private readonly run: OpenRun,
     private readonly caption: Captions,
-  ) {}
+  ) {
+    // Opening a run or switching branches also moves the cursor.
+    frames.on(["open", "moment"], () => void this.#keepInRange());
+  }
+
+  /** Whether the cursor is at the end of an embed's time range. */
+  get isAtLimit() {
+    return this.run.need().cursor().at_us >= this.run.limits.to_us;
+  }
+
+  /** Whether the next event lies beyond an embed's time range. */
+  get #nextIsBeyond() {
+    const { to_us } = this.run.limits;
+    const lab = this.run.need();
+    const { at_end, event } = lab.cursor();
+    return (
+      to_us < Infinity &&
+      (at_end
+        ? lab.enabled().every(({ due_us }) => due_us > to_us)
+        : (lab.events(event, event + 1)[0]?.at_us ?? Infinity) > to_us)
+    );
+  }
+
+  /** Returns a cursor that has left an embed's time range to the nearer end. */
+  async #keepInRange() {
+    const { lab, limits, playing } = this.run;
+    if (!limits.hasRange || !lab || this.run.failure || this.run.busy) return;
+    const { at_us } = lab.cursor();
+    if (at_us > limits.to_us) return this.#stopAtLimit();
+    if (at_us >= limits.from_us) return;
+    await this.seekTime(limits.from_us);
+    if (playing && lab === this.run.lab) this.play();
+  }
+
+  async #stopAtLimit() {
+    const { to_us } = this.run.limits;
+    this.#watch(null);
+    await this.seekTime(to_us);
+    this.caption.say(`${this.caption.current.text} ${t("This embed ends at {time}.", { time: time(to_us) })}`.trim());
+  }
 
   /** @param elapsed milliseconds */
   advance(elapsed: number) {
     const lab = this.run.need();
+    if (this.#reachesLimit(elapsed)) return void this.#stopAtLimit();
     const [tick, wasWatched] = [lab.tick(elapsed), this.watched !== null];
     if (tick.moved) this.run.moved();
     this.run.keepPlanIfDue();
@@ -65,6 +105,12 @@ export class Time {
     if ((tick.paused_by === "goal" || tick.paused_by === "step") && lab.goal()) this.caption.tellAnswer();
     // A run that opens at a turn leaves the focus with its story.
     else if ((isTurn || tick.paused_by === "step") && (tick.events > 0 || wasWatched) && this.run.waits) this.#askForTurn();
+  }
+
+  /** Whether playing for this many milliseconds would pass the end of an embed's time range. */
+  #reachesLimit(elapsed: number) {
+    const { at_us, speed, by_event, playing, busy } = this.run.need().cursor();
+    return playing && !busy && (by_event ? this.#nextIsBeyond : at_us + elapsed * speed >= this.run.limits.to_us);
   }
 
   #askForTurn() {
@@ -167,9 +213,11 @@ export class Time {
   async step(kind: "event" | "story", limit_us = Infinity) {
     const lab = this.run.need();
     lab.pause();
-    if (kind === "story") return this.#stepStory(limit_us);
+    if (this.#nextIsBeyond) return this.#stopAtLimit();
+    if (kind === "story") return this.#stepStory(Math.min(limit_us, this.run.limits.to_us));
     const stepped = this.caption.accept(lab.step());
     if (stepped) this.#stepped(stepped.value, this.#quiet);
+    await this.#keepInRange();
   }
 
   /** @param none the caption if there is no event */
@@ -185,11 +233,12 @@ export class Time {
     lab.pause();
     if (this.caption.accept(lab.stepBack(kind))) this.caption.tellLatest(kind === "event" ? "everything" : "story");
     this.run.moved();
+    return this.#keepInRange();
   }
 
   /** Seeks; of several calls during one seek only the last counts. */
   async seekTime(at_us: number) {
-    this.#nextSeek = at_us;
+    this.#nextSeek = this.run.limits.clamp(at_us);
     if (this.#seeking) return;
     this.#seeking = true;
     try {
@@ -215,11 +264,18 @@ export class Time {
   async seekEvent(n: number, at_us = 0) {
     const lab = this.run.need();
     lab.pause();
+    const { to_us } = this.run.limits;
+    // The time of an event that has not been played is unknown, so look no further than the range goes.
+    if (to_us < Infinity && n > lab.cursor().events) {
+      await this.seekTime(to_us);
+      if (lab !== this.run.lab || n >= lab.cursor().event) return;
+    }
     let reached = await lab.seekEvent(n);
     if (reached.ok && lab === this.run.lab && lab.cursor().at_us < at_us) reached = await lab.seekTime(at_us);
     if (lab !== this.run.lab) return;
     if (this.caption.accept(reached)) this.caption.tellLatest("everything");
     this.run.moved();
+    await this.#keepInRange();
   }
 
   /**
@@ -288,6 +344,7 @@ export class Time {
     const { ended, event } = done.value;
     const none = t("No key event happens in the next {time}. The run continues.", { time: duration(far_us) });
     this.#stepped(event, ended === "quiet" ? this.#quiet : none);
+    if (ended !== "reached" && this.isAtLimit) await this.#stopAtLimit();
     return ended === "reached";
   }
 }

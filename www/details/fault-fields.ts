@@ -18,8 +18,11 @@ export type Blank = { label: HTMLElement; value: number | null; present: number[
 /** Parts per million in one per cent. */
 export const PPM = 10_000;
 
-/** @param todo returns the actions for one undo step, or a sentence explaining why there are none */
-export function button(app: App, label: string, todo: () => Action | Action[] | string) {
+/**
+ * @param name the action's name, by which an embed leaves the button out
+ * @param todo returns the actions for one undo step, or a sentence explaining why there are none
+ */
+export function button(app: App, name: string, label: string, todo: () => Action | Action[] | string) {
   const run = () => {
     const what = asked(todo);
     if (what === null) return;
@@ -27,7 +30,7 @@ export function button(app: App, label: string, todo: () => Action | Action[] | 
     if (typeof what === "string" && what !== "reset-channels") app.caption.say(what);
     else app.actions.act(what as Action);
   };
-  return h("button", { type: "button", key: label, onclick: run }, label);
+  return h("button", { type: "button", key: label, hidden: !app.run.limits.offers(name), onclick: run }, label);
 }
 
 /** @returns null if a field is invalid */

@@ -42,8 +42,8 @@ function nodes(app: App): Group {
       actions,
       fields(service, queue),
       row(
-        button(app, t("Slow down"), () => slow(service.value)),
-        button(app, t("Restore speed"), () => slow(0)),
+        button(app, "slow", t("Slow down"), () => slow(service.value)),
+        button(app, "slow", t("Restore speed"), () => slow(0)),
       ),
     ],
     draw,
@@ -70,13 +70,16 @@ function partitions(app: App): Group {
   const servers = app.run.system?.nodes.filter((node) => !node.client).map((node) => node.id) ?? [];
   const kind: (label: string, kind: CutKind) => HTMLElement = (label, kind) =>
     h("button", { type: "button", key: kind, title: shapeHints()[kind], onclick: () => preset(app, kind) }, label);
-  const ring = button(app, t("Ring"), () => ({ cut: { ring: servers } }));
+  const ring = button(app, "cut", t("Ring"), () => ({ cut: { ring: servers } }));
   ring.title = shapeHints().ring;
+  const cuts = [
+    row(h("button", { type: "button", key: "cut", onclick: () => startCut(app) }, t("Partition…"))),
+    row(kind(t("Isolate"), "isolate"), kind(t("Bridge"), "bridge"), kind(t("One-way"), "one-way"), ring),
+  ];
   return {
     content: [
-      row(h("button", { type: "button", key: "cut", onclick: () => startCut(app) }, t("Partition…"))),
-      row(kind(t("Isolate"), "isolate"), kind(t("Bridge"), "bridge"), kind(t("One-way"), "one-way"), ring),
-      row(button(app, t("Heal the network"), () => ({ heal: [] }))),
+      ...(app.run.limits.offers("cut") ? cuts : []),
+      row(button(app, "heal", t("Heal the network"), () => ({ heal: [] }))),
     ],
   };
 }
@@ -117,10 +120,10 @@ function clocks(app: App): Group {
       now,
       fields(jump, rate),
       row(
-        button(app, t("Jump"), () => node.ids.map((id) => act(id, { jump: Math.round(jump.value * 1000) }))),
-        button(app, t("Skew clocks"), apart),
-        button(app, t("Set drift"), () => node.ids.map((id) => act(id, { rate: rate.value }))),
-        button(app, t("Reset clocks"), right),
+        button(app, "clock-jump", t("Jump"), () => node.ids.map((id) => act(id, { jump: Math.round(jump.value * 1000) }))),
+        button(app, "clock-jump", t("Skew clocks"), apart),
+        button(app, "clock-rate", t("Set drift"), () => node.ids.map((id) => act(id, { rate: rate.value }))),
+        button(app, "clock-jump", t("Reset clocks"), right),
       ),
     ],
     draw,
@@ -184,21 +187,21 @@ function disks(app: App): Group {
       node.label,
       now,
       fields(fsyncMin, fsyncMax),
-      row(button(app, t("Set write time"), () => each({ fsync: fsync() }))),
+      row(button(app, "disk", t("Set write time"), () => each({ fsync: fsync() }))),
       fields(lose, torn),
       row(
-        button(app, t("Set loss rate"), () => each({ "lose-unsynced": Math.round(lose.value * PPM) })),
-        button(app, t("Set torn record rate"), () => each({ "torn-tail": Math.round(torn.value * PPM) })),
+        button(app, "disk", t("Set loss rate"), () => each({ "lose-unsynced": Math.round(lose.value * PPM) })),
+        button(app, "disk", t("Set torn record rate"), () => each({ "torn-tail": Math.round(torn.value * PPM) })),
       ),
       fields(place),
       row(
-        button(app, t("Corrupt the record"), () => each({ corrupt: place.value })),
-        button(app, t("Misdirect the next write there"), () => each({ misdirect: place.value })),
+        button(app, "disk", t("Corrupt the record"), () => each({ corrupt: place.value })),
+        button(app, "disk", t("Misdirect the next write there"), () => each({ misdirect: place.value })),
       ),
       row(
-        button(app, t("Fill the disk"), () => each({ full: true })),
-        button(app, t("Free up space"), () => each({ full: false })),
-        button(app, t("Reset disks"), healthy),
+        button(app, "disk", t("Fill the disk"), () => each({ full: true })),
+        button(app, "disk", t("Free up space"), () => each({ full: false })),
+        button(app, "disk", t("Reset disks"), healthy),
       ),
     ],
     draw,
@@ -208,10 +211,15 @@ function disks(app: App): Group {
 /** Lets the user trigger pending events out of order. */
 function order(app: App): Group {
   const choice = passing(t("Event to trigger"), OFFERED);
-  const draw = () => choice.offer((app.lab?.enabled() ?? []).map(({ item, text }) => ({ id: item, text })));
+  const draw = () =>
+    choice.offer(
+      (app.lab?.enabled() ?? [])
+        .filter(({ item }) => app.run.limits.allows({ choose: item }))
+        .map(({ item, text }) => ({ id: item, text })),
+    );
   const next = () =>
     choice.control.value === "" ? t("Nothing more will happen in this run.") : { choose: choice.control.value };
-  return { content: [choice.label, row(button(app, t("Trigger now"), next))], draw };
+  return { content: [choice.label, row(button(app, "choose", t("Trigger now"), next))], draw };
 }
 
 export const groups = { nodes, messages, links, partitions, clocks, disks, order };

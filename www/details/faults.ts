@@ -4,6 +4,7 @@
  */
 
 import { html } from "lit-html";
+import { BETRAYALS } from "../app/limits.ts";
 import type { LinkRow, SystemText } from "../netsplit.js";
 import { heal } from "../stage/by-hand.ts";
 import { openTraitor } from "../stage/traitor.ts";
@@ -12,11 +13,22 @@ import { t } from "../ui/language.ts";
 import { TabPart } from "../ui/part.ts";
 import { button, fragment } from "../ui/templates.ts";
 import { groups } from "./fault-groups.ts";
+import { offersGroup } from "./fault-offers.ts";
 
 /** How many faults are listed. */
 const LISTED = 20;
 /** Faults without effect that are named; the latest come last. */
 const IDLE_LISTED = 3;
+
+const titles = (): [keyof typeof groups, string][] => [
+  ["nodes", t("Nodes")],
+  ["messages", t("Messages")],
+  ["links", t("Links")],
+  ["partitions", t("Partitions")],
+  ["clocks", t("Clocks")],
+  ["disks", t("Disks")],
+  ["order", t("Pending events")],
+];
 
 class Faults extends TabPart {
   #wrong = h("div");
@@ -37,9 +49,17 @@ class Faults extends TabPart {
     this.#filled = false;
     this.replaceChildren(
       this.#wrong,
-      fragment(this.app.lab?.lies() ? html`<p>${button(t("Choose a traitor…"), () => openTraitor(this.app))}</p>` : null),
-      ...[t("Nodes"), t("Messages"), t("Links"), t("Partitions"), t("Clocks"), t("Disks"), t("Pending events")].map((title, n) =>
-        h("details", { class: "group", open: open[n], ontoggle: () => this.#fill() }, h("summary", null, title)),
+      fragment(
+        this.app.lab?.lies() && this.app.run.limits.offers(...BETRAYALS)
+          ? html`<p>${button(t("Choose a traitor…"), () => openTraitor(this.app))}</p>`
+          : null,
+      ),
+      ...titles().map(([group, title], n) =>
+        h(
+          "details",
+          { class: "group", hidden: !offersGroup(this.app, group), open: open[n], ontoggle: () => this.#fill() },
+          h("summary", null, title),
+        ),
       ),
     );
   }
@@ -97,10 +117,12 @@ class Faults extends TabPart {
   }
 
   #repairs() {
+    const { limits } = this.app.run;
+    const reset = () => this.app.actions.act("reset-channels");
     return html`
       <div class="row">
-        ${button(t("Heal all links"), () => heal(this.app), { key: "heal" })}
-        ${button(t("Reset all link settings"), () => this.app.actions.act("reset-channels"), { key: "reset" })}
+        ${button(t("Heal all links"), () => heal(this.app), { key: "heal", hidden: !limits.offers("heal") })}
+        ${button(t("Reset all link settings"), reset, { key: "reset", hidden: !limits.offers("reset-channels") })}
       </div>`;
   }
 }

@@ -23,7 +23,7 @@ class Messages extends TabPart {
     if (!lab.byHand()) {
       redraw(this, null, () => [
         h("p", null, t("Messages arrive by themselves. You can decide instead which one arrives next, or never.")),
-        this.#button("start", t("Deliver by hand"), () => toggleByHand(app)),
+        app.run.limits.offers("hold") && this.#button("start", t("Deliver by hand"), () => toggleByHand(app)),
       ]);
       return;
     }
@@ -43,8 +43,8 @@ class Messages extends TabPart {
           listed.map((each) => this.#message(each, receives(each))),
         ),
       messages.length > LISTED && h("p", { class: "muted" }, t("Only the oldest are listed.")),
-      this.#button("request", requestLabel(app), () => openRequest(app)),
-      ...(scheduled.length > 0 ? this.#scheduled(scheduled) : []),
+      app.run.limits.offers("request") && this.#button("request", requestLabel(app), () => openRequest(app)),
+      ...(scheduled.length > 0 && app.run.limits.offers("choose") ? this.#scheduled(scheduled) : []),
     ]);
   }
 
@@ -64,7 +64,11 @@ class Messages extends TabPart {
       ...(copy ? [t("duplicate")] : []),
       ...(receives ? [] : [t("{node} is not running", { node: to })]),
     ];
-    const button = (label: string, name: string, action: Action) => this.#button(`${name} ${id}`, label, () => this.#act(action));
+    const button = (label: string, name: string, action: Action) =>
+      Object.assign(
+        this.#button(`${name} ${id}`, label, () => this.#act(action)),
+        { hidden: !this.app.run.limits.allows(action) },
+      );
     const deliver = button(t("Deliver"), "deliver", { choose: id });
     deliver.disabled = !receives;
     const point = (at: string | null) => () => this.app.look.hover(at);

@@ -6,6 +6,7 @@ import { focusNear, h } from "../ui/dom.ts";
 import { icon } from "../ui/icons.ts";
 import { t } from "../ui/language.ts";
 import { Part } from "../ui/part.ts";
+import { hasFaultsTab } from "./fault-offers.ts";
 import "./inspect.ts";
 import "./events.ts";
 import "./messages.ts";
@@ -57,9 +58,8 @@ class Panel extends Part {
   /** The Messages tab exists during delivery by hand, and stays while it is open. */
   #names(): [Tab, string][] {
     const byHand = this.app.lab?.byHand();
-    return byHand || (byHand === false && this.app.look.tab === "messages")
-      ? [["messages", t("Messages")], ...commonTabs()]
-      : commonTabs();
+    const tabs = commonTabs().filter(([id]) => id !== "faults" || hasFaultsTab(this.app));
+    return byHand || (byHand === false && this.app.look.tab === "messages") ? [["messages", t("Messages")], ...tabs] : tabs;
   }
 
   #draw() {

@@ -34,6 +34,8 @@ class Properties extends TabPart {
   #done = { of: "", runs: 0 };
 
   setUp() {
+    // The search adds faults of every kind, at any time.
+    this.#search.hidden = !this.app.run.limits.isFree;
     this.append(this.#search, this.#told, this.#list);
     this.#property = requested ?? "";
     this.keep([], () => this.#draw());

@@ -72,6 +72,7 @@ class Rules extends TabPart {
         t("Run again with the correct {n|rule|rules}", { n: broken.length }),
       ),
       broken.some(({ checked }) => checked) &&
+        this.app.run.limits.isFree &&
         h("button", { type: "button", key: "search", onclick: () => searchFor(this.app, property) }, t("Search for a failure")),
       broken.flatMap((mutant) => rules.filter(({ name }) => name === mutant.rule).map((rule) => this.#mutant(rule, mutant))),
     );

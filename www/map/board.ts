@@ -4,13 +4,13 @@ import type { App } from "../app/app.ts";
 import type { Board, Switch, SwitchGroup } from "../netsplit.js";
 import { openDialog } from "../ui/dialog.ts";
 import { h, redraw } from "../ui/dom.ts";
-import { flip } from "./switches.ts";
+import { flip, switchesOf } from "./switches.ts";
 
 export function openBoard(app: App, { id, title, about }: Board) {
   const sheet = openDialog(title, (close) => {
     const list = h("div", { class: "board" });
     const draw = () => {
-      const groups = app.run.need().switches(id);
+      const groups = switchesOf(app, id);
       redraw(list, groups, () => groups.map((group) => row(group, press)));
     };
     const press = (pressed: Switch) => {

@@ -1,7 +1,7 @@
 /** The switches that a system declares: flipping one, and offering them in a node's menu. */
 
 import type { App } from "../app/app.ts";
-import type { Board, Lab, Switch } from "../netsplit.js";
+import type { Board, Lab, Switch, SwitchGroup } from "../netsplit.js";
 import { t } from "../ui/language.ts";
 import type { Item } from "../ui/menu.ts";
 
@@ -9,20 +9,32 @@ import type { Item } from "../ui/menu.ts";
 const usable = new WeakMap<Lab, string[]>();
 
 /** The boards of the view on the stage. */
-export function boardsOf({ lab, look }: App): Board[] {
+export function boardsOf(app: App): Board[] {
+  const { lab, look } = app;
   if (!lab) return [];
   const boards = lab.boards();
-  if (!usable.has(lab))
+  // Which switches an embed allows depends on their positions.
+  if (!usable.has(lab) || app.run.limits.actions !== null)
     usable.set(
       lab,
-      boards.map(({ id }) => id).filter((id) => lab.switches(id).length > 0),
+      boards.map(({ id }) => id).filter((id) => switchesOf(app, id).length > 0),
     );
   return boards.filter(({ id, view }) => view === look.view && usable.get(lab)?.includes(id));
 }
 
+/** A board's switches. An embed with a choice of actions has only those that apply one of them. */
+export function switchesOf({ run }: App, board: string): SwitchGroup[] {
+  const groups = run.need().switches(board);
+  if (run.limits.actions === null) return groups;
+  const isAllowed = ({ change }: Switch) => change !== null && "action" in change && run.limits.allows(change.action);
+  return groups
+    .map((group) => ({ ...group, switches: group.switches.filter(isAllowed) }))
+    .filter(({ switches }) => switches.length > 0);
+}
+
 export function switchItems(app: App, node: number): Item[] {
   return boardsOf(app)
-    .flatMap(({ id }) => app.run.need().switches(id))
+    .flatMap(({ id }) => switchesOf(app, id))
     .flatMap(({ switches }) => switches)
     .filter(({ nodes, change }) => change && nodes.includes(node))
     .map((each) => ({ label: each.command, run: () => void flip(app, each) }));

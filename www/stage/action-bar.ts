@@ -1,16 +1,18 @@
 /** `<netsplit-actions>`: the toolbar for injecting and repairing faults. */
 
+import { BETRAYALS } from "../app/limits.ts";
 import { singleKey } from "../app/preferences.ts";
+import { needsFaultsTab } from "../details/fault-offers.ts";
 import { proofLabel, showProof } from "../details/traitor.ts";
 import { openBoard } from "../map/board.ts";
 import { boardsOf } from "../map/switches.ts";
 import type { Board } from "../netsplit.js";
 import { h, redraw } from "../ui/dom.ts";
 import { t } from "../ui/language.ts";
-import { openMenu } from "../ui/menu.ts";
+import { isOffered, openMenu } from "../ui/menu.ts";
 import { Part } from "../ui/part.ts";
 import { heal, toggleByHand } from "./by-hand.ts";
-import { commandItems, groupLabel, runGroup } from "./commands.ts";
+import { commandItems, groupLabel, groupsAt, runGroup } from "./commands.ts";
 import { openCrash, openRestart } from "./crash-menu.ts";
 import { startCut } from "./cutting.ts";
 import { openRequest, requestLabel } from "./request.ts";
@@ -44,14 +46,17 @@ class Actions extends Part {
     this.classList.toggle("with-boards", boards.length > 0);
     const byHand = lab?.byHand() ?? null;
     const proof = proofLabel(this.app);
-    const groups = lab?.commands() ?? [];
+    const groups = groupsAt(this.app);
     const featured = groups.filter((group) => group.featured).slice(0, SMALL.matches ? 1 : 2);
     const commands = groups.length > 0 && featured.map((group) => ({ id: group.id, label: groupLabel(group) }));
     redraw(this, [hurt, down, boards, commands, byHand, requestLabel(this.app), hasOwnLies(this.app), proof], () => [
       boards.length > 0 ? this.#own(boards) : commands ? this.#commands(commands) : this.#common(),
-      byHand !== null && this.#byHand(byHand),
-      hurt && this.#button("heal", t("Heal the network"), () => heal(this.app)),
-      down && boards.length === 0 && this.#button("restart", t("Restart…"), (at) => openRestart(this.app, at)),
+      byHand !== null && this.#offers(byHand ? "release" : "hold") && this.#byHand(byHand),
+      hurt && this.#offers("heal") && this.#button("heal", t("Heal the network"), () => heal(this.app)),
+      down &&
+        boards.length === 0 &&
+        this.#offers("restart", "restart-empty") &&
+        this.#button("restart", t("Restart…"), (at) => openRestart(this.app, at)),
       proof !== "" && this.#button("proof", proof, () => showProof(this.app)),
     ]);
     this.#stopAt(this.#buttons.find((button) => button.dataset.key === this.#stop) ?? this.#buttons[0]);
@@ -62,30 +67,29 @@ class Actions extends Part {
   /** The buttons of a view that has no switches of its own. */
   #common() {
     return [
-      this.#button("crash", t("Crash…"), (at) => openCrash(this.app, at)),
-      this.#button("cut", t("Partition…"), () => startCut(this.app)),
+      this.#crash(),
+      this.#offers("cut") && this.#button("cut", t("Partition…"), () => startCut(this.app)),
       this.#request(),
-      hasOwnLies(this.app) && this.#button("traitor", t("Choose a traitor…"), () => openTraitor(this.app)),
-      this.#button("faults", t("More faults"), () => this.app.look.openPanel("faults")),
+      hasOwnLies(this.app) &&
+        this.#offers(...BETRAYALS) &&
+        this.#button("traitor", t("Choose a traitor…"), () => openTraitor(this.app)),
+      needsFaultsTab(this.app) && this.#button("faults", t("More faults"), () => this.app.look.openPanel("faults")),
     ];
   }
 
   /** The buttons of a system with commands. Those without a button of their own are in a menu, with the other faults. */
   #commands(featured: { id: string; label: string }[]) {
     const { app } = this;
-    const more = (at: HTMLElement) => {
-      const items = [
-        ...commandItems(app).filter((item) => !featured.some(({ label }) => label === item.label)),
-        { label: t("Partition…"), run: () => startCut(app) },
-        { label: t("More faults"), run: () => app.look.openPanel("faults") },
-      ];
-      openMenu(t("More actions"), items, at);
-    };
+    const more = () => [
+      ...commandItems(app).filter((item) => !featured.some(({ label }) => label === item.label)),
+      { label: t("Partition…"), offered: this.#offers("cut"), run: () => startCut(app) },
+      { label: t("More faults"), offered: needsFaultsTab(app), run: () => app.look.openPanel("faults") },
+    ];
     return [
       this.#request(),
-      this.#button("crash", t("Crash…"), (at) => openCrash(app, at)),
+      this.#crash(),
       ...featured.map(({ id, label }) => this.#button(id, label, (at) => runGroup(app, id, at))),
-      this.#button("more", t("More actions…"), more),
+      more().some(isOffered) && this.#button("more", t("More actions…"), (at) => openMenu(t("More actions"), more(), at)),
     ];
   }
 
@@ -95,8 +99,16 @@ class Actions extends Part {
     return this.app.run.system?.views.includes("history") ? [this.#request(), ...own] : own;
   }
 
+  #offers(...names: string[]) {
+    return this.app.run.limits.offers(...names);
+  }
+
+  #crash() {
+    return this.#offers("crash") && this.#button("crash", t("Crash…"), (at) => openCrash(this.app, at));
+  }
+
   #request() {
-    return this.#button("request", requestLabel(this.app), () => openRequest(this.app), "c");
+    return this.#offers("request") && this.#button("request", requestLabel(this.app), () => openRequest(this.app), "c");
   }
 
   #byHand(isOn: boolean) {

@@ -28,9 +28,11 @@ export function runGroup(app: App, id: string, at: Element | DOMRect, node?: num
     );
 }
 
-function groupsAt(app: App, node?: number): CommandGroup[] {
+/** The groups with the commands that are on offer, at one node or at all. */
+export function groupsAt(app: App, node?: number): CommandGroup[] {
+  const fits = (command: Command) => (node === undefined || command.node === node) && app.run.limits.allows(command.action);
   return (app.lab?.commands() ?? [])
-    .map((group) => ({ ...group, commands: group.commands.filter((command) => node === undefined || command.node === node) }))
+    .map((group) => ({ ...group, commands: group.commands.filter(fits) }))
     .filter(({ commands }) => commands.length > 0);
 }
 

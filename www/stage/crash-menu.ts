@@ -4,6 +4,7 @@ import type { App } from "../app/app.ts";
 import type { NodeRow } from "../netsplit.js";
 import { t } from "../ui/language.ts";
 import { openMenu } from "../ui/menu.ts";
+import { actionItem } from "./action-item.ts";
 import { actOnAll } from "./several.ts";
 
 /** Larger clusters are not listed in a menu. */
@@ -40,6 +41,7 @@ export function openRestart(app: App, at: Element) {
         ? [
             {
               label: t("All {n}", { n: down.length }),
+              offered: app.run.limits.offers("restart"),
               run: () =>
                 actOnAll(
                   app,
@@ -48,13 +50,12 @@ export function openRestart(app: App, at: Element) {
             },
           ]
         : []),
-      ...down.slice(0, MOST).flatMap((node) => [
-        { label: node.name, run: () => void app.actions.act({ restart: { node: node.id, empty: false } }) },
-        {
-          label: t("{node} with an empty disk", { node: node.name }),
-          run: () => void app.actions.act({ restart: { node: node.id, empty: true } }),
-        },
-      ]),
+      ...down
+        .slice(0, MOST)
+        .flatMap((node) => [
+          actionItem(app, node.name, { restart: { node: node.id, empty: false } }),
+          actionItem(app, t("{node} with an empty disk", { node: node.name }), { restart: { node: node.id, empty: true } }),
+        ]),
     ],
     at,
   );

@@ -214,7 +214,7 @@ export class Gestures {
     if (press.id?.startsWith("message:")) return "press";
     if (press.shift && !press.touch) return "band";
     if (this.#lens.zoom > 1) return "look";
-    return far >= LINE_MIN ? "line" : "press";
+    return far >= LINE_MIN && this.#app.run.limits.offers("cut") ? "line" : "press";
   }
 
   #drag(press: Press, at: Point) {

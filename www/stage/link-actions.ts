@@ -3,7 +3,8 @@
 import type { App } from "../app/app.ts";
 import type { Link } from "../netsplit.js";
 import { t } from "../ui/language.ts";
-import { type Item, openMenu } from "../ui/menu.ts";
+import { type Item, isOffered, openMenu } from "../ui/menu.ts";
+import { actionItem } from "./action-item.ts";
 
 /** Parses an id such as `link:0:1`. */
 export function linkOf(id: string | null): Link | null {
@@ -35,18 +36,13 @@ export function linkActions(app: App, link: Link): Item[] {
   const held = rows.some((row) => row.held);
   const way = ([from, to]: Link) => ({ from: nameOf(app, from), to: nameOf(app, to) });
   return [
-    ...(cut.length < 2 ? [{ label: t("Cut this link"), run: () => app.actions.act({ cut: { links: both } }) }] : []),
+    ...(cut.length < 2 ? [actionItem(app, t("Cut this link"), { cut: { links: both } })] : []),
     ...(cut.length === 0
-      ? both.map((one) => ({
-          label: t("Cut from {from} to {to}", way(one)),
-          run: () => app.actions.act({ cut: { links: [one] } }),
-        }))
+      ? both.map((one) => actionItem(app, t("Cut from {from} to {to}", way(one)), { cut: { links: [one] } }))
       : []),
-    ...(cut.length > 0 || clogged ? [{ label: t("Heal this link"), run: () => app.actions.act({ heal: both }) }] : []),
-    held
-      ? { label: t("Release"), run: () => app.actions.act({ release: both }) }
-      : { label: t("Hold"), run: () => app.actions.act({ hold: both }) },
-  ];
+    ...(cut.length > 0 || clogged ? [actionItem(app, t("Heal this link"), { heal: both })] : []),
+    held ? actionItem(app, t("Release"), { release: both }) : actionItem(app, t("Hold"), { hold: both }),
+  ].filter(isOffered);
 }
 
 export function openLinkActions(app: App, id: string, at: DOMRect) {

@@ -1,13 +1,15 @@
 /** Node and message actions, shared by the menus and Inspect. */
 
 import type { App } from "../app/app.ts";
+import { BETRAYALS } from "../app/limits.ts";
 import { isPickable } from "../app/look.ts";
 import { onlyEventsOf } from "../details/event-filter.ts";
 import { switchItems } from "../map/switches.ts";
 import type { Action, MessageRow, NodeRow } from "../netsplit.js";
 import { t } from "../ui/language.ts";
-import { type Item, openMenu } from "../ui/menu.ts";
+import { type Item, isOffered, openMenu } from "../ui/menu.ts";
 import { duration } from "../ui/words.ts";
+import { actionItem } from "./action-item.ts";
 import { commandItems } from "./commands.ts";
 import { openLinkActions } from "./link-actions.ts";
 import { openRequest, requestLabel } from "./request.ts";
@@ -18,10 +20,12 @@ const DELAYS_US = [10_000, 100_000, 1_000_000];
 
 export function nodeActions(app: App, node: NodeRow): Item[] {
   const { id, status } = node;
-  const item: (label: string, action: Action) => Item = (label, action) => ({ label, run: () => app.actions.act(action) });
+  const item = (label: string, action: Action) => actionItem(app, label, action);
   const up = status === "running" || status === "paused";
   return [
-    ...(node.client && up ? [{ label: requestLabel(app), run: () => openRequest(app, id) }] : []),
+    ...(node.client && up && app.run.limits.offers("request")
+      ? [{ label: requestLabel(app), run: () => openRequest(app, id) }]
+      : []),
     ...commandItems(app, id),
     ...(up ? [item(t("Crash"), { crash: id })] : []),
     ...(status !== "crashed" && status !== "halted"
@@ -39,11 +43,11 @@ export function nodeActions(app: App, node: NodeRow): Item[] {
       : []),
     { label: t("Only events on {node}", { node: node.name }), run: () => onlyEventsOf(app, [id]) },
     ...(app.look.view === "cluster" ? placeActions(app, [id]) : []),
-  ];
+  ].filter(isOffered);
 }
 
 function traitorActions(app: App, id: number): Item[] {
-  if (!app.lab?.lies()) return [];
+  if (!app.lab?.lies() || !app.run.limits.offers(...BETRAYALS)) return [];
   const isTraitor = app.lab.traitors().some(({ node }) => node === id);
   return [{ label: isTraitor ? t("Change the traitor…") : t("Make it a traitor…"), run: () => openTraitor(app, id) }];
 }
@@ -73,8 +77,8 @@ function placeActions(app: App, nodes: number[]): Item[] {
 export function groupActions(app: App, nodes: NodeRow[]): Item[] {
   const ids = nodes.map(({ id }) => id);
   const each: (label: string, statuses: string[], action: (id: number) => Action) => Item[] = (label, statuses, action) => {
-    const fit = nodes.filter(({ status }) => statuses.includes(status)).map(({ id }) => id);
-    return fit.length ? [{ label: `${label} (${fit.length})`, run: () => actOnAll(app, fit.map(action)) }] : [];
+    const fit = nodes.filter(({ status }) => statuses.includes(status)).map(({ id }) => action(id));
+    return fit[0] && app.run.limits.allows(fit[0]) ? [{ label: `${label} (${fit.length})`, run: () => actOnAll(app, fit) }] : [];
   };
   return [
     ...each(t("Crash"), ["running", "paused"], (id) => ({ crash: id })),
@@ -82,9 +86,10 @@ export function groupActions(app: App, nodes: NodeRow[]): Item[] {
     ...each(t("Restart with an empty disk"), ["crashed", "halted"], (id) => ({ restart: { node: id, empty: true } })),
     ...each(t("Pause"), ["running"], (id) => ({ pause: id })),
     ...each(t("Resume"), ["paused"], (id) => ({ resume: id })),
-    { label: t("Cut off from the others"), run: () => void app.actions.act({ cut: { islands: [ids] } }) },
+    actionItem(app, t("Cut off from the others"), { cut: { islands: [ids] } }),
     {
       label: t("Isolate each"),
+      offered: app.run.limits.offers("cut"),
       run: () =>
         actOnAll(
           app,
@@ -93,21 +98,21 @@ export function groupActions(app: App, nodes: NodeRow[]): Item[] {
     },
     { label: t("Only their events"), run: () => onlyEventsOf(app, ids) },
     ...(app.look.view === "cluster" ? placeActions(app, ids) : []),
-  ];
+  ].filter(isOffered);
 }
 
 export function messageActions(app: App, message: MessageRow): Item[] {
-  const item: (label: string, act: Extract<Action, { message: unknown }>["message"]["act"]) => Item = (label, act) => ({
-    label,
-    run: () => app.actions.act({ message: { message: message.id, act } }),
-  });
+  const item: (label: string, act: Extract<Action, { message: unknown }>["message"]["act"]) => Item = (label, act) =>
+    actionItem(app, label, { message: { message: message.id, act } });
   return [
     item(t("Deliver now"), "deliver"),
     item(t("Drop"), "drop"),
     item(t("Duplicate"), "duplicate"),
     ...DELAYS_US.map((us) => item(t("Delay by {time}", { time: duration(us) }), { delay: us })),
-    ...(othersThan(app, message).length ? [{ label: t("Swap with…"), run: () => openSwap(app, message) }] : []),
-  ];
+    ...(othersThan(app, message).length && app.run.limits.offers("swap")
+      ? [{ label: t("Swap with…"), run: () => openSwap(app, message) }]
+      : []),
+  ].filter(isOffered);
 }
 
 /** The other messages in flight. */

@@ -86,7 +86,7 @@ export function openRequest(app: App, client?: number) {
   /** The actions that move the client to the server's side, if no client is there. */
   const moves = () => {
     const found = route();
-    return found?.other_client === null ? found.moves : [];
+    return found?.other_client === null && found.moves.every((action) => app.run.limits.allows(action)) ? found.moves : [];
   };
   const drawRoute = () => {
     moveField.hidden = moves().length === 0;

@@ -18,9 +18,11 @@ export const hasOwnLies = (app: App) => (app.lab?.lies()?.length ?? 0) > 2;
 /** @param server the server that is chosen at first */
 export function openTraitor(app: App, server?: number) {
   const lab = app.run.need();
+  const { limits } = app.run;
+  const usual = limits.offers("write-by-hand") ? "write" : limits.offers("two-faces") ? "split" : "silent";
   const [nodes, traitors] = [lab.nodes(), lab.traitors()];
   const servers = nodes.filter(({ client }) => !client);
-  const behaviors = lab.lies()?.filter(({ behavior }) => behavior !== null) ?? [];
+  const behaviors = lab.lies()?.filter(({ behavior }) => behavior !== null && limits.offers("traitor")) ?? [];
   const traitorAt = (id: number) => traitors.find((each) => each.node === id);
   let [node, conduct, audience] = [0, "", new Set<number>()];
 
@@ -32,11 +34,12 @@ export function openTraitor(app: App, server?: number) {
       return others.slice(Math.ceil(others.length / 2)).map((other) => other.id);
     };
     node = id;
-    conduct = traitor ? (traitor.lie ?? traitor.conduct) : conduct === TRUTH || conduct === "" ? "write" : conduct;
+    conduct = traitor ? (traitor.lie ?? traitor.conduct) : conduct === TRUTH || conduct === "" ? usual : conduct;
     audience = new Set(traitor?.conduct === "split" ? traitor.audience : [...laterHalf(false), ...laterHalf(true)]);
     draw();
   };
   const option = (value: string, name: string, about: string) => {
+    if ((value === "split" && !limits.offers("two-faces")) || (value === "write" && !limits.offers("write-by-hand"))) return null;
     const choose = () => {
       conduct = value;
       draw();
@@ -69,9 +72,9 @@ export function openTraitor(app: App, server?: number) {
         </label>
         <fieldset class="conducts">
           <legend class="hidden">${t("What the traitor does")}</legend>
-          <h3>${t("Pick a behavior")}</h3>
+          <h3 ?hidden=${behaviors.length === 0}>${t("Pick a behavior")}</h3>
           ${behaviors.map(behavior)}
-          <h3>${t("Or take control")}</h3>
+          <h3 ?hidden=${!limits.offers("two-faces", "write-by-hand")}>${t("Or take control")}</h3>
           ${option("split", t("Show two faces"), t("Two honest copies run under one name, and each talks to its own nodes."))}
           ${conduct === "split" ? listeners() : null}
           ${option("write", t("Write the messages"), t("The run stops when the traitor sends. You choose what each receiver is told."))}

@@ -79,7 +79,7 @@ class TurnForm extends Part {
         <div class="row">
           <button type="submit" class="primary">${t("Send and continue")}</button>
           ${all.some(({ forged }) => forged) ? forge : null}
-          ${button(t("Stop lying"), () => this.#stopLying(turn), { class: "quiet" })}
+          ${button(t("Stop lying"), () => this.#stopLying(turn), { class: "quiet", hidden: !this.app.run.limits.offers("traitor") })}
         </div>
       </form>`;
   }
@@ -89,7 +89,7 @@ class TurnForm extends Part {
     return html`
       <div class="turn-idle">
         <p>${t("The run stops when {node} sends its next message.", { node: name })}</p>
-        ${button(t("Stop lying"), () => this.app.actions.act(lieLow(node)), { class: "quiet" })}
+        ${button(t("Stop lying"), () => this.app.actions.act(lieLow(node)), { class: "quiet", hidden: !this.app.run.limits.offers("traitor") })}
       </div>`;
   }
 

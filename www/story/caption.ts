@@ -49,7 +49,7 @@ class CaptionBar extends Part {
     this.classList.toggle("violated", verdict !== null);
     const seen = verdict?.witness ? verdict : null;
     // A run without user actions cannot be shortened.
-    const shorter = this.app.actions.doneUntil(verdict?.witness?.at_us ?? -1).length > 0;
+    const shorter = this.app.run.limits.isFree && this.app.actions.doneUntil(verdict?.witness?.at_us ?? -1).length > 0;
     const why = event !== null && hasReason(event) ? event : null;
     const from = this.app.time.lookedUpFrom;
     redraw(this.#more, [why, seen, shorter, from?.event], () => [

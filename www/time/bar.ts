@@ -3,7 +3,7 @@
  * Arrow keys on the scrubber step by events, as everywhere.
  */
 
-import { branchesOf, currentBranchOf } from "../app/branches.ts";
+import { branchesOf } from "../app/branches.ts";
 import { singleKey } from "../app/preferences.ts";
 import { h, redraw, setText } from "../ui/dom.ts";
 import { icon } from "../ui/icons.ts";
@@ -27,7 +27,6 @@ class TimeBar extends Part {
   #now = h("output", { class: "now", "aria-label": t("Time"), "aria-live": "off" });
   #range = h("input", {
     type: "range",
-    min: 0,
     step: 1,
     "aria-label": t("Time played so far"),
     oninput: () => void this.app.time.seekTime(Number(this.#range.value)),
@@ -93,7 +92,9 @@ class TimeBar extends Part {
     setText(this.#now, time(cursor.at_us));
     // Fork applies only in the past. Its space stays reserved to avoid layout shifts.
     this.#fork.classList.toggle("away", cursor.at_end);
-    this.#range.max = String(Math.max(1, cursor.end_us));
+    const { from_us, to_us } = this.app.run.limits;
+    this.#range.min = String(from_us);
+    this.#range.max = String(Math.max(1, Math.min(cursor.end_us, to_us)));
     this.#range.value = String(cursor.at_us);
   }
 
@@ -112,7 +113,7 @@ class TimeBar extends Part {
     if (!lab) return;
     const branches = branchesOf(lab);
     const focused = this.querySelector(":focus");
-    this.#undo.hidden = !currentBranchOf(lab)?.interventions.length;
+    this.#undo.hidden = !this.app.actions.canUndo;
     const runs = this.app.runs.saved;
     this.#branches.classList.toggle("away", branches.length < 2 && this.#undo.hidden && runs.length === 0);
     if (branches.length < 2) this.#tree?.remove();

@@ -62,7 +62,7 @@ export class TimeWindow extends Window {
 
   /** The furthest moment played, microseconds. */
   get end() {
-    return Math.max(1, this.#app.lab?.cursor().end_us ?? 1);
+    return Math.max(1, this.#app.run.limits.clamp(this.#app.lab?.cursor().end_us ?? 1));
   }
 
   /** The view's minimum span in microseconds, or 0 if it has none. */
@@ -71,7 +71,8 @@ export class TimeWindow extends Window {
   }
 
   get whole() {
-    return { from: 0, to: Math.max(this.end, this.#least) };
+    const { from_us, to_us } = this.#app.run.limits;
+    return { from: from_us, to: to_us < Infinity ? to_us : Math.max(this.end, from_us + Math.max(1, this.#least)) };
   }
 
   /** Whether the run is too long to show in full by default. */
@@ -82,7 +83,7 @@ export class TimeWindow extends Window {
   /** Whether part of the played time is out of view. */
   get isPart() {
     const { from, to } = this.shown;
-    return from > 0 || to < this.end;
+    return from > this.whole.from || to < this.end;
   }
 
   /** Virtual microseconds played in `WATCHED_MS` at the scenario's speed. */
@@ -166,12 +167,12 @@ export class TimeWindow extends Window {
     const { playing, by_event, speed } = this.#app.run.need().cursor();
     const wanted = this.#chosen ?? this.#fitting ?? (this.isLong ? this.#watched : Infinity);
     const length = playing && !by_event ? Math.max(wanted, speed * FOLLOWED_MS) : wanted;
-    return length < this.whole.to ? length : Infinity;
+    return length < this.whole.to - this.whole.from ? length : Infinity;
   }
 
   /** The whole run's range. Null for a short run, so that each view chooses. */
   #all(): Range | null {
-    return this.isLong || this.#least > 0 ? this.whole : null;
+    return this.isLong || this.#least > 0 || this.#app.run.limits.hasRange ? this.whole : null;
   }
 }
 

@@ -108,7 +108,7 @@ class Zoom extends Part {
   #drawRange(at_us: number, end: number) {
     const range = this.#scrubber.querySelector("input") as HTMLInputElement;
     const { from, to, x, thumb } = timeScale(this.app, this.#width);
-    const [first, last] = [Math.max(0, Math.round(from)), Math.round(Math.min(to, end))];
+    const [first, last] = [Math.max(this.app.run.limits.from_us, Math.round(from)), Math.round(Math.min(to, end))];
     range.min = String(first);
     range.max = String(last);
     range.value = String(at_us);

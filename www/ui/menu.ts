@@ -8,9 +8,13 @@ export interface Item {
   note?: string;
   /** A disabled item still takes the focus, so that its note can be read. */
   disabled?: boolean;
+  /** False if an embed's limits leave the item out. */
+  offered?: boolean;
   /** @param at the anchor for a further menu */
   run: (at: Element | DOMRect) => void;
 }
+
+export const isOffered = (item: Item) => item.offered !== false;
 
 function button({ label, note, disabled }: Item, props: Record<string, unknown>, press: () => void) {
   const all = { type: "button", ...props, "aria-disabled": disabled && "true", onclick: () => disabled || press() };
@@ -95,5 +99,5 @@ export function openMenu(title: string, items: Item[], at: Element | DOMRect) {
     // Put the menu in a landmark for screen readers. It still renders on top.
     document.querySelector("netsplit-lab main")?.append(menu);
   }
-  menu.open(title, items, at instanceof Element ? at.getBoundingClientRect() : at);
+  menu.open(title, items.filter(isOffered), at instanceof Element ? at.getBoundingClientRect() : at);
 }

@@ -13,8 +13,8 @@ export function fragment(template: unknown): DocumentFragment {
 }
 
 /** @param options `key` lets `redraw` keep the focus */
-export const button = (label: string, run: () => unknown, options: { class?: string; key?: string } = {}) =>
-  html`<button type="button" class=${options.class ?? nothing} data-key=${options.key ?? nothing} @click=${() => run()}>${label}</button>`;
+export const button = (label: string, run: () => unknown, options: { class?: string; key?: string; hidden?: boolean } = {}) =>
+  html`<button type="button" class=${options.class ?? nothing} data-key=${options.key ?? nothing} ?hidden=${options.hidden} @click=${() => run()}>${label}</button>`;
 
 /** @param fields pairs of a label and a value */
 export const fieldList = (fields: unknown[][]) =>

@@ -1,0 +1,84 @@
+/** What an embed's reader is limited to: a time range and a choice of actions. The full lab has no limits. */
+
+import type { Action } from "../netsplit.js";
+
+export class Limits {
+  /** @param actions the names of the allowed actions, or null for all */
+  constructor(
+    readonly from_us = 0,
+    readonly to_us = Infinity,
+    readonly actions: string[] | null = null,
+  ) {}
+
+  get hasRange() {
+    return this.from_us > 0 || this.to_us < Infinity;
+  }
+
+  get isFree() {
+    return !this.hasRange && this.actions === null;
+  }
+
+  /** The nearest time in the range. */
+  clamp(at_us: number) {
+    return Math.min(Math.max(at_us, this.from_us), this.to_us);
+  }
+
+  /** Whether any of the actions with these names is allowed. */
+  offers(...names: string[]) {
+    return this.actions === null || names.some((name) => this.actions?.includes(name));
+  }
+
+  allows(action: Action) {
+    return this.offers(nameOf(action));
+  }
+}
+
+/**
+ * An action's name in scenario files, as `name_of` in `src/scenario/challenge.rs` gives it.
+ * @param action may come from the host page; a form that the page itself never writes has an empty name
+ */
+export function nameOf(action: Action): string {
+  if (typeof action === "string") return action;
+  const [kind = "", content] = Object.entries(action)[0] ?? [];
+  if (Object.keys(action).length !== 1) return "";
+  const act = typeof content?.act === "string" ? content.act : (Object.keys(content?.act ?? {})[0] ?? "");
+  switch (kind) {
+    case "restart":
+      return Array.isArray(content) ? "" : content?.empty ? "restart-empty" : "restart";
+    case "message":
+      return act;
+    case "clock":
+      return act && `clock-${act}`;
+    // The id of a message names a link.
+    case "choose":
+      return typeof content !== "string" ? "" : content.includes(">") ? "deliver" : "choose";
+    case "system":
+      return String(content?.verb ?? "");
+    case "traitor":
+      return TREASON.get(act) ?? "";
+    default:
+      return kind;
+  }
+}
+
+const TREASON = new Map([
+  ["behave", "traitor"],
+  ["split", "two-faces"],
+  ["write", "write-by-hand"],
+  ["tell", "tell"],
+]);
+
+/** The actions that make a server a traitor. */
+export const BETRAYALS = ["traitor", "two-faces", "write-by-hand"];
+
+/** The names of the actions that are not a system's own, by the group of the Faults tab that has them. */
+export const ACTION_NAMES = {
+  nodes: ["crash", "restart", "restart-empty", "pause", "resume", "slow"],
+  messages: ["deliver", "drop", "duplicate", "delay", "swap"],
+  links: ["channel", "reset-channels", "hold", "release", "clog", "swizzle-clog"],
+  partitions: ["cut", "heal"],
+  clocks: ["clock-jump", "clock-rate"],
+  disks: ["disk"],
+  order: ["choose"],
+  other: ["request", "redraw", ...TREASON.values()],
+};

@@ -1,0 +1,15 @@
+/** Which parts of the Faults tab an embed's limits leave. */
+
+import type { App } from "../app/app.ts";
+import { ACTION_NAMES } from "../app/limits.ts";
+
+const { nodes, messages, links, partitions, clocks, disks, order } = ACTION_NAMES;
+
+export const offersGroup = (app: App, group: keyof typeof ACTION_NAMES) => app.run.limits.offers(...ACTION_NAMES[group]);
+
+export const hasFaultsTab = (app: App) =>
+  app.run.limits.offers(...nodes, ...messages, ...links, ...partitions, ...clocks, ...disks, ...order);
+
+/** Whether an action is on offer that has no button of its own in the toolbar. */
+export const needsFaultsTab = (app: App) =>
+  app.run.limits.offers("pause", "resume", "slow", ...messages, ...links, ...clocks, ...disks, ...order);
