@@ -1,60 +1,16 @@
 // The embed in a page of another site: what it loads, what it shows, whom it listens to.
 import assert from "node:assert/strict";
-import { mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
-import { tmpdir } from "node:os";
-import { join } from "node:path";
+import { readFile } from "node:fs/promises";
 import { test } from "node:test";
 import { gzipSync } from "node:zlib";
-import { laboratory, serve } from "./harness.mjs";
+import { laboratory } from "./harness.mjs";
+import { ask, frame, got, hostPage, SANDBOX } from "./host-page.mjs";
 import { misplaced } from "./layout.mjs";
 import { drawn, until } from "./reading.mjs";
 
 const lab = laboratory();
 
-/** What Share puts into its snippet. */
-const SANDBOX = "allow-scripts allow-same-origin allow-forms allow-popups allow-popups-to-escape-sandbox";
-
-/**
- * A page of another site with embeds in it, which keeps what they send.
- * @param body its HTML
- * @param [files] that stand beside it
- */
-async function course(t, body, files = {}) {
-  const folder = await mkdtemp(join(tmpdir(), "course-"));
-  const site = await serve(folder, "/");
-  t.after(async () => {
-    await site.stop();
-    await rm(folder, { recursive: true });
-  });
-  // Another site for the browser, not only another port.
-  const host = site.url.replace("127.0.0.1", "localhost");
-  const origins = { lab: lab.url, host: new URL(host).origin };
-  for (const [name, content] of Object.entries(files)) await writeFile(join(folder, name), content);
-  await writeFile(
-    join(folder, "keep.js"),
-    "window.got = []; addEventListener('message', ({ data, origin }) => got.push({ ...data, origin }));",
-  );
-  await writeFile(
-    join(folder, "index.html"),
-    `<!doctype html><html lang="en"><title>Course</title><script src="keep.js"></script><link rel="icon" href="data:,"><body>${body(origins)}`,
-  );
-  const visit = await lab.visit(t, { started: false, path: host, sites: [new URL(host).origin] });
-  return { ...origins, visit, page: visit.page };
-}
-
-const frame = (src, more = 'width="640" height="420"') =>
-  `<iframe src="${src}" title="Lab" sandbox="${SANDBOX}" ${more}></iframe>`;
-
-/** @param message sends it and waits for the answer */
-async function ask(page, message) {
-  const id = Math.floor(Math.random() * 1e9);
-  await page.evaluate(([message, id]) => frames[0]?.postMessage({ netsplit: 1, id, ...message }, "*"), [message, id]);
-  const answer = await page.waitForFunction((id) => Reflect.get(window, "got").find((each) => each.id === id), id);
-  return await answer.jsonValue();
-}
-
-/** @returns all that came from embeds */
-const got = (page) => page.evaluate(() => Reflect.get(window, "got"));
+const course = hostPage.bind(null, lab);
 
 test("before Play an embed loads its picture, its words and little else; Play brings the lab, which opens at the scenario's opening", async (t) => {
   const { visit, page } = await course(t, ({ lab }) => frame(`${lab}embed.html#raft/minority-partition`));
@@ -457,7 +413,7 @@ test("Share makes an embed: the preview shows it, and the snippet works in a pag
   await page.getByRole("button", { name: "Share" }).click();
   const dialog = page.getByRole("dialog", { name: "Share" });
   await dialog.getByText("Embed", { exact: true }).click();
-  await dialog.getByLabel("Actions").check();
+  await dialog.getByLabel("Actions for the reader").selectOption("1");
   await dialog.getByLabel("Size").selectOption("small");
   await dialog.getByLabel(/^Origin of the page/).fill("course.example");
   await dialog.getByLabel("Theme").selectOption("dark");
@@ -465,8 +421,12 @@ test("Share makes an embed: the preview shows it, and the snippet works in a pag
   await dialog.getByLabel(/^Origin of the page/).fill("https://course.example");
   const lines = dialog.getByRole("textbox", { name: "Snippet" });
   await lines.focus();
-  const snippet = await lines.inputValue();
-  assert.match(snippet, /^<iframe src="[^"<>]*embed\.html\?actions=1&amp;theme=dark&amp;parent=https:\/\/course\.example#v1\./);
+  const snippet = await until(
+    page,
+    () => lines.inputValue(),
+    (text) => text.includes("parent="),
+  );
+  assert.match(snippet, /\n<iframe src="[^"<>]*embed\.html\?actions=1&amp;theme=dark&amp;parent=https:\/\/course\.example#v1\./);
   for (const attribute of ['title="Netsplit: ', 'loading="lazy"', `sandbox="${SANDBOX}"`, 'width="320"', 'height="280"'])
     assert.ok(snippet.includes(attribute), attribute);
   // The run that is shared, where it stands, and no other picture of its scenario; the same with Play.

@@ -77,7 +77,7 @@ export class Presenter {
 
   async play() {
     if (this.run.playing) return;
-    if (this.isOn && this.hasSteps && !this.run.need().goal()) await this.#perform(true);
+    if (this.isOn && this.hasSteps && !this.run.need().goal() && !this.time.isAtLimit) await this.#perform(true);
     else this.time.play();
   }
 
@@ -88,6 +88,7 @@ export class Presenter {
 
   /** Plays the next step, or hurries the one that is playing. Returns false at the end. */
   forward(): boolean {
+    if (this.time.isAtLimit) return false;
     if (!this.hasSteps) return this.#toKeyEvent();
     if (this.run.need().goal() || this.progress.state === "stalled") return false;
     if (this.#playing && this.run.playing && this.#restMs === 0) Object.assign(this.#playing, { all: false, haste: HASTE });
@@ -189,7 +190,7 @@ export class Presenter {
 
   /** For a lesson that was begun elsewhere, such as before a reload. */
   #returnToOpening() {
-    const start_us = this.run.scenario?.start_us ?? 0;
+    const start_us = this.run.limits.clamp(this.run.scenario?.start_us ?? 0);
     if (this.run.need().cursor().at_us < start_us + (this.#recorded[0]?.at_us === start_us ? 0 : 1)) return false;
     this.time.pause();
     void this.time.seekTime(Math.max(0, this.#recorded[0]?.at_us === start_us ? start_us - 1 : start_us));

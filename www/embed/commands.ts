@@ -1,6 +1,7 @@
 /** Validates untrusted commands from the host page. Each is `{ netsplit: 1, type, id?, ... }`, and the reply echoes `id`. */
 
 import { isCatalogue, isLink, parseAddress } from "../app/address.ts";
+import type { Action } from "../netsplit.js";
 
 export type MessageId = string | number | null;
 
@@ -8,6 +9,10 @@ export type Command =
   | { type: "play" }
   | { type: "pause" }
   | { type: "state" }
+  | { type: "verdicts" }
+  | { type: "challenge" }
+  | { type: "link" }
+  | { type: "act"; action: Action }
   | { type: "seek"; time_us: number }
   | { type: "seek"; event: number }
   | { type: "step"; kind: "event" | "story"; way: 1 | -1 }
@@ -23,12 +28,18 @@ export const VERSION = 1;
 export const ADDRESS_MAX = 1 << 18;
 const ID_MAX = 64;
 const KEYS_MAX = 8;
+/** An action's greatest size, counting its values and the characters of its names and texts. */
+const ACTION_MAX = 1 << 15;
 
 /** Each command's allowed fields besides `netsplit`, `type` and `id`. */
 const FIELDS: Record<Command["type"], string[]> = {
   play: [],
   pause: [],
   state: [],
+  verdicts: [],
+  challenge: [],
+  link: [],
+  act: ["action"],
   seek: ["time_us", "event"],
   step: ["kind", "way"],
   open: ["address"],
@@ -71,9 +82,29 @@ function fieldsOf(type: Command["type"], message: Record<string, unknown>, id: M
       const hash = address.startsWith("#") ? address : `#${address}`;
       return namesRun(hash) ? { ok: true, id, command: { type, address: hash } } : refuse(id, "malformed", "address");
     }
+    case "act": {
+      const { action } = message;
+      if (typeof action !== "string" && (typeof action !== "object" || action === null)) return refuse(id, "malformed", "action");
+      const wrong = whyNotPlain(action);
+      return wrong ? refuse(id, wrong, "action") : { ok: true, id, command: { type, action: action as Action } };
+    }
     default:
       return { ok: true, id, command: { type } };
   }
+}
+
+/** Checks that a value is small and consists of what JSON has. A message can also carry cycles, maps and buffers. */
+function whyNotPlain(value: unknown): Wrong | null {
+  const open = [value];
+  for (let size = 0; open.length > 0; ) {
+    const next = open.pop();
+    size += typeof next === "string" || Array.isArray(next) ? next.length + 1 : 1;
+    if (size > ACTION_MAX) return "too-long";
+    if (next === null || typeof next === "string" || typeof next === "boolean" || Number.isFinite(next)) continue;
+    if (!Array.isArray(next) && (next === undefined || Object.getPrototypeOf(next) !== Object.prototype)) return "malformed";
+    for (const entry of Object.entries(next as object)) open.push(...entry);
+  }
+  return null;
 }
 
 /** False for the catalog and for an empty hash. */

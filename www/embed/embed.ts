@@ -80,11 +80,20 @@ export class Embed {
     return this.app;
   }
 
+  /** Replaces the run in the loaded lab. Returns false if the address is refused. */
+  async open(app: App, address: string) {
+    const { toOpening } = await import("./lab.ts");
+    const isOpen = await app.navigation.replace(address);
+    if (isOpen) await toOpening(app, this.options);
+    return isOpen;
+  }
+
   async play() {
     if (this.#outdated) return reload();
     // The poster shows the error.
     const app = await this.load().catch(() => null);
-    if (app?.lab) await app.presenter.play();
+    // A challenge's clock must not run before its task has been read.
+    if (app?.lab && !app.lab.challenge()) await app.presenter.play();
   }
 }
 

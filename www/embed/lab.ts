@@ -6,13 +6,14 @@ import type { App } from "../app/app.ts";
 import { silenceStopped } from "../app/core.ts";
 import { loadStyles } from "../app/files.ts";
 import { listenToKeys } from "../app/keys.ts";
+import { ACTION_NAMES, Limits } from "../app/limits.ts";
 import { LabRoot } from "../app/root.ts";
 import { prepareLongRuns } from "../time/zoom.ts";
 import { h } from "../ui/dom.ts";
 import { t } from "../ui/language.ts";
 import { preparePrint } from "../ui/print.ts";
 import { list } from "../ui/words.ts";
-import { type EmbedOptions, NAMES } from "./options.ts";
+import { type EmbedOptions, NAMES, openingOf, partsOf } from "./options.ts";
 import "../story/story.ts";
 import "../story/presented.ts";
 import "../story/switches.ts";
@@ -36,11 +37,13 @@ export async function openLab(options: EmbedOptions): Promise<App> {
   const root = new LabRoot();
   const { app } = root;
   app.runs.opensPlaying = false;
-  app.presenter.hidesStory = !options.story;
   app.presenter.mayPerform = options.performs;
+  app.run.limits = new Limits(options.from_us ?? 0, options.to_us, options.allowed);
   app.address.readElsewhere = [...NAMES, "embed"];
   root.append(...regions(options));
   document.body.append(root);
+  arrange(root, options);
+  app.on(["open"], () => arrange(root, options));
   app.look.viewFixed = !options.views;
   listenToKeys(app);
   prepareLongRuns(app);
@@ -54,38 +57,44 @@ export async function openLab(options: EmbedOptions): Promise<App> {
   }) as Promise<void>;
   await app.start();
   await drawn;
-  const { wrong } = options;
+  await toOpening(app, options);
+  const wrong = [...options.wrong, ...(hasUnknownAction(app) ? ["actions"] : [])];
   if (wrong.length > 0)
     void app.address.report([{ name: "", value: t("The embed's URL has an invalid value for {name}.", { name: list(wrong) }) }]);
   return app;
 }
 
-function regions({ story, actions, views }: EmbedOptions) {
-  const region = (name: string, role: string, label: string, ...children: Node[]) => {
-    const element = document.createElement(name);
-    for (const [key, value] of Object.entries({ role, "aria-label": label })) element.setAttribute(key, value);
-    element.append(...children);
-    return element;
-  };
-  const part = (name: string) => document.createElement(name);
+/** Moves a newly opened run to where the embed opens. */
+export async function toOpening({ lab, run, time }: App, options: EmbedOptions) {
+  const at_us = lab && !run.failure ? openingOf(lab, options) : null;
+  if (at_us !== null) await time.seekTime(at_us);
+}
+
+/** Whether an allowed name is neither an action of all systems nor one of this system's own. */
+function hasUnknownAction({ run }: App) {
+  const known = [...Object.values(ACTION_NAMES).flat(), ...(run.system?.verbs ?? [])];
+  return run.system !== null && Boolean(run.limits.actions?.some((name) => !known.includes(name)));
+}
+
+const part = (name: string) => document.createElement(name);
+
+function region(name: string, role: string, label: string) {
+  const element = part(name);
+  for (const [key, value] of Object.entries({ role, "aria-label": label })) element.setAttribute(key, value);
+  return element;
+}
+
+/** The parts that every embed has. */
+function regions({ views }: EmbedOptions) {
   return [
-    ...(story ? [region("netsplit-story", "region", t("Story"))] : []),
     h(
       "main",
       { "aria-label": t("Stage") },
       h("h1", { class: "hidden" }, "Netsplit"),
-      h(
-        "div",
-        { class: `embed-bar${views ? " with-views" : ""}` },
-        !story && part("netsplit-question"),
-        part("netsplit-views"),
-        part("netsplit-full"),
-      ),
+      h("div", { class: `embed-bar${views ? " with-views" : ""}` }, part("netsplit-views"), part("netsplit-full")),
       part("netsplit-titles"),
       part("netsplit-stage"),
       part("netsplit-results"),
-      actions && region("netsplit-actions", "toolbar", t("Actions")),
-      story && actions && part("netsplit-switches"),
       region("netsplit-cut-bar", "group", t("Partition the network")),
       part("netsplit-step"),
       part("netsplit-caption"),
@@ -95,4 +104,23 @@ function regions({ story, actions, views }: EmbedOptions) {
     region("netsplit-panel", "region", t("Details")),
     region("netsplit-time", "region", t("Time")),
   ];
+}
+
+/** Adds or removes the parts that depend on the options and the open run. */
+function arrange(root: LabRoot, options: EmbedOptions) {
+  const isChallenge = Boolean(root.app.lab?.challenge());
+  const { story, actions } = partsOf(options, isChallenge);
+  const show = (isShown: boolean, element: HTMLElement, before: string) => {
+    const present = root.querySelector(element.localName);
+    if (!isShown) present?.remove();
+    if (!isShown || present) return;
+    root.querySelector(before)?.before(element);
+    // The new part may have missed the run's opening.
+    if (root.app.lab) root.app.changed("open");
+  };
+  root.app.presenter.hidesStory = !story;
+  show(story, region("netsplit-story", "region", t("Story")), "main");
+  show(!story, part("netsplit-question"), "netsplit-views");
+  show(actions, region("netsplit-actions", "toolbar", t("Actions")), "netsplit-cut-bar");
+  show(story && (actions || isChallenge), part("netsplit-switches"), "netsplit-cut-bar");
 }

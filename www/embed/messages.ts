@@ -7,11 +7,14 @@
  */
 
 import type { App } from "../app/app.ts";
+import { textOf } from "../app/link.ts";
+import type { Verdict } from "../app/run.ts";
 import type { Lab } from "../netsplit.js";
 import { t } from "../ui/language.ts";
+import { refusal } from "../ui/words.ts";
 import { type Command, type MessageId, readCommand, VERSION } from "./commands.ts";
 import type { Embed } from "./embed.ts";
-import type { EmbedOptions } from "./options.ts";
+import { addressOf, type EmbedOptions, partsOf } from "./options.ts";
 
 /** Minimum interval between change notifications. */
 const NOTICE_MS = 250;
@@ -52,9 +55,9 @@ export function listen(embed: Embed) {
         t("The embed received an invalid message. Check this field: {place}.", { place: read.place || "?" }),
       );
     const step = async () => {
-      const refused = await obey(embed, read.command);
-      if (refused) return refuse(read.id, refused.code, refused.message);
-      tell("done", { id: read.id, state: stateOf(embed.app) });
+      const outcome = await obey(embed, read.command);
+      if ("code" in outcome) return refuse(read.id, outcome.code, outcome.message);
+      tell("done", { id: read.id, state: stateOf(embed.app), ...outcome.answer });
     };
     // A failed command does not block the next one.
     before = before.then(step).catch(() => refuse(read.id, stopped().code, stopped().message));
@@ -62,21 +65,26 @@ export function listen(embed: Embed) {
   void embed.loaded.then((app) => notice(app, tell));
   tell("ready", { state: stateOf(embed.app) });
 
-  let width = 0;
+  let told = "";
   const measure = () => {
     // Ignore height-only changes, which the host page controls.
-    if (innerWidth === width || innerWidth === 0) return;
-    width = innerWidth;
-    const height = heightOf(embed.options, width);
+    const height = heightOf(embed.options, innerWidth, Boolean(embed.app?.lab?.challenge()));
+    if (told === `${innerWidth} ${height}` || innerWidth === 0) return;
+    told = `${innerWidth} ${height}`;
     tell("resize", { height });
     parent.postMessage({ subject: "lti.frameResize", height }, origin);
   };
   addEventListener("resize", measure);
   measure();
+  void embed.loaded.then((app) => {
+    measure();
+    app.on(["open"], measure);
+  });
 }
 
 /** The preferred height for these options, in CSS pixels. */
-export function heightOf({ story, actions }: EmbedOptions, width: number): number {
+export function heightOf(options: EmbedOptions, width: number, isChallenge: boolean): number {
+  const { story, actions } = partsOf(options, isChallenge);
   const stage = Math.min(600, 120 + Math.round(width / 2));
   // Wide frames show the story beside the stage.
   return stage + (story && width < 900 ? 100 : 0) + (actions ? 50 : 0);
@@ -91,9 +99,11 @@ async function turn(embed: Embed, comes: boolean) {
   if (await embed.visible()) await embed.play();
 }
 
-/** Runs a command and returns its error, if any. */
-async function obey(embed: Embed, command: Command): Promise<{ code: string; message: string } | null> {
-  if (command.type === "state" || (command.type === "pause" && !embed.app)) return null;
+/** A command's error, or what its reply carries besides the state. */
+type Outcome = { code: string; message: string } | { answer?: object };
+
+async function obey(embed: Embed, command: Command): Promise<Outcome> {
+  if (command.type === "state" || (command.type === "pause" && !embed.app)) return {};
   // Out of view nothing is loaded, and nothing plays.
   if ((command.type === "play" || !embed.app) && !(await embed.visible())) {
     return { code: "out-of-view", message: t("The embed is out of view.") };
@@ -104,26 +114,40 @@ async function obey(embed: Embed, command: Command): Promise<{ code: string; mes
   switch (command.type) {
     case "play":
       await app.presenter.play();
-      return null;
+      return {};
     case "pause":
       app.time.pause();
-      return null;
+      return {};
+    case "verdicts":
+      return { answer: { verdicts: app.run.verdicts().map(verdictOf) } };
+    case "challenge":
+      return { answer: { challenge: challengeOf(app) } };
+    case "link": {
+      const link = lab.link();
+      return link.ok
+        ? { answer: { link: addressOf(await textOf(link.value)) } }
+        : { code: "refused", message: refusal(link.error) };
+    }
+    case "act": {
+      const message = app.actions.actForHost(command.action);
+      return message === null ? {} : { code: "refused", message };
+    }
     case "step":
       await (command.way === 1 ? app.time.step(command.kind) : app.time.stepBack(command.kind));
-      return null;
+      return {};
     case "seek": {
       const { end_us, events } = lab.cursor();
       const far = "event" in command ? command.event > events + AHEAD_EVENTS_MAX : command.time_us > end_us + AHEAD_US_MAX;
       if (far) return { code: "too-far", message: t("Cannot seek that far past the played part of the run.") };
       await ("event" in command ? app.time.seekEvent(command.event) : app.time.seekTime(command.time_us));
-      return null;
+      return {};
     }
     case "open": {
       const run = app.run.n;
-      const opened = app.navigation.replace(command.address);
+      const opened = embed.open(app, command.address);
       const onItsWay = new Promise((answer) => setTimeout(() => answer(app.run.n !== run), ARRIVES_MS));
       return (await Promise.race([opened, onItsWay])) || (await opened)
-        ? null
+        ? {}
         : { code: "refused", message: app.caption.current.text };
     }
   }
@@ -157,9 +181,28 @@ function stateOf(app: App | null) {
   };
 }
 
+const verdictOf = ({ property, name, status, text, witness, run }: Verdict) => ({
+  property,
+  name,
+  status,
+  text,
+  at_us: witness?.at_us ?? null,
+  event: witness?.event_n ?? null,
+  ...(run && { run }),
+});
+
+/** A challenge's result at the cursor, or null for another kind of run. */
+function challengeOf({ lab }: App) {
+  const challenge = lab?.challenge();
+  if (!challenge) return null;
+  const { status, sentence, solved_us, actions, changes } = challenge;
+  return { status, sentence, solved_us, actions, changes };
+}
+
 /** Starts notifying the host page of changes. */
 function notice(app: App, tell: (type: string, content: object) => void) {
   let told = "";
+  let toldChallenge = "null";
   let due = 0;
   let statuses = statusesOf(app);
   /** The run whose goal was met. */
@@ -168,6 +211,9 @@ function notice(app: App, tell: (type: string, content: object) => void) {
 
   const look = () => {
     due = 0;
+    const challenge = challengeOf(app);
+    if (JSON.stringify(challenge) !== toldChallenge) tell("challenge", { challenge });
+    toldChallenge = JSON.stringify(challenge);
     const state = stateOf(app);
     const text = JSON.stringify(state);
     if (text === told) return;
@@ -181,29 +227,19 @@ function notice(app: App, tell: (type: string, content: object) => void) {
     for (const { n, at_us, kind, key, node, text } of rows) tell("event", { event: { n, at_us, kind, key, node, text } });
     const before = statuses;
     statuses = statusesOf(app);
-    for (const { property, name, status, text, witness, run } of at.run === app.run.n ? app.run.verdicts() : []) {
-      if (before.get(`${run} ${property}`) === status) continue;
-      tell("verdict", {
-        verdict: {
-          property,
-          name,
-          status,
-          text,
-          at_us: witness?.at_us ?? null,
-          event: witness?.event_n ?? null,
-          ...(run && { run }),
-        },
-      });
-    }
+    for (const verdict of at.run === app.run.n ? app.run.verdicts() : [])
+      if (before.get(`${verdict.run} ${verdict.property}`) !== verdict.status) tell("verdict", { verdict: verdictOf(verdict) });
     if (isComplete(lab) && completed !== app.run.n) {
       completed = app.run.n;
       tell("completed", { state });
     }
     at = { run: app.run.n, branch, event };
   };
-  app.on(["open", "moment", "branches", "caption", "failed"], () => {
+  const lookSoon = () => {
     if (due === 0) due = window.setTimeout(look, NOTICE_MS);
-  });
+  };
+  app.on(["open", "moment", "branches", "caption", "failed"], lookSoon);
+  if (challengeOf(app)) lookSoon();
 }
 
 /** A challenge also ends at its time limit or after a forbidden action, and is then not complete. */

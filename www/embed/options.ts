@@ -5,12 +5,19 @@
 
 import { HOME, isLink, parseAddress } from "../app/address.ts";
 import { pageUrl } from "../app/files.ts";
+import type { Lab } from "../netsplit.js";
 
 export type EmbedOptions = {
-  /** Show the scenario's question and steps. */
-  story: boolean;
+  /** Show the scenario's question and steps. Null leaves it to the run; see `partsOf`. */
+  story: boolean | null;
   /** Show the fault toolbar. */
-  actions: boolean;
+  actions: boolean | null;
+  /** The names of the only actions allowed, or null for all. */
+  allowed: string[] | null;
+  /** The time to open at and the earliest to go to, or null for the run's own opening. */
+  from_us: number | null;
+  /** The latest time to go to. */
+  to_us: number;
   /** Show the view tabs. */
   views: boolean;
   /** The only origin that may send and receive messages. */
@@ -28,7 +35,7 @@ export type EmbedOptions = {
 };
 
 /** Parameters that only the embed reads. */
-export const NAMES = ["story", "actions", "views", "parent", "slides", "perform", "picture"];
+export const NAMES = ["story", "actions", "from", "to", "views", "parent", "slides", "perform", "picture"];
 
 export function readOptions(search: string, hash: string): EmbedOptions {
   const query = new URLSearchParams(search);
@@ -39,19 +46,55 @@ export function readOptions(search: string, hash: string): EmbedOptions {
     if (values.length > 0 && value === null) wrong.push(name);
     return value ?? null;
   };
-  const flag = (name: string) => read(name, (value) => value === "0" || value === "1") === "1";
+  const flag = (name: string) => read(name, isFlag) === "1";
+  const story = read("story", isFlag);
+  const actions = read("actions", (value) => isFlag(value) || NAME_LIST.test(value));
+  const from_us = microseconds(read("from", (value) => microseconds(value) !== null));
+  const to_us = microseconds(read("to", (value) => (microseconds(value) ?? 0) > (from_us ?? 0)));
   const theme = query.get("theme");
   return {
-    story: flag("story"),
-    actions: flag("actions"),
+    story: story === null ? null : story === "1",
+    actions: actions === null ? null : actions !== "0" && actions !== "none",
+    allowed: actions === null || isFlag(actions) ? null : actions === "none" ? [] : actions.split(","),
+    from_us,
+    to_us: to_us ?? Infinity,
     views: flag("views"),
     parent: read("parent", isOrigin),
     slides: flag("slides"),
-    performs: read("perform", (value) => value === "0" || value === "1") !== "0",
-    picture: read("picture", isId) ?? pictured(hash),
+    performs: read("perform", isFlag) !== "0",
+    // A scenario's picture shows its own opening, which may lie outside the range.
+    picture: read("picture", isId) ?? (from_us === null && to_us === null ? pictured(hash) : null),
     theme: theme === "light" || theme === "dark" ? theme : null,
     wrong,
   };
+}
+
+/** Which optional parts an embed shows. A challenge cannot be solved without them, so it has both unless they are turned off. */
+export const partsOf = ({ story, actions }: EmbedOptions, isChallenge: boolean) => ({
+  story: story ?? isChallenge,
+  actions: actions ?? isChallenge,
+});
+
+/** The time at which an embed opens this run, or null for its cursor. A link to the very start would show no running node. */
+export function openingOf(lab: Lab, { from_us, to_us }: Pick<EmbedOptions, "from_us" | "to_us">): number | null {
+  const { at_us, event } = lab.cursor();
+  if (from_us !== null) return from_us;
+  if (event === 0) return Math.min(lab.scenario()?.start_us ?? 0, to_us);
+  return at_us > to_us ? to_us : null;
+}
+
+const isFlag = (text: string) => text === "0" || text === "1";
+
+const NAME_LIST = /^[a-z][a-z0-9_-]*(,[a-z][a-z0-9_-]*)*$/;
+
+/** The latest time of a range, which bounds the work of opening at it. */
+export const TIME_MAX_US = 86_400e6;
+
+/** Reads a time such as `1.5`, `1.5s` or `800ms`. */
+function microseconds(text: string | null): number | null {
+  const [, figure, unit] = /^(\d+(?:\.\d+)?)(s|ms)?$/.exec(text ?? "") ?? [];
+  const us = Math.round(Number(figure) * (unit === "ms" ? 1e3 : 1e6));
+  return us <= TIME_MAX_US ? us : null;
 }
 
 /** The hash's scenario, if it has a picture. Links and empty clusters have none. */

@@ -31,7 +31,7 @@ class Step extends Part {
     const { lab, run, runs, presenter } = this.app;
     const parts = presenter.isOn && !runs.trace && lab?.challenge() === null ? lab.lessonParts() : null;
     const isOver = parts !== null && Boolean(lab?.goal());
-    this.hidden = !parts || !(isOver || presenter.hasSteps);
+    this.hidden = !parts || !(isOver || (presenter.hasSteps && !this.app.time.isAtLimit));
     this.#explanation.hidden = !isOver || !presenter.explains;
     if (this.hidden || !parts || !run.scenario) return;
     this.dataset.state = isOver ? "over" : presenter.progress.state;

@@ -86,7 +86,10 @@ class Story extends Part {
   #unfold() {
     const open = this.toggleAttribute("data-unfolded");
     this.querySelector(".unfold")?.setAttribute("aria-expanded", String(open));
-    if (open && document.activeElement?.matches(".told, body")) this.#toEnd();
+    if (!open || !document.activeElement?.matches(".told, body")) return;
+    // The rules of a challenge stand above its hints, and may not fit with them.
+    if (this.querySelector(".challenge-rules")) this.querySelector<HTMLElement>(".unfold")?.focus();
+    else this.#toEnd();
   }
 
   #draw() {

@@ -15,6 +15,11 @@ export function select(name: string, options: [string, string][], chosen?: strin
   );
 }
 
+export function check(name: string, text: string) {
+  const input = h("input", { type: "checkbox", name });
+  return { input, label: h("label", { class: "toggle" }, input, text) };
+}
+
 export function lineToCopy(text: string): HTMLInputElement {
   const input = h("input", { readonly: true, value: text, onfocus: () => input.select() });
   return input;

@@ -73,14 +73,16 @@ export function openHelp(app: App) {
     h(
       "dl",
       { class: "keys" },
-      keys().flatMap(([names, does]) => [
-        h(
-          "dt",
-          null,
-          names.flatMap((key, n) => [n > 0 ? " " : null, h("kbd", null, key)]),
-        ),
-        h("dd", null, does),
-      ]),
+      keys()
+        .filter(([[key]]) => key !== "C" || app.run.limits.offers("request"))
+        .flatMap(([names, does]) => [
+          h(
+            "dt",
+            null,
+            names.flatMap((key, n) => [n > 0 ? " " : null, h("kbd", null, key)]),
+          ),
+          h("dd", null, does),
+        ]),
     ),
     h(
       "p",

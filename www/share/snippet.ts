@@ -1,0 +1,47 @@
+/**
+ * The HTML that embeds the lab in another page: a frame over a picture, and a link below. A running embed covers the picture. A
+ * frame that cannot run is transparent, and one that the page removes is gone, so the picture shows without any script.
+ */
+
+import { t } from "../ui/language.ts";
+
+/** The lab needs scripts, its own origin (to load modules from a static host), forms, and popups for the full lab. */
+export const SANDBOX = "allow-scripts allow-same-origin allow-forms allow-popups allow-popups-to-escape-sandbox";
+
+type Snippet = {
+  src: string;
+  title: string;
+  width: number;
+  height: number;
+  /** A data URL, or null if the run cannot be drawn. */
+  picture: string | null;
+  /** The run in the full lab. */
+  link: string;
+};
+
+/** It has no empty line, which would end the HTML in Markdown. The picture floats, because HTML filters often remove grids. */
+export function snippetOf({ src, title, width, height, picture, link }: Snippet): string {
+  // Browsers make a frame opaque if its color scheme differs from that of its document.
+  const style = "position: relative; display: block; border: 0; max-width: 100%; color-scheme: light dark";
+  const frame = { src, title, width, height, loading: "lazy", sandbox: SANDBOX, allow: "clipboard-write", style };
+  const image = picture && {
+    alt: t("The run at the moment when the embed opens"),
+    style: "float: left; width: 100%; margin: 0 -100% 0 0",
+    src: picture,
+  };
+  return [
+    `<figure style="width: ${width}px; max-width: 100%; margin: 1em 0">`,
+    ...(image ? [`<img ${attributes(image)}>`] : []),
+    `<iframe ${attributes(frame)}></iframe>`,
+    `<figcaption style="clear: both"><a href="${escaped(link)}">${escaped(title)}</a></figcaption>`,
+    "</figure>",
+  ].join("\n");
+}
+
+const attributes = (values: Record<string, string | number>) =>
+  Object.entries(values)
+    .map(([name, value]) => `${name}="${escaped(String(value))}"`)
+    .join("\n  ");
+
+const escaped = (text: string) =>
+  text.replaceAll("&", "&amp;").replaceAll('"', "&quot;").replaceAll("<", "&lt;").replace(/\s+/g, " ");
