@@ -39,7 +39,7 @@ export function limitFields(app: App, isChallenge: boolean) {
       : t("Enter times from 0 to {max} s. The latest must be after the earliest.", { max: count(max) });
   };
   const timeIn = (input: HTMLInputElement) =>
-    input.value !== "" && isValid() ? `${Number(input.valueAsNumber.toFixed(6))}s` : "";
+    input.value !== "" && isValid() ? `${Math.round(input.valueAsNumber * 1e6) / 1e6}s` : "";
   const chosen = () => [...new Set(boxes.flatMap(({ input, names }) => (input.checked ? names : [])))].join(",") || "none";
   return {
     fields: h(
