@@ -12,6 +12,9 @@ import { t } from "../ui/language.ts";
 
 /** The link with the class `next` is the one to make the main button. */
 export function onward(app: App, scenario: ScenarioText) {
+  const sources = scenario.sources.length > 0 && h("p", { class: "sources" }, scenario.sources.join("; "));
+  // An embed's limits were chosen for this scenario.
+  if (!app.run.limits.isFree) return [sources];
   const { catalogue } = app.wasm;
   // A lesson file outside a track names its own successor.
   const way = idOfRun(app) === "" ? null : whereNext(app);
@@ -35,7 +38,7 @@ export function onward(app: App, scenario: ScenarioText) {
           variants.map((id) => h("li", null, link(app, id))),
         ),
       ),
-    scenario.sources.length > 0 && h("p", { class: "sources" }, scenario.sources.join("; ")),
+    sources,
   ];
 }
 
