@@ -12,7 +12,7 @@ Object.defineProperties(globalThis, {
   document: { value: { documentElement: { dataset: {} } } },
 });
 const entryPoints = [fileURLToPath(new URL("../../www/embed/commands.ts", import.meta.url))];
-const { outputFiles } = await build({ entryPoints, bundle: true, format: "esm", write: false });
+const { outputFiles } = await build({ entryPoints, bundle: true, external: ["*/netsplit.js"], format: "esm", write: false });
 const { readCommand } = await import(`data:text/javascript,${encodeURIComponent(outputFiles[0].text)}`);
 
 const read = (path) => readFile(new URL(`../../${path}`, import.meta.url), "utf8");
@@ -29,8 +29,10 @@ test("every message of version 1 is still understood", () => {
 test("an embed still says what it said, under the same keys", async () => {
   const messages = await read("www/embed/messages.ts");
   const source = messages + (await read("www/embed/commands.ts")) + (await read("www/embed/slides.ts"));
+  const verdict = /const verdictOf = .*? => \((\{.*?\})\);\n/s.exec(messages)[1];
   for (const [type, keys] of Object.entries(released.answers)) {
     const told = messages
+      .replace("verdictOf(verdict)", () => verdict)
       .split(";\n")
       .flatMap((statement) => statement.split(`tell("${type}", {`).slice(1))
       .join("\n");
