@@ -6,7 +6,7 @@ import { join } from "node:path";
 import { after, test } from "node:test";
 import { pathToFileURL } from "node:url";
 import { DIST, laboratory, serve, sizes } from "./harness.mjs";
-import { cursor, cursorWhere } from "./reading.mjs";
+import { cursor, cursorWhere, until } from "./reading.mjs";
 
 const lab = laboratory();
 
@@ -153,6 +153,29 @@ test("the site's Share dialog offers the file, which carries the license notices
   for (const notice of ["../LICENSE-MIT", "lab/lit-html-license.txt", "lab/crate-licenses.txt"])
     assert.ok(html.includes(await readFile(join(DIST, notice), "utf8")), notice);
 });
+
+for (const from of ["the site", "the file"])
+  test(`the snippet that ${from} writes for the offline copy works in slides on a disk`, async (t) => {
+    const { page } = await fromDisk(t, from === "the site" ? "" : FILE);
+    await page.getByRole("button", { name: "Share", exact: true }).click();
+    await page.getByText("Embed", { exact: true }).click();
+    await page.getByRole("combobox", { name: "Theme" }).selectOption("dark");
+    await page.getByRole("combobox", { name: "Source" }).selectOption("Offline copy");
+    await page.getByText("Put netsplit.html in the same folder").waitFor();
+    const read = () => page.getByRole("textbox", { name: "Snippet" }).inputValue();
+    const snippet = await until(page, read, (text) => text.includes('src="netsplit.html?embed=1&amp;theme=dark#'));
+    await writeFile(join(folder, "snippet.html"), `<!doctype html>${snippet}`);
+    await page.goto(new URL("snippet.html", FILE).href);
+    const frame = await (await page.waitForSelector("iframe")).contentFrame();
+    await frame.locator(".poster").waitFor({ state: "detached" });
+    await ready(frame);
+    const [tab] = await Promise.all([
+      page.context().waitForEvent("page"),
+      frame.getByRole("link", { name: "Open in the full lab" }).click(),
+    ]);
+    await tab.getByRole("button", { name: "Share", exact: true }).waitFor();
+    assert.equal(await page.locator("figcaption a").evaluate((link) => link.href.split("#")[0]), FILE);
+  });
 
 test("index.html on a disk shows only an explanation, with a link to the file", async (t) => {
   const blocked = (page) => page.removeAllListeners("console").removeAllListeners("requestfailed");

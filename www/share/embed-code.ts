@@ -11,6 +11,7 @@ import { language, t } from "../ui/language.ts";
 import { count } from "../ui/words.ts";
 import { limitFields } from "./embed-limits.ts";
 import { linkToStart, openingPicture } from "./embed-opening.ts";
+import { sourceField } from "./one-file.ts";
 import { SANDBOX, snippetOf } from "./snippet.ts";
 
 /** Frame sizes in CSS pixels: the minimum, beside text, and full width. */
@@ -47,6 +48,7 @@ export function embedOptions(app: App, link: string): HTMLElement {
   const [story, views] = [check("story", t("Question and steps")), check("views", t("View tabs"))];
   story.input.checked = isChallenge;
   const limits = limitFields(app, isChallenge);
+  const source = sourceField();
   const parent = h("input", {
     type: "url",
     name: "parent",
@@ -92,7 +94,8 @@ export function embedOptions(app: App, link: string): HTMLElement {
     const picture = await openingPicture(app, hash, { from_us, to_us }, look);
     if (n !== drawing) return;
     const title = t("Netsplit: {scenario}", { scenario: scenario?.title ?? "" });
-    snippet.value = snippetOf({ src, title, width, height, picture, link: new URL(hash, pageUrl("")).href });
+    const toLab = source.address(new URL(hash, pageUrl("")).href, "lab");
+    snippet.value = snippetOf({ src: source.address(src, "embed"), title, width, height, picture, link: toLab });
     if (IS_ONE_FILE)
       return preview.replaceChildren(h("p", { class: "muted" }, t("The offline copy loads no frames, so it has no preview.")));
     const scale = Math.min(1, (preview.clientWidth || width) / width);
@@ -105,7 +108,8 @@ export function embedOptions(app: App, link: string): HTMLElement {
   const form = h(
     "div",
     { class: "embed-options", onchange: draw },
-    h("div", { class: "fields" }, field(t("Opens with"), start), field(t("Size"), size), field(t("Theme"), theme)),
+    h("div", { class: "fields" }, field(t("Opens with"), start), field(t("Size"), size), field(t("Theme"), theme), source.field),
+    source.hint,
     h("div", { class: "row" }, story.label, views.label),
     limits.fields,
     field(t("Origin of the page that controls the embed (optional)"), parent),
