@@ -51,7 +51,7 @@ try {
 
 /** @param closer looks at a part of them */
 async function visit(servers, closer) {
-  const page = await (await browser.newContext({ viewport: sizes.desktop })).newPage();
+  const page = await (await browser.newContext({ viewport: sizes.desktop, serviceWorkers: "block" })).newPage();
   await page.goto(site.url);
   await page.waitForSelector(":root[data-lab=ready]", { state: "attached", timeout: 60_000 });
   await openCrowd(page, servers);

@@ -9,7 +9,7 @@ Object.assign(world.workload.generator, { start_us: 0, every_us_min: 20_000, eve
 const site = await serve();
 const browser = await launch();
 try {
-  const page = await browser.newPage({ viewport: sizes.desktop });
+  const page = await browser.newPage({ viewport: sizes.desktop, serviceWorkers: "block" });
   await page.goto(site.url);
   await page.waitForSelector(":root[data-lab=ready]", { state: "attached", timeout: 60_000 });
   for (const view of ["replicas", "cluster"]) {

@@ -8,7 +8,7 @@ const WEIGHTED = 3;
 const site = await serve();
 const browser = await launch();
 try {
-  const page = await browser.newPage({ viewport: sizes.desktop });
+  const page = await browser.newPage({ viewport: sizes.desktop, serviceWorkers: "block" });
   await page.goto(site.url);
   await page.waitForSelector(":root[data-lab=ready]", { state: "attached", timeout: 60_000 });
   await open(page, { policy: WEIGHTED, resolvers: 14 });

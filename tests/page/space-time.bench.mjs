@@ -13,7 +13,7 @@ const browser = await launch();
 const figures = new Map();
 try {
   for (let run = 0; run < RUNS; run++) {
-    const page = await (await browser.newContext({ viewport: sizes.desktop })).newPage();
+    const page = await (await browser.newContext({ viewport: sizes.desktop, serviceWorkers: "block" })).newPage();
     page.setDefaultTimeout(120_000);
     await page.goto(site.url);
     await page.waitForSelector(":root[data-lab=ready]", { state: "attached" });

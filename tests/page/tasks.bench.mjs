@@ -26,7 +26,7 @@ const browser = await launch();
 try {
   for (let run = 0; run < RUNS; run++) {
     for (const scenario of ["raft/leader-crash", "lock/first-lock"]) {
-      const page = await (await browser.newContext({ viewport: sizes.desktop })).newPage();
+      const page = await (await browser.newContext({ viewport: sizes.desktop, serviceWorkers: "block" })).newPage();
       await page.goto(`${site.url}#${scenario}`);
       await page.waitForSelector(":root[data-lab=ready]", { state: "attached", timeout: 60_000 });
       await page.evaluate(() => {
