@@ -4,6 +4,7 @@ use super::answers::{Fallible, answer, row};
 use super::arguments::{Arguments, is_absent};
 use super::entropy;
 use super::lab_files::OwnLesson;
+use super::lab_lesson::{no_steps, perform_steps};
 use super::lab_search::Searching;
 use super::panic::{self, PanicContext};
 use crate::contract::validate::MAX_NODES;
@@ -95,7 +96,7 @@ impl Lab {
     /// Opens a built-in scenario or a plan, either from `plan()` or your own. Given both, it runs the plan with the scenario's
     /// texts and steps. It also opens a link from `link()` at the link's cursor; a long replay continues in `tick`, and `arrive`
     /// waits for it. Given only a system, it opens an empty cluster. If the system derives the number of servers from a plan's
-    /// settings and design, the plan gets that number.
+    /// settings and design, the plan gets that number. With `steps: true`, the run includes the actions of the lesson's steps.
     #[wasm_bindgen(unchecked_return_type = "Result<Lab>")]
     pub fn open(
         #[wasm_bindgen(unchecked_param_type = "LabSource")] source: JsValue,
@@ -112,8 +113,12 @@ impl Lab {
         let code = english.property(options, "lang", "options")?;
         let lang = english.lang(&code, "options.lang")?;
         let read = Arguments { lang };
+        let performs_steps = read.flag_or_not(&read.property(source, "steps", "source")?, "source.steps")?;
         let link = read.property(source, "link", "source")?;
         if !is_absent(&link) {
+            if performs_steps {
+                return Err(no_steps(read));
+            }
             let packed = read.bytes(&link, "source.link")?;
             let (link, lesson) = Link::unpack_with_lesson(&packed).map_err(|error| Problem::of_link("source.link", &error))?;
             let own = lesson.map(|text| OwnLesson::read(text, "source.link")).transpose()?;
@@ -136,7 +141,9 @@ impl Lab {
             }
         };
         let seed = if is_absent(&seed) { plan.seed } else { read.seed(&seed, "source.seed")? };
-        OpenLab::open(lang, Plan { seed, ..plan }, lesson, own).map(Lab::from)
+        let plan = Plan { seed, ..plan };
+        let plan = if performs_steps { perform_steps(read, plan, lesson.as_ref())? } else { plan };
+        OpenLab::open(lang, plan, lesson, own).map(Lab::from)
     }
 
     /// Frees the lab's memory. Later calls return the error `freed`.

@@ -1,10 +1,13 @@
-//! The Lab's calls for a lesson's explanation, fix and switches, and for a challenge.
+//! The Lab's calls for a lesson's steps, explanation, fix and switches, and for a challenge.
 
-use super::answers::row;
+use super::answers::{Fallible, row};
+use super::arguments::Arguments;
 use super::lab::Lab;
+use crate::scenario::Compiled;
 use crate::scenario::verify::with_steps;
-use crate::sim::plan::{Action, Intervention};
+use crate::sim::plan::{Action, Intervention, Plan};
 use crate::sim::traitor::TraitorAct;
+use crate::view::problem::Problem;
 use crate::view::rows::LessonParts;
 use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
@@ -54,4 +57,18 @@ impl Lab {
         });
         plan.unwrap_or(JsValue::NULL)
     }
+}
+
+/// Adds the actions that `verify` performs for the lesson's steps. Refuses a challenge, where they would be its solution.
+pub(super) fn perform_steps(read: Arguments, plan: Plan, scenario: Option<&Compiled>) -> Fallible<Plan> {
+    let scenario = scenario.filter(|scenario| scenario.lesson.challenge.is_none()).ok_or_else(|| no_steps(read))?;
+    if !plan.interventions.is_empty() {
+        return Err(no_steps(read));
+    }
+    let lesson = scenario.clone().for_plan(&plan).lesson;
+    with_steps(&Compiled { plan, lesson }).map_err(|error| Problem::of_plan(read.lang, error))
+}
+
+pub(super) fn no_steps(read: Arguments) -> Problem {
+    read.problem("no-steps", "source.steps", &[])
 }

@@ -19,9 +19,13 @@ export interface PanicReport {
   plan: object | null;
 }
 
+/**
+ * `steps: true` adds the actions of the lesson's steps, at the same moments as `netsplit verify`. To find them, `open` simulates the
+ * lesson once. It fails with `no-steps` for a challenge, a plan without a lesson, and a plan that already has actions.
+ */
 export type LabSource =
-  | { scenario: string; seed?: number | bigint | string; plan?: object }
-  | { plan: object; seed?: number | bigint | string }
+  | { scenario: string; seed?: number | bigint | string; plan?: object; steps?: boolean }
+  | { plan: object; seed?: number | bigint | string; steps?: boolean }
   | { system: string; seed?: number | bigint | string }
   | { link: Uint8Array };
 /** A language code. Languages other than English must be added with `addLanguage`. */

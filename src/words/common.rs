@@ -646,6 +646,8 @@ pub(super) static TEXTS: &[(&str, &str)] = &[
     ("error.bad-size.hint", "Choose a smaller size."),
     ("error.bad-source", "There is nothing to open."),
     ("error.bad-source.hint", "Name a scenario, or pass a plan."),
+    ("error.no-steps", "This run has no steps to perform."),
+    ("error.no-steps.hint", "Open a lesson, not a challenge, a link or a run that already has actions."),
     ("error.bad-speed", "The speed must be from {min} to {max} microseconds per millisecond."),
     ("error.bad-speed.hint", "1000 is real time."),
     ("error.busy", "The lab is busy: this call was made from inside another call."),
