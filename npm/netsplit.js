@@ -4,6 +4,7 @@ import load from "../dist/netsplit.js";
 import gzipped from "../dist/netsplit_bg.wasm";
 
 export * from "../dist/netsplit.js";
+export { linkOf, openLink } from "./links.js";
 
 let started;
 

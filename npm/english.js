@@ -1,0 +1,6 @@
+// Replaces the page's ui/language.ts in the package, which has no document and no translation files.
+
+export const language = () => "en";
+
+/** Inserts the arguments into an English text. */
+export const t = (english, args = {}) => english.replace(/\{(\w+)\}/g, (_, name) => args[name]);
