@@ -2,13 +2,13 @@
 # says so, and takes no time for that when nothing is. The work is in scripts/.
 
 .DEFAULT_GOAL := help
-.PHONY: help run build test lint test-native test-wasm test-page bench package fmt setup clean
+.PHONY: help run build test lint test-native test-wasm test-page test-package bench package fmt setup clean
 
 run:          ## build the page and serve it (PORT=8080)
 	@scripts/run
 
-test:         ## every test: lint, native, wasm in Chromium, the page in Chromium
-	@scripts/test lint native wasm page
+test:         ## every test: lint, native, wasm, the page, the npm package and the examples
+	@scripts/test lint native wasm page package
 
 lint:         ## formatting, Biome, clippy (natively, for wasm32, of fuzz/) and the API docs
 	@scripts/test lint
@@ -16,11 +16,14 @@ lint:         ## formatting, Biome, clippy (natively, for wasm32, of fuzz/) and 
 test-native:  ## native tests only
 	@scripts/test native
 
-test-wasm:    ## wasm tests in headless Chromium only
+test-wasm:    ## wasm tests only
 	@scripts/test wasm
 
-test-page:    ## build the page, check its types, test it in Chromium
+test-page:    ## build the page, check its types, test it in Chromium and Firefox
 	@scripts/test page
+
+test-package: ## check the npm package, run the Node and Playwright examples
+	@scripts/test package
 
 build:        ## build the page into dist/, ready for any static host
 	@scripts/build

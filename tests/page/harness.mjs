@@ -103,15 +103,18 @@ export async function serve(folder = DIST, base = BASE, caching = "no-store") {
   };
 }
 
-/** The Chromium of this system, or the one that CHROMIUM names. */
-function browserPath() {
-  if (process.env.CHROMIUM) return process.env.CHROMIUM;
-  const names = ["chromium-headless-shell", "chromium", "chromium-browser", "google-chrome", "google-chrome-stable"];
+/** The path of the first of these programs that is on PATH. */
+export function programPath(names) {
   const folders = (process.env.PATH ?? "").split(delimiter);
   const found = names.flatMap((name) => folders.map((folder) => join(folder, name))).find(existsSync);
-  assert(found, "there is no Chromium on PATH; `make setup` installs it");
+  assert(found, `there is no ${names.join(" or ")} on PATH; \`make setup\` installs it`);
   return found;
 }
+
+/** The Chromium of this system, or the one that CHROMIUM names. */
+const browserPath = () =>
+  process.env.CHROMIUM ||
+  programPath(["chromium-headless-shell", "chromium", "chromium-browser", "google-chrome", "google-chrome-stable"]);
 
 /** Starts a headless Chromium without background networking. */
 export const launch = () =>

@@ -1,0 +1,16 @@
+// After `make build`, run `npx playwright test` in this folder.
+import { expect, test } from "@playwright/test";
+
+test("the embedded lesson plays to its takeaway", async ({ page }) => {
+  await page.goto("/examples/playwright/course.html");
+  const embed = page.getByTitle("Crash the leader").contentFrame();
+  await expect(embed.getByText("Are its acknowledged writes lost?")).toBeVisible();
+
+  // Play loads the lab, and performs the lesson's steps.
+  await embed.getByRole("button", { name: "Play", exact: true }).click();
+  await expect(embed.getByRole("option", { name: /crashed/ })).toHaveCount(1);
+
+  await expect(embed.getByText("An acknowledged write survives its leader.").first()).toBeVisible();
+  await expect(embed.getByRole("option", { name: /^S\d: leader/ })).toHaveCount(1);
+  await expect(embed.getByRole("button", { name: /All \d+ checks pass/ })).toBeVisible();
+});
