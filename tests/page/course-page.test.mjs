@@ -1,5 +1,6 @@
 // Embeds in quizzes and graded challenges: their limits, the messages for grading, and the snippet's picture.
 import assert from "node:assert/strict";
+import { execFileSync } from "node:child_process";
 import { readFile } from "node:fs/promises";
 import { test } from "node:test";
 import { fileURLToPath } from "node:url";
@@ -190,11 +191,9 @@ test("the example course page shows the result of a challenge and collects its l
   await page.getByText(/^Solved at/).waitFor();
   const link = await until(page, () => page.getByLabel("The link to hand in").inputValue(), Boolean);
 
-  const grader = await lab.visit(t, { path: new URL(link).hash });
-  await grader.page
-    .locator("netsplit-story .steps")
-    .getByText(/^Solved at/)
-    .waitFor();
+  const program = `${process.env.CARGO_TARGET_DIR ?? fileURLToPath(new URL("../../target", import.meta.url))}/debug/netsplit`;
+  const graded = execFileSync(program, ["run", "--link", link, "--challenge", "raft/challenge-lost-entry"], { encoding: "utf8" });
+  assert.equal(graded.trim(), await page.getByRole("status").innerText());
 });
 
 const OWN_LESSON = `
