@@ -30,8 +30,8 @@ export class Presenter {
   mayPerform = true;
   /** Whether the explanation is open, one press after the takeaway. */
   explains = false;
-  /** The step that is playing. `all` goes on to the end of the lesson. */
-  #playing: { step: number; all: boolean; haste: number; limit_us: number } | null = null;
+  /** The step that is playing. `all` goes on to the end of the lesson. `leadsIn` plays up to the lesson's start first. */
+  #playing: { step: number; all: boolean; haste: number; limit_us: number; leadsIn?: boolean } | null = null;
   /** The time left before Play performs the next step. The run counts as playing meanwhile, so that Pause works. */
   #restMs = 0;
   /** Where the latest press or step left the cursor. */
@@ -72,7 +72,10 @@ export class Presenter {
 
   get progress(): Progress {
     if (this.#stop?.place === this.#place && (this.#restMs > 0 || !this.run.playing)) return this.#stop;
-    return { step: this.#open, state: this.run.playing ? "playing" : "next" };
+    const step = this.#open;
+    // Playback that the presenter did not start takes no action.
+    const isWaiting = this.#playing ? this.#playing.leadsIn : this.actions.isDue(step);
+    return { step, state: this.run.playing && !isWaiting ? "playing" : "next" };
   }
 
   async play() {
@@ -84,6 +87,18 @@ export class Presenter {
   togglePlay() {
     if (this.run.playing) this.time.pause();
     else void this.play();
+  }
+
+  /** Pauses, and returns a function that resumes the same playback: plain, one step, or all steps. */
+  hold(): () => void {
+    const [lab, playing, restMs] = [this.run.need(), this.#playing, this.#restMs];
+    lab.pause();
+    this.frames.changed("moment");
+    return () => {
+      if (lab !== this.run.lab) return;
+      if (this.isOn) [this.#playing, this.#restMs] = [playing, restMs];
+      this.time.play();
+    };
   }
 
   /** Plays the next step, or hurries the one that is playing. Returns false at the end. */
@@ -127,7 +142,11 @@ export class Presenter {
       if (this.#restMs <= 0) void this.#perform(true);
       return;
     }
-    for (let n = 0; n < playing.haste && this.run.playing; n++) this.time.advance(elapsedMs);
+    for (let n = 0; n < playing.haste && this.run.playing; n++) {
+      const { at_us, speed } = this.run.need().cursor();
+      if (playing.leadsIn && at_us + elapsedMs * speed >= this.#start_us) return void this.#performAtStart(playing.all);
+      this.time.advance(elapsedMs);
+    }
     // After an action of the reader, a step's result may never come.
     if (this.run.playing && this.run.need().cursor().at_us > playing.limit_us) this.time.pause();
     if (!this.run.playing) this.#stopped(playing.step, playing.all);
@@ -142,16 +161,24 @@ export class Presenter {
     const { event, at_us } = lab.cursor();
     if (!this.#starts.some((start) => start.step === step && start.event <= event))
       this.#startsOf.set(lab, [...this.#starts.filter((start) => start.step < step), { step, event, at_us }]);
-    if (this.#isRecordedAhead(step)) this.time.playUntilStep(step);
+    const isReplay = this.#isRecordedAhead(step);
+    const leadsIn = !isReplay && at_us < this.#start_us;
+    if (isReplay || leadsIn) this.time.playUntilStep(step);
     else await this.actions.doStep(step);
     if (lab !== this.run.lab) return;
     // A step whose action is refused may be met without it.
     if (!this.run.playing && !this.#isDone(step) && !this.run.waits) this.time.playUntilStep(step);
     const { start_us = 0, end_us = 0 } = this.run.scenario ?? {};
     // With changed settings, the lab itself gives a step up.
-    const limit_us = lab.changes().length > 0 ? Infinity : at_us + end_us - start_us;
-    if (this.run.playing) this.#playing = { step, all, haste: 1, limit_us };
+    const limit_us = lab.changes().length > 0 ? Infinity : Math.max(at_us, start_us) + end_us - start_us;
+    if (this.run.playing) this.#playing = { step, all, haste: 1, limit_us, leadsIn };
     else this.#stopped(step, all);
+  }
+
+  async #performAtStart(all: boolean) {
+    const { lab } = this.run;
+    await this.time.seekTime(this.#start_us);
+    if (lab === this.run.lab && !this.time.isAtLimit) await this.#perform(all);
   }
 
   #stopped(step: number, all: boolean) {
@@ -190,10 +217,11 @@ export class Presenter {
 
   /** For a lesson that was begun elsewhere, such as before a reload. */
   #returnToOpening() {
-    const start_us = this.run.limits.clamp(this.run.scenario?.start_us ?? 0);
-    if (this.run.need().cursor().at_us < start_us + (this.#recorded[0]?.at_us === start_us ? 0 : 1)) return false;
+    const start_us = this.#start_us;
+    const opening_us = this.run.limits.clamp(this.#recorded[0]?.at_us === start_us ? start_us - 1 : start_us);
+    if (this.run.need().cursor().at_us <= opening_us) return false;
     this.time.pause();
-    void this.time.seekTime(Math.max(0, this.#recorded[0]?.at_us === start_us ? start_us - 1 : start_us));
+    void this.time.seekTime(opening_us);
     return true;
   }
 
@@ -203,8 +231,14 @@ export class Presenter {
     const { at_us } = lab.cursor();
     if (lab.goal() && !this.#recorded.some((done) => done.at_us > at_us)) return false;
     const end_us = this.run.scenario?.end_us ?? 0;
+    if (end_us > 0 && at_us === end_us && !this.#recorded.some((done) => done.at_us >= at_us)) return false;
     void this.time.step("story", end_us > at_us ? end_us : undefined);
     return true;
+  }
+
+  /** The lesson's start, as far as an embed's time range includes it. */
+  get #start_us() {
+    return this.run.limits.clamp(this.run.scenario?.start_us ?? 0);
   }
 
   get #starts() {

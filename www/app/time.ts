@@ -3,6 +3,7 @@
 import type { EventRow } from "../netsplit.js";
 import { t } from "../ui/language.ts";
 import { duration, nextSpeed, speeds, time } from "../ui/words.ts";
+import { currentBranchOf } from "./branches.ts";
 import type { Captions } from "./caption.ts";
 import type { Frames } from "./frames.ts";
 import type { OpenRun } from "./run.ts";
@@ -64,7 +65,9 @@ export class Time {
     if (!limits.hasRange || !lab || this.run.failure || this.run.busy) return;
     const { at_us } = lab.cursor();
     if (at_us > limits.to_us) return this.#stopAtLimit();
-    if (at_us >= limits.from_us) return;
+    // An action at the very start of the range can only be undone by standing just before it.
+    const hasActionAtStart = currentBranchOf(lab)?.interventions.some((done) => done.at_us === limits.from_us);
+    if (at_us >= limits.from_us - (hasActionAtStart ? 1 : 0)) return;
     await this.seekTime(limits.from_us);
     if (playing && lab === this.run.lab) this.play();
   }

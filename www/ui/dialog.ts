@@ -8,7 +8,6 @@ import { html } from "lit-html";
 import type { App } from "../app/app.ts";
 import { pageUrl } from "../app/files.ts";
 import type { LabRoot } from "../app/root.ts";
-import type { Lab } from "../netsplit.js";
 import { h } from "./dom.ts";
 import { icon } from "./icons.ts";
 import { t } from "./language.ts";
@@ -69,16 +68,13 @@ function appOfPage(): App | null {
   return root?.app ?? null;
 }
 
-/** The run that `holdRun` has paused. */
-let held: Lab | null = null;
+/** Resumes the playback that `holdRun` has paused. */
+let resume: (() => void) | null = null;
 let holders = 0;
 
 function pauseRun() {
   const app = appOfPage();
-  if (!app?.run.playing) return;
-  held = app.lab;
-  held?.pause();
-  app.changed("moment");
+  if (app?.run.playing) resume = app.presenter.hold();
 }
 
 /**
@@ -95,8 +91,8 @@ export function holdRun(): () => void {
     holds = false;
     holders -= 1;
     if (holders > 0) return;
-    if (app && held && held === app.lab && !app.runs.trace) void app.presenter.play();
-    held = null;
+    if (!app?.runs.trace) resume?.();
+    resume = null;
   };
 }
 
