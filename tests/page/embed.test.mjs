@@ -413,6 +413,7 @@ test("Share makes an embed: the preview shows it, and the snippet works in a pag
   await page.getByRole("button", { name: "Share" }).click();
   const dialog = page.getByRole("dialog", { name: "Share" });
   await dialog.getByText("Embed", { exact: true }).click();
+  await dialog.getByLabel("Opens with").selectOption("here");
   await dialog.getByLabel("Actions for the reader").selectOption("1");
   await dialog.getByLabel("Size").selectOption("small");
   await dialog.getByLabel(/^Origin of the page/).fill("course.example");

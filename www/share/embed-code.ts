@@ -24,9 +24,9 @@ export function embedOptions(app: App, link: string): HTMLElement {
   const id = scenario?.id ?? "";
   const places: [string, string][] = [["here", t("This run, at event {n}", { n: count(lab?.cursor().event ?? 0) })]];
   if (lab?.scenario()) places.push(["start", t("The start of the scenario")]);
-  // An author who has tried a challenge does not mean to hand out the solution.
   const isChallenge = Boolean(lab?.challenge());
-  const start = select("start", places, isChallenge ? "start" : "here");
+  // An author who has tried a lesson or a challenge does not mean to hand out its end.
+  const start = select("start", places, isChallenge || scenario?.steps.length ? "start" : "here");
   const size = select(
     "size",
     [
