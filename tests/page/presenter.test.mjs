@@ -184,6 +184,101 @@ test("one Page Down too many stays at the end", async (t) => {
   await page.getByRole("region", { name: "What happened" }).waitFor();
 });
 
+test("without steps, Page Down stops at the scenario's end", async (t) => {
+  const { page } = await lab.visit(t, { path: "?present=1#raft/challenge-lost-entry", size: HALL, calm: true });
+  await paused(page);
+  const end_us = await page.evaluate(async () => {
+    const { run, time } = document.querySelector("netsplit-lab").app;
+    await time.seekTime(run.scenario.end_us);
+    return run.scenario.end_us;
+  });
+  for (let n = 0; n < 3; n++) await press(page);
+  assert.equal((await paused(page)).at_us, end_us);
+});
+
+test("a closed dialog resumes only the playback that it held", async (t) => {
+  const { page } = await lab.visit(t, { path: "#raft/leader-crash", size: HALL });
+  const isPlaying = () => document.querySelector("netsplit-lab").app.run.playing;
+  await page.evaluate(() => document.querySelector("netsplit-lab").app.time.play());
+  await page.getByRole("button", { name: "Display" }).click();
+  await page.getByLabel("Presentation mode").check();
+  await page.keyboard.press("Escape");
+  await page.waitForFunction(isPlaying);
+  await drawn(page);
+  assert.equal(await line(page), "Next: Crash the leader");
+  assert.equal((await press(page, "k")).actions, 0);
+
+  await page.evaluate(() => document.querySelector("netsplit-lab").app.time.playByEvent());
+  await page.keyboard.press("PageDown");
+  await page.keyboard.press("?");
+  await page.getByRole("dialog").waitFor();
+  await hurry(page);
+  await page.keyboard.press("Escape");
+  await page.locator("netsplit-step[data-state=done]").waitFor();
+  assert.equal((await paused(page)).goal, false);
+});
+
+test("a clicker goes through an embed's time range, back to its opening, and out at both ends", async (t) => {
+  const { page } = await lab.visit(t, { path: "embed.html", size: HALL, started: false });
+  const isTaken = (way) => page.evaluate((way) => document.querySelector("netsplit-lab").app.presenter[way](), way);
+  const clickThrough = async (way) => {
+    for (let n = 0; await isTaken(way); n++) {
+      assert.ok(n < 4, `the clicker is stuck going ${way}`);
+      await paused(page);
+    }
+    return paused(page);
+  };
+  for (const [range, opening_us, crash_us, goal] of [
+    ["from=1s", 1e6, 1e6, true],
+    ["from=0.1s", 1e5, 8e5, true],
+    ["to=0.85s", 8e5, 8e5, false],
+  ]) {
+    await page.goto(`${lab.url}embed.html?${range}#raft/leader-crash`);
+    await page.locator(".poster").waitFor({ state: "detached" });
+    const { event } = await paused(page);
+    await hurry(page);
+    for (let round = 0; round < 2; round++) {
+      const end = await clickThrough("forward");
+      assert.deepEqual([range, end.goal, end.actions, end.branches], [range, goal, 1, 1]);
+      assert.equal(
+        await page.evaluate(() => document.querySelector("netsplit-lab").app.lab.branches()[0].interventions[0].at_us),
+        crash_us,
+      );
+      const back = await clickThrough("back");
+      assert.ok(back.event === event && opening_us - back.at_us <= 1, range);
+      assert.equal(await line(page), "Next: Crash the leader");
+    }
+  }
+});
+
+test("after a lesson was tried, Share embeds its start", async (t) => {
+  const { page } = await lab.visit(t, { path: "#raft/leader-crash" });
+  await page.getByRole("button", { name: "Crash the leader" }).click();
+  await page.getByRole("button", { name: "Share" }).click();
+  await page.getByText("Embed", { exact: true }).click();
+  await page.waitForFunction(() => document.querySelector("dialog textarea")?.value);
+  assert.match(await page.getByRole("textbox", { name: "Snippet" }).inputValue(), /embed\.html#raft\/leader-crash/);
+});
+
+test("with story=1, an embed leaves the keyboard to the deck", async (t) => {
+  const { page } = await lab.visit(t, { path: "docs/embedding.html", started: false });
+  for (const [query, takes] of [
+    ["?story=1", false],
+    ["", true],
+  ]) {
+    const url = `${lab.url}deck.html`;
+    const body = `<!doctype html><link rel="icon" href="data:,"><iframe src="embed.html${query}#raft/leader-crash"></iframe>`;
+    await page.route(url, (route) => route.fulfill({ contentType: "text/html", body }));
+    await page.goto(url);
+    const frame = page.frames()[1];
+    await frame.locator(".poster-play").waitFor();
+    await frame.evaluate(() => addEventListener("message", () => (window.heard = true)));
+    await page.evaluate(() => frames[0].postMessage("slide:start", "*"));
+    await frame.waitForFunction(() => window.heard);
+    assert.equal(await page.evaluate(() => document.activeElement.localName === "iframe"), takes, query);
+  }
+});
+
 /** Presents the example deck with Page Down to its last slide, and with Page Up to its first. */
 async function presentDeck(page) {
   await page.waitForFunction(() => window.Reveal?.isReady());

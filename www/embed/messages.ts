@@ -2,8 +2,10 @@
  * The `postMessage` protocol between an embed and its host page.
  *
  * The embed talks only to the origin in the `parent` parameter and ignores all others. Every command gets a `done` or `error`
- * reply, and an error changes nothing. Slide messages (`slide:start`, `slide:stop`) get no reply. The preferred height is also
- * sent in the format of learning platforms.
+ * reply, and an error changes nothing. The preferred height is also sent in the format of learning platforms.
+ *
+ * Slide messages (`slide:start`, `slide:stop`) are the exception: they get no reply, and without `parent`, `slides.ts` accepts them
+ * from the surrounding page, whatever its origin.
  */
 
 import type { App } from "../app/app.ts";

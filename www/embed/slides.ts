@@ -21,7 +21,7 @@ export function followSlides(embed: Embed) {
   let deck = embed.options.slides ? embed.options.parent : null;
   let regainsUntil = 0;
   let isEntered = true;
-  const isGuided = embed.options.performs && !embed.options.slides;
+  const isGuided = embed.options.performs && !embed.options.slides && !embed.options.story;
   const ask = (method: string, ...args: unknown[]) => deck && parent.postMessage(JSON.stringify({ method, args }), deck);
   const leave = () => {
     regainsUntil = 0;
