@@ -83,7 +83,7 @@ test("after a long fast play one steps back to what just happened; the window go
   await page.mouse.dblclick(line.x + 20, line.y + line.height / 2);
   await barWhere(page, ({ from, to }) => from === 0 && to === end.to);
   await whole(page).waitFor({ state: "hidden" });
-  await buttons(page).getByRole("button", { name: "Show the whole run" }).click();
+  await buttons(page).getByRole("button", { name: "All", exact: true }).click();
   await barWhere(page, ({ from }) => from > 0);
 });
 

@@ -26,7 +26,7 @@ class Zoom extends Part {
   #said = h("span", { role: "status", class: "hidden" });
   /** The legend, shown if there is room. Screen readers use the scrubber's text. */
   #key = h("ul", { "aria-hidden": "true" });
-  #switch = button(t("All"), t("Show the whole run"), () => this.#all());
+  #switch = h("button", { type: "button", class: "quiet", title: t("Show the whole run"), onclick: () => this.#all() }, t("All"));
   #buttons = h(
     "div",
     { role: "group", hidden: true, "aria-label": t("Visible time range") },
