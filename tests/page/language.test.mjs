@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { laboratory } from "./harness.mjs";
-import { caption } from "./reading.mjs";
+import { caption, drawn } from "./reading.mjs";
 
 const lab = laboratory();
 
@@ -12,6 +12,16 @@ async function choose(page, display, code) {
   await page.locator("dialog select").focus();
   await page.keyboard.press(code === "de" ? "d" : "e");
   await page.locator(`:root[lang=${code}]`).waitFor({ state: "attached" });
+  await drawn(page);
+}
+
+/** The event list once it is complete. It is read over several frames, during which its status shows the progress. */
+async function events(page) {
+  await drawn(page);
+  await page.waitForFunction(
+    () => document.querySelector("netsplit-events li button") && document.querySelector(".event-status p").textContent === "",
+  );
+  return page.locator("netsplit-events li").allInnerTexts();
 }
 
 test("the page becomes German by keyboard, with the run as it is, and English again", async (t) => {
@@ -23,9 +33,7 @@ test("the page becomes German by keyboard, with the run as it is, and English ag
     "English loads nothing",
   );
   await page.keyboard.press("d");
-  await page.locator("netsplit-events li button").first().waitFor();
-  const events = () => page.locator("netsplit-events li").allInnerTexts();
-  const [before, english] = [await events(), await caption(page)];
+  const [before, english] = [await events(page), await caption(page)];
   assert.match(english, /term|log|entry|request/);
 
   await choose(page, "Display", "de");
@@ -33,7 +41,7 @@ test("the page becomes German by keyboard, with the run as it is, and English ag
   assert(await page.evaluate(() => document.activeElement?.matches("dialog select")), "the focus stays on the choice");
   await page.keyboard.press("Escape");
   await page.getByRole("tab", { name: "Ereignisse" }).waitFor();
-  const after = await events();
+  const after = await events(page);
   assert.equal(after.length, before.length, "the same run");
   assert.match(after.join("\n"), /stimmt|Leader von Term|Anfrage/);
   assert.notEqual(await caption(page), english);
@@ -58,7 +66,7 @@ test("the page becomes German by keyboard, with the run as it is, and English ag
   await choose(page, "Darstellung", "en");
   await page.getByRole("heading", { name: "Display" }).waitFor();
   await page.keyboard.press("Escape");
-  assert.match(await page.locator("netsplit-story").innerText(), /The leader crashes/);
+  await page.locator("netsplit-story", { hasText: "The leader crashes" }).waitFor();
   assert.match(page.url(), /[?&]lang=en\b/);
 });
 

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { laboratory, sizes } from "./harness.mjs";
 import { misplaced } from "./layout.mjs";
-import { caption, drawn, go } from "./reading.mjs";
+import { caption, drawn, go, until } from "./reading.mjs";
 import { openComparisons } from "./states.mjs";
 
 const lab = laboratory();
@@ -215,5 +215,9 @@ test("a comparison names a difference that lies past the other branch's end", as
   await openComparisons(page);
   await page.getByRole("menuitem", { name: "Compare with original" }).click();
   await page.getByRole("button", { name: "Go to the first difference" }).waitFor();
-  assert.match(await caption(page), /^The first difference is at 2\.378 s, in B: You crash S1/);
+  await until(
+    page,
+    () => caption(page),
+    (text) => /^The first difference is at 2\.378 s, in B: You crash S1/.test(text),
+  );
 });
