@@ -1,7 +1,7 @@
 // Progress is recorded when a goal is met, and Next follows the track that the reader is in.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { course, finishBefore, finished, follow, main, openId, playToNext } from "./course.mjs";
+import { course, finishBefore, finished, follow, header, main, openId, playToNext, skipChallenges } from "./course.mjs";
 import { laboratory, sizes } from "./harness.mjs";
 import { misplaced } from "./layout.mjs";
 import { drawn, go, opens } from "./reading.mjs";
@@ -10,7 +10,7 @@ const lab = laboratory();
 
 const CHARGE = "rpc/reply-lost";
 
-const crumb = async (page) => (await page.locator(".crumb").innerText()).split(" / ")[0];
+const crumb = async (page) => (await header(page)).split(" / ")[0];
 const target = async (link) => (await link.getAttribute("href")).split("#")[1];
 const place = (page) => page.locator(".story-end .place").innerText();
 const button = (page, name) => page.getByRole("button", { name, exact: true });
@@ -30,6 +30,15 @@ async function step(page) {
 async function chargeTwice(page) {
   for (let n = 0; n < 3; n++) await step(page);
   await page.locator(".story-end .fix.primary").waitFor();
+}
+
+/** The hash of the link that Share offers. */
+async function sharedHash(page) {
+  await button(page, "Share").click();
+  const url = await page.getByLabel("Link", { exact: true }).inputValue();
+  await page.keyboard.press("Escape");
+  await page.getByRole("dialog").waitFor({ state: "detached" });
+  return new URL(url).hash;
 }
 
 async function open(page, id) {
@@ -76,7 +85,8 @@ test("the tour holds through Reload and Back, and an address leaves it", async (
   await playToNext(page);
   await follow(page);
   await chargeTwice(page);
-  await page.waitForFunction(() => location.hash.startsWith("#v1."));
+  // The address is written asynchronously, and may still hold the link of an earlier step.
+  await page.waitForFunction((hash) => location.hash === hash, await sharedHash(page));
   await page.reload();
   await page.locator(".story-end .fix.primary").waitFor();
   assert.equal(await place(page), "Tour, 4 of 6");
@@ -140,6 +150,7 @@ test("a variant leads to its unfinished lesson, and an incident to the next inci
   const [first, second, ...others] = cards.filter(({ kind }) => kind === "incident").map(({ id }) => id);
   await finishBefore(page, others);
   await open(page, second);
+  assert.equal(await crumb(page), "Incident");
   await playToNext(page);
   await follow(page);
   assert.equal(await openId(page), first);
@@ -159,6 +170,16 @@ test("a missed challenge is not finished, and leads back to its track", async (t
   await main(page).click();
   await button(page, "Start over").waitFor();
   assert.deepEqual(await finished(page), [lessons[0]]);
+});
+
+test("skipping every challenge after the last lesson leads on to the incidents", async (t) => {
+  const { page } = await lab.visit(t, { calm: true });
+  const all = await course(page);
+  const challenges = all.tracks.map(({ challenge }) => challenge);
+  await finishBefore(page, allLessons(all));
+  await open(page, challenges[0]);
+  assert.deepEqual(await skipChallenges(page), challenges);
+  assert.equal(await crumb(page), "Incident");
 });
 
 test("the keyboard alone gets from lesson to lesson without storage", async (t) => {
@@ -208,18 +229,11 @@ test("damaged progress counts for nothing, and cleared progress stays cleared", 
 
 test("a finished link and its fix record nothing, but an unfinished link counts", async (t) => {
   const sender = (await lab.visit(t, { path: `#${CHARGE}` })).page;
-  const link = async () => {
-    await button(sender, "Share").click();
-    const url = await sender.getByLabel("Link", { exact: true }).inputValue();
-    await sender.keyboard.press("Escape");
-    await sender.getByRole("dialog").waitFor({ state: "detached" });
-    return new URL(url).hash;
-  };
   await step(sender);
-  const begun = await link();
+  const begun = await sharedHash(sender);
   await step(sender);
   await step(sender);
-  const { page } = await lab.visit(t, { path: await link() });
+  const { page } = await lab.visit(t, { path: await sharedHash(sender) });
   assert.deepEqual(await playToNext(page), ["Run again with a request id"]);
   assert.deepEqual(await finished(page), []);
   await follow(page, null, () => go(page, begun));

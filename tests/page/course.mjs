@@ -9,6 +9,9 @@ export const main = (page) => page.locator(FILLED).filter({ visible: true });
 
 export const course = (page) => page.evaluate(() => document.querySelector("netsplit-lab").app.wasm.course);
 
+/** The header's text, once the open run is drawn. */
+export const header = (page) => drawn(page).then(() => page.locator(".crumb").innerText());
+
 export const openId = (page) => page.evaluate(() => document.querySelector("netsplit-lab").app.run.scenario.id);
 
 export const finished = (page) =>
@@ -24,8 +27,9 @@ export const finishBefore = (page, ids) =>
     for (const id of ids) localStorage.setItem(`netsplit.finished.${id}`, "1");
   }, ids);
 
-/** Waits until the run stands still and is drawn. A run that opens playing is left to play. */
+/** Waits until the lab has started, and its run stands still and is drawn. A run that opens playing is left to play. */
 async function settled(page) {
+  await page.locator(":root[data-lab=ready]").waitFor({ state: "attached" });
   await drawn(page);
   await page.waitForFunction((filled) => {
     const { run, time } = document.querySelector("netsplit-lab").app;
@@ -69,4 +73,22 @@ export async function follow(page, link = main(page), press = (link) => link.cli
   await press(link);
   await page.waitForFunction((before) => document.querySelector("netsplit-lab").app.run.n !== before, before);
   await drawn(page);
+}
+
+/**
+ * Follows Next for as long as a challenge is open, without solving any.
+ * @returns the challenges' ids, or the titles of those from a file
+ */
+export async function skipChallenges(page) {
+  const skipped = [];
+  for (;;) {
+    await settled(page);
+    const name = await page.evaluate(() => {
+      const { lab, run } = document.querySelector("netsplit-lab").app;
+      return lab.challenge() && (run.scenario.id || run.scenario.title);
+    });
+    if (!name) return skipped;
+    assert.ok(skipped.push(name) <= 14, `a loop: ${skipped.join(" > ")}`);
+    await follow(page, page.locator(".story-end .next"));
+  }
 }

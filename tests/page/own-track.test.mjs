@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { deflateSync, inflateSync } from "node:zlib";
-import { finished, follow, main, openId, playToNext } from "./course.mjs";
+import { course, finishBefore, finished, follow, header, main, openId, playToNext, skipChallenges } from "./course.mjs";
 import { laboratory, sizes } from "./harness.mjs";
 import { misplaced } from "./layout.mjs";
 import { drawn, go } from "./reading.mjs";
@@ -30,7 +30,6 @@ end = "1 s"
 
 const linkOf = (track) => `#track1.${deflateSync(JSON.stringify(track)).toString("base64url")}`;
 const button = (page, name) => page.getByRole("button", { name, exact: true });
-const crumb = (page) => page.locator(".crumb").innerText();
 const drafted = (page) => page.locator(".own-track-editor li b").allInnerTexts();
 
 async function listed(page) {
@@ -84,7 +83,7 @@ test("a track made in the editor leads a student through its items, also after a
   await page.reload();
   await student.started();
   assert.deepEqual(await playToNext(page), ["Crash S2"]);
-  assert.equal(await crumb(page), "<i>Week 3</i>, 1 of 2 / <b>Drill</b>");
+  assert.equal(await header(page), "<i>Week 3</i>, 1 of 2 / <b>Drill</b>");
   assert.match((await finished(page)).join(), /^lesson\.[0-9a-f]+$/);
   await page.locator(".story-end p", { hasText: "Or: A split vote" }).waitFor();
   await follow(page);
@@ -109,6 +108,38 @@ test("a link of the first format keeps opening, and its lesson keeps its key", a
   await follow(page, null, () => go(page, FROZEN));
   await page.getByText("You have finished 2 of 3.").waitFor();
   assert.equal(await openId(page), "raft/no-self-vote");
+});
+
+test("skipping two challenge files leaves the track", async (t) => {
+  const task = (title) => ({
+    title,
+    lesson: `system = "raft"
+title = "${title}"
+question = "Take S2 down."
+goal = "S2.status = crashed"
+plan = { cluster = { servers = 3 }, end = "400 ms" }
+challenge = { may = ["crash"] }`,
+  });
+  const { page } = await lab.visit(t, { path: linkOf({ title: "Exam", items: [task("A"), task("B")] }), calm: true });
+  await listed(page);
+  await closeCatalog(page);
+  assert.deepEqual(await skipChallenges(page), ["A", "B"]);
+  assert.match(await header(page), /^Tour, 1 of 6/);
+});
+
+test("skipping two built-in challenges makes no loop, although the course has them in the other order", async (t) => {
+  const { page } = await lab.visit(t, { calm: true });
+  const { tracks } = await course(page);
+  const [before, last] = tracks.slice(-2).map(({ challenge }) => challenge);
+  await finishBefore(
+    page,
+    tracks.flatMap(({ lessons }) => lessons),
+  );
+  await go(page, linkOf({ title: "Exam", items: [last, before] }));
+  await listed(page);
+  await closeCatalog(page);
+  assert.deepEqual(await skipChallenges(page), [last, before, last]);
+  assert.match(await header(page), /^Incident/);
 });
 
 test("the editor reorders and removes by keyboard and touch, and keeps its draft", async (t) => {
@@ -155,7 +186,7 @@ test("items from another version are named and skipped, and editing keeps them a
   await go(page, linkOf({ title: "", items }));
   assert.equal((await listed(page)).length, 1);
   await page.getByText("This version of the lab cannot open: raft/from-the-future and Newer.").waitFor();
-  assert.match(await crumb(page), /^Untitled track, 1 of 1 \/ Charged twice/);
+  assert.match(await header(page), /^Untitled track, 1 of 1 \/ Charged twice/);
   await page.getByRole("link", { name: "Edit a copy" }).click();
   assert.deepEqual((await drafted(page)).slice(0, 2), ["raft/from-the-future", "Newer"]);
   await button(page, "Undo").click();

@@ -1,7 +1,7 @@
 /** Where Next leads from the open scenario. It never leads to a finished scenario, or to the open one. */
 
 import type { App } from "../app/app.ts";
-import { idOfRun, OWN_TRACK } from "./own-track.ts";
+import { idOfRun, isChallenge, OWN_TRACK } from "./own-track.ts";
 import { currentTrack, type Track, tourOf } from "./path.ts";
 import { isFinished } from "./progress.ts";
 
@@ -25,7 +25,6 @@ export function whereNext(app: App): WayOn {
   const from = currentTrack(app);
   const isOpen = (id: string) => id !== here && !isFinished(id);
   const challenges = course.tracks.flatMap((each) => each.challenge ?? []);
-  const isChallenge = (id: string) => challenges.includes(id);
   const ofKind = (kind: string) =>
     rotated(
       catalogue.filter((each) => each.kind === kind).map(({ id }) => id),
@@ -33,16 +32,18 @@ export function whereNext(app: App): WayOn {
     );
 
   const ahead = from
-    ? restOf(from, here, card?.parent, isChallenge).find(isOpen)
+    ? restOf(app, from, here, card?.parent).find(isOpen)
     : card?.kind === "incident" && ofKind("incident").find(isOpen);
   const track = ahead ? from : tracksAfter(app, from).find(({ lessons }) => lessons.some(isOpen));
   const lesson = ahead || track?.lessons.find(isOpen);
   const challenge = !ahead && from?.challenge && isOpen(from.challenge) ? from.challenge : null;
   // The reader may skip challenges, so going back to an earlier one could make a loop.
   const later = challenges.slice(challenges.indexOf(here) + 1);
+  const next = lesson ?? challenge ?? [...later, ...ofKind("incident")].find(isOpen) ?? null;
   return {
-    next: lesson ?? challenge ?? [...later, ...ofKind("incident")].find(isOpen) ?? null,
-    track: track ?? null,
+    next,
+    // A challenge opens in its own track here. Going back into a lecturer's track could make a loop too.
+    track: track ?? course.tracks.find((each) => next !== null && each.challenge === next) ?? null,
     challenge: lesson ? challenge : null,
     isPastLessons: !lesson,
     isTrackFinished: from?.lessons.every(isFinished) ?? false,
@@ -51,11 +52,11 @@ export function whereNext(app: App): WayOn {
 }
 
 /** The lessons of a track that come after `here`. A variant continues at its lesson, and a challenge at the track's start. */
-function restOf({ id, lessons }: Track, here: string, parent: string | null | undefined, isChallenge: (id: string) => boolean) {
+function restOf({ wasm }: App, { id, lessons }: Track, here: string, parent: string | null | undefined) {
   // A lecturer's track is left only when all but its challenges are finished.
   if (id === OWN_TRACK) {
     const at = Math.max(0, lessons.indexOf(lessons.includes(here) ? here : (parent ?? "")));
-    return [...lessons.slice(at), ...lessons.slice(0, at).filter((each) => !isChallenge(each))];
+    return [...lessons.slice(at), ...lessons.slice(0, at).filter((each) => !isChallenge(wasm, each))];
   }
   return lessons.slice(Math.max(0, lessons.indexOf(parent ?? here)));
 }

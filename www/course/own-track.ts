@@ -23,6 +23,8 @@ let opened: OwnTrack | null | undefined;
 const lessonIds = new Map<string, string>();
 /** The plans of lesson files, by their text. Null for a text that this lab cannot read. */
 const plans = new Map<string, object | null>();
+/** Whether a lesson file is a challenge, by its id. */
+const challenges = new Map<string, boolean>();
 const runIds = new WeakMap<Lab, string>();
 
 /** Reads a track from JSON. Returns null unless it has the right shape. Repeated items are dropped. */
@@ -102,6 +104,18 @@ export const itemOf = (id: string): Item => openedTrack()?.items.find((item) => 
 export function planOfOwnLesson(wasm: Wasm, id: string): object | null {
   const item = itemOf(id);
   return typeof item === "string" ? null : planOf(wasm, item.lesson);
+}
+
+/** Whether a built-in scenario, or one of the opened track's lesson files, is a challenge. */
+export function isChallenge(wasm: Wasm, id: string): boolean {
+  const plan = planOfOwnLesson(wasm, id);
+  if (!plan) return wasm.catalogue.some((card) => card.id === id && card.kind === "challenge");
+  if (!challenges.has(id)) {
+    const lab = wasm.core?.open({ plan });
+    challenges.set(id, Boolean(lab?.ok && lab.value.challenge()));
+    if (lab?.ok) lab.value.free();
+  }
+  return challenges.get(id) ?? false;
 }
 
 function planOf({ core }: Wasm, lesson: string) {

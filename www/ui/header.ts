@@ -37,8 +37,15 @@ class Header extends Part {
       const { scenario } = this.app.run;
       const { trace } = this.app.runs;
       if (trace) setText(crumb, `${t("Your files")} / ${trace.name}`);
-      else if (scenario) setText(crumb, `${placeInWords(this.app) ?? scenario.system_name} / ${scenario.title}`);
+      else if (scenario) setText(crumb, `${placeInWords(this.app) ?? this.#kind ?? scenario.system_name} / ${scenario.title}`);
     });
+  }
+
+  /** What a scenario outside a track is, unless it is an ordinary one. */
+  get #kind() {
+    const { lab } = this.app;
+    if (lab?.challenge()) return t("Challenge");
+    return lab?.lessonParts()?.incident ? t("Incident") : null;
   }
 }
 customElements.define("netsplit-header", Header);
