@@ -1,9 +1,11 @@
 // Challenges and incidents in the page.
 import assert from "node:assert/strict";
+import { spawnSync } from "node:child_process";
 import { test } from "node:test";
-import { laboratory, sizes } from "./harness.mjs";
+import { header } from "./course.mjs";
+import { BINARY, laboratory, sizes } from "./harness.mjs";
 import { misplaced } from "./layout.mjs";
-import { caption, until } from "./reading.mjs";
+import { caption, drawn, until } from "./reading.mjs";
 
 const lab = laboratory();
 
@@ -21,9 +23,35 @@ const filled = (page) => page.locator(".primary").filter({ visible: true });
 const result = (page, text) => story(page).locator(".steps").getByText(text).waitFor();
 const isSolved = (page, id) => page.evaluate((id) => localStorage.getItem(`netsplit.finished.${id}`) !== null, id);
 
-async function crash(page, server) {
-  await page.getByRole("button", { name: "Crash…", exact: true }).click();
-  await page.getByRole("menuitem", { name: new RegExp(`^${server}`) }).click();
+const button = (within, name) => within.getByRole("button", { name, exact: true });
+
+async function pick(page, menu, name) {
+  await button(page, menu).click();
+  await page.getByRole("menuitem", { name, exact: true }).click();
+}
+
+const crash = (page, server) => pick(page, "Crash…", new RegExp(`^${server}`));
+
+/** Lets simulated time pass, without the wait of playing it. */
+async function skip(page, ms) {
+  await page.evaluate((ms) => {
+    const { lab, time } = document.querySelector("netsplit-lab").app;
+    return time.seekTime(lab.cursor().at_us + ms * 1000);
+  }, ms);
+  await page.waitForFunction(() => !document.querySelector("netsplit-lab").app.run.busy);
+  await drawn(page);
+}
+
+async function openChallenge(t, id) {
+  const { page } = await lab.visit(t, { path: `#${id}`, calm: true });
+  await result(page, "Not solved yet.");
+  return page;
+}
+
+async function runAndCheck(page) {
+  await page.getByLabel("Speed").selectOption({ label: "full speed" });
+  await button(page, "Run and check").click();
+  await result(page, /^Solved at/);
 }
 
 async function openOwn(t) {
@@ -62,13 +90,14 @@ test("waiting misses a challenge, and the right switches solve it and mark it as
   await result(page, /^Solved at/);
   assert.match(await story(page).locator("h2").innerText(), /^Choose W and R/);
   await story(page).locator(".takeaway").waitFor();
-  assert.equal(await isSolved(page, id), true);
+  await until(page, () => isSolved(page, id), Boolean);
   assert.equal(await filled(page).count(), 1);
   await visit.assertAccessible();
 });
 
 test("an action over the limit is not allowed, and starting over keeps the hints", async (t) => {
   const { page } = await openOwn(t);
+  assert.match(await header(page), /^Challenge \//);
   assert.equal(await page.getByText("Use the Crash menu.").count(), 0);
   await page.getByRole("button", { name: "Show hint 1 of 1" }).press("Enter");
   await page.locator(".hints li:focus").waitFor();
@@ -84,6 +113,108 @@ test("an action over the limit is not allowed, and starting over keeps the hints
   await crash(page, "S2");
   await result(page, /^Solved at/);
   await page.getByText("It is down.").waitFor();
+});
+
+test("a challenge under way can be started over", async (t) => {
+  const page = await openChallenge(t, "raft/challenge-lost-entry");
+  assert.equal(await button(page, "Start over").count(), 0);
+  await crash(page, "S2");
+  await story(page).getByText("1 of 5").waitFor();
+  await skip(page, 300);
+  assert.deepEqual(await filled(page).allInnerTexts(), ["Run and check"]);
+  await button(page, "Start over").press("Enter");
+  await story(page).getByText("0 of 5").waitFor();
+  await page.locator("netsplit-time .now", { hasText: "0.500" }).waitFor();
+  await button(page, "Restart…").waitFor({ state: "detached" });
+  assert.equal(await button(page, "Start over").count(), 0);
+  await story(page).locator(":focus", { hasText: "Run and check" }).waitFor();
+});
+
+test("the Raft challenge is solved with the menus, and the command line accepts only the solution's link", async (t) => {
+  const id = "raft/challenge-lost-entry";
+  const page = await openChallenge(t, id);
+  const grade = async () => {
+    await button(page, "Share").click();
+    const link = await page.getByRole("textbox", { name: "Link", exact: true }).inputValue();
+    await page.keyboard.press("Escape");
+    await page.getByRole("dialog").waitFor({ state: "detached" });
+    return spawnSync(BINARY, ["run", "--link", link, "--challenge", id], { encoding: "utf8" });
+  };
+  await crash(page, "S3");
+  await skip(page, 800);
+  const early = await grade();
+  assert.match(early.stdout, /Not solved/);
+  assert.notEqual(early.status, 0);
+  await crash(page, "S1");
+  await crash(page, "S2");
+  await pick(page, "Restart…", "S2 with an empty disk");
+  await pick(page, "Restart…", "S3");
+  await runAndCheck(page);
+  const { status, stdout, stderr } = await grade();
+  assert.equal(status, 0, stdout + stderr);
+});
+
+test("the Paxos challenge is solved in the list of waiting messages", async (t) => {
+  const page = await openChallenge(t, "paxos/challenge-four-votes");
+  assert.equal(await button(page.getByRole("toolbar"), "Deliver by hand").count(), 0);
+  await button(page, "Show waiting messages").click();
+  for (const message of ["Prepare(4) from P2 to @", "Promise(4) from @ to P2", "Accept(4) from P2 to @"])
+    for (const acceptor of ["A1", "A3", "A4"])
+      await button(page.getByRole("group", { name: message.replace("@", acceptor), exact: true }), "Deliver").click();
+  await result(page, /^Solved at/);
+});
+
+test("the PBFT challenge is solved with the traitor dialog", async (t) => {
+  const page = await openChallenge(t, "pbft/challenge-split-seven");
+  const dialog = page.getByRole("dialog");
+  for (const server of ["R0, primary", "R1, backup", "R2, backup"]) {
+    await button(page, "Choose a traitor…").click();
+    await dialog.getByRole("combobox", { name: "Server" }).selectOption({ label: server });
+    await dialog.getByRole("radio", { name: /^Show two faces/ }).check();
+    for (const name of ["R3", "R4", "R5", "R6", "client 1", "client 2"])
+      await dialog.getByRole("checkbox", { name }).setChecked(["R5", "R6", "client 2"].includes(name));
+    await button(dialog, "Make it a traitor").click();
+    await dialog.waitFor({ state: "detached" });
+  }
+  await runAndCheck(page);
+});
+
+test("the clock challenge is solved with the request form", async (t) => {
+  const page = await openChallenge(t, "clock/challenge-vector");
+  const dialog = page.getByRole("dialog");
+  const choose = (name, label) => dialog.getByRole("combobox", { name, exact: true }).selectOption({ label });
+  for (const [from, to] of ["S2 S3", "S3 S2", "S2 S4", "S3 S4", "S4 S1"].map((pair) => pair.split(" "))) {
+    await skip(page, 200);
+    await button(page, "Send a request…").click();
+    await choose("Operation", "send");
+    await choose("To", from);
+    await choose("Server", to);
+    await button(dialog, "Send").click();
+    await dialog.waitFor({ state: "detached" });
+  }
+  await runAndCheck(page);
+});
+
+test("the lock challenge is solved with a partition and the fault panel", async (t) => {
+  const page = await openChallenge(t, "lock/challenge-two-holders");
+  await button(page, "Partition…").click();
+  await page.locator("netsplit-cut-bar .switch").first().waitFor();
+  for (const node of await page.locator("netsplit-cut-bar .switch").all()) {
+    const side = /^S[45]/.test(await node.innerText()) ? "1" : "0";
+    if ((await node.getAttribute("data-side")) !== side) await node.click();
+    await drawn(page);
+  }
+  await button(page, "Apply").click();
+  await skip(page, 6000);
+  await button(page, "Heal the network").click();
+  await skip(page, 3000);
+  await button(page, "More faults").click();
+  const clocks = page.locator("netsplit-faults details", { has: page.locator("summary", { hasText: "Clocks" }) });
+  await clocks.locator("summary").click();
+  await clocks.getByRole("combobox").selectOption({ label: "S3" });
+  await clocks.getByLabel("Wall clock jump (ms)").fill("5000");
+  await button(clocks, "Jump").click();
+  await runAndCheck(page);
 });
 
 test("a solution is a link that opens solved, and does not count as the visitor's own", async (t) => {
@@ -131,6 +262,15 @@ test("an incident tells its report with the source first, and the model's limits
   await page.getByRole("button", { name: "Show the explanation" }).click();
   await page.getByText("What the model leaves out.").waitFor();
   await story(page).locator(".fix").waitFor();
+});
+
+test("on a phone, an incident shows its report until the first step", async (t) => {
+  const visit = await lab.visit(t, { path: "#lock/jepsen-etcd", size: sizes.phone, touch: true });
+  const report = story(visit.page).locator(".incident");
+  await report.waitFor();
+  await visit.assertAccessible();
+  await filled(visit.page).tap();
+  await report.waitFor({ state: "hidden" });
 });
 
 test("an incident waits for its first step while the reader reads the report", async (t) => {

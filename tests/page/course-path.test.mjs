@@ -192,7 +192,8 @@ test("the keyboard alone gets from lesson to lesson without storage", async (t) 
           },
         });
     });
-  const { page } = await lab.visit(t, { prepare });
+  // The opening page stays paused, or its steps would advance between a look at the focus and the next key.
+  const { page } = await lab.visit(t, { prepare, calm: true });
   const enter = async (button) => {
     for (let tabs = 0; !(await button.evaluate((element) => element === document.activeElement)); tabs++) {
       assert.ok(tabs < 12, "the main button is a few Tab stops ahead");

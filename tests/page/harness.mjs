@@ -29,6 +29,8 @@ import { chromium } from "playwright-core";
 
 const ROOT = fileURLToPath(new URL("../../", import.meta.url));
 const DIST = join(ROOT, "dist");
+/** The command line. `scripts/build` builds it, to draw the catalog's pictures. */
+export const BINARY = join(process.env.CARGO_TARGET_DIR ?? join(ROOT, "target"), "debug/netsplit");
 
 /** The page must run below any path of a host; the tests run it below this one. */
 const BASE = "/some/where/";

@@ -2,8 +2,7 @@ import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { readFile } from "node:fs/promises";
 import { test } from "node:test";
-import { fileURLToPath } from "node:url";
-import { laboratory } from "./harness.mjs";
+import { BINARY, laboratory } from "./harness.mjs";
 import { caption, cursor, cursorWhere, drawn, go, until } from "./reading.mjs";
 
 const lab = laboratory();
@@ -12,8 +11,6 @@ const RELEASED = (await readFile(new URL("../links/released.txt", import.meta.ur
   .split("\n")
   .filter((line) => line && !line.startsWith("#"))
   .map((line) => line.split(" "));
-/** `scripts/build` builds it, to draw the catalog's pictures. */
-const BINARY = `${process.env.CARGO_TARGET_DIR ?? fileURLToPath(new URL("../../target", import.meta.url))}/debug/netsplit`;
 
 /** What stands before the fingerprint: see `src/share/link/phrases.rs`. */
 const FINGERPRINT = 22;

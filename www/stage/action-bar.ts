@@ -43,13 +43,14 @@ class Actions extends Part {
     const boards = boardsOf(this.app);
     this.classList.toggle("with-boards", boards.length > 0);
     const byHand = lab?.byHand() ?? null;
+    const isChallenge = byHand === true && Boolean(lab?.challenge());
     const proof = proofLabel(this.app);
     const groups = lab?.commands() ?? [];
     const featured = groups.filter((group) => group.featured).slice(0, SMALL.matches ? 1 : 2);
     const commands = groups.length > 0 && featured.map((group) => ({ id: group.id, label: groupLabel(group) }));
-    redraw(this, [hurt, down, boards, commands, byHand, requestLabel(this.app), hasOwnLies(this.app), proof], () => [
+    redraw(this, [hurt, down, boards, commands, byHand, isChallenge, requestLabel(this.app), hasOwnLies(this.app), proof], () => [
       boards.length > 0 ? this.#own(boards) : commands ? this.#commands(commands) : this.#common(),
-      byHand !== null && this.#byHand(byHand),
+      byHand !== null && (isChallenge ? this.#waiting() : this.#byHand(byHand)),
       hurt && this.#button("heal", t("Heal the network"), () => heal(this.app)),
       down && boards.length === 0 && this.#button("restart", t("Restart…"), (at) => openRestart(this.app, at)),
       proof !== "" && this.#button("proof", proof, () => showProof(this.app)),
@@ -103,6 +104,11 @@ class Actions extends Part {
     const button = this.#button("by-hand", t("Deliver by hand"), () => toggleByHand(this.app));
     button.setAttribute("aria-pressed", String(isOn));
     return button;
+  }
+
+  /** Replaces the toggle in a challenge, where releasing all messages would forfeit the run. */
+  #waiting() {
+    return this.#button("by-hand", t("Show waiting messages"), () => this.app.look.openPanel("messages"));
   }
 
   get #buttons() {

@@ -106,7 +106,7 @@ export class ChallengeStory {
       isUnderWay(challenge) &&
         h("button", { type: "button", class: "quiet", key: "over", onclick: () => startOver(this.app) }, t("Start over")),
       shown < hints.length && h("button", { type: "button", class: "quiet", key: "hint", onclick: reveal }, label),
-      onward(this.app, { ...scenario, sources: [] }),
+      onward(this.app, { ...scenario, next: [], sources: [] }),
     ];
   }
 

@@ -40,6 +40,8 @@ class Story extends Part {
   #answer: number | null = null;
   /** Whether the user asked for the explanation before finishing the steps. */
   #asked = false;
+  /** Whether the story was unfolded for an incident's report, and not by the reader. */
+  #showsReport = false;
   #stuck = new StuckSteps();
 
   setUp() {
@@ -59,7 +61,6 @@ class Story extends Part {
     this.#parts = this.app.lab?.lessonParts() ?? null;
     this.#answer = answerTo(scenario);
     this.#asked = false;
-    this.removeAttribute("data-unfolded");
     this.querySelector(".opening-story")?.remove();
     // After following a link in the previous story, focus the new story's heading.
     const focused = this.contains(document.activeElement);
@@ -81,12 +82,22 @@ class Story extends Part {
       h("p", null, scenario.sentences),
     ]);
     if (focused && other) this.#head.querySelector("h2")?.focus();
+    // A strip would hide the report, so it stays unfolded until the first step.
+    const isUnread = incident && other && !this.#parts?.is_fix && !this.app.lab?.steps()[0]?.done;
+    this.#showsReport = Boolean(isUnread) && !this.closest("[data-embed]");
+    this.#setUnfolded(this.#showsReport);
   }
 
   #unfold() {
-    const open = this.toggleAttribute("data-unfolded");
-    this.querySelector(".unfold")?.setAttribute("aria-expanded", String(open));
+    const open = !this.hasAttribute("data-unfolded");
+    this.#showsReport = false;
+    this.#setUnfolded(open);
     if (open && document.activeElement?.matches(".told, body")) this.#toEnd();
+  }
+
+  #setUnfolded(open: boolean) {
+    this.toggleAttribute("data-unfolded", open);
+    this.querySelector(".unfold")?.setAttribute("aria-expanded", String(open));
   }
 
   #draw() {
@@ -126,7 +137,11 @@ class Story extends Part {
         if (n !== open) return h("li", null, h("span", null, step.text));
         if (stuck) return h("li", { "aria-current": "step", class: "stuck" }, wayBack(this.app, step.text, n, stuck));
         // While playing to a step, the button pauses.
-        const press = () => (watched ? this.app.time.pause() : void this.app.actions.doStep(n));
+        const press = () => {
+          if (this.#showsReport) this.#unfold();
+          if (watched) this.app.time.pause();
+          else void this.app.actions.doStep(n);
+        };
         const label = acts ? step.text : watched ? t("Stop") : t("Play to the next step");
         const button = h(
           "button",
@@ -169,6 +184,7 @@ class Story extends Part {
   #drawChallenge(scenario: ScenarioText, challenge: Challenge) {
     const isSolved = challenge.status === "solved";
     const wasPressed = document.activeElement?.matches("[data-key=step]");
+    const wasRestarted = document.activeElement?.matches("[data-key=over]");
     this.#challenge ??= new ChallengeStory(this.app, { rules: this.#guess, result: this.#steps, end: this.#end }, () =>
       this.#unfold(),
     );
@@ -179,6 +195,8 @@ class Story extends Part {
     for (const on of this.#end.querySelectorAll(".told, .next")) on.classList.toggle("primary", isSolved);
     setText(this.#said, challenge.status === "open" ? "" : challenge.sentence);
     if (isSolved && wasPressed) this.#toEnd();
+    // The button that starts over disappears, and the focus would land on the one that gives a hint away.
+    if (wasRestarted && !this.#end.querySelector("[data-key=over]")) this.#steps.querySelector("button")?.focus();
   }
 
   /** Scrolls down to a step. `scrollIntoView` would also scroll the page around the story. */
