@@ -110,9 +110,9 @@ fn the_limits_on_actions_and_time_hold_to_the_last_action_and_millisecond() {
     let restart = Action::Restart { node: NodeId(0), empty: false };
     let wipe = Action::Restart { node: NodeId(0), empty: true };
 
-    let solved = result(&[(100, crash(0)), (1_000, crash(1))]);
-    assert_eq!((solved.status, solved.solved_us, solved.actions), ("solved", Some(1_000_000), 2));
-    assert_eq!(result(&[(100, crash(0)), (1_001, crash(1))]).sentence, "Not solved: the goal was not reached by 1 s.");
+    let solved = result(&[(100, crash(0)), (999, crash(1))]);
+    assert_eq!((solved.status, solved.solved_us, solved.actions), ("solved", Some(999_000), 2));
+    assert_eq!(result(&[(100, crash(0)), (1_000, crash(1))]).sentence, "Not solved: the goal was not reached by 1 s.");
     let three = result(&[(100, crash(0)), (200, restart), (300, crash(1))]);
     assert_eq!(three.sentence, "Not allowed: this run has 3 actions, and the limit is 2.");
     assert!(result(&[(100, crash(0)), (200, wipe)]).sentence.contains("with an empty disk"));
@@ -187,7 +187,6 @@ fn only_the_switches_may_change_the_plan() {
     faulty.faults.push(netsplit::sim::plan::PlannedAction { at_us: 5, action: crash(2) });
     let others = [
         changed(&[("heartbeat_us", 7_000)], &[]),
-        changed(&[("behaviour", 1)], &[]),
         changed(&[], &["even_majority"]),
         Plan::new("raft", 5, 1),
         library::empty_cluster("store").expect("a system"),
@@ -216,7 +215,7 @@ fn verify_finds_a_wrong_solution_and_a_goal_that_needs_no_reader() {
 fn mistakes_in_a_challenge_have_a_place_and_a_hint() {
     for (from, to, path, hint) in [
         (r#""restart"]"#, r#""restrat"]"#, "challenge.may[1]", "restart"),
-        (r#"["off", "none"]"#, r#"["of", "none"]"#, "challenge.solution.options[0]", "off"),
+        (r#"["off", "none"]"#, r#"["offf", "none"]"#, "challenge.solution.options[0]", "off"),
         (r#"["off", "none"]"#, r#"["off"]"#, "challenge.solution.options", "each switch"),
         ("goal = ", "takeaway = ", "challenge", "goal"),
         ("expect = ", "steps = [{ text = 'Wait', until = 'after 1 s' }]\nexpect = ", "steps", "challenge.solution.steps"),

@@ -40,11 +40,11 @@ pub(crate) struct Attempt {
     pub(crate) actions: u32,
     /// The number of switches that are not in the plan's position.
     pub(crate) changes: u32,
-    pub(crate) standing: Standing,
+    pub(crate) status: AttemptStatus,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) enum Standing {
+pub(crate) enum AttemptStatus {
     Open,
     Solved {
         at_us: u64,
@@ -84,26 +84,26 @@ impl Compiled {
         let repeated = challenge.once.iter().find(|once| names().filter(|name| name == once).count() > 1);
         let is_moved = |switch: &&Switch| switch.chosen(&plan) != switch.chosen(&self.plan);
         let (actions, changes) = (taken.len() as u32, self.lesson.switches.iter().filter(is_moved).count() as u32);
-        let standing = if !self.offers(&plan) {
-            Standing::OtherPlan
+        let status = if !self.offers(&plan) {
+            AttemptStatus::OtherPlan
         } else if challenge.changes_max.is_some_and(|most| changes > most) {
-            Standing::TooManyChanges
+            AttemptStatus::TooManyChanges
         } else if let Some(name) = forbidden {
-            Standing::Forbidden(name.to_owned())
+            AttemptStatus::Forbidden(name.to_owned())
         } else if let Some(name) = repeated {
-            Standing::Repeated(name.clone())
+            AttemptStatus::Repeated(name.clone())
         } else if taken.first().is_some_and(|first| first.at.at_us < self.lesson.start_us) {
-            Standing::TooEarly
+            AttemptStatus::TooEarly
         } else if challenge.actions_max.is_some_and(|most| actions > most) {
-            Standing::TooManyActions
+            AttemptStatus::TooManyActions
         } else {
             match end {
-                None => Standing::Open,
-                Some(end) if end.met && end.point.at_us <= self.lesson.end_us => Standing::Solved { at_us: end.point.at_us },
-                Some(_) => Standing::Missed,
+                None => AttemptStatus::Open,
+                Some(end) if end.met && end.point.at_us <= self.lesson.end_us => AttemptStatus::Solved { at_us: end.point.at_us },
+                Some(_) => AttemptStatus::Missed,
             }
         };
-        Some(Attempt { actions, changes, standing })
+        Some(Attempt { actions, changes, status })
     }
 
     /// Whether some position of the switches gives this plan, apart from the user's actions.

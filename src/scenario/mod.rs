@@ -21,7 +21,7 @@ mod design_tests;
 pub mod diagnostic;
 pub mod file;
 mod fix;
-#[cfg(any(test, target_arch = "wasm32"))]
+#[allow(dead_code, reason = "only the page shows the questions")]
 pub(crate) mod interview;
 pub mod lesson;
 pub mod library;

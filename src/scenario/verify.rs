@@ -9,7 +9,7 @@
 //! Some mutants break liveness, which no checker covers, or a consistency model, which is violated only if a client sees the harm.
 //! In their scenarios the goal describes the harm itself, and it must not be reached without the mutant.
 
-use super::challenge::Standing;
+use super::challenge::AttemptStatus;
 use super::compile::Compiled;
 use super::lesson::{Expectation, When};
 use super::predicate::Shown;
@@ -108,19 +108,19 @@ fn verify_challenge(scenario: &Compiled) -> Result<Report, OpenError> {
     let played = solution.as_ref().unwrap_or(scenario);
     let mut reader = Reader::new(played, &played.plan, &played.lesson.expect)?;
     reader.read();
-    let idle = standing(scenario, Plan { interventions: Vec::new(), ..scenario.plan.clone() })?;
-    let failure = (idle != Standing::Missed).then(|| "the goal is reached without the reader".to_owned());
+    let idle = final_status(scenario, Plan { interventions: Vec::new(), ..scenario.plan.clone() })?;
+    let failure = (idle != AttemptStatus::Missed).then(|| "the goal is reached without the reader".to_owned());
     let mut checks = vec![Check { what: "doing nothing does not solve it".to_owned(), at_us: None, failure }];
     if solution.is_some() {
-        let failure = match standing(scenario, Plan { interventions: reader.interventions.clone(), ..played.plan.clone() })? {
-            Standing::Solved { .. } => None,
-            Standing::Open | Standing::Missed => Some("it does not reach the goal".to_owned()),
-            Standing::OtherPlan => Some("two of its switches set the same setting or rule".to_owned()),
-            Standing::Forbidden(name) => Some(format!("`{name}` is not listed in `challenge.may`")),
-            Standing::Repeated(name) => Some(format!("it uses `{name}` more than once")),
-            Standing::TooEarly => Some("it acts before `start_at`".to_owned()),
-            Standing::TooManyActions => Some("it has more actions than `challenge.actions`".to_owned()),
-            Standing::TooManyChanges => Some("it moves more switches than `challenge.changes`".to_owned()),
+        let failure = match final_status(scenario, Plan { interventions: reader.interventions.clone(), ..played.plan.clone() })? {
+            AttemptStatus::Solved { .. } => None,
+            AttemptStatus::Open | AttemptStatus::Missed => Some("it does not reach the goal".to_owned()),
+            AttemptStatus::OtherPlan => Some("two of its switches set the same setting or rule".to_owned()),
+            AttemptStatus::Forbidden(name) => Some(format!("`{name}` is not listed in `challenge.may`")),
+            AttemptStatus::Repeated(name) => Some(format!("it uses `{name}` more than once")),
+            AttemptStatus::TooEarly => Some("it acts before `start_at`".to_owned()),
+            AttemptStatus::TooManyActions => Some("it has more actions than `challenge.actions`".to_owned()),
+            AttemptStatus::TooManyChanges => Some("it moves more switches than `challenge.changes`".to_owned()),
         };
         checks.extend(reader.reached());
         checks.push(Check { what: "the solution solves it".to_owned(), at_us: None, failure });
@@ -130,12 +130,12 @@ fn verify_challenge(scenario: &Compiled) -> Result<Report, OpenError> {
 }
 
 /// The result of a run of this plan at the challenge's time limit.
-fn standing(challenge: &Compiled, plan: Plan) -> Result<Standing, OpenError> {
+fn final_status(challenge: &Compiled, plan: Plan) -> Result<AttemptStatus, OpenError> {
     let steps = challenge.steps_of(&plan);
     let mut session = Session::open(plan, Default::default(), open)?;
     session.set_steps(steps);
     session.seek_time(challenge.lesson.end_us);
-    Ok(challenge.attempt(&mut session).map_or(Standing::Open, |attempt| attempt.standing))
+    Ok(challenge.attempt(&mut session).map_or(AttemptStatus::Open, |attempt| attempt.status))
 }
 
 /// Runs a lesson's fix to its end. `None` if it has no fix.

@@ -1,7 +1,7 @@
 //! The row of a challenge: its rules and hints, and how the run stands.
 
 use super::lesson::lesson_text;
-use crate::scenario::challenge::{Attempt, Standing};
+use crate::scenario::challenge::{Attempt, AttemptStatus};
 use crate::scenario::{Challenge, Lesson};
 use crate::words::{self, Lang};
 use serde::Serialize;
@@ -36,28 +36,28 @@ pub struct ChallengeRow {
 
 impl ChallengeRow {
     pub(crate) fn new(lang: Lang, lesson: &Lesson, challenge: &Challenge, attempt: Attempt) -> ChallengeRow {
-        let Attempt { actions, changes, standing } = attempt;
+        let Attempt { actions, changes, status } = attempt;
         let say = |key: &str, args: &[(&str, &str)]| words::format(lang, &format!("challenge.{key}"), args);
         let over = |key, n: u32, most: Option<u32>| say(key, &[("n", &n.to_string()), ("most", &most.unwrap_or(0).to_string())]);
         let at = |key, at_us| say(key, &[("time", &words::duration(lang, at_us))]);
         let name = |action: &str| action_name(lang, &lesson.system, action);
-        let (status, sentence) = match &standing {
-            Standing::Open => ("open", at("open", lesson.end_us)),
-            Standing::Solved { at_us } => ("solved", say("solved", &[("time", &words::time(lang, *at_us))])),
-            Standing::Missed => ("missed", at("missed", lesson.end_us)),
-            Standing::OtherPlan => ("forbidden", say("other-plan", &[])),
-            Standing::Forbidden(action) => ("forbidden", say("forbidden", &[("action", &name(action))])),
-            Standing::Repeated(action) => ("forbidden", say("repeated", &[("action", &name(action))])),
-            Standing::TooEarly => ("forbidden", at("too-early", lesson.start_us)),
-            Standing::TooManyActions => ("forbidden", over("too-many-actions", actions, challenge.actions_max)),
-            Standing::TooManyChanges => ("forbidden", over("too-many-changes", changes, challenge.changes_max)),
+        let (word, sentence) = match &status {
+            AttemptStatus::Open => ("open", at("open", lesson.end_us)),
+            AttemptStatus::Solved { at_us } => ("solved", say("solved", &[("time", &words::time(lang, *at_us))])),
+            AttemptStatus::Missed => ("missed", at("missed", lesson.end_us)),
+            AttemptStatus::OtherPlan => ("forbidden", say("other-plan", &[])),
+            AttemptStatus::Forbidden(action) => ("forbidden", say("forbidden", &[("action", &name(action))])),
+            AttemptStatus::Repeated(action) => ("forbidden", say("repeated", &[("action", &name(action))])),
+            AttemptStatus::TooEarly => ("forbidden", at("too-early", lesson.start_us)),
+            AttemptStatus::TooManyActions => ("forbidden", over("too-many-actions", actions, challenge.actions_max)),
+            AttemptStatus::TooManyChanges => ("forbidden", over("too-many-changes", changes, challenge.changes_max)),
         };
         let once = challenge.once.iter().map(|action| say("once", &[("action", &name(action))]));
         let hint = |(n, own): (u32, &String)| lesson_text(lang, lesson, &format!("hints.{n}"), own).to_owned();
         ChallengeRow {
-            status,
+            status: word,
             sentence,
-            solved_us: if let Standing::Solved { at_us } = standing { Some(at_us) } else { None },
+            solved_us: if let AttemptStatus::Solved { at_us } = status { Some(at_us) } else { None },
             end_us: lesson.end_us,
             may: challenge.may.iter().map(|action| name(action)).chain(once).collect(),
             actions,
