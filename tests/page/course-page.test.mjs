@@ -5,7 +5,7 @@ import { readFile } from "node:fs/promises";
 import { test } from "node:test";
 import { fileURLToPath } from "node:url";
 import { transform } from "esbuild";
-import { laboratory, serve } from "./harness.mjs";
+import { BINARY, laboratory, serve } from "./harness.mjs";
 import { ask, frame, hostPage } from "./host-page.mjs";
 import { misplaced } from "./layout.mjs";
 import { until } from "./reading.mjs";
@@ -191,8 +191,7 @@ test("the example course page shows the result of a challenge and collects its l
   await page.getByText(/^Solved at/).waitFor();
   const link = await until(page, () => page.getByLabel("The link to hand in").inputValue(), Boolean);
 
-  const program = `${process.env.CARGO_TARGET_DIR ?? fileURLToPath(new URL("../../target", import.meta.url))}/debug/netsplit`;
-  const graded = execFileSync(program, ["run", "--link", link, "--challenge", "raft/challenge-lost-entry"], { encoding: "utf8" });
+  const graded = execFileSync(BINARY, ["run", "--link", link, "--challenge", "raft/challenge-lost-entry"], { encoding: "utf8" });
   assert.equal(graded.trim(), await page.getByRole("status").innerText());
 });
 

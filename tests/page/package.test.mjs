@@ -7,13 +7,11 @@ import { join } from "node:path";
 import { after, before, test } from "node:test";
 import { fileURLToPath, pathToFileURL } from "node:url";
 import { promisify } from "node:util";
-import { laboratory, serve } from "./harness.mjs";
+import { BINARY, laboratory, serve } from "./harness.mjs";
 import { until } from "./reading.mjs";
 
 const run = promisify(execFile);
 const ROOT = fileURLToPath(new URL("../../", import.meta.url));
-/** `scripts/build` builds it, to draw the catalog's pictures. */
-const BINARY = `${process.env.CARGO_TARGET_DIR ?? `${ROOT}target`}/debug/netsplit`;
 
 const readme = await readFile(join(ROOT, "README.md"), "utf8");
 const [, example = ""] = /```js\n(import init, \{ Lab \}[\s\S]*?)```/.exec(readme) ?? [];

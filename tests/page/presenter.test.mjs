@@ -4,14 +4,13 @@ import { execFile } from "node:child_process";
 import { test } from "node:test";
 import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
-import { laboratory } from "./harness.mjs";
+import { BINARY, laboratory } from "./harness.mjs";
 import { misplaced } from "./layout.mjs";
 import { drawn, go, opens } from "./reading.mjs";
 
 const lab = laboratory();
 
 const ROOT = fileURLToPath(new URL("../../", import.meta.url));
-const BINARY = `${process.env.CARGO_TARGET_DIR ?? `${ROOT}target`}/debug/netsplit`;
 const netsplit = async (...args) => (await promisify(execFile)(BINARY, args, { maxBuffer: 1 << 26 })).stdout;
 const HALL = { width: 1024, height: 768 };
 

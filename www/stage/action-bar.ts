@@ -45,13 +45,14 @@ class Actions extends Part {
     const boards = boardsOf(this.app);
     this.classList.toggle("with-boards", boards.length > 0);
     const byHand = lab?.byHand() ?? null;
+    const isChallenge = byHand === true && Boolean(lab?.challenge());
     const proof = proofLabel(this.app);
     const groups = groupsAt(this.app);
     const featured = groups.filter((group) => group.featured).slice(0, SMALL.matches ? 1 : 2);
     const commands = groups.length > 0 && featured.map((group) => ({ id: group.id, label: groupLabel(group) }));
-    redraw(this, [hurt, down, boards, commands, byHand, requestLabel(this.app), hasOwnLies(this.app), proof], () => [
+    redraw(this, [hurt, down, boards, commands, byHand, isChallenge, requestLabel(this.app), hasOwnLies(this.app), proof], () => [
       boards.length > 0 ? this.#own(boards) : commands ? this.#commands(commands) : this.#common(),
-      byHand !== null && this.#offers(byHand ? "release" : "hold") && this.#byHand(byHand),
+      byHand !== null && (isChallenge ? this.#waiting() : this.#offers(byHand ? "release" : "hold") && this.#byHand(byHand)),
       hurt && this.#offers("heal") && this.#button("heal", t("Heal the network"), () => heal(this.app)),
       down &&
         boards.length === 0 &&
@@ -115,6 +116,11 @@ class Actions extends Part {
     const button = this.#button("by-hand", t("Deliver by hand"), () => toggleByHand(this.app));
     button.setAttribute("aria-pressed", String(isOn));
     return button;
+  }
+
+  /** Replaces the toggle in a challenge, where releasing all messages would forfeit the run. */
+  #waiting() {
+    return this.#button("by-hand", t("Show waiting messages"), () => this.app.look.openPanel("messages"));
   }
 
   get #buttons() {
