@@ -76,6 +76,8 @@ function compress(content) {
  */
 export async function serve(folder = DIST, base = BASE, caching = "no-store") {
   const sent = [];
+  /** The response for a missing file. A test may change it. */
+  const missing = { status: 404, type: "text/plain" };
   const server = createServer(async (request, response) => {
     const path = decodeURIComponent(new URL(request.url ?? "/", "http://localhost").pathname);
     const file = join(folder, normalize(`/${path.slice(base.length)}`), path.endsWith("/") ? "index.html" : "");
@@ -89,7 +91,7 @@ export async function serve(folder = DIST, base = BASE, caching = "no-store") {
         response.writeHead(200, headers).end(content);
       else response.writeHead(200, { ...headers, "content-encoding": "gzip" }).end(await compress(content));
     } catch {
-      response.writeHead(404, { "content-type": "text/plain" }).end("not found");
+      response.writeHead(missing.status, { "content-type": missing.type }).end("not found");
     }
   });
   await new Promise((listening) => server.listen(0, "127.0.0.1", () => listening(undefined)));
@@ -97,6 +99,7 @@ export async function serve(folder = DIST, base = BASE, caching = "no-store") {
   return {
     url: `http://127.0.0.1:${port}${base}`,
     sent,
+    missing,
     stop: () =>
       new Promise((stopped) => {
         server.close(() => stopped());

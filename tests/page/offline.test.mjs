@@ -70,8 +70,8 @@ const runs = (page) => page.locator("meta[name=version]").getAttribute("content"
 const cacheNames = (page) => page.evaluate(() => caches.keys());
 /** Waits until one of the caches has this file. */
 const cached = (page, path) => until(page, () => page.evaluate(async (path) => Boolean(await caches.match(path)), path), Boolean);
-/** Waits until the worker has recorded a page's version. */
-async function installed(page) {
+/** Waits until the worker has recorded the version of this many pages or frames. */
+async function installed(page, clients = 1) {
   await page.waitForFunction(() => navigator.serviceWorker.controller);
   const entries = async () => {
     const names = (await caches.keys()).filter((name) => name.includes(`${new URL("./", location)} `));
@@ -81,7 +81,7 @@ async function installed(page) {
   await until(
     page,
     () => page.evaluate(entries),
-    (urls) => urls.some((url) => url.includes("/clients/")),
+    (urls) => urls.filter((url) => url.includes("/clients/")).length >= clients,
   );
   return page;
 }
@@ -136,6 +136,7 @@ test("one played embed makes the others of a course page work offline, with thei
   };
   const [first, second] = page.mainFrame().childFrames();
   await play(first);
+  await installed(second, 2);
   await cached(first, "data/pictures/raft-leader-crash.opening.light.svg");
   await site.stop();
   await (await page.context().newCDPSession(page)).send("Network.clearBrowserCache");
@@ -219,6 +220,25 @@ test("a development server at the address of an earlier site is served at once, 
   assert.deepEqual(await cacheNames(page), []);
   assert.equal(await page.evaluate(async () => (await navigator.serviceWorker.getRegistrations()).length), 0);
 });
+
+for (const [status, stays] of [
+  [200, false],
+  [403, false],
+  [410, false],
+  [503, true],
+])
+  test(`the worker ${stays ? "stays" : "retires"} if the host sends HTML with status ${status} in its place`, async (t) => {
+    // At a local address, the worker decides before it serves the page.
+    const site = await host(t, "127.0.0.1");
+    await site.deploy(OLD);
+    const page = await installed(await site.open());
+    await page.goto("about:blank");
+    await site.remove("lab/service-worker.js");
+    await site.deploy([...NEW].filter(([path]) => path !== "service-worker.js"));
+    Object.assign(site.missing, { status, type: "text/html" });
+    await page.goto(`${site.url}lab/`);
+    assert.equal(await runs(page), versionOf(stays ? OLD : NEW));
+  });
 
 test("the build's own list of hashes matches its files", async () => {
   const hashes = JSON.parse(await readFile(join(DIST, "files.json"), "utf8"));

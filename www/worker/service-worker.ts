@@ -67,12 +67,16 @@ async function cacheOf(clientId: string) {
 /** Removes this worker if the host no longer has it. Browsers would keep it forever. */
 async function retireIfUnpublished() {
   const response = await fetch(location.href, { method: "HEAD", cache: "no-store" }).catch(() => null);
-  if (response?.status !== 404) return false;
+  if (!response || !isMissing(response)) return false;
   await self.registration.unregister();
   // A public host may be in the middle of an update, so its open tabs keep their files.
   if (IS_LOCAL) for (const cache of await VersionCache.all()) await cache.delete();
   return true;
 }
+
+/** For a missing file, object stores send 403, and hosts of single-page apps send their HTML. */
+const isMissing = ({ ok, status, headers }: Response) =>
+  ok ? /^text\/html/i.test(headers.get("content-type") ?? "") : [403, 404, 410].includes(status);
 
 /** Handles a page's message from `app/offline.ts`. The page may have loaded before there was a worker. */
 async function welcome(clientId: string, { version, loaded }: { version: string; loaded: string[] }) {
