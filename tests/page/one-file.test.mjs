@@ -6,7 +6,7 @@ import { join } from "node:path";
 import { after, test } from "node:test";
 import { pathToFileURL } from "node:url";
 import { DIST, laboratory, serve, sizes } from "./harness.mjs";
-import { cursor, cursorWhere, until } from "./reading.mjs";
+import { cursor, cursorWhere, drawn, until } from "./reading.mjs";
 
 const lab = laboratory();
 
@@ -87,6 +87,8 @@ test("after a trap, the file reopens the run in a fresh instance", async (t) => 
   const { page } = await fromDisk(t, FILE, { prepare });
   await page.locator("button.primary").click();
   await page.locator(".steps li.done").first().waitFor();
+  await page.evaluate(() => document.querySelector("netsplit-lab").app.time.pause());
+  await drawn(page);
   const { event } = await cursor(page);
   await page.evaluate(() => {
     Object.getPrototypeOf(document.querySelector("netsplit-lab").app.lab).step = () => {
@@ -128,6 +130,51 @@ test("in a sandbox, the embed obeys the course page, even if the browser refuses
   await page.evaluate(() => window.frames[0].postMessage({ netsplit: 1, id: 1, type: "open", address: "#raft" }, "*"));
   const reply = await (await page.waitForFunction(() => window.messages.find(({ id }) => id === 1))).jsonValue();
   assert.deepEqual([reply.type, reply.state?.loaded], ["done", true]);
+});
+
+test("the embed answers a command that arrives while the file is being unpacked", async (t) => {
+  // Unpacking starts with the first stream, and cannot end within the same task.
+  const early = (page) =>
+    page.addInitScript(() => {
+      if (parent === window) return;
+      const { stream } = Blob.prototype;
+      Blob.prototype.stream = function () {
+        Blob.prototype.stream = stream;
+        const data = { netsplit: 1, id: 1, type: "state" };
+        dispatchEvent(new MessageEvent("message", { data, origin: location.ancestorOrigins[0], source: parent }));
+        return stream.call(this);
+      };
+    });
+  const { page } = await framed(t, course.url, `netsplit.html?embed=1&parent=${new URL(course.url).origin}`, early);
+  await page.waitForFunction(() => window.messages.some(({ id, type }) => id === 1 && type === "done"));
+});
+
+test("the file's course has pictures for finished and unfinished lessons", async (t) => {
+  const finish = (page) => page.addInitScript(() => localStorage.setItem("netsplit.finished.raft/leader-crash", "1"));
+  for (const [prepare, name] of [
+    [undefined, "raft-leader-crash.teaser.light.svg"],
+    [finish, "raft-leader-crash.light.svg"],
+  ]) {
+    const { page } = await fromDisk(t, FILE, { prepare });
+    await page.evaluate(() => {
+      const { createObjectURL } = URL;
+      window.blobs = {};
+      URL.createObjectURL = (blob) => {
+        const url = createObjectURL(blob);
+        window.blobs[url] = blob;
+        return url;
+      };
+    });
+    await page.getByRole("button", { name: "Scenarios" }).click();
+    const selector = 'a[href*="raft/leader-crash"] img.card-picture';
+    await page.locator(selector).first().scrollIntoViewIfNeeded();
+    await pictureIn(page, selector);
+    const shown = await page
+      .locator(selector)
+      .first()
+      .evaluate((image) => window.blobs[image.src].text());
+    assert.equal(shown, await readFile(join(DIST, "data/pictures", name), "utf8"), name);
+  }
 });
 
 test("in a sandbox, the lab's forms work", async (t) => {

@@ -101,7 +101,8 @@ const embed = new Embed();
 followWorker();
 void embed.loaded.then(keepOffline);
 followSlides(embed);
-if (embed.options.parent) void import("./messages.ts").then(({ listen }) => listen(embed));
+/** Resolves once the embed handles the host page's messages. */
+export const listening = embed.options.parent ? import("./messages.ts").then(({ listen }) => listen(embed)) : null;
 
 // A page key that the embed has no use for returns the keyboard to the surrounding page.
 addEventListener("keydown", (event) => {

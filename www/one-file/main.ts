@@ -16,7 +16,7 @@ async function start(query: URLSearchParams) {
   // Modules read the document and the language when they are imported.
   const { speakPreferred } = await import("../ui/language.ts");
   await speakPreferred();
-  await (isEmbed ? import("../embed/embed.ts") : import("../app/main.ts"));
+  await (isEmbed ? import("../embed/embed.ts").then(({ listening }) => listening) : import("../app/main.ts"));
   release();
 }
 
