@@ -197,10 +197,30 @@ test("the example course page shows the result of a challenge and collects its l
 
 const OWN_LESSON = `
 system = "raft"
-title = 'Three <b>servers</b> & "one" $crash$'
+title = 'Three <b>servers</b> & "one" $crash$ {{#title}}'
 question = "Who leads?"
 plan = { cluster = { servers = 3 }, end = "2 s" }
 `;
+
+test("Copy waits for the snippet of a changed option, also if its picture fails", async (t) => {
+  const { page } = await lab.visit(t, { calm: true });
+  await page.getByRole("button", { name: "Share" }).click();
+  await page.getByText("Embed", { exact: true }).click();
+  await page.locator(".embed-preview iframe").waitFor();
+  await page.evaluate(() => {
+    navigator.clipboard.writeText = async (text) => void (window.copied = text);
+    // A picture that is large enough to need a bitmap, and whose decoding fails on demand.
+    Object.getPrototypeOf(document.querySelector("netsplit-lab").app.lab).svg = () => ({ ok: true, value: "x".repeat(30_000) });
+    HTMLImageElement.prototype.decode = () => new Promise((_, fail) => (window.failPicture = fail));
+  });
+  await page.getByLabel(/^Origin of the page/).fill("https://course.example");
+  await page.getByRole("button", { name: "Copy: Snippet" }).focus();
+  await page.keyboard.press("Enter");
+  await page.waitForFunction(() => window.failPicture !== undefined);
+  await page.evaluate(() => window.failPicture(new Error("cannot decode")));
+  await page.getByText("Copied.").waitFor();
+  assert.match(await page.evaluate(() => window.copied), /^<figure.*\n<iframe src="[^"]*parent=https:\/\/course\.example#/);
+});
 
 test("the snippet of an own lesson has the chosen limits, and a picture that shows only where the frame cannot run", async (t) => {
   const { page } = await lab.visit(t, { calm: true });
@@ -223,6 +243,7 @@ test("the snippet of an own lesson has the chosen limits, and a picture that sho
     () => lines.inputValue(),
     (text) => text.includes("?actions=cut,heal&amp;to=1.5s#v1."),
   );
+  assert.doesNotMatch(snippet, /[{$]/);
   assert.ok(snippet.length < 20_000, `${snippet.length} characters`);
   assert.doesNotMatch(decodeURIComponent(/src="(data:[^"]*)/.exec(snippet)[1]), /not started/);
 

@@ -79,6 +79,11 @@ export function embedOptions(app: App, link: string): HTMLElement {
 
   /** The number of the latest drawing. An earlier one may finish after it. */
   let drawing = 0;
+  /** Resolves when the snippet matches the options. */
+  let drawn = Promise.resolve();
+  const redraw = () => {
+    drawn = draw();
+  };
   const draw = async () => {
     const n = ++drawing;
     const [width, height] = SIZES[size.value as keyof typeof SIZES];
@@ -91,8 +96,8 @@ export function embedOptions(app: App, link: string): HTMLElement {
     const src = address(hash);
     const { from_us, to_us } = readOptions(new URL(src).search, hash);
     const look = { width, height, theme: theme.value === "dark" ? ("dark" as const) : ("light" as const) };
-    const picture = await openingPicture(app, hash, { from_us, to_us }, look);
-    if (n !== drawing) return;
+    const picture = await openingPicture(app, hash, { from_us, to_us }, look).catch(() => null);
+    if (n !== drawing) return drawn;
     const title = t("Netsplit: {scenario}", { scenario: scenario?.title ?? "" });
     const toLab = source.address(new URL(hash, pageUrl("")).href, "lab");
     snippet.value = snippetOf({ src: source.address(src, "embed"), title, width, height, picture, link: toLab });
@@ -107,7 +112,7 @@ export function embedOptions(app: App, link: string): HTMLElement {
   };
   const form = h(
     "div",
-    { class: "embed-options", onchange: draw },
+    { class: "embed-options", onchange: redraw },
     h("div", { class: "fields" }, field(t("Opens with"), start), field(t("Size"), size), field(t("Theme"), theme), source.field),
     source.hint,
     h("div", { class: "row" }, story.label, views.label),
@@ -115,10 +120,10 @@ export function embedOptions(app: App, link: string): HTMLElement {
     field(t("Origin of the page that controls the embed (optional)"), parent),
     wrong,
     preview,
-    copyable(t("Snippet"), snippet),
+    copyable(t("Snippet"), snippet, () => drawn),
     h("p", { class: "muted" }, t("The snippet includes a picture and a link, for print and for pages that cannot run the lab.")),
     h("p", { class: "manual" }, manualLink("embedding", t("How to embed the lab"))),
   );
-  requestAnimationFrame(draw);
+  requestAnimationFrame(redraw);
   return form;
 }

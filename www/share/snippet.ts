@@ -43,5 +43,12 @@ const attributes = (values: Record<string, string | number>) =>
     .map(([name, value]) => `${name}="${escaped(String(value))}"`)
     .join("\n  ");
 
+/** mdBook would expand `{{`, and notebooks would read `$` as mathematics. */
 const escaped = (text: string) =>
-  text.replaceAll("&", "&amp;").replaceAll('"', "&quot;").replaceAll("<", "&lt;").replace(/\s+/g, " ");
+  text
+    .replaceAll("&", "&amp;")
+    .replaceAll('"', "&quot;")
+    .replaceAll("<", "&lt;")
+    .replaceAll("{", "&#123;")
+    .replaceAll("$", "&#36;")
+    .replace(/\s+/g, " ");

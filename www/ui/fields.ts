@@ -25,18 +25,21 @@ export function lineToCopy(text: string): HTMLInputElement {
   return input;
 }
 
-/** @param input its value is read at the time of copying */
-export function copyable(label: string, input: HTMLInputElement | HTMLTextAreaElement) {
+/**
+ * @param input its value is read at the time of copying
+ * @param filled resolves when that value is up to date
+ */
+export function copyable(label: string, input: HTMLInputElement | HTMLTextAreaElement, filled?: () => Promise<void>) {
   const said = h("span", { role: "status" });
+  const onclick = async () => {
+    await filled?.();
+    await copy(input.value, said, input);
+  };
   return h(
     "div",
     { class: "copyable" },
     h("label", { class: "field" }, h("span", null, label), input),
-    h(
-      "button",
-      { type: "button", onclick: () => void copy(input.value, said, input), "aria-label": t("Copy: {what}", { what: label }) },
-      t("Copy"),
-    ),
+    h("button", { type: "button", onclick, "aria-label": t("Copy: {what}", { what: label }) }, t("Copy")),
     said,
   );
 }
