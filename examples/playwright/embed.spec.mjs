@@ -1,8 +1,11 @@
-// After `make build`, run `npx playwright test` in this folder.
+// After `make build`, run `npm install`, `npx playwright install chromium` and `npm test` in this folder.
+import { fileURLToPath } from "node:url";
 import { expect, test } from "@playwright/test";
 
 test("the embedded lesson plays to its takeaway", async ({ page }) => {
-  await page.goto("/examples/playwright/course.html");
+  // The server has only the lab, so Playwright supplies the course page.
+  await page.route("/course.html", (route) => route.fulfill({ path: fileURLToPath(new URL("course.html", import.meta.url)) }));
+  await page.goto("/course.html");
   const embed = page.getByTitle("Crash the leader").contentFrame();
   await expect(embed.getByText("Are its acknowledged writes lost?")).toBeVisible();
 

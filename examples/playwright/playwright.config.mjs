@@ -1,9 +1,12 @@
 import { defineConfig } from "@playwright/test";
 
+/** The built site, relative to this file. */
+const SITE = "../../dist";
+
 export default defineConfig({
   // Any static server works. This one picks a free port, and Playwright reads it from the output.
   webServer: {
-    command: "npx esbuild --servedir=../.. --serve=127.0.0.1:0",
+    command: `npx esbuild --servedir="${SITE}" --serve=127.0.0.1:0`,
     wait: { stderr: /127\.0\.0\.1:(?<course_port>\d+)/ },
     stderr: "ignore",
   },
@@ -15,5 +18,4 @@ export default defineConfig({
   // A lesson plays at a reader's pace.
   timeout: 180_000,
   expect: { timeout: 60_000 },
-  outputDir: "../../target/playwright",
 });
