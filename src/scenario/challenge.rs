@@ -129,7 +129,7 @@ fn canonical(mut plan: Plan) -> Plan {
     plan
 }
 
-fn tidy(system: &str, settings: &mut Vec<Setting>, mutants: &mut Vec<String>) {
+fn tidy(system: &str, settings: &mut Vec<Setting>, mutants: &mut [String]) {
     let known = systems::info(system).map_or(&[][..], |info| info.settings);
     let is_default = |setting: &Setting| known.iter().any(|known| known.name == setting.name && known.default == setting.value);
     // The last mention of a setting wins, and the sort is stable.
