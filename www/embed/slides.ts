@@ -5,6 +5,7 @@
  * This works without the `parent` option, because a deck on a disk has no origin. The deck learns only which keys were pressed.
  */
 
+import { IS_ONE_FILE } from "../app/files.ts";
 import type { Embed } from "./embed.ts";
 
 /** reveal.js takes the focus from a frame once, within a second after the frame has loaded. */
@@ -45,6 +46,12 @@ export function followSlides(embed: Embed) {
       void embed.load().catch(() => {});
     }
   });
+  // A deck that opens at this slide has sent `slide:start` before the frame could listen, so ask it to repeat that.
+  // `embed.html` must not: it sends nothing to a page that has not spoken first.
+  if (IS_ONE_FILE && isGuided && !embed.options.parent && parent !== window)
+    setTimeout(async () => {
+      if ((await embed.visible()) && !deck) parent.postMessage(JSON.stringify({ method: "startEmbeddedContent" }), "*");
+    });
   addEventListener("pointerdown", () => (isEntered = true));
   addEventListener("blur", () => performance.now() < regainsUntil && setTimeout(takeKeyboard));
 
