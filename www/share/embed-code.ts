@@ -47,6 +47,7 @@ export function embedOptions(app: App, link: string): HTMLElement {
   );
   const [story, views] = [check("story", t("Question and steps")), check("views", t("View tabs"))];
   story.input.checked = isChallenge;
+  const clicker = h("p", { class: "muted", hidden: isChallenge || !scenario?.steps.length });
   const limits = limitFields(app, isChallenge);
   const source = sourceField();
   const parent = h("input", {
@@ -91,6 +92,10 @@ export function embedOptions(app: App, link: string): HTMLElement {
     wrong.textContent = bad
       ? t("An origin is a scheme, a host and an optional port, such as {origin}.", { origin: "https://course.example" })
       : "";
+    clicker.textContent =
+      story.input.checked || start.value === "here"
+        ? t('For a clicker on slides, open with the start of the scenario and turn off "Question and steps".')
+        : t("On a reveal.js slide, Page Down performs each step and then turns the slide. The size Large fills a slide.");
     snippet.value = "";
     const hash = start.value === "here" ? link : id ? formatAddress(id, lab?.seed() ?? null) : await linkToStart(app);
     const src = address(hash);
@@ -116,6 +121,7 @@ export function embedOptions(app: App, link: string): HTMLElement {
     h("div", { class: "fields" }, field(t("Opens with"), start), field(t("Size"), size), field(t("Theme"), theme), source.field),
     source.hint,
     h("div", { class: "row" }, story.label, views.label),
+    clicker,
     limits.fields,
     field(t("Origin of the page that controls the embed (optional)"), parent),
     wrong,

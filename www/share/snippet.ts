@@ -30,7 +30,7 @@ export function snippetOf({ src, title, width, height, picture, link }: Snippet)
     src: picture,
   };
   return [
-    `<figure style="width: ${width}px; max-width: 100%; margin: 1em 0">`,
+    `<figure style="width: ${width}px; max-width: 100%; margin: 1em auto">`,
     ...(image ? [`<img ${attributes(image)}>`] : []),
     `<iframe ${attributes(frame)}></iframe>`,
     `<figcaption style="clear: both"><a href="${escaped(link)}">${escaped(title)}</a></figcaption>`,
