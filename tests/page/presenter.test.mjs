@@ -183,8 +183,14 @@ test("one Page Down too many stays at the end", async (t) => {
   await page.getByRole("region", { name: "What happened" }).waitFor();
 });
 
-test("without steps, Page Down stops at the scenario's end", async (t) => {
-  const { page } = await lab.visit(t, { path: "?present=1#raft/challenge-lost-entry", size: HALL, calm: true });
+test("in a link with actions, Page Down stops at the scenario's end", async (t) => {
+  const { page } = await lab.visit(t, { path: "?present=1#raft/leader-crash", size: HALL, calm: true });
+  await paused(page);
+  await page.evaluate(() => document.querySelector("netsplit-lab").app.actions.act({ crash: 3 }));
+  await page.waitForFunction(() => location.hash.startsWith("#v"));
+  const link = page.url();
+  await page.goto("about:blank");
+  await page.goto(link);
   await paused(page);
   const end_us = await page.evaluate(async () => {
     const { run, time } = document.querySelector("netsplit-lab").app;
