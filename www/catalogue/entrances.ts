@@ -54,7 +54,7 @@ function incidents(host: Host) {
   return html`
     <section class="incidents">
       <h3>${t("Real incidents")}</h3>
-      <p>${t("Each scenario replays the mechanism of a published outage or test on a small model, and lets you try the fix.")}</p>
+      <p>${t("Each scenario replays the mechanism of a published outage or test on a small model, and lets you try the fix. The figures in the pictures are the model's.")}</p>
       ${cardGrid(host, cards)}
     </section>`;
 }
