@@ -261,7 +261,8 @@ export const states = [
   }),
   dialog("Share", async (page) => {
     await page.getByText("Embed", { exact: true }).click();
-    // The embed loads only when visible.
+    await page.locator("select[name=start]").selectOption("here");
+    // The embed of a run loads only when visible.
     await page.locator(".embed-preview iframe").scrollIntoViewIfNeeded();
     await page.frameLocator(".embed-preview iframe").locator("netsplit-stage canvas").waitFor();
   }),
