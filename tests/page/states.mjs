@@ -263,7 +263,7 @@ export const states = [
     await page.getByText("Embed", { exact: true }).click();
     await page.locator("select[name=start]").selectOption("here");
     // The embed of a run loads only when visible.
-    await page.locator(".embed-preview iframe").scrollIntoViewIfNeeded();
+    await page.locator('.embed-preview iframe[src*="#v1."]').scrollIntoViewIfNeeded();
     await page.frameLocator(".embed-preview iframe").locator("netsplit-stage canvas").waitFor();
   }),
   dialog("Display"),
