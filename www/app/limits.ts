@@ -47,8 +47,6 @@ export function nameOf(action: Action): string {
       return Array.isArray(content) ? "" : content?.empty ? "restart-empty" : "restart";
     case "message":
       return act;
-    case "clock":
-      return act && `clock-${act}`;
     // The id of a message names a link.
     case "choose":
       return typeof content !== "string" ? "" : content.includes(">") ? "deliver" : "choose";
@@ -56,8 +54,9 @@ export function nameOf(action: Action): string {
       return String(content?.verb ?? "");
     case "traitor":
       return TREASON.get(act) ?? "";
+    // An action on a node's clocks is named with its act.
     default:
-      return kind;
+      return act === "jump" || act === "rate" ? `${kind}-${act}` : kind;
   }
 }
 

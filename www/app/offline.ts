@@ -16,7 +16,12 @@ function workers(): ServiceWorkerContainer | null {
 /** Tells each worker that takes over which version this page is, and which files it has loaded. */
 export function followWorker() {
   const introduce = () => {
-    const loaded = performance.getEntriesByType("resource").map(({ name }) => name);
+    const isFile = (entry: PerformanceEntry) =>
+      entry instanceof PerformanceResourceTiming && !(entry instanceof PerformanceNavigationTiming);
+    const loaded = performance
+      .getEntries()
+      .filter(isFile)
+      .map(({ name }) => name);
     workers()?.controller?.postMessage({ version: ownVersion(), loaded });
   };
   workers()?.addEventListener("controllerchange", introduce);

@@ -20,15 +20,15 @@ const LISTED = 20;
 /** Faults without effect that are named; the latest come last. */
 const IDLE_LISTED = 3;
 
-const titles = (): [keyof typeof groups, string][] => [
-  ["nodes", t("Nodes")],
-  ["messages", t("Messages")],
-  ["links", t("Links")],
-  ["partitions", t("Partitions")],
-  ["clocks", t("Clocks")],
-  ["disks", t("Disks")],
-  ["order", t("Pending events")],
-];
+const titles = (): Record<keyof typeof groups, string> => ({
+  nodes: t("Nodes"),
+  messages: t("Messages"),
+  links: t("Links"),
+  partitions: t("Partitions"),
+  clocks: t("Clocks"),
+  disks: t("Disks"),
+  order: t("Pending events"),
+});
 
 class Faults extends TabPart {
   #wrong = h("div");
@@ -54,7 +54,7 @@ class Faults extends TabPart {
           ? html`<p>${button(t("Choose a traitor…"), () => openTraitor(this.app))}</p>`
           : null,
       ),
-      ...titles().map(([group, title], n) =>
+      ...(Object.entries(titles()) as [keyof typeof groups, string][]).map(([group, title], n) =>
         h(
           "details",
           { class: "group", hidden: !offersGroup(this.app, group), open: open[n], ontoggle: () => this.#fill() },
