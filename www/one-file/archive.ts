@@ -15,8 +15,9 @@ export async function read(path: string): Promise<Blob | null> {
   const block = document.querySelector(`script[data-pack="${CSS.escape(path.split(".", 1)[0] ?? "")}"]`);
   if (!block) return null;
   const { index, bytes } = await unpack(block.textContent ?? "");
-  if (!Object.hasOwn(index, path)) return null;
-  return new Blob([bytes.subarray(...index[path])], { type: TYPES[path.split(".").at(-1) ?? ""] ?? "" });
+  const range = Object.hasOwn(index, path) ? index[path] : undefined;
+  if (!range) return null;
+  return new Blob([bytes.subarray(...range)], { type: TYPES[path.split(".").at(-1) ?? ""] ?? "" });
 }
 
 /** A file that the build always includes. */
