@@ -8,7 +8,7 @@ import { oneFile } from "./one-file.mjs";
 import { withServiceWorker } from "./service-worker.mjs";
 
 const root = fileURLToPath(new URL("../", import.meta.url));
-const site = join(root, "dist");
+const site = process.env.NETSPLIT_DIST ?? join(root, "dist");
 /** What an earlier run of this script has added. */
 const ADDED = ["netsplit.html", "service-worker.js", "files.json"];
 

@@ -29,7 +29,7 @@ import { gzip } from "node:zlib";
 import { chromium } from "playwright-core";
 
 const ROOT = fileURLToPath(new URL("../../", import.meta.url));
-export const DIST = join(ROOT, "dist");
+export const DIST = process.env.NETSPLIT_DIST ?? join(ROOT, "dist");
 /** The command line. `scripts/build` builds it, to draw the catalog's pictures. */
 export const BINARY = join(process.env.CARGO_TARGET_DIR ?? join(ROOT, "target"), "debug/netsplit");
 
