@@ -59,8 +59,11 @@ function calls(declarations) {
   return found;
 }
 
-test("every function and class member of c7c1986 is still there, and needs no further argument", async () => {
-  const [was, is] = (await Promise.all(["tests/released/c7c1986/netsplit.d.ts", "dist/netsplit.d.ts"].map(read))).map(calls);
-  for (const name of ["Lab.static open", "HistoryFile.judge", "TraceFile.push", ".readScenario"]) assert.ok(was.has(name), name);
-  for (const [name, required] of was) assert.ok(is.get(name) <= required, name);
-});
+for (const release of ["c7c1986", "b5056cd"]) {
+  test(`every function and class member of ${release} is still there, and needs no further argument`, async () => {
+    const [was, is] = (await Promise.all([`tests/released/${release}/netsplit.d.ts`, "dist/netsplit.d.ts"].map(read))).map(calls);
+    for (const name of ["Lab.static open", "HistoryFile.judge", "TraceFile.push", ".readScenario"])
+      assert.ok(was.has(name), name);
+    for (const [name, required] of was) assert.ok(is.get(name) <= required, name);
+  });
+}

@@ -4,9 +4,16 @@
 // Old paths are what it is about.
 #![allow(deprecated)]
 
+#[macro_use]
+mod members;
+
 mod api;
+#[path = "b5056cd/api.rs"]
+mod api_b5056cd;
 #[path = "c7c1986/api.rs"]
 mod api_c7c1986;
+#[path = "b5056cd/members.rs"]
+mod members_b5056cd;
 #[path = "c7c1986/members.rs"]
 mod members_c7c1986;
 mod output;
@@ -18,6 +25,22 @@ use netsplit::sim::trace::Event;
 use netsplit::system::{self, inspect::NodeStatus};
 use regex_lite::Regex;
 use std::collections::BTreeSet;
+
+/// The releases after the first, whose folders have files of the same names and formats.
+const RELEASES: [&str; 2] = ["c7c1986", "b5056cd"];
+
+fn read(release: &str, name: &str) -> String {
+    let path = format!("{}/tests/released/{release}/{name}", env!("CARGO_MANIFEST_DIR"));
+    std::fs::read_to_string(&path).unwrap_or_else(|error| panic!("{path}: {error}"))
+}
+
+/// The rows of a table, each with `N` words. Lines that start with `#` are comments. A lost row changes the `count`.
+fn rows<const N: usize>(release: &str, name: &str, count: usize) -> Vec<[String; N]> {
+    let row = |line: &str| line.split(' ').map(str::to_owned).collect::<Vec<_>>().try_into().expect("a whole row");
+    let rows: Vec<_> = read(release, name).lines().filter(|line| !line.starts_with('#')).map(row).collect();
+    assert_eq!(rows.len(), count, "{release}/{name}");
+    rows
+}
 
 /// Lists: each a name and its words.
 type Lists = Vec<(String, BTreeSet<String>)>;
@@ -49,6 +72,12 @@ fn systems() -> Lists {
         add(of("events"), &mut info.notes.iter().map(|kind| kind.key));
         add(of("roles"), &mut info.roles.iter().map(|role| role.key));
         add(of("fields"), &mut info.fields.iter().map(|(key, _)| *key));
+        // Each of a system's own actions has the text `<system>.action.<verb>`.
+        let (texts, prefix) = (netsplit::systems::entry(info.id).expect("a system").words, format!("{}.action.", info.id));
+        add(of("actions"), &mut texts.iter().filter_map(|(key, _)| key.strip_prefix(&prefix)).filter(|verb| !verb.contains('.')));
+        for (setting, choices) in info.choices {
+            add(of(&format!("choices of {setting}")), &mut choices.iter().copied());
+        }
     }
     lists
 }
@@ -79,14 +108,15 @@ fn lab() -> Lists {
 
 #[test]
 fn every_name_that_was_released_is_still_there() {
-    // The classes and the types of wasm-bindgen follow the lab's own types.
-    let (own_types, _) = include_str!("c7c1986/netsplit.d.ts").split_once("export class").expect("classes");
-    for (released, now) in [
-        (lists(include_str!("96ed6b2/systems.txt")), systems()),
-        (lists(include_str!("c7c1986/systems.txt")), systems()),
-        (lists(include_str!("96ed6b2/lab.txt")), lab()),
-        (types(own_types), lab()),
-    ] {
+    let (systems, lab) = (systems(), lab());
+    let mut pairs = vec![(lists(&read("96ed6b2", "systems.txt")), &systems), (lists(&read("96ed6b2", "lab.txt")), &lab)];
+    for release in RELEASES {
+        let declarations = read(release, "netsplit.d.ts");
+        // The classes and the types of wasm-bindgen follow the lab's own types.
+        let (own_types, _) = declarations.split_once("export class").expect("classes");
+        pairs.extend([(lists(&read(release, "systems.txt")), &systems), (types(own_types), &lab)]);
+    }
+    for (released, now) in pairs {
         assert!(released.len() > 40);
         for (name, words) in released {
             let (_, known) =
@@ -99,8 +129,8 @@ fn every_name_that_was_released_is_still_there() {
 
 #[test]
 fn every_scenario_is_found_by_the_id_that_it_was_released_with() {
-    let later = include_str!("c7c1986/links.txt").lines().skip(1).filter_map(|line| line.split(' ').next());
-    for id in include_str!("96ed6b2/scenarios.txt").lines().chain(later) {
+    // The tests of the links look up the scenarios of later releases.
+    for id in include_str!("96ed6b2/scenarios.txt").lines() {
         assert!(library::compiled(id).is_some_and(|compiled| compiled.is_ok()), "{id}: if it has another id now, see RENAMED");
     }
 }

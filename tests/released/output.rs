@@ -1,6 +1,7 @@
 //! The command line keeps its flags, and its JSON keeps its keys.
 
-use crate::lists;
+use crate::{RELEASES, lists, read, rows};
+use netsplit::systems::systems;
 use regex_lite::Regex;
 use serde_json::Value;
 use std::collections::BTreeSet;
@@ -33,8 +34,9 @@ fn every_help_page_still_lists_its_commands_flags_values_and_defaults() {
             |found: regex_lite::Captures<'_>| found.iter().skip(1).flatten().map(|it| it.as_str().to_owned()).collect::<Vec<_>>();
         listed.captures_iter(help).flat_map(groups).collect()
     };
-    let pages: Vec<&str> = include_str!("c7c1986/help.txt").split("$ netsplit ").skip(1).collect();
-    assert_eq!(pages.len(), 13);
+    let help = RELEASES.map(|release| read(release, "help.txt")).concat();
+    let pages: Vec<&str> = help.split("$ netsplit ").skip(1).collect();
+    assert_eq!(pages.len(), 13 + 15);
     for page in pages {
         let (command, released) = page.split_once('\n').expect("a command and its help");
         let (released, now) = (items(released), items(&printed(command, 0)));
@@ -58,7 +60,7 @@ fn keys(value: &Value) -> BTreeSet<String> {
 
 #[test]
 fn lines_of_json_have_the_keys_that_they_had() {
-    for (command, released) in lists(include_str!("96ed6b2/json-lines.txt")) {
+    for (command, released) in lists(&["96ed6b2", "b5056cd"].map(|release| read(release, "json-lines.txt")).concat()) {
         let fits = |line: &Value| released.is_subset(&keys(line));
         assert!(objects(&printed(&command, 0)).iter().any(fits), "{command}: no line has all of {released:?}");
     }
@@ -75,10 +77,21 @@ fn assert_kept(released: &str, now: &str, same: &[&str]) {
 
 #[test]
 fn scenarios_and_broken_rules_are_listed_as_they_were() {
-    assert_kept(include_str!("c7c1986/scenarios.jsonl"), &printed("scenarios --json", 0), &["type", "id", "system"]);
-    let systems = ["raft", "clock", "lock", "rpc", "router", "store"];
-    let mutants: String = systems.iter().map(|system| printed(&format!("mutants --system {system} --json"), 0)).collect();
-    assert_kept(include_str!("c7c1986/mutants.jsonl"), &mutants, &["type", "id", "rule", "property", "checked", "scenario"]);
+    let scenarios = printed("scenarios --json", 0);
+    let mutants: String = systems().iter().map(|system| printed(&format!("mutants --system {} --json", system.id), 0)).collect();
+    for release in RELEASES {
+        assert_kept(&read(release, "scenarios.jsonl"), &scenarios, &["type", "id", "system"]);
+        assert_kept(&read(release, "mutants.jsonl"), &mutants, &["type", "id", "rule", "property", "checked", "scenario"]);
+    }
+}
+
+#[test]
+fn a_solution_that_was_handed_in_still_solves_its_challenge() {
+    let solved = read("b5056cd", "challenge.jsonl");
+    for [challenge, link] in rows("b5056cd", "solutions.txt", 10) {
+        let result = printed(&format!("run --challenge {challenge} --link {link} --json"), 0);
+        assert_kept(&solved, &result, &["type", "status"]);
+    }
 }
 
 #[test]
@@ -91,4 +104,10 @@ fn two_runs_and_a_judgment_are_reported_as_they_were() {
         &judgment,
         &["type", "model", "status", "operations", "evidence", "sources"],
     );
+}
+
+#[test]
+fn a_finding_is_reported_as_it_was() {
+    let finding = printed("explore --system raft --mutant no_self_vote --seeds 0..20 --threads 1 --json", 1);
+    assert_kept(&read("b5056cd", "explore.jsonl"), &finding, &["type", "property", "end", "method"]);
 }

@@ -1,5 +1,6 @@
-//! Links, saved runs and lesson files of c7c1986 open whole, and the first two give the run that was recorded.
+//! Links, saved runs and lesson files of each release open whole, and the first two give the run that was recorded.
 
+use crate::{read, rows};
 use netsplit::import::json::Json;
 use netsplit::lab::playback::{Goals, Playback};
 use netsplit::scenario::{file, library, verify, write};
@@ -9,18 +10,6 @@ use netsplit::sim::plan::Plan;
 use netsplit::systems::open;
 use netsplit::timeline::{Config, Session};
 use netsplit::view::words::Lang;
-
-const FOLDER: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/released/c7c1986");
-
-fn read(name: &str) -> String {
-    std::fs::read_to_string(format!("{FOLDER}/{name}")).unwrap_or_else(|error| panic!("{name}: {error}"))
-}
-
-/// The lines of a table, each with `N` words.
-fn rows<const N: usize>(table: &str) -> Vec<[&str; N]> {
-    let lines = table.lines().filter(|line| !line.starts_with('#'));
-    lines.map(|line| line.split(' ').collect::<Vec<_>>().try_into().expect("a whole row")).collect()
-}
 
 fn playback(plan: Plan) -> Playback {
     Playback::new(Session::open(plan, Config::default(), open).expect("the plan opens"), Lang::En, Goals::default(), 1.0)
@@ -42,25 +31,24 @@ fn link(name: &str, text: &str) -> Link {
 
 #[test]
 fn the_link_of_every_scenario_gives_its_run_and_its_story() {
-    let table = read("links.txt");
-    assert_eq!(rows::<4>(&table).len(), 218);
-    for [scenario, fingerprint, events, text] in rows(&table) {
-        let link = link(scenario, text);
-        let lab = follow(scenario, &link);
-        assert_eq!(lab.session().fingerprint().to_string(), fingerprint, "{scenario}");
-        assert_eq!(lab.cursor().event.to_string(), events, "{scenario}");
-        assert_eq!(link.scenario.as_deref(), Some(scenario));
-        let story = library::compiled(scenario).expect("a built-in scenario").expect("it compiles");
-        assert!(!story.lesson_of(&link.plan).other_rules, "{scenario}: nobody changed a rule");
+    for (release, count) in [("c7c1986", 218), ("b5056cd", 359)] {
+        for [scenario, fingerprint, events, text] in rows(release, "links.txt", count) {
+            let name = &format!("{scenario} of {release}");
+            let link = link(name, &text);
+            let lab = follow(name, &link);
+            assert_eq!(lab.session().fingerprint().to_string(), fingerprint, "{name}");
+            assert_eq!(lab.cursor().event.to_string(), events, "{name}");
+            assert_eq!(link.scenario.as_ref(), Some(&scenario));
+            let story = library::compiled(&scenario).unwrap_or_else(|| panic!("{name}: if it has another id now, see RENAMED"));
+            assert!(!story.expect("it compiles").lesson_of(&link.plan).other_rules, "{name}: nobody changed a rule");
+        }
     }
 }
 
 /// The scenarios' links end early and meet few faults. These reach the rules that were corrected later.
 #[test]
 fn links_of_rough_runs_give_their_runs_also_when_shared_again_or_saved() {
-    let table = read("rough-links.txt");
-    assert_eq!(rows::<2>(&table).len(), 32);
-    for [name, text] in rows(&table) {
+    for [name, text] in &rows("c7c1986", "rough-links.txt", 32) {
         let sent = link(name, text);
         let again = follow(name, &sent).link(None);
         let again = link(name, &link_text::write(&again).expect("short enough"));
@@ -73,41 +61,47 @@ fn links_of_rough_runs_give_their_runs_also_when_shared_again_or_saved() {
 
 #[test]
 fn a_lesson_file_still_passes_and_its_link_gives_its_run_and_its_lesson() {
-    let table = read("lessons.txt");
-    assert_eq!(rows::<3>(&table).len(), 6);
-    for [name, fingerprint, text] in rows(&table) {
-        let (scenario, compiled) = file::read(name, &read(name)).unwrap_or_else(|wrong| panic!("{name}: {wrong:#?}"));
-        let report = verify(&compiled).expect("it runs");
-        assert!(report.passed(), "{name}: {report:#?}");
+    for (release, count) in [("c7c1986", 6), ("b5056cd", 12)] {
+        for [file, fingerprint, text] in rows(release, "lessons.txt", count) {
+            let name = &format!("{release}/{file}");
+            let (scenario, compiled) =
+                file::read(name, &read(release, &file)).unwrap_or_else(|wrong| panic!("{name}: {wrong:#?}"));
+            let report = verify(&compiled).expect("it runs");
+            assert!(report.passed(), "{name}: {report:#?}");
 
-        let (link, lesson) = link_text::packed_of(text)
-            .and_then(|packed| Link::unpack_with_lesson(&packed))
-            .unwrap_or_else(|error| panic!("{name}: {error}"));
-        let (carried, _) = file::read(name, &lesson.expect("the link carries its lesson")).expect("the lesson opens");
-        assert_eq!(carried, scenario);
-        let mut lab = follow(name, &link);
-        lab.seek_time(compiled.lesson.end_us);
-        lab.work(&mut |_| false);
-        assert_eq!(lab.session().fingerprint().to_string(), fingerprint, "{name}");
+            let (link, lesson) = link_text::packed_of(&text)
+                .and_then(|packed| Link::unpack_with_lesson(&packed))
+                .unwrap_or_else(|error| panic!("{name}: {error}"));
+            let (carried, _) = file::read(name, &lesson.expect("the link carries its lesson")).expect("the lesson opens");
+            assert_eq!(carried, scenario);
+            let mut lab = follow(name, &link);
+            lab.seek_time(compiled.lesson.end_us);
+            lab.work(&mut |_| false);
+            assert_eq!(lab.session().fingerprint().to_string(), fingerprint, "{name}");
+        }
     }
 }
 
 #[test]
 fn a_saved_run_gives_its_run_with_and_without_its_version() {
-    for (name, end_us, fingerprint) in [
-        ("saved-run-router.json", 300_000_000, "3637aad31e8b5457ba4e8536e0ffd581"),
-        ("saved-run-store.json", 10_000_000, "62f959213d83b19bfdf2f750594ed436"),
-    ] {
-        let saved = read(name);
-        let without_version = saved.replace("\"behaviour\": 1,", "");
-        assert_ne!(saved, without_version);
-        for json in [saved, without_version] {
-            let plain = Json::new(&json).plain(64).expect("it is JSON");
-            let mut lab = playback(SavedRun::read(&plain).and_then(SavedRun::today).expect("it opens"));
-            lab.seek_time(end_us);
-            lab.work(&mut |_| false);
-            assert_eq!(lab.session().fingerprint().to_string(), fingerprint, "{name}");
-            assert!(!lab.session().plan().interventions.is_empty(), "{name}");
+    for (release, count) in [("c7c1986", 2), ("b5056cd", 4)] {
+        for [file, end_us, fingerprint] in rows(release, "saved-runs.txt", count) {
+            let name = format!("{release}/{file}");
+            let text = read(release, &file);
+            let mut saved: serde_json::Value = serde_json::from_str(&text).expect("it is JSON");
+            let mut forms = vec![text];
+            // A file without a version has its system's first released one, which is 1 for all of these.
+            if saved.as_object_mut().and_then(|plan| plan.remove("behaviour")).expect("a version") == 1 {
+                forms.push(saved.to_string());
+            }
+            for json in forms {
+                let plain = Json::new(&json).plain(64).expect("it is JSON");
+                let mut lab = playback(SavedRun::read(&plain).and_then(SavedRun::today).expect("it opens"));
+                lab.seek_time(end_us.parse().expect("a time"));
+                lab.work(&mut |_| false);
+                assert_eq!(lab.session().fingerprint().to_string(), fingerprint, "{name}");
+                assert!(!lab.session().plan().interventions.is_empty(), "{name}");
+            }
         }
     }
 }

@@ -2,20 +2,7 @@
 
 #![allow(deprecated, elided_lifetimes_in_paths)]
 
-/// Names a type's `[variants]`, `{fields}` and `(functions and constants)`.
-macro_rules! members {
-    ($($($path:ident)::+ [$($variant:ident)*] {$($field:ident)*} ($($function:ident)*))*) => {$(
-        const _: () = {
-            use netsplit::$($path)::+ as Released;
-            #[allow(dead_code)]
-            fn names(_value: &Released) {
-                $(let _ = matches!(_value, Released::$variant { .. });)*
-                $(let _ = &_value.$field;)*
-                $(let _ = Released::$function;)*
-            }
-        };
-    )*};
-}
+use netsplit::*;
 
 members! {
     base::Which [First Second] {} (BOTH index other)
