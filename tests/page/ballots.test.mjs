@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { laboratory } from "./harness.mjs";
-import { drawn, placeOf, still, twin, until } from "./reading.mjs";
+import { drawn, placeOf, settled, still, twin, until } from "./reading.mjs";
 
 const lab = laboratory();
 
@@ -21,8 +21,7 @@ test("messages are delivered and dropped by hand above the table of ballots", as
   await page.getByLabel("Speed").selectOption({ label: "full speed" });
   for (let steps = 0; steps < 4; steps += 1) {
     await step.click();
-    await page.waitForFunction(() => !(/** @type {any} */ (document.querySelector("netsplit-lab")).app.run.playing));
-    await drawn(page);
+    await settled(page);
   }
   for (const [message, command] of /** @type {const} */ ([
     [/Accept from P2 to A4/, "Drop"],

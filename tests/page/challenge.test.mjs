@@ -5,7 +5,7 @@ import { test } from "node:test";
 import { header } from "./course.mjs";
 import { BINARY, laboratory, sizes } from "./harness.mjs";
 import { misplaced } from "./layout.mjs";
-import { caption, drawn, until } from "./reading.mjs";
+import { caption, drawn, settled, until } from "./reading.mjs";
 
 const lab = laboratory();
 
@@ -38,8 +38,7 @@ async function skip(page, ms) {
     const { lab, time } = document.querySelector("netsplit-lab").app;
     return time.seekTime(lab.cursor().at_us + ms * 1000);
   }, ms);
-  await page.waitForFunction(() => !document.querySelector("netsplit-lab").app.run.busy);
-  await drawn(page);
+  await settled(page);
 }
 
 async function openChallenge(t, id) {

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { laboratory, sizes } from "./harness.mjs";
 import { misplaced } from "./layout.mjs";
-import { drawn, twin, until } from "./reading.mjs";
+import { settled, twin, until } from "./reading.mjs";
 
 const lab = laboratory();
 const lesson = { calm: true, path: "#commit/coordinator-crashes" };
@@ -21,8 +21,7 @@ async function doSteps(page) {
   const step = page.locator("netsplit-story [data-key=step]");
   for (let n = 0; n < 3 && (await step.count()); n++) {
     await step.click();
-    await page.waitForFunction(() => !document.querySelector("netsplit-lab").app.run.playing);
-    await drawn(page);
+    await settled(page);
   }
   await page.getByRole("heading", { name: "What happened" }).waitFor();
 }

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { course, finished, follow, main, openId, playToNext } from "./course.mjs";
 import { laboratory } from "./harness.mjs";
-import { drawn, go } from "./reading.mjs";
+import { go, settled } from "./reading.mjs";
 
 const lab = laboratory();
 
@@ -32,8 +32,7 @@ test("the main button leads through all incidents, which wait for their reader",
   await follow(page, null, () => go(page, `#${incidents[0]}`));
   for (const id of incidents) {
     assert.equal(await openId(page), id);
-    await page.waitForFunction(() => !document.querySelector("netsplit-lab").app.run.busy);
-    await drawn(page);
+    await settled(page);
     assert.ok(await page.getByRole("button", { name: "Play", exact: true }).isVisible(), `${id} opens paused`);
     await playToNext(page);
     await follow(page);

@@ -27,16 +27,15 @@ export const finishBefore = (page, ids) =>
     for (const id of ids) localStorage.setItem(`netsplit.finished.${id}`, "1");
   }, ids);
 
-/** Waits until the lab has started, and its run stands still and is drawn. A run that opens playing is left to play. */
-async function settled(page) {
-  await page.locator(":root[data-lab=ready]").waitFor({ state: "attached" });
-  await drawn(page);
-  await page.waitForFunction((filled) => {
-    const { run, time, searchLesson } = document.querySelector("netsplit-lab").app;
-    const isShown = [...document.querySelectorAll(filled)].some((each) => each.checkVisibility());
-    return !run.busy && !searchLesson.isSearching && (!run.playing || (time.watched === null && isShown));
+/** Waits until the page has settled. A run that opens playing never does, so its main button is pressed while it plays. */
+async function awaitsReader(page) {
+  const found = await page.waitForFunction((filled) => {
+    if (document.documentElement.hasAttribute("data-settled")) return "settled";
+    const { run, time } = document.querySelector("netsplit-lab")?.app ?? {};
+    const isFree = run?.playing && !run.busy && time.watched === null;
+    return isFree && [...document.querySelectorAll(filled)].some((each) => each.checkVisibility()) && "playing";
   }, FILLED);
-  await drawn(page);
+  if ((await found.jsonValue()) === "playing") await drawn(page);
 }
 
 /** Chooses full speed as soon as a run plays to a step. A second run sets its own speed when it starts. */
@@ -54,7 +53,7 @@ const hurry = (page) =>
 export async function playToNext(page, press = (button) => button.click()) {
   const labels = [];
   for (;;) {
-    await settled(page);
+    await awaitsReader(page);
     const shown = await main(page).evaluateAll((all) => all.map((each) => [each.localName, each.innerText]));
     const story = `${await openId(page)}: ${labels.join(" > ")}`;
     assert.equal(shown.length, 1, `one main button after ${story}`);
@@ -82,7 +81,7 @@ export async function follow(page, link = main(page), press = (link) => link.cli
 export async function skipChallenges(page) {
   const skipped = [];
   for (;;) {
-    await settled(page);
+    await awaitsReader(page);
     const name = await page.evaluate(() => {
       const { lab, run } = document.querySelector("netsplit-lab").app;
       return lab.challenge() && (run.scenario.id || run.scenario.title);

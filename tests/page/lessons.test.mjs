@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { laboratory, sizes } from "./harness.mjs";
 import { misplaced } from "./layout.mjs";
-import { caption, drawn, go, until } from "./reading.mjs";
+import { caption, drawn, go, settled, until } from "./reading.mjs";
 import { openComparisons } from "./states.mjs";
 
 const lab = laboratory();
@@ -40,8 +40,7 @@ async function press(page, most = 12) {
   while (labels.length < most && (await step.count())) {
     labels.push(await step.innerText());
     await step.click();
-    await page.waitForFunction(() => !document.querySelector("netsplit-lab").app.run.playing);
-    await drawn(page);
+    await settled(page);
   }
   return labels;
 }
@@ -52,11 +51,8 @@ async function set(page, label, value) {
   const field = page.getByLabel(label, { exact: true });
   await field.fill(value);
   await field.press("Enter");
-  await page.waitForFunction((before) => {
-    const { run } = document.querySelector("netsplit-lab").app;
-    return run.n !== before && !run.busy;
-  }, before);
-  await drawn(page);
+  await settled(page);
+  assert.notEqual(await page.evaluate(run), before, "another run is open");
 }
 
 test("a lesson that passes verify offers every action, also after a reload", async (t) => {
@@ -168,10 +164,8 @@ test("every empty cluster opens with its nodes started, also after a change of s
   assert.equal((await census(page)).running, 8);
   for (const system of ["clock", "lock", "rpc", "router", "store", "region", "commit", "bus", "raft"]) {
     await go(page, `#${system}`);
-    await page.waitForFunction((id) => {
-      const { run } = document.querySelector("netsplit-lab").app;
-      return run.system.id === id && !run.busy;
-    }, system);
+    await settled(page);
+    assert.equal(await page.evaluate(() => document.querySelector("netsplit-lab").app.run.system.id), system);
     const { running, not_started } = await census(page);
     assert.ok(running > 0 && not_started === 0, system);
   }

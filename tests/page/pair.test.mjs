@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { laboratory, sizes } from "./harness.mjs";
 import { misplaced } from "./layout.mjs";
+import { settled } from "./reading.mjs";
 
 const lab = laboratory();
 const pair = { calm: true, path: "#store/one-partition" };
@@ -27,6 +28,7 @@ async function steps(page, last) {
   const done = page.locator(".steps li.done");
   for (let n = await done.count(); n < last; n += 1) {
     await page.locator(".steps button.primary").click();
+    await settled(page);
     await done.nth(n).waitFor({ state: "attached" });
   }
 }

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { laboratory } from "./harness.mjs";
-import { caption, drawn, twin, until } from "./reading.mjs";
+import { caption, drawn, settled, twin, until } from "./reading.mjs";
 
 const lab = laboratory();
 
@@ -211,6 +211,7 @@ test("the log shows a hole and a slot that is chosen out of order, in the words 
   const { page } = await lab.visit(t, { path: "#paxos/fill-a-hole", calm: true });
   for (const done of [0, 1]) {
     await page.locator("button.primary").click();
+    await settled(page);
     await page.locator(".steps li.done").nth(done).waitFor();
   }
   const shows = (pattern) =>

@@ -6,7 +6,7 @@ import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
 import { BINARY, laboratory } from "./harness.mjs";
 import { misplaced } from "./layout.mjs";
-import { drawn, go, opens } from "./reading.mjs";
+import { drawn, go, opens, settled } from "./reading.mjs";
 
 const lab = laboratory();
 
@@ -18,11 +18,7 @@ const line = async (page) => (await page.locator("netsplit-step > p").innerText(
 
 /** Waits until the run is paused and drawn, and returns its state. */
 async function paused(page) {
-  await page.waitForFunction(() => {
-    const { lab, run } = document.querySelector("netsplit-lab")?.app ?? {};
-    return lab && !run.playing && !run.busy;
-  });
-  await drawn(page);
+  await settled(page);
   return page.evaluate(() => {
     const { lab } = document.querySelector("netsplit-lab").app;
     const { at_us, event } = lab.cursor();

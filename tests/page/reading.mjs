@@ -15,6 +15,33 @@ export const drawn = (page) =>
   page.evaluate(() => new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done)))).then(() => {});
 
 /**
+ * Waits until playback, jobs and drawing are over, including those that the last input started. A run that plays on never settles.
+ * Playback is fast-forwarded meanwhile.
+ * @param page a page or a frame
+ */
+export async function settled(page) {
+  await page.waitForFunction(settleOrSkip);
+}
+
+/**
+ * Runs in the page, once per frame. During playback it moves the page's clock ahead, so that each frame covers 100 ms, the most
+ * that the page accepts. The page then behaves as on a slow device, and draws a sixth of the frames.
+ */
+function settleOrSkip() {
+  if (document.documentElement.hasAttribute("data-settled")) return true;
+  if (!document.querySelector("netsplit-lab")?.app?.run.playing) return false;
+  if (!window.skipping) {
+    const [now, request] = [performance.now.bind(performance), requestAnimationFrame];
+    window.skipping = { aheadMs: 0, lastFrame: now() };
+    performance.now = () => now() + skipping.aheadMs;
+    window.requestAnimationFrame = (draw) => request((at) => draw(at + skipping.aheadMs));
+  }
+  skipping.aheadMs += Math.max(0, skipping.lastFrame + 100 - performance.now());
+  skipping.lastFrame = performance.now();
+  return false;
+}
+
+/**
  * Reads from the page, once for each picture that it draws, until what is read is wanted.
  * @returns what was read last
  */

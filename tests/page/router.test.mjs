@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { laboratory, sizes } from "./harness.mjs";
-import { caption, drawn, pause, twin, until } from "./reading.mjs";
+import { caption, drawn, pause, settled, twin, until } from "./reading.mjs";
 
 const lab = laboratory();
 
@@ -33,12 +33,9 @@ test("the lesson stops when no request fails any more, and says so in German wit
   assert.match(await page.locator("netsplit-story h2").first().innerText(), /30\u00a0s/, "a number stays with its unit");
   for (let done = 1; done <= 3; done++) {
     await page.locator("[data-key=step]").click();
-    await page.waitForFunction((done) => {
-      const { app } = document.querySelector("netsplit-lab");
-      return !app.run.playing && document.querySelectorAll(".steps li.done").length >= done;
-    }, done);
+    await settled(page);
+    assert.ok((await page.locator(".steps li.done").count()) >= done, `step ${done} is done`);
   }
-  await drawn(page);
   assert.match(await caption(page), /Alle Anfragen von Nutzern in .* keine mehr an Virginia/);
   const said = (await twin(page)).join(" ");
   assert.match(said, /us-east-1\) bekommt 0 Anfragen/);

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { laboratory, sizes } from "./harness.mjs";
-import { caption, drawn, pause } from "./reading.mjs";
+import { caption, pause, settled } from "./reading.mjs";
 
 const lab = laboratory();
 
@@ -32,6 +32,7 @@ test("a step that is done while the run stands still plays until it is met, and 
   const { page } = await lab.visit(t, { path: "#raft/minority-partition" });
   await pause(page);
   await filled(page).click();
+  await settled(page);
   await page.locator(".steps li.done").waitFor();
   await page.getByRole("button", { name: "Play", exact: true }).waitFor();
   assert.match(await caption(page), /Step 1 is done\.$/);
@@ -42,6 +43,7 @@ test("what has done a step is told, though the story leaves it out", async (t) =
   const { page } = await lab.visit(t, { path: "#raft/pre-vote-hides-term", calm: true });
   for (let step = 1; step <= 3; step++) {
     await filled(page).click();
+    await settled(page);
     await page
       .locator(".steps li.done")
       .nth(step - 1)
@@ -68,9 +70,7 @@ test("after the last step there is something to press until the question is answ
   for (let pressed = 0; await filled(page).count(); pressed++) {
     assert.ok(pressed < 12, "it comes to an end");
     await filled(page).click();
-    await page.waitForFunction(() => !document.querySelector("netsplit-lab").app.run.playing);
-    // The story is drawn in the frame after.
-    await drawn(page);
+    await settled(page);
   }
   await page.getByRole("heading", { name: "What happened" }).waitFor();
   assert.equal(await page.locator(".steps li:not(.done)").count(), 0);
@@ -121,8 +121,7 @@ test("who goes back to before the end is told of it again when it comes, and has
     assert.ok(pressed < 8, "it comes to an end");
     await filled(page).focus();
     await page.keyboard.press("Enter");
-    await page.waitForFunction(() => !document.querySelector("netsplit-lab").app.run.playing);
-    await drawn(page);
+    await settled(page);
   }
   assert.ok(await end.evaluate((element) => element === document.activeElement), "the focus is on it");
   await page.keyboard.press("ArrowLeft");
@@ -140,6 +139,7 @@ test("who reads for a while and crashes the leader late is not told the answer b
   await page.getByLabel("Speed").selectOption({ label: "real time" });
   for (let n = 1; n <= 2; n++) {
     await filled(page).click();
+    await settled(page);
     await page
       .locator(".steps li.done")
       .nth(n - 1)
@@ -156,6 +156,7 @@ test("a story whose broken rule was put right comes to its end and tells what th
   await page.getByLabel("Speed").selectOption({ label: "real time" });
   for (let n = 1; n <= 2; n++) {
     await filled(page).click();
+    await settled(page);
     await page
       .locator(".steps li.done")
       .nth(n - 1)
@@ -172,6 +173,7 @@ test("a story that waits for a time can be finished though nothing happens meanw
   await page.getByLabel("Speed").selectOption({ label: "real time" });
   for (let n = 1; n <= 3; n++) {
     await filled(page).click();
+    await settled(page);
     await page
       .locator(".steps li.done")
       .nth(n - 1)

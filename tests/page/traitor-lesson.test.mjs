@@ -2,13 +2,14 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { laboratory } from "./harness.mjs";
+import { settled } from "./reading.mjs";
 
 const lab = laboratory();
 
 const [A, B, NOTHING] = [/^The truth/, /^Another request/, /^Nothing/];
 const open = async (t) => (await lab.visit(t, { path: "#pbft/you-are-the-traitor", calm: true })).page;
 const button = (page, name) => page.getByRole("button", { name, exact: true });
-const ended = (page) => page.getByRole("heading", { name: "What happened" }).waitFor();
+const ended = (page) => settled(page).then(() => page.getByRole("heading", { name: "What happened" }).waitFor());
 const sameOrder = (page) =>
   page.evaluate(() => {
     const verdicts = document.querySelector("netsplit-lab").app.lab.verdicts();
@@ -18,6 +19,7 @@ const sameOrder = (page) =>
 /** Answers the turn with this subject: one choice each for R1, R2 and R3. */
 async function tell(page, subject, choices) {
   const form = page.getByRole("form", { name: /^Your turn/ });
+  await settled(page);
   await form.getByText(subject).waitFor();
   for (const [n, name] of choices.entries()) await form.getByRole("radiogroup").nth(n).getByRole("radio", { name }).check();
   await button(page, "Send and continue").click();

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { laboratory, sizes } from "./harness.mjs";
 import { misplaced } from "./layout.mjs";
-import { branches, caption, drawn, twin, until } from "./reading.mjs";
+import { branches, caption, drawn, settled, twin, until } from "./reading.mjs";
 
 const lab = laboratory();
 
@@ -46,6 +46,7 @@ async function firstTurn(t, options) {
   const visit = await cluster(t, options);
   await chooseTraitor(visit.page, /^Write/);
   await button(visit.page, "Play").click();
+  await settled(visit.page);
   await form(visit.page).waitFor();
   return visit;
 }
@@ -53,6 +54,7 @@ async function firstTurn(t, options) {
 /** Sends the form as it is, and waits for a turn with this subject. */
 async function sendUntil(page, subject) {
   await button(page, "Send and continue").click();
+  await settled(page);
   await form(page).getByText(subject).waitFor();
 }
 
@@ -291,7 +293,8 @@ test("the lesson is played through the form, which lies on the picture's own pla
   await sendUntil(page, "COMMIT");
   assert.equal(await page.locator(".steps li.done").count(), 1);
   await button(page, "Send and continue").click();
-  await until(page, async () => (await read(page, "goal")) && !(await read(page, "cursor")).playing, Boolean);
+  await settled(page);
+  assert.ok(await read(page, "goal"));
   await page.locator(".story-end .testimonies").waitFor();
   assert.equal(await form(page).count(), 0);
 });

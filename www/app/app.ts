@@ -25,6 +25,7 @@ import { Recovery } from "./recovery.ts";
 import { regrowLeft } from "./reload.ts";
 import { OpenRun } from "./run.ts";
 import { Runs, toldOf } from "./runs.ts";
+import { tracked, unsettleOnInput } from "./settled.ts";
 import { Time } from "./time.ts";
 import { Wasm } from "./wasm.ts";
 
@@ -79,6 +80,7 @@ export class App {
   readonly searchLesson: SearchLesson = new SearchLesson(this);
 
   constructor() {
+    unsettleOnInput();
     this.presenter.search = this.searchLesson;
     // Before any element subscribes, so that elements draw the new place and progress.
     followCourse(this);
@@ -97,7 +99,11 @@ export class App {
   }
 
   /** Loads the wasm and opens the run in the URL. */
-  async start() {
+  start() {
+    return tracked(this.#start());
+  }
+
+  async #start() {
     this.navigation.readAddress();
     try {
       await this.wasm.load();
@@ -111,7 +117,7 @@ export class App {
   /** Switches the language. Elements that show text must be rebuilt. */
   async speak(code: Lang) {
     const { core } = this.wasm;
-    if (!(await speak(code))) return this.caption.say(t("The language could not be loaded."));
+    if (!(await tracked(speak(code)))) return this.caption.say(t("The language could not be loaded."));
     core?.learn();
     this.settings.set("lang", code);
     keepInAddress();

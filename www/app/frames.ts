@@ -1,5 +1,7 @@
 /** Notifies listeners of changes, at most once per animation frame. An idle page requests no frames. */
 
+import { requestFrame } from "./settled.ts";
+
 /**
  * open: another run; moment: the run or the cursor moved; look: view, selection or hover; turn: playback stopped for a traitor's turn;
  * search: the explorer's choices, progress or result.
@@ -51,7 +53,7 @@ export class Frames {
   }
 
   #ask() {
-    if (this.#frame === 0) this.#frame = requestAnimationFrame((now) => this.#draw(now));
+    if (this.#frame === 0) this.#frame = requestFrame((now) => this.#draw(now));
   }
 
   #draw(now: number) {

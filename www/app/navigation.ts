@@ -28,6 +28,7 @@ import type { Settings } from "./preferences.ts";
 import { type Left, leftAt } from "./reload.ts";
 import type { OpenRun } from "./run.ts";
 import type { Runs } from "./runs.ts";
+import { tracked } from "./settled.ts";
 import type { Time } from "./time.ts";
 import type { Wasm } from "./wasm.ts";
 
@@ -54,7 +55,7 @@ export class Navigation {
     private readonly restore: Restore,
   ) {
     // `hashchange` would miss entries whose queries differ.
-    addEventListener("popstate", ({ state }) => void this.#follow(state));
+    addEventListener("popstate", ({ state }) => void tracked(this.#follow(state)));
     // A link to another run must not reload the page, even if the query has changed.
     document.addEventListener("click", (event) => this.#followLink(event));
   }
@@ -120,7 +121,7 @@ export class Navigation {
   }
 
   #go(hash: string) {
-    if (hash === location.hash) void this.openAddress();
+    if (hash === location.hash) void tracked(this.openAddress());
     else location.hash = hash;
   }
 

@@ -6,6 +6,7 @@
  * in batches, frame by frame.
  */
 
+import { requestFrame } from "../app/settled.ts";
 import type { EventRow, Lab } from "../netsplit.js";
 import { hasReason, openWhy } from "../story/why.ts";
 import { h, redraw, setText } from "../ui/dom.ts";
@@ -152,7 +153,7 @@ class Events extends TabPart {
 
   #goOn() {
     cancelAnimationFrame(this.#frame);
-    this.#frame = requestAnimationFrame(() => {
+    this.#frame = requestFrame(() => {
       this.#frame = 0;
       if (this.isConnected) this.#draw();
     });

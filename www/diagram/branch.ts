@@ -1,6 +1,7 @@
 /** The branch that a run's diagram is compared with. */
 
 import type { App } from "../app/app.ts";
+import { requestFrame } from "../app/settled.ts";
 import { likenessOf } from "../compare/pair.ts";
 import { t } from "../ui/language.ts";
 import { count } from "../ui/words.ts";
@@ -53,7 +54,7 @@ export class CompareBranch {
     const { lab } = app;
     if (!lab || this.branch === null || !this.#of.isConnected()) return;
     const diff = lab.spaceTimeDiff();
-    if (!diff) return void requestAnimationFrame(() => this.#tell());
+    if (!diff) return void requestFrame(() => this.#tell());
     if (diff.first === null) {
       const found = lab.divergence(lab.cursor().branch, this.branch);
       app.caption.say((found.ok && found.value?.text) || likenessOf(lab, this.branch));

@@ -7,6 +7,7 @@
  */
 
 import type { App } from "../app/app.ts";
+import { requestFrame } from "../app/settled.ts";
 import type {
   SpaceTimeHit as Hit,
   SpaceTimeLook as Look,
@@ -164,7 +165,7 @@ class SpaceTime extends Part {
   }
 
   #ask() {
-    if (this.#frame === 0) this.#frame = requestAnimationFrame(() => this.#paint());
+    if (this.#frame === 0) this.#frame = requestFrame(() => this.#paint());
   }
 
   #look(): Look {

@@ -1,5 +1,6 @@
 /** Searches a diagram for text or a drawn pattern. The lab searches one batch per frame. */
 
+import { requestFrame } from "../app/settled.ts";
 import type { SpaceTimeFound as Found, SpaceTimeSource as Source, SpaceTimeSought } from "../netsplit.js";
 import { h, setText } from "../ui/dom.ts";
 import { t } from "../ui/language.ts";
@@ -130,7 +131,7 @@ export class Find {
     if (found > 0 && this.#jumps) this.next(false, this.#target.from());
     this.#jumps &&= found === 0 && !done;
     this.#target.changed();
-    if (this.#searching) requestAnimationFrame(() => this.#searchOn());
+    if (this.#searching) requestFrame(() => this.#searchOn());
   }
 
   /** Clears the current match. */

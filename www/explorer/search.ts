@@ -2,6 +2,7 @@
 
 import type { App } from "../app/app.ts";
 import type { Core } from "../app/core.ts";
+import { tracked } from "../app/settled.ts";
 import type { Counterexample, Explorable, Exploration, Explored, ExploreOptions, Lab, Result } from "../netsplit.js";
 import { language, t } from "../ui/language.ts";
 import { type Outcome, Pool } from "./pool.ts";
@@ -144,7 +145,7 @@ export class Search {
       measure();
     };
     measure();
-    let outcome = await pool.outcome;
+    let outcome = await tracked(pool.outcome);
     if (outcome === "unavailable" && !slices.signal.aborted) {
       workers = 0;
       const ran = await this.exploration.run({ signal: slices.signal });

@@ -1,6 +1,7 @@
 /** `<netsplit-history-file>`: reads a history file in chunks, judges it, and shows the result in a dialog. */
 
 import type { App } from "../app/app.ts";
+import { tracked } from "../app/settled.ts";
 import type { DataType, HistoryContents, HistoryFile, HistoryModel, Result } from "../netsplit.js";
 import { save } from "../share/run-file.ts";
 import { findings } from "../traces/open.ts";
@@ -136,7 +137,7 @@ class FileHistory extends Part {
     for (const list of [this.#evidence, this.#causes, this.#findings]) list.replaceChildren();
     drawVerdict(this.#verdict, t("Reading the file…"));
     Object.assign(this.#progress, { hidden: false, max: this.file.size || 1, value: 0 });
-    const contents = await this.#read().catch((error: Error) => error.message);
+    const contents = await tracked(this.#read()).catch((error: Error) => error.message);
     if (contents === null) return;
     this.#progress.hidden = true;
     if (typeof contents === "string") return drawVerdict(this.#verdict, contents);
@@ -175,7 +176,7 @@ class FileHistory extends Part {
     if (!history || !this.#usable) return;
     this.#longer.hidden = true;
     drawVerdict(this.#verdict, steps === STEPS.longer ? `${t("Checking…")} ${searchBlocks()}` : t("Checking…"));
-    await painted();
+    await tracked(painted());
     if (history !== this.#history) return;
     const report = unwrap(history.judge({ model: this.#model.value as HistoryModel, steps }));
     drawVerdict(this.#verdict, report);

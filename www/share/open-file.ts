@@ -1,6 +1,7 @@
 /** Opens scenario files, saved runs, imported traces and histories. Errors include line and column. */
 
 import type { App } from "../app/app.ts";
+import { tracked } from "../app/settled.ts";
 import { isHistory, openExampleHistory, openHistory } from "../history/file.ts";
 import { openPatterns, openTrace } from "../traces/open.ts";
 import { openDialog } from "../ui/dialog.ts";
@@ -25,7 +26,7 @@ export function openFile(app: App, close: () => void) {
     onchange: async () => {
       const files = [...(input.files ?? [])];
       input.value = "";
-      said.replaceChildren(...((await openFiles(app, files, close)) ?? []));
+      said.replaceChildren(...((await tracked(openFiles(app, files, close))) ?? []));
     },
   });
   const paste = () => {
@@ -49,7 +50,7 @@ export function openFile(app: App, close: () => void) {
 
 async function openDropped(app: App, files: File[]) {
   for (const dialog of document.querySelectorAll("dialog")) dialog.close();
-  const wrong = await openFiles(app, files, () => {});
+  const wrong = await tracked(openFiles(app, files, () => {}));
   if (wrong !== null) openDialog(t("This file cannot be opened"), () => [h("p", null, ...wrong)]);
 }
 

@@ -3,6 +3,7 @@
 import type { App } from "../app/app.ts";
 import { Stopped } from "../app/core.ts";
 import type { OpenTrace } from "../app/runs.ts";
+import { tracked } from "../app/settled.ts";
 import type { FindingRow, TraceFile } from "../netsplit.js";
 import { manualLink, openDialog } from "../ui/dialog.ts";
 import { h, redraw } from "../ui/dom.ts";
@@ -40,11 +41,12 @@ export async function openTrace(app: App, file: Logs, name: string, patterns: Pa
     h("div", { class: "row" }, h("button", { type: "button", onclick: close }, t("Cancel"))),
   ]);
   dialog.addEventListener("close", () => stop.abort());
-  const trace = await read(app, file, patterns, stop.signal, (trace) => {
+  const reading = read(app, file, patterns, stop.signal, (trace) => {
     const { permille, events } = trace.progress();
     bar.value = permille;
     if (events > 0) said.textContent = t("Reading {file}: {n} {n|event|events}", { file: name, n: events });
   });
+  const trace = await tracked(reading);
   const cancelled = stop.signal.aborted;
   dialog.close();
   if (typeof trace === "string") {

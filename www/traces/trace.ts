@@ -7,6 +7,7 @@ import { html } from "lit-html";
 import type { App } from "../app/app.ts";
 import { singleKey } from "../app/preferences.ts";
 import type { OpenTrace } from "../app/runs.ts";
+import { requestFrame } from "../app/settled.ts";
 import type { TraceDiagram, TraceEventRow, TraceText } from "../netsplit.js";
 import { h, redraw, setText } from "../ui/dom.ts";
 import { language, t } from "../ui/language.ts";
@@ -296,7 +297,7 @@ class ForeignEvents extends TabPart {
       setText(this.#status, t("Reading events: {read} of {all}.", { read: count(this.#next), all: count(execution.events) }));
     else if (length === 0) setText(this.#status, t("No event matches {sought}.", { sought: this.#sought }));
     else setText(this.#status, this.#found ? t("{n} of {all} {all|event|events}", { n: length, all: execution.events }) : "");
-    if (searching) requestAnimationFrame(() => this.isConnected && this.#draw());
+    if (searching) requestFrame(() => this.isConnected && this.#draw());
   }
 
   #row(row: TraceEventRow, selected: boolean) {
