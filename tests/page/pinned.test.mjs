@@ -1,0 +1,58 @@
+// The published wasm computes every pinned run bit for bit as the native build does, which `tests/determinism.rs` checks.
+import assert from "node:assert/strict";
+import { execFile } from "node:child_process";
+import { mkdtemp, readFile, rm } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { test } from "node:test";
+import { promisify } from "node:util";
+import { BINARY, laboratory } from "./harness.mjs";
+
+const lab = laboratory();
+
+/** A scenario file with a challenge's solution as its plan. The Lab refuses to perform a solution, so the command line does. */
+async function solutionOf(id, folder) {
+  const file = join(folder, "solution.toml");
+  await promisify(execFile)(BINARY, ["run", id, "--steps", "--until", "0s", "--save", file]);
+  return readFile(file, "utf8");
+}
+
+/** Runs in the page: plays the run of each row to the end of its scenario, and returns the fingerprints. */
+async function fingerprintsOf(rows) {
+  const { Lab, readScenario } = await import(new URL("netsplit.js", location.href).href);
+  const ok = (result, id) => {
+    if (!result.ok) throw new Error(`${id}: ${result.error.message}`);
+    return result.value;
+  };
+  const found = [];
+  for (const { id, seed, solution } of rows) {
+    let source = seed === "steps" ? { steps: true } : { seed };
+    if (solution) source = { plan: ok(readScenario(id, solution), id).plan };
+    const lab = ok(Lab.open({ scenario: id, ...source }), id);
+    ok(await lab.seekTime(lab.scenario().end_us), id);
+    found.push(lab.fingerprint());
+    lab.free();
+  }
+  return found;
+}
+
+test("every pinned run has its native fingerprint", async (t) => {
+  const { page } = await lab.visit(t, { calm: true });
+  const cards = await page.evaluate(() => document.querySelector("netsplit-lab").app.wasm.catalogue);
+  const folder = await mkdtemp(join(tmpdir(), "netsplit-pinned-"));
+  t.after(() => rm(folder, { recursive: true }));
+
+  const table = await readFile(new URL("../pinned.txt", import.meta.url), "utf8");
+  const rows = [];
+  for (const line of table.split("\n").filter((line) => line.trim() !== "" && !line.startsWith("#"))) {
+    const [id, seed, pinned] = line.split(" ");
+    const isSolved = seed === "steps" && cards.some((card) => card.id === id && card.kind === "challenge");
+    rows.push({ id, seed, pinned, solution: isSolved ? await solutionOf(id, folder) : null });
+  }
+  assert.deepEqual(new Set(rows.map(({ id }) => id)), new Set(cards.map(({ id }) => id)), "every scenario is pinned");
+
+  const found = await page.evaluate(fingerprintsOf, rows);
+  const changed = rows.flatMap(({ id, seed, pinned }, n) => (found[n] === pinned ? [] : `${id} ${seed}: ${found[n]}`));
+  assert.deepEqual(changed, []);
+  t.diagnostic(`${rows.length} runs`);
+});
