@@ -26,7 +26,10 @@ import { after, before } from "node:test";
 import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
 import { gzip } from "node:zlib";
-import { chromium } from "playwright-core";
+
+const require = createRequire(import.meta.url);
+// An `import` would first scan Playwright's bundles for exports, which takes half a second in every test file.
+const { chromium } = require("playwright-core");
 
 const ROOT = fileURLToPath(new URL("../../", import.meta.url));
 export const DIST = process.env.NETSPLIT_DIST ?? join(ROOT, "dist");
@@ -72,9 +75,10 @@ function compress(content) {
  * @param [folder] defaults to the built page
  * @param [base] URL prefix, with slashes at both ends
  * @param [caching] the `Cache-Control` header
+ * @param [options] `compresses: false` saves the time for gzip
  * @returns the URL of `base`, and the paths of the files that were sent
  */
-export async function serve(folder = DIST, base = BASE, caching = "no-store") {
+export async function serve(folder = DIST, base = BASE, caching = "no-store", { compresses = true } = {}) {
   const sent = [];
   /** The response for a missing file. A test may change it. */
   const missing = { status: 404, type: "text/plain" };
@@ -87,7 +91,7 @@ export async function serve(folder = DIST, base = BASE, caching = "no-store") {
       const type = MIME[extname(file)] ?? "application/octet-stream";
       const headers = { "content-type": type, "cache-control": caching };
       if (request.method === "GET") sent.push(path);
-      if (type === MIME[".png"] || !request.headers["accept-encoding"]?.includes("gzip"))
+      if (!compresses || type === MIME[".png"] || !request.headers["accept-encoding"]?.includes("gzip"))
         response.writeHead(200, headers).end(content);
       else response.writeHead(200, { ...headers, "content-encoding": "gzip" }).end(await compress(content));
     } catch {
@@ -121,8 +125,11 @@ const browserPath = () =>
   process.env.CHROMIUM ||
   programPath(["chromium-headless-shell", "chromium", "chromium-browser", "google-chrome", "google-chrome-stable"]);
 
-/** Starts a headless Chromium without background networking. */
-export const launch = () =>
+/**
+ * Starts a headless Chromium without background networking.
+ * @param {string[]} [flags] further flags
+ */
+export const launch = (flags = []) =>
   chromium.launch({
     executablePath: browserPath(),
     args: [
@@ -133,8 +140,18 @@ export const launch = () =>
       "--disable-background-networking",
       "--disable-component-update",
       "--disable-sync",
+      ...flags,
     ],
   });
+
+/**
+ * Lets a profile's first window hold the compiled wasm. Later visits share its process, in which V8 reuses the code of an
+ * identical module. Each visit still downloads the wasm, and gets an instance of its own.
+ */
+async function keepCompiled(page, site) {
+  await page.goto(`${site.url}netsplit.js`);
+  await page.evaluate(async () => void (window.kept = await WebAssembly.compileStreaming(fetch("netsplit_bg.wasm"))));
+}
 
 /**
  * One server and one browser for all tests of a file. Call it once, at its top.
@@ -146,8 +163,8 @@ export function laboratory() {
   const free = new Map();
 
   before(async () => {
-    site = await serve();
-    browser = await launch();
+    site = await serve(DIST, BASE, "no-store", { compresses: false });
+    browser = await launch(["--process-per-site"]);
   });
   after(async () => {
     await browser?.close();
@@ -188,8 +205,11 @@ export function laboratory() {
       // A fake clock cannot be removed from a profile.
       const context = (!options.clock && unused.pop()) || (await browser.newContext(profile));
       if (options.clock) await context.clock.install();
-      // An empty window keeps the browser's processes for the next visit.
-      if (context.pages().length === 0) await context.newPage();
+      // The first window stays open, and keeps the browser's processes for the next visit.
+      if (context.pages().length === 0) {
+        const first = await context.newPage();
+        if (!options.clock) await keepCompiled(first, site);
+      }
       const page = await context.newPage();
       const session = await context.newCDPSession(page);
       await session.send("Storage.clearDataForOrigin", { origin: new URL(site.url).origin, storageTypes: "all" });
@@ -262,7 +282,7 @@ class Visit {
   /** Fails if axe finds an accessibility problem in the page as it is now. */
   async assertAccessible() {
     if (!(await this.page.evaluate(() => "axe" in window))) {
-      const axe = createRequire(import.meta.url).resolve("axe-core/axe.min.js");
+      const axe = require.resolve("axe-core/axe.min.js");
       // Code evaluated through the debugger is exempt from the CSP.
       await this.page.evaluate(await readFile(axe, "utf8"));
     }

@@ -6,23 +6,25 @@ const lab = laboratory();
 
 const layer = (page) => page.getByRole("dialog");
 
-/** Opens the list of all scenarios. */
+/** Opens the catalog with a short list of results. */
 async function openCatalog(t, locale = "en-US") {
-  const { page } = await lab.visit(t, { path: "#scenarios?search=raft", calm: true, locale });
+  const { page } = await lab.visit(t, { path: "#scenarios?search=pacelc", calm: true, locale });
   await layer(page).locator(".card").first().waitFor();
   return page;
 }
 
-/** Types each query, and returns the ids of the scenarios found for each, in order. */
+/**
+ * Types each query, and returns the ids of the scenarios found for each, in order. The catalog lists them at once, and a frame
+ * between two queries would only spend time on the cards' pictures.
+ */
 const searchAll = (page, queries) =>
   layer(page)
     .getByRole("searchbox")
-    .evaluate(async (input, queries) => {
+    .evaluate((input, queries) => {
       const results = [];
       for (const query of queries) {
         input.value = query;
         input.dispatchEvent(new Event("input", { bubbles: true }));
-        await new Promise(requestAnimationFrame);
         const links = [...input.closest("dialog").querySelectorAll(".card a")];
         results.push(links.map((link) => link.getAttribute("href").split("#")[1]));
       }
@@ -142,8 +144,10 @@ test("case, hyphens, plurals and the spelling of umlauts change nothing", async 
       ["anti-entropy", "antientropy"],
       ["Route 53", "route53"],
       ["retry storm", "retry storms"],
+      ["lock", "locks"],
+      ["fencing token", "fencing tokens"],
+      ["retry policy", "retry policies"],
     ],
-    ["en-US", ["lock", "locks"], ["fencing token", "fencing tokens"], ["retry policy", "retry policies"]],
     [
       "de-DE",
       ["Verfügbarkeit", "Verfuegbarkeit", "verfugbarkeit"],
@@ -152,8 +156,9 @@ test("case, hyphens, plurals and the spelling of umlauts change nothing", async 
     ],
   ]) {
     const page = await openCatalog(t, locale);
+    const results = await searchAll(page, spellings.flat());
     for (const queries of spellings) {
-      const [first, ...others] = await searchAll(page, queries);
+      const [first, ...others] = results.splice(0, queries.length);
       assert.ok(first.length > 0, queries[0]);
       for (const other of others) assert.deepEqual(other, first, queries[0]);
     }
@@ -161,6 +166,7 @@ test("case, hyphens, plurals and the spelling of umlauts change nothing", async 
 });
 
 test("a topic that the lab lacks is named, even if some scenario has its words", async (t) => {
+  const pages = {};
   for (const [locale, query, sentence] of [
     ["en-US", "database sharding", "The lab does not cover sharding."],
     // PBFT has a commit and three phases.
@@ -169,7 +175,7 @@ test("a topic that the lab lacks is named, even if some scenario has its words",
     ["de-DE", "Konsistentes Hashing", "Das Labor behandelt konsistentes Hashing nicht."],
     ["de-DE", "hash ring", "Das Labor behandelt konsistentes Hashing nicht."],
   ]) {
-    const page = await openCatalog(t, locale);
+    const page = (pages[locale] ??= await openCatalog(t, locale));
     assert.deepEqual(await search(page, query), [], query);
     await layer(page).getByText(sentence).waitFor();
   }
@@ -206,19 +212,32 @@ test("a search for interviews leads to the interview questions", async (t) => {
 
 test("searching for the label of a filter finds at least what that filter finds", async (t) => {
   const page = await openCatalog(t);
-  const filters = await layer(page).getByRole("combobox").all();
-  assert.equal(filters.length, 7);
-  for (const filter of filters) {
-    for (const label of (await filter.locator("option").allTextContents()).slice(1, 4)) {
-      await filter.selectOption({ label });
-      const filtered = await search(page, "");
-      await filter.selectOption("");
-      const found = await search(page, label);
-      assert.deepEqual(
-        filtered.filter((id) => !found.includes(id)),
-        [],
-        label,
-      );
-    }
+  const filters = layer(page).getByRole("combobox");
+  assert.equal(await filters.count(), 7);
+  // All in one task, because the lists in between are long.
+  const lists = await filters.evaluateAll((selects) => {
+    const dialog = selects[0].closest("dialog");
+    const input = dialog.querySelector("[type=search]");
+    const enter = (field, value) => {
+      field.value = value;
+      field.dispatchEvent(new Event(field === input ? "input" : "change", { bubbles: true }));
+      return [...dialog.querySelectorAll(".card a")].map((link) => link.getAttribute("href").split("#")[1]);
+    };
+    return selects.flatMap((select) =>
+      [...select.options].slice(1, 4).map(({ value, text: label }) => {
+        enter(select, value);
+        const filtered = enter(input, "");
+        enter(input, label);
+        return { label, filtered, found: enter(select, "") };
+      }),
+    );
+  });
+  for (const { label, filtered, found } of lists) {
+    assert.ok(filtered.length > 0, label);
+    assert.deepEqual(
+      filtered.filter((id) => !found.includes(id)),
+      [],
+      label,
+    );
   }
 });
