@@ -19,6 +19,7 @@ import type {
 } from "../netsplit.js";
 import { labTexts, language } from "../ui/language.ts";
 import { type Glue, loadWasm } from "./files.ts";
+import { tracked } from "./settled.ts";
 
 export type Source = Parameters<typeof Lab.open>[0];
 
@@ -164,7 +165,7 @@ export class Core {
 
   /** Wraps a promise so that it rejects if the instance crashes. */
   #owe(promise: Promise<unknown>): Promise<unknown> {
-    return new Promise((resolve, reject) => {
+    const owed = new Promise((resolve, reject) => {
       this.#owed.add(reject);
       promise.then(
         (value) => {
@@ -174,6 +175,9 @@ export class Core {
         (error) => this.#stop(error),
       );
     });
+    // The caller gets the rejection.
+    tracked(owed).catch(() => {});
+    return owed;
   }
 
   /** Runs inside the panic hook, so it must not call the wasm. */

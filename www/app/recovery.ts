@@ -7,6 +7,7 @@ import type { Look } from "./look.ts";
 import type { Navigation } from "./navigation.ts";
 import type { OpenRun } from "./run.ts";
 import type { Runs } from "./runs.ts";
+import { tracked } from "./settled.ts";
 import type { Wasm } from "./wasm.ts";
 
 /** Where to reopen after a trap: just before the failing event, at the scenario's start, or at the current URL. */
@@ -44,7 +45,7 @@ export class Recovery {
   async again(where: Again) {
     const kept = this.run.failure?.kept ?? null;
     try {
-      await this.wasm.load();
+      await tracked(this.wasm.load());
     } catch (error) {
       this.run.failure = { error, kept, loading: true, where };
       this.frames.changed("failed");
