@@ -1,5 +1,6 @@
 //! One more swarm for the event bus. In the general one, few timeouts of 30 s end, and no run is followed until it is at rest.
 
+use crate::seeds::failing;
 use crate::{SEEDS, chosen_systems, swarm, variable};
 use netsplit::base::NodeId;
 use netsplit::base::random::{Purpose, Sequence};
@@ -142,8 +143,7 @@ fn every_event_takes_effect_once_and_every_saga_ends_after_the_faults() {
 fn the_same_runs_reveal_every_broken_rule() {
     for mutant in bus().map_or(&[][..], |info| info.mutants) {
         let broken = |seed: u64| Plan { mutants: vec![mutant.id.to_owned()], ..stormy(seed) };
-        let seed = (0..SEEDS).find(|seed| violated(&*run(&broken(*seed))).contains(&mutant.falls));
-        println!("{}: seed {seed:?}", mutant.id);
+        let seed = failing(&format!("bus {}", mutant.id), SEEDS, |seed| violated(&*run(&broken(seed))).contains(&mutant.falls));
         assert!(seed.is_some(), "{} is not found", mutant.id);
     }
 }

@@ -1,6 +1,7 @@
 //! Two more swarms for Paxos. In the general one, a single value is usually chosen before the first fault, and the recovery of
 //! Multi-Paxos is not tested, because that mode is not the default.
 
+use crate::seeds::failing;
 use crate::{EVENTS_MAX, SEEDS, Tally, chosen_systems, swarm, usual, variable};
 use netsplit::base::NodeId;
 use netsplit::base::random::{Purpose, Sequence};
@@ -100,8 +101,7 @@ fn competing_ballots_reveal_every_broken_rule_of_safety() {
     let is_found = |mutant: &&Mutant| {
         let is_multi = ["rejoins_after_one_slot", "notice_without_ballot"].contains(&mutant.id);
         let broken = |seed: u64| Plan { mutants: vec![mutant.id.to_owned()], ..contested(seed, is_multi) };
-        let seed = (0..20_000).find(|seed| violated(&*run(&broken(*seed))).contains(&mutant.falls));
-        seed.inspect(|seed| println!("{}: seed {seed}", mutant.id)).is_some()
+        failing(&format!("paxos {}", mutant.id), 20_000, |seed| violated(&*run(&broken(seed))).contains(&mutant.falls)).is_some()
     };
     let missed: Vec<&str> = of_safety.filter(|mutant| !is_found(mutant)).map(|mutant| mutant.id).collect();
     assert_eq!(missed, [""; 0]);

@@ -1,5 +1,6 @@
 //! The swarm of PBFT and HotStuff with traitors of all three kinds: with a behavior, with two faces, and writing each message.
 
+use crate::seeds::failing;
 use crate::{SEEDS, chosen_systems, swarm, variable};
 use netsplit::base::random::{Purpose, Sequence};
 use netsplit::base::time::{MS, SECOND};
@@ -253,8 +254,8 @@ fn up_to_f_traitors_violate_nothing_and_the_cluster_decides_again() {
 fn one_more_traitor_splits_the_honest_replicas_and_fools_a_client() {
     for info in systems() {
         for property in ["same-order", "true-replies"] {
-            let seed = (0..5_000).find(|seed| Game::of(&plan(info, *seed, 1)).violated().contains(&property));
-            println!("{}: {property} at seed {seed:?}", info.id);
+            let violates = |seed| Game::of(&plan(info, seed, 1)).violated().contains(&property);
+            let seed = failing(&format!("{} {property}", info.id), 5_000, violates);
             assert!(seed.is_some(), "{}: {property}", info.id);
         }
     }
@@ -271,8 +272,7 @@ fn up_to_f_traitors_reveal_broken_rules() {
                 "bft-progress" => !game.decides_again(),
                 property => game.violated().contains(&property),
             };
-            let seed = (0..20_000).find(|seed| fails(Game::of(&broken(*seed))));
-            seed.inspect(|seed| println!("{} {}: seed {seed}", info.id, mutant.id)).is_some()
+            failing(&format!("{} {}", info.id, mutant.id), 20_000, |seed| fails(Game::of(&broken(seed)))).is_some()
         };
         let within_reach = info.mutants.iter().filter(|mutant| mutant.id != "any_three_blocks");
         let missed: Vec<&str> = within_reach.filter(|mutant| !is_found(mutant)).map(|mutant| mutant.id).collect();

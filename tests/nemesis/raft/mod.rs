@@ -10,6 +10,7 @@ pub(crate) use plan::outruns_lease;
 pub(crate) use progress::{is_blocked_by_damage, unsettled};
 
 use crate::play::Complaint;
+use crate::seeds::failing;
 use crate::{SEEDS, link, session, settings, swarm, variable};
 use netsplit::contract::run::Run;
 use netsplit::contract::verdict::Status;
@@ -17,7 +18,6 @@ use netsplit::sim::plan::Plan;
 use netsplit::systems::raft::core::MUTANTS;
 use std::collections::BTreeMap;
 use std::sync::Mutex;
-use std::sync::atomic::{AtomicU64, Ordering};
 use trial::Trial;
 
 /// The notes and refusals that show each feature at work. Each must occur in the default number of seeds.
@@ -72,22 +72,11 @@ fn all_features_are_safe_and_make_progress() {
 fn the_broken_rules_of_these_features_are_found() {
     let is_found = |(rule, settings): &&(&str, &[(&str, i64)])| {
         let is_of_liveness = MUTANTS.iter().any(|mutant| mutant.id == *rule && mutant.falls == "liveness");
-        let kinds = |seed| -> Vec<&str> {
+        let fails = |seed| {
             let complaints = play(Plan { mutants: vec![(*rule).to_owned()], ..plan::draw(seed, settings) }).complaints;
-            complaints
-                .iter()
-                .filter(|complaint| complaint.is_violation || is_of_liveness)
-                .map(|complaint| complaint.kind)
-                .collect()
+            complaints.iter().any(|complaint| complaint.is_violation || is_of_liveness)
         };
-        let first = AtomicU64::new(SEARCH_SEEDS);
-        swarm(0..SEARCH_SEEDS, |seed| {
-            if seed < first.load(Ordering::Relaxed) && !kinds(seed).is_empty() {
-                first.fetch_min(seed, Ordering::Relaxed);
-            }
-        });
-        let seed = Some(first.into_inner()).filter(|seed| *seed < SEARCH_SEEDS);
-        seed.into_iter().for_each(|seed| println!("{rule}: seed {seed}, {:?}", kinds(seed)));
+        let seed = failing(&format!("raft {rule}"), SEARCH_SEEDS, fails);
         seed.is_some_and(|seed| play(plan::draw(seed, settings)).complaints.is_empty())
     };
     let missed: Vec<&str> = BROKEN_RULES.iter().filter(|rule| !is_found(rule)).map(|(rule, _)| *rule).collect();
