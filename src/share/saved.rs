@@ -22,7 +22,20 @@ use serde::de::Error;
 use serde_json::Value;
 
 /// The version with which each system was first released.
-const FIRST_RELEASE: [(&str, u32); 6] = [("raft", 1), ("clock", 2), ("lock", 2), ("rpc", 3), ("router", 1), ("store", 1)];
+const FIRST_RELEASE: [(&str, u32); 12] = [
+    ("raft", 1),
+    ("clock", 2),
+    ("lock", 2),
+    ("rpc", 3),
+    ("router", 1),
+    ("store", 1),
+    ("region", 1),
+    ("paxos", 1),
+    ("commit", 1),
+    ("pbft", 1),
+    ("hotstuff", 1),
+    ("bus", 1),
+];
 
 /// A plan with the version of its system's behavior.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
