@@ -1,4 +1,4 @@
-//! The same plan gives the same run, bit for bit: today, tomorrow, natively and (in `browser_determinism`) in a browser.
+//! The same plan gives the same run, bit for bit: today, tomorrow, natively and (in `tests/page/`) in the published wasm.
 //!
 //! `NETSPLIT_REWRITE=1 cargo test --test determinism` writes the table anew.
 
