@@ -41,7 +41,10 @@ const [workerPath = ""] = Object.keys(worker.metafile.outputs);
 
 const { metafile } = await build({
   ...SHORT,
-  define: { EXPLORER_WORKER: JSON.stringify(`lab/${basename(workerPath)}`) },
+  define: {
+    EXPLORER_WORKER: JSON.stringify(`lab/${basename(workerPath)}`),
+    WASM_BYTES: String(readFileSync(join(site, "netsplit_bg.wasm")).length),
+  },
   entryPoints: [...Object.values(PAGES), PUBLIC].map((name) => join(www, name)),
   outdir: join(site, "lab"),
   format: "esm",

@@ -10,5 +10,7 @@ pub(crate) mod explore;
 pub mod failure;
 mod groups;
 pub mod pair;
+#[doc(hidden)] // Public only for the command line.
+pub mod pictures;
 pub mod playback;
 pub mod recorder;

@@ -36,6 +36,7 @@ mod lab_space_time;
 mod lab_time;
 pub mod panic;
 pub mod patterns;
+mod pictures;
 mod promises;
 mod record;
 mod rows;

@@ -260,11 +260,11 @@ test("an embed whose lab cannot be fetched says so, and tries again", async (t) 
   await page.waitForFunction(() => Reflect.get(window, "got").length > 0);
   await page.route(/lab\/lab-/, (route) => route.abort());
   await embed.getByRole("button", { name: "Play" }).click();
-  await embed.getByRole("status").filter({ hasText: "could not be loaded" }).waitFor();
+  await embed.getByRole("alert").filter({ hasText: "could not be loaded" }).waitFor();
   const answer = await ask(page, { type: "play" });
   assert.deepEqual([answer.type, answer.code], ["error", "stopped"]);
   await page.unroute(/lab\/lab-/);
-  await embed.getByRole("button", { name: "Play" }).click();
+  await embed.getByRole("button", { name: "Try again" }).click();
   await embed.getByRole("button", { name: "Pause", exact: true }).waitFor();
 });
 

@@ -118,16 +118,20 @@ test("a trap in a later slice of a promise: the error screen, and whoever waits 
   await cursorWhere(page, (at) => at.event === event + 1);
 });
 
-test("a lab that cannot be loaded says why, and tries again on request", async (t) => {
-  const visit = await lab.visit(t, { calm: true, path: "?tab=events&filter=S3" });
-  visit.expectComplaint(/netsplit/);
-  await visit.page.route("**/netsplit.js*", (route) => route.abort());
-  await visit.page.reload();
+test("a browser that refuses the wasm says why, and tries again on request", async (t) => {
+  const refuseOnce = () => {
+    const { compileStreaming } = WebAssembly;
+    WebAssembly.compileStreaming = async () => {
+      WebAssembly.compileStreaming = compileStreaming;
+      throw new WebAssembly.CompileError("invalid opcode");
+    };
+  };
+  const prepare = (page) => page.addInitScript(refuseOnce);
+  const visit = await lab.visit(t, { calm: true, path: "?tab=events&filter=S3", started: false, prepare });
   const screen = visit.page.locator("netsplit-failure");
   await screen.waitFor();
-  assert.match(await screen.innerText(), /This browser cannot run the lab/);
+  assert.match(await screen.innerText(), /This browser cannot run the lab\s+CompileError: invalid opcode/);
   assert.ok(await visit.page.locator(".opening.wide svg").isVisible(), "the picture stays");
-  await visit.page.unroute("**/netsplit.js*");
   await visit.page.getByRole("button", { name: "Try again" }).click();
   await screen.waitFor({ state: "hidden" });
   await cursorWhere(visit.page, (at) => at.event > 0);

@@ -1,6 +1,7 @@
 /** What a visitor waits for, on a slow telephone and on a desktop: the first picture, and a stage that reacts; what is transferred until then; and the wait on a second visit. */
 import assert from "node:assert/strict";
 import { readdirSync, readFileSync } from "node:fs";
+import { pathToFileURL } from "node:url";
 import { brotliCompressSync, gzipSync } from "node:zlib";
 import { DIST, launch, serve, sizes } from "./harness.mjs";
 import { slow, transfers } from "./network.mjs";
@@ -33,7 +34,7 @@ try {
   await browser.close();
   await site.stop();
 }
-const dist = new URL("../../dist/", import.meta.url);
+const dist = pathToFileURL(`${DIST}/`);
 const wasm = readFileSync(new URL("netsplit_bg.wasm", dist));
 figure("wasm", wasm.length, "B");
 figure("wasm, gzip", gzipSync(wasm).length, "B");

@@ -1,4 +1,11 @@
-/** What the browser's own network log says, and slow connections. */
+/** What the browser's own network log says, slow connections, and a host that sends the wasm as a test directs. */
+import { on, once } from "node:events";
+import { readFileSync } from "node:fs";
+import { createServer, get } from "node:http";
+import { join } from "node:path";
+import { setTimeout } from "node:timers/promises";
+import { constants, createGzip } from "node:zlib";
+import { DIST } from "./harness.mjs";
 
 /** Fast 3G as DevTools and Lighthouse define it: 1.6 Mbit/s and 150 ms, both with the factors by which a throttled browser differs from a network. */
 export const FAST_3G = {
@@ -33,4 +40,77 @@ export async function slow(page) {
   await session.send("Network.enable");
   await session.send("Network.emulateNetworkConditions", FAST_3G);
   await session.send("Emulation.setCPUThrottlingRate", { rate: CPU_SLOWDOWN });
+}
+
+/**
+ * A host in front of `site` on which the test answers each request for the wasm. It sends what the browser may cache.
+ * @param t the test; the host stops with it
+ * @param {string} site the URL of the built page
+ * @returns the page's URL on this host, and `next`, which waits for a request for the wasm and returns its {@link Reply}
+ */
+export async function hostByHand(t, site) {
+  const server = createServer((request, response) => {
+    if (request.url.endsWith(".wasm")) return void server.emit("wasm", new Reply(response));
+    get(new URL(request.url, site), (file) => file.pipe(response.writeHead(file.statusCode, file.headers))).on("error", () =>
+      response.destroy(),
+    );
+  });
+  const requests = on(server, "wasm");
+  await once(server.listen(0, "127.0.0.1"), "listening");
+  t.after(() => server.close().closeAllConnections());
+  const url = Object.assign(new URL(site), { port: server.address().port });
+  return {
+    url: url.href,
+    origin: url.origin,
+    next: async () => (await inTime(requests.next(), "a request for the wasm")).value[0],
+  };
+}
+
+/** Fails a wait that would otherwise never end. */
+function inTime(promise, what) {
+  const late = setTimeout(Number(process.env.NETSPLIT_WAIT_MS ?? 60_000), null, { ref: false });
+  return Promise.race([promise, late.then(() => Promise.reject(new Error(`timed out waiting for ${what}`)))]);
+}
+
+/** The response to one request for the wasm. */
+class Reply {
+  #wasm = readFileSync(join(DIST, "netsplit_bg.wasm"));
+  #body;
+  #closed;
+  #sent = 0;
+
+  constructor(response) {
+    this.response = response;
+    this.#closed = once(response, "close");
+  }
+
+  /** Waits until the browser has dropped the request. */
+  dropped() {
+    return inTime(this.#closed, "the browser to drop its request");
+  }
+
+  /** Sends the headers. Without `length`, a response that ends early looks complete. */
+  begin({ gzip = false, length = !gzip, type = "application/wasm" } = {}) {
+    this.response.writeHead(200, {
+      "content-type": type,
+      "cache-control": "max-age=600",
+      ...(gzip && { "content-encoding": "gzip" }),
+      ...(length && { "content-length": this.#wasm.length }),
+    });
+    this.#body = gzip ? createGzip({ level: 1, flush: constants.Z_SYNC_FLUSH }) : this.response;
+    if (gzip) this.#body.pipe(this.response);
+    return this;
+  }
+
+  /** Sends the wasm up to the middle of this percent. */
+  sendTo(percent) {
+    const end = Math.round((this.#wasm.length * (percent + 0.5)) / 100);
+    this.#body.write(this.#wasm.subarray(this.#sent, end));
+    this.#sent = end;
+    return this;
+  }
+
+  finish() {
+    this.#body.end(this.#wasm.subarray(this.#sent));
+  }
 }

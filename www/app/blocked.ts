@@ -1,9 +1,12 @@
 /**
  * Replaces the page with an explanation where browsers refuse to load its modules: on a disk, and in a sandbox without an
- * origin. The build inlines this script, because a file would be refused too.
+ * origin. Elsewhere it offers to try again if their download fails or stalls. The build inlines this script, because a file
+ * would fail too.
  */
 
 import { h } from "../ui/dom.ts";
+import { STALL_MS } from "./download.ts";
+import { isPublished } from "./published.ts";
 import { isSandboxed } from "./sandboxed.ts";
 
 /** This module's texts by language. The build fills them in. */
@@ -13,18 +16,40 @@ const asked = [new URLSearchParams(location.search).get("lang"), ...navigator.la
 const lang = asked.find((each) => each === "en" || Object.hasOwn(TEXTS, each)) ?? "en";
 const t = (english: string) => TEXTS[lang]?.[english] ?? english;
 
-let failed = location.protocol === "file:";
-addEventListener("error", ({ target }) => (failed ||= target instanceof HTMLScriptElement && isSandboxed()), { capture: true });
+let failed = false;
+addEventListener("error", ({ target }) => (failed ||= target instanceof HTMLScriptElement && target.type === "module"), {
+  capture: true,
+});
+// The document counts as loaded once its modules have run or failed.
+let offer: HTMLElement | null = null;
+const stall = setTimeout(() => offerRetry(t("The download is slow or has stalled.")), STALL_MS);
 addEventListener("DOMContentLoaded", () => {
-  if (!failed) return;
+  clearTimeout(stall);
+  offer?.remove();
+  if (location.protocol === "file:" || (failed && isSandboxed())) explain();
+  else if (failed) offerRetry(t("The lab could not be loaded. Check your connection."));
+});
+
+/** The lab keeps its first picture, and an embed that of its snippet. */
+function offerRetry(problem: string) {
+  const button = h("button", { type: "button", onclick: () => location.reload() }, t("Try again"));
+  const row = h("div", { class: "download", "data-problem": true, lang }, h("p", { role: "alert" }, problem), button);
+  const caption = document.querySelector("netsplit-caption");
+  offer = caption ? row : h("main", { class: "blocked" }, row);
+  (caption ?? document.body)?.append(offer);
+}
+
+function explain() {
   const copy = new URL(`netsplit.html${location.search}${location.hash}`, location.href);
   if ("embed" in document.documentElement.dataset) copy.searchParams.set("embed", "1");
   const reason =
     location.protocol === "file:"
       ? t("This page needs a web server. From a disk, open the one-file copy instead:")
       : t("This page cannot load in a frame without allow-same-origin. The one-file copy can:");
-  const link = h("a", { href: copy.href }, "netsplit.html");
+  const link = isPublished()
+    ? h("a", { href: copy.href }, "netsplit.html")
+    : t("This development build has no offline copy. Run make build to get one.");
   document.body.replaceChildren(
     h("main", { class: "blocked", lang }, h("h1", null, "Netsplit"), h("p", null, reason, " ", link)),
   );
-});
+}

@@ -18,6 +18,7 @@ import type {
   TraceOptions,
 } from "../netsplit.js";
 import { labTexts, language } from "../ui/language.ts";
+import type { Attempt } from "./download.ts";
 import { type Glue, loadWasm } from "./files.ts";
 import { tracked } from "./settled.ts";
 
@@ -50,8 +51,8 @@ export class Core {
   #owed: Set<(reason: unknown) => void> = new Set();
 
   /** Loads the wasm. `again` is 0 for the first instance; every other number is an instance of its own. */
-  static async load(again: number, onTrap: OnTrap) {
-    const core = new Core(await loadWasm(again), again, onTrap);
+  static async load(again: number, attempt: Attempt, onTrap: OnTrap) {
+    const core = new Core(await loadWasm(again, attempt), again, onTrap);
     core.learn();
     return core;
   }
@@ -80,6 +81,11 @@ export class Core {
   /** The interview questions, in their groups. */
   interview() {
     return this.#guard(() => this.#glue.interview(language()));
+  }
+
+  /** A card's picture as SVG. The call plays the scenario. */
+  scenarioPicture(id: string, kind: "thumbnail" | "teaser", theme: "light" | "dark") {
+    return this.#guard(() => this.#glue.scenarioPicture(id, kind, theme, language()));
   }
 
   /** A random seed. */

@@ -7,7 +7,7 @@ import type { App } from "./app.ts";
 const NEEDS_LAB = ["netsplit-story", "netsplit-actions", "netsplit-time"].map((part) => `${part} button`).join();
 const MARKED = "button[data-key=share]";
 
-/** Only the last press counts. */
+/** Only the last press counts. After a failed download, a press also tries again. */
 export function pressEarly(app: App) {
   let pressed: HTMLElement | null = null;
   let label = "";
@@ -17,6 +17,7 @@ export function pressEarly(app: App) {
     event.stopPropagation();
     pressed = button;
     label = nameOf(button);
+    if (app.wasm.download.hasFailed) app.wasm.download.retry();
     app.caption.say(t("Loading the lab. Up next: {button}", { button: label }));
   };
   addEventListener("click", keep, { capture: true });

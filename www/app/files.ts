@@ -4,6 +4,7 @@
  */
 
 import { h } from "../ui/dom.ts";
+import { type Attempt, DownloadError } from "./download.ts";
 
 export type Glue = typeof import("../netsplit.js");
 
@@ -35,17 +36,60 @@ export function loadStyles(path: string): Promise<unknown> {
 /** The code of the current instance, which its workers share. */
 let compiled: WebAssembly.Module | null = null;
 
+/** From `scripts/bundle.mjs`: the size of the wasm. `Content-Length` may be missing, or count compressed bytes. */
+declare const WASM_BYTES: number;
+
 /** Starts the wasm. `again` is 0 for the first instance. Importing the glue under a new URL creates a fresh one. */
-export async function loadWasm(again: number): Promise<Glue> {
-  const glue: Glue = again === 0 ? await import("../netsplit.js") : await import(inSite(`netsplit.js?again=${again}`).href);
-  compiled = await compile(await fetchFile("netsplit_bg.wasm"));
-  await glue.default({ module_or_path: compiled });
+export async function loadWasm(again: number, attempt: Attempt): Promise<Glue> {
+  attempt.report(0);
+  const [glue, { compiling, bytes }] = await Promise.all([importGlue(again), downloadWasm(attempt)]);
+  attempt.signal.throwIfAborted();
+  attempt.report(1);
+  try {
+    compiled = await compiling;
+    await glue.default({ module_or_path: compiled });
+  } catch (error) {
+    throw bytes === WASM_BYTES ? error : new DownloadError("damaged");
+  }
   return glue;
+}
+
+async function importGlue(again: number): Promise<Glue> {
+  try {
+    return again === 0 ? await import("../netsplit.js") : await import(inSite(`netsplit.js?again=${again}`).href);
+  } catch (error) {
+    // A module that the browser cannot parse gives a SyntaxError.
+    throw error instanceof TypeError ? new DownloadError("network") : error;
+  }
+}
+
+/** Resolves when the last byte has arrived. The compilation may take longer. */
+async function downloadWasm({ signal, isRetry, report }: Attempt) {
+  const disconnected = (): never => {
+    throw new DownloadError("network");
+  };
+  // The signal does not reach a preload, which would keep its share of the connection.
+  if (isRetry) document.querySelector("link[rel=preload][href$=wasm]")?.remove();
+  // A retry must neither wait for the stalled request's cache entry nor get a damaged copy from it.
+  const response = await fetch(inSite("netsplit_bg.wasm"), { signal, cache: isRetry ? "reload" : "default" }).catch(disconnected);
+  if (!response.ok) throw new DownloadError(response.status);
+  // Count on a clone, because browsers cache the compiled code only for the response that they fetched.
+  const reader = response.clone().body?.getReader();
+  const compiling = compile(response);
+  // A failed download rejects this promise too, and then nothing awaits it.
+  compiling.catch(() => {});
+  let bytes = 0;
+  while (reader) {
+    const { value } = await reader.read().catch(disconnected);
+    if (!value) break;
+    bytes += value.length;
+    report(Math.min(bytes / WASM_BYTES, 0.99));
+  }
+  return { compiling, bytes };
 }
 
 /** Compiles during the download, unless the host sends the wrong MIME type. */
 async function compile(response: Response) {
-  if (!response.ok) throw new Error(`failed to fetch ${response.url}: ${response.status}`);
   const canStream = response.headers.get("content-type") === "application/wasm";
   return canStream ? WebAssembly.compileStreaming(response) : WebAssembly.compile(await response.arrayBuffer());
 }

@@ -1,7 +1,8 @@
 /** The page's side of the service worker in `worker/`. Without one, the page loads everything from the host. */
 
 import { pageUrl } from "./files.ts";
-import { isPublished, ownVersion } from "./version.ts";
+import { isPublished } from "./published.ts";
+import { ownVersion } from "./version.ts";
 
 /** Null in development builds, in the one-file copy, and where the browser offers no service workers. */
 function workers(): ServiceWorkerContainer | null {

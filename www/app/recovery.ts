@@ -1,4 +1,4 @@
-/** Handles a trap or a failed load, and reopens the run in a fresh instance of the wasm. */
+/** Handles a trap or a wasm that the browser refuses, and reopens the run in a fresh instance of the wasm. */
 
 import type { PanicReport } from "../netsplit.js";
 import type { AddressBar } from "./address-bar.ts";

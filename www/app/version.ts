@@ -7,9 +7,6 @@ const versionOf = (page: Document) => page.querySelector("meta[name=version]")?.
 
 export const ownVersion = () => versionOf(document);
 
-/** Whether `make build` finished this site. Development builds have no one-file copy and no service worker. */
-export const isPublished = () => document.querySelector("meta[name=version][data-published]") !== null;
-
 /** Compares this page's version with that of the HTML that a reload would get. */
 export async function isOutdated() {
   const own = ownVersion();

@@ -2,9 +2,12 @@
 
 import type { Course, ScenarioCard } from "../netsplit.js";
 import { Core, type OnTrap } from "./core.ts";
+import { Download } from "./download.ts";
 
 export class Wasm {
+  readonly download = new Download();
   #instance = 0;
+  #loading: Promise<void> | null = null;
   /** Null until the wasm has loaded. */
   core: Core | null = null;
   /** The cached catalog, or null before first use. */
@@ -30,12 +33,19 @@ export class Wasm {
     this.#cards = this.#course = null;
   }
 
-  /** Loads the wasm: a fresh instance each time. */
-  async load() {
-    const core = await Core.load(this.#instance++, (error, report) => {
-      // An abandoned instance can still trap when its memory is collected.
-      if (core === this.core) this.onTrap(error, report);
-    });
+  /** Loads a fresh instance, or joins a load in progress. Rejects only if the browser cannot run it: a failed download waits for a retry. */
+  load() {
+    this.#loading ??= this.#load().finally(() => (this.#loading = null));
+    return this.#loading;
+  }
+
+  async #load() {
+    const core: Core = await this.download.run((attempt) =>
+      Core.load(this.#instance++, attempt, (error, report) => {
+        // An abandoned instance can still trap when its memory is collected.
+        if (core === this.core) this.onTrap(error, report);
+      }),
+    );
     this.core = core;
   }
 }

@@ -10,7 +10,8 @@ import type { ScenarioCard as Card } from "../netsplit.js";
 import { icon } from "../ui/icons.ts";
 import { t } from "../ui/language.ts";
 import { list, unbroken, unchecked } from "../ui/words.ts";
-import { pictureOf } from "./pictures.ts";
+import { drawnPicture } from "./drawn-pictures.ts";
+import { hasPictureFiles, pictureOf } from "./pictures.ts";
 
 /** The catalog's dialog, as its parts see it. */
 export type Host = {
@@ -65,7 +66,7 @@ export const scenarioLink = (host: Host, card: Card, content: unknown) =>
   html`<a href=${linkTo(card.id)} aria-current=${isOpen(host.app, card) ? "page" : nothing}
     @click=${(event: MouseEvent) => host.choose(event, card.id)}>${content}</a>`;
 
-/** Only a full build draws the pictures. Without them, cards show text only. */
+/** False once a picture file has failed to load, as it may offline. Cards then show text only. */
 let pictures = true;
 
 /** A challenge shows a star, because a picture could give away the solution. */
@@ -77,8 +78,10 @@ export function picture(host: Host, card: Card) {
     pictures = false;
     host.draw();
   };
-  const moment = card.kind === "lesson" && !isFinished(card.id) ? "teaser" : "telling";
-  const source = pictureOf(card.id, host.app.look.theme === "dark" ? "dark" : "light", moment);
+  const kind = card.kind === "lesson" && !isFinished(card.id) ? "teaser" : "thumbnail";
+  const theme = host.app.look.theme === "dark" ? "dark" : "light";
+  if (!hasPictureFiles()) return drawnPicture(host.app.wasm, card.id, kind, theme);
+  const source = pictureOf(card.id, theme, kind);
   return html`<img class="card-picture" loading="lazy" decoding="async" src=${until(source)} alt="" width="480" height="300" @error=${lost} />`;
 }
 

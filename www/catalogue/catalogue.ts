@@ -195,7 +195,7 @@ class Catalogue implements Host {
   #view() {
     const filters = this.#filters;
     const front = (course: unknown) => html`<div class="course">${course}</div>${this.#entrances.template()}`;
-    if (!filters) return { status: t("Loading the lab"), content: front(null) };
+    if (!filters) return { status: t("Loading the lab"), content: front(html`<netsplit-download></netsplit-download>`) };
     const section = this.#query.get("section") ?? "";
     const back = html`<a class="to-course" href=${location.pathname + location.search + CATALOGUE} @click=${(event: MouseEvent) => this.#backToCourse(event)}>${t("Back to the course")}</a>`;
     if (section === "all" || this.#query.get("search") || filters.chosen(this.#query).length > 0) {

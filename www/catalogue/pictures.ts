@@ -1,17 +1,14 @@
 /** The pictures of scenarios, as the build draws them: in both themes and in every language. */
 
-import { imageUrl } from "../app/files.ts";
+import { IS_ONE_FILE, imageUrl } from "../app/files.ts";
+import { isPublished } from "../app/published.ts";
 import { language } from "../ui/language.ts";
 
-/**
- * The URL of a scenario's picture.
- * @param theme `light` or `dark`
- */
-export function pictureOf(
-  id: string,
-  theme: string,
-  moment: "telling" | "teaser" | "opening" = "telling",
-): string | Promise<string> {
-  const words = `${moment === "telling" ? "" : `${moment}.`}${language() === "en" ? "" : `${language()}.`}`;
+/** Whether the build has drawn the pictures. `make run` skips that step. */
+export const hasPictureFiles = () => IS_ONE_FILE || isPublished();
+
+/** The URL of a scenario's picture file. */
+export function pictureOf(id: string, theme: string, kind: "thumbnail" | "teaser" | "opening"): string | Promise<string> {
+  const words = `${kind === "thumbnail" ? "" : `${kind}.`}${language() === "en" ? "" : `${language()}.`}`;
   return imageUrl(`data/pictures/${id.replaceAll("/", "-")}.${words}${theme}.svg`);
 }

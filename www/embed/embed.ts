@@ -4,9 +4,9 @@
  */
 
 import type { App } from "../app/app.ts";
+import { type Download, STALL_MS } from "../app/download.ts";
 import { followWorker, keepOffline } from "../app/offline.ts";
 import { isOutdated, reload } from "../app/version.ts";
-import { t } from "../ui/language.ts";
 import { readOptions } from "./options.ts";
 import { drawPoster } from "./poster.ts";
 import { followSlides } from "./slides.ts";
@@ -17,6 +17,11 @@ export class Embed {
   /** Null until loaded. */
   app: App | null = null;
   #loading: Promise<App> | null = null;
+  /** The wasm's download. Null until the lab's modules have loaded. */
+  #download: Download | null = null;
+  #failed = nextFailure();
+  /** Whether Play was pressed before the lab had loaded. */
+  #playsNext = false;
   #isLoaded: (app: App) => void = () => {};
   /** Resolves when the lab has loaded. */
   loaded: Promise<App> = new Promise((loaded) => (this.#isLoaded = loaded));
@@ -28,7 +33,7 @@ export class Embed {
   constructor() {
     const { theme } = this.options;
     if (theme) document.documentElement.dataset.theme = theme;
-    this.poster = drawPoster(this.options, () => void this.play());
+    this.poster = drawPoster(this.options, { play: () => void this.play(), retry: () => void this.#retry() });
     this.#looked = new Promise((looked) => {
       new IntersectionObserver((entries) => {
         this.#inView = entries.at(-1)?.isIntersecting ?? false;
@@ -46,26 +51,34 @@ export class Embed {
     return this.#inView;
   }
 
-  /** Loads the lab, paused, behind the poster. After a failure, the next call retries. */
-  load() {
+  /** Loads the lab, paused, behind the poster. Rejects if a download fails, and then the next call tries again. */
+  load(): Promise<App> {
+    if (this.#download?.hasFailed) this.#download.retry();
     this.#loading ??= this.#load().catch(async (error) => {
       this.#loading = null;
       // Publishing a new version removes the old version's modules.
       this.#outdated = await isOutdated();
-      this.poster.fail(
-        this.#outdated
-          ? t("A new version of the lab is available. Press Play to load it.")
-          : t("The lab could not be loaded. Check your connection."),
-      );
+      if (this.#outdated) this.poster.offerNewVersion();
+      else this.poster.show({ percent: 0, problem: "network" });
       throw error;
     });
-    return this.#loading;
+    return Promise.race([this.#loading, this.#failed.promise]);
   }
 
   async #load() {
-    this.poster.wait(t("Loading the lab"));
-    const { openLab } = await import("./lab.ts");
-    const app = await openLab(this.options);
+    this.poster.show(null);
+    // Modules report no progress, so only their total time can tell of a stall.
+    const stall = setTimeout(() => this.poster.show({ percent: 0, problem: "stalled" }), STALL_MS);
+    let app: App;
+    try {
+      const { openLab } = await import("./lab.ts");
+      app = await openLab(this.options, (download) => {
+        clearTimeout(stall);
+        this.#follow(download);
+      });
+    } finally {
+      clearTimeout(stall);
+    }
     this.app = app;
     this.poster.leave(app.run.failure !== null);
     // A retry may still succeed behind the poster.
@@ -88,13 +101,48 @@ export class Embed {
     return isOpen;
   }
 
+  #follow(download: Download) {
+    this.#download = download;
+    this.poster.show(null);
+    download.addEventListener("change", () => {
+      this.poster.show(download.progress);
+      if (!download.hasFailed) return;
+      this.#failed.reject(new Error("the download failed"));
+      this.#failed = nextFailure();
+    });
+  }
+
   async play() {
+    this.#playsNext = true;
+    await this.#start();
+  }
+
+  /** Tries again after a failure or a stall. */
+  async #retry() {
+    // A second import would wait for the stalled one.
+    if (this.#loading && !this.#download) return location.reload();
+    this.#download?.retry();
+    await this.#start();
+  }
+
+  /** Loads the lab, and plays if that was asked for. */
+  async #start() {
     if (this.#outdated) return reload();
     // The poster shows the error.
     const app = await this.load().catch(() => null);
+    if (!app || !this.#playsNext) return;
+    this.#playsNext = false;
     // A challenge's clock must not run before its task has been read.
-    if (app?.lab && !app.lab.challenge()) await app.presenter.play();
+    if (app.lab && !app.lab.challenge()) await app.presenter.play();
   }
+}
+
+/** A promise that only rejects, and need not be awaited. */
+function nextFailure() {
+  let reject: (error: Error) => void = () => {};
+  const promise = new Promise<never>((_, rejected) => (reject = rejected));
+  promise.catch(() => {});
+  return { promise, reject };
 }
 
 const embed = new Embed();

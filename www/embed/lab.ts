@@ -4,6 +4,7 @@
 import "../app/root.ts";
 import type { App } from "../app/app.ts";
 import { silenceStopped } from "../app/core.ts";
+import type { Download } from "../app/download.ts";
 import { loadStyles } from "../app/files.ts";
 import { listenToKeys } from "../app/keys.ts";
 import { ACTION_NAMES, Limits } from "../app/limits.ts";
@@ -31,8 +32,11 @@ import "../details/panel.ts";
 import "../ui/failure.ts";
 import "./link.ts";
 
-/** Opens the URL's run, paused. Resolves once the run or an error is shown. */
-export async function openLab(options: EmbedOptions): Promise<App> {
+/**
+ * Opens the URL's run, paused. Resolves once the run or an error screen is shown.
+ * @param follow gets the wasm's download before it starts
+ */
+export async function openLab(options: EmbedOptions, follow: (download: Download) => void): Promise<App> {
   silenceStopped();
   await loadStyles("styles/embed-lab.css");
   const root = new LabRoot();
@@ -56,6 +60,7 @@ export async function openLab(options: EmbedOptions): Promise<App> {
       done();
     });
   }) as Promise<void>;
+  follow(app.wasm.download);
   await app.start();
   await drawn;
   await toOpening(app, options);

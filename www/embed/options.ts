@@ -5,6 +5,7 @@
 
 import { HOME, isLink, parseAddress } from "../app/address.ts";
 import { pageUrl } from "../app/files.ts";
+import { hasPictureFiles } from "../catalogue/pictures.ts";
 import type { Lab } from "../netsplit.js";
 
 export type EmbedOptions = {
@@ -26,7 +27,7 @@ export type EmbedOptions = {
   slides: boolean;
   /** Let Play and a clicker perform the lesson's steps. */
   performs: boolean;
-  /** The scenario shown on the poster. */
+  /** The scenario shown on the poster. Without one, the lab loads as soon as it is in view. */
   picture: string | null;
   /** `light`, `dark`, or null for the system theme. */
   theme: string | null;
@@ -52,6 +53,8 @@ export function readOptions(search: string, hash: string): EmbedOptions {
   const from_us = microseconds(read("from", (value) => microseconds(value) !== null));
   const to_us = microseconds(read("to", (value) => (microseconds(value) ?? 0) > (from_us ?? 0)));
   const theme = query.get("theme");
+  // A scenario's picture shows its own opening, which may lie outside the range.
+  const picture = read("picture", isId) ?? (from_us === null && to_us === null ? pictured(hash) : null);
   return {
     story: story === null ? null : story === "1",
     actions: actions === null ? null : actions !== "0" && actions !== "none",
@@ -62,8 +65,7 @@ export function readOptions(search: string, hash: string): EmbedOptions {
     parent: read("parent", isOrigin),
     slides: flag("slides"),
     performs: read("perform", isFlag) !== "0",
-    // A scenario's picture shows its own opening, which may lie outside the range.
-    picture: read("picture", isId) ?? (from_us === null && to_us === null ? pictured(hash) : null),
+    picture: hasPictureFiles() ? picture : null,
     theme: theme === "light" || theme === "dark" ? theme : null,
     wrong,
   };

@@ -1,25 +1,34 @@
 /** The poster an embed shows before Play: the opening picture, the question and the controls. */
 
+import type { Progress } from "../app/download.ts";
 import { fetchFile } from "../app/files.ts";
 import { pictureOf } from "../catalogue/pictures.ts";
-import { h } from "../ui/dom.ts";
+import { h, setText } from "../ui/dom.ts";
 import { icon } from "../ui/icons.ts";
 import { language, t } from "../ui/language.ts";
+import { progressIn } from "../ui/progress.ts";
 import { type EmbedOptions, fullLab } from "./options.ts";
 
 /** A scenario's poster texts. */
 type Words = { title: string; question: string; picture: string };
 
-export function drawPoster(options: EmbedOptions, play: () => void) {
+export function drawPoster(options: EmbedOptions, { play, retry }: { play(): void; retry(): void }) {
   const place = document.querySelector(".poster") as HTMLElement;
   const title = h("h1", null, "Netsplit");
   const question = h("p", { class: "poster-question" });
-  const button = h("button", { type: "button", class: "poster-play", onclick: play }, icon("play"), h("span", null, t("Play")));
+  const status = h("p", { role: "status" });
+  const download = h("div");
+  const showProgress = progressIn(download);
+  const label = h("span", null, t("Play"));
+  const press = () => (download.hasAttribute("data-problem") ? retry() : play());
+  const button = h("button", { type: "button", class: "poster-play", onclick: press }, icon("play"), label);
+  const beside = h("div", { class: "poster-words" }, question);
+  const waiting = h("div", { class: "poster-waiting" }, status, download);
   const picture = h("div", { class: "poster-picture" });
   place.append(
     h("div", { class: "poster-head" }, title, h("a", fullLab(location.hash), t("Open in the full lab"))),
     picture,
-    h("div", { class: "poster-foot" }, button, question),
+    h("div", { class: "poster-foot" }, button, beside),
   );
   if (options.picture) void fill(options.picture);
 
@@ -28,8 +37,7 @@ export function drawPoster(options: EmbedOptions, play: () => void) {
     // Without a picture, show only the button.
     if (!words) return;
     title.textContent = words.title;
-    // Keep a loading or error message that is already there.
-    if (question.textContent === "") question.textContent = words.question;
+    question.textContent = words.question;
     document.title = `${words.title} - Netsplit`;
     const source = (theme: string) => pictureOf(scenario, theme, "opening");
     const img = h("img", { alt: words.picture, src: await source(options.theme ?? "light") });
@@ -37,18 +45,24 @@ export function drawPoster(options: EmbedOptions, play: () => void) {
     picture.append(h("picture", null, dark, img));
   }
 
+  /** Covers the question, which keeps its room so that the picture does not move. */
+  function say(text: string, progress: Progress | null) {
+    if (!waiting.isConnected) beside.append(waiting);
+    setText(status, text);
+    showProgress(progress);
+    setText(label, progress?.problem ? t("Try again") : t("Play"));
+  }
+
   return {
-    /** Shows a loading message. */
-    wait(text: string) {
-      button.setAttribute("aria-disabled", "true");
-      question.setAttribute("role", "status");
-      question.textContent = text;
+    /** Shows that the lab is loading. While there is a problem, the button tries again. */
+    show(progress: Progress | null) {
+      say(progress?.problem ? "" : t("Loading the lab"), progress);
+      button.ariaDisabled = progress?.problem ? null : "true";
     },
 
-    /** Shows a load error. The button then retries. */
-    fail(text: string) {
-      button.removeAttribute("aria-disabled");
-      question.textContent = text;
+    offerNewVersion() {
+      say(t("A new version of the lab is available. Press Play to load it."), null);
+      button.ariaDisabled = null;
     },
 
     /**

@@ -2,7 +2,7 @@
 
 import { html } from "lit-html";
 import { IS_ONE_FILE, pageUrl } from "../app/files.ts";
-import { isPublished } from "../app/version.ts";
+import { isPublished } from "../app/published.ts";
 import { h } from "../ui/dom.ts";
 import { field, select } from "../ui/fields.ts";
 import { t } from "../ui/language.ts";

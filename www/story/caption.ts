@@ -10,6 +10,7 @@ import { t } from "../ui/language.ts";
 import { Part } from "../ui/part.ts";
 import { time, unbroken } from "../ui/words.ts";
 import { hasReason, openWhy } from "./why.ts";
+import "../ui/download.ts";
 
 const SPOKEN_MS_MIN = 2000;
 const LOADING_MS = 400;
@@ -24,7 +25,8 @@ class CaptionBar extends Part {
   #waits = 0;
 
   setUp() {
-    this.append(h("div", { class: "caption-line" }, this.#text, this.#more), this.#status, this.#alert);
+    const download = document.createElement("netsplit-download");
+    this.append(h("div", { class: "caption-line" }, this.#text, this.#more, download), this.#status, this.#alert);
     this.later(() => {
       if (!this.app.lab && !this.app.run.failure && !this.app.caption.current.text) setText(this.#text, t("Loading the lab"));
     }, LOADING_MS);

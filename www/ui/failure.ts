@@ -1,4 +1,4 @@
-/** `<netsplit-failure>`: shown when the lab stopped or could not start. Offers to reopen, save or report the run. */
+/** `<netsplit-failure>`: shown when the lab stopped or the browser cannot run it. Offers to reopen, save or report the run. */
 
 import { html } from "lit-html";
 import { textOf } from "../app/link.ts";
@@ -9,6 +9,7 @@ import { t } from "./language.ts";
 import { Part } from "./part.ts";
 import { button, fieldList, fragment } from "./templates.ts";
 import { count } from "./words.ts";
+import "./download.ts";
 
 class FailureScreen extends Part {
   setUp() {
@@ -40,6 +41,7 @@ class FailureScreen extends Part {
         <h2>${t("This browser cannot run the lab")}</h2>
         <p>${reason(error)}</p>
         <div class="row">${button(t("Try again"), () => this.app.recovery.again(where))}</div>
+        <netsplit-download></netsplit-download>
       </div>`;
   }
 
@@ -65,6 +67,7 @@ class FailureScreen extends Part {
           ${report}
           ${kept?.plan && button(t("Save the run (JSON)"), () => saveRun(kept))}
         </div>
+        <netsplit-download></netsplit-download>
       </div>`;
   }
 }

@@ -56,8 +56,8 @@ async function loadFile({ request, clientId }: FetchEvent, path: string) {
   return (await cache?.get(path)) ?? fromHost(request);
 }
 
-/** Revalidates, because the HTTP cache may hold a file of an earlier version. */
-const fromHost = (request: Request) => fetch(request, { cache: "no-cache" });
+/** Revalidates, because the HTTP cache may hold a file of an earlier version. A retry bypasses that cache. */
+const fromHost = (request: Request) => fetch(request, { cache: request.cache === "reload" ? "reload" : "no-cache" });
 
 async function cacheOf(clientId: string) {
   for (const cache of await VersionCache.all()) if (await cache.hasClient(clientId)) return cache;

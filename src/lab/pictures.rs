@@ -1,0 +1,80 @@
+//! The still pictures of a scenario. The build writes them to files, and a page without those files draws them itself.
+
+use super::playback::{Goals, Playback};
+use crate::contract::validate::OpenError;
+use crate::drawing::layout::ViewOptions;
+use crate::drawing::scene::Scene;
+use crate::drawing::thumbnail::{teaser, thumbnail};
+use crate::scenario::Compiled;
+use crate::scenario::verify::{ends_us, with_steps};
+use crate::systems;
+use crate::timeline::Session;
+use crate::words::Lang;
+
+/// Width and height of a card's picture, logical pixels.
+pub const CARD: (u32, u32) = (288, 180);
+/// Width and height of the stage in an embed of the usual size, logical pixels.
+const EMBED: (f64, f64) = (640.0, 300.0);
+/// How many times larger than a thumbnail its view is drawn. At the size of a card, views then have their full layout.
+const STAGE: f64 = 1.95;
+
+/// The kinds of pictures.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Kind {
+    /// The opening moment, as an embed shows it before Play.
+    Opening,
+    /// A thumbnail of the key moment.
+    Thumbnail,
+    /// That thumbnail without the lesson's result.
+    Teaser,
+}
+
+/// A scenario's run at one of the moments that have pictures.
+pub struct Still<'a> {
+    scenario: &'a Compiled,
+    playback: Playback,
+}
+
+impl<'a> Still<'a> {
+    /// The run at the moment with which it opens.
+    pub fn opening(scenario: &'a Compiled) -> Result<Self, OpenError> {
+        let session = Session::open(scenario.plan.clone(), Default::default(), systems::open)?;
+        let mut playback = Playback::of_lesson(session, Lang::En, scenario.clone());
+        playback.seek_time(scenario.lesson.start_us);
+        playback.work(&mut |_| false);
+        Ok(Still { scenario, playback })
+    }
+
+    /// The run at the moment at which a reader has performed the steps and reached the goal.
+    pub fn key_moment(scenario: &'a Compiled) -> Result<Self, OpenError> {
+        // The end of a challenge would give its solution away.
+        if scenario.lesson.challenge.is_some() {
+            return Still::opening(scenario);
+        }
+        let mut session = Session::open(with_steps(scenario)?, Default::default(), systems::open)?;
+        session.seek_time_begin(ends_us(scenario)?);
+        session.finish();
+        let playback = Playback::new(session, Lang::En, Goals::default(), scenario.lesson.pace_us_per_ms as f64);
+        Ok(Still { scenario, playback })
+    }
+
+    /// A picture of the scenario's view; `None` if the system lacks that view. Thumbnails get `size`, in logical pixels.
+    pub fn scene(&mut self, kind: Kind, lang: Lang, size: (u32, u32)) -> Option<Scene> {
+        let (width, height) = (f64::from(size.0), f64::from(size.1));
+        let options = match kind {
+            // The embed's caption names the violated property. The picture itself names the broken rule.
+            Kind::Opening => ViewOptions { verdicts_elsewhere: true, ..ViewOptions::sized(EMBED.0, EMBED.1) },
+            Kind::Thumbnail | Kind::Teaser => ViewOptions::sized(width * STAGE, height * STAGE),
+        };
+        // The picture's chips are rows of the lab.
+        self.playback.set_lang(lang);
+        let scene = self.playback.whole_scene(&self.scenario.lesson.view, &ViewOptions { lang, ..options })?;
+        let is_pair = self.scenario.plan.second.is_some();
+        Some(match kind {
+            Kind::Opening => scene,
+            Kind::Thumbnail => thumbnail(scene, is_pair, width, height),
+            Kind::Teaser => teaser(scene, is_pair, width, height),
+        })
+    }
+}

@@ -1,0 +1,94 @@
+/** Follows the download of the wasm: how much has arrived, whether it has stalled or failed, and further attempts. */
+
+/** `network`: no connection, or a broken one. `damaged`: the host sent something else, or only a part. A number is an HTTP status. */
+export type Fault = "network" | "damaged" | number;
+
+/** A fault of the network or the host. Any other error of a load is the browser's. */
+export class DownloadError extends Error {
+  constructor(readonly fault: Fault) {
+    super(`the download failed: ${fault}`);
+  }
+}
+
+export type Progress = { percent: number; problem: Fault | "stalled" | null };
+
+/** One attempt to download. */
+export type Attempt = {
+  /** Aborts when the attempt has failed or was replaced. */
+  signal: AbortSignal;
+  /** Whether an earlier attempt has failed or stalled. */
+  isRetry: boolean;
+  /** Reports the part that has arrived: 0 at the start, more with each chunk, and 1 when nothing is missing. */
+  report(part: number): void;
+};
+
+/** A download that ends sooner is never shown. */
+const QUIET_MS = 400;
+/** The time without a byte after which a download counts as stalled. */
+export const STALL_MS = 10_000;
+
+/** Sends `change` when its progress changes. */
+export class Download extends EventTarget {
+  /** Null while there is nothing to show. */
+  progress: Progress | null = null;
+  #retry = () => {};
+
+  get hasFailed() {
+    const problem = this.progress?.problem ?? null;
+    return problem !== null && problem !== "stalled";
+  }
+
+  /** Replaces a failed or stalled attempt with a new one. */
+  retry() {
+    if (this.progress?.problem) this.#retry();
+  }
+
+  /** Calls `load`, and again after each {@link retry}. A {@link DownloadError} is shown and does not reject. */
+  async run<T>(load: (attempt: Attempt) => Promise<T>): Promise<T> {
+    try {
+      for (let isRetry = false; ; isRetry = true) {
+        const loaded = await this.#attempt(load, isRetry);
+        if (loaded) return loaded.value;
+        this.#show({ percent: 0, problem: null });
+      }
+    } finally {
+      this.#show(null);
+    }
+  }
+
+  /** @returns null when a retry is asked for */
+  async #attempt<T>(load: (attempt: Attempt) => Promise<T>, isRetry: boolean) {
+    const retried = new Promise<null>((done) => (this.#retry = () => done(null)));
+    const controller = new AbortController();
+    const { signal } = controller;
+    let percent = 0;
+    let quiet = 0;
+    let stall = 0;
+    const report = (part: number) => {
+      if (signal.aborted) return;
+      percent = Math.floor(part * 100);
+      if (this.progress) this.#show({ percent, problem: null });
+      else quiet ||= setTimeout(() => this.#show({ percent, problem: null }), QUIET_MS);
+      clearTimeout(stall);
+      if (part < 1) stall = setTimeout(() => this.#show({ percent, problem: "stalled" }), STALL_MS);
+    };
+    try {
+      const loaded = await Promise.race([load({ signal, isRetry, report }).then((value) => ({ value })), retried]);
+      if (loaded) return loaded;
+    } catch (error) {
+      if (!(error instanceof DownloadError)) throw error;
+      this.#show({ percent, problem: error.fault });
+    } finally {
+      clearTimeout(quiet);
+      clearTimeout(stall);
+    }
+    controller.abort();
+    return retried;
+  }
+
+  #show(progress: Progress | null) {
+    if (progress?.percent === this.progress?.percent && progress?.problem === this.progress?.problem) return;
+    this.progress = progress;
+    this.dispatchEvent(new Event("change"));
+  }
+}
