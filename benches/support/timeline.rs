@@ -1,13 +1,17 @@
-//! Seek latency, and memory per million events, of a session with five Raft nodes and two clients.
+//! Seek latency, and memory per million events, of a session with five Raft nodes and two clients, and the speed of a
+//! lesson.
 
 use super::{Figure, Place};
 use netsplit::base::NodeId;
 use netsplit::base::random::{Purpose, Sequence};
+use netsplit::lab::playback::Playback;
+use netsplit::scenario::library;
 use netsplit::sim::plan::{Action, Generator, Plan};
 use netsplit::sim::trace::NoTrace;
 use netsplit::systems;
 use netsplit::timeline::causal_graph::diff::{Content, Differences, Side};
 use netsplit::timeline::{Config, Replay, Session, StepKind};
+use netsplit::words::Lang;
 
 const EVENTS: u64 = 1_000_000;
 
@@ -79,6 +83,30 @@ pub fn measure(place: &Place, mut say: impl FnMut(String)) {
     });
     let rate = EVENTS as f64 / 4.0 / took * 1e3;
     tell("events replayed per second, with checkers", rate, "1/s", run.run_fingerprint().0);
+
+    let (rate, fingerprint) = lesson(place);
+    tell("the lesson raft/leader-crash", rate, "events/s", fingerprint);
+}
+
+/// The median rate of a seek through a lesson whose first step and goal are open, and the run's fingerprint.
+fn lesson(place: &Place) -> (f64, u128) {
+    const EVENTS: u64 = 150_000;
+    let scenario = library::compiled("raft/leader-crash").and_then(Result::ok).expect("a built-in lesson");
+    let mut fingerprint = 0;
+    let seek_once = |_| {
+        let session = Session::open(scenario.plan.clone(), Config::default(), systems::open).expect("a good plan");
+        let mut playback = Playback::of_lesson(session, Lang::En, scenario.clone());
+        let took = place.timed(|| {
+            playback.seek_event(EVENTS);
+            playback.work(&mut |_| false);
+        });
+        assert_eq!(playback.session().cursor().position, EVENTS);
+        fingerprint = playback.session().fingerprint().0;
+        EVENTS as f64 / took * 1e3
+    };
+    let mut rates: Vec<f64> = (0..5).map(seek_once).collect();
+    rates.sort_by(f64::total_cmp);
+    (rates[rates.len() / 2], fingerprint)
 }
 
 /// Compares two branches that fork halfway through a million events. Works in slices, as the page does.

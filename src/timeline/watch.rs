@@ -173,10 +173,10 @@ impl State {
                     if of.is_empty() {
                         of.extend((0..run.cluster().servers).map(NodeId));
                     }
-                    *pass = of.iter().map(|id| run.node(*id).is_some_and(|node| passes(&node, tests))).collect();
+                    *pass = of.iter().map(|id| passes(run, *id, tests)).collect();
                 } else if let Scope::At(nodes) = stale {
                     for (id, pass) in of.iter().zip(pass).filter(|(id, _)| nodes.contains(id)) {
-                        *pass = run.node(*id).is_some_and(|node| passes(&node, tests));
+                        *pass = passes(run, *id, tests);
                     }
                 }
             }
@@ -249,17 +249,19 @@ impl State {
     }
 }
 
-fn passes(node: &NodeView, tests: &[Test]) -> bool {
-    tests.iter().all(|test| compares(node, test))
+/// Whether a node passes all tests. Those of its status come first, because they need no description of the node.
+fn passes(run: &dyn Run, id: NodeId, tests: &[Test]) -> bool {
+    let Some(status) = run.status(id) else { return false };
+    let is_of_status = |test: &&Test| test.field == "status";
+    tests.iter().filter(is_of_status).all(|test| satisfies(&FieldValue::Word(status.name()), test))
+        && run.node(id).is_some_and(|node| tests.iter().filter(|test| !is_of_status(test)).all(|test| compares(&node, test)))
 }
 
 /// A field that the node does not have passes no test, not even "is not". Honest nodes answer no to a traitor's fields.
 fn compares(node: &NodeView, test: &Test) -> bool {
-    let signed = |value: u64| i64::try_from(value).unwrap_or(i64::MAX);
     let int = |value: u64| FieldValue::Int(signed(value));
     let value = match test.field.as_str() {
         "role" => FieldValue::Word(node.role.name()),
-        "status" => FieldValue::Word(node.status.name()),
         "epoch" => match node.epoch {
             Some(epoch) => int(epoch),
             None => return false,
@@ -272,13 +274,17 @@ fn compares(node: &NodeView, test: &Test) -> bool {
                 _ => log.applied,
             })
         }
-        name => match node.fields.iter().find(|field| last_part(field.key) == name) {
-            Some(field) => field.value.clone(),
+        name => match node.fields.iter().find(|field| field.key.ends_with(name) && last_part(field.key) == name) {
+            Some(field) => return satisfies(&field.value, test),
             None if treason::is_field(name) => FieldValue::Bool(false),
             None => return false,
         },
     };
-    let order = match (&value, &test.with) {
+    satisfies(&value, test)
+}
+
+fn satisfies(value: &FieldValue, test: &Test) -> bool {
+    let order = match (value, &test.with) {
         (FieldValue::Int(have), Operand::Int(want)) => have.cmp(want),
         (FieldValue::DurationUs(have), Operand::Int(want)) => signed(*have).cmp(want),
         (FieldValue::Bool(have), Operand::Int(want)) => (*have as i64).cmp(want),
@@ -309,10 +315,15 @@ fn compares(node: &NodeView, test: &Test) -> bool {
     }
 }
 
+fn signed(value: u64) -> i64 {
+    i64::try_from(value).unwrap_or(i64::MAX)
+}
+
 fn word(have: &str, want: &str) -> std::cmp::Ordering {
-    have.to_ascii_lowercase().cmp(&want.to_ascii_lowercase())
+    let lowercase = |byte: u8| byte.to_ascii_lowercase();
+    have.bytes().map(lowercase).cmp(want.bytes().map(lowercase))
 }
 
 fn last_part(key: &str) -> &str {
-    key.rsplit('.').next().unwrap_or(key)
+    key.bytes().rposition(|byte| byte == b'.').map_or(key, |dot| &key[dot + 1..])
 }

@@ -4,6 +4,7 @@ use super::kv;
 use super::locks::command;
 use super::machine::{ApplyResult, Op};
 use crate::contract::keys;
+use std::fmt::Write;
 
 /// An operation in short: `put x 7`.
 pub(crate) fn op_text(op: &Op) -> String {
@@ -38,11 +39,16 @@ pub(crate) fn label_of(op: &Op) -> String {
 
 /// All keys of a store with their values: `x=7, y=1 2`.
 pub(crate) fn store_text(store: &kv::Store) -> String {
-    let pair = |(key, value): (kv::Key, &[u64])| {
-        let items: Vec<String> = value.iter().map(u64::to_string).collect();
-        format!("{}={}", keys::name(key.0), items.join(" "))
-    };
-    store.iter().map(pair).collect::<Vec<_>>().join(", ")
+    // One buffer, because a lesson's conditions describe a server after each of its events.
+    let mut text = String::with_capacity(64);
+    for (key, items) in store.iter() {
+        text.extend([if text.is_empty() { "" } else { ", " }, &keys::name(key.0), "="]);
+        for (index, item) in items.iter().enumerate() {
+            text.push_str(if index == 0 { "" } else { " " });
+            write!(text, "{item}").expect("a string takes any text");
+        }
+    }
+    text
 }
 
 fn value_text(value: &kv::Value) -> String {
