@@ -2,7 +2,7 @@
 
 use super::plan::{Channel, ChannelPatch, ChannelRule, Cluster, Cut, Network, Refusal};
 use crate::base::ids::PlaceKind;
-use crate::base::{Encoder, EventId, NodeId, Place, Sorted};
+use crate::base::{Encoder, EventId, NodeId, Place, Sorted, sorted};
 use crate::node::Class;
 use std::sync::Arc;
 
@@ -218,7 +218,7 @@ impl Links {
     pub fn clog(&mut self, links: &[Link], start_us: u64, end_us: u64) -> Result<(), Refusal> {
         self.check_links(links)?;
         self.clogs.extend(links.iter().map(|&link| Clog { link, start_us, end_us }));
-        self.clogs.sort_by_key(|clog| clog.link);
+        sorted::sort_by_key(&mut self.clogs, |clog| clog.link);
         Ok(())
     }
 

@@ -2,6 +2,7 @@
 
 use super::fit::Fit;
 use super::{LEGIBLE, box_around, is_box, is_lane, is_wording, text_of};
+use crate::base::sorted;
 use crate::drawing::geometry::{Area, Point};
 use crate::drawing::layout::CHIP;
 use crate::drawing::scene::{Form, Role, Shape, Text};
@@ -51,7 +52,9 @@ pub(super) fn take(shapes: &mut Vec<Shape>) -> Vec<Label> {
         labels.retain(|label| !note.contains(label.shape.area()));
     }
     labels.retain(is_worth_keeping);
-    labels.sort_by_key(|label| (-label.text.size as i64, !label.shape.fill.is_some_and(is_hue), label.text.at.x as i64));
+    sorted::sort_by_key(&mut labels, |label| {
+        (-label.text.size as i64, !label.shape.fill.is_some_and(is_hue), label.text.at.x as i64)
+    });
     labels
 }
 

@@ -2,7 +2,7 @@
 
 use super::Compiler;
 use crate::base::ids::PlaceKind;
-use crate::base::{EventId, NodeId, Place};
+use crate::base::{EventId, NodeId, Place, sorted};
 use crate::scenario::diagnostic::did_you_mean;
 use crate::scenario::schema as text;
 use crate::sim::action::{check_verb, known_verbs};
@@ -90,7 +90,7 @@ impl Compiler<'_> {
                     Some((self.node(&path, to)?, self.lie(&path, lie)))
                 };
                 let mut told: Vec<_> = lies.iter().filter_map(told).collect();
-                told.sort();
+                sorted::sort_by(&mut told, Ord::cmp);
                 self.traitor(&at("tell.node"), node, TraitorAct::Tell(told))?
             }
         })

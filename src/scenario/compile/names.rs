@@ -1,7 +1,7 @@
 //! Resolves the names of nodes and links.
 
 use super::Compiler;
-use crate::base::{NodeId, RunSide};
+use crate::base::{NodeId, RunSide, sorted};
 use crate::contract::inspect::SettingInfo;
 use crate::contract::pair::part;
 use crate::contract::run::Run;
@@ -118,7 +118,7 @@ impl Compiler<'_> {
                 }
             }
         }
-        links.sort();
+        sorted::sort_by(&mut links, Ord::cmp);
         links.dedup();
         if links.is_empty() && self.errors.is_empty() && self.knows_names {
             self.error(path, "this selects no links", "a node has no link to itself");

@@ -3,6 +3,7 @@
 use super::lesson::lesson_text;
 use super::prose;
 use super::system::system_name;
+use crate::base::sorted;
 use crate::scenario::{Card, Lesson, Prediction, library, schema};
 use crate::systems::{Category, SYSTEMS, entry};
 use crate::words::{self, Lang};
@@ -99,7 +100,7 @@ pub fn shelves(lang: Lang) -> Vec<ShelfRow> {
             category.is_some_and(|category| category.id == id && is_listed(category))
         };
         let mut scenarios: Vec<_> = library::all().iter().filter(belongs_here).collect();
-        scenarios.sort_by_key(|scenario| (scenario.lesson.unwrap_or(u32::MAX), scenario.plan.mutants.len()));
+        sorted::sort_by_key(&mut scenarios, |scenario| (scenario.lesson.unwrap_or(u32::MAX), scenario.plan.mutants.len()));
         let name = words::name(lang, &format!("shelf.{id}"), id);
         rows.push(ShelfRow { id, name, scenarios: scenarios.into_iter().map(|scenario| &*scenario.id).collect() });
     }

@@ -1,6 +1,6 @@
 //! The run at the cursor: which blocks are committed, dead or in conflict, and the words for them.
 
-use crate::base::NodeId;
+use crate::base::{NodeId, sorted};
 use crate::contract::run::Run;
 use crate::contract::system::CheckedWorld;
 use crate::drawing::layout::ViewOptions;
@@ -35,7 +35,7 @@ impl<'a> Frame<'a> {
         let config = &*world.deployment().config;
         let ids = config.group.ids().filter(|id| !world.is_traitor(*id));
         let mut honest: Vec<&Replica> = ids.filter_map(|id| world.core(id).replica()).collect();
-        honest.sort_by_key(|replica| std::cmp::Reverse(replica.tree.root().view));
+        sorted::sort_by_key(&mut honest, |replica| std::cmp::Reverse(replica.tree.root().view));
         let conflict = honest.iter().find_map(|other| first_difference([other, honest[0]]));
         Some(Frame { run, world, config, blocks, honest, conflict, names, options })
     }

@@ -2,6 +2,7 @@
 
 use super::frame::{Frame, has_committed};
 use super::reasons::Reason;
+use crate::base::sorted;
 use crate::drawing::geometry::Area;
 use crate::drawing::layout::ViewOptions;
 use crate::systems::hotstuff::core::block::{BlockId, genesis};
@@ -176,7 +177,7 @@ fn place(frame: &Frame<'_>, columns: &[Column]) -> Vec<Placed> {
     let views = columns.iter().filter(|column| !column.hides_blocks).map(|column| column.first);
     let blocks = views.flat_map(|view| (view == 0).then_some(&root).into_iter().chain(frame.blocks.of_view(view)));
     let mut blocks: Vec<(bool, SeenBlock)> = blocks.map(|block| (frame.is_dead(block.id), *block)).collect();
-    blocks.sort_by_key(|(is_dead, _)| *is_dead);
+    sorted::sort_by_key(&mut blocks, |(is_dead, _)| *is_dead);
 
     // For each lane, a bit for each column that is taken.
     let (mut placed, mut lanes) = (Vec::<Placed>::new(), vec![0_u128; blocks.len()]);

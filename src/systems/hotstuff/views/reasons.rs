@@ -2,6 +2,7 @@
 
 use super::frame::Frame;
 use super::layout::Layout;
+use crate::base::sorted;
 use crate::drawing::geometry::{Area, Point};
 use crate::drawing::lanes::{Label, Sheet};
 use crate::drawing::scene::{Anchor, Dash, Role, Shape};
@@ -44,7 +45,7 @@ pub(super) fn find(frame: &Frame<'_>) -> Vec<Reason> {
 
 fn conflict(frame: &Frame<'_>) -> Option<Reason> {
     let mut sides = frame.conflict?;
-    sides.sort_by_key(|(replica, block)| (block.view, replica.id()));
+    sorted::sort_by_key(&mut sides, |(replica, block)| (block.view, replica.id()));
     let [one, other] = sides.map(|(replica, id)| [frame.name(replica.id()), frame.block_name(id), frame.content(id)]);
     let names = ["node", "block", "content", "other", "rival", "instead"];
     let args: Vec<(&str, &str)> = names.into_iter().zip(one.iter().chain(&other).map(String::as_str)).collect();

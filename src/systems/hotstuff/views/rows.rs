@@ -2,7 +2,7 @@
 
 use super::frame::{Frame, hue};
 use super::layout::{LETTERED, Layout, index_of};
-use crate::base::NodeId;
+use crate::base::{NodeId, sorted};
 use crate::contract::inspect::{NodeStatus, RoleView};
 use crate::drawing::actors::Actors;
 use crate::drawing::geometry::{Area, Point};
@@ -175,7 +175,7 @@ impl Row {
     fn draw_pins(&self, sheet: &mut Sheet, frame: &Frame<'_>, layout: &Layout, row: Area) {
         let column_of = |id: BlockId| index_of(&layout.columns, id.view);
         let mut pins = self.state.pins.clone();
-        pins.sort_by_key(|(_, id)| id.view);
+        sorted::sort_by_key(&mut pins, |(_, id)| id.view);
         // The line to the commit starts behind any older pin.
         let mut free = layout.column(0).left + 4.0;
         for pins in pins.chunk_by(|one, other| column_of(one.1) == column_of(other.1)) {

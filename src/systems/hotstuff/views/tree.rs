@@ -2,6 +2,7 @@
 
 use super::frame::{Frame, hue};
 use super::layout::{Column, Layout, Placed};
+use crate::base::sorted;
 use crate::drawing::geometry::{Area, Point};
 use crate::drawing::lanes::{Head, Label, Sheet, fitting, rounded};
 use crate::drawing::scene::{Anchor, Dash, Role, Shape};
@@ -141,7 +142,7 @@ fn sentence(frame: &Frame<'_>, placed: &Placed, state: &str) -> String {
         return frame.word("genesis.long");
     }
     let mut committers: Vec<_> = frame.committers(id).collect();
-    committers.sort_unstable();
+    sorted::sort_by(&mut committers, Ord::cmp);
     let nodes = words::render::nodes(frame.options.lang, &committers, frame.names.nodes);
     let key = if frame.is_disputed(id) { "state.disputed" } else { "state.committed-by" };
     let state = if committers.is_empty() { state.to_owned() } else { frame.say(key, &[("nodes", &nodes)]) };
