@@ -2,10 +2,13 @@
 # says so, and takes no time for that when nothing is. The work is in scripts/.
 
 .DEFAULT_GOAL := help
-.PHONY: help run build test lint test-native test-wasm test-page test-package bench package fmt setup clean
+.PHONY: help run build check test lint test-native test-wasm test-page test-package bench package fmt setup clean
 
 run:          ## build the page and serve it (PORT=8080)
 	@scripts/run
+
+check:        ## the quick checks, for after a change
+	@scripts/check
 
 test:         ## every test: lint, native, wasm, the page, the npm package and the examples
 	@scripts/test lint native wasm page package
