@@ -231,3 +231,15 @@ test("an embed whose modules stall offers to load the frame again", async (t) =>
   await Promise.all([page.waitForEvent("load"), button(page, "Try again").click()]);
   await button(page, "Play").waitFor();
 });
+
+test("the page starts in English if its language stalls", async (t) => {
+  let hold;
+  const asked = new Promise((resolve) => (hold = resolve));
+  const prepare = (page) => page.route("**/de.json", hold);
+  const visit = await lab.visit(t, { calm: true, started: false, clock: true, path: "?lang=de", prepare });
+  visit.expectComplaint(NETWORK_ERRORS);
+  await asked;
+  await visit.page.clock.fastForward(STALL_MS);
+  await visit.started();
+  await button(visit.page, "Crash the leader").waitFor();
+});

@@ -181,6 +181,23 @@ test("if the way back after a crash cannot be loaded, trying again leads there a
   );
 });
 
+test("after a failed download, another way back tries again and replaces the first", async (t) => {
+  const visit = await lab.visit(t, { calm: true });
+  visit.expectComplaint(/panic|unreachable|netsplit/);
+  const { page } = visit;
+  await page.getByRole("button", { name: "Crash the leader" }).click();
+  await page.waitForFunction(() => location.hash.startsWith("#v1."));
+  await panic(page);
+  await page.route("**/netsplit.js*", (route) => route.abort());
+  await page.getByRole("button", { name: "Reopen just before the error" }).click();
+  await page.getByRole("button", { name: "Try again" }).waitFor();
+  await page.unroute("**/netsplit.js*");
+  await page.getByRole("button", { name: "Start over" }).click();
+  await page.locator("netsplit-failure").waitFor({ state: "hidden" });
+  await page.getByRole("button", { name: "Crash the leader" }).waitFor();
+  assert.deepEqual(await grown(page), ["original: "]);
+});
+
 /** @param page all branches, whatever their order: what they are called and what was done on them */
 const grown = (page) =>
   page.evaluate(() => {

@@ -41,6 +41,7 @@ declare const WASM_BYTES: number;
 
 /** Starts the wasm. `again` is 0 for the first instance. Importing the glue under a new URL creates a fresh one. */
 export async function loadWasm(again: number, attempt: Attempt): Promise<Glue> {
+  if (typeof WebAssembly === "undefined") throw new Error("WebAssembly is not available");
   attempt.report(0);
   const [glue, { compiling, bytes }] = await Promise.all([importGlue(again), downloadWasm(attempt)]);
   attempt.signal.throwIfAborted();

@@ -14,6 +14,9 @@ import type { Wasm } from "./wasm.ts";
 export type Again = "just-before" | "start" | "address";
 
 export class Recovery {
+  /** The number of the latest request to reopen. Only that one continues when the wasm has loaded. */
+  #turn = 0;
+
   constructor(
     private readonly frames: Frames,
     private readonly run: OpenRun,
@@ -44,8 +47,11 @@ export class Recovery {
   /** After a trap: a fresh instance of the wasm with the same run. */
   async again(where: Again) {
     const kept = this.run.failure?.kept ?? null;
+    const turn = ++this.#turn;
+    this.wasm.download.retry();
     try {
       await tracked(this.wasm.load());
+      if (turn !== this.#turn) return;
     } catch (error) {
       this.run.failure = { error, kept, loading: true, where };
       this.frames.changed("failed");

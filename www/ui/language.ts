@@ -9,6 +9,7 @@
  * Importing modules run only after the initial language has loaded.
  */
 
+import { STALL_MS } from "../app/download.ts";
 import { fetchFile } from "../app/files.ts";
 import { stored } from "../app/preferences.ts";
 import type { Lang } from "../netsplit.js";
@@ -64,15 +65,14 @@ export function numbers(value: number) {
 }
 
 /**
- * Loads a language, and keeps the current one on failure.
+ * Loads a language, and keeps the current one if the download fails or stalls.
  * @returns whether it succeeded
  */
 export async function speak(wanted: Lang): Promise<boolean> {
-  try {
-    texts = wanted === "en" ? ENGLISH : await textsIn(wanted);
-  } catch {
-    return false;
-  }
+  const stalled = () => new Promise<null>((done) => setTimeout(done, STALL_MS, null));
+  const loaded = wanted === "en" ? ENGLISH : await Promise.race([textsIn(wanted).catch(() => null), stalled()]);
+  if (!loaded) return false;
+  texts = loaded;
   code = wanted;
   document.documentElement.lang = code;
   return true;
