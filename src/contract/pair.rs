@@ -7,7 +7,7 @@
 use super::conflict::Conflict;
 use super::consistency::Consistency;
 use super::cost::Cost;
-use super::inspect::{Enabled, EntryView, LinkView, MessageView, NodeView, OperationView, SystemInfo, Verdict};
+use super::inspect::{Enabled, EntryView, LinkView, MessageView, NodeStatus, NodeView, OperationView, SystemInfo, Verdict};
 use super::mixed::Systems;
 use super::requirements::Requirement;
 use super::run::Run;
@@ -262,6 +262,7 @@ impl Run for Pair {
         now_us() -> u64;
         enabled() -> Vec<Enabled>;
         nodes() -> Vec<NodeView>;
+        status(id: NodeId) -> Option<NodeStatus>;
         node(id: NodeId) -> Option<NodeView>;
         log(id: NodeId, first: u64, last: u64) -> Vec<EntryView>;
         last_write(id: NodeId) -> Option<Vec<NodeId>>;

@@ -46,7 +46,7 @@ impl<'a> Still<'a> {
         Ok(Still { scenario, playback })
     }
 
-    /// The run at the moment at which a reader has performed the steps and reached the goal.
+    /// The run after the reader has performed the steps and reached the goal.
     pub fn key_moment(scenario: &'a Compiled) -> Result<Self, OpenError> {
         // The end of a challenge would give its solution away.
         if scenario.lesson.challenge.is_some() {

@@ -253,8 +253,9 @@ impl State {
 fn passes(run: &dyn Run, id: NodeId, tests: &[Test]) -> bool {
     let Some(status) = run.status(id) else { return false };
     let is_of_status = |test: &&Test| test.field == "status";
+    let mut others = tests.iter().filter(|test| !is_of_status(test)).peekable();
     tests.iter().filter(is_of_status).all(|test| satisfies(&FieldValue::Word(status.name()), test))
-        && run.node(id).is_some_and(|node| tests.iter().filter(|test| !is_of_status(test)).all(|test| compares(&node, test)))
+        && (others.peek().is_none() || run.node(id).is_some_and(|node| others.all(|test| compares(&node, test))))
 }
 
 /// A field that the node does not have passes no test, not even "is not". Honest nodes answer no to a traitor's fields.
