@@ -92,3 +92,13 @@ test("before the lab is there, its opening moment is; the canvas takes its place
   await other.page.locator("netsplit-stage canvas").waitFor({ state: "attached" });
   assert.equal(await other.page.locator(".opening").count(), 0, "another run has another opening");
 });
+
+test("on a low laptop screen, the opening picture fits the stage", async (t) => {
+  const prepare = (page) => page.route("**/*.wasm", () => {});
+  const visit = await lab.visit(t, { size: { width: 1366, height: 650 }, started: false, prepare });
+  visit.expectComplaint(/request failed/);
+  const picture = visit.page.locator(".opening.low svg");
+  await picture.waitFor();
+  const [inner, outer] = [await picture.boundingBox(), await visit.page.locator("netsplit-stage").boundingBox()];
+  assert.ok(inner.y + inner.height <= outer.y + outer.height + 1);
+});
