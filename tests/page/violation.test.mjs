@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { laboratory } from "./harness.mjs";
-import { caption, cursor, cursorWhere, drawn } from "./reading.mjs";
+import { caption, cursor, cursorWhere, drawn, settled } from "./reading.mjs";
 
 const lab = laboratory();
 
@@ -9,8 +9,7 @@ const lab = laboratory();
 async function playOut(page) {
   await page.getByLabel("Speed").selectOption({ label: "real time" });
   await page.keyboard.press("k");
-  await page.getByRole("button", { name: "Pause", exact: true }).waitFor();
-  await page.getByRole("button", { name: "Play", exact: true }).waitFor();
+  await settled(page);
 }
 
 test("a violation pauses, is the caption, is spoken at once, and its witness is one click away", async (t) => {
