@@ -1,25 +1,25 @@
-//! The session: cursor, jobs, acting, branches.
+//! The session: a run with its past, and the cursor that moves through it.
 
+mod branches;
+mod goals;
 mod jobs;
 mod reading;
 
 pub use reading::Before;
 
-use super::branch::{Branch, BranchId, BranchInfo, BranchName, Divergence, Tree};
+use super::branch::{BranchId, Tree};
 use super::player::{Opened, Player, Stepped};
 use super::predicate::Predicate;
-use super::steps::{End, Point, Steps};
 use super::trace::Reading;
 use super::watch::Watch;
-use crate::base::{Fingerprint, Level, NodeId, Note, RunSide};
+use crate::base::{Fingerprint, Level, Note, RunSide};
 use crate::contract::mixed::Systems;
 use crate::contract::pair::{Pair, part, systems_of};
 use crate::contract::run::Run;
-use crate::sim::plan::{Action, Intervention, Moment, Plan, Refusal};
-use crate::sim::trace::{Event, NoTrace};
+use crate::sim::plan::{Intervention, Moment, Plan, Refusal};
+use crate::sim::trace::Event;
 use std::cell::Cell;
 use std::fmt;
-use std::ops::Range;
 
 /// A session's memory limits, and how it classifies events.
 #[derive(Clone, Copy, Debug)]
@@ -504,243 +504,9 @@ impl Session {
         self.plays_on = properties;
     }
 
-    // ---- goals
-
-    /// Predicates to be watched from now on: a scenario's steps, each judged from the end of the previous one, and last its goal.
-    pub fn set_goals(&mut self, mut goals: Vec<Predicate>) {
-        let goal = goals.pop();
-        self.set_steps(Steps { untils: goals, goal, ..Steps::default() });
-    }
-
-    pub(crate) fn set_steps(&mut self, steps: Steps) {
-        self.tree.set_steps(steps);
-        self.tree.judge_steps(self.here.branch, &self.here.player);
-    }
-
-    /// For each goal, the position at which it was first reached on this branch, if at or before the cursor.
-    pub fn goals(&self) -> Vec<Option<u64>> {
-        self.step_ends().into_iter().map(|end| Some(end?.point.position)).collect()
-    }
-
-    /// The number of steps, without the goal.
-    pub(crate) fn step_count(&self) -> usize {
-        self.tree.steps.untils.len()
-    }
-
-    /// For each step and the goal, its end if that is at or before the cursor.
-    pub(crate) fn step_ends(&self) -> Vec<Option<End>> {
-        let found = self.tree.branch(self.here.branch).findings.until(self.here.player.point());
-        (0..self.step_count() + usize::from(self.tree.steps.goal.is_some())).map(|index| found.end(index)).collect()
-    }
-
-    /// The number of this branch's interventions that come before a past point or, without one, before the cursor.
-    pub(crate) fn interventions_before(&mut self, point: Option<Point>) -> usize {
-        let at_cursor = self.here.player.next_intervention();
-        let Some(point) = point else { return at_cursor };
-        let script = &self.tree.branch(self.here.branch).script[..at_cursor];
-        let earlier = script.partition_point(|done| done.at.at_us < point.at_us);
-        if script.get(earlier).is_none_or(|done| done.at.at_us > point.at_us) {
-            return earlier;
-        }
-        // Only a replay tells the order within one microsecond.
-        let player = point.position.checked_sub(1).and_then(|index| self.player_after(index));
-        player.map_or(earlier, |player| player.next_intervention())
-    }
-
-    /// The number of a step's actions that the reader has taken during its turn, at or before the cursor.
-    pub(crate) fn actions_taken(&self, step: usize) -> usize {
-        self.tree.branch(self.here.branch).findings.until(self.here.player.point()).acted_in_turn(step)
-    }
-
-    /// The open step's action, if the reader has yet to take it.
-    pub(crate) fn due_action(&self) -> Option<Action> {
-        let (Branch { findings, script, .. }, player) = (self.tree.branch(self.here.branch), &self.here.player);
-        let action = findings.until(player.point()).due(&self.tree.steps, player.run())?;
-        // Acting at the end of a branch keeps the rest of its script, so the action would happen twice.
-        let is_replayed = self.at_end() && script.iter().skip(player.next_intervention()).any(|next| next.action == action);
-        (!is_replayed).then_some(action)
-    }
-
     /// True if the predicate holds at the cursor.
     pub fn holds(&self, predicate: &Predicate) -> bool {
         self.watch(predicate.clone()).holds(self.here.player.run(), self.here.player.moment().at_us)
-    }
-
-    // ---- acting and branches
-
-    /// Applies an action at the cursor. At the end of a branch this continues the run; earlier, it forks a new branch. A refused
-    /// action changes nothing.
-    pub fn act(&mut self, action: Action) -> Result<Acted, Error> {
-        self.drop_job();
-        let at = self.here.player.moment();
-        let intervention = Intervention { at, n: self.next_number(), action };
-        let n = intervention.n;
-        let position = self.here.player.position();
-        if self.at_end() {
-            let event = self.tree.act(self.here.branch, &mut self.here.player, intervention).map_err(Error::Refused)?;
-            return Ok(Acted { branched: false, branch: self.here.branch, event, position, n });
-        }
-        // Try it on a copy first: a refusal must not leave a branch behind.
-        self.here.player.clone().act(&intervention, &mut NoTrace).map_err(Error::Refused)?;
-        let carried = self.here.player.next_intervention();
-        let script = self.tree.branch(self.here.branch).script.iter().take(carried).cloned().collect();
-        let name = BranchName::Acted { action: intervention.action.clone(), at_us: at.at_us };
-        let branch = self.tree.add(self.here.branch, &self.here.player, name, script);
-        self.enter(branch);
-        let event = self.tree.act(branch, &mut self.here.player, intervention).map_err(Error::Refused)?;
-        Ok(Acted { branched: true, branch, event, position, n })
-    }
-
-    /// Forks at the cursor without an intervention. The branch is named `name` or [`BranchName::Forked`], and runs like its
-    /// parent until the user acts.
-    pub fn fork(&mut self, name: Option<String>) -> BranchId {
-        self.drop_job();
-        let name = match name {
-            Some(name) => BranchName::Custom(name),
-            None => BranchName::Forked { at_us: self.here.player.moment().at_us },
-        };
-        let script = self.tree.branch(self.here.branch).script.clone();
-        let branch = self.tree.add(self.here.branch, &self.here.player, name, script);
-        self.enter(branch);
-        branch
-    }
-
-    /// Undoes the last intervention before the cursor (or the last of all, if none is before it): makes a branch without it,
-    /// keeps the later ones, and begins a seek to the cursor's time there.
-    pub fn undo(&mut self) -> Result<Undone, Error> {
-        self.undo_among(&[])
-    }
-
-    /// The same; if that intervention is one of a group, with those of the group that are directly before it.
-    pub fn undo_among(&mut self, groups: &[Vec<u32>]) -> Result<Undone, Error> {
-        let branch = self.tree.branch(self.here.branch);
-        let carried = self.here.player.next_intervention().min(branch.script.len());
-        let index = if carried > 0 { carried } else { branch.script.len() };
-        let last = index.checked_sub(1).ok_or(Error::NothingToUndo)?;
-        let n = branch.script[last].n;
-        let group = groups.iter().find(|group| group.contains(&n));
-        let together = |done: &&Intervention| group.is_some_and(|group| group.contains(&done.n));
-        let before = branch.script[..last].iter().rev().take_while(together).count();
-        self.undo_range(last - before..index)
-    }
-
-    /// Undoes the intervention with this number.
-    pub fn undo_number(&mut self, n: u32) -> Result<Undone, Error> {
-        let script = &self.tree.branch(self.here.branch).script;
-        let index = script.iter().position(|intervention| intervention.n == n).ok_or(Error::NothingToUndo)?;
-        self.undo_range(index..index + 1)
-    }
-
-    pub(super) fn undo_range(&mut self, range: Range<usize>) -> Result<Undone, Error> {
-        // An earlier undo may still be on its way to the cursor's time.
-        let cursor = match self.here.job {
-            Some(Job::Seek { target: Target::Moment(moment), .. }) if moment.executed != u32::MAX => moment,
-            _ => self.here.player.moment(),
-        };
-        self.drop_job();
-        let branch = self.tree.branch(self.here.branch);
-        let mut script = branch.script.clone();
-        let index = range.start;
-        let position = branch.done.get(index).copied();
-        let mut all: Vec<Intervention> = script.drain(range).collect();
-        // A traitor answers its drafts in order, so its later answers would go to the wrong messages.
-        let writers: Vec<NodeId> = all.iter().filter_map(|gone| gone.action.teller()).collect();
-        all.extend(script.extract_if(index.., |later| later.action.teller().is_some_and(|node| writers.contains(&node))));
-        let missed = |gone: &Intervention| branch.missed.iter().any(|missed| missed.n == gone.n);
-        // Each removed intervention was an event, so later ones at the same time have that many fewer events before them.
-        let executed: Vec<Moment> = all.iter().filter(|gone| !missed(gone)).map(|gone| gone.at).collect();
-        let less = |at: Moment| {
-            let before = |gone: &&Moment| gone.at_us == at.at_us && gone.executed < at.executed;
-            executed.iter().filter(before).count() as u32
-        };
-        for later in script.iter_mut().skip(index) {
-            later.at.executed = later.at.executed.saturating_sub(less(later.at));
-        }
-        let gone = all.into_iter().next().ok_or(Error::NothingToUndo)?;
-        // What has not been reached yet is undone where the cursor stands.
-        let position = position.unwrap_or(self.here.player.position()).min(self.here.player.position());
-        let name = BranchName::Undone { action: gone.action, at_us: gone.at.at_us };
-        let player = self.tree.player_at(self.here.branch, position).ok_or(Error::NotPlayed(position))?;
-        let player = self.carry_less(player, index);
-        let branch = self.tree.add(self.here.branch, &player, name, script);
-        self.here.player = player;
-        self.enter(branch);
-        self.begin_seek(Target::Moment(Moment { executed: cursor.executed.saturating_sub(less(cursor)), ..cursor }));
-        Ok(Undone { branch, n: gone.n })
-    }
-
-    /// Makes a branch the current one, at the cursor's time or at its end if that is earlier. If it is the one that is compared
-    /// with, the two cursors change places.
-    pub fn switch_branch(&mut self, branch: BranchId) -> Result<(), Error> {
-        let end_us = self.tree.get(branch).ok_or(Error::NoSuchBranch(branch))?.end_us;
-        if branch == self.here.branch {
-            return Ok(());
-        }
-        self.drop_job();
-        if self.compared() == Some(branch) {
-            self.change_places();
-            return Ok(());
-        }
-        let target = self.target_on(branch, end_us);
-        self.here = self.place_on(branch, target)?;
-        self.finish();
-        Ok(())
-    }
-
-    /// The cursor's moment on another branch, no later than a time: the same moment where both share their past.
-    pub(super) fn target_on(&self, branch: BranchId, latest_us: u64) -> Target {
-        let BranchCursor { player, .. } = &self.here;
-        let moment = player.moment();
-        let common = player.position() <= self.tree.shared(self.here.branch, branch) && moment.at_us <= latest_us;
-        if common { Target::Moment(moment) } else { Target::time(moment.at_us.min(latest_us)) }
-    }
-
-    /// A cursor on a branch, on its way to a target: [`finish`](Session::finish) takes it there.
-    pub(super) fn place_on(&self, branch: BranchId, target: Target) -> Result<BranchCursor, Error> {
-        let start = self.tree.checkpoint(branch, |player| target.is_ahead_of(player)).cloned();
-        let start = start.ok_or(Error::NotPlayed(self.here.player.position()))?;
-        Ok(BranchCursor {
-            job: Some(Job::Seek { target, worker: start.clone(), recent: Vec::new() }),
-            ..BranchCursor::new(branch, start)
-        })
-    }
-
-    /// Gives a branch a name.
-    pub fn rename_branch(&mut self, branch: BranchId, name: String) -> Result<(), Error> {
-        self.tree.get(branch).ok_or(Error::NoSuchBranch(branch))?;
-        self.tree.branch_mut(branch).name = BranchName::Custom(name);
-        Ok(())
-    }
-
-    /// All branches, by number.
-    pub fn branches(&self) -> Vec<BranchInfo> {
-        let info = |(index, branch): (usize, &Branch)| BranchInfo {
-            id: BranchId(index as u32),
-            name: branch.name.clone(),
-            parent: branch.parent,
-            from_event: branch.from,
-            from_us: branch.from_us,
-            events: branch.trace.end(),
-            end_us: branch.end_us,
-            current: self.here.branch == BranchId(index as u32),
-            interventions: branch.script.clone(),
-            missed: branch.missed.clone(),
-        };
-        self.tree.branches.iter().enumerate().map(info).collect()
-    }
-
-    /// Where two branches first differ; `None` if they are equal as far as both were played. An event on one branch also counts
-    /// as a difference if the other was played past its time without it, and so does an action that only one has taken.
-    pub fn divergence(&mut self, a: BranchId, b: BranchId) -> Result<Option<Divergence>, Error> {
-        for branch in [a, b] {
-            self.tree.get(branch).ok_or(Error::NoSuchBranch(branch))?;
-        }
-        Ok(self.tree.divergence(a, b).or_else(|| self.lacked(a, b)))
-    }
-
-    /// How many of their first events two branches share.
-    pub fn shared(&self, a: BranchId, b: BranchId) -> u64 {
-        if self.tree.get(a).is_none() || self.tree.get(b).is_none() { 0 } else { self.tree.shared(a, b) }
     }
 
     // ---- inside
@@ -775,23 +541,10 @@ impl Session {
         self.here.player.position() == self.tree.end(self.here.branch)
     }
 
-    /// One more than every number on the current line, so that a number means one thing on it.
-    fn next_number(&self) -> u32 {
-        let script = &self.tree.branch(self.here.branch).script;
-        script.iter().map(|intervention| intervention.n.saturating_add(1)).max().unwrap_or(0)
-    }
-
     fn watch(&self, predicate: Predicate) -> Watch {
         let mut watch = Watch::new(predicate);
         self.tree.recount(self.here.branch, self.here.player.position(), &mut watch);
         watch
-    }
-
-    /// Makes a branch the current one; the player stands on it.
-    pub(super) fn enter(&mut self, branch: BranchId) {
-        self.here.recent.clear();
-        self.here.fraction_ppm = 0;
-        self.here.branch = branch;
     }
 
     /// Keeps a copy of the world at the cursor for stepping back.
@@ -799,16 +552,6 @@ impl Session {
         if !self.here.player.is_between_events() {
             jobs::keep_recent(&mut self.here.recent, &self.here.player);
         }
-    }
-
-    /// A player that stands before an intervention which is no longer in the script: the same world, found again from a
-    /// checkpoint that had not passed it either.
-    pub(super) fn carry_less(&self, player: Player, index: usize) -> Player {
-        if player.next_intervention() <= index {
-            return player;
-        }
-        // Only missed interventions execute nothing: the world is the same with fewer of them carried out.
-        player.with_next(index)
     }
 }
 
