@@ -9,6 +9,7 @@ use crate::base::ids::PlaceKind;
 use crate::base::sorted;
 use crate::contract::validate::OpenError;
 use crate::sim::plan::{Action, ClockAct, KEPT_BEHAVIOUR, MessageAct, Plan, Setting};
+use crate::sim::repartition::repartitions;
 use crate::sim::traitor::TraitorAct;
 use crate::systems;
 use crate::timeline::Session;
@@ -42,6 +43,10 @@ pub(crate) struct Attempt {
     /// The number of switches that are not in the plan's position.
     pub(crate) changes: u32,
     pub(crate) status: AttemptStatus,
+    /// The actions that are allowed a single time and are still unused.
+    pub(crate) unused: Vec<String>,
+    /// See [`Challenge::cut_heals`].
+    pub(crate) cut_heals: bool,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -70,6 +75,15 @@ pub(crate) enum AttemptStatus {
 #[derive(Debug, Default)]
 pub(crate) struct LastReplay(Option<(Plan, bool)>);
 
+impl Challenge {
+    /// Whether `cut` includes the heal that makes way for it. That holds if a heal can end nothing but the reader's own partitions.
+    fn cut_heals(&self, plan: &Plan) -> bool {
+        let planned = || plan.faults.iter().map(|fault| name_of(&fault.action));
+        let mut possible = planned().chain(self.may.iter().chain(&self.once).map(String::as_str));
+        planned().all(|name| name != "cut") && !possible.any(|name| matches!(name, "hold" | "clog" | "swizzle-clog"))
+    }
+}
+
 impl Compiled {
     /// A challenge's solution as a lesson: the plan with its options, and its steps. `None` if there is no solution.
     pub fn solution(&self) -> Option<Compiled> {
@@ -86,11 +100,18 @@ impl Compiled {
         let plan = session.plan();
         let end = session.step_ends().pop().flatten();
         let taken = &plan.interventions[..session.interventions_before(end.map(|end| end.point))];
-        let names = || taken.iter().map(|done| name_of(&done.action));
+        // The cursor may stand between a heal and its partition. If the goal does, the heal is an action of its own.
+        let mut replaced = repartitions(&plan);
+        replaced.retain(|range| range.end <= taken.len() || (end.is_none() && range.start < taken.len()));
+        let cut_heals = challenge.cut_heals(&self.plan);
+        let is_included = |n: &usize| cut_heals && replaced.iter().any(|range| range.start == *n);
+        let names = || (0..taken.len()).filter(|n| !is_included(n)).map(|n| name_of(&taken[n].action));
+        let unused = challenge.once.iter().filter(|once| names().all(|name| name != *once)).cloned().collect();
         let forbidden = names().find(|name| !challenge.may.iter().chain(&challenge.once).any(|allowed| allowed == name));
         let repeated = challenge.once.iter().find(|once| names().filter(|name| name == once).count() > 1);
         let is_moved = |switch: &&Switch| switch.chosen(&plan) != switch.chosen(&self.plan);
-        let (actions, changes) = (taken.len() as u32, self.lesson.switches.iter().filter(is_moved).count() as u32);
+        let (actions, changes) =
+            ((taken.len() - replaced.len()) as u32, self.lesson.switches.iter().filter(is_moved).count() as u32);
         let in_own_version = self.in_own_version(Plan { interventions: taken.to_vec(), ..plan.clone() });
         let status = if !self.offers(&in_own_version) {
             AttemptStatus::OtherPlan
@@ -114,7 +135,7 @@ impl Compiled {
                 Some(end) => AttemptStatus::Solved { at_us: end.point.at_us },
             }
         };
-        Some(Attempt { actions, changes, status })
+        Some(Attempt { actions, changes, status, unused, cut_heals })
     }
 
     /// The result of a run of this plan at the challenge's time limit.

@@ -27,7 +27,15 @@ impl Scenario {
     pub(super) fn fixed(&self) -> Option<Scenario> {
         let fix = self.fix.clone()?;
         let or = |own: String, default: &str| if own.is_empty() { default.to_owned() } else { own };
+        let story = schema::Story {
+            happened_if: fix.happened_if,
+            summary: fix.summary,
+            captions: Vec::new(),
+            results: Vec::new(),
+            ..self.story.clone().unwrap_or_default()
+        };
         Some(Scenario {
+            story: (story != schema::Story::default()).then_some(story),
             about: String::new(),
             happened: fix.happened,
             takeaway: or(fix.takeaway, &self.takeaway),
@@ -89,17 +97,23 @@ pub(super) fn is_same_plan(a: &Plan, b: &Plan) -> bool {
 
 impl Compiled {
     /// The scenario that describes a run of this plan. That is the fix's for the fix's plan, and also for other settings or sizes
-    /// if the fix has nodes, operations or faults of its own. Otherwise it is this one.
+    /// if the fix has nodes, operations or faults of its own. Otherwise it is this one, with the steps for the position
+    /// of its switches.
     pub fn for_plan(self, plan: &Plan) -> Compiled {
         let only_fix = |fix: &Plan, matches: fn(&Plan, &Plan) -> bool| matches(fix, plan) && !matches(&self.plan, plan);
         let is_fixed =
             |fix: &Plan| is_same_plan(fix, plan) || only_fix(fix, has_same_script) || only_fix(fix, has_same_script_at_any_size);
         match self.lesson.fix {
             Some(fix) if is_fixed(&fix.scenario.plan) => {
-                let lesson = Lesson { id: self.lesson.id, switches: self.lesson.switches, ..fix.scenario.lesson };
+                let mut story = fix.scenario.lesson.story;
+                if self.lesson.switches.iter().any(|switch| switch.chosen(&fix.scenario.plan) != switch.chosen(&self.plan)) {
+                    story.positions = self.lesson.story.positions;
+                    story.written.results = self.lesson.story.written.results;
+                }
+                let lesson = Lesson { id: self.lesson.id, switches: self.lesson.switches, story, ..fix.scenario.lesson };
                 Compiled { lesson, ..fix.scenario }
             }
-            _ => self,
+            _ => self.in_position_of(plan),
         }
     }
 }

@@ -6,6 +6,7 @@ use super::diagnostic::Diagnostic;
 use super::fix::Fix;
 use super::schema;
 pub use super::schema::Level;
+use super::story::Story;
 use super::switch::Switch;
 use crate::base::sorted::sort_few;
 use crate::base::{NodeId, RunSide};
@@ -87,6 +88,9 @@ pub struct Lesson {
     /// The bounds of the systematic search that reaches the goal, in place of steps.
     #[serde(default)]
     pub search: Option<schema::Search>,
+    /// The texts that depend on how the run went.
+    #[serde(default)]
+    pub story: Story,
 }
 
 /// A step for the reader.
@@ -210,6 +214,11 @@ impl Lesson {
             start_us: self.start_us,
             limit_us: None,
             is_automatic: self.is_fix,
+            action_counts: self.steps.iter().map(LessonStep::action_count).collect(),
+            length_us: self.end_us.saturating_sub(self.start_us),
+            is_untimed: self.story.written.any_time,
+            is_strict: self.has_condition() && !self.story.written.any_time,
+            stops_when_due: false,
             action_of: Some(Arc::new(move |step, n, run| lesson.nth_action(step, n, run)?.ok())),
         }
     }

@@ -105,6 +105,94 @@ pub struct Scenario {
     /// The systematic search that reaches the goal, in place of steps.
     #[serde(default)]
     pub search: Option<Search>,
+    /// The texts that depend on how the run went.
+    #[serde(default)]
+    pub story: Option<Story>,
+}
+
+/// A lesson's texts that depend on how the run went. They may contain measures in braces, and are judged at its ending.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(default, deny_unknown_fields)]
+#[non_exhaustive]
+pub struct Story {
+    /// Whether the steps are right at any moment, so that time does not wait for them.
+    pub any_time: bool,
+    /// The condition under which the explanation, the takeaway and the prediction's answer are true.
+    pub happened_if: String,
+    /// The explanation in a sentence or two.
+    pub summary: String,
+    /// The measure of the decisive number.
+    pub figure: String,
+    /// The words that follow that number.
+    pub figure_label: String,
+    /// The parts of that number.
+    pub bars: Vec<Bar>,
+    /// The captions at the start and after each step.
+    pub captions: Vec<String>,
+    /// The ways in which any run can end. The first one that holds is shown.
+    pub outcomes: Vec<StoryOutcome>,
+    /// The explanations for other positions of the switches.
+    pub results: Vec<StoryResult>,
+}
+
+/// A part of a lesson's decisive number.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(default, deny_unknown_fields)]
+#[non_exhaustive]
+pub struct Bar {
+    /// Its measure.
+    pub of: String,
+    /// One of the picture's four hues, from 1.
+    pub hue: Option<u8>,
+}
+
+/// One way in which a run of a lesson can end.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(default, deny_unknown_fields)]
+#[non_exhaustive]
+pub struct StoryOutcome {
+    /// Its condition; always true by default.
+    #[serde(rename = "if")]
+    pub condition: String,
+    /// A few words for the verdict chip.
+    pub verdict: String,
+    /// Whether it is the lesson's bad outcome.
+    pub harm: bool,
+    /// One sentence on what was measured.
+    pub measured: String,
+}
+
+/// The explanation for a position of a lesson's switches.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(default, deny_unknown_fields)]
+#[non_exhaustive]
+pub struct StoryResult {
+    /// The label of one option for each switch, or `*` for any.
+    pub options: Vec<String>,
+    /// The condition under which its texts are true.
+    #[serde(rename = "if")]
+    pub condition: String,
+    /// The explanation.
+    pub summary: String,
+    /// The conclusion; the lesson's by default.
+    pub takeaway: String,
+    /// The differences from the lesson's steps.
+    pub steps: Vec<StepChange>,
+    /// The number of the step that ends this run; the lesson's last by default.
+    pub last_step: Option<u32>,
+}
+
+/// Another text or condition for one of a lesson's steps.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(default, deny_unknown_fields)]
+#[non_exhaustive]
+pub struct StepChange {
+    /// The step's number, from 1.
+    pub step: u32,
+    /// Its instruction; the lesson's by default.
+    pub text: String,
+    /// Its condition; the lesson's by default.
+    pub until: String,
 }
 
 /// The bounds of a lesson's systematic search.
@@ -187,6 +275,10 @@ pub struct Fix {
     pub plan: FixPlan,
     /// The expectations that it must meet.
     pub expect: Vec<Expect>,
+    /// The condition under which its texts are true.
+    pub happened_if: String,
+    /// Its explanation in a sentence or two.
+    pub summary: String,
 }
 
 /// The keys of a [`Plan`] that a fix changes. Settings and choices are merged with the lesson's; all other keys replace them.

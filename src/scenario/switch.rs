@@ -1,5 +1,7 @@
 //! A lesson's switches: a few values of the settings and rules that matter most.
 
+use super::compile::Compiled;
+use super::fix::is_same_plan;
 use crate::base::RunSide;
 use crate::sim::plan::{Cluster, Plan, Setting};
 use crate::sim::resize::resized;
@@ -35,6 +37,29 @@ impl Switch {
     /// The index of the option that a plan has; `None` if it has other values.
     pub(crate) fn chosen(&self, plan: &Plan) -> Option<usize> {
         self.options.iter().position(|option| option.is_chosen(plan))
+    }
+}
+
+impl Compiled {
+    /// The index of a plan's option for each switch; `None` if it has other values.
+    pub(super) fn chosen(&self, plan: &Plan) -> Option<Vec<usize>> {
+        self.lesson.switches.iter().map(|switch| switch.chosen(plan)).collect()
+    }
+
+    /// The lesson's plan with these options of its switches.
+    pub(super) fn plan_at(&self, options: &[usize]) -> Plan {
+        let switches = self.lesson.switches.iter().zip(options);
+        switches.fold(self.plan.clone(), |plan, (switch, option)| switch.options[*option].applied(plan))
+    }
+
+    /// A plan with one switch moved. Results are written for the lesson's plan, so a fix's other changes are taken back.
+    pub(crate) fn switched(&self, mut plan: Plan, switch: usize, option: usize) -> Option<Plan> {
+        let is_fix = self.lesson.fix.as_ref().is_some_and(|fix| is_same_plan(&fix.scenario.plan, &plan));
+        if is_fix && !self.lesson.story.positions.is_empty() {
+            let kept = |switch: &Switch| switch.chosen(&plan).or_else(|| switch.chosen(&self.plan));
+            plan = self.plan_at(&self.lesson.switches.iter().map(kept).collect::<Option<Vec<_>>>()?);
+        }
+        self.lesson.switches.get(switch)?.switched(option, plan)
     }
 }
 

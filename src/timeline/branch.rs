@@ -2,7 +2,7 @@
 
 use super::player::{Player, Stepped};
 use super::spans::Spans;
-use super::steps::{Findings, Judge, Point, Steps};
+use super::steps::{Findings, Judge, Point, StepAction, Steps};
 use super::trace::{Body, Collector, Kinds, Mark, MarkShape, Reading, Recorder, Trace};
 use super::watch::Watch;
 use crate::base::{EventId, Level, NodeId, Note, RunSide};
@@ -321,7 +321,7 @@ impl Tree {
     }
 
     /// Records a step executed at the end of a branch. `acts` is the lesson's step whose action it was.
-    fn record(&mut self, id: BranchId, player: &Player, stepped: &Stepped, acts: Option<usize>) {
+    fn record(&mut self, id: BranchId, player: &Player, stepped: &Stepped, acts: Option<StepAction>) {
         let branch = &mut self.branches[id.0 as usize];
         branch.end_us = branch.end_us.max(player.moment().at_us);
         let position = player.position();
@@ -341,8 +341,8 @@ impl Tree {
                 let note = branch.trace.notes(position - 1, &self.kinds).find(is_tells);
                 let mark = Mark { position: position - 1, at_us: event.at_us, shape, event: *event, note };
                 branch.trace.mark(mark);
-                if let Some(step) = acts {
-                    branch.findings.acted(step, player.point());
+                if !self.steps.untils.is_empty() {
+                    branch.findings.acted(acts, player.point());
                 }
             }
             Stepped::Event(_) => {}
@@ -421,7 +421,7 @@ impl Tree {
         Some(0)
     }
 
-    fn step_of(&self, id: BranchId, player: &Player, action: &Action) -> Option<usize> {
+    fn step_of(&self, id: BranchId, player: &Player, action: &Action) -> Option<StepAction> {
         self.branch(id).findings.step_of(&self.steps, player.run(), action)
     }
 
@@ -447,8 +447,8 @@ impl Tree {
         let until = Point { at_us: player.next_us(&self.branch(id).script).map_or(until_us, |next| next.min(until_us)), ..from };
         loop {
             let Branch { findings, script, .. } = self.branch(id);
-            if let Some((index, end)) = findings.ends().find(|(_, end)| from < end.point && end.point <= until) {
-                player.advance_to(end.point.at_us, script);
+            if let Some((index, stop)) = findings.stops(&self.steps).find(|(_, stop)| from < *stop && *stop <= until) {
+                player.advance_to(stop.at_us, script);
                 return Some(index);
             }
             let alarm_us = self.alarm_us(id, player).filter(|alarm_us| *alarm_us <= until.at_us)?;

@@ -39,7 +39,8 @@ pub use cone::{Aim, Change, Cone, Outside};
 pub use player::{Opened, Stepped};
 pub use predicate::Predicate;
 pub use replay::Replay;
-pub use session::{Acted, Before, Config, Cursor, Error, Memory, Progress, Session, StepKind, Stop, Undone};
+pub use session::{Acted, Before, Config, Cursor, Error, Memory, NextMove, Progress, Session, StepKind, Stop, Undone};
+pub use steps::StepMark;
 pub use trace::{Mark, MarkShape, mark_note};
 pub use watch::Watch;
 

@@ -11,6 +11,7 @@ use crate::contract::run::Run;
 use crate::contract::treason;
 use crate::judge::Model;
 use crate::sim::trace::{Event, EventKind};
+use std::borrow::Cow;
 
 /// A predicate being watched along a run. It counts what happened, event by event, and looks at a node only when something
 /// happened there, and once a second: rates such as a region's load change without an event at their node.
@@ -260,7 +261,7 @@ impl State {
 }
 
 /// Whether a node passes all tests. Those of its status come first, because they need no description of the node.
-fn passes(run: &dyn Run, id: NodeId, tests: &[Test]) -> bool {
+pub(crate) fn passes(run: &dyn Run, id: NodeId, tests: &[Test]) -> bool {
     let Some(status) = run.status(id) else { return false };
     let is_of_status = |test: &&Test| test.field == "status";
     let mut others = tests.iter().filter(|test| !is_of_status(test)).peekable();
@@ -268,30 +269,25 @@ fn passes(run: &dyn Run, id: NodeId, tests: &[Test]) -> bool {
         && (others.peek().is_none() || run.node(id).is_some_and(|node| others.all(|test| compares(&node, test))))
 }
 
-/// A field that the node does not have passes no test, not even "is not". Honest nodes answer no to a traitor's fields.
+/// A field that the node does not have passes no test, not even "is not".
 fn compares(node: &NodeView, test: &Test) -> bool {
+    field_of(node, &test.field).is_some_and(|value| satisfies(&value, test))
+}
+
+/// A node's field, by its name in conditions. Honest nodes answer no to a traitor's fields.
+pub(crate) fn field_of<'a>(node: &'a NodeView, name: &str) -> Option<Cow<'a, FieldValue>> {
     let int = |value: u64| FieldValue::Int(signed(value));
-    let value = match test.field.as_str() {
-        "role" => FieldValue::Word(node.role.name()),
-        "epoch" => match node.epoch {
-            Some(epoch) => int(epoch),
-            None => return false,
+    Some(Cow::Owned(match (name, node.log) {
+        ("role", _) => FieldValue::Word(node.role.key),
+        ("epoch", _) => int(node.epoch?),
+        ("committed", Some(log)) => int(log.committed),
+        ("last", Some(log)) => int(log.last),
+        ("applied", Some(log)) => int(log.applied),
+        _ => match node.fields.iter().find(|field| field.key.ends_with(name) && last_part(field.key) == name) {
+            Some(field) => return Some(Cow::Borrowed(&field.value)),
+            None => treason::is_field(name).then_some(FieldValue::Bool(false))?,
         },
-        "committed" | "last" | "applied" if node.log.is_some() => {
-            let log = node.log.unwrap_or_default();
-            int(match test.field.as_str() {
-                "committed" => log.committed,
-                "last" => log.last,
-                _ => log.applied,
-            })
-        }
-        name => match node.fields.iter().find(|field| field.key.ends_with(name) && last_part(field.key) == name) {
-            Some(field) => return satisfies(&field.value, test),
-            None if treason::is_field(name) => FieldValue::Bool(false),
-            None => return false,
-        },
-    };
-    satisfies(&value, test)
+    }))
 }
 
 fn satisfies(value: &FieldValue, test: &Test) -> bool {

@@ -1,8 +1,9 @@
 //! The Lab's calls for a lesson's steps, explanation, fix and switches, and for a challenge.
 
-use super::answers::{Fallible, row};
+use super::answers::{Fallible, answer, row};
 use super::arguments::Arguments;
-use super::lab::Lab;
+use super::lab::{Lab, lesson_for};
+use super::rows::SwitchedRun;
 use crate::scenario::Compiled;
 use crate::scenario::verify::with_steps;
 use crate::sim::plan::{Action, Intervention, Plan};
@@ -21,6 +22,48 @@ impl Lab {
             let lesson = opened.lesson.as_ref()?;
             Some(LessonParts::new(opened.read().lang, lesson, &opened.playback.session().plan()))
         })
+    }
+
+    /// The lesson as its reader sees it: the steps' marks, the next move and the ending. Null in a challenge or a bare plan.
+    #[wasm_bindgen(unchecked_return_type = "Story | null")]
+    pub fn story(&self) -> JsValue {
+        self.get(JsValue::NULL, |opened| opened.playback.story())
+    }
+
+    /// Sets whether playing and stepping stop when they arrive where a step's action is due (off by default).
+    #[wasm_bindgen(js_name = pauseWhenDue, unchecked_return_type = "Result<null>")]
+    pub fn pause_when_due(&self, #[wasm_bindgen(unchecked_param_type = "boolean")] on: JsValue) -> JsValue {
+        answer(self.with(|opened, read| {
+            opened.playback.pause_when_due(read.flag(&on, "on")?);
+            Ok(JsValue::NULL)
+        }))
+    }
+
+    /// Moves the cursor back to where the open step's action was due.
+    #[wasm_bindgen(js_name = returnToStep, unchecked_return_type = "Result<null>")]
+    pub fn return_to_step(&self) -> JsValue {
+        answer(self.with(|opened, _| {
+            opened.playback.return_to_step();
+            Ok(JsValue::NULL)
+        }))
+    }
+
+    /// Like `switchedPlan`, but each step so far is taken when it is due in the new run, and the cursor after them is included.
+    /// Null if the lesson has no steps, or the run has other actions.
+    #[wasm_bindgen(js_name = switchedRun, unchecked_return_type = "{ plan: object; event: number; at_us: number } | null")]
+    pub fn switched_run(
+        &self,
+        #[wasm_bindgen(unchecked_param_type = "number")] index: JsValue,
+        #[wasm_bindgen(unchecked_param_type = "number")] option: JsValue,
+    ) -> JsValue {
+        let run = self.with(|opened, read| {
+            let (index, option) = (read.whole(&index, "index", 1_000)?, read.whole(&option, "option", 1_000)?);
+            let scenario = lesson_for(read, opened.built_in_id(), opened.own.as_deref())?;
+            let session = scenario.and_then(|scenario| opened.playback.switched(&scenario, index as usize, option as usize));
+            let run = session.map(|session| (opened.saved(session.plan()), session.point()));
+            Ok(row(&run.map(|(plan, point)| SwitchedRun { plan, event: point.position, at_us: point.at_us })))
+        });
+        run.unwrap_or(JsValue::NULL)
     }
 
     /// The challenge's rules and hints, and its result at the cursor; null if the scenario is not a challenge.

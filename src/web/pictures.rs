@@ -23,8 +23,7 @@ pub fn scenario_picture(
     let theme = chosen(&theme, &[("light", Theme::Light), ("dark", Theme::Dark)])?;
     let lang = READ.lang(&lang, "lang").ok()?;
     let scenario = library::compiled(&READ.text(&id, "id").ok()?)?.ok()?;
-    let still = if kind == Kind::Opening { Still::opening(&scenario) } else { Still::key_moment(&scenario) };
-    Some(to_svg(&still.ok()?.scene(kind, lang, CARD)?, theme.palette()))
+    Some(to_svg(&Still::of(&scenario, kind).ok()?.scene(kind, lang, CARD)?, theme.palette()))
 }
 
 const READ: Arguments = Arguments { lang: Lang::En };

@@ -246,6 +246,8 @@ export interface Challenge {
   end_us: Microseconds;
   /** The names of the allowed actions. */
   may: Array<string>;
+  /** The actions to offer at the cursor. */
+  offers: ChallengeOffers;
   /** The number of actions that count. */
   actions: number;
   /** The limit on actions. */
@@ -256,6 +258,16 @@ export interface Challenge {
   changes_max: number | null;
   /** The hints, from the slightest to the strongest. */
   hints: Array<string>;
+}
+
+/** The actions that a challenge still allows, by their names in scenario files. */
+export interface ChallengeOffers {
+  /** Includes those in `once`. Empty at the limit on actions. */
+  names: Array<string>;
+  /** The actions that are allowed one more time. */
+  once: Array<string>;
+  /** Whether `cut` includes a heal directly before it. */
+  cut_heals: boolean;
 }
 
 /** A setting or rule in which a run differs from its scenario. */
@@ -1984,3 +1996,10 @@ export interface ViewText {
 
 /** One of the two runs of a plan. A plan's only run is the first. */
 export type Which = "first" | "second";
+
+export type StepMark = "done" | "different" | "impossible" | "missed";
+export type NextMove = "act" | "back" | "play" | "stuck" | "end";
+export interface Story { marks: StepMark[]; next: NextMove; waits: boolean; caption: string | null; ending: Ending | null }
+export interface Ending { event: number; at_us: number; as_written: boolean; result: number | null; summary: Phrase[][]; takeaway: string; verdict: string; harm: boolean; measured: string; figure: EndingFigure | null }
+export interface EndingFigure { text: string; label: string; bars: EndingBar[] }
+export interface EndingBar { text: string; length: number; hue: number | null }

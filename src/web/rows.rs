@@ -238,3 +238,11 @@ pub(super) struct SpaceTimeDiff {
     pub(super) only_here: usize,
     pub(super) only_there: usize,
 }
+
+/// A lesson's run after a switch was moved, and its cursor.
+#[derive(Serialize)]
+pub(super) struct SwitchedRun {
+    pub(super) plan: RunWithLesson,
+    pub(super) event: u64,
+    pub(super) at_us: u64,
+}

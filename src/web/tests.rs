@@ -98,7 +98,7 @@ fn declarations() -> String {
         lab::failure { SearchRow, ShortestRow }
         lab::pair { Partner, RunSummary }
         lab::playback { BoardRow, BranchRow, Census, ChangeRow, CursorRow, DifferenceRow, FaultRow, LogPartRow, MarkRow }
-        lab::playback { ProvenanceRow, RequestForm, RouteRow, StoryStepRow, TickRow, TimeBarRow }
+        lab::playback { ProvenanceRow, RequestForm, RouteRow, StoryRow, StoryStepRow, TickRow, TimeBarRow }
         rows { Acted, Glance, Grafted, HistoryContents, ScenarioFile, StepState, TraceDifference, TraceOrigin }
         rows { SpaceTimeBetween, SpaceTimeDiff, SpaceTimeEvent, SpaceTimeFound, SpaceTimeHit, SpaceTimeLane<'static> }
         rows { SpaceTimePainted, SpaceTimeRead, SpaceTimeSearch, SpaceTimeWhere }

@@ -13,6 +13,7 @@ mod past;
 mod reading;
 mod requests;
 mod rows;
+mod story;
 mod tally;
 mod time_bar;
 mod traitors;
@@ -22,6 +23,7 @@ pub use lesson::{ChangeRow, EndRow};
 pub use pair::{DifferenceRow, FigureRow, PairRow, RunRow};
 pub use requests::{RequestForm, RouteRow};
 pub use rows::{BranchRow, Census, CursorRow, InterventionRow, LogPartRow, MarkRow, ProvenanceRow, StoryStepRow, TickRow};
+pub use story::StoryRow;
 pub use time_bar::{RoleSpanRow, ShortMarkRow, TimeBarRow};
 
 use super::diagram::LiveDiagram;
@@ -98,6 +100,7 @@ pub struct Playback {
     /// The scenario whose lesson is played, with its own plan.
     scenario: Option<Box<Compiled>>,
     last_replay: LastReplay,
+    last_ending: story::LastEnding,
     pub(super) playing: bool,
     speed: f64,
     /// True while playing one event at a time, however far apart the events are.
@@ -173,12 +176,14 @@ impl Playback {
         let plan = session.plan();
         let mut playback = Playback {
             plans: plan.runs().iter().map(|which| plan.alone(*which)).collect(),
+            groups: Groups::of_plan(session.cursor().branch, &plan),
             interventions: plan.interventions,
             session,
             space_time: None,
             row_contexts,
             scenario: None,
             last_replay: LastReplay::default(),
+            last_ending: None,
             playing: false,
             speed: speed.clamp(SPEED_MIN, SPEED_MAX),
             by_event: false,
@@ -190,7 +195,6 @@ impl Playback {
             ended: None,
             jobs: 0,
             before: Vec::new(),
-            groups: Groups::default(),
             last_reported: None,
             opened_link: None,
             mark_cache: links::MarkCache::new(),
@@ -319,7 +323,7 @@ impl Playback {
                     self.session.drop_job();
                 }
                 None => continue,
-                Some(Stop::Goal(n)) if self.pause_on.step && n < self.session.step_count() => {
+                Some(Stop::Goal(n)) if self.pause_on.step && n < self.session.step_count() || self.session.is_held() => {
                     row.paused_by = Some(PausedBy::Step);
                 }
                 // The last step may be the goal itself.
@@ -360,7 +364,7 @@ impl Playback {
     /// Executes one event and returns its row; `None` if no more events are pending.
     pub fn step(&mut self) -> Option<EventRow> {
         self.halt();
-        if self.session.step() != Stop::Reached {
+        if !self.session.wait_until_due(u64::MAX) && self.session.step() != Stop::Reached {
             return None;
         }
         self.latest()

@@ -66,14 +66,8 @@ impl Compiler<'_> {
             let message = format!("there are {} switches, and this list has {}", switches.len(), solution.options.len());
             self.error(OPTIONS, message, "name one option of each switch, in order");
         }
-        let option = |(i, (label, switch)): (usize, (&String, &Switch))| {
-            let labels = || switch.options.iter().map(|option| option.label.as_str());
-            labels().position(|known| known.eq_ignore_ascii_case(label.trim())).unwrap_or_else(|| {
-                let message = format!("the switch `{}` has no option `{label}`", switch.label);
-                self.error(format!("{OPTIONS}[{i}]"), message, did_you_mean(label, labels()));
-                0
-            })
-        };
+        let option =
+            |(i, (label, switch)): (usize, (&String, &Switch))| self.option_named(&format!("{OPTIONS}[{i}]"), switch, label);
         let options = solution.options.iter().zip(switches).enumerate().map(option).collect();
         Solution { options, steps: self.steps("challenge.solution.steps", &solution.steps) }
     }

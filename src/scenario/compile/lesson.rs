@@ -33,6 +33,7 @@ impl Compiler<'_> {
         let switch = |(i, switch)| self.switch(&format!("switches[{i}]"), switch, &scenario.plan, plan);
         let switches: Vec<_> = scenario.switches.iter().enumerate().map(switch).collect();
         let challenge = self.challenge(scenario, &switches, plan);
+        let story = self.story(scenario, &steps, &switches);
         if scenario.incident.as_ref().is_some_and(|incident| !incident.url.is_empty() && !incident.url.starts_with("https://")) {
             self.error("incident.url", "this is not the address of a web page", "begin it with `https://`");
         }
@@ -66,6 +67,7 @@ impl Compiler<'_> {
             challenge,
             incident: scenario.incident.clone(),
             search: self.search(scenario),
+            story,
         }
     }
 
@@ -117,7 +119,7 @@ impl Compiler<'_> {
     }
 
     /// A step's condition and the wait that follows it: `CONDITION`, `after 2 s` or `2 s after CONDITION`.
-    fn until(&mut self, path: &str, until: &str) -> Option<(Predicate, u64)> {
+    pub(super) fn until(&mut self, path: &str, until: &str) -> Option<(Predicate, u64)> {
         let time = |text: &str| text.trim().parse::<text::Time>().map(|time| time.us);
         let spaced = format!(" {} ", until.to_ascii_lowercase());
         let Some(at) = spaced.find(" after ") else { return Some((self.predicate(path, until)?, 0)) };
@@ -209,7 +211,7 @@ impl Compiler<'_> {
         }
     }
 
-    fn predicate(&mut self, path: &str, text: &str) -> Option<Predicate> {
+    pub(super) fn predicate(&mut self, path: &str, text: &str) -> Option<Predicate> {
         if !self.knows_names {
             return None;
         }

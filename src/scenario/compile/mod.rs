@@ -6,6 +6,7 @@ mod lesson;
 mod names;
 mod plan;
 mod size;
+mod story;
 mod switches;
 
 use super::diagnostic::{Diagnostic, did_you_mean};
@@ -76,7 +77,7 @@ fn fix(scenario: &text::Scenario, plan: &Plan, info: &SystemInfo) -> Result<Opti
         errors.dedup_by(|a, b| a.message == b.message);
         for error in &mut errors {
             error.message = format!("in the run with the fix: {}", error.message);
-            error.place.path.insert_str(0, "fix.");
+            error.place.path = format!("fix.{}", error.place.path.trim_start_matches("story."));
         }
         errors
     })?;

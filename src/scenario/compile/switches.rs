@@ -3,6 +3,7 @@
 use super::{Compiler, SERVERS_MAX};
 use crate::base::RunSide;
 use crate::contract::inspect::Scope;
+use crate::scenario::diagnostic::did_you_mean;
 use crate::scenario::schema as text;
 use crate::scenario::switch::{Switch, SwitchOption};
 use crate::sim::plan::{Plan, Setting};
@@ -51,6 +52,15 @@ impl Compiler<'_> {
             self.error(format!("{path}.options"), format!("{chosen} options of `{}` match the plan", switch.label), hint);
         }
         Switch { label: switch.label.clone(), options }
+    }
+
+    /// The index of the option with this label.
+    pub(super) fn option_named(&mut self, path: &str, switch: &Switch, label: &str) -> usize {
+        let labels = || switch.options.iter().map(|option| option.label.as_str());
+        labels().position(|known| known.eq_ignore_ascii_case(label.trim())).unwrap_or_else(|| {
+            self.error(path, format!("the switch `{}` has no option `{label}`", switch.label), did_you_mean(label, labels()));
+            0
+        })
     }
 
     fn option(&mut self, path: &str, option: &text::SwitchOption) -> Vec<Setting> {

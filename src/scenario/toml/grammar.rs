@@ -170,6 +170,7 @@ pub const SCENARIO: Shape = Table(&[
     key("goal", &CONDITION, "The condition that ends the lesson. Default: the end of the plan."),
     key("happened", &PROSE, "The explanation, shown once the goal is reached."),
     key("takeaway", &PROSE, "The conclusion in one line."),
+    key("story", &STORY, "Texts that depend on how the run went."),
     key("fix", &FIX, "A second run with its own explanation."),
     key("switches", &List(&SWITCH), "Choices beside the stage."),
     key("challenge", &CHALLENGE, "Makes the goal a task for the reader, with rules instead of steps."),
@@ -191,6 +192,46 @@ pub const SCENARIO: Shape = Table(&[
     key("start", &COUNT, "For the catalog: the position among those for newcomers."),
     key("lesson", &COUNT, "For the catalog: a lesson's position in its track's teaching order."),
     key("parent", &Text("raft/leader-crash"), "For the catalog: the lesson that a variant belongs to."),
+]);
+
+const MEASURE: Shape = Text("operations ok");
+const HAPPENED_IF: Key = key("happened_if", &CONDITION, "The condition for showing the explanation, takeaway and answer.");
+const SUMMARY: Key = key("summary", &PROSE, "A short explanation, below which `happened` is folded.");
+
+const STORY: Shape = Table(&[
+    HAPPENED_IF,
+    SUMMARY,
+    key("figure", &MEASURE, "The decisive number."),
+    key("figure_label", &PROSE, "The words after that number."),
+    key("bars", &List(&BAR), "The parts of that number."),
+    key("outcomes", &List(&OUTCOME), "The ways in which any run can end. The first one that holds is shown."),
+    key("results", &List(&RESULT), "Explanations for other positions of the switches."),
+    key("captions", &List(&PROSE), "The captions at the start and after each step. Default: the latest event."),
+    key("any_time", &Switch, "Whether the steps are right at any moment, so that time does not wait. Default: false."),
+]);
+
+const BAR: Shape = Table(&[required("of", &MEASURE, "Its length."), key("hue", &Number(1, 4), "Its hue. Default: gray.")]);
+
+const OUTCOME: Shape = Table(&[
+    required("measured", &PROSE, "One sentence on what was measured."),
+    key("if", &CONDITION, "Its condition. Default: always."),
+    key("verdict", &PROSE, "A few words for the verdict chip."),
+    key("harm", &Switch, "Whether the chip is red. Default: false."),
+]);
+
+const RESULT: Shape = Table(&[
+    key("options", &List(&Text("on")), "The label of one option for each switch, or `*` for any."),
+    required("if", &CONDITION, "The condition for showing its texts."),
+    required("summary", &PROSE, "Its explanation."),
+    key("takeaway", &PROSE, "Its conclusion. Default: the lesson's."),
+    key("steps", &List(&STEP_CHANGE), "The differences from the lesson's steps."),
+    key("last_step", &COUNT, "The step that ends this run. Default: the lesson's last."),
+]);
+
+const STEP_CHANGE: Shape = Table(&[
+    required("step", &COUNT, "The step's number, from 1."),
+    key("text", &PROSE, "Its instruction. Default: the lesson's."),
+    key("until", &CONDITION, "Its condition. Default: the lesson's."),
 ]);
 
 const CHALLENGE: Shape = Table(&[
@@ -225,6 +266,8 @@ const FIX: Shape = Table(&[
     required("label", &Text("Run again with the fix"), "The text of its button."),
     required("plan", &FIX_PLAN, "The keys of the plan that differ."),
     key("happened", &PROSE, "Its explanation."),
+    HAPPENED_IF,
+    SUMMARY,
     key("takeaway", &PROSE, "Its conclusion. Default: the lesson's."),
     key("steps", &List(&STEP), "Its steps, which the page performs. Default: the lesson's."),
     key("goal", &CONDITION, "The condition that ends it. Default: the end of its steps."),

@@ -97,10 +97,12 @@ impl Session {
         for later in script.iter_mut().skip(index) {
             later.at.executed = later.at.executed.saturating_sub(less(later.at));
         }
+        // A partition names the branch, rather than the heal that made way for it.
+        let cut = all.iter().map(|gone| &gone.action).find(|action| matches!(action, Action::Cut(_))).cloned();
         let gone = all.into_iter().next().ok_or(Error::NothingToUndo)?;
         // What has not been reached yet is undone where the cursor stands.
         let position = position.unwrap_or(self.here.player.position()).min(self.here.player.position());
-        let name = BranchName::Undone { action: gone.action, at_us: gone.at.at_us };
+        let name = BranchName::Undone { action: cut.unwrap_or(gone.action), at_us: gone.at.at_us };
         let player = self.tree.player_at(self.here.branch, position).ok_or(Error::NotPlayed(position))?;
         let player = self.carry_less(player, index);
         let branch = self.tree.add(self.here.branch, &player, name, script);

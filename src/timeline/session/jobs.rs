@@ -158,6 +158,9 @@ impl Session {
     pub(super) fn story_slice(&mut self, limit_us: u64, budget: u64) -> Progress {
         let mut events = 0;
         loop {
+            if events > 0 && self.is_held() || self.wait_until_due(limit_us) {
+                return Progress { events, stop: Some(Stop::Reached) };
+            }
             match self.here.player.next_us(&self.tree.branch(self.here.branch).script) {
                 None => return Progress { events, stop: Some(Stop::Quiet) },
                 Some(next_us) if next_us > limit_us => return Progress { events, stop: Some(Stop::Limit) },
@@ -188,7 +191,7 @@ impl Session {
         let position = self.here.player.position();
         let stops = |property: &str| self.plays_on.iter().all(|known| known != property);
         let is_violation = branch.violations.iter().any(|(property, index)| index + 1 == position && stops(property));
-        let reached = || branch.findings.ends().find(|(_, end)| end.point == self.here.player.point());
+        let reached = || branch.findings.stops(&self.tree.steps).find(|(_, stop)| *stop == self.here.player.point());
         let plays_on = || branch.findings.until(self.here.player.point()).plays_on(&self.tree.steps);
         match is_violation && self.pause_on_violation && !plays_on() {
             true => Some(Stop::Violation),

@@ -2,9 +2,11 @@
 
 mod branches;
 mod goals;
+mod guide;
 mod jobs;
 mod reading;
 
+pub use guide::NextMove;
 pub use reading::Before;
 
 use super::branch::{BranchId, Tree};
@@ -363,7 +365,9 @@ impl Session {
     /// stands after the last event before. `Quiet` if nothing at all will happen any more. One that was played already is known,
     /// whatever the limit.
     pub fn step_story_begin(&mut self, limit_us: u64) {
-        match self.tree.first_at(self.here.branch, Level::Story, self.here.player.position()) {
+        let known = self.tree.first_at(self.here.branch, Level::Story, self.here.player.position());
+        // A seek would pass the moment of a lesson's step.
+        match known.filter(|_| !self.tree.steps.stops_when_due || self.has_actions_ahead()) {
             Some(index) => self.seek_begin(index + 1),
             None => {
                 self.here.fraction_ppm = 0;

@@ -1,7 +1,7 @@
 //! Reading the past: the trace of the current branch, and of others.
 
 use super::Session;
-use crate::base::{EventId, Level, Note, RunSide};
+use crate::base::{EventId, Level, NodeId, Note, RunSide};
 use crate::contract::pair::{Difference, part};
 use crate::contract::run::Run;
 use crate::sim::plan::Intervention;
@@ -9,6 +9,7 @@ use crate::sim::trace::{Event, NoTrace};
 use crate::timeline::branch::BranchId;
 use crate::timeline::player::{Player, Stepped};
 use crate::timeline::spans::Span;
+use crate::timeline::steps::Point;
 use crate::timeline::trace::{Mark, MarkShape};
 use std::ops::Range;
 
@@ -33,6 +34,21 @@ impl Before {
 }
 
 impl Session {
+    /// The world at a point of the current branch; `None` if that has not been played.
+    pub(crate) fn player_at(&mut self, point: Point) -> Option<Player> {
+        if point == self.point() {
+            return Some(self.here.player.clone());
+        }
+        let mut player = self.tree.player_at(self.here.branch, point.position)?;
+        player.advance_to(point.at_us, &[]);
+        Some(player)
+    }
+
+    /// The number of events and notes with a key before a position.
+    pub(crate) fn count(&self, key: &str, node: Option<NodeId>, position: u64) -> u32 {
+        self.tree.count(self.here.branch, key, node, position)
+    }
+
     /// Begins to go to just before the event with this index, from the nearest world that is kept; `None` if it has not been
     /// played. The cursor stays where it is.
     pub fn before(&self, index: u64) -> Option<Before> {

@@ -7,6 +7,7 @@
 mod catalog;
 mod challenge;
 mod course;
+mod ending;
 mod events;
 mod lesson;
 mod nodes;
@@ -17,6 +18,8 @@ mod traitors;
 pub use catalog::*;
 pub use challenge::ChallengeRow;
 pub use course::*;
+pub use ending::EndingRow;
+pub(crate) use ending::{filled_text, outcome};
 pub use events::*;
 pub use lesson::LessonParts;
 pub use nodes::*;

@@ -11,6 +11,8 @@
 //!
 //! A saved finding of the explorer demands only its expectations. Its run ends where the search stopped, whatever else fails by then.
 
+mod story;
+
 use super::challenge::AttemptStatus;
 use super::compile::Compiled;
 use super::lesson::{Expectation, When};
@@ -100,6 +102,7 @@ pub fn verify(scenario: &Compiled) -> Result<Report, OpenError> {
     reader.read();
     let mut checks = reader.reached();
     checks.extend(reader.expected());
+    checks.extend(story::checks(scenario)?);
     if lesson.id.starts_with(FINDING_PREFIX) && !lesson.expect.is_empty() {
         return Ok(reader.report(checks));
     }
@@ -114,6 +117,14 @@ pub fn verify(scenario: &Compiled) -> Result<Report, OpenError> {
     checks.extend(properties(&*reader.run, &scenario.plan, &expected));
     checks.extend(check_violated(&reader.run.verdicts(), &plays_on));
     Ok(reader.report(checks))
+}
+
+/// Whether a run with a reader's recorded actions meets the scenario's expectations.
+pub(super) fn meets_expectations(scenario: &Compiled) -> bool {
+    Reader::new(scenario, &scenario.plan, &scenario.lesson.expect).is_ok_and(|mut reader| {
+        reader.read();
+        reader.expected().iter().all(|check| check.failure.is_none())
+    })
 }
 
 /// Checks that a lesson's search reaches the goal, and then checks the run that it finds. The search of a fix must find nothing.
@@ -419,9 +430,7 @@ impl<'a> Reader<'a> {
         })?;
         self.acted_at.push(point);
         self.hear(&heard);
-        if let Some(step) = step {
-            self.findings.acted(step, self.point());
-        }
+        self.findings.acted(step, self.point());
         Ok(())
     }
 

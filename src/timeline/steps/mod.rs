@@ -6,16 +6,21 @@
 //! - If the condition already holds when the turn comes, the step waits for its action, which later steps may depend on.
 //! - A step with several actions that the reader has begun waits for the rest of them.
 //! - A step with a wait ends that long after it was met.
+//! - A step's action is due when its turn comes. If it is impossible then, it is due once nothing else holds the step up.
 //! - The goal is watched from the start of the run.
 //! - With a time limit, a step or goal that does not come true in time is missed, and the lesson goes on.
 //!
 //! Callers [`evaluate`](Judge::evaluate) after every event and at every [alarm](Judge::alarm_us), and at no other time. So the results do
 //! not depend on how a run was played.
 
+mod timing;
+
+pub use timing::StepMark;
+
 use super::predicate::Predicate;
 use super::watch::Watch;
 use crate::contract::run::Run;
-use crate::sim::plan::Action;
+use crate::sim::plan::{Action, MessageAct, Operation};
 use crate::sim::trace::NoTrace;
 use std::sync::Arc;
 
@@ -42,6 +47,16 @@ pub(crate) struct Steps {
     pub(crate) action_of: Option<ActionOf>,
     /// True if the lesson plays by itself, as a fix does.
     pub(crate) is_automatic: bool,
+    /// The number of actions of each step. It is 0 if the list is shorter.
+    pub(crate) action_counts: Vec<usize>,
+    /// The length of the scenario after its start, microseconds.
+    pub(crate) length_us: u64,
+    /// True if the actions are right at any moment of their turn.
+    pub(crate) is_untimed: bool,
+    /// True if only a step's own actions, taken when they are due, earn its tick.
+    pub(crate) is_strict: bool,
+    /// True if playback stops where an action is due.
+    pub(crate) stops_when_due: bool,
 }
 
 impl Steps {
@@ -49,7 +64,7 @@ impl Steps {
         self.untils.is_empty() && self.goal.is_none()
     }
 
-    fn action(&self, step: usize, n: usize, run: &dyn Run) -> Option<Action> {
+    pub(super) fn action(&self, step: usize, n: usize, run: &dyn Run) -> Option<Action> {
         self.action_of.as_ref()?(step, n, run)
     }
 
@@ -75,6 +90,10 @@ enum Fact {
     Unmet(usize),
     /// The reader took one of the step's actions, possibly before its turn.
     Acted(usize),
+    /// The step's next action is possible, and this is its moment.
+    Due(usize),
+    /// The reader took an action that no step has in this form.
+    Improvised,
     /// The condition was met, and the step's wait began.
     Waits(usize),
     Met(usize),
@@ -87,6 +106,14 @@ pub(crate) struct End {
     pub(crate) point: Point,
     /// False if the time limit ended it.
     pub(crate) met: bool,
+}
+
+/// The step that an action belongs to.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct StepAction {
+    step: usize,
+    /// False if the reader chose its details, such as a traitor's lies.
+    is_verbatim: bool,
 }
 
 /// The judge's findings on one branch, in order. A fork inherits a prefix.
@@ -148,15 +175,20 @@ impl Findings {
     }
 
     /// The first step that still lacks this action, which is about to be applied to `run`.
-    pub(crate) fn step_of(&self, steps: &Steps, run: &dyn Run, action: &Action) -> Option<usize> {
+    pub(crate) fn step_of(&self, steps: &Steps, run: &dyn Run, action: &Action) -> Option<StepAction> {
         let open = self.open(steps)?;
-        let taken = |step: usize| if step == open { self.acted_in_turn(step) } else { self.acted_ever(step) };
-        (open..steps.untils.len()).find(|step| steps.action(*step, taken(*step), run).as_ref() == Some(action))
+        (open..steps.untils.len()).find_map(|step| {
+            let taken = if step == open { self.acted_in_turn(step) } else { self.acted_ever(step) };
+            let own = steps.action(step, taken, run)?;
+            let is_verbatim = own == *action;
+            (is_verbatim || step == open && is_equivalent(run, &own, action)).then_some(StepAction { step, is_verbatim })
+        })
     }
 
-    /// Notes that the event before `point` was this step's action.
-    pub(crate) fn acted(&mut self, step: usize, point: Point) {
-        self.0.push((point, Fact::Acted(step)));
+    /// Notes that the event before `point` was an action of the reader.
+    pub(crate) fn acted(&mut self, action: Option<StepAction>, point: Point) {
+        self.0.extend(action.map(|action| (point, Fact::Acted(action.step))));
+        self.0.extend(action.is_none_or(|action| !action.is_verbatim).then_some((point, Fact::Improvised)));
     }
 
     fn has(&self, fact: Fact) -> bool {
@@ -219,6 +251,12 @@ impl Judge {
             let is_earned = holds && found.has(Fact::Unmet(step)) && found.acted_ever(step) == 0;
             let may_end = holds || is_overdue(found);
             if !is_earned && (!may_end || self.can_act(steps, found, run, (step, point.position))) {
+                if (may_end || found.has_advanced_at(point))
+                    && found.unanswered(step).is_none()
+                    && found.due(steps, run).is_some_and(|action| after(run, &action).is_some())
+                {
+                    found.0.push((point, Fact::Due(step)));
+                }
                 break;
             }
             let met = if steps.wait_us(step) > 0 { Fact::Waits(step) } else { Fact::Met(step) };
@@ -252,9 +290,28 @@ impl Judge {
         if self.trial.is_some_and(|(tried, at)| tried == (step, n) && position < at + TRIAL_GAP) {
             return true;
         }
-        let is_possible =
-            steps.action(step, n, run).is_some_and(|action| run.boxed_clone().act(TRIAL_N, &action, &mut NoTrace).is_ok());
+        let is_possible = steps.action(step, n, run).is_some_and(|action| after(run, &action).is_some());
         self.trial = is_possible.then_some(((step, n), position));
         is_possible
+    }
+}
+
+/// A copy of the run after an action; `None` if the world refuses it.
+pub(super) fn after(run: &dyn Run, action: &Action) -> Option<Box<dyn Run>> {
+    let mut copy = run.boxed_clone();
+    copy.act(TRIAL_N, action, &mut NoTrace).is_ok().then_some(copy)
+}
+
+/// Whether an action from the page's controls does what a step's own action does. A traitor may tell any lie.
+pub(super) fn is_equivalent(run: &dyn Run, own: &Action, taken: &Action) -> bool {
+    let links_after = |action| after(run, action).map(|run| run.cut_links());
+    match (own, taken) {
+        _ if own == taken => true,
+        (Action::Cut(_), Action::Cut(_)) | (Action::Heal(_), Action::Heal(_)) => links_after(own) == links_after(taken),
+        (Action::Request { client, operation }, Action::Request { client: sender, operation: sent }) => {
+            client == sender && *operation == Operation { target: None, ..sent.clone() }
+        }
+        (Action::Message { message, act: MessageAct::Deliver }, Action::Choose(item)) => message == item,
+        _ => own.teller().is_some() && own.teller() == taken.teller(),
     }
 }

@@ -1,0 +1,86 @@
+//! A lesson as its reader sees it: the steps that earned their ticks, the main button's next move, and the ending.
+
+use super::Playback;
+use crate::scenario::Compiled;
+use crate::scenario::measure::Reading;
+use crate::sim::plan::Plan;
+use crate::timeline::steps::Point;
+use crate::timeline::{BranchId, NextMove, Session, StepMark};
+use crate::view::rows::{EndingRow, filled_text, outcome};
+use crate::words::Lang;
+use serde::Serialize;
+
+/// How far the reader has come in a lesson.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Story"))]
+#[non_exhaustive]
+pub struct StoryRow {
+    /// The marks of the steps that are over. The next step is the open one.
+    pub marks: Vec<StepMark>,
+    /// What the main button does.
+    pub next: NextMove,
+    /// True if the open step is due exactly at the cursor.
+    pub waits: bool,
+    /// The lesson's sentence on the picture at the cursor, if it has one.
+    pub caption: Option<String>,
+    /// The ending of this branch. It stays while the cursor is earlier.
+    pub ending: Option<EndingRow>,
+}
+
+/// The latest ending, with what it depends on. Finding it may take a replay, and the page asks in every frame.
+pub(super) type LastEnding = Option<((BranchId, Point, Lang), EndingRow)>;
+
+impl Playback {
+    /// The lesson's progress; `None` in a challenge and without a scenario.
+    pub fn story(&mut self) -> Option<StoryRow> {
+        self.scenario.as_ref().filter(|scenario| scenario.lesson.challenge.is_none())?;
+        let (marks, next) = (self.session.step_marks(), self.session.next_move());
+        let caption = self.story_caption(marks.len(), next);
+        Some(StoryRow { marks, next, waits: self.session.waits_for_step(), caption, ending: self.ending() })
+    }
+
+    fn ending(&mut self) -> Option<EndingRow> {
+        let (scenario, end, lang) = (self.scenario.as_deref()?, self.session.completed_at()?, self.row_context().lang);
+        let key = (self.session.cursor().branch, end, lang);
+        if self.last_ending.as_ref().is_none_or(|(known, _)| *known != key) {
+            let explanation = scenario.explanation(&mut self.session);
+            let reading = Reading::at(&mut self.session, end, lang)?;
+            self.last_ending = Some((key, EndingRow::new(&reading, &scenario.lesson, end, explanation)));
+        }
+        self.last_ending.as_ref().map(|(_, ending)| ending.clone())
+    }
+
+    fn story_caption(&mut self, step: usize, next: NextMove) -> Option<String> {
+        let (scenario, point, lang) = (self.scenario.as_deref()?, self.session.point(), self.row_context().lang);
+        let story = &scenario.lesson.story.written;
+        if next == NextMove::Stuck || self.session.completed_at() == Some(point) && !story.outcomes.is_empty() {
+            return Some(outcome(&Reading::at(&mut self.session, point, lang)?, &scenario.lesson).measured);
+        }
+        let is_scripted = self.session.findings().turn(step) == Some(point) && scenario.is_verified_run(&self.session);
+        let own = story.captions.get(step).filter(|_| is_scripted)?;
+        filled_text(&Reading::at(&mut self.session, point, lang)?, &scenario.lesson, &format!("captions.{}", step + 1), own)
+    }
+
+    /// Sets whether playing and stepping stop when they arrive where a step's action is due. They do not by default.
+    pub fn pause_when_due(&mut self, on: bool) {
+        self.session.stop_when_due(on);
+    }
+
+    /// Moves the cursor back to where the open step's action was due.
+    pub fn return_to_step(&mut self) {
+        self.halt();
+        self.session.return_to_step();
+    }
+
+    /// The run of `scenario` with one switch moved, and with as many steps performed as the reader has begun here. `None` if there
+    /// are no steps, or if the reader has taken other actions, which only a replay at their old times keeps.
+    pub fn switched(&self, scenario: &Compiled, switch: usize, option: usize) -> Option<Session> {
+        let (found, over) = (self.session.findings(), self.session.step_marks().len());
+        if scenario.lesson.steps.is_empty() || self.session.is_improvised() {
+            return None;
+        }
+        let plan: Plan = scenario.switched(self.session.plan(), switch, option)?;
+        let begun = if self.session.completed_at().is_some() { usize::MAX } else { over + found.acted_in_turn(over).min(1) };
+        scenario.clone().for_plan(&plan).performed(&plan, begun).ok()
+    }
+}

@@ -1,0 +1,97 @@
+//! Compiles a lesson's story. Its conditions and measures stay text, because a switch may renumber the nodes that they name.
+
+use super::Compiler;
+use crate::scenario::lesson::LessonStep;
+use crate::scenario::measure::{Measure, measures_in};
+use crate::scenario::schema as text;
+use crate::scenario::story::{Position, Story};
+use crate::scenario::switch::Switch;
+
+impl Compiler<'_> {
+    pub(super) fn story(&mut self, scenario: &text::Scenario, steps: &[LessonStep], switches: &[Switch]) -> Story {
+        let Some(story) = &scenario.story else { return Story::default() };
+        self.check_condition("story.happened_if", &story.happened_if);
+        self.check_template("story.summary", &story.summary);
+        self.check_measure("story.figure", &story.figure);
+        self.check_template("story.figure_label", &story.figure_label);
+        for (i, bar) in story.bars.iter().enumerate() {
+            self.check_measure(&format!("story.bars[{i}].of"), &bar.of);
+        }
+        for (i, caption) in story.captions.iter().enumerate() {
+            self.check_template(&format!("story.captions[{i}]"), caption);
+        }
+        for (i, outcome) in story.outcomes.iter().enumerate() {
+            self.check_condition(&format!("story.outcomes[{i}].if"), &outcome.condition);
+            self.check_template(&format!("story.outcomes[{i}].verdict"), &outcome.verdict);
+            self.check_template(&format!("story.outcomes[{i}].measured"), &outcome.measured);
+        }
+        let position = |(i, result): (usize, &text::StoryResult)| {
+            let path = format!("story.results[{i}]");
+            self.check_condition(&format!("{path}.if"), &result.condition);
+            self.check_template(&format!("{path}.summary"), &result.summary);
+            Position { options: self.options(&path, result, switches), steps: self.changed_steps(&path, result, steps.to_vec()) }
+        };
+        Story { written: story.clone(), positions: story.results.iter().enumerate().map(position).collect(), position: None }
+    }
+
+    fn options(&mut self, path: &str, result: &text::StoryResult, switches: &[Switch]) -> Vec<Option<usize>> {
+        if result.options.len() != switches.len() {
+            let message = format!("there are {} switches, and this list has {}", switches.len(), result.options.len());
+            self.error(format!("{path}.options"), message, "name one option of each switch, in order, or write `*`");
+        }
+        let option = |(i, (label, switch)): (usize, (&String, &Switch))| {
+            (label.trim() != "*").then(|| self.option_named(&format!("{path}.options[{i}]"), switch, label))
+        };
+        result.options.iter().zip(switches).enumerate().map(option).collect()
+    }
+
+    fn changed_steps(&mut self, path: &str, result: &text::StoryResult, mut steps: Vec<LessonStep>) -> Vec<LessonStep> {
+        for (i, change) in result.steps.iter().enumerate() {
+            let Some(index) = self.step_index(format!("{path}.steps[{i}].step"), change.step, steps.len()) else { continue };
+            let step = &mut steps[index];
+            if !change.text.is_empty() {
+                step.text.clone_from(&change.text);
+            }
+            if !change.until.is_empty()
+                && let Some(until) = self.until(&format!("{path}.steps[{i}].until"), &change.until)
+            {
+                (step.until, step.wait_us) = until;
+            }
+        }
+        if let Some(last) = result.last_step.and_then(|last| self.step_index(format!("{path}.last_step"), last, steps.len())) {
+            steps.truncate(last + 1);
+        }
+        steps
+    }
+
+    fn step_index(&mut self, path: String, number: u32, count: usize) -> Option<usize> {
+        let index = (number as usize).checked_sub(1).filter(|index| *index < count);
+        // A step with an error of its own is not counted.
+        if index.is_none() && self.errors.is_empty() && self.knows_names {
+            self.error(path, format!("there is no step {number}"), format!("1 to {count}"));
+        }
+        index
+    }
+
+    /// Reports the errors of a condition, which may be empty.
+    pub(super) fn check_condition(&mut self, path: &str, condition: &str) {
+        if !condition.is_empty() {
+            self.predicate(path, condition);
+        }
+    }
+
+    /// Reports the error of a measure, which may be empty.
+    pub(super) fn check_measure(&mut self, path: &str, measure: &str) {
+        if self.knows_names
+            && !measure.is_empty()
+            && let Err(wrong) = Measure::parse(measure, self.cluster, self.systems)
+        {
+            self.error(path, format!("cannot measure `{measure}`: {}", wrong.message), wrong.hint);
+        }
+    }
+
+    /// Reports the errors of the measures in a text.
+    pub(super) fn check_template(&mut self, path: &str, template: &str) {
+        measures_in(template).for_each(|measure| self.check_measure(path, measure));
+    }
+}

@@ -1,0 +1,155 @@
+//! Measures: the values of a run that a lesson's texts quote, such as `{S1.queue}` or `{operations ok}`.
+
+use super::diagnostic::Diagnostic;
+use super::schema::Time;
+use super::{names, predicate};
+use crate::base::{NodeId, RunSide};
+use crate::contract::inspect::FieldValue;
+use crate::contract::mixed::Systems;
+use crate::contract::pair::{part, systems_of};
+use crate::contract::run::Run;
+use crate::sim::naming::NodeNames;
+use crate::timeline::player::Player;
+use crate::timeline::steps::Point;
+use crate::timeline::watch::{field_of, passes};
+use crate::timeline::{Predicate, Session, Watch};
+use crate::words::render::{self, Arg};
+use crate::words::{self, Lang, Names};
+
+/// A term, minus any further terms. Each is about one run of a pair.
+pub(super) struct Measure(Vec<(RunSide, Term)>);
+
+enum Term {
+    Constant(FieldValue),
+    Time,
+    /// The field of one node, or its sum over several.
+    Field(Vec<NodeId>, String),
+    /// The number of the events, operations or nodes that a condition counts.
+    Count(Predicate),
+}
+
+impl Measure {
+    pub(super) fn parse(text: &str, nodes: NodeNames, systems: Systems<'_>) -> Result<Measure, Diagnostic> {
+        let term = |text: &str| {
+            let (run, text) = text.strip_prefix("second ").map_or((RunSide::First, text), |rest| (RunSide::Second, rest));
+            Ok((run, Term::parse(text, nodes, Systems([systems.of(run); 2]))?))
+        };
+        text.split(" - ").map(str::trim).map(term).collect::<Result<_, _>>().map(Measure)
+    }
+}
+
+impl Term {
+    fn parse(text: &str, nodes: NodeNames, systems: Systems<'_>) -> Result<Term, Diagnostic> {
+        let wrong =
+            |message: String| Diagnostic::at("", message, "for example `S1.term`, `operations ok` or `event world.crashed`");
+        if text == "time" {
+            return Ok(Term::Time);
+        }
+        if let Ok(constant) = text.parse().map(FieldValue::Int).or(text.parse().map(|time: Time| FieldValue::DurationUs(time.us)))
+        {
+            return Ok(Term::Constant(constant));
+        }
+        if let Some((owner, field)) = text.split_once('.').filter(|_| !text.contains(' ')) {
+            names::field(field, systems.of(RunSide::First))?;
+            let of = match owner {
+                "servers" => (0..nodes.servers).map(NodeId).collect(),
+                "clients" => (0..nodes.clients).map(|n| nodes.client(n)).collect(),
+                _ => vec![nodes.node(owner).ok_or_else(|| wrong(format!("no node is named `{owner}`")))?],
+            };
+            return Ok(Term::Field(of, field.to_owned()));
+        }
+        let condition = format!("1 {}{text}", if text.starts_with("event ") { "x " } else { "" });
+        match predicate::parse_with(&condition, nodes, Some(systems)).map_err(|mut all| all.swap_remove(0))? {
+            Predicate::And(_) | Predicate::Or(_) => Err(wrong("this is a condition".to_owned())),
+            counted => Ok(Term::Count(counted)),
+        }
+    }
+}
+
+/// The measures in a text's braces, without their plural forms.
+pub(super) fn measures_in(template: &str) -> impl Iterator<Item = &str> {
+    template.split('{').skip(1).filter_map(|rest| rest.split_once('}')?.0.split('|').next())
+}
+
+/// A run at one point of a session's current branch, for conditions and measures.
+pub(crate) struct Reading<'a> {
+    session: &'a Session,
+    player: Player,
+    pub(crate) lang: Lang,
+}
+
+impl<'a> Reading<'a> {
+    /// The reading at a point; `None` if that has not been played.
+    pub(crate) fn at(session: &'a mut Session, point: Point, lang: Lang) -> Option<Reading<'a>> {
+        Some(Reading { player: session.player_at(point)?, session, lang })
+    }
+
+    pub(crate) fn run(&self) -> &dyn Run {
+        self.player.run()
+    }
+
+    /// Whether a condition holds. An empty one does, and one that names a node that this run lacks does not.
+    pub(crate) fn holds(&self, condition: &str) -> bool {
+        condition.is_empty()
+            || predicate::parse_in(condition, self.run()).map(Watch::new).is_ok_and(|mut watch| {
+                watch.recount(|key, node| self.session.count(key, node, self.player.position()));
+                watch.holds(self.run(), self.player.moment().at_us)
+            })
+    }
+
+    /// A text with the values of its measures; `None` if one of them has none.
+    pub(crate) fn fill(&self, template: &str) -> Option<String> {
+        let arg = |measure| match self.value(measure)? {
+            FieldValue::Int(n @ 0..) => Some((measure, Arg::Number(n as u64))),
+            value => Some((measure, Arg::Words(self.shown(&value)))),
+        };
+        Some(render::fill_counts(self.lang, template, &measures_in(template).map(arg).collect::<Option<Vec<_>>>()?))
+    }
+
+    /// A value in the reading's language.
+    pub(crate) fn shown(&self, value: &FieldValue) -> String {
+        words::field_value(self.lang, value, &Names::of(self.run()))
+    }
+
+    /// A measure's value; `None` if the run lacks it.
+    pub(crate) fn value(&self, measure: &str) -> Option<FieldValue> {
+        let Measure(terms) = Measure::parse(measure, self.run().naming(), systems_of(self.run())).ok()?;
+        let mut values = terms.into_iter().map(|(run, term)| self.term(run, term));
+        let first = values.next()??;
+        values.try_fold(first, |rest, value| combined(rest, value?, -1))
+    }
+
+    fn term(&self, which: RunSide, term: Term) -> Option<FieldValue> {
+        let run = (which == RunSide::First || self.run().pair().is_some()).then(|| part(self.run(), which))?;
+        let count = match term {
+            Term::Constant(value) => return Some(value),
+            Term::Time => return Some(FieldValue::DurationUs(self.player.moment().at_us)),
+            Term::Field(of, name) => {
+                let mut values = of.into_iter().filter_map(|id| Some(field_of(&run.node(id)?, &name)?.into_owned()));
+                let first = values.next()?;
+                return values.try_fold(first, |sum, value| combined(sum, value, 1));
+            }
+            Term::Count(Predicate::Event { key, node, .. }) => {
+                self.session.count(&format!("{}{key}", which.prefix()), node, self.player.position()) as usize
+            }
+            Term::Count(Predicate::Operations { outcome, .. }) => run.operations_with(&outcome),
+            Term::Count(Predicate::Nodes { of, tests, .. }) => {
+                let of = if of.is_empty() { (0..run.cluster().servers).map(NodeId).collect() } else { of };
+                of.into_iter().filter(|id| passes(run, *id, &tests)).count()
+            }
+            Term::Count(_) => return None,
+        };
+        Some(FieldValue::Int(count as i64))
+    }
+}
+
+/// The sum or, with a negative sign, the difference of two numbers or two durations.
+fn combined(a: FieldValue, b: FieldValue, sign: i64) -> Option<FieldValue> {
+    match (a, b) {
+        (FieldValue::Int(a), FieldValue::Int(b)) => a.checked_add(b.checked_mul(sign)?).map(FieldValue::Int),
+        (FieldValue::DurationUs(a), FieldValue::DurationUs(b)) => {
+            a.checked_add_signed(i64::try_from(b).ok()? * sign).map(FieldValue::DurationUs)
+        }
+        _ => None,
+    }
+}

@@ -1,0 +1,103 @@
+//! Chooses the texts that are true of a lesson's run. The page and `verify` both choose with [`Compiled::explanation`].
+
+use super::changes::changes;
+use super::compile::Compiled;
+use super::lesson::{Lesson, LessonStep};
+use super::measure::Reading;
+use super::{library, schema, verify};
+use crate::contract::validate::OpenError;
+use crate::sim::plan::Plan;
+use crate::systems;
+use crate::timeline::{Predicate, Session};
+use crate::words::Lang;
+use serde::{Deserialize, Serialize};
+
+/// A lesson's texts that depend on how the run went.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Story {
+    pub(crate) written: schema::Story,
+    /// One for each written result.
+    pub(super) positions: Vec<Position>,
+    /// The index of the result whose steps have replaced the lesson's.
+    pub(crate) position: Option<usize>,
+}
+
+/// The position of the switches that a result is about.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub(super) struct Position {
+    /// The index of an option for each switch; `None` for any.
+    pub(super) options: Vec<Option<usize>>,
+    pub(super) steps: Vec<LessonStep>,
+}
+
+/// A written text that explains a run.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Explanation {
+    /// The lesson's own, with the answer to its prediction.
+    Lesson,
+    /// The result with this index.
+    Result(usize),
+}
+
+impl Lesson {
+    /// Whether the explanation has a condition. A built-in scenario without `happened_if` has its expectations as one.
+    pub(crate) fn has_condition(&self) -> bool {
+        !self.story.written.happened_if.is_empty() || library::find(&self.id).is_some()
+    }
+}
+
+impl Compiled {
+    /// The text that is true of the session's completed lesson, if there is one.
+    pub(crate) fn explanation(&self, session: &mut Session) -> Option<Explanation> {
+        let end = session.completed_at().filter(|_| session.findings().ends().all(|(_, end)| end.met))?;
+        let (mut plan, story) = (session.plan(), &self.lesson.story.written);
+        plan.interventions.retain(|done| done.at.at_us <= end.at_us);
+        let is_verified = self.is_verified_run(session);
+        let reading = Reading::at(session, end, Lang::En)?;
+        let is_true = |condition: &str, summary: &str| reading.holds(condition) && reading.fill(summary).is_some();
+        let needs_expectations = story.happened_if.is_empty() && self.lesson.has_condition() && !is_verified;
+        if changes(&self.plan, &plan).is_empty()
+            && is_true(&story.happened_if, &story.summary)
+            && (!needs_expectations || verify::meets_expectations(&Compiled { plan: plan.clone(), lesson: self.lesson.clone() }))
+        {
+            return Some(Explanation::Lesson);
+        }
+        let mut results = self.results_for(&plan).into_iter();
+        results.find(|n| is_true(&story.results[*n].condition, &story.results[*n].summary)).map(Explanation::Result)
+    }
+
+    /// Whether the session has so far gone exactly like the run that `verify` checks.
+    pub(crate) fn is_verified_run(&self, session: &Session) -> bool {
+        session.is_scripted() && super::fix::is_same_plan(&self.plan, &session.plan())
+    }
+
+    /// The indexes of the results for a plan, if it differs from the lesson's only in its switches.
+    pub(super) fn results_for(&self, plan: &Plan) -> Vec<usize> {
+        let is_own = changes(&self.plan, plan).is_empty();
+        let is_position = |chosen: &Vec<usize>| is_own || !self.lesson.is_fix && changes(&self.plan_at(chosen), plan).is_empty();
+        let Some(chosen) = self.chosen(plan).filter(is_position) else { return Vec::new() };
+        let matches =
+            |position: &Position| position.options.iter().zip(&chosen).all(|(own, n)| own.map_or(!is_own, |own| own == *n));
+        self.lesson.story.positions.iter().enumerate().filter(|(_, position)| matches(position)).map(|(n, _)| n).collect()
+    }
+
+    /// The scenario with the steps of the first result for a plan's switches. That run ends with its steps.
+    pub(super) fn in_position_of(mut self, plan: &Plan) -> Compiled {
+        if let Some(&n) = self.results_for(plan).first().filter(|_| !changes(&self.plan, plan).is_empty()) {
+            self.lesson.steps = self.lesson.story.positions[n].steps.clone();
+            self.lesson.story.position = Some(n);
+            if !self.lesson.steps.is_empty() {
+                self.lesson.goal = Predicate::Time { at_us: 0 };
+            }
+        }
+        self
+    }
+
+    /// A session of a plan in which this many steps have been performed.
+    pub(crate) fn performed(&self, plan: &Plan, steps: usize) -> Result<Session, OpenError> {
+        let mut session = Session::open(Plan { interventions: Vec::new(), ..plan.clone() }, Default::default(), systems::open)?;
+        session.set_steps(self.steps_of(plan));
+        session.perform_steps(steps);
+        Ok(session)
+    }
+}

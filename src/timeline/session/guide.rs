@@ -1,0 +1,147 @@
+//! Leads a reader through a lesson: the next move from wherever the cursor is, and the way back to a step's moment.
+
+use super::{Session, Stop};
+use crate::timeline::steps::{Findings, Point, StepMark, after, is_equivalent};
+use serde::Serialize;
+
+/// What a lesson's main button does.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+#[serde(rename_all = "lowercase")]
+#[non_exhaustive]
+pub enum NextMove {
+    /// The button takes the step's actions at the cursor.
+    Act,
+    /// The step's moment has passed. The button returns there, and then acts.
+    Back,
+    /// The button plays to the end of the step.
+    Play,
+    /// The step's result has not come. The button starts the lesson over.
+    Stuck,
+    /// The lesson is complete on this branch, possibly after the cursor.
+    End,
+}
+
+impl Session {
+    /// The findings up to the lesson's ending or, until it has one, up to the cursor.
+    pub(crate) fn findings(&self) -> Findings {
+        self.tree.branch(self.here.branch).findings.until(self.completed_at().unwrap_or(self.point()))
+    }
+
+    /// The cursor as a point of its branch.
+    pub(crate) fn point(&self) -> Point {
+        self.here.player.point()
+    }
+
+    /// The marks of the steps that are over.
+    pub(crate) fn step_marks(&self) -> Vec<StepMark> {
+        self.findings().marks(&self.tree.steps)
+    }
+
+    /// Whether the reader has only taken the steps' actions, each when it was due.
+    pub(crate) fn is_scripted(&self) -> bool {
+        !self.findings().is_improvised() && self.step_marks().iter().all(|mark| *mark == StepMark::Done)
+    }
+
+    /// Whether this branch has any action but those of the steps, also after the ending.
+    pub(crate) fn is_improvised(&self) -> bool {
+        self.tree.branch(self.here.branch).findings.is_improvised()
+    }
+
+    /// The point of this branch at which all steps and the goal were over, wherever the cursor is.
+    pub(crate) fn completed_at(&self) -> Option<Point> {
+        let findings = &self.tree.branch(self.here.branch).findings;
+        let goal = findings.end(self.step_count())?.point;
+        let last = (0..self.step_count()).try_fold(goal, |last, step| Some(last.max(findings.end(step)?.point)))?;
+        findings.owed(&self.tree.steps).is_none().then_some(last)
+    }
+
+    pub(crate) fn next_move(&mut self) -> NextMove {
+        if self.completed_at().is_some() {
+            return NextMove::End;
+        }
+        let (found, steps, run) = (self.findings(), &self.tree.steps, self.whole());
+        let Some((step, due)) = found.owed(steps) else {
+            return if self.is_stuck(&found) { NextMove::Stuck } else { NextMove::Play };
+        };
+        let Some(action) = found.due(steps, run).filter(|_| found.open(steps) == Some(step)) else { return NextMove::Back };
+        let mut ahead = self.tree.branch(self.here.branch).script.iter().skip(self.here.player.next_intervention());
+        if ahead.any(|recorded| is_equivalent(run, &action, &recorded.action)) {
+            NextMove::Play
+        } else if (steps.is_untimed || found.is_same_moment(due, self.point())) && after(run, &action).is_some() {
+            NextMove::Act
+        } else {
+            NextMove::Back
+        }
+    }
+
+    fn is_stuck(&mut self, found: &Findings) -> bool {
+        let branch = self.tree.branch(self.here.branch);
+        if self.step_count() == 0 || self.has_actions_ahead() || branch.findings.latest() > found.latest() {
+            return false;
+        }
+        let is_idle = self.here.player.next_us(&branch.script).is_none() && !self.run().has_turn();
+        self.point().at_us > found.patience_us(&self.tree.steps)
+            || is_idle && self.tree.alarm_us(self.here.branch, &self.here.player).is_none()
+    }
+
+    /// Moves the cursor to where the owed step was due. Acting there keeps the later events on their own branch.
+    pub(crate) fn return_to_step(&mut self) {
+        if let Some((_, due)) = self.findings().owed(&self.tree.steps) {
+            self.seek(due.position);
+            self.let_time_pass(due.at_us);
+        }
+    }
+
+    /// Whether the cursor is at the moment of a step whose action only the reader can take.
+    pub(crate) fn waits_for_step(&self) -> bool {
+        let found = self.findings();
+        let is_due = found.owed(&self.tree.steps).is_some_and(|(_, due)| found.is_same_moment(due, self.point()));
+        is_due && !self.tree.steps.is_untimed && !self.has_actions_ahead()
+    }
+
+    pub(super) fn has_actions_ahead(&self) -> bool {
+        self.here.player.next_intervention() < self.tree.branch(self.here.branch).script.len()
+    }
+
+    /// Sets whether playing and stepping stop when they arrive at the moment of a step.
+    pub(crate) fn stop_when_due(&mut self, on: bool) {
+        self.tree.steps.stops_when_due = on && self.step_count() > 0;
+    }
+
+    /// Whether playback that has arrived at the cursor stops for a step.
+    pub(crate) fn is_held(&self) -> bool {
+        self.tree.steps.stops_when_due && self.waits_for_step()
+    }
+
+    /// Lets time pass if a step that stops playback becomes due before the next event, and returns whether one does.
+    pub(crate) fn wait_until_due(&mut self, until_us: u64) -> bool {
+        while self.tree.steps.stops_when_due && self.tree.wait(self.here.branch, &mut self.here.player, until_us).is_some() {
+            self.let_time_pass(self.point().at_us);
+            if self.waits_for_step() {
+                return true;
+            }
+        }
+        false
+    }
+
+    /// Follows the main button from the lesson's start until this many steps are over, or the lesson is complete or stuck.
+    pub(crate) fn perform_steps(&mut self, count: usize) {
+        self.stop_when_due(true);
+        self.seek_time(self.tree.steps.start_us);
+        while self.step_marks().len() < count {
+            let goes_on = match self.next_move() {
+                NextMove::Act => self.due_action().is_some_and(|action| self.act(action).is_ok()),
+                NextMove::Play => {
+                    let until_us = self.findings().patience_us(&self.tree.steps);
+                    matches!(self.play_slice(until_us, u64::MAX, false).stop, Some(Stop::Goal(_) | Stop::Violation))
+                        || self.findings().patience_us(&self.tree.steps) > until_us
+                }
+                NextMove::Back | NextMove::Stuck | NextMove::End => false,
+            };
+            if !goes_on {
+                break;
+            }
+        }
+    }
+}
