@@ -6,6 +6,8 @@ use netsplit::base::time::{MS, SECOND};
 use netsplit::contract::inspect::FieldValue;
 use netsplit::contract::run::Run;
 use netsplit::contract::verdict::Status;
+use netsplit::scenario::library;
+use netsplit::scenario::verify::ends_us;
 use netsplit::sim::plan::{Action, Cluster, Cut, NodePlan, Plan, Setting};
 use netsplit::sim::trace::NoTrace;
 use netsplit::systems::{naming, open, sized};
@@ -569,4 +571,15 @@ fn a_setting_of_a_single_node_applies_there_and_is_refused_elsewhere() {
     let played = with("Shipping").until(1_000);
     assert_eq!([played.of("Billing", ["effects"]), played.of("Shipping", ["effects"])], [[1], [2]]);
     assert_eq!(open(&with("Billing queue").0).err().map(|error| error.place).as_deref(), Some("nodes[0].settings.inbox"));
+}
+
+#[test]
+fn the_lesson_on_duplicates_ends_on_time_when_edited_rules_skip_its_order() {
+    let mut lesson = library::compiled("bus/delivered-twice").expect("it exists").expect("it compiles");
+    let usual_us = ends_us(&lesson).expect("it runs");
+    let expensive = r#"{"detail": {"total": [{"numeric": [">", 100]}]}}"#;
+    for rule in [1, 2] {
+        lesson.plan = Shop(lesson.plan).act_with(2_400, "edit-rule", "Bus", &[rule], expensive).0;
+        assert_eq!(ends_us(&lesson).expect("it runs"), usual_us, "rule {rule}");
+    }
 }

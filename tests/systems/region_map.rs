@@ -77,6 +77,33 @@ fn each_rule_has_its_own_outcome() {
 }
 
 #[test]
+fn the_rpo_counts_the_writes_at_risk_in_all_regions() {
+    let rpo = |at_ms| says(&picture(&two_bookings(&[]), at_ms), "figure:rpo");
+    assert_has(&rpo(3_200), &["1 write exists only in Virginia"]);
+    assert_has(&rpo(3_400), &["2 writes, each in only one region"]);
+}
+
+#[test]
+fn a_finding_on_two_seats_names_both() {
+    for (booking, title) in [("book 14A 3", "Seat 14A is already taken."), ("book 15C 3", "Requests for seat 14A and seat 15C.")]
+    {
+        let mut plan = two_bookings(&[("mode", "strong"), ("timeout_us", "2000000")]);
+        plan.faults = vec![at(4_000, cut_off(&plan, TOKYO))];
+        ask(&mut plan, 4_100, 2, booking, None);
+        assert_has(&says(&picture(&plan, 7_000), "finding"), &[title, "user in Tokyo: no answer"]);
+    }
+}
+
+#[test]
+fn the_time_bar_names_the_lag_of_the_slowest_link() {
+    let plan = two_bookings(&[]);
+    let overlay =
+        (entry("region").expect("the system").controls.overlay)(&*run(&plan, 6 * SECOND), Lang::En).expect("an overlay");
+    let longest = overlay.curve_label.strip_prefix("lag: up to").expect("the label");
+    assert_has(&says(&picture(&plan, 6_000), "link:3:4"), &[&format!("Last lag{longest}")]);
+}
+
+#[test]
 fn broken_rules_show_their_damage() {
     for (mutant, finding) in
         [("no_version_check", "The regions disagree on seat 14A"), ("ack_before_commit", "Acknowledged, but not saved: seat 14A")]

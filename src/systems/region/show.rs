@@ -72,7 +72,7 @@ pub(super) mod labels {
 
 pub(super) fn label(config: &Config) -> (&'static str, Note) {
     let (name, kind) = match (config.settings.mode, config.settings.conflicts) {
-        (Mode::MultiActive, Conflicts::WallClock) => ("LWW", &labels::WALL_CLOCK),
+        (Mode::MultiActive, Conflicts::WallClock) => ("Multi-writer", &labels::WALL_CLOCK),
         (Mode::MultiActive, Conflicts::HybridClock) => ("LWW + HLC", &labels::HYBRID_CLOCK),
         (Mode::MultiActive, Conflicts::Siblings) => ("Multi-value", &labels::SIBLINGS),
         (Mode::MultiActive, _) => ("CRDT", &labels::CRDT),

@@ -5,6 +5,7 @@ use crate::contract::run::Run;
 use crate::contract::system::CheckedWorld;
 use crate::systems::controls::{Overlay, Phase};
 use crate::systems::region::GlobalTable;
+use crate::systems::region::checks::ledger::whole_ms;
 use crate::systems::region::checks::outages::{Outage, Part};
 use crate::systems::region::core::config::Config;
 use crate::systems::router::failover::{CACHES_HUE, CHECKS_HUE};
@@ -23,7 +24,7 @@ pub(super) fn overlay(run: &dyn Run, lang: Lang) -> Option<Overlay> {
     let mut curve: Vec<(u64, u32)> = checks.ledger.lag_curve.iter().copied().collect();
     // The last sample may be a second old.
     let present = checks.ledger.longest_lag(run.now_us());
-    curve.extend(present.map(|(.., lag)| (run.now_us(), u32::try_from(lag.us / MS).unwrap_or(u32::MAX))));
+    curve.extend(present.map(|(.., lag)| (run.now_us(), whole_ms(lag.us))));
     let most = words::duration(lang, u64::from(curve.iter().map(|(_, ms)| *ms).max().unwrap_or(0)) * MS);
     Some(Overlay { phases, curve, curve_label: words::format(lang, "region.overlay.lag", &[("time", &most)]) })
 }

@@ -115,7 +115,7 @@ pub(crate) struct Ledger {
     pub(crate) acknowledged: u64,
     /// The number of times that concurrent writes met.
     pub(crate) conflicts: u64,
-    /// The longest lag of all links in milliseconds, with its time in microseconds; at most one sample per second.
+    /// The longest lag of all links in milliseconds, with its time in microseconds: a sample per second, and the peaks between.
     pub(crate) lag_curve: Chunked<(u64, u32)>,
     sample_us: u64,
     /// By author, the oldest and the newest acknowledged write that is stranded, and their number.
@@ -260,6 +260,9 @@ impl Ledger {
             write.reached = write.reached.set(region, true);
             let link = self.link(from, region);
             self.links[link].last_delay_us = Some(delay_us);
+            if from != region && whole_ms(delay_us) > self.sampled_ms() {
+                self.lag_curve.push((now_us, whole_ms(delay_us)));
+            }
             self.settle(from, region);
         }
     }
@@ -285,16 +288,25 @@ impl Ledger {
         self.links[link].settled += open.take_while(|write| write.reached.has(to) || write.fate == Fate::Stranded).count();
     }
 
+    fn sampled_ms(&self) -> u32 {
+        self.lag_curve.last().map_or(0, |(_, ms)| *ms)
+    }
+
     pub(super) fn sample_lag(&mut self, now_us: u64) {
         if now_us < self.sample_us {
             return;
         }
         self.sample_us = now_us + SECOND;
-        let lag_ms = self.longest_lag(now_us).map_or(0, |(.., lag)| u32::try_from(lag.us / MS).unwrap_or(u32::MAX));
-        if self.lag_curve.last().map_or(0, |(_, ms)| *ms) != lag_ms {
+        let lag_ms = self.longest_lag(now_us).map_or(0, |(.., lag)| whole_ms(lag.us));
+        if self.sampled_ms() != lag_ms {
             self.lag_curve.push((now_us, lag_ms));
         }
     }
+}
+
+/// A lag as a value of [`Ledger::lag_curve`].
+pub(crate) fn whole_ms(us: u64) -> u32 {
+    u32::try_from(us / MS).unwrap_or(u32::MAX)
 }
 
 /// The dots that the second copy reflects and the first does not.

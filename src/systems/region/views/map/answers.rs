@@ -61,7 +61,11 @@ pub(super) fn refusal(frame: &Frame<'_>) -> Option<Finding> {
         finding.tiles.push(attempt(frame, refused, "region.map.refused", "region.map.refused.after"));
     }
     if let Some(unanswered) = &unanswered {
-        finding.keys.push(unanswered.op.key().0);
+        let other = unanswered.op.key().0;
+        if other != key {
+            finding.title = frame.say("region.map.two-keys", &[("key", &frame.key_name(key)), ("other", &frame.key_name(other))]);
+        }
+        finding.keys.push(other);
         finding.tiles.push(attempt(frame, unanswered, "region.map.no-answer", "region.map.no-answer.after"));
     }
     Some(finding)

@@ -70,8 +70,13 @@ fn lost(frame: &Frame<'_>) -> Figure {
 
 fn rpo(frame: &Frame<'_>) -> Figure {
     let rpo = frame.checks.rpo(frame.now_us);
+    let at_risk: u64 =
+        frame.config.regions().iter().map(|region| frame.checks.ledger.only_in(region, frame.now_us).waiting).sum();
     let parts = match rpo {
         None => vec![frame.word("region.map.part.no-risk")],
+        Some(rpo) if !rpo.is_lost && at_risk > rpo.writes.waiting => {
+            vec![frame.count("region.map.part.at-risk.several", at_risk)]
+        }
         Some(rpo) => {
             let key = if rpo.is_lost { "region.map.part.gone" } else { "region.map.part.at-risk" };
             vec![frame.say(key, &[("n", &rpo.writes.waiting.to_string()), ("region", &frame.name(rpo.region))])]
