@@ -1,7 +1,7 @@
 //! Labels for nodes, messages, links and log entries, on the stage and for screen readers.
 
 use super::render::{self, Arg, capital, fill, fill_counts};
-use super::{Lang, Names, format, own_key, text, word};
+use super::{Lang, Names, format, operations, own_key, text, word};
 use crate::base::{EventId, NodeId};
 use crate::contract::inspect::{EntryState, EntryView, Field, FieldValue, Fill, LinkView, MessageView, NodeStatus, NodeView};
 use crate::sim::trace::{Event, EventKind};
@@ -48,7 +48,7 @@ pub fn field_value(lang: Lang, value: &FieldValue, names: &Names) -> String {
         FieldValue::Bool(false) => word(lang, "no").to_owned(),
         FieldValue::DurationUs(us) => render::duration(lang, *us),
         FieldValue::Word(key) => word(lang, key).to_owned(),
-        FieldValue::Data(data) => data.clone(),
+        FieldValue::Data(data) => operations::named_sets(lang, names.system, data),
     }
 }
 

@@ -12,6 +12,7 @@ mod labels;
 pub(crate) mod lang;
 mod names;
 mod notes;
+pub(crate) mod operations;
 mod patterns;
 pub(crate) mod render;
 mod rules;

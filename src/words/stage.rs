@@ -1,6 +1,6 @@
 //! Texts for what nodes store and for the results of clients.
 
-use super::{Lang, Names, duration, field_value, format, message_short, render, text, word};
+use super::{Lang, Names, duration, field_value, format, message_short, operations, render, text, word};
 use crate::contract::inspect::{FieldValue, MessageView, OperationView};
 use crate::contract::run::Run;
 use crate::contract::stored::{AcknowledgedWrite, Item, Remark, Stored};
@@ -58,7 +58,7 @@ pub(crate) fn message(lang: Lang, message: &MessageView, names: &Names) -> Vec<S
     content.into_iter().chain([message_short(lang, message, names)]).collect()
 }
 
-/// The label of incomplete replication: `2 of 3 copies`.
+/// The label of incomplete replication: `2 confirmed, 3 needed`.
 pub(crate) fn copies(lang: Lang, stored: &Stored) -> Option<String> {
     let (has, needs) = stored.copies.filter(|(has, needs)| has < needs)?;
     Some(format(lang, "stored.copies", &[("has", &has.to_string()), ("needs", &needs.to_string())]))
@@ -82,7 +82,9 @@ pub(crate) fn outcome(lang: Lang, run: &dyn Run, operation: &OperationView) -> S
         // A system marks the verbs that return a set by giving them a text of their own.
         let of_set = format!("{}.result.{verb}", run.info().id);
         match text(lang, &of_set) {
-            Some(_) => format(lang, &of_set, &[("set", &format!("{{{response}}}"))]),
+            Some(_) => {
+                format(lang, &of_set, &[("set", &operations::named_sets(lang, run.info().id, &format!("{{{response}}}")))])
+            }
             None => format(lang, "result.value", &[("value", &response.replace(" | ", ", "))]),
         }
     } else if run.is_unsupported(operation) {
@@ -102,7 +104,7 @@ pub(crate) fn outcome(lang: Lang, run: &dyn Run, operation: &OperationView) -> S
 
 /// A request and its result, with and without its duration: `put x 7: done after 21 ms`, `put x 7: done`.
 pub(crate) fn result(lang: Lang, run: &dyn Run, operation: &OperationView, now_us: u64) -> [String; 2] {
-    let short = format!("{}: {}", operation.request, outcome(lang, run, operation));
+    let short = format!("{}: {}", operations::request(lang, run.info().id, &operation.request), outcome(lang, run, operation));
     let took_us = operation.returned_us.unwrap_or(now_us).saturating_sub(operation.invoked_us);
     if took_us < 1_000 {
         return [short.clone(), short];

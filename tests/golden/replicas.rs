@@ -35,7 +35,7 @@ fn table(run: &Playback, options: &ViewOptions) -> Scene {
 fn versions_siblings_tombstones_and_hints_are_drawn_and_read_out() {
     for (name, run, node, said) in [
         ("tags", after("store/minority-refuses", 3, 2_900), 2, "R3: x = 2 (version 1 by client 2)."),
-        ("stamps", after("store/shopping-cart", 2, 1_900), 0, "R1: x = {1, 2} (1.440 s on R1's clock)."),
+        ("stamps", after("store/shopping-cart", 2, 1_900), 0, "R1: x = {tea, rice} (1.440 s on R1's clock)."),
         ("siblings", after("store/sibling-explosion", 0, 600), 0, "R1: x = 1 (sibling, R1 #1); x = 2 (sibling, R1 #2)."),
         ("tombstones", after("store/zombie-delete", 0, 1_000), 0, "R1: x = tombstone (R1 #2)."),
         ("hints", after("store/sloppy-quorum", 2, 2_500), 3, "R4: x = 2 (hint for R2, R1 #2)."),

@@ -111,21 +111,35 @@ fn the_last_pictures_show_both_copies_of_a_conflict_and_what_decided_it() {
             "Written first: x = 2, kept, higher timestamp, 60.140 s on R1's clock. Written later: x = 3, discarded, lower",
         ),
         (run("conflict-rule", true), ["x = 2", "x = 3"], "Written at R2: x = 3, kept as a sibling."),
-        (run("shopping-cart", false), ["x = {1, 2}", "x = {1, 3}"], "Written first: x = {1, 2}, discarded, lower timestamp"),
-        (run("shopping-cart", true), ["x = {1, 2}", "x = {1, 3}"], "Written at R1: x = {1, 2}, merged: {1, 2, 3}."),
+        (
+            run("shopping-cart", false),
+            ["x = {tea, rice}", "x = {tea, oil}"],
+            "Written first: x = {tea, rice}, discarded, lower timestamp",
+        ),
+        (
+            run("shopping-cart", true),
+            ["x = {tea, rice}", "x = {tea, oil}"],
+            "Written at R1: x = {tea, rice}, merged: {tea, rice, oil}.",
+        ),
     ] {
         let label = stage(&lab, RunSide::First, &ViewOptions::sized(1100.0, 600.0)).label.replace('\u{a0}', " ");
         assert!(label.contains(said), "{label}");
         for (width, height) in [(1100.0, 600.0), (760.0, 420.0), (360.0, 330.0), (360.0, 240.0)] {
             for lang in Lang::ALL {
                 let scene = stage(&lab, RunSide::First, &ViewOptions { lang, ..ViewOptions::sized(width, height) });
-                assert!(values.iter().all(|value| bold_texts(&scene).contains(value)), "{width} x {height}: {:?}", texts(&scene));
+                let german = |value: &str| value.replace("tea", "Tee").replace("rice", "Reis").replace("oil", "Öl");
+                let values = values.map(|value| if lang == Lang::De { german(value) } else { value.to_owned() });
+                assert!(
+                    values.iter().all(|value| bold_texts(&scene).contains(&&**value)),
+                    "{width} x {height}: {:?}",
+                    texts(&scene)
+                );
             }
         }
     }
     assert_shows(
         &stage(&run("shopping-cart", false), RunSide::First, &ViewOptions::sized(1100.0, 600.0)),
-        "returned {1, 3}, stale",
+        "returned {tea, oil}, stale",
     );
     golden(
         "stores-conflict-360",
@@ -154,6 +168,28 @@ fn a_conflict_is_shown_until_its_key_is_written_again_and_a_slow_clock_loses_wit
     assert!(label(&[fast, slow]).contains("Written later: x = 2, discarded"));
     assert!(label(&[fast, slow, ("put y 3", "R1")]).contains("Conflict on x"));
     assert!(!label(&[fast, slow, ("put x 3", "R1")]).contains("Conflict"));
+}
+
+#[test]
+fn a_set_is_a_cart_with_goods_in_every_view() {
+    let lab = played(plan("shopping-cart"));
+    for (view, wanted) in [
+        ("cluster", &["cart", "{tea, oil}", "add rice to cart x", "read cart x"][..]),
+        ("replicas", &["{tea, oil}"]),
+        ("history", &["add x: rice", "read x = {tea oil}"]),
+    ] {
+        let scene = lab.whole_scene(view, &ViewOptions::sized(1100.0, 640.0)).expect("a view");
+        wanted.iter().for_each(|text| assert_shows(&scene, text));
+    }
+    let phone = stage(&lab, RunSide::First, &ViewOptions::sized(360.0, 240.0));
+    assert!(["lost", "stale"].iter().all(|end| bold_texts(&phone).iter().any(|text| text.ends_with(end))), "{:?}", texts(&phone));
+}
+
+#[test]
+fn a_history_explains_linearizable_and_says_that_its_bars_are_not_to_scale() {
+    let scene = played(plan("latency")).whole_scene("history", &ViewOptions::sized(1100.0, 520.0)).expect("a view");
+    assert_shows(&scene, "It answers like a single, up-to-date copy.");
+    assert_shows(&scene, "bars show order only");
 }
 
 #[test]

@@ -204,7 +204,7 @@ fn a_data_type_that_cp_does_not_have_is_named_and_not_counted_as_refused() {
     lab.act(Action::Request { client: NodeId(3), operation }).unwrap();
     seek(&mut lab, 2 * SECOND);
     let difference = lab.pair().unwrap().difference.unwrap().text;
-    assert_eq!(difference, "Client 1 sent \"add x 5\": CP does not support that data type, but AP acknowledges it.");
+    assert_eq!(difference, "Client 1 sent \"add 5 to x\": CP does not support that data type, but AP acknowledges it.");
     lab.act(Action::Cut(Cut::Isolate(NodeId(3)))).unwrap();
     lab.act(put()).unwrap();
     seek(&mut lab, 4 * SECOND);

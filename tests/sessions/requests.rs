@@ -147,6 +147,29 @@ fn a_command_that_gets_no_response_reads_sent_and_not_done() {
 }
 
 #[test]
+fn a_command_that_gets_no_response_has_no_caption_about_its_result() {
+    let mut lab = scenario("clock/vectors-tell", 10_000);
+    send(&mut lab, NodeId(3), "event", &[], Some(S1));
+    seek(&mut lab, 0);
+    assert_eq!(captions(&mut lab), [""; 0]);
+}
+
+#[test]
+fn a_request_is_told_in_the_nouns_of_its_system() {
+    for (id, verb, args, words) in [
+        ("rpc/three-tiers", "read", &[5_000][..], "read account x"),
+        ("region/same-seat", "book", &[1], "book seat x"),
+        ("store/shopping-cart", "insert", &[2], "add rice to cart x"),
+        ("store/shopping-cart", "insert", &[7], "add 7 to cart x"),
+    ] {
+        let mut lab = scenario(id, 10_000);
+        let client = NodeId(lab.session().run().cluster().servers);
+        let caption = send(&mut lab, client, verb, args, None).replace('\u{a0}', " ");
+        assert!(caption.contains(&format!("\"{words}\"")), "{caption}");
+    }
+}
+
+#[test]
 fn a_request_in_a_plan_of_version_2_waits_for_its_turn() {
     let mut lab = partitioned();
     send(&mut lab, CLIENT, "put", &[1_001], Some(S1));

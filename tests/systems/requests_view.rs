@@ -62,7 +62,7 @@ fn a_lost_reply_shows_the_loss_the_timeout_the_backoff_and_both_charges() {
     assert_shows(&scene, &["Reply lost", "you dropped it", "No reply: timeout after 1 s", "Backoff 400 ms"]);
     assert_shows(&scene, &["no request id, so it looks new", "First charge", "Second charge", "0", "5", "10"]);
     assert_eq!(label(&scene, "figure"), "Balance of x: 10. Charged twice. It should be 5.");
-    let call = "Client 1. One call: charge x 5, returns 10. No reply: timeout after 1 s. Backoff 400 ms. Attempt 2.";
+    let call = "Client 1. One call: charge 5 to account x, returns 10. No reply: timeout after 1 s. Backoff 400 ms. Attempt 2.";
     assert_eq!(label(&scene, "call:1:1"), call);
     assert!(label(&scene, "node:0").contains("0 in progress and 0 done; 1 took effect more than once"));
 }
@@ -128,6 +128,10 @@ fn a_herd_folds_into_waves_that_jitter_breaks_up() {
     let scene = drawn(performed("rpc/no-jitter"), SECOND);
     assert_shows(&scene, &["100 at once", "80 at once", "60 at once", "80 rejected", "paused"]);
     assert_eq!(label(&scene, "figure"), "Failed: 40. Out of 100 calls. 240 attempts in all.");
+    for text in ["40", "failed"] {
+        let mut red = scene.shapes.iter().filter(|shape| shape.fill == Some(Role::Violated));
+        assert!(red.any(|shape| matches!(&shape.form, Form::Text(shown) if shown.content == text)), "{text}");
+    }
     let scene = drawn(repaired("rpc/no-jitter"), SECOND);
     assert_eq!(texts(&scene).into_iter().filter(|text| text.ends_with("at once")).collect::<Vec<_>>(), ["100 at once"]);
     assert!(scene.label.contains("100 calls (100 succeeded). 180 attempts (80 rejected)."), "{}", scene.label);

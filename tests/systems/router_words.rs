@@ -164,7 +164,7 @@ fn a_request_that_breaks_a_region_is_told_as_that() {
     assert_eq!(title(order("fail", "eu-west-1", &[100])), "Ireland starts failing");
     assert_eq!(title(order("fail", "Ireland", &[0])), "Ireland stops failing");
     assert_eq!(title(order("slow", "ap-northeast-1", &[500])), "Tokyo slows down by 500 ms");
-    assert_eq!(title(order("pay", "x", &[5])), "Users in Paris: pay x 5");
+    assert_eq!(title(order("pay", "x", &[5])), "Users in Paris: charge 5 to account x");
     for (verb, args) in [("fail", &[1][..]), ("fail", &[0]), ("slow", &[1]), ("slow", &[0]), ("drain", &[]), ("undrain", &[])] {
         let action = order(verb, "eu-west-1", args);
         for (lang, name) in [(Lang::En, "Ireland"), (Lang::De, "Irland")] {

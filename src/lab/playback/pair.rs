@@ -233,7 +233,8 @@ impl Playback {
         let [operation, other] = operations;
         let same = (operation.outcome, &operation.response) == (other.outcome, &other.response);
         let client = words::node_name(lang, operation.client, self.row_context().names.nodes);
-        let args = [("client", &*client), ("request", &*operation.request), ("first", &*first), ("second", &*second)];
+        let request = words::operations::request(lang, self.row_context().names.system, &operation.request);
+        let args = [("client", &*client), ("request", &*request), ("first", &*first), ("second", &*second)];
         words::format_sentence(lang, if same { "pair.results" } else { "pair.differs" }, &args)
     }
 

@@ -123,7 +123,9 @@ impl Playback {
         let returned = run.operation_count() - run.operations_with(crate::sim::history::PENDING);
         let newest = (0..returned).rev().filter_map(|n| run.returned(n));
         let ended = newest.take_while(|operation| operation.returned_us >= Some(from_us)).find(|operation| {
-            self.sent_by_user(operation).is_some_and(|sent| sent.target.is_some() || run.detour(operation).is_some())
+            // A command that is only sent has no result.
+            operation.response.as_deref() != Some("sent")
+                && self.sent_by_user(operation).is_some_and(|sent| sent.target.is_some() || run.detour(operation).is_some())
         })?;
         let is_end = |n: &u64| {
             self.session

@@ -22,7 +22,7 @@ use crate::base::{NodeId, Note, NoteKind, OpId};
 use crate::contract::conflict::Conflict;
 use crate::contract::consistency::{Consistency, Meaning};
 use crate::contract::corrections::Correction;
-use crate::contract::inspect::{Field, FieldValue, Mutant, SystemInfo, field};
+use crate::contract::inspect::{Field, Mutant, SystemInfo};
 use crate::contract::requirements::Requirement;
 use crate::contract::settings;
 use crate::contract::stored::Stored;
@@ -203,8 +203,8 @@ impl System for Store {
         show::describe_node(world, node)
     }
 
-    fn checked_fields(_: &World<Store>, checks: &StoreChecks, node: NodeId) -> Vec<Field> {
-        checks.reads().last(node).map(|read| field(show::READ, FieldValue::Int(read))).into_iter().collect()
+    fn checked_fields(world: &World<Store>, checks: &StoreChecks, node: NodeId) -> Vec<Field> {
+        show::results(world, checks, node)
     }
 
     fn stored(world: &World<Store>, node: NodeId) -> Stored {

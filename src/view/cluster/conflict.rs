@@ -55,13 +55,15 @@ impl Cards {
         let (lang, is_brief) = (frame.options.lang, detail != Detail::Full);
         let say = |key: &str, args: &[(&str, &str)]| words::format(lang, &format!("conflict.{key}"), args);
         let key = keys::name(conflict.key);
+        let named = |value: &str| words::operations::named_sets(lang, frame.names.system, value);
         let card = |n: usize| {
             let (own, other) = (&conflict.copies[n], &conflict.copies[1 - n]);
             let node = words::node_name(lang, own.writer, frame.names.nodes);
-            let (value, origin) = (format!("{key} = {}", own.value), say("written-at", &[("node", &node)]));
+            let (value, origin) = (format!("{key} = {}", named(&own.value)), say("written-at", &[("node", &node)]));
             let fate = match &conflict.resolution {
                 Resolution::Siblings => say(if is_brief { "sibling.short" } else { "sibling" }, &[]),
-                Resolution::Merged(value) => say("result", &[("value", value)]),
+                Resolution::Merged(_) if is_brief => say("result.short", &[]),
+                Resolution::Merged(value) => say("result", &[("value", &named(value))]),
                 Resolution::LastWriter(winner) => {
                     let pick = |order: Ordering, keys: [&str; 3]| say(keys[(order as i8 + 1) as usize], &[]);
                     let origin = pick(own.written_us.cmp(&other.written_us), ["first", "together", "later"]);

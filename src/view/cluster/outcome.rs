@@ -31,12 +31,14 @@ pub(super) fn blocks(frame: &Frame<'_>, operation: &OperationView, anchor: Ancho
 /// The small lines and the large lines, longest wording first. Between distant places, the waiting time is large.
 fn wordings(frame: &Frame<'_>, operation: &OperationView) -> Vec<(Vec<String>, Vec<String>)> {
     let Some(run) = frame.run else { return Vec::new() };
-    let (lang, request) = (frame.options.lang, operation.request.clone());
+    let lang = frame.options.lang;
+    let request = words::operations::request(lang, frame.names.system, &operation.request);
     let outcome = words::stage::outcome(lang, run, operation);
     let broken = outcome.rsplit_once(", ").map(|(first, second)| vec![format!("{first},"), second.to_owned()]);
-    let outcomes = [vec![outcome.clone()]].into_iter().chain(broken);
+    let outcomes = [vec![outcome.clone()]].into_iter().chain(broken.clone());
     if frame.places.is_empty() {
-        return outcomes.map(|lines| (vec![request.clone()], lines)).collect();
+        let without_request = broken.map(|lines| (Vec::new(), lines));
+        return outcomes.map(|lines| (vec![request.clone()], lines)).chain(without_request).collect();
     }
     let waited_us = (frame.now_us as u64).saturating_sub(operation.invoked_us) / 1_000 * 1_000;
     let time = words::duration(lang, operation.returned_us.map_or(waited_us, |at_us| at_us - operation.invoked_us));

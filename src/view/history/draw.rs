@@ -110,6 +110,10 @@ impl HistoryView<'_> {
             shapes.push(Shape::line(Point::new(x, top), Point::new(x, bottom + 2.0)).stroked(Role::Muted, 1.5, Dash::Dotted));
             shapes.extend(Some(text(x, y, label).anchored(Anchor::Middle).filled(Role::Muted)).filter(&mut claim));
         }
+        if self.is_live() && !layout.bars.is_empty() {
+            let note = text(width - MARGIN, y, self.say("order-only", &[])).anchored(Anchor::End).filled(Role::Muted);
+            shapes.extend(Some(note).filter(&mut claim));
+        }
         for bar in &layout.bars {
             let (moment, x) = (self.source.operation(bar.index).invoked, layout.area(bar).left);
             let time = self.source.time(self.lang, moment);

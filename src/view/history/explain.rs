@@ -125,13 +125,13 @@ impl Case<'_> {
     fn alone(&self) -> String {
         let initial = self.view.source.initial();
         if let (Call::ReadSet(_), [refused @ Operation { call: Call::Insert(element), .. }]) = (&self.last.call, self.sources) {
-            return self.against("transactions.aborted", refused, &[("element", &self.view.value(*element))]);
+            return self.against("transactions.aborted", refused, &[("element", &self.view.element(self.last, *element))]);
         }
         if let Some(element) = self.never_added() {
-            return self.about("never-added", self.last, &[("element", &self.view.value(element))]);
+            return self.about("never-added", self.last, &[("element", &self.view.element(self.last, element))]);
         }
         if let Some(element) = repeated(&self.last.call).filter(|_| self.view.source.convergence().is_none()) {
-            return self.about("repeats", self.last, &[("element", &self.view.value(element))]);
+            return self.about("repeats", self.last, &[("element", &self.view.element(self.last, element))]);
         }
         let key = match (&self.last.call, self.sources.first()) {
             (Call::Acquire, _) if !initial.is_empty() => "held-at-start",
@@ -250,7 +250,7 @@ impl Case<'_> {
         let element =
             missing(&first.call, &self.last.call, &|_| true).or_else(|| missing(&self.last.call, &first.call, &|_| true));
         Some(match element {
-            Some(element) => self.against("eventual.differ.in", first, &[("element", &self.view.value(element))]),
+            Some(element) => self.against("eventual.differ.in", first, &[("element", &self.view.element(self.last, element))]),
             None => self.against("eventual.differ", first, &[]),
         })
     }
@@ -297,7 +297,7 @@ impl Case<'_> {
         let removed: BTreeSet<Value> = removed.collect();
         if let Some(element) = missing(&first.call, &last.call, &|element| !removed.contains(&element)) {
             let key = if first.call.is_read() { "vanished" } else { "lost" };
-            return Some(self.against(key, first, &[("element", &self.view.value(element))]));
+            return Some(self.against(key, first, &[("element", &self.view.element(self.last, element))]));
         }
         let own = first.client == last.client;
         let key = match (&first.call, &last.call) {

@@ -20,6 +20,7 @@ static EMPTY: LazyLock<Judged> = LazyLock::new(|| {
 
 struct RunSource<'a> {
     consistency: &'a Consistency,
+    system: &'static str,
     names: NodeNames,
     /// `None` if operations are not numbered.
     ranks: Option<OnceCell<Ranks>>,
@@ -52,7 +53,7 @@ impl<'a> HistoryView<'a> {
         let promised = consistency.promised().iter().any(implies);
         let name = || run.label().map_or_else(|| words::name(lang, &format!("system.{system}"), system), |(name, _)| name);
         HistoryView {
-            source: Box::new(RunSource { consistency, names: run.naming(), ranks }),
+            source: Box::new(RunSource { consistency, system, names: run.naming(), ranks }),
             model,
             finding,
             unpromised_by: (!promised).then(name),
@@ -84,6 +85,10 @@ impl Source for RunSource<'_> {
 
     fn key(&self, key: u32) -> Option<String> {
         Some(keys::name(key))
+    }
+
+    fn system(&self) -> &'static str {
+        self.system
     }
 
     fn time_us(&self, moment: u32) -> Option<u64> {

@@ -42,6 +42,11 @@ trait Source {
         &[]
     }
 
+    /// The id of a run's system; empty for a file.
+    fn system(&self) -> &'static str {
+        ""
+    }
+
     fn has_transactions(&self) -> bool {
         false
     }

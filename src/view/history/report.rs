@@ -136,6 +136,7 @@ impl HistoryView<'_> {
             Finding::Violated(evidence) if self.source.has_transactions() => return transactions::contradiction(self, evidence),
             Finding::Violated(evidence) => return explain::contradiction(self, evidence),
             Finding::Passes if self.source.count() == 0 => "empty",
+            Finding::Passes if self.model == Model::Linearizable && self.is_live() => "one-copy",
             Finding::Passes if self.model <= Model::Sequential => "one-order",
             Finding::Passes => "fits",
             Finding::PassesUpTo(count) => return self.say("fits-so-far", &[("all", &count.to_string())]),

@@ -23,6 +23,13 @@ pub(super) fn abridged(text: &str, most: usize) -> String {
     characters.into_iter().collect()
 }
 
+fn joined(values: &[Value], text: &dyn Fn(Value) -> String) -> String {
+    if values.len() > ELEMENTS_MAX {
+        return format!("{} … {}", joined(&values[..2], text), joined(&values[values.len() - 3..], text));
+    }
+    values.iter().copied().map(text).collect::<Vec<_>>().join(" ")
+}
+
 impl HistoryView<'_> {
     /// The text `judge.<key>`, filled in.
     pub(super) fn say<'t>(&self, key: &str, args: &[(&str, &'t str)]) -> String {
@@ -48,6 +55,13 @@ impl HistoryView<'_> {
         }
     }
 
+    /// A value that an operation passes or returns. The elements of a set may have names.
+    pub(super) fn element(&self, operation: &Operation, value: Value) -> String {
+        let text = self.value(value);
+        let is_of_set = matches!(operation.call, Call::Insert(_) | Call::Remove(_) | Call::ReadSet(_));
+        if is_of_set { words::operations::element(self.lang, self.source.system(), &text).to_owned() } else { text }
+    }
+
     fn list(&self, values: &[Value]) -> String {
         match values.iter().map(|value| value.as_character()).collect::<Option<String>>() {
             Some(text) if !text.is_empty() => format!("\"{}\"", abridged(&text, CHARACTERS_MAX)),
@@ -56,10 +70,7 @@ impl HistoryView<'_> {
     }
 
     fn elements(&self, values: &[Value]) -> String {
-        if values.len() > ELEMENTS_MAX {
-            return format!("{} … {}", self.elements(&values[..2]), self.elements(&values[values.len() - 3..]));
-        }
-        values.iter().map(|value| self.value(*value)).collect::<Vec<_>>().join(" ")
+        joined(values, &|value| self.value(value))
     }
 
     /// The key with the argument or answer: `x = 1`.
@@ -74,11 +85,13 @@ impl HistoryView<'_> {
             Read(value) | Write(value) => (" = ", self.value(*value)),
             ReadList(values) | WriteList(values) => (" = ", self.list(values)),
             ReadCounter(sum) => (" = ", sum.to_string()),
-            ReadSet(values) => (" = ", format!("{{{}}}", self.elements(values))),
+            ReadSet(values) => (" = ", format!("{{{}}}", joined(values, &|value| self.element(operation, value)))),
             Cas { expected, new, .. } => (": ", format!("{} → {}", self.value(*expected), self.value(*new))),
             Append(values) => (": ", self.list(values)),
             Add(amount) => (": ", amount.to_string()),
-            Enqueue(value) | Dequeue(value) | Insert(value) | Remove(value) | Contains(value, _) => (": ", self.value(*value)),
+            Enqueue(value) | Dequeue(value) | Insert(value) | Remove(value) | Contains(value, _) => {
+                (": ", self.element(operation, *value))
+            }
         };
         match self.source.key(operation.key) {
             Some(key) if key.parse::<i64>().is_ok() => format!("#{key}{joint}{value}"),

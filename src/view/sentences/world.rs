@@ -143,7 +143,7 @@ fn action_words(lang: Lang, action: &Action, before: Option<&NodeView>, names: &
         Action::Disk { node, act } => disk_words(lang, act, name(node)),
         Action::Request { client, operation } => {
             let key = operation.key.as_str().into();
-            let args = [("node", name(client)), ("operation", operation_words(operation).into()), ("key", key)];
+            let args = [("node", name(client)), ("operation", operation_words(lang, operation, names).into()), ("key", key)];
             ("world.invoked", args.into_iter().chain(numbered(&operation.args)).collect())
         }
         Action::Choose(item) => choose_words(lang, item.in_run(RunSide::First), names),
@@ -310,7 +310,8 @@ fn request_way(
     names: &Names,
 ) -> String {
     let group = |ids: &[NodeId]| Arg::from(nodes(lang, ids, names.nodes));
-    let mut args = vec![("node", node(lang, names.nodes, client).into()), ("operation", operation_words(operation).into())];
+    let mut args =
+        vec![("node", node(lang, names.nodes, client).into()), ("operation", operation_words(lang, operation, names).into())];
     let (key, more) = match way {
         RequestWay::Queued(earlier) => {
             args.push(("n", Arg::Number(*earlier as u64)));
@@ -391,12 +392,9 @@ fn numbered_servers(lang: Lang, numbers: &[u64], names: &Names) -> Args {
 }
 
 /// An operation as text: `put x 7`.
-pub(super) fn operation_words(operation: &Operation) -> String {
-    let mut words = format!("{} {}", operation.verb, operation.key);
-    for arg in &operation.args {
-        words.push_str(&format!(" {arg}"));
-    }
-    words
+fn operation_words(lang: Lang, operation: &Operation, names: &Names) -> String {
+    let typed = operation.args.iter().fold(format!("{} {}", operation.verb, operation.key), |typed, n| format!("{typed} {n}"));
+    words::operations::request(lang, names.system, &typed)
 }
 
 /// A set of links: `S1 to S2`, `S1 and S2` in both directions, or `6 links`.

@@ -20,6 +20,7 @@ pub struct Reads {
 struct Client {
     /// By request id.
     stale: Chunked<bool, 1024>,
+    stale_count: u64,
     last: Option<i64>,
 }
 
@@ -40,6 +41,7 @@ impl Reads {
             {
                 *stale = true;
                 self.stale_count += 1;
+                client.stale_count += 1;
             }
             client.last = match outcome {
                 Outcome::Ok(Response::Values(values) | Response::ValuesAndTombstone(values)) => {
@@ -62,6 +64,11 @@ impl Reads {
     /// The number of such reads.
     pub fn stale_count(&self) -> u64 {
         self.stale_count
+    }
+
+    /// The number of such reads by one client.
+    pub(crate) fn stale_count_of(&self, client: NodeId) -> u64 {
+        self.clients.get(&client).map_or(0, |client| client.stale_count)
     }
 
     /// A client's last read as one number: the greatest value or 0, a sum, or a collection's size.

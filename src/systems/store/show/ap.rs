@@ -42,10 +42,11 @@ fn number(content: &Content) -> i64 {
 /// Hints are drawn as pending.
 pub(super) fn stored(node: &Node) -> Stored {
     let Some(replica) = node.replica() else { return Stored::default() };
-    let item = |key, object: &Object, pending| Item {
-        pending,
-        deleted: object.is_deleted(),
-        ..Item::new(key, object.sibling_texts().into_iter().map(FieldValue::Data))
+    let item = |key, object: &Object, pending| {
+        let plain = Item::new(key, object.sibling_texts().into_iter().map(FieldValue::Data));
+        let is_cart = key == 0 && matches!(object.contents()[..], [Content::Set(_)]);
+        let key = if is_cart { FieldValue::Word("store.stored.cart") } else { plain.key };
+        Item { key, pending, deleted: object.is_deleted(), ..plain }
     };
     let hints = replica.hints().map(|(_, key, object)| item(key, object, true));
     let stored = replica.objects().map(|(key, object)| item(key, object, false)).chain(hints).collect();

@@ -3,15 +3,15 @@
 mod ap;
 mod cp;
 
-use super::Store;
 use super::core::join;
 use super::core::node::{Message, Node, Timer};
 use super::core::request::{Request, Response};
+use super::{Store, StoreChecks};
 use crate::base::NodeId;
-use crate::contract::inspect::{FieldKind, Fill, RoleView};
+use crate::contract::inspect::{Field, FieldKind, FieldValue, Fill, RoleView, field, int};
 use crate::contract::keys;
 use crate::contract::stored::Stored;
-use crate::contract::system::{Description, NodeDisplay};
+use crate::contract::system::{Description, NodeDisplay, System};
 use crate::sim::World;
 
 pub(super) const ROLES: &[RoleView] = &[
@@ -22,8 +22,17 @@ pub(super) const ROLES: &[RoleView] = &[
 /// A replica's value of key x; 0 if it has none.
 const VALUE: &str = "store.field.value";
 /// The result of a client's last read.
-pub(super) const READ: &str = "store.field.read";
-const SHARED_FIELDS: &[(&str, FieldKind)] = &[(VALUE, FieldKind::Int), (READ, FieldKind::Int)];
+const READ: &str = "store.field.read";
+const STALE: &str = "store.field.stale";
+const WAITED: &str = "store.field.waited";
+const LOST: &str = "store.field.lost";
+const SHARED_FIELDS: &[(&str, FieldKind)] = &[
+    (VALUE, FieldKind::Int),
+    (READ, FieldKind::Int),
+    (STALE, FieldKind::Int),
+    (WAITED, FieldKind::Duration),
+    (LOST, FieldKind::Bool),
+];
 
 pub(super) static FIELDS: &[(&str, FieldKind)] = join!(SHARED_FIELDS, cp::FIELDS, ap::FIELDS);
 
@@ -33,6 +42,19 @@ pub(super) fn describe_node(world: &World<Store>, id: NodeId) -> NodeDisplay {
         Node::Cp(node) => cp::fields(node),
     };
     NodeDisplay::plain(ROLES[usize::from(world.plan().cluster.is_client(id))], fields, None::<Timer>)
+}
+
+/// The fields about a client's finished requests; none before the first.
+pub(super) fn results(world: &World<Store>, checks: &StoreChecks, client: NodeId) -> Vec<Field> {
+    let last = world.history().latest(client).find_map(|last| Some((last, last.returned.as_ref()?.0)));
+    let Some((last, returned_us)) = last else { return Vec::new() };
+    let read = checks.reads().last(client).map(|read| field(READ, FieldValue::Int(read)));
+    let others = [
+        field(STALE, int(checks.reads().stale_count_of(client))),
+        field(WAITED, FieldValue::DurationUs(returned_us - last.invoked.0)),
+        field(LOST, FieldValue::Bool(Store::is_lost(checks, last.op))),
+    ];
+    read.into_iter().chain(others).collect()
 }
 
 pub(super) fn stored(node: &Node) -> Stored {

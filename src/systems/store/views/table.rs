@@ -89,7 +89,8 @@ fn values(look: &ViewInput<'_>, config: &Config, object: &Object, home: Option<N
     let described = |content: &Content, versions: &[&Version], sibling: bool| {
         let marks = hint.clone().into_iter().chain(sibling.then(|| words::word(lang, "store.replicas.sibling").to_owned()));
         let about: Vec<String> = marks.chain(versions.iter().map(|version| version_text(look, config, version))).collect();
-        let text = (*content != Content::Deleted).then(|| content.to_string());
+        let text =
+            (*content != Content::Deleted).then(|| words::operations::named_sets(lang, look.names.system, &content.to_string()));
         Value { sibling, hint: home.is_some(), ..value(look, text, about.join(", ")) }
     };
     let (registers, parts): (Vec<&Version>, Vec<&Version>) = object.versions.iter().partition(|version| version.is_register());

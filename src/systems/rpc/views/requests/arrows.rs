@@ -9,7 +9,6 @@ use crate::drawing::lanes::{Head, Label, SpanStyle};
 use crate::drawing::scene::{Anchor, Dash, Role, Shape};
 use crate::sim::trace::Loss;
 use crate::systems::past::Fate;
-use crate::systems::rpc::show::request_text;
 use crate::words;
 
 /// The least room per message for a bold arrow with a label, pixels.
@@ -156,7 +155,7 @@ pub(super) fn label(stage: &mut Stage<'_>, layout: &Layout, episode: &Episode, d
     let counted = || drawn.iter().filter(|one| layout.is_counted(one.arrow.origin.call));
     for one in counted().filter(|one| one.arrow.content.is_attempt() && cluster.is_client(one.arrow.flight.from)) {
         let name = Label::new(content_text(stage, &one.arrow), stage.size(16.0), layout.hue(one.arrow.origin)).bold();
-        let request = request_text(&episode.calls[one.arrow.origin.call].request);
+        let request = stage.request(&episode.calls[one.arrow.origin.call].request);
         let whole = name.clone().line(request, stage.size(14.0), layout.hue(one.arrow.origin));
         _ = label_beside(stage, one, &whole) || label_beside(stage, one, &name);
     }

@@ -8,7 +8,6 @@ use crate::drawing::lanes::{Label, SpanStyle};
 use crate::drawing::scene::{Anchor, Role, Shape};
 use crate::node::Outcome;
 use crate::systems::rpc::core::message::{Ask, Balance};
-use crate::systems::rpc::show::request_text;
 use crate::words;
 
 /// A call's start and its end, which is the cursor while it is open.
@@ -28,7 +27,7 @@ pub(super) fn draw_phases(stage: &mut Stage<'_>, layout: &Layout, episode: &Epis
             PhaseKind::Backoff(_) | PhaseKind::Held => SpanStyle::Hatched,
             PhaseKind::Joined(_) => SpanStyle::Dashed(Role::Ink),
         };
-        let texts = if layout.is_counted(index) { phase_texts(stage, phase.kind) } else { vec![request_text(&call.request)] };
+        let texts = if layout.is_counted(index) { phase_texts(stage, phase.kind) } else { vec![stage.request(&call.request)] };
         stage.sheet.span(bar, style, &texts.iter().map(String::as_str).collect::<Vec<_>>());
     }
     if let Some((_, outcome)) = &call.end {
@@ -78,7 +77,7 @@ fn phase_texts(stage: &Stage<'_>, kind: PhaseKind) -> Vec<String> {
 pub(super) fn draw_title(stage: &mut Stage<'_>, layout: &Layout, episode: &Episode, index: usize) {
     let (call, (row, strip)) = (&episode.calls[index], layout.calls[index]);
     let Some(bar) = layout.axis.bar(period(stage, call), strip.middle().y, strip.height) else { return };
-    let request = request_text(&call.request);
+    let request = stage.request(&call.request);
     let key = if episode.calls.len() == 1 { "requests.one-call" } else { "requests.call" };
     let title = stage.text(key, &[("n", &call.n.to_string()), ("request", &request)]);
     let whole = outcome_text(stage, call).map_or(title.clone(), |outcome| format!("{title}, {outcome}"));

@@ -7,7 +7,9 @@ use crate::drawing::geometry::{Area, Point};
 use crate::drawing::lanes::{Columns, Label, Sheet, SpanStyle, TimeAxis};
 use crate::drawing::scene::{Anchor, Role, Scene, Shape};
 use crate::drawing::selectable::Selectable;
+use crate::systems::rpc::core::message::Request;
 use crate::systems::rpc::requests::ServerView;
+use crate::systems::rpc::show::request_text;
 use crate::words;
 
 /// The room right of the time axis for the outcome of a call that has just ended, pixels.
@@ -26,6 +28,10 @@ pub(super) struct Stage<'a> {
 impl<'a> Stage<'a> {
     pub(super) fn new(input: &'a RequestsInput<'a>, circumstances: Circumstances) -> Stage<'a> {
         Stage { input, circumstances, columns: Columns::new(input.options, true), sheet: Sheet::new(input.options) }
+    }
+
+    pub(super) fn request(&self, request: &Request) -> String {
+        words::operations::request(self.input.options.lang, self.input.names.system, &request_text(request))
     }
 
     pub(super) fn word(&self, key: &'static str) -> &'static str {
