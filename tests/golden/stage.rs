@@ -55,7 +55,7 @@ fn a_leader_without_a_majority_keeps_its_write_pending() {
     let scene = cluster(&run, &desktop());
     golden("stage-partition", &scene, Theme::Light);
     golden("stage-partition-360", &cluster(&run, &ViewOptions::sized(360.0, 280.0)), Theme::Dark);
-    for text in ["Leader", "2 of 3 copies", "2 of 5 servers: no majority", "3 of 5 servers: a majority"] {
+    for text in ["Leader", "2 confirmed, 3 needed", "2 of 5 servers: no majority", "3 of 5 servers: a majority"] {
         assert_shows(&scene, text);
     }
     assert_says(&scene, "node:0", "stores x = 3, y = 1 and x = 5 (pending)");

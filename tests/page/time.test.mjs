@@ -116,7 +116,7 @@ test("a run that goes on without a story is not said to have ended", async (t) =
 
 test("the thumb runs along the leaders, and what the marks mean is said below", async (t) => {
   const { page } = await lab.visit(t, { calm: true, size: { width: 768, height: 1024 } });
-  await page.locator("netsplit-zoom li", { hasText: "leader or lock holder" }).waitFor();
+  await page.locator("netsplit-zoom li", { hasText: /^leader$/ }).waitFor();
   const { marks, track, key, stage, bar } = await page.evaluate(() => {
     const box = (selector) => document.querySelector(selector)?.getBoundingClientRect().toJSON();
     return {

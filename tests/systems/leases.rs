@@ -9,7 +9,7 @@ use netsplit::drawing::scene::{Form, Role, Shape};
 use netsplit::lab::playback::{Goals, Playback};
 use netsplit::scenario::library;
 use netsplit::scenario::verify::{ends_us, with_steps};
-use netsplit::sim::plan::{Action, Cluster, Plan};
+use netsplit::sim::plan::{Action, Cluster, Cut, NodePlan, Plan};
 use netsplit::systems::lock::leases::leases_of;
 use netsplit::systems::lock::views::leases::{LeasesInput, leases_scene};
 use netsplit::systems::open;
@@ -68,7 +68,7 @@ fn it_says_who_believes_what_and_until_when_on_whose_clock() {
         label(&scene, "node:2"),
         "Lock node S3: Held by client 2, 8.5 s left. 0.102 s: Client 1's key. 1.000 s: S3's clock jumps +12 s. 2.002 s: Client 2's key."
     );
-    assert!(label(&scene, "node:5").starts_with("Storage, S6, value of x: 1 write accepted, 0 rejected."));
+    assert!(label(&scene, "node:5").starts_with("Storage, value of x: 1 write accepted, 0 rejected."));
     assert!(label(&scene, "node:6").contains("1.000 s: still believes it holds the lock."), "{}", label(&scene, "node:6"));
     assert!(scene_at(&mut lab, 50).label.starts_with("No client believes it holds the lock."));
 }
@@ -91,7 +91,7 @@ fn a_pause_an_expired_lease_and_a_lost_write_stay_in_the_picture() {
 #[test]
 fn the_large_figure_answers_each_lesson() {
     for (id, figure) in [
-        ("lock/first-lock", "Time with the lock: 6.6 s. Client 1, from a lease of 10 s."),
+        ("lock/first-lock", "Time with the lock: 6.5 s. Client 1, from a lease of 10 s."),
         ("lock/holder-crash", "Lock blocked for: 9.6 s. After client 1 crashed."),
         ("lock/clock-jump", "Lock holders: 2. Client 1 and client 2."),
         ("lock/raft-leader-crash", "Time without a leader: 193 ms. Client 1 still holds the lock."),
@@ -102,6 +102,42 @@ fn the_large_figure_answers_each_lesson() {
         assert!(texts(&opening).iter().any(|text| text.starts_with("Client 1's")), "{id} opens with a lease in view");
         assert_eq!(label(&scene_at(&mut lab, ends_us(&lesson).expect("it runs") / MS), "figure"), figure);
     }
+}
+
+#[test]
+fn a_partition_is_drawn_until_its_last_link_heals() {
+    let (s4, s5, client) = (NodeId(3), NodeId(4), NodeId(6));
+    let mut plan = quiet("lock", Cluster { servers: 6, clients: 2 }, &[], &[(100, client, "acquire", &[])]);
+    plan.faults = vec![
+        crate::common::at(1_000, Action::Cut(Cut::Islands(vec![vec![s4, s5]]))),
+        crate::common::at(3_000, Action::Heal(Vec::new())),
+        crate::common::at(4_000, Action::Cut(Cut::Links(vec![(client, s4), (client, s5)]))),
+        crate::common::at(5_000, Action::Heal(vec![(client, s4)])),
+    ];
+    let mut lab = playing(plan, Lang::En);
+    assert!(scene_at(&mut lab, 900).find("network").is_none());
+    assert_shows(&scene_at(&mut lab, 3_500), &["S4 and S5 cut off", "Healed"]);
+    assert_eq!(
+        label(&scene_at(&mut lab, 6_000), "network"),
+        "Network: Partition. 1.000 s: S4 and S5 cut off. 4.000 s: Client 1 cut off from S4 and S5. 5.000 s: Client 1 cut off from S5."
+    );
+}
+
+#[test]
+fn a_run_without_writes_has_no_storage_lane_and_its_figure_covers_no_state() {
+    let scene = scene_at(&mut watched("lock/holder-crash", Lang::En), 13_000);
+    assert!(scene.find("node:5").is_none());
+    assert_shows(&scene, &["Held by client 2", "Holds the lock", "9.6 s"]);
+}
+
+#[test]
+fn the_resource_is_named_storage_unless_another_node_is() {
+    let mut plan = Plan::new("lock", 6, 1);
+    let names = open(&plan).expect("it opens").naming();
+    assert_eq!([Lang::En, Lang::De].map(|lang| netsplit::words::node_name(lang, NodeId(5), names)), ["Storage", "Speicher"]);
+    assert_eq!(names.node("S6"), Some(NodeId(5)));
+    plan.nodes.push(NodePlan { node: NodeId(0), name: Some("Storage".to_owned()), settings: Vec::new() });
+    assert_eq!(open(&plan).expect("it opens").naming().node("Storage"), Some(NodeId(0)));
 }
 
 #[test]

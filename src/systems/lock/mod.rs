@@ -24,6 +24,7 @@ use crate::contract::tolerance::Tolerance;
 use crate::contract::validate::{OpenError, check_operations};
 use crate::judge::{Call, Model};
 use crate::node::{Message as _, TimerName};
+use crate::sim::naming::NodeNames;
 use crate::sim::plan::{Cluster, Generator, KEPT_BEHAVIOUR, Operation, Plan};
 use crate::sim::{Deployment, World};
 use crate::systems::controls::Controls;
@@ -40,6 +41,8 @@ use crate::systems::replicated::log_grid;
 use crate::systems::{DefaultValue, Entry, Number, VALUE, live};
 use std::sync::{Arc, OnceLock};
 
+/// The name of the resource.
+const STORAGE: &str = "Storage";
 const WORK_MS: Number = Number { key: "lock.ask.work", usual: DefaultValue::Is(100) };
 
 /// This system's registry entry.
@@ -71,6 +74,8 @@ pub(super) const CORRECTIONS: &[Correction] = &[
 pub struct Locks {
     cluster: Cluster,
     config: Arc<Config>,
+    /// False if the plan has given the name [`STORAGE`] to a node.
+    names_storage: bool,
 }
 
 impl Locks {
@@ -85,6 +90,10 @@ impl Deployment for Locks {
 
     fn boot(&self, node: NodeId) -> Role {
         if self.cluster.is_client(node) { Role::client(node, &self.config) } else { Role::server(node, &self.config) }
+    }
+
+    fn node_name(&self, node: NodeId) -> Option<String> {
+        (self.names_storage && node.0 + 1 == self.cluster.servers).then(|| STORAGE.to_owned())
     }
 
     fn generate(&self, generator: &Generator, client: NodeId, n: u32, draws: &mut Sequence) -> Request {
@@ -169,7 +178,8 @@ impl System for Locks {
         if plan.cluster.servers > MAX_SERVERS {
             return Err(OpenError::new("cluster.servers", "bad-value", "too many servers for locks", "at most 64"));
         }
-        let locks = Locks { cluster: plan.cluster, config: Arc::new(config(plan)?) };
+        let names_storage = NodeNames::of(plan, |_| None).node(STORAGE).is_none();
+        let locks = Locks { cluster: plan.cluster, config: Arc::new(config(plan)?), names_storage };
         check_operations(plan, verbs(&locks.config), |operation| locks.parse(operation))?;
         Ok(locks)
     }
@@ -217,6 +227,7 @@ impl System for Locks {
             Role::Replica(replica) => {
                 checks.raft().and_then(|raft| super::raft::show::has_committed(world, raft, replica.raft()))
             }
+            Role::Client(_) | Role::Contender(_) => return show::latest_hold(world, checks, node),
             _ => None,
         };
         known.into_iter().collect()

@@ -1,15 +1,17 @@
 //! How lock nodes, the resource and clients are shown. A field named `stamp` stands beneath its node, or beside its message, on
 //! the stage too.
 
-use crate::base::{LocalTime, NodeId};
-use crate::contract::inspect::{FieldKind, FieldValue, Fill, RoleView, field, int};
+use crate::base::{LocalTime, NodeId, sorted};
+use crate::contract::inspect::{Field, FieldKind, FieldValue, Fill, RoleView, field, int};
 use crate::contract::keys;
 use crate::contract::stored::{Item, Stored};
 use crate::contract::system::{Description, NodeDisplay, System};
 use crate::node::TimerName;
 use crate::sim::World;
+use crate::sim::kernel::Process;
 use crate::sim::naming::NodeNames;
 use crate::systems::lock::Locks;
+use crate::systems::lock::checks::LockChecks;
 use crate::systems::lock::core::consensus::replica::Replica;
 use crate::systems::lock::core::message::{Ask, LockResponse, Message, Request, Timer, Token};
 use crate::systems::lock::core::node::LockNode;
@@ -68,6 +70,8 @@ pub(super) const FIELDS: &[(&str, FieldKind)] = &[
     ("lock.field.waits-for", FieldKind::Data),
     ("lock.field.created", FieldKind::Int),
     ("lock.field.behind", FieldKind::Int),
+    ("lock.field.held-for", FieldKind::Duration),
+    ("lock.field.blocked-for", FieldKind::Duration),
 ];
 
 /// `client 1 #3.1`: the first attempt of its operation number 3, from 1.
@@ -241,6 +245,24 @@ fn describe_client(client: Holder<'_>, now: LocalTime, cluster: NodeNames) -> No
         (true, true) => (IDLE, None),
     };
     NodeDisplay::plain(role, fields, timer)
+}
+
+/// The length of a client's latest hold and, while the client is down, the time by which its lease has outlasted that hold.
+pub(super) fn latest_hold(world: &World<Locks>, checks: &LockChecks, client: NodeId) -> Vec<Field> {
+    let Some(hold) = checks.leases().beliefs().filter(|belief| belief.token.client == client).last() else { return Vec::new() };
+    let mut fields = vec![field("lock.field.held-for", FieldValue::DurationUs(hold.until_us.saturating_sub(hold.from_us)))];
+    if matches!(world.process(client), Process::Crashed) {
+        let mut grants = checks.history.service.grants.all();
+        grants.retain(|grant| grant.token == hold.token);
+        sorted::sort_by_key(&mut grants, |grant| grant.until_us);
+        // A Redlock lease ends when only a minority of its keys is left.
+        let minority = if checks.raft().is_some() { 0 } else { usize::from(world.plan().cluster.servers - 1) / 2 };
+        if let Some(lease) = grants.iter().nth_back(minority) {
+            let blocked_us = lease.until_us.min(world.kernel().now_us()).saturating_sub(hold.until_us);
+            fields.push(field("lock.field.blocked-for", FieldValue::DurationUs(blocked_us)));
+        }
+    }
+    fields
 }
 
 /// The holder of each lock, or the resource's values with their fencing tokens.

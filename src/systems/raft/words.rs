@@ -84,6 +84,7 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("raft.step.joint", "joint"),
     ("raft.step.target", "target"),
     ("raft.step.label", "configuration ({sets})"),
+    ("raft.page.mark.epoch", "leader"),
     ("raft.page.commands", "Servers"),
     ("raft.commands.add-server", "Add a voter"),
     ("raft.commands.add-learner", "Add a learner"),

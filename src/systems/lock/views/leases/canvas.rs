@@ -243,6 +243,7 @@ impl<'a> Canvas<'a> {
             Subject::Others => "clients".to_owned(),
             Subject::Service => "service".to_owned(),
             Subject::Leader => "leader".to_owned(),
+            Subject::Network => "network".to_owned(),
         };
         let area = Area { left: 3.0, width: lane.bar.right() - 2.0, top: lane.bar.top - 2.0, height: lane.bar.height + 4.0 };
         let rings = [(&options.selected, Role::Ink, 3.0), (&options.focus, Role::Ink, 2.0), (&options.hover, Role::Line, 1.0)];

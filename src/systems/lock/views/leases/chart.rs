@@ -53,6 +53,14 @@ pub(super) enum Outcome {
     Rejected,
 }
 
+/// A period in which the same links are cut.
+#[derive(Clone, Debug)]
+pub(super) struct Partition {
+    pub(super) from_us: u64,
+    pub(super) until_us: u64,
+    pub(super) text: String,
+}
+
 /// The recent past of a run of locks.
 #[derive(Clone, Debug)]
 pub(super) struct Chart {
@@ -83,6 +91,7 @@ pub(super) struct Chart {
     pub(super) writes: Vec<Write>,
     pub(super) values: Vec<Value>,
     pub(super) outages: Vec<Outage>,
+    pub(super) partitions: Vec<Partition>,
     /// The node, time and size of each jump of a wall clock.
     pub(super) jumps: Vec<(NodeId, u64, i64)>,
 }

@@ -1,7 +1,7 @@
 //! Builds the chart from a run, or from the released `LeasesView`.
 
-use super::LeasesInput;
 use super::chart::{Chart, Hold, Outcome, Write};
+use super::{LeasesInput, partitions};
 use crate::base::{NodeId, sorted};
 use crate::contract::inspect::NodeStatus;
 use crate::contract::run::Run;
@@ -42,6 +42,7 @@ fn empty(lang: Lang, names: Names, now_us: f64, config: &Config) -> Chart {
         writes: Vec::new(),
         values: Vec::new(),
         outages: Vec::new(),
+        partitions: Vec::new(),
         jumps: Vec::new(),
     }
 }
@@ -50,7 +51,8 @@ fn empty(lang: Lang, names: Names, now_us: f64, config: &Config) -> Chart {
 pub(super) fn of_run(input: &ViewInput<'_>, past: Past<'_>) -> Option<Chart> {
     let live = CheckedWorld::<Locks>::of(input.run)?;
     let (checks, history) = (live.checks(), &live.checks().history);
-    let jump = |(event, action): (crate::sim::trace::Event, Action)| match action {
+    let actions = past.actions();
+    let jump = |(event, action): &(crate::sim::trace::Event, Action)| match *action {
         Action::Clock { node, act: ClockAct::Jump(by_us) } => Some((node, event.at_us, by_us)),
         _ => None,
     };
@@ -62,9 +64,10 @@ pub(super) fn of_run(input: &ViewInput<'_>, past: Past<'_>) -> Option<Chart> {
         delays: history.service.delays.all(),
         values: history.values.all(),
         outages: past.outages(),
-        jumps: past.actions().into_iter().filter_map(jump).collect(),
+        jumps: actions.iter().filter_map(jump).collect(),
         ..empty(input.options.lang, input.names, input.now_us, live.world().deployment().config())
     };
+    chart.partitions = partitions::collect(&chart, &actions);
     if chart.is_on_raft {
         chart.leases = history.service.grants.all();
     } else {

@@ -103,7 +103,8 @@ fn time_held(chart: &Chart) -> Option<Figure> {
         chart.holds.last().filter(|hold| !chart.is_on_raft && hold.until_us.saturating_sub(hold.from_us) <= chart.ttl_us)?;
     Some(Figure {
         title: chart.title("time-held", &[]),
-        value: chart.duration(hold.until_us.saturating_sub(hold.from_us)),
+        // Rounded down, as in the sentence about the grant.
+        value: words::duration(chart.lang, hold.until_us.saturating_sub(hold.from_us)),
         finding: chart
             .title("lease-length", &[("client", &chart.name(hold.token.client)), ("ttl", &chart.duration(chart.ttl_us))]),
         ..Figure::default()

@@ -18,6 +18,8 @@ const CLIENTS_MAX_NARROW: usize = 4;
 const HOLD_WIDTH: f64 = 72.0;
 /// The width of the lanes' names on a narrow stage, pixels.
 const NAMES_NARROW: f64 = 58.0;
+/// The distance between the figure and the bars above and below it, pixels.
+const FIGURE_GAP: f64 = 12.0;
 
 /// The owner of a lane.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -29,6 +31,7 @@ pub(super) enum Subject {
     Service,
     Node(NodeId),
     Leader,
+    Network,
     Storage,
 }
 
@@ -65,10 +68,9 @@ impl Layout {
         let axis = axis(chart, options, columns.plot.split_left(columns.plot.width - overhang).0);
         let from_us = (axis.span().0 as u64).max(chart.complete_from_us);
         let nodes_agree = chart.is_on_raft || chart.nodes_agree(from_us);
-        let lanes = stack(&choose(chart, nodes_agree, &columns), columns.plot);
-        let storage = lanes.last().map_or(0.0, |lane| lane.headroom.height + lane.bar.height);
-        let height = (storage - 4.0).clamp(124.0, 184.0).min(columns.side.height);
-        let figure = columns.side.split_top(if columns.is_narrow { 0.0 } else { columns.side.height - height }).1;
+        let has_partition = chart.partitions.iter().any(|partition| partition.until_us > from_us);
+        let lanes = stack(&choose(chart, nodes_agree, has_partition, &columns), columns.plot);
+        let figure = figure_area(&lanes, &columns);
         Layout { columns, axis, overhang, lanes, figure, nodes_agree }
     }
 
@@ -84,6 +86,20 @@ impl Layout {
     pub(super) fn is_folded(&self, client: NodeId) -> bool {
         self.lane(Subject::Client(client)).is_none()
     }
+}
+
+/// The figure stands beside the storage's lane, or else beside the largest headroom.
+fn figure_area(lanes: &[Lane], columns: &Columns) -> Area {
+    let side = columns.side;
+    let (top, room) = match lanes.iter().max_by(|a, b| a.headroom.height.total_cmp(&b.headroom.height)) {
+        Some(lane) if !columns.is_narrow && lane.subject == Subject::Storage => {
+            (side.bottom(), lane.headroom.height + lane.bar.height - 4.0)
+        }
+        Some(lane) if !columns.is_narrow => (lane.headroom.top + FIGURE_GAP, lane.headroom.height - 2.0 * FIGURE_GAP),
+        _ => return side,
+    };
+    let height = room.clamp(124.0, 184.0).min(side.height);
+    Area { top: top.min(side.bottom() - height), height, ..side }
 }
 
 /// The viewer's time window, or else the latest holds up to the cursor.
@@ -110,19 +126,21 @@ fn axis(chart: &Chart, options: &ViewOptions, plot: Area) -> TimeAxis {
     busy_us.extend(chart.writes.iter().flat_map(|write| [write.sent_us, write.until_us]));
     busy_us.extend(chart.outages.iter().flat_map(|outage| [outage.from_us, outage.to_us.unwrap_or(OPEN)]));
     busy_us.extend(chart.jumps.iter().map(|(_, at_us, _)| *at_us));
+    busy_us.extend(chart.partitions.iter().flat_map(|partition| [partition.from_us, partition.until_us]));
     axis.compressed(busy_us)
 }
 
-/// The most detailed lanes that fit. Clients are folded before the nodes are.
-fn choose(chart: &Chart, nodes_agree: bool, columns: &Columns) -> Vec<Weights> {
+/// The most detailed lanes that fit. Clients are folded first, then the network's lane goes, and then the nodes are folded.
+fn choose(chart: &Chart, nodes_agree: bool, has_partition: bool, columns: &Columns) -> Vec<Weights> {
     let ranked = by_importance(chart);
-    let with = |is_split: bool, count: usize| weights(chart, &ranked[..count.min(ranked.len())], is_split, columns.is_narrow);
+    let with = |detail, count: usize| weights(chart, &ranked[..count.min(ranked.len())], detail, columns.is_narrow);
     let most = if columns.is_narrow { CLIENTS_MAX_NARROW } else { CLIENTS_MAX };
     let fits = |lanes: &Vec<Weights>| {
         lanes.iter().map(|(_, headroom, _)| headroom * HEADROOM_MIN + BAR_MIN).sum::<f64>() <= columns.plot.height
     };
-    let options = [!nodes_agree, false].into_iter().flat_map(|is_split| (2..=most).rev().map(move |count| (is_split, count)));
-    options.map(|(is_split, count)| with(is_split, count)).find(fits).unwrap_or_else(|| with(false, 2))
+    let details = [!nodes_agree, false].into_iter().flat_map(|is_split| [(is_split, has_partition), (is_split, false)]);
+    let options = details.flat_map(|detail| (2..=most).rev().map(move |count| (detail, count)));
+    options.map(|(detail, count)| with(detail, count)).find(fits).unwrap_or_else(|| with((false, false), 2))
 }
 
 /// The clients: present holders first, then those that held a lock most recently.
@@ -136,7 +154,7 @@ fn by_importance(chart: &Chart) -> Vec<NodeId> {
 }
 
 /// The lanes from top to bottom. The lock service stands between the first client and the others.
-fn weights(chart: &Chart, shown: &[NodeId], is_split: bool, is_narrow: bool) -> Vec<Weights> {
+fn weights(chart: &Chart, shown: &[NodeId], (is_split, has_network): (bool, bool), is_narrow: bool) -> Vec<Weights> {
     let headroom = if shown.len() > 3 { 0.36 } else { 0.6 };
     let mut clients =
         chart.clients().filter(|client| shown.contains(client)).map(|client| (Subject::Client(client), headroom, 0.28));
@@ -151,12 +169,16 @@ fn weights(chart: &Chart, shown: &[NodeId], is_split: bool, is_narrow: bool) -> 
         lanes.push((Subject::Service, 0.55 - extra / 2.0, if has_rows { 0.8 } else { 0.45 }));
     }
     lanes.extend(chart.is_on_raft.then_some((Subject::Leader, 0.1, 0.28)));
+    lanes.extend(has_network.then_some((Subject::Network, 0.1, 0.28)));
+    let below_service = lanes.len();
     lanes.extend(clients);
     lanes.extend((shown.len() < chart.clients().len()).then_some((Subject::Others, 0.3, 0.28)));
     if chart.expects_writes {
         lanes.push((Subject::Storage, 1.45, if is_narrow { 0.7 } else { 0.85 }));
     } else if !is_narrow {
-        lanes.push((Subject::Storage, if is_split || shown.len() > 2 { 1.5 } else { 1.0 }, 0.4));
+        // Room for the figure.
+        let lane = below_service.min(lanes.len() - 1);
+        lanes[lane].1 = if is_split || shown.len() > 2 { 1.9 } else { 1.3 };
     }
     lanes
 }

@@ -1,7 +1,7 @@
 //! The Leases view: what each client believes, what the lock service has granted, and what the storage holds, in true time.
 //!
-//! `collect` reads a run into a `Chart`, and `layout` divides the stage into lanes. `clients`, `service` and `storage` draw their
-//! lanes on a `Canvas`. `state` and `figure` say how things stand at the cursor.
+//! `collect` reads a run into a `Chart`, and `layout` divides the stage into lanes. `clients`, `service`, `partitions` and `storage`
+//! draw their lanes on a `Canvas`. `state` and `figure` say how things stand at the cursor.
 
 mod canvas;
 mod chart;
@@ -9,6 +9,7 @@ mod clients;
 mod collect;
 mod figure;
 mod layout;
+mod partitions;
 mod service;
 mod state;
 mod storage;
@@ -27,7 +28,7 @@ use crate::words::Names;
 /// The view.
 pub(crate) const VIEW: View = View { id: "leases", axis: Axis::Ahead, draw: |input| draw_past(input, Past::default()) };
 
-/// Draws the view of a run, with the pauses, crashes and clock jumps of its past.
+/// Draws the view of a run, with the pauses, crashes, partitions and clock jumps of its past.
 pub(crate) fn draw_past(input: &ViewInput<'_>, past: Past<'_>) -> Scene {
     match collect::of_run(input, past) {
         Some(chart) => draw(&chart, input.options),
@@ -69,6 +70,7 @@ fn draw(chart: &Chart, options: &ViewOptions) -> Scene {
             Subject::Service => service::draw_service(&mut canvas, lane),
             Subject::Node(node) => service::draw_node(&mut canvas, lane, node),
             Subject::Leader => service::draw_leaders(&mut canvas, lane),
+            Subject::Network => partitions::draw(&mut canvas, lane),
             Subject::Storage => storage::draw_values(&mut canvas, lane),
         }
     }

@@ -39,7 +39,8 @@ pub(super) fn draw_state(canvas: &mut Canvas<'_>, lane: &Lane) {
 
 /// Writes a caption at a lane's height. The thin lanes of the service get one line.
 fn write_beside(canvas: &mut Canvas<'_>, lane: &Lane, (left, width): (f64, f64), size: f64, (heading, role, remark): Caption) {
-    let is_thin = matches!(lane.subject, Subject::Node(_) | Subject::Leader) || lane.headroom.height + lane.bar.height < 42.0;
+    let is_thin = matches!(lane.subject, Subject::Node(_) | Subject::Leader | Subject::Network)
+        || lane.headroom.height + lane.bar.height < 42.0;
     let short = Label::new(heading, if is_thin { 14.0 } else { size }, role).bold().within(width);
     let has_room = !is_thin && Text::width_of(&remark, Text::LEAST) <= width;
     let long = short.clone().line(if has_room { &remark } else { "" }, 13.0, Role::Muted).within(width);
@@ -74,10 +75,11 @@ fn name(chart: &Chart, layout: &Layout, subject: Subject, is_short: bool) -> Cap
         Subject::Node(node) if is_short => (chart.name(node), Role::Ink, String::new()),
         Subject::Node(node) => (chart.title("node", &[("node", &chart.name(node))]), Role::Ink, String::new()),
         Subject::Leader => (chart.title("leader", &[]), Role::Ink, String::new()),
+        Subject::Network => (chart.title("network", &[]), Role::Ink, String::new()),
         Subject::Storage => {
             let key = words::key_name(chart.holds.first().map_or(0, |hold| hold.key).into());
             let about = if chart.has_many_keys() { "values" } else { "value-of" };
-            (chart.title("storage", &[]), Role::Ink, chart.text(about, &[("node", &chart.name(chart.storage())), ("key", &key)]))
+            (chart.title("storage", &[]), Role::Ink, chart.text(about, &[("key", &key)]))
         }
     }
 }
@@ -96,6 +98,10 @@ fn state(chart: &Chart, layout: &Layout, subject: Subject) -> Caption {
             Some(leader) => chart.title("leads", &[("node", &chart.name(leader.node))]),
             None => chart.title("no-leader", &[]),
         }),
+        Subject::Network => {
+            let is_cut = chart.partitions.last().is_some_and(|partition| partition.until_us == OPEN);
+            plain(chart.title(if is_cut { "partition" } else { "healed" }, &[]))
+        }
         Subject::Storage => {
             let count = |outcome| chart.writes.iter().filter(|write| write.outcome == outcome).count().to_string();
             let [accepted, rejected, open] = [Outcome::Accepted, Outcome::Rejected, Outcome::Verifying].map(count);
