@@ -92,6 +92,38 @@ fn a_budget_is_named_only_where_it_stops_retries() {
 }
 
 #[test]
+fn a_storm_and_its_cure_have_the_same_scales() {
+    let ticks = |budget| {
+        let mut plan = Plan { faults: storm(&[]).faults, ..plan_of("rpc/metastable") };
+        plan.settings.push(Setting { name: "budget_capacity_mtok".to_owned(), value: budget });
+        let scene = plot(&played(plan, Lang::En, 40 * SECOND));
+        let is_tick = |shape: &Shape, text| text_of(shape) == Some(text) && shape.bounds().0 < 200.0;
+        ["100", "300", "1000"].map(|text| scene.shapes.iter().find(|shape| is_tick(shape, text)).expect(text).bounds())
+    };
+    assert_eq!(ticks(0), ticks(100_000));
+}
+
+#[test]
+fn a_lossy_period_is_shaded_from_its_start_to_its_end() {
+    let scene = plot(&played(plan_of("rpc/challenge-loss-and-stall"), Lang::En, 20 * SECOND));
+    let [pause, loss] = ["fault:0", "fault:1"].map(|id| scene.find(id).expect(id).bounds());
+    let tenths = |x: f64| (110.0 + 30.0 * (x - pause.0) / (pause.2 - pause.0)).round();
+    assert_eq!((tenths(loss.0), tenths(loss.2)), (10.0, 90.0));
+    assert!(scene.find("fault:2").is_none());
+}
+
+#[test]
+fn the_successful_calls_so_far_are_counted_on_wide_and_narrow_stages() {
+    let lab = played(storm(&[]), Lang::En, 8_500 * MS);
+    let total = load_of(lab.session().run()).iter().map(|second| second.goodput).sum::<u32>().to_string();
+    for (width, height) in [(360.0, 280.0), (1000.0, 300.0), (1100.0, 600.0)] {
+        let scene = lab.scene("plot", &ViewOptions::sized(width, height)).expect("there is such a view");
+        assert!(says(&scene, &total) && says(&scene, "succeeded"), "{width}");
+        assert!(scene.label.ends_with(&format!("{total} calls have succeeded so far.")), "{}", scene.label);
+    }
+}
+
+#[test]
 fn the_capacity_falls_by_the_factor_of_a_slowdown() {
     let scene = plot(&played(plan_of("rpc/no-retries"), Lang::En, 20 * SECOND));
     assert_eq!(told(&scene, "fault:0"), "Slowdown, 3 s: S1 is 8 times slower");

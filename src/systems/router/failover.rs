@@ -35,7 +35,7 @@ pub struct Wait {
 }
 
 impl Wait {
-    fn new(checks_us: u64, total_us: u64) -> Wait {
+    pub(super) fn new(checks_us: u64, total_us: u64) -> Wait {
         Wait { checks_s: rounded_s(checks_us), caches_s: rounded_s(total_us.saturating_sub(checks_us)) }
     }
 

@@ -1,6 +1,7 @@
 //! How the nodes of global routing are shown.
 
 use crate::base::NodeId;
+use crate::base::time::SECOND;
 use crate::contract::inspect::{Field, FieldKind, FieldValue, Fill, RoleView, field, int};
 use crate::contract::keys;
 use crate::contract::system::{Description, NodeDisplay};
@@ -11,6 +12,7 @@ use crate::systems::router::core::config::{Config, Regions};
 use crate::systems::router::core::message::{Message, Order, Payment, PaymentResult, Request, Response, Timer};
 use crate::systems::router::core::places::PLACES;
 use crate::systems::router::core::role::Role;
+use crate::systems::router::failover::Wait;
 use crate::systems::router::traffic::policy_key;
 
 pub(crate) const DNS: RoleView = RoleView { key: "router.role.dns", letter: 'D', fill: Fill::Diamond };
@@ -39,6 +41,8 @@ pub(super) const FIELDS: &[(&str, FieldKind)] = &[
     ("router.field.load", FieldKind::Int),
     ("router.field.noticed-after", FieldKind::Duration),
     ("router.field.left-after", FieldKind::Duration),
+    ("router.field.detection", FieldKind::Duration),
+    ("router.field.failover", FieldKind::Duration),
     ("router.field.checks", FieldKind::Int),
     ("router.field.reaches", FieldKind::Nodes),
     ("router.field.requests", FieldKind::Int),
@@ -112,7 +116,7 @@ pub(super) fn describe_node(world: &World<Router>, node: NodeId) -> NodeDisplay 
 }
 
 /// Fields that only the checkers know: the users' request latency, a region's load, and the time until its failure was
-/// noticed and its users had left.
+/// noticed and its users had left. `detection` and `failover` are these times as the map rounds them.
 pub(super) fn checked(config: &Config, checks: &RouterChecks, node: NodeId) -> Vec<Field> {
     let (seconds, users) = (checks.seconds(), 0..config.users.len());
     if let Some(at) = config.users_at(node) {
@@ -127,6 +131,11 @@ pub(super) fn checked(config: &Config, checks: &RouterChecks, node: NodeId) -> V
         let after = |key, at_us: Option<u64>| Some(field(key, FieldValue::DurationUs(at_us?.checked_sub(since_us)?)));
         fields.extend(after("router.field.noticed-after", trouble.out_since_us));
         fields.extend(after("router.field.left-after", trouble.last_request_us));
+        if let Some((noticed_us, last_us)) = trouble.out_since_us.zip(trouble.last_request_us) {
+            let wait = Wait::new(noticed_us.saturating_sub(since_us), last_us.saturating_sub(since_us));
+            let rounded = [("router.field.detection", wait.checks_s), ("router.field.failover", wait.total_s())];
+            fields.extend(rounded.map(|(key, seconds)| field(key, FieldValue::DurationUs(seconds * SECOND))));
+        }
     }
     fields
 }

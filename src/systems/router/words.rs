@@ -35,6 +35,7 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("router.ask.amount", "Amount"),
     ("router.ask.percent", "Failing requests (%)"),
     ("router.ask.delay", "Extra delay (ms)"),
+    ("router.operation.pay", "charge {0} to account {key}"),
     // The names of nodes, as `setup::name` builds them
     ("router.name.users in", "users in {place}"),
     ("router.name.user in", "user in {place}"),
@@ -68,6 +69,8 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("router.field.load", "requests per second"),
     ("router.field.noticed-after", "outage detected after"),
     ("router.field.left-after", "last request after"),
+    ("router.field.detection", "detection, rounded"),
+    ("router.field.failover", "failover, rounded"),
     ("router.field.checks", "rounds of checks"),
     ("router.field.reaches", "regions reached"),
     ("router.field.requests", "requests"),

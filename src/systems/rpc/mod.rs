@@ -11,7 +11,7 @@ pub mod views;
 use crate::base::NodeId;
 use crate::base::random::{Purpose, Sequence, mix};
 use crate::contract::corrections::Correction;
-use crate::contract::inspect::{Mutant, SystemInfo};
+use crate::contract::inspect::{Field, Mutant, SystemInfo};
 use crate::contract::keys;
 use crate::contract::requirements::Requirement;
 use crate::contract::settings::{self, HOUR_US, OneOf, SettingOf, setting};
@@ -207,6 +207,10 @@ impl System for Calls {
 
     fn portray(world: &World<Calls>, node: NodeId) -> NodeDisplay {
         describe_node(world, node)
+    }
+
+    fn checked_fields(_: &World<Calls>, checks: &RpcChecks, node: NodeId) -> Vec<Field> {
+        show::checked(checks, node)
     }
 
     fn describe(message: &Message) -> Description {

@@ -8,6 +8,7 @@ use crate::contract::system::{Description, NodeDisplay};
 use crate::sim::World;
 use crate::sim::naming::NodeNames;
 use crate::systems::rpc::Calls;
+use crate::systems::rpc::checks::RpcChecks;
 use crate::systems::rpc::core::breaker::State;
 use crate::systems::rpc::core::call::Phase;
 use crate::systems::rpc::core::client::Client;
@@ -43,6 +44,7 @@ pub(super) const FIELDS: &[(&str, FieldKind)] = &[
     ("rpc.field.dropped", FieldKind::Int),
     ("rpc.field.turned-away", FieldKind::Int),
     ("rpc.field.known", FieldKind::Int),
+    ("rpc.field.recovered-after", FieldKind::Duration),
     ("rpc.field.failed", FieldKind::Int),
     ("rpc.field.updates", FieldKind::Int),
     ("rpc.field.changed", FieldKind::Int),
@@ -84,6 +86,12 @@ pub(super) fn describe_node(world: &World<Calls>, node: NodeId) -> NodeDisplay {
         Role::Relay(relay) => describe_relay(relay, now),
         Role::Client(client) => describe_client(client, now),
     }
+}
+
+/// The field that only the checkers know: how long the last tier took to recover.
+pub(super) fn checked(checks: &RpcChecks, node: NodeId) -> Vec<Field> {
+    let after_us = (node == checks.config().worker()).then(|| checks.recovered_after_us()).flatten();
+    after_us.map(|us| field("rpc.field.recovered-after", FieldValue::DurationUs(us))).into_iter().collect()
 }
 
 fn describe_server(server: &Server, now: LocalTime, cluster: NodeNames) -> NodeDisplay {

@@ -41,6 +41,30 @@ pub struct Second {
 
 encode_fields!(Second { demand, goodput, trouble; skip offered, latency_us, spread });
 
+/// The end of the latest outage, microseconds: two seconds or more in which most calls failed. `None` if they still do.
+/// Takes the number, demand and goodput of each complete second, the latest first.
+pub(crate) fn outage_end_us(seconds: impl Iterator<Item = (u64, u32, u32)>) -> Option<u64> {
+    let mut seconds = seconds.peekable();
+    seconds.next().filter(|&(_, demand, goodput)| is_good(demand, goodput))?;
+    let fails = |&(_, demand, goodput): &(u64, u32, u32)| is_failing(demand, goodput);
+    loop {
+        let (n, ..) = seconds.find(fails)?;
+        if seconds.peek().is_some_and(fails) {
+            return Some((n + 1) * SECOND);
+        }
+    }
+}
+
+/// Whether a second's successes are at least two thirds of its new calls.
+pub(crate) fn is_good(demand: u32, goodput: u32) -> bool {
+    goodput > 0 && goodput * 3 >= demand * 2
+}
+
+/// Whether they are fewer than half.
+pub(crate) fn is_failing(demand: u32, goodput: u32) -> bool {
+    goodput * 2 < demand
+}
+
 /// The seconds up to now. A clone shares them.
 #[derive(Clone, Debug, Default)]
 pub struct Goodput {
@@ -55,17 +79,19 @@ pub struct Goodput {
     recovered: Option<u64>,
     /// Latencies of the calls that succeeded in the latest second, microseconds.
     times_us: Vec<u64>,
+    /// The successful calls of the whole run.
+    successes: u32,
 }
 
 encode_fields!(Goodput {
     bad,
     seconds => seconds.back().map_or(Second::default(), |second| **second);
-    skip first, was_disturbed, recovered, times_us
+    skip first, was_disturbed, recovered, times_us, successes
 });
 
 impl Goodput {
     /// The seconds, oldest first, each with its number; the last one is not over.
-    pub fn seconds(&self) -> impl ExactSizeIterator<Item = (u64, &Second)> {
+    pub fn seconds(&self) -> impl ExactSizeIterator<Item = (u64, &Second)> + DoubleEndedIterator {
         self.seconds.iter().enumerate().map(|(at, second)| (self.first + at as u64, &**second))
     }
 
@@ -84,6 +110,10 @@ impl Goodput {
     /// The p50, p95 and p99 latency of the latest second so far, microseconds.
     pub(crate) fn latest_latency_us(&self) -> Option<[u64; 3]> {
         percentiles(&mut self.times_us.clone())
+    }
+
+    pub(crate) fn successes(&self) -> u32 {
+        self.successes
     }
 
     /// Time passes up to an event. `server_us` is what the server's monotonic clock showed at a moment of true time up to now.
@@ -175,6 +205,7 @@ impl Goodput {
                 CallEvent::Began(_) => second.demand += 1,
                 CallEvent::Ended { told: CallOutcome::Ok(_), took_us, .. } => {
                     second.goodput += 1;
+                    self.successes = self.successes.saturating_add(1);
                     let class = &mut second.spread[class_of(*took_us)];
                     *class = class.saturating_add(1);
                     self.times_us.push(*took_us);

@@ -76,6 +76,7 @@ pub(crate) struct Load {
     /// Its `waiting` counts only the server's own queue.
     current: Sample,
     faults: Vec<Fault>,
+    other_faults: Vec<(u64, u64)>,
     /// The breakers that are not closed, each with whether it is half-open.
     open: NodeMap<bool>,
     breaker_changes: Arc<VecDeque<BreakerChange>>,
@@ -107,6 +108,11 @@ impl Load {
         &self.faults
     }
 
+    /// The latest periods with faults only in the network or at other nodes, microseconds. One that lasts ends at `u64::MAX`.
+    pub(crate) fn other_faults(&self) -> &[(u64, u64)] {
+        &self.other_faults
+    }
+
     /// The latest changes of breakers, oldest first.
     pub(crate) fn breaker_changes(&self) -> &VecDeque<BreakerChange> {
         &self.breaker_changes
@@ -117,13 +123,29 @@ impl Load {
     }
 
     /// Records an event. `server` is the last tier.
-    pub(super) fn event<D: Deployment<Node = Role>>(&mut self, event: &Event, world: &World<D>, server: NodeId) {
-        if event.at_us / SECOND > self.second {
+    pub(super) fn event<D: Deployment<Node = Role>>(
+        &mut self,
+        event: &Event,
+        world: &World<D>,
+        server: NodeId,
+        has_trouble: impl Fn() -> bool,
+    ) {
+        let is_new_second = event.at_us / SECOND > self.second;
+        if is_new_second {
             self.advance(event.at_us / SECOND, self.waiting(world, server));
         }
         let node = event.node();
         if event.kind == EventKind::Acted || node == Some(server) {
             self.set_fault(event.at_us, fault_of(world, server));
+        }
+        // A stall of a link ends without an event of its own.
+        if is_new_second
+            || matches!(
+                event.kind,
+                EventKind::Acted | EventKind::Crashed | EventKind::Started | EventKind::Paused | EventKind::Resumed
+            )
+        {
+            self.set_other_fault(event.at_us, self.fault().is_none() && has_trouble());
         }
         let Some(node) = node else { return };
         match world.core(node) {
@@ -188,6 +210,17 @@ impl Load {
         self.faults.extend(kind.map(|kind| Fault { kind, from_us: at_us, to_us: u64::MAX }));
         if self.faults.len() > FAULTS_MAX {
             self.faults.remove(0);
+        }
+    }
+
+    fn set_other_fault(&mut self, at_us: u64, is_active: bool) {
+        match self.other_faults.last_mut().filter(|(_, to_us)| *to_us == u64::MAX) {
+            Some((_, to_us)) if !is_active => *to_us = at_us,
+            None if is_active => self.other_faults.push((at_us, u64::MAX)),
+            _ => {}
+        }
+        if self.other_faults.len() > FAULTS_MAX {
+            self.other_faults.remove(0);
         }
     }
 

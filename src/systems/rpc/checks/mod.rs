@@ -27,6 +27,7 @@ mod retries;
 mod tiers;
 mod work;
 
+use crate::base::time::SECOND;
 use crate::base::{Encoder, EventId, LocalTime, NodeId, Note, encode_fields};
 use crate::contract::checker::{Checker, EventsSeen};
 use crate::contract::verdict::{Status, Verdict};
@@ -128,6 +129,14 @@ impl RpcChecks {
         &self.config
     }
 
+    /// The time from the end of the last tier's latest injected fault until most calls succeeded again, in whole seconds as
+    /// the Plot view gives it. Microseconds.
+    pub(crate) fn recovered_after_us(&self) -> Option<u64> {
+        let fault = self.load.faults().iter().rfind(|fault| fault.from_us < fault.to_us)?;
+        let complete = self.goodput.seconds().rev().skip(1).map(|(n, second)| (n, second.demand, second.goodput));
+        Some(goodput::outage_end_us(complete)?.checked_sub(fault.to_us)? / SECOND * SECOND)
+    }
+
     /// Whether goodput has missed its time limit for recovery and is still not back.
     pub(crate) fn is_stuck(&self) -> bool {
         self.goodput.bad_us() > self.config.recovery_us
@@ -174,7 +183,7 @@ impl<D: Deployment<Node = Role>> Checker<D> for RpcChecks {
         let server = self.config.worker();
         let is_troubled = || has_trouble(world, &self.config);
         self.goodput.passes(event, &self.config, (is_troubled, |at_us| clock_at(world, server, at_us)), violations);
-        self.load.event(event, world, server);
+        self.load.event(event, world, server, is_troubled);
         self.calls.event(event, world, &self.config, violations);
         let Some(node) = event.node().filter(|node| event.kind.is_step() && world.process(*node) == Process::Running) else {
             return;

@@ -5,11 +5,13 @@ use crate::contract::system::CheckedWorld;
 use crate::sim::World;
 use crate::systems::ViewInput;
 use crate::systems::rpc::Calls;
+use crate::systems::rpc::checks::goodput;
 use crate::systems::rpc::checks::load::{BreakerChange, Fault, FaultKind, Sample};
 use crate::systems::rpc::core::config::Config;
 use crate::systems::rpc::core::queue::Order;
 use crate::systems::rpc::requests::{LoadSecond, load_of};
 use crate::words;
+use std::ops::Range;
 
 /// The most idle seconds that are drawn after the latest event.
 const IDLE_MAX: u64 = 600;
@@ -29,9 +31,8 @@ impl Second {
         (self.calls.n as f64 * 1e6, (self.calls.n + 1) as f64 * 1e6)
     }
 
-    /// Whether the successes are at least two thirds of the new calls.
     pub(super) fn is_good(&self) -> bool {
-        self.calls.goodput > 0 && self.calls.goodput * 3 >= self.calls.demand * 2
+        goodput::is_good(self.calls.demand, self.calls.goodput)
     }
 }
 
@@ -58,6 +59,13 @@ pub(super) struct Chart {
     pub(super) capacity: Option<f64>,
     /// The faults of the last tier that have begun.
     pub(super) faults: Vec<Fault>,
+    /// The periods of all other faults up to the cursor, microseconds.
+    pub(super) other_faults: Vec<(f64, f64)>,
+    /// The attempts per second of a retry storm; `None` unless it takes retries to exceed the capacity. The scales leave room
+    /// for the storm, so that a run that avoids it can be compared with one that does not.
+    pub(super) storm: Option<f64>,
+    /// The successful calls up to the cursor, if the whole run is known.
+    pub(super) successes: Option<u32>,
     /// The requests waiting at the cursor.
     pub(super) waiting: u32,
     pub(super) clients: u16,
@@ -73,8 +81,10 @@ impl Chart {
             let retries = calls.offered.saturating_sub(calls.demand);
             Second { calls: *calls, load: Sample { attempts: calls.offered, retries, ..Sample::default() } }
         };
-        let seconds = seconds[..seconds.len().saturating_sub(1)].iter().map(second).collect();
-        Chart { seconds, now_us, subjects: vec![Subject::Latency], ..Chart::default() }
+        let seconds: Vec<Second> = seconds[..seconds.len().saturating_sub(1)].iter().map(second).collect();
+        let troubled = seconds.split(|second| !second.calls.trouble);
+        let other_faults = troubled.filter_map(|stretch| Some((stretch.first()?.span().0, stretch.last()?.span().1))).collect();
+        Chart { seconds, now_us, other_faults, subjects: vec![Subject::Latency], ..Chart::default() }
     }
 
     pub(super) fn of_run(input: &ViewInput<'_>) -> Chart {
@@ -93,13 +103,20 @@ impl Chart {
         };
         let seconds: Vec<Second> = complete(recorded, input.now_us as u64 / SECOND).map(second).collect();
         let is_generated = world.plan().workload.generator.is_some() && config.work_us > 0;
+        let capacity = is_generated.then(|| clock_rate(world, config) * 1e6 / config.work_us as f64);
+        let other_faults = load.other_faults().iter().map(|(from_us, to_us)| (*from_us as f64, input.now_us.min(*to_us as f64)));
         Chart {
             subjects: subjects(world, config, &seconds),
             seconds,
             now_us: input.now_us,
             server: words::node_name(input.options.lang, config.worker(), input.names.nodes),
             config: config.clone(),
-            capacity: is_generated.then(|| clock_rate(world, config) * 1e6 / config.work_us as f64),
+            capacity,
+            other_faults: other_faults.filter(|(from_us, to_us)| from_us < to_us).collect(),
+            storm: planned_load(world, config)
+                .filter(|load| capacity.is_some_and(|capacity| load.contains(&capacity)))
+                .map(|load| load.end),
+            successes: Some(live.checks().goodput().successes()),
             faults: slowdown(world, config, input.now_us).into_iter().chain(load.faults().iter().copied()).collect(),
             waiting,
             clients: world.plan().cluster.clients,
@@ -133,12 +150,17 @@ fn complete(recorded: Vec<LoadSecond>, now: u64) -> impl Iterator<Item = LoadSec
     recorded.into_iter().filter(move |second| second.n < now).chain(idle)
 }
 
+/// The generator's mean attempts per second, from one per call to all that a call may make.
+fn planned_load(world: &World<Calls>, config: &Config) -> Option<Range<f64>> {
+    let generator = world.plan().workload.generator.as_ref()?;
+    let gap_us = (generator.every_us_min as f64 + generator.every_us_max as f64) / 2.0;
+    let calls = f64::from(world.plan().cluster.clients) * 1e6 / gap_us;
+    Some(calls..calls * f64::from(config.attempts))
+}
+
 /// The queue matters if the clients can load the server heavily. Latency matters if they cannot, or if the queue is reordered.
 fn subjects(world: &World<Calls>, config: &Config, seconds: &[Second]) -> Vec<Subject> {
-    let plan = world.plan();
-    let gap_us = plan.workload.generator.as_ref().map(|load| (load.every_us_min as f64 + load.every_us_max as f64) / 2.0);
-    let work_us = f64::from(plan.cluster.clients) * f64::from(config.attempts) * config.work_us as f64;
-    let is_heavy = gap_us.is_some_and(|gap_us| work_us > gap_us / 2.0);
+    let is_heavy = planned_load(world, config).is_some_and(|load| load.end * config.work_us as f64 > 0.5e6);
     let has_breakers = config.breaker.percent > 0;
     let wanted = [
         (Subject::Breakers, has_breakers),

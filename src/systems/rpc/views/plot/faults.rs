@@ -26,16 +26,11 @@ fn key(kind: FaultKind) -> &'static str {
     }
 }
 
-/// Draws the faults of the last tier with their exact times, and all others by the second.
+/// Draws the faults of the last tier and then all others.
 pub(super) fn draw_bands(sheet: &mut Sheet, plot: &Plot<'_>) -> Vec<Band> {
     let (chart, whole) = (plot.chart, plot.columns.plot);
     let band = |span, title, about| Some(Band { area: plot.axis.bar(span, whole.middle().y, whole.height)?, title, about });
-    let is_explained = |(from_us, to_us): (f64, f64)| {
-        chart.faults.iter().any(|fault| fault.from_us as f64 <= to_us + 1e6 && from_us <= fault.to_us as f64)
-    };
-    let others = plot.stretches(|second| second.calls.trouble && !is_explained(second.span())).filter_map(|stretch| {
-        band((stretch.first()?.span().0, stretch.last()?.span().1), plot.text("plot.trouble", &[]), String::new())
-    });
+    let others = chart.other_faults.iter().filter_map(|span| band(*span, plot.text("plot.trouble", &[]), String::new()));
     let own = chart.faults.iter().filter_map(|fault| band(chart.span_of(fault), title(plot, fault), about(plot, fault.kind)));
     let bands: Vec<Band> = own.chain(others).collect();
     for (n, Band { area, title, about }) in bands.iter().enumerate() {
@@ -66,7 +61,7 @@ fn about(plot: &Plot<'_>, kind: FaultKind) -> String {
     }
 }
 
-/// Names each band at its top, the latest first.
+/// Names each band at its top, the latest first, and never over an earlier band.
 pub(super) fn name_bands(sheet: &mut Sheet, plot: &Plot<'_>, panel: &Panel, bands: &[Band]) {
     for Band { area, title, about } in bands.iter().rev() {
         let short = Label::new(title, plot.size(17.0), Role::Ink).bold();
@@ -75,6 +70,11 @@ pub(super) fn name_bands(sheet: &mut Sheet, plot: &Plot<'_>, panel: &Panel, band
             let mut places = vec![(at(area.left - 6.0), Anchor::End), (at(area.right() + 6.0), Anchor::Start)];
             places.insert(if label.width() < area.width { 0 } else { 2 }, (at(area.middle().x), Anchor::Middle));
             places.retain(|(at, anchor)| panel.is_clear(label.area(*at, *anchor)));
+            places.retain(|(at, anchor)| {
+                let place = label.area(*at, *anchor);
+                let covers = |other: Area| other.right() <= area.left && place.left < other.right();
+                !bands.iter().any(|band| covers(band.area))
+            });
             if sheet.label(&label, &places).is_some() {
                 break;
             }

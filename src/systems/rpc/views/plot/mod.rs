@@ -72,7 +72,8 @@ fn scene(chart: &Chart, options: &ViewOptions) -> Scene {
     }
     plot.axis.draw_cursor(&mut sheet, chart.now_us);
     readings::draw(&mut sheet, &plot, readings);
-    sheet.finish(plot.summary())
+    let total = chart.successes.filter(|n| *n > 0).map(|n| plot.text("plot.successes.label", &[("n", &n.to_string())]));
+    sheet.finish(total.into_iter().fold(plot.summary(), |summary, total| format!("{summary} {total}")))
 }
 
 /// A chart and its place on the stage.

@@ -12,12 +12,14 @@ use crate::words;
 
 /// The least length of a backlog, and of the scale unless the queue is shorter.
 const BACKLOG: u32 = 50;
+/// The same for the scale of a run in which a retry storm is possible.
+const STORM_BACKLOG: u32 = 1_000;
 
 /// Draws the panel, and returns its value at the cursor.
 pub(super) fn draw(sheet: &mut Sheet, plot: &Plot<'_>, lane: Area) -> Vec<Reading> {
     let (chart, area) = (plot.chart, plot.below_name(lane));
     let peak = plot.seconds.iter().map(|second| second.load.waiting).fold(chart.waiting, u32::max);
-    let most = peak.max(BACKLOG.min(chart.config.capacity));
+    let most = peak.max(chart.config.capacity.min(if chart.storm.is_some() { STORM_BACKLOG } else { BACKLOG }));
     let y = |waiting: u32| area.bottom() - f64::from(waiting) / f64::from(most) * area.height;
     let mut curve = plot.curve(|second| y(second.load.waiting));
     if let Some(end) = curve.0.last_mut().filter(|_| plot.axis.shows(chart.now_us)) {

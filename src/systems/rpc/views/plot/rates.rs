@@ -10,9 +10,12 @@ use crate::drawing::geometry::{Area, Point};
 use crate::drawing::lanes::{Figure, Label, Sheet};
 use crate::drawing::scale::nice_step;
 use crate::drawing::scene::{Dash, Role};
+use crate::systems::rpc::checks::goodput::{is_failing, outage_end_us};
 
 /// A capacity of more than this multiple of the highest rate is off the scale, which it would flatten.
 const CAPACITY_RANGE: f64 = 6.0;
+/// How far the busiest second of a storm may exceed its mean, as a factor.
+const STORM_PEAK: f64 = 1.2;
 /// The least distance at which two curves are told apart, pixels.
 const APART: f64 = 8.0;
 /// The most seconds of a spike, in which retries outnumber new calls. Its labels stand beside it.
@@ -31,6 +34,12 @@ impl Scale {
     fn new(plot: &Plot<'_>, lane: Area) -> Scale {
         let rates = plot.seconds.iter().map(|second| second.load.attempts.max(second.calls.demand).max(second.calls.goodput));
         let peak = f64::from(rates.max().unwrap_or(0).max(4));
+        let storm = plot
+            .chart
+            .storm
+            .zip(plot.chart.capacity)
+            .map(|(storm, capacity)| (storm * STORM_PEAK).min(capacity * CAPACITY_RANGE));
+        let peak = peak.max(storm.unwrap_or(0.0));
         let capacity = plot.chart.capacity.filter(|capacity| *capacity <= CAPACITY_RANGE * peak);
         Scale { area: lane.split_top(plot.size(28.0).min(lane.height / 3.0)).1, most: peak.max(capacity.unwrap_or(0.0)) }
     }
@@ -171,7 +180,7 @@ fn name_curves(sheet: &mut Sheet, plot: &Plot<'_>, panel: &Panel, scale: &Scale,
 
 /// The longest time in view, of two seconds or more, in which most calls failed.
 fn longest_failure<'a>(plot: &Plot<'a>) -> Option<&'a [Second]> {
-    plot.longest(|second| second.calls.goodput * 2 < second.calls.demand).filter(|stretch| stretch.len() > 1)
+    plot.longest(|second| is_failing(second.calls.demand, second.calls.goodput)).filter(|stretch| stretch.len() > 1)
 }
 
 /// Says where most calls succeed, if there is also a time when they do not.
@@ -184,12 +193,12 @@ fn name_successes(sheet: &mut Sheet, plot: &Plot<'_>, panel: &Panel, goodput: &C
     }
 }
 
-/// The rates of the last whole second, and the capacity at the cursor, from top to bottom.
+/// The rates of the last whole second, and the capacity and the successes at the cursor, from top to bottom.
 fn readings(plot: &Plot<'_>, scale: &Scale) -> Vec<Reading> {
     let chart = plot.chart;
-    let Some(last @ Second { calls, load }) = chart.seconds.last() else { return Vec::new() };
-    let last_failed = longest_failure(plot).filter(|_| last.is_good() && !chart.is_stuck).and_then(<[Second]>::last);
-    let recovered_us = last_failed.map(|second| (second.calls.n + 1) as f64 * 1e6);
+    let Some(Second { calls, load }) = chart.seconds.last() else { return Vec::new() };
+    let counts = chart.seconds.iter().rev().map(|Second { calls, .. }| (calls.n, calls.demand, calls.goodput));
+    let recovered_us = outage_end_us(counts).filter(|_| !chart.is_stuck).map(|us| us as f64);
     let finding = if chart.is_stuck { Some("plot.stuck") } else { recovered_us.map(|_| "plot.recovered") };
     let figure = Figure {
         title: plot.text("plot.goodput", &[]),
@@ -200,12 +209,14 @@ fn readings(plot: &Plot<'_>, scale: &Scale) -> Vec<Reading> {
         is_violated: chart.is_stuck,
         ..Figure::default()
     };
-    let offered = Content::Rate(plot.count(load.attempts), plot.text("plot.offered.unit", &[]));
+    let offered = Content::Main(plot.count(load.attempts), plot.text("plot.offered.unit", &[]));
     let mut readings = vec![Reading { y: scale.y(load.attempts), role: OFFERED, content: offered }];
     if let Some(capacity) = chart.capacity_at(chart.now_us).filter(|capacity| *capacity <= scale.most) {
-        let content = Content::Rate(plot.count(capacity.round() as u32), plot.text("plot.capacity.unit", &[]));
+        let content = Content::Level(plot.count(capacity.round() as u32), plot.text("plot.capacity.unit", &[]));
         readings.insert(usize::from(capacity < load.attempts.into()), Reading { y: scale.y(capacity), role: Role::Ink, content });
     }
     readings.push(Reading { y: scale.y(calls.goodput), role: GOODPUT, content: Content::Card(figure) });
+    let total = chart.successes.map(|n| Content::Main(plot.count(n), plot.text("plot.successes.unit", &[])));
+    readings.extend(total.map(|content| Reading { y: scale.y(calls.goodput), role: GOODPUT, content }));
     readings
 }

@@ -23,9 +23,9 @@ pub(super) struct Reading {
 pub(super) enum Content {
     /// The decisive quantity.
     Card(Figure),
-    /// A number of the main panel, and its unit.
-    Rate(String, String),
-    /// The same for a lower panel. The strip has no room for it.
+    /// A number that every stage shows, and its unit.
+    Main(String, String),
+    /// A less important one. The strip has no room for it.
     Level(String, String),
 }
 
@@ -33,7 +33,7 @@ impl Reading {
     /// The font size of a number.
     fn size(&self, plot: &Plot<'_>) -> f64 {
         plot.size(match self.content {
-            Content::Rate(..) if self.role == OFFERED => 36.0,
+            Content::Main(..) if self.role == OFFERED => 36.0,
             Content::Level(..) if plot.chart.subjects.contains(&super::Subject::Latency) => 20.0,
             _ => 26.0,
         })
@@ -56,7 +56,7 @@ impl Reading {
                     sheet.push(Shape::rect(area.corner(), area.width, area.height, 6.0).outlined(self.role, 1.5));
                 }
             }
-            Content::Rate(number, unit) | Content::Level(number, unit) => {
+            Content::Main(number, unit) | Content::Level(number, unit) => {
                 let number = Label::new(number, size, self.role).bold().within(area.width * 0.6);
                 let at = Point::new(area.left, area.middle().y);
                 sheet.write(&number, at, Anchor::Start);
@@ -86,7 +86,7 @@ fn draw_strip(sheet: &mut Sheet, plot: &Plot<'_>, readings: &[Reading]) {
     for reading in readings {
         match reading.content {
             Content::Card(_) => reading.draw(sheet, card, 0.0),
-            Content::Rate(..) => reading.draw(sheet, if reading.role == OFFERED { upper } else { lower }, 17.0),
+            Content::Main(..) => reading.draw(sheet, if reading.role == OFFERED { upper } else { lower }, 17.0),
             Content::Level(..) => {}
         }
     }

@@ -191,6 +191,7 @@ pub(super) fn of_tally(stage: &mut Stage<'_>, lanes: &[Area], tally: &Tally) -> 
             value: value.to_string(),
             finding: stage.counted("requests.of-calls", calls),
             remark: stage.counted("requests.after-attempts", at_worker.all()),
+            is_violated: failed > 0 && !stage.circumstances.violations.is_empty(),
             ..Figure::default()
         }
     };

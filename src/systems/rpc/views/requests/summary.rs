@@ -14,9 +14,8 @@ use crate::words;
 const PEAKS: usize = 4;
 const FIRST: Role = Role::Epoch(0);
 const RETRY: Role = Role::Epoch(1);
+const SUCCEEDED: Role = Role::Epoch(2);
 
-/// The parts of the clients' bars: successful and failed calls.
-const ENDS: [Series; 2] = [Series { role: Role::Epoch(2), is_solid: true }, Series { role: Role::Ink, is_solid: false }];
 /// The parts of a tier's bars: accepted first attempts and retries, then the others.
 const ATTEMPTS: [Series; 4] = [
     Series { role: FIRST, is_solid: true },
@@ -70,9 +69,11 @@ fn draw_clients(stage: &mut Stage<'_>, slices: &Slices, lane: Area, tally: &Tall
     let floor = [open.last(), open.first()].into_iter().flatten().map(|(x, _)| Point::new(*x, lane.bottom()));
     stage.sheet.push(Shape::polygon(steps.chain(floor).collect()).filled(Role::Line).faded(0.2));
     draw_floor(stage, lane);
-    draw_bars(stage, &mut bars, &ENDS, top);
+    let failed = if stage.circumstances.violations.is_empty() { Role::Ink } else { Role::Violated };
+    let ends = [Series { role: SUCCEEDED, is_solid: true }, Series { role: failed, is_solid: false }];
+    draw_bars(stage, &mut bars, &ends, top);
     for (series, key) in [(1, "requests.failed"), (0, "requests.succeeded")] {
-        let label = Label::new(stage.word(key), stage.size(14.0), ENDS[series].role).bold();
+        let label = Label::new(stage.word(key), stage.size(14.0), ends[series].role).bold();
         let mut candidates = bars.iter().rev().filter(|bar| bar.counts[series] > 0);
         _ = candidates.any(|bar| label_part(stage, bar, bar.part(bar.counts[0] * series, bar.counts[series]), &label));
     }
