@@ -176,8 +176,13 @@ impl State {
     fn evaluate(&mut self, run: &dyn Run, stale: &Scope) {
         match self {
             State::Nodes { of, tests, pass, .. } => {
-                // Events at other nodes convict a traitor, and end a saga.
-                if *stale == Scope::All || tests.iter().any(|test| test.field == "convicted" || test.field == "sagas") {
+                // Events at other nodes convict a traitor, end a saga, and change whose last event a vector includes.
+                // A traitor's turn changes what its receivers were told.
+                if *stale == Scope::All
+                    || tests
+                        .iter()
+                        .any(|test| matches!(&*test.field, "convicted" | "told-proposal" | "told-commit" | "sagas" | "after"))
+                {
                     if of.is_empty() {
                         of.extend((0..run.cluster().servers).map(NodeId));
                     }

@@ -6,14 +6,13 @@ import { refusal, sentence } from "../ui/words.ts";
 import { currentBranchOf } from "./branches.ts";
 import type { Captions } from "./caption.ts";
 import type { Frames } from "./frames.ts";
+import { nameOf } from "./limits.ts";
 import type { OpenRun } from "./run.ts";
 import type { Time } from "./time.ts";
 
 export class Actions {
   /** Fork navigation, available while there are several branches. */
   forks: { here(): string; jump(way: 1 | -1): void } | null = null;
-  /** The place at which a step's action was last refused. */
-  #refusedAt = "";
 
   constructor(
     private readonly frames: Frames,
@@ -22,29 +21,42 @@ export class Actions {
     private readonly time: Time,
   ) {}
 
-  /** Performs a step's actions once and plays until the step is done. A run that was playing keeps playing. */
+  /** Performs a step's actions at their moment, and plays until the step is done. A run that was playing keeps playing. */
   async doStep(n: number) {
     const lab = this.run.need();
     // The nodes start at time 0, and a step cannot act on them before that.
-    if (this.isDue(n) && lab.census().not_started > 0) await this.time.seekTime(0);
+    if (lab.census().not_started > 0 && lab.cursor().at_us === 0) await this.time.seekTime(0);
     if (lab !== this.run.lab) return;
+    if (!this.isDue(n)) return this.time.playUntilStep(n);
+    const { isLate } = this;
+    const playsOn = this.run.playing && this.time.watched === null && !isLate;
+    if (!playsOn) this.time.pause();
+    if (isLate) lab.returnToStep();
     const actions = lab.steps()[n]?.actions ?? [];
     const [action] = actions;
-    if (!action || !this.isDue(n)) return this.time.playUntilStep(n);
+    if (!action) return this.time.playUntilStep(n);
     // In a pair, a step's message or timer is the first run's.
     if (typeof action === "object" && ("choose" in action || "message" in action)) this.run.setFocus("first");
-    const playsOn = this.run.playing && this.time.watched === null;
-    if (!playsOn) this.time.pause();
     // A step is the author's, so an embed's choice of actions does not apply to it.
-    if (!(actions.length > 1 ? this.#actAll(actions) : this.#act(action))) {
-      this.#refusedAt = this.run.place;
-      this.frames.changed("moment");
-    } else if (!playsOn && !lab.steps()[n]?.done) this.time.playUntilStep(n);
+    if (!(actions.length > 1 ? this.#actAll(actions) : this.#act(action))) return this.run.moved();
+    if (playsOn) return;
+    if (!lab.steps()[n]?.done) this.time.playUntilStep(n);
+    else if (!isLate) this.caption.tellPicture();
   }
 
-  /** Whether a step's button takes its action. After a refusal it plays on instead, because the step may be met without it. */
+  /** Whether a step's button takes its action. */
   isDue(n: number) {
-    return (this.run.need().steps()[n]?.due ?? false) && this.#refusedAt !== this.run.place;
+    const story = this.run.need().story();
+    return story?.marks.length === n && (story.next === "act" || story.next === "back");
+  }
+
+  /** Whether the open step's button goes back first. In an embed that begins after the lesson does, it acts at the cursor. */
+  get isLate() {
+    const { limits, scenario } = this.run;
+    const lab = this.run.need();
+    const story = lab.story();
+    if (story?.next !== "back") return false;
+    return story.marks.length > 0 || limits.from_us <= (scenario?.start_us ?? 0) || !lab.steps()[0]?.due;
   }
 
   /** The user's actions on this branch up to a time. */
@@ -75,7 +87,7 @@ export class Actions {
   actForHost(action: Action): string | null {
     const lab = this.run.need();
     const parent = currentBranchOf(lab)?.name;
-    const forbidden = this.#whyForbidden([action]);
+    const forbidden = this.#whyNotInEmbed([action]);
     if (forbidden) return forbidden;
     const result = lab.act(action);
     if (result.ok) this.#acted(result.value, parent);
@@ -83,15 +95,21 @@ export class Actions {
   }
 
   /** Why the embed's limits rule out these actions at the cursor, or null. */
-  #whyForbidden(actions: Action[], at_us = this.run.need().cursor().at_us) {
-    const { limits } = this.run;
-    const isAllowed = limits.clamp(at_us) === at_us && actions.every((action) => limits.allows(action));
+  #whyNotInEmbed(actions: Action[], at_us = this.run.need().cursor().at_us) {
+    const limits = this.run.embedLimits;
+    const isAllowed = limits.clamp(at_us) === at_us && limits.allowsAll(actions);
     return isAllowed ? null : t("This embed does not allow that action.");
   }
 
+  /** The same with a challenge's rules, which limit neither Undo nor the host page. */
+  #whyForbidden(actions: Action[]) {
+    if (this.run.limits.allowsAll(actions)) return this.#whyNotInEmbed(actions);
+    return this.#whyNotInEmbed(actions) ?? t("The rules of this challenge do not allow that.");
+  }
+
   /** Reports a forbidden action in the caption. */
-  #admits(actions: Action[], at_us?: number) {
-    const forbidden = this.#whyForbidden(actions, at_us);
+  #admits(actions: Action[]) {
+    const forbidden = this.#whyForbidden(actions);
     if (forbidden) this.caption.say(forbidden);
     return forbidden === null;
   }
@@ -146,6 +164,8 @@ export class Actions {
     const refusals = this.run.comparing?.refusals(acted);
     if (refusals && acted.event) this.#add(refusals);
     else if (refusals) this.caption.say(refusals);
+    // The action may have ended a step, and the next one's moment is now.
+    if (this.run.playing && this.time.isWaiting) this.time.pause();
     // No playback follows that would report a violation.
     if (this.run.need().byHand()) this.caption.tellNewViolation();
     this.run.moved();
@@ -168,7 +188,7 @@ export class Actions {
   /** Whether there is an action to undo. In an embed, it must be one that the reader could have taken. */
   get canUndo() {
     const last = this.doneUntil(this.run.limits.to_us).at(-1);
-    return last !== undefined && this.#whyForbidden([last.action], last.at_us) === null;
+    return last !== undefined && this.#whyNotInEmbed([last.action], last.at_us) === null;
   }
 
   /** The actions that may be the last before the cursor. In the past, the cursor may be before those of its own time. */
@@ -180,7 +200,8 @@ export class Actions {
 
   undo() {
     const lab = this.run.need();
-    if (!this.#mayBeLast.every(({ action, at_us }) => this.#admits([action], at_us))) return;
+    const forbidden = this.#mayBeLast.map(({ action, at_us }) => this.#whyNotInEmbed([action], at_us)).find(Boolean);
+    if (forbidden) return this.caption.say(forbidden);
     const before = currentBranchOf(lab);
     if (!this.caption.accept(lab.undo(), () => this.undo())) return;
     this.caption.tellLatest();
@@ -189,7 +210,8 @@ export class Actions {
     this.run.keepPlan();
     const after = currentBranchOf(lab);
     const left = new Set(after?.interventions.map((each) => each.n));
-    const undone = before?.interventions.find((each) => !left.has(each.n));
+    const gone = before?.interventions.filter((each) => !left.has(each.n)) ?? [];
+    const undone = gone.find(({ action }) => nameOf(action) === "cut") ?? gone[0];
     if (before && after && undone) {
       this.caption.say(
         t('Undone: {what} That timeline is saved as "{branch}".', { what: sentence(undone.text), branch: before.name }),

@@ -113,7 +113,7 @@ export class Captions {
     }
     const { event: told } = this.current;
     const outweighs = told && !this.#weighs(told) && this.#weighs(this.#waiting);
-    const atOnce = now && (!this.isUnread || this.#weighs(this.#waiting));
+    const atOnce = now && (!this.#isUnread || this.#weighs(this.#waiting));
     // The results repeat the request, so they need not wait until it has been read.
     const answers = told === this.#lastAction && this.#waiting?.key === "pair.results";
     if (this.#waiting && (atOnce || answers || this.#stood || outweighs)) this.tell(this.#waiting);
@@ -132,8 +132,13 @@ export class Captions {
   }
 
   /** Whether a priority caption still needs time to be read. */
-  get isUnread() {
+  get #isUnread() {
     return this.#weighs(this.current.event) && !this.#stood;
+  }
+
+  /** Like `#isUnread`, but not for the user's own action, which the picture has overtaken when a step ends. */
+  get isUnreadEvent() {
+    return this.#isUnread && this.current.event !== this.#lastAction;
   }
 
   /** Whether the caption has been shown long enough to read. */
@@ -155,17 +160,25 @@ export class Captions {
     this.countViolations();
   }
 
-  /** Closes a finished lesson with the violation that it is about, or else with its takeaway if that applies to this run. */
-  tellAnswer() {
+  /**
+   * Shows the lesson's own sentence on the stopped picture, if it has one. A finished lesson closes with the violation that it is
+   * about, or else with what was measured or its takeaway.
+   */
+  tellPicture() {
     const lab = this.run.need();
-    const { violates, takeaway } = lab.lessonParts() ?? {};
-    // A new leader or the results of two runs are themselves the answer.
-    const isAnswer = this.current.event?.weighty || this.current.event?.key === "pair.results";
-    const challenge = lab.challenge();
-    if (challenge && !(violates && challenge.status === "solved")) this.say(challenge.sentence);
-    else if (violates) this.tellViolation(violates);
-    else if (takeaway && this.tellsLesson && !isAnswer && !lab.missed() && lab.changes().length === 0)
-      this.say(t("The run is complete. {takeaway}", { takeaway }));
+    const { caption, ending } = lab.story() ?? {};
+    const challenge = lab.goal() ? lab.challenge() : null;
+    const isOver = challenge ? challenge.status === "solved" : ending?.event === lab.cursor().event;
+    const subject = isOver && lab.lessonParts()?.violates;
+    const violated = this.run.verdicts().find(({ property, status }) => property === subject && status === "violated");
+    // A violation, a new leader or the results of two runs are themselves the answer.
+    const { event, verdict } = this.current;
+    const isAnswer = verdict || event?.weighty || event?.key === "pair.results";
+    if (violated) this.tellViolation(violated.property);
+    else if (challenge) this.say(challenge.sentence);
+    else if (caption) this.show({ text: caption, event: null, verdict: null, at_us: lab.cursor().at_us });
+    else if (isOver && ending?.takeaway && this.tellsLesson && !isAnswer)
+      this.say(t("The run is complete. {takeaway}", { takeaway: ending.takeaway }));
   }
 
   /** Shows the latest violation, of one property or of all. */

@@ -1,19 +1,37 @@
-/** What an embed's reader is limited to: a time range and a choice of actions. The full lab has no limits. */
+/** What the reader is limited to: an embed's time range and choice of actions, and the rules of a challenge. */
 
-import type { Action } from "../netsplit.js";
+import type { Action, Challenge } from "../netsplit.js";
 
 export class Limits {
-  /** @param actions the names of the allowed actions, or null for all */
+  /**
+   * @param actions the names of the actions that the embed allows, or null for all
+   * @param challenge the open challenge, as of the cursor
+   */
   constructor(
     readonly from_us = 0,
     readonly to_us = Infinity,
     readonly actions: string[] | null = null,
+    readonly challenge: Challenge | null = null,
   ) {}
+
+  within(challenge: Challenge | null) {
+    return new Limits(this.from_us, this.to_us, this.actions, challenge);
+  }
 
   get hasRange() {
     return this.from_us > 0 || this.to_us < Infinity;
   }
 
+  get offersAll() {
+    return this.actions === null && this.challenge === null;
+  }
+
+  /** How many more actions the challenge allows. */
+  get left() {
+    return Math.max(0, (this.challenge?.actions_max ?? Infinity) - (this.challenge?.actions ?? 0));
+  }
+
+  /** Whether no embed limits the reader. */
   get isFree() {
     return !this.hasRange && this.actions === null;
   }
@@ -25,11 +43,24 @@ export class Limits {
 
   /** Whether any of the actions with these names is allowed. */
   offers(...names: string[]) {
-    return this.actions === null || names.some((name) => this.actions?.includes(name));
+    const lists = [this.actions, this.challenge?.offers.names];
+    return names.some((name) => lists.every((list) => list?.includes(name) ?? true));
   }
 
   allows(action: Action) {
     return this.offers(nameOf(action));
+  }
+
+  /** Whether these actions are allowed together. A heal that makes way for a partition is a part of it. */
+  allowsAll(actions: Action[]) {
+    const names = actions.map(nameOf);
+    const replaces = /^heal,(hold,)?cut$/.test(names.join());
+    const { once = [], cut_heals = true } = this.challenge?.offers ?? {};
+    return (
+      (replaces && cut_heals ? ["cut"] : names).every((name) => this.offers(name)) &&
+      names.length - Number(replaces) <= this.left &&
+      once.every((name) => names.indexOf(name) === names.lastIndexOf(name))
+    );
   }
 }
 

@@ -46,6 +46,8 @@ export class Look {
   /** Exports the diagram as SVG. Null while another view is shown. */
   diagram: ((size: { width: number; height: number }) => Result<string> | null) | null = null;
   cut: CutMode | null = null;
+  /** Whether the run opened as a challenge with delivery by hand. */
+  #needsMessages = false;
 
   constructor(
     private readonly settings: Settings,
@@ -146,6 +148,15 @@ export class Look {
     this.tabFocus = focus;
     if (tab) this.lastTab = tab;
     this.frames.changed("panel");
+  }
+
+  /** Opens the list of messages for a challenge that is solved there, and closes it for the next run. */
+  followChallenge() {
+    const needs = this.run.limits.challenge?.status === "open" && this.run.need().byHand() === true;
+    // In a narrow window the list would hide the task before it is read.
+    if (needs && this.tab === null && matchMedia("(width >= 768px)").matches) this.openPanel("messages", false);
+    else if (!needs && this.#needsMessages && this.tab === "messages") this.openPanel(null);
+    this.#needsMessages = needs;
   }
 
   setLevel(level: Level) {

@@ -69,7 +69,7 @@ export class Presenter {
 
   /** Whether the lesson's question is answered. */
   get isComplete() {
-    return this.search?.isOn ? this.search.isComplete : (this.run.lab?.goal() ?? false);
+    return this.search?.isOn ? this.search.isComplete : Boolean(this.run.lab?.goal() && this.run.lab.story()?.ending !== null);
   }
 
   get #search() {
@@ -90,11 +90,12 @@ export class Presenter {
     return { step, state: this.run.playing && !isWaiting ? "playing" : "next" };
   }
 
-  async play() {
+  /** @param byHost true for a command of an embed's page */
+  async play(byHost = false) {
     if (this.run.playing) return;
     if (this.isOn && this.#search && !this.isComplete) this.#search.play();
-    else if (this.isOn && this.hasSteps && !this.run.need().goal() && !this.time.isAtLimit) await this.#perform(true);
-    else this.time.play();
+    else if (this.isOn && this.hasSteps && !this.isComplete && !this.time.isAtLimit) await this.#perform(true);
+    else this.time.play(byHost);
   }
 
   togglePlay() {
@@ -110,7 +111,7 @@ export class Presenter {
     return () => {
       if (lab !== this.run.lab) return;
       if (this.isOn) [this.#playing, this.#restMs] = [playing, restMs];
-      this.time.play();
+      this.time.resume();
     };
   }
 
@@ -119,7 +120,7 @@ export class Presenter {
     if (this.#search) return this.#search.forward();
     if (this.time.isAtLimit) return false;
     if (!this.hasSteps) return this.#toKeyEvent();
-    if (this.run.need().goal() || this.progress.state === "stalled") return false;
+    if (this.isComplete || this.progress.state === "stalled") return false;
     if (this.#playing && this.run.playing && this.#restMs === 0) Object.assign(this.#playing, { all: false, haste: HASTE });
     else if (!this.run.busy) void this.#perform(false);
     return true;
@@ -162,6 +163,7 @@ export class Presenter {
       if (playing.leadsIn && at_us + elapsedMs * speed >= this.#start_us) return void this.#performAtStart(playing.all);
       this.time.advance(elapsedMs);
     }
+    if (playing.leadsIn && !this.run.playing && this.time.isWaiting) return void this.#perform(playing.all);
     // After an action of the reader, a step's result may never come.
     if (this.run.playing && this.run.need().cursor().at_us > playing.limit_us) this.time.pause();
     if (!this.run.playing) this.#stopped(playing.step, playing.all);
@@ -173,10 +175,11 @@ export class Presenter {
     this.time.pause();
     const { step: shown, state } = this.progress;
     const step = state === "next" ? shown : this.#open;
+    if (this.actions.isLate) lab.returnToStep();
     const { event, at_us } = lab.cursor();
     if (!this.#starts.some((start) => start.step === step && start.event <= event))
       this.#startsOf.set(lab, [...this.#starts.filter((start) => start.step < step), { step, event, at_us }]);
-    const isReplay = this.#isRecordedAhead(step);
+    const isReplay = !this.actions.isDue(step) && this.#recorded.some((done) => done.at_us >= at_us);
     const leadsIn = !isReplay && at_us < this.#start_us;
     if (isReplay || leadsIn) this.time.playUntilStep(step);
     else await this.actions.doStep(step);
@@ -212,16 +215,6 @@ export class Presenter {
     return lab.steps()[step]?.done ?? lab.goal();
   }
 
-  /** Whether playback will replay actions, so that acting now would start a branch. */
-  #isRecordedAhead(step: number) {
-    const lab = this.run.need();
-    const { at_us, at_end } = lab.cursor();
-    const due = JSON.stringify(lab.steps()[step]?.actions[0]);
-    const isAhead = (done: { at_us: number; action: unknown }) =>
-      done.at_us > at_us || (done.at_us === at_us && JSON.stringify(done.action) === due);
-    return !at_end && this.#recorded.some(isAhead);
-  }
-
   async #returnTo({ step, event, at_us }: Start) {
     this.time.pause();
     // A seek to a time includes the actions at that time.
@@ -247,7 +240,7 @@ export class Presenter {
     if (lab.goal() && !this.#recorded.some((done) => done.at_us > at_us)) return false;
     const end_us = this.run.scenario?.end_us ?? 0;
     if (end_us > 0 && at_us === end_us && !this.#recorded.some((done) => done.at_us >= at_us)) return false;
-    void this.time.step("story", end_us > at_us ? end_us : undefined);
+    void this.time.step("story", { limit_us: end_us > at_us ? end_us : Infinity });
     return true;
   }
 
@@ -262,7 +255,9 @@ export class Presenter {
 
   /** The index of the first step that is not done. */
   get #open() {
-    return [...this.run.need().steps(), { done: false }].findIndex(({ done }) => !done);
+    const lab = this.run.need();
+    const open = [...lab.steps(), { done: false }].findIndex(({ done }) => !done);
+    return Math.min(open, lab.story()?.marks.length ?? open);
   }
 
   get #recorded() {

@@ -32,11 +32,8 @@ export async function replayWith(app: App, plan: object, change: string) {
   const { at_us, playing } = app.run.need().cursor();
   const hasActed = app.actions.doneUntil(Infinity).length > 0;
   const said = hasActed ? t("{change}. Your actions were replayed with this setting.", { change }) : `${change}.`;
-  const hasBranches = app.run.need().branches().length > 1;
   const wasFinished = app.run.need().goal();
-  if (!restart(app, plan, said)) return false;
-  // Changing the setting back restores the previous run, except for its other branches.
-  if (!hasBranches) app.runs.saved.pop()?.lab?.free();
+  if (!replace(app, plan, said)) return false;
   const { lab } = app;
   await app.time.seekTime(at_us);
   // A finished lesson stays finished: go on until the steps that this setting prevents are given up.
@@ -50,6 +47,25 @@ export async function replayWith(app: App, plan: object, change: string) {
     if (playing || (isOpen && isFix && !lab?.steps().some(({ due }) => due))) app.time.play();
   }
   return true;
+}
+
+/** Moves a lesson's switch. The steps so far are taken again, each when it is due in the new run. */
+export async function moveSwitch(app: App, index: number, option: number, change: string) {
+  const run = app.run.need().switchedRun(index, option);
+  const replayed = !run && app.run.need().switchedPlan(index, option);
+  if (replayed) await replayWith(app, replayed, change);
+  if (!run || !replace(app, run.plan, `${change}.`)) return;
+  const { lab } = app;
+  await app.time.seekEvent(run.event, run.at_us);
+  if (app.lab === lab) app.caption.tellPicture();
+}
+
+/** Like `restart`. Changing the setting back restores the previous run, so that is saved only for its other branches. */
+function replace(app: App, plan: object, said: string) {
+  const hasBranches = app.run.need().branches().length > 1;
+  const opened = restart(app, plan, said);
+  if (opened && !hasBranches) app.runs.saved.pop()?.lab?.free();
+  return opened;
 }
 
 /** Seeks ahead in doubling strides until the lesson ends, so that the results are those of its end and not of a later time. */
@@ -84,6 +100,12 @@ export function runWithFix(app: App) {
   if (app.searchLesson.isOn) return app.searchLesson.press();
   app.time.setSpeed(app.run.scenario?.pace ?? app.run.need().cursor().speed);
   app.time.playUntilStep(app.run.need().steps().length);
+}
+
+/** Restarts a lesson without the reader's actions. */
+export function startLessonOver(app: App) {
+  app.time.pause();
+  restart(app, { ...app.run.need().plan(), interventions: [] }, t("The scenario starts over."));
 }
 
 /** Restarts a challenge without the reader's actions or an old version. The switches stay, unless the plan breaks the rules. */

@@ -68,9 +68,16 @@ export class OpenRun {
   /** The run of a pair that the Lab's rows describe. */
   focus: Which = "first";
   /** An embed's limits. They apply to every run that it opens. */
-  limits = new Limits();
+  embedLimits = new Limits();
+  #limits: Limits | null = null;
 
   constructor(private readonly frames: Frames) {}
+
+  /** The embed's limits, and those of a challenge at the cursor. */
+  get limits() {
+    if (!this.lab || this.failure) return this.embedLimits;
+    return (this.#limits ??= this.embedLimits.within(this.lab.challenge()));
+  }
 
   get playing() {
     return this.lab !== null && this.failure === null && this.lab.cursor().playing;
@@ -111,6 +118,7 @@ export class OpenRun {
 
   /** The run or the cursor moved. */
   moved() {
+    this.#limits = null;
     this.asked = false;
     if (this.kept) this.kept.event = this.need().cursor().event;
     this.#followFocus();

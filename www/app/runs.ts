@@ -1,9 +1,9 @@
 /** The open run, and earlier runs that were saved because the user acted in them. */
 
-import type { Lab, ScenarioText, TraceFile } from "../netsplit.js";
+import type { Lab, LessonSwitch, ScenarioText, TraceFile } from "../netsplit.js";
 import { language, t } from "../ui/language.ts";
 import { list, refusal, time } from "../ui/words.ts";
-import { alone, HOME } from "./address.ts";
+import { alone } from "./address.ts";
 import type { AddressBar } from "./address-bar.ts";
 import { currentBranchOf } from "./branches.ts";
 import type { Captions } from "./caption.ts";
@@ -210,11 +210,12 @@ export class Runs {
   opened() {
     if (!this.#opening) return;
     this.#opening = false;
+    this.look.followChallenge();
     if (this.caption.current.text === "") this.caption.tellLatest();
-    // A scenario whose first step is to watch waits for the user to press Play. So do lessons and incidents, whose steps are timed.
-    const { id = "", prediction } = this.run.scenario ?? {};
-    const isTimed = id === "" ? prediction : this.wasm.catalogue.some((card) => card.id === id && card.kind !== "variant");
-    if (this.#plays && this.run.lab?.steps()[0]?.action && (id === HOME || !isTimed)) this.time.play();
+    if (this.caption.current.event || this.caption.current.text === "") this.caption.tellPicture();
+    // Only a lesson whose first action is right at any time plays by itself.
+    const story = this.run.lab?.story();
+    if (this.#plays && story?.next === "act" && !story.waits) this.time.play();
     document.documentElement.dataset.lab = "ready";
   }
 
@@ -343,6 +344,9 @@ function lessonOf(lab: Lab): ScenarioText | null {
   const changes = lab.changes();
   // A challenge asks for changes.
   if (changes.length === 0 || lab.challenge()) return texts;
+  // The switches show their own positions, and the question stays.
+  const position = lab.lessonParts()?.has_result && lab.lessonParts()?.switches;
+  if (position) return { ...texts, prediction: null, sentences: `${positionOf(position).join(". ")}.` };
   if (changes.every(({ rule }) => rule))
     return {
       ...texts,
@@ -358,6 +362,10 @@ function lessonOf(lab: Lab): ScenarioText | null {
     }),
   };
 }
+
+/** Each switch with its chosen option. */
+export const positionOf = (switches: LessonSwitch[]) =>
+  switches.flatMap(({ label, options, chosen }) => (chosen === null ? [] : `${label}: ${options[chosen]}`));
 
 /** Texts for a run that belongs to no scenario. */
 function untold(lab: Lab): ScenarioText {

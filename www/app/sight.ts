@@ -28,6 +28,8 @@ export class Sight {
   picked: string[] = [];
   /** Whether a click adds to the selection. */
   choosing = false;
+  /** The sender of a message whose receiver is not picked yet; see `stage/sending.ts`. */
+  sender: number | null = null;
   /** The unsent choices of a traitor's turn: a lie for each receiver. */
   choices: Map<number, string> = new Map();
   /** Positions of dragged nodes, for each layout. */
@@ -41,6 +43,7 @@ export class Sight {
     this.chosen = new Set();
     this.picked = [];
     this.choosing = false;
+    this.sender = null;
     this.#moved = {};
   }
 

@@ -29,8 +29,15 @@ export class Time {
   #stepping = false;
   /** The cursor position before the user went back to look something up. */
   #stood: { branch: number; event: number; at_us: number } | null = null;
-  /** The place at which playback last ran out of events. */
-  #quietAt = "";
+  /** The place at which the reader was told that time waits for a step. */
+  #heldAt = "";
+  #stopsWhenDue = false;
+  /** The time of the next event in the chain that is playing. */
+  #nextDue: (() => number) | null = null;
+  /** The number of violations when playback began. */
+  #violations = 0;
+  /** Whether the reader's playback stops where a lesson's step is due. */
+  waitsForSteps = () => true;
 
   constructor(
     private readonly frames: Frames,
@@ -69,7 +76,7 @@ export class Time {
     const hasActionAtStart = currentBranchOf(lab)?.interventions.some((done) => done.at_us === limits.from_us);
     if (at_us >= limits.from_us - (hasActionAtStart ? 1 : 0)) return;
     await this.seekTime(limits.from_us);
-    if (playing && lab === this.run.lab) this.play();
+    if (playing && lab === this.run.lab) this.resume();
   }
 
   async #stopAtLimit() {
@@ -83,7 +90,7 @@ export class Time {
   advance(elapsed: number) {
     const lab = this.run.need();
     if (this.#reachesLimit(elapsed)) return void this.#stopAtLimit();
-    const [tick, wasWatched] = [lab.tick(elapsed), this.watched !== null];
+    const [tick, wasWatched] = [lab.tick(Math.min(elapsed, this.#msUntilDue())), this.watched !== null];
     if (tick.moved) this.run.moved();
     this.run.keepPlanIfDue();
     // On a pause, show the event now, because no further frame will.
@@ -94,20 +101,40 @@ export class Time {
     if (tick.paused_there)
       this.caption.say(t('A property is violated here in "{branch}".', { branch: lab.compared()?.name ?? "" }));
     else if (tick.paused_by === "violation") this.caption.tellViolation();
-    if (tick.paused_by === "violation" && this.watched !== null) {
-      // The user asked to play to a step, so a violation on the way is only reported.
-      if (lab.steps()[this.watched]?.done ?? lab.goal()) this.#watch(null);
-      else lab.play();
+    if (tick.paused_by === "quiet") this.caption.say(this.#quiet);
+    if (tick.paused_by === "step" || tick.paused_by === "goal") this.#stepEnded();
+    // The user asked to play to a step, so a violation on the way is only reported.
+    else if (tick.paused_by === "violation" && wasWatched) this.#stopIfWatchedEnded();
+    else if (wasWatched && lab.story()?.next === "stuck") {
+      this.pause();
+      this.caption.tellPicture();
     }
-    if (tick.paused_by === "quiet") {
-      this.#quietAt = this.run.place;
-      this.caption.say(this.#quiet);
-    }
-    if (tick.paused_by === "goal") this.#watch(null);
-    if (tick.paused_by === "step") this.#stepEnded();
-    if ((tick.paused_by === "goal" || tick.paused_by === "step") && lab.goal()) this.caption.tellAnswer();
+    if (!wasWatched && tick.paused_by === "step") this.#heldAt = this.#place;
     // A run that opens at a turn leaves the focus with its story.
-    else if ((isTurn || tick.paused_by === "step") && (tick.events > 0 || wasWatched) && this.run.waits) this.#askForTurn();
+    const mayAsk = (isTurn || (tick.paused_by === "step" && !lab.goal())) && (tick.events > 0 || wasWatched);
+    if (mayAsk && this.run.waits) this.#askForTurn();
+    if (this.run.playing && this.#nextDue?.() === Infinity) {
+      this.pause();
+      this.caption.tellLatest();
+    }
+  }
+
+  /**
+   * Plays a chain of events, and pauses after the last one.
+   * @param nextDue the time of the chain's next event, or Infinity if there is none
+   */
+  playThrough(nextDue: () => number) {
+    this.#watch(null);
+    this.#nextDue = nextDue;
+    this.play();
+  }
+
+  /** The playing time up to the chain's next event. A chain that has ended, or that a step has replaced, is forgotten. */
+  #msUntilDue() {
+    const due_us = this.watched === null && this.#nextDue ? this.#nextDue() : Infinity;
+    if (due_us === Infinity) this.#nextDue = null;
+    const { at_us, speed, by_event } = this.run.need().cursor();
+    return by_event ? Infinity : Math.max(1, due_us - at_us) / speed;
   }
 
   /** Whether playing for this many milliseconds would pass the end of an embed's time range. */
@@ -119,11 +146,6 @@ export class Time {
   #askForTurn() {
     this.run.asked = true;
     this.frames.changed("turn", "caption");
-  }
-
-  /** Whether playback has shown that nothing more will happen after the cursor. */
-  get isOver() {
-    return this.#quietAt === this.run.place && !this.#waitsForDelivery;
   }
 
   get #waitsForDelivery() {
@@ -138,21 +160,25 @@ export class Time {
       : t("Nothing more will happen in this run.");
   }
 
-  /** Plays on if the user waits for a later step, and otherwise says how the step ended. */
-  #stepEnded() {
+  /** Plays on if the user waits for a later step. Returns whether playback stays paused. */
+  #stopIfWatchedEnded() {
     const lab = this.run.need();
-    const { watched } = this;
-    if (watched === null) return;
-    const step = lab.steps()[watched];
-    if (!(step?.done ?? lab.goal())) return lab.play();
-    this.#watch(null);
-    if (!step) return;
-    const n = watched + 1;
-    if (step.missed_us !== null) return this.caption.say(t("Step {n} ended without its expected result.", { n }));
-    if (!this.caption.isUnread) this.caption.tellLatest(this.#levelOfCause());
-    if (!this.caption.tellsLesson) return;
-    const { current } = this.caption;
-    this.caption.show({ ...current, text: `${current.event?.text ?? current.text} ${t("Step {n} is done.", { n })}` });
+    const stops = this.watched === null || (lab.steps()[this.watched]?.done ?? lab.goal()) || this.isWaiting;
+    if (stops) this.#watch(null);
+    else lab.play();
+    return stops;
+  }
+
+  /** Describes the picture at which a step has stopped playback. */
+  #stepEnded() {
+    if (!this.#stopIfWatchedEnded()) return;
+    const { caption } = this;
+    const story = this.run.need().story();
+    if (story?.marks.at(-1) === "missed")
+      caption.say(t("Step {n} ended without its expected result.", { n: story.marks.length }));
+    else if (caption.violatedCount > this.#violations) caption.tellViolation();
+    else if (!caption.isUnreadEvent) caption.tellLatest(this.#levelOfCause());
+    caption.tellPicture();
   }
 
   /**
@@ -166,18 +192,52 @@ export class Time {
     return before < now && story !== undefined && now - story <= RATE_DELAY_S ? "story" : "everything";
   }
 
-  play() {
+  /** @param byHost true for a command of an embed's page, which does not wait for a lesson's steps */
+  play(byHost = false) {
+    if (this.run.waits || !this.#holds(byHost)) this.resume();
+  }
+
+  /** Plays on with the same stops as before. */
+  resume() {
     if (this.run.waits) return this.#askForTurn();
+    this.#violations = this.caption.violatedCount;
     this.run.need().play();
     this.frames.changed("moment");
+  }
+
+  /** Makes playback stop where a step is due. Returns true if one is due now, unless the reader insists by asking again. */
+  #holds(byHost: boolean) {
+    this.#stopWhenDue(!byHost);
+    if (this.isHeld || !this.isWaiting) return false;
+    this.#heldAt = this.#place;
+    this.frames.changed("moment");
+    return true;
+  }
+
+  #stopWhenDue(on: boolean) {
+    this.#stopsWhenDue = on && this.waitsForSteps();
+    this.run.need().pauseWhenDue(this.#stopsWhenDue);
+  }
+
+  /** Whether the latest playback would stop at the cursor, because a step is due. */
+  get isWaiting() {
+    return this.#stopsWhenDue && Boolean(this.run.need().story()?.waits);
+  }
+
+  /** Whether Play or a single step has stopped at the cursor, because a step is due. */
+  get isHeld() {
+    return this.#heldAt === this.#place;
+  }
+
+  get #place() {
+    return `${this.run.place} ${this.run.need().cursor().at_us}`;
   }
 
   /** Plays on after a turn. A lesson stops at the end of its open step. */
   playOn() {
     const lab = this.run.need();
     const open = [...lab.steps().map(({ done }) => done), lab.steps().length === 0 || lab.goal()].indexOf(false);
-    this.#watch(open < 0 ? null : open);
-    this.play();
+    this.playUntilStep(open < 0 ? null : open);
   }
 
   pause() {
@@ -185,11 +245,6 @@ export class Time {
     this.run.need().pause();
     this.caption.tellSoon(null, true);
     this.frames.changed("moment");
-  }
-
-  togglePlay() {
-    if (this.run.playing) this.pause();
-    else this.play();
   }
 
   setSpeed(usPerMs: number) {
@@ -212,10 +267,11 @@ export class Time {
     this.setSpeed(nextSpeed(speed, pace, way));
   }
 
-  /** @param limit_us the latest time for a story event */
-  async step(kind: "event" | "story", limit_us = Infinity) {
+  /** `limit_us` is the latest time for a story event, and `byHost` is as for `play`. */
+  async step(kind: "event" | "story", { limit_us = Infinity, byHost = false } = {}) {
     const lab = this.run.need();
     lab.pause();
+    if (this.#holds(byHost)) return;
     if (this.#nextIsBeyond) return this.#stopAtLimit();
     if (kind === "story") return this.#stepStory(Math.min(limit_us, this.run.limits.to_us));
     const stepped = this.caption.accept(lab.step());
@@ -301,9 +357,10 @@ export class Time {
   }
 
   /** Plays until a step of the scenario is done. */
-  playUntilStep(n: number) {
+  playUntilStep(n: number | null) {
     this.#watch(n);
-    this.play();
+    this.#stopWhenDue(true);
+    this.resume();
   }
 
   /** @param n pause when this step is done */
@@ -318,7 +375,7 @@ export class Time {
 
   /** Clears pending work for a new run. */
   startAnew() {
-    this.watched = this.#nextSeek = this.#stood = null;
+    this.watched = this.#nextSeek = this.#nextDue = this.#stood = null;
   }
 
   /** Calls made during a step are queued. */
@@ -348,6 +405,6 @@ export class Time {
     const none = t("No key event happens in the next {time}. The run continues.", { time: duration(far_us) });
     this.#stepped(event, ended === "quiet" ? this.#quiet : none);
     if (ended !== "reached" && this.isAtLimit) await this.#stopAtLimit();
-    return ended === "reached";
+    return ended === "reached" && !this.isWaiting;
   }
 }

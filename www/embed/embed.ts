@@ -20,8 +20,8 @@ export class Embed {
   /** The wasm's download. Null until the lab's modules have loaded. */
   #download: Download | null = null;
   #failed = nextFailure();
-  /** Whether Play was pressed before the lab had loaded. */
-  #playsNext = false;
+  /** The one who asked for Play before the lab had loaded. */
+  #playsNext: "reader" | "host" | null = null;
   #isLoaded: (app: App) => void = () => {};
   /** Resolves when the lab has loaded. */
   loaded: Promise<App> = new Promise((loaded) => (this.#isLoaded = loaded));
@@ -112,8 +112,8 @@ export class Embed {
     });
   }
 
-  async play() {
-    this.#playsNext = true;
+  async play(by: "reader" | "host" = "reader") {
+    this.#playsNext = by;
     await this.#start();
   }
 
@@ -131,9 +131,10 @@ export class Embed {
     // The poster shows the error.
     const app = await this.load().catch(() => null);
     if (!app || !this.#playsNext) return;
-    this.#playsNext = false;
+    const byHost = this.#playsNext === "host";
+    this.#playsNext = null;
     // A challenge's clock must not run before its task has been read.
-    if (app.lab && !app.lab.challenge()) await app.presenter.play();
+    if (app.lab && !app.lab.challenge()) await app.presenter.play(byHost);
   }
 }
 

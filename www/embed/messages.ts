@@ -98,7 +98,7 @@ async function turn(embed: Embed, comes: boolean) {
   if (!embed.options.slides) return;
   for (let waited = 0; waited < APPEARS_MS && !(await embed.visible()); waited += LOOK_MS)
     await new Promise((again) => setTimeout(again, LOOK_MS));
-  if (await embed.visible()) await embed.play();
+  if (await embed.visible()) await embed.play("host");
 }
 
 /** A command's error, or what its reply carries besides the state. */
@@ -115,7 +115,7 @@ async function obey(embed: Embed, command: Command): Promise<Outcome> {
   if (!lab) return stopped();
   switch (command.type) {
     case "play":
-      await app.presenter.play();
+      await app.presenter.play(true);
       return {};
     case "pause":
       app.time.pause();
@@ -135,7 +135,7 @@ async function obey(embed: Embed, command: Command): Promise<Outcome> {
       return message === null ? {} : { code: "refused", message };
     }
     case "step":
-      await (command.way === 1 ? app.time.step(command.kind) : app.time.stepBack(command.kind));
+      await (command.way === 1 ? app.time.step(command.kind, { byHost: true }) : app.time.stepBack(command.kind));
       return {};
     case "seek": {
       const { end_us, events } = lab.cursor();

@@ -2,7 +2,7 @@
 
 import { singleKey } from "../app/preferences.ts";
 import { proofLabel } from "../details/traitor.ts";
-import type { RunSummary } from "../netsplit.js";
+import type { Lab, RunSummary } from "../netsplit.js";
 import { h, redraw, setText } from "../ui/dom.ts";
 import { verdictIcon } from "../ui/icons.ts";
 import { t } from "../ui/language.ts";
@@ -17,11 +17,20 @@ function summary(failed: number, passed: number, unknown: number) {
     .join(", ");
 }
 
-/** Replaces "All checks pass" above stale reads or lost writes, which a run may have without breaking its promise. */
+const runWith = (runs: RunSummary[], figure: string) =>
+  runs.find(({ tally }) => tally.some(({ id, value }) => value && id === figure));
+
+/** What the chip says before the checks: the lesson's outcome at its ending, and elsewhere a loss that no check forbids. */
+function outcome(lab: Lab, runs: RunSummary[]) {
+  const ending = lab.story()?.ending;
+  const { event, at_us } = lab.cursor();
+  if (ending?.verdict && ending.event === event && ending.at_us === at_us) return ending;
+  return runWith(runs, "lost") ? { verdict: t("Data lost, but no check fails"), harm: true } : null;
+}
+
+/** Replaces "All checks pass" above stale reads, which a run may have without breaking its promise. */
 function promise(runs: RunSummary[]) {
-  const runWith = (figure: string) => runs.find(({ tally }) => tally.some(({ id, value }) => value && id === figure));
-  if (runWith("lost")) return t("Data lost, but no check fails");
-  const harmed = runWith("stale-reads");
+  const harmed = runWith(runs, "stale-reads");
   if (!harmed) return null;
   return runs.length > 1 ? t("Each keeps its own promise") : t("{run} keeps its promise", { run: harmed.name });
 }
@@ -97,17 +106,20 @@ class Views extends Part {
     const verdicts = this.app.run.verdicts();
     const many = (status: string) => verdicts.filter((verdict) => verdict.status === status).length;
     const [violated, unknown, holds] = [many("violated"), many("unknown"), many("holds")];
-    const text = (violated === 0 && holds > 0 && promise(lab.summaries())) || summary(violated, holds, unknown);
+    const runs = violated === 0 && holds > 0 ? lab.summaries() : [];
+    const own = outcome(lab, runs);
+    const checks = promise(runs) ?? summary(violated, holds, unknown);
     const worst = violated > 0 ? "violated" : holds > 0 ? "holds" : "unknown";
-    const most = { violated, holds, unknown }[worst];
-    redraw(this.#chip, [worst, text], () => [
-      verdictIcon(worst),
+    const shown = !own ? worst : own.harm ? "violated" : "holds";
+    const most = { violated, holds, unknown }[shown];
+    redraw(this.#chip, [shown, own?.verdict, checks], () => [
+      verdictIcon(shown),
       h("span", { class: "hidden" }, `${t("Properties")}: `),
-      h("span", { class: "chip-words" }, text),
+      h("span", { class: "chip-words" }, own?.verdict ?? checks, own && violated > 0 && h("small", null, " ", checks)),
       // The short form for narrow screens.
-      h("span", { class: "chip-count", "aria-hidden": "true" }, String(most)),
+      most > 0 && h("span", { class: "chip-count", "aria-hidden": "true" }, String(most)),
     ]);
-    this.#chip.classList.toggle("violated", violated > 0);
+    this.#chip.classList.toggle("violated", shown === "violated");
     this.#chip.hidden = verdicts.length === 0;
 
     const foreign = this.app.run.provenance?.matches === false ? [t("This run differs from the shared run.")] : [];

@@ -3,20 +3,21 @@
 import type { App } from "../app/app.ts";
 import { startOver } from "../app/run-again.ts";
 import { whereNext } from "../course/next.ts";
-import type { Challenge, ScenarioText } from "../netsplit.js";
+import type { Challenge, ChallengePart, ScenarioText } from "../netsplit.js";
 import { openShare } from "../share/share.ts";
 import { h, redraw } from "../ui/dom.ts";
 import { icon } from "../ui/icons.ts";
 import { t } from "../ui/language.ts";
 import { duration, unbroken } from "../ui/words.ts";
-import { onward } from "./onward.ts";
-import { explanation } from "./outcome.ts";
+import { fold, foot } from "./folds.ts";
+import { nextLink, related } from "./onward.ts";
+import { explanation, takeawayLine } from "./outcome.ts";
 
 type Places = { rules: HTMLElement; result: HTMLElement; end: HTMLElement };
 
 export class ChallengeStory {
-  /** The number of open hints, by the challenge's task. They stay open when the run restarts. */
-  #hints = new Map<string, number>();
+  /** The texts of the open hints. They stay open when the run restarts. */
+  #openHints = new Set<string>();
 
   /** @param unfold expands the story when it is collapsed to a strip */
   constructor(
@@ -25,20 +26,21 @@ export class ChallengeStory {
     private readonly unfold: () => void,
   ) {}
 
+  /** @param challenge has the status and sentence of the branch's result, if there is one */
   draw(scenario: ScenarioText, challenge: Challenge) {
-    const { rules, end } = this.places;
-    const { status, actions, changes, may } = challenge;
-    const isSolved = status === "solved";
-    redraw(rules, [this.app.run.n, isSolved, actions, changes, may], () => [!isSolved && this.#rules(challenge)]);
-    this.#drawResult(challenge);
-    const shown = this.#hints.get(scenario.question) ?? 0;
-    // After a miss, the figures that the goal names tell the reader how close the run came.
-    const figures = status === "missed" ? this.app.run.need().measured() : [];
-    redraw(end, [this.app.run.n, isSolved, shown, isUnderWay(challenge), challenge.hints, figures, whereNext(this.app)], () => [
-      h("button", { type: "button", class: "told", onclick: this.unfold }, isSolved ? t("What happened") : t("Rules and hints")),
-      ...figures.map((figure) => h("p", null, unbroken(figure))),
-      ...(isSolved ? this.#solved(scenario) : this.#help(scenario, challenge, shown)),
+    const { app, places } = this;
+    const { status, sentence, actions, changes, may, parts, hints } = challenge;
+    const isOpen = status === "open";
+    redraw(places.rules, [app.run.n, isOpen, actions, changes, may, parts], () =>
+      isOpen ? [partList(parts), this.#rules(challenge)] : [],
+    );
+    redraw(places.result, [app.run.n, sentence, isOpen ? [actions, app.run.playing] : parts], () => [
+      isOpen ? this.#check(challenge) : verdict(challenge),
     ]);
+    redraw(places.end, [app.run.n, sentence, actions, !isOpen && parts, hints, whereNext(app)], () => {
+      if (isOpen) return this.#help(scenario, challenge);
+      return status === "solved" ? this.#solved(scenario, challenge) : this.#failed(scenario, challenge);
+    });
   }
 
   #rules({ may, actions, actions_max, changes, changes_max, end_us }: Challenge) {
@@ -64,67 +66,121 @@ export class ChallengeStory {
     );
   }
 
-  #drawResult({ status, sentence, actions, actions_max }: Challenge) {
-    const { app } = this;
-    const { playing } = app.run;
-    redraw(this.places.result, [app.run.n, status, sentence, actions, playing], () => {
-      if (status === "solved") return [h("li", { class: "done solved" }, icon("tick"), h("b", null, unbroken(sentence)))];
-      const [label, press] =
-        status !== "open"
-          ? [t("Start over"), () => startOver(app)]
-          : playing
-            ? [t("Stop"), () => app.time.pause()]
-            : [t("Run and check"), () => app.time.playUntilStep(0)];
-      const button = h(
-        "button",
-        { type: "button", class: playing && status === "open" ? "" : "primary", key: "step", onclick: press },
-        label,
-      );
-      // The rules, which count the actions, are folded away in a strip.
-      const left = actions_max !== null && t("{n} {n|action|actions} left.", { n: actions_max - actions });
-      const text =
-        status === "open" ? [t("Not solved yet."), left && h("span", { class: "left" }, " ", left)] : unbroken(sentence);
-      return [h("li", { class: status, "aria-current": "step" }, h("div", null, h("p", null, text), button))];
-    });
+  #check({ actions, actions_max }: Challenge) {
+    const { time, run } = this.app;
+    const button = run.playing
+      ? h("button", { type: "button", key: "step", onclick: () => time.pause() }, t("Stop"))
+      : h("button", { type: "button", class: "primary", key: "step", onclick: () => time.playUntilStep(0) }, t("Run and check"));
+    // The rules, which count the actions, are folded away in a strip.
+    const left = actions_max !== null && t("{n} {n|action|actions} left.", { n: actions_max - actions });
+    const text = h("p", null, t("Not solved yet."), left && h("span", { class: "left" }, " ", left));
+    return h("li", { class: "open", "aria-current": "step" }, h("div", null, text, button));
   }
 
-  #help(scenario: ScenarioText, challenge: Challenge, shown: number) {
-    const { hints } = challenge;
-    const reveal = () => {
-      this.#hints.set(scenario.question, shown + 1);
-      this.draw(scenario, this.app.lab?.challenge() ?? challenge);
-      this.places.end.querySelector<HTMLElement>(".hints li:last-child")?.focus();
-    };
-    const label = t("Show hint {n} of {all}", { n: shown + 1, all: hints.length });
+  #help(scenario: ScenarioText, { hints, actions }: Challenge) {
     return [
-      shown > 0 &&
-        h(
-          "ol",
-          { class: "hints", "aria-label": t("Hints") },
-          hints.slice(0, shown).map((hint) => h("li", { tabindex: -1 }, unbroken(hint))),
-        ),
-      isUnderWay(challenge) &&
-        h("button", { type: "button", class: "quiet", key: "over", onclick: () => startOver(this.app) }, t("Start over")),
-      shown < hints.length && h("button", { type: "button", class: "quiet", key: "hint", onclick: reveal }, label),
-      onward(this.app, { ...scenario, next: [], sources: [] }),
+      this.#told(t("Rules and hints")),
+      this.#hints(hints),
+      actions > 0 && this.#startOver("quiet", t("Start over")),
+      this.#skip(scenario),
     ];
   }
 
-  #solved(scenario: ScenarioText) {
-    const { app } = this;
-    const parts = app.lab?.lessonParts();
+  #failed(scenario: ScenarioText, challenge: Challenge) {
+    const { parts, hints } = challenge;
     return [
-      h("h3", { tabindex: -1 }, t("What happened")),
-      parts && explanation(app, scenario, parts, []),
+      this.#told(parts.length > 0 ? t("Result and hints") : t("Rules and hints")),
+      ...outcome(parts),
+      h("div", { class: "folds" }, this.#hints(hints), this.#setup(scenario, challenge)),
+      foot(this.#startOver("primary", t("Try again")), this.#skip(scenario)),
+    ];
+  }
+
+  #solved(scenario: ScenarioText, challenge: Challenge) {
+    const { app } = this;
+    const { paragraphs = [], takeaway = "" } = app.lab?.lessonParts() ?? {};
+    const inFull = explanation(app, scenario, { paragraphs, takeaway: "" });
+    const isFolded = challenge.parts.length > 0 && paragraphs.length > 0;
+    const share = h(
+      "button",
+      { type: "button", key: "share", onclick: () => openShare(app) },
+      t("Share your solution as a link"),
+    );
+    return [
+      this.#told(t("What happened")),
+      ...outcome(challenge.parts),
+      !isFolded && inFull,
+      takeawayLine(takeaway),
       h(
-        "button",
-        { type: "button", class: "quiet", key: "share", onclick: () => openShare(app) },
-        t("Share your solution as a link"),
+        "div",
+        { class: "folds" },
+        isFolded && fold("in-full", t("What happened, in full"), inFull),
+        this.#setup(scenario, challenge),
       ),
-      onward(app, scenario),
+      foot(nextLink(app, scenario), share),
     ];
+  }
+
+  /** The style sheet shows a hint only while those before it are open. */
+  #hints(hints: string[]) {
+    const folds = hints.map((hint, n) => {
+      const one = fold(`hint-${n}`, t("Hint {n} of {all}", { n: n + 1, all: hints.length }), h("p", null, unbroken(hint)));
+      one.open = this.#openHints.has(hint);
+      one.ontoggle = () => (one.open ? this.#openHints.add(hint) : this.#openHints.delete(hint));
+      return one;
+    });
+    return hints.length > 0 && h("div", { class: "hints", role: "group", "aria-label": t("Hints") }, folds);
+  }
+
+  #setup(scenario: ScenarioText, challenge: Challenge) {
+    const about = h("p", null, unbroken(scenario.sentences));
+    return fold("rules", t("Setup, rules and sources"), about, this.#rules(challenge), related(this.app, scenario));
+  }
+
+  #told(label: string) {
+    return h("button", { type: "button", class: "told", key: "told", onclick: this.unfold }, label);
+  }
+
+  #startOver(kind: string, label: string) {
+    return h("button", { type: "button", class: kind, key: "over", onclick: () => startOver(this.app) }, label);
+  }
+
+  #skip(scenario: ScenarioText) {
+    return nextLink(this.app, scenario, t("Skip to:"));
   }
 }
 
-/** Whether the reader has acted and the run is not decided yet. Once it is, the main button starts over. */
-const isUnderWay = ({ status, actions }: Challenge) => status === "open" && actions > 0;
+/** The result in one line. A strip, which has no room for the list of parts, adds the first reason for a miss. */
+function verdict({ status, sentence, parts }: Challenge) {
+  const missed = parts.filter(({ met }) => !met);
+  const first = status === "missed" && missed[0];
+  const count = t("{n} of {all} parts met", { n: parts.length - missed.length, all: parts.length });
+  return h(
+    "li",
+    { class: `decided ${status}`, "aria-current": "step" },
+    h("b", null, first ? t("Not solved") : unbroken(sentence)),
+    parts.length > 1 && h("span", null, count),
+    first && h("p", null, unbroken(first.reason)),
+  );
+}
+
+/** The heading takes the focus when the attempt ends. */
+const outcome = (parts: ChallengePart[]) => [h("h3", { tabindex: -1, class: "hidden" }, t("What happened")), partList(parts)];
+
+const partList = (parts: ChallengePart[]) =>
+  parts.length > 0 && h("ul", { class: "goal-parts", "aria-label": t("Parts of the goal") }, parts.map(partItem));
+
+function partItem({ text, met, figure, figure_label, reason }: ChallengePart) {
+  const mark =
+    met === null
+      ? h("span", { class: "part-mark" })
+      : h("span", { class: "part-mark", role: "img", "aria-label": met ? t("Met") : t("Not met") }, icon(met ? "tick" : "close"));
+  return h(
+    "li",
+    { class: met === null ? "undecided" : met ? "met" : "unmet" },
+    mark,
+    h("b", null, unbroken(text)),
+    figure !== "" && h("p", { class: "decisive" }, h("b", null, unbroken(figure)), " ", unbroken(figure_label)),
+    reason !== "" && h("p", null, unbroken(reason)),
+  );
+}

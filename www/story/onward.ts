@@ -1,75 +1,98 @@
-/** The links at the end of a story: Next, the track's challenge, related scenarios and the sources. */
+/** The ways on from the end of a story: Next, related scenarios with the sources, and the recap of the tour. */
 
-import { CATALOGUE, linkTo } from "../app/address.ts";
+import { linkTo, linkToSection } from "../app/address.ts";
 import type { App } from "../app/app.ts";
 import { type WayOn, whereNext } from "../course/next.ts";
-import { idOfRun, itemOf, titleOf } from "../course/own-track.ts";
-import { currentTrack, followTrack, placeInWords } from "../course/path.ts";
+import { idOfRun, isChallenge, itemOf, titleOf } from "../course/own-track.ts";
+import { currentTrack, followTrack, placeInWords, TOUR } from "../course/path.ts";
 import { isFinished } from "../course/progress.ts";
 import type { ScenarioText } from "../netsplit.js";
-import { h } from "../ui/dom.ts";
+import { type Child, h } from "../ui/dom.ts";
 import { t } from "../ui/language.ts";
+import { unbroken } from "../ui/words.ts";
 
-/** The link with the class `next` is the one to make the main button. */
-export function onward(app: App, scenario: ScenarioText) {
-  const sources = scenario.sources.length > 0 && h("p", { class: "sources" }, scenario.sources.join("; "));
-  // An embed's limits were chosen for this scenario.
-  if (!app.run.limits.isFree) return [sources];
-  const { catalogue } = app.wasm;
-  // A lesson file outside a track names its own successor.
+/** The link of class `next`. An embed with limits has none, because they were chosen for this scenario. */
+export function nextLink(app: App, scenario: ScenarioText, label = t("Next:")): HTMLElement | null {
+  if (!app.run.limits.isFree) return null;
+  const { way, next } = successors(app, scenario);
+  const onclick = () => way?.track && followTrack(way.track.id);
+  const to = (href: string, title: string) => h("a", { class: "next", key: "next", href, onclick }, label, " ", unbroken(title));
+  if (!next) return way && to(linkToSection("interview"), t("Interview questions"));
+  const title = titleOf(app.wasm, itemOf(next));
+  return to(linkTo(next), isChallenge(app.wasm, next) ? t("{title} (challenge)", { title }) : title);
+}
+
+/** The reader's place in the track, the scenarios that Next does not lead to, and the sources. */
+export function related(app: App, scenario: ScenarioText): HTMLElement {
+  return h(
+    "div",
+    { class: "related" },
+    app.run.limits.isFree && otherWays(app, scenario),
+    titledList("sources", t("Sources"), scenario.sources),
+  );
+}
+
+/** At the end of the tour, the takeaway of each lesson. A skipped lesson shows its question, to keep its prediction open. */
+export function recap(app: App): HTMLElement | null {
+  const tour = currentTrack(app);
+  if (!app.run.limits.isFree || tour?.id !== TOUR || !tour.lessons.includes(idOfRun(app))) return null;
+  const { track, finished } = whereNext(app);
+  if (track?.id === TOUR) return null;
+  const items = tour.lessons
+    .flatMap((id) => app.wasm.catalogue.find((card) => card.id === id) ?? [])
+    .map(({ id, takeaway, question }) =>
+      h("li", null, link(app, id), h("p", null, unbroken(finished.includes(id) ? takeaway : question))),
+    );
+  return h(
+    "section",
+    { class: "recap" },
+    h("h3", null, t("Recap of the tour")),
+    h("ol", null, items),
+    track && h("p", null, t("Next track: {track}.", { track: track.name })),
+  );
+}
+
+/** A lesson file outside a track has no way through the course, and names its own successor. */
+function successors(app: App, scenario: ScenarioText) {
   const way = idOfRun(app) === "" ? null : whereNext(app);
-  const named = scenario.next.filter((id) => catalogue.some((card) => card.id === id));
-  const next = way ? way.next : named[0];
+  const named = scenario.next.filter((id) => app.wasm.catalogue.some((card) => card.id === id));
+  return { way, named, next: way ? way.next : named[0] };
+}
+
+function otherWays(app: App, scenario: ScenarioText) {
+  const { catalogue } = app.wasm;
+  const { way, named, next } = successors(app, scenario);
   const parent = catalogue.find(({ id }) => id === scenario.id)?.parent;
   const variants = catalogue.filter((card) => card.parent === scenario.id).map(({ id }) => id);
   const others = named.filter((id) => ![next, parent, ...variants].includes(id) && !(way && isFinished(id)));
+  const links = (ids: string[]) => ids.map((id) => link(app, id));
+  const section = (name: string, text: string) => way?.isPastLessons && h("a", { href: linkToSection(name) }, text);
+  const place = way && whereYouAre(app, way);
   return [
-    ...(way ? alongTrack(app, way) : [next && nextLink(app, next)]),
-    others.length > 0 && h("p", null, t("Or:"), " ", ...others.flatMap((id, n) => [n > 0 && ", ", link(app, id)]), "."),
+    place && h("p", { class: "place" }, place),
     parent && h("p", null, t("A variant of:"), " ", link(app, parent)),
-    variants.length > 0 &&
-      h(
-        "details",
-        { class: "variants" },
-        h("summary", null, t("{n} {n|variant|variants} of this lesson", { n: variants.length })),
-        h(
-          "ul",
-          null,
-          variants.map((id) => h("li", null, link(app, id))),
-        ),
-      ),
-    sources,
-  ];
-}
-
-function alongTrack(app: App, way: WayOn) {
-  const { next, track, challenge, isPastLessons } = way;
-  const place = whereYouAre(app, way);
-  const section = (name: string, text: string, kind?: string) =>
-    h("a", { class: kind, href: `${CATALOGUE}?section=${name}` }, text);
-  return [
-    place !== "" && h("p", { class: "place" }, place),
-    next && nextLink(app, next, track?.id),
-    challenge &&
-      h("a", { class: "track-challenge", href: linkTo(challenge) }, t("Challenge:"), " ", titleOf(app.wasm, challenge)),
-    isPastLessons && section("interview", t("Interview questions"), next ? undefined : "next"),
-    isPastLessons && section("incidents", t("Real incidents")),
+    titledList("variants", t("{n} {n|variant|variants} of this lesson", { n: variants.length }), links(variants)),
+    titledList("see-also", t("See also"), [
+      ...links(others),
+      next && section("interview", t("Interview questions")),
+      section("incidents", t("Real incidents")),
+    ]),
   ];
 }
 
 /** The reader's position, and the track that Next enters if that is another one. */
-function whereYouAre(app: App, { track, isPastLessons, isTrackFinished, isCourseFinished }: WayOn) {
+function whereYouAre(app: App, { track, finished, isPastLessons, isCourseFinished }: WayOn) {
   if (isPastLessons && isCourseFinished) return t("You have finished all lessons of the course.");
   const from = currentTrack(app);
   const place = placeInWords(app) ?? "";
   if (!track || track.id === from?.id) return place;
-  const left = from && isTrackFinished ? t("Finished: {track}.", { track: from.name }) : place && `${place}.`;
+  const left = from?.lessons.length === finished.length ? t("Finished: {track}.", { track: from.name }) : place && `${place}.`;
   return `${left} ${t("Next track: {track}.", { track: track.name })}`.trim();
 }
 
-function nextLink(app: App, id: string, trackId?: string) {
-  const onclick = () => trackId && followTrack(trackId);
-  return h("a", { class: "next", key: "next", href: linkTo(id), onclick }, t("Next:"), " ", titleOf(app.wasm, itemOf(id)));
+function titledList(kind: string, title: string, entries: Child[]) {
+  const items = entries.filter(Boolean).map((entry) => h("li", null, entry));
+  return items.length > 0 && h("div", { class: kind }, h("b", null, title), h("ul", { "aria-label": title }, items));
 }
 
-const link = (app: App, id: string) => h("a", { href: linkTo(id) }, titleOf(app.wasm, id));
+const link = (app: App, id: string) => h("a", { href: linkTo(id) }, unbroken(titleOf(app.wasm, id)));

@@ -2,43 +2,69 @@
 
 import type { App } from "../app/app.ts";
 import { runWithCorrectRules, runWithFix } from "../app/run-again.ts";
-import type { Change, LessonParts, ScenarioText } from "../netsplit.js";
+import type { Ending, Lab, LessonParts, Phrase, ScenarioText } from "../netsplit.js";
 import { h } from "../ui/dom.ts";
 import { t } from "../ui/language.ts";
-import { list, unbroken } from "../ui/words.ts";
+import { unbroken } from "../ui/words.ts";
 
-/** The scenario's own paragraphs and takeaway. */
-export function explanation(app: App, { id }: ScenarioText, { paragraphs, takeaway }: LessonParts, changes: Change[]) {
-  const isOld = id !== "" && app.lab?.notices().some(({ name }) => name === "behaviour");
+/** The ending of the open lesson. A search that finds nothing ends its lesson without a run. */
+export function currentEnding({ lab, searchLesson }: App): Ending | null {
+  const ending = lab?.story()?.ending ?? null;
+  if (!lab || !searchLesson.isOn) return ending;
+  if (!searchLesson.isComplete) return null;
+  if (ending && !lab.missed()) return ending;
+  const as_written = lab.changes().length === 0;
+  const takeaway = (as_written && lab.lessonParts()?.takeaway) || "";
+  const measured = t("The search is over. Its result is under Details.");
+  return {
+    event: 0,
+    at_us: 0,
+    as_written,
+    result: null,
+    summary: [],
+    takeaway,
+    verdict: "",
+    harm: false,
+    measured,
+    figure: null,
+  };
+}
+
+export const paragraph = (phrases: Phrase[]) =>
+  h(
+    "p",
+    null,
+    phrases.map(({ text, hue }) => (hue ? h("b", { "data-hue": hue }, unbroken(text)) : unbroken(text))),
+  );
+
+export const takeawayLine = (text: string) => text !== "" && h("p", { class: "takeaway" }, unbroken(text));
+
+/** Written paragraphs and their takeaway. */
+export function explanation(
+  app: App,
+  { id }: ScenarioText,
+  { paragraphs, takeaway }: Pick<LessonParts, "paragraphs" | "takeaway">,
+) {
+  const { lab } = app;
+  const isOld = id !== "" && lab?.notices().some(({ name }) => name === "behaviour");
   const caveat = isOld
     ? t("This run keeps an old version of the system. The explanation describes the current one.")
-    : changes.length > 0 && t("The explanation describes the scenario's original settings.");
-  const paragraph = (phrases: (typeof paragraphs)[number]) =>
-    h(
-      "p",
-      null,
-      phrases.map(({ text, hue }) => (hue ? h("b", { "data-hue": hue }, unbroken(text)) : unbroken(text))),
-    );
-  return [
-    caveat && h("p", { class: "muted" }, caveat),
-    ...paragraphs.map(paragraph),
-    takeaway !== "" && h("p", { class: "takeaway" }, unbroken(takeaway)),
-  ];
+    : lab?.story()?.ending?.as_written &&
+      lab.changes().length > 0 &&
+      t("The explanation describes the scenario's original settings.");
+  return [caveat && h("p", { class: "muted" }, caveat), ...paragraphs.map(paragraph), takeawayLine(takeaway)];
 }
 
-/** The check results and measurements at the cursor, for a run that the explanation does not describe. */
-export function measured(app: App, { happened }: ScenarioText, changes: Change[]) {
-  const verdicts = app.run.verdicts();
-  const failed = verdicts.filter(({ status }) => status === "violated").map(({ name }) => name);
-  const all = verdicts.length;
-  const checks = failed.length
-    ? t("{n} of {all} {all|check|checks} failed: {names}.", { n: failed.length, all, names: list(failed) })
-    : t("None of the {all} checks failed.", { all });
-  return [...app.run.need().measured(), happened ? `${checks} ${whyUnexplained(changes)}` : checks];
+/** What was measured, in a run that no written text describes. */
+export function unexplained(app: App, { happened }: ScenarioText, { measured }: Ending) {
+  const why = happened !== "" && h("p", { class: "muted" }, whyUnexplained(app.run.need()));
+  return h("div", { class: "story-measured" }, h("p", null, unbroken(measured)), why);
 }
 
-function whyUnexplained(changes: Change[]) {
-  if (changes.length === 0) return t("This run did not go as the scenario describes, so its explanation does not apply.");
+function whyUnexplained(lab: Lab) {
+  const changes = lab.changes();
+  if (changes.length === 0 || lab.lessonParts()?.has_result)
+    return t("This run did not go as the scenario describes, so its explanation does not apply.");
   return changes.every(({ rule }) => rule)
     ? t("The scenario's explanation applies only to its original rules.")
     : t("The scenario's explanation applies only to its original settings.");

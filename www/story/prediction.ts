@@ -1,8 +1,9 @@
-/** The reader's prediction: the form before the steps, and the comparison after them. Answers are kept in the browser. */
+/** The reader's prediction: the form before the steps. Answers are kept in the browser. */
 
 import type { ScenarioText } from "../netsplit.js";
 import { h } from "../ui/dom.ts";
 import { t } from "../ui/language.ts";
+import { unbroken } from "../ui/words.ts";
 
 type Prediction = NonNullable<ScenarioText["prediction"]>;
 
@@ -43,22 +44,12 @@ export function predictionForm({ question, answers }: Prediction, chosen: number
       "label",
       null,
       h("input", { type: "radio", name: "guess", key: `guess${n}`, checked: chosen === n, onchange: () => choose(n) }),
-      answer,
+      unbroken(answer),
     );
   return h(
     "fieldset",
     { class: "choice" },
-    h("legend", null, h("span", null, t("Make a prediction")), " ", question),
+    h("legend", null, h("span", null, t("Make a prediction")), " ", unbroken(question)),
     answers.map(option),
-  );
-}
-
-export function predictionResult({ answers, right }: Prediction, chosen: number) {
-  const column = (name: string, answer: number) => h("div", null, h("dt", null, name), h("dd", null, answers[answer]));
-  return h(
-    "dl",
-    { class: "predicted" },
-    column(chosen === right ? t("You predicted correctly") : t("You predicted"), chosen),
-    chosen !== right && column(t("What happened"), right),
   );
 }

@@ -7,7 +7,7 @@ import { icon } from "../ui/icons.ts";
 import { t } from "../ui/language.ts";
 import { Part } from "../ui/part.ts";
 import { unbroken } from "../ui/words.ts";
-import { explanation, measured, runAgainButton } from "./outcome.ts";
+import { currentEnding, explanation, runAgainButton, unexplained } from "./outcome.ts";
 
 class Question extends Part {
   setUp() {
@@ -46,8 +46,9 @@ class Step extends Part {
     const text = unbroken(steps[step]?.text ?? t("Watch how it ends"));
     const place = { n: step + 1, all: steps.length };
     const label = state === "next" ? t("Next:") : step < steps.length && t("Step {n} of {all}:", place);
+    const isTicked = state === "done" && (this.app.lab?.story()?.marks[step] ?? "done") === "done";
     redraw(this.#line, [label, text, state], () => [
-      state === "done" && icon("tick"),
+      isTicked && icon("tick"),
       label && h("span", { class: "muted" }, label, " "),
       text,
       state === "stalled" && h("span", { class: "muted" }, " ", t("The expected result did not come.")),
@@ -57,10 +58,10 @@ class Step extends Part {
 
   #drawEnd(scenario: ScenarioText, parts: LessonParts) {
     const { app } = this;
-    const lab = app.run.need();
-    const applies = !lab.missed() && lab.changes().length === 0;
-    const results = applies && parts.paragraphs.length > 0 ? null : measured(app, scenario, lab.changes());
-    const text = (applies && parts.takeaway) || t("The run is complete.");
+    const ending = currentEnding(app);
+    if (!ending) return;
+    const paragraphs = ending.as_written ? parts.paragraphs : ending.summary;
+    const text = ending.takeaway || t("The run is complete.");
     redraw(this.#line, text, () => [unbroken(text)]);
     const { explains } = app.presenter;
     const toggle = () => app.presenter.explain(!explains);
@@ -68,8 +69,8 @@ class Step extends Part {
       h("button", { type: "button", key: "told", "aria-expanded": String(explains), onclick: toggle }, t("What happened")),
       parts.fix !== null && runAgainButton(app, parts),
     ]);
-    redraw(this.#explanation, [results, parts.paragraphs], () =>
-      results ? results.map((each) => h("p", null, unbroken(each))) : explanation(app, scenario, { ...parts, takeaway: "" }, []),
+    redraw(this.#explanation, [ending, paragraphs], () =>
+      paragraphs.length > 0 ? explanation(app, scenario, { paragraphs, takeaway: "" }) : [unexplained(app, scenario, ending)],
     );
   }
 }

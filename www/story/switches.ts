@@ -1,7 +1,7 @@
 /** `<netsplit-switches>`: the settings and rules that matter to a lesson. Choosing a value replays the reader's actions with it. */
 
 import { HOME } from "../app/address.ts";
-import { replayWith } from "../app/run-again.ts";
+import { moveSwitch } from "../app/run-again.ts";
 import type { LessonSwitch } from "../netsplit.js";
 import { h, redraw } from "../ui/dom.ts";
 import { Part } from "../ui/part.ts";
@@ -28,10 +28,7 @@ class Switches extends Part {
   }
 
   #group({ label, options, chosen }: LessonSwitch, index: number) {
-    const choose = (option: number) => {
-      const plan = this.app.run.need().switchedPlan(index, option);
-      if (plan) void replayWith(this.app, plan, `${label}: ${options[option]}`);
-    };
+    const choose = (option: number) => void moveSwitch(this.app, index, option, `${label}: ${options[option]}`);
     const radio = (text: string, n: number) =>
       h(
         "label",

@@ -9,7 +9,6 @@ use crate::scenario::{Compiled, When, library};
 use crate::sim::plan::Action;
 use crate::timeline::steps::{End, Point};
 use crate::timeline::{Predicate, Session};
-use crate::view::rows::ChallengeRow;
 use crate::words;
 use serde::Serialize;
 
@@ -77,7 +76,8 @@ impl Playback {
     pub fn due_actions(&self) -> Vec<Action> {
         let open = self.steps_done().iter().position(|done| !done).filter(|_| self.due_action().is_some());
         let Some((step, scenario)) = open.zip(self.scenario.as_deref()) else { return Vec::new() };
-        scenario.lesson.actions(step, self.session.actions_taken(step), self.session.whole())
+        let actions = scenario.lesson.actions(step, self.session.actions_taken(step), self.session.whole());
+        actions.into_iter().take_while(|action| !self.session.will_replay(action)).collect()
     }
 
     /// Whether all steps and the goal were reached at or before the cursor.
@@ -95,13 +95,6 @@ impl Playback {
         let ends = self.session.step_ends();
         ends.get(self.session.step_count())?;
         ends.into_iter().collect::<Option<Vec<End>>>()?.into_iter().map(|end| end.point).max()
-    }
-
-    /// The challenge's rules and its result at the cursor; `None` if the scenario is not a challenge.
-    pub fn challenge(&mut self) -> Option<ChallengeRow> {
-        let scenario = self.scenario.as_deref()?;
-        let attempt = scenario.attempt(&mut self.session, &mut self.last_replay)?;
-        Some(ChallengeRow::new(self.row_context().lang, &scenario.lesson, scenario.lesson.challenge.as_ref()?, attempt))
     }
 
     /// The differences between the run and its scenario or, without a scenario, its system's empty cluster.

@@ -4,6 +4,7 @@
 //! whatever its arguments and whatever came before.
 
 mod by_hand;
+mod challenge;
 mod controls;
 mod drawing;
 mod lesson;
@@ -101,6 +102,7 @@ pub struct Playback {
     scenario: Option<Box<Compiled>>,
     last_replay: LastReplay,
     last_ending: story::LastEnding,
+    last_standing: Option<challenge::Standing>,
     pub(super) playing: bool,
     speed: f64,
     /// True while playing one event at a time, however far apart the events are.
@@ -184,6 +186,7 @@ impl Playback {
             scenario: None,
             last_replay: LastReplay::default(),
             last_ending: None,
+            last_standing: None,
             playing: false,
             speed: speed.clamp(SPEED_MIN, SPEED_MAX),
             by_event: false,

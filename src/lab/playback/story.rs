@@ -3,7 +3,7 @@
 use super::Playback;
 use crate::scenario::Compiled;
 use crate::scenario::measure::Reading;
-use crate::sim::plan::Plan;
+use crate::scenario::story::Explanation;
 use crate::timeline::steps::Point;
 use crate::timeline::{BranchId, NextMove, Session, StepMark};
 use crate::view::rows::{EndingRow, filled_text, outcome};
@@ -43,7 +43,12 @@ impl Playback {
         let (scenario, end, lang) = (self.scenario.as_deref()?, self.session.completed_at()?, self.row_context().lang);
         let key = (self.session.cursor().branch, end, lang);
         if self.last_ending.as_ref().is_none_or(|(known, _)| *known != key) {
-            let explanation = scenario.explanation(&mut self.session);
+            // A file without a condition or switches keeps its explanation under the settings that the page offers with it.
+            let is_kept = !scenario.lesson.has_condition()
+                && scenario.lesson.switches.is_empty()
+                && self.session.findings().ends().all(|(_, end)| end.met)
+                && self.changes().iter().all(|change| change.featured);
+            let explanation = scenario.explanation(&mut self.session).or(is_kept.then_some(Explanation::Lesson));
             let reading = Reading::at(&mut self.session, end, lang)?;
             self.last_ending = Some((key, EndingRow::new(&reading, &scenario.lesson, end, explanation)));
         }
@@ -79,7 +84,7 @@ impl Playback {
         if scenario.lesson.steps.is_empty() || self.session.is_improvised() {
             return None;
         }
-        let plan: Plan = scenario.switched(self.session.plan(), switch, option)?;
+        let plan = scenario.switched(self.session.plan(), switch, option)?;
         let begun = if self.session.completed_at().is_some() { usize::MAX } else { over + found.acted_in_turn(over).min(1) };
         scenario.clone().for_plan(&plan).performed(&plan, begun).ok()
     }

@@ -2,7 +2,6 @@
 
 use super::Session;
 use crate::sim::plan::Action;
-use crate::timeline::branch::Branch;
 use crate::timeline::predicate::Predicate;
 use crate::timeline::steps::{End, Point, Steps};
 
@@ -55,10 +54,14 @@ impl Session {
 
     /// The open step's action, if the reader has yet to take it.
     pub(crate) fn due_action(&self) -> Option<Action> {
-        let (Branch { findings, script, .. }, player) = (self.tree.branch(self.here.branch), &self.here.player);
+        let (findings, player) = (&self.tree.branch(self.here.branch).findings, &self.here.player);
         let action = findings.until(player.point()).due(&self.tree.steps, player.run())?;
-        // Acting at the end of a branch keeps the rest of its script, so the action would happen twice.
-        let is_replayed = self.at_end() && script.iter().skip(player.next_intervention()).any(|next| next.action == action);
-        (!is_replayed).then_some(action)
+        (!self.will_replay(&action)).then_some(action)
+    }
+
+    /// Whether taking an action now would make it happen twice, because acting at the end of a branch keeps the rest of its script.
+    pub(crate) fn will_replay(&self, action: &Action) -> bool {
+        let mut ahead = self.tree.branch(self.here.branch).script.iter().skip(self.here.player.next_intervention());
+        self.at_end() && ahead.any(|next| next.action == *action)
     }
 }

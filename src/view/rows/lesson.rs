@@ -23,6 +23,8 @@ pub struct LessonParts {
     fix: Option<String>,
     /// True if this is the run with the fix.
     is_fix: bool,
+    /// True if the switches are in another position, for which a result is written.
+    has_result: bool,
     /// The id of the property whose violation ends the lesson, if any.
     violates: Option<String>,
     switches: Vec<LessonSwitch>,
@@ -87,6 +89,7 @@ impl LessonParts {
             takeaway: text("takeaway", &lesson.takeaway),
             fix: lesson.fix.as_ref().map(|fix| text("fix.label", &fix.label)),
             is_fix: lesson.is_fix,
+            has_result: lesson.story.position.is_some(),
             violates: lesson.violates().map(str::to_owned),
             switches: switches.collect(),
             incident: lesson.incident.clone().map(|incident| Incident {

@@ -1,0 +1,54 @@
+/** The items of a lesson's list of steps. */
+
+import type { NextMove, StepMark } from "../netsplit.js";
+import { h } from "../ui/dom.ts";
+import { icon } from "../ui/icons.ts";
+import { t } from "../ui/language.ts";
+import { unbroken } from "../ui/words.ts";
+
+/** The state of the main button. `held` is `act` after Play has stopped for it, and `stop` is `play` while it plays. */
+export type Move = NextMove | "held" | "stop";
+
+export function stepItems(texts: string[], marks: StepMark[], move: Move, press: () => void) {
+  // The goal may be reached some time after the last step.
+  const isWatching = texts.length > 0 && marks.length === texts.length && move !== "end";
+  return [...texts, ...(isWatching ? [t("Watch how it ends")] : [])].map(unbroken).map((text, n) => {
+    const mark = marks[n];
+    if (mark) return pastStep(text, mark);
+    return n === marks.length ? openStep(text, move, press) : h("li", null, h("span", null, text));
+  });
+}
+
+function pastStep(text: string, mark: StepMark) {
+  if (mark === "done")
+    return h("li", { class: "done" }, icon("tick"), h("span", null, text), h("span", { class: "hidden" }, " ", t("Done.")));
+  const why = {
+    different: t("This happened in another way, or at another moment."),
+    impossible: t("This was not possible in your run."),
+    missed: t("The expected result did not come."),
+  }[mark];
+  return h("li", { class: "done missed" }, icon("close"), h("span", null, text, h("br"), h("em", null, why)));
+}
+
+function openStep(text: string, move: Move, press: () => void) {
+  const labels: Partial<Record<Move, string>> = { play: t("Play to the next step"), stop: t("Stop"), stuck: t("Start over") };
+  const [label, note] = [labels[move], noteOn(move)];
+  const button = h(
+    "button",
+    { type: "button", class: move !== "stop" && "primary", key: "step", onclick: press, "aria-describedby": label && "then" },
+    label ?? [h("span", null, text), note && h("small", null, " ", note)],
+  );
+  const about = label && h("p", { id: "then" }, h("span", null, text), note && h("em", null, note));
+  return h(
+    "li",
+    { "aria-current": "step", class: move === "stuck" && "stuck", "data-move": move },
+    h("div", null, about, button),
+  );
+}
+
+/** What the reader should know before pressing the main button. */
+export function noteOn(move: Move) {
+  if (move === "held") return t("Time waits here. Play again to go on anyway.");
+  if (move === "back") return t("Goes back to this step's moment.");
+  return move === "stuck" ? t("This step did not happen as the scenario expects.") : "";
+}
