@@ -7,11 +7,13 @@ use netsplit::lab::playback::Playback;
 use netsplit::scenario::verify::with_steps;
 use netsplit::scenario::{Compiled, file, library, verify, write};
 use netsplit::share::{Link, link_text};
-use netsplit::sim::plan::{Action, Intervention, Moment, Operation, Plan, Setting};
+use netsplit::sim::plan::{Action, Cut, Intervention, Moment, Operation, Plan, Setting};
 use netsplit::systems;
 use netsplit::timeline::Session;
 use netsplit::view::rows::{self, ChallengeRow};
 use netsplit::words::Lang;
+use serde_json::{Value, json};
+use std::collections::BTreeSet;
 use std::io::Write;
 use std::path::PathBuf;
 use std::process::{Command, Stdio};
@@ -264,11 +266,178 @@ fn mistakes_in_a_challenge_have_a_place_and_a_hint() {
 
 #[test]
 fn links_and_saved_runs_keep_the_rules_and_leave_out_the_solution() {
-    let (scenario, challenge) = file::read("challenge.toml", TWO_DOWN).expect("it compiles");
+    let (scenario, challenge) = file::read("challenge.toml", &format!("{TWO_DOWN}{PARTS}")).expect("it compiles");
     for text in [write::lesson(&scenario), write::run(&challenge.plan, Some(&scenario), 0).expect("it can be saved")] {
         assert!(!text.contains("solution") && !text.contains("S2"), "{text}");
         let copy = read(&text);
         assert_eq!(judged(&copy, copy.plan.clone()), judged(&challenge, challenge.plan.clone()));
+    }
+}
+
+// ---- the parts of the goal
+
+const PARTS: &str = r#"
+[[challenge.parts]]
+text = "Crash two"
+if = "2 servers with status = crashed"
+figure = "servers with status = crashed"
+figure_label = "down"
+reasons = [
+    { options = ["off", "*"], text = "No pre-vote.", figure = "time", figure_label = "in all" },
+    { text = "{servers with status = running} left." },
+]
+"#;
+
+fn parts(row: &ChallengeRow) -> Vec<Value> {
+    json!(row)["parts"].as_array().expect("a list").clone()
+}
+
+/// Each part in one line.
+fn listed(row: &ChallengeRow) -> Vec<String> {
+    let line = |part: &Value| format!("{}: {} {}. {}", part["met"], part["figure"], part["figure_label"], part["reason"]);
+    parts(row).iter().map(|part| line(part).replace('"', "").trim().to_owned()).collect()
+}
+
+fn named(id: &str) -> Compiled {
+    library::compiled(id).expect("it exists").expect("it compiles")
+}
+
+fn every_position(challenge: &Compiled) -> Vec<Plan> {
+    challenge.lesson.switches.iter().fold(vec![challenge.plan.clone()], |plans, switch| {
+        plans.iter().flat_map(|plan| (0..).map_while(|option| switch.switched(option, plan.clone()))).collect()
+    })
+}
+
+/// A built-in challenge's plan with these steps. Each is an action as in a file, and the milliseconds until the next one.
+fn performed(challenge: &Compiled, steps: &[(impl AsRef<str>, u64)]) -> Plan {
+    let path = format!("{}/src/systems/{}.toml", env!("CARGO_MANIFEST_DIR"), challenge.lesson.id.replace('/', "/scenarios/"));
+    let source = std::fs::read_to_string(path).expect("its file");
+    let mut text = source.split("[challenge]").next().expect("a plan").to_owned();
+    for (action, ms) in steps {
+        text += &format!("[[steps]]\ntext = 'Act'\ndo = {{ {} }}\nuntil = 'after {ms} ms'\n", action.as_ref());
+    }
+    let plan = with_steps(&read(&text)).expect("it opens");
+    assert_eq!(plan.interventions.len(), steps.len(), "{text}");
+    plan
+}
+
+/// The solution with each choice of up to its first six actions left out, each beginning of it, and the whole of it later.
+fn near_misses(challenge: &Compiled) -> Vec<Plan> {
+    let solution = with_steps(&challenge.solution().expect("a solution")).expect("it opens");
+    let all = &solution.interventions;
+    let without = |mask: u32| all.iter().filter(|done| mask >> done.n & 1 == 0).cloned().collect();
+    let later = |eighths: u64| {
+        let at = |done: &Intervention| Moment { at_us: done.at.at_us + challenge.lesson.end_us * eighths / 8, ..done.at };
+        all.iter().map(|done| Intervention { at: at(done), ..done.clone() }).collect()
+    };
+    let runs = (0..1 << all.len().min(6)).map(without).chain((0..all.len()).map(|n| all[..n].to_vec())).chain((1..8).map(later));
+    runs.map(|interventions| Plan { interventions, ..solution.clone() }).collect()
+}
+
+#[test]
+fn all_parts_are_met_exactly_in_a_solution_and_each_has_a_number_and_a_reason() {
+    for challenge in built_in() {
+        let id = &challenge.lesson.id;
+        let plans = if challenge.lesson.switches.is_empty() { near_misses(&challenge) } else { every_position(&challenge) };
+        let mut statuses = BTreeSet::new();
+        for plan in plans {
+            let row = judged(&challenge, plan.clone());
+            let (parts, run) = (parts(&row), format!("{id}: {:?} in {:?} {:?}", listed(&row), plan.settings, plan.interventions));
+            assert_eq!(parts.iter().all(|part| part["met"] == true), row.status == "solved", "{run}");
+            let is_complete = |part: &Value| ["figure", "figure_label", "reason"].iter().all(|key| part[key] != "");
+            assert!(parts.iter().all(|part| part["met"].is_boolean() && is_complete(part)), "{run}");
+            statuses.insert(row.status);
+        }
+        assert_eq!(Vec::from_iter(statuses), ["missed", "solved"], "{id}");
+    }
+}
+
+#[test]
+fn wrong_switches_are_explained_part_by_part() {
+    let result = |id: &str, options: &[usize]| {
+        let challenge = named(id);
+        let mut switches = challenge.lesson.switches.iter().zip(options);
+        let plan = switches.try_fold(challenge.plan.clone(), |plan, (switch, option)| switch.switched(*option, plan));
+        listed(&judged(&challenge, plan.expect("the options exist")))
+    };
+    let router = result("router/challenge-fail-over", &[1, 2, 1, 2]);
+    assert!(
+        router[0].starts_with("false: 1 needless failover. Ireland needs 20 s to restart. With checks every 2 s"),
+        "{router:?}"
+    );
+    assert!(router[1].starts_with("true: 35.7 s of 70 s allowed. Deep checks saw the bug in 6 s."), "{router:?}");
+    let store = result("store/challenge-quorums", &[2, 2]);
+    assert_eq!(store[0], "false: 1 of 2 writes acknowledged. The write of x = 2 reached 2 replicas and needed 3.");
+}
+
+/// Asserts that these steps miss a challenge, and that one of its parts says so with these words.
+fn assert_missed(id: &str, steps: &[(impl AsRef<str>, u64)], words: &str) {
+    let challenge = named(id);
+    let row = judged(&challenge, performed(&challenge, steps));
+    let lines = listed(&row);
+    assert!(row.status == "missed" && lines.iter().any(|line| line.starts_with("false") && line.contains(words)), "{lines:?}");
+}
+
+#[test]
+fn wrong_actions_are_explained() {
+    let lock = "lock/challenge-two-holders";
+    assert_missed(lock, &[("cut = { isolate = 'client 1' }", 1)], "only after client 1's lease had expired");
+    assert_missed(lock, &[("cut = { islands = [['client 1', 'client 2']] }", 1)], "never got three nodes");
+    let promises =
+        ["3 from P2 to A1", "3 from P2 to A2", "3 from P2 to A3", "1 from A1 to P2", "2 from A2 to P2", "3 from A3 to P2"];
+    let promises = promises.map(|message| (format!("deliver = 'message {message}'"), 60));
+    assert_missed("paxos/challenge-four-votes", &promises, "had to propose Paris");
+    let wipe = [("crash = 'S1'", 10), ("restart-empty = 'S1'", 1)];
+    assert_missed("raft/challenge-lost-entry", &wipe, "Every new leader had all committed entries");
+    let faces = ["R0", "R1", "R2"].map(|node| (format!("two-faces = {{ node = '{node}', second = ['R6', 'client 2'] }}"), 1));
+    assert_missed("pbft/challenge-split-seven", &faces, "At most one request got five votes");
+}
+
+#[test]
+fn events_that_s1_never_hears_of_do_not_complete_its_vector() {
+    let send = |(from, to)| (format!("request = {{ client = 'client 1', ask = 'send S{to}', of = 'S{from}' }}"), 120);
+    assert_missed("clock/challenge-vector", &[(2, 3), (3, 4), (4, 1), (2, 3), (2, 4)].map(send), "did not hear of them all");
+}
+
+#[test]
+fn parts_are_live_until_the_attempt_ends_and_then_stay_until_the_reader_acts() {
+    let challenge = read(&format!("{TWO_DOWN}{PARTS}"));
+    let mut lab = opened(&challenge, acted(&challenge.plan, &[(100, crash(0)), (1_100, crash(1))]));
+    let standing = |row: ChallengeRow| format!("{}, {}, {}", row.status, json!(row)["result"]["status"], listed(&row).concat());
+    assert_eq!(standing(seek(&mut lab, 50_000)), "open, null, null: 0 down.");
+    assert_eq!(standing(seek(&mut lab, 200_000)), "open, null, null: 1 down.");
+    assert_eq!(standing(seek(&mut lab, 1_200_000)), r#"missed, "missed", false: 1 down. 2 left."#);
+    assert_eq!(standing(seek(&mut lab, 50_000)), r#"open, "missed", false: 1 down. 2 left."#);
+    seek(&mut lab, 200_000);
+    lab.act(crash(2)).expect("it runs");
+    assert_eq!(standing(seek(&mut lab, 150_000)), r#"open, "solved", true: 2 down. 1 left."#);
+    lab.act_all(vec![Action::Pause(NodeId(2)), crash(1)]).expect("they run");
+    assert_eq!(standing(seek(&mut lab, 50_000)), r#"open, "forbidden", "#);
+}
+
+#[test]
+fn verify_finds_parts_that_disagree_with_the_goal_or_lack_a_reason() {
+    let failures = |from: &str, to: &str| {
+        let report = verify(&read(&format!("{TWO_DOWN}{}", PARTS.replace(from, to)))).expect("it opens");
+        report.checks.into_iter().filter_map(|check| check.failure).collect::<Vec<_>>().join("; ")
+    };
+    assert_eq!(failures("down", "down"), "");
+    assert_eq!(failures("2 servers", "3 servers"), "the goal is reached, but `Crash two` is not met");
+    assert_eq!(failures("2 servers", "at most 2 servers"), "all parts are met, but the goal is not reached");
+    assert_eq!(failures("{ text", "{ if = 'S1.status = crashed', text"), "no reason of `Crash two` applies");
+}
+
+#[test]
+fn mistakes_in_a_part_have_a_place() {
+    for (from, to, path) in [
+        ("2 servers", "2 of S1, S9", "if"),
+        (r#""off""#, r#""offf""#, "reasons[0].options[0]"),
+        (r#""time""#, r#""S1.trem""#, "reasons[0].figure"),
+        (r#"figure = "time","#, "", "reasons[0].figure_label"),
+        ("{servers", "{severs", "reasons[1].text"),
+    ] {
+        let wrong = file::read("challenge.toml", &format!("{TWO_DOWN}{}", PARTS.replace(from, to))).expect_err(to);
+        assert!(wrong.len() == 1 && wrong[0].place.path == format!("challenge.parts[0].{path}"), "{to}: {wrong:#?}");
     }
 }
 
@@ -330,5 +499,44 @@ fn unusable_links_and_challenges_exit_with_2() {
     ] {
         let (status, said) = netsplit(arguments, "");
         assert!(status == 2 && said.contains(says), "{arguments:?}: {said}");
+    }
+}
+
+const TWO_CUTS: &str = r#"system = "raft"
+question = "Partition twice."
+goal = "time >= 900 ms"
+plan = { cluster = { servers = 3, clients = 0 }, end = "1 s", faults = [] }
+challenge = { may = ["cut"], actions = 2 }
+"#;
+
+/// Isolates S3, heals at 200 ms, and makes another cut at `cut_ms`.
+fn cut_again(challenge: &Compiled, cut_ms: u64, cut: Cut) -> Plan {
+    let first = Action::Cut(Cut::Isolate(NodeId(2)));
+    acted(&challenge.plan, &[(100, first), (200, Action::Heal(Vec::new())), (cut_ms, Action::Cut(cut))])
+}
+
+#[test]
+fn a_replaced_partition_is_one_action_for_the_rules_and_for_undo() {
+    let challenge = read(TWO_CUTS);
+    let mut lab = opened(&challenge, cut_again(&challenge, 200, Cut::Isolate(NodeId(0))));
+    let row = seek(&mut lab, 1_000_000);
+    assert_eq!((row.status, row.actions), ("solved", 2));
+    lab.undo().expect("there is an action");
+    assert_eq!(lab.session().plan().interventions.len(), 1);
+}
+
+#[test]
+fn a_partition_does_not_hide_a_forbidden_heal() {
+    let refuses = |text: &str, cut_ms, cut: Cut| {
+        let challenge = read(text);
+        let row = judged(&challenge, cut_again(&challenge, cut_ms, cut.clone()));
+        assert!(row.status == "forbidden" && row.sentence.contains("Heal"), "{cut:?} at {cut_ms} ms: {}", row.sentence);
+    };
+    let s1 = NodeId(0);
+    refuses(TWO_CUTS, 201, Cut::Isolate(s1));
+    refuses(TWO_CUTS, 200, Cut::Islands(vec![(0..3).map(NodeId).collect()]));
+    refuses(TWO_CUTS, 200, Cut::Links(vec![(s1, NodeId(1))]));
+    for fault in [r#"cut = { isolate = "S2" }"#, r#"hold = ["all -> all"]"#] {
+        refuses(&TWO_CUTS.replace("[]", &format!(r#"[{{ at = "1 ms", do = {{ {fault} }} }}]"#)), 200, Cut::Isolate(s1));
     }
 }

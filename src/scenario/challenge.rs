@@ -4,6 +4,8 @@
 
 use super::compile::Compiled;
 use super::lesson::{Lesson, LessonStep};
+use super::measure::Reading;
+use super::schema::GoalPart;
 use super::switch::Switch;
 use crate::base::ids::PlaceKind;
 use crate::base::sorted;
@@ -13,6 +15,7 @@ use crate::sim::repartition::repartitions;
 use crate::sim::traitor::TraitorAct;
 use crate::systems;
 use crate::timeline::Session;
+use crate::timeline::steps::End;
 use serde::{Deserialize, Serialize};
 
 /// The rules, hints and solution of a challenge.
@@ -27,6 +30,24 @@ pub struct Challenge {
     pub(crate) changes_max: Option<u32>,
     pub(crate) hints: Vec<String>,
     pub(super) solution: Option<Solution>,
+    #[serde(default)]
+    pub(crate) parts: Vec<Part>,
+}
+
+/// A part of the goal. Parts explain a result, and only the goal decides it.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) struct Part {
+    pub(crate) written: GoalPart,
+    /// For each reason, the index of an option for each switch; `None` or missing for any.
+    pub(super) positions: Vec<Vec<Option<usize>>>,
+}
+
+/// How a part of the goal stands in a decided attempt.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct PartMark {
+    pub(crate) met: bool,
+    /// The index of the first reason that applies.
+    pub(crate) reason: Option<usize>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -96,10 +117,37 @@ impl Compiled {
 
     /// Judges a session that has this scenario's [steps](Compiled::steps_of). `None` if the scenario is not a challenge.
     pub(crate) fn attempt(&self, session: &mut Session, last_replay: &mut LastReplay) -> Option<Attempt> {
-        let challenge = self.lesson.challenge.as_ref()?;
-        let plan = session.plan();
+        self.lesson.challenge.as_ref()?;
         let end = session.step_ends().pop().flatten();
-        let taken = &plan.interventions[..session.interventions_before(end.map(|end| end.point))];
+        let taken = session.interventions_before(end.map(|end| end.point));
+        self.attempt_until(session.plan(), end, taken, last_replay)
+    }
+
+    /// How the attempt on the session's branch ended, wherever the cursor is; `None` if it has not been played that far.
+    pub(crate) fn decided_attempt(&self, session: &mut Session, last_replay: &mut LastReplay) -> Option<Attempt> {
+        let end = session.findings().end(session.step_count())?;
+        let taken = session.player_at(end.point)?.next_intervention();
+        self.attempt_until(session.plan(), Some(end), taken, last_replay)
+    }
+
+    /// Judges each part of the goal in a run of `plan`.
+    pub(crate) fn part_marks(&self, plan: &Plan, reading: &Reading<'_>) -> Vec<PartMark> {
+        let is_chosen = |(option, switch): (&Option<usize>, &Switch)| option.is_none() || *option == switch.chosen(plan);
+        let mark = |Part { written, positions }: &Part| PartMark {
+            met: reading.holds(&written.condition),
+            reason: written.reasons.iter().zip(positions).position(|(reason, options)| {
+                options.iter().zip(&self.lesson.switches).all(is_chosen)
+                    && reading.holds(&reason.condition)
+                    && reading.fill(&reason.text).is_some()
+            }),
+        };
+        self.lesson.challenge.iter().flat_map(|challenge| &challenge.parts).map(mark).collect()
+    }
+
+    /// Judges the first `taken` actions of a plan, whose goal has this end or is still open.
+    fn attempt_until(&self, plan: Plan, end: Option<End>, taken: usize, last_replay: &mut LastReplay) -> Option<Attempt> {
+        let challenge = self.lesson.challenge.as_ref()?;
+        let taken = &plan.interventions[..taken];
         // The cursor may stand between a heal and its partition. If the goal does, the heal is an action of its own.
         let mut replaced = repartitions(&plan);
         replaced.retain(|range| range.end <= taken.len() || (end.is_none() && range.start < taken.len()));
@@ -140,11 +188,16 @@ impl Compiled {
 
     /// The result of a run of this plan at the challenge's time limit.
     pub(super) fn final_status(&self, plan: Plan) -> Result<AttemptStatus, OpenError> {
+        let attempt = self.attempt(&mut self.played_to_limit(plan)?, &mut LastReplay::default());
+        Ok(attempt.map_or(AttemptStatus::Open, |attempt| attempt.status))
+    }
+
+    pub(super) fn played_to_limit(&self, plan: Plan) -> Result<Session, OpenError> {
         let steps = self.steps_of(&plan);
         let mut session = Session::open(plan, Default::default(), systems::open)?;
         session.set_steps(steps);
         session.seek_time(self.lesson.end_us);
-        Ok(self.attempt(&mut session, &mut LastReplay::default()).map_or(AttemptStatus::Open, |attempt| attempt.status))
+        Ok(session)
     }
 
     fn is_solved_by(&self, plan: Plan, LastReplay(last): &mut LastReplay) -> bool {

@@ -227,6 +227,44 @@ pub struct Challenge {
     pub hints: Vec<String>,
     /// One way to solve it.
     pub solution: Option<Solution>,
+    /// The parts of the goal, which the result lists one by one.
+    pub parts: Vec<GoalPart>,
+}
+
+/// A part of a challenge's goal. It is judged at the moment at which the attempt is decided.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(default, deny_unknown_fields)]
+#[non_exhaustive]
+pub struct GoalPart {
+    /// What the reader must achieve.
+    pub text: String,
+    /// The condition under which it is met.
+    #[serde(rename = "if")]
+    pub condition: String,
+    /// The measure of its number.
+    pub figure: String,
+    /// The words that follow that number.
+    pub figure_label: String,
+    /// Why it was met or missed. The first one that applies is shown.
+    pub reasons: Vec<PartReason>,
+}
+
+/// Why a part of a challenge's goal was met or missed.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(default, deny_unknown_fields)]
+#[non_exhaustive]
+pub struct PartReason {
+    /// The label of one option for each switch, or `*` for any. All positions by default.
+    pub options: Vec<String>,
+    /// Its condition; always true by default.
+    #[serde(rename = "if")]
+    pub condition: String,
+    /// A sentence or two, with measures in braces.
+    pub text: String,
+    /// A measure that replaces the part's number.
+    pub figure: String,
+    /// The words that follow that number.
+    pub figure_label: String,
 }
 
 /// A solution of a challenge.

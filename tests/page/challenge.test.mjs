@@ -53,13 +53,13 @@ async function runAndCheck(page) {
   await result(page, /^Solved at/);
 }
 
-async function openOwn(t) {
+async function openOwn(t, file = ONE_CRASH) {
   const visit = await lab.visit(t, { calm: true });
   await visit.page.evaluate((text) => {
     const dataTransfer = new DataTransfer();
     dataTransfer.items.add(new File([text], "task.toml"));
     document.body.dispatchEvent(new DragEvent("drop", { dataTransfer, bubbles: true, cancelable: true }));
-  }, ONE_CRASH);
+  }, file);
   await visit.page.getByRole("heading", { name: "Take <b>S2</b> down." }).waitFor();
   await result(visit.page, "Not solved yet.");
   return visit;
@@ -73,7 +73,7 @@ test("waiting misses a challenge, and the right switches solve it and mark it as
   await visit.assertAccessible();
   await page.evaluate(() => document.querySelector("netsplit-lab").app.time.setSpeed(20_000));
   await filled(page).click();
-  await result(page, /^Not solved: the goal was not reached by 4\.5/);
+  await result(page, "1 of 2 parts met");
   await until(
     page,
     () => caption(page),
@@ -84,7 +84,7 @@ test("waiting misses a challenge, and the right switches solve it and mark it as
 
   const choose = (group, name) => page.getByRole("radiogroup", { name: group }).getByRole("radio", { name }).check();
   await choose("(W)", "2");
-  await result(page, /^Not solved: /);
+  await story(page).locator(".met", { hasText: "reached 2 replicas and needed 2" }).waitFor();
   await choose("(R)", "4");
   await result(page, /^Solved at/);
   assert.match(await story(page).locator("h2").innerText(), /^Choose W and R/);
@@ -94,16 +94,44 @@ test("waiting misses a challenge, and the right switches solve it and mark it as
   await visit.assertAccessible();
 });
 
-test("an action over the limit is not allowed, and starting over keeps the hints", async (t) => {
+test("a miss marks each part of the goal, and stays while the reader rewinds", async (t) => {
+  const visit = await lab.visit(t, { path: "#store/challenge-quorums", size: { width: 1366, height: 650 }, calm: true });
+  const { page } = visit;
+  const parts = page.getByRole("list", { name: "Parts of the goal" });
+  await parts.getByText("1 of 2 writes acknowledged").waitFor();
+  await skip(page, 1000);
+  await parts.getByText("2 of 2 writes acknowledged").waitFor();
+  assert.equal(await parts.getByRole("img").count(), 0);
+  await skip(page, 3000);
+  await result(page, "1 of 2 parts met");
+  const unmet = parts.getByRole("listitem").filter({ has: page.getByRole("img", { name: "Not met" }) });
+  assert.match(await unmet.innerText(), /1\sis the value that it read\s+Only R1 had/);
+  assert.deepEqual(await misplaced(page), []);
+  await visit.assertAccessible();
+  const decided = await story(page).innerText();
+  await skip(page, -3900);
+  assert.equal(await story(page).innerText(), decided);
+  await button(page, "Try again").press("Enter");
+  await story(page).locator(":focus", { hasText: "Run and check" }).waitFor();
+  assert.equal(await parts.getByRole("img").count(), 0);
+});
+
+test("a missed challenge without parts says so in one sentence", async (t) => {
+  const { page } = await openOwn(t, ONE_CRASH.replace("S2.status = crashed", "S2.term = 9"));
+  await skip(page, 500);
+  await result(page, /^Not solved: the goal was not reached by 400/);
+  assert.doesNotMatch(await story(page).innerText(), /term/);
+});
+
+test("an action over the limit is not offered, and starting over keeps the hints", async (t) => {
   const { page } = await openOwn(t);
   assert.match(await header(page), /^Challenge \//);
-  assert.equal(await page.getByText("Use the Crash menu.").count(), 0);
-  await page.getByRole("button", { name: "Show hint 1 of 1" }).press("Enter");
-  await page.locator(".hints li:focus").waitFor();
+  assert.equal(await page.getByText("Use the Crash menu.").isVisible(), false);
+  await page.getByText("Hint 1 of 1").press("Enter");
   await crash(page, "S1");
-  await story(page).getByText("1 of 1").waitFor();
-  await crash(page, "S2");
-  await result(page, "Not allowed: this run has 2 actions, and the limit is 1.");
+  await story(page).getByText("1 of 1", { exact: true }).waitFor();
+  await page.getByRole("toolbar").getByText("You have used all your actions.").waitFor();
+  assert.equal(await button(page, "Crash…").count(), 0);
   assert.equal(await page.getByText("It is down.").count(), 0);
 
   await page.getByRole("button", { name: "Start over" }).click();
@@ -143,9 +171,9 @@ test("a challenge of an old version starts over in today's", async (t) => {
     runs.openBeside({ scenario, plan: { ...lab.plan(), settings } });
   }, id);
   await skip(page, 10_000);
-  await result(page, /^Not solved: /);
+  await result(page, /^Not solved$/);
   assert.equal(await isOld(), true);
-  await filled(page).filter({ hasText: "Start over" }).click();
+  await filled(page).filter({ hasText: "Try again" }).click();
   await result(page, "Not solved yet.");
   assert.equal(await isOld(), false);
 });
@@ -205,17 +233,17 @@ test("the clock challenge is solved with the request form", async (t) => {
   const choose = (name, label) => dialog.getByRole("combobox", { name, exact: true }).selectOption({ label });
   for (const [from, to] of ["S2 S3", "S3 S2", "S2 S4", "S3 S4", "S4 S1"].map((pair) => pair.split(" "))) {
     await skip(page, 200);
-    await button(page, "Send a request…").click();
+    await button(page, "Other…").click();
     await choose("Operation", "send");
-    await choose("To", from);
-    await choose("Server", to);
+    await choose("Sender", from);
+    await choose("Receiver", to);
     await button(dialog, "Send").click();
     await dialog.waitFor({ state: "detached" });
   }
   await runAndCheck(page);
 });
 
-test("the lock challenge is solved with a partition and the fault panel", async (t) => {
+test("the lock challenge is solved with a partition and a clock jump", async (t) => {
   const page = await openChallenge(t, "lock/challenge-two-holders");
   await button(page, "Partition…").click();
   await page.locator("netsplit-cut-bar .switch").first().waitFor();
@@ -228,11 +256,9 @@ test("the lock challenge is solved with a partition and the fault panel", async 
   await skip(page, 6000);
   await button(page, "Heal the network").click();
   await skip(page, 3000);
-  await button(page, "More faults").click();
-  const clocks = page.locator("netsplit-faults details", { has: page.locator("summary", { hasText: "Clocks" }) });
-  await clocks.locator("summary").click();
+  await button(page, "Make a clock jump…").click();
+  const clocks = page.getByRole("dialog");
   await clocks.getByRole("combobox").selectOption({ label: "S3" });
-  await clocks.getByLabel("Wall clock jump (ms)").fill("5000");
   await button(clocks, "Jump").click();
   await runAndCheck(page);
 });
@@ -267,8 +293,15 @@ test("on a phone, in German, the task, the main button and the switches are in r
   assert.equal(await page.getByRole("radiogroup").filter({ visible: true }).count(), 2);
   assert.deepEqual(await misplaced(page), []);
   await page.getByRole("button", { name: "Regeln und Tipps" }).tap();
-  await page.getByRole("button", { name: "Tipp 1 von 3 zeigen" }).tap();
-  await page.locator(".hints li").waitFor();
+  await page.getByText("Tipp 1 von 3").tap();
+  await page.getByText("Tipp 2 von 3").waitFor();
+  assert.equal(await page.getByText("Tipp 3 von 3").isVisible(), false);
+  await visit.assertAccessible();
+  await page.locator(".unfold").tap();
+  await skip(page, 4000);
+  await result(page, "stürzte vor dem Lesen ab");
+  assert.deepEqual(await filled(page).allInnerTexts(), ["Erneut versuchen"]);
+  assert.deepEqual(await misplaced(page), []);
   await visit.assertAccessible();
 });
 
@@ -278,8 +311,12 @@ test("an incident tells its report with the source first, and the model's limits
   assert.match(await story(page).locator(".incident").innerText(), /test/);
   assert.match(await story(page).locator(".incident a").getAttribute("href"), /^https:\/\/jepsen\.io\//);
   await visit.assertAccessible();
-  await filled(page).click();
-  await page.getByRole("button", { name: "Show the explanation" }).click();
+  const step = story(page).locator("[data-key=step]");
+  for (let n = 0; n < 10 && (await step.count()) > 0; n++) {
+    await step.click();
+    await settled(page);
+  }
+  await page.getByText("What happened, in full").click();
   await page.getByText("What the model leaves out.").waitFor();
   await story(page).locator(".fix").waitFor();
 });

@@ -182,7 +182,7 @@ test("the catalog shows the download too, in German", async (t) => {
   await arrived(catalog, 30);
   reply.response.destroy();
   await problem(catalog, "Prüfen Sie Ihre Verbindung.").waitFor();
-  await button(catalog, "Erneut laden").click();
+  await button(catalog, "Erneut versuchen").click();
   (await host.next()).begin().finish();
   await catalog.locator(".track").first().waitFor();
 });

@@ -1,7 +1,7 @@
 //! Compiles a challenge: its rules and its solution.
 
 use super::Compiler;
-use crate::scenario::challenge::{Challenge, Solution};
+use crate::scenario::challenge::{Challenge, Part, Solution};
 use crate::scenario::diagnostic::did_you_mean;
 use crate::scenario::schema as text;
 use crate::scenario::switch::Switch;
@@ -29,7 +29,30 @@ impl Compiler<'_> {
             changes_max: challenge.changes,
             hints: challenge.hints.clone(),
             solution: challenge.solution.as_ref().map(|solution| self.solution(solution, switches)),
+            parts: challenge.parts.iter().enumerate().map(|(i, part)| self.goal_part(i, part, switches)).collect(),
         })
+    }
+
+    fn goal_part(&mut self, index: usize, part: &text::GoalPart, switches: &[Switch]) -> Part {
+        let path = format!("challenge.parts[{index}]");
+        self.check_condition(&format!("{path}.if"), &part.condition);
+        self.check_figure(&path, &part.figure, &part.figure_label);
+        let position = |(i, reason): (usize, &text::PartReason)| {
+            let path = format!("{path}.reasons[{i}]");
+            self.check_condition(&format!("{path}.if"), &reason.condition);
+            self.check_template(&format!("{path}.text"), &reason.text);
+            self.check_figure(&path, &reason.figure, &reason.figure_label);
+            if reason.options.is_empty() { Vec::new() } else { self.options(&path, &reason.options, switches) }
+        };
+        Part { written: part.clone(), positions: part.reasons.iter().enumerate().map(position).collect() }
+    }
+
+    fn check_figure(&mut self, path: &str, figure: &str, label: &str) {
+        self.check_measure(&format!("{path}.figure"), figure);
+        self.check_template(&format!("{path}.figure_label"), label);
+        if figure.is_empty() && !label.is_empty() {
+            self.error(format!("{path}.figure_label"), "this label has no number", "add `figure` beside it");
+        }
     }
 
     fn actions_named(&mut self, path: &str, names: &[String]) -> Vec<String> {

@@ -241,6 +241,23 @@ const CHALLENGE: Shape = Table(&[
     key("changes", &COUNT, "The greatest number of switches that the reader may move. Default: all."),
     key("hints", &List(&PROSE), "Hints, which the reader opens one by one."),
     key("solution", &SOLUTION, "One solution, which `netsplit verify` checks. Links leave it out."),
+    key("parts", &List(&GOAL_PART), "The parts of the goal, which the result lists one by one."),
+]);
+
+const GOAL_PART: Shape = Table(&[
+    required("text", &PROSE, "What the reader must achieve."),
+    required("if", &CONDITION, "The condition under which it is met."),
+    key("figure", &MEASURE, "Its number."),
+    key("figure_label", &PROSE, "The words after that number."),
+    key("reasons", &List(&PART_REASON), "Why it was met or missed. The first one that applies is shown."),
+]);
+
+const PART_REASON: Shape = Table(&[
+    required("text", &PROSE, "A sentence or two."),
+    key("if", &CONDITION, "Its condition. Default: always."),
+    key("options", &List(&Text("on")), "The label of one option for each switch, or `*` for any. Default: all positions."),
+    key("figure", &MEASURE, "A number that replaces the part's."),
+    key("figure_label", &PROSE, "The words after that number."),
 ]);
 
 const SOLUTION: Shape = Table(&[

@@ -1,7 +1,10 @@
 //! The row of a challenge: its rules and hints, and how the run stands.
 
+use super::ending::filled_text;
 use super::lesson::lesson_text;
-use crate::scenario::challenge::{Attempt, AttemptStatus};
+use crate::scenario::challenge::{Attempt, AttemptStatus, PartMark};
+use crate::scenario::measure::Reading;
+use crate::scenario::schema::GoalPart;
 use crate::scenario::{Challenge, Lesson};
 use crate::words::{self, Lang};
 use serde::Serialize;
@@ -22,6 +25,8 @@ pub struct ChallengeRow {
     pub end_us: u64,
     /// The names of the allowed actions.
     pub may: Vec<String>,
+    /// The actions to offer at the cursor.
+    pub(crate) offers: ChallengeOffers,
     /// The number of actions that count.
     pub actions: u32,
     /// The limit on actions.
@@ -32,11 +37,72 @@ pub struct ChallengeRow {
     pub changes_max: Option<u32>,
     /// The hints, from the slightest to the strongest.
     pub hints: Vec<String>,
+    /// How the attempt on this branch ended, once it was played to the goal or the time limit. It stays while the cursor is earlier.
+    pub(crate) result: Option<ChallengeResult>,
+    /// The parts of the goal at the moment of `result`, or else at the cursor. Empty if the run breaks the rules.
+    pub(crate) parts: Vec<ChallengePart>,
+}
+
+/// The end of an attempt at a challenge.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub(crate) struct ChallengeResult {
+    #[cfg_attr(test, ts(type = "'solved' | 'missed' | 'forbidden'"))]
+    pub(crate) status: &'static str,
+    pub(crate) sentence: String,
+}
+
+/// A part of a challenge's goal.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub(crate) struct ChallengePart {
+    text: String,
+    /// Unknown until the attempt has ended.
+    met: Option<bool>,
+    /// Its number; empty if the run has none.
+    figure: String,
+    /// The words that follow that number.
+    figure_label: String,
+    /// Why it was met or missed; may be empty.
+    reason: String,
+}
+
+impl ChallengePart {
+    /// The part with this index. It has a mark once the attempt has ended.
+    pub(crate) fn new(reading: &Reading<'_>, lesson: &Lesson, index: usize, part: &GoalPart, mark: Option<PartMark>) -> Self {
+        let key = format!("parts.{}", index + 1);
+        let reason = mark.and_then(|mark| mark.reason).map(|n| (format!("{key}.reasons.{}", n + 1), &part.reasons[n]));
+        let (owner, measure, label) = match &reason {
+            Some((key, reason)) if !reason.figure.is_empty() => (key, &reason.figure, &reason.figure_label),
+            _ => (&key, &part.figure, &part.figure_label),
+        };
+        let figure = reading.value(measure).map(|value| reading.shown(&value));
+        let figure_label = figure.as_ref().and_then(|_| filled_text(reading, lesson, &format!("{owner}.figure_label"), label));
+        ChallengePart {
+            text: lesson_text(reading.lang, lesson, &key, &part.text).to_owned(),
+            met: mark.map(|mark| mark.met),
+            figure: figure.unwrap_or_default(),
+            figure_label: figure_label.unwrap_or_default(),
+            reason: reason.and_then(|(key, reason)| filled_text(reading, lesson, &key, &reason.text)).unwrap_or_default(),
+        }
+    }
+}
+
+/// The actions that a challenge still allows, by their names in scenario files.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub(crate) struct ChallengeOffers {
+    /// Includes those in `once`. Empty at the limit on actions.
+    names: Vec<String>,
+    /// The actions that are allowed one more time.
+    once: Vec<String>,
+    /// Whether `cut` includes a heal directly before it.
+    cut_heals: bool,
 }
 
 impl ChallengeRow {
     pub(crate) fn new(lang: Lang, lesson: &Lesson, challenge: &Challenge, attempt: Attempt) -> ChallengeRow {
-        let Attempt { actions, changes, status } = attempt;
+        let Attempt { actions, changes, status, unused, cut_heals } = attempt;
         let say = |key: &str, args: &[(&str, &str)]| words::format(lang, &format!("challenge.{key}"), args);
         let over = |key, n: u32, most: Option<u32>| say(key, &[("n", &n.to_string()), ("most", &most.unwrap_or(0).to_string())]);
         let at = |key, at_us| say(key, &[("time", &words::duration(lang, at_us))]);
@@ -54,6 +120,8 @@ impl ChallengeRow {
             AttemptStatus::TooManyChanges => ("forbidden", over("too-many-changes", changes, challenge.changes_max)),
         };
         let once = challenge.once.iter().map(|action| say("once", &[("action", &name(action))]));
+        let is_spent = challenge.actions_max.is_some_and(|most| actions >= most);
+        let names = if is_spent { Vec::new() } else { [&challenge.may[..], &unused].concat() };
         let hint = |(n, own): (u32, &String)| lesson_text(lang, lesson, &format!("hints.{n}"), own).to_owned();
         ChallengeRow {
             status: word,
@@ -61,11 +129,14 @@ impl ChallengeRow {
             solved_us: if let AttemptStatus::Solved { at_us } = status { Some(at_us) } else { None },
             end_us: lesson.end_us,
             may: challenge.may.iter().map(|action| name(action)).chain(once).collect(),
+            offers: ChallengeOffers { names, once: unused, cut_heals },
             actions,
             actions_max: challenge.actions_max,
             changes,
             changes_max: challenge.changes_max,
             hints: (1..).zip(&challenge.hints).map(hint).collect(),
+            result: None,
+            parts: Vec::new(),
         }
     }
 }
