@@ -39,8 +39,8 @@ const PATHS = {
   intervention: "M-1 14V2h7l-2 3 2 3h-6V14Z",
 };
 
-export const shape = (name: Mark["shape"], x = 0, y = 0) =>
-  s("g", { class: name, transform: `translate(${x.toFixed(1)} ${y})` }, s("path", { d: PATHS[name] }));
+export const shape = (name: Mark["shape"], x = 0, y = 0, look: string = name) =>
+  s("g", { class: look, transform: `translate(${x.toFixed(1)} ${y})` }, s("path", { d: PATHS[name] }));
 
 /** The meaning of each shape, for legends. */
 export const timeMarks = (run: OpenRun): [Mark["shape"], string][] => [

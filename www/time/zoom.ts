@@ -156,9 +156,15 @@ class Zoom extends Part {
     this.#scrubber.classList.toggle("with-curve", hasCurve);
     const lift = hasCurve ? Number.parseFloat(getComputedStyle(this.#scrubber).getPropertyValue("--lift")) || 0 : 0;
     redraw(this.#marks, [width, to, scale, bar, lift], () => track(bar, scale, width, lift));
-    const met = timeMarks(this.app.run).filter(([name]) => this.#marks.querySelector(`.${name}`));
+    // Each shape has the hue of its first mark on the track.
+    const met = timeMarks(this.app.run).flatMap(([name, label]) => {
+      const look = this.#marks.querySelector(`.${name}`)?.getAttribute("class");
+      return look ? [{ name, label, look }] : [];
+    });
     redraw(this.#key, met, () =>
-      met.map(([name, label]) => h("li", null, s("svg", { class: "marks", viewBox: "-8 0 16 16" }, shape(name)), label)),
+      met.map(({ name, label, look }) =>
+        h("li", null, s("svg", { class: "marks", viewBox: "-8 0 16 16" }, shape(name, 0, 0, look)), label),
+      ),
     );
   }
 
