@@ -250,8 +250,8 @@ impl Names {
                 | (FieldValue::Data(_), FieldKind::Data) => true,
                 _ => false,
             };
-            let listed = info.fields.iter().find(|(key, _)| *key == field.key);
-            assert!(listed.is_some_and(|(_, kind)| as_listed(kind)), "{}: {field:?}, listed as {listed:?}", info.id);
+            let listed: Vec<_> = info.fields.iter().filter(|(key, _)| *key == field.key).collect();
+            assert!(listed.iter().any(|(_, kind)| as_listed(kind)), "{}: {field:?}, listed as {listed:?}", info.id);
         }
     }
 }
@@ -294,6 +294,7 @@ fn systems_list_the_events_the_roles_and_the_fields_that_their_runs_show() {
                     let node = run.step(&mut names).and_then(|event| run.node(event.node()?));
                     node.iter().for_each(|node| names.look(node, info));
                 }
+                run.nodes().iter().for_each(|node| names.look(node, info));
             }
         }
         let notes = info.notes.iter().map(|kind| kind.key);

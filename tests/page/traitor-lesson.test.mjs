@@ -41,8 +41,30 @@ test("the reader's lies fail with a quorum of 3, and split the replicas with a q
 test("the lesson ends even if no request gets a quorum, so that no second turn comes", async (t) => {
   const page = await open(t);
   await tell(page, "PRE-PREPARE", [A, B, NOTHING]);
-  await page.getByText("Step 1 is done.").first().waitFor();
+  await settled(page);
   await button(page, "Play to the next step").click();
   await ended(page);
+  await page.getByText("Your proposals: A, B, nothing. No two replicas").first().waitFor();
   assert.equal(await sameOrder(page), "holds");
+});
+
+test("each ending describes the reader's own lie, and offers another try", async (t) => {
+  const page = await open(t);
+  const attempt = async (choices, summary) => {
+    await tell(page, "PRE-PREPARE", choices);
+    await tell(page, "COMMIT", choices);
+    await ended(page);
+    await page.getByText(summary).first().waitFor();
+    return page.getByText("Keep replicas waiting").first().isVisible();
+  };
+  assert.equal(await attempt([A, A, A], "You told no lie"), false);
+  await button(page, "Try another lie").click();
+  assert.equal(await attempt([A, B, B], "0 replicas executed A, and 2 executed B"), true);
+});
+
+test("the time bar's legend shows the primary in the color of its band", async (t) => {
+  const page = await open(t);
+  await settled(page);
+  const fill = (selector) => page.locator(selector).evaluate((shape) => getComputedStyle(shape).fill);
+  assert.equal(await fill("netsplit-zoom li .epoch"), await fill(".scrubber .epoch"));
 });

@@ -11,4 +11,5 @@ mod requests;
 mod search;
 mod states;
 mod time_bar;
+mod traitor_lesson;
 mod two_systems;

@@ -97,6 +97,12 @@ pub trait Deployment: Clone {
         None
     }
 
+    /// A draft to all other servers for a traitor that writes by hand and has just handled `received`. It lets the traitor follow
+    /// up a lie that its honest core knows nothing of.
+    fn follow_up(&self, _traitor: &Self::Node, _received: &MessageOf<Self>) -> Option<MessageOf<Self>> {
+        None
+    }
+
     /// Whether a message is routine, such as a heartbeat. A traitor that writes by hand sends it unchanged, without a draft.
     fn is_routine(_: &MessageOf<Self>) -> bool {
         false

@@ -228,6 +228,20 @@ impl<D: Deployment> World<D> {
         self.launch(from, to, message, cause, None);
     }
 
+    #[cold]
+    pub(super) fn draft_follow_up(
+        &mut self,
+        node: NodeId,
+        received: &MessageOf<D>,
+        event: EventId,
+        sink: &mut (impl Sink + ?Sized),
+    ) {
+        let Some(message) = self.deployment.follow_up(self.core(node), received) else { return };
+        for to in (0..self.plan.cluster.servers).map(NodeId) {
+            self.send_as_traitor(node, to, message.clone(), event, sink);
+        }
+    }
+
     /// A resend repeats the earlier choice, or waits for it. A message beyond the limit of drafts is withheld.
     fn hold_as_draft(&mut self, from: NodeId, to: NodeId, truth: MessageOf<D>, event: EventId, sink: &mut (impl Sink + ?Sized)) {
         let mut bytes = Encoder::new();

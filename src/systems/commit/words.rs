@@ -10,6 +10,7 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("commit.asked", "The coordinator"),
     ("commit.unanswered", "The client waits until its request times out."),
     ("commit.ask.participant", "Participant that votes no"),
+    ("commit.operation.veto", "put {key}, vetoed by P{0}"),
     ("commit.form.put", "A transaction that writes the value at every participant."),
     ("commit.form.veto", "A transaction in which one participant cannot do its part."),
     ("commit.result.ok", "committed"),
@@ -201,5 +202,5 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("commit.votes.row.decision", "Decision"),
     ("commit.votes.row.decision.about", "phase 2"),
     ("commit.votes.row.lock", "Lock"),
-    ("commit.votes.row.lock.about", "held while in doubt"),
+    ("commit.votes.row.lock.about", "taken with the vote"),
 ];

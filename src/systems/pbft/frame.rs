@@ -8,7 +8,7 @@ use super::{show, tolerance};
 use crate::base::NodeId;
 use crate::base::random::Sequence;
 use crate::contract::consistency::Meaning;
-use crate::contract::inspect::{Detail, SystemInfo};
+use crate::contract::inspect::{Detail, Field, SystemInfo};
 use crate::contract::requirements::Requirement;
 use crate::contract::requirements::Subject::{Disks, WallClocks};
 use crate::contract::requirements::all_nodes;
@@ -41,6 +41,16 @@ pub trait Presented: Protocol {
     fn is_routine(message: &Self::Message) -> bool;
     /// The message that `to` gets in place of `truth`; `None` if the lie does not apply to it.
     fn lie(&self, lie: &str, to: NodeId, truth: &Self::Message) -> Option<Self::Message>;
+
+    /// See [`Deployment::follow_up`].
+    fn follow_up(&self, _received: &Self::Message) -> Option<Self::Message> {
+        None
+    }
+
+    /// The fields of a node that only the world knows.
+    fn world_fields(_: &World<Replicas<Self>>, _node: NodeId) -> Vec<Field> {
+        Vec::new()
+    }
 }
 
 /// The deployment of a protocol.
@@ -101,6 +111,10 @@ impl<P: Presented> Deployment for Replicas<P> {
         traitor.replica()?.lie(lie, to, truth)
     }
 
+    fn follow_up(&self, traitor: &Node<P>, received: &P::Message) -> Option<P::Message> {
+        traitor.replica()?.follow_up(received)
+    }
+
     fn is_routine(message: &P::Message) -> bool {
         P::is_routine(message)
     }
@@ -144,6 +158,10 @@ impl<P: Presented> System for Replicas<P> {
 
     fn portray_all(world: &World<Self>, detail: Detail) -> Vec<NodeDisplay> {
         world.hosts().iter().map(|host| portray(&host.core, detail)).collect()
+    }
+
+    fn checked_fields(world: &World<Self>, _: &Checks, node: NodeId) -> Vec<Field> {
+        P::world_fields(world, node)
     }
 
     fn stored(world: &World<Self>, node: NodeId) -> Stored {

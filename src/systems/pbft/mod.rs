@@ -9,6 +9,7 @@ pub(crate) mod frame;
 pub(crate) mod show;
 mod tolerance;
 mod views;
+mod written;
 
 use self::core::config::{Config, Settings};
 use self::core::message::{Message, Record};
@@ -19,21 +20,25 @@ use self::core::shared::signature::Statement;
 use self::frame::{Presented, Replicas};
 use crate::base::NodeId;
 use crate::contract::corrections::Correction;
-use crate::contract::inspect::{Detail, FieldKind, FieldValue, Fill, Mutant, RoleView, SystemInfo, field, int};
+use crate::contract::inspect::{Detail, Field, FieldKind, FieldValue, Fill, Mutant, RoleView, SystemInfo, field, int};
 use crate::contract::promises::Promises;
 use crate::contract::settings::{self, HOUR_US, SettingOf, setting};
 use crate::contract::system::NodeDisplay;
 use crate::contract::validate::OpenError;
 use crate::judge::Model;
 use crate::node::{Message as _, TimerName};
-use crate::sim::plan::{KEPT_BEHAVIOUR, Plan};
-use crate::sim::traitor::{Lie, LieKind};
+use crate::sim::World;
+use crate::sim::plan::{Action, KEPT_BEHAVIOUR, Plan};
+use crate::sim::traitor::{Lie, LieKind, TraitorAct};
 use crate::systems::{Category, Entry, live, raft};
 use std::sync::OnceLock;
 
 /// This system's registry entry.
 pub static ENTRY: Entry = Entry {
-    corrections: &[Correction { since: 2, mutant: None, settings: &[(KEPT_BEHAVIOUR, 1)], concerns: Correction::all }],
+    corrections: &[
+        Correction { since: 2, mutant: None, settings: &[(KEPT_BEHAVIOUR, 1)], concerns: Correction::all },
+        Correction { since: 3, mutant: None, settings: &[(KEPT_BEHAVIOUR, 2)], concerns: writes_by_hand },
+    ],
     records: Record::KINDS,
     rules: include_str!("core/rules.rs"),
     says: checks::notes::ALL,
@@ -47,7 +52,12 @@ pub static ENTRY: Entry = Entry {
 };
 
 /// Version of the behavior: bumped whenever a pinned fingerprint changes.
-const BEHAVIOUR: u32 = 2;
+const BEHAVIOUR: u32 = 3;
+
+fn writes_by_hand(plan: &Plan) -> bool {
+    let mut actions = plan.faults.iter().map(|fault| &fault.action).chain(plan.interventions.iter().map(|done| &done.action));
+    actions.any(|action| matches!(action, Action::Traitor { act: TraitorAct::Write, .. }))
+}
 
 /// The deployment of PBFT.
 pub type Pbft = Replicas<Replica>;
@@ -100,13 +110,14 @@ impl Presented for Replica {
             promises: Promises { survives_damaged_disks: true, ..Promises::default() },
             notes: Vec::leak([core::notes::ALL, core::shared::notes::ALL].concat()),
             roles: &[PRIMARY, BACKUP, CHANGING, show::RETIRED, raft::show::CLIENT],
-            fields: Vec::leak([FIELDS, show::FIELDS].concat()),
+            fields: Vec::leak([FIELDS, show::FIELDS, written::FIELDS].concat()),
         })
     }
 
     fn config(plan: &Plan) -> Result<Config, OpenError> {
         let Settings { shared, checkpoint_period, in_flight } = settings::config(SETTINGS, plan);
-        Ok(Config { group: frame::group(plan, shared)?, rules: Rules::named(&plan.mutants), checkpoint_period, in_flight })
+        let (group, rules) = (frame::group(plan, shared)?, Rules::named(&plan.mutants));
+        Ok(Config { group, rules, checkpoint_period, in_flight, follows_up: !plan.predates(3) })
     }
 
     fn portray(&self, detail: Detail) -> NodeDisplay {
@@ -136,5 +147,13 @@ impl Presented for Replica {
 
     fn lie(&self, lie: &str, to: NodeId, truth: &Message) -> Option<Message> {
         core::lies::tell(lie, self, to, truth)
+    }
+
+    fn follow_up(&self, received: &Message) -> Option<Message> {
+        core::lies::follow_up(self, received)
+    }
+
+    fn world_fields(world: &World<Pbft>, node: NodeId) -> Vec<Field> {
+        written::fields(world, node)
     }
 }

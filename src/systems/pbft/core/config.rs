@@ -27,6 +27,8 @@ pub struct Config {
     pub(crate) rules: Rules,
     pub(crate) checkpoint_period: u64,
     pub(crate) in_flight: u64,
+    /// Whether a traitor can follow up a false proposal. False for a link from before version 3.
+    pub(crate) follows_up: bool,
 }
 
 impl Config {

@@ -4,7 +4,7 @@ use super::message::Message;
 use super::proofs::{NewView, Proposal, ViewChange, digest_of};
 use super::replica::Replica;
 use super::shared::request::SignedRequest;
-use super::shared::signature::{Signature, Statement};
+use super::shared::signature::{Kind, Signature, Statement};
 use crate::base::NodeId;
 use std::sync::Arc;
 
@@ -48,4 +48,21 @@ pub(crate) fn tell(lie: &str, traitor: &Replica, to: NodeId, truth: &Message) ->
         }
         _ => return None,
     })
+}
+
+/// The primary's COMMIT for its true proposal, if `received` completes a quorum for a false version of that proposal. The honest
+/// core is then not prepared, and would give the traitor no COMMIT to change.
+pub(crate) fn follow_up(traitor: &Replica, received: &Message) -> Option<Message> {
+    let Message::Prepare(vote) = received else { return None };
+    let voted = vote.statement();
+    let backups = traitor.log.get(&voted.number)?.votes.of(voted).verified().count();
+    if !traitor.config.follows_up || !traitor.is_primary() || voted.view != traitor.view || backups + 1 != traitor.config.quorum()
+    {
+        return None;
+    }
+    let open = traitor.log.values().filter(|slot| !slot.is_prepared());
+    // A lie changes either the number or the request.
+    let is_original = |it: &Statement| voted.number == it.number + u64::from(voted.digest == it.digest);
+    let original = open.filter_map(|slot| Some(slot.proposal.as_ref()?.statement())).find(is_original)?;
+    Some(Message::Commit(traitor.key.sign(original.as_kind(Kind::Commit))))
 }

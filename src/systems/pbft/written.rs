@@ -1,0 +1,42 @@
+//! The fields that say what a traitor's hand-written messages told a replica.
+
+use super::Pbft;
+use super::core::message::Message;
+use crate::base::NodeId;
+use crate::contract::inspect::{Field, FieldKind, FieldValue, field};
+use crate::contract::keys;
+use crate::sim::World;
+use crate::sim::traitor::Conduct;
+
+const PROPOSAL: &str = "pbft.field.told-proposal";
+const COMMIT: &str = "pbft.field.told-commit";
+
+const NOTHING: &str = "traitor.nothing";
+const WRONG_NUMBER: &str = "pbft.told.wrong-number";
+const FORGERY: &str = "pbft.told.forgery";
+const WORDS: FieldKind = FieldKind::Word(&[NOTHING, WRONG_NUMBER, FORGERY]);
+
+/// Each field is a request's label or a word.
+pub(super) const FIELDS: &[(&str, FieldKind)] =
+    &[(PROPOSAL, FieldKind::Data), (PROPOSAL, WORDS), (COMMIT, FieldKind::Data), (COMMIT, WORDS)];
+
+/// The latest PRE-PREPARE and COMMIT for an honest replica from the first traitor that writes, or wrote, by hand.
+pub(super) fn fields(world: &World<Pbft>, node: NodeId) -> Vec<Field> {
+    let mut traitors = world.deployment().config.group.ids().filter_map(|id| world.traitor(id));
+    let writer = traitors.find(|traitor| traitor.conduct == Conduct::Write || !traitor.sent.is_empty());
+    let Some(writer) = writer.filter(|_| !world.is_traitor(node) && !world.plan().cluster.is_client(node)) else {
+        return Vec::new();
+    };
+    let told = |is_kind: fn(&Message) -> bool| {
+        let sent = writer.sent.iter().rev().filter(|sent| is_kind(&sent.truth));
+        let version = sent.flat_map(|sent| &sent.versions).find(|version| version.to == node)?;
+        Some(match version.lie {
+            "wrong-number" => FieldValue::Word(WRONG_NUMBER),
+            "forge-request" | "forge-vote" => FieldValue::Word(FORGERY),
+            _ => FieldValue::Data(keys::name(version.message.as_ref()?.statement()?.digest.word())),
+        })
+    };
+    let phases =
+        [(PROPOSAL, told(|it| matches!(it, Message::PrePrepare(_)))), (COMMIT, told(|it| matches!(it, Message::Commit(_))))];
+    phases.map(|(key, value)| field(key, value.unwrap_or(FieldValue::Word(NOTHING)))).into()
+}
