@@ -1,16 +1,23 @@
 //! Groups of user actions that are undone together.
 
-use crate::sim::plan::Intervention;
+use crate::sim::plan::{Intervention, Plan};
+use crate::sim::repartition::repartitions;
 use crate::timeline::BranchId;
 use std::collections::BTreeMap;
 
 /// The groups of intervention numbers on each branch. A number identifies an intervention only within its branch.
-#[derive(Clone, Debug, Default)]
+#[derive(Clone, Debug)]
 pub(super) struct Groups {
     of: BTreeMap<BranchId, Vec<Vec<u32>>>,
 }
 
 impl Groups {
+    /// The groups of a run that has just opened. A plan stores none, but a replaced partition shows in its actions.
+    pub(super) fn of_plan(branch: BranchId, plan: &Plan) -> Groups {
+        let groups = repartitions(plan).into_iter().map(|range| plan.interventions[range].iter().map(|done| done.n).collect());
+        Groups { of: BTreeMap::from([(branch, groups.collect())]) }
+    }
+
     /// The groups on a branch.
     pub(super) fn on(&self, branch: BranchId) -> &[Vec<u32>] {
         self.of.get(&branch).map_or(&[], Vec::as_slice)

@@ -16,6 +16,7 @@ pub mod naming;
 pub mod nemesis;
 pub mod pair;
 pub mod plan;
+pub(crate) mod repartition;
 pub mod resize;
 pub mod trace;
 pub mod traitor;

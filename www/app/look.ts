@@ -153,8 +153,9 @@ export class Look {
   /** Opens the list of messages for a challenge that is solved there, and closes it for the next run. */
   followChallenge() {
     const needs = this.run.limits.challenge?.status === "open" && this.run.need().byHand() === true;
-    // In a narrow window the list would hide the task before it is read.
-    if (needs && this.tab === null && matchMedia("(width >= 768px)").matches) this.openPanel("messages", false);
+    // In a narrow window or an embed, the list would hide the task before it is read.
+    const hasRoom = innerWidth >= 768 && !document.documentElement.hasAttribute("data-embed");
+    if (needs && this.tab === null && hasRoom) this.openPanel("messages", false);
     else if (!needs && this.#needsMessages && this.tab === "messages") this.openPanel(null);
     this.#needsMessages = needs;
   }

@@ -40,7 +40,7 @@ function nodes(app: App): Group {
     content: [
       node.label,
       actions,
-      fields(service, queue),
+      ...(app.run.limits.offers("slow") ? [fields(service, queue)] : []),
       row(
         button(app, "slow", t("Slow down"), () => slow(service.value)),
         button(app, "slow", t("Restore speed"), () => slow(0)),
@@ -89,6 +89,8 @@ function clocks(app: App): Group {
   const now = h("p", { class: "muted" });
   const jump = number(t("Wall clock jump (ms)"), 400, { min: -1e9 });
   const rate = number(t("Clock drift (ppm)"), 1000, { min: -999_999 });
+  jump.label.hidden = !app.run.limits.offers("clock-jump");
+  rate.label.hidden = !app.run.limits.offers("clock-rate");
   const act: (id: number, act: { jump: number } | { rate: number }) => Action = (id, act) => ({
     clock: { node: id, act },
   });

@@ -37,6 +37,8 @@ class Faults extends TabPart {
   #filled = false;
   /** The system that the groups were built for. */
   #system: SystemText | null = null;
+  /** The actions that a challenge offered then. */
+  #offered: string | undefined;
 
   setUp() {
     this.keep([], () => this.#draw());
@@ -90,7 +92,9 @@ class Faults extends TabPart {
     const { lab } = this.app;
     const { system } = this.app.run;
     if (!lab) return;
-    if (system !== this.#system) {
+    const offered = this.app.run.limits.challenge?.offers.names.join();
+    if (system !== this.#system || offered !== this.#offered) {
+      this.#offered = offered;
       this.#system = system;
       this.#make();
     }
@@ -101,7 +105,7 @@ class Faults extends TabPart {
     const spoken = [...faults, ...links].map((row) => row.spoken);
     const ofLinks = links.length > 0 || faults.some(({ cut }) => cut);
     const idle = [...new Set(lab.notices().flatMap(({ name, text }) => (name === null ? text : [])))].slice(-IDLE_LISTED);
-    redraw(this.#wrong, [spoken, idle], () => [
+    redraw(this.#wrong, [spoken, idle, offered], () => [
       spoken.length > 0 && fragment(this.#active(spoken, ofLinks)),
       idle.map((text) => h("p", { class: "setting-refused", role: "status" }, text)),
     ]);

@@ -33,7 +33,13 @@ class Messages extends TabPart {
     const scheduled = enabled.filter(({ kind }) => kind !== "delivered" && kind !== "lost");
     const receives = ({ id }: MessageRow) => enabled.some(({ item }) => item === id);
     const listed = messages.slice(0, LISTED);
-    const state = [listed, listed.map(receives), messages.length, scheduled.map(({ item }) => item)];
+    const state = [
+      listed,
+      listed.map(receives),
+      messages.length,
+      scheduled.map(({ item }) => item),
+      app.run.limits.challenge?.offers,
+    ];
     redraw(this, state, () => [
       h("h3", null, t("{n} {n|message waits|messages wait} for you", { n: messages.length })),
       listed.length > 0 &&

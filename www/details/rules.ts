@@ -30,9 +30,11 @@ class Rules extends TabPart {
       h(
         "p",
         null,
-        t(
-          "Each switch breaks one rule and restarts this run with your actions. Each link opens a scenario that shows the consequences.",
-        ),
+        this.app.run.limits.challenge
+          ? t("In a challenge, only its own switches change rules and settings.")
+          : t(
+              "Each switch breaks one rule and restarts this run with your actions. Each link opens a scenario that shows the consequences.",
+            ),
       ),
       ...topics(all).map(([topic, rules]) =>
         h(
@@ -66,11 +68,12 @@ class Rules extends TabPart {
       { class: "broken-rules" },
       h("h3", null, t("Broken in this run")),
       notices.map(({ text }) => h("p", { class: "setting-refused" }, text)),
-      h(
-        "button",
-        { type: "button", key: "correct", onclick: () => runWithCorrectRules(this.app) },
-        t("Run again with the correct {n|rule|rules}", { n: broken.length }),
-      ),
+      !this.app.run.limits.challenge &&
+        h(
+          "button",
+          { type: "button", key: "correct", onclick: () => runWithCorrectRules(this.app) },
+          t("Run again with the correct {n|rule|rules}", { n: broken.length }),
+        ),
       broken.some(({ checked }) => checked) &&
         this.app.explorer.isOffered &&
         h("button", { type: "button", key: "search", onclick: () => this.#search(property) }, t("Search for a failure")),
@@ -103,6 +106,7 @@ class Rules extends TabPart {
       role: "switch",
       key: mutant.id,
       checked: mutant.on,
+      disabled: this.app.run.limits.challenge !== null,
       onchange: () => this.#switch(mutant, input),
     });
     const card = this.#card(mutant);

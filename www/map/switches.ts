@@ -14,7 +14,7 @@ export function boardsOf(app: App): Board[] {
   if (!lab) return [];
   const boards = lab.boards();
   // Which switches an embed allows depends on their positions.
-  if (!usable.has(lab) || app.run.limits.actions !== null)
+  if (!usable.has(lab) || !app.run.limits.offersAll)
     usable.set(
       lab,
       boards.map(({ id }) => id).filter((id) => switchesOf(app, id).length > 0),
@@ -22,10 +22,10 @@ export function boardsOf(app: App): Board[] {
   return boards.filter(({ id, view }) => view === look.view && usable.get(lab)?.includes(id));
 }
 
-/** A board's switches. An embed with a choice of actions has only those that apply one of them. */
+/** A board's switches. A challenge, or an embed with a choice of actions, has only those that apply one of them. */
 export function switchesOf({ run }: App, board: string): SwitchGroup[] {
   const groups = run.need().switches(board);
-  if (run.limits.actions === null) return groups;
+  if (run.limits.offersAll) return groups;
   const isAllowed = ({ change }: Switch) => change !== null && "action" in change && run.limits.allows(change.action);
   return groups
     .map((group) => ({ ...group, switches: group.switches.filter(isAllowed) }))

@@ -78,14 +78,21 @@ class Settings extends TabPart {
     const { system } = this.app.run;
     if (!lab || !system) return;
     const plan = lab.plan() as Plan;
-    redraw(this, [plan, this.#node, this.#edits], () => {
+    const isFixed = this.app.run.limits.challenge !== null;
+    redraw(this, [plan, isFixed, this.#node, this.#edits], () => {
       const own = lab.nodeSettings();
       const nodes = system.nodes.filter(({ id }) => own[id]?.length);
       const node = nodes.find(({ id }) => id === this.#node);
       const settings = lab.rules().settings.filter(({ name }) => !node || own[node.id]?.includes(name));
       return [
-        h("p", null, t("Changing a setting restarts the scenario with the same seed and replays your actions.")),
-        h("p", { class: "pairing-row" }, this.app.run.isPair ? unpairingButton(this.app) : pairingButton(this.app)),
+        h(
+          "p",
+          null,
+          isFixed
+            ? t("In a challenge, only its own switches change rules and settings.")
+            : t("Changing a setting restarts the scenario with the same seed and replays your actions."),
+        ),
+        !isFixed && h("p", { class: "pairing-row" }, this.app.run.isPair ? unpairingButton(this.app) : pairingButton(this.app)),
         noticeOf("behaviour", lab.notices()),
         nodes.length > 0 && this.#scope(nodes, plan),
         !node && this.#group(this.app.run.isPair ? t("Cluster of both runs") : t("Cluster"), clusterFields(plan, lab)),
@@ -96,6 +103,8 @@ class Settings extends TabPart {
         ),
       ];
     });
+    if (isFixed)
+      for (const control of this.querySelectorAll("section :is(input, select, button)")) control.setAttribute("disabled", "");
   }
 
   /** Chooses between the settings of all nodes and those of one. */

@@ -12,14 +12,18 @@ import { t } from "../ui/language.ts";
 import { isOffered, openMenu } from "../ui/menu.ts";
 import { Part } from "../ui/part.ts";
 import { heal, toggleByHand } from "./by-hand.ts";
+import { featuresJump, openJump } from "./clock-jump.ts";
 import { commandItems, featuresCommands, groupLabel, groupsAt, runGroup } from "./commands.ts";
 import { openCrash, openRestart } from "./crash-menu.ts";
 import { startCut } from "./cutting.ts";
 import { openRequest, requestLabel } from "./request.ts";
+import { nextPick, pickToSend, sendingServers } from "./sending.ts";
 import { hasOwnLies, openTraitor } from "./traitor.ts";
 
 /** A small window has room for four buttons. */
 const SMALL = matchMedia("(width < 768px), (height < 500px)");
+/** More senders than this are picked only in the picture. */
+const SENDERS_MAX = 6;
 
 class Actions extends Part {
   /** The toolbar's single tab stop. Arrow keys reach the other buttons. */
@@ -45,7 +49,10 @@ class Actions extends Part {
     const boards = boardsOf(this.app);
     this.classList.toggle("with-boards", boards.length > 0);
     const byHand = lab?.byHand() ?? null;
-    const isChallenge = byHand === true && Boolean(lab?.challenge());
+    const { challenge, left } = this.app.run.limits;
+    const isChallenge = byHand === true && challenge !== null;
+    const isSpent = left === 0 && challenge?.status === "open";
+    const offers = [challenge?.offers, isSpent, sendingServers(this.app), this.app.look.sight.sender];
     const proof = proofLabel(this.app);
     const groups = groupsAt(this.app);
     const featured = groups.filter((group) => group.featured).slice(0, SMALL.matches ? 1 : 2);
@@ -55,8 +62,11 @@ class Actions extends Part {
     const commands = isFeatured && featured.map((group) => ({ id: group.id, label: groupLabel(group) }));
     redraw(
       this,
-      [hurt, down, boards, commands, hasMenu, byHand, isChallenge, requestLabel(this.app), hasOwnLies(this.app), proof],
+      [hurt, down, boards, commands, hasMenu, byHand, isChallenge, requestLabel(this.app), hasOwnLies(this.app), proof, offers],
       () => [
+        isSpent && h("p", { class: "muted" }, t("You have used all your actions. Undo takes one back.")),
+        this.#senders(),
+        featuresJump(this.app) && this.#button("jump", `${t("Make a clock jump")}…`, () => openJump(this.app)),
         boards.length > 0 ? this.#own(boards) : commands ? this.#commands(commands) : this.#common(hasMenu),
         byHand !== null && (isChallenge ? this.#waiting() : this.#offers(byHand ? "release" : "hold") && this.#byHand(byHand)),
         hurt && this.#offers("heal") && this.#button("heal", t("Heal the network"), () => heal(this.app)),
@@ -120,8 +130,24 @@ class Actions extends Part {
     return this.#offers("crash") && this.#button("crash", t("Crash…"), (at) => openCrash(this.app, at));
   }
 
+  /** A button for each server, which acts like a tap on it in the picture. */
+  #senders() {
+    const { app } = this;
+    const servers = sendingServers(app);
+    if (servers.length === 0 || servers.length > SENDERS_MAX) return null;
+    const buttons = servers.map(({ id, name }) =>
+      Object.assign(
+        this.#button(`send ${id}`, name, () => pickToSend(app, id)),
+        { ariaPressed: String(id === app.look.sight.sender) },
+      ),
+    );
+    const label = nextPick(app);
+    return h("div", { class: "senders", role: "group", "aria-label": label }, h("b", null, label), buttons);
+  }
+
   #request() {
-    return this.#offers("request") && this.#button("request", requestLabel(this.app), () => openRequest(this.app), "c");
+    const label = sendingServers(this.app).length > 0 ? t("Other…#request") : requestLabel(this.app);
+    return this.#offers("request") && this.#button("request", label, () => openRequest(this.app), "c");
   }
 
   #byHand(isOn: boolean) {

@@ -1,4 +1,4 @@
-/** A menu item that applies one action, unless an embed's limits leave it out. */
+/** A menu item that applies one action, unless the limits leave it out. */
 
 import type { App } from "../app/app.ts";
 import type { Action } from "../netsplit.js";

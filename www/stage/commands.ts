@@ -36,7 +36,7 @@ export function runGroup(app: App, id: string, at: Element | DOMRect, node?: num
 /** The groups with the commands that are on offer, at one node or at all. */
 export function groupsAt(app: App, node?: number): CommandGroup[] {
   const { limits, isPair } = app.run;
-  const keepsPlan = isPair || !limits.isFree || Boolean(app.lab?.challenge());
+  const keepsPlan = isPair || !limits.isFree || limits.challenge !== null;
   const isOffered = ({ action }: Command) => limits.allows(action) && !(keepsPlan && app.lab?.planForCommand(action));
   const fits = (command: Command) => (node === undefined || command.node === node) && isOffered(command);
   return (app.lab?.commands() ?? [])

@@ -41,7 +41,7 @@ export function openRestart(app: App, at: Element) {
         ? [
             {
               label: t("All {n}", { n: down.length }),
-              offered: app.run.limits.offers("restart"),
+              offered: app.run.limits.offers("restart") && down.length <= app.run.limits.left,
               run: () =>
                 actOnAll(
                   app,

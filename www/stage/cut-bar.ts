@@ -8,7 +8,7 @@ import { h, redraw } from "../ui/dom.ts";
 import { t } from "../ui/language.ts";
 import { Part } from "../ui/part.ts";
 import { list } from "../ui/words.ts";
-import { cutAction, nodesOn, preset, shapeHints, sideNames, switchSide } from "./cutting.ts";
+import { applyCut, nodesOn, preset, shapeHints, sideNames, switchSide } from "./cutting.ts";
 
 const presets: () => [CutKind, string][] = () => [
   ["islands", t("Split in half")],
@@ -128,13 +128,10 @@ class CutBar extends Part {
   }
 
   #apply() {
-    const { system } = this.app.run;
     const { cut } = this.app.look;
-    if (!system || !cut) return;
-    const servers = system.nodes.filter((node) => !node.client).map((node) => node.id);
-    const action = cutAction(cut, servers);
+    if (!cut) return;
     this.app.look.endCut();
-    this.app.actions.act(action);
+    applyCut(this.app, cut);
   }
 }
 customElements.define("netsplit-cut-bar", CutBar);

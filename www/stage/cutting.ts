@@ -2,7 +2,7 @@
 
 import type { App } from "../app/app.ts";
 import type { CutKind, CutMode } from "../app/look.ts";
-import type { Action } from "../netsplit.js";
+import type { Action, Link, LinkRow } from "../netsplit.js";
 import { t } from "../ui/language.ts";
 
 /** Indexed by side. A bridge node belongs to neither A nor B. */
@@ -16,6 +16,8 @@ export const shapeHints: () => Record<CutKind, string> = () => ({
   "one-way": t("Messages are lost in one direction only."),
 });
 const [A, B, BRIDGE] = [0, 1, 2];
+/** A larger cluster has too many links to list, so a new partition heals them all. */
+const CROWD = 100;
 
 /** Starts with the servers split in two halves and the clients with the larger one. */
 export function startCut(app: App) {
@@ -75,8 +77,45 @@ export function nodesOn({ sides }: CutMode, side: number) {
   return [...sides].filter(([, each]) => each === side).map(([node]) => node);
 }
 
+/** Gives the network the partition that the preview shows. A cut only adds to earlier ones, so those may need a heal first. */
+export function applyCut(app: App, cut: CutMode) {
+  const lab = app.run.need();
+  const nodes = app.run.system?.nodes ?? [];
+  const servers = nodes.filter(({ client }) => !client).map(({ id }) => id);
+  const isCrowd = nodes.length > CROWD;
+  const links = isCrowd ? [] : lab.links();
+  const reconnects = isCrowd
+    ? lab.faults().some((fault) => fault.cut)
+    : links.some((link) => link.cut && !severs(cut, servers, link.from, link.to));
+  // The lab refuses a partition that cuts nothing, and the heal must not happen without it.
+  const heals = reconnects && nodes.some((from) => nodes.some((to) => severs(cut, servers, from.id, to.id)));
+  const action = cutAction(cut, servers);
+  const all = [...(heals ? healing(links) : []), action];
+  if (app.run.limits.allowsAll(all)) app.actions.actAll(all);
+  else app.actions.actAll([action], t("The earlier partition stays, because this challenge does not allow healing it."));
+}
+
+/** Whether the partition cuts a link. Nodes without a side are a side of their own. */
+function severs({ kind, sides }: CutMode, servers: number[], from: number, to: number) {
+  if (kind === "ring") {
+    const [i, j] = [servers.indexOf(from), servers.indexOf(to)];
+    return i >= 0 && j >= 0 && Math.abs(i - j) > 1 && Math.abs(i - j) < servers.length - 1;
+  }
+  const [here, there] = [sides.get(from), sides.get(to)];
+  return kind === "one-way" ? here === A && there === B : here !== there && here !== BRIDGE && there !== BRIDGE;
+}
+
+/** Ends all partitions. A heal also ends holds and stalls, so it then spares the other links and renews the holds. */
+function healing(links: LinkRow[]): Action[] {
+  if (links.every(({ held, clogged_until_us }) => !held && clogged_until_us === null)) return [{ heal: [] }];
+  const ends = ({ from, to }: LinkRow): Link => [from, to];
+  const cut = links.filter((link) => link.cut);
+  const hold = cut.filter(({ held }) => held).map(ends);
+  return [{ heal: cut.map(ends) }, ...(hold.length > 0 ? [{ hold }] : [])];
+}
+
 /** The partition as a plan action. */
-export function cutAction(cut: CutMode, servers: number[]): Action {
+function cutAction(cut: CutMode, servers: number[]): Action {
   const [a, b] = [nodesOn(cut, A), nodesOn(cut, B)];
   switch (cut.kind) {
     case "isolate":

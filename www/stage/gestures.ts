@@ -17,6 +17,7 @@ import { Choosing, nodeOf } from "./choosing.ts";
 import { cutAlong, switchSide } from "./cutting.ts";
 import { Lens } from "./lens.ts";
 import { openActions } from "./node-actions.ts";
+import { pickToSend } from "./sending.ts";
 import type { Stage } from "./stage.ts";
 import { stageTools } from "./tools.ts";
 
@@ -296,6 +297,7 @@ export class Gestures {
     }
     if (isPickable(click.id)) return this.#app.look.pick(click.id);
     if (node !== null && (click.shift || this.#sight.choosing)) return this.#choosing.toggle(node);
+    if (pickToSend(this.#app, node)) return;
     const again = click.id !== null && click.id === this.#app.look.selected;
     if (again) return this.#menu(click.id as string);
     if (node === null || !this.#sight.chosen.has(node)) this.#choosing.choose([]);

@@ -10,6 +10,7 @@ import { t } from "../ui/language.ts";
 import { type Item, isOffered, openMenu } from "../ui/menu.ts";
 import { duration } from "../ui/words.ts";
 import { actionItem } from "./action-item.ts";
+import { featuresJump, openJump } from "./clock-jump.ts";
 import { commandItems, featuresCommands } from "./commands.ts";
 import { openLinkActions } from "./link-actions.ts";
 import { openRequest, requestLabel } from "./request.ts";
@@ -42,6 +43,7 @@ export function nodeActions(app: App, node: NodeRow, isBrief = false): Item[] {
     ...(status === "running" ? [item(t("Pause {node}", { node: node.name }), { pause: id })] : []),
     ...(status === "paused" ? [item(t("Resume"), { resume: id })] : []),
     item(t("Isolate"), { cut: { isolate: id } }),
+    { label: `${t("Make a clock jump")}…`, offered: featuresJump(app), run: () => openJump(app, id) },
     ...(areFirst ? [] : later),
     ...(node.client ? [] : traitorActions(app, id)),
     ...(status === "running"
@@ -84,7 +86,7 @@ export function groupActions(app: App, nodes: NodeRow[]): Item[] {
   const ids = nodes.map(({ id }) => id);
   const each: (label: string, statuses: string[], action: (id: number) => Action) => Item[] = (label, statuses, action) => {
     const fit = nodes.filter(({ status }) => statuses.includes(status)).map(({ id }) => action(id));
-    return fit[0] && app.run.limits.allows(fit[0]) ? [{ label: `${label} (${fit.length})`, run: () => actOnAll(app, fit) }] : [];
+    return fit[0] && app.run.limits.allowsAll(fit) ? [{ label: `${label} (${fit.length})`, run: () => actOnAll(app, fit) }] : [];
   };
   return [
     ...each(t("Crash"), ["running", "paused"], (id) => ({ crash: id })),
@@ -95,7 +97,7 @@ export function groupActions(app: App, nodes: NodeRow[]): Item[] {
     actionItem(app, t("Cut off from the others"), { cut: { islands: [ids] } }),
     {
       label: t("Isolate each"),
-      offered: app.run.limits.offers("cut"),
+      offered: app.run.limits.offers("cut") && ids.length <= app.run.limits.left,
       run: () =>
         actOnAll(
           app,

@@ -125,6 +125,8 @@ export function openRequest(app: App, client?: number) {
     fixedKey = form?.fixed_key ? form.key : null;
     keyField.hidden = key.disabled = names_server || fixedKey !== null;
     serverField.hidden = !names_server;
+    to.firstElementChild?.replaceChildren(term(`request.sender.${verb.value}`) ?? t("To"));
+    serverField.firstElementChild?.replaceChildren(term(`request.receiver.${verb.value}`) ?? t("Server"));
     to.hidden = !hasTarget;
     drawRoute();
     numbers.replaceChildren(

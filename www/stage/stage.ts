@@ -15,6 +15,7 @@ import { t } from "../ui/language.ts";
 import { Part } from "../ui/part.ts";
 import { Gestures } from "./gestures.ts";
 import { openActions } from "./node-actions.ts";
+import { pickToSend } from "./sending.ts";
 import "../diagram/diagram.ts";
 import "../history/run.ts";
 import "./rule-sign.ts";
@@ -225,6 +226,7 @@ export class Stage extends Part {
   #key(event: KeyboardEvent) {
     const command = event.altKey || event.ctrlKey || event.metaKey;
     const plain = !event.shiftKey && !command;
+    if (plain && event.key === "Enter" && pickToSend(this.app, this.app.look.selectedNode)) return event.preventDefault();
     if (plain && event.key === "ArrowDown") this.walk(1);
     else if (plain && event.key === "ArrowUp") this.walk(-1);
     else if (!command && event.key.toLowerCase() === "m") this.#walkMessages(event.shiftKey ? -1 : 1);

@@ -74,7 +74,7 @@ export function openTraitor(app: App, server?: number) {
           <legend class="hidden">${t("What the traitor does")}</legend>
           <h3 ?hidden=${behaviors.length === 0}>${t("Pick a behavior")}</h3>
           ${behaviors.map(behavior)}
-          <h3 ?hidden=${!limits.offers("two-faces", "write-by-hand")}>${t("Or take control")}</h3>
+          <h3 ?hidden=${behaviors.length === 0 || !limits.offers("two-faces", "write-by-hand")}>${t("Or take control")}</h3>
           ${option("split", t("Show two faces"), t("Two honest copies run under one name, and each talks to its own nodes."))}
           ${conduct === "split" ? listeners() : null}
           ${option("write", t("Write the messages"), t("The run stops when the traitor sends. You choose what each receiver is told."))}
@@ -92,7 +92,9 @@ export function openTraitor(app: App, server?: number) {
   };
 
   const form = h("form", { class: "traitor" });
-  pick(server ?? traitors[0]?.node ?? leaderOf(app) ?? 0);
+  // A challenge counts every change, so there the dialog goes on to the next honest server.
+  const honest = limits.challenge && traitors.length > 0 ? servers.find(({ id }) => !traitorAt(id)) : undefined;
+  pick(server ?? honest?.id ?? traitors[0]?.node ?? leaderOf(app) ?? 0);
   openDialog(t("Choose a traitor"), (close) => {
     form.addEventListener("submit", (event) => {
       event.preventDefault();

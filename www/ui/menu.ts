@@ -8,7 +8,7 @@ export interface Item {
   note?: string;
   /** A disabled item still takes the focus, so that its note can be read. */
   disabled?: boolean;
-  /** False if an embed's limits leave the item out. */
+  /** False if the limits of an embed or a challenge leave the item out. */
   offered?: boolean;
   /** @param at the anchor for a further menu */
   run: (at: Element | DOMRect) => void;
