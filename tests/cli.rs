@@ -338,16 +338,25 @@ fn a_raft_log_passes_only_if_its_leaders_were_read() {
 }
 
 #[test]
-fn a_thumbnail_shows_the_end_of_a_lesson_and_the_opening_of_a_challenge() {
+fn a_thumbnail_shows_the_end_of_a_lesson_and_a_teaser_or_a_challenge_the_opening() {
     let folder = std::path::Path::new(env!("CARGO_TARGET_TMPDIR")).join("thumbnails");
     let challenge = library::all().iter().find(|scenario| scenario.challenge.is_some() && scenario.system == "raft").unwrap();
-    assert!(netsplit(&["pictures", folder.to_str().unwrap(), "rpc/reply-lost", &challenge.id]).status.success());
+    assert!(
+        netsplit(&["pictures", folder.to_str().unwrap(), "rpc/reply-lost", "rpc/silence-is-failure", &challenge.id])
+            .status
+            .success()
+    );
     let read =
         |id: &str, ending: &str| std::fs::read_to_string(folder.join(format!("{}.{ending}.svg", id.replace('/', "-")))).unwrap();
     let lesson = read("rpc/reply-lost", "light");
     assert!(lesson.contains(r#"width="288" height="180""#) && lesson.contains(">10</text>") && !lesson.contains("Rule broken"));
     let description = |ending| read(&challenge.id, ending).lines().nth(1).unwrap().to_owned();
     assert_eq!(description("light"), description("opening.light"));
+    for id in ["rpc/reply-lost", "rpc/silence-is-failure"] {
+        let [teaser, opening, end] =
+            ["teaser.light", "opening.light", "light"].map(|ending| read(id, ending).lines().nth(1).unwrap().to_owned());
+        assert!(teaser == opening && teaser != end, "{id}: {teaser}");
+    }
     unusable(&["pictures", folder.to_str().unwrap(), "rpc/reply-lots"], "unknown scenario", "rpc/reply-lost");
 }
 

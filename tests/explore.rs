@@ -86,6 +86,14 @@ fn a_search_at_its_time_limit_says_how_to_continue() {
 }
 
 #[test]
+fn two_leaders_are_told_with_their_votes_and_without_pre_votes_or_the_workload() {
+    let line = "explore raft/leader-crash --mutant even_majority --servers 4 --property election-safety --from 800ms --seeds 2";
+    let (out, _) = netsplit(line, &[], 1);
+    let counts = ["becomes leader of term 2", " votes for ", "a pre-vote", "makes the request", "3 more requests, not listed"];
+    assert_eq!(counts.map(|words| out.matches(words).count()), [2, 2, 0, 0, 1], "{out}");
+}
+
+#[test]
 fn a_finding_replays_from_its_file_and_its_link() {
     let systematic = "explore --system raft --mutant even-majority --servers 2 --set pre-vote=0 --systematic";
     for (search, file) in [(TWO_LEADERS, "explore-guided.toml"), (systematic, "explore-systematic.toml")] {

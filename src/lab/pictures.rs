@@ -26,7 +26,7 @@ pub enum Kind {
     Opening,
     /// A thumbnail of the key moment.
     Thumbnail,
-    /// That thumbnail without the lesson's result.
+    /// A thumbnail of the opening moment, at which the reader predicts. Any later one may show the answer.
     Teaser,
 }
 
@@ -37,6 +37,14 @@ pub struct Still<'a> {
 }
 
 impl<'a> Still<'a> {
+    /// The run at the moment that this kind of picture shows.
+    pub fn of(scenario: &'a Compiled, kind: Kind) -> Result<Self, OpenError> {
+        match kind {
+            Kind::Opening | Kind::Teaser => Still::opening(scenario),
+            Kind::Thumbnail => Still::key_moment(scenario),
+        }
+    }
+
     /// The run at the moment with which it opens.
     pub fn opening(scenario: &'a Compiled) -> Result<Self, OpenError> {
         let session = Session::open(scenario.plan.clone(), Default::default(), systems::open)?;

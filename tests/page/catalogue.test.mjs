@@ -219,6 +219,24 @@ test("every card has its picture, in the colors of the page", async (t) => {
   }
 });
 
+test("no card's text can break inside a quantity, a numbered name or an equation", async (t) => {
+  const { page } = await catalog(t, { path: "#scenarios?section=all" });
+  const texts = (await layer(page).locator(".card-text, .card strong, .variant-list strong").allTextContents()).join("\n");
+  for (const pattern of [/\d\sm?s\b/g, /client\s\d/gi, /\s=\s/g]) {
+    const found = texts.match(pattern) ?? [];
+    assert.ok(found.length > 0 && !found.join("").includes(" "), `${pattern}: ${found}`);
+  }
+});
+
+test("only a finished card shows its result and the violated property", async (t) => {
+  const finished = ["raft/even-majority"];
+  const { page } = await catalog(t, { path: "#scenarios?property=election-safety", finished });
+  const links = cards(page).getByRole("link");
+  assert.ok((await links.count()) > 2);
+  assert.deepEqual(await idsOf(links.filter({ hasText: /Violates: .*Election Safety/ })), finished);
+  assert.deepEqual(await idsOf(links.filter({ hasNot: page.locator("img[src*=teaser]") })), finished);
+});
+
 test("a host without pictures shows cards of text", async (t) => {
   const visit = await lab.visit(t, calm);
   const { page } = visit;
@@ -235,11 +253,13 @@ test("search and filters are kept in the address, and say what they leave", asyn
   const { page } = visit;
   await cards(page).first().waitFor();
   const falls = await cards(page).allInnerTexts();
-  assert.ok(falls.length > 1 && falls.every((text) => /Violates: .*Election Safety/.test(text)), falls.join("\n"));
+  const all = await page.evaluate(() => document.querySelector("netsplit-lab").app.wasm.catalogue);
+  const violating = all.filter((card) => card.falls.includes("election-safety")).map(({ id }) => id);
+  assert.deepEqual((await idsOf(cards(page).getByRole("link"))).sort(), violating.sort());
   assert.equal(await layer(page).getByRole("status").first().innerText(), `${falls.length} scenarios`);
   await layer(page).getByRole("searchbox").fill("half the votes");
   await cards(page).nth(1).waitFor({ state: "detached" });
-  assert.match(await cards(page).innerText(), /^Two leaders, each with half the votes/);
+  assert.match(await cards(page).innerText(), /^Four servers split in half/);
   assert.match(page.url(), /property=election-safety&search=half\+the\+votes$/);
   await page.reload();
   await visit.started();

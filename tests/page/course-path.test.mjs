@@ -12,7 +12,7 @@ const CHARGE = "rpc/reply-lost";
 
 const crumb = async (page) => (await header(page)).split(" / ")[0];
 const target = async (link) => (await link.getAttribute("href")).split("#")[1];
-const place = (page) => page.locator(".story-end .place").innerText();
+const place = (page) => page.locator(".story-end .place").textContent();
 const button = (page, name) => page.getByRole("button", { name, exact: true });
 const fullSpeed = (page) => page.getByLabel("Speed").selectOption({ label: "full speed" });
 const allLessons = ({ tracks }) => tracks.flatMap(({ lessons }) => lessons);
@@ -59,13 +59,12 @@ test("the first run's goal finishes a lesson, and the explanation alone does not
   assert.deepEqual(await finished(page), [CHARGE]);
 });
 
-test("a lesson's address enters its track; Next and Or skip what is finished, also in another tab", async (t) => {
+test("a lesson's address enters its track; Next and See also skip what is finished, also in another tab", async (t) => {
   const { page } = await lab.visit(t, { path: `#${CHARGE}` });
   const { name, lessons } = (await course(page)).tracks.find(({ id }) => id === "rpc");
   assert.equal(await crumb(page), `${name}, lesson 1 of ${lessons.length}`);
   await playToNext(page);
   assert.equal(await target(main(page)), lessons[1]);
-  assert.equal(await page.locator(".track-challenge").count(), 0);
 
   const other = await page.context().newPage();
   await other.goto(lab.url);
@@ -99,6 +98,25 @@ test("the tour holds through Reload and Back, and an address leaves it", async (
   assert.equal(await crumb(page), "Tour, 4 of 6");
 });
 
+test("the tour ends with a recap, which keeps the takeaway of a skipped lesson to itself", async (t) => {
+  const visit = await lab.visit(t);
+  const { page } = visit;
+  const { tour } = await course(page);
+  await playToNext(page);
+  assert.equal(await page.locator(".recap").count(), 0);
+  await button(page, "Scenarios").click();
+  await button(page, "Tour of the main ideas").click();
+  await follow(page, page.locator(".track.unfolded .card > a").last());
+  await playToNext(page);
+  const cards = await page.evaluate(() => document.querySelector("netsplit-lab").app.wasm.catalogue);
+  const done = [tour[0], tour.at(-1)];
+  assert.deepEqual(
+    (await page.locator(".recap li p").allInnerTexts()).map((text) => text.replaceAll("\u00a0", " ")),
+    tour.map((id) => cards.find((card) => card.id === id)[done.includes(id) ? "takeaway" : "question"]),
+  );
+  await visit.assertAccessible();
+});
+
 test("the catalog decides whether a lesson is part of the tour or of its track", async (t) => {
   const { page } = await lab.visit(t, { calm: true });
   const { tracks } = await course(page);
@@ -110,7 +128,7 @@ test("the catalog decides whether a lesson is part of the tour or of its track",
   assert.equal(await crumb(page), "Tour, 1 of 6");
 });
 
-test("on a phone, a track's end leads to the next track and offers the challenge beside it", async (t) => {
+test("on a phone, a track's end leads to its challenge, and that to the next track", async (t) => {
   const visit = await lab.visit(t, { path: `#${CHARGE}`, size: sizes.phone, touch: true });
   const { page } = visit;
   const { tracks } = await course(page);
@@ -118,17 +136,20 @@ test("on a phone, a track's end leads to the next track and offers the challenge
   await finishBefore(page, [...track.lessons.slice(1), after.lessons[0]]);
   const labels = await playToNext(page, (button) => button.tap());
   assert.deepEqual(labels.slice(-3), ["What happened", "Run again with a request id", "What happened"]);
-  assert.equal(await place(page), `Finished: ${track.name}. Next track: ${after.name}.`);
-  assert.equal(await target(main(page)), after.lessons[1]);
-  assert.equal(await target(page.getByRole("link", { name: /^Challenge:/ })), track.challenge);
+  assert.equal(await target(main(page)), track.challenge);
+  assert.match(await main(page).innerText(), /^Next: .* \(challenge\)$/);
   assert.deepEqual(await misplaced(page, { touch: true }), []);
   await visit.assertAccessible();
+  await follow(page);
+  assert.equal(await target(page.locator(".story-end .next")), after.lessons[1]);
 });
 
 test("after the last track, Next returns to what is unfinished, and then leaves the lessons", async (t) => {
   const visit = await lab.visit(t, { path: `#${CHARGE}` });
   const { page } = visit;
   const lessons = allLessons(await course(page));
+  const { tracks } = await course(page);
+  await finishBefore(page, [tracks.find(({ id }) => id === "rpc").challenge]);
   await finishBefore(
     page,
     lessons.filter((id) => id !== CHARGE && id !== lessons[2]),
@@ -137,8 +158,8 @@ test("after the last track, Next returns to what is unfinished, and then leaves 
   assert.equal(await target(main(page)), lessons[2]);
   await finishBefore(page, [lessons[2]]);
   await page.reload();
-  await page.getByText("You have finished all lessons of the course.").waitFor();
-  assert.equal(await target(main(page)), (await course(page)).tracks.find(({ id }) => id === "rpc").challenge);
+  await page.getByText("You have finished all lessons of the course.").waitFor({ state: "attached" });
+  assert.equal(await target(main(page)), tracks[0].challenge);
   await visit.assertAccessible();
 });
 
@@ -168,7 +189,7 @@ test("a missed challenge is not finished, and leads back to its track", async (t
   assert.equal(await target(page.locator(".story-end .next")), lessons[1]);
   await fullSpeed(page);
   await main(page).click();
-  await button(page, "Start over").waitFor();
+  await button(page, "Try again").waitFor();
   assert.deepEqual(await finished(page), [lessons[0]]);
 });
 

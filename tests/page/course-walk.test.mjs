@@ -1,7 +1,7 @@
-// A student who presses only the main button gets through the whole course.
+// A student who presses only the main button gets through all lessons, and meets each challenge.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { course, finished, follow, main, openId, playToNext } from "./course.mjs";
+import { course, finished, follow, main, openId, playToNext, skipChallenges } from "./course.mjs";
 import { laboratory } from "./harness.mjs";
 import { go, settled } from "./reading.mjs";
 
@@ -12,13 +12,21 @@ test("the main button leads from the opening page through the tour and all track
   const { tour, tracks } = await course(page);
   const lessons = [...new Set([...tour, ...tracks.flatMap(({ lessons }) => lessons)])];
   assert.ok(lessons.length >= 52, `${lessons.length} lessons`);
+  const met = [];
   for (const [n, id] of lessons.entries()) {
     if (n > 0) await follow(page);
+    met.push(...(await skipChallenges(page)));
     assert.equal(await openId(page), id);
     await playToNext(page);
     assert.deepEqual(await finished(page), lessons.slice(0, n + 1).sort(), `after ${id}`);
     assert.match(await main(page).innerText(), /^Next: /);
   }
+  met.push((await main(page).getAttribute("href")).split("#")[1]);
+  assert.deepEqual(
+    met,
+    tracks.map(({ challenge }) => challenge),
+  );
+  await page.getByText("Setup, steps, variants and sources").click();
   assert.equal(await page.locator(".story-end .place").innerText(), "You have finished all lessons of the course.");
   await page.locator(".story-end").getByRole("link", { name: "Real incidents" }).waitFor();
   await page.locator(".story-end").getByRole("link", { name: "Interview questions" }).click();

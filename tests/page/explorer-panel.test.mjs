@@ -4,7 +4,7 @@ import { execFileSync } from "node:child_process";
 import { test } from "node:test";
 import { finished, main } from "./course.mjs";
 import { BINARY, laboratory } from "./harness.mjs";
-import { caption, drawn, go, opens, until } from "./reading.mjs";
+import { caption, drawn, go, opens, settled, until } from "./reading.mjs";
 
 const lab = laboratory();
 
@@ -35,7 +35,7 @@ async function find(page) {
 test("the lesson finds two leaders, and finds nothing with the fix", async (t) => {
   const { page } = await lab.visit(t, { path: `#${LESSON}`, calm: true });
   await page.getByRole("button", { name: "All 9 checks pass" }).waitFor();
-  await main(page).getByText("Search every order of events").press("Enter");
+  await main(page).filter({ hasText: "Search every order of events" }).press("Enter");
   await status(page).getByText("Election Safety is violated. 8 steps. No shorter run exists within these bounds.").waitFor();
   const bars = await page.getByRole("list", { name: "New states at each depth" }).locator(".hidden").allTextContents();
   assert.deepEqual([bars.length, bars[0]], [9, "Depth 1: 1"]);
@@ -45,15 +45,15 @@ test("the lesson finds two leaders, and finds nothing with the fix", async (t) =
 
   await page.locator("netsplit-story :focus", { hasText: "Open the result as a branch" }).press("Enter");
   await chip(page, "Counterexample: step 8 of 8").waitFor();
-  await page.getByText("This method is model checking.").waitFor();
+  await page.locator(".takeaway", { hasText: "the rare order" }).waitFor();
   assert.match(await caption(page), /^Election Safety is violated/);
   assert.deepEqual(await finished(page), [LESSON]);
   await steps(page).first().click();
   await chip(page, "step 1 of 8").waitFor();
-  assert.ok(await page.getByText("This method is model checking.").isVisible(), "the explanation stays");
+  assert.ok(await page.locator(".takeaway", { hasText: "the rare order" }).isVisible(), "the explanation stays");
 
   await main(page).getByText("Fix the rule and search again").click();
-  await page.getByText("That result holds only within the bounds").waitFor();
+  await page.getByText("That result holds only within the bounds").waitFor({ state: "attached" });
   await page.getByRole("heading", { name: /^Complete up to depth 10$/ }).waitFor();
   assert.equal(await status(page).textContent(), "Nothing found within these bounds. Deeper runs were not tried.");
   assert.equal(await chip(page, "step").isVisible(), false);
@@ -152,7 +152,7 @@ test("a result is shared as a link that ends at the violation", async (t) => {
   const link = await page.getByRole("dialog").getByLabel("Link", { exact: true }).inputValue();
   const other = await lab.visit(t, { path: new URL(link).hash, calm: true });
   await other.page.locator(".chip.violated").waitFor();
-  await other.page.getByText("This method is model checking.").waitFor();
+  await other.page.locator(".takeaway", { hasText: "the rare order" }).waitFor();
 });
 
 test("a condition is searched from the cursor, and a wrong one is explained", async (t) => {
@@ -217,6 +217,33 @@ test("the Rules tab finds what a broken rule violates, from the opening page", a
   await chip(page, /^Counterexample: step (\d+) of \1$/).waitFor();
   await page.locator("netsplit-caption").getByRole("button", { name: "Show evidence" }).waitFor();
   assert.equal(await page.getByRole("button", { name: "Shortest run" }).count(), 0, "it is shrunk already");
+});
+
+test("a found run has its own story, plays without waiting for the lesson, and leads back to it", async (t) => {
+  for (const from of ["start", "cursor"]) {
+    const { page } = await visitSearch(t, "raft/no-up-to-date-check", { from });
+    const story = page.locator("netsplit-story");
+    const lesson = await story.innerText();
+    await find(page);
+    const texts = await steps(page).locator("span").allInnerTexts();
+    await button(page, /^Open as/).click();
+    await story.getByRole("heading", { name: /^Found by the search: .* is violated$/ }).waitFor();
+    assert.deepEqual([await story.locator(".steps li").count(), await story.getByRole("radio").count()], [texts.length, 0]);
+    await main(page).getByText("Go to the first step").click();
+    await main(page).getByText("Show this step").click();
+    await chip(page, `step 2 of ${texts.length}`).waitFor();
+
+    // Other choices drop the search, but not the story.
+    await field(page, "method").selectOption("systematic");
+    await page.evaluate(() => document.querySelector("netsplit-lab").app.time.seekEvent(0));
+    await page.getByLabel("Speed").selectOption({ label: "real time" });
+    await page.getByRole("button", { name: "Play", exact: true }).click();
+    await main(page).getByText("Go to the first step").waitFor();
+    assert.deepEqual(await finished(page), []);
+    await story.getByRole("button", { name: "Return to your run" }).click();
+    await settled(page);
+    assert.equal(await story.innerText(), lesson, from);
+  }
 });
 
 test("the shortest run drops an action that the violation does not need", async (t) => {

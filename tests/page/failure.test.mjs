@@ -258,7 +258,7 @@ test("runs that were left are kept without their memory, and made again when the
     return app.runs.saved.map((run) => run.lab !== null);
   });
   assert.deepEqual(kept, [false, false, false, true, true]);
-  await page.getByRole("button", { name: "Back to…" }).click();
+  await page.getByRole("button", { name: "Back to Crash the leader (seed 4)…" }).click();
   await page.getByRole("menuitem", { name: "Crash the leader (seed 152)" }).click();
   await page.waitForFunction(() => {
     const { app } = document.querySelector("netsplit-lab");

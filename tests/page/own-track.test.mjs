@@ -72,7 +72,7 @@ test("a track made in the editor leads a student through its items, also after a
 
   const student = await lab.visit(t, { path: hash });
   const { page } = student;
-  assert.deepEqual(await listed(page), ["<b>Drill</b>", "Charged twice: no idempotency key"]);
+  assert.deepEqual(await listed(page), ["<b>Drill</b>", "A lost reply"]);
   await page.getByRole("heading", { name: "<i>Week 3</i>" }).waitFor();
   assert.equal(await page.locator(".track.unfolded").count(), 0, "no other track competes for the student");
   await student.assertAccessible();
@@ -85,12 +85,12 @@ test("a track made in the editor leads a student through its items, also after a
   assert.deepEqual(await playToNext(page), ["Crash S2"]);
   assert.equal(await header(page), "<i>Week 3</i>, 1 of 2 / <b>Drill</b>");
   assert.match((await finished(page)).join(), /^lesson\.[0-9a-f]+$/);
-  await page.locator(".story-end p", { hasText: "Or: A split vote" }).waitFor();
+  await page.locator(".see-also li", { hasText: "A split vote" }).waitFor({ state: "attached" });
   await follow(page);
   await page.reload();
   await student.started();
   await playToNext(page);
-  assert.equal(await page.locator(".story-end .place").innerText(), "Finished: <i>Week 3</i>. Next track: Tour.");
+  assert.equal(await page.locator(".story-end .place").textContent(), "Finished: <i>Week 3</i>. Next track: Tour.");
   await button(page, "Scenarios").click();
   await page.getByText("You have finished 2 of 2.").waitFor();
 });
@@ -186,7 +186,7 @@ test("items from another version are named and skipped, and editing keeps them a
   await go(page, linkOf({ title: "", items }));
   assert.equal((await listed(page)).length, 1);
   await page.getByText("This version of the lab cannot open: raft/from-the-future and Newer.").waitFor();
-  assert.match(await header(page), /^Untitled track, 1 of 1 \/ Charged twice/);
+  assert.match(await header(page), /^Untitled track, 1 of 1 \/ A lost reply/);
   await page.getByRole("link", { name: "Edit a copy" }).click();
   assert.deepEqual((await drafted(page)).slice(0, 2), ["raft/from-the-future", "Newer"]);
   await button(page, "Undo").click();

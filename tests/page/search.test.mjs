@@ -25,7 +25,7 @@ const searchAll = (page, queries) =>
       for (const query of queries) {
         input.value = query;
         input.dispatchEvent(new Event("input", { bubbles: true }));
-        const links = [...input.closest("dialog").querySelectorAll(".card a")];
+        const links = [...input.closest("dialog").querySelectorAll(".cards a")];
         results.push(links.map((link) => link.getAttribute("href").split("#")[1]));
       }
       return results;
@@ -165,6 +165,24 @@ test("case, hyphens, plurals and the spelling of umlauts change nothing", async 
   }
 });
 
+test("a word with one typo finds what the right word finds, and the heading names that word", async (t) => {
+  const page = await openCatalog(t);
+  const [right, ...mistyped] = await searchAll(page, ["partition", "partiton", "partittion", "partision", "parittion"]);
+  assert.ok(right.length > 0);
+  for (const found of mistyped) assert.deepEqual(found, right);
+  await layer(page).getByRole("heading", { name: 'Results for "partition"' }).waitFor();
+  assert.deepEqual(await searchAll(page, ["prtiton", "rafd", "shardng"]), [[], [], []]);
+  await layer(page).getByText("The lab does not cover sharding.").waitFor();
+});
+
+test("the words of an interview question find it, with its answer", async (t) => {
+  const page = await openCatalog(t);
+  await search(page, "DynamoDB table");
+  await layer(page).getByText("and 1 interview question").waitFor();
+  await layer(page).getByText("write to one DynamoDB table").click();
+  await layer(page).getByRole("heading", { name: "A strong answer" }).waitFor();
+});
+
 test("a topic that the lab lacks is named, even if some scenario has its words", async (t) => {
   const pages = {};
   for (const [locale, query, sentence] of [
@@ -213,6 +231,8 @@ test("a search for interviews leads to the interview questions", async (t) => {
 test("searching for the label of a filter finds at least what that filter finds", async (t) => {
   const page = await openCatalog(t);
   const filters = layer(page).getByRole("combobox");
+  assert.equal(await filters.count(), 0, "no filter stands before the results");
+  await layer(page).getByRole("button", { name: "Filter" }).click();
   assert.equal(await filters.count(), 7);
   // All in one task, because the lists in between are long.
   const lists = await filters.evaluateAll((selects) => {

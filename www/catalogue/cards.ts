@@ -78,7 +78,7 @@ export function picture(host: Host, card: Card) {
     pictures = false;
     host.draw();
   };
-  const kind = card.kind === "lesson" && !isFinished(card.id) ? "teaser" : "thumbnail";
+  const kind = isFinished(card.id) ? "thumbnail" : "teaser";
   const theme = host.app.look.theme === "dark" ? "dark" : "light";
   if (!hasPictureFiles()) return drawnPicture(host.app.wasm, card.id, kind, theme);
   const source = pictureOf(card.id, theme, kind);
@@ -93,8 +93,8 @@ export function fullCard(host: Host, card: Card) {
   const [parent] = cardsOf(app, [card.parent]);
   const notes = [
     parent && `${t("A variant of:")} ${parent.title}`,
-    // The violated properties would answer an incident's question.
-    card.kind !== "incident" &&
+    // The violated properties would answer the card's question.
+    finished &&
       card.falls.length > 0 &&
       (unchecked()[card.falls[0] ?? ""] ?? t("Violates: {properties}", { properties: list(card.falls_names) })),
     `${card.system_name}, ${minutesOf(card)}, ${levels()[card.level] ?? card.level}`,
@@ -104,10 +104,10 @@ export function fullCard(host: Host, card: Card) {
     host,
     card,
     html`${picture(host, card)}
-      <strong>${finished ? tick() : null}${card.title}</strong>
+      <strong>${finished ? tick() : null}${unbroken(card.title)}</strong>
       <span class="card-text">${unbroken(card.question)}</span>
       <small class="card-place">${kind} · ${trackName(app, card.track)}</small>
-      ${notes.map((note) => (note ? html`<small>${note}</small>` : null))}
+      ${notes.map((note) => (note ? html`<small>${unbroken(note)}</small>` : null))}
       ${state ? html`<small class="card-state">${state}</small>` : null}`,
   );
 }
@@ -124,7 +124,7 @@ export function variantList(host: Host, lesson: Card) {
   const item = (card: Card) => {
     const finished = isFinished(card.id);
     const content = html`${finished ? tick() : html`<span class="dot"></span>`}
-      <strong>${card.title}</strong>
+      <strong>${unbroken(card.title)}</strong>
       <span class="card-text">${unbroken(card.question)}</span>
       ${finished ? html`<span class="hidden">${finishedWord(card)}</span>` : null}`;
     return html`<li>${scenarioLink(host, card, content)}</li>`;

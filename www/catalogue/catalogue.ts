@@ -199,8 +199,8 @@ class Catalogue implements Host {
     const section = this.#query.get("section") ?? "";
     const back = html`<a class="to-course" href=${location.pathname + location.search + CATALOGUE} @click=${(event: MouseEvent) => this.#backToCourse(event)}>${t("Back to the course")}</a>`;
     if (section === "all" || this.#query.get("search") || filters.chosen(this.#query).length > 0) {
-      const { count, content } = listing(this, filters, this.#query);
-      return { status: t("{n} {n|scenario|scenarios}", { n: count }), content: html`${back}${content}` };
+      const { status, content } = listing(this, filters, this.#query);
+      return { status, content: html`${back}${content}` };
     }
     const status = this.#course.summary();
     const draw = sections()[section]?.draw;

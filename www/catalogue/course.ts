@@ -164,7 +164,7 @@ export class Course {
     const isChallenge = card.kind === "challenge";
     const mark = finished ? tick() : html`<span class="dot ${next ? "next" : ""}" aria-hidden="true">${number}</span>`;
     const content = html`${picture(this.host, card)}
-      <strong>${isChallenge ? html`<small>${t("Challenge")}</small> ` : mark}${card.title}</strong>
+      <strong>${isChallenge ? html`<small>${t("Challenge")}</small> ` : mark}${unbroken(card.title)}</strong>
       <span class="card-text">${unbroken((finished && card.takeaway) || card.question)}</span>
       ${finished ? html`<span class="hidden">${finishedWord(card)}</span>` : null}
       ${next ? html`<span class="card-action">${actionOf(row)}</span>` : null}`;

@@ -76,7 +76,7 @@ export class Filters {
   #filters;
   /** Each filter's values by its name, in teaching order. */
   readonly values: Map<string, string[]>;
-  /** Whether small screens show the selects. */
+  /** Whether small screens and search results show the selects. */
   #expanded = false;
 
   constructor(private readonly host: Host) {

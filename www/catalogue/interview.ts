@@ -1,6 +1,7 @@
 /** The catalog's interview questions. Answers are folded, so that the reader can answer first. */
 
 import { html } from "lit-html";
+import { repeat } from "lit-html/directives/repeat.js";
 import type { InterviewGroup, InterviewQuestion } from "../netsplit.js";
 import { t } from "../ui/language.ts";
 import { unbroken } from "../ui/words.ts";
@@ -14,7 +15,7 @@ export function interviewSection(host: Host) {
     <section>
       <h4>${name}</h4>
       <p>${about}</p>
-      <ul>${questions.map((each) => html`<li>${question(host, each)}</li>`)}</ul>
+      ${questionList(host, questions)}
     </section>`;
   return html`
     <section class="interview">
@@ -22,6 +23,13 @@ export function interviewSection(host: Host) {
       ${host.app.wasm.core?.interview()?.map(group)}
     </section>`;
 }
+
+export const questionList = (host: Host, questions: InterviewQuestion[]) =>
+  html`<ul>${repeat(
+    questions,
+    ({ id }) => id,
+    (each) => html`<li>${question(host, each)}</li>`,
+  )}</ul>`;
 
 function question(host: Host, entry: InterviewQuestion) {
   const remember = ({ target }: Event) =>
@@ -54,7 +62,7 @@ const correction = ({ often_said, in_fact }: InterviewQuestion) => html`
 function experiment(host: Host, entry: InterviewQuestion) {
   return cardsOf(host.app, [entry.scenario]).map((card) => {
     const content = html`${picture(host, card)}
-      <strong>${card.title}</strong>
+      <strong>${unbroken(card.title)}</strong>
       <span>${unbroken(entry.experiment)}</span>
       <span class="interview-run">${t("Run the experiment")} <span>${minutesOf(card)}</span></span>`;
     return html`<div class="card">${scenarioLink(host, card, content)}</div>`;

@@ -8,37 +8,46 @@ import { button } from "../ui/templates.ts";
 import { list } from "../ui/words.ts";
 import { cardGrid, cardsOf, fullCard, type Host, variantList } from "./cards.ts";
 import { type Filters, inTeachingOrder, systemsOf } from "./filters.ts";
-import { notCovered, searchCards, seeksInterview } from "./search.ts";
+import { questionList } from "./interview.ts";
+import { notCovered, search, seeksInterview } from "./search.ts";
 
-/** The scenarios that the URL's search and filters select, and their number. */
+/** What the URL's search and filters select, and a status that counts it. */
 export function listing(host: Host, filters: Filters, query: URLSearchParams) {
   const { app } = host;
   const text = query.get("search")?.trim() ?? "";
   const chosen = filters.chosen(query);
   const all = query.get("track") === "tour" ? cardsOf(app, app.wasm.course.tour) : inTeachingOrder(app);
-  const search = (cards: Card[]) => (text ? searchCards(app, cards, text, (card) => filters.labelsOf(card)) : cards);
-  const found = search(all.filter((card) => chosen.every(({ matches }) => matches(card))));
+  const among = (cards: Card[]) =>
+    text ? search(app, cards, text, (card) => filters.labelsOf(card)) : { query: text, cards, questions: [] };
+  const result = among(all.filter((card) => chosen.every(({ matches }) => matches(card))));
+  const found = result.cards;
+  // The filters describe only scenarios.
+  const questions = chosen.length > 0 ? [] : result.questions;
+  const isCorrected = result.query !== text && found.length + questions.length > 0;
   const sought = [...(text ? [t('"{text}"', { text })] : []), ...chosen.map(({ word }) => word)];
 
   const results = () => {
     if (sought.length === 0) return html`${emptyClusters(host)}${byTrack(host, found)}`;
     if (found.length > 0) return cardGrid(host, found);
-    if (seeksInterview(text)) return null;
-    const isCovered = search(app.wasm.catalogue).length > 0;
+    if (questions.length > 0 || seeksInterview(text)) return null;
+    const isCovered = chosen.length > 0 && among(app.wasm.catalogue).cards.length > 0;
     return html`
       <div class="nothing-found">
-        <p role="status">${t("No scenario matches {sought}.", { sought: list(sought) })} ${isCovered ? null : notCovered(text)}</p>
+        <p role="status">${t("No scenario matches {sought}.", { sought: list(sought) })} ${isCovered ? null : notCovered(result.query)}</p>
         ${button(chosen.length > 0 ? t("Clear the filter") : t("Clear the search"), () => host.clearSearch())}
       </div>`;
   };
   const content = html`
-    <section class="scenario-list">
-      <h3>${text ? t("Search results") : t("All scenarios")}</h3>
+    <section class="scenario-list" ?data-searched=${text !== ""}>
+      <h3>${isCorrected ? t('Results for "{text}"', { text: result.query }) : text ? t("Search results") : t("All scenarios")}</h3>
       ${filters.template(query)}
       ${seeksInterview(text) ? interviewLink(host) : null}
       ${results()}
+      ${questions.length > 0 ? html`<section class="interview"><h4>${t("Interview questions")}</h4>${questionList(host, questions)}</section>` : null}
     </section>`;
-  return { count: found.length, content };
+  const counts = [t("{n} {n|scenario|scenarios}", { n: found.length })];
+  if (questions.length > 0) counts.push(t("{n} interview {n|question|questions}", { n: questions.length }));
+  return { status: list(counts), content };
 }
 
 function interviewLink(host: Host) {

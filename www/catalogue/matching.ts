@@ -21,9 +21,10 @@ const FILLERS = new Set(
   zu zwischen`).split(/\s+/),
 );
 
+const WORD = /[\p{L}\p{N}]+/gu;
+
 /** The folded words of a text, without fillers. */
-export const termsOf = (text: string): string[] =>
-  (fold(text).match(/[\p{L}\p{N}]+/gu) ?? []).filter((word) => !FILLERS.has(word));
+export const termsOf = (text: string): string[] => (fold(text).match(WORD) ?? []).filter((word) => !FILLERS.has(word));
 
 /** The part of a word that its singular and its plural share: "retr" of "retries", "uhr" of "Uhren". */
 const stem = (word: string) => word.replace(/^(.{3,}?)(?:ies|ys?|ens?|es?|(?<!s)s)$/, "$1");
@@ -48,4 +49,28 @@ export function matchOf(terms: string[], text: string): number {
     if (terms.every((term, i) => rest[i]?.startsWith(start(term)))) best = WORD_STARTS;
   }
   return best;
+}
+
+/** A shorter word is one edit away from too many others. */
+const TYPO_LENGTH_MIN = 5;
+
+/** Whether one added, missing or wrong letter, or two swapped ones, turn `a` into `b`. */
+function isOneEditApart(a: string, b: string) {
+  let at = 0;
+  while (at < a.length && a[at] === b[at]) at++;
+  const agreeAfter = (inA: number, inB: number) => a.slice(at + inA) === b.slice(at + inB);
+  const isSwapped = a[at] === b[at + 1] && a[at + 1] === b[at] && agreeAfter(2, 2);
+  return agreeAfter(1, 0) || agreeAfter(0, 1) || agreeAfter(1, 1) || isSwapped;
+}
+
+/** Replaces each word that the texts lack by their most frequent word that is one edit away and has the same first letter. */
+export function withoutTypos(query: string, texts: string[]): string {
+  const counts = new Map<string, number>();
+  for (const word of texts.join(" ").toLowerCase().match(WORD) ?? []) counts.set(word, (counts.get(word) ?? 0) + 1);
+  const words = [...counts].sort((a, b) => b[1] - a[1]).map(([word]) => ({ word, folded: fold(word) }));
+  return query.replace(WORD, (typed) => {
+    const [term = ""] = termsOf(typed);
+    if (term.length < TYPO_LENGTH_MIN || words.some(({ folded }) => folded.startsWith(start(term)))) return typed;
+    return words.find(({ folded }) => folded[0] === term[0] && isOneEditApart(term, folded))?.word ?? typed;
+  });
 }

@@ -1,10 +1,10 @@
-/** The catalog's search: finds scenarios by the starts of their words, and names the topics that the lab lacks. */
+/** The catalog's search: finds scenarios and interview questions by the starts of their words, and names the topics that the lab lacks. */
 
 import type { App } from "../app/app.ts";
-import type { ScenarioCard as Card } from "../netsplit.js";
+import type { ScenarioCard as Card, InterviewQuestion } from "../netsplit.js";
 import { t } from "../ui/language.ts";
 import { kinds, trackName } from "./cards.ts";
-import { matchOf, NO_MATCH, termsOf, WHOLE_TEXT, WHOLE_WORDS, WORD_STARTS } from "./matching.ts";
+import { matchOf, NO_MATCH, termsOf, WHOLE_TEXT, WHOLE_WORDS, WORD_STARTS, withoutTypos } from "./matching.ts";
 
 /** Topics that people seek and the lab lacks: a name, and the English phrases that mean it. */
 const gaps = (): [string, string][] => [
@@ -70,6 +70,9 @@ function rankOf(terms: string[], card: Card, texts: Texts): number[] {
   return [subject, lesson, title, group, keyword, subject > NO_MATCH ? 0 : termsInSubject];
 }
 
+/** The greatest length of a short word. */
+const SHORT = 3;
+
 /** The cards that have every term, best first. */
 function cardsWith(app: App, cards: Card[], terms: string[], labelsOf: (card: Card) => string[]): Card[] {
   const entries = cards.map((card) => ({ card, texts: textsOf(app, card, labelsOf(card)) }));
@@ -77,7 +80,7 @@ function cardsWith(app: App, cards: Card[], terms: string[], labelsOf: (card: Ca
     entries.filter(({ texts }) => bestMatch(sought, Object.values(texts).flat()) >= least);
   // A short word such as "AP" starts many others, so it counts as a start only while it is no word itself.
   const byTerm = terms.map((term) => {
-    const whole = term.length <= 3 ? having([term], WHOLE_WORDS) : [];
+    const whole = term.length <= SHORT ? having([term], WHOLE_WORDS) : [];
     return whole.length > 0 ? whole : having([term], WORD_STARTS);
   });
   const byPhrase = having(terms, WHOLE_WORDS);
@@ -92,15 +95,34 @@ function cardsWith(app: App, cards: Card[], terms: string[], labelsOf: (card: Ca
 const GENERIC =
   /\b(distributed systems?|verteilten? system\w*|algorithm\w*|proto[ck]oll?[se]?|patterns?|muster|problems?|theorem)\b/gi;
 
-/**
- * The cards that match a query, best first. Ties keep their order. A topic that the lab lacks finds none, even if some card has
- * its words.
- * @param labelsOf the labels under which the filters list a card
- */
-export function searchCards(app: App, cards: Card[], query: string, labelsOf: (card: Card) => string[]): Card[] {
-  if (gapIn(query)) return [];
+/** The cards that match a query, best first. Ties keep their order. */
+function searchCards(app: App, cards: Card[], query: string, labelsOf: (card: Card) => string[]): Card[] {
   const terms = termsOf(query);
   // On its own, "CAP" means the theorem and not an upper limit.
   const found = cardsWith(app, cards, terms.join() === "cap" ? ["cap", "theorem"] : terms, labelsOf);
   return found.length > 0 ? found : cardsWith(app, cards, termsOf(query.replace(GENERIC, "")), labelsOf);
+}
+
+function searchQuestions(questions: InterviewQuestion[], query: string) {
+  const terms = termsOf(query.replace(GENERIC, ""));
+  const has = (text: string, term: string) => matchOf([term], text) >= (term.length <= SHORT ? WHOLE_WORDS : WORD_STARTS);
+  return questions.filter(({ question }) => terms.length > 0 && terms.every((term) => has(question, term)));
+}
+
+/**
+ * The cards and interview questions that match what the reader typed or, if there are none, the `query` without its typos. A topic
+ * that the lab lacks finds nothing, even if some card has its words.
+ * @param labelsOf the labels under which the filters list a card
+ */
+export function search(app: App, cards: Card[], typed: string, labelsOf: (card: Card) => string[]) {
+  const questions = app.wasm.core?.interview()?.flatMap((group) => group.questions) ?? [];
+  const find = (query: string) =>
+    gapIn(query)
+      ? { query, cards: [], questions: [] }
+      : { query, cards: searchCards(app, cards, query, labelsOf), questions: searchQuestions(questions, query) };
+  const found = find(typed);
+  if (found.cards.length + found.questions.length > 0) return found;
+  const texts = app.wasm.catalogue.flatMap((card) => Object.values(textsOf(app, card, labelsOf(card))).flat());
+  const corrected = withoutTypos(typed, [...texts, ...questions.map(({ question }) => question), ...gaps().flat()]);
+  return corrected === typed ? found : find(corrected);
 }

@@ -10,11 +10,10 @@ export type WayOn = {
   next: string | null;
   /** The track in which `next` is to be opened. */
   track: Track | null;
-  /** The unsolved challenge of the track that ends here. */
-  challenge: string | null;
+  /** The finished lessons of the track that the reader is in. */
+  finished: string[];
   /** Whether `next` lies beyond the lessons, because no other lesson is left. */
   isPastLessons: boolean;
-  isTrackFinished: boolean;
   isCourseFinished: boolean;
 };
 
@@ -39,14 +38,13 @@ export function whereNext(app: App): WayOn {
   const challenge = !ahead && from?.challenge && isOpen(from.challenge) ? from.challenge : null;
   // The reader may skip challenges, so going back to an earlier one could make a loop.
   const later = challenges.slice(challenges.indexOf(here) + 1);
-  const next = lesson ?? challenge ?? [...later, ...ofKind("incident")].find(isOpen) ?? null;
+  const next = challenge ?? lesson ?? [...later, ...ofKind("incident")].find(isOpen) ?? null;
   return {
     next,
     // A challenge opens in its own track here. Going back into a lecturer's track could make a loop too.
-    track: track ?? course.tracks.find((each) => next !== null && each.challenge === next) ?? null,
-    challenge: lesson ? challenge : null,
+    track: (next === lesson ? track : course.tracks.find((each) => next !== null && each.challenge === next)) ?? null,
+    finished: from?.lessons.filter(isFinished) ?? [],
     isPastLessons: !lesson,
-    isTrackFinished: from?.lessons.every(isFinished) ?? false,
     isCourseFinished: course.tracks.every(({ lessons }) => lessons.every(isFinished)),
   };
 }

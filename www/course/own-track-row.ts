@@ -52,7 +52,7 @@ function entry(host: Host, item: Item, number: number, isNext: boolean) {
   const [card] = cardsOf(host.app, [idOf(item)]);
   const kind = card && card.kind !== "lesson" ? `${kinds()[card.kind]}: ` : "";
   const content = html`${finished ? tick() : html`<span class="dot ${isNext ? "next" : ""}" aria-hidden="true">${number}</span>`}
-    <strong>${titleOf(host.app.wasm, item)}</strong>
+    <strong>${unbroken(titleOf(host.app.wasm, item))}</strong>
     <span class="card-text">${card ? unbroken(kind + card.question) : t("A lesson written for this track")}</span>
     ${finished ? html`<span class="hidden">${t("Finished")}</span>` : null}`;
   return html`<li>${link(host, item, content)}</li>`;

@@ -15,7 +15,7 @@ export function recordProgress(app: App) {
     const { lab, run } = app;
     if (!lab || run.failure || run.busy || recorded === run.n) return;
     const id = idOfRun(app);
-    const isMet = id !== "" && isAchieved(lab);
+    const isMet = id !== "" && !app.explorer.found && isAchieved(lab);
     if (seen !== run.n) {
       seen = run.n;
       if (run.provenance) borrowed = isMet ? id : "";
@@ -30,5 +30,5 @@ export function recordProgress(app: App) {
 
 function isAchieved(lab: Lab) {
   const challenge = lab.challenge();
-  return challenge ? challenge.status === "solved" : lab.goal() && !lab.missed();
+  return challenge ? challenge.status === "solved" : lab.goal() && !lab.missed() && Boolean(lab.story()?.ending);
 }

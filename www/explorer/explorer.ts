@@ -6,9 +6,16 @@ import type { Branch, EventRow, TimeBar } from "../netsplit.js";
 import { t } from "../ui/language.ts";
 import { capitalized, sentence } from "../ui/words.ts";
 import { type Choices, DEPTHS, defaultChoices, optionsOf } from "./choices.ts";
-import { type Search, startSearch } from "./search.ts";
+import { type Finding, type Search, startSearch } from "./search.ts";
 
 type Mark = TimeBar["marks"][number];
+
+/** An opened finding, with the number of its actions and the place from which the reader came. */
+export type FoundRun = {
+  finding: Finding;
+  actions: number;
+  origin: { run: number; branch: number; event: number; at_us: number };
+};
 
 const START = { event: 0, at_us: 0 };
 
@@ -28,10 +35,13 @@ export class Explorer {
   #opened: { branch: number; actions: Map<string, Branch["interventions"][number]> } | null = null;
   /** A key for the run that all of this belongs to; null while the finding opens. */
   #of: string | null = "";
+  /** The opened findings by run and branch. They outlive their searches. */
+  #found = new Map<string, FoundRun>();
 
   constructor(private readonly app: App) {
     app.on(["open", "moment", "failed"], () => this.#follow());
     app.caption.retell = (event) => this.#retold(event);
+    app.time.waitsOnlyIf.push(() => this.found === null);
   }
 
   /** A search adds actions of every kind at any time, and would solve a challenge. */
@@ -60,6 +70,16 @@ export class Explorer {
 
   get isOpened() {
     return this.finding !== null && this.#opened !== null;
+  }
+
+  /** The finding whose branch is open, unless the lesson is about that search or the reader has undone a part of it. */
+  get found(): FoundRun | null {
+    const { lab, run } = this.app;
+    const branch = lab && this.#found.size > 0 ? currentBranchOf(lab) : undefined;
+    const found = branch && this.#found.get(`${run.n} ${branch.id}`);
+    if (!found || branch.interventions.length < found.actions) return null;
+    // The search has the texts in the current language.
+    return { ...found, finding: (this.place && this.finding) || found.finding };
   }
 
   /** The number of the finding's steps up to the cursor, and whether the last one ends right there. Null on other branches. */
@@ -125,6 +145,9 @@ export class Explorer {
     app.run.comparing?.end();
     const step = finding.steps[n - 1];
     if (!step || !this.place) {
+      const { branch, event, at_us } = app.run.need().cursor();
+      const origin = this.found?.origin ?? { run: app.run.n, branch, event, at_us };
+      const hasStory = !app.searchLesson.ownsSearch;
       // The finding may become a new run, which keeps the search.
       this.#of = null;
       const opening = search.open();
@@ -133,6 +156,7 @@ export class Explorer {
       if (!opened || search !== this.search) return;
       const actions = currentBranchOf(app.run.need())?.interventions.map((action) => [`hand#${action.n}`, action] as const);
       this.#opened ??= { branch: opened.branch, actions: new Map(actions) };
+      if (hasStory) this.#found.set(`${app.run.n} ${opened.branch}`, { finding, actions: this.#opened.actions.size, origin });
     }
     if (step) await app.time.seekEvent(step.event);
     if (search !== this.search) return;

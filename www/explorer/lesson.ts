@@ -28,6 +28,11 @@ export class SearchLesson {
     return this.#answered === this.app.run.n || this.#isAnswered;
   }
 
+  /** Whether the explorer's search is the one that the lesson's steps describe. */
+  get ownsSearch() {
+    return this.isOn && this.#search !== null;
+  }
+
   get isSearching() {
     return this.#search?.state === "running";
   }

@@ -1,4 +1,4 @@
-/** The way back to saved runs: a button for one run with a short name, otherwise a menu. */
+/** The way back to saved runs: a button that names the newest. It opens a menu if there are more, or if the name is cut. */
 
 import type { App } from "../app/app.ts";
 import type { Run } from "../app/runs.ts";
@@ -19,15 +19,18 @@ export function drawSavedRuns(app: App, element: HTMLElement) {
     const [newest] = items;
     if (!newest) return [];
     const button = { type: "button", class: "quiet", key: "runs" };
-    if (items.length === 1 && newest.label.length <= NAME_MAX[narrow.matches ? "narrow" : "wide"]) {
-      // All runs without a scenario have the same name.
-      const label = newest.label === t("Custom run") ? t("Back to previous run") : t("Back to {run}", { run: newest.label });
-      return [h("button", { ...button, onclick: newest.run }, label)];
-    }
+    const name = shortened(newest.label, NAME_MAX[narrow.matches ? "narrow" : "wide"]);
+    // All runs without a scenario have the same name.
+    const label = name === t("Custom run") ? t("Back to previous run") : t("Back to {run}", { run: name });
+    if (items.length === 1 && name === newest.label) return [h("button", { ...button, onclick: newest.run }, label)];
     const open = ({ currentTarget }: MouseEvent) => openMenu(t("Back to…"), items, currentTarget as Element);
-    return [h("button", { ...button, "aria-haspopup": "menu", onclick: open }, t("Back to…"))];
+    return [h("button", { ...button, "aria-haspopup": "menu", onclick: open }, `${label}…`)];
   });
 }
+
+/** As many of a name's words as fit into `max` characters. */
+const shortened = (name: string, max: number) =>
+  name.length <= max ? name : name.slice(0, max + 1).replace(/[,:]? \S*$|.$/, "");
 
 /** A run's name, with as much as it takes to tell it from the open run's scenario and from other saved runs. */
 function labelOf(app: App, run: Run) {

@@ -85,8 +85,14 @@ export function list(parts: string[]) {
   return t("{list} and {last}", { list: parts.slice(0, -1).join(", "), last: parts.at(-1) ?? "" });
 }
 
-/** Keeps each number on one line with its unit. */
-export const unbroken = (text: string) => text.replace(/(\d) (?=[mµ]?s\b|min\b|%)/g, "$1\u00a0");
+/** The English and German words that form a name with the number after them. */
+const NUMBERED =
+  `client node server storage owner term entry token ballot slot view block phase order item message call rule x y z
+  knoten besitzer eintrag runde bestellung artikel nachricht aufruf regel`.split(/\s+/);
+const UNBROKEN = new RegExp(String.raw`\d (?=[mµ]?s\b|min\b|%)|\b(?:${NUMBERED.join("|")}) (?=\d)| [=≠<>≤≥×] `, "gi");
+
+/** Keeps "8 s", "client 1" and "x = 2" on one line each. */
+export const unbroken = (text: string) => text.replace(UNBROKEN, (part) => part.replaceAll(" ", "\u00a0"));
 
 export const capitalized = (text: string) => text.charAt(0).toUpperCase() + text.slice(1);
 

@@ -18,7 +18,7 @@ use std::path::{Path, PathBuf};
 pub(super) struct Arguments {
     /// Output folder. Files are named like `raft-leader-crash.light.svg`, `raft-leader-crash.dark.svg` and, in German,
     /// `raft-leader-crash.de.light.svg`. Pictures of the opening moment start with `raft-leader-crash.opening`, and a
-    /// lesson's thumbnail without its result with `raft-leader-crash.teaser`.
+    /// thumbnail without the result with `raft-leader-crash.teaser`.
     /// `raft-leader-crash.json` has the title, the question and a description of the opening picture in every language
     folder: PathBuf,
     /// Ids of the scenarios to draw (default: all)
@@ -43,11 +43,10 @@ pub(super) fn run(arguments: &Arguments) -> Done {
         let name = arguments.folder.join(scenario.id.replace('/', "-"));
         let mut opening = Still::opening(&compiled)?;
         fs::write(name.with_added_extension("json"), words(&compiled, &mut opening))?;
-        draw(&name.with_added_extension("opening"), &compiled, &mut opening, Kind::Opening, size)?;
-        let mut key_moment = Still::key_moment(&compiled)?;
-        draw(&name, &compiled, &mut key_moment, Kind::Thumbnail, size)?;
-        if scenario.lesson.is_some() {
-            draw(&name.with_added_extension("teaser"), &compiled, &mut key_moment, Kind::Teaser, size)?;
+        draw(&name.with_added_extension("opening"), &compiled, Kind::Opening, size)?;
+        draw(&name, &compiled, Kind::Thumbnail, size)?;
+        if scenario.challenge.is_none() {
+            draw(&name.with_added_extension("teaser"), &compiled, Kind::Teaser, size)?;
         }
     }
     Ok(())
@@ -59,8 +58,9 @@ fn find(id: &str) -> Result<&'static Scenario, Diagnostic> {
 }
 
 /// Draws a picture in every language and theme, into files whose names start with `name`.
-fn draw(name: &Path, scenario: &Compiled, still: &mut Still<'_>, kind: Kind, size: (u32, u32)) -> Done {
+fn draw(name: &Path, scenario: &Compiled, kind: Kind, size: (u32, u32)) -> Done {
     let view = &scenario.lesson.view;
+    let mut still = Still::of(scenario, kind)?;
     for lang in Lang::ALL {
         let unknown = || Diagnostic::at(&scenario.lesson.id, format!("unknown view `{view}`"), "use one of the system's views");
         let scene = still.scene(kind, lang, size).ok_or_else(unknown)?;

@@ -1,7 +1,7 @@
 //! Chooses the events that tell the story of a guided finding.
 //!
 //! Every fault is told. The remaining lines go to the evidence, to requests, to the direct causes of the evidence, and to key
-//! events in its causal past.
+//! events in its causal past. A story that ends with an election leaves out what every election has.
 
 use super::record::{Entry, Record};
 use crate::base::{EventId, Level, Note};
@@ -23,12 +23,32 @@ pub(super) fn select(record: &Record, first: usize) -> Vec<usize> {
     let entries = &record.entries;
     let mut is_told: Vec<bool> = entries.iter().enumerate().map(|(at, entry)| at >= first && is_fault(entry)).collect();
     let mut room = LINES.saturating_sub(is_told.iter().filter(|is_told| **is_told).count()).max(EXPLAINING_MIN);
-    for at in Past::new(record).by_importance(first) {
+    let past = Past::new(record);
+    for at in past.by_importance(first) {
         if room > 0 && !is_told[at] {
             (is_told[at], room) = (true, room - 1);
         }
     }
-    (0..entries.len()).filter(|at| is_told[*at]).collect()
+    // Routine is removed last, or less important events would take its lines.
+    let evidence = past.evidence();
+    let deciding = past.causes(&evidence, &|entry| !has_note(entry, Level::Protocol));
+    (0..entries.len()).filter(|at| is_told[*at] && (deciding.contains(at) || !is_routine(record, &evidence, *at))).collect()
+}
+
+/// Whether an event adds nothing to a violation by an election. That is true of an election's steps that change no role, such as
+/// pre-votes, and of the workload's requests if all the evidence is about elections.
+fn is_routine(record: &Record, evidence: &[usize], at: usize) -> bool {
+    let (entries, entry) = (&record.entries, &record.entries[at]);
+    let elects = |entry: &Entry| entry.notes.iter().any(|note| note.kind.elects);
+    if record.verdict.is_none() || !entries.last().is_some_and(elects) || evidence.contains(&at) || is_fault(entry) {
+        return false;
+    }
+    if is_request(entry) {
+        let is_about_elections = |entry: &Entry| elects(entry) || is_fault(entry);
+        return entry.action.is_none() && evidence.iter().all(|at| is_about_elections(&entries[*at]));
+    }
+    let matters = |note: &Note| note.kind.role.is_some() || note.kind.weighty || record.is_by_broken_rule(note);
+    elects(entry) && !entry.notes.iter().any(matters)
 }
 
 /// The number of requests since the search began that are not among the `selected` events.
