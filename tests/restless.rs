@@ -86,7 +86,7 @@ impl<'a> Reader<'a> {
                 Some(turn) => _ = self.lab.act(Action::Traitor { node: turn.node, act: TraitorAct::Tell(Vec::new()) }),
                 None => self.play(self.scenario.lesson.end_us / 4, true),
             },
-            NextMove::End if story.ending.as_ref().is_some_and(is_explained) => {}
+            NextMove::End if story.ending.as_ref().is_some_and(|ending| !ending.off_path) => {}
             _ => self.reopen(&Plan { interventions: Vec::new(), ..self.lab.session().plan() }),
         }
     }
@@ -321,6 +321,21 @@ fn without_a_story_a_built_in_explanation_needs_its_expectations_and_a_files_nee
 }
 
 #[test]
+fn an_ending_that_starting_over_would_repeat_does_not_offer_that() {
+    let (written, scenario) = built_in("raft/minority-partition");
+    let ending = Reader::new(written, &scenario, &Plan { seed: 77, ..scenario.plan.clone() }).finish();
+    assert!(!is_explained(&ending) && !ending.off_path, "{ending:?}");
+}
+
+#[test]
+fn a_files_action_is_offered_once_it_is_possible() {
+    let text = "system = 'raft'\nplan = { cluster = { servers = 3 }, end = '3 s' }\n\
+                steps = [{ text = 'Crash', do = { crash = 'leader' }, until = 'event world.crashed' }]";
+    let (written, scenario) = file::read("lesson.toml", text).expect("it compiles");
+    assert!(Reader::new(&written, &scenario, &scenario.plan).finish().as_written);
+}
+
+#[test]
 fn verify_names_a_text_whose_condition_is_false() {
     let (_, scenario) = edited("router/region-down", |scenario| {
         let story = scenario.story.as_mut().expect("a story");
@@ -341,6 +356,7 @@ fn a_text_quotes_the_runs_values_and_a_wrong_measure_is_an_error() {
     let text = "{event world.crashed} {event world.crashed|crash|crashes}, {servers with status = running} up, {time - 500 ms}";
     let (written, scenario) = lesson(text).expect("it compiles");
     assert_eq!(Reader::new(&written, &scenario, &scenario.plan).finish().measured, "1 crash, 2 up, 1.5 s");
+    assert!(["{S1.term", "{}", "{second S1.term}"].into_iter().all(|text| lesson(text).is_err()));
     let wrong = lesson("{S1.trem}").expect_err("no such field").remove(0);
     assert!(wrong.place.line == 5 && wrong.hint.contains("`term`"), "{wrong}");
 }

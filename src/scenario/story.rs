@@ -2,6 +2,7 @@
 
 use super::changes::changes;
 use super::compile::Compiled;
+use super::fix::is_same_plan;
 use super::lesson::{Lesson, LessonStep};
 use super::measure::Reading;
 use super::{library, schema, verify};
@@ -68,7 +69,13 @@ impl Compiled {
 
     /// Whether the session has so far gone exactly like the run that `verify` checks.
     pub(crate) fn is_verified_run(&self, session: &Session) -> bool {
-        session.is_scripted() && super::fix::is_same_plan(&self.plan, &session.plan())
+        session.is_scripted() && is_same_plan(&self.plan, &session.plan())
+    }
+
+    /// Whether `verify` checks a text for this very plan.
+    pub(crate) fn has_text_for(&self, plan: &Plan) -> bool {
+        let position = self.lesson.story.position.and_then(|_| self.chosen(plan)).unwrap_or_default();
+        is_same_plan(&self.plan_at(&position), plan)
     }
 
     /// The indexes of the results for a plan, if it differs from the lesson's only in its switches.

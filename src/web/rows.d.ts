@@ -258,6 +258,10 @@ export interface Challenge {
   changes_max: number | null;
   /** The hints, from the slightest to the strongest. */
   hints: Array<string>;
+  /** How the attempt on this branch ended, once it was played to the goal or the time limit. It stays while the cursor is earlier. */
+  result: ChallengeResult | null;
+  /** The parts of the goal at the moment of `result`, or else at the cursor. Empty if the run breaks the rules. */
+  parts: Array<ChallengePart>;
 }
 
 /** The actions that a challenge still allows, by their names in scenario files. */
@@ -268,6 +272,25 @@ export interface ChallengeOffers {
   once: Array<string>;
   /** Whether `cut` includes a heal directly before it. */
   cut_heals: boolean;
+}
+
+/** A part of a challenge's goal. */
+export interface ChallengePart {
+  text: string;
+  /** Unknown until the attempt has ended. */
+  met: boolean | null;
+  /** Its number; empty if the run has none. */
+  figure: string;
+  /** The words that follow that number. */
+  figure_label: string;
+  /** Why it was met or missed; may be empty. */
+  reason: string;
+}
+
+/** The end of an attempt at a challenge. */
+export interface ChallengeResult {
+  status: "solved" | "missed" | "forbidden";
+  sentence: string;
 }
 
 /** A setting or rule in which a run differs from its scenario. */
@@ -852,6 +875,8 @@ export interface LessonParts {
   fix: string | null;
   /** True if this is the run with the fix. */
   is_fix: boolean;
+  has_result: boolean;
+  has_condition: boolean;
   /** The id of the property whose violation ends the lesson, if any. */
   violates: string | null;
   switches: Array<LessonSwitch>;
@@ -2000,6 +2025,6 @@ export type Which = "first" | "second";
 export type StepMark = "done" | "different" | "impossible" | "missed";
 export type NextMove = "act" | "back" | "play" | "stuck" | "end";
 export interface Story { marks: StepMark[]; next: NextMove; waits: boolean; caption: string | null; ending: Ending | null }
-export interface Ending { event: number; at_us: number; as_written: boolean; result: number | null; summary: Phrase[][]; takeaway: string; verdict: string; harm: boolean; measured: string; figure: EndingFigure | null }
+export interface Ending { event: number; at_us: number; as_written: boolean; off_path: boolean; result: number | null; summary: Phrase[][]; takeaway: string; verdict: string; harm: boolean; measured: string; figure: EndingFigure | null }
 export interface EndingFigure { text: string; label: string; bars: EndingBar[] }
 export interface EndingBar { text: string; length: number; hue: number | null }

@@ -124,6 +124,38 @@ fn every_language_has_every_key_with_the_same_places() {
     }
 }
 
+/// The texts of a scenario's story, with the last parts of their keys.
+fn story_texts(scenario: &crate::scenario::schema::Scenario) -> Vec<(String, &String)> {
+    let Some(story) = &scenario.story else { return Vec::new() };
+    let mut texts = vec![("summary".to_owned(), &story.summary), ("figure_label".to_owned(), &story.figure_label)];
+    texts.extend(scenario.fix.iter().map(|fix| ("fix.summary".to_owned(), &fix.summary)));
+    texts.extend((1..).zip(&story.captions).map(|(n, caption)| (format!("captions.{n}"), caption)));
+    for (n, outcome) in (1..).zip(&story.outcomes) {
+        texts
+            .extend([(format!("outcomes.{n}.verdict"), &outcome.verdict), (format!("outcomes.{n}.measured"), &outcome.measured)]);
+    }
+    for (n, result) in (1..).zip(&story.results) {
+        texts.extend([(format!("results.{n}.summary"), &result.summary), (format!("results.{n}.takeaway"), &result.takeaway)]);
+        texts.extend(result.steps.iter().map(|change| (format!("results.{n}.steps.{}", change.step), &change.text)));
+    }
+    texts.retain(|(_, text)| !text.is_empty());
+    texts
+}
+
+/// The texts of the parts of a challenge's goal, with the last parts of their keys.
+fn goal_texts(scenario: &crate::scenario::schema::Scenario) -> Vec<(String, &String)> {
+    let mut texts = Vec::new();
+    for (n, part) in (1..).zip(scenario.challenge.iter().flat_map(|challenge| &challenge.parts)) {
+        texts.extend([(format!("parts.{n}"), &part.text), (format!("parts.{n}.figure_label"), &part.figure_label)]);
+        for (m, reason) in (1..).zip(&part.reasons) {
+            let key = format!("parts.{n}.reasons.{m}");
+            texts.extend([(format!("{key}.figure_label"), &reason.figure_label), (key, &reason.text)]);
+        }
+    }
+    texts.retain(|(_, text)| !text.is_empty());
+    texts
+}
+
 #[test]
 fn every_language_tells_every_scenario_in_all_its_parts_and_nothing_else() {
     for lang in Lang::ALL.into_iter().filter(|lang| *lang != Lang::En) {
@@ -145,6 +177,11 @@ fn every_language_tells_every_scenario_in_all_its_parts_and_nothing_else() {
                 parts.extend(["fix.label", "fix.happened"].map(str::to_owned));
                 parts.extend((!fix.takeaway.is_empty()).then(|| "fix.takeaway".to_owned()));
                 parts.extend((1..=fix.steps.len()).map(|n| format!("fix.steps.{n}")));
+            }
+            for (part, english) in story_texts(scenario).into_iter().chain(goal_texts(scenario)) {
+                let text = scenario_text(lang, &scenario.id, &part).unwrap_or(english);
+                assert_eq!(places(text), places(english), "{}.{part}", scenario.id);
+                parts.push(part);
             }
             for (n, switch) in (1..).zip(&scenario.switches) {
                 parts.push(format!("switches.{n}"));

@@ -140,7 +140,7 @@ test("a request to the minority goes at once from that side, and its result name
 
   await choose("S1");
   await form.getByRole("button", { name: "Send" }).click();
-  const sent = /You sent "put x 1002" from client 1 to S1\. (It displaces .*)?You have moved client 1 to the side of S1\./;
+  const sent = /You sent "put x\s1002" from client\s1 to S1\. (It displaces .*)?You have moved client\s1 to the side of S1\./;
   await page.locator(".caption-text", { hasText: sent }).waitFor();
 });
 

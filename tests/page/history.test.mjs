@@ -28,7 +28,7 @@ test("the evidence of a stale read leads to the History view", async (t) => {
   await page.evaluate(() => document.querySelector("netsplit-lab").app.time.seekTime(4_000_000));
   await page.locator("netsplit-views .chip.violated").click();
   await page.locator("netsplit-properties").getByRole("button", { name: "Show evidence" }).click();
-  await verdict(page, /^Not linearizable\. Client \d read .*, although/);
+  await verdict(page, /^Not linearizable\. Client\s\d read .*, although/);
   await shows(page, /read .*part of the contradiction/);
   await visit.assertAccessible();
   await page.getByRole("button", { name: "Monotonic writes" }).click();

@@ -151,7 +151,7 @@ test("earlier runs are in one menu, which names their settings", async (t) => {
   assert.deepEqual(await page.getByRole("menuitem").allInnerTexts(), [
     "the run with Requests per client per second: 7.5",
     "the run with Requests per client per second: 5",
-    "A retry storm that never ends",
+    "Retries after a short stall",
   ]);
   await visit.assertAccessible();
   await page.getByRole("menuitem").last().click();
@@ -195,7 +195,7 @@ test("an old sentence carries its time", async (t) => {
   assert.match(await caption(page), /^You crash client 2/);
   await page.getByLabel("Speed").selectOption({ label: "real time" });
   await button(page, "Play").click();
-  await page.locator(".caption-text", { hasText: /^At 2\.000\ss: You crash client 2/ }).waitFor();
+  await page.locator(".caption-text", { hasText: /^At 2\.000\ss: You crash client\s2/ }).waitFor();
 });
 
 test("a comparison names a difference that lies past the other branch's end", async (t) => {

@@ -64,7 +64,7 @@ test("a newcomer answers 'CP or AP?' from the opening page", async (t) => {
   await page.locator("netsplit-story").getByText("This is the CAP theorem").waitFor();
   await visit.assertAccessible();
 
-  assert.equal(await page.locator(".story-end .place").innerText(), "Tour, 5 of 6");
+  assert.equal(await page.locator(".story-end .place").textContent(), "Tour, 5 of 6");
   await page.getByRole("link", { name: /^What consistency costs/ }).click();
   await page.getByRole("heading", { name: /^Nothing fails/ }).waitFor();
   await steps(page, 3);
@@ -227,5 +227,5 @@ test("a laptop keeps the history strip and the next step in view", async (t) => 
 test("a German verdict keeps the client's number apart from the time", async (t) => {
   const { page } = await lab.visit(t, { ...pair, locale: "de-DE" });
   await steps(page, 3);
-  await page.locator(".run-verdict", { hasText: /Client 1 schon \d/ }).waitFor();
+  await page.locator(".run-verdict", { hasText: /Client\s1 schon \d/ }).waitFor();
 });

@@ -88,7 +88,7 @@ test("who takes over is said also where the next commit comes within the same fr
   const { page } = await lab.visit(t, { path: "#lock/raft-leader-crash" });
   await page.getByLabel("Speed").selectOption("2000");
   await page.getByRole("button", { name: "Crash the leader" }).click();
-  await page.locator(".caption-text", { hasText: /becomes leader of term 2/ }).waitFor();
+  await page.locator(".caption-text", { hasText: /becomes leader of term\s2/ }).waitFor();
 });
 
 test("whoever has a dialog before them misses nothing: the run stands still, and goes on if it played", async (t) => {

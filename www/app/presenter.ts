@@ -50,6 +50,7 @@ export class Presenter {
     private readonly time: Time,
     private readonly actions: Actions,
   ) {
+    time.waitsOnlyIf.push(() => this.mayPerform && (!this.isOn || this.hasSteps));
     frames.on(["open", "moment", "settings"], () => {
       caption.tellsLesson = !this.isOn;
       if (!run.playing && !run.busy) this.#playing = null;

@@ -36,8 +36,8 @@ export class Time {
   #nextDue: (() => number) | null = null;
   /** The number of violations when playback began. */
   #violations = 0;
-  /** Whether the reader's playback stops where a lesson's step is due. */
-  waitsForSteps = () => true;
+  /** The conditions under which the reader's playback stops where a lesson's step is due. */
+  readonly waitsOnlyIf: (() => boolean)[] = [];
 
   constructor(
     private readonly frames: Frames,
@@ -50,12 +50,12 @@ export class Time {
 
   /** Whether the cursor is at the end of an embed's time range. */
   get isAtLimit() {
-    return this.run.need().cursor().at_us >= this.run.limits.to_us;
+    return this.run.need().cursor().at_us >= this.run.embedLimits.to_us;
   }
 
   /** Whether the next event lies beyond an embed's time range. */
   get #nextIsBeyond() {
-    const { to_us } = this.run.limits;
+    const { to_us } = this.run.embedLimits;
     const lab = this.run.need();
     const { at_end, event } = lab.cursor();
     return (
@@ -68,7 +68,7 @@ export class Time {
 
   /** Returns a cursor that has left an embed's time range to the nearer end. */
   async #keepInRange() {
-    const { lab, limits, playing } = this.run;
+    const { lab, embedLimits: limits, playing } = this.run;
     if (!limits.hasRange || !lab || this.run.failure || this.run.busy) return;
     const { at_us } = lab.cursor();
     if (at_us > limits.to_us) return this.#stopAtLimit();
@@ -80,7 +80,7 @@ export class Time {
   }
 
   async #stopAtLimit() {
-    const { to_us } = this.run.limits;
+    const { to_us } = this.run.embedLimits;
     this.#watch(null);
     await this.seekTime(to_us);
     this.caption.say(`${this.caption.current.text} ${t("This embed ends at {time}.", { time: time(to_us) })}`.trim());
@@ -140,7 +140,7 @@ export class Time {
   /** Whether playing for this many milliseconds would pass the end of an embed's time range. */
   #reachesLimit(elapsed: number) {
     const { at_us, speed, by_event, playing, busy } = this.run.need().cursor();
-    return playing && !busy && (by_event ? this.#nextIsBeyond : at_us + elapsed * speed >= this.run.limits.to_us);
+    return playing && !busy && (by_event ? this.#nextIsBeyond : at_us + elapsed * speed >= this.run.embedLimits.to_us);
   }
 
   #askForTurn() {
@@ -215,7 +215,7 @@ export class Time {
   }
 
   #stopWhenDue(on: boolean) {
-    this.#stopsWhenDue = on && this.waitsForSteps();
+    this.#stopsWhenDue = on && this.waitsOnlyIf.every((holds) => holds());
     this.run.need().pauseWhenDue(this.#stopsWhenDue);
   }
 
@@ -273,7 +273,7 @@ export class Time {
     lab.pause();
     if (this.#holds(byHost)) return;
     if (this.#nextIsBeyond) return this.#stopAtLimit();
-    if (kind === "story") return this.#stepStory(Math.min(limit_us, this.run.limits.to_us));
+    if (kind === "story") return this.#stepStory(Math.min(limit_us, this.run.embedLimits.to_us));
     const stepped = this.caption.accept(lab.step());
     if (stepped) this.#stepped(stepped.value, this.#quiet);
     await this.#keepInRange();
@@ -297,7 +297,7 @@ export class Time {
 
   /** Seeks; of several calls during one seek only the last counts. */
   async seekTime(at_us: number) {
-    this.#nextSeek = this.run.limits.clamp(at_us);
+    this.#nextSeek = this.run.embedLimits.clamp(at_us);
     if (this.#seeking) return;
     this.#seeking = true;
     try {
@@ -323,7 +323,7 @@ export class Time {
   async seekEvent(n: number, at_us = 0) {
     const lab = this.run.need();
     lab.pause();
-    const { to_us } = this.run.limits;
+    const { to_us } = this.run.embedLimits;
     // The time of an event that has not been played is unknown, so look no further than the range goes.
     if (to_us < Infinity && n > lab.cursor().events) {
       await this.seekTime(to_us);

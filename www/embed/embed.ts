@@ -20,7 +20,7 @@ export class Embed {
   /** The wasm's download. Null until the lab's modules have loaded. */
   #download: Download | null = null;
   #failed = nextFailure();
-  /** The one who asked for Play before the lab had loaded. */
+  /** The source of a request to play that came before the lab had loaded. */
   #playsNext: "reader" | "host" | null = null;
   #isLoaded: (app: App) => void = () => {};
   /** Resolves when the lab has loaded. */

@@ -43,7 +43,6 @@ export async function openLab(options: EmbedOptions, follow: (download: Download
   const { app } = root;
   app.runs.opensPlaying = false;
   app.presenter.mayPerform = options.performs;
-  if (!options.performs) app.time.waitsForSteps = () => false;
   app.run.embedLimits = new Limits(options.from_us ?? 0, options.to_us, options.allowed);
   app.address.readElsewhere = [...NAMES, "embed"];
   root.append(...regions(options));

@@ -24,8 +24,9 @@ const runWith = (runs: RunSummary[], figure: string) =>
 function outcome(lab: Lab, runs: RunSummary[]) {
   const ending = lab.story()?.ending;
   const { event, at_us } = lab.cursor();
-  if (ending?.verdict && ending.event === event && ending.at_us === at_us) return ending;
-  return runWith(runs, "lost") ? { verdict: t("Data lost, but no check fails"), harm: true } : null;
+  if (ending?.verdict && ending.event === event && ending.at_us === at_us)
+    return { ...ending, isExplained: ending.as_written || ending.result !== null };
+  return runWith(runs, "lost") ? { verdict: t("Data lost, but no check fails"), harm: true, isExplained: false } : null;
 }
 
 /** Replaces "All checks pass" above stale reads, which a run may have without breaking its promise. */
@@ -110,7 +111,7 @@ class Views extends Part {
     const own = outcome(lab, runs);
     const checks = promise(runs) ?? summary(violated, holds, unknown);
     const worst = violated > 0 ? "violated" : holds > 0 ? "holds" : "unknown";
-    const shown = !own ? worst : own.harm ? "violated" : "holds";
+    const shown = own?.harm ? "violated" : own?.isExplained ? "holds" : worst;
     const most = { violated, holds, unknown }[shown];
     redraw(this.#chip, [shown, own?.verdict, checks], () => [
       verdictIcon(shown),

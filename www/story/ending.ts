@@ -66,6 +66,12 @@ export function endingOf(app: App, now: Finished, steps: HTMLElement, choices: C
   ];
 }
 
+/** The texts of a file that puts no condition on them, for a reader who has not finished its steps. */
+export function earlyExplanation(app: App, scenario: ScenarioText, parts: LessonParts) {
+  const onward = [runAgainButton(app, parts), nextLink(app, scenario), related(app, scenario)];
+  return fold("early", t("Show the explanation"), explanation(app, scenario, parts), onward);
+}
+
 function inShort(app: App, { scenario, parts, ending }: Finished) {
   const paragraphs = ending.summary.length > 0 || !ending.as_written ? ending.summary : parts.paragraphs;
   if (paragraphs.length > 0) return explanation(app, scenario, { paragraphs, takeaway: ending.takeaway });
@@ -88,14 +94,12 @@ function nextActions(app: App, { scenario, parts, ending }: Finished) {
   const hasLied = actions.some(
     (it) => typeof it === "object" && "traitor" in it && Object.hasOwn(Object(it.traitor.act), "tell"),
   );
-  const isUnexplained = !ending.as_written && ending.result === null;
-  const isOffPath = isUnexplained && actions.length > 0 && (parts.has_result || app.lab?.changes().length === 0);
   const again = h(
     "button",
     { type: "button", key: "over", onclick: () => startLessonOver(app) },
     hasLied ? t("Try another lie") : t("Start over"),
   );
-  const all = foot(isOffPath ? again : [runAgainButton(app, parts), hasLied && again], nextLink(app, scenario));
+  const all = foot(ending.off_path ? again : [runAgainButton(app, parts), hasLied && again], nextLink(app, scenario));
   all.firstElementChild?.classList.add("primary");
   return all;
 }

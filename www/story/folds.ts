@@ -4,10 +4,9 @@ import { h } from "../ui/dom.ts";
 
 type Content = Parameters<typeof h>[2][];
 
-/** A section that opens on a click. It stays open when it is drawn again. */
+/** A section that opens on a click. */
 export function fold(key: string, label: string, ...content: Content) {
-  const open = document.querySelector(`.fold[open] > [data-key="${key}"]`) !== null;
-  return h("details", { class: "fold", open }, h("summary", { key }, label), h("div", null, ...content));
+  return h("details", { class: "fold" }, h("summary", { key }, label), h("div", null, ...content));
 }
 
 /** The next action, pinned to the bottom of the story. */

@@ -21,6 +21,7 @@ export function currentEnding({ lab, searchLesson }: App): Ending | null {
     at_us: 0,
     as_written,
     result: null,
+    off_path: false,
     summary: [],
     takeaway,
     verdict: "",

@@ -48,7 +48,7 @@ function openStep(text: string, move: Move, press: () => void) {
 
 /** What the reader should know before pressing the main button. */
 export function noteOn(move: Move) {
-  if (move === "held") return t("Time waits here. Play again to go on anyway.");
-  if (move === "back") return t("Goes back to this step's moment.");
+  if (move === "held") return t("Time waits here. Press Play to go on anyway.");
+  if (move === "back") return t("Rewinds to when this step was due.");
   return move === "stuck" ? t("This step did not happen as the scenario expects.") : "";
 }

@@ -7,6 +7,8 @@ import { HOME, isLink, parseAddress } from "../app/address.ts";
 import { startLessonOver } from "../app/run-again.ts";
 import { whereNext } from "../course/next.ts";
 import { onProgress } from "../course/progress.ts";
+import type { FoundRun } from "../explorer/explorer.ts";
+import { drawFoundStory, foundHead } from "../explorer/story.ts";
 import type { Challenge, Ending, LessonParts, ScenarioText, StepMark } from "../netsplit.js";
 import { drawChoices } from "../pair/featured.ts";
 import { h, redraw, setText } from "../ui/dom.ts";
@@ -14,7 +16,7 @@ import { language, t } from "../ui/language.ts";
 import { Part } from "../ui/part.ts";
 import { unbroken } from "../ui/words.ts";
 import { ChallengeStory } from "./challenge.ts";
-import { endingOf } from "./ending.ts";
+import { earlyExplanation, endingOf } from "./ending.ts";
 import { incidentReport } from "./incident.ts";
 import { currentEnding } from "./outcome.ts";
 import { answerTo, predictionForm, saveAnswer } from "./prediction.ts";
@@ -54,25 +56,33 @@ class Story extends Part {
     const other = scenario.title !== this.#title;
     this.#title = scenario.title;
     const incident = this.#parts?.incident;
-    redraw(this.#head, [scenario.question, scenario.sentences, incident], () => [
-      h(
-        "h2",
-        { tabindex: -1 },
-        h(
-          "button",
-          { type: "button", class: "unfold", "aria-expanded": "false", onclick: () => this.#unfold() },
-          unbroken(scenario.question),
-        ),
-        h("span", { class: "question" }, unbroken(scenario.question)),
-      ),
-      incident && !this.#parts?.is_fix && incidentReport(incident),
-      h("p", null, unbroken(scenario.sentences)),
-    ]);
+    this.#drawHead(scenario);
     if (focused && other) this.#head.querySelector("h2")?.focus();
     // A strip would hide the report, so it stays unfolded until the first step.
     const isUnread = incident && other && !this.#parts?.is_fix && !this.app.lab?.steps()[0]?.done;
     this.#showsReport = Boolean(isUnread) && !this.closest("[data-embed]");
     this.#setUnfolded(this.#showsReport);
+  }
+
+  #drawHead(scenario: ScenarioText) {
+    const { found } = this.app.explorer;
+    const { question, sentences } = found ? foundHead(found) : scenario;
+    const incident = !found && !this.#parts?.is_fix && this.#parts?.incident;
+    const isUnfolded = String(this.hasAttribute("data-unfolded"));
+    redraw(this.#head, [question, sentences, incident], () => [
+      h(
+        "h2",
+        { tabindex: -1 },
+        h(
+          "button",
+          { type: "button", class: "unfold", "aria-expanded": isUnfolded, onclick: () => this.#unfold() },
+          unbroken(question),
+        ),
+        h("span", { class: "question" }, unbroken(question)),
+      ),
+      incident && incidentReport(incident),
+      h("p", null, unbroken(sentences)),
+    ]);
   }
 
   #unfold() {
@@ -94,13 +104,16 @@ class Story extends Part {
     const { lab } = this.app;
     const { scenario } = this.app.run;
     if (!lab || !scenario) return;
-    const ending = currentEnding(this.app);
+    this.#drawHead(scenario);
+    const { found } = this.app.explorer;
+    const ending = found ? null : currentEnding(this.app);
     this.toggleAttribute("data-over", ending !== null);
     // An ending takes the steps into a fold.
     if (!ending && this.#steps.parentNode !== this) this.#end.before(this.#steps);
     const challenge = lab.challenge();
     if (challenge) return this.#drawChallenge(scenario, { ...challenge, ...challenge.result });
     this.removeAttribute("data-challenge");
+    if (found) return this.#drawFound(scenario, found);
     const focused = this.contains(document.activeElement);
     const pressed = document.activeElement?.matches("[data-key=step]");
     const wasInEnding = this.#end.contains(document.activeElement);
@@ -145,6 +158,14 @@ class Story extends Part {
     else if (move === "stop") app.time.pause();
     else if (move === "stuck") startLessonOver(app);
     else void app.actions.doStep(step);
+  }
+
+  #drawFound(scenario: ScenarioText, found: FoundRun) {
+    this.removeAttribute("data-asking");
+    this.#drawGuess(scenario, true);
+    setText(this.#said, "");
+    const step = drawFoundStory(this.app, found, { steps: this.#steps, end: this.#end }) && this.#steps.querySelector("button");
+    if (step) this.#reveal(step);
   }
 
   #drawChallenge(scenario: ScenarioText, challenge: Challenge) {
@@ -199,13 +220,16 @@ class Story extends Part {
     // The ending has the introduction in a fold, but changed settings stay in view.
     const isChanged = ending && !ending.as_written && ending.result === null && app.lab?.changes().some(({ rule }) => !rule);
     this.#head.querySelector("p")?.toggleAttribute("hidden", ending !== null && !isChanged);
-    if (!ending || !parts) return void redraw(this.#end, null, () => []);
+    if (!ending || !parts) {
+      const isOffered = parts?.has_condition === false && Boolean(app.lab?.steps()[0]?.done) && app.lab?.changes().length === 0;
+      return void redraw(this.#end, isOffered && app.run.n, () => [isOffered && earlyExplanation(app, scenario, parts)]);
+    }
     const choices = parts.switches.length === 0 && this.#choices;
     if (choices) drawChoices(app, choices, () => this.#focusChoice());
     const convictions = app.lab?.traitors().map(({ conviction }) => conviction);
     const drawn = redraw(this.#end, [ending, convictions, whereNext(app), app.run.n], () => [
       // Expands the story when it is collapsed to a strip.
-      h("button", { type: "button", class: "told", onclick: () => this.#unfold() }, t("What happened")),
+      h("button", { type: "button", class: "told primary", onclick: () => this.#unfold() }, t("What happened")),
       ...endingOf(app, { scenario, parts, ending }, this.#steps, choices),
     ]);
     if (drawn) this.scrollTop = 0;

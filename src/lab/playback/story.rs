@@ -49,8 +49,9 @@ impl Playback {
                 && self.session.findings().ends().all(|(_, end)| end.met)
                 && self.changes().iter().all(|change| change.featured);
             let explanation = scenario.explanation(&mut self.session).or(is_kept.then_some(Explanation::Lesson));
+            let has_strayed = scenario.has_text_for(&self.session.plan()) && !self.session.is_scripted();
             let reading = Reading::at(&mut self.session, end, lang)?;
-            self.last_ending = Some((key, EndingRow::new(&reading, &scenario.lesson, end, explanation)));
+            self.last_ending = Some((key, EndingRow::new(&reading, &scenario.lesson, end, explanation, has_strayed)));
         }
         self.last_ending.as_ref().map(|(_, ending)| ending.clone())
     }

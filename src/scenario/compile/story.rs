@@ -29,20 +29,24 @@ impl Compiler<'_> {
             let path = format!("story.results[{i}]");
             self.check_condition(&format!("{path}.if"), &result.condition);
             self.check_template(&format!("{path}.summary"), &result.summary);
-            Position { options: self.options(&path, result, switches), steps: self.changed_steps(&path, result, steps.to_vec()) }
+            Position {
+                options: self.options(&path, &result.options, switches),
+                steps: self.changed_steps(&path, result, steps.to_vec()),
+            }
         };
         Story { written: story.clone(), positions: story.results.iter().enumerate().map(position).collect(), position: None }
     }
 
-    fn options(&mut self, path: &str, result: &text::StoryResult, switches: &[Switch]) -> Vec<Option<usize>> {
-        if result.options.len() != switches.len() {
-            let message = format!("there are {} switches, and this list has {}", switches.len(), result.options.len());
+    /// The index of the named option of each switch; `None` for `*`.
+    pub(super) fn options(&mut self, path: &str, labels: &[String], switches: &[Switch]) -> Vec<Option<usize>> {
+        if labels.len() != switches.len() {
+            let message = format!("there are {} switches, and this list has {}", switches.len(), labels.len());
             self.error(format!("{path}.options"), message, "name one option of each switch, in order, or write `*`");
         }
         let option = |(i, (label, switch)): (usize, (&String, &Switch))| {
             (label.trim() != "*").then(|| self.option_named(&format!("{path}.options[{i}]"), switch, label))
         };
-        result.options.iter().zip(switches).enumerate().map(option).collect()
+        labels.iter().zip(switches).enumerate().map(option).collect()
     }
 
     fn changed_steps(&mut self, path: &str, result: &text::StoryResult, mut steps: Vec<LessonStep>) -> Vec<LessonStep> {
@@ -82,6 +86,9 @@ impl Compiler<'_> {
 
     /// Reports the error of a measure, which may be empty.
     pub(super) fn check_measure(&mut self, path: &str, measure: &str) {
+        if !self.has_second && measure.split(" - ").any(|term| term.trim().starts_with("second ")) {
+            self.error(path, "this scenario has no second run", "add `[plan.second]`, or remove `second`");
+        }
         if self.knows_names
             && !measure.is_empty()
             && let Err(wrong) = Measure::parse(measure, self.cluster, self.systems)
@@ -92,6 +99,9 @@ impl Compiler<'_> {
 
     /// Reports the errors of the measures in a text.
     pub(super) fn check_template(&mut self, path: &str, template: &str) {
+        if measures_in(template).filter(|measure| !measure.is_empty()).count() < template.matches('{').count() {
+            self.error(path, "a `{` is not followed by a measure and a `}`", "for example `{operations ok}`");
+        }
         measures_in(template).for_each(|measure| self.check_measure(path, measure));
     }
 }

@@ -11,6 +11,7 @@
 //!
 //! A saved finding of the explorer demands only its expectations. Its run ends where the search stopped, whatever else fails by then.
 
+mod parts;
 mod story;
 
 use super::challenge::AttemptStatus;
@@ -150,11 +151,14 @@ fn verify_challenge(scenario: &Compiled) -> Result<Report, OpenError> {
     let played = solution.as_ref().unwrap_or(scenario);
     let mut reader = Reader::new(played, &played.plan, &played.lesson.expect)?;
     reader.read();
-    let idle = scenario.final_status(Plan { interventions: Vec::new(), ..scenario.plan.clone() })?;
+    let untouched = Plan { interventions: Vec::new(), ..scenario.plan.clone() };
+    let idle = scenario.final_status(untouched.clone())?;
     let failure = (idle != AttemptStatus::Missed).then(|| "the goal is reached without the reader".to_owned());
     let mut checks = vec![Check { what: "doing nothing does not solve it".to_owned(), at_us: None, failure }];
+    checks.extend(parts::check(scenario, &untouched, "doing nothing")?);
     if solution.is_some() {
-        let failure = match scenario.final_status(Plan { interventions: reader.interventions.clone(), ..played.plan.clone() })? {
+        let solved = Plan { interventions: reader.interventions.clone(), ..played.plan.clone() };
+        let failure = match scenario.final_status(solved.clone())? {
             AttemptStatus::Solved { .. } => None,
             AttemptStatus::Open | AttemptStatus::Missed | AttemptStatus::OtherVersion => {
                 Some("it does not reach the goal".to_owned())
@@ -168,6 +172,7 @@ fn verify_challenge(scenario: &Compiled) -> Result<Report, OpenError> {
         };
         checks.extend(reader.reached());
         checks.push(Check { what: "the solution solves it".to_owned(), at_us: None, failure });
+        checks.extend(parts::check(scenario, &solved, "the solution")?);
     }
     checks.extend(reader.expected());
     Ok(reader.report(checks))

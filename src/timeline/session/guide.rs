@@ -62,6 +62,10 @@ impl Session {
         }
         let (found, steps, run) = (self.findings(), &self.tree.steps, self.whole());
         let Some((step, due)) = found.owed(steps) else {
+            // The action of a file's step may have become possible only during its turn.
+            if !steps.is_strict && found.has_begun() && self.due_action().is_some_and(|action| after(run, &action).is_some()) {
+                return NextMove::Act;
+            }
             return if self.is_stuck(&found) { NextMove::Stuck } else { NextMove::Play };
         };
         let Some(action) = found.due(steps, run).filter(|_| found.open(steps) == Some(step)) else { return NextMove::Back };

@@ -35,9 +35,9 @@ impl Findings {
         let is_cut_short = steps.wait_us(step) > 0 && self.0.iter().any(is_later_action);
         Some(if !end.met {
             StepMark::Missed
-        } else if actions == 0 || !steps.is_strict || is_on_time && !lacks_premise && !is_cut_short {
+        } else if !steps.is_strict || is_on_time && !lacks_premise && !is_cut_short {
             StepMark::Done
-        } else if self.has(Fact::Due(step)) || self.has(Fact::Acted(step)) {
+        } else if actions == 0 || self.has(Fact::Due(step)) || self.has(Fact::Acted(step)) {
             StepMark::Different
         } else {
             StepMark::Impossible

@@ -25,6 +25,8 @@ pub struct EndingRow {
     pub as_written: bool,
     /// The index of the written result that is true of this run instead.
     pub result: Option<usize>,
+    /// True if no text is true of this run because of the reader's own actions, so that starting over leads to one.
+    pub off_path: bool,
     /// The short explanation; empty if none is written for this run.
     summary: Vec<Vec<Phrase>>,
     /// The conclusion in one line; empty if none is written for this run.
@@ -67,7 +69,13 @@ pub(crate) struct Outcome {
 }
 
 impl EndingRow {
-    pub(crate) fn new(reading: &Reading<'_>, lesson: &Lesson, end: Point, explanation: Option<Explanation>) -> EndingRow {
+    pub(crate) fn new(
+        reading: &Reading<'_>,
+        lesson: &Lesson,
+        end: Point,
+        explanation: Option<Explanation>,
+        has_strayed: bool,
+    ) -> EndingRow {
         let story = &lesson.story.written;
         let result = if let Some(Explanation::Result(n)) = explanation { Some(n) } else { None };
         let summary = explanation.and_then(|_| match result {
@@ -84,6 +92,7 @@ impl EndingRow {
             at_us: end.at_us,
             as_written: explanation == Some(Explanation::Lesson),
             result,
+            off_path: has_strayed && explanation.is_none(),
             summary: paragraphs(&summary.unwrap_or_default()),
             takeaway: takeaway.unwrap_or_default().to_owned(),
             verdict,

@@ -25,6 +25,8 @@ pub struct LessonParts {
     is_fix: bool,
     /// True if the switches are in another position, for which a result is written.
     has_result: bool,
+    /// True if the explanation may be shown only where `story().ending` says that it is true.
+    has_condition: bool,
     /// The id of the property whose violation ends the lesson, if any.
     violates: Option<String>,
     switches: Vec<LessonSwitch>,
@@ -90,6 +92,7 @@ impl LessonParts {
             fix: lesson.fix.as_ref().map(|fix| text("fix.label", &fix.label)),
             is_fix: lesson.is_fix,
             has_result: lesson.story.position.is_some(),
+            has_condition: lesson.has_condition(),
             violates: lesson.violates().map(str::to_owned),
             switches: switches.collect(),
             incident: lesson.incident.clone().map(|incident| Incident {

@@ -17,6 +17,7 @@ mod traitors;
 
 pub use catalog::*;
 pub use challenge::ChallengeRow;
+pub(crate) use challenge::{ChallengePart, ChallengeResult};
 pub use course::*;
 pub use ending::EndingRow;
 pub(crate) use ending::{filled_text, outcome};
