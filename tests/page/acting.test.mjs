@@ -136,7 +136,7 @@ test("a request to the minority goes at once from that side, and its result name
   await page.locator(".caption-text", { hasText: "It will not reach S1 because of the partition." }).waitFor();
   await page.getByRole("button", { name: "Play", exact: true }).click();
   await page.locator(".caption-text", { hasText: "has no result from S1 and sends your request to S2 next" }).waitFor();
-  await page.locator(".caption-text", { hasText: /"put x 1001: done at S[345], not S1"/ }).waitFor({ timeout: 60_000 });
+  await page.locator(".caption-text", { hasText: /"put x\s1001: done at S[345], not S1"/ }).waitFor({ timeout: 60_000 });
 
   await choose("S1");
   await form.getByRole("button", { name: "Send" }).click();

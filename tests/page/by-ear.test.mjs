@@ -192,6 +192,8 @@ test("the same violation, met again, is announced again", async (t) => {
   const { page } = await lab.visit(t, { path: "#raft/even-majority", calm: true });
   const ear = await listener(page);
   await page.keyboard.press("k");
+  await ear.hears(/^Time waits here/);
+  await page.keyboard.press("k");
   const violation = await ear.hears(/violated/);
   await page.locator("[role=alert]", { hasText: violation }).waitFor({ state: "attached" });
   await page.keyboard.press("ArrowLeft");

@@ -16,7 +16,9 @@ const taken = async (page) => (await read(page, "plan")).interventions.map(({ ac
 const cutOff = async (page) => (await read(page, "cuts")).map(({ cut }) => cut.islands[0]);
 
 async function open(t, path, options) {
-  const visit = await lab.visit(t, { path, calm: true, ...options });
+  const visit = await lab.visit(t, { path, calm: true, started: false, ...options });
+  if (path.startsWith("embed")) await visit.page.locator(".poster-play").click();
+  await visit.started();
   await settled(visit.page);
   return visit;
 }

@@ -38,14 +38,14 @@ test("a crash of the coordinator blocks all participants, and its restart ends t
   await page.locator("netsplit-time", { hasText: "T1 in doubt" }).waitFor();
   await visit.assertAccessible();
   await button(page, "Run again and restart C").click();
-  await page.getByText("C came back with its disk").waitFor();
+  await page.getByText("C restarted, found the commit on its disk").waitFor();
   await stageSays(page, /^P2.*Decision: commit, on disk. Lock: x free/);
 });
 
 test("the switch that lets participants abort violates atomic commit", async (t) => {
   const { page } = await lab.visit(t, lesson);
   await doSteps(page);
-  await page.locator("netsplit-switches").getByText("aborts", { exact: true }).click();
+  await page.locator("netsplit-switches").getByText("broken", { exact: true }).click();
   await stageSays(page, /decisions differ/);
   await page.locator("netsplit-views .chip", { hasText: /1 of 4 checks failed|Atomic commit/ }).waitFor();
 });

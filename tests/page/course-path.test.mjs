@@ -1,7 +1,18 @@
 // Progress is recorded when a goal is met, and Next follows the track that the reader is in.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { course, finishBefore, finished, follow, header, main, openId, playToNext, skipChallenges } from "./course.mjs";
+import {
+  course,
+  finishBefore,
+  finished,
+  follow,
+  header,
+  main,
+  openId,
+  playPastStep,
+  playToNext,
+  skipChallenges,
+} from "./course.mjs";
 import { laboratory, sizes } from "./harness.mjs";
 import { misplaced } from "./layout.mjs";
 import { drawn, go, opens } from "./reading.mjs";
@@ -46,15 +57,14 @@ async function open(page, id) {
   await opens(page, id);
 }
 
-test("the first run's goal finishes a lesson, and the explanation alone does not", async (t) => {
+test("the first run's goal finishes a lesson, and its earlier steps do not", async (t) => {
   const visit = await lab.visit(t, { path: `#${CHARGE}` });
   const { page } = visit;
   await step(page);
-  await button(page, "Show the explanation").click();
-  await page.locator(".story-end .next").waitFor();
-  assert.deepEqual(await finished(page), []);
+  assert.equal(await page.getByText("Show the explanation").count(), 0);
   assert.deepEqual(await main(page).allInnerTexts(), ["Drop the server's reply"]);
   await step(page);
+  assert.deepEqual(await finished(page), []);
   await step(page);
   assert.deepEqual(await finished(page), [CHARGE]);
 });
@@ -283,21 +293,21 @@ test("a step whose moment has passed says so and leads back to it", async (t) =>
   const { page } = visit;
   await step(page);
   await page.getByLabel("Speed").selectOption({ label: "real time" });
-  await button(page, "Play").click();
-  await page.locator(".steps").getByText("The run has passed the moment for this step.").waitFor();
+  await playPastStep(page);
+  await page.locator(".caption-text", { hasText: "Nothing more will happen" }).waitFor();
   await visit.assertAccessible();
-  assert.deepEqual(await main(page).allInnerTexts(), ["Go back to step 2"]);
-  await main(page).click();
-  await button(page, "Drop the server's reply").waitFor();
-  await playToNext(page);
+  assert.deepEqual(await main(page).allTextContents(), ["Drop the server's reply Rewinds to when this step was due."]);
+  await step(page);
+  await step(page);
+  assert.match(await page.locator(".predicted").innerText(), /Twice/);
   assert.deepEqual(await finished(page), [CHARGE]);
 });
 
 test("a run in which a step can no longer happen offers to start over", async (t) => {
   const { page } = await lab.visit(t, { path: `#${CHARGE}` });
-  await step(page);
-  await page.evaluate(() => document.querySelector("netsplit-lab").app.actions.act({ crash: 1 }));
-  await button(page, "Play").click();
+  await page.evaluate(() => document.querySelector("netsplit-lab").app.actions.act({ crash: 0 }));
+  await fullSpeed(page);
+  await main(page).click();
   await page.locator(".steps").getByText("This step did not happen as the scenario expects.").waitFor();
   await follow(page, button(page, "Start over"));
   assert.equal((await playToNext(page))[0], "Charge 5 to account x");

@@ -59,11 +59,19 @@ export async function playToNext(page, press = (button) => button.click()) {
     assert.equal(shown.length, 1, `one main button after ${story}`);
     const [[tag, label]] = shown;
     if (tag === "a") return labels;
-    assert.doesNotMatch(label, /^(Start over|Go back to step)/, `a dead end after ${story}`);
+    assert.doesNotMatch(label, /^Start over|Rewinds to/, `a dead end after ${story}`);
     assert.ok(labels.push(label) <= 30, `no end after ${story}`);
     await press(main(page));
     await hurry(page);
   }
+}
+
+/** Presses Play where a step is due, and again to go on without that step. */
+export async function playPastStep(page) {
+  const play = page.getByRole("button", { name: "Play", exact: true });
+  await play.click();
+  await page.locator(".steps [data-move=held]").waitFor();
+  await play.click();
 }
 
 /** Follows a link to another run, and waits until that is drawn. */

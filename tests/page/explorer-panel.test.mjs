@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { test } from "node:test";
-import { finished, main } from "./course.mjs";
+import { finished, main, playPastStep } from "./course.mjs";
 import { BINARY, laboratory } from "./harness.mjs";
 import { caption, drawn, go, opens, settled, until } from "./reading.mjs";
 
@@ -250,7 +250,7 @@ test("the shortest run drops an action that the violation does not need", async 
   const { page } = await lab.visit(t, { path: "#raft/even-majority", calm: true });
   await page.evaluate(() => document.querySelector("netsplit-lab").app.actions.act({ clock: { node: 0, act: { jump: 1000 } } }));
   await page.getByLabel("Speed").selectOption({ label: "real time" });
-  await page.getByRole("button", { name: "Play", exact: true }).click();
+  await playPastStep(page);
   await page.getByRole("button", { name: "Shortest run" }).click();
   await page.locator(".caption-text", { hasText: "reaches a violation without any changes" }).waitFor();
 });
@@ -258,7 +258,7 @@ test("the shortest run drops an action that the violation does not need", async 
 test("no shorter run is offered for a violation without the user's actions", async (t) => {
   const { page } = await lab.visit(t, { path: "#raft/even-majority", calm: true });
   await page.getByLabel("Speed").selectOption({ label: "real time" });
-  await page.getByRole("button", { name: "Play", exact: true }).click();
+  await playPastStep(page);
   await page.locator("netsplit-caption").getByRole("button", { name: "Show evidence" }).waitFor();
   assert.equal(await page.getByRole("button", { name: "Shortest run" }).count(), 0);
 });

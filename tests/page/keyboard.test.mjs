@@ -139,9 +139,10 @@ test("single keys are ignored in fields", async (t) => {
 
 test("whoever follows a story's next one by keyboard is at its question", async (t) => {
   const { page } = await lab.visit(t, { calm: true });
-  await page.evaluate(() => document.querySelector("netsplit-lab").app.actions.doStep(0));
-  await page.getByRole("button", { name: "Show the explanation" }).click();
-  const next = page.locator(".story-end a").first();
+  await page.getByLabel("Speed").selectOption({ label: "full speed" });
+  await page.locator(".steps").getByRole("button", { name: "Crash the leader" }).click();
+  await page.getByRole("button", { name: "Play to the next step" }).click();
+  const next = page.locator(".story-end .next");
   await next.waitFor();
   const before = await page.locator("netsplit-story h2").innerText();
   await next.focus();

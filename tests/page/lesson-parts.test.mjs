@@ -84,16 +84,17 @@ test("one press takes a step's actions and plays through its violation; the fix 
   }
 });
 
-test("a switch replays the reader's actions, and keeps the focus", async (t) => {
+test("a switch takes the steps again, and keeps the focus", async (t) => {
   const { page } = await openLesson(t);
   await filled(page).click();
   await page.locator(".takeaway").waitFor();
   await page.getByRole("radio", { name: "2" }).focus();
   await page.keyboard.press("ArrowRight");
   await story(page).getByText("Nobody leads.").waitFor();
-  assert.equal(await actions(page), 2);
+  assert.equal(await actions(page), 1, "the fix's own step");
   await page.keyboard.press("ArrowLeft");
   await story(page).getByText("Each has a leader.").waitFor();
+  assert.equal(await actions(page), 2);
 });
 
 test("a phone shows the prediction until the first step is taken", async (t) => {
@@ -111,13 +112,14 @@ test("a variant offers its correct rule and leads back to its lesson, which list
   const { page } = await lab.visit(t, { path: "#raft/no-self-vote", calm: true });
   await page.evaluate(() => document.querySelector("netsplit-lab").app.time.seekTime(3_000_000));
   await story(page).getByRole("button", { name: "Run again with the correct rule" }).waitFor();
+  const fold = story(page).getByText("Setup, steps, variants and sources");
+  await fold.click();
   await story(page).locator("p", { hasText: "A variant of:" }).getByRole("link").click();
   await page.locator(".crumb", { hasText: "lesson" }).waitFor();
   await page.getByLabel("Speed").selectOption({ label: "full speed" });
   await filled(page).click();
-  await page.getByRole("button", { name: "Show the explanation" }).click();
-  await story(page)
-    .getByText(/variants of this lesson/)
-    .click();
-  await story(page).getByRole("link", { name: "A candidate that votes twice" }).waitFor();
+  await page.getByRole("button", { name: "Play to the next step" }).click();
+  await fold.click();
+  const variants = story(page).getByRole("list", { name: /variants of this lesson/ });
+  await variants.getByRole("link", { name: "A candidate that votes twice" }).waitFor();
 });

@@ -78,10 +78,11 @@ test("a lesson that passes verify offers every action, also after a reload", asy
   await page.getByRole("heading", { name: "What happened" }).waitFor();
 });
 
-test("a step whose action is refused can be played to", async (t) => {
+test("a step whose action is impossible can be played to", async (t) => {
   const { page } = await lab.visit(t, { calm: true });
   await dropLesson(page, `goal = "time >= 1 s"\nsteps = [{ text = "Revive", do = { restart = "S1" }, until = "time >= 1 s" }]`);
-  assert.deepEqual(await press(page), ["Revive", "Play to the next step"]);
+  assert.deepEqual(await press(page), ["Play to the next step"]);
+  await page.getByRole("heading", { name: "What happened" }).waitFor();
 });
 
 test("a cured storm is not told as a storm", async (t) => {
@@ -94,9 +95,10 @@ test("a cured storm is not told as a storm", async (t) => {
   for (const reloaded of [false, true]) {
     if (reloaded) await page.reload();
     await page.getByRole("heading", { name: "What happened" }).waitFor();
+    await page.getByText("Setup, steps, variants and sources").click();
     assert.match(
       await story(page),
-      /Settings changed[\s\S]*after the slowdown\sThe expected result did not come by [\d.]+ s[\s\S]*recovered at 1\d\.000 s/,
+      /Settings changed[\s\S]*recovered at 1\d\.000 s[\s\S]*after the slowdown\sThe expected result did not come/,
     );
     assert.doesNotMatch(await story(page), /120 per second|sustains itself/);
   }
@@ -120,10 +122,10 @@ test("a finished lesson stays finished when a setting of the second run prevents
   const quorum = page.locator("#setting-r");
   await quorum.fill("3");
   await quorum.press("Enter");
-  await page.locator(".steps li.missed").first().waitFor();
+  await page.locator(".steps li.missed").first().waitFor({ state: "attached" });
   await page.getByRole("heading", { name: "What happened" }).waitFor();
   assert.match(await story(page), /Settings changed\..*: 3 \(AP\)\./);
-  assert.doesNotMatch(await story(page), /AP stayed available/);
+  assert.doesNotMatch(await page.locator("netsplit-story").textContent(), /AP stayed available/);
 });
 
 test("a switch that delays a finished lesson's end by a moment does not play far past it", async (t) => {
@@ -133,8 +135,7 @@ test("a switch that delays a finished lesson's end by a moment does not play far
     .locator("netsplit-switches")
     .getByText(/^0\ss$/)
     .click();
-  await page.locator(".caption-text", { hasText: "Your actions were replayed" }).waitFor();
-  await page.getByRole("heading", { name: "What happened" }).waitFor();
+  await page.locator(".before-now", { hasText: /Now · .*\b0\ss/ }).waitFor();
   const { at_us } = await page.evaluate(() => document.querySelector("netsplit-lab").app.lab.cursor());
   assert.ok(at_us < 50_000_000, `${at_us}`);
 });

@@ -35,10 +35,10 @@ for (const [name, window] of WINDOWS) {
       }
     }
     assert.equal(pressed[0], "Crash the leader");
-    const told = page.locator(".story-end h3 + p");
-    await told.waitFor();
-    assert.match(await told.innerText(), /the remaining servers elected/);
-    assert.ok(await inView(page, ".story-end h3 + p"), "what happened is in view");
+    assert.match(await page.locator(".predicted").innerText(), /All are kept/);
+    assert.ok(await inView(page, ".predicted"), "the answer is in view");
+    assert.match(await page.locator(".answer + p").innerText(), /only a server with every such write can win/);
+    assert.ok(await inView(page, ".answer + p"), "the reason is in view");
     const next = page.locator(".primary").filter({ visible: true });
     assert.match((await next.allInnerTexts()).join("|"), /^Run again [^|]+$/, "one thing to press, still");
     await next.click();
