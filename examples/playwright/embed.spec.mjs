@@ -15,5 +15,5 @@ test("the embedded lesson plays to its takeaway", async ({ page }) => {
 
   await expect(embed.getByText("An acknowledged write survives its leader.").first()).toBeVisible();
   await expect(embed.getByRole("option", { name: /^S\d: leader/ })).toHaveCount(1);
-  await expect(embed.getByRole("button", { name: /All \d+ checks pass/ })).toBeVisible();
+  await expect(embed.getByRole("button", { name: /No write lost/ })).toBeVisible();
 });

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { laboratory, sizes } from "./harness.mjs";
 import { misplaced } from "./layout.mjs";
-import { settled } from "./reading.mjs";
+import { holdAtStep, settled } from "./reading.mjs";
 
 const lab = laboratory();
 const pair = { calm: true, path: "#store/one-partition" };
@@ -60,10 +60,15 @@ test("a newcomer answers 'CP or AP?' from the opening page", async (t) => {
     .getByText(/^Not linearizable.*not promise/)
     .waitFor();
   await shows(page, "AP", /^R1.*x = 2/);
-  await page.locator("netsplit-views .chip", { hasText: "Each keeps its own promise" }).waitFor();
+  await page.locator("netsplit-views .chip", { hasText: "CP refused, AP stale" }).waitFor();
+  await page.getByText("What happened, in full").click();
   await page.locator("netsplit-story").getByText("This is the CAP theorem").waitFor();
   await visit.assertAccessible();
 
+  await button(page, "One event forward").click();
+  await page.locator("netsplit-views .chip", { hasText: "Each keeps its own promise" }).waitFor();
+
+  await page.getByText("Setup, steps, variants and sources").click();
   assert.equal(await page.locator(".story-end .place").textContent(), "Tour, 5 of 6");
   await page.getByRole("link", { name: /^What consistency costs/ }).click();
   await page.getByRole("heading", { name: /^Nothing fails/ }).waitFor();
@@ -160,6 +165,12 @@ test("the caption gives both results of each request", async (t) => {
   await steps(page, 2);
   await says(page, 'Client 1 sent "put x 2": CP refuses it, but AP acknowledges it.');
   await steps(page, 3);
+  await says(page, "CP refused 1 request, and AP answered 1 read with stale data.");
+  await button(page, "Send a request…").click();
+  await page.getByRole("dialog").locator("select[name=client]").selectOption({ index: 1 });
+  await page.getByRole("dialog").locator("select[name=verb]").selectOption("get");
+  await button(page, "Send").click();
+  await button(page, "Play").click();
   await says(page, 'Client 2 sent "get x": CP answers "1", and AP answers "1" (stale).');
 });
 
@@ -177,6 +188,7 @@ test("a counter is not refused by CP, and is not an empty register in AP", async
     await page.getByRole("dialog").locator("select[name=verb]").selectOption(verb);
     await button(page, "Send").click();
   };
+  await holdAtStep(page);
   await button(page, "Play").click();
   await send("add");
   await says(page, "CP does not support that data type, but AP acknowledges it.");

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { laboratory, sizes } from "./harness.mjs";
 import { misplaced } from "./layout.mjs";
-import { drawn, go, opens } from "./reading.mjs";
+import { drawn, go, holdAtStep, opens } from "./reading.mjs";
 
 const lab = laboratory();
 
@@ -71,6 +71,7 @@ for (const locale of ["en-US", "de-DE"]) {
     // Something is done by hand that could be left out.
     await page.evaluate(() => document.querySelector("netsplit-lab").app.actions.act({ clog: { links: [[0, 1]], for_us: 1 } }));
     await speed.selectOption("1000");
+    await holdAtStep(page);
     await page.keyboard.press("k");
     await page.locator("netsplit-caption.violated [data-key=shortest]").waitFor();
     const [stage, text, button] = [

@@ -84,6 +84,12 @@ export async function pause(page, name = "Pause") {
   await page.getByRole("button", { name: "Play", exact: true }).waitFor();
 }
 
+/** Presses a key where time waits for a step, and waits until the story says so. The next press goes on. */
+export async function holdAtStep(page, key = "k") {
+  await page.keyboard.press(key);
+  await page.locator(".steps [data-move=held]").waitFor();
+}
+
 /**
  * @param what the twin says of it
  * @returns where it is drawn

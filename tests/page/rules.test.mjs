@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { laboratory, sizes } from "./harness.mjs";
-import { caption, cursor, cursorWhere, placeOf } from "./reading.mjs";
+import { caption, cursor, cursorWhere, holdAtStep, placeOf } from "./reading.mjs";
 
 const lab = laboratory();
 const calm = { calm: true };
@@ -45,6 +45,7 @@ test("Why? tells the reason, the rule in words, its source and its code, and lea
 
 test("Why? shows the wrong lines of a broken rule, marked, and the right ones after them", async (t) => {
   const { page } = await lab.visit(t, { path: "#raft/even-majority", ...calm });
+  await holdAtStep(page, "Shift+ArrowRight");
   await stepTo(page, /becomes leader/);
   await page.locator("netsplit-caption").getByRole("button", { name: "Why?" }).click();
   const card = page.getByRole("dialog", { name: "Why?" });

@@ -4,6 +4,8 @@
  * @typedef {{ name: string, enter: (page: Page) => Promise<void>, leave?: (page: Page) => Promise<void> }} State
  */
 
+import { holdAtStep } from "./reading.mjs";
+
 const pressEscape = (page) => page.keyboard.press("Escape");
 
 /** Waits until all dialogs are removed. A hidden one still captures keys. */
@@ -477,6 +479,8 @@ export async function violate(page) {
     speed.value = "1000";
     speed.dispatchEvent(new Event("change"));
   });
+  // In presentation mode, Play performs the steps.
+  if (await page.locator("netsplit-story").isVisible()) await holdAtStep(page);
   await page.keyboard.press("k");
   await page.locator(".caption-text", { hasText: "violated" }).waitFor();
   await page.getByRole("button", { name: "Play", exact: true }).waitFor();

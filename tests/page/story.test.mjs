@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { laboratory, sizes } from "./harness.mjs";
-import { caption, pause, settled } from "./reading.mjs";
+import { caption, cursor, cursorWhere, pause, settled } from "./reading.mjs";
 
 const lab = laboratory();
 
@@ -18,14 +18,15 @@ const done = (page) =>
         .flatMap((branch) => branch.interventions).length,
   );
 
-test("a story that begins with watching waits for who is to watch it; one that begins with a deed plays until then", async (t) => {
+test("a variant opens paused, whether its first step is to watch or to act", async (t) => {
   const { page } = await lab.visit(t, { path: "#raft/split-vote" });
   await page.getByRole("button", { name: "Play", exact: true }).waitFor();
   assert.equal(await page.evaluate(() => document.querySelector("netsplit-lab").app.run.playing), false);
   assert.equal(await filled(page).innerText(), "Play to the next step");
   await page.evaluate(() => void (location.hash = "#raft/asymmetric-partition"));
   await page.getByRole("button", { name: "Block the followers' messages to the leader" }).waitFor();
-  await page.getByRole("button", { name: "Pause", exact: true }).waitFor();
+  await page.locator(":root[data-lab=ready]").waitFor();
+  assert.equal(await page.evaluate(() => document.querySelector("netsplit-lab").app.run.playing), false);
 });
 
 test("a step that is done while the run stands still plays until it is met, and is done once", async (t) => {
@@ -35,7 +36,7 @@ test("a step that is done while the run stands still plays until it is met, and 
   await settled(page);
   await page.locator(".steps li.done").waitFor();
   await page.getByRole("button", { name: "Play", exact: true }).waitFor();
-  assert.match(await caption(page), /Step 1 is done\.$/);
+  assert.equal(await caption(page), "Each side now has a leader: S1 in term 1, and S4 in term 2.");
   assert.equal(await done(page), 1);
 });
 
@@ -47,9 +48,9 @@ test("what has done a step is told, though the story leaves it out", async (t) =
     await page
       .locator(".steps li.done")
       .nth(step - 1)
-      .waitFor();
+      .waitFor({ state: "attached" });
   }
-  assert.match(await caption(page), /^S[12] .*rejects S[12]'s pre-vote.*\. Step 3 is done\.$/);
+  assert.match(await caption(page), /^S[12] .*rejects S[12]'s pre-vote.*\.$/);
 });
 
 test("a step's action is offered once; until the step is met, one can play on, and undo it", async (t) => {
@@ -76,12 +77,17 @@ test("after the last step there is something to press until the question is answ
   assert.equal(await page.locator(".steps li:not(.done)").count(), 0);
 });
 
-test("while it plays, the caption says who takes over, and stays with it for a while", async (t) => {
+test("while it plays, the caption says who takes over, and stays with it until the ending", async (t) => {
   const { page } = await lab.visit(t);
+  const captions = await page.locator("netsplit-caption").evaluateHandle((element) => {
+    const seen = new Set();
+    const note = () => seen.add(element.querySelector(".caption-text").textContent);
+    new MutationObserver(note).observe(element, { subtree: true, childList: true, characterData: true });
+    return seen;
+  });
   await filled(page).click();
-  await page.waitForFunction(() => document.querySelector("netsplit-lab").app.lab.steps()[1].done);
-  // The leader's first commit ends the step, sooner than its sentence could be read.
-  assert.match(await page.locator(".caption-text").innerText(), /becomes leader of term [2-9]/);
+  await page.locator(".caption-text", { hasText: "The newest leader has every acknowledged write." }).waitFor();
+  assert.match(await captions.evaluate((seen) => [...seen].at(-2)), /becomes leader of term\s[2-9]/);
 });
 
 test("who takes over is said also where the next commit comes within the same frame", async (t) => {
@@ -113,7 +119,7 @@ test("whoever has a dialog before them misses nothing: the run stands still, and
   assert.equal(await plays(), false);
 });
 
-test("who goes back to before the end is told of it again when it comes, and has one thing to press", async (t) => {
+test("the ending keeps the focus after rewinding, and has one thing to press", async (t) => {
   const { page } = await lab.visit(t, { path: "#raft/no-self-vote", calm: true, size: sizes.phone });
   await page.getByLabel("Speed").selectOption({ label: "real time" });
   const end = page.locator("netsplit-story :is(h3, .told)", { hasText: "What happened" }).filter({ visible: true });
@@ -124,11 +130,12 @@ test("who goes back to before the end is told of it again when it comes, and has
     await settled(page);
   }
   assert.ok(await end.evaluate((element) => element === document.activeElement), "the focus is on it");
+  const { event } = await cursor(page);
   await page.keyboard.press("ArrowLeft");
-  await page.getByRole("button", { name: "Play to the next step" }).waitFor();
-  assert.equal(await end.count(), 0, "it has not happened yet");
-  assert.ok(await filled(page).evaluate((element) => element === document.activeElement), "the focus is on what leads there");
-  assert.deepEqual(await filled(page).allInnerTexts(), ["Play to the next step"]);
+  await cursorWhere(page, (at) => at.event < event);
+  await settled(page);
+  assert.ok(await end.evaluate((element) => element === document.activeElement), "the focus stays on it");
+  assert.deepEqual(await filled(page).allInnerTexts(), ["What happened"]);
 });
 
 test("who reads for a while and crashes the leader late is not told the answer before somebody leads again", async (t) => {
@@ -143,7 +150,7 @@ test("who reads for a while and crashes the leader late is not told the answer b
     await page
       .locator(".steps li.done")
       .nth(n - 1)
-      .waitFor();
+      .waitFor({ state: "attached" });
     assert.equal(await page.locator(".story-end h3").count(), n === 2 ? 1 : 0, `after step ${n}`);
   }
   assert.equal(await page.getByRole("option", { name: /leader, term [2-9], running/ }).count(), 1);
@@ -160,11 +167,11 @@ test("a story whose broken rule was put right comes to its end and tells what th
     await page
       .locator(".steps li.done")
       .nth(n - 1)
-      .waitFor();
+      .waitFor({ state: "attached" });
   }
   await page.getByRole("heading", { name: "What happened" }).waitFor();
   const told = await page.locator("netsplit-story").innerText();
-  assert.match(told, /None of the 9 checks failed\./);
+  assert.match(told, /No check failed in this run\./);
   assert.doesNotMatch(told, /became leader in the same term as S3/);
 });
 
@@ -177,7 +184,7 @@ test("a story that waits for a time can be finished though nothing happens meanw
     await page
       .locator(".steps li.done")
       .nth(n - 1)
-      .waitFor();
+      .waitFor({ state: "attached" });
   }
   await page.getByRole("heading", { name: "What happened" }).waitFor();
 });

@@ -60,7 +60,8 @@ async function play(page, speed) {
   await page.evaluate((speed) => {
     const { app } = document.querySelector("netsplit-lab");
     if (speed) app.time.setSpeed(speed);
-    app.time.play();
+    // As the host of an embed, so that time does not wait for a lesson's steps.
+    app.time.play(true);
   }, speed);
   await page.waitForTimeout(SECONDS * 1000);
   await page.evaluate(() => document.querySelector("netsplit-lab").app.time.pause());

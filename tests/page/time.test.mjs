@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { plan } from "./crowd.mjs";
 import { laboratory } from "./harness.mjs";
-import { branches, caption, cursor, cursorWhere, pause } from "./reading.mjs";
+import { branches, caption, cursor, cursorWhere, pause, until } from "./reading.mjs";
 
 const lab = laboratory();
 const calm = { calm: true };
@@ -100,14 +100,17 @@ test("a run that goes on without a story is not said to have ended", async (t) =
     app.actions.act({ crash: client.id });
     return client.name;
   });
-  await page.waitForFunction((name) => document.querySelector(".caption-text")?.textContent?.includes(name), crashed);
+  await page.locator(".caption-text", { hasText: crashed }).waitFor();
   for (let n = 0; n < 12; n++) {
     const before = await caption(page);
     const { event } = await cursor(page);
     await page.keyboard.press("Shift+ArrowRight");
     await cursorWhere(page, (at) => at.event > event);
-    await page.waitForFunction((before) => document.querySelector(".caption-text")?.textContent !== before, before);
-    const now = await caption(page);
+    const now = await until(
+      page,
+      () => caption(page),
+      (text) => text !== before,
+    );
     assert.doesNotMatch(now, /Nothing more will happen/);
     if (/No key event happens in the next/.test(now)) return;
   }

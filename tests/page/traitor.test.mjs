@@ -295,6 +295,7 @@ test("the lesson is played through the form, which lies on the picture's own pla
   await button(page, "Send and continue").click();
   await settled(page);
   assert.ok(await read(page, "goal"));
+  await page.getByText("What happened, in full").click();
   await page.locator(".story-end .testimonies").waitFor();
   assert.equal(await form(page).count(), 0);
 });

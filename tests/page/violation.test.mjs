@@ -1,13 +1,14 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { laboratory } from "./harness.mjs";
-import { caption, cursor, cursorWhere, drawn, settled } from "./reading.mjs";
+import { caption, cursor, cursorWhere, drawn, holdAtStep, settled } from "./reading.mjs";
 
 const lab = laboratory();
 
 /** @param page plays fast until it is paused */
 async function playOut(page) {
   await page.getByLabel("Speed").selectOption({ label: "real time" });
+  await holdAtStep(page);
   await page.keyboard.press("k");
   await settled(page);
 }
@@ -76,6 +77,7 @@ test("whoever wants it otherwise is not stopped by a violation", async (t) => {
   await page.getByLabel("Pause when a property is violated").uncheck();
   await page.keyboard.press("Escape");
   await page.getByLabel("Speed").selectOption({ label: "real time" });
+  await holdAtStep(page);
   await page.keyboard.press("k");
   await page.getByRole("button", { name: /1 of \d+ checks failed/ }).waitFor();
   const { event } = await cursor(page);
