@@ -180,7 +180,7 @@ export class Presenter {
     const { event, at_us } = lab.cursor();
     if (!this.#starts.some((start) => start.step === step && start.event <= event))
       this.#startsOf.set(lab, [...this.#starts.filter((start) => start.step < step), { step, event, at_us }]);
-    const isReplay = !this.actions.isDue(step) && this.#recorded.some((done) => done.at_us >= at_us);
+    const isReplay = (at_us < this.#start_us || !this.actions.isDue(step)) && this.#recorded.some((done) => done.at_us >= at_us);
     const leadsIn = !isReplay && at_us < this.#start_us;
     if (isReplay || leadsIn) this.time.playUntilStep(step);
     else await this.actions.doStep(step);

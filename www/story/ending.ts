@@ -99,7 +99,8 @@ function nextActions(app: App, { scenario, parts, ending }: Finished) {
     { type: "button", key: "over", onclick: () => startLessonOver(app) },
     hasLied ? t("Try another lie") : t("Start over"),
   );
-  const all = foot(ending.off_path ? again : [runAgainButton(app, parts), hasLied && again], nextLink(app, scenario));
+  const main = ending.off_path ? again : runAgainButton(app, parts);
+  const all = foot(main, nextLink(app, scenario), hasLied && main !== again && again);
   all.firstElementChild?.classList.add("primary");
   return all;
 }

@@ -122,7 +122,7 @@ impl Arguments {
             story = Some(text.clone());
             if !self.set.is_empty() || self.clients.is_some() {
                 // They are written for the lesson's own plan.
-                (text.fix, text.challenge, text.switches) = (None, None, Vec::new());
+                (text.fix, text.challenge, text.story, text.switches) = (None, None, None, Vec::new());
             }
             text.plan.cluster.clients = self.clients.unwrap_or(text.plan.cluster.clients);
             let (systems, settings): (Vec<_>, Vec<_>) = self.set.iter().partition(|(name, _)| name == "second.system");

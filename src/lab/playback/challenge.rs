@@ -8,7 +8,7 @@ use crate::view::rows::{ChallengePart, ChallengeResult, ChallengeRow};
 use crate::words::Lang;
 
 /// The latest result and parts. Finding them may take a replay, and the page asks in every frame.
-pub(super) struct Standing {
+pub(super) struct LastResult {
     /// What they depend on: the plan with its actions, the point, whether the attempt ended there, and the language.
     key: (Plan, Point, bool, Lang),
     result: Option<ChallengeResult>,
@@ -25,8 +25,8 @@ impl Playback {
         let end = self.session.completed_at();
         let point = end.unwrap_or(self.session.point());
         let key = (self.session.plan(), point, end.is_some(), lang);
-        self.last_standing.take_if(|known| known.key != key);
-        let Standing { result, parts, .. } = self.last_standing.get_or_insert_with(|| {
+        self.last_result.take_if(|known| known.key != key);
+        let LastResult { result, parts, .. } = self.last_result.get_or_insert_with(|| {
             let decided = scenario.decided_attempt(&mut self.session, &mut self.last_replay).map(row_of);
             let mut parts = Vec::new();
             // The parts' texts are written for runs that keep the rules.
@@ -38,7 +38,7 @@ impl Playback {
                 let written = challenge.parts.iter().map(|part| &part.written).enumerate();
                 parts.extend(written.map(|(n, part)| ChallengePart::new(&reading, lesson, n, part, marks.get(n).copied())));
             }
-            Standing { key, result: decided.map(|row| ChallengeResult { status: row.status, sentence: row.sentence }), parts }
+            LastResult { key, result: decided.map(|row| ChallengeResult { status: row.status, sentence: row.sentence }), parts }
         });
         Some(ChallengeRow { result: result.clone(), parts: parts.clone(), ..row })
     }

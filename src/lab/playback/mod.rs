@@ -102,7 +102,7 @@ pub struct Playback {
     scenario: Option<Box<Compiled>>,
     last_replay: LastReplay,
     last_ending: story::LastEnding,
-    last_standing: Option<challenge::Standing>,
+    last_result: Option<challenge::LastResult>,
     pub(super) playing: bool,
     speed: f64,
     /// True while playing one event at a time, however far apart the events are.
@@ -186,7 +186,7 @@ impl Playback {
             scenario: None,
             last_replay: LastReplay::default(),
             last_ending: None,
-            last_standing: None,
+            last_result: None,
             playing: false,
             speed: speed.clamp(SPEED_MIN, SPEED_MAX),
             by_event: false,

@@ -62,8 +62,8 @@ impl Session {
         }
         let (found, steps, run) = (self.findings(), &self.tree.steps, self.whole());
         let Some((step, due)) = found.owed(steps) else {
-            // The action of a file's step may have become possible only during its turn.
-            if !steps.is_strict && found.has_begun() && self.due_action().is_some_and(|action| after(run, &action).is_some()) {
+            // Where the moment does not matter, an action is offered whenever it is possible.
+            if !steps.is_strict && self.due_action().is_some_and(|action| after(run, &action).is_some()) {
                 return NextMove::Act;
             }
             return if self.is_stuck(&found) { NextMove::Stuck } else { NextMove::Play };
