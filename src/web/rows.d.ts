@@ -510,6 +510,48 @@ export interface EnabledRow {
   text: string;
 }
 
+/** What a completed lesson says about its run. */
+export interface Ending {
+  /** The number of events before the ending. */
+  event: number;
+  /** The time of the ending, microseconds. */
+  at_us: Microseconds;
+  /** True if the lesson's explanation and the answer to its prediction are true of this run. */
+  as_written: boolean;
+  /** The index of the written result that is true of this run instead. */
+  result: number | null;
+  /** True if no text is true of this run because of the reader's own actions, so that starting over leads to one. */
+  off_path: boolean;
+  /** The short explanation; empty if none is written for this run. */
+  summary: Array<Array<Phrase>>;
+  /** The conclusion in one line; empty if none is written for this run. */
+  takeaway: string;
+  /** The lesson's own outcome in a few words; may be empty. */
+  verdict: string;
+  /** True if that is the lesson's bad outcome. */
+  harm: boolean;
+  /** One sentence on what was measured. */
+  measured: string;
+  figure: EndingFigure | null;
+}
+
+/** A part of a lesson's decisive number. */
+export interface EndingBar {
+  text: string;
+  /** A count, or microseconds. */
+  length: number;
+  hue: number | null;
+}
+
+/** A lesson's decisive number. */
+export interface EndingFigure {
+  text: string;
+  /** The words that follow it. */
+  label: string;
+  /** Its parts, or the whole as one bar. A value that is not a quantity has none. */
+  bars: Array<EndingBar>;
+}
+
 /** An entry of a log. */
 export interface EntryRow {
   /** The log index, from 1. */
@@ -875,7 +917,9 @@ export interface LessonParts {
   fix: string | null;
   /** True if this is the run with the fix. */
   is_fix: boolean;
+  /** True if the switches are in another position, for which a result is written. */
   has_result: boolean;
+  /** True if the explanation may be shown only where `story().ending` says that it is true. */
   has_condition: boolean;
   /** The id of the property whose violation ends the lesson, if any. */
   violates: string | null;
@@ -1032,6 +1076,9 @@ export interface MutantRow {
   /** Whether it is on in this run. */
   on: boolean;
 }
+
+/** What a lesson's main button does. */
+export type NextMove = "act" | "back" | "play" | "stuck" | "end";
 
 /** A node of the cluster: server, client or resource, counted from 0 in the order of the plan. */
 export type NodeId = number;
@@ -1608,6 +1655,9 @@ export interface StandingRow {
   sentence: string;
 }
 
+/** How a step went. */
+export type StepMark = "done" | "different" | "impossible" | "missed";
+
 /** A step of the lesson at the cursor. */
 export interface StepState {
   done: boolean;
@@ -1622,6 +1672,20 @@ export interface StepState {
   due: boolean;
   /** When the step was given up, if `until` did not come true in time. This happens only with a modified plan. */
   missed_us: Microseconds | null;
+}
+
+/** How far the reader has come in a lesson. */
+export interface Story {
+  /** The marks of the steps that are over. The next step is the open one. */
+  marks: Array<StepMark>;
+  /** What the main button does. */
+  next: NextMove;
+  /** True if the open step is due exactly at the cursor. */
+  waits: boolean;
+  /** The lesson's sentence on the picture at the cursor, if it has one. */
+  caption: string | null;
+  /** The ending of this branch. It stays while the cursor is earlier. */
+  ending: Ending | null;
 }
 
 /** How a step to the next story event ended. */
@@ -2021,10 +2085,3 @@ export interface ViewText {
 
 /** One of the two runs of a plan. A plan's only run is the first. */
 export type Which = "first" | "second";
-
-export type StepMark = "done" | "different" | "impossible" | "missed";
-export type NextMove = "act" | "back" | "play" | "stuck" | "end";
-export interface Story { marks: StepMark[]; next: NextMove; waits: boolean; caption: string | null; ending: Ending | null }
-export interface Ending { event: number; at_us: number; as_written: boolean; off_path: boolean; result: number | null; summary: Phrase[][]; takeaway: string; verdict: string; harm: boolean; measured: string; figure: EndingFigure | null }
-export interface EndingFigure { text: string; label: string; bars: EndingBar[] }
-export interface EndingBar { text: string; length: number; hue: number | null }

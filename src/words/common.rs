@@ -326,7 +326,7 @@ pub(super) static TEXTS: &[(&str, &str)] = &[
     ("challenge.may.write-by-hand", "Take over a server's messages"),
     ("challenge.may.tell", "Send a traitor's message"),
     ("measured.no-failure", "No check failed in this run."),
-    ("measured.requests", "{ok} of {all} requests succeeded, and no check failed."),
+    ("measured.requests", "No check failed. Successful requests: {ok} of {all}."),
     ("measured.node", "{node} now: {fields}."),
     ("compare.differ", "The first difference is at {at}. {a} {b}"),
     ("compare.acted", "The first difference is at {at}, in {branch}: {what}"),

@@ -194,7 +194,8 @@ fn every_language_tells_every_scenario_in_all_its_parts_and_nothing_else() {
             for part in parts {
                 let text = scenario_text(lang, &scenario.id, &part);
                 let text = text.unwrap_or_else(|| panic!("{} has no {}.{part}", lang.code(), scenario.id));
-                assert!(!text.contains('!') && (part != "title" || text.chars().count() <= 40), "{}: {text}", scenario.id);
+                let exclaims = text.replace("!=", "").contains('!');
+                assert!(!exclaims && (part != "title" || text.chars().count() <= 40), "{}: {text}", scenario.id);
                 known.insert(format!("{}.{part}", scenario.id));
             }
         }

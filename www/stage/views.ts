@@ -20,12 +20,13 @@ function summary(failed: number, passed: number, unknown: number) {
 const runWith = (runs: RunSummary[], figure: string) =>
   runs.find(({ tally }) => tally.some(({ id, value }) => value && id === figure));
 
-/** What the chip says before the checks: the lesson's outcome at its ending, and elsewhere a loss that no check forbids. */
+/** What the chip says before the checks: a lesson's outcome at its ending, a missed challenge, or a loss that no check forbids. */
 function outcome(lab: Lab, runs: RunSummary[]) {
   const ending = lab.story()?.ending;
   const { event, at_us } = lab.cursor();
   if (ending?.verdict && ending.event === event && ending.at_us === at_us)
     return { ...ending, isExplained: ending.as_written || ending.result !== null };
+  if (lab.goal() && lab.challenge()?.status === "missed") return { verdict: t("Not solved"), harm: true, isExplained: true };
   return runWith(runs, "lost") ? { verdict: t("Data lost, but no check fails"), harm: true, isExplained: false } : null;
 }
 
