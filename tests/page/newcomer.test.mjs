@@ -37,7 +37,7 @@ for (const [name, window] of WINDOWS) {
     assert.equal(pressed[0], "Crash the leader");
     assert.match(await page.locator(".predicted").innerText(), /All are kept/);
     assert.ok(await inView(page, ".predicted"), "the answer is in view");
-    assert.match(await page.locator(".answer + p").innerText(), /only a server with every such write can win/);
+    assert.match(await page.locator(".answer + p").innerText(), /They reject any candidate that lacks it/);
     assert.ok(await inView(page, ".answer + p"), "the reason is in view");
     const next = page.locator(".primary").filter({ visible: true });
     assert.match((await next.allInnerTexts()).join("|"), /^Run again [^|]+$/, "one thing to press, still");
