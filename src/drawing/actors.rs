@@ -2,10 +2,12 @@
 
 use super::geometry::{Area, Point, direction_at};
 use super::glyph::glyph;
-use super::lanes::Sheet;
+use super::label::Label;
 use super::layout::{Naming, Placement, ViewOptions};
+use super::room::beside;
 use super::scene::{Role, Shape};
 use super::selectable::Selectable;
+use super::sheet::Sheet;
 use crate::contract::inspect::{MessageView, NodeStatus, NodeView};
 use crate::node::Class;
 use crate::words::{self, Names};
@@ -139,5 +141,21 @@ impl Actors<'_> {
             sheet.push(Shape::circle(at, half + 7.0).outlined(role, width));
         }
         sheet.reserve(Area::around(at, half + 1.0, half + 1.0));
+    }
+}
+
+/// The words for a message in flight, with its color and place.
+pub(crate) type Caption = (String, Role, Point);
+
+impl Sheet {
+    /// Labels messages of this half width, the first one first. Those that say the same share one label.
+    pub(crate) fn label_messages(&mut self, captions: &[Caption], half: f64) {
+        let mut written: Vec<&str> = Vec::new();
+        for (text, hue, at) in captions {
+            let label = Label::new(text, if half < 7.0 { 12.0 } else { 14.0 }, *hue).bold();
+            if !written.contains(&text.as_str()) && self.label(&label, &beside(*at, half + 6.0, label.height())).is_some() {
+                written.push(text);
+            }
+        }
     }
 }

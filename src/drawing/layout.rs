@@ -138,6 +138,11 @@ impl ViewOptions {
     pub fn sized(width: f64, height: f64) -> ViewOptions {
         ViewOptions { width, height, ..ViewOptions::default() }
     }
+
+    /// Whether the picture is too low for legends, codes and counters at zero, as on a laptop.
+    pub(crate) fn is_short(&self) -> bool {
+        self.height < 460.0
+    }
 }
 
 /// A node's position and size.

@@ -80,6 +80,18 @@ pub enum Anchor {
     End,
 }
 
+impl Anchor {
+    /// The area of this size that is aligned to a point and vertically centered on it.
+    pub(crate) fn area(self, at: Point, width: f64, height: f64) -> Area {
+        let left = match self {
+            Anchor::Start => at.x,
+            Anchor::Middle => at.x - width / 2.0,
+            Anchor::End => at.x - width,
+        };
+        Area { left, top: at.y - height / 2.0, width, height }
+    }
+}
+
 /// A piece of text on one line.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Text {

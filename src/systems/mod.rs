@@ -34,6 +34,7 @@ use crate::contract::pair::{Pair, part, systems_of};
 use crate::contract::run::Run;
 use crate::contract::system::{CheckedWorld, System};
 use crate::contract::validate::{self, OpenError};
+use crate::drawing::actors::Actors;
 use crate::drawing::layout::ViewOptions;
 use crate::drawing::scene::Scene;
 use crate::sim::naming::NodeNames;
@@ -218,6 +219,12 @@ pub struct ViewInput<'a> {
     pub now_us: f64,
     /// The viewer's display options.
     pub options: &'a ViewOptions,
+}
+
+impl<'a> ViewInput<'a> {
+    pub(crate) fn actors(&self) -> Actors<'a> {
+        Actors { names: self.names, now_us: self.now_us, options: self.options }
+    }
 }
 
 impl fmt::Debug for ViewInput<'_> {

@@ -1,10 +1,11 @@
 //! A horizontal time axis, which can compress one idle stretch.
 
-use super::{Label, Sheet};
 use crate::base::sorted;
 use crate::drawing::geometry::{Area, Point};
+use crate::drawing::label::Label;
 use crate::drawing::scale::nice_step;
 use crate::drawing::scene::{Anchor, Role, Shape};
+use crate::drawing::sheet::Sheet;
 use crate::words::{self, Lang};
 
 /// The least distance between two labeled ticks, pixels.

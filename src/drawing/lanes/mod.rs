@@ -1,22 +1,18 @@
 //! The parts of views that show lanes on a time axis.
 //!
 //! A view divides the stage into [`Columns`], maps time to x with a [`TimeAxis`], and draws on a [`Sheet`]: first the axis and the
-//! lanes, then spans and arrows, then the [`Figure`], and last the [`Label`]s, the most important one first. A label takes the first
+//! lanes, then spans and arrows, then the figure, and last the [`Label`]s, the most important one first. A label takes the first
 //! of its places that is free, or is left out.
 
 mod axis;
-mod figure;
-mod marks;
-mod sheet;
 
 pub(crate) use axis::TimeAxis;
-pub(crate) use figure::Figure;
-pub(crate) use marks::{Head, SpanStyle};
-pub(crate) use sheet::{Label, Sheet, fitting, rounded};
 
 use super::geometry::{Area, Point};
+use super::label::Label;
 use super::layout::{NARROW, ViewOptions};
 use super::scene::{Anchor, Role, Shape};
+use super::sheet::Sheet;
 
 /// The space around the picture, pixels.
 const MARGIN: f64 = 14.0;

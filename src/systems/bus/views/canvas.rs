@@ -6,9 +6,10 @@ use crate::base::{NodeId, sorted};
 use crate::contract::inspect::NodeStatus;
 use crate::drawing::actors::Actors;
 use crate::drawing::geometry::Area;
-use crate::drawing::lanes::{Label, Sheet, rounded};
+use crate::drawing::label::Label;
 use crate::drawing::scene::{Anchor, Dash, Role, Scene, Shape, Text};
 use crate::drawing::selectable::Selectable;
+use crate::drawing::sheet::{Sheet, rounded};
 use crate::systems::bus::core::event::BusinessEvent;
 
 /// The color of the followed order.

@@ -10,9 +10,9 @@ mod tree;
 
 use self::frame::Frame;
 use self::layout::Layout;
-use crate::drawing::lanes::Sheet;
 use crate::drawing::layout::Naming;
 use crate::drawing::scene::Scene;
+use crate::drawing::sheet::Sheet;
 use crate::systems::{Axis, View, ViewInput};
 
 /// The view.

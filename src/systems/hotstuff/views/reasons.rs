@@ -4,8 +4,9 @@ use super::frame::Frame;
 use super::layout::Layout;
 use crate::base::sorted;
 use crate::drawing::geometry::{Area, Point};
-use crate::drawing::lanes::{Label, Sheet};
+use crate::drawing::label::Label;
 use crate::drawing::scene::{Anchor, Dash, Role, Shape};
+use crate::drawing::sheet::Sheet;
 use crate::systems::hotstuff::core::block::BlockId;
 use crate::systems::pbft::checks::blocks::SeenBlock;
 

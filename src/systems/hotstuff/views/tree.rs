@@ -4,8 +4,10 @@ use super::frame::{Frame, hue};
 use super::layout::{Column, Layout, Placed};
 use crate::base::sorted;
 use crate::drawing::geometry::{Area, Point};
-use crate::drawing::lanes::{Head, Label, Sheet, fitting, rounded};
+use crate::drawing::label::{Label, fitting};
+use crate::drawing::marks::Head;
 use crate::drawing::scene::{Anchor, Dash, Role, Shape};
+use crate::drawing::sheet::{Sheet, rounded};
 use crate::words;
 
 /// The opacity of a dead branch's lines.

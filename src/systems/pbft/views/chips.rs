@@ -2,8 +2,9 @@
 
 use crate::contract::keys;
 use crate::drawing::geometry::{Area, Point};
-use crate::drawing::lanes::{Label, Sheet, fitting, rounded};
+use crate::drawing::label::{Label, fitting};
 use crate::drawing::scene::{Anchor, Dash, Role};
+use crate::drawing::sheet::{Sheet, rounded};
 use crate::systems::pbft::core::shared::signature::Digest;
 use crate::systems::pbft::show;
 

@@ -3,8 +3,8 @@
 use super::lanes::balance;
 use crate::base::sorted;
 use crate::drawing::geometry::Area;
-use crate::drawing::lanes::rounded;
 use crate::drawing::scene::{Anchor, Role, Shape};
+use crate::drawing::sheet::rounded;
 use crate::systems::bus::core::config::BUS;
 use crate::systems::bus::core::jobs::Job;
 use crate::systems::bus::views::canvas::{Canvas, LINE, Phrase, Tone, padded};

@@ -3,9 +3,11 @@
 use super::diagram::{Diagram, Mark};
 use super::{Frame, LETTERS, hue};
 use crate::drawing::geometry::{Area, Point, direction_at};
-use crate::drawing::lanes::{Head, Label, Sheet};
+use crate::drawing::label::Label;
+use crate::drawing::marks::Head;
 use crate::drawing::scene::{Dash, Role, Shape};
 use crate::drawing::selectable::Selectable;
+use crate::drawing::sheet::Sheet;
 use crate::sim::trace::{Event, EventKind, Loss};
 use crate::systems::clock::checks::event_log::{Activity, Subject};
 use crate::systems::past::{Fate, Flight, Past};

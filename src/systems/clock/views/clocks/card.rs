@@ -4,8 +4,9 @@ use super::comparison::{Column, Comparison};
 use super::{Frame, LETTERS, hue};
 use crate::base::sorted;
 use crate::drawing::geometry::{Area, Point};
-use crate::drawing::lanes::{Label, Sheet};
+use crate::drawing::label::Label;
 use crate::drawing::scene::{Anchor, Role, Shape, Text};
+use crate::drawing::sheet::Sheet;
 use std::cmp::Ordering;
 
 /// The card's height at which its type has the full size, pixels.

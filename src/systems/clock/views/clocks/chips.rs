@@ -2,8 +2,9 @@
 
 use super::{ClockKind, Frame, hue, selection};
 use crate::drawing::geometry::{Area, Point};
-use crate::drawing::lanes::{Label, Sheet};
+use crate::drawing::label::Label;
 use crate::drawing::scene::{Anchor, Role, Shape, Text};
+use crate::drawing::sheet::Sheet;
 use crate::systems::clock::checks::event_log::{LogEntry, Subject};
 use crate::systems::clock::core::itc;
 use crate::systems::clock::core::stamp::{Actor, Stamp};

@@ -7,10 +7,12 @@ use super::comparison::Comparison;
 use super::order_axis::{OrderAxis, Stop};
 use super::{EVENTS_MAX, Frame, hue, selection};
 use crate::base::NodeId;
+use crate::drawing::chip::Fill;
 use crate::drawing::geometry::{Area, Point};
-use crate::drawing::lanes::{Label, Sheet, SpanStyle};
+use crate::drawing::label::Label;
 use crate::drawing::scene::{Anchor, Role, Shape};
 use crate::drawing::selectable::Selectable;
+use crate::drawing::sheet::Sheet;
 use crate::systems::clock::checks::event_log::{Activity, LogEntry, Subject};
 use crate::systems::past::Past;
 use crate::words::{self, render};
@@ -172,14 +174,14 @@ impl<'a> Diagram<'a> {
                 .find(|outage| outage.node == held.entry.node && !outage.is_pause && outage.from_us >= held.entry.at_us);
             let right = self.axis.x(crash.map_or(f64::MAX, |crash| crash.from_us as f64));
             let right = self.marks[at + 1..].iter().find(ends).map_or(right, |mark| mark.at.x.min(right));
-            sheet.span(span(held.at.x, right, held.at.y), SpanStyle::Tinted(held.letter.map_or(Role::Ink, hue)), &[]);
+            sheet.span(span(held.at.x, right, held.at.y), Fill::Tinted(held.letter.map_or(Role::Ink, hue)), &[]);
         }
         let mut labels = Vec::new();
         for outage in outages {
             if outage.node.index() < frame.servers() && outage.to_us.is_none_or(|to_us| to_us > self.axis.start_us()) {
                 let right = self.axis.x(outage.to_us.map_or(f64::MAX, |to_us| to_us as f64));
                 let area = span(self.axis.x(outage.from_us as f64), right, self.y(outage.node));
-                sheet.span(area, SpanStyle::Hatched, &[]);
+                sheet.span(area, Fill::Hatched, &[]);
                 labels.push((if outage.is_pause { "status.paused" } else { "status.crashed" }, area));
             }
         }

@@ -1,8 +1,11 @@
 //! The row above the axis: up to two clock readings on large cards, and the figure beside them.
 
 use super::picture::Picture;
+use crate::drawing::chip::Fill;
+use crate::drawing::figure::Figure;
 use crate::drawing::geometry::{Area, Point};
-use crate::drawing::lanes::{Figure, Head, Label, SpanStyle};
+use crate::drawing::label::Label;
+use crate::drawing::marks::Head;
 use crate::drawing::scene::{Anchor, Role, Shape};
 
 /// A clock reading, which hangs by a stem from its place in a lane.
@@ -50,7 +53,7 @@ impl Picture<'_> {
 
     fn card(&mut self, card: &Card, area: Area) {
         let is_ink = card.role == Role::Ink;
-        self.sheet.span(area, if is_ink { SpanStyle::Tinted(card.role) } else { SpanStyle::Solid(card.role) }, &[]);
+        self.sheet.span(area, if is_ink { Fill::Tinted(card.role) } else { Fill::Solid(card.role) }, &[]);
         let (role, room) = (if is_ink { Role::Ink } else { Role::OnEpoch }, area.width - 10.0);
         let title = Label::new(&card.title, (area.height * 0.17).floor().min(17.0), role).bold().within(room);
         let (head, rest) = area.split_top(if area.height < 34.0 { 0.0 } else { (area.height * 0.3).max(16.0) });

@@ -4,8 +4,11 @@ use super::Moment;
 use super::cards::Card;
 use super::picture::{Picture, Side};
 use crate::base::NodeId;
+use crate::drawing::chip::Fill;
+use crate::drawing::figure::Figure;
 use crate::drawing::geometry::Area;
-use crate::drawing::lanes::{Figure, Head, Label, SpanStyle};
+use crate::drawing::label::Label;
+use crate::drawing::marks::Head;
 use crate::drawing::scene::{Anchor, Role, Scene, Shape};
 use crate::systems::clock::checks::readings::{Commit, Commits, Timestamp};
 use crate::systems::clock::core::truetime::Interval;
@@ -157,7 +160,7 @@ fn draw_interval(picture: &mut Picture<'_>, lane: &Lane, side: Side) {
     let range = moment.say("range", &[("from", &from), ("to", &to)]);
     let text = moment
         .say(if is_missed { "interval-missed" } else { "interval" }, &[("node", &moment.name(lane.server)), ("range", &range)]);
-    let style = SpanStyle::Tinted(if is_missed && moment.is_violated("interval") { Role::Violated } else { role });
+    let style = Fill::Tinted(if is_missed && moment.is_violated("interval") { Role::Violated } else { role });
     let short = if is_missed { moment.say("interval-missed.short", &[]) } else { range };
     let period = (interval.earliest_us as f64, interval.latest_us as f64);
     if let Some(area) = picture.bar(period, side.lane, style, &[&text, &short]) {
@@ -175,9 +178,9 @@ fn draw_wait(picture: &mut Picture<'_>, timestamp: &Timestamp, side: Side, is_to
     let (due_us, waited_us) = (due_wait_us(timestamp), timestamp.wait_end_us.unwrap_or(moment.now_us) - timestamp.chosen_us);
     let (key, length_us, style) = match timestamp.wait_end_us {
         Some(_) if waited_us == 0 => {
-            ("missing-wait", due_us, SpanStyle::Dashed(if is_to_blame { Role::Violated } else { Role::Muted }))
+            ("missing-wait", due_us, Fill::Dashed(if is_to_blame { Role::Violated } else { Role::Muted }))
         }
-        _ => ("wait", waited_us, SpanStyle::Hatched),
+        _ => ("wait", waited_us, Fill::Hatched),
     };
     let short = moment.say_time(key, length_us);
     let long = moment.say("until-past", &[("wait", &short), ("timestamp", &moment.milliseconds(timestamp.value_us).0)]);
@@ -200,9 +203,9 @@ fn draw_commit(picture: &mut Picture<'_>, commit: &Commit, row: Area) {
     let Some(area) = picture.axis.bar(period, row.middle().y, row.height) else { return };
     let (name, number) = (title(moment, commit), commit.number.to_string());
     let (style, outcome) = match commit.ended_us {
-        None => (SpanStyle::Tinted(hue(commit)), "open"),
-        Some(_) if commit.is_acknowledged => (SpanStyle::Solid(hue(commit)), "acknowledged"),
-        Some(_) => (SpanStyle::Dashed(hue(commit)), "unknown"),
+        None => (Fill::Tinted(hue(commit)), "open"),
+        Some(_) if commit.is_acknowledged => (Fill::Solid(hue(commit)), "acknowledged"),
+        Some(_) => (Fill::Dashed(hue(commit)), "unknown"),
     };
     let outcome = moment.say(outcome, &[]);
     let with_outcome = format!("{name}: {outcome}");

@@ -4,8 +4,11 @@ use super::cards::Card;
 use super::picture::{Picture, Side};
 use super::{Moment, hue};
 use crate::base::{NodeId, NodeMap, sorted};
+use crate::drawing::chip::Fill;
+use crate::drawing::figure::Figure;
 use crate::drawing::geometry::Area;
-use crate::drawing::lanes::{Figure, Head, Label, SpanStyle};
+use crate::drawing::label::Label;
+use crate::drawing::marks::Head;
 use crate::drawing::scene::{Anchor, Role, Scene};
 use crate::systems::clock::checks::readings::Estimate;
 use crate::systems::clock::core::time_node::TIME_SERVER;
@@ -128,7 +131,7 @@ fn draw_estimate(picture: &mut Picture<'_>, client: NodeId, estimate: &Estimate,
     let (moment, role) = (picture.moment, hue(client));
     let (guess_us, actual_us) = (estimate.estimate_us as f64, estimate.actual_us as f64);
     let Some(area) = picture.axis.bar(claim_us(estimate), side.lane.middle().y, side.lane.height) else { return };
-    picture.sheet.span(area, SpanStyle::Tinted(role), &[]);
+    picture.sheet.span(area, Fill::Tinted(role), &[]);
     picture.tick(guess_us, side.lane, role);
     let (claim, error) = (moment.say_time("claims", estimate.bound_us), moment.say_time("off-by", estimate.error_us()));
     let (label, half) = (Label::new(&claim, picture.size, role).bold(), area.split_left(area.width / 2.0).0);
@@ -138,7 +141,7 @@ fn draw_estimate(picture: &mut Picture<'_>, client: NodeId, estimate: &Estimate,
         picture.beside(area, &label);
     }
     let is_violated = is_beyond_bound(estimate) && moment.is_violated("offset-bound");
-    picture.bar((guess_us, actual_us), side.outer, SpanStyle::Solid(if is_violated { Role::Violated } else { role }), &[&error]);
+    picture.bar((guess_us, actual_us), side.outer, Fill::Solid(if is_violated { Role::Violated } else { role }), &[&error]);
     picture.dot(picture.at(actual_us, side.edge), Role::Ink);
     picture.sheet.describe(area, || format!("estimate:{}", client.0), || format!("{}: {claim}, {error}.", moment.name(client)));
 }

@@ -6,8 +6,11 @@ use super::cards::Card;
 use super::picture::Picture;
 use super::{Moment, hue, wall_clocks};
 use crate::base::{NodeId, sorted};
+use crate::drawing::chip::Fill;
+use crate::drawing::figure::Figure;
 use crate::drawing::geometry::{Area, Point};
-use crate::drawing::lanes::{Figure, Head, Label, SpanStyle};
+use crate::drawing::label::Label;
+use crate::drawing::marks::Head;
 use crate::drawing::scene::{Anchor, Dash, Role, Scene, Shape};
 use crate::systems::clock::checks::readings::{HybridEvent, HybridEvents};
 use crate::systems::clock::core::notes::REFUSES_TIME;
@@ -193,7 +196,7 @@ fn draw_bar(picture: &mut Picture<'_>, lane: &Lane) {
         _ if mark.is_behind() => "behind-clock",
         _ => "ahead-of-clock",
     };
-    let style = if mark.is_rejected { SpanStyle::Dashed(role) } else { SpanStyle::Tinted(role) };
+    let style = if mark.is_rejected { Fill::Dashed(role) } else { Fill::Tinted(role) };
     picture.bar((reading_us, stamp_us), lane.bar, style, &[&moment.say_time(key, mark.distance_us()), &mark.distance(moment)]);
     picture.tick(stamp_us, lane.bar, role);
 }

@@ -3,11 +3,16 @@
 use super::Moment;
 use crate::base::{NodeId, sorted};
 use crate::contract::inspect::NodeStatus;
+use crate::drawing::chip::Fill;
+use crate::drawing::figure::Figure;
 use crate::drawing::geometry::{Area, Point};
-use crate::drawing::lanes::{Columns, Figure, Head, Label, Sheet, SpanStyle, TimeAxis};
+use crate::drawing::label::Label;
+use crate::drawing::lanes::{Columns, TimeAxis};
 use crate::drawing::layout::{NARROW, ViewOptions};
+use crate::drawing::marks::Head;
 use crate::drawing::scene::{Anchor, Dash, Role, Scene, Shape, Text};
 use crate::drawing::selectable::Selectable;
+use crate::drawing::sheet::Sheet;
 use crate::systems::past::{Fate, Flight};
 use crate::words;
 
@@ -140,7 +145,7 @@ impl<'a> Picture<'a> {
         for outage in self.moment.past.outages().iter().filter(|outage| outage.node == node) {
             let period = (outage.from_us as f64, outage.to_us.unwrap_or(self.moment.now_us) as f64);
             let Some(area) = self.axis.bar(period, lane.middle().y, lane.height.min(22.0)) else { continue };
-            self.sheet.panel(area, SpanStyle::Hatched);
+            self.sheet.panel(area, Fill::Hatched);
             self.outages.push((area, if outage.is_pause { NodeStatus::Paused } else { NodeStatus::Crashed }));
         }
     }
@@ -173,16 +178,16 @@ impl<'a> Picture<'a> {
     }
 
     /// Draws a period as a bar in a row. The first of `texts` that fits stands inside it; otherwise the last one stands beside it.
-    pub(super) fn bar(&mut self, period_us: (f64, f64), row: Area, style: SpanStyle, texts: &[&str]) -> Option<Area> {
+    pub(super) fn bar(&mut self, period_us: (f64, f64), row: Area, style: Fill, texts: &[&str]) -> Option<Area> {
         let period_us = (period_us.0.min(period_us.1), period_us.0.max(period_us.1));
         let area = self.axis.bar(period_us, row.middle().y, row.height)?;
-        self.sheet.panel(area, SpanStyle::Solid(Role::Paper));
+        self.sheet.panel(area, Fill::Solid(Role::Paper));
         if !self.sheet.span(area, style, texts)
             && let Some(text) = texts.last()
         {
             let role = match style {
-                SpanStyle::Solid(role) | SpanStyle::Tinted(role) | SpanStyle::Dashed(role) => role,
-                SpanStyle::Hatched => Role::Ink,
+                Fill::Solid(role) | Fill::Tinted(role) | Fill::Hollow(role) | Fill::Dashed(role) => role,
+                Fill::Hatched => Role::Ink,
             };
             self.beside(area, &Label::new(*text, self.size, role).bold());
         }
@@ -199,7 +204,7 @@ impl<'a> Picture<'a> {
     /// Marks a clock reading with a thick stroke across a row.
     pub(super) fn tick(&mut self, at_us: f64, row: Area, role: Role) {
         let area = Area::around(self.at(at_us, row.middle().y), 2.5, row.height / 2.0 + 2.0);
-        self.sheet.panel(area, SpanStyle::Solid(role));
+        self.sheet.panel(area, Fill::Solid(role));
     }
 
     /// Marks a true time with a dot.

@@ -3,8 +3,9 @@
 use super::picture::Picture;
 use super::{Moment, hue};
 use crate::base::{NodeId, sorted};
+use crate::drawing::chip::Fill;
+use crate::drawing::figure::Figure;
 use crate::drawing::geometry::Area;
-use crate::drawing::lanes::{Figure, SpanStyle};
 use crate::drawing::scene::Scene;
 use std::cmp::Reverse;
 
@@ -46,6 +47,6 @@ pub(super) fn figure(moment: &Moment<'_>) -> Figure {
 /// Draws a bar from a true time to the clock's reading at that time.
 pub(super) fn draw_skew(picture: &mut Picture<'_>, node: NodeId, (true_us, reading_us): (u64, i64), row: Area) {
     let text = picture.moment.skew(reading_us.saturating_sub_unsigned(true_us));
-    picture.bar((true_us as f64, reading_us as f64), row, SpanStyle::Hatched, &[&text]);
+    picture.bar((true_us as f64, reading_us as f64), row, Fill::Hatched, &[&text]);
     picture.tick(reading_us as f64, row, hue(node));
 }

@@ -9,8 +9,9 @@ mod table;
 use self::layout::Layout;
 use self::state::{Card, Frame};
 use crate::drawing::geometry::Area;
-use crate::drawing::lanes::{Label, Sheet};
+use crate::drawing::label::Label;
 use crate::drawing::scene::{Anchor, Role, Scene};
+use crate::drawing::sheet::Sheet;
 use crate::systems::{Axis, View, ViewInput};
 
 /// The view.

@@ -4,8 +4,9 @@ use super::layout::{Layout, ROWS};
 use super::state::{Card, Frame, Style};
 use crate::base::NodeId;
 use crate::drawing::geometry::Area;
-use crate::drawing::lanes::{Label, Sheet};
+use crate::drawing::label::Label;
 use crate::drawing::scene::{Anchor, Dash, Role, Shape, Text};
+use crate::drawing::sheet::Sheet;
 
 const HEADINGS: [&str; ROWS] = ["row.vote", "row.decision", "row.lock"];
 

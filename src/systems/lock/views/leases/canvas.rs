@@ -4,10 +4,12 @@ use super::chart::Chart;
 use super::layout::{Lane, Layout, Subject};
 use super::state;
 use crate::base::{NodeId, sorted};
+use crate::drawing::chip::Fill;
 use crate::drawing::geometry::{Area, Point};
-use crate::drawing::lanes::{Label, Sheet, SpanStyle};
+use crate::drawing::label::Label;
 use crate::drawing::layout::{Naming, ViewOptions};
 use crate::drawing::scene::{Anchor, Role, Scene, Shape, Text};
+use crate::drawing::sheet::Sheet;
 use crate::systems::lock::checks::history::OPEN;
 use crate::words::{self, render};
 
@@ -16,7 +18,7 @@ use crate::words::{self, render};
 pub(super) struct Bar {
     pub(super) from_us: u64,
     pub(super) until_us: u64,
-    pub(super) style: SpanStyle,
+    pub(super) style: Fill,
     /// The texts, longest first. The first that fits is written.
     pub(super) texts: Vec<String>,
 }
@@ -95,16 +97,16 @@ impl<'a> Canvas<'a> {
     /// Draws a bar in a strip of a lane. If it lasts at the cursor, it fades out beyond it.
     pub(super) fn bar(&mut self, lane: &Lane, strip: Area, bar: Bar) {
         let Some(area) = self.area(strip, bar.from_us, bar.until_us) else { return };
-        if let SpanStyle::Solid(role) | SpanStyle::Tinted(role) = bar.style
+        if let Fill::Solid(role) | Fill::Tinted(role) = bar.style
             && bar.until_us > self.chart.now_us
             && self.layout.overhang > 0.0
         {
-            let opacity = if bar.style == SpanStyle::Solid(role) { 0.35 } else { 0.14 };
+            let opacity = if bar.style == Fill::Solid(role) { 0.35 } else { 0.14 };
             let rest = Shape::rect(Point::new(self.x(OPEN), area.top), self.layout.overhang, area.height, 0.0);
             self.sheet.push(rest.filled(role).faded(opacity));
         }
-        if matches!(bar.style, SpanStyle::Dashed(_)) {
-            self.sheet.panel(area, SpanStyle::Solid(Role::Paper));
+        if matches!(bar.style, Fill::Dashed(_)) {
+            self.sheet.panel(area, Fill::Solid(Role::Paper));
         }
         self.sheet.panel(area, bar.style);
         bar.texts.iter().take(1).for_each(|text| self.note(lane, bar.from_us, text));
@@ -120,7 +122,7 @@ impl<'a> Canvas<'a> {
             let (keys, end): (&[&str], _) =
                 if outage.is_pause { (&["paused-for", "paused"], "resumes") } else { (&["crashed"], "restarts") };
             let texts = keys.iter().map(|key| chart.title(key, &[("length", &length)])).collect();
-            self.bar(lane, strip, Bar { from_us, until_us, style: SpanStyle::Hatched, texts });
+            self.bar(lane, strip, Bar { from_us, until_us, style: Fill::Hatched, texts });
             if self.shows(until_us) {
                 let at = Point::new(self.x(until_us) + 7.0, strip.middle().y);
                 self.label(vec![Label::new(chart.text(end, &[]), self.font(), Role::Ink)], vec![(at, Anchor::Start)]);
@@ -183,7 +185,7 @@ impl<'a> Canvas<'a> {
         bars.iter().for_each(|(area, bar)| self.write_in(*area, bar));
         for (area, bar) in &bars {
             // A label may stand on the hatching above a lane, but not across its ends.
-            if bar.style == SpanStyle::Hatched && self.layout.lanes.iter().all(|lane| !lane.bar.overlaps(*area)) {
+            if bar.style == Fill::Hatched && self.layout.lanes.iter().all(|lane| !lane.bar.overlaps(*area)) {
                 [area.left, area.right()].into_iter().for_each(|left| self.sheet.reserve(Area { left, width: 1.0, ..*area }));
             } else {
                 self.sheet.reserve(*area);
@@ -206,16 +208,16 @@ impl<'a> Canvas<'a> {
             return;
         }
         let (role, largest) = match bar.style {
-            SpanStyle::Solid(_) => (Role::OnEpoch, 44.0),
-            SpanStyle::Tinted(role) | SpanStyle::Dashed(role) => (role, 15.0),
-            SpanStyle::Hatched => (Role::Ink, 21.0),
+            Fill::Solid(_) => (Role::OnEpoch, 44.0),
+            Fill::Tinted(role) | Fill::Hollow(role) | Fill::Dashed(role) => (role, 15.0),
+            Fill::Hatched => (Role::Ink, 21.0),
         };
         let margin = if area.width > 110.0 && area.height > 20.0 { 11.0 } else { 4.0 };
         let crossings = self.lines.iter().copied().filter(|x| (area.left..area.right()).contains(x));
         let starts: Vec<Point> =
             [area.left].into_iter().chain(crossings).map(|x| Point::new(x + margin, area.middle().y)).collect();
         // A fault's text belongs at its start, even if only the short one fits there.
-        let first = if bar.style == SpanStyle::Hatched { &starts[..1] } else { &starts[..] };
+        let first = if bar.style == Fill::Hatched { &starts[..1] } else { &starts[..] };
         for (starts, text) in [first, &starts[..]]
             .into_iter()
             .take(if first.len() < starts.len() { 2 } else { 1 })

@@ -4,8 +4,10 @@ use super::canvas::{Bar, Canvas};
 use super::chart::{Chart, Hold};
 use super::layout::{Lane, Subject};
 use crate::base::NodeId;
+use crate::drawing::chip::Fill;
 use crate::drawing::geometry::{Area, Point};
-use crate::drawing::lanes::{Head, Label, SpanStyle};
+use crate::drawing::label::Label;
+use crate::drawing::marks::Head;
 use crate::drawing::scene::{Anchor, Role};
 use crate::systems::lock::checks::history::{Grant, OPEN};
 use crate::words;
@@ -19,7 +21,7 @@ pub(super) fn draw_client(canvas: &mut Canvas<'_>, lane: &Lane, client: NodeId) 
         }
         let length = chart.duration(wait.until_us.min(chart.now_us).saturating_sub(wait.from_us));
         let texts = vec![chart.text("waits-for", &[("length", &length)]), chart.text("waits", &[])];
-        let style = SpanStyle::Dashed(chart.hue(client));
+        let style = Fill::Dashed(chart.hue(client));
         canvas.bar(lane, lane.bar, Bar { from_us: wait.from_us, until_us: wait.until_us, style, texts });
     }
     canvas.stack(lane, chart.holds_of(client).map(|hold| bars(chart, hold)).collect());
@@ -50,7 +52,7 @@ fn bars(chart: &Chart, hold: &Hold) -> Vec<Bar> {
         style,
         texts: keys.iter().map(|text| chart.text(text, &[("key", &key)])).collect(),
     };
-    let (hue, wrong) = (SpanStyle::Tinted(chart.hue(hold.token.client)), SpanStyle::Tinted(Role::Violated));
+    let (hue, wrong) = (Fill::Tinted(chart.hue(hold.token.client)), Fill::Tinted(Role::Violated));
     let (style, keys): (_, &[&str]) = match hold {
         _ if chart.is_excess(hold) => (wrong, &["excess"]),
         Hold { is_shared: true, .. } => (hue, &["shares"]),
@@ -68,7 +70,7 @@ fn bars(chart: &Chart, hold: &Hold) -> Vec<Bar> {
     if let Some(pause) =
         chart.outage_at(hold.token.client, hold.until_us).filter(|outage| outage.is_pause && outage.from_us < hold.until_us)
     {
-        bars.push(bar(hold.until_us, pause.to_us.unwrap_or(OPEN), SpanStyle::Dashed(Role::Muted), &["unaware", "unaware-short"]));
+        bars.push(bar(hold.until_us, pause.to_us.unwrap_or(OPEN), Fill::Dashed(Role::Muted), &["unaware", "unaware-short"]));
     }
     bars
 }

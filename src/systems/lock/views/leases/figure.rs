@@ -2,7 +2,7 @@
 
 use super::chart::{Chart, Hold, Outcome};
 use crate::base::NodeId;
-use crate::drawing::lanes::Figure;
+use crate::drawing::figure::Figure;
 use crate::systems::lock::checks::history::OPEN;
 use crate::words::{self, render};
 

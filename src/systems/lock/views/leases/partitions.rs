@@ -4,7 +4,7 @@ use super::canvas::{Bar, Canvas};
 use super::chart::{Chart, Partition};
 use super::layout::Lane;
 use crate::base::NodeId;
-use crate::drawing::lanes::SpanStyle;
+use crate::drawing::chip::Fill;
 use crate::drawing::sides::sides_of;
 use crate::sim::links::Links;
 use crate::sim::plan::{Action, Network};
@@ -56,6 +56,6 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, lane: &Lane) {
     let chart = canvas.chart;
     for &Partition { from_us, until_us, ref text } in &chart.partitions {
         let texts = vec![text.clone(), chart.title("partition", &[])];
-        canvas.bar(lane, lane.bar, Bar { from_us, until_us, style: SpanStyle::Hatched, texts });
+        canvas.bar(lane, lane.bar, Bar { from_us, until_us, style: Fill::Hatched, texts });
     }
 }

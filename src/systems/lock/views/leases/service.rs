@@ -4,8 +4,9 @@ use super::canvas::{Bar, Canvas};
 use super::chart::Chart;
 use super::layout::{Lane, Subject};
 use crate::base::NodeId;
+use crate::drawing::chip::Fill;
 use crate::drawing::geometry::Point;
-use crate::drawing::lanes::{Label, SpanStyle};
+use crate::drawing::label::Label;
 use crate::drawing::scene::{Anchor, Role, Shape};
 use crate::systems::lock::checks::history::{End, Grant, OPEN};
 use crate::words;
@@ -14,7 +15,7 @@ pub(super) fn draw_service(canvas: &mut Canvas<'_>, lane: &Lane) {
     let chart = canvas.chart;
     let delays = chart.delays.iter().map(|delay| {
         let texts = vec![chart.title("delay", &[])];
-        vec![Bar { from_us: delay.from_us, until_us: delay.until_us, style: SpanStyle::Hatched, texts }]
+        vec![Bar { from_us: delay.from_us, until_us: delay.until_us, style: Fill::Hatched, texts }]
     });
     draw_grants(canvas, lane, chart.leases.iter().collect(), delays.collect());
     for lease in chart.leases.iter().filter(|lease| lease.end == End::Release) {
@@ -64,16 +65,12 @@ fn bars(chart: &Chart, grant: &Grant) -> Vec<Bar> {
         None => &["lease-for", "lease", "holder"],
     };
     let texts = keys.iter().map(|text| chart.title(text, &[("client", &client), ("key", &key), ("ttl", &ttl)])).collect();
-    let mut bars = vec![Bar {
-        from_us: grant.from_us,
-        until_us: grant.until_us,
-        style: SpanStyle::Solid(chart.hue(grant.token.client)),
-        texts,
-    }];
+    let mut bars =
+        vec![Bar { from_us: grant.from_us, until_us: grant.until_us, style: Fill::Solid(chart.hue(grant.token.client)), texts }];
     if chart.expired_keys_block && !chart.is_on_raft && grant.end == End::Expiry {
         let until_us = grant.node.and_then(|node| chart.crash_after(node, grant.until_us)).unwrap_or(OPEN);
         let texts = vec![chart.title("blocks", &[]), chart.title("blocked", &[])];
-        bars.push(Bar { from_us: grant.until_us, until_us, style: SpanStyle::Tinted(Role::Violated), texts });
+        bars.push(Bar { from_us: grant.until_us, until_us, style: Fill::Tinted(Role::Violated), texts });
     }
     bars
 }
@@ -88,7 +85,7 @@ pub(super) fn draw_leaders(canvas: &mut Canvas<'_>, lane: &Lane) {
         canvas.bar(
             lane,
             lane.bar,
-            Bar { from_us: leader.from_us, until_us: leader.until_us, style: SpanStyle::Tinted(Role::Ink), texts },
+            Bar { from_us: leader.from_us, until_us: leader.until_us, style: Fill::Tinted(Role::Ink), texts },
         );
     }
     for leader in &chart.leaders {

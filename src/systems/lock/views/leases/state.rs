@@ -5,7 +5,7 @@ use super::chart::{Chart, Hold, Outcome};
 use super::layout::{Lane, Layout, Subject};
 use crate::base::NodeId;
 use crate::drawing::geometry::Point;
-use crate::drawing::lanes::Label;
+use crate::drawing::label::Label;
 use crate::drawing::scene::{Anchor, Role, Text};
 use crate::systems::lock::checks::history::{End, Grant, OPEN};
 use crate::words::{self, render};

@@ -3,8 +3,10 @@
 use super::canvas::{Bar, Canvas};
 use super::chart::{Outcome, Write};
 use super::layout::{Lane, Subject};
+use crate::drawing::chip::Fill;
 use crate::drawing::geometry::{Area, Point};
-use crate::drawing::lanes::{Head, Label, SpanStyle};
+use crate::drawing::label::Label;
+use crate::drawing::marks::Head;
 use crate::drawing::scene::{Anchor, Dash, Role, Shape};
 use crate::systems::lock::checks::history::OPEN;
 use crate::words;
@@ -21,7 +23,7 @@ pub(super) fn draw_values(canvas: &mut Canvas<'_>, lane: &Lane) {
     if chart.complete_from_us == 0 {
         let until_us = chart.values.iter().map(|value| value.from_us).min().unwrap_or(OPEN);
         let texts = vec![chart.text("no-value", &[])];
-        canvas.bar(lane, lane.bar, Bar { from_us: 0, until_us, style: SpanStyle::Dashed(Role::Muted), texts });
+        canvas.bar(lane, lane.bar, Bar { from_us: 0, until_us, style: Fill::Dashed(Role::Muted), texts });
     }
     let has_many_keys = chart.has_many_keys();
     let groups = chart.values.iter().map(|value| {
@@ -32,7 +34,7 @@ pub(super) fn draw_values(canvas: &mut Canvas<'_>, lane: &Lane) {
         vec![Bar {
             from_us: value.from_us,
             until_us: value.until_us,
-            style: SpanStyle::Solid(chart.hue(value.write.token.client)),
+            style: Fill::Solid(chart.hue(value.write.token.client)),
             texts,
         }]
     });

@@ -7,9 +7,10 @@ use crate::base::NodeId;
 use crate::contract::holds::faulty_links;
 use crate::contract::inspect::LinkView;
 use crate::drawing::geometry::{Area, Point};
-use crate::drawing::lanes::{Label, Sheet};
+use crate::drawing::label::Label;
 use crate::drawing::scene::{Anchor, Dash, Role, Shape};
 use crate::drawing::selectable::Selectable;
+use crate::drawing::sheet::Sheet;
 use crate::drawing::sides::sides_of;
 use crate::words;
 

@@ -5,9 +5,10 @@ use super::{Frame, hue};
 use crate::base::sorted;
 use crate::contract::inspect::{FieldValue, MessageView};
 use crate::drawing::geometry::Point;
-use crate::drawing::lanes::{Label, Sheet};
+use crate::drawing::label::Label;
 use crate::drawing::scene::{Anchor, Role, Shape};
 use crate::drawing::selectable::Selectable;
+use crate::drawing::sheet::Sheet;
 
 /// The greatest number of messages that are drawn in full. More become dots.
 const GLYPHS_MAX: usize = 150;

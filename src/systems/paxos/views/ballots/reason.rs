@@ -6,9 +6,11 @@ use super::{Frame, fitting, rounded, runs};
 use crate::base::NodeId;
 use crate::contract::inspect::FieldValue;
 use crate::drawing::geometry::{Area, Point};
-use crate::drawing::lanes::{Head, Label, Sheet};
+use crate::drawing::label::Label;
 use crate::drawing::layout::Placement;
+use crate::drawing::marks::Head;
 use crate::drawing::scene::{Anchor, Role, Shape};
+use crate::drawing::sheet::Sheet;
 use crate::words;
 
 /// Shades the columns that are in both quorums, or says that there are none.

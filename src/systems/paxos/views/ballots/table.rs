@@ -6,8 +6,9 @@ use super::story::{Row, Story};
 use super::{Frame, fitting, hue, rounded, runs};
 use crate::base::{NodeId, sorted};
 use crate::drawing::geometry::Point;
-use crate::drawing::lanes::{Label, Sheet};
+use crate::drawing::label::Label;
 use crate::drawing::scene::{Anchor, Role};
+use crate::drawing::sheet::Sheet;
 use crate::systems::paxos::show;
 
 pub(super) fn draw(sheet: &mut Sheet, frame: &Frame<'_>, story: &Story<'_>, layout: &Layout) {

@@ -4,10 +4,11 @@ use super::layout::{Layout, Row};
 use super::story::Story;
 use super::told::{self, Content};
 use crate::drawing::geometry::{Area, Point};
-use crate::drawing::lanes::{Label, Sheet, rounded};
+use crate::drawing::label::Label;
 use crate::drawing::layout::Placement;
 use crate::drawing::scene::{Anchor, Dash, Role, Shape};
 use crate::drawing::selectable::Selectable;
+use crate::drawing::sheet::{Sheet, rounded};
 use crate::systems::pbft::views::chips::{self, Fill};
 use crate::systems::pbft::views::frame::Frame;
 

@@ -3,8 +3,9 @@
 use super::nodes;
 use super::votes::{self, Votes};
 use crate::drawing::geometry::{Area, Point};
-use crate::drawing::lanes::{Label, Sheet, fitting, rounded};
+use crate::drawing::label::{Label, fitting};
 use crate::drawing::scene::{Anchor, Role, Shape};
+use crate::drawing::sheet::{Sheet, rounded};
 use crate::systems::pbft::core::shared::signature::{Digest, Kind};
 use crate::systems::pbft::views::chips::{self, Fill, LETTERED};
 use crate::systems::pbft::views::frame::Frame;

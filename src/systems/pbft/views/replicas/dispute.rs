@@ -2,8 +2,9 @@
 
 use crate::base::NodeId;
 use crate::drawing::geometry::{Area, Point, octagon};
-use crate::drawing::lanes::{Label, Sheet, fitting, rounded};
+use crate::drawing::label::{Label, fitting};
 use crate::drawing::scene::{Anchor, Role, Shape};
+use crate::drawing::sheet::{Sheet, rounded};
 use crate::systems::pbft::checks::chronicle::Decision;
 use crate::systems::pbft::core::shared::signature::Signers;
 use crate::systems::pbft::views::chips::{self, Fill};

@@ -20,9 +20,10 @@ use self::story::Story;
 use super::frame::Frame;
 use super::numbers::Table;
 use crate::drawing::geometry::Area;
-use crate::drawing::lanes::{Label, Sheet, fitting};
+use crate::drawing::label::{Label, fitting};
 use crate::drawing::layout::Naming;
 use crate::drawing::scene::{Anchor, Role, Scene};
+use crate::drawing::sheet::Sheet;
 use crate::systems::{Axis, View, ViewInput};
 use crate::words;
 

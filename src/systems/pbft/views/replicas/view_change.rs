@@ -2,8 +2,9 @@
 
 use crate::base::NodeId;
 use crate::drawing::geometry::{Area, Point};
-use crate::drawing::lanes::{Label, Sheet, fitting, rounded};
+use crate::drawing::label::{Label, fitting};
 use crate::drawing::scene::{Anchor, Dash, Role, Shape};
+use crate::drawing::sheet::{Sheet, rounded};
 use crate::drawing::text::wrap;
 use crate::systems::pbft::core::proofs::{NewView, ViewChange, newest_checkpoint};
 use crate::systems::pbft::core::replica::Replica;

@@ -5,10 +5,12 @@ use super::state::{self, Badge, BadgeKind};
 use super::values::{Row, Style};
 use super::{DATA, Frame, joined};
 use crate::contract::keys;
+use crate::drawing::chip::Fill;
 use crate::drawing::geometry::{Area, Point};
-use crate::drawing::lanes::{Label, Sheet, SpanStyle};
+use crate::drawing::label::Label;
 use crate::drawing::scene::{Anchor, Role, Shape};
 use crate::drawing::selectable::Selectable;
+use crate::drawing::sheet::Sheet;
 use crate::systems::router::core::places::PLACES;
 
 /// The least width of a card whose badges stand beside its name, and whose rows have one line. Pixels, as all lengths here.
@@ -157,8 +159,8 @@ impl Card {
 /// Draws the key, the values and the tag: in one line, or with the values in a second one.
 fn draw_row(sheet: &mut Sheet, frame: &Frame<'_>, row: &Row, area: Area, is_wide: bool) {
     match row.style {
-        Style::Winner => sheet.panel(area, SpanStyle::Tinted(DATA)),
-        Style::Lost => sheet.panel(area, SpanStyle::Dashed(Role::Line)),
+        Style::Winner => sheet.panel(area, Fill::Tinted(DATA)),
+        Style::Lost => sheet.panel(area, Fill::Dashed(Role::Line)),
         _ => sheet.push(Shape::rect(area.corner(), area.width, area.height, 5.0).outlined(Role::Line, 1.0)),
     }
     let margin = if is_wide { 8.0 } else { 4.0 };

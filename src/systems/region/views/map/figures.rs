@@ -3,8 +3,9 @@
 use super::finding::Finding;
 use super::{Frame, joined};
 use crate::drawing::geometry::{Area, Point};
-use crate::drawing::lanes::{Label, Sheet};
+use crate::drawing::label::Label;
 use crate::drawing::scene::{Anchor, Role, Shape};
+use crate::drawing::sheet::Sheet;
 use crate::systems::region::checks::outages::{Outage, Recovery};
 use crate::words::render;
 

@@ -4,8 +4,9 @@ use super::Frame;
 use super::stage::Stage;
 use crate::base::sorted;
 use crate::drawing::geometry::{Area, Point};
-use crate::drawing::lanes::{Label, Sheet};
+use crate::drawing::label::Label;
 use crate::drawing::scene::{Anchor, Dash, Role, Shape};
+use crate::drawing::sheet::Sheet;
 use crate::systems::router::core::config::{Config as Routing, Regions};
 use crate::words;
 

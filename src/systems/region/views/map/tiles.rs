@@ -4,9 +4,11 @@ use super::cards::strike;
 use super::finding::Finding;
 use super::state::Badge;
 use super::{DATA, joined};
+use crate::drawing::chip::Fill;
 use crate::drawing::geometry::{Area, Point};
-use crate::drawing::lanes::{Label, Sheet, SpanStyle};
+use crate::drawing::label::Label;
 use crate::drawing::scene::{Anchor, Role, Text};
+use crate::drawing::sheet::Sheet;
 
 /// The height of a line of small text, pixels.
 const LINE: f64 = 15.0;
@@ -71,9 +73,9 @@ impl Tile {
 
     fn draw(&self, sheet: &mut Sheet, area: Area) {
         let (style, role) = match self.style {
-            Style::Plain => (SpanStyle::Solid(Role::Raised), Role::Ink),
-            Style::Lasts => (SpanStyle::Tinted(DATA), DATA),
-            Style::Lost => (SpanStyle::Dashed(Role::Line), Role::Muted),
+            Style::Plain => (Fill::Solid(Role::Raised), Role::Ink),
+            Style::Lasts => (Fill::Tinted(DATA), DATA),
+            Style::Lost => (Fill::Dashed(Role::Line), Role::Muted),
         };
         sheet.panel(area, style);
         let margin = if area.width < 200.0 { 6.0 } else { 14.0 };

@@ -2,9 +2,10 @@
 
 use super::headline::Headline;
 use crate::drawing::geometry::{Area, Point};
-use crate::drawing::lanes::{Label, Sheet};
+use crate::drawing::label::Label;
 use crate::drawing::layout::{NARROW, ViewOptions};
 use crate::drawing::scene::{Anchor, Role, Scene, Shape};
+use crate::drawing::sheet::Sheet;
 
 /// Lower pictures have no head.
 const LEAST_HEIGHT: f64 = 150.0;

@@ -4,7 +4,7 @@ use super::{MapInput, TRAFFIC, says, sum};
 use crate::contract::inspect::Status;
 use crate::contract::run::Run;
 use crate::contract::system::CheckedWorld;
-use crate::drawing::lanes::Figure;
+use crate::drawing::figure::Figure;
 use crate::drawing::scene::Role;
 use crate::systems::router::Router;
 use crate::systems::router::core::places::{distance_km, round_trip_us};

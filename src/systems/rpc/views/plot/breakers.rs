@@ -4,8 +4,8 @@ use super::panel::{Curve, Place};
 use super::readings::{Content, Reading};
 use super::{BREAKERS, Plot};
 use crate::drawing::geometry::{Area, Point};
-use crate::drawing::lanes::Sheet;
 use crate::drawing::scene::{Anchor, Dash, Role, Shape};
+use crate::drawing::sheet::Sheet;
 use crate::systems::rpc::checks::load::BreakerChange;
 
 /// Half the width of a trial's mark, pixels.

@@ -3,8 +3,9 @@
 use super::Plot;
 use super::panel::Panel;
 use crate::drawing::geometry::{Area, Point};
-use crate::drawing::lanes::{Label, Sheet};
+use crate::drawing::label::Label;
 use crate::drawing::scene::{Anchor, Role, Shape};
+use crate::drawing::sheet::Sheet;
 use crate::systems::rpc::checks::load::{Fault, FaultKind};
 use crate::words;
 

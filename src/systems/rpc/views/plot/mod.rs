@@ -11,9 +11,11 @@ mod rates;
 mod readings;
 
 use crate::drawing::geometry::{Area, Point};
-use crate::drawing::lanes::{Columns, Label, Sheet, TimeAxis};
+use crate::drawing::label::Label;
+use crate::drawing::lanes::{Columns, TimeAxis};
 use crate::drawing::layout::ViewOptions;
 use crate::drawing::scene::{Anchor, Role, Scene, Shape};
+use crate::drawing::sheet::Sheet;
 use crate::systems::rpc::requests::LoadSecond;
 use crate::systems::{Axis, View, ViewInput};
 use crate::words::{self, Lang};

@@ -1,8 +1,9 @@
 //! A panel with curves, and labels that stand beside them without crossing any.
 
 use crate::drawing::geometry::{Area, Point};
-use crate::drawing::lanes::{Label, Sheet};
+use crate::drawing::label::Label;
 use crate::drawing::scene::{Anchor, Dash, Role, Shape};
+use crate::drawing::sheet::Sheet;
 
 /// The distance of a label from its curve, pixels.
 const GAP: f64 = 3.0;

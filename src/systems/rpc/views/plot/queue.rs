@@ -5,8 +5,9 @@ use super::chart::Second;
 use super::panel::Place;
 use super::readings::{Content, Reading};
 use crate::drawing::geometry::Area;
-use crate::drawing::lanes::{Label, Sheet};
+use crate::drawing::label::Label;
 use crate::drawing::scene::{Dash, Role};
+use crate::drawing::sheet::Sheet;
 use crate::systems::rpc::core::queue::Order;
 use crate::words;
 

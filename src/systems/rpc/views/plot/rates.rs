@@ -6,10 +6,12 @@ use super::panel::{Curve, Panel, Place};
 use super::readings::{Content, Reading};
 use super::{GOODPUT, OFFERED, Plot};
 use crate::base::sorted;
+use crate::drawing::figure::Figure;
 use crate::drawing::geometry::{Area, Point};
-use crate::drawing::lanes::{Figure, Label, Sheet};
+use crate::drawing::label::Label;
 use crate::drawing::scale::nice_step;
 use crate::drawing::scene::{Dash, Role};
+use crate::drawing::sheet::Sheet;
 use crate::systems::rpc::checks::goodput::{is_failing, outage_end_us};
 
 /// A capacity of more than this multiple of the highest rate is off the scale, which it would flatten.

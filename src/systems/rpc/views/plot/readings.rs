@@ -1,9 +1,11 @@
 //! The values at the cursor: beside it, each near its curve, or on a narrow stage in a strip above the plot.
 
 use super::{OFFERED, Plot};
+use crate::drawing::figure::Figure;
 use crate::drawing::geometry::{Area, Point};
-use crate::drawing::lanes::{Figure, Label, Sheet};
+use crate::drawing::label::Label;
 use crate::drawing::scene::{Anchor, Role, Shape};
+use crate::drawing::sheet::Sheet;
 
 /// The space between two readings, pixels.
 const GAP: f64 = 6.0;

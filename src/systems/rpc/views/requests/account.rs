@@ -3,8 +3,9 @@
 use super::calls::{Charge, Episode};
 use super::diagram::Layout;
 use super::stage::Stage;
+use crate::drawing::chip::Fill;
 use crate::drawing::geometry::{Area, Point};
-use crate::drawing::lanes::{Label, SpanStyle};
+use crate::drawing::label::Label;
 use crate::drawing::scene::{Anchor, Dash, Role, Shape};
 use crate::words;
 
@@ -30,7 +31,7 @@ pub(super) fn draw(stage: &mut Stage<'_>, layout: &Layout, episode: &Episode) {
         lane.right()
     };
     let base = Area { left: lane.left, top: y(start) - 2.0, width: right - lane.left, height: floor - y(start) + 2.0 };
-    stage.sheet.panel(base, SpanStyle::Solid(Role::Muted));
+    stage.sheet.panel(base, Fill::Solid(Role::Muted));
     let mut steps = vec![(Point::new(lane.left, base.top), start, Role::Muted)];
     for charge in &charges {
         let left = layout.axis.x(charge.at_us as f64);
@@ -66,6 +67,6 @@ fn draw_layer(stage: &mut Stage<'_>, layout: &Layout, episode: &Episode, charge:
         2 => stage.word("requests.charge.second").to_owned(),
         times => stage.counted("requests.charge.nth", times),
     };
-    let style = if charge.lost_us.is_some() { SpanStyle::Dashed(hue) } else { SpanStyle::Solid(hue) };
+    let style = if charge.lost_us.is_some() { Fill::Dashed(hue) } else { Fill::Solid(hue) };
     stage.sheet.span(layer, style, &[&name, &amount]);
 }

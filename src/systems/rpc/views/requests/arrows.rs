@@ -4,8 +4,10 @@ use super::calls::{Arrow, Content, Episode};
 use super::diagram::Layout;
 use super::stage::Stage;
 use crate::base::NodeId;
+use crate::drawing::chip::Fill;
 use crate::drawing::geometry::{Area, Point};
-use crate::drawing::lanes::{Head, Label, SpanStyle};
+use crate::drawing::label::Label;
+use crate::drawing::marks::Head;
 use crate::drawing::scene::{Anchor, Dash, Role, Shape};
 use crate::sim::trace::Loss;
 use crate::systems::past::Fate;
@@ -119,7 +121,7 @@ fn draw_instant_reply(stage: &mut Stage<'_>, layout: &Layout, drawn: &Drawn) {
     };
     let mark = Area { left: drawn.from.x - 5.0, width: 10.0, ..*strip };
     if stage.sheet.is_free(mark) {
-        stage.sheet.span(mark, SpanStyle::Tinted(layout.hue(drawn.arrow.origin)), &[]);
+        stage.sheet.span(mark, Fill::Tinted(layout.hue(drawn.arrow.origin)), &[]);
     }
 }
 

@@ -3,7 +3,8 @@
 use super::stage::Stage;
 use super::tally::Tally;
 use crate::drawing::geometry::{Area, Point};
-use crate::drawing::lanes::{Label, TimeAxis};
+use crate::drawing::label::Label;
+use crate::drawing::lanes::TimeAxis;
 use crate::drawing::scale::nice_step;
 use crate::drawing::scene::{Anchor, Role, Shape};
 use crate::words;

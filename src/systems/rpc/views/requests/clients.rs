@@ -3,8 +3,9 @@
 use super::calls::{AttemptEnd, Call, Episode, Origin, PhaseKind};
 use super::diagram::Layout;
 use super::stage::Stage;
+use crate::drawing::chip::Fill;
 use crate::drawing::geometry::{Area, Point};
-use crate::drawing::lanes::{Label, SpanStyle};
+use crate::drawing::label::Label;
 use crate::drawing::scene::{Anchor, Role, Shape};
 use crate::node::Outcome;
 use crate::systems::rpc::core::message::{Ask, Balance};
@@ -23,9 +24,9 @@ pub(super) fn draw_phases(stage: &mut Stage<'_>, layout: &Layout, episode: &Epis
     for (phase, to_us) in call.phases.iter().zip(ends) {
         let Some(bar) = layout.axis.bar((phase.from_us as f64, to_us), strip.middle().y, strip.height) else { continue };
         let style = match phase.kind {
-            PhaseKind::Attempt(attempt, _) => SpanStyle::Tinted(layout.hue(Origin { call: index, attempt })),
-            PhaseKind::Backoff(_) | PhaseKind::Held => SpanStyle::Hatched,
-            PhaseKind::Joined(_) => SpanStyle::Dashed(Role::Ink),
+            PhaseKind::Attempt(attempt, _) => Fill::Tinted(layout.hue(Origin { call: index, attempt })),
+            PhaseKind::Backoff(_) | PhaseKind::Held => Fill::Hatched,
+            PhaseKind::Joined(_) => Fill::Dashed(Role::Ink),
         };
         let texts = if layout.is_counted(index) { phase_texts(stage, phase.kind) } else { vec![stage.request(&call.request)] };
         stage.sheet.span(bar, style, &texts.iter().map(String::as_str).collect::<Vec<_>>());

@@ -4,8 +4,10 @@ use super::calls::{Episode, Job, JobResult, Origin};
 use super::stage::Stage;
 use super::{account, arrows, clients, figures};
 use crate::base::NodeId;
+use crate::drawing::chip::Fill;
 use crate::drawing::geometry::{Area, Point};
-use crate::drawing::lanes::{Label, SpanStyle, TimeAxis};
+use crate::drawing::label::Label;
+use crate::drawing::lanes::TimeAxis;
 use crate::drawing::scene::{Anchor, Dash, Role, Scene, Shape, Text};
 use crate::systems::past::Fate;
 
@@ -170,7 +172,7 @@ fn draw_work(stage: &mut Stage<'_>, layout: &Layout, episode: &Episode) {
     for job in &episode.jobs {
         let Some(bar) = bar(job) else { continue };
         let (hue, text) = (layout.hue(job.origin), job_text(stage, job));
-        let style = if job.result == JobResult::Failed { SpanStyle::Tinted(hue) } else { SpanStyle::Solid(hue) };
+        let style = if job.result == JobResult::Failed { Fill::Tinted(hue) } else { Fill::Solid(hue) };
         let bar = Area { width: bar.width.max(4.0), ..bar };
         // The name of a pause may stand there already.
         let inside = stage.sheet.is_free(bar.inset(4.0)).then_some(text.as_str());

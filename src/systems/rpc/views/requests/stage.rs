@@ -3,10 +3,13 @@
 use super::{Circumstances, RequestsInput};
 use crate::base::NodeId;
 use crate::contract::inspect::{NodeStatus, Verdict};
+use crate::drawing::chip::Fill;
 use crate::drawing::geometry::{Area, Point};
-use crate::drawing::lanes::{Columns, Label, Sheet, SpanStyle, TimeAxis};
+use crate::drawing::label::Label;
+use crate::drawing::lanes::{Columns, TimeAxis};
 use crate::drawing::scene::{Anchor, Role, Scene, Shape};
 use crate::drawing::selectable::Selectable;
+use crate::drawing::sheet::Sheet;
 use crate::systems::rpc::core::message::Request;
 use crate::systems::rpc::requests::ServerView;
 use crate::systems::rpc::show::request_text;
@@ -146,7 +149,7 @@ impl<'a> Stage<'a> {
             if bar.height > 60.0 {
                 self.sheet.hatch(bar)
             } else {
-                self.sheet.panel(bar, SpanStyle::Hatched)
+                self.sheet.panel(bar, Fill::Hatched)
             }
             let label = Label::new(self.word(key), self.size(14.0), Role::Ink).bold();
             let inside = Point::new(bar.middle().x, bar.middle().y.min(bar.top + 24.0));

@@ -5,8 +5,9 @@ use super::figures;
 use super::stage::Stage;
 use super::tally::{Attempt, AttemptFate, Counts, Tally};
 use crate::base::{NodeId, sorted};
+use crate::drawing::chip::Fill;
 use crate::drawing::geometry::{Area, Point};
-use crate::drawing::lanes::{Label, SpanStyle};
+use crate::drawing::label::Label;
 use crate::drawing::scene::{Anchor, Role, Scene, Shape};
 use crate::words;
 
@@ -53,7 +54,7 @@ fn draw_clients(stage: &mut Stage<'_>, slices: &Slices, lane: Area, tally: &Tall
     for (from_us, to_us) in tally.blocked_periods(blocked, now_us).into_iter().rev() {
         let Some(bar) = slices.axis.bar((from_us as f64, to_us as f64), lane.top + 15.0, 20.0) else { continue };
         let text = stage.word("requests.breaker.open");
-        if !stage.sheet.span(bar, SpanStyle::Hatched, &[text]) {
+        if !stage.sheet.span(bar, Fill::Hatched, &[text]) {
             let places = [
                 (bar.middle().by(-bar.width / 2.0 - 5.0, 0.0), Anchor::End),
                 (bar.middle().by(bar.width / 2.0 + 5.0, 0.0), Anchor::Start),

@@ -1,24 +1,12 @@
-//! Spans, arrows and signs on lanes.
+//! Arrows, hatching and signs.
 
-use super::{Label, Sheet};
-use crate::drawing::geometry::{Area, Point, octagon};
-use crate::drawing::scene::{Anchor, Dash, Role, Shape, Text};
+use super::geometry::{Area, Point, octagon};
+use super::label::Label;
+use super::scene::{Anchor, Dash, Role, Shape};
+use super::sheet::Sheet;
 
 /// The distance between the lines of a hatching, pixels.
 const HATCH_GAP: f64 = 9.0;
-
-/// The look of a span.
-#[derive(Clone, Copy, Debug, PartialEq)]
-pub(crate) enum SpanStyle {
-    /// A fact, such as a granted lease or a stored value.
-    Solid(Role),
-    /// A belief or a wait.
-    Tinted(Role),
-    /// A fault or a delay, such as a pause or a backoff.
-    Hatched,
-    /// Something that is missing or has not happened yet.
-    Dashed(Role),
-}
 
 /// The head of an arrow.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -30,44 +18,6 @@ pub(crate) enum Head {
 }
 
 impl Sheet {
-    /// Draws a bar and keeps labels off it. The first of `texts` that fits is written inside; returns whether one did.
-    pub(crate) fn span(&mut self, area: Area, style: SpanStyle, texts: &[&str]) -> bool {
-        self.panel(area, style);
-        self.reserve(area);
-        let role = match style {
-            SpanStyle::Solid(_) => Role::OnEpoch,
-            SpanStyle::Tinted(role) | SpanStyle::Dashed(role) => role,
-            SpanStyle::Hatched => Role::Ink,
-        };
-        if area.height < Text::LEAST + 2.0 {
-            return false;
-        }
-        let size = (area.height * 0.55).floor().clamp(Text::LEAST, 16.0);
-        let mut labels = texts.iter().flat_map(|text| [size, Text::LEAST].map(|size| Label::new(*text, size, role).bold()));
-        let Some(label) = labels.find(|label| label.width() <= area.width - 6.0) else { return false };
-        self.write(&label, area.middle(), Anchor::Middle);
-        true
-    }
-
-    /// Draws a bar without a text. Labels may stand on it.
-    pub(crate) fn panel(&mut self, area: Area, style: SpanStyle) {
-        let rect = || Shape::rect(area.corner(), area.width, area.height, (area.width.min(area.height) / 4.0).min(6.0));
-        match style {
-            SpanStyle::Solid(role) => self.push(rect().filled(role)),
-            SpanStyle::Tinted(role) => {
-                self.push(rect().filled(Role::Paper));
-                self.push(rect().filled(role).faded(0.1));
-                self.push(rect().outlined(role, 1.5));
-            }
-            SpanStyle::Hatched => {
-                self.push(rect().filled(Role::Raised));
-                self.hatch(area);
-                self.push(rect().outlined(Role::Ink, 1.5));
-            }
-            SpanStyle::Dashed(role) => self.push(rect().stroked(role, 1.5, Dash::Dashed)),
-        }
-    }
-
     /// Covers an area with faint diagonal lines.
     pub(crate) fn hatch(&mut self, area: Area) {
         let line = |offset: f64| {

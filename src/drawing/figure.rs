@@ -1,9 +1,11 @@
 //! The decisive quantity of a view, large, on a card.
 
-use super::{Label, Sheet, SpanStyle};
-use crate::drawing::geometry::{Area, Point};
-use crate::drawing::scene::{Anchor, Role, Shape, Text};
-use crate::drawing::text::wrap;
+use super::chip::Fill;
+use super::geometry::{Area, Point};
+use super::label::Label;
+use super::scene::{Anchor, Role, Shape, Text};
+use super::sheet::Sheet;
+use super::text::wrap;
 
 /// The least height of a card whose lines are stacked, pixels. In a lower card they stand beside the value.
 const STACKED_FROM: f64 = 120.0;
@@ -37,10 +39,10 @@ impl Figure {
     /// Draws the card, with the id `figure`. A column of 200 by 180 pixels suits it, and so does a strip 56 pixels high.
     pub(crate) fn draw(&self, sheet: &mut Sheet, area: Area) {
         if self.is_violated {
-            sheet.panel(area, SpanStyle::Tinted(Role::Violated));
+            sheet.panel(area, Fill::Tinted(Role::Violated));
             sheet.violation_sign(Point::new(area.right() - 18.0, area.top + 18.0));
         } else {
-            sheet.panel(area, SpanStyle::Solid(Role::Raised));
+            sheet.panel(area, Fill::Solid(Role::Raised));
         }
         sheet.reserve(area);
         sheet.describe(area, || "figure".to_owned(), || self.text());

@@ -1,0 +1,82 @@
+//! The free places of a picture. Every view asks here before it places a label, a chip or a card.
+
+use super::geometry::{Area, Point};
+use super::layout::Placement;
+use super::scene::Anchor;
+
+/// The areas that are taken, within limits.
+#[derive(Debug)]
+pub(crate) struct Room {
+    limits: Area,
+    taken: Vec<Area>,
+    /// Points of lines, which a label covers only if it must.
+    pub(crate) avoided: Vec<Point>,
+    /// The middles of named things. A label that stands nearer to another one than to its own would be misread.
+    pub(crate) landmarks: Vec<Point>,
+}
+
+impl Room {
+    pub(crate) fn new(limits: Area) -> Room {
+        Room { limits, taken: Vec::new(), avoided: Vec::new(), landmarks: Vec::new() }
+    }
+
+    pub(crate) fn take(&mut self, area: Area) {
+        self.taken.push(area);
+    }
+
+    /// Whether an area lies within the limits and clear of all that is taken.
+    pub(crate) fn is_free(&self, area: Area) -> bool {
+        self.limits.contains(area) && !self.taken.iter().any(|taken| taken.overlaps(area))
+    }
+
+    /// The best free area of this size at one of the distances from a node. Among equals, the first distance wins.
+    pub(crate) fn near(
+        &self,
+        Placement { center, radius }: Placement,
+        (width, height): (f64, f64),
+        gaps: &[f64],
+    ) -> Option<Area> {
+        const SIDES: [(f64, f64); 4] = [(1.0, 0.0), (0.0, 1.0), (-1.0, 0.0), (0.0, -1.0)];
+        let area = |gap: f64, slide: f64, (x, y): (f64, f64)| {
+            let offset = |way: f64, half: f64| if way == 0.0 { slide * (half - 8.0) } else { way * (radius + gap + half) };
+            let area = Area::around(center.by(offset(x, width / 2.0), offset(y, height / 2.0)), width / 2.0, height / 2.0);
+            let shift = self.limits.inset(3.0).pull(area);
+            Area { left: area.left + shift.x, top: area.top + shift.y, ..area }
+        };
+        let areas = gaps.iter().flat_map(|gap| [0.0, 1.0, -1.0].map(|slide| SIDES.map(|side| area(*gap, slide, side)))).flatten();
+        areas.filter(|area| self.is_free(*area)).min_by_key(|area| (self.strangers(center, *area), self.covered(*area)))
+    }
+
+    /// The number of landmarks that are about as near to an area as its own.
+    fn strangers(&self, own: Point, area: Area) -> usize {
+        let distance = |point: Point| point.distance(area.nearest(point));
+        self.landmarks.iter().filter(|other| **other != own && distance(**other) <= distance(own) + 4.0).count()
+    }
+
+    fn covered(&self, area: Area) -> usize {
+        self.avoided.iter().filter(|point| area.overlaps(Area::around(**point, 4.0, 4.0))).count()
+    }
+}
+
+/// The places for a label of this height right of a point, left of it, above it and below it.
+pub(crate) fn beside(at: Point, gap: f64, height: f64) -> [(Point, Anchor); 4] {
+    let [above, below] = [-1.0, 1.0].map(|down| (at.by(0.0, down * (gap + height / 2.0 - 2.0)), Anchor::Middle));
+    [(at.by(gap, 0.0), Anchor::Start), (at.by(-gap, 0.0), Anchor::End), above, below]
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_label_keeps_away_from_a_thing_that_it_does_not_name() {
+        let mut room = Room::new(Area { left: 0.0, top: 0.0, width: 300.0, height: 200.0 });
+        let node = Placement { center: Point::new(150.0, 100.0), radius: 10.0 };
+        let place = |room: &Room| room.near(node, (40.0, 20.0), &[5.0]).map(Area::middle);
+        assert_eq!(place(&room), Some(Point::new(185.0, 100.0)));
+        room.landmarks.push(Point::new(200.0, 80.0));
+        assert_eq!(place(&room), Some(Point::new(150.0, 125.0)));
+        room.take(room.limits);
+        assert_eq!(place(&room), None);
+    }
+}

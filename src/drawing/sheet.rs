@@ -1,0 +1,99 @@
+//! A scene under construction, whose labels avoid each other.
+
+use super::geometry::{Area, Point};
+use super::label::Label;
+use super::layout::{Naming, ViewOptions};
+use super::room::Room;
+use super::scene::{Anchor, Scene, Shape};
+
+/// A scene and the areas that labels must keep clear of.
+#[derive(Debug)]
+pub(crate) struct Sheet {
+    scene: Scene,
+    naming: Naming,
+    pub(crate) room: Room,
+    /// The texts, which are painted above all other shapes.
+    texts: Vec<Shape>,
+}
+
+impl Sheet {
+    pub(crate) fn new(options: &ViewOptions) -> Sheet {
+        Sheet {
+            scene: Scene::new(options.width, options.height, ""),
+            naming: options.naming,
+            room: Room::new(Area { left: 0.0, top: 0.0, width: options.width, height: options.height }),
+            texts: Vec::new(),
+        }
+    }
+
+    /// Puts a shape above the earlier ones and below all labels.
+    pub(crate) fn push(&mut self, shape: Shape) {
+        self.scene.push(shape);
+    }
+
+    /// The shapes so far, for code that draws on a scene.
+    pub(crate) fn scene(&mut self) -> &mut Scene {
+        &mut self.scene
+    }
+
+    /// Makes an area selectable and gives it a description for screen readers. A canvas frame needs neither, so both are lazy.
+    pub(crate) fn describe(&mut self, area: Area, id: impl FnOnce() -> String, text: impl FnOnce() -> String) {
+        let text = match self.naming {
+            Naming::Full => text(),
+            Naming::Ids => String::new(),
+            Naming::None => return,
+        };
+        self.push(Shape::rect(area.corner(), area.width, area.height, 0.0).named(id(), text));
+    }
+
+    /// Keeps later labels out of an area.
+    pub(crate) fn reserve(&mut self, area: Area) {
+        self.room.take(area);
+    }
+
+    /// Whether an area lies within the picture and clear of all labels and reserved areas.
+    pub(crate) fn is_free(&self, area: Area) -> bool {
+        self.room.is_free(area)
+    }
+
+    /// Writes a label at the first free place, with a halo. Returns its area, or `None` if it was left out.
+    pub(crate) fn label(&mut self, label: &Label, places: &[(Point, Anchor)]) -> Option<Area> {
+        let &(at, anchor) = places.iter().find(|(at, anchor)| self.is_free(label.area(*at, *anchor)))?;
+        self.texts.extend(label.shapes(at, anchor).map(Shape::rimmed));
+        let area = label.area(at, anchor);
+        self.reserve(Area { left: area.left - 3.0, width: area.width + 6.0, ..area });
+        Some(area)
+    }
+
+    /// Writes a label on a filled shape: without a halo, and whether or not the place is free.
+    pub(crate) fn write(&mut self, label: &Label, at: Point, anchor: Anchor) {
+        self.texts.extend(label.shapes(at, anchor));
+        self.reserve(label.area(at, anchor));
+    }
+
+    /// The finished scene. `summary` says what the whole picture shows.
+    pub(crate) fn finish(mut self, summary: String) -> Scene {
+        self.scene.shapes.append(&mut self.texts);
+        Scene { label: summary, ..self.scene }
+    }
+}
+
+/// An area as a rectangle with round corners.
+pub(crate) fn rounded(area: Area, radius: f64) -> Shape {
+    Shape::rect(area.corner(), area.width, area.height, radius.min(area.width / 2.0).min(area.height / 2.0))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::drawing::scene::Role;
+
+    #[test]
+    fn a_label_takes_its_first_free_place_or_is_left_out() {
+        let mut sheet = Sheet::new(&ViewOptions::sized(200.0, 100.0));
+        let label = Label::new("granted", 12.0, Role::Ink);
+        let places = [(190.0, 20.0), (10.0, 20.0), (10.0, 60.0)].map(|(x, y)| (Point::new(x, y), Anchor::Start));
+        let tops = [(); 3].map(|()| sheet.label(&label, &places).map(|area| area.top));
+        assert_eq!(tops, [Some(12.5), Some(52.5), None]);
+    }
+}

@@ -1,0 +1,43 @@
+//! The texts that a picture must keep at every size: the figure of the lesson's ending, and those in `decisive/SYSTEM.txt`.
+//!
+//! A line there is `scenario | moment | English | German`. Texts are separated by `;`, and the moment `all` stands for every one.
+
+use super::faults::text_of;
+use netsplit::drawing::scene::Scene;
+use netsplit::lab::playback::Playback;
+use netsplit::words::Lang;
+
+/// The moments that a scenario's lines name, each with one text.
+pub(super) fn listed(id: &str, lang: Lang) -> Vec<(String, String)> {
+    let (system, name) = id.split_once('/').expect("an id");
+    let table = std::fs::read_to_string(format!("{}/tests/legibility/decisive/{system}.txt", env!("CARGO_MANIFEST_DIR")));
+    let mut texts = Vec::new();
+    for line in table.expect("each system has a table").lines() {
+        let [scenario, moment, english, german] = line.split('|').map(str::trim).collect::<Vec<_>>()[..] else {
+            panic!("four columns: {line}");
+        };
+        let column = if lang == Lang::En { english } else { german };
+        texts.extend(column.split(';').filter(|_| scenario == name).map(|text| (moment.to_owned(), text.trim().to_owned())));
+    }
+    texts
+}
+
+/// The number that the story shows, if the cursor is at its ending. The story measures it without the view.
+pub(super) fn figure(lab: &mut Playback) -> Option<String> {
+    let ending = lab.story()?.ending.filter(|ending| (ending.event, ending.at_us) == (lab.cursor().event, lab.cursor().at_us))?;
+    serde_json::to_value(ending).ok()?["figure"]["text"].as_str().map(str::to_owned)
+}
+
+/// Whether a picture has these words in a row, on one line or several. With `in_bold` an axis or a remark does not count.
+pub(super) fn shows(scene: &Scene, wanted: &str, in_bold: bool) -> bool {
+    let texts = scene.shapes.iter().filter_map(text_of).filter(|text| text.bold || !in_bold);
+    let (shown, wanted): (Vec<&str>, Vec<&str>) =
+        (texts.flat_map(|text| words(&text.content)).collect(), words(wanted).collect());
+    shown.windows(wanted.len()).any(|run| run == wanted)
+}
+
+fn words(text: &str) -> impl Iterator<Item = &str> {
+    text.split(|c: char| c.is_whitespace() || c == '/')
+        .map(|word| word.trim_end_matches([',', '.', ':']))
+        .filter(|it| !it.is_empty())
+}

@@ -1,0 +1,132 @@
+//! The key moments of every lesson, incident and challenge in small windows: each text can be read, and the decisive ones are there.
+//!
+//! `NETSPLIT_SHEETS=FOLDER cargo test --test legibility` also writes a contact sheet for each moment and language.
+
+mod decisive;
+mod faults;
+mod moments;
+
+use netsplit::base::RunSide;
+use netsplit::drawing::geometry::Point;
+use netsplit::drawing::layout::ViewOptions;
+use netsplit::drawing::palette::Theme;
+use netsplit::drawing::scene::Scene;
+use netsplit::drawing::svg::to_svg;
+use netsplit::lab::playback::Playback;
+use netsplit::scenario::{Lesson, library};
+use netsplit::systems::{Axis, SYSTEMS, entry};
+use netsplit::words::Lang;
+use std::collections::BTreeMap;
+
+/// The sizes of the picture in one window of the page, in logical pixels. A presentation is enlarged by 5/3.
+struct Window {
+    name: &'static str,
+    whole: (f64, f64),
+    /// The size for each run of a pair. Its height is that of every picture below a run's title.
+    of_pair: (f64, f64),
+    /// The width beside a traitor's form.
+    beside_form: f64,
+}
+
+const WINDOWS: [Window; 4] = [
+    Window { name: "laptop", whole: (1026.0, 434.0), of_pair: (512.0, 402.0), beside_form: 1026.0 },
+    Window { name: "projector", whole: (768.0, 317.0), of_pair: (384.0, 288.0), beside_form: 461.0 },
+    Window { name: "embed", whole: (640.0, 288.0), of_pair: (640.0, 260.0), beside_form: 384.0 },
+    Window { name: "phone", whole: (360.0, 280.0), of_pair: (360.0, 280.0), beside_form: 360.0 },
+];
+
+/// The picture of each run, as the page asks for it.
+fn pictures(lab: &Playback, lesson: &Lesson, window: &Window, lang: Lang) -> Vec<Scene> {
+    let (width, height) = match lab.summaries().len() {
+        0 if lab.turn().is_some_and(|turn| turn.waits) => (window.beside_form, window.whole.1),
+        0 => window.whole,
+        1 => (window.whole.0, window.of_pair.1),
+        _ => window.of_pair,
+    };
+    let view = entry(&lesson.system).and_then(|entry| entry.views.iter().find(|view| view.id == lesson.view));
+    let span = match view.map(|view| view.axis) {
+        Some(Axis::Time(least_us @ 1..)) => Some((0.0, lab.cursor().at_us.max(least_us) as f64)),
+        _ => None,
+    };
+    let options = ViewOptions { lang, span, verdicts_elsewhere: true, ..ViewOptions::sized(width, height) };
+    let runs = RunSide::BOTH.into_iter().take(1 + usize::from(lab.is_pair()));
+    runs.map(|run| lab.with_focus(run, |lab| lab.scene(&lesson.view, &options)).expect("the view exists")).collect()
+}
+
+/// Writes pictures in rows into one file, if sheets are asked for.
+fn write_sheet(name: &str, scenes: &[Scene]) {
+    const WIDTH: f64 = 1820.0;
+    let Ok(folder) = std::env::var("NETSPLIT_SHEETS") else { return };
+    let (mut at, mut bottom, mut body) = (Point::default(), 0.0_f64, String::new());
+    for scene in scenes {
+        if at.x + scene.width > WIDTH {
+            at = Point::new(0.0, bottom + 6.0);
+        }
+        body += &format!(r#"<g transform="translate({} {})">{}</g>"#, at.x, at.y, to_svg(scene, Theme::default().palette()));
+        (at, bottom) = (at.by(scene.width + 6.0, 0.0), bottom.max(at.y + scene.height));
+    }
+    let size = format!(r#"width="{WIDTH}" height="{bottom}""#);
+    let sheet = format!(r#"<svg xmlns="http://www.w3.org/2000/svg" {size}><rect {size} fill="gray"/>{body}</svg>"#);
+    std::fs::create_dir_all(&folder)
+        .and_then(|()| std::fs::write(format!("{folder}/{name}.svg"), sheet))
+        .expect("a writable folder");
+}
+
+/// A scenario's faults, each with the pictures that have it.
+fn faults_of(id: &str) -> BTreeMap<String, Vec<String>> {
+    let scenario = library::compiled(id).expect("it is built in").expect("it compiles");
+    let (mut found, mut unseen) = (BTreeMap::<String, Vec<String>>::new(), decisive::listed(id, Lang::En));
+    moments::walk(&scenario, |moment, lab| {
+        let is_now = |(at, _): &(String, String)| at == moment || at == "all";
+        if matches!(moment, "ending" | "fix") && unseen.iter().all(|(at, _)| at != moment) {
+            found.entry("no decisive text is listed".to_owned()).or_default().push(moment.to_owned());
+        }
+        unseen.retain(|line| !is_now(line));
+        for (lang, code) in [(Lang::En, "en"), (Lang::De, "de")] {
+            lab.set_lang(lang);
+            let listed = decisive::listed(id, lang).into_iter().filter(is_now).map(|(_, text)| (text, false));
+            let wanted: Vec<(String, bool)> = listed.chain(decisive::figure(lab).map(|text| (text, true))).collect();
+            let mut sheet = Vec::new();
+            for window in &WINDOWS {
+                let scenes = pictures(lab, &scenario.lesson, window, lang);
+                let missing = wanted.iter().filter(|(text, bold)| !scenes.iter().any(|it| decisive::shows(it, text, *bold)));
+                let missing =
+                    missing.map(|(text, bold)| format!("the {} `{text}` is missing", if *bold { "figure" } else { "text" }));
+                for fault in scenes.iter().flat_map(faults::of).chain(missing) {
+                    found.entry(fault).or_default().push(format!("{moment} {} {code}", window.name));
+                }
+                sheet.extend(scenes);
+            }
+            write_sheet(&format!("{}.{moment}.{code}", id.replace('/', ".")), &sheet);
+        }
+    });
+    found.extend(unseen.into_iter().map(|(at, text)| (format!("`{text}` is listed for a moment that does not exist"), vec![at])));
+    found
+}
+
+fn check(system: &str) {
+    let own = library::all().iter().filter(|it| it.id.split('/').next() == Some(system));
+    let taught = own.filter(|it| it.parent.is_none() || it.story.is_some() || it.challenge.is_some() || it.incident.is_some());
+    let mut lines = Vec::new();
+    for scenario in taught {
+        let line = |(fault, at): (String, Vec<String>)| format!("{}: {fault} ({} in all; {})", scenario.id, at.len(), at[0]);
+        lines.extend(faults_of(&scenario.id).into_iter().map(line));
+    }
+    assert!(lines.is_empty(), "{}", lines.join("\n"));
+}
+
+macro_rules! systems {
+    ($($system:ident)*) => {
+        $(#[test]
+        fn $system() {
+            check(stringify!($system));
+        })*
+
+        #[test]
+        fn every_system_is_drawn() {
+            assert_eq!([$(stringify!($system)),*].len(), SYSTEMS.len());
+        }
+    };
+}
+
+systems!(bus clock commit hotstuff lock paxos pbft raft region router rpc store);
