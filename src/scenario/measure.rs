@@ -31,11 +31,16 @@ enum Term {
 impl Measure {
     pub(super) fn parse(text: &str, nodes: NodeNames, systems: Systems<'_>) -> Result<Measure, Diagnostic> {
         let term = |text: &str| {
-            let (run, text) = text.strip_prefix("second ").map_or((RunSide::First, text), |rest| (RunSide::Second, rest));
+            let (run, text) = split_run(text);
             Ok((run, Term::parse(text, nodes, Systems([systems.of(run); 2]))?))
         };
         text.split(" - ").map(str::trim).map(term).collect::<Result<_, _>>().map(Measure)
     }
+}
+
+/// The run that a measure's first term is about, and the text without that prefix.
+pub(crate) fn split_run(text: &str) -> (RunSide, &str) {
+    text.strip_prefix("second ").map_or((RunSide::First, text), |rest| (RunSide::Second, rest))
 }
 
 impl Term {

@@ -550,6 +550,8 @@ export interface EndingFigure {
   label: string;
   /** Its parts, or the whole as one bar. A value that is not a quantity has none. */
   bars: Array<EndingBar>;
+  /** The run of a pair in which it is measured. */
+  run: Which;
 }
 
 /** An entry of a log. */

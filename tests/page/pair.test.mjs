@@ -17,6 +17,12 @@ const counts = (page, run, id, n) =>
   figure(page, run, id)
     .filter({ hasText: new RegExp(`^${n}$`) })
     .waitFor();
+const brief = (page) =>
+  page
+    .locator(".run-figures > :not(small)")
+    .allInnerTexts()
+    .then((all) => all.map((text) => text.replace(/\s/g, " ").trim()));
+const canvasHeight = async (page) => (await page.locator("#stage > canvas").boundingBox()).height;
 const stage = (page, run) => page.getByRole("listbox", { name: `${run}. Cluster` });
 const shows = (page, run, name) => stage(page, run).getByRole("option", { name }).first().waitFor();
 const says = (page, hasText) => page.locator(".caption-text", { hasText }).waitFor();
@@ -123,15 +129,19 @@ test("a request chooses its own quorum, and an unknown outcome is not counted as
   await counts(page, "AP", "refused", 0);
 });
 
-test("a phone shows the results of both runs, and switches between their stages", async (t) => {
+test("a phone shows the figures of both runs, and the stage that the answer or the fix is about", async (t) => {
   const { page } = await lab.visit(t, { ...pair, size: sizes.phone, touch: true });
   await steps(page, 2);
-  await counts(page, "CP", "refused", 1);
+  await shows(page, "CP", /^R1.*x = 1/);
   await steps(page, 3);
-  await counts(page, "AP", "stale-reads", 1);
-  const [both, time] = await Promise.all(["netsplit-results", "netsplit-time"].map((part) => page.locator(part).boundingBox()));
-  assert.ok(both.y + both.height <= time.y, "the results of both runs are in view");
-  await button(page, "AP store").tap();
+  assert.deepEqual(await brief(page), ["1 refused", "1 stale read"]);
+  await shows(page, "AP", /^R1.*x = 2/);
+  await button(page, "CP store").tap();
+  await settled(page);
+  await shows(page, "CP", /^R1.*x = 1/);
+  await button(page, "What happened").tap();
+  await button(page, "Run again with AP waiting for two").tap();
+  await settled(page);
   await shows(page, "AP", /^R1.*x = 2/);
   assert.equal(await page.locator("netsplit-stage").count(), 1);
   assert.deepEqual(await misplaced(page, { touch: true }), []);
@@ -211,12 +221,15 @@ test("the explanation offers the conflict rules, and a phone shows the run that 
   const visit = await lab.visit(t, { ...counter, size: sizes.phone, touch: true });
   const { page } = visit;
   await steps(page, 4);
-  await counts(page, "Run 1", "lost", 1);
+  assert.ok((await brief(page)).includes("1 lost write"));
+  await button(page, "Run 2").tap();
   await button(page, "What happened").tap();
   await visit.assertAccessible();
   await button(page.getByRole("group", { name: "Run 1: Conflict rule" }), "siblings").tap();
-  await page.locator("netsplit-titles [data-focus]", { hasText: /^Run 1Conflict rule: siblings/ }).waitFor();
-  await figure(page, "Run 1", "lost").filter({ hasText: "0" }).waitFor({ state: "attached" });
+  await page.locator("netsplit-titles [data-focus]", { hasText: /^Run 1.*Conflict rule: siblings/ }).waitFor();
+  await settled(page);
+  await button(page, "All results").tap();
+  await counts(page, "Run 1", "lost", 0);
 });
 
 test("trying a conflict rule leaves no copy of the run behind", async (t) => {
@@ -227,10 +240,33 @@ test("trying a conflict rule leaves no copy of the run behind", async (t) => {
   assert.equal(await page.getByText(/^Back to/).count(), 0);
 });
 
-test("a laptop keeps the history strip and the next step in view", async (t) => {
-  const { page } = await lab.visit(t, { ...pair, size: { width: 1280, height: 700 } });
-  await results(page, "AP").locator("canvas").waitFor();
+test("the full results leave the stages at least a laptop's height", async (t) => {
+  for (const path of [pair.path, "#hotstuff/beside-pbft"]) {
+    const { page } = await lab.visit(t, { calm: true, path });
+    for (const height of [650, 780, 900, 960]) {
+      await page.setViewportSize({ width: 1440, height });
+      await page.locator("netsplit-results").waitFor({ state: height < 900 ? "hidden" : "visible" });
+      await settled(page);
+      assert.ok((await canvasHeight(page)) >= 402, `${path} at ${height}: ${await canvasHeight(page)}`);
+    }
+  }
+});
+
+test("a laptop opens the full results over the stages, and keeps the next step in view", async (t) => {
+  const visit = await lab.visit(t, { ...pair, size: { width: 1366, height: 650 } });
+  const { page } = visit;
+  await settled(page);
+  const height = await canvasHeight(page);
+  assert.deepEqual(await brief(page), []);
   await steps(page, 2);
+  assert.deepEqual(await brief(page), ["1 refused"]);
+  await button(page, "All results").press("Enter");
+  await results(page, "AP").locator("canvas").waitFor();
+  await counts(page, "AP", "refused", 0);
+  assert.equal(await canvasHeight(page), height);
+  await visit.assertAccessible();
+  await page.keyboard.press("Escape");
+  await results(page, "AP").waitFor({ state: "hidden" });
   const step = await button(page, "Read x on side B").boundingBox();
   const story = await page.locator("netsplit-story").boundingBox();
   assert.ok(step.y + step.height <= story.y + story.height);

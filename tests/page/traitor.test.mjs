@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { laboratory, sizes } from "./harness.mjs";
 import { misplaced } from "./layout.mjs";
-import { branches, caption, drawn, settled, twin, until } from "./reading.mjs";
+import { branches, caption, drawn, pressAction, settled, twin, until } from "./reading.mjs";
 
 const lab = laboratory();
 
@@ -26,16 +26,20 @@ const isFocused = (locator) => locator.evaluate((element) => element === documen
 /** Opens PBFT with one client, which is about to send a request to the primary. */
 async function cluster(t, { servers = 4, ...options } = {}) {
   const visit = await lab.visit(t, { path: "#pbft", calm: true, ...options });
-  await visit.page.evaluate((servers) => {
+  await openCluster(visit.page, servers);
+  return visit;
+}
+
+async function openCluster(page, servers) {
+  await page.evaluate((servers) => {
     const { app } = document.querySelector("netsplit-lab");
     const put = { at_us: 1000, client: servers, operation: { verb: "put", key: "x", args: [1] } };
     app.runs.openBeside({ plan: { ...app.lab.planFor(servers, 1), workload: { generator: null, operations: [put] } } });
   }, servers);
-  return visit;
 }
 
 async function chooseTraitor(page, conduct) {
-  await button(page, "Choose a traitor…").click();
+  await pressAction(page, "Choose a traitor…");
   await page.getByRole("radio", { name: conduct }).check();
   await page.getByRole("button", { name: /^(Make it a|Change the) traitor$/ }).click();
   await page.locator("dialog").waitFor({ state: "detached" });
@@ -214,6 +218,36 @@ test("on a phone, the whole form and the stage are in view", async (t) => {
   await button(page, "Send and continue").tap();
   assert.deepEqual((await told(page))[0].at(-1), [3, "silent"]);
 });
+
+for (const [name, path, width, height, share] of [
+  ["a laptop", "", 1366, 650, 1],
+  ["a projector", "?present=1", 1280, 720, 0.6],
+  ["an embed", "embed.html?actions=1", 640, 420, 0.6],
+]) {
+  test(`on ${name}, a German form for seven replicas takes no height and shows its button`, async (t) => {
+    const { page } = await lab.visit(t, {
+      path: `${path}#pbft`,
+      size: { width, height },
+      locale: "de-DE",
+      calm: true,
+    });
+    await page.locator("#stage:not([data-loading]) > canvas").waitFor();
+    await openCluster(page, 7);
+    await settled(page);
+    const before = await page.locator("#stage").boundingBox();
+    await page.evaluate(() => {
+      const { actions, time } = document.querySelector("netsplit-lab").app;
+      actions.act({ traitor: { node: 0, act: "write" } });
+      time.play();
+    });
+    await settled(page);
+    const parts = ["#stage", "netsplit-turn form", "netsplit-turn .primary"];
+    const [stage, box, send] = await Promise.all(parts.map((part) => page.locator(part).boundingBox()));
+    assert.equal(stage.height, before.height);
+    assert.ok(stage.width >= Math.floor(share * before.width), `${stage.width} of ${before.width}`);
+    assert.ok(send.y + send.height <= Math.min(box.y + box.height, stage.y + stage.height));
+  });
+}
 
 test("a behavior is picked by name, and Raft's leader gets two faces under More faults", async (t) => {
   const pbft = (await cluster(t)).page;

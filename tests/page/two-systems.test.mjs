@@ -18,7 +18,7 @@ const tab = (page, name) => page.getByRole("tab", { name, exact: true });
 async function pairWith(page, title, name = title) {
   await button(page.locator("netsplit-settings"), "Side by side…").click();
   await page.getByRole("menuitem", { name: title, exact: true }).click();
-  await results(page, name).waitFor({ state: "attached" });
+  await page.locator("netsplit-titles .run-name", { hasText: name }).waitFor();
 }
 
 test("Multi-Paxos runs beside Raft, with its own settings and its cost per decision", async (t) => {
@@ -78,6 +78,12 @@ test("two systems fit on a phone", async (t) => {
   await pairWith(page, "Multi-Paxos");
   await page.evaluate(() => document.querySelector("netsplit-lab").app.look.openPanel(null));
   await seek(page, 3e6);
+  await page
+    .locator(".run-figures b", { hasText: /\d\smessages, .*per decision/ })
+    .nth(1)
+    .waitFor();
+  assert.deepEqual(await misplaced(page, { touch: true }), []);
+  await button(page, "All results").tap();
   await figure(page, "Multi-Paxos", "messages").filter({ hasText: /\d/ }).waitFor();
   assert.deepEqual(await misplaced(page, { touch: true }), []);
 });

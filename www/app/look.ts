@@ -30,6 +30,8 @@ export class Look {
   viewFixed = false;
   /** Whether each run of a pair has its own stage. */
   showsBoth = false;
+  /** Whether the results of titled runs are behind a button, to leave their room to the stage. */
+  foldsResults = false;
   /** The selected item's id: `node:0`, `message:...`. */
   selected: string | null = null;
   hovered: string | null = null;

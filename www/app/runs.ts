@@ -1,6 +1,7 @@
 /** The open run, and earlier runs that were saved because the user acted in them. */
 
 import type { Lab, LessonSwitch, ScenarioText, TraceFile } from "../netsplit.js";
+import { changedRun } from "../pair/plan.ts";
 import { language, t } from "../ui/language.ts";
 import { list, refusal, time } from "../ui/words.ts";
 import { alone } from "./address.ts";
@@ -153,7 +154,7 @@ export class Runs {
     const { playing, speed, by_event } = this.run.need().cursor();
     const opened = this.caption.accept((this.wasm.core as Core).open(source));
     if (!opened || !scenario) return false;
-    if (this.run.isPair) opened.value.setFocus(this.run.focus);
+    if (this.run.isPair) opened.value.setFocus(changedRun(this.run.need().plan(), opened.value.plan()) ?? this.run.focus);
     const hadLesson = this.run.need().scenario() !== null;
     this.#leave(true);
     // The scenario's texts depend on the settings and rules.

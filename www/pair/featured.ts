@@ -4,11 +4,33 @@ import type { App } from "../app/app.ts";
 import { replayWith } from "../app/run-again.ts";
 import type { FeaturedSetting, RunSummary, Which } from "../netsplit.js";
 import { h, redraw } from "../ui/dom.ts";
+import { pairingButton } from "./pairing.ts";
 import { withSetting } from "./plan.ts";
 
 /** @returns false after reporting an error */
-export const choose = (app: App, run: Which, { name, label, choices }: FeaturedSetting, value: number) =>
+const choose = (app: App, run: Which, { name, label, choices }: FeaturedSetting, value: number) =>
   replayWith(app, withSetting(app.run.need().plan(), run, { name, value }), `${label}: ${choices[value]}`);
+
+/** A run's description and its featured settings. A lesson's own switches take the place of the settings. */
+export function aboutRun(app: App, row: RunSummary) {
+  const about = h("p", { class: "muted" }, row.about);
+  if (app.lab?.lessonParts()?.switches.length) return [about];
+  const pairing = !app.run.isPair && (row.featured[0] ?? app.lab?.partners()[0]) && pairingButton(app);
+  return [about, ...row.featured.map((setting) => field(app, row, setting)), pairing];
+}
+
+function field(app: App, { run, name: title }: RunSummary, setting: FeaturedSetting) {
+  const { name, label, value, choices } = setting;
+  const onchange = async () => {
+    if (!(await choose(app, run, setting, select.selectedIndex))) select.selectedIndex = value;
+  };
+  const select = h(
+    "select",
+    { key: `${run}:${name}`, "aria-label": `${title}: ${label}`, onchange },
+    choices.map((choice, n) => h("option", { selected: n === value }, choice)),
+  );
+  return h("label", { class: "featured" }, h("span", { class: "muted" }, label), select);
+}
 
 /** Offers every choice as a button, if one run of a pair has had a conflict for the setting to decide. */
 export function drawChoices(app: App, element: HTMLElement, replayed: () => void) {
@@ -23,11 +45,7 @@ export function drawChoices(app: App, element: HTMLElement, replayed: () => void
 }
 
 function buttons(app: App, { run, name }: RunSummary, setting: FeaturedSetting, replayed: () => void) {
-  const press = (value: number) => () => {
-    // A single stage must show the run that changes.
-    app.look.focusOn(run);
-    void choose(app, run, setting, value).then(replayed);
-  };
+  const press = (value: number) => () => void choose(app, run, setting, value).then(replayed);
   return h(
     "fieldset",
     null,

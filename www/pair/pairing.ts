@@ -24,7 +24,10 @@ export function unpairingButton(app: App) {
   return h("button", { type: "button", key: "pairing", class: "pairing", onclick }, t("Remove the second run"));
 }
 
-function openPairing(app: App, at: Element) {
+function openPairing(app: App, button: Element) {
+  const at = button.getBoundingClientRect();
+  // The menu replaces the open results, so it must return the focus to their button.
+  button.closest<HTMLElement>(":popover-open")?.hidePopover();
   const lab = app.run.need();
   const offers = [...otherValues(lab).filter(({ plan }) => opens(app, plan)), ...otherSystems(lab)];
   const items = offers.map(({ label, plan, said }) => ({ label, run: () => void replayWith(app, plan, said) }));

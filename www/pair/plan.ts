@@ -22,3 +22,16 @@ export function withSetting<P extends object>(plan: P, run: Which, setting: Sett
   const others = variantOf(plan, run).settings.filter(({ name }) => name !== setting.name);
   return withVariant(plan, run, { settings: [...others, setting] });
 }
+
+/** The only run whose settings or broken rules differ between two plans of a pair. */
+export function changedRun(before: object, after: object): Which | undefined {
+  const signature = ({ settings, mutants }: Variant) =>
+    [...settings, ...mutants]
+      .map((each) => JSON.stringify(each))
+      .sort()
+      .join();
+  const changed = (["first", "second"] as const).filter(
+    (run) => signature(variantOf(before, run)) !== signature(variantOf(after, run)),
+  );
+  return changed.length === 1 ? changed[0] : undefined;
+}

@@ -1,11 +1,16 @@
-/** `<netsplit-results>`: what the clients of each run got, below its stage: figures, verdict and a strip of the history. */
+/**
+ * `<netsplit-results>`: what the clients of each run got: figures, verdict and a strip of the history. It stands below the
+ * stages. In a short window it opens over them, and also has each run's description and featured settings.
+ */
 
 import { html, nothing, render } from "lit-html";
 import { capital } from "../history/verdict.ts";
 import type { RunSummary, StandingRow, Which } from "../netsplit.js";
+import { h, redraw } from "../ui/dom.ts";
 import { t } from "../ui/language.ts";
 import { Part } from "../ui/part.ts";
 import { unbroken } from "../ui/words.ts";
+import { aboutRun } from "./featured.ts";
 
 /** The definitions of the figures per decision, by id. They have a line of their own. */
 const costs = (): Record<string, string> => ({
@@ -19,20 +24,38 @@ const figure = ({ id, label, value, text }: RunSummary["tally"][number]) =>
 
 class Results extends Part {
   setUp() {
+    this.id = "results";
     this.hidden = true;
+    this.addEventListener("beforetoggle", () => this.#place());
+    this.addEventListener("toggle", () => this.#draw());
     this.on(["open", "moment", "look", "settings"], () => this.#draw(), { slow: true });
   }
 
   #draw() {
     const { lab, look, run } = this.app;
-    // These need the height.
-    const rows = (look.view !== "space-time" && !run.comparing && lab?.summaries()) || [];
+    const needsHeight = look.view === "space-time" || run.comparing;
+    const rows = ((look.foldsResults || !needsHeight) && lab?.summaries()) || [];
     this.hidden = rows.length === 0;
+    this.popover = look.foldsResults && !this.hidden ? "auto" : null;
+    // The keyboard must be able to scroll it.
+    if (this.popover) this.tabIndex = 0;
+    else this.removeAttribute("tabindex");
+    if (this.matches(":popover-open")) this.#place();
     render(
       rows.map((row) => this.#result(row)),
       this,
     );
+    for (const [at, row] of rows.entries()) {
+      const head = this.children[at]?.querySelector(".result-head");
+      if (head) redraw(head, [run.n, row.about], () => [h("strong", null, row.title), aboutRun(this.app, row)]);
+    }
     for (const canvas of this.querySelectorAll("canvas")) this.#paint(canvas);
+  }
+
+  /** Hangs the popover below the row of titles. */
+  #place() {
+    const row = this.parentElement?.querySelector("netsplit-titles")?.getBoundingClientRect();
+    for (const side of ["bottom", "left", "width"] as const) this.style.setProperty(`--titles-${side}`, `${row?.[side]}px`);
   }
 
   #result({ run, name, tally, standing }: RunSummary) {
@@ -41,7 +64,7 @@ class Results extends Part {
     const perDecision = tally.filter(({ id }) => id in costs()).map(figure);
     return html`
       <div role="group" aria-label=${t("Results of {run}", { run: name })} ?data-offstage=${!look.showsBoth && run !== open.focus}>
-        ${open.isPair ? html`<b class="result-name" aria-hidden="true">${name}</b>` : nothing}
+        ${look.foldsResults ? html`<div class="result-head"></div>` : nothing}
         <dl class="tally">${figures}</dl>
         ${perDecision.length > 0 ? html`<dl class="tally costs">${perDecision}</dl>` : nothing}
         ${standing && look.view === "cluster" ? this.#history(run, standing) : nothing}
@@ -59,6 +82,7 @@ class Results extends Part {
 
   #openHistory(run: Which) {
     const { look } = this.app;
+    if (this.popover) this.hidePopover();
     look.focusOn(run);
     if (!look.viewFixed) look.setView("history");
   }

@@ -1,27 +1,37 @@
 /**
  * `<netsplit-titles>`: each run's name, description and featured settings, above its stage. It adds the second stage where both
- * fit. Elsewhere the names switch between the runs.
+ * fit. Elsewhere the names switch between the runs. A short window gets one row: the names, the decisive figures and a button
+ * for the rest.
  */
 
-import type { FeaturedSetting, RunSummary } from "../netsplit.js";
+import type { RunSummary } from "../netsplit.js";
 import { addStage } from "../stage/split.ts";
 import { h, redraw } from "../ui/dom.ts";
+import { icon } from "../ui/icons.ts";
 import { t } from "../ui/language.ts";
 import { Part } from "../ui/part.ts";
-import { choose } from "./featured.ts";
-import { pairingButton } from "./pairing.ts";
+import { unbroken } from "../ui/words.ts";
+import { aboutRun } from "./featured.ts";
+import { briefFigures } from "./figures.ts";
 import { runButton } from "./switch.ts";
 
 /** The least width for two stages, in logical pixels. */
 const BOTH_MIN = 700;
+/** The smallest window that has the full results below the stage, in logical pixels. */
+const FULL_MIN = { width: 768, height: 900 };
 
 class Titles extends Part {
+  /** The serial number of the run whose ending has moved the focus. */
+  #followed = 0;
+
   setUp() {
     this.hidden = true;
     this.role = "group";
     this.ariaLabel = t("Runs");
     this.on(["open", "look"], () => this.#split());
+    this.on(["open", "look", "settings"], () => this.#fold());
     this.on(["open", "moment"], () => this.#draw(), { slow: true });
+    this.on(["moment"], () => this.#followEnding(), { slow: true });
   }
 
   #split() {
@@ -40,38 +50,66 @@ class Titles extends Part {
     this.app.changed("look");
   }
 
-  #draw() {
-    const { focus, isPair, n } = this.app.run;
-    const rows = this.app.lab?.summaries() ?? [];
-    this.hidden = rows.length === 0;
-    redraw(this, [n, focus, rows.map(({ name, about, violated }) => [name, about, violated])], () =>
-      rows.map((row) =>
-        h(
-          "div",
-          { "data-focus": row.run === focus },
-          isPair ? runButton(this.app, row, row.title) : h("strong", null, row.title),
-          h("p", { class: "muted" }, row.about),
-          // A lesson's own switches take the place of these.
-          !this.app.lab?.lessonParts()?.switches.length && [
-            ...row.featured.map((setting) => this.#choice(row, setting)),
-            !isPair && (row.featured[0] ?? this.app.lab?.partners()[0]) && pairingButton(this.app),
-          ],
-        ),
-      ),
-    );
+  #fold() {
+    const { look, settings } = this.app;
+    const isSmall = innerWidth < FULL_MIN.width * settings.zoom || innerHeight < FULL_MIN.height * settings.zoom;
+    const folds = isSmall || this.closest("[data-embed], [data-present]") !== null;
+    if (folds === look.foldsResults) return;
+    look.foldsResults = folds;
+    this.toggleAttribute("data-brief", folds);
+    this.#draw();
   }
 
-  #choice({ run, name: title }: RunSummary, setting: FeaturedSetting) {
-    const { name, label, value, choices } = setting;
-    const onchange = async () => {
-      if (!(await choose(this.app, run, setting, select.selectedIndex))) select.selectedIndex = value;
-    };
-    const select = h(
-      "select",
-      { key: `${run}:${name}`, "aria-label": `${title}: ${label}`, onchange },
-      choices.map((choice, n) => h("option", { selected: n === value }, choice)),
+  /** Turns a single stage, once, to the run that the lesson's answer is about. A fix stays with the run that it changed. */
+  #followEnding() {
+    const { lab, look, run } = this.app;
+    if (!run.isPair || run.busy || look.showsBoth || this.#followed === run.n) return;
+    const ending = lab?.story()?.ending;
+    if (!ending?.figure) return;
+    this.#followed = run.n;
+    if (ending.as_written && !lab?.lessonParts()?.is_fix) look.focusOn(ending.figure.run);
+  }
+
+  #draw() {
+    const { focus, n } = this.app.run;
+    const { foldsResults } = this.app.look;
+    const rows = this.app.lab?.summaries() ?? [];
+    this.hidden = rows.length === 0;
+    redraw(this, [n, focus, foldsResults, rows.map(({ name, about, violated }) => [name, about, violated])], () => [
+      rows.map((row) => this.#title(row)),
+      foldsResults && resultsButton(),
+    ]);
+    for (const [at, row] of rows.entries()) {
+      const line = this.children[at]?.querySelector(".run-figures");
+      if (line) drawFigures(line, row, rows[1 - at]);
+    }
+  }
+
+  #title(row: RunSummary) {
+    const { run, look } = this.app;
+    return h(
+      "div",
+      { "data-focus": row.run === run.focus },
+      run.isPair ? runButton(this.app, row, row.title) : h("strong", null, row.title),
+      look.foldsResults ? h("p", { class: "run-figures" }) : aboutRun(this.app, row),
     );
-    return h("label", null, h("span", { class: "muted" }, label), select);
   }
 }
 customElements.define("netsplit-titles", Titles);
+
+function resultsButton() {
+  const label = t("All results");
+  return h(
+    "button",
+    { type: "button", key: "results", popovertarget: "results", title: label, "aria-label": label },
+    icon("down"),
+  );
+}
+
+function drawFigures(line: Element, row: RunSummary, other?: RunSummary) {
+  const figures = briefFigures(row, other);
+  redraw(line, figures, () => [
+    figures.map(({ text, isDecisive }) => h(isDecisive ? "b" : "span", null, unbroken(text), " ")),
+    h("small", null, row.about),
+  ]);
+}

@@ -1,6 +1,6 @@
 /**
  * `<netsplit-turn>`: the form in which the user decides what a traitor tells each receiver of a message. It lies over the view's
- * shape `turn` if there is one. Otherwise it is docked beside or below the stage.
+ * shape `turn` if there is one. Otherwise, and always in presentations and embeds, it is docked beside or below the stage.
  */
 
 import { html, nothing, render } from "lit-html";
@@ -17,6 +17,8 @@ import { lieLow } from "./traitor.ts";
 const FEW = 4;
 /** The smallest shape that holds the form, in pixels. */
 const LEAST = { width: 320, height: 200 };
+/** A narrower form has small text and margins, in logical pixels. */
+const ROOMY = 420;
 /** The form docks at the side if the stage's region is this much wider than it is high. */
 const WIDE = 1.2;
 
@@ -50,7 +52,7 @@ class TurnForm extends Part {
     const hadFocus = this.contains(document.activeElement);
     render(turn ? this.#form(turn) : writer ? this.#idle(writer.node) : null, this);
     this.hidden = !turn && !writer;
-    if (turn) this.#place();
+    if (turn) this.#place(turn);
     else if (!writer) this.#leave();
     if (hadFocus && !this.contains(document.activeElement)) this.#giveFocusBack();
   }
@@ -103,7 +105,7 @@ class TurnForm extends Part {
         </label>`;
     };
     return html`
-      <div role="radiogroup" aria-label=${name}>
+      <div role="radiogroup" aria-label=${name} ?data-everyone=${receivers.length > 1}>
         <b aria-hidden="true">${name}</b>
         <div>${choices.filter(({ forged }) => this.#forges || !forged).map(radio)}</div>
       </div>`;
@@ -141,15 +143,16 @@ class TurnForm extends Part {
     this.app.time.playOn();
   }
 
-  #place() {
+  #place({ receivers }: Turn) {
     const stage = this.#stage;
     const { run, look, settings } = this.app;
-    const shape = stage.hasAttribute("data-split") ? undefined : this.#shapeIn(stage);
+    const shape = stage.closest("[data-split], [data-embed], [data-present]") ? undefined : this.#shapeIn(stage);
     const region = (this.parentElement as HTMLElement).getBoundingClientRect();
     this.dataset.place = shape ? "over" : region.width > WIDE * region.height ? "side" : "below";
     this.#dockedIn = shape ? "" : `${run.n} ${look.view}`;
     const { left, top, height } = stage.getBoundingClientRect();
     const { zoom } = settings;
+    this.toggleAttribute("data-tight", receivers.length > FEW || (shape?.width ?? this.offsetWidth / zoom) < ROOMY);
     const box = {
       left: left - region.left + (shape?.x ?? 0) * zoom,
       top: top - region.top + (shape?.y ?? 0) * zoom,

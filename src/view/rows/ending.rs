@@ -6,7 +6,7 @@ use crate::base::RunSide;
 use crate::contract::inspect::{FieldValue, Status, Verdict};
 use crate::contract::pair::part;
 use crate::scenario::Lesson;
-use crate::scenario::measure::Reading;
+use crate::scenario::measure::{Reading, split_run};
 use crate::scenario::story::Explanation;
 use crate::timeline::steps::Point;
 use crate::words::{self, Names, render};
@@ -49,6 +49,8 @@ struct EndingFigure {
     label: String,
     /// Its parts, or the whole as one bar. A value that is not a quantity has none.
     bars: Vec<EndingBar>,
+    /// The run of a pair in which it is measured.
+    run: RunSide,
 }
 
 /// A part of a lesson's decisive number.
@@ -157,5 +159,6 @@ fn figure(reading: &Reading<'_>, lesson: &Lesson) -> Option<EndingFigure> {
         text: reading.shown(&reading.value(&story.figure)?),
         label: filled_text(reading, lesson, "figure_label", &story.figure_label).unwrap_or_default(),
         bars: parts.filter(|parts| !parts.is_empty()).unwrap_or_else(|| Vec::from_iter(bar(&story.figure, None))),
+        run: split_run(&story.figure).0,
     })
 }
