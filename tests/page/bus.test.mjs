@@ -26,7 +26,7 @@ const item = (page, name) => page.getByRole("menuitem", { name });
 const says = (page, text) => page.locator(".caption-text", { hasText: text }).waitFor();
 const planOf = (page) => page.evaluate(() => document.querySelector("netsplit-lab").app.lab.plan());
 const nodesOf = (page) => page.evaluate(() => document.querySelector("netsplit-lab").app.lab.nodes());
-const toolbar = (page) => page.locator("netsplit-actions button").allInnerTexts();
+const toolbar = (page) => page.locator("netsplit-actions button:visible").allInnerTexts();
 
 async function seek(page, seconds) {
   await page.evaluate((us) => document.querySelector("netsplit-lab").app.time.seekTime(us), seconds * 1e6);
@@ -69,7 +69,7 @@ async function order(page, fill = async () => {}) {
 }
 
 async function more(page, ...path) {
-  await button(page, "More actions…").click();
+  await button(page, "More").click();
   for (const name of path) await item(page, name).click();
 }
 
@@ -87,13 +87,7 @@ test("an empty cluster from the catalog takes an order, and has the same toolbar
   for (const view of ["Cluster", "Ledger", "Flow"]) {
     await page.getByRole("tab", { name: view, exact: true }).click();
     await page.getByRole("tab", { name: view, selected: true }).waitFor();
-    assert.deepEqual(await toolbar(page), [
-      "Place an order…",
-      "Crash…",
-      "Edit a rule…",
-      "Send a poison message",
-      "More actions…",
-    ]);
+    assert.deepEqual(await toolbar(page), ["Place an order…", "Crash…", "Edit a rule…", "Send a poison message", "More"]);
   }
   await seek(page, 1);
   await order(page);
@@ -131,7 +125,7 @@ test("the order form speaks of the shop, and a cancellation starts with the newe
 test("on a phone, a poison message becomes a dead letter, and takes effect after a fix and a redrive", async (t) => {
   const visit = await visitShop(t, SHOP, { size: sizes.phone });
   const { page } = visit;
-  assert.deepEqual(await toolbar(page), ["Place an order…", "Crash…", "Edit a rule…", "More actions…"]);
+  assert.deepEqual(await toolbar(page), ["Place an order…", "Crash…", "Edit a rule…", "More"]);
   await more(page, "Redrive…");
   await item(page, "Redrive Fraud queue It has no dead letters.").and(page.locator("[aria-disabled=true]")).press("Enter");
   await visit.assertAccessible();

@@ -9,7 +9,7 @@ import { caption, drawn, go, opens, placeOf, settled } from "./reading.mjs";
 const lab = laboratory();
 
 const button = (within, name) => within.getByRole("button", { name, exact: true });
-const toolbar = (page) => page.locator("netsplit-actions button").allTextContents();
+const toolbar = (page) => page.locator("netsplit-actions button:not([data-key=more][hidden])").allTextContents();
 const read = (page, member) => page.evaluate((member) => document.querySelector("netsplit-lab").app.lab[member](), member);
 const taken = async (page) => (await read(page, "plan")).interventions.map(({ action }) => Object.keys(action)[0]);
 /** Side A of each active partition. */

@@ -68,7 +68,7 @@ test("a laptop shows the chart with the result, numbers the steps, and keeps eac
   await page.locator(".chip.violated").waitFor();
   await page.locator(".search-result [aria-current]").waitFor();
   assert.ok((await top(".search-chart")) >= (await top(".panel-body")), "the chart is in view");
-  assert.equal(await top("netsplit-actions [data-key=commands]"), await top("netsplit-actions button"));
+  assert.equal(await top("netsplit-found-steps"), await top("netsplit-actions [data-key=more]"));
   assert.ok((await top("netsplit-views > :last-child")) < (await top("#view-cluster")) + 16, "Details is beside the tabs");
   await page.getByRole("button", { name: "Step 3", exact: true }).click();
   await chip(page, "step 3 of 8").waitFor();
@@ -278,7 +278,7 @@ test("a challenge and a limited embed have no search", async (t) => {
 
 test("a clicker searches and goes through the steps; an embed's Play shows the result", async (t) => {
   const { page } = await lab.visit(t, { path: `?present=1#${LESSON}`, calm: true });
-  await page.locator("netsplit-step", { hasText: "Next: Search every order of events" }).waitFor();
+  await page.locator("netsplit-step", { hasText: "Page Down: Search every order of events" }).waitFor();
   await page.keyboard.press("PageDown");
   await page.locator(".search-result").waitFor();
   for (const [key, n] of [1, 2, 1, 2, 3, 4, 5, 6, 7, 8].map((n, at) => [at === 2 ? "PageUp" : "PageDown", n])) {

@@ -43,6 +43,7 @@ const BASE = "/some/where/";
 export const sizes = {
   phone: { width: 360, height: 740 },
   tablet: { width: 768, height: 1024 },
+  laptop: { width: 1366, height: 650 },
   desktop: { width: 1440, height: 900 },
   wide: { width: 1920, height: 1080 },
 };

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { laboratory, sizes } from "./harness.mjs";
 import { misplaced } from "./layout.mjs";
-import { drawn, go, holdAtStep, opens } from "./reading.mjs";
+import { drawn, go, holdAtStep, opens, pressInTimeBar, settled } from "./reading.mjs";
 
 const lab = laboratory();
 
@@ -27,6 +27,8 @@ for (const locale of ["en-US", "de-DE"]) {
     await page.locator(".chip-words", { hasText: /pass|bestanden/ }).waitFor();
     const list = await box(page, "netsplit-views [role=tablist]");
     for (const tab of await page.locator("netsplit-views [role=tab]").all()) {
+      await tab.tap();
+      await settled(page);
       const { left, right } = await tab.evaluate((element) => element.getBoundingClientRect().toJSON());
       assert.ok(left >= list.left - 0.5 && right <= list.right + 0.5, `${await tab.innerText()}: ${left} to ${right}`);
     }
@@ -63,7 +65,7 @@ for (const locale of ["en-US", "de-DE"]) {
       await app.time.stepBack("story");
       app.actions.act({ cut: { isolate: 0 } });
     });
-    await page.locator("netsplit-branches .branch").first().waitFor();
+    await page.locator("netsplit-branches .branch").first().waitFor({ state: "attached" });
     await fits();
 
     await go(page, "#raft/even-majority");
@@ -83,7 +85,7 @@ for (const locale of ["en-US", "de-DE"]) {
       text.top >= stage.bottom && button.top >= text.bottom,
       `${stage.bottom}, ${text.top} to ${text.bottom}, ${button.top}`,
     );
-    assert.ok(stage.height >= 140 && button.right <= 320, `${stage.height}, ${button.right}`);
+    assert.ok(stage.height >= 280 && button.right <= 320, `${stage.height}, ${button.right}`);
     await fits();
   });
 }
@@ -93,7 +95,7 @@ test("a caption of many lines grows over the stage: the actions stay where they 
   const before = await Promise.all(["netsplit-stage", "netsplit-actions"].map((selector) => box(page, selector)));
   const text =
     "Election Safety is violated at 3.210 s: S1 and S4 both lead term 2, and whoever asks one of them does not hear of the other.".repeat(
-      2,
+      4,
     );
   await page.evaluate((text) => document.querySelector("netsplit-lab").app.caption.say(text), text);
   await page.locator(".caption-text", { hasText: text }).waitFor();
@@ -104,8 +106,9 @@ test("a caption of many lines grows over the stage: the actions stay where they 
   assert.ok(actions.bottom <= time.top && line.bottom <= actions.top, `${line.bottom}, ${actions.bottom}, ${time.top}`);
 });
 
-test("once there are branches, Undo and the original are in view, and the row has no hidden part", async (t) => {
+test("once there are branches, the time bar keeps its height, with Undo in view and the rest in a menu", async (t) => {
   const { page } = await lab.visit(t, { size: { width: 320, height: 640 }, touch: true, calm: true });
+  const before = await box(page, "netsplit-time");
   await page.evaluate(async () => {
     const { app } = document.querySelector("netsplit-lab");
     await app.time.stepBack("story");
@@ -118,33 +121,13 @@ test("once there are branches, Undo and the original are in view, and the row ha
       },
     });
   });
-  await page.getByRole("treeitem", { name: "original" }).waitFor();
-  for (const size of [{ width: 320, height: 640 }, sizes.phone, sizes.tablet]) {
-    await page.setViewportSize(size);
-    await drawn(page);
-    for (const shown of [
-      page.getByRole("button", { name: "Branches" }),
-      page.getByRole("treeitem", { name: "original" }),
-      page.getByRole("treeitem", { name: /^Partition/ }),
-      page.getByRole("button", { name: "Undo" }),
-    ]) {
-      const { left, right } = await shown.evaluate((each) => each.getBoundingClientRect().toJSON());
-      assert.ok(
-        left >= 0 && right <= size.width && right - left >= 24,
-        `${size.width}: ${await shown.innerText()}: ${left} to ${right}`,
-      );
-    }
-    assert.ok(await page.locator(".branches").evaluate((row) => row.scrollWidth <= row.clientWidth));
-  }
-  // Nor does anything lie on another when the time bar has a window, and buttons for it.
-  await page.setViewportSize({ width: 320, height: 640 });
-  await page.locator("netsplit-zoom").waitFor({ state: "attached" });
-  await page.getByRole("slider").press("+");
-  await page.getByRole("button", { name: "Zoom in" }).waitFor();
-  const [cut, undo] = [await box(page, ".branch[aria-selected=true]"), await box(page, ".branches [data-key=undo]")];
-  assert.ok(cut.right <= undo.left && cut.right - cut.left >= 60, `${cut.left} to ${cut.right}, ${undo.left}`);
-  // What is done to branches has no room there: it stands with all of them.
-  await page.getByRole("button", { name: "Branches" }).click();
+  await page.getByRole("button", { name: "Undo", disabled: false }).waitFor();
+  await pressInTimeBar(page, "Zoom in");
+  await page.locator(".time-whole").waitFor();
+  assert.equal((await box(page, "netsplit-time")).height, before.height);
+  assert.deepEqual(await misplaced(page, { touch: true }), []);
+  await pressInTimeBar(page, "Branches");
+  await page.getByRole("treeitem", { name: /^original/ }).waitFor();
   await page.getByRole("button", { name: "Compare…" }).click();
   await page.getByRole("menuitem", { name: "Compare with original" }).waitFor();
 });
@@ -178,7 +161,7 @@ test("with text twice as large nothing is out of place, and the stage keeps its 
   await page.evaluate(() => (document.documentElement.style.fontSize = "200%"));
   await page.waitForFunction(() => document.documentElement.scrollWidth === innerWidth);
   assert.deepEqual(await misplaced(page, { touch: true }), []);
-  assert.ok((await box(page, "netsplit-stage")).height >= 176);
+  assert.ok((await box(page, "netsplit-stage")).height >= 280);
 });
 
 test("the catalogue opens without the telephone's keyboard over it; elsewhere one can type at once", async (t) => {

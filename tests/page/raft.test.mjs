@@ -45,7 +45,7 @@ async function openMenuOf(page, { id }) {
 
 test("two clicks add a server to a cluster without a spare, and a link reopens the run", async (t) => {
   const { page } = await visitCluster(t);
-  const toolbar = await page.locator("netsplit-actions button").allInnerTexts();
+  const toolbar = await page.locator("netsplit-actions button:not([data-key=more][hidden])").allInnerTexts();
   assert.deepEqual(toolbar, ["Crash…", "Partition…", "Send a request…", "More faults", "Servers…"]);
   await servers(page, "Add a new server");
   await says(page, "to add S6 as a voter");

@@ -124,3 +124,18 @@ export async function still(page, what) {
   );
   return same ?? before;
 }
+
+/** Presses a button of the toolbar, or its item under More if the row has no room for it. */
+export const pressAction = (page, name) => pressFolded(page, "netsplit-actions", "[data-key=more]", name);
+
+/** The same for a button of the time bar. */
+export const pressInTimeBar = (page, name) => pressFolded(page, "netsplit-time", ".time-more", name);
+
+async function pressFolded(page, row, more, name) {
+  const button = page.locator(row).getByRole("button", { name, exact: true, includeHidden: true });
+  await button.waitFor({ state: "attached" });
+  await drawn(page);
+  if (await button.isVisible()) return button.click();
+  await page.locator(row).locator(more).click();
+  await page.getByRole("menuitem", { name, exact: true }).click();
+}

@@ -4,7 +4,7 @@
  * @typedef {{ name: string, enter: (page: Page) => Promise<void>, leave?: (page: Page) => Promise<void> }} State
  */
 
-import { holdAtStep } from "./reading.mjs";
+import { holdAtStep, pressAction, pressInTimeBar } from "./reading.mjs";
 
 const pressEscape = (page) => page.keyboard.press("Escape");
 
@@ -21,7 +21,8 @@ async function closeDialog(page, name) {
 const dialog = (button, ready = async () => {}) => ({
   name: `dialog ${button.toLowerCase()}`,
   enter: async (page) => {
-    await page.getByRole("button", { name: button, exact: true }).click();
+    if (button.endsWith("…")) await pressAction(page, button);
+    else await page.getByRole("button", { name: button, exact: true }).click();
     await page.getByRole("dialog").waitFor();
     await ready(page);
   },
@@ -68,7 +69,7 @@ async function nextStep(page) {
 export async function openComparisons(page) {
   const button = page.locator("netsplit-branches [data-key=compare]");
   await button.waitFor({ state: "attached" });
-  if (!(await button.isVisible())) await page.locator("netsplit-branches [data-key=unfold]").click();
+  if (!(await button.isVisible())) await pressInTimeBar(page, "Branches");
   await button.click();
 }
 
@@ -89,7 +90,7 @@ export const states = [
   {
     name: "menu",
     enter: async (page) => {
-      await page.getByRole("button", { name: "Crash…", exact: true }).click();
+      await pressAction(page, "Crash…");
       await page.getByRole("menu").waitFor();
     },
     leave: async (page) => {
@@ -100,7 +101,7 @@ export const states = [
   {
     name: "cutting",
     enter: async (page) => {
-      await page.getByRole("button", { name: "Partition…" }).click();
+      await pressAction(page, "Partition…");
       await page.locator(".cut-sheet").waitFor();
     },
     leave: async (page) => {
@@ -111,7 +112,7 @@ export const states = [
   {
     name: "dialog request",
     enter: async (page) => {
-      await page.getByRole("button", { name: "Send a request…" }).click();
+      await pressAction(page, "Send a request…");
       await page.getByRole("dialog").waitFor();
     },
     leave: (page) => closeDialog(page, "Send a request"),
@@ -154,12 +155,11 @@ export const states = [
     enter: async (page) => {
       await page.keyboard.press("Shift+ArrowLeft");
       await page.keyboard.press("Shift+ArrowLeft");
-      await page.getByRole("button", { name: "Partition…" }).click();
+      await pressAction(page, "Partition…");
       await page.getByRole("button", { name: "Apply" }).click();
       await page.getByRole("button", { name: "Heal the network" }).waitFor();
-      await page.getByRole("button", { name: "Crash…", exact: true }).click();
+      await pressAction(page, "Crash…");
       await page.getByRole("menuitem", { name: /^S3/ }).click();
-      // All six actions are there.
       await page.getByRole("button", { name: "Restart…" }).waitFor();
       await page.locator(".branches .branch").first().waitFor({ state: "attached" });
     },
@@ -167,7 +167,7 @@ export const states = [
   {
     name: "all branches",
     enter: async (page) => {
-      await page.locator("netsplit-branches [data-key=unfold]").click();
+      await pressInTimeBar(page, "Branches");
       await page.locator(".branch-sheet .branch").nth(1).waitFor();
     },
     leave: async (page) => {
@@ -312,7 +312,7 @@ export const states = [
     name: "regions",
     enter: async (page) => {
       await page.evaluate(() => void (location.hash = "#region"));
-      await page.getByRole("button", { name: "Skew a clock…", exact: true }).waitFor();
+      await page.getByRole("button", { name: "Skew a clock…", exact: true, includeHidden: true }).waitFor({ state: "attached" });
     },
   },
   dialog("Skew a clock…"),
@@ -320,14 +320,16 @@ export const states = [
     name: "paxos",
     enter: async (page) => {
       await page.evaluate(() => void (location.hash = "#paxos/proposer-crashes"));
-      await page.getByRole("button", { name: "Propose a value…", exact: true }).waitFor();
+      await page
+        .getByRole("button", { name: "Propose a value…", exact: true, includeHidden: true })
+        .waitFor({ state: "attached" });
     },
   },
   dialog("Propose a value…"),
   {
     name: "delivery by hand",
     enter: async (page) => {
-      await page.getByRole("button", { name: "Deliver by hand", exact: true }).click();
+      await pressAction(page, "Deliver by hand");
       await page.locator("netsplit-messages").getByRole("button", { name: "Propose a value…" }).click();
       await page.getByRole("button", { name: "Propose", exact: true }).click();
       await gone(page);
@@ -352,7 +354,7 @@ export const states = [
     enter: async (page) => {
       await page.evaluate(() => void (location.hash = "#raft/replace-a-server"));
       await page.locator("netsplit-stage [role=option]", { hasText: "S4: spare" }).waitFor({ state: "attached" });
-      await page.getByRole("button", { name: "Servers…", exact: true }).click();
+      await pressAction(page, "Servers…");
       await page.getByRole("menu", { name: "Servers" }).waitFor();
     },
     leave: async (page) => {
@@ -412,7 +414,7 @@ export const states = [
   {
     name: "menu of commands",
     enter: async (page) => {
-      await page.getByRole("button", { name: "More actions…", exact: true }).click();
+      await page.locator("netsplit-actions [data-key=more]").click();
       await page.getByRole("menuitem", { name: "Redrive…" }).click();
       await page.getByRole("menu", { name: "Redrive" }).waitFor();
     },
@@ -421,7 +423,7 @@ export const states = [
   {
     name: "dialog edit a rule",
     enter: async (page) => {
-      await page.getByRole("button", { name: "Edit a rule…", exact: true }).click();
+      await pressAction(page, "Edit a rule…");
       await page.getByLabel("Pattern", { exact: true }).fill('{"source": "orders"}');
       await page.getByText("The pattern is refused.").waitFor();
     },
@@ -431,7 +433,7 @@ export const states = [
     name: "dialog choose a traitor",
     enter: async (page) => {
       await page.evaluate(() => void (location.hash = "#pbft"));
-      await page.getByRole("button", { name: "Choose a traitor…", exact: true }).click();
+      await pressAction(page, "Choose a traitor…");
       await page.getByRole("radio", { name: /^Show two faces/ }).check();
     },
     leave: async (page) => {
@@ -443,7 +445,7 @@ export const states = [
   {
     name: "turn",
     enter: async (page) => {
-      await page.getByRole("button", { name: "Send a request…", exact: true }).click();
+      await pressAction(page, "Send a request…");
       await page.getByRole("button", { name: "Send", exact: true }).click();
       await gone(page);
       await page.getByRole("button", { name: "Play", exact: true }).click();

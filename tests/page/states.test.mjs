@@ -9,6 +9,7 @@ const lab = laboratory();
 
 const WINDOWS = [
   { name: "a desktop", size: sizes.desktop, axe: true },
+  { name: "a laptop", size: sizes.laptop },
   { name: "a small telephone", size: { width: 320, height: 640 }, touch: true, theme: "dark", axe: true },
   { name: "a telephone on its side", size: { width: 740, height: 360 }, touch: true },
   { name: "a tablet", size: sizes.tablet, touch: true },
@@ -21,6 +22,8 @@ for (const { name, text = "", axe, ...window } of WINDOWS) {
     const visit = await lab.visit(t, { ...window, calm: true });
     const { page } = visit;
     await page.evaluate((text) => (document.documentElement.style.fontSize = text), text);
+    // Presentation mode shows its controls only while the pointer moves.
+    if (window.path) await page.evaluate(() => setInterval(() => dispatchEvent(new PointerEvent("pointermove")), 50));
     const found = [];
     const look = async (state) => {
       found.push(...(await misplaced(page, window)).map((fault) => `${state}: ${fault}`));

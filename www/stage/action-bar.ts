@@ -1,4 +1,4 @@
-/** `<netsplit-actions>`: the toolbar for injecting and repairing faults. */
+/** `<netsplit-actions>`: the toolbar for injecting and repairing faults. Buttons that do not fit its box go under More. */
 
 import { BETRAYALS } from "../app/limits.ts";
 import { singleKey } from "../app/preferences.ts";
@@ -8,8 +8,10 @@ import { openBoard } from "../map/board.ts";
 import { boardsOf } from "../map/switches.ts";
 import type { Board } from "../netsplit.js";
 import { h, redraw } from "../ui/dom.ts";
+import { itemFor, overflows } from "../ui/fit.ts";
+import { icon } from "../ui/icons.ts";
 import { t } from "../ui/language.ts";
-import { isOffered, openMenu } from "../ui/menu.ts";
+import { type Item, isOffered, openMenu } from "../ui/menu.ts";
 import { Part } from "../ui/part.ts";
 import { heal, toggleByHand } from "./by-hand.ts";
 import { featuresJump, openJump } from "./clock-jump.ts";
@@ -20,20 +22,30 @@ import { openRequest, requestLabel } from "./request.ts";
 import { nextPick, pickToSend, sendingServers } from "./sending.ts";
 import { hasOwnLies, openTraitor } from "./traitor.ts";
 
-/** A small window has room for four buttons. */
-const SMALL = matchMedia("(width < 768px), (height < 500px)");
+/** The greatest number of command groups that get a button. */
+const FEATURED_MAX = 2;
+/** The buttons that go under More last, because they answer the state of the run. */
+const URGENT = "[data-key=heal], [data-key=restart], [data-key=proof], [data-key=by-hand]:not([aria-pressed=false])";
 /** More senders than this are picked only in the picture. */
 const SENDERS_MAX = 6;
 
 class Actions extends Part {
   /** The toolbar's single tab stop. Arrow keys reach the other buttons. */
   #stop = "crash";
+  #more = h(
+    "button",
+    { type: "button", key: "more", "aria-haspopup": "menu", onclick: () => this.#openMore() },
+    t("More"),
+    icon("down"),
+  );
+  /** The items that are under More at any width. */
+  #extras: () => Item[] = () => [];
 
   setUp() {
     this.addEventListener("focusin", ({ target }) => this.#stopAt(target as HTMLElement));
     this.addEventListener("keydown", (event) => this.#key(event));
     this.on(["open", "moment", "mode", "look"], () => this.#draw(), { slow: true });
-    this.onWindow("resize", () => this.#draw());
+    this.onResize(() => this.#fit(this.contains(document.activeElement)));
     this.#draw();
   }
 
@@ -45,7 +57,7 @@ class Actions extends Part {
     const { cut: hurt, down: fallen } = lab?.census() ?? { cut: false, down: 0 };
     const down = fallen > 0;
     const focused = this.contains(document.activeElement);
-    this.dataset.note = this.app.run.isPair ? t("Each action reaches both runs") : "";
+    this.title = this.app.run.isPair ? t("Each action reaches both runs") : "";
     const boards = boardsOf(this.app);
     this.classList.toggle("with-boards", boards.length > 0);
     const byHand = lab?.byHand() ?? null;
@@ -55,12 +67,12 @@ class Actions extends Part {
     const offers = [challenge?.offers, isSpent, sendingServers(this.app), this.app.look.sight.sender];
     const proof = proofLabel(this.app);
     const groups = groupsAt(this.app);
-    const featured = groups.filter((group) => group.featured).slice(0, SMALL.matches ? 1 : 2);
+    const featured = groups.filter((group) => group.featured).slice(0, FEATURED_MAX);
     const isFeatured = groups.length > 0 && featuresCommands(this.app);
-    // In a small window a repair takes the menu's place. The nodes' menus have the same commands.
-    const hasMenu = groups.length > 0 && !isFeatured && !(SMALL.matches && (hurt || down));
+    const hasMenu = groups.length > 0 && !isFeatured;
     const commands = isFeatured && featured.map((group) => ({ id: group.id, label: groupLabel(group) }));
-    redraw(
+    this.#extras = () => (commands && boards.length === 0 ? this.#otherCommands(commands) : []);
+    const isNew = redraw(
       this,
       [hurt, down, boards, commands, hasMenu, byHand, isChallenge, requestLabel(this.app), hasOwnLies(this.app), proof, offers],
       () => [
@@ -75,11 +87,30 @@ class Actions extends Part {
           this.#offers("restart", "restart-empty") &&
           this.#button("restart", t("Restart…"), (at) => openRestart(this.app, at)),
         proof !== "" && this.#button("proof", proof, () => showProof(this.app)),
+        this.#more,
       ],
     );
+    if (isNew) this.#fit(focused);
+  }
+
+  /** Hides buttons, from the end, until the rest fit. */
+  #fit(focused: boolean) {
+    const buttons = this.#foldable.reverse().sort((a, b) => Number(a.matches(URGENT)) - Number(b.matches(URGENT)));
+    for (const button of buttons) button.hidden = false;
+    this.#more.hidden = !this.#extras().some(isOffered);
+    for (const button of buttons) {
+      if (!overflows(this)) break;
+      button.hidden = true;
+      this.#more.hidden = false;
+    }
     this.#stopAt(this.#buttons.find((button) => button.dataset.key === this.#stop) ?? this.#buttons[0]);
     // Repairing the last fault removes its button, so keep the focus in the toolbar.
-    if (focused && !this.contains(document.activeElement)) this.#buttons.find((button) => button.tabIndex === 0)?.focus();
+    if (focused) this.#buttons.find((button) => button.tabIndex === 0)?.focus({ preventScroll: true });
+  }
+
+  #openMore() {
+    const folded = this.#foldable.filter((button) => button.hidden);
+    openMenu(t("More actions"), [...folded.map(itemFor), ...this.#extras()], this.#more);
   }
 
   /**
@@ -100,19 +131,19 @@ class Actions extends Part {
     ];
   }
 
-  /** The buttons of a system with commands. Those without a button of their own are in a menu, with the other faults. */
+  /** The buttons of a system with featured commands. */
   #commands(featured: { id: string; label: string }[]) {
+    const own = featured.map(({ id, label }) => this.#button(id, label, (at) => runGroup(this.app, id, at)));
+    return [this.#request(), this.#crash(), ...own];
+  }
+
+  /** The commands and faults that have no button beside the featured commands. */
+  #otherCommands(featured: { label: string }[]): Item[] {
     const { app } = this;
-    const more = () => [
+    return [
       ...commandItems(app).filter((item) => !featured.some(({ label }) => label === item.label)),
       { label: t("Partition…"), offered: this.#offers("cut"), run: () => startCut(app) },
       { label: t("More faults"), offered: needsFaultsTab(app), run: () => app.look.openPanel("faults") },
-    ];
-    return [
-      this.#request(),
-      this.#crash(),
-      ...featured.map(({ id, label }) => this.#button(id, label, (at) => runGroup(app, id, at))),
-      more().some(isOffered) && this.#button("more", t("More actions…"), (at) => openMenu(t("More actions"), more(), at)),
     ];
   }
 
@@ -153,6 +184,7 @@ class Actions extends Part {
   #byHand(isOn: boolean) {
     const button = this.#button("by-hand", t("Deliver by hand"), () => toggleByHand(this.app));
     button.setAttribute("aria-pressed", String(isOn));
+    if (isOn) button.title = t("Stop delivering by hand");
     return button;
   }
 
@@ -162,12 +194,16 @@ class Actions extends Part {
   }
 
   get #buttons() {
-    return [...this.querySelectorAll("button")];
+    return [...this.querySelectorAll("button")].filter((button) => !button.hidden);
+  }
+
+  get #foldable() {
+    return [...this.querySelectorAll<HTMLButtonElement>(":scope > button")].filter((button) => button !== this.#more);
   }
 
   #stopAt(button: HTMLElement | undefined) {
     this.#stop = button?.dataset.key ?? this.#stop;
-    for (const each of this.#buttons) each.tabIndex = each === button ? 0 : -1;
+    for (const each of this.querySelectorAll("button")) each.tabIndex = each === button ? 0 : -1;
   }
 
   #key(event: KeyboardEvent) {
@@ -181,9 +217,14 @@ class Actions extends Part {
   }
 
   #button(key: string, label: string, run: (at: HTMLElement) => void, shortcut?: string) {
-    const button = h(
+    const button: HTMLButtonElement = h(
       "button",
-      { type: "button", key, "aria-keyshortcuts": shortcut && singleKey(shortcut), onclick: () => run(button) },
+      {
+        type: "button",
+        key,
+        "aria-keyshortcuts": shortcut && singleKey(shortcut),
+        onclick: () => run(button.hidden ? this.#more : button),
+      },
       label,
     );
     return button;

@@ -96,7 +96,8 @@ class CutBar extends Part {
   #leave() {
     const actions = document.querySelector("netsplit-actions");
     actions?.classList.remove("away");
-    (actions?.querySelector<HTMLElement>("[data-key=cut]") ?? actions?.querySelector("button"))?.focus({ preventScroll: true });
+    const opener = actions?.querySelector<HTMLElement>("[data-key=cut]:not([hidden])");
+    (opener ?? actions?.querySelector<HTMLElement>("[tabindex='0']"))?.focus({ preventScroll: true });
   }
 
   /** Lists the nodes on each side. A ring has no sides. */

@@ -4,6 +4,7 @@ import { singleKey } from "../app/preferences.ts";
 import { proofLabel } from "../details/traitor.ts";
 import type { Lab, RunSummary } from "../netsplit.js";
 import { h, redraw, setText } from "../ui/dom.ts";
+import { tighten } from "../ui/fit.ts";
 import { verdictIcon } from "../ui/icons.ts";
 import { t } from "../ui/language.ts";
 import { Part } from "../ui/part.ts";
@@ -56,6 +57,15 @@ class Views extends Part {
     this.on(["open", "moment"], () => this.#drawChips(), { slow: true });
     this.on(["open", "moment"], () => setText(this.#convicted, proofLabel(this.app)), { slow: true });
     this.on(["panel"], () => this.#details.setAttribute("aria-expanded", String(this.app.look.tab !== null)));
+    this.onResize(() => this.#fit());
+  }
+
+  /** Keeps the tabs in one row. As a last resort they scroll, with the selected one in view. */
+  #fit() {
+    const tabs = this.#tabs;
+    tighten(this, () => tabs.scrollWidth > tabs.clientWidth || this.#chip.scrollHeight > this.#chip.offsetHeight);
+    const selected = tabs.querySelector<HTMLElement>("[aria-selected=true]");
+    if (selected) tabs.scrollLeft = selected.offsetLeft - (tabs.clientWidth - selected.offsetWidth) / 2;
   }
 
   #openChecks() {
@@ -69,7 +79,7 @@ class Views extends Part {
     const { view } = this.app.look;
     if (!system) return;
     const { view_texts } = system;
-    redraw(this.#tabs, [view_texts, view], () =>
+    const isNew = redraw(this.#tabs, [view_texts, view], () =>
       view_texts.map(({ id, name }) =>
         h(
           "button",
@@ -87,6 +97,7 @@ class Views extends Part {
         ),
       ),
     );
+    if (isNew) this.#fit();
   }
 
   #key(event: KeyboardEvent) {
@@ -114,7 +125,7 @@ class Views extends Part {
     const worst = violated > 0 ? "violated" : holds > 0 ? "holds" : "unknown";
     const shown = own?.harm ? "violated" : own?.isExplained ? "holds" : worst;
     const most = { violated, holds, unknown }[shown];
-    redraw(this.#chip, [shown, own?.verdict, checks], () => [
+    const isNew = redraw(this.#chip, [shown, own?.verdict, checks], () => [
       verdictIcon(shown),
       h("span", { class: "hidden" }, `${t("Properties")}: `),
       h("span", { class: "chip-words" }, own?.verdict ?? checks, own && violated > 0 && h("small", null, " ", checks)),
@@ -123,6 +134,7 @@ class Views extends Part {
     ]);
     this.#chip.classList.toggle("violated", shown === "violated");
     this.#chip.hidden = verdicts.length === 0;
+    if (isNew) this.#fit();
 
     const foreign = this.app.run.provenance?.matches === false ? [t("This run differs from the shared run.")] : [];
     setText(

@@ -6,6 +6,7 @@
 import { singleKey } from "../app/preferences.ts";
 import { shortestRun } from "../details/shortest-run.ts";
 import { h, redraw, setText } from "../ui/dom.ts";
+import { tighten } from "../ui/fit.ts";
 import { t } from "../ui/language.ts";
 import { Part } from "../ui/part.ts";
 import { time, unbroken } from "../ui/words.ts";
@@ -31,6 +32,8 @@ class CaptionBar extends Part {
       if (!this.app.lab && !this.app.run.failure && !this.app.caption.current.text) setText(this.#text, t("Loading the lab"));
     }, LOADING_MS);
     this.on(["open", "caption"], () => this.#draw());
+    this.on(["panel", "settings"], () => this.#fit(), { slow: true });
+    this.onWindow("resize", () => this.#fit());
     this.on(["moment"], () => this.app.lab && this.#drawText(), { slow: true });
     // No newer sentence will come while the run is paused.
     this.on(["moment"], () => this.#waits && !this.app.run.playing && this.#speak());
@@ -42,12 +45,20 @@ class CaptionBar extends Part {
   }
 
   #drawText() {
-    setText(this.#text, unbroken(this.app.caption.text));
+    const text = unbroken(this.app.caption.text);
+    if (text === this.#text.textContent) return;
+    this.#text.textContent = text;
+    this.#fit();
+  }
+
+  /** A long sentence gets smaller type before it takes room from the picture. */
+  #fit() {
+    tighten(this, () => this.#text.offsetHeight >= Number.parseFloat(getComputedStyle(this).minHeight));
   }
 
   #draw() {
     const { text, event, verdict } = this.app.caption.current;
-    this.#drawText();
+    setText(this.#text, unbroken(this.app.caption.text));
     this.classList.toggle("violated", verdict !== null);
     const seen = verdict?.witness ? verdict : null;
     // A run without user actions cannot be shortened, and a search's result already is.
@@ -80,6 +91,7 @@ class CaptionBar extends Part {
         shorter &&
         h("button", { type: "button", key: "shortest", onclick: () => void shortestRun(this.app, seen) }, t("Shortest run")),
     ]);
+    this.#fit();
     // Clear the alert in between, so that a repeated violation is announced again.
     setText(this.#alert, verdict ? text : "");
     clearTimeout(this.#waits);

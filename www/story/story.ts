@@ -12,6 +12,7 @@ import { drawFoundStory, foundHead } from "../explorer/story.ts";
 import type { Challenge, Ending, LessonParts, ScenarioText, StepMark } from "../netsplit.js";
 import { drawChoices } from "../pair/featured.ts";
 import { h, redraw, setText } from "../ui/dom.ts";
+import { tighten } from "../ui/fit.ts";
 import { language, t } from "../ui/language.ts";
 import { Part } from "../ui/part.ts";
 import { unbroken } from "../ui/words.ts";
@@ -21,6 +22,9 @@ import { incidentReport } from "./incident.ts";
 import { currentEnding } from "./outcome.ts";
 import { answerTo, predictionForm, saveAnswer } from "./prediction.ts";
 import { type Move, noteOn, stepItems } from "./steps.ts";
+
+/** The space above and below the current step together, in pixels. */
+const STEP_MARGINS = 16;
 
 class Story extends Part {
   #head = h("div", { class: "story-head" });
@@ -43,6 +47,7 @@ class Story extends Part {
     this.append(this.#head, this.#guess, this.#steps, this.#end, this.#said);
     this.on(["open"], () => this.#opened());
     this.on(["open", "moment", "search"], () => this.#draw(), { slow: true });
+    this.onWindow("resize", () => this.#fit());
     this.onDisconnect(onProgress(() => this.app.changed("moment")));
   }
 
@@ -69,6 +74,7 @@ class Story extends Part {
     const { question, sentences } = found ? foundHead(found) : scenario;
     const incident = !found && !this.#parts?.is_fix && this.#parts?.incident;
     const isUnfolded = String(this.hasAttribute("data-unfolded"));
+    if (this.#head.dataset.question !== question) this.#head.dataset.question = question;
     redraw(this.#head, [question, sentences, incident], () => [
       h(
         "h2",
@@ -77,6 +83,7 @@ class Story extends Part {
           "button",
           { type: "button", class: "unfold", "aria-expanded": isUnfolded, onclick: () => this.#unfold() },
           unbroken(question),
+          this.closest("[data-embed]") && [" ", h("small", null, t("Setup"))],
         ),
         h("span", { class: "question" }, unbroken(question)),
       ),
@@ -121,7 +128,7 @@ class Story extends Part {
     const advanced = redraw(this.#steps, [texts, marks, move], () =>
       stepItems(texts, marks, move, () => this.#press(marks.length, move)),
     );
-    this.#drawGuess(scenario, ending !== null);
+    const isNewGuess = this.#drawGuess(scenario, ending !== null);
     // The opening page keeps its strip as low as the prerendered one.
     const isAtStart = texts.length > 0 && marks.length === 0 && this.app.actions.doneUntil(Infinity).length === 0;
     this.toggleAttribute("data-asking", scenario.id !== HOME && isAtStart);
@@ -132,6 +139,7 @@ class Story extends Part {
     const lost = pressed ? !step : focused && document.activeElement === document.body;
     if (lost && ending) this.#toEnd();
     else if (lost || wasInEnding) step?.focus();
+    if (advanced || isNewGuess) this.#fit();
     if (advanced && step && (marks.length > 0 || move === "held")) this.#reveal(step);
   }
 
@@ -187,11 +195,20 @@ class Story extends Part {
     if (wasRestarted && !this.#end.querySelector("[data-key=over]")) this.#steps.querySelector("button")?.focus();
   }
 
-  /** Scrolls down to a step. `scrollIntoView` would also scroll the page around the story. */
+  /** A long setup gets smaller type, so that the pinned step does not cover the answers. */
+  #fit() {
+    const step = this.#steps.querySelector<HTMLElement>("[aria-current]");
+    const end = () => Math.max(...[this.#head, this.#guess].map((each) => each.getBoundingClientRect().bottom));
+    const bottom = () => end() + this.scrollTop + (step?.offsetHeight ?? 0) + STEP_MARGINS;
+    tighten(this, () => this.scrollHeight > this.clientHeight && bottom() > this.getBoundingClientRect().bottom);
+  }
+
+  /** Scrolls down to a step's place in the list, where it is not pinned. `scrollIntoView` would also scroll the page. */
   #reveal(step: HTMLElement) {
-    const { bottom, height } = step.getBoundingClientRect();
-    const hidden = bottom - this.getBoundingClientRect().bottom;
-    if (hidden > 0) this.scrollTop += hidden + height;
+    const item = step.closest("li") ?? step;
+    const top = item.previousElementSibling?.getBoundingClientRect().bottom ?? item.getBoundingClientRect().top;
+    const hidden = top + item.offsetHeight + step.offsetHeight - this.getBoundingClientRect().bottom;
+    if (hidden > 0) this.scrollTop += hidden;
   }
 
   /** The choices leave the page during a replay, and lose the focus. */
@@ -210,7 +227,7 @@ class Story extends Part {
 
   #drawGuess(scenario: ScenarioText, isOver: boolean) {
     const prediction = isOver ? null : scenario.prediction;
-    redraw(this.#guess, [prediction, this.app.run.n], () => [
+    return redraw(this.#guess, [prediction, this.app.run.n], () => [
       prediction && predictionForm(prediction, answerTo(scenario), (answer) => saveAnswer(scenario, answer)),
     ]);
   }

@@ -2,8 +2,10 @@
 
 import { HOME } from "../app/address.ts";
 import { moveSwitch } from "../app/run-again.ts";
+import { requestFrame } from "../app/settled.ts";
 import type { LessonSwitch } from "../netsplit.js";
 import { h, redraw } from "../ui/dom.ts";
+import { overflows } from "../ui/fit.ts";
 import { Part } from "../ui/part.ts";
 
 class Switches extends Part {
@@ -18,17 +20,37 @@ class Switches extends Part {
       this.#isBare = this.app.run.scenario?.id === HOME && !parts?.is_fix && this.app.lab?.changes().length === 0;
       this.#draw();
     });
-    this.on(["moment"], () => this.#isBare && this.#draw(), { slow: true });
+    this.on(["moment"], () => this.#isBare && this.app.lab?.goal() && this.#draw(), { slow: true });
+    this.onResize(() => requestFrame(() => this.isConnected && this.#draw()), this.closest("main") ?? this);
   }
 
+  /** Draws radio buttons, or selects where those are too wide. */
   #draw() {
     this.#isBare &&= !this.app.lab?.goal();
     const switches = this.#isBare ? [] : this.#switches;
-    redraw(this, switches, () => switches.map((each, index) => this.#group(each, index)));
+    const focused = [...this.children].findIndex((each) => each.contains(document.activeElement));
+    const state = [switches, this.closest("main")?.clientWidth];
+    if (!redraw(this, state, () => switches.map((each, index) => this.#group(each, index)))) return;
+    if (overflows(this)) this.replaceChildren(...switches.map((each, index) => this.#select(each, index)));
+    this.children[focused]?.querySelector<HTMLElement>("select, :checked")?.focus();
+  }
+
+  #choose(index: number, option: number) {
+    const each = this.#switches[index];
+    if (each) void moveSwitch(this.app, index, option, `${each.label}: ${each.options[option]}`);
+  }
+
+  #select({ label, options, chosen }: LessonSwitch, index: number) {
+    const select: HTMLSelectElement = h(
+      "select",
+      { "aria-label": label, onchange: () => this.#choose(index, select.selectedIndex) },
+      options.map((text) => h("option", null, text)),
+    );
+    select.selectedIndex = chosen ?? -1;
+    return h("div", null, h("b", { "aria-hidden": "true" }, label), select);
   }
 
   #group({ label, options, chosen }: LessonSwitch, index: number) {
-    const choose = (option: number) => void moveSwitch(this.app, index, option, `${label}: ${options[option]}`);
     const radio = (text: string, n: number) =>
       h(
         "label",
@@ -38,7 +60,7 @@ class Switches extends Part {
           name: `switch${index}`,
           key: `${index}.${n}`,
           checked: n === chosen,
-          onchange: () => choose(n),
+          onchange: () => this.#choose(index, n),
         }),
         text,
       );

@@ -6,8 +6,10 @@
 import { branchesOf } from "../app/branches.ts";
 import { singleKey } from "../app/preferences.ts";
 import { h, redraw, setText } from "../ui/dom.ts";
+import { itemFor } from "../ui/fit.ts";
 import { icon } from "../ui/icons.ts";
 import { t } from "../ui/language.ts";
+import { openMenu } from "../ui/menu.ts";
 import { Part } from "../ui/part.ts";
 import { count, speed, speeds, time } from "../ui/words.ts";
 import { drawSavedRuns } from "./saved-runs.ts";
@@ -15,6 +17,8 @@ import "./branch-tree.ts";
 
 /** The speed option for stepping event by event. */
 const BY_EVENT = "event";
+/** The buttons that a small window has in a menu. */
+const FOLDED = ".fork, netsplit-zoom button, netsplit-branches > [data-key=unfold], .kept > button";
 
 class TimeBar extends Part {
   #play = h("button", {
@@ -34,13 +38,25 @@ class TimeBar extends Part {
   });
   #fork = h(
     "button",
-    { type: "button", class: "quiet fork", "aria-keyshortcuts": singleKey("f"), onclick: () => this.app.actions.fork() },
+    { type: "button", class: "fork", "aria-keyshortcuts": singleKey("f"), onclick: () => this.app.actions.fork() },
     t("Fork"),
   );
   #undo = h(
     "button",
-    { type: "button", class: "quiet", key: "undo", "aria-keyshortcuts": "Control+Z", onclick: () => this.app.actions.undo() },
-    t("Undo"),
+    { type: "button", key: "undo", "aria-keyshortcuts": "Control+Z", onclick: () => this.app.actions.undo() },
+    icon("undo"),
+    h("span", null, t("Undo")),
+  );
+  #more = h(
+    "button",
+    {
+      type: "button",
+      class: "time-more",
+      "aria-label": t("More time controls"),
+      "aria-haspopup": "menu",
+      onclick: () => this.#openMore(),
+    },
+    icon("more"),
   );
   /** Saved runs. */
   #kept = h("div", { class: "kept" });
@@ -62,12 +78,23 @@ class TimeBar extends Part {
       h("div", { class: "scrubber" }, this.#range),
       this.#fork,
       this.#branches,
+      this.#more,
     );
     this.on(["open", "moment"], () => this.#drawTime());
     this.#drawTime();
     this.on(["open", "moment"], () => this.#describe(), { slow: true });
     this.on(["open", "branches"], () => this.#drawBranches());
     this.onResize(() => drawSavedRuns(this.app, this.#kept));
+  }
+
+  #openMore() {
+    openMenu(t("Time"), [...this.querySelectorAll<HTMLButtonElement>(FOLDED)].map(itemFor), this.#more);
+  }
+
+  /** Disables a button, and moves its focus to Play. */
+  #disable(button: HTMLButtonElement, isDisabled: boolean) {
+    if (isDisabled && button === document.activeElement) this.#play.focus();
+    button.toggleAttribute("disabled", isDisabled);
   }
 
   #choose() {
@@ -91,6 +118,7 @@ class TimeBar extends Part {
     ]);
     setText(this.#now, time(cursor.at_us));
     // Fork applies only in the past. Its space stays reserved to avoid layout shifts.
+    this.#disable(this.#fork, cursor.at_end);
     this.#fork.classList.toggle("away", cursor.at_end);
     const { from_us, to_us } = this.app.run.limits;
     this.#range.min = String(from_us);
@@ -113,13 +141,13 @@ class TimeBar extends Part {
     if (!lab) return;
     const branches = branchesOf(lab);
     const focused = this.querySelector(":focus");
-    this.#undo.hidden = !this.app.actions.canUndo;
+    this.#disable(this.#undo, !this.app.actions.canUndo);
     const runs = this.app.runs.saved;
-    this.#branches.classList.toggle("away", branches.length < 2 && this.#undo.hidden && runs.length === 0);
+    this.#branches.classList.toggle("away", branches.length < 2 && this.#undo.disabled && runs.length === 0);
     if (branches.length < 2) this.#tree?.remove();
     else if (!this.#tree) this.#branches.prepend(document.createElement("netsplit-branches"));
     drawSavedRuns(this.app, this.#kept);
-    // Fork, Undo and Back can disappear when pressed.
+    // Back can disappear when pressed.
     if (focused && !this.querySelector(":focus")?.checkVisibility({ visibilityProperty: true })) this.#play.focus();
   }
 

@@ -231,7 +231,8 @@ class Branches extends Part {
     else this.#unfold.after(this.#tree, this.#more, this.#versus, this.#rename);
     this.#draw();
     if (this.#unfolded) (this.#buttons.find((button) => button.tabIndex === 0) ?? this.#buttons[0])?.focus();
-    else if (within) this.#unfold.focus();
+    else if (within && this.#unfold.checkVisibility()) this.#unfold.focus();
+    else if (within) document.querySelector<HTMLElement>(".time-more")?.focus();
   }
 
   // ---- thumbnails

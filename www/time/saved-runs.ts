@@ -6,10 +6,10 @@ import { h, redraw } from "../ui/dom.ts";
 import { t } from "../ui/language.ts";
 import { openMenu } from "../ui/menu.ts";
 
-/** The longest name on a button, in characters: on a phone, and elsewhere. */
-const NAME_MAX = { narrow: 16, wide: 45 };
+/** The longest name on a button, in characters: beside the scrubber, and in a row below it. */
+const NAME_MAX = { narrow: 20, wide: 45 };
 
-const narrow = matchMedia("(width < 768px)");
+const narrow = matchMedia("(width < 768px), (height < 800px)");
 
 export function drawSavedRuns(app: App, element: HTMLElement) {
   const runs = app.runs.saved;
@@ -23,7 +23,7 @@ export function drawSavedRuns(app: App, element: HTMLElement) {
     // All runs without a scenario have the same name.
     const label = name === t("Custom run") ? t("Back to previous run") : t("Back to {run}", { run: name });
     if (items.length === 1 && name === newest.label) return [h("button", { ...button, onclick: newest.run }, label)];
-    const open = ({ currentTarget }: MouseEvent) => openMenu(t("Back to…"), items, currentTarget as Element);
+    const open = () => openMenu(t("Back to…"), items, element);
     return [h("button", { ...button, "aria-haspopup": "menu", onclick: open }, `${label}…`)];
   });
 }
