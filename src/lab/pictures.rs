@@ -14,7 +14,7 @@ use crate::words::Lang;
 /// Width and height of a card's picture, logical pixels.
 pub const CARD: (u32, u32) = (288, 180);
 /// Width and height of the stage in an embed of the usual size, logical pixels.
-const EMBED: (f64, f64) = (640.0, 300.0);
+const EMBED: (f64, f64) = (640.0, 288.0);
 /// How many times larger than a thumbnail its view is drawn. At the size of a card, views then have their full layout.
 const STAGE: f64 = 1.95;
 

@@ -50,13 +50,14 @@ test("a time range opens at its start, and no message, key or playback leaves it
 
   const slider = embed.getByRole("slider");
   assert.deepEqual([await slider.getAttribute("min"), await slider.getAttribute("max")], [String(FROM), String(TO)]);
-  await embed.getByRole("button", { name: "One event back" }).press("Home");
+  await embed.locator(".play").press("Home");
   await reaches(page, FROM);
   assert.equal(await after({ type: "open", address: "raft/split-vote" }), FROM);
 });
 
 test("only the chosen actions are offered, and the others are refused", async (t) => {
   const { page, embed } = await embedded(t, "actions=crash,heal&perform=0");
+  await embed.getByRole("button", { name: "More", exact: true }).click();
   const buttons = () => embed.getByRole("toolbar").getByRole("button").allInnerTexts();
   assert.deepEqual(await buttons(), ["Crash…"]);
   const before = await stateOf(page);
@@ -73,7 +74,7 @@ test("only the chosen actions are offered, and the others are refused", async (t
   await embed.getByRole("menu").waitFor();
   assert.deepEqual(await embed.getByRole("menuitem").allInnerTexts(), ["Crash", "Only events on S2", "Select more", "Inspect"]);
   await embed.getByRole("menuitem", { name: "Crash" }).click();
-  await embed.getByRole("button", { name: "Undo" }).waitFor();
+  await embed.getByRole("button", { name: "Undo", disabled: false }).waitFor();
   assert.deepEqual(await buttons(), ["Crash…"], "and no Restart");
   const { x, y, width, height } = await embed.locator("netsplit-stage canvas").boundingBox();
   await page.mouse.move(x + width * 0.45, y + 3);
@@ -89,7 +90,7 @@ test("the author's action before the range cannot be undone, and a misspelled ac
   const { link } = await ask(author.page, { type: "link" });
   const { page, embed, state } = await embedded(t, "from=2&actions=crash,crsh", new URL(link).hash);
   await embed.locator("netsplit-notice", { hasText: "invalid value for actions" }).waitFor();
-  await embed.getByRole("button", { name: "One event back" }).press("Control+z");
+  await embed.locator(".play").press("Control+z");
   await embed.locator(".caption-text", { hasText: "does not allow" }).waitFor();
   assert.equal((await stateOf(page)).fingerprint, state.fingerprint);
 });

@@ -58,11 +58,34 @@ test("an embed that is asked for more shows it; what it cannot use it says", asy
   assert.equal(await embed.locator(":root").evaluate((root) => getComputedStyle(root).colorScheme), "dark");
 });
 
+test("in a small embed, the setup and the controls under More open over a picture as large as the poster's", async (t) => {
+  const path = "embed.html?story=1&actions=1&views=1#rpc/metastable";
+  const visit = await lab.visit(t, { path, size: { width: 640, height: 420 }, calm: true, started: false });
+  const { page } = visit;
+  const poster = await page.locator(".poster-picture").boundingBox();
+  assert.equal(poster.height, 288);
+  await page.locator(".poster-play").click();
+  for (const [opener, parts] of [
+    [".unfold", [".story-head > p", ".story-guess"]],
+    [".embed-more", ["#view-cluster", "netsplit-actions", "netsplit-switches", "[aria-label=Speed]"]],
+  ]) {
+    await page.locator(opener).click();
+    for (const part of parts) assert.ok(await page.locator(part).isVisible(), part);
+    assert.deepEqual(await page.locator("#stage").boundingBox(), poster);
+    await page.locator("[data-key=step]").click({ trial: true });
+    await visit.assertAccessible();
+    await page.keyboard.press("Escape");
+    for (const part of parts) assert.ok(await page.locator(part).isHidden(), part);
+    assert.equal(await page.locator(`${opener}:focus`).count(), 1);
+  }
+});
+
 test("Open in the full lab: the same run at the same event, in a window of its own", async (t) => {
   const { page, visit } = await course(t, ({ lab }) => frame(`${lab}embed.html?actions=1&perform=0`));
   const embed = page.frameLocator("iframe");
   await embed.getByRole("button", { name: "Play" }).click();
   await embed.getByRole("button", { name: "Pause", exact: true }).waitFor();
+  await embed.getByRole("button", { name: "More", exact: true }).click();
   await embed.getByRole("button", { name: "Crash…" }).click();
   await embed.getByRole("menuitem", { name: /leader/ }).click();
   const opened = page.context().waitForEvent("page");

@@ -92,7 +92,7 @@ test("presentation mode names each step, ends with the takeaway and then the exp
   const { page } = visit;
   assert.match(await page.locator("netsplit-question").innerText(), /^The leader crashes\./);
   assert.equal((await paused(page)).at_us, 800_000, "it waits for the lecturer");
-  assert.equal(await line(page), "Next: Crash the leader");
+  assert.equal(await line(page), "Page Down: Crash the leader");
   await page.getByLabel("Speed").focus();
   assert.equal((await press(page)).actions, 1);
   assert.equal(await line(page), "Step 1 of 2: Crash the leader");
@@ -114,13 +114,29 @@ test("presentation mode names each step, ends with the takeaway and then the exp
   assert.deepEqual(await press(page, "PageUp"), end);
   assert.ok(await explanation.isHidden());
   for (let n = 0; n < 2; n++) await press(page, "PageUp");
-  assert.equal(await line(page), "Next: Crash the leader");
+  assert.equal(await line(page), "Page Down: Crash the leader");
 
   await hurry(page);
-  await page.getByRole("button", { name: "Play", exact: true }).click();
+  await page.getByRole("button", { name: "Play", exact: true }).press("Enter");
   await page.getByRole("button", { name: "Run again with only two servers" }).click();
   await hurry(page);
   await page.locator("netsplit-step", { hasText: "Three servers survive one crash" }).waitFor();
+});
+
+test("presentation mode shows its controls for the pointer, a touch and the keyboard, over a picture that stays", async (t) => {
+  const { page } = await lab.visit(t, { path: "?present=1", size: { width: 1280, height: 720 }, touch: true, calm: true });
+  const share = page.getByRole("button", { name: "Share" });
+  const look = async () => [
+    await share.evaluate((button) => button.checkVisibility({ opacityProperty: true })),
+    (await page.locator("#stage").boundingBox()).height,
+  ];
+  for (const wake of [() => page.mouse.move(300, 300), () => share.tap(), () => share.press("Tab")]) {
+    assert.deepEqual(await look(), [false, 528]);
+    await wake();
+    assert.deepEqual(await look(), [true, 528]);
+    assert.equal(await page.getByRole("dialog").count(), 0);
+    await press(page, "PageUp");
+  }
 });
 
 test("an embed's Play performs the lesson, with the question in view; perform=0 and story=1 leave it to the reader", async (t) => {
@@ -151,7 +167,7 @@ test("a lesson in a link is performed; a link with actions and a challenge get n
   assert.equal((await press(page)).actions, 1);
 
   await go(page, "#raft/leader-crash");
-  await page.locator("netsplit-step", { hasText: "Next: Crash the leader" }).waitFor();
+  await page.locator("netsplit-step", { hasText: "Page Down: Crash the leader" }).waitFor();
   await page.evaluate(() => document.querySelector("netsplit-lab").app.actions.act({ crash: 3 }));
   await page.waitForFunction(() => location.hash.startsWith("#v"));
   for (const [hash, actions] of [
@@ -207,7 +223,7 @@ test("a closed dialog resumes only the playback that it held", async (t) => {
   await page.keyboard.press("Escape");
   await page.waitForFunction(isPlaying);
   await drawn(page);
-  assert.equal(await line(page), "Next: Crash the leader");
+  assert.equal(await line(page), "Page Down: Crash the leader");
   assert.equal((await press(page, "k")).actions, 0);
 
   await page.evaluate(() => document.querySelector("netsplit-lab").app.time.playByEvent());

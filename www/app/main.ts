@@ -10,6 +10,7 @@ import { silenceStopped } from "./core.ts";
 import { pressEarly } from "./early.ts";
 import { listenToKeys } from "./keys.ts";
 import { followWorker, keepOffline, onNewWorker } from "./offline.ts";
+import { followPointer } from "./pointing.ts";
 import { LabRoot } from "./root.ts";
 import { followRun } from "./run-address.ts";
 import { offerNewVersion } from "./version.ts";
@@ -34,6 +35,7 @@ silenceStopped();
 const root = document.querySelector("netsplit-lab");
 if (root instanceof LabRoot) {
   listenToKeys(root.app);
+  followPointer(root.app.settings);
   listenToDrops(root.app);
   pressEarly(root.app);
   followRun(root.app);

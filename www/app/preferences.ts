@@ -23,6 +23,14 @@ const DEFAULTS: Values = {
   layout: "ring",
 };
 
+/** The zoom of presentation mode by the window's least size, largest first. At 5/3, the smallest text has 20 px. */
+const PRESENTED = [
+  { zoom: 5 / 2, width: 1800, height: 900 },
+  { zoom: 2, width: 1500, height: 800 },
+  { zoom: 5 / 3, width: 1000, height: 560 },
+  { zoom: 4 / 3, width: 768, height: 500 },
+];
+
 let singleKeys = true;
 
 /** A button's shortcut key, or false while single-key shortcuts are off. */
@@ -34,10 +42,12 @@ export class Settings extends EventTarget {
   constructor() {
     super();
     this.values = { ...DEFAULTS, ...stored() };
-    for (const query of Object.values(this.#queries)) query.addEventListener("change", () => this.#changed());
+    for (const query of [...Object.values(this.#queries), ...this.#sizes])
+      query.addEventListener("change", () => this.#changed());
     this.#apply();
   }
 
+  #sizes = PRESENTED.map(({ width, height }) => matchMedia(`(width >= ${width}px) and (height >= ${height}px)`));
   #queries = {
     dark: matchMedia("(prefers-color-scheme: dark)"),
     reduced: matchMedia("(prefers-reduced-motion: reduce)"),
@@ -59,7 +69,7 @@ export class Settings extends EventTarget {
 
   /** The scale factor for pictures. */
   get zoom() {
-    if (this.values.present) return 1.5;
+    if (this.values.present) return PRESENTED[this.#sizes.findIndex(({ matches }) => matches)]?.zoom ?? 1;
     return "embed" in document.documentElement.dataset && this.#queries.slide.matches ? 4 / 3 : 1;
   }
 
@@ -90,6 +100,7 @@ export class Settings extends EventTarget {
     root.dataset.theme = this.values.theme;
     root.toggleAttribute("data-calm", this.reducedMotion);
     root.toggleAttribute("data-present", this.values.present);
+    root.style.setProperty("--zoom", String(this.zoom));
   }
 }
 

@@ -14,6 +14,7 @@ import { h } from "../ui/dom.ts";
 import { t } from "../ui/language.ts";
 import { preparePrint } from "../ui/print.ts";
 import { list } from "../ui/words.ts";
+import { More } from "./more.ts";
 import { type EmbedOptions, NAMES, openingOf, partsOf } from "./options.ts";
 import "../story/story.ts";
 import "../story/presented.ts";
@@ -45,10 +46,12 @@ export async function openLab(options: EmbedOptions, follow: (download: Download
   app.presenter.mayPerform = options.performs;
   app.run.embedLimits = new Limits(options.from_us ?? 0, options.to_us, options.allowed);
   app.address.readElsewhere = [...NAMES, "embed"];
-  root.append(...regions(options));
+  const more = new More(root);
+  root.append(...regions(more));
   document.body.append(root);
-  arrange(root, options);
-  app.on(["open"], () => arrange(root, options));
+  more.collect(options.views);
+  arrange(root, options, more);
+  app.on(["open"], () => arrange(root, options, more));
   app.look.viewFixed = !options.views;
   listenToKeys(app);
   prepareLongRuns(app);
@@ -91,30 +94,38 @@ function region(name: string, role: string, label: string) {
 }
 
 /** The parts that every embed has. */
-function regions({ views }: EmbedOptions) {
+function regions(more: More) {
+  more.tools.append(part("netsplit-found-steps"));
   return [
     h(
       "main",
       { "aria-label": t("Stage") },
       h("h1", { class: "hidden" }, "Netsplit"),
-      h("div", { class: `embed-bar${views ? " with-views" : ""}` }, part("netsplit-views"), part("netsplit-full")),
       part("netsplit-titles"),
       part("netsplit-stage"),
       part("netsplit-results"),
+      more.tray,
       region("netsplit-cut-bar", "group", t("Partition the network")),
-      part("netsplit-found-steps"),
       part("netsplit-step"),
       part("netsplit-caption"),
+      part("netsplit-takeaway"),
       part("netsplit-turn"),
       part("netsplit-failure"),
     ),
     region("netsplit-panel", "region", t("Details")),
-    region("netsplit-time", "region", t("Time")),
+    h(
+      "footer",
+      { class: "embed-foot" },
+      region("netsplit-time", "region", t("Time")),
+      more.button,
+      part("netsplit-views"),
+      part("netsplit-full"),
+    ),
   ];
 }
 
 /** Adds or removes the parts that depend on the options and the open run. */
-function arrange(root: LabRoot, options: EmbedOptions) {
+function arrange(root: LabRoot, options: EmbedOptions, more: More) {
   const isChallenge = Boolean(root.app.lab?.challenge());
   const { story, actions } = partsOf(options, isChallenge);
   const show = (isShown: boolean, element: HTMLElement, before: string) => {
@@ -125,9 +136,11 @@ function arrange(root: LabRoot, options: EmbedOptions) {
     // The new part may have missed the run's opening.
     if (root.app.lab) root.app.changed("open");
   };
+  // A challenge is solved with the controls under More.
+  if (isChallenge) more.setOpen(true);
   root.app.presenter.hidesStory = !story;
   show(story, region("netsplit-story", "region", t("Story")), "main");
-  show(!story, part("netsplit-question"), "netsplit-views");
-  show(actions, region("netsplit-actions", "toolbar", t("Actions")), "netsplit-cut-bar");
-  show(story && (actions || isChallenge), part("netsplit-switches"), "netsplit-cut-bar");
+  show(!story, part("netsplit-question"), "netsplit-titles");
+  show(actions, region("netsplit-actions", "toolbar", t("Actions")), "netsplit-found-steps");
+  show(story && (actions || isChallenge), part("netsplit-switches"), "netsplit-found-steps");
 }

@@ -89,7 +89,7 @@ export function heightOf(options: EmbedOptions, width: number, isChallenge: bool
   const { story, actions } = partsOf(options, isChallenge);
   const stage = Math.min(600, 120 + Math.round(width / 2));
   // Wide frames show the story beside the stage.
-  return stage + (story && width < 900 ? 100 : 0) + (actions ? 50 : 0);
+  return stage + (story && width < 960 ? 100 : 0) + (actions ? 50 : 0);
 }
 
 /** Handles entering or leaving the embed's slide. */

@@ -1,8 +1,10 @@
-/** What remains of the story in presentation mode and in embeds: `<netsplit-question>`, and `<netsplit-step>` below the stage. */
+/** What remains of the story in presentation mode and in embeds: the question, the current step and the takeaway. */
 
+import type { App } from "../app/app.ts";
 import type { Progress } from "../app/presenter.ts";
-import type { LessonParts, ScenarioText } from "../netsplit.js";
+import type { Ending, LessonParts, ScenarioText } from "../netsplit.js";
 import { h, redraw, setText } from "../ui/dom.ts";
+import { tighten } from "../ui/fit.ts";
 import { icon } from "../ui/icons.ts";
 import { t } from "../ui/language.ts";
 import { Part } from "../ui/part.ts";
@@ -12,20 +14,44 @@ import { currentEnding, explanation, runAgainButton, unexplained } from "./outco
 class Question extends Part {
   setUp() {
     this.on(["open"], () => setText(this, this.app.runs.trace?.name ?? unbroken(this.app.run.scenario?.question ?? "")));
+    this.on(["open", "settings"], () => this.#fit());
+    this.onWindow("resize", () => this.#fit());
+  }
+
+  #fit() {
+    tighten(this, () => this.offsetHeight > (this.parentElement?.clientHeight ?? 0));
   }
 }
 customElements.define("netsplit-question", Question);
+
+/** Whether the cursor rests on a lesson's ending. */
+function isAtEnding(app: App) {
+  const ending = app.run.playing || app.runs.trace || app.lab?.challenge() ? null : currentEnding(app);
+  return ending !== null && (app.searchLesson.isOn || app.lab?.cursor().event === ending.event);
+}
+
+/** The takeaway of an embed whose story is folded. */
+class Takeaway extends Part {
+  setUp() {
+    this.on(["open", "moment", "search"], () => setText(this, takeawayOf(currentEnding(this.app))), { slow: true });
+  }
+}
+customElements.define("netsplit-takeaway", Takeaway);
+
+const takeawayOf = (ending: Ending | null) => (ending ? unbroken(ending.takeaway || t("The run is complete.")) : "");
 
 /** The step that is being performed, and at the end the takeaway. */
 class Step extends Part {
   #line = h("p", { role: "status" });
   #buttons = h("div", { class: "row" });
   #explanation = h("div", { class: "step-explanation", role: "region", "aria-label": t("What happened"), tabindex: 0 });
+  /** The caption with which the cursor reached the ending. */
+  #finalCaption: string | null = null;
 
   setUp() {
     this.hidden = true;
     this.append(this.#line, this.#buttons, this.#explanation);
-    this.on(["open", "moment", "settings", "search"], () => this.#draw(), { slow: true });
+    this.on(["open", "moment", "settings", "search", "caption"], () => this.#draw(), { slow: true });
   }
 
   #draw() {
@@ -34,6 +60,7 @@ class Step extends Part {
     const isOver = parts !== null && presenter.isComplete;
     const isSearch = presenter.mayPerform && this.app.searchLesson.isOn;
     this.hidden = !parts || !(isOver || isSearch || (presenter.hasSteps && !this.app.time.isAtLimit));
+    this.#markEnding((isOver || this.closest("[data-embed]") !== null) && isAtEnding(this.app));
     this.#explanation.hidden = !isOver || !presenter.explains;
     if (this.hidden || !parts || !run.scenario) return;
     const progress = isSearch ? this.app.searchLesson.progress : presenter.progress;
@@ -42,10 +69,22 @@ class Step extends Part {
     else this.#drawStep(progress, isSearch ? this.app.searchLesson.steps : run.need().steps());
   }
 
+  /** Lets the takeaway replace the caption, until that has a new message for the reader, such as a refusal. */
+  #markEnding(isThere: boolean) {
+    const { text, event, verdict } = this.app.caption.current;
+    this.#finalCaption = isThere ? (this.#finalCaption ?? text) : null;
+    const hasMessage = text !== this.#finalCaption && !event && !verdict;
+    this.closest("netsplit-lab")?.toggleAttribute("data-at-ending", isThere && !hasMessage);
+  }
+
+  get #keyHint() {
+    return this.app.settings.values.present ? t("Page Down:") : null;
+  }
+
   #drawStep({ step, state }: Progress, steps: { text: string }[]) {
     const text = unbroken(steps[step]?.text ?? t("Watch how it ends"));
     const place = { n: step + 1, all: steps.length };
-    const label = state === "next" ? t("Next:") : step < steps.length && t("Step {n} of {all}:", place);
+    const label = state === "next" ? (this.#keyHint ?? t("Next:")) : step < steps.length && t("Step {n} of {all}:", place);
     const isTicked = state === "done" && (this.app.lab?.story()?.marks[step] ?? "done") === "done";
     redraw(this.#line, [label, text, state], () => [
       isTicked && icon("tick"),
@@ -61,17 +100,19 @@ class Step extends Part {
     const ending = currentEnding(app);
     if (!ending) return;
     const paragraphs = ending.as_written ? parts.paragraphs : ending.summary;
-    const text = ending.takeaway || t("The run is complete.");
-    redraw(this.#line, text, () => [unbroken(text)]);
+    const text = takeawayOf(ending);
+    redraw(this.#line, text, () => [text]);
     const { explains } = app.presenter;
     const toggle = () => app.presenter.explain(!explains);
+    const hint = !explains && this.#keyHint && h("span", { "aria-hidden": "true" }, this.#keyHint);
     redraw(this.#buttons, [explains, parts.fix, app.run.n], () => [
-      h("button", { type: "button", key: "told", "aria-expanded": String(explains), onclick: toggle }, t("What happened")),
+      h("button", { type: "button", key: "told", "aria-expanded": String(explains), onclick: toggle }, hint, t("What happened")),
       parts.fix !== null && runAgainButton(app, parts),
     ]);
     redraw(this.#explanation, [ending, paragraphs], () =>
       paragraphs.length > 0 ? explanation(app, scenario, { paragraphs, takeaway: "" }) : [unexplained(app, scenario, ending)],
     );
+    if (!app.run.playing) tighten(this, () => this.#line.offsetHeight > this.clientHeight);
   }
 }
 customElements.define("netsplit-step", Step);

@@ -35,7 +35,14 @@ function openStep(text: string, move: Move, press: () => void) {
   const [label, note] = [labels[move], noteOn(move)];
   const button = h(
     "button",
-    { type: "button", class: move !== "stop" && "primary", key: "step", onclick: press, "aria-describedby": label && "then" },
+    {
+      type: "button",
+      class: move !== "stop" && "primary",
+      key: "step",
+      title: label ?? (note || null),
+      onclick: press,
+      "aria-describedby": label && "then",
+    },
     label ?? [h("span", null, text), note && h("small", null, " ", note)],
   );
   const about = label && h("p", { id: "then" }, h("span", null, text), note && h("em", null, note));

@@ -1,0 +1,69 @@
+/** The parts of a small embed that open over the picture: the controls under More, and the unfolded story. */
+
+import type { LabRoot } from "../app/root.ts";
+import { h } from "../ui/dom.ts";
+import { icon } from "../ui/icons.ts";
+import { t } from "../ui/language.ts";
+
+/** The time bar's controls that have no room in the foot. */
+const TIME_CONTROLS = ".transport > .quiet, netsplit-time > select, .time-more";
+
+export class More {
+  /** The row for actions and switches. */
+  readonly tools = h("div", { class: "embed-tools" });
+  readonly tray = h("div", { class: "embed-tray", id: "tray" }, this.tools);
+  readonly button = h(
+    "button",
+    { type: "button", class: "embed-more", "aria-expanded": "false", "aria-controls": "tray", onclick: () => this.#toggle() },
+    icon("more"),
+    h("span", null, t("More")),
+  );
+
+  constructor(private readonly root: LabRoot) {
+    root.addEventListener("keydown", (event) => this.#escape(event));
+    root.addEventListener("click", ({ target }) => this.#uncover(target as Element), { capture: true });
+  }
+
+  /** Moves controls from their connected parts into the tray. */
+  collect(hasTabs: boolean) {
+    if (hasTabs) this.tray.prepend(...this.root.querySelectorAll("netsplit-views [role=tablist]"));
+    this.tray.append(h("div", { class: "embed-pace" }, ...this.root.querySelectorAll(TIME_CONTROLS)));
+  }
+
+  setOpen(isOpen: boolean) {
+    this.button.ariaExpanded = String(isOpen);
+    this.tray.toggleAttribute("data-open", isOpen);
+  }
+
+  get #isOpen() {
+    return this.tray.hasAttribute("data-open") && this.button.checkVisibility();
+  }
+
+  /** The button that folds the story, while the story covers the picture. */
+  get #fold() {
+    const button = this.root.querySelector<HTMLElement>("[data-unfolded] .unfold");
+    return button?.checkVisibility() ? button : null;
+  }
+
+  #toggle() {
+    this.setOpen(!this.#isOpen);
+    const controls = this.tray.querySelectorAll<HTMLElement>("button:not([tabindex='-1']), select, input:checked");
+    [...controls].find((each) => each.checkVisibility())?.focus();
+  }
+
+  /** Clears the picture when the reader turns to it. */
+  #uncover(target: Element) {
+    if (target.closest("[data-key=step], .play, .embed-more, netsplit-stage")) this.#fold?.click();
+    if (target.closest("netsplit-story, netsplit-step, netsplit-stage")) this.setOpen(false);
+  }
+
+  #escape(event: KeyboardEvent) {
+    if (event.key !== "Escape" || event.defaultPrevented) return;
+    if (this.root.querySelector(":popover-open, dialog[open], :is(netsplit-panel, netsplit-cut-bar):not([hidden])")) return;
+    const opener = this.#isOpen ? this.button : this.#fold;
+    if (!opener) return;
+    opener.click();
+    opener.focus();
+    event.preventDefault();
+  }
+}
