@@ -1,14 +1,18 @@
 //! Nodes and messages in a system's own view, with the looks and ids that they have in the cluster view.
 
+use super::chip::Fill;
 use super::geometry::{Area, Point, direction_at};
 use super::glyph::glyph;
-use super::label::Label;
+use super::label::{Label, fitting};
 use super::layout::{Naming, Placement, ViewOptions};
 use super::room::beside;
-use super::scene::{Role, Shape};
+use super::scene::{Anchor, Dash, Role, Shape};
 use super::selectable::Selectable;
-use super::sheet::Sheet;
+use super::sheet::{Sheet, rounded};
+use super::sides::sides_of;
+use crate::base::NodeId;
 use crate::contract::inspect::{MessageView, NodeStatus, NodeView};
+use crate::contract::run::Run;
 use crate::node::Class;
 use crate::words::{self, Names};
 
@@ -35,6 +39,29 @@ impl Actors<'_> {
         looks.into_iter().find(|(other, ..)| other.as_ref() == Some(&id)).map(|(_, role, width)| (role, width))
     }
 
+    /// The outline of a node, which may be one of several that are chosen together.
+    pub(crate) fn node_highlight(&self, node: NodeId) -> Option<(Role, f64)> {
+        self.options.chosen.contains(&node).then_some((Role::Ink, 3.0)).or_else(|| self.highlight(|| Selectable::Node(node).id()))
+    }
+
+    /// Makes a box selectable, describes it, and outlines it while it is highlighted.
+    pub(crate) fn select_box(&self, sheet: &mut Sheet, area: Area, id: impl Fn() -> String, text: impl FnOnce() -> String) {
+        if let Some((role, width)) = self.highlight(&id) {
+            sheet.push(rounded(area.inset(-2.0), 8.0).outlined(role, width));
+        }
+        sheet.describe(area, id, text);
+    }
+
+    /// The sides of the partition, or of the one that the user is drawing.
+    pub(crate) fn sides(&self, run: &dyn Run) -> Vec<Vec<NodeId>> {
+        let count = run.cluster().nodes();
+        let known = |side: &Vec<NodeId>| (0..count as u16).map(NodeId).filter(|node| side.contains(node)).collect();
+        match &self.options.draft {
+            Some(draft) => draft.iter().map(known).collect(),
+            None => sides_of(count, &run.cut_links(), &run.cuts()),
+        }
+    }
+
     /// Gives a shape an object's id and a label, if the options ask for them.
     pub(crate) fn named(&self, shape: Shape, object: Selectable, label: impl FnOnce() -> String) -> Shape {
         match self.options.naming {
@@ -43,6 +70,15 @@ impl Actors<'_> {
             Naming::None => shape,
         }
     }
+}
+
+/// The look of a node's circle while the node is up.
+pub(crate) struct Disc<'a> {
+    pub(crate) place: Placement,
+    pub(crate) fill: Fill,
+    pub(crate) name: &'a str,
+    /// The wordings of the line below the name, longest first.
+    pub(crate) remarks: &'a [&'a str],
 }
 
 /// Nodes.
@@ -59,6 +95,28 @@ impl Actors<'_> {
         !matches!(self.status(node), NodeStatus::Running | NodeStatus::Paused)
     }
 
+    /// Draws a node with its rings and its status. `text` is for screen readers. Returns whether a remark had room.
+    pub(crate) fn draw_node(&self, sheet: &mut Sheet, node: &NodeView, disc: Disc<'_>, text: impl FnOnce() -> String) -> bool {
+        let Placement { center, radius } = disc.place;
+        let fill = if self.is_down(node) { Fill::Dashed(Role::Line) } else { disc.fill };
+        let (circle, line) = (Shape::circle(center, radius).filled(Role::Paper), (radius / 6.0).min(2.0));
+        let (circle, ink) = match fill {
+            Fill::Solid(role) => (circle.filled(role), fill.ink()),
+            Fill::Tinted(role) => (circle.outlined(role, line * 1.6), Role::Ink),
+            Fill::Hollow(role) => (circle.outlined(role, line), Role::Ink),
+            Fill::Hatched => (circle.stroked(Role::Muted, line, Dash::Dotted), Role::Muted),
+            Fill::Dashed(role) => (circle.stroked(role, line, Dash::Dashed), Role::Muted),
+        };
+        self.draw_rings(sheet, node, disc.place);
+        sheet.push(self.named(circle, Selectable::Node(node.id), text));
+        if let Fill::Tinted(role) = fill {
+            sheet.push(Shape::circle(center, radius).filled(role).faded(0.14));
+        }
+        self.draw_status(sheet, node, disc.place);
+        sheet.reserve(Area::around(center, radius, radius));
+        disc.write(sheet, ink)
+    }
+
     /// Draws the ring of a node's main timer, and that of the selection.
     pub(crate) fn draw_rings(&self, sheet: &mut Sheet, node: &NodeView, Placement { center, radius }: Placement) {
         let timer = node.timers.iter().find(|timer| timer.main);
@@ -67,8 +125,7 @@ impl Actors<'_> {
             let left = if self.options.reduced_motion { (left * 4.0).ceil() / 4.0 } else { left };
             sheet.push(Shape::arc(center, radius + 5.0, 1.0 - left.clamp(0.004, 0.996), 1.0).outlined(Role::Line, 2.5));
         }
-        let together = self.options.chosen.contains(&node.id).then_some((Role::Ink, 3.0));
-        if let Some((role, width)) = together.or_else(|| self.highlight(|| Selectable::Node(node.id).id())) {
+        if let Some((role, width)) = self.node_highlight(node.id) {
             sheet.push(Shape::circle(center, radius + if radius < Placement::NAMED { 4.0 } else { 8.5 }).outlined(role, width));
         }
     }
@@ -76,7 +133,7 @@ impl Actors<'_> {
     /// Crosses a crashed node out, and marks a paused one.
     pub(crate) fn draw_status(&self, sheet: &mut Sheet, node: &NodeView, Placement { center, radius }: Placement) {
         if node.status == NodeStatus::Crashed {
-            let (near, far) = if radius < 10.0 { (0.0, radius) } else { ((radius * 0.72).max(11.0), (radius * 1.2).max(16.0)) };
+            let (near, far) = if radius < 10.0 { (0.0, radius) } else { ((radius * 0.8).max(11.0), (radius * 1.2).max(16.0)) };
             let arm = |turns| (center.along(direction_at(turns), near), center.along(direction_at(turns), far));
             let arms = Shape::hatch([0.125, 0.375, 0.625, 0.875].map(arm).into());
             sheet.push(arms.outlined(Role::Ink, (radius / 6.0).min(2.0) * 1.25));
@@ -87,6 +144,21 @@ impl Actors<'_> {
             let bar = |x: f64| (at.by(x * half, -half), at.by(x * half, half));
             sheet.push(Shape::hatch(vec![bar(-0.6), bar(0.6)]).outlined(Role::Paper, half * 0.65));
         }
+    }
+}
+
+impl Disc<'_> {
+    /// Writes the name with a remark, or else alone, or else only its number. Returns whether a remark had room.
+    fn write(&self, sheet: &mut Sheet, ink: Role) -> bool {
+        let Placement { center, radius } = self.place;
+        let name = |share: f64| Label::new(self.name, (radius * share).floor(), ink).bold();
+        let remarks = self.remarks.iter().filter(|_| radius >= Placement::TITLED);
+        let titled = remarks.map(|remark| name(0.48).line(*remark, (radius * 0.28).floor().min(14.0), ink));
+        let titled = fitting(titled, 2.0 * radius - 6.0, 2.0 * radius);
+        let plain = [self.name, self.name.trim_start_matches(char::is_alphabetic)].map(|text| Label::new(text, 12.0, ink));
+        let plain = fitting([name(0.62)].into_iter().chain(plain), 2.0 * radius - 2.0, 2.0 * radius).unwrap_or_default();
+        sheet.write(titled.as_ref().unwrap_or(&plain), center.by(0.0, if titled.is_some() { -4.0 } else { 0.0 }), Anchor::Middle);
+        titled.is_some()
     }
 }
 
@@ -133,6 +205,7 @@ impl Actors<'_> {
         if message.waiting {
             let bars = [half + 4.0, half + 8.0].map(|x| (at.by(x, -5.0), at.by(x, 5.0)));
             sheet.push(Shape::hatch(bars.into()).outlined(Role::Ink, 2.0));
+            sheet.reserve(Area::around(at.by(half + 6.0, 0.0), 3.0, 5.0));
         }
         if self.is_vanishing(message) {
             sheet.cross(at, half);
@@ -148,12 +221,20 @@ impl Actors<'_> {
 pub(crate) type Caption = (String, Role, Point);
 
 impl Sheet {
+    /// Tints the area around nodes on one side of a partition.
+    pub(crate) fn tint_side(&mut self, area: Area, side: usize) {
+        self.push(rounded(area, 8.0).filled(Role::Epoch(((side + 2) % 4) as u8)).faded(0.12));
+        self.push(rounded(area, 8.0).stroked(Role::Ink, 1.5, Dash::Dotted));
+    }
+
     /// Labels messages of this half width, the first one first. Those that say the same share one label.
     pub(crate) fn label_messages(&mut self, captions: &[Caption], half: f64) {
         let mut written: Vec<&str> = Vec::new();
         for (text, hue, at) in captions {
             let label = Label::new(text, if half < 7.0 { 12.0 } else { 14.0 }, *hue).bold();
-            if !written.contains(&text.as_str()) && self.label(&label, &beside(*at, half + 6.0, label.height())).is_some() {
+            // The second distance clears the bars of a held message.
+            let places = [6.0, 13.0].map(|gap| beside(*at, half + gap, label.height()));
+            if !written.contains(&text.as_str()) && self.label(&label, places.as_flattened()).is_some() {
                 written.push(text);
             }
         }

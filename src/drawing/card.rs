@@ -6,7 +6,8 @@ use super::label::Label;
 use super::scene::Anchor;
 use super::sheet::Sheet;
 
-const PADDING: f64 = 7.0;
+/// The room beside the texts. Centered ones may use half of it.
+pub(crate) const PADDING: f64 = 7.0;
 /// The room above the first line and below the last one together.
 const EDGES: f64 = 6.0;
 /// The least distance between the title and the value.
@@ -39,7 +40,7 @@ impl Card {
     pub(crate) fn draw(&self, sheet: &mut Sheet, area: Area, anchor: Anchor) {
         sheet.panel(area, self.fill);
         sheet.reserve(area);
-        let width = area.width - 2.0 * PADDING;
+        let width = area.width - if anchor == Anchor::Middle { PADDING } else { 2.0 * PADDING };
         let title = self.title.clone().within(width);
         let value = Label::first_within([self.value.clone()], width - title.width() - BETWEEN);
         let head = title.height().max(value.height());
@@ -57,9 +58,11 @@ impl Card {
             Anchor::End => area.right() - PADDING,
         };
         let mut top = area.top + spare / 2.0;
-        sheet.write(&value, Point::new(area.right() - PADDING, top + head / 2.0), Anchor::End);
-        for (height, label) in rows {
+        for (n, (height, label)) in rows.into_iter().enumerate() {
             sheet.write(&label, Point::new(x, top + height / 2.0), anchor);
+            if n == 0 {
+                sheet.write(&value, Point::new(area.right() - PADDING, top + head / 2.0), Anchor::End);
+            }
             top += height;
         }
     }

@@ -7,6 +7,8 @@ use super::sheet::{Sheet, rounded};
 
 /// The least height of a box with a text in it.
 pub(crate) const LETTERED: f64 = 14.0;
+/// The room left and right of a text together.
+const MARGINS: f64 = 10.0;
 
 /// The look of a box.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -49,8 +51,13 @@ impl Chip {
         Chip { text: text.into(), fill, height }
     }
 
+    /// The chip for the first of several wordings that fits a width.
+    pub(crate) fn fitting(texts: impl IntoIterator<Item = String>, fill: Fill, width: f64, height: f64) -> Option<Chip> {
+        texts.into_iter().map(|text| Chip::new(text, fill, height)).find(|chip| chip.width() <= width)
+    }
+
     pub(crate) fn width(&self) -> f64 {
-        (lettering(&self.text, self.fill, self.height).width() + 10.0).max(self.height).ceil()
+        (lettering(&self.text, self.fill, f64::MAX, self.height).width() + MARGINS).max(self.height).ceil()
     }
 
     /// The area that the chip covers when it is vertically centered on `at`.
@@ -72,8 +79,10 @@ impl Chip {
     }
 }
 
-fn lettering(text: &str, fill: Fill, height: f64) -> Label {
-    Label::new(text, (height * 0.55).floor().clamp(Text::LEAST, 16.0), fill.ink()).bold()
+/// The text for a box of this size. Its font shrinks before the margins do.
+fn lettering(text: &str, fill: Fill, width: f64, height: f64) -> Label {
+    let widest = (width - MARGINS) / Text::width_of(text, Text::BOLD);
+    Label::new(text, (height * 0.55).min(widest).floor().clamp(Text::LEAST, 16.0), fill.ink()).bold()
 }
 
 impl Sheet {
@@ -81,7 +90,8 @@ impl Sheet {
     pub(crate) fn span(&mut self, area: Area, fill: Fill, texts: &[&str]) -> bool {
         self.panel(area, fill);
         self.reserve(area);
-        let label = Label::first_within(texts.iter().map(|text| lettering(text, fill, area.height)), area.width - 4.0);
+        let width = area.width - (area.width / 10.0).min(4.0);
+        let label = Label::first_within(texts.iter().map(|text| lettering(text, fill, area.width, area.height)), width);
         let fits = area.height >= LETTERED && label.width() > 0.0;
         if fits {
             self.write(&label, area.middle(), Anchor::Middle);
@@ -89,25 +99,37 @@ impl Sheet {
         fits
     }
 
+    /// Outlines a group of shapes without covering any, and keeps labels off it. A red border shows a violation.
+    pub(crate) fn border(&mut self, area: Area, is_violated: bool) {
+        let rect = rounded(area, 8.0);
+        self.push(if is_violated { rect.outlined(Role::Violated, 2.0) } else { rect.outlined(Role::Line, 1.0).faded(0.6) });
+        self.reserve(area);
+    }
+
     /// Draws a box without a text. Labels may stand on it.
     pub(crate) fn panel(&mut self, area: Area, fill: Fill) {
         let rect = || rounded(area, (area.width.min(area.height) / 4.0).min(6.0));
+        let line = (area.width.min(area.height) / 4.0).clamp(0.5, 1.5);
         match fill {
             Fill::Solid(role) => self.push(rect().filled(role)),
             Fill::Tinted(role) => {
                 self.push(rect().filled(Role::Paper));
                 self.push(rect().filled(role).faded(0.1));
-                self.push(rect().outlined(role, 1.5));
+                self.push(rect().outlined(role, line * 1.5));
             }
             Fill::Hollow(role) => {
-                self.push(rect().filled(Role::Paper).outlined(role, if role == Role::Line { 1.0 } else { 1.5 }))
+                self.push(rect().filled(Role::Paper).outlined(role, if role == Role::Line { line / 1.5 } else { line }))
             }
             Fill::Hatched => {
                 self.push(rect().filled(Role::Raised));
                 self.hatch(area);
                 self.push(rect().outlined(Role::Ink, 1.5));
             }
-            Fill::Dashed(role) => self.push(rect().filled(Role::Paper).stroked(role, 1.5, Dash::Dashed)),
+            Fill::Dashed(role) => self.push(rect().filled(Role::Paper).stroked(
+                role,
+                if role == Role::Line { line / 1.5 } else { line },
+                Dash::Dashed,
+            )),
         }
     }
 }

@@ -15,6 +15,7 @@ pub(crate) mod arrangement;
 pub(crate) mod card;
 pub(crate) mod chip;
 mod crowd;
+pub(crate) mod curve;
 pub(crate) mod figure;
 pub(crate) mod frame;
 pub mod geometry;

@@ -38,6 +38,6 @@ pub(super) fn shows(scene: &Scene, wanted: &str, in_bold: bool) -> bool {
 
 fn words(text: &str) -> impl Iterator<Item = &str> {
     text.split(|c: char| c.is_whitespace() || c == '/')
-        .map(|word| word.trim_end_matches([',', '.', ':']))
+        .map(|word| word.trim_end_matches([',', '.', ':', ';']))
         .filter(|it| !it.is_empty())
 }

@@ -137,6 +137,8 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
         "Conflict: {node} has committed block {block} ({content}), but {other} has committed block {rival} ({instead})",
     ),
     ("hotstuff.blocks.conflict.short", "Conflict: {node} commits {block}, {other} commits {rival}"),
+    ("hotstuff.blocks.skipped", "{old}'s remaining views are skipped, and {new} leads from view {n}"),
+    ("hotstuff.blocks.skipped.short", "{old}'s remaining views are skipped"),
     ("hotstuff.blocks.asks", "asks for {n}"),
     ("hotstuff.blocks.face", "face {n}"),
     ("hotstuff.blocks.pin.commit", "commit"),

@@ -92,6 +92,7 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("pbft.picture.numbers.cell", "{node}, number {n}"),
     ("pbft.picture.numbers.window", "stable checkpoint {n}, window from {first} to {last}"),
     ("pbft.picture.requests", "Requests, signed by clients"),
+    ("pbft.picture.after", "{result} after"),
     ("pbft.picture.no-request", "no request yet"),
     ("pbft.picture.replies", "equal replies: {n} of {all}"),
     ("pbft.picture.turn", "{node} holds a message and waits for your choice"),

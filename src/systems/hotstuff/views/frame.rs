@@ -3,6 +3,8 @@
 use crate::base::{NodeId, sorted};
 use crate::contract::run::Run;
 use crate::contract::system::CheckedWorld;
+use crate::drawing::actors::Actors;
+use crate::drawing::frame::ViewFrame;
 use crate::drawing::layout::ViewOptions;
 use crate::drawing::scene::Role;
 use crate::sim::World;
@@ -13,7 +15,7 @@ use crate::systems::hotstuff::core::config::Config;
 use crate::systems::hotstuff::core::replica::Replica;
 use crate::systems::pbft::checks::blocks::{SeenBlock, SeenBlocks};
 use crate::systems::pbft::show;
-use crate::words::{self, Names};
+use crate::words::Names;
 
 pub(super) struct Frame<'a> {
     pub(super) run: &'a dyn Run,
@@ -85,20 +87,15 @@ impl<'a> Frame<'a> {
     }
 }
 
-/// Words. Keys are given without their prefix `hotstuff.blocks.`.
+impl ViewFrame for Frame<'_> {
+    const WORDS: &'static str = "hotstuff.blocks.";
+
+    fn actors(&self) -> Actors<'_> {
+        Actors { names: self.names, now_us: self.run.now_us() as f64, options: self.options }
+    }
+}
+
 impl Frame<'_> {
-    pub(super) fn say(&self, key: &str, args: &[(&str, &str)]) -> String {
-        words::format(self.options.lang, &format!("hotstuff.blocks.{key}"), args)
-    }
-
-    pub(super) fn word(&self, key: &str) -> String {
-        self.say(key, &[])
-    }
-
-    pub(super) fn name(&self, node: NodeId) -> String {
-        words::node_name(self.options.lang, node, self.names.nodes)
-    }
-
     /// A block's view, with a letter if the view has several blocks: 3, 4a, 4b.
     pub(super) fn block_name(&self, id: BlockId) -> String {
         let rival = self.blocks.get(id).filter(|_| self.blocks.of_view(id.view).len() > 1);

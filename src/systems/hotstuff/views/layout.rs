@@ -13,6 +13,9 @@ use std::collections::BTreeSet;
 const MARGIN: f64 = 6.0;
 /// The greatest number of views that are shown only because they are new.
 const NEWEST_MAX: usize = 16;
+/// The greatest number of blocks in a chain that is shown whole, and the least width of its columns.
+const WHOLE_MAX: usize = 10;
+const SLIM: f64 = 20.0;
 /// The least height of a row with words in it.
 pub(super) const LETTERED: f64 = 15.0;
 
@@ -28,14 +31,14 @@ pub(super) struct Column {
 }
 
 /// The width that the columns share, and the widths that they need.
-struct Room {
+struct Widths {
     width: f64,
     narrow: f64,
     /// The least width of a wide column, and the one at which all words fit.
     wide: [f64; 2],
 }
 
-impl Room {
+impl Widths {
     /// The width that each wide column can have.
     fn share(&self, columns: &[Column]) -> f64 {
         let wide = columns.iter().filter(|column| column.is_wide).count();
@@ -66,7 +69,7 @@ pub(super) struct Layout {
     /// The line that explains the pins, if it has room.
     pub(super) key: Option<Area>,
     lanes: usize,
-    room: Room,
+    room: Widths,
 }
 
 pub(super) fn rows_that_fit(options: &ViewOptions) -> usize {
@@ -77,17 +80,26 @@ impl Layout {
     pub(super) fn new(frame: &Frame<'_>, reasons: &[Reason], rows: usize) -> Layout {
         let stage = Area { left: 0.0, top: 0.0, width: frame.options.width, height: frame.options.height }.inset(MARGIN);
         let is_narrow = stage.width < 600.0;
-        let (names, narrow, wide) = if is_narrow { (52.0, 40.0, [44.0, 52.0]) } else { (124.0, 44.0, [66.0, 92.0]) };
-        let room = Room { width: stage.width - names, narrow, wide };
-        let columns = columns(frame, reasons, &room);
+        let names = if is_narrow { 48.0 } else { (stage.width * 0.155).floor().clamp(98.0, 124.0) };
+        let (narrow, wide) = if is_narrow { (40.0, [44.0, 52.0]) } else { (44.0, [66.0, 92.0]) };
+        let mut room = Widths { width: stage.width - names, narrow, wide };
+        let columns = match whole_chain(frame).filter(|all| room.share(all) < wide[1] && SLIM * all.len() as f64 <= room.width) {
+            Some(all) => {
+                room.narrow = if room.share(&all) < narrow + 4.0 { SLIM } else { narrow };
+                all
+            }
+            None => columns(frame, reasons, &room),
+        };
         let placed = place(frame, &columns);
         let lanes = placed.iter().map(|placed| placed.lane + 1).max().unwrap_or(1);
 
         // Every part gets its least height, and then the same share of what it could use beyond that. Two lanes and two reasons
         // are set aside if they fit, so that the picture rarely jumps.
-        let is_low = stage.height < 300.0;
-        let (lanes, lines) = if is_low { (lanes, 1) } else { (lanes.max(2), 2) };
-        let key = if stage.height >= 230.0 { 20.0 } else { 0.0 };
+        let lanes = if stage.height < 320.0 { lanes } else { lanes.max(2) };
+        let lines = if stage.height < 260.0 { 1 } else { 2 };
+        // A short stage explains the pins only if they have no words beside them.
+        let needs_key = !frame.options.is_short() || is_narrow || room.share(&columns) < 78.0;
+        let key = if needs_key && stage.height >= 230.0 { 20.0 } else { 0.0 };
         let parts = [(1, 30.0, 44.0), (lanes, 22.0, 96.0), (lines, 23.0, 36.0), (rows, LETTERED, 38.0)];
         let [least, most] = [0, 1].map(|end| parts.iter().map(|(n, low, high)| *n as f64 * [low, high][end]).sum::<f64>());
         let share = ((stage.height - key - least) / (most - least)).clamp(0.0, 1.0);
@@ -117,7 +129,7 @@ impl Layout {
 
     /// Half the space between the blocks of two columns.
     pub(super) fn gutter(&self) -> f64 {
-        if self.is_narrow { 5.0 } else { self.room.share(&self.columns) * 0.11 }
+        (self.room.share(&self.columns) * 0.08).max(3.0)
     }
 
     pub(super) fn block(&self, placed: &Placed) -> Area {
@@ -137,8 +149,15 @@ pub(super) fn index_of(columns: &[Column], view: u64) -> usize {
     columns.partition_point(|column| column.last < view).min(columns.len() - 1)
 }
 
+/// The columns for all blocks, if they are few. Rivals and conflicts need wider columns for their names.
+fn whole_chain(frame: &Frame<'_>) -> Option<Vec<Column>> {
+    let views: BTreeSet<u64> = frame.blocks.views_before(u64::MAX).take(WHOLE_MAX + 1).chain([frame.newest_view()]).collect();
+    let is_plain = frame.conflict.is_none() && views.iter().all(|view| frame.blocks.of_view(*view).len() <= 1);
+    (is_plain && views.len() <= WHOLE_MAX).then(|| with_folds(frame, &views))
+}
+
 /// Chooses the views that get a column: first those that the reasons and the newest request need, then the newest that fit.
-fn columns(frame: &Frame<'_>, reasons: &[Reason], room: &Room) -> Vec<Column> {
+fn columns(frame: &Frame<'_>, reasons: &[Reason], room: &Widths) -> Vec<Column> {
     let newest = frame.newest_view();
     let recent = || frame.blocks.views_before(newest + 1).take(NEWEST_MAX);
     let request = recent().find(|view| frame.blocks.of_view(*view).iter().any(|block| block.id.digest.request.is_some()));

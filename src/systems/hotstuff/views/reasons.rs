@@ -3,6 +3,7 @@
 use super::frame::Frame;
 use super::layout::Layout;
 use crate::base::sorted;
+use crate::drawing::frame::ViewFrame;
 use crate::drawing::geometry::{Area, Point};
 use crate::drawing::label::Label;
 use crate::drawing::scene::{Anchor, Dash, Role, Shape};
@@ -41,7 +42,16 @@ pub(super) fn find(frame: &Frame<'_>) -> Vec<Reason> {
     let fresh = reasons.iter().filter(|reason| reason.views.last() >= Some(&newest)).count();
     reasons.splice(fresh..fresh, waiting(frame).filter(|_| frame.conflict.is_none()));
     reasons.splice(0..0, conflict(frame));
+    reasons.extend(reasons.first().filter(|_| reasons.len() == 1).and_then(|reason| skipped(frame, reason.views[0])));
     reasons
+}
+
+/// Explains a gap before the first view of a leader.
+fn skipped(frame: &Frame<'_>, view: u64) -> Option<Reason> {
+    let before = frame.blocks.views_before(view).next().filter(|before| before + 1 < view)?;
+    let [old, new] = [view - 1, view].map(|view| frame.name(frame.config.leader(view)));
+    let args = [("old", &*old), ("new", &new), ("n", &view.to_string())];
+    (old != new).then(|| Reason::new(frame, Kind::Waiting, vec![before, view], "skipped", &args))
 }
 
 fn conflict(frame: &Frame<'_>) -> Option<Reason> {

@@ -4,13 +4,13 @@ use super::frame::{Frame, hue};
 use super::layout::{LETTERED, Layout, index_of};
 use crate::base::{NodeId, sorted};
 use crate::contract::inspect::{NodeStatus, RoleView};
-use crate::drawing::actors::Actors;
+use crate::drawing::chip::Fill;
+use crate::drawing::frame::ViewFrame;
 use crate::drawing::geometry::{Area, Point};
 use crate::drawing::label::{Label, fitting};
 use crate::drawing::scene::{Anchor, Dash, Role, Shape};
 use crate::drawing::selectable::Selectable;
 use crate::drawing::sheet::{Sheet, rounded};
-use crate::drawing::sides::sides_of;
 use crate::systems::hotstuff::core::block::BlockId;
 use crate::systems::hotstuff::core::replica::Replica;
 use crate::systems::hotstuff::{FOLLOWER, role};
@@ -47,8 +47,7 @@ struct RowState {
 }
 
 pub(super) fn find(frame: &Frame<'_>) -> Vec<Row> {
-    let cut = || sides_of(frame.run.cluster().nodes(), &frame.run.cut_links(), &frame.run.cuts());
-    let (sides, mut rows) = (frame.options.draft.clone().unwrap_or_else(cut), Vec::new());
+    let (sides, mut rows) = (frame.actors().sides(frame.run), Vec::new());
     for node in frame.config.group.ids() {
         let status = frame.run.status(node).filter(|status| *status != NodeStatus::NotStarted || frame.run.now_us() > 0);
         let is_split = frame.world.faces(node).count() > 1;
@@ -115,10 +114,7 @@ impl Row {
 
     /// Draws the name, in an ink capsule for a traitor, and gives each of the row's nodes a part of the area.
     fn draw_name(&self, sheet: &mut Sheet, frame: &Frame<'_>, area: Area) {
-        let actors = Actors { names: frame.names, now_us: frame.run.now_us() as f64, options: frame.options };
-        let chosen = |node| frame.options.chosen.contains(node).then_some((Role::Ink, 3.0));
-        let outline = |node| chosen(node).or_else(|| actors.highlight(|| Selectable::Node(*node).id()));
-        let highlight = self.nodes.iter().find_map(|node| Some((*node, outline(node)?)));
+        let highlight = self.nodes.iter().find_map(|node| Some((*node, frame.actors().node_highlight(*node)?)));
         if let Some((_, (role, width))) = highlight {
             sheet.push(rounded(area, 6.0).outlined(role, width));
         }
@@ -139,7 +135,7 @@ impl Row {
         let half = (name.width() / 2.0 + 4.0).min(area.width / 2.0);
         let capsule = Area::around(Point::new(area.left + half, area.middle().y), half, (size * 0.75).min(area.height * 0.46));
         if self.state.is_traitor {
-            sheet.push(rounded(capsule, 6.0).filled(ink));
+            sheet.panel(capsule, Fill::Solid(ink));
         }
         sheet.write(&name, capsule.middle(), Anchor::Middle);
         let at = Point::new(capsule.right() + 3.0, area.middle().y);
@@ -177,11 +173,12 @@ impl Row {
         let column_of = |id: BlockId| index_of(&layout.columns, id.view);
         let mut pins = self.state.pins.clone();
         sorted::sort_by_key(&mut pins, |(_, id)| id.view);
+        let (plain, strength) = if self.is_down() { (Role::Muted, 0.6) } else { (Role::Ink, 1.0) };
         // The line to the commit starts behind any older pin.
         let mut free = layout.column(0).left + 4.0;
         for pins in pins.chunk_by(|one, other| column_of(one.1) == column_of(other.1)) {
             let cell = Area { top: row.top, height: row.height, ..layout.column(column_of(pins[0].1)) };
-            let half = (row.height * 0.3).min(6.0).min((cell.width - 8.0) / pins.len() as f64 / 2.6);
+            let half = (row.height * 0.3).min(6.0).min((cell.width - 4.0) / pins.len() as f64 / 2.6);
             let (pin, id) = pins[0];
             let is_disputed = pin == Pin::Commit && !self.state.is_traitor && frame.is_disputed(id);
             if is_disputed {
@@ -194,24 +191,14 @@ impl Row {
             names.dedup();
             let (name, word) =
                 (names.join(" "), if pins.len() == 1 && !layout.is_narrow { frame.word(pin.key()) } else { String::new() });
-            let ink = if is_disputed {
-                Role::OnEpoch
-            } else if self.is_down() {
-                Role::Muted
-            } else {
-                Role::Ink
-            };
+            let ink = if is_disputed { Role::OnEpoch } else { plain };
             let labels = [format!("{word} {name}").trim().to_owned(), name].map(|text| Label::new(text, 12.0, ink));
             let signs = half * 2.6 * pins.len() as f64;
             let label = fitting(labels, cell.width - signs - if is_disputed { 10.0 } else { 2.0 }, row.height + 2.0);
             let start = cell.middle().by(-(signs + label.as_ref().map_or(0.0, Label::width)) / 2.0, 0.0);
             for (index, (pin, id)) in pins.iter().enumerate() {
                 let at = start.by(half * (2.6 * index as f64 + 1.1), 0.0);
-                sheet.push(pin.shape(at, half, if is_disputed { ink } else { hue(*id) }).faded(if self.is_down() {
-                    0.6
-                } else {
-                    1.0
-                }));
+                sheet.push(pin.shape(at, half, if is_disputed { ink } else { hue(*id) }).faded(strength));
             }
             if let Some(label) = label {
                 sheet.write(&label, start.by(signs, 0.0), Anchor::Start);

@@ -3,15 +3,14 @@
 use super::frame::{Frame, hue};
 use super::layout::{Column, Layout, Placed};
 use crate::base::sorted;
+use crate::drawing::chip::Fill;
+use crate::drawing::frame::ViewFrame;
 use crate::drawing::geometry::{Area, Point};
 use crate::drawing::label::{Label, fitting};
 use crate::drawing::marks::Head;
 use crate::drawing::scene::{Anchor, Dash, Role, Shape};
 use crate::drawing::sheet::{Sheet, rounded};
 use crate::words;
-
-/// The opacity of a dead branch's lines.
-const FAINT: f64 = 0.45;
 
 pub(super) fn draw(sheet: &mut Sheet, frame: &Frame<'_>, layout: &Layout) {
     let titles = Label::new(frame.word("head.view"), 12.0, Role::Muted).line(frame.word("head.leader"), 12.0, Role::Muted);
@@ -82,25 +81,19 @@ fn draw_arrow(sheet: &mut Sheet, frame: &Frame<'_>, layout: &Layout, placed: &Pl
 }
 
 fn draw_block(sheet: &mut Sheet, frame: &Frame<'_>, placed: &Placed, area: Area) {
-    let (id, shape) = (placed.block.id, rounded(area, 6.0));
-    let (hue, is_committed) = (hue(id), frame.is_committed(id));
-    let strength = if placed.is_dead { FAINT } else { 1.0 };
-    sheet.push(shape.clone().filled(if is_committed { hue } else { Role::Paper }));
-    if !is_committed && placed.block.is_certified {
-        sheet.push(shape.clone().filled(hue).faded(0.14 * strength));
-        sheet.push(shape.outlined(hue, 2.0).faded(strength));
-    } else if !is_committed {
-        sheet.push(shape.stroked(hue, 1.5, Dash::Dashed).faded(strength));
-    }
+    let (id, is_committed) = (placed.block.id, frame.is_committed(placed.block.id));
+    let fill = match placed.block.is_certified {
+        _ if is_committed => Fill::Solid(hue(id)),
+        _ if placed.is_dead => Fill::Dashed(Role::Line),
+        true => Fill::Tinted(hue(id)),
+        false => Fill::Dashed(hue(id)),
+    };
+    sheet.panel(area, fill);
     if frame.is_disputed(id) {
         sheet.push(rounded(area.inset(-(area.height.min(area.width) * 0.06).min(3.5)), 9.0).outlined(Role::Violated, 2.5));
     }
 
-    let (ink, muted) = match placed.is_dead {
-        _ if is_committed => (Role::OnEpoch, Role::OnEpoch),
-        true => (Role::Muted, Role::Muted),
-        false => (hue, Role::Ink),
-    };
+    let (ink, muted) = (fill.ink(), if is_committed || placed.is_dead { fill.ink() } else { Role::Ink });
     let (content, has_request) = (frame.content(id), id.digest.request.is_some());
     let title = |text: &str, size| if has_request { Label::new(text, size, ink).bold() } else { Label::new(text, size, ink) };
     let large = (area.height * 0.36).clamp(12.0, if has_request { 22.0 } else { 15.0 }).floor();

@@ -1,12 +1,14 @@
 //! The run at the cursor as both pictures read it, and their words.
 
-use super::chips;
 use crate::base::NodeId;
 use crate::contract::inspect::NodeView;
+use crate::contract::keys;
 use crate::contract::run::Run;
 use crate::contract::system::CheckedWorld;
 use crate::drawing::actors::Actors;
+use crate::drawing::frame::ViewFrame;
 use crate::drawing::layout::ViewOptions;
+use crate::drawing::scene::Role;
 use crate::sim::World;
 use crate::sim::traitor::Conduct;
 use crate::systems::ViewInput;
@@ -15,6 +17,7 @@ use crate::systems::pbft::checks::Checks;
 use crate::systems::pbft::core::config::Config;
 use crate::systems::pbft::core::replica::Replica;
 use crate::systems::pbft::core::shared::signature::{Digest, Signers};
+use crate::systems::pbft::show;
 use crate::words;
 
 pub(super) struct Frame<'a> {
@@ -61,31 +64,31 @@ impl<'a> Frame<'a> {
     }
 }
 
-/// Words. Keys are given without their prefix `pbft.picture.`.
+impl ViewFrame for Frame<'_> {
+    const WORDS: &'static str = "pbft.picture.";
+
+    fn actors(&self) -> Actors<'_> {
+        self.actors
+    }
+}
+
 impl Frame<'_> {
-    pub(super) fn say(&self, key: &str, args: &[(&str, &str)]) -> String {
-        words::format(self.options.lang, &format!("pbft.picture.{key}"), args)
-    }
-
-    pub(super) fn word(&self, key: &str) -> String {
-        self.say(key, &[])
-    }
-
-    pub(super) fn numbered(&self, key: &str, n: u64) -> String {
-        self.say(key, &[("n", &n.to_string())])
-    }
-
     /// Fills a template that may take a node, a request and a number.
     pub(super) fn about(&self, key: &str, node: NodeId, request: Option<Digest>, n: u64) -> String {
-        let request = request.map(chips::label).unwrap_or_default();
+        let request = request.map(name_of).unwrap_or_default();
         self.say(key, &[("node", &self.name(node)), ("request", &request), ("n", &n.to_string())])
-    }
-
-    pub(super) fn name(&self, node: NodeId) -> String {
-        words::node_name(self.options.lang, node, self.actors.names.nodes)
     }
 
     pub(super) fn list(&self, nodes: Signers) -> String {
         words::render::nodes(self.options.lang, &nodes.iter().collect::<Vec<_>>(), self.actors.names.nodes)
     }
+}
+
+pub(super) fn name_of(request: Digest) -> String {
+    keys::name(request.word())
+}
+
+/// The color of a request; gray for the no-op.
+pub(super) fn hue_of(request: Digest) -> Role {
+    request.request.map_or(Role::Muted, |id| Role::epoch(show::hue(id).into()))
 }

@@ -1,6 +1,5 @@
 //! The pictures of PBFT: the replicas with their votes, and the table of sequence numbers.
 
-mod chips;
 mod frame;
 mod numbers;
 mod replicas;

@@ -1,9 +1,10 @@
 //! The table of the latest sequence numbers by replicas. A lie is a column of two colors.
 
-use super::chips::{self, Fill, LETTERED};
-use super::frame::Frame;
+use super::frame::{Frame, hue_of, name_of};
 use super::standing::{SlotStatus, Stage};
 use crate::base::NodeId;
+use crate::drawing::chip::Fill;
+use crate::drawing::frame::ViewFrame;
 use crate::drawing::geometry::{Area, Point};
 use crate::drawing::label::{Label, fitting};
 use crate::drawing::layout::Naming;
@@ -42,7 +43,7 @@ fn draw(input: &ViewInput<'_>) -> Scene {
 
 /// Explains the looks of cells in one line, as far as it has room.
 fn draw_key(sheet: &mut Sheet, frame: &Frame<'_>, area: Area) {
-    let cells = [("key.accepted", Fill::Hollow), ("key.prepared", Fill::Tinted), ("key.executed", Fill::Solid)];
+    let cells = [("key.accepted", Stage::Accepted), ("key.prepared", Stage::Prepared), ("key.executed", Stage::Executed)];
     let (mut left, y) = (area.left, area.middle().y);
     for (n, key) in cells.iter().map(|(key, _)| *key).chain(["key.window", "key.stable"]).enumerate() {
         let (label, mark) = (Label::new(frame.word(key), 12.0, Role::Muted), Area::around(Point::new(left + 7.0, y), 7.0, 6.0));
@@ -50,7 +51,7 @@ fn draw_key(sheet: &mut Sheet, frame: &Frame<'_>, area: Area) {
             return;
         }
         match cells.get(n) {
-            Some((_, fill)) => chips::draw(sheet, mark, Role::Muted, *fill, None),
+            Some((_, stage)) => sheet.panel(mark, stage.fill(Role::Muted)),
             None if n == cells.len() => sheet.push(window(mark)),
             None => sheet.push(checkpoint(mark.middle().x, mark)),
         }
@@ -112,7 +113,7 @@ impl Table {
             let label = Label::new(number.to_string(), 13.0, if is_disputed { Role::Violated } else { Role::Muted });
             sheet.write(&label.within(column.width), Point::new(column.middle().x, column.top + HEAD / 2.0), Anchor::Middle);
             if is_disputed {
-                chips::draw_card(sheet, column, true);
+                sheet.border(column, true);
             }
         }
     }
@@ -132,13 +133,12 @@ impl Table {
         sheet.push(window(band));
         for number in self.numbers.clone() {
             let (standing, cell) = (SlotStatus::new(frame, node, number), self.cell(node, number));
-            let label = |request| chips::label(request) + if standing.stage == Stage::Decided { "✓" } else { "" };
+            let label = |request| name_of(request) + if standing.stage == Stage::Decided { "✓" } else { "" };
             match standing.request {
                 Some(request) => {
-                    let texts = (cell.height >= LETTERED).then(|| [label(request), chips::label(request)]);
-                    chips::draw(sheet, cell, chips::hue(request), standing.stage.fill(), texts.into_iter().flatten());
+                    _ = sheet.span(cell, standing.stage.fill(hue_of(request)), &[&label(request), &name_of(request)])
                 }
-                None if standing.stage == Stage::Executed => chips::draw(sheet, cell, Role::Line, Fill::Solid, None),
+                None if standing.stage == Stage::Executed => sheet.panel(cell, Fill::Solid(Role::Line)),
                 None => {}
             }
         }
@@ -150,10 +150,8 @@ impl Table {
     /// Makes the replicas selectable, and describes the cells.
     fn name_parts(&self, sheet: &mut Sheet, frame: &Frame<'_>) {
         for node in frame.config.group.ids() {
-            let (object, name) = (Selectable::Node(node), rounded(Area { width: self.names - 3.0, ..self.row(node) }, 6.0));
-            let name =
-                frame.actors.highlight(|| object.id()).into_iter().fold(name, |name, (role, width)| name.outlined(role, width));
-            sheet.push(frame.actors.named(name, object, || describe(frame, node)));
+            let name = Area { width: self.names - 3.0, ..self.row(node) };
+            frame.actors.select_box(sheet, name, || Selectable::Node(node).id(), || describe(frame, node));
             let standings = self.numbers.clone().map(|number| SlotStatus::new(frame, node, number));
             for standing in standings.filter(|standing| standing.stage != Stage::Empty) {
                 let number = standing.number;

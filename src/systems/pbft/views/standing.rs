@@ -1,8 +1,9 @@
 //! How far one replica has come with one sequence number.
 
-use super::chips::Fill;
 use super::frame::Frame;
 use crate::base::NodeId;
+use crate::drawing::chip::Fill;
+use crate::drawing::scene::Role;
 use crate::systems::pbft::core::replica::{Replica, Slot};
 use crate::systems::pbft::core::shared::signature::Digest;
 
@@ -27,11 +28,11 @@ impl Stage {
         }
     }
 
-    pub(super) fn fill(self) -> Fill {
+    pub(super) fn fill(self, hue: Role) -> Fill {
         match self {
-            Stage::Empty | Stage::Accepted => Fill::Hollow,
-            Stage::Prepared | Stage::Decided => Fill::Tinted,
-            Stage::Executed => Fill::Solid,
+            Stage::Empty | Stage::Accepted => Fill::Hollow(hue),
+            Stage::Prepared | Stage::Decided => Fill::Tinted(hue),
+            Stage::Executed => Fill::Solid(hue),
         }
     }
 }

@@ -66,7 +66,7 @@ impl Layout {
     pub(super) fn cell(&self, row: usize, participant: NodeId) -> Area {
         let (left, height) = (self.table.left + self.column * f64::from(participant.0 - 1), self.table.height / ROWS as f64);
         let cell = Area { left, top: self.table.top + height * row as f64, width: self.column, height };
-        cell.inset((height / 10.0).min(if self.is_narrow { 2.0 } else { 5.0 }))
+        cell.inset((height / 12.0).min(if self.is_narrow { 2.0 } else { 5.0 }))
     }
 
     pub(super) fn heading(&self, row: usize) -> Area {

@@ -7,7 +7,7 @@ mod state;
 mod table;
 
 use self::layout::Layout;
-use self::state::{Card, Frame};
+use self::state::{Fact, Frame};
 use crate::drawing::geometry::Area;
 use crate::drawing::label::Label;
 use crate::drawing::scene::{Anchor, Role, Scene};
@@ -25,7 +25,7 @@ fn draw(input: &ViewInput<'_>) -> Scene {
     let figure = frame.figure();
     draw_figure(&mut sheet, &frame, layout.figure, &figure);
     let disk = frame.disk();
-    let disk_text = format!("{}: {}", disk.above, Card { above: String::new(), ..disk.clone() }.text());
+    let disk_text = format!("{}: {}", disk.above, Fact { above: String::new(), ..disk.clone() }.text());
     table::draw_card(&mut sheet, &frame, layout.disk, &disk);
     sheet.describe(layout.disk, || "decision".to_owned(), || disk_text.clone());
     network::draw_nodes(&mut sheet, &frame, &layout);
@@ -35,15 +35,12 @@ fn draw(input: &ViewInput<'_>) -> Scene {
 }
 
 /// The time in doubt, in large type.
-fn draw_figure(sheet: &mut Sheet, frame: &Frame<'_>, area: Area, figure: &Card) {
+fn draw_figure(sheet: &mut Sheet, frame: &Frame<'_>, area: Area, figure: &Fact) {
     let small = if area.width > 200.0 { 15.0 } else { 12.0 };
     let large = (area.height - 2.5 * small).min(64.0) / 1.25;
-    let lines =
-        [(&figure.above, small, Role::Ink), (&figure.main, large, figure.color(frame)), (&figure.below, small, Role::Ink)];
-    let label = lines.into_iter().enumerate().fold(Label::new("", small, Role::Ink), |label, (n, (text, size, role))| {
-        let label = label.line(text, size, role);
-        if n == 1 { label.bold() } else { label }.within(area.width)
-    });
+    let label = Label::new(&figure.above, small, Role::Ink).within(area.width);
+    let label = label.line(&figure.main, large, figure.fill(frame).ink()).bold().within(area.width);
+    let label = label.line(&figure.below, small, Role::Ink).within(area.width);
     sheet.write(&label, area.corner().by(0.0, label.height() / 2.0), Anchor::Start);
     sheet.describe(area, || "doubt".to_owned(), || figure.text());
 }

@@ -4,6 +4,9 @@ use crate::base::NodeId;
 use crate::base::time::MS;
 use crate::contract::keys;
 use crate::contract::system::CheckedWorld;
+use crate::drawing::actors::Actors;
+use crate::drawing::chip::Fill;
+use crate::drawing::frame::ViewFrame;
 use crate::drawing::scene::Role;
 use crate::sim::World;
 use crate::sim::kernel::Process;
@@ -16,7 +19,7 @@ use crate::systems::commit::core::node::Role as NodeRole;
 use crate::systems::commit::show::decision_word;
 use crate::words;
 
-/// The look of a card.
+/// The look of a fact's card.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(super) enum Style {
     /// Nothing has happened: a dashed hairline.
@@ -26,7 +29,7 @@ pub(super) enum Style {
     Open,
     /// A yes or a commit on disk: filled with the transaction's hue.
     Saved,
-    /// A no, an abort or a loss: gray.
+    /// A no, an abort or a loss: outlined in gray.
     Negative,
     /// A lock that is held: filled with ink.
     Locked,
@@ -36,26 +39,28 @@ pub(super) enum Style {
 
 /// A main word between two small lines, which may be empty.
 #[derive(Clone, Debug, Default)]
-pub(super) struct Card {
+pub(super) struct Fact {
     pub(super) above: String,
     pub(super) main: String,
     pub(super) below: String,
     pub(super) style: Style,
 }
 
-impl Card {
+impl Fact {
     /// The three lines as one text.
     pub(super) fn text(&self) -> String {
         let head = [&*self.above, &self.main].join(" ");
         if self.below.is_empty() { head.trim().to_owned() } else { format!("{}, {}", head.trim(), self.below) }
     }
 
-    pub(super) fn color(&self, frame: &Frame<'_>) -> Role {
+    pub(super) fn fill(&self, frame: &Frame<'_>) -> Fill {
         match self.style {
-            Style::Empty => Role::Muted,
-            Style::Open | Style::Saved => frame.hue(),
-            Style::Negative | Style::Locked => Role::Ink,
-            Style::Violated => Role::Violated,
+            Style::Empty => Fill::Dashed(Role::Line),
+            Style::Open => Fill::Hollow(frame.hue()),
+            Style::Saved => Fill::Solid(frame.hue()),
+            Style::Negative => Fill::Hollow(Role::Line),
+            Style::Locked => Fill::Solid(Role::Ink),
+            Style::Violated => Fill::Solid(Role::Violated),
         }
     }
 }
@@ -66,6 +71,14 @@ pub(super) struct Frame<'a> {
     pub(super) world: &'a World<TwoPhaseCommit>,
     /// `None` until the coordinator has saved the start of a transaction.
     pub(super) entry: Option<&'a Entry>,
+}
+
+impl ViewFrame for Frame<'_> {
+    const WORDS: &'static str = "commit.votes.";
+
+    fn actors(&self) -> Actors<'_> {
+        self.input.actors()
+    }
 }
 
 impl<'a> Frame<'a> {
@@ -90,10 +103,6 @@ impl<'a> Frame<'a> {
         self.entry.map(|entry| entry.transaction.op.client).or((cluster.clients > 0).then(|| cluster.client(0)))
     }
 
-    pub(super) fn name(&self, node: NodeId) -> String {
-        words::node_name(self.input.options.lang, node, self.input.names.nodes)
-    }
-
     pub(super) fn hue(&self) -> Role {
         Role::epoch(self.number().into())
     }
@@ -105,13 +114,12 @@ impl<'a> Frame<'a> {
     /// A text of this view, which may name the transaction as `{n}` and its key as `{key}`.
     pub(super) fn text(&self, name: &str, args: &[(&str, &str)]) -> String {
         let (number, key) = (self.number().to_string(), keys::name(self.entry.map_or(0, |entry| entry.transaction.request.key)));
-        let args = [args, &[("n", &number), ("key", &key)]].concat();
-        words::format(self.input.options.lang, &format!("commit.votes.{name}"), &args)
+        self.say(name, &[args, &[("n", &number), ("key", &key)]].concat())
     }
 
     /// The time for which a participant has been, or was, in doubt.
-    pub(super) fn figure(&self) -> Card {
-        let Some(entry) = self.entry else { return Card { above: self.text("idle", &[]), ..Card::default() } };
+    pub(super) fn figure(&self) -> Fact {
+        let Some(entry) = self.entry else { return Fact { above: self.text("idle", &[]), ..Fact::default() } };
         let (from_us, to_us) = entry.doubt_us().unwrap_or((0, Some(0)));
         let in_doubt = entry.parts.iter().filter(|part| matches!(part.doubt_us(), Some((_, None)))).count();
         let (count, all) = (in_doubt.to_string(), self.participants().count().to_string());
@@ -123,71 +131,71 @@ impl<'a> Frame<'a> {
             (None, None) => ("is-in-doubt", "no-vote-yet", Style::Empty),
         };
         let below = self.text(below, &[("count", &count), ("all", &all)]);
-        Card { above: self.text(above, &[]), main: self.duration(from_us, to_us), below, style }
+        Fact { above: self.text(above, &[]), main: self.elapsed(from_us, to_us), below, style }
     }
 
     /// The decision on the coordinator's disk.
-    pub(super) fn disk(&self) -> Card {
+    pub(super) fn disk(&self) -> Fact {
         let is_saving = self.is_saving(COORDINATOR, |record| matches!(record, Record::Committed(_)));
-        let card = match (&self.world.core(COORDINATOR).0, self.part(COORDINATOR).decision) {
-            (NodeRole::LogLost, _) => self.card("log-lost", "", Style::Negative),
+        let fact = match (&self.world.core(COORDINATOR).0, self.part(COORDINATOR).decision) {
+            (NodeRole::LogLost, _) => self.fact("log-lost", "", Style::Negative),
             (_, Some(saved)) => self.decided(saved.value, "no-return"),
-            _ if is_saving => Card { style: Style::Open, ..self.decided(Decision::Commit, "saving") },
-            _ if self.entry.is_none() || !self.is_up(COORDINATOR) => self.card("no-decision", "", Style::Empty),
+            _ if is_saving => Fact { style: Style::Open, ..self.decided(Decision::Commit, "saving") },
+            _ if self.entry.is_none() || !self.is_up(COORDINATOR) => self.fact("no-decision", "", Style::Empty),
             (NodeRole::Coordinator(coordinator), _) if coordinator.is_open(self.number()) => {
                 let votes = self.participants().filter(|node| self.part(*node).is_yes_delivered).count().to_string();
                 let below = self.text("yes-votes", &[("count", &votes), ("all", &self.participants().count().to_string())]);
-                Card { below, ..self.card("no-decision", "", Style::Empty) }
+                Fact { below, ..self.fact("no-decision", "", Style::Empty) }
             }
-            _ => self.card("no-record", "presumed", Style::Negative),
+            _ => self.fact("no-record", "presumed", Style::Negative),
         };
-        Card { above: self.text("disk", &[("name", &self.name(COORDINATOR))]), ..card }
+        Fact { above: self.text("disk", &[("name", &self.name(COORDINATOR))]), ..fact }
     }
 
-    pub(super) fn vote(&self, node: NodeId) -> Card {
+    pub(super) fn vote(&self, node: NodeId) -> Fact {
         let part = self.part(node);
         let on_disk = if self.has_lost_log(node) { "log-lost" } else { "on-disk" };
         match part.vote.map(|vote| vote.value) {
-            Some(true) => self.card("yes", on_disk, Style::Saved),
-            Some(false) => self.card("no", on_disk, Style::Negative),
+            Some(true) => self.fact("yes", on_disk, Style::Saved),
+            Some(false) => self.fact("no", on_disk, Style::Negative),
             None if self.is_saving(node, |record| matches!(record, Record::Prepared(_))) => {
-                self.card("yes", "saving", Style::Open)
+                self.fact("yes", "saving", Style::Open)
             }
-            None if self.is_saving(node, |record| matches!(record, Record::Refused(_))) => self.card("no", "saving", Style::Open),
-            None if part.is_yes_delivered => self.card("yes", "never-saved", Style::Open),
-            None => self.card("none", "", Style::Empty),
+            None if self.is_saving(node, |record| matches!(record, Record::Refused(_))) => self.fact("no", "saving", Style::Open),
+            None if part.is_yes_delivered => self.fact("yes", "never-saved", Style::Open),
+            None => self.fact("none", "", Style::Empty),
         }
     }
 
-    pub(super) fn decision(&self, node: NodeId) -> Card {
+    pub(super) fn decision(&self, node: NodeId) -> Fact {
         let part = self.part(node);
         let is_saving = |decision: &Decision| self.is_saving(node, |record| *record == Record::Decided(self.number(), *decision));
         match (part.decision, [Decision::Commit, Decision::Abort].into_iter().find(is_saving), part.doubt_us()) {
             (Some(saved), ..) => self.decided(saved.value, if self.has_lost_log(node) { "log-lost" } else { "on-disk" }),
-            (None, Some(heard), _) => Card { style: Style::Open, ..self.decided(heard, "saving") },
+            (None, Some(heard), _) => Fact { style: Style::Open, ..self.decided(heard, "saving") },
             (None, None, Some((from_us, _))) => {
-                let below = self.text("since", &[("time", &self.duration(from_us, None))]);
-                Card { below, ..self.card("in-doubt", "", Style::Open) }
+                let below = self.text("since", &[("time", &self.elapsed(from_us, None))]);
+                Fact { below, ..self.fact("in-doubt", "", Style::Open) }
             }
-            (None, None, None) => self.card("none", "", Style::Empty),
+            (None, None, None) => self.fact("none", "", Style::Empty),
         }
     }
 
     /// The lock of the transaction's key, which another transaction may hold.
-    pub(super) fn lock(&self, node: NodeId) -> Card {
-        let NodeRole::Participant(participant) = &self.world.core(node).0 else { return self.card("log-lost", "", Style::Empty) };
+    pub(super) fn lock(&self, node: NodeId) -> Fact {
+        let NodeRole::Participant(participant) = &self.world.core(node).0 else { return self.fact("log-lost", "", Style::Empty) };
         let (part, key) = (self.part(node), self.entry.map(|entry| entry.transaction.request.key));
         let holder = participant.in_doubt().find(|held| Some(held.request.key) == key).map(|held| held.number);
         match holder {
             _ if !self.is_up(node) && matches!(part.doubt_us(), Some((_, None))) => {
-                self.card("locked", "at-restart", Style::Open)
+                self.fact("locked", "at-restart", Style::Open)
             }
             Some(holder) if self.is_up(node) => {
                 let refused = part.refused.filter(|_| holder == self.number());
                 let (name, other) = refused.map_or(("by", holder), |refused| ("refused", refused));
-                Card { below: self.text(name, &[("other", &other.to_string())]), ..self.card("locked", "", Style::Locked) }
+                Fact { below: self.text(name, &[("other", &other.to_string())]), ..self.fact("locked", "", Style::Locked) }
             }
-            _ => self.card(if key.is_some() { "free" } else { "none" }, "", Style::Empty),
+            _ => self.fact(if key.is_some() { "free" } else { "none" }, "", Style::Empty),
         }
     }
 
@@ -211,23 +219,23 @@ impl<'a> Frame<'a> {
     }
 
     /// A span that lasts until the cursor if it has no end, in whole milliseconds.
-    fn duration(&self, from_us: u64, to_us: Option<u64>) -> String {
+    fn elapsed(&self, from_us: u64, to_us: Option<u64>) -> String {
         let us = to_us.unwrap_or(self.input.now_us as u64).saturating_sub(from_us);
-        words::duration(self.input.options.lang, us / MS * MS)
+        self.duration(us / MS * MS)
     }
 
-    fn card(&self, main: &str, below: &str, style: Style) -> Card {
+    fn fact(&self, main: &str, below: &str, style: Style) -> Fact {
         let below = if below.is_empty() { String::new() } else { self.text(below, &[]) };
-        Card { above: String::new(), main: self.text(main, &[]), below, style }
+        Fact { above: String::new(), main: self.text(main, &[]), below, style }
     }
 
     /// A saved decision. An abort is red if another node has saved a commit.
-    fn decided(&self, decision: Decision, below: &str) -> Card {
+    fn decided(&self, decision: Decision, below: &str) -> Fact {
         let style = match decision {
             Decision::Commit => Style::Saved,
             Decision::Abort if self.entry.is_some_and(|entry| entry.saved(Decision::Commit).is_some()) => Style::Violated,
             Decision::Abort => Style::Negative,
         };
-        Card { main: words::word(self.input.options.lang, decision_word(decision)).to_owned(), ..self.card("none", below, style) }
+        Fact { main: words::word(self.input.options.lang, decision_word(decision)).to_owned(), ..self.fact("none", below, style) }
     }
 }

@@ -1,8 +1,11 @@
 //! The card beside a proposer: the value that it wanted, the one that it proposes or has learned, and how far it has come.
 
 use super::layout::Layout;
-use super::{Frame, fitting, hue, rounded};
+use super::{Frame, hue};
 use crate::base::NodeId;
+use crate::drawing::card::{Card, PADDING};
+use crate::drawing::chip::Fill;
+use crate::drawing::frame::ViewFrame;
 use crate::drawing::geometry::{Area, Point};
 use crate::drawing::label::Label;
 use crate::drawing::scene::{Anchor, Role, Shape};
@@ -30,7 +33,7 @@ pub(super) fn draw(sheet: &mut Sheet, frame: &Frame<'_>, layout: &Layout) {
     for (node, area) in frame.proposers().zip(layout.cards.iter().copied()) {
         let NodeKind::Proposer(proposer) = &frame.world.core(node).kind else { continue };
         let is_left = area.left < layout.nodes[node.index()].center.x;
-        let (x, anchor) = if is_left { (area.right(), Anchor::End) } else { (area.left, Anchor::Start) };
+        let (x, anchor) = if is_left { (area.right() - PADDING, Anchor::End) } else { (area.left + PADDING, Anchor::Start) };
         let pitch = if area.height < 60.0 { PLAIN } else { ((area.height - 18.0) / 2.0).min(42.0) };
         let lines = lines(frame, node, proposer);
         let mut top = area.top + if pitch > PLAIN { pitch * (2 - lines.len()) as f64 / 2.0 } else { 0.0 };
@@ -38,11 +41,10 @@ pub(super) fn draw(sheet: &mut Sheet, frame: &Frame<'_>, layout: &Layout) {
             line.draw(sheet, frame, Area { top, height: if pitch > PLAIN { pitch - 4.0 } else { PLAIN }, ..area }, is_left);
             top += pitch;
         }
-        let sizes = [if pitch > 30.0 { 13.0 } else { 12.0 }, 12.0];
-        let remarks =
-            remarks(frame, node, proposer).into_iter().flat_map(|text| sizes.map(|size| Label::new(&text, size, Role::Muted)));
-        remarks
-            .filter(|label| label.width() <= area.width + 2.0 && top + label.height() <= area.bottom() + 1.0)
+        remarks(frame, node, proposer)
+            .into_iter()
+            .map(|text| Label::new(text, 12.0, Role::Muted))
+            .filter(|label| label.width() <= area.width + 2.0 - PADDING && top + label.height() <= area.bottom() + 1.0)
             .find_map(|label| sheet.label(&label, &[(Point::new(x, top + label.height() / 2.0 + 0.25), anchor)]));
     }
 }
@@ -90,43 +92,27 @@ fn remarks(frame: &Frame<'_>, node: NodeId, proposer: &Proposer) -> Vec<String> 
 
 impl Line {
     fn draw(&self, sheet: &mut Sheet, frame: &Frame<'_>, area: Area, is_left: bool) {
-        let is_boxed = area.height > PLAIN;
-        let inner = if is_boxed { area.inset((area.height * 0.28).min(area.width * 0.05)) } else { area };
         let role = match self.accent {
             Some(Role::Violated) => Role::Violated,
             _ if self.is_overruled => Role::Muted,
             _ => Role::Ink,
         };
-        let value = |size: f64| {
-            let label = Label::new(show::label(self.value), size.floor(), role);
-            if self.accent.is_some() { label.bold() } else { label }
-        };
-        let key = Label::new(frame.word(self.key), if area.height > 30.0 { 13.0 } else { 12.0 }, Role::Muted);
-        let sizes = [(area.height * 0.6).min(19.0), 12.0];
-        let beside_key = fitting(sizes.map(value), inner.width - key.width() - 4.0, area.height);
-        let has_key = beside_key.is_some();
-        let Some(value) = beside_key.or_else(|| fitting(sizes.map(value), inner.width, area.height)) else { return };
-        if is_boxed {
-            let (role, width) = self.accent.map_or((Role::Line, 1.0), |accent| (accent, 2.5));
-            sheet.push(rounded(area, 6.0).filled(Role::Paper).outlined(role, width));
-            sheet.reserve(area);
-        }
+        let value = Label::new(show::label(self.value), (area.height * 0.6).floor().min(19.0), role);
+        let value = if self.accent.is_some() { value.bold() } else { value };
+        let is_boxed = area.height > PLAIN;
+        let fill = if is_boxed { self.accent.map_or(Fill::Hollow(Role::Line), Fill::Tinted) } else { Fill::Solid(Role::Paper) };
+        let keyed = Card { value: value.clone(), ..Card::new(fill, Label::new(frame.word(self.key), 12.0, Role::Muted)) };
+        let value = Label::first_within([value], area.width - 2.0 * PADDING);
+        let struck = if self.is_overruled { value.width() } else { 0.0 };
+        let (card, align) =
+            if keyed.size().0 <= area.width { (keyed, Anchor::Start) } else { (Card::new(fill, value), Anchor::End) };
         // Without a box, the words stay together beside the proposer.
-        let used = value.width() + if has_key { key.width() + 4.0 } else { 0.0 };
-        let inner = if is_boxed {
-            inner
-        } else {
-            Area { left: if is_left { area.right() - used } else { area.left }, width: used, ..area }
-        };
-        let y = area.middle().y;
-        if has_key {
-            sheet.write(&key, Point::new(inner.left, y), Anchor::Start);
-        }
-        let at = Point::new(if has_key { inner.right() - value.width() / 2.0 } else { inner.middle().x }, y);
-        sheet.write(&value, at, Anchor::Middle);
-        if self.is_overruled {
-            let half = value.width() / 2.0;
-            sheet.push(Shape::line(at.by(-half, 0.5), at.by(half, 0.5)).outlined(Role::Ink, 1.5));
+        let width = if is_boxed { area.width } else { card.size().0.min(area.width) };
+        let area = Area { left: if is_left { area.right() - width } else { area.left }, width, ..area };
+        card.draw(sheet, area, align);
+        if struck > 0.0 {
+            let end = Point::new(area.right() - PADDING, area.middle().y + 0.5);
+            sheet.push(Shape::line(end.by(-struck, 0.0), end).outlined(Role::Ink, 1.5));
         }
     }
 }

@@ -1,17 +1,19 @@
 //! One cell of the table: what an acceptor has done in a ballot.
 
 use super::story::{Row, Story};
-use super::{Frame, fitting, hue, rounded};
+use super::{Frame, hue};
 use crate::base::NodeId;
+use crate::drawing::chip::Fill;
+use crate::drawing::frame::ViewFrame;
 use crate::drawing::geometry::Area;
-use crate::drawing::label::Label;
-use crate::drawing::scene::{Anchor, Dash, Role};
-use crate::drawing::sheet::Sheet;
+use crate::drawing::label::{Label, fitting};
+use crate::drawing::scene::{Anchor, Role};
+use crate::drawing::sheet::{Sheet, rounded};
 use crate::systems::paxos::checks::ballots::Promise;
 use crate::systems::paxos::core::value::{Ballot, Value};
 use crate::systems::paxos::show;
 
-/// The least width of a cell that has an outline and can be selected, pixels.
+/// The least width of a cell that can be selected, pixels.
 const WIDTH_MIN: f64 = 6.0;
 
 pub(super) struct Cell<'a> {
@@ -62,17 +64,16 @@ impl<'a> Cell<'a> {
     }
 
     pub(super) fn draw(&self, sheet: &mut Sheet, frame: &Frame<'_>, area: Area) {
-        let (shape, hue) = (rounded(area, (area.height * 0.16).min(7.0)), hue(self.row.attempt.ballot));
-        let line = if area.width < WIDTH_MIN { area.width / 4.0 } else { 1.5 };
-        match (self.vote, self.promise, self.closed_by) {
-            (Some(_), ..) => sheet.push(shape.filled(if self.is_violating { Role::Violated } else { hue })),
-            (None, Some(_), None) => sheet.push(shape.filled(Role::Paper).outlined(hue, line)),
-            (None, Some(_), Some(_)) => sheet.push(shape.filled(Role::Raised).outlined(hue, line / 1.5)),
-            (None, None, Some(_)) => {
-                sheet.push(shape.clone().filled(Role::Raised));
-                sheet.push(shape.outlined(Role::Line, line / 1.5).faded(0.35));
-            }
-            (None, None, None) => sheet.push(shape.stroked(Role::Line, line / 1.5, Dash::Dashed).faded(0.6)),
+        let hue = hue(self.row.attempt.ballot);
+        let fill = match (self.vote, self.promise, self.closed_by) {
+            (Some(_), ..) => Fill::Solid(if self.is_violating { Role::Violated } else { hue }),
+            (None, _, Some(_)) => Fill::Solid(Role::Raised),
+            (None, Some(_), None) => Fill::Hollow(hue),
+            (None, None, None) => Fill::Dashed(Role::Line),
+        };
+        sheet.panel(area, fill);
+        if self.promise.and(self.closed_by).is_some() {
+            sheet.push(rounded(area, 6.0).outlined(hue, (area.width / 6.0).min(1.0)));
         }
         if area.width < WIDTH_MIN {
             return;
@@ -81,10 +82,7 @@ impl<'a> Cell<'a> {
             sheet.write(&label, area.middle(), Anchor::Middle);
         }
         let id = || format!("cell:{}:{}", self.row.number, self.acceptor.0);
-        if let Some((role, width)) = frame.actors().highlight(id) {
-            sheet.push(rounded(area.inset(-2.0), 8.0).outlined(role, width));
-        }
-        sheet.describe(area, id, || self.sentence(frame));
+        frame.actors().select_box(sheet, area, id, || self.sentence(frame));
         sheet.reserve(area);
     }
 

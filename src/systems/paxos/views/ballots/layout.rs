@@ -39,6 +39,8 @@ pub(super) struct Layout {
     pub(super) hidden_y: Option<f64>,
     pub(super) overlap_y: Option<f64>,
     pub(super) chosen_y: Option<f64>,
+    /// The middle of the line that holds the figures on a narrow stage.
+    pub(super) figures_y: Option<f64>,
 }
 
 impl Layout {
@@ -66,6 +68,7 @@ impl Layout {
             hidden_y: None,
             overlap_y: None,
             chosen_y: None,
+            figures_y: None,
         };
         layout.place_servers(frame);
         layout.place_proposers(frame);
@@ -93,7 +96,7 @@ impl Layout {
         let slot = ((frame.options.width - edge - left) / f64::from(count.max(1))).max(0.01);
         let radius = (self.radius() * 1.06).min((slot * 0.17).max(12.0)).min(slot * 0.42);
         let (gap, above) = if radius < Placement::NAMED { (5.0, 5.0) } else { (14.0, 11.0) };
-        let widest = if self.is_narrow && count > 1 { 112.0 } else { (radius * 3.6).max(154.0) };
+        let widest = if self.is_narrow && count > 1 { 130.0 } else { (radius * 3.6).max(160.0) };
         let width = (slot - 2.0 * radius - 1.6 * gap).clamp(0.0, widest);
         let half_height = (self.radius() * 1.06).max(if self.table.top < 110.0 { 15.0 } else { 22.5 });
         for n in 0..count {
@@ -124,12 +127,13 @@ impl Layout {
         let has_chosen = take(story.chosen.is_some() && !is_tall, LINE);
         let has_overlap = take(story.overlap().is_some() || is_tall, if is_tall { LINE + 8.0 } else { LINE });
         self.has_mark = take(story.forcing.is_some() && !is_tall, 1.5 * MARK_ROOM) || is_tall;
+        let has_figures = take(self.is_narrow, LINE);
         let has_hidden = (story.hidden > 0 || count * PITCH_MIN > free) && free - LINE >= 3.0 * PITCH_MIN;
         free -= if has_hidden { LINE } else { 0.0 } + if is_tall { 8.0 } else { 0.0 };
         story.keep(((free / PITCH_MIN) as usize).max(1));
 
         let pitch = (free / story.rows.len().max(2) as f64).clamp(PITCH_MIN, if self.is_narrow { 64.0 } else { PITCH_MAX });
-        let gap = if is_tall { (pitch * 0.33).max(MARK_ROOM) } else { (pitch * 0.2 - 1.0).min(10.0) };
+        let gap = if is_tall { (pitch * 0.33).max(MARK_ROOM) } else { (pitch * 0.2 - 2.0).max(3.0).min(10.0) };
         self.padding = (gap * 0.36).min(self.gutter());
         let mut y = self.table.top + if is_tall { 8.0 } else { 0.0 };
         self.hidden_y = has_hidden.then_some(y + LINE / 2.0);
@@ -144,6 +148,8 @@ impl Layout {
         }
         self.overlap_y = has_overlap.then_some(y + LINE / 2.0 + if is_tall { 3.0 } else { 0.0 });
         y += if has_overlap { LINE } else { 0.0 };
+        self.figures_y = has_figures.then_some(y + LINE / 2.0);
+        y += if has_figures { LINE } else { 0.0 };
         self.chosen_y = has_chosen.then_some(y + LINE / 2.0);
     }
 

@@ -2,16 +2,16 @@
 
 use super::layout::Layout;
 use super::story::Story;
-use super::{FEW, Frame, rounded, runs};
+use super::{FEW, Frame, runs};
 use crate::base::NodeId;
 use crate::contract::holds::faulty_links;
 use crate::contract::inspect::LinkView;
+use crate::drawing::frame::ViewFrame;
 use crate::drawing::geometry::{Area, Point};
 use crate::drawing::label::Label;
 use crate::drawing::scene::{Anchor, Dash, Role, Shape};
 use crate::drawing::selectable::Selectable;
 use crate::drawing::sheet::Sheet;
-use crate::drawing::sides::sides_of;
 use crate::words;
 
 /// The greatest number of links in use that are drawn.
@@ -28,19 +28,13 @@ pub(super) struct Network {
 
 impl Network {
     pub(super) fn new(frame: &Frame<'_>) -> Network {
-        let sides = sides_of(frame.nodes.len(), &frame.run.cut_links(), &frame.run.cuts());
-        let mut network = Network { sides, faults: Vec::new() };
+        let mut network = Network { sides: frame.actors().sides(frame.run), faults: Vec::new() };
         let is_proposer = |node: NodeId| node.0 >= frame.config.servers();
         let mut faults = if frame.nodes.len() <= FEW { faulty_links(frame.run) } else { frame.run.links_beside_cuts() };
         faults.retain(|link| {
             is_proposer(link.from) != is_proposer(link.to) && !(link.cut && network.separates(link.from, link.to))
         });
         network.faults = faults;
-        if let Some(draft) = &frame.options.draft {
-            let known =
-                |side: &Vec<NodeId>| (0..frame.nodes.len() as u16).map(NodeId).filter(|node| side.contains(node)).collect();
-            network.sides = draft.iter().map(known).collect();
-        }
         network
     }
 
@@ -50,11 +44,7 @@ impl Network {
     }
 
     pub(super) fn draw(&self, sheet: &mut Sheet, frame: &Frame<'_>, story: &Story<'_>, layout: &Layout) {
-        for (side, area) in self.panels(frame, layout) {
-            let (panel, tint) = (rounded(area, 10.0), Role::Epoch(((side + 2) % 4) as u8));
-            sheet.push(panel.clone().filled(tint).faded(0.1));
-            sheet.push(panel.stroked(Role::Ink, 1.5, Dash::Dotted));
-        }
+        self.panels(frame, layout).into_iter().for_each(|(side, area)| sheet.tint_side(area, side));
         self.draw_links_in_use(sheet, frame, story, layout);
         for link in self.faults.iter().take(10 * LINKS_MAX) {
             // A link that is cut both ways is one line, whose bar stands in front of the acceptor.

@@ -4,9 +4,10 @@ use super::layout::Layout;
 use super::{Frame, hue};
 use crate::base::sorted;
 use crate::contract::inspect::{FieldValue, MessageView};
+use crate::drawing::frame::ViewFrame;
 use crate::drawing::geometry::Point;
-use crate::drawing::label::Label;
-use crate::drawing::scene::{Anchor, Role, Shape};
+use crate::drawing::layout::Placement;
+use crate::drawing::scene::{Role, Shape};
 use crate::drawing::selectable::Selectable;
 use crate::drawing::sheet::Sheet;
 
@@ -26,6 +27,10 @@ pub(super) fn draw(sheet: &mut Sheet, frame: &Frame<'_>, layout: &Layout) {
     for message in &frame.messages {
         let (from, to) = layout.ends(message.from, message.to, 0.0);
         let wanted = from.towards(to, frame.actors().way(message));
+        // Messages pass below the proposers' ballots and cards.
+        let Placement { center, radius } = layout.nodes[message.from.max(message.to).index()];
+        let below = (center.y + radius + 10.0).max(layout.cards.first().map_or(0.0, |card| card.bottom())) + half;
+        let wanted = Point::new(wanted.x, wanted.y.max(below.min(from.y.max(to.y))));
         // A message that would cover another one steps aside.
         let places = [0.0, 1.0, -1.0, 2.0, -2.0].map(|steps| wanted.by(steps * 2.4 * half, 0.0));
         let is_clear = |at: &Point| placed.iter().all(|(_, other)| other.distance(*at) >= 1.5 * half);
@@ -42,19 +47,8 @@ pub(super) fn draw(sheet: &mut Sheet, frame: &Frame<'_>, layout: &Layout) {
     let outward =
         |(message, at): &(&MessageView, Point)| (at.x - layout.nodes[message.from.max(message.to).index()].center.x) as i64;
     sorted::sort_by_key(&mut placed, |one| (!is_pointed_at(one.0), -outward(one).abs(), -outward(one)));
-    let mut written: Vec<String> = Vec::new();
-    for one @ &(message, at) in &placed {
-        let text = text(frame, message);
-        let label = Label::new(&text, if half < 8.0 { 12.0 } else { 14.0 }, hue(message.epoch.unwrap_or(0))).bold();
-        let (room, above) = (half + 7.0, half + 11.0);
-        let right = (at.by(room + if message.waiting { 7.0 } else { 0.0 }, 0.0), Anchor::Start);
-        let left = (at.by(-room, 0.0), Anchor::End);
-        let [first, second] = if outward(one) < 0 { [left, right] } else { [right, left] };
-        let places = [first, second, (at.by(0.0, -above), Anchor::Middle), (at.by(0.0, above), Anchor::Middle)];
-        if !written.contains(&text) && sheet.label(&label, &places).is_some() {
-            written.push(text);
-        }
-    }
+    let caption = |(message, at): (&MessageView, Point)| (text(frame, message), hue(message.epoch.unwrap_or(0)), at);
+    sheet.label_messages(&placed.into_iter().map(caption).collect::<Vec<_>>(), half);
 }
 
 /// A message's kind with its ballot and value: `Accept(2, Paris)`.

@@ -17,15 +17,16 @@ pub(super) use self::story::decisions;
 use self::layout::Layout;
 use self::story::Story;
 use crate::base::NodeId;
-use crate::contract::inspect::{MessageView, NodeStatus, NodeView};
+use crate::contract::inspect::{MessageView, NodeView};
 use crate::contract::run::Run;
 use crate::contract::system::CheckedWorld;
 use crate::drawing::actors::Actors;
+use crate::drawing::frame::ViewFrame;
 use crate::drawing::geometry::Area;
-use crate::drawing::label::{Label, fitting};
+use crate::drawing::label::Label;
 use crate::drawing::layout::{Naming, ViewOptions};
 use crate::drawing::scene::{Anchor, Role, Scene};
-use crate::drawing::sheet::{Sheet, rounded};
+use crate::drawing::sheet::Sheet;
 use crate::sim::World;
 use crate::systems::paxos::checks::Checks;
 use crate::systems::paxos::core::config::Config;
@@ -53,6 +54,7 @@ fn draw(input: &ViewInput<'_>) -> Scene {
     reason::draw_forcing_vote(&mut sheet, &frame, &story, &layout);
     nodes::draw(&mut sheet, &frame, &layout);
     cards::draw(&mut sheet, &frame, &layout);
+    table::draw_figures(&mut sheet, &frame, &story, &layout);
     reason::draw_report(&mut sheet, &frame, &story, &layout);
     messages::draw(&mut sheet, &frame, &layout);
     network.label(&mut sheet, &frame, &layout);
@@ -104,33 +106,20 @@ impl<'a> Frame<'a> {
         (self.config.servers()..self.config.servers() + self.config.clients).map(NodeId)
     }
 
-    fn actors(&self) -> Actors<'a> {
-        Actors { names: self.names, now_us: self.now_us, options: self.options }
-    }
-
-    fn status(&self, node: NodeId) -> NodeStatus {
-        self.actors().status(&self.nodes[node.index()])
-    }
-
     fn is_down(&self, node: NodeId) -> bool {
         self.actors().is_down(&self.nodes[node.index()])
     }
 }
 
-/// Words. Keys are given without their prefix `paxos.ballots.`.
+impl ViewFrame for Frame<'_> {
+    const WORDS: &'static str = "paxos.ballots.";
+
+    fn actors(&self) -> Actors<'_> {
+        Actors { names: self.names, now_us: self.now_us, options: self.options }
+    }
+}
+
 impl Frame<'_> {
-    fn say(&self, key: &str, args: &[(&str, &str)]) -> String {
-        words::format(self.options.lang, &format!("paxos.ballots.{key}"), args)
-    }
-
-    fn word(&self, key: &str) -> String {
-        self.say(key, &[])
-    }
-
-    fn numbered(&self, key: &str, n: u64) -> String {
-        self.say(key, &[("n", &n.to_string())])
-    }
-
     /// Fills a template that takes a number of acceptors, and the number of all.
     fn counted(&self, key: &str, n: usize) -> String {
         self.say(key, &[("n", &n.to_string()), ("all", &self.config.acceptors.to_string())])
@@ -139,10 +128,6 @@ impl Frame<'_> {
     /// Fills a template that takes a value, and perhaps a ballot. The value stays as typed, even if it looks like a number.
     fn about(&self, key: &str, value: Value, ballot: Ballot) -> String {
         self.numbered(key, ballot).replace("{value}", &show::label(value))
-    }
-
-    fn name(&self, node: NodeId) -> String {
-        words::node_name(self.options.lang, node, self.names.nodes)
     }
 }
 

@@ -2,15 +2,18 @@
 
 use super::layout::{LINE, Layout};
 use super::story::{Forcing, Story};
-use super::{Frame, fitting, rounded, runs};
+use super::{Frame, runs};
 use crate::base::NodeId;
 use crate::contract::inspect::FieldValue;
+use crate::drawing::chip::{Chip, Fill};
+use crate::drawing::curve::Curve;
+use crate::drawing::frame::ViewFrame;
 use crate::drawing::geometry::{Area, Point};
-use crate::drawing::label::Label;
+use crate::drawing::label::{Label, fitting};
 use crate::drawing::layout::Placement;
 use crate::drawing::marks::Head;
 use crate::drawing::scene::{Anchor, Role, Shape};
-use crate::drawing::sheet::Sheet;
+use crate::drawing::sheet::{Sheet, rounded};
 use crate::words;
 
 /// Shades the columns that are in both quorums, or says that there are none.
@@ -57,20 +60,13 @@ pub(super) fn draw_forcing_vote(sheet: &mut Sheet, frame: &Frame<'_>, story: &St
         sheet.push(Shape::polyline(corners.map(|(x, y)| Point::new(x, y)).into()).outlined(Role::Ink, 2.0));
         sheet.arrow(tip.by(0.0, -12.0), tip, Role::Ink, 2.0, Head::Filled);
     }
-    let size = if vote.height < 50.0 { 12.0 } else { 13.0 };
     let text = match is_ignored {
         true => frame.say("ignores", &[("proposer", &frame.name(story.later?.attempt.proposer))]),
         false => frame.about("forces", row.vote()?.value, 0),
     };
-    let label = Label::new(text, size, Role::Paper).bold();
-    let (half_width, half_height) = (label.width() / 2.0 + 6.0, size - 3.0);
-    let at = inside(frame, Point::new(tip.x, vote.top - half_height + 1.0), half_width);
-    let pill = Area::around(at, half_width, half_height);
-    (pill.width < frame.options.width).then(|| {
-        sheet.push(rounded(pill, half_height).filled(Role::Ink));
-        sheet.write(&label, at, Anchor::Middle);
-        sheet.reserve(pill);
-    })
+    let chip = Chip::fitting([text], Fill::Solid(Role::Ink), frame.options.width - 2.0, 18.0)?;
+    chip.draw(sheet, inside(frame, Point::new(tip.x, vote.top - 8.0), chip.width() / 2.0), Anchor::Middle);
+    Some(())
 }
 
 /// Draws the promise that reported the forcing vote, while its proposer waits for votes.
@@ -88,8 +84,7 @@ pub(super) fn draw_report(sheet: &mut Sheet, frame: &Frame<'_>, story: &Story<'_
     if (start.x - tip.x) * side > 30.0 && sheet.is_free(way) {
         let reach = (way.width - 16.0).min(start.y - tip.y).min(60.0);
         let (from, to) = (corner.by(0.0, reach), corner.by(-side * reach, 0.0));
-        let bend =
-            (0..=10).map(|n| f64::from(n) / 10.0).map(|part| from.towards(corner, part).towards(corner.towards(to, part), part));
+        let bend = Curve::around(from, corner, to).points();
         sheet.push(Shape::polyline([start].into_iter().chain(bend).collect()).outlined(Role::Ink, width));
         sheet.arrow(to.by(side, 0.0), tip, Role::Ink, width, Head::Filled);
         sheet.reserve(way);
@@ -104,7 +99,8 @@ pub(super) fn draw_report(sheet: &mut Sheet, frame: &Frame<'_>, story: &Story<'_
     }
     let vote = row.vote()?;
     let title = frame.say("report.title", &[("acceptor", &frame.name(acceptor)), ("proposer", &frame.name(proposer))]);
-    let label = Label::new(title, 13.0, Role::Muted).line(frame.about("report", vote.value, vote.ballot), 14.0, Role::Ink).bold();
+    let size = if node.radius < Placement::TITLED { 13.0 } else { 14.0 };
+    let label = Label::new(title, 13.0, Role::Muted).line(frame.about("report", vote.value, vote.ballot), size, Role::Ink).bold();
     let beside = |side: f64, down: f64| {
         (node.center.by(side * (node.radius + 16.0), down), if side < 0.0 { Anchor::End } else { Anchor::Start })
     };

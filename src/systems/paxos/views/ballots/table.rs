@@ -3,12 +3,13 @@
 use super::cells::Cell;
 use super::layout::{LINE, Layout};
 use super::story::{Row, Story};
-use super::{Frame, fitting, hue, rounded, runs};
+use super::{Frame, hue, runs};
 use crate::base::{NodeId, sorted};
+use crate::drawing::frame::ViewFrame;
 use crate::drawing::geometry::Point;
-use crate::drawing::label::Label;
+use crate::drawing::label::{Label, fitting};
 use crate::drawing::scene::{Anchor, Role};
-use crate::drawing::sheet::Sheet;
+use crate::drawing::sheet::{Sheet, rounded};
 use crate::systems::paxos::show;
 
 pub(super) fn draw(sheet: &mut Sheet, frame: &Frame<'_>, story: &Story<'_>, layout: &Layout) {
@@ -39,7 +40,10 @@ pub(super) fn draw(sheet: &mut Sheet, frame: &Frame<'_>, story: &Story<'_>, layo
         let sign = if story.rival.is_some() { "" } else { "✓ " };
         write(y, results(frame, story).iter().map(|text| Label::new(format!("{sign}{text}"), size, role).bold()).collect());
     }
-    draw_quorum_sizes(sheet, frame, layout);
+    if let Some(y) = layout.figures_y {
+        let texts: Vec<String> = figures(frame, story).iter().map(|figure| figure.join(" ")).collect();
+        write(y, [14.0, 12.0].map(|size| Label::new(texts.join(" · "), size, Role::Ink).bold()).into());
+    }
 }
 
 /// The picture's summary for screen readers.
@@ -132,6 +136,7 @@ fn remarks(frame: &Frame<'_>, story: &Story<'_>, row: Row<'_>) -> Vec<(Remark, S
     let promised = frame.config.acceptor_ids().filter(|acceptor| row.attempt.promise(*acceptor).is_some()).count();
     let promises = (Remark::Promises, frame.counted("promises", promised));
     match row.voters().len() {
+        0 if frame.options.is_short() => remarks.push(promises),
         0 => remarks.extend([promises, (Remark::Votes, frame.word("no-votes"))]),
         votes if row.is_chosen() && !row.is(story.later) => remarks.push((Remark::Votes, frame.counted("votes", votes))),
         votes => remarks.extend([(Remark::Votes, frame.counted("votes", votes)), promises]),
@@ -139,10 +144,33 @@ fn remarks(frame: &Frame<'_>, story: &Story<'_>, row: Row<'_>) -> Vec<(Remark, S
     remarks
 }
 
-/// Writes the sizes that the nodes wait for, left of the acceptors.
-fn draw_quorum_sizes(sheet: &mut Sheet, frame: &Frame<'_>, layout: &Layout) {
+/// The counts that explain the outcome, each with its noun: the reports behind a proposal, or else the deciding votes and the
+/// failed ballots.
+fn figures(frame: &Frame<'_>, story: &Story<'_>) -> Vec<[String; 2]> {
+    if let Some((vote, later)) = story.forcing.and_then(|forcing| forcing.row.vote()).zip(story.later) {
+        let n = later.attempt.counted.iter().filter(|it| it.reported.is_some_and(|it| it.value == vote.value)).count();
+        return vec![[n.to_string(), frame.about("figure.reports", vote.value, n as u64)]];
+    }
+    let votes = story.chosen.filter(|_| story.rival.is_none()).and_then(|row| {
+        Some([frame.counted("quorum.size", row.voters().len()), frame.about("figure.votes", row.vote()?.value, 0)])
+    });
+    let ended = frame.checks.ballots.attempts.iter().filter(|attempt| attempt.ended_us.is_some() && !attempt.has_learned);
+    let failed = ended.filter(|attempt| attempt.voted_under.len() < frame.config.accept_quorum()).count() as u64;
+    votes.into_iter().chain((failed > 0).then(|| [failed.to_string(), frame.numbered("figure.failed", failed)])).collect()
+}
+
+/// Writes the figures left of the acceptors, and then the quorum sizes if they still have room.
+pub(super) fn draw_figures(sheet: &mut Sheet, frame: &Frame<'_>, story: &Story<'_>, layout: &Layout) {
     if layout.is_narrow {
         return;
+    }
+    let at = Point::new(layout.margin, layout.nodes[0].center.y);
+    if let [[value, noun], others @ ..] = &figures(frame, story)[..] {
+        let label = Label::new(value, (layout.table.top / 5.0).floor().min(36.0), Role::Ink).bold().line(noun, 13.0, Role::Ink);
+        let label = others.iter().fold(label, |label, other| label.line(other.join(" "), 12.0, Role::Ink).bold());
+        let label = Label::first_within([label], layout.nodes[0].center.x - layout.nodes[0].radius - at.x - 12.0);
+        let above = at.by(0.0, -26.0 - label.height() / 2.0);
+        sheet.label(&label, &[above, at, at.by(0.0, -14.0)].map(|at| (at, Anchor::Start)));
     }
     let (promises, votes) = (frame.config.prepare_quorum(), frame.config.accept_quorum());
     let lines = match promises == votes {
@@ -151,5 +179,5 @@ fn draw_quorum_sizes(sheet: &mut Sheet, frame: &Frame<'_>, layout: &Layout) {
     };
     let title = Label::new(frame.word("quorum"), 13.0, Role::Muted);
     let label = lines.into_iter().fold(title, |label, line| label.line(line, 13.0, Role::Ink));
-    sheet.write(&label, Point::new(layout.margin, layout.nodes[0].center.y), Anchor::Start);
+    sheet.label(&label, &[(at, Anchor::Start)]);
 }

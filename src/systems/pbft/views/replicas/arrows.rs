@@ -3,29 +3,17 @@
 use super::layout::{Layout, Row};
 use super::story::Story;
 use super::told::{self, Content};
-use crate::drawing::geometry::{Area, Point};
+use crate::drawing::chip::{Chip, Fill};
+use crate::drawing::curve::Curve;
+use crate::drawing::frame::ViewFrame;
+use crate::drawing::geometry::Point;
 use crate::drawing::label::Label;
 use crate::drawing::layout::Placement;
+use crate::drawing::marks::Head;
 use crate::drawing::scene::{Anchor, Dash, Role, Shape};
 use crate::drawing::selectable::Selectable;
-use crate::drawing::sheet::{Sheet, rounded};
-use crate::systems::pbft::views::chips::{self, Fill};
-use crate::systems::pbft::views::frame::Frame;
-
-/// The number of straight pieces in a curve.
-const PIECES: u32 = 24;
-
-/// A cubic Bézier curve.
-#[derive(Clone, Copy)]
-pub(super) struct Curve(pub(super) [Point; 4]);
-
-impl Curve {
-    pub(super) fn at(self, part: f64) -> Point {
-        let [a, b, c, d] = self.0;
-        let (near, middle, far) = (a.towards(b, part), b.towards(c, part), c.towards(d, part));
-        near.towards(middle, part).towards(middle.towards(far, part), part)
-    }
-}
+use crate::drawing::sheet::Sheet;
+use crate::systems::pbft::views::frame::{Frame, hue_of};
 
 /// An arrow: a curve, and then a straight line to the tip.
 pub(super) struct Arrow {
@@ -41,14 +29,7 @@ impl Arrow {
         let tip = center.by(-radius - if radius >= Placement::NAMED { 17.0 } else { 10.0 }, 0.0);
         // Where arrows run close together, they bend early and have their labels on the straight part.
         let is_crowded = layout.rows.len() > 4 || layout.rows.iter().all(|other| other.origin == row.origin);
-        let bend = (tip.x - from.x)
-            * if !layout.is_wide {
-                0.0
-            } else if is_crowded {
-                0.4
-            } else {
-                1.0
-            };
+        let bend = if layout.is_wide { (tip.x - from.x) * if is_crowded { 0.4 } else { 1.0 } } else { 0.0 };
         let (middle, end) = (from.x + bend / 2.0, Point::new(from.x + bend, tip.y));
         let curve = Curve([from, Point::new(middle, from.y), Point::new(middle, tip.y), end]);
         Some(Arrow { curve, tip, label: if is_crowded { end.towards(tip, 0.5) } else { curve.at(0.5) } })
@@ -66,8 +47,11 @@ impl Arrow {
 
     /// On a narrow stage, the curve is a part of the trunk.
     fn line(&self, is_wide: bool) -> Shape {
-        let first = if is_wide { 0 } else { PIECES };
-        Shape::polyline((first..=PIECES).map(|n| self.curve.at(f64::from(n) / f64::from(PIECES))).chain([self.tip]).collect())
+        if is_wide {
+            Shape::polyline(self.curve.points().chain([self.tip]).collect())
+        } else {
+            Shape::line(self.curve.0[3], self.tip)
+        }
     }
 }
 
@@ -79,7 +63,7 @@ pub(super) fn draw(sheet: &mut Sheet, frame: &Frame<'_>, story: &Story<'_>, layo
         let Some(arrow) = Arrow::new(layout, row) else { continue };
         let (told, tip) = (told::latest(frame, story, row.node), arrow.tip);
         let (role, width, dash) = match told {
-            Some(Content::Request(request)) => (chips::hue(request), 2.5, Dash::Solid),
+            Some(Content::Request(request)) => (hue_of(request), 2.5, Dash::Solid),
             Some(Content::Lie(_)) => (Role::Ink, 2.0, Dash::Solid),
             Some(Content::Nothing) => (Role::Muted, 1.5, Dash::Dashed),
             None => (Role::Line, 1.0, Dash::Solid),
@@ -98,7 +82,7 @@ pub(super) fn draw(sheet: &mut Sheet, frame: &Frame<'_>, story: &Story<'_>, layo
         if frame.world.kernel().links.is_cut((story.speaker, row.node)) {
             sheet.push(Shape::line(tip.by(0.0, -9.0), tip.by(0.0, 9.0)).outlined(Role::Ink, 3.0));
         } else if matches!(told, Some(Content::Request(_) | Content::Lie(_))) {
-            sheet.push(Shape::polygon(vec![tip.by(-2.0, -6.0), tip.by(8.0, 0.0), tip.by(-2.0, 6.0)]).filled(role));
+            sheet.arrow(tip.by(-3.0, 0.0), tip.by(8.0, 0.0), role, width, Head::Filled);
         }
     }
 }
@@ -113,20 +97,13 @@ pub(super) fn draw_labels(sheet: &mut Sheet, frame: &Frame<'_>, story: &Story<'_
 
 fn draw_label(sheet: &mut Sheet, frame: &Frame<'_>, told: Content, arrow: &Arrow, row: &Row) {
     let room = arrow.tip.x - arrow.curve.0[0].x;
-    let height = (room * 0.55).min(row.card.height).min(32.0);
-    match told {
-        Content::Request(request) => {
-            let chip = Area::around(arrow.label, chips::width(request, height).min(room - 4.0) / 2.0, height / 2.0);
-            sheet.push(rounded(chip.inset(-2.0), 7.0).filled(Role::Paper));
-            chips::draw(sheet, chip, chips::hue(request), Fill::Solid, [chips::label(request)]);
-            sheet.reserve(chip);
-        }
-        Content::Nothing if room < 64.0 => {
-            chips::draw(sheet, Area::around(arrow.label, height / 2.0, height / 2.0), Role::Muted, Fill::Dashed, ["–".to_owned()])
-        }
-        Content::Nothing => chips::draw_pill(sheet, &told.text(frame), arrow.label, Role::Muted, room + 8.0),
-        Content::Lie(_) => chips::draw_pill(sheet, &told.text(frame), arrow.label, Role::Ink, room + 8.0),
-    }
+    let (fill, height, sign) = match told {
+        Content::Request(request) => (Fill::Solid(hue_of(request)), (room * 0.55).min(row.card.height).min(32.0), ""),
+        Content::Nothing => (Fill::Dashed(Role::Muted), 20.0, "–"),
+        Content::Lie(_) => (Fill::Hollow(Role::Ink), 20.0, "≠"),
+    };
+    let chip = Chip::new(told.text(frame), fill, height);
+    sheet.span(Anchor::Middle.area(arrow.label, chip.width().min(room), height), fill, &[&chip.text, sign]);
 }
 
 /// Says beside each arrow which of the speaker's two faces the replica hears.

@@ -2,13 +2,14 @@
 
 use super::nodes;
 use super::votes::{self, Votes};
+use crate::drawing::chip::{Chip, Fill, LETTERED};
+use crate::drawing::frame::ViewFrame;
 use crate::drawing::geometry::{Area, Point};
 use crate::drawing::label::{Label, fitting};
 use crate::drawing::scene::{Anchor, Role, Shape};
 use crate::drawing::sheet::{Sheet, rounded};
 use crate::systems::pbft::core::shared::signature::{Digest, Kind};
-use crate::systems::pbft::views::chips::{self, Fill, LETTERED};
-use crate::systems::pbft::views::frame::Frame;
+use crate::systems::pbft::views::frame::{Frame, hue_of, name_of};
 use crate::systems::pbft::views::standing::{SlotStatus, Stage};
 use crate::systems::replicated::text::op_text;
 
@@ -18,13 +19,15 @@ const WITH_SENTENCE: f64 = 54.0;
 const TWO_LINES: f64 = 34.0;
 /// The least width of a card with words beside its votes.
 const WORDED: f64 = 200.0;
+/// The least width of a low card with both the votes and the replica's state.
+const WITH_STATE: f64 = 364.0;
 const VOTE_WIDTH: f64 = 56.0;
 
 pub(super) fn draw(sheet: &mut Sheet, frame: &Frame<'_>, standing: &SlotStatus<'_>, card: Area) {
     if card.width < 24.0 {
         return;
     }
-    chips::draw_card(sheet, card, standing.is_disputed(frame));
+    sheet.border(card, standing.is_disputed(frame));
     let inner = Area::around(card.middle(), card.width / 2.0 - (card.width * 0.035).clamp(4.0, 14.0), card.height / 2.0 - 2.0);
     if card.width >= WORDED && card.height >= HEADED {
         let (head, body) = inner.split_top((card.height * 0.26).min(44.0));
@@ -41,9 +44,14 @@ pub(super) fn draw(sheet: &mut Sheet, frame: &Frame<'_>, standing: &SlotStatus<'
         let lines = draw_request(sheet, standing, lines);
         draw_phases(sheet, frame, standing, lines);
         sheet.write(&sentence, Point::new(foot.left, foot.middle().y), Anchor::Start);
+    } else if standing.stage == Stage::Executed && (card.width < WITH_STATE || card.height < TWO_LINES) {
+        // The outcome matters more than the votes that led to it.
+        let request = standing.request.filter(|_| !frame.world.is_traitor(standing.node));
+        let fill = Fill::Solid(request.map_or(Role::Raised, hue_of));
+        sheet.span(card.inset(3.0), fill, &[&nodes::short_state(frame, standing), &request.map_or("–".to_owned(), name_of)]);
     } else {
         let mut lines = draw_request(sheet, standing, inner);
-        if lines.width >= 290.0 {
+        if card.width >= WITH_STATE {
             lines.width -= 104.0;
             let state = Label::new(nodes::short_state(frame, standing), 12.0, Role::Ink).within(98.0);
             sheet.write(&state, Point::new(inner.right(), inner.middle().y), Anchor::End);
@@ -79,8 +87,9 @@ fn draw_heading(sheet: &mut Sheet, frame: &Frame<'_>, standing: &SlotStatus<'_>,
     sheet.write(&words, Point::new(area.left, y), Anchor::Start);
     let Some(request) = request else { return };
     let at = Point::new(area.left + words.width() + 7.0, y);
-    let left = chips::draw_request(sheet, request, at, (area.height - 8.0).min(26.0), Fill::Solid) + 8.0;
-    let operation = Label::new(operation(frame, request), 15.0, chips::hue(request)).bold();
+    let chip = Chip::new(name_of(request), Fill::Solid(hue_of(request)), (area.height - 8.0).min(26.0));
+    let left = chip.draw(sheet, at, Anchor::Start).right() + 8.0;
+    let operation = Label::new(operation(frame, request), 15.0, hue_of(request)).bold();
     sheet.write(&operation.within(area.right() - left), Point::new(left, y), Anchor::Start);
 }
 
@@ -97,9 +106,9 @@ fn draw_request(sheet: &mut Sheet, standing: &SlotStatus<'_>, area: Area) -> Are
     let (room, rest) = area.split_left(if area.width < 260.0 { 34.0 } else { 48.0 });
     let chip = Area::around(room.middle().by(-3.0, 0.0), room.width / 2.0 - 3.0, (room.height / 2.0 - 1.0).min(14.0));
     match standing.request {
-        Some(request) => chips::draw(sheet, chip, chips::hue(request), standing.stage.fill(), [chips::label(request)]),
-        None if standing.stage == Stage::Executed => chips::draw(sheet, chip, Role::Muted, Fill::Solid, None),
-        None => chips::draw(sheet, chip, Role::Line, Fill::Dashed, None),
+        Some(request) => _ = sheet.span(chip, standing.stage.fill(hue_of(request)), &[&name_of(request)]),
+        None if standing.stage == Stage::Executed => sheet.panel(chip, Fill::Solid(Role::Muted)),
+        None => sheet.panel(chip, Fill::Dashed(Role::Line)),
     }
     rest
 }
@@ -131,12 +140,14 @@ fn draw_votes(sheet: &mut Sheet, frame: &Frame<'_>, votes: &Votes, line: Area) {
         let size = if line.height >= 26.0 && line.width >= 290.0 { 15.0 } else { 12.0 };
         let widest = Label::new(frame.say("count", &[("n", "0"), ("all", "0")]), size, Role::Ink).bold().width();
         let count = Label::new(votes.count(frame), size, Role::Ink).bold();
-        sheet.write(&count, Point::new(line.right(), y), Anchor::End);
+        if !(votes.cast.is_empty() && frame.options.is_short()) {
+            sheet.write(&count, Point::new(line.right(), y), Anchor::End);
+        }
         room.width -= widest + if frame.config.quorum() > 9 { size * 1.5 } else { 0.0 } + 4.0;
     }
     let places = votes.needed.max(votes.cast.len());
     let step = (room.width / places.max(frame.config.quorum()) as f64).min(VOTE_WIDTH);
-    let half = (line.height * 0.44).min(13.0);
+    let half = (line.height * 0.46).min(13.0);
     let span = |first: usize, count: usize| Area {
         left: room.left + step * first as f64,
         top: y - half,
@@ -148,7 +159,7 @@ fn draw_votes(sheet: &mut Sheet, frame: &Frame<'_>, votes: &Votes, line: Area) {
         sheet.push(rounded(span(0, places), 2.0).filled(Role::Line).faded(0.2));
         let mut first = 0;
         for equal in votes.cast.chunk_by(|one, next| one.1 == next.1) {
-            sheet.push(rounded(span(first, equal.len()), 2.0).filled(chips::hue(equal[0].1)));
+            sheet.push(rounded(span(first, equal.len()), 2.0).filled(hue_of(equal[0].1)));
             first += equal.len();
         }
         return;
@@ -158,9 +169,9 @@ fn draw_votes(sheet: &mut Sheet, frame: &Frame<'_>, votes: &Votes, line: Area) {
         match votes.cast.get(n) {
             Some(&(voter, request)) => {
                 let name = frame.name(voter);
-                chips::draw_small(sheet, place, chips::hue(request), [format!("{name}: {}", chips::label(request)), name]);
+                sheet.span(place, Fill::Solid(hue_of(request)), &[&format!("{name}: {}", name_of(request)), &name]);
             }
-            None => chips::draw(sheet, place, Role::Line, Fill::Dashed, None),
+            None => sheet.panel(place, Fill::Dashed(Role::Line)),
         }
     }
 }

@@ -5,6 +5,8 @@ use super::layout::Layout;
 use super::story::Story;
 use crate::base::NodeId;
 use crate::contract::inspect::OperationView;
+use crate::drawing::chip::{Chip, Fill, LETTERED};
+use crate::drawing::frame::ViewFrame;
 use crate::drawing::geometry::{Area, Point};
 use crate::drawing::label::{Label, fitting};
 use crate::drawing::scene::{Anchor, Dash, Role};
@@ -14,8 +16,7 @@ use crate::systems::pbft::core::shared::node::NodeKind;
 use crate::systems::pbft::core::shared::request::{Reply, RequestId};
 use crate::systems::pbft::core::shared::signature::Digest;
 use crate::systems::pbft::show;
-use crate::systems::pbft::views::chips::{self, Fill, LETTERED};
-use crate::systems::pbft::views::frame::Frame;
+use crate::systems::pbft::views::frame::{Frame, hue_of, name_of};
 use crate::systems::replicated::kv::KvResult;
 use crate::words;
 
@@ -54,13 +55,16 @@ fn draw_content(
     if let Some(operation) = operation {
         let id = RequestId { client: node.0 - frame.config.group.replicas, n: operation.n };
         let request = Digest::of_request(Some(id));
-        let fill = if operation.returned_us.is_some() || holds(frame, story.speaker, id) { Fill::Solid } else { Fill::Hollow };
+        let is_held = operation.returned_us.is_some() || holds(frame, story.speaker, id);
+        let fill = if is_held { Fill::Solid(hue_of(request)) } else { Fill::Hollow(hue_of(request)) };
+        let chip = Chip::new(name_of(request), fill, (tile.height - 2.0 * margin).clamp(LETTERED, 26.0));
         if tile.width < 90.0 || tile.height < LETTERED + 2.0 {
-            return chips::draw(sheet, tile.inset(1.5), chips::hue(request), fill, [chips::label(request)]);
+            sheet.span(tile.inset(1.5), fill, &[&chip.text]);
+            return;
         }
-        left = chips::draw_request(sheet, request, Point::new(left, y), (tile.height - 2.0 * margin).max(LETTERED), fill) + 7.0;
+        left = chip.draw(sheet, Point::new(left, y), Anchor::Start).right() + 7.0;
         let text =
-            Label::new(cards::operation(frame, request), (tile.height * 0.5).floor().min(15.0), Role::Ink).within(right - left);
+            Label::new(cards::operation(frame, request), (tile.height * 0.5).floor().min(14.0), Role::Ink).within(right - left);
         sheet.write(&text, Point::new(left, y), Anchor::Start);
         left += text.width() + 10.0;
     }
@@ -70,7 +74,14 @@ fn draw_content(
     let two_lines = remarks.iter().map(|text| Label::new(&name, 12.0, Role::Muted).line(text, 12.0, role));
     let one_line =
         remarks.iter().map(|text| format!("{name}: {text}")).chain(remarks.iter().filter(|_| operation.is_some()).cloned());
-    let labels = two_lines.chain(one_line.chain([name.clone()]).map(|text| Label::new(text, 12.0, role)));
+    let latency = operation
+        .filter(|_| !frame.is_down(node) && !is_deceived(frame, operation))
+        .and_then(|it| Some(frame.duration(it.returned_us? - it.invoked_us)));
+    let timed = latency.iter().flat_map(|latency| {
+        let results = [format!("{name}: {}", remarks[0]), remarks[0].clone()];
+        results.map(|it| Label::new(frame.say("after", &[("result", &it)]), 12.0, role).line(latency, 18.0, role).bold())
+    });
+    let labels = timed.chain(two_lines).chain(one_line.chain([name.clone()]).map(|text| Label::new(text, 12.0, role)));
     if let Some(label) = fitting(labels, right - left, tile.height) {
         sheet.write(&label, Point::new(right, y), Anchor::End);
     }

@@ -1,14 +1,15 @@
 //! Two requests that honest replicas have executed for one number, the COMMITs for each, and the reason why both succeeded.
 
 use crate::base::NodeId;
-use crate::drawing::geometry::{Area, Point, octagon};
+use crate::drawing::chip::Fill;
+use crate::drawing::frame::ViewFrame;
+use crate::drawing::geometry::{Area, Point};
 use crate::drawing::label::{Label, fitting};
-use crate::drawing::scene::{Anchor, Role, Shape};
+use crate::drawing::scene::{Anchor, Role};
 use crate::drawing::sheet::{Sheet, rounded};
 use crate::systems::pbft::checks::chronicle::Decision;
 use crate::systems::pbft::core::shared::signature::Signers;
-use crate::systems::pbft::views::chips::{self, Fill};
-use crate::systems::pbft::views::frame::Frame;
+use crate::systems::pbft::views::frame::{Frame, hue_of, name_of};
 
 pub(super) struct Dispute<'a> {
     number: u64,
@@ -40,7 +41,7 @@ impl<'a> Dispute<'a> {
         match (self.decisions.iter().find(|decision| decision.commits.signers().count() < quorum), forged) {
             (Some(short), _) => {
                 let (n, all) = (short.commits.signers().count().to_string(), quorum.to_string());
-                frame.say("dispute.short", &[("request", &chips::label(short.digest())), ("n", &n), ("all", &all)])
+                frame.say("dispute.short", &[("request", &name_of(short.digest())), ("n", &n), ("all", &all)])
             }
             (_, Some(forged)) => say("dispute.forged", forged),
             _ if shared.count() == 0 => frame.word("dispute.disjoint"),
@@ -51,7 +52,7 @@ impl<'a> Dispute<'a> {
     }
 
     fn executed(frame: &Frame<'_>, decision: &Decision) -> String {
-        let (nodes, request) = (frame.list(decision.executed_by), chips::label(decision.digest()));
+        let (nodes, request) = (frame.list(decision.executed_by), name_of(decision.digest()));
         frame.say("dispute.executed", &[("nodes", &nodes), ("request", &request)])
     }
 
@@ -65,20 +66,11 @@ impl<'a> Dispute<'a> {
     }
 
     pub(super) fn draw(&self, sheet: &mut Sheet, frame: &Frame<'_>, area: Area) {
-        chips::draw_card(sheet, area, true);
+        sheet.border(area, true);
         let is_large = area.height >= 190.0;
-        let inner = Area::around(
-            area.middle(),
-            area.width / 2.0 - if is_large { 16.0 } else { 7.0 },
-            area.height / 2.0 - if is_large { 10.0 } else { 2.0 },
-        );
-        let size = if is_large {
-            16.0
-        } else if area.height >= 120.0 {
-            14.0
-        } else {
-            12.0
-        };
+        let (size, beside, above) =
+            if is_large { (16.0, 16.0, 10.0) } else { ((area.height / 9.0).floor().clamp(12.0, 14.0), 7.0, 2.0) };
+        let inner = Area::around(area.middle(), area.width / 2.0 - beside, area.height / 2.0 - above);
         let text = self.reason(frame) + ".";
         let bold = fitting([Label::new(&text, size, Role::Ink).bold()], inner.width, f64::MAX);
         let lines = if area.height >= 90.0 { 2 } else { 1 };
@@ -86,14 +78,15 @@ impl<'a> Dispute<'a> {
         let (title, rest) = inner.split_top(size * if is_large { 2.2 } else { 1.4 });
         let (quorums, foot) = rest.split_top(rest.height - reason.height() - if is_large { 20.0 } else { 1.0 });
 
-        let sign = Point::new(title.left + size * 0.6, title.middle().y);
-        sheet.push(Shape::polygon(octagon(sign, size * 0.62)).filled(Role::Violated));
-        sheet.write(&Label::new("!", size - 2.0, Role::OnEpoch).bold(), sign, Anchor::Middle);
+        if is_large {
+            sheet.violation_sign(Point::new(title.left + 4.0, title.middle().y));
+        }
+        let at = Point::new(title.left + if is_large { 20.0 } else { 0.0 }, title.middle().y);
         let titles =
             ["dispute", "dispute.title"].map(|key| Label::new(frame.numbered(key, self.number), size, Role::Violated).bold());
-        let room = inner.width - size * 1.7;
+        let room = area.right() - 4.0 - at.x;
         let title = fitting(titles.clone(), room, f64::MAX).unwrap_or_else(|| titles[1].clone().within(room));
-        sheet.write(&title, sign.by(size * 1.1, 0.0), Anchor::Start);
+        sheet.write(&title, at, Anchor::Start);
         if quorums.height >= 30.0 {
             self.draw_quorums(sheet, frame, quorums);
         }
@@ -118,23 +111,21 @@ impl<'a> Dispute<'a> {
             sheet.push(rounded(around, 7.0).outlined(Role::Ink, 2.0));
         }
         for (decision, down) in self.decisions.into_iter().zip([-1.0, 1.0]) {
-            let (request, hue) = (chips::label(decision.digest()), chips::hue(decision.digest()));
+            let (request, hue) = (name_of(decision.digest()), hue_of(decision.digest()));
             for node in frame.config.group.ids() {
                 let name = frame.name(node);
                 match decision.commits.signers().contains(node) {
-                    true => chips::draw(sheet, place(node, down), hue, Fill::Solid, [format!("{name}: {request}"), name]),
-                    false => chips::draw(sheet, place(node, down), Role::Line, Fill::Dashed, None),
+                    true => _ = sheet.span(place(node, down), Fill::Solid(hue), &[&format!("{name}: {request}"), &name]),
+                    false => sheet.panel(place(node, down), Fill::Dashed(Role::Line)),
                 }
             }
-            let (caption, width, y) = match has_captions {
-                true => (
-                    frame.say("dispute.commits", &[("executed", &Dispute::executed(frame, decision))]),
-                    area.width,
-                    2.0 * half + gap + 16.0,
-                ),
-                false => (format!("COMMIT {request}"), 80.0, half + gap),
-            };
-            let label = Label::new(caption, if has_captions { 14.0 } else { 12.0 }, hue).bold().within(width);
+            let (size, width, y) =
+                if has_captions { (14.0, area.width, 2.0 * half + gap + 16.0) } else { (12.0, 80.0, half + gap) };
+            let long = frame.say("dispute.commits", &[("executed", &Dispute::executed(frame, decision))]);
+            let label = Label::first_within(
+                [long, format!("COMMIT {request}"), request].map(|it| Label::new(it, size, hue).bold()),
+                width,
+            );
             sheet.write(&label, Point::new(area.left, lower.top + down * y), Anchor::Start);
         }
     }

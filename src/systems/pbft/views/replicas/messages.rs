@@ -1,26 +1,23 @@
 //! Messages in flight, in the color of their request. Those of the speaker follow its arrows.
 
-use super::arrows::{Arrow, Curve};
+use super::arrows::Arrow;
 use super::layout::Layout;
 use super::story::Story;
 use crate::base::NodeId;
+use crate::drawing::actors::Caption;
+use crate::drawing::curve::Curve;
 use crate::drawing::geometry::Point;
-use crate::drawing::label::Label;
-use crate::drawing::scene::{Anchor, Role, Shape};
+use crate::drawing::scene::{Role, Shape};
 use crate::drawing::sheet::Sheet;
 use crate::systems::pbft::core::message::Message;
 use crate::systems::pbft::core::shared::signature::Digest;
-use crate::systems::pbft::views::chips;
-use crate::systems::pbft::views::frame::Frame;
+use crate::systems::pbft::views::frame::{Frame, hue_of, name_of};
 use crate::words::render;
 
 /// The greatest number of messages that are drawn in full. More become dots.
 const GLYPHS_MAX: usize = 60;
 /// The number of dots above which only a sample is drawn.
 const DOTS_MAX: usize = 2_000;
-
-/// The words for a message, with its color and place.
-pub(super) type Caption = (String, Role, Point);
 
 pub(super) fn draw(sheet: &mut Sheet, frame: &Frame<'_>, story: &Story<'_>, layout: &Layout) -> Vec<Caption> {
     let kernel = frame.world.kernel();
@@ -33,27 +30,17 @@ pub(super) fn draw(sheet: &mut Sheet, frame: &Frame<'_>, story: &Story<'_>, layo
     for message in frame.run.messages() {
         let request = kernel.find(message.id).and_then(|slot| frame.world.payload(slot)).and_then(request);
         let at = place(frame, story, layout, (message.from, message.to), frame.actors.way(&message));
-        let hue = request.map_or(Role::Muted, chips::hue);
+        // A message passes around a replica that is in its way.
+        let disc = frame.config.group.ids().map(|node| layout.disc(node)).find(|it| it.center.distance(at) < it.radius + half);
+        let at = disc.map_or(at, |disc| disc.center.along(disc.center.direction(at), disc.radius + half));
+        let hue = request.map_or(Role::Muted, hue_of);
         frame.actors.draw_message(sheet, &message, at, half, hue);
         let is_answer = message.to == story.speaker && layout.row(message.from).is_some();
         let kind = render::message_kind(frame.options.lang, &frame.actors.names, message.kind.into());
         let name = format!("{}{kind}", if is_answer { "← " } else { "" });
-        captions.push((request.map_or(name.clone(), |request| format!("{name} {}", chips::label(request))), hue, at));
+        captions.push((request.map_or(name.clone(), |request| format!("{name} {}", name_of(request))), hue, at));
     }
     captions
-}
-
-/// Messages that say the same share one label.
-pub(super) fn label(sheet: &mut Sheet, captions: &[Caption]) {
-    let mut written: Vec<&str> = Vec::new();
-    for (text, hue, at) in captions {
-        let room = 12.0;
-        let beside = [(at.by(-room, 0.0), Anchor::End), (at.by(room, 0.0), Anchor::Start)];
-        let places = [beside, [-1.0, 1.0].map(|down| (at.by(0.0, down * (room + 5.0)), Anchor::Middle))].concat();
-        if !written.contains(&text.as_str()) && sheet.label(&Label::new(text, 12.0, *hue).bold(), &places).is_some() {
-            written.push(text);
-        }
-    }
 }
 
 fn draw_dots(sheet: &mut Sheet, frame: &Frame<'_>, story: &Story<'_>, layout: &Layout) {
@@ -61,7 +48,7 @@ fn draw_dots(sheet: &mut Sheet, frame: &Frame<'_>, story: &Story<'_>, layout: &L
     // A message keeps its slot, so it stays in the sample while the stride does not change.
     let stride = frame.world.kernel().flights().count().div_ceil(DOTS_MAX).next_power_of_two() as u32;
     for (slot, flight) in frame.world.kernel().flights().filter(|(slot, _)| slot % stride == 0) {
-        let hue = frame.world.payload(slot).and_then(request).map_or(Role::Muted, chips::hue);
+        let hue = frame.world.payload(slot).and_then(request).map_or(Role::Muted, hue_of);
         let part = frame.actors.part_between(flight.sent_us, flight.due_us);
         let at = place(frame, story, layout, (flight.envelope.from, flight.envelope.to), part);
         match groups.iter_mut().find(|(known, _)| *known == hue) {

@@ -19,6 +19,7 @@ use self::layout::{Layout, Panel};
 use self::story::Story;
 use super::frame::Frame;
 use super::numbers::Table;
+use crate::drawing::frame::ViewFrame;
 use crate::drawing::geometry::Area;
 use crate::drawing::label::{Label, fitting};
 use crate::drawing::layout::Naming;
@@ -49,7 +50,7 @@ fn draw(input: &ViewInput<'_>) -> Scene {
     clients::draw(&mut sheet, &frame, &story, &layout);
     arrows::label_faces(&mut sheet, &frame, &story, &layout);
     nodes::label_sides(&mut sheet, &frame, &story, &layout);
-    messages::label(&mut sheet, &captions);
+    sheet.label_messages(&captions, 6.0);
 
     sheet.finish(if input.options.naming == Naming::Full { summary(&frame, &story) } else { String::new() })
 }

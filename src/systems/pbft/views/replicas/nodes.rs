@@ -4,28 +4,27 @@ use super::layout::Layout;
 use super::story::Story;
 use super::votes;
 use crate::base::NodeId;
+use crate::drawing::actors::Disc;
+use crate::drawing::chip::{Chip, Fill};
+use crate::drawing::frame::ViewFrame;
 use crate::drawing::geometry::{Area, Point};
-use crate::drawing::label::{Label, fitting};
+use crate::drawing::label::Label;
 use crate::drawing::layout::Placement;
 use crate::drawing::scene::{Anchor, Dash, Role, Shape};
-use crate::drawing::selectable::Selectable;
-use crate::drawing::sheet::{Sheet, rounded};
-use crate::systems::pbft::views::chips::{self, Fill};
-use crate::systems::pbft::views::frame::Frame;
+use crate::drawing::sheet::Sheet;
+use crate::systems::pbft::views::frame::{Frame, hue_of};
 use crate::systems::pbft::views::standing::{SlotStatus, Stage};
 use crate::words;
 
 pub(super) fn draw(sheet: &mut Sheet, frame: &Frame<'_>, story: &Story<'_>, layout: &Layout) {
     for standing in &story.standings {
-        let (view, place) = (&frame.nodes[standing.node.index()], layout.disc(standing.node));
+        let place = layout.disc(standing.node);
         if frame.second_audience(standing.node).is_some() {
             let face = Shape::circle(place.center.by((place.radius * 0.3).min(13.0), 0.0), place.radius);
             sheet.push(face.filled(Role::Paper).stroked(Role::Ink, 1.5, Dash::Dashed));
         }
-        frame.actors.draw_rings(sheet, view, place);
         let is_speaker = standing.node == story.speaker;
         draw_disc(sheet, frame, standing, place, is_speaker);
-        frame.actors.draw_status(sheet, view, place);
         if place.radius >= Placement::TITLED || (is_speaker && place.radius >= 16.0) {
             draw_pill(sheet, frame, standing, place, is_speaker && !layout.is_wide);
         }
@@ -33,40 +32,16 @@ pub(super) fn draw(sheet: &mut Sheet, frame: &Frame<'_>, story: &Story<'_>, layo
 }
 
 fn draw_disc(sheet: &mut Sheet, frame: &Frame<'_>, standing: &SlotStatus<'_>, place: Placement, is_speaker: bool) {
-    let Placement { center, radius } = place;
-    let (node, hue) = (standing.node, standing.request.map_or(Role::Line, chips::hue));
-    let (circle, line) = (Shape::circle(center, radius).filled(Role::Paper), (radius / 7.0).min(2.0));
-    let fill = if frame.is_down(node) { Fill::Dashed } else { standing.stage.fill() };
-    let (disc, ink) = match fill {
-        Fill::Dashed => (circle.stroked(Role::Line, line, Dash::Dashed), Role::Muted),
-        _ if frame.world.is_traitor(node) => (circle.filled(Role::Ink), Role::Paper),
-        Fill::Solid => (circle.filled(standing.request.map_or(Role::Muted, chips::hue)), Role::OnEpoch),
-        Fill::Tinted => (circle.outlined(hue, line * 1.6), Role::Ink),
-        Fill::Hollow => (circle.outlined(hue, line), Role::Ink),
-    };
-    sheet.push(frame.actors.named(disc, Selectable::Node(node), || describe(frame, standing)));
-    if fill == Fill::Tinted && ink == Role::Ink {
-        sheet.push(Shape::circle(center, radius).filled(hue).faded(0.14));
-    }
-    let name = frame.name(node);
-    let title = |text: &str, size: f64| Label::new(text, size.floor(), ink).bold();
-    let mut labels = Vec::new();
-    if radius >= Placement::TITLED {
-        let (role, size) = (role(frame, standing), (radius * 0.27).floor().min(14.0));
-        match frame.is_you(node) {
-            true => labels.extend(
-                [format!("{name}, {role}"), name.clone()].map(|it| title(&frame.word("you"), radius * 0.46).line(it, size, ink)),
-            ),
-            false => labels.push(title(&name, radius * 0.46).line(role, size, ink)),
-        }
-    }
+    let (node, hue) = (standing.node, standing.request.map_or(Role::Muted, hue_of));
+    let fill = if frame.world.is_traitor(node) { Fill::Solid(Role::Ink) } else { standing.stage.fill(hue) };
+    let (name, role) = (frame.name(node), role(frame, standing));
     // The viewer may play several traitors, and the others need their names.
-    labels.extend((is_speaker && frame.is_you(node)).then(|| title(&frame.word("you"), radius * 0.62)));
-    labels.extend([title(&name, radius * 0.62), Label::new(node.0.to_string(), 12.0, ink)]);
-    if let Some(label) = fitting(labels, 2.0 * radius - 3.0, 2.0 * radius) {
-        sheet.write(&label, center.by(0.0, if radius >= Placement::TITLED { -4.0 } else { 0.0 }), Anchor::Middle);
-    }
-    sheet.reserve(Area::around(center, radius, radius));
+    let (name, remarks) = match frame.is_you(node) && (is_speaker || place.radius >= Placement::TITLED) {
+        true => (frame.word("you"), [format!("{name}, {role}"), name]),
+        false => (name, [role.clone(), role]),
+    };
+    let disc = Disc { place, fill, name: &name, remarks: &[&remarks[0], &remarks[1]] };
+    frame.actors.draw_node(sheet, &frame.nodes[node.index()], disc, || describe(frame, standing));
 }
 
 /// The word below a replica's name. Among traitors, it matters more that a backup is honest.
@@ -88,13 +63,16 @@ fn draw_pill(sheet: &mut Sheet, frame: &Frame<'_>, standing: &SlotStatus<'_>, pl
         _ if frame.second_audience(node).is_some() && place.radius >= Placement::TITLED => (frame.word("faces"), Role::Ink),
         _ if frame.world.is_traitor(node) => (state(frame, standing), Role::Ink),
         _ if is_narrow && place.radius < Placement::TITLED => (role(frame, standing), Role::Ink),
-        Some(request) if !is_plain => (short_state(frame, standing), chips::hue(request)),
+        Some(request) if !is_plain => (short_state(frame, standing), hue_of(request)),
         _ if standing.stage == Stage::Empty && !is_plain && standing.replica.is_some() => return,
         _ if place.radius >= 42.0 => (state(frame, standing), Role::Ink),
         _ => (short_state(frame, standing), Role::Ink),
     };
     let at = place.center.by(0.0, place.radius + if place.radius < Placement::TITLED { 5.0 } else { -2.0 });
-    chips::draw_pill(sheet, &text, at, role, (2.0 * place.radius + 42.0).min(2.0 * at.x - 2.0));
+    let width = (2.0 * place.radius + 42.0).min(2.0 * at.x - 2.0);
+    if let Some(chip) = Chip::fitting([text, short_state(frame, standing)], Fill::Hollow(role), width, 20.0) {
+        chip.draw(sheet, at, Anchor::Middle);
+    }
 }
 
 /// The view for which a replica asks, unless its part in a dispute matters more.
@@ -145,10 +123,7 @@ fn sides<'a>(frame: &'a Frame<'_>, story: &'a Story<'_>, layout: &'a Layout) -> 
 }
 
 pub(super) fn draw_sides(sheet: &mut Sheet, frame: &Frame<'_>, story: &Story<'_>, layout: &Layout) {
-    for (side, area) in sides(frame, story, layout) {
-        sheet.push(rounded(area, 8.0).filled(Role::Epoch(((side + 2) % 4) as u8)).faded(0.14));
-        sheet.push(rounded(area, 8.0).stroked(Role::Ink, 1.5, Dash::Dotted));
-    }
+    sides(frame, story, layout).for_each(|(side, area)| sheet.tint_side(area, side));
 }
 
 pub(super) fn label_sides(sheet: &mut Sheet, frame: &Frame<'_>, story: &Story<'_>, layout: &Layout) {

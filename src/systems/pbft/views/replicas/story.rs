@@ -4,7 +4,6 @@ use super::dispute::Dispute;
 use super::told;
 use super::view_change::Change;
 use crate::base::NodeId;
-use crate::drawing::sides::sides_of;
 use crate::systems::pbft::core::replica::Replica;
 use crate::systems::pbft::views::frame::Frame;
 use crate::systems::pbft::views::standing::{SlotStatus, Stage};
@@ -32,7 +31,6 @@ impl<'a> Story<'a> {
         let speaker = speaker(frame, frame.config.primary(view));
         let number =
             frame.checks.chronicle.disputed.or_else(|| drafted_number(frame, speaker)).unwrap_or_else(|| open_number(frame));
-        let sides = || sides_of(frame.nodes.len(), &frame.run.cut_links(), &frame.run.cuts());
         Story {
             view,
             number,
@@ -40,7 +38,7 @@ impl<'a> Story<'a> {
             standings: frame.config.group.ids().map(|node| SlotStatus::new(frame, node, number)).collect(),
             dispute,
             change: Change::new(frame, view, number),
-            sides: frame.options.draft.clone().unwrap_or_else(sides),
+            sides: frame.actors.sides(frame.run),
         }
     }
 }

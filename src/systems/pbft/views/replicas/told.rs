@@ -3,6 +3,9 @@
 use super::layout::{Layout, TABLE_HEAD};
 use super::story::Story;
 use crate::base::NodeId;
+use crate::drawing::card::Card;
+use crate::drawing::chip::Fill;
+use crate::drawing::frame::ViewFrame;
 use crate::drawing::geometry::{Area, Point};
 use crate::drawing::label::Label;
 use crate::drawing::scene::{Anchor, Role};
@@ -10,8 +13,7 @@ use crate::drawing::sheet::Sheet;
 use crate::sim::traitor::{Conduct, SILENT, TRUTH, Version, find_lie};
 use crate::systems::pbft::core::message::Message;
 use crate::systems::pbft::core::shared::signature::{Digest, Kind, Statement};
-use crate::systems::pbft::views::chips::{self, Fill};
-use crate::systems::pbft::views::frame::Frame;
+use crate::systems::pbft::views::frame::{Frame, hue_of, name_of};
 use crate::words;
 
 const PHASES: [(Kind, &str); 3] = [(Kind::PrePrepare, "PRE-PREPARE"), (Kind::Prepare, "PREPARE"), (Kind::Commit, "COMMIT")];
@@ -37,7 +39,7 @@ impl Content {
 
     pub(super) fn text(self, frame: &Frame<'_>) -> String {
         match self {
-            Content::Request(request) => chips::label(request),
+            Content::Request(request) => name_of(request),
             Content::Lie(lie) => words::lie_text(frame.options.lang, "pbft", lie, "name").unwrap_or(lie).to_owned(),
             Content::Nothing => words::word(frame.options.lang, "traitor.nothing").to_owned(),
         }
@@ -89,7 +91,7 @@ fn in_phase(frame: &Frame<'_>, story: &Story<'_>, to: NodeId, kind: Kind) -> Opt
 
 /// Draws a line for each replica at the origin of its arrow, and a column for each phase.
 pub(super) fn draw_table(sheet: &mut Sheet, frame: &Frame<'_>, story: &Story<'_>, layout: &Layout, area: Area) {
-    chips::draw_card(sheet, area, false);
+    sheet.border(area, false);
     let inner = area.inset(16.0);
     let title = frame.about(if frame.is_you(story.speaker) { "told.you" } else { "told" }, story.speaker, None, story.number);
     sheet.write(&Label::new(title, 15.0, Role::Ink).bold().within(inner.width), inner.corner().by(0.0, 6.0), Anchor::Start);
@@ -116,18 +118,13 @@ pub(super) fn draw_table(sheet: &mut Sheet, frame: &Frame<'_>, story: &Story<'_>
         for (n, (kind, _)) in phases.iter().enumerate() {
             let cell = Area::around(Point::new(x(n), y), column / 2.0 - 5.0, (step * 0.42).min(20.0));
             match in_phase(frame, story, node, *kind) {
-                Some(Content::Request(request)) => {
-                    chips::draw(sheet, cell, chips::hue(request), Fill::Solid, [chips::label(request)])
-                }
-                Some(told) => {
-                    chips::draw(sheet, cell, Role::Muted, Fill::Hollow, None);
-                    sheet.write(
-                        &Label::new(told.text(frame), 13.0, Role::Ink).within(cell.width - 4.0),
-                        cell.middle(),
-                        Anchor::Middle,
-                    );
-                }
-                None => chips::draw(sheet, cell, Role::Line, Fill::Dashed, None),
+                Some(Content::Request(request)) => _ = sheet.span(cell, Fill::Solid(hue_of(request)), &[&name_of(request)]),
+                Some(told) => Card::new(Fill::Hollow(Role::Muted), Label::new(told.text(frame), 13.0, Role::Ink)).draw(
+                    sheet,
+                    cell,
+                    Anchor::Middle,
+                ),
+                None => sheet.panel(cell, Fill::Dashed(Role::Line)),
             }
         }
     }

@@ -1,16 +1,18 @@
 //! A view change: each replica's report with its certificates, and below them what the NEW-VIEW makes of them.
 
 use crate::base::NodeId;
+use crate::drawing::chip::{Chip, Fill};
+use crate::drawing::frame::ViewFrame;
 use crate::drawing::geometry::{Area, Point};
 use crate::drawing::label::{Label, fitting};
+use crate::drawing::marks::Head;
 use crate::drawing::scene::{Anchor, Dash, Role, Shape};
 use crate::drawing::sheet::{Sheet, rounded};
 use crate::drawing::text::wrap;
 use crate::systems::pbft::core::proofs::{NewView, ViewChange, newest_checkpoint};
 use crate::systems::pbft::core::replica::Replica;
 use crate::systems::pbft::core::shared::signature::Statement;
-use crate::systems::pbft::views::chips::{self, Fill};
-use crate::systems::pbft::views::frame::Frame;
+use crate::systems::pbft::views::frame::{Frame, hue_of, name_of};
 use crate::words;
 use std::sync::Arc;
 
@@ -87,7 +89,7 @@ impl<'a> Change<'a> {
     }
 
     pub(super) fn draw(&self, sheet: &mut Sheet, frame: &Frame<'a>, area: Area) {
-        chips::draw_card(sheet, area, false);
+        sheet.border(area, false);
         let is_large = area.height >= 190.0;
         let (size, line) =
             if is_large { (15.0, (area.height * 0.13).min(44.0)) } else { (12.0, (area.height * 0.25).clamp(16.0, 28.0)) };
@@ -104,8 +106,14 @@ impl<'a> Change<'a> {
         let rule = Shape::line(Point::new(area.left, result.top), Point::new(area.right(), result.top));
         sheet.push(rule.outlined(Role::Line, 1.0).faded(0.4));
         let proposals = self.proposals();
-        let words = Label::new(self.result(frame), size - 1.0, Role::Ink)
-            .within(inner.width - if proposals.is_empty() { 0.0 } else { 60.0 });
+        let words = |size| Label::new(self.result(frame), size, Role::Ink);
+        // While reports are missing, their count is the decisive number.
+        let words = if self.reports.len() < frame.config.quorum() {
+            words((line * 0.7).floor().min(22.0)).bold()
+        } else {
+            words(size - 1.0)
+        };
+        let words = words.within(inner.width - if proposals.is_empty() { 0.0 } else { 60.0 });
         sheet.write(&words, start(result), Anchor::Start);
         draw_entries(sheet, frame, &proposals, result.split_left(words.width() + 8.0).1, Fill::Solid);
     }
@@ -144,10 +152,8 @@ impl<'a> Change<'a> {
                 draw_certificates(sheet, frame, &held, content, if has_arrived { Fill::Solid } else { Fill::Hollow });
             }
             if has_arrived {
-                let (hue, tip) =
-                    (held.last().map_or(Role::Muted, |it| chips::hue(it.digest)), Point::new(x, area.bottom() - 3.0));
-                sheet.push(Shape::line(Point::new(x, card.bottom()), tip.by(0.0, -8.0)).outlined(hue, 2.0));
-                sheet.push(Shape::polygon(vec![tip, tip.by(-6.0, -10.0), tip.by(6.0, -10.0)]).filled(hue));
+                let hue = held.last().map_or(Role::Muted, |it| hue_of(it.digest));
+                sheet.arrow(Point::new(x, card.bottom()), Point::new(x, area.bottom() - 3.0), hue, 2.0, Head::Filled);
             }
         }
     }
@@ -162,16 +168,14 @@ impl<'a> Change<'a> {
             let (left, top) =
                 (area.left + width * (node.index() / rows) as f64, area.top + height * (node.index() % rows) as f64);
             let (cell, report) = (Area { left, top, width: width - 4.0, height }, self.report(frame, node));
-            let fill = if report.is_some_and(|(_, has_arrived)| has_arrived) { Fill::Solid } else { Fill::Hollow };
+            let has_arrived = report.is_some_and(|(_, has_arrived)| has_arrived);
+            let fill = if has_arrived { Fill::Solid } else { Fill::Hollow };
             if width < 76.0 {
-                let last = report.map(|(report, _)| certificates(report).last().map_or(Role::Muted, |it| chips::hue(it.digest)));
-                let fill = if report.is_some() { fill } else { Fill::Dashed };
-                chips::draw(
-                    sheet,
+                let last = report.map(|(report, _)| certificates(report).last().map_or(Role::Muted, |it| hue_of(it.digest)));
+                sheet.span(
                     Area { width: width - 1.0, ..cell }.inset(1.0),
-                    last.unwrap_or(Role::Line),
-                    fill,
-                    [frame.name(node)],
+                    last.map_or(Fill::Dashed(Role::Line), fill),
+                    &[&frame.name(node)],
                 );
                 continue;
             }
@@ -184,7 +188,7 @@ impl<'a> Change<'a> {
                 continue;
             }
             let keys = self.remarks(report);
-            let role = if fill == Fill::Solid { Role::Ink } else { Role::Muted };
+            let role = if has_arrived { Role::Ink } else { Role::Muted };
             if let Some(label) = fitting(keys.map(|key| Label::new(frame.word(key), size - 1.0, role)), content.width, height) {
                 sheet.write(&label, Point::new(content.left, cell.middle().y), Anchor::Start);
             }
@@ -197,17 +201,17 @@ fn certificates(report: &ViewChange) -> Vec<Statement> {
 }
 
 /// Draws the latest certificates below each other, with their views if there is room. An ellipsis replaces earlier ones.
-fn draw_certificates(sheet: &mut Sheet, frame: &Frame<'_>, held: &[Statement], area: Area, fill: Fill) {
+fn draw_certificates(sheet: &mut Sheet, frame: &Frame<'_>, held: &[Statement], area: Area, fill: fn(Role) -> Fill) {
     if let ([entry], true) = (held, area.height >= 90.0 && area.width >= 76.0) {
         let muted = |text| Label::new(text, 12.0, Role::Muted);
-        let chip = Area::around(area.middle().by(0.0, -8.0), 26.0_f64.max(chips::width(entry.digest, 32.0) / 2.0), 16.0);
+        let chip = Area::around(area.middle().by(0.0, -8.0), 28.0, 16.0);
         let below = muted(frame.numbered("change.number", entry.number)).line(
             words::epoch(frame.options.lang, "pbft", entry.view),
             12.0,
             Role::Muted,
         );
         sheet.write(&muted(frame.word("change.certificate")), chip.middle().by(0.0, -28.0), Anchor::Middle);
-        chips::draw(sheet, chip, chips::hue(entry.digest), fill, [chips::label(entry.digest)]);
+        sheet.span(chip, fill(hue_of(entry.digest)), &[&name_of(entry.digest)]);
         return sheet.write(&below, chip.middle().by(0.0, 35.0), Anchor::Middle);
     }
     let step = (area.height / held.len() as f64).clamp(20.0, 58.0);
@@ -221,8 +225,8 @@ fn draw_certificates(sheet: &mut Sheet, frame: &Frame<'_>, held: &[Statement], a
         let has_view = step >= 42.0;
         let chip =
             Area { left: area.left + 3.0, top, width: area.width - 6.0, height: if has_view { step - 24.0 } else { step - 3.0 } };
-        let texts = ["change.entry", "change.chip"].map(|key| entry_text(frame, key, entry));
-        chips::draw(sheet, chip, chips::hue(entry.digest), fill, texts.into_iter().chain([chips::label(entry.digest)]));
+        let [long, short] = ["change.entry", "change.chip"].map(|key| entry_text(frame, key, entry));
+        sheet.span(chip, fill(hue_of(entry.digest)), &[&long, &short, &name_of(entry.digest)]);
         if has_view {
             let view = Label::new(words::epoch(frame.options.lang, "pbft", entry.view), 12.0, Role::Muted).within(area.width);
             sheet.write(&view, Point::new(area.middle().x, chip.bottom() + 10.0), Anchor::Middle);
@@ -232,32 +236,23 @@ fn draw_certificates(sheet: &mut Sheet, frame: &Frame<'_>, held: &[Statement], a
 }
 
 fn entry_text(frame: &Frame<'_>, key: &str, entry: &Statement) -> String {
-    frame.say(
-        key,
-        &[("n", &entry.number.to_string()), ("request", &chips::label(entry.digest)), ("view", &entry.view.to_string())],
-    )
+    frame.say(key, &[("n", &entry.number.to_string()), ("request", &name_of(entry.digest)), ("view", &entry.view.to_string())])
 }
 
 /// Draws a chip for each proposal, in the longest wording that fits. If none does, an ellipsis replaces the earliest ones.
-fn draw_entries(sheet: &mut Sheet, frame: &Frame<'_>, entries: &[Statement], area: Area, fill: Fill) {
-    let half = (area.height * 0.44).min(12.0);
-    let wording = |key: &str| -> Vec<(String, f64)> {
-        let text = |it| entry_text(frame, key, it);
-        let width = |text: &String| Label::new(text, chips::text_size(2.0 * half), Role::Ink).bold().width() + 10.0;
-        entries.iter().map(text).map(|text| (text.clone(), width(&text))).collect()
-    };
-    let total = |texts: &[(String, f64)]| texts.iter().map(|(_, width)| width + 4.0).sum::<f64>() - 4.0;
-    let long = (entries.len() <= 3).then(|| wording("change.chip.long")).filter(|texts| total(texts) <= area.width);
-    let texts = long.unwrap_or_else(|| wording("change.chip"));
-    let fits = |skipped: &usize| total(&texts[*skipped..]) + if *skipped > 0 { 16.0 } else { 0.0 } <= area.width;
-    let Some(skipped) = (0..=texts.len()).find(fits) else { return };
-    let (mut left, y) = (area.left, area.middle().y);
+fn draw_entries(sheet: &mut Sheet, frame: &Frame<'_>, entries: &[Statement], area: Area, fill: fn(Role) -> Fill) {
+    let chip =
+        |key, it: &Statement| Chip::new(entry_text(frame, key, it), fill(hue_of(it.digest)), (area.height * 0.88).min(24.0));
+    let wording = |key| entries.iter().map(|entry| chip(key, entry)).collect::<Vec<_>>();
+    let total = |chips: &[Chip]| chips.iter().map(|chip| chip.width() + 4.0).sum::<f64>() - 4.0;
+    let long = (entries.len() <= 3).then(|| wording("change.chip.long")).filter(|chips| total(chips) <= area.width);
+    let chips = long.unwrap_or_else(|| wording("change.chip"));
+    let fits = |skipped: &usize| total(&chips[*skipped..]) + if *skipped > 0 { 16.0 } else { 0.0 } <= area.width;
+    let Some(skipped) = (0..=chips.len()).find(fits) else { return };
+    let mut at = Point::new(area.left, area.middle().y);
     if skipped > 0 {
-        sheet.write(&Label::new("…", 12.0, Role::Muted), Point::new(left, y), Anchor::Start);
-        left += 16.0;
+        sheet.write(&Label::new("…", 12.0, Role::Muted), at, Anchor::Start);
+        at.x += 16.0;
     }
-    for (entry, (text, width)) in entries.iter().zip(texts).skip(skipped) {
-        chips::draw(sheet, Area { left, top: y - half, width, height: 2.0 * half }, chips::hue(entry.digest), fill, [text]);
-        left += width + 4.0;
-    }
+    chips[skipped..].iter().for_each(|chip| at.x = chip.draw(sheet, at, Anchor::Start).right() + 4.0);
 }

@@ -1,9 +1,9 @@
 //! The votes that count at a replica, and the sentence that says what it still needs.
 
 use crate::base::NodeId;
+use crate::drawing::frame::ViewFrame;
 use crate::systems::pbft::core::shared::signature::{Certificate, Digest, Kind, Signers};
-use crate::systems::pbft::views::chips;
-use crate::systems::pbft::views::frame::Frame;
+use crate::systems::pbft::views::frame::{Frame, name_of};
 use crate::systems::pbft::views::standing::{SlotStatus, Stage};
 
 /// The votes of one phase that count.
@@ -114,10 +114,10 @@ fn lack(frame: &Frame<'_>, standing: &SlotStatus<'_>, kind: Kind) -> String {
     match uncounted.max_by_key(|(voters, _)| voters.count()).filter(|(voters, _)| voters.count() > 0) {
         _ if missing == 0 => frame.about("says.saves", standing.node, None, 0),
         Some((voters, other)) => {
-            let (n, request) = (voters.count().to_string(), standing.request.map(chips::label).unwrap_or_default());
+            let (n, request) = (voters.count().to_string(), standing.request.map(name_of).unwrap_or_default());
             frame.say(
                 "says.rivals",
-                &[("n", &n), ("nodes", &frame.list(voters)), ("other", &chips::label(other)), ("request", &request)],
+                &[("n", &n), ("nodes", &frame.list(voters)), ("other", &name_of(other)), ("request", &request)],
             )
         }
         None if kind == Kind::Prepare => frame.about("says.needs-prepare", standing.node, standing.request, missing),
