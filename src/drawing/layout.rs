@@ -179,7 +179,7 @@ impl Placement {
     }
 
     pub(crate) fn client_half_width(self) -> f64 {
-        if self.radius >= Placement::WIDE_CLIENT { self.radius.max(self.radius / 2.0 + 24.0) } else { self.radius }
+        if self.radius >= Placement::WIDE_CLIENT { self.radius.max(35.0) } else { self.radius }
     }
 
     /// The usual width of a stored item at this node, and the distance between two rows of items.

@@ -8,8 +8,6 @@ use super::scene::{Anchor, Role, Scene, Shape, Text};
 const FOOT: f64 = 30.0;
 const LINE: f64 = 18.0;
 const SIZE: f64 = 12.0;
-/// Below this height, a picture has no room for extra legend lines.
-const LOW: f64 = 220.0;
 /// From the left end of a mark to its text.
 const MARK: f64 = 20.0;
 
@@ -27,14 +25,16 @@ fn width_of((mark, text): &Item) -> f64 {
 }
 
 impl Legend {
-    /// For a picture of this size. In a low one there is a single line, with what comes first.
+    /// The legend for a picture of this size. A short picture has none.
     pub(crate) fn new(options: &ViewOptions, items: Vec<Item>) -> Legend {
-        let ViewOptions { width, height, .. } = *options;
+        if options.is_short() {
+            return Legend { lines: Vec::new() };
+        }
         let mut lines = vec![Vec::new()];
         let mut x = 12.0;
         for item in items {
             let end = x + 2.0 + width_of(&item);
-            if end > width - 8.0 && x > 12.0 {
+            if end > options.width - 8.0 && x > 12.0 {
                 lines.push(Vec::new());
                 x = 12.0;
             }
@@ -42,15 +42,12 @@ impl Legend {
             lines.last_mut().into_iter().for_each(|line| line.push((x, item.clone())));
             x = next;
         }
-        if height < LOW {
-            lines.truncate(1);
-        }
         Legend { lines }
     }
 
-    /// How much of the picture's height it takes.
+    /// The height of the picture's foot, which has room for one line even without a legend.
     pub(crate) fn height(&self) -> f64 {
-        FOOT + LINE * (self.lines.len() as f64 - 1.0)
+        (FOOT + LINE * (self.lines.len() as f64 - 1.0)).max(2.0 * SIZE)
     }
 
     /// Leaves out the item with this text; its place stays free.
@@ -72,7 +69,7 @@ impl Legend {
     /// Draws it; what would lie beyond `right` in the last line is left out.
     pub(crate) fn draw(self, scene: &mut Scene, options: &ViewOptions, right: f64) {
         let top = options.height - 13.0 - LINE * (self.lines.len() as f64 - 1.0);
-        let last = self.lines.len() - 1;
+        let last = self.lines.len().saturating_sub(1);
         for (n, line) in self.lines.into_iter().enumerate() {
             let y = top + LINE * n as f64;
             for (x, item) in line.into_iter().filter(|(x, item)| n < last || x + width_of(item) <= right) {

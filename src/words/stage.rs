@@ -71,8 +71,17 @@ pub(crate) fn timestamp(lang: Lang, (wall_us, count): (i64, u32), time: fn(Lang,
     format!("{sign}{}{count}", time(lang, wall_us.unsigned_abs()))
 }
 
-/// What the client was told, and what was wrong with it: `returned 1, stale`.
+/// The outcome, with the server that answered if the client first asked another.
 pub(crate) fn outcome(lang: Lang, run: &dyn Run, operation: &OperationView) -> String {
+    let outcome = bare_outcome(lang, run, operation);
+    match run.detour(operation).map(|servers| servers.map(|server| render::node(lang, run.naming(), server))) {
+        Some([first, server]) => format(lang, "result.detour", &[("result", &outcome), ("server", &server), ("first", &first)]),
+        None => outcome,
+    }
+}
+
+/// What the client was told, and what was wrong with it: `returned 1, stale`.
+pub(crate) fn bare_outcome(lang: Lang, run: &dyn Run, operation: &OperationView) -> String {
     let response = operation.response.as_deref().unwrap_or_default();
     let verb = operation.request.split(' ').next().unwrap_or_default();
     let own = format!("{}.returned.{verb}", run.info().id);
@@ -95,11 +104,7 @@ pub(crate) fn outcome(lang: Lang, run: &dyn Run, operation: &OperationView) -> S
         known(response).or(systems_own).or_else(|| known(operation.outcome)).unwrap_or_default().to_owned()
     };
     let outcome = if run.is_stale(operation) { format(lang, "result.stale", &[("result", &outcome)]) } else { outcome };
-    let outcome = if run.is_lost(operation) { format(lang, "result.lost", &[("result", &outcome)]) } else { outcome };
-    match run.detour(operation).map(|servers| servers.map(|server| render::node(lang, run.naming(), server))) {
-        Some([first, server]) => format(lang, "result.detour", &[("result", &outcome), ("server", &server), ("first", &first)]),
-        None => outcome,
-    }
+    if run.is_lost(operation) { format(lang, "result.lost", &[("result", &outcome)]) } else { outcome }
 }
 
 /// A request and its result, with and without its duration: `put x 7: done after 21 ms`, `put x 7: done`.

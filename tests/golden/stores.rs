@@ -59,7 +59,7 @@ fn a_partition_ends_with_a_bold_refusal_and_a_bold_stale_read() {
     for (width, height) in [(520.0, 340.0), (360.0, 212.0)] {
         let [cp, ap] = RunSide::BOTH.map(|run| stage(&lab, run, &ViewOptions::sized(width, height)));
         assert!(bold_texts(&cp).contains(&"refused") && bold_texts(&cp).contains(&"returned 1"), "{:?}", texts(&cp));
-        assert!(bold_texts(&ap).contains(&"done") && bold_texts(&ap).contains(&"returned 1, stale"), "{:?}", texts(&ap));
+        assert!(bold_texts(&ap).contains(&"done") && bold_texts(&ap).join(" ").contains("returned 1, stale"), "{:?}", texts(&ap));
         let heavy = |scene: &Scene| scene.shapes.iter().filter(|it| it.stroke.is_some_and(|line| line.width == 2.25)).count();
         assert_eq!([heavy(&cp), heavy(&ap)], [0, 3], "only copies that differ have a heavy outline");
     }
@@ -195,7 +195,8 @@ fn a_history_explains_linearizable_and_says_that_its_bars_are_not_to_scale() {
 #[test]
 fn a_narrow_and_tall_picture_stacks_two_stores_and_keeps_their_values() {
     let scene = played(plan("one-partition")).whole_scene("cluster", &ViewOptions::sized(360.0, 600.0)).expect("a view");
-    assert!(["refused", "returned 1, stale", "2"].iter().all(|text| bold_texts(&scene).contains(text)), "{:?}", texts(&scene));
+    let bold = bold_texts(&scene);
+    assert!(bold.contains(&"refused") && bold.contains(&"2") && bold.join(" ").contains("returned 1, stale"), "{bold:?}");
 }
 
 #[test]

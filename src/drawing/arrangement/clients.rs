@@ -46,10 +46,12 @@ pub(super) fn with_outcomes(panel: &Panel, area: Area, subject: Subject) -> Opti
     let (radius, notes, height) = match step {
         190.0.. if area.height >= 240.0 => (22.0, Notes::Right, 64.0),
         190.0.. => (18.0, Notes::Right, 46.0),
-        _ if subject == Subject::Places => (Placement::WIDE_CLIENT, Notes::Below(0), 90.0),
+        _ if subject != Subject::Outcomes || (panel.servers.len() == 1 && area.height >= 200.0) => {
+            (Placement::WIDE_CLIENT, Notes::Below(0), 90.0)
+        }
         _ => (Placement::WIDE_CLIENT, Notes::Below(0), 72.0),
     };
-    if panel.clients.is_empty() || panel.has_many_clients() || step < 64.0 || area.height < height + 82.0 {
+    if panel.clients.is_empty() || panel.has_many_clients() || step < 74.0 || area.height < height + 82.0 {
         return None;
     }
     let (rest, own) = area.split_top(area.height - height);

@@ -26,6 +26,8 @@ pub(crate) enum Subject {
     Servers,
     /// Each client has its latest outcome in large type.
     Outcomes,
+    /// Each client has its latest waiting time in large type.
+    Waits,
     /// The same, and the sides are distant places whose servers are all linked.
     Places,
 }
@@ -82,7 +84,7 @@ impl Arrangement {
         sides: &[Vec<NodeId>],
     ) -> Arrangement {
         // Small nodes do not show their epoch, so they need the legend at the foot.
-        let foot = if cluster.servers > 12 { STRIP } else { 0.0 };
+        let foot = if cluster.servers > 12 && !options.is_short() { STRIP } else { 0.0 };
         let stage = Area { left: 0.0, top: head, width: options.width, height: options.height - head - foot };
         let margin = if options.width < NARROW || stage.height < 360.0 { 3.0 } else { 12.0 };
         let panels = panels(cluster, options, stage.inset(margin), sides);

@@ -106,7 +106,9 @@ fn fit(pattern: &[Point], area: Area, (radius, notes): (f64, Notes)) -> Option<V
     let cell = |at: &Point| footprint(Placement { center: Point::default(), radius }, notes_at(at));
     let Some(margins) = pattern.iter().map(cell).reduce(Area::union) else { return Some(Vec::new()) };
     let (width, height) = (area.width - margins.width, area.height - margins.height);
-    if width < 0.0 || height < 0.0 || radius > (area.height / 8.0).clamp(36.0, 54.0).max(area.height / 10.0) {
+    // A low area makes up for its height with its width.
+    let largest = (area.height / 8.0).max(area.width / 16.0).clamp(36.0, 54.0).max(area.height / 10.0);
+    if width < 0.0 || height < 0.0 || radius > largest {
         return None;
     }
     // In a flatter pattern links run through nodes. Between many small nodes, items would hide the messages.

@@ -47,7 +47,7 @@ fn legends_and_chips_go_and_the_rest_fills_the_card() {
         text(40.0, 15.0, "Rule broken", 12.0),
     ];
     let mut scene = stage(chip);
-    let options = ViewOptions::sized(scene.width, scene.height);
+    let options = ViewOptions::sized(scene.width, 600.0);
     let swatch = rect(0.0, -6.0, 12.0, 12.0).filled(BLUE);
     Legend::new(&options, vec![(vec![swatch], "Committed".to_owned())]).draw(&mut scene, &options, options.width);
     assert_eq!(card(scene).shapes, [Shape::rect(Point::new(8.0, 75.0), 272.0, 30.0, 2.0).filled(BLUE)]);

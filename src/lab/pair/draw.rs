@@ -57,7 +57,8 @@ impl Playback {
         let top = 6.0 + LINE * shapes.len() as f64;
         let fits = |height: f64| options.width >= VIEW_MIN.0 && options.height - top - height >= VIEW_MIN.1;
         let sized = |height: f64| ViewOptions { height: height.max(1.0), ..options.clone() };
-        let (costs, results): (Vec<FigureRow>, Vec<FigureRow>) = row.tally.iter().cloned().partition(FigureRow::is_cost);
+        let shown = row.tally.iter().filter(|figure| !options.is_short() || figure.value.unwrap_or(0) > 0);
+        let (costs, results): (Vec<FigureRow>, Vec<FigureRow>) = shown.cloned().partition(FigureRow::is_cost);
         let lines: Vec<_> = [results, costs].into_iter().filter(|line| !line.is_empty()).collect();
         let tally = TALLY * lines.len() as f64;
         let mut bottom = options.height;

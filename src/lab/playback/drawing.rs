@@ -10,13 +10,14 @@ use crate::drawing::scene::{Role, Scene, Shape};
 use crate::drawing::sides::sides_of;
 use crate::drawing::text::shortened;
 use crate::judge::Model;
+use crate::sim::fault_counts::FaultKind;
 use crate::systems::past::Past;
 use crate::systems::{ViewInput, entry, views_of};
-use crate::view::cluster::{Chip, ClusterInput, draw_chips, run_scene};
+use crate::view::cluster::{Chip, ClusterInput, Context, draw_chips, run_scene};
 use crate::view::history::{HistoryView, Position};
 use crate::view::rows::RowContext;
 use crate::view::space_time;
-use crate::words;
+use crate::words::{self, Lang};
 
 /// The duration of the pulse animation after a role change, in milliseconds of real time.
 const PULSE_MS: f64 = 240.0;
@@ -155,7 +156,17 @@ impl Playback {
             witness: evidence,
             options,
         };
-        run_scene(&input, Some(run), Past::of(self))
+        run_scene(&input, Some(run), Past::of(self), self.cluster_context(options.lang))
+    }
+
+    fn cluster_context(&self, lang: Lang) -> Context {
+        let cost = self.session.pair().and_then(|pair| pair.cost(self.focus())).map(|cost| {
+            let [messages, _, time] = self.costs(cost);
+            let words = words::format(lang, "headline.cost", &[("time", &time.text)]);
+            messages.value.map(|_| (messages.text, words)).unwrap_or_default()
+        });
+        let is_unharmed = [FaultKind::LostInCut, FaultKind::Crash].iter().all(|kind| self.session.run().fired().of(*kind) == 0);
+        Context { cost, compares_waits: self.is_pair() && self.session.run().cuts().is_empty() && is_unharmed }
     }
 
     /// The nodes whose role just changed, each with the fraction of its pulse that has passed. A pulse lasts the virtual time

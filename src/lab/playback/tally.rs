@@ -40,7 +40,7 @@ impl Playback {
         figures
     }
 
-    fn costs(&self, cost: &Cost) -> [FigureRow; 3] {
+    pub(super) fn costs(&self, cost: &Cost) -> [FigureRow; 3] {
         let lang = self.row_context().lang;
         let per_decision = |total: u64| (total + cost.decisions / 2).checked_div(cost.decisions);
         let messages = |key, total: u64| {

@@ -1,6 +1,6 @@
 //! Raft's log view: the shared grid, with snapshots, configurations, pipelines and reads.
 
-use super::core::{Membership, Role, Server};
+use super::core::{Membership, Server};
 use super::{Raft, features, members};
 use crate::base::NodeId;
 use crate::contract::system::CheckedWorld;
@@ -22,19 +22,12 @@ fn extras(look: &ViewInput<'_>, world: &World<Raft>, node: NodeId, window: Windo
     let server = world.core(node).as_server()?;
     let reads = server.waiting_reads().filter(|_| members::is_up(world, server));
     Some(Extras {
-        standing: standing(look, server),
         snapshot: server.log().snapshot().map(|snapshot| snapshot.last_index()),
         installation: features::installation(world, server),
         configurations: (window.first..=window.last).filter_map(|index| configuration(look, server, index)).collect(),
         send_window: Some(server.config().max_inflight.into()),
         read_indexes: reads.filter_map(|read| read.index).collect(),
     })
-}
-
-/// The role of a follower without a vote, which a letter would not explain.
-fn standing(look: &ViewInput<'_>, server: &Server) -> Option<String> {
-    let role = features::voteless_role(server).filter(|_| matches!(server.role(), Role::Follower { .. }))?;
-    Some(words::word(look.options.lang, role.key).to_owned())
 }
 
 /// The texts of the entry at `index`, if it is a configuration.

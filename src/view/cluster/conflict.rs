@@ -4,88 +4,49 @@ use super::frame::Frame;
 use super::label::Labels;
 use crate::contract::conflict::{Conflict, ConflictingCopy, Resolution};
 use crate::contract::keys;
-use crate::drawing::geometry::{Area, Point};
-use crate::drawing::scene::{Anchor, Dash, Role, Shape, Text};
+use crate::drawing::card::Card;
+use crate::drawing::chip::Fill;
+use crate::drawing::frame::ViewFrame;
+use crate::drawing::geometry::Area;
+use crate::drawing::label::Label;
+use crate::drawing::scene::{Anchor, Role, Shape};
 use crate::words::{self, render};
 use std::cmp::Ordering;
 
-/// The forms of a card, best first.
-const FORMS: [Form; 5] = [
-    Form { value: 28.0, text: 14.0, pad: 12.0, detail: Detail::Full },
-    Form { value: 20.0, text: Text::LEAST, pad: 8.0, detail: Detail::Full },
-    Form { value: 15.0, text: Text::LEAST, pad: 4.0, detail: Detail::Full },
-    Form { value: 15.0, text: Text::LEAST, pad: 4.0, detail: Detail::Brief },
-    Form { value: 14.0, text: Text::LEAST, pad: 2.0, detail: Detail::Least },
-];
+/// The forms of a card, best first: the font size of its value, and the most lines below it.
+const FORMS: [(f64, usize); 7] = [(28.0, FULL), (20.0, FULL), (15.0, FULL), (15.0, 3), (13.0, 3), (14.0, 1), (12.0, 1)];
+/// A card with fewer lines than this has short wordings.
+const FULL: usize = 4;
 
-/// The font sizes of a card's value and of its other lines, its padding, and how much it says.
-#[derive(Clone, Copy)]
-struct Form {
-    value: f64,
-    text: f64,
-    pad: f64,
-    detail: Detail,
+fn title(frame: &Frame<'_>, conflict: &Conflict) -> String {
+    let key = match conflict.resolution {
+        Resolution::LastWriter(_) => "conflict.last-writer",
+        Resolution::Siblings => "conflict.siblings",
+        Resolution::Merged(_) => "conflict.merged",
+    };
+    frame.say(key, &[("key", &keys::name(conflict.key))])
 }
 
-#[derive(Clone, Copy, PartialEq, Eq)]
-enum Detail {
-    Full,
-    /// All lines, in short wordings.
-    Brief,
-    /// The value and one line.
-    Least,
-}
-
-/// A conflict in words.
-struct Cards {
-    title: String,
-    cards: [Card; 2],
-}
-
-struct Card {
-    origin: String,
-    value: String,
-    /// The lines below the value.
-    lines: Vec<String>,
-    is_discarded: bool,
-}
-
-impl Cards {
-    fn new(frame: &Frame<'_>, conflict: &Conflict, detail: Detail) -> Cards {
-        let (lang, is_brief) = (frame.options.lang, detail != Detail::Full);
-        let say = |key: &str, args: &[(&str, &str)]| words::format(lang, &format!("conflict.{key}"), args);
-        let key = keys::name(conflict.key);
-        let named = |value: &str| words::operations::named_sets(lang, frame.names.system, value);
-        let card = |n: usize| {
-            let (own, other) = (&conflict.copies[n], &conflict.copies[1 - n]);
-            let node = words::node_name(lang, own.writer, frame.names.nodes);
-            let (value, origin) = (format!("{key} = {}", named(&own.value)), say("written-at", &[("node", &node)]));
-            let fate = match &conflict.resolution {
-                Resolution::Siblings => say(if is_brief { "sibling.short" } else { "sibling" }, &[]),
-                Resolution::Merged(_) if is_brief => say("result.short", &[]),
-                Resolution::Merged(value) => say("result", &[("value", &named(value))]),
-                Resolution::LastWriter(winner) => {
-                    let pick = |order: Ordering, keys: [&str; 3]| say(keys[(order as i8 + 1) as usize], &[]);
-                    let origin = pick(own.written_us.cmp(&other.written_us), ["first", "together", "later"]);
-                    let why =
-                        pick(own.timestamp.cmp(&other.timestamp), ["timestamp.lower", "timestamp.equal", "timestamp.higher"]);
-                    let fate = say(if n == *winner { "kept" } else { "discarded" }, &[]);
-                    let time = timestamp(frame, own, other);
-                    let clock = say(if is_brief { "clock.short" } else { "clock" }, &[("time", &time), ("node", &node)]);
-                    let lines =
-                        if detail == Detail::Least { vec![say("timestamp", &[("time", &time)])] } else { vec![fate, why, clock] };
-                    return Card { origin, value, lines, is_discarded: n != *winner };
-                }
-            };
-            Card { origin, value, lines: vec![fate], is_discarded: false }
-        };
-        let title = match conflict.resolution {
-            Resolution::LastWriter(_) => "last-writer",
-            Resolution::Siblings => "siblings",
-            Resolution::Merged(_) => "merged",
-        };
-        Cards { title: say(title, &[("key", &key)]), cards: [card(0), card(1)] }
-    }
+/// The nth copy in words: its value, its fate, its origin, and any reasons for the fate.
+fn lines(frame: &Frame<'_>, conflict: &Conflict, n: usize, is_brief: bool) -> Vec<String> {
+    let (own, other) = (&conflict.copies[n], &conflict.copies[1 - n]);
+    let (node, time) = (frame.name(own.writer), timestamp(frame, own, other));
+    let say = |key: &str| frame.say(&format!("conflict.{key}"), &[("node", &node), ("time", &time)]);
+    let named = |value: &str| words::operations::named_sets(frame.lang(), frame.names.system, value);
+    let value = format!("{} = {}", keys::name(conflict.key), named(&own.value));
+    let fate = match &conflict.resolution {
+        Resolution::Siblings => say(if is_brief { "sibling.short" } else { "sibling" }),
+        Resolution::Merged(_) if is_brief => say("result.short"),
+        Resolution::Merged(value) => frame.say("conflict.result", &[("value", &named(value))]),
+        Resolution::LastWriter(winner) => {
+            let pick = |order: Ordering, keys: [&str; 3]| say(keys[(order as i8 + 1) as usize]);
+            let origin = pick(own.written_us.cmp(&other.written_us), ["first", "together", "later"]);
+            let why = pick(own.timestamp.cmp(&other.timestamp), ["timestamp.lower", "timestamp.equal", "timestamp.higher"]);
+            let reasons = if is_brief { vec![say("clock.short")] } else { vec![why, say("clock")] };
+            return [vec![value, say(if n == *winner { "kept" } else { "discarded" }), origin], reasons].concat();
+        }
+    };
+    vec![value, fate, say("written-at")]
 }
 
 /// A copy's timestamp in milliseconds, or with all its digits if only they tell it from the other's.
@@ -97,61 +58,40 @@ fn timestamp(frame: &Frame<'_>, own: &ConflictingCopy, other: &ConflictingCopy) 
 
 /// The conflict in sentences for screen readers, each after a space.
 pub(super) fn sentences(frame: &Frame<'_>, conflict: &Conflict) -> String {
-    let Cards { title, cards } = Cards::new(frame, conflict, Detail::Full);
-    let sentence = |card: Card| format!(" {}: {}, {}.", card.origin, card.value, card.lines.join(", "));
-    format!(" {title}.{}", cards.map(sentence).concat())
+    let sentence = |mut lines: Vec<String>| format!(" {}: {}.", lines.remove(2), lines.join(", "));
+    format!(" {}.{}", title(frame, conflict), [0, 1].map(|n| sentence(lines(frame, conflict, n, false))).concat())
+}
+
+fn card(frame: &Frame<'_>, conflict: &Conflict, n: usize, (size, most): (f64, usize)) -> Card {
+    let texts = lines(frame, conflict, n, most < FULL);
+    let mut lines = Vec::from_iter(texts[1..].iter().take(most).map(|text| Label::new(text, size / 2.0, Role::Ink)));
+    lines[0] = lines[0].clone().bold();
+    let is_discarded = matches!(conflict.resolution, Resolution::LastWriter(winner) if winner != n);
+    let fill = if is_discarded { Fill::Dashed(Role::Line) } else { Fill::Hollow(Role::Ink) };
+    Card { lines, ..Card::new(fill, Label::new(&texts[0], size, Role::Ink).bold()) }
 }
 
 /// Draws the cards as large as they fit: under their title in the top left corner, or else one in each top corner.
 pub(super) fn draw(labels: &mut Labels, frame: &Frame<'_>, conflict: &Conflict) {
-    let stage = frame.panels[0].area;
-    let place =
-        |shapes: Vec<Shape>, x: f64, y: f64| shapes.into_iter().map(move |shape| shape.moved(stage.left + x, stage.top + y));
-    for form in &FORMS[..2] {
-        let Cards { title, cards } = Cards::new(frame, conflict, form.detail);
-        let title = Shape::text(Point::new(0.0, form.text * 0.7), title, form.text + 1.0).bold().anchored(Anchor::Start);
-        let [first, second] = cards.map(|card| card.shapes(*form));
-        let (left, top) = (first[0].area().width + 10.0, form.text + 14.0);
-        let shapes = place(vec![title], 6.0, 0.0).chain(place(first, 6.0, top)).chain(place(second, 6.0 + left, top));
-        if labels.put_within(stage.inset(-1.0), shapes.collect()) {
-            return;
-        }
-    }
-    for form in FORMS {
-        let [first, second] = Cards::new(frame, conflict, form.detail).cards.map(|card| card.shapes(form));
-        let left = stage.width - second[0].area().width;
-        let is_apart = first[0].area().width + 8.0 < left;
-        let corners = [place(first, 0.0, 0.0), place(second, left, 0.0)].map(Vec::from_iter);
-        if is_apart && corners.iter().all(|shapes| labels.is_free(shapes[0].area())) {
-            return corners.into_iter().for_each(|shapes| _ = labels.put_within(stage.inset(-1.0), shapes));
+    let (stage, title) = (frame.panels[0].area, Label::new(title(frame, conflict), 14.0, Role::Ink).bold());
+    for (form, is_titled) in [(FORMS[0], true), (FORMS[1], true)].into_iter().chain(FORMS.map(|form| (form, false))) {
+        let cards = [0, 1].map(|n| card(frame, conflict, n, form));
+        let top = stage.top + if is_titled { 26.0 } else { 0.0 };
+        let [first, second] = cards.each_ref().map(Card::size).map(|(width, height)| Area { top, width, height, ..stage });
+        let second = Area { left: if is_titled { first.right() + 10.0 } else { stage.right() - second.width }, ..second };
+        let fits = !first.overlaps(second) && labels.sheet.is_free(first) && labels.sheet.is_free(second);
+        if fits && (!is_titled || labels.sheet.label(&title, &[(stage.corner().by(2.0, 11.0), Anchor::Start)]).is_some()) {
+            return cards.iter().zip([first, second]).for_each(|(card, area)| draw_card(labels, card, area));
         }
     }
 }
 
-impl Card {
-    /// The ground, with its top left corner at the origin, and then the texts.
-    fn shapes(&self, Form { value, text, pad, detail }: Form) -> Vec<Shape> {
-        let mut bottom = pad;
-        let mut line = |content: &str, size: f64| {
-            bottom += size * 1.25;
-            Shape::text(Point::new(pad, bottom - size * 0.625), content, size).anchored(Anchor::Start)
-        };
-        let is_whole = detail != Detail::Least;
-        let mut shapes = Vec::from_iter(is_whole.then(|| line(&self.origin, text).filled(Role::Muted)));
-        let value = line(&self.value, value).bold();
-        let area = value.area();
-        shapes.push(value);
-        let lines = self.lines.iter().enumerate();
-        shapes
-            .extend(lines.map(|(n, content)| if n == 0 && is_whole { line(content, text).bold() } else { line(content, text) }));
-        if self.is_discarded {
-            let [from, to] = [area.left - 2.0, area.right() + 2.0].map(|x| Point::new(x, area.middle().y));
-            shapes.push(Shape::line(from, to).outlined(Role::Ink, area.height / 14.0));
-        }
-        let right = shapes.iter().map(Shape::area).map(Area::right).fold(0.0, f64::max);
-        let ground = Shape::rect(Point::default(), right + pad, bottom + pad, 6.0);
-        let (fill, dash) = if self.is_discarded { (Role::Paper, Dash::Dashed) } else { (Role::Raised, Dash::Solid) };
-        shapes.insert(0, ground.filled(fill).stroked(Role::Line, 1.0, dash));
-        shapes
+/// Draws a card, and strikes a discarded value through.
+fn draw_card(labels: &mut Labels, card: &Card, area: Area) {
+    card.draw(&mut labels.sheet, area, Anchor::Start);
+    labels.protect(area);
+    if matches!(card.fill, Fill::Dashed(_)) {
+        let from = area.corner().by(5.0, 3.5 + card.title.height() / 2.0);
+        labels.sheet.push(Shape::line(from, from.by(card.title.width() + 4.0, 0.0)).outlined(Role::Muted, 1.5));
     }
 }

@@ -7,10 +7,11 @@ use crate::contract::inspect::NodeView;
 use crate::contract::members::Members;
 use crate::contract::run::Run;
 use crate::contract::treason::TraitorView;
+use crate::drawing::actors::Actors;
 use crate::drawing::arrangement::{Arrangement, Notes, Panel, Subject};
+use crate::drawing::frame::ViewFrame;
 use crate::drawing::geometry::Area;
-use crate::drawing::layout::{Naming, Placement};
-use crate::drawing::scene::Shape;
+use crate::drawing::layout::Placement;
 use crate::drawing::selectable::Selectable;
 use std::ops::Deref;
 
@@ -137,13 +138,12 @@ impl<'a> Frame<'a> {
     pub(super) fn points_at(&self, object: Selectable) -> bool {
         self.is_highlighted(object) || self.is_selected(object)
     }
+}
 
-    /// Gives the shape this object's id and label, if the options ask for them.
-    pub(super) fn named(&self, shape: Shape, object: Selectable, label: impl FnOnce() -> String) -> Shape {
-        match self.options.naming {
-            Naming::Full => shape.named(object.id(), label()),
-            Naming::Ids => shape.named(object.id(), ""),
-            Naming::None => shape,
-        }
+impl ViewFrame for Frame<'_> {
+    const WORDS: &'static str = "";
+
+    fn actors(&self) -> Actors<'_> {
+        Actors { names: self.names, now_us: self.now_us, options: self.options }
     }
 }

@@ -8,6 +8,7 @@ use super::label::Labels;
 use super::{inscription, node};
 use crate::base::NodeId;
 use crate::drawing::arrangement::Notes;
+use crate::drawing::frame::ViewFrame;
 use crate::drawing::layout::Naming;
 use crate::drawing::scene::{Anchor, Role, Scene, Shape};
 use crate::drawing::selectable::Selectable;
@@ -20,16 +21,16 @@ pub(super) fn draw(scene: &mut Scene, labels: &mut Labels, frame: &Frame<'_>, me
     let (lang, area) = (frame.options.lang, frame.area(first).inset(2.0));
     let card = Shape::rect(area.corner(), area.width, area.height, area.height / 5.0);
     if frame.options.naming != Naming::None {
-        scene
-            .shapes
-            .extend(members.iter().map(|node| frame.named(card.clone(), Selectable::Node(node.id), || node::label(frame, node))));
+        scene.shapes.extend(
+            members.iter().map(|node| frame.actors().named(card.clone(), Selectable::Node(node.id), || node::label(frame, node))),
+        );
     }
     let card = card.filled(Role::Paper).outlined(Role::Muted, 1.5);
     scene.shapes.extend([6.0, 3.0].map(|by| card.clone().moved(by, -by)));
     let card = if frame.points_at(Selectable::Node(first.id)) { card.outlined(Role::Ink, 3.0) } else { card };
     let count = members.len().to_string();
     let name = words::format(lang, "group.clients", &[("n", &count)]);
-    scene.push(frame.named(card, Selectable::Node(first.id), || name.clone()));
+    scene.push(frame.actors().named(card, Selectable::Node(first.id), || name.clone()));
     scene.push(Shape::text(area.middle(), count, (area.height * 0.42).round().max(12.0)).bold());
 
     let mut roles: BTreeMap<&str, usize> = BTreeMap::new();

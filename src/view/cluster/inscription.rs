@@ -4,6 +4,7 @@ use super::frame::Frame;
 use super::label::two_lines;
 use super::node::{hue, is_down, role_ink};
 use crate::contract::inspect::{NodeStatus, NodeView};
+use crate::drawing::frame::ViewFrame;
 use crate::drawing::layout::Placement;
 use crate::drawing::scene::{Role, Shape, Text};
 use crate::words;
@@ -20,19 +21,18 @@ pub(super) fn draw(shapes: &mut Vec<Shape>, frame: &Frame<'_>, node: &NodeView, 
     // A server whose name stands beside it shows the letter of its role, never a number that no sentence uses.
     let name = || match long_name(frame, node, placement) {
         Some(_) if !node.client => node.role.letter.to_string(),
-        _ => words::node_name(frame.options.lang, node.id, frame.names.nodes),
+        _ => frame.name(node.id),
     };
     let epoch = node.epoch.filter(|_| node.status != NodeStatus::NotStarted);
     let letter = if is_down(node) { String::new() } else { node.role.letter.to_string().trim().to_owned() };
     if node.client {
         let number = (node.id.0 + 1).saturating_sub(frame.cluster().servers);
-        let size = if placement.radius >= Placement::NAMED { 13.0 } else { 12.0 };
-        let names = [name(), format!("c{number}"), number.to_string()].map(|name| text(0.0, &name, size).bold());
-        shapes.extend(names.into_iter().find(|name| name.area().width <= 2.0 * placement.client_half_width() - 2.0));
+        let names = [name(), format!("c{number}"), number.to_string()];
+        shapes.extend(names.iter().find_map(|name| Some(text(0.0, name, name_size(name, node, placement)?).bold())));
     } else if placement.radius >= Placement::TITLED {
         let short = (epoch.is_some() && !letter.is_empty()).then_some(letter);
         let (lines, size) = fitted_title(frame, node, placement).unwrap_or((Vec::from_iter(short), 12.0));
-        let large = (placement.radius * 0.46).round().max(15.0);
+        let large = name_size(&name(), node, placement).unwrap_or(Text::LEAST);
         let top = -(large + (size + 2.0) * lines.len() as f64) / 2.0 - if lines.is_empty() { 0.0 } else { 2.0 };
         shapes.push(text(top + large * 0.45, &name(), large).bold());
         for (n, line) in lines.iter().enumerate() {
@@ -67,14 +67,19 @@ pub(super) fn draw(shapes: &mut Vec<Shape>, frame: &Frame<'_>, node: &NodeView, 
 /// A node's own name, if that is too long to be written on it.
 pub(super) fn long_name(frame: &Frame<'_>, node: &NodeView, placement: Placement) -> Option<String> {
     frame.names.nodes.given(node.id)?;
-    let name = words::node_name(frame.options.lang, node.id, frame.names.nodes);
+    let name = frame.name(node.id);
+    // A name such as R1 goes wherever S1 would.
+    (name.chars().count() > 2 && name_size(&name, node, placement).is_none()).then_some(name)
+}
+
+/// The font size at which a name fits on a node, if it is legible.
+fn name_size(name: &str, node: &NodeView, placement: Placement) -> Option<f64> {
     let (size, room) = match placement.radius {
-        _ if node.client => (13.0, 2.0 * placement.client_half_width() - 2.0),
-        radius if radius >= Placement::TITLED => ((radius * 0.46).round().max(15.0), 1.7 * radius),
+        _ if node.client => (13.0, 2.0 * placement.client_half_width() - 4.0),
+        radius if radius >= Placement::TITLED => ((radius * 0.46).round().max(15.0), 1.65 * radius),
         radius => (12.0, 2.0 * radius - 2.0),
     };
-    // A name such as R1 goes wherever S1 would.
-    (name.chars().count() > 2 && Text::width_of(&name, size) * Text::BOLD > room).then_some(name)
+    Some((room / Text::width_of(name, Text::BOLD)).floor().min(size)).filter(|size| *size >= Text::LEAST)
 }
 
 /// A node's role or, because a node that is down has none, its status.

@@ -1,36 +1,28 @@
 //! Label placement: a label goes where nothing else is, or is left out.
 
 use crate::drawing::geometry::{Area, Point};
+use crate::drawing::layout::ViewOptions;
 use crate::drawing::scene::{Anchor, Role, Shape};
+use crate::drawing::sheet::{Sheet, rounded};
 
-/// Labels placed so far, and the areas that are taken.
+/// The layer of labels, above nodes and messages.
 pub(super) struct Labels {
+    pub(super) sheet: Sheet,
     stage: Area,
-    taken: Vec<Area>,
-    /// The taken areas that hold a label.
+    /// The reserved areas that hold a text.
     written: Vec<Area>,
-    /// The labels that are not in the scene yet.
-    pub(super) shapes: Vec<Shape>,
 }
 
 impl Labels {
-    pub(super) fn new(width: f64, height: f64) -> Labels {
-        Labels {
-            stage: Area { left: 0.0, top: 0.0, width, height }.inset(1.0),
-            taken: Vec::new(),
-            written: Vec::new(),
-            shapes: Vec::new(),
-        }
+    pub(super) fn new(options: &ViewOptions) -> Labels {
+        let stage = Area { left: 0.0, top: 0.0, width: options.width, height: options.height }.inset(1.0);
+        Labels { sheet: Sheet::new(options), stage, written: Vec::new() }
     }
 
-    /// Keeps an area free of labels.
-    pub(super) fn take(&mut self, area: Area) {
-        self.taken.push(area);
-    }
-
-    /// Whether an area is on the stage and not taken.
-    pub(super) fn is_free(&self, area: Area) -> bool {
-        self.stage.contains(area) && !self.taken.iter().any(|taken| taken.overlaps(area))
+    /// Keeps labels, arrows and messages off a text's area.
+    pub(super) fn protect(&mut self, area: Area) {
+        self.sheet.reserve(Area { left: area.left - 4.0, width: area.width + 8.0, ..area });
+        self.written.push(area);
     }
 
     /// Whether a label lies on this area.
@@ -58,11 +50,10 @@ impl Labels {
     /// Puts shapes that belong together, if their place is free and inside `limits`.
     pub(super) fn put_within(&mut self, limits: Area, shapes: Vec<Shape>) -> bool {
         let Some(area) = shapes.iter().map(Shape::area).reduce(Area::union) else { return false };
-        let fits = limits.contains(area) && self.is_free(area);
+        let fits = limits.contains(area) && self.sheet.is_free(area);
         if fits {
-            self.take(Area { left: area.left - 4.0, width: area.width + 8.0, ..area });
-            self.written.push(area);
-            self.shapes.extend(shapes);
+            self.protect(area);
+            self.sheet.scene().shapes.extend(shapes);
         }
         fits
     }
@@ -80,10 +71,8 @@ impl Labels {
         let shift = self.stage.pull(text.area().inset(-4.0));
         let text = text.moved(shift.x, shift.y);
         let plate = text.area().inset(-4.0);
-        self.take(plate);
-        self.shapes
-            .push(Shape::rect(plate.corner(), plate.width, plate.height, 4.0).filled(Role::Paper).outlined(Role::Line, 1.0));
-        self.shapes.push(text);
+        self.sheet.reserve(plate);
+        self.sheet.scene().shapes.extend([rounded(plate, 4.0).filled(Role::Paper).outlined(Role::Line, 1.0), text]);
     }
 }
 

@@ -5,6 +5,7 @@ use super::label::Labels;
 use crate::base::NodeId;
 use crate::contract::inspect::LinkView;
 use crate::drawing::arrangement::Notes;
+use crate::drawing::frame::ViewFrame;
 use crate::drawing::geometry::Point;
 use crate::drawing::layout::NARROW;
 use crate::drawing::scene::{Anchor, Dash, Role, Scene, Shape};
@@ -46,7 +47,7 @@ pub(super) fn draw(scene: &mut Scene, labels: &mut Labels, input: &Frame<'_>, si
                 } else {
                     Shape::line(from, to).outlined(Role::Line, 1.0).faded(0.35)
                 };
-                scene.push(input.named(line, Selectable::Link(a, b), label).faded(input.strength_between(a, b)));
+                scene.push(input.actors().named(line, Selectable::Link(a, b), label).faded(input.strength_between(a, b)));
             }
         }
     }
@@ -135,7 +136,7 @@ fn draw_fault(scene: &mut Scene, input: &Frame<'_>, link: &LinkView, pointed: bo
     let (role, width) = if pointed { (Role::Ink, 3.0) } else { (Role::Muted, 1.5) };
     let label = || words::link_label(input.options.lang, link, &input.names);
     let line = Shape::line(from, to).stroked(role, width, Dash::Dashed);
-    scene.push(input.named(line, Selectable::Link(link.from, link.to), label).faded(strength));
+    scene.push(input.actors().named(line, Selectable::Link(link.from, link.to), label).faded(strength));
     if link.cut {
         // The bar is drawn just in front of the unreachable node.
         let way = from.direction(to);

@@ -3,16 +3,19 @@
 //! Messages become dots if they are routine traffic in a large cluster, or too many to tell apart. Many messages on one link form
 //! a band whose width grows with their number.
 
-use super::DIMMED;
 use super::frame::Frame;
 use super::label::Labels;
 use super::travel::{BAND_FROM, HALF, Placed};
+use super::{DIMMED, faded};
 use crate::contract::inspect::MessageView;
+use crate::drawing::frame::ViewFrame;
 use crate::drawing::geometry::{Area, Point};
 use crate::drawing::glyph::glyph;
 use crate::drawing::layout::NARROW;
+use crate::drawing::room::beside;
 use crate::drawing::scene::{Anchor, Dash, Role, Scene, Shape};
 use crate::drawing::selectable::Selectable;
+use crate::drawing::sheet::Sheet;
 use crate::node::Class;
 use crate::words;
 
@@ -21,7 +24,7 @@ const WRITTEN_UP_TO: usize = 12;
 /// A batch shows at most this many of its entries.
 const STACKED: u64 = 3;
 const FAINT: f64 = 0.4;
-/// Opacity of a message while it passes a value or a remark.
+/// Opacity of a message while it passes a text.
 const BEHIND_TEXT: f64 = 0.15;
 
 fn hue(message: &MessageView) -> Role {
@@ -70,18 +73,18 @@ fn strength(input: &Frame<'_>, message: &MessageView) -> f64 {
 }
 
 /// The messages themselves, and their labels. `has_lost_mark` tells that the gap between the sides already says "lost".
-pub(super) fn draw(scene: &mut Scene, labels: &mut Labels, input: &Frame<'_>, all: &[Placed<'_>], has_lost_mark: bool) {
-    draw_dots(scene, input, all);
+pub(super) fn draw(sheet: &mut Sheet, labels: &mut Labels, input: &Frame<'_>, all: &[Placed<'_>], has_lost_mark: bool) {
+    draw_dots(sheet.scene(), input, all);
     label_bands(labels, input, all);
     let is_pointed_at = |placed: &Placed<'_>| input.points_at(Selectable::Message(placed.message.id));
     let mut clear: Vec<&Placed<'_>> = Vec::new();
     for placed in all.iter().filter(|placed| !placed.dot && in_view(input, placed.at)) {
-        let (area, first) = (Area::around(placed.at, HALF, HALF), scene.shapes.len());
-        draw_one(scene, input, placed);
-        if labels.covers(area) && !is_pointed_at(placed) {
-            scene.shapes[first..].iter_mut().for_each(|shape| shape.opacity *= BEHIND_TEXT);
-        } else {
-            labels.take(area);
+        let area = Area::around(placed.at, HALF, HALF);
+        let is_clear = !labels.covers(area) || is_pointed_at(placed);
+        let strength = strength(input, placed.message) * if is_clear { 1.0 } else { BEHIND_TEXT };
+        faded(sheet, strength, |sheet| draw_one(sheet, input, placed));
+        if is_clear {
+            labels.sheet.reserve(area);
             clear.push(placed);
         }
     }
@@ -96,7 +99,7 @@ pub(super) fn draw(scene: &mut Scene, labels: &mut Labels, input: &Frame<'_>, al
         if is_pointed_at(placed) {
             labels.insist(&label_places(placed), &wordings()[0]);
         } else if few && (with_routine || !placed.message.faint) {
-            let wordings = if placed.is_vanishing() { vec![lost.clone()] } else { wordings() };
+            let wordings = if input.actors().is_vanishing(placed.message) { vec![lost.clone()] } else { wordings() };
             if !written.contains(&wordings[0]) && wordings.iter().any(|text| labels.put(&label_places(placed), text)) {
                 written.extend(wordings.into_iter().next());
             }
@@ -146,81 +149,22 @@ fn draw_dots(scene: &mut Scene, input: &Frame<'_>, all: &[Placed<'_>]) {
     }
 }
 
-fn draw_one(scene: &mut Scene, input: &Frame<'_>, placed: &Placed<'_>) {
-    let Placed { message, at, .. } = placed;
-    let mut strength = strength(input, message);
-    if placed.is_vanishing() {
-        draw_cross(scene, *at, strength);
-        strength *= 0.3;
-    }
+fn draw_one(sheet: &mut Sheet, input: &Frame<'_>, &Placed { message, at, .. }: &Placed<'_>) {
     let Some(kind) = input.kind(message) else { return };
-    let (hue, hollow) = (hue(message), kind.class == Class::Reply);
-    let fill = if hollow { Role::Paper } else { hue };
-    if message.copy {
-        scene.push(glyph(kind.shape, *at, HALF + 3.5).outlined(hue, 1.5).faded(strength));
-    }
     // A batch is a stack.
     for depth in (1..words::batch_size(message).min(STACKED)).rev().map(|n| 3.5 * n as f64) {
-        scene.push(glyph(kind.shape, at.by(depth, -depth), HALF).filled(Role::Paper).outlined(hue, 1.5).faded(strength));
+        sheet.push(glyph(kind.shape, at.by(depth, -depth), HALF).filled(Role::Paper).outlined(hue(message), 1.5));
     }
-    let label = || words::message_label(input.options.lang, message, &input.names);
-    let half = if message.faint { HALF - 2.0 } else { HALF };
-    let shape = glyph(kind.shape, *at, half).filled(fill).outlined(hue, 2.0).faded(strength);
-    scene.push(input.named(shape, Selectable::Message(message.id), label));
-    if let Some(yes) = message.answer.filter(|_| hollow) {
-        let mut marks = vec![(at.by(-3.0, 0.0), at.by(3.0, 0.0))];
-        if yes {
-            marks.push((at.by(0.0, -3.0), at.by(0.0, 3.0)));
-        }
-        scene.push(Shape::hatch(marks).outlined(hue, 1.5).faded(strength));
-    }
-    if message.waiting {
-        for side in [HALF + 3.0, HALF + 7.0] {
-            scene.push(Shape::line(at.by(side, -5.0), at.by(side, 5.0)).outlined(Role::Ink, 2.0).faded(strength));
-        }
-    }
-    draw_pointed(scene, input, message, *at);
-}
-
-pub(super) fn draw_cross(scene: &mut Scene, at: Point, strength: f64) {
-    for side in [-1.0, 1.0] {
-        scene.push(Shape::line(at.by(-HALF, -HALF * side), at.by(HALF, HALF * side)).outlined(Role::Ink, 2.5).faded(strength));
-    }
-}
-
-fn draw_pointed(scene: &mut Scene, input: &Frame<'_>, message: &MessageView, at: Point) {
-    let object = Selectable::Message(message.id);
-    if input.is_selected(object) {
-        scene.push(Shape::circle(at, 14.0).outlined(Role::Ink, 3.0));
-    } else if input.is_hovered(object) {
-        scene.push(Shape::circle(at, 13.0).outlined(Role::Line, 1.5));
-    }
-    if input.is_focused(object) {
-        scene.push(Shape::circle(at, 18.0).outlined(Role::Ink, 2.0));
-    }
+    input.actors().draw_message(sheet, message, at, if message.faint { HALF - 2.0 } else { HALF }, hue(message));
 }
 
 /// Places for a message's label, first on the outer side of its lane.
-fn label_places(placed: &Placed<'_>) -> [(Point, Anchor); 6] {
-    let side = placed.from.direction(placed.to).right();
-    let out = |sign: f64| {
-        let x = side.x * sign;
-        if x > 0.5 {
-            (placed.at.by(HALF + 6.0, 0.0), Anchor::Start)
-        } else if x < -0.5 {
-            (placed.at.by(-HALF - 6.0, 0.0), Anchor::End)
-        } else {
-            (placed.at.by(0.0, if side.y * sign > 0.0 { HALF + 10.0 } else { -HALF - 9.0 }), Anchor::Middle)
-        }
-    };
-    let beneath = (placed.at.by(0.0, HALF + 10.0), Anchor::Middle);
-    let above = (placed.at.by(0.0, -HALF - 9.0), Anchor::Middle);
-    [
-        out(1.0),
-        out(-1.0),
-        beneath,
-        above,
-        (placed.at.by(HALF + 6.0, 0.0), Anchor::Start),
-        (placed.at.by(-HALF - 6.0, 0.0), Anchor::End),
-    ]
+fn label_places(placed: &Placed<'_>) -> [(Point, Anchor); 4] {
+    let [right, left, above, below] = beside(placed.at, HALF + 6.0, 12.0);
+    match placed.from.direction(placed.to).right() {
+        Point { x: 0.5.., .. } => [right, left, below, above],
+        Point { x: ..-0.5, .. } => [left, right, below, above],
+        Point { y: 0.0.., .. } => [below, above, right, left],
+        _ => [above, below, right, left],
+    }
 }

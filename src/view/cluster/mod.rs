@@ -9,6 +9,7 @@
 mod conflict;
 mod frame;
 mod group;
+mod headline;
 mod inscription;
 mod item;
 mod label;
@@ -28,9 +29,12 @@ use crate::base::{NodeId, sorted};
 use crate::contract::inspect::{LinkView, MessageView, NodeView, ViolationEvidence};
 use crate::contract::run::Run;
 use crate::drawing::arrangement::{Arrangement, Subject};
-use crate::drawing::geometry::{Area, Point, octagon};
+use crate::drawing::geometry::{Area, Point};
+use crate::drawing::label::Label;
 use crate::drawing::layout::{self, Naming, Placement, ViewOptions};
+use crate::drawing::legend::Legend;
 use crate::drawing::scene::{Anchor, Form, Role, Scene, Shape, Text};
+use crate::drawing::sheet::{Sheet, rounded};
 use crate::drawing::sides::sides_of_links;
 use crate::node::MessageKind;
 use crate::sim::plan::{Cluster, Cut};
@@ -38,10 +42,13 @@ use crate::systems::past::Past;
 use crate::systems::replicated::log_grid;
 use crate::words::{self, Names};
 use frame::Frame;
+pub(crate) use headline::Context;
 use label::Labels;
 
 /// In larger clusters names come on focus and with the zoom, and routine traffic is dots.
 const FEW: usize = 60;
+/// Up to this many nodes, their state gives a headline, and messages fade on the texts of nodes.
+const DETAILED: usize = 24;
 /// Opacity of everything that is not part of the evidence.
 const DIMMED: f64 = 0.35;
 
@@ -105,60 +112,79 @@ impl ClusterInput<'_> {
 
 /// Draws the cluster without stored data and results, which only a run has. Ids: `node:0`, `message:...`, `link:0:1`.
 pub fn cluster_scene(input: &ClusterInput<'_>) -> Scene {
-    run_scene(input, None, Past::default())
+    run_scene(input, None, Past::default(), Context::default())
 }
 
 /// Draws the cluster with the data and results of its run.
-pub(crate) fn run_scene(input: &ClusterInput<'_>, run: Option<&dyn Run>, past: Past<'_>) -> Scene {
+pub(crate) fn run_scene(input: &ClusterInput<'_>, run: Option<&dyn Run>, past: Past<'_>, context: Context) -> Scene {
     let elections = votes::elections(input, past);
-    let evidence = input.witness.map(|evidence| votes::with_voters(evidence, &elections));
+    let mut evidence = input.witness.map(|evidence| votes::with_voters(evidence, &elections));
+    // The evidence names only honest nodes, but a traitor is its cause.
+    if let Some((evidence, run)) = evidence.as_mut().zip(run) {
+        evidence.nodes.extend(run.traitors().iter().map(|traitor| traitor.node));
+    }
     let input = &ClusterInput { witness: evidence.as_ref(), ..*input };
     let options = input.options;
     let follow = || sides_of_links(input.cluster().nodes(), input.links, input.cuts);
     let sides = input.islands.map_or_else(follow, <[Vec<NodeId>]>::to_vec);
     let draft: Option<Vec<_>> =
         options.draft.as_ref().map(|draft| draft.iter().filter(|side| !side.is_empty()).cloned().collect());
-    let head = if input.chips.is_empty() { 0.0 } else { layout::STRIP + 2.0 };
-    let frame = arrange(input, run, elections, head, draft.as_ref().unwrap_or(&sides));
+    let frame = arrange(input, run, elections, &context, draft.as_ref().unwrap_or(&sides));
     let conflict = run.and_then(Run::conflict);
-    let mut scene = Scene::new(options.width, options.height, "");
+    let headline = run.and_then(|run| headline::of(&frame, run, context));
+    let mut summary = String::new();
     if options.naming == Naming::Full {
-        scene.label = words::cluster_label(options.lang, input.nodes, input.messages.len(), input.now_us as u64, &input.names);
-        scene.label += &if frame.places.is_empty() { sides::sentences(&frame) } else { places::sentences(&frame) };
-        scene.label += &votes::sentences(&frame);
-        scene.label.extend(conflict.iter().map(|conflict| conflict::sentences(&frame, conflict)));
+        summary = words::cluster_label(options.lang, input.nodes, input.messages.len(), input.now_us as u64, &input.names);
+        summary.extend(headline.iter().map(|(number, words)| format!(" {number} {words}.")));
+        summary += &if frame.places.is_empty() { sides::sentences(&frame) } else { places::sentences(&frame) };
+        summary += &votes::sentences(&frame);
+        summary.extend(conflict.iter().map(|conflict| conflict::sentences(&frame, conflict)));
     }
     let in_view = |node: &&NodeView| frame.placements.get(node.id.index()).is_some_and(|placement| frame.sees(placement));
     let nodes: Vec<&NodeView> = input.nodes.iter().filter(in_view).collect();
-    let mut labels = Labels::new(options.width, options.height);
-    labels.take(Area { left: 0.0, top: 0.0, width: options.width, height: head });
-    nodes.iter().for_each(|node| labels.take(frame.area(node)));
+    let (mut sheet, mut labels, mut chips) = (Sheet::new(options), Labels::new(options), Vec::new());
+    let width = draw_chips(&mut chips, input.chips, Point::new(12.0, layout::STRIP / 2.0 + 4.0), options.width);
+    labels.sheet.reserve(Area { left: 0.0, top: 0.0, width, height: chips_height(input) });
+    nodes.iter().for_each(|node| labels.sheet.reserve(frame.area(node)));
 
-    if frame.places.is_empty() {
-        sides::draw(&mut scene, &mut labels, &frame);
-    } else {
-        places::draw(&mut scene, &mut labels, &frame);
-    }
+    let draw_panels = if frame.places.is_empty() { sides::draw } else { places::draw };
+    draw_panels(sheet.scene(), &mut labels, &frame);
     notes::draw(&mut labels, &frame, &nodes);
     // On a panel, a card would seem to belong to that side or place.
     if let (Some(conflict), [_]) = (&conflict, &frame.panels[..]) {
         conflict::draw(&mut labels, &frame, conflict);
     }
+    headline.iter().for_each(|headline| headline::draw(&mut labels, &frame, headline));
     places::draw_round_trips(&mut labels, &frame);
     draw_legend(&mut labels, &frame);
-    link::draw(&mut scene, &mut labels, &frame, &sides);
-    votes::draw(&mut scene, &mut labels, &frame);
-    let has_lost_mark = frame.places.is_empty() && sides::draw_cut(&mut scene, &mut labels, &frame, past);
+    link::draw(sheet.scene(), &mut labels, &frame, &sides);
+    votes::draw(&mut sheet, &mut labels, &frame);
+    let has_lost_mark = frame.places.is_empty() && sides::draw_cut(&mut sheet, &mut labels, &frame, past);
     let placed = travel::place(&frame);
-    message::draw_beneath(&mut scene, &frame, &placed);
-    draw_nodes(&mut scene, &mut labels, &frame, &nodes);
-    message::draw(&mut scene, &mut labels, &frame, &placed, has_lost_mark);
-    scene.shapes.append(&mut labels.shapes);
+    message::draw_beneath(sheet.scene(), &frame, &placed);
+    draw_nodes(sheet.scene(), &mut labels, &frame, &nodes);
+    message::draw(&mut sheet, &mut labels, &frame, &placed, has_lost_mark);
+    let mut scene = sheet.finish(summary);
+    scene.shapes.extend(labels.sheet.finish(String::new()).shapes.into_iter().chain(chips));
     if frame.panels.len() > 1 {
         remove_halos(&mut scene.shapes);
     }
-    draw_chips(&mut scene.shapes, input.chips, Point::new(12.0, layout::STRIP / 2.0 + 4.0), options.width);
     scene
+}
+
+fn chips_height(input: &ClusterInput<'_>) -> f64 {
+    if input.chips.is_empty() { 0.0 } else { layout::STRIP + 2.0 }
+}
+
+fn has_log(run: &dyn Run) -> bool {
+    run.info().views.contains(&log_grid::VIEW.id)
+}
+
+/// Draws shapes with less opacity.
+fn faded(sheet: &mut Sheet, strength: f64, draw: impl FnOnce(&mut Sheet)) {
+    let first = sheet.scene().shapes.len();
+    draw(sheet);
+    sheet.scene().shapes[first..].iter_mut().for_each(|shape| shape.opacity *= strength);
 }
 
 /// Gives a panel to each side of a partition or, if there is none, to each of the run's places.
@@ -166,14 +192,15 @@ fn arrange<'a>(
     input: &'a ClusterInput<'a>,
     run: Option<&'a dyn Run>,
     elections: Vec<votes::Election>,
-    head: f64,
+    context: &Context,
     sides: &[Vec<NodeId>],
 ) -> Frame<'a> {
+    let head = chips_height(input) + if context.cost.is_some() { layout::STRIP - 2.0 } else { 0.0 };
     let (names, places): (Vec<_>, Vec<_>) = run.filter(|_| sides.is_empty()).map(Run::places).into_iter().flatten().unzip();
     let (subject, groups) = match run.and_then(Run::label) {
         _ if !places.is_empty() => (Subject::Places, &places[..]),
         // A run has a label so that its results can be compared with those of another. Replicated logs are compared by their servers.
-        Some(_) if !run.is_some_and(|run| run.info().views.contains(&log_grid::VIEW.id)) => (Subject::Outcomes, sides),
+        Some(_) if !run.is_some_and(has_log) => (if context.compares_waits { Subject::Waits } else { Subject::Outcomes }, sides),
         _ => (Subject::Servers, sides),
     };
     let mut frame = Frame::new(input, run, elections, Arrangement::about(subject, input.cluster(), input.options, head, groups));
@@ -192,6 +219,9 @@ fn draw_nodes(scene: &mut Scene, labels: &mut Labels, frame: &Frame<'_>, nodes: 
     }
     if frame.is_crowd() {
         letters_last(&mut scene.shapes, first);
+    } else if nodes.len() <= DETAILED {
+        let texts = scene.shapes[first..].iter().filter(|shape| matches!(shape.form, Form::Text(_)));
+        texts.for_each(|text| labels.protect(text.area()));
     }
 }
 
@@ -217,48 +247,28 @@ fn letters_last(shapes: &mut Vec<Shape>, from: usize) {
 /// Chips beside each other, from the left end of the first; returns where another one would begin.
 pub(crate) fn draw_chips(shapes: &mut Vec<Shape>, chips: &[Chip], mut at: Point, width: f64) -> f64 {
     const CHIPS: usize = 3;
+    let mut sheet = Sheet::new(&ViewOptions::default());
     for (i, chip) in chips.iter().take(CHIPS).enumerate() {
         // The first one has its words; the others as far as there is room, else their sign, which says what stands before a colon.
-        let room = width - 4.0 - at.x - (chips.len().min(CHIPS) - i - 1) as f64 * 36.0;
-        let short = chip.text.split_once(": ").map_or(&*chip.text, |(_, name)| name);
-        let fitting = [&*chip.text, short].into_iter().find(|words| chip_width(words) < room);
-        let words = fitting.map(str::to_owned).or_else(|| shortened(short, room).filter(|_| i == 0));
-        at.x += draw_chip(shapes, at, chip.violated, words.as_deref()) + 6.0;
+        let room = width - 4.0 - at.x - (chips.len().min(CHIPS) - i) as f64 * 36.0;
+        let role = if chip.violated { Role::Violated } else { Role::Ink };
+        let short = Label::new(chip.text.split_once(": ").map_or(&*chip.text, |(_, name)| name), Text::LEAST, role);
+        let short = if i == 0 { short.within(room) } else { short };
+        let label = Label::first_within([Label::new(&chip.text, Text::LEAST, role), short], room);
+        let area = Anchor::Start.area(at, if label.width() > 0.0 { label.width() + 38.0 } else { 30.0 }, layout::CHIP);
+        sheet.push(rounded(area, 6.0).filled(Role::Raised).outlined(role, 1.0));
+        if chip.violated {
+            sheet.violation_sign(at.by(15.0, 0.0));
+        } else {
+            // A rule that is struck out.
+            sheet.push(Shape::circle(at.by(15.0, 0.0), 6.5).outlined(Role::Ink, 1.5));
+            sheet.push(Shape::line(at.by(10.5, 4.5), at.by(19.5, -4.5)).outlined(Role::Ink, 1.5));
+        }
+        sheet.write(&label, at.by(29.0, 0.0), Anchor::Start);
+        at.x = area.right() + 6.0;
     }
+    shapes.extend(sheet.finish(String::new()).shapes);
     at.x
-}
-
-/// The first words that fit into a chip of this width, with an ellipsis.
-fn shortened(text: &str, room: f64) -> Option<String> {
-    text.rmatch_indices(' ').map(|(end, _)| format!("{}…", &text[..end])).find(|words| chip_width(words) < room)
-}
-
-/// Where a chip's words begin.
-const CHIP_SIGN: f64 = 28.0;
-
-/// The width of a chip with its words.
-fn chip_width(words: &str) -> f64 {
-    CHIP_SIGN + Text::width_of(words, 12.0) + 12.0
-}
-
-/// A chip from its left end; returns its width.
-fn draw_chip(shapes: &mut Vec<Shape>, at: Point, violated: bool, words: Option<&str>) -> f64 {
-    let width = words.map_or(CHIP_SIGN + 2.0, chip_width);
-    let role = if violated { Role::Violated } else { Role::Ink };
-    shapes.push(Shape::rect(at.by(0.0, -layout::CHIP / 2.0), width, layout::CHIP, 6.0).filled(Role::Raised).outlined(role, 1.0));
-    let center = at.by(15.0, 0.0);
-    if violated {
-        shapes.push(Shape::polygon(octagon(center, 8.0)).filled(Role::Violated));
-        shapes.push(Shape::text(center, "!", 12.0).filled(Role::OnEpoch).bold());
-    } else {
-        // A rule that is struck out.
-        shapes.push(Shape::circle(center, 6.5).outlined(Role::Ink, 1.5));
-        shapes.push(Shape::line(center.by(-4.5, 4.5), center.by(4.5, -4.5)).outlined(Role::Ink, 1.5));
-    }
-    if let Some(words) = words {
-        shapes.push(Shape::text(at.by(CHIP_SIGN, 0.0), words, 12.0).filled(role).anchored(Anchor::Start));
-    }
-    width
 }
 
 /// Which hue is which epoch, from the second epoch on, if the nodes are too small to say so.
@@ -273,15 +283,11 @@ fn draw_legend(labels: &mut Labels, input: &Frame<'_>) {
     if input.options.hueless || epochs.last().is_none_or(|&last| last < 2) {
         return;
     }
-    let first = epochs.len().saturating_sub(4);
-    let strip = Area { left: 0.0, top: input.options.height - layout::STRIP, width: input.options.width, height: layout::STRIP };
-    let mut at = Point::new(12.0, strip.middle().y);
-    for &epoch in &epochs[first..] {
-        let text = words::epoch(input.options.lang, input.names.system, epoch);
-        let width = 18.0 + Text::width_of(&text, 12.0) + 16.0;
-        let swatch = Shape::rect(at.by(0.0, -6.0), 12.0, 12.0, 3.0).filled(Role::epoch(epoch));
-        let text = Shape::text(at.by(18.0, 0.0), text, 12.0).filled(Role::Muted).anchored(Anchor::Start);
-        labels.put_within(strip, vec![swatch, text]);
-        at.x += width;
-    }
+    let swatch = |epoch| Shape::rect(Point::new(0.0, -6.0), 12.0, 12.0, 3.0).filled(Role::epoch(epoch));
+    let item = |&epoch: &u64| (vec![swatch(epoch)], words::epoch(input.options.lang, input.names.system, epoch));
+    let ViewOptions { width, height, .. } = *input.options;
+    let mut legend = Scene::new(width, height, "");
+    let items = epochs[epochs.len().saturating_sub(4)..].iter().map(item);
+    Legend::new(input.options, Vec::new()).with(items).draw(&mut legend, input.options, width);
+    labels.put_within(Area { left: 0.0, top: 0.0, width, height }, legend.shapes);
 }

@@ -3,6 +3,7 @@
 use super::frame::Frame;
 use super::{inscription, traitor};
 use crate::contract::inspect::{Fill, NodeStatus, NodeView, RoleView};
+use crate::drawing::frame::ViewFrame;
 use crate::drawing::geometry::{Point, direction_at, octagon};
 use crate::drawing::layout::Placement;
 use crate::drawing::scene::{Dash, Role, Scene, Shape};
@@ -139,7 +140,7 @@ fn draw_body(shapes: &mut Vec<Shape>, input: &Frame<'_>, node: &NodeView, placem
         2.0
     };
     let body = body(node, placement, placement.radius).filled(fill).stroked(outline, width, dash);
-    shapes.push(input.named(body, Selectable::Node(node.id), || label(input, node)));
+    shapes.push(input.actors().named(body, Selectable::Node(node.id), || label(input, node)));
     if node.role.fill == Fill::Half && !is_down(node) {
         let part = if node.client { self::body(node, placement, placement.radius) } else { half(placement) };
         shapes.push(part.filled(outline).faded(if placement.radius >= Placement::LETTERED { 0.2 } else { 1.0 }));

@@ -137,18 +137,18 @@ impl<'a> Column<'a> {
     /// Draws a client's latest outcome in large type, if that is the subject and there is room.
     fn draw_outcome(&mut self, labels: &mut Labels) -> bool {
         let is_wanted = self.frame.subject != Subject::Servers && self.placement.radius >= Placement::WIDE_CLIENT;
-        let latest = self.frame.run.filter(|_| is_wanted).and_then(|run| run.latest_operations(self.node.id).pop());
-        let Some(operation) = latest else { return false };
+        let Some(run) = self.frame.run.filter(|_| is_wanted) else { return false };
+        let Some(operation) = run.latest_operations(self.node.id).pop() else { return false };
         let is_below = matches!(self.notes, Notes::Below(_));
         let panel = self.frame.panel(self.node.id);
         let share = panel.area.width / panel.clients.len() as f64;
-        let room = share - if is_below { 6.0 } else { 2.0 * self.placement.client_half_width() + 20.0 };
-        for block in outcome::blocks(self.frame, &operation, alignment(self.notes).0) {
-            let Some(area) = block.iter().map(Shape::area).reduce(Area::union) else { continue };
-            let at = if is_below { self.at } else { Point::new(self.at.x + 4.0, self.placement.center.y - area.height / 2.0) };
-            // Large bold type is wider than estimated in some fonts.
-            if area.width * 1.05 <= room && self.put(labels, block, at, self.notes) {
-                self.at.y = at.y + area.height;
+        let beside = (share - 2.0 * self.placement.client_half_width() - 20.0).min(panel.area.right() - self.at.x - 8.0);
+        let room = if is_below { share - 2.0 } else { beside };
+        // Large bold type is wider than estimated in some fonts.
+        for label in outcome::labels(self.frame, run, &operation).iter().filter(|label| label.width() * 1.05 <= room) {
+            let at = if is_below { self.at } else { Point::new(self.at.x + 4.0, self.placement.center.y - label.height() / 2.0) };
+            if self.put(labels, label.shapes(at, alignment(self.notes).0).map(Shape::rimmed).collect(), at, self.notes) {
+                self.at.y = at.y + label.height();
                 return true;
             }
         }
@@ -160,7 +160,11 @@ impl<'a> Column<'a> {
             let state = remarks::state(self.frame, self.node).into_iter();
             return state.for_each(|text| self.write(labels, &Remark::plain(Role::Muted, text)));
         }
-        let remarks = remarks::of(self.frame, self.node, &self.stored, &self.shown);
+        let mut remarks = remarks::of(self.frame, self.node, &self.stored, &self.shown);
+        if self.frame.options.is_short() && !self.node.client {
+            // Minor remarks would take the room of the decisive one.
+            remarks.sort_by_key(|remark| !remark.bold);
+        }
         if self.shown.is_empty() && !self.has_name && !matches!(self.notes, Notes::Below(_)) {
             let lines = if self.node.client { remarks.len().max(2) } else { remarks.len() };
             self.at.y = self.placement.center.y - (LINE * lines as f64 / 2.0).min(self.placement.radius) + 1.0;
@@ -186,8 +190,12 @@ impl<'a> Column<'a> {
             let styled = |text: Shape| text.filled(*role).anchored(alignment(notes).0).rimmed().faded(strength);
             lines.iter().enumerate().map(line).map(|text| styled(if *bold { text.bold() } else { text })).collect()
         };
-        let broken = wordings.iter().filter(|text| text.len() > UNBROKEN).filter_map(|text| two_lines(text)).map(Vec::from);
-        let mut layouts: Vec<Vec<&str>> = wordings.iter().map(|text| vec![text.as_str()]).chain(broken).collect();
+        let mut layouts: Vec<Vec<&str>> = Vec::new();
+        // A third wording is the last resort.
+        for pair in wordings.chunks(2) {
+            layouts.extend(pair.iter().map(|text| vec![text.as_str()]));
+            layouts.extend(pair.iter().filter(|text| text.len() > UNBROKEN).filter_map(|text| two_lines(text)).map(Vec::from));
+        }
         // Beside a large server, there is room to say the point in full.
         if *bold && large && !self.node.client {
             layouts.splice(0..0, two_lines(&wordings[0]).filter(|_| wordings.len() > 1).map(Vec::from));

@@ -2,50 +2,38 @@
 
 use super::frame::Frame;
 use crate::contract::inspect::OperationView;
-use crate::drawing::geometry::Point;
-use crate::drawing::scene::{Anchor, Role, Shape, Text};
+use crate::contract::run::Run;
+use crate::drawing::arrangement::Subject;
+use crate::drawing::frame::ViewFrame;
+use crate::drawing::label::Label;
+use crate::drawing::scene::Role;
 use crate::words;
 
 /// Font sizes of the large line, best first.
-const SIZES: [f64; 5] = [24.0, 20.0, 17.0, 14.0, 12.0];
+const SIZES: [f64; 6] = [24.0, 20.0, 17.0, 15.0, 14.0, 12.0];
 
-/// Blocks of text for an operation, best first. Each has its top at 0.
-pub(super) fn blocks(frame: &Frame<'_>, operation: &OperationView, anchor: Anchor) -> impl Iterator<Item = Vec<Shape>> + use<> {
+/// The labels for an operation, best first. The small lines give way before the large one shrinks.
+pub(super) fn labels(frame: &Frame<'_>, run: &dyn Run, operation: &OperationView) -> Vec<Label> {
     let role = if operation.returned_us.is_some() { Role::Ink } else { Role::Muted };
-    let wordings = wordings(frame, operation);
-    let choices = (0..wordings.len()).flat_map(|n| SIZES.map(|size| (n, size)));
-    let block = move |(n, size): (usize, f64)| {
-        let (small, large): &(Vec<String>, Vec<String>) = &wordings[n];
-        let small = small.iter().map(|text| (text, if size > 17.0 { 14.0 } else { Text::LEAST }, false));
-        let mut top = 0.0;
-        let line = |(text, size, is_large): (&String, f64, bool)| {
-            let shape = Shape::text(Point::new(0.0, top + size * 0.45), text, size).anchored(anchor).filled(role).rimmed();
-            top += size + 3.0;
-            if is_large { shape.bold() } else { shape }
-        };
-        small.chain(large.iter().map(|text| (text, size, true))).map(line).collect::<Vec<_>>()
+    let label = |small: &[&str], large: &[&str], size: f64| {
+        let head = small.iter().fold(Label::default(), |label, text| {
+            label.line(*text, if frame.subject == Subject::Outcomes && size > 17.0 { 14.0 } else { 12.0 }, role)
+        });
+        large.iter().fold(head, |label, text| label.line(*text, size, role).bold())
     };
-    choices.map(block)
-}
-
-/// The small lines and the large lines, longest wording first. Between distant places, the waiting time is large.
-fn wordings(frame: &Frame<'_>, operation: &OperationView) -> Vec<(Vec<String>, Vec<String>)> {
-    let Some(run) = frame.run else { return Vec::new() };
-    let lang = frame.options.lang;
-    let request = words::operations::request(lang, frame.names.system, &operation.request);
-    let outcome = words::stage::outcome(lang, run, operation);
-    let broken = outcome.rsplit_once(", ").map(|(first, second)| vec![format!("{first},"), second.to_owned()]);
-    let outcomes = [vec![outcome.clone()]].into_iter().chain(broken.clone());
-    if frame.places.is_empty() {
-        let without_request = broken.map(|lines| (Vec::new(), lines));
-        return outcomes.map(|lines| (vec![request.clone()], lines)).chain(without_request).collect();
+    let request = &words::operations::request(frame.lang(), frame.names.system, &operation.request);
+    let outcome = &words::stage::outcome(frame.lang(), run, operation);
+    let space = outcome.rfind(", ").map(|at| at + 1).or(outcome.rfind(' '));
+    let broken = space.map_or([outcome, ""], |at| [&outcome[..at], &outcome[at + 1..]]);
+    if frame.subject == Subject::Outcomes {
+        let whole = SIZES.map(|size| label(&[request], &[outcome], size));
+        let wrapped = SIZES[2..].iter().flat_map(|size| [request, ""].map(|small| label(&[small], &broken, *size)));
+        return [&whole[..5], &Vec::from_iter(wrapped), &whole[5..]].concat();
     }
     let waited_us = (frame.now_us as u64).saturating_sub(operation.invoked_us) / 1_000 * 1_000;
-    let time = words::duration(lang, operation.returned_us.map_or(waited_us, |at_us| at_us - operation.invoked_us));
-    let after_request = |mut lines: Vec<String>| {
-        lines[0] = format!("{request}: {}", lines[0]);
-        lines
-    };
-    let small = outcomes.map(after_request).chain([vec![request.clone(), outcome.clone()], vec![request.clone()], Vec::new()]);
-    small.map(|lines| (lines, vec![time.clone()])).collect()
+    let time = &frame.duration(operation.returned_us.map_or(waited_us, |at_us| at_us - operation.invoked_us));
+    let both = format!("{request}: {outcome}");
+    let wordings = [[both.as_str(), ""], [request, outcome], [outcome, ""], broken];
+    let explained = SIZES.into_iter().flat_map(|size| wordings.map(|small| label(&small, &[time], size)));
+    explained.chain(SIZES.map(|size| label(&[], &[time], size))).collect()
 }

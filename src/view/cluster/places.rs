@@ -3,6 +3,7 @@
 use super::frame::Frame;
 use super::label::Labels;
 use crate::drawing::arrangement::Panel;
+use crate::drawing::frame::ViewFrame;
 use crate::drawing::geometry::Point;
 use crate::drawing::scene::{Anchor, Role, Scene, Shape};
 use crate::words;
@@ -22,7 +23,7 @@ pub(super) fn draw_round_trips(labels: &mut Labels, frame: &Frame<'_>) {
         let [from, to] = [from, to].map(|place| frame.placements[frame.panels[place].servers[0].index()].center);
         let below = if from.y == to.y { -9.0 } else { 12.0 };
         let places = [(from.towards(to, 0.5).by(0.0, below), Anchor::Middle), (from.towards(to, 0.5), Anchor::Middle)];
-        if !labels.put(&places, &words::format(frame.options.lang, "place.round-trip", &[("time", &time)])) {
+        if !labels.put(&places, &frame.say("place.round-trip", &[("time", &time)])) {
             labels.put(&places, &time);
         }
     }

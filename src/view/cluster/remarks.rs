@@ -5,6 +5,7 @@ use super::{inscription, item};
 use crate::contract::inspect::{FieldValue, NodeStatus, NodeView, OperationView};
 use crate::contract::run::Run;
 use crate::contract::stored::Stored;
+use crate::drawing::frame::ViewFrame;
 use crate::drawing::layout::Placement;
 use crate::drawing::scene::Role;
 use crate::words;
@@ -54,7 +55,7 @@ fn on_items(frame: &Frame<'_>, node: &NodeView, stored: &Stored, shown: &[FieldV
     }
     let left_out = stored.items.iter().filter(|item| !shown.contains(&item.key)).count();
     let more = (left_out > 0 && frame.placements[node.id.index()].is_large())
-        .then(|| words::format(frame.options.lang, "stored.more", &[("n", &left_out.to_string())]));
+        .then(|| frame.say("stored.more", &[("n", &left_out.to_string())]));
     // Below another item, the count would seem to be that item's.
     let is_counted = stored.items.iter().rfind(|item| item.pending).is_none_or(|item| shown.contains(&item.key));
     more.into_iter()
@@ -76,10 +77,13 @@ fn acknowledged_write(frame: &Frame<'_>, node: &NodeView, stored: &Stored) -> Op
 /// A client's last acknowledged write, its last result and its open request.
 fn results(frame: &Frame<'_>, run: &dyn Run, client: &NodeView, stored: &Stored) -> Vec<Remark> {
     let now_us = frame.now_us as u64;
-    let remark = |operation: &OperationView, role, bold| Remark {
-        role,
-        bold,
-        wordings: words::stage::result(frame.options.lang, run, operation, now_us).into(),
+    let remark = |operation: &OperationView, role, bold| {
+        let mut wordings = Vec::from(words::stage::result(frame.lang(), run, operation, now_us));
+        let request = words::operations::request(frame.lang(), frame.names.system, &operation.request);
+        wordings.extend(
+            run.detour(operation).map(|_| format!("{request}: {}", words::stage::bare_outcome(frame.lang(), run, operation))),
+        );
+        Remark { role, bold, wordings }
     };
     let operations = run.latest_operations(client.id);
     let open = operations.iter().find(|operation| operation.returned_us.is_none());
@@ -118,6 +122,6 @@ pub(super) fn state(frame: &Frame<'_>, node: &NodeView) -> Vec<String> {
 fn conflict(frame: &Frame<'_>, node: &NodeView) -> Option<Remark> {
     let from = node.log?.conflict.filter(|_| frame.placements[node.id.index()].is_large())?;
     let differing = frame.nodes.iter().filter(|other| other.log.is_some_and(|log| log.conflict == Some(from)));
-    let text = || words::format(frame.options.lang, "node.conflict.short", &[("from", &from.to_string())]);
+    let text = || frame.say("node.conflict.short", &[("from", &from.to_string())]);
     (differing.min_by_key(|other| other.epoch)?.id == node.id).then(|| Remark::plain(Role::Muted, text()))
 }

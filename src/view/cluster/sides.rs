@@ -1,13 +1,14 @@
 //! The sides of a partition: tinted panels, each labeled with its share of the servers, and the cut between them.
 
+use super::FEW;
 use super::frame::Frame;
 use super::label::Labels;
-use super::{FEW, message};
 use crate::base::NodeId;
 use crate::contract::inspect::{Fill, NodeStatus};
 use crate::drawing::arrangement::Panel;
 use crate::drawing::geometry::{Area, Point};
 use crate::drawing::scene::{Anchor, Dash, Role, Scene, Shape};
+use crate::drawing::sheet::Sheet;
 use crate::sim::trace::{EventKind, Loss};
 use crate::systems::past::Past;
 use crate::words;
@@ -39,23 +40,23 @@ pub(super) fn draw(scene: &mut Scene, labels: &mut Labels, frame: &Frame<'_>) {
 }
 
 /// Draws a dotted line between two sides, with a cross if messages were just lost there. Returns whether it says "lost".
-pub(super) fn draw_cut(scene: &mut Scene, labels: &mut Labels, frame: &Frame<'_>, past: Past<'_>) -> bool {
+pub(super) fn draw_cut(sheet: &mut Sheet, labels: &mut Labels, frame: &Frame<'_>, past: Past<'_>) -> bool {
     let [left @ Panel { side: Some(_), .. }, right @ Panel { side: Some(_), .. }] = &frame.panels[..] else { return false };
     let x = (left.area.right() + right.area.left) / 2.0;
     let sender = recent_sender(frame, past).and_then(|sender| frame.nodes.get(sender.index())).map(|sender| frame.area(sender));
     let mut is_labeled = false;
     if let Some(sender) = sender {
-        let at = Point::new(x, sender.middle().y);
+        // The foot of the sides belongs to the results of clients.
+        let at = Point::new(x, sender.middle().y.min(left.area.top + left.area.height * 0.72));
         if let Some(&(from, to)) = labels.clear_parts(sender.nearest(at), at).last() {
-            scene.push(Shape::line(from, to).stroked(Role::Line, 1.0, Dash::Dashed));
+            sheet.push(Shape::line(from, to).stroked(Role::Line, 1.0, Dash::Dashed));
         }
-        message::draw_cross(scene, at, 1.0);
-        labels.take(Area::around(at, 8.0, 8.0));
+        labels.sheet.reserve(sheet.cross(at, 7.0));
         let places = [18.0, -18.0].map(|down| (at.by(0.0, down), Anchor::Middle));
         is_labeled = labels.put(&places, words::word(frame.options.lang, "message.lost"));
     }
     for (from, to) in labels.clear_parts(Point::new(x, left.area.top + 8.0), Point::new(x, left.area.bottom() - 8.0)) {
-        scene.push(Shape::line(from, to).stroked(Role::Line, 2.0, Dash::Dotted));
+        sheet.push(Shape::line(from, to).stroked(Role::Line, 2.0, Dash::Dotted));
     }
     is_labeled
 }

@@ -5,6 +5,7 @@ use super::{Placement, link};
 use crate::base::NodeId;
 use crate::contract::inspect::{MessageView, NodeStatus};
 use crate::drawing::arrangement::gap;
+use crate::drawing::frame::ViewFrame;
 use crate::drawing::geometry::Point;
 use crate::drawing::selectable::Selectable;
 use std::collections::BTreeMap;
@@ -31,20 +32,12 @@ pub(super) struct Placed<'a> {
     pub(super) from: Point,
     pub(super) to: Point,
     pub(super) at: Point,
-    /// Part of its way in time, 0 to 1.
-    pub(super) part: f64,
     /// How many go the same way, this one included.
     pub(super) crowd: usize,
     /// The first of those, which draws their band.
     pub(super) first: bool,
     /// Drawn as a dot.
     pub(super) dot: bool,
-}
-
-impl Placed<'_> {
-    pub(super) fn is_vanishing(&self) -> bool {
-        self.message.lost && self.part >= 0.85
-    }
 }
 
 /// Where all messages are.
@@ -72,7 +65,7 @@ pub(super) fn place<'a>(input: &Frame<'a>) -> Vec<Placed<'a>> {
         let length = start.distance(end);
         let crowd = run_end - run;
         let waiting_before = ahead.clone().filter(|other| other.message.waiting).count();
-        let (part, way) = progress(input, message, (start, end), waiting_before);
+        let way = progress(input, message, (start, end), waiting_before);
         // Two at the same place on one lane: the later one steps aside.
         let near = |other: &&Placed<'_>| other.at.distance(start.towards(end, way)) < HALF * 1.6 && !message.waiting;
         let beside = if crowd > BAND_FROM { 0 } else { ahead.filter(near).count() };
@@ -83,7 +76,7 @@ pub(super) fn place<'a>(input: &Frame<'a>) -> Vec<Placed<'a>> {
         let much = messages.len() > DOTS_FROM || crowd > BAND_FROM;
         let routine = message.faint && (input.is_crowd() || messages.len() > GLYPHS_UP_TO);
         let dot = (much || routine) && !input.points_at(Selectable::Message(message.id));
-        all.push(Placed { message, from: start, to: end, at: start.towards(end, way), part, crowd, first: i == run, dot });
+        all.push(Placed { message, from: start, to: end, at: start.towards(end, way), crowd, first: i == run, dot });
     }
     if input.panels.iter().any(|panel| panel.has_many_clients()) {
         bundle(input, &mut all);
@@ -118,8 +111,8 @@ fn lost_at(input: &Frame<'_>, message: &MessageView, from: Point, to: Point) -> 
     if edge == to.x || from.x == to.x { LOST_AT } else { ((edge - from.x) / (to.x - from.x)).clamp(0.0, 1.0) }
 }
 
-/// How much of its time has passed, and how much of its way lies behind it.
-fn progress(input: &Frame<'_>, message: &MessageView, (from, to): (Point, Point), waiting_before: usize) -> (f64, f64) {
+/// The part of its way that lies behind a message.
+fn progress(input: &Frame<'_>, message: &MessageView, (from, to): (Point, Point), waiting_before: usize) -> f64 {
     let length = from.distance(to);
     let receiver = input.nodes.get(message.to.index());
     if message.waiting || message.due_us.is_none() {
@@ -127,13 +120,8 @@ fn progress(input: &Frame<'_>, message: &MessageView, (from, to): (Point, Point)
         let at_door = receiver.is_some_and(|node| node.status == NodeStatus::Paused || node.queue.is_some());
         let back = waiting_before as f64 * (2.0 * HALF + 6.0) / length.max(1.0);
         let way = if at_door { 1.0 - 12.0 / length.max(12.0) - back } else { 0.5 - back };
-        return (1.0, way.max(0.05));
+        return way.max(0.05);
     }
-    let (sent, due) = (message.sent_us as f64, message.due_us.unwrap_or(message.sent_us) as f64);
-    let mut part = if due > sent { ((input.now_us - sent) / (due - sent)).clamp(0.0, 1.0) } else { 1.0 };
-    if input.options.reduced_motion {
-        // It hops: three places on the way.
-        part = ((part * 3.0).floor().min(2.0) + 0.5) / 3.0;
-    }
-    (part, if message.lost { part.min(0.85) / 0.85 * lost_at(input, message, from, to) } else { part })
+    let part = input.actors().part(message);
+    if message.lost { part.min(0.85) / 0.85 * lost_at(input, message, from, to) } else { part }
 }

@@ -2,11 +2,14 @@
 
 use super::frame::Frame;
 use super::label::Labels;
-use super::{ClusterInput, link, node};
+use super::{ClusterInput, faded, link, node};
 use crate::base::{ArgType, Milestone, NodeId, NodesArg, Note};
 use crate::contract::inspect::{Fill, NodeStatus, NodeView, ViolationEvidence};
+use crate::drawing::frame::ViewFrame;
 use crate::drawing::geometry::{Area, Point};
-use crate::drawing::scene::{Role, Scene, Shape};
+use crate::drawing::marks::Head;
+use crate::drawing::scene::Role;
+use crate::drawing::sheet::Sheet;
 use crate::systems::past::Past;
 use crate::words::{self, render};
 
@@ -25,11 +28,7 @@ impl Election {
     pub(super) fn tally(&self, frame: &Frame<'_>) -> String {
         let servers = frame.nodes.get(self.node.index()).map_or(0, |node| words::voter_count(node, &frame.names));
         let (count, servers) = (self.voters.len().to_string(), servers.to_string());
-        words::format(
-            frame.options.lang,
-            &words::own_key(frame.names.system, "node.votes"),
-            &[("count", &count), ("servers", &servers)],
-        )
+        frame.say(&words::own_key(frame.names.system, "node.votes"), &[("count", &count), ("servers", &servers)])
     }
 }
 
@@ -78,19 +77,13 @@ pub(super) fn sentences(frame: &Frame<'_>) -> String {
     let name = |node: &NodeId| render::node(lang, frame.names.nodes, *node);
     let sentence = |election: &Election| {
         let voters = render::listed(lang, &election.voters.iter().map(name).collect::<Vec<_>>());
-        format!(
-            " {}",
-            words::format(
-                lang,
-                &words::own_key(frame.names.system, "node.voters"),
-                &[("node", &name(&election.node)), ("voters", &voters)]
-            )
-        )
+        let key = words::own_key(frame.names.system, "node.voters");
+        format!(" {}", frame.say(&key, &[("node", &name(&election.node)), ("voters", &voters)]))
     };
     frame.elections.iter().map(sentence).collect()
 }
 
-pub(super) fn draw(scene: &mut Scene, labels: &mut Labels, frame: &Frame<'_>) {
+pub(super) fn draw(sheet: &mut Sheet, labels: &mut Labels, frame: &Frame<'_>) {
     let middle = Point::new(frame.options.width / 2.0, frame.options.height / 2.0);
     for Election { node, voters } in &frame.elections {
         let hue = frame.nodes.get(node.index()).map_or(Role::Line, node::hue);
@@ -100,16 +93,9 @@ pub(super) fn draw(scene: &mut Scene, labels: &mut Labels, frame: &Frame<'_>) {
             let (from, to) = link::ends(frame, *voter, *node, if mutual { 9.0 } else { 0.0 });
             let longest = labels.clear_parts(from, to).into_iter().max_by_key(|(from, to)| from.distance(*to) as u32);
             let Some((from, to)) = longest.filter(|(from, to)| from.distance(*to) > HEAD) else { continue };
-            let way = from.direction(to);
-            let base = to.along(way, -HEAD);
-            let head = Shape::polygon(vec![to, base.along(way.right(), 6.0), base.along(way.right(), -6.0)]).filled(hue);
-            let strength = frame.strength_between(*voter, *node);
-            scene.shapes.extend([Shape::line(from, base).outlined(hue, 2.5).faded(strength), head.faded(strength)]);
-            labels.take(Area::around(base, 4.0, 4.0));
-            labels.put(
-                &link::label_places(from, to, middle),
-                words::word(frame.options.lang, &words::own_key(frame.names.system, "node.vote")),
-            );
+            faded(sheet, frame.strength_between(*voter, *node), |sheet| sheet.arrow(from, to, hue, 2.5, Head::Filled));
+            labels.sheet.reserve(Area::around(to.along(to.direction(from), HEAD), 4.0, 4.0));
+            labels.put(&link::label_places(from, to, middle), &frame.word(&words::own_key(frame.names.system, "node.vote")));
         }
     }
 }

@@ -1,25 +1,21 @@
 //! The shapes of the History view.
 
-use super::layout::{AXIS, Bar, Layout, MARGIN, PADDING, SIZE, TAIL, text_width};
-use super::wording::abridged;
+use super::layout::{AXIS, Bar, Layout, MARGIN, PADDING, SIZE, TAIL};
 use super::{Finding, HistoryView, Mark, Position};
 use crate::drawing::geometry::Point;
 use crate::drawing::layout::{Naming, ViewOptions};
 use crate::drawing::scene::{Anchor, Dash, Role, Scene, Shape, Text};
-use crate::drawing::text::wrap;
+use crate::drawing::text::{abridged_within, wrap};
 use crate::judge::Outcome;
 use crate::words::render::capital;
 
 const HEADING: f64 = 14.0;
+/// The font size at which a plain text is as wide as a bold label.
+const BOLD: f64 = SIZE * Text::BOLD;
 const LINE: f64 = 20.0;
 
 fn text(x: f64, y: f64, content: impl Into<String>) -> Shape {
     Shape::text(Point::new(x, y), content, SIZE).anchored(Anchor::Start)
-}
-
-fn fitted(text: &str, width: f64) -> String {
-    let mut versions = (1..=text.chars().count()).rev().map(|most| abridged(text, most));
-    versions.find(|version| text_width(version) <= width + 0.5).unwrap_or_default()
 }
 
 impl HistoryView<'_> {
@@ -84,7 +80,8 @@ impl HistoryView<'_> {
             let lane = Shape::line(Point::new(layout.gutter, y), Point::new(end.unwrap_or(options.width - MARGIN), y));
             shapes.push(lane.outlined(Role::Line, 1.0).faded(0.35));
             if row == 0 || layout.rows[row - 1] != *client {
-                shapes.push(text(MARGIN, y, fitted(&self.client(*client), layout.gutter - MARGIN - PADDING)).bold());
+                shapes
+                    .push(text(MARGIN, y, abridged_within(&self.client(*client), BOLD, layout.gutter - MARGIN - PADDING)).bold());
             }
         }
         self.draw_axis(&mut shapes, layout, options.width);
@@ -160,10 +157,10 @@ impl HistoryView<'_> {
             shapes.push(text(area.left + bar.rank_width() / 2.0, y, rank).anchored(Anchor::Middle).filled(Role::Paper).bold());
         }
         let label = if layout.stacked {
-            text(right + PADDING, y, fitted(&bar.label, options.width - right - 2.0 * PADDING)).rimmed()
+            text(right + PADDING, y, abridged_within(&bar.label, BOLD, options.width - right - 2.0 * PADDING)).rimmed()
         } else {
             let room = area.width - bar.rank_width();
-            text(right - room / 2.0, y, fitted(&bar.label, room - PADDING)).anchored(Anchor::Middle).filled(ink)
+            text(right - room / 2.0, y, abridged_within(&bar.label, BOLD, room - PADDING)).anchored(Anchor::Middle).filled(ink)
         };
         shapes.push(if mark == Some(Mark::Evidence) { label.bold() } else { label });
     }

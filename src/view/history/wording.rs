@@ -1,6 +1,7 @@
 //! Values and operations as text.
 
 use super::{HistoryView, Mark};
+use crate::drawing::text::abridged;
 use crate::judge::{Call, Operation, Outcome, Value};
 use crate::words;
 use crate::words::render::{Arg, fill};
@@ -13,15 +14,6 @@ const ELEMENTS_MAX: usize = 6;
 const STEPS_MAX: usize = 4;
 /// A row about a history with transactions shows this many steps, and this many elements of each list.
 const IN_ROW_MAX: usize = 64;
-
-/// At most `most` printable characters. Both ends stay, because appends differ at the end.
-pub(super) fn abridged(text: &str, most: usize) -> String {
-    let mut characters: Vec<char> = text.chars().map(|each| if each.is_control() { ' ' } else { each }).collect();
-    if characters.len() > most {
-        characters.splice(most / 2..characters.len() - most.saturating_sub(1) / 2, ['…']);
-    }
-    characters.into_iter().collect()
-}
 
 fn joined(values: &[Value], text: &dyn Fn(Value) -> String) -> String {
     if values.len() > ELEMENTS_MAX {

@@ -15,8 +15,6 @@ const FLIGHT: f64 = 4.0;
 /// The parts of a row that a node's view does not have.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Extras {
-    /// Replaces the role's letter and the epoch beneath the node's name.
-    pub(crate) standing: Option<String>,
     /// The last position that the node's snapshot replaces.
     pub(crate) snapshot: Option<u64>,
     pub(crate) installation: Option<Installation>,

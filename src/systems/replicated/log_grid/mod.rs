@@ -11,7 +11,9 @@ pub(crate) use extras::{Configuration, Extras, Installation};
 use self::extras::Row;
 use crate::base::NodeId;
 use crate::contract::inspect::{EntryState, EntryView, Fill, NodeStatus, NodeView, PeerView};
+use crate::drawing::actors::Actors;
 use crate::drawing::geometry::Point;
+use crate::drawing::label::{Label, fitting};
 use crate::drawing::layout::{NARROW, ViewOptions};
 use crate::drawing::legend::Legend;
 use crate::drawing::scene::{Anchor, Dash, Role, Scene, Shape, Text};
@@ -52,7 +54,7 @@ fn draw(look: &ViewInput<'_>, kind: Kind, extras: ExtrasOf<'_>) -> Scene {
     let in_view = |node: &NodeView| rows.contains(&node.id.index());
     let entries_of = |node: &NodeView| if in_view(node) { run.log(node.id, window.first, window.last) } else { Vec::new() };
     let entries: Vec<_> = nodes.iter().map(entries_of).collect();
-    grid(&LogGridInput { nodes: &nodes, entries: &entries, window, names, options }, kind, extras)
+    grid(&LogGridInput { nodes: &nodes, entries: &entries, window, names, options }, kind, extras, run.operations_with("ok"))
 }
 
 /// The columns that are in view.
@@ -82,7 +84,7 @@ pub struct LogGridInput<'a> {
 const HEAD: f64 = 26.0;
 /// Minimum row height; five rows fit on a phone.
 const ROW_MIN: f64 = 31.0;
-/// Rows shorter than this have no padding around a node's name and role.
+/// Rows shorter than this have a smaller name.
 const LOW_ROW: f64 = 38.0;
 
 /// Sizes that follow from the stage.
@@ -150,10 +152,10 @@ fn newest(nodes: &[NodeView]) -> u64 {
 
 /// Draws the grid. Ids: `entry:0:5` (node, position), `node:0`.
 pub fn log_scene(input: &LogGridInput<'_>) -> Scene {
-    grid(input, Kind::Entries, &|_, _| Extras::default())
+    grid(input, Kind::Entries, &|_, _| Extras::default(), 0)
 }
 
-fn grid(input: &LogGridInput<'_>, kind: Kind, extras_of: ExtrasOf<'_>) -> Scene {
+fn grid(input: &LogGridInput<'_>, kind: Kind, extras_of: ExtrasOf<'_>, served: usize) -> Scene {
     let options = input.options;
     let rows: Vec<(&NodeView, &[EntryView])> = input
         .nodes
@@ -186,16 +188,16 @@ fn grid(input: &LogGridInput<'_>, kind: Kind, extras_of: ExtrasOf<'_>) -> Scene 
         }
         let row = Row { input, metrics: &metrics, node, extras: &extras_of(node.id, input.window), top };
         draw_name(&mut scene, &row);
+        draw_marks(&mut scene, input.window, node, &metrics, top);
         row.draw_snapshot(&mut scene);
         let at = |position: u64| Point::new(metrics.left + (position - input.window.first) as f64 * metrics.column, top);
         for entry in entries.iter().filter(|entry| (input.window.first..=input.window.last).contains(&entry.index)) {
-            draw_entry(&mut scene, &row, entry, at(entry.index), kind);
+            draw_entry(&mut scene, &row, entry, at(entry.index));
         }
         if kind == Kind::Slots {
             slots::draw_row(&mut scene, input, node, entries, &metrics, top);
         }
         row.draw_installation(&mut scene);
-        draw_marks(&mut scene, input.window, node, &metrics, top);
         if let Some(peer) = leader.and_then(|leader| leader.peers.iter().find(|peer| peer.node == node.id)) {
             flights.extend(row.draw_flight(&mut scene, peer));
             draw_peer(&mut scene, input, peer, &metrics, top);
@@ -203,6 +205,11 @@ fn grid(input: &LogGridInput<'_>, kind: Kind, extras_of: ExtrasOf<'_>) -> Scene 
         reads.extend(row.draw_reads(&mut scene));
     }
     let right = draw_part(&mut scene, input, seen, all, kind);
+    if options.is_short() && served > 0 {
+        let text = words::format(options.lang, "log.served", &[("n", &served.to_string())]);
+        let label = Label::first_within([Label::new(text, 16.0, Role::Ink).bold()], right - metrics.name.2);
+        scene.shapes.extend(label.shapes(Point::new(metrics.name.2, options.height - 13.0), Anchor::Start));
+    }
     let differs = rows.iter().any(|(_, entries)| entries.iter().any(|entry| entry.conflict));
     let not_seen = if differs { "" } else { words::word(options.lang, DIFFERS) };
     let legend = if kind == Kind::Slots { slots::legend(options) } else { legend(options) };
@@ -250,36 +257,25 @@ fn draw_head(scene: &mut Scene, input: &LogGridInput<'_>, metrics: &Metrics) {
     }
 }
 
-fn draw_name(scene: &mut Scene, &Row { input, metrics, node, extras, top }: &Row<'_>) {
-    let id = format!("node:{}", node.id.0);
-    let middle = top + metrics.row / 2.0;
-    let is = |pointed: &Option<String>| pointed.as_deref() == Some(id.as_str());
-    // In low rows both lines come closer to each other, and the frame to the row's edges.
-    let low = metrics.row < LOW_ROW;
-    let edge = if low { 1.5 } else { 3.0 };
-    let (left, right, words_at) = metrics.name;
-    let ground = Shape::rect(Point::new(left, top + edge), right - left, metrics.row - 2.0 * edge, 6.0);
-    let mut ground = ground.filled(Role::Paper);
-    if is(&input.options.selected) {
-        ground = ground.outlined(Role::Ink, if low { 2.0 } else { 3.0 });
-    } else if is(&input.options.focus) {
-        ground = ground.outlined(Role::Ink, 2.0);
-    } else if is(&input.options.hover) {
-        ground = ground.outlined(Role::Line, 1.0);
-    }
-    scene.push(ground.named(id, words::node_label(input.options.lang, node, &input.names)));
-    let name = words::node_name(input.options.lang, node.id, input.names.nodes);
-    let letter = extras.standing.clone().unwrap_or_else(|| format!("{} {}", node.role.letter, node.epoch.unwrap_or(0)));
-    let (up, down, size) = if low { (6.0, 6.5, 12.0) } else { (7.0, 9.0, 14.0) };
-    scene.push(Shape::text(Point::new(words_at, middle - up), name, size).anchored(Anchor::Start).bold());
-    let under = match node.status {
-        NodeStatus::Running => letter,
-        status => words::status(input.options.lang, status).to_owned(),
-    };
-    scene.push(Shape::text(Point::new(words_at, middle + down), under, 12.0).filled(Role::Muted).anchored(Anchor::Start));
+fn draw_name(scene: &mut Scene, &Row { input, metrics, node, top, .. }: &Row<'_>) {
+    let (id, lang, (left, right, x)) = (format!("node:{}", node.id.0), input.options.lang, metrics.name);
+    let ground = Shape::rect(Point::new(left, top + 1.0), right - left, metrics.row - 2.0, 6.0).filled(Role::Paper);
+    let ground = highlight(input, &id).into_iter().fold(ground, |ground, (role, width)| ground.outlined(role, width));
+    scene.push(ground.named(id, words::node_label(lang, node, &input.names)));
+    let size = if metrics.row < LOW_ROW { 12.0 } else { 14.0 };
+    let name = Label::new(words::node_name(lang, node.id, input.names.nodes), size, Role::Ink).bold();
+    let role = words::name(lang, &format!("{}.short", node.role.key), words::word(lang, node.role.key));
+    let role = if node.status == NodeStatus::Running { role } else { words::status(lang, node.status) };
+    let epoch = node.epoch.filter(|_| node.status == NodeStatus::Running);
+    let with = |text: &str| name.clone().line(text, 12.0, Role::Muted);
+    let long = epoch.map(|n| with(role).line(words::epoch(lang, input.names.system, n), 12.0, Role::Muted));
+    let wordings = long.into_iter().chain(epoch.map(|n| with(&format!("{role} {n}"))));
+    let room = metrics.left + 2.0 - x;
+    let label = fitting(wordings, room, metrics.row).unwrap_or_else(|| with(role).within(room));
+    scene.shapes.extend(label.shapes(Point::new(x, top + metrics.row / 2.0), Anchor::Start));
 }
 
-fn draw_entry(scene: &mut Scene, &Row { input, metrics, node, extras, .. }: &Row<'_>, entry: &EntryView, at: Point, kind: Kind) {
+fn draw_entry(scene: &mut Scene, &Row { input, metrics, node, extras, .. }: &Row<'_>, entry: &EntryView, at: Point) {
     let configuration = extras.configurations.iter().find(|configuration| configuration.index == entry.index);
     let strength = if node.status == NodeStatus::Crashed { 0.75 } else { 1.0 };
     let id = format!("entry:{}:{}", node.id.0, entry.index);
@@ -293,27 +289,16 @@ fn draw_entry(scene: &mut Scene, &Row { input, metrics, node, extras, .. }: &Row
     let label = words::entry_label(input.options.lang, node.id, spoken.as_ref().unwrap_or(entry), &input.names);
     scene.push(cell.faded(strength).named(id.clone(), label));
     let ink = if committed { Role::OnEpoch } else { Role::Ink };
-    let middle = corner.by(width / 2.0, height / 2.0);
-    let two_lines = height >= 32.0;
-    let shift = if two_lines { 7.5 } else { 0.0 };
-    // Show the term as a number too, not only as a color.
-    let epoch = entry.epoch.to_string();
-    if let Some(Configuration { change, step, .. }) = configuration {
-        scene.push(Shape::text(middle.by(0.0, -shift), shortened(&format!("{epoch}: {change}"), width + 12.0), 12.0).filled(ink));
-        scene.shapes.extend(two_lines.then(|| Shape::text(middle.by(0.0, shift), *step, 12.0).filled(ink)));
-    } else if two_lines {
-        scene.push(Shape::text(middle.by(0.0, -shift), shortened(&entry.label, width - 6.0), 12.0).filled(ink).mono());
-        let named = (kind == Kind::Slots).then(|| words::epoch(input.options.lang, input.names.system, entry.epoch));
-        let epoch = named.filter(|named| Text::width_of(named, 12.0) <= width - 2.0).unwrap_or(epoch);
-        scene.push(Shape::text(middle.by(0.0, shift), epoch, 12.0).filled(ink));
-    } else {
-        scene.push(
-            Shape::text(middle, shortened(&format!("{epoch} {}", entry.label), width - 4.0), 12.0)
-                .filled(ink)
-                .mono()
-                .faded(strength),
-        );
-    }
+    let (epoch, room) = (entry.epoch.to_string(), width - 2.0);
+    let named = words::epoch(input.options.lang, input.names.system, entry.epoch);
+    let line = |text: &str| Label::new(text, 12.0, ink);
+    let (first, second, both) = match configuration {
+        Some(Configuration { change, step, .. }) => (&format!("{epoch}: {change}"), *step, format!("{epoch}: {change}")),
+        None => (&entry.label, &*named, format!("{epoch} {}", entry.label)),
+    };
+    let stacked = [second, &epoch].map(|second| line(first).within(room).line(second, 12.0, ink));
+    let label = fitting(stacked.into_iter().chain([line(&both)]), width, height).unwrap_or_else(|| line(first).within(room));
+    scene.shapes.extend(label.shapes(corner.by(width / 2.0, height / 2.0), Anchor::Middle));
     if entry.state == EntryState::Applied {
         // A bar under the cell marks an applied entry.
         let y = corner.y + height + 3.5;
@@ -322,23 +307,26 @@ fn draw_entry(scene: &mut Scene, &Row { input, metrics, node, extras, .. }: &Row
         );
     }
     if entry.conflict {
-        scene.shapes.extend(unequal(corner.by(width - 1.0, 1.0)));
+        scene.shapes.extend(unequal(corner.by(width + 2.0, -2.0)));
     }
     draw_rings(scene, input, &id, (corner, width, height));
 }
 
 /// Marks a cell that is selected, pointed at or focused.
 fn draw_rings(scene: &mut Scene, input: &LogGridInput<'_>, id: &str, (corner, width, height): (Point, f64, f64)) {
-    let is = |pointed: &Option<String>| pointed.as_deref() == Some(id);
-    let ring = |by: f64| Shape::rect(corner.by(-by, -by), width + 2.0 * by, height + 2.0 * by, 4.0 + by);
-    if is(&input.options.selected) {
-        scene.push(ring(2.0).outlined(Role::Ink, 3.0));
-    } else if is(&input.options.hover) {
-        scene.push(ring(2.0).outlined(Role::Line, 1.5));
-    }
-    if is(&input.options.focus) {
-        scene.push(ring(3.0).outlined(Role::Ink, 2.0));
-    }
+    let ring = Shape::rect(corner.by(-2.5, -2.5), width + 5.0, height + 5.0, 6.0);
+    scene.shapes.extend(highlight(input, id).map(|(role, width)| ring.outlined(role, width)));
+}
+
+fn highlight(input: &LogGridInput<'_>, id: &str) -> Option<(Role, f64)> {
+    Actors { names: input.names, now_us: 0.0, options: input.options }.highlight(|| id.to_owned())
+}
+
+/// Names a mark at the foot of a row, if there is no legend and the row has room.
+fn name_mark(scene: &mut Scene, input: &LogGridInput<'_>, metrics: &Metrics, key: &str, (at, anchor): (Point, Anchor)) {
+    let text = Shape::text(at, words::word(input.options.lang, key), 12.0).anchored(anchor).filled(Role::Muted);
+    let fits = metrics.row >= 70.0 && text.area().left >= metrics.left && text.area().right() <= input.options.width;
+    scene.shapes.extend((fits && input.options.is_short()).then_some(text));
 }
 
 /// Mark an entry that differs from another running node's.
@@ -356,23 +344,22 @@ fn draw_marks(scene: &mut Scene, window: Window, node: &NodeView, metrics: &Metr
     let Some(log) = node.log else { return };
     if (window.first.saturating_sub(1)..=window.last).contains(&log.committed) && log.committed > 0 {
         let x = metrics.left + (log.committed + 1 - window.first) as f64 * metrics.column;
-        scene.push(Shape::line(Point::new(x, top + 5.0), Point::new(x, top + metrics.row - 5.0)).outlined(Role::Ink, 2.0));
+        let (corner, _, height) = metrics.cell(Point::new(x, top));
+        scene.push(Shape::line(Point::new(x, corner.y - 4.0), Point::new(x, corner.y + height + 4.0)).outlined(Role::Ink, 2.0));
     }
 }
 
 /// What the leader knows of this log: a full triangle under the last matching position, a hollow one under the next to send.
 fn draw_peer(scene: &mut Scene, input: &LogGridInput<'_>, peer: &PeerView, metrics: &Metrics, top: f64) {
     let y = top + metrics.row - 1.5;
-    let triangle = |position: u64, shift: f64| {
-        let x = metrics.left + ((position - input.window.first) as f64 + 0.5) * metrics.column + shift;
-        Shape::polygon(vec![Point::new(x, y - 7.0), Point::new(x + 4.5, y), Point::new(x - 4.5, y)])
-    };
-    let seen = |position: u64| (input.window.first..=input.window.last).contains(&position);
-    if seen(peer.matched) {
-        scene.push(triangle(peer.matched, -10.0).filled(Role::Ink).outlined(Role::Paper, 1.0));
-    }
-    if seen(peer.next) {
-        scene.push(triangle(peer.next, 10.0).filled(Role::Paper).outlined(Role::Ink, 1.2));
+    let marks = [(peer.matched, -1.0, Role::Ink, "log.legend.match"), (peer.next, 1.0, Role::Paper, "log.legend.next")];
+    for (position, side, fill, key) in marks.into_iter().filter(|mark| (input.window.first..=input.window.last).contains(&mark.0))
+    {
+        let at = Point::new(metrics.left + ((position - input.window.first) as f64 + 0.5) * metrics.column + 10.0 * side, y);
+        scene.push(
+            Shape::polygon(vec![at.by(0.0, -7.0), at.by(4.5, 0.0), at.by(-4.5, 0.0)]).filled(fill).outlined(Role::Ink, 1.0),
+        );
+        name_mark(scene, input, metrics, key, (at.by(8.0 * side, -4.5), if side < 0.0 { Anchor::End } else { Anchor::Start }));
     }
 }
 
@@ -391,14 +378,4 @@ fn legend(options: &ViewOptions) -> Legend {
         (unequal(Point::new(6.0, 0.0)).into(), DIFFERS),
     ];
     Legend::new(options, items.into_iter().map(|(mark, key)| (mark, words::word(options.lang, key).to_owned())).collect())
-}
-
-/// As much of a label as fits.
-fn shortened(label: &str, width: f64) -> String {
-    // Monospaced digits are about 0.6 of the size wide.
-    let most = (width / 7.3).floor().max(1.0) as usize;
-    if label.chars().count() <= most {
-        return label.to_owned();
-    }
-    label.chars().take(most.saturating_sub(1)).chain(['…']).collect()
 }

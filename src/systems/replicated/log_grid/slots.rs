@@ -1,6 +1,6 @@
 //! What the grid adds for a log of slots: holes, slots chosen out of order, and the words of Paxos.
 
-use super::{DIFFERS, LogGridInput, Metrics, draw_rings, unequal};
+use super::{DIFFERS, LogGridInput, Metrics, draw_rings, name_mark, unequal};
 use crate::contract::inspect::{EntryState, EntryView, NodeView};
 use crate::drawing::geometry::Point;
 use crate::drawing::layout::ViewOptions;
@@ -41,7 +41,11 @@ pub(super) fn draw_row(
         let (corner, width, height) = cell;
         match entries.iter().find(|entry| entry.index == slot) {
             Some(entry) if entry.state == EntryState::Committed => {
-                scene.shapes.extend(waiting(corner.by(width / 2.0, height + 4.0)))
+                let at = corner.by(width / 2.0, height + 5.0);
+                scene.shapes.extend(waiting(at));
+                if entries.iter().all(|later| later.index <= slot || later.state != entry.state) {
+                    name_mark(scene, input, metrics, "slots.waiting", (at.by(11.0, 4.0), Anchor::Start));
+                }
             }
             Some(_) => {}
             None => {

@@ -7,6 +7,7 @@ use crate::contract::inspect::NodeStatus;
 use crate::drawing::geometry::Point;
 use crate::drawing::scene::{Anchor, Dash, Role, Scene, Shape, Text};
 use crate::drawing::selectable::Selectable;
+use crate::drawing::text::shortened;
 use crate::systems::{Axis, View, ViewInput};
 use crate::words;
 use std::ops::Range;
@@ -157,7 +158,7 @@ fn draw_name(scene: &mut Scene, look: &ViewInput<'_>, layout: &Layout<'_>, holde
     let marked = [&options.selected, &options.hover, &options.focus].iter().any(|marked| marked.as_ref() == Some(&id));
     let ground = if marked { ground.outlined(Role::Ink, 2.0) } else { ground };
     scene.push(ground.named(id, format!("{name}: {}.", said.join("; "))));
-    let name = shortened(&name, LARGE, width - 2.0 * GAP);
+    let name = shortened(&name, LARGE, width - 1.5 * GAP);
     scene.push(Shape::text(Point::new(layout.left + GAP, y), name, LARGE).anchored(Anchor::Start));
 }
 
@@ -177,7 +178,7 @@ fn draw_values(scene: &mut Scene, look: &ViewInput<'_>, layout: &Layout<'_>, val
         let (fill, dash) = if value.hint { (Role::Paper, Dash::Dashed) } else { (Role::Raised, Dash::Solid) };
         scene.push(Shape::rect(Point::new(x, y - height / 2.0), width, height, 4.0).filled(fill).stroked(role, weight, dash));
         // A long value leaves up to half of the room to its version.
-        let room = width - 3.0 * GAP;
+        let room = width - 2.5 * GAP;
         let own = room - Text::width_of(&value.about, SMALL).min(room / 2.0);
         let shown = text(x, shortened(&value.text, LARGE * Text::BOLD, own), LARGE).bold();
         let area = shown.area();
@@ -188,13 +189,4 @@ fn draw_values(scene: &mut Scene, look: &ViewInput<'_>, layout: &Layout<'_>, val
         scene.push(text(area.right(), shortened(&value.about, SMALL, room - area.width), SMALL).filled(Role::Muted));
         x += width + GAP;
     }
-}
-
-/// The text, or its beginning and an ellipsis if it is more than a pixel too wide.
-fn shortened(text: &str, size: f64, width: f64) -> String {
-    if Text::width_of(text, size) <= width + 1.0 {
-        return text.to_owned();
-    }
-    let ends = text.char_indices().map(|(end, _)| end).take_while(|end| Text::width_of(&text[..*end], size) + size <= width);
-    format!("{}…", &text[..ends.last().unwrap_or(0)])
 }

@@ -6,6 +6,7 @@ use super::Drawing;
 use crate::contract::inspect::{Fill, NodeStatus};
 use crate::drawing::geometry::Point;
 use crate::drawing::scene::{Anchor, Dash, Role, Shape, Text};
+use crate::drawing::text::shortened;
 use crate::timeline::causal_graph::LaneState;
 
 impl Drawing<'_> {
@@ -106,7 +107,7 @@ impl Drawing<'_> {
 
 /// Shortens a name. If its beginning would look like another name, it shows the part that differs instead.
 fn distinctive(name: &str, names: &[&str], room: f64, size: f64) -> String {
-    let plain = shortened(name, room, size);
+    let plain = shortened(name, size, room);
     let Some(shown) = plain.strip_suffix('\u{2026}') else { return plain };
     let shared = |other: &&str| name.chars().zip(other.chars()).take_while(|(a, b)| a == b).count();
     let alike: Vec<usize> = names.iter().filter(|other| **other != name && other.starts_with(shown)).map(shared).collect();
@@ -115,25 +116,9 @@ fn distinctive(name: &str, names: &[&str], room: f64, size: f64) -> String {
     // Show whole words and numbers where they fit.
     let start = letters[..first].iter().rposition(|letter| !letter.is_alphanumeric()).map_or(0, |at| at + 1);
     let end = (last + letters[last..].iter().take_while(|letter| letter.is_numeric()).count().max(1)).min(letters.len());
-    let tail = |from: usize| shortened(&['\u{2026}'].iter().chain(&letters[from..]).collect::<String>(), room, size);
+    let tail = |from: usize| shortened(&['\u{2026}'].iter().chain(&letters[from..]).collect::<String>(), size, room);
     let reaches_end = |from: &usize| from + tail(*from).trim_matches('\u{2026}').chars().count() >= end;
     (start.max(end.saturating_sub(shown.len()))..end).find(reaches_end).map_or(plain, tail)
-}
-
-/// As much of a name as there is room for.
-fn shortened(name: &str, room: f64, size: f64) -> String {
-    if Text::width_of(name, size) <= room {
-        return name.to_owned();
-    }
-    let mut short = String::new();
-    for letter in name.chars() {
-        if Text::width_of(&short, size) + size * 1.2 > room {
-            break;
-        }
-        short.push(letter);
-    }
-    short.push('\u{2026}');
-    short
 }
 
 #[cfg(test)]

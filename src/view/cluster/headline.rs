@@ -1,0 +1,101 @@
+//! The number that sums up a run, on a card in a free corner.
+
+use super::frame::Frame;
+use super::label::Labels;
+use crate::base::NodeId;
+use crate::contract::conflict::{Conflict, Resolution};
+use crate::contract::inspect::{FieldValue, Fill as RoleFill};
+use crate::contract::keys;
+use crate::contract::run::Run;
+use crate::drawing::chip::Fill;
+use crate::drawing::frame::ViewFrame;
+use crate::drawing::geometry::{Area, Point};
+use crate::drawing::label::Label;
+use crate::drawing::scene::{Anchor, Role};
+use crate::words;
+
+/// A number and the words that follow it.
+pub(crate) type Headline = (String, String);
+
+/// The facts that a run does not know about itself.
+#[derive(Default)]
+pub(crate) struct Context {
+    /// The cost of a decision, if another protocol runs beside it. It is empty until the first decision.
+    pub(crate) cost: Option<Headline>,
+    /// True beside another run while there has been no partition or crash, so that the two differ mainly in speed.
+    pub(crate) compares_waits: bool,
+}
+
+/// The most telling number. A zero counts only while a fault threatens it.
+pub(super) fn of(frame: &Frame<'_>, run: &dyn Run, context: Context) -> Option<Headline> {
+    let is_split = frame.panels.len() > 1 && frame.places.is_empty();
+    let is_partly_cut = !is_split && frame.cluster().clients > 0 && frame.links.iter().any(|link| link.cut);
+    let given_up = || counted(frame, "headline.unanswered", run.operations_with("unknown") as u64, "");
+    // Majorities rule out stale reads, so their zero says nothing.
+    let stale = || Some(run.tally().anomalies?.stale_reads).filter(|n| *n > 0 || !run.is_voter(NodeId(0)));
+    let own = match run.conflict() {
+        _ if frame.nodes.len() > super::DETAILED => None,
+        _ if super::has_log(run) => leaders(frame, is_split).or_else(|| is_partly_cut.then(given_up)),
+        _ if is_split => stale().map(|n| counted(frame, "headline.stale", n, "")),
+        conflict => conflict.map(|conflict| kept(frame, run, &conflict)),
+    };
+    context.cost.or(own).filter(|(number, _)| !number.is_empty())
+}
+
+fn counted(frame: &Frame<'_>, key: &str, n: u64, of: &str) -> Headline {
+    (words::render::count(frame.lang(), n), frame.say(key, &[("n", &n.to_string()), ("of", of)]))
+}
+
+/// The leaders of the newest epoch, if there are several, or if no side of a partition has any.
+fn leaders(frame: &Frame<'_>, is_split: bool) -> Option<Headline> {
+    let epoch = frame.nodes.iter().filter_map(|node| node.epoch).max().filter(|epoch| *epoch > 0)?;
+    let leaders = || frame.nodes.iter().filter(|node| !node.client && node.role.fill == RoleFill::Solid);
+    let n = leaders().filter(|node| node.epoch == Some(epoch)).count() as u64;
+    let epoch = words::epoch(frame.lang(), frame.names.system, epoch).replace(' ', "\u{a0}");
+    (n > 1 || (is_split && leaders().next().is_none())).then(|| counted(frame, "headline.leaders", n, &epoch))
+}
+
+/// The values, or the items of a set, that a conflict left.
+fn kept(frame: &Frame<'_>, run: &dyn Run, conflict: &Conflict) -> Headline {
+    let key = keys::name(conflict.key);
+    let value = match &conflict.resolution {
+        Resolution::Siblings => {
+            let items = frame.nodes.iter().flat_map(|node| run.stored(node.id).items);
+            let counts = items.filter(|item| item.key == FieldValue::Data(key.clone())).map(|item| item.values.len());
+            return counted(frame, "headline.values", counts.fold(2, usize::max) as u64, &key);
+        }
+        Resolution::LastWriter(winner) => &conflict.copies[*winner].value,
+        Resolution::Merged(value) => value,
+    };
+    match value.strip_prefix('{').and_then(|set| set.strip_suffix('}')) {
+        Some(set) => counted(frame, "headline.items", set.split_terminator(',').count() as u64, &key),
+        None => counted(frame, "headline.values", 1, &key),
+    }
+}
+
+/// Draws the largest card that fits along the top or, failing that, anywhere.
+pub(super) fn draw(labels: &mut Labels, frame: &Frame<'_>, (number, words): &Headline) {
+    let margin = if frame.options.is_short() { 2.0 } else { 12.0 };
+    let stage = Area { left: 0.0, top: 0.0, width: frame.options.width, height: frame.options.height }.inset(margin);
+    let forms = [(40.0, 90.0), (26.0, 90.0), (20.0, 280.0), (22.0, 60.0)].map(|(size, width)| {
+        let words = Label::new(words, size * 0.35, Role::Ink).flowed(width);
+        (Label::new(number, size, Role::Ink).bold(), words)
+    });
+    // A side's name stands in its left corner.
+    let corners = if frame.panels.len() > 1 { [(1.0, 0.0), (0.0, 0.0)] } else { [(0.0, 0.0), (1.0, 0.0)] };
+    let others = (0..=20).flat_map(|row| [1.0, 0.0, 0.5, 0.35].map(|x| (x, f64::from(row) / 20.0)));
+    for places in [corners.to_vec(), others.collect()] {
+        for (number, words) in &forms {
+            let pad = (number.height() / 6.0).floor();
+            let (width, height) = (number.width() + words.width() + 3.0 * pad, number.height().max(words.height() + 2.0));
+            let corner = |&(x, y): &(f64, f64)| stage.corner().by(x * (stage.width - width), y * (stage.height - height));
+            let mut areas = places.iter().map(corner).map(|at| Area { left: at.x, top: at.y, width, height });
+            let Some(area) = areas.find(|area| labels.sheet.is_free(*area)) else { continue };
+            let at = Point::new(area.left + pad, area.middle().y);
+            labels.sheet.panel(area, Fill::Hollow(Role::Line));
+            labels.sheet.write(number, at, Anchor::Start);
+            labels.sheet.write(words, at.by(number.width() + pad, 0.0), Anchor::Start);
+            return labels.protect(area);
+        }
+    }
+}
