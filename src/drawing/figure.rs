@@ -3,14 +3,14 @@
 use super::chip::Fill;
 use super::geometry::{Area, Point};
 use super::label::Label;
-use super::scene::{Anchor, Role, Shape, Text};
+use super::scene::{Anchor, Role, Shape};
 use super::sheet::Sheet;
-use super::text::wrap;
+use super::text::shortened;
 
-/// The least height of a card whose lines are stacked, pixels. In a lower card they stand beside the value.
+/// The height from which a card prefers stacked lines to lines beside the value, pixels.
 const STACKED_FROM: f64 = 120.0;
 /// The room for the violation sign, pixels.
-const SIGN: f64 = 26.0;
+const SIGN: f64 = 22.0;
 
 /// A quantity and what it means.
 #[derive(Clone, Debug, Default)]
@@ -20,12 +20,20 @@ pub(crate) struct Figure {
     pub(crate) value: String,
     /// A lost value, struck through beside the present one; may be empty.
     pub(crate) struck: String,
-    /// The finding in a few bold words: `Charged twice`; may be empty.
+    /// The finding in a few bold words: `No recovery`; may be empty.
     pub(crate) finding: String,
     /// A further remark, shown if there is room: `It should be 5.`
     pub(crate) remark: String,
     /// True if the value shows a violation, which makes the card red.
     pub(crate) is_violated: bool,
+}
+
+/// The places of a card's contents.
+struct Layout {
+    value: Area,
+    /// Each label with the middle of its left edge.
+    labels: Vec<(Label, Point)>,
+    sign: Point,
 }
 
 impl Figure {
@@ -37,64 +45,87 @@ impl Figure {
     }
 
     /// Draws the card, with the id `figure`. A column of 200 by 180 pixels suits it, and so does a strip 56 pixels high.
+    /// A card without room for everything drops the remark, and then the finding.
     pub(crate) fn draw(&self, sheet: &mut Sheet, area: Area) {
-        if self.is_violated {
-            sheet.panel(area, Fill::Tinted(Role::Violated));
-            sheet.violation_sign(Point::new(area.right() - 18.0, area.top + 18.0));
-        } else {
-            sheet.panel(area, Fill::Solid(Role::Raised));
-        }
+        sheet.panel(area, if self.is_violated { Fill::Tinted(Role::Violated) } else { Fill::Solid(Role::Raised) });
         sheet.reserve(area);
         sheet.describe(area, || "figure".to_owned(), || self.text());
-        if area.height >= STACKED_FROM { self.draw_stacked(sheet, area.inset(12.0)) } else { self.draw_beside(sheet, area) }
+        let brief = Figure { remark: String::new(), ..self.clone() };
+        let bare = Figure { finding: String::new(), ..brief.clone() };
+        let cut = || Figure { title: shortened(&self.title, 13.0, area.width * 0.7 - 50.0), ..bare.clone() }.beside(area, 0.3);
+        let layout = self.layout(area, 40.0).or_else(|| brief.layout(area, 25.0)).or_else(|| bare.layout(area, 20.0));
+        let Some(Layout { value, labels, sign }) = layout.or_else(cut) else { return };
+        if self.is_violated {
+            sheet.violation_sign(sign);
+        }
+        self.draw_value(sheet, value);
+        labels.iter().for_each(|(label, at)| sheet.write(label, *at, Anchor::Start));
     }
 
     fn role(&self) -> Role {
         if self.is_violated { Role::Violated } else { Role::Ink }
     }
 
-    fn title_room(&self, width: f64) -> f64 {
-        if self.is_violated { width - SIGN } else { width }
+    fn sign_width(&self) -> f64 {
+        if self.is_violated { SIGN } else { 0.0 }
     }
 
-    fn draw_stacked(&self, sheet: &mut Sheet, inner: Area) {
-        let title = Label::new(&self.title, 15.0, Role::Ink).bold().within(self.title_room(inner.width));
-        sheet.write(&title, inner.corner().by(0.0, 7.0), Anchor::Start);
-        let lines = wrap(&self.finding, 14.0 * Text::BOLD, inner.width, 3);
-        let add = |label: Label, line| label.line(line, 14.0, self.role()).bold().within(inner.width);
-        let finding = lines.into_iter().fold(Label::new("", 14.0, Role::Ink), add);
-        let whole = finding.clone().wrapped(&self.remark, 13.0, Role::Ink, inner.width, 2);
-        let foot = if inner.height - whole.height() >= 62.0 { whole } else { finding };
-        sheet.write(&foot, Point::new(inner.left, inner.bottom() - foot.height() / 2.0), Anchor::Start);
-        let (_, below) = inner.split_top(18.0);
-        self.draw_value(sheet, below.split_top(below.height - foot.height()).0);
-    }
-
-    fn draw_beside(&self, sheet: &mut Sheet, area: Area) {
-        let inner = Area { left: area.left + 10.0, width: area.width - 18.0, ..area };
-        let left = self.draw_value(sheet, inner.split_left(inner.width * 0.45).0.inset(2.0)) + 10.0;
-        let room = self.title_room(inner.right() - left);
-        let title = Label::new(&self.title, 13.0, Role::Ink).within(room);
-        let finding = title.line(&self.finding, 14.0, self.role()).bold().within(room);
-        let whole = finding.clone().wrapped(&self.remark, 12.0, Role::Ink, room, 2);
-        let label = if whole.height() <= area.height - 4.0 { whole } else { finding };
-        sheet.write(&label, Point::new(left, area.middle().y), Anchor::Start);
-    }
-
-    /// Draws the value as large as the area allows, and returns its right edge.
-    fn draw_value(&self, sheet: &mut Sheet, area: Area) -> f64 {
-        let size = (area.height / 1.25).min(76.0).floor();
-        let struck = Label::new(&self.struck, (size * 0.45).floor(), Role::Muted).within(area.width * 0.35);
-        let room = area.width - if self.struck.is_empty() { 0.0 } else { struck.width() + 8.0 };
-        let value = Label::new(&self.value, size, self.role()).bold().within(room);
-        let at = Point::new(area.left, area.middle().y);
-        sheet.write(&value, at, Anchor::Start);
-        if self.struck.is_empty() {
-            return at.x + value.width();
+    /// A layout that holds all texts. A stacked one leaves at least `value_height` for the value.
+    fn layout(&self, area: Area, value_height: f64) -> Option<Layout> {
+        let stacked = || self.stacked(area).filter(|layout| layout.value.height >= value_height);
+        if area.height >= STACKED_FROM {
+            return stacked();
         }
-        let at = at.by(value.width() + 8.0, (value.height() - struck.height()) * 0.25);
-        sheet.write(&struck, at, Anchor::Start);
-        sheet.push(Shape::line(at.by(-2.0, 0.0), at.by(struck.width() + 2.0, 0.0)).outlined(Role::Muted, 2.0));
-        at.x + struck.width()
+        self.beside(area, 0.45).or_else(stacked).or_else(|| self.beside(area, 0.3).filter(|_| self.remark.is_empty()))
+    }
+
+    /// Adds the finding and the remark to a label.
+    fn explained(&self, label: Label, width: f64) -> Label {
+        label.line(&self.finding, 14.0, self.role()).bold().flowed(width).line(&self.remark, 13.0, Role::Ink).flowed(width)
+    }
+
+    fn stacked(&self, area: Area) -> Option<Layout> {
+        let inner = area.inset((area.height.min(area.width) / 14.0).floor().clamp(6.0, 12.0));
+        let title = Label::new(&self.title, 15.0, Role::Ink).bold().flowed(inner.width);
+        let foot = self.explained(Label::default(), inner.width);
+        let (head, rest) = inner.split_top(title.height());
+        let (mut value, below) = rest.split_top((rest.height - foot.height()).max(0.0));
+        let mut sign = Point::new(inner.right() - 7.0, inner.top + 8.0);
+        if title.width() + self.sign_width() > inner.width || title.height() < 18.0 {
+            (sign.y, value.width) = (value.middle().y, value.width - self.sign_width());
+        }
+        let fits = title.width().max(foot.width()) <= inner.width + 4.0;
+        let labels = [(title, head), (foot, below)].map(|(label, row)| (label, Point::new(row.left, row.middle().y)));
+        fits.then(|| Layout { value, labels: labels.into(), sign })
+    }
+
+    /// A layout in which the value takes at most this share of the width.
+    fn beside(&self, area: Area, share: f64) -> Option<Layout> {
+        let value = Area { left: area.left + 10.0, width: (area.width - 18.0) * share, ..area.inset(2.0) };
+        let (number, struck) = self.values(value);
+        let left = value.left + number.width() + if self.struck.is_empty() { 10.0 } else { struck.width() + 18.0 };
+        let room = area.right() - 8.0 - self.sign_width() - left;
+        let label = self.explained(Label::new(&self.title, 13.0, Role::Ink).flowed(room), room);
+        let fits = label.width() <= room && label.height() <= area.height - 4.0;
+        let sign = Point::new(area.right() - 16.0, area.middle().y.min(area.top + 18.0));
+        fits.then(|| Layout { value, labels: vec![(label, Point::new(left, area.middle().y))], sign })
+    }
+
+    /// The value and the lost value, as large as the area allows.
+    fn values(&self, area: Area) -> (Label, Label) {
+        let size = (area.height / 1.25).min(76.0).floor();
+        let struck = Label::first_within([Label::new(&self.struck, (size * 0.45).floor(), Role::Muted)], area.width * 0.35);
+        let room = area.width - if self.struck.is_empty() { 0.0 } else { struck.width() + 8.0 };
+        (Label::new(&self.value, size, self.role()).bold().within(room), struck)
+    }
+
+    fn draw_value(&self, sheet: &mut Sheet, area: Area) {
+        let ((value, struck), at) = (self.values(area), Point::new(area.left, area.middle().y));
+        sheet.write(&value, at, Anchor::Start);
+        if struck.width() > 0.0 {
+            let at = at.by(value.width() + 8.0, (value.height() - struck.height()) * 0.25);
+            sheet.write(&struck, at, Anchor::Start);
+            sheet.push(Shape::line(at.by(-2.0, 0.0), at.by(struck.width() + 2.0, 0.0)).outlined(Role::Muted, 2.0));
+        }
     }
 }

@@ -55,6 +55,21 @@ impl Label {
         self
     }
 
+    /// Makes the last line fit a width: in a smaller font and, below the least size, broken at spaces. A long word may still stick out.
+    pub(crate) fn flowed(mut self, width: f64) -> Label {
+        let Some(line) = self.0.pop() else { return self };
+        let broken = |tenths: u8| wrap(&line.text, Text::LEAST * line.stretch(), width * f64::from(tenths) / 10.0, usize::MAX);
+        // The narrowest column with as few lines balances their lengths.
+        let mut fewest = broken(10);
+        if fewest.len() > 1 {
+            fewest = (6..10).map(broken).find(|lines| lines.len() == fewest.len()).unwrap_or(fewest);
+        }
+        let widest = fewest.iter().map(|text| Text::width_of(text, line.stretch())).fold(1.0, f64::max);
+        let size = (width / widest).floor().clamp(Text::LEAST, line.size);
+        self.0.extend(fewest.into_iter().map(|text| Line { text, size, ..line }));
+        self
+    }
+
     /// Adds a text below, broken into at most `most` lines of this width.
     pub(crate) fn wrapped(self, text: &str, size: f64, role: Role, width: f64, most: usize) -> Label {
         wrap(text, size, width, most).into_iter().fold(self, |label, line| label.line(line, size, role).within(width))

@@ -64,6 +64,12 @@ impl Sheet {
         area
     }
 
+    /// Draws the disc behind a sign, and keeps labels off it.
+    pub(crate) fn sign_disc(&mut self, at: Point, radius: f64) {
+        self.push(Shape::circle(at, radius).filled(Role::Paper).outlined(Role::Ink, 1.5));
+        self.reserve(Area::around(at, radius, radius));
+    }
+
     /// Draws the red octagon of a violation.
     pub(crate) fn violation_sign(&mut self, at: Point) {
         self.push(Shape::polygon(octagon(at, 10.0)).filled(Role::Violated));

@@ -81,8 +81,8 @@ fn a_pause_an_expired_lease_and_a_lost_write_stay_in_the_picture() {
     assert!(!has_red_bar(&before), "a paused client has done nothing wrong yet");
     let scene = scene_at(&mut lab, 13_000);
     assert_shows(&scene, &["Paused for 12 s", "Lease expires at 10.1 s", "Client 1's lease, 10 s", "5 nodes agree", "Storage"]);
-    assert_shows(&scene, &["still believes it holds the lock", "write 33", "write 34", "Its write is lost"]);
-    assert_eq!(label(&scene, "figure"), "Stored value: 33. Token 1 overwrote token 2.");
+    assert_shows(&scene, &["still believes it holds the lock", "x\u{a0}=\u{a0}33", "x\u{a0}=\u{a0}34", "Its write is lost"]);
+    assert_eq!(label(&scene, "figure"), "Stored value: 33. Client 1 overwrote x\u{a0}=\u{a0}34. Token 1 is older than token 2.");
     let fenced = scene_at(&mut watched("lock/pause-after-check", Lang::En), 13_000);
     assert_shows(&fenced, &["rejected"]);
     assert_eq!(label(&fenced, "figure"), "Stored value: 34. Token 1 was rejected.");
@@ -173,8 +173,8 @@ fn the_released_entry_draws_the_same_view() {
     let (run, options) = (lab.session().run(), &ViewOptions::sized(1_100.0, 600.0));
     let leases = &leases_of(run).expect("locks have leases");
     let scene = leases_scene(&LeasesInput { leases, nodes: &run.nodes(), names: Names::of(run), now_us: 4.5e6, options });
-    assert_shows(&scene, &["Lock node S3", "Client 2's key", "write 33"]);
-    assert_eq!(label(&scene, "figure"), "Stored value: 33. Token 1 overwrote token 2.");
+    assert_shows(&scene, &["Lock node S3", "Client 2's key", "x\u{a0}=\u{a0}33"]);
+    assert_eq!(label(&scene, "figure"), "Stored value: 33. Client 1 overwrote x\u{a0}=\u{a0}34. Token 1 is older than token 2.");
 }
 
 #[test]
@@ -349,7 +349,7 @@ fn the_tags_of_two_writes_keep_their_distance() {
         let is_tag = |shape: &&Shape| shape.fill == Some(Role::Paper) && shape.stroke.is_some_and(|stroke| stroke.width == 2.0);
         let tags: Vec<_> = scene.shapes.iter().filter(is_tag).map(Shape::bounds).collect();
         assert!(matches!(tags[..], [later, earlier] if later.0 - earlier.2 >= 8.0), "{width}: {tags:?}");
-        assert_shows(&scene, &["write 34, token 2", "write 33, token 1"]);
+        assert_shows(&scene, &["x\u{a0}=\u{a0}34, token 2", "x\u{a0}=\u{a0}33, token 1"]);
     }
 }
 

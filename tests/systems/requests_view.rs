@@ -61,7 +61,7 @@ fn a_lost_reply_shows_the_loss_the_timeout_the_backoff_and_both_charges() {
     let scene = drawn(performed("rpc/reply-lost"), 2 * SECOND);
     assert_shows(&scene, &["Reply lost", "you dropped it", "No reply: timeout after 1 s", "Backoff 400 ms"]);
     assert_shows(&scene, &["no request id, so it looks new", "First charge", "Second charge", "0", "5", "10"]);
-    assert_eq!(label(&scene, "figure"), "Balance of x: 10. Charged twice. It should be 5.");
+    assert_eq!(label(&scene, "figure"), "Balance of x: 10. 2 charges for one call. It should be 5.");
     let call = "Client 1. One call: charge 5 to account x, returns 10. No reply: timeout after 1 s. Backoff 400 ms. Attempt 2.";
     assert_eq!(label(&scene, "call:1:1"), call);
     assert!(label(&scene, "node:0").contains("0 in progress and 0 done; 1 took effect more than once"));
@@ -82,7 +82,7 @@ fn the_view_shows_nothing_ahead_of_the_cursor() {
 fn a_recognized_retry_is_charged_once_and_nothing_is_red() {
     let scene = drawn(repaired("rpc/reply-lost"), 2 * SECOND);
     assert_shows(&scene, &["known id: not run again", "saved: 5"]);
-    assert_eq!(label(&scene, "figure"), "Balance of x: 5. Charged once.");
+    assert_eq!(label(&scene, "figure"), "Balance of x: 5. 1 charge for one call.");
     assert!(scene.shapes.iter().all(|shape| shape.fill != Some(Role::Violated)));
 }
 
@@ -90,7 +90,7 @@ fn a_recognized_retry_is_charged_once_and_nothing_is_red() {
 fn two_calls_on_one_account_are_no_double_charge() {
     assert_eq!(label(&drawn(performed("rpc/another-result"), 2 * SECOND), "figure"), "Balance of x: 11.");
     let scene = drawn(performed("rpc/slow-server"), SECOND);
-    assert_eq!(label(&scene, "figure"), "Balance of x: 15. Charged 3 times. It should be 5.");
+    assert_eq!(label(&scene, "figure"), "Balance of x: 15. 3 charges for one call. It should be 5.");
 }
 
 #[test]
@@ -103,7 +103,7 @@ fn a_charge_that_a_crash_loses_does_not_count() {
     assert_eq!(label(&drawn(plan.clone(), SECOND), "figure"), "Balance of x: 0.");
     let scene = drawn(plan, 2 * SECOND);
     assert_shows(&scene, &["Lost in the crash", "crashed"]);
-    assert_eq!(label(&scene, "figure"), "Balance of x: 5. Charged once.");
+    assert_eq!(label(&scene, "figure"), "Balance of x: 5. 1 charge for one call.");
 }
 
 #[test]

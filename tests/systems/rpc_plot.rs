@@ -85,7 +85,7 @@ fn requests_wait_at_a_paused_server() {
 #[test]
 fn a_budget_is_named_only_where_it_stops_retries() {
     let scene = plot(&played(storm(&[("budget_capacity_mtok", 100_000)]), Lang::En, 40 * SECOND));
-    assert!(told(&scene, "figure").contains("Recovered. 14 s after the pause") && says(&scene, "The queue drains"));
+    assert!(told(&scene, "figure").contains("Recovery time: 14 s.") && says(&scene, "The queue drains"));
     assert!(says(&scene, "The budget stops the retries") && says(&scene, "Calls succeed again"));
     let unchecked = plot(&played(plan_of("rpc/token-budget"), Lang::En, 30 * SECOND));
     assert!(!says(&unchecked, "The budget") && !says(&unchecked, "Budget"));

@@ -114,6 +114,13 @@ impl TimeAxis {
         sheet.label(&label, &[(tick(6).by(0.0, 13.0), Anchor::Middle)]);
     }
 
+    /// Keeps later labels off the cursor's line.
+    pub(crate) fn reserve_cursor(&self, sheet: &mut Sheet, now_us: f64) {
+        if self.shows(now_us) {
+            sheet.reserve(Area { left: self.x(now_us), width: 1.0, ..self.plot });
+        }
+    }
+
     /// Draws the cursor's line, if its time is visible.
     pub(crate) fn draw_cursor(&self, sheet: &mut Sheet, now_us: f64) {
         if self.shows(now_us) {

@@ -8,11 +8,12 @@ mod axis;
 
 pub(crate) use axis::TimeAxis;
 
+use super::actors::Actors;
 use super::geometry::{Area, Point};
 use super::label::Label;
 use super::layout::{NARROW, ViewOptions};
 use super::scene::{Anchor, Role, Shape};
-use super::sheet::Sheet;
+use super::sheet::{Sheet, rounded};
 
 /// The space around the picture, pixels.
 const MARGIN: f64 = 14.0;
@@ -63,22 +64,54 @@ impl Columns {
         weights.iter().map(next).collect()
     }
 
-    /// Writes a lane's name and a second, smaller line. On a narrow stage only the name is written, at the lane's top.
+    /// On a narrow stage, makes room for names of this width beside the lanes.
+    pub(crate) fn with_names(self, width: f64) -> Columns {
+        let plot = self.plot.split_left(width.min(self.plot.width / 3.0)).1;
+        if self.is_narrow { Columns { plot, ..self } } else { self }
+    }
+
+    /// Writes a lane's name and, if there is room, a remark. Without room beside the lane, the name stands at its top.
     pub(crate) fn name(&self, sheet: &mut Sheet, lane: Area, (name, about): (&str, &str), role: Role) {
-        if self.is_narrow {
+        if self.plot.left < MARGIN {
             sheet.label(&Label::new(name, 12.0, role).bold(), &[(lane.corner().by(0.0, 6.0), Anchor::Start)]);
             return;
         }
-        let room = self.plot.left - MARGIN - 6.0;
-        let mut label = Label::new(name, if lane.height < 34.0 { 13.0 } else { 17.0 }, role).bold().within(room);
-        if lane.height >= 40.0 {
-            label = label.wrapped(about, 13.0, Role::Muted, room, if lane.height < 64.0 { 1 } else { 2 });
+        let (left, largest, about) = if self.is_narrow { (4.0, 12.0, "") } else { (MARGIN, 17.0, about) };
+        let size = if lane.height < 34.0 || self.plot.height < 300.0 { (lane.height * 0.75).floor().min(14.0) } else { largest };
+        let name = Label::new(name, size.min(largest), role).bold();
+        let area = Area { left, width: self.plot.left - left * 1.5, ..lane };
+        if !sheet.caption(area, name.clone(), about) {
+            sheet.label(&name.within(area.width), &[(Point::new(left, lane.middle().y), Anchor::Start)]);
         }
-        sheet.label(&label, &[(Point::new(MARGIN, lane.middle().y), Anchor::Start)]);
+    }
+}
+
+impl Actors<'_> {
+    /// Makes a lane selectable, and outlines it while it is selected or pointed at.
+    pub(crate) fn describe_lane(&self, sheet: &mut Sheet, area: Area, id: String, text: impl FnOnce() -> String) {
+        if let Some((role, width)) = self.highlight(|| id.clone()) {
+            sheet.push(rounded(area, 6.0).outlined(role, width));
+        }
+        sheet.describe(area, || id, text);
     }
 }
 
 impl Sheet {
+    /// Writes a heading into an area, with a remark below if there is room. Returns whether the heading had room.
+    pub(crate) fn caption(&mut self, area: Area, heading: Label, remark: &str) -> bool {
+        let heading = heading.flowed(area.width);
+        let whole = remark.lines().fold(heading.clone(), |label, line| label.line(line, 13.0, Role::Muted).flowed(area.width));
+        let place = [(Point::new(area.left, area.middle().y), Anchor::Start)];
+        let roomy = Some(whole).filter(|whole| whole.height() + 6.0 <= area.height);
+        roomy.into_iter().chain([heading]).any(|label| self.label_inside(area.inset(-0.1), &label, &place).is_some())
+    }
+
+    /// Writes a label at the first free place within limits.
+    pub(crate) fn label_inside(&mut self, limits: Area, label: &Label, places: &[(Point, Anchor)]) -> Option<Area> {
+        let mut inside = places.iter().filter(|(at, anchor)| limits.contains(label.area(*at, *anchor)));
+        inside.find_map(|place| self.label(label, &[*place]))
+    }
+
     /// Draws the hairline through the middle of a lane.
     pub(crate) fn lane_line(&mut self, lane: Area) {
         let left = Point::new(lane.left, lane.middle().y);

@@ -4,10 +4,12 @@ use super::chart::Chart;
 use super::layout::{Lane, Layout, Subject};
 use super::state;
 use crate::base::{NodeId, sorted};
+use crate::drawing::actors::Actors;
 use crate::drawing::chip::Fill;
 use crate::drawing::geometry::{Area, Point};
 use crate::drawing::label::Label;
 use crate::drawing::layout::{Naming, ViewOptions};
+use crate::drawing::room::beside;
 use crate::drawing::scene::{Anchor, Role, Scene, Shape, Text};
 use crate::drawing::sheet::Sheet;
 use crate::systems::lock::checks::history::OPEN;
@@ -71,7 +73,7 @@ impl<'a> Canvas<'a> {
 
     /// The font size of labels beside things.
     pub(super) fn font(&self) -> f64 {
-        if self.layout.columns.is_narrow { 12.0 } else { 14.0 }
+        if self.layout.columns.is_narrow || self.layout.columns.plot.height < 290.0 { 12.0 } else { 14.0 }
     }
 
     /// Draws groups of bars in a lane. Groups that overlap in time share its height.
@@ -104,9 +106,6 @@ impl<'a> Canvas<'a> {
             let opacity = if bar.style == Fill::Solid(role) { 0.35 } else { 0.14 };
             let rest = Shape::rect(Point::new(self.x(OPEN), area.top), self.layout.overhang, area.height, 0.0);
             self.sheet.push(rest.filled(role).faded(opacity));
-        }
-        if matches!(bar.style, Fill::Dashed(_)) {
-            self.sheet.panel(area, Fill::Solid(Role::Paper));
         }
         self.sheet.panel(area, bar.style);
         bar.texts.iter().take(1).for_each(|text| self.note(lane, bar.from_us, text));
@@ -142,17 +141,12 @@ impl<'a> Canvas<'a> {
         }
         let at = Point::new(self.x(at_us), lane.bar.middle().y);
         let radius = (lane.bar.height / 2.0).min(11.0);
-        self.sheet.push(Shape::circle(at, radius).filled(Role::Paper).outlined(Role::Ink, 1.5));
+        self.sheet.sign_disc(at, radius);
         self.sheet.cross(at, radius * 0.42);
-        self.sheet.reserve(Area::around(at, radius, radius));
         self.lines.push(at.x + radius);
-        let (beside, apart) = (radius + 5.0, lane.bar.height / 2.0 + 10.0);
-        let places = vec![
-            (at.by(beside, 0.0), Anchor::Start),
-            (at.by(-beside, 0.0), Anchor::End),
-            (at.by(0.0, apart), Anchor::Middle),
-            (at.by(0.0, apart), Anchor::End),
-        ];
+        let [right, left, ..] = beside(at, radius + 5.0, 0.0);
+        let below = at.by(0.0, lane.bar.height / 2.0 + 10.0);
+        let places = vec![right, left, (below, Anchor::Middle), (below, Anchor::End)];
         self.label(texts.iter().map(|text| Label::new(text, self.font(), Role::Ink).bold()).collect(), places);
         texts.iter().take(1).for_each(|text| self.note(lane, at_us, text));
     }
@@ -175,10 +169,6 @@ impl<'a> Canvas<'a> {
         }
     }
 
-    pub(super) fn draw_cursor(&mut self) {
-        self.layout.axis.draw_cursor(&mut self.sheet, self.chart.now_us as f64);
-    }
-
     pub(super) fn finish(mut self, summary: String) -> Scene {
         let bars = std::mem::take(&mut self.bars);
         sorted::sort_by(&mut self.lines, f64::total_cmp);
@@ -194,6 +184,8 @@ impl<'a> Canvas<'a> {
         let plot = self.layout.columns.plot;
         self.sheet.reserve(Area { left: 0.0, width: plot.left - 2.0, ..plot });
         self.sheet.reserve(Area { left: plot.right() + 4.0, width: self.options.width, ..plot });
+        self.layout.axis.reserve_cursor(&mut self.sheet, self.chart.now_us as f64);
+        self.sheet.reserve(Area { top: plot.bottom(), ..plot });
         for (alternatives, places) in &self.labels {
             alternatives.iter().find_map(|label| self.sheet.label(label, places));
         }
@@ -207,24 +199,21 @@ impl<'a> Canvas<'a> {
         if area.height < Text::LEAST + 2.0 || area.width < 14.0 {
             return;
         }
-        let (role, largest) = match bar.style {
-            Fill::Solid(_) => (Role::OnEpoch, 44.0),
-            Fill::Tinted(role) | Fill::Hollow(role) | Fill::Dashed(role) => (role, 15.0),
-            Fill::Hatched => (Role::Ink, 21.0),
+        let largest = match bar.style {
+            Fill::Solid(_) => 44.0,
+            Fill::Hatched => 21.0,
+            _ => 15.0,
         };
+        let role = bar.style.ink();
         let margin = if area.width > 110.0 && area.height > 20.0 { 11.0 } else { 4.0 };
         let crossings = self.lines.iter().copied().filter(|x| (area.left..area.right()).contains(x));
         let starts: Vec<Point> =
             [area.left].into_iter().chain(crossings).map(|x| Point::new(x + margin, area.middle().y)).collect();
         // A fault's text belongs at its start, even if only the short one fits there.
         let first = if bar.style == Fill::Hatched { &starts[..1] } else { &starts[..] };
-        for (starts, text) in [first, &starts[..]]
-            .into_iter()
-            .take(if first.len() < starts.len() { 2 } else { 1 })
-            .flat_map(|starts| bar.texts.iter().map(move |text| (starts, text)))
-        {
+        for (starts, text) in [first, &starts].into_iter().flat_map(|starts| bar.texts.iter().map(move |text| (starts, text))) {
             // Only a bare value is written large.
-            let largest = if text.contains(' ') && role == Role::OnEpoch { 17.0 } else { largest };
+            let largest = if text.contains(char::is_whitespace) && role == Role::OnEpoch { 17.0 } else { largest };
             let size = (area.height * 0.56).floor().min(largest);
             let labels = [size, size * 0.8, size * 0.5].map(|size| Label::new(text, size.floor(), role).bold());
             let fits = |(at, label): &(Point, &Label)| {
@@ -248,16 +237,9 @@ impl<'a> Canvas<'a> {
             Subject::Network => "network".to_owned(),
         };
         let area = Area { left: 3.0, width: lane.bar.right() - 2.0, top: lane.bar.top - 2.0, height: lane.bar.height + 4.0 };
-        let rings = [(&options.selected, Role::Ink, 3.0), (&options.focus, Role::Ink, 2.0), (&options.hover, Role::Line, 1.0)];
-        if let Some((_, role, width)) = rings.into_iter().find(|(pointed, ..)| pointed.as_deref() == Some(&id)) {
-            self.sheet.push(Shape::rect(area.corner(), area.width, area.height, 5.0).outlined(role, width));
-        }
         let notes = self.notes.iter().filter(|(subject, ..)| *subject == lane.subject);
         let note = |(_, at_us, text): &(Subject, u64, String)| format!(" {}: {text}.", words::time(chart.lang, *at_us));
-        self.sheet.describe(
-            area,
-            || id,
-            || state::sentence(chart, self.layout, lane.subject) + &notes.map(note).collect::<String>(),
-        );
+        let text = || state::sentence(chart, self.layout, lane.subject) + &notes.map(note).collect::<String>();
+        Actors { names: chart.names, now_us: chart.now_us as f64, options }.describe_lane(&mut self.sheet, area, id, text);
     }
 }

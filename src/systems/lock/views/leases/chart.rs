@@ -248,6 +248,11 @@ impl Chart {
         if fence == 0 { String::new() } else { self.text(key, &[("fence", &fence.to_string())]) }
     }
 
+    /// `x = 3`, which cannot be mistaken for a token.
+    pub(super) fn value(&self, write: Accepted) -> String {
+        format!("{}\u{a0}=\u{a0}{}", words::key_name(write.key.into()), write.value)
+    }
+
     pub(super) fn hue(&self, client: NodeId) -> Role {
         Role::epoch(u64::from(client.0.saturating_sub(self.names.cluster.servers)) + 1)
     }

@@ -8,9 +8,13 @@ use crate::drawing::chip::Fill;
 use crate::drawing::geometry::{Area, Point};
 use crate::drawing::label::Label;
 use crate::drawing::marks::Head;
+use crate::drawing::room::beside;
 use crate::drawing::scene::{Anchor, Role};
 use crate::systems::lock::checks::history::{Grant, OPEN};
 use crate::words;
+
+/// The width of the mark for a brief hold, pixels.
+const BRIEF: f64 = 8.0;
 
 pub(super) fn draw_client(canvas: &mut Canvas<'_>, lane: &Lane, client: NodeId) {
     let chart = canvas.chart;
@@ -75,6 +79,27 @@ fn bars(chart: &Chart, hold: &Hold) -> Vec<Bar> {
     bars
 }
 
+/// Marks each past hold without a lease that is too brief for a bar.
+pub(super) fn draw_brief_holds(canvas: &mut Canvas<'_>) {
+    let (chart, layout) = (canvas.chart, canvas.layout);
+    for hold in chart.holds.iter().filter(|hold| hold.backed_until_us <= hold.from_us) {
+        let is_brief = canvas.shows(hold.until_us) && canvas.x(hold.until_us) - canvas.x(hold.from_us) < BRIEF;
+        let Some(lane) = layout.lane_of(hold.token.client).filter(|_| is_brief) else { continue };
+        let mark = Area { left: canvas.x(hold.from_us) - BRIEF / 2.0, width: BRIEF, ..lane.bar };
+        canvas.sheet.span(mark, Fill::Solid(Role::Violated), &[]);
+        let text = chart.text("holds-briefly", &[("key", &words::key_name(hold.key.into()))]);
+        canvas.note(lane, hold.from_us, &text);
+        let label = Label::new(text, 12.0, Role::Violated).bold();
+        let [right, (left, _), ..] = beside(mark.middle(), BRIEF, 0.0);
+        let past = Area { width: canvas.x(OPEN) - lane.bar.left, ..layout.columns.plot };
+        if canvas.sheet.label_inside(past, &label, &[right]).is_none() && past.contains(label.area(left, Anchor::End)) {
+            canvas.sheet.panel(label.area(left, Anchor::End).inset(0.5), Fill::Solid(Role::Paper));
+            canvas.sheet.reserve(label.area(left.by(-BRIEF, 0.0), Anchor::End));
+            canvas.sheet.write(&label, left, Anchor::End);
+        }
+    }
+}
+
 /// Draws an arrow from each grant to the moment at which its client learns of it.
 pub(super) fn draw_grants(canvas: &mut Canvas<'_>) {
     let (chart, layout) = (canvas.chart, canvas.layout);
@@ -90,6 +115,10 @@ pub(super) fn draw_grants(canvas: &mut Canvas<'_>) {
         let Some((bar, granted_us)) = own().filter_map(source).min_by(|a, b| distance(a).total_cmp(&distance(b))) else {
             continue;
         };
+        // The arrow would run through the pause's text.
+        if chart.outage_at(hold.token.client, granted_us).is_some() && bar.top < lane.bar.top {
+            continue;
+        }
         let (from_y, to_y) = if bar.top > lane.bar.top { (bar.top, lane.bar.bottom()) } else { (bar.bottom(), lane.bar.top) };
         let x = |at_us: u64| (canvas.x(at_us) + 6.0).min(lane.bar.right());
         let (from, to) = (Point::new(x(granted_us.min(hold.from_us)), from_y), Point::new(x(hold.from_us), to_y));

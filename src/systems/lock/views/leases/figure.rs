@@ -15,10 +15,10 @@ pub(super) fn of(chart: &Chart) -> Figure {
 fn lost_write(chart: &Chart) -> Option<Figure> {
     let stored = chart.stored()?;
     let (old, new) = (stored.write, chart.overwritten_by(stored)?.write);
-    let [old_name, new_name] =
-        [old, new].map(|write| if old.fence < new.fence { chart.token(write.fence) } else { chart.name(write.token.client) });
-    let finding = chart.title("overwrote", &[("old", &old_name), ("new", &new_name)]);
-    Some(Figure { struck: new.value.to_string(), finding, is_violated: true, ..stored_value(chart)? })
+    let finding = chart.title("overwrote", &[("old", &chart.name(old.token.client)), ("new", &chart.value(new))]);
+    let tokens = [("old", &*chart.token(old.fence)), ("new", &*chart.token(new.fence))];
+    let remark = if (1..new.fence).contains(&old.fence) { chart.title("older", &tokens) } else { String::new() };
+    Some(Figure { struck: new.value.to_string(), finding, remark, is_violated: true, ..stored_value(chart)? })
 }
 
 fn stored_value(chart: &Chart) -> Option<Figure> {

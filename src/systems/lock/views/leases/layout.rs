@@ -60,16 +60,13 @@ type Weights = (Subject, f64, f64);
 
 impl Layout {
     pub(super) fn new(chart: &Chart, options: &ViewOptions) -> Layout {
-        let mut columns = Columns::new(options, true);
-        if columns.is_narrow {
-            columns.plot = columns.plot.split_left(NAMES_NARROW.min(columns.plot.width / 2.0)).1;
-        }
+        let columns = Columns::new(options, true).with_names(NAMES_NARROW);
         let overhang = if options.span.is_some() { 0.0 } else { (columns.plot.width * 0.04).floor() };
         let axis = axis(chart, options, columns.plot.split_left(columns.plot.width - overhang).0);
         let from_us = (axis.span().0 as u64).max(chart.complete_from_us);
         let nodes_agree = chart.is_on_raft || chart.nodes_agree(from_us);
         let has_partition = chart.partitions.iter().any(|partition| partition.until_us > from_us);
-        let lanes = stack(&choose(chart, nodes_agree, has_partition, &columns), columns.plot);
+        let lanes = stack(&choose(chart, nodes_agree, has_partition, &columns, options.is_short()), columns.plot);
         let figure = figure_area(&lanes, &columns);
         Layout { columns, axis, overhang, lanes, figure, nodes_agree }
     }
@@ -81,6 +78,12 @@ impl Layout {
     /// A client's own lane, or else the shared one.
     pub(super) fn lane_of(&self, client: NodeId) -> Option<&Lane> {
         self.lane(Subject::Client(client)).or_else(|| self.lane(Subject::Others))
+    }
+
+    /// A lane's bar, and the room for its captions up to halfway to the nearer neighbor.
+    pub(super) fn row(&self, lane: &Lane) -> Area {
+        let next = self.lanes.iter().find(|next| next.bar.top > lane.bar.top).unwrap_or(lane);
+        lane.bar.inset(-lane.headroom.height.min(next.headroom.height) / 2.0)
     }
 
     pub(super) fn is_folded(&self, client: NodeId) -> bool {
@@ -131,9 +134,12 @@ fn axis(chart: &Chart, options: &ViewOptions, plot: Area) -> TimeAxis {
 }
 
 /// The most detailed lanes that fit. Clients are folded first, then the network's lane goes, and then the nodes are folded.
-fn choose(chart: &Chart, nodes_agree: bool, has_partition: bool, columns: &Columns) -> Vec<Weights> {
+fn choose(chart: &Chart, nodes_agree: bool, has_partition: bool, columns: &Columns, is_short: bool) -> Vec<Weights> {
     let ranked = by_importance(chart);
-    let with = |detail, count: usize| weights(chart, &ranked[..count.min(ranked.len())], detail, columns.is_narrow);
+    // On a short stage, the writes need the room of a leader that never changed.
+    let has_leader =
+        chart.is_on_raft && !(is_short && chart.expects_writes && chart.leaders.iter().all(|it| it.until_us == OPEN));
+    let with = |detail, count: usize| weights(chart, &ranked[..count.min(ranked.len())], detail, has_leader, columns.is_narrow);
     let most = if columns.is_narrow { CLIENTS_MAX_NARROW } else { CLIENTS_MAX };
     let fits = |lanes: &Vec<Weights>| {
         lanes.iter().map(|(_, headroom, _)| headroom * HEADROOM_MIN + BAR_MIN).sum::<f64>() <= columns.plot.height
@@ -154,7 +160,13 @@ fn by_importance(chart: &Chart) -> Vec<NodeId> {
 }
 
 /// The lanes from top to bottom. The lock service stands between the first client and the others.
-fn weights(chart: &Chart, shown: &[NodeId], (is_split, has_network): (bool, bool), is_narrow: bool) -> Vec<Weights> {
+fn weights(
+    chart: &Chart,
+    shown: &[NodeId],
+    (is_split, has_network): (bool, bool),
+    has_leader: bool,
+    is_narrow: bool,
+) -> Vec<Weights> {
     let headroom = if shown.len() > 3 { 0.36 } else { 0.6 };
     let mut clients =
         chart.clients().filter(|client| shown.contains(client)).map(|client| (Subject::Client(client), headroom, 0.28));
@@ -168,7 +180,7 @@ fn weights(chart: &Chart, shown: &[NodeId], (is_split, has_network): (bool, bool
         let has_rows = chart.permits > 1 || chart.has_many_keys() || chart.holds.iter().any(|hold| hold.is_shared);
         lanes.push((Subject::Service, 0.55 - extra / 2.0, if has_rows { 0.8 } else { 0.45 }));
     }
-    lanes.extend(chart.is_on_raft.then_some((Subject::Leader, 0.1, 0.28)));
+    lanes.extend(has_leader.then_some((Subject::Leader, 0.1, 0.28)));
     lanes.extend(has_network.then_some((Subject::Network, 0.1, 0.28)));
     let below_service = lanes.len();
     lanes.extend(clients);

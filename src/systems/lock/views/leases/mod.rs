@@ -62,8 +62,7 @@ fn draw(chart: &Chart, options: &ViewOptions) -> Scene {
     let figure = figure::of(chart);
     figure.draw(&mut canvas.sheet, layout.figure);
     for lane in &layout.lanes {
-        state::draw_name(&mut canvas, lane);
-        state::draw_state(&mut canvas, lane);
+        state::draw(&mut canvas, lane);
         match lane.subject {
             Subject::Client(client) => clients::draw_client(&mut canvas, lane, client),
             Subject::Others => clients::draw_others(&mut canvas, lane),
@@ -74,9 +73,10 @@ fn draw(chart: &Chart, options: &ViewOptions) -> Scene {
             Subject::Storage => storage::draw_values(&mut canvas, lane),
         }
     }
-    canvas.draw_cursor();
+    layout.axis.draw_cursor(&mut canvas.sheet, chart.now_us as f64);
     service::draw_expiries(&mut canvas);
     clients::draw_grants(&mut canvas);
     storage::draw_writes(&mut canvas);
+    clients::draw_brief_holds(&mut canvas);
     canvas.finish(format!("{} {}", state::beliefs(chart), figure.text()))
 }

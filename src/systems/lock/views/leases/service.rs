@@ -5,7 +5,7 @@ use super::chart::Chart;
 use super::layout::{Lane, Subject};
 use crate::base::NodeId;
 use crate::drawing::chip::Fill;
-use crate::drawing::geometry::Point;
+use crate::drawing::geometry::{Area, Point};
 use crate::drawing::label::Label;
 use crate::drawing::scene::{Anchor, Role, Shape};
 use crate::systems::lock::checks::history::{End, Grant, OPEN};
@@ -109,12 +109,16 @@ pub(super) fn draw_expiries(canvas: &mut Canvas<'_>) {
         let foot = if dot.y < service.bar.top { service.bar.bottom() } else { service.bar.top };
         canvas.sheet.push(Shape::line(dot, Point::new(dot.x, foot)).outlined(Role::Ink, 2.5));
         canvas.sheet.push(Shape::circle(dot, canvas.font() * 0.4).filled(Role::Ink));
+        canvas.sheet.reserve(Area::around(dot, 6.0, 4.0));
         canvas.keep_clear(dot.x, (dot.y, foot));
         let at = chart.duration(lease.until_us);
         let texts = ["expires-at", "expires"].map(|key| chart.title(key, &[("at", &at)]));
         canvas.note(service, lease.until_us, &texts[1]);
         let gap = Point::new(dot.x, service.headroom.middle().y);
-        let places = [dot, gap].into_iter().flat_map(|at| [(at.by(10.0, 0.0), Anchor::Start), (at.by(-10.0, 0.0), Anchor::End)]);
+        let places = [dot, gap]
+            .into_iter()
+            .take(if dot.y < gap.y { 2 } else { 1 })
+            .flat_map(|at| [(at.by(10.0, 0.0), Anchor::Start), (at.by(-10.0, 0.0), Anchor::End)]);
         canvas.label(texts.map(|text| Label::new(text, canvas.font(), Role::Ink).bold()).to_vec(), places.collect());
     }
 }

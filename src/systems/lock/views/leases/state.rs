@@ -4,48 +4,26 @@ use super::canvas::Canvas;
 use super::chart::{Chart, Hold, Outcome};
 use super::layout::{Lane, Layout, Subject};
 use crate::base::NodeId;
-use crate::drawing::geometry::Point;
+use crate::drawing::geometry::Area;
 use crate::drawing::label::Label;
-use crate::drawing::scene::{Anchor, Role, Text};
+use crate::drawing::scene::Role;
 use crate::systems::lock::checks::history::{End, Grant, OPEN};
 use crate::words::{self, render};
 
 /// A heading, its color, and a remark that may be empty.
 type Caption = (String, Role, String);
 
-pub(super) fn draw_name(canvas: &mut Canvas<'_>, lane: &Lane) {
-    let (plot, is_narrow) = (canvas.layout.columns.plot, canvas.layout.columns.is_narrow);
-    let (name, role, about) = name(canvas.chart, canvas.layout, lane.subject, is_narrow);
-    if is_narrow {
-        let label = Label::new(name, 12.0, role).bold().within(plot.left - 5.0);
-        canvas.sheet.label(&label, &[(Point::new(4.0, lane.bar.middle().y), Anchor::Start)]);
-    } else {
-        write_beside(canvas, lane, (14.0, plot.left - 20.0), 17.0, (name, role, about));
-    }
-}
-
-pub(super) fn draw_state(canvas: &mut Canvas<'_>, lane: &Lane) {
-    let columns = canvas.layout.columns;
+/// Writes a lane's name on its left and, on a wide stage, its state on its right.
+pub(super) fn draw(canvas: &mut Canvas<'_>, lane: &Lane) {
+    let (chart, layout) = (canvas.chart, canvas.layout);
+    let (columns, row) = (layout.columns, layout.row(lane));
+    let (name, role, about) = name(chart, layout, lane.subject, columns.is_narrow);
+    columns.name(&mut canvas.sheet, row, (&name, &about), role);
     if !columns.is_narrow && lane.subject != Subject::Storage {
-        write_beside(
-            canvas,
-            lane,
-            (columns.side.left, columns.side.width + 6.0),
-            15.0,
-            state(canvas.chart, canvas.layout, lane.subject),
-        );
+        let (heading, role, remark) = state(chart, layout, lane.subject);
+        let area = Area { left: columns.side.left, width: columns.side.width + 6.0, ..row };
+        canvas.sheet.caption(area, Label::new(heading, (row.height * 0.75).floor().min(15.0), role).bold(), &remark);
     }
-}
-
-/// Writes a caption at a lane's height. The thin lanes of the service get one line.
-fn write_beside(canvas: &mut Canvas<'_>, lane: &Lane, (left, width): (f64, f64), size: f64, (heading, role, remark): Caption) {
-    let is_thin = matches!(lane.subject, Subject::Node(_) | Subject::Leader | Subject::Network)
-        || lane.headroom.height + lane.bar.height < 42.0;
-    let short = Label::new(heading, if is_thin { 14.0 } else { size }, role).bold().within(width);
-    let has_room = !is_thin && Text::width_of(&remark, Text::LEAST) <= width;
-    let long = short.clone().line(if has_room { &remark } else { "" }, 13.0, Role::Muted).within(width);
-    let at = Point::new(left, lane.bar.middle().y);
-    [long, short].iter().find_map(|label| canvas.sheet.label(label, &[(at, Anchor::Start), (at.by(0.0, -8.0), Anchor::Start)]));
 }
 
 fn folded(chart: &Chart, layout: &Layout) -> Vec<NodeId> {
@@ -175,7 +153,9 @@ fn grant_state(chart: &Chart, grants: &[Grant], node: Option<NodeId>) -> Caption
 pub(super) fn sentence(chart: &Chart, layout: &Layout, subject: Subject) -> String {
     let ((name, _, about), (heading, _, remark)) = (name(chart, layout, subject, false), state(chart, layout, subject));
     let joined = |first: String, second: String| if second.is_empty() { first } else { format!("{first}, {second}") };
-    format!("{}: {}.", joined(name, about), joined(heading, remark))
+    let own = format!("{}: {}.", joined(name, about), joined(heading, remark));
+    let names_leader = subject == Subject::Service && chart.is_on_raft && layout.lane(Subject::Leader).is_none();
+    if names_leader { format!("{own} {}", sentence(chart, layout, Subject::Leader)) } else { own }
 }
 
 /// The clients' beliefs at the cursor, as sentences.

@@ -3,13 +3,12 @@
 use super::canvas::{Bar, Canvas};
 use super::chart::{Outcome, Write};
 use super::layout::{Lane, Subject};
-use crate::drawing::chip::Fill;
+use crate::drawing::chip::{Chip, Fill};
 use crate::drawing::geometry::{Area, Point};
 use crate::drawing::label::Label;
 use crate::drawing::marks::Head;
 use crate::drawing::scene::{Anchor, Dash, Role, Shape};
 use crate::systems::lock::checks::history::OPEN;
-use crate::words;
 
 /// The least headroom for a tag of two lines, pixels.
 const TALL_TAG_FROM: f64 = 100.0;
@@ -27,16 +26,9 @@ pub(super) fn draw_values(canvas: &mut Canvas<'_>, lane: &Lane) {
     }
     let has_many_keys = chart.has_many_keys();
     let groups = chart.values.iter().map(|value| {
-        let mut texts = vec![value.write.value.to_string()];
-        if has_many_keys {
-            texts[0] = format!("{} = {}", words::key_name(value.write.key.into()), texts[0]);
-        }
-        vec![Bar {
-            from_us: value.from_us,
-            until_us: value.until_us,
-            style: Fill::Solid(chart.hue(value.write.token.client)),
-            texts,
-        }]
+        let texts = vec![if has_many_keys { chart.value(value.write) } else { value.write.value.to_string() }];
+        let style = Fill::Solid(chart.hue(value.write.token.client));
+        vec![Bar { from_us: value.from_us, until_us: value.until_us, style, texts }]
     });
     canvas.stack(lane, groups.collect());
     canvas.faults(lane, Area { top: lane.bar.top - 18.0, height: 16.0, ..lane.bar }, chart.storage());
@@ -73,7 +65,7 @@ fn draw_path(canvas: &mut Canvas<'_>, lane: &Lane, write: &Write, width: f64) {
         canvas.sheet.push(Shape::line(start.by(0.0, 2.0), corner).outlined(Role::Paper, width * 3.0));
         canvas.sheet.push(Shape::line(start, corner).outlined(hue, width));
         canvas.sheet.push(Shape::circle(start, 2.0 + width).filled(hue));
-        canvas.keep_clear(start.x, (start.y, lane.headroom.top - 1.0));
+        canvas.keep_clear(start.x, (start.y - 2.0 - width, lane.headroom.top - 1.0));
     }
     if is_delayed {
         canvas.sheet.push(Shape::line(corner, turn).stroked(hue, width.min(2.5), Dash::Dashed));
@@ -111,9 +103,7 @@ fn tag_center(canvas: &Canvas<'_>, lane: &Lane, write: &Write) -> Point {
 /// Draws a write's value and fencing token on its arrow, if there is room.
 fn draw_tag(canvas: &mut Canvas<'_>, lane: &Lane, write: &Write) {
     let chart = canvas.chart;
-    let (hue, value, token) =
-        (chart.hue(write.write.token.client), write.write.value.to_string(), chart.token(write.write.fence));
-    let title = chart.text("write", &[("value", &value)]);
+    let (hue, value, token) = (chart.hue(write.write.token.client), chart.value(write.write), chart.token(write.write.fence));
     let joined = |first: &str| if token.is_empty() { first.to_owned() } else { format!("{first}, {token}") };
     let outcome = match write.outcome {
         Outcome::InFlight => "in-flight",
@@ -122,25 +112,20 @@ fn draw_tag(canvas: &mut Canvas<'_>, lane: &Lane, write: &Write) {
         Outcome::Accepted => "accepted",
         Outcome::Rejected => "rejected",
     };
-    canvas.note(
-        lane,
-        write.until_us,
-        &format!("{}, {}, {}", chart.name(write.write.token.client), joined(&title), chart.text(outcome, &[])),
-    );
+    let (client, title) = (chart.name(write.write.token.client), chart.text("write", &[("value", &value)]));
+    canvas.note(lane, write.until_us, &format!("{client}, {}, {}", joined(&title), chart.text(outcome, &[])));
     let center = tag_center(canvas, lane, write);
-    let pill = Label::new(&token, 13.0, Role::OnEpoch).bold();
-    let heading = Label::new(&title, 17.0, Role::Ink).bold();
+    let pill = Chip::new(&token, Fill::Solid(hue), 22.0);
+    let heading = Label::new(&value, 17.0, Role::Ink).bold();
     if lane.headroom.height >= TALL_TAG_FROM
         && !token.is_empty()
-        && let Some(area) = place_tag(canvas, center, (heading.width().max(pill.width() + 16.0) + 20.0, 58.0), hue)
+        && let Some(area) = place_tag(canvas, center, (heading.width().max(pill.width()) + 20.0, 58.0), hue)
     {
         canvas.sheet.write(&heading, area.middle().by(0.0, -12.0), Anchor::Middle);
-        let pill_area = Area::around(area.middle().by(0.0, 13.0), pill.width() / 2.0 + 8.0, 10.0);
-        canvas.sheet.push(Shape::rect(pill_area.corner(), pill_area.width, pill_area.height, 10.0).filled(hue));
-        return canvas.sheet.write(&pill, pill_area.middle(), Anchor::Middle);
+        pill.draw(&mut canvas.sheet, area.middle().by(0.0, 13.0), Anchor::Middle);
+        return;
     }
-    let texts = [joined(&title), joined(&value), value];
-    for text in texts.into_iter().skip(usize::from(canvas.layout.columns.is_narrow && !token.is_empty())) {
+    for text in [joined(&value), token.clone(), value].into_iter().filter(|text| !text.is_empty()) {
         let label = Label::new(text, canvas.font(), hue).bold();
         if let Some(area) = place_tag(canvas, center, (label.width() + 6.0, label.height() + 3.0), hue) {
             return canvas.sheet.write(&label, area.middle(), Anchor::Middle);

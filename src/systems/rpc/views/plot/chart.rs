@@ -66,6 +66,7 @@ pub(super) struct Chart {
     pub(super) storm: Option<f64>,
     /// The successful calls up to the cursor, if the whole run is known.
     pub(super) successes: Option<u32>,
+    pub(super) failures: u32,
     /// The requests waiting at the cursor.
     pub(super) waiting: u32,
     pub(super) clients: u16,
@@ -117,6 +118,7 @@ impl Chart {
                 .filter(|load| capacity.is_some_and(|capacity| load.contains(&capacity)))
                 .map(|load| load.end),
             successes: Some(live.checks().goodput().successes()),
+            failures: world.history().count("fail") as u32,
             faults: slowdown(world, config, input.now_us).into_iter().chain(load.faults().iter().copied()).collect(),
             waiting,
             clients: world.plan().cluster.clients,

@@ -66,6 +66,7 @@ fn about(plot: &Plot<'_>, kind: FaultKind) -> String {
 pub(super) fn name_bands(sheet: &mut Sheet, plot: &Plot<'_>, panel: &Panel, bands: &[Band]) {
     for Band { area, title, about } in bands.iter().rev() {
         let short = Label::new(title, plot.size(17.0), Role::Ink).bold();
+        let about = if plot.columns.plot.width < 400.0 { "" } else { about };
         for label in [short.clone().line(about, plot.size(14.0), Role::Muted), short] {
             let at = |x: f64| Point::new(x, area.top + label.height() / 2.0 + 1.0);
             let mut places = vec![(at(area.left - 6.0), Anchor::End), (at(area.right() + 6.0), Anchor::Start)];
@@ -83,10 +84,10 @@ pub(super) fn name_bands(sheet: &mut Sheet, plot: &Plot<'_>, panel: &Panel, band
     }
 }
 
-/// A time relative to the latest fault of the last tier: `27 s after the pause`.
-pub(super) fn since_latest(plot: &Plot<'_>, at_us: f64) -> Option<String> {
+/// The cursor's time relative to the latest fault of the last tier: `27 s after the pause`.
+pub(super) fn since_latest(plot: &Plot<'_>) -> Option<String> {
     let fault = plot.chart.faults.iter().max_by_key(|fault| fault.to_us)?;
-    let seconds = ((at_us - fault.to_us as f64) / 1e6).floor();
+    let seconds = ((plot.chart.now_us - fault.to_us as f64) / 1e6).floor();
     let when = if seconds < 0.0 { "during" } else { "after" };
     Some(plot.text(&format!("{}.{when}", key(fault.kind)), &[("seconds", &(seconds as u64).to_string())]))
 }

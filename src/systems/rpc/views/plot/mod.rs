@@ -21,6 +21,7 @@ use crate::systems::{Axis, View, ViewInput};
 use crate::words::{self, Lang};
 use chart::{Chart, Second, Subject};
 use panel::{Curve, Panel};
+use readings::Content;
 
 /// The view.
 pub(crate) const VIEW: View = View { id: "plot", axis: Axis::Time(SPAN_US.0 as u64), draw };
@@ -73,6 +74,7 @@ fn scene(chart: &Chart, options: &ViewOptions) -> Scene {
         });
     }
     plot.axis.draw_cursor(&mut sheet, chart.now_us);
+    readings.retain(|reading| !(options.is_short() && matches!(&reading.content, Content::Level(n, _) if n == "0")));
     readings::draw(&mut sheet, &plot, readings);
     let total = chart.successes.filter(|n| *n > 0).map(|n| plot.text("plot.successes.label", &[("n", &n.to_string())]));
     sheet.finish(total.into_iter().fold(plot.summary(), |summary, total| format!("{summary} {total}")))
@@ -163,7 +165,7 @@ impl<'a> Plot<'a> {
 
     /// Writes the name of a lower lane, which on a narrow stage stands clear of the base line above it.
     fn name(&self, sheet: &mut Sheet, lane: Area, names: (&str, &str), role: Role) {
-        self.columns.name(sheet, lane.split_top(4.0).1, names, role);
+        self.columns.name(sheet, lane.split_top(if self.columns.is_narrow { 4.0 } else { 0.0 }).1, names, role);
     }
 
     /// The part of a lower lane that its curves may use.

@@ -6,6 +6,7 @@ use super::panel::{Curve, Panel, Place};
 use super::readings::{Content, Reading};
 use super::{GOODPUT, OFFERED, Plot};
 use crate::base::sorted;
+use crate::base::time::SECOND;
 use crate::drawing::figure::Figure;
 use crate::drawing::geometry::{Area, Point};
 use crate::drawing::label::Label;
@@ -55,7 +56,7 @@ impl Scale {
     }
 
     fn ticks(&self) -> impl Iterator<Item = f64> {
-        let step = nice_step(self.most * (40.0 / self.area.height).max(0.2));
+        let step = nice_step(self.most * (24.0 / self.area.height).max(0.2));
         (0..).map(move |n| f64::from(n) * step).take_while(|rate| *rate <= self.most)
     }
 }
@@ -199,26 +200,30 @@ fn name_successes(sheet: &mut Sheet, plot: &Plot<'_>, panel: &Panel, goodput: &C
 fn readings(plot: &Plot<'_>, scale: &Scale) -> Vec<Reading> {
     let chart = plot.chart;
     let Some(Second { calls, load }) = chart.seconds.last() else { return Vec::new() };
-    let counts = chart.seconds.iter().rev().map(|Second { calls, .. }| (calls.n, calls.demand, calls.goodput));
-    let recovered_us = outage_end_us(counts).filter(|_| !chart.is_stuck).map(|us| us as f64);
-    let finding = if chart.is_stuck { Some("plot.stuck") } else { recovered_us.map(|_| "plot.recovered") };
-    let figure = Figure {
-        title: plot.text("plot.goodput", &[]),
-        value: plot.count(calls.goodput),
-        finding: finding.map(|key| plot.text(key, &[])).unwrap_or_default(),
-        remark: faults::since_latest(plot, recovered_us.unwrap_or(chart.now_us))
-            .unwrap_or_else(|| plot.text("plot.goodput.unit", &[])),
-        is_violated: chart.is_stuck,
-        ..Figure::default()
-    };
     let offered = Content::Main(plot.count(load.attempts), plot.text("plot.offered.unit", &[]));
     let mut readings = vec![Reading { y: scale.y(load.attempts), role: OFFERED, content: offered }];
     if let Some(capacity) = chart.capacity_at(chart.now_us).filter(|capacity| *capacity <= scale.most) {
         let content = Content::Level(plot.count(capacity.round() as u32), plot.text("plot.capacity.unit", &[]));
         readings.insert(usize::from(capacity < load.attempts.into()), Reading { y: scale.y(capacity), role: Role::Ink, content });
     }
-    readings.push(Reading { y: scale.y(calls.goodput), role: GOODPUT, content: Content::Card(figure) });
+    readings.push(Reading { y: scale.y(calls.goodput), role: GOODPUT, content: Content::Card(figure(plot, calls.goodput)) });
     let total = chart.successes.map(|n| Content::Main(plot.count(n), plot.text("plot.successes.unit", &[])));
     readings.extend(total.map(|content| Reading { y: scale.y(calls.goodput), role: GOODPUT, content }));
+    let failed = (chart.failures > 0).then(|| Content::Main(plot.count(chart.failures), plot.text("plot.failures.unit", &[])));
+    readings.extend(failed.map(|content| Reading { y: scale.y(calls.goodput), role: Role::Ink, content }));
     readings
+}
+
+/// The time from the end of the latest fault to the recovery, or else the goodput.
+fn figure(plot: &Plot<'_>, goodput: u32) -> Figure {
+    let (chart, title, value) = (plot.chart, plot.text("plot.goodput", &[]), plot.count(goodput));
+    let counts = chart.seconds.iter().rev().map(|Second { calls, .. }| (calls.n, calls.demand, calls.goodput));
+    let fault_end_us = chart.faults.iter().map(|fault| fault.to_us).max().filter(|_| !chart.is_stuck);
+    if let Some(after_us) = outage_end_us(counts).and_then(|end_us| end_us.checked_sub(fault_end_us?)) {
+        let (finding, value) = (format!("{title}: {value}"), format!("{} s", after_us / SECOND));
+        return Figure { title: plot.text("plot.recovered", &[]), value, finding, ..Figure::default() };
+    }
+    let finding = if chart.is_stuck { plot.text("plot.stuck", &[]) } else { String::new() };
+    let remark = faults::since_latest(plot).unwrap_or_else(|| plot.text("plot.goodput.unit", &[]));
+    Figure { title, value, finding, remark, is_violated: chart.is_stuck, ..Figure::default() }
 }

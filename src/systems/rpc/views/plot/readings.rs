@@ -9,10 +9,6 @@ use crate::drawing::sheet::Sheet;
 
 /// The space between two readings, pixels.
 const GAP: f64 = 6.0;
-/// The least width of a card with its words beside the number. A narrower one is higher and has them below.
-const WIDE_CARD: f64 = 196.0;
-/// Below this height a column has room only for a small card, pixels.
-const LOW_COLUMN: f64 = 260.0;
 
 /// A curve's value at the cursor.
 pub(super) struct Reading {
@@ -43,9 +39,7 @@ impl Reading {
 
     fn height(&self, plot: &Plot<'_>) -> f64 {
         match self.content {
-            Content::Card(_) if plot.columns.side.height < LOW_COLUMN => 64.0,
-            Content::Card(_) if plot.columns.side.width >= WIDE_CARD => 100.0,
-            Content::Card(_) => 140.0,
+            Content::Card(_) => (plot.columns.side.height * 0.43).clamp(64.0, 132.0),
             _ => self.size(plot) * 1.25,
         }
     }
@@ -73,7 +67,7 @@ impl Reading {
 /// Marks each reading on the cursor and writes its value. `readings` are ordered from top to bottom.
 pub(super) fn draw(sheet: &mut Sheet, plot: &Plot<'_>, readings: Vec<Reading>) {
     if plot.axis.shows(plot.chart.now_us) {
-        for reading in &readings {
+        for reading in readings.iter().rev() {
             let dot = Shape::circle(Point::new(plot.past().1, reading.y), if plot.is_large { 5.5 } else { 4.0 });
             sheet.push(dot.filled(reading.role).outlined(Role::Paper, 1.0));
         }
@@ -84,11 +78,14 @@ pub(super) fn draw(sheet: &mut Sheet, plot: &Plot<'_>, readings: Vec<Reading>) {
 fn draw_strip(sheet: &mut Sheet, plot: &Plot<'_>, readings: &[Reading]) {
     let strip = plot.columns.side;
     let (card, rest) = strip.split_left(strip.width * 0.62);
-    let (upper, lower) = rest.split_left(8.0).1.split_top(strip.height / 2.0);
+    let mut row = rest.split_left(8.0).1.split_top(strip.height / 3.0).0;
     for reading in readings {
         match reading.content {
             Content::Card(_) => reading.draw(sheet, card, 0.0),
-            Content::Main(..) => reading.draw(sheet, if reading.role == OFFERED { upper } else { lower }, 17.0),
+            Content::Main(..) => {
+                reading.draw(sheet, row, 14.0);
+                row.top += row.height;
+            }
             Content::Level(..) => {}
         }
     }
@@ -98,7 +95,8 @@ fn draw_strip(sheet: &mut Sheet, plot: &Plot<'_>, readings: &[Reading]) {
 fn draw_column(sheet: &mut Sheet, plot: &Plot<'_>, mut readings: Vec<Reading>) {
     let column = Area { left: plot.past().1 + 20.0, ..plot.columns.side };
     while readings.iter().map(|reading| reading.height(plot) + GAP).sum::<f64>() - GAP > column.height {
-        let Some(last) = readings.iter().rposition(|reading| !matches!(reading.content, Content::Card(_))) else { return };
+        let level = readings.iter().rposition(|reading| matches!(reading.content, Content::Level(..)));
+        let Some(last) = level.or(readings.iter().rposition(|it| matches!(it.content, Content::Main(..)))) else { return };
         readings.remove(last);
     }
     let mut free = column.top;

@@ -4,6 +4,7 @@ use super::calls::{Charge, Episode};
 use super::diagram::Layout;
 use super::stage::Stage;
 use crate::drawing::chip::Fill;
+use crate::drawing::frame::ViewFrame;
 use crate::drawing::geometry::{Area, Point};
 use crate::drawing::label::Label;
 use crate::drawing::scene::{Anchor, Dash, Role, Shape};
@@ -15,10 +16,9 @@ const FILL: f64 = 0.54;
 pub(super) fn draw(stage: &mut Stage<'_>, layout: &Layout, episode: &Episode) {
     let Some(lane) = layout.account else { return };
     let (account, balance) = episode.account.unwrap_or_default();
-    let name = stage.text("requests.account", &[("account", &words::key_name(account.into()))]);
-    let about = stage.word("requests.lane.account");
-    let foot = if stage.columns.is_narrow { lane.split_top(20.0).1 } else { lane.split_top(lane.height * 0.5).1 };
-    stage.columns.name(&mut stage.sheet, foot, (&name, about), Role::Ink);
+    let name = stage.say("account", &[("account", &words::key_name(account.into()))]);
+    let about = stage.word("lane.account");
+    stage.columns.name(&mut stage.sheet, lane.split_top(lane.height * 0.4).1, (&name, &about), Role::Ink);
     let charges: Vec<&Charge> = episode.account_charges().collect();
     let start = charges.first().map_or(balance, |first| first.before);
     // The scale leaves room for a second charge, so that the first one keeps its size.
@@ -61,11 +61,11 @@ fn draw_layer(stage: &mut Stage<'_>, layout: &Layout, episode: &Episode, charge:
     let is_repeated = episode.repeated_charges().any(|repeat| repeat.origin.map(|origin| origin.call) == call);
     let amount = format!("+{}", charge.after - charge.before);
     let name = match charge.times {
-        _ if charge.lost_us.is_some() => stage.word("requests.charge.lost").to_owned(),
-        1 if is_repeated => stage.word("requests.charge.first").to_owned(),
-        1 => stage.counted("requests.charge.of", charge.after - charge.before),
-        2 => stage.word("requests.charge.second").to_owned(),
-        times => stage.counted("requests.charge.nth", times),
+        _ if charge.lost_us.is_some() => stage.word("charge.lost"),
+        1 if is_repeated => stage.word("charge.first"),
+        1 => stage.counted("charge.of", charge.after - charge.before),
+        2 => stage.word("charge.second"),
+        times => stage.counted("charge.nth", times),
     };
     let style = if charge.lost_us.is_some() { Fill::Dashed(hue) } else { Fill::Solid(hue) };
     stage.sheet.span(layer, style, &[&name, &amount]);

@@ -5,9 +5,11 @@ use super::diagram::Layout;
 use super::stage::Stage;
 use crate::base::NodeId;
 use crate::drawing::chip::Fill;
+use crate::drawing::frame::ViewFrame;
 use crate::drawing::geometry::{Area, Point};
 use crate::drawing::label::Label;
 use crate::drawing::marks::Head;
+use crate::drawing::room::beside;
 use crate::drawing::scene::{Anchor, Dash, Role, Shape};
 use crate::sim::trace::Loss;
 use crate::systems::past::Fate;
@@ -18,13 +20,15 @@ const ROOMY: f64 = 36.0;
 /// The least room per message for an arrow with a head, pixels.
 const CROWDED: f64 = 4.0;
 
-/// An arrow that has room for a label.
+/// An arrow in the picture.
 pub(super) struct Drawn {
     arrow: Arrow,
     from: Point,
     to: Point,
     /// The cross of a lost message.
     cross: Option<Area>,
+    /// True if there is room for its label.
+    is_roomy: bool,
 }
 
 impl Drawn {
@@ -37,7 +41,7 @@ impl Drawn {
     }
 }
 
-/// Draws all messages and returns those that are to be labeled.
+/// Draws all messages, and returns those that labels must avoid.
 pub(super) fn draw(stage: &mut Stage<'_>, layout: &Layout, episode: &Episode) -> Vec<Drawn> {
     let mut drawn = Vec::new();
     for tier in (0..stage.tiers()).map(NodeId) {
@@ -46,13 +50,29 @@ pub(super) fn draw(stage: &mut Stage<'_>, layout: &Layout, episode: &Episode) ->
         for arrow in episode.arrows.iter().filter(crosses) {
             let one = draw_arrow(stage, layout, *arrow, room);
             describe(stage, &one);
-            if room >= ROOMY {
+            if one.is_roomy {
                 draw_instant_reply(stage, layout, &one);
-                drawn.push(one);
             }
+            drawn.extend((room >= CROWDED).then_some(one));
         }
     }
     drawn
+}
+
+/// Continues the arrows of upper calls as thin lines behind the lower calls. Returns the lines' areas.
+pub(super) fn draw_stems(stage: &mut Stage<'_>, layout: &Layout, episode: &Episode) -> Vec<Area> {
+    let stem = |&Arrow { flight, origin, content }: &Arrow| {
+        let (node, at_us) = if content.is_reply() { (flight.to, flight.end_us) } else { (flight.from, flight.sent_us) };
+        let top = Point::new(layout.axis.x(at_us as f64), layout.calls[origin.call].1.bottom());
+        let height = layout.hops[0].top - top.y;
+        let is_there = !content.is_reply() || matches!(flight.fate, Fate::Delivered(_));
+        (is_there && height > 1.0 && stage.input.names.cluster.is_client(node)).then(|| {
+            let line = Shape::line(top, top.by(0.0, height)).outlined(layout.hue(origin), 1.5);
+            stage.sheet.push(line.faded(if content.is_reply() { 0.3 } else { 0.8 }));
+            Area { left: top.x, top: top.y, width: 1.0, height }
+        })
+    };
+    episode.arrows.iter().filter_map(stem).collect()
 }
 
 /// The height at which an arrow leaves or meets a node.
@@ -60,7 +80,7 @@ fn edge(stage: &Stage<'_>, layout: &Layout, arrow: &Arrow, node: NodeId) -> f64 
     let is_caller = (node == arrow.flight.to) == arrow.content.is_reply();
     let strip = layout.nodes.get(node.index()).copied().unwrap_or(stage.columns.plot);
     match node {
-        _ if stage.input.names.cluster.is_client(node) => layout.calls[arrow.origin.call].1.bottom(),
+        _ if stage.input.names.cluster.is_client(node) => layout.hops[0].top,
         _ if is_caller || node != stage.worker() => strip.middle().y,
         _ => strip.top,
     }
@@ -93,7 +113,7 @@ fn draw_arrow(stage: &mut Stage<'_>, layout: &Layout, arrow: Arrow, room: f64) -
         _ if room < CROWDED => stage.sheet.push(Shape::line(from, to).outlined(hue, 1.0)),
         _ => stage.sheet.arrow(from, to, hue, width, Head::Filled),
     }
-    Drawn { arrow, from, to, cross }
+    Drawn { arrow, from, to, cross, is_roomy: room >= ROOMY }
 }
 
 /// Names a message in flight, so that it can be selected, and a lost one.
@@ -103,11 +123,10 @@ fn describe(stage: &mut Stage<'_>, drawn: &Drawn) {
         (Fate::InFlight, _) => {
             (Area::around(drawn.to, 12.0, 12.0), words::message_id(flight.id), content_text(stage, &drawn.arrow))
         }
-        (_, Some(cross)) => (cross, format!("lost-{}", words::message_id(flight.id)), lost_text(stage, &drawn.arrow).to_owned()),
+        (_, Some(cross)) => (cross, format!("lost-{}", words::message_id(flight.id)), lost_text(stage, &drawn.arrow)),
         _ => return,
     };
-    let text =
-        stage.text("requests.message", &[("what", &what), ("from", &stage.name(flight.from)), ("to", &stage.name(flight.to))]);
+    let text = stage.say("message", &[("what", &what), ("from", &stage.name(flight.from)), ("to", &stage.name(flight.to))]);
     stage.sheet.describe(area, || id, || text);
 }
 
@@ -127,20 +146,20 @@ fn draw_instant_reply(stage: &mut Stage<'_>, layout: &Layout, drawn: &Drawn) {
 
 fn content_text(stage: &Stage<'_>, arrow: &Arrow) -> String {
     match arrow.content {
-        Content::Attempt => stage.counted("requests.attempt", arrow.origin.attempt),
-        Content::Hedge => stage.word("requests.hedge").to_owned(),
-        Content::Result(value) => stage.counted("requests.result", value),
-        Content::SavedResult(value) => stage.counted("requests.saved-result", value),
-        Content::Rejection => stage.word("requests.rejection").to_owned(),
-        Content::Cancellation => stage.word("requests.cancellation").to_owned(),
+        Content::Attempt => stage.counted("attempt", arrow.origin.attempt),
+        Content::Hedge => stage.word("hedge"),
+        Content::Result(value) => stage.counted("result", value),
+        Content::SavedResult(value) => stage.counted("saved-result", value),
+        Content::Rejection => stage.word("rejection"),
+        Content::Cancellation => stage.word("cancellation"),
     }
 }
 
-fn lost_text(stage: &Stage<'_>, arrow: &Arrow) -> &'static str {
+fn lost_text(stage: &Stage<'_>, arrow: &Arrow) -> String {
     stage.word(match arrow.content {
-        Content::Attempt | Content::Hedge => "requests.lost.request",
-        Content::Cancellation => "requests.lost.cancellation",
-        _ => "requests.lost.reply",
+        Content::Attempt | Content::Hedge => "lost.request",
+        Content::Cancellation => "lost.cancellation",
+        _ => "lost.reply",
     })
 }
 
@@ -149,17 +168,17 @@ pub(super) fn label(stage: &mut Stage<'_>, layout: &Layout, episode: &Episode, d
     let mut losses = Vec::new();
     for one in drawn {
         let text = lost_text(stage, &one.arrow);
-        if !losses.contains(&text) && label_loss(stage, one, text) {
+        if !losses.contains(&text) && label_loss(stage, one, &text) {
             losses.push(text);
         }
     }
     let cluster = stage.input.names.cluster;
-    let counted = || drawn.iter().filter(|one| layout.is_counted(one.arrow.origin.call));
+    let counted = || drawn.iter().filter(|one| one.is_roomy && layout.is_counted(one.arrow.origin.call));
     for one in counted().filter(|one| one.arrow.content.is_attempt() && cluster.is_client(one.arrow.flight.from)) {
         let name = Label::new(content_text(stage, &one.arrow), stage.size(16.0), layout.hue(one.arrow.origin)).bold();
         let request = stage.request(&episode.calls[one.arrow.origin.call].request);
         let whole = name.clone().line(request, stage.size(14.0), layout.hue(one.arrow.origin));
-        _ = label_beside(stage, one, &whole) || label_beside(stage, one, &name);
+        _ = (!stage.input.options.is_short() && label_beside(stage, one, &whole)) || label_beside(stage, one, &name);
     }
     // In a chain whose attempts are counted, the phases say enough about the errors.
     let is_worth_it = |content| layout.focus.is_none() || content != Content::Rejection;
@@ -172,15 +191,14 @@ pub(super) fn label(stage: &mut Stage<'_>, layout: &Layout, episode: &Episode, d
 fn label_loss(stage: &mut Stage<'_>, drawn: &Drawn, text: &str) -> bool {
     let Some(cross) = drawn.cross else { return false };
     let why = match drawn.arrow.flight.fate {
-        Fate::Lost(Loss::Hand) => stage.word("requests.lost.by-you"),
-        Fate::Lost(Loss::Cut) => stage.word("requests.lost.cut"),
-        _ => "",
+        Fate::Lost(Loss::Hand) => stage.word("lost.by-you"),
+        Fate::Lost(Loss::Cut) => stage.word("lost.cut"),
+        _ => String::new(),
     };
-    let reach = cross.width / 2.0 + 8.0;
-    let places = [(cross.middle().by(reach, 0.0), Anchor::Start), (cross.middle().by(-reach, 0.0), Anchor::End)];
+    let places = beside(cross.middle(), cross.width / 2.0 + 6.0, 0.0);
     let short = Label::new(text, stage.size(15.0), Role::Ink).bold();
     let whole = Label::new(text, stage.size(20.0), Role::Ink).bold().line(why, stage.size(14.0), Role::Muted);
-    stage.label_in_plot(&whole, &places) || stage.label_in_plot(&short, &places)
+    [whole, short.clone(), short.flowed(1.0)].iter().any(|label| stage.label_in_plot(label, &places[..2]).is_some())
 }
 
 /// Writes a label left of an attempt or right of a reply, or else on the other side.
@@ -195,5 +213,5 @@ fn label_beside(stage: &mut Stage<'_>, drawn: &Drawn, label: &Label) -> bool {
         (drawn.from.towards(drawn.to, part).by(side * gap, 0.0), if side < 0.0 { Anchor::End } else { Anchor::Start })
     };
     let places: Vec<_> = sides.into_iter().flat_map(|side| [0.5, 0.76, 0.24].map(|part| place(side, part))).collect();
-    stage.label_in_plot(label, &places)
+    stage.label_in_plot(label, &places).is_some()
 }

@@ -2,12 +2,12 @@
 
 use super::stage::Stage;
 use super::tally::Tally;
+use crate::drawing::frame::ViewFrame;
 use crate::drawing::geometry::{Area, Point};
 use crate::drawing::label::Label;
 use crate::drawing::lanes::TimeAxis;
 use crate::drawing::scale::nice_step;
 use crate::drawing::scene::{Anchor, Role, Shape};
-use crate::words;
 
 /// The least width of a time slice, pixels.
 const SLICE: f64 = 7.0;
@@ -75,8 +75,8 @@ impl Slices {
 
     /// A lane's second line, which names the length of a slice.
     pub(super) fn about(&self, stage: &Stage<'_>, key: &str) -> String {
-        let length = words::duration(stage.input.options.lang, self.length_us).replace(' ', "\u{a0}");
-        stage.text(key, &[("length", &length)])
+        let length = stage.duration(self.length_us).replace(' ', "\u{a0}");
+        stage.say(key, &[("length", &length)])
     }
 
     /// Folds events, each a time and a series, oldest first. The bars have no height yet.

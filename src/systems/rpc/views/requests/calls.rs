@@ -20,6 +20,8 @@ pub(super) struct Episode {
     pub(super) jobs: Vec<Job>,
     pub(super) charges: Vec<Charge>,
     pub(super) remarks: Vec<Remark>,
+    /// The number of replies that came after their attempt had ended.
+    pub(super) late_replies: usize,
     /// The account that the picture follows and its balance, if a call changes one.
     pub(super) account: Option<(u32, u64)>,
     /// True if a broken rule omits request ids.

@@ -4,7 +4,8 @@ use super::calls::{AttemptEnd, Call, Episode, Origin, PhaseKind};
 use super::diagram::Layout;
 use super::stage::Stage;
 use crate::drawing::chip::Fill;
-use crate::drawing::geometry::{Area, Point};
+use crate::drawing::frame::ViewFrame;
+use crate::drawing::geometry::Point;
 use crate::drawing::label::Label;
 use crate::drawing::scene::{Anchor, Role, Shape};
 use crate::node::Outcome;
@@ -39,7 +40,7 @@ pub(super) fn draw_phases(stage: &mut Stage<'_>, layout: &Layout, episode: &Epis
 
 /// Draws a ring with a tick, a cross or a question mark.
 fn draw_outcome(stage: &mut Stage<'_>, outcome: &Outcome<Balance>, at: Point, radius: f64) {
-    stage.sheet.push(Shape::circle(at, radius).filled(Role::Paper).outlined(Role::Ink, 1.5));
+    stage.sheet.sign_disc(at, radius);
     let arm = radius * 0.42;
     match outcome {
         Outcome::Ok(_) => {
@@ -49,28 +50,22 @@ fn draw_outcome(stage: &mut Stage<'_>, outcome: &Outcome<Balance>, at: Point, ra
         Outcome::Fail => _ = stage.sheet.cross(at, arm),
         Outcome::Unknown => stage.sheet.write(&Label::new("?", radius * 1.3, Role::Ink).bold(), at, Anchor::Middle),
     }
-    stage.sheet.reserve(Area::around(at, radius, radius));
 }
 
 /// The texts for a phase, longest first.
 fn phase_texts(stage: &Stage<'_>, kind: PhaseKind) -> Vec<String> {
-    let word = |key| stage.word(key).to_owned();
+    let word = |key| stage.word(key);
     match kind {
         PhaseKind::Attempt(attempt, AttemptEnd::Timeout(after_us)) => {
-            vec![
-                stage.timed("requests.no-reply", after_us),
-                stage.timed("requests.timeout-after", after_us),
-                word("requests.timeout"),
-                attempt.to_string(),
-            ]
+            vec![stage.timed("no-reply", after_us), stage.timed("timeout-after", after_us), word("timeout"), attempt.to_string()]
         }
         PhaseKind::Attempt(attempt, AttemptEnd::Rejected) => {
-            vec![stage.counted("requests.attempt-rejected", attempt), word("requests.rejected"), attempt.to_string()]
+            vec![stage.counted("attempt-rejected", attempt), word("rejected"), attempt.to_string()]
         }
-        PhaseKind::Attempt(attempt, AttemptEnd::None) => vec![stage.counted("requests.attempt", attempt), attempt.to_string()],
-        PhaseKind::Backoff(for_us) => vec![stage.timed("requests.backoff-for", for_us), word("requests.backoff")],
-        PhaseKind::Held => vec![word("requests.held")],
-        PhaseKind::Joined(other) => vec![stage.counted("requests.joined", other)],
+        PhaseKind::Attempt(attempt, AttemptEnd::None) => vec![stage.counted("attempt", attempt), attempt.to_string()],
+        PhaseKind::Backoff(for_us) => vec![stage.timed("backoff-for", for_us), word("backoff")],
+        PhaseKind::Held => vec![word("held")],
+        PhaseKind::Joined(other) => vec![stage.counted("joined", other)],
     }
 }
 
@@ -79,23 +74,17 @@ pub(super) fn draw_title(stage: &mut Stage<'_>, layout: &Layout, episode: &Episo
     let (call, (row, strip)) = (&episode.calls[index], layout.calls[index]);
     let Some(bar) = layout.axis.bar(period(stage, call), strip.middle().y, strip.height) else { return };
     let request = stage.request(&call.request);
-    let key = if episode.calls.len() == 1 { "requests.one-call" } else { "requests.call" };
-    let title = stage.text(key, &[("n", &call.n.to_string()), ("request", &request)]);
+    let key = if episode.calls.len() == 1 { "one-call" } else { "call" };
+    let title = stage.say(key, &[("n", &call.n.to_string()), ("request", &request)]);
     let whole = outcome_text(stage, call).map_or(title.clone(), |outcome| format!("{title}, {outcome}"));
     let room = strip.top - row.top;
     let (size, y) = (stage.size((room * 0.5).floor().min(17.0)), strip.top - (room / 2.0).clamp(8.0, 22.0));
     let places =
         [(bar.middle().x, Anchor::Middle), (bar.left, Anchor::Start), (bar.right(), Anchor::End), (row.right(), Anchor::End)];
-    // On a narrow stage, the lane's name is at the left end of the same line.
-    let places = places.map(|(x, anchor)| {
-        (Point::new(x + if stage.columns.is_narrow && anchor == Anchor::Middle { 14.0 } else { 0.0 }, y), anchor)
-    });
-    let written = [&whole, &title, &request].into_iter().filter(|_| layout.is_counted(index)).find_map(|text| {
-        let label = Label::new(text, size, Role::Ink).bold();
-        let is_inside = |area: Area| area.left >= row.left && area.right() <= row.right() + 1.0;
-        let mut inside = places.iter().filter(|(at, anchor)| is_inside(label.area(*at, *anchor)));
-        inside.find_map(|place| stage.sheet.label(&label, &[*place]))
-    });
+    let places = places.map(|(x, anchor)| (Point::new(x, y), anchor));
+    let mut texts = [&whole, &title, &request].into_iter().filter(|_| layout.has_titles && layout.is_counted(index));
+    let written = texts.find_map(|text| stage.label_in_plot(&Label::new(text, size, Role::Ink).bold(), &places));
+    written.into_iter().for_each(|text| stage.sheet.panel(text, Fill::Solid(Role::Paper)));
     if let Some(text) = written.filter(|text| room >= 24.0 && text.left > bar.left + 12.0 && text.right() < bar.right() - 12.0) {
         for (end, inner) in [(bar.left, text.left - 10.0), (bar.right(), text.right() + 10.0)] {
             let arm = vec![Point::new(end, y + 10.0), Point::new(end, y), Point::new(inner, y)];
@@ -112,8 +101,8 @@ fn outcome_text(stage: &Stage<'_>, call: &Call) -> Option<String> {
     let (end_us, outcome) = call.end.as_ref()?;
     Some(match outcome {
         Outcome::Ok(_) if matches!(call.request.ask, Ask::Redrive { .. }) => return None,
-        Outcome::Ok(balance) => stage.counted("requests.returned", balance.0),
-        Outcome::Fail => stage.timed("requests.failed-after", end_us - call.from_us),
-        Outcome::Unknown => stage.timed("requests.unknown-after", end_us - call.from_us),
+        Outcome::Ok(balance) => stage.counted("returned", balance.0),
+        Outcome::Fail => stage.timed("failed-after", end_us - call.from_us),
+        Outcome::Unknown => stage.timed("unknown-after", end_us - call.from_us),
     })
 }

@@ -3,24 +3,29 @@
 use super::calls::{Episode, Job, JobResult, Origin};
 use super::stage::Stage;
 use super::{account, arrows, clients, figures};
-use crate::base::NodeId;
+use crate::base::{NodeId, sorted};
 use crate::drawing::chip::Fill;
+use crate::drawing::frame::ViewFrame;
 use crate::drawing::geometry::{Area, Point};
 use crate::drawing::label::Label;
 use crate::drawing::lanes::TimeAxis;
-use crate::drawing::scene::{Anchor, Dash, Role, Scene, Shape, Text};
+use crate::drawing::room::beside;
+use crate::drawing::scene::{Anchor, Role, Scene, Shape};
 use crate::systems::past::Fate;
 
 /// The heights of the parts, relative to each other.
 const CALL_ROW: f64 = 1.0;
-const MINOR_ROW: f64 = 0.3;
+const BARE_ROW: f64 = 0.6;
+const MINOR_ROW: f64 = 0.36;
 const HOPS: f64 = 1.7;
 const HOP_IN_CHAIN: f64 = 1.3;
 const RELAY: f64 = 0.2;
 const WORKER: f64 = 0.45;
 const ACCOUNT: f64 = 2.3;
-const FOOT: f64 = 0.35;
+const QUEUE: f64 = 0.8;
 
+/// The least width of the lanes' names on a narrow stage, pixels.
+const NAMES_MIN: f64 = 54.0;
 /// The greatest compression of an idle stretch: a backoff of minutes may lie between attempts of milliseconds.
 const COMPRESSION_MAX: f64 = 1_000.0;
 
@@ -36,6 +41,8 @@ pub(super) struct Layout {
     pub(super) account: Option<Area>,
     /// In a chain of tiers, the call whose attempts are counted, if any call reaches the last tier more than once.
     pub(super) focus: Option<usize>,
+    /// False on a short stage with many rows that all have the same request.
+    pub(super) has_titles: bool,
 }
 
 impl Layout {
@@ -46,18 +53,24 @@ impl Layout {
         let hop = if tiers == 1 { HOPS } else { HOP_IN_CHAIN };
         let focus =
             episode.busiest_call(stage.tiers()).filter(|call| tiers > 1 && episode.attempts(stage.worker(), Some(*call)) > 1);
+        let are_alike = episode.calls.windows(2).all(|pair| stage.request(&pair[0].request) == stage.request(&pair[1].request));
+        let has_titles = !(stage.input.options.is_short() && rows.len() > 2 && are_alike);
+        let call_row = if has_titles { CALL_ROW } else { BARE_ROW };
         let is_minor = |calls: &[usize]| focus.is_some_and(|focus| !calls.contains(&focus));
-        let row_weight = |(_, calls): &(NodeId, Vec<usize>)| if is_minor(calls) { MINOR_ROW } else { CALL_ROW };
+        let row_weight = |(_, calls): &(NodeId, Vec<usize>)| if is_minor(calls) { MINOR_ROW } else { call_row };
         let mut weights: Vec<f64> = rows.iter().map(row_weight).collect();
         weights.extend((1..=tiers).flat_map(|tier| [hop, if tier == tiers { WORKER } else { RELAY }]));
-        weights.push(if has_account { ACCOUNT } else { FOOT });
+        weights.push(if has_account { ACCOUNT } else { QUEUE });
         let lanes = stage.columns.lanes(&weights);
         let (call_rows, below) = lanes.split_at(rows.len());
         let mut nodes: Vec<Area> = below.iter().skip(1).step_by(2).map(|lane| strip_in(*lane, lane.height.min(40.0))).collect();
         let mut calls = vec![(stage.columns.plot, stage.columns.plot); episode.calls.len()];
         for ((client, members), row) in rows.iter().zip(call_rows) {
-            let height =
-                if is_minor(members) { row.height * 0.85 } else { (row.height * 0.54).clamp(14.0_f64.min(row.height), 48.0) };
+            let height = if is_minor(members) || !has_titles {
+                row.height * 0.8
+            } else {
+                (row.height * 0.54).clamp(14.0_f64.min(row.height), 48.0)
+            };
             let strip = row.split_top(row.height - height).1;
             members.iter().for_each(|call| calls[*call] = (*row, strip));
             match nodes.get_mut(client.index()) {
@@ -72,6 +85,7 @@ impl Layout {
             hops: below.iter().step_by(2).take(tiers).copied().collect(),
             account: below.last().copied().filter(|_| has_account),
             focus,
+            has_titles,
         }
     }
 
@@ -122,66 +136,73 @@ fn axis(stage: &Stage<'_>, episode: &Episode) -> TimeAxis {
 
 /// Draws the diagram. Ids: `node:0`, `call:1:1`, `figure`, and those of messages.
 pub(super) fn draw(mut stage: Stage<'_>, episode: &Episode) -> Scene {
+    let names = stage.input.nodes.iter().map(|node| Label::new(stage.name(node.id), 12.0, Role::Ink).bold().width());
+    stage.columns = stage.columns.with_names(names.fold(NAMES_MIN, f64::max));
     let layout = Layout::new(&stage, episode);
-    layout.axis.draw(&mut stage.sheet, stage.input.options.lang);
+    stage.draw_axis(&layout.axis);
+    draw_names(&mut stage, &layout);
+    let stems = arrows::draw_stems(&mut stage, &layout, episode);
     let figure = figures::of_episode(&mut stage, &layout, episode);
     layout.nodes.iter().for_each(|strip| stage.sheet.lane_line(*strip));
     (0..episode.calls.len()).for_each(|call| clients::draw_phases(&mut stage, &layout, episode, call));
     (0..).map(NodeId).zip(&layout.nodes).for_each(|(node, strip)| stage.draw_faults(&layout.axis, node, *strip));
     draw_work(&mut stage, &layout, episode);
-    (0..).map(NodeId).zip(&layout.nodes).for_each(|(node, strip)| draw_name(&mut stage, node, *strip));
+    draw_queue(&mut stage, &layout, episode);
     let arrows = arrows::draw(&mut stage, &layout, episode);
     (0..episode.calls.len()).rev().for_each(|call| clients::draw_title(&mut stage, &layout, episode, call));
-    stage.draw_violations(&layout.axis, |node| layout.nodes.get(node.index()).map_or(0.0, |strip| strip.bottom() + 14.0));
+    stage.draw_violations(&layout.axis, |node| layout.nodes.get(node.index()).map_or(0.0, |strip| strip.bottom() + 11.0));
     arrows.iter().for_each(|arrow| arrow.reserve(&mut stage));
+    stems.into_iter().for_each(|stem| stage.sheet.reserve(stem));
     account::draw(&mut stage, &layout, episode);
     draw_remarks(&mut stage, &layout, episode);
     arrows::label(&mut stage, &layout, episode, &arrows);
-    stage.finish(&layout.axis, &figure)
+    stage.finish(&figure)
 }
 
-/// Names a node beside its strip. On a narrow stage the name stands above the strip or, without room there, on it.
-fn draw_name(stage: &mut Stage<'_>, node: NodeId, strip: Area) {
-    let lane = if stage.columns.is_narrow {
-        let above = Area { top: strip.top - 15.6, width: Text::width_of(&stage.name(node), 14.0), height: 15.0, ..strip };
-        Area { top: if stage.sheet.is_free(above) { above.top + 1.5 } else { strip.middle().y - 6.0 }, ..strip }
-    } else {
-        let is_minor = stage.input.names.cluster.is_client(node) && strip.height < 20.0;
-        strip_in(strip, strip.height.max(if is_minor { 16.0 } else { 44.0 }))
-    };
-    stage.name_lane(node, lane);
+/// Names each node beside its strip, in the room up to halfway to its neighbors.
+fn draw_names(stage: &mut Stage<'_>, layout: &Layout) {
+    for (node, strip) in (0..).map(NodeId).zip(&layout.nodes) {
+        let distances = layout.nodes.iter().map(|other| (other.middle().y - strip.middle().y).abs());
+        let most = (2.0 * strip.middle().y).min(if stage.input.options.is_short() { 36.0 } else { 56.0 });
+        stage.name_lane(node, strip_in(*strip, distances.filter(|distance| *distance > 0.0).fold(most, f64::min)));
+    }
 }
 
-/// Draws the last tier's work as boxes, and the waits in its queue as dotted lines below them.
+fn job_bar(stage: &Stage<'_>, layout: &Layout, job: &Job) -> Option<Area> {
+    let (strip, to_us) = (layout.nodes.get(stage.worker().index())?, job.to_us.unwrap_or(stage.circumstances.now_us));
+    layout.axis.bar((job.from_us as f64, to_us as f64), strip.middle().y, strip.height)
+}
+
+/// Draws the length of the last tier's queue as steps below its work.
+fn draw_queue(stage: &mut Stage<'_>, layout: &Layout, episode: &Episode) {
+    let waits: Vec<Area> =
+        episode.waits.iter().filter_map(|job| job_bar(stage, layout, job)).filter(|bar| bar.width > 2.0).collect();
+    let mut edges: Vec<f64> = waits.iter().flat_map(|wait| [wait.left, wait.right()]).collect();
+    sorted::sort_by(&mut edges, f64::total_cmp);
+    let length = |x: f64| waits.iter().filter(|wait| (wait.left..wait.right()).contains(&(x + 0.01))).count();
+    let Some(most) = edges.iter().map(|x| length(*x)).max() else { return };
+    let top = waits[0].bottom() + 3.0;
+    let floor = layout.account.map_or(stage.columns.plot.bottom(), |_| top + 16.0);
+    let unit = ((floor - top) / most as f64).min(8.0);
+    let steps = edges.windows(2).flat_map(|ends| ends.iter().map(|x| Point::new(*x, floor - length(ends[0]) as f64 * unit)));
+    let [start, end] = [edges[0], edges[edges.len() - 1]].map(|x| Point::new(x, floor));
+    stage.sheet.push(Shape::polygon(steps.chain([end, start]).collect()).filled(Role::Line).faded(0.45));
+    let label = Label::new(stage.counted("queued", most), stage.size(13.0), Role::Ink);
+    stage.label_in_plot(&label, &[start, end].map(|at| (at.by(-5.0, -8.0), Anchor::End)));
+}
+
+/// Draws the last tier's work as boxes.
 fn draw_work(stage: &mut Stage<'_>, layout: &Layout, episode: &Episode) {
-    let Some(strip) = layout.nodes.get(stage.worker().index()).copied() else { return };
-    let now_us = stage.circumstances.now_us;
-    let bar =
-        |job: &Job| layout.axis.bar((job.from_us as f64, job.to_us.unwrap_or(now_us) as f64), strip.middle().y, strip.height);
-    let waits = episode.waits.iter().filter_map(|wait| Some((wait, bar(wait).filter(|bar| bar.width > 6.0)?)));
-    let mut first_wait: Option<Area> = None;
-    for (n, (wait, bar)) in (0..).zip(waits) {
-        let left = Point::new(bar.left, strip.bottom() + 5.0 + 5.0 * f64::from(n % 6));
-        stage.sheet.push(Shape::line(left, left.by(bar.width, 0.0)).stroked(layout.hue(wait.origin), 2.5, Dash::Dotted));
-        first_wait = first_wait.or(layout.is_counted(wait.origin.call).then_some(Area { top: left.y, ..bar }));
-    }
-    if let Some(first) = first_wait {
-        let places = [(first.corner().by(-8.0, 5.0), Anchor::End), (first.corner().by(first.width / 2.0, 12.0), Anchor::Middle)];
-        stage.label_in_lanes(&Label::new(stage.word("requests.queued"), stage.size(13.0), Role::Muted), &places);
-    }
     for job in &episode.jobs {
-        let Some(bar) = bar(job) else { continue };
+        let Some(bar) = job_bar(stage, layout, job) else { continue };
         let (hue, text) = (layout.hue(job.origin), job_text(stage, job));
         let style = if job.result == JobResult::Failed { Fill::Tinted(hue) } else { Fill::Solid(hue) };
         let bar = Area { width: bar.width.max(4.0), ..bar };
         // The name of a pause may stand there already.
         let inside = stage.sheet.is_free(bar.inset(4.0)).then_some(text.as_str());
         if !stage.sheet.span(bar, style, inside.as_slice()) && matches!(job.result, JobResult::Charged(_)) {
-            let places = [
-                (bar.middle().by(bar.width / 2.0 + 4.0, 0.0), Anchor::Start),
-                (bar.middle().by(-bar.width / 2.0 - 4.0, 0.0), Anchor::End),
-            ];
-            stage.sheet.label(&Label::new(text, stage.size(16.0), hue).bold(), &places);
+            let places = beside(bar.middle(), bar.width / 2.0 + 4.0, 0.0);
+            stage.sheet.label(&Label::new(text, stage.size(16.0), hue).bold(), &places[..2]);
         }
     }
 }
@@ -189,16 +210,16 @@ fn draw_work(stage: &mut Stage<'_>, layout: &Layout, episode: &Episode) {
 fn job_text(stage: &Stage<'_>, job: &Job) -> String {
     match job.result {
         JobResult::Charged(amount) => format!("+{amount}"),
-        JobResult::Read => stage.word("requests.job.read").to_owned(),
-        JobResult::Failed => stage.word("requests.job.failed").to_owned(),
-        JobResult::None if job.to_us.is_none() => stage.word("requests.job.working").to_owned(),
+        JobResult::Read => stage.word("job.read"),
+        JobResult::Failed => stage.word("job.failed"),
+        JobResult::None if job.to_us.is_none() => stage.word("job.working"),
         JobResult::None => String::new(),
     }
 }
 
 /// Writes each node's remarks below its lane, each text once. A repeated charge says why it was not recognized.
 fn draw_remarks(stage: &mut Stage<'_>, layout: &Layout, episode: &Episode) {
-    let why = if episode.lacks_ids { "requests.remark.no-id" } else { "requests.remark.looks-new" };
+    let why = if episode.lacks_ids { "remark.no-id" } else { "remark.looks-new" };
     let repeats = episode.repeated_charges().map(|charge| (stage.worker(), charge.at_us, why));
     let remarks: Vec<_> = repeats.chain(episode.remarks.iter().map(|remark| (remark.node, remark.at_us, remark.key))).collect();
     let mut written = Vec::new();

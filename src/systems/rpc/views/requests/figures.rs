@@ -1,11 +1,12 @@
 //! The state at the cursor: one large figure on a card and, on a wide stage, a count beside each lane.
 
-use super::calls::Episode;
+use super::calls::{AttemptEnd, Episode, PhaseKind};
 use super::diagram::Layout;
 use super::stage::Stage;
 use super::tally::{Counts, Tally};
 use crate::base::NodeId;
 use crate::drawing::figure::Figure;
+use crate::drawing::frame::ViewFrame;
 use crate::drawing::geometry::{Area, Point};
 use crate::drawing::label::Label;
 use crate::drawing::scene::{Anchor, Role};
@@ -14,6 +15,8 @@ use crate::words;
 
 /// The least and greatest height of the card on a wide stage, pixels.
 const CARD: (f64, f64) = (122.0, 180.0);
+/// Below this height of the lanes, the card takes the place of the counts beside a chain of tiers, pixels.
+const LOW: f64 = 330.0;
 /// The properties that limit the number of attempts.
 const ATTEMPT_LIMITS: [&str; 3] = ["bounded-attempts", "bounded-work", "retry-budget"];
 
@@ -34,20 +37,15 @@ impl Count {
     /// Draws the count at a height if there is room, and returns its text.
     fn draw(&self, stage: &mut Stage<'_>, y: f64) -> String {
         let (side, noun) = (stage.columns.side, stage.counted(self.noun, self.n));
-        let number = Label::new(self.n.to_string(), 40.0, self.role).bold().within(side.width * 0.45);
-        let at = Point::new(side.left, y.max(side.top + 26.0));
-        if !stage.columns.is_narrow && stage.sheet.label(&number, &[(at, Anchor::Start)]).is_some() {
-            let room = side.width - number.width() - 10.0;
-            let noun = Label::new(&noun, 15.0, self.role).bold().within(room);
-            let remark = |label: Label| self.remark.split(", ").fold(label, |label, part| label.line(part, 13.0, Role::Muted));
-            let (whole, beside) = (remark(noun.clone()), [(at.by(number.width() + 10.0, 0.0), Anchor::Start)]);
-            if whole.width() <= room {
-                stage.sheet.label(&whole, &beside);
-            } else {
-                let below = remark(Label::new("", 13.0, Role::Muted));
-                stage.sheet.label(&noun, &beside);
-                stage.sheet.label(&below, &[(at.by(0.0, (number.height() + below.height()) / 2.0 + 0.5), Anchor::Start)]);
-            }
+        let size = (side.height / 10.0).floor().min(40.0);
+        let number = Label::new(self.n.to_string(), size, self.role).bold().within(side.width * 0.35);
+        let row = Area { top: y.max(side.top + 26.0) - 45.0, height: 90.0, ..side };
+        let place = [(Point::new(side.left, row.middle().y), Anchor::Start)];
+        let is_shown = !stage.columns.is_narrow && (self.n > 0 || !stage.input.options.is_short());
+        if is_shown && stage.sheet.is_free(Area { width: side.width, ..number.area(place[0].0, Anchor::Start) }) {
+            stage.sheet.label(&number, &place);
+            let noun = Label::new(&noun, 15.0, self.role).bold();
+            stage.sheet.caption(row.split_left(number.width() + 8.0).1, noun, &self.remark.replace(", ", "\n"));
         }
         if self.remark.is_empty() { format!("{} {noun}.", self.n) } else { format!("{} {noun} ({}).", self.n, self.remark) }
     }
@@ -56,15 +54,8 @@ impl Count {
 /// Draws the card and the counts at their heights, and returns their texts.
 fn draw(stage: &mut Stage<'_>, figure: &Figure, counts: &[(f64, Count)]) -> String {
     let side = stage.columns.side;
-    let card = if stage.columns.is_narrow {
-        side
-    } else {
-        side.split_top(
-            side.height - (side.height * if stage.tiers() > 1 { 0.29 } else { 0.34 }).clamp(CARD.0, CARD.1).min(side.height),
-        )
-        .1
-    };
-    figure.draw(&mut stage.sheet, card);
+    let height = (side.height * if stage.tiers() > 1 { 0.29 } else { 0.36 }).clamp(CARD.0, CARD.1).min(side.height);
+    figure.draw(&mut stage.sheet, side.split_top(side.height - height).1);
     counts.iter().fold(figure.text(), |text, (y, count)| format!("{text} {}", count.draw(stage, *y)))
 }
 
@@ -76,7 +67,7 @@ fn listed(stage: &Stage<'_>, parts: &[(&str, usize)]) -> String {
 /// The last tier's queue and dead letters.
 fn backlog(stage: &Stage<'_>) -> String {
     let (queued, dead) = stage.input.requests.server.as_ref().map_or((0, 0), |server| (server.waiting.0, server.set_aside.1));
-    listed(stage, &[("requests.n.queued", queued), ("requests.n.dead", dead)])
+    listed(stage, &[("n.queued", queued), ("n.dead", dead)])
 }
 
 /// Draws the figures of a few calls, and returns their texts.
@@ -85,23 +76,24 @@ pub(super) fn of_episode(stage: &mut Stage<'_>, layout: &Layout, episode: &Episo
     let at_worker = attempts.last().copied().unwrap_or(0);
     let calls = if layout.focus.is_some() { 1 } else { episode.calls.len() };
     let shows_balance = layout.account.is_some() && (!episode.charges.is_empty() || at_worker <= calls);
-    let figure = if shows_balance { balance(stage, episode) } else { attempts_figure(stage, at_worker, calls) };
+    let figure = match attempts_figure(stage, at_worker, calls) {
+        _ if shows_balance => balance(stage, episode),
+        sent => late_replies(stage, episode, at_worker).filter(|_| !sent.is_violated).unwrap_or(sent),
+    };
     let client = layout.focus.map_or(layout.nodes.get(usize::from(stage.tiers())), |focus| Some(&layout.calls[focus].1));
     let mut counts: Vec<_> = client.map(|strip| (strip.middle().y, calls_count(stage, layout, episode))).into_iter().collect();
     let hops = (0..).map(NodeId).zip(&layout.hops).zip(&attempts).take(attempts.len() - usize::from(!shows_balance));
     for ((tier, hop), n) in hops {
-        let remark = stage.text("requests.to", &[("server", &stage.name(tier))]);
-        counts.push((hop.middle().y, Count::new(*n, "requests.noun.attempts", remark)));
+        let remark = stage.say("to", &[("server", &stage.name(tier))]);
+        counts.push((hop.middle().y, Count::new(*n, "noun.attempts", remark)));
     }
     if let Some(strip) = layout.nodes.get(stage.worker().index()).filter(|_| layout.account.is_some()) {
         counts.insert(1.min(counts.len()), (strip.middle().y, charges_count(stage, episode)));
     }
-    if stage.columns.is_narrow && layout.focus.is_some() {
+    if (stage.columns.is_narrow || stage.columns.plot.height < LOW) && layout.focus.is_some() {
         for (hop, n) in layout.hops.iter().zip(&attempts) {
-            let at = Point::new(hop.right() + 3.0, hop.middle().y);
-            stage
-                .sheet
-                .label(&Label::new(n.to_string(), (hop.height * 0.8).floor().min(17.0), Role::Ink).bold(), &[(at, Anchor::End)]);
+            let label = Label::new(n.to_string(), (hop.height * 0.8).floor().min(17.0), Role::Ink).bold();
+            stage.sheet.label(&label, &[(Point::new(hop.right() + 3.0, hop.middle().y), Anchor::End)]);
         }
     }
     draw(stage, &figure, &counts)
@@ -113,19 +105,19 @@ fn calls_count(stage: &Stage<'_>, layout: &Layout, episode: &Episode) -> Count {
     let count = |is_it: fn(&&Option<&Outcome<_>>) -> bool| ends.iter().filter(is_it).count();
     let open = if ends.is_empty() { stage.open_calls() } else { count(|end| end.is_none()) };
     let parts = [
-        ("requests.n.acknowledged", count(|end| matches!(end, Some(Outcome::Ok(_))))),
-        ("requests.n.failed", count(|end| matches!(end, Some(Outcome::Fail)))),
-        ("requests.n.unknown", count(|end| matches!(end, Some(Outcome::Unknown)))),
-        ("requests.n.open", open),
+        ("n.acknowledged", count(|end| matches!(end, Some(Outcome::Ok(_))))),
+        ("n.failed", count(|end| matches!(end, Some(Outcome::Fail)))),
+        ("n.unknown", count(|end| matches!(end, Some(Outcome::Unknown)))),
+        ("n.open", open),
     ];
-    Count::new(ends.len().max(open), "requests.noun.calls", listed(stage, &parts))
+    Count::new(ends.len().max(open), "noun.calls", listed(stage, &parts))
 }
 
 fn charges_count(stage: &Stage<'_>, episode: &Episode) -> Count {
     let n = episode.charges.iter().filter(|charge| charge.lost_us.is_none()).count();
-    let count = Count::new(n, "requests.noun.charges", backlog(stage));
+    let count = Count::new(n, "noun.charges", backlog(stage));
     match episode.repeated_charges().map(|charge| charge.times).max() {
-        Some(times) if times == n => Count { remark: stage.word("requests.same-call").to_owned(), role: Role::Violated, ..count },
+        Some(times) if times == n => Count { remark: stage.word("same-call"), role: Role::Violated, ..count },
         Some(_) => Count { role: Role::Violated, ..count },
         None => count,
     }
@@ -133,22 +125,18 @@ fn charges_count(stage: &Stage<'_>, episode: &Episode) -> Count {
 
 fn balance(stage: &Stage<'_>, episode: &Episode) -> Figure {
     let (account, balance) = episode.account.unwrap_or_default();
-    let title = stage.text("requests.balance", &[("account", &words::key_name(account.into()))]);
+    let title = stage.say("balance", &[("account", &words::key_name(account.into()))]);
     let figure = Figure { title, value: balance.to_string(), ..Figure::default() };
     let Some(times) = episode.repeated_charges().map(|charge| charge.times).max() else {
         let is_retried = episode.calls.len() == 1 && episode.attempts(NodeId(0), None) > 1;
         let is_once = is_retried && episode.account_charges().filter(|charge| charge.lost_us.is_none()).count() == 1;
-        let finding = if is_once { stage.word("requests.charged.once").to_owned() } else { String::new() };
+        let finding = if is_once { stage.counted("charged", 1) } else { String::new() };
         return Figure { finding, remark: backlog(stage), ..figure };
     };
     let surplus: u64 = episode.repeated_charges().map(|charge| charge.after - charge.before).sum();
     Figure {
-        finding: if times == 2 {
-            stage.word("requests.charged.twice").to_owned()
-        } else {
-            stage.counted("requests.charged.times", times)
-        },
-        remark: stage.counted("requests.should-be", balance.saturating_sub(surplus)),
+        finding: stage.counted("charged", times),
+        remark: stage.counted("should-be", balance.saturating_sub(surplus)),
         is_violated: true,
         ..figure
     }
@@ -156,10 +144,10 @@ fn balance(stage: &Stage<'_>, episode: &Episode) -> Figure {
 
 fn attempts_figure(stage: &Stage<'_>, attempts: usize, calls: usize) -> Figure {
     Figure {
-        title: stage.word("requests.attempts").to_owned(),
+        title: stage.word("attempts"),
         value: attempts.to_string(),
         finding: if calls > 0 {
-            stage.text("requests.for-calls", &[("server", &stage.name(stage.worker())), ("n", &calls.to_string())])
+            stage.say("for-calls", &[("server", &stage.name(stage.worker())), ("n", &calls.to_string())])
         } else {
             String::new()
         },
@@ -173,28 +161,43 @@ pub(super) fn of_tally(stage: &mut Stage<'_>, lanes: &[Area], tally: &Tally) -> 
     let succeeded = tally.ends.iter().filter(|(_, is_ok)| *is_ok).count();
     let (failed, open) = (tally.ends.len() - succeeded, stage.open_calls());
     let calls = succeeded + failed + open;
-    let outcomes =
-        listed(stage, &[("requests.n.succeeded", succeeded), ("requests.n.failed", failed), ("requests.n.open", open)]);
-    let mut counts = vec![(lanes[0].middle().y, Count::new(calls, "requests.noun.calls", outcomes))];
+    let outcomes = listed(stage, &[("n.succeeded", succeeded), ("n.failed", failed), ("n.open", open)]);
+    let mut counts = vec![(lanes[0].middle().y, Count::new(calls, "noun.calls", outcomes))];
     let mut at_worker = Counts::default();
     for (tier, lane) in (0..).map(NodeId).zip(&lanes[1..]) {
         at_worker = Counts::of(tally.attempts.iter().filter(|attempt| attempt.tier == tier));
-        let remark = listed(stage, &[("requests.n.rejected", at_worker.rejected), ("requests.n.lost", at_worker.lost)]);
-        counts.push((lane.top + (lane.height / 2.0).min(70.0), Count::new(at_worker.all(), "requests.noun.attempts", remark)));
+        let remark = listed(stage, &[("n.rejected", at_worker.rejected), ("n.lost", at_worker.lost)]);
+        counts.push((lane.top + (lane.height / 2.0).min(70.0), Count::new(at_worker.all(), "noun.attempts", remark)));
     }
-    let figure = if calls == 0 || ATTEMPT_LIMITS.iter().any(|property| stage.is_violated(property)) {
-        attempts_figure(stage, at_worker.all(), calls)
-    } else {
-        let (title, value) =
-            if failed > 0 { ("requests.failed-calls", failed) } else { ("requests.successful-calls", succeeded) };
-        Figure {
-            title: stage.word(title).to_owned(),
-            value: value.to_string(),
-            finding: stage.counted("requests.of-calls", calls),
-            remark: stage.counted("requests.after-attempts", at_worker.all()),
-            is_violated: failed > 0 && !stage.circumstances.violations.is_empty(),
-            ..Figure::default()
-        }
-    };
+    let attempts = attempts_figure(stage, at_worker.all(), calls);
+    let figure = if calls == 0 || attempts.is_violated { attempts } else { failures(stage, tally, calls, at_worker.all()) };
     draw(stage, &figure, &counts)
+}
+
+/// The failed calls. Two clients are compared with each other.
+fn failures(stage: &Stage<'_>, tally: &Tally, calls: usize, attempts: usize) -> Figure {
+    let (cluster, failed) = (stage.input.names.cluster, &tally.failed_at);
+    let share = |client| format!("{}:\u{a0}{}", stage.name(client), failed.iter().filter(|at| **at == client).count());
+    let shares = || words::render::capital([0, 1].map(|n| share(NodeId(cluster.servers + n))).join(", "));
+    Figure {
+        title: stage.word("failed-calls"),
+        value: failed.len().to_string(),
+        finding: if cluster.clients == 2 && !failed.is_empty() { shares() } else { stage.counted("of-calls", calls) },
+        remark: stage.counted("after-attempts", attempts),
+        is_violated: !failed.is_empty() && !stage.circumstances.violations.is_empty(),
+        ..Figure::default()
+    }
+}
+
+/// The replies that came too late, once one of several clients of a single server has timed out.
+fn late_replies(stage: &Stage<'_>, episode: &Episode, attempts: usize) -> Option<Figure> {
+    let mut phases = episode.calls.iter().flat_map(|call| &call.phases);
+    let has_timeout = phases.any(|phase| matches!(phase.kind, PhaseKind::Attempt(_, AttemptEnd::Timeout(_))));
+    (has_timeout && stage.tiers() == 1 && stage.input.names.cluster.clients > 1).then(|| Figure {
+        title: stage.word("late-replies"),
+        value: episode.late_replies.to_string(),
+        finding: stage.counted("after-attempts", attempts),
+        remark: backlog(stage),
+        ..Figure::default()
+    })
 }

@@ -12,22 +12,22 @@ use crate::systems::rpc::core::role::Role;
 
 /// The notes that become remarks, and the keys of the remarks.
 const REMARKS: &[(&str, &str)] = &[
-    ("rpc.replays", "requests.remark.known"),
-    ("rpc.joins", "requests.remark.in-progress"),
-    ("rpc.turns-away", "requests.remark.overloaded"),
-    ("rpc.refuses", "requests.remark.invalid"),
-    ("rpc.refuses-payload", "requests.remark.reused"),
-    ("rpc.has-changed", "requests.remark.conflict"),
-    ("rpc.drops", "requests.remark.expired"),
-    ("rpc.stops", "requests.remark.canceled"),
-    ("rpc.sets-aside", "requests.remark.dead-letter"),
-    ("rpc.redrives", "requests.remark.redriven"),
-    ("rpc.forgets", "requests.remark.forgotten"),
-    ("rpc.has-forgotten", "requests.remark.forgotten"),
-    ("rpc.hears-too-late", "requests.remark.ignored"),
-    ("rpc.hears-nothing", "requests.remark.ignored"),
-    ("rpc.has-no-budget", "requests.remark.no-budget"),
-    ("rpc.keeps-back", "requests.breaker.open"),
+    ("rpc.replays", "remark.known"),
+    ("rpc.joins", "remark.in-progress"),
+    ("rpc.turns-away", "remark.overloaded"),
+    ("rpc.refuses", "remark.invalid"),
+    ("rpc.refuses-payload", "remark.reused"),
+    ("rpc.has-changed", "remark.conflict"),
+    ("rpc.drops", "remark.expired"),
+    ("rpc.stops", "remark.canceled"),
+    ("rpc.sets-aside", "remark.dead-letter"),
+    ("rpc.redrives", "remark.redriven"),
+    ("rpc.forgets", "remark.forgotten"),
+    ("rpc.has-forgotten", "remark.forgotten"),
+    ("rpc.hears-too-late", "remark.ignored"),
+    ("rpc.hears-nothing", "remark.ignored"),
+    ("rpc.has-no-budget", "remark.no-budget"),
+    ("rpc.keeps-back", "breaker.open"),
 ];
 
 /// A call as its caller numbers it. The caller is a client or a middle tier.
@@ -116,6 +116,7 @@ impl Reader {
             if node == worker {
                 self.worker_note(note);
             }
+            self.episode.late_replies += usize::from(note.kind.key == "rpc.hears-too-late");
             let remark = REMARKS.iter().find(|(kind, _)| *kind == note.kind.key);
             self.episode.remarks.extend(remark.map(|(_, key)| Remark { node, at_us: event.at_us, key }));
         }

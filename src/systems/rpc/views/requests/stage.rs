@@ -3,11 +3,13 @@
 use super::{Circumstances, RequestsInput};
 use crate::base::NodeId;
 use crate::contract::inspect::{NodeStatus, Verdict};
+use crate::drawing::actors::Actors;
 use crate::drawing::chip::Fill;
+use crate::drawing::frame::ViewFrame;
 use crate::drawing::geometry::{Area, Point};
 use crate::drawing::label::Label;
 use crate::drawing::lanes::{Columns, TimeAxis};
-use crate::drawing::scene::{Anchor, Role, Scene, Shape};
+use crate::drawing::scene::{Anchor, Role, Scene};
 use crate::drawing::selectable::Selectable;
 use crate::drawing::sheet::Sheet;
 use crate::systems::rpc::core::message::Request;
@@ -17,8 +19,6 @@ use crate::words;
 
 /// The room right of the time axis for the outcome of a call that has just ended, pixels.
 const TAIL: f64 = 26.0;
-/// The room left of the time axis for the names of tiers on a narrow stage, pixels.
-const GUTTER: f64 = 16.0;
 
 /// A picture under construction.
 pub(super) struct Stage<'a> {
@@ -26,42 +26,40 @@ pub(super) struct Stage<'a> {
     pub(super) circumstances: Circumstances,
     pub(super) columns: Columns,
     pub(super) sheet: Sheet,
+    actors: Actors<'a>,
+}
+
+impl ViewFrame for Stage<'_> {
+    const WORDS: &'static str = "requests.";
+
+    fn actors(&self) -> Actors<'_> {
+        self.actors
+    }
 }
 
 impl<'a> Stage<'a> {
     pub(super) fn new(input: &'a RequestsInput<'a>, circumstances: Circumstances) -> Stage<'a> {
-        Stage { input, circumstances, columns: Columns::new(input.options, true), sheet: Sheet::new(input.options) }
+        let actors = Actors { names: input.names, now_us: circumstances.now_us as f64, options: input.options };
+        Stage { actors, input, circumstances, columns: Columns::new(input.options, true), sheet: Sheet::new(input.options) }
     }
 
     pub(super) fn request(&self, request: &Request) -> String {
         words::operations::request(self.input.options.lang, self.input.names.system, &request_text(request))
     }
 
-    pub(super) fn word(&self, key: &'static str) -> &'static str {
-        words::word(self.input.options.lang, key)
-    }
-
-    pub(super) fn text(&self, key: &str, args: &[(&str, &str)]) -> String {
-        words::format(self.input.options.lang, key, args)
-    }
-
     /// A text whose only argument is the number `n`.
     pub(super) fn counted(&self, key: &str, n: impl TryInto<u64>) -> String {
-        self.text(key, &[("n", &n.try_into().unwrap_or(u64::MAX).to_string())])
+        self.numbered(key, n.try_into().unwrap_or(u64::MAX))
     }
 
     /// A text whose only argument is a duration, `length`.
     pub(super) fn timed(&self, key: &str, length_us: u64) -> String {
-        self.text(key, &[("length", &words::duration(self.input.options.lang, length_us))])
+        self.say(key, &[("length", &self.duration(length_us))])
     }
 
-    pub(super) fn name(&self, node: NodeId) -> String {
-        words::node_name(self.input.options.lang, node, self.input.names.nodes)
-    }
-
-    /// A font size for a wide stage, or the least one on a narrow stage.
+    /// A font size, which is smaller on a low or narrow stage.
     pub(super) fn size(&self, wide: f64) -> f64 {
-        if self.columns.is_narrow { 12.0 } else { wide }
+        if self.columns.is_narrow { 12.0 } else { wide.min((self.columns.plot.height / 18.0).floor()) }
     }
 
     pub(super) fn tiers(&self) -> u16 {
@@ -85,54 +83,38 @@ impl<'a> Stage<'a> {
         let last = last_us.map_or(now, |last_us| now.min(last_us as f64 + (last_us as f64 - first) * 0.08));
         let length = (last - first).max(least_us.max(10_000) as f64);
         let lead = (length * 0.06).min(least_us as f64 / 4.0);
-        let gutter = if self.columns.is_narrow && self.tiers() > 1 { GUTTER } else { 0.0 };
-        let plot = self.columns.plot.split_left(gutter).1;
-        let plot = Area { width: (plot.width - TAIL).max(1.0), ..plot };
+        let plot = Area { width: (self.columns.plot.width - TAIL).max(1.0), ..self.columns.plot };
         TimeAxis::new(plot, ((first - lead).max(0.0), first + length))
     }
 
-    /// Writes a label at the first free place that does not reach into the figures' column. Returns whether there was one.
-    pub(super) fn label_in_plot(&mut self, label: &Label, places: &[(Point, Anchor)]) -> bool {
-        let right = self.columns.plot.right() + 4.0;
-        let mut inside = places.iter().filter(|(at, anchor)| label.area(*at, *anchor).right() <= right);
-        inside.any(|place| self.sheet.label(label, &[*place]).is_some())
+    /// Writes a label at the first free place that does not reach into the figures' column.
+    pub(super) fn label_in_plot(&mut self, label: &Label, places: &[(Point, Anchor)]) -> Option<Area> {
+        let plot = self.columns.plot.inset(-4.0);
+        self.sheet.label_inside(Area { left: 0.0, width: plot.right(), ..plot }, label, places)
     }
 
-    /// The same, and clear of the lanes' names too.
+    /// The same, and clear of the lanes' names too. Returns whether there was a place.
     pub(super) fn label_in_lanes(&mut self, label: &Label, places: &[(Point, Anchor)]) -> bool {
-        let left = self.columns.plot.left;
-        let mut inside = places.iter().filter(|(at, anchor)| label.area(*at, *anchor).left >= left);
-        inside.any(|place| self.label_in_plot(label, &[*place]))
+        self.sheet.label_inside(self.columns.plot.inset(-2.0), label, places).is_some()
     }
 
     /// Writes a lane's name. Its area selects the node.
     pub(super) fn name_lane(&mut self, node: NodeId, lane: Area) {
+        let about = match status(self.input, node) {
+            Some(status) => status.to_owned(),
+            None if self.input.options.is_short() => String::new(),
+            None if self.input.names.cluster.is_client(node) => self.word("lane.client"),
+            None => self.word(if node == self.worker() { "lane.worker" } else { "lane.relay" }),
+        };
         let name = words::render::capital(self.name(node));
-        let about = self.about(node);
         self.columns.name(&mut self.sheet, lane, (&name, &about), Role::Ink);
         self.describe_node(node, lane);
     }
 
     /// Makes the left end of a lane the target for a node.
     pub(super) fn describe_node(&mut self, node: NodeId, lane: Area) {
-        let (options, id) = (self.input.options, Selectable::Node(node).id());
-        let area = Area { left: 4.0, width: (self.columns.plot.left - 8.0).max(56.0), ..lane };
-        let is = |pointed: &Option<String>| pointed.as_deref() == Some(id.as_str());
-        let outlines = [(&options.selected, Role::Ink, 3.0), (&options.focus, Role::Ink, 2.0), (&options.hover, Role::Line, 1.0)];
-        if let Some((_, role, width)) = outlines.into_iter().find(|(pointed, ..)| is(pointed)) {
-            self.sheet.push(Shape::rect(area.corner(), area.width, area.height, 6.0).outlined(role, width));
-        }
-        let input = self.input;
-        self.sheet.describe(area, || id, || node_text(input, node));
-    }
-
-    fn about(&self, node: NodeId) -> String {
-        let key = match node {
-            _ if self.input.names.cluster.is_client(node) => "requests.lane.client",
-            _ if node == self.worker() => "requests.lane.worker",
-            _ => "requests.lane.relay",
-        };
-        status(self.input, node).unwrap_or(self.word(key)).to_owned()
+        let area = Area { left: 2.0, width: (self.columns.plot.left - 4.0).max(56.0), ..lane };
+        self.actors.describe_lane(&mut self.sheet, area, Selectable::Node(node).id(), || node_text(self.input, node));
     }
 
     /// Draws a node's pauses and crashes, and the last tier's slowdown, across a strip.
@@ -151,7 +133,7 @@ impl<'a> Stage<'a> {
             } else {
                 self.sheet.panel(bar, Fill::Hatched)
             }
-            let label = Label::new(self.word(key), self.size(14.0), Role::Ink).bold();
+            let label = Label::new(words::word(self.lang(), key), self.size(14.0), Role::Ink).bold();
             let inside = Point::new(bar.middle().x, bar.middle().y.min(bar.top + 24.0));
             let outside = [bar.bottom() + 9.0, bar.top - 9.0].map(|y| (Point::new(inside.x, y), Anchor::Middle));
             let first = if label.width() < bar.width { (inside, Anchor::Middle) } else { outside[1] };
@@ -176,7 +158,11 @@ impl<'a> Stage<'a> {
             let signs = [0.0, 11.0, 22.0, 33.0, 44.0, 66.0, 88.0].map(|down| at.by(0.0, down));
             for at in signs {
                 let sides = [(at.by(15.0, 0.0), Anchor::Start), (at.by(-15.0, 0.0), Anchor::End)];
-                if self.sheet.is_free(Area::around(at, 10.0, 10.0)) && self.label_in_plot(&label, &sides) {
+                if self.sheet.is_free(Area::around(at, 10.0, 10.0))
+                    && let Some(area) = self.label_in_plot(&label, &sides)
+                {
+                    self.sheet.panel(area, Fill::Solid(Role::Paper));
+                    self.sheet.reserve(Area { width: area.width + 12.0, ..area });
                     self.sheet.violation_sign(at);
                     self.sheet.reserve(Area::around(at, 10.0, 10.0));
                     break;
@@ -185,14 +171,20 @@ impl<'a> Stage<'a> {
         }
     }
 
-    /// The finished scene, whose label ends with the figures' texts. It has the cursor's line only while a call is open.
-    pub(super) fn finish(mut self, axis: &TimeAxis, figure: &str) -> Scene {
+    /// Draws the time axis and, while a call is open, the cursor's line.
+    pub(super) fn draw_axis(&mut self, axis: &TimeAxis) {
+        axis.draw(&mut self.sheet, self.input.options.lang);
         if self.open_calls() > 0 {
-            axis.draw_cursor(&mut self.sheet, self.circumstances.now_us as f64);
+            axis.draw_cursor(&mut self.sheet, self.actors.now_us);
+            axis.reserve_cursor(&mut self.sheet, self.actors.now_us);
         }
+    }
+
+    /// The finished scene, whose label ends with the figures' texts.
+    pub(super) fn finish(self, figure: &str) -> Scene {
         let (waiting, late) = self.input.requests.server.as_ref().map_or((0, 0), |server| server.waiting);
         let counts = [self.open_calls(), waiting, late].map(|count| count.to_string());
-        let state = self.text("requests.label", &[("open", &counts[0]), ("waiting", &counts[1]), ("late", &counts[2])]);
+        let state = self.say("label", &[("open", &counts[0]), ("waiting", &counts[1]), ("late", &counts[2])]);
         self.sheet.finish(format!("{state} {figure}"))
     }
 }

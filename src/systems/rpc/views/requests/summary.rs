@@ -6,10 +6,11 @@ use super::stage::Stage;
 use super::tally::{Attempt, AttemptFate, Counts, Tally};
 use crate::base::{NodeId, sorted};
 use crate::drawing::chip::Fill;
+use crate::drawing::frame::ViewFrame;
 use crate::drawing::geometry::{Area, Point};
 use crate::drawing::label::Label;
+use crate::drawing::room::beside;
 use crate::drawing::scene::{Anchor, Role, Scene, Shape};
-use crate::words;
 
 /// The most bars of a lane that get a number.
 const PEAKS: usize = 4;
@@ -30,17 +31,18 @@ pub(super) fn draw(mut stage: Stage<'_>, tally: &Tally) -> Scene {
     let last_us = tally.ends.first().map(|end| end.0).max(tally.attempts.last().map(|attempt| attempt.at_us));
     let axis = stage.axis(tally.from_us, last_us.filter(|_| stage.open_calls() == 0));
     let slices = Slices::new(axis, stage.columns.plot.width, tally);
-    let tiers = usize::from(stage.tiers());
-    let weights: Vec<f64> = (0..=tiers).map(|lane| if lane == tiers { 1.9 } else { 1.0 }).collect();
+    let load = |tier: &u16| tally.attempts.iter().filter(|attempt| attempt.tier.0 + 1 == *tier).count();
+    let busiest = (1..=stage.tiers()).rev().max_by_key(load);
+    let weights: Vec<f64> = (0..=stage.tiers()).map(|lane| if Some(lane) == busiest { 1.9 } else { 1.0 }).collect();
     let lanes = stage.columns.lanes(&weights);
-    axis.draw(&mut stage.sheet, stage.input.options.lang);
+    stage.draw_axis(&axis);
     let figure = figures::of_tally(&mut stage, &lanes, tally);
     draw_clients(&mut stage, &slices, lanes[0], tally);
     for (tier, lane) in (0..).map(NodeId).zip(&lanes[1..]) {
         draw_tier(&mut stage, &slices, *lane, tier, tally);
     }
     stage.draw_violations(&axis, |_| lanes[0].top + 12.0);
-    stage.finish(&axis, &figure)
+    stage.finish(&figure)
 }
 
 fn draw_clients(stage: &mut Stage<'_>, slices: &Slices, lane: Area, tally: &Tally) {
@@ -48,18 +50,15 @@ fn draw_clients(stage: &mut Stage<'_>, slices: &Slices, lane: Area, tally: &Tall
     if cluster.clients == 1 {
         stage.describe_node(NodeId(cluster.servers), lane);
     }
-    let (name, about) = (stage.counted("requests.n.clients", cluster.clients), slices.about(stage, "requests.lane.ends"));
+    let (name, about) = (stage.counted("n.clients", cluster.clients), slices.about(stage, "lane.ends"));
     stage.columns.name(&mut stage.sheet, lane, (&name, &about), Role::Ink);
     let blocked = stage.input.requests.clients.iter().filter(|client| client.breaker == Some("requests.breaker.open")).count();
     for (from_us, to_us) in tally.blocked_periods(blocked, now_us).into_iter().rev() {
         let Some(bar) = slices.axis.bar((from_us as f64, to_us as f64), lane.top + 15.0, 20.0) else { continue };
-        let text = stage.word("requests.breaker.open");
-        if !stage.sheet.span(bar, Fill::Hatched, &[text]) {
-            let places = [
-                (bar.middle().by(-bar.width / 2.0 - 5.0, 0.0), Anchor::End),
-                (bar.middle().by(bar.width / 2.0 + 5.0, 0.0), Anchor::Start),
-            ];
-            stage.label_in_plot(&Label::new(text, 12.0, Role::Ink).bold(), &places);
+        let text = stage.word("breaker.open");
+        if !stage.sheet.span(bar, Fill::Hatched, &[&text]) {
+            stage
+                .label_in_plot(&Label::new(text, 12.0, Role::Ink).bold(), &beside(bar.middle(), bar.width / 2.0 + 5.0, 0.0)[..2]);
         }
     }
     let mut bars = slices.bars(tally.ends.iter().rev().map(|(at_us, is_ok)| (*at_us, usize::from(!is_ok))), lane);
@@ -73,13 +72,13 @@ fn draw_clients(stage: &mut Stage<'_>, slices: &Slices, lane: Area, tally: &Tall
     let failed = if stage.circumstances.violations.is_empty() { Role::Ink } else { Role::Violated };
     let ends = [Series { role: SUCCEEDED, is_solid: true }, Series { role: failed, is_solid: false }];
     draw_bars(stage, &mut bars, &ends, top);
-    for (series, key) in [(1, "requests.failed"), (0, "requests.succeeded")] {
+    for (series, key) in [(1, "failed"), (0, "succeeded")] {
         let label = Label::new(stage.word(key), stage.size(14.0), ends[series].role).bold();
         let mut candidates = bars.iter().rev().filter(|bar| bar.counts[series] > 0);
         _ = candidates.any(|bar| label_part(stage, bar, bar.part(bar.counts[0] * series, bar.counts[series]), &label));
     }
     if let Some((x, most)) = open.iter().max_by_key(|(_, open)| *open).filter(|(_, most)| *most > 1 && *most * 2 >= top) {
-        let label = Label::new(stage.counted("requests.n.waiting", *most), stage.size(14.0), Role::Muted);
+        let label = Label::new(stage.counted("n.waiting", *most), stage.size(14.0), Role::Muted);
         let places = [(10.0, Anchor::End), (10.0, Anchor::Start), (-9.0, Anchor::End)];
         stage.label_in_lanes(&label, &places.map(|(down, anchor)| (Point::new(*x, y(*most) + down), anchor)));
     }
@@ -98,7 +97,7 @@ fn open_calls(stage: &Stage<'_>, slices: &Slices, tally: &Tally) -> Vec<(f64, us
 
 fn draw_tier(stage: &mut Stage<'_>, slices: &Slices, lane: Area, tier: NodeId, tally: &Tally) {
     let lane = lane.split_top(4.0).1;
-    let (name, about) = (stage.name(tier), slices.about(stage, "requests.lane.attempts"));
+    let (name, about) = (stage.name(tier), slices.about(stage, "lane.attempts"));
     stage.columns.name(&mut stage.sheet, lane, (&name, &about), Role::Ink);
     stage.describe_node(tier, lane);
     stage.draw_faults(&slices.axis, tier, lane.split_top((lane.height - unit(lane, 1)).min(lane.height - 1.0)).1);
@@ -111,9 +110,9 @@ fn draw_tier(stage: &mut Stage<'_>, slices: &Slices, lane: Area, tier: NodeId, t
     let mut peaks: Vec<&Bar> = bars.iter().collect();
     sorted::sort_by_key(&mut peaks, |bar| usize::MAX - bar.total());
     let fate = match Counts::of(attempts()) {
-        Counts { lost: 0, .. } => "requests.n.rejected",
-        Counts { rejected: 0, .. } => "requests.n.lost",
-        _ => "requests.n.rejected-or-lost",
+        Counts { lost: 0, .. } => "n.rejected",
+        Counts { rejected: 0, .. } => "n.lost",
+        _ => "n.rejected-or-lost",
     };
     // Beyond the highest bar, only bursts get a number.
     let is_burst = |bar: &Bar| bar.total() > 2 && (bar.last_us - bar.first_us) * 5 <= slices.length_us;
@@ -129,20 +128,16 @@ fn label_peak(stage: &mut Stage<'_>, bar: &Bar, is_burst: bool, fate: &str, id: 
     let [first, retries, failed_first, failed_retries] = bar.counts;
     let (accepted, failed) = (first + retries, failed_first + failed_retries);
     let role = if retries + failed_retries > first + failed_first { RETRY } else { FIRST };
-    let total = if is_burst { stage.counted("requests.at-once", bar.total()) } else { bar.total().to_string() };
-    let size = if stage.columns.is_narrow { 14.0 } else { 21.0 };
+    let total = if is_burst { stage.counted("at-once", bar.total()) } else { bar.total().to_string() };
+    let size = stage.size(21.0).max(14.0);
     _ = [total.clone(), bar.total().to_string()].into_iter().any(|text| {
         let label = Label::new(text, size, role).bold();
         let y = bar.area.top - label.height() / 2.0 - 1.0;
         let places = [(bar.area.middle().x, Anchor::Middle), (bar.area.right(), Anchor::End), (bar.area.left, Anchor::Start)];
-        stage.label_in_plot(&label, &places.map(|(x, anchor)| (Point::new(x, y), anchor)))
+        stage.label_in_plot(&label, &places.map(|(x, anchor)| (Point::new(x, y), anchor))).is_some()
     });
-    let parts = [(fate, accepted, failed), ("requests.n.accepted", 0, accepted)].into_iter().filter(|(.., count)| *count > 0);
-    let mut text = format!(
-        "{}: {}.",
-        words::time(stage.input.options.lang, bar.first_us),
-        stage.counted("requests.n.attempts", bar.total())
-    );
+    let parts = [(fate, accepted, failed), ("n.accepted", 0, accepted)].into_iter().filter(|(.., count)| *count > 0);
+    let mut text = format!("{}: {}.", stage.time(bar.first_us), stage.counted("n.attempts", bar.total()));
     for (key, below, count) in parts {
         let label = Label::new(stage.counted(key, count), stage.size(14.0), role);
         text = format!("{text} {}.", stage.counted(key, count));
@@ -155,7 +150,7 @@ fn label_peak(stage: &mut Stage<'_>, bar: &Bar, is_burst: bool, fate: &str, id: 
 
 /// Names the hues above the bars, where there is room.
 fn label_series(stage: &mut Stage<'_>, peaks: &[&Bar]) {
-    for (series, key, role) in [(1, "requests.retries", RETRY), (0, "requests.first-attempts", FIRST)] {
+    for (series, key, role) in [(1, "retries", RETRY), (0, "first-attempts", FIRST)] {
         let label = Label::new(stage.word(key), stage.size(14.0), role).bold();
         let mut candidates = peaks.iter().filter(|bar| (bar.counts[series] + bar.counts[series + 2]) * 3 >= bar.total()).take(12);
         _ = candidates.any(|bar| {

@@ -14,6 +14,8 @@ pub(super) struct Tally {
     pub(super) starts: Vec<u64>,
     /// The times at which calls ended, latest first, and whether they succeeded.
     pub(super) ends: Vec<(u64, bool)>,
+    /// The client of each call that did not succeed.
+    pub(super) failed_at: Vec<NodeId>,
     /// The attempts that have arrived or were lost, oldest first.
     pub(super) attempts: Vec<Attempt>,
     /// The times at which a client's circuit breaker opened (true) or stopped being open, oldest first.
@@ -91,16 +93,13 @@ impl Tally {
         let starts = (0..operations.len()).rev().filter_map(|index| Some(operations.get(index)?.invoked.0));
         let returns =
             (0..history.returns().len()).rev().filter_map(|index| operations.get(*history.returns().get(index)? as usize));
-        let ends = returns.filter_map(|operation| operation.returned.as_ref());
-        let mut tally = Tally {
-            from_us,
-            starts: starts.take_while(|at_us| *at_us >= from_us).collect(),
-            ends: ends
-                .map(|(at_us, _, outcome)| (*at_us, matches!(outcome, Outcome::Ok(_))))
-                .take_while(|end| end.0 >= from_us)
-                .collect(),
-            ..Tally::default()
-        };
+        let mut tally = Tally { from_us, starts: starts.take_while(|at_us| *at_us >= from_us).collect(), ..Tally::default() };
+        let ends = returns.filter_map(|operation| Some((operation.op.client, operation.returned.as_ref()?)));
+        for (client, (at_us, _, outcome)) in ends.take_while(|(_, end)| end.0 >= from_us) {
+            let is_ok = matches!(outcome, Outcome::Ok(_));
+            tally.ends.push((*at_us, is_ok));
+            tally.failed_at.extend((!is_ok).then_some(client));
+        }
         let mut callers = vec![Caller::default(); source.run.cluster().nodes()];
         source.past.visit(from_us..=source.now_us, |event, notes| {
             tally.count_message(event, &mut callers);
