@@ -11,13 +11,15 @@ pub(crate) struct Room {
     taken: Vec<Area>,
     /// Points of lines, which a label covers only if it must.
     pub(crate) avoided: Vec<Point>,
+    /// The ends of arrows between lanes, which are too long and too many to be avoided point by point.
+    pub(crate) arrows: Vec<(Point, Point)>,
     /// The middles of named things. A label that stands nearer to another one than to its own would be misread.
     pub(crate) landmarks: Vec<Point>,
 }
 
 impl Room {
     pub(crate) fn new(limits: Area) -> Room {
-        Room { limits, taken: Vec::new(), avoided: Vec::new(), landmarks: Vec::new() }
+        Room { limits, taken: Vec::new(), avoided: Vec::new(), arrows: Vec::new(), landmarks: Vec::new() }
     }
 
     pub(crate) fn take(&mut self, area: Area) {
@@ -47,14 +49,28 @@ impl Room {
         areas.filter(|area| self.is_free(*area)).min_by_key(|area| (self.strangers(center, *area), self.covered(*area)))
     }
 
+    /// The free area of this size around one of the centers that covers the fewest lines.
+    pub(crate) fn clearest(&self, (width, height): (f64, f64), centers: &[Point]) -> Option<Area> {
+        let areas = centers.iter().map(|at| Area::around(*at, width / 2.0, height / 2.0));
+        areas.filter(|area| self.is_free(*area)).min_by_key(|area| self.covered(*area))
+    }
+
     /// The number of landmarks that are about as near to an area as its own.
-    fn strangers(&self, own: Point, area: Area) -> usize {
+    pub(crate) fn strangers(&self, own: Point, area: Area) -> usize {
         let distance = |point: Point| point.distance(area.nearest(point));
         self.landmarks.iter().filter(|other| **other != own && distance(**other) <= distance(own) + 4.0).count()
     }
 
-    fn covered(&self, area: Area) -> usize {
-        self.avoided.iter().filter(|point| area.overlaps(Area::around(**point, 4.0, 4.0))).count()
+    /// The number of arrows and avoided points that an area touches.
+    pub(crate) fn covered(&self, area: Area) -> usize {
+        let crosses = |&&(from, to): &&(Point, Point)| {
+            let (upper, lower) = if from.y < to.y { (from, to) } else { (to, from) };
+            let x = |y: f64| upper.towards(lower, ((y - upper.y) / (lower.y - upper.y).max(1.0)).clamp(0.0, 1.0)).x;
+            let (a, b) = (x(area.top), x(area.bottom()));
+            upper.y < area.bottom() && area.top < lower.y && a.min(b) < area.right() + 3.0 && area.left - 3.0 < a.max(b)
+        };
+        self.arrows.iter().filter(crosses).count()
+            + self.avoided.iter().filter(|point| area.overlaps(Area::around(**point, 4.0, 4.0))).count()
     }
 }
 

@@ -45,7 +45,7 @@ test("a region that is cut off from the toolbar sells a seat again, and healing 
   await page.locator("netsplit-time .curve").waitFor();
   await button(page, "Heal the network").click();
   await seek(page, 10);
-  await stageSays(page, /^Lost writes: 1/);
+  await stageSays(page, /^Lost write: 1/);
   await page.getByRole("listbox", { name: /^Map\. / }).waitFor();
   await page.locator("netsplit-views .chip", { hasText: "Data lost, but no check fails" }).waitFor();
   await page.getByRole("tab", { name: "Replicas" }).click();

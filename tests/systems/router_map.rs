@@ -61,7 +61,8 @@ fn every_node_is_a_target_with_a_sentence_and_no_words_lie_on_others() {
         run(1, 0, 0, &[]),
     ];
     for run in &runs {
-        for (width, height) in [(320.0, 280.0), (360.0, 280.0), (768.0, 420.0), (1140.0, 600.0), (1600.0, 900.0)] {
+        for (width, height) in [(320.0, 160.0), (320.0, 280.0), (360.0, 280.0), (768.0, 420.0), (1140.0, 600.0), (1600.0, 900.0)]
+        {
             for lang in Lang::ALL {
                 let scene = map(&**run, &ViewOptions { lang, ..ViewOptions::sized(width, height) });
                 for node in 0..run.cluster().nodes() {
@@ -145,9 +146,11 @@ fn plots_show_the_window_of_time_that_is_looked_at_and_say_who_gets_how_much() {
 #[test]
 fn the_map_shows_a_failover_with_its_worst_case_at_every_width() {
     let run = run(3, 6, 0, &[Action::Crash(NodeId(2))]);
-    for (width, height) in [(360.0, 280.0), (1140.0, 600.0)] {
+    for (width, height) in [(360.0, 280.0), (360.0, 400.0), (1140.0, 600.0)] {
         let svg = to_svg(&map(&*run, &ViewOptions::sized(width, height)), Theme::Light.palette());
-        for text in ["10 s", "Users still try Virginia", "10 s health checks", "0 s DNS caches", "Planned worst case: 162 s"] {
+        // Below a low picture, only the time bar shows the phases.
+        let phases = ["10 s health checks", "0 s DNS caches"].into_iter().filter(|_| height > 280.0);
+        for text in ["10 s", "Users still try Virginia", "Planned worst case: 162 s"].into_iter().chain(phases) {
             assert!(svg.contains(&format!(">{text}</text>")), "{text} at {width}");
         }
     }
@@ -212,14 +215,15 @@ fn traffic_across_the_pacific_leaves_by_the_edges() {
 }
 
 #[test]
-fn no_coast_is_cut_off() {
-    let run = run(4, 12, 0, &[]);
-    for (width, height) in [(360.0, 330.0), (768.0, 420.0), (1140.0, 600.0), (1600.0, 600.0)] {
+fn the_map_is_cropped_to_its_places_and_the_figure_covers_none() {
+    let run = run(3, 6, 0, &[]);
+    for (width, height) in [(360.0, 280.0), (640.0, 288.0), (1026.0, 434.0), (1140.0, 600.0)] {
         let scene = map(&*run, &ViewOptions::sized(width, height));
-        let [head, foot] = ["figure", "node:0"].map(|id| scene.find(id).expect("it is drawn").bounds());
-        for land in scene.shapes.iter().take_while(|shape| matches!(shape.form, Form::Polygon { .. })) {
-            let (left, top, right, bottom) = land.bounds();
-            assert!(left >= 0.0 && right <= width && top >= head.3 && bottom <= foot.1, "{:?} at {width}", land.bounds());
+        let bounds = |id: &str| scene.find(id).expect("it is drawn").bounds();
+        let [virginia, tokyo, figure] = ["node:2", "node:4", "figure"].map(bounds);
+        assert!(tokyo.0 - virginia.0 > 0.75 * width, "{virginia:?} to {tokyo:?} at {width}");
+        for (_, top, right, bottom) in (0..run.cluster().nodes()).map(|node| bounds(&format!("node:{node}"))) {
+            assert!(right < figure.0 || bottom < figure.1 || top > figure.3, "{right}, {bottom} at {width}");
         }
     }
 }

@@ -119,7 +119,7 @@ fn the_last_picture_of_each_lesson_shows_its_answer() {
         ("blind-check", &["Ireland fails requests", "16 of 16 vote healthy"]),
         ("one-vote", &["15/16", "DNS removed Ireland", "checker Tokyo"]),
         ("herd", &["140 %", "1000 /s capacity", "400 /s too many"]),
-        ("nearest", &["São Paulo, 6342 km: 3", "Ireland, 9985 km: 1"]),
+        ("nearest", &["6342 km: 3", "9985 km: 1", "Cape Town to Ireland"]),
     ] {
         let map = view("map", after_steps(id).run(), Lang::En);
         let written = texts(&map);

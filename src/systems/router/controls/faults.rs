@@ -61,13 +61,10 @@ fn ordered(run: &dyn Run, on: &Operation, off: &Operation) -> Option<bool> {
 }
 
 fn status(region: &RegionTraffic, lang: Lang) -> String {
-    let args = [
-        ("requests", &*count(lang, region.rate.requests.into())),
-        ("errors", &*count(lang, region.rate.errors.into())),
-        ("votes", &*region.votes().to_string()),
-        ("checkers", &*region.voters.to_string()),
-    ];
-    ["router.map.rate", "router.map.errors", "router.map.health"].map(|key| words::format(lang, key, &args)).join(", ")
+    let (votes, voters) = (region.votes().to_string(), region.voters.to_string());
+    let health = words::format(lang, "router.map.health", &[("votes", &votes), ("checkers", &voters)]);
+    let rate = |key, n: u32| words::format(lang, key, &[("n", &count(lang, n.into()))]);
+    [rate("router.map.rate", region.rate.requests), rate("router.map.errors", region.rate.errors), health].join(", ")
 }
 
 /// For each region: its links to the other regions, and then to the places where only users are.

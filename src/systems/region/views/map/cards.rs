@@ -1,55 +1,53 @@
 //! A region's card: its name and badges, a row for each key, and a remark.
 
 use super::finding::Finding;
-use super::state::{self, Badge, BadgeKind};
+use super::state;
 use super::values::{Row, Style};
 use super::{DATA, Frame, joined};
 use crate::contract::keys;
-use crate::drawing::chip::Fill;
+use crate::drawing::chip::{Chip, Fill};
+use crate::drawing::frame::ViewFrame;
 use crate::drawing::geometry::{Area, Point};
-use crate::drawing::label::Label;
-use crate::drawing::scene::{Anchor, Role, Shape};
+use crate::drawing::label::{Label, fitting};
+use crate::drawing::scene::{Anchor, Role, Shape, Text};
 use crate::drawing::selectable::Selectable;
-use crate::drawing::sheet::Sheet;
+use crate::drawing::sheet::{Sheet, rounded};
 use crate::systems::router::core::places::PLACES;
 
 /// The least width of a card whose badges stand beside its name, and whose rows have one line. Pixels, as all lengths here.
-const WIDE: f64 = 230.0;
-const ROW: f64 = 38.0;
-const ROWS_UP_TO: usize = 3;
-const BADGE: f64 = 18.0;
-/// The height of one line of the remark.
-const LINE: f64 = 15.0;
-/// The margin below a card's contents.
-const FOOT: f64 = 4.0;
+const WIDE: f64 = 190.0;
 
 /// The contents of a card.
-pub(super) struct Card {
+pub(super) struct Contents {
     region: u8,
     name: String,
-    badges: Vec<Badge>,
+    badges: Vec<Chip>,
     rows: Vec<Row>,
     remark: String,
 }
 
-fn head_height(width: f64) -> f64 {
-    if width >= WIDE { 38.0 } else { 44.0 }
+/// The heights of a card's parts.
+#[derive(Clone, Copy)]
+pub(super) struct Heights {
+    head: f64,
+    row: f64,
+    remark: f64,
 }
 
-fn remark_lines(width: f64) -> usize {
-    if width >= WIDE { 1 } else { 2 }
-}
+impl Heights {
+    /// The heights for cards of this width on a map of this height.
+    pub(super) fn new(width: f64, map: f64) -> Heights {
+        let (head, row, remark) = match (width >= WIDE, map >= 250.0) {
+            (true, true) => (34.0, 36.0, 18.0),
+            (true, false) => (28.0, 32.0, 0.0),
+            (false, is_high) => (42.0, 38.0, if is_high { 32.0 } else { 0.0 }),
+        };
+        Heights { head, row, remark }
+    }
 
-/// The number of rows and the height of cards that should stay within `wanted`. Below `most` they leave out the remark.
-pub(super) fn fit(width: f64, wanted: f64, most: f64) -> (usize, f64) {
-    let (bare, remark) = (head_height(width) + FOOT, LINE * remark_lines(width) as f64 + 6.0);
-    let rows = (((wanted - bare - remark) / ROW) as usize).clamp(1, ROWS_UP_TO);
-    let height = bare + ROW * rows as f64;
-    (rows, if height + remark + 24.0 <= most { height + remark } else { height })
-}
-
-pub(super) fn pill(area: Area) -> Shape {
-    Shape::rect(area.corner(), area.width, area.height, area.height / 2.0)
+    pub(super) fn total(self, rows: usize) -> f64 {
+        self.head + self.row * rows.max(1) as f64 + self.remark + 3.0
+    }
 }
 
 /// Writes a label that starts at `at`, with a line through it.
@@ -59,41 +57,20 @@ pub(super) fn strike(sheet: &mut Sheet, label: &Label, at: Point) {
     sheet.push(Shape::line(at.by(-2.0, 1.0), at.by(label.width() + 1.0, 1.0)).outlined(Role::Ink, width));
 }
 
-impl Badge {
-    fn label(&self) -> Label {
-        let role = match self.kind {
-            BadgeKind::Fault => Role::Paper,
-            BadgeKind::Main => Role::OnEpoch,
-            BadgeKind::Plain => Role::Ink,
-        };
-        let label = Label::new(&self.text, 12.0, role);
-        if self.kind == BadgeKind::Plain { label } else { label.bold() }
-    }
-
-    pub(super) fn width(&self) -> f64 {
-        self.label().width() + 12.0
-    }
-
-    /// Draws the badge with the middle of its left end at `at`.
-    pub(super) fn draw(&self, sheet: &mut Sheet, at: Point) {
-        let area = Area { left: at.x, top: at.y - BADGE / 2.0, width: self.width(), height: BADGE };
-        sheet.push(match self.kind {
-            BadgeKind::Fault => pill(area).filled(Role::Ink),
-            BadgeKind::Main => pill(area).filled(DATA),
-            BadgeKind::Plain => pill(area).outlined(Role::Line, 1.0),
-        });
-        sheet.write(&self.label(), area.middle(), Anchor::Middle);
-    }
-}
-
-impl Card {
-    pub(super) fn new(frame: &Frame<'_>, region: u8, keys: &[u32], finding: &Finding) -> Card {
+impl Contents {
+    pub(super) fn new(frame: &Frame<'_>, region: u8, keys: &[u32], finding: &Finding) -> Contents {
         let rows = keys.iter().map(|key| Row::new(frame, region, *key, finding)).collect();
-        Card { rows, remark: state::remark(frame, region, finding), ..Card::without_values(frame, region) }
+        Contents { rows, remark: state::remark(frame, region, finding), ..Contents::without_values(frame, region) }
     }
 
-    pub(super) fn without_values(frame: &Frame<'_>, region: u8) -> Card {
-        Card { region, name: frame.name(region), badges: state::badges(frame, region), rows: Vec::new(), remark: String::new() }
+    pub(super) fn without_values(frame: &Frame<'_>, region: u8) -> Contents {
+        Contents {
+            region,
+            name: frame.region_name(region),
+            badges: state::badges(frame, region),
+            rows: Vec::new(),
+            remark: String::new(),
+        }
     }
 
     /// The card for screen readers: `Tokyo, cut off; seat 14A: free (stale); 3 writes wait to be sent`.
@@ -103,45 +80,39 @@ impl Card {
         joined([&head].into_iter().chain(&rows).chain([&self.remark]), "; ")
     }
 
-    /// Draws the card at the top of an area, no higher than its contents need.
-    pub(super) fn draw(&self, sheet: &mut Sheet, frame: &Frame<'_>, area: Area) {
-        let (head, margin) = (head_height(area.width), if area.width >= WIDE { 12.0 } else { 5.0 });
-        let bare = head + ROW * self.rows.len().max(1) as f64 + FOOT;
-        let full = bare + LINE * remark_lines(area.width) as f64 + 6.0;
-        let area = Area { height: if full <= area.height { full } else { bare }, ..area };
-        let is_well = frame.works(self.region) && !frame.is_cut_off(self.region);
-        let is_selected = frame.is_selected(self.region);
-        let body = Shape::rect(area.corner(), area.width, area.height, 9.0);
-        let body = body.filled(if frame.works(self.region) { Role::Paper } else { Role::Raised });
-        sheet.push(body.outlined(if is_well && !is_selected { DATA } else { Role::Ink }, if is_selected { 3.0 } else { 1.8 }));
+    pub(super) fn draw(&self, sheet: &mut Sheet, frame: &Frame<'_>, area: Area, heights: Heights) {
+        let (works, is_selected, is_wide) = (frame.works(self.region), frame.is_selected(self.region), area.width >= WIDE);
+        let rim = if works && !frame.is_cut_off(self.region) && !is_selected { DATA } else { Role::Ink };
+        let body = rounded(area, 8.0).filled(if works { Role::Paper } else { Role::Raised });
+        sheet.push(body.outlined(rim, if is_selected { 3.0 } else { 1.5 }));
         sheet.describe(area, || Selectable::Node(frame.config.node(self.region)).id(), || self.text(frame));
 
-        let (top, mut rest) = Area { left: area.left + margin, width: area.width - 2.0 * margin, ..area }.split_top(head);
-        let hidden = self.draw_head(sheet, frame, top, area.width >= WIDE);
+        let margin = if is_wide { 8.0 } else { 4.0 };
+        let (top, mut rest) = Area { left: area.left + margin, width: area.width - 2.0 * margin, ..area }.split_top(heights.head);
+        let hidden = self.draw_head(sheet, frame, top, is_wide);
         if self.rows.is_empty() {
-            let label = Label::new(frame.word("region.map.no-data"), 13.0, Role::Muted).within(rest.width);
-            sheet.write(&label, rest.corner().by(0.0, ROW / 2.0 - 2.0), Anchor::Start);
-            rest = rest.split_top(ROW).1;
+            let label = Label::new(frame.word("no-data"), 13.0, Role::Muted).within(rest.width);
+            sheet.write(&label, rest.corner().by(0.0, heights.row / 2.0 - 2.0), Anchor::Start);
         }
         for row in &self.rows {
-            draw_row(sheet, frame, row, Area { height: ROW - 3.0, ..rest }, area.width >= WIDE);
-            rest = rest.split_top(ROW).1;
+            draw_row(sheet, frame, row, Area { height: heights.row - 3.0, ..rest }, is_wide);
+            rest.top += heights.row;
         }
-        if area.height > bare {
-            let text = joined(hidden.iter().map(|badge| &badge.text).chain([&self.remark]), "; ");
-            let label = Label::new("", 12.0, Role::Muted).wrapped(&text, 12.0, Role::Muted, rest.width, remark_lines(area.width));
-            sheet.write(&label, rest.corner().by(0.0, 2.0 + label.height() / 2.0), Anchor::Start);
-        }
+        let text = joined(hidden.iter().map(|badge| &badge.text).chain([&self.remark]), "; ");
+        let remarks = [&text, &self.remark].map(|text| Label::new(text, 12.0, Role::Muted).flowed(rest.width));
+        let remark = fitting(remarks, rest.width, heights.remark).unwrap_or_default();
+        sheet.write(&remark, Point::new(rest.left, area.bottom() - 3.0 - heights.remark / 2.0), Anchor::Start);
     }
 
     /// Draws the name and the badges, or without badges the region's code. Returns the badges that have no room.
-    fn draw_head(&self, sheet: &mut Sheet, frame: &Frame<'_>, area: Area, is_wide: bool) -> &[Badge] {
-        let name = Label::new(&self.name, if is_wide { 18.0 } else { 14.0 }, Role::Ink).bold().within(area.width);
-        sheet.write(&name, area.corner().by(0.0, if is_wide { 20.0 } else { 12.0 }), Anchor::Start);
+    fn draw_head(&self, sheet: &mut Sheet, frame: &Frame<'_>, area: Area, is_wide: bool) -> &[Chip] {
+        let name = Label::new(&self.name, if area.width >= 260.0 { 18.0 } else { 15.0 }, Role::Ink).bold().within(area.width);
+        let has_code = self.badges.is_empty() && !frame.options.is_short();
+        let y = if is_wide || (self.badges.is_empty() && !has_code) { area.middle().y + 1.0 } else { area.top + 12.0 };
+        sheet.write(&name, Point::new(area.left, y), Anchor::Start);
         let room = if is_wide { area.width - name.width() - 6.0 } else { area.width };
-        let start =
-            |width: f64| area.corner().by(if is_wide { area.width - width } else { 0.0 }, if is_wide { 20.0 } else { 31.0 });
-        if self.badges.is_empty() {
+        let start = |width: f64| if is_wide { Point::new(area.right() - width, y) } else { area.corner().by(0.0, 31.0) };
+        if has_code {
             let code = Label::new(PLACES[usize::from(frame.place(self.region))].code, 12.0, Role::Muted).within(room);
             sheet.write(&code, start(code.width()), Anchor::Start);
         }
@@ -149,8 +120,7 @@ impl Card {
         let count = (0..=self.badges.len()).rfind(|count| width(*count) <= room).unwrap_or(0);
         let mut at = start(width(count));
         for badge in &self.badges[..count] {
-            badge.draw(sheet, at);
-            at.x += badge.width() + 3.0;
+            at.x = badge.draw(sheet, at, Anchor::Start).right() + 3.0;
         }
         &self.badges[count..]
     }
@@ -161,15 +131,16 @@ fn draw_row(sheet: &mut Sheet, frame: &Frame<'_>, row: &Row, area: Area, is_wide
     match row.style {
         Style::Winner => sheet.panel(area, Fill::Tinted(DATA)),
         Style::Lost => sheet.panel(area, Fill::Dashed(Role::Line)),
-        _ => sheet.push(Shape::rect(area.corner(), area.width, area.height, 5.0).outlined(Role::Line, 1.0)),
+        _ => sheet.push(rounded(area, 5.0).outlined(Role::Line, 1.0)),
     }
     let margin = if is_wide { 8.0 } else { 4.0 };
     let (left, right) = (area.left + margin, area.right() - margin);
     let (upper, lower) = if is_wide { (area.middle().y, area.middle().y) } else { (area.top + 9.0, area.top + 25.0) };
     let tag = Label::new(&row.tag, 12.0, Role::Ink).within((right - left) * if is_wide { 0.42 } else { 0.72 });
-    let room = if is_wide { 70.0 } else { right - left - tag.width() - 3.0 };
-    let whole = Label::new(frame.key_name(row.key), 12.0, Role::Muted);
-    let key = if whole.width() <= room { whole } else { Label::new(keys::name(row.key), 12.0, Role::Muted).within(room) };
+    let values = Text::width_of(&joined(row.values.iter().chain([&row.struck]), " | "), 16.0) + 16.0;
+    let [whole, brief] = [frame.key_name(row.key), keys::name(row.key)].map(|name| Label::new(name, 12.0, Role::Muted));
+    let room = right - left - tag.width() - 3.0;
+    let key = if whole.width() + if is_wide { values } else { 0.0 } <= room { whole } else { brief.within(room) };
     sheet.write(&key, Point::new(left, upper), Anchor::Start);
     sheet.write(&tag, Point::new(right, upper), Anchor::End);
     let (left, right) = if is_wide { (left + key.width().max(18.0) + 12.0, right - tag.width() - 4.0) } else { (left, right) };

@@ -1,10 +1,12 @@
 //! The replication links with their lag, and the ways of users who are served in another place than their own.
 
-use super::cards::pill;
+use super::finding::Finding;
 use super::stage::{FEW, Stage};
 use super::{DATA, Frame, state};
 use crate::base::sorted;
 use crate::contract::inspect::LinkView;
+use crate::drawing::chip::{Chip, Fill};
+use crate::drawing::frame::ViewFrame;
 use crate::drawing::geometry::{Area, Point};
 use crate::drawing::label::Label;
 use crate::drawing::marks::Head;
@@ -12,7 +14,7 @@ use crate::drawing::scene::{Anchor, Dash, Role, Shape};
 use crate::drawing::selectable::Selectable;
 use crate::drawing::sheet::Sheet;
 use crate::systems::region::checks::ledger::Lag;
-use crate::systems::region::core::config::Mode;
+use crate::systems::region::core::config::{Mode, RESEND_US};
 use crate::systems::router::core::places::round_trip_us;
 use crate::systems::router::views::map::way::curve;
 use crate::words;
@@ -37,17 +39,22 @@ struct Link {
     line: Vec<Point>,
 }
 
-pub(super) fn draw(sheet: &mut Sheet, frame: &Frame<'_>, stage: &Stage, dividers: &[f64]) {
+pub(super) fn draw(sheet: &mut Sheet, frame: &Frame<'_>, stage: &Stage, finding: &Finding, dividers: &[f64]) {
     let faults = frame.run.links_beside_cuts();
     let mut links: Vec<Link> = pairs(frame).into_iter().map(|pair| Link::new(frame, stage, pair, &faults)).collect();
-    sorted::sort_by_key(&mut links, |link| (!link.is_blocked, link.fault.is_none()));
+    let main = links.iter().min_by_key(|link| link.rank(frame, finding)).map(|link| (link.from, link.to));
+    let is_main = |link: &Link| main == Some((link.from, link.to)) && frame.latest_writes().next().is_some();
+    let is_overdue = |link: &Link| link.lag.us > frame.config.settings.batch_us + RESEND_US;
+    let is_minor = |link: &Link| frame.options.is_short() && !is_main(link) && link.fault.is_none() && !is_overdue(link);
+    sorted::sort_by_key(&mut links, |link| (!is_main(link), !link.is_blocked, link.fault.is_none()));
     let is_crowded = links.len() > 3;
     for link in links.iter().rev() {
         let line = Shape::polyline(link.line.clone());
         sheet.push(match (link.is_blocked, &link.fault) {
             (true, _) => line.stroked(Role::Ink, if is_crowded { 1.2 } else { 2.0 }, Dash::Dashed),
             (_, Some(_)) => line.stroked(DATA, 2.0, Dash::Dashed),
-            _ if is_crowded || stage.sky.height < 100.0 => line.outlined(DATA, 1.5),
+            _ if is_minor(link) => line.outlined(DATA, 1.5).faded(0.45),
+            _ if is_crowded => line.outlined(DATA, 1.5),
             _ => line.outlined(DATA, 3.5),
         });
     }
@@ -60,14 +67,16 @@ pub(super) fn draw(sheet: &mut Sheet, frame: &Frame<'_>, stage: &Stage, dividers
         let mut texts = link.texts(frame);
         texts.truncate(if is_crowded && link.lag.waiting == 0 { 1 } else { usize::MAX });
         let is_wanted = !is_crowded || (written.len() < LABELS_UP_TO && !written.contains(&texts[0]));
-        let area = is_wanted.then(|| link.draw_label(sheet, &texts, stage.sky.height >= 150.0 && !is_crowded)).flatten();
+        let area = (is_wanted && !is_minor(link))
+            .then(|| link.draw_label(sheet, &texts, stage.sky.height >= 150.0 && !is_crowded))
+            .flatten();
         written.extend(area.map(|_| texts[0].clone()));
         let [from, to] = [link.from, link.to].map(|region| frame.config.node(region));
         let text = || words::link_words(frame.options.lang, &texts[0], from, to, &frame.names);
         sheet.describe(area.unwrap_or(Area::around(along(&link.line, 0.5), 4.0, 4.0)), || Selectable::Link(from, to).id(), text);
     }
     for (line, text) in moves {
-        let places = STOPS.map(|share| [15.0, -15.0].map(|down| (along(&line, share).by(0.0, down), Anchor::Middle)));
+        let places = STOPS.map(|share| [20.0, -20.0].map(|down| (along(&line, share).by(0.0, down), Anchor::Middle)));
         sheet.label(&Label::new(text, 12.0, Role::Ink).bold(), places.as_flattened());
     }
 }
@@ -124,20 +133,28 @@ impl Link {
         }
     }
 
+    /// The link with the lowest rank matters most: the one that a strong write waits for, or the shortest of the finding's.
+    fn rank(&self, frame: &Frame<'_>, finding: &Finding) -> impl Ord + use<> {
+        let strangers = [self.from, self.to].into_iter().filter(|region| !finding.regions.has(*region)).count();
+        let is_awaited = !self.is_blocked && frame.writer().is_some_and(|leader| leader == self.from || leader == self.to);
+        let distance = round_trip_us(frame.place(self.from), frame.place(self.to));
+        (if frame.mode() == Mode::Strong { usize::from(!is_awaited) } else { strangers }, distance)
+    }
+
     /// Alternative labels, longest first.
     fn texts(&self, frame: &Frame<'_>) -> Vec<String> {
         let lag = |key| frame.lasting(key, self.lag.us);
         let mut texts = match (self.is_blocked, self.lag.waiting > 0) {
-            (true, true) => vec![lag("region.map.lag.growing"), lag("region.map.lag"), frame.duration(self.lag.us)],
-            (true, false) => vec![frame.word(if self.is_cut { "region.map.link.cut" } else { "region.map.link.down" })],
+            (true, true) => vec![lag("lag.growing"), lag("lag"), frame.duration(self.lag.us)],
+            (true, false) => vec![frame.word(if self.is_cut { "link.cut" } else { "link.down" })],
             _ if frame.mode() == Mode::Strong => {
                 let us = round_trip_us(frame.place(self.from), frame.place(self.to));
-                vec![frame.lasting("region.map.round-trip", us), frame.duration(us)]
+                vec![frame.lasting("round-trip", us), frame.duration(us)]
             }
-            (_, true) => vec![lag("region.map.lag"), frame.duration(self.lag.us)],
+            (_, true) => vec![lag("lag"), frame.duration(self.lag.us)],
             (_, false) => match frame.checks.ledger.last_delay_us(self.from, self.to) {
-                Some(us) => vec![frame.lasting("region.map.lag.last", us), frame.duration(us)],
-                None => vec![frame.word("region.map.lag.none")],
+                Some(us) => vec![frame.lasting("lag.last", us), frame.duration(us)],
+                None => vec![frame.word("lag.none")],
             },
         };
         if let Some(fault) = &self.fault {
@@ -161,25 +178,16 @@ impl Link {
 
     /// Draws the longest label that has a free place on the line.
     fn draw_label(&self, sheet: &mut Sheet, texts: &[String], is_large: bool) -> Option<Area> {
-        let (size, half) = if is_large { (14.0, 12.0) } else { (12.0, 9.0) };
-        let role = if self.is_blocked { Role::Ink } else { Role::OnEpoch };
+        let (fill, height) =
+            (if self.is_blocked { Fill::Hollow(Role::Ink) } else { state::MAIN }, if is_large { 26.0 } else { 19.0 });
         // A link between neighbors is too short for a label, which then stands above it.
-        let is_short = self.line[0].distance(self.line[self.line.len() - 1]) < 60.0;
-        let up = if is_short { half + 17.0 } else { 0.0 };
-        let placed = |text: &String| {
-            let label = Label::new(text, size, role).bold();
-            let areas = STOPS.map(|share| Area::around(along(&self.line, share).by(0.0, -up), label.width() / 2.0 + 6.0, half));
-            areas.into_iter().find(|area| sheet.is_free(*area)).map(|area| (label, area))
-        };
-        let (label, area) = texts.iter().find_map(placed)?;
-        sheet.push(if self.is_blocked {
-            pill(area).filled(Role::Paper).outlined(Role::Ink, 1.2)
-        } else {
-            pill(area).filled(DATA)
-        });
-        sheet.write(&label, area.middle(), Anchor::Middle);
-        sheet.reserve(area);
-        Some(area)
+        let places =
+            [0.0, -height, -height - 9.0].map(|down| STOPS.map(|share| (along(&self.line, share).by(0.0, down), Anchor::Middle)));
+        let is_short = self.line[0].distance(self.line[self.line.len() - 1]) < 160.0;
+        let mut reaches = if is_short { 2..4 } else { 1..2 };
+        reaches.find_map(|reach| {
+            texts.iter().find_map(|text| Chip::new(text, fill, height).place(sheet, places[..reach].as_flattened()))
+        })
     }
 }
 
@@ -195,14 +203,14 @@ fn draw_users(sheet: &mut Sheet, frame: &Frame<'_>, stage: &Stage) -> Vec<(Vec<P
         let home = stage.spots[usize::from(user.nearest)];
         let is_at_region = user.place == frame.place(user.nearest);
         let beside = (home.radius + 9.0).copysign(spot.center.x - home.center.x);
-        let from = if is_at_region { home.center.by(beside, home.radius) } else { stage.place(user.place) };
+        let from = if is_at_region { home.center.by(beside, home.radius) } else { stage.atlas.place(user.place) };
         let to = spot.center.by((spot.radius + 3.0).copysign(from.x - spot.center.x), spot.radius * 0.8);
         let (line, width) = (arc(stage, from, to, -0.08), if is_moved { 2.0 } else { 1.0 });
         sheet.push(Shape::polyline(line[..line.len() - 1].to_vec()).outlined(USERS, width));
         sheet.arrow(line[line.len() - 2], to, USERS, width, Head::Filled);
         sheet.push(Shape::circle(from, 4.5).filled(Role::Paper).outlined(USERS, 2.0));
-        let text = frame.naming("region.map.users-go", user.region);
-        let about = || format!("{}: {text}", frame.node_name(user.node));
+        let text = frame.naming("users-go", user.region);
+        let about = || format!("{}: {text}", frame.name(user.node));
         sheet.describe(Area::around(from, 4.5, 4.5), || Selectable::Node(user.node).id(), about);
         moves.extend(is_moved.then_some((line, text)));
     }

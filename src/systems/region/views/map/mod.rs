@@ -12,15 +12,17 @@ mod state;
 mod tiles;
 mod values;
 
-use self::cards::Card;
+use self::cards::Contents;
 use self::finding::Finding;
 use self::stage::Stage;
+use self::tiles::Shelf;
 use crate::base::NodeId;
 use crate::contract::inspect::NodeStatus;
 use crate::contract::keys;
 use crate::contract::run::Run;
 use crate::contract::system::CheckedWorld;
-use crate::drawing::geometry::Area;
+use crate::drawing::actors::Actors;
+use crate::drawing::frame::ViewFrame;
 use crate::drawing::layout::{Naming, ViewOptions};
 use crate::drawing::scene::{Role, Scene};
 use crate::drawing::selectable::Selectable;
@@ -34,61 +36,31 @@ use crate::systems::region::core::region::Region;
 use crate::systems::router::traffic::place_name;
 use crate::systems::store::core::ap::{Content, Version};
 use crate::systems::{Axis, View, ViewInput};
-use crate::words::{self, Names};
+use crate::words::Names;
 
 /// The view.
 pub(crate) const VIEW: View = View { id: "world", axis: Axis::None, draw };
 
 /// The color of replication and of the writes that last.
 const DATA: Role = Role::Epoch(0);
-/// The least width at which the finding and the figures stand side by side, pixels.
-const WIDE: f64 = 880.0;
 
 fn draw(input: &ViewInput<'_>) -> Scene {
     let mut sheet = Sheet::new(input.options);
     let Some(frame) = Frame::new(input) else { return sheet.finish(String::new()) };
-    let [map, below, beside] = divide(input.options);
-    let finding = Finding::of(&frame);
-    let figures = figures::of(&frame, &finding);
-    let stage = Stage::new(&frame, map, &finding);
-    let keys = values::keys(&frame, &stage, &finding);
+    let (finding, shelf) = (Finding::of(&frame), Shelf::new(input.options));
+    let stage = Stage::new(&frame, shelf.map, &finding);
 
     stage.draw_land(&mut sheet);
     let dividers = sides::draw(&mut sheet, &frame, &stage);
-    links::draw(&mut sheet, &frame, &stage, &dividers);
+    links::draw(&mut sheet, &frame, &stage, &finding, &dividers);
     stage.draw_regions(&mut sheet, &frame);
     for &(region, area) in &stage.cards {
-        Card::new(&frame, region, &keys, &finding).draw(&mut sheet, &frame, area);
+        Contents::new(&frame, region, &stage.keys, &finding).draw(&mut sheet, &frame, area, stage.heights);
     }
-    finding.draw(&mut sheet, below);
-    figures::draw(&mut sheet, &frame, &figures, beside);
+    shelf.draw(&mut sheet, &frame, &finding);
 
-    let summary = || frame.say("region.map.summary", &[("n", &frame.config.region_count().to_string())]) + " " + &finding.text();
+    let summary = || frame.numbered("summary", frame.config.region_count() as u64) + " " + &finding.text();
     sheet.finish(if input.options.naming == Naming::Full { summary() } else { String::new() })
-}
-
-/// The areas of the map, the finding and the figures.
-fn divide(&ViewOptions { width, height, .. }: &ViewOptions) -> [Area; 3] {
-    let whole = Area { left: 0.0, top: 0.0, width, height };
-    let margin = if width < 500.0 { 6.0 } else { 14.0 };
-    let below = |needed: f64| {
-        let (map, rest) = whole.split_top((height - needed - 8.0).max(1.0));
-        (map, Area { left: margin, top: rest.top + 4.0, width: width - 2.0 * margin, height: needed })
-    };
-    if width >= WIDE {
-        let (map, rest) = below(if height < 440.0 { 96.0 } else { 136.0 });
-        let (finding, rest) = rest.split_left(rest.width * 0.49);
-        return [map, finding, rest.split_left(20.0).1];
-    }
-    let (finding, figures) = match height {
-        480.0.. if width >= 500.0 => (112.0, 94.0),
-        400.0.. => (112.0, 54.0),
-        310.0.. => (80.0, 54.0),
-        _ => (64.0, 38.0),
-    };
-    let (map, rest) = below(finding + 4.0 + figures);
-    let (finding, rest) = rest.split_top(finding);
-    [map, finding, rest.split_top(4.0).1]
 }
 
 /// The run at the cursor, with the viewer's options.
@@ -165,21 +137,16 @@ impl<'a> Frame<'a> {
     }
 }
 
+impl ViewFrame for Frame<'_> {
+    const WORDS: &'static str = "region.map.";
+
+    fn actors(&self) -> Actors<'_> {
+        Actors { names: self.names, now_us: self.now_us as f64, options: self.options }
+    }
+}
+
 /// Words.
 impl Frame<'_> {
-    fn say(&self, key: &str, args: &[(&str, &str)]) -> String {
-        words::format(self.options.lang, key, args)
-    }
-
-    fn word(&self, key: &str) -> String {
-        self.say(key, &[])
-    }
-
-    /// Fills a template that takes only a count.
-    fn count(&self, key: &str, n: u64) -> String {
-        self.say(key, &[("n", &n.to_string())])
-    }
-
     /// Fills a template that takes only a duration.
     fn lasting(&self, key: &str, us: u64) -> String {
         self.say(key, &[("time", &self.duration(us))])
@@ -187,39 +154,27 @@ impl Frame<'_> {
 
     /// Fills a template that takes only a region.
     fn naming(&self, key: &str, region: u8) -> String {
-        self.say(key, &[("region", &self.name(region))])
+        self.say(key, &[("region", &self.region_name(region))])
     }
 
-    fn duration(&self, us: u64) -> String {
-        words::duration(self.options.lang, us)
-    }
-
-    fn time(&self, at_us: u64) -> String {
-        words::time(self.options.lang, at_us)
-    }
-
-    fn node_name(&self, node: NodeId) -> String {
-        words::node_name(self.options.lang, node, self.names.nodes)
-    }
-
-    fn name(&self, region: u8) -> String {
-        self.node_name(self.config.node(region))
+    fn region_name(&self, region: u8) -> String {
+        self.name(self.config.node(region))
     }
 
     fn key_name(&self, key: u32) -> String {
         let name = keys::name(key);
-        if keys::is_seat(key) { self.say("region.map.seat", &[("seat", &name)]) } else { name }
+        if keys::is_seat(key) { self.say("seat", &[("seat", &name)]) } else { name }
     }
 
     fn no_value(&self, key: u32) -> String {
-        self.word(if keys::is_seat(key) { "region.map.free" } else { "region.map.empty" })
+        self.word(if keys::is_seat(key) { "free" } else { "empty" })
     }
 
     /// The value of a write. A seat's value is the name of the user who booked it.
     fn value(&self, key: u32, version: &Version) -> String {
         match &version.content {
-            Content::Deleted => self.word(if keys::is_seat(key) { "region.map.free" } else { "region.map.deleted" }),
-            Content::Value(_) if keys::is_seat(key) => self.node_name(version.op.client),
+            Content::Deleted => self.word(if keys::is_seat(key) { "free" } else { "deleted" }),
+            Content::Value(_) if keys::is_seat(key) => self.name(version.op.client),
             content => content.to_string(),
         }
     }
@@ -227,7 +182,7 @@ impl Frame<'_> {
     /// The place of a user who is named after it, such as `Tokyo` for `user in Tokyo`.
     fn short_name(&self, user: NodeId) -> Option<&'static str> {
         let place = place_name(self.options.lang, self.config.routing.place(user));
-        self.node_name(user).contains(place).then_some(place)
+        self.name(user).contains(place).then_some(place)
     }
 
     /// Like [`Frame::value`], for a narrow place.

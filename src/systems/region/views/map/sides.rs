@@ -56,10 +56,13 @@ pub(super) fn draw(sheet: &mut Sheet, frame: &Frame<'_>, stage: &Stage) -> Vec<f
     }
     for (pair, line) in borders.iter().zip(&lines) {
         sheet.push(Shape::polyline(line.clone()).stroked(Role::Ink, 2.0, Dash::Dotted));
-        let foot = line[line.len() - 1].by(0.0, -12.0);
+        if frame.options.is_short() {
+            continue;
+        }
+        let top = line[0].by(0.0, 12.0);
         for (side, by, anchor) in [(pair[0].1, -10.0, Anchor::End), (pair[1].1, 10.0, Anchor::Start)] {
             let label = Label::new(words::side_letter(frame.options.lang, side), 13.0, Role::Ink).bold();
-            sheet.label(&label, &[(foot.by(by, 0.0), anchor)]);
+            sheet.label(&label, &[(top.by(by, 0.0), anchor)]);
         }
     }
     lines.iter().map(|line| line[0].x).collect()

@@ -1,28 +1,27 @@
 //! A region's state in words: its badges, and one remark.
 
-use super::Frame;
 use super::finding::Finding;
+use super::{DATA, Frame};
 use crate::base::NodeId;
 use crate::base::time::MS;
 use crate::contract::inspect::NodeStatus;
+use crate::drawing::chip::{Chip, Fill};
+use crate::drawing::frame::ViewFrame;
+use crate::drawing::scene::Role;
 use crate::systems::region::checks::ledger::Fate;
 use crate::systems::region::core::config::{Mode, RESEND_US};
 use crate::systems::region::core::node::Node;
 use crate::systems::router::core::places::round_trip_us;
 use crate::words::{self, render};
 
-/// A word on a region's state.
-pub(super) struct Badge {
-    pub(super) text: String,
-    pub(super) kind: BadgeKind,
-}
+pub(super) const FAULT: Fill = Fill::Solid(Role::Ink);
+/// The look of the role or the outcome that counts: the writer, the leader, the winner.
+pub(super) const MAIN: Fill = Fill::Solid(DATA);
+const PLAIN: Fill = Fill::Hollow(Role::Line);
 
-#[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum BadgeKind {
-    Fault,
-    /// The role or the outcome that counts: the writer, the leader, the winner.
-    Main,
-    Plain,
+/// A word on the state of a region or a write.
+pub(super) fn badge(text: String, fill: Fill) -> Chip {
+    Chip::new(text, fill, 18.0)
 }
 
 /// A user who has an answer from DNS.
@@ -63,29 +62,29 @@ fn is_old_writer(frame: &Frame<'_>, region: u8) -> bool {
 }
 
 /// The badges of a region, the most important one first.
-pub(super) fn badges(frame: &Frame<'_>, region: u8) -> Vec<Badge> {
+pub(super) fn badges(frame: &Frame<'_>, region: u8) -> Vec<Chip> {
     let fault = match frame.status(region) {
-        NodeStatus::Running if frame.has_lost_disk(region) => Some(frame.word("region.map.lost-disk")),
-        NodeStatus::Running => frame.is_cut_off(region).then(|| frame.word("region.map.cut-off")),
-        NodeStatus::Crashed => Some(frame.word("region.map.down")),
+        NodeStatus::Running if frame.has_lost_disk(region) => Some(frame.word("lost-disk")),
+        NodeStatus::Running => frame.is_cut_off(region).then(|| frame.word("cut-off")),
+        NodeStatus::Crashed => Some(frame.word("down")),
         status => Some(words::status(frame.options.lang, status).to_owned()),
     };
-    let clock = skew_us(frame, region)
-        .map(|us| frame.say("region.map.clock", &[("time", &render::signed_duration(frame.options.lang, us))]));
-    let witness = (frame.config.witness() == Some(region)).then_some(("region.map.witness", BadgeKind::Plain));
-    let roles = role(frame, region).into_iter().chain(witness).map(|(key, kind)| Badge { text: frame.word(key), kind });
-    let of_fault = |text| Badge { text, kind: BadgeKind::Fault };
+    let clock =
+        skew_us(frame, region).map(|us| frame.say("clock", &[("time", &render::signed_duration(frame.options.lang, us))]));
+    let witness = (frame.config.witness() == Some(region)).then_some(("witness", PLAIN));
+    let roles = role(frame, region).into_iter().chain(witness).map(|(key, fill)| badge(frame.word(key), fill));
+    let of_fault = |text| badge(text, FAULT);
     fault.map(of_fault).into_iter().chain(roles).chain(clock.map(of_fault)).collect()
 }
 
-fn role(frame: &Frame<'_>, region: u8) -> Option<(&'static str, BadgeKind)> {
+fn role(frame: &Frame<'_>, region: u8) -> Option<(&'static str, Fill)> {
     let (core, is_named) = (frame.core(region)?, frame.writer() == Some(region));
     match frame.mode() {
-        Mode::Strong => is_named.then_some(("region.map.leader", BadgeKind::Main)),
-        Mode::OneWriter if is_old_writer(frame, region) => Some(("region.map.old-writer", BadgeKind::Plain)),
-        Mode::OneWriter if !is_named || core.assignment().successor.is_some() => Some(("region.map.read-only", BadgeKind::Plain)),
-        Mode::OneWriter if core.accepts_writes() || core.has_lost_disk() => Some(("region.map.writer", BadgeKind::Main)),
-        Mode::OneWriter => Some(("region.map.promoting", BadgeKind::Main)),
+        Mode::Strong => is_named.then_some(("leader", MAIN)),
+        Mode::OneWriter if is_old_writer(frame, region) => Some(("old-writer", PLAIN)),
+        Mode::OneWriter if !is_named || core.assignment().successor.is_some() => Some(("read-only", PLAIN)),
+        Mode::OneWriter if core.accepts_writes() || core.has_lost_disk() => Some(("writer", MAIN)),
+        Mode::OneWriter => Some(("promoting", MAIN)),
         Mode::MultiActive | Mode::HomeRegion => None,
     }
 }
@@ -100,19 +99,19 @@ pub(super) fn remark(frame: &Frame<'_>, region: u8, finding: &Finding) -> String
 fn about_trouble(frame: &Frame<'_>, region: u8) -> Option<String> {
     let (core, only_here) = (frame.core(region)?, frame.checks.ledger.only_in(region, frame.now_us).waiting);
     if frame.has_lost_disk(region) {
-        return Some(frame.word("region.map.note.no-data"));
+        return Some(frame.word("note.no-data"));
     }
     if !frame.works(region) {
         let is_addressed = || users(frame).any(|user| user.region == region);
-        let stuck = (only_here > 0).then(|| frame.count("region.map.note.only-here", only_here));
-        return stuck.or_else(|| is_addressed().then(|| frame.word("region.map.note.still-addressed")));
+        let stuck = (only_here > 0).then(|| frame.numbered("note.only-here", only_here));
+        return stuck.or_else(|| is_addressed().then(|| frame.word("note.still-addressed")));
     }
     if is_old_writer(frame, region) && core.accepts_writes() {
-        return Some(frame.word("region.map.note.still-accepts"));
+        return Some(frame.word("note.still-accepts"));
     }
     let has_peer =
         frame.config.regions().set(region, false).iter().any(|peer| frame.works(peer) && frame.cuts(region, peer) == 0);
-    (frame.mode() == Mode::Strong && !has_peer).then(|| frame.word("region.map.note.no-majority"))
+    (frame.mode() == Mode::Strong && !has_peer).then(|| frame.word("note.no-majority"))
 }
 
 /// The writes that a region cannot send or has not received, if they are overdue.
@@ -121,14 +120,14 @@ fn about_backlog(frame: &Frame<'_>, region: u8) -> Option<String> {
     let usual_us = frame.config.settings.batch_us + RESEND_US;
     let unsent = ledger.only_in(region, frame.now_us);
     if !peers.is_empty() && unsent.waiting > 0 && (unsent.us > usual_us || frame.is_cut_off(region)) {
-        return Some(frame.count("region.map.note.unsent", unsent.waiting));
+        return Some(frame.numbered("note.unsent", unsent.waiting));
     }
     let lags = peers
         .iter()
         .filter(|peer| frame.works(*peer) && !frame.is_cut_off(*peer))
         .map(|peer| ledger.lag(peer, region, frame.now_us));
     let missing: u64 = lags.filter(|lag| lag.us > usual_us).map(|lag| lag.waiting).sum();
-    (missing > 0).then(|| frame.count("region.map.note.behind", missing))
+    (missing > 0).then(|| frame.numbered("note.behind", missing))
 }
 
 /// A region's part in the loss that the finding shows.
@@ -136,13 +135,13 @@ fn about_loss(frame: &Frame<'_>, region: u8, finding: &Finding) -> Option<String
     let (ledger, lost) = (&frame.checks.ledger, finding.lost.as_ref()?);
     let (Fate::Discarded { winner } | Fate::Overwritten { winner }) = lost.fate else {
         let gone = ledger.stranded_span(frame.now_us).filter(|rpo| rpo.region == region)?;
-        return Some(frame.count("region.map.note.gone", gone.writes.waiting));
+        return Some(frame.numbered("note.gone", gone.writes.waiting));
     };
     let winner = ledger.get(winner);
     frame.checks.saved(region).get(&winner.key).filter(|object| object.has(winner.version.dot))?;
     let key = match lost.fate {
-        Fate::Overwritten { .. } if region == lost.region => "region.map.note.replaced",
-        _ if lost.reached.has(region) => "region.map.note.kept",
+        Fate::Overwritten { .. } if region == lost.region => "note.replaced",
+        _ if lost.reached.has(region) => "note.kept",
         _ => return None,
     };
     let [winner, loser] = [winner, lost].map(|write| frame.short_value(write.key, &write.version));
@@ -151,7 +150,7 @@ fn about_loss(frame: &Frame<'_>, region: u8, finding: &Finding) -> Option<String
 
 fn about_users(frame: &Frame<'_>, region: u8) -> Option<String> {
     let moved = users(frame).find(|user| user.nearest == region && user.region != region)?;
-    Some(frame.naming("region.map.users-go", moved.region))
+    Some(frame.naming("users-go", moved.region))
 }
 
 fn about_role(frame: &Frame<'_>, region: u8) -> Option<String> {
@@ -161,13 +160,13 @@ fn about_role(frame: &Frame<'_>, region: u8) -> Option<String> {
         None => Some(core.assignment().writer),
     };
     Some(match (frame.mode(), executor) {
-        (Mode::MultiActive, _) => frame.word("region.map.note.alone"),
-        (Mode::HomeRegion, _) => frame.word("region.map.note.home"),
-        _ if frame.config.witness() == Some(region) => frame.word("region.map.note.witness"),
-        (_, None) => frame.word("region.map.note.no-leader"),
-        (_, Some(other)) if other != region => frame.naming("region.map.note.forwards", other),
-        (Mode::Strong, _) => frame.word("region.map.note.waits"),
-        _ if core.accepts_writes() => frame.word("region.map.note.accepts"),
-        _ => frame.word("region.map.note.accepts-none"),
+        (Mode::MultiActive, _) => frame.word("note.alone"),
+        (Mode::HomeRegion, _) => frame.word("note.home"),
+        _ if frame.config.witness() == Some(region) => frame.word("note.witness"),
+        (_, None) => frame.word("note.no-leader"),
+        (_, Some(other)) if other != region => frame.naming("note.forwards", other),
+        (Mode::Strong, _) => frame.word("note.waits"),
+        _ if core.accepts_writes() => frame.word("note.accepts"),
+        _ => frame.word("note.accepts-none"),
     })
 }

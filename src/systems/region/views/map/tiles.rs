@@ -1,24 +1,24 @@
-//! Draws a finding: a heading, and tiles side by side.
+//! The tiles below the map: those of the finding, and the figures of the run.
 
 use super::cards::strike;
 use super::finding::Finding;
-use super::state::Badge;
-use super::{DATA, joined};
-use crate::drawing::chip::Fill;
+use super::{DATA, Frame, answers, figures, joined};
+use crate::drawing::chip::{Chip, Fill};
 use crate::drawing::geometry::{Area, Point};
 use crate::drawing::label::Label;
-use crate::drawing::scene::{Anchor, Role, Text};
+use crate::drawing::layout::ViewOptions;
+use crate::drawing::scene::{Anchor, Role};
 use crate::drawing::sheet::Sheet;
 
-/// The height of a line of small text, pixels.
-const LINE: f64 = 15.0;
-/// The greatest width of a tile, pixels.
-const WIDEST: f64 = 280.0;
+/// The distance between tiles, pixels.
+const GAP: f64 = 6.0;
+/// The height of a row whose tiles have one line, pixels.
+const STRIP: f64 = 28.0;
 
 /// A write or a figure, with a few words on it.
 pub(super) struct Tile {
     pub(super) value: String,
-    pub(super) badge: Option<Badge>,
+    pub(super) badge: Option<Chip>,
     /// The lines below the value, each in alternative wordings, longest first.
     pub(super) lines: Vec<Vec<String>>,
     pub(super) style: Style,
@@ -29,6 +29,10 @@ pub(super) enum Style {
     Plain,
     Lasts,
     Lost,
+    /// A placeholder, such as a user without an answer yet.
+    Faint,
+    /// A counter at zero, which a short picture leaves out.
+    Zero,
 }
 
 impl Finding {
@@ -37,28 +41,99 @@ impl Finding {
         let tiles: Vec<String> = self.tiles.iter().map(Tile::text).collect();
         joined([&format!("{}.", self.title), &self.remark].into_iter().chain(&tiles), " ")
     }
+}
 
-    pub(super) fn draw(&self, sheet: &mut Sheet, area: Area) {
-        sheet.describe(area, || "finding".to_owned(), || self.text());
-        let is_low = area.height < 100.0;
-        let title = Label::new(&self.title, if is_low { 13.0 } else { 15.0 }, Role::Ink).bold().within(area.width);
-        let (head, mut rest) = area.split_top(if is_low { 18.0 } else { 24.0 });
-        let at = Point::new(area.left, head.middle().y - 1.0);
-        sheet.write(&title, at, Anchor::Start);
-        let remark = Label::new(&self.remark, 12.0, Role::Muted);
-        if title.width() + 14.0 + remark.width() <= area.width && !self.tiles.is_empty() {
-            sheet.write(&remark, at.by(title.width() + 14.0, 1.0), Anchor::Start);
-        } else if !is_low || self.tiles.is_empty() {
-            sheet.write(&remark.within(area.width), rest.corner().by(0.0, 5.0), Anchor::Start);
-            rest = rest.split_top(LINE + 2.0).1;
-        }
-        let gap = if area.width < 400.0 { 5.0 } else { 9.0 };
-        let width = ((area.width + gap) / self.tiles.len().max(1) as f64 - gap).min(WIDEST);
-        for tile in &self.tiles {
-            tile.draw(sheet, Area { width, ..rest });
-            rest.left += width + gap;
+/// The rows of the picture. A row without room has no height.
+pub(super) struct Shelf {
+    pub(super) map: Area,
+    heading: Area,
+    tiles: Area,
+    figures: Area,
+}
+
+/// Whether the finding and the figures stand in one row.
+fn is_one_row(options: &ViewOptions) -> bool {
+    options.is_short() && options.width >= 560.0 && options.height >= 220.0
+}
+
+fn slots(options: &ViewOptions) -> usize {
+    ((options.width / 120.0) as usize).clamp(4, 6)
+}
+
+/// The number of tiles that a finding can have without displacing a figure.
+pub(super) fn room(options: &ViewOptions) -> usize {
+    slots(options) - if is_one_row(options) { 3 } else { 0 }
+}
+
+impl Shelf {
+    pub(super) fn new(options: &ViewOptions) -> Shelf {
+        let &ViewOptions { width, height, .. } = options;
+        let (tiles, figures) = match height {
+            _ if is_one_row(options) => (if height < 380.0 { 68.0 } else { 82.0 }, 0.0),
+            _ if !options.is_short() => (if height < 540.0 { 62.0 } else { 82.0 }, 68.0),
+            240.0.. => (58.0, STRIP),
+            _ => (0.0, STRIP),
+        };
+        let mut top = height - 4.0;
+        let [figures, tiles, heading] = [figures, tiles, if height < 380.0 { 0.0 } else { 18.0 }].map(|height: f64| {
+            let row = Area { left: GAP, top: top - height, width: width - 2.0 * GAP, height };
+            top -= height + height.min(5.0);
+            row
+        });
+        Shelf { map: Area { left: 0.0, top: 0.0, width, height: top.max(1.0) }, heading, tiles, figures }
+    }
+
+    pub(super) fn draw(&self, sheet: &mut Sheet, frame: &Frame<'_>, finding: &Finding) {
+        let (options, awaited) = (frame.options, answers::awaited(frame));
+        let tiles = finding.tiles.iter().filter(|tile| tile.style != Style::Zero || !options.is_short());
+        let mut tiles: Vec<&Tile> = tiles.take(slots(options)).collect();
+        tiles.extend(awaited.iter().take(3_usize.saturating_sub(tiles.len())));
+        let figures = figures::of(frame, finding);
+        let is_shown = |at: &usize| figures[*at].1 || !options.is_short();
+        let most = slots(options).saturating_sub(if is_one_row(options) { tiles.len() } else { 0 }).max(1);
+        let (shown, numbers): (Vec<_>, Vec<_>) =
+            (0..figures.len()).filter(is_shown).take(most).map(|at| (at, figures[at].0.tile())).unzip();
+        sheet.describe(self.heading.union(self.tiles), || "finding".to_owned(), || finding.text());
+        let is_empty = tiles.is_empty() && numbers.is_empty() && self.heading.height == 0.0;
+        draw_heading(sheet, finding, if is_empty { self.tiles } else { self.heading });
+        let areas = if is_one_row(options) {
+            draw_row(sheet, tiles.iter().copied().chain(&numbers).collect(), self.tiles).split_off(tiles.len())
+        } else {
+            draw_row(sheet, tiles, self.tiles);
+            draw_row(sheet, numbers.iter().collect(), self.figures)
+        };
+        // Screen readers also get the figures that are left out.
+        for (at, (figure, _)) in figures.iter().enumerate() {
+            let area = shown.iter().zip(&areas).find(|(own, _)| **own == at).map(|(_, area)| *area);
+            figure.describe(sheet, area.unwrap_or(Area { height: 0.0, ..self.tiles }));
         }
     }
+}
+
+fn draw_heading(sheet: &mut Sheet, finding: &Finding, area: Area) {
+    let mut at = Point::new(area.left + 2.0, area.middle().y);
+    let labels = [Label::new(&finding.title, 14.0, Role::Ink).bold(), Label::new(&finding.remark, 13.0, Role::Muted)];
+    for label in labels.into_iter().filter(|_| area.height > 0.0) {
+        let label = Label::first_within([label], area.right() - at.x);
+        sheet.write(&label, at, Anchor::Start);
+        at.x += label.width() + 14.0;
+    }
+}
+
+/// Draws tiles side by side and returns their areas. A strip has only those whose value and name fit.
+fn draw_row(sheet: &mut Sheet, mut tiles: Vec<&Tile>, mut row: Area) -> Vec<Area> {
+    let is_strip = row.height <= STRIP;
+    let need = |tile: &Tile| GAP + if is_strip { tile.head_width(15.0) + 11.0 } else { 0.0 };
+    let spare = |tiles: &[&Tile]| row.width + GAP - tiles.iter().map(|tile| need(tile)).sum::<f64>();
+    while (spare(&tiles) < 0.0 || row.height == 0.0) && tiles.pop().is_some() {}
+    let share = spare(&tiles) / tiles.len().max(if row.width < 540.0 { 1 } else { 3 }) as f64;
+    let draw = |tile: &Tile| {
+        let area = Area { width: need(tile) + share - GAP, ..row };
+        tile.draw(sheet, area);
+        row.left += area.width + GAP;
+        area
+    };
+    tiles.into_iter().map(draw).collect()
 }
 
 impl Tile {
@@ -71,44 +146,54 @@ impl Tile {
         format!("{}: {}.", self.value, joined(badge.chain(self.lines.iter().filter_map(|line| line.first())), ", "))
     }
 
-    fn draw(&self, sheet: &mut Sheet, area: Area) {
-        let (style, role) = match self.style {
-            Style::Plain => (Fill::Solid(Role::Raised), Role::Ink),
-            Style::Lasts => (Fill::Tinted(DATA), DATA),
-            Style::Lost => (Fill::Dashed(Role::Line), Role::Muted),
-        };
-        sheet.panel(area, style);
-        let margin = if area.width < 200.0 { 6.0 } else { 14.0 };
-        let (left, width) = (area.left + margin, area.width - 2.0 * margin);
-        let lines = if area.height < 56.0 { 1 } else { 2 };
-        let badge = self.badge.as_ref().filter(|badge| badge.width() < width * 0.55);
-        let foot = self.foot(width, lines, if area.height < 90.0 { 12.0 } else { 14.0 }, badge.is_some());
-        let bottom = area.bottom() - if area.height < 80.0 { 2.0 } else { 8.0 };
-        // The values of all tiles stand on one line.
-        let top = bottom - foot.height().max(LINE * lines as f64);
-        sheet.write(&foot, Point::new(left, top + foot.height() / 2.0), Anchor::Start);
-
-        let height = top - area.top - 2.0;
-        let at = Point::new(left, area.top + 3.0 + height / 2.0);
-        badge.inspect(|badge| badge.draw(sheet, at.by(width - badge.width(), 0.0)));
-        let room = width - badge.map_or(0.0, |badge| badge.width() + 6.0);
-        let value = Label::new(&self.value, (height / 1.3).floor().min(36.0), role);
-        match self.style {
-            Style::Lost => strike(sheet, &value.within(room), at),
-            _ => sheet.write(&value.bold().within(room), at, Anchor::Start),
-        }
+    /// The width of the value in this font size, with the badge beside it.
+    fn head_width(&self, size: f64) -> f64 {
+        Label::new(&self.value, size, Role::Ink).bold().width() + self.badge.as_ref().map_or(0.0, |badge| badge.width() + 2.0)
     }
 
-    /// The lines below the value. A single text may wrap, and a badge without room takes the place of the first line.
-    fn foot(&self, width: f64, most: usize, size: f64, has_badge: bool) -> Label {
-        let label = Label::new("", size, Role::Ink);
-        if let [only] = &self.lines[..] {
-            return label.wrapped(&only[0], 12.0, Role::Ink, width, most);
+    fn draw(&self, sheet: &mut Sheet, area: Area) {
+        let fill = match self.style {
+            Style::Plain | Style::Zero => Fill::Solid(Role::Raised),
+            Style::Lasts => Fill::Tinted(DATA),
+            Style::Lost | Style::Faint => Fill::Dashed(Role::Line),
+        };
+        sheet.panel(area, fill);
+        let is_strip = area.height <= STRIP;
+        let margin = if area.width < 180.0 || is_strip { 5.0 } else { 10.0 };
+        let inner = Area { left: area.left + margin, width: area.width - 2.0 * margin, ..area.inset(2.0) };
+        let (head, rest) = inner.split_top(if is_strip { inner.height } else { (inner.height - 31.0).min(42.0) });
+        let size = (head.height / 1.25).floor();
+        let badge = self.badge.as_ref().filter(|_| is_strip || self.head_width(size * 0.8) <= head.width);
+        let room = head.width - badge.map_or(0.0, |badge| badge.width() + 2.0);
+        let (value, at) = (Label::new(&self.value, size, fill.ink()), Point::new(head.left, head.middle().y));
+        let value = if matches!(fill, Fill::Dashed(_)) { value } else { value.bold() }.within(room);
+        if self.style == Style::Lost {
+            strike(sheet, &value, at)
+        } else {
+            sheet.write(&value, at, Anchor::Start)
         }
-        let verdict = self.badge.as_ref().filter(|_| !has_badge).map(|badge| vec![badge.text.clone()]);
-        verdict.iter().chain(self.lines.iter().skip(usize::from(verdict.is_some()))).take(most).fold(label, |label, wordings| {
-            let text = wordings.iter().find(|text| Text::width_of(text, Text::LEAST) <= width).or(wordings.last());
-            label.line(text.cloned().unwrap_or_default(), size, Role::Ink).within(width)
-        })
+        if let Some(badge) = badge {
+            // A figure's name follows its value, and a verdict stands at the edge.
+            badge.draw(sheet, at.by(2.0 + if badge.fill == fill { value.width() } else { room }, 0.0), Anchor::Start);
+        }
+        self.draw_lines(sheet, rest, self.badge.as_ref().filter(|_| badge.is_none()));
+    }
+
+    /// Draws the lines that fit. A badge without room beside the value comes first, in place of one of them.
+    fn draw_lines(&self, sheet: &mut Sheet, mut area: Area, badge: Option<&Chip>) {
+        let size = if area.height < 35.0 { 12.0 } else { 13.0 };
+        let label = |text: &String| Label::new(text, size, Role::Ink);
+        let lines = self.lines.iter().skip(usize::from(badge.is_some() && self.lines.len() > 1));
+        let lines = lines.map(|wordings| match &wordings[..] {
+            [only] => label(only).flowed(area.width),
+            _ => Label::first_within(wordings.iter().map(label), area.width),
+        });
+        let lines: Vec<_> = badge.map(|badge| label(&badge.text).bold().flowed(area.width)).into_iter().chain(lines).collect();
+        for line in lines {
+            if line.height() <= area.height && line.width() <= area.width + 3.0 {
+                sheet.write(&line, area.corner().by(0.0, line.height() / 2.0), Anchor::Start);
+                area = area.split_top(line.height()).1;
+            }
+        }
     }
 }

@@ -1,10 +1,10 @@
 //! The keys that the cards show, and what each region has for them.
 
 use super::finding::Finding;
-use super::stage::Stage;
 use super::{Frame, joined};
 use crate::base::sorted;
 use crate::contract::keys;
+use crate::drawing::frame::ViewFrame;
 use crate::systems::region::checks::ledger::{Fate, Write};
 use crate::systems::region::core::config::Mode;
 use crate::systems::router::core::config::Regions;
@@ -36,22 +36,22 @@ pub(super) enum Style {
 }
 
 /// The keys to show, in order. Those of the finding are chosen first, then those whose copies differ.
-pub(super) fn keys(frame: &Frame<'_>, stage: &Stage, finding: &Finding) -> Vec<u32> {
+pub(super) fn keys(frame: &Frame<'_>, regions: &[u8], rows: usize, finding: &Finding) -> Vec<u32> {
     let writes = frame.checks.ledger.writes();
     let recent = writes.iter_from(writes.len().saturating_sub(SEARCHED)).map(|write| write.key);
-    let stored = stage.cards.iter().flat_map(|(region, _)| frame.checks.saved(*region).keys().take(SEARCHED).copied());
+    let stored = regions.iter().flat_map(|region| frame.checks.saved(*region).keys().take(SEARCHED).copied());
     let planned = frame.world.plan().workload.operations.iter().take(SEARCHED).filter_map(|it| keys::seat(&it.operation.key));
     let mut all: Vec<u64> = finding.keys.iter().copied().chain(recent).chain(stored).chain(planned).map(u64::from).collect();
     sorted::sort(&mut all);
     all.dedup();
     let rank = |key: u32| {
-        let copy = |at: usize| frame.checks.saved(stage.cards[at].0).get(&key).map(|object| &object.versions);
-        let differs = (1..stage.cards.len()).any(|at| copy(at) != copy(0));
+        let copy = |at: usize| frame.checks.saved(regions[at]).get(&key).map(|object| &object.versions);
+        let differs = (1..regions.len()).any(|at| copy(at) != copy(0));
         (finding.keys.iter().position(|known| *known == key).unwrap_or(usize::MAX), !differs, key)
     };
     let mut ranked: Vec<_> = all.into_iter().map(|key| rank(key as u32)).collect();
     sorted::sort_by_key(&mut ranked, |rank| *rank);
-    let mut chosen: Vec<u32> = ranked.into_iter().take(stage.rows).map(|(.., key)| key).collect();
+    let mut chosen: Vec<u32> = ranked.into_iter().take(rows).map(|(.., key)| key).collect();
     sorted::sort_few(&mut chosen, |a, b| a < b);
     chosen
 }
@@ -74,11 +74,11 @@ impl Row {
             () => Style::Plain,
         };
         let tags = [
-            (style == Style::Lost, "region.map.lost"),
-            (style == Style::OnlyHere, "region.map.only-here"),
-            (object.has_conflict(), "region.map.siblings"),
-            (is_stale, "region.map.stale"),
-            (frame.mode() == Mode::HomeRegion && frame.config.home(key) == region, "region.map.home"),
+            (style == Style::Lost, "lost"),
+            (style == Style::OnlyHere, "only-here"),
+            (object.has_conflict(), "siblings"),
+            (is_stale, "stale"),
+            (frame.mode() == Mode::HomeRegion && frame.config.home(key) == region, "home"),
         ];
         let tag =
             wrong_cache(frame, region, key).or_else(|| tags.iter().find(|(applies, _)| *applies).map(|(_, tag)| frame.word(tag)));
@@ -88,8 +88,7 @@ impl Row {
 
     /// The row for screen readers: `seat 14A: Bob (Ann is lost, stale)`.
     pub(super) fn text(&self, frame: &Frame<'_>) -> String {
-        let struck =
-            if self.struck.is_empty() { String::new() } else { frame.say("region.map.is-lost", &[("value", &self.struck)]) };
+        let struck = if self.struck.is_empty() { String::new() } else { frame.say("is-lost", &[("value", &self.struck)]) };
         let (head, remarks) =
             (format!("{}: {}", frame.key_name(self.key), self.values.join(" | ")), joined([&struck, &self.tag], ", "));
         if remarks.is_empty() { head } else { format!("{head} ({remarks})") }
@@ -112,7 +111,7 @@ pub(super) fn texts(frame: &Frame<'_>, key: u32, object: &Object) -> Vec<String>
 fn wrong_cache(frame: &Frame<'_>, region: u8, key: u32) -> Option<String> {
     let table = frame.core(region).filter(|_| frame.works(region))?.table();
     let cached = table.cached(key, frame.world.local_time(frame.config.node(region)).monotonic_us)?;
-    let tag = || frame.say("region.map.cache", &[("value", &texts(frame, key, cached).join(" | "))]);
+    let tag = || frame.say("cache", &[("value", &texts(frame, key, cached).join(" | "))]);
     (cached.versions != table.database().get(key).versions).then(tag)
 }
 

@@ -1,15 +1,17 @@
 //! Traffic from users to regions.
 
-use super::room::Room;
 use super::way::Way;
 use super::{Frame, TRAFFIC, says};
 use crate::base::NodeId;
+use crate::drawing::frame::ViewFrame;
 use crate::drawing::geometry::Point;
-use crate::drawing::scene::{Role, Scene, Shape};
+use crate::drawing::scene::{Role, Shape};
 use crate::drawing::selectable::Selectable;
+use crate::drawing::sheet::Sheet;
+use crate::systems::router::core::places::round_trip_us;
 use crate::systems::router::traffic::{Rate, RegionTraffic, UsersTraffic};
 
-/// The bows that a band tries, in this order, to pass no other node and stay below the head.
+/// The bows that a band tries, in this order, to pass no other node and stay in the picture.
 const BOWS: [f64; 6] = [0.1, 0.2, -0.1, 0.3, -0.2, 0.0];
 /// The most pairs of users and regions for which bands avoid nodes, and labels avoid bands.
 const FEW_PAIRS: usize = 100;
@@ -17,11 +19,13 @@ const FEW_PAIRS: usize = 100;
 const BAR: f64 = 3.0;
 
 /// The requests of some users to a region.
-struct Band {
-    users: NodeId,
+pub(super) struct Band {
+    pub(super) users: NodeId,
     region: NodeId,
     rate: Rate,
-    way: Way,
+    pub(super) way: Way,
+    /// Whether it fails, leads to the subject, or avoids a nearer region that is in trouble.
+    matters: bool,
 }
 
 fn is_sparse(frame: &Frame<'_>) -> bool {
@@ -34,7 +38,10 @@ fn all(frame: &Frame<'_>) -> Vec<Band> {
     let flows = || traffic.users.iter().flat_map(|users| users.flows.iter().map(move |(region, rate)| (users, *region, *rate)));
     let band = |(users, region, rate): (&UsersTraffic, u8, Rate)| {
         let region = traffic.regions.get(usize::from(region))?;
-        Some(Band { users: users.node, region: region.node, rate, way: way(frame, users, region) })
+        let nearest = || traffic.regions.iter().min_by_key(|region| round_trip_us(users.place, region.place));
+        let is_moved = || nearest().is_some_and(|nearest| nearest.node != region.node && frame.is_troubled(nearest));
+        let matters = is_sparse(frame) && (rate.errors > 0 || frame.is_subject(region) || is_moved());
+        Some(Band { users: users.node, region: region.node, rate, matters, way: way(frame, users, region) })
     };
     flows().filter(|flow| flow.2.errors == 0).chain(flows().filter(|flow| flow.2.errors > 0)).filter_map(band).collect()
 }
@@ -45,41 +52,47 @@ fn way(frame: &Frame<'_>, users: &UsersTraffic, region: &RegionTraffic) -> Way {
     let is_clear = |way: &Way| {
         let mut others =
             frame.spots.iter().filter(|spot| spot.center != from && spot.center != to && frame.stage.sees(spot.center));
-        way.points().all(|point| point.y > frame.stage.top) && !others.any(|spot| way.touches(spot))
+        way.points().all(|point| point.y > 0.0 && frame.stage.figure.nearest(point) != point)
+            && !others.any(|spot| way.touches(spot))
     };
     let tried = if is_sparse(frame) { &BOWS[..] } else { &[] };
     tried.iter().map(|bow| bowed(*bow)).find(is_clear).unwrap_or_else(|| bowed(BOWS[0]))
 }
 
 /// Draws traffic: the width is the rate. Across failing traffic there are bars of ink, as long as its share is wide.
-pub(super) fn draw(scene: &mut Scene, frame: &Frame<'_>, room: &mut Room) {
+/// Returns the bands that matter, beside which the others are faint.
+pub(super) fn draw(sheet: &mut Sheet, frame: &Frame<'_>) -> Vec<Band> {
     let users = &frame.input.traffic.users;
-    let widest = if frame.stage.is_narrow() { 3.0 } else { 4.5 } * if users.len() <= 6 { 1.4 } else { 1.0 };
+    let widest = if frame.stage.is_large() { 4.5 } else { 3.0 } * if users.len() <= 6 { 1.4 } else { 1.0 };
     let most = users.iter().map(|users| users.rate().requests).max().unwrap_or(0);
     let scale = widest / f64::from(most.max(1));
-    for band in &all(frame) {
+    let mut bands = all(frame);
+    let usual = if bands.iter().any(|band| band.matters) { 0.3 } else { 0.6 };
+    for band in &bands {
         if is_sparse(frame) {
-            room.avoid(band.way.points());
+            sheet.room.avoided.extend(band.way.points());
         }
-        band.way.0.iter().for_each(|line| draw_line(scene, frame, band, line, scale));
+        band.way.0.iter().for_each(|line| draw_line(sheet, frame, band, line, scale, if band.matters { 0.95 } else { usual }));
     }
+    bands.retain(|band| band.matters);
+    bands
 }
 
-fn draw_line(scene: &mut Scene, frame: &Frame<'_>, band: &Band, line: &[Point], scale: f64) {
+fn draw_line(sheet: &mut Sheet, frame: &Frame<'_>, band: &Band, line: &[Point], scale: f64, opacity: f64) {
     let &Band { users, region, rate, .. } = band;
     let (requests, errors) = (f64::from(rate.requests.max(rate.errors)), f64::from(rate.errors));
     let thing = Selectable::Link(region.min(users), region.max(users));
     // Without a GPU, browsers draw a line of one pixel much faster than a slightly wider one.
-    let (width, opacity) = if requests * scale < 1.5 { (1.0, 0.9) } else { (requests * scale, 0.6) };
+    let (width, opacity) = if requests * scale < 1.5 { (1.0, 0.9) } else { (requests * scale, opacity) };
     let stroke = |role, width| Shape::polyline(line.to_vec()).outlined(role, width);
     if frame.points_at(thing) {
-        scene.push(stroke(Role::Ink, width + 4.0));
-        scene.push(stroke(Role::Paper, width + 1.0));
+        sheet.push(stroke(Role::Ink, width + 4.0));
+        sheet.push(stroke(Role::Paper, width + 1.0));
     }
     let shape = stroke(if errors < requests { TRAFFIC } else { Role::Paper }, width).faded(opacity);
-    scene.push(frame.named(shape, thing, || says::band(frame.input, users, region, rate)));
+    sheet.push(frame.input.actors().named(shape, thing, || says::band(frame.input, users, region, rate)));
     if errors > 0.0 {
-        scene.push(Shape::hatch(bars(line, (errors * scale).max(3.0))).outlined(Role::Ink, BAR));
+        sheet.push(Shape::hatch(bars(line, (errors * scale).max(3.0))).outlined(Role::Ink, BAR));
     }
 }
 

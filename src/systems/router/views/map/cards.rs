@@ -1,268 +1,203 @@
-//! Labels next to nodes: a card per region, the names of users, and details on hover. No label covers another label or
-//! a node.
+//! Labels next to nodes: a card per region, the names of users, and details on hover. The subject chooses its place first.
 
-use super::room::{Area, Room};
+use super::bands::Band;
 use super::{Frame, TRAFFIC, says};
-use crate::base::NodeId;
-use crate::base::sorted;
-use crate::drawing::geometry::Point;
+use crate::base::{NodeId, sorted};
+use crate::drawing::card::Card;
+use crate::drawing::chip::Fill;
+use crate::drawing::frame::ViewFrame;
+use crate::drawing::geometry::{Area, Point};
+use crate::drawing::label::Label;
 use crate::drawing::layout::Placement;
-use crate::drawing::scene::{Anchor, Role, Scene, Shape, Text};
+use crate::drawing::scene::{Anchor, Role, Shape};
 use crate::drawing::selectable::Selectable;
+use crate::drawing::sheet::Sheet;
 use crate::systems::router::conditions;
-use crate::systems::router::traffic::{PLACES, RegionTraffic, UsersTraffic, place_name};
-use crate::words::render::count;
-use crate::words::{self, Lang};
+use crate::systems::router::failover::CHECKS_HUE;
+use crate::systems::router::traffic::{PLACES, Rate, RegionTraffic, UsersTraffic, place_name};
+use crate::words::{self, render};
 use std::cmp::Reverse;
 
-const SIZE: f64 = 12.0;
-const LINE: f64 = 16.0;
-const PADDING: f64 = 6.0;
-/// Above the first line and beneath the last one together.
-const EDGES: f64 = 4.0;
-/// Between a name and the figure at the right of its line.
-const BETWEEN: f64 = 14.0;
-/// With more regions than this on a wide stage, cards have one line, and a second one for what is wrong.
+/// With more regions than this, a card stands right beside its region or is left out.
 const FEW: usize = 8;
-/// On a lower map, all cards have one line.
-const LOW: f64 = 170.0;
-/// The most groups of users that are named on a narrow stage.
-const FEW_NAMES: usize = 4;
+/// The distances from its node that a card tries, pixels.
+const GAPS: [f64; 6] = [14.0, 6.0, 24.0, 36.0, 50.0, 70.0];
+/// The load from which every card shows it, percent. Above it, a region cannot take over from an equal one.
+const BUSY: u64 = 50;
 
-/// The contents of a card.
-#[derive(Clone)]
-struct Card {
-    title: String,
-    /// At the right end of the first line.
-    figure: (String, Role),
-    lines: Vec<(String, Role)>,
-}
+/// Draws all cards and names for which there is room. Only a card that is pointed at may cover one of `routes`.
+pub(super) fn draw(sheet: &mut Sheet, frame: &Frame<'_>, routes: &[Band], link_names: Vec<(Point, String)>) {
+    let (traffic, beneath) = (frame.input.traffic, sheet.scene().shapes.len());
+    let is_pointed = |node: &NodeId| frame.points_at(Selectable::Node(*node));
+    let pointed = (0..frame.spots.len() as u16).map(NodeId).filter(is_pointed);
+    let pointed = pointed.filter(|node| frame.sees(*node) || !frame.input.is_on_map(*node));
+    let mut leaders: Vec<_> = pointed.map(|node| draw_pointed(sheet, frame, node)).collect();
+    routes.iter().flat_map(|band| band.way.points()).for_each(|at| sheet.reserve(Area::around(at, 3.0, 3.0)));
 
-impl Card {
-    fn size(&self) -> (f64, f64) {
-        let wide = |text: &str| Text::width_of(text, SIZE);
-        let figure = if self.figure.0.is_empty() { 0.0 } else { BETWEEN + wide(&self.figure.0) * Text::BOLD };
-        let first = wide(&self.title) * Text::BOLD + figure;
-        let width = self.lines.iter().map(|(text, _)| wide(text)).fold(first, f64::max);
-        (width + 2.0 * PADDING + 3.0, (self.lines.len() as f64 + 1.0) * LINE + EDGES)
+    let mut named: Vec<u8> = traffic.regions.iter().map(|region| region.place).collect();
+    // More names than these could leave no place for the subject's card.
+    if routes.len() <= 2 {
+        draw_names(sheet, frame, &mut named, Some(routes));
     }
 
-    /// With no more than so many lines beneath the first.
-    fn cut(&self, lines: usize) -> Card {
-        Card { lines: self.lines.iter().take(lines).cloned().collect(), ..self.clone() }
+    let is_open = |node| frame.sees(node) && !is_pointed(&node);
+    let mut regions: Vec<_> = traffic.regions.iter().filter(|region| is_open(region.node)).collect();
+    sorted::sort_by_key(&mut regions, |it| (!frame.is_subject(it), !frame.is_troubled(it), Reverse(it.rate.requests), it.node));
+    leaders.extend(regions.into_iter().filter_map(|region| draw_region(sheet, frame, region)));
+    for (center, name) in link_names {
+        write_near(sheet, &Label::new(name, 12.0, Role::Ink).bold(), Placement { center, radius: 7.0 });
     }
-
-    fn draw(self, scene: &mut Scene, (left, top, right, bottom): Area, rim: Role) {
-        let ground = Shape::rect(Point::new(left, top), right - left, bottom - top, 5.0).filled(Role::Paper);
-        scene.push(ground.outlined(rim, 1.0));
-        let at = |x: f64, line: usize| Point::new(x, top + (EDGES + LINE) / 2.0 + LINE * line as f64);
-        let text = |x: f64, line: usize, text: String| Shape::text(at(x, line), text, SIZE);
-        scene.push(text(left + PADDING, 0, self.title).anchored(Anchor::Start).bold());
-        let (figure, role) = self.figure;
-        if !figure.is_empty() {
-            scene.push(text(right - PADDING, 0, figure).filled(role).anchored(Anchor::End).bold());
-        }
-        for (n, (line, role)) in self.lines.into_iter().enumerate() {
-            scene.push(text(left + PADDING, n + 1, line).filled(role).anchored(Anchor::Start));
-        }
-    }
-}
-
-/// Draws all cards and names for which there is room.
-pub(super) fn draw(scene: &mut Scene, frame: &Frame<'_>, mut room: Room, link_names: Vec<(Point, String)>) {
-    let traffic = frame.input.traffic;
-    let beneath = scene.shapes.len();
-    draw_pointed(scene, frame, &mut room);
-    let is_pointed = |node: NodeId| frame.points_at(Selectable::Node(node));
-    let mut regions: Vec<&RegionTraffic> =
-        traffic.regions.iter().filter(|region| frame.sees(region.node) && !is_pointed(region.node)).collect();
-    sorted::sort_by_key(&mut regions, |region| (!is_troubled(frame, region), Reverse(region.rate.requests), region.node));
-    let is_short = frame.stage.is_narrow() || regions.len() > FEW;
-    let is_low = frame.stage.bottom - frame.stage.top < LOW;
-    for region in regions {
-        let card = region_card(frame, region);
-        let rim = if is_troubled(frame, region) { Role::Ink } else { Role::Line };
-        let most = if !is_short { card.lines.len() } else { usize::from(is_troubled(frame, region) && !is_low) };
-        let card = if is_short { Card { lines: card.lines[1..].to_vec(), ..card } } else { card };
-        // On a card of one line, a fault takes the place of the rate.
-        let fault = conditions::labels(frame.input.options.lang, region).into_iter().next().filter(|_| region.runs);
-        let brief = Card { figure: fault.map_or(card.figure.clone(), |fault| (fault, Role::Ink)), ..card.cut(0) };
-        let found = (0..=most).rev().find_map(|lines| {
-            let card = if lines == 0 { brief.clone() } else { card.cut(lines) };
-            room.find(frame.spots[region.node.index()], card.size(), &[5.0, 14.0]).map(|area| (card, area))
-        });
-        if let Some((card, area)) = found {
-            draw_with_line(scene, &mut room, frame.spots[region.node.index()], (area, card), rim);
-        } else if traffic.regions.len() <= FEW {
-            let name = Card { figure: (String::new(), Role::Ink), ..card.cut(0) };
-            let has_fault = brief.figure.1 != TRAFFIC;
-            draw_farther(
-                scene,
-                &mut room,
-                frame.spots[region.node.index()],
-                has_fault.then_some(brief).into_iter().chain([name]),
-                rim,
-            );
-        }
-    }
-    link_names.into_iter().for_each(|name| draw_link_name(scene, &mut room, name));
     // Users without an address have no band that could show their errors.
-    for users in traffic.users.iter().filter(|users| users.unresolved > 0 && frame.sees(users.node) && !is_pointed(users.node)) {
-        let card = users_card(frame, users);
-        if let Some(area) = room.find(frame.spots[users.node.index()], card.size(), &[5.0, 14.0]) {
-            room.take(area);
-            card.draw(scene, area, Role::Ink);
+    for users in traffic.users.iter().filter(|users| users.unresolved > 0 && is_open(users.node)) {
+        let (card, spot) = (users_card(frame, users), frame.spots[users.node.index()]);
+        leaders.extend(sheet.room.near(spot, card.size(), &GAPS[..2]).map(|area| attach(sheet, &card, area, spot)));
+    }
+    sheet.room.landmarks.extend(traffic.users.iter().map(|users| frame.spots[users.node.index()].center));
+    draw_names(sheet, frame, &mut named, Some(routes));
+    if frame.stage.is_large() || traffic.users.len() <= if frame.stage.is_narrow() { 4 } else { FEW } {
+        draw_names(sheet, frame, &mut named, None);
+    }
+    sheet.scene().shapes.insert(beneath, Shape::hatch(leaders).outlined(Role::Ink, 1.0));
+}
+
+/// Draws a card, and returns the line to its node.
+fn attach(sheet: &mut Sheet, card: &Card, area: Area, Placement { center, radius }: Placement) -> (Point, Point) {
+    card.draw(sheet, area, Anchor::Start);
+    let end = area.nearest(center);
+    sheet.reserve(area.inset(-3.0));
+    sheet.reserve(Area::around(center, 1.0, 1.0).union(Area::around(end, 1.0, 1.0)));
+    (center.along(center.direction(end), radius + 1.0), end)
+}
+
+/// Draws the fullest form of a region's card that has a place nearer to this region than to any other.
+fn draw_region(sheet: &mut Sheet, frame: &Frame<'_>, region: &RegionTraffic) -> Option<(Point, Point)> {
+    let (spot, is_subject) = (frame.spots[region.node.index()], frame.is_subject(region));
+    let size = if frame.stage.is_large() { 14.0 } else { 12.0 };
+    let mut large = region_card(frame, region, size + if is_subject && !frame.stage.is_narrow() { 5.0 } else { 0.0 });
+    let has_dots = is_subject && region.runs && frame.stage.is_large() && frame.headline.notes.is_empty();
+    large.lines.extend(has_dots.then(|| Label::new(" ", 15.0, Role::Ink)));
+    let small = region_card(frame, region, size);
+    let cut = |lines: usize| Card { lines: small.lines[..lines].to_vec(), ..small.clone() };
+    let name = Card::new(small.fill, small.title.clone());
+    let stacked = Card { lines: vec![small.value.clone()], ..name.clone() };
+    let forms = [large].into_iter().chain((0..=small.lines.len()).rev().map(cut)).chain([stacked, name]);
+    let gaps = if is_subject || frame.input.traffic.regions.len() <= FEW { &GAPS[..] } else { &GAPS[1..2] };
+    let placed = forms.enumerate().filter_map(|(n, card)| Some((sheet.room.near(spot, card.size(), gaps)?, n, card)));
+    let clear = placed.clone().find(|(area, ..)| sheet.room.strangers(spot.center, *area) == 0);
+    let (area, form, card) = clear.or_else(|| placed.last())?;
+    let leader = attach(sheet, &card, area, spot);
+    if has_dots && form == 0 {
+        draw_votes(sheet, region, area);
+    }
+    Some(leader)
+}
+
+/// Draws a dot for each checker in a card's last line, filled if it votes healthy.
+fn draw_votes(sheet: &mut Sheet, region: &RegionTraffic, card: Area) {
+    let (hue, pitch) = (Role::epoch(CHECKS_HUE.into()), ((card.width - 14.0) / region.health.len() as f64).min(14.0));
+    for (n, is_healthy) in region.health.iter().enumerate() {
+        let dot = Shape::circle(Point::new(card.left + 7.0 + pitch * (n as f64 + 0.5), card.bottom() - 13.0), pitch * 0.35);
+        sheet.push(dot.filled(if *is_healthy { hue } else { Role::Paper }).outlined(hue, 1.2));
+    }
+}
+
+fn write_near(sheet: &mut Sheet, label: &Label, spot: Placement) -> Option<Area> {
+    let area = sheet.room.near(spot, (label.width() + 1.0, label.height() + 1.0), &[3.0, 7.0, 11.0])?;
+    sheet.label(label, &[(area.middle(), Anchor::Middle)])
+}
+
+/// Names the places that are not `named` yet: in bold those of the users on `routes`, or else those of all users.
+fn draw_names(sheet: &mut Sheet, frame: &Frame<'_>, named: &mut Vec<u8>, routes: Option<&[Band]>) {
+    let is_meant = |node| frame.sees(node) && routes.is_none_or(|routes| routes.iter().any(|band| band.users == node));
+    let size = if frame.stage.is_large() { 13.0 } else { 12.0 };
+    for users in frame.input.traffic.users.iter().filter(|users| is_meant(users.node)) {
+        let label = |role| Label::new(place_name(frame.input.lang(), users.place), size, role);
+        let label = if routes.is_some() { label(Role::Ink).bold() } else { label(Role::Muted) };
+        if !named.contains(&users.place) && write_near(sheet, &label, frame.spots[users.node.index()]).is_some() {
+            named.push(users.place);
         }
     }
-    if !frame.stage.is_narrow() || traffic.users.len() <= FEW_NAMES {
-        draw_names(scene, frame, &mut room);
-    }
-    scene.shapes.insert(beneath, Shape::hatch(room.leaders).outlined(Role::Muted, 1.0));
 }
 
-/// The first of these cards that fits into a crowded part of the map.
-fn draw_farther(scene: &mut Scene, room: &mut Room, spot: Placement, mut cards: impl Iterator<Item = Card>, rim: Role) {
-    let place = |size| room.find(spot, size, &[5.0, 14.0, 24.0]).or_else(|| room.find_farther(spot, size));
-    if let Some(placed) = cards.find_map(|card| Some((place(card.size())?, card))) {
-        draw_with_line(scene, room, spot, placed, rim);
-    }
+/// Draws the card of a node that is pointed at, if need be over other nodes.
+fn draw_pointed(sheet: &mut Sheet, frame: &Frame<'_>, node: NodeId) -> (Point, Point) {
+    let (input, traffic) = (frame.input, frame.input.traffic);
+    let status = if frame.runs(node) { "" } else { words::status(input.lang(), frame.status(node)) };
+    let card = if let Some(region) = traffic.regions.iter().find(|region| region.node == node) {
+        region_card(frame, region, if frame.stage.is_large() { 17.0 } else { 12.0 })
+    } else if let Some(users) = traffic.users.iter().find(|users| users.node == node) {
+        users_card(frame, users)
+    } else if let Some(at) = traffic.checkers.iter().position(|checker| checker.node == node) {
+        plain_card(input.name(node), status, vec![conditions::vote(input.lang(), traffic, at)])
+    } else {
+        plain_card(says::service_in_short(input, node), status, Vec::new())
+    };
+    let (spot, (width, height)) = (frame.spots[node.index()], card.size());
+    let area = sheet.room.near(spot, (width, height), &GAPS).unwrap_or_else(|| {
+        let limits = frame.stage.area.split_top(frame.stage.bar.unwrap_or(frame.stage.figure).top).0.inset(3.0);
+        let below = Area { left: spot.center.x, top: spot.center.y + 14.0, width, height: height.min(limits.height) };
+        let shift = limits.pull(below);
+        Area { left: below.left + shift.x, top: below.top + shift.y, ..below }
+    });
+    attach(sheet, &card, area, spot)
 }
 
-/// Draws a card, and a line from it to its node.
-fn draw_with_line(scene: &mut Scene, room: &mut Room, spot: Placement, (area, card): (Area, Card), rim: Role) {
-    let end = Point::new(spot.center.x.clamp(area.0, area.2), spot.center.y.clamp(area.1, area.3));
-    let start = spot.center.along(spot.center.direction(end), spot.radius + 1.0);
-    room.leaders.push((start, end));
-    room.take(area);
-    card.draw(scene, area, rim);
+fn plain_card(title: String, value: &str, lines: Vec<String>) -> Card {
+    let label = |text: &str| Label::new(text, 12.0, Role::Ink);
+    let lines = lines.iter().map(|line| label(line)).collect();
+    Card { fill: Fill::Hollow(Role::Ink), title: label(&title).bold(), value: label(value).bold(), lines }
 }
 
-/// Writes a name beside the middle of a faulty link.
-fn draw_link_name(scene: &mut Scene, room: &mut Room, (center, name): (Point, String)) {
-    let spot = Placement { center, radius: 7.0 };
-    if let Some(area) = room.find(spot, (Text::width_of(&name, SIZE) * Text::BOLD, SIZE + 2.0), &[3.0]) {
-        room.take(area);
-        scene.push(Shape::text(Point::new(area.0, (area.1 + area.3) / 2.0), name, SIZE).anchored(Anchor::Start).bold().rimmed());
-    }
+fn region_card(frame: &Frame<'_>, region: &RegionTraffic, size: f64) -> Card {
+    let (input, small) = (frame.input, (size - 4.0).max(12.0));
+    let (fill, ink, value) = if frame.runs(region.node) {
+        let rims = [(frame.is_troubled(region), Role::Ink), (frame.is_subject(region), TRAFFIC)];
+        let rim = rims.iter().find(|(applies, _)| *applies).map_or(Role::Line, |(_, rim)| *rim);
+        (Fill::Hollow(rim), Role::Ink, Label::new(counted(frame, "rate", region.rate.requests), size, TRAFFIC))
+    } else {
+        (
+            Fill::Solid(Role::Ink),
+            Role::Paper,
+            Label::new(words::status(input.lang(), frame.status(region.node)), size, Role::Paper),
+        )
+    };
+    let notes = frame.headline.notes.iter().filter(|(node, _)| *node == region.node);
+    let lines = region_lines(frame, region).into_iter().map(|line| Label::new(line, small, ink));
+    let lines = notes.map(|(_, note)| Label::new(note, small, ink).bold()).chain(lines).collect();
+    Card { fill, title: Label::new(input.name(region.node), size, ink).bold(), value: value.bold(), lines }
 }
 
-/// The names of places where users live, unless a region there has the same.
-fn draw_names(scene: &mut Scene, frame: &Frame<'_>, room: &mut Room) {
-    let traffic = frame.input.traffic;
-    let mut told: Vec<u8> = traffic.regions.iter().map(|region| region.place).collect();
-    for users in traffic.users.iter().filter(|users| frame.sees(users.node)) {
-        if told.contains(&users.place) {
-            continue;
-        }
-        let name = place_name(frame.input.options.lang, users.place);
-        let size = (Text::width_of(name, SIZE), SIZE + 2.0);
-        if let Some(area) = room.find(frame.spots[users.node.index()], size, &[3.0]) {
-            room.take(area);
-            told.push(users.place);
-            let at = Point::new(area.0, (area.1 + area.3) / 2.0);
-            scene.push(Shape::text(at, name, SIZE).filled(Role::Muted).anchored(Anchor::Start).rimmed());
-        }
-    }
-}
-
-/// The cards of what is pointed at come first, and are there in any case.
-fn draw_pointed(scene: &mut Scene, frame: &Frame<'_>, room: &mut Room) {
-    let traffic = frame.input.traffic;
-    let mut seen = Vec::new();
-    for thing in [frame.selected, frame.focused, frame.hovered].into_iter().flatten() {
-        let Selectable::Node(node) = thing else { continue };
-        let is_out_of_view = || frame.input.is_on_map(node) && !frame.sees(node);
-        if seen.contains(&node) || node.index() >= frame.spots.len() || is_out_of_view() {
-            continue;
-        }
-        seen.push(node);
-        let card = if let Some(region) = traffic.regions.iter().find(|region| region.node == node) {
-            region_card(frame, region)
-        } else if let Some(users) = traffic.users.iter().find(|users| users.node == node) {
-            users_card(frame, users)
-        } else if let Some(at) = traffic.checkers.iter().position(|checker| checker.node == node) {
-            checker_card(frame, at)
-        } else {
-            Card { title: says::service_in_short(frame.input, node), figure: status_figure(frame, node), lines: Vec::new() }
-        };
-        let (spot, size) = (frame.spots[node.index()], card.size());
-        let area = room.find(spot, size, &[8.0, 16.0, 30.0]).unwrap_or_else(|| room.force(spot, size));
-        room.take(area);
-        card.draw(scene, area, Role::Ink);
-    }
-}
-
-/// Whether there is something to be said of a region beside its load.
-fn is_troubled(frame: &Frame<'_>, region: &RegionTraffic) -> bool {
-    !frame.runs(region.node)
-        || !region.is_healthy
-        || !conditions::labels(frame.input.options.lang, region).is_empty()
-        || region.rate.errors > 0
-        || region.votes() < region.voters
-}
-
-/// A region: its name and rate, its AWS name, and then what is wrong with it, or its load.
-fn region_card(frame: &Frame<'_>, region: &RegionTraffic) -> Card {
-    let (lang, place) = (frame.input.options.lang, &PLACES[usize::from(region.place)]);
-    let say = |key: &str, args: &[(&str, &str)]| (words::format(lang, key, args), Role::Ink);
-    let mut lines = vec![(place.code.to_owned(), Role::Muted)];
-    // The cause comes first, because a small card has room for one line only.
-    let conditions = conditions::labels(lang, region);
-    if !conditions.is_empty() {
-        lines.push((conditions.join(", "), Role::Ink));
-    }
-    if region.votes() < region.voters {
-        lines.push((says::votes(frame.input, region), Role::Ink));
-    }
-    if region.rate.errors > 0 {
-        lines.push((errors(lang, region.rate.errors), Role::Ink));
-    }
-    if region.is_overloaded() || (lines.len() == 1 && frame.runs(region.node)) {
-        lines.push(say("router.map.percent", &[("percent", &count(lang, region.load_percent()))]));
-    }
-    lines.extend(says::share(frame.input, "router.map.share", region).map(|line| (line, Role::Ink)));
-    let figure =
-        if frame.runs(region.node) { (rate(lang, region.rate.requests), TRAFFIC) } else { status_figure(frame, region.node) };
-    Card { title: words::node_name(lang, region.node, frame.input.names.nodes), figure, lines }
+/// The lines below a region's name. The cause of its trouble comes first, because a small card loses the last ones.
+fn region_lines(frame: &Frame<'_>, region: &RegionTraffic) -> Vec<String> {
+    let (input, Rate { requests, errors }) = (frame.input, region.rate);
+    let has_room = !frame.stage.is_narrow() && input.traffic.regions.len() <= FEW;
+    let is_pointed = frame.points_at(Selectable::Node(region.node));
+    let is_full = is_pointed || (has_room && !input.options.is_short());
+    let before = input.traffic.regions.iter().zip(&frame.before).find(|(other, _)| other.node == region.node);
+    let before = before.map(|(_, rate)| rate.requests).filter(|before| has_room && before.abs_diff(requests) > before / 8);
+    let is_judged = region.votes() < region.voters || (frame.is_subject(region) && frame.headline.notes.is_empty());
+    let is_busy = region.load_percent() > BUSY && input.traffic.regions.len() <= 2;
+    let has_load = region.runs && requests > 0 && (is_full || is_busy || region.is_overloaded());
+    let lines = [
+        Some(conditions::labels(input.lang(), region).join(", ")).filter(|line| !line.is_empty()),
+        (errors > 0).then(|| counted(frame, "errors", errors)),
+        before.map(|before| counted(frame, "was", before)),
+        has_load.then(|| counted(frame, "percent", region.load_percent())),
+        says::share(input, "router.map.share", region).filter(|_| has_room || is_pointed),
+        is_full.then(|| PLACES[usize::from(region.place)].code.to_owned()),
+        is_judged.then(|| says::votes(input, region)),
+    ];
+    lines.into_iter().flatten().collect()
 }
 
 fn users_card(frame: &Frame<'_>, users: &UsersTraffic) -> Card {
-    let lang = frame.input.options.lang;
-    let all = users.rate();
-    let mut lines: Vec<(String, Role)> = says::flows(frame.input, users)
-        .split(", ")
-        .filter(|flow| !flow.is_empty())
-        .map(|flow| (flow.to_owned(), Role::Ink))
-        .collect();
-    if users.unresolved > 0 {
-        lines.push((words::word(lang, "router.map.unresolved").to_owned(), Role::Ink));
-    }
-    if all.errors > 0 {
-        lines.push((errors(lang, all.errors), Role::Ink));
-    }
-    Card {
-        title: words::node_name(lang, users.node, frame.input.names.nodes),
-        figure: (rate(lang, all.requests), TRAFFIC),
-        lines,
-    }
+    let Rate { requests, errors } = users.rate();
+    let mut lines: Vec<String> = says::flows(frame.input, users).split(", ").map(str::to_owned).collect();
+    lines.extend((users.unresolved > 0).then(|| frame.input.word("unresolved")));
+    lines.extend((errors > 0).then(|| counted(frame, "errors", errors)));
+    plain_card(frame.input.name(users.node), &counted(frame, "rate", requests), lines)
 }
 
-fn rate(lang: Lang, requests: u32) -> String {
-    words::format(lang, "router.map.rate", &[("requests", &count(lang, requests.into()))])
-}
-
-fn errors(lang: Lang, errors: u32) -> String {
-    words::format(lang, "router.map.errors", &[("errors", &count(lang, errors.into()))])
-}
-
-fn checker_card(frame: &Frame<'_>, at: usize) -> Card {
-    let (lang, node) = (frame.input.options.lang, frame.input.traffic.checkers[at].node);
-    let lines = vec![(conditions::vote(lang, frame.input.traffic, at), Role::Ink)];
-    Card { title: words::node_name(lang, node, frame.input.names.nodes), figure: status_figure(frame, node), lines }
-}
-
-/// The status of a node that is not running; nothing for a running node.
-fn status_figure(frame: &Frame<'_>, node: NodeId) -> (String, Role) {
-    let status = if frame.runs(node) { "" } else { words::status(frame.input.options.lang, frame.status(node)) };
-    (status.to_owned(), Role::Ink)
+fn counted(frame: &Frame<'_>, key: &str, n: impl Into<u64>) -> String {
+    frame.input.say(key, &[("n", &render::count(frame.input.lang(), n.into()))])
 }

@@ -1,94 +1,85 @@
 //! The foot of the map: the DNS service with its policy, the payment service, the health checkers, and the sources.
 
-use super::nodes::{draw_pointed, draw_status};
-use super::stage::Stage;
+use super::nodes::{draw_highlight, draw_status};
 use super::{Frame, MapInput, land, says};
 use crate::base::NodeId;
-use crate::drawing::geometry::Point;
+use crate::drawing::frame::ViewFrame;
+use crate::drawing::geometry::{Area, Point};
+use crate::drawing::label::Label;
 use crate::drawing::layout::{NARROW, Placement, ViewOptions};
-use crate::drawing::scene::{Anchor, Role, Scene, Shape, Text};
+use crate::drawing::scene::{Anchor, Role, Shape, Text};
 use crate::drawing::selectable::Selectable;
+use crate::drawing::sheet::{Sheet, rounded};
 use crate::systems::router::failover::CHECKS_HUE;
 use crate::systems::router::traffic::SOURCE;
 use crate::words;
 
-const ROW: f64 = 20.0;
-const SIZE: f64 = 12.0;
-const RADIUS: f64 = 5.0;
-/// Pictures that are lower have one row.
-const LOW: f64 = 240.0;
+pub(super) const HEIGHT: f64 = 18.0;
+const RADIUS: f64 = 4.5;
 /// The distance between the middles of two checkers, where there is room.
 const PITCH: f64 = 13.0;
 
-/// The contents of the foot, placed from its upper edge.
+/// The contents of the foot.
+#[derive(Default)]
 pub(super) struct Foot {
-    rows: f64,
-    marks: Vec<(NodeId, Placement)>,
-    texts: Vec<Shape>,
+    pub(super) marks: Vec<(NodeId, Placement)>,
+    texts: Vec<(Label, Point)>,
+}
+
+fn is_brief(options: &ViewOptions) -> bool {
+    options.is_short() || options.width < 900.0
 }
 
 impl Foot {
+    /// A name that does not fit appears when its mark is pointed at.
     pub(super) fn new(input: &MapInput<'_>) -> Foot {
-        let (&ViewOptions { width, height, lang, .. }, traffic) = (input.options, input.traffic);
-        let mut foot = Foot { rows: 1.0, marks: Vec::new(), texts: Vec::new() };
-        let key = if width < NARROW { "router.map.checkers.short" } else { "router.map.checkers" };
-        let checkers = words::format(lang, key, &[("n", &traffic.checkers.len().to_string())]);
-        let needed = Text::width_of(&checkers, SIZE) + 24.0 + traffic.checkers.len() as f64 * 8.0;
-        let mut at = Point::new(if width < NARROW { 14.0 } else { 22.0 }, ROW / 2.0);
-        for node in [traffic.dns, traffic.payments] {
-            foot.marks.push((node, Placement { center: at, radius: RADIUS }));
-            // A name that does not fit appears when the mark is hovered.
-            let names = [says::service_in_short(input, node), says::name(input, node)];
-            let written = names.into_iter().find_map(|name| foot.write(at.by(11.0, 0.0), name, width - needed, Role::Ink));
-            at.x = written.unwrap_or(at.x + 4.0) + if width < NARROW { 14.0 } else { 24.0 };
+        let (&ViewOptions { width, height, .. }, traffic) = (input.options, input.traffic);
+        let (mut foot, mut at) = (Foot::default(), Point::new(10.0, height - HEIGHT / 2.0));
+        let (count, is_brief) = (traffic.checkers.len(), is_brief(input.options));
+        let sources = input.say("source", &[("coasts", land::SOURCE), ("latencies", SOURCE)]);
+        let sources = if is_brief { format!("{}; {SOURCE}", land::SOURCE) } else { sources };
+        let end = (width - 4.0 - Text::width_of(&sources, Text::LEAST)).max(60.0);
+        foot.write(Point::new(end, at.y), sources, width);
+        let right = end - 20.0 - count as f64 * 4.0;
+        foot.marks.push((traffic.dns, Placement { center: at, radius: RADIUS }));
+        let dns = if is_brief { input.name(traffic.dns) } else { says::service_in_short(input, traffic.dns) };
+        at.x = foot.write(at.by(9.0, 0.0), dns, right) + if is_brief { 7.0 } else { 24.0 };
+        foot.marks.push((traffic.payments, Placement { center: at, radius: RADIUS }));
+        if !is_brief {
+            at.x = foot.write(at.by(9.0, 0.0), input.word("payments"), right) + 12.0;
         }
-        at.x = foot.write(at.by(-4.0, 0.0), checkers, width - 40.0, Role::Ink).unwrap_or(at.x) + 12.0;
-        let pitch = ((width - at.x - 2.0) / traffic.checkers.len().max(1) as f64).min(PITCH);
+        let checkers = input.numbered(if width < NARROW { "checkers.short" } else { "checkers" }, count as u64);
+        at.x = foot.write(at.by(8.0, 0.0), checkers + " ", right);
+        let pitch = ((end - at.x - 4.0) / count.max(1) as f64).min(PITCH);
         for checker in &traffic.checkers {
-            foot.marks.push((checker.node, Placement { center: at, radius: (pitch / 2.0 - 1.5).clamp(1.5, RADIUS) }));
+            let radius = (pitch / 2.0 - 1.5).clamp(1.0, RADIUS);
+            foot.marks.push((checker.node, Placement { center: at.by(pitch / 2.0, 0.0), radius }));
             at.x += pitch;
-        }
-        let sources = words::format(lang, "router.map.source", &[("coasts", land::SOURCE), ("latencies", SOURCE)]);
-        let left = width - 16.0 - Text::width_of(&sources, SIZE);
-        if left >= at.x + 8.0 {
-            foot.write(Point::new(left, at.y), sources, width, Role::Muted);
-        } else if height >= LOW && foot.write(Point::new(left.max(2.0), at.y + ROW - 2.0), sources, width, Role::Muted).is_some()
-        {
-            foot.rows = 2.0;
         }
         foot
     }
 
-    /// Adds a text if it ends before `right`, and returns its end.
-    fn write(&mut self, at: Point, text: String, right: f64, role: Role) -> Option<f64> {
-        let end = Some(at.x + Text::width_of(&text, SIZE)).filter(|end| *end <= right)?;
-        self.texts.push(Shape::text(at, text, SIZE).filled(role).anchored(Anchor::Start));
-        Some(end)
+    /// Adds a text if it ends before `right`, and returns the next free x.
+    fn write(&mut self, at: Point, text: String, right: f64) -> f64 {
+        let label = Label::first_within([Label::new(text, Text::LEAST, Role::Muted)], right - at.x);
+        let end = at.x + label.width();
+        self.texts.push((label, at));
+        end
     }
 
-    pub(super) fn height(&self) -> f64 {
-        self.rows * ROW
-    }
-
-    /// The places of its nodes in the picture.
-    pub(super) fn spots(&self, stage: &Stage) -> impl Iterator<Item = (NodeId, Placement)> {
-        self.marks.iter().map(|(node, spot)| (*node, Placement { center: spot.center.by(0.0, stage.bottom), ..*spot }))
-    }
-
-    pub(super) fn draw(self, scene: &mut Scene, frame: &Frame<'_>) {
-        let top = frame.stage.bottom;
-        // A zoomed map reaches down to here.
-        scene.push(Shape::rect(Point::new(0.0, top), frame.stage.width(), self.height(), 0.0).filled(Role::Paper));
-        scene.shapes.extend(self.texts.into_iter().map(|text| text.moved(0.0, top)));
-        for (node, _) in self.marks {
-            draw_mark(scene, frame, node);
-        }
+    pub(super) fn draw(self, sheet: &mut Sheet, frame: &Frame<'_>) {
+        let area = Area { top: frame.stage.area.bottom(), height: HEIGHT, ..frame.stage.area };
+        // The bands of a zoomed map reach down to here.
+        sheet.push(rounded(area, 0.0).filled(Role::Paper));
+        sheet.reserve(area);
+        self.texts.iter().for_each(|(label, at)| sheet.write(label, *at, Anchor::Start));
+        self.marks.iter().for_each(|(node, _)| draw_mark(sheet, frame, *node));
     }
 }
 
 /// Draws a service as a diamond, and a checker as a dot that is filled while it finds all regions healthy. A slash marks a
 /// faulty link that has no line on the map.
-fn draw_mark(scene: &mut Scene, frame: &Frame<'_>, node: NodeId) {
+fn draw_mark(sheet: &mut Sheet, frame: &Frame<'_>, node: NodeId) {
     let (input, spot, status) = (frame.input, frame.spots[node.index()], frame.status(node));
     let checker = input.traffic.checkers.iter().position(|checker| checker.node == node);
     let outline = |Placement { center, radius }: Placement| match checker {
@@ -97,7 +88,7 @@ fn draw_mark(scene: &mut Scene, frame: &Frame<'_>, node: NodeId) {
             [(0.0, -1.3), (1.3, 0.0), (0.0, 1.3), (-1.3, 0.0)].map(|(x, y)| center.by(x * radius, y * radius)).into(),
         ),
     };
-    draw_pointed(scene, frame, node, spot, &outline);
+    draw_highlight(sheet, frame.input.actors(), node, spot, &outline);
     let is_content =
         |at: usize| frame.runs(node) && input.traffic.regions.iter().all(|region| region.health.get(at) == Some(&true));
     let hue = Role::epoch(CHECKS_HUE.into());
@@ -106,13 +97,16 @@ fn draw_mark(scene: &mut Scene, frame: &Frame<'_>, node: NodeId) {
     let label = || {
         let state = checker.map_or_else(|| says::service(input, node, status), |at| says::checker(input, at, status));
         let key = if frame.faults.blind.contains(&node) { "router.fault.blind" } else { "router.map.says.faulty-link" };
-        let fault = fault.map(|_| words::format_sentence(input.options.lang, key, &[("checker", &says::name(input, node))]));
+        let fault = fault.map(|_| words::format_sentence(input.options.lang, key, &[("checker", &input.name(node))]));
         fault.into_iter().fold(state, |state, fault| format!("{state} {fault}"))
     };
-    scene.push(frame.named(outline(spot).filled(fill).outlined(rim, 1.5), Selectable::Node(node), label));
-    draw_status(scene, status, spot);
+    // A small picture shows a working payment service only when it is pointed at.
+    let is_hidden = node == input.traffic.payments && is_brief(input.options) && frame.runs(node) && fault.is_none();
+    let body = if is_hidden { outline(spot) } else { outline(spot).filled(fill).outlined(rim, spot.radius.min(1.5)) };
+    sheet.push(input.actors().named(body, Selectable::Node(node), label));
+    draw_status(sheet, status, spot);
     if fault.is_some() {
         let far = spot.radius + 2.0;
-        scene.push(Shape::line(spot.center.by(-far, far), spot.center.by(far, -far)).outlined(Role::Ink, 2.0));
+        sheet.push(Shape::line(spot.center.by(-far, far), spot.center.by(far, -far)).outlined(Role::Ink, 2.0));
     }
 }

@@ -1,44 +1,58 @@
-//! The headline above the map: the quantity that matters most at the cursor, and the parts that it consists of.
+//! The headline of the map: the quantity that matters most at the cursor, and the parts that it consists of.
 
+use super::stage::Stage;
 use super::{MapInput, TRAFFIC, says, sum};
+use crate::base::NodeId;
+use crate::base::time::SECOND;
 use crate::contract::inspect::Status;
 use crate::contract::run::Run;
 use crate::contract::system::CheckedWorld;
+use crate::drawing::actors::Actors;
 use crate::drawing::figure::Figure;
-use crate::drawing::scene::Role;
+use crate::drawing::frame::ViewFrame;
+use crate::drawing::geometry::{Area, Point};
+use crate::drawing::label::Label;
+use crate::drawing::scene::{Anchor, Role};
+use crate::drawing::sheet::{Sheet, rounded};
 use crate::systems::router::Router;
 use crate::systems::router::core::places::{distance_km, round_trip_us};
 use crate::systems::router::core::policy::Policy;
 use crate::systems::router::core::role::Role as Core;
 use crate::systems::router::failover::{CACHES_HUE, CHECKS_HUE};
-use crate::systems::router::traffic::{RegionTraffic, UsersTraffic, place_name};
-use crate::words::{self, render};
+use crate::systems::router::traffic::{Rate, RegionTraffic, UsersTraffic, place_name};
+use crate::words::render;
 
 /// A figure and its bar.
 #[derive(Default)]
 pub(super) struct Headline {
-    pub(super) figure: Figure,
+    figure: Figure,
     /// At most two parts.
-    pub(super) parts: Vec<Part>,
+    parts: Vec<Part>,
     /// The amount that fills the bar, unless the parts need more.
-    pub(super) whole: u64,
-    /// True if the parts are alternatives, each with a bar of its own. Otherwise they add up.
-    pub(super) compares: bool,
+    whole: u64,
+    /// The region that the figure is about.
+    pub(super) subject: Option<NodeId>,
+    /// Lines for the cards of regions.
+    pub(super) notes: Vec<(NodeId, String)>,
 }
 
-pub(super) struct Part {
-    pub(super) amount: u64,
-    pub(super) label: String,
-    pub(super) role: Role,
+struct Part {
+    amount: u64,
+    label: String,
+    role: Role,
 }
 
 impl Headline {
+    fn about(region: NodeId) -> Headline {
+        Headline { subject: Some(region), ..Headline::default() }
+    }
+
     /// The first headline that applies. Without the run there is none about payments or latency.
     pub(super) fn of(input: &MapInput<'_>, run: Option<&dyn Run>) -> Headline {
         let writer = Writer { input };
         (run.and_then(|run| writer.double_charge(run)))
-            .or_else(|| writer.overload())
-            .or_else(|| writer.near_capacity())
+            .or_else(|| writer.overload(run))
+            .or_else(|| writer.near_capacity(run))
             .or_else(|| writer.failover())
             .or_else(|| writer.failures())
             .or_else(|| writer.votes())
@@ -48,8 +62,35 @@ impl Headline {
     }
 
     /// The figure and its parts as one text for screen readers.
-    pub(super) fn text(&self) -> String {
-        self.parts.iter().fold(self.figure.text(), |text, part| format!("{text} {}.", part.label))
+    pub(super) fn text(&self, input: &MapInput<'_>) -> String {
+        let text = self.parts.iter().fold(self.figure.text(), |text, part| format!("{text} {}.", part.label));
+        self.notes.iter().fold(text, |text, (region, note)| format!("{text} {}, {note}.", input.name(*region)))
+    }
+
+    /// The rates of all regions in the last full second before the subject's trouble.
+    pub(super) fn rates_before(&self, input: &MapInput<'_>, run: &dyn Run) -> Option<Vec<Rate>> {
+        let trouble = input.traffic.regions.iter().find(|region| self.subject == Some(region.node))?.trouble;
+        let second = (trouble.since_us.or(trouble.out_since_us)? / SECOND).checked_sub(1).filter(|second| *second > 0)?;
+        Some(CheckedWorld::<Router>::of(run)?.checks().seconds().since(second).next()?.1)
+    }
+
+    /// Draws the figure, and above it the parts end to end.
+    pub(super) fn draw(&self, sheet: &mut Sheet, stage: &Stage) {
+        self.figure.draw(sheet, stage.figure);
+        sheet.push(rounded(stage.figure, 6.0).outlined(Role::Line, 1.0));
+        let Some(area) = stage.bar.filter(|_| self.parts.len() > 1) else { return };
+        let (above, bar) = area.split_top(20.0);
+        sheet.reserve(area);
+        sheet.push(rounded(bar, 0.0).filled(Role::Paper).outlined(Role::Line, 1.0));
+        let whole = self.whole.max(self.parts.iter().map(|part| part.amount).sum()).max(1);
+        let (mut left, mut room) = (bar.left, bar.width - 8.0);
+        for (part, (x, anchor)) in self.parts.iter().zip([(bar.left, Anchor::Start), (bar.right(), Anchor::End)]) {
+            let width = bar.width * part.amount as f64 / whole as f64;
+            sheet.push(rounded(Area { left, width, ..bar }, 0.0).filled(part.role));
+            let label = Label::first_within([Label::new(&part.label, 14.0, part.role).bold()], room);
+            label.shapes(Point::new(x, above.middle().y), anchor).for_each(|text| sheet.push(text.rimmed()));
+            (left, room) = (left + width, room - label.width());
+        }
     }
 }
 
@@ -57,13 +98,23 @@ struct Writer<'a> {
     input: &'a MapInput<'a>,
 }
 
+impl ViewFrame for Writer<'_> {
+    const WORDS: &'static str = "router.headline.";
+
+    fn actors(&self) -> Actors<'_> {
+        self.input.actors()
+    }
+}
+
 impl Writer<'_> {
-    fn say(&self, key: &str, args: &[(&str, &str)]) -> String {
-        words::format(self.input.options.lang, &format!("router.headline.{key}"), args)
+    /// The note on the requests that a region has rejected.
+    fn rejected(&self, region: &RegionTraffic, run: Option<&dyn Run>) -> Option<(NodeId, String)> {
+        let Core::Region(core) = CheckedWorld::<Router>::of(run?)?.world().core(region.node) else { return None };
+        Some((region.node, self.say("rejected", &[("n", &self.count(core.counts().refused))])))
     }
 
     fn about(&self, key: &str, region: &RegionTraffic) -> String {
-        self.say(key, &[("region", &says::name(self.input, region.node))])
+        self.say(key, &[("region", &self.name(region.node))])
     }
 
     fn count(&self, n: impl Into<u64>) -> String {
@@ -71,7 +122,7 @@ impl Writer<'_> {
     }
 
     fn figure(&self, title: &str, value: String, finding: String, remark: String) -> Figure {
-        Figure { title: self.say(title, &[]), value, finding, remark, ..Figure::default() }
+        Figure { title: self.word(title), value, finding, remark, ..Figure::default() }
     }
 
     fn part(&self, key: &str, amount: impl Into<u64>, role: Role) -> Part {
@@ -87,11 +138,11 @@ impl Writer<'_> {
         };
         let total: u64 = payments.balances().iter().map(|(_, value)| value).sum();
         let charges = self.say("charges", &[("n", &payments.charges().to_string())]);
-        let figure = self.figure("charged", self.count(total), self.say("charged.wrong", &[]), charges);
+        let figure = self.figure("charged", self.count(total), self.word("charged.wrong"), charges);
         Some(Headline { figure: Figure { is_violated: true, ..figure }, ..Headline::default() })
     }
 
-    fn overload(&self) -> Option<Headline> {
+    fn overload(&self, run: Option<&dyn Run>) -> Option<Headline> {
         let overloaded = self.input.traffic.regions.iter().filter(|region| region.is_overloaded());
         let region = overloaded.max_by_key(|region| region.load_percent())?;
         let errors = self.say("failing", &[("n", &self.count(region.rate.errors))]);
@@ -100,31 +151,33 @@ impl Writer<'_> {
         Some(Headline {
             figure: self.figure("load", value, self.about("overloaded", region), errors),
             parts: vec![self.part("capacity", region.capacity, TRAFFIC), excess],
-            ..Headline::default()
+            notes: Vec::from_iter(self.rejected(region, run)),
+            ..Headline::about(region.node)
         })
     }
 
     /// The load of the fullest region after a failover, if it has little room left.
-    fn near_capacity(&self) -> Option<Headline> {
+    fn near_capacity(&self, run: Option<&dyn Run>) -> Option<Headline> {
         let traffic = self.input.traffic;
         let failed = traffic.failover.filter(|failover| failover.is_over)?.region;
         let region = traffic.regions.iter().max_by_key(|region| region.load_percent())?;
         if !region.runs || region.rate.errors > 0 || region.load_percent() < NEAR_CAPACITY_PERCENT {
             return None;
         }
-        let moved = self.say("moved", &[("region", &says::name(self.input, failed))]);
+        let moved = self.say("moved", &[("region", &self.name(failed))]);
         let spare = self.part("spare", region.capacity.saturating_sub(region.rate.requests), Role::Muted);
         Some(Headline {
             figure: self.figure("load", format!("{} %", region.load_percent()), self.about("keeps-up", region), moved),
             parts: vec![self.part("served", region.rate.requests, TRAFFIC), spare],
-            ..Headline::default()
+            notes: Vec::from_iter(self.rejected(region, run)),
+            ..Headline::about(region.node)
         })
     }
 
     fn failover(&self) -> Option<Headline> {
         let failover = self.input.traffic.failover?;
         let (title, finding) = if failover.is_over { ("failover", "moved") } else { ("failover.so-far", "moving") };
-        let finding = self.say(finding, &[("region", &says::name(self.input, failover.region))]);
+        let finding = self.say(finding, &[("region", &self.name(failover.region))]);
         let limit = self.say("limit", &[("n", &self.count(failover.limit.total_s()))]);
         let checks = self.part("checks", failover.elapsed.checks_s, Role::epoch(CHECKS_HUE.into()));
         let caches = self.part("caches", failover.elapsed.caches_s, Role::epoch(CACHES_HUE.into()));
@@ -132,7 +185,7 @@ impl Writer<'_> {
             figure: self.figure(title, format!("{} s", self.count(failover.elapsed.total_s())), finding, limit),
             parts: vec![checks, caches],
             whole: failover.limit.total_s(),
-            compares: false,
+            ..Headline::about(failover.region)
         })
     }
 
@@ -144,15 +197,16 @@ impl Writer<'_> {
         if all.errors == 0 && worst.fails_percent == 0 {
             return None;
         }
-        let none_healthy = traffic.regions.iter().all(|region| !region.is_healthy).then(|| self.say("none-healthy", &[]));
+        let none_healthy = traffic.regions.iter().all(|region| !region.is_healthy).then(|| self.word("none-healthy"));
         let (finding, remark) = match none_healthy {
             _ if traffic.users.iter().any(|users| users.unresolved > 0) => {
-                (self.say("unresolved", &[]), none_healthy.unwrap_or_default())
+                (self.word("unresolved"), none_healthy.unwrap_or_default())
             }
             Some(finding) => (finding, String::new()),
             None => (self.about("errors-in", worst), says::votes(self.input, worst)),
         };
-        Some(Headline { figure: self.figure("failures", self.count(all.errors), finding, remark), ..self.traffic() })
+        let subject = (worst.rate.errors > 0 || worst.fails_percent > 0).then_some(worst.node);
+        Some(Headline { subject, figure: self.figure("failures", self.count(all.errors), finding, remark), ..self.traffic() })
     }
 
     fn votes(&self) -> Option<Headline> {
@@ -161,12 +215,12 @@ impl Writer<'_> {
         let (votes, voters) = (region.votes() as u64, region.voters as u64);
         let finding = self.about(if region.is_healthy { "kept" } else { "removed" }, region);
         let works = region.runs && region.fails_percent == 0 && region.slower_us == 0;
-        let remark = if works { self.say("works", &[]) } else { String::new() };
+        let remark = if works { self.word("works") } else { String::new() };
         let healthy = self.part("healthy", votes, Role::epoch(CHECKS_HUE.into()));
         Some(Headline {
             figure: self.figure("votes", format!("{votes}/{voters}"), finding, remark),
             parts: vec![healthy, self.part("unhealthy", voters - votes, Role::Ink)],
-            ..Headline::default()
+            ..Headline::about(region.node)
         })
     }
 
@@ -175,14 +229,14 @@ impl Writer<'_> {
         let regions = &self.input.traffic.regions;
         let region = regions.iter().min_by_key(|region| region.weight)?;
         let [share, expected] = says::shares(self.input, region)?;
-        let (name, own) = (says::name(self.input, region.node), region.rate.requests);
+        let (name, own) = (self.name(region.node), region.rate.requests);
         let finding = self.say("weight", &[("region", &name), ("n", &region.weight.to_string())]);
         let label = self.say("to", &[("region", &name), ("n", &self.count(own))]);
         let others = self.part("elsewhere", sum(regions.iter().map(|region| region.rate)).requests - own, Role::Muted);
         Some(Headline {
             figure: self.figure("share", share, finding, self.say("expected", &[("share", &expected)])),
             parts: vec![Part { amount: own.into(), label, role: TRAFFIC }, others],
-            ..Headline::default()
+            ..Headline::about(region.node)
         })
     }
 
@@ -200,20 +254,19 @@ impl Writer<'_> {
         };
         let routes = traffic.users.iter().enumerate().filter_map(busiest);
         let (users, home, region) = routes.max_by_key(|&(_, home, region)| round_trip_us(home, place_of(region)))?;
-        let part = |region: u8, role| {
-            let amount = live.checks().seconds().latency_us(users, region)?;
-            let (name, km) = (place_name(lang, place_of(region)), self.count(distance_km(home, place_of(region))));
-            let label = self.say("route", &[("region", name), ("km", &km), ("time", &words::duration(lang, amount))]);
-            Some(Part { amount, label, role })
+        let seconds = live.checks().seconds();
+        let median_us = seconds.last(home).map(|second| u64::from(second.latency_us[0])).filter(|us| *us > 0);
+        // The median of a place mixes all the regions that it uses.
+        let current_us = median_us.filter(|_| traffic.users[users].flows.len() == 1).or(seconds.latency_us(users, region))?;
+        let note = |(at, to): (u8, &RegionTraffic)| {
+            let time = self.duration(if at == region { current_us } else { seconds.latency_us(users, at)? });
+            Some((to.node, self.say("route", &[("km", &self.count(distance_km(home, to.place))), ("time", &time)])))
         };
-        let current = part(region, TRAFFIC)?;
-        let other = (0..traffic.regions.len() as u8).filter(|other| *other != region).find_map(|other| part(other, Role::Muted));
         let finding = self.say("from-to", &[("users", place_name(lang, home)), ("region", place_name(lang, place_of(region)))]);
         Some(Headline {
-            figure: self.figure("latency", words::duration(lang, current.amount), finding, String::new()),
-            parts: other.into_iter().chain([current]).collect(),
-            whole: LATENCY_SCALE_US,
-            compares: true,
+            figure: self.figure("latency", self.duration(current_us), finding, String::new()),
+            notes: (0..).zip(&traffic.regions).filter_map(note).collect(),
+            ..Headline::about(traffic.regions[usize::from(region)].node)
         })
     }
 
@@ -221,7 +274,7 @@ impl Writer<'_> {
         let all = sum(self.input.traffic.users.iter().map(UsersTraffic::rate));
         let served = self.part("served", all.requests.saturating_sub(all.errors), TRAFFIC);
         Headline {
-            figure: self.figure("requests", self.count(all.requests), self.say("no-failures", &[]), String::new()),
+            figure: self.figure("requests", self.count(all.requests), self.word("no-failures"), String::new()),
             parts: [served].into_iter().chain((all.errors > 0).then(|| self.part("failing", all.errors, Role::Ink))).collect(),
             ..Headline::default()
         }
@@ -230,6 +283,3 @@ impl Writer<'_> {
 
 /// From this load onward, the remaining capacity matters more than the time that a failover took.
 const NEAR_CAPACITY_PERCENT: u64 = 90;
-
-/// The latency that fills a bar, microseconds: about the longest round trip between two places.
-const LATENCY_SCALE_US: u64 = 420_000;

@@ -1,13 +1,14 @@
 //! Faulty links: one dashed line for all those between two places. A fault without a line is a mark on its nodes.
 
-use super::room::Room;
 use super::way::Way;
 use super::{Frame, MapInput, says};
 use crate::base::NodeId;
 use crate::contract::inspect::LinkView;
+use crate::drawing::frame::ViewFrame;
 use crate::drawing::geometry::Point;
-use crate::drawing::scene::{Dash, Role, Scene, Shape};
+use crate::drawing::scene::{Dash, Role, Shape};
 use crate::drawing::selectable::Selectable;
+use crate::drawing::sheet::Sheet;
 use crate::words;
 
 /// The most lines that are drawn. More would hide the map.
@@ -75,14 +76,16 @@ fn blind_checkers(input: &MapInput<'_>) -> Vec<NodeId> {
     checkers.filter(|checker| senders.iter().filter(|from| *from == checker).count() == regions.len()).collect()
 }
 
-/// Draws the lines, with a cross on those that are cut. Keeps `room` clear of them, and returns the middle and the name
+/// Draws the lines, with a cross on those that are cut. Returns the middle and the name
 /// of each that belongs to a checker.
-pub(super) fn draw_lines(scene: &mut Scene, frame: &Frame<'_>, room: &mut Room) -> Vec<(Point, String)> {
+pub(super) fn draw_lines(sheet: &mut Sheet, frame: &Frame<'_>) -> Vec<(Point, String)> {
     let mut labels = Vec::new();
+    // A checker's place may lie outside the cropped map.
+    let abroad = |place| frame.stage.area.nearest(frame.stage.atlas.place(place));
     for &(_, link) in &frame.faults.lines {
         let end = |node: NodeId| {
             let place = frame.places[node.index()].unwrap_or_default();
-            (if frame.input.is_on_map(node) { frame.spots[node.index()].center } else { frame.stage.place(place) }, place)
+            (if frame.input.is_on_map(node) { frame.spots[node.index()].center } else { abroad(place) }, place)
         };
         let (from, to) = (end(link.from), end(link.to));
         let way = Way::new(&frame.stage, from, to, BOW);
@@ -90,38 +93,31 @@ pub(super) fn draw_lines(scene: &mut Scene, frame: &Frame<'_>, room: &mut Room) 
             [(link.from, link.to), (link.to, link.from)].iter().any(|&(a, b)| frame.points_at(Selectable::Link(a, b)));
         for line in &way.0 {
             let line = Shape::polyline(line.clone()).stroked(Role::Ink, if is_pointed { 3.0 } else { 1.5 }, Dash::Dashed);
-            scene.push(named(frame, line, link));
+            sheet.push(named(frame, line, link));
         }
-        room.avoid(way.points());
-        scene.push(Shape::dots(vec![from.0, to.0], 3.0).filled(Role::Ink));
+        sheet.room.avoided.extend(way.points());
+        sheet.push(Shape::dots(vec![from.0, to.0], 3.0).filled(Role::Ink));
         if link.cut && from.0.distance(to.0) > CROSSED {
-            scene.push(Shape::circle(way.middle(), 7.0).filled(Role::Paper));
-            draw_cross(scene, way.middle(), 4.5);
-            let Point { x, y } = way.middle();
-            room.take((x - 4.0, y - 4.0, x + 4.0, y + 4.0));
+            sheet.push(Shape::circle(way.middle(), 7.0).filled(Role::Paper));
+            sheet.cross(way.middle(), 4.5);
         }
         let checker = frame.input.traffic.checkers.iter().find(|checker| [link.from, link.to].contains(&checker.node));
-        labels.extend(checker.map(|checker| (way.middle(), says::name(frame.input, checker.node))));
+        labels.extend(checker.map(|checker| (way.middle(), frame.input.name(checker.node))));
     }
     labels
 }
 
 /// Draws a small cross at the corner of each region and group of users that has a fault without a line.
-pub(super) fn draw_marks(scene: &mut Scene, frame: &Frame<'_>) {
+pub(super) fn draw_marks(sheet: &mut Sheet, frame: &Frame<'_>) {
     for (spot, link) in frame.spots.iter().zip(&frame.faults.marks).filter(|(spot, _)| frame.stage.sees(spot.center)) {
         let Some(link) = link else { continue };
         let at = spot.center.by(spot.radius + 1.0, -spot.radius - 1.0);
-        scene.push(named(frame, Shape::circle(at, 5.5).filled(Role::Paper).outlined(Role::Ink, 1.0), link));
-        draw_cross(scene, at, 2.5);
+        sheet.push(named(frame, Shape::circle(at, 5.5).filled(Role::Paper).outlined(Role::Ink, 1.0), link));
+        sheet.cross(at, 2.5);
     }
 }
 
 fn named(frame: &Frame<'_>, shape: Shape, link: &LinkView) -> Shape {
     let label = || words::link_label(frame.input.options.lang, link, &frame.input.names);
-    frame.named(shape, Selectable::Link(link.from, link.to), label)
-}
-
-fn draw_cross(scene: &mut Scene, at: Point, half: f64) {
-    let strokes = [-half, half].map(|side| (at.by(-half, -side), at.by(half, side)));
-    scene.push(Shape::hatch(strokes.into()).outlined(Role::Ink, 2.0));
+    frame.input.actors().named(shape, Selectable::Link(link.from, link.to), label)
 }

@@ -1,36 +1,37 @@
-//! The map: regions with their load, users, and the traffic between them as bands whose width is the rate. The head shows one
+//! The map: regions with their load, users, and the traffic between them as bands whose width is the rate. A corner shows one
 //! large figure. The foot has the nodes that are drawn at no place: the DNS service, the payment service and the health checkers.
 //!
-//! Drawn from below: land, bands, faulty links, nodes, head and foot, cards. A card looks for a free place and says less where there
+//! Drawn from below: land, bands, faulty links, nodes, figure and foot, cards. A card looks for a free place and says less where there
 //! is little room; the card of a node that is pointed at is always there.
 
+pub(crate) mod atlas;
 mod bands;
 mod cards;
 mod foot;
-mod head;
 mod headline;
 pub(crate) mod land;
 mod links;
 pub(crate) mod nodes;
-mod room;
 mod says;
-pub(crate) mod stage;
+mod stage;
 pub(crate) mod way;
 
 use crate::base::NodeId;
 use crate::contract::inspect::{LinkView, NodeStatus};
 use crate::contract::run::Run;
+use crate::drawing::actors::Actors;
+use crate::drawing::frame::ViewFrame;
 use crate::drawing::layout::{Naming, Placement, ViewOptions};
-use crate::drawing::scene::{Role, Scene, Shape};
+use crate::drawing::scene::{Role, Scene};
 use crate::drawing::selectable::Selectable;
-use crate::systems::router::traffic::{Rate, Traffic, traffic_of};
+use crate::drawing::sheet::Sheet;
+use crate::systems::router::conditions;
+use crate::systems::router::traffic::{Rate, RegionTraffic, Traffic, traffic_of};
 use crate::systems::{Axis, View, ViewInput};
 use crate::words::Names;
 use foot::Foot;
-use head::Head;
 use headline::Headline;
 use links::Faults;
-use room::Room;
 use stage::Stage;
 
 /// The view.
@@ -62,6 +63,14 @@ pub struct MapInput<'a> {
     pub now_us: f64,
     /// How the viewer wants it.
     pub options: &'a ViewOptions,
+}
+
+impl ViewFrame for MapInput<'_> {
+    const WORDS: &'static str = "router.map.";
+
+    fn actors(&self) -> Actors<'_> {
+        Actors { names: self.names, now_us: self.now_us, options: self.options }
+    }
 }
 
 impl MapInput<'_> {
@@ -96,9 +105,11 @@ struct Frame<'a> {
     spots: Vec<Placement>,
     places: Vec<Option<u8>>,
     faults: Faults<'a>,
-    selected: Option<Selectable>,
-    focused: Option<Selectable>,
-    hovered: Option<Selectable>,
+    headline: Headline,
+    /// The requests per second of each region before the subject's trouble began; may be empty.
+    before: Vec<Rate>,
+    /// The selection, the keyboard's focus and the thing under the pointer.
+    pointed: [Option<Selectable>; 3],
 }
 
 impl Frame<'_> {
@@ -111,25 +122,24 @@ impl Frame<'_> {
     }
 
     fn points_at(&self, thing: Selectable) -> bool {
-        [self.selected, self.focused, self.hovered].contains(&Some(thing))
+        self.pointed.contains(&Some(thing))
     }
 
-    fn is_selected(&self, node: NodeId) -> bool {
-        self.selected == Some(Selectable::Node(node)) || self.input.options.chosen.contains(&node)
-    }
-
-    /// Whether a node is in view, between head and foot.
     fn sees(&self, node: NodeId) -> bool {
         self.stage.sees(self.spots[node.index()].center)
     }
 
-    /// The shape as what shows this thing, with an id and a label if the options ask for them.
-    fn named(&self, shape: Shape, thing: Selectable, label: impl FnOnce() -> String) -> Shape {
-        match self.input.options.naming {
-            Naming::Full => shape.named(thing.id(), label()),
-            Naming::Ids => shape.named(thing.id(), ""),
-            Naming::None => shape,
-        }
+    fn is_subject(&self, region: &RegionTraffic) -> bool {
+        self.headline.subject == Some(region.node)
+    }
+
+    /// Whether a region has a fault, or a checker thinks so.
+    fn is_troubled(&self, region: &RegionTraffic) -> bool {
+        !self.runs(region.node)
+            || !region.is_healthy
+            || !conditions::labels(self.input.lang(), region).is_empty()
+            || region.rate.errors > 0
+            || region.votes() < region.voters
     }
 }
 
@@ -145,36 +155,32 @@ pub fn map_scene(input: &MapInput<'_>) -> Scene {
 
 fn scene(input: &MapInput<'_>, run: Option<&dyn Run>) -> Scene {
     let (options, traffic) = (input.options, input.traffic);
-    let (head, foot) = (Head::new(options), Foot::new(input));
-    let stage = Stage::new(options, head.bottom(), foot.height());
+    let (stage, foot) = (Stage::new(input), Foot::new(input));
     let (headline, places) = (Headline::of(input, run), input.places());
-    let spots = stage::spots(input, &stage, &foot);
-    let thing = |id: &Option<String>| id.as_deref().and_then(Selectable::parse);
     let frame = Frame {
         input,
+        spots: stage.spots(input, &foot),
         stage,
-        spots,
         faults: Faults::new(input, &places),
         places,
-        selected: thing(&options.selected),
-        focused: thing(&options.focus),
-        hovered: thing(&options.hover),
+        before: run.and_then(|run| headline.rates_before(input, run)).unwrap_or_default(),
+        headline,
+        pointed: [&options.selected, &options.focus, &options.hover].map(|id| id.as_deref().and_then(Selectable::parse)),
     };
-    let label = if options.naming == Naming::Full { format!("{} {}", says::map(input), headline.text()) } else { String::new() };
-    let mut scene = Scene::new(options.width, options.height, label);
-    frame.stage.draw_land(&mut scene);
-    let mut room = Room::new(&frame);
-    bands::draw(&mut scene, &frame, &mut room);
-    let link_names = links::draw_lines(&mut scene, &frame, &mut room);
+    let mut sheet = Sheet::new(options);
+    frame.stage.atlas.draw_land(&mut sheet, frame.stage.area);
+    let routes = bands::draw(&mut sheet, &frame);
+    let link_names = links::draw_lines(&mut sheet, &frame);
     for users in traffic.users.iter().filter(|users| frame.sees(users.node)) {
-        nodes::draw_users(&mut scene, &frame, users);
+        nodes::draw_users(&mut sheet, &frame, users);
     }
     for region in traffic.regions.iter().filter(|region| frame.sees(region.node)) {
-        nodes::draw_region(&mut scene, &frame, region);
+        nodes::draw_region(&mut sheet, &frame, region);
     }
-    links::draw_marks(&mut scene, &frame);
-    head.draw(&mut scene, options, &headline);
-    foot.draw(&mut scene, &frame);
-    cards::draw(&mut scene, &frame, room, link_names);
-    scene
+    links::draw_marks(&mut sheet, &frame);
+    frame.headline.draw(&mut sheet, &frame.stage);
+    foot.draw(&mut sheet, &frame);
+    cards::draw(&mut sheet, &frame, &routes, link_names);
+    let summary = (options.naming == Naming::Full).then(|| format!("{} {}", says::map(input), frame.headline.text(input)));
+    sheet.finish(summary.unwrap_or_default())
 }

@@ -3,10 +3,13 @@
 use super::{Frame, TRAFFIC, says};
 use crate::base::NodeId;
 use crate::contract::inspect::NodeStatus;
-use crate::drawing::geometry::Point;
+use crate::drawing::actors::Actors;
+use crate::drawing::frame::ViewFrame;
+use crate::drawing::geometry::Area;
 use crate::drawing::layout::Placement;
-use crate::drawing::scene::{Dash, Role, Scene, Shape};
+use crate::drawing::scene::{Dash, Role, Shape};
 use crate::drawing::selectable::Selectable;
+use crate::drawing::sheet::Sheet;
 use crate::systems::router::traffic::{RegionTraffic, UsersTraffic};
 
 pub(crate) fn square(Placement { center, radius }: Placement, corners: f64) -> Shape {
@@ -14,70 +17,68 @@ pub(crate) fn square(Placement { center, radius }: Placement, corners: f64) -> S
 }
 
 /// A region: a vessel that is as full as its load is of its capacity. Its rim is dashed if DNS does not answer with it.
-pub(super) fn draw_region(scene: &mut Scene, frame: &Frame<'_>, region: &RegionTraffic) {
+pub(super) fn draw_region(sheet: &mut Sheet, frame: &Frame<'_>, region: &RegionTraffic) {
     let (spot, runs) = (frame.spots[region.node.index()], frame.runs(region.node));
-    draw_pointed(scene, frame, region.node, spot, &|spot| square(spot, 5.0));
+    draw_highlight(sheet, frame.input.actors(), region.node, spot, &|spot| square(spot, 5.0));
+    sheet.room.landmarks.push(spot.center);
     let is_named = region.is_healthy && !region.is_drained;
     let rim = if runs { TRAFFIC } else { Role::Ink };
     // A rim of paper keeps it apart from the bands.
-    scene.push(square(Placement { radius: spot.radius + 2.0, ..spot }, 5.0).filled(Role::Paper));
+    sheet.push(square(Placement { radius: spot.radius + 2.0, ..spot }, 5.0).filled(Role::Paper));
     let (width, dash) = if is_named { (2.0, Dash::Solid) } else { (1.5, Dash::Dashed) };
     let body = square(spot, 3.0).filled(Role::Paper).stroked(rim, width, dash);
-    scene.push(frame.named(body, Selectable::Node(region.node), || says::region(frame.input, region, frame.status(region.node))));
+    sheet.push(
+        frame
+            .input
+            .actors()
+            .named(body, Selectable::Node(region.node), || says::region(frame.input, region, frame.status(region.node))),
+    );
     let load = f64::from(region.rate.requests) / f64::from(region.capacity.max(1));
     if runs && load > 0.0 {
         let (side, height) = (2.0 * spot.radius - 4.0, (2.0 * spot.radius - 4.0) * load.min(1.0));
         let at = spot.center.by(-side / 2.0, side / 2.0 - height);
-        scene.push(Shape::rect(at, side, height, 0.0).filled(TRAFFIC));
+        sheet.push(Shape::rect(at, side, height, 0.0).filled(TRAFFIC));
     }
-    draw_status(scene, frame.status(region.node), spot);
+    draw_status(sheet, frame.status(region.node), spot);
 }
 
 /// Users: a circle.
-pub(super) fn draw_users(scene: &mut Scene, frame: &Frame<'_>, users: &UsersTraffic) {
+pub(super) fn draw_users(sheet: &mut Sheet, frame: &Frame<'_>, users: &UsersTraffic) {
     let spot = frame.spots[users.node.index()];
     let circle = |Placement { center, radius }: Placement| Shape::circle(center, radius);
-    draw_pointed(scene, frame, users.node, spot, &circle);
+    draw_highlight(sheet, frame.input.actors(), users.node, spot, &circle);
     let body = circle(spot).filled(Role::Paper).outlined(Role::Ink, 1.5);
-    scene.push(frame.named(body, Selectable::Node(users.node), || says::users(frame.input, users, frame.status(users.node))));
-    draw_status(scene, frame.status(users.node), spot);
+    sheet.push(
+        frame
+            .input
+            .actors()
+            .named(body, Selectable::Node(users.node), || says::users(frame.input, users, frame.status(users.node))),
+    );
+    draw_status(sheet, frame.status(users.node), spot);
 }
 
 /// Crosses out a node that is down, and draws two bars on a paused one.
-pub(crate) fn draw_status(scene: &mut Scene, status: NodeStatus, Placement { center, radius }: Placement) {
+pub(crate) fn draw_status(sheet: &mut Sheet, status: NodeStatus, Placement { center, radius }: Placement) {
     let half = radius * 0.55;
-    let mut line = |from: Point, to: Point| scene.push(Shape::line(from, to).outlined(Role::Ink, 2.0));
+    let bar = |side: f64| (center.by(side * half, -half), center.by(side * half, half));
     match status {
         NodeStatus::Running => {}
-        NodeStatus::Paused => [-0.5, 0.5].into_iter().for_each(|side| {
-            let at = center.by(side * half, 0.0);
-            line(at.by(0.0, -half), at.by(0.0, half));
-        }),
-        NodeStatus::Crashed | NodeStatus::Halted | NodeStatus::NotStarted => {
-            line(center.by(-half, -half), center.by(half, half));
-            line(center.by(-half, half), center.by(half, -half));
-        }
+        NodeStatus::Paused => sheet.push(Shape::hatch(vec![bar(-0.5), bar(0.5)]).outlined(Role::Ink, 2.0)),
+        NodeStatus::Crashed | NodeStatus::Halted | NodeStatus::NotStarted => _ = sheet.cross(center, half),
     }
 }
 
-/// Selection: ink, 3 wide. Focus: ink, 2 wide, farther out. Pointer: a hairline.
-pub(super) fn draw_pointed(
-    scene: &mut Scene,
-    frame: &Frame<'_>,
+/// Keeps labels off a node, and outlines it if it is pointed at.
+pub(crate) fn draw_highlight(
+    sheet: &mut Sheet,
+    actors: Actors<'_>,
     node: NodeId,
     spot: Placement,
     body: &dyn Fn(Placement) -> Shape,
 ) {
-    let thing = Some(Selectable::Node(node));
-    let mut ring = |by: f64, role: Role, width: f64| {
-        scene.push(body(Placement { radius: spot.radius + by, ..spot }).filled(Role::Paper).outlined(role, width));
-    };
-    if frame.focused == thing {
-        ring(if frame.is_selected(node) { 9.5 } else { 5.5 }, Role::Ink, 2.0);
-    }
-    if frame.is_selected(node) {
-        ring(5.0, Role::Ink, 3.0);
-    } else if frame.hovered == thing {
-        ring(5.0, Role::Line, 1.5);
+    sheet.reserve(Area::around(spot.center, spot.radius + 2.0, spot.radius + 2.0));
+    let chosen = actors.options.chosen.contains(&node).then_some((Role::Ink, 3.0));
+    if let Some((role, width)) = chosen.or_else(|| actors.highlight(|| Selectable::Node(node).id())) {
+        sheet.push(body(Placement { radius: spot.radius + 5.0, ..spot }).filled(Role::Paper).outlined(role, width));
     }
 }

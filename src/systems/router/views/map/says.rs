@@ -3,6 +3,7 @@
 use super::{MapInput, sum};
 use crate::base::NodeId;
 use crate::contract::inspect::NodeStatus;
+use crate::drawing::frame::ViewFrame;
 use crate::systems::router::conditions;
 use crate::systems::router::failover::Wait;
 use crate::systems::router::traffic::{PLACES, Rate, RegionTraffic, UsersTraffic};
@@ -17,14 +18,10 @@ fn add(input: &MapInput<'_>, said: &mut String, key: &str, args: &[(&str, &str)]
     said.push_str(&words::format_sentence(input.options.lang, key, args));
 }
 
-pub(super) fn name(input: &MapInput<'_>, node: NodeId) -> String {
-    words::node_name(input.options.lang, node, input.names.nodes)
-}
-
 /// If a node does not run: what it does instead.
 fn add_status(input: &MapInput<'_>, said: &mut String, node: NodeId, status: NodeStatus) {
     if status != NodeStatus::Running {
-        let args = [("node", &*name(input, node)), ("status", words::status(input.options.lang, status))];
+        let args = [("node", &*input.name(node)), ("status", words::status(input.options.lang, status))];
         add(input, said, "router.map.says.status", &args);
     }
 }
@@ -53,7 +50,7 @@ pub(super) fn region(input: &MapInput<'_>, region: &RegionTraffic, status: NodeS
     add_status(input, &mut said, region.node, status);
     let (requests, capacity) = (region.rate.requests.to_string(), count(input.options.lang, region.capacity.into()));
     let args = [
-        ("region", &*name(input, region.node)),
+        ("region", &*input.name(region.node)),
         ("code", PLACES[usize::from(region.place)].code),
         ("requests", &*requests),
         ("capacity", &*capacity),
@@ -72,7 +69,7 @@ pub(super) fn region(input: &MapInput<'_>, region: &RegionTraffic, status: NodeS
     }
     let mut sentences = vec![said];
     // A drain has had its sentence.
-    let conditions = conditions::sentences(input.options.lang, region, &name(input, region.node));
+    let conditions = conditions::sentences(input.options.lang, region, &input.name(region.node));
     sentences.extend(conditions.into_iter().skip(region.is_drained.into()));
     sentences.extend(share(input, "router.map.says.share", region));
     if let Some(failover) = input.traffic.failover.filter(|failover| failover.region == region.node) {
@@ -92,7 +89,7 @@ fn wait(input: &MapInput<'_>, key: &str, wait: Wait) -> String {
 /// A region's votes: `15 of 16 vote healthy`.
 pub(super) fn votes(input: &MapInput<'_>, region: &RegionTraffic) -> String {
     let args = [("votes", &*region.votes().to_string()), ("checkers", &*region.voters.to_string())];
-    words::format(input.options.lang, "router.map.health", &args)
+    input.say("health", &args)
 }
 
 /// Under weighted routing, a region's actual and expected share of requests.
@@ -113,7 +110,7 @@ pub(super) fn users(input: &MapInput<'_>, users: &UsersTraffic, status: NodeStat
     let mut said = String::new();
     add_status(input, &mut said, users.node, status);
     let all = users.rate();
-    let args = [("users", &*name(input, users.node)), ("flows", &*flows(input, users)), ("requests", &*all.requests.to_string())];
+    let args = [("users", &*input.name(users.node)), ("flows", &*flows(input, users)), ("requests", &*all.requests.to_string())];
     add(input, &mut said, if users.flows.is_empty() { "router.map.says.no-users" } else { "router.map.says.users" }, &args);
     add_errors(input, &mut said, all.errors);
     said
@@ -123,16 +120,16 @@ pub(super) fn users(input: &MapInput<'_>, users: &UsersTraffic, status: NodeStat
 pub(super) fn flows(input: &MapInput<'_>, users: &UsersTraffic) -> String {
     let regions = &input.traffic.regions;
     let flow = |(at, rate): &(u8, Rate)| {
-        let region = name(input, regions.get(usize::from(*at))?.node);
+        let region = input.name(regions.get(usize::from(*at))?.node);
         let args = [("requests", &*count(input.options.lang, rate.requests.into())), ("region", &*region)];
-        Some(words::format(input.options.lang, "router.map.flow", &args))
+        Some(input.say("flow", &args))
     };
     users.flows.iter().filter_map(flow).collect::<Vec<_>>().join(", ")
 }
 
 /// The requests of some users to a region.
 pub(super) fn band(input: &MapInput<'_>, users: NodeId, region: NodeId, rate: Rate) -> String {
-    let args = [("requests", &*rate.requests.to_string()), ("users", &*name(input, users)), ("region", &*name(input, region))];
+    let args = [("requests", &*rate.requests.to_string()), ("users", &*input.name(users)), ("region", &*input.name(region))];
     let mut said = words::format_sentence(input.options.lang, "router.map.says.band", &args);
     add_errors(input, &mut said, rate.errors);
     said
@@ -144,8 +141,8 @@ pub(super) fn checker(input: &MapInput<'_>, at: usize, status: NodeStatus) -> St
     let mut said = String::new();
     add_status(input, &mut said, node, status);
     let missed: Vec<String> =
-        regions.iter().filter(|region| region.health.get(at) != Some(&true)).map(|region| name(input, region.node)).collect();
-    let args = [("checker", &*name(input, node)), ("regions", &*missed.join(", "))];
+        regions.iter().filter(|region| region.health.get(at) != Some(&true)).map(|region| input.name(region.node)).collect();
+    let args = [("checker", &*input.name(node)), ("regions", &*missed.join(", "))];
     let key = match missed.len() {
         _ if !input.traffic.checkers[at].has_vote => "router.map.says.no-vote",
         0 => "router.map.says.sees-all",

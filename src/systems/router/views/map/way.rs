@@ -26,14 +26,16 @@ impl Way {
             return Way(vec![curve(from.0, to.0, bow)]);
         }
         let (west, east) = if longitude(from) < longitude(to) { (from.0, to.0) } else { (to.0, from.0) };
-        let (left, right) = stage.edges();
+        let (left, right) = stage.edges;
         let (out, back) = (right - east.x, west.x - left);
         let y = east.y + (west.y - east.y) * out / (out + back).max(1.0) - bow * (out + back) / 2.0;
         Way(vec![curve(east, Point::new(right, y), bow / 2.0), curve(Point::new(left, y), west, bow / 2.0)])
     }
 
+    /// Points along the way, so close together that no label fits between them.
     pub(super) fn points(&self) -> impl Iterator<Item = Point> {
-        self.0.iter().flatten().copied()
+        let pieces = self.0.iter().flat_map(|line| line.windows(2));
+        pieces.flat_map(|ends| [0.25, 0.75].map(|part| ends[0].towards(ends[1], part)))
     }
 
     /// The middle of its longest line.
