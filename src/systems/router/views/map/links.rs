@@ -1,7 +1,7 @@
 //! Faulty links: one dashed line for all those between two places. A fault without a line is a mark on its nodes.
 
 use super::way::Way;
-use super::{Frame, MapInput, says};
+use super::{Frame, MapInput};
 use crate::base::NodeId;
 use crate::contract::inspect::LinkView;
 use crate::drawing::frame::ViewFrame;
