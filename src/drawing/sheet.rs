@@ -65,6 +65,12 @@ impl Sheet {
         Some(area)
     }
 
+    /// Writes a label around the free center at which it covers the fewest lines. Returns whether one was free.
+    pub(crate) fn label_clear(&mut self, label: &Label, centers: &[Point]) -> bool {
+        let place = self.room.clearest((label.width(), label.height()), centers);
+        place.and_then(|area| self.label(label, &[(area.middle(), Anchor::Middle)])).is_some()
+    }
+
     /// Writes a label on a filled shape: without a halo, and whether or not the place is free.
     pub(crate) fn write(&mut self, label: &Label, at: Point, anchor: Anchor) {
         self.texts.extend(label.shapes(at, anchor));

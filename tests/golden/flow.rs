@@ -52,7 +52,10 @@ fn an_order_is_charged_twice() {
 
 #[test]
 fn a_saga_turns_back() {
-    golden("flow-saga", &last_picture("bus/payment-fails", "flow", &wide()), Theme::Light);
+    let scene = last_picture("bus/payment-fails", "flow", &wide());
+    assert_shows(&scene, &["In all: 0 items taken, $0 charged"]);
+    assert_shows(&last_picture("bus/payment-fails", "flow", &phone()), &["0", "items taken, $0 charged"]);
+    golden("flow-saga", &scene, Theme::Light);
 }
 
 #[test]
@@ -76,7 +79,7 @@ fn the_last_picture_of_a_lesson_shows_its_answer() {
         ("bus/delivered-twice", &["published twice", "charged twice", "no inbox"]),
         ("bus/poison-message", &["receive 4", "failed 4 times"]),
         ("bus/out-of-order", &["status: placed", "42 v1", "42 v2", "published 2 events"]),
-        ("bus/payment-fails", &["declined", "released", "In all: 0 items taken, $0 charged"]),
+        ("bus/payment-fails", &["declined", "released"]),
         ("bus/slow-consumer", &["Dead-letter queue", "after 3 receives"]),
         ("bus/rule-loop", &["loop: 5 events from one order"]),
     ];

@@ -1,11 +1,12 @@
-//! The parts that both views are drawn with. A text without a free place is left out, so texts never overlap.
+//! Rows of texts and order numbers, and the boxes of nodes, for both views.
 
 use super::followed;
 use super::frame::{Frame, joined};
 use crate::base::{NodeId, sorted};
 use crate::contract::inspect::NodeStatus;
-use crate::drawing::actors::Actors;
-use crate::drawing::geometry::Area;
+use crate::drawing::chip::{Chip, Fill};
+use crate::drawing::frame::ViewFrame;
+use crate::drawing::geometry::{Area, Point};
 use crate::drawing::label::Label;
 use crate::drawing::scene::{Anchor, Dash, Role, Scene, Shape, Text};
 use crate::drawing::selectable::Selectable;
@@ -59,18 +60,18 @@ impl Phrase {
     }
 
     pub(super) fn width(&self) -> f64 {
-        self.label(self.tone.color()).width()
+        self.label().width()
     }
 
-    fn label(&self, color: Role) -> Label {
-        let label = Label::new(&self.text, self.size, color);
+    pub(super) fn label(&self) -> Label {
+        let label = Label::new(&self.text, self.size, self.tone.color());
         if matches!(self.tone, Tone::Quiet | Tone::Plain) { label } else { label.bold() }
     }
 }
 
 /// A copy of an event, drawn as the number of its order.
 #[derive(Clone, Debug)]
-pub(super) struct Chip {
+pub(super) struct Ticket {
     pub(super) order: u32,
     pub(super) text: String,
     pub(super) is_followed: bool,
@@ -80,34 +81,46 @@ pub(super) struct Chip {
     pub(super) is_violated: bool,
 }
 
-impl Chip {
-    pub(super) fn of_order(frame: &Frame<'_>, order: u32) -> Chip {
+impl Ticket {
+    pub(super) fn of_order(frame: &Frame<'_>, order: u32) -> Ticket {
         let is_poison = frame.ledger.trails_of(order).next().is_some_and(|trail| trail.event.basket.poison);
-        Chip { order, text: order.to_string(), is_followed: frame.follows(order), is_poison, is_open: false, is_violated: false }
+        Ticket {
+            order,
+            text: order.to_string(),
+            is_followed: frame.follows(order),
+            is_poison,
+            is_open: false,
+            is_violated: false,
+        }
     }
 
     /// The chip names the event's version if the order has two.
-    pub(super) fn of(frame: &Frame<'_>, event: &BusinessEvent) -> Chip {
-        let chip = Chip::of_order(frame, event.order);
+    pub(super) fn of(frame: &Frame<'_>, event: &BusinessEvent) -> Ticket {
+        let chip = Ticket::of_order(frame, event.order);
         let has_two = event.version > 1 || (chip.is_followed && frame.trails.iter().any(|trail| trail.event.version > 1));
-        Chip { text: if has_two { format!("{} v{}", event.order, event.version) } else { chip.text.clone() }, ..chip }
+        Ticket { text: if has_two { format!("{} v{}", event.order, event.version) } else { chip.text.clone() }, ..chip }
     }
 
-    pub(super) fn open(self, is_open: bool) -> Chip {
-        Chip { is_open, ..self }
+    pub(super) fn open(self, is_open: bool) -> Ticket {
+        Ticket { is_open, ..self }
     }
 
-    fn phrase(&self, height: f64) -> Phrase {
-        Tone::Strong.of(&self.text).sized(if height >= 24.0 { 13.0 } else { Text::LEAST })
+    pub(super) fn chip(&self, height: f64) -> Chip {
+        let marks = [(self.is_violated, Role::Violated), (self.is_followed, HUE), (self.is_poison, Role::Ink)];
+        let fill = match marks.into_iter().find_map(|(has_mark, role)| has_mark.then_some(role)) {
+            role if self.is_open => Fill::Dashed(role.unwrap_or(Role::Line)),
+            role => role.map_or(Fill::Hollow(Role::Line), Fill::Solid),
+        };
+        Chip::new(&self.text, fill, height)
     }
 
     pub(super) fn width(&self, height: f64) -> f64 {
-        (self.phrase(height).width() + height * 0.4).max(height).ceil()
+        self.chip(height).width()
     }
 }
 
 /// The chips that fit into a row, in their order. Those of the followed order are kept first, and then the first ones.
-pub(super) fn fitting(chips: &[Chip], row: Area) -> Vec<&Chip> {
+pub(super) fn fitting(chips: &[Ticket], row: Area) -> Vec<&Ticket> {
     let (mut room, mut is_kept) = (row.width + CHIP_GAP, vec![false; chips.len()]);
     for is_followed in [true, false] {
         for (at, chip) in chips.iter().enumerate().filter(|(_, chip)| chip.is_followed == is_followed) {
@@ -134,121 +147,85 @@ pub(super) fn spread(area: Area, heights: &[f64]) -> Vec<Area> {
 
 /// An area without the margins at its left and right.
 pub(super) fn padded(area: Area) -> Area {
-    let margin = if area.width < 150.0 { 6.0 } else { 11.0 };
+    let margin = if area.width < 170.0 { 6.0 } else { 11.0 };
     Area { left: area.left + margin, width: (area.width - 2.0 * margin).max(0.0), ..area }
+}
+
+/// The point of a row at which something with this anchor stands.
+pub(super) fn anchored(row: Area, anchor: Anchor) -> Point {
+    let part = match anchor {
+        Anchor::Start => 0.0,
+        Anchor::Middle => 0.5,
+        Anchor::End => 1.0,
+    };
+    row.corner().by(row.width * part, row.height / 2.0)
+}
+
+/// The rest of a row, after this width is used at its anchor.
+fn rest(row: Area, anchor: Anchor, used: f64) -> Area {
+    Area { left: row.left + if anchor == Anchor::Start { used } else { 0.0 }, width: row.width - used, ..row }
 }
 
 pub(super) struct Canvas<'a> {
     pub(super) frame: &'a Frame<'a>,
     pub(super) sheet: Sheet,
-    pub(super) actors: Actors<'a>,
     /// The areas that select an order.
     orders: Vec<(u32, Area)>,
 }
 
 impl<'a> Canvas<'a> {
     pub(super) fn new(frame: &'a Frame<'a>) -> Canvas<'a> {
-        let (options, names, now_us) = (frame.input.options, frame.input.names, frame.input.now_us);
-        Canvas { frame, sheet: Sheet::new(options), actors: Actors { names, now_us, options }, orders: Vec::new() }
+        Canvas { frame, sheet: Sheet::new(frame.input.options), orders: Vec::new() }
     }
 
-    /// Writes a phrase into a row, smaller or shortened if need be. Returns the rest of the row.
-    pub(super) fn write(&mut self, row: Area, anchor: Anchor, phrase: &Phrase) -> Area {
-        self.write_in(row, anchor, phrase, phrase.tone.color())
-    }
-
-    pub(super) fn write_in(&mut self, row: Area, anchor: Anchor, phrase: &Phrase, color: Role) -> Area {
-        let label = phrase.sized(phrase.size.min((row.height / 1.25).floor())).label(color).within(row.width);
-        let at = match anchor {
-            Anchor::Start => row.middle().by(-row.width / 2.0, 0.0),
-            Anchor::Middle => row.middle(),
-            Anchor::End => row.middle().by(row.width / 2.0, 0.0),
-        };
-        if label.width() == 0.0 || !self.sheet.is_free(label.area(at, anchor)) {
+    /// Writes a label into a row, if its place is free. Returns the rest of the row.
+    pub(super) fn label(&mut self, row: Area, anchor: Anchor, label: &Label) -> Area {
+        if label.width() == 0.0 || !self.sheet.is_free(label.area(anchored(row, anchor), anchor)) {
             return row;
         }
-        self.sheet.write(&label, at, anchor);
-        let used = label.width() + 7.0;
-        Area { left: row.left + if anchor == Anchor::Start { used } else { 0.0 }, width: row.width - used, ..row }
+        self.sheet.write(label, anchored(row, anchor), anchor);
+        rest(row, anchor, label.width() + 7.0)
     }
 
-    /// Writes two phrases at the ends of a row. If they do not fit, the right one gets up to two thirds of it.
+    /// Writes a phrase, smaller or shortened if need be.
+    pub(super) fn write(&mut self, row: Area, anchor: Anchor, phrase: &Phrase) -> Area {
+        self.label(row, anchor, &phrase.sized(phrase.size.min((row.height / 1.25).floor())).label().within(row.width))
+    }
+
+    /// Writes the first of several phrases that fits whole, or none.
+    pub(super) fn write_whole(&mut self, row: Area, anchor: Anchor, phrases: &[&Phrase]) -> Area {
+        self.label(row, anchor, &Label::first_within(phrases.iter().map(|phrase| phrase.label()), row.width))
+    }
+
+    /// Writes a phrase at the right end of a row, and another at the left end if there is room.
     pub(super) fn write_ends(&mut self, row: Area, left: &Phrase, right: &Phrase) {
-        let width = (row.width - left.width() - 7.0).max(row.width * 0.66);
-        let rest = self.write(row.split_left(row.width - width).1, Anchor::End, right);
-        self.write(Area { width: rest.right() - row.left, ..row }, Anchor::Start, left);
+        let rest = self.write(row, Anchor::End, right);
+        self.write_whole(rest, Anchor::Start, &[left]);
     }
 
-    /// Writes lines of code from the top of an area, as many as fit.
-    pub(super) fn write_code(&mut self, area: Area, text: &str) {
-        let (columns, rows) = ((area.width / (Text::LEAST * 0.61)) as usize, (area.height / LINE) as usize);
-        for (n, line) in broken(text, columns, rows).into_iter().enumerate() {
-            let at = area.corner().by(0.0, LINE * (n as f64 + 0.5));
-            let shape = Shape::text(at, line, Text::LEAST).anchored(Anchor::Start).mono();
-            if self.sheet.is_free(shape.area()) {
-                self.sheet.reserve(shape.area());
-                self.sheet.push(shape);
-            }
+    /// Writes lines of code from the top of an area.
+    pub(super) fn write_code(&mut self, area: Area, lines: &[String]) {
+        for (n, line) in lines.iter().enumerate() {
+            let shape =
+                Shape::text(area.corner().by(0.0, LINE * (n as f64 + 0.5)), line, Text::LEAST).anchored(Anchor::Start).mono();
+            self.sheet.reserve(shape.area());
+            self.sheet.push(shape);
         }
-    }
-
-    /// Draws the body of a chip, and returns the color for texts on it.
-    pub(super) fn chip_body(&mut self, area: Area, chip: &Chip) -> Role {
-        let color = if chip.is_violated {
-            Role::Violated
-        } else if chip.is_followed {
-            HUE
-        } else {
-            Role::Ink
-        };
-        let (shape, is_marked) = (rounded(area, 5.0), chip.is_followed || chip.is_poison || chip.is_violated);
-        if is_marked && !chip.is_open {
-            self.sheet.push(shape.filled(color));
-            return if color == Role::Ink { Role::Paper } else { Role::OnEpoch };
-        }
-        let dash = if chip.is_open { Dash::Dashed } else { Dash::Solid };
-        self.sheet.push(shape.filled(Role::Paper).stroked(color, if is_marked { 1.9 } else { 1.0 }, dash));
-        color
-    }
-
-    /// Draws a chip that selects nothing.
-    pub(super) fn plain_chip(&mut self, area: Area, chip: &Chip) {
-        let color = self.chip_body(area, chip);
-        self.write_in(area, Anchor::Middle, &chip.phrase(area.height), color);
-        self.sheet.reserve(area);
     }
 
     /// Draws the chips that fit into a row, the first one at its anchor. Returns the rest of the row.
-    pub(super) fn chips(&mut self, mut row: Area, anchor: Anchor, chips: &[Chip]) -> Area {
-        for chip in fitting(chips, row) {
-            let width = chip.width(row.height);
-            let area = Area { left: if anchor == Anchor::End { row.right() - width } else { row.left }, width, ..row };
-            self.plain_chip(area, chip);
-            self.selects(area, chip.order);
-            row.width -= width + CHIP_GAP;
-            row.left += if anchor == Anchor::End { 0.0 } else { width + CHIP_GAP };
+    pub(super) fn chips(&mut self, mut row: Area, anchor: Anchor, tickets: &[Ticket]) -> Area {
+        for ticket in fitting(tickets, row) {
+            let Some(area) = ticket.chip(row.height).place(&mut self.sheet, &[(anchored(row, anchor), anchor)]) else { break };
+            self.selects(area, ticket.order);
+            row = rest(row, anchor, area.width + CHIP_GAP);
         }
         row
     }
 
-    /// Like [`Canvas::chips`] for a list of `all` entries. Those without a chip are counted, if there is room.
-    pub(super) fn chips_of_many(&mut self, row: Area, anchor: Anchor, chips: &[Chip], all: usize) {
-        let width = row.width - Tone::Quiet.of(format!("+{all}")).width() - CHIP_GAP;
-        let narrower = Area { left: if anchor == Anchor::End { row.right() - width } else { row.left }, width, ..row };
-        let shown = fitting(chips, narrower).len();
-        if fitting(chips, row).len() == all || (shown == 0 && !fitting(chips, row).is_empty()) {
-            self.chips(row, anchor, chips);
-            return;
-        }
-        let rest = self.chips(narrower, anchor, chips);
-        let rest =
-            Area { left: if anchor == Anchor::End { row.left } else { rest.left }, width: rest.width + row.width - width, ..row };
-        self.write(rest, anchor, &Tone::Quiet.of(format!("+{}", all - shown)));
-    }
-
     /// Lets an area select an order.
     pub(super) fn selects(&mut self, area: Area, order: u32) {
-        if let Some((role, width)) = self.actors.highlight(|| followed::id(order)) {
+        if let Some((role, width)) = self.frame.actors().highlight(|| followed::id(order)) {
             self.sheet.push(rounded(area.inset(-2.0), 7.0).outlined(role, width.min(2.0)));
         }
         self.orders.push((order, area));
@@ -265,17 +242,13 @@ impl<'a> Canvas<'a> {
         let shape = rounded(area, 9.0).filled(fill);
         if frame.is_down(node) {
             self.sheet.push(shape.filled(Role::Raised).stroked(Role::Muted, 1.5, Dash::Dashed));
-            let inner = area.inset(4.0);
-            let (top, bottom) = (inner.corner(), inner.corner().by(0.0, inner.height));
-            let arms = vec![(top, bottom.by(inner.width, 0.0)), (bottom, top.by(inner.width, 0.0))];
-            self.sheet.push(Shape::hatch(arms).outlined(Role::Line, 2.0).faded(0.35));
+            self.sheet.cross(area.corner().by(area.width - 1.0, 1.0), 4.9);
         } else if frame.status(node) == NodeStatus::Paused {
             self.sheet.push(shape.stroked(Role::Ink, 2.0, Dash::Dotted));
         } else {
             self.sheet.push(shape.outlined(color, width));
         }
-        let together = self.actors.options.chosen.contains(&node).then_some((Role::Ink, 3.0));
-        if let Some((role, width)) = together.or_else(|| self.actors.highlight(|| object.id())) {
+        if let Some((role, width)) = frame.actors().node_highlight(node) {
             self.sheet.push(rounded(area.inset(-3.5), 12.0).outlined(role, width));
         }
         let name = || joined([frame.name(node), frame.state(node).unwrap_or_default()], ", ");
@@ -292,32 +265,14 @@ impl<'a> Canvas<'a> {
     }
 }
 
-/// Breaks code at line ends and spaces, or else anywhere. An ellipsis ends the last row if there is more.
-fn broken(text: &str, columns: usize, rows: usize) -> Vec<String> {
-    let (mut lines, chars) = (Vec::new(), text.chars().take((columns + 1) * rows + 1).collect::<Vec<char>>());
-    let mut rest = &chars[..];
-    while !rest.is_empty() && lines.len() < rows && columns > 1 {
-        let (window, is_last) = (&rest[..rest.len().min(columns + 1)], lines.len() + 1 == rows);
-        let end = (window.iter().position(|c| *c == '\n'))
-            .or((rest.len() <= columns).then_some(rest.len()))
-            .or(window.iter().rposition(|c| *c == ' ').filter(|at| *at > 0 && !is_last))
-            .unwrap_or(columns);
-        let is_cut = is_last && end < rest.len();
-        lines.push(rest[..end.min(columns - usize::from(is_cut))].iter().chain(is_cut.then_some(&'…')).collect());
-        rest = &rest[end + usize::from(rest.get(end).is_some_and(|c| c.is_whitespace()))..];
+/// The lines of some code, broken at line ends and spaces; `None` unless all of it fits into a width and a height.
+pub(super) fn code_lines(code: &str, width: f64, height: f64) -> Option<Vec<String>> {
+    let (fits, mut lines) = (|line: &String| line.chars().count() as f64 * Text::LEAST * 0.61 <= width, Vec::<String>::new());
+    for (n, word) in code.lines().flat_map(|line| line.split(' ').enumerate()) {
+        match lines.last_mut() {
+            Some(line) if n > 0 && fits(&format!("{line} {word}")) => line.extend([" ", word]),
+            _ => lines.push(word.to_owned()),
+        }
     }
-    lines
-}
-
-#[cfg(test)]
-mod tests {
-    use super::broken;
-
-    #[test]
-    fn code_breaks_at_spaces_and_ends_with_an_ellipsis() {
-        assert_eq!(broken(r#"{"a": [1, 2]}"#, 9, 2), [r#"{"a": [1,"#, "2]}"]);
-        assert_eq!(broken("abcdefghijkl", 4, 2), ["abcd", "efg…"]);
-        assert_eq!(broken("ab\ncd\nef", 4, 2), ["ab", "cd…"]);
-        assert!(broken("ab", 0, 3).is_empty());
-    }
+    (lines.len() as f64 * LINE <= height && lines.iter().all(fits)).then_some(lines)
 }

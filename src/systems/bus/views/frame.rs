@@ -5,6 +5,8 @@ use crate::base::{Chunked, NodeId};
 use crate::contract::inspect::NodeStatus;
 use crate::contract::system::CheckedWorld;
 use crate::contract::verdict::Verdict;
+use crate::drawing::actors::Actors;
+use crate::drawing::frame::ViewFrame;
 use crate::sim::World;
 use crate::systems::ViewInput;
 use crate::systems::bus::EventBus;
@@ -61,18 +63,8 @@ impl<'a> Frame<'a> {
             .filter(|order| checks.ledger.trails_of(*order).next().is_some())
             .or_else(|| followed::by_default(world, &checks.ledger, &violations));
         let (design, ledger) = (&*world.deployment().design, &checks.ledger);
-        let mut frame = Frame {
-            input,
-            world,
-            design,
-            checks,
-            ledger,
-            violations,
-            order,
-            trails: Vec::new(),
-            dead: Vec::new(),
-            stuck: Vec::new(),
-        };
+        let (trails, dead, stuck) = Default::default();
+        let mut frame = Frame { input, world, design, checks, ledger, violations, order, trails, dead, stuck };
         frame.trails = order.map(|order| frame.trails_of(order)).unwrap_or_default();
         frame.dead = frame.dead_letters();
         frame.stuck = frame.stuck_deliveries();
@@ -164,19 +156,19 @@ impl<'a> Frame<'a> {
     }
 }
 
+impl ViewFrame for Frame<'_> {
+    const WORDS: &'static str = "bus.view.";
+
+    fn actors(&self) -> Actors<'_> {
+        self.input.actors()
+    }
+}
+
 /// Words.
 impl Frame<'_> {
-    pub(super) fn text(&self, name: &str, args: &[(&str, &str)]) -> String {
-        words::format(self.input.options.lang, &format!("bus.view.{name}"), args)
-    }
-
-    pub(super) fn word(&self, name: &str) -> String {
-        self.text(name, &[])
-    }
-
     /// A text with one number, `{n}`.
     pub(super) fn counted(&self, name: &str, n: impl ToString) -> String {
-        self.text(name, &[("n", &n.to_string())])
+        self.say(name, &[("n", &n.to_string())])
     }
 
     /// `0`, `once`, `twice`, `3 times`.
@@ -191,11 +183,7 @@ impl Frame<'_> {
 
     /// A text that says how many times something has happened.
     pub(super) fn repeated(&self, name: &str, n: u32) -> String {
-        self.text(name, &[("times", &self.times(n))])
-    }
-
-    pub(super) fn name(&self, node: NodeId) -> String {
-        words::node_name(self.input.options.lang, node, self.input.names.nodes)
+        self.say(name, &[("times", &self.times(n))])
     }
 
     pub(super) fn rule_name(&self, rule: usize) -> String {

@@ -1,8 +1,9 @@
 //! The Ledger view: a row for each order, newest first, with its path from the database to each consumer.
 
-use super::canvas::{Canvas, Chip, HUE, LINE, Phrase, Tone};
+use super::canvas::{Canvas, HUE, LINE, Phrase, Ticket, Tone};
 use super::frame::Frame;
 use super::outcome::{self, Outcome};
+use crate::drawing::frame::ViewFrame;
 use crate::drawing::geometry::Area;
 use crate::drawing::layout::{NARROW, ViewOptions};
 use crate::drawing::scene::{Anchor, Role, Scene, Shape};
@@ -68,11 +69,7 @@ pub(crate) fn rows(input: &ViewInput<'_>) -> Option<(Range<usize>, usize)> {
 fn draw(input: &ViewInput<'_>) -> Scene {
     let Some(frame) = &Frame::new(input) else { return Scene::new(input.options.width, input.options.height, "") };
     let (mut canvas, layout, known) = (Canvas::new(frame), Layout::new(frame), &frame.ledger.known);
-    canvas.write(
-        Area { width: layout.indent, ..layout.head },
-        Anchor::Start,
-        &Tone::Strong.of(frame.word("column.order")).sized(14.0),
-    );
+    canvas.write(layout.head, Anchor::Start, &Tone::Strong.of(frame.word("column.order")).sized(14.0));
     for (n, column) in layout.columns.iter().enumerate() {
         let heading = match *column {
             Column::Database => frame.word("database"),
@@ -98,23 +95,19 @@ fn draw(input: &ViewInput<'_>) -> Scene {
     let (orders, consumers) = (known.len() - layout.visible.end, frame.design.consumers.len() - shown);
     canvas.write_ends(upper, &more("more-orders", orders), &more("more-consumers", consumers));
     let with_lead = Tone::Plain.of(format!("{}: {totals}", frame.word("deliveries")));
-    canvas.write(
-        lower,
-        Anchor::Start,
-        &if with_lead.width() <= lower.width { with_lead.clone() } else { Tone::Plain.of(totals) },
-    );
+    let line = if with_lead.width() <= lower.width { with_lead.clone() } else { Tone::Plain.of(totals) };
+    canvas.write(lower, Anchor::Start, &line);
     canvas
         .finish(format!("{}. {}.", frame.counted("orders", known.len()), with_lead.text), |order| outcome::describe(frame, order))
 }
 
 fn draw_row(canvas: &mut Canvas<'_>, layout: &Layout, row: Area, order: u32) {
-    let (frame, chip) = (canvas.frame, Chip::of_order(canvas.frame, order));
+    let (frame, chip) = (canvas.frame, Ticket::of_order(canvas.frame, order));
     canvas.sheet.push(Shape::line(row.corner(), row.corner().by(row.width, 0.0)).outlined(Role::Line, 1.0).faded(0.5));
     if chip.is_followed {
         canvas.sheet.push(rounded(row, 0.0).filled(HUE).faded(0.1));
     }
-    let width = chip.width(24.0).min(layout.indent);
-    canvas.plain_chip(Area { left: row.left + 3.0, top: row.middle().y - 12.0, width, height: 24.0 }, &chip);
+    chip.chip(24.0).place(&mut canvas.sheet, &[(row.corner().by(3.0, row.height / 2.0), Anchor::Start)]);
     let trails = frame.trails_of(order);
     for (n, column) in layout.columns.iter().enumerate() {
         let ((mut main, below), (upper, lower)) =
@@ -158,5 +151,5 @@ fn cell(frame: &Frame<'_>, trails: &[&Trail], column: Column, width: f64) -> (Ph
 fn totals(frame: &Frame<'_>) -> String {
     let count = frame.checks.deliveries.count();
     let [pending, delivered, dead, dropped] = [count.pending, count.delivered, count.dead, count.dropped].map(|n| n.to_string());
-    frame.text("totals", &[("pending", &pending), ("delivered", &delivered), ("dead", &dead), ("dropped", &dropped)])
+    frame.say("totals", &[("pending", &pending), ("delivered", &delivered), ("dead", &dead), ("dropped", &dropped)])
 }

@@ -4,6 +4,7 @@ use super::canvas::{Phrase, Tone};
 use super::followed::incidents;
 use super::frame::{Frame, joined};
 use crate::base::{NodeId, sorted};
+use crate::drawing::frame::ViewFrame;
 use crate::systems::bus::checks::ledger::{IncidentKind, Trail, Visits};
 use crate::systems::bus::core::config::ORDERS;
 use crate::systems::bus::core::event::{BusinessEvent, Kind};
@@ -50,8 +51,8 @@ impl Outcome {
             Job::Stock | Job::Payment | Job::Shipping | Job::Orchestrate => steps(frame, job, &visits),
             _ => effects(frame, job, &visits),
         };
-        if let Some(trouble) = trouble(frame, order, consumer, &visits) {
-            (outcome.effect, outcome.verdict, outcome.tone) = (trouble.text.clone(), trouble.text, trouble.tone);
+        if let Some((trouble, brief)) = trouble(frame, order, consumer, &visits) {
+            (outcome.effect, outcome.verdict, outcome.tone) = (brief, trouble.text, trouble.tone);
         }
         let is_violated = frame.blames(order, node) || visits.iter().any(|(_, own)| own.effects > 1);
         Outcome { is_routed: true, delivered, tone: if is_violated { Tone::Violated } else { outcome.tone }, ..outcome }
@@ -89,7 +90,7 @@ fn status(frame: &Frame<'_>, visits: &[(&BusinessEvent, Visits)]) -> Outcome {
     let versions = visits.iter().filter(|(_, own)| own.turn > 0).map(|(event, _)| format!("v{}", event.version));
     let last = visits.iter().rfind(|(_, own)| own.effects > 0);
     let effect = last.map(|(event, _)| status_word(frame, event)).unwrap_or_default();
-    let verdict = frame.text("status", &[("status", &effect)]);
+    let verdict = frame.say("status", &[("status", &effect)]);
     Outcome { history: joined(versions, &frame.word("then")), effect, verdict, tone: Tone::Followed, ..Outcome::default() }
 }
 
@@ -137,20 +138,21 @@ fn step_key(job: Job, change: Change) -> Option<&'static str> {
     })
 }
 
-/// The reason why a consumer has not handled one of an order's events.
-fn trouble(frame: &Frame<'_>, order: u32, consumer: usize, visits: &[(&BusinessEvent, Visits)]) -> Option<Phrase> {
+/// The reason why a consumer has not handled one of an order's events, and its short form.
+fn trouble(frame: &Frame<'_>, order: u32, consumer: usize, visits: &[(&BusinessEvent, Visits)]) -> Option<(Phrase, String)> {
+    let say = |tone: Tone, key| Some((tone.of(frame.word(key)), frame.word(key)));
     let failures = visits.iter().filter(|(_, own)| own.handled == 0).map(|(_, own)| own.failed).max()?;
     let queue = frame.design.consumers[consumer].queue;
     let has = |kind, node| incidents(frame.ledger).any(|own| (own.order, own.kind, own.node) == (order, kind, node));
     if frame.dead.iter().any(|letter| (letter.event.order, letter.queue) == (order, queue)) {
-        Some(Tone::Strong.of(frame.word("dead-letter")))
+        say(Tone::Strong, "dead-letter")
     } else if visits.iter().any(|(_, own)| own.is_lost && own.handled == 0) {
         let is_dropped = has(IncidentKind::Dropped, frame.design.queue_node(queue));
-        Some(Tone::Violated.of(frame.word(if is_dropped { "dropped" } else { "lost" })))
+        say(Tone::Violated, if is_dropped { "dropped" } else { "lost" })
     } else if frame.stuck.iter().any(|own| (own.delivery.envelope.event.order, frame.target(own).queue) == (order, queue)) {
-        Some(Tone::Strong.of(frame.word("pending")))
+        say(Tone::Strong, "pending")
     } else {
-        (failures > 0).then(|| Tone::Strong.of(frame.repeated("failed", failures)))
+        (failures > 0).then(|| (Tone::Strong.of(frame.repeated("failed", failures)), frame.word("failed.short")))
     }
 }
 

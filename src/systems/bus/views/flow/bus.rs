@@ -1,15 +1,16 @@
 //! The bus and its rules: each with its pattern, its answer to the followed event, and the deliveries that it still retries.
 
-use super::foot::without_id;
-use super::layout::Layout;
+use super::foot::{archive_panel, without_id};
+use super::layout::{Foot, Layout};
 use super::panel::sizes;
+use crate::drawing::chip::Fill;
+use crate::drawing::frame::ViewFrame;
 use crate::drawing::geometry::Area;
-use crate::drawing::scene::{Anchor, Role, Text};
-use crate::drawing::sheet::rounded;
-use crate::drawing::text::wrap;
+use crate::drawing::label::fitting;
+use crate::drawing::scene::{Anchor, Role};
 use crate::systems::bus::core::config::BUS;
 use crate::systems::bus::core::event::BusinessEvent;
-use crate::systems::bus::views::canvas::{Canvas, Chip, HUE, LINE, Phrase, Tone, padded, spread};
+use crate::systems::bus::views::canvas::{Canvas, HUE, LINE, Phrase, Ticket, Tone, code_lines, padded, spread};
 use crate::systems::bus::views::frame::{Frame, READ_MAX, joined, latest};
 
 /// The most characters of a pattern that are read.
@@ -19,7 +20,8 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, layout: &Layout) {
     let frame = canvas.frame;
     canvas.node(layout.bus, BUS, Role::Raised, Tone::Plain, || {
         let about = |rule| joined([frame.rule_name(rule), answer(frame, rule).text, retries(frame, rule).1.text], ", ");
-        joined((0..frame.design.rules.len()).map(about), ". ")
+        let archive = layout.foot(Foot::Archive).is_none().then(|| archive_panel(frame));
+        joined((0..frame.design.rules.len()).map(about).chain(archive.map(|it| format!("{}: {}", it.title, it.text()))), ". ")
     });
     let (head, state) = (padded(layout.bus.split_top(LINE + 2.0).0), Tone::Strong.of(frame.state(BUS).unwrap_or_default()));
     if layout.is_wide {
@@ -59,13 +61,13 @@ fn edited_answer(frame: &Frame<'_>, rule: usize, event: BusinessEvent) -> Option
 }
 
 /// The deliveries of a rule that are stuck, and their number with the attempts at the followed or oldest one.
-fn retries(frame: &Frame<'_>, rule: usize) -> (Vec<Chip>, Phrase) {
+fn retries(frame: &Frame<'_>, rule: usize) -> (Vec<Ticket>, Phrase) {
     let stuck: Vec<_> = frame.stuck.iter().filter(|pending| frame.target(pending).rule == rule).collect();
     let Some(shown) = stuck.iter().min_by_key(|own| !frame.follows(own.delivery.envelope.event.order)) else {
         return Default::default();
     };
     let text = joined([pending_count(frame, stuck.len()), frame.counted("attempt", shown.attempts)], ", ");
-    (stuck.iter().map(|own| Chip::of(frame, &own.delivery.envelope.event).open(true)).collect(), Tone::Strong.of(text))
+    (stuck.iter().map(|own| Ticket::of(frame, &own.delivery.envelope.event).open(true)).collect(), Tone::Strong.of(text))
 }
 
 /// The count is a lower bound if the bus has more deliveries than a frame reads.
@@ -74,47 +76,41 @@ fn pending_count(frame: &Frame<'_>, count: usize) -> String {
     frame.counted("n-pending", format!("{count}{}", if is_all { "" } else { "+" }))
 }
 
-/// A rule without its pattern. A long name takes the line of the answer, which shrinks to a tick.
-fn draw_narrow_rule(canvas: &mut Canvas<'_>, area: Area, name: &str, answer: &Phrase) {
-    let (rows, mut lines) = (spread(area, &[LINE; 2]), wrap(name, Text::LEAST, area.width, 2).into_iter());
-    canvas.write(rows[0], Anchor::Start, &Tone::Plain.of(lines.next().unwrap_or_default()));
-    match lines.next().filter(|_| answer.tone != Tone::Strong) {
-        Some(rest) => {
-            let row = canvas.write(Area { width: area.width + 4.0, ..rows[1] }, Anchor::End, &tick(answer));
-            canvas.write(row, Anchor::Start, &Tone::Plain.of(rest));
-        }
-        None => _ = canvas.write(Area { width: area.width + 4.0, ..rows[1] }, Anchor::Start, answer),
-    }
-}
-
-fn tick(answer: &Phrase) -> Phrase {
-    answer.tone.of(if answer.tone == Tone::Followed { "✓" } else { "" })
-}
-
 fn draw_rule(canvas: &mut Canvas<'_>, area: Area, rule: usize) {
     let (frame, inner, size) = (canvas.frame, padded(area), sizes(area).0.min(15.0));
-    let (color, width) = if has_matched(frame, rule) { (HUE, 2.0) } else { (Role::Line, 1.0) };
-    canvas.sheet.push(rounded(area, 6.0).filled(Role::Paper).outlined(color, width).faded(if frame.is_down(BUS) {
-        0.5
-    } else {
-        1.0
-    }));
-    let (name, answer) = (Tone::Strong.of(frame.rule_name(rule)).sized(size), answer(frame, rule).sized(size - 2.0));
-    let (chips, attempt) = retries(frame, rule);
-    if area.width < 150.0 {
-        let pending = Tone::Strong.of(pending_count(frame, chips.len()));
-        return draw_narrow_rule(canvas, inner, &name.text, if chips.is_empty() { &answer } else { &pending });
+    canvas.sheet.panel(area, Fill::Hollow(if has_matched(frame, rule) { HUE } else { Role::Line }));
+    let (name, answer, (chips, attempt)) = (Tone::Strong.of(frame.rule_name(rule)), answer(frame, rule), retries(frame, rule));
+    let pending = Tone::Strong.of(pending_count(frame, chips.len()));
+    if area.width < 130.0 || (frame.input.options.is_short() && name.width() + 19.0 > inner.width) {
+        return draw_narrow_rule(canvas, area, &name.text, if chips.is_empty() { &answer } else { &pending });
     }
     let (title, retry) = (size * 1.25 + 0.1, if chips.is_empty() { 0.0 } else { (area.height - 20.0).clamp(LINE, 21.0) });
-    let lines = ((area.height - title - retry - if area.height > 50.0 { 8.0 } else { 0.0 }) / LINE).floor().clamp(0.0, 3.0);
-    let rows = spread(inner, &[title, lines * LINE + 0.1, retry][..2 + usize::from(retry > 0.0)]);
-    let has_room = name.sized(size - 2.0).width() + answer.width() + 8.0 <= inner.width;
-    canvas.write_ends(rows[0], &name, &if has_room { answer } else { tick(&answer) });
-    canvas.write_code(rows[1], &frame.bus().map(|bus| spaced(&bus.patterns[rule].text)).unwrap_or_default());
+    let pattern = frame.bus().map(|bus| spaced(&bus.patterns[rule].text)).unwrap_or_default();
+    let lines = |code: &str| code_lines(code, inner.width, area.height - title - retry - 4.0);
+    let starts = pattern
+        .match_indices(' ')
+        .filter(|_| !frame.input.options.is_short())
+        .map_while(|(end, _)| lines(&format!("{}…", &pattern[..end])));
+    let code = lines(&pattern).or_else(|| starts.last()).unwrap_or_default();
+    let rows = spread(inner, &[title, code.len() as f64 * LINE, retry][..2 + usize::from(retry > 0.0)]);
+    let (answer, tick) = (answer.sized(size - 2.0), answer.tone.of(if answer.tone == Tone::Followed { "✓" } else { "" }));
+    let rest =
+        canvas.write(rows[0], Anchor::End, if name.width() + answer.width() + 8.0 <= inner.width { &answer } else { &tick });
+    canvas.write(rest, Anchor::Start, &name.sized(size));
+    canvas.write_code(rows[1], &code);
     if let Some(row) = rows.get(2) {
-        let rest = canvas.write(*row, Anchor::Start, &attempt);
+        let rest = canvas.write_whole(*row, Anchor::Start, &[&attempt, &pending]);
         canvas.chips(rest, Anchor::End, &chips);
     }
+}
+
+/// A rule without its pattern. A long name takes the line of the answer.
+fn draw_narrow_rule(canvas: &mut Canvas<'_>, area: Area, name: &str, answer: &Phrase) {
+    let (name, width) = (Tone::Plain.of(name).label(), area.width - 4.0);
+    let flowed = name.clone().flowed(width);
+    let whole = flowed.clone().line(&answer.text, 12.0, answer.tone.color());
+    let whole = if answer.tone == Tone::Quiet { whole } else { whole.bold() };
+    canvas.label(area, Anchor::Middle, &fitting([whole, flowed], width, area.height).unwrap_or_else(|| name.within(width)));
 }
 
 /// The start of a JSON text on one line, with a space after each colon and comma.

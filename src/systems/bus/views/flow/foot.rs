@@ -1,16 +1,19 @@
-//! The row below the flow: the followed event's card, the archive, the dead letters and the followed order's ledger.
+//! The row below the flow: the followed event's card, the archive, the dead letters, the figure and the followed order's ledger.
 
 use super::bus::spaced;
 use super::layout::{Foot, Layout};
 use super::panel::Panel;
-use super::receipt;
+use super::{figure, receipt};
+use crate::drawing::chip::Fill;
+use crate::drawing::frame::ViewFrame;
 use crate::drawing::geometry::Area;
-use crate::drawing::scene::{Anchor, Dash, Role};
+use crate::drawing::scene::{Anchor, Role};
 use crate::drawing::sheet::rounded;
 use crate::pattern::Json;
-use crate::systems::bus::checks::ledger::Trail;
+use crate::systems::bus::checks::ledger::{IncidentKind, Trail};
 use crate::systems::bus::core::event::{BusinessEvent, Envelope};
-use crate::systems::bus::views::canvas::{Canvas, Chip, HUE, Phrase, Tone, padded};
+use crate::systems::bus::views::canvas::{Canvas, HUE, Phrase, Ticket, Tone, code_lines, padded};
+use crate::systems::bus::views::followed::incidents;
 use crate::systems::bus::views::frame::{DeadLetter, Frame, joined, latest};
 
 /// The number of latest events of the archive that are read.
@@ -19,47 +22,25 @@ const ARCHIVED_MAX: usize = 48;
 const COPIES_MAX: u32 = 4;
 
 pub(super) fn draw(canvas: &mut Canvas<'_>, layout: &Layout) {
-    match layout.foot {
-        Foot::Line(area) => draw_line(canvas, area, layout),
-        Foot::Panels { card_and_archive, dead, receipt } => {
-            if let Some((card, archive)) = card_and_archive {
-                draw_card(canvas, card);
-                draw_box(canvas, archive, Dash::Solid, "archive", &archive_panel(canvas.frame));
+    let frame = canvas.frame;
+    for &(part, area) in &layout.foot {
+        match part {
+            Foot::Event => draw_card(canvas, area),
+            Foot::Archive => draw_box(canvas, area, Fill::Hollow(Role::Line), "archive", &archive_panel(frame)),
+            Foot::DeadLetters => {
+                let is_lit = frame.dead.iter().any(|letter| frame.follows(letter.event.order));
+                draw_box(canvas, area, Fill::Dashed(if is_lit { HUE } else { Role::Line }), "dead-letters", &dead_panel(frame));
             }
-            draw_box(canvas, dead, Dash::Dashed, "dead-letters", &dead_panel(canvas.frame));
-            receipt::draw(canvas, receipt);
+            Foot::Figure => figure::of(frame).draw(&mut canvas.sheet, area),
+            Foot::Receipt => receipt::draw(canvas, area),
         }
     }
 }
 
-fn draw_box(canvas: &mut Canvas<'_>, area: Area, dash: Dash, id: &str, panel: &Panel) {
-    let is_lit = dash == Dash::Dashed && panel.chips.iter().any(|chip| chip.is_followed);
-    canvas.sheet.push(rounded(area, 8.0).stroked(if is_lit { HUE } else { Role::Line }, if is_lit { 1.9 } else { 1.0 }, dash));
+fn draw_box(canvas: &mut Canvas<'_>, area: Area, fill: Fill, id: &str, panel: &Panel) {
+    canvas.sheet.panel(area, fill);
     canvas.sheet.describe(area, || id.to_owned(), || format!("{}: {}", panel.title, panel.text()));
     panel.draw(canvas, area);
-}
-
-/// The dead letters if there are any, or else a saga's balances, or else the archive.
-fn draw_line(canvas: &mut Canvas<'_>, area: Area, layout: &Layout) {
-    let (frame, hidden) = (canvas.frame, canvas.frame.design.queues.len() - layout.lanes.len());
-    let more = if hidden > 0 && !layout.is_wide { frame.counted("more", hidden) } else { String::new() };
-    let area = canvas.write(area, Anchor::End, &Tone::Quiet.of(more));
-    if frame.dead.is_empty() && frame.design.has_saga() {
-        canvas.write(area, Anchor::Start, &receipt::balances(frame));
-        return;
-    }
-    let (panel, tone) =
-        if frame.dead.is_empty() { (archive_panel(frame), Tone::Quiet) } else { (dead_panel(frame), Tone::Strong) };
-    let rest = canvas.write(area, Anchor::Start, &tone.of(&panel.title));
-    let mut chips: Vec<Chip> =
-        panel.chips.iter().filter(|chip| chip.is_followed || !frame.dead.is_empty()).take(3).cloned().collect();
-    chips.reverse();
-    let rest = canvas.chips(rest, Anchor::Start, &chips);
-    canvas.write(
-        rest.split_left(3.0).1,
-        Anchor::Start,
-        &Tone::Quiet.of(if frame.dead.is_empty() { panel.verdict.text } else { panel.note.text }),
-    );
 }
 
 /// The followed order's latest event, with the fields that rules usually look at.
@@ -72,19 +53,18 @@ fn draw_card(canvas: &mut Canvas<'_>, area: Area) {
         return;
     };
     let (name, head) = (&frame.design.kinds[usize::from(event.kind.0)], Area::around(head.middle(), head.width / 2.0, 11.0));
-    let rest = canvas.chips(head, Anchor::Start, &[Chip::of(frame, &event)]);
+    let rest = canvas.chips(head, Anchor::Start, &[Ticket::of(frame, &event)]);
     canvas.write(rest.split_left(3.0).1, Anchor::Start, &Tone::Followed.of(name).sized(15.0));
     let Json::Object(mut fields) = frame.design.json(&without_id(event)) else { return };
     if let Some((_, Json::Object(detail))) = fields.iter_mut().find(|(key, _)| key == "detail") {
-        // The last fields tell most, and the card may not have room for all.
         detail.retain(|(key, _)| key != "version" || event.version > 1);
-        let identity = detail.iter().take_while(|(key, _)| key == "order" || key == "version").count();
-        detail[identity..].reverse();
     }
     let shown = fields.iter().filter(|(key, _)| ["source", "detail"].contains(&&**key));
     let code = joined(shown.map(|(key, value)| spaced(&format!("\"{key}\":{value}"))), ",\n");
     // A key stays on the line of its value.
-    canvas.write_code(Area { height: body.height - 1.0, ..body }, &code.replace("\": ", "\":\u{a0}"));
+    let lines = |code: &str| code_lines(&code.replace("\": ", "\":\u{a0}"), body.width, body.height - 1.0);
+    let detail = || lines(&code[code.rfind('\n')?..].replacen("\n\"detail\": ", "", 1));
+    canvas.write_code(body, &lines(&code).or_else(detail).unwrap_or_default());
     canvas.sheet.describe(area, || "event".to_owned(), || format!("{name}: {code}"));
 }
 
@@ -105,12 +85,12 @@ pub(super) fn archived(frame: &Frame<'_>) -> Vec<Envelope> {
     all
 }
 
-fn archive_panel(frame: &Frame<'_>) -> Panel {
+pub(super) fn archive_panel(frame: &Frame<'_>) -> Panel {
     let most = |count: fn(&&Trail) -> u32| frame.trails.iter().map(count).max().unwrap_or(0);
     let note = match (most(|trail| trail.replayed), most(|trail| trail.published)) {
         (0, 0 | 1) if frame.trails.len() > 1 => {
             let events = frame.trails.iter().filter(|trail| trail.published > 0).count().to_string();
-            frame.text("events-of", &[("n", &events), ("order", &frame.order.unwrap_or(0).to_string())])
+            frame.say("events-of", &[("n", &events), ("order", &frame.order.unwrap_or(0).to_string())])
         }
         (0, 0 | 1) => String::new(),
         (0, copies) => frame.counted("ids", copies),
@@ -119,16 +99,26 @@ fn archive_panel(frame: &Frame<'_>) -> Panel {
     Panel {
         title: frame.word("archive"),
         verdict: Tone::Quiet.of(frame.counted("events", frame.bus().map_or(0, |bus| bus.archive.len()))),
-        chips: archived(frame).iter().rev().map(|envelope| Chip::of(frame, &envelope.event)).collect(),
+        chips: archived(frame).iter().rev().map(|envelope| Ticket::of(frame, &envelope.event)).collect(),
         note: Tone::Plain.of(note),
         ..Panel::default()
     }
 }
 
-/// The reason why there is no dead letter: none has come, or the queues keep their messages forever.
+fn had_dead_letters(frame: &Frame<'_>) -> bool {
+    incidents(frame.ledger).any(|incident| incident.kind == IncidentKind::DeadLettered)
+}
+
+/// Whether the dead-letter queue matters: it has been used, or the followed order is a poison message.
+pub(super) fn is_about_dead_letters(frame: &Frame<'_>) -> bool {
+    !frame.dead.is_empty() || had_dead_letters(frame) || frame.trails.iter().any(|trail| trail.event.basket.poison)
+}
+
+/// The reason why there is no dead letter: all have left, none has come, or the queues keep their messages forever.
 fn dead_letter_policy(frame: &Frame<'_>) -> String {
     let has_limit = |queue| frame.config(frame.design.queue_node(queue)).max_receives > 0;
-    frame.word(if (0..frame.design.queues.len()).any(has_limit) { "empty" } else { "no-receive-limit" })
+    let unused = if (0..frame.design.queues.len()).any(has_limit) { "empty" } else { "no-receive-limit" };
+    frame.word(if had_dead_letters(frame) { "empty-again" } else { unused })
 }
 
 /// The dead letters of all queues and of the bus. The note is about the followed order's, or else the last one.
@@ -137,20 +127,21 @@ fn dead_panel(frame: &Frame<'_>) -> Panel {
     let count = in_queues.sum::<usize>() + frame.bus().map_or(0, |bus| bus.dead.len());
     let is_followed = |letter: &&DeadLetter<'_>| frame.follows(letter.event.order);
     let others = frame.dead.iter().rev().filter(|letter| !is_followed(letter)).take(12);
-    let chips = frame.dead.iter().filter(is_followed).chain(others).map(|letter| Chip::of(frame, letter.event)).collect();
+    let chips = frame.dead.iter().filter(is_followed).chain(others).map(|letter| Ticket::of(frame, letter.event)).collect();
     let (verdict, note) = match frame.dead.iter().find(is_followed).or(frame.dead.last()) {
         None => (Phrase::default(), Tone::Quiet.of(dead_letter_policy(frame))),
         Some(letter) => {
             let queue = frame.name(frame.design.queue_node(letter.queue));
-            let origin = frame.text(if letter.receives.is_some() { "from-queue" } else { "for-queue" }, &[("queue", &queue)]);
+            let origin = frame.say(if letter.receives.is_some() { "from-queue" } else { "for-queue" }, &[("queue", &queue)]);
             let reason = letter.receives.map_or_else(|| frame.word("undeliverable"), |n| frame.counted("after-receives", n));
             let is_alike = frame
                 .dead
                 .iter()
                 .all(|other| (other.queue, other.receives.is_some()) == (letter.queue, letter.receives.is_some()));
             let origin = if is_alike { format!("{count} {origin}") } else { frame.counted("messages", count) };
-            (Tone::Quiet.of(origin), if is_followed(&letter) { Tone::Followed } else { Tone::Plain }.of(reason))
+            (Tone::Quiet.of(origin), Tone::Plain.of(reason))
         }
     };
-    Panel { title: frame.word("dead-letters"), verdict, chips, note, ..Panel::default() }
+    let aside = Tone::Strong.of(if count > 1 { count.to_string() } else { String::new() });
+    Panel { title: frame.word("dead-letters"), verdict, aside, chips, note, ..Panel::default() }
 }

@@ -4,6 +4,7 @@ use super::foot::{archived, without_id};
 use super::layout::Layout;
 use super::panel::{Panel, sizes};
 use crate::base::NodeId;
+use crate::drawing::frame::ViewFrame;
 use crate::drawing::geometry::{Area, Point};
 use crate::drawing::scene::{Anchor, Dash, Role, Shape};
 use crate::systems::bus::core::config::QueueType;
@@ -11,7 +12,7 @@ use crate::systems::bus::core::consumer::Consumer;
 use crate::systems::bus::core::event::{BusinessId, Envelope, Queued};
 use crate::systems::bus::core::jobs::Job;
 use crate::systems::bus::core::queue::Queue;
-use crate::systems::bus::views::canvas::{Canvas, Chip, LINE, Phrase, Tone, padded, spread};
+use crate::systems::bus::views::canvas::{Canvas, LINE, Phrase, Ticket, Tone, fitting, padded, spread};
 use crate::systems::bus::views::frame::{Frame, READ_MAX, joined};
 use crate::systems::bus::views::outcome::{Outcome, visits_at};
 
@@ -68,40 +69,48 @@ fn draw_queue(canvas: &mut Canvas<'_>, area: Area, index: usize, queue: &Queue) 
     let (inner, chip_height) = (padded(area), sizes(area).1);
     let has_third_row = area.height >= 2.0 * LINE + chip_height + 9.0;
     let rows = spread(inner, &[LINE - 0.4, chip_height, LINE][..2 + usize::from(has_third_row)]);
-    let name = Some(Tone::Plain.of(frame.name(node))).filter(|name| name.width() <= inner.width || inner.width > 130.0);
-    let name = name.unwrap_or_else(|| Tone::Quiet.of(frame.word("queue"))).sized(if chip_height > 24.0 { 13.0 } else { 12.0 });
-    let has_remark = !remark.text.is_empty();
-    write_both_or_right(canvas, rows[0], &name, if has_remark && !has_third_row { &remark } else { &fifo });
+    let [on_left, on_right] =
+        counts.map(|count| if count.tone == Tone::Quiet && frame.input.options.is_short() { Phrase::default() } else { count });
+    let remark = Some(&remark).filter(|remark| !remark.text.is_empty());
+    // A long remark may use the margins.
+    let roomy = |row: Area| {
+        if remark.is_some_and(|it| it.width() > row.width) {
+            Area { left: area.left + 1.0, width: area.width - 2.0, ..row }
+        } else {
+            row
+        }
+    };
+    let rest = canvas.write(roomy(rows[0]), Anchor::End, remark.filter(|_| !has_third_row).unwrap_or(&fifo));
+    canvas.write_whole(rest, Anchor::Start, &[&Tone::Plain.of(frame.name(node)), &Tone::Quiet.of(frame.word("queue"))]);
     if let Some(row) = rows.get(2) {
-        write_both_or_right(canvas, *row, &counts[0], if has_remark { &remark } else { &counts[1] });
+        let rest = remark.map_or(*row, |remark| canvas.write(roomy(*row), Anchor::End, remark));
+        let rest = canvas.write_whole(rest, Anchor::Start, &[&on_left]);
+        canvas.write_whole(rest, Anchor::End, &[&on_right]);
     }
     draw_messages(canvas, rows[1], [waiting, hidden]);
-}
-
-/// Writes two phrases at the ends of a row. If the right one leaves little room, it stands alone and may use the margins.
-fn write_both_or_right(canvas: &mut Canvas<'_>, row: Area, left: &Phrase, right: &Phrase) {
-    if right.text.is_empty() || row.width - right.width() - 7.0 >= left.width().min(70.0) {
-        canvas.write_ends(row, left, right);
-    } else {
-        canvas.write(Area { left: row.left - 5.0, width: row.width + 10.0, ..row }, Anchor::Middle, right);
-    }
 }
 
 /// The waiting messages with the oldest on the right, and beyond a dashed line those in flight. Each list comes with its full length.
 fn draw_messages(canvas: &mut Canvas<'_>, row: Area, [waiting, hidden]: [(Vec<&Queued>, usize); 2]) {
     let frame = canvas.frame;
-    let chips = |messages: &[&Queued], is_hidden| -> Vec<Chip> {
-        messages.iter().map(|message| Chip::of(frame, &message.envelope.event).open(is_hidden)).collect()
+    let chips = |messages: &[&Queued], is_hidden| -> Vec<Ticket> {
+        messages.iter().map(|message| Ticket::of(frame, &message.envelope.event).open(is_hidden)).collect()
     };
     let lists = [(chips(&waiting.0, false), waiting.1), (chips(&hidden.0, true), hidden.1)];
-    let width = |chips: &[Chip]| chips.iter().map(|chip| chip.width(row.height) + 4.0).sum::<f64>();
+    let width = |chips: &[Ticket]| chips.iter().map(|chip| chip.width(row.height) + 4.0).sum::<f64>();
     let least = lists[1].0.iter().map(|chip| chip.width(row.height)).fold(row.height + 4.0, f64::max) + 4.0;
     let right = width(&lists[1].0).min((row.width - width(&lists[0].0)).max(row.width / 2.0)).max(least).min(row.width);
     let (left, right) = row.split_left(row.width - right);
     let line = Shape::line(Point::new(right.left, row.top - 1.0), Point::new(right.left, row.bottom() + 1.0));
     canvas.sheet.push(line.stroked(Role::Line, 1.0, Dash::Dashed));
     for (area, (chips, all)) in [Area { width: left.width - 4.0, ..left }, right.split_left(4.0).1].into_iter().zip(lists) {
-        canvas.chips_of_many(area, Anchor::End, &chips, all);
+        let (more, fit) = (|n: usize| Tone::Quiet.of(format!("+{n}")), |row| fitting(&chips, row).len());
+        let narrower = area.split_left(more(all).width() + 4.0).1;
+        let row = if fit(area) == all || fit(narrower) == 0 { area } else { narrower };
+        let rest = canvas.chips(row, Anchor::End, &chips);
+        if fit(row) < all {
+            canvas.write_whole(Area { width: rest.right() - area.left, ..area }, Anchor::End, &[&more(all - fit(row))]);
+        }
     }
 }
 
@@ -116,7 +125,7 @@ fn queue_remark(frame: &Frame<'_>, index: usize, queue: &Queue, messages: &[&Que
     {
         let (n, most) = (message.receives.to_string(), queue.config.max_receives);
         return Tone::Followed
-            .of(frame.text(if most == 0 { "receive" } else { "receive-of" }, &[("n", &n), ("most", &most.to_string())]));
+            .of(frame.say(if most == 0 { "receive" } else { "receive-of" }, &[("n", &n), ("most", &most.to_string())]));
     }
     let is_repeated = |message: &&&Queued| {
         visits(message).delivered > message.receives.min(1)
@@ -151,7 +160,7 @@ fn consumer_panel(frame: &Frame<'_>, node: NodeId, core: &Consumer, outcome: &Ou
     };
     let (lead, chips) = if core.books.job == Job::Track && visits.len() > 1 {
         let handled = visits.iter().rev().filter(|(_, own)| own.turn > 0);
-        ("arrived", handled.map(|(event, _)| Chip::of(frame, event)).collect())
+        ("arrived", handled.map(|(event, _)| Ticket::of(frame, event)).collect())
     } else if !core.config.inbox {
         ("no-inbox", Vec::new())
     } else if frame.is_down(node) {
@@ -187,9 +196,9 @@ pub(super) fn balance(frame: &Frame<'_>, core: &Consumer) -> String {
 }
 
 /// The latest events that a consumer's inbox lists, newest first. An order of a saga gets one chip for all its events.
-fn inbox(frame: &Frame<'_>, node: NodeId, core: &Consumer, archive: &[Envelope]) -> Vec<Chip> {
+fn inbox(frame: &Frame<'_>, node: NodeId, core: &Consumer, archive: &[Envelope]) -> Vec<Ticket> {
     let (rules, wall_us) = (core.config.rules, frame.world.local_time(node).wall_us);
-    let (mut keys, mut chips) = (Vec::new(), Vec::<Chip>::new());
+    let (mut keys, mut chips) = (Vec::new(), Vec::<Ticket>::new());
     // A consumer that lags behind has none of the archive's latest events.
     let own =
         core.inbox.latest(CHIPS_MAX).into_iter().filter_map(|(source, serial)| frame.ledger.trail(BusinessId { source, serial }));
@@ -200,7 +209,7 @@ fn inbox(frame: &Frame<'_>, node: NodeId, core: &Consumer, archive: &[Envelope])
         let is_listed = frame.design.has_saga() && chips.iter().any(|chip| chip.order == envelope.event.order);
         if rules.is_known(age_us, core.config.visibility_timeout_us) && !keys.contains(&key) && !is_listed {
             keys.push(key);
-            chips.push(Chip::of(frame, &envelope.event));
+            chips.push(Ticket::of(frame, &envelope.event));
         }
     }
     chips

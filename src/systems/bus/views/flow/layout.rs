@@ -1,5 +1,6 @@
 //! The places of the Flow view. If not all rules and queues fit, those on the followed order's path are shown.
 
+use super::foot::is_about_dead_letters;
 use crate::base::sorted;
 use crate::drawing::geometry::Area;
 use crate::drawing::layout::ViewOptions;
@@ -23,7 +24,7 @@ pub(super) struct Layout {
     pub(super) lanes: Vec<Lane>,
     /// The x of the line on which consumers' events return to the bus.
     pub(super) return_x: f64,
-    pub(super) foot: Foot,
+    pub(super) foot: Vec<(Foot, Area)>,
 }
 
 /// A queue and its consumer, by their indexes.
@@ -34,11 +35,14 @@ pub(super) struct Lane {
     pub(super) consumer_area: Area,
 }
 
+/// A box in the row below the flow.
+#[derive(Clone, Copy, PartialEq)]
 pub(super) enum Foot {
-    /// One line on a low stage.
-    Line(Area),
-    /// A narrow stage has no card of the event and no archive.
-    Panels { card_and_archive: Option<(Area, Area)>, dead: Area, receipt: Area },
+    Event,
+    Archive,
+    DeadLetters,
+    Figure,
+    Receipt,
 }
 
 /// The part of an area between two fractions of its width.
@@ -63,31 +67,23 @@ impl Layout {
         } else {
             stage.inset(5.0)
         };
-        let (main, foot) = Foot::below(stage, is_wide);
+        let (main, foot) = Foot::below(frame, stage, is_wide);
         let has_return = (0..frame.design.consumers.len()).any(|consumer| publishes(frame, consumer));
-        let main = Area {
-            width: main.width
-                - if !has_return {
-                    0.0
-                } else if is_wide {
-                    24.0
-                } else {
-                    9.0
-                },
-            ..main
-        };
+        let return_width = if is_wide { 24.0 } else { 9.0 };
+        let main = Area { width: main.width - if has_return { return_width } else { 0.0 }, ..main };
         let (top, body) = main.split_top(if is_wide { 28.0 } else { (main.height * 0.2).clamp(40.0, 64.0) + 20.0 });
         let (database, relay, [bus, queues, consumers]) = if is_wide {
-            let (service, relay) = (columns(body, 0.0, 0.165), (body.height * 0.2).clamp(44.0, 76.0));
-            let parts = [(0.22, 0.48), (0.525, 0.725), (0.77, 1.0)].map(|(from, to)| columns(body, from, to));
+            let share = (134.0 / body.width).max(0.165);
+            let (service, relay) = (columns(body, 0.0, share), (body.height * 0.2).clamp(44.0, 76.0));
+            let parts = [((share + 0.04).max(0.22), 0.48), (0.525, 0.725), (0.77, 1.0)].map(|(from, to)| columns(body, from, to));
             (service.split_top(body.height - relay - 32.0).0, service.split_top(body.height - relay).1, parts)
         } else {
             let service = top.split_top(top.height - 20.0).0;
-            let parts = [(0.0, 0.29), (0.335, 0.585), (0.63, 1.0)].map(|(from, to)| columns(body, from, to));
+            let parts = [(0.0, 0.3), (0.337, 0.595), (0.63, 1.0)].map(|(from, to)| columns(body, from, to));
             (columns(service, 0.0, 0.52), columns(service, 0.61, 1.0), parts)
         };
         // The bus has a line for its name or status, beside which events return to it.
-        let (head, indent, margin) = if is_wide { (14.0, 24.0, 9.0) } else { (18.0, 11.0, 3.0) };
+        let (head, indent, margin) = if is_wide { (14.0, 24.0, 9.0) } else { (18.0, 10.0, 3.0) };
         let rows = Area { top: body.top + head, height: body.height - head - margin / 3.0, ..body };
         let rules = place(rows, frame.design.rules.len(), |rule| {
             frame.trails.iter().filter(|own| own.rules >> rule & 1 == 1).count().min(1)
@@ -115,28 +111,41 @@ impl Layout {
         }
     }
 
+    pub(super) fn foot(&self, part: Foot) -> Option<Area> {
+        self.foot.iter().find(|(own, _)| *own == part).map(|(_, area)| *area)
+    }
+
     pub(super) fn lane(&self, queue: usize) -> Option<&Lane> {
         self.lanes.iter().find(|lane| lane.queue == queue)
     }
 }
 
 impl Foot {
-    /// The rest of the stage, and the foot below it.
-    fn below(stage: Area, is_wide: bool) -> (Area, Foot) {
-        let has_panels = stage.height >= if is_wide { 350.0 } else { 400.0 };
-        let (height, gap) =
-            if has_panels { ((stage.height * 0.25).clamp(108.0, 170.0), (stage.height * 0.045).min(28.0)) } else { (19.0, 3.0) };
-        let (main, area) = (stage.split_top(stage.height - height - gap).0, stage.split_top(stage.height - height).1);
-        let part = |from, to| columns(area, from, to);
-        let foot = match (has_panels, is_wide) {
-            (false, _) => Foot::Line(area),
-            (true, false) => Foot::Panels { card_and_archive: None, dead: part(0.0, 0.42), receipt: part(0.44, 1.0) },
-            (true, true) => {
-                let card_and_archive = Some((part(0.0, 0.225), part(0.238, 0.432)));
-                Foot::Panels { card_and_archive, dead: part(0.445, 0.682), receipt: part(0.695, 1.0) }
-            }
+    /// The rest of the stage, and the boxes below it. On a short stage the figure replaces the archive.
+    fn below(frame: &Frame<'_>, stage: Area, is_wide: bool) -> (Area, Vec<(Foot, Area)>) {
+        use Foot::*;
+        let is_short = frame.input.options.is_short();
+        let is_strip = is_short && !(stage.width >= 900.0 && stage.height >= 380.0);
+        let (height, gap) = match stage.height {
+            all if !is_strip => ((all * 0.25).clamp(108.0, 170.0), (all * 0.045).min(28.0)),
+            all if all < 120.0 + 38.0 * frame.design.queues.len().clamp(2, 4) as f64 => (21.0, 3.0),
+            all => ((all * 0.15).max(38.0), 5.0),
         };
-        (main, foot)
+        let parts: &[(Foot, f64, f64)] = match (is_strip, is_wide, is_about_dead_letters(frame)) {
+            (true, _, false) => &[(Figure, 0.0, 1.0)],
+            (true, true, true) => &[(DeadLetters, 0.0, 0.54), (Figure, 0.55, 1.0)],
+            (true, false, true) => &[(DeadLetters, 0.0, 0.456), (Figure, 0.464, 1.0)],
+            (false, false, has_dead) => &[(if has_dead { DeadLetters } else { Figure }, 0.0, 0.42), (Receipt, 0.44, 1.0)],
+            (false, true, false) if is_short => &[(Event, 0.0, 0.225), (Figure, 0.238, 0.682), (Receipt, 0.695, 1.0)],
+            _ => &[
+                (Event, 0.0, 0.225),
+                (if is_short { Figure } else { Archive }, 0.238, 0.432),
+                (DeadLetters, 0.445, 0.682),
+                (Receipt, 0.695, 1.0),
+            ],
+        };
+        let (main, area) = (stage.split_top(stage.height - height - gap).0, stage.split_top(stage.height - height).1);
+        (main, parts.iter().map(|&(part, from, to)| (part, columns(area, from, to))).collect())
     }
 }
 

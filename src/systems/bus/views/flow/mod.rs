@@ -1,6 +1,7 @@
 //! The Flow view: the order service, the bus with its rules, the queues and their consumers, with one order followed through them.
 
 mod bus;
+mod figure;
 mod foot;
 mod lanes;
 mod layout;
@@ -13,6 +14,7 @@ use self::layout::Layout;
 use super::canvas::{Canvas, Tone};
 use super::frame::Frame;
 use super::outcome;
+use crate::drawing::frame::ViewFrame;
 use crate::drawing::scene::{Anchor, Scene};
 use crate::systems::{Axis, View, ViewInput};
 
@@ -33,17 +35,24 @@ fn draw(input: &ViewInput<'_>) -> Scene {
 }
 
 fn draw_headings(canvas: &mut Canvas<'_>, layout: &Layout) {
-    let (frame, Some(areas)) = (canvas.frame, layout.headings) else { return };
+    let frame = canvas.frame;
     let more = |hidden: usize| if hidden > 0 { frame.counted("more", hidden) } else { String::new() };
+    let queues = more(frame.design.queues.len() - layout.lanes.len());
+    let Some(areas) = layout.headings else {
+        canvas
+            .sheet
+            .label(&Tone::Quiet.of(queues).label(), &[(layout.bus.corner().by(layout.bus.width + 16.0, 9.0), Anchor::Start)]);
+        return;
+    };
     let rules = match frame.design.rules.len() {
         all if all == layout.rules.len() => frame.counted("rules", all),
-        all => frame.text("rules-of", &[("n", &layout.rules.len().to_string()), ("all", &all.to_string())]),
+        all => frame.say("rules-of", &[("n", &layout.rules.len().to_string()), ("all", &all.to_string())]),
     };
     let consumers = layout.lanes.iter().filter(|lane| lane.consumer.is_some()).count();
     let headings = [
         ("heading.service", String::new()),
         ("heading.bus", rules),
-        ("heading.queues", more(frame.design.queues.len() - layout.lanes.len())),
+        ("heading.queues", queues),
         ("heading.consumers", more(frame.design.consumers.len() - consumers)),
     ];
     for (area, (name, remark)) in areas.into_iter().zip(headings) {

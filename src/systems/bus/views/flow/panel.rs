@@ -2,7 +2,7 @@
 
 use crate::drawing::geometry::Area;
 use crate::drawing::scene::{Anchor, Text};
-use crate::systems::bus::views::canvas::{Canvas, Chip, LINE, Phrase, Tone, fitting, padded, spread};
+use crate::systems::bus::views::canvas::{Canvas, LINE, Phrase, Ticket, Tone, fitting, padded, spread};
 use crate::systems::bus::views::frame::joined;
 
 #[derive(Default)]
@@ -17,7 +17,7 @@ pub(super) struct Panel {
     /// The word before the chips.
     pub(super) lead: String,
     /// The newest first; they are drawn with the newest on the right.
-    pub(super) chips: Vec<Chip>,
+    pub(super) chips: Vec<Ticket>,
     pub(super) note: Phrase,
     /// Whether the note is kept before the chips when only one of them fits.
     pub(super) is_note_urgent: bool,
@@ -36,7 +36,7 @@ pub(super) fn sizes(area: Area) -> (f64, f64) {
     match area.height {
         height if height >= 84.0 && area.width >= 170.0 => (16.0, 27.0),
         height if height >= 50.0 && area.width >= 140.0 => (14.0, 21.0),
-        height => (Text::LEAST, (height - LINE - 3.0).clamp(15.1, 20.0)),
+        height => (Text::LEAST, (height - LINE - 5.0).clamp(15.1, 20.0)),
     }
 }
 
@@ -58,7 +58,10 @@ impl Panel {
             Row::Chips => chip_height,
             Row::Note => LINE,
         };
-        let rows = self.rows(area.height, !is_inline && !verdict.text.is_empty(), height);
+        let has_verdict = !is_inline
+            && !verdict.text.is_empty()
+            && (verdict.tone != Tone::Quiet || self.chips.is_empty() || area.height > 80.0);
+        let rows = self.rows(area.height, has_verdict, height);
         for (row, place) in rows.iter().zip(spread(area, &rows.iter().copied().map(height).collect::<Vec<f64>>())) {
             match row {
                 Row::Title => {
@@ -70,9 +73,13 @@ impl Panel {
                     }
                 }
                 Row::Verdict => _ = canvas.write(place, Anchor::Start, &verdict),
+                Row::Chips if self.lead.is_empty() && !rows.contains(&Row::Note) && self.note.width() + 34.0 <= place.width => {
+                    let rest = canvas.write(place, Anchor::End, &self.note);
+                    self.draw_chips(canvas, rest);
+                }
                 Row::Chips => self.draw_chips(canvas, place),
                 Row::Note => {
-                    let rest = canvas.write(place, Anchor::Start, &self.note.sized(size - 3.0));
+                    let rest = canvas.write_whole(place, Anchor::Start, &[&self.note, &self.aside]);
                     if !rows.contains(&Row::Chips) {
                         self.draw_followed_chip(canvas, rest);
                     }
@@ -111,8 +118,8 @@ impl Panel {
         let lead = Tone::Quiet.of(&self.lead);
         let followed = |row| fitting(&self.chips, row).iter().filter(|chip| chip.is_followed).count().min(2);
         let has_room = followed(row.split_left(lead.width() + 7.0).1) == followed(row);
-        let rest = if has_room { canvas.write(row, Anchor::Start, &lead) } else { row };
-        let chips: Vec<Chip> = fitting(&self.chips, rest).into_iter().rev().cloned().collect();
+        let rest = if has_room { canvas.write_whole(row, Anchor::Start, &[&lead]) } else { row };
+        let chips: Vec<Ticket> = fitting(&self.chips, rest).into_iter().rev().cloned().collect();
         canvas.chips(rest, Anchor::Start, &chips);
     }
 }

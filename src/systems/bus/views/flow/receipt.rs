@@ -2,9 +2,10 @@
 
 use super::lanes::balance;
 use crate::base::sorted;
+use crate::drawing::chip::Fill;
+use crate::drawing::frame::ViewFrame;
 use crate::drawing::geometry::Area;
 use crate::drawing::scene::{Anchor, Role, Shape};
-use crate::drawing::sheet::rounded;
 use crate::systems::bus::core::config::BUS;
 use crate::systems::bus::core::jobs::Job;
 use crate::systems::bus::views::canvas::{Canvas, LINE, Phrase, Tone, padded};
@@ -24,8 +25,7 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, area: Area) {
     let (rows, balances) = (rows(frame), if is_saga { balances(frame) } else { Phrase::default() });
     let is_violated = rows.iter().any(|row| row.effect.tone == Tone::Violated) || balances.tone == Tone::Violated;
     let tone = if is_violated { Tone::Violated } else { Tone::Followed };
-    canvas.sheet.push(rounded(area, 8.0).filled(tone.color()).faded(0.08));
-    canvas.sheet.push(rounded(area, 8.0).outlined(tone.color(), 2.0));
+    canvas.sheet.panel(area, Fill::Tinted(tone.color()));
     let (head, rest) = padded(area).split_top(if area.height > 125.0 { 31.0 } else { 25.0 });
     let Some(order) = frame.order else {
         canvas.write(head, Anchor::Start, &Tone::Quiet.of(frame.word("no-order")).sized(13.0));
@@ -45,12 +45,19 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, area: Area) {
         _ if shown.len() < rows.len() => Tone::Quiet.of(frame.counted("more", rows.len() - shown.len())),
         _ => Phrase::default(),
     };
-    canvas.write_ends(head, &tone.of(frame.counted(if is_saga { "saga-of" } else { "ledger-of" }, order)).sized(14.0), &aside);
+    let head = canvas.write(
+        head,
+        Anchor::Start,
+        &tone.of(frame.counted(if is_saga { "saga-of" } else { "ledger-of" }, order)).sized(14.0),
+    );
+    canvas.write_whole(head, Anchor::End, &[&aside]);
     let height = (table.height / shown.len().max(1) as f64).min(32.0);
     let size = (height * 0.72).min(19.0).floor();
     let widest = |width: &dyn Fn(&Row) -> f64| shown.iter().map(width).fold(0.0, f64::max) + 8.0;
-    let effects = widest(&|row| row.effect.sized(size).width()).clamp(table.width * 0.27, table.width * 0.42);
     let histories = widest(&|row| Tone::Plain.of(&row.history).sized(14.0).width()).clamp(table.width * 0.27, table.width * 0.36);
+    let spare =
+        (table.width - histories - widest(&|row| Tone::Plain.of(&row.name).width())).max(widest(&|row| row.effect.width()));
+    let effects = widest(&|row| row.effect.sized(size).width()).min(spare).clamp(table.width * 0.27, table.width * 0.42);
     let cells = |row: Area| {
         let (left, effect) = row.split_left(row.width - effects);
         let (name, history) = left.split_left(left.width - histories);
@@ -59,11 +66,7 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, area: Area) {
     if is_saga {
         canvas.write(small, Anchor::Start, &balances);
     } else {
-        canvas.write(
-            Area { width: histories - 5.0, ..cells(small)[1] },
-            Anchor::Middle,
-            &Tone::Quiet.of(frame.word("column.delivered")),
-        );
+        canvas.write(cells(small)[1], Anchor::Middle, &Tone::Quiet.of(frame.word("column.delivered")));
         canvas.write(cells(small)[2], Anchor::Middle, &Tone::Quiet.of(frame.word("column.effect")));
     }
     for (n, row) in shown.iter().enumerate() {
@@ -110,8 +113,8 @@ fn rows(frame: &Frame<'_>) -> Vec<Row> {
 }
 
 /// The stock and the money of all sagas.
-pub(super) fn balances(frame: &Frame<'_>) -> Phrase {
+fn balances(frame: &Frame<'_>) -> Phrase {
     let books = [Job::Stock, Job::Payment].into_iter().filter_map(|job| frame.consumer(frame.design.node_with(job)?));
-    let text = frame.text("balances", &[("balances", &joined(books.map(|core| balance(frame, core)), ", "))]);
+    let text = frame.say("balances", &[("balances", &joined(books.map(|core| balance(frame, core)), ", "))]);
     if frame.violates("books-balance") { Tone::Violated } else { Tone::Plain }.of(text)
 }

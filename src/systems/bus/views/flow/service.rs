@@ -3,13 +3,16 @@
 use super::layout::Layout;
 use super::panel::Panel;
 use crate::base::sorted;
+use crate::drawing::card::Card;
+use crate::drawing::frame::ViewFrame;
 use crate::drawing::geometry::Area;
+use crate::drawing::label::Label;
 use crate::drawing::scene::{Anchor, Role as Color};
 use crate::systems::bus::checks::ledger::Trail;
 use crate::systems::bus::core::config::{ORDERS, RELAY};
 use crate::systems::bus::core::event::BusinessEvent;
 use crate::systems::bus::core::node::Role;
-use crate::systems::bus::views::canvas::{Canvas, Chip, LINE, Phrase, Tone, padded, spread};
+use crate::systems::bus::views::canvas::{Canvas, LINE, Phrase, Ticket, Tone, padded, spread};
 use crate::systems::bus::views::frame::Frame;
 use crate::systems::bus::views::outcome::{self, changes};
 use std::collections::vec_deque;
@@ -20,7 +23,7 @@ const ROWS_MAX: usize = 5;
 const NEAR: u32 = 40;
 
 /// A row of the database.
-type Row = (Chip, String);
+type Row = (Ticket, String);
 
 pub(super) fn draw(canvas: &mut Canvas<'_>, layout: &Layout) {
     let frame = canvas.frame;
@@ -78,19 +81,16 @@ fn draw_database(canvas: &mut Canvas<'_>, area: Area) {
     for (part, (name, remark, rows)) in parts[1..].iter().zip(contents) {
         canvas.write_ends(part.split_top(LINE).0, &Tone::Quiet.of(frame.word(name)), &remark);
         for (n, row) in rows.iter().enumerate() {
-            draw_row(
-                canvas,
-                Area { top: part.top + LINE + 2.0 + n as f64 * (row_height + 3.0), height: row_height, ..*part },
-                row,
-            );
+            let top = part.top + LINE + 2.0 + n as f64 * (row_height + 3.0);
+            draw_row(canvas, Area { top, height: row_height, ..*part }, row);
         }
     }
 }
 
 fn draw_row(canvas: &mut Canvas<'_>, area: Area, (chip, text): &Row) {
-    let color = canvas.chip_body(area, chip);
-    let rest = canvas.write_in(padded(area), Anchor::Start, &Tone::Strong.of(&chip.text).sized(13.0), color);
-    canvas.write_in(rest, Anchor::End, &Tone::Plain.of(text).sized(13.0), color);
+    let fill = chip.chip(area.height).fill;
+    let label = |text| Label::new(text, if area.width < 140.0 { 12.0 } else { 13.0 }, fill.ink());
+    Card { value: label(text), ..Card::new(fill, label(&chip.text).bold()) }.draw(&mut canvas.sheet, area, Anchor::Start);
     canvas.selects(area, chip.order);
 }
 
@@ -107,12 +107,12 @@ fn neighbors(frame: &Frame<'_>, count: usize) -> Vec<u32> {
 fn order_row(frame: &Frame<'_>, order: u32) -> Row {
     let trails = frame.trails_of(order);
     let (state, saved) = (outcome::in_database(frame, &trails), changes(&trails).rfind(|trail| trail.saved.is_some()));
-    let chip = saved.map_or_else(|| Chip::of_order(frame, order).open(true), |trail| Chip::of(frame, &trail.event));
+    let chip = saved.map_or_else(|| Ticket::of_order(frame, order).open(true), |trail| Ticket::of(frame, &trail.event));
     let is_violated = state.tone == Tone::Violated;
     let total = saved
         .filter(|trail| trail.event.version == 1 && !is_violated)
         .map(|trail| frame.counted("dollars", trail.event.basket.total));
-    (Chip { is_violated, ..chip }, total.unwrap_or(state.text))
+    (Ticket { is_violated, ..chip }, total.unwrap_or(state.text))
 }
 
 /// The events that the service still has to publish, oldest first.
@@ -135,7 +135,7 @@ fn outbox_rows(frame: &Frame<'_>, orders: &[u32], count: usize) -> Vec<Row> {
 }
 
 fn outbox_row(frame: &Frame<'_>, trail: &Trail) -> Row {
-    let chip = Chip { is_violated: frame.checks.publications.is_lost(trail), ..Chip::of(frame, &trail.event) };
+    let chip = Ticket { is_violated: frame.checks.publications.is_lost(trail), ..Ticket::of(frame, &trail.event) };
     (chip.open(trail.in_outbox), frame.word(if trail.in_outbox { "row.unsent" } else { "row.sent" }))
 }
 
@@ -159,7 +159,7 @@ fn relay(frame: &Frame<'_>) -> Panel {
     Panel {
         title: frame.name(RELAY),
         verdict: Tone::Strong.of(frame.state(RELAY).unwrap_or_default()),
-        chips: held.into_iter().rev().map(|event| Chip::of(frame, event)).collect(),
+        chips: held.into_iter().rev().map(|event| Ticket::of(frame, event)).collect(),
         is_note_urgent: outcome::is_lost(frame, &frame.trails),
         note: publication(frame),
         ..Panel::default()
@@ -170,8 +170,8 @@ fn relay(frame: &Frame<'_>) -> Panel {
 fn memory(frame: &Frame<'_>) -> Panel {
     let held = unsent(frame).take(if frame.is_down(ORDERS) { 0 } else { ROWS_MAX });
     let lost = changes(&frame.trails).filter(|trail| frame.checks.publications.is_lost(trail));
-    let lost = lost.map(|trail| Chip { is_violated: true, ..Chip::of(frame, &trail.event) });
-    let chips: Vec<Chip> = held.map(|event| Chip::of(frame, event)).chain(lost).map(|chip| chip.open(true)).collect();
+    let lost = lost.map(|trail| Ticket { is_violated: true, ..Ticket::of(frame, &trail.event) });
+    let chips: Vec<Ticket> = held.map(|event| Ticket::of(frame, event)).chain(lost).map(|chip| chip.open(true)).collect();
     let is_waiting =
         chips.iter().any(|chip| chip.is_followed && !chip.is_violated) && outcome::times_published(&frame.trails) == 0;
     let note = if is_waiting { Tone::Followed.of(frame.word("only-in-memory")) } else { publication(frame) };

@@ -4,16 +4,16 @@ use super::bus::has_matched;
 use super::layout::{Foot, Lane, Layout, publishes};
 use crate::base::NodeId;
 use crate::contract::inspect::MessageView;
+use crate::drawing::chip::{Chip, Fill};
+use crate::drawing::frame::ViewFrame;
 use crate::drawing::geometry::{Area, Point};
 use crate::drawing::marks::Head;
 use crate::drawing::scene::{Anchor, Dash, Role, Shape};
 use crate::drawing::selectable::Selectable;
-use crate::drawing::sheet::rounded;
-use crate::node::Class;
 use crate::systems::bus::core::config::{BUS, ORDERS, RELAY};
 use crate::systems::bus::core::design::Part;
 use crate::systems::bus::core::message::{Message, Purchase};
-use crate::systems::bus::views::canvas::{Canvas, Chip, HUE, Tone};
+use crate::systems::bus::views::canvas::{Canvas, HUE, Ticket};
 use crate::systems::bus::views::frame::Frame;
 use crate::systems::bus::views::outcome::{self, changes};
 use crate::words;
@@ -121,7 +121,7 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, layout: &Layout) {
     for color in [Role::Line, HUE, Role::Violated] {
         wires.iter().filter(|wire| wire.color == color).for_each(|wire| draw_wire(canvas, layout, wire));
     }
-    draw_pills(canvas, layout);
+    label_wires(canvas, layout);
     draw_messages(canvas, layout);
 }
 
@@ -160,16 +160,18 @@ fn wires(frame: &Frame<'_>, layout: &Layout) -> Vec<Wire> {
             });
         }
     }
-    let Foot::Panels { card_and_archive, dead, .. } = layout.foot else { return wires };
-    let down = |x: f64| vec![Point::new(x, layout.bus.bottom()), Point::new(x, dead.top)];
-    wires.extend(card_and_archive.map(|(_, archive)| wire(down(archive.middle().x), is_published, None)));
+    let down = |x: f64, to: Area| vec![Point::new(x, layout.bus.bottom()), Point::new(x, to.top)];
+    wires.extend(layout.foot(Foot::Archive).map(|archive| wire(down(archive.middle().x, archive), is_published, None)));
+    let Some(dead) = layout.foot(Foot::DeadLetters) else { return wires };
     let letters = |queue: Option<usize>| frame.dead.iter().filter(move |letter| letter.receives.map(|_| letter.queue) == queue);
     let from_queues = layout.lanes.iter().map(|lane| {
         let start = Point::new(lane.queue_area.left, lane.queue_area.bottom() - 9.0);
-        let x = (layout.bus.right() + start.x) / 2.0 - 3.0;
+        let x = (layout.bus.right() + start.x) / 2.0 - 2.0;
         (Some(lane.queue), vec![start, Point::new(x, start.y), Point::new(x, dead.top)])
     });
-    for (queue, path) in from_queues.chain([(None, down(dead.left + 12.0))]).filter(|(queue, _)| letters(*queue).next().is_some())
+    for (queue, path) in from_queues
+        .chain([(None, down(dead.left.max(layout.bus.left) + 12.0, dead))])
+        .filter(|(queue, _)| letters(*queue).next().is_some())
     {
         wires.push(wire(path, letters(queue).any(|letter| frame.follows(letter.event.order)), None));
     }
@@ -178,24 +180,16 @@ fn wires(frame: &Frame<'_>, layout: &Layout) -> Vec<Wire> {
 
 fn draw_wire(canvas: &mut Canvas<'_>, layout: &Layout, Wire { path, color, link, has_head }: &Wire) {
     let is_cut = link.is_some_and(|(a, b)| a != b && canvas.frame.is_cut(a, b));
-    let width = if *color == Role::Line {
-        1.25
-    } else if layout.is_wide {
-        3.0
-    } else {
-        2.0
-    };
+    let lit = if layout.is_wide { 3.0 } else { 2.0 };
+    let (width, dash) =
+        (if is_cut || *color == Role::Line { 1.25 } else { lit }, if is_cut { Dash::Dashed } else { Dash::Solid });
     let (mut line, last) = (path.clone(), path.len() - 1);
     if *has_head {
         let length = (5.0 + 3.0 * f64::min(width, 2.2)).min(path[last].distance(path[last - 1]));
         line[last] = path[last].along(path[last].direction(path[last - 1]), length);
         canvas.sheet.arrow(line[last], path[last], *color, width.min(2.2), Head::Filled);
     }
-    canvas.sheet.push(Shape::polyline(line).stroked(
-        *color,
-        if is_cut { 1.25 } else { width },
-        if is_cut { Dash::Dashed } else { Dash::Solid },
-    ));
+    canvas.sheet.push(Shape::polyline(line).stroked(*color, width, dash));
     if is_cut {
         let at = if path.len() > 3 { path[1].towards(path[2], 0.2) } else { along(path, 0.45) };
         canvas.sheet.cross(at, if layout.is_wide { 7.0 } else { 5.0 });
@@ -203,27 +197,20 @@ fn draw_wire(canvas: &mut Canvas<'_>, layout: &Layout, Wire { path, color, link,
 }
 
 /// Says on the arrows into the bus that an event was published again, was lost, or is in a loop.
-fn draw_pills(canvas: &mut Canvas<'_>, layout: &Layout) {
+fn label_wires(canvas: &mut Canvas<'_>, layout: &Layout) {
     let (frame, path) = (canvas.frame, layout.to_bus());
-    let at = if layout.is_wide { path[1].towards(path[2], 0.55) } else { path[1].towards(path[2], 0.5) };
+    let mut say = |text: String, color, at: Point| {
+        Chip::new(text, Fill::Solid(color), 17.0).place(&mut canvas.sheet, &[(at, Anchor::Middle)])
+    };
+    let at = if layout.is_wide { Point::new(path[1].x, layout.relay.top - 16.0) } else { path[1].towards(path[2], 0.5) };
     match outcome::times_published(&frame.trails) {
-        _ if outcome::is_lost(frame, &frame.trails) => draw_pill(canvas, at, &frame.word("lost"), Role::Violated),
-        copies @ 2.. if layout.is_wide => draw_pill(canvas, at, &format!("{copies} ×"), HUE),
-        copies @ 2.. => draw_pill(canvas, at, &frame.repeated("published", copies), HUE),
-        _ => {}
-    }
+        _ if outcome::is_lost(frame, &frame.trails) => say(frame.word("lost"), Role::Violated, at),
+        copies @ 2.. => say(if layout.is_wide { format!("{copies} ×") } else { frame.repeated("published", copies) }, HUE, at),
+        _ => None,
+    };
     if frame.violates("no-rule-loop") {
         let at = Point::new((layout.bus.right() + layout.return_x) / 2.0, layout.bus.top + 7.0);
-        draw_pill(canvas, at, &frame.counted("loop", frame.trails.len()), Role::Violated);
-    }
-}
-
-fn draw_pill(canvas: &mut Canvas<'_>, at: Point, text: &str, color: Role) {
-    let phrase = Tone::Strong.of(text);
-    let area = Area::around(at, phrase.width() / 2.0 + 7.0, 9.0);
-    if canvas.sheet.is_free(area.inset(2.0)) {
-        canvas.sheet.push(rounded(area, 9.0).filled(color));
-        canvas.write_in(area, Anchor::Middle, &phrase, Role::OnEpoch);
+        say(frame.counted("loop", frame.trails.len()), Role::Violated, at);
     }
 }
 
@@ -250,55 +237,35 @@ fn draw_messages(canvas: &mut Canvas<'_>, layout: &Layout) {
     let payload = |id| kernel.flights().find(|(_, flight)| flight.id == id).and_then(|(slot, _)| frame.world.payload(slot));
     for view in frame.input.run.message_sketches().iter().filter(|view| !view.faint).take(MESSAGES_MAX) {
         let Some(message) = payload(view.id) else { continue };
-        let part = match canvas.actors.part(view) {
-            _ if view.waiting || view.due_us.is_none() => 0.6,
-            part => part * if view.lost { 0.5 } else { 1.0 },
-        };
-        let chip = chip_of(frame, message);
+        let (part, chip) = (frame.actors().way(view), chip_of(frame, message));
         let color = if chip.as_ref().is_some_and(|chip| chip.is_followed) { HUE } else { Role::Muted };
         if let Some(path) = path_between(frame, layout, (view.from, view.to), message) {
-            let at = along(&path, 0.12 + 0.76 * part);
+            let at = along(&path, 0.9 * part);
             if !chip.is_some_and(|chip| draw_chip(canvas, view, at, &chip)) {
-                canvas.actors.draw_message(&mut canvas.sheet, view, at, 5.0, color);
+                canvas.frame.actors().draw_message(&mut canvas.sheet, view, at, 5.0, color);
             }
         } else if let Some(path) = path_between(frame, layout, (view.to, view.from), message) {
-            let is_reply = frame.input.names.messages[usize::from(view.kind)].class == Class::Reply;
-            canvas.actors.draw_message(
-                &mut canvas.sheet,
-                view,
-                along(&path, 1.0 - part),
-                if is_reply { 5.0 } else { 4.0 },
-                color,
-            );
+            frame.actors().draw_message(&mut canvas.sheet, view, along(&path, 1.0 - 0.9 * part), 4.5, color);
         }
     }
 }
 
 /// The followed order if the message is about it, or else its first one, with the number of further events.
-fn chip_of(frame: &Frame<'_>, message: &Message) -> Option<Chip> {
+fn chip_of(frame: &Frame<'_>, message: &Message) -> Option<Ticket> {
     if let Message::Order(_, Purchase::Cancel(order)) | Message::Order(order, _) = message {
-        return Some(Chip::of_order(frame, *order));
+        return Some(Ticket::of_order(frame, *order));
     }
     let events = message.events();
-    let chip = Chip::of(frame, events.iter().min_by_key(|event| !frame.follows(event.order))?);
-    Some(if events.len() > 1 { Chip { text: format!("{}+{}", chip.text, events.len() - 1), ..chip } } else { chip })
+    let chip = Ticket::of(frame, events.iter().min_by_key(|event| !frame.follows(event.order))?);
+    Some(if events.len() > 1 { Ticket { text: format!("{}+{}", chip.text, events.len() - 1), ..chip } } else { chip })
 }
 
 /// Draws a message as a chip, unless it would cover a text or needs the marks of a lost or held message.
-fn draw_chip(canvas: &mut Canvas<'_>, view: &MessageView, at: Point, chip: &Chip) -> bool {
-    let (area, object) = (Area::around(at, chip.width(20.0) / 2.0, 10.0), Selectable::Message(view.id));
-    if !canvas.sheet.is_free(area) || view.waiting || canvas.actors.is_vanishing(view) {
-        return false;
-    }
-    canvas.plain_chip(area, chip);
-    if let Some((role, width)) = canvas.actors.highlight(|| object.id()) {
-        canvas.sheet.push(rounded(area.inset(-3.5), 8.0).outlined(role, width));
-    }
-    let input = canvas.frame.input;
-    canvas.sheet.describe(
-        area,
-        || object.id(),
-        || format!("{} ({})", words::message_label(input.options.lang, view, &input.names), chip.text),
-    );
+fn draw_chip(canvas: &mut Canvas<'_>, view: &MessageView, at: Point, chip: &Ticket) -> bool {
+    let (actors, id) = (canvas.frame.actors(), || Selectable::Message(view.id).id());
+    let place = (!view.waiting && !actors.is_vanishing(view)).then_some((at, Anchor::Middle));
+    let Some(area) = chip.chip(20.0).place(&mut canvas.sheet, place.as_slice()) else { return false };
+    let text = || format!("{} ({})", words::message_label(actors.options.lang, view, &actors.names), chip.text);
+    actors.select_box(&mut canvas.sheet, area, id, text);
     true
 }

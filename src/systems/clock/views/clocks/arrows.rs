@@ -2,6 +2,7 @@
 
 use super::diagram::{Diagram, Mark};
 use super::{Frame, LETTERS, hue};
+use crate::drawing::frame::ViewFrame;
 use crate::drawing::geometry::{Area, Point, direction_at};
 use crate::drawing::label::Label;
 use crate::drawing::marks::Head;
@@ -74,23 +75,14 @@ fn senders(past: Past<'_>, diagram: &Diagram<'_>, now_us: u64) -> Vec<(Event, Po
     senders
 }
 
-impl Arrow {
-    /// Whether the line passes through an area.
-    pub(super) fn crosses(&self, area: Area) -> bool {
-        let (upper, lower) = if self.from.y < self.to.y { (self.from, self.to) } else { (self.to, self.from) };
-        let x = |y: f64| upper.towards(lower, ((y - upper.y) / (lower.y - upper.y).max(1.0)).clamp(0.0, 1.0)).x;
-        let (a, b) = (x(area.top), x(area.bottom()));
-        upper.y < area.bottom() && area.top < lower.y && a.min(b) < area.right() + 3.0 && area.left - 3.0 < a.max(b)
-    }
-}
-
 /// Draws the messages. Those in flight can be selected, for example to drop them.
 pub(super) fn draw(sheet: &mut Sheet, frame: &Frame<'_>, diagram: &Diagram<'_>) {
     let width = diagram.sized(1.4, 2.4);
     for arrow in &diagram.arrows {
         let Arrow { flight, from, to, target } = *arrow;
+        sheet.room.arrows.push((from, to));
         let id = || Selectable::Message(flight.id).id();
-        let text = |key| frame.text(key, &[("from", &frame.name(flight.from)), ("to", &frame.name(flight.to))]);
+        let text = |key| frame.say(key, &[("from", &frame.name(flight.from)), ("to", &frame.name(flight.to))]);
         match (flight.fate, target.map(|target| &diagram.marks[target])) {
             (Fate::Lost(_), _) => {
                 let (arm, lane_y) = (2.0 + 3.5 * width, diagram.y(flight.to));
@@ -99,15 +91,15 @@ pub(super) fn draw(sheet: &mut Sheet, frame: &Frame<'_>, diagram: &Diagram<'_>) 
                 sheet.push(Shape::line(from, to.along(to.direction(from), arm + 3.0)).outlined(Role::Ink, width));
                 sheet.push(Shape::line(to, end).stroked(Role::Line, 1.5, Dash::Dotted));
                 let cross = sheet.cross(to, arm);
-                sheet.describe(cross, id, || text("clocks.spoken.lost"));
+                sheet.describe(cross, id, || text("spoken.lost"));
             }
             (Fate::InFlight, _) => {
                 sheet.arrow(from, to, Role::Ink, width, Head::Filled);
                 let tip = Area::around(to, 12.0, 12.0);
-                if frame.input.options.selected.as_ref().is_some_and(|selected| *selected == id()) {
-                    sheet.push(Shape::circle(to, 13.0).outlined(Role::Ink, 3.0));
+                if let Some((role, width)) = frame.actors().highlight(id) {
+                    sheet.push(Shape::circle(to, 13.0).outlined(role, width));
                 }
-                sheet.describe(tip, id, || text("clocks.spoken.in-flight"));
+                sheet.describe(tip, id, || text("spoken.in-flight"));
             }
             (Fate::Delivered(_), Some(mark)) => {
                 let is_about_message =
@@ -128,20 +120,21 @@ pub(super) fn label_losses(sheet: &mut Sheet, frame: &Frame<'_>, diagram: &Diagr
     });
     for (arrow, loss) in losses.take(LOSS_LABELS) {
         let why = match loss {
-            Loss::Hand => "clocks.lost.dropped",
-            Loss::Cut => "clocks.lost.cut",
-            Loss::ReceiverDown => "clocks.lost.down",
+            Loss::Hand => "lost.dropped",
+            Loss::Cut => "lost.cut",
+            Loss::ReceiverDown => "lost.down",
             Loss::Chance | Loss::QueueFull => "",
         };
-        let lost = frame.text("clocks.lost", &[("to", &frame.name(arrow.flight.to))]);
-        let why = if why.is_empty() { String::new() } else { frame.text(why, &[]) };
+        let lost = frame.say("lost", &[("to", &frame.name(arrow.flight.to))]);
+        let why = if why.is_empty() { String::new() } else { frame.word(why) };
         let full =
             Label::new(lost, diagram.sized(12.0, 15.0), Role::Ink).bold().line(why, diagram.sized(12.0, 13.0), Role::Muted);
-        let short = Label::new(frame.text("clocks.lost.short", &[]), 12.0, Role::Ink).bold();
-        [full, short].iter().skip(usize::from(frame.is_narrow())).any(|label| {
+        let short = Label::new(frame.word("lost.short"), 12.0, Role::Ink).bold();
+        [(&full, 0), (&short, usize::MAX)].into_iter().any(|(label, most_lines)| {
             let (aside, up) = (diagram.sized(11.0, 18.0) + label.width() / 2.0, label.height() / 2.0);
-            let places = [-up, 0.0, up].map(|dy| [aside, -aside].map(|dx| arrow.to.by(dx, dy))).concat();
-            diagram.label(sheet, label, &places)
+            let mut places = [-up, 0.0, up].map(|dy| [aside, -aside].map(|dx| arrow.to.by(dx, dy))).concat();
+            places.retain(|at| sheet.room.covered(Area::around(*at, label.width() / 2.0, up)) <= most_lines);
+            sheet.label_clear(label, &places)
         });
     }
 }
@@ -186,7 +179,7 @@ pub(super) fn draw_bands(sheet: &mut Sheet, frame: &Frame<'_>, diagram: &Diagram
 /// Labels each band beside one of its stretches.
 pub(super) fn label_bands(sheet: &mut Sheet, frame: &Frame<'_>, diagram: &Diagram<'_>) {
     for (letter, name) in LETTERS.into_iter().enumerate().take(frame.compared.len()) {
-        let label = Label::new(frame.text("clocks.seen", &[("letter", name)]), diagram.sized(12.0, 14.0), hue(letter)).bold();
+        let label = Label::new(frame.say("seen", &[("letter", name)]), diagram.sized(12.0, 14.0), hue(letter)).bold();
         let [stretches, _] = seen(frame, diagram, letter);
         let aside = diagram.sized(18.0, 28.0);
         let beside = |(from, to): &(Point, Point)| {
@@ -196,7 +189,7 @@ pub(super) fn label_bands(sheet: &mut Sheet, frame: &Frame<'_>, diagram: &Diagra
         let beyond = |(_, to): &(Point, Point)| [0.0, 0.25, 0.5].map(|shift| to.by(shift * label.width(), aside + 2.0));
         places.extend(stretches.first().into_iter().flat_map(beyond));
         let area = |at: &Point| Area::around(*at, label.width() / 2.0, label.height() / 2.0);
-        places.retain(|at| !diagram.arrows.iter().any(|arrow| arrow.crosses(area(at))));
-        diagram.label(sheet, &label, &places);
+        places.retain(|at| sheet.room.covered(area(at)) == 0);
+        sheet.label_clear(&label, &places);
     }
 }

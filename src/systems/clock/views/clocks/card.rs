@@ -3,6 +3,8 @@
 use super::comparison::{Column, Comparison};
 use super::{Frame, LETTERS, hue};
 use crate::base::sorted;
+use crate::drawing::chip::Fill;
+use crate::drawing::frame::ViewFrame;
 use crate::drawing::geometry::{Area, Point};
 use crate::drawing::label::Label;
 use crate::drawing::scene::{Anchor, Role, Shape, Text};
@@ -24,15 +26,9 @@ pub(super) fn draw_letter(sheet: &mut Sheet, at: Point, radius: f64, letter: usi
 
 /// Draws the card.
 pub(super) fn draw(sheet: &mut Sheet, frame: &Frame<'_>, comparison: &Comparison, card: Area) {
-    sheet.push(Shape::rect(card.corner(), card.width, card.height, 10.0).filled(Role::Raised));
+    sheet.panel(card, Fill::Solid(Role::Raised));
     let scale = (card.height / FULL_HEIGHT).min(card.width / 1000.0).clamp(0.45, 1.0);
-    let inner = card.inset(if frame.is_low() {
-        4.0
-    } else if frame.is_narrow() {
-        6.0
-    } else {
-        10.0 * scale
-    });
+    let inner = card.inset(10.0 * scale);
     let mut rest = inner;
     if !comparison.rows.is_empty() {
         let gap = if frame.is_narrow() { 7.0 } else { 30.0 * scale };
@@ -82,7 +78,7 @@ fn draw_table(sheet: &mut Sheet, frame: &Frame<'_>, comparison: &Comparison, are
         }
         let ahead = [Ordering::Greater, Ordering::Less].into_iter().position(|order| order == column.order);
         if let Some(letter) = ahead.filter(|_| has_footer) {
-            let label = Label::new(frame.text("clocks.ahead", &[("letter", LETTERS[letter])]), 14.0 * scale, hue(letter)).bold();
+            let label = Label::new(frame.say("ahead", &[("letter", LETTERS[letter])]), 14.0 * scale, hue(letter)).bold();
             if label.width() < width {
                 sheet.write(&label, Point::new(x, area.bottom() - line / 2.0 + 2.0), Anchor::Middle);
             }
@@ -90,7 +86,10 @@ fn draw_table(sheet: &mut Sheet, frame: &Frame<'_>, comparison: &Comparison, are
         for (row, value) in column.values.iter().enumerate() {
             let half_width = (width - 4.0).min((102.0 * scale).max(least * 1.4)) / 2.0;
             let cell = Area::around(Point::new(x, row_y(row)), half_width, cell_height / 2.0);
-            draw_cell(sheet, cell, value, (ahead == Some(row)).then(|| hue(row)));
+            let fill = if ahead == Some(row) { Fill::Solid(hue(row)) } else { Fill::Hollow(Role::Line) };
+            let label = Label::new(value, (cell.height * 0.66).round(), fill.ink()).bold().within(cell.width - 6.0);
+            sheet.panel(cell, fill);
+            sheet.write(&label, cell.middle(), Anchor::Middle);
         }
         left += width;
     }
@@ -124,15 +123,6 @@ fn draw_sign(sheet: &mut Sheet, column: &Column, at: Point, width: f64, size: f6
     sheet.write(&if full.width() < width { full } else { Label::new(sign, 14.0, Role::Ink).bold() }, at, Anchor::Middle);
 }
 
-fn draw_cell(sheet: &mut Sheet, cell: Area, value: &str, fill: Option<Role>) {
-    let rect = || Shape::rect(cell.corner(), cell.width, cell.height, 6.0);
-    sheet.push(rect().filled(fill.unwrap_or(Role::Paper)));
-    sheet.push(rect().outlined(fill.unwrap_or(Role::Line), 1.0).faded(0.6));
-    let role = if fill.is_some() { Role::OnEpoch } else { Role::Muted };
-    let label = Label::new(value, (cell.height * 0.66).round(), role).bold().within(cell.width - 6.0);
-    sheet.write(&label, cell.middle(), Anchor::Middle);
-}
-
 fn draw_verdict(sheet: &mut Sheet, frame: &Frame<'_>, comparison: &Comparison, area: Area, scale: f64) {
     let Comparison { claim, headline, reason, is_violation, .. } = comparison;
     let alarm = |usual| if *is_violation { Role::Violated } else { usual };
@@ -152,7 +142,7 @@ fn draw_verdict(sheet: &mut Sheet, frame: &Frame<'_>, comparison: &Comparison, a
     let role = if headline.is_empty() { Role::Muted } else { Role::Ink };
     let with_reason = label.clone().wrapped(reason, size, role, area.width, usize::MAX);
     let mut label = if with_reason.height() <= area.height + 6.0 { with_reason } else { label };
-    let hint = Label::new(frame.text("clocks.hint.two", &[]), Text::LEAST, Role::Muted);
+    let hint = Label::new(frame.word("hint.two"), Text::LEAST, Role::Muted);
     if comparison.rows.len() == 2 && !frame.is_narrow() && label.height() + 24.0 < area.height && hint.width() < area.width {
         sheet.write(&hint, Point::new(area.right() - 4.0, area.bottom() - 6.0), Anchor::End);
         label = label.line(" ", Text::LEAST, Role::Muted);

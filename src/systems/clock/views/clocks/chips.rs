@@ -1,6 +1,8 @@
 //! The clock at an event, as a row of cells. A matrix clock has several rows.
 
 use super::{ClockKind, Frame, hue, selection};
+use crate::drawing::chip::Fill;
+use crate::drawing::frame::ViewFrame;
 use crate::drawing::geometry::{Area, Point};
 use crate::drawing::label::Label;
 use crate::drawing::scene::{Anchor, Role, Shape, Text};
@@ -32,7 +34,7 @@ impl Cell {
 }
 
 /// A clock that is ready to be drawn.
-pub(super) struct Chip {
+pub(super) struct Cells {
     cells: Vec<Cell>,
     columns: usize,
     /// The font size, pixels.
@@ -89,24 +91,24 @@ fn stamp_cells(frame: &Frame<'_>, own: Actor, stamp: &Stamp) -> Vec<Cell> {
         }
         (ClockKind::Lamport, Stamp { lamport: Some(clock), .. }) => vec![Cell { span: 1.4, ..Cell::new(clock.0, true) }],
         _ => {
-            let time = |l| Cell::new(words::exact_time(frame.input.options.lang, l), true);
+            let time = |l| Cell::new(words::exact_time(frame.lang(), l), true);
             stamp.hybrid.into_iter().flat_map(|clock| [time(clock.l), Cell::new(clock.c, false)]).collect()
         }
     }
 }
 
-impl Chip {
+impl Cells {
     /// The clock of an entry's node after that entry, in full.
-    pub(super) fn new(frame: &Frame<'_>, entry: &LogEntry, size: f64) -> Chip {
+    pub(super) fn new(frame: &Frame<'_>, entry: &LogEntry, size: f64) -> Cells {
         let (own, servers) = (entry.node.index(), frame.servers());
-        let row = |cells: Vec<Cell>| Chip { columns: cells.len().max(1), cells, size, is_interval: false };
+        let row = |cells: Vec<Cell>| Cells { columns: cells.len().max(1), cells, size, is_interval: false };
         match &entry.subject {
             Subject::Event { actor, stamp, .. } => {
-                Chip { is_interval: frame.clock_of(stamp) == ClockKind::Tree, ..row(stamp_cells(frame, *actor, stamp)) }
+                Cells { is_interval: frame.clock_of(stamp) == ClockKind::Tree, ..row(stamp_cells(frame, *actor, stamp)) }
             }
             Subject::Message { counts, .. } if counts.len() > servers && servers <= ROWS_MAX => {
                 let cells = counts.iter().enumerate().map(|(at, count)| Cell::new(count, at / servers == own)).collect();
-                Chip { columns: servers, ..row(cells) }
+                Cells { columns: servers, ..row(cells) }
             }
             Subject::Message { counts, .. } => {
                 let own_row = counts.chunks(servers).nth(own).unwrap_or(counts);
@@ -124,7 +126,7 @@ impl Chip {
     }
 
     /// Reduces a matrix that is wider than `most` pixels to the own row, and such a row to the own entry.
-    pub(super) fn within(mut self, most: f64) -> Chip {
+    pub(super) fn within(mut self, most: f64) -> Cells {
         if self.width() <= most || self.cells.len() <= 3 {
             return self;
         }
@@ -136,7 +138,7 @@ impl Chip {
         let [before, after] = [own > 0, own + 1 < self.cells.len()].map(|has_more| has_more.then(|| Cell::new("…", false)));
         let own = Cell { span: 1.0, ..self.cells.swap_remove(own) };
         let cells: Vec<Cell> = before.into_iter().chain([own]).chain(after).collect();
-        Chip { columns: cells.len(), cells, ..self }
+        Cells { columns: cells.len(), cells, ..self }
     }
 
     fn cell_width(&self, column: usize) -> f64 {
@@ -173,9 +175,7 @@ impl Chip {
 
     /// Draws the chip into an area of its size, filled with a hue if it has one.
     pub(super) fn draw(&self, sheet: &mut Sheet, area: Area, fill: Option<Role>) {
-        let rect = |area: Area| Shape::rect(area.corner(), area.width, area.height, 5.0);
-        sheet.push(rect(area).filled(fill.unwrap_or(Role::Paper)));
-        sheet.push(rect(area).outlined(fill.unwrap_or(Role::Line), 1.0).faded(0.6));
+        sheet.panel(area, fill.map_or(Fill::Hollow(Role::Line), Fill::Solid));
         let mut left = area.left;
         for (at, cell) in self.cells.iter().enumerate() {
             let (row, column) = (at / self.columns, at % self.columns);
@@ -189,7 +189,7 @@ impl Chip {
                 None => Role::Muted,
             };
             if let Some(fill) = cell.fill {
-                sheet.push(rect(place.inset(0.5)).filled(fill));
+                sheet.panel(place.inset(0.5), Fill::Solid(fill));
             } else if column > 0 {
                 let divider = Shape::line(place.corner().by(0.0, 3.0), place.corner().by(0.0, height - 3.0));
                 sheet.push(divider.outlined(role, 1.0).faded(0.3));

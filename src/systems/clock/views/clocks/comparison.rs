@@ -4,6 +4,7 @@ use super::chips::parts;
 use super::selection::has_same_subject;
 use super::{ClockKind, Frame, LETTERS};
 use crate::base::NodeId;
+use crate::drawing::frame::ViewFrame;
 use crate::systems::clock::checks::event_log::{Activity, LogEntry, Subject};
 use crate::systems::clock::core::Order;
 use crate::systems::clock::core::causal::Broadcast;
@@ -48,31 +49,31 @@ impl Comparison {
         let mut comparison = Comparison::default();
         let (mut stamps, mut messages, mut versions) = (Vec::new(), Vec::new(), Vec::new());
         for (_, entry) in &frame.compared {
-            let (node, at) = (frame.name(entry.node), frame.text("clocks.at", &[("time", &frame.time(entry.at_us))]));
+            let (node, at) = (frame.name(entry.node), frame.say("at", &[("time", &frame.time(entry.at_us))]));
             comparison.rows.push(match &entry.subject {
                 Subject::Event { n, stamp, .. } => {
                     stamps.push(stamp);
-                    [frame.text("clocks.row.event", &[("node", &node), ("n", &n.to_string())]), at]
+                    [frame.say("row.event", &[("node", &node), ("n", &n.to_string())]), at]
                 }
                 Subject::Message { message, .. } => {
                     messages.push(&**message);
                     let origin = frame.name(NodeId(message.origin as u16));
-                    [frame.text("clocks.row.message", &[("node", &origin), ("n", &message.n.to_string())]), at]
+                    [frame.say("row.message", &[("node", &origin), ("n", &message.n.to_string())]), at]
                 }
                 Subject::Version { key, version, value, .. } => {
                     versions.push((*key, version, *value));
                     let dot = [("node", &*frame.name(version.dot.server)), ("n", &*version.dot.n.to_string())];
-                    [format!("{} = {value}", words::key_name(u64::from(*key))), frame.text("clocks.row.dot", &dot)]
+                    [format!("{} = {value}", words::key_name(u64::from(*key))), frame.say("row.dot", &dot)]
                 }
             });
         }
-        comparison.reason = frame.text(if comparison.rows.is_empty() { "clocks.hint.two" } else { "clocks.hint.second" }, &[]);
+        comparison.reason = frame.word(if comparison.rows.is_empty() { "hint.two" } else { "hint.second" });
         match (&*stamps, &*messages, &*versions) {
             ([first, ..], ..) => comparison.compare_stamps(frame, frame.clock_of(first), &stamps),
             (_, [_, ..], _) => comparison.compare_messages(frame, &messages),
             (.., [a, b]) => comparison.compare_versions(frame, *a, *b),
             (.., [(_, version, _)]) => {
-                let heading = frame.text("clocks.column.dot.short", &[("own", LETTERS[0])]);
+                let heading = frame.say("column.dot.short", &[("own", LETTERS[0])]);
                 comparison.columns.push(column([heading.clone(), heading], vec![version.dot.n]));
             }
             _ => {}
@@ -83,8 +84,8 @@ impl Comparison {
     /// The whole card as text.
     pub(super) fn spoken(&self, frame: &Frame<'_>) -> String {
         let rows = self.rows.iter().zip(LETTERS).map(|([what, when], letter)| format!("{letter}: {what}, {when}"));
-        let versus = frame.text("list.versus", &[]);
-        let columns = self.columns.iter().map(|column| format!("{}: {}", column.headings[0], column.values.join(&versus)));
+        let versus = words::word(frame.lang(), "list.versus");
+        let columns = self.columns.iter().map(|column| format!("{}: {}", column.headings[0], column.values.join(versus)));
         let verdict = [&self.claim, &self.headline, &self.reason].into_iter().filter(|text| !text.is_empty()).cloned();
         rows.chain(columns).chain(verdict).map(render::capital).collect::<Vec<_>>().join(". ")
     }
@@ -98,14 +99,14 @@ impl Comparison {
     /// Sets the headline to the true order and, if the clocks give another, the claim. Exact clocks promise the true order.
     fn conclude(&mut self, frame: &Frame<'_>, (claimed, actual): (Order, Order), is_exact: bool) {
         let name = |order| match order {
-            Order::Concurrent => frame.text("clocks.order.concurrent", &[]),
-            Order::Equal => frame.text("clocks.order.equal", &[]),
-            Order::Before | Order::After => explain(frame, "clocks.order.before", order, None),
+            Order::Concurrent => frame.word("order.concurrent"),
+            Order::Equal => frame.word("order.equal"),
+            Order::Before | Order::After => explain(frame, "order.before", order, None),
         };
         self.headline = name(actual);
         if claimed != actual {
-            self.claim = frame.text(if is_exact { "clocks.claim" } else { "clocks.claim.counter" }, &[("order", &name(claimed))]);
-            self.headline = frame.text("clocks.fact", &[("order", &name(actual))]);
+            self.claim = frame.say(if is_exact { "claim" } else { "claim.counter" }, &[("order", &name(claimed))]);
+            self.headline = frame.say("fact", &[("order", &name(actual))]);
             self.is_violation = is_exact || actual != Order::Concurrent;
         }
     }
@@ -119,12 +120,12 @@ impl Comparison {
         let claimed = if !is_exact && claimed == Order::Equal { Order::Concurrent } else { claimed };
         self.conclude(frame, (claimed, actual), is_exact);
         let key = match (actual == Order::Concurrent, is_exact && claimed == actual, a.node == b.node) {
-            (true, _, true) => "clocks.why.restart",
-            (true, true, false) => "clocks.why.both-ahead",
-            (true, false, false) => "clocks.why.no-chain",
-            (false, true, _) => "clocks.why.never-ahead",
-            (false, false, true) => "clocks.why.same-process",
-            (false, false, false) => "clocks.why.chain",
+            (true, _, true) => "why.restart",
+            (true, true, false) => "why.both-ahead",
+            (true, false, false) => "why.no-chain",
+            (false, true, _) => "why.never-ahead",
+            (false, false, true) => "why.same-process",
+            (false, false, false) => "why.chain",
         };
         self.reason = explain(frame, key, actual, Some(a.node));
     }
@@ -133,7 +134,7 @@ impl Comparison {
         let entry = |of: usize| {
             let count = |message: &&Broadcast<u64>| if of == message.origin { message.n } else { message.after[of] };
             let node = frame.name(NodeId(of as u16));
-            column([frame.text("clocks.column.messages", &[("node", &node)]), node], messages.iter().map(count).collect())
+            column([frame.say("column.messages", &[("node", &node)]), node], messages.iter().map(count).collect())
         };
         self.columns = (0..frame.servers()).map(entry).collect();
         let [a, b] = frame.compared[..] else { return self.count_deliveries(frame, messages[0]) };
@@ -143,7 +144,7 @@ impl Comparison {
         let actual = if is_known { true_order(frame) } else { claimed };
         self.conclude(frame, (claimed, actual), true);
         if actual == Order::Concurrent {
-            self.reason = frame.text("clocks.why.any-order", &[]);
+            self.reason = frame.word("why.any-order");
             return;
         }
         let (first, second) = if actual == Order::Before { (a, b) } else { (b, a) };
@@ -158,13 +159,13 @@ impl Comparison {
         let early = seconds.iter().find(is_early).map(|(_, node)| *node);
         let held = entries(second.1, Activity::HoldBack).last().map(|(_, node)| *node).filter(|_| early.is_none());
         let key = match held {
-            Some(node) if seconds.iter().any(|(_, at)| *at == node) => "clocks.why.held",
-            Some(_) => "clocks.why.holds",
-            None => "clocks.why.depends",
+            Some(node) if seconds.iter().any(|(_, at)| *at == node) => "why.held",
+            Some(_) => "why.holds",
+            None => "why.depends",
         };
         self.reason = explain(frame, key, actual, held);
         if early.is_some() {
-            (self.headline, self.is_violation) = (explain(frame, "clocks.early", actual, early), true);
+            (self.headline, self.is_violation) = (explain(frame, "early", actual, early), true);
         }
     }
 
@@ -178,27 +179,27 @@ impl Comparison {
             copies += usize::from(process.kept().any(|copy| copy == message));
         }
         let (n, all) = ((frame.servers() - lacking.len()).to_string(), frame.servers().to_string());
-        self.headline = frame.text("clocks.delivered", &[("n", &n), ("all", &all)]);
+        self.headline = frame.say("delivered", &[("n", &n), ("all", &all)]);
         let (key, nodes) = match (&*holding, &*lacking, copies) {
-            ([_, ..], ..) => ("clocks.why.waiting", &holding),
+            ([_, ..], ..) => ("why.waiting", &holding),
             (_, [], _) => return,
-            (.., 0) => ("clocks.why.no-copy", &lacking),
-            _ => ("clocks.why.missing", &lacking),
+            (.., 0) => ("why.no-copy", &lacking),
+            _ => ("why.missing", &lacking),
         };
         self.is_violation = !frame.violations.is_empty() && (copies == 0 || !holding.is_empty());
-        self.reason = frame.text(key, &[("nodes", &render::nodes(frame.input.options.lang, nodes, frame.input.names.nodes))]);
+        self.reason = frame.say(key, &[("nodes", &render::nodes(frame.lang(), nodes, frame.input.names.nodes))]);
     }
 
     /// Compares each version's dot with the other's context.
     fn compare_versions(&mut self, frame: &Frame<'_>, a: (u32, &Dotted<NodeId>, u64), b: (u32, &Dotted<NodeId>, u64)) {
         if a.0 != b.0 {
-            self.reason = frame.text("clocks.hint.keys", &[]);
+            self.reason = frame.word("hint.keys");
             return;
         }
         let headings = |letter: usize, version: &Dotted<NodeId>| {
             let node = frame.name(version.dot.server);
             let args = [("own", LETTERS[letter]), ("other", LETTERS[1 - letter]), ("node", &node)];
-            ["clocks.column.dot", "clocks.column.dot.short"].map(|key| frame.text(key, &args))
+            ["column.dot", "column.dot.short"].map(|key| frame.say(key, &args))
         };
         let read = |reader: &Dotted<NodeId>, written: &Dotted<NodeId>| reader.context.0.get(&written.dot.server);
         self.columns = vec![
@@ -210,10 +211,10 @@ impl Comparison {
         let actual = frame.run.checks().order_of_writes(a.0, a.2, b.2).unwrap_or(claimed);
         self.conclude(frame, (claimed, actual), true);
         let (key, order) = match (actual, claimed) {
-            (Order::Equal, _) => ("clocks.why.same-write", actual),
-            (Order::Concurrent, Order::Concurrent) => ("clocks.why.siblings", actual),
-            (Order::Concurrent, _) => ("clocks.why.unread", claimed),
-            _ => ("clocks.why.read", actual),
+            (Order::Equal, _) => ("why.same-write", actual),
+            (Order::Concurrent, Order::Concurrent) => ("why.siblings", actual),
+            (Order::Concurrent, _) => ("why.unread", claimed),
+            _ => ("why.read", actual),
         };
         self.reason = explain(frame, key, order, None);
     }
@@ -222,7 +223,7 @@ impl Comparison {
 /// Fills a text in which `{first}` and `{second}` are the letters in this order.
 fn explain(frame: &Frame<'_>, key: &str, order: Order, node: Option<NodeId>) -> String {
     let (first, node) = (usize::from(order == Order::After), node.map(|node| frame.name(node)).unwrap_or_default());
-    frame.text(key, &[("first", LETTERS[first]), ("second", LETTERS[1 - first]), ("node", &node)])
+    frame.say(key, &[("first", LETTERS[first]), ("second", LETTERS[1 - first]), ("node", &node)])
 }
 
 /// The order of A and B by the simulator's messages, whatever the clocks say.
@@ -232,13 +233,13 @@ fn true_order(frame: &Frame<'_>) -> Order {
 }
 
 fn stamp_columns(frame: &Frame<'_>, kind: ClockKind, stamps: &[&Stamp]) -> Vec<Column> {
-    let counter = |key: &str| [frame.text(key, &[]), frame.text("clocks.column.clock", &[])];
+    let counter = |key: &str| [words::word(frame.lang(), key).to_owned(), frame.word("column.clock")];
     match kind {
         ClockKind::Vector => {
             let entry = |actor: &Actor| {
                 let node = frame.name(actor.node) + &"'".repeat(actor.incarnation.min(3) as usize);
                 let counts = stamps.iter().filter_map(|stamp| Some(stamp.vector.as_ref()?.get(actor))).collect();
-                column([frame.text("clocks.column.events", &[("node", &node)]), node], counts)
+                column([frame.say("column.events", &[("node", &node)]), node], counts)
             };
             frame.actors.iter().map(entry).collect()
         }
@@ -246,7 +247,7 @@ fn stamp_columns(frame: &Frame<'_>, kind: ClockKind, stamps: &[&Stamp]) -> Vec<C
             let trees: Vec<_> = stamps.iter().filter_map(|stamp| Some(&stamp.itc.as_ref()?.event)).collect();
             let columns = parts(&trees, &itc::Id::None).into_iter().map(|part| {
                 let [from, to] = [part.index, part.index + 1].map(|index| fraction(index, part.depth));
-                column([frame.text("clocks.column.part", &[("from", &from), ("to", &to)]), format!("≤{to}")], part.counts)
+                column([frame.say("column.part", &[("from", &from), ("to", &to)]), format!("≤{to}")], part.counts)
             });
             columns.collect()
         }
@@ -255,8 +256,7 @@ fn stamp_columns(frame: &Frame<'_>, kind: ClockKind, stamps: &[&Stamp]) -> Vec<C
         }
         ClockKind::Hybrid => {
             let clocks: Vec<_> = stamps.iter().filter_map(|stamp| stamp.hybrid).collect();
-            let values =
-                clocks.iter().map(|clock| format!("{}, {}", words::exact_time(frame.input.options.lang, clock.l), clock.c));
+            let values = clocks.iter().map(|clock| format!("{}, {}", words::exact_time(frame.lang(), clock.l), clock.c));
             vec![Column {
                 headings: counter("clock.setting.hybrid"),
                 values: values.collect(),

@@ -2,12 +2,13 @@
 
 use super::arrows::{self, Arrow};
 use super::card::draw_letter;
-use super::chips::Chip;
+use super::chips::Cells;
 use super::comparison::Comparison;
 use super::order_axis::{OrderAxis, Stop};
 use super::{EVENTS_MAX, Frame, hue, selection};
 use crate::base::NodeId;
 use crate::drawing::chip::Fill;
+use crate::drawing::frame::ViewFrame;
 use crate::drawing::geometry::{Area, Point};
 use crate::drawing::label::Label;
 use crate::drawing::scene::{Anchor, Role, Shape};
@@ -30,7 +31,7 @@ pub(super) struct Mark<'a> {
     pub(super) letter: Option<usize>,
     /// Whether A or B first appears here.
     is_origin: bool,
-    chip: Option<Chip>,
+    chip: Option<Cells>,
 }
 
 /// The positions of lanes, events and messages.
@@ -61,8 +62,8 @@ pub(super) fn draw(sheet: &mut Sheet, frame: &Frame<'_>, past: Past<'_>, compari
     let (urgent, usual): (Vec<_>, Vec<_>) = diagram.marks.iter().rev().partition(|mark| is_urgent(frame, mark.entry));
     urgent.into_iter().chain(usual).for_each(|mark| diagram.draw_note(sheet, frame, mark));
     for (key, span) in outages {
-        let label = Label::new(frame.text(key, &[]), diagram.sized(12.0, 14.0), Role::Ink).bold();
-        diagram.label(sheet, &label, &[1.0, -1.0].map(|side| span.middle().by(0.0, side * (span.height / 2.0 + 11.0))));
+        let label = Label::new(words::word(frame.lang(), key), diagram.sized(12.0, 14.0), Role::Ink).bold();
+        sheet.label_clear(&label, &[1.0, -1.0].map(|side| span.middle().by(0.0, side * (span.height / 2.0 + 11.0))));
     }
     arrows::label_bands(sheet, frame, &diagram);
 }
@@ -78,7 +79,7 @@ impl<'a> Diagram<'a> {
             let is_origin = frame.compared.iter().any(|(origin, _)| *origin == index);
             let is_large = is_origin && !matches!(entry.subject, Subject::Version { .. });
             let size = if is_large { sized(13.0, 24.0) } else { sized(12.0, 15.0) }.round();
-            let chip = (is_origin || pitch >= CLOCKS_FROM).then(|| Chip::new(frame, entry, size).within(area.width * 0.27));
+            let chip = (is_origin || pitch >= CLOCKS_FROM).then(|| Cells::new(frame, entry, size).within(area.width * 0.27));
             let radius = match letter.filter(|_| entry.activity != Activity::DropCopy) {
                 Some(_) if is_origin => sized(9.0, 17.0),
                 Some(_) => sized(8.5, 14.0),
@@ -88,7 +89,7 @@ impl<'a> Diagram<'a> {
         };
         let mut marks: Vec<Mark<'a>> = frame.log.since(first).map(mark).collect();
         let stop = |mark: &Mark<'_>| {
-            let width = mark.chip.as_ref().map_or(0.0, Chip::width).max(2.0 * mark.radius) + sized(4.0, 14.0);
+            let width = mark.chip.as_ref().map_or(0.0, Cells::width).max(2.0 * mark.radius) + sized(4.0, 14.0);
             Stop { at_us: mark.entry.at_us, lane: mark.entry.node.index(), width }
         };
         let (left, right) = (sized(30.0, 84.0), sized(26.0, 62.0));
@@ -112,20 +113,6 @@ impl<'a> Diagram<'a> {
         self.plot.top + self.pitch * (node.index() as f64 + 0.5)
     }
 
-    /// The free area of this size around one of the centers that the fewest messages cross.
-    fn place(&self, sheet: &Sheet, (width, height): (f64, f64), centers: &[Point]) -> Option<Area> {
-        let areas = centers.iter().map(|at| Area::around(*at, width / 2.0, height / 2.0));
-        areas
-            .filter(|area| sheet.is_free(*area))
-            .min_by_key(|area| self.arrows.iter().filter(|arrow| arrow.crosses(*area)).count())
-    }
-
-    /// Writes a label at the best of these centers, and returns whether one was free.
-    pub(super) fn label(&self, sheet: &mut Sheet, label: &Label, centers: &[Point]) -> bool {
-        let place = self.place(sheet, (label.width(), label.height()), centers);
-        place.and_then(|area| sheet.label(label, &[(area.middle(), Anchor::Middle)])).is_some()
-    }
-
     /// The centers for something of this size above and below a mark, the side away from the middle lane first.
     fn around(&self, mark: &Mark<'_>, (width, height): (f64, f64)) -> Vec<Point> {
         let away = if mark.at.y <= self.plot.middle().y + 1.0 { -1.0 } else { 1.0 };
@@ -143,7 +130,7 @@ impl<'a> Diagram<'a> {
             let line = Shape::line(center.by(radius, 0.0), Point::new(self.plot.right(), center.y));
             sheet.push(line.outlined(Role::Line, self.sized(1.0, 2.0)).faded(0.7));
             if has_circles {
-                let width = if frame.input.options.selected.as_ref() == Some(&id) { 4.0 } else { self.sized(1.5, 2.0) };
+                let width = frame.actors().highlight(|| id.clone()).map_or(self.sized(1.5, 2.0), |(_, width)| width + 1.0);
                 sheet.push(Shape::circle(center, radius).filled(Role::Paper).outlined(Role::Ink, width));
                 sheet.reserve(Area::around(center, radius, radius));
             }
@@ -191,7 +178,7 @@ impl<'a> Diagram<'a> {
     fn draw_chip(&self, sheet: &mut Sheet, mark: &Mark<'_>) {
         let Some(chip) = &mark.chip else { return };
         let size = (chip.width(), chip.height());
-        if let Some(area) = self.place(sheet, size, &self.around(mark, size)) {
+        if let Some(area) = sheet.room.clearest(size, &self.around(mark, size)) {
             let is_filled = mark.is_origin && !matches!(mark.entry.subject, Subject::Version { .. });
             chip.draw(sheet, area, mark.letter.filter(|_| is_filled).map(hue));
         }
@@ -208,10 +195,10 @@ impl<'a> Diagram<'a> {
         let mut places = self.around(mark, (label.width(), label.height()));
         if is_urgent(frame, mark.entry) {
             places.push(mark.at.by(-mark.radius - 8.0 - label.width() / 2.0, 0.0));
-        } else if self.room == 0.0 {
-            places.retain(|at| !self.arrows.iter().any(|arrow| arrow.crosses(label.area(*at, Anchor::Middle))));
+        } else {
+            places.retain(|at| sheet.room.covered(label.area(*at, Anchor::Middle)) == 0);
         }
-        self.label(sheet, &label, &places);
+        sheet.label_clear(&label, &places);
     }
 }
 
@@ -222,18 +209,18 @@ fn is_urgent(frame: &Frame<'_>, entry: &LogEntry) -> bool {
 
 fn activity(frame: &Frame<'_>, entry: &LogEntry) -> String {
     let (key, client) = match entry.activity {
-        Activity::Local => ("clocks.does.local", None),
-        Activity::Send => ("clocks.does.send", None),
-        Activity::Receive => ("clocks.does.receive", None),
-        Activity::Broadcast => ("clocks.does.broadcast", None),
-        Activity::Deliver => ("clocks.does.deliver", None),
-        Activity::HoldBack => ("clocks.does.hold-back", None),
-        Activity::DropCopy => ("clocks.does.drop-copy", None),
-        Activity::Write(client) => ("clocks.does.write", Some(client)),
-        Activity::Read(client) => ("clocks.does.read", Some(client)),
-        Activity::Merge => ("clocks.does.merge", None),
+        Activity::Local => ("does.local", None),
+        Activity::Send => ("does.send", None),
+        Activity::Receive => ("does.receive", None),
+        Activity::Broadcast => ("does.broadcast", None),
+        Activity::Deliver => ("does.deliver", None),
+        Activity::HoldBack => ("does.hold-back", None),
+        Activity::DropCopy => ("does.drop-copy", None),
+        Activity::Write(client) => ("does.write", Some(client)),
+        Activity::Read(client) => ("does.read", Some(client)),
+        Activity::Merge => ("does.merge", None),
     };
-    frame.text(key, &[("client", &client.map(|client| frame.name(client)).unwrap_or_default())])
+    frame.say(key, &[("client", &client.map(|client| frame.name(client)).unwrap_or_default())])
 }
 
 /// Draws an event's dot or letter, which the reader can pick.
@@ -251,16 +238,15 @@ fn draw_mark(sheet: &mut Sheet, frame: &Frame<'_>, comparison: &Comparison, mark
     if frame.violations.contains(&entry.event) {
         sheet.push(Shape::circle(at, radius + 2.0).outlined(Role::Violated, 3.0));
     }
-    let options = frame.input.options;
-    if [&options.focus, &options.hover].into_iter().flatten().any(|pointed| *pointed == id()) {
-        sheet.push(Shape::circle(at, radius + 5.0).outlined(Role::Ink, 2.0));
+    if let Some((role, width)) = frame.actors().highlight(id) {
+        sheet.push(Shape::circle(at, radius + 5.0).outlined(role, width));
     }
     let area = Area::around(at, radius, radius);
     sheet.reserve(area);
     sheet.describe(area, id, || {
-        let (node, time, clock) = (frame.name(entry.node), frame.time(entry.at_us), Chip::new(frame, entry, 12.0).spoken());
+        let (node, time, clock) = (frame.name(entry.node), frame.time(entry.at_us), Cells::new(frame, entry, 12.0).spoken());
         let args = [("node", &*node), ("time", &*time), ("does", &*activity(frame, entry)), ("clock", &*clock)];
-        let event = render::capital(frame.text("clocks.spoken.event", &args));
+        let event = render::capital(frame.say("spoken.event", &args));
         match mark.letter {
             Some(letter) => format!("{}: {event} {}", super::LETTERS[letter], comparison.spoken(frame)),
             None => event,

@@ -13,6 +13,8 @@ mod selection;
 
 use crate::base::{EventId, NodeId};
 use crate::contract::system::CheckedWorld;
+use crate::drawing::actors::Actors;
+use crate::drawing::frame::ViewFrame;
 use crate::drawing::geometry::Area;
 use crate::drawing::label::Label;
 use crate::drawing::layout::NARROW;
@@ -83,12 +85,20 @@ pub(crate) fn draw(input: &ViewInput<'_>, past: Past<'_>) -> Scene {
     let comparison = Comparison::new(&frame);
     card::draw(&mut sheet, &frame, &comparison, card);
     diagram::draw(&mut sheet, &frame, past, &comparison, lanes);
-    sheet.finish(format!("{} {}", frame.text("clocks.summary", &[]), comparison.spoken(&frame)))
+    sheet.finish(format!("{} {}", frame.word("summary"), comparison.spoken(&frame)))
 }
 
 /// The hue of A (0) or B (1).
 fn hue(letter: usize) -> Role {
     Role::epoch(letter as u64 + 1)
+}
+
+impl ViewFrame for Frame<'_> {
+    const WORDS: &'static str = "clocks.";
+
+    fn actors(&self) -> Actors<'_> {
+        self.input.actors()
+    }
 }
 
 impl<'a> Frame<'a> {
@@ -132,18 +142,6 @@ impl<'a> Frame<'a> {
 
     fn servers(&self) -> usize {
         self.input.run.cluster().servers.into()
-    }
-
-    fn text(&self, key: &str, args: &[(&str, &str)]) -> String {
-        words::format(self.input.options.lang, key, args)
-    }
-
-    fn name(&self, node: NodeId) -> String {
-        words::node_name(self.input.options.lang, node, self.input.names.nodes)
-    }
-
-    fn time(&self, at_us: u64) -> String {
-        words::time(self.input.options.lang, at_us)
     }
 
     /// The most telling clock of a stamp.

@@ -1,15 +1,17 @@
 //! The row above the axis: up to two clock readings on large cards, and the figure beside them.
 
 use super::picture::Picture;
+use crate::drawing::card::Card;
 use crate::drawing::chip::Fill;
 use crate::drawing::figure::Figure;
+use crate::drawing::frame::ViewFrame;
 use crate::drawing::geometry::{Area, Point};
 use crate::drawing::label::Label;
 use crate::drawing::marks::Head;
 use crate::drawing::scene::{Anchor, Role, Shape};
 
 /// A clock reading, which hangs by a stem from its place in a lane.
-pub(super) struct Card {
+pub(super) struct Reading {
     pub(super) title: String,
     pub(super) value_us: i64,
     pub(super) role: Role,
@@ -19,20 +21,23 @@ pub(super) struct Card {
 
 impl Picture<'_> {
     /// Draws the figure and the cards, with an arrow of this color from the first card to the second. `key` names the row.
-    pub(super) fn cards(&mut self, key: &str, cards: &[Card], arrow: Option<Role>, figure: &Figure) {
+    pub(super) fn cards(&mut self, key: &str, cards: &[Reading], arrow: Option<Role>, figure: &Figure) {
         let moment = self.moment;
-        let margin = self.foot.height * 0.09;
+        let margin = (self.foot.height * 0.11 - 3.0).max(0.0);
         let row = Area { top: self.foot.top + margin, height: self.foot.height - 2.0 * margin, ..self.foot };
         let stems: Vec<f64> = cards.iter().map(|card| self.axis.x(card.value_us as f64)).collect();
         let (figure_area, room) = self.strip.map_or_else(|| divide(row, &stems), |strip| (strip, row));
         figure.draw(&mut self.sheet, figure_area);
         if !self.columns.is_narrow && !cards.is_empty() {
-            let (name, about) = (moment.say(key, &[]), moment.say(&format!("{key}.about"), &[]));
+            let (name, about) = (moment.word(key), moment.word(&format!("{key}.about")));
             self.columns.name(&mut self.sheet, row, (&name, &about), Role::Ink);
         }
         let areas = spread(room, &stems);
         cards.iter().zip(&areas).for_each(|(card, area)| self.stem(card, *area));
-        cards.iter().zip(&areas).for_each(|(card, area)| self.card(card, *area));
+        // Decimals matter only between close readings.
+        let are_close = matches!(cards, [first, second] if first.value_us.abs_diff(second.value_us) < 5_000);
+        let value = |us| if are_close { moment.exact(us) } else { moment.milliseconds(us).0 };
+        cards.iter().zip(&areas).for_each(|(card, area)| self.card(card, value(card.value_us), *area));
         if let (Some(role), [first, second]) = (arrow, &areas[..]) {
             let (from, to) = (first.nearest(second.middle()), second.nearest(first.middle()));
             let (direction, width) = (from.direction(to), if self.columns.is_narrow { 3.0 } else { 4.5 });
@@ -41,7 +46,7 @@ impl Picture<'_> {
     }
 
     /// Draws the line from the lane through the card to the axis. It bends if the card had to make way.
-    fn stem(&mut self, card: &Card, area: Area) {
+    fn stem(&mut self, card: &Reading, area: Area) {
         let top = self.at(card.value_us as f64, card.from_y.min(self.foot.top));
         let (bend, end) = (Point::new(top.x, self.foot.top), Point::new(top.x, self.foot.bottom()));
         let x = top.x.max(area.left + 8.0).min(area.right() - 8.0);
@@ -51,22 +56,13 @@ impl Picture<'_> {
         self.dot(end, card.role);
     }
 
-    fn card(&mut self, card: &Card, area: Area) {
-        let is_ink = card.role == Role::Ink;
-        self.sheet.span(area, if is_ink { Fill::Tinted(card.role) } else { Fill::Solid(card.role) }, &[]);
-        let (role, room) = (if is_ink { Role::Ink } else { Role::OnEpoch }, area.width - 10.0);
-        let title = Label::new(&card.title, (area.height * 0.17).floor().min(17.0), role).bold().within(room);
-        let (head, rest) = area.split_top(if area.height < 34.0 { 0.0 } else { (area.height * 0.3).max(16.0) });
-        if head.height > 0.0 {
-            self.sheet.write(&title, head.middle().by(0.0, head.height * 0.08), Anchor::Middle);
-        }
-        let (whole, decimals) = self.moment.milliseconds(card.value_us);
-        let size = (rest.height * 0.76).floor().min(64.0);
-        let decimals = Label::new(decimals, (size * 0.26).floor(), role);
-        let whole = Label::new(whole, size, role).bold().within(room - decimals.width());
-        let point = rest.middle().by((whole.width() - decimals.width()) / 2.0, -rest.height * 0.02);
-        self.sheet.write(&whole, point, Anchor::End);
-        self.sheet.write(&decimals, point.by(0.5, (whole.height() - decimals.height()) * 0.28), Anchor::Start);
+    fn card(&mut self, card: &Reading, value: String, area: Area) {
+        let fill = if card.role == Role::Ink { Fill::Tinted(card.role) } else { Fill::Solid(card.role) };
+        let title = if area.height < 34.0 { "" } else { &card.title };
+        let title = Label::new(title, (area.height * 0.17).floor().min(17.0), fill.ink()).bold();
+        let size = ((area.height - title.height() - 3.1) / 1.25).floor().min(64.0);
+        let value = Label::new(value, size, fill.ink()).bold();
+        Card { lines: vec![value], ..Card::new(fill, title) }.draw(&mut self.sheet, area, Anchor::Middle);
     }
 }
 
@@ -85,7 +81,7 @@ fn divide(row: Area, stems: &[f64]) -> (Area, Area) {
 /// The areas of one or two cards: as near to their stems as the room allows, with space for an arrow between them.
 fn spread(room: Area, stems: &[f64]) -> Vec<Area> {
     let gap = (room.width * 0.1).min(56.0);
-    let width = (room.height * 2.1).clamp(96.0, 164.0).min((room.width - gap) / 2.0);
+    let width = (room.height * 2.1).clamp(108.0, 164.0).min((room.width - gap) / 2.0);
     let inside = |x: f64, reach: f64| x.min(room.right() - reach).max(room.left + reach);
     let card = |x: f64| Area::around(Point::new(x, room.middle().y), width / 2.0, room.height / 2.0);
     let centers: Vec<f64> = stems.iter().map(|x| inside(*x, width / 2.0)).collect();

@@ -1,11 +1,12 @@
 //! TrueTime: two commits, each with its server's interval, its commit wait and its timestamp.
 
 use super::Moment;
-use super::cards::Card;
+use super::cards::Reading;
 use super::picture::{Picture, Side};
 use crate::base::NodeId;
 use crate::drawing::chip::Fill;
 use crate::drawing::figure::Figure;
+use crate::drawing::frame::ViewFrame;
 use crate::drawing::geometry::Area;
 use crate::drawing::label::Label;
 use crate::drawing::marks::Head;
@@ -73,7 +74,7 @@ pub(super) fn draw(moment: &Moment<'_>, commits: &Commits) -> Scene {
     rows().for_each(|(lane, side)| picture.lane(lane.server, side.lane));
     let card = |commit: &Commit| {
         let (_, side) = rows().find(|(lane, _)| lane.commit.is_some_and(|own| own.number == commit.number))?;
-        Some(Card { title: title(moment, commit), value_us: commit.timestamp_us()?, role: hue(commit), from_y: side.lane.top })
+        Some(Reading { title: title(moment, commit), value_us: commit.timestamp_us()?, role: hue(commit), from_y: side.lane.top })
     };
     let (figure, is_wrong) = (figure(moment, &pair), is_out_of_order(&pair));
     let is_sequence = matches!(&pair[..], [first, second] if first.precedes(second));
@@ -100,9 +101,9 @@ pub(super) fn draw(moment: &Moment<'_>, commits: &Commits) -> Scene {
     picture.note_folded("some-commits", pair.len(), commits.count);
     shown().for_each(|(commit, side, row)| draw_messages(&mut picture, &commit, side, row));
     if is_sequence {
-        let text = moment.say("starts-after", &[("n", &pair[0].number.to_string())]);
+        let text = moment.numbered("starts-after", pair[0].number);
         let end = picture.at(pair[1].ended_us.unwrap_or(moment.now_us) as f64, middle.middle().y);
-        picture.sheet.label(&Label::new(text, picture.size, Role::Muted), &[(end.by(10.0, 0.0), Anchor::Start)]);
+        picture.sheet.label(&Label::new(text, picture.size, Role::Muted), &[(end.by(10.0, -8.0), Anchor::Start)]);
     }
     picture.finish(&figure)
 }
@@ -119,7 +120,7 @@ fn lanes(moment: &Moment<'_>, pair: &[Commit]) -> Vec<Lane> {
 }
 
 fn title(moment: &Moment<'_>, commit: &Commit) -> String {
-    moment.say("commit", &[("n", &commit.number.to_string())])
+    moment.numbered("commit", commit.number)
 }
 
 /// The difference between the two timestamps or, while there are fewer, the uncertainty.
@@ -128,7 +129,7 @@ fn figure(moment: &Moment<'_>, pair: &[Commit]) -> Figure {
     let [(first, first_us), (second, second_us)] = stamped[..] else {
         let most_us = moment.servers().map(|server| moment.skew_us(server).unsigned_abs()).max().unwrap_or(0);
         return Figure {
-            title: moment.say("uncertainty", &[]),
+            title: moment.word("uncertainty"),
             value: format!("±{}", moment.duration(moment.config.epsilon_us)),
             finding: moment.say_time("off-by-up-to", most_us),
             is_violated: most_us > moment.config.epsilon_us && moment.is_violated("interval"),
@@ -142,10 +143,10 @@ fn figure(moment: &Moment<'_>, pair: &[Commit]) -> Figure {
         (true, true) => ("wrong-order", "ordered"),
     };
     Figure {
-        title: moment.say("timestamp-of", &[("n", &second.number.to_string())]),
+        title: moment.numbered("timestamp-of", second.number),
         value: moment.say_time(if second_us < first_us { "earlier" } else { "later" }, first_us.abs_diff(second_us)),
-        finding: moment.say(finding, &[]),
-        remark: moment.say(remark, &[("n", &first.number.to_string())]),
+        finding: moment.word(finding),
+        remark: moment.numbered(remark, first.number),
         is_violated: is_out_of_order(pair),
         ..Figure::default()
     }
@@ -161,7 +162,7 @@ fn draw_interval(picture: &mut Picture<'_>, lane: &Lane, side: Side) {
     let text = moment
         .say(if is_missed { "interval-missed" } else { "interval" }, &[("node", &moment.name(lane.server)), ("range", &range)]);
     let style = Fill::Tinted(if is_missed && moment.is_violated("interval") { Role::Violated } else { role });
-    let short = if is_missed { moment.say("interval-missed.short", &[]) } else { range };
+    let short = if is_missed { moment.word("interval-missed.short") } else { range };
     let period = (interval.earliest_us as f64, interval.latest_us as f64);
     if let Some(area) = picture.bar(period, side.lane, style, &[&text, &short]) {
         picture.sheet.describe(area, || format!("interval:{}", u8::from(side.edge == side.lane.top)), || format!("{text}."));
@@ -207,7 +208,7 @@ fn draw_commit(picture: &mut Picture<'_>, commit: &Commit, row: Area) {
         Some(_) if commit.is_acknowledged => (Fill::Solid(hue(commit)), "acknowledged"),
         Some(_) => (Fill::Dashed(hue(commit)), "unknown"),
     };
-    let outcome = moment.say(outcome, &[]);
+    let outcome = moment.word(outcome);
     let with_outcome = format!("{name}: {outcome}");
     let texts = [with_outcome.as_str(), name.as_str(), number.as_str()];
     picture.sheet.span(Area { width: (area.width - 1.0).max(1.5), ..area }, style, &texts[usize::from(commit.is_acknowledged)..]);
@@ -224,9 +225,9 @@ fn name_clients(picture: &mut Picture<'_>, pair: &[Commit], row: Area) {
     let moment = picture.moment;
     let names: Vec<String> = pair.iter().map(|commit| moment.name(commit.op.client)).collect();
     let (name, about) = match &names[..] {
-        [first, second] if first != second => (moment.say("clients", &[]), format!("{first}, {second}")),
-        [only, ..] => (capital(only.clone()), moment.say("sends-commits", &[])),
-        [] => (moment.say("clients", &[]), moment.say("no-commits", &[])),
+        [first, second] if first != second => (moment.word("clients"), format!("{first}, {second}")),
+        [only, ..] => (capital(only.clone()), moment.word("sends-commits")),
+        [] => (moment.word("clients"), moment.word("no-commits")),
     };
     picture.name(row, [&name, &about, &name]);
 }
@@ -248,6 +249,6 @@ fn draw_messages(picture: &mut Picture<'_>, commit: &Commit, side: Side, row: Ar
         && let Some(ends) = picture.message(reply, (side.edge, client_y), hue(commit), Head::Hollow)
     {
         let key = if reply.sent_us == timestamp.chosen_us { "acknowledged-at-once" } else { "acknowledged" };
-        picture.along(ends, &moment.say(key, &[]), hue(commit), Anchor::Start);
+        picture.along(ends, &moment.word(key), hue(commit), Anchor::Start);
     }
 }

@@ -1,11 +1,12 @@
 //! Clock synchronization: the latest exchanges of two time clients, with their estimates, error bounds and actual errors.
 
-use super::cards::Card;
+use super::cards::Reading;
 use super::picture::{Picture, Side};
 use super::{Moment, hue};
 use crate::base::{NodeId, NodeMap, sorted};
 use crate::drawing::chip::Fill;
 use crate::drawing::figure::Figure;
+use crate::drawing::frame::ViewFrame;
 use crate::drawing::geometry::Area;
 use crate::drawing::label::Label;
 use crate::drawing::marks::Head;
@@ -83,7 +84,7 @@ pub(super) fn draw(moment: &Moment<'_>, estimates: &NodeMap<Estimate>) -> Scene 
     let figure = figure(moment, worst);
     let cards = worst.and_then(|(client, estimate)| {
         let (_, side) = rows().find(|(exchange, _)| exchange.client == client)?;
-        let card = |key, node, value_us, role| Card {
+        let card = |key, node, value_us, role| Reading {
             title: moment.say(key, &[("node", &moment.name(node))]),
             value_us,
             role,
@@ -113,14 +114,14 @@ pub(super) fn draw(moment: &Moment<'_>, estimates: &NodeMap<Estimate>) -> Scene 
 /// The error of the worst estimate.
 fn figure(moment: &Moment<'_>, worst: Option<(NodeId, Estimate)>) -> Figure {
     let Some((client, estimate)) = worst else {
-        return Figure { finding: moment.say("no-estimate", &[]), ..super::wall_clocks::figure(moment) };
+        return Figure { finding: moment.word("no-estimate"), ..super::wall_clocks::figure(moment) };
     };
     let is_beyond = is_beyond_bound(&estimate);
     Figure {
         title: moment.say("error-of", &[("node", &moment.name(client))]),
         value: moment.duration(estimate.error_us()),
         finding: moment.say_time(if is_beyond { "beyond-bound" } else { "within-bound" }, estimate.bound_us),
-        remark: moment.say(if estimate.is_from_earlier { "earlier-sample" } else { "assumes-half" }, &[]),
+        remark: moment.word(if estimate.is_from_earlier { "earlier-sample" } else { "assumes-half" }),
         is_violated: is_beyond && moment.is_violated("offset-bound"),
         ..Figure::default()
     }

@@ -2,12 +2,13 @@
 //!
 //! An event has the hue of the server whose physical clock supplied the time in its timestamp, and shows its counter.
 
-use super::cards::Card;
+use super::cards::Reading;
 use super::picture::Picture;
 use super::{Moment, hue, wall_clocks};
 use crate::base::{NodeId, sorted};
 use crate::drawing::chip::Fill;
 use crate::drawing::figure::Figure;
+use crate::drawing::frame::ViewFrame;
 use crate::drawing::geometry::{Area, Point};
 use crate::drawing::label::Label;
 use crate::drawing::marks::Head;
@@ -143,7 +144,7 @@ fn picture<'a>(moment: &'a Moment<'a>, marks: &[Mark]) -> Picture<'a> {
 /// The largest distance between a timestamp and its server's physical clock or, while there is none, the skew.
 fn figure(moment: &Moment<'_>, featured: Option<Mark>) -> Figure {
     let Some(mark) = featured.filter(|mark| mark.distance_us() > 0) else {
-        return Figure { finding: moment.say("no-distance", &[]), ..wall_clocks::figure(moment) };
+        return Figure { finding: moment.word("no-distance"), ..wall_clocks::figure(moment) };
     };
     let name = moment.name(mark.event.node);
     let (key, node) = if mark.is_rejected { ("rejected-by", Some(mark.event.node)) } else { ("taken-from", mark.event.source) };
@@ -159,7 +160,7 @@ fn figure(moment: &Moment<'_>, featured: Option<Mark>) -> Figure {
 }
 
 /// The cards for the time in the featured timestamp, and for the time in the latest one if it differs.
-fn cards(moment: &Moment<'_>, featured: Option<Mark>, marks: &[Mark], lanes: &[Lane]) -> Vec<Card> {
+fn cards(moment: &Moment<'_>, featured: Option<Mark>, marks: &[Mark], lanes: &[Lane]) -> Vec<Reading> {
     let latest = marks.last().filter(|last| featured.is_some_and(|featured| featured.event.stamp.l != last.event.stamp.l));
     let card = |mark: &Mark| {
         let time_us = mark.event.stamp.l;
@@ -168,10 +169,10 @@ fn cards(moment: &Moment<'_>, featured: Option<Mark>, marks: &[Mark], lanes: &[L
         let has_bar = lane.featured.is_some_and(|featured| featured.event.stamp.l == time_us && featured.event.at_us != time_us);
         let title = match mark.event.source {
             Some(source) => moment.say("time-from", &[("node", &moment.name(source))]),
-            None => moment.say("time-part", &[]),
+            None => moment.word("time-part"),
         };
         let from_y = if has_bar { lane.bar.top } else { lane.events.bottom() };
-        Some(Card { title, value_us: i64::try_from(time_us).unwrap_or(i64::MAX), role: mark.role(), from_y })
+        Some(Reading { title, value_us: i64::try_from(time_us).unwrap_or(i64::MAX), role: mark.role(), from_y })
     };
     featured.iter().chain(latest).filter_map(card).collect()
 }
@@ -244,7 +245,7 @@ fn draw_mark(picture: &mut Picture<'_>, mark: &Mark, row: Area, taken: &mut Vec<
 }
 
 fn label_mark(picture: &mut Picture<'_>, mark: &Mark, row: Area) {
-    let text = if mark.is_rejected { picture.moment.say("rejected", &[]) } else { stamp_text(mark) };
+    let text = if mark.is_rejected { picture.moment.word("rejected") } else { stamp_text(mark) };
     let size = if row.height >= 30.0 { 17.0 } else { picture.size };
     let label = Label::new(text, size, if mark.is_rejected { Role::Ink } else { mark.role() }).bold();
     let above = Point::new(picture.axis.x(mark.event.at_us as f64), row.top - label.height() / 2.0 - 0.5);

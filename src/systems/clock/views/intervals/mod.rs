@@ -13,6 +13,8 @@ mod wall_clocks;
 use crate::base::NodeId;
 use crate::contract::inspect::Status;
 use crate::contract::system::CheckedWorld;
+use crate::drawing::actors::Actors;
+use crate::drawing::frame::ViewFrame;
 use crate::drawing::scene::{Role, Scene};
 use crate::sim::World;
 use crate::sim::kernel::Process;
@@ -21,7 +23,7 @@ use crate::systems::clock::Clocks;
 use crate::systems::clock::checks::readings::Readings;
 use crate::systems::clock::core::config::Config;
 use crate::systems::past::{Flight, Past};
-use crate::words::{self, Lang};
+use crate::words;
 
 /// Draws the view.
 pub(in crate::systems::clock) fn draw(input: &ViewInput<'_>, past: Past<'_>) -> Scene {
@@ -30,7 +32,7 @@ pub(in crate::systems::clock) fn draw(input: &ViewInput<'_>, past: Past<'_>) -> 
     };
     let world = run.world();
     let now_us = (input.now_us as u64).max(world.kernel().now_us());
-    let moment = &Moment { input, past, world, config: &world.deployment().config, lang: input.options.lang, now_us };
+    let moment = &Moment { input, past, world, config: &world.deployment().config, now_us };
     match run.checks().readings() {
         Readings::Commits(commits) => commits::draw(moment, commits),
         Readings::Estimates(estimates) => exchanges::draw(moment, estimates),
@@ -45,8 +47,15 @@ struct Moment<'a> {
     past: Past<'a>,
     world: &'a World<Clocks>,
     config: &'a Config,
-    lang: Lang,
     now_us: u64,
+}
+
+impl ViewFrame for Moment<'_> {
+    const WORDS: &'static str = "intervals.";
+
+    fn actors(&self) -> Actors<'_> {
+        self.input.actors()
+    }
 }
 
 impl Moment<'_> {
@@ -79,22 +88,9 @@ impl Moment<'_> {
             && run.verdicts().iter().any(|verdict| verdict.property == property && verdict.status == Status::Violated)
     }
 
-    /// The text with the key `intervals.KEY`.
-    fn say(&self, key: &str, args: &[(&str, &str)]) -> String {
-        words::format(self.lang, &format!("intervals.{key}"), args)
-    }
-
     /// The text with the key `intervals.KEY`, whose only argument is a duration in microseconds.
     fn say_time(&self, key: &str, us: u64) -> String {
         self.say(key, &[("time", &self.duration(us))])
-    }
-
-    fn name(&self, node: NodeId) -> String {
-        words::node_name(self.lang, node, self.input.names.nodes)
-    }
-
-    fn duration(&self, us: u64) -> String {
-        words::duration(self.lang, us)
     }
 
     /// A clock reading in milliseconds, without a unit: the whole part, and the decimals if there are any.
@@ -102,7 +98,7 @@ impl Moment<'_> {
         let whole = format!("{}{}", if us < 0 { "-" } else { "" }, us.unsigned_abs() / 1_000);
         match us.unsigned_abs() % 1_000 {
             0 => (whole, String::new()),
-            rest => (whole, format!("{}{rest:03}", words::word(self.lang, "number.point"))),
+            rest => (whole, format!("{}{rest:03}", words::word(self.lang(), "number.point"))),
         }
     }
 
@@ -115,7 +111,7 @@ impl Moment<'_> {
     /// A skew in words: `clock 6 ms ahead`.
     fn skew(&self, us: i64) -> String {
         match us {
-            0 => self.say("clock-exact", &[]),
+            0 => self.word("clock-exact"),
             1.. => self.say_time("clock-ahead", us.unsigned_abs()),
             _ => self.say_time("clock-behind", us.unsigned_abs()),
         }

@@ -5,6 +5,7 @@ use crate::base::{NodeId, sorted};
 use crate::contract::inspect::NodeStatus;
 use crate::drawing::chip::Fill;
 use crate::drawing::figure::Figure;
+use crate::drawing::frame::ViewFrame;
 use crate::drawing::geometry::{Area, Point};
 use crate::drawing::label::Label;
 use crate::drawing::lanes::{Columns, TimeAxis};
@@ -22,8 +23,6 @@ const PADDING: f64 = 0.07;
 const ROOMY: (f64, f64) = (700.0, 430.0);
 /// The least height of a plot with lanes, pixels. A lower one shows only the cards.
 const LANES_FROM: f64 = 140.0;
-/// The height of the figure's strip above a smaller plot, pixels.
-const STRIP: f64 = 56.0;
 
 /// A picture under construction.
 pub(super) struct Picture<'a> {
@@ -63,8 +62,8 @@ fn divide(options: &ViewOptions) -> (Columns, Option<Area>) {
     if columns.plot.width >= ROOMY.0 && columns.plot.height >= ROOMY.1 {
         return (columns, None);
     }
-    let (above, plot) = columns.plot.split_top((STRIP + 6.0).min(columns.plot.height / 2.0));
-    (Columns { plot, ..columns }, Some(Area { height: above.height * STRIP / (STRIP + 6.0), ..above }))
+    let (above, plot) = columns.plot.split_top((columns.plot.height * 0.18).clamp(46.0, 62.0).min(columns.plot.height / 2.0));
+    (Columns { plot, ..columns }, Some(Area { height: above.height * 0.9, ..above }))
 }
 
 impl<'a> Picture<'a> {
@@ -94,14 +93,14 @@ impl<'a> Picture<'a> {
     }
 
     fn draw_axis(&mut self) {
-        let (plot, text) = (self.columns.plot, self.moment.say("true-time", &[]));
+        let (plot, text) = (self.columns.plot, self.moment.word("true-time"));
         let (label, at) = if self.columns.is_narrow {
             (Label::new(text, 12.0, Role::Ink).bold(), Point::new(plot.left, plot.bottom() + 13.0))
         } else {
             (Label::new(text, 17.0, Role::Ink).bold().within(plot.left - 40.0), Point::new(14.0, plot.bottom() + 8.0))
         };
         self.sheet.label(&label, &[(at, Anchor::Start)]);
-        self.axis.draw(&mut self.sheet, self.moment.lang);
+        self.axis.draw(&mut self.sheet, self.moment.lang());
         // The cursor is dotted, so that it does not look like the stem of a card.
         let now_us = self.moment.now_us as f64;
         if self.axis.shows(now_us) {
@@ -155,10 +154,10 @@ impl<'a> Picture<'a> {
         let moment = self.moment;
         let (name, skew_us) = (moment.name(node), moment.skew_us(node));
         let status = moment.input.run.status(node).filter(|_| !moment.is_running(node));
-        let (about, brief) = match status.map(|status| words::status(moment.lang, status)) {
+        let (about, brief) = match status.map(|status| words::status(moment.lang(), status)) {
             Some(status) => (status.to_owned(), status.to_owned()),
             None if skew_us == 0 => (moment.skew(0), String::new()),
-            None => (moment.skew(skew_us), words::render::signed_duration(moment.lang, skew_us)),
+            None => (moment.skew(skew_us), words::render::signed_duration(moment.lang(), skew_us)),
         };
         let fits = Text::width_of(&about, 13.0) <= self.columns.plot.left - 20.0;
         self.name(lane, [&name, if fits { &about } else { &brief }, format!("{name} {brief}").trim_end()]);
@@ -169,8 +168,9 @@ impl<'a> Picture<'a> {
     /// Writes a lane's name and a second line beside the plot or, on a narrow stage, the short form at a free end of the lane.
     pub(super) fn name(&mut self, lane: Area, [name, about, short]: [&str; 3]) {
         if !self.columns.is_narrow {
-            let tall = Area::around(lane.middle(), lane.width / 2.0, lane.height.max(40.0) / 2.0);
-            return self.columns.name(&mut self.sheet, tall, (name, about), Role::Ink);
+            let (height, texts) =
+                if self.body.height < 170.0 { (17.0, (short, "")) } else { (lane.height.max(46.0), (name, about)) };
+            return self.columns.name(&mut self.sheet, Area::around(lane.middle(), 0.0, height / 2.0), texts, Role::Ink);
         }
         let ends = |y: f64| [(Point::new(lane.left, y), Anchor::Start), (Point::new(lane.right(), y), Anchor::End)];
         let places = [lane.middle().y, lane.top - 8.0, lane.bottom() + 8.0].map(ends);
@@ -181,14 +181,10 @@ impl<'a> Picture<'a> {
     pub(super) fn bar(&mut self, period_us: (f64, f64), row: Area, style: Fill, texts: &[&str]) -> Option<Area> {
         let period_us = (period_us.0.min(period_us.1), period_us.0.max(period_us.1));
         let area = self.axis.bar(period_us, row.middle().y, row.height)?;
-        self.sheet.panel(area, Fill::Solid(Role::Paper));
         if !self.sheet.span(area, style, texts)
             && let Some(text) = texts.last()
         {
-            let role = match style {
-                Fill::Solid(role) | Fill::Tinted(role) | Fill::Hollow(role) | Fill::Dashed(role) => role,
-                Fill::Hatched => Role::Ink,
-            };
+            let role = if let Fill::Solid(role) = style { role } else { style.ink() };
             self.beside(area, &Label::new(*text, self.size, role).bold());
         }
         Some(area)
@@ -250,10 +246,10 @@ impl<'a> Picture<'a> {
 
     pub(super) fn finish(mut self, figure: &Figure) -> Scene {
         for (area, status) in &self.outages {
-            let label = Label::new(words::status(self.moment.lang, *status), 12.0, Role::Ink);
+            let label = Label::new(words::status(self.moment.lang(), *status), 12.0, Role::Ink);
             self.sheet.label(&label, &[(area.middle(), Anchor::Middle), (area.middle().by(0.0, -area.height), Anchor::Middle)]);
         }
-        let time = words::time(self.moment.lang, self.moment.now_us);
+        let time = words::time(self.moment.lang(), self.moment.now_us);
         self.sheet.finish(self.moment.say("label", &[("time", &time), ("figure", &figure.text())]))
     }
 }

@@ -5,6 +5,7 @@ use super::{Moment, hue};
 use crate::base::{NodeId, sorted};
 use crate::drawing::chip::Fill;
 use crate::drawing::figure::Figure;
+use crate::drawing::frame::ViewFrame;
 use crate::drawing::geometry::Area;
 use crate::drawing::scene::Scene;
 use std::cmp::Reverse;
@@ -25,7 +26,7 @@ pub(super) fn draw(moment: &Moment<'_>) -> Scene {
     }
     servers.truncate(((picture.body.height / LANE_MIN) as usize).max(1));
     let lanes = picture.stack(servers);
-    let figure = Figure { finding: moment.say("unused", &[]), ..figure(moment) };
+    let figure = Figure { finding: moment.word("unused"), ..figure(moment) };
     picture.cards("readings", &[], None, &figure);
     for (node, lane) in &lanes {
         picture.lane(*node, *lane);
@@ -41,7 +42,7 @@ pub(super) fn draw(moment: &Moment<'_>) -> Scene {
 pub(super) fn figure(moment: &Moment<'_>) -> Figure {
     let readings = || moment.servers().map(|node| moment.reading_us(node));
     let skew_us = readings().max().zip(readings().min()).map_or(0, |(most, least)| most.abs_diff(least));
-    Figure { title: moment.say("largest-skew", &[]), value: moment.duration(skew_us), ..Figure::default() }
+    Figure { title: moment.word("largest-skew"), value: moment.duration(skew_us), ..Figure::default() }
 }
 
 /// Draws a bar from a true time to the clock's reading at that time.

@@ -1,0 +1,61 @@
+//! The decisive figure: the work of the consumer that has trouble, or else that of the first one.
+
+use super::lanes::balance;
+use crate::drawing::figure::Figure;
+use crate::drawing::frame::ViewFrame;
+use crate::sim::fault_counts::FaultKind;
+use crate::systems::bus::core::jobs::Job;
+use crate::systems::bus::views::canvas::Tone;
+use crate::systems::bus::views::followed::incidents;
+use crate::systems::bus::views::frame::Frame;
+use crate::systems::bus::views::outcome::{self, Outcome};
+
+pub(super) fn of(frame: &Frame<'_>) -> Figure {
+    let (design, troubled) = (frame.design, troubled(frame));
+    let (consumer, orders) = (troubled.unwrap_or(0), frame.ledger.known.len());
+    let Some(plan) = design.consumers.get(consumer).filter(|_| orders > 0) else { return count(frame, "orders", orders, "") };
+    let (node, outcome) = (design.consumer_node(consumer), Outcome::new(frame, &frame.trails, consumer));
+    let (sums, books) = (frame.ledger.totals[node.index()], |job| frame.consumer(design.node_with(job)?));
+    let parcels = design.node_with(Job::Ship).map(|node| frame.ledger.totals[node.index()].effects);
+    let figure = match (plan.job, books(Job::Stock)) {
+        (_, Some(stock)) => {
+            let money = books(Job::Payment).map(|core| balance(frame, core)).unwrap_or_default();
+            return Figure { is_violated: frame.violates("books-balance"), ..count(frame, "taken", stock.books.balance, &money) };
+        }
+        (Job::Track, _) => Figure {
+            finding: format!("{}: {}", frame.word("database"), outcome::in_database(frame, &frame.trails).text),
+            ..count(frame, "status", if outcome.verdict.is_empty() { "–" } else { &outcome.effect }, &frame.name(node))
+        },
+        _ if troubled.is_some() && sums.skipped > 0 && sums.failed == 0 => {
+            count(frame, "deliveries", sums.delivered, &frame.name(node))
+        }
+        (Job::Charge, _) if troubled.is_none() && parcels == Some(sums.effects) => count(frame, "sales", sums.effects, ""),
+        (Job::Charge, _) => count(frame, "charges", sums.effects, ""),
+        (Job::Ship, _) => count(frame, "parcels", sums.effects, ""),
+        (Job::Check, _) => count(frame, "checks", sums.effects, ""),
+        _ if frame.input.run.fired().of(FaultKind::Crash) > 0 => {
+            count(frame, "timeouts", frame.world.history().count("unknown"), "")
+        }
+        _ => {
+            let waiting = frame.queue(plan.queue).map_or(0, |queue| queue.waiting.len());
+            return count(frame, "backlog", waiting, &frame.name(design.queue_node(plan.queue)));
+        }
+    };
+    Figure { is_violated: outcome.tone == Tone::Violated || outcome::is_lost(frame, &frame.trails), ..figure }
+}
+
+/// The consumer whose queue is out of reach, or which had the latest incident.
+fn troubled(frame: &Frame<'_>) -> Option<usize> {
+    let design = frame.design;
+    let lane = |at: usize| [design.consumer_node(at), design.queue_node(design.consumers[at].queue)];
+    let stuck = frame.stuck.iter().map(|pending| design.queue_node(frame.target(pending).queue));
+    let mut nodes = stuck.chain(incidents(frame.ledger).rev().map(|incident| incident.node));
+    nodes.find_map(|node| (0..design.consumers.len()).find(|at| lane(*at).contains(&node)))
+}
+
+/// A figure whose title may quote its value, the number of orders and a further text.
+fn count(frame: &Frame<'_>, key: &str, value: impl ToString, what: &str) -> Figure {
+    let (value, orders) = (value.to_string(), frame.ledger.known.len().to_string());
+    let title = frame.say(&format!("figure.{key}"), &[("n", &value), ("all", &orders), ("what", what)]);
+    Figure { title, value, ..Figure::default() }
+}
