@@ -39,10 +39,11 @@ async function awaitsReader(page) {
 }
 
 /** Chooses full speed as soon as a run plays to a step. A second run sets its own speed when it starts. */
-const hurry = (page) =>
+export const hurry = (page) =>
   page.evaluate(() => {
     const { time } = document.querySelector("netsplit-lab").app;
-    if (time.watched !== null) time.setSpeed(Number([...document.querySelector("netsplit-time select").options].at(-1).value));
+    if (time.watched !== null)
+      time.setSpeed(Number([...document.querySelector(":is(netsplit-time, .embed-pace) select").options].at(-1).value));
   });
 
 /**

@@ -28,8 +28,10 @@ test("in a lecture hall there is the stage, large, and what is said; a clicker g
   const next = await cursorWhere(page, (at) => at.event > event);
   await page.keyboard.press("PageUp");
   await cursorWhere(page, (at) => at.event < next.event);
-  // Once there are branches, they have their row.
+  // Once there are branches, a button lists them.
   await page.evaluate(() => document.querySelector("netsplit-lab").app.actions.act({ crash: 0 }));
+  await page.mouse.move(300, 300);
+  await page.locator("netsplit-branches [data-key=unfold]").click();
   await page.locator(".branches .branch").nth(1).waitFor();
 });
 

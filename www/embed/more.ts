@@ -26,7 +26,7 @@ export class More {
 
   /** Moves controls from their connected parts into the tray. */
   collect(hasTabs: boolean) {
-    if (hasTabs) this.tray.prepend(...this.root.querySelectorAll("netsplit-views [role=tablist]"));
+    if (hasTabs) this.tray.append(...this.root.querySelectorAll("netsplit-views [role=tablist]"));
     this.tray.append(h("div", { class: "embed-pace" }, ...this.root.querySelectorAll(TIME_CONTROLS)));
   }
 

@@ -140,7 +140,7 @@ class Story extends Part {
     if (lost && ending) this.#toEnd();
     else if (lost || wasInEnding) step?.focus();
     if (advanced || isNewGuess) this.#fit();
-    if (advanced && step && (marks.length > 0 || move === "held")) this.#reveal(step);
+    if (advanced && step && marks.length > 0) this.#reveal(step);
   }
 
   #progress(scenario: ScenarioText): { texts: string[]; marks: StepMark[]; move: Move } {
