@@ -491,7 +491,7 @@ fn the_page_holds_a_picture_of_its_opening_moment() {
     let mut session = Session::open(compiled.plan, Default::default(), netsplit::systems::open).expect("it opens");
     session.seek_time(compiled.lesson.start_us);
     let playback = Playback::new(session, Lang::En, Goals::default(), compiled.lesson.pace_us_per_ms as f64);
-    for (name, width, height) in [("wide", 1100.0, 615.0), ("low", 940.0, 435.0), ("narrow", 360.0, 290.0)] {
+    for (name, width, height) in [("wide", 1100.0, 622.0), ("low", 1026.0, 434.0), ("narrow", 360.0, 302.0)] {
         let scene = playback.scene(&compiled.lesson.view, &ViewOptions::sized(width, height)).expect("the view exists");
         let svg = to_inline_svg(&scene);
         assert!(!svg.contains('#') && !svg.contains("style="), "colours come from the page's style sheet");

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { laboratory, sizes } from "./harness.mjs";
-import { cursor, cursorWhere } from "./reading.mjs";
+import { cursor, cursorWhere, pressInTimeBar } from "./reading.mjs";
 
 const lab = laboratory();
 
@@ -85,8 +85,10 @@ test("a finger finds forks: their marks are as large as all that is pressed", as
   const { page } = await lab.visit(t, { calm: true, size: sizes.phone, touch: true });
   await fork(page);
   const original = page.locator(".branch[aria-level='1']");
+  await pressInTimeBar(page, "Branches");
   await original.tap();
   await page.locator(".branch[aria-level='1'][aria-selected=true]").waitFor();
+  await page.keyboard.press("Escape");
   const { event } = await cursor(page);
   await page.evaluate(() => document.querySelector("netsplit-lab").app.time.step("event"));
   await cursorWhere(page, (at) => at.event === event + 1);
@@ -123,10 +125,10 @@ test("a miniature of its end shows on hover and on focus, and nothing moves", as
 });
 
 test("of many branches the row shows a few, and the sheet all with their pictures, where each can be chosen and renamed", async (t) => {
-  const { page } = await lab.visit(t, { calm: true, size: sizes.phone, touch: true });
+  const { page } = await lab.visit(t, { calm: true, size: sizes.tablet, touch: true });
   await fork(page, 6);
   const more = page.locator("netsplit-branches [data-key=more]");
-  await more.filter({ hasText: "5 more" }).click();
+  await more.filter({ hasText: "3 more" }).click();
   await page.waitForFunction(() => document.querySelectorAll(".branch-sheet .branch").length === 7);
   await painted(page, ".branch-sheet .branch:last-child canvas");
   const outside = await page.evaluate(() =>

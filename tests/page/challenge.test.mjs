@@ -290,7 +290,7 @@ test("on a phone, in German, the task, the main button and the switches are in r
   const visit = await lab.visit(t, { path: "#store/challenge-quorums", size: sizes.phone, locale: "de-DE", touch: true });
   const { page } = visit;
   await page.getByRole("button", { name: "Abspielen und prüfen" }).waitFor();
-  assert.equal(await page.getByRole("radiogroup").filter({ visible: true }).count(), 2);
+  assert.equal(await page.locator("netsplit-switches").getByRole("combobox").count(), 2);
   assert.deepEqual(await misplaced(page), []);
   await page.getByRole("button", { name: "Regeln und Tipps" }).tap();
   await page.getByText("Tipp 1 von 3").tap();

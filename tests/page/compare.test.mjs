@@ -15,7 +15,7 @@ async function branch(page) {
   await cursorWhere(page, (at) => at.event === event - 5);
   await page.getByRole("button", { name: "Crash…", exact: true }).click();
   await page.getByRole("menuitem", { name: /^S1/ }).click();
-  await page.locator(".branch").nth(1).waitFor();
+  await page.locator(".branch").nth(1).waitFor({ state: "attached" });
 }
 
 async function compare(page) {

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { laboratory, sizes } from "./harness.mjs";
 import { misplaced } from "./layout.mjs";
-import { caption, drawn, go, settled, until } from "./reading.mjs";
+import { caption, drawn, go, pressInTimeBar, settled, until } from "./reading.mjs";
 import { openComparisons } from "./states.mjs";
 
 const lab = laboratory();
@@ -148,7 +148,7 @@ test("earlier runs are in one menu, which names their settings", async (t) => {
   await page.setViewportSize(sizes.phone);
   await drawn(page);
   assert.deepEqual(await misplaced(page), []);
-  await page.getByRole("button", { name: /^Back to/ }).click();
+  await pressInTimeBar(page, /^Back to/);
   assert.deepEqual(await page.getByRole("menuitem").allInnerTexts(), [
     "the run with Requests per client per second: 7.5",
     "the run with Requests per client per second: 5",

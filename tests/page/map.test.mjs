@@ -29,7 +29,10 @@ test("switches break regions, links and checkers by keyboard on a phone", async 
     ["Blind a checker…", "checker Sydney", "Blind"],
     ["Fail a region…", "Virginia", "Down"],
   ]) {
-    await page.getByRole("button", { name: board }).press("Enter");
+    await page.locator("dialog").waitFor({ state: "detached" });
+    const opener = page.getByRole("button", { name: board }).or(page.getByRole("menuitem", { name: board }));
+    if (await opener.isHidden()) await page.getByRole("button", { name: "More", exact: true }).press("Enter");
+    await opener.press("Enter");
     await page.getByRole("group", { name: group, exact: true }).getByRole("button", { name, pressed: false }).press("Space");
     assert.equal(await page.locator("[aria-pressed=true]:focus").innerText(), name);
     if (name === "Down") await visit.assertAccessible();

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { laboratory, sizes } from "./harness.mjs";
-import { drawn, twin, until } from "./reading.mjs";
+import { drawn, pressAction, twin, until } from "./reading.mjs";
 
 const lab = laboratory();
 
@@ -32,7 +32,7 @@ async function visitCluster(t, options = {}) {
 }
 
 async function servers(page, ...path) {
-  await button(page, "Servers…").click();
+  await pressAction(page, "Servers…");
   for (const name of path) await item(page, name).click();
 }
 
@@ -146,6 +146,6 @@ test("the Lab lists commands, and refuses what they disable", async (t) => {
 test("an embed offers only the verbs that it names, and no new server", async (t) => {
   const { page } = await lab.visit(t, { path: "embed.html?actions=remove-server,add-server#raft", calm: true, started: false });
   await page.getByRole("button", { name: /^Play/ }).first().click();
-  await button(page, "Servers…").click();
+  await pressAction(page, "Servers…");
   assert.deepEqual(await page.getByRole("menuitem").allInnerTexts(), ["Remove a server…"]);
 });

@@ -69,7 +69,10 @@ for (const [n, id] of LESSONS.entries()) {
     assert.ok((await cursor(page)).at_us < at_us);
     assert.equal(await page.locator(".story-end").innerText(), ending);
 
-    await page.locator("netsplit-switches input:not(:checked)").last().click();
+    const other = page.locator("netsplit-switches :is(input, option):not(:checked)").last();
+    const select = page.locator("netsplit-switches select").last();
+    if (await select.isVisible()) await select.selectOption(await other.elementHandle());
+    else await other.click();
     await settled(page);
     assert.notEqual(await page.locator(".story-end").innerText(), ending);
     assert.ok(await page.locator(".story-end .takeaway").isVisible());

@@ -4,6 +4,7 @@
  */
 
 import { singleKey } from "../app/preferences.ts";
+import { requestFrame } from "../app/settled.ts";
 import { shortestRun } from "../details/shortest-run.ts";
 import { h, redraw, setText } from "../ui/dom.ts";
 import { tighten } from "../ui/fit.ts";
@@ -32,8 +33,7 @@ class CaptionBar extends Part {
       if (!this.app.lab && !this.app.run.failure && !this.app.caption.current.text) setText(this.#text, t("Loading the lab"));
     }, LOADING_MS);
     this.on(["open", "caption"], () => this.#draw());
-    this.on(["panel", "settings"], () => this.#fit(), { slow: true });
-    this.onWindow("resize", () => this.#fit());
+    this.onResize(() => requestFrame(() => this.#fit()));
     this.on(["moment"], () => this.app.lab && this.#drawText(), { slow: true });
     // No newer sentence will come while the run is paused.
     this.on(["moment"], () => this.#waits && !this.app.run.playing && this.#speak());

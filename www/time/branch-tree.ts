@@ -21,7 +21,6 @@ type Item = { branch: Branch; level: number; size: number; position: number };
 
 /** Maximum branches in the row. */
 const ROW_MAX = 4;
-const ROW_MAX_NARROW = 2;
 /** Maximum branches in the Compare menu. The rest can be compared from their own menus. */
 const COMPARISONS_MAX = 8;
 /** Maximum indentation level. */
@@ -84,7 +83,6 @@ class Branches extends Part {
     setText(this.#versus, t("Compare…"));
     this.on(["settings"], () => this.#repaint());
     this.on(["open", "branches", "failed"], () => this.#hide());
-    this.onWindow("resize", () => this.#draw());
     for (const type of ["pointerover", "pointerout"])
       this.#tree.addEventListener(type, (event) => this.#pointed(event as PointerEvent));
     this.#tree.addEventListener("focusin", (event) => this.#focused(event));
@@ -112,7 +110,7 @@ class Branches extends Part {
     const { lab } = this.app;
     if (!lab) return;
     const items = itemsOf(branchesOf(lab));
-    const few = this.#unfolded ? items : rowOf(items, matchMedia("(width < 600px)").matches ? ROW_MAX_NARROW : ROW_MAX);
+    const few = this.#unfolded ? items : rowOf(items, ROW_MAX);
     const hidden = items.length - few.length;
     this.#more.hidden = hidden === 0;
     setText(this.#more, t("{n} more", { n: hidden }));
