@@ -1,6 +1,8 @@
 //! The key moments of every lesson, incident and challenge in small windows: each text can be read, and the decisive ones are there.
 //!
-//! `NETSPLIT_SHEETS=FOLDER cargo test --test legibility` also writes a contact sheet for each moment and language.
+//! `NETSPLIT_SHEETS=FOLDER cargo test --features cli --test legibility` also writes a contact sheet for each moment and language.
+
+#![cfg(feature = "cli")]
 
 mod decisive;
 mod faults;
@@ -104,19 +106,7 @@ fn faults_of(id: &str) -> BTreeMap<String, Vec<String>> {
     found
 }
 
-/// Loads the German texts as the page does. Only the feature `cli` builds them in.
-fn learn_german() {
-    let of_systems = SYSTEMS.iter().map(|system| format!("src/systems/{}/words.de.json", (system.info)().id));
-    let texts = of_systems.chain(["www/data/words/de.json".to_owned()]).flat_map(|path| {
-        let file = std::fs::read_to_string(format!("{}/{path}", env!("CARGO_MANIFEST_DIR"))).expect("the file exists");
-        let mut file: serde_json::Value = serde_json::from_str(&file).expect("it is JSON");
-        serde_json::from_value::<BTreeMap<String, String>>(file["lab"].take()).expect("it has the lab's texts")
-    });
-    netsplit::words::learn(Lang::De, texts.collect());
-}
-
 fn check(system: &str) {
-    learn_german();
     let own = library::all().iter().filter(|it| it.id.split('/').next() == Some(system));
     let taught = own.filter(|it| it.parent.is_none() || it.story.is_some() || it.challenge.is_some() || it.incident.is_some());
     let mut lines = Vec::new();
