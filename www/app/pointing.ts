@@ -22,7 +22,10 @@ export function followPointer(settings: Settings) {
   });
   // The tap that shows the controls must not press one of them.
   const ignoreWaking = (event: MouseEvent) => {
-    if (isWaking && event.detail > 0 && (event.target as Element).closest(CONTROLS)) event.stopPropagation();
+    if (isWaking && event.detail > 0 && (event.target as Element).closest(CONTROLS)) {
+      event.stopPropagation();
+      event.preventDefault();
+    }
     isWaking = false;
   };
   addEventListener("click", ignoreWaking, { capture: true });

@@ -98,7 +98,6 @@ export class Settings extends EventTarget {
     singleKeys = this.values.shortcuts;
     const root = document.documentElement;
     root.dataset.theme = this.values.theme;
-    root.toggleAttribute("data-calm", this.reducedMotion);
     root.toggleAttribute("data-present", this.values.present);
     root.style.setProperty("--zoom", String(this.zoom));
   }

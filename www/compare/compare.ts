@@ -75,8 +75,9 @@ export class Comparison {
     );
     giveWay(this.app);
     this.app.address.enterLink(alone(location.hash), { state: null, push: true });
-    // The focused button is gone, so move the focus to the branch row.
-    if (focused) (document.querySelector("netsplit-branches [data-key=compare]") as HTMLElement | null)?.focus();
+    // The focused button is gone, so move the focus to the time bar. Only a tall window shows Compare there.
+    const heirs = ["[data-key=compare]", ".play"].map((each) => document.querySelector<HTMLElement>(`netsplit-time ${each}`));
+    if (focused) heirs.find((each) => each?.checkVisibility())?.focus();
   }
 
   /**

@@ -36,7 +36,7 @@ export class More {
   }
 
   get #isOpen() {
-    return this.tray.hasAttribute("data-open") && this.button.checkVisibility();
+    return this.tray.hasAttribute("data-open") && this.button.checkVisibility() && !this.#fold;
   }
 
   /** The button that folds the story, while the story covers the picture. */
@@ -47,14 +47,15 @@ export class More {
 
   #toggle() {
     this.setOpen(!this.#isOpen);
+    this.#fold?.click();
     const controls = this.tray.querySelectorAll<HTMLElement>("button:not([tabindex='-1']), select, input:checked");
     [...controls].find((each) => each.checkVisibility())?.focus();
   }
 
   /** Clears the picture when the reader turns to it. */
   #uncover(target: Element) {
-    if (target.closest("[data-key=step], .play, .embed-more, netsplit-stage")) this.#fold?.click();
-    if (target.closest("netsplit-story, netsplit-step, netsplit-stage")) this.setOpen(false);
+    if (target.closest("[data-key=step], .play, netsplit-stage")) this.#fold?.click();
+    if (target.closest("[data-key=step], .story-foot, netsplit-step, netsplit-compare, netsplit-stage")) this.setOpen(false);
   }
 
   #escape(event: KeyboardEvent) {

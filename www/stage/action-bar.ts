@@ -95,7 +95,9 @@ class Actions extends Part {
 
   /** Hides buttons, from the end, until the rest fit. */
   #fit(focused: boolean) {
-    const buttons = this.#foldable.reverse().sort((a, b) => Number(a.matches(URGENT)) - Number(b.matches(URGENT)));
+    // More faults goes first, so that it never stands beside More.
+    const rank = (button: HTMLElement) => (button.dataset.key === "faults" ? -1 : Number(button.matches(URGENT)));
+    const buttons = this.#foldable.reverse().sort((a, b) => rank(a) - rank(b));
     for (const button of buttons) button.hidden = false;
     this.#more.hidden = !this.#extras().some(isOffered);
     for (const button of buttons) {

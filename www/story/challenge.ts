@@ -54,7 +54,7 @@ export class ChallengeStory {
       h(
         "ul",
         null,
-        [...(hasSwitches ? [t("Set the switches below the picture")] : []), ...may].map((text) => h("li", null, text)),
+        [...(hasSwitches ? [t("Set the switches")] : []), ...may].map((text) => h("li", null, text)),
       ),
       h(
         "dl",

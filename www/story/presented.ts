@@ -112,7 +112,12 @@ class Step extends Part {
     redraw(this.#explanation, [ending, paragraphs], () =>
       paragraphs.length > 0 ? explanation(app, scenario, { paragraphs, takeaway: "" }) : [unexplained(app, scenario, ending)],
     );
-    if (!app.run.playing) tighten(this, () => this.#line.offsetHeight > this.clientHeight);
+    if (!app.run.playing) tighten(this, () => this.#line.offsetHeight > this.#room);
+  }
+
+  /** The takeaway's greatest height, in pixels. The largest type is only for a single line. */
+  get #room() {
+    return this.clientHeight * (this.classList.contains("tight") ? 1 : 2 / 3);
   }
 }
 customElements.define("netsplit-step", Step);

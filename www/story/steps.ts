@@ -15,7 +15,10 @@ export function stepItems(texts: string[], marks: StepMark[], move: Move, press:
   return [...texts, ...(isWatching ? [t("Watch how it ends")] : [])].map(unbroken).map((text, n) => {
     const mark = marks[n];
     if (mark) return pastStep(text, mark);
-    return n === marks.length ? openStep(text, move, press) : h("li", null, h("span", null, text));
+    if (n > marks.length) return h("li", null, h("span", null, text));
+    const item = openStep(text, move, press);
+    if (texts.length > 1 && n < texts.length) item.dataset.count = t("{n} of {all}", { n: n + 1, all: texts.length });
+    return item;
   });
 }
 

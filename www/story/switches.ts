@@ -21,7 +21,12 @@ class Switches extends Part {
       this.#draw();
     });
     this.on(["moment"], () => this.#isBare && this.app.lab?.goal() && this.#draw(), { slow: true });
-    this.onResize(() => requestFrame(() => this.isConnected && this.#draw()), this.closest("main") ?? this);
+    this.onResize(() => requestFrame(() => this.isConnected && this.#draw()), this.#room);
+  }
+
+  /** The element whose width limits the switches. An embed's tray has no width until it opens. */
+  get #room(): Element {
+    return this.closest(".embed-tray, main") ?? this;
   }
 
   /** Draws radio buttons, or selects where those are too wide. */
@@ -29,7 +34,7 @@ class Switches extends Part {
     this.#isBare &&= !this.app.lab?.goal();
     const switches = this.#isBare ? [] : this.#switches;
     const focused = [...this.children].findIndex((each) => each.contains(document.activeElement));
-    const state = [switches, this.closest("main")?.clientWidth];
+    const state = [switches, this.#room.clientWidth];
     if (!redraw(this, state, () => switches.map((each, index) => this.#group(each, index)))) return;
     if (overflows(this)) this.replaceChildren(...switches.map((each, index) => this.#select(each, index)));
     this.children[focused]?.querySelector<HTMLElement>("select, :checked")?.focus();

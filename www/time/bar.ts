@@ -117,9 +117,8 @@ class TimeBar extends Part {
       ),
     ]);
     setText(this.#now, time(cursor.at_us));
-    // Fork applies only in the past. Its space stays reserved to avoid layout shifts.
+    // Fork applies only in the past.
     this.#disable(this.#fork, cursor.at_end);
-    this.#fork.classList.toggle("away", cursor.at_end);
     const { from_us, to_us } = this.app.run.limits;
     this.#range.min = String(from_us);
     this.#range.max = String(Math.max(1, Math.min(cursor.end_us, to_us)));
@@ -142,8 +141,6 @@ class TimeBar extends Part {
     const branches = branchesOf(lab);
     const focused = this.querySelector(":focus");
     this.#disable(this.#undo, !this.app.actions.canUndo);
-    const runs = this.app.runs.saved;
-    this.#branches.classList.toggle("away", branches.length < 2 && this.#undo.disabled && runs.length === 0);
     if (branches.length < 2) this.#tree?.remove();
     else if (!this.#tree) this.#branches.prepend(document.createElement("netsplit-branches"));
     drawSavedRuns(this.app, this.#kept);
