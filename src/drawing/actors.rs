@@ -46,9 +46,7 @@ impl Actors<'_> {
 
     /// Makes a box selectable, describes it, and outlines it while it is highlighted.
     pub(crate) fn select_box(&self, sheet: &mut Sheet, area: Area, id: impl Fn() -> String, text: impl FnOnce() -> String) {
-        if let Some((role, width)) = self.highlight(&id) {
-            sheet.push(rounded(area.inset(-2.0), 8.0).outlined(role, width));
-        }
+        sheet.outline(area.inset(-2.0), 8.0, self.highlight(&id));
         sheet.describe(area, id, text);
     }
 
@@ -221,6 +219,11 @@ impl Actors<'_> {
 pub(crate) type Caption = (String, Role, Point);
 
 impl Sheet {
+    /// Draws a box's highlight, if it has one.
+    pub(crate) fn outline(&mut self, area: Area, radius: f64, highlight: Option<(Role, f64)>) {
+        self.scene().shapes.extend(highlight.map(|(role, width)| rounded(area, radius).outlined(role, width)));
+    }
+
     /// Tints the area around nodes on one side of a partition.
     pub(crate) fn tint_side(&mut self, area: Area, side: usize) {
         self.push(rounded(area, 8.0).filled(Role::Epoch(((side + 2) % 4) as u8)).faded(0.12));

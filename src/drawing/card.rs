@@ -47,10 +47,11 @@ impl Card {
         let mut rows = vec![(head, title)];
         let mut spare = area.height - head;
         for line in self.lines.iter().map(|line| Label::first_within([line.clone()], width)) {
-            if line.height() <= spare - EDGES / 2.0 {
-                spare -= line.height();
-                rows.push((line.height(), line));
+            if line.height() > spare - EDGES / 2.0 {
+                break;
             }
+            spare -= line.height();
+            rows.push((line.height(), line));
         }
         let x = match anchor {
             Anchor::Start => area.left + PADDING,

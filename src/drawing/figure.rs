@@ -2,7 +2,7 @@
 
 use super::chip::Fill;
 use super::geometry::{Area, Point};
-use super::label::Label;
+use super::label::{Label, fitting};
 use super::scene::{Anchor, Role, Shape};
 use super::sheet::Sheet;
 use super::text::shortened;
@@ -18,6 +18,8 @@ pub(crate) struct Figure {
     /// The quantity's name: `Balance`.
     pub(crate) title: String,
     pub(crate) value: String,
+    /// True if the title continues the value, as in `3 charges for 2 orders`.
+    pub(crate) is_value_first: bool,
     /// A lost value, struck through beside the present one; may be empty.
     pub(crate) struck: String,
     /// The finding in a few bold words: `No recovery`; may be empty.
@@ -39,7 +41,8 @@ struct Layout {
 impl Figure {
     /// The figure as one text for screen readers.
     pub(crate) fn text(&self) -> String {
-        let head = format!("{}: {}", self.title, self.value);
+        let Figure { title, value, .. } = self;
+        let head = if self.is_value_first { format!("{value} {title}") } else { format!("{title}: {value}") };
         let parts = [&head, &self.finding, &self.remark].into_iter().filter(|part| !part.is_empty());
         parts.map(|part| format!("{}.", part.trim_end_matches('.'))).collect::<Vec<_>>().join(" ")
     }
@@ -54,7 +57,7 @@ impl Figure {
         let bare = Figure { finding: String::new(), ..brief.clone() };
         let cut = || Figure { title: shortened(&self.title, 13.0, area.width * 0.7 - 50.0), ..bare.clone() }.beside(area, 0.3);
         let layout = self.layout(area, 40.0).or_else(|| brief.layout(area, 25.0)).or_else(|| bare.layout(area, 20.0));
-        let Some(Layout { value, labels, sign }) = layout.or_else(cut) else { return };
+        let Some(Layout { value, labels, sign }) = layout.or_else(cut) else { return self.draw_value(sheet, area.inset(2.0)) };
         if self.is_violated {
             sheet.violation_sign(sign);
         }
@@ -79,15 +82,16 @@ impl Figure {
         self.beside(area, 0.45).or_else(stacked).or_else(|| self.beside(area, 0.3).filter(|_| self.remark.is_empty()))
     }
 
-    /// Adds the finding and the remark to a label.
-    fn explained(&self, label: Label, width: f64) -> Label {
-        label.line(&self.finding, 14.0, self.role()).bold().flowed(width).line(&self.remark, 13.0, Role::Ink).flowed(width)
+    /// Adds the finding and the remark to a label, in these font sizes.
+    fn explained(&self, label: Label, [finding, remark]: [f64; 2], width: f64) -> Label {
+        label.line(&self.finding, finding, self.role()).bold().flowed(width).line(&self.remark, remark, Role::Ink).flowed(width)
     }
 
     fn stacked(&self, area: Area) -> Option<Layout> {
         let inner = area.inset((area.height.min(area.width) / 14.0).floor().clamp(6.0, 12.0));
         let title = Label::new(&self.title, 15.0, Role::Ink).bold().flowed(inner.width);
-        let foot = self.explained(Label::default(), inner.width);
+        let (title, foot) = if self.is_value_first { (Label::default(), title) } else { (title, Label::default()) };
+        let foot = self.explained(foot, [14.0, 13.0], inner.width);
         let (head, rest) = inner.split_top(title.height());
         let (mut value, below) = rest.split_top((rest.height - foot.height()).max(0.0));
         let mut sign = Point::new(inner.right() - 7.0, inner.top + 8.0);
@@ -99,16 +103,17 @@ impl Figure {
         fits.then(|| Layout { value, labels: labels.into(), sign })
     }
 
-    /// A layout in which the value takes at most this share of the width.
+    /// A layout in which the value takes at most this share of the width. The words grow with the height.
     fn beside(&self, area: Area, share: f64) -> Option<Layout> {
         let value = Area { left: area.left + 10.0, width: (area.width - 18.0) * share, ..area.inset(2.0) };
         let (number, struck) = self.values(value);
         let left = value.left + number.width() + if self.struck.is_empty() { 10.0 } else { struck.width() + 18.0 };
         let room = area.right() - 8.0 - self.sign_width() - left;
-        let label = self.explained(Label::new(&self.title, 13.0, Role::Ink).flowed(room), room);
-        let fits = label.width() <= room && label.height() <= area.height - 4.0;
+        let words = |size| self.explained(Label::new(&self.title, size, Role::Ink).flowed(room), [size + 1.0, size - 1.0], room);
+        let sizes = (13..=((area.height / 4.5) as u8).clamp(13, 20)).rev().map(f64::from);
+        let label = fitting(sizes.map(words), room, area.height - 4.0)?;
         let sign = Point::new(area.right() - 16.0, area.middle().y.min(area.top + 18.0));
-        fits.then(|| Layout { value, labels: vec![(label, Point::new(left, area.middle().y))], sign })
+        Some(Layout { value, labels: vec![(label, Point::new(left, area.middle().y))], sign })
     }
 
     /// The value and the lost value, as large as the area allows.

@@ -14,7 +14,8 @@ pub(crate) fn mark_text(lang: Lang, at_us: f64, step_us: f64) -> String {
 
 /// The least of 1, 2, 5 times a power of ten that is not below this.
 pub(crate) fn nice_step(least: f64) -> f64 {
-    let power = 10f64.powf(least.max(1.0).log10().floor());
+    let powers = std::iter::successors(Some(1.0_f64), |power| Some(power * 10.0));
+    let power = powers.take_while(|power| power.is_finite() && *power <= least).last().unwrap_or(1.0);
     let factor = [1.0, 2.0, 5.0, 10.0].into_iter().find(|factor| factor * power >= least);
     factor.unwrap_or(10.0) * power
 }

@@ -2,14 +2,27 @@
 
 use super::scene::Text;
 
-/// Breaks a text at spaces. The last of `most` lines takes all the remaining words.
+/// The nouns that form a name with the number after them, in all languages.
+const NUMBERED: [&str; 9] = ["client", "node", "term", "ballot", "view", "slot", "block", "commit", "token"];
+
+/// The words of a text. Those of `client 1`, `x = 2` and `3 ms` stay together.
+pub(crate) fn phrases(text: &str) -> Vec<String> {
+    let belong_together = |left: &&str, right: &&str| {
+        let is_name = right.starts_with(char::is_numeric) && NUMBERED.iter().any(|noun| noun.eq_ignore_ascii_case(left));
+        let is_unit = matches!(right.trim_end_matches([',', '.', ':', ')']), "s" | "ms" | "%");
+        is_name || is_unit || *left == "=" || *right == "="
+    };
+    Vec::from_iter(text.split(' ')).chunk_by(belong_together).map(|words| words.join(" ")).collect()
+}
+
+/// Breaks a text between phrases. The last of `most` lines takes all the remaining words.
 pub(crate) fn wrap(text: &str, size: f64, width: f64, most: usize) -> Vec<String> {
     let mut lines: Vec<String> = Vec::new();
-    for word in text.split(' ') {
+    for word in phrases(text) {
         let is_last = lines.len() >= most;
         match lines.last_mut() {
-            Some(line) if is_last || Text::width_of(&format!("{line} {word}"), size) <= width => line.extend([" ", word]),
-            _ => lines.push(word.to_owned()),
+            Some(line) if is_last || Text::width_of(&format!("{line} {word}"), size) <= width => line.extend([" ", &word]),
+            _ => lines.push(word),
         }
     }
     lines
@@ -36,4 +49,14 @@ pub(crate) fn abridged(text: &str, most: usize) -> String {
 pub(crate) fn abridged_within(text: &str, size: f64, width: f64) -> String {
     let mut versions = (1..=text.chars().count()).rev().map(|most| abridged(text, most));
     versions.find(|version| Text::width_of(version, size) <= width + 0.5).unwrap_or_default()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn no_line_ends_within_a_name_an_assignment_or_a_duration() {
+        assert_eq!(wrap("Client 1 wrote x = 2 in 3 ms.", 12.0, 1.0, 9), ["Client 1", "wrote", "x = 2", "in", "3 ms."]);
+    }
 }

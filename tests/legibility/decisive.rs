@@ -3,8 +3,10 @@
 //! A line there is `scenario | moment | English | German`. Texts are separated by `;`, and the moment `all` stands for every one.
 
 use super::faults::text_of;
+use netsplit::base::RunSide;
 use netsplit::drawing::scene::Scene;
 use netsplit::lab::playback::Playback;
+use netsplit::scenario::library;
 use netsplit::words::Lang;
 
 /// The moments that a scenario's lines name, each with one text.
@@ -16,16 +18,27 @@ pub(super) fn listed(id: &str, lang: Lang) -> Vec<(String, String)> {
         let [scenario, moment, english, german] = line.split('|').map(str::trim).collect::<Vec<_>>()[..] else {
             panic!("four columns: {line}");
         };
+        let listed_id = format!("{system}/{scenario}");
+        assert!(library::all().iter().any(|it| *it.id == *listed_id), "no such scenario: {line}");
         let column = if lang == Lang::En { english } else { german };
         texts.extend(column.split(';').filter(|_| scenario == name).map(|text| (moment.to_owned(), text.trim().to_owned())));
     }
     texts
 }
 
-/// The number that the story shows, if the cursor is at its ending. The story measures it without the view.
-pub(super) fn figure(lab: &mut Playback) -> Option<String> {
+/// The number that the story shows and the index of its run, if the cursor is at its ending. The story measures it without the view.
+pub(super) fn figure(lab: &mut Playback) -> Option<(String, usize)> {
     let ending = lab.story()?.ending.filter(|ending| (ending.event, ending.at_us) == (lab.cursor().event, lab.cursor().at_us))?;
-    serde_json::to_value(ending).ok()?["figure"]["text"].as_str().map(str::to_owned)
+    let figure = &serde_json::json!(ending)["figure"];
+    let run = RunSide::BOTH.iter().position(|run| serde_json::json!(run) == figure["run"])?;
+    Some((figure["text"].as_str()?.to_owned(), run))
+}
+
+/// Whether a scenario's file gives its story a figure.
+pub(super) fn has_figure(id: &str) -> bool {
+    let path = format!("{}/src/systems/{}.toml", env!("CARGO_MANIFEST_DIR"), id.replace('/', "/scenarios/"));
+    let file = std::fs::read_to_string(path).expect("each scenario has a file");
+    file.split("\n[").any(|table| table.starts_with("story]") && table.contains("\nfigure = "))
 }
 
 /// Whether a picture has these words in a row, on one line or several. With `in_bold` an axis or a remark does not count.

@@ -55,6 +55,17 @@ fn pictures(lab: &Playback, lesson: &Lesson, window: &Window, lang: Lang) -> Vec
     runs.map(|run| lab.with_focus(run, |lab| lab.scene(&lesson.view, &options)).expect("the view exists")).collect()
 }
 
+/// A picture that is too small to read still has finite coordinates.
+fn assert_finite_when_tiny(lab: &Playback, lesson: &Lesson, id: &str) {
+    for size in [(1.0, 1.0), (320.0, 160.0)] {
+        let window = Window { name: "tiny", whole: size, of_pair: size, beside_form: size.0 };
+        for shape in pictures(lab, lesson, &window, Lang::En).iter().flat_map(|scene| &scene.shapes) {
+            let form = format!("{:?}", shape.form);
+            assert!(![": NaN", ": inf", ": -inf"].iter().any(|number| form.contains(number)), "{id} at {size:?}: {form}");
+        }
+    }
+}
+
 /// Writes pictures in rows into one file, if sheets are asked for.
 fn write_sheet(name: &str, scenes: &[Scene]) {
     const WIDTH: f64 = 1820.0;
@@ -83,17 +94,22 @@ fn faults_of(id: &str) -> BTreeMap<String, Vec<String>> {
         if matches!(moment, "ending" | "fix") && unseen.iter().all(|(at, _)| at != moment) {
             found.entry("no decisive text is listed".to_owned()).or_default().push(moment.to_owned());
         }
+        assert_finite_when_tiny(lab, &scenario.lesson, id);
         unseen.retain(|line| !is_now(line));
         for (lang, code) in [(Lang::En, "en"), (Lang::De, "de")] {
             lab.set_lang(lang);
-            let listed = decisive::listed(id, lang).into_iter().filter(is_now).map(|(_, text)| (text, false));
-            let wanted: Vec<(String, bool)> = listed.chain(decisive::figure(lab).map(|text| (text, true))).collect();
+            let wanted = Vec::from_iter(decisive::listed(id, lang).into_iter().filter(is_now).map(|(_, text)| text));
+            let figure = decisive::figure(lab);
+            if moment == "ending" && figure.is_none() && decisive::has_figure(id) {
+                found.entry("the story has no figure".to_owned()).or_default().push(moment.to_owned());
+            }
             let mut sheet = Vec::new();
             for window in &WINDOWS {
                 let scenes = pictures(lab, &scenario.lesson, window, lang);
-                let missing = wanted.iter().filter(|(text, bold)| !scenes.iter().any(|it| decisive::shows(it, text, *bold)));
-                let missing =
-                    missing.map(|(text, bold)| format!("the {} `{text}` is missing", if *bold { "figure" } else { "text" }));
+                let texts = wanted.iter().filter(|text| !scenes.iter().any(|it| decisive::shows(it, text, false)));
+                let figure = figure.iter().filter(|(text, run)| !decisive::shows(&scenes[*run], text, true));
+                let missing = texts.map(|text| format!("the text `{text}` is missing"));
+                let missing = missing.chain(figure.map(|(text, _)| format!("the figure `{text}` is missing")));
                 for fault in scenes.iter().flat_map(faults::of).chain(missing) {
                     found.entry(fault).or_default().push(format!("{moment} {} {code}", window.name));
                 }

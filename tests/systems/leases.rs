@@ -5,7 +5,7 @@ use netsplit::base::NodeId;
 use netsplit::base::time::{MS, SECOND};
 use netsplit::drawing::layout::ViewOptions;
 use netsplit::drawing::scene::Scene;
-use netsplit::drawing::scene::{Form, Role, Shape};
+use netsplit::drawing::scene::{Dash, Form, Role, Shape};
 use netsplit::lab::playback::{Goals, Playback};
 use netsplit::scenario::library;
 use netsplit::scenario::verify::{ends_us, with_steps};
@@ -81,8 +81,8 @@ fn a_pause_an_expired_lease_and_a_lost_write_stay_in_the_picture() {
     assert!(!has_red_bar(&before), "a paused client has done nothing wrong yet");
     let scene = scene_at(&mut lab, 13_000);
     assert_shows(&scene, &["Paused for 12 s", "Lease expires at 10.1 s", "Client 1's lease, 10 s", "5 nodes agree", "Storage"]);
-    assert_shows(&scene, &["still believes it holds the lock", "x\u{a0}=\u{a0}33", "x\u{a0}=\u{a0}34", "Its write is lost"]);
-    assert_eq!(label(&scene, "figure"), "Stored value: 33. Client 1 overwrote x\u{a0}=\u{a0}34. Token 1 is older than token 2.");
+    assert_shows(&scene, &["still believes it holds the lock", "x = 33", "x = 34", "Its write is lost"]);
+    assert_eq!(label(&scene, "figure"), "Stored value: 33. Client 1 overwrote x = 34. Token 1 is older than token 2.");
     let fenced = scene_at(&mut watched("lock/pause-after-check", Lang::En), 13_000);
     assert_shows(&fenced, &["rejected"]);
     assert_eq!(label(&fenced, "figure"), "Stored value: 34. Token 1 was rejected.");
@@ -92,7 +92,7 @@ fn a_pause_an_expired_lease_and_a_lost_write_stay_in_the_picture() {
 fn the_large_figure_answers_each_lesson() {
     for (id, figure) in [
         ("lock/first-lock", "Time with the lock: 6.5 s. Client 1, from a lease of 10 s."),
-        ("lock/holder-crash", "Lock blocked for: 9.6 s. After client 1 crashed."),
+        ("lock/holder-crash", "Time blocked: 9.6 s. After client 1 crashed."),
         ("lock/clock-jump", "Lock holders: 2. Client 1 and client 2."),
         ("lock/raft-leader-crash", "Time without a leader: 193 ms. Client 1 still holds the lock."),
     ] {
@@ -173,8 +173,8 @@ fn the_released_entry_draws_the_same_view() {
     let (run, options) = (lab.session().run(), &ViewOptions::sized(1_100.0, 600.0));
     let leases = &leases_of(run).expect("locks have leases");
     let scene = leases_scene(&LeasesInput { leases, nodes: &run.nodes(), names: Names::of(run), now_us: 4.5e6, options });
-    assert_shows(&scene, &["Lock node S3", "Client 2's key", "x\u{a0}=\u{a0}33"]);
-    assert_eq!(label(&scene, "figure"), "Stored value: 33. Client 1 overwrote x\u{a0}=\u{a0}34. Token 1 is older than token 2.");
+    assert_shows(&scene, &["Lock node S3", "Client 2's key", "x = 33"]);
+    assert_eq!(label(&scene, "figure"), "Stored value: 33. Client 1 overwrote x = 34. Token 1 is older than token 2.");
 }
 
 #[test]
@@ -346,10 +346,12 @@ fn the_tags_of_two_writes_keep_their_distance() {
     at(&mut lab, 13 * SECOND);
     for width in (860..1_000).step_by(4) {
         let scene = lab.scene("leases", &ViewOptions::sized(f64::from(width), 375.0)).expect("there is such a view");
-        let is_tag = |shape: &&Shape| shape.fill == Some(Role::Paper) && shape.stroke.is_some_and(|stroke| stroke.width == 2.0);
+        let has_rim = |shape: &Shape| shape.stroke.is_some_and(|it| matches!(it.role, Role::Epoch(_)) && it.dash == Dash::Solid);
+        let is_tag =
+            |shape: &&Shape| matches!(shape.form, Form::Rect { .. }) && shape.fill == Some(Role::Paper) && has_rim(shape);
         let tags: Vec<_> = scene.shapes.iter().filter(is_tag).map(Shape::bounds).collect();
         assert!(matches!(tags[..], [later, earlier] if later.0 - earlier.2 >= 8.0), "{width}: {tags:?}");
-        assert_shows(&scene, &["x\u{a0}=\u{a0}34, token 2", "x\u{a0}=\u{a0}33, token 1"]);
+        assert_shows(&scene, &["x = 34, token 2", "x = 33, token 1"]);
     }
 }
 

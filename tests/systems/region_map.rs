@@ -114,7 +114,7 @@ fn broken_rules_show_their_damage() {
         plan.disk.fsync_us_max = 50 * MS;
         let scene = picture(&plan, 6_000);
         assert_has(&says(&scene, "finding"), &[finding]);
-        assert_has(&says(&scene, "figure:lost"), &[": –; not measured"]);
+        assert_has(&says(&scene, "figure:lost"), &["Lost writes: –; not measured"]);
     }
 }
 

@@ -127,7 +127,7 @@ fn a_copy_made_by_the_network_is_no_attempt() {
 fn a_herd_folds_into_waves_that_jitter_breaks_up() {
     let scene = drawn(performed("rpc/no-jitter"), SECOND);
     assert_shows(&scene, &["100 at once", "80 at once", "60 at once", "80 rejected", "paused"]);
-    assert_eq!(label(&scene, "figure"), "Failed: 40. Out of 100 calls. 240 attempts in all.");
+    assert_eq!(label(&scene, "figure"), "Failed: 40. Out of 100 calls. 240 attempts at S1.");
     for text in ["40", "failed"] {
         let mut red = scene.shapes.iter().filter(|shape| shape.fill == Some(Role::Violated));
         assert!(red.any(|shape| matches!(&shape.form, Form::Text(shown) if shown.content == text)), "{text}");

@@ -148,7 +148,7 @@ fn the_map_shows_a_failover_with_its_worst_case_at_every_width() {
     let run = run(3, 6, 0, &[Action::Crash(NodeId(2))]);
     for (width, height) in [(360.0, 280.0), (360.0, 400.0), (1140.0, 600.0)] {
         let svg = to_svg(&map(&*run, &ViewOptions::sized(width, height)), Theme::Light.palette());
-        // Below a low picture, only the time bar shows the phases.
+        // Below a short picture, only the time bar shows the phases.
         let phases = ["10 s health checks", "0 s DNS caches"].into_iter().filter(|_| height > 280.0);
         for text in ["10 s", "Users still try Virginia", "Planned worst case: 162 s"].into_iter().chain(phases) {
             assert!(svg.contains(&format!(">{text}</text>")), "{text} at {width}");

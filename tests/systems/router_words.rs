@@ -125,6 +125,8 @@ fn the_last_picture_of_each_lesson_shows_its_answer() {
         let written = texts(&map);
         assert!(answer.iter().all(|part| written.iter().any(|text| text.starts_with(part))), "{id}: {written:?}");
     }
+    let label = view("map", after_steps("nearest").run(), Lang::En).label;
+    assert!(label.contains("São Paulo, 6342 km: 3") && label.contains("Ireland, 9985 km: 1"), "{label}");
 }
 
 #[test]

@@ -13,7 +13,7 @@ use super::geometry::{Area, Point};
 use super::label::Label;
 use super::layout::{NARROW, ViewOptions};
 use super::scene::{Anchor, Role, Shape};
-use super::sheet::{Sheet, rounded};
+use super::sheet::Sheet;
 
 /// The space around the picture, pixels.
 const MARGIN: f64 = 14.0;
@@ -89,9 +89,7 @@ impl Columns {
 impl Actors<'_> {
     /// Makes a lane selectable, and outlines it while it is selected or pointed at.
     pub(crate) fn describe_lane(&self, sheet: &mut Sheet, area: Area, id: String, text: impl FnOnce() -> String) {
-        if let Some((role, width)) = self.highlight(|| id.clone()) {
-            sheet.push(rounded(area, 6.0).outlined(role, width));
-        }
+        sheet.outline(area, 6.0, self.highlight(|| id.clone()));
         sheet.describe(area, || id, text);
     }
 }

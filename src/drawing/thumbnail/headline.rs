@@ -16,7 +16,7 @@ const STATEMENT: usize = 34;
 pub(super) struct Headline {
     pub(super) words: String,
     role: Role,
-    /// The name of the quantity, if it stands beside the figure.
+    /// The name of the quantity.
     name: Option<String>,
 }
 
@@ -31,26 +31,38 @@ fn is_prose(content: &str) -> bool {
     content.split(' ').count() >= 3 && words.count() >= 2 && !content.contains([':', '=']) && !ends_in_figure
 }
 
+/// The first text, with the plain lines that continue it.
+fn first_phrase<'a>(mut texts: impl Iterator<Item = &'a Text>) -> Option<String> {
+    let first = texts.next()?;
+    let rest = texts.take_while(|text| !first.bold && !text.bold && (text.at.x, text.size) == (first.at.x, first.size));
+    Some(rest.fold(first.content.clone(), |phrase, text| format!("{phrase} {}", text.content)))
+}
+
 impl Headline {
     /// Finds the headline, and removes a figure from the shapes.
     pub(super) fn take(shapes: &mut Vec<Shape>) -> Option<Headline> {
         Headline::take_figure(shapes).or_else(|| Headline::statement(shapes))
     }
 
-    /// Takes the largest figure with its whole panel.
+    /// Takes the largest figure with its whole panel. A number in ink or red comes before any other value.
     fn take_figure(shapes: &mut Vec<Shape>) -> Option<Headline> {
         let large = texts(shapes).filter(|(_, text)| text.size >= FIGURE && text.anchor == Anchor::Start);
-        let (shape, figure) = large.min_by_key(|(_, text)| -text.size as i64)?;
+        let is_number = |shape: &Shape, text: &Text| {
+            matches!(shape.fill, Some(Role::Ink | Role::Violated)) && text.content.starts_with(char::is_numeric)
+        };
+        let (shape, figure) = large.min_by_key(|(shape, text)| (!is_number(shape, text), -text.size as i64))?;
         let area = shape.area();
         let panel = box_around(shapes, area).filter(|panel| panel.height <= PANEL);
         let panel = panel.or(figure.content.starts_with(char::is_numeric).then_some(area))?.inset(-2.0);
         let within = || texts(shapes).filter(|(other, _)| panel.contains(other.area())).map(|(_, text)| text);
         let lines = within().filter(|text| text.size == figure.size && text.at.x == figure.at.x);
-        let name = within().find(|text| text.anchor == Anchor::Start && text.at.x > area.middle().x && is_wording(text));
+        let is_beside = |text: &Text| text.anchor == Anchor::Start && text.at.x > area.middle().x;
+        let names =
+            within().filter(|text| text.size < figure.size && is_wording(text) && (is_beside(text) || is_number(shape, figure)));
         let headline = Headline {
             words: lines.map(|text| text.content.as_str()).collect::<Vec<_>>().join(" "),
             role: shape.fill.filter(|role| *role != Role::OnEpoch)?,
-            name: name.map(|text| text.content.clone()),
+            name: first_phrase(names),
         };
         shapes.retain(|shape| !panel.contains(shape.area()));
         Some(headline)

@@ -76,13 +76,27 @@ fn is_trim(shape: &Shape, words: Area, text: &Text) -> bool {
     }
 }
 
+/// Whether a box lies on a lane or at the end of an arrow.
+fn is_wired(shapes: &[Shape], area: Area) -> bool {
+    shapes.iter().any(|shape| match &shape.form {
+        Form::Polygon { points } => points.len() == 3 && area.inset(-3.0).overlaps(shape.area()),
+        _ => is_lane(shape) && (shape.area().top - area.middle().y).abs() < 1.0,
+    })
+}
+
+/// The colorless boxes that stand alone and hold a text.
+pub(super) fn cards(shapes: &[Shape]) -> Vec<Shape> {
+    let is_card = |shape: &&Shape| {
+        let area = shape.area();
+        let has_hue = shape.fill.is_some_and(is_hue) || shape.stroke.is_some_and(|stroke| is_hue(stroke.role));
+        let has_text = shapes.iter().any(|other| text_of(other).is_some() && area.contains(other.area()));
+        !has_hue && has_text && area.height > 34.0 && !is_wired(shapes, area) && box_around(shapes, area.inset(-4.0)).is_none()
+    };
+    shapes.iter().filter(|shape| matches!(shape.form, Form::Rect { .. })).filter(is_card).cloned().collect()
+}
+
 /// The boxes that mean nothing without their small text: chips, and colorless callouts on no lane and at the end of no arrow.
 fn notes(shapes: &[Shape], labels: &[Label]) -> Vec<Area> {
-    let arrowheads = || shapes.iter().filter(|shape| matches!(&shape.form, Form::Polygon { points } if points.len() == 3));
-    let is_on = |area: Area, lane: &Shape| is_lane(lane) && (lane.area().top - area.middle().y).abs() < 1.0;
-    let is_wired = |area: Area| {
-        arrowheads().any(|head| area.inset(-3.0).overlaps(head.area())) || shapes.iter().any(|lane| is_on(area, lane))
-    };
     let is_note = |shape: &&Shape| {
         let area = shape.area();
         let is_plain = matches!(shape.fill, None | Some(Role::Paper | Role::Raised))
@@ -91,8 +105,9 @@ fn notes(shapes: &[Shape], labels: &[Label]) -> Vec<Area> {
         let has_small_text = texts().next().is_some() && texts().all(|text| text.size < PROMINENT && !is_value(text));
         let has_color = || shapes.iter().any(|other| other.fill.is_some_and(is_hue) && area.contains(other.area()));
         let is_chip = shape.fill == Some(Role::Raised) && shape.stroke.is_some() && area.height.round() == CHIP;
-        let is_callout =
-            || is_plain && has_small_text && area.height <= 48.0 && area.width <= 300.0 && !has_color() && !is_wired(area);
+        let is_callout = || {
+            is_plain && has_small_text && area.height <= 48.0 && area.width <= 300.0 && !has_color() && !is_wired(shapes, area)
+        };
         matches!(shape.form, Form::Rect { .. }) && (is_chip || is_callout())
     };
     shapes.iter().filter(is_note).map(|shape| shape.area().inset(-1.0)).collect()

@@ -36,6 +36,7 @@ fn reduce(scene: Scene, headline: impl FnOnce(&mut Vec<Shape>) -> Option<Headlin
     let headline = headline(&mut shapes);
     let room = Area { left: 0.0, top: 0.0, width, height }.inset(MARGIN);
     let (head, room) = room.split_top(headline.as_ref().map_or(0.0, |headline| headline.size(room.width)));
+    let cards = labels::cards(&shapes);
     let mut labels = labels::take(&mut shapes);
     labels.retain(|label| headline.as_ref().is_none_or(|headline| headline.words != label.text.content));
     drop_stray_marks(&mut shapes);
@@ -45,9 +46,18 @@ fn reduce(scene: Scene, headline: impl FnOnce(&mut Vec<Shape>) -> Option<Headlin
         thumbnail.shapes.extend(fitted.filter(|shape| room.inset(-1.0).overlaps(shape.area())));
         let labels = labels::place(labels, fit, &thumbnail.shapes, room.inset(-MARGIN / 2.0));
         thumbnail.shapes.extend(labels);
+        cards.into_iter().for_each(|card| drop_if_empty(&mut thumbnail.shapes, &fit.apply(card)));
     }
     thumbnail.shapes.extend(headline.into_iter().flat_map(|headline| headline.draw(head)));
     thumbnail
+}
+
+/// Drops a card that has lost all its contents.
+fn drop_if_empty(shapes: &mut Vec<Shape>, card: &Shape) {
+    let mut above = shapes.iter().skip_while(|shape| *shape != card).skip(1);
+    if !above.any(|shape| card.area().inset(-2.0).contains(shape.area())) {
+        shapes.retain(|shape| shape != card);
+    }
 }
 
 /// Drops the small marks that touch nothing larger: they are part of a legend, or mean nothing without their text.

@@ -638,7 +638,7 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("bus.view.no-effect", "no effect"),
     ("bus.view.empty", "empty"),
     ("bus.view.figure.orders", "{n|order|orders} so far"),
-    ("bus.view.figure.taken", "{n|item|items} taken, {what}"),
+    ("bus.view.figure.taken", "{n|item|items} taken"),
     ("bus.view.figure.status", "at {what}"),
     ("bus.view.figure.deliveries", "{n|delivery|deliveries} to {what}"),
     ("bus.view.figure.sales", "{n|charge|charges} and {n} {n|parcel|parcels} for {all} {all|order|orders}"),

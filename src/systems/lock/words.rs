@@ -380,7 +380,7 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("leases.time-without-leader", "time without a leader"),
     ("leases.still-holds", "{client} still holds the lock"),
     ("leases.gave-up", "{client} gave up the lock"),
-    ("leases.time-blocked", "lock blocked for"),
+    ("leases.time-blocked", "time blocked"),
     ("leases.after-crash", "after {client} crashed"),
     ("leases.time-held", "time with the lock"),
     ("leases.lease-length", "{client}, from a lease of {ttl}"),

@@ -27,17 +27,17 @@ pub(crate) struct Context {
 }
 
 /// The most telling number. A zero counts only while a fault threatens it.
-pub(super) fn of(frame: &Frame<'_>, run: &dyn Run, context: Context) -> Option<Headline> {
+pub(super) fn of(frame: &Frame<'_>, run: &dyn Run, conflict: Option<&Conflict>, context: Context) -> Option<Headline> {
     let is_split = frame.panels.len() > 1 && frame.places.is_empty();
     let is_partly_cut = !is_split && frame.cluster().clients > 0 && frame.links.iter().any(|link| link.cut);
     let given_up = || counted(frame, "headline.unanswered", run.operations_with("unknown") as u64, "");
     // Majorities rule out stale reads, so their zero says nothing.
     let stale = || Some(run.tally().anomalies?.stale_reads).filter(|n| *n > 0 || !run.is_voter(NodeId(0)));
-    let own = match run.conflict() {
+    let own = match conflict {
         _ if frame.nodes.len() > super::DETAILED => None,
         _ if super::has_log(run) => leaders(frame, is_split).or_else(|| is_partly_cut.then(given_up)),
         _ if is_split => stale().map(|n| counted(frame, "headline.stale", n, "")),
-        conflict => conflict.map(|conflict| kept(frame, run, &conflict)),
+        conflict => conflict.and_then(|conflict| kept(frame, run, conflict)),
     };
     context.cost.or(own).filter(|(number, _)| !number.is_empty())
 }
@@ -47,36 +47,38 @@ fn counted(frame: &Frame<'_>, key: &str, n: u64, of: &str) -> Headline {
 }
 
 /// The leaders of the newest epoch, if there are several, or if no side of a partition has any.
+/// A protocol without a log has no leaders.
 fn leaders(frame: &Frame<'_>, is_split: bool) -> Option<Headline> {
     let epoch = frame.nodes.iter().filter_map(|node| node.epoch).max().filter(|epoch| *epoch > 0)?;
-    let leaders = || frame.nodes.iter().filter(|node| !node.client && node.role.fill == RoleFill::Solid);
+    frame.nodes.iter().find(|node| node.log.is_some())?;
+    let leaders =
+        || frame.nodes.iter().filter(|node| !node.client && !frame.actors().is_down(node) && node.role.fill == RoleFill::Solid);
     let n = leaders().filter(|node| node.epoch == Some(epoch)).count() as u64;
-    let epoch = words::epoch(frame.lang(), frame.names.system, epoch).replace(' ', "\u{a0}");
+    let epoch = words::epoch(frame.lang(), frame.names.system, epoch);
     (n > 1 || (is_split && leaders().next().is_none())).then(|| counted(frame, "headline.leaders", n, &epoch))
 }
 
 /// The values, or the items of a set, that a conflict left.
-fn kept(frame: &Frame<'_>, run: &dyn Run, conflict: &Conflict) -> Headline {
+fn kept(frame: &Frame<'_>, run: &dyn Run, conflict: &Conflict) -> Option<Headline> {
     let key = keys::name(conflict.key);
     let value = match &conflict.resolution {
         Resolution::Siblings => {
             let items = frame.nodes.iter().flat_map(|node| run.stored(node.id).items);
             let counts = items.filter(|item| item.key == FieldValue::Data(key.clone())).map(|item| item.values.len());
-            return counted(frame, "headline.values", counts.fold(2, usize::max) as u64, &key);
+            return counts.max().filter(|n| *n > 1).map(|n| counted(frame, "headline.values", n as u64, &key));
         }
         Resolution::LastWriter(winner) => &conflict.copies[*winner].value,
         Resolution::Merged(value) => value,
     };
-    match value.strip_prefix('{').and_then(|set| set.strip_suffix('}')) {
+    Some(match value.strip_prefix('{').and_then(|set| set.strip_suffix('}')) {
         Some(set) => counted(frame, "headline.items", set.split_terminator(',').count() as u64, &key),
         None => counted(frame, "headline.values", 1, &key),
-    }
+    })
 }
 
-/// Draws the largest card that fits along the top or, failing that, anywhere.
+/// Draws the largest card that fits along the top or, failing that, anywhere, with the widest margin that it has room for.
 pub(super) fn draw(labels: &mut Labels, frame: &Frame<'_>, (number, words): &Headline) {
-    let margin = if frame.options.is_short() { 2.0 } else { 12.0 };
-    let stage = Area { left: 0.0, top: 0.0, width: frame.options.width, height: frame.options.height }.inset(margin);
+    let stage = Area { left: 0.0, top: 0.0, width: frame.options.width, height: frame.options.height };
     let forms = [(40.0, 90.0), (26.0, 90.0), (20.0, 280.0), (22.0, 60.0)].map(|(size, width)| {
         let words = Label::new(words, size * 0.35, Role::Ink).flowed(width);
         (Label::new(number, size, Role::Ink).bold(), words)
@@ -88,9 +90,11 @@ pub(super) fn draw(labels: &mut Labels, frame: &Frame<'_>, (number, words): &Hea
         for (number, words) in &forms {
             let pad = (number.height() / 6.0).floor();
             let (width, height) = (number.width() + words.width() + 3.0 * pad, number.height().max(words.height() + 2.0));
-            let corner = |&(x, y): &(f64, f64)| stage.corner().by(x * (stage.width - width), y * (stage.height - height));
-            let mut areas = places.iter().map(corner).map(|at| Area { left: at.x, top: at.y, width, height });
-            let Some(area) = areas.find(|area| labels.sheet.is_free(*area)) else { continue };
+            let center = |inner: Area, (x, y): (f64, f64)| {
+                inner.middle().by((x - 0.5) * (inner.width - width), (y - 0.5) * (inner.height - height))
+            };
+            let centers = places.iter().flat_map(|place| [12.0, 6.0, 2.0].map(|margin| center(stage.inset(margin), *place)));
+            let Some(area) = labels.sheet.room.clearest((width, height), &Vec::from_iter(centers)) else { continue };
             let at = Point::new(area.left + pad, area.middle().y);
             labels.sheet.panel(area, Fill::Hollow(Role::Line));
             labels.sheet.write(number, at, Anchor::Start);

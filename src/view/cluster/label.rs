@@ -4,6 +4,7 @@ use crate::drawing::geometry::{Area, Point};
 use crate::drawing::layout::ViewOptions;
 use crate::drawing::scene::{Anchor, Role, Shape};
 use crate::drawing::sheet::{Sheet, rounded};
+use crate::drawing::text::phrases;
 
 /// The layer of labels, above nodes and messages.
 pub(super) struct Labels {
@@ -76,9 +77,10 @@ impl Labels {
     }
 }
 
-/// Breaks a text at the space nearest its middle, or after its colon.
+/// Breaks a text between the phrases nearest its middle, or after its colon.
 pub(super) fn two_lines(text: &str) -> Option<[&str; 2]> {
-    let middle = || text.match_indices(' ').map(|(at, _)| at).min_by_key(|at| at.abs_diff(text.len() / 2));
+    let phrases = phrases(text);
+    let middle = || (1..phrases.len()).map(|n| phrases[..n].join(" ").len()).min_by_key(|at| at.abs_diff(text.len() / 2));
     let at = text.find(": ").map(|at| at + 1).or_else(middle)?;
     Some([text[..at].trim(), text[at..].trim()])
 }

@@ -131,7 +131,7 @@ pub(crate) fn run_scene(input: &ClusterInput<'_>, run: Option<&dyn Run>, past: P
         options.draft.as_ref().map(|draft| draft.iter().filter(|side| !side.is_empty()).cloned().collect());
     let frame = arrange(input, run, elections, &context, draft.as_ref().unwrap_or(&sides));
     let conflict = run.and_then(Run::conflict);
-    let headline = run.and_then(|run| headline::of(&frame, run, context));
+    let headline = run.and_then(|run| headline::of(&frame, run, conflict.as_ref(), context));
     let mut summary = String::new();
     if options.naming == Naming::Full {
         summary = words::cluster_label(options.lang, input.nodes, input.messages.len(), input.now_us as u64, &input.names);

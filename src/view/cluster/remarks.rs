@@ -64,11 +64,14 @@ fn on_items(frame: &Frame<'_>, node: &NodeView, stored: &Stored, shown: &[FieldV
         .collect()
 }
 
-/// Whether a leader has the last acknowledged write. That it has is worth saying only while a server is down.
+/// Whether a leader has the last acknowledged write. That it has is worth saying only while a server is down, and until
+/// the value is overwritten.
 fn acknowledged_write(frame: &Frame<'_>, node: &NodeView, stored: &Stored) -> Option<Remark> {
     let is_down = |node: &NodeView| !node.client && node.status == NodeStatus::Crashed;
-    let write =
-        stored.acknowledged.as_ref().filter(|write| !is_down(node) && (write.missing || frame.nodes.iter().any(is_down)))?;
+    let write = stored.acknowledged.as_ref().filter(|write| {
+        let is_stored = stored.items.iter().any(|item| item.key == write.item.key && item.values == write.item.values);
+        !is_down(node) && (write.missing || (is_stored && frame.nodes.iter().any(is_down)))
+    })?;
     let is_evidence = write.missing && frame.witness.is_some_and(|evidence| evidence.nodes.contains(&node.id));
     let wordings = words::stage::acknowledged(frame.options.lang, write, &frame.names).into();
     Some(Remark { role: if is_evidence { Role::Violated } else { Role::Ink }, bold: true, wordings })

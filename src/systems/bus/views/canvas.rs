@@ -225,9 +225,7 @@ impl<'a> Canvas<'a> {
 
     /// Lets an area select an order.
     pub(super) fn selects(&mut self, area: Area, order: u32) {
-        if let Some((role, width)) = self.frame.actors().highlight(|| followed::id(order)) {
-            self.sheet.push(rounded(area.inset(-2.0), 7.0).outlined(role, width.min(2.0)));
-        }
+        self.sheet.outline(area.inset(-2.0), 7.0, self.frame.actors().highlight(|| followed::id(order)));
         self.orders.push((order, area));
     }
 
@@ -248,9 +246,7 @@ impl<'a> Canvas<'a> {
         } else {
             self.sheet.push(shape.outlined(color, width));
         }
-        if let Some((role, width)) = frame.actors().node_highlight(node) {
-            self.sheet.push(rounded(area.inset(-3.5), 12.0).outlined(role, width));
-        }
+        self.sheet.outline(area.inset(-3.5), 12.0, frame.actors().node_highlight(node));
         let name = || joined([frame.name(node), frame.state(node).unwrap_or_default()], ", ");
         self.sheet.describe(area, || object.id(), || joined([name(), about()], ": "));
     }

@@ -31,7 +31,7 @@ pub(super) struct Frame<'a> {
     pub(super) design: &'a Design,
     pub(super) checks: &'a Checks,
     pub(super) ledger: &'a Ledger,
-    violations: Vec<Verdict>,
+    pub(super) violations: Vec<Verdict>,
     /// The number of the followed order; `None` before the first one.
     pub(super) order: Option<u32>,
     /// The events of the followed order, oldest first.

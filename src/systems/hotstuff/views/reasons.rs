@@ -49,9 +49,9 @@ pub(super) fn find(frame: &Frame<'_>) -> Vec<Reason> {
 /// Explains a gap before the first view of a leader.
 fn skipped(frame: &Frame<'_>, view: u64) -> Option<Reason> {
     let before = frame.blocks.views_before(view).next().filter(|before| before + 1 < view)?;
-    let [old, new] = [view - 1, view].map(|view| frame.name(frame.config.leader(view)));
+    let [last, old, new] = [before, view - 1, view].map(|view| frame.name(frame.config.leader(view)));
     let args = [("old", &*old), ("new", &new), ("n", &view.to_string())];
-    (old != new).then(|| Reason::new(frame, Kind::Waiting, vec![before, view], "skipped", &args))
+    (last == old && old != new).then(|| Reason::new(frame, Kind::Waiting, vec![before, view], "skipped", &args))
 }
 
 fn conflict(frame: &Frame<'_>) -> Option<Reason> {

@@ -99,8 +99,9 @@ pub(super) fn draw(sheet: &mut Sheet, frame: &Frame<'_>, rows: &[Row], layout: &
         if let Some(side) = row.state.side.filter(|_| !frame.options.hueless) {
             sheet.push(rounded(area, 0.0).filled(Role::epoch(side as u64 + 2)).faded(0.11));
         }
-        row.draw_name(sheet, frame, Area { width: layout.names, ..area });
-        row.draw_pins(sheet, frame, layout, area);
+        let pins = row.state.pins.iter().map(|(_, id)| layout.column(index_of(&layout.columns, id.view)).left);
+        let end = row.draw_name(sheet, frame, Area { width: layout.names, ..area }, pins.fold(area.right(), f64::min));
+        row.draw_pins(sheet, frame, layout, area, end);
     }
     if let Some(area) = layout.key {
         draw_key(sheet, frame, area);
@@ -113,18 +114,17 @@ impl Row {
     }
 
     /// Draws the name, in an ink capsule for a traitor, and gives each of the row's nodes a part of the area.
-    fn draw_name(&self, sheet: &mut Sheet, frame: &Frame<'_>, area: Area) {
+    /// A remark may reach as far as `right`. Returns the x at which the texts end.
+    fn draw_name(&self, sheet: &mut Sheet, frame: &Frame<'_>, area: Area, right: f64) -> f64 {
         let highlight = self.nodes.iter().find_map(|node| Some((*node, frame.actors().node_highlight(*node)?)));
-        if let Some((_, (role, width))) = highlight {
-            sheet.push(rounded(area, 6.0).outlined(role, width));
-        }
+        sheet.outline(area, 6.0, highlight.map(|(_, look)| look));
         let width = area.width / self.nodes.len() as f64;
         for (index, node) in self.nodes.iter().enumerate() {
             let id = || if self.state.face == Some(2) { format!("face:{}", node.0) } else { Selectable::Node(*node).id() };
             sheet.describe(Area { left: area.left + width * index as f64, width, ..area }, id, || self.sentence(frame, *node));
         }
         if area.height < LETTERED - 2.0 {
-            return;
+            return area.left;
         }
         let first = frame.name(highlight.map_or(self.nodes[0], |(node, _)| node));
         let name = if self.nodes.len() > 1 { format!("{first}+{}", self.nodes.len() - 1) } else { first };
@@ -139,9 +139,9 @@ impl Row {
         }
         sheet.write(&name, capsule.middle(), Anchor::Middle);
         let at = Point::new(capsule.right() + 3.0, area.middle().y);
-        if let Some(label) = fitting(self.remarks(frame), area.right() - at.x, area.height + 2.0) {
-            sheet.write(&label, at, Anchor::Start);
-        }
+        let label = fitting(self.remarks(frame), right.max(area.right()) - at.x, area.height + 2.0).unwrap_or_default();
+        sheet.write(&label, at, Anchor::Start);
+        at.x + label.width()
     }
 
     /// Alternative labels for a traitor's face, the role or the status, and the side. The fullest is first.
@@ -169,13 +169,13 @@ impl Row {
         (1..=parts.len()).rev().flat_map(first).chain([muted(&sign)]).collect()
     }
 
-    fn draw_pins(&self, sheet: &mut Sheet, frame: &Frame<'_>, layout: &Layout, row: Area) {
+    fn draw_pins(&self, sheet: &mut Sheet, frame: &Frame<'_>, layout: &Layout, row: Area, left: f64) {
         let column_of = |id: BlockId| index_of(&layout.columns, id.view);
         let mut pins = self.state.pins.clone();
         sorted::sort_by_key(&mut pins, |(_, id)| id.view);
         let (plain, strength) = if self.is_down() { (Role::Muted, 0.6) } else { (Role::Ink, 1.0) };
         // The line to the commit starts behind any older pin.
-        let mut free = layout.column(0).left + 4.0;
+        let mut free = layout.column(0).left.max(left) + 4.0;
         for pins in pins.chunk_by(|one, other| column_of(one.1) == column_of(other.1)) {
             let cell = Area { top: row.top, height: row.height, ..layout.column(column_of(pins[0].1)) };
             let half = (row.height * 0.3).min(6.0).min((cell.width - 4.0) / pins.len() as f64 / 2.6);

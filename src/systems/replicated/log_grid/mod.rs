@@ -205,9 +205,11 @@ fn grid(input: &LogGridInput<'_>, kind: Kind, extras_of: ExtrasOf<'_>, served: u
         reads.extend(row.draw_reads(&mut scene));
     }
     let right = draw_part(&mut scene, input, seen, all, kind);
-    if options.is_short() && served > 0 {
+    if served > 0 {
         let text = words::format(options.lang, "log.served", &[("n", &served.to_string())]);
-        let label = Label::first_within([Label::new(text, 16.0, Role::Ink).bold()], right - metrics.name.2);
+        scene.label += &format!(" {text}.");
+        let label =
+            Label::first_within(options.is_short().then(|| Label::new(text, 16.0, Role::Ink).bold()), right - metrics.name.2);
         scene.shapes.extend(label.shapes(Point::new(metrics.name.2, options.height - 13.0), Anchor::Start));
     }
     let differs = rows.iter().any(|(_, entries)| entries.iter().any(|entry| entry.conflict));

@@ -141,7 +141,7 @@ fn name(look: &ViewInput<'_>, holder: &Holder) -> String {
 
 /// The name selects the server, and its label reads out the server's visible rows.
 fn draw_name(scene: &mut Scene, look: &ViewInput<'_>, layout: &Layout<'_>, holder: &Holder, y: f64) {
-    let (options, name, id) = (look.options, name(look, holder), Selectable::Node(holder.node).id());
+    let (name, id) = (name(look, holder), Selectable::Node(holder.node).id());
     let mut said = Vec::new();
     for row in &layout.rows[layout.visible.clone()] {
         match row {
@@ -155,8 +155,7 @@ fn draw_name(scene: &mut Scene, look: &ViewInput<'_>, layout: &Layout<'_>, holde
     }
     let (width, height) = (layout.values_left - layout.left, layout.row_height - 2.0);
     let ground = Shape::rect(Point::new(layout.left, y - height / 2.0), width - 2.0, height, 4.0).filled(Role::Paper);
-    let marked = [&options.selected, &options.hover, &options.focus].iter().any(|marked| marked.as_ref() == Some(&id));
-    let ground = if marked { ground.outlined(Role::Ink, 2.0) } else { ground };
+    let ground = look.actors().node_highlight(holder.node).into_iter().fold(ground, |it, (role, width)| it.outlined(role, width));
     scene.push(ground.named(id, format!("{name}: {}.", said.join("; "))));
     let name = shortened(&name, LARGE, width - 1.5 * GAP);
     scene.push(Shape::text(Point::new(layout.left + GAP, y), name, LARGE).anchored(Anchor::Start));

@@ -7,7 +7,7 @@ use crate::sim::fault_counts::FaultKind;
 use crate::systems::bus::core::jobs::Job;
 use crate::systems::bus::views::canvas::Tone;
 use crate::systems::bus::views::followed::incidents;
-use crate::systems::bus::views::frame::Frame;
+use crate::systems::bus::views::frame::{Frame, joined};
 use crate::systems::bus::views::outcome::{self, Outcome};
 
 pub(super) fn of(frame: &Frame<'_>) -> Figure {
@@ -20,7 +20,8 @@ pub(super) fn of(frame: &Frame<'_>) -> Figure {
     let figure = match (plan.job, books(Job::Stock)) {
         (_, Some(stock)) => {
             let money = books(Job::Payment).map(|core| balance(frame, core)).unwrap_or_default();
-            return Figure { is_violated: frame.violates("books-balance"), ..count(frame, "taken", stock.books.balance, &money) };
+            let taken = count(frame, "taken", stock.books.balance, "");
+            return Figure { title: joined([taken.title, money], ", "), is_violated: frame.violates("books-balance"), ..taken };
         }
         (Job::Track, _) => Figure {
             finding: format!("{}: {}", frame.word("database"), outcome::in_database(frame, &frame.trails).text),
@@ -33,15 +34,19 @@ pub(super) fn of(frame: &Frame<'_>) -> Figure {
         (Job::Charge, _) => count(frame, "charges", sums.effects, ""),
         (Job::Ship, _) => count(frame, "parcels", sums.effects, ""),
         (Job::Check, _) => count(frame, "checks", sums.effects, ""),
-        _ if frame.input.run.fired().of(FaultKind::Crash) > 0 => {
-            count(frame, "timeouts", frame.world.history().count("unknown"), "")
-        }
         _ => {
             let waiting = frame.queue(plan.queue).map_or(0, |queue| queue.waiting.len());
-            return count(frame, "backlog", waiting, &frame.name(design.queue_node(plan.queue)));
+            let unknown = frame.world.history().count("unknown");
+            if frame.input.run.fired().of(FaultKind::Crash) == 0 || (unknown == 0 && waiting > 0) {
+                return count(frame, "backlog", waiting, &frame.name(design.queue_node(plan.queue)));
+            }
+            count(frame, "timeouts", unknown, "")
         }
     };
-    Figure { is_violated: outcome.tone == Tone::Violated || outcome::is_lost(frame, &frame.trails), ..figure }
+    // Unlike a status, a total also counts the orders that are not followed.
+    let mut evidence = frame.violations.iter().filter_map(|verdict| verdict.witness.as_ref());
+    let is_blamed = plan.job != Job::Track && evidence.any(|evidence| evidence.nodes.contains(&node));
+    Figure { is_violated: is_blamed || outcome.tone == Tone::Violated || outcome::is_lost(frame, &frame.trails), ..figure }
 }
 
 /// The consumer whose queue is out of reach, or which had the latest incident.
@@ -57,5 +62,5 @@ fn troubled(frame: &Frame<'_>) -> Option<usize> {
 fn count(frame: &Frame<'_>, key: &str, value: impl ToString, what: &str) -> Figure {
     let (value, orders) = (value.to_string(), frame.ledger.known.len().to_string());
     let title = frame.say(&format!("figure.{key}"), &[("n", &value), ("all", &orders), ("what", what)]);
-    Figure { title, value, ..Figure::default() }
+    Figure { title, value, is_value_first: true, ..Figure::default() }
 }

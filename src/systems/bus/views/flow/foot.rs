@@ -26,24 +26,40 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, layout: &Layout) {
     for &(part, area) in &layout.foot {
         match part {
             Foot::Event => draw_card(canvas, area),
-            Foot::Archive => draw_box(canvas, area, Fill::Hollow(Role::Line), "archive", &archive_panel(frame)),
+            Foot::Archive => draw_box(canvas, area, Fill::Hollow(Role::Line), &archive_panel(frame)),
             Foot::DeadLetters => {
                 let is_lit = frame.dead.iter().any(|letter| frame.follows(letter.event.order));
-                draw_box(canvas, area, Fill::Dashed(if is_lit { HUE } else { Role::Line }), "dead-letters", &dead_panel(frame));
+                draw_box(canvas, area, Fill::Dashed(if is_lit { HUE } else { Role::Line }), &dead_panel(frame));
             }
             Foot::Figure => figure::of(frame).draw(&mut canvas.sheet, area),
             Foot::Receipt => receipt::draw(canvas, area),
         }
     }
+    describe(canvas, layout);
 }
 
-fn draw_box(canvas: &mut Canvas<'_>, area: Area, fill: Fill, id: &str, panel: &Panel) {
+/// Describes the boxes for screen readers, also those that are left out.
+fn describe(canvas: &mut Canvas<'_>, layout: &Layout) {
+    let (frame, sheet) = (canvas.frame, &mut canvas.sheet);
+    let area = |part| layout.foot(part).unwrap_or(Area { height: 0.0, ..layout.foot[0].1 });
+    let text = |panel: Panel| format!("{}: {}", panel.title, panel.text());
+    if let Some(event) = frame.trails.last().map(|trail| trail.event) {
+        let name = &frame.design.kinds[usize::from(event.kind.0)];
+        sheet.describe(area(Foot::Event), || "event".to_owned(), || format!("{name}: {}", code(frame, event)));
+    }
+    sheet.describe(area(Foot::Archive), || "archive".to_owned(), || text(archive_panel(frame)));
+    sheet.describe(area(Foot::DeadLetters), || "dead-letters".to_owned(), || text(dead_panel(frame)));
+    if let Some(order) = frame.order {
+        sheet.describe(area(Foot::Receipt), || "ledger".to_owned(), || receipt::text(frame, order));
+    }
+}
+
+fn draw_box(canvas: &mut Canvas<'_>, area: Area, fill: Fill, panel: &Panel) {
     canvas.sheet.panel(area, fill);
-    canvas.sheet.describe(area, || id.to_owned(), || format!("{}: {}", panel.title, panel.text()));
     panel.draw(canvas, area);
 }
 
-/// The followed order's latest event, with the fields that rules usually look at.
+/// The followed order's latest event.
 fn draw_card(canvas: &mut Canvas<'_>, area: Area) {
     let frame = canvas.frame;
     canvas.sheet.push(rounded(area, 8.0).filled(HUE).faded(0.1));
@@ -55,17 +71,21 @@ fn draw_card(canvas: &mut Canvas<'_>, area: Area) {
     let (name, head) = (&frame.design.kinds[usize::from(event.kind.0)], Area::around(head.middle(), head.width / 2.0, 11.0));
     let rest = canvas.chips(head, Anchor::Start, &[Ticket::of(frame, &event)]);
     canvas.write(rest.split_left(3.0).1, Anchor::Start, &Tone::Followed.of(name).sized(15.0));
-    let Json::Object(mut fields) = frame.design.json(&without_id(event)) else { return };
-    if let Some((_, Json::Object(detail))) = fields.iter_mut().find(|(key, _)| key == "detail") {
-        detail.retain(|(key, _)| key != "version" || event.version > 1);
-    }
-    let shown = fields.iter().filter(|(key, _)| ["source", "detail"].contains(&&**key));
-    let code = joined(shown.map(|(key, value)| spaced(&format!("\"{key}\":{value}"))), ",\n");
+    let code = code(frame, event);
     // A key stays on the line of its value.
     let lines = |code: &str| code_lines(&code.replace("\": ", "\":\u{a0}"), body.width, body.height - 1.0);
     let detail = || lines(&code[code.rfind('\n')?..].replacen("\n\"detail\": ", "", 1));
     canvas.write_code(body, &lines(&code).or_else(detail).unwrap_or_default());
-    canvas.sheet.describe(area, || "event".to_owned(), || format!("{name}: {code}"));
+}
+
+/// The fields of an event that rules usually look at.
+fn code(frame: &Frame<'_>, event: BusinessEvent) -> String {
+    let Json::Object(mut fields) = frame.design.json(&without_id(event)) else { return String::new() };
+    if let Some((_, Json::Object(detail))) = fields.iter_mut().find(|(key, _)| key == "detail") {
+        detail.retain(|(key, _)| key != "version" || event.version > 1);
+    }
+    let shown = fields.iter().filter(|(key, _)| ["source", "detail"].contains(&&**key));
+    joined(shown.map(|(key, value)| spaced(&format!("\"{key}\":{value}"))), ",\n")
 }
 
 /// An event in an envelope that no copy on the bus has.

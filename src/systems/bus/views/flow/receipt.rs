@@ -20,6 +20,11 @@ struct Row {
     effect: Phrase,
 }
 
+/// An order's ledger for screen readers.
+pub(super) fn text(frame: &Frame<'_>, order: u32) -> String {
+    joined([outcome::describe(frame, order)].into_iter().chain(frame.design.has_saga().then(|| balances(frame).text)), " ")
+}
+
 pub(super) fn draw(canvas: &mut Canvas<'_>, area: Area) {
     let (frame, is_saga) = (canvas.frame, canvas.frame.design.has_saga());
     let (rows, balances) = (rows(frame), if is_saga { balances(frame) } else { Phrase::default() });
@@ -31,7 +36,6 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, area: Area) {
         canvas.write(head, Anchor::Start, &Tone::Quiet.of(frame.word("no-order")).sized(13.0));
         return;
     };
-    canvas.sheet.describe(area, || "ledger".to_owned(), || joined([outcome::describe(frame, order), balances.text.clone()], " "));
     let rest = Area { height: rest.height - 4.0, ..rest };
     let (small, table) = if is_saga {
         let (table, foot) = rest.split_top(rest.height - LINE - 2.0);

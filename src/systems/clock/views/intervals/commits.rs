@@ -97,9 +97,9 @@ pub(super) fn draw(moment: &Moment<'_>, commits: &Commits) -> Scene {
     let shown = || rows().filter_map(|(lane, side)| Some((lane.commit?, side, client_row(side))));
     shown().for_each(|(commit, _, row)| draw_commit(&mut picture, &commit, row));
     rows().for_each(|(lane, side)| picture.name_server(lane.server, side.lane));
+    shown().for_each(|(commit, side, row)| draw_messages(&mut picture, &commit, side, row));
     name_clients(&mut picture, &pair, middle);
     picture.note_folded("some-commits", pair.len(), commits.count);
-    shown().for_each(|(commit, side, row)| draw_messages(&mut picture, &commit, side, row));
     if is_sequence {
         let text = moment.numbered("starts-after", pair[0].number);
         let end = picture.at(pair[1].ended_us.unwrap_or(moment.now_us) as f64, middle.middle().y);

@@ -172,9 +172,9 @@ impl<'a> Picture<'a> {
                 if self.body.height < 170.0 { (17.0, (short, "")) } else { (lane.height.max(46.0), (name, about)) };
             return self.columns.name(&mut self.sheet, Area::around(lane.middle(), 0.0, height / 2.0), texts, Role::Ink);
         }
-        let ends = |y: f64| [(Point::new(lane.left, y), Anchor::Start), (Point::new(lane.right(), y), Anchor::End)];
-        let places = [lane.middle().y, lane.top - 8.0, lane.bottom() + 8.0].map(ends);
-        self.sheet.label(&Label::new(short, 12.0, Role::Ink).bold(), places.as_flattened());
+        let label = Label::new(short, 12.0, Role::Ink).bold();
+        let ends = |y: f64| [lane.left + label.width() / 2.0, lane.right() - label.width() / 2.0].map(|x| Point::new(x, y));
+        self.sheet.label_clear(&label, [lane.middle().y, lane.top - 8.0, lane.bottom() + 8.0].map(ends).as_flattened());
     }
 
     /// Draws a period as a bar in a row. The first of `texts` that fits stands inside it; otherwise the last one stands beside it.
@@ -211,6 +211,7 @@ impl<'a> Picture<'a> {
     /// Draws a message between two heights, as far as it has come. Returns its ends if it was delivered.
     pub(super) fn message(&mut self, flight: &Flight, (from_y, to_y): (f64, f64), role: Role, head: Head) -> Option<[Point; 2]> {
         let (from, to) = (self.at(flight.sent_us as f64, from_y), self.at(flight.end_us as f64, to_y));
+        self.sheet.room.arrows.push((from, to));
         match flight.fate {
             Fate::Delivered(_) => {
                 self.sheet.arrow(from, to.along(to.direction(from), 4.0), role, 2.0, head);

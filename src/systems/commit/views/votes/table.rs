@@ -47,6 +47,7 @@ pub(super) fn draw_card(sheet: &mut Sheet, frame: &Frame<'_>, area: Area, fact: 
     let main = Label::new(&fact.main, (area.height * 0.32).floor().min(32.0), fill.ink());
     let main =
         fitting([main.clone().bold()], area.width - PADDING, f64::MAX).filter(|_| fact.style != Style::Empty).unwrap_or(main);
-    let (title, lines) = if fact.above.is_empty() { (main, vec![below]) } else { (above, vec![main, below]) };
+    let is_first = fact.above.is_empty() || above.height() + main.height() + 3.0 > area.height;
+    let (title, lines) = if is_first { (main, vec![below]) } else { (above, vec![main, below]) };
     Card { lines, ..Card::new(fill, title) }.draw(sheet, area, Anchor::Middle);
 }

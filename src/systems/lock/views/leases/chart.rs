@@ -250,7 +250,7 @@ impl Chart {
 
     /// `x = 3`, which cannot be mistaken for a token.
     pub(super) fn value(&self, write: Accepted) -> String {
-        format!("{}\u{a0}=\u{a0}{}", words::key_name(write.key.into()), write.value)
+        format!("{} = {}", words::key_name(write.key.into()), write.value)
     }
 
     pub(super) fn hue(&self, client: NodeId) -> Role {

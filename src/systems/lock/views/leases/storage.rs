@@ -146,7 +146,6 @@ fn place_tag(canvas: &mut Canvas<'_>, center: Point, (width, height): (f64, f64)
         shifted.into_iter().find(|area| is_inside(area) && !covers_arrow(area) && is_free(area))
     };
     let area = place(TAG_GAP).or_else(|| place(0.0))?;
-    canvas.sheet.push(Shape::rect(area.corner(), width, height, (height / 4.0).min(8.0)).filled(Role::Paper).outlined(hue, 2.0));
-    canvas.sheet.reserve(area);
+    canvas.sheet.span(area, Fill::Hollow(hue), &[]);
     Some(area)
 }

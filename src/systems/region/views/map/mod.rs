@@ -15,7 +15,7 @@ mod values;
 use self::cards::Contents;
 use self::finding::Finding;
 use self::stage::Stage;
-use self::tiles::Shelf;
+use self::tiles::Rows;
 use crate::base::NodeId;
 use crate::contract::inspect::NodeStatus;
 use crate::contract::keys;
@@ -47,8 +47,8 @@ const DATA: Role = Role::Epoch(0);
 fn draw(input: &ViewInput<'_>) -> Scene {
     let mut sheet = Sheet::new(input.options);
     let Some(frame) = Frame::new(input) else { return sheet.finish(String::new()) };
-    let (finding, shelf) = (Finding::of(&frame), Shelf::new(input.options));
-    let stage = Stage::new(&frame, shelf.map, &finding);
+    let (finding, rows) = (Finding::of(&frame), Rows::new(input.options));
+    let stage = Stage::new(&frame, rows.map, &finding);
 
     stage.draw_land(&mut sheet);
     let dividers = sides::draw(&mut sheet, &frame, &stage);
@@ -57,7 +57,7 @@ fn draw(input: &ViewInput<'_>) -> Scene {
     for &(region, area) in &stage.cards {
         Contents::new(&frame, region, &stage.keys, &finding).draw(&mut sheet, &frame, area, stage.heights);
     }
-    shelf.draw(&mut sheet, &frame, &finding);
+    rows.draw(&mut sheet, &frame, &finding);
 
     let summary = || frame.numbered("summary", frame.config.region_count() as u64) + " " + &finding.text();
     sheet.finish(if input.options.naming == Naming::Full { summary() } else { String::new() })

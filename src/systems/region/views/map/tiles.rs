@@ -44,7 +44,7 @@ impl Finding {
 }
 
 /// The rows of the picture. A row without room has no height.
-pub(super) struct Shelf {
+pub(super) struct Rows {
     pub(super) map: Area,
     heading: Area,
     tiles: Area,
@@ -65,8 +65,8 @@ pub(super) fn room(options: &ViewOptions) -> usize {
     slots(options) - if is_one_row(options) { 3 } else { 0 }
 }
 
-impl Shelf {
-    pub(super) fn new(options: &ViewOptions) -> Shelf {
+impl Rows {
+    pub(super) fn new(options: &ViewOptions) -> Rows {
         let &ViewOptions { width, height, .. } = options;
         let (tiles, figures) = match height {
             _ if is_one_row(options) => (if height < 380.0 { 68.0 } else { 82.0 }, 0.0),
@@ -80,7 +80,7 @@ impl Shelf {
             top -= height + height.min(5.0);
             row
         });
-        Shelf { map: Area { left: 0.0, top: 0.0, width, height: top.max(1.0) }, heading, tiles, figures }
+        Rows { map: Area { left: 0.0, top: 0.0, width, height: top.max(1.0) }, heading, tiles, figures }
     }
 
     pub(super) fn draw(&self, sheet: &mut Sheet, frame: &Frame<'_>, finding: &Finding) {
@@ -97,7 +97,7 @@ impl Shelf {
         let is_empty = tiles.is_empty() && numbers.is_empty() && self.heading.height == 0.0;
         draw_heading(sheet, finding, if is_empty { self.tiles } else { self.heading });
         let areas = if is_one_row(options) {
-            draw_row(sheet, tiles.iter().copied().chain(&numbers).collect(), self.tiles).split_off(tiles.len())
+            draw_row(sheet, tiles.iter().copied().chain(&numbers).collect(), self.tiles).into_iter().skip(tiles.len()).collect()
         } else {
             draw_row(sheet, tiles, self.tiles);
             draw_row(sheet, numbers.iter().collect(), self.figures)

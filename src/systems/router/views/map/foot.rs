@@ -24,6 +24,8 @@ const PITCH: f64 = 13.0;
 pub(super) struct Foot {
     pub(super) marks: Vec<(NodeId, Placement)>,
     texts: Vec<(Label, Point)>,
+    /// True if a small picture has no room for legible checkers and their name. They can still be selected.
+    hides_checkers: bool,
 }
 
 fn is_brief(options: &ViewOptions) -> bool {
@@ -49,7 +51,8 @@ impl Foot {
             at.x = foot.write(at.by(9.0, 0.0), input.word("payments"), right) + 12.0;
         }
         let checkers = input.numbered(if width < NARROW { "checkers.short" } else { "checkers" }, count as u64);
-        at.x = foot.write(at.by(8.0, 0.0), checkers + " ", right);
+        foot.hides_checkers = is_brief && at.x + 16.0 + Text::width_of(&checkers, Text::LEAST) + count as f64 * 9.0 > end;
+        at.x = foot.write(at.by(8.0, 0.0), if foot.hides_checkers { String::new() } else { checkers + " " }, right);
         let pitch = ((end - at.x - 4.0) / count.max(1) as f64).min(PITCH);
         for checker in &traffic.checkers {
             let radius = (pitch / 2.0 - 1.5).clamp(1.0, RADIUS);
@@ -73,13 +76,13 @@ impl Foot {
         sheet.push(rounded(area, 0.0).filled(Role::Paper));
         sheet.reserve(area);
         self.texts.iter().for_each(|(label, at)| sheet.write(label, *at, Anchor::Start));
-        self.marks.iter().for_each(|(node, _)| draw_mark(sheet, frame, *node));
+        self.marks.iter().for_each(|(node, _)| draw_mark(sheet, frame, *node, self.hides_checkers));
     }
 }
 
 /// Draws a service as a diamond, and a checker as a dot that is filled while it finds all regions healthy. A slash marks a
 /// faulty link that has no line on the map.
-fn draw_mark(sheet: &mut Sheet, frame: &Frame<'_>, node: NodeId) {
+fn draw_mark(sheet: &mut Sheet, frame: &Frame<'_>, node: NodeId, hides_checkers: bool) {
     let (input, spot, status) = (frame.input, frame.spots[node.index()], frame.status(node));
     let checker = input.traffic.checkers.iter().position(|checker| checker.node == node);
     let outline = |Placement { center, radius }: Placement| match checker {
@@ -101,9 +104,12 @@ fn draw_mark(sheet: &mut Sheet, frame: &Frame<'_>, node: NodeId) {
         fault.into_iter().fold(state, |state, fault| format!("{state} {fault}"))
     };
     // A small picture shows a working payment service only when it is pointed at.
-    let is_hidden = node == input.traffic.payments && is_brief(input.options) && frame.runs(node) && fault.is_none();
-    let body = if is_hidden { outline(spot) } else { outline(spot).filled(fill).outlined(rim, spot.radius.min(1.5)) };
-    sheet.push(input.actors().named(body, Selectable::Node(node), label));
+    let is_idle = node == input.traffic.payments && is_brief(input.options) && frame.runs(node) && fault.is_none();
+    let body = input.actors().named(outline(spot), Selectable::Node(node), label);
+    if is_idle || (hides_checkers && checker.is_some()) {
+        return sheet.push(body);
+    }
+    sheet.push(body.filled(fill).outlined(rim, spot.radius.min(1.5)));
     draw_status(sheet, status, spot);
     if fault.is_some() {
         let far = spot.radius + 2.0;

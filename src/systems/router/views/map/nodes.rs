@@ -77,8 +77,7 @@ pub(crate) fn draw_highlight(
     body: &dyn Fn(Placement) -> Shape,
 ) {
     sheet.reserve(Area::around(spot.center, spot.radius + 2.0, spot.radius + 2.0));
-    let chosen = actors.options.chosen.contains(&node).then_some((Role::Ink, 3.0));
-    if let Some((role, width)) = chosen.or_else(|| actors.highlight(|| Selectable::Node(node).id())) {
+    if let Some((role, width)) = actors.node_highlight(node) {
         sheet.push(body(Placement { radius: spot.radius + 5.0, ..spot }).filled(Role::Paper).outlined(role, width));
     }
 }

@@ -118,7 +118,7 @@ impl Chart {
                 .filter(|load| capacity.is_some_and(|capacity| load.contains(&capacity)))
                 .map(|load| load.end),
             successes: Some(live.checks().goodput().successes()),
-            failures: world.history().count("fail") as u32,
+            failures: (world.history().count("fail") + world.history().count("unknown")) as u32,
             faults: slowdown(world, config, input.now_us).into_iter().chain(load.faults().iter().copied()).collect(),
             waiting,
             clients: world.plan().cluster.clients,

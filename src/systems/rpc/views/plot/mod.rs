@@ -76,8 +76,9 @@ fn scene(chart: &Chart, options: &ViewOptions) -> Scene {
     plot.axis.draw_cursor(&mut sheet, chart.now_us);
     readings.retain(|reading| !(options.is_short() && matches!(&reading.content, Content::Level(n, _) if n == "0")));
     readings::draw(&mut sheet, &plot, readings);
-    let total = chart.successes.filter(|n| *n > 0).map(|n| plot.text("plot.successes.label", &[("n", &n.to_string())]));
-    sheet.finish(total.into_iter().fold(plot.summary(), |summary, total| format!("{summary} {total}")))
+    let totals = [("plot.failures.label", chart.failures), ("plot.successes.label", chart.successes.unwrap_or(0))];
+    let totals = totals.into_iter().filter(|(_, n)| *n > 0).map(|(key, n)| plot.text(key, &[("n", &n.to_string())]));
+    sheet.finish(totals.fold(plot.summary(), |summary, total| format!("{summary} {total}")))
 }
 
 /// A chart and its place on the stage.

@@ -214,12 +214,13 @@ fn readings(plot: &Plot<'_>, scale: &Scale) -> Vec<Reading> {
     readings
 }
 
-/// The time from the end of the latest fault to the recovery, or else the goodput.
+/// The time from the end of the outage's last fault to the recovery, or else the goodput.
 fn figure(plot: &Plot<'_>, goodput: u32) -> Figure {
     let (chart, title, value) = (plot.chart, plot.text("plot.goodput", &[]), plot.count(goodput));
     let counts = chart.seconds.iter().rev().map(|Second { calls, .. }| (calls.n, calls.demand, calls.goodput));
-    let fault_end_us = chart.faults.iter().map(|fault| fault.to_us).max().filter(|_| !chart.is_stuck);
-    if let Some(after_us) = outage_end_us(counts).and_then(|end_us| end_us.checked_sub(fault_end_us?)) {
+    let fault_end_us = |end_us: u64| chart.faults.iter().filter(|fault| fault.from_us < end_us).map(|fault| fault.to_us).max();
+    let end_us = outage_end_us(counts).filter(|_| !chart.is_stuck);
+    if let Some(after_us) = end_us.and_then(|end_us| end_us.checked_sub(fault_end_us(end_us)?)) {
         let (finding, value) = (format!("{title}: {value}"), format!("{} s", after_us / SECOND));
         return Figure { title: plot.text("plot.recovered", &[]), value, finding, ..Figure::default() };
     }

@@ -75,7 +75,7 @@ impl Slices {
 
     /// A lane's second line, which names the length of a slice.
     pub(super) fn about(&self, stage: &Stage<'_>, key: &str) -> String {
-        let length = stage.duration(self.length_us).replace(' ', "\u{a0}");
+        let length = stage.duration(self.length_us);
         stage.say(key, &[("length", &length)])
     }
 

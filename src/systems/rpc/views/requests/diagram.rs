@@ -173,20 +173,27 @@ fn job_bar(stage: &Stage<'_>, layout: &Layout, job: &Job) -> Option<Area> {
     layout.axis.bar((job.from_us as f64, to_us as f64), strip.middle().y, strip.height)
 }
 
-/// Draws the length of the last tier's queue as steps below its work.
+/// Draws the length of the last tier's queue as steps below its work, if several requests ever wait.
 fn draw_queue(stage: &mut Stage<'_>, layout: &Layout, episode: &Episode) {
-    let waits: Vec<Area> =
-        episode.waits.iter().filter_map(|job| job_bar(stage, layout, job)).filter(|bar| bar.width > 2.0).collect();
-    let mut edges: Vec<f64> = waits.iter().flat_map(|wait| [wait.left, wait.right()]).collect();
-    sorted::sort_by(&mut edges, f64::total_cmp);
-    let length = |x: f64| waits.iter().filter(|wait| (wait.left..wait.right()).contains(&(x + 0.01))).count();
-    let Some(most) = edges.iter().map(|x| length(*x)).max() else { return };
-    let top = waits[0].bottom() + 3.0;
-    let floor = layout.account.map_or(stage.columns.plot.bottom(), |_| top + 16.0);
+    let (now_us, plot) = (stage.circumstances.now_us, stage.columns.plot);
+    let waits = episode.waits.iter().filter(|job| job.to_us != Some(job.from_us));
+    let mut changes = Vec::from_iter(waits.flat_map(|job| [(job.from_us, 1), (job.to_us.unwrap_or(now_us), -1)]));
+    sorted::sort_by_key(&mut changes, |change| *change);
+    let (mut steps, mut length) = (Vec::new(), 0_i32);
+    for (at_us, change) in changes {
+        let x = layout.axis.x(at_us as f64).max(plot.left).min(plot.right());
+        steps.extend([length, length + change].map(|n| (x, n.max(0) as usize)));
+        length += change;
+    }
+    let Some(most) = steps.iter().map(|(_, n)| *n).max().filter(|most| *most > 1) else { return };
+    let Some(top) = episode.waits.iter().find_map(|job| job_bar(stage, layout, job)).map(|bar| bar.bottom() + 3.0) else {
+        return;
+    };
+    let floor = layout.account.map_or(plot.bottom(), |_| top + 16.0);
     let unit = ((floor - top) / most as f64).min(8.0);
-    let steps = edges.windows(2).flat_map(|ends| ends.iter().map(|x| Point::new(*x, floor - length(ends[0]) as f64 * unit)));
-    let [start, end] = [edges[0], edges[edges.len() - 1]].map(|x| Point::new(x, floor));
-    stage.sheet.push(Shape::polygon(steps.chain([end, start]).collect()).filled(Role::Line).faded(0.45));
+    let steps = Vec::from_iter(steps.into_iter().map(|(x, n)| Point::new(x, floor - n as f64 * unit)));
+    let (start, end) = (steps[0], steps[steps.len() - 1]);
+    stage.sheet.push(Shape::polygon(steps).filled(Role::Line).faded(0.45));
     let label = Label::new(stage.counted("queued", most), stage.size(13.0), Role::Ink);
     stage.label_in_plot(&label, &[start, end].map(|at| (at.by(-5.0, -8.0), Anchor::End)));
 }

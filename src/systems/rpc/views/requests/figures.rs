@@ -174,6 +174,11 @@ pub(super) fn of_tally(stage: &mut Stage<'_>, lanes: &[Area], tally: &Tally) -> 
     draw(stage, &figure, &counts)
 }
 
+/// The attempts at the last tier, with its name.
+fn attempts_text(stage: &Stage<'_>, n: usize) -> String {
+    stage.say("after-attempts", &[("n", &n.to_string()), ("server", &stage.name(stage.worker()))])
+}
+
 /// The failed calls. Two clients are compared with each other.
 fn failures(stage: &Stage<'_>, tally: &Tally, calls: usize, attempts: usize) -> Figure {
     let (cluster, failed) = (stage.input.names.cluster, &tally.failed_at);
@@ -183,7 +188,7 @@ fn failures(stage: &Stage<'_>, tally: &Tally, calls: usize, attempts: usize) -> 
         title: stage.word("failed-calls"),
         value: failed.len().to_string(),
         finding: if cluster.clients == 2 && !failed.is_empty() { shares() } else { stage.counted("of-calls", calls) },
-        remark: stage.counted("after-attempts", attempts),
+        remark: attempts_text(stage, attempts),
         is_violated: !failed.is_empty() && !stage.circumstances.violations.is_empty(),
         ..Figure::default()
     }
@@ -196,7 +201,7 @@ fn late_replies(stage: &Stage<'_>, episode: &Episode, attempts: usize) -> Option
     (has_timeout && stage.tiers() == 1 && stage.input.names.cluster.clients > 1).then(|| Figure {
         title: stage.word("late-replies"),
         value: episode.late_replies.to_string(),
-        finding: stage.counted("after-attempts", attempts),
+        finding: attempts_text(stage, attempts),
         remark: backlog(stage),
         ..Figure::default()
     })
