@@ -201,7 +201,7 @@ test("forks hang from the time with the letters of their branches; B and Shift+B
   // Dragged it is the time.
   await page.mouse.move(box.x + 12, box.y + 12);
   await page.mouse.down();
-  await page.mouse.move(box.x - 100, box.y + 12, { steps: 4 });
+  await page.mouse.move(box.x - 400, box.y + 12, { steps: 4 });
   await page.mouse.up();
   await cursorWhere(page, (at) => at.event < earlier);
   await page.waitForFunction(() => document.querySelectorAll("netsplit-forks button").length === 2);

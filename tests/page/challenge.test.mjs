@@ -82,7 +82,7 @@ test("waiting misses a challenge, and the right switches solve it and mark it as
   assert.equal(await story(page).locator(".takeaway").count(), 0);
   assert.equal(await isSolved(page, id), false);
 
-  const choose = (group, name) => page.getByRole("radiogroup", { name: group }).getByRole("radio", { name }).check();
+  const choose = (group, name) => page.getByRole("radiogroup", { name: group }).getByRole("radio", { name }).click();
   await choose("(W)", "2");
   await story(page).locator(".met", { hasText: "reached 2 replicas and needed 2" }).waitFor();
   await choose("(R)", "4");

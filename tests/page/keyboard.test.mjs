@@ -212,7 +212,7 @@ test("what is gone once it was pressed leaves the focus where one goes on", asyn
   // Undone is all there was: nothing more can be undone. And a branch that has just begun has no past to fork in.
   await press("Undo", "netsplit-time .play");
   await page.keyboard.press("Home");
-  await page.locator(".fork:not(.away)").waitFor();
+  await page.locator(".fork:enabled").waitFor();
   await press("Fork", "netsplit-time .play");
 
   await press("Compare…", "[role=menuitem]");

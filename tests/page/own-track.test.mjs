@@ -154,7 +154,7 @@ test("the editor reorders and removes by keyboard and touch, and keeps its draft
   await button(page, `Move down: ${a}`).tap();
   await button(page, `Remove: ${c}`).tap();
   assert.deepEqual(await drafted(page), [b, a]);
-  await button(page, "Undo").tap();
+  await button(page.getByRole("dialog"), "Undo").tap();
   assert.deepEqual(await drafted(page), [c, b, a]);
   await drawn(page);
   assert.deepEqual(await misplaced(page, { touch: true }), []);
@@ -189,7 +189,7 @@ test("items from another version are named and skipped, and editing keeps them a
   assert.match(await header(page), /^Untitled track, 1 of 1 \/ A lost reply/);
   await page.getByRole("link", { name: "Edit a copy" }).click();
   assert.deepEqual((await drafted(page)).slice(0, 2), ["raft/from-the-future", "Newer"]);
-  await button(page, "Undo").click();
+  await button(page.getByRole("dialog"), "Undo").click();
   assert.deepEqual(await drafted(page), ["A split vote"]);
   await page.getByRole("link", { name: "Back to the course" }).click();
   await button(page, "Remove from this page").click();

@@ -103,3 +103,11 @@ test("an embed with question and steps gives every lesson 260 px, and its main b
   };
   assert.deepEqual(await walk(page, 260, read), []);
 });
+
+test("a traitor's form leaves the picture its height while Details is open", async (t) => {
+  const { page } = await lab.visit(t, { path: "#pbft/you-are-the-traitor", size: { width: 1366, height: 650 }, calm: true });
+  await page.getByRole("button", { name: "Details", exact: true }).click();
+  await settled(page);
+  assert.ok((await page.locator("#stage > canvas").boundingBox()).height >= 400);
+  assert.ok(await page.getByRole("button", { name: "Send and continue" }).evaluate(isInReach));
+});

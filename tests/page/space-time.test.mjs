@@ -100,7 +100,11 @@ test("the note hides neither the event that it is about nor the selected one, on
     const corners = new Set();
     const spread = inside.filter((_, n) => n % Math.ceil(inside.length / 12) === 0);
     assert.ok(spread.length >= 8);
-    for (const at of spread) {
+    const outermost = [1, -1].flatMap((down) => {
+      const sorted = inside.toSorted((a, b) => a.x - b.x + down * (a.y - b.y));
+      return [sorted[0], sorted.at(-1)];
+    });
+    for (const at of [...spread, ...outermost]) {
       await page.mouse.move(plot.x + plot.width / 2, plot.y + plot.height - 5);
       await page.mouse.move(at.x, at.y);
       // The note of the place before may still be there for a frame or two.

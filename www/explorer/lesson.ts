@@ -13,9 +13,12 @@ export class SearchLesson {
   #opens: Search | null = null;
   /** Whether a run's lesson has a search. Every frame asks. */
   #known = { run: 0, hasSearch: false };
+  /** Whether a step opened the panel. */
+  #hasRevealed = false;
 
   constructor(private readonly app: App) {
     app.on(["open", "moment", "search"], () => this.#follow());
+    app.on(["open"], () => this.#leave());
   }
 
   get isOn() {
@@ -52,7 +55,7 @@ export class SearchLesson {
 
   /** Does the open step, or stops its search. */
   press() {
-    const { explorer, presenter } = this.app;
+    const { explorer } = this.app;
     const search = this.#search;
     this.#opens = null;
     if (search?.finding) return void explorer.show();
@@ -62,7 +65,9 @@ export class SearchLesson {
       explorer.choose(defaultChoices(this.app));
       explorer.start();
     }
-    if (!presenter.hidesStory) explorer.reveal(false);
+    // In an embed the panel would cover the picture and the next step.
+    this.#hasRevealed = !("embed" in document.documentElement.dataset);
+    if (this.#hasRevealed) explorer.reveal(false);
   }
 
   /** Does all steps. */
@@ -102,6 +107,13 @@ export class SearchLesson {
     if (lab.goal() && !lab.missed() && (!isFix || isChanged)) return true;
     const end = this.#search?.progress.end;
     return (end === "depth" || end === "exhausted") && (isFix === true || isChanged);
+  }
+
+  /** Gives the panel's room back to the next lesson. */
+  #leave() {
+    if (!this.#hasRevealed || this.isOn) return;
+    this.#hasRevealed = false;
+    if (this.app.look.tab === "properties") this.app.look.openPanel(null, false);
   }
 
   #follow() {

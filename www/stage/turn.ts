@@ -19,8 +19,6 @@ const FEW = 4;
 const LEAST = { width: 320, height: 200 };
 /** A narrower form has small text and margins, in logical pixels. */
 const ROOMY = 420;
-/** The form docks at the side if the stage's region is this much wider than it is high. */
-const WIDE = 1.2;
 
 class TurnForm extends Part {
   #turn: Turn | null = null;
@@ -148,7 +146,7 @@ class TurnForm extends Part {
     const { run, look, settings } = this.app;
     const shape = stage.closest("[data-split], [data-embed], [data-present]") ? undefined : this.#shapeIn(stage);
     const region = (this.parentElement as HTMLElement).getBoundingClientRect();
-    this.dataset.place = shape ? "over" : region.width > WIDE * region.height ? "side" : "below";
+    this.dataset.place = shape ? "over" : region.width > region.height ? "side" : "below";
     this.#dockedIn = shape ? "" : `${run.n} ${look.view}`;
     const { left, top, height } = stage.getBoundingClientRect();
     const { zoom } = settings;

@@ -31,7 +31,11 @@ impl Stage {
             _ => ((width - 8.0).clamp(1.0, 380.0), if height < 270.0 { 40.0 } else { 54.0 }, 4.0),
         };
         let figure = Area { left: width - margin - wide, top: area.bottom() - margin / 2.0 - high, width: wide, height: high };
-        let bar = (height >= 380.0).then_some(Area { top: figure.top - BAR, height: BAR - 4.0, ..figure });
+        let bar = (height >= if width < NARROW { 380.0 } else { 300.0 }).then_some(Area {
+            top: figure.top - BAR,
+            height: BAR - 4.0,
+            ..figure
+        });
         let atlas = crop(input, area, figure.union(bar.unwrap_or(figure))).zoomed(input.options);
         let edge = |x: f64| camera.look(Point::new(x, 0.0), width, height).x;
         Stage { area, figure, bar, atlas, edges: (edge(0.0), edge(width)) }
@@ -43,7 +47,7 @@ impl Stage {
 
     /// Whether there is room for large cards.
     pub(super) fn is_large(&self) -> bool {
-        self.area.width >= 900.0 && self.bar.is_some()
+        self.area.width >= 900.0 && self.area.height + foot::HEIGHT >= 380.0
     }
 
     pub(super) fn sees(&self, point: Point) -> bool {
