@@ -21,7 +21,7 @@ const LEGIBLE: f64 = 15.0;
 /// The thumbnail of a scene, `width` by `height` pixels. It has no text that the scene does not have. The scene of a pair gets no
 /// headline, which would be true of one run only.
 pub fn thumbnail(scene: Scene, is_pair: bool, width: f64, height: f64) -> Scene {
-    reduce(scene, |shapes| if is_pair { None } else { Headline::take(shapes) }, width, height)
+    reduce(scene, |shapes| Headline::take(shapes).filter(|_| !is_pair), width, height)
 }
 
 /// Like [`thumbnail`], with a question mark in place of the headline's words, which may answer a lesson's prediction.

@@ -133,7 +133,7 @@ impl Layout {
         story.keep(((free / PITCH_MIN) as usize).max(1));
 
         let pitch = (free / story.rows.len().max(2) as f64).clamp(PITCH_MIN, if self.is_narrow { 64.0 } else { PITCH_MAX });
-        let gap = if is_tall { (pitch * 0.33).max(MARK_ROOM) } else { (pitch * 0.2 - 2.0).max(3.0).min(10.0) };
+        let gap = if is_tall { (pitch * 0.33).max(MARK_ROOM) } else { (pitch * 0.2 - 2.0).clamp(3.0, 10.0) };
         self.padding = (gap * 0.36).min(self.gutter());
         let mut y = self.table.top + if is_tall { 8.0 } else { 0.0 };
         self.hidden_y = has_hidden.then_some(y + LINE / 2.0);
