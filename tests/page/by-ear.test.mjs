@@ -118,6 +118,7 @@ test("by ear alone: crash the leader, hear who takes over and that the writes ar
   // Why could it become leader? The event that made it one has its reasons behind a button.
   await ear.tabTo(/^slider: /);
   await page.keyboard.press("PageUp");
+  await drawn(page);
   for (let n = 0; n < 60 && !/becomes leader/.test((await ear.heard()).at(-1)?.text ?? ""); n += 1) {
     await page.keyboard.press("PageUp");
     await drawn(page);

@@ -170,9 +170,13 @@ test("a button that gives way to another hands it the focus; a dialog returns it
   assert.equal(await focused(), "Restart");
 
   await page.getByRole("button", { name: "Display" }).press("Enter");
-  await page.getByRole("checkbox", { name: "Single-key shortcuts" }).press("Space");
-  await page.keyboard.press("Escape");
-  await page.getByRole("dialog").waitFor({ state: "detached" });
+  // The dialog closes before the rebuilt panel is drawn, as it can on a slow device.
+  await page.getByRole("checkbox", { name: "Single-key shortcuts" }).evaluate((box) => {
+    box.click();
+    box.closest("dialog").close();
+  });
+  await page.locator("dialog").waitFor({ state: "detached" });
+  await drawn(page);
   assert.equal(await focused(), "Display");
 });
 

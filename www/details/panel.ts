@@ -87,7 +87,9 @@ class Panel extends Part {
     this.#body.setAttribute("aria-labelledby", `tab-${tab}`);
     this.#show(tab);
     if (!opened) return;
-    if (this.app.look.tabFocus) document.getElementById(`tab-${tab}`)?.focus();
+    if (look.tabFocus) document.getElementById(`tab-${tab}`)?.focus();
+    // A rebuilt panel opens again, and must leave the focus where it is.
+    look.tabFocus = false;
     showStageAbove(this);
   }
 
