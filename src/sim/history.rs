@@ -117,12 +117,17 @@ impl<Q: Clone, A: Clone> History<Q, A> {
 
     /// The operations invoked at exactly this time.
     pub(crate) fn invoked_at(&self, at_us: u64) -> impl Iterator<Item = &Operation<Q, A>> {
+        self.operations.iter_from(self.invoked_before(at_us)).take_while(move |operation| operation.invoked.0 == at_us)
+    }
+
+    /// The number of operations invoked before this time.
+    pub(crate) fn invoked_before(&self, at_us: u64) -> usize {
         let (mut low, mut high) = (0, self.operations.len());
         while low < high {
             let middle = low.midpoint(high);
             if self.operations[middle].invoked.0 < at_us { low = middle + 1 } else { high = middle }
         }
-        self.operations.iter_from(low).take_while(move |operation| operation.invoked.0 == at_us)
+        low
     }
 
     /// The places of the operations that have returned, in the order in which they did.

@@ -47,6 +47,11 @@ fn the_grid_shows_snapshots_and_an_installation() {
 }
 
 #[test]
+fn the_snapshot_view_shows_a_transfer() {
+    golden("raft-snapshot", &first_with("2 of 4", "raft/far-behind", "snapshot", wide()), Theme::Light);
+}
+
+#[test]
 fn the_grid_shows_configurations_and_a_full_window() {
     golden("raft-configurations", &first_with("1: −S1", "raft/replace-a-server", "log", wide()), Theme::Light);
     golden("raft-window-dark-360", &first_with("4 unterwegs", "raft/batches-and-window", "log", phone()), Theme::Dark);
@@ -56,6 +61,11 @@ fn the_grid_shows_configurations_and_a_full_window() {
 fn the_stage_shows_a_learner_and_a_waiting_read() {
     golden("raft-learner", &first_with("Learner", "raft/replace-a-server", "cluster", wide()), Theme::Light);
     golden("raft-read", &first_with("read waits", "raft/follower-reads", "cluster", wide()), Theme::Light);
+}
+
+#[test]
+fn the_members_view_shows_both_groups_and_the_pause() {
+    golden("raft-members", &first_with("109 ms", "raft/replace-a-server", "members", wide()), Theme::Light);
 }
 
 #[test]

@@ -584,7 +584,7 @@ fn every_view_says_which_rule_is_broken() {
             let mut lab = watched(plan, Goals::default());
             lab.seek_time(150_000);
             finish(&mut lab);
-            for view in system.views {
+            for view in lab.system().views {
                 assert_eq!(says(&lab, view), wanted, "{id}, {view}");
             }
         }
@@ -632,7 +632,7 @@ fn every_view_has_a_picture_at_every_width() {
         let mut lab = watched(compiled.plan, Goals::default());
         lab.seek_time(until_us);
         finish(&mut lab);
-        for view in system.views {
+        for view in lab.system().views {
             for width in (1..=200).step_by(3) {
                 for span in [None, Some((0.0, 1.0)), Some((500_000.0, 500_020.0))] {
                     let options = ViewOptions { span, ..ViewOptions::sized(f64::from(width), 64.0) };

@@ -2,8 +2,10 @@
 //!
 //! A run shows only those of the features that it uses, and the systems that are built on Raft's log show none.
 
+use super::checks::RaftChecks;
 use super::core::{Reads, Server};
 use super::{Raft, members};
+use crate::base::NodeId;
 use crate::contract::inspect::{Field, FieldKind, FieldValue, Fill, RoleView, field, int};
 use crate::sim::World;
 use crate::systems::replicated::log_grid::Installation;
@@ -23,6 +25,8 @@ pub(super) const FIELDS: &[(&str, FieldKind)] = &[
     ("raft.field.configuration-index", FieldKind::Int),
     // Whether that configuration is uncommitted, or a step on the way to another.
     ("raft.field.changing", FieldKind::Bool),
+    // The longest time between two leaders' commits in the latest change of members. Only the second leader has it.
+    ("raft.field.write-pause", FieldKind::Duration),
     ("raft.field.snapshot-index", FieldKind::Int),
     ("raft.field.first-index", FieldKind::Int),
     // The keys and sessions that have arrived of a snapshot.
@@ -107,6 +111,13 @@ pub(super) fn installation(world: &World<Raft>, server: &Server) -> Option<Insta
     let partial = server.snapshot_received().filter(|_| server.leader().is_some());
     let (header, received) = partial.or_else(offered).filter(|(header, _)| header.index > server.commit_index())?;
     Some(Installation { index: header.index, received, items: header.item_count })
+}
+
+/// The longest pause of the latest change of members, if this server ended it.
+pub(super) fn write_pause(world: &World<Raft>, checks: &RaftChecks, node: NodeId) -> Option<Field> {
+    let pause = checks.change(world.kernel().executed())?.longest_pause(world.kernel().now_us())?;
+    let (end_us, _) = pause.end.filter(|(_, leader)| *leader == node)?;
+    Some(field("raft.field.write-pause", FieldValue::DurationUs(pause.length_us(end_us))))
 }
 
 /// The rest of a leader's lease, by its own clock.

@@ -6,6 +6,7 @@ mod controls;
 pub mod core;
 mod features;
 mod log_view;
+pub(super) mod majorities;
 mod members;
 mod remarks;
 pub(super) mod requests;
@@ -13,6 +14,7 @@ mod requirements;
 pub(super) mod show;
 pub(super) mod stored;
 pub(super) mod tolerance;
+mod views;
 
 use self::requests::VERBS;
 use self::show::{CLIENT, CLIENT_AND_STORE_FIELDS, SERVER_FIELDS, SERVER_ROLES};
@@ -52,8 +54,14 @@ pub static ENTRY: Entry = Entry {
     rules: include_str!("core/rules.rs"),
     says: checks::notes::ALL,
     words: crate::words::index::raft::TEXTS,
-    views: &[log_view::VIEW],
-    controls: Controls { commands: controls::commands, plan_for_command: controls::plan_for_command, ..Controls::NONE },
+    views: &[log_view::VIEW, views::members::VIEW, views::snapshot::VIEW],
+    controls: Controls {
+        mode: views::offer::mode,
+        commands: controls::commands,
+        plan_for_command: controls::plan_for_command,
+        draw_past: &[("snapshot", views::snapshot::draw)],
+        ..Controls::NONE
+    },
     shelf: Category { id: "agree", broken_rules: false },
     template: "raft/leader-crash",
     usual_verb: "put",
@@ -245,7 +253,7 @@ pub fn info() -> &'static SystemInfo {
         scopes: &[],
         choices: &[("reads", &["log", "read_index", "lease"])],
         verbs: VERBS,
-        views: &["cluster", "log", "space-time", "history"],
+        views: views::offer::ALL,
         promises: tolerance::PROMISES,
         notes: notes::ALL,
         roles: Vec::leak([SERVER_ROLES, features::ROLES, &[CLIENT]].concat()),

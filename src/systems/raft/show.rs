@@ -266,7 +266,8 @@ pub(super) fn stored(world: &World<Raft>, node: NodeId) -> Stored {
 }
 
 pub(super) fn checked_fields(world: &World<Raft>, checks: &RaftChecks, node: NodeId) -> Vec<Field> {
-    server(world.core(node)).and_then(|server| has_committed(world, checks, server)).into_iter().collect()
+    let has_committed = server(world.core(node)).and_then(|server| has_committed(world, checks, server));
+    has_committed.into_iter().chain(features::write_pause(world, checks, node)).collect()
 }
 
 pub(in crate::systems) fn describe_sketch(message: &Message) -> Description {

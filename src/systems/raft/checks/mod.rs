@@ -14,6 +14,7 @@
 //! acknowledgments; any resulting violation is real, but not the protocol's fault. Raft also assumes that no server lies.
 //! Traitors are not judged, and a violation that follows a second face names the traitor.
 
+pub(super) mod changes;
 mod election_safety;
 mod leader_append_only;
 mod leader_completeness;
@@ -36,6 +37,7 @@ use crate::sim::plan::Cluster;
 use crate::sim::trace::{Event, EventKind};
 use crate::sim::{Deployment, World};
 use crate::systems::raft::core::{Log, Node, Server, notes as core_notes};
+use changes::ChangeRecord;
 use election_safety::ElectionSafety;
 use leader_append_only::LeaderAppendOnly;
 use leader_completeness::LeaderCompleteness;
@@ -44,6 +46,7 @@ use monotonic_index::MonotonicIndex;
 use monotonic_term::{DiskState, MonotonicTerm};
 use server_change::{Digest, ServerChange};
 use state_machine_safety::StateMachineSafety;
+use std::sync::Arc;
 
 property_table! {
     "raft";
@@ -67,6 +70,7 @@ pub struct RaftChecks {
     reported: usize,
     /// The first server whose second face has sent a message, and since when, microseconds.
     two_faced: Option<(NodeId, u64)>,
+    change: Option<Arc<ChangeRecord>>,
     election_safety: ElectionSafety,
     leader_append_only: LeaderAppendOnly,
     log_matching: LogMatching,
@@ -91,6 +95,7 @@ impl RaftChecks {
             events_seen: EventsSeen::default(),
             reported: 0,
             two_faced: None,
+            change: None,
             election_safety: ElectionSafety::default(),
             leader_append_only: LeaderAppendOnly::default(),
             log_matching: LogMatching::default(),
@@ -107,6 +112,11 @@ impl RaftChecks {
     pub fn has_committed(&self, executed: u64, log: &Log) -> Option<bool> {
         let known = self.events_seen.is_complete(executed) && !self.leader_completeness.violation.has_happened();
         known.then(|| self.leader_completeness.is_in(log))
+    }
+
+    /// The latest change of members. `None` also if some of the `executed` events went unchecked.
+    pub(super) fn change(&self, executed: u64) -> Option<&ChangeRecord> {
+        self.change.as_deref().filter(|_| self.events_seen.is_complete(executed))
     }
 
     /// In the order of [`PROPERTIES`].
@@ -190,9 +200,15 @@ impl<D: Deployment<Node: RunsRaft>> Checker<D> for RaftChecks {
             let mut servers = (0..self.servers.len() as u16).map(NodeId);
             self.two_faced = servers.find(|node| world.faces(*node).count() > 1).map(|node| (node, event.at_us));
         }
-        let Some(node) = event.node().filter(|node| !world.is_traitor(*node)) else { return };
+        let Some(node) = event.node() else { return };
         let Some(known) = self.servers.get_mut(node.index()) else { return };
         let Some(server) = world.core(node).raft_server() else { return };
+        if server.membership_index() > 0 || self.change.is_some() {
+            changes::follow(&mut self.change, event, server, world);
+        }
+        if world.is_traitor(node) {
+            return;
+        }
         match event.kind {
             EventKind::Persisted => self.monotonic_term.persisted(node, WriteId(event.item.n())),
             EventKind::Started => {

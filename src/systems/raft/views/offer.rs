@@ -1,0 +1,32 @@
+//! The views that a run offers. They depend only on its settings and planned actions, so no tab comes or goes with the cursor.
+
+use crate::contract::run::Run;
+use crate::contract::system::CheckedWorld;
+use crate::sim::plan::Action;
+use crate::systems::controls::Mode;
+use crate::systems::raft::core::{Admin, MAX_CHANGING_SERVERS};
+use crate::systems::raft::{Raft, actions};
+
+pub(in crate::systems::raft) const ALL: &[&str] = &["cluster", "members", "snapshot", "log", "space-time", "history"];
+
+const PLAIN: Mode = Mode { id: "raft", views: &["cluster", "log", "space-time", "history"], client_keys: &[] };
+
+/// A setting counts if the plan names it, even as 0: a lesson keeps its view when its switch turns the feature off.
+pub(in crate::systems::raft) fn mode(run: &dyn Run) -> Option<&'static Mode> {
+    let plan = CheckedWorld::<Raft>::of(run)?.world().plan();
+    let names = |name: &str| plan.settings.iter().any(|setting| setting.name == name);
+    let requests = || {
+        plan.faults.iter().filter_map(|planned| match &planned.action {
+            Action::System { verb, node, args, .. } => actions::parse(plan.cluster, verb, *node, args).ok(),
+            _ => None,
+        })
+    };
+    let changes = names("spare_servers") || names("joint_consensus") || requests().any(|it| matches!(it, Admin::Change(_)));
+    let compacts = names("snapshot_entries") || requests().any(|it| it == Admin::Snapshot);
+    Some(match (changes && plan.cluster.servers <= MAX_CHANGING_SERVERS, compacts) {
+        (false, false) => &PLAIN,
+        (true, false) => &Mode { views: &["cluster", "members", "log", "space-time", "history"], ..PLAIN },
+        (false, true) => &Mode { views: &["cluster", "snapshot", "log", "space-time", "history"], ..PLAIN },
+        (true, true) => &Mode { views: ALL, ..PLAIN },
+    })
+}
