@@ -1,4 +1,4 @@
-//! The log grid of Multi-Paxos, before and after a new leader fills a hole.
+//! The log grid and the slots of Multi-Paxos, before and after a new leader fills a hole.
 
 use super::leases::last_picture;
 use super::pictures::golden;
@@ -28,5 +28,5 @@ fn a_slot_is_chosen_behind_a_hole() {
 
 #[test]
 fn a_no_op_fills_the_hole() {
-    golden("slots-no-op", &last_picture("paxos/fill-a-hole", "log", &ViewOptions::sized(720.0, 300.0)), Theme::Light);
+    golden("slots-no-op", &last_picture("paxos/fill-a-hole", "slots", &ViewOptions::sized(720.0, 300.0)), Theme::Light);
 }

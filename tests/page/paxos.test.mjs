@@ -190,7 +190,7 @@ test("changing the mode changes the views, the form and the words", async (t) =>
 
   await page.getByLabel("Mode", { exact: true }).selectOption({ label: "Multi-Paxos" });
   await page.getByLabel("Clients", { exact: true }).waitFor();
-  assert.deepEqual(await views(page), ["Cluster", "Log", "Space-time", "History"]);
+  assert.deepEqual(await views(page), ["Cluster", "Log", "Slots", "Space-time", "History"]);
   await page.getByRole("tab", { name: "Log", exact: true }).click();
   await button(page, "Send a request…").click();
   await button(page, "Send").click();
@@ -220,6 +220,9 @@ test("the log shows a hole and a slot that is chosen out of order, in the words 
       () => twin(page),
       (texts) => texts.some((text) => pattern.test(text)),
     );
+  await shows(/^slot 2: Hole, nothing chosen/);
+  await shows(/^S2, slot 2: no vote/);
+  await page.getByRole("tab", { name: "Log", exact: true }).click();
   await shows(/^S2, slot 2: hole/);
   await shows(/^S1, slot 3, ballot 1: z=3, chosen, waits for an earlier slot/);
 

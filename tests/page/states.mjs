@@ -346,7 +346,7 @@ export const states = [
     name: "slots",
     enter: async (page) => {
       await page.evaluate(() => void (location.hash = "#paxos/fill-a-hole"));
-      await page.locator("#view-log[aria-selected=true]").waitFor();
+      await page.locator("#view-slots[aria-selected=true]").waitFor();
     },
   },
   {

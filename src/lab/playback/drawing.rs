@@ -30,7 +30,7 @@ impl Playback {
     /// The picture of a view at the cursor; `None` if no run has such a view.
     pub fn scene(&self, view: &str, options: &ViewOptions) -> Option<Scene> {
         match view {
-            _ if self.lacks_view(view) => Some(self.missing_view(view, options)),
+            _ if self.lacks_view(view) => self.borrowed_view(view, options).or_else(|| Some(self.missing_view(view, options))),
             "cluster" => Some(self.cluster(options)),
             "space-time" => Some(self.space_time_scene(&space_time::DiagramOptions::plain(options))),
             _ if !views_of(self.session.run()).contains(&view) => None,
@@ -48,6 +48,13 @@ impl Playback {
     /// Whether only the other run of a pair has this view.
     pub(crate) fn lacks_view(&self, view: &str) -> bool {
         !views_of(self.session.run()).contains(&view) && self.views().contains(&view)
+    }
+
+    /// The focused run in a view of the other run's system, if that system can draw it.
+    fn borrowed_view(&self, view: &str, options: &ViewOptions) -> Option<Scene> {
+        let (owner, system) = (entry(self.session.part(self.focus().other()).info().id)?, self.row_context().names.system);
+        let (_, draw) = owner.controls.draw_past.iter().find(|(id, _)| id.split_once(':') == Some((view, system)))?;
+        Some(self.beneath_chips(options, |options| draw(&self.view_input(options), Past::of(self))))
     }
 
     fn missing_view(&self, view: &str, options: &ViewOptions) -> Scene {
@@ -159,14 +166,24 @@ impl Playback {
         run_scene(&input, Some(run), Past::of(self), self.cluster_context(options.lang))
     }
 
-    fn cluster_context(&self, lang: Lang) -> Context {
-        let cost = self.session.pair().and_then(|pair| pair.cost(self.focus())).map(|cost| {
+    fn cluster_context(&self, lang: Lang) -> Context<'_> {
+        let runs = [self.focus(), self.focus().other()];
+        // Systems in one section of the catalog solve the same problem.
+        let section = |run| entry(self.session.part(run).info().id).map(|entry| entry.shelf.id);
+        let rivals = self.session.pair().filter(|_| section(runs[0]) == section(runs[1]));
+        let rival_costs = rivals.and_then(|pair| Some([pair.cost(runs[0])?, pair.cost(runs[1])?]));
+        let cost = self.session.pair().and_then(|pair| pair.cost(self.focus())).filter(|_| rival_costs.is_none()).map(|cost| {
             let [messages, _, time] = self.costs(cost);
             let words = words::format(lang, "headline.cost", &[("time", &time.text)]);
             messages.value.map(|_| (messages.text, words)).unwrap_or_default()
         });
         let is_unharmed = [FaultKind::LostInCut, FaultKind::Crash].iter().all(|kind| self.session.run().fired().of(*kind) == 0);
-        Context { cost, compares_waits: self.is_pair() && self.session.run().cuts().is_empty() && is_unharmed }
+        Context {
+            rival_costs,
+            cost,
+            compares_waits: self.is_pair() && self.session.run().cuts().is_empty() && is_unharmed,
+            is_paired: self.is_pair(),
+        }
     }
 
     /// The nodes whose role just changed, each with the fraction of its pulse that has passed. A pulse lasts the virtual time

@@ -53,6 +53,8 @@ pub(super) const FIELDS: &[(&str, FieldKind)] = &[
     ("paxos.field.leader", FieldKind::Node),
     ("paxos.field.executed", FieldKind::Int),
     ("paxos.field.open-slots", FieldKind::Int),
+    // The latest wait of a chosen slot behind a hole, which is the same for all servers.
+    ("paxos.field.hole-wait", FieldKind::Duration),
 ];
 
 /// A value in the width of a log cell.
@@ -136,6 +138,12 @@ fn describe_server(server: &Server, detail: Detail) -> NodeDisplay {
 }
 
 pub(super) fn checked_fields(world: &World<Paxos>, checks: &Checks, node: NodeId) -> Vec<Field> {
+    if world.core(node).server().is_some() {
+        return vec![field(
+            "paxos.field.hole-wait",
+            FieldValue::DurationUs(checks.votes.holes.waited_us(world.kernel().now_us())),
+        )];
+    }
     let NodeKind::Acceptor(acceptor) = &world.core(node).kind else { return Vec::new() };
     let values = acceptor.votes.get(DECREE).zip(checks.votes.chosen(DECREE));
     let is_chosen = values.is_some_and(|(vote, chosen)| vote.value == chosen.proposal.value);

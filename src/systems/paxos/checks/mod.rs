@@ -3,6 +3,7 @@
 //! A promise or a vote counts from the moment at which its reply may leave: when the acceptor's writes up to that step are on disk.
 
 pub(crate) mod ballots;
+mod holes;
 #[allow(unreachable_pub)]
 pub(crate) mod notes;
 mod prefixes;

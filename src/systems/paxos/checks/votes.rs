@@ -1,8 +1,9 @@
 //! The record of all proposals and votes, and the checks on it: one value per ballot, safe votes, and agreement.
 
+use super::holes::Holes;
 use super::promises::Promises;
 use super::{Finder, PropertyId, notes};
-use crate::base::{Chunked, Encode, Encoder, EventId};
+use crate::base::{Chunked, Encode, Encoder, EventId, NodeId};
 use crate::systems::paxos::core::acceptor::Acceptor;
 use crate::systems::paxos::core::value::{Ballot, Proposal, SlotNumber, Value};
 use crate::systems::replicated::quorum::NodeSet;
@@ -24,6 +25,12 @@ pub(crate) struct Round {
     previous_rival: Option<u32>,
 }
 
+impl Round {
+    pub(crate) fn proposer(&self) -> NodeId {
+        self.proposed_by.place().node()
+    }
+}
+
 /// The entry points into a slot's rounds.
 #[derive(Clone, Copy, Debug, Default)]
 struct SlotRecord {
@@ -39,6 +46,7 @@ pub(crate) struct Votes {
     pub(crate) quorum: usize,
     rounds: Chunked<Round>,
     slots: Chunked<SlotRecord>,
+    pub(crate) holes: Holes,
 }
 
 /// The order in which the rounds began does not matter.
@@ -51,7 +59,12 @@ impl Encode for Votes {
 /// Queries.
 impl Votes {
     pub(super) fn new(quorum: usize) -> Votes {
-        Votes { quorum, rounds: Chunked::new(), slots: Chunked::new() }
+        Votes { quorum, rounds: Chunked::new(), slots: Chunked::new(), holes: Holes::default() }
+    }
+
+    /// The highest slot with a proposal; 0 if there is none.
+    pub(crate) fn last_slot(&self) -> SlotNumber {
+        self.slots.len() as u64
     }
 
     /// The first round that chose a value for a slot.
@@ -182,6 +195,7 @@ impl Votes {
     fn choose(&mut self, at: u32, finder: &mut Finder<'_>) {
         let slot = self.round(at).proposal.slot;
         let first = *self.slot_mut(slot).chosen.get_or_insert(at);
+        self.holes = self.holes.after(slot, |slot| Some(self.chosen(slot)?.chosen?.0));
         let (round, first) = (self.round(at), self.round(first));
         if round.proposal != first.proposal {
             let [value, other] = [round, first].map(|round| round.proposal.value.word());

@@ -6,10 +6,16 @@ use crate::contract::run::Run;
 use crate::contract::system::CheckedWorld;
 use crate::systems::controls::{Controls, Mode};
 
-pub(super) const CONTROLS: Controls = Controls { mode, overlay: views::overlay, delivers_by_hand: true, ..Controls::NONE };
+pub(super) const CONTROLS: Controls = Controls {
+    mode,
+    overlay: views::overlay,
+    draw_past: &[("slots:raft", views::draw_raft)],
+    delivers_by_hand: true,
+    ..Controls::NONE
+};
 
 static SINGLE: Mode = Mode { id: "paxos.single", views: &["ballots", "cluster", "space-time"], client_keys: &CITIES };
-static MULTI: Mode = Mode { id: "paxos.multi", views: &["cluster", "log", "space-time", "history"], client_keys: &[] };
+static MULTI: Mode = Mode { id: "paxos.multi", views: &["cluster", "log", "slots", "space-time", "history"], client_keys: &[] };
 
 fn mode(run: &dyn Run) -> Option<&'static Mode> {
     let is_single = CheckedWorld::<Paxos>::of(run)?.world().deployment().config.is_single();

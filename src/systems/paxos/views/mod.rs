@@ -1,7 +1,9 @@
-//! The pictures of the single mode: the table of ballots, and the ballots on the time bar.
+//! The pictures of Paxos: the single mode's ballots as a table and on the time bar, and the multi mode's slots.
 
 mod ballots;
+mod slots;
 mod time_bar;
 
 pub(super) use ballots::VIEW as BALLOTS;
+pub(super) use slots::{VIEW as SLOTS, draw_raft};
 pub(super) use time_bar::overlay;
