@@ -96,7 +96,7 @@ test("a follower's menu makes it the leader, and a second change is refused with
   assert((await twin(page)).some((text) => text.startsWith(`${old.name}: removed`)));
 });
 
-test("a snapshot replaces entries in the log view, and shrinks the disk", async (t) => {
+test("a snapshot replaces entries in the picture, and shrinks the disk", async (t) => {
   const { page } = await lab.visit(t, { path: "#raft/far-behind", calm: true });
   const [before] = await nodesOf(page);
   await servers(page, "Take a snapshot…", "Take a snapshot on S1");

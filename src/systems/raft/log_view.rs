@@ -1,13 +1,15 @@
 //! Raft's log view: the shared grid, with snapshots, configurations, pipelines and reads.
 
-use super::core::{Membership, Server};
+use super::core::{Membership, Mutant, Server};
 use super::{Raft, features, members};
 use crate::base::NodeId;
 use crate::contract::system::CheckedWorld;
 use crate::drawing::scene::Scene;
+use crate::drawing::selectable::Selectable;
 use crate::sim::World;
 use crate::systems::replicated::log_grid::{self, Configuration, Extras, Window};
 use crate::systems::replicated::quorum::NodeSet;
+use crate::systems::replicated::text::store_text;
 use crate::systems::{View, ViewInput};
 use crate::words::{self, render};
 
@@ -23,11 +25,30 @@ fn extras(look: &ViewInput<'_>, world: &World<Raft>, node: NodeId, window: Windo
     let reads = server.waiting_reads().filter(|_| members::is_up(world, server));
     Some(Extras {
         snapshot: server.log().snapshot().map(|snapshot| snapshot.last_index()),
+        snapshot_data: server.log().snapshot().map(|snapshot| store_text(&snapshot.state().0)).unwrap_or_default(),
+        hides_progress: !shows_progress(look, world, server),
         installation: features::installation(world, server),
         configurations: (window.first..=window.last).filter_map(|index| configuration(look, server, index)).collect(),
         send_window: Some(server.config().max_inflight.into()),
         read_indexes: reads.filter_map(|read| read.index).collect(),
     })
+}
+
+/// Whether the leader's view of a server's log matters: a server is selected, the run batches its commands, a broken rule misleads
+/// the leader, or the leader is repairing a log that ends in an earlier term.
+fn shows_progress(look: &ViewInput<'_>, world: &World<Raft>, server: &Server) -> bool {
+    let misleading = [Mutant::AckLastIndex, Mutant::StaleAckOtherLeadership, Mutant::AckBeforeFsync, Mutant::SnapshotOffByOne];
+    let is_repairing = |leader: &Server| {
+        let (log, own) = (server.log(), leader.log());
+        // Lacking only the entries of the leader's own term is normal after an election.
+        let inherited = own.last_index_of_term_at_most(own.last_index(), leader.term() - 1);
+        log.last_term() < leader.term() && (log.last_index(), Some(log.last_term())) != (inherited, own.term(inherited))
+    };
+    let follows = |leader: &&Server| server.leader() == Some(leader.id()) && members::is_up(world, server);
+    matches!(look.options.selected.as_deref().and_then(Selectable::parse), Some(Selectable::Node(_)))
+        || server.config().batch_commands
+        || misleading.into_iter().any(|mutant| server.config().rules.has(mutant))
+        || members::leader(world).filter(follows).is_some_and(is_repairing)
 }
 
 /// The texts of the entry at `index`, if it is a configuration.

@@ -10,7 +10,7 @@ use super::role::Role;
 use super::rules::{Installation, LogEnd};
 use super::server::Server;
 use super::sessions::Sessions;
-use super::snapshot::{self, Chunk, Header, Snapshot};
+use super::snapshot::{self, Chunk, Header, Item, Snapshot};
 use crate::base::{NodeId, Note, encode_fields};
 use crate::node::Effects;
 use crate::systems::replicated::machine::Machine;
@@ -157,6 +157,11 @@ impl Server {
     pub(crate) fn snapshot_received(&self) -> Option<(&Header, u32)> {
         let partial = self.partial_snapshot.as_ref().filter(|partial| partial.header.index > self.commit_index)?;
         Some((&partial.header, partial.items.len() as u32))
+    }
+
+    /// The items that have arrived of an incomplete snapshot.
+    pub(crate) fn snapshot_items_received(&self) -> &[Item] {
+        self.partial_snapshot.as_deref().map_or(&[], Snapshot::items)
     }
 
     pub(super) fn chunk_request(&mut self, from: NodeId, term: Term, chunk: &Chunk, out: &mut Effects<Node>) {

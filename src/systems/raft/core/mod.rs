@@ -68,6 +68,7 @@ pub use role::{Leader, Role, Votes};
 pub use rules::{MUTANTS, Mutant, Rules};
 pub use server::Server;
 pub use sessions::{Session, Sessions};
+pub(crate) use snapshot::Item;
 pub use snapshot::{Chunk, Snapshot};
 
 released_names!(raft_core);

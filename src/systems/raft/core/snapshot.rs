@@ -35,7 +35,7 @@ encode_fields!(Header { index, term, prefix_hash, configuration, item_count });
 
 /// One key with its value, or one client's session.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) enum Item {
+pub(crate) enum Item {
     Value(Key, Arc<Vec<u64>>),
     Session(NodeId, Session),
 }
@@ -63,6 +63,11 @@ impl Snapshot {
     /// Index of the last entry that the snapshot replaces.
     pub fn last_index(&self) -> Index {
         self.header.index
+    }
+
+    /// The keys in order, then the sessions.
+    pub(crate) fn items(&self) -> &[Item] {
+        &self.items
     }
 
     /// The store and the sessions in the snapshot.
@@ -96,6 +101,11 @@ impl Snapshot {
 }
 
 impl Chunk {
+    /// The keys in order, then the sessions.
+    pub(crate) fn items(&self) -> &[Item] {
+        &self.items
+    }
+
     /// The number of items up to the end of this chunk.
     pub(crate) fn end(&self) -> u32 {
         self.offset + self.items.len() as u32

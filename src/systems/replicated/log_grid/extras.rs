@@ -5,8 +5,9 @@
 use super::{LogGridInput, Metrics, draw_rings};
 use crate::contract::inspect::{NodeStatus, NodeView, PeerView};
 use crate::drawing::geometry::Point;
+use crate::drawing::label::Label;
 use crate::drawing::legend::Item;
-use crate::drawing::scene::{Dash, Role, Scene, Shape, Text};
+use crate::drawing::scene::{Anchor, Dash, Role, Scene, Shape, Text};
 use crate::words::{self, Lang};
 
 /// The width of the line beneath entries in flight. It must not look like the bar beneath applied ones.
@@ -17,6 +18,10 @@ const FLIGHT: f64 = 4.0;
 pub(crate) struct Extras {
     /// The last position that the node's snapshot replaces.
     pub(crate) snapshot: Option<u64>,
+    /// The keys and values in that snapshot: `x=7, y=1`.
+    pub(crate) snapshot_data: String,
+    /// True if the row leaves out the leader's match index, next index and entries in flight.
+    pub(crate) hides_progress: bool,
     pub(crate) installation: Option<Installation>,
     /// The configuration entries in view.
     pub(crate) configurations: Vec<Configuration>,
@@ -98,7 +103,14 @@ impl Row<'_> {
         let strength = if self.node.status == NodeStatus::Crashed { 0.75 } else { 1.0 };
         let ground = Shape::rect(corner, width, height, 4.0).filled(Role::Raised).outlined(Role::Muted, 1.5).faded(strength);
         scene.push(ground.named(id.clone(), self.text("log.snapshot.label", &numbers)));
-        self.write(scene, block, "log.snapshot", &numbers);
+        let data = &self.extras.snapshot_data;
+        let filled = ["log.snapshot", "log.snapshot.short"].map(|key| format!("{}: {data}", self.text(key, &numbers)));
+        let label = Label::first_within(filled.map(|text| Label::new(text, (height * 0.6).min(14.0), Role::Ink)), width - 6.0);
+        if data.is_empty() || label.width() == 0.0 {
+            self.write(scene, block, "log.snapshot", &numbers);
+        } else {
+            scene.shapes.extend(label.shapes(corner.by(width / 2.0, height / 2.0), Anchor::Middle));
+        }
         draw_rings(scene, self.input, &id, block);
     }
 

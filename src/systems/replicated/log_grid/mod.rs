@@ -86,6 +86,8 @@ const HEAD: f64 = 26.0;
 const ROW_MIN: f64 = 31.0;
 /// Rows shorter than this have a smaller name.
 const LOW_ROW: f64 = 38.0;
+/// Rows of this height have room for the names of their marks.
+const NAMED_ROW: f64 = 70.0;
 
 /// Sizes that follow from the stage.
 struct Metrics {
@@ -178,7 +180,7 @@ fn grid(input: &LogGridInput<'_>, kind: Kind, extras_of: ExtrasOf<'_>, served: u
         slots::draw_head(&mut scene, input, &metrics);
     }
     let leader = leader(input.nodes);
-    let (mut flights, mut reads) = (Vec::new(), Vec::new());
+    let (mut flights, mut reads, mut has_progress) = (Vec::new(), Vec::new(), false);
     for (i, (node, entries)) in rows.iter().enumerate() {
         let top = metrics.top + metrics.row * i as f64;
         if i > 0 {
@@ -198,13 +200,20 @@ fn grid(input: &LogGridInput<'_>, kind: Kind, extras_of: ExtrasOf<'_>, served: u
             slots::draw_row(&mut scene, input, node, entries, &metrics, top);
         }
         row.draw_installation(&mut scene);
-        if let Some(peer) = leader.and_then(|leader| leader.peers.iter().find(|peer| peer.node == node.id)) {
+        let peer = leader.and_then(|leader| leader.peers.iter().find(|peer| peer.node == node.id));
+        if let Some(peer) = peer.filter(|_| !row.extras.hides_progress) {
+            has_progress = true;
             flights.extend(row.draw_flight(&mut scene, peer));
             draw_peer(&mut scene, input, peer, &metrics, top);
         }
         reads.extend(row.draw_reads(&mut scene));
     }
     let right = draw_part(&mut scene, input, seen, all, kind);
+    let right = if has_progress && options.is_short() && metrics.row < NAMED_ROW {
+        name_triangles(&mut scene, options, right)
+    } else {
+        right
+    };
     if served > 0 {
         let text = words::format(options.lang, "log.served", &[("n", &served.to_string())]);
         scene.label += &format!(" {text}.");
@@ -213,11 +222,12 @@ fn grid(input: &LogGridInput<'_>, kind: Kind, extras_of: ExtrasOf<'_>, served: u
         scene.shapes.extend(label.shapes(Point::new(metrics.name.2, options.height - 13.0), Anchor::Start));
     }
     let differs = rows.iter().any(|(_, entries)| entries.iter().any(|entry| entry.conflict));
-    let not_seen = if differs { "" } else { words::word(options.lang, DIFFERS) };
+    let unseen = [(DIFFERS, differs), (MATCH, has_progress), (NEXT, has_progress)].into_iter().filter(|(_, is_seen)| !is_seen);
     let legend = if kind == Kind::Slots { slots::legend(options) } else { legend(options) };
     let read = (!reads.is_empty()).then(|| extras::read_item(options.lang));
     let flight = (!flights.is_empty()).then(|| extras::flight_item(options.lang));
-    legend.without(not_seen).with(read.into_iter().chain(flight)).draw(&mut scene, options, right);
+    let legend = unseen.fold(legend, |legend, (key, _)| legend.without(words::word(options.lang, key)));
+    legend.with(read.into_iter().chain(flight)).draw(&mut scene, options, right);
     scene.label.extend(flights.iter().chain(&reads).map(|sentence| format!(" {sentence}")));
     scene
 }
@@ -271,7 +281,10 @@ fn draw_name(scene: &mut Scene, &Row { input, metrics, node, top, .. }: &Row<'_>
     let epoch = node.epoch.filter(|_| node.status == NodeStatus::Running);
     let with = |text: &str| name.clone().line(text, 12.0, Role::Muted);
     let long = epoch.map(|n| with(role).line(words::epoch(lang, input.names.system, n), 12.0, Role::Muted));
-    let wordings = long.into_iter().chain(epoch.map(|n| with(&format!("{role} {n}"))));
+    let beside =
+        |n| format!("{} {}", words::node_name(lang, node.id, input.names.nodes), words::epoch(lang, input.names.system, n));
+    let wordings =
+        long.into_iter().chain(epoch.map(|n| Label::new(beside(n), 12.0, Role::Ink).bold().line(role, 12.0, Role::Muted)));
     let room = metrics.left + 2.0 - x;
     let label = fitting(wordings, room, metrics.row).unwrap_or_else(|| with(role).within(room));
     scene.shapes.extend(label.shapes(Point::new(x, top + metrics.row / 2.0), Anchor::Start));
@@ -327,7 +340,7 @@ fn highlight(input: &LogGridInput<'_>, id: &str) -> Option<(Role, f64)> {
 /// Names a mark at the foot of a row, if there is no legend and the row has room.
 fn name_mark(scene: &mut Scene, input: &LogGridInput<'_>, metrics: &Metrics, key: &str, (at, anchor): (Point, Anchor)) {
     let text = Shape::text(at, words::word(input.options.lang, key), 12.0).anchored(anchor).filled(Role::Muted);
-    let fits = metrics.row >= 70.0 && text.area().left >= metrics.left && text.area().right() <= input.options.width;
+    let fits = metrics.row >= NAMED_ROW && text.area().left >= metrics.left && text.area().right() <= input.options.width;
     scene.shapes.extend((fits && input.options.is_short()).then_some(text));
 }
 
@@ -354,17 +367,37 @@ fn draw_marks(scene: &mut Scene, window: Window, node: &NodeView, metrics: &Metr
 /// What the leader knows of this log: a full triangle under the last matching position, a hollow one under the next to send.
 fn draw_peer(scene: &mut Scene, input: &LogGridInput<'_>, peer: &PeerView, metrics: &Metrics, top: f64) {
     let y = top + metrics.row - 1.5;
-    let marks = [(peer.matched, -1.0, Role::Ink, "log.legend.match"), (peer.next, 1.0, Role::Paper, "log.legend.next")];
+    let marks = [(peer.matched, -1.0, Role::Ink, MATCH), (peer.next, 1.0, Role::Paper, NEXT)];
     for (position, side, fill, key) in marks.into_iter().filter(|mark| (input.window.first..=input.window.last).contains(&mark.0))
     {
         let at = Point::new(metrics.left + ((position - input.window.first) as f64 + 0.5) * metrics.column + 10.0 * side, y);
-        scene.push(
-            Shape::polygon(vec![at.by(0.0, -7.0), at.by(4.5, 0.0), at.by(-4.5, 0.0)]).filled(fill).outlined(Role::Ink, 1.0),
-        );
+        scene.push(triangle(at, fill));
         name_mark(scene, input, metrics, key, (at.by(8.0 * side, -4.5), if side < 0.0 { Anchor::End } else { Anchor::Start }));
     }
 }
 
+fn triangle(base: Point, fill: Role) -> Shape {
+    Shape::polygon(vec![base.by(0.0, -7.0), base.by(4.5, 0.0), base.by(-4.5, 0.0)]).filled(fill).outlined(Role::Ink, 1.0)
+}
+
+/// Names the triangles in a footer without a legend, to the left of `right`. Returns the left edge of the names.
+fn name_triangles(scene: &mut Scene, options: &ViewOptions, mut right: f64) -> f64 {
+    for (key, fill) in [(NEXT, Role::Paper), (MATCH, Role::Ink)] {
+        let text = words::word(options.lang, key);
+        let at = Point::new(right - 10.0 - Text::width_of(text, 12.0), options.height - 13.0);
+        if at.x >= 14.0 {
+            scene.shapes.extend([
+                triangle(at.by(-9.0, 3.0), fill),
+                Shape::text(at, text, 12.0).filled(Role::Muted).anchored(Anchor::Start),
+            ]);
+            right = at.x - 16.0;
+        }
+    }
+    right
+}
+
+const MATCH: &str = "log.legend.match";
+const NEXT: &str = "log.legend.next";
 const DIFFERS: &str = "log.legend.differs";
 
 /// The legend. It always reserves space for the leader and conflict markers, so that rows do not move when those appear.
@@ -375,8 +408,8 @@ fn legend(options: &ViewOptions) -> Legend {
         (vec![square().filled(Role::Muted)], "log.legend.committed"),
         (vec![square().stroked(Role::Muted, 1.5, Dash::Dashed)], "log.legend.appended"),
         (vec![Shape::line(Point::new(0.0, 3.0), Point::new(12.0, 3.0)).outlined(Role::Line, 2.0)], "log.legend.applied"),
-        (vec![triangle().filled(Role::Ink)], "log.legend.match"),
-        (vec![triangle().outlined(Role::Ink, 1.2)], "log.legend.next"),
+        (vec![triangle().filled(Role::Ink)], MATCH),
+        (vec![triangle().outlined(Role::Ink, 1.2)], NEXT),
         (unequal(Point::new(6.0, 0.0)).into(), DIFFERS),
     ];
     Legend::new(options, items.into_iter().map(|(mark, key)| (mark, words::word(options.lang, key).to_owned())).collect())
