@@ -1,4 +1,4 @@
-//! The Flow and Ledger views of the event bus.
+//! The Flow, Saga and Ledger views of the event bus.
 
 use super::leases::last_picture;
 use super::legible::{assert_legible, texts};
@@ -52,10 +52,7 @@ fn an_order_is_charged_twice() {
 
 #[test]
 fn a_saga_turns_back() {
-    let scene = last_picture("bus/payment-fails", "flow", &wide());
-    assert_shows(&scene, &["In all: 0 items taken, $0 charged"]);
-    assert_shows(&last_picture("bus/payment-fails", "flow", &phone()), &["0", "items taken, $0 charged"]);
-    golden("flow-saga", &scene, Theme::Light);
+    golden("saga-undone", &last_picture("bus/payment-fails", "saga", &wide()), Theme::Light);
 }
 
 #[test]
@@ -76,7 +73,7 @@ fn the_ledger_lists_the_newest_orders() {
 fn the_last_picture_of_a_lesson_shows_its_answer() {
     let answers: [(&str, &[&str]); 7] = [
         ("bus/saved-not-published", &["event of 42 is lost", "lost"]),
-        ("bus/delivered-twice", &["published twice", "charged twice", "no inbox"]),
+        ("bus/delivered-twice", &["published twice", "charged twice"]),
         ("bus/poison-message", &["receive 4", "failed 4 times"]),
         ("bus/out-of-order", &["status: placed", "42 v1", "42 v2", "published 2 events"]),
         ("bus/payment-fails", &["declined", "released"]),
@@ -91,8 +88,8 @@ fn the_last_picture_of_a_lesson_shows_its_answer() {
 #[test]
 fn a_selected_order_is_followed() {
     let follow = |id: &str| last_picture("bus/poison-message", "flow", &ViewOptions { selected: Some(id.to_owned()), ..wide() });
-    assert_shows(&follow("item:41"), &["Ledger of order 41", "checked once"]);
-    assert_shows(&follow("item:999"), &["Ledger of order 42"]);
+    assert_shows(&follow("item:41"), &["Order 41", "checked once"]);
+    assert_shows(&follow("item:999"), &["Order 42"]);
     let orders: Vec<String> =
         follow("item:43").targets().into_iter().map(|own| own.id).filter(|id| id.starts_with("item:")).collect();
     assert_eq!(orders, ["item:41", "item:42", "item:43"]);
@@ -108,7 +105,7 @@ fn deliveries_to_a_crashed_queue_are_pending_and_then_dead_letters() {
 #[test]
 fn an_order_stays_followed_while_it_is_on_its_way() {
     let scene = lab_at(plan_of("bus/target-down"), 10 * SECOND).scene("flow", &wide()).expect("it has the view");
-    assert_shows(&scene, &["Ledger of order 1"]);
+    assert_shows(&scene, &["Order 1"]);
 }
 
 #[test]

@@ -14,11 +14,18 @@ use crate::contract::run::Run;
 use crate::contract::system::CheckedWorld;
 use crate::sim::World;
 use crate::sim::plan::{Action, Operation};
-use crate::systems::controls::{Command, CommandGroup, Prefill};
+use crate::systems::controls::{Command, CommandGroup, Mode, Prefill};
 use crate::words::{self, Lang};
 
 /// The item of a poison order and of the sample event.
 const ITEM: &str = "book";
+
+static WITHOUT_SAGA: Mode = Mode { id: "bus", views: &["flow", "ledger", "cluster", "space-time"], client_keys: &[] };
+
+/// Only a design with a saga has the Saga view.
+pub(super) fn mode(run: &dyn Run) -> Option<&'static Mode> {
+    (!CheckedWorld::<EventBus>::of(run)?.world().deployment().design.has_saga()).then_some(&WITHOUT_SAGA)
+}
 
 pub(super) fn commands(run: &dyn Run, lang: Lang) -> Vec<CommandGroup> {
     let Some(world) = CheckedWorld::<EventBus>::of(run).map(CheckedWorld::world) else { return Vec::new() };

@@ -49,12 +49,13 @@ pub static ENTRY: Entry = Entry {
         servers: |plan| setup::design(plan).ok().map(|design| design.servers()),
         uses_setting,
         commands: controls::commands,
+        mode: controls::mode,
         prefill: controls::prefill,
         table_rows: views::ledger::rows,
         overlay: views::overlay,
         ..Controls::NONE
     },
-    views: &[views::flow::VIEW, views::ledger::VIEW],
+    views: &[views::flow::VIEW, views::saga::VIEW, views::ledger::VIEW],
     template: "bus/shop",
     usual_verb: "order",
     numbers: &[
@@ -191,7 +192,7 @@ fn info() -> &'static SystemInfo {
         scopes: setup::SCOPES,
         choices: setup::CHOICES,
         verbs: requests::VERBS,
-        views: &["flow", "ledger", "cluster", "space-time"],
+        views: &["flow", "saga", "ledger", "cluster", "space-time"],
         promises: tolerance::PROMISES,
         notes: core::notes::ALL,
         roles: show::ROLES,

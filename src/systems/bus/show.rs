@@ -44,6 +44,7 @@ pub(super) const FIELDS: &[(&str, FieldKind)] = &[
     ("bus.field.charged", FieldKind::Int),
     ("bus.field.shipped", FieldKind::Int),
     ("bus.field.sagas", FieldKind::Int),
+    ("bus.field.half-done", FieldKind::Duration),
 ];
 
 fn count(key: &'static str, count: usize) -> Field {
@@ -108,7 +109,9 @@ fn books(consumer: &Consumer) -> Option<Field> {
 pub(super) fn measured(world: &World<EventBus>, checks: &Checks, node: NodeId) -> Vec<Field> {
     let design = &world.deployment().design;
     match design.part(node) {
-        Part::Orders if design.has_saga() => vec![field("bus.field.sagas", int(checks.open_sagas().into()))],
+        Part::Orders if design.has_saga() => {
+            [field("bus.field.sagas", int(checks.open_sagas().into()))].into_iter().chain(half_done(checks)).collect()
+        }
         Part::Bus => vec![field("bus.field.dropped", int(checks.deliveries.count().dropped))],
         Part::Consumer(_) => {
             let sums = checks.ledger.totals[node.index()];
@@ -122,6 +125,12 @@ pub(super) fn measured(world: &World<EventBus>, checks: &Checks, node: NodeId) -
         }
         _ => Vec::new(),
     }
+}
+
+/// The time for which the newest order was half done, once that is over.
+fn half_done(checks: &Checks) -> Option<Field> {
+    let &(from_us, to_us) = checks.journal().orders.get(*checks.ledger.known.last()?)?.half_done_us.last()?;
+    Some(field("bus.field.half-done", FieldValue::DurationUs(to_us? - from_us)))
 }
 
 /// A message lists the orders that it is about. Long polls are routine.

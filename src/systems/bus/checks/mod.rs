@@ -2,6 +2,7 @@
 
 pub(crate) mod delivery;
 mod handling;
+pub(crate) mod journal;
 pub(crate) mod ledger;
 mod losses;
 pub(crate) mod notes;
@@ -12,6 +13,7 @@ mod tests;
 
 use self::delivery::Deliveries;
 use self::handling::Handlings;
+use self::journal::Journal;
 use self::ledger::Ledger;
 use self::publishing::Publications;
 use self::saga::Sagas;
@@ -114,6 +116,14 @@ impl Checks {
     /// The number of sagas that are neither all done nor all undone yet.
     pub(crate) fn open_sagas(&self) -> u32 {
         self.sagas.open
+    }
+
+    pub(crate) fn is_saga_open(&self, order: u32) -> bool {
+        self.sagas.is_open(order)
+    }
+
+    pub(crate) fn journal(&self) -> &Journal {
+        &self.sagas.journal
     }
 
     /// The records that have reached a server's disk in this event.

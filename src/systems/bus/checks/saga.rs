@@ -1,6 +1,7 @@
 //! Checks sagas. One is at rest when each of its events is published, the parts of the saga have handled or lost it, and the
 //! orchestrator has no timeout running.
 
+use super::journal::Journal;
 use super::ledger::{Ledger, Trail};
 use super::{Case, PropertyId, notes};
 use crate::base::{NodeId, encode_fields};
@@ -18,9 +19,10 @@ pub(super) struct Sagas {
     /// The number of shipped orders, and their total in dollars.
     shipped: u64,
     revenue: u64,
+    pub(super) journal: Journal,
 }
 
-encode_fields!(Sagas { orders, open, shipped, revenue });
+encode_fields!(Sagas { orders, open, shipped, revenue; skip journal });
 
 #[derive(Clone, Copy, Debug, Default)]
 struct Saga {
@@ -33,6 +35,10 @@ struct Saga {
 encode_fields!(Saga { steps => &steps[..], has_timeout, is_open });
 
 impl Sagas {
+    pub(super) fn is_open(&self, order: u32) -> bool {
+        self.orders.value(order).is_open
+    }
+
     pub(super) fn on_record(&mut self, case: &mut Case<'_>, node: NodeId, record: &Record, ledger: &Ledger) {
         if !case.design.has_saga() {
             return;
@@ -42,6 +48,7 @@ impl Sagas {
             Record::Accepted { events, .. } => events.iter().map(|routed| routed.envelope.event.order).collect(),
             Record::TimedOut { order, change, .. } => {
                 self.on_change(case, node, *order, 0, *change);
+                self.journal.orders.row(*order).timed_out_us = Some(case.event.at_us);
                 vec![*order]
             }
             Record::Handled { messages, .. } => {
@@ -72,6 +79,9 @@ impl Sagas {
         let (saga, job, args) = (self.orders.row(order), case.design.consumers[consumer].job, [order.into(), node.0.into()]);
         if let Change::Phase(phase) = change {
             saga.has_timeout = matches!(phase, Phase::Reserving | Phase::Charging);
+        }
+        if let (Some(step), Change::Step(result)) = (job.step(), change) {
+            self.journal.enter(case.event.at_us, order, total, step, result);
         }
         let Some((done, undone)) = job.step().map(|step| &mut saga.steps[step]) else { return };
         match change {

@@ -44,6 +44,11 @@ impl Job {
         self.step().is_some() || self == Job::Orchestrate
     }
 
+    /// The types of the events that start the step with this index, and of those that start its compensation.
+    pub(crate) fn triggers(step: usize) -> (&'static [Kind], &'static [Kind]) {
+        (&PARTICIPANTS[step].starts, PARTICIPANTS[step].undoes)
+    }
+
     /// The index of its step, if it is a participant.
     pub(crate) fn step(self) -> Option<usize> {
         Job::STEPS.iter().position(|job| *job == self)

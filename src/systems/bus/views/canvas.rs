@@ -1,4 +1,4 @@
-//! Rows of texts and order numbers, and the boxes of nodes, for both views.
+//! Rows of texts and order numbers, and the boxes of nodes, for all views.
 
 use super::followed;
 use super::frame::{Frame, joined};
@@ -231,7 +231,7 @@ impl<'a> Canvas<'a> {
 
     /// Draws the box of a node and makes it selectable. `about` describes its contents.
     pub(super) fn node(&mut self, area: Area, node: NodeId, fill: Role, tone: Tone, about: impl FnOnce() -> String) {
-        let (frame, object) = (self.frame, Selectable::Node(node));
+        let frame = self.frame;
         let (color, width) = match tone {
             Tone::Quiet => (Role::Line, 1.0),
             Tone::Plain | Tone::Strong => (Role::Ink, 1.5),
@@ -240,11 +240,19 @@ impl<'a> Canvas<'a> {
         let shape = rounded(area, 9.0).filled(fill);
         if frame.is_down(node) {
             self.sheet.push(shape.filled(Role::Raised).stroked(Role::Muted, 1.5, Dash::Dashed));
-            self.sheet.cross(area.corner().by(area.width - 1.0, 1.0), 4.9);
         } else if frame.status(node) == NodeStatus::Paused {
             self.sheet.push(shape.stroked(Role::Ink, 2.0, Dash::Dotted));
         } else {
             self.sheet.push(shape.outlined(color, width));
+        }
+        self.selects_node(area, node, about);
+    }
+
+    /// Lets an area select a node, and marks it with a cross while the node is down.
+    pub(super) fn selects_node(&mut self, area: Area, node: NodeId, about: impl FnOnce() -> String) {
+        let (frame, object) = (self.frame, Selectable::Node(node));
+        if frame.is_down(node) {
+            self.sheet.cross(area.corner().by(area.width - 1.0, 1.0), 4.9);
         }
         self.sheet.outline(area.inset(-3.5), 12.0, frame.actors().node_highlight(node));
         let name = || joined([frame.name(node), frame.state(node).unwrap_or_default()], ", ");

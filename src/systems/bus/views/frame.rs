@@ -1,4 +1,4 @@
-//! The run at the cursor, as both views read it.
+//! The run at the cursor, as all views read it.
 
 use super::followed::{self, order_of};
 use crate::base::{Chunked, NodeId};

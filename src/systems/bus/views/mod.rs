@@ -6,6 +6,7 @@ mod followed;
 mod frame;
 pub(super) mod ledger;
 mod outcome;
+pub(super) mod saga;
 mod time_bar;
 
 pub(super) use self::time_bar::overlay;

@@ -7,6 +7,7 @@ use crate::base::{NodeId, sorted};
 use crate::drawing::frame::ViewFrame;
 use crate::systems::bus::checks::ledger::{IncidentKind, Trail, Visits};
 use crate::systems::bus::core::config::ORDERS;
+use crate::systems::bus::core::design::Part;
 use crate::systems::bus::core::event::{BusinessEvent, Kind};
 use crate::systems::bus::core::jobs::{Change, Job, Phase, Step};
 
@@ -17,7 +18,7 @@ pub(super) struct Outcome {
     pub(super) is_routed: bool,
     /// The copies that have arrived, of all its events.
     pub(super) delivered: u32,
-    /// The way to the result: `twice`, `v2, then v1`, `reserved`.
+    /// The way to the result: `twice`, `v2, then v1`, `2 events`.
     pub(super) history: String,
     /// The result under a heading: `once`, `placed`, `released`.
     pub(super) effect: String,
@@ -113,7 +114,7 @@ fn steps(frame: &Frame<'_>, job: Job, visits: &[(&BusinessEvent, Visits)]) -> Ou
     }
     let verdict = joined(&words, ", ");
     let effect = words.pop().unwrap_or_default();
-    let history = words.iter().map(|word| format!("{word},")).collect::<Vec<_>>().join(" ");
+    let history = frame.counted("events", visits.iter().filter(|(_, own)| own.delivered > 0).count());
     Outcome { history, effect, verdict, tone: Tone::Followed, ..Outcome::default() }
 }
 
@@ -154,6 +155,12 @@ fn trouble(frame: &Frame<'_>, order: u32, consumer: usize, visits: &[(&BusinessE
     } else {
         (failures > 0).then(|| (Tone::Strong.of(frame.repeated("failed", failures)), frame.word("failed.short")))
     }
+}
+
+/// The short reason why a consumer has not handled one of the followed order's events.
+pub(super) fn trouble_at(frame: &Frame<'_>, node: NodeId) -> Option<String> {
+    let Part::Consumer(consumer) = frame.design.part(node) else { return None };
+    trouble(frame, frame.order?, consumer, &visits_at(&frame.trails, node)).map(|(_, brief)| brief)
 }
 
 /// The changes that the order service has made to an order, oldest first.

@@ -1,13 +1,12 @@
 //! The decisive figure: the work of the consumer that has trouble, or else that of the first one.
 
-use super::lanes::balance;
 use crate::drawing::figure::Figure;
 use crate::drawing::frame::ViewFrame;
 use crate::sim::fault_counts::FaultKind;
 use crate::systems::bus::core::jobs::Job;
 use crate::systems::bus::views::canvas::Tone;
 use crate::systems::bus::views::followed::incidents;
-use crate::systems::bus::views::frame::{Frame, joined};
+use crate::systems::bus::views::frame::Frame;
 use crate::systems::bus::views::outcome::{self, Outcome};
 
 pub(super) fn of(frame: &Frame<'_>) -> Figure {
@@ -15,25 +14,24 @@ pub(super) fn of(frame: &Frame<'_>) -> Figure {
     let (consumer, orders) = (troubled.unwrap_or(0), frame.ledger.known.len());
     let Some(plan) = design.consumers.get(consumer).filter(|_| orders > 0) else { return count(frame, "orders", orders, "") };
     let (node, outcome) = (design.consumer_node(consumer), Outcome::new(frame, &frame.trails, consumer));
-    let (sums, books) = (frame.ledger.totals[node.index()], |job| frame.consumer(design.node_with(job)?));
+    let sums = frame.ledger.totals[node.index()];
     let parcels = design.node_with(Job::Ship).map(|node| frame.ledger.totals[node.index()].effects);
-    let figure = match (plan.job, books(Job::Stock)) {
-        (_, Some(stock)) => {
-            let money = books(Job::Payment).map(|core| balance(frame, core)).unwrap_or_default();
-            let taken = count(frame, "taken", stock.books.balance, "");
-            return Figure { title: joined([taken.title, money], ", "), is_violated: frame.violates("books-balance"), ..taken };
+    let figure = match plan.job {
+        _ if design.has_saga() => {
+            let shipping = design.node_with(Job::Shipping).and_then(|node| frame.consumer(node));
+            count(frame, "parcels", shipping.map_or(0, |core| core.books.balance), "")
         }
-        (Job::Track, _) => Figure {
+        Job::Track => Figure {
             finding: format!("{}: {}", frame.word("database"), outcome::in_database(frame, &frame.trails).text),
             ..count(frame, "status", if outcome.verdict.is_empty() { "–" } else { &outcome.effect }, &frame.name(node))
         },
         _ if troubled.is_some() && sums.skipped > 0 && sums.failed == 0 => {
             count(frame, "deliveries", sums.delivered, &frame.name(node))
         }
-        (Job::Charge, _) if troubled.is_none() && parcels == Some(sums.effects) => count(frame, "sales", sums.effects, ""),
-        (Job::Charge, _) => count(frame, "charges", sums.effects, ""),
-        (Job::Ship, _) => count(frame, "parcels", sums.effects, ""),
-        (Job::Check, _) => count(frame, "checks", sums.effects, ""),
+        Job::Charge if troubled.is_none() && parcels == Some(sums.effects) => count(frame, "sales", sums.effects, ""),
+        Job::Charge => count(frame, "charges", sums.effects, ""),
+        Job::Ship => count(frame, "parcels", sums.effects, ""),
+        Job::Check => count(frame, "checks", sums.effects, ""),
         _ => {
             let waiting = frame.queue(plan.queue).map_or(0, |queue| queue.waiting.len());
             let unknown = frame.world.history().count("unknown");

@@ -15,6 +15,7 @@ use crate::systems::bus::core::event::{BusinessEvent, Envelope};
 use crate::systems::bus::views::canvas::{Canvas, HUE, Phrase, Ticket, Tone, code_lines, padded};
 use crate::systems::bus::views::followed::incidents;
 use crate::systems::bus::views::frame::{DeadLetter, Frame, joined, latest};
+use crate::systems::bus::views::outcome;
 
 /// The number of latest events of the archive that are read.
 const ARCHIVED_MAX: usize = 48;
@@ -50,7 +51,7 @@ fn describe(canvas: &mut Canvas<'_>, layout: &Layout) {
     sheet.describe(area(Foot::Archive), || "archive".to_owned(), || text(archive_panel(frame)));
     sheet.describe(area(Foot::DeadLetters), || "dead-letters".to_owned(), || text(dead_panel(frame)));
     if let Some(order) = frame.order {
-        sheet.describe(area(Foot::Receipt), || "ledger".to_owned(), || receipt::text(frame, order));
+        sheet.describe(area(Foot::Receipt), || "ledger".to_owned(), || outcome::describe(frame, order));
     }
 }
 
@@ -108,10 +109,6 @@ pub(super) fn archived(frame: &Frame<'_>) -> Vec<Envelope> {
 pub(super) fn archive_panel(frame: &Frame<'_>) -> Panel {
     let most = |count: fn(&&Trail) -> u32| frame.trails.iter().map(count).max().unwrap_or(0);
     let note = match (most(|trail| trail.replayed), most(|trail| trail.published)) {
-        (0, 0 | 1) if frame.trails.len() > 1 => {
-            let events = frame.trails.iter().filter(|trail| trail.published > 0).count().to_string();
-            frame.say("events-of", &[("n", &events), ("order", &frame.order.unwrap_or(0).to_string())])
-        }
         (0, 0 | 1) => String::new(),
         (0, copies) => frame.counted("ids", copies),
         (replays, _) => frame.repeated("replayed", replays),
@@ -129,15 +126,24 @@ fn had_dead_letters(frame: &Frame<'_>) -> bool {
     incidents(frame.ledger).any(|incident| incident.kind == IncidentKind::DeadLettered)
 }
 
-/// Whether the dead-letter queue matters: it has been used, or the followed order is a poison message.
+/// Whether the archive matters: the bus has seen an event of the followed order more than once.
+pub(super) fn is_about_archive(frame: &Frame<'_>) -> bool {
+    frame.trails.iter().any(|trail| trail.published + trail.replayed > 1)
+}
+
+/// Whether the dead-letter queue matters: it has been used, or the followed order is a poison message that can end up there.
 pub(super) fn is_about_dead_letters(frame: &Frame<'_>) -> bool {
-    !frame.dead.is_empty() || had_dead_letters(frame) || frame.trails.iter().any(|trail| trail.event.basket.poison)
+    let is_poison = frame.trails.iter().any(|trail| trail.event.basket.poison);
+    !frame.dead.is_empty() || had_dead_letters(frame) || (is_poison && has_receive_limit(frame))
+}
+
+fn has_receive_limit(frame: &Frame<'_>) -> bool {
+    (0..frame.design.queues.len()).any(|queue| frame.config(frame.design.queue_node(queue)).max_receives > 0)
 }
 
 /// The reason why there is no dead letter: all have left, none has come, or the queues keep their messages forever.
 fn dead_letter_policy(frame: &Frame<'_>) -> String {
-    let has_limit = |queue| frame.config(frame.design.queue_node(queue)).max_receives > 0;
-    let unused = if (0..frame.design.queues.len()).any(has_limit) { "empty" } else { "no-receive-limit" };
+    let unused = if has_receive_limit(frame) { "empty" } else { "no-receive-limit" };
     frame.word(if had_dead_letters(frame) { "empty-again" } else { unused })
 }
 

@@ -155,20 +155,21 @@ fn consumer_panel(frame: &Frame<'_>, node: NodeId, core: &Consumer, outcome: &Ou
         _ if core.books.job.step().is_some() => Tone::Quiet.of(balance(frame, core)),
         _ if copies > 1 => Tone::Plain.of(joined([version.unwrap_or_default(), frame.repeated("delivered", copies)], " ")),
         (_, Some(order)) => Tone::Quiet.of(frame.counted("working", order)),
-        _ if effects > 1 && core.books.job != Job::Orchestrate => Tone::Quiet.of(frame.counted("total-effects", effects)),
+        _ if effects > 1 && core.books.job != Job::Orchestrate => Tone::Quiet.of(frame.counted("handled-events", effects)),
         _ => Tone::Quiet.of(frame.word("idle")),
     };
     let (lead, chips) = if core.books.job == Job::Track && visits.len() > 1 {
         let handled = visits.iter().rev().filter(|(_, own)| own.turn > 0);
-        ("arrived", handled.map(|(event, _)| Ticket::of(frame, event)).collect())
+        (Some("arrived"), handled.map(|(event, _)| Ticket::of(frame, event)).collect())
     } else if !core.config.inbox {
-        ("no-inbox", Vec::new())
+        // A missing inbox matters only once an effect has been repeated.
+        (visits.iter().any(|(_, own)| own.effects > 1).then_some("no-inbox"), Vec::new())
     } else if frame.is_down(node) {
         // The process may have listed events that never reached its disk.
-        ("inbox-on-disk", Vec::new())
+        (Some("inbox-on-disk"), Vec::new())
     } else {
         let chips = inbox(frame, node, core, archive);
-        (if chips.is_empty() && frame.ledger.totals[node.index()].handled == 0 { "empty-inbox" } else { "inbox" }, chips)
+        (Some(if chips.is_empty() && frame.ledger.totals[node.index()].handled == 0 { "empty-inbox" } else { "inbox" }), chips)
     };
     let unit = if failed > 0 { "attempts" } else { "copies" };
     let count = if copies > 1 { Tone::Plain.of(frame.counted(unit, copies)) } else { Phrase::default() };
@@ -178,14 +179,14 @@ fn consumer_panel(frame: &Frame<'_>, node: NodeId, core: &Consumer, outcome: &Ou
         short_verdict: outcome.effect.clone(),
         is_note_urgent: state.is_some() || (core.books.job != Job::Track && copies > 1),
         aside: if state.is_some() && !outcome.verdict.is_empty() { note.clone() } else { count },
-        lead: frame.word(lead),
+        lead: lead.map(|key| frame.word(key)).unwrap_or_default(),
         chips,
         note,
     }
 }
 
 /// A participant's books, for all orders.
-pub(super) fn balance(frame: &Frame<'_>, core: &Consumer) -> String {
+fn balance(frame: &Frame<'_>, core: &Consumer) -> String {
     let name = match core.books.job {
         Job::Stock => "balance.stock",
         Job::Payment if core.books.balance < 0 => return frame.counted("balance.debt", -core.books.balance),

@@ -1,6 +1,6 @@
 //! The places of the Flow view. If not all rules and queues fit, those on the followed order's path are shown.
 
-use super::foot::is_about_dead_letters;
+use super::foot::{is_about_archive, is_about_dead_letters};
 use crate::base::sorted;
 use crate::drawing::geometry::Area;
 use crate::drawing::layout::ViewOptions;
@@ -121,7 +121,7 @@ impl Layout {
 }
 
 impl Foot {
-    /// The rest of the stage, and the boxes below it. On a short stage the figure replaces the archive.
+    /// The rest of the stage, and the boxes below it. A short stage has no room for the archive.
     fn below(frame: &Frame<'_>, stage: Area, is_wide: bool) -> (Area, Vec<(Foot, Area)>) {
         use Foot::*;
         let is_short = frame.input.options.is_short();
@@ -131,16 +131,17 @@ impl Foot {
             all if all < 120.0 + 38.0 * frame.design.queues.len().clamp(2, 4) as f64 => (21.0, 3.0),
             all => ((all * 0.15).max(38.0), 5.0),
         };
+        let has_archive = !is_short && is_about_archive(frame);
         let parts: &[(Foot, f64, f64)] = match (is_strip, is_wide, is_about_dead_letters(frame)) {
             (true, _, false) => &[(Figure, 0.0, 1.0)],
             (true, true, true) => &[(DeadLetters, 0.0, 0.54), (Figure, 0.55, 1.0)],
             (true, false, true) => &[(DeadLetters, 0.0, 0.456), (Figure, 0.464, 1.0)],
             (false, false, has_dead) => &[(if has_dead { DeadLetters } else { Figure }, 0.0, 0.42), (Receipt, 0.44, 1.0)],
-            (false, true, false) if is_short => &[(Event, 0.0, 0.225), (Figure, 0.238, 0.682), (Receipt, 0.695, 1.0)],
-            _ => &[
+            (false, true, false) if !has_archive => &[(Event, 0.0, 0.225), (Figure, 0.238, 0.682), (Receipt, 0.695, 1.0)],
+            (false, true, has_dead) => &[
                 (Event, 0.0, 0.225),
-                (if is_short { Figure } else { Archive }, 0.238, 0.432),
-                (DeadLetters, 0.445, 0.682),
+                (if has_archive { Archive } else { Figure }, 0.238, 0.432),
+                (if has_dead { DeadLetters } else { Figure }, 0.445, 0.682),
                 (Receipt, 0.695, 1.0),
             ],
         };

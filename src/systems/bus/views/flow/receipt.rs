@@ -1,6 +1,5 @@
-//! The followed order's ledger: its deliveries and effects at each consumer, or the steps of its saga.
+//! The followed order's ledger: its deliveries and effects at each consumer.
 
-use super::lanes::balance;
 use crate::base::sorted;
 use crate::drawing::chip::Fill;
 use crate::drawing::frame::ViewFrame;
@@ -9,7 +8,7 @@ use crate::drawing::scene::{Anchor, Role, Shape};
 use crate::systems::bus::core::config::BUS;
 use crate::systems::bus::core::jobs::Job;
 use crate::systems::bus::views::canvas::{Canvas, LINE, Phrase, Tone, padded};
-use crate::systems::bus::views::frame::{Frame, joined};
+use crate::systems::bus::views::frame::Frame;
 use crate::systems::bus::views::outcome::{self, Outcome};
 
 const ROW_MIN: f64 = 18.0;
@@ -20,15 +19,9 @@ struct Row {
     effect: Phrase,
 }
 
-/// An order's ledger for screen readers.
-pub(super) fn text(frame: &Frame<'_>, order: u32) -> String {
-    joined([outcome::describe(frame, order)].into_iter().chain(frame.design.has_saga().then(|| balances(frame).text)), " ")
-}
-
 pub(super) fn draw(canvas: &mut Canvas<'_>, area: Area) {
-    let (frame, is_saga) = (canvas.frame, canvas.frame.design.has_saga());
-    let (rows, balances) = (rows(frame), if is_saga { balances(frame) } else { Phrase::default() });
-    let is_violated = rows.iter().any(|row| row.effect.tone == Tone::Violated) || balances.tone == Tone::Violated;
+    let (frame, rows) = (canvas.frame, rows(canvas.frame));
+    let is_violated = rows.iter().any(|row| row.effect.tone == Tone::Violated);
     let tone = if is_violated { Tone::Violated } else { Tone::Followed };
     canvas.sheet.panel(area, Fill::Tinted(tone.color()));
     let (head, rest) = padded(area).split_top(if area.height > 125.0 { 31.0 } else { 25.0 });
@@ -37,23 +30,14 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, area: Area) {
         return;
     };
     let rest = Area { height: rest.height - 4.0, ..rest };
-    let (small, table) = if is_saga {
-        let (table, foot) = rest.split_top(rest.height - LINE - 2.0);
-        (foot, table)
-    } else {
-        rest.split_top(LINE + 1.0)
-    };
+    let (small, table) = rest.split_top(LINE + 1.0);
     let shown = &rows[..rows.len().min((table.height / ROW_MIN) as usize)];
-    let aside = match frame.design.consumers.iter().position(|own| own.job == Job::Orchestrate) {
-        Some(saga) if shown.len() == rows.len() => Outcome::new(frame, &frame.trails, saga).phrase(),
-        _ if shown.len() < rows.len() => Tone::Quiet.of(frame.counted("more", rows.len() - shown.len())),
-        _ => Phrase::default(),
+    let aside = if shown.len() < rows.len() {
+        Tone::Quiet.of(frame.counted("more", rows.len() - shown.len()))
+    } else {
+        Phrase::default()
     };
-    let head = canvas.write(
-        head,
-        Anchor::Start,
-        &tone.of(frame.counted(if is_saga { "saga-of" } else { "ledger-of" }, order)).sized(14.0),
-    );
+    let head = canvas.write(head, Anchor::Start, &tone.of(frame.counted("order.title", order)).sized(14.0));
     canvas.write_whole(head, Anchor::End, &[&aside]);
     let height = (table.height / shown.len().max(1) as f64).min(32.0);
     let size = (height * 0.72).min(19.0).floor();
@@ -67,21 +51,16 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, area: Area) {
         let (name, history) = left.split_left(left.width - histories);
         [name, history, effect]
     };
-    if is_saga {
-        canvas.write(small, Anchor::Start, &balances);
-    } else {
-        canvas.write(cells(small)[1], Anchor::Middle, &Tone::Quiet.of(frame.word("column.delivered")));
-        canvas.write(cells(small)[2], Anchor::Middle, &Tone::Quiet.of(frame.word("column.effect")));
-    }
+    canvas.write(cells(small)[1], Anchor::Middle, &Tone::Quiet.of(frame.word("column.delivered")));
+    canvas.write(cells(small)[2], Anchor::Middle, &Tone::Quiet.of(frame.word("column.effect")));
     for (n, row) in shown.iter().enumerate() {
         let place = Area { top: table.top + height * n as f64, height, ..table };
         canvas.sheet.push(Shape::line(place.corner(), place.corner().by(place.width, 0.0)).outlined(Role::Line, 1.0).faded(0.4));
         let ([name, history, effect], is_idle) = (cells(place.inset(0.2)), row.effect.tone == Tone::Quiet);
         let plain = if is_idle { Tone::Quiet } else { Tone::Plain };
         canvas.write(name, Anchor::Start, &plain.of(&row.name).sized(14.0));
-        let anchors = if is_saga { (Anchor::End, Anchor::Start) } else { (Anchor::Middle, Anchor::Middle) };
-        canvas.write(Area { width: history.width - 5.0, ..history }, anchors.0, &plain.of(&row.history).sized(14.0));
-        canvas.write(effect, anchors.1, &row.effect.sized(if is_idle { 14.0 } else { size }));
+        canvas.write(Area { width: history.width - 5.0, ..history }, Anchor::Middle, &plain.of(&row.history).sized(14.0));
+        canvas.write(effect, Anchor::Middle, &row.effect.sized(if is_idle { 14.0 } else { size }));
     }
 }
 
@@ -108,17 +87,7 @@ fn rows(frame: &Frame<'_>) -> Vec<Row> {
     }
     rows.extend(outcomes.into_iter().map(|(consumer, own)| {
         let name = frame.name(design.consumer_node(consumer));
-        match own.effect.as_str() {
-            "0" if design.has_saga() => Row { name, history: String::new(), effect: own.tone.of(frame.word("step.none")) },
-            _ => Row { name, history: own.history, effect: own.tone.of(own.effect) },
-        }
+        Row { name, history: own.history, effect: own.tone.of(own.effect) }
     }));
     rows
-}
-
-/// The stock and the money of all sagas.
-fn balances(frame: &Frame<'_>) -> Phrase {
-    let books = [Job::Stock, Job::Payment].into_iter().filter_map(|job| frame.consumer(frame.design.node_with(job)?));
-    let text = frame.say("balances", &[("balances", &joined(books.map(|core| balance(frame, core)), ", "))]);
-    if frame.violates("books-balance") { Tone::Violated } else { Tone::Plain }.of(text)
 }

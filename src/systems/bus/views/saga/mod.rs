@@ -1,0 +1,33 @@
+//! The Saga view: the steps and compensations of the followed order, above the stock and the money over time.
+
+mod books;
+mod facts;
+mod head;
+mod layout;
+mod steps;
+
+use self::facts::Saga;
+use self::layout::Layout;
+use super::canvas::Canvas;
+use super::frame::Frame;
+use super::outcome;
+use crate::drawing::scene::{Role, Scene};
+use crate::systems::{Axis, View, ViewInput};
+
+/// The view. Its time axis spans one order, however long the run is.
+pub(crate) const VIEW: View = View { id: "saga", axis: Axis::None, draw };
+
+/// The color of compensations.
+const UNDO: Role = Role::Epoch(1);
+
+fn draw(input: &ViewInput<'_>) -> Scene {
+    let frame = Frame::new(input);
+    let Some((frame, saga)) = frame.as_ref().and_then(|frame| Some((frame, Saga::new(frame)?))) else {
+        return Scene::new(input.options.width, input.options.height, "");
+    };
+    let (mut canvas, layout) = (Canvas::new(frame), Layout::new(frame, &saga));
+    head::draw(&mut canvas, &layout, &saga);
+    steps::draw(&mut canvas, &layout, &saga);
+    books::draw(&mut canvas, &layout, &saga);
+    canvas.finish(head::summary(frame, &saga), |order| outcome::describe(frame, order))
+}
