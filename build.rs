@@ -27,16 +27,19 @@ use std::{env, fs, process};
 const SYSTEMS: &str = "src/systems";
 /// The lesson that `netsplit new` prints for a system.
 const TEMPLATE: &str = "template.toml";
+/// The run that the page opens for a system without a lesson.
+const FREE_PLAY: &str = "free-play.toml";
 
 fn main() {
     // Cargo reruns the script by itself when one of the modules above changes.
     println!("cargo::rerun-if-changed={SYSTEMS}");
-    let mut scenarios = Vec::new();
+    let (mut scenarios, mut free_play) = (Vec::new(), Vec::new());
     let mut broken = 0;
     for file in files(Path::new(SYSTEMS), "toml").into_iter().filter(|file| !file.ends_with(TEMPLATE)) {
         let name = file.display().to_string();
         let text = fs::read_to_string(&file).unwrap_or_else(|error| stop(&format!("{name}: {error}")));
         match toml::parse(&name, &text) {
+            Ok(scenario) if file.ends_with(FREE_PLAY) => free_play.push(scenario),
             Ok(scenario) => scenarios.push((name, scenario)),
             Err(diagnostics) => {
                 broken += diagnostics.len();
@@ -52,10 +55,23 @@ fn main() {
     // Catalog order: correct rules before broken ones, then by level, then by name.
     scenarios.sort_by_key(|(name, scenario)| (!scenario.plan.mutants.is_empty(), scenario.level, name.clone()));
     let scenarios: Vec<schema::Scenario> = scenarios.into_iter().map(|(_, scenario)| scenario).collect();
-    write("scenarios.postcard", &postcard::to_allocvec(&scenarios).unwrap_or_else(|error| stop(&error.to_string())));
+    for (name, list) in [("scenarios.postcard", scenarios), ("free-play.postcard", free_play)] {
+        write(name, &postcard::to_allocvec(&list).unwrap_or_else(|error| stop(&error.to_string())));
+    }
     write("english.rs", english().as_bytes());
     write("languages.rs", languages().as_bytes());
     write("templates.rs", templates().as_bytes());
+    write("cards.txt", cards().as_bytes());
+}
+
+/// The files `cards.txt` of all systems, joined.
+fn cards() -> String {
+    let read = |path: PathBuf| fs::read_to_string(&path).unwrap_or_else(|error| stop(&format!("{}: {error}", path.display())));
+    files(Path::new(SYSTEMS), "txt")
+        .into_iter()
+        .filter(|path| path.ends_with("cards.txt"))
+        .map(|path| read(path) + "\n")
+        .collect()
 }
 
 /// The template of each system, as a Rust array of ids and texts.

@@ -177,7 +177,7 @@ fn a_moment_is_drawn() {
 
 #[test]
 fn verify_says_what_passed() {
-    let rows = lines(&["verify", "raft/no-persist-vote", "raft/first-election", "--json"]);
+    let rows = lines(&["verify", "raft/no-persist-vote", "raft/split-vote", "--json"]);
     let twins: Vec<bool> = rows.iter().map(|row| row["twin"] == true).collect();
     assert_eq!(twins, [false, true, false]);
     assert!(rows.iter().all(|row| row["passed"] == true), "{rows:#?}");
@@ -188,7 +188,7 @@ fn a_scenario_that_does_not_keep_its_promise_fails_with_status_1() {
     let text =
         std::fs::read_to_string(concat!(env!("CARGO_MANIFEST_DIR"), "/src/systems/raft/scenarios/first-election.toml")).unwrap();
     let file = std::path::Path::new(env!("CARGO_TARGET_TMPDIR")).join("broken-promise.toml");
-    std::fs::write(&file, text.replace("committed = 1", "committed = 99")).unwrap();
+    std::fs::write(&file, text.replace("term = 1, committed = 2", "term = 1, committed = 99")).unwrap();
     let output = netsplit(&["verify", file.to_str().unwrap()]);
     assert_eq!(output.status.code(), Some(1));
     let told = String::from_utf8_lossy(&output.stdout);
@@ -338,7 +338,7 @@ fn a_raft_log_passes_only_if_its_leaders_were_read() {
 }
 
 #[test]
-fn a_thumbnail_shows_the_end_of_a_lesson_and_a_teaser_or_a_challenge_the_opening() {
+fn a_thumbnail_shows_the_end_of_a_lesson_and_a_teaser_only_its_question() {
     let folder = std::path::Path::new(env!("CARGO_TARGET_TMPDIR")).join("thumbnails");
     let challenge = library::all().iter().find(|scenario| scenario.challenge.is_some() && scenario.system == "raft").unwrap();
     assert!(
@@ -353,9 +353,8 @@ fn a_thumbnail_shows_the_end_of_a_lesson_and_a_teaser_or_a_challenge_the_opening
     let description = |ending| read(&challenge.id, ending).lines().nth(1).unwrap().to_owned();
     assert_eq!(description("light"), description("opening.light"));
     for id in ["rpc/reply-lost", "rpc/silence-is-failure"] {
-        let [teaser, opening, end] =
-            ["teaser.light", "opening.light", "light"].map(|ending| read(id, ending).lines().nth(1).unwrap().to_owned());
-        assert!(teaser == opening && teaser != end, "{id}: {teaser}");
+        let teaser = read(id, "teaser.light");
+        assert!(!teaser.contains(">10</text>") && teaser.contains(&library::find(id).unwrap().question), "{id}: {teaser}");
     }
     unusable(&["pictures", folder.to_str().unwrap(), "rpc/reply-lots"], "unknown scenario", "rpc/reply-lost");
 }

@@ -20,6 +20,7 @@ pub(crate) mod figure;
 pub(crate) mod frame;
 pub mod geometry;
 pub(crate) mod glyph;
+pub(crate) mod illustration;
 pub(crate) mod label;
 pub(crate) mod lanes;
 pub mod layout;

@@ -3,6 +3,7 @@
 //! A [`Playback`](playback::Playback) owns a session, plays it, and returns the rows and pictures at the cursor. Each other module
 //! adds one feature to it.
 
+mod cards;
 pub mod compare;
 pub mod diagram;
 #[allow(dead_code, unused_imports, reason = "only the page explores through a playback")]

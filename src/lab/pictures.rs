@@ -1,14 +1,16 @@
 //! The still pictures of a scenario. The build writes them to files, and a page without those files draws them itself.
 
+use super::cards::illustration;
 use super::playback::{Goals, Playback};
 use crate::contract::validate::OpenError;
 use crate::drawing::layout::ViewOptions;
 use crate::drawing::scene::Scene;
-use crate::drawing::thumbnail::{teaser, thumbnail};
+use crate::drawing::thumbnail::thumbnail;
 use crate::scenario::Compiled;
 use crate::scenario::verify::{ends_us, with_steps};
 use crate::systems;
 use crate::timeline::Session;
+use crate::view::rows::ScenarioText;
 use crate::words::Lang;
 
 /// Width and height of a card's picture, logical pixels.
@@ -26,7 +28,7 @@ pub enum Kind {
     Opening,
     /// A thumbnail of the key moment.
     Thumbnail,
-    /// A thumbnail of the opening moment, at which the reader predicts. Any later one may show the answer.
+    /// The illustration on the scenario's card: its situation, without the result.
     Teaser,
 }
 
@@ -67,22 +69,22 @@ impl<'a> Still<'a> {
         Ok(Still { scenario, playback })
     }
 
-    /// A picture of the scenario's view; `None` if the system lacks that view. Thumbnails get `size`, in logical pixels.
+    /// A picture; `None` if the view is unknown or the illustration malformed. All but the opening get `size`, in logical pixels.
     pub fn scene(&mut self, kind: Kind, lang: Lang, size: (u32, u32)) -> Option<Scene> {
         let (width, height) = (f64::from(size.0), f64::from(size.1));
         let options = match kind {
             // The embed's caption names the violated property. The picture itself names the broken rule.
             Kind::Opening => ViewOptions { verdicts_elsewhere: true, ..ViewOptions::sized(EMBED.0, EMBED.1) },
-            Kind::Thumbnail | Kind::Teaser => ViewOptions::sized(width * STAGE, height * STAGE),
+            Kind::Thumbnail => ViewOptions::sized(width * STAGE, height * STAGE),
+            Kind::Teaser => {
+                let lesson = &self.scenario.lesson;
+                return illustration(&lesson.id, ScenarioText::new(lang, lesson).question, (width, height));
+            }
         };
         // The picture's chips are rows of the lab.
         self.playback.set_lang(lang);
         let scene = self.playback.whole_scene(&self.scenario.lesson.view, &ViewOptions { lang, ..options })?;
         let is_pair = self.scenario.plan.second.is_some();
-        Some(match kind {
-            Kind::Opening => scene,
-            Kind::Thumbnail => thumbnail(scene, is_pair, width, height),
-            Kind::Teaser => teaser(scene, is_pair, width, height),
-        })
+        Some(if kind == Kind::Thumbnail { thumbnail(scene, is_pair, width, height) } else { scene })
     }
 }

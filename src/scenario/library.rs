@@ -169,7 +169,8 @@ fn violated_properties(scenario: &Scenario) -> Vec<&'static str> {
 /// The kinds of faults, as lists offer them.
 const FAULTS: [&str; 6] = ["crash", "pause", "cut", "messages", "clock", "disk"];
 
-fn faults(scenario: &Scenario) -> Vec<&'static str> {
+/// The kinds of faults in a scenario's plan and steps.
+pub(crate) fn faults(scenario: &Scenario) -> Vec<&'static str> {
     let plan = &scenario.plan;
     let steps = scenario.steps.iter().filter_map(|step| step.action.as_ref()).flat_map(Action::parts);
     let mut found: Vec<&str> = plan.faults.iter().map(|fault| &fault.action).chain(steps).filter_map(fault_of).collect();

@@ -9,8 +9,8 @@ use crate::words::Lang;
 use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
 
-/// A built-in scenario's picture as SVG, as `netsplit pictures` writes it: a thumbnail of its key moment, that thumbnail
-/// without the result, or its opening moment. The call plays the scenario. An unknown argument gives `undefined`.
+/// A built-in scenario's picture as SVG, as `netsplit pictures` writes it: a thumbnail of its key moment, its card's
+/// illustration, or its opening moment. The call plays the scenario. An unknown argument gives `undefined`.
 #[wasm_bindgen(js_name = scenarioPicture)]
 #[allow(unreachable_pub, reason = "wasm-bindgen exports only public functions")]
 pub fn scenario_picture(

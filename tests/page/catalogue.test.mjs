@@ -228,13 +228,13 @@ test("no card's text can break inside a quantity, a numbered name or an equation
   }
 });
 
-test("only a finished card shows its result and the violated property", async (t) => {
+test("only a finished card names the violated property, and it keeps its illustration", async (t) => {
   const finished = ["raft/even-majority"];
   const { page } = await catalog(t, { path: "#scenarios?property=election-safety", finished });
   const links = cards(page).getByRole("link");
   assert.ok((await links.count()) > 2);
   assert.deepEqual(await idsOf(links.filter({ hasText: /Violates: .*Election Safety/ })), finished);
-  assert.deepEqual(await idsOf(links.filter({ hasNot: page.locator("img[src*=teaser]") })), finished);
+  assert.deepEqual(await idsOf(links.filter({ hasText: "Finished", has: page.locator("img[src*=teaser]") })), finished);
 });
 
 test("a host without pictures shows cards of text", async (t) => {

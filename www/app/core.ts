@@ -84,7 +84,7 @@ export class Core {
   }
 
   /** A card's picture as SVG. The call plays the scenario. */
-  scenarioPicture(id: string, kind: "thumbnail" | "teaser", theme: "light" | "dark") {
+  scenarioPicture(id: string, kind: "teaser", theme: "light" | "dark") {
     return this.#guard(() => this.#glue.scenarioPicture(id, kind, theme, language()));
   }
 

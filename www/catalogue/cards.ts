@@ -78,10 +78,9 @@ export function picture(host: Host, card: Card) {
     pictures = false;
     host.draw();
   };
-  const kind = isFinished(card.id) ? "thumbnail" : "teaser";
   const theme = host.app.look.theme === "dark" ? "dark" : "light";
-  if (!hasPictureFiles()) return drawnPicture(host.app.wasm, card.id, kind, theme);
-  const source = pictureOf(card.id, theme, kind);
+  if (!hasPictureFiles()) return drawnPicture(host.app.wasm, card.id, "teaser", theme);
+  const source = pictureOf(card.id, theme, "teaser");
   return html`<img class="card-picture" loading="lazy" decoding="async" src=${until(source)} alt="" width="480" height="300" @error=${lost} />`;
 }
 

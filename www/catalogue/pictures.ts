@@ -8,7 +8,7 @@ import { language } from "../ui/language.ts";
 export const hasPictureFiles = () => IS_ONE_FILE || isPublished();
 
 /** The URL of a scenario's picture file. */
-export function pictureOf(id: string, theme: string, kind: "thumbnail" | "teaser" | "opening"): string | Promise<string> {
-  const words = `${kind === "thumbnail" ? "" : `${kind}.`}${language() === "en" ? "" : `${language()}.`}`;
-  return imageUrl(`data/pictures/${id.replaceAll("/", "-")}.${words}${theme}.svg`);
+export function pictureOf(id: string, theme: string, kind: "teaser" | "opening"): string | Promise<string> {
+  const lang = language() === "en" ? "" : `${language()}.`;
+  return imageUrl(`data/pictures/${id.replaceAll("/", "-")}.${kind}.${lang}${theme}.svg`);
 }

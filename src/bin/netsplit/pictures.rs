@@ -1,5 +1,5 @@
-//! `netsplit pictures`: draws a thumbnail of each scenario's key moment (for cards) and its opening moment (for embeds before
-//! Play), and writes the captions.
+//! `netsplit pictures`: draws each scenario's illustration (for cards), its opening moment (for embeds before Play) and a
+//! thumbnail of its key moment, and writes the captions.
 
 use super::{Done, Failure, compile};
 use netsplit::drawing::palette::Theme;
@@ -18,7 +18,7 @@ use std::path::{Path, PathBuf};
 pub(super) struct Arguments {
     /// Output folder. Files are named like `raft-leader-crash.light.svg`, `raft-leader-crash.dark.svg` and, in German,
     /// `raft-leader-crash.de.light.svg`. Pictures of the opening moment start with `raft-leader-crash.opening`, and a
-    /// thumbnail without the result with `raft-leader-crash.teaser`.
+    /// card's illustration with `raft-leader-crash.teaser`.
     /// `raft-leader-crash.json` has the title, the question and a description of the opening picture in every language
     folder: PathBuf,
     /// Ids of the scenarios to draw (default: all)
@@ -62,7 +62,10 @@ fn draw(name: &Path, scenario: &Compiled, kind: Kind, size: (u32, u32)) -> Done 
     let view = &scenario.lesson.view;
     let mut still = Still::of(scenario, kind)?;
     for lang in Lang::ALL {
-        let unknown = || Diagnostic::at(&scenario.lesson.id, format!("unknown view `{view}`"), "use one of the system's views");
+        let unknown = || match kind {
+            Kind::Teaser => Diagnostic::at(&scenario.lesson.id, "malformed illustration", "correct the system's cards.txt"),
+            _ => Diagnostic::at(&scenario.lesson.id, format!("unknown view `{view}`"), "use one of the system's views"),
+        };
         let scene = still.scene(kind, lang, size).ok_or_else(unknown)?;
         for (shade, theme) in [("light", Theme::Light), ("dark", Theme::Dark)] {
             let ending = if lang == Lang::En { shade.to_owned() } else { format!("{}.{shade}", lang.code()) };

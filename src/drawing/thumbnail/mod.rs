@@ -25,6 +25,7 @@ pub fn thumbnail(scene: Scene, is_pair: bool, width: f64, height: f64) -> Scene 
 }
 
 /// Like [`thumbnail`], with a question mark in place of the headline's words, which may answer a lesson's prediction.
+#[deprecated(note = "cards show illustrations, which `netsplit pictures` draws")]
 pub fn teaser(scene: Scene, is_pair: bool, width: f64, height: f64) -> Scene {
     reduce(scene, |shapes| if is_pair { None } else { Some(Headline::take(shapes)?.withheld(shapes)) }, width, height)
 }
