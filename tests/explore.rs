@@ -230,7 +230,7 @@ fn bad_arguments_get_a_hint_and_status_2() {
 
 #[test]
 fn of_two_runs_one_must_be_chosen() {
-    netsplit("run raft/first-election --set second.pre_vote=0 --save explore-pair.toml", &[], 0);
+    netsplit("run raft/first-election --set second.pre_vote=1 --save explore-pair.toml", &[], 0);
     let search = "explore explore-pair.toml --systematic --depth 3";
     assert!(netsplit(search, &[], 2).1.contains("--only first"));
     assert_eq!(summary(&format!("{search} --only second"))["end"], "depth");

@@ -69,7 +69,7 @@ fn json_lines_name_their_type() {
     for (script, status, expected) in [
         ("netsplit run raft/first-election --json", 0, "event verdict summary"),
         ("netsplit run store/one-partition --until 0s --json", 0, "event verdict run verdict run summary"),
-        ("netsplit verify raft/first-election --json", 0, "verification"),
+        ("netsplit verify raft/split-vote --json", 0, "verification"),
         ("netsplit scenarios --json", 0, "scenario"),
         ("netsplit mutants --json", 0, "mutant"),
         ("printenv WRITE | netsplit check --json -", 0, "judgment"),
@@ -104,7 +104,7 @@ fn steps_give_the_run_that_verify_checks() {
         assert_ne!(fingerprint(""), verified);
         assert!(sh(&format!("netsplit run {id} --until 0s"), 0).1.contains("add --steps"));
     }
-    assert_eq!(sh("netsplit run raft/first-election", 0).1, "");
+    assert_eq!(sh("netsplit run raft/first-election --steps", 0).1, "");
 }
 
 #[test]

@@ -302,6 +302,11 @@ pub(crate) fn beside<'a>(first: &'a SystemInfo, plan: &Plan) -> Systems<'a> {
     Systems([first, plan.other_system().and_then(info).unwrap_or(first)])
 }
 
+/// The logs and majorities for the cluster view, if the run's system reports them.
+pub(crate) fn majorities(run: &dyn Run, past: past::Past<'_>) -> Option<replicated::majorities::Majorities> {
+    raft::majorities::of(run, past)
+}
+
 /// Like [`open`], for a system that need not be in [`SYSTEMS`].
 pub fn open_with(entry: &Entry, plan: &Plan) -> Result<Box<dyn Run>, OpenError> {
     let run = if plan.second.is_some() { open_pair(entry, plan) } else { open_single(entry, plan) }?;

@@ -23,6 +23,8 @@ pub(crate) trait Trace {
     fn time_of(&self, id: EventId) -> Option<u64>;
     /// The events of all faults and user actions.
     fn faults(&self) -> Vec<Event>;
+    /// The notes that mark the time bar, each with its node, newest first.
+    fn milestones(&self) -> Box<dyn Iterator<Item = (NodeId, &Note)> + '_>;
     /// The action that an event executed.
     fn action(&self, event: &Event) -> Option<Action>;
 }
@@ -145,6 +147,11 @@ impl<'a> Past<'a> {
     pub(crate) fn actions(&self) -> Vec<(Event, Action)> {
         let Some(trace) = self.0 else { return Vec::new() };
         trace.faults().into_iter().filter_map(|event| Some((event, trace.action(&event)?))).collect()
+    }
+
+    /// All elections and commits since the start, each with its node, newest first.
+    pub(crate) fn milestones(self) -> impl Iterator<Item = (NodeId, &'a Note)> {
+        self.0.into_iter().flat_map(Trace::milestones)
     }
 
     /// All pauses and crashes since the start, oldest first.

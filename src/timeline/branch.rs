@@ -600,6 +600,14 @@ impl Tree {
         marks.collect()
     }
 
+    /// The marks of a branch before a position, newest first.
+    pub(super) fn marks_backward(&self, id: BranchId, end: u64) -> impl Iterator<Item = &Mark> {
+        self.line(id).flat_map(move |(id, below)| {
+            let marks = self.branch(id).trace.marks();
+            marks[..marks.partition_point(|mark| mark.position < below.min(end))].iter().rev()
+        })
+    }
+
     /// Brings back what was dropped in a range.
     pub(super) fn recall(&mut self, id: BranchId, range: Range<u64>) {
         self.stamp += 1;

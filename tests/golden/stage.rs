@@ -19,6 +19,13 @@ pub(super) fn run(id: &str, at_ms: u64, faults: &[Action]) -> Playback {
     let scenario = library::find(id).expect("the scenario exists");
     let mut plan =
         compile(scenario, netsplit::systems::info(&scenario.system).expect("its system exists")).expect("it compiles").plan;
+    if id == PARTITION {
+        // These pictures need writes that are under way when the faults begin.
+        let writes = "system = 'raft'\n[plan]\ncluster = { servers = 5, clients = 2 }\nend = '5 s'\n\
+                      generator = { from = '300 ms', until = '60 s', every = '120 ms to 200 ms', keys = 2, mix = { put = 1 } }";
+        let (_, busy) = netsplit::scenario::file::read("busy.toml", writes).expect("it compiles");
+        (plan.seed, plan.workload) = (11, busy.plan.workload);
+    }
     plan.faults.extend(faults.iter().map(|action| PlannedAction { at_us: 600_000, action: action.clone() }));
     let mut session = Session::open(plan, Default::default(), netsplit::systems::open).expect("it opens");
     session.seek_time(at_ms * 1_000);
@@ -108,6 +115,15 @@ fn a_majority_counts_a_bridge_but_no_crashed_server() {
     let scene = cluster(&run(PARTITION, 700, &[Action::Cut(bridge)]), &desktop());
     golden("stage-bridge", &scene, Theme::Light);
     assert_shows(&scene, "3 of 5 with the bridge: a majority");
+}
+
+#[test]
+fn a_failover_shows_both_majorities() {
+    let mut run = run("raft/leader-crash", 800, &[]);
+    run.act(Action::Crash(NodeId(0))).expect("the leader runs");
+    run.seek_time(1_150_000);
+    run.work(&mut |_| false);
+    golden("stage-majorities", &cluster(&run, &desktop()), Theme::Light);
 }
 
 #[test]

@@ -22,9 +22,16 @@ async function stepTo(page, sentence) {
   assert.fail(`nothing says ${sentence}`);
 }
 
-test("Why? tells the reason, the rule in words, its source and its code, and leads to the cause", async (t) => {
+/** Opens the first lesson and steps to its election. Time waits once for the lesson's first step. */
+async function visitElection(t) {
   const { page } = await lab.visit(t, { path: "#raft/first-election", ...calm });
+  await page.evaluate(() => document.querySelector("netsplit-lab").app.time.step("event"));
   await stepTo(page, /becomes leader/);
+  return page;
+}
+
+test("Why? tells the reason, the rule in words, its source and its code, and leads to the cause", async (t) => {
+  const page = await visitElection(t);
   const sentence = await caption(page);
   assert.match(sentence, /becomes leader/);
   await page.locator("netsplit-caption").getByRole("button", { name: "Why?" }).click();
@@ -57,8 +64,7 @@ test("Why? shows the wrong lines of a broken rule, marked, and the right ones af
 });
 
 test("Why? is asked from the list of events and from Inspect, too", async (t) => {
-  const { page } = await lab.visit(t, { path: "#raft/first-election", ...calm });
-  await stepTo(page, /becomes leader/);
+  const page = await visitElection(t);
   await openTab(page, "Events");
   await page.locator("netsplit-events").getByRole("button", { name: "Why?" }).click();
   await page.getByRole("dialog", { name: "Why?" }).getByText("rules.rs, line").first().waitFor();

@@ -1,7 +1,7 @@
 //! The focused run's trace, as the views of systems read it.
 
 use super::Playback;
-use crate::base::{EventId, Note, RunSide};
+use crate::base::{EventId, NodeId, Note, RunSide};
 use crate::sim::plan::Action;
 use crate::sim::trace::Event;
 use crate::systems::past::Trace;
@@ -38,6 +38,12 @@ impl Trace for Playback {
         let faults = marks.iter().filter(|mark| matches!(mark.shape, MarkShape::Fault | MarkShape::Intervention));
         // An action reaches both runs of a pair, and has its mark in the first.
         faults.filter(|mark| mark.position < cursor && mark.event.id.which() == RunSide::First).map(|mark| mark.event).collect()
+    }
+
+    fn milestones(&self) -> Box<dyn Iterator<Item = (NodeId, &Note)> + '_> {
+        Box::new(
+            self.session.marks_backward().filter_map(|mark| Some((self.of_focus(&mark.event)?.node()?, mark.note.as_ref()?))),
+        )
     }
 
     fn action(&self, event: &Event) -> Option<Action> {

@@ -121,13 +121,18 @@ pub(in crate::systems) fn list_value(list: &[u64]) -> FieldValue {
     })
 }
 
+/// Whether a leader knows an entry to be on a voter's disk.
+pub(super) fn has_confirmed(leader: &Server, voter: NodeId, index: u64) -> bool {
+    match leader.progress(voter) {
+        Some(progress) => progress.match_index >= index,
+        None => voter == leader.id() && leader.persisted_index() >= index,
+    }
+}
+
 /// The number of voters on whose disks a leader knows an entry to be, and the number that it needs. In a joint configuration,
 /// these are the old or the new voters, whichever lack more.
 fn copies(leader: &Server, index: u64) -> Option<(usize, usize)> {
-    let has_entry = |voter: &NodeId| match leader.progress(*voter) {
-        Some(progress) => progress.match_index >= index,
-        None => *voter == leader.id() && leader.persisted_index() >= index,
-    };
+    let has_entry = |voter: &NodeId| has_confirmed(leader, *voter, index);
     let (rules, membership) = (leader.config().rules, leader.membership());
     let electorates = rules.electorates(membership.voters(), membership.outgoing());
     let counts = electorates.iter().filter(|voters| !voters.is_empty());

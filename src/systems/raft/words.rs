@@ -88,7 +88,7 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("raft.glossary.term", "Term: a numbered period with at most one leader"),
     ("raft.glossary.heartbeat", "Heartbeat: tells followers that the leader is alive"),
     ("raft.glossary.timer", "Gray ring: time until a follower tries to become leader"),
-    ("raft.glossary.pre-candidate", "Pre-candidate: asks in a pre-vote whether it could win"),
+    ("raft.glossary.pre-candidate", "Pre-vote: a pre-candidate asks whether it could win"),
     ("raft.glossary.candidate", "Candidate: asks for votes to lead a new term"),
     ("raft.role.follower", "follower"),
     ("raft.role.pre-candidate", "pre-candidate"),

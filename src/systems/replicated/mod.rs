@@ -7,5 +7,6 @@ pub mod kv;
 pub mod locks;
 pub mod log_grid;
 pub mod machine;
+pub(crate) mod majorities;
 pub mod quorum;
 pub(crate) mod text;

@@ -183,6 +183,11 @@ impl Session {
         marks
     }
 
+    /// The marks before the cursor, newest first.
+    pub(crate) fn marks_backward(&self) -> impl Iterator<Item = &Mark> {
+        self.tree.marks_backward(self.here.branch, self.cursor().position)
+    }
+
     /// The first difference between the runs of a pair on the current branch, even if it lies after the cursor.
     pub fn difference(&self) -> Option<&Difference> {
         self.tree.branch(self.here.branch).difference.as_ref()

@@ -13,6 +13,7 @@ use crate::drawing::frame::ViewFrame;
 use crate::drawing::geometry::Area;
 use crate::drawing::layout::Placement;
 use crate::drawing::selectable::Selectable;
+use crate::systems::replicated::majorities::Majorities;
 use std::ops::Deref;
 
 /// One picture: its input, where nodes stand, and what is pointed at.
@@ -32,6 +33,8 @@ pub(super) struct Frame<'a> {
     pub(super) traitors: Vec<TraitorView>,
     /// The cluster's newest configuration, if its members can differ from its servers.
     pub(super) members: Option<Members>,
+    /// The logs and majorities, if they are the picture's subject.
+    pub(super) majorities: Option<Majorities>,
     selected: Option<Selectable>,
     hovered: Option<Selectable>,
     focused: Option<Selectable>,
@@ -73,6 +76,7 @@ impl<'a> Frame<'a> {
             elections,
             traitors: run.map(Run::traitors).unwrap_or_default(),
             members: run.and_then(|run| run.members(&Vec::from_iter((0..input.cluster().servers).map(NodeId)))),
+            majorities: None,
             selected: object(&input.options.selected),
             hovered: object(&input.options.hover),
             focused: object(&input.options.focus),
@@ -102,6 +106,16 @@ impl<'a> Frame<'a> {
         }
         let queue = if node.queue.is_some() && placement.radius >= Placement::NAMED { 12.0 } else { 0.0 };
         Area::around(placement.center.by(-queue / 2.0, 0.0), placement.reach() + queue / 2.0, placement.reach())
+    }
+
+    /// Whether the number of messages is the subject. Servers then show neither data nor epochs.
+    pub(super) fn counts_messages(&self) -> bool {
+        self.subject == Subject::Links
+    }
+
+    /// Whether a group of servers is outlined.
+    pub(super) fn has_majorities(&self) -> bool {
+        self.majorities.as_ref().is_some_and(|facts| facts.saved.is_some() || facts.voted.is_some())
     }
 
     /// Whether names come on focus and with the zoom only.

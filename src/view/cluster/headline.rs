@@ -4,6 +4,7 @@ use super::frame::Frame;
 use super::label::Labels;
 use crate::base::NodeId;
 use crate::contract::conflict::{Conflict, Resolution};
+use crate::contract::cost::Cost;
 use crate::contract::inspect::{FieldValue, Fill as RoleFill};
 use crate::contract::keys;
 use crate::contract::run::Run;
@@ -19,15 +20,19 @@ pub(crate) type Headline = (String, String);
 
 /// The facts that a run does not know about itself.
 #[derive(Default)]
-pub(crate) struct Context {
+pub(crate) struct Context<'a> {
+    /// The costs of this run and of a rival protocol beside it. They replace `cost`.
+    pub(crate) rival_costs: Option<[&'a Cost; 2]>,
     /// The cost of a decision, if another protocol runs beside it. It is empty until the first decision.
     pub(crate) cost: Option<Headline>,
     /// True beside another run while there has been no partition or crash, so that the two differ mainly in speed.
     pub(crate) compares_waits: bool,
+    /// True beside another run, whose picture must be comparable.
+    pub(crate) is_paired: bool,
 }
 
 /// The most telling number. A zero counts only while a fault threatens it.
-pub(super) fn of(frame: &Frame<'_>, run: &dyn Run, conflict: Option<&Conflict>, context: Context) -> Option<Headline> {
+pub(super) fn of(frame: &Frame<'_>, run: &dyn Run, conflict: Option<&Conflict>, context: Context<'_>) -> Option<Headline> {
     let is_split = frame.panels.len() > 1 && frame.places.is_empty();
     let is_partly_cut = !is_split && frame.cluster().clients > 0 && frame.links.iter().any(|link| link.cut);
     let given_up = || counted(frame, "headline.unanswered", run.operations_with("unknown") as u64, "");

@@ -45,7 +45,7 @@ pub(super) fn draw(scene: &mut Scene, labels: &mut Labels, input: &Frame<'_>, si
                 let line = if pointed {
                     Shape::line(from, to).outlined(Role::Ink, 3.0)
                 } else {
-                    Shape::line(from, to).outlined(Role::Line, 1.0).faded(0.35)
+                    Shape::line(from, to).outlined(Role::Line, 1.0).faded(if input.has_majorities() { 0.12 } else { 0.35 })
                 };
                 scene.push(input.actors().named(line, Selectable::Link(a, b), label).faded(input.strength_between(a, b)));
             }

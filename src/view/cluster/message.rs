@@ -17,6 +17,7 @@ use crate::drawing::scene::{Anchor, Dash, Role, Scene, Shape};
 use crate::drawing::selectable::Selectable;
 use crate::drawing::sheet::Sheet;
 use crate::node::Class;
+use crate::systems::replicated::majorities::Stage;
 use crate::words;
 
 /// Kinds are written while no more than this many messages that are not routine are in view.
@@ -90,12 +91,14 @@ pub(super) fn draw(sheet: &mut Sheet, labels: &mut Labels, input: &Frame<'_>, al
     }
     let (routine, others): (Vec<&Placed<'_>>, Vec<_>) = clear.into_iter().partition(|placed| placed.message.faint);
     let few = others.len() <= WRITTEN_UP_TO && input.witness.is_none();
-    let with_routine = others.len() + routine.len() <= WRITTEN_UP_TO && input.options.width >= NARROW;
+    let is_failover = input.majorities.as_ref().is_some_and(|facts| facts.stage() == Some(Stage::Inherited));
+    let with_routine = others.len() + routine.len() <= WRITTEN_UP_TO && input.options.width >= NARROW && !is_failover;
+    let with_routine = with_routine && input.traitors.is_empty();
     // Messages that say the same share one label.
     let lost = words::word(input.options.lang, "message.lost").to_owned();
     let mut written = Vec::from_iter(has_lost_mark.then(|| lost.clone()));
     for placed in others.into_iter().chain(routine) {
-        let wordings = || words::stage::message(input.options.lang, placed.message, &input.names);
+        let wordings = || wordings(input, placed.message);
         if is_pointed_at(placed) {
             labels.insist(&label_places(placed), &wordings()[0]);
         } else if few && (with_routine || !placed.message.faint) {
@@ -105,6 +108,13 @@ pub(super) fn draw(sheet: &mut Sheet, labels: &mut Labels, input: &Frame<'_>, al
             }
         }
     }
+}
+
+/// A message's labels. Beside majorities, a label omits an epoch that the sender shows or has yet to reach.
+fn wordings(input: &Frame<'_>, message: &MessageView) -> Vec<String> {
+    let is_old = input.nodes.get(message.from.index()).is_some_and(|sender| sender.epoch > message.epoch);
+    let plain = (input.majorities.is_some() && !is_old).then(|| MessageView { epoch: None, ..message.clone() });
+    words::stage::message(input.options.lang, plain.as_ref().unwrap_or(message), &input.names)
 }
 
 /// What there is on a band, and how much, while there are few bands.

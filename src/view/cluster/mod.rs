@@ -1,12 +1,14 @@
 //! The cluster view: nodes, links, partitions and messages in flight at one moment.
 //!
-//! Drawn from below: sides, links, votes, bands and tails, nodes, messages, notes and labels, chips. Notes and labels look for a free place;
+//! Drawn from below: sides or majorities, links, votes, bands and tails, nodes, messages, notes and labels, chips. Notes and labels look for a free place;
 //! one that finds none is left out unless something points at its owner.
 //!
 //! Large clusters show less of each node and of each message ([`crate::drawing::layout::Placement`], `message`), and what is out of view is not
 //! drawn at all.
 
 mod conflict;
+mod cost;
+mod faces;
 mod frame;
 mod group;
 mod headline;
@@ -14,6 +16,7 @@ mod inscription;
 mod item;
 mod label;
 mod link;
+mod majorities;
 mod message;
 mod node;
 mod notes;
@@ -116,12 +119,16 @@ pub fn cluster_scene(input: &ClusterInput<'_>) -> Scene {
 }
 
 /// Draws the cluster with the data and results of its run.
-pub(crate) fn run_scene(input: &ClusterInput<'_>, run: Option<&dyn Run>, past: Past<'_>, context: Context) -> Scene {
+pub(crate) fn run_scene(input: &ClusterInput<'_>, run: Option<&dyn Run>, past: Past<'_>, context: Context<'_>) -> Scene {
     let elections = votes::elections(input, past);
     let mut evidence = input.witness.map(|evidence| votes::with_voters(evidence, &elections));
-    // The evidence names only honest nodes, but a traitor is its cause.
+    // The evidence names only honest nodes, but a traitor is its cause. Two faces deceive every node.
     if let Some((evidence, run)) = evidence.as_mut().zip(run) {
-        evidence.nodes.extend(run.traitors().iter().map(|traitor| traitor.node));
+        for traitor in run.traitors() {
+            evidence
+                .nodes
+                .extend(input.nodes.iter().map(|node| node.id).filter(|id| *id == traitor.node || traitor.second_face.is_some()));
+        }
     }
     let input = &ClusterInput { witness: evidence.as_ref(), ..*input };
     let options = input.options;
@@ -129,7 +136,10 @@ pub(crate) fn run_scene(input: &ClusterInput<'_>, run: Option<&dyn Run>, past: P
     let sides = input.islands.map_or_else(follow, <[Vec<NodeId>]>::to_vec);
     let draft: Option<Vec<_>> =
         options.draft.as_ref().map(|draft| draft.iter().filter(|side| !side.is_empty()).cloned().collect());
-    let frame = arrange(input, run, elections, &context, draft.as_ref().unwrap_or(&sides));
+    let mut frame = arrange(input, run, elections, &context, draft.as_ref().unwrap_or(&sides));
+    frame.majorities = if context.is_paired { None } else { majorities::of(&frame, past) };
+    let (faces, costs) = (faces::Faces::of(&frame), context.rival_costs);
+    let groups = majorities::groups(&frame);
     let conflict = run.and_then(Run::conflict);
     let headline = run.and_then(|run| headline::of(&frame, run, conflict.as_ref(), context));
     let mut summary = String::new();
@@ -137,6 +147,8 @@ pub(crate) fn run_scene(input: &ClusterInput<'_>, run: Option<&dyn Run>, past: P
         summary = words::cluster_label(options.lang, input.nodes, input.messages.len(), input.now_us as u64, &input.names);
         summary.extend(headline.iter().map(|(number, words)| format!(" {number} {words}.")));
         summary += &if frame.places.is_empty() { sides::sentences(&frame) } else { places::sentences(&frame) };
+        summary += &majorities::sentences(&frame, &groups);
+        summary.extend(faces.iter().map(|faces| faces.sentences(&frame)));
         summary += &votes::sentences(&frame);
         summary.extend(conflict.iter().map(|conflict| conflict::sentences(&frame, conflict)));
     }
@@ -146,10 +158,18 @@ pub(crate) fn run_scene(input: &ClusterInput<'_>, run: Option<&dyn Run>, past: P
     let width = draw_chips(&mut chips, input.chips, Point::new(12.0, layout::STRIP / 2.0 + 4.0), options.width);
     labels.sheet.reserve(Area { left: 0.0, top: 0.0, width, height: chips_height(input) });
     nodes.iter().for_each(|node| labels.sheet.reserve(frame.area(node)));
+    traitor::reserve_pills(&mut labels.sheet, &frame, &nodes);
 
     let draw_panels = if frame.places.is_empty() { sides::draw } else { places::draw };
     draw_panels(sheet.scene(), &mut labels, &frame);
-    notes::draw(&mut labels, &frame, &nodes);
+    majorities::draw_tags(&mut labels, &frame, &groups, &nodes);
+    if let Some(costs) = costs {
+        cost::draw(&mut labels, &frame, costs, chips_height(input));
+        cost::draw_links(&mut sheet, &frame, costs[0]);
+    }
+    let with_card = faces.as_ref().map(|faces| faces.draw(&mut sheet, &mut labels, &frame)).unwrap_or_default();
+    notes::draw(&mut labels, &frame, &Vec::from_iter(nodes.iter().copied().filter(|node| !with_card.contains(&node.id))));
+    majorities::draw(sheet.scene(), &mut labels, &frame, &groups);
     // On a panel, a card would seem to belong to that side or place.
     if let (Some(conflict), [_]) = (&conflict, &frame.panels[..]) {
         conflict::draw(&mut labels, &frame, conflict);
@@ -166,7 +186,7 @@ pub(crate) fn run_scene(input: &ClusterInput<'_>, run: Option<&dyn Run>, past: P
     message::draw(&mut sheet, &mut labels, &frame, &placed, has_lost_mark);
     let mut scene = sheet.finish(summary);
     scene.shapes.extend(labels.sheet.finish(String::new()).shapes.into_iter().chain(chips));
-    if frame.panels.len() > 1 {
+    if frame.panels.len() > 1 || frame.has_majorities() {
         remove_halos(&mut scene.shapes);
     }
     scene
@@ -192,13 +212,15 @@ fn arrange<'a>(
     input: &'a ClusterInput<'a>,
     run: Option<&'a dyn Run>,
     elections: Vec<votes::Election>,
-    context: &Context,
+    context: &Context<'_>,
     sides: &[Vec<NodeId>],
 ) -> Frame<'a> {
     let head = chips_height(input) + if context.cost.is_some() { layout::STRIP - 2.0 } else { 0.0 };
+    let head = head + context.rival_costs.map_or(0.0, |_| cost::height(input.options));
     let (names, places): (Vec<_>, Vec<_>) = run.filter(|_| sides.is_empty()).map(Run::places).into_iter().flatten().unzip();
     let (subject, groups) = match run.and_then(Run::label) {
         _ if !places.is_empty() => (Subject::Places, &places[..]),
+        _ if context.rival_costs.is_some() => (Subject::Links, sides),
         // A run has a label so that its results can be compared with those of another. Replicated logs are compared by their servers.
         Some(_) if !run.is_some_and(has_log) => (if context.compares_waits { Subject::Waits } else { Subject::Outcomes }, sides),
         _ => (Subject::Servers, sides),
@@ -280,7 +302,7 @@ fn draw_legend(labels: &mut Labels, input: &Frame<'_>) {
     epochs.extend(input.messages.iter().filter_map(|message| message.epoch).filter(|&epoch| epoch > 0));
     sorted::sort(&mut epochs);
     epochs.dedup();
-    if input.options.hueless || epochs.last().is_none_or(|&last| last < 2) {
+    if input.options.hueless || input.counts_messages() || epochs.last().is_none_or(|&last| last < 2) {
         return;
     }
     let swatch = |epoch| Shape::rect(Point::new(0.0, -6.0), 12.0, 12.0, 3.0).filled(Role::epoch(epoch));

@@ -3,7 +3,7 @@
 use super::frame::Frame;
 use super::label::{Labels, two_lines};
 use super::remarks::{self, Remark};
-use super::{inscription, item, outcome};
+use super::{inscription, item, majorities, outcome};
 use crate::contract::inspect::{FieldValue, NodeStatus, NodeView};
 use crate::contract::stored::{Item, Stored};
 use crate::drawing::arrangement::{Notes, Subject};
@@ -63,8 +63,8 @@ struct Column<'a> {
     stored: Stored,
     /// The keys of the items that are drawn.
     shown: Vec<FieldValue>,
-    /// The first row is the node's name.
-    has_name: bool,
+    /// The first row is the node's name or its log.
+    has_head: bool,
     /// The top of the next row.
     at: Point,
 }
@@ -72,7 +72,9 @@ struct Column<'a> {
 impl<'a> Column<'a> {
     fn new(frame: &'a Frame<'a>, node: &'a NodeView) -> Column<'a> {
         let (placement, notes, area) = (frame.placements[node.id.index()], frame.notes[node.id.index()], frame.area(node));
-        let stored = frame.run.map(|run| run.stored(node.id)).unwrap_or_default();
+        let mut stored = frame.run.filter(|_| !frame.counts_messages()).map(|run| run.stored(node.id)).unwrap_or_default();
+        // With two faces, each side has its own last write.
+        stored.acknowledged.take_if(|_| frame.traitors.iter().any(|traitor| traitor.second_face.is_some()));
         // The first row stays in place when more rows appear.
         let top = placement.center.y - placement.radius * if node.client { 1.0 } else { 0.62 };
         let at = match notes {
@@ -80,7 +82,7 @@ impl<'a> Column<'a> {
             Notes::Right => Point::new(area.right() + 5.0, top),
             Notes::Below(_) => Point::new(placement.center.x, area.bottom() + 2.0),
         };
-        Column { frame, node, placement, notes, stored, shown: Vec::new(), has_name: false, at }
+        Column { frame, node, placement, notes, stored, shown: Vec::new(), has_head: false, at }
     }
 
     fn is_replica(&self) -> bool {
@@ -89,7 +91,7 @@ impl<'a> Column<'a> {
 
     fn draw_name(&mut self, labels: &mut Labels) {
         let Some(name) = inscription::long_name(self.frame, self.node, self.placement) else { return };
-        self.has_name = true;
+        self.has_head = true;
         if self.node.client || !matches!(self.notes, Notes::Below(_)) {
             return self.write(labels, &Remark::plain(Role::Ink, name));
         }
@@ -119,6 +121,9 @@ impl<'a> Column<'a> {
             if let Notes::Below(rows) = self.notes { usize::from(rows) } else { 2 + usize::from(self.placement.is_large()) };
         let strength = if self.node.status == NodeStatus::Crashed { 0.6 } else { 1.0 };
         let strength = strength * self.frame.strength(self.node.id);
+        if let Some(facts) = self.frame.majorities.as_ref().filter(|_| !self.node.client && rows > 0) {
+            return self.draw_log(labels, majorities::log::versions(self.frame, facts, self.node));
+        }
         let acknowledged =
             self.stored.acknowledged.as_ref().filter(|_| self.node.status == NodeStatus::Running).map(|write| &write.item);
         for item in chosen(&self.stored.items, rows, shared_key.filter(|_| self.is_replica())) {
@@ -130,6 +135,18 @@ impl<'a> Column<'a> {
             if self.put(labels, shapes.into_iter().map(|shape| shape.faded(strength)).collect(), self.at, self.notes) {
                 self.at.y += pitch;
                 self.shown.push(item.key.clone());
+            }
+        }
+    }
+
+    /// Draws the first version of a server's log that fits.
+    fn draw_log(&mut self, labels: &mut Labels, versions: impl Iterator<Item = Vec<Shape>>) {
+        for shapes in versions {
+            let height = shapes.iter().map(Shape::area).reduce(Area::union).map_or(0.0, |area| area.height);
+            if self.put(labels, shapes, self.at, self.notes) {
+                self.at.y += height + 3.0;
+                self.has_head = true;
+                return;
             }
         }
     }
@@ -165,7 +182,7 @@ impl<'a> Column<'a> {
             // Minor remarks would take the room of the decisive one.
             remarks.sort_by_key(|remark| !remark.bold);
         }
-        if self.shown.is_empty() && !self.has_name && !matches!(self.notes, Notes::Below(_)) {
+        if self.shown.is_empty() && !self.has_head && !matches!(self.notes, Notes::Below(_)) {
             let lines = if self.node.client { remarks.len().max(2) } else { remarks.len() };
             self.at.y = self.placement.center.y - (LINE * lines as f64 / 2.0).min(self.placement.radius) + 1.0;
         }

@@ -70,7 +70,7 @@ fn acknowledged_write(frame: &Frame<'_>, node: &NodeView, stored: &Stored) -> Op
     let is_down = |node: &NodeView| !node.client && node.status == NodeStatus::Crashed;
     let write = stored.acknowledged.as_ref().filter(|write| {
         let is_stored = stored.items.iter().any(|item| item.key == write.item.key && item.values == write.item.values);
-        !is_down(node) && (write.missing || (is_stored && frame.nodes.iter().any(is_down)))
+        !is_down(node) && (write.missing || (is_stored && frame.majorities.is_none() && frame.nodes.iter().any(is_down)))
     })?;
     let is_evidence = write.missing && frame.witness.is_some_and(|evidence| evidence.nodes.contains(&node.id));
     let wordings = words::stage::acknowledged(frame.options.lang, write, &frame.names).into();
