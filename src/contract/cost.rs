@@ -18,6 +18,10 @@ pub(crate) struct Cost {
     pub(crate) messages: u64,
     /// Those of them whose chain of causes reaches a client's message, and not a timer or a start.
     pub(crate) for_requests: u64,
+    /// The same by the number of their kind.
+    pub(crate) by_kind: Vec<u64>,
+    /// For each of the first 64 servers, a bit for each lower server with which it has exchanged such a message.
+    peers: Vec<u64>,
     /// The sum of all requests' latencies, whatever their outcome, without the time in their clients' queues.
     pub(crate) waited_us: u64,
     /// By server and number of its event: whether a client's message caused that event.
@@ -41,6 +45,8 @@ impl Cost {
             decisions: 0,
             messages: 0,
             for_requests: 0,
+            by_kind: Vec::new(),
+            peers: vec![0; cluster.servers.min(64).into()],
             waited_us: 0,
             is_for_request: vec![Chunked::new(); cluster.servers.into()],
             clients: vec![Client::default(); cluster.clients.into()],
@@ -62,13 +68,31 @@ impl Cost {
         }
         if matches!(event.kind, EventKind::Delivered | EventKind::Lost) && self.is_between_servers(event.item) {
             self.messages += 1;
-            self.for_requests += u64::from(is_for_request);
+            if is_for_request {
+                self.record_message(event);
+            }
         }
         self.record_queue(event, run);
         while let Some(operation) = run.returned(self.returns_seen) {
             self.returns_seen += 1;
             self.record_return(&operation);
         }
+    }
+
+    fn record_message(&mut self, event: &Event) {
+        let (kind, from, to) = (usize::from(event.sub), event.item.place().node(), event.item.place().to());
+        self.for_requests += 1;
+        self.by_kind.resize(self.by_kind.len().max(kind + 1), 0);
+        self.by_kind[kind] += 1;
+        if let Some(peers) = self.peers.get_mut(from.max(to).index()) {
+            *peers |= 1 << from.min(to).0;
+        }
+    }
+
+    /// The pairs of servers that have exchanged a message for a request.
+    pub(crate) fn links(&self) -> impl Iterator<Item = (NodeId, NodeId)> {
+        let pairs = (0..self.peers.len() as u16).flat_map(|high| (0..high).map(move |low| (NodeId(low), NodeId(high))));
+        pairs.filter(|(low, high)| self.peers[high.index()] & (1 << low.0) != 0)
     }
 
     fn follows_request(&self, cause: EventId) -> bool {

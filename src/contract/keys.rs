@@ -1,5 +1,5 @@
-//! Names of keys, as operations and descriptions write them: x, y, z, k3, k4, ... The highest numbers are seats such as 14A.
-//! Numbers beyond 32 bits hold short words, such as the values that Paxos agrees on.
+//! Names of keys, as operations and descriptions write them: x, y, z, k3, k4, ... The highest numbers are seats such as 14A,
+//! and two below them are the accounts of Ann and Bob. Numbers beyond 32 bits hold short words, such as the values of Paxos.
 
 const FIRST: [&str; 3] = ["x", "y", "z"];
 
@@ -9,6 +9,9 @@ pub(crate) const LETTERS: u32 = FIRST.len() as u32;
 /// The number of the seat 0A. Rows go up to 99, and letters to Z.
 const FIRST_SEAT: u32 = u32::MAX - 100 * 26;
 
+/// The accounts that lessons pay into, with their numbers.
+const PAYEES: [(&str, u32); 2] = [("Ann", FIRST_SEAT - 2), ("Bob", FIRST_SEAT - 1)];
+
 /// The name of a key.
 pub fn name(key: impl Into<u64>) -> String {
     let key = key.into();
@@ -17,6 +20,9 @@ pub fn name(key: impl Into<u64>) -> String {
     }
     if let Some(seat) = u32::try_from(key).ok().filter(|key| is_seat(*key)).map(|key| key - FIRST_SEAT) {
         return format!("{}{}", seat / 26, char::from(b'A' + (seat % 26) as u8));
+    }
+    if let Some((name, _)) = PAYEES.into_iter().find(|(_, number)| u64::from(*number) == key) {
+        return name.to_owned();
     }
     FIRST.get(usize::try_from(key).unwrap_or(usize::MAX)).map_or_else(|| format!("k{key}"), |name| (*name).to_owned())
 }
@@ -29,6 +35,11 @@ pub(crate) fn word(word: &str) -> Result<u64, String> {
     }
     bytes[..word.len()].copy_from_slice(word.as_bytes());
     Ok(u64::from_be_bytes(bytes))
+}
+
+/// The key of a person's account.
+pub(crate) fn payee(name: &str) -> Option<u32> {
+    PAYEES.into_iter().find(|(known, _)| *known == name).map(|(_, number)| number)
 }
 
 /// Whether a key is a seat.

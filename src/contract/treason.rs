@@ -1,6 +1,7 @@
 //! What the layers above the world see of a traitor: its conduct, its turn, and the evidence against it.
 
 use super::inspect::NodeView;
+use super::stored::Stored;
 use crate::base::{EventId, NodeId, Note};
 use crate::sim::traitor::{Conduct, LieKind};
 
@@ -64,6 +65,8 @@ pub struct TraitorView {
     pub conviction: Option<Conviction>,
     /// Its second face, with that face's timers.
     pub second_face: Option<NodeView>,
+    /// The data of its second face.
+    pub(crate) second_stored: Stored,
 }
 
 /// A draft, with the choices for each receiver.

@@ -1,6 +1,7 @@
 //! Requests and sets in a system's own nouns. Plans and the rows for programs keep the form in which they are typed.
 
 use super::{Lang, format, text};
+use crate::contract::keys;
 
 /// A typed request such as `charge x 5` in the words of `<system>.operation.<verb>`, or unchanged if there is no such text.
 pub(crate) fn request(lang: Lang, system: &str, typed: &str) -> String {
@@ -8,7 +9,8 @@ pub(crate) fn request(lang: Lang, system: &str, typed: &str) -> String {
     let (call, remark) = typed.split_at(typed.find(" (").unwrap_or(typed.len()));
     let mut words = call.split(' ');
     let [verb, key, first, second] = std::array::from_fn(|_| words.next().unwrap_or_default());
-    let own = format!("{system}.operation.{verb}");
+    let is_payment = verb == "add" && keys::payee(key).is_some();
+    let own = if is_payment { "operation.payment".to_owned() } else { format!("{system}.operation.{verb}") };
     if text(lang, &own).is_none() {
         return typed.to_owned();
     }

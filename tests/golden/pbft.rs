@@ -1,5 +1,6 @@
 //! PBFT's replicas and sequence numbers: the pictures, what they say about a run, and their legibility in any run.
 
+use super::leases::last_picture;
 use super::legible::{assert_legible, texts};
 use super::pictures::golden;
 use netsplit::base::NodeId;
@@ -137,7 +138,7 @@ fn a_view_change_carries_a_certificate_over() {
     let lab = lab_at(silent_primary(), 1_200);
     let scene = wide(&lab, "replicas");
     for text in
-        ["Report of R2: A as number 1, view 0", "Report of R3: no certificate", "The NEW-VIEW proposes A as number 1, view 1"]
+        ["Report of R2: A as number 1, view 0", "Report of R3: nothing prepared", "The NEW-VIEW proposes A as number 1, view 1"]
     {
         assert!(scene.label.contains(text), "{}", scene.label);
     }
@@ -193,5 +194,16 @@ fn clusters_of_any_size_are_legible() {
             if servers < 64 { 420_000 } else { 91_000 },
             &format!("{servers} replicas"),
         );
+    }
+}
+
+#[test]
+fn the_endings_of_two_faces_an_honest_round_and_the_comparison_with_hotstuff() {
+    for (name, id, view, width) in [
+        ("cluster-two-faces", "raft/two-faced-server", "cluster", 1026.0),
+        ("pbft-phases", "pbft/honest-round", "replicas", 1026.0),
+        ("cluster-cost", "hotstuff/beside-pbft", "cluster", 512.0),
+    ] {
+        golden(name, &last_picture(id, view, &ViewOptions::sized(width, 434.0)), Theme::Light);
     }
 }

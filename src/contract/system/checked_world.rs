@@ -181,6 +181,7 @@ impl<S: System> CheckedWorld<S> {
 
     fn traitor_view(&self, node: NodeId) -> Option<TraitorView> {
         let traitor = self.world.traitor(node)?;
+        let second = self.world.showing_second_face(node);
         Some(TraitorView {
             node,
             conduct: traitor.conduct.clone(),
@@ -188,12 +189,13 @@ impl<S: System> CheckedWorld<S> {
             waiting: traitor.drafts.len(),
             last_turn: traitors::last_turn(&self.world, node),
             conviction: S::conviction(&self.checks, node),
-            second_face: self.second_face_view(node),
+            second_face: second.as_ref().and_then(|world| self.second_face_view(world, node)),
+            second_stored: second.map(|world| S::stored(&world, node)).unwrap_or_default(),
         })
     }
 
-    fn second_face_view(&self, node: NodeId) -> Option<NodeView> {
-        let display = S::portray(&self.world.showing_second_face(node)?, node);
+    fn second_face_view(&self, world: &World<S>, node: NodeId) -> Option<NodeView> {
+        let display = S::portray(world, node);
         let timers = self.timers(node, self.world.kernel().timers(), display.main_timer);
         Some(NodeView { timers, ..self.node_view(node, display)? })
     }

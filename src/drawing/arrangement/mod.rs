@@ -24,6 +24,8 @@ pub(crate) enum Notes {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Subject {
     Servers,
+    /// The servers have no data, and keep their ring so that no link runs through one.
+    Links,
     /// Each client has its latest outcome in large type.
     Outcomes,
     /// Each client has its latest waiting time in large type.
@@ -98,7 +100,9 @@ impl Arrangement {
         let mut rooms = Vec::new();
         for (n, panel) in panels.iter().enumerate() {
             let inner = panel.area.split_top(panel.header()).1.inset(margin - 2.0);
-            let roomy = (subject != Subject::Servers).then(|| clients::with_outcomes(panel, inner, subject)).flatten();
+            let roomy = (!matches!(subject, Subject::Servers | Subject::Links))
+                .then(|| clients::with_outcomes(panel, inner, subject))
+                .flatten();
             let (places, mut rest) = roomy.unwrap_or_else(|| clients::place(panel, inner, options));
             if subject == Subject::Places && panel.servers.len() == 1 && panels.len() > 2 {
                 // Every other server stands lower, so that the link between its neighbors passes above it.
@@ -109,7 +113,7 @@ impl Arrangement {
             rooms.push((panel.servers.len(), rest));
         }
         let layout = if sides.is_empty() { options.layout } else { LayoutKind::Ring };
-        for (n, places) in servers::place(&rooms, layout).into_iter().enumerate() {
+        for (n, places) in servers::place(&rooms, layout, subject).into_iter().enumerate() {
             put(n, &panels[n].servers, places);
         }
         let mut arrangement = Arrangement { placements, notes, panels, panel_of };

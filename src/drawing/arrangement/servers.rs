@@ -1,6 +1,6 @@
 //! Places servers: tries sizes from large to small, and takes the first at which a pattern fits into every panel.
 
-use super::Notes;
+use super::{Notes, Subject};
 use crate::drawing::crowd::{self, Crowd, MANY, Order};
 use crate::drawing::geometry::{Area, Point, direction_at};
 use crate::drawing::layout::{LayoutKind, Placement};
@@ -31,9 +31,9 @@ const SIZES: [(f64, Notes); 21] = [
 ];
 
 /// The places in each room, given as a number of servers and their area.
-pub(super) fn place(rooms: &[(usize, Area)], layout: LayoutKind) -> Vec<Vec<(Placement, Notes)>> {
+pub(super) fn place(rooms: &[(usize, Area)], layout: LayoutKind, subject: Subject) -> Vec<Vec<(Placement, Notes)>> {
     let few = rooms.iter().all(|(count, _)| *count <= usize::from(MANY));
-    let fitted = few.then(|| largest(rooms, layout)).flatten();
+    let fitted = few.then(|| largest(rooms, layout, subject)).flatten();
     fitted.unwrap_or_else(|| {
         let layout = if rooms.len() > 1 || few { LayoutKind::Row } else { layout };
         let crowds: Vec<Crowd> = rooms.iter().map(|&(count, area)| crowded(count as u16, area, layout)).collect();
@@ -43,11 +43,16 @@ pub(super) fn place(rooms: &[(usize, Area)], layout: LayoutKind) -> Vec<Vec<(Pla
     })
 }
 
-fn largest(rooms: &[(usize, Area)], layout: LayoutKind) -> Option<Vec<Vec<(Placement, Notes)>>> {
+fn largest(rooms: &[(usize, Area)], layout: LayoutKind, subject: Subject) -> Option<Vec<Vec<(Placement, Notes)>>> {
     let patterns: Vec<_> = rooms.iter().map(|&(count, area)| (patterns(count, area, layout), area)).collect();
     // In a row, notes beside a node would lie on its links.
-    let mut sizes = SIZES.into_iter().filter(|(_, notes)| layout != LayoutKind::Row || *notes != Notes::Right);
-    sizes.find_map(|size| patterns.iter().map(|(all, area)| all.iter().find_map(|pattern| fit(pattern, *area, size))).collect())
+    let sizes = SIZES.into_iter().filter(|(_, notes)| layout != LayoutKind::Row || *notes != Notes::Right);
+    let is_bare = subject == Subject::Links;
+    let tried = if is_bare { 1 } else { usize::MAX };
+    let mut sizes = sizes.map(|(radius, notes)| (radius, if is_bare { Notes::Below(0) } else { notes }));
+    sizes.find_map(|size| {
+        patterns.iter().map(|(all, area)| all.iter().take(tried).find_map(|pattern| fit(pattern, *area, size))).collect()
+    })
 }
 
 fn crowded(count: u16, area: Area, layout: LayoutKind) -> Crowd {

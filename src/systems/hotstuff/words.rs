@@ -154,6 +154,8 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("hotstuff.blocks.pin.vote.key", "last vote"),
     ("hotstuff.blocks.pin.vote.long", "last vote for block {block}"),
     // Routine events
+    ("hotstuff.message.Proposal", "Proposal"),
+    ("hotstuff.message.Vote", "Vote"),
     ("hotstuff.called.Proposal", "the proposal"),
     ("hotstuff.called.Vote", "the vote"),
     ("hotstuff.called.Timeout", "the timeout"),
@@ -226,5 +228,13 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     (
         "hotstuff.setting.client_deadline_us.about",
         "A client gives up this long after it first sent a request. The outcome is then unknown.",
+    ),
+    // Free play
+    ("hotstuff.free-play.about", "Four replicas put requests into a chain of blocks. The clients send one now and then."),
+    ("hotstuff.free-play.try.1", "Use \"Send a request\". How many blocks follow yours before it is executed?"),
+    ("hotstuff.free-play.try.2", "Use \"Crash\" on the leader and send a request. Which replica continues the chain?"),
+    (
+        "hotstuff.free-play.try.3",
+        "Under \"Choose a traitor\", pick \"Write the messages\" and send a request. Can you fork the chain?",
     ),
 ];

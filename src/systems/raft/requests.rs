@@ -56,7 +56,7 @@ pub(in crate::systems) fn generate(
 }
 
 pub(in crate::systems) fn parse(cluster: Cluster, operation: &Operation) -> Result<Request, String> {
-    let key = keys::number(&operation.key, "key").map(Key)?;
+    let key = keys::payee(&operation.key).map_or_else(|| keys::number(&operation.key, "key"), Ok).map(Key)?;
     let numbers = |count: usize, words: &str| match operation.args.len() == count {
         true => Ok(()),
         false => Err(format!("{} takes {words}, found {}", operation.verb, operation.args.len())),

@@ -17,13 +17,16 @@ pub(super) fn draw(scene: &mut Scene, input: &Frame<'_>, node: &NodeView, placem
     // A traitor is a dark disc, whatever its role.
     let dark = input.traitor(node.id).map(|_| NodeView { role: RoleView { fill: Fill::Solid, ..node.role }, ..node.clone() });
     let node = dark.as_ref().unwrap_or(node);
+    // The hue of an epoch would have no explanation.
+    let plain = input.counts_messages().then(|| NodeView { epoch: None, ..node.clone() });
+    let node = plain.as_ref().unwrap_or(node);
     let mut shapes = Vec::new();
     let named = placement.radius >= Placement::NAMED;
     if named && matches!(node.status, NodeStatus::Running | NodeStatus::Paused) {
         draw_timer(&mut shapes, input, node, placement);
     }
     if let Some(traitor) = input.traitor(node.id).filter(|_| !is_down(node)) {
-        traitor::draw_second_face(&mut shapes, traitor, placement);
+        traitor::draw_faces(&mut shapes, input, traitor);
     }
     let first = shapes.len();
     draw_body(&mut shapes, input, node, placement);

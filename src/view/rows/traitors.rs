@@ -203,9 +203,11 @@ impl RowContext {
     fn choice(&self, Choice { lie, kind, claim }: &Choice) -> ChoiceRow {
         let name = self.lie_text(lie, "name");
         let labeled = claim.as_ref().filter(|claim| !claim.label.is_empty());
+        // A lie about a detail keeps the true label, which would not tell it from the truth.
+        let telling = labeled.filter(|_| *kind != LieKind::Detail);
         ChoiceRow {
             lie,
-            text: labeled.map_or_else(|| name.clone(), |claim| format!("{name}: {}", claim.label)),
+            text: telling.map_or_else(|| name.clone(), |claim| format!("{name}: {}", claim.label)),
             name,
             hue: labeled.and_then(|claim| claim.hue).map(palette_hue),
             forged: *kind == LieKind::Forgery,

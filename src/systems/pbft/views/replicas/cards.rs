@@ -12,6 +12,7 @@ use crate::systems::pbft::core::shared::signature::{Digest, Kind};
 use crate::systems::pbft::views::frame::{Frame, hue_of, name_of};
 use crate::systems::pbft::views::standing::{SlotStatus, Stage};
 use crate::systems::replicated::text::op_text;
+use crate::words::operations;
 
 /// The least heights of a card with a heading, with a sentence, and with two lines of votes.
 const HEADED: f64 = 104.0;
@@ -90,12 +91,13 @@ fn draw_heading(sheet: &mut Sheet, frame: &Frame<'_>, standing: &SlotStatus<'_>,
     let chip = Chip::new(name_of(request), Fill::Solid(hue_of(request)), (area.height - 8.0).min(26.0));
     let left = chip.draw(sheet, at, Anchor::Start).right() + 8.0;
     let operation = Label::new(operation(frame, request), 15.0, hue_of(request)).bold();
-    sheet.write(&operation.within(area.right() - left), Point::new(left, y), Anchor::Start);
+    sheet.write(&Label::first_within([operation], area.right() - left), Point::new(left, y), Anchor::Start);
 }
 
 /// A request's operation; empty for the no-op and for an invented request.
 pub(super) fn operation(frame: &Frame<'_>, request: Digest) -> String {
-    request.request.and_then(|id| frame.checks.execution.operation(id)).map(op_text).unwrap_or_default()
+    let typed = request.request.and_then(|id| frame.checks.execution.operation(id)).map(op_text).unwrap_or_default();
+    operations::request(frame.lang(), "pbft", &typed)
 }
 
 /// Draws the request's chip at the left of an area, if that has room, and returns the rest.

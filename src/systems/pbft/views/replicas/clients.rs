@@ -34,7 +34,8 @@ pub(super) fn draw(sheet: &mut Sheet, frame: &Frame<'_>, story: &Story<'_>, layo
         let outline = rounded(*tile, 6.0).stroked(role, width, if frame.is_down(node) { Dash::Dashed } else { Dash::Solid });
         sheet.push(frame.actors.named(outline, object, || {
             let label = words::node_label(frame.options.lang, &frame.nodes[node.index()], &frame.actors.names);
-            let request = operation.iter().map(|it| format!(". {}: {}", show::label(RequestId { client, n: it.n }), it.request));
+            let text = |it: &OperationView| words::operations::request(frame.lang(), "pbft", &it.request);
+            let request = operation.iter().map(|it| format!(". {}: {}", show::label(RequestId { client, n: it.n }), text(it)));
             request.fold(label, |all, request| all + &request) + ". " + &remarks(frame, story, node, operation.as_ref())[0]
         }));
         draw_content(sheet, frame, story, node, operation.as_ref(), *tile);
@@ -63,8 +64,9 @@ fn draw_content(
             return;
         }
         left = chip.draw(sheet, Point::new(left, y), Anchor::Start).right() + 7.0;
-        let text =
-            Label::new(cards::operation(frame, request), (tile.height * 0.5).floor().min(14.0), Role::Ink).within(right - left);
+        let text = Label::new(cards::operation(frame, request), (tile.height * 0.5).floor().min(14.0), Role::Ink);
+        // A second line leaves room for the outcome.
+        let text = if tile.height >= 40.0 && tile.width < 240.0 { text.flowed(64.0) } else { text }.within(right - left);
         sheet.write(&text, Point::new(left, y), Anchor::Start);
         left += text.width() + 10.0;
     }
@@ -77,9 +79,12 @@ fn draw_content(
     let latency = operation
         .filter(|_| !frame.is_down(node) && !is_deceived(frame, operation))
         .and_then(|it| Some(frame.duration(it.returned_us? - it.invoked_us)));
+    let size = if right - left < 80.0 { 15.0 } else { 18.0 };
     let timed = latency.iter().flat_map(|latency| {
-        let results = [format!("{name}: {}", remarks[0]), remarks[0].clone()];
-        results.map(|it| Label::new(frame.say("after", &[("result", &it)]), 12.0, role).line(latency, 18.0, role).bold())
+        let results = [format!("{name}: {}", remarks[0]), remarks[0].clone(), String::new()];
+        results.map(|it| {
+            Label::new(frame.say("after", &[("result", &it)]).trim_start(), 12.0, role).line(latency, size, role).bold()
+        })
     });
     let labels = timed.chain(two_lines).chain(one_line.chain([name.clone()]).map(|text| Label::new(text, 12.0, role)));
     if let Some(label) = fitting(labels, right - left, tile.height) {

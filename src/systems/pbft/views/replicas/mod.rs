@@ -10,6 +10,7 @@ mod dispute;
 mod layout;
 mod messages;
 mod nodes;
+mod phases;
 mod story;
 mod told;
 mod view_change;
@@ -67,7 +68,9 @@ fn draw_panel(sheet: &mut Sheet, frame: &Frame<'_>, story: &Story<'_>, layout: &
         Panel::ViewChange => story.change.iter().for_each(|change| change.draw(sheet, frame, area)),
         Panel::Card => cards::draw(sheet, frame, &story.standings[story.speaker.index()], area),
     }
-    if let Some(area) = layout.numbers {
+    if let Some(area) = layout.phases {
+        phases::draw(sheet, frame, story, area);
+    } else if let Some(area) = layout.numbers {
         let (title, table) = area.split_top(20.0);
         let label = Label::new(frame.word("numbers"), 13.0, Role::Muted);
         sheet.write(&label, title.corner().by(3.0, 10.0), Anchor::Start);

@@ -1,0 +1,99 @@
+//! A leader's two faces, the phases of PBFT's first request, and the cost of a decision.
+
+use crate::decisive::shows;
+use crate::{WINDOWS, faults};
+use netsplit::base::RunSide;
+use netsplit::drawing::layout::ViewOptions;
+use netsplit::drawing::scene::Scene;
+use netsplit::lab::playback::Playback;
+use netsplit::scenario::file;
+use netsplit::systems::open;
+use netsplit::timeline::Session;
+use netsplit::words::Lang;
+
+/// A run at a moment. A message takes 20 ms.
+fn lab_at(system: &str, servers: u16, plan: &str, ms: u64) -> Playback {
+    let text = format!(
+        r#"id = "{system}/test"
+        system = "{system}"
+        title = "Test"
+        question = "What does the picture show?"
+        [plan]
+        seed = {servers}
+        end = "2 s"
+        cluster = {{ servers = {servers}, clients = 2 }}
+        network = {{ delay = "20 ms" }}
+        {plan}"#
+    );
+    let (_, scenario) = file::read("test.toml", &text).expect("it compiles");
+    let session = Session::open(scenario.plan.clone(), Default::default(), open).expect("it opens");
+    let mut lab = Playback::of_lesson(session, Lang::En, scenario);
+    lab.seek_time(ms * 1_000);
+    lab.work(&mut |_| false);
+    lab
+}
+
+/// The English picture on a laptop, after a check of all sizes and languages.
+fn legible(lab: &Playback, view: &str) -> Scene {
+    let scenes = WINDOWS.iter().flat_map(|window| {
+        let (width, height) = if lab.is_pair() { window.of_pair } else { window.whole };
+        let options = |lang| ViewOptions { lang, verdicts_elsewhere: true, ..ViewOptions::sized(width, height) };
+        [Lang::En, Lang::De].map(|lang| lab.scene(view, &options(lang)).expect("the view exists"))
+    });
+    let mut scenes = Vec::from_iter(scenes);
+    for scene in &scenes {
+        assert_eq!(faults::of(scene), [""; 0], "{} wide: {}", scene.width, scene.label);
+    }
+    scenes.swap_remove(0)
+}
+
+#[test]
+fn honest_servers_disagree_only_if_both_faces_have_a_majority() {
+    for (servers, second, told, is_split) in [
+        (3, r#""S3""#, "S3 y = 8 2 of 3: a majority", true),
+        (5, r#""S4""#, "S4 y = 8 2 of 5: no majority", false),
+        (5, r#""S2", "S4""#, "S2 and S4 y = 8 3 of 5: a majority", true),
+        (9, r#""S2", "S4", "S6", "S8""#, "4 servers y = 8", true),
+    ] {
+        let plan = format!(
+            r#"faults = [
+                {{ at = "10 ms", do = {{ choose = "timer election of S1" }} }},
+                {{ at = "300 ms", do = {{ two-faces = {{ node = "S1", second = [{second}, "client 2"] }} }} }},
+                {{ at = "510 ms", do = {{ crash = "S1" }} }},
+            ]
+            operations = [
+                {{ at = "310 ms", client = "client 1", ask = "put y 7", of = "S1" }},
+                {{ at = "310 ms", client = "client 2", ask = "put y 8", of = "S1" }},
+            ]"#
+        );
+        let [sent, ended, crashed] = [360, 500, 520].map(|ms| legible(&lab_at("raft", servers, &plan, ms), "cluster"));
+        assert!(shows(&sent, &format!("Face 2 tells {told}"), false) && !shows(&sent, "≠", false), "{second}");
+        assert_eq!(shows(&ended, "≠", false), is_split, "{second}");
+        assert!(!shows(&crashed, "tells", false), "{second}");
+    }
+}
+
+const PAYMENT: &str = r#"operations = [{ at = "10 ms", client = "client 2", ask = "add Bob 7" }]"#;
+
+#[test]
+fn a_phase_is_explained_once_it_has_begun() {
+    let begun = |plan: &str, ms| {
+        let scene = legible(&lab_at("pbft", 7, plan, ms), "replicas");
+        assert!(shows(&scene, "Pay Bob $7", false));
+        ["proposes a number", "5 of 7 are a quorum", "once 5 of 7"].iter().filter(|text| shows(&scene, text, false)).count()
+    };
+    assert_eq!([20, 45, 65, 150].map(|ms| begun(PAYMENT, ms)), [0, 1, 2, 3]);
+    let cut = r#"faults = [{ at = "1 ms", do = { cut = { islands = [["R1", "R3", "R5"]] } } }]"#;
+    assert_eq!(begun(&format!("{PAYMENT}\n{cut}"), 150), 2);
+}
+
+#[test]
+fn the_messages_of_a_decision_follow_each_protocols_formula() {
+    for n in [4, 9, 31] {
+        let lab = lab_at("hotstuff", n, &format!("{PAYMENT}\nsecond = {{ system = \"pbft\" }}"), 280);
+        let [hotstuff, pbft] = RunSide::BOTH.map(|run| lab.with_focus(run, |lab| legible(lab, "cluster")));
+        assert!(shows(&hotstuff, &format!("{} messages per decision", 8 * (n - 1)), false), "{n}");
+        assert!(shows(&hotstuff, &format!("{0} × Proposal {0} × Vote", 4 * (n - 1)), false), "{n}");
+        assert!(shows(&pbft, &format!("{} × PREPARE {} × COMMIT", (n - 1) * (n - 1), n * (n - 1)), false), "{n}");
+    }
+}
