@@ -8,6 +8,7 @@
 //! - [`verify`](mod@verify): runs a scenario and checks that it behaves as expected;
 //! - [`library`]: the scenarios that come with the laboratory;
 //! - `interview`: questions whose answers point to those scenarios;
+//! - `free_play`: each system's run without a lesson;
 //! - [`write`](mod@write): a run as a scenario file.
 //!
 //! An error is a [`Diagnostic`] with a location, a message and a hint. No input makes this module panic.
@@ -21,6 +22,7 @@ mod design_tests;
 pub mod diagnostic;
 pub mod file;
 mod fix;
+pub(crate) mod free_play;
 #[allow(dead_code, reason = "only the page shows the questions")]
 pub(crate) mod interview;
 pub mod lesson;

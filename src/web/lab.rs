@@ -9,7 +9,7 @@ use super::lab_search::Searching;
 use super::panic::{self, PanicContext};
 use crate::contract::validate::MAX_NODES;
 use crate::lab::playback::{Goals, Playback};
-use crate::scenario::{Compiled, Lesson, library};
+use crate::scenario::{Compiled, Lesson, free_play, library};
 use crate::share::Link;
 use crate::sim::plan::{Cluster, Plan};
 use crate::sim::resize::resized;
@@ -97,6 +97,7 @@ impl Lab {
     /// texts and steps. It also opens a link from `link()` at the link's cursor; a long replay continues in `tick`, and `arrive`
     /// waits for it. Given only a system, it opens an empty cluster. If the system derives the number of servers from a plan's
     /// settings and design, the plan gets that number. With `steps: true`, the run includes the actions of the lesson's steps.
+    /// With `free_play: true`, a system opens as in the page, with a few requests to watch.
     #[wasm_bindgen(unchecked_return_type = "Result<Lab>")]
     pub fn open(
         #[wasm_bindgen(unchecked_param_type = "LabSource")] source: JsValue,
@@ -130,7 +131,7 @@ impl Lab {
         let (plan, text) = if is_absent(&plan) { None } else { Some(read.run(&plan, "source.plan")?) }.unzip();
         let own = text.flatten().filter(|_| id.is_none()).map(|text| OwnLesson::read(text, "source.plan")).transpose()?;
         let (plan, lesson) = match (plan, id) {
-            (None, None) => (empty_cluster(read, source)?, None),
+            (None, None) => (plan_of_system(read, source)?, None),
             (None, Some(id)) => {
                 let compiled = built_in(read, &id)?;
                 (compiled.plan.clone(), Some(compiled))
@@ -163,11 +164,13 @@ impl From<OpenLab> for Lab {
     }
 }
 
-fn empty_cluster(read: Arguments, source: &JsValue) -> Fallible<Plan> {
+fn plan_of_system(read: Arguments, source: &JsValue) -> Fallible<Plan> {
     let system = read.property(source, "system", "source")?;
     let choices: Vec<_> = systems::SYSTEMS.iter().map(|entry| (entry.id, entry.id)).collect();
     let system = (!is_absent(&system)).then(|| read.choice(&system, "source.system", &choices)).transpose()?;
-    system.and_then(library::empty_cluster).ok_or_else(|| read.problem("bad-source", "source", &[]))
+    let is_free_play = read.flag_or_not(&read.property(source, "free_play", "source")?, "source.free_play")?;
+    let plan = |id| if is_free_play { free_play::of_system(id).map(|free| free.plan) } else { library::empty_cluster(id) };
+    system.and_then(plan).ok_or_else(|| read.problem("bad-source", "source", &[]))
 }
 
 /// The run's own scenario, or the built-in one with this id.
@@ -216,7 +219,8 @@ impl OpenLab {
         let mut playback = match scenario {
             Some(scenario) => Playback::of_lesson(session, lang, scenario),
             None => {
-                let pace = library::template(session.run().info().id).map_or(33, |template| template.lesson.pace_us_per_ms);
+                let model = free_play::of_plan(&session.plan()).or_else(|| library::template(session.run().info().id));
+                let pace = model.map_or(33, |model| model.lesson.pace_us_per_ms);
                 Playback::new(session, lang, Goals::default(), pace as f64)
             }
         };

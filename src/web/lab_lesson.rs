@@ -1,20 +1,44 @@
-//! The Lab's calls for a lesson's steps, explanation, fix and switches, and for a challenge.
+//! The Lab's calls for a lesson's steps, explanation, fix and switches, for a challenge, and for free play.
 
 use super::answers::{Fallible, answer, row};
 use super::arguments::Arguments;
 use super::lab::{Lab, lesson_for};
 use super::rows::SwitchedRun;
-use crate::scenario::Compiled;
 use crate::scenario::verify::with_steps;
+use crate::scenario::{Compiled, free_play};
 use crate::sim::plan::{Action, Intervention, Plan};
 use crate::sim::traitor::TraitorAct;
 use crate::view::problem::Problem;
 use crate::view::rows::LessonParts;
+use crate::words;
+use serde::Serialize;
 use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
 
+/// The result of `Lab.freePlay`.
+#[derive(Serialize)]
+struct FreePlay {
+    view: String,
+    about: String,
+    suggestions: Vec<&'static str>,
+}
+
 #[wasm_bindgen]
 impl Lab {
+    /// The first view, the introduction and the things to try of a run that began as free play; otherwise null.
+    #[wasm_bindgen(js_name = freePlay, unchecked_return_type = "{ view: ViewName; about: string; suggestions: string[] } | null")]
+    pub fn free_play(&self) -> JsValue {
+        self.get(JsValue::NULL, |opened| {
+            let free = opened.lesson.is_none().then(|| free_play::of_plan(&opened.playback.session().plan()))??;
+            let (lang, prefix) = (opened.read().lang, format!("{}.free-play", free.plan.system));
+            Some(FreePlay {
+                view: free.lesson.view,
+                about: words::format(lang, &format!("{prefix}.about"), &[]),
+                suggestions: words::with_prefix(lang, &format!("{prefix}.try.")).into_iter().map(|(_, text)| text).collect(),
+            })
+        })
+    }
+
     /// The lesson's explanation in paragraphs, its takeaway, fix and switches; null if a bare plan was opened.
     #[wasm_bindgen(js_name = lessonParts, unchecked_return_type = "LessonParts | null")]
     pub fn lesson_parts(&self) -> JsValue {

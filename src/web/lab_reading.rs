@@ -191,7 +191,7 @@ impl Lab {
         self.with(|opened, _| Ok(opened.playback.step_ends().iter().flatten().any(|end| !end.met))).unwrap_or_default()
     }
 
-    /// The settings and rules in which this run differs from its scenario or, without one, from the empty cluster.
+    /// The settings and rules in which this run differs from its scenario or, without one, from free play or the empty cluster.
     #[wasm_bindgen(unchecked_return_type = "Change[]")]
     pub fn changes(&self) -> JsValue {
         self.get(empty_list(), |opened| opened.playback.changes())

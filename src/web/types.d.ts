@@ -26,7 +26,7 @@ export interface PanicReport {
 export type LabSource =
   | { scenario: string; seed?: number | bigint | string; plan?: object; steps?: boolean }
   | { plan: object; seed?: number | bigint | string; steps?: boolean }
-  | { system: string; seed?: number | bigint | string }
+  | { system: string; seed?: number | bigint | string; free_play?: boolean }
   | { link: Uint8Array };
 /** A language code. Languages other than English must be added with `addLanguage`. */
 export type Lang = "en" | "de";

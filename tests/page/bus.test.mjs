@@ -80,9 +80,9 @@ async function editRule(page, pattern) {
   await says(page, "You change the pattern of rule 1.");
 }
 
-test("an empty cluster from the catalog takes an order, and has the same toolbar in its views", async (t) => {
+test("free play from the catalog takes an order, and has the same toolbar in its views", async (t) => {
   const { page } = await lab.visit(t, { path: "#scenarios?section=all", calm: true });
-  await page.getByRole("link", { name: "Empty cluster: Event bus" }).click();
+  await page.getByRole("link", { name: "Free play: Event bus" }).click();
   await button(page, "Place an order…").waitFor();
   for (const view of ["Cluster", "Ledger", "Flow"]) {
     await page.getByRole("tab", { name: view, exact: true }).click();
@@ -90,10 +90,11 @@ test("an empty cluster from the catalog takes an order, and has the same toolbar
     assert.deepEqual(await toolbar(page), ["Place an order…", "Crash…", "Edit a rule…", "Send a poison message", "More"]);
   }
   await seek(page, 1);
+  assert.equal(await valueAt(page, "Shipping", "effects"), "1");
   await order(page);
   await says(page, "You order a parcel: book for $80.");
-  await seek(page, 10);
-  assert.equal(await valueAt(page, "Shipping", "effects"), "1");
+  await seek(page, 2);
+  assert.equal(await valueAt(page, "Shipping", "effects"), "2");
 });
 
 test("the order form speaks of the shop, and a cancellation starts with the newest order", async (t) => {

@@ -53,6 +53,7 @@ test("the switch that lets participants abort violates atomic commit", async (t)
 test("the request form makes a participant vote no, on a phone", async (t) => {
   const visit = await lab.visit(t, { calm: true, path: "#commit", size: sizes.phone });
   const { page } = visit;
+  await page.evaluate(() => document.querySelector("netsplit-lab").app.time.seekTime(2e6));
   await button(page, "Send a request…").click();
   const form = page.getByRole("dialog");
   await form.getByLabel("Operation").selectOption("veto");

@@ -159,7 +159,7 @@ test("earlier runs are in one menu, which names their settings", async (t) => {
   await page.locator(".question", { hasText: "A server stalls for three seconds." }).waitFor({ state: "attached" });
 });
 
-test("every empty cluster opens with its nodes started, also after a change of settings", async (t) => {
+test("free play opens with its nodes started, also after a change of settings", async (t) => {
   const { page } = await lab.visit(t, { path: "?tab=settings#raft", calm: true });
   await set(page, "Clients", "3");
   assert.equal((await census(page)).running, 8);

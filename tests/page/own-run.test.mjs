@@ -1,4 +1,4 @@
-// Experiments without a script: empty clusters, broken rules, the search, and how the result is shown.
+// Experiments without a script: free play, broken rules, the search, and how the result is shown.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { laboratory, sizes } from "./harness.mjs";
@@ -7,10 +7,10 @@ const lab = laboratory();
 
 const planOf = (page) => page.evaluate(() => document.querySelector("netsplit-lab").app.lab.plan());
 
-test("break a rule in an empty cluster, find a failure, and run the same faults with the correct rule", async (t) => {
+test("break a rule in free play, find a failure, and run the same faults with the correct rule", async (t) => {
   const { page } = await lab.visit(t, { path: "?tab=rules#scenarios?section=all", calm: true });
-  await page.getByRole("link", { name: "Empty cluster: Raft" }).click();
-  await page.locator(".crumb", { hasText: "Custom run" }).waitFor();
+  await page.getByRole("link", { name: "Free play: Raft" }).click();
+  await page.locator(".crumb", { hasText: "Free play" }).waitFor();
   assert.match(page.url(), /#raft$/);
   await page.getByRole("switch", { name: "no_self_vote" }).click();
   await page.locator(".broken-rules [role=switch]:checked:focus").waitFor();

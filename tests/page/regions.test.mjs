@@ -5,7 +5,7 @@ import { laboratory, sizes } from "./harness.mjs";
 import { placeOf, twin, until } from "./reading.mjs";
 
 const lab = laboratory();
-const empty = { calm: true, path: "#region" };
+const freePlay = { calm: true, path: "#region" };
 
 const button = (within, name) => within.getByRole("button", { name, exact: true });
 const seek = (page, seconds) =>
@@ -29,7 +29,7 @@ async function book(page, user) {
 }
 
 test("a region that is cut off from the toolbar sells a seat again, and healing loses one booking", async (t) => {
-  const visit = await lab.visit(t, { ...empty, size: sizes.phone });
+  const visit = await lab.visit(t, { ...freePlay, size: sizes.phone });
   const { page } = visit;
   await seek(page, 1);
   await button(page, "Fail a region…").press("Enter");
@@ -49,7 +49,7 @@ test("a region that is cut off from the toolbar sells a seat again, and healing 
   await page.getByRole("listbox", { name: /^Map\. / }).waitFor();
   await page.locator("netsplit-views .chip", { hasText: "Data lost, but no check fails" }).waitFor();
   await page.getByRole("tab", { name: "Replicas" }).click();
-  await stageSays(page, /^Ireland: 14A = Ann .*Bob \(lost/);
+  await stageSays(page, /^Ireland: x = 1 .*14A = Ann .*Bob \(lost/);
 });
 
 test("a failover from a region's menu survives a link, and can be undone", async (t) => {
@@ -70,7 +70,7 @@ test("a failover from a region's menu survives a link, and can be undone", async
 });
 
 test("a second mode runs beside the first, and only the run with one writer fails over", async (t) => {
-  const { page } = await lab.visit(t, empty);
+  const { page } = await lab.visit(t, freePlay);
   await seek(page, 1);
   assert.equal(await button(page, "Change the writer…").count(), 0);
   await page.locator("netsplit-titles select").first().selectOption({ index: 1 });

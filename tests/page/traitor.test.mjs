@@ -336,6 +336,8 @@ test("the lesson is played through the form, which lies on the picture's own pla
 
 test("an empty cluster asks for a request, and the picture follows the number of the turn", async (t) => {
   const { page } = await lab.visit(t, { path: "#pbft", calm: true });
+  await page.evaluate(() => document.querySelector("netsplit-lab").app.runs.open({ system: "pbft" }));
+  await settled(page);
   await chooseTraitor(page, /^Write/);
   await says(page, /Send a request to see what it does\./);
 

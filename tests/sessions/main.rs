@@ -3,6 +3,7 @@
 mod compare;
 mod failures;
 mod fork;
+mod free_play;
 mod lesson_parts;
 mod lessons;
 mod pair;

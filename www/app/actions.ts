@@ -7,14 +7,19 @@ import { currentBranchOf } from "./branches.ts";
 import type { Captions } from "./caption.ts";
 import type { Frames } from "./frames.ts";
 import { nameOf } from "./limits.ts";
+import type { Settings } from "./preferences.ts";
 import type { OpenRun } from "./run.ts";
 import type { Time } from "./time.ts";
+
+/** Whether an action concerns one message or timer, which the user does while going through a run event by event. */
+const isOnOneItem = (action: Action) => typeof action === "object" && ("choose" in action || "message" in action);
 
 export class Actions {
   /** Fork navigation, available while there are several branches. */
   forks: { here(): string; jump(way: 1 | -1): void } | null = null;
 
   constructor(
+    private readonly settings: Settings,
     private readonly frames: Frames,
     private readonly run: OpenRun,
     private readonly caption: Captions,
@@ -36,7 +41,7 @@ export class Actions {
     const [action] = actions;
     if (!action) return this.time.playUntilStep(n);
     // In a pair, a step's message or timer is the first run's.
-    if (typeof action === "object" && ("choose" in action || "message" in action)) this.run.setFocus("first");
+    if (isOnOneItem(action)) this.run.setFocus("first");
     // A step is the author's, so an embed's choice of actions does not apply to it.
     if (!(actions.length > 1 ? this.#actAll(actions) : this.#act(action))) return this.run.moved();
     if (playsOn) return;
@@ -77,6 +82,7 @@ export class Actions {
     const parent = currentBranchOf(lab)?.name;
     const acted = this.caption.accept(lab.act(action), () => this.#act(action));
     if (acted) this.#acted(acted.value, parent);
+    if (acted && !isOnOneItem(action)) this.#playEffect();
     return acted !== null;
   }
 
@@ -129,6 +135,7 @@ export class Actions {
     const acted = this.caption.accept(lab.actAll(actions), () => this.#actAll(actions, told));
     if (!acted) return true;
     this.#acted(acted.value, parent);
+    this.#playEffect();
     const { done } = acted.value;
     if (done < actions.length)
       this.#add(t("Applied {done} of {n} actions. The rest were rejected.", { done, n: actions.length }));
@@ -153,7 +160,10 @@ export class Actions {
     const own = !result.ok && this.run.term(`request.${result.error.code}`);
     if (own) return own;
     const asked = this.caption.accept(result, () => this.request(client, operation));
-    if (asked) this.#acted(asked.value, parent);
+    if (asked) {
+      this.#acted(asked.value, parent);
+      this.#playEffect();
+    }
     return result.ok || result.error.code === "other-behind" ? null : refusal(result.error);
   }
 
@@ -171,6 +181,14 @@ export class Actions {
     this.run.moved();
     this.frames.changed("branches");
     this.run.keepPlan();
+  }
+
+  /** Plays a run that has no lesson, to show what an action does. */
+  #playEffect() {
+    const { run, time } = this;
+    const lab = run.need();
+    const staysPaused = this.settings.reducedMotion || lab.byHand() || run.waits || run.comparing || time.isAtLimit;
+    if (!staysPaused && lab.scenario() === null) time.play();
   }
 
   fork() {

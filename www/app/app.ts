@@ -50,7 +50,7 @@ export class App {
   readonly run = new OpenRun(this.frames);
   readonly caption = new Captions(this.frames, this.run);
   readonly time = new Time(this.frames, this.run, this.caption);
-  readonly actions = new Actions(this.frames, this.run, this.caption, this.time);
+  readonly actions = new Actions(this.settings, this.frames, this.run, this.caption, this.time);
   readonly presenter = new Presenter(this.settings, this.frames, this.run, this.caption, this.time, this.actions);
   readonly look = new Look(this.settings, this.frames, this.run, this.caption, this.time);
   readonly address: AddressBar = new AddressBar(this.settings, this.run, this.look, (look) => showNotice(this, look));

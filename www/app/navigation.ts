@@ -42,6 +42,9 @@ type Restore = {
 };
 
 export class Navigation {
+  /** Whether a bare system id opens free play. An embed opens the empty cluster, to which its page may send requests. */
+  opensFreePlay = true;
+
   constructor(
     private readonly settings: Settings,
     private readonly frames: Frames,
@@ -148,8 +151,8 @@ export class Navigation {
     const address = parseAddress(hash);
     const scenario = address.scenario ?? HOME;
     if (scenario.startsWith(OWN_LESSON)) return this.#openOwnLesson(hash, scenario);
-    // A bare system id opens that system's empty cluster.
-    const named = this.wasm.catalogue.some(({ system }) => system === scenario) ? { system: scenario } : { scenario };
+    const isSystem = this.wasm.catalogue.some(({ system }) => system === scenario);
+    const named = isSystem ? { system: scenario, free_play: this.opensFreePlay } : { scenario };
     const source = { ...named, ...(address.seed === null ? {} : { seed: address.seed }) };
     if (!(await this.runs.open(source, left ? { event: left.event, at_us: left.at_us } : {}))) await this.#openHome();
     else if (left?.playing) this.time.play();

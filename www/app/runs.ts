@@ -2,6 +2,7 @@
 
 import type { Lab, LessonSwitch, ScenarioText, TraceFile } from "../netsplit.js";
 import { changedRun } from "../pair/plan.ts";
+import { freePlayTexts } from "../story/suggestions.ts";
 import { language, t } from "../ui/language.ts";
 import { list, refusal, time } from "../ui/words.ts";
 import { alone } from "./address.ts";
@@ -66,7 +67,7 @@ export class Runs {
   isOpen: (value?: unknown) => void = () => {};
   /** Whether the run is still seeking to its opening position. */
   #opening = false;
-  /** Whether to autoplay after that, if the first step has an action. */
+  /** Whether to autoplay after that. */
   #plays = false;
 
   constructor(
@@ -155,10 +156,9 @@ export class Runs {
     const opened = this.caption.accept((this.wasm.core as Core).open(source));
     if (!opened || !scenario) return false;
     if (this.run.isPair) opened.value.setFocus(changedRun(this.run.need().plan(), opened.value.plan()) ?? this.run.focus);
-    const hadLesson = this.run.need().scenario() !== null;
     this.#leave(true);
     // The scenario's texts depend on the settings and rules.
-    this.#adopt(opened.value, lessonOf(opened.value) ?? (hadLesson ? untold(opened.value) : scenario));
+    this.#adopt(opened.value, toldOf(opened.value));
     this.#startNodes();
     this.run.hasNoAddress = true;
     if (this.run.views.includes(view)) this.look.setView(view);
@@ -214,9 +214,9 @@ export class Runs {
     this.look.followChallenge();
     if (this.caption.current.text === "") this.caption.tellLatest();
     if (this.caption.current.event || this.caption.current.text === "") this.caption.tellPicture();
-    // Only a lesson whose first action is right at any time plays by itself.
+    // Free play starts by itself, and so does a lesson whose first action is right at any time.
     const story = this.run.lab?.story();
-    if (this.#plays && story?.next === "act" && !story.waits) this.time.play();
+    if (this.#plays && (story ? story.next === "act" && !story.waits : this.run.lab?.freePlay())) this.time.play();
     document.documentElement.dataset.lab = "ready";
   }
 
@@ -273,7 +273,7 @@ export class Runs {
     this.#leave(hash === null);
     lab.setLanguage(language());
     // A rebuilt run has new branch ids, so it gets a new serial number.
-    this.#adopt(lab, lessonOf(lab) ?? run.scenario, run.lab ? run.n : undefined);
+    this.#adopt(lab, toldOf(lab), run.lab ? run.n : undefined);
     if (run.lab && this.run.kept) this.run.kept.branches = kept.branches;
     else void this.regrow(kept);
     this.address.enterLink(hash ?? run.hash, hash === null && run.hash !== location.hash ? { state: null, push: true } : {});
@@ -371,15 +371,16 @@ export const positionOf = (switches: LessonSwitch[]) =>
 /** Texts for a run that belongs to no scenario. */
 function untold(lab: Lab): ScenarioText {
   const { id: system, name: system_name, views } = lab.system();
+  const [freePlay, texts] = [lab.freePlay(), freePlayTexts(lab)];
   return {
     id: "",
     system,
     system_name,
-    title: t("Custom run"),
+    title: texts ? t("Free play") : t("Custom run"),
     question: t("What happens in this run?"),
-    sentences: t(
-      "This run is not part of a scenario. Play it, send requests and add faults. Rules and settings are under Details.",
-    ),
+    sentences:
+      texts?.about ??
+      t("This run is not part of a scenario. Play it, send requests and add faults. Rules and settings are under Details."),
     looks_for: "",
     steps: [],
     prediction: null,
@@ -388,7 +389,7 @@ function untold(lab: Lab): ScenarioText {
     sources: [],
     level: "first",
     minutes: 0,
-    view: views[0] ?? "cluster",
+    view: freePlay?.view ?? views[0] ?? "cluster",
     pace: lab.cursor().speed,
     start_us: 0,
     end_us: lab.cursor().end_us,

@@ -101,7 +101,7 @@ export class Time {
     if (tick.paused_there)
       this.caption.say(t('A property is violated here in "{branch}".', { branch: lab.compared()?.name ?? "" }));
     else if (tick.paused_by === "violation") this.caption.tellViolation();
-    if (tick.paused_by === "quiet") this.caption.say(this.#quiet);
+    if (tick.paused_by === "quiet") this.#tellQuiet();
     if (tick.paused_by === "step" || tick.paused_by === "goal") this.#stepEnded();
     // The user asked to play to a step, so a violation on the way is only reported.
     else if (tick.paused_by === "violation" && wasWatched) this.#stopIfWatchedEnded();
@@ -155,9 +155,15 @@ export class Time {
 
   /** The caption when no event is due. */
   get #quiet() {
-    return this.#waitsForDelivery
-      ? t("Nothing more happens until you deliver a message.")
-      : t("Nothing more will happen in this run.");
+    if (this.#waitsForDelivery) return t("Nothing more happens until you deliver a message.");
+    return this.run.need().freePlay() ? t("The run waits for your next action.") : t("Nothing more will happen in this run.");
+  }
+
+  /** Free play keeps the last event's sentence, which is the result of the user's action. */
+  #tellQuiet() {
+    if (!this.run.need().freePlay()) return this.caption.say(this.#quiet);
+    this.caption.tellLatest();
+    this.caption.say(`${this.caption.current.text} ${this.#quiet}`.trim());
   }
 
   /** Plays on if the user waits for a later step. Returns whether playback stays paused. */

@@ -27,7 +27,7 @@ export function listing(host: Host, filters: Filters, query: URLSearchParams) {
   const sought = [...(text ? [t('"{text}"', { text })] : []), ...chosen.map(({ word }) => word)];
 
   const results = () => {
-    if (sought.length === 0) return html`${emptyClusters(host)}${byTrack(host, found)}`;
+    if (sought.length === 0) return html`${freePlay(host)}${byTrack(host, found)}`;
     if (found.length > 0) return cardGrid(host, found);
     if (questions.length > 0 || seeksInterview(text)) return null;
     const isCovered = chosen.length > 0 && among(app.wasm.catalogue).cards.length > 0;
@@ -55,11 +55,11 @@ function interviewLink(host: Host) {
     >${t("Practice with the interview questions")}</a></p>`;
 }
 
-function emptyClusters(host: Host) {
+function freePlay(host: Host) {
   const link = ([id, name]: [string, string]) =>
-    html`<li><a href=${linkTo(id)} aria-label=${t("Empty cluster: {name}", { name })}
+    html`<li><a href=${linkTo(id)} aria-label=${t("Free play: {name}", { name })}
       @click=${(event: MouseEvent) => host.choose(event, id)}>${name}</a></li>`;
-  return html`<section><h4>${t("Start with an empty cluster")}</h4><ul class="empty-clusters">${systemsOf(host.app).map(link)}</ul></section>`;
+  return html`<section><h4>${t("Free play")}</h4><ul class="free-play">${systemsOf(host.app).map(link)}</ul></section>`;
 }
 
 /** Each lesson beside its variants. The track's challenge and incidents follow. */

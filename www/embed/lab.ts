@@ -43,6 +43,7 @@ export async function openLab(options: EmbedOptions, follow: (download: Download
   const root = new LabRoot();
   const { app } = root;
   app.runs.opensPlaying = false;
+  app.navigation.opensFreePlay = false;
   app.presenter.mayPerform = options.performs;
   app.run.embedLimits = new Limits(options.from_us ?? 0, options.to_us, options.allowed);
   app.address.readElsewhere = [...NAMES, "embed"];

@@ -1,30 +1,26 @@
-/** A dialog that lists the map's state, with a switch for each change. */
+/** A drawer that lists the map's state, with a switch for each change. */
 
+import { html, render } from "lit-html";
 import type { App } from "../app/app.ts";
 import type { Board, Switch, SwitchGroup } from "../netsplit.js";
-import { openDialog } from "../ui/dialog.ts";
-import { h, redraw } from "../ui/dom.ts";
+import { h } from "../ui/dom.ts";
+import { openDrawer } from "../ui/drawer.ts";
 import { flip, switchesOf } from "./switches.ts";
 
 export function openBoard(app: App, { id, title, about }: Board) {
-  const sheet = openDialog(title, (close) => {
-    const list = h("div", { class: "board" });
-    const draw = () => {
-      const groups = switchesOf(app, id);
-      redraw(list, groups, () => groups.map((group) => row(group, press)));
-    };
-    const press = (pressed: Switch) => {
-      const restarts = pressed.change && "plan" in pressed.change;
-      if (restarts) close();
-      void flip(app, pressed);
-      if (restarts) return;
-      draw();
-      // A switch that works only once is disabled now.
-      if (!list.querySelector(":focus:enabled")) list.querySelector<HTMLElement>("button:enabled")?.focus();
-    };
+  const list = h("div", { class: "board" });
+  const rows = () => switchesOf(app, id).map((group) => row(group, press));
+  const draw = () => void render(rows(), list);
+  const press = (pressed: Switch) => {
+    const restarts = pressed.change && "plan" in pressed.change;
+    if (restarts) sheet.close();
+    void flip(app, pressed);
+    if (restarts) return;
     draw();
-    return [h("p", { class: "muted" }, about), list];
-  });
+    // A switch that works only once is disabled now.
+    if (!list.querySelector(":focus:enabled")) list.querySelector<HTMLElement>("button:enabled")?.focus();
+  };
+  const sheet = openDrawer(app, title, [h("p", { class: "muted" }, about), list], draw);
   uncoverStage(sheet);
 }
 
@@ -37,21 +33,10 @@ function uncoverStage(sheet: HTMLElement) {
 
 function row({ name, status, switches }: SwitchGroup, press: (pressed: Switch) => void) {
   const button = (each: Switch) =>
-    h(
-      "button",
-      {
-        type: "button",
-        key: `${name}:${each.label}`,
-        "aria-pressed": String(each.on),
-        disabled: !each.change,
-        onclick: () => press(each),
-      },
-      each.label,
-    );
-  return h(
-    "div",
-    { role: "group", "aria-label": name },
-    h("div", null, h("h3", null, name), h("p", { class: "muted" }, status)),
-    h("div", { class: "row" }, switches.map(button)),
-  );
+    html`<button type="button" aria-pressed=${each.on} ?disabled=${!each.change} @click=${() => press(each)}>${each.label}</button>`;
+  return html`
+    <div role="group" aria-label=${name}>
+      <div><h3>${name}</h3><p class="muted">${status}</p></div>
+      <div class="row">${switches.map(button)}</div>
+    </div>`;
 }

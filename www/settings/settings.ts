@@ -187,7 +187,8 @@ class Settings extends TabPart {
     );
   }
 
-  #run(plan: Plan, { key, label }: Field | Choice, value: string) {
+  #run(changed: Plan, { key, label }: Field | Choice, value: string) {
+    const plan = this.#withoutRefusedRequests(changed);
     const otherNodes = this.#otherNodes(plan);
     const bare = otherNodes ?? this.#otherMode(plan);
     const tried = bare ? null : this.app.wasm.core?.open({ plan });
@@ -204,6 +205,13 @@ class Settings extends TabPart {
       else runAgain(this.app, plan, t("The scenario restarts. {setting}: {value}.", { setting: label, value }));
       this.#show(null);
     } else if (tried) this.#show({ key, reason: explain(tried.error, this.app.run.need().rules().settings) });
+  }
+
+  /** Free play's own requests give way to settings that rule them out. */
+  #withoutRefusedRequests(plan: Plan) {
+    const tried = this.app.lab?.freePlay() && this.app.wasm.core?.open({ plan });
+    if (tried?.ok) tried.value.free();
+    return !tried || tried.ok ? plan : { ...plan, workload: { generator: null, operations: [] } };
   }
 
   /** The plan without its parts about single nodes, if the servers follow from the settings and have changed. Otherwise null. */

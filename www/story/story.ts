@@ -22,6 +22,7 @@ import { incidentReport } from "./incident.ts";
 import { currentEnding } from "./outcome.ts";
 import { answerTo, predictionForm, saveAnswer } from "./prediction.ts";
 import { type Move, noteOn, stepItems } from "./steps.ts";
+import { freePlayTexts, suggestionList } from "./suggestions.ts";
 
 /** The space above and below the current step together, in pixels. */
 const STEP_MARGINS = 16;
@@ -34,6 +35,7 @@ class Story extends Part {
   #choices = h("div", { class: "story-choices" });
   #parts: LessonParts | null = null;
   #challenge: ChallengeStory | null = null;
+  #suggestions: string[] | undefined;
   #title = "";
   /** Tells screen readers that the goal is met, or that a step waits or is stuck. */
   #said = h("p", { role: "status", class: "hidden" });
@@ -53,8 +55,9 @@ class Story extends Part {
 
   #opened() {
     const { scenario } = this.app.run;
-    if (!scenario) return;
-    this.#parts = this.app.lab?.lessonParts() ?? null;
+    if (!scenario || !this.app.lab) return;
+    this.#parts = this.app.lab.lessonParts();
+    this.#suggestions = freePlayTexts(this.app.lab)?.suggestions;
     this.querySelector(".opening-story")?.remove();
     // After following a link in the previous story, focus the new story's heading.
     const focused = this.contains(document.activeElement);
@@ -64,14 +67,15 @@ class Story extends Part {
     this.#drawHead(scenario);
     if (focused && other) this.#head.querySelector("h2")?.focus();
     // A strip would hide the report, so it stays unfolded until the first step.
-    const isUnread = incident && other && !this.#parts?.is_fix && !this.app.lab?.steps()[0]?.done;
+    const isUnread = incident && other && !this.#parts?.is_fix && !this.app.lab.steps()[0]?.done;
     this.#showsReport = Boolean(isUnread) && !this.closest("[data-embed]");
     this.#setUnfolded(this.#showsReport);
   }
 
   #drawHead(scenario: ScenarioText) {
     const { found } = this.app.explorer;
-    const { question, sentences } = found ? foundHead(found) : scenario;
+    const own = this.#suggestions ? { ...scenario, question: t("Three things to try") } : scenario;
+    const { question, sentences } = found ? foundHead(found) : own;
     const incident = !found && !this.#parts?.is_fix && this.#parts?.incident;
     const isUnfolded = String(this.hasAttribute("data-unfolded"));
     if (this.#head.dataset.question !== question) this.#head.dataset.question = question;
@@ -89,6 +93,7 @@ class Story extends Part {
       ),
       incident && incidentReport(incident),
       h("p", null, unbroken(sentences)),
+      !found && this.#suggestions && suggestionList(this.#suggestions),
     ]);
   }
 

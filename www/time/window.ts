@@ -162,10 +162,16 @@ export class TimeWindow extends Window {
     this.held = false;
   }
 
+  /** Without a lesson, the user's few actions may be the bar's only marks, so only a view over time narrows it. */
+  get #staysWhole() {
+    const { run, look } = this.#app;
+    return !run.scenario?.id && look.diagram === null && !["time", "ahead"].includes(look.viewText()?.axis ?? "");
+  }
+
   /** Computes the window's length. */
   #fit() {
     const { playing, by_event, speed } = this.#app.run.need().cursor();
-    const wanted = this.#chosen ?? this.#fitting ?? (this.isLong ? this.#watched : Infinity);
+    const wanted = this.#chosen ?? this.#fitting ?? (this.isLong && !this.#staysWhole ? this.#watched : Infinity);
     const length = playing && !by_event ? Math.max(wanted, speed * FOLLOWED_MS) : wanted;
     return length < this.whole.to - this.whole.from ? length : Infinity;
   }

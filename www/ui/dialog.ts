@@ -21,7 +21,6 @@ export function openDialog(
 ) {
   // Avoid a duplicate if the dialog is requested twice.
   for (const open of document.querySelectorAll("dialog")) if (open.querySelector("h2")?.textContent === title) open.close();
-  const id = `dialog-title-${(opened += 1)}`;
   const app = appOfPage();
   const lab = app?.lab;
   const goOn = holdRun();
@@ -30,29 +29,15 @@ export function openDialog(
     goOn();
     dialog.close();
   };
-  const dialog = h(
-    "dialog",
-    {
-      "aria-labelledby": id,
-      class: layer ? "layer" : "",
-      onclose: () => {
-        goOn();
-        stop?.();
-        dialog.remove();
-      },
-      // The dialog has no padding, so a click that targets it is on the backdrop.
-      onclick: (event: MouseEvent) => event.target === dialog && close(),
-    },
-    fragment(html`
-      <div class="dialog-body">
-        <div class="dialog-head">
-          <h2 id=${id}>${title}</h2>
-          <button type="button" class="quiet" aria-label=${t("Close")} @click=${close}>${icon("close")}</button>
-        </div>
-        ${content(close)}
-      </div>`),
-  );
-  document.querySelector("netsplit-lab")?.append(dialog);
+  const dialog = appendDialog(title, content(close), close);
+  dialog.classList.toggle("layer", layer);
+  dialog.addEventListener("close", () => {
+    goOn();
+    stop?.();
+    dialog.remove();
+  });
+  // The dialog has no padding, so a click that targets it is on the backdrop.
+  dialog.addEventListener("click", (event) => event.target === dialog && close());
   dialog.showModal();
   const stop = app?.on(["open", "moment", "failed"], () => {
     // Close when the run is replaced. A dialog opened before the lab loaded pauses the first run instead.
@@ -61,7 +46,24 @@ export function openDialog(
   });
   return dialog;
 }
+
 let opened = 0;
+
+/** Adds a closed dialog with its title and close button to the page. */
+export function appendDialog(title: string, content: unknown, close: () => void): HTMLDialogElement {
+  const id = `dialog-title-${(opened += 1)}`;
+  const body = html`
+    <div class="dialog-body">
+      <div class="dialog-head">
+        <h2 id=${id}>${title}</h2>
+        <button type="button" class="quiet" aria-label=${t("Close")} @click=${close}>${icon("close")}</button>
+      </div>
+      ${content}
+    </div>`;
+  const dialog = h("dialog", { "aria-labelledby": id }, fragment(body));
+  document.querySelector("netsplit-lab")?.append(dialog);
+  return dialog;
+}
 
 function appOfPage(): App | null {
   const root = document.querySelector("netsplit-lab") as LabRoot | null;

@@ -5,7 +5,7 @@ use crate::base::sorted::sort_few;
 use crate::base::{NodeId, RunSide};
 use crate::contract::inspect::{Status, Verdict};
 use crate::scenario::changes::{Change, Owner, changes};
-use crate::scenario::{Compiled, When, library};
+use crate::scenario::{Compiled, When, free_play, library};
 use crate::sim::plan::Action;
 use crate::timeline::steps::{End, Point};
 use crate::timeline::{Predicate, Session};
@@ -97,11 +97,11 @@ impl Playback {
         ends.into_iter().collect::<Option<Vec<End>>>()?.into_iter().map(|end| end.point).max()
     }
 
-    /// The differences between the run and its scenario or, without a scenario, its system's empty cluster.
+    /// The differences between the run and its scenario or, without a scenario, its system's free play or empty cluster.
     pub fn changes(&self) -> Vec<ChangeRow> {
         let plan = self.session.plan();
-        let original =
-            self.scenario.as_ref().map(|scenario| scenario.plan.clone()).or_else(|| library::empty_cluster(&plan.system));
+        let bare = || free_play::of_plan(&plan).map(|free| free.plan).or_else(|| library::empty_cluster(&plan.system));
+        let original = self.scenario.as_ref().map(|scenario| scenario.plan.clone()).or_else(bare);
         let changes = original.map(|original| changes(&original, &plan)).unwrap_or_default();
         let is_featured = |change: &Change| match change {
             Change::Setting { of: Owner::Run(run), setting, .. } => {

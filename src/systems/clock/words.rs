@@ -622,4 +622,9 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
         "clock.setting.names_from_disk.about",
         "As in earlier versions, a process whose disk was wiped reuses its old process ids for new events.",
     ),
+    // Free play
+    ("clock.free-play.about", "Three processes exchange a few messages. Each event gets a timestamp."),
+    ("clock.free-play.try.1", "Select two events in the picture. Did one happen before the other?"),
+    ("clock.free-play.try.2", "Under \"Send a request\", pick \"send\" from S1 to S2. Which entries of S2's vector grow?"),
+    ("clock.free-play.try.3", "Use \"Crash\" and \"Restart\" on S2, then send it a message. Does it count from 0 again?"),
 ];

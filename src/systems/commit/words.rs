@@ -203,4 +203,12 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("commit.votes.row.decision.about", "phase 2"),
     ("commit.votes.row.lock", "Lock"),
     ("commit.votes.row.lock.about", "taken with the vote"),
+    // Free play
+    ("commit.free-play.about", "A coordinator and three participants commit one transaction."),
+    ("commit.free-play.try.1", "Under \"Send a request\", pick \"veto\". What does a single no do to the others?"),
+    ("commit.free-play.try.2", "Use \"Crash\" on P3, then send a request. What does the coordinator decide without its vote?"),
+    (
+        "commit.free-play.try.3",
+        "Send a request, press \"Pause\" at the yes votes and crash the coordinator. What happens to the locks?",
+    ),
 ];

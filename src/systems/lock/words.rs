@@ -621,4 +621,9 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
         "lock.setting.dead_leader_bars.about",
         "As in earlier versions, Raft servers refuse votes until their own election timers run out.",
     ),
+    // Free play
+    ("lock.free-play.about", "Two clients take turns: each acquires the lock x, writes to the storage and releases the lock."),
+    ("lock.free-play.try.1", "With \"Send a request\", acquire x for client 1, then for client 2. Do both get it?"),
+    ("lock.free-play.try.2", "Acquire x, then use \"Crash\" on its holder. How long does the lock stay taken?"),
+    ("lock.free-play.try.3", "Crash three of the five lock nodes. Can a client still acquire x?"),
 ];

@@ -551,4 +551,12 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("region.map.part.no-home", "no home {time}"),
     ("region.map.part.cut-off", "cut off {time}"),
     ("region.map.part.no-wait", "this outage stalled no user"),
+    // Free play
+    ("region.free-play.about", "All three regions accept writes. Ann writes x in Virginia, and Bob reads it in Ireland."),
+    ("region.free-play.try.1", "Write x with \"Send a request\". Is it acknowledged before Tokyo has it?"),
+    (
+        "region.free-play.try.2",
+        "Under \"Fail a region\", set Ireland to \"Cut off\". Let Ann and Bob \"book\" 14A. Who keeps it after \"Heal the network\"?",
+    ),
+    ("region.free-play.try.3", "With \"Skew a clock\", put Virginia 5 s ahead. Write x as Ann, then as Bob. Which write wins?"),
 ];

@@ -531,4 +531,9 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("router.setting.place.Paris", "Paris"),
     ("router.setting.place.Milan", "Milan"),
     ("router.setting.place.Hong Kong", "Hong Kong"),
+    // Free play
+    ("router.free-play.about", "DNS sends users around the world to one of four regions. Health checkers probe each region."),
+    ("router.free-play.try.1", "Under \"Fail a region\", set Virginia to \"Down\". How long do requests fail?"),
+    ("router.free-play.try.2", "Set Ireland to \"Drained\" instead. Where do its users go, and how much slower is it?"),
+    ("router.free-play.try.3", "Use \"Blind a checker\" on three checkers. Does DNS stop using a region?"),
 ];

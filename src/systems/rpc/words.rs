@@ -827,4 +827,12 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
         "rpc.setting.recovery_us.about",
         "The recovery check fails if hardly any calls succeed for this long although all faults are over.",
     ),
+    // Free play
+    ("rpc.free-play.about", "A client charges an account twice. It retries a call that gets no reply."),
+    ("rpc.free-play.try.1", "Charge the account with \"Send a request\". Does the balance change before the client has a reply?"),
+    (
+        "rpc.free-play.try.2",
+        "Under \"Partition\", pick \"One-way\" to lose the replies of S1. Send a charge. How many times is it charged?",
+    ),
+    ("rpc.free-play.try.3", "Use \"Crash\" on S1, send a charge, then use \"Restart\". Does a retry get through?"),
 ];

@@ -141,6 +141,13 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("store.mutant.ack_before_disk", "A replica replies before the value is on disk."),
     ("store.mutant.rejoins_empty.name", "Rejoins with an empty disk"),
     ("store.mutant.rejoins_empty", "A replica that has lost its disk counts toward quorums again."),
+    ("store.message.QueryOk", "Reply"),
+    ("store.message.UpdateOk", "Saved"),
+    ("store.message.ReadOk", "Result"),
+    ("store.message.WriteOk", "Done"),
+    ("store.message.FetchOk", "Copy"),
+    ("store.message.ReplicateOk", "Copied"),
+    ("store.message.HandoffOk", "Handed over"),
     ("store.called.Query", "a query"),
     ("store.called.QueryOk", "the reply to a query"),
     ("store.called.Update", "an update"),
@@ -416,4 +423,12 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
         "Anti-entropy: Replicas regularly compare a tree of hashes of their data (a Merkle tree) and exchange what differs.",
     ),
     ("glossary.store.tombstone", "Tombstone: The marker that a delete leaves, so that old copies do not come back."),
+    // Free play
+    ("store.free-play.about", "Two stores get the same requests and faults. Client 1 writes x, and client 2 reads it."),
+    ("store.free-play.try.1", "Write x with \"Send a request\". Which store acknowledges it first?"),
+    (
+        "store.free-play.try.2",
+        "Cut off R1 with \"Partition\". Write x at R1, then at R2. Which value remains after \"Heal the network\"?",
+    ),
+    ("store.free-play.try.3", "Use \"Crash\" on R2 and R3, then write x again. Which store still accepts it?"),
 ];

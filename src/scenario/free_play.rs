@@ -1,0 +1,25 @@
+//! Free play: a cluster with a few requests to watch and no lesson. Each system describes it in its `free-play.toml`.
+
+use super::compile::{Compiled, compile};
+use super::schema::Scenario;
+use crate::sim::plan::Plan;
+use crate::systems::info;
+use std::sync::LazyLock;
+
+/// The plan, view and pace of a system's free play.
+pub(crate) fn of_system(system: &str) -> Option<Compiled> {
+    static ALL: LazyLock<Vec<Scenario>> = LazyLock::new(|| {
+        // The blob was written by this crate's own build with the same types: it cannot fail to decode.
+        postcard::from_bytes(include_bytes!(concat!(env!("OUT_DIR"), "/free-play.postcard"))).unwrap_or_default()
+    });
+    compile(ALL.iter().find(|scenario| scenario.system == system)?, info(system)?).ok()
+}
+
+/// The free play that a plan started from. It is recognized by its scripted requests, so links need no flag for it.
+pub(crate) fn of_plan(plan: &Plan) -> Option<Compiled> {
+    // Clients have other numbers in a cluster of another size.
+    let script = |plan: &Plan| -> Vec<_> {
+        plan.workload.operations.iter().map(|planned| (planned.at_us, planned.operation.clone())).collect()
+    };
+    of_system(&plan.system).filter(|free| script(&free.plan) == script(plan))
+}

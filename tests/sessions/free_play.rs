@@ -1,0 +1,67 @@
+//! Every system's free play has something to watch and three things to try.
+
+use netsplit::lab::playback::{Goals, Playback};
+use netsplit::scenario::{Compiled, file, library};
+use netsplit::sim::plan::{Plan, Workload};
+use netsplit::systems::{SYSTEMS, open};
+use netsplit::timeline::{Config, Session};
+use netsplit::words::{self, Lang};
+
+fn read(path: &str) -> String {
+    std::fs::read_to_string(format!("{}/{path}", env!("CARGO_MANIFEST_DIR"))).expect(path)
+}
+
+fn lab(plan: Plan, pace: u64) -> Playback {
+    Playback::new(Session::open(plan, Config::default(), open).expect("the plan opens"), Lang::En, Goals::default(), pace as f64)
+}
+
+/// Plays for some seconds on screen, and returns the number of events.
+fn watch(lab: &mut Playback, seconds: u32) -> u64 {
+    lab.set_playing(true);
+    (0..seconds * 10).map(|_| lab.tick(100.0, &mut |_| false).events).sum()
+}
+
+#[test]
+fn free_play_starts_at_once_and_leaves_room_for_the_reader() {
+    for id in SYSTEMS.iter().map(|entry| entry.id) {
+        let (_, Compiled { plan, lesson }) = file::read(id, &read(&format!("src/systems/{id}/free-play.toml"))).expect(id);
+        let scripted = plan.workload.operations.len();
+        let mut lab = lab(plan, lesson.pace_us_per_ms);
+        assert_eq!(lab.changes(), [], "{id} is recognized");
+        watch(&mut lab, 1);
+        assert!(watch(&mut lab, 2) > 0, "{id}: nothing happens in the next two seconds");
+        watch(&mut lab, 12);
+        let done = lab.session().run().operations(100).iter().filter(|operation| operation.returned_us.is_some()).count();
+        assert!(done >= scripted, "{id}: {done} of {scripted} requests are done");
+        watch(&mut lab, 45);
+        let requests = lab.session().run().operations(100).len();
+        assert!(requests <= 8, "{id}: {requests} requests in a minute");
+        assert!(lab.session().violated().is_empty(), "{id}");
+    }
+}
+
+#[test]
+fn an_empty_cluster_has_no_requests_and_no_changes() {
+    for id in SYSTEMS.iter().map(|entry| entry.id) {
+        let plan = library::empty_cluster(id).expect(id);
+        assert_eq!(plan.workload, Workload::default(), "{id}");
+        assert_eq!(lab(plan, 1).changes(), [], "{id}");
+    }
+}
+
+#[test]
+fn suggestions_quote_only_labels_that_exist() {
+    // The page's German file has the English labels as its keys.
+    let mut labels = read("www/data/words/de.json") + &read("src/words/common.rs");
+    labels.extend(SYSTEMS.iter().flat_map(|entry| entry.words).map(|(_, text)| format!("{text:?}")));
+    labels.extend(SYSTEMS.iter().map(|entry| read(&format!("src/systems/{}/words.de.json", entry.id))));
+    let labels = labels.replace('…', "");
+    for (entry, lang) in SYSTEMS.iter().flat_map(|entry| Lang::ALL.map(|lang| (entry, lang))) {
+        for part in ["about", "try.1", "try.2", "try.3"] {
+            let key = format!("{}.free-play.{part}", entry.id);
+            for name in words::text(lang, &key).expect(&key).split(['"', '„', '“']).skip(1).step_by(2) {
+                assert!(labels.contains(&format!("\"{name}\"")) || (entry.info)().verbs.contains(&name), "{key}: {name}");
+            }
+        }
+    }
+}

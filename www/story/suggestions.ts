@@ -1,0 +1,23 @@
+/** The things to try in free play. */
+
+import type { Lab } from "../netsplit.js";
+import { h } from "../ui/dom.ts";
+import { t } from "../ui/language.ts";
+import { unbroken } from "../ui/words.ts";
+
+/** The texts of free play, unless the run has other settings than those they describe. */
+export function freePlayTexts(lab: Lab) {
+  const texts = lab.freePlay();
+  return texts && lab.changes().every(({ rule }) => rule) ? texts : null;
+}
+
+export function suggestionList(suggestions: string[]) {
+  const items = suggestions.map((text) => h("li", null, withBoldNames(unbroken(text))));
+  return [
+    h("ul", { class: "suggestions" }, items),
+    h("p", { class: "muted" }, t("Repair or undo your faults before you try the next one.")),
+  ];
+}
+
+/** The names of controls stand in quotation marks. */
+const withBoldNames = (text: string) => text.split(/["„“]/).map((part, n) => (n % 2 ? h("b", null, part) : part));
