@@ -57,7 +57,7 @@ class Story extends Part {
     const { scenario } = this.app.run;
     if (!scenario || !this.app.lab) return;
     this.#parts = this.app.lab.lessonParts();
-    this.#suggestions = freePlayTexts(this.app.lab)?.suggestions;
+    this.#suggestions = this.app.run.limits.offersAll ? freePlayTexts(this.app.lab)?.suggestions : undefined;
     this.querySelector(".opening-story")?.remove();
     // After following a link in the previous story, focus the new story's heading.
     const focused = this.contains(document.activeElement);
