@@ -2,7 +2,10 @@
 
 use netsplit::contract::excerpts::{Rule, cut};
 use netsplit::contract::inspect::Mutant;
+use netsplit::lab::playback::Playback;
 use netsplit::systems::{SYSTEMS, excerpts, info};
+use netsplit::timeline::Session;
+use netsplit::words::Lang;
 use std::collections::{BTreeMap, BTreeSet};
 
 fn rules(system: &str) -> Vec<Rule> {
@@ -111,4 +114,18 @@ fn right_and_wrong_lines_are_told_apart() {
         (wrong.mutant, &wrong.lines[..]),
         ("even_majority", &["    let half = voters / 2;".to_owned(), "    return half;".to_owned()][..])
     );
+}
+
+#[test]
+fn a_commit_names_the_majority_rule_unless_only_a_broken_rule_allows_it() {
+    let rules_of_commits = |id| -> BTreeSet<_> {
+        let plan = netsplit::scenario::library::compiled(id).expect("it is built in").expect("it compiles").plan;
+        let mut session = Session::open(plan, Default::default(), netsplit::systems::open).expect("it opens");
+        session.seek_time(3_000_000);
+        let mut lab = Playback::new(session, Lang::En, Default::default(), 1.0);
+        let notes = lab.events(0..lab.cursor().event).into_iter().flat_map(|event| event.notes);
+        notes.filter(|note| note.key == "raft.commits").filter_map(|note| note.rule).collect()
+    };
+    assert_eq!(rules_of_commits("raft/leader-crash"), ["position_of_majority"].into());
+    assert!(rules_of_commits("raft/fig8").contains("commits_by_counting"));
 }

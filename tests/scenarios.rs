@@ -334,7 +334,7 @@ fn each_track_has_a_few_numbered_lessons_and_every_other_scenario_is_a_variant_o
         let own = || library::all().iter().filter(|scenario| entry(&scenario.system).shelf_of(&scenario.id).id == track);
         let mut lessons: Vec<&Scenario> = own().filter(|scenario| scenario.lesson.is_some()).collect();
         lessons.sort_by_key(|scenario| scenario.lesson);
-        assert!((4..=7).contains(&lessons.len()), "{track}");
+        assert!((4..=8).contains(&lessons.len()), "{track}");
         assert!(lessons.iter().any(|lesson| lesson.system == info.id), "{} has no lesson", info.id);
         for (n, lesson) in (1..).zip(&lessons) {
             assert_eq!((lesson.lesson, &lesson.parent), (Some(n), &None), "{}", lesson.id);

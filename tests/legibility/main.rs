@@ -1,12 +1,14 @@
 //! The key moments of every lesson, incident and challenge in small windows: each text can be read, and the decisive ones are there.
 //!
 //! `NETSPLIT_SHEETS=FOLDER cargo test --features cli --test legibility` also writes a contact sheet for each moment and language.
+//! `NETSPLIT_SCENARIO=ID` draws only that scenario.
 
 #![cfg(feature = "cli")]
 
 mod decisive;
 mod faults;
 mod moments;
+mod subjects;
 
 use netsplit::base::RunSide;
 use netsplit::drawing::geometry::Point;
@@ -126,7 +128,7 @@ fn check(system: &str) {
     let own = library::all().iter().filter(|it| it.id.split('/').next() == Some(system));
     let taught = own.filter(|it| it.parent.is_none() || it.story.is_some() || it.challenge.is_some() || it.incident.is_some());
     let mut lines = Vec::new();
-    for scenario in taught {
+    for scenario in taught.filter(|it| it.id.contains(&std::env::var("NETSPLIT_SCENARIO").unwrap_or_default())) {
         let line = |(fault, at): (String, Vec<String>)| format!("{}: {fault} ({} in all; {})", scenario.id, at.len(), at[0]);
         lines.extend(faults_of(&scenario.id).into_iter().map(line));
     }

@@ -69,7 +69,7 @@ async function finish(page, move) {
 }
 
 const visit = (t, path, width, height, started = true) =>
-  lab.visit(t, { path: `${path}#raft/first-election`, size: { width, height }, locale: "de-DE", calm: true, started });
+  lab.visit(t, { path: `${path}#raft/split-vote`, size: { width, height }, locale: "de-DE", calm: true, started });
 
 test("a laptop gives every lesson 400 px, its setup first and its main button without scrolling", async (t) => {
   const { page } = await visit(t, "", 1366, 650);

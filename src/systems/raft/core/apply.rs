@@ -48,7 +48,7 @@ impl Server {
         // With a broken rule, a server that has acknowledged an entry may not have it.
         let broken = u64::from(rules != Rules::RIGHT);
         out.note(Note::new(
-            &notes::COMMITS,
+            if self.log.term(index) == Some(self.hard.term) { &notes::COMMITS } else { &notes::COMMITS_OLD_TERM },
             [index, copies.for_note(&self.servers), copies.len() as u64, membership.voter_count_for_note(), broken],
         ));
         self.commit_index = index;

@@ -102,7 +102,7 @@ note_kinds! {
     /// A leader has an acknowledgment and a rejection of one entry, and cannot tell which is newer.
     RECHECKS_LOG = "raft.rechecks-log", Protocol, None, ["follower": Node, "match_index": Int];
     /// A leader's entry is on a majority: everything up to it is committed.
-    COMMITS = "raft.commits", Story, Some("commits_by_counting"), ["index": Int, "copies": Nodes, "count": Int, "voters": Int, "broken": Int] { mark: Some(Milestone::Commit) };
+    COMMITS = "raft.commits", Story, Some("position_of_majority"), ["index": Int, "copies": Nodes, "count": Int, "voters": Int, "broken": Int] { mark: Some(Milestone::Commit) };
     /// A follower learns what is committed.
     LEARNS_COMMIT = "raft.learns-commit", Protocol, Some("follower_commit"), ["index": Int];
 
@@ -289,3 +289,6 @@ note_kinds! {
 pub(crate) fn basic() -> &'static [&'static NoteKind] {
     ALL.split(|kind| kind.key == BATCHES.key).next().unwrap_or(ALL)
 }
+
+/// The commit of an earlier term's entry, which only a broken rule allows. It reads like any commit, but names that rule.
+pub(super) static COMMITS_OLD_TERM: NoteKind = NoteKind { rule: Some("commits_by_counting"), ..COMMITS };

@@ -318,8 +318,8 @@ impl Rules {
         commit.max(leader_commit.min(last_verified))
     }
 
-    /// The leader sorts the match indexes of all voters, including its own, from highest to lowest. The one at this position,
-    /// counting from 0, is the highest index that a majority has stored (paper 5.3).
+    /// A leader commits an entry once a majority has stored it. It sorts the last stored index of each voter, its own included,
+    /// from highest to lowest. The one at this position, counting from 0, is the highest that a majority has (paper 5.3).
     pub fn position_of_majority(self, voters: usize) -> usize {
         if self.has(Mutant::BriefCommitIndex) {
             return (voters / 2).saturating_sub(1);
