@@ -315,8 +315,13 @@ impl Links {
 
     /// Whether any link is cut, stalled or held.
     pub(crate) fn is_any_blocked(&self, now_us: u64) -> bool {
+        !self.cut_links.is_empty() || self.is_any_stalled_or_held(now_us)
+    }
+
+    /// Whether any link keeps its messages for later.
+    pub(crate) fn is_any_stalled_or_held(&self, now_us: u64) -> bool {
         let is_stalled = |clog: &Clog| (clog.start_us..clog.end_us).contains(&now_us);
-        !self.cut_links.is_empty() || !self.held.is_empty() || self.clogs.iter().any(is_stalled)
+        !self.held.is_empty() || self.clogs.iter().any(is_stalled)
     }
 
     /// Whether a rule that no later rule overrides makes a channel `is_faulty`, for any kind of message.

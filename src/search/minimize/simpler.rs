@@ -97,7 +97,7 @@ fn workloads(copies: &mut Copies<'_>, run: &dyn Run) {
 }
 
 /// The operations that the generator has made so far; `None` if there are too many, or if their texts do not parse.
-fn generated(plan: &Plan, run: &dyn Run) -> Option<Vec<PlannedOperation>> {
+pub(crate) fn generated(plan: &Plan, run: &dyn Run) -> Option<Vec<PlannedOperation>> {
     if run.operation_count() > SCRIPTED_MAX {
         return None;
     }
@@ -107,14 +107,20 @@ fn generated(plan: &Plan, run: &dyn Run) -> Option<Vec<PlannedOperation>> {
     others.extend(plan.faults.iter().filter_map(|fault| request(fault.at_us, &fault.action)));
     others.extend(plan.interventions.iter().filter_map(|done| request(done.at.at_us, &done.action)));
     let operations = run.operations(SCRIPTED_MAX);
-    operations.iter().filter(|operation| !others.contains(&(operation.client, operation.invoked_us))).map(scripted).collect()
+    let generated = operations.iter().filter(|operation| !others.contains(&(operation.client, operation.invoked_us)));
+    generated.map(|operation| scripted(operation, run)).collect()
 }
 
-fn scripted(view: &OperationView) -> Option<PlannedOperation> {
-    let mut words = view.request.split(' ');
+/// The operation that a request's text describes. A server's name in parentheses is its target.
+fn scripted(view: &OperationView, run: &dyn Run) -> Option<PlannedOperation> {
+    let (typed, target) = match view.request.split_once(" (") {
+        Some((typed, remark)) => (typed, Some(run.naming().node(remark.strip_suffix(')')?)?)),
+        None => (view.request.as_str(), None),
+    };
+    let mut words = typed.split(' ');
     let (verb, key) = (words.next()?.to_owned(), words.next().unwrap_or("x").to_owned());
     let args = words.map(|word| word.parse().ok()).collect::<Option<_>>()?;
-    Some(PlannedOperation { at_us: view.invoked_us, client: view.client, operation: Operation { verb, key, args, target: None } })
+    Some(PlannedOperation { at_us: view.invoked_us, client: view.client, operation: Operation { verb, key, args, target } })
 }
 
 /// Removes the faults of network, clocks and disks, and restores the original latencies.

@@ -1,0 +1,94 @@
+//! The checks of an election, which read the `role` and `term` that servers show.
+
+use super::quiet::{Quiet, hop_us};
+use super::{Own, PropertyId, Step, bits, notes, servers};
+use crate::base::{Chunked, EventId, NodeId, Note, encode_fields};
+use crate::sim::World;
+use crate::sim::kernel::Process;
+use crate::systems::own::core::answer::Role;
+
+/// The number of messages in a row that must fit into the quiet time. Split votes may take several rounds.
+const HOPS: u64 = 30;
+
+/// The first leader of a term.
+#[derive(Clone)]
+struct Leader {
+    term: u64,
+    node: NodeId,
+    at_us: u64,
+    event: EventId,
+}
+
+encode_fields!(Leader { term, node; skip at_us, event });
+
+#[derive(Clone, Default)]
+pub(super) struct Election {
+    leaders: Chunked<Leader>,
+    /// The time of the last fault or repair, as of the previous event.
+    since_us: u64,
+    /// The connected majority that has not had a single leader since then; empty if there is none.
+    waiting: Vec<NodeId>,
+    /// Whether the cluster has had a single leader since then, or a connected majority has.
+    is_elected: bool,
+}
+
+encode_fields!(Election { leaders, since_us, waiting, is_elected });
+
+impl Election {
+    pub(super) fn step(&mut self, step: &mut Step<'_>, quiet: &Quiet) {
+        let (event, world) = (step.event, step.world);
+        if let Some(node) = event.node().filter(|node| leads(world, *node)) {
+            self.check_term(step, node);
+        }
+        // Idle code has no event between a fault and its repair, so the deadline is checked before the repair counts.
+        let quiet_us = world.deployment().timing.quiet_us;
+        if !self.waiting.is_empty() && event.at_us - self.since_us > quiet_us {
+            let note = Note::new(&notes::LEADER_ELECTED_VIOLATED, [bits(&self.waiting), self.since_us]);
+            step.fail(PropertyId::LeaderElected, note, &[], &self.waiting);
+        }
+        if quiet.since_us == event.at_us {
+            let is_fast = !quiet.is_slow && hop_us(world) <= quiet_us / HOPS;
+            (self.since_us, self.is_elected) = (event.at_us, false);
+            self.waiting = connected_majority(world).filter(|_| is_fast).unwrap_or_default();
+        }
+        let counts = |node: &NodeId| self.waiting.is_empty() || self.waiting.contains(node);
+        if !self.is_elected && servers(world).filter(counts).filter(|node| leads(world, *node)).count() == 1 {
+            (self.waiting, self.is_elected) = (Vec::new(), true);
+        }
+    }
+
+    /// The reason why `leader-elected` does not pass yet.
+    pub(super) fn open(&self) -> Option<Note> {
+        (!self.is_elected).then(|| Note::new(&notes::LEADER_ELECTED_OPEN, []))
+    }
+
+    fn check_term(&mut self, step: &mut Step<'_>, node: NodeId) {
+        let Some(term) = step.world.core(node).server().and_then(|server| server.term()) else {
+            return step.fail(PropertyId::OneLeader, Note::new(&notes::ONE_LEADER_NO_TERM, [node.0.into()]), &[], &[node]);
+        };
+        let first = self.leaders.last().into_iter().chain(self.leaders.iter()).find(|leader| leader.term == term).cloned();
+        match first {
+            None => self.leaders.push(Leader { term, node, at_us: step.event.at_us, event: step.event.id }),
+            Some(first) if first.node != node => {
+                let note = Note::new(&notes::ONE_LEADER_VIOLATED, [term, first.node.0.into(), first.at_us, node.0.into()]);
+                step.fail(PropertyId::OneLeader, note, &[first.event], &[node, first.node]);
+            }
+            Some(_) => {}
+        }
+    }
+}
+
+fn leads(world: &World<Own>, node: NodeId) -> bool {
+    world.process(node) == Process::Running && world.core(node).server().is_some_and(|server| server.role() == Role::Leader)
+}
+
+/// A majority of the servers that reach each other and all services, and that no other server can disturb.
+fn connected_majority(world: &World<Own>) -> Option<Vec<NodeId>> {
+    let (all, coded) = (world.plan().cluster.servers, world.deployment().design.servers);
+    let runs = |node: &NodeId| world.process(*node) == Process::Running;
+    let reaches = |from, to| !world.kernel().links.is_cut((from, to));
+    let heard_by = |node| servers(world).filter(runs).filter(|other| reaches(*other, node)).collect::<Vec<_>>();
+    let is_served = |node| (coded..all).map(NodeId).all(|it| runs(&it) && reaches(node, it) && reaches(it, node));
+    let mut majorities = servers(world).map(heard_by).filter(|group| 2 * group.len() > usize::from(coded));
+    majorities.find(|group| group.iter().all(|node| heard_by(*node) == *group && is_served(*node)))
+}

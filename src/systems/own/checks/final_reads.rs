@@ -1,0 +1,112 @@
+//! Puts one round of final reads before the judge of eventual consistency, and words its findings.
+
+use super::calls::meaning;
+use super::{Operation, Own, bits, notes};
+use crate::base::{EventId, NodeId, Note, sorted};
+use crate::contract::consistency::Meaning;
+use crate::judge::{self, Budget, History, Judgment, converges};
+use crate::node::Outcome;
+use crate::sim::world::HistoryOf;
+use crate::systems::own::core::workload::{Op, Response};
+
+/// An acknowledged value that some servers lack in the end.
+#[derive(Clone, Debug)]
+pub(crate) struct Missing {
+    pub(crate) value: i64,
+    pub(crate) acknowledged_us: u64,
+    pub(crate) nodes: Vec<NodeId>,
+}
+
+/// A fault in the results, with the servers that gave them and the events of the update concerned.
+pub(super) struct Finding {
+    pub(super) note: Note,
+    pub(super) nodes: Vec<NodeId>,
+    pub(super) events: Vec<EventId>,
+    pub(super) missing: Option<Missing>,
+}
+
+impl Finding {
+    fn new(note: Note, nodes: &[NodeId]) -> Finding {
+        Finding { note, nodes: nodes.to_vec(), events: Vec::new(), missing: None }
+    }
+}
+
+/// The results of the servers that have answered, and the history before them.
+pub(super) struct Round<'a> {
+    pub(super) history: &'a HistoryOf<Own>,
+    pub(super) results: &'a [(NodeId, Response)],
+}
+
+impl Round<'_> {
+    /// Two servers with different results.
+    pub(super) fn disagreement(&self) -> Option<Finding> {
+        let (first, result) = self.results.first()?;
+        let (other, _) = self.results.iter().find(|(_, other)| other != result)?;
+        Some(Finding::new(Note::new(&notes::FINAL_DIFFER, [bits(&[*first, *other])]), &[*first, *other]))
+    }
+
+    /// A result that lacks an update acknowledged until `due_us`, or holds one that never took effect.
+    pub(super) fn wrong_result(&self, due_us: u64) -> Option<Finding> {
+        let is_effective = |it: &&Operation| !it.request.op.is_read() && !matches!(it.returned, Some((.., Outcome::Fail)));
+        let updates: Vec<&Operation> = self.history.operations().iter().filter(is_effective).collect();
+        self.results.iter().find_map(|(server, result)| {
+            let history = with_read(&updates, due_us, result);
+            let judgment = converges(&history, &[updates.len() as u32], Budget::default()).judgment;
+            let Judgment::Violated(evidence) = judgment else { return None };
+            match (result, updates.get(*evidence.operations.first()? as usize)) {
+                (Response::Number(sum), _) => Some(wrong_sum(*server, *sum, &updates)),
+                (_, Some(missed)) => self.missing(missed),
+                (_, None) => refused_value(*server, result, &updates),
+            }
+        })
+    }
+
+    fn missing(&self, update: &Operation) -> Option<Finding> {
+        let (value, (acknowledged_us, acknowledged)) = (number(update)?, acknowledgment(update)?);
+        let lacking = self.results.iter().filter(|(_, result)| !elements(result).contains(&value));
+        let mut nodes: Vec<NodeId> = lacking.map(|(server, _)| *server).collect();
+        sorted::sort_by(&mut nodes, Ord::cmp);
+        Some(Finding {
+            note: Note::new(&notes::VALUES_SPREAD_VIOLATED, [value as u64, bits(&nodes), acknowledged_us]),
+            events: vec![update.invoked.1, acknowledged],
+            missing: Some(Missing { value, acknowledged_us, nodes: nodes.clone() }),
+            nodes,
+        })
+    }
+}
+
+/// The updates one after the other, then the read. Updates that were not acknowledged until `due_us` are optional.
+fn with_read(updates: &[&Operation], due_us: u64, result: &Response) -> History {
+    let read = if matches!(result, Response::Set(_)) { Op::ReadSet } else { Op::ReadCounter };
+    let is_due = |update| acknowledgment(update).is_some_and(|(at_us, _)| at_us <= due_us);
+    let calls = updates.iter().map(|update| (update.request.op, is_due(update))).chain([(read, true)]);
+    let operations = calls.zip(0..).filter_map(|((op, is_required), n)| {
+        let Meaning::Call(key, call) = meaning(op, Some(result)) else { return None };
+        let outcome = if is_required { judge::Outcome::Ok } else { judge::Outcome::Unknown };
+        Some(judge::Operation { client: n, key, call, outcome, invoked: 2 * n, returned: 2 * n + 1 })
+    });
+    History { operations: operations.collect(), initial: Vec::new() }
+}
+
+fn wrong_sum(server: NodeId, sum: i64, updates: &[&Operation]) -> Finding {
+    let expected: i64 = updates.iter().filter_map(|update| acknowledgment(update).and(number(update))).sum();
+    Finding::new(Note::new(&notes::COUNTER_TOTAL_VIOLATED, [server.0.into(), sum as u64, expected as u64]), &[server])
+}
+
+fn refused_value(server: NodeId, result: &Response, updates: &[&Operation]) -> Option<Finding> {
+    let value = elements(result).iter().find(|value| updates.iter().all(|update| number(update) != Some(**value)))?;
+    Some(Finding::new(Note::new(&notes::VALUES_SPREAD_REFUSED, [server.0.into(), *value as u64]), &[server]))
+}
+
+fn acknowledgment(update: &Operation) -> Option<(u64, EventId)> {
+    if let Some((at_us, event, Outcome::Ok(_))) = update.returned { Some((at_us, event)) } else { None }
+}
+
+/// The value or the amount of an update.
+fn number(update: &Operation) -> Option<i64> {
+    if let Op::Broadcast(number) | Op::Insert(number) | Op::Add(number) = update.request.op { Some(number) } else { None }
+}
+
+fn elements(result: &Response) -> &[i64] {
+    if let Response::Set(values) = result { values } else { &[] }
+}

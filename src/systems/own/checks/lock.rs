@@ -1,0 +1,83 @@
+//! The checks of a lock. A client holds it from the reply to `acquire` until it sends `release` or crashes.
+
+use super::{Operation, PropertyId, Step, notes};
+use crate::base::{EventId, NodeId, Note, encode_fields};
+use crate::sim::trace::{Event, EventKind};
+use crate::systems::own::core::workload::{Op, Response};
+
+/// A reply to `acquire`, as its client received it.
+#[derive(Clone, Copy)]
+struct Grant {
+    client: NodeId,
+    token: i64,
+    at_us: u64,
+    event: EventId,
+}
+
+encode_fields!(Grant { client, token, at_us; skip event });
+
+#[derive(Clone, Default)]
+pub(super) struct Lock {
+    holder: Option<Grant>,
+    /// The first grant of the highest token.
+    highest: Option<Grant>,
+    /// The time at which the release of that grant was acknowledged.
+    released_us: Option<u64>,
+}
+
+encode_fields!(Lock { holder, highest, released_us });
+
+impl Lock {
+    pub(super) fn step(&mut self, event: &Event) {
+        self.holder.take_if(|holder| event.kind == EventKind::Crashed && event.node() == Some(holder.client));
+    }
+
+    pub(super) fn invoked(&mut self, operation: &Operation) {
+        self.holder.take_if(|holder| operation.request.op == Op::Release && operation.op.client == holder.client);
+    }
+
+    pub(super) fn returned(&mut self, step: &mut Step<'_>, operation: &Operation, response: Option<&Response>) {
+        let (client, asked_us) = (operation.op.client, operation.invoked.0);
+        match (operation.request.op, response) {
+            (Op::Acquire, Some(&Response::Number(token))) => {
+                let grant = Grant { client, token, at_us: step.event.at_us, event: step.event.id };
+                self.check_exclusion(step, grant, asked_us);
+                self.check_token(step, grant, asked_us);
+            }
+            (Op::Release, Some(_)) if self.highest.is_some_and(|grant| grant.client == client && grant.at_us < asked_us) => {
+                self.released_us.get_or_insert(step.event.at_us);
+            }
+            _ => {}
+        }
+    }
+
+    /// A grant does not count if its client's release overlaps it, because the server may have handled the release later.
+    fn check_exclusion(&mut self, step: &mut Step<'_>, grant: Grant, asked_us: u64) {
+        let is_release = |it: &&Operation| it.request.op == Op::Release && it.op.client == grant.client;
+        let overlaps = |it: &Operation| it.returned.as_ref().is_none_or(|(at_us, ..)| *at_us >= asked_us);
+        if step.world.history().operations().iter().filter(is_release).any(overlaps) {
+            return;
+        }
+        let holder = *self.holder.get_or_insert(grant);
+        if holder.client != grant.client {
+            let note = Note::new(&notes::ONE_HOLDER_VIOLATED, [grant.client.0.into(), holder.client.0.into(), holder.at_us]);
+            step.fail_reply(PropertyId::OneHolder, note, &[holder.event]);
+        }
+    }
+
+    /// A holder that asks again may get its token again, and the replies to overlapping requests may arrive in any order.
+    fn check_token(&mut self, step: &mut Step<'_>, grant: Grant, asked_us: u64) {
+        let Some(highest) = self.highest.filter(|highest| highest.token >= grant.token) else {
+            (self.highest, self.released_us) = (Some(grant), None);
+            return;
+        };
+        let is_wrong = match grant.token == highest.token {
+            true => grant.client != highest.client || self.released_us.is_some_and(|at_us| at_us < asked_us),
+            false => highest.at_us < asked_us,
+        };
+        if is_wrong {
+            let args = [step.sender(), grant.token as u64, highest.token as u64, highest.at_us];
+            step.fail_reply(PropertyId::RisingTokens, Note::new(&notes::RISING_TOKENS_VIOLATED, args), &[highest.event]);
+        }
+    }
+}

@@ -1,0 +1,208 @@
+//! The checks of all workloads. A run has only the verdicts of its own workload.
+//!
+//! A check on progress is unknown until the progress has happened, and fails only after a [quiet time](quiet).
+
+pub(super) mod calls;
+mod convergence;
+mod election;
+mod final_reads;
+mod lock;
+pub(super) mod notes;
+mod quiet;
+mod replies;
+
+pub(crate) use final_reads::Missing;
+
+use super::Own;
+use super::core::client::Client;
+use super::core::design::Workload;
+use super::core::node::Node;
+use super::core::workload::{Request, Response};
+use crate::base::ids::PlaceKind;
+use crate::base::{Encoder, EventId, NodeId, Note};
+use crate::contract::checker::{Checker, EventsSeen};
+use crate::contract::inspect::{Field, FieldKind, Verdict, field, int};
+use crate::contract::violation::properties;
+use crate::node::Outcome;
+use crate::sim::trace::{Event, EventKind};
+use crate::sim::{World, history};
+
+properties! {
+    "own";
+    CodeRuns, "code-runs", CODE_RUNS_HOLDS, CODE_RUNS_UNKNOWN;
+    ReplyShape, "reply-shape", REPLY_SHAPE_HOLDS, REPLY_SHAPE_UNKNOWN;
+    Echoed, "echoed", ECHOED_HOLDS, ECHOED_UNKNOWN;
+    DistinctIds, "distinct-ids", DISTINCT_IDS_HOLDS, DISTINCT_IDS_UNKNOWN;
+    ValuesSpread, "values-spread", VALUES_SPREAD_HOLDS, VALUES_SPREAD_UNKNOWN;
+    CounterTotal, "counter-total", COUNTER_TOTAL_HOLDS, COUNTER_TOTAL_UNKNOWN;
+    OneLeader, "one-leader", ONE_LEADER_HOLDS, ONE_LEADER_UNKNOWN;
+    LeaderElected, "leader-elected", LEADER_ELECTED_HOLDS, LEADER_ELECTED_UNKNOWN;
+    OneHolder, "one-holder", ONE_HOLDER_HOLDS, ONE_HOLDER_UNKNOWN;
+    RisingTokens, "rising-tokens", RISING_TOKENS_HOLDS, RISING_TOKENS_UNKNOWN;
+    RequestsSucceed, "requests-succeed", REQUESTS_SUCCEED_HOLDS, REQUESTS_SUCCEED_UNKNOWN;
+}
+
+/// The totals of a run, which conditions read as fields of the first server.
+pub(super) const FIELDS: [(&str, FieldKind); 3] = [
+    ("own.field.server_messages", FieldKind::Int),
+    ("own.field.messages_per_operation", FieldKind::Int),
+    ("own.field.succeeded", FieldKind::Int),
+];
+
+type Operation = history::Operation<Request, Response>;
+
+fn properties_of(workload: Workload) -> &'static [PropertyId] {
+    use PropertyId::*;
+    match workload {
+        Workload::Echo => &[CodeRuns, ReplyShape, Echoed, RequestsSucceed],
+        Workload::UniqueIds => &[CodeRuns, ReplyShape, DistinctIds, RequestsSucceed],
+        Workload::Broadcast | Workload::GSet => &[CodeRuns, ReplyShape, ValuesSpread, RequestsSucceed],
+        Workload::GCounter | Workload::PnCounter => &[CodeRuns, ReplyShape, CounterTotal, RequestsSucceed],
+        Workload::LinKv => &[CodeRuns, ReplyShape, RequestsSucceed],
+        Workload::Election => &[CodeRuns, OneLeader, LeaderElected],
+        Workload::Lock => &[CodeRuns, ReplyShape, OneHolder, RisingTokens, RequestsSucceed],
+    }
+}
+
+/// An event under inspection, and the record of violations.
+struct Step<'a> {
+    event: &'a Event,
+    world: &'a World<Own>,
+    violations: &'a mut Violations,
+}
+
+impl<'a> Step<'a> {
+    /// Records a violation, if the workload has the property. `nodes` are the servers at fault.
+    fn fail(&mut self, property: PropertyId, note: Note, earlier: &[EventId], nodes: &[NodeId]) {
+        if properties_of(self.world.deployment().design.workload).contains(&property) {
+            self.violations.at(property, self.event, note, earlier, nodes);
+        }
+    }
+
+    /// Records a violation by the reply that a client has just received.
+    fn fail_reply(&mut self, property: PropertyId, note: Note, earlier: &[EventId]) {
+        self.fail(property, note, &[earlier, &[self.event.cause]].concat(), &[self.event.peer]);
+    }
+
+    /// The sender of the delivered message, as a note's argument.
+    fn sender(&self) -> u64 {
+        self.event.peer.0.into()
+    }
+
+    /// The client at which the event happened.
+    fn client(&self) -> Option<&'a Client> {
+        if let Node::Client(client) = self.world.core(self.event.node()?) { Some(client) } else { None }
+    }
+}
+
+/// The servers that run the code.
+fn servers(world: &World<Own>) -> impl Iterator<Item = NodeId> + use<> {
+    (0..world.deployment().design.servers).map(NodeId)
+}
+
+/// Servers as a note's argument.
+fn bits(nodes: &[NodeId]) -> u64 {
+    nodes.iter().fold(0, |bits, node| bits | 1 << node.0)
+}
+
+/// Whether a delivered or lost message has no client at either end.
+fn is_between_servers(event: &Event, world: &World<Own>) -> bool {
+    let link = event.item.place();
+    !world.plan().cluster.is_client(link.node().max(link.to()))
+}
+
+/// The checkers of a run.
+#[derive(Clone, Default)]
+pub(crate) struct Checks {
+    events_seen: EventsSeen,
+    violations: Violations,
+    /// The number of returns read from the history.
+    returns: usize,
+    /// The messages between servers or services that have arrived or were lost, without the network's duplicates.
+    server_messages: u64,
+    quiet: quiet::Quiet,
+    replies: replies::Replies,
+    convergence: convergence::Convergence,
+    election: election::Election,
+    lock: lock::Lock,
+}
+
+impl Checks {
+    /// The acknowledged value whose absence from final reads is the violation.
+    pub(crate) fn missing(&self) -> Option<Missing> {
+        self.convergence.missing.clone()
+    }
+
+    /// The values of [`FIELDS`].
+    pub(super) fn fields(&self, world: &World<Own>, node: NodeId) -> Vec<Field> {
+        let operations = world.history().operations().len().max(1) as u64;
+        let totals = [self.server_messages, self.server_messages / operations, world.history().count("ok") as u64];
+        FIELDS.iter().zip(totals).filter(|_| node == NodeId(0)).map(|((key, _), total)| field(key, int(total))).collect()
+    }
+
+    /// The reason why a property that is not violated does not pass yet.
+    fn open(&self, property: PropertyId, world: &World<Own>) -> Option<Note> {
+        match property {
+            PropertyId::ValuesSpread | PropertyId::CounterTotal => self.convergence.open(world),
+            PropertyId::LeaderElected => self.election.open(),
+            PropertyId::RequestsSucceed => self.replies.open(),
+            _ => None,
+        }
+    }
+}
+
+impl Checker<Own> for Checks {
+    fn step(&mut self, event: &Event, world: &World<Own>) {
+        if matches!(event.kind, EventKind::Delivered | EventKind::Lost) && event.item.place().kind() == PlaceKind::Link {
+            self.server_messages += u64::from(is_between_servers(event, world));
+        }
+        if !self.events_seen.advance(world) {
+            return;
+        }
+        let (step, history) = (&mut Step { event, world, violations: &mut self.violations }, world.history());
+        if let Some((_, note)) = world.violations().first() {
+            step.fail(PropertyId::CodeRuns, *note, &[], event.node().as_slice());
+        }
+        self.quiet.step(event, world);
+        replies::check_shape(step);
+        if let Some(operation) = history.operations().last().filter(|_| event.kind == EventKind::Invoked) {
+            self.convergence.invoked(operation);
+            self.lock.invoked(operation);
+        }
+        for operation in history.returns().iter_from(self.returns).map(|place| &history.operations()[*place as usize]) {
+            let response = if let Some((.., Outcome::Ok(response))) = &operation.returned { Some(response) } else { None };
+            self.replies.returned(step, operation, response);
+            self.convergence.returned(step, operation, response);
+            self.lock.returned(step, operation, response);
+        }
+        self.returns = history.returns().len();
+        match world.deployment().design.workload {
+            Workload::Election => self.election.step(step, &self.quiet),
+            Workload::Lock => self.lock.step(event),
+            _ => self.convergence.step(step, &self.quiet),
+        }
+    }
+
+    fn verdicts(&self, world: &World<Own>) -> Vec<Verdict> {
+        let verdict = |&property: &PropertyId| {
+            let verdict = TABLE[property as usize].verdict(self.violations.of(property), self.events_seen.unchecked(world));
+            verdict.open_because(self.open(property, world))
+        };
+        properties_of(world.deployment().design.workload).iter().map(verdict).collect()
+    }
+
+    fn fallen(&self) -> u32 {
+        self.violations.count()
+    }
+
+    /// Programs read their clocks, so states at different times differ anyway, and absolute times do no harm.
+    fn encode_state(&self, world: &World<Own>, to: &mut Encoder) {
+        self.violations.encode(to);
+        to.put(&(&self.quiet, &self.convergence, &self.election, &self.lock));
+        for operation in world.history().operations().iter() {
+            to.put(&(operation.op, operation.request, operation.invoked.0));
+            to.put(&operation.returned.as_ref().map(|(at_us, _, outcome)| (*at_us, outcome.number())));
+        }
+        to.put(&self.replies);
+    }
+}

@@ -1,0 +1,92 @@
+//! The notes of the verdicts.
+
+crate::base::note_kinds! {
+    /// The code has not been run.
+    WAITS = "own.waits", [];
+    /// No server has halted.
+    CODE_RUNS_HOLDS = "own.code-runs.holds", [];
+    /// Clients could read every reply.
+    REPLY_SHAPE_HOLDS = "own.reply-shape.holds", [];
+    /// A message to a client has no `in_reply_to`.
+    REPLY_SHAPE_NO_REPLY = "own.reply-shape.no-reply", ["node": Node];
+    /// A reply has the wrong type.
+    REPLY_SHAPE_TYPE = "own.reply-shape.type", ["node": Node];
+    /// The field `code` is not a whole number.
+    REPLY_SHAPE_CODE = "own.reply-shape.code", ["node": Node];
+    /// The field `echo` is not the request's value.
+    REPLY_SHAPE_ECHO = "own.reply-shape.echo", ["node": Node];
+    /// The field `id` is not a value other than null.
+    REPLY_SHAPE_ID = "own.reply-shape.id", ["node": Node];
+    /// The field `messages` is not an array of whole numbers.
+    REPLY_SHAPE_MESSAGES = "own.reply-shape.messages", ["node": Node];
+    /// The field `value` is not an array of whole numbers.
+    REPLY_SHAPE_SET = "own.reply-shape.set", ["node": Node];
+    /// The field `value` is not a whole number.
+    REPLY_SHAPE_SUM = "own.reply-shape.sum", ["node": Node];
+    /// The field `value` is not a whole number or null.
+    REPLY_SHAPE_VALUE = "own.reply-shape.value", ["node": Node];
+    /// The field `token` is not a whole number.
+    REPLY_SHAPE_TOKEN = "own.reply-shape.token", ["node": Node];
+    /// Every echo was right.
+    ECHOED_HOLDS = "own.echoed.holds", [];
+    /// An echo differs from its request.
+    ECHOED_VIOLATED = "own.echoed.violated", ["node": Node, "value": Int];
+    /// No id was repeated.
+    DISTINCT_IDS_HOLDS = "own.distinct-ids.holds", [];
+    /// An id is repeated.
+    DISTINCT_IDS_VIOLATED = "own.distinct-ids.violated", ["node": Node, "other": Node, "earlier": TimeUs];
+    /// The final reads of a set were right.
+    VALUES_SPREAD_HOLDS = "own.values-spread.holds", [];
+    /// Final reads lack an acknowledged value.
+    VALUES_SPREAD_VIOLATED = "own.values-spread.violated", ["value": Int, "nodes": Nodes, "acknowledged": TimeUs];
+    /// A read returns a value that no client sent.
+    VALUES_SPREAD_INVENTED = "own.values-spread.invented", ["node": Node, "value": Signed];
+    /// A final read returns a value whose request failed.
+    VALUES_SPREAD_REFUSED = "own.values-spread.refused", ["node": Node, "value": Signed];
+    /// The final reads of a counter were right.
+    COUNTER_TOTAL_HOLDS = "own.counter-total.holds", [];
+    /// A final read returns a wrong total.
+    COUNTER_TOTAL_VIOLATED = "own.counter-total.violated", ["node": Node, "sum": Signed, "expected": Signed];
+    /// A read returns more than was added.
+    COUNTER_TOTAL_HIGH = "own.counter-total.high", ["node": Node, "sum": Signed, "bound": Signed];
+    /// A read returns less than all subtractions give.
+    COUNTER_TOTAL_LOW = "own.counter-total.low", ["node": Node, "sum": Signed, "bound": Signed];
+    /// No final reads have decided yet.
+    FINAL_OPEN = "own.final.open", ["quiet": DurationUs];
+    /// Healthy servers refuse or ignore a final read.
+    FINAL_SILENT = "own.final.silent", ["nodes": Nodes, "quiet": DurationUs];
+    /// Two final reads differ.
+    FINAL_DIFFER = "own.final.differ", ["nodes": Nodes];
+    /// No term had two leaders.
+    ONE_LEADER_HOLDS = "own.one-leader.holds", [];
+    /// A term has a second leader.
+    ONE_LEADER_VIOLATED = "own.one-leader.violated", ["term": Int, "other": Node, "earlier": TimeUs, "node": Node];
+    /// A leader shows no term.
+    ONE_LEADER_NO_TERM = "own.one-leader.no-term", ["node": Node];
+    /// There was a single leader since the last fault.
+    LEADER_ELECTED_HOLDS = "own.leader-elected.holds", [];
+    /// There was no single leader since the last fault.
+    LEADER_ELECTED_OPEN = "own.leader-elected.open", [];
+    /// A majority had no single leader for the quiet time.
+    LEADER_ELECTED_VIOLATED = "own.leader-elected.violated", ["nodes": Nodes, "since": TimeUs];
+    /// The lock never had two holders.
+    ONE_HOLDER_HOLDS = "own.one-holder.holds", [];
+    /// A second client gets the lock.
+    ONE_HOLDER_VIOLATED = "own.one-holder.violated", ["client": Node, "holder": Node, "since": TimeUs];
+    /// Every new token was higher.
+    RISING_TOKENS_HOLDS = "own.rising-tokens.holds", [];
+    /// A token is not above an earlier one.
+    RISING_TOKENS_VIOLATED = "own.rising-tokens.violated", ["node": Node, "token": Signed, "highest": Signed, "earlier": TimeUs];
+    /// Each kind of request has succeeded.
+    REQUESTS_SUCCEED_HOLDS = "own.requests-succeed.holds", [];
+    /// Nothing has succeeded.
+    REQUESTS_SUCCEED_NONE = "own.requests-succeed.none", [];
+    /// Only reads have succeeded.
+    REQUESTS_SUCCEED_NO_UPDATE = "own.requests-succeed.no-update", [];
+    /// Only updates have succeeded.
+    REQUESTS_SUCCEED_NO_READ = "own.requests-succeed.no-read", [];
+    /// Only releases have succeeded.
+    REQUESTS_SUCCEED_NO_ACQUIRE = "own.requests-succeed.no-acquire", [];
+    /// No release has succeeded.
+    REQUESTS_SUCCEED_NO_RELEASE = "own.requests-succeed.no-release", [];
+}

@@ -1,0 +1,167 @@
+//! A client. It sends each request once and at once, and gives up after a timeout.
+//!
+//! The first client also makes the final reads. It cannot know when the last fault ends, so it repeats them, and the checks decide
+//! which round counts.
+
+use super::design::{Design, Workload};
+use super::message::{Message, Timer};
+use super::node::Node;
+use super::notes;
+use super::workload::{Flaw, Op, Response};
+use crate::base::time::{MS, SECOND};
+use crate::base::{LocalTime, NodeId, Note, OpId, encode_fields};
+use crate::node::{Effects, Input, Outcome};
+
+/// The ids of final reads start here, above those of operations.
+const FIRST_FINAL_ID: u64 = 1_000_000_000;
+
+/// The times that clients and checks go by, microseconds.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct Timing {
+    /// A client's wait for a reply.
+    pub(crate) timeout_us: u64,
+    /// The time without faults in which servers must spread a value or elect a leader.
+    pub(crate) quiet_us: u64,
+    /// The time of the first final reads.
+    pub(crate) final_reads_us: u64,
+}
+
+impl Default for Timing {
+    fn default() -> Timing {
+        Timing { timeout_us: SECOND, quiet_us: 3 * SECOND, final_reads_us: 0 }
+    }
+}
+
+/// A request that waits for its reply.
+#[derive(Clone, Debug)]
+struct Pending {
+    msg_id: u64,
+    /// `None` for a final read, which is not in the history.
+    id: Option<OpId>,
+    op: Op,
+    server: NodeId,
+    deadline_us: u64,
+}
+
+encode_fields!(Pending { msg_id, id, op, server, deadline_us });
+
+/// A client of any workload.
+#[derive(Clone, Debug)]
+pub struct Client {
+    timing: Timing,
+    servers: u16,
+    own_server: NodeId,
+    /// The operation for final reads, if this client makes them.
+    final_read: Option<Op>,
+    /// Oldest first.
+    pending: Vec<Pending>,
+    /// The results of the latest final reads, in the order of their arrival.
+    final_results: Vec<(NodeId, Response)>,
+    /// The flaw of the last input.
+    flaw: Option<Flaw>,
+}
+
+encode_fields!(Client { pending, final_results; skip timing, servers, own_server, final_read, flaw });
+
+impl Client {
+    pub(crate) fn new(node: NodeId, design: &Design, timing: Timing) -> Client {
+        let number = node.0 - design.first_client();
+        let final_read = match design.workload {
+            Workload::Broadcast => Some(Op::ReadMessages),
+            Workload::GSet => Some(Op::ReadSet),
+            Workload::GCounter | Workload::PnCounter => Some(Op::ReadCounter),
+            _ => None,
+        };
+        Client {
+            timing,
+            servers: design.servers,
+            own_server: NodeId(number % design.servers),
+            final_read: final_read.filter(|_| number == 0),
+            pending: Vec::new(),
+            final_results: Vec::new(),
+            flaw: None,
+        }
+    }
+
+    /// Whether a final read waits for its reply.
+    pub(crate) fn is_reading_finally(&self) -> bool {
+        self.pending.iter().any(|pending| pending.id.is_none())
+    }
+
+    pub(crate) fn final_results(&self) -> &[(NodeId, Response)] {
+        &self.final_results
+    }
+
+    pub(crate) fn flaw(&self) -> Option<Flaw> {
+        self.flaw
+    }
+
+    pub(crate) fn handle(&mut self, now: LocalTime, input: Input<Node>, out: &mut Effects<Node>) {
+        let now_us = now.monotonic_us;
+        let deadline_us = now_us.saturating_add(self.timing.timeout_us);
+        self.flaw = None;
+        match input {
+            Input::Started { .. } if self.final_read.is_some() => {
+                arm(Timer::FinalReads, self.timing.final_reads_us.saturating_sub(now_us), out);
+            }
+            Input::Request { op: id, request } => {
+                let server = request.target.unwrap_or(self.own_server);
+                self.send(Pending { msg_id: u64::from(id.n) + 1, id: Some(id), op: request.op, server, deadline_us }, out);
+            }
+            Input::Message { message, .. } => self.flaw = self.on_reply(&message, out).err(),
+            Input::Timer(Timer::FinalReads) => self.read_all(deadline_us, out),
+            Input::Timer(Timer::Timeout) if !self.pending.is_empty() => {
+                out.note(Note::new(&notes::GIVES_UP, [self.pending[0].server.0.into()]));
+                self.finish(0, Outcome::Unknown, out);
+            }
+            _ => {}
+        }
+        match self.pending.first() {
+            Some(oldest) => arm(Timer::Timeout, oldest.deadline_us.saturating_sub(now_us), out),
+            None => out.cancel_timer(Timer::Timeout),
+        }
+    }
+
+    fn send(&mut self, pending: Pending, out: &mut Effects<Node>) {
+        out.send(pending.server, Message::new(&pending.op.body(pending.msg_id)));
+        self.pending.push(pending);
+    }
+
+    /// The ids come from the clock, so that a restarted client repeats none.
+    fn read_all(&mut self, deadline_us: u64, out: &mut Effects<Node>) {
+        let Some(op) = self.final_read else { return };
+        out.note(Note::new(&notes::FINAL_READS, []));
+        self.final_results.clear();
+        for server in 0..self.servers {
+            let msg_id = FIRST_FINAL_ID + deadline_us / MS * u64::from(self.servers) + u64::from(server);
+            self.send(Pending { msg_id, id: None, op, server: NodeId(server), deadline_us }, out);
+        }
+    }
+
+    /// Late and repeated replies are ignored.
+    fn on_reply(&mut self, message: &Message, out: &mut Effects<Node>) -> Result<(), Flaw> {
+        let body = message.body();
+        let msg_id = body["in_reply_to"].as_u64().ok_or(Flaw::NoReply)?;
+        let Some(at) = self.pending.iter().position(|pending| pending.msg_id == msg_id) else { return Ok(()) };
+        let outcome = self.pending[at].op.outcome(&body);
+        self.finish(at, outcome.clone().unwrap_or(Outcome::Unknown), out);
+        outcome.map(drop)
+    }
+
+    fn finish(&mut self, at: usize, outcome: Outcome<Response>, out: &mut Effects<Node>) {
+        let Pending { id, server, .. } = self.pending.remove(at);
+        if let Some(id) = id {
+            return out.reply(id, outcome);
+        }
+        if let Outcome::Ok(response) = outcome {
+            self.final_results.push((server, response));
+        }
+        if !self.is_reading_finally() {
+            arm(Timer::FinalReads, self.timing.quiet_us / 2, out);
+        }
+    }
+}
+
+fn arm(timer: Timer, delay_us: u64, out: &mut Effects<Node>) {
+    out.set_timer(timer, delay_us, delay_us);
+}

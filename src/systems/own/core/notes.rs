@@ -1,0 +1,10 @@
+//! The notes of clients and services.
+
+crate::base::note_kinds! {
+    /// The first client reads every server.
+    FINAL_READS = "own.final-reads", Protocol, None, [];
+    /// A request times out.
+    GIVES_UP = "own.gives-up", Protocol, None, ["server": Node];
+    /// A service cannot save a change.
+    SERVICE_STOPS = "own.service-stops", [];
+}

@@ -1,0 +1,184 @@
+//! The clients' operations as plans, the request form and the judge see them.
+
+use super::Own;
+use super::core::client::Timing;
+use super::core::design::{Design, Workload};
+use super::core::workload::{Op, Request, Response};
+use crate::base::NodeId;
+use crate::base::random::Sequence;
+use crate::base::time::{MS, SECOND};
+use crate::contract::keys;
+use crate::contract::run::Run;
+use crate::contract::settings::{self, SettingOf, setting};
+use crate::contract::system::CheckedWorld;
+use crate::judge::Model;
+use crate::sim::plan::{Generator, Operation, Plan};
+use crate::systems::controls::{Mode, Prefill};
+use crate::systems::{DefaultValue, Number, VALUE};
+
+/// The verbs of all workloads.
+pub(super) const VERBS: &[&str] =
+    &["echo", "generate", "broadcast", "add", "subtract", "write", "read", "cas", "acquire", "release"];
+
+/// The numbers that the request form asks for.
+pub(super) const NUMBERS: &[(&str, &[Number])] = &[
+    ("echo", &[VALUE]),
+    ("broadcast", &[VALUE]),
+    ("add", &[VALUE]),
+    ("subtract", &[VALUE]),
+    ("write", &[VALUE]),
+    ("cas", &[Number { key: "own.ask.expected", usual: DefaultValue::Last }, VALUE]),
+];
+
+pub(super) const SETTINGS: &[SettingOf<Timing>] = &[
+    setting("timeout_us", 10_000..=60_000_000, |timing| &mut timing.timeout_us),
+    setting("quiet_us", 100_000..=60_000_000, |timing| &mut timing.quiet_us),
+];
+
+/// The greatest number in a request. Sums of them stay exact in JavaScript.
+const NUMBER_MAX: u64 = 1_000_000_000;
+/// The time that the last planned request gets for its acknowledgment.
+const LAST_REPLY_US: u64 = 500 * MS;
+/// The time at which final reads begin although the plan goes on.
+const FINAL_READS_US_MAX: u64 = 30 * SECOND;
+/// The number of values, and of characters of an id, that a response's text shows.
+const SHOWN_MAX: (usize, usize) = (8, 40);
+
+/// The settings, and final reads a quiet time after the last thing that the plan schedules.
+pub(super) fn timing(plan: &Plan) -> Timing {
+    let timing = settings::config(SETTINGS, plan);
+    let requests = plan.workload.operations.iter().map(|planned| planned.at_us);
+    let generated = plan.workload.generator.iter().map(|generator| generator.end_us);
+    let last_us = plan.faults.iter().map(|fault| fault.at_us).chain(requests).chain(generated).max().unwrap_or(0);
+    Timing { final_reads_us: last_us.saturating_add(LAST_REPLY_US + timing.quiet_us).min(FINAL_READS_US_MAX), ..timing }
+}
+
+/// The verbs of one workload.
+pub(super) fn verbs(workload: Workload) -> &'static [&'static str] {
+    match workload {
+        Workload::Echo => &["echo"],
+        Workload::UniqueIds => &["generate"],
+        Workload::Broadcast => &["broadcast", "read"],
+        Workload::GSet | Workload::GCounter => &["add", "read"],
+        Workload::PnCounter => &["add", "subtract", "read"],
+        Workload::LinKv => &["write", "read", "cas"],
+        Workload::Election => &[],
+        Workload::Lock => &["acquire", "release"],
+    }
+}
+
+/// The promised models, or `None` if the judge has no calls for the workload.
+pub(super) fn models(workload: Workload) -> Option<&'static [Model]> {
+    match workload {
+        Workload::Echo | Workload::UniqueIds | Workload::Election | Workload::Lock => None,
+        Workload::LinKv => Some(&[Model::Linearizable]),
+        _ => Some(&[]),
+    }
+}
+
+/// The mode of a workload without a History view.
+pub(super) fn mode(run: &dyn Run) -> Option<&'static Mode> {
+    static UNJUDGED: Mode = Mode { id: "own", views: &["cluster", "space-time"], client_keys: &[] };
+    models(workload_of(run)?).is_none().then_some(&UNJUDGED)
+}
+
+fn workload_of(run: &dyn Run) -> Option<Workload> {
+    CheckedWorld::<Own>::of(run).map(|run| run.world().deployment().design.workload)
+}
+
+fn is_counter(workload: Workload) -> bool {
+    matches!(workload, Workload::GCounter | Workload::PnCounter)
+}
+
+fn arity(verb: &str) -> usize {
+    NUMBERS.iter().find(|(known, _)| *known == verb).map_or(0, |(_, numbers)| numbers.len())
+}
+
+/// The operation for one of a workload's verbs. Only `cas` uses `from`.
+fn op(workload: Workload, verb: &str, key: u32, from: i64, value: i64) -> Op {
+    match (verb, workload) {
+        ("generate", _) => Op::Generate,
+        ("broadcast", _) => Op::Broadcast(value),
+        ("add", Workload::GSet) => Op::Insert(value),
+        ("add", _) => Op::Add(value),
+        ("subtract", _) => Op::Add(-value),
+        ("read", Workload::Broadcast) => Op::ReadMessages,
+        ("read", Workload::GSet) => Op::ReadSet,
+        ("read", Workload::LinKv) => Op::Read { key },
+        ("read", _) => Op::ReadCounter,
+        ("write", _) => Op::Write { key, value },
+        ("cas", _) => Op::Cas { key, from, to: value },
+        ("acquire", _) => Op::Acquire,
+        ("release", _) => Op::Release,
+        _ => Op::Echo(value),
+    }
+}
+
+pub(super) fn parse(design: &Design, operation: &Operation) -> Result<Request, String> {
+    let Operation { verb, key, args, target } = operation;
+    if !verbs(design.workload).contains(&verb.as_str()) {
+        return Err(format!("the workload {} has no operation \"{verb}\"", design.workload.name()));
+    }
+    if args.len() != arity(verb) {
+        return Err(format!("\"{verb}\" takes {}", ["no number", "one number", "two numbers"][arity(verb)]));
+    }
+    if args.iter().any(|number| *number > NUMBER_MAX) {
+        return Err("a number may be at most 1,000,000,000".to_owned());
+    }
+    if target.is_some_and(|target| target.0 >= design.servers) {
+        return Err("a request must go to a server that runs the code".to_owned());
+    }
+    let [from, value] = [args.first(), args.last()].map(|number| number.map_or(0, |number| *number as i64));
+    Ok(Request { op: op(design.workload, verb, keys::number(key, "key")?, from, value), target: *target })
+}
+
+/// A client's `n`-th request, for a random server. Values are small, so that pictures can show them.
+pub(super) fn generate(design: &Design, generator: &Generator, client: NodeId, n: u32, draws: &mut Sequence) -> Request {
+    let (workload, clients) = (design.workload, u64::from(design.clients));
+    let verb = match workload {
+        Workload::Lock => verbs(workload)[n as usize % 2],
+        _ => generator.verb(draws).or(verbs(workload).first().copied()).unwrap_or_default(),
+    };
+    let unique = u64::from(n) * clients + u64::from(client.0 - design.first_client()) + 1;
+    let value = if is_counter(workload) { draws.range(1, 5) } else { unique };
+    let recent = unique.saturating_sub(draws.range(1, 2 * clients));
+    let key = draws.range(0, generator.keys.saturating_sub(1).into()) as u32;
+    let target = NodeId(draws.range(0, u64::from(design.servers) - 1) as u16);
+    Request { op: op(workload, verb, key, recent as i64, value as i64), target: Some(target) }
+}
+
+/// Only the key-value workload has keys, and a counter gets small amounts.
+pub(super) fn prefill(run: &dyn Run, verb: &str) -> Prefill {
+    let workload = workload_of(run);
+    let numbers = if workload.is_some_and(is_counter) { vec![1; arity(verb)] } else { Vec::new() };
+    Prefill { fixed_key: (workload != Some(Workload::LinKv)).then_some("x"), numbers }
+}
+
+/// A request as it is typed, followed by its server: `write x 7 (n2)`.
+pub(super) fn request_text(request: &Request) -> String {
+    let verb = request.op.type_name();
+    let typed = match request.op {
+        Op::Add(delta @ ..0) => format!("subtract x {}", -delta),
+        Op::Echo(value) | Op::Broadcast(value) | Op::Insert(value) | Op::Add(value) => format!("{verb} x {value}"),
+        Op::Read { key } => format!("{verb} {}", keys::name(key)),
+        Op::Write { key, value } => format!("{verb} {} {value}", keys::name(key)),
+        Op::Cas { key, from, to } => format!("{verb} {} {from} {to}", keys::name(key)),
+        _ => verb.to_owned(),
+    };
+    typed + &request.target.map(|server| format!(" (n{})", server.0)).unwrap_or_default()
+}
+
+pub(super) fn response_text(response: &Response) -> String {
+    let (values_max, characters_max) = SHOWN_MAX;
+    match response {
+        Response::Done => "ok".to_owned(),
+        Response::NotSwapped => "not swapped".to_owned(),
+        Response::Number(number) => number.to_string(),
+        Response::Set(values) if !values.is_empty() => {
+            let shown: Vec<String> = values.iter().take(values_max).map(i64::to_string).collect();
+            shown.join(", ") + if values.len() > values_max { ", …" } else { "" }
+        }
+        Response::Set(_) | Response::Nothing => "nothing".to_owned(),
+        Response::Json(text) => text.chars().take(characters_max).chain(text.chars().nth(characters_max).map(|_| '…')).collect(),
+    }
+}

@@ -1,0 +1,22 @@
+//! What the checks expect a program to survive: every fault but the loss of saved data.
+
+use super::core::design::Design;
+use crate::contract::promises::{Premise, Promises};
+use crate::contract::tolerance::{Tolerance, first_nodes};
+
+/// A program's intervals are written for the plan's times, so a search must not shorten those.
+pub(super) const PROMISES: Promises = Promises {
+    survives_damaged_disks: false,
+    premises: &[
+        ("values-spread", Premise::Defaults),
+        ("counter-total", Premise::Defaults),
+        ("leader-elected", Premise::Defaults),
+    ],
+    recovery: None,
+};
+
+/// A node has one record, so damage to it is the loss of the disk.
+pub(super) fn limit(design: &Design, tolerance: &mut Tolerance) {
+    tolerance.disks = first_nodes(design.first_client());
+    tolerance.damage_is_loss = true;
+}
