@@ -209,9 +209,14 @@ const NAME_SYSTEMS: [&str; 9] = [
     "search::models",
 ];
 
-/// Words that only look like the name of a system, each with its module: a kind of fault, of label and of mark.
-const NAMESAKES: [(&str, &str); 3] =
-    [("scenario::library", "clock"), ("view::cluster::conflict", "clock"), ("lab::playback::reading", "commit")];
+/// Words that only look like the name of a system, each with its module: a kind of fault, of label and of mark, and a placeholder.
+const NAMESAKES: [(&str, &str); 5] = [
+    ("scenario::library", "clock"),
+    ("lab::cards", "clock"),
+    ("view::cluster::conflict", "clock"),
+    ("lab::playback::reading", "commit"),
+    ("view::history::transactions", "own"),
+];
 
 /// The systems that a source names before its tests: by a path, or by a string that is an id or begins with one.
 fn systems_in(source: &str) -> Vec<&'static str> {
@@ -344,6 +349,9 @@ fn the_page_names_no_system() {
         // The ARIA role `region` and the time bar's mark `commit` have the names of systems.
         let source = fs::read_to_string(&path).expect("a readable module");
         let source = source.replace(r#"["commit", run.term("#, "[run.term(").replace(r#"class: "commit""#, "");
+        // So has a lecturer's own track.
+        let has_own = ["course/own-track.ts", "course/own-track-row.ts"];
+        let source = if has_own.iter().any(|module| path.ends_with(module)) { source.replace(r#""own""#, "") } else { source };
         let named = systems_named(&source.replace(r#"role: "region""#, "").replace(r#", "region", t("#, ", t("));
         complaints.extend(named.into_iter().map(|name| format!("{}: \"{name}\"", path.display())));
     }

@@ -81,7 +81,10 @@ fn acted(plan: &Plan, actions: &[(u64, Action)]) -> Plan {
 }
 
 fn built_in() -> impl Iterator<Item = Compiled> {
-    let ids = rows::course(Lang::En).tracks.into_iter().map(|track| track.challenge.expect("every track ends in a challenge"));
+    let has_exercises =
+        |track: &str| netsplit::systems::SYSTEMS.iter().any(|entry| entry.runs_programs() && entry.shelf.id == track);
+    let tracks = rows::course(Lang::En).tracks.into_iter().filter(move |track| !has_exercises(track.id));
+    let ids = tracks.map(|track| track.challenge.expect("every track ends in a challenge"));
     ids.map(|id| library::compiled(id).expect("it exists").expect("it compiles"))
 }
 

@@ -16,7 +16,7 @@ const SEEDS: [u64; 2] = [1, u64::MAX];
 /// The table as this build would write it: scenario, seed or `steps`, run fingerprint at the scenario's end.
 fn rows() -> String {
     let mut rows = String::new();
-    for scenario in library::all() {
+    for scenario in library::all().iter().filter(|scenario| !systems::runs_programs(&scenario.system)) {
         let info = systems::info(&scenario.system).expect("built-in scenarios name systems that exist");
         let compiled = compile(scenario, info).expect("built-in scenarios compile");
         let own = compiled.plan.seed;

@@ -15,9 +15,18 @@ use netsplit::words::Lang;
 use proptest::prelude::*;
 use std::collections::BTreeSet;
 
+/// The scenarios that run without an engine. The others are exercises, which `tests/page/` runs.
+fn native() -> impl Iterator<Item = &'static Scenario> {
+    library::all().iter().filter(|scenario| !systems::runs_programs(&scenario.system))
+}
+
+fn native_systems() -> impl Iterator<Item = &'static SystemInfo> {
+    systems::systems().into_iter().filter(|info| !systems::runs_programs(info.id))
+}
+
 /// The scenarios that have steps: all but the challenges and searches, which have their own tests.
 fn guided() -> impl Iterator<Item = &'static Scenario> {
-    library::all().iter().filter(|scenario| scenario.challenge.is_none() && scenario.search.is_none())
+    native().filter(|scenario| scenario.challenge.is_none() && scenario.search.is_none())
 }
 
 fn compiled(scenario: &Scenario) -> Compiled {
@@ -56,9 +65,7 @@ fn every_event_of_every_scenario_is_a_sentence_that_says_what_it_means() {
     const EVENTS: usize = 1_500;
     let fallback =
         regex_lite::Regex::new(r" (receives|empfängt) [^:,;]+ (from|von) [^:,;]+\.$| timer fires\.|Der Timer „").unwrap();
-    let plans = library::all()
-        .iter()
-        .flat_map(|scenario| by_system(compiled(scenario).plan).into_iter().map(move |plan| (scenario, plan)));
+    let plans = native().flat_map(|scenario| by_system(compiled(scenario).plan).into_iter().map(move |plan| (scenario, plan)));
     for (scenario, plan) in plans {
         let mut run = systems::open(&plan).expect("it opens");
         let names = words::Names::new(run.info(), run.cluster());
@@ -81,7 +88,7 @@ fn every_event_of_every_scenario_is_a_sentence_that_says_what_it_means() {
 #[test]
 fn everything_comes_of_every_scenario_that_should_and_leaves_time_to_guess() {
     let mut too_soon = Vec::new();
-    for scenario in library::all() {
+    for scenario in native() {
         let compiled = compiled(scenario);
         let report = scenario::verify(&compiled).unwrap();
         let failed: Vec<_> = report.checks.iter().filter(|check| check.failure.is_some()).collect();
@@ -179,7 +186,7 @@ fn scenarios_lead_on_to_each_other() {
     let ids: BTreeSet<&str> = library::all().iter().map(|scenario| scenario.id.as_str()).collect();
     assert_eq!(ids.len(), library::all().len(), "an id stands for one scenario");
     for scenario in library::all() {
-        assert!(!scenario.next.is_empty(), "{} leads nowhere", scenario.id);
+        assert!(!scenario.next.is_empty() || systems::runs_programs(&scenario.system), "{} leads nowhere", scenario.id);
         for next in &scenario.next {
             assert!(ids.contains(next.as_str()) && *next != scenario.id, "{} leads to {next}", scenario.id);
         }
@@ -269,7 +276,7 @@ impl Sink for Names {
 /// Predicates may name what these lists hold, and nothing else.
 #[test]
 fn systems_list_the_events_the_roles_and_the_fields_that_their_runs_show() {
-    for info in systems::systems() {
+    for info in native_systems() {
         let mut names = Names::default();
         for scenario in library::all().iter().filter(|scenario| scenario.system == info.id) {
             let Compiled { plan, lesson } = compiled(scenario);
@@ -309,7 +316,7 @@ fn systems_list_the_events_the_roles_and_the_fields_that_their_runs_show() {
 /// Other people's files need none of this.
 #[test]
 fn built_in_scenarios_have_all_their_texts() {
-    for scenario in library::all() {
+    for scenario in native() {
         let Scenario { id, system, title, question, about, looks_for, happened, view, goal, .. } = scenario;
         assert!(regex_lite::Regex::new(&format!("^{system}/[a-z0-9-]+$")).unwrap().is_match(id), "{id}");
         assert!(!id.ends_with(title), "{id}: no title");
@@ -329,7 +336,7 @@ fn built_in_scenarios_have_all_their_texts() {
 #[test]
 fn each_track_has_a_few_numbered_lessons_and_every_other_scenario_is_a_variant_of_one() {
     let entry = |system: &str| systems::entry(system).expect("a system of the catalog");
-    for info in systems::systems() {
+    for info in native_systems() {
         let track = entry(info.id).shelf.id;
         let own = || library::all().iter().filter(|scenario| entry(&scenario.system).shelf_of(&scenario.id).id == track);
         let mut lessons: Vec<&Scenario> = own().filter(|scenario| scenario.lesson.is_some()).collect();
@@ -353,7 +360,7 @@ fn each_track_has_a_few_numbered_lessons_and_every_other_scenario_is_a_variant_o
 
 #[test]
 fn a_lesson_has_a_prediction_actions_paragraphs_a_takeaway_switches_and_a_tested_fix() {
-    for scenario in library::all().iter().filter(|scenario| scenario.lesson.is_some()) {
+    for scenario in native().filter(|scenario| scenario.lesson.is_some()) {
         let Scenario { id, steps, takeaway, .. } = scenario;
         assert!(scenario.prediction.is_some() && (1..=3).contains(&scenario.switches.len()), "{id}");
         assert!((1..=60).contains(&takeaway.chars().count()), "{id}: takeaway");
@@ -389,12 +396,15 @@ fn a_search_must_reach_the_goal_of_its_lesson_and_not_that_of_the_fix() {
 }
 
 #[test]
-fn the_course_has_ten_tracks_with_every_lesson_once_and_a_tour_of_some_of_them() {
+fn the_course_has_eleven_tracks_with_every_lesson_once_and_a_tour_of_some_of_them() {
     let course = netsplit::view::rows::course(Lang::En);
     let lessons: Vec<&str> = course.tracks.iter().flat_map(|track| track.lessons.iter().copied()).collect();
     let cards = library::cards();
-    assert_eq!(course.tracks.len(), 10);
-    assert_eq!(lessons.len(), cards.iter().filter(|card| card.kind == "lesson").count());
+    assert_eq!(course.tracks.len(), 11);
+    assert_eq!(
+        lessons.len(),
+        cards.iter().filter(|card| card.kind == "lesson" || card.kind == "exercise" && card.lesson.is_some()).count()
+    );
     for card in &cards {
         let track = course.tracks.iter().find(|track| track.id == card.track).expect(card.id);
         assert!(track.question.ends_with('?'), "{}", track.id);

@@ -15,6 +15,7 @@ pub mod members;
 pub(crate) mod mixed;
 pub mod pair;
 pub mod pauses;
+pub mod program;
 pub mod promises;
 pub mod requirements;
 pub mod run;

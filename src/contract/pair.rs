@@ -9,6 +9,7 @@ use super::consistency::Consistency;
 use super::cost::Cost;
 use super::inspect::{Enabled, EntryView, LinkView, MessageView, NodeStatus, NodeView, OperationView, SystemInfo, Verdict};
 use super::mixed::Systems;
+use super::program::ProgramInfo;
 use super::requirements::Requirement;
 use super::run::Run;
 use super::stored::Stored;
@@ -223,6 +224,10 @@ impl Run for Pair {
 
     fn state_fingerprint(&self) -> Fingerprint {
         self.joint(|run| run.state_fingerprint())
+    }
+
+    fn program(&self) -> Option<ProgramInfo<'_>> {
+        self.runs.iter().find_map(|run| run.program())
     }
 
     fn set_checking(&mut self, on: bool) {

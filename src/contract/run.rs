@@ -7,6 +7,7 @@ use super::inspect::{
 };
 use super::members::Members;
 use super::pair::Pair;
+use super::program::ProgramInfo;
 use super::requirements::Requirement;
 use super::stored::Stored;
 use super::tally::Tally;
@@ -219,6 +220,10 @@ pub trait Run {
     /// Whether its system reads the plan's design.
     fn has_design(&self) -> bool {
         false
+    }
+    /// The user's code, if the servers run any.
+    fn program(&self) -> Option<ProgramInfo<'_>> {
+        None
     }
     /// The verbs of the system's own actions.
     fn action_verbs(&self) -> &'static [&'static str] {

@@ -8,6 +8,7 @@ pub mod corrections;
 pub mod hotstuff;
 pub mod lock;
 pub(crate) mod no_effect;
+pub mod own;
 pub mod past;
 pub mod paxos;
 pub mod pbft;
@@ -21,6 +22,7 @@ pub mod store;
 #[cfg(test)]
 pub(crate) mod toy;
 
+pub(crate) use own::facts as programs;
 pub use size::sized;
 pub(crate) use size::sized_by_name;
 
@@ -57,6 +59,7 @@ pub static SYSTEMS: &[&Entry] = &[
     &pbft::ENTRY,
     &hotstuff::ENTRY,
     &bus::ENTRY,
+    &own::ENTRY,
 ];
 
 /// The catalog's sections in the order of the course. A section that is not listed comes after them.
@@ -130,6 +133,11 @@ impl Entry {
             usual_verb: "",
             numbers: &[],
         }
+    }
+
+    /// Whether its servers run the user's code, which needs an [engine](crate::contract::program::Engine).
+    pub fn runs_programs(&self) -> bool {
+        runs_programs(self.id)
     }
 
     /// The catalog section that lists one of its scenarios.
@@ -245,6 +253,11 @@ pub fn entry(name: &str) -> Option<&'static Entry> {
         return Some(&toy::ENTRY);
     }
     SYSTEMS.iter().copied().find(|entry| entry.id == name)
+}
+
+/// Whether the named system runs the user's code. Without an engine, as on the command line, its runs wait.
+pub fn runs_programs(system: &str) -> bool {
+    system == own::ENTRY.id
 }
 
 /// The mode of a run, if its system has modes.

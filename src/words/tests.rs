@@ -190,6 +190,14 @@ fn every_language_tells_every_scenario_in_all_its_parts_and_nothing_else() {
             let hints = scenario.challenge.as_ref().map_or(0, |challenge| challenge.hints.len());
             parts.extend((1..=hints).map(|n| format!("hints.{n}")));
             parts.extend(scenario.incident.iter().flat_map(|_| ["incident.report", "incident.leaves_out"].map(str::to_owned)));
+            if let Some(exercise) = &scenario.exercise {
+                parts.retain(|part| part != "happened" || !scenario.happened.is_empty());
+                parts.push("exercise.goal".to_owned());
+                let lists =
+                    [("hints", exercise.hints.len()), ("messages", exercise.messages.len()), ("tests", exercise.tests.len())];
+                parts
+                    .extend(lists.into_iter().flat_map(|(list, count)| (1..=count).map(move |n| format!("exercise.{list}.{n}"))));
+            }
             known.insert(format!("{}.keywords", scenario.id));
             for part in parts {
                 let text = scenario_text(lang, &scenario.id, &part);
@@ -593,7 +601,7 @@ fn every_setting_has_a_label_and_an_explanation_in_every_language() {
 
 #[test]
 fn events_that_were_not_checked_are_told_of_every_property() {
-    for info in crate::systems::systems() {
+    for info in crate::systems::systems().into_iter().filter(|info| !crate::systems::runs_programs(info.id)) {
         let mut run = (1..=7)
             .find_map(|servers| crate::systems::open(&crate::systems::sized(Plan::new(info.id, servers, 1))).ok())
             .expect("it opens");

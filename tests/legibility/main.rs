@@ -144,7 +144,7 @@ macro_rules! systems {
 
         #[test]
         fn every_system_is_drawn() {
-            assert_eq!([$(stringify!($system)),*].len(), SYSTEMS.len());
+            assert_eq!([$(stringify!($system)),*].len(), SYSTEMS.iter().filter(|entry| !entry.runs_programs()).count());
         }
     };
 }

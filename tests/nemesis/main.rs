@@ -28,7 +28,7 @@ use netsplit::lab::playback::{Goals, Playback};
 use netsplit::share::link_text;
 use netsplit::sim::fault_counts::FaultKind;
 use netsplit::sim::plan::{Intervention, Moment, Plan};
-use netsplit::systems::{open, systems};
+use netsplit::systems::{open, runs_programs, systems};
 use netsplit::timeline::{Config, Session};
 use netsplit::words::Lang;
 use plans::{Drawn, draw};
@@ -68,7 +68,7 @@ fn no_system_breaks_a_promise_under_the_nemesis() {
     if seeds >= SEEDS {
         wrong.extend(tallies.iter().flat_map(|tally| tally.gaps(seeds)));
     }
-    if seeds >= SEEDS && tallies.len() == systems().len() {
+    if seeds >= SEEDS && tallies.len() == native_systems().count() {
         let fired = |kind: &FaultKind| tallies.iter().any(|tally| tally.coverage.fired.of(*kind) > 0);
         let never = FaultKind::ALL.iter().filter(|kind| !BY_HAND.contains(kind) && !fired(kind));
         wrong.extend(never.map(|kind| format!("this fault never fired: {}", kind.name())));
@@ -128,9 +128,14 @@ fn variable(name: &str, default: u64) -> u64 {
     std::env::var(name).map_or(default, |value| value.parse().expect("a number"))
 }
 
+/// The systems with a protocol of their own. The user's code promises nothing.
+fn native_systems() -> impl Iterator<Item = &'static SystemInfo> {
+    systems().into_iter().filter(|info| !runs_programs(info.id))
+}
+
 fn chosen_systems() -> impl Iterator<Item = &'static SystemInfo> {
     let only = std::env::var("NETSPLIT_NEMESIS_SYSTEM").ok();
-    systems().into_iter().filter(move |info| only.as_ref().is_none_or(|only| only == info.id))
+    native_systems().filter(move |info| only.as_ref().is_none_or(|only| only == info.id))
 }
 
 /// The plan of a seed, with no setting forced.

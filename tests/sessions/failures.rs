@@ -218,7 +218,7 @@ fn a_search_for_one_property_goes_past_other_violations() {
 
 #[test]
 fn a_search_in_any_empty_cluster_counts_the_faults_it_tried() {
-    for system in netsplit::systems::SYSTEMS {
+    for system in netsplit::systems::SYSTEMS.iter().filter(|entry| !entry.runs_programs()) {
         let mut futures = lab(library::empty_cluster(system.id).expect(system.id)).random_search();
         let mut faults_after = |runs| {
             assert_eq!(futures.slice(Limits { runs, events: u64::MAX }, u64::MAX), Some(Outcome::Exhausted), "{}", system.id);

@@ -19,8 +19,8 @@ fn plans() -> impl Strategy<Value = Plan> {
 }
 
 fn scenarios() -> impl Strategy<Value = Plan> {
-    (0..library::all().len(), any::<u64>()).prop_map(|(scenario, seed)| {
-        let scenario = &library::all()[scenario];
+    let native: Vec<_> = library::all().iter().filter(|scenario| !systems::runs_programs(&scenario.system)).collect();
+    (prop::sample::select(native), any::<u64>()).prop_map(|(scenario, seed)| {
         let info = systems::info(&scenario.system).expect("a known system");
         Plan { seed, ..compile(scenario, info).expect("a built-in scenario").plan }
     })

@@ -90,7 +90,9 @@ fn assert_as_verified(scenario: &Compiled) {
 #[test]
 fn every_built_in_lesson_ends_in_the_page_when_it_does_in_verify() {
     let guided = library::all().iter().filter(|scenario| scenario.challenge.is_none() && scenario.search.is_none());
-    guided.for_each(|scenario| assert_as_verified(&built_in(&scenario.id)));
+    guided
+        .filter(|scenario| !netsplit::systems::runs_programs(&scenario.system))
+        .for_each(|scenario| assert_as_verified(&built_in(&scenario.id)));
 }
 
 #[test]
@@ -213,7 +215,7 @@ fn a_cured_storm_ends_with_its_recovery() {
 
 #[test]
 fn no_lesson_hangs_when_nothing_gets_through() {
-    for entry in SYSTEMS {
+    for entry in SYSTEMS.iter().filter(|entry| !entry.runs_programs()) {
         let scenario = built_in(entry.template);
         let mut plan = scenario.plan.clone();
         plan.network.default.loss_ppm = 1_000_000;
@@ -296,7 +298,7 @@ fn every_kind_of_changed_setting_is_named() {
 
 #[test]
 fn what_an_old_run_keeps_is_no_change_and_its_lesson_ends() {
-    for entry in SYSTEMS {
+    for entry in SYSTEMS.iter().filter(|entry| !entry.runs_programs()) {
         let scenario = built_in(entry.template);
         let mut lab = opened(&scenario, &as_of(scenario.plan.clone(), 1));
         assert_eq!(lab.changes(), [], "{}", entry.id);

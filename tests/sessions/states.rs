@@ -61,7 +61,11 @@ fn equal_states_offer_equal_choices_and_reach_equal_successors() {
     let wrong: Vec<&str> = results.iter().filter_map(|(_, result)| result.as_ref().err().map(String::as_str)).collect();
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
     let explored: BTreeSet<&str> = results.iter().map(|(system, _)| *system).collect();
-    assert_eq!(explored, systems().iter().map(|info| info.id).collect(), "every system needs a line above");
+    assert_eq!(
+        explored,
+        systems().iter().map(|info| info.id).filter(|id| !netsplit::systems::runs_programs(id)).collect(),
+        "every system needs a line above"
+    );
 }
 
 /// Two clients invoke the operations in turn, and a wall clock jumps.

@@ -81,7 +81,7 @@ fn with_all_idle_parts(mut plan: Plan) -> Plan {
 #[test]
 fn whatever_gets_a_notice_changes_no_scenario() {
     let mut differing = Vec::new();
-    for scenario in library::all() {
+    for scenario in library::all().iter().filter(|scenario| !netsplit::systems::runs_programs(&scenario.system)) {
         let both = library::compiled(&scenario.id).expect("built in").expect("it compiles").plan;
         for plan in both.runs().iter().map(|which| both.alone(*which)).filter(|plan| plan.cluster.nodes() < 50) {
             let changed = with_all_idle_parts(plan.clone());

@@ -92,7 +92,7 @@ fn a_change_of_members_is_told_in_voters_and_not_in_servers() {
 fn no_timer_says_what_the_next_line_denies() {
     const EVENTS: u64 = 2_000;
     let mut decisions = Vec::new();
-    for scenario in library::all().iter().filter(|scenario| scenario.search.is_none()) {
+    for scenario in library::all().iter().filter(|it| it.search.is_none() && !netsplit::systems::runs_programs(&it.system)) {
         let (mut lab, _) = performed(&scenario.id);
         lab.seek_event(EVENTS);
         lab.work(&mut |_| false);

@@ -12,6 +12,7 @@ use crate::contract::inspect::{
     Detail, Enabled, EntryView, Field, LinkView, MessageView, NodeStatus, NodeView, OperationView, SystemInfo, TimerView, Verdict,
 };
 use crate::contract::members::Members;
+use crate::contract::program::ProgramInfo;
 use crate::contract::requirements::Requirement;
 use crate::contract::run::Run;
 use crate::contract::stored::Stored;
@@ -574,6 +575,10 @@ impl<S: System> Run for CheckedWorld<S> {
 
     fn has_design(&self) -> bool {
         S::HAS_DESIGN
+    }
+
+    fn program(&self) -> Option<ProgramInfo<'_>> {
+        self.world.deployment().program()
     }
 
     fn action_verbs(&self) -> &'static [&'static str] {

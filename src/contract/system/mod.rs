@@ -11,6 +11,7 @@ use super::conflict::Conflict;
 use super::consistency::{Consistency, Meaning};
 use super::inspect::{Detail, EntryView, Field, LogSummary, PeerView, RoleView, SystemInfo, Verdict};
 use super::members::Members;
+use super::program::ProgramInfo;
 use super::requirements::Requirement;
 use super::stored::Stored;
 use super::tally::Anomalies;
@@ -49,6 +50,11 @@ pub trait System: Deployment + 'static {
 
     /// Creates the checkers for a new run.
     fn checks(&self, cluster: Cluster) -> Self::Checks;
+
+    /// The user's code, if the servers run any.
+    fn program(&self) -> Option<ProgramInfo<'_>> {
+        None
+    }
 
     /// Narrows or widens the faults that a property survives. Without this, it survives every fault but a traitor. The name
     /// can also be the key of a note with which a core halts.

@@ -31,7 +31,7 @@ impl Playback {
         let own = self.session().part(RunSide::First);
         let shared_verbs = |info: &SystemInfo| info.verbs.iter().filter(|verb| own.info().verbs.contains(verb)).count();
         let mut others = systems::systems();
-        others.retain(|info| info.id != plan.system && shared_verbs(info) > 0);
+        others.retain(|info| info.id != plan.system && !systems::runs_programs(info.id) && shared_verbs(info) > 0);
         sort_few(&mut others, |a, b| shared_verbs(a) > shared_verbs(b));
         let mut partners: Vec<Partner> = Vec::new();
         for info in others {

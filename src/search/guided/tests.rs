@@ -94,7 +94,7 @@ fn a_search_from_the_cursor_only_adds_interventions() {
 
 #[test]
 fn correct_cores_survive_a_campaign() {
-    for info in systems::systems() {
+    for info in systems::systems().into_iter().filter(|info| !systems::runs_programs(info.id)) {
         let plan = library::empty_cluster(info.id).expect("a system");
         let ended = campaign(&origin(&plan, 0, &Goal::AnyViolation), true, 1);
         assert_eq!(ended.finding, None, "{}", info.id);

@@ -72,7 +72,11 @@ fn equal_states_have_equal_futures() {
     }
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
     let walked: BTreeSet<&str> = CASES.iter().map(|case| case.0).collect();
-    assert_eq!(walked, systems().iter().map(|info| info.id).collect(), "every system needs a case");
+    assert_eq!(
+        walked,
+        systems().iter().map(|info| info.id).filter(|id| !crate::systems::runs_programs(id)).collect(),
+        "every system needs a case"
+    );
 }
 
 #[test]

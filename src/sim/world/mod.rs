@@ -37,6 +37,11 @@ pub trait Deployment: Clone {
     /// A node in its initial state, for its first start or a restart.
     fn boot(&self, node: NodeId) -> Self::Node;
 
+    /// The node that replaces `previous` at a start. Override it to keep the lab's own accounts of a node, never a protocol's state.
+    fn reboot(&self, node: NodeId, _previous: &Self::Node) -> Self::Node {
+        self.boot(node)
+    }
+
     /// A record that is on a node's disk before its first start. A node that does not find it knows that it lost its disk.
     fn installed(&self, _node: NodeId) -> Option<RecordOf<Self>> {
         None

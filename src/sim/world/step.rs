@@ -113,7 +113,7 @@ impl<D: Deployment> World<D> {
     pub(super) fn start(&mut self, node: NodeId, how: u32, cause: EventId, sink: &mut (impl Sink + ?Sized)) -> Event {
         self.kernel.run(node);
         let host = &mut self.hosts[node.index()];
-        host.core = self.deployment.boot(node);
+        host.core = self.deployment.reboot(node, &host.core);
         let disk = host.disk.read();
         let item = EventId::new(Place::of_node(crate::base::ids::PlaceKind::Node, node), 0);
         let mut event = self.kernel.event(EventKind::Started, EventPlace::Node(node), item, cause);

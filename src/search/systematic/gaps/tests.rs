@@ -222,7 +222,7 @@ fn first_violation(plan: &Plan, until_us: u64) -> Option<&'static str> {
 fn the_run_of_each_scenario_is_retraced_or_a_gap_is_named() {
     let (mut all, mut retraced, mut without_gaps, mut violations) = (0, 0, 0, 0);
     let mut named = BTreeMap::new();
-    for scenario in library::all() {
+    for scenario in library::all().iter().filter(|scenario| !systems::runs_programs(&scenario.system)) {
         let compiled = library::compiled(&scenario.id).unwrap().unwrap();
         for plan in compiled.plan.runs().iter().map(|which| systems::alone(&compiled.plan, *which)) {
             let origin = Origin::new(&plan, Moment::default(), &Goal::AnyViolation).unwrap();

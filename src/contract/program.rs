@@ -1,0 +1,88 @@
+//! Nodes that run the user's code. The lab has no interpreter of its own: it asks the [`Engine`] of its thread.
+
+use crate::sim::plan::Plan;
+use serde_json::Value;
+use std::cell::RefCell;
+use std::rc::Rc;
+
+/// The user's code on one node, from a start to a crash.
+pub trait Program {
+    /// Handles one input. Equal lists of inputs must give equal answers, because a fork replays them in a new instance.
+    ///
+    /// The input is a JSON object with the clocks `now_us` (monotonic) and `wall_us`, and one of these keys:
+    ///
+    /// | Key | Value |
+    /// |---|---|
+    /// | `start` | `{id, ids, neighbors, seed, saved}`, always the first input. `saved` is absent if the disk has no value |
+    /// | `message` | `{src, dest, body}` |
+    /// | `wake` | `true` |
+    /// | `persisted` | Whether the oldest open save succeeded |
+    ///
+    /// The answer is a JSON object with any of these keys. A `line` is optional and counts from 1.
+    ///
+    /// | Key | Value |
+    /// |---|---|
+    /// | `send` | `[{dest, body, line}]` |
+    /// | `save` | A list of values, each of which replaces the one on disk |
+    /// | `log` | `[{text, line}]` |
+    /// | `show` | An object that replaces the shown fields |
+    /// | `wake_us` | The monotonic time of the next `wake`. An answer without it cancels the timer |
+    /// | `error` | `{kind, message, line}`, which halts the node. Kinds: `syntax`, `thrown`, `time`, `memory`, `stack`, `messages`, `log`, `size` |
+    fn answer(&mut self, input: &str) -> String;
+}
+
+/// An interpreter for the code of a plan.
+pub trait Engine {
+    /// Whether this code may run. If not, its run waits: the servers do nothing, and all verdicts are unknown.
+    fn accepts(&self, code: &str) -> bool;
+    /// A new instance of the code, before its first input.
+    fn start(&self, code: &str) -> Box<dyn Program>;
+    /// The engine's name and version. Another version may give another run.
+    fn version(&self) -> String;
+}
+
+thread_local! {
+    static ENGINE: RefCell<Option<Rc<dyn Engine>>> = const { RefCell::new(None) };
+}
+
+/// Sets the engine for the runs that this thread opens from now on.
+pub fn set_engine(engine: Option<Rc<dyn Engine>>) {
+    ENGINE.set(engine);
+}
+
+/// The engine of this thread.
+pub(crate) fn engine() -> Option<Rc<dyn Engine>> {
+    ENGINE.with_borrow(Clone::clone)
+}
+
+/// The code of a run, and its task.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct ProgramInfo<'a> {
+    /// The source text.
+    pub code: &'a str,
+    /// The name of the clients' workload, such as `broadcast`.
+    pub workload: &'static str,
+    /// The names of all workloads.
+    pub workloads: &'static [&'static str],
+    /// Whether no engine accepted the code when the run was opened.
+    pub waits: bool,
+    /// The number of servers that run the code. They are the first nodes.
+    pub servers: u16,
+}
+
+/// The code in a plan's design.
+pub fn code_of(plan: &Plan) -> Option<String> {
+    design_of(plan)?["code"].as_str().map(str::to_owned)
+}
+
+/// The same plan with other code.
+pub fn with_code(plan: &Plan, code: &str) -> Plan {
+    let mut design = design_of(plan).unwrap_or_default();
+    design["code"] = code.into();
+    Plan { design: Some(design.to_string()), ..plan.clone() }
+}
+
+fn design_of(plan: &Plan) -> Option<Value> {
+    serde_json::from_str(plan.design.as_ref()?).ok().filter(Value::is_object)
+}

@@ -1,0 +1,105 @@
+//! Maelstrom's messages, the record on a server's disk, and the timers.
+
+use super::raw::Members;
+use crate::base::{Encode, Encoder, digest};
+use crate::node::{self, Class, messages, timers};
+use serde_json::Value;
+use std::rc::Rc;
+
+/// The body of a message. The network knows its sender and receiver.
+#[derive(Clone, Debug)]
+pub struct Message(Rc<Content>);
+
+#[derive(Debug)]
+struct Content {
+    text: Box<str>,
+    type_name: String,
+    class: Class,
+    line: Option<u32>,
+}
+
+impl Message {
+    /// A message of a client or a service.
+    pub fn new(body: &Value) -> Message {
+        Message::from_json(&body.to_string(), None)
+    }
+
+    /// A message with exactly this text, which is valid JSON.
+    pub fn from_json(text: &str, line: Option<u32>) -> Message {
+        let body = Members::of(text);
+        let class = match &body {
+            Some(body) if body.get("in_reply_to").is_some() => Class::Reply,
+            Some(body) if body.get("msg_id").is_some() => Class::Request,
+            _ => Class::OneWay,
+        };
+        let type_name = body.and_then(|body| body.text("type")).unwrap_or_default();
+        Message(Rc::new(Content { text: text.into(), type_name, class, line }))
+    }
+
+    /// The body as JSON.
+    pub fn text(&self) -> &str {
+        &self.0.text
+    }
+
+    /// Parses the body. It is `Null` if it is nested too deeply or has half a surrogate pair.
+    pub fn body(&self) -> Value {
+        serde_json::from_str(self.text()).unwrap_or_default()
+    }
+
+    /// The body's `type`; empty if it has none.
+    pub fn type_name(&self) -> &str {
+        &self.0.type_name
+    }
+
+    /// The line of the user's code that sent the message.
+    pub fn line(&self) -> Option<u32> {
+        self.0.line
+    }
+}
+
+/// The line is left out, so that a new comment changes no fingerprint.
+impl Encode for Message {
+    fn encode(&self, to: &mut Encoder) {
+        to.text(self.text());
+    }
+}
+
+impl node::Message for Message {
+    messages! {
+        Message(content) if content.class == Class::Request => Request, Request, Data;
+        Message(content) if content.class == Class::Reply => Reply, Reply, Control;
+        Message(_) => OneWay, OneWay, Data;
+    }
+
+    fn size_bytes(&self) -> u32 {
+        self.text().len() as u32
+    }
+
+    fn figure(&self) -> u32 {
+        digest(self.type_name().as_bytes())
+    }
+}
+
+/// A saved value as JSON. It replaces the earlier ones.
+#[derive(Clone, Debug)]
+pub struct Record(pub Rc<str>);
+
+impl Encode for Record {
+    fn encode(&self, to: &mut Encoder) {
+        to.text(&self.0);
+    }
+}
+
+timers! {
+    /// The timers of all nodes.
+    pub enum Timer {
+        /// The earliest timer of a server's code is due.
+        Wake = "wake",
+        /// A server receives a message that it sent to itself.
+        Loopback = "loopback",
+        /// A client gives up on its request.
+        Timeout = "timeout",
+        /// The first client reads every server.
+        FinalReads = "final reads",
+    }
+}

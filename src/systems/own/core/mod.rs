@@ -1,0 +1,15 @@
+//! The nodes: servers that run the user's code, and the clients and services that talk to them.
+
+pub mod answer;
+pub mod client;
+pub mod design;
+pub mod limits;
+pub mod message;
+pub mod node;
+pub mod notes;
+pub mod raw;
+pub mod server;
+pub mod server_notes;
+pub mod service;
+pub mod step;
+pub mod workload;

@@ -1,0 +1,188 @@
+//! A server that runs the user's code. It is only a position in the tree of steps, so a checkpoint copies no program.
+
+use super::answer::{Answer, Failure, LogLine, Role, Shown};
+use super::design::Design;
+use super::limits::Usage;
+use super::message::{Message, Record, Timer};
+use super::node::Node;
+use super::raw::Members;
+use super::server_notes as notes;
+use super::step::{Step, Steps};
+use crate::base::random::{Purpose, mix};
+use crate::base::{LocalTime, NodeId, Note, encode_fields};
+use crate::node::{Effects, Input, Slot};
+use serde_json::Value;
+use std::collections::VecDeque;
+use std::rc::Rc;
+
+#[derive(Clone, Debug)]
+pub struct Server {
+    id: NodeId,
+    design: Rc<Design>,
+    /// `None` while the run waits for an engine.
+    steps: Option<Rc<dyn Steps>>,
+    last: Option<Rc<Step>>,
+    /// The number of its starts, each of which has a random seed of its own.
+    starts: u64,
+    /// Its messages to itself, which bypass the network.
+    loopback: VecDeque<Message>,
+    /// The time for which [`Timer::Wake`] is armed, on the program's clock.
+    wake_us: Option<u64>,
+    /// The lead of the program's monotonic clock. When the user triggers a timer early, that clock skips to the timer's time.
+    skipped_us: u64,
+    shown: Option<Shown>,
+    failure: Option<Failure>,
+    usage: Usage,
+}
+
+encode_fields!(Server {
+    last => last.as_ref().map(|step| step.id.0), starts, loopback, skipped_us;
+    skip id, design, steps, wake_us, shown, failure, usage
+});
+
+/// The value that a starting server reads. A torn write leaves the value before it, and a corrupt one leaves none.
+pub fn saved<'a>(slots: impl IntoIterator<Item = &'a Slot<Record>>) -> Option<&'a Record> {
+    slots.into_iter().fold(None, |earlier, slot| match slot {
+        Slot::Intact(record) => Some(record),
+        Slot::Torn => earlier,
+        Slot::Corrupt => None,
+    })
+}
+
+impl Server {
+    pub fn new(id: NodeId, design: Rc<Design>, steps: Option<Rc<dyn Steps>>) -> Server {
+        let (loopback, usage) = (VecDeque::new(), Usage::default());
+        Server {
+            id,
+            design,
+            steps,
+            last: None,
+            starts: 0,
+            loopback,
+            wake_us: None,
+            skipped_us: 0,
+            shown: None,
+            failure: None,
+            usage,
+        }
+    }
+
+    /// This server before its next start. The program's memory is gone, and the lab's accounts of it remain.
+    pub fn rebooted(&self) -> Server {
+        let Server { starts, skipped_us, usage, .. } = *self;
+        Server { starts, skipped_us, usage, ..Server::new(self.id, self.design.clone(), self.steps.clone()) }
+    }
+
+    /// The shown fields, as a JSON object.
+    pub fn shown(&self) -> Option<&Rc<str>> {
+        self.shown.as_ref().map(|shown| &shown.json)
+    }
+
+    /// One of the shown fields.
+    pub fn shown_field(&self, name: &str) -> Option<Value> {
+        serde_json::from_str(Members::of(self.shown()?)?.get(name)?).ok()
+    }
+
+    pub fn role(&self) -> Role {
+        self.shown.as_ref().map_or(Role::Other, |shown| shown.role)
+    }
+
+    pub fn term(&self) -> Option<u64> {
+        self.shown.as_ref()?.term
+    }
+
+    /// The lines that the code printed at its last input.
+    pub fn log(&self) -> &[LogLine] {
+        self.last.as_ref().map_or(&[], |step| &step.answer.log)
+    }
+
+    pub fn failure(&self) -> Option<&Failure> {
+        self.failure.as_ref()
+    }
+
+    pub fn handle(&mut self, now: LocalTime, input: Input<Node>, out: &mut Effects<Node>) {
+        let Some(steps) = self.steps.clone() else { return };
+        let Some(member) = self.accept(now, input, out) else { return };
+        let now_us = now.monotonic_us.saturating_add(self.skipped_us);
+        let step =
+            steps.next(self.id, self.last.as_ref(), &format!(r#"{{"now_us":{now_us},"wall_us":{},{member}}}"#, now.wall_us));
+        if let Some(shown) = &step.answer.shown {
+            self.show(shown, out);
+        }
+        let excess = self.usage.count(now.monotonic_us, &step, self.design.servers);
+        self.failure = step.answer.failure.clone().or(excess);
+        match &self.failure {
+            Some(failure) => out.violation(failure.note(self.id)),
+            None => self.carry_out(now_us, &step.answer, out),
+        }
+        self.last = Some(step);
+    }
+
+    /// Books an input, and returns the JSON member that describes it to the program.
+    fn accept(&mut self, now: LocalTime, input: Input<Node>, out: &mut Effects<Node>) -> Option<String> {
+        match input {
+            Input::Started { disk } => {
+                self.starts += 1;
+                self.usage = self.usage.counting_from(now.monotonic_us);
+                if saved(&disk).is_none() && disk.iter().any(|slot| matches!(slot, Slot::Corrupt)) {
+                    out.note(Note::new(&notes::DAMAGED, []));
+                }
+                Some(self.start_member(saved(&disk)))
+            }
+            Input::Message { from, message } => Some(self.message_member(from, &message)),
+            Input::Timer(Timer::Loopback) => self.loopback.pop_front().map(|message| self.message_member(self.id, &message)),
+            Input::Timer(_) => {
+                self.skipped_us = self.skipped_us.max(self.wake_us.take()?.saturating_sub(now.monotonic_us));
+                self.usage.count_wake();
+                Some(r#""wake":true"#.to_owned())
+            }
+            Input::Persisted(_) => Some(r#""persisted":true"#.to_owned()),
+            Input::WriteFailed(_) => Some(r#""persisted":false"#.to_owned()),
+            Input::Request { .. } => None,
+        }
+    }
+
+    fn start_member(&self, saved: Option<&Record>) -> String {
+        let design = &self.design;
+        let list = |nodes: Vec<NodeId>| nodes.into_iter().map(|node| design.address(node)).collect::<Value>();
+        let (ids, neighbors) = (list((0..design.servers).map(NodeId).collect()), list(design.neighbors(self.id)));
+        let (id, seed) = (design.address(self.id), mix(design.seed, Purpose::Backoff, self.id.0.into(), self.starts) as u32);
+        let saved = saved.map(|Record(value)| format!(r#","saved":{value}"#)).unwrap_or_default();
+        format!(r#""start":{{"id":"{id}","ids":{ids},"neighbors":{neighbors},"seed":{seed}{saved}}}"#)
+    }
+
+    fn message_member(&self, from: NodeId, message: &Message) -> String {
+        let (src, dest) = (self.design.address(from), self.design.address(self.id));
+        format!(r#""message":{{"src":"{src}","dest":"{dest}","body":{}}}"#, message.text())
+    }
+
+    fn show(&mut self, shown: &Shown, out: &mut Effects<Node>) {
+        if shown.role != self.role() || (shown.role != Role::Other && shown.term != self.term()) {
+            let kind = match shown.role {
+                Role::Leader => &notes::LEADS,
+                Role::Candidate => &notes::CAMPAIGNS,
+                Role::Other => &notes::STEPS_DOWN,
+            };
+            out.note(Note::new(kind, [shown.term.unwrap_or(0)]));
+        }
+        self.shown = Some(shown.clone());
+    }
+
+    fn carry_out(&mut self, now_us: u64, answer: &Answer, out: &mut Effects<Node>) {
+        for record in &answer.saves {
+            out.persist(record.clone());
+        }
+        for (to, message) in answer.sends.iter().cloned() {
+            if to == self.id { self.loopback.push_back(message) } else { out.send(to, message) }
+        }
+        if !self.loopback.is_empty() {
+            out.set_timer(Timer::Loopback, 0, 0);
+        }
+        if std::mem::replace(&mut self.wake_us, answer.wake_us) != answer.wake_us {
+            match answer.wake_us.map(|wake_us| wake_us.saturating_sub(now_us)) {
+                Some(delay_us) => out.set_timer(Timer::Wake, delay_us, delay_us),
+                None => out.cancel_timer(Timer::Wake),
+            }
+        }
+    }
+}

@@ -1,0 +1,40 @@
+//! The notes of servers.
+
+use crate::base::{Fill, Milestone, note_kinds};
+
+note_kinds! {
+    /// The code shows the role `leader`, or a new term in that role.
+    LEADS = "own.leads", ["term": Int] { role: Some(('L', Fill::Solid)), mark: Some(Milestone::Epoch), weighty: true, elects: true };
+    /// The code shows the role `candidate`, or a new term in that role.
+    CAMPAIGNS = "own.campaigns", ["term": Int] { role: Some(('C', Fill::Half)), elects: true };
+    /// The code shows neither of these roles any more.
+    STEPS_DOWN = "own.steps-down", Protocol, None, ["term": Int] { role: Some(('F', Fill::Outline)), elects: true };
+    /// The saved value is corrupt at a start.
+    DAMAGED = "own.finds-damage", [];
+    /// The code does not parse.
+    SYNTAX = "own.halted.syntax", ["node": Node] { weighty: true };
+    /// The code throws an error and does not catch it.
+    THROWN = "own.halted.thrown", ["node": Node] { weighty: true };
+    /// One step takes too long.
+    TIME = "own.halted.time", ["node": Node] { weighty: true };
+    /// The engine is out of memory.
+    MEMORY = "own.halted.memory", ["node": Node] { weighty: true };
+    /// Calls are nested too deeply.
+    STACK = "own.halted.stack", ["node": Node] { weighty: true };
+    /// Too many messages and saves in one step or one second.
+    MESSAGES = "own.halted.messages", ["node": Node] { weighty: true };
+    /// Too many log lines in one step or one second.
+    LOG = "own.halted.log", ["node": Node] { weighty: true };
+    /// A value is too large.
+    SIZE = "own.halted.size", ["node": Node] { weighty: true };
+    /// Too many timers in one second.
+    TIMERS = "own.halted.timers", ["node": Node] { weighty: true };
+    /// The server's steps fill its share of the lab's memory.
+    RECORDING = "own.halted.recording", ["node": Node] { weighty: true };
+    /// A message is addressed to no node.
+    DESTINATION = "own.halted.destination", ["node": Node] { weighty: true };
+    /// A message has no type.
+    BODY = "own.halted.body", ["node": Node] { weighty: true };
+    /// The engine's answer is malformed.
+    ANSWER = "own.halted.answer", ["node": Node] { weighty: true };
+}

@@ -1,0 +1,44 @@
+//! Everything that watches a run. A run that waits for an engine is not judged.
+
+use super::Own;
+use super::checks::Checks;
+use super::journal::Journal;
+use crate::base::{Encoder, Note};
+use crate::contract::checker::Checker;
+use crate::contract::verdict::{Status, Verdict};
+use crate::sim::World;
+use crate::sim::trace::Event;
+
+/// The workload's checks, and the records for the views.
+#[derive(Clone)]
+pub struct Observer {
+    pub(super) checks: Checks,
+    pub(super) journal: Journal,
+}
+
+impl Checker<Own> for Observer {
+    fn step(&mut self, event: &Event, world: &World<Own>) {
+        if !world.deployment().waits() {
+            self.checks.step(event, world);
+        }
+        self.journal.step(event, world, &self.checks);
+    }
+
+    fn verdicts(&self, world: &World<Own>) -> Vec<Verdict> {
+        let mut verdicts = self.checks.verdicts(world);
+        if world.deployment().waits() {
+            for verdict in &mut verdicts {
+                (verdict.status, verdict.note) = (Status::Unknown, Note::new(&super::checks::notes::WAITS, []));
+            }
+        }
+        verdicts
+    }
+
+    fn fallen(&self) -> u32 {
+        self.checks.fallen()
+    }
+
+    fn encode_state(&self, world: &World<Own>, to: &mut Encoder) {
+        self.checks.encode_state(world, to);
+    }
+}

@@ -1,0 +1,57 @@
+//! Reads and validates a plan's design.
+
+use super::core::design::{Design, ServiceKind, Topology, Workload};
+use crate::contract::validate::OpenError;
+use crate::sim::plan::Plan;
+use serde_json::Value;
+
+/// The most servers that run the code.
+const SERVERS_MAX: u16 = 9;
+const KEYS: [&str; 4] = ["workload", "code", "services", "topology"];
+
+/// The design of a plan, and its code. A plan without a design has the workload `echo` and empty code.
+pub(super) fn read(plan: &Plan) -> Result<(Design, String), OpenError> {
+    let json: Value = plan.design.as_ref().and_then(|text| serde_json::from_str(text).ok()).unwrap_or_default();
+    if let Some(key) = json.as_object().and_then(|table| table.keys().find(|key| !KEYS.contains(&key.as_str()))) {
+        return Err(error(key, "unknown key", &format!("one of {}", KEYS.join(", "))));
+    }
+    let code = json.get("code").map_or(Some(""), Value::as_str);
+    let code = code.ok_or_else(|| error("code", "the code is not a string", "put it between ''' and '''"))?;
+    let choice = |key, names| json.get(key).map_or(Ok(0), |value| position(key, value, names));
+    let workload = Workload::ALL[choice("workload", Workload::NAMES)?];
+    let topology = Topology::ALL[choice("topology", Topology::NAMES)?];
+    let services = json.get("services").map_or(Ok(Vec::new()), services)?;
+    let servers = servers(plan, services.len() as u16)?;
+    Ok((Design { workload, services, topology, servers, clients: plan.cluster.clients, seed: plan.seed }, code.to_owned()))
+}
+
+fn services(list: &Value) -> Result<Vec<ServiceKind>, OpenError> {
+    let names = list.as_array().ok_or_else(|| error("services", "the services are not a list", r#"write ["lin-kv"]"#))?;
+    let mut services = Vec::new();
+    for (n, name) in names.iter().enumerate() {
+        let place = format!("services[{n}]");
+        let service = ServiceKind::ALL[position(&place, name, ServiceKind::NAMES)?];
+        if services.contains(&service) {
+            return Err(error(&place, "this service is listed twice", "remove one"));
+        }
+        services.push(service);
+    }
+    Ok(services)
+}
+
+/// The number of servers that are left for the code.
+fn servers(plan: &Plan, services: u16) -> Result<u16, OpenError> {
+    plan.cluster.servers.checked_sub(services).filter(|servers| (1..=SERVERS_MAX).contains(servers)).ok_or_else(|| {
+        let message = format!("the code runs on 1 to {SERVERS_MAX} servers, and each service takes one more");
+        OpenError::new("cluster.servers", "bad-value", message, format!("from {} to {}", 1 + services, SERVERS_MAX + services))
+    })
+}
+
+fn position(place: &str, value: &Value, names: &[&str]) -> Result<usize, OpenError> {
+    let found = names.iter().position(|name| value.as_str() == Some(name));
+    found.ok_or_else(|| error(place, "unknown name", &format!("one of {}", names.join(", "))))
+}
+
+fn error(place: &str, message: &str, hint: &str) -> OpenError {
+    OpenError::new(format!("design.{place}"), "bad-design", message, hint)
+}
