@@ -1,19 +1,29 @@
 // The entry of the npm package; scripts/package bundles it with what it imports, the wasm included. Node cannot fetch a file that lies
 // beside a module, and Vite's development server does not find one in a package.
-import load from "../dist/netsplit.js";
+import quickJs from "@jitl/quickjs-wasmfile-release-sync/wasm";
+import load, { setEngine } from "../dist/netsplit.js";
 import gzipped from "../dist/netsplit_bg.wasm";
+import { QuickJsEngine } from "../www/engine/engine.ts";
 
 export * from "../dist/netsplit.js";
 export { linkOf, openLink } from "./links.js";
 
 let started;
+let engine;
 
 /** Starts the lab. Called again, it starts nothing anew. */
-export default function init(source = { module_or_path: unpacked() }) {
+export default function init(source = { module_or_path: unpacked(gzipped) }) {
   return (started ??= load(source));
 }
 
-function unpacked() {
-  const stream = new Blob([gzipped]).stream().pipeThrough(new DecompressionStream("gzip"));
+/** Loads the engine once, and lets it run all code. */
+export async function loadEngine() {
+  await (started ?? init());
+  engine ??= WebAssembly.compileStreaming(unpacked(quickJs)).then((module) => new QuickJsEngine(module, () => true));
+  setEngine(await engine);
+}
+
+function unpacked(wasm) {
+  const stream = new Blob([wasm]).stream().pipeThrough(new DecompressionStream("gzip"));
   return new Response(stream, { headers: { "content-type": "application/wasm" } });
 }

@@ -6,8 +6,9 @@ import { copyFileSync, existsSync, readdirSync, readFileSync, writeFileSync } fr
 import { basename, dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { build } from "esbuild";
+import { ENGINE_DEFINE, ENGINE_PACKAGES, ENGINE_PATH, ENGINE_WASM } from "./engine.mjs";
 import { SHORT } from "./esbuild-options.mjs";
-import { crateLicenses } from "./licenses.mjs";
+import { crateLicenses, packageLicenses } from "./licenses.mjs";
 import { writeManual } from "./manual.mjs";
 
 const www = join(dirname(fileURLToPath(import.meta.url)), "../www");
@@ -27,7 +28,7 @@ const worker = await build({
   format: "iife",
   entryNames: "explorer-[name]-[hash]",
   metafile: true,
-  define: { "import.meta.url": '""' },
+  define: { ...ENGINE_DEFINE, "import.meta.url": '""' },
   // Lab.free deliberately overrides wasm-bindgen's method of that name.
   logOverride: { "duplicate-class-member": "silent" },
   plugins: [
@@ -42,6 +43,7 @@ const [workerPath = ""] = Object.keys(worker.metafile.outputs);
 const { metafile } = await build({
   ...SHORT,
   define: {
+    ...ENGINE_DEFINE,
     EXPLORER_WORKER: JSON.stringify(`lab/${basename(workerPath)}`),
     WASM_BYTES: String(readFileSync(join(site, "netsplit_bg.wasm")).length),
   },
@@ -77,11 +79,13 @@ writeFileSync(join(site, "lab/link.js"), `export * from "./${bundleOf(PUBLIC).fi
 // The style sheets that are not inlined.
 await build({
   ...SHORT,
-  entryPoints: ["embed-lab", "manual"].map((name) => join(www, `styles/${name}.css`)),
+  entryPoints: ["code", "embed-lab", "manual"].map((name) => join(www, `styles/${name}.css`)),
   outdir: join(site, "styles"),
 });
 writeManual(join(www, ".."), site);
-copyFileSync(join(www, "../node_modules/lit-html/LICENSE"), join(site, "lab/lit-html-license.txt"));
+copyFileSync(ENGINE_WASM, join(site, ENGINE_PATH));
+const bundled = Object.keys(metafile.inputs).flatMap((path) => /node_modules\/((@[^/]+\/)?[^/]+)/.exec(path)?.[1] ?? []);
+writeFileSync(join(site, "lab/package-licenses.txt"), packageLicenses(join(www, ".."), [...bundled, ...ENGINE_PACKAGES]));
 writeFileSync(join(site, "lab/crate-licenses.txt"), crateLicenses(join(www, "..")));
 
 // A language is one file: the page's texts, and those of every system.

@@ -1,4 +1,4 @@
-// The license notices that copies of the wasm must carry.
+// The license notices that copies of the wasm and the bundles must carry.
 
 import { execFileSync } from "node:child_process";
 import { readdirSync, readFileSync } from "node:fs";
@@ -15,14 +15,27 @@ export function crateLicenses(root) {
     execFileSync("cargo", [...line.split(" "), "--locked"], { cwd: root, encoding: "utf8", maxBuffer: 1 << 26 });
   const used = cargo(`tree --target ${target} --edges normal,no-proc-macro --prefix none`).split("\n");
   const { packages } = JSON.parse(cargo(`metadata --format-version 1 --filter-platform ${target}`));
+  const crates = packages.filter(({ name, version }) => used.includes(`${name} v${version}`));
+  return notices(crates.map(({ name, version, manifest_path }) => [`${name} ${version}`, dirname(manifest_path)]));
+}
+
+/**
+ * The license files of npm packages, as one text.
+ * @param {string} root the folder of package.json
+ * @param {string[]} names
+ */
+export const packageLicenses = (root, names) =>
+  notices([...new Set(names)].sort().map((name) => [name, join(root, "node_modules", name)]));
+
+/** @param {[string, string][]} folders the name and the folder of each dependency */
+function notices(folders) {
   /** @type {Map<string, string[]>} */
-  const crates = new Map();
-  for (const { name, version, manifest_path } of packages.filter(({ name, version }) => used.includes(`${name} v${version}`))) {
-    const folder = dirname(manifest_path);
+  const owners = new Map();
+  for (const [name, folder] of folders) {
     for (const file of readdirSync(folder).filter((file) => /^LICENSE/i.test(file))) {
       const text = readFileSync(join(folder, file), "utf8").trim();
-      crates.set(text, [...(crates.get(text) ?? []), `${name} ${version}`]);
+      owners.set(text, [...(owners.get(text) ?? []), name]);
     }
   }
-  return [...crates].map(([text, names]) => `== ${names.join(", ")}\n\n${text}\n`).join("\n");
+  return [...owners].map(([text, names]) => `== ${names.join(", ")}\n\n${text}\n`).join("\n");
 }

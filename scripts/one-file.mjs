@@ -5,10 +5,11 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { gzipSync } from "node:zlib";
 import { build, transform } from "esbuild";
+import { ENGINE_DEFINE } from "./engine.mjs";
 import { SHORT } from "./esbuild-options.mjs";
 
 /** The files that pages load. The modules and the glue are bundled instead. */
-const PACKED = /^(index\.html|embed\.html|netsplit_bg\.wasm|(data|docs|styles)\/.+)$/;
+const PACKED = /^(index\.html|embed\.html|.+\.wasm|(data|docs|styles)\/.+)$/;
 /** The thumbnails of key moments, which no page shows. */
 const THUMBNAIL = /^data\/pictures\/[^.]+\.(\w\w\.)?(light|dark)\.svg$/;
 
@@ -70,6 +71,7 @@ async function bundle(/** @type {string} */ root, /** @type {string} */ glue) {
   const { outputFiles } = await build({
     ...SHORT,
     entryPoints: [join(root, "www/one-file/main.ts")],
+    define: ENGINE_DEFINE,
     // This format refuses a top-level `await`, with which the bundle's modules would wait for each other forever.
     format: "iife",
     logOverride: { "empty-import-meta": "error", "duplicate-class-member": "silent" },
@@ -117,7 +119,7 @@ function licenses(/** @type {string} */ root, /** @type {Map<string, Buffer>} */
   return [
     "Netsplit is licensed under the MIT license or the Apache License 2.0, at your option.\n",
     ...["LICENSE-MIT", "LICENSE-APACHE"].map((name) => readFileSync(join(root, name), "utf8")),
-    `== lit-html\n\n${files.get("lab/lit-html-license.txt")}`,
+    files.get("lab/package-licenses.txt"),
     files.get("lab/crate-licenses.txt"),
   ].join("\n");
 }

@@ -9,6 +9,21 @@ export type ViewName = "cluster" | "log" | "leases" | "requests" | "plot" | "spa
 /** The result of every call that can fail. After an error, nothing has changed. */
 export type Result<T> = { ok: true; value: T } | { ok: false; error: LabError };
 
+/** Executes the code in a plan. Its methods must not call the lab. */
+export interface Engine {
+  /** Changes whenever the same code may give another run. */
+  version: string;
+  /** A run whose code is not accepted waits. */
+  accepts(code: string): boolean;
+  start(code: string): Program;
+}
+
+/** One node's code, from a start to the next crash. Inputs and answers are JSON, as for the Rust trait `Program`. */
+export interface Program {
+  answer(input: string): string;
+  free(): void;
+}
+
 /** Passed to the `onPanic` callback before the instance stops. */
 export interface PanicReport {
   message: string;
@@ -32,6 +47,10 @@ export type LabSource =
 export type Lang = "en" | "de";
 export interface LabOptions { lang?: Lang }
 export interface JobOptions { signal?: AbortSignal }
+/** `onProgress` gets the results so far after each run. */
+export interface TestOptions extends JobOptions { onProgress?: (report: TestReport) => void }
+/** A run that fails a test of an exercise, and the point at which it has failed. */
+export interface FailingRun { plan: object; event: number; at_us: Microseconds; reason: string }
 export interface RunUntilOptions extends JobOptions { limit_us?: Microseconds }
 /** Limits on how many more timelines to try and how many more events to execute. With `property`, other violations are ignored. */
 export interface SearchOptions extends JobOptions { runs?: number; events?: number; property?: string }

@@ -8,6 +8,7 @@ import { after, test } from "node:test";
 import { withServiceWorker } from "../../scripts/service-worker.mjs";
 import { SMALL, search } from "./explorer.mjs";
 import { DIST, launch, serve } from "./harness.mjs";
+import { typeAndRun } from "./programs.mjs";
 import { cursorWhere, until } from "./reading.mjs";
 
 const browser = await launch();
@@ -109,7 +110,7 @@ test("after one visit, which downloads the wasm once, the lab works offline in b
   const site = await host(t);
   await site.deploy(OLD);
   const page = await installed(await site.open());
-  const order = site.sent.filter((path) => /wasm$|service-worker|raft-leader-crash|docs/.test(path));
+  const order = site.sent.filter((path) => /_bg.wasm$|service-worker|raft-leader-crash|docs/.test(path));
   assert.deepEqual(order, ["/lab/netsplit_bg.wasm", "/lab/service-worker.js"]);
   await page.goto(`${site.url}lab/docs/publishing.html`);
   await site.stop();
@@ -121,6 +122,19 @@ test("after one visit, which downloads the wasm once, the lab works offline in b
   await page.getByRole("button", { name: "Szenarien" }).waitFor();
   await page.locator("button.primary").click();
   await page.locator(".steps li.done").first().waitFor();
+});
+
+test("only the worker downloads the engine, and then the editor and the engine work offline", async (t) => {
+  const site = await host(t);
+  await site.deploy(OLD);
+  const page = await installed(await site.open());
+  assert.match(
+    site.sent.find((path) => /service-worker|quickjs|engine/.test(path)),
+    /service-worker/,
+  );
+  await site.stop();
+  await (await page.context().newCDPSession(page)).send("Network.clearBrowserCache");
+  await typeAndRun(await site.open("lab/#own/broadcast"));
 });
 
 test("the explorer's workers start offline", async (t) => {

@@ -7,6 +7,7 @@ import { after, test } from "node:test";
 import { pathToFileURL } from "node:url";
 import { SMALL, search } from "./explorer.mjs";
 import { DIST, laboratory, serve, sizes } from "./harness.mjs";
+import { typeAndRun } from "./programs.mjs";
 import { cursor, cursorWhere, drawn, until } from "./reading.mjs";
 
 const lab = laboratory();
@@ -48,6 +49,11 @@ test("from a disk, the file plays a lesson, shows the course's pictures and spea
   await page.evaluate(() => document.querySelector("netsplit-lab").app.speak("en"));
   await page.waitForSelector(":root[lang=en]");
   assert.deepEqual(new Set(visit.requests.map((url) => url.split(/[?#]/)[0])), new Set([FILE]));
+});
+
+test("the file has the editor and the engine", async (t) => {
+  const { page } = await fromDisk(t, `${FILE}#own/broadcast`);
+  await typeAndRun(page);
 });
 
 test("the file searches in slices", async (t) => {
@@ -202,7 +208,7 @@ test("the site's Share dialog offers the file, which carries the license notices
   const [download] = await Promise.all([page.waitForEvent("download"), page.getByRole("link", { name: "as one file" }).click()]);
   assert.equal(download.suggestedFilename(), "netsplit.html");
   const html = await readFile(await download.path(), "utf8");
-  for (const notice of ["../LICENSE-MIT", "lab/lit-html-license.txt", "lab/crate-licenses.txt"])
+  for (const notice of ["../LICENSE-MIT", "lab/package-licenses.txt", "lab/crate-licenses.txt"])
     assert.ok(html.includes(await readFile(join(DIST, notice), "utf8")), notice);
 });
 

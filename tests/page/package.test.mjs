@@ -204,7 +204,8 @@ test("bad links and bad arguments give errors, never exceptions", async () => {
 });
 
 test("the package's types accept its links and steps, and refuse a wrong argument", async () => {
-  const source = `import { Lab, linkOf, openLink } from "netsplit";
+  const source = `import { Lab, linkOf, loadEngine, openLink } from "netsplit";
+    await loadEngine();
     const opened = await openLink("#v1.", { lang: "de", signal: AbortSignal.abort() });
     const link = opened.ok ? await linkOf(opened.value) : opened;
     export const text: string = link.ok ? link.value : link.error.message;

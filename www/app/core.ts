@@ -7,6 +7,7 @@
  */
 
 import type {
+  Engine,
   Exploration,
   ExploreOptions,
   HistoryFile,
@@ -66,6 +67,11 @@ export class Core {
   learn() {
     const code = language();
     if (code !== "en") this.#guard(() => this.#glue.addLanguage(code, labTexts()));
+  }
+
+  /** Sets the engine for the runs that are opened from now on. */
+  setEngine(engine: Engine) {
+    this.#guard(() => this.#glue.setEngine(engine));
   }
 
   /** The built-in scenarios. */

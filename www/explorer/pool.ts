@@ -2,10 +2,12 @@
 
 import { startWorker } from "../app/files.ts";
 import type { Exploration } from "../netsplit.js";
-import type { FromWorker } from "./worker.ts";
+import type { AllowedCode, FromWorker } from "./worker.ts";
 
 /** Every worker has its own wasm memory, and the main thread must keep up with all reports. */
 const WORKERS_MAX = 32;
+/** A worker that runs code has up to ten wasm memories, and a tab gets only about a hundred. */
+const WORKERS_WITH_CODE_MAX = 6;
 
 /** `unavailable`: no worker could start. `failure`: a worker trapped, with the error's text. */
 export type Outcome = "ended" | "stopped" | "unavailable" | { failure: string };
@@ -21,6 +23,7 @@ export class Pool {
   constructor(
     private readonly exploration: Exploration,
     private readonly queue: number,
+    private readonly code: AllowedCode | null,
   ) {
     this.outcome = new Promise((resolve) => (this.#resolve = resolve));
     // A search can be over before its first task, for example at depth 1.
@@ -40,7 +43,7 @@ export class Pool {
   #startAll() {
     this.exploration.recall();
     const query = this.exploration.query();
-    const cpus = Math.min(navigator.hardwareConcurrency || 1, WORKERS_MAX);
+    const cpus = Math.min(navigator.hardwareConcurrency || 1, this.code ? WORKERS_WITH_CODE_MAX : WORKERS_MAX);
     for (let n = 0; query.ok && n < cpus; n++) this.#start(query.value);
     if (this.size === 0) this.#end("unavailable");
   }
@@ -54,6 +57,7 @@ export class Pool {
       event.preventDefault();
       this.#lose(worker, event.message);
     };
+    if (this.code) worker.postMessage(this.code);
     worker.postMessage(query);
   }
 

@@ -123,9 +123,16 @@ export class Search {
     return this.core.isAlive && this.app.lab === this.#lab;
   }
 
+  /** The run's code for the workers; null if it has none, or the reader has not allowed it. */
+  get #allowedCode() {
+    const { engine } = this.app.wasm;
+    const code = this.app.lab?.program()?.code;
+    return code !== undefined && engine?.accepts(code) ? { module: engine.module, code } : null;
+  }
+
   /** Searches until the search ends or is halted. */
   async #run() {
-    const pool = new Pool(this.exploration, QUEUE[this.options.method ?? "guided"]);
+    const pool = new Pool(this.exploration, QUEUE[this.options.method ?? "guided"], this.#allowedCode);
     const slices = new AbortController();
     const began = performance.now() - this.progress.elapsedMs;
     let workers = pool.size;

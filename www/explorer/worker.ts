@@ -1,12 +1,18 @@
 /**
- * A worker of the explorer. It gets the compiled wasm, then a query, then tasks, and answers each task with a report.
+ * A worker of the explorer. It gets the compiled wasm, the engine if the run has code, a query, and then tasks, each of which it
+ * answers with a report.
  * `scripts/bundle.mjs` bundles it with its own copy of the glue, so it loads no other file.
  */
 
-import { initSync, onPanic, type Result, Searcher } from "../netsplit.js";
+import { QuickJsEngine } from "../engine/engine.ts";
+import { initSync, onPanic, type Result, Searcher, setEngine } from "../netsplit.js";
 
 /** `ready` follows the query. `failure` is the worker's last message. */
 export type FromWorker = { ready: true } | { report: Uint8Array } | { failure: string };
+
+/** QuickJS's wasm, and the only code that it may run. */
+export type AllowedCode = { module: WebAssembly.Module; code: string };
+type ToWorker = WebAssembly.Module | AllowedCode | Uint8Array;
 
 const send = (message: FromWorker) => postMessage(message);
 
@@ -14,12 +20,14 @@ let searcher: Searcher | null = null;
 /** The work on all messages so far. A task that arrives early waits for it. */
 let work = Promise.resolve();
 
-self.onmessage = ({ data }: MessageEvent<WebAssembly.Module | Uint8Array>) => {
+self.onmessage = ({ data }: MessageEvent<ToWorker>) => {
   work = work.then(() => handle(data)).catch((error) => send({ failure: String(error) }));
 };
 
-async function handle(data: WebAssembly.Module | Uint8Array) {
-  if (!(data instanceof Uint8Array)) {
+async function handle(data: ToWorker) {
+  if ("code" in data) {
+    setEngine(new QuickJsEngine(data.module, (code) => code === data.code));
+  } else if (!(data instanceof Uint8Array)) {
     initSync({ module: data });
     onPanic(({ message }) => send({ failure: message }));
   } else if (!searcher) {

@@ -6,7 +6,7 @@ type Hashes = Record<string, string>;
 /** Stored last, so a cache that has this list is complete. */
 const LIST = "files.json";
 /** Everything that the lab needs to run. Other files are cached on first use. */
-const NEEDED = /^(index\.html|embed\.html|netsplit\.js|netsplit_bg\.wasm|lab\/.*\.js|styles\/.*|data\/words\/.*)$/;
+const NEEDED = /^(index\.html|embed\.html|netsplit\.js|netsplit_bg\.wasm|lab\/.*\.(js|wasm)|styles\/.*|data\/words\/.*)$/;
 /** Empty entries below this path record the tabs and frames that run this version. */
 const CLIENTS = "clients/";
 

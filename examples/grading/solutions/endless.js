@@ -1,0 +1,3 @@
+node.on("echo", () => {
+  while (true) {}
+});

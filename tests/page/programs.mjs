@@ -1,0 +1,67 @@
+/** Code for the tests and benchmarks of the engine, and a way to run it. */
+
+/** Types a line into the editor, presses Run, and waits for its output. */
+export async function typeAndRun(page) {
+  await page.locator(".cm-content").click();
+  await page.keyboard.press("ControlOrMeta+End");
+  await page.keyboard.insertText('\nconsole.log("answer", 6 * 7);');
+  await page.locator("[data-key=run]").click();
+  await page.getByText("answer 42").first().waitFor();
+}
+
+/** Statements that exceed a limit, each with the limit's kind. */
+export const RUNAWAYS = [
+  ["time", "while (true) {}"],
+  ["time", "for (;;) try { for (;;); } catch {}"],
+  ["time", "while (true) await 0;"],
+  ["time", "for (;;) (async () => { for (;;); })();"],
+  ["time", '/(a+)+$/.test("a".repeat(50) + "b");'],
+  ["time", "node.show(() => { for (;;); });"],
+  ["memory", "const all = []; for (;;) all.push(new Uint8Array(1e5));"],
+  ["memory", "let list; for (;;) list = { list, a: [1], b: {} };"],
+  ["memory", "try { new ArrayBuffer(1e9); } catch {}"],
+  ["memory", 'let text = "x"; for (;;) text += text;'],
+  ["memory", "for (;;) setTimeout(() => {}, 5);"],
+  ["stack", "const f = () => f() + 1; f();"],
+  ["stack", "const f = async () => { await f(); }; f();"],
+  ["stack", "const f = () => [1, 2].sort(f); f();"],
+  ["stack", "let a = []; for (let n = 0; n < 3e4; n++) a = [a]; node.save(a);"],
+  ["stack", "const a = []; a.push(a); a.flat(Infinity);"],
+  ["stack", "let a = {}; for (let n = 0; n < 3e4; n++) a = new Proxy(a, {}); Object.getPrototypeOf(a);"],
+  ["stack", 'JSON.parse("[".repeat(1e5));'],
+  ["stack", 'eval("!".repeat(1e5));'],
+  ["stack", 'new RegExp("(?:".repeat(1e5));'],
+  ["messages", 'for (;;) node.send("n1", { type: "flood" });'],
+  ["messages", "for (let n = 0; n < 2000; n++) try { node.save(n); } catch {}"],
+  ["log", 'for (;;) console.log("flood");'],
+  ["size", 'node.save("x".repeat(1e5));'],
+  ["size", 'for (;;) node.send("n1", { type: "big", text: "x".repeat(6e4) });'],
+];
+
+/** A broadcast that survives partitions and crashes. */
+export const GOSSIP = `const seen = new Set(node.saved ?? []);
+const acked = new Map(node.peers.map((peer) => [peer, new Set()]));
+
+async function learn(values) {
+  for (const value of values) seen.add(value);
+  await node.save([...seen]);
+}
+
+node.on("broadcast", ({ message }) => learn([message]));
+node.on("gossip", ({ values }) => learn(values));
+node.on("read", () => ({ messages: [...seen] }));
+
+async function tell(peer) {
+  const values = [...seen].filter((value) => !acked.get(peer).has(value));
+  if (values.length === 0) return;
+  const reply = await node.call(peer, { type: "gossip", values }, 500);
+  if (reply.type === "error") return console.log(peer, "is silent");
+  for (const value of values) acked.get(peer).add(value);
+}
+
+setInterval(() => node.peers.forEach(tell), 200 + Math.random() * 50);
+node.show(() => ({ seen: seen.size }));
+`;
+
+/** The plan with other code. */
+export const withCode = (plan, code) => ({ ...plan, design: JSON.stringify({ ...JSON.parse(plan.design), code }) });

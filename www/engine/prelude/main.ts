@@ -1,0 +1,64 @@
+/**
+ * The prelude runs inside QuickJS, before the user's code. It turns the lab's inputs into calls of handlers, and their effects into
+ * answers. It is no security boundary: code that tampers with it can only spoil its own answers.
+ */
+
+import type { Limit } from "../limits.ts";
+import { DiskError, save, settleSave } from "./disk.ts";
+import { defineGlobals, startGlobals } from "./globals.ts";
+import { call, connect, endStartup, LAB, type Message, on, receive, send } from "./messages.ts";
+import { reportUnhandled, watch, watchBuiltIns } from "./promises.ts";
+import { changedFields, show } from "./show.ts";
+import { addLog, blame, currentLine, fail, step, takeAnswer } from "./step.ts";
+import { addTimer, nextWakeUs, runDueTimer } from "./timers.ts";
+
+type Start = { id: string; ids: string[]; neighbors: string[]; seed: number; saved?: unknown };
+type Input = { now_us: number; start?: Start; message?: Message; wake?: true; persisted?: boolean };
+/** The value of the script from `../script.ts`, or its syntax error. */
+type Code = ((watcher: typeof watch) => Promise<void>) | Error;
+
+let code: Code;
+let isWaking = false;
+
+defineGlobals();
+watchBuiltIns();
+
+function load(compiled: Code) {
+  code = compiled;
+}
+
+/** Begins a step. The host then runs the promise jobs, and passes any exception to `fail`. */
+function begin(json: string) {
+  const input: Input = JSON.parse(json);
+  step.nowUs = Number(input.now_us);
+  step.line = undefined;
+  isWaking = input.wake === true;
+  if (input.message) receive(input.message);
+  else if (isWaking) runDueTimer();
+  else if (input.start) start(input.start);
+  else settleSave(input.persisted === true);
+}
+
+function start({ id, ids, neighbors, seed, saved }: Start) {
+  if (typeof code !== "function") return fail(code, "syntax");
+  startGlobals(seed);
+  connect([...ids]);
+  const peers = ids.filter((other) => other !== id);
+  const sleep = (ms: unknown) => new Promise<void>((resolve) => addTimer(resolve, ms, currentLine()));
+  Object.assign(globalThis, { node: { id, ids, peers, neighbors, saved, on, send, call, save, show, sleep } });
+  code(watch).then(endStartup, fail);
+  receive({ src: LAB, body: { type: "init", node_id: id, node_ids: ids } });
+  receive({ src: LAB, body: { type: "topology", topology: { [id]: neighbors } } });
+}
+
+const uncaught = (reason: unknown) => (reason instanceof DiskError ? addLog(reason) : fail(reason));
+
+/** The step's answer. It is empty if another timer was due, whose promise jobs must run first. */
+function finish(exceeded: Limit | "") {
+  reportUnhandled(uncaught);
+  if (exceeded) blame(exceeded);
+  if (step.failure) return takeAnswer("", undefined);
+  return isWaking && runDueTimer() ? "" : takeAnswer(changedFields(), nextWakeUs());
+}
+
+export default [load, begin, fail, finish];

@@ -1,0 +1,90 @@
+/**
+ * Turns the user's code into the script that QuickJS runs. Every line keeps its number.
+ *
+ * This build of QuickJS does not report unhandled rejections, so an error in an async function that nobody awaits would vanish.
+ * The script therefore passes each such promise to the prelude's `watch`:
+ * `async (x) => BODY` becomes `(x) => watch((async () => BODY)())`.
+ */
+
+import { type AnyNode, type Function as FunctionNode, getLineInfo, parse } from "acorn";
+import type { Failure } from "./limits.ts";
+
+const WATCH = "__watch";
+const NO_MODULES = "A node is one file, without import or export. `node` is already defined.";
+
+/** A text to insert at an offset, in place of `removes` characters. */
+type Edit = { at: number; text: string; removes?: number };
+
+/** The source of an async function that takes `watch` and runs the code, or the code's syntax error. */
+export function scriptOf(code: string): string | Failure {
+  const edits: Edit[] = code.startsWith("#!") ? [{ at: 0, text: "//" }] : [];
+  try {
+    collectEdits(parse(code, { ecmaVersion: 2025, sourceType: "module", preserveParens: true }), null, code, edits);
+  } catch (error) {
+    const { message, pos } = error as Error & { pos?: number };
+    // The place at which the stack overflows depends on the browser.
+    if (pos === undefined || message.startsWith("Not enough stack"))
+      return { kind: "syntax", message: "SyntaxError: stack overflow" };
+    const reason = pos === code.length ? "The code ends too early. Is a } or ) missing?" : message.replace(/ \(\d+:\d+\)$/, "");
+    return {
+      kind: "syntax",
+      message: `SyntaxError: ${reason}`,
+      line: getLineInfo(code, Math.min(pos, code.trimEnd().length)).line,
+    };
+  }
+  return `(async function (${WATCH}) { "use strict"; ${edited(code, edits)}\n})`;
+}
+
+function collectEdits(node: AnyNode, parent: AnyNode | null, code: string, edits: Edit[]) {
+  if (/^(Import|Export)/.test(node.type)) throw Object.assign(new SyntaxError(NO_MODULES), { pos: node.start });
+  if (needsLine(node, parent)) edits.push({ at: node.start, text: `${WATCH};` });
+  const [closing, ...opening] = editsOf(node, parent, code).reverse();
+  edits.push(...opening);
+  for (const child of Object.values(node).flat()) if (child?.type) collectEdits(child, node, code, edits);
+  if (closing) edits.push(closing);
+}
+
+/** QuickJS records no line for a loop's jump or for destructuring. They get the line of a statement that precedes them. */
+function needsLine(node: AnyNode, parent: AnyNode | null) {
+  if (!/^(Program|BlockStatement|SwitchCase)$/.test(parent?.type ?? "")) return false;
+  if (node.type === "VariableDeclaration") return node.declarations.some(({ id }) => id.type !== "Identifier");
+  return /^(While|DoWhile|For)/.test(node.type);
+}
+
+/** The edits for one node, in the order of the text. */
+function editsOf(node: AnyNode, parent: AnyNode | null, code: string): Edit[] {
+  if (node.type === "NewExpression" && node.callee.type === "Identifier" && node.callee.name === "Promise")
+    return around(node.start, `${WATCH}(`, node.end, ")");
+  if (!("async" in node) || !node.async || node.generator) return [];
+  const isMethod = parent?.type === "MethodDefinition" || (parent?.type === "Property" && parent.method);
+  const keyword = code.indexOf("async", isMethod ? parent.start : node.start);
+  return [{ at: keyword, text: "", removes: "async".length }, ...watchedBody(node)];
+}
+
+function watchedBody({ body }: FunctionNode) {
+  return body.type === "BlockStatement"
+    ? around(body.start, `{ return ${WATCH}((async () => `, body.end, ")()) }")
+    : around(body.start, `${WATCH}((async () => `, body.end, ")())");
+}
+
+const around = (start: number, before: string, end: number, after: string): Edit[] => [
+  { at: start, text: before },
+  { at: end, text: after },
+];
+
+function edited(code: string, edits: Edit[]) {
+  let [result, copied] = ["", 0];
+  for (const { at, text, removes = 0 } of edits.sort((a, b) => a.at - b.at)) {
+    result += code.slice(copied, at) + text;
+    copied = at + removes;
+  }
+  return result + code.slice(copied);
+}
+
+/** Adds the callee's name to QuickJS's bare "not a function", and drops the column, which counts in the script. */
+export function explained({ column, ...failure }: Failure, script: string): Failure {
+  if (failure.message !== "TypeError: not a function" || !failure.line || !column) return failure;
+  const before = script.split("\n")[failure.line - 1]?.slice(0, column) ?? "";
+  const [, callee] = /([\w$][\w$.]{0,80})\($/.exec(before) ?? [];
+  return callee ? { ...failure, message: `TypeError: ${callee} is not a function` } : failure;
+}
