@@ -3,6 +3,7 @@
 use super::answers::Fallible;
 use crate::base::json::{DecodeError, SAFE_INTEGER_MAX, decode, too_deep};
 use crate::share::SavedRun;
+use crate::share::link::Attachments;
 use crate::share::link::PACKED_MAX;
 use crate::sim::plan::Plan;
 use crate::view::problem::Problem;
@@ -111,11 +112,12 @@ impl Arguments {
         decode(&self.copy(value, place)?).map_err(|error| self.bad_data(place, &error))
     }
 
-    /// The plan that replays a [`SavedRun`], and the text of its lesson if it has one.
-    pub(super) fn run(self, value: &JsValue, place: &str) -> Fallible<(Plan, Option<String>)> {
+    /// The plan that replays a [`SavedRun`], and the texts that accompany it.
+    pub(super) fn run(self, value: &JsValue, place: &str) -> Fallible<(Plan, Attachments)> {
         let json = self.copy(value, place)?;
         let plan = SavedRun::from_value(&json).and_then(SavedRun::today).map_err(|error| self.bad_data(place, &error))?;
-        Ok((plan, json["lesson"].as_str().map(str::to_owned)))
+        let [lesson, engine] = ["lesson", "engine"].map(|key| json[key].as_str().map(str::to_owned));
+        Ok((plan, Attachments { lesson, engine }))
     }
 
     fn bad_data(self, place: &str, error: &DecodeError) -> Problem {

@@ -11,6 +11,7 @@ use crate::contract::validate::MAX_NODES;
 use crate::lab::playback::{Goals, Playback};
 use crate::scenario::{Compiled, Lesson, free_play, library};
 use crate::share::Link;
+use crate::share::link::Attachments;
 use crate::sim::plan::{Cluster, Plan};
 use crate::sim::resize::resized;
 use crate::systems;
@@ -121,15 +122,17 @@ impl Lab {
                 return Err(no_steps(read));
             }
             let packed = read.bytes(&link, "source.link")?;
-            let (link, lesson) = Link::unpack_with_lesson(&packed).map_err(|error| Problem::of_link("source.link", &error))?;
+            let (link, Attachments { lesson, engine }) =
+                Link::unpack_all(&packed).map_err(|error| Problem::of_link("source.link", &error))?;
             let own = lesson.map(|text| OwnLesson::read(text, "source.link")).transpose()?;
-            return OpenLab::open_link(read, link, own).map(Lab::from);
+            return OpenLab::open_link(read, link, own).map(|opened| opened.made_with(engine.as_deref()));
         }
         let id = read.text_or_none(&read.property(source, "scenario", "source")?, "source.scenario")?;
         let plan = read.property(source, "plan", "source")?;
         let seed = read.property(source, "seed", "source")?;
-        let (plan, text) = if is_absent(&plan) { None } else { Some(read.run(&plan, "source.plan")?) }.unzip();
-        let own = text.flatten().filter(|_| id.is_none()).map(|text| OwnLesson::read(text, "source.plan")).transpose()?;
+        let (plan, attached) = if is_absent(&plan) { None } else { Some(read.run(&plan, "source.plan")?) }.unzip();
+        let Attachments { lesson: text, engine } = attached.unwrap_or_default();
+        let own = text.filter(|_| id.is_none()).map(|text| OwnLesson::read(text, "source.plan")).transpose()?;
         let (plan, lesson) = match (plan, id) {
             (None, None) => (plan_of_system(read, source)?, None),
             (None, Some(id)) => {
@@ -144,7 +147,7 @@ impl Lab {
         let seed = if is_absent(&seed) { plan.seed } else { read.seed(&seed, "source.seed")? };
         let plan = Plan { seed, ..plan };
         let plan = if performs_steps { perform_steps(read, plan, lesson.as_ref())? } else { plan };
-        OpenLab::open(lang, plan, lesson, own).map(Lab::from)
+        OpenLab::open(lang, plan, lesson, own).map(|opened| opened.made_with(engine.as_deref()))
     }
 
     /// Frees the lab's memory. Later calls return the error `freed`.
@@ -236,6 +239,12 @@ impl OpenLab {
         Ok(opened)
     }
 
+    /// The handle of a run whose link or file names this engine.
+    fn made_with(mut self, engine: Option<&str>) -> Lab {
+        self.playback.set_original_engine(engine);
+        self.into()
+    }
+
     /// Saves the plan for the panic report. Call it after every change to the interventions.
     pub(super) fn remember_plan(&self) {
         self.panic_context.plan.replace(row(&self.saved(self.playback.session().plan())));
@@ -287,8 +296,9 @@ pub(super) fn with<T>(
 }
 
 /// A link's bytes, as JavaScript has them.
-pub(super) fn packed(link: &Link, lesson: Option<&str>) -> Fallible<JsValue> {
-    let packed = link.pack_with(lesson).map_err(|error| Problem::of_link("link", &error))?;
+pub(super) fn packed(link: &Link, opened: &OpenLab) -> Fallible<JsValue> {
+    let attached = Attachments { lesson: opened.own_text().map(str::to_owned), engine: opened.playback.engine_version() };
+    let packed = link.pack_all(attached).map_err(|error| Problem::of_link("link", &error))?;
     Ok(js_sys::Uint8Array::from(packed.as_slice()).into())
 }
 
@@ -302,6 +312,12 @@ impl Lab {
     #[wasm_bindgen(unchecked_return_type = "ScenarioText | null")]
     pub fn scenario(&self) -> JsValue {
         self.get(JsValue::NULL, |opened| opened.lesson.as_ref().map(|lesson| ScenarioText::new(opened.read().lang, lesson)))
+    }
+
+    /// The code that the servers run; null if the system takes none.
+    #[wasm_bindgen(unchecked_return_type = "ProgramRow | null")]
+    pub fn program(&self) -> JsValue {
+        self.get(JsValue::NULL, |opened| opened.playback.program())
     }
 
     /// Switches to a language that was added with `addLanguage`.
@@ -453,7 +469,7 @@ impl Lab {
         answer(self.with(|opened, _| {
             let scenario = opened.built_in_id().map(str::to_owned);
             let link = opened.playback.link(scenario.as_deref());
-            packed(&link, opened.own_text())
+            packed(&link, opened)
         }))
     }
 

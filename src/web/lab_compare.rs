@@ -41,7 +41,7 @@ impl Lab {
     pub fn link_there(&self) -> JsValue {
         let link = self.with(|opened, _| {
             let scenario = opened.built_in_id().map(str::to_owned);
-            opened.playback.on_other(|lab| lab.link(scenario.as_deref())).map(|link| packed(&link, opened.own_text())).transpose()
+            opened.playback.on_other(|lab| lab.link(scenario.as_deref())).map(|link| packed(&link, opened)).transpose()
         });
         link.ok().flatten().unwrap_or(JsValue::NULL)
     }

@@ -43,7 +43,8 @@ pub fn read_scenario(
     answer(read.text(&name, "name").and_then(|name| {
         Ok(row(&match file::read(&name, &read.data::<String>(&text, "text")?) {
             Ok((scenario, compiled)) => {
-                let plan = RunWithLesson { run: SavedRun::new(compiled.plan), lesson: Some(write::lesson(&scenario)) };
+                let plan =
+                    RunWithLesson { run: SavedRun::new(compiled.plan), lesson: Some(write::lesson(&scenario)), engine: None };
                 ScenarioFile { plan: Some(plan), diagnostics: Vec::new() }
             }
             Err(diagnostics) => ScenarioFile { plan: None, diagnostics },
@@ -75,6 +76,10 @@ impl OpenLab {
     }
 
     pub(super) fn saved(&self, plan: Plan) -> RunWithLesson {
-        RunWithLesson { run: SavedRun::new(plan), lesson: self.own_text().map(str::to_owned) }
+        RunWithLesson {
+            run: SavedRun::new(plan),
+            lesson: self.own_text().map(str::to_owned),
+            engine: self.playback.engine_version(),
+        }
     }
 }

@@ -619,6 +619,21 @@ export interface Excerpts {
   rules: Array<RuleSource>;
 }
 
+/** A task for the reader's code. In its texts, backticks enclose code. */
+export interface Exercise {
+  goal: string;
+  hints: Array<string>;
+  messages: Array<TaskMessage>;
+  /** The id of the built-in lesson that explains the idea. */
+  follows: string | null;
+  /** The starting code. */
+  code: string;
+  /** The tests, before any run. */
+  tests: Array<TestResult>;
+  /** The number of messages per operation that the code must stay below. */
+  messages_limit: number | null;
+}
+
 /** The choices for a search of a run, with the default bounds. */
 export interface Explorable {
   /** The number of servers in the run. */
@@ -1239,6 +1254,94 @@ export interface Phrase {
   hue: number | null;
 }
 
+/** An error that halted one or more servers. */
+export interface ProgramError {
+  /** Virtual time of its first occurrence, microseconds. */
+  at_us: number;
+  /** The names of the servers. */
+  nodes: Array<string>;
+  /** The reason in a word, such as `syntax`, `thrown` or `time`. */
+  kind: string;
+  /** The reason in a sentence, followed by the engine's text. */
+  text: string;
+  /** The line of the code, from 1. */
+  line: number | null;
+}
+
+/** A field that a server shows. */
+export interface ProgramField {
+  /** The name in the code. */
+  name: string;
+  /** The value as JSON. */
+  value: string;
+}
+
+/** The end of the log. */
+export interface ProgramLog {
+  /** At most 200 lines, oldest first. */
+  lines: Array<ProgramLogLine>;
+  /** The number of lines before them. */
+  earlier: number;
+}
+
+/** A text that the code printed. */
+export interface ProgramLogLine {
+  /** Virtual time, microseconds. */
+  at_us: number;
+  /** The server's name. */
+  node: string;
+  /** Plain text, which may have several lines. */
+  text: string;
+  /** The line of the code, from 1. */
+  line: number | null;
+}
+
+/** A message of a run with a program. */
+export interface ProgramMessage {
+  /** The id by which actions refer to the message. */
+  id: Id;
+  /** The sender's name. */
+  from: string;
+  /** The receiver's name. */
+  to: string;
+  /** The body's type, shortened if it is very long. */
+  type: string;
+  /** The body as JSON. */
+  body: string;
+  /** The line of the code that sent it, from 1. Clients and services have none. */
+  line: number | null;
+  /** The send time, microseconds. */
+  sent_us: number;
+  /** The time of its loss, even if that lies after the cursor. */
+  lost_us: number | null;
+}
+
+/** The state of a server's program. */
+export interface ProgramNode {
+  /** The shown fields, in the program's order. */
+  shown: Array<ProgramField>;
+  /** The saved value as JSON. */
+  disk: string | null;
+  /** The error that has halted the server. */
+  error: ProgramError | null;
+}
+
+/** The code that a run's servers execute. */
+export interface ProgramRow {
+  /** The source text. */
+  code: string;
+  /** The name of the clients' workload. */
+  workload: string;
+  /** The names of all workloads. */
+  workloads: Array<string>;
+  /** True if no engine accepted the code when the run was opened. Its servers then do nothing. */
+  waits: boolean;
+  /** The version of the engine that runs the code. A waiting run has the one that its link or file names, if any. */
+  engine: string | null;
+  /** A sentence that names both versions, if the run was made with another engine. */
+  engine_change: string | null;
+}
+
 /** The comparison of a run with the link that it was opened from. */
 export interface Provenance {
   /** Version of the system's behavior with which the link was made. */
@@ -1407,8 +1510,8 @@ export interface ScenarioCard {
   falls_names: Array<string>;
   /** The kinds of faults in its plan and steps: `crash`, `pause`, `cut`, `messages`, `clock`, `disk`. */
   faults: Array<FaultKind>;
-  /** `lesson`, `variant` for a further case of a lesson, `challenge` or `incident`. */
-  kind: "lesson" | "variant" | "challenge" | "incident";
+  /** `lesson`, `variant` for a further case of a lesson, `challenge`, `incident` or `exercise`. */
+  kind: "lesson" | "variant" | "challenge" | "incident" | "exercise";
   /** The id of a variant's lesson. */
   parent: string | null;
   /** A lesson's position in its track's teaching order, from 1. */
@@ -1786,6 +1889,48 @@ export interface Target {
   width: number;
   /** In logical pixels. */
   height: number;
+}
+
+/** A request that the code of an exercise must answer. */
+export interface TaskMessage {
+  /** The request's type and fields. */
+  request: string;
+  /** The reply's fields; may be empty. */
+  reply: string;
+  /** The request's meaning; may be empty. */
+  text: string;
+}
+
+/** The first run of a test that failed. */
+export interface TestFailure {
+  seed: number;
+  /** The id of the violated property; null if the run failed for another reason. */
+  property: string | null;
+  reason: string;
+}
+
+/** The results of an exercise's tests so far. */
+export interface TestReport {
+  /** True if all runs have passed, within the limit of messages. */
+  passed: boolean;
+  /** The number of finished runs. */
+  done: number;
+  total: number;
+  tests: Array<TestResult>;
+  /** Messages between servers, rounded down to a tenth; null without operations. */
+  messages_per_operation: number | null;
+  within_limit: boolean;
+  /** That number and its limit in words; empty without a limit. */
+  cost: string;
+}
+
+/** A test, with the numbers of all its runs, the finished ones and the passed ones. */
+export interface TestResult {
+  name: string;
+  seeds: number;
+  done: number;
+  passed: number;
+  failure: TestFailure | null;
 }
 
 /** A signed message that an honest node has received. */

@@ -15,6 +15,9 @@ pub(super) struct RunWithLesson {
     pub(super) run: SavedRun,
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(super) lesson: Option<String>,
+    /// The version of the engine that ran the plan's code.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(super) engine: Option<String>,
 }
 
 /// The result of reading a scenario file.

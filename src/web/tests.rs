@@ -87,6 +87,7 @@ fn declarations() -> String {
         view::rows { LessonParts, RulesText, ScenarioText, ShelfRow, SystemText, VerdictRow }
         view::rows { ChallengeRow, CourseRow }
         view::rows { LieRow, TraitorRow, TurnRow }
+        view::rows::exercise { ExerciseRow, TestReport }
         view::sentences { FindingRow }
         view::trace_checks { TraceVerdict }
         view::trace_diff { TraceDiffRow }
@@ -98,7 +99,8 @@ fn declarations() -> String {
         lab::failure { SearchRow, ShortestRow }
         lab::pair { Partner, RunSummary }
         lab::playback { BoardRow, BranchRow, Census, ChangeRow, CursorRow, DifferenceRow, FaultRow, LogPartRow, MarkRow }
-        lab::playback { ProvenanceRow, RequestForm, RouteRow, StoryRow, StoryStepRow, TickRow, TimeBarRow }
+        lab::playback { ProgramError, ProgramLog, ProgramMessage, ProgramNode }
+        lab::playback { ProgramRow, ProvenanceRow, RequestForm, RouteRow, StoryRow, StoryStepRow, TickRow, TimeBarRow }
         rows { Acted, Glance, Grafted, HistoryContents, ScenarioFile, StepState, TraceDifference, TraceOrigin }
         rows { SpaceTimeBetween, SpaceTimeDiff, SpaceTimeEvent, SpaceTimeFound, SpaceTimeHit, SpaceTimeLane<'static> }
         rows { SpaceTimePainted, SpaceTimeRead, SpaceTimeSearch, SpaceTimeWhere }

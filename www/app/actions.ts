@@ -4,7 +4,7 @@ import type { Acted, Action, Operation } from "../netsplit.js";
 import { t } from "../ui/language.ts";
 import { refusal, sentence } from "../ui/words.ts";
 import { currentBranchOf } from "./branches.ts";
-import type { Captions } from "./caption.ts";
+import { type Captions, waitingText } from "./caption.ts";
 import type { Frames } from "./frames.ts";
 import { nameOf } from "./limits.ts";
 import type { Settings } from "./preferences.ts";
@@ -28,6 +28,7 @@ export class Actions {
 
   /** Performs a step's actions at their moment, and plays until the step is done. A run that was playing keeps playing. */
   async doStep(n: number) {
+    if (this.run.needsRun()) return;
     const lab = this.run.need();
     // The nodes start at time 0, and a step cannot act on them before that.
     if (lab.census().not_started > 0 && lab.cursor().at_us === 0) await this.time.seekTime(0);
@@ -115,6 +116,7 @@ export class Actions {
 
   /** Reports a forbidden action in the caption. */
   #admits(actions: Action[]) {
+    if (this.run.needsRun()) return false;
     const forbidden = this.#whyForbidden(actions);
     if (forbidden) this.caption.say(forbidden);
     return forbidden === null;
@@ -152,6 +154,7 @@ export class Actions {
 
   /** @returns why the request was refused, or null */
   request(client: number, operation: Operation): string | null {
+    if (this.run.needsRun()) return waitingText();
     const lab = this.run.need();
     const parent = currentBranchOf(lab)?.name;
     const forbidden = this.#whyForbidden([{ request: { client, operation } }]);
@@ -192,6 +195,7 @@ export class Actions {
   }
 
   fork() {
+    if (this.run.needsRun()) return;
     const lab = this.run.need();
     const parent = currentBranchOf(lab)?.name;
     if (!this.caption.accept(lab.fork())) return;
@@ -217,6 +221,7 @@ export class Actions {
   }
 
   undo() {
+    if (this.run.needsRun()) return;
     const lab = this.run.need();
     const forbidden = this.#mayBeLast.map(({ action, at_us }) => this.#whyNotInEmbed([action], at_us)).find(Boolean);
     if (forbidden) return this.caption.say(forbidden);

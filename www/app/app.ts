@@ -16,6 +16,7 @@ import { Actions } from "./actions.ts";
 import { AddressBar } from "./address-bar.ts";
 import { forgetBranches } from "./branches.ts";
 import { Captions } from "./caption.ts";
+import { Code } from "./code.ts";
 import { type Change, Frames } from "./frames.ts";
 import { Look } from "./look.ts";
 import { Navigation } from "./navigation.ts";
@@ -76,6 +77,7 @@ export class App {
   readonly on = this.frames.on.bind(this.frames);
   readonly changed = this.frames.changed.bind(this.frames);
 
+  readonly code: Code = new Code(this);
   readonly explorer: Explorer = new Explorer(this);
   readonly searchLesson: SearchLesson = new SearchLesson(this);
 
@@ -126,6 +128,7 @@ export class App {
     this.wasm.forgetTexts();
     this.run.scenario = toldOf(this.lab);
     this.run.system = this.lab.system();
+    this.run.program = this.lab.program();
     this.runs.translate();
     this.runs.title();
     const { event, verdict } = this.caption.current;

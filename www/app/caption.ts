@@ -23,6 +23,8 @@ export const dated = (text: string, at_us: number, now_us: number, superseded = 
     ? t("At {time}: {sentence}", { time: time(at_us), sentence: text })
     : text;
 
+export const waitingText = () => t("The servers wait until you press Run.");
+
 /** Positive if the first violation is the later one. Those of one instant are ordered by their events. */
 const lead = ({ witness: a }: VerdictRow, { witness: b }: VerdictRow) =>
   (a?.at_us ?? 0) - (b?.at_us ?? -1) || (a?.event_n ?? 0) - (b?.event_n ?? 0);
@@ -55,6 +57,7 @@ export class Captions {
 
   /** The caption as it is shown at the cursor. */
   get text() {
+    if (this.run.awaitsRun) return `${this.current.event ? "" : this.current.text} ${waitingText()}`.trim();
     return this.run.waits && !this.showsResult ? `${t("The run waits for you.")} ${this.#sentence}`.trim() : this.#sentence;
   }
 

@@ -4,10 +4,10 @@ import { requestFrame } from "./settled.ts";
 
 /**
  * open: another run; moment: the run or the cursor moved; look: view, selection or hover; turn: playback stopped for a traitor's turn;
- * search: the explorer's choices, progress or result.
+ * search: the explorer's choices, progress or result; code: the editor's text or its notices.
  */
 export type Change =
-  "open" | "moment" | "branches" | "caption" | "look" | "panel" | "mode" | "settings" | "failed" | "turn" | "search";
+  "open" | "moment" | "branches" | "caption" | "look" | "panel" | "mode" | "settings" | "failed" | "turn" | "search" | "code";
 
 /** The work that frames do besides notifying. */
 type Driver = {

@@ -155,7 +155,7 @@ export class Navigation {
     const named = isSystem ? { system: scenario, free_play: this.opensFreePlay } : { scenario };
     const source = { ...named, ...(address.seed === null ? {} : { seed: address.seed }) };
     if (!(await this.runs.open(source, left ? { event: left.event, at_us: left.at_us } : {}))) await this.#openHome();
-    else if (left?.playing) this.time.play();
+    else if (left?.playing && !this.run.awaitsRun) this.time.play();
     void this.address.report(address.problems);
   }
 
@@ -201,12 +201,14 @@ export class Navigation {
       this.#forget(hash);
       return void (packed.scenario && this.address.report([{ name: "scenario", value: packed.scenario }]));
     }
-    const run = this.run.n;
-    if (left) this.run.isRecording = left.isRecording;
-    await this.#arrive();
-    if (second && wanted()) await this.restore.comparison(`#${second}`, fromSecond !== undefined);
-    // The URL has been rewritten by now.
-    if (left && run === this.run.n) await this.restore.branches(left);
+    await this.run.onceRunning(async () => {
+      const run = this.run.n;
+      if (left) this.run.isRecording = left.isRecording;
+      await this.arrive();
+      if (second && wanted()) await this.restore.comparison(`#${second}`, fromSecond !== undefined);
+      // The URL has been rewritten by now.
+      if (left && run === this.run.n) await this.restore.branches(left);
+    });
   }
 
   /** Opens a lecturer's track at its first unfinished item, below the catalog that lists the track. */
@@ -243,7 +245,7 @@ export class Navigation {
   }
 
   /** Waits for the run to reach the link's cursor, and warns if it differs from the shared run. */
-  async #arrive() {
+  async arrive() {
     const { lab } = this.run;
     if (!lab) return;
     // Keep a message shown on opening, such as which run was saved.

@@ -118,6 +118,7 @@ export class Presenter {
 
   /** Plays the next step, or hurries the one that is playing. Returns false at the end. */
   forward(): boolean {
+    if (this.run.needsRun()) return false;
     if (this.#search) return this.#search.forward();
     if (this.time.isAtLimit) return false;
     if (!this.hasSteps) return this.#toKeyEvent();

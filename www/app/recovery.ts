@@ -39,6 +39,8 @@ export class Recovery {
     this.runs.saved = runs.filter(({ kept }) => kept.link ?? kept.plan);
     for (const run of runs) run.lab = null;
     this.runs.traces = [];
+    // The code may have caused the trap.
+    this.wasm.disallowCode();
     this.look.hovered = this.look.cut = null;
     document.documentElement.dataset.lab = "failed";
     this.frames.changed("failed");

@@ -22,6 +22,11 @@ export type Left = {
 
 const KEY = "netsplit.left";
 
+/** The state that the open URL was given. */
+let taken: Left | null = null;
+
+export const isReload = () => (performance.getEntriesByType("navigation") as PerformanceNavigationTiming[])[0]?.type === "reload";
+
 /** Saves the state on page unload. */
 export function keepForReload(app: App) {
   const { lab } = app;
@@ -29,6 +34,8 @@ export function keepForReload(app: App) {
   try {
     sessionStorage.removeItem(KEY);
     if (!lab || !kept || app.runs.trace || !app.address.addressed) return;
+    // A waiting run has not used the previous reload's state yet.
+    if (app.run.awaitsRun) return sessionStorage.setItem(KEY, JSON.stringify(app.run.postponed.length > 0 ? taken : null));
     // The compared branch is already in the URL.
     const compared = lab.compared()?.branch;
     const branches = [...kept.branches].filter(([id]) => id !== compared);
@@ -52,10 +59,10 @@ export function leftAt(address: string): Left | null {
   try {
     const text = sessionStorage.getItem(KEY);
     sessionStorage.removeItem(KEY);
-    const [visit] = performance.getEntriesByType("navigation") as PerformanceNavigationTiming[];
-    const left = text && visit?.type === "reload" ? JSON.parse(text) : null;
+    const left = text && isReload() ? JSON.parse(text) : null;
     // A reload ignores URL changes made during unload, so it sees the previous link.
-    return left && (left.address === address || (isLink(left.address) && isLink(address))) ? left : null;
+    taken = left && (left.address === address || (isLink(left.address) && isLink(address))) ? left : null;
+    return taken;
   } catch {
     return null;
   }

@@ -1,7 +1,7 @@
 /** The open run: its Lab, its texts, and a backup outside the wasm that survives a trap. */
 
 import type { Comparison } from "../compare/compare.ts";
-import type { Lab, Provenance, ScenarioText, SystemText, VerdictRow, Which } from "../netsplit.js";
+import type { Lab, ProgramRow, Provenance, ScenarioText, SystemText, VerdictRow, Which } from "../netsplit.js";
 import { fill } from "../ui/language.ts";
 import { currentBranchOf } from "./branches.ts";
 import { Stopped } from "./core.ts";
@@ -70,6 +70,11 @@ export class OpenRun {
   /** An embed's limits. They apply to every run that it opens. */
   embedLimits = new Limits();
   #limits: Limits | null = null;
+  /** The code that the servers run, if the system takes any. */
+  program: ProgramRow | null = null;
+  /** Leads the reader to *Run*. */
+  askForRun = () => {};
+  #postponed = new WeakMap<Lab, (() => unknown)[]>();
 
   constructor(private readonly frames: Frames) {}
 
@@ -86,6 +91,28 @@ export class OpenRun {
   /** Whether the run is paused until the user sends a traitor's message. */
   get waits() {
     return this.lab !== null && this.failure === null && !this.playing && (this.lab.turn()?.waits ?? false);
+  }
+
+  /** Whether the run stays at its start until the reader lets its code run. */
+  get awaitsRun() {
+    return this.lab !== null && Boolean(this.program?.waits);
+  }
+
+  /** Like `awaitsRun`, and leads the reader to *Run* if so. */
+  needsRun() {
+    if (this.awaitsRun) this.askForRun();
+    return this.awaitsRun;
+  }
+
+  /** The work that restores a waiting run's cursor and branches. */
+  get postponed() {
+    return this.#postponed.get(this.need()) ?? [];
+  }
+
+  /** Does the work now, or after *Run* if the run waits for that. */
+  async onceRunning(work: () => unknown) {
+    if (this.awaitsRun) this.#postponed.set(this.need(), [...this.postponed, work]);
+    else await work();
   }
 
   /** The ids of the views. A pair has those of both systems. */

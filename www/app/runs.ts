@@ -101,10 +101,10 @@ export class Runs {
     this.address.hash = this.address.opened;
     this.#adopt(opened.value, scenario);
     if (kept) this.caption.say(t("Your previous run is saved."));
-    if (event !== undefined) void this.time.seekEvent(event, at_us);
-    else {
+    if (event !== undefined) void this.run.onceRunning(() => this.time.seekEvent(event, at_us));
+    if (event === undefined || this.run.awaitsRun) {
       this.#startNodes();
-      this.#plays = play;
+      this.#plays = play && !this.run.awaitsRun;
     }
     this.title();
     return true;
@@ -175,6 +175,7 @@ export class Runs {
   #adopt(lab: Lab, scenario: ScenarioText, n = ++this.#runs) {
     this.trace = null;
     this.run.lab = lab;
+    this.run.program = lab.program();
     this.isOpen();
     this.run.n = n;
     this.look.forgetNodes(scenario.id);
@@ -187,6 +188,7 @@ export class Runs {
     this.run.isRecording = this.run.provenance !== null && Boolean(currentBranchOf(lab)?.interventions.length);
     this.look.selected = this.look.hovered = this.look.cut = null;
     this.look.sight.reset();
+    this.look.followProgram();
     // A setting may have changed the mode, and with it the views.
     this.look.view = this.run.views.includes(scenario.view) ? scenario.view : (this.run.views[0] ?? "cluster");
     this.time.startAnew();
@@ -292,7 +294,11 @@ export class Runs {
   }
 
   /** Restores the other branches and the current branch's name. Reports branches that could not be restored. */
-  async regrow({ branches, branch: current }: Kept) {
+  regrow(kept: Kept) {
+    return this.run.onceRunning(() => this.#regrow(kept));
+  }
+
+  async #regrow({ branches, branch: current }: Kept) {
     const { lab } = this.run;
     if (!lab || branches.size < 2) return;
     await lab.arrive();
@@ -343,8 +349,8 @@ function lessonOf(lab: Lab): ScenarioText | null {
     sentences: lab.lessonParts()?.is_fix ? t("This is the lesson's second run.") : lesson.sentences || invitation,
   };
   const changes = lab.changes();
-  // A challenge asks for changes.
-  if (changes.length === 0 || lab.challenge()) return texts;
+  // A challenge or an exercise asks for changes.
+  if (changes.length === 0 || lab.challenge() || lab.exercise()) return texts;
   // The switches show their own positions, and the question stays.
   const position = lab.lessonParts()?.has_result && lab.lessonParts()?.switches;
   if (position) return { ...texts, prediction: null, sentences: `${positionOf(position).join(". ")}.` };

@@ -200,11 +200,13 @@ export class Time {
 
   /** @param byHost true for a command of an embed's page, which does not wait for a lesson's steps */
   play(byHost = false) {
+    if (byHost && this.run.awaitsRun) return;
     if (this.run.waits || !this.#holds(byHost)) this.resume();
   }
 
   /** Plays on with the same stops as before. */
   resume() {
+    if (this.run.needsRun()) return;
     if (this.run.waits) return this.#askForTurn();
     this.#violations = this.caption.violatedCount;
     this.run.need().play();
@@ -277,7 +279,7 @@ export class Time {
   async step(kind: "event" | "story", { limit_us = Infinity, byHost = false } = {}) {
     const lab = this.run.need();
     lab.pause();
-    if (this.#holds(byHost)) return;
+    if (this.run.needsRun() || this.#holds(byHost)) return;
     if (this.#nextIsBeyond) return this.#stopAtLimit();
     if (kind === "story") return this.#stepStory(Math.min(limit_us, this.run.embedLimits.to_us));
     const stepped = this.caption.accept(lab.step());
@@ -294,6 +296,7 @@ export class Time {
   }
 
   stepBack(kind: "event" | "story") {
+    if (this.run.needsRun()) return;
     const lab = this.run.need();
     lab.pause();
     if (this.caption.accept(lab.stepBack(kind))) this.caption.tellLatest(kind === "event" ? "everything" : "story");
@@ -303,6 +306,7 @@ export class Time {
 
   /** Seeks; of several calls during one seek only the last counts. */
   async seekTime(at_us: number) {
+    if (this.run.awaitsRun) return;
     this.#nextSeek = this.run.embedLimits.clamp(at_us);
     if (this.#seeking) return;
     this.#seeking = true;
@@ -327,6 +331,7 @@ export class Time {
    * @param at_us a time before the next event to go on to, because time alone may have ended a step
    */
   async seekEvent(n: number, at_us = 0) {
+    if (this.run.awaitsRun) return;
     const lab = this.run.need();
     lab.pause();
     const { to_us } = this.run.embedLimits;

@@ -33,6 +33,11 @@ export class Store {
     }
   }
 
+  /** Whether the key's value is only in memory. */
+  isUnsaved(key: string) {
+    return this.#unsaved.has(key);
+  }
+
   keys() {
     return [...new Set([...this.#unsaved.keys(), ...this.#storedKeys()])].filter((key) => this.get(key) !== null);
   }

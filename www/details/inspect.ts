@@ -7,10 +7,11 @@ import { html, render } from "lit-html";
 import { guard } from "lit-html/directives/guard.js";
 import { currentBranchOf } from "../app/branches.ts";
 import type { OpenRun } from "../app/run.ts";
+import { restart } from "../app/run-again.ts";
 import type { EventRow, Link, MessageRow, NodeRow } from "../netsplit.js";
 import { openNodeSettings, settingsOf } from "../settings/settings.ts";
 import { linkActions, linkOf, toldLink } from "../stage/link-actions.ts";
-import { groupActions, messageActions, nodeActions, severalOf } from "../stage/node-actions.ts";
+import { groupActions, messageActions, messageName, nodeActions, severalOf } from "../stage/node-actions.ts";
 import { namesOf } from "../stage/several.ts";
 import type { Stage } from "../stage/stage.ts";
 import { hasReason, openWhy } from "../story/why.ts";
@@ -20,6 +21,7 @@ import { type Item, itemButton } from "../ui/menu.ts";
 import { TabPart } from "../ui/part.ts";
 import { button, fieldList, table } from "../ui/templates.ts";
 import { count, duration, time } from "../ui/words.ts";
+import { programMessage, programNode } from "./inspect-program.ts";
 import { compareNodes, drawCompared } from "./inspect-several.ts";
 import { conviction, secondFace } from "./traitor.ts";
 
@@ -81,7 +83,7 @@ class Inspect extends TabPart {
     if (!shape) return false;
     render(html`<p>${shape.label}</p>`, this.#head);
     this.#drawActions(["shape"], []);
-    render(null, this.#state);
+    render(programMessage(this.app), this.#state);
     return true;
   }
 
@@ -121,6 +123,7 @@ class Inspect extends TabPart {
     render(
       [
         this.#table([...fields, ...timers]),
+        programNode(this.app, `node:${node.id}`),
         this.#log(node),
         this.#peers(node, name),
         traitor && secondFace(traitor),
@@ -202,7 +205,7 @@ class Inspect extends TabPart {
   }
 
   #drawMessage(message: MessageRow) {
-    render(html`<h3>${message.kind_name}</h3><p>${message.spoken}</p>`, this.#head);
+    render(html`<h3>${messageName(this.app, message)}</h3><p>${message.spoken}</p>`, this.#head);
     this.#drawActions(["message", message.id], messageActions(this.app, message));
     const fields = [
       { label: t("Sent"), value: time(message.sent_us) },
@@ -213,7 +216,7 @@ class Inspect extends TabPart {
     ];
     this.#last = { id: message.id, fields };
     this.#was = new Map();
-    render(this.#table(fields), this.#state);
+    render([this.#table(fields), programMessage(this.app)], this.#state);
   }
 
   /** Shows the delivery or loss of a message that is no longer in flight. */
@@ -229,7 +232,10 @@ class Inspect extends TabPart {
     );
     const fields = this.#last?.id === id ? this.#last.fields : [];
     this.#was = new Map();
-    render([fields.length > 0 ? html`<h4>${t("Contents")}</h4>` : null, this.#table(fields)], this.#state);
+    render(
+      programMessage(this.app) ?? [fields.length > 0 ? html`<h4>${t("Contents")}</h4>` : null, this.#table(fields)],
+      this.#state,
+    );
   }
 
   #drawLink(link: Link) {
@@ -287,9 +293,7 @@ class Inspect extends TabPart {
     render(html`<p class="muted">${t("Select a node or a message to see its state.")}</p><h3>${t("This run")}</h3>`, this.#head);
     this.#drawActions(
       ["run", scenario.id],
-      scenario.id === ""
-        ? []
-        : [{ label: t("New seed"), run: () => this.app.navigation.visit(scenario.id, this.app.wasm.core?.freshSeed()) }],
+      scenario.id === "" ? [] : [{ label: t("New seed"), run: () => this.#reseed(scenario.id) }],
     );
     const fields = [
       { label: t("Scenario"), value: scenario.id || t("none") },
@@ -301,6 +305,14 @@ class Inspect extends TabPart {
       { label: t("Fingerprint"), value: lab.fingerprint() },
     ];
     render(this.#table(fields), this.#state);
+  }
+
+  /** A scenario's address would bring back its starting code. */
+  #reseed(scenario: string) {
+    const { app } = this;
+    const seed = app.wasm.core?.freshSeed();
+    if (app.run.program) restart(app, { ...app.run.need().plan(), seed, interventions: [] }, t("The scenario starts over."));
+    else app.navigation.visit(scenario, seed);
   }
 
   /** @param of the state that the actions depend on */

@@ -2,6 +2,7 @@
 
 import { html, render } from "lit-html";
 import type { Tab } from "../app/look.ts";
+import { loadCodeTab } from "../code/load.ts";
 import { focusNear, h } from "../ui/dom.ts";
 import { icon } from "../ui/icons.ts";
 import { t } from "../ui/language.ts";
@@ -59,7 +60,11 @@ class Panel extends Part {
   /** The Messages tab exists during delivery by hand, and stays while it is open. */
   #names(): [Tab, string][] {
     const byHand = this.app.lab?.byHand();
-    const tabs = commonTabs().filter(([id]) => id !== "faults" || hasFaultsTab(this.app));
+    let tabs = commonTabs().filter(([id]) => id !== "faults" || hasFaultsTab(this.app));
+    if (this.app.run.program) {
+      // The code takes the place of a system's rules.
+      tabs = [["code", t("Code")], ...tabs.filter(([id]) => id !== "rules")];
+    }
     return byHand || (byHand === false && this.app.look.tab === "messages") ? [["messages", t("Messages")], ...tabs] : tabs;
   }
 
@@ -71,6 +76,7 @@ class Panel extends Part {
     if (opened) this.#back = document.activeElement;
     const hadFocus = this.contains(document.activeElement);
     this.hidden = tab === null;
+    this.toggleAttribute("data-code", this.app.run.program !== null && !this.app.runs.trace);
     if (tab === null) {
       this.#shown = null;
       this.#body.replaceChildren();
@@ -103,7 +109,9 @@ class Panel extends Part {
     if (this.#shown === shown) return;
     this.#shown = shown;
     this.#body.scrollTop = 0;
-    this.#body.replaceChildren(document.createElement(element));
+    const content = document.createElement(element);
+    this.#body.replaceChildren(content);
+    if (element === "netsplit-code") loadCodeTab(content);
   }
 
   #key(event: KeyboardEvent) {

@@ -70,7 +70,7 @@ export function listen(embed: Embed) {
   let told = "";
   const measure = () => {
     // Ignore height-only changes, which the host page controls.
-    const height = heightOf(embed.options, innerWidth, Boolean(embed.app?.lab?.challenge()));
+    const height = heightOf(embed.options, innerWidth, Boolean(embed.app?.lab?.challenge() || embed.app?.lab?.exercise()));
     if (told === `${innerWidth} ${height}` || innerWidth === 0) return;
     told = `${innerWidth} ${height}`;
     tell("resize", { height });
@@ -85,8 +85,8 @@ export function listen(embed: Embed) {
 }
 
 /** The preferred height for these options, in CSS pixels. */
-export function heightOf(options: EmbedOptions, width: number, isChallenge: boolean): number {
-  const { story, actions } = partsOf(options, isChallenge);
+export function heightOf(options: EmbedOptions, width: number, isTask: boolean): number {
+  const { story, actions } = partsOf(options, isTask);
   const stage = Math.min(600, 120 + Math.round(width / 2));
   // Wide frames show the story beside the stage.
   return stage + (story && width < 960 ? 100 : 0) + (actions ? 50 : 0);
@@ -113,6 +113,8 @@ async function obey(embed: Embed, command: Command): Promise<Outcome> {
   const app = await embed.load();
   const { lab } = app;
   if (!lab) return stopped();
+  if (app.run.awaitsRun && ["play", "step", "seek", "act"].includes(command.type))
+    return { code: "refused", message: t("This run has code, and only the reader can start it.") };
   switch (command.type) {
     case "play":
       await app.presenter.play(true);
@@ -177,6 +179,7 @@ function stateOf(app: App | null) {
     caption: app.caption.text,
     steps: lab.steps().map((step) => step.done),
     goal: isComplete(lab),
+    ...(app.run.program && { waits: app.run.awaitsRun }),
     verdicts: { holds: many("holds"), violated: many("violated"), unknown: many("unknown") },
     // A fingerprint describes one moment, so only a paused run has one.
     fingerprint: playing ? null : lab.fingerprint(),

@@ -47,7 +47,7 @@ export class Explorer {
   /** A search adds actions of every kind at any time, and would solve a challenge. */
   get isOffered() {
     const { lab, run } = this.app;
-    return lab !== null && run.limits.isFree && lab.challenge() === null;
+    return lab !== null && !run.awaitsRun && run.limits.isFree && lab.challenge() === null;
   }
 
   get choices() {

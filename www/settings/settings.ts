@@ -15,6 +15,7 @@ import { span, type Unit, unitOf } from "./unit.ts";
 interface Plan {
   cluster: { servers: number; clients: number };
   settings: Setting[];
+  design?: string;
   nodes: { node: number; name: string | null; settings: Plan["settings"] }[];
   workload: { generator: { every_us_min: number; every_us_max: number } | null };
 }
@@ -33,6 +34,8 @@ interface Field {
 
 const COUNT: Unit = { name: "", size: 1 };
 const NODES_MAX = 999;
+/** The most servers that can run the reader's code. Services count as further servers. */
+const PROGRAMS_MAX = 9;
 
 /** The node that the tab shows when it opens next. */
 let firstNode: number | null = null;
@@ -92,7 +95,9 @@ class Settings extends TabPart {
             ? t("In a challenge, only its own switches change rules and settings.")
             : t("Changing a setting restarts the scenario with the same seed and replays your actions."),
         ),
-        !isFixed && h("p", { class: "pairing-row" }, this.app.run.isPair ? unpairingButton(this.app) : pairingButton(this.app)),
+        !isFixed &&
+          !this.app.run.program &&
+          h("p", { class: "pairing-row" }, this.app.run.isPair ? unpairingButton(this.app) : pairingButton(this.app)),
         noticeOf("behaviour", lab.notices()),
         nodes.length > 0 && this.#scope(nodes, plan),
         !node && this.#group(this.app.run.isPair ? t("Cluster of both runs") : t("Cluster"), clusterFields(plan, lab)),
@@ -287,6 +292,7 @@ function clusterFields(plan: Plan, lab: Lab): Field[] {
     },
   });
   const servers = sized("servers", lab.term("servers") ?? t("Servers"), 1);
+  if (lab.program()) servers.max = PROGRAMS_MAX + (JSON.parse(plan.design ?? "{}").services?.length ?? 0);
   const clients = sized("clients", lab.term("clients") ?? t("Clients"), 0);
   const fields = hasDerivedServers(lab) ? [clients] : [servers, clients];
   if (!generator) return fields;

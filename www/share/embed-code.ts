@@ -24,9 +24,9 @@ export function embedOptions(app: App, link: string): HTMLElement {
   const id = scenario?.id ?? "";
   const places: [string, string][] = [["here", t("This run, at event {n}", { n: count(lab?.cursor().event ?? 0) })]];
   if (lab?.scenario()) places.push(["start", t("The start of the scenario")]);
-  const isChallenge = Boolean(lab?.challenge());
+  const isTask = Boolean(lab?.challenge() || lab?.exercise());
   // An author who has tried a lesson or a challenge does not mean to hand out its end.
-  const start = select("start", places, isChallenge || scenario?.steps.length ? "start" : "here");
+  const start = select("start", places, isTask || scenario?.steps.length ? "start" : "here");
   const size = select(
     "size",
     [
@@ -46,9 +46,9 @@ export function embedOptions(app: App, link: string): HTMLElement {
     "",
   );
   const [story, views] = [check("story", t("Question and steps")), check("views", t("View tabs"))];
-  story.input.checked = isChallenge;
-  const clicker = h("p", { class: "muted", hidden: isChallenge || !scenario?.steps.length });
-  const limits = limitFields(app, isChallenge);
+  story.input.checked = isTask;
+  const clicker = h("p", { class: "muted", hidden: isTask || !scenario?.steps.length });
+  const limits = limitFields(app, isTask);
   const source = sourceField();
   const parent = h("input", {
     type: "url",
@@ -64,7 +64,7 @@ export function embedOptions(app: App, link: string): HTMLElement {
   const address = (hash: string) => {
     const url = pageUrl("embed.html");
     const query = {
-      story: story.input.checked === isChallenge ? "" : String(Number(story.input.checked)),
+      story: story.input.checked === isTask ? "" : String(Number(story.input.checked)),
       ...limits.query(),
       views: views.input.checked ? "1" : "",
       theme: theme.value,

@@ -12,9 +12,12 @@ type Look = { width: number; height: number; theme: "light" | "dark" };
 /** The length of a data URL above which a bitmap may be shorter than the SVG. */
 const SVG_MAX = 24_000;
 
-/** The link to the open run without the user's actions, at its scenario's opening. */
+/** The link to the open run without the user's actions and code, at its scenario's opening. */
 export async function linkToStart(app: App): Promise<string> {
-  const link = await withCopy(app, { plan: { ...app.run.need().plan(), interventions: [] } }, async (lab) => {
+  const plan: { design?: string } = app.run.need().plan();
+  const code = app.run.need().exercise()?.code;
+  if (plan.design && code !== undefined) plan.design = JSON.stringify({ ...JSON.parse(plan.design), code });
+  const link = await withCopy(app, { plan: { ...plan, interventions: [] } }, async (lab) => {
     await lab.seekTime(lab.scenario()?.start_us ?? 0);
     return lab.link();
   });

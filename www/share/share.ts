@@ -53,7 +53,8 @@ export async function openShare(app: App) {
  */
 function linked(app: App, text: string, event: number) {
   return [
-    h("p", null, t("The link includes all your actions and opens at event {n}.", { n: count(event) })),
+    app.run.awaitsRun ? "" : h("p", null, t("The link includes all your actions and opens at event {n}.", { n: count(event) })),
+    app.run.program ? h("p", null, aboutCode(app)) : "",
     copyable(t("Link"), lineToCopy(new URL(text, location.href).href)),
     location.protocol === "file:"
       ? h(
@@ -62,9 +63,15 @@ function linked(app: App, text: string, event: number) {
           t("This link names a file on your disk. Others can add the part from # onward to the address of their own copy."),
         )
       : "",
-    copyable(t("Command"), lineToCopy(`netsplit run --link '${text}'`)),
+    // The command line has no engine.
+    app.run.program ? "" : copyable(t("Command"), lineToCopy(`netsplit run --link '${text}'`)),
     embed(app, text),
   ];
+}
+
+function aboutCode({ code }: App) {
+  const included = t("The link includes this run's code, which waits until the recipient presses Run.");
+  return code.text === code.program?.code ? included : `${included} ${t("To share your latest edits, press Run first.")}`;
 }
 
 /** Shown when the run does not fit in a link. */

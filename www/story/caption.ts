@@ -32,6 +32,7 @@ class CaptionBar extends Part {
     this.later(() => {
       if (!this.app.lab && !this.app.run.failure && !this.app.caption.current.text) setText(this.#text, t("Loading the lab"));
     }, LOADING_MS);
+    this.on(["panel"], () => this.app.run.awaitsRun && this.#draw());
     this.on(["open", "caption"], () => this.#draw());
     this.onResize(() => requestFrame(() => this.#fit()));
     this.on(["moment"], () => this.app.lab && this.#drawText(), { slow: true });
@@ -65,9 +66,12 @@ class CaptionBar extends Part {
     const isFound = this.app.explorer.place?.isExact ?? false;
     const shorter =
       this.app.run.limits.isFree && !isFound && this.app.actions.doneUntil(verdict?.witness?.at_us ?? -1).length > 0;
-    const why = event !== null && hasReason(event) ? event : null;
+    const { awaitsRun } = this.app.run;
+    const hidesCode = awaitsRun && this.app.look.tab !== "code";
+    const why = !awaitsRun && event !== null && hasReason(event) ? event : null;
     const from = this.app.time.lookedUpFrom;
-    redraw(this.#more, [why, seen, shorter, from?.event], () => [
+    redraw(this.#more, [why, seen, shorter, from?.event, hidesCode], () => [
+      hidesCode && h("button", { type: "button", key: "code", onclick: () => this.app.code.reveal() }, t("Show the code")),
       from && h("span", { class: "muted", key: "past" }, t("Any action here starts a new branch.")),
       from &&
         h(

@@ -56,6 +56,11 @@ impl Playback {
         playback
     }
 
+    /// The scenario, if it is an exercise and this run has a program.
+    pub(crate) fn exercise(&self) -> Option<&Compiled> {
+        self.scenario.as_deref().filter(|scenario| scenario.lesson.exercise.is_some() && self.session.run().program().is_some())
+    }
+
     /// The end of each step, followed by that of the goal; `None` for those that have not ended by the cursor.
     pub fn step_ends(&self) -> Vec<Option<EndRow>> {
         let row = |End { point, met }| EndRow { at_us: point.at_us, met };
@@ -127,6 +132,7 @@ impl Playback {
         match change {
             Change::Servers(n) => sized("servers", n.to_string()),
             Change::Clients(n) => sized("clients", n.to_string()),
+            Change::Design if self.session.run().program().is_some() => words::format(lang, "change.code", &[]),
             Change::Design => words::format(lang, "change.design", &[]),
             Change::System(run) => words::format(lang, "change.system", &[("run", &self.run_name(*run))]),
             Change::Load(rate) => counted("change.load", words::render::thousandths(lang, *rate)),

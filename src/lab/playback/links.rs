@@ -4,7 +4,7 @@ use super::rows::ProvenanceRow;
 use super::{JobId, Playback};
 use crate::base::{Fingerprint, RunSide};
 use crate::share::{Link, Marks};
-use crate::sim::plan::KEPT_BEHAVIOUR;
+use crate::sim::plan::{KEPT_BEHAVIOUR, Moment};
 use crate::systems::{corrections, entry};
 use crate::timeline::{BranchId, BranchName};
 use crate::words;
@@ -16,6 +16,7 @@ pub(super) struct OpenedLink {
     behaviour: u32,
     expected: Fingerprint,
     marks: Marks,
+    cursor: Moment,
     /// The job that seeks to the link's cursor.
     seek: JobId,
     actual: Option<Fingerprint>,
@@ -34,7 +35,7 @@ impl Playback {
         let marks = self.link_marks();
         let branches = self.session.branches();
         let original = branches.iter().any(|branch| branch.current && branch.name == BranchName::Original);
-        Link {
+        let link = Link {
             scenario: scenario.map(str::to_owned),
             plan: self.session.plan(),
             branch: (!original).then(|| self.name_of(self.session.cursor().branch)),
@@ -42,7 +43,20 @@ impl Playback {
             behaviour: self.session.part(RunSide::First).info().behaviour,
             fingerprint: self.session.fingerprint(),
             marks,
-        }
+        };
+        if self.code_waits() { self.at_opening(link) } else { link }
+    }
+
+    /// Moves a link to the position at which the run was opened. The events of a waiting run are not those of its code.
+    fn at_opening(&mut self, link: Link) -> Link {
+        let (cursor, fingerprint, marks, behaviour) = match &self.opened_link {
+            Some(opened) => (opened.cursor, opened.expected, opened.marks.clone(), opened.behaviour),
+            None => {
+                let fingerprint = self.session.fingerprint_at(0).unwrap_or(link.fingerprint);
+                (Moment::default(), fingerprint, Marks::default(), link.behaviour)
+            }
+        };
+        Link { cursor, behaviour, fingerprint, marks, ..link }
     }
 
     fn link_marks(&mut self) -> Marks {
@@ -65,15 +79,16 @@ impl Playback {
     }
 
     /// Starts the seek to a link's cursor, in a session opened from its plan. Also names the branch, and checks the fingerprint
-    /// on arrival.
+    /// on arrival. A run whose code waits stays at time 0 and is not checked.
     pub fn follow(&mut self, link: &Link) -> JobId {
         if let Some(name) = &link.branch {
             // A session that was just opened has its first branch.
             let _ = self.session.rename_branch(BranchId(0), name.clone());
         }
-        let seek = self.seek_moment(link.cursor);
+        let seek = if self.code_waits() { self.seek_time(0) } else { self.seek_moment(link.cursor) };
         let (behaviour, expected, marks) = (link.behaviour, link.fingerprint, link.marks.clone());
-        self.opened_link = Some(OpenedLink { behaviour, expected, marks, seek, actual: None, diverged: None });
+        self.opened_link =
+            Some(OpenedLink { behaviour, expected, marks, cursor: link.cursor, seek, actual: None, diverged: None });
         seek
     }
 
@@ -84,7 +99,7 @@ impl Playback {
 
     pub(super) fn check_link(&mut self, job: JobId) {
         let actual = self.session.fingerprint();
-        let Some(opened) = self.opened_link.as_ref().filter(|opened| opened.seek == job) else { return };
+        let Some(opened) = self.opened_link.as_ref().filter(|opened| opened.seek == job && !self.code_waits()) else { return };
         let diverged = if actual == opened.expected { None } else { self.find_divergence(opened.marks.clone()) };
         if let Some(opened) = &mut self.opened_link {
             (opened.actual, opened.diverged) = (Some(actual), diverged);
@@ -122,7 +137,7 @@ impl Playback {
             same_until: opened.diverged.map(|(same, _)| same),
             differs_before: opened.diverged.map(|(_, differs)| differs),
             text: (matches == Some(false)).then(|| self.mismatch_text(opened, here)),
-            keeps: self.kept(opened.behaviour),
+            keeps: self.kept(opened.behaviour).or_else(|| self.engine_change()),
         })
     }
 
@@ -171,6 +186,6 @@ impl Playback {
             Ordering::Equal => "link.changed",
         };
         let why = words::format(lang, key, &versions.each_ref().map(|(name, value)| (*name, value.as_str())));
-        format!("{what} {why}")
+        format!("{what} {}", self.engine_change().unwrap_or(why))
     }
 }

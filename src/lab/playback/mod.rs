@@ -5,12 +5,14 @@
 
 mod by_hand;
 mod challenge;
+mod code;
 mod controls;
 mod drawing;
 mod lesson;
 mod links;
 mod pair;
 mod past;
+mod program_output;
 mod reading;
 mod requests;
 mod rows;
@@ -19,9 +21,11 @@ mod tally;
 mod time_bar;
 mod traitors;
 
+pub use code::ProgramRow;
 pub use controls::{BoardRow, FaultRow};
 pub use lesson::{ChangeRow, EndRow};
 pub use pair::{DifferenceRow, FigureRow, PairRow, RunRow};
+pub use program_output::{ProgramError, ProgramField, ProgramLog, ProgramLogLine, ProgramMessage, ProgramNode};
 pub use requests::{RequestForm, RouteRow};
 pub use rows::{BranchRow, Census, CursorRow, InterventionRow, LogPartRow, MarkRow, ProvenanceRow, StoryStepRow, TickRow};
 pub use story::StoryRow;
@@ -127,6 +131,8 @@ pub struct Playback {
     pub(super) groups: Groups,
     last_reported: Option<(BranchId, u64)>,
     opened_link: Option<links::OpenedLink>,
+    /// The version of the engine that the opened link or file names.
+    original_engine: Option<String>,
     /// The cached fingerprint marks for links.
     mark_cache: links::MarkCache,
 }
@@ -200,6 +206,7 @@ impl Playback {
             before: Vec::new(),
             last_reported: None,
             opened_link: None,
+            original_engine: None,
             mark_cache: links::MarkCache::new(),
         };
         playback.set_pause_on(PauseOn::default());

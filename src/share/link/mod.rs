@@ -6,7 +6,7 @@
 //! |---|---|
 //! | 1 | the format's version: 3 |
 //! | 3 | the length of the link's text in characters, little endian; 0 if unknown. The text encoder fills it in, so that a reader can tell how much of a link is missing |
-//! | the rest | a [saved run](super::saved) as JSON with one more field, `link`: the scenario's id, the branch's name, the cursor, its fingerprint, and the [`Marks`] before it. A lesson that is not built in follows as `lesson`, in TOML. Common phrases are replaced by codes |
+//! | the rest | a [saved run](super::saved) as JSON with one more field, `link`: the scenario's id, the branch's name, the cursor, its fingerprint, and the [`Marks`] before it. A lesson that is not built in follows as `lesson`, in TOML, and the version of the engine that ran its code as `engine`. Common phrases are replaced by codes |
 //!
 //! The text is `#v1.` and base64url(deflate-raw(packed)). That `1` is the version of the text encoding, which all formats share. The
 //! page encodes it in `www/app/link.ts`, the command line in [`link_text`](super::link_text).
@@ -165,13 +165,25 @@ struct Content {
     run: SavedRun,
     #[serde(skip_serializing_if = "Option::is_none")]
     lesson: Option<String>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    engine: Option<String>,
+}
+
+/// The texts that accompany the plan in a link or saved run.
+#[derive(Default)]
+pub(crate) struct Attachments {
+    /// A lesson that is not built in, as TOML.
+    pub(crate) lesson: Option<String>,
+    /// The version of the engine that ran the plan's code.
+    pub(crate) engine: Option<String>,
 }
 
 impl Content {
     fn read(from: &Value) -> Result<Content, DecodeError> {
         let link = decode(&from["link"]).map_err(|error| error.below("link"))?;
         let lesson = decode(&from["lesson"]).map_err(|error| error.below("lesson"))?;
-        Ok(Content { link, run: SavedRun::from_value(from)?, lesson })
+        let engine = decode(&from["engine"]).map_err(|error| error.below("engine"))?;
+        Ok(Content { link, run: SavedRun::from_value(from)?, lesson, engine })
     }
 }
 
@@ -183,6 +195,10 @@ impl Link {
 
     /// Like [`pack`](Link::pack), with the [text of a lesson](crate::scenario::write::lesson) that is not built in.
     pub fn pack_with(&self, lesson: Option<&str>) -> Result<Vec<u8>, LinkError> {
+        self.pack_all(Attachments { lesson: lesson.map(str::to_owned), engine: None })
+    }
+
+    pub(crate) fn pack_all(&self, Attachments { lesson, engine }: Attachments) -> Result<Vec<u8>, LinkError> {
         let place = Position {
             scenario: self.scenario.clone(),
             branch: self.branch.as_ref().map(|name| name.chars().take(NAME_MAX).collect()),
@@ -192,7 +208,7 @@ impl Link {
             prints: self.marks.prints.iter().map(|print| format!("{print:08x}")).collect(),
         };
         let run = SavedRun { behaviour: self.behaviour, ..SavedRun::new(self.plan.clone()) };
-        let json = to_json(&Content { link: place, run, lesson: lesson.map(str::to_owned) });
+        let json = to_json(&Content { link: place, run, lesson, engine });
         let mut packed = vec![VERSION, 0, 0, 0];
         phrases::fold(&json, &mut packed);
         if packed.len() > PACKED_MAX || json.len() > JSON_MAX {
@@ -209,6 +225,10 @@ impl Link {
 
     /// Like [`unpack`](Link::unpack), with the text of the lesson if the link carries one.
     pub fn unpack_with_lesson(bytes: &[u8]) -> Result<(Link, Option<String>), LinkError> {
+        Link::unpack_all(bytes).map(|(link, attached)| (link, attached.lesson))
+    }
+
+    pub(crate) fn unpack_all(bytes: &[u8]) -> Result<(Link, Attachments), LinkError> {
         let Some(version) = bytes.first() else {
             return Err(LinkError::ask_again("link-empty", "byte 0", "This link is empty."));
         };
@@ -216,15 +236,15 @@ impl Link {
             let message = format!("This link has {} bytes; the limit is {PACKED_MAX}.", bytes.len());
             return Err(too_long(message));
         }
-        let (link, lesson) = match version {
-            1 | 2 => (old::unpack(*version, bytes)?, None),
+        let (link, attached) = match version {
+            1 | 2 => (old::unpack(*version, bytes)?, Attachments::default()),
             &VERSION => unpack(bytes)?,
             _ => {
                 let message = format!("This link uses format version {version}; this lab reads versions 1 to {VERSION}.");
                 return Err(newer("byte 0", message));
             }
         };
-        Ok((link.checked()?, lesson))
+        Ok((link.checked()?, attached))
     }
 
     fn checked(self) -> Result<Link, LinkError> {
@@ -247,7 +267,7 @@ impl Link {
 }
 
 /// Reads a packed link of the current format version.
-fn unpack(bytes: &[u8]) -> Result<(Link, Option<String>), LinkError> {
+fn unpack(bytes: &[u8]) -> Result<(Link, Attachments), LinkError> {
     let json = phrases::unfold(bytes.get(HEAD..).unwrap_or_default(), JSON_MAX);
     if json.len() > JSON_MAX {
         return Err(too_long(format!("This link expands to more than {JSON_MAX} bytes.")));
@@ -262,7 +282,7 @@ fn unpack(bytes: &[u8]) -> Result<(Link, Option<String>), LinkError> {
     if let Some(place) = missing_in(&sent, &understood) {
         return Err(unknown(DecodeError { place, why: "unknown field or value".into() }));
     }
-    let Content { link: Position { scenario, branch, cursor, events, fingerprint, prints }, run, lesson } = content;
+    let Content { link: Position { scenario, branch, cursor, events, fingerprint, prints }, run, lesson, engine } = content;
     let digits = |digits: &str| u32::from_str_radix(digits, 16).ok();
     let prints = prints.as_bytes().chunks(8).map(|print| digits(str::from_utf8(print).ok()?)).collect::<Option<_>>();
     let (Some(prints), Ok(fingerprint)) = (prints, fingerprint.parse()) else {
@@ -270,7 +290,10 @@ fn unpack(bytes: &[u8]) -> Result<(Link, Option<String>), LinkError> {
     };
     let SavedRun { behaviour, plan } = run;
     let plan = as_of(plan, behaviour);
-    Ok((Link { scenario, plan, branch, cursor, behaviour, fingerprint, marks: Marks { events, prints } }, lesson))
+    Ok((
+        Link { scenario, plan, branch, cursor, behaviour, fingerprint, marks: Marks { events, prints } },
+        Attachments { lesson, engine },
+    ))
 }
 
 /// Parses the JSON of a link whose packed form has `length` bytes.

@@ -1,0 +1,62 @@
+//! The code of a run, and the version of the engine that links and saved runs name.
+
+use super::Playback;
+use crate::contract::program::engine;
+use crate::words;
+use serde::Serialize;
+
+/// The maximum length of an engine's version, in characters.
+const VERSION_MAX: usize = 40;
+
+/// The code that a run's servers execute.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+#[non_exhaustive]
+pub struct ProgramRow {
+    /// The source text.
+    pub code: String,
+    /// The name of the clients' workload.
+    pub workload: &'static str,
+    /// The names of all workloads.
+    pub workloads: Vec<&'static str>,
+    /// True if no engine accepted the code when the run was opened. Its servers then do nothing.
+    pub waits: bool,
+    /// The version of the engine that runs the code. A waiting run has the one that its link or file names, if any.
+    pub engine: Option<String>,
+    /// A sentence that names both versions, if the run was made with another engine.
+    pub engine_change: Option<String>,
+}
+
+impl Playback {
+    /// The run's code; `None` if its system takes none.
+    pub fn program(&self) -> Option<ProgramRow> {
+        self.session.run().program().map(|program| ProgramRow {
+            code: program.code.to_owned(),
+            workload: program.workload,
+            workloads: program.workloads.to_vec(),
+            waits: program.waits,
+            engine: self.engine_version(),
+            engine_change: self.engine_change(),
+        })
+    }
+
+    /// Records the version of the engine that the run's link or file names.
+    pub fn set_original_engine(&mut self, version: Option<&str>) {
+        self.original_engine = version.map(|version| version.chars().take(VERSION_MAX).collect());
+    }
+
+    /// The version of the engine for this run's links and files.
+    pub(crate) fn engine_version(&self) -> Option<String> {
+        if self.session.run().program()?.waits { self.original_engine.clone() } else { Some(engine()?.version()) }
+    }
+
+    pub(super) fn engine_change(&self) -> Option<String> {
+        let (original, here) = (self.original_engine.as_deref()?, self.engine_version()?);
+        let versions = [("original", original), ("here", &here)];
+        (original != here).then(|| words::format(self.row_context().lang, "link.engine", &versions))
+    }
+
+    pub(super) fn code_waits(&self) -> bool {
+        self.session.run().program().is_some_and(|program| program.waits)
+    }
+}

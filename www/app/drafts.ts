@@ -1,0 +1,55 @@
+/** The reader's stored code for one exercise, and the choice between it and the code that came with a link or file. */
+
+import { Store } from "../course/storage.ts";
+
+/** mine: the reader's code; shared: that of a link or file; copy: the reader's edits of shared code. */
+export type Version = "mine" | "shared" | "copy";
+
+const texts = new Store("localStorage", "netsplit.code.");
+/** The version that this tab shows of each exercise. */
+const shown = new Store("sessionStorage", "netsplit.code.");
+
+export class Drafts {
+  version: Version = "mine";
+  text = "";
+
+  /**
+   * @param key identifies the exercise
+   * @param starting the code for a reader who has written none
+   * @param shared the code of the link or file, if the run came from one
+   */
+  constructor(
+    readonly key: string,
+    private readonly starting: string,
+    private readonly shared: string | null,
+  ) {}
+
+  /** False if the browser has refused to store the text. */
+  get isStored() {
+    return !texts.isUnsaved(`${this.version} ${this.key}`);
+  }
+
+  textOf(version: Version) {
+    return version === "shared" ? this.shared : texts.get(`${version} ${this.key}`);
+  }
+
+  show(version: Version) {
+    this.version = version;
+    this.text = this.textOf(version) ?? this.starting;
+    shown.set(this.key, version);
+  }
+
+  /** Shared code becomes the reader's own only if that replaces nothing. */
+  edit(text: string) {
+    const copy = this.textOf("mine") === null ? "mine" : "copy";
+    this.store(this.version === "shared" ? copy : this.version, text);
+  }
+
+  store(version: "mine" | "copy", text: string) {
+    texts.set(`${version} ${this.key}`, text);
+    this.show(version);
+  }
+}
+
+/** The version of an exercise that this tab showed last, even before a reload. */
+export const lastShown = (key: string) => shown.get(key) as Version | null;
