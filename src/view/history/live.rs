@@ -7,6 +7,7 @@ use crate::contract::keys;
 use crate::contract::run::Run;
 use crate::judge::{History, Judgment, Labels, Model, ModelStatus, Operation};
 use crate::sim::naming::NodeNames;
+use crate::systems::programs::ProgramFacts;
 use crate::words::{self, Lang};
 use std::cell::OnceCell;
 use std::sync::LazyLock;
@@ -22,6 +23,7 @@ struct RunSource<'a> {
     consistency: &'a Consistency,
     system: &'static str,
     names: NodeNames,
+    program: Option<ProgramFacts<'a>>,
     /// `None` if operations are not numbered.
     ranks: Option<OnceCell<Ranks>>,
 }
@@ -51,9 +53,10 @@ impl<'a> HistoryView<'a> {
         let ranks = (ordered && (!playing || count <= NUMBERED_WHILE_PLAYING)).then(OnceCell::new);
         let implies = |promise: &Model| *promise == model || (*promise <= Model::Causal && *promise < model);
         let promised = consistency.promised().iter().any(implies);
-        let name = || run.label().map_or_else(|| words::name(lang, &format!("system.{system}"), system), |(name, _)| name);
+        let variant = || run.label().map(|(name, _)| name).or_else(|| Some(run.program()?.workload));
+        let name = || variant().unwrap_or_else(|| words::name(lang, &format!("system.{system}"), system));
         HistoryView {
-            source: Box::new(RunSource { consistency, system, names: run.naming(), ranks }),
+            source: Box::new(RunSource { consistency, system, names: run.naming(), program: ProgramFacts::of(run), ranks }),
             model,
             finding,
             unpromised_by: (!promised).then(name),
@@ -84,7 +87,11 @@ impl Source for RunSource<'_> {
     }
 
     fn key(&self, key: u32) -> Option<String> {
-        Some(keys::name(key))
+        self.program.is_none_or(ProgramFacts::has_keys).then(|| keys::name(key))
+    }
+
+    fn broadcasts(&self) -> bool {
+        self.program.is_some_and(ProgramFacts::broadcasts)
     }
 
     fn system(&self) -> &'static str {

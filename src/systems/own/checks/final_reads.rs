@@ -13,7 +13,6 @@ use crate::systems::own::core::workload::{Op, Response};
 #[derive(Clone, Debug)]
 pub(crate) struct Missing {
     pub(crate) value: i64,
-    pub(crate) acknowledged_us: u64,
     pub(crate) nodes: Vec<NodeId>,
 }
 
@@ -69,7 +68,7 @@ impl Round<'_> {
         Some(Finding {
             note: Note::new(&notes::VALUES_SPREAD_VIOLATED, [value as u64, bits(&nodes), acknowledged_us]),
             events: vec![update.invoked.1, acknowledged],
-            missing: Some(Missing { value, acknowledged_us, nodes: nodes.clone() }),
+            missing: Some(Missing { value, nodes: nodes.clone() }),
             nodes,
         })
     }
