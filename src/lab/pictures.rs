@@ -58,8 +58,8 @@ impl<'a> Still<'a> {
 
     /// The run after the reader has performed the steps and reached the goal.
     pub fn key_moment(scenario: &'a Compiled) -> Result<Self, OpenError> {
-        // The end of a challenge would give its solution away.
-        if scenario.lesson.challenge.is_some() {
+        // The end of a challenge would give its solution away, and that of an exercise depends on the reader's code.
+        if scenario.lesson.challenge.is_some() || scenario.lesson.exercise.is_some() {
             return Still::opening(scenario);
         }
         let mut session = Session::open(with_steps(scenario)?, Default::default(), systems::open)?;

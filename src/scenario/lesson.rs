@@ -3,6 +3,7 @@
 use super::challenge::Challenge;
 use super::compile;
 use super::diagnostic::Diagnostic;
+use super::exercise::Exercise;
 use super::fix::Fix;
 use super::schema;
 pub use super::schema::Level;
@@ -91,6 +92,9 @@ pub struct Lesson {
     /// The texts that depend on how the run went.
     #[serde(default)]
     pub story: Story,
+    /// The task and the tests for the reader's code, if this is an exercise.
+    #[serde(default)]
+    pub exercise: Option<Exercise>,
 }
 
 /// A step for the reader.

@@ -5,7 +5,7 @@
 use super::compile::{Compiled, compile};
 use super::course;
 use super::diagnostic::Diagnostic;
-use super::schema::{Action, Level, Network, Scenario};
+use super::schema::{Action, FaultKind, Level, Network, Scenario};
 use crate::base::sorted;
 use crate::sim::plan::{Cluster, Plan, Workload};
 use crate::systems::{entry, info};
@@ -96,8 +96,8 @@ pub struct Card {
     /// The kinds of faults in its plan and steps: `crash`, `pause`, `cut`, `messages`, `clock`, `disk`.
     #[cfg_attr(test, ts(type = "Array<FaultKind>"))]
     pub faults: Vec<&'static str>,
-    /// `lesson`, `variant` for a further case of a lesson, `challenge` or `incident`.
-    #[cfg_attr(test, ts(type = "'lesson' | 'variant' | 'challenge' | 'incident'"))]
+    /// `lesson`, `variant` for a further case of a lesson, `challenge`, `incident` or `exercise`.
+    #[cfg_attr(test, ts(type = "'lesson' | 'variant' | 'challenge' | 'incident' | 'exercise'"))]
     pub kind: &'static str,
     /// The id of a variant's lesson.
     pub parent: Option<&'static str>,
@@ -142,6 +142,7 @@ pub fn cards() -> Vec<Card> {
 fn kind(scenario: &Scenario) -> &'static str {
     match scenario {
         Scenario { challenge: Some(_), .. } => "challenge",
+        Scenario { exercise: Some(_), .. } => "exercise",
         Scenario { incident: Some(_), .. } => "incident",
         Scenario { lesson: Some(_), .. } => "lesson",
         _ => "variant",
@@ -169,11 +170,21 @@ fn violated_properties(scenario: &Scenario) -> Vec<&'static str> {
 /// The kinds of faults, as lists offer them.
 const FAULTS: [&str; 6] = ["crash", "pause", "cut", "messages", "clock", "disk"];
 
-/// The kinds of faults in a scenario's plan and steps.
+/// The kinds of faults in a scenario's plan, steps and tests.
 pub(crate) fn faults(scenario: &Scenario) -> Vec<&'static str> {
     let plan = &scenario.plan;
     let steps = scenario.steps.iter().filter_map(|step| step.action.as_ref()).flat_map(Action::parts);
     let mut found: Vec<&str> = plan.faults.iter().map(|fault| &fault.action).chain(steps).filter_map(fault_of).collect();
+    for test in scenario.exercise.iter().flat_map(|exercise| &exercise.tests) {
+        found.extend(test.faults.iter().filter_map(|fault| fault_of(&fault.action)));
+        found.extend(test.random.iter().map(|random| match random.fault {
+            FaultKind::Loss | FaultKind::Duplicate | FaultKind::Reorder => "messages",
+            FaultKind::Partition | FaultKind::Isolate => "cut",
+            FaultKind::Crash | FaultKind::CrashAll => "crash",
+            FaultKind::Pause => "pause",
+            FaultKind::ClockJump => "clock",
+        }));
+    }
     if loses(&plan.network) {
         found.push("messages");
     }

@@ -8,6 +8,7 @@
 //! - [`verify`](mod@verify): runs a scenario and checks that it behaves as expected;
 //! - [`library`]: the scenarios that come with the laboratory;
 //! - `interview`: questions whose answers point to those scenarios;
+//! - `exercise`: tests the reader's code, and shrinks a run that fails;
 //! - `free_play`: each system's run without a lesson;
 //! - [`write`](mod@write): a run as a scenario file.
 //!
@@ -20,6 +21,8 @@ pub(crate) mod course;
 #[cfg(test)]
 mod design_tests;
 pub mod diagnostic;
+#[doc(hidden)] // Public only for tests with programs in Rust.
+pub mod exercise;
 pub mod file;
 mod fix;
 pub(crate) mod free_play;
@@ -43,6 +46,7 @@ pub mod write;
 pub use challenge::Challenge;
 pub use compile::{Compiled, compile};
 pub use diagnostic::{Diagnostic, Location};
+pub use exercise::Exercise;
 pub use fix::Fix;
 pub use lesson::{Expectation, Lesson, LessonStep, Prediction, Twin, When};
 pub use library::Card;

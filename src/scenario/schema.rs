@@ -108,6 +108,97 @@ pub struct Scenario {
     /// The texts that depend on how the run went.
     #[serde(default)]
     pub story: Option<Story>,
+    /// The task and the tests for code that the reader writes.
+    #[serde(default)]
+    pub exercise: Option<Exercise>,
+}
+
+/// A task for the reader's code, which replaces that of the plan's design.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(default, deny_unknown_fields)]
+#[non_exhaustive]
+pub struct Exercise {
+    /// The task in one sentence.
+    pub goal: String,
+    /// The hints, which the reader opens one by one.
+    pub hints: Vec<String>,
+    /// The id of the built-in lesson that explains the idea.
+    pub follows: Option<String>,
+    /// The requests that the code must answer.
+    pub messages: Vec<TaskMessage>,
+    /// The number of runs of each test.
+    pub seeds: Option<u32>,
+    /// The limit that the messages between servers must stay below, over all runs.
+    pub messages_per_operation: Option<u32>,
+    /// The least share of a run's operations that must succeed.
+    pub success: Option<Chance>,
+    /// The tests, usually one for each kind of fault.
+    pub tests: Vec<Test>,
+}
+
+/// A request that the code of an exercise must answer.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+#[serde(default, deny_unknown_fields)]
+#[non_exhaustive]
+pub struct TaskMessage {
+    /// The request's type and fields.
+    pub request: String,
+    /// The reply's fields; may be empty.
+    pub reply: String,
+    /// The request's meaning; may be empty.
+    pub text: String,
+}
+
+/// A series of runs of an exercise's plan, with other seeds and faults.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(default, deny_unknown_fields)]
+#[non_exhaustive]
+pub struct Test {
+    /// The name in the list of results.
+    pub name: String,
+    /// The faults whose times and victims depend on the seed.
+    pub random: Vec<RandomFault>,
+    /// The period of the random faults.
+    pub during: Option<Span>,
+    /// The faults that are the same with every seed.
+    pub faults: Vec<Fault>,
+    /// The number of runs; the exercise's by default.
+    pub seeds: Option<u32>,
+    /// The least share of successful operations; the exercise's by default.
+    pub success: Option<Chance>,
+}
+
+/// A fault that strikes repeatedly, and is repaired each time.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+#[non_exhaustive]
+pub struct RandomFault {
+    /// The kind of fault.
+    pub fault: FaultKind,
+    /// The time until the repair, or the size of a clock's jump.
+    pub lasts: Option<Span>,
+    /// The time before each fault.
+    pub gap: Option<Span>,
+    /// The probability that a message is affected.
+    pub chance: Option<Chance>,
+}
+
+/// The kinds of [`RandomFault`].
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+#[non_exhaustive]
+#[allow(missing_docs, reason = "the grammar describes each kind")]
+pub enum FaultKind {
+    Loss,
+    Duplicate,
+    Reorder,
+    Partition,
+    Isolate,
+    Crash,
+    CrashAll,
+    Pause,
+    ClockJump,
 }
 
 /// A lesson's texts that depend on how the run went. They may contain measures in braces, and are judged at its ending.

@@ -26,6 +26,8 @@ mod work;
 pub use explorer::{Explorer, Progress};
 pub use finding::Finding;
 pub use goal::Goal;
+pub(crate) use halving::Halving;
+pub(crate) use minimize::generated;
 pub use query::{Method, Query, Seeds, first_plan};
 pub use random::{Failure, Limits, Outcome, RandomSearch};
 pub use searcher::{Report, Searcher, Task};

@@ -38,6 +38,11 @@ impl Origin {
         Ok(Origin { plan, goal: goal.clone(), player, lookout })
     }
 
+    /// Whether the servers run the user's code, which is about a hundred times slower than a core.
+    pub(crate) fn has_program(&self) -> bool {
+        self.player.run().program().is_some()
+    }
+
     /// The number of the first intervention that a search adds.
     pub(crate) fn next_number(&self) -> u32 {
         self.plan.interventions.iter().map(|done| done.n.saturating_add(1)).max().unwrap_or(0)

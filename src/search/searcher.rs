@@ -48,6 +48,9 @@ impl Subject {
             return refusal("second", "a search takes a single run", "choose one run of the pair");
         }
         let origin = Origin::new(&query.plan, query.from, &query.goal)?;
+        if origin.player.run().program().is_some_and(|program| program.waits) {
+            return Err(OpenError::new("design.code", "code-waits", "this code has not been allowed to run yet", "run it first"));
+        }
         if let Goal::Violation(property) = &query.goal {
             let known = origin.player.run().info().properties;
             if !known.contains(&property.as_str()) {

@@ -35,6 +35,7 @@ export const kinds = (): Record<string, string> => ({
   variant: t("Variant"),
   challenge: t("Challenge"),
   incident: t("Incident"),
+  exercise: t("Exercise"),
 });
 
 export const trackName = ({ wasm }: App, id: string) => wasm.course.tracks.find((track) => track.id === id)?.name ?? id;
@@ -45,7 +46,7 @@ export const cardsOf = ({ wasm }: App, ids: (string | null)[]) =>
 
 export const variantsOf = ({ wasm }: App, { id }: Card) => wasm.catalogue.filter(({ parent }) => parent === id);
 
-export const finishedWord = ({ kind }: Card) => (kind === "challenge" ? t("Solved") : t("Finished"));
+export const finishedWord = ({ kind }: Card) => (kind === "challenge" || kind === "exercise" ? t("Solved") : t("Finished"));
 
 export const minutesOf = ({ minutes }: Card) => t("{n} min", { n: minutes });
 
@@ -88,7 +89,7 @@ export function picture(host: Host, card: Card) {
 export function fullCard(host: Host, card: Card) {
   const { app } = host;
   const finished = isFinished(card.id);
-  const kind = card.lesson === null ? kinds()[card.kind] : t("Lesson {n}", { n: card.lesson });
+  const kind = card.lesson === null || card.kind === "exercise" ? kinds()[card.kind] : t("Lesson {n}", { n: card.lesson });
   const [parent] = cardsOf(app, [card.parent]);
   const notes = [
     parent && `${t("A variant of:")} ${parent.title}`,

@@ -35,7 +35,7 @@ function filtersOf(app: App): Filter[] {
     {
       name: "outcome",
       label: t("Outcome"),
-      of: (card) => [card.mutants.length > 0 ? "falls" : "holds"],
+      of: (card) => (card.kind === "exercise" ? [] : [card.mutants.length > 0 ? "falls" : "holds"]),
       word: wordIn({ falls: t("property violated"), holds: t("all checks pass") }),
     },
     {
@@ -48,12 +48,12 @@ function filtersOf(app: App): Filter[] {
   ];
 }
 
-/** All cards by track: each lesson followed by its variants, then the challenge and the incidents. */
+/** All cards by track: each lesson followed by its variants, then the challenge, the incidents and further exercises. */
 export function inTeachingOrder({ wasm: { catalogue, course } }: App): Card[] {
   const heads = course.tracks.flatMap((track) => [
     ...track.lessons,
     track.challenge,
-    ...catalogue.filter((card) => card.kind === "incident" && card.track === track.id).map(({ id }) => id),
+    ...catalogue.filter((card) => ["incident", "exercise"].includes(card.kind) && card.track === track.id).map(({ id }) => id),
   ]);
   const place = (card: Card) => 2 * heads.indexOf(card.parent ?? card.id) + Number(card.parent !== null);
   return [...catalogue].sort((a, b) => place(a) - place(b));

@@ -19,6 +19,7 @@ mod new;
 mod output;
 mod pair;
 mod pictures;
+mod programs;
 mod run;
 mod runs;
 mod scenarios;
@@ -206,6 +207,7 @@ impl Source {
     /// Like `load`, but applies `change` to the scenario before compiling it.
     fn load_changed(&self, change: impl FnOnce(&mut schema::Scenario)) -> Result<Compiled, Failure> {
         let mut compiled = load_changed(&self.scenario.clone().unwrap_or_default(), change)?;
+        programs::refuse(&compiled.plan)?;
         compiled.plan.seed = self.seed.unwrap_or(compiled.plan.seed);
         Ok(compiled)
     }

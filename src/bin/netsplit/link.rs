@@ -1,6 +1,6 @@
 //! `netsplit link`: a link that opens a scenario, with its lesson, in any copy of the page.
 
-use super::{Done, Failure, duration, load_changed};
+use super::{Done, Failure, duration, load_changed, programs};
 use netsplit::lab::playback::{Goals, Playback};
 use netsplit::scenario::schema::Scenario;
 use netsplit::scenario::verify::{ends_us, with_steps};
@@ -38,8 +38,11 @@ pub(super) fn run(arguments: &Arguments, out: &mut impl Write) -> Done {
     };
     let session = Session::open(plan, Default::default(), netsplit::systems::open)?;
     let mut playback = Playback::new(session, Lang::En, Goals::default(), 1.0);
-    let at_us = arguments.at.unwrap_or(opens_us);
+    // A link to a later moment holds the fingerprint of the run so far.
+    let plan = playback.session().plan();
+    let at_us = arguments.at.unwrap_or(if programs::needs_engine(&plan) { 0 } else { opens_us });
     if at_us > 0 {
+        programs::refuse(&plan)?;
         playback.seek_time(at_us);
         playback.work(&mut |_| false);
     }
@@ -62,9 +65,10 @@ pub(super) fn is_link(text: &str) -> bool {
     fragment.strip_prefix('v').and_then(|rest| rest.split_once('.')).is_some_and(|(version, _)| version.parse::<u32>().is_ok())
 }
 
-/// Reads a link, and the lesson that it carries if that is not built in.
+/// Reads a link that the command line can replay, and the lesson that it carries if that is not built in.
 pub(super) fn read(text: &str) -> Result<(Link, Option<Scenario>), Failure> {
     let (link, lesson) = Link::unpack_with_lesson(&link_text::packed_of(text)?)?;
+    programs::refuse(&link.plan)?;
     let lesson = lesson.map(|text| file::read("the link's lesson", &text)).transpose().map_err(Failure::Unusable)?;
     Ok((link, lesson.map(|(scenario, _)| scenario)))
 }

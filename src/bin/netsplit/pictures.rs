@@ -1,7 +1,7 @@
 //! `netsplit pictures`: draws each scenario's illustration (for cards), its opening moment (for embeds before Play) and a
 //! thumbnail of its key moment, and writes the captions.
 
-use super::{Done, Failure, compile};
+use super::{Done, Failure, compile, programs};
 use netsplit::drawing::palette::Theme;
 use netsplit::drawing::svg::to_svg;
 use netsplit::lab::pictures::{CARD, Kind, Still};
@@ -38,6 +38,7 @@ pub(super) fn run(arguments: &Arguments) -> Done {
     };
     fs::create_dir_all(&arguments.folder)?;
     let size = (arguments.width, arguments.height);
+    let mut unplayed = Vec::new();
     for scenario in scenarios {
         let compiled = compile(scenario).map_err(Failure::Unusable)?;
         let name = arguments.folder.join(scenario.id.replace('/', "-"));
@@ -48,7 +49,9 @@ pub(super) fn run(arguments: &Arguments) -> Done {
         if scenario.challenge.is_none() {
             draw(&name.with_added_extension("teaser"), &compiled, Kind::Teaser, size)?;
         }
+        unplayed.extend(programs::needs_engine(&compiled.plan).then_some(compiled.lesson.id));
     }
+    programs::notice("drew only the card and the opening moment of", &unplayed);
     Ok(())
 }
 

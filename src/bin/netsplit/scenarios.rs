@@ -26,7 +26,7 @@ pub(super) fn run(arguments: &Arguments, out: &mut impl Write) -> Done {
             json_line(out, "scenario", card)?;
         } else {
             let number = match card.lesson {
-                Some(n) => format!(" (lesson {n})"),
+                Some(n) => format!(" ({} {n})", card.kind),
                 None if card.parent.is_some() => String::new(),
                 None => format!(" ({})", card.kind),
             };

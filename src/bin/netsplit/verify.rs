@@ -1,7 +1,7 @@
 //! `netsplit verify`: checks that scenarios behave as expected.
 
 use super::output::counted;
-use super::{Done, Failure, json_line, load, seconds};
+use super::{Done, Failure, json_line, load, programs, seconds};
 use netsplit::scenario::{Compiled, Report, library, verify, verify_fix, verify_twin};
 use serde::Serialize;
 use std::io::{self, Write};
@@ -38,10 +38,14 @@ pub(super) fn run(arguments: &Arguments, out: &mut impl Write) -> Done {
     if names.is_empty() {
         names = library::all().iter().map(|scenario| PathBuf::from(&scenario.id)).collect();
     }
-    let mut passed = true;
+    let (mut passed, mut skipped) = (true, Vec::new());
     for name in names {
         let scenario = load(&name)?;
         if arguments.mutants && scenario.plan.all_mutants().is_empty() {
+            continue;
+        }
+        if programs::needs_engine(&scenario.plan) {
+            skipped.push(scenario.lesson.id);
             continue;
         }
         let id = scenario.lesson.id.as_str();
@@ -54,6 +58,7 @@ pub(super) fn run(arguments: &Arguments, out: &mut impl Write) -> Done {
         }
         out.flush()?;
     }
+    programs::notice("checked the form and skipped the runs of", &skipped);
     if passed { Ok(()) } else { Err(Failure::Failed) }
 }
 

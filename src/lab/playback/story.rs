@@ -31,9 +31,9 @@ pub struct StoryRow {
 pub(super) type LastEnding = Option<((BranchId, Point, Lang), EndingRow)>;
 
 impl Playback {
-    /// The lesson's progress; `None` in a challenge and without a scenario.
+    /// The lesson's progress; `None` in a challenge, in an exercise and without a scenario.
     pub fn story(&mut self) -> Option<StoryRow> {
-        self.scenario.as_ref().filter(|scenario| scenario.lesson.challenge.is_none())?;
+        self.scenario.as_ref().filter(|scenario| scenario.lesson.challenge.is_none() && self.exercise().is_none())?;
         let (marks, next) = (self.session.step_marks(), self.session.next_move());
         let caption = self.story_caption(marks.len(), next);
         Some(StoryRow { marks, next, waits: self.session.waits_for_step(), caption, ending: self.ending() })

@@ -68,6 +68,7 @@ impl Compiler<'_> {
             incident: scenario.incident.clone(),
             search: self.search(scenario),
             story,
+            exercise: self.exercise(scenario, plan),
         }
     }
 

@@ -2,6 +2,7 @@
 
 mod actions;
 mod challenge;
+mod exercise;
 mod lesson;
 mod names;
 mod plan;

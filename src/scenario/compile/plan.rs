@@ -34,7 +34,7 @@ impl Compiler<'_> {
         let network = self.network(&plan.network);
         let clocks = plan.clocks.iter().enumerate().filter_map(|(i, clock)| self.clock(i, clock)).collect();
         let workload = self.workload(plan);
-        let faults = plan.faults.iter().enumerate().filter_map(|(i, fault)| self.fault(i, fault, plan.end)).collect();
+        let faults = self.faults("plan", &plan.faults, plan.end);
         let Plan { second, design, .. } = bare;
         Some(Plan {
             mutants: plan.mutants.clone(),
@@ -292,10 +292,14 @@ impl Compiler<'_> {
         }
     }
 
-    fn fault(&mut self, i: usize, fault: &text::Fault, end: text::Time) -> Option<PlannedAction> {
-        self.within(&format!("plan.faults[{i}].at"), fault.at, end);
-        let action = self.action(&format!("plan.faults[{i}].do"), &fault.action)?;
-        Some(PlannedAction { at_us: fault.at.us, action })
+    /// Compiles the list `faults` of the table at `path`.
+    pub(super) fn faults(&mut self, path: &str, faults: &[text::Fault], end: text::Time) -> Vec<PlannedAction> {
+        let fault = |(i, fault): (usize, &text::Fault)| {
+            self.within(&format!("{path}.faults[{i}].at"), fault.at, end);
+            let action = self.action(&format!("{path}.faults[{i}].do"), &fault.action)?;
+            Some(PlannedAction { at_us: fault.at.us, action })
+        };
+        faults.iter().enumerate().filter_map(fault).collect()
     }
 }
 

@@ -174,6 +174,7 @@ pub const SCENARIO: Shape = Table(&[
     key("fix", &FIX, "A second run with its own explanation."),
     key("switches", &List(&SWITCH), "Choices beside the stage."),
     key("challenge", &CHALLENGE, "Makes the goal a task for the reader, with rules instead of steps."),
+    key("exercise", &EXERCISE, "A task and tests for code that the reader writes."),
     key("incident", &INCIDENT, "The published outage that the scenario replays."),
     key("search", &SEARCH, "Lets a systematic search reach the goal, instead of steps."),
     key("prediction", &PREDICTION, "A question to answer before the run."),
@@ -264,6 +265,60 @@ const SOLUTION: Shape = Table(&[
     key("options", &List(&Text("on")), "The label of one option for each switch. Default: the plan's positions."),
     key("steps", &List(&STEP), "The actions, as the steps of a lesson."),
 ]);
+
+const SEEDS: Shape = Number(1, 100);
+
+const EXERCISE: Shape = Table(&[
+    required("goal", &PROSE, "The task in one sentence."),
+    key("hints", &List(&PROSE), "Hints, which the reader opens one by one."),
+    key("follows", &Text("store/one-partition"), "The built-in lesson that explains the idea."),
+    key("messages", &List(&TASK_MESSAGE), "The requests that the code must answer."),
+    key("tests", &List(&TEST), "The tests, usually one for each kind of fault."),
+    key("seeds", &SEEDS, "The number of runs of each test, with the seeds 1, 2 and so on. Default: 5."),
+    key(
+        "messages_per_operation",
+        &Number(1, u32::MAX as i64),
+        "The limit that the messages between servers must stay below, over all runs. Default: none.",
+    ),
+    key("success", &CHANCE, "The least share of each run's operations that must succeed. Default: 0 %."),
+]);
+
+const TASK_MESSAGE: Shape = Table(&[
+    required("request", &Text("echo {echo}"), "The request's type and fields."),
+    key("reply", &Text("{echo}"), "The reply's fields."),
+    key("text", &PROSE, "The request's meaning."),
+]);
+
+const TEST: Shape = Table(&[
+    required("name", &Text("A partition"), "The name in the list of results."),
+    key("random", &List(&RANDOM_FAULT), "Faults whose times and victims depend on the seed. Each repeats on its own."),
+    key("during", &SPAN, "The period of the random faults. Default: the generator's, or else the first half of the run."),
+    key("faults", &List(&FAULT), "Actions at fixed times. A test has none of the plan's faults."),
+    key("seeds", &SEEDS, "Replaces the exercise's."),
+    key("success", &CHANCE, "Replaces the exercise's."),
+]);
+
+const RANDOM_FAULT: Shape = Table(&[
+    required("fault", &FAULT_KIND, "The kind of fault. It spares clients and services."),
+    key("lasts", &SPAN, "The time until its repair. Default: 500 ms to 2 s."),
+    key("gap", &SPAN, "The time before each fault. Default: 200 ms to 1 s."),
+    key("chance", &CHANCE, "Probability that a message is lost, duplicated or reordered. Default: 30 %."),
+]);
+
+const FAULT_KIND: Shape = OneOf(
+    "kind of fault",
+    &[
+        key("partition", &Nothing, "The servers are split into two sides."),
+        key("isolate", &Nothing, "One server is cut off from the others."),
+        key("loss", &Nothing, "Messages between servers are lost."),
+        key("duplicate", &Nothing, "Messages between servers arrive twice."),
+        key("reorder", &Nothing, "Messages between servers arrive up to 300 ms late."),
+        key("crash", &Nothing, "One server crashes, and restarts with its disk."),
+        key("crash-all", &Nothing, "All servers crash, and restart with their disks."),
+        key("pause", &Nothing, "One server is paused."),
+        key("clock-jump", &Nothing, "One server's wall clock jumps back by `lasts`."),
+    ],
+);
 
 const INCIDENT: Shape = Table(&[
     required("report", &PROSE, "What happened."),

@@ -12,9 +12,16 @@ pub(super) fn table(owner: &str, design: Option<&Design>) -> String {
         Value::Array(items) if items.first().is_some_and(Value::is_object) => {
             format!("{} = [\n  {},\n]\n", key(name), items.iter().map(inline).collect::<Vec<_>>().join(",\n  "))
         }
+        Value::String(text) if is_block(text) => format!("{} = '''\n{text}'''\n", key(name)),
         _ => format!("{} = {}\n", key(name), inline(value)),
     };
     format!("\n[{owner}.design]\n{}", entries.iter().map(line).collect::<String>())
+}
+
+/// Whether a text, such as code, has several lines that a literal string can hold as they are.
+fn is_block(text: &str) -> bool {
+    let is_plain = |letter: char| !letter.is_control() || matches!(letter, '\n' | '\t');
+    text.contains('\n') && !text.contains("'''") && !text.ends_with('\'') && text.chars().all(is_plain)
 }
 
 /// Whether TOML can hold a design: it has no `null`.

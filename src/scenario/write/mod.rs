@@ -9,6 +9,7 @@ use super::diagnostic::Diagnostic;
 use super::schema::{Scenario, Time};
 use super::{compile, file, library};
 use crate::base::sorted;
+use crate::contract::program::with_code;
 use crate::sim::plan::Plan;
 use crate::systems;
 use crate::timeline::Session;
@@ -55,7 +56,10 @@ pub fn run(plan: &Plan, story: Option<&Scenario>, until_us: u64) -> Result<Strin
         if original.plan == *plan && original.lesson.end_us == end_us {
             return Some(story.clone());
         }
-        let applies = changes(&original.plan, plan).is_empty();
+        let applies = match story.exercise {
+            Some(_) => has_same_tests(&original.plan, plan),
+            None => changes(&original.plan, plan).is_empty(),
+        };
         applies.then(|| Scenario { plan: written.clone(), expect: Vec::new(), twin: None, fix: None, ..story.clone() })
     });
     let bare = Scenario { system: plan.system.clone(), plan: written, ..Scenario::default() };
@@ -63,6 +67,12 @@ pub fn run(plan: &Plan, story: Option<&Scenario>, until_us: u64) -> Result<Strin
     let saved = with_lesson.and_then(|with_lesson| readable(&with_lesson).ok()).map_or_else(|| readable(&bare), Ok);
     let (text, read) = saved.map_err(|wrong| unwritable(wrong.first().map_or("", |wrong| &wrong.message)))?;
     if is_same_run([plan.clone(), read], end_us) { Ok(text) } else { Err(unwritable("it would replay differently")) }
+}
+
+/// Whether two plans differ only in what the tests of an exercise replace: code, seed, faults and actions.
+fn has_same_tests(a: &Plan, b: &Plan) -> bool {
+    let tested = |plan| Plan { seed: 0, faults: Vec::new(), interventions: Vec::new(), ..with_code(plan, "") };
+    tested(a) == tested(b)
 }
 
 /// A file sorts links and verbs and spells out a second run's defaults. Only a replay shows whether that matters.

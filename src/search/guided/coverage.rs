@@ -22,6 +22,8 @@ pub(super) struct Occasion {
     pub(super) signs: Vec<u64>,
     /// Whether one of its notes belongs to the run's story.
     pub(super) is_story: bool,
+    /// Whether the figure of a message is a hash of its type, as in a run of the user's code.
+    pub(super) has_types: bool,
 }
 
 impl Occasion {
@@ -45,6 +47,9 @@ impl Sink for Observer<'_> {
         } else {
             combine(event.kind as u64, event.sub.into())
         });
+        if self.latest.has_types && event.kind == EventKind::Delivered {
+            self.latest.signs.push(combine(u64::MAX, event.detail.into()));
+        }
         self.latest.is_story = false;
         self.lookout.event(event);
     }
@@ -75,6 +80,10 @@ pub(super) struct Coverage {
 }
 
 impl Coverage {
+    pub(super) fn new(has_types: bool) -> Coverage {
+        Coverage { latest: Occasion { has_types, ..Occasion::default() }, ..Coverage::default() }
+    }
+
     /// Counts the latest event, which is of this kind. Returns its weight in parts per million: the average event has 1,000,000,
     /// and all kinds have the same total, so an event of a rare kind weighs much.
     pub(super) fn weigh(&mut self, kind: u64) -> u64 {

@@ -30,6 +30,8 @@ use trial::{Step, Trial};
 
 /// The number of steps of a campaign.
 const STEPS: u64 = 80_000;
+/// The same for runs of the user's code.
+const PROGRAM_STEPS: u64 = 20_000;
 /// The least length of a run, events.
 const EVENTS_MIN: u64 = 80;
 /// Seeds take turns with these greatest lengths of a run. Races need many short runs, and a stall needs a long one.
@@ -79,6 +81,7 @@ pub(crate) struct Campaign {
     kept_at: u64,
     current: Option<Trial>,
     steps: u64,
+    steps_max: u64,
     ended: Ended,
 }
 
@@ -90,7 +93,8 @@ impl Campaign {
             is_tight: seed % 2 == 1,
             events_max: EVENTS_MAX[(seed % EVENTS_MAX.len() as u64) as usize],
             draws: Sequence::new(seed, Purpose::Search, origin.plan.seed),
-            coverage: Coverage::default(),
+            coverage: Coverage::new(origin.has_program()),
+            steps_max: if origin.has_program() { PROGRAM_STEPS } else { STEPS },
             kept: Vec::new(),
             kept_at: 0,
             current: None,
@@ -114,7 +118,7 @@ impl Campaign {
     }
 
     fn is_over(&self) -> bool {
-        self.steps >= STEPS || self.ended.finding.is_some()
+        self.steps >= self.steps_max || self.ended.finding.is_some()
     }
 
     fn step(&mut self) {
@@ -140,7 +144,8 @@ impl Campaign {
     /// A branch of a kept run, or a run from the origin.
     fn next_trial(&mut self) -> Trial {
         // Early runs are short, so that a simple failure is found in a simple run.
-        let events = self.draws.magnitude(EVENTS_MIN, 2 * EVENTS_MIN + self.events_max * self.steps.pow(2) / STEPS.pow(2));
+        let events =
+            self.draws.magnitude(EVENTS_MIN, 2 * EVENTS_MIN + self.events_max * self.steps.pow(2) / self.steps_max.pow(2));
         let branches = !self.kept.is_empty() && !self.draws.one_in(if self.is_tight { 6 } else { 2 });
         let mut trial = if branches { self.rare_run() } else { self.fresh_run() };
         trial.begin(events, self.is_tight, &self.coverage, &mut self.draws);

@@ -220,6 +220,10 @@ fn one_kind(run: &dyn Run, node: NodeId, draws: &mut Sequence) -> Selector {
 fn on_messages(run: &dyn Run, node: NodeId, acts: &[MessageAct], draws: &mut Sequence) -> Actions {
     let mut messages = run.message_sketches();
     messages.retain(|message| message.from == node || message.to == node);
+    if run.program().is_some() && acts.contains(&MessageAct::Duplicate) {
+        // As in Maelstrom, the user's code may rely on getting each client's request at most once.
+        messages.retain(|message| !run.cluster().is_client(message.from));
+    }
     let (latest_us, share) = (messages.iter().map(|message| message.sent_us).max(), draws.range(1, 2));
     messages.retain(|message| Some(message.sent_us) == latest_us && draws.one_in(share));
     messages.iter().flat_map(|message| acts.iter().map(|act| (0, Action::Message { message: message.id, act: *act }))).collect()

@@ -40,7 +40,8 @@ pub(super) fn vary(origin: &Origin, property: &str, is_tight: bool, draws: &mut 
     if !change(&mut |plan| plan.cluster = Cluster { servers, clients }) {
         change(&mut |plan| plan.cluster.clients = clients);
     }
-    let mut settings = settings(run, &origin.plan, is_tight, draws);
+    // The user's code is written for the plan's timeouts.
+    let mut settings = if origin.has_program() { Vec::new() } else { settings(run, &origin.plan, is_tight, draws) };
     // A refused setting gets a second try, because a later one may allow it.
     for _ in 0..2 {
         settings.retain(|setting| !change(&mut |plan| plan.settings.push(setting.clone())));
@@ -54,6 +55,10 @@ pub(super) fn vary(origin: &Origin, property: &str, is_tight: bool, draws: &mut 
     }
     change(&mut |plan| {
         (plan.network.default, plan.disk) = (channel(is_tight, draws), disk(draws));
+        if origin.has_program() {
+            // This would also duplicate the clients' requests.
+            plan.network.default.duplicate_ppm = 0;
+        }
         if draws.one_in(4)
             && let Ok(run) = systems::open(plan)
         {

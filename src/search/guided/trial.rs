@@ -11,6 +11,7 @@ use super::workload::Workload;
 use crate::base::NodeId;
 use crate::base::random::Sequence;
 use crate::base::time::{MS, SECOND};
+use crate::contract::inspect::Status;
 use crate::contract::run::Run;
 use crate::contract::tolerance::{Strain, Tolerance};
 use crate::search::finding::Finding;
@@ -20,6 +21,9 @@ use crate::sim::plan::{Action, Intervention, Plan};
 use crate::sim::trace::Event;
 use crate::timeline::player::{Player, Stepped};
 use std::rc::Rc;
+
+/// The greatest number of steps that a run of the user's code takes beyond its length, to decide its checks.
+const OVERTIME_STEPS: u64 = 3_000;
 
 /// What a step of a trial led to.
 pub(super) enum Step {
@@ -51,6 +55,7 @@ pub(super) struct Trial {
     /// The kind of each node's last event.
     last_kinds: Vec<u64>,
     steps_left: u64,
+    overtime_left: u64,
     /// The number of steps at the end of the run in which no fault begins.
     calm_steps: u64,
     /// Whether the requests end with the faults, so that the system can come to rest.
@@ -75,6 +80,7 @@ impl Trial {
             agenda: Vec::new(),
             tactics: Vec::new(),
             steps_left: 0,
+            overtime_left: 0,
             calm_steps: 0,
             rests: false,
         }
@@ -83,6 +89,7 @@ impl Trial {
     /// Begins a continuation of this length, with other random delays and often with other faults.
     pub(super) fn begin(&mut self, steps: u64, is_tight: bool, coverage: &Coverage, draws: &mut Sequence) {
         self.steps_left = steps;
+        self.overtime_left = if self.run().program().is_some() { OVERTIME_STEPS } else { 0 };
         self.calm_steps = draws.one_of(if is_tight { [0, 0, 0, steps / 2] } else { [0, 0, steps / 2, steps * 7 / 8] });
         self.workload.resume(self.player.moment().at_us, draws);
         self.rests = draws.one_in(2);
@@ -104,7 +111,7 @@ impl Trial {
 
     /// Executes the next action or event, and reacts to it.
     pub(super) fn step(&mut self, coverage: &mut Coverage, draws: &mut Sequence, counts: &mut Ended) -> Step {
-        let Some(steps_left) = self.steps_left.checked_sub(1) else { return Step::Over };
+        let Some(steps_left) = self.steps_left.checked_sub(1) else { return self.overtime(&mut coverage.latest, draws, counts) };
         self.steps_left = steps_left;
         if self.rests && steps_left == self.calm_steps {
             self.workload.stop();
@@ -126,6 +133,18 @@ impl Trial {
         let is_key = coverage.latest.is_story && weight_ppm >= 1_000_000;
         let state = if is_key { coverage::state(self.player.run()) } else { coverage::combine(before, kind) };
         if coverage.visit(state) { Step::New(state) } else { Step::Usual }
+    }
+
+    /// Takes a step without new faults or requests while a check is undecided, such as one that waits for final reads.
+    fn overtime(&mut self, latest: &mut Occasion, draws: &mut Sequence, counts: &mut Ended) -> Step {
+        let is_quiet = self.agenda.is_empty() && self.player.next_us(&[]).is_none();
+        if self.overtime_left == 0 || is_quiet || self.run().verdicts().iter().all(|verdict| verdict.status != Status::Unknown) {
+            return Step::Over;
+        }
+        self.overtime_left -= 1;
+        self.workload.stop();
+        counts.events += u64::from(self.execute(latest, draws).is_some());
+        self.lookout.look(self.player.run()).map_or(Step::Usual, Step::Reached)
     }
 
     /// Executes the action that is due, or else the run's next event. `None` if there is neither, or if the action is refused.

@@ -10,6 +10,8 @@ mod simpler;
 #[cfg(test)]
 mod tests;
 
+pub(crate) use simpler::generated;
+
 use super::finding::Finding;
 use super::guided::is_promised;
 use super::halving::Halving;
@@ -21,6 +23,8 @@ use std::ops::Range;
 
 /// Maximum number of events across all attempts.
 const EVENTS_MAX: u64 = 20_000_000;
+/// The same for runs of the user's code.
+const PROGRAM_EVENTS_MAX: u64 = 100_000;
 /// A candidate may take half as long again as the finding, plus this time in microseconds and these events.
 const SLACK: Limit = Limit { at_us: 300 * MS, position: 500 };
 
@@ -64,6 +68,7 @@ impl Minimizer {
         let origin = start.unwrap_or_else(|| origin.clone());
         let mut minimizer = Minimizer {
             limit: limit_after(&origin, &finding),
+            events_left: if origin.has_program() { PROGRAM_EVENTS_MAX } else { EVENTS_MAX },
             origin,
             varies,
             best: finding,
@@ -73,7 +78,6 @@ impl Minimizer {
             halving: Halving::new(0),
             simplifications: Vec::new(),
             attempt: None,
-            events_left: EVENTS_MAX,
         };
         // The first attempt replays the finding itself, for its checkpoints.
         minimizer.attempt = minimizer.attempt_of(minimizer.best.plan.clone());

@@ -9,6 +9,8 @@ mod challenge;
 mod course;
 mod ending;
 mod events;
+#[allow(dead_code, reason = "only the Lab handle shows exercises")]
+pub(crate) mod exercise;
 mod lesson;
 mod nodes;
 mod prose;

@@ -1,7 +1,7 @@
 //! Turns the arguments of `netsplit explore` into a query, or says what is wrong with them.
 
 use super::{Arguments, values};
-use crate::cli::{Failure, input, link, load, system_named};
+use crate::cli::{Failure, input, link, load, programs, system_named};
 use netsplit::contract::inspect::SystemInfo;
 use netsplit::contract::run::Run;
 use netsplit::scenario::diagnostic::did_you_mean;
@@ -16,6 +16,7 @@ pub(super) fn read(arguments: &Arguments) -> Result<Query, Failure> {
     let method = if arguments.systematic { Method::Systematic(bounds(arguments)) } else { Method::Guided(seeds(arguments)?) };
     let (plan, moment) = start(arguments)?;
     let plan = changed(one_run(plan, arguments)?, arguments)?;
+    programs::refuse(&plan)?;
     let goal = goal(&*systems::open(&plan)?, arguments)?;
     let from = arguments.from.map_or(moment, |at_us| Moment { at_us, executed: 0 });
     Ok(Query { plan, from, goal, method })
@@ -56,6 +57,9 @@ fn seeds(arguments: &Arguments) -> Result<Seeds, Diagnostic> {
 fn start(arguments: &Arguments) -> Result<(Plan, Moment), Failure> {
     if let Some(name) = &arguments.system {
         let id = system_named(&name.to_ascii_lowercase())?.id;
+        if systems::runs_programs(id) {
+            return Err(programs::refusal().into());
+        }
         let no_plan = || Diagnostic::at("--system", format!("{id} has no default cluster"), "name a scenario instead");
         return Ok((first_plan(id).ok_or_else(no_plan)?, Moment::default()));
     }

@@ -1,0 +1,110 @@
+//! One run of a test, and its verdict.
+
+use super::faults::{self, Episode};
+use super::{Test, Untestable};
+use crate::base::{NodeId, sorted};
+use crate::contract::inspect::{FieldValue, Status, Verdict};
+use crate::contract::program::with_code;
+use crate::contract::run::Run;
+use crate::scenario::Compiled;
+use crate::sim::plan::Plan;
+use crate::sim::trace::NoTrace;
+use crate::systems;
+
+/// The number of events at which a run fails, so that a storm of messages cannot stall a class's grading.
+const EVENTS_MAX: u64 = 100_000;
+
+/// The reason why a run fails its test.
+#[derive(Clone, Debug, PartialEq)]
+#[non_exhaustive]
+pub enum Flaw {
+    /// A check is violated, or still undecided at the end.
+    Check(Box<Verdict>),
+    /// Too few operations succeeded.
+    #[allow(missing_docs, reason = "each field is a number of operations")]
+    FewSuccesses { succeeded: u64, needed: u64, all: u64 },
+    /// The run was stopped after this many events.
+    TooLong(u64),
+}
+
+impl Flaw {
+    /// The id of the violated property, if there is one.
+    pub fn violated(&self) -> Option<&'static str> {
+        match self {
+            Flaw::Check(verdict) if verdict.status == Status::Violated => Some(verdict.property),
+            _ => None,
+        }
+    }
+}
+
+/// The input of one run.
+#[derive(Clone)]
+pub(super) struct Case {
+    /// The plan without its faults.
+    pub(super) calm: Plan,
+    pub(super) episodes: Vec<Episode>,
+    end_us: u64,
+    success_ppm: u32,
+}
+
+impl Case {
+    pub(super) fn new(scenario: &Compiled, code: &str, test: &Test, seed: u64) -> Result<Case, Untestable> {
+        let calm = Plan { seed, faults: Vec::new(), interventions: Vec::new(), ..with_code(&scenario.plan, code) };
+        let servers = open(&calm)?.program().map_or(0, |program| program.servers);
+        let episodes = faults::episodes(test, &calm, servers);
+        Ok(Case { calm, episodes, end_us: scenario.lesson.end_us, success_ppm: test.success_ppm })
+    }
+
+    pub(super) fn plan(&self) -> Plan {
+        let mut faults = self.episodes.concat();
+        sorted::sort_by_key(&mut faults, |planned| planned.at_us);
+        Plan { faults, ..self.calm.clone() }
+    }
+
+    pub(super) fn begin(self) -> Result<Playing, Untestable> {
+        Ok(Playing { run: open(&self.plan())?, case: self })
+    }
+}
+
+fn open(plan: &Plan) -> Result<Box<dyn Run>, Untestable> {
+    let run = systems::open(plan).map_err(Untestable::Plan)?;
+    if run.program().is_none_or(|program| program.waits) { Err(Untestable::Waits) } else { Ok(run) }
+}
+
+/// A case with its run.
+pub(super) struct Playing {
+    pub(super) case: Case,
+    pub(super) run: Box<dyn Run>,
+}
+
+impl Playing {
+    /// Plays to the first violation or the end. Returns false if `spent` interrupts it.
+    pub(super) fn play(&mut self, spent: &mut dyn FnMut() -> bool) -> bool {
+        let Playing { case, run } = self;
+        while run.fallen() == 0 && run.executed() < EVENTS_MAX && run.next_due_us().is_some_and(|us| us <= case.end_us) {
+            run.step(&mut NoTrace);
+            if spent() {
+                return false;
+            }
+        }
+        true
+    }
+
+    /// The number of messages between servers, which the first node has as a field.
+    pub(super) fn server_messages(&self) -> Option<u64> {
+        let field = self.run.node(NodeId(0))?.fields.into_iter().find(|field| field.key.ends_with(".server_messages"))?;
+        if let FieldValue::Int(count) = field.value { count.try_into().ok() } else { None }
+    }
+
+    /// The flaw of a finished run; `None` if it passes.
+    pub(super) fn flaw(&self) -> Option<Flaw> {
+        let verdicts = self.run.verdicts();
+        let check = |status| Some(Flaw::Check(Box::new(verdicts.iter().find(|verdict| verdict.status == status)?.clone())));
+        let (succeeded, all) = (self.run.operations_with("ok") as u64, self.run.operation_count() as u64);
+        let needed = (all * u64::from(self.case.success_ppm)).div_ceil(1_000_000);
+        check(Status::Violated)
+            .or((self.run.executed() >= EVENTS_MAX).then_some(Flaw::TooLong(EVENTS_MAX)))
+            .or((succeeded < needed).then_some(Flaw::FewSuccesses { succeeded, needed, all }))
+            .or_else(|| check(Status::Unknown))
+    }
+}

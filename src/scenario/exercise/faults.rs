@@ -1,0 +1,134 @@
+//! Draws a test's faults from a seed. They do not depend on the code, so all solutions meet the same ones.
+
+use super::Test;
+use crate::base::NodeId;
+use crate::base::random::{Purpose, Sequence};
+use crate::base::time::{MS, SECOND};
+use crate::scenario::schema::{FaultKind, RandomFault, Span};
+use crate::sim::plan::{Action, Channel, ChannelPatch, ChannelRule, ClockAct, Cut, Plan, PlannedAction, Selector};
+
+/// The defaults of a random fault.
+const LASTS_US: (u64, u64) = (500 * MS, 2 * SECOND);
+const GAP_US: (u64, u64) = (200 * MS, SECOND);
+const CHANCE_PPM: u32 = 300_000;
+/// The longest extra delay of a reordered message.
+const REORDER_US: u64 = 300 * MS;
+/// The greatest number of times that one random fault strikes in a run.
+const EPISODES_MAX: usize = 200;
+
+/// A fault with its repair. Shrinking removes them only together, so that correct code passes the shorter run.
+pub(super) type Episode = Vec<PlannedAction>;
+
+impl FaultKind {
+    /// Whether the fault affects each message by chance.
+    pub(crate) fn has_chance(self) -> bool {
+        matches!(self, FaultKind::Loss | FaultKind::Duplicate | FaultKind::Reorder)
+    }
+
+    /// Whether the fault cuts links.
+    pub(crate) fn is_cut(self) -> bool {
+        matches!(self, FaultKind::Partition | FaultKind::Isolate)
+    }
+}
+
+/// The faults of a test in a run of this plan, whose first `servers` nodes run the code. All scripted ones are one episode.
+pub(super) fn episodes(test: &Test, plan: &Plan, servers: u16) -> Vec<Episode> {
+    let mut episodes = Vec::from_iter((!test.scripted.is_empty()).then(|| test.scripted.clone()));
+    let channel_faults = test.random.iter().filter(|random| random.fault.has_chance()).count()
+        + test.scripted.iter().filter(|planned| matches!(planned.action, Action::Channel(_))).count();
+    for (n, &random) in (0..).zip(&test.random) {
+        let mut series = Series {
+            random,
+            servers: (0..servers).map(NodeId).collect(),
+            usual: (channel_faults > 1).then_some(plan.network.default),
+            draws: Sequence::new(plan.seed, Purpose::Nemesis, n << 8 | random.fault as u64),
+            first_victim: Some(NodeId((plan.seed.wrapping_add(n) % u64::from(servers.max(1))) as u16)),
+        };
+        episodes.extend(series.within(test.during_us.start, test.during_us.end));
+    }
+    episodes
+}
+
+/// The episodes of one random fault.
+struct Series {
+    random: RandomFault,
+    servers: Vec<NodeId>,
+    /// The channel that a repair restores, if resetting all channels would also end another fault.
+    usual: Option<Channel>,
+    draws: Sequence,
+    /// The server that is hit first. Seeds take turns, so that a few of them cover all servers.
+    first_victim: Option<NodeId>,
+}
+
+impl Series {
+    fn within(&mut self, start_us: u64, end_us: u64) -> Vec<Episode> {
+        let mut episodes = Vec::new();
+        // A long gap must not leave a run without the fault.
+        let mut at_us = start_us + self.duration_us(self.random.gap, GAP_US) % (end_us - start_us).max(1);
+        while at_us < end_us && episodes.len() < EPISODES_MAX {
+            let lasts_us = self.duration_us(self.random.lasts, LASTS_US);
+            let (fault, repair) = self.strike(lasts_us);
+            let until_us = if repair.is_empty() { at_us } else { end_us.min(at_us + lasts_us) };
+            let at = |at_us| move |action| PlannedAction { at_us, action };
+            episodes.push(fault.into_iter().map(at(at_us)).chain(repair.into_iter().map(at(until_us))).collect());
+            at_us = until_us + self.duration_us(self.random.gap, GAP_US);
+        }
+        episodes
+    }
+
+    /// A duration in whole milliseconds, at least one.
+    fn duration_us(&mut self, span: Option<Span>, default_us: (u64, u64)) -> u64 {
+        let (min_us, max_us) = span.map_or(default_us, |span| (span.min.us, span.max.us));
+        self.draws.range(min_us / MS, max_us / MS).max(1) * MS
+    }
+
+    /// The actions that begin the fault, and those that repair it.
+    fn strike(&mut self, lasts_us: u64) -> (Vec<Action>, Vec<Action>) {
+        let node = self.first_victim.take().or_else(|| self.draws.pick(&self.servers).copied()).unwrap_or_default();
+        let crash = |&node: &NodeId| (Action::Crash(node), Action::Restart { node, empty: false });
+        let (fault, repair) = match self.random.fault {
+            FaultKind::Loss | FaultKind::Duplicate | FaultKind::Reorder => {
+                let ppm = self.random.chance.map_or(CHANCE_PPM, |chance| chance.ppm);
+                let faulty = Channel {
+                    loss_ppm: ppm,
+                    duplicate_ppm: ppm,
+                    reorder_ppm: ppm,
+                    reorder_us_max: REORDER_US,
+                    ..Channel::default()
+                };
+                (self.channel(faulty), self.usual.map_or(Action::ResetChannels, |usual| self.channel(usual)))
+            }
+            FaultKind::Partition => (self.cut(node, self.servers.len() / 2), Action::Heal(Vec::new())),
+            FaultKind::Isolate => (self.cut(node, 1), Action::Heal(Vec::new())),
+            FaultKind::Crash => crash(&node),
+            FaultKind::CrashAll => return self.servers.iter().map(crash).unzip(),
+            FaultKind::Pause => (Action::Pause(node), Action::Resume(node)),
+            FaultKind::ClockJump => return (vec![Action::Clock { node, act: ClockAct::Jump(-(lasts_us as i64)) }], Vec::new()),
+        };
+        (vec![fault], vec![repair])
+    }
+
+    /// The action that gives the links between servers this fault's part of a channel.
+    fn channel(&self, like: Channel) -> Action {
+        let is = |kind| self.random.fault == kind;
+        let set = ChannelPatch {
+            delay_us: None,
+            loss_ppm: is(FaultKind::Loss).then_some(like.loss_ppm),
+            duplicate_ppm: is(FaultKind::Duplicate).then_some(like.duplicate_ppm),
+            reorder_ppm: is(FaultKind::Reorder).then_some(like.reorder_ppm),
+            reorder_us_max: is(FaultKind::Reorder).then_some(like.reorder_us_max),
+        };
+        let select = Selector { from: self.servers.clone(), to: self.servers.clone(), ..Selector::default() };
+        Action::Channel(ChannelRule { select, set })
+    }
+
+    /// A partition with `size` servers on the side of `node`. Clients and services reach both sides.
+    fn cut(&mut self, node: NodeId, size: usize) -> Action {
+        let mut near: Vec<NodeId> = self.servers.iter().copied().filter(|other| *other != node).collect();
+        self.draws.shuffle(&mut near);
+        near.truncate(size.saturating_sub(1));
+        near.push(node);
+        let links = self.servers.iter().flat_map(|from| self.servers.iter().map(move |to| (*from, *to)));
+        Action::Cut(Cut::Links(links.filter(|(from, to)| near.contains(from) != near.contains(to)).collect()))
+    }
+}

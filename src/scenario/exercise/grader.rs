@@ -1,0 +1,95 @@
+//! Plays all runs of an exercise's tests with one code.
+
+use super::case::{Case, Playing};
+use super::{Flaw, Untestable};
+use crate::scenario::Compiled;
+
+/// The results of the finished runs.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Grade {
+    /// The result of each test, in the exercise's order.
+    pub tests: Vec<TestGrade>,
+    /// The number of messages between servers.
+    pub(crate) messages: u64,
+    pub(crate) operations: u64,
+    pub(crate) messages_limit: Option<u32>,
+}
+
+/// The results of one test's finished runs.
+#[derive(Clone, Debug, Default, PartialEq)]
+#[non_exhaustive]
+pub struct TestGrade {
+    /// The number of all its runs.
+    pub seeds: u32,
+    /// The number of finished runs.
+    pub done: u32,
+    /// The number of runs without a flaw.
+    pub passed: u32,
+    /// The first seed whose run fails.
+    pub failure: Option<(u64, Flaw)>,
+}
+
+impl Grade {
+    /// Whether all runs are finished.
+    pub fn is_complete(&self) -> bool {
+        self.tests.iter().all(|test| test.done == test.seeds)
+    }
+
+    /// Whether the code stays below the exercise's limit of messages per operation.
+    pub fn is_within_limit(&self) -> bool {
+        self.messages_limit.is_none_or(|limit| self.messages < u64::from(limit) * self.operations.max(1))
+    }
+
+    /// Whether the code solves the exercise.
+    pub fn passed(&self) -> bool {
+        self.tests.iter().all(|test| test.passed == test.seeds) && self.is_within_limit()
+    }
+}
+
+/// Tests code in slices. The grade does not depend on their sizes.
+pub struct Grader {
+    scenario: Compiled,
+    code: String,
+    grade: Grade,
+    current: Option<Playing>,
+}
+
+impl Grader {
+    /// Prepares the tests of an exercise.
+    pub fn new(scenario: &Compiled, code: &str) -> Result<Grader, Untestable> {
+        let exercise = scenario.lesson.exercise.as_ref().filter(|exercise| !exercise.tests.is_empty());
+        let exercise = exercise.ok_or(Untestable::NoTest)?;
+        let tests = exercise.tests.iter().map(|test| TestGrade { seeds: test.seeds, ..TestGrade::default() }).collect();
+        let grade = Grade { tests, messages_limit: exercise.messages_limit, ..Grade::default() };
+        Ok(Grader { scenario: scenario.clone(), code: code.to_owned(), grade, current: None })
+    }
+
+    /// The results so far.
+    pub fn grade(&self) -> &Grade {
+        &self.grade
+    }
+
+    /// Plays until a run ends or `spent` returns true. Returns whether a run has ended.
+    pub fn work(&mut self, spent: &mut dyn FnMut() -> bool) -> Result<bool, Untestable> {
+        let tests = self.scenario.lesson.exercise.iter().flat_map(|exercise| &exercise.tests);
+        let open = tests.zip(&mut self.grade.tests).find(|(_, result)| result.done < result.seeds);
+        let Some((test, result)) = open else { return Ok(false) };
+        let seed = u64::from(result.done) + 1;
+        let mut playing = match self.current.take() {
+            Some(playing) => playing,
+            None => Case::new(&self.scenario, &self.code, test, seed)?.begin()?,
+        };
+        if !playing.play(spent) {
+            self.current = Some(playing);
+            return Ok(false);
+        }
+        result.done += 1;
+        match playing.flaw() {
+            Some(flaw) => _ = result.failure.get_or_insert((seed, flaw)),
+            None => result.passed += 1,
+        }
+        self.grade.messages += playing.server_messages().unwrap_or(0);
+        self.grade.operations += playing.run.operation_count() as u64;
+        Ok(true)
+    }
+}

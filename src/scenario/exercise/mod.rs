@@ -1,0 +1,59 @@
+//! An exercise: a task for the reader's code, and the tests that judge it.
+//!
+//! A test is a series of `case`s: the exercise's plan with other seeds and `faults`. The [`Grader`] plays them all, and the
+//! [`Shortener`] shrinks one that fails.
+
+mod case;
+mod faults;
+mod grader;
+mod shortener;
+
+pub use case::Flaw;
+pub use grader::{Grade, Grader, TestGrade};
+pub use shortener::{FailingRun, Shortener};
+
+use super::schema::{RandomFault, TaskMessage};
+use crate::contract::validate::OpenError;
+use crate::sim::plan::PlannedAction;
+use serde::{Deserialize, Serialize};
+use std::ops::Range;
+
+/// A task for the reader's code, with its tests.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Exercise {
+    pub(crate) goal: String,
+    pub(crate) hints: Vec<String>,
+    /// The id of the built-in lesson that explains the idea.
+    pub(crate) follows: Option<String>,
+    pub(crate) messages: Vec<TaskMessage>,
+    /// The number of messages per operation that the code must stay below.
+    pub(crate) messages_limit: Option<u32>,
+    pub(crate) tests: Vec<Test>,
+}
+
+/// A series of runs with the seeds from 1 to `seeds`.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) struct Test {
+    pub(crate) name: String,
+    pub(crate) seeds: u32,
+    pub(super) random: Vec<RandomFault>,
+    /// The period of the random faults.
+    pub(super) during_us: Range<u64>,
+    pub(super) scripted: Vec<PlannedAction>,
+    /// The least share of a run's operations that must succeed.
+    pub(super) success_ppm: u32,
+}
+
+/// The reason why code cannot be tested, or a run not be shortened.
+#[derive(Clone, Debug)]
+#[non_exhaustive]
+pub enum Untestable {
+    /// The scenario is no exercise, or lacks the test.
+    NoTest,
+    /// No engine accepts the code.
+    Waits,
+    /// The plan does not open with this code.
+    Plan(OpenError),
+    /// The run to shorten does not fail.
+    Passes,
+}

@@ -1,0 +1,134 @@
+//! Rows for an exercise: its task, and the results of its tests.
+
+use super::RowContext;
+use super::lesson::lesson_text;
+use crate::contract::inspect::Status;
+use crate::contract::program::code_of;
+use crate::scenario::exercise::{Flaw, Grade, TestGrade};
+use crate::scenario::schema::TaskMessage;
+use crate::scenario::{Compiled, Lesson};
+use crate::words::{self, Lang};
+use serde::Serialize;
+
+/// The length in bytes below which a first sentence, such as "n0 halts", is no reason by itself.
+const REASON_MIN: usize = 20;
+
+/// A task for the reader's code. In its texts, backticks enclose code.
+#[derive(Clone, Debug, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Exercise"))]
+pub(crate) struct ExerciseRow {
+    goal: String,
+    hints: Vec<String>,
+    messages: Vec<TaskMessage>,
+    /// The id of the built-in lesson that explains the idea.
+    follows: Option<String>,
+    /// The starting code.
+    code: String,
+    /// The tests, before any run.
+    tests: Vec<TestResult>,
+    /// The number of messages per operation that the code must stay below.
+    messages_limit: Option<u32>,
+}
+
+/// The results of an exercise's tests so far.
+#[derive(Clone, Debug, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub(crate) struct TestReport {
+    /// True if all runs have passed, within the limit of messages.
+    passed: bool,
+    /// The number of finished runs.
+    done: u32,
+    total: u32,
+    tests: Vec<TestResult>,
+    /// Messages between servers, rounded down to a tenth; `None` without operations.
+    messages_per_operation: Option<f64>,
+    within_limit: bool,
+    /// That number and its limit in words; empty without a limit.
+    cost: String,
+}
+
+/// A test, with the numbers of all its runs, the finished ones and the passed ones.
+#[derive(Clone, Debug, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+struct TestResult {
+    name: String,
+    seeds: u32,
+    done: u32,
+    passed: u32,
+    failure: Option<TestFailure>,
+}
+
+/// The first run of a test that failed.
+#[derive(Clone, Debug, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+struct TestFailure {
+    seed: u64,
+    /// The id of the violated property; `None` if the run failed for another reason.
+    property: Option<&'static str>,
+    reason: String,
+}
+
+fn text(lang: Lang, lesson: &Lesson, list: &str, index: usize, own: &str) -> String {
+    lesson_text(lang, lesson, &format!("exercise.{list}.{}", index + 1), own).to_owned()
+}
+
+impl RowContext {
+    /// A scenario's exercise, if it has one.
+    pub(crate) fn exercise(&self, Compiled { plan, lesson }: &Compiled) -> Option<ExerciseRow> {
+        let (lang, exercise) = (self.lang, lesson.exercise.as_ref()?);
+        let message =
+            |(n, own): (_, &TaskMessage)| TaskMessage { text: text(lang, lesson, "messages", n, &own.text), ..own.clone() };
+        Some(ExerciseRow {
+            goal: lesson_text(lang, lesson, "exercise.goal", &exercise.goal).to_owned(),
+            hints: exercise.hints.iter().enumerate().map(|(n, own)| text(lang, lesson, "hints", n, own)).collect(),
+            messages: exercise.messages.iter().enumerate().map(message).collect(),
+            follows: exercise.follows.clone(),
+            code: code_of(plan).unwrap_or_default(),
+            tests: self.test_results(lesson, &[]),
+            messages_limit: exercise.messages_limit,
+        })
+    }
+
+    pub(crate) fn test_report(&self, lesson: &Lesson, grade: &Grade) -> TestReport {
+        let tenths = (grade.messages * 10).checked_div(grade.operations);
+        let cost = tenths.zip(grade.messages_limit).map(|(tenths, limit)| {
+            let n = words::render::thousandths(self.lang, tenths * 100);
+            words::format(self.lang, "exercise.cost", &[("n", &n), ("limit", &limit.to_string())])
+        });
+        TestReport {
+            passed: grade.passed(),
+            done: grade.tests.iter().map(|test| test.done).sum(),
+            total: grade.tests.iter().map(|test| test.seeds).sum(),
+            tests: self.test_results(lesson, &grade.tests),
+            messages_per_operation: tenths.map(|tenths| tenths as f64 / 10.0),
+            within_limit: grade.is_within_limit(),
+            cost: cost.unwrap_or_default(),
+        }
+    }
+
+    fn test_results(&self, lesson: &Lesson, grades: &[TestGrade]) -> Vec<TestResult> {
+        let tests = lesson.exercise.iter().flat_map(|exercise| &exercise.tests).enumerate();
+        let results = tests.map(|(n, test)| {
+            let TestGrade { done, passed, failure, .. } = grades.get(n).cloned().unwrap_or_default();
+            let failure = failure.map(|(seed, flaw)| TestFailure { seed, property: flaw.violated(), reason: self.flaw(&flaw) });
+            TestResult { name: text(self.lang, lesson, "tests", n, &test.name), seeds: test.seeds, done, passed, failure }
+        });
+        results.collect()
+    }
+
+    /// The reason why a run fails. Of a violation it is only the first sentence, because the run shows the rest.
+    pub(crate) fn flaw(&self, flaw: &Flaw) -> String {
+        match flaw {
+            Flaw::Check(verdict) => {
+                let text = words::verdict_sentence(self.lang, verdict, &self.names);
+                let end = text.match_indices(". ").find(|(end, _)| *end >= REASON_MIN && verdict.status == Status::Violated);
+                end.map_or(&*text, |(end, _)| &text[..=end]).to_owned()
+            }
+            Flaw::FewSuccesses { succeeded, needed, all } => {
+                let [n, needed, all] = [succeeded, needed, all].map(u64::to_string);
+                words::format(self.lang, "exercise.few-successes", &[("n", &n), ("needed", &needed), ("all", &all)])
+            }
+            Flaw::TooLong(events) => words::format(self.lang, "exercise.too-long", &[("n", &events.to_string())]),
+        }
+    }
+}

@@ -1,0 +1,120 @@
+//! The Lab's calls for an exercise. Its tests play runs of their own, so they leave the lab usable and outlive it.
+
+use super::answers::{Fallible, answer, row};
+use super::arguments::{Arguments, is_absent};
+use super::lab::{Lab, OpenLab};
+use super::lab_time::aborted;
+use super::panic;
+use super::promises::promise;
+use super::rows::RunWithLesson;
+use crate::scenario::Compiled;
+use crate::scenario::exercise::{FailingRun, Grader, Shortener, Untestable};
+use crate::share::SavedRun;
+use crate::systems;
+use crate::view::problem::Problem;
+use crate::view::rows::RowContext;
+use crate::words::Names;
+use js_sys::{Function, Promise};
+use serde::Serialize;
+use wasm_bindgen::prelude::wasm_bindgen;
+use wasm_bindgen::{JsCast, JsValue};
+
+/// One slice of a job, which returns the job's result once there is one.
+type Slice = Box<dyn FnMut(&mut dyn FnMut() -> bool) -> Result<Option<JsValue>, Untestable>>;
+
+/// The result of `Lab.shortestFailure`.
+#[derive(Serialize)]
+struct FailingRunRow {
+    plan: RunWithLesson,
+    event: u64,
+    at_us: u64,
+    reason: String,
+}
+
+#[wasm_bindgen]
+impl Lab {
+    /// The exercise's task, starting code and tests, whatever the code and faults of this run; null in any other scenario.
+    #[wasm_bindgen(unchecked_return_type = "Exercise | null")]
+    pub fn exercise(&self) -> JsValue {
+        self.get(JsValue::NULL, |opened| opened.playback.row_context().exercise(opened.playback.exercise()?))
+    }
+
+    /// Runs all tests of the exercise with this code. The settings, faults and actions of the open run play no part.
+    #[wasm_bindgen(js_name = testCode, unchecked_return_type = "Promise<Result<TestReport>>")]
+    pub fn test_code(
+        &self,
+        #[wasm_bindgen(unchecked_param_type = "string")] code: JsValue,
+        #[wasm_bindgen(unchecked_optional_param_type = "TestOptions")] options: JsValue,
+    ) -> Promise {
+        self.exercise_job(&options, &|opened, read| {
+            let ((scenario, context), listener) = (exercise_of(opened)?, progress_listener(read, &options)?);
+            let mut grader = Grader::new(scenario, &read.text(&code, "code")?).map_err(|why| problem(read, why))?;
+            let lesson = scenario.lesson.clone();
+            Ok(Box::new(move |spent| {
+                let report = grader.work(spent)?.then(|| row(&context.test_report(&lesson, grader.grade())));
+                if let (Some(listener), Some(report)) = (&listener, &report) {
+                    // A listener's exception does not end the tests.
+                    let _ = listener.call1(&JsValue::UNDEFINED, report);
+                }
+                Ok(report.filter(|_| grader.grade().is_complete()))
+            }))
+        })
+    }
+
+    /// Shrinks the failing run of the test with this index, within a few seconds. Open the plan with the same scenario.
+    #[wasm_bindgen(js_name = shortestFailure, unchecked_return_type = "Promise<Result<FailingRun>>")]
+    pub fn shortest_failure(
+        &self,
+        #[wasm_bindgen(unchecked_param_type = "string")] code: JsValue,
+        #[wasm_bindgen(unchecked_param_type = "number")] test: JsValue,
+        #[wasm_bindgen(unchecked_param_type = "number")] seed: JsValue,
+        #[wasm_bindgen(unchecked_optional_param_type = "JobOptions")] options: JsValue,
+    ) -> Promise {
+        self.exercise_job(&options, &|opened, read| {
+            let (scenario, context) = exercise_of(opened)?;
+            let (code, test, seed) = (read.text(&code, "code")?, read.whole(&test, "test", 1_000)?, read.seed(&seed, "seed")?);
+            let mut shortener = Shortener::new(scenario, &code, test as usize, seed).map_err(|why| problem(read, why))?;
+            let mut lesson = opened.own_text().map(str::to_owned);
+            Ok(Box::new(move |spent| {
+                Ok(shortener.work(spent)?.map(|FailingRun { plan, event, at_us, flaw }| {
+                    let plan = RunWithLesson { engine: None, run: SavedRun::new(plan), lesson: lesson.take() };
+                    row(&FailingRunRow { plan, event, at_us, reason: context.flaw(&flaw) })
+                }))
+            }))
+        })
+    }
+
+    fn exercise_job(&self, options: &JsValue, begin: &dyn Fn(&OpenLab, Arguments) -> Fallible<Slice>) -> Promise {
+        match self.with(|opened, read| Ok((read, read.signal(options)?, begin(opened, read)?))) {
+            Err(problem) => Promise::resolve(&answer(Err(problem))),
+            Ok((read, signal, mut slice)) => promise(move |spent| {
+                let result = match panic::stopped().then_some("stopped").or(aborted(&signal).then_some("aborted")) {
+                    Some(code) => Err(read.problem(code, "", &[])),
+                    None => slice(spent).map_err(|why| problem(read, why)),
+                };
+                result.transpose().map(answer)
+            }),
+        }
+    }
+}
+
+/// The exercise, and the names of its own nodes: the open run may have others.
+fn exercise_of(opened: &OpenLab) -> Fallible<(&Compiled, RowContext)> {
+    let scenario = opened.playback.exercise().ok_or_else(|| problem(opened.read(), Untestable::NoTest))?;
+    Ok((scenario, RowContext { lang: opened.read().lang, names: Names::of(&*systems::open(&scenario.plan)?) }))
+}
+
+fn progress_listener(read: Arguments, options: &JsValue) -> Fallible<Option<Function>> {
+    let listener = Some(read.property(options, "onProgress", "options")?).filter(|listener| !is_absent(listener));
+    let wrong = |_| read.problem("bad-data", "options.onProgress", &[("why", "not a function")]);
+    listener.map(JsCast::dyn_into).transpose().map_err(wrong)
+}
+
+fn problem(read: Arguments, why: Untestable) -> Problem {
+    match why {
+        Untestable::NoTest => read.problem("no-exercise", "", &[]),
+        Untestable::Waits => read.problem("code-waits", "code", &[]),
+        Untestable::Plan(error) => Problem::of_plan(read.lang, error),
+        Untestable::Passes => read.problem("test-passes", "seed", &[]),
+    }
+}
