@@ -40,8 +40,8 @@ test("the course lists its tracks, and unfolds the open scenario's track, one at
     (await layer(page).getByRole("heading", { level: 3 }).allInnerTexts()).map((text) => text.replace(/\s+/g, " ").trim()),
     ["Tour of the main ideas", ...course.tracks.map(({ name }, n) => `${n + 1} ${name}`)],
   );
-  const lessons = course.tracks.flatMap((track) => track.lessons);
-  assert.equal(await status(page).innerText(), `A course of ${lessons.length} lessons in 10 tracks.`);
+  const lessons = course.tracks.flatMap((track) => (track.id === "code" ? [] : track.lessons));
+  assert.equal(await status(page).innerText(), `A course of ${lessons.length} lessons in 11 tracks.`);
   const shows = async ({ lessons, challenge }) =>
     assert.deepEqual(await idsOf(cards(page).getByRole("link")), challenge ? [...lessons, challenge] : lessons);
   await shows(course.tracks.find(({ id }) => id === "rpc"));
@@ -173,7 +173,7 @@ test("All scenarios lists each scenario once, variants after their lesson, and m
   const ids = await idsOf(links);
   assert.deepEqual([...ids].sort(), all.map(({ id }) => id).sort());
   assert.deepEqual(
-    ids.filter((id) => card(id).kind === "lesson"),
+    ids.filter((id) => card(id).lesson !== null),
     course.tracks.flatMap(({ lessons }) => lessons),
   );
   for (const [n, id] of ids.entries()) {

@@ -7,7 +7,11 @@ const FILLED = ".primary:not(netsplit-lab:has(netsplit-turn form) .steps *)";
 
 export const main = (page) => page.locator(FILLED).filter({ visible: true });
 
-export const course = (page) => page.evaluate(() => document.querySelector("netsplit-lab").app.wasm.course);
+/** The course without its track of exercises, which Next does not lead into. */
+export async function course(page) {
+  const { tour, tracks } = await page.evaluate(() => document.querySelector("netsplit-lab").app.wasm.course);
+  return { tour, tracks: tracks.filter(({ id }) => id !== "code") };
+}
 
 /** The header's text, once the open run is drawn. */
 export const header = (page) => drawn(page).then(() => page.locator(".crumb").innerText());

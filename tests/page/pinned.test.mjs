@@ -51,7 +51,9 @@ test("every pinned run has its native fingerprint", async (t) => {
     const isSolved = seed === "steps" && cards.some((card) => card.id === id && card.kind === "challenge");
     rows.push({ id, seed, pinned, solution: isSolved ? await solutionOf(id, folder) : null });
   }
-  assert.deepEqual(new Set(rows.map(({ id }) => id)), new Set(cards.map(({ id }) => id)), "every scenario is pinned");
+  // The native tests have no engine for exercises.
+  const native = cards.filter(({ kind }) => kind !== "exercise");
+  assert.deepEqual(new Set(rows.map(({ id }) => id)), new Set(native.map(({ id }) => id)), "every scenario is pinned");
 
   const found = await page.evaluate(fingerprintsOf, rows);
   const changed = rows.flatMap(({ id, seed, pinned }, n) => (found[n] === pinned ? [] : `${id} ${seed}: ${found[n]}`));

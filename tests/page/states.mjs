@@ -470,6 +470,20 @@ export const states = [
       await page.locator("netsplit-panel").waitFor({ state: "hidden" });
     },
   },
+  {
+    name: "exercise",
+    enter: async (page) => {
+      await page.evaluate(() => void (location.hash = "#own/broadcast"));
+      await page.locator(".exercise-goal").waitFor({ state: "attached" });
+      if (await page.locator("netsplit-panel").isHidden()) await page.getByRole("button", { name: "Open the editor" }).click();
+      await page.getByRole("button", { name: "Run", exact: true }).click();
+      await page.locator("netsplit-caption.violated").waitFor({ state: "attached" });
+    },
+    leave: async (page) => {
+      await page.getByRole("button", { name: "Close the details" }).click();
+      await page.locator("netsplit-panel").waitFor({ state: "hidden" });
+    },
+  },
 ];
 
 /** Plays another scenario up to its violation. */

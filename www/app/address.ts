@@ -40,7 +40,7 @@ export const SEED_MAX = 2n ** 64n - 1n;
 const LOOKS: Record<string, string[]> = {
   // The available views depend on the run.
   view: [],
-  tab: ["inspect", "events", "properties", "faults", "rules", "settings", "messages"],
+  tab: ["inspect", "events", "properties", "faults", "rules", "settings", "messages", "code"],
   level: ["story", "protocol", "everything"],
   filter: [],
   theme: ["light", "dark"],

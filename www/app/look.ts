@@ -8,7 +8,7 @@ import type { OpenRun, Verdict } from "./run.ts";
 import { Sight } from "./sight.ts";
 import type { Time } from "./time.ts";
 
-export type Tab = "messages" | "inspect" | "events" | "properties" | "faults" | "rules" | "settings";
+export type Tab = "code" | "messages" | "inspect" | "events" | "properties" | "faults" | "rules" | "settings";
 
 /** Whether a URL can select the item with this id. */
 export const isLinkable = (id: string) => /^(node|message|link|entry|cell|event|edge|pick|item):./.test(id);
@@ -23,6 +23,9 @@ export type CutMode = {
 
 /** Whether the item is one of those that a view compares in pairs. */
 export const isPickable = (id: string | null): id is `pick:${string}` => id?.startsWith("pick:") ?? false;
+
+/** In a narrow window or an embed, a panel that opened by itself would hide the task before it is read. */
+const hasRoomForPanel = () => innerWidth >= 768 && !document.documentElement.hasAttribute("data-embed");
 
 export class Look {
   view: ViewName = "cluster";
@@ -50,6 +53,8 @@ export class Look {
   cut: CutMode | null = null;
   /** Whether the run opened as a challenge with delivery by hand. */
   #needsMessages = false;
+  /** The scenario of the previous run, if that had a program. */
+  #programOf: string | null = null;
 
   constructor(
     private readonly settings: Settings,
@@ -105,6 +110,13 @@ export class Look {
     this.frames.changed("look");
   }
 
+  /** In a run with a program, selects the message that an event delivers or loses. Returns whether there is one. */
+  selectMessageOf(event: number) {
+    const message = this.run.lab?.programMessage(`event:${event}`);
+    if (message) this.select(`message:${message.id}`);
+    return Boolean(message);
+  }
+
   /** Adds an item to the comparison or takes it out. A third item starts a new comparison. */
   pick(id: string) {
     const picked = isPickable(this.selected) ? this.sight.picked : [];
@@ -155,11 +167,21 @@ export class Look {
   /** Opens the list of messages for a challenge that is solved there, and closes it for the next run. */
   followChallenge() {
     const needs = this.run.limits.challenge?.status === "open" && this.run.need().byHand() === true;
-    // In a narrow window or an embed, the list would hide the task before it is read.
-    const hasRoom = innerWidth >= 768 && !document.documentElement.hasAttribute("data-embed");
-    if (needs && this.tab === null && hasRoom) this.openPanel("messages", false);
+    if (needs && this.tab === null && hasRoomForPanel()) this.openPanel("messages", false);
     else if (!needs && this.#needsMessages && this.tab === "messages") this.openPanel(null);
     this.#needsMessages = needs;
+  }
+
+  /** Opens the code when the reader comes to a program, and closes it for a run without one. */
+  followProgram() {
+    const scenario = this.run.program && (this.run.scenario?.id ?? "");
+    if (scenario === null) {
+      if (this.tab === "code") this.openPanel(null);
+    } else if (scenario !== this.#programOf) {
+      this.lastTab = "code";
+      this.openPanel(hasRoomForPanel() ? "code" : null, false);
+    }
+    this.#programOf = scenario;
   }
 
   setLevel(level: Level) {

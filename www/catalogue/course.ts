@@ -50,7 +50,9 @@ function progressOf(row: Row) {
   const lessons = lessonsOf(row);
   const n = countFinished(lessons);
   if (!nextOf(row)) return t("Finished");
-  return n > 0 ? t("{n} of {all}", { n, all: lessons.length }) : t("{n} {n|lesson|lessons}", { n: lessons.length });
+  if (n > 0) return t("{n} of {all}", { n, all: lessons.length });
+  const all = { n: lessons.length };
+  return lessons[0]?.kind === "exercise" ? t("{n} {n|exercise|exercises}", all) : t("{n} {n|lesson|lessons}", all);
 }
 
 /** One dot for each lesson and a star for the challenge. The count beside them says the same in words. */
@@ -73,7 +75,7 @@ export class Course {
 
   summary() {
     const tracks = this.#tracks();
-    const lessons = tracks.flatMap(lessonsOf);
+    const lessons = tracks.flatMap(lessonsOf).filter(({ kind }) => kind !== "exercise");
     const counts = { tracks: tracks.length, n: countFinished(lessons), all: lessons.length };
     if (counts.n === 0) return t("A course of {all} lessons in {tracks} tracks.", counts);
     return t("A course in {tracks} tracks. You have finished {n} of {all} lessons.", counts);
@@ -148,7 +150,17 @@ export class Course {
           ${unfolded ? null : this.#action(row)}
         </div>
         ${unfolded ? html`<ul class="track-cards" .style=${`--cards: ${row.cards.length}`}>${row.cards.map((card, n) => this.#card(row, card, n + 1))}</ul>` : null}
+        ${unfolded ? this.#freeExercises(row) : null}
       </div>`;
+  }
+
+  /** The track's exercises that have no place in its order, such as a blank one. */
+  #freeExercises({ id, cards }: Row) {
+    return this.host.app.wasm.catalogue
+      .filter((card) => card.track === id && card.kind === "exercise" && !cards.includes(card))
+      .map(
+        (card) => html`<p class="track-more">${t("Or write without a task:")} ${scenarioLink(this.host, card, card.title)}</p>`,
+      );
   }
 
   /** Opens the row's next scenario, or its first one if all are finished. */

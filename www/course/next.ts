@@ -2,7 +2,7 @@
 
 import type { App } from "../app/app.ts";
 import { idOfRun, isChallenge, OWN_TRACK } from "./own-track.ts";
-import { currentTrack, type Track, tourOf } from "./path.ts";
+import { currentTrack, isExercise, lessonTracks, type Track, tourOf } from "./path.ts";
 import { isFinished } from "./progress.ts";
 
 export type WayOn = {
@@ -45,23 +45,26 @@ export function whereNext(app: App): WayOn {
     track: (next === lesson ? track : course.tracks.find((each) => next !== null && each.challenge === next)) ?? null,
     finished: from?.lessons.filter(isFinished) ?? [],
     isPastLessons: !lesson,
-    isCourseFinished: course.tracks.every(({ lessons }) => lessons.every(isFinished)),
+    isCourseFinished: lessonTracks(app).every(({ lessons }) => lessons.every(isFinished)),
   };
 }
 
 /** The lessons of a track that come after `here`. A variant continues at its lesson, and a challenge at the track's start. */
-function restOf({ wasm }: App, { id, lessons }: Track, here: string, parent: string | null | undefined) {
-  // A lecturer's track is left only when all but its challenges are finished.
+function restOf(app: App, { id, lessons }: Track, here: string, parent: string | null | undefined) {
+  // A lecturer's track is left only when all but its challenges and exercises are finished.
   if (id === OWN_TRACK) {
     const at = Math.max(0, lessons.indexOf(lessons.includes(here) ? here : (parent ?? "")));
-    return [...lessons.slice(at), ...lessons.slice(0, at).filter((each) => !isChallenge(wasm, each))];
+    return [
+      ...lessons.slice(at),
+      ...lessons.slice(0, at).filter((each) => !isChallenge(app.wasm, each) && !isExercise(app, each)),
+    ];
   }
   return lessons.slice(Math.max(0, lessons.indexOf(parent ?? here)));
 }
 
 /** The course's tracks in the order in which they follow `from`. The last one is followed by the first. */
 function tracksAfter(app: App, from: Track | undefined): Track[] {
-  const { tracks } = app.wasm.course;
+  const tracks = lessonTracks(app);
   if (!from || from.id === OWN_TRACK) return [tourOf(app), ...tracks];
   const next = tracks.findIndex(({ id }) => id === from.id) + 1;
   return [...tracks.slice(next), ...tracks.slice(0, next)];

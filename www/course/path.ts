@@ -47,6 +47,12 @@ function enteredTrack(app: App, id: string) {
 const homeTrack = (app: App, id: string) =>
   app.wasm.course.tracks.find(({ lessons, challenge }) => lessons.includes(id) || challenge === id);
 
+export const isExercise = ({ wasm }: App, id: string) =>
+  wasm.catalogue.some((card) => card.id === id && card.kind === "exercise");
+
+/** The tracks that Next leads into. Exercises need programming, so the reader enters their track only by choice. */
+export const lessonTracks = (app: App) => app.wasm.course.tracks.filter(({ lessons }) => !isExercise(app, lessons[0] ?? ""));
+
 export const tourOf = (app: App): Track => ({ id: TOUR, name: t("Tour"), lessons: app.wasm.course.tour, challenge: null });
 
 function ownTrackOf({ wasm }: App): Track | undefined {
@@ -62,7 +68,7 @@ export function placeInWords(app: App): string | null {
   const place = { track: track.name, n: track.lessons.indexOf(id) + 1, all: track.lessons.length };
   if (id === track.challenge) return t("{track}, challenge", place);
   if (place.n === 0) return null;
-  return track.id === TOUR || track.id === OWN_TRACK
+  return track.id === TOUR || track.id === OWN_TRACK || isExercise(app, id)
     ? t("{track}, {n} of {all}", place)
     : t("{track}, lesson {n} of {all}", place);
 }

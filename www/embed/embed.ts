@@ -133,8 +133,8 @@ export class Embed {
     if (!app || !this.#playsNext) return;
     const byHost = this.#playsNext === "host";
     this.#playsNext = null;
-    // A challenge's clock must not run before its task has been read.
-    if (app.lab && !app.lab.challenge()) await app.presenter.play(byHost);
+    // A challenge's clock must not run before its task has been read, and an exercise's code would cover its task.
+    if (app.lab && !app.lab.challenge() && !(app.lab.exercise() && app.run.awaitsRun)) await app.presenter.play(byHost);
   }
 }
 

@@ -118,6 +118,7 @@ function regions(more: More) {
       "footer",
       { class: "embed-foot" },
       region("netsplit-time", "region", t("Time")),
+      more.code,
       more.button,
       part("netsplit-views"),
       part("netsplit-full"),
@@ -128,7 +129,10 @@ function regions(more: More) {
 /** Adds or removes the parts that depend on the options and the open run. */
 function arrange(root: LabRoot, options: EmbedOptions, more: More) {
   const isChallenge = Boolean(root.app.lab?.challenge());
-  const { story, actions } = partsOf(options, isChallenge);
+  const isExercise = Boolean(root.app.lab?.exercise());
+  const { story, actions } = partsOf(options, isChallenge || isExercise);
+  // The story of an exercise has a button of its own.
+  more.code.hidden = !root.app.run.program || (story && isExercise);
   const show = (isShown: boolean, element: HTMLElement, before: string) => {
     const present = root.querySelector(element.localName);
     if (!isShown) present?.remove();

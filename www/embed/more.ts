@@ -1,4 +1,4 @@
-/** The parts of a small embed that open over the picture: the controls under More, and the unfolded story. */
+/** The parts of a small embed that open over the picture: the controls under More, the code, and the unfolded story. */
 
 import type { LabRoot } from "../app/root.ts";
 import { h } from "../ui/dom.ts";
@@ -18,6 +18,7 @@ export class More {
     icon("more"),
     h("span", null, t("More")),
   );
+  readonly code = h("button", { type: "button", class: "embed-code", onclick: () => this.root.app.code.reveal() }, t("Code"));
 
   constructor(private readonly root: LabRoot) {
     root.addEventListener("keydown", (event) => this.#escape(event));
@@ -54,7 +55,7 @@ export class More {
 
   /** Clears the picture when the reader turns to it. */
   #uncover(target: Element) {
-    if (target.closest("[data-key=step], .play, netsplit-stage")) this.#fold?.click();
+    if (target.closest("[data-key=step], [data-key=code], .play, netsplit-stage")) this.#fold?.click();
     if (target.closest("[data-key=step], .story-foot, netsplit-step, netsplit-compare, netsplit-stage")) this.setOpen(false);
   }
 

@@ -71,10 +71,10 @@ export function readOptions(search: string, hash: string): EmbedOptions {
   };
 }
 
-/** Which optional parts an embed shows. A challenge cannot be solved without them, so it has both unless they are turned off. */
-export const partsOf = ({ story, actions }: EmbedOptions, isChallenge: boolean) => ({
-  story: story ?? isChallenge,
-  actions: actions ?? isChallenge,
+/** Which optional parts an embed shows. A challenge or an exercise is a task, and has both unless they are turned off. */
+export const partsOf = ({ story, actions }: EmbedOptions, isTask: boolean) => ({
+  story: story ?? isTask,
+  actions: actions ?? isTask,
 });
 
 /** The time at which an embed opens this run, or null for its cursor. A link to the very start would show no running node. */

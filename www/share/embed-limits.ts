@@ -8,9 +8,9 @@ import { check, field, select } from "../ui/fields.ts";
 import { t } from "../ui/language.ts";
 import { count } from "../ui/words.ts";
 
-/** @param isChallenge a challenge has the buttons unless its address turns them off */
-export function limitFields(app: App, isChallenge: boolean) {
-  const usual = isChallenge ? "1" : "0";
+/** @param isTask a challenge or an exercise has the buttons unless its address turns them off */
+export function limitFields(app: App, isTask: boolean) {
+  const usual = isTask ? "1" : "0";
   const actions = select(
     "actions",
     [

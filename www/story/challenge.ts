@@ -10,15 +10,13 @@ import { icon } from "../ui/icons.ts";
 import { t } from "../ui/language.ts";
 import { duration, unbroken } from "../ui/words.ts";
 import { fold, foot } from "./folds.ts";
+import { hintList } from "./hints.ts";
 import { nextLink, related } from "./onward.ts";
 import { explanation, takeawayLine } from "./outcome.ts";
 
-type Places = { rules: HTMLElement; result: HTMLElement; end: HTMLElement };
+export type Places = { rules: HTMLElement; result: HTMLElement; end: HTMLElement };
 
 export class ChallengeStory {
-  /** The texts of the open hints. They stay open when the run restarts. */
-  #openHints = new Set<string>();
-
   /** @param unfold expands the story when it is collapsed to a strip */
   constructor(
     private readonly app: App,
@@ -80,7 +78,7 @@ export class ChallengeStory {
   #help(scenario: ScenarioText, { hints, actions }: Challenge) {
     return [
       this.#told(t("Rules and hints")),
-      this.#hints(hints),
+      hintList(hints),
       actions > 0 && this.#startOver("quiet", t("Start over")),
       this.#skip(scenario),
     ];
@@ -91,7 +89,7 @@ export class ChallengeStory {
     return [
       this.#told(parts.length > 0 ? t("Result and hints") : t("Rules and hints")),
       ...outcome(parts),
-      h("div", { class: "folds" }, this.#hints(hints), this.#setup(scenario, challenge)),
+      h("div", { class: "folds" }, hintList(hints), this.#setup(scenario, challenge)),
       foot(this.#startOver("primary", t("Try again")), this.#skip(scenario)),
     ];
   }
@@ -119,17 +117,6 @@ export class ChallengeStory {
       ),
       foot(nextLink(app, scenario), share),
     ];
-  }
-
-  /** The style sheet shows a hint only while those before it are open. */
-  #hints(hints: string[]) {
-    const folds = hints.map((hint, n) => {
-      const one = fold(`hint-${n}`, t("Hint {n} of {all}", { n: n + 1, all: hints.length }), h("p", null, unbroken(hint)));
-      one.open = this.#openHints.has(hint);
-      one.ontoggle = () => (one.open ? this.#openHints.add(hint) : this.#openHints.delete(hint));
-      return one;
-    });
-    return hints.length > 0 && h("div", { class: "hints", role: "group", "aria-label": t("Hints") }, folds);
   }
 
   #setup(scenario: ScenarioText, challenge: Challenge) {

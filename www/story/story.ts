@@ -5,11 +5,12 @@
 
 import { HOME, isLink, parseAddress } from "../app/address.ts";
 import { startLessonOver } from "../app/run-again.ts";
+import { loadExerciseStory } from "../code/load.ts";
 import { whereNext } from "../course/next.ts";
 import { onProgress } from "../course/progress.ts";
 import type { FoundRun } from "../explorer/explorer.ts";
 import { drawFoundStory, foundHead } from "../explorer/story.ts";
-import type { Challenge, Ending, LessonParts, ScenarioText, StepMark } from "../netsplit.js";
+import type { Challenge, Ending, Exercise, LessonParts, ScenarioText, StepMark } from "../netsplit.js";
 import { drawChoices } from "../pair/featured.ts";
 import { h, redraw, setText } from "../ui/dom.ts";
 import { tighten } from "../ui/fit.ts";
@@ -32,9 +33,13 @@ class Story extends Part {
   #guess = h("div", { class: "story-guess" });
   #steps = h("ol", { class: "steps" });
   #end = h("div", { class: "story-end" });
+  #places = { rules: this.#guess, result: this.#steps, end: this.#end };
   #choices = h("div", { class: "story-choices" });
   #parts: LessonParts | null = null;
   #challenge: ChallengeStory | null = null;
+  #exercise: Exercise | null = null;
+  /** The module that draws an exercise. Undefined until one is opened, and null until it has loaded. */
+  #exerciseStory: Awaited<ReturnType<typeof loadExerciseStory>> | undefined;
   #suggestions: string[] | undefined;
   #title = "";
   /** Tells screen readers that the goal is met, or that a step waits or is stuck. */
@@ -49,6 +54,7 @@ class Story extends Part {
     this.append(this.#head, this.#guess, this.#steps, this.#end, this.#said);
     this.on(["open"], () => this.#opened());
     this.on(["open", "moment", "search"], () => this.#draw(), { slow: true });
+    this.on(["code", "panel"], () => this.#exercise && this.#draw());
     this.onWindow("resize", () => this.#fit());
     this.onDisconnect(onProgress(() => this.app.changed("moment")));
   }
@@ -57,6 +63,7 @@ class Story extends Part {
     const { scenario } = this.app.run;
     if (!scenario || !this.app.lab) return;
     this.#parts = this.app.lab.lessonParts();
+    this.#exercise = this.app.lab.exercise();
     this.#suggestions = this.app.run.limits.offersAll ? freePlayTexts(this.app.lab)?.suggestions : undefined;
     this.querySelector(".opening-story")?.remove();
     // After following a link in the previous story, focus the new story's heading.
@@ -103,7 +110,7 @@ class Story extends Part {
     this.#setUnfolded(open);
     if (!open || !document.activeElement?.matches(".told, body")) return;
     // The rules of a challenge stand above its hints, and may not fit with them.
-    if (this.#guess.querySelector(".challenge-rules")) this.querySelector<HTMLElement>(".unfold")?.focus();
+    if (this.#guess.querySelector(".challenge-rules, .exercise-goal")) this.querySelector<HTMLElement>(".unfold")?.focus();
     else this.#toEnd();
   }
 
@@ -124,6 +131,7 @@ class Story extends Part {
     if (!ending && this.#steps.parentNode !== this) this.#end.before(this.#steps);
     const challenge = lab.challenge();
     if (challenge) return this.#drawChallenge(scenario, { ...challenge, ...challenge.result });
+    if (this.#exercise && !found) return this.#drawExercise(scenario, this.#exercise);
     this.removeAttribute("data-challenge");
     if (found) return this.#drawFound(scenario, found);
     const focused = this.contains(document.activeElement);
@@ -186,9 +194,7 @@ class Story extends Part {
     const isOver = challenge.status !== "open";
     const wasPressed = document.activeElement?.matches("[data-key=step]");
     const wasRestarted = document.activeElement?.matches("[data-key=over]");
-    this.#challenge ??= new ChallengeStory(this.app, { rules: this.#guess, result: this.#steps, end: this.#end }, () =>
-      this.#unfold(),
-    );
+    this.#challenge ??= new ChallengeStory(this.app, this.#places, () => this.#unfold());
     this.#challenge.draw(scenario, challenge);
     this.dataset.challenge = challenge.may.length > 0 || isSolved ? "actions" : "switches";
     this.removeAttribute("data-asking");
@@ -198,6 +204,22 @@ class Story extends Part {
     if (isOver && wasPressed) this.#toEnd();
     // The button that starts over disappears, and the focus would land on the one that gives a hint away.
     if (wasRestarted && !this.#end.querySelector("[data-key=over]")) this.#steps.querySelector("button")?.focus();
+  }
+
+  /** An exercise has the layout of a challenge. */
+  #drawExercise(scenario: ScenarioText, exercise: Exercise) {
+    this.dataset.challenge = "exercise";
+    this.removeAttribute("data-asking");
+    setText(this.#said, "");
+    if (this.#exerciseStory)
+      return this.#exerciseStory.drawExercise(this.app, scenario, exercise, this.#places, () => this.#unfold());
+    for (const place of Object.values(this.#places)) redraw(place, null, () => []);
+    if (this.#exerciseStory === null) return;
+    this.#exerciseStory = null;
+    void loadExerciseStory(this.#guess).then((module) => {
+      this.#exerciseStory = module;
+      if (this.isConnected) this.#draw();
+    });
   }
 
   /** A long setup gets smaller type, so that the pinned step does not cover the answers. */

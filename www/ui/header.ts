@@ -46,6 +46,7 @@ class Header extends Part {
   get #kind() {
     const { lab } = this.app;
     if (lab?.challenge()) return t("Challenge");
+    if (lab?.exercise()) return t("Exercise");
     return lab?.lessonParts()?.incident ? t("Incident") : null;
   }
 }

@@ -1,0 +1,56 @@
+/** The File menu of the Code tab. Code that a file or the starting code replaces is kept, also across a reload. */
+
+import type { App } from "../app/app.ts";
+import { tracked } from "../app/settled.ts";
+import { Store } from "../course/storage.ts";
+import { fileName, save, textIn } from "../share/run-file.ts";
+import { h } from "../ui/dom.ts";
+import { t } from "../ui/language.ts";
+import { openMenu } from "../ui/menu.ts";
+
+/** The largest file that the editor opens. *Run* has a lower limit, and says so. */
+const FILE_BYTES_MAX = 1 << 18;
+
+const replaced = new Store("localStorage", "netsplit.replaced-code.");
+
+/** The name of the editor's document. The reader's code and shared code are two documents. */
+export const documentName = ({ code: { drafts } }: App) => `${drafts.version === "mine" ? "mine" : "shared"}.${drafts.key}`;
+
+export function openFileMenu(app: App, at: Element) {
+  const { text, program } = app.code;
+  const name = `${fileName(app.run.scenario?.id || (program?.workload ?? ""))}.js`;
+  const replacing = (label: string, other: string | null) => ({
+    label,
+    offered: other !== null && other !== text,
+    run: () => replace(app, other ?? text),
+  });
+  const items = [
+    { label: t("Save as a file"), run: () => save(name, "text/javascript", text) },
+    { label: t("Open a file…"), run: () => chooseFile(app) },
+    replacing(t("Back to the starting code"), app.lab?.exercise()?.code ?? null),
+    replacing(t("Restore the replaced code"), replaced.get(documentName(app))),
+  ];
+  openMenu(t("Code"), items, at);
+}
+
+function chooseFile(app: App) {
+  const input = h("input", { type: "file", accept: ".js,.mjs,.txt" });
+  input.onchange = () => input.files?.[0] && openCodeFile(app, input.files[0]);
+  input.click();
+}
+
+/** Puts a file's text into the editor, without running it. */
+export async function openCodeFile(app: App, file: File) {
+  const text = file.size > FILE_BYTES_MAX ? null : await tracked(textIn(file)).catch(() => null);
+  if (text !== null && !text.includes("\0")) return replace(app, text.replace(/\r\n?/g, "\n"));
+  app.code.refusal = t("{file} is too large, or is not a text file.", { file: file.name });
+  app.changed("code");
+}
+
+function replace(app: App, text: string) {
+  const before = app.code.text;
+  app.code.edit(text);
+  if (before === text || before === app.lab?.exercise()?.code) return;
+  replaced.set(documentName(app), before);
+  app.caption.say(t("The File menu can restore the code that was replaced."));
+}
