@@ -19,7 +19,7 @@ const npm = fileURLToPath(new URL("../npm/", import.meta.url));
 export async function writeModule(site, outfile, level) {
   await build({
     entryPoints: [join(npm, "netsplit.js")],
-    outfile,
+    outfile: resolve(outfile),
     bundle: true,
     format: "esm",
     target: "es2022",

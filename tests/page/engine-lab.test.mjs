@@ -3,35 +3,12 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { search } from "./explorer.mjs";
 import { laboratory } from "./harness.mjs";
-import { headless } from "./headless.mjs";
-import { GOSSIP, RUNAWAYS, typeAndRun, withCode } from "./programs.mjs";
+import { headless, inPackage, inPage } from "./headless.mjs";
+import { GOSSIP, RUNAWAYS, typeAndRun } from "./programs.mjs";
 
 const netsplit = await headless();
 const lab = laboratory();
-const PLAN = netsplit.Lab.open({ scenario: "own/broadcast" }).value.plan();
 const visit = (t, prepare) => lab.visit(t, { path: "#own/broadcast", calm: true, prepare });
-
-async function inPackage(code, until_us) {
-  const { value: run } = netsplit.Lab.open({ plan: withCode(PLAN, code) });
-  await run.seekTime(until_us);
-  const result = { fingerprint: run.fingerprint(), errors: run.programErrors() };
-  run.free();
-  return result;
-}
-
-const inPage = (page, code, until_us) =>
-  page.evaluate(
-    async ([plan, code, until_us]) => {
-      const { wasm } = document.querySelector("netsplit-lab").app;
-      await wasm.allowCode(code);
-      const { value: run } = wasm.core.open({ plan });
-      await run.seekTime(until_us);
-      const result = { fingerprint: run.fingerprint(), errors: run.programErrors() };
-      run.free();
-      return result;
-    },
-    [withCode(PLAN, code), code, until_us],
-  );
 
 test("the page and the package halt the same node in the same way, and then give the same run", async (t) => {
   const { page } = await visit(t, async (page) => {
@@ -72,7 +49,7 @@ test("an engine that throws halts the nodes, and without an engine a run waits",
   netsplit.setEngine({ accepts: () => true, start: () => assert.fail() });
   assert.equal((await inPackage("", 1000)).errors[0].kind, "thrown");
   netsplit.setEngine(null);
-  assert.ok(netsplit.Lab.open({ plan: PLAN }).value.program().waits);
+  assert.ok(netsplit.Lab.open({ scenario: "own/broadcast" }).value.program().waits);
 });
 
 test("Run works after a failed download of the engine, and after a trap", async (t) => {
@@ -80,7 +57,7 @@ test("Run works after a failed download of the engine, and after a trap", async 
   const { page } = opened;
   opened.expectComplaint(/quickjs|panicForTest/);
   assert.deepEqual(
-    opened.requests.filter((url) => /quickjs|engine|editor/.test(url)),
+    opened.requests.filter((url) => /quickjs|engine|tab-/.test(url)),
     [],
   );
   await page.route(/quickjs/, (route) => route.abort());

@@ -5,6 +5,8 @@ import { after, before, test } from "node:test";
 import { SMALL, search } from "./explorer.mjs";
 import { launchFirefox } from "./firefox.mjs";
 import { serve, sizes } from "./harness.mjs";
+import { inPackage, inPage } from "./headless.mjs";
+import { GOSSIP, RUNAWAYS } from "./programs.mjs";
 
 let site;
 let browser;
@@ -85,4 +87,10 @@ test("in Firefox, a lesson of every system has its native fingerprint", async (t
   });
   assert.deepEqual(new Set(Object.keys(found)), new Set([...pinned.keys()].map((id) => id.split("/")[0])));
   for (const { id, fingerprint } of Object.values(found)) assert.equal(fingerprint, pinned.get(id), id);
+});
+
+test("code gives the same run as in the npm package, also when its stack overflows", async (t) => {
+  const page = await visit(t);
+  const overflows = RUNAWAYS.filter(([kind]) => kind === "stack").map(([, code]) => `if (node.id === "n1") { ${code} }`);
+  for (const code of [...overflows, GOSSIP]) assert.deepEqual(await inPage(page, code, 2e6), await inPackage(code, 2e6), code);
 });

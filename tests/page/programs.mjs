@@ -62,6 +62,3 @@ async function tell(peer) {
 setInterval(() => node.peers.forEach(tell), 200 + Math.random() * 50);
 node.show(() => ({ seen: seen.size }));
 `;
-
-/** The plan with other code. */
-export const withCode = (plan, code) => ({ ...plan, design: JSON.stringify({ ...JSON.parse(plan.design), code }) });

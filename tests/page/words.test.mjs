@@ -86,6 +86,8 @@ const NAMES = new Set(["Enter", "Escape", "Home", "End", "Tab", "Space", "Netspl
 
 test("what looks like a text of the page goes through t", async () => {
   for (const path of await modules()) {
+    // The engine's texts are JavaScript errors. Code can catch and send them, so they must not depend on the language.
+    if (path.startsWith("engine/")) continue;
     // The engine's errors are part of a run, and English like those of JavaScript.
     if (path.startsWith("engine/")) continue;
     const code = (await source(path)).replaceAll(/\/\*[\s\S]*?\*\/|^\s*\/\/.*$/gm, "");
