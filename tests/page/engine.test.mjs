@@ -105,8 +105,8 @@ for (const [code, message, line = 2] of [
   ["if (true) {", /^SyntaxError/, 3],
   ["await node.save(1)", /outside an async function/],
   ['import("fs")', /without import/],
-  ["console.log();\nwhile (true) {}", /too long/, 3],
-  ["let done;\nwhile (!done) {}", /too long/, 3],
+  ["console.log();\nwhile (true) {}", /^time$/, 3],
+  ["let done;\nwhile (!done) {}", /^time$/, 3],
   ["cuont++", /'cuont' is not defined/],
   ["const a = 1;\n\nconst b = cuont;", /'cuont' is not defined/, 4],
   ["const a = 1;\n\na = 2;", /read-only/, 4],
@@ -130,7 +130,7 @@ for (const [code, message, line = 2] of [
 ])
   test(`the mistake ${JSON.stringify(code)} is explained at its line`, () => {
     const error = errorOf(code);
-    assert.match(error.message, message);
+    assert.match(error.message ?? error.kind, message);
     assert.equal(error.line, line);
   });
 

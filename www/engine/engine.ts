@@ -6,7 +6,7 @@
  */
 
 import type { Engine, Program } from "../netsplit.js";
-import { CODE_FILE, EXCEEDED, type Failure, LIMITS } from "./limits.ts";
+import { CODE_FILE, type Failure, LIMITS } from "./limits.ts";
 import { type Image, Machine } from "./machine.ts";
 import { Machines } from "./machines.ts";
 import { explained, scriptOf } from "./script.ts";
@@ -83,7 +83,7 @@ export class QuickJsEngine implements Engine {
   #answer(machine: Machine, input: string, script: string): string | { error: Failure } {
     try {
       const answer = this.#step(machine, input);
-      if (answer.length > ANSWER_LENGTH_MAX) return { error: { kind: "size", message: EXCEEDED.size } };
+      if (answer.length > ANSWER_LENGTH_MAX) return { error: { kind: "size" } };
       if (!answer.startsWith('{"error"')) return machine.exceeded ? { error: failureOf(machine, null) } : answer;
       const last = JSON.parse(answer);
       return { ...last, error: explained(last.error, script) };
@@ -115,5 +115,5 @@ function wallClockOf(input: string) {
 function failureOf({ exceeded }: Machine, error: unknown): Failure {
   const overflowed = error instanceof Error && ["RangeError", "InternalError"].includes(error.name);
   const kind = exceeded ?? (overflowed ? "stack" : null);
-  return kind ? { kind, message: EXCEEDED[kind] } : { kind: "thrown", message: "InternalError: the engine stopped" };
+  return kind ? { kind } : { kind: "thrown", message: "InternalError: the engine stopped" };
 }

@@ -22,20 +22,11 @@ export const LIMITS = {
   stepLength: 1 << 20,
 };
 
-/** The message for each kind of limit. */
-export const EXCEEDED = {
-  time: "The code ran for too long without waiting.",
-  memory: "The code used too much memory.",
-  stack: "The calls are nested too deeply.",
-  messages: "The code sent or saved too often in one step.",
-  log: "The code printed too many lines in one step.",
-  size: "The code sent, saved or showed too much data.",
-};
-
-export type Limit = keyof typeof EXCEEDED;
+/** The kinds of limit. Their failures have no message, because the lab explains them in the reader's language. */
+export type Limit = "time" | "memory" | "stack" | "messages" | "log" | "size";
 
 /** The reason why a node halts. `line` and `column` count from 1. */
-export type Failure = { kind: Limit | "syntax" | "thrown"; message: string; line?: number; column?: number };
+export type Failure = { kind: Limit | "syntax" | "thrown"; message?: string; line?: number; column?: number };
 
 /** The file name of the user's code in stack traces. */
 export const CODE_FILE = "node.js";

@@ -1,6 +1,6 @@
 /** The effects of the current step, and their limits. */
 
-import { CODE_FILE, EXCEEDED, type Failure, LIMITS, type Limit } from "../limits.ts";
+import { CODE_FILE, type Failure, LIMITS, type Limit } from "../limits.ts";
 import { textOf } from "./text.ts";
 
 export type Line = number | undefined;
@@ -42,13 +42,13 @@ export function fail(error: unknown, kind: Failure["kind"] = "thrown") {
 /** Makes a limit the reason for halting, at the line of the error that it caused. */
 export function blame(kind: Limit) {
   if (step.failure && step.failure.kind !== "thrown") return;
-  step.failure = { kind, message: EXCEEDED[kind], line: step.failure?.line ?? step.line };
+  step.failure = { kind, line: step.failure?.line ?? step.line };
 }
 
 /** Halts the node, even if the code catches the error. */
 export function exceed(kind: Limit, line = currentLine()): never {
-  step.failure ??= { kind, message: EXCEEDED[kind], line };
-  throw EXCEEDED[kind];
+  step.failure ??= { kind, line };
+  throw new RangeError(`limit exceeded: ${kind}`);
 }
 
 /** A value that leaves the node, as JSON. */
