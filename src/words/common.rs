@@ -328,7 +328,7 @@ pub(super) static TEXTS: &[(&str, &str)] = &[
     ("change.fixed", "\"{rule}\" corrected"),
     ("change.of", "{change} ({owner})"),
     ("exercise.cost", "Messages per operation: {n}. The goal is under {limit}."),
-    ("exercise.few-successes", "{n} of {all} operations succeeded, and the test needs {needed}."),
+    ("exercise.few-successes", "Too few operations succeeded: {n} of {all}. The test needs {needed}."),
     ("exercise.too-long", "The run was stopped after {n} {n|event|events}. Send fewer messages."),
     ("error.no-exercise", "This scenario has no such test."),
     ("error.no-exercise.hint", "Open an exercise that has tests."),

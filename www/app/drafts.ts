@@ -8,6 +8,8 @@ export type Version = "mine" | "shared" | "copy";
 const texts = new Store("localStorage", "netsplit.code.");
 /** The version that this tab shows of each exercise. */
 const shown = new Store("sessionStorage", "netsplit.code.");
+/** The last text of each document that was replaced as a whole. */
+const replaced = new Store("localStorage", "netsplit.replaced-code.");
 
 export class Drafts {
   version: Version = "mine";
@@ -29,6 +31,20 @@ export class Drafts {
     return !texts.isUnsaved(`${this.version} ${this.key}`);
   }
 
+  /** The name of the editor's document. The reader's code and shared code are two documents. */
+  get document() {
+    return `${this.version === "mine" ? "mine" : "shared"}.${this.key}`;
+  }
+
+  /** The text that the File menu can restore. */
+  get replaced() {
+    return replaced.get(this.document);
+  }
+
+  set replaced(text) {
+    replaced.set(this.document, text);
+  }
+
   textOf(version: Version) {
     return version === "shared" ? this.shared : texts.get(`${version} ${this.key}`);
   }
@@ -45,9 +61,13 @@ export class Drafts {
     this.store(this.version === "shared" ? copy : this.version, text);
   }
 
+  /** A stored text that the editor did not show, such as another tab's, stays restorable. */
   store(version: "mine" | "copy", text: string) {
+    const stored = this.textOf(version);
+    const isUnseen = stored !== null && stored !== this.text && stored !== text;
     texts.set(`${version} ${this.key}`, text);
     this.show(version);
+    if (isUnseen) this.replaced = stored;
   }
 }
 

@@ -2,7 +2,6 @@
 
 import type { App } from "../app/app.ts";
 import { tracked } from "../app/settled.ts";
-import { Store } from "../course/storage.ts";
 import { fileName, save, textIn } from "../share/run-file.ts";
 import { h } from "../ui/dom.ts";
 import { t } from "../ui/language.ts";
@@ -10,11 +9,6 @@ import { openMenu } from "../ui/menu.ts";
 
 /** The largest file that the editor opens. *Run* has a lower limit, and says so. */
 const FILE_BYTES_MAX = 1 << 18;
-
-const replaced = new Store("localStorage", "netsplit.replaced-code.");
-
-/** The name of the editor's document. The reader's code and shared code are two documents. */
-export const documentName = ({ code: { drafts } }: App) => `${drafts.version === "mine" ? "mine" : "shared"}.${drafts.key}`;
 
 export function openFileMenu(app: App, at: Element) {
   const { text, program } = app.code;
@@ -28,7 +22,7 @@ export function openFileMenu(app: App, at: Element) {
     { label: t("Save as a file"), run: () => save(name, "text/javascript", text) },
     { label: t("Open a file…"), run: () => chooseFile(app) },
     replacing(t("Back to the starting code"), app.lab?.exercise()?.code ?? null),
-    replacing(t("Restore the replaced code"), replaced.get(documentName(app))),
+    replacing(t("Restore the replaced code"), app.code.drafts.replaced),
   ];
   openMenu(t("Code"), items, at);
 }
@@ -51,6 +45,6 @@ function replace(app: App, text: string) {
   const before = app.code.text;
   app.code.edit(text);
   if (before === text || before === app.lab?.exercise()?.code) return;
-  replaced.set(documentName(app), before);
+  app.code.drafts.replaced = before;
   app.caption.say(t("The File menu can restore the code that was replaced."));
 }

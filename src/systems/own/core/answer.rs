@@ -138,7 +138,7 @@ fn read_error(json: &str) -> Option<Failure> {
 fn read_send(json: &str, design: &Design) -> Result<(NodeId, Message), Failure> {
     let members = well_formed(Members::of(json))?;
     let (dest, line) = (members.text("dest").unwrap_or_default(), line_of(&members));
-    let to = design.node(&dest).ok_or_else(|| Failure::new(&notes::DESTINATION, line).saying(&dest))?;
+    let to = design.node(&dest).ok_or_else(|| Failure::new(&notes::DESTINATION, line).saying(&format!("dest: \"{dest}\"")))?;
     let message = Message::from_json(members.get("body").unwrap_or("null"), line);
     if message.type_name().is_empty() { Err(Failure::new(&notes::BODY, line)) } else { Ok((to, message)) }
 }
