@@ -349,9 +349,10 @@ fn the_page_names_no_system() {
         // The ARIA role `region` and the time bar's mark `commit` have the names of systems.
         let source = fs::read_to_string(&path).expect("a readable module");
         let source = source.replace(r#"["commit", run.term("#, "[run.term(").replace(r#"class: "commit""#, "");
-        // So has a lecturer's own track.
-        let has_own = ["course/own-track.ts", "course/own-track-row.ts"];
-        let source = if has_own.iter().any(|module| path.ends_with(module)) { source.replace(r#""own""#, "") } else { source };
+        // So has a lecturer's own track, and a limit of the engine has the name of a view.
+        let namesakes = [("course/own-track.ts", "own"), ("course/own-track-row.ts", "own"), ("engine/limits.ts", "log")];
+        let here = namesakes.iter().filter(|(module, _)| path.ends_with(module));
+        let source = here.fold(source, |source, (_, word)| source.replace(&format!("{word:?}"), ""));
         let named = systems_named(&source.replace(r#"role: "region""#, "").replace(r#", "region", t("#, ", t("));
         complaints.extend(named.into_iter().map(|name| format!("{}: \"{name}\"", path.display())));
     }
