@@ -61,7 +61,8 @@ impl Lock {
         let holder = *self.holder.get_or_insert(grant);
         if holder.client != grant.client {
             let note = Note::new(&notes::ONE_HOLDER_VIOLATED, [grant.client.0.into(), holder.client.0.into(), holder.at_us]);
-            step.fail_reply(PropertyId::OneHolder, note, &[holder.event]);
+            let nodes = [step.event.peer, grant.client, holder.client];
+            step.fail(PropertyId::OneHolder, note, &[holder.event, step.event.cause], &nodes);
         }
     }
 

@@ -72,7 +72,7 @@ struct Step<'a> {
 }
 
 impl<'a> Step<'a> {
-    /// Records a violation, if the workload has the property. `nodes` are the servers at fault.
+    /// Records a violation, if the workload has the property. `nodes` are the servers at fault, then the affected clients.
     fn fail(&mut self, property: PropertyId, note: Note, earlier: &[EventId], nodes: &[NodeId]) {
         if properties_of(self.world.deployment().design.workload).contains(&property) {
             self.violations.at(property, self.event, note, earlier, nodes);
@@ -81,7 +81,8 @@ impl<'a> Step<'a> {
 
     /// Records a violation by the reply that a client has just received.
     fn fail_reply(&mut self, property: PropertyId, note: Note, earlier: &[EventId]) {
-        self.fail(property, note, &[earlier, &[self.event.cause]].concat(), &[self.event.peer]);
+        let nodes = [&[self.event.peer], self.event.node().as_slice()].concat();
+        self.fail(property, note, &[earlier, &[self.event.cause]].concat(), &nodes);
     }
 
     /// The sender of the delivered message, as a note's argument.

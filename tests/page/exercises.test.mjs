@@ -1,0 +1,80 @@
+// The built-in exercises, judged and drawn by the npm package.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { headless } from "./headless.mjs";
+import { EXERCISES, solution } from "./solutions.mjs";
+
+const { Lab, course } = await headless();
+
+function need({ ok, value, error }) {
+  assert.ok(ok, error?.message);
+  return value;
+}
+
+function open(t, options) {
+  const lab = need(Lab.open(options));
+  t.after(() => lab.free());
+  return lab;
+}
+
+/** Tests code up to its first failure. The result's `text` is "passed" if there is none. */
+async function judge(lab, code) {
+  const stop = new AbortController();
+  let first;
+  const onProgress = ({ tests }) => {
+    const index = tests.findIndex(({ failure }) => failure);
+    if (index < 0) return;
+    const { property, reason, seed } = tests[index].failure;
+    first = { index, seed, property, text: `${tests[index].name}: ${property ?? reason}` };
+    stop.abort();
+  };
+  const result = await lab.testCode(code, { signal: stop.signal, onProgress });
+  return first ?? { text: need(result).passed ? "passed" : result.value.cost };
+}
+
+/** The properties with a status at the end of the run. */
+async function atEnd(lab, status) {
+  await lab.seekTime(lab.scenario().end_us);
+  return lab.verdicts().flatMap((verdict) => (verdict.status === status ? verdict.property : []));
+}
+
+function drawnText(lab) {
+  const svg = need(lab.svg(lab.scenario().view, { width: 580, height: 480 }));
+  return Array.from(svg.matchAll(/<text[^>]*>([^<]*)/g), ([, text]) => text).join(" ");
+}
+
+test("every exercise of the track is tested", () => {
+  const ids = Object.keys(EXERCISES).map((name) => `own/${name}`);
+  assert.deepEqual(course().tracks.find(({ id }) => id === "code").lessons, ids);
+});
+
+for (const [name, { drawn, start, empty = /^No faults: code-runs/, wrong, others = [] }] of Object.entries(EXERCISES)) {
+  const scenario = `own/${name}`;
+  const solved = (t, plan) =>
+    open(t, { scenario, plan: { ...plan, design: JSON.stringify({ ...JSON.parse(plan.design), code: solution(name) }) } });
+
+  test(`${scenario}: the picture shows the starting code's failure, and the solution survives that run`, async (t) => {
+    const lab = open(t, { scenario });
+    assert.equal(lab.exercise().hints.length, 3);
+    assert.doesNotMatch(lab.exercise().code, /.{61}/, "each line fits the editor");
+    assert.notDeepEqual(await atEnd(lab, "violated"), []);
+    assert.match(drawnText(lab), drawn);
+    assert.equal((await atEnd(solved(t, lab.plan()), "holds")).length, lab.verdicts().length);
+  });
+
+  test(`${scenario}: the starting code fails a test, and the solution survives its shortest run`, async (t) => {
+    const lab = open(t, { scenario });
+    const { code } = lab.exercise();
+    const { index, seed, property, text } = await judge(lab, code);
+    assert.match(text, start);
+    const { plan } = need(await lab.shortestFailure(code, index, seed));
+    assert.ok((await atEnd(open(t, { scenario, plan }), "violated")).includes(property));
+    assert.deepEqual(await atEnd(solved(t, plan), "violated"), []);
+  });
+
+  test(`${scenario}: correct code passes, and empty or wrong code fails for the intended reason`, async (t) => {
+    const lab = open(t, { scenario });
+    const correct = [solution(name), ...others].map((code) => [code, /^passed$/]);
+    for (const [code, result] of [...correct, ["", empty], ...wrong]) assert.match((await judge(lab, code)).text, result);
+  });
+}

@@ -1,0 +1,1 @@
+node.on("echo", (body) => ({ echo: body.echo }));
