@@ -141,6 +141,10 @@ impl Texts for RunTexts<'_> {
         self.0.row_context().names.messages.get(label as usize).map_or_else(String::new, |kind| kind.name.to_owned())
     }
 
+    fn message_type(&self, event: u32) -> Option<String> {
+        Some(self.0.message_of(&self.0.session.event(event.into())?)?.name())
+    }
+
     fn chips(&self) -> Vec<Chip> {
         self.0.stage_chips(&ViewOptions { verdicts_elsewhere: true, ..ViewOptions::default() })
     }

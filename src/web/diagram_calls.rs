@@ -189,7 +189,11 @@ macro_rules! diagram_calls {
                                 Some(edge) => SpaceTimeHit {
                                     kind: "message",
                                     event: Some(edge.to),
-                                    text: [texts.message(edge.label), texts.event(edge.to)].join(": "),
+                                    text: [
+                                        texts.message_type(edge.to).unwrap_or_else(|| texts.message(edge.label)),
+                                        texts.event(edge.to),
+                                    ]
+                                    .join(": "),
                                     ..nothing
                                 },
                                 None => nothing,

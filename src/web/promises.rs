@@ -15,6 +15,10 @@ extern "C" {
     /// Milliseconds on a clock that does not go backwards; in windows and in workers.
     #[wasm_bindgen(js_namespace = performance, js_name = now)]
     fn now_ms() -> f64;
+
+    /// Node's function for a task of its own. Browsers have none.
+    #[wasm_bindgen(thread_local_v2, js_name = setImmediate)]
+    static SET_IMMEDIATE: Option<Function>;
 }
 
 /// Says whether so many milliseconds have gone since it was made.
@@ -75,8 +79,11 @@ impl Queue {
     fn ring(&self) {
         if let Some(channel) = self.channel() {
             channel.receiver.set_onmessage(Some(&channel.on_message));
-            // A message without content can always be cloned.
-            let _ = channel.sender.post_message(&JsValue::NULL);
+            // Node handles a thousand messages before any timer, such as that of an abort signal. Neither call can fail.
+            let _ = SET_IMMEDIATE.with(|set_immediate| match set_immediate {
+                Some(set_immediate) => set_immediate.call1(&JsValue::UNDEFINED, &channel.on_message).map(drop),
+                None => channel.sender.post_message(&JsValue::NULL),
+            });
         }
     }
 

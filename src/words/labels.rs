@@ -6,15 +6,22 @@ use crate::base::{EventId, NodeId};
 use crate::contract::inspect::{EntryState, EntryView, Field, FieldValue, Fill, LinkView, MessageView, NodeStatus, NodeView};
 use crate::sim::trace::{Event, EventKind};
 
+/// The key of a field that names a message in place of its kind.
+pub(crate) const MESSAGE_TYPE: &str = "program.message-type";
+
 /// The outcome of a message, where and when: `AppendEntries from S1, delivered to S3 at 1.204 s.` `None` for other events.
 pub fn fate(lang: Lang, event: &Event, names: &Names) -> Option<String> {
+    fate_of(lang, event, names.messages.get(usize::from(event.sub)).map_or("?", |kind| kind.name), names)
+}
+
+/// Like [`fate`], for a message with this name.
+pub(crate) fn fate_of(lang: Lang, event: &Event, message: &str, names: &Names) -> Option<String> {
     let place = event.item.place();
     let key = match event.kind {
         EventKind::Delivered => "fate.delivered",
         EventKind::Lost => "fate.lost",
         _ => return None,
     };
-    let message = names.messages.get(usize::from(event.sub)).map_or("?", |kind| kind.name);
     let args = [
         ("message", message.into()),
         ("from", render::node(lang, names.nodes, place.node()).into()),
@@ -224,13 +231,20 @@ pub fn status(lang: Lang, status: NodeStatus) -> &'static str {
     text(lang, status_key(status)).unwrap_or_default()
 }
 
-fn kind_name(message: &MessageView, names: &Names) -> &'static str {
-    names.messages.get(message.kind as usize).map_or("?", |kind| kind.name)
+fn kind_name<'a>(message: &'a MessageView, names: &Names) -> &'a str {
+    type_name(message).unwrap_or_else(|| names.messages.get(message.kind as usize).map_or("?", |kind| kind.name))
+}
+
+fn type_name(message: &MessageView) -> Option<&str> {
+    match message.fields.first()? {
+        Field { key: MESSAGE_TYPE, value: FieldValue::Data(name) } => Some(name),
+        _ => None,
+    }
 }
 
 /// A message's label on the stage: its kind and epoch.
 pub fn message_short(lang: Lang, message: &MessageView, names: &Names) -> String {
-    let mut short = render::message_kind(lang, names, message.kind as usize).to_owned();
+    let mut short = type_name(message).unwrap_or_else(|| render::message_kind(lang, names, message.kind as usize)).to_owned();
     if let Some(n) = message.epoch.filter(|&n| n > 0) {
         short.push_str(&format!(" {n}"));
     }

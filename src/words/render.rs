@@ -65,10 +65,11 @@ pub(crate) fn fill_counts(lang: Lang, template: &str, args: &[(&str, Arg)]) -> S
     fill(&template, args)
 }
 
-/// Capitalizes a sentence, which may begin with a name such as `client 1`.
+/// Capitalizes a sentence, which may begin with a name such as `client 1`. Addresses such as `n0` and `lin-kv` keep their case.
 pub(crate) fn capital(sentence: String) -> String {
     let mut sentence = sentence;
-    if let Some(first) = sentence.get_mut(..1) {
+    let is_address = matches!(sentence.as_bytes(), [b'n', b'0'..=b'9', ..]) || matches!(sentence.get(3..6), Some("-kv" | "-ts"));
+    if let Some(first) = sentence.get_mut(..1).filter(|_| !is_address) {
         first.make_ascii_uppercase();
     }
     sentence

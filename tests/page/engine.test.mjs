@@ -54,6 +54,12 @@ test("a call ends once, with its reply or a timeout, and never with a reply from
   assert.equal(restarted.give({ wake: true }, 51_000).send[0].body.code, 0);
 });
 
+test("a message that is built from a reply is no reply itself", () => {
+  const node = start('node.send("n2", { ...(await node.call("n1", { type: "get" })), type: "put" });');
+  const { send } = node.receive({ type: "get_ok", value: 3, in_reply_to: node.first.send[0].body.msg_id }, "n1");
+  assert.deepEqual(send[0].body, { type: "put", value: 3 });
+});
+
 test("messages wait for a top-level await, a reply waits for its save, and a failed write is error 13", () => {
   const node = start('await node.save(1); node.on("go", async () => { await node.save(2); });');
   assert.deepEqual([node.first, node.receive(GO), node.give({ persisted: true })], [{ save: [1] }, {}, { save: [2] }]);
@@ -84,8 +90,8 @@ test("the code sees the node's clock in UTC, seeded randomness, and nothing of i
 test("async functions of every form keep their meaning, and handled rejections halt nothing", () => {
   const { first } = start(`class A { async f() { return 1 } }
     class B extends A { x = 2; static async g() { return arguments[0] } async f() { return await super.f() + this.x } }
-    const o = { async async() { return 5 }, p: async x => async y => ({ x, y }), async *g() { yield 6 } };
-    console.log(await new B().f(), await B.g(4), await o.async(), await (await o.p(1))(2), (await o.g().next()).value);
+    const o = { async async(n) { var n = n || 0; return n }, p: async x => async y => ({ x, y }), async *g() { yield 6 } };
+    console.log(await new B().f(), await B.g(4), await o.async(5), await (await o.p(1))(2), (await o.g().next()).value);
     try { await bad() } catch {}
     bad().finally(() => {}).catch(() => {});
     await Promise.allSettled([bad(), new Promise((_, reject) => reject())]);

@@ -216,3 +216,12 @@ test("the package's types accept its links and steps, and refuse a wrong argumen
   const options = ["--ignoreConfig", "--noEmit", "--strict", "--module", "nodenext", "--target", "es2022", "typed.mts"];
   await run(join(ROOT, "node_modules/.bin/tsc"), options, { cwd: project }).catch(({ stdout }) => assert.fail(stdout));
 });
+
+test("in Node, a timer can abort long work after its current slice", async () => {
+  await netsplit.default();
+  const { value: run } = netsplit.Lab.open({ scenario: "own/broadcast" });
+  await netsplit.loadEngine();
+  const slow = "setInterval(() => { for (let n = 0; n < 20000; n++); }, 500);";
+  const result = await run.testCode(`${run.program().code}\n${slow}`, { signal: AbortSignal.timeout(20) });
+  assert.equal(result.error?.code, "aborted");
+});

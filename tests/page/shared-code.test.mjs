@@ -165,6 +165,17 @@ test("opening, running and editing a link's code leave the reader's own alone", 
   assert.equal(await text(page), CODE);
 });
 
+test("code that another tab has stored can be restored after an edit in this one", async (t) => {
+  const { page } = await open(t, "#own/broadcast");
+  await page.locator(".cm-content").waitFor();
+  await page.evaluate(() => localStorage.setItem("netsplit.code.mine own/broadcast", "// another tab"));
+  await type(page, "// this tab");
+  await type(page, "// this tab again");
+  await press(page, "File");
+  await page.getByRole("menuitem", { name: "Restore the replaced code" }).click();
+  await page.locator(".cm-content").getByText("// another tab").waitFor();
+});
+
 test("code that is too long is refused and kept, also without storage", async (t) => {
   const prepare = (page) =>
     page.addInitScript(() => {

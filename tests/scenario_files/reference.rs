@@ -85,7 +85,7 @@ pub(super) fn system(info: &SystemInfo) -> String {
         "\n## Properties\n",
         &table(["Property", "Meaning"], properties),
         "\n## Broken rules\n",
-        &table(["Broken rule", "Violates", "Meaning"], mutants),
+        &if info.mutants.is_empty() { "\nNone.\n".to_owned() } else { table(["Broken rule", "Violates", "Meaning"], mutants) },
         "\n## Fields\n",
         &table(["Field", "Values", "Label"], fields),
         "\n## Events\n",

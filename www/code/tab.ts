@@ -10,7 +10,7 @@ import { t } from "../ui/language.ts";
 import { TabPart } from "../ui/part.ts";
 import { button } from "../ui/templates.ts";
 import { Editor } from "./editor.ts";
-import { documentName, openCodeFile, openFileMenu } from "./file-menu.ts";
+import { openCodeFile, openFileMenu } from "./file-menu.ts";
 import { errorLine, logSection } from "./log.ts";
 import { isEdited, marksOf, selectedMessage } from "./marks.ts";
 import { codeNotices } from "./notices.ts";
@@ -65,7 +65,7 @@ class CodeTab extends TabPart {
         ${logSection(app)}`,
       this,
     );
-    editor.show(documentName(app), app.code.text);
+    editor.show(app.code.drafts.document, app.code.text);
     editor.mark(marks);
     const subject = JSON.stringify([app.run.n, message ?? errors[0]?.line]);
     if (marks[0] && subject !== this.#followed) editor.scrollTo(marks[0].line);

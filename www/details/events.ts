@@ -311,7 +311,10 @@ class Events extends TabPart {
           type: "button",
           class: row.n === this.#find.preview ? "event previewed" : "event",
           key: row.id,
-          onclick: () => void this.app.time.lookUp(row.n + 1),
+          onclick: () => {
+            this.app.look.selectMessageOf(row.n);
+            void this.app.time.lookUp(row.n + 1);
+          },
         },
         h("span", { class: "muted" }, time(row.at_us)),
         " ",

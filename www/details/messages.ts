@@ -2,6 +2,7 @@
 
 import type { Action, EnabledRow, MessageRow } from "../netsplit.js";
 import { toggleByHand } from "../stage/by-hand.ts";
+import { messageName } from "../stage/node-actions.ts";
 import { openRequest, requestLabel } from "../stage/request.ts";
 import { h, redraw } from "../ui/dom.ts";
 import { t } from "../ui/language.ts";
@@ -57,10 +58,11 @@ class Messages extends TabPart {
   /** @param receives whether the receiver is running */
   #message(message: MessageRow, receives: boolean) {
     const { system } = this.app.run;
-    const { id, kind_name, epoch, copy } = message;
+    const { id, epoch, copy } = message;
+    const kind = messageName(this.app, message);
     const [from = "", to = ""] = [message.from, message.to].map((node) => system?.nodes[node]?.name);
     const title = t("{message} from {from} to {to}", {
-      message: epoch === null ? kind_name : `${kind_name}(${epoch})`,
+      message: epoch === null ? kind : `${kind}(${epoch})`,
       from,
       to,
     });

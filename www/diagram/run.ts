@@ -53,7 +53,7 @@ export class Run implements Subject {
 
   /** The cursor goes to just after the event, as it does from the list of events. */
   select(event: number, lane: number | null) {
-    if (lane !== null) this.chooseLane(lane);
+    if (!this.#app.look.selectMessageOf(event) && lane !== null) this.chooseLane(lane);
     void this.#app.time.lookUp(event + 1);
   }
 

@@ -3,7 +3,7 @@
  *
  * This build of QuickJS does not report unhandled rejections, so an error in an async function that nobody awaits would vanish.
  * The script therefore passes each such promise to the prelude's `watch`:
- * `async (x) => BODY` becomes `(x) => watch((async () => BODY)())`.
+ * `async (x) => BODY` becomes `(x) => watch((async (x) => BODY)(x))`.
  */
 
 import { type AnyNode, type Function as FunctionNode, getLineInfo, parse } from "acorn";
@@ -61,10 +61,12 @@ function editsOf(node: AnyNode, parent: AnyNode | null, code: string): Edit[] {
   return [{ at: keyword, text: "", removes: "async".length }, ...watchedBody(node)];
 }
 
-function watchedBody({ body }: FunctionNode) {
+function watchedBody({ body, params }: FunctionNode) {
+  // A `var` with a parameter's name must keep that parameter's value.
+  const names = params.flatMap((param) => (param.type === "Identifier" ? param.name : [])).join();
   return body.type === "BlockStatement"
-    ? around(body.start, `{ return ${WATCH}((async () => `, body.end, ")()) }")
-    : around(body.start, `${WATCH}((async () => `, body.end, ")())");
+    ? around(body.start, `{ return ${WATCH}((async (${names}) => `, body.end, `)(${names})) }`)
+    : around(body.start, `${WATCH}((async (${names}) => `, body.end, `)(${names}))`);
 }
 
 const around = (start: number, before: string, end: number, after: string): Edit[] => [

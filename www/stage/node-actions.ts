@@ -150,12 +150,19 @@ export function openActions(app: App, id: string, at: DOMRect) {
   const number = id.startsWith("node:") ? Number(id.slice("node:".length)) : null;
   const node = number === null ? null : app.lab?.node(number);
   const message = app.lab?.messages().find((row) => `message:${row.id}` === id);
+  const gone = message ? null : app.lab?.programMessage(id);
+  const fate = gone && app.lab?.fate(gone.id);
   const inspect: Item = { label: t("Inspect"), run: () => app.look.openPanel("inspect") };
   const nodes = node && app.look.sight.chosen.has(node.id) ? severalOf(app) : [];
   if (nodes.length > 0) openMenu(t("{n} {n|node|nodes}", { n: nodes.length }), [...groupActions(app, nodes), inspect], at);
   else if (node) openMenu(node.name, [...switchItems(app, node.id), ...nodeActions(app, node), inspect], at);
-  else if (message) openMenu(message.kind_name, [...messageActions(app, message), inspect], at);
+  else if (message) openMenu(messageName(app, message), [...messageActions(app, message), inspect], at);
+  else if (gone && fate)
+    openMenu(gone.type, [{ label: t("Go to that event"), run: () => void app.time.lookUp(fate.event.n + 1) }, inspect], at);
   else if (id.startsWith("link:")) openLinkActions(app, id, at);
   else if (isPickable(id)) app.look.pick(id);
   else app.look.openPanel("inspect");
 }
+
+/** The type that a program gave a message, or else its kind. */
+export const messageName = (app: App, { id, kind_name }: MessageRow) => app.lab?.programMessage(id)?.type ?? kind_name;

@@ -24,6 +24,8 @@ pub(crate) enum Notes {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Subject {
     Servers,
+    /// The servers are small, and have wide cards outside their ring.
+    Programs,
     /// The servers have no data, and keep their ring so that no link runs through one.
     Links,
     /// Each client has its latest outcome in large type.
@@ -89,7 +91,7 @@ impl Arrangement {
         let foot = if cluster.servers > 12 && !options.is_short() { STRIP } else { 0.0 };
         let stage = Area { left: 0.0, top: head, width: options.width, height: options.height - head - foot };
         let margin = if options.width < NARROW || stage.height < 360.0 { 3.0 } else { 12.0 };
-        let panels = panels(cluster, options, stage.inset(margin), sides);
+        let panels = panels(subject, cluster, options, stage.inset(margin), sides);
         let mut placements = vec![Placement { center: stage.middle(), radius: 0.0 }; cluster.nodes()];
         let (mut notes, mut panel_of) = (vec![Notes::Below(0); placements.len()], vec![0; placements.len()]);
         let mut put = |panel: usize, nodes: &[NodeId], places: Vec<(Placement, Notes)>| {
@@ -100,9 +102,11 @@ impl Arrangement {
         let mut rooms = Vec::new();
         for (n, panel) in panels.iter().enumerate() {
             let inner = panel.area.split_top(panel.header()).1.inset(margin - 2.0);
-            let roomy = (!matches!(subject, Subject::Servers | Subject::Links))
+            let roomy = (!matches!(subject, Subject::Servers | Subject::Programs | Subject::Links))
                 .then(|| clients::with_outcomes(panel, inner, subject))
                 .flatten();
+            let is_foot = subject == Subject::Programs && panel.side.is_none() && panel.servers.is_empty();
+            let roomy = roomy.or_else(|| is_foot.then(|| (clients::row(panel, panel.clients.len(), panel.area), inner)));
             let (places, mut rest) = roomy.unwrap_or_else(|| clients::place(panel, inner, options));
             if subject == Subject::Places && panel.servers.len() == 1 && panels.len() > 2 {
                 // Every other server stands lower, so that the link between its neighbors passes above it.
@@ -163,7 +167,7 @@ pub(crate) fn gap(width: f64) -> f64 {
     if width < NARROW { 12.0 } else { 44.0 }
 }
 
-fn panels(cluster: Cluster, options: &ViewOptions, stage: Area, sides: &[Vec<NodeId>]) -> Vec<Panel> {
+fn panels(subject: Subject, cluster: Cluster, options: &ViewOptions, stage: Area, sides: &[Vec<NodeId>]) -> Vec<Panel> {
     let selected = options.selected.as_deref().and_then(Selectable::parse);
     let panel = |side: Option<usize>, nodes: Vec<NodeId>| {
         let (clients, servers): (Vec<NodeId>, _) = nodes.into_iter().partition(|node| cluster.is_client(*node));
@@ -175,12 +179,16 @@ fn panels(cluster: Cluster, options: &ViewOptions, stage: Area, sides: &[Vec<Nod
     let mut claim = |node: &NodeId| free.get_mut(node.index()).is_some_and(std::mem::take);
     let mut panels: Vec<Panel> =
         sides.iter().enumerate().map(|(n, side)| panel(Some(n), side.iter().copied().filter(&mut claim).collect())).collect();
-    let rest: Vec<NodeId> = (0..cluster.nodes() as u16).map(NodeId).filter(claim).collect();
+    let is_below = |node: &NodeId| subject == Subject::Programs && !sides.is_empty() && cluster.is_client(*node);
+    let (below, rest): (Vec<NodeId>, Vec<NodeId>) = (0..cluster.nodes() as u16).map(NodeId).filter(claim).partition(is_below);
     if !rest.is_empty() {
         // A bridge stands between the sides that it connects.
         panels.insert(panels.len().min(1), panel(None, rest));
     }
-    tile(&mut panels, stage, gap(options.width));
+    // Clients that reach all sides stand in a row below them.
+    let (upper, foot) = stage.split_top(stage.height - if below.is_empty() { 0.0 } else { (stage.height * 0.15).min(72.0) });
+    tile(&mut panels, upper, gap(options.width));
+    panels.extend((!below.is_empty()).then(|| Panel { area: foot, ..panel(None, below) }));
     panels
 }
 

@@ -30,16 +30,41 @@ const SIZES: [(f64, Notes); 21] = [
     (12.0, Notes::Below(0)),
 ];
 
+/// The sizes for [`Subject::Programs`], each with the further margin that its cards need on the left and right.
+const PROGRAM_SIZES: [(f64, Notes, f64); 8] = [
+    (42.0, Notes::Below(0), 190.0),
+    (36.0, Notes::Below(0), 170.0),
+    (36.0, Notes::Below(3), 30.0),
+    (30.0, Notes::Below(1), 30.0),
+    (21.0, Notes::Below(0), 105.0),
+    (22.0, Notes::Below(1), 25.0),
+    (18.0, Notes::Below(0), 62.0),
+    (16.0, Notes::Below(0), 30.0),
+];
+
 /// The places in each room, given as a number of servers and their area.
 pub(super) fn place(rooms: &[(usize, Area)], layout: LayoutKind, subject: Subject) -> Vec<Vec<(Placement, Notes)>> {
     let few = rooms.iter().all(|(count, _)| *count <= usize::from(MANY));
-    let fitted = few.then(|| largest(rooms, layout, subject)).flatten();
+    let with_cards = (subject == Subject::Programs && layout == LayoutKind::Ring).then(|| with_cards(rooms)).flatten();
+    let fitted = with_cards.or_else(|| few.then(|| largest(rooms, layout, subject)).flatten());
     fitted.unwrap_or_else(|| {
         let layout = if rooms.len() > 1 || few { LayoutKind::Row } else { layout };
         let crowds: Vec<Crowd> = rooms.iter().map(|&(count, area)| crowded(count as u16, area, layout)).collect();
         let radius = crowds.iter().map(|crowd| crowd.radius).fold(Placement::FULL, f64::min);
         let place = |center| (Placement { center, radius }, Notes::Below(0));
         crowds.into_iter().map(|crowd| crowd.places.into_iter().map(place).collect()).collect()
+    })
+}
+
+/// The largest rings that leave room for cards around them, and for the label of a lost message inside.
+fn with_cards(rooms: &[(usize, Area)]) -> Option<Vec<Vec<(Placement, Notes)>>> {
+    PROGRAM_SIZES.into_iter().find_map(|(radius, notes, margin)| {
+        let ring = |&(count, area): &(usize, Area)| {
+            let inner = Area::around(area.middle(), area.width / 2.0 - margin, area.height / 2.0);
+            let is_open = count <= 2 || (inner.width > 2.0 * margin && area.height > 9.0 * radius);
+            fit(patterns(count, area, LayoutKind::Ring).first().filter(|_| is_open)?, inner, (radius, notes))
+        };
+        rooms.iter().map(ring).collect()
     })
 }
 

@@ -183,6 +183,7 @@ impl Playback {
             cost,
             compares_waits: self.is_pair() && self.session.run().cuts().is_empty() && is_unharmed,
             is_paired: self.is_pair(),
+            is_playing: self.playing,
         }
     }
 

@@ -40,7 +40,7 @@ impl Playback {
                 weighty: true,
                 ..row
             },
-            None => EventRow { text: self.attributed(&event, row.key, row.text), ..row },
+            None => EventRow { text: self.attributed(&event, row.key, self.quoting(&event, row.key, row.text)), ..row },
         })
     }
 
@@ -49,7 +49,8 @@ impl Playback {
         let event = self.session.event(n)?;
         let (RowContext { lang, names }, action) = self.wording(&event, self.action_of(&event));
         let context = sentences::Context { action: action.as_ref(), before: self.before_action(&event) };
-        Some(sentences::headline(*lang, &event, context, &self.session.notes(n), names).text)
+        let headline = sentences::headline(*lang, &event, context, &self.session.notes(n), names);
+        Some(self.quoting(&event, headline.key, headline.text))
     }
 
     /// Every sentence of the event with this index. Its row has only the most important one.
@@ -61,7 +62,7 @@ impl Playback {
             About { notes: &notes, action: action.as_ref(), before: self.before_action(&event), cause_n: None },
         );
         let difference = self.session.difference().filter(|difference| difference.position == n);
-        let attributed = all.into_iter().map(|(key, text)| self.attributed(&event, key, text));
+        let attributed = all.into_iter().map(|(key, text)| self.attributed(&event, key, self.quoting(&event, key, text)));
         attributed.chain(difference.map(|difference| self.difference_row(difference).text)).collect()
     }
 
@@ -84,7 +85,11 @@ impl Playback {
     pub fn fate(&self, message: EventId) -> Option<FateRow> {
         let n = self.session.find_item(message, 0).filter(|n| *n < self.session.cursor().position)?;
         let RowContext { lang, names } = self.context_of(self.run_of(n));
-        let text = words::fate(*lang, &self.session.event(n)?, names)?;
+        let event = self.session.event(n)?;
+        let text = match self.message_of(&event) {
+            Some(sent) => words::fate_of(*lang, &event, &sent.name(), names)?,
+            None => words::fate(*lang, &event, names)?,
+        };
         Some(FateRow { text, event: self.event(n)? })
     }
 

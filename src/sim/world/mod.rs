@@ -28,6 +28,10 @@ pub trait Deployment: Clone {
     /// The node type: an enum of the system's roles.
     type Node: Core;
 
+    /// Whether the world lists the messages that each step sends, for a checker that records them.
+    #[doc(hidden)]
+    const LISTS_SENDS: bool = false;
+
     /// The verbs of the system's own actions.
     const ACTIONS: &'static [&'static str] = &[];
 
@@ -155,11 +159,13 @@ pub struct World<D: Deployment> {
 struct Scratch<C: Core> {
     effects: Effects<C>,
     bytes: Encoder,
+    /// The slots of the messages sent since the last due item began, with [`Deployment::LISTS_SENDS`].
+    launched: Vec<u32>,
 }
 
 impl<C: Core> Clone for Scratch<C> {
     fn clone(&self) -> Self {
-        Scratch { effects: Effects::default(), bytes: Encoder::new() }
+        Scratch { effects: Effects::default(), bytes: Encoder::new(), launched: Vec::new() }
     }
 }
 
@@ -184,7 +190,7 @@ impl<D: Deployment> World<D> {
             violations: Vec::new(),
             budgets: None,
             has_had_system_actions: false,
-            scratch: Scratch { effects: Effects::default(), bytes: Encoder::new() },
+            scratch: Scratch { effects: Effects::default(), bytes: Encoder::new(), launched: Vec::new() },
             naming: NodeNames::of(&plan, |node| deployment.node_name(node)),
             deployment: Arc::new(deployment),
             plan,
@@ -239,6 +245,11 @@ impl<D: Deployment> World<D> {
     /// The payload of a message in flight.
     pub fn payload(&self, slot: u32) -> Option<&MessageOf<D>> {
         self.payloads.get(slot as usize)?.as_ref()
+    }
+
+    /// The slots of the messages that the last due item and the actions after it have sent, in order. A clone has none.
+    pub(crate) fn launched(&self) -> &[u32] {
+        &self.scratch.launched
     }
 
     /// Client requests and their outcomes.

@@ -40,6 +40,9 @@ impl<D: Deployment> World<D> {
     }
 
     fn execute(&mut self, item: Item, sink: &mut (impl Sink + ?Sized)) -> Event {
+        if D::LISTS_SENDS {
+            self.scratch.launched.clear();
+        }
         match item {
             Item::Deliver(slot) => self.deliver(slot, sink),
             Item::Lose(slot, reason) => self.lose(slot, reason, sink),
@@ -309,6 +312,9 @@ impl<D: Deployment> World<D> {
 
     #[inline]
     pub(super) fn store(&mut self, slot: u32, payload: Option<MessageOf<D>>) {
+        if D::LISTS_SENDS {
+            self.scratch.launched.push(slot);
+        }
         let slot = slot as usize;
         if slot >= self.payloads.len() {
             self.payloads.resize(slot + 1, None);

@@ -75,6 +75,8 @@ impl Own {
 impl Deployment for Own {
     type Node = Node;
 
+    const LISTS_SENDS: bool = true;
+
     fn boot(&self, node: NodeId) -> Node {
         match self.design.service(node) {
             Some(kind) => Node::Service(Service::new(kind, self.design.seed)),

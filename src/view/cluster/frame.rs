@@ -3,7 +3,7 @@
 use super::votes::Election;
 use super::{ClusterInput, FEW};
 use crate::base::NodeId;
-use crate::contract::inspect::NodeView;
+use crate::contract::inspect::{Fill, NodeView};
 use crate::contract::members::Members;
 use crate::contract::run::Run;
 use crate::contract::treason::TraitorView;
@@ -13,6 +13,7 @@ use crate::drawing::frame::ViewFrame;
 use crate::drawing::geometry::Area;
 use crate::drawing::layout::Placement;
 use crate::drawing::selectable::Selectable;
+use crate::systems::programs::{ProgramFacts, ShownField};
 use crate::systems::replicated::majorities::Majorities;
 use std::ops::Deref;
 
@@ -35,6 +36,9 @@ pub(super) struct Frame<'a> {
     pub(super) members: Option<Members>,
     /// The logs and majorities, if they are the picture's subject.
     pub(super) majorities: Option<Majorities>,
+    pub(super) program: Option<ProgramFacts<'a>>,
+    /// The fields that a program shows, by server.
+    pub(super) shown: Vec<Vec<ShownField>>,
     selected: Option<Selectable>,
     hovered: Option<Selectable>,
     focused: Option<Selectable>,
@@ -64,6 +68,7 @@ impl<'a> Frame<'a> {
                 *chosen = true;
             }
         }
+        let program = run.and_then(ProgramFacts::of);
         Frame {
             input,
             placements,
@@ -77,6 +82,8 @@ impl<'a> Frame<'a> {
             traitors: run.map(Run::traitors).unwrap_or_default(),
             members: run.and_then(|run| run.members(&Vec::from_iter((0..input.cluster().servers).map(NodeId)))),
             majorities: None,
+            program,
+            shown: program.map(ProgramFacts::fields).unwrap_or_default(),
             selected: object(&input.options.selected),
             hovered: object(&input.options.hover),
             focused: object(&input.options.focus),
@@ -105,7 +112,10 @@ impl<'a> Frame<'a> {
             return Area::around(placement.center, placement.client_half_width() + 2.0, placement.radius + 2.0);
         }
         let queue = if node.queue.is_some() && placement.radius >= Placement::NAMED { 12.0 } else { 0.0 };
-        Area::around(placement.center.by(-queue / 2.0, 0.0), placement.reach() + queue / 2.0, placement.reach())
+        // A program's servers have no timer ring.
+        let is_bare = self.program.is_some() && node.epoch.is_none() && node.role.fill != Fill::Diamond;
+        let reach = if is_bare { placement.reach().min(placement.radius + 4.0) } else { placement.reach() };
+        Area::around(placement.center.by(-queue / 2.0, 0.0), reach + queue / 2.0, reach)
     }
 
     /// Whether the number of messages is the subject. Servers then show neither data nor epochs.

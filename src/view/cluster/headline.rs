@@ -29,6 +29,8 @@ pub(crate) struct Context<'a> {
     pub(crate) compares_waits: bool,
     /// True beside another run, whose picture must be comparable.
     pub(crate) is_paired: bool,
+    /// True during playback, when marks for single lost messages would flicker.
+    pub(crate) is_playing: bool,
 }
 
 /// The most telling number. A zero counts only while a fault threatens it.

@@ -95,6 +95,9 @@ pub(super) fn has_title(frame: &Frame<'_>, node: &NodeView, placement: Placement
 
 /// The title's lines and font size; `None` if it is too long for the node.
 fn fitted_title(frame: &Frame<'_>, node: &NodeView, placement: Placement) -> Option<(Vec<String>, f64)> {
+    if frame.program.is_some() && node.role.letter == ' ' && !is_down(node) {
+        return Some((Vec::new(), Text::LEAST));
+    }
     let title = capital(title(frame, node).to_owned());
     let fits = |line: &str, size: f64, radii: f64| Text::width_of(line, size) <= placement.radius * radii;
     let sizes = [((placement.radius * 0.27).floor().max(12.0), 1.6), (12.0, WITHIN)];

@@ -125,7 +125,8 @@ fn label_bands(labels: &mut Labels, input: &Frame<'_>, all: &[Placed<'_>]) {
         return;
     }
     for band in bands {
-        let all = MessageView { count: band.crowd as u32, fields: Vec::new(), ..band.message.clone() };
+        let mut all = MessageView { count: band.crowd as u32, ..band.message.clone() };
+        all.fields.retain(|field| field.key == words::MESSAGE_TYPE);
         let places = [0.5, 0.3, 0.7].map(|part| label_places(&Placed { at: band.from.towards(band.to, part), ..*band }));
         labels.put(places.as_flattened(), &words::message_short(input.options.lang, &all, &input.names));
     }

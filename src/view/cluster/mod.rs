@@ -22,6 +22,7 @@ mod node;
 mod notes;
 mod outcome;
 mod places;
+mod program;
 mod remarks;
 mod sides;
 mod traitor;
@@ -42,11 +43,13 @@ use crate::drawing::sides::sides_of_links;
 use crate::node::MessageKind;
 use crate::sim::plan::{Cluster, Cut};
 use crate::systems::past::Past;
+use crate::systems::programs::ProgramFacts;
 use crate::systems::replicated::log_grid;
 use crate::words::{self, Names};
 use frame::Frame;
 pub(crate) use headline::Context;
 use label::Labels;
+use program::banner::Banner;
 
 /// In larger clusters names come on focus and with the zoom, and routine traffic is dots.
 const FEW: usize = 60;
@@ -130,13 +133,19 @@ pub(crate) fn run_scene(input: &ClusterInput<'_>, run: Option<&dyn Run>, past: P
                 .extend(input.nodes.iter().map(|node| node.id).filter(|id| *id == traitor.node || traitor.second_face.is_some()));
         }
     }
+    // A missing value shows in the comparison with the other servers, and a halted server is red.
+    let facts = run.and_then(ProgramFacts::of);
+    evidence.take_if(|_| facts.is_some_and(|facts| facts.journal.absence().is_some() || !facts.journal.halts.is_empty()));
+    let (banner, is_playing) = (run.and_then(|run| Banner::of(input, run)), context.is_playing);
+    let head = chips_height(input) + banner.as_ref().map_or(0.0, Banner::height);
     let input = &ClusterInput { witness: evidence.as_ref(), ..*input };
     let options = input.options;
     let follow = || sides_of_links(input.cluster().nodes(), input.links, input.cuts);
     let sides = input.islands.map_or_else(follow, <[Vec<NodeId>]>::to_vec);
+    let sides = run.filter(|_| sides.is_empty()).and_then(|run| program::sides(input, run)).unwrap_or(sides);
     let draft: Option<Vec<_>> =
         options.draft.as_ref().map(|draft| draft.iter().filter(|side| !side.is_empty()).cloned().collect());
-    let mut frame = arrange(input, run, elections, &context, draft.as_ref().unwrap_or(&sides));
+    let mut frame = arrange(input, run, elections, &context, head, draft.as_ref().unwrap_or(&sides));
     frame.majorities = if context.is_paired { None } else { majorities::of(&frame, past) };
     let (faces, costs) = (faces::Faces::of(&frame), context.rival_costs);
     let groups = majorities::groups(&frame);
@@ -145,6 +154,7 @@ pub(crate) fn run_scene(input: &ClusterInput<'_>, run: Option<&dyn Run>, past: P
     let mut summary = String::new();
     if options.naming == Naming::Full {
         summary = words::cluster_label(options.lang, input.nodes, input.messages.len(), input.now_us as u64, &input.names);
+        summary.extend(banner.iter().map(|banner| banner.sentences.trim_end()));
         summary.extend(headline.iter().map(|(number, words)| format!(" {number} {words}.")));
         summary += &if frame.places.is_empty() { sides::sentences(&frame) } else { places::sentences(&frame) };
         summary += &majorities::sentences(&frame, &groups);
@@ -167,6 +177,8 @@ pub(crate) fn run_scene(input: &ClusterInput<'_>, run: Option<&dyn Run>, past: P
         cost::draw(&mut labels, &frame, costs, chips_height(input));
         cost::draw_links(&mut sheet, &frame, costs[0]);
     }
+    banner.iter().for_each(|banner| banner.draw(&mut labels, chips_height(input), options.width));
+    facts.into_iter().for_each(|facts| program::cards::draw(&mut labels, &frame, facts));
     let with_card = faces.as_ref().map(|faces| faces.draw(&mut sheet, &mut labels, &frame)).unwrap_or_default();
     notes::draw(&mut labels, &frame, &Vec::from_iter(nodes.iter().copied().filter(|node| !with_card.contains(&node.id))));
     majorities::draw(sheet.scene(), &mut labels, &frame, &groups);
@@ -179,7 +191,9 @@ pub(crate) fn run_scene(input: &ClusterInput<'_>, run: Option<&dyn Run>, past: P
     draw_legend(&mut labels, &frame);
     link::draw(sheet.scene(), &mut labels, &frame, &sides);
     votes::draw(&mut sheet, &mut labels, &frame);
-    let has_lost_mark = frame.places.is_empty() && sides::draw_cut(&mut sheet, &mut labels, &frame, past);
+    let has_losses = facts.is_some_and(|facts| program::losses::draw(&mut sheet, &mut labels, &frame, facts, is_playing));
+    let unmarked = if has_losses { Past::default() } else { past };
+    let has_lost_mark = frame.places.is_empty() && sides::draw_cut(&mut sheet, &mut labels, &frame, unmarked);
     let placed = travel::place(&frame);
     message::draw_beneath(sheet.scene(), &frame, &placed);
     draw_nodes(sheet.scene(), &mut labels, &frame, &nodes);
@@ -213,13 +227,15 @@ fn arrange<'a>(
     run: Option<&'a dyn Run>,
     elections: Vec<votes::Election>,
     context: &Context<'_>,
+    head: f64,
     sides: &[Vec<NodeId>],
 ) -> Frame<'a> {
-    let head = chips_height(input) + if context.cost.is_some() { layout::STRIP - 2.0 } else { 0.0 };
+    let head = head + if context.cost.is_some() { layout::STRIP - 2.0 } else { 0.0 };
     let head = head + context.rival_costs.map_or(0.0, |_| cost::height(input.options));
     let (names, places): (Vec<_>, Vec<_>) = run.filter(|_| sides.is_empty()).map(Run::places).into_iter().flatten().unzip();
     let (subject, groups) = match run.and_then(Run::label) {
         _ if !places.is_empty() => (Subject::Places, &places[..]),
+        _ if run.and_then(ProgramFacts::of).is_some() => (Subject::Programs, sides),
         _ if context.rival_costs.is_some() => (Subject::Links, sides),
         // A run has a label so that its results can be compared with those of another. Replicated logs are compared by their servers.
         Some(_) if !run.is_some_and(has_log) => (if context.compares_waits { Subject::Waits } else { Subject::Outcomes }, sides),

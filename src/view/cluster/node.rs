@@ -1,7 +1,7 @@
 //! One node: its circle, timer and state.
 
 use super::frame::Frame;
-use super::{inscription, traitor};
+use super::{inscription, program, traitor};
 use crate::contract::inspect::{Fill, NodeStatus, NodeView, RoleView};
 use crate::drawing::frame::ViewFrame;
 use crate::drawing::geometry::{Point, direction_at, octagon};
@@ -111,6 +111,7 @@ pub(super) fn label(frame: &Frame<'_>, node: &NodeView) -> String {
             parts.push(short);
         }
     }
+    parts.extend(frame.program.into_iter().flat_map(|facts| program::cards::phrases(frame, facts, node)));
     parts.extend(traitor::label(frame, node.id));
     parts.join(", ")
 }

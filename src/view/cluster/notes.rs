@@ -26,7 +26,8 @@ pub(super) fn draw(labels: &mut Labels, frame: &Frame<'_>, nodes: &[&NodeView]) 
             && frame.placements[node.id.index()].radius >= if crowded { Placement::NAMED } else { Placement::LETTERED }
     };
     let mut columns: Vec<Column<'_>> = nodes.iter().copied().filter(has_notes).map(|node| Column::new(frame, node)).collect();
-    columns.iter_mut().for_each(|column| column.draw_name(labels));
+    // With a program, the cards have the names of the servers.
+    columns.iter_mut().filter(|column| column.node.client || frame.program.is_none()).for_each(|column| column.draw_name(labels));
     let key = shared_key(&columns);
     let disputed = if frame.subject == Subject::Servers { Vec::new() } else { disputed(&columns) };
     columns.iter_mut().for_each(|column| column.draw_items(labels, key.as_ref(), &disputed));
@@ -153,7 +154,8 @@ impl<'a> Column<'a> {
 
     /// Draws a client's latest outcome in large type, if that is the subject and there is room.
     fn draw_outcome(&mut self, labels: &mut Labels) -> bool {
-        let is_wanted = self.frame.subject != Subject::Servers && self.placement.radius >= Placement::WIDE_CLIENT;
+        let is_wanted = !matches!(self.frame.subject, Subject::Servers | Subject::Programs)
+            && self.placement.radius >= Placement::WIDE_CLIENT;
         let Some(run) = self.frame.run.filter(|_| is_wanted) else { return false };
         let Some(operation) = run.latest_operations(self.node.id).pop() else { return false };
         let is_below = matches!(self.notes, Notes::Below(_));

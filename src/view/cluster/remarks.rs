@@ -112,6 +112,8 @@ fn results(frame: &Frame<'_>, run: &dyn Run, client: &NodeView, stored: &Stored)
 pub(super) fn state(frame: &Frame<'_>, node: &NodeView) -> Vec<String> {
     let placement = frame.placements[node.id.index()];
     let mut texts = words::node_remarks(frame.options.lang, node, &frame.names);
+    // A card gives the reason instead.
+    texts.retain(|text| frame.program.is_none() || text != words::status(frame.lang(), NodeStatus::Halted));
     let title = inscription::title(frame, node);
     if inscription::has_title(frame, node, placement) {
         texts.retain(|text| text != title);

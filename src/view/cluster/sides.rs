@@ -41,7 +41,8 @@ pub(super) fn draw(scene: &mut Scene, labels: &mut Labels, frame: &Frame<'_>) {
 
 /// Draws a dotted line between two sides, with a cross if messages were just lost there. Returns whether it says "lost".
 pub(super) fn draw_cut(sheet: &mut Sheet, labels: &mut Labels, frame: &Frame<'_>, past: Past<'_>) -> bool {
-    let [left @ Panel { side: Some(_), .. }, right @ Panel { side: Some(_), .. }] = &frame.panels[..] else { return false };
+    let beside = frame.panels.iter().rposition(|panel| panel.side.is_some()).map_or(0, |last| last + 1);
+    let [left @ Panel { side: Some(_), .. }, right @ Panel { side: Some(_), .. }] = &frame.panels[..beside] else { return false };
     let x = (left.area.right() + right.area.left) / 2.0;
     let sender = recent_sender(frame, past).and_then(|sender| frame.nodes.get(sender.index())).map(|sender| frame.area(sender));
     let mut is_labeled = false;

@@ -105,8 +105,8 @@ fn bundle(input: &Frame<'_>, all: &mut [Placed<'_>]) {
 }
 
 /// The part of its way at which a lost message ends: in the gap between two sides, if it would cross one.
-fn lost_at(input: &Frame<'_>, message: &MessageView, from: Point, to: Point) -> f64 {
-    let own = input.panel(message.from).area.inset(-gap(input.options.width) / 2.0);
+pub(super) fn lost_at(input: &Frame<'_>, sender: NodeId, from: Point, to: Point) -> f64 {
+    let own = input.panel(sender).area.inset(-gap(input.options.width) / 2.0);
     let edge = own.nearest(to).x;
     if edge == to.x || from.x == to.x { LOST_AT } else { ((edge - from.x) / (to.x - from.x)).clamp(0.0, 1.0) }
 }
@@ -123,5 +123,5 @@ fn progress(input: &Frame<'_>, message: &MessageView, (from, to): (Point, Point)
         return way.max(0.05);
     }
     let part = input.actors().part(message);
-    if message.lost { part.min(0.85) / 0.85 * lost_at(input, message, from, to) } else { part }
+    if message.lost { part.min(0.85) / 0.85 * lost_at(input, message.from, from, to) } else { part }
 }

@@ -47,6 +47,11 @@ trait Source {
         ""
     }
 
+    /// Whether the insertion into a set is called a broadcast.
+    fn broadcasts(&self) -> bool {
+        false
+    }
+
     fn has_transactions(&self) -> bool {
         false
     }

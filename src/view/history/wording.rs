@@ -105,6 +105,7 @@ impl HistoryView<'_> {
             Add(_) => "call.add",
             Enqueue(_) => "call.enqueue",
             Dequeue(_) => "call.dequeue",
+            Insert(_) if self.source.broadcasts() => "call.broadcast",
             Insert(_) => "call.insert",
             Remove(_) => "call.remove",
             Contains(..) if !answered => "call.contains",

@@ -71,18 +71,29 @@ pub(crate) fn plain(lang: Lang, event: &Event, names: &Names) -> String {
 
 /// Says which message was lost, and why.
 fn lost(lang: Lang, event: &Event, names: &Names) -> String {
+    let message = names.messages.get(usize::from(event.sub)).map_or("?", |kind| kind.name);
+    capital(naming(lang, event, of_kind(lang, names, "called", message, "").unwrap_or(message), names))
+}
+
+/// The sentence for the delivery or loss of a program's message, whose text keeps its case.
+pub(crate) fn message_sentence(lang: Lang, event: &Event, message: &str, names: &Names) -> String {
+    let sentence = naming(lang, event, message, names);
+    if sentence.starts_with(message) { sentence } else { capital(sentence) }
+}
+
+fn naming(lang: Lang, event: &Event, message: &str, names: &Names) -> String {
     let key = match Loss::ALL.get(event.detail as usize) {
+        _ if event.kind == EventKind::Delivered => "world.delivered",
         None | Some(Loss::Chance) => "world.lost",
         Some(Loss::Cut) => "world.lost.cut",
         Some(Loss::ReceiverDown) => "world.lost.receiver-down",
         Some(Loss::QueueFull) => "world.lost.queue-full",
         Some(Loss::Hand) => "world.lost.hand",
     };
-    let message = names.messages.get(usize::from(event.sub)).map_or("?", |kind| kind.name);
     let args = [
-        ("message", of_kind(lang, names, "called", message, "").unwrap_or(message).into()),
+        ("message", message.into()),
         ("me", node(lang, names.nodes, event.id.place().node()).into()),
         ("peer", node(lang, names.nodes, event.peer).into()),
     ];
-    capital(fill(text(lang, key).unwrap_or(key), &args))
+    fill(text(lang, key).unwrap_or(key), &args)
 }

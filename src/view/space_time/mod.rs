@@ -129,6 +129,10 @@ pub trait Texts {
     fn event(&self, event: u32) -> String;
     /// The name of a message's kind.
     fn message(&self, label: u16) -> String;
+    /// The type that a program gave the message that this event delivers or loses. It replaces the kind, and labels the arrow.
+    fn message_type(&self, _event: u32) -> Option<String> {
+        None
+    }
     /// Whether the graph may lack messages, so that events only seem concurrent.
     fn lacks_messages(&self) -> bool {
         false

@@ -73,6 +73,8 @@ function endCall(id: unknown, reply: Body) {
   calls.delete(id);
   clearTimer(open.timer);
   step.line = open.line;
+  // A message that is built from this reply would otherwise count as a reply, and reach no handler.
+  delete reply.in_reply_to;
   open.resolve(reply);
 }
 

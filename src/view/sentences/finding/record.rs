@@ -8,6 +8,7 @@ use crate::search::Finding;
 use crate::sim::plan::{Action, MessageAct};
 use crate::sim::trace::{Event, EventKind, Loss, Sink};
 use crate::systems;
+use crate::systems::programs::{ProgramFacts, Sent};
 use crate::timeline::player::{Player, Stepped};
 use crate::words::{self, Lang, Names};
 
@@ -25,6 +26,8 @@ pub(super) struct Entry {
     pub(super) request: Option<String>,
     /// The loss that follows if the action drops a message. Its sentence names the kind of message.
     pub(super) loss: Option<Box<Event>>,
+    /// The message that the event delivers, loses or drops, if the run has a program.
+    pub(super) message: Option<Sent>,
 }
 
 impl Entry {
@@ -51,6 +54,8 @@ impl Entry {
             }
             _ => {}
         }
+        let item = self.loss.as_ref().map_or(event.item, |loss| loss.id);
+        self.message = ProgramFacts::of(run).and_then(|facts| facts.journal.sent(item).cloned());
     }
 }
 
@@ -122,6 +127,7 @@ impl Sink for Record {
             node: None,
             request: None,
             loss: None,
+            message: None,
         });
     }
 

@@ -1,7 +1,7 @@
 //! The sentence for an event of a finding, or for a step of several events.
 
-use super::super::Context;
 use super::super::world::{action_sentence, event_sentence};
+use super::super::{Context, message_sentence};
 use super::FindingStep;
 use super::links::with_named_links;
 use super::record::{Entry, Record};
@@ -84,8 +84,11 @@ impl Teller<'_> {
         sentence
     }
 
-    fn own_sentence(&self, Entry { event, action, node, request, loss, .. }: &Entry) -> String {
+    fn own_sentence(&self, Entry { event, action, node, request, loss, message, .. }: &Entry) -> String {
         let (lang, names) = (self.lang, &self.record.names);
+        if let Some(sent) = message {
+            return message_sentence(lang, loss.as_deref().unwrap_or(event), &sent.summary(), names);
+        }
         if let Some(loss) = loss {
             return event_sentence(lang, loss, Context::default(), names);
         }

@@ -2,7 +2,9 @@
 
 use super::super::Detail;
 use super::{Drawing, STORY_MAX, ends};
-use crate::drawing::geometry::Point;
+use crate::base::sorted;
+use crate::drawing::geometry::{Area, Point};
+use crate::drawing::room::Room;
 use crate::drawing::scene::{Dash, Role, Shape};
 use crate::timeline::causal_graph::cone::Cones;
 use crate::timeline::causal_graph::{CausalGraph, Edge, Fate, Kind};
@@ -12,6 +14,8 @@ use crate::words;
 const HEADS_MAX: usize = 300;
 /// Maximum number of messages that are drawn; beyond it a sample.
 const MESSAGES_MAX: usize = 600;
+/// More arrows than this have no labels.
+const LABELED_MAX: usize = 80;
 /// Opacity of messages below the selected level.
 const RECEDING: f64 = 0.5;
 
@@ -100,7 +104,34 @@ impl Drawing<'_> {
         self.lines(heads, |shape| shape.outlined(Role::Muted, 1.0));
         self.lines(crosses, |shape| shape.outlined(Role::Ink, 1.5));
         self.transitive();
+        if found.len() <= LABELED_MAX && stride == 1 {
+            self.message_types(found);
+        }
         stride
+    }
+
+    /// Writes the types of a program's messages on their arrows, between two lanes. Those of one sending share a label.
+    fn message_types(&mut self, mut found: Vec<(usize, Edge)>) {
+        // Clients have the last lanes, and their messages say the least.
+        sorted::sort_by_key(&mut found, |(_, edge)| self.graph.lane_of(edge.from).max(Some(edge.to_lane)));
+        let (left, top, row) = (self.metrics.left, self.metrics.top, self.metrics.row);
+        let plot = Area { left, top, width: self.metrics.right - left, height: self.metrics.bottom - top };
+        let (mut room, mut written) = (Room::new(plot.inset(-1.0)), Vec::new());
+        for (_, edge) in found {
+            let Some(label) = self.texts.message_type(edge.to).map(|name| (edge.from, name)) else { continue };
+            let Some((a, b)) = ends(self.diagram, self.graph, &self.metrics, &self.rows, edge) else { continue };
+            let parts = [0.5, 1.5, 2.5].map(|rows| rows * row / (b.y - a.y).abs()).into_iter().filter(|part| *part < 1.0);
+            let mut texts = parts.map(|part| a.towards(b, part)).filter(|at| plot.nearest(*at) == *at).map(|at| {
+                let text = Shape::text(at, &label.1, 12.0).filled(Role::Muted).rimmed();
+                let shift = plot.pull(text.area());
+                text.moved(shift.x, 0.0)
+            });
+            if let Some(text) = texts.find(|text| room.is_free(text.area())).filter(|_| !written.contains(&label)) {
+                room.take(text.area().inset(-4.0));
+                self.scene.push(text);
+                written.push(label);
+            }
+        }
     }
 
     /// The order that went through hidden lanes.
@@ -128,7 +159,7 @@ impl Drawing<'_> {
     fn message(&self, edge: Edge) -> String {
         let name = |lane: Option<u16>| lane.and_then(|lane| self.graph.lanes().get(lane as usize)).map_or("", |lane| &lane.name);
         let args = [
-            ("message", &*self.texts.message(edge.label)),
+            ("message", &*self.texts.message_type(edge.to).unwrap_or_else(|| self.texts.message(edge.label))),
             ("from", name(self.graph.lane_of(edge.from))),
             ("to", name(Some(edge.to_lane))),
         ];

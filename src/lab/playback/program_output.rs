@@ -1,0 +1,205 @@
+//! Rows for the output of a run's program: errors, log lines, shown fields and messages.
+
+use super::Playback;
+use crate::base::{EventId, NodeId, RunSide};
+use crate::drawing::selectable::Selectable;
+use crate::sim::trace::{Event, EventKind};
+use crate::systems::programs::{Halt, ProgramFacts, Sent};
+use crate::view::rows::RowContext;
+use crate::view::sentences::message_sentence;
+use crate::words;
+use serde::Serialize;
+
+/// The most log lines that one call returns.
+const LINES_MAX: usize = 200;
+
+/// An error that halted one or more servers.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub struct ProgramError {
+    /// Virtual time of its first occurrence, microseconds.
+    pub at_us: u64,
+    /// The names of the servers.
+    pub nodes: Vec<String>,
+    /// The reason in a word, such as `syntax`, `thrown` or `time`.
+    pub kind: &'static str,
+    /// The reason in a sentence, followed by the engine's text.
+    pub text: String,
+    /// The line of the code, from 1.
+    pub line: Option<u32>,
+}
+
+/// The end of the log.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub struct ProgramLog {
+    /// At most 200 lines, oldest first.
+    pub lines: Vec<ProgramLogLine>,
+    /// The number of lines before them.
+    pub earlier: usize,
+}
+
+/// A text that the code printed.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub struct ProgramLogLine {
+    /// Virtual time, microseconds.
+    pub at_us: u64,
+    /// The server's name.
+    pub node: String,
+    /// Plain text, which may have several lines.
+    pub text: String,
+    /// The line of the code, from 1.
+    pub line: Option<u32>,
+}
+
+/// A message of a run with a program.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub struct ProgramMessage {
+    /// The id by which actions refer to the message.
+    pub id: EventId,
+    /// The sender's name.
+    pub from: String,
+    /// The receiver's name.
+    pub to: String,
+    /// The body's type, shortened if it is very long.
+    pub r#type: String,
+    /// The body as JSON.
+    pub body: String,
+    /// The line of the code that sent it, from 1. Clients and services have none.
+    pub line: Option<u32>,
+    /// The send time, microseconds.
+    pub sent_us: u64,
+    /// The time of its loss, even if that lies after the cursor.
+    pub lost_us: Option<u64>,
+}
+
+/// The state of a server's program.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub struct ProgramNode {
+    /// The shown fields, in the program's order.
+    pub shown: Vec<ProgramField>,
+    /// The saved value as JSON.
+    pub disk: Option<String>,
+    /// The error that has halted the server.
+    pub error: Option<ProgramError>,
+}
+
+/// A field that a server shows.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub struct ProgramField {
+    /// The name in the code.
+    pub name: String,
+    /// The value as JSON.
+    pub value: String,
+}
+
+impl Playback {
+    /// The errors up to the cursor, oldest first. Equal errors of several servers are one.
+    pub fn program_errors(&self) -> Vec<ProgramError> {
+        let mut errors: Vec<ProgramError> = Vec::new();
+        for halt in ProgramFacts::of(self.session.run()).iter().flat_map(|facts| &facts.journal.halts) {
+            let error = self.program_error(halt);
+            match errors.iter_mut().find(|known| (known.line, &known.text) == (error.line, &error.text)) {
+                Some(known) if known.nodes.contains(&error.nodes[0]) => {}
+                Some(known) => known.nodes.extend(error.nodes),
+                None => errors.push(error),
+            }
+        }
+        errors
+    }
+
+    /// The log up to the cursor: that of all servers, or of the one with this name or shape id.
+    pub fn program_log(&self, node: Option<&str>) -> ProgramLog {
+        let Some(facts) = ProgramFacts::of(self.session.run()) else { return ProgramLog::default() };
+        let only = node.map(|node| self.node_called(node));
+        let all = || facts.journal.log.iter().filter(|printed| only.is_none_or(|only| only == Some(printed.node)));
+        let earlier = all().count().saturating_sub(LINES_MAX);
+        let lines = all().skip(earlier).map(|printed| ProgramLogLine {
+            at_us: printed.at_us,
+            node: self.display_name(printed.node),
+            text: printed.output.text.to_string(),
+            line: printed.output.line,
+        });
+        ProgramLog { lines: lines.collect(), earlier }
+    }
+
+    /// The program of the server with this name or shape id; `None` for clients and services.
+    pub fn program_node(&self, node: &str) -> Option<ProgramNode> {
+        let (facts, node) = (ProgramFacts::of(self.session.run())?, self.node_called(node)?);
+        let field = |(name, value): (&str, &str)| ProgramField { name: name.to_owned(), value: value.to_owned() };
+        Some(ProgramNode {
+            shown: facts.shown(node)?.into_iter().map(field).collect(),
+            disk: facts.saved(node).map(str::to_owned),
+            error: facts.halt(node).map(|halt| self.program_error(halt)),
+        })
+    }
+
+    /// A played message, by its own id or by that of a shape: `message:ID`, `edge:N`, or `event:N` for its delivery or loss.
+    pub fn program_message(&self, id: &str) -> Option<ProgramMessage> {
+        let (journal, id) = (ProgramFacts::of(self.session.furthest_run())?.journal, self.item_called(id)?);
+        let sent = journal.sent(id)?;
+        Some(ProgramMessage {
+            id,
+            from: self.display_name(id.place().node()),
+            to: self.display_name(id.place().to()),
+            r#type: sent.name(),
+            body: sent.message.text().to_owned(),
+            line: sent.message.line(),
+            sent_us: sent.at_us,
+            lost_us: journal.loss(id).map(|lost| lost.at_us),
+        })
+    }
+
+    /// The message that an event of this branch delivered or lost, if the run has a program.
+    pub(in crate::lab) fn message_of(&self, event: &Event) -> Option<&Sent> {
+        self.facts_after(event)?.journal.sent(event.item)
+    }
+
+    /// Replaces an event's own sentence, which has this key, with one that quotes a program's message.
+    pub(super) fn quoting(&self, event: &Event, key: &str, text: String) -> String {
+        let Some(facts) = self.facts_after(event).filter(|_| key == event.class().key && !event.by_hand()) else { return text };
+        let RowContext { lang, names } = self.context_of(event.id.which());
+        if event.kind != EventKind::Invoked {
+            return facts.journal.sent(event.item).map_or(text, |sent| message_sentence(*lang, event, &sent.summary(), names));
+        }
+        facts.journal.sent_by(event.id.in_run(RunSide::First)).map_or(text, |(to, sent)| {
+            let [from, to] = [event.id.place().node(), to].map(|node| self.display_name(node));
+            words::format_sentence(*lang, "program.sends", &[("from", &from), ("message", &sent.summary()), ("to", &to)])
+        })
+    }
+
+    /// The latest known state of an event's run.
+    fn facts_after(&self, event: &Event) -> Option<ProgramFacts<'_>> {
+        let which = event.id.which();
+        ProgramFacts::of(if which == self.focus() { self.session.furthest_run() } else { self.session.part(which) })
+    }
+
+    fn program_error(&self, halt: &Halt) -> ProgramError {
+        let (nodes, text) = (vec![self.display_name(halt.node)], halt.reason(self.row_context().lang));
+        ProgramError { at_us: halt.at_us, nodes, kind: halt.failure.kind(), text, line: halt.failure.line }
+    }
+
+    fn display_name(&self, node: NodeId) -> String {
+        words::node_name(self.row_context().lang, node, self.row_context().names.nodes)
+    }
+
+    fn node_called(&self, name: &str) -> Option<NodeId> {
+        match Selectable::parse(name) {
+            Some(Selectable::Node(node)) => Some(node),
+            _ => self.row_context().names.nodes.node(name),
+        }
+    }
+
+    fn item_called(&self, id: &str) -> Option<EventId> {
+        let event = match id.split_once(':') {
+            Some(("event", n)) => n.parse().ok()?,
+            Some(("edge", n)) => self.space_time.as_ref()?.graph().edges().get(n.parse().ok()?)?.to.into(),
+            _ => return id.strip_prefix("message:").unwrap_or(id).parse().ok(),
+        };
+        Some(self.session.event(event)?.item)
+    }
+}

@@ -1,0 +1,135 @@
+//! Short forms of a program's JSON, for labels and sentences. They are of bounded length, whatever the program wrote.
+
+use super::core::message::Message;
+use super::core::raw::parts;
+use crate::base::sorted;
+use crate::drawing::text::abridged;
+
+/// The members of a body that are no part of its content.
+const ENVELOPE: [&str; 3] = ["type", "msg_id", "in_reply_to"];
+/// The most characters of a name or a single value.
+const WORD_MAX: usize = 28;
+/// The most items of a shown list that can be visible.
+const ITEMS_MAX: usize = 16;
+/// The items on either side of a missing value.
+const NEIGHBORS: usize = 2;
+/// The most items of a list or object inside another value.
+const NESTED_MAX: usize = 4;
+
+/// A field that a server shows, or a key of a service.
+pub(crate) struct ShownField {
+    pub(crate) name: String,
+    /// The value itself, or the items of a list or object.
+    items: Vec<String>,
+    /// The numbers of items before and after `items`.
+    omitted: (usize, usize),
+    /// The position in `items` that stays visible.
+    focus: usize,
+    /// The length of the list.
+    length: usize,
+}
+
+impl ShownField {
+    /// A field whose last items stay visible.
+    pub(super) fn new(name: &str, json: &str) -> ShownField {
+        let (all, step) = (parts(json), if json.starts_with('{') { 2 } else { 1 });
+        let length = all.len() / step;
+        let before = length.saturating_sub(ITEMS_MAX);
+        let item = |item: &[&str]| Vec::from_iter(item.iter().map(|json| brief(json, 2))).join(":");
+        let items = if length == 0 { vec![brief(json, 1)] } else { all.chunks(step).skip(before).map(item).collect() };
+        ShownField { name: word(name), focus: items.len() - 1, items, omitted: (before, 0), length }
+    }
+
+    /// A list of numbers in ascending order, of which this value or the gap for it stays visible.
+    pub(super) fn around(name: &str, json: &str, value: i64) -> Option<ShownField> {
+        let (mut numbers, value) = (numbers(json)?, u64::try_from(value).ok()?);
+        sorted::sort(&mut numbers);
+        let place = numbers.partition_point(|number| *number < value);
+        let is_listed = numbers.get(place) == Some(&value);
+        let (from, to) = (place.saturating_sub(NEIGHBORS), numbers.len().min(place + usize::from(is_listed) + NEIGHBORS));
+        let mut items = Vec::from_iter(numbers[from..to].iter().map(u64::to_string));
+        if !is_listed {
+            items.insert(place - from, "_".to_owned());
+        }
+        Some(ShownField {
+            name: word(name),
+            items,
+            omitted: (from, numbers.len() - to),
+            focus: place - from,
+            length: numbers.len(),
+        })
+    }
+
+    /// The value with ever fewer items: `5 6 7 8`, `…6 7 8 (4)`.
+    pub(crate) fn wordings(&self) -> impl Iterator<Item = String> {
+        (1..=self.items.len()).rev().map(|count| {
+            let from = self.focus.saturating_sub(count / 2).min(self.items.len() - count);
+            let items = self.items[from..from + count].join(" ");
+            match (self.omitted.0 + from, self.omitted.1 + self.items.len() - from - count) {
+                (0, 0) => items,
+                (0, _) => format!("{items}…"),
+                (_, 0) if count > 1 => format!("…{items} ({})", self.length),
+                (_, 0) => format!("…{items}"),
+                _ => format!("…{items}…"),
+            }
+        })
+    }
+}
+
+fn numbers(json: &str) -> Option<Vec<u64>> {
+    json.strip_prefix('[')?;
+    parts(json).into_iter().map(|item| item.parse().ok()).collect()
+}
+
+/// Whether a value is a list with this number.
+pub(super) fn lists(json: &str, value: i64) -> bool {
+    json.starts_with('[') && parts(json).contains(&&*value.to_string())
+}
+
+/// The names and JSON texts of an object's members, in the program's order.
+pub(super) fn members(json: &str) -> Vec<(&str, &str)> {
+    parts(json).chunks_exact(2).map(|pair| (pair[0].trim_matches('"'), pair[1])).collect()
+}
+
+fn content(message: &Message) -> impl Iterator<Item = (&str, &str)> {
+    members(message.text()).into_iter().filter(|(name, _)| !ENVELOPE.contains(name))
+}
+
+/// Whether a number occurs anywhere in a message's content.
+pub(super) fn holds(message: &Message, value: i64) -> bool {
+    let value = value.to_string();
+    content(message).any(|(_, json)| json.split(['[', ']', '{', '}', ',', ':', '"', ' ']).any(|token| token == value))
+}
+
+pub(super) fn type_name(message: &Message) -> String {
+    word(message.type_name())
+}
+
+/// A message's type with its content: `gossip {value: 7}`.
+pub(super) fn summary(message: &Message) -> String {
+    let content = listed(&mut content(message).map(|(name, json)| format!("{}: {}", word(name), brief(json, 2))));
+    if content.is_empty() { type_name(message) } else { format!("{} {{{}}}", type_name(message), abridged(&content, 44)) }
+}
+
+/// A value without quotes, and without what is nested deeper than `depth`.
+fn brief(json: &str, depth: u8) -> String {
+    let member = |(name, json): (&str, &str)| format!("{}: {}", word(name), brief(json, depth - 1));
+    match json.chars().next() {
+        Some('[' | '{') if depth == 0 => "…".to_owned(),
+        Some('[') => format!("[{}]", listed(&mut parts(json).into_iter().map(|item| brief(item, depth - 1)))),
+        Some('{') => format!("{{{}}}", listed(&mut members(json).into_iter().map(member))),
+        Some('"') if json.len() > 2 => word(&json[1..json.len() - 1]),
+        _ => word(json),
+    }
+}
+
+fn listed(items: &mut dyn Iterator<Item = String>) -> String {
+    let mut first = Vec::from_iter(items.take(NESTED_MAX));
+    first.extend(items.next().map(|_| "…".to_owned()));
+    first.join(", ")
+}
+
+fn word(text: &str) -> String {
+    let start = text.chars().take(WORD_MAX).map(|each| if each.is_control() { ' ' } else { each });
+    start.chain(text.chars().nth(WORD_MAX).map(|_| '…')).collect()
+}

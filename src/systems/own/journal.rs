@@ -1,0 +1,174 @@
+//! The messages, log lines and errors of a run, which its trace cannot hold. No verdict or fingerprint depends on them.
+
+use super::Own;
+use super::checks::Checks;
+use super::core::answer::{Failure, LogLine};
+use super::core::message::{Message, Timer};
+use super::excerpt;
+use crate::base::chunked::Chunked;
+use crate::base::ids::PlaceKind;
+use crate::base::{EventId, NodeId, Place};
+use crate::node::TimerName;
+use crate::sim::World;
+use crate::sim::trace::{Event, EventKind};
+use crate::words::{self, Lang};
+use std::rc::Rc;
+
+/// The records of a run up to its present, across restarts.
+#[derive(Clone, Default)]
+pub(crate) struct Journal {
+    /// The messages of each link, indexed by the number in their ids. The links are in order.
+    links: Vec<(Place, Chunked<Sent>)>,
+    losses: Chunked<Lost>,
+    pub(crate) log: Chunked<Printed>,
+    pub(crate) halts: Vec<Rc<Halt>>,
+    absence: Option<Rc<Absence>>,
+    /// The time of the first final reads.
+    pub(super) final_reads_us: Option<u64>,
+}
+
+/// A message with the time of its sending.
+#[derive(Clone)]
+pub(crate) struct Sent {
+    pub(crate) at_us: u64,
+    pub(crate) message: Message,
+    cause: EventId,
+}
+
+/// The loss of a message.
+#[derive(Clone, Copy)]
+pub(crate) struct Lost {
+    pub(crate) id: EventId,
+    pub(crate) at_us: u64,
+    /// True if the message is known to be its receiver's last one with a missing value.
+    pub(crate) is_final: bool,
+}
+
+/// A line of the log.
+#[derive(Clone)]
+pub(crate) struct Printed {
+    pub(crate) at_us: u64,
+    pub(crate) node: NodeId,
+    pub(crate) output: LogLine,
+}
+
+/// An error that halted a server.
+pub(crate) struct Halt {
+    pub(crate) at_us: u64,
+    pub(crate) node: NodeId,
+    pub(crate) failure: Failure,
+}
+
+/// An acknowledged value that final reads did not return.
+pub(crate) struct Absence {
+    pub(crate) value: i64,
+    pub(crate) nodes: Vec<NodeId>,
+    /// For each of these nodes and each service, the last lost message with the value, if there is one.
+    pub(crate) losses: Vec<Lost>,
+}
+
+impl Sent {
+    /// The message's type, shortened if it is very long.
+    pub(crate) fn name(&self) -> String {
+        excerpt::type_name(&self.message)
+    }
+
+    /// The type with the start of the content.
+    pub(crate) fn summary(&self) -> String {
+        excerpt::summary(&self.message)
+    }
+}
+
+impl Halt {
+    /// The reason in a sentence that names no node, followed by the engine's text.
+    pub(crate) fn reason(&self, lang: Lang) -> String {
+        let sentences = words::word(lang, self.failure.reason.key);
+        let reason = sentences.split_once(". ").map_or(sentences, |(_, reason)| reason);
+        format!("{reason} {}", self.failure.message).trim_end().to_owned()
+    }
+}
+
+impl Journal {
+    /// Records an event that the checks have already seen.
+    pub(super) fn step(&mut self, event: &Event, world: &World<Own>, checks: &Checks) {
+        let at_us = event.at_us;
+        if event.kind == EventKind::Lost {
+            self.losses.push(Lost { id: event.item, at_us, is_final: false });
+        } else {
+            self.record_sends(world);
+        }
+        if let Some(node) = event.node().filter(|_| event.kind.is_step())
+            && let Some(server) = world.core(node).server()
+        {
+            self.log.extend(server.log().iter().map(|output| Printed { at_us, node, output: output.clone() }));
+            self.halts.extend(server.failure().map(|failure| Rc::new(Halt { at_us, node, failure: failure.clone() })));
+        }
+        if event.kind == EventKind::TimerFired && event.sub == Timer::FinalReads.index() {
+            self.final_reads_us.get_or_insert(at_us);
+        }
+        if self.absence.is_none()
+            && let Some(missing) = checks.missing()
+        {
+            let design = &world.deployment().design;
+            let receivers = missing.nodes.iter().copied().chain((design.servers..design.first_client()).map(NodeId));
+            let losses = receivers.filter_map(|node| self.last_loss(missing.value, node, design.first_client())).collect();
+            self.absence = Some(Rc::new(Absence { value: missing.value, nodes: missing.nodes.to_vec(), losses }));
+        }
+    }
+
+    fn record_sends(&mut self, world: &World<Own>) {
+        for &slot in world.launched() {
+            let Some(flight) = world.kernel().flight(slot) else { continue };
+            let link = self.link(flight.id).unwrap_or_else(|at| {
+                self.links.insert(at, (flight.id.place(), Chunked::new()));
+                at
+            });
+            let sent = &mut self.links[link].1;
+            if let Some(message) = world.payload(slot).filter(|_| sent.len() == flight.id.n() as usize) {
+                sent.push(Sent { at_us: flight.sent_us, message: message.clone(), cause: flight.cause });
+            }
+        }
+    }
+
+    /// The position of a message's link. A duplicate that the network made has the number of its original.
+    fn link(&self, id: EventId) -> Result<usize, usize> {
+        let place = id.place();
+        let place =
+            if place.kind() == PlaceKind::Copy { Place::of_link(PlaceKind::Link, place.node(), place.to()) } else { place };
+        self.links.binary_search_by_key(&place, |(place, _)| *place)
+    }
+
+    /// The last lost message from a server or service to a node that held a value.
+    fn last_loss(&self, value: i64, to: NodeId, first_client: u16) -> Option<Lost> {
+        let leads_there = |link: Place| link.to() == to && link.node().0 < first_client;
+        let holds = |sent: &&Sent| excerpt::holds(&sent.message, value);
+        let mut losses = self.losses_since(0).filter(|lost| leads_there(lost.id.place()));
+        let (lost, sent) = losses.find_map(|lost| Some((lost, self.sent(lost.id).filter(holds)?)))?;
+        let all = self.links.iter().filter(|(link, _)| leads_there(*link)).flat_map(|(_, sent)| sent.iter());
+        Some(Lost { is_final: all.filter(|other| other.at_us >= sent.at_us).filter(holds).count() == 1, ..lost })
+    }
+
+    /// The message with this id, whatever has happened to it.
+    pub(crate) fn sent(&self, id: EventId) -> Option<&Sent> {
+        self.links[self.link(id.some()?).ok()?].1.get(id.n() as usize)
+    }
+
+    /// A message that an event sent, with its receiver.
+    pub(crate) fn sent_by(&self, event: EventId) -> Option<(NodeId, &Sent)> {
+        let mut links = self.links.iter().filter(|(link, _)| link.node() == event.place().node());
+        links.find_map(|(link, sent)| Some((link.to(), sent.iter().find(|sent| sent.cause == event)?)))
+    }
+
+    /// The losses from a time onward, newest first.
+    pub(crate) fn losses_since(&self, from_us: u64) -> impl Iterator<Item = Lost> {
+        (0..self.losses.len()).rev().map(|n| self.losses[n]).take_while(move |lost| lost.at_us >= from_us)
+    }
+
+    pub(crate) fn loss(&self, id: EventId) -> Option<Lost> {
+        self.losses_since(self.sent(id)?.at_us).find(|lost| lost.id == id)
+    }
+
+    pub(crate) fn absence(&self) -> Option<&Absence> {
+        self.absence.as_deref()
+    }
+}

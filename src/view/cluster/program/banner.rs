@@ -1,0 +1,79 @@
+//! The first violation, across the top of the picture.
+
+use super::super::ClusterInput;
+use super::super::label::Labels;
+use crate::contract::run::Run;
+use crate::drawing::chip::Fill;
+use crate::drawing::geometry::{Area, Point};
+use crate::drawing::label::Label;
+use crate::drawing::scene::{Anchor, Role, Text};
+use crate::drawing::text::abridged;
+use crate::systems::programs::{Halt, ProgramFacts};
+use crate::words::{self, render};
+
+const MARGIN: f64 = 4.0;
+/// The room for the sign, left of the text.
+const INDENT: f64 = 34.0;
+/// A lower picture leaves the details to the caption.
+const DETAILED_FROM: f64 = 340.0;
+
+pub(in crate::view::cluster) struct Banner {
+    label: Label,
+    /// The whole text, for screen readers.
+    pub(in crate::view::cluster) sentences: String,
+}
+
+impl Banner {
+    /// `None` while no property is violated.
+    pub(in crate::view::cluster) fn of(input: &ClusterInput<'_>, run: &dyn Run) -> Option<Banner> {
+        let facts = ProgramFacts::of(run).filter(|_| run.fallen() > 0)?;
+        let halt = facts.journal.halts.first();
+        let (headline, details) = halt.map(|halt| halted(input, facts, halt)).or_else(|| violated(input, run))?;
+        let (width, is_high) = (input.options.width - INDENT - 4.0 * MARGIN, input.options.height >= DETAILED_FROM);
+        let mut label = Label::new(&headline, if is_high { 18.0 } else { 14.0 }, Role::Violated).bold().flowed(width);
+        if is_high || halt.is_some() {
+            let size = if Text::width_of(&details, 13.0) <= width { 13.0 } else { 12.0 };
+            label = label.wrapped(&details, size, Role::Muted, width, 2);
+        }
+        Some(Banner { label, sentences: format!(" {headline}. {details}") })
+    }
+
+    pub(in crate::view::cluster) fn height(&self) -> f64 {
+        (self.label.height() + 8.0).max(26.0) + MARGIN
+    }
+
+    pub(in crate::view::cluster) fn draw(&self, labels: &mut Labels, top: f64, width: f64) {
+        let area = Area { left: MARGIN, top: top + MARGIN, width: width - 2.0 * MARGIN, height: self.height() - MARGIN };
+        let start = Point::new(area.left, area.middle().y);
+        labels.sheet.panel(area, Fill::Hollow(Role::Violated));
+        labels.sheet.violation_sign(start.by(INDENT / 2.0, 0.0));
+        labels.sheet.write(&self.label, start.by(INDENT, 0.0), Anchor::Start);
+        labels.protect(area);
+    }
+}
+
+/// The headline and the reason for all servers that halted as the first one did.
+fn halted(input: &ClusterInput<'_>, facts: ProgramFacts<'_>, first: &Halt) -> (String, String) {
+    let (lang, failure) = (input.options.lang, &first.failure);
+    let alike =
+        || facts.journal.halts.iter().filter(|halt| (halt.failure.kind(), halt.failure.line) == (failure.kind(), failure.line));
+    let nodes = Vec::from_iter(input.nodes.iter().map(|node| node.id).filter(|node| alike().any(|halt| halt.node == *node)));
+    let [n, line] = [nodes.len() as u32, failure.line.unwrap_or(0)].map(|number| number.to_string());
+    let key = if failure.line.is_some() { "program.halts.at" } else { "program.halts" };
+    let headline =
+        words::format(lang, key, &[("nodes", &render::nodes(lang, &nodes, input.names.nodes)), ("n", &n), ("line", &line)]);
+    let speaks_for_itself = matches!(failure.kind(), "syntax" | "thrown") && !failure.message.is_empty();
+    (headline, abridged(&if speaks_for_itself { failure.message.clone() } else { first.reason(lang) }, 240))
+}
+
+/// The first sentence of the earliest violation, and the others. A single sentence gets the property as its headline.
+fn violated(input: &ClusterInput<'_>, run: &dyn Run) -> Option<(String, String)> {
+    let (lang, verdicts) = (input.options.lang, run.verdicts());
+    let (_, verdict) =
+        verdicts.iter().filter_map(|each| Some((each.witness.as_ref()?.at_us, each))).min_by_key(|(at_us, _)| *at_us)?;
+    let text = words::verdict_sentence(lang, verdict, &input.names);
+    Some(match text.split_once(". ") {
+        Some((headline, details)) => (headline.to_owned(), details.to_owned()),
+        None => (words::violated_properties(lang, &[verdict.property]), text),
+    })
+}

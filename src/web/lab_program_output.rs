@@ -1,0 +1,34 @@
+//! Lab calls for the output of a run's program.
+
+use super::answers::row;
+use super::lab::{Lab, empty_list};
+use crate::lab::playback::ProgramLog;
+use wasm_bindgen::JsValue;
+use wasm_bindgen::prelude::wasm_bindgen;
+
+#[wasm_bindgen]
+impl Lab {
+    /// The errors that have halted servers up to the cursor, oldest first.
+    #[wasm_bindgen(js_name = programErrors, unchecked_return_type = "ProgramError[]")]
+    pub fn program_errors(&self) -> JsValue {
+        self.get(empty_list(), |opened| opened.playback.program_errors())
+    }
+
+    /// The last lines that the code printed up to the cursor: on all servers, or on one, such as `n0` or `node:0`.
+    #[wasm_bindgen(js_name = programLog, unchecked_return_type = "ProgramLog")]
+    pub fn program_log(&self, #[wasm_bindgen(unchecked_optional_param_type = "string")] node: JsValue) -> JsValue {
+        self.get(row(&ProgramLog::default()), |opened| opened.playback.program_log(node.as_string().as_deref()))
+    }
+
+    /// The shown fields, disk and error of a server, such as `n0` or `node:0`; null if the node runs no code.
+    #[wasm_bindgen(js_name = programNode, unchecked_return_type = "ProgramNode | null")]
+    pub fn program_node(&self, #[wasm_bindgen(unchecked_param_type = "string")] node: JsValue) -> JsValue {
+        self.get(JsValue::NULL, |opened| opened.playback.program_node(&node.as_string()?))
+    }
+
+    /// A played message with its body and line, by its id, `message:ID`, `edge:N` or `event:N`; null if there is none, or no program.
+    #[wasm_bindgen(js_name = programMessage, unchecked_return_type = "ProgramMessage | null")]
+    pub fn program_message(&self, #[wasm_bindgen(unchecked_param_type = "string")] id: JsValue) -> JsValue {
+        self.get(JsValue::NULL, |opened| opened.playback.program_message(&id.as_string()?))
+    }
+}
