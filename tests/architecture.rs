@@ -210,8 +210,12 @@ const NAME_SYSTEMS: [&str; 9] = [
 ];
 
 /// Words that only look like the name of a system, each with its module: a kind of fault, of label and of mark.
-const NAMESAKES: [(&str, &str); 3] =
-    [("scenario::library", "clock"), ("view::cluster::conflict", "clock"), ("lab::playback::reading", "commit")];
+const NAMESAKES: [(&str, &str); 4] = [
+    ("scenario::library", "clock"),
+    ("lab::cards", "clock"),
+    ("view::cluster::conflict", "clock"),
+    ("lab::playback::reading", "commit"),
+];
 
 /// The systems that a source names before its tests: by a path, or by a string that is an id or begins with one.
 fn systems_in(source: &str) -> Vec<&'static str> {

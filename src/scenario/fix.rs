@@ -96,6 +96,14 @@ pub(super) fn is_same_plan(a: &Plan, b: &Plan) -> bool {
 }
 
 impl Compiled {
+    /// Whether the lesson can be told over a plan. An older link may have no clients, or none of the requests that the texts name.
+    pub fn fits(&self, plan: &Plan) -> bool {
+        let own = self.clone().for_plan(plan).plan;
+        let (ours, theirs) = (&own.workload.operations, &plan.workload.operations);
+        let shares_one = ours.iter().any(|our| theirs.iter().any(|their| our.operation == their.operation));
+        (plan.cluster.clients > 0 || own.cluster.clients == 0) && (ours.is_empty() || theirs.is_empty() || shares_one)
+    }
+
     /// The scenario that describes a run of this plan. That is the fix's for the fix's plan, and also for other settings or sizes
     /// if the fix has nodes, operations or faults of its own. Otherwise it is this one, with the steps for the position
     /// of its switches.

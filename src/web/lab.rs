@@ -192,6 +192,7 @@ fn built_in(read: Arguments, id: &str) -> Fallible<Compiled> {
 impl OpenLab {
     fn open_link(read: Arguments, link: Link, own: Option<Rc<OwnLesson>>) -> Fallible<OpenLab> {
         let lesson = lesson_for(read, link.scenario.as_deref(), own.as_deref())?;
+        let lesson = lesson.filter(|lesson| own.is_some() || lesson.fits(&link.plan));
         let mut opened = OpenLab::open_at(read.lang, link.plan.clone(), lesson, own, 0)?;
         opened.playback.follow(&link);
         opened.playback.set_out();

@@ -666,7 +666,7 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("bus.view.saga.committed", "committed"),
     ("bus.view.saga.no-reply", "no reply"),
     ("bus.view.saga.abandoned", "not undone"),
-    ("bus.view.saga.needless", "not needed"),
+    ("bus.view.saga.needless", "no effect"),
     ("bus.view.saga.undoes", "Compensation: undoes step {n}"),
     ("bus.view.saga.compensation", "Compensation"),
     ("bus.view.saga.nothing-to-undo", "Nothing to undo"),

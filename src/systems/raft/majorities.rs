@@ -9,8 +9,7 @@ use crate::contract::system::CheckedWorld;
 use crate::sim::World;
 use crate::systems::past::Past;
 use crate::systems::replicated::majorities::{Cell, Group, Majorities, Stage, Write};
-use crate::systems::replicated::text::label_of;
-use crate::systems::replicated::{kv, machine};
+use crate::systems::replicated::text::{label_of, spaced};
 
 /// The largest cluster whose logs and majorities are drawn.
 const SERVERS_MAX: u16 = 9;
@@ -38,9 +37,11 @@ pub(crate) fn of(run: &dyn Run, past: Past<'_>) -> Option<Majorities> {
     let cluster = Cluster { servers: world.hosts().iter().filter_map(|host| host.core.as_server()).collect(), past };
     let election = cluster.decisions(Milestone::Epoch).next();
     let term = election.as_ref().map_or(0, |election| election.number);
-    // The newest leader's log has every committed entry, even after its crash.
     let leader = *cluster.servers.get(election.as_ref().map_or(0, |election| election.leader.index()))?;
     let leads = leader.is_leader() && members::is_up(world, leader);
+    // A former leader may have lost its disk. The most up-to-date log has every committed entry.
+    let freshest = cluster.servers.iter().copied().max_by_key(|server| (server.log().last_term(), server.log().last_index()))?;
+    let leader = if leads { leader } else { freshest };
     let committed = cluster.decisions(Milestone::Commit).next().map_or(0, |commit| commit.number);
     let is_busy = world.has_requests_to_come();
     let followed = match leads {
@@ -60,11 +61,15 @@ pub(crate) fn of(run: &dyn Run, past: Past<'_>) -> Option<Majorities> {
     })
 }
 
-/// Whether a small cluster runs correct Raft without extensions for one client. Several clients are compared by their values.
+/// Whether a small cluster runs correct Raft for clients, without extensions.
+///
+/// A plan that names `check_quorum` is about a leader that is cut off, so its servers are compared by their values.
 fn is_basic(world: &World<Raft>) -> bool {
     let Raft { cluster, config, .. } = world.deployment();
     (2..=SERVERS_MAX).contains(&cluster.servers)
-        && cluster.clients == 1
+        && cluster.clients > 0
+        && !config.batch_commands
+        && world.plan().settings.iter().all(|setting| setting.name != "check_quorum")
         && (config.rules, config.reads, config.snapshot_entries) == (Rules::RIGHT, Reads::Log, 0)
         && members::newest(world).is_none()
 }
@@ -112,7 +117,7 @@ fn last_write(server: &Server, up_to: u64) -> Option<u64> {
 
 fn write_text(server: &Server, index: u64) -> Option<String> {
     let (.., op) = server.log().get(index)?.command.asked()?;
-    Some(if matches!(op, machine::Op::Kv(kv::Op::Put(..))) { label_of(&op).replace('=', " = ") } else { label_of(&op) })
+    Some(spaced(&label_of(&op)))
 }
 
 /// A server's entries around the followed index, or its last ones.

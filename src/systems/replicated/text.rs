@@ -20,6 +20,11 @@ pub(crate) fn op_text(op: &Op) -> String {
     }
 }
 
+/// A command's label as the lessons write it: `x = 1`. A long label stays compact.
+pub(crate) fn spaced(label: &str) -> String {
+    if label.len() > 6 || label.contains('+') { label.to_owned() } else { label.replace('=', " = ") }
+}
+
 /// An operation in the width of a log cell: `x=7`.
 pub(crate) fn label_of(op: &Op) -> String {
     let name = op.key().map_or_else(String::new, |key| keys::name(key.0));

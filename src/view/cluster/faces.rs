@@ -8,7 +8,7 @@ use crate::contract::inspect::{Fill as RoleFill, NodeStatus};
 use crate::contract::stored::{Item, Stored};
 use crate::drawing::arrangement::Notes;
 use crate::drawing::card::Card;
-use crate::drawing::chip::Fill;
+use crate::drawing::chip::{Chip, Fill};
 use crate::drawing::frame::ViewFrame;
 use crate::drawing::geometry::{Area, Point};
 use crate::drawing::label::Label;
@@ -38,10 +38,10 @@ struct Face {
 }
 
 impl Faces {
-    /// `None` unless a replicated log without a partition has exactly one traitor, which is up and has two faces.
+    /// `None` unless a replicated log has exactly one traitor, which is up and has two faces.
     pub(super) fn of(frame: &Frame<'_>) -> Option<Faces> {
         let run = frame.run.filter(|run| super::has_log(*run) && frame.cluster().servers <= SERVERS_MAX)?;
-        let ([traitor], [_]) = (&frame.traitors[..], &frame.panels[..]) else { return None };
+        let [traitor] = &frame.traitors[..] else { return None };
         let views = [frame.nodes.get(traitor.node.index()).filter(|view| !node::is_down(view))?, traitor.second_face.as_ref()?];
         let stores = [&run.stored(traitor.node), &traitor.second_stored];
         let newest = |stored: &Stored, like: &Item| stored.items.iter().rfind(|item| item.key == like.key).cloned();
@@ -65,8 +65,22 @@ impl Faces {
         self.faces.iter().map(|face| format!(" {}: {}.", face.title(frame), face.value(frame))).collect::<Vec<_>>().concat()
     }
 
-    /// Draws the arrows and cards. Returns the nodes whose notes a card replaces.
+    /// Both faces' values in a row, for a picture without their cards.
+    pub(super) fn chips(&self, frame: &Frame<'_>) -> Vec<Shape> {
+        let mut sheet = Sheet::new(frame.options);
+        for (face, side) in self.faces.iter().zip(traitor::face_sides(frame, self.traitor)) {
+            let Some(item) = &face.item else { continue };
+            let chip = Chip::new(item_text(frame, item).replace(" = ", "="), Fill::Solid(traitor::face_hue(face.number)), 16.0);
+            chip.draw(&mut sheet, Point::new(side, 0.0), if side < 0.0 { Anchor::End } else { Anchor::Start });
+        }
+        sheet.finish(String::new()).shapes
+    }
+
+    /// Draws the arrows and cards, unless there is a partition. Returns the nodes whose notes a card replaces.
     pub(super) fn draw(&self, sheet: &mut Sheet, labels: &mut Labels, frame: &Frame<'_>) -> Vec<NodeId> {
+        if frame.panels.len() > 1 {
+            return Vec::new();
+        }
         self.draw_arrows(sheet, frame);
         self.draw_disagreement(labels, frame);
         let sides = traitor::face_sides(frame, self.traitor);
@@ -140,13 +154,13 @@ impl Face {
         self.item.as_ref().map_or_else(|| frame.word("faces.nothing"), |item| item_text(frame, item))
     }
 
-    /// The size of its group among the voters, once it has a value to commit. A joint configuration has no single majority.
+    /// The size of its group among the running voters, once it has a value to commit. A joint configuration has no single majority.
     fn majority(&self, frame: &Frame<'_>) -> Option<String> {
         let is_joint = frame.members.as_ref().is_some_and(|members| !members.old_voters.is_empty());
         let run = frame.run.filter(|_| self.leads && self.item.is_some() && !is_joint)?;
         let voters = || frame.nodes.iter().filter(|node| run.is_voter(node.id));
         let is_own = |id| frame.traitor(id).is_some() || self.audience.iter().any(|(hearer, _)| *hearer == id);
-        let (n, all) = (voters().filter(|node| is_own(node.id) && !node::is_down(node)).count(), voters().count());
+        let (n, all) = (voters().filter(|node| is_own(node.id) && node.status == NodeStatus::Running).count(), voters().count());
         let key = if 2 * n > all { "faces.majority" } else { "faces.minority" };
         Some(frame.say(key, &[("n", &n.to_string()), ("all", &all.to_string())]))
     }

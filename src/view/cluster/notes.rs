@@ -1,5 +1,6 @@
 //! The column beside or below a node: what it stores, a client's last result, and remarks on its state.
 
+use super::faces::Faces;
 use super::frame::Frame;
 use super::label::{Labels, two_lines};
 use super::remarks::{self, Remark};
@@ -122,7 +123,10 @@ impl<'a> Column<'a> {
         let strength = if self.node.status == NodeStatus::Crashed { 0.6 } else { 1.0 };
         let strength = strength * self.frame.strength(self.node.id);
         if let Some(facts) = self.frame.majorities.as_ref().filter(|_| !self.node.client && rows > 0) {
-            return self.draw_log(labels, majorities::log::versions(self.frame, facts, self.node));
+            return self.draw_row(labels, majorities::log::versions(self.frame, facts, self.node));
+        }
+        if let Some(faces) = self.frame.traitor(self.node.id).and_then(|_| Faces::of(self.frame)) {
+            return self.draw_row(labels, std::iter::once(faces.chips(self.frame)));
         }
         let acknowledged =
             self.stored.acknowledged.as_ref().filter(|_| self.node.status == NodeStatus::Running).map(|write| &write.item);
@@ -139,8 +143,8 @@ impl<'a> Column<'a> {
         }
     }
 
-    /// Draws the first version of a server's log that fits.
-    fn draw_log(&mut self, labels: &mut Labels, versions: impl Iterator<Item = Vec<Shape>>) {
+    /// Draws the first version of a row that fits.
+    fn draw_row(&mut self, labels: &mut Labels, versions: impl Iterator<Item = Vec<Shape>>) {
         for shapes in versions {
             let height = shapes.iter().map(Shape::area).reduce(Area::union).map_or(0.0, |area| area.height);
             if self.put(labels, shapes, self.at, self.notes) {

@@ -8,6 +8,7 @@ use crate::contract::stored::Stored;
 use crate::drawing::frame::ViewFrame;
 use crate::drawing::layout::Placement;
 use crate::drawing::scene::Role;
+use crate::systems::replicated::majorities::Stage;
 use crate::words;
 
 /// A request that has been open for this long is overdue, microseconds.
@@ -30,6 +31,11 @@ impl Remark {
 
 /// A node's remarks from top to bottom. Items with the `shown` keys are drawn above them.
 pub(super) fn of(frame: &Frame<'_>, node: &NodeView, stored: &Stored, shown: &[FieldValue]) -> Vec<Remark> {
+    // Beside two majorities, a client's retries and its queue would distract from its writes.
+    let is_failover = frame.majorities.as_ref().is_some_and(|facts| facts.stage() == Some(Stage::Inherited));
+    if let Some(run) = frame.run.filter(|_| is_failover && node.client && node.status == NodeStatus::Running) {
+        return results(frame, run, node, stored);
+    }
     let mut remarks: Vec<Remark> =
         on_items(frame, node, stored, shown).into_iter().map(|text| Remark::plain(Role::Muted, text)).collect();
     let own = stored.remarks.iter().map(|remark| words::stage::remark(frame.options.lang, remark, &frame.names));

@@ -2,7 +2,7 @@
 
 use super::frame::Frame;
 use crate::base::NodeId;
-use crate::contract::inspect::NodeView;
+use crate::contract::inspect::{NodeStatus, NodeView};
 use crate::contract::treason::TraitorView;
 use crate::drawing::geometry::Point;
 use crate::drawing::layout::Placement;
@@ -59,6 +59,8 @@ pub(super) fn draw_pill(shapes: &mut Vec<Shape>, frame: &Frame<'_>, node: &NodeV
     let half_width = if node.client { placement.client_half_width() } else { placement.radius };
     // On a client or a small node, the pill would cover the name.
     let lift = if node.client || placement.radius < Placement::TITLED { 6.0 } else { 0.0 };
+    // The pause sign stays visible below the pill.
+    let lift = if node.status == NodeStatus::Paused { 12.0 } else { lift };
     let top = placement.center.y - placement.radius;
     // At the upper edge of the stage, the pill moves down to stay whole, unless it would cover the name there.
     let at = Point::new(placement.center.x, (top - lift).max(10.0).min(top + 4.0));

@@ -83,7 +83,7 @@ fn both_groups_agree_with_the_run_after_each_of_two_crashes() {
             let vote = field("raft.field.voted-for", FieldValue::Node(Some(new)));
             assert!(voted.iter().all(|node| run.node(*node).is_some_and(|node| node.fields.contains(&vote))));
             assert_eq!([saved.len(), voted.len()], [usize::from(servers / 2 + 1); 2], "{}", scene.label);
-            assert!(shows(&scene, &format!("The new leader has ✓ {write}"), false), "{}", scene.label);
+            assert!(shows(&scene, &format!("The new leader's log has ✓ {write}"), false), "{}", scene.label);
             for (window, lang) in WINDOWS.iter().flat_map(|window| Lang::ALL.map(|lang| (window, lang))) {
                 let scene = picture(&lab, window.whole, lang);
                 assert_eq!([&enclosed(&scene, servers, old_term), &enclosed(&scene, servers, term)], [&saved, &voted]);
@@ -96,7 +96,7 @@ fn both_groups_agree_with_the_run_after_each_of_two_crashes() {
 }
 
 #[test]
-fn the_groups_appear_with_a_failover_and_yield_to_a_partition() {
+fn the_groups_appear_with_a_failover_and_survive_a_partition() {
     let mut lab = opened(5, 152);
     seek(&mut lab, 800_000);
     lab.act(Action::Crash(NodeId(0))).expect("it runs");
@@ -106,5 +106,21 @@ fn the_groups_appear_with_a_failover_and_yield_to_a_partition() {
         assert_eq!(shown(&lab), [true, saved, voted], "at {at_ms} ms");
     }
     lab.act(Action::Cut(Cut::Islands(vec![vec![NodeId(4)]]))).expect("the links are up");
-    assert_eq!(shown(&lab), [false; 3]);
+    assert_eq!(["x=1", "saved", "voted", "in both"].map(|text| shows(&laptop(&lab), text, false)), [true; 4]);
+    assert_eq!(enclosed(&laptop(&lab), 5, 1), []);
+}
+
+#[test]
+fn a_phone_explains_the_pre_vote_and_the_ending_omits_the_clients_retries() {
+    let mut lab = opened(5, 152);
+    seek(&mut lab, 800_000);
+    lab.act(Action::Crash(NodeId(0))).expect("it runs");
+    while lab.session().run().nodes().iter().all(|node| node.role.name() != "pre-candidate") {
+        lab.step().expect("a follower times out");
+    }
+    let phones = [Lang::En, Lang::De].map(|lang| picture(&lab, (360.0, 280.0), lang));
+    write_sheet("majorities.pre-vote", &phones);
+    assert!(shows(&phones[0], "a trial election", false) && shows(&phones[1], "Wahl auf Probe", false));
+    seek(&mut lab, 1_150_000);
+    assert_eq!(["waiting", "did not answer"].map(|text| shows(&laptop(&lab), text, false)), [true, false]);
 }

@@ -1,9 +1,10 @@
 //! The pictures of single subjects off their lessons' paths: their claims agree with the run, and their texts can be read.
 
-mod cards;
-mod snapshot;
-mod members;
 mod byzantine;
-mod saga;
+mod cards;
 mod hole;
 mod majorities;
+mod members;
+mod saga;
+mod snapshot;
+mod strays;

@@ -9,6 +9,8 @@ pub(crate) struct Journal {
     pub(crate) orders: Table<Progress>,
     /// The totals after each step and compensation, oldest first.
     totals: Chunked<Totals>,
+    /// For each step, the last time at which its participant lost its disk, or 0.
+    wiped_us: [u64; Job::STEPS.len()],
 }
 
 /// The balances of all orders from a moment onward.
@@ -79,6 +81,25 @@ impl Journal {
             _ => return,
         }
         self.totals.push(totals);
+    }
+
+    /// Resets the balance of a participant that has lost its disk.
+    pub(super) fn wipe(&mut self, at_us: u64, step: usize) {
+        self.wiped_us[step] = at_us;
+        let totals = Totals { at_us, ..self.totals_at(at_us) };
+        match Job::STEPS[step] {
+            Job::Stock => self.totals.push(Totals { taken: 0, ..totals }),
+            Job::Payment => self.totals.push(Totals { charged: 0, ..totals }),
+            _ => {}
+        }
+    }
+
+    /// The time at which a lost disk erased the last visible step of an order, if one did.
+    pub(crate) fn erased_us(&self, progress: &Progress) -> Option<u64> {
+        let remains = |commit: &&Commit| commit.result == Step::Done && progress.find(commit.step, Step::Undone).is_none();
+        let erased =
+            |commit: &Commit| Some(self.wiped_us[commit.step]).filter(|at_us| *at_us > commit.at_us && commit.times == 1);
+        progress.commits.iter().filter(remains).map(erased).collect::<Option<Vec<_>>>()?.into_iter().max()
     }
 
     /// The totals after all transactions up to and including this time.

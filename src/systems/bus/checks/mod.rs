@@ -177,6 +177,7 @@ impl Checker<EventBus> for Checks {
         let records = server.map(|node| self.new_records(event, node, world)).unwrap_or_default();
         let case = &mut Case { event, world, design: &self.design, violations: &mut self.violations };
         if let Some(node) = server {
+            self.sagas.on_event(case, node);
             for record in &records {
                 self.ledger.enter(case, node, record);
                 self.deliveries.on_record(case, node, record, &mut self.ledger);

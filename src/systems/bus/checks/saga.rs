@@ -5,11 +5,15 @@ use super::journal::Journal;
 use super::ledger::{Ledger, Trail};
 use super::{Case, PropertyId, notes};
 use crate::base::{NodeId, encode_fields};
+use crate::sim::trace::EventKind;
 use crate::systems::bus::core::design::{Design, Part};
 use crate::systems::bus::core::jobs::{Change, Job, Phase, Step};
 use crate::systems::bus::core::node::Role;
 use crate::systems::bus::core::record::{Handled, Record};
 use crate::systems::bus::core::table::Table;
+
+/// The detail of a start with an empty disk.
+const EMPTY_DISK: u32 = 2;
 
 #[derive(Clone, Debug, Default)]
 pub(super) struct Sagas {
@@ -61,6 +65,18 @@ impl Sagas {
             _ => return,
         };
         self.judge(case, &orders, ledger);
+    }
+
+    /// Tells the journal if a participant restarts with an empty disk.
+    pub(super) fn on_event(&mut self, case: &Case<'_>, node: NodeId) {
+        let (EventKind::Started, EMPTY_DISK, Part::Consumer(consumer)) =
+            (case.event.kind, case.event.detail, case.design.part(node))
+        else {
+            return;
+        };
+        if let Some(step) = case.design.consumers[consumer].job.step() {
+            self.journal.wipe(case.event.at_us, step);
+        }
     }
 
     /// Judges the sagas of these orders if they have come to rest.

@@ -32,7 +32,7 @@ pub(crate) struct ChangeRecord {
     pub(crate) lengths: VecDeque<Lengths>,
     pub(crate) pauses: Vec<Pause>,
     leader: (Term, NodeId),
-    /// The highest commit index, and the time at which a leader reached it.
+    /// The highest commit index, and the last time at which a leader reached it or had nothing more to commit.
     commit: (Index, u64),
 }
 
@@ -55,7 +55,7 @@ pub(crate) struct Lengths {
     pub(crate) newcomer: Index,
 }
 
-/// The time from one leader's last commit to the next leader's first.
+/// The time from one leader's last commit, or the end of its idle time, to the next leader's first commit.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Pause {
     pub(crate) from_us: u64,
@@ -159,6 +159,10 @@ impl ChangeRecord {
             if let Some(pause) = self.pauses.last_mut() {
                 pause.end.get_or_insert((event.at_us, server.id()));
             }
+        }
+        let was_available = matches!(event.kind, EventKind::Delivered | EventKind::Crashed | EventKind::Paused);
+        if was_available && (server.term(), server.log().last_index()) == (self.leader.0, self.commit.0) {
+            self.commit.1 = event.at_us;
         }
         if let Some(step) = self.steps.last_mut().filter(|step| !step.is_committed && (leads || commits)) {
             step.count(event, server);

@@ -134,15 +134,27 @@ impl Page<'_> {
         found.into_iter().for_each(|(area, label)| self.write(&label, area));
     }
 
+    /// The short form of a glossary line, if it has one, in any free place.
+    fn place_short(&self, key: &str) -> Option<(Area, Label)> {
+        let text = crate::words::text(self.frame.lang(), &format!("{key}.short"))?;
+        [180.0, 58.0].into_iter().find_map(|width| {
+            let label = Label::new(text, 12.0, Role::Muted).flowed(width);
+            Some((self.place(&label, 0.0, Point::default(), |_| true)?, label))
+        })
+    }
+
     fn draw_glossary(&mut self, keys: &[&str]) {
         let mut top = 8.0;
-        for text in keys.iter().map(|key| self.frame.word(key)) {
+        for key in keys {
+            let text = self.frame.word(key);
             let found = [(13.0, 400.0), (12.0, 230.0)].into_iter().find_map(|(size, width)| {
                 let label = Label::default().wrapped(&text, size, Role::Muted, width, 3);
                 let area = Area { left: 12.0, top, width: label.width(), height: label.height() };
                 (self.labels.sheet.is_free(area) && self.is_clear(area, None)).then_some((area, label))
             });
-            let Some((area, label)) = found else { return };
+            let Some((area, label)) = found.or_else(|| self.place_short(key)) else {
+                continue;
+            };
             self.labels.sheet.write(&label, Point::new(area.left, area.middle().y), Anchor::Start);
             self.labels.protect(area);
             top = area.bottom() + 3.0;

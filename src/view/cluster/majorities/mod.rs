@@ -22,10 +22,9 @@ use outline::Outline;
 /// The height of a member's tag.
 const TAG: f64 = 16.0;
 
-/// The system's facts, unless the picture has another subject: a partition, a traitor, a violation or named machines.
+/// The system's facts, unless the picture has another subject: a traitor, a violation or named machines.
 pub(super) fn of(frame: &Frame<'_>, past: Past<'_>) -> Option<Majorities> {
-    let is_connected = frame.panels.len() == 1 && frame.links.iter().all(|link| !link.cut);
-    let is_plain = is_connected && frame.traitors.is_empty() && frame.names.nodes.given(NodeId(0)).is_none();
+    let is_plain = frame.traitors.is_empty() && frame.names.nodes.given(NodeId(0)).is_none();
     crate::systems::majorities(frame.run.filter(|run| is_plain && run.fallen() == 0)?, past)
 }
 
@@ -54,11 +53,7 @@ pub(super) fn groups<'a>(frame: &'a Frame<'_>) -> Vec<Drawn<'a>> {
         let [tag, title, count, result] = [&format!("{name}.tag"), name, count, result].map(|key| frame.say(key, &args));
         Drawn { group, role, outline: Outline::around(frame, &group.members), tag, title, count, result }
     };
-    let result = match facts.stage() {
-        Some(Stage::Pending) => "majorities.needs",
-        Some(Stage::Committed) => "majorities.commits",
-        _ => "majorities.acknowledges",
-    };
+    let result = if facts.stage() == Some(Stage::Pending) { "majorities.needs" } else { "majorities.commits" };
     let saved = facts.saved.as_ref().map(|group| drawn(group, Role::epoch(group.epoch), "majorities.saved", result));
     let voted = facts.voted.as_ref().map(|group| {
         let hue = Some(Role::epoch(group.epoch)).filter(|hue| saved.as_ref().is_none_or(|saved| saved.role != *hue));
@@ -76,8 +71,11 @@ pub(super) fn sentences(frame: &Frame<'_>, groups: &[Drawn<'_>]) -> String {
     groups.iter().map(sentence).chain(verdict).collect()
 }
 
-/// Draws the texts and the outlines.
+/// Draws the texts and the outlines, except across the sides of a partition.
 pub(super) fn draw(scene: &mut Scene, labels: &mut Labels, frame: &Frame<'_>, groups: &[Drawn<'_>]) {
+    if frame.panels.len() > 1 {
+        return;
+    }
     captions::draw(labels, frame, groups);
     groups.iter().for_each(|drawn| drawn.outline.draw(scene, labels, drawn.role));
 }

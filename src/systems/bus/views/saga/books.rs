@@ -37,7 +37,9 @@ struct Lane {
 pub(super) fn draw(canvas: &mut Canvas<'_>, layout: &Layout, saga: &Saga) {
     let (frame, plot) = (canvas.frame, layout.figure.union(layout.money));
     let lanes = [STOCK, PAYMENT].map(|step| Lane::new(frame, layout, saga, step));
-    let period = |&(from_us, to_us): &(u64, Option<u64>)| (from_us as f64, to_us.map_or(frame.input.now_us, |us| us as f64));
+    let erased_us = frame.checks.journal().erased_us(&saga.progress);
+    let period =
+        |&(from_us, to_us): &(u64, Option<u64>)| (from_us as f64, to_us.or(erased_us).map_or(frame.input.now_us, |us| us as f64));
     let periods: Vec<_> = saga.progress.half_done_us.iter().map(period).collect();
     for band in periods.iter().filter_map(|period| layout.axis.bar(*period, plot.middle().y, plot.height)) {
         canvas.sheet.push(Shape::rect(band.corner(), band.width, band.height, 0.0).filled(Role::Raised));

@@ -24,6 +24,7 @@ use crate::drawing::scene::{Anchor, Role, Scene};
 use crate::drawing::sheet::Sheet;
 use crate::systems::paxos::core::value::Value;
 use crate::systems::paxos::show;
+use crate::systems::replicated::text::spaced;
 use crate::systems::{Axis, View, ViewInput};
 use crate::words;
 
@@ -72,11 +73,6 @@ fn write_remarked(sheet: &mut Sheet, label: Label, remarks: &[String], role: Rol
     let remarked = remarks.iter().map(|remark| label.clone().line(remark, size, role));
     let label = fitting(remarked, area.width - 3.0, area.height - 2.0).unwrap_or(label);
     sheet.write(&label, area.middle(), Anchor::Middle);
-}
-
-/// A command's label as the lessons write it: `x = 1`. A long label stays compact.
-fn spaced(label: &str) -> String {
-    if label.len() > 6 || label.contains('+') { label.to_owned() } else { label.replace('=', " = ") }
 }
 
 fn command(value: Value) -> String {

@@ -1,7 +1,7 @@
 //! Raft beside Multi-Paxos: the newest entries of the most up-to-date log, and a bar for the part that each server has.
 
 use super::layout::{Page, ROW_MIN};
-use super::{Frame, finish, is_leader, spaced, write_left};
+use super::{Frame, finish, is_leader, write_left};
 use crate::contract::inspect::{EntryView, NodeView};
 use crate::contract::system::CheckedWorld;
 use crate::drawing::chip::Fill;
@@ -16,6 +16,7 @@ use crate::systems::past::Past;
 use crate::systems::raft::Raft;
 use crate::systems::raft::core::{Server, notes};
 use crate::systems::replicated::command::Command;
+use crate::systems::replicated::text::spaced;
 
 /// The time for which a follower's refusal is mentioned, microseconds.
 const RECENT_US: u64 = 1_000_000;

@@ -47,7 +47,7 @@ fn draw_name(sheet: &mut Sheet, frame: &Frame<'_>, facts: &Facts<'_>, row: &Row<
     let (name, brief) = (frame.name(row.node.id), if state.is_empty() { &role } else { &state });
     let labels = match area.height {
         // The circle is too small for the name.
-        ..20.0 => vec![line(&format!("{name} {brief}")), line(&name)],
+        ..16.0 => vec![line(&format!("{name} {brief}")), line(&name)],
         30.0.. if !frame.actors().is_down(&row.node) => vec![line(&role).line(&state, 12.0, Role::Ink).bold(), line(brief)],
         _ => vec![line(brief)],
     };

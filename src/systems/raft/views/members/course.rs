@@ -62,7 +62,7 @@ fn draw_voters(sheet: &mut Sheet, frame: &Frame<'_>, axis: &TimeAxis, lane: Area
         };
         let count = membership.voters().len().to_string();
         let mut texts = frame.wordings(key, &[("voters", &frame.names(membership.voters())), ("n", &count)]);
-        texts.push(if membership.is_joint() { "&".to_owned() } else { count });
+        texts.extend(membership.is_joint().then(|| "&".to_owned()));
         sheet.span(bar, fill, &borrowed(&texts));
         let text = || frame.say("phase.label", &[("time", &frame.time(from_us)), ("voters", &texts[0])]);
         frame.actors.select_box(sheet, bar, || format!("phase:{n}"), text);

@@ -11,6 +11,7 @@ use crate::drawing::label::Label;
 use crate::drawing::layout::Placement;
 use crate::drawing::scene::{Anchor, Role};
 use crate::drawing::sheet::{Sheet, rounded};
+use crate::systems::raft::checks::changes::Step;
 use crate::systems::replicated::quorum::NodeSet;
 use crate::words::{self, render};
 
@@ -62,8 +63,12 @@ impl Group<'_> {
     /// The large figure, and the wordings of the verdict and the remark below it.
     fn tally(&self, frame: &Frame<'_>) -> (String, [Vec<String>; 2]) {
         let needed = frame.rules().majority(self.voters.len());
-        let Some(step) = frame.change.bridge() else {
-            return match *self.voters == frame.change.old {
+        // A single step needs only a majority of its own voters, which may be just half of this group.
+        let is_moot = |step: &Step| {
+            step.is_committed && !step.membership.is_joint() && step.confirmed.intersection(self.voters).len() < needed
+        };
+        let Some(step) = frame.change.bridge().filter(|step| !is_moot(step)) else {
+            return match self.voters == frame.change.steps.last().map_or(&frame.change.old, |step| step.membership.voters()) {
                 true => (frame.share(needed, self.voters), ["must-confirm", "each-write"].map(|key| frame.wordings(key, &[]))),
                 false => (String::new(), [frame.wordings("not-in-force", &[]), Vec::new()]),
             };

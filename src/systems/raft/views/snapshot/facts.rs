@@ -12,6 +12,8 @@ use crate::systems::replicated::{kv, machine};
 /// The greatest number of discarded entries that are looked up, and of recent operations among which they are sought.
 const FOLDED_MAX: Index = 16;
 const OPERATIONS_MAX: usize = 2_000;
+/// The time for which the trace is read in each frame.
+const RECENT_US: u64 = 10_000_000;
 
 /// The run at the cursor, as far as the view shows it.
 pub(super) struct Facts<'a> {
@@ -61,7 +63,8 @@ impl<'a> Facts<'a> {
             recovered_us: 0,
         }));
         let (discarded, mut applied) = (source.log().snapshot_index(), Vec::new());
-        past.visit(0..=world.kernel().now_us(), |event, said| {
+        let now_us = world.kernel().now_us();
+        past.visit(now_us.saturating_sub(RECENT_US)..=now_us, |event, said| {
             let Some(follower) = event.node().and_then(|node| followers.get_mut(node.index())) else { return };
             for note in said {
                 let [index, client, n, ..] = note.args;

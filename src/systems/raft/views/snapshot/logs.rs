@@ -29,7 +29,10 @@ impl Frame<'_> {
             let every = server.config().snapshot_entries.into();
             let text = self.about(if every == 0 { "never" } else { "not-yet" }, server.id(), 0, every);
             let area = Area { top: log.bottom(), height: area.bottom() - log.bottom(), ..log };
-            write(sheet, area, Anchor::Start, [Label::new(text, 17.0, Role::Ink).flowed(area.width)]);
+            let plain = |size| Label::new(&text, size, Role::Ink).flowed(area.width);
+            let hinted = |size| plain(size).line(self.word("hint"), size - 3.0, Role::Muted).flowed(area.width);
+            let is_idle = every == 0 && self.facts.follower.is_none_or(|follower| follower.copied.is_none());
+            write(sheet, area, Anchor::Start, [17.0, 13.0].map(hinted).into_iter().filter(|_| is_idle).chain([plain(17.0)]));
             return;
         };
         self.draw_funnel(sheet, self.layout.cells(log, 0, discarded), area);
