@@ -74,14 +74,14 @@ test("the run keeps its place when Escape or Back closes the catalog, also from 
 });
 
 test("progress shows in words and marks, and Continue opens the next unfinished lesson", async (t) => {
-  const finished = ["raft/leader-crash", "raft/even-majority", "lock/first-lock"];
+  const finished = ["raft/first-election", "raft/even-majority", "lock/first-lock"];
   const { page, course, card } = await catalog(t, { finished });
   const [raft, locks] = ["agree", "lock"].map((id) => course.tracks.find((track) => track.id === id));
   assert.match(await status(page).innerText(), /You have finished 3 of \d+ lessons\.$/);
   assert.equal(await row(page, raft).locator(".track-count").innerText(), `2 of ${raft.lessons.length}`);
   assert.equal(await row(page, raft).locator(".track-dots .finished").count(), 2);
   const [first, second] = (await cards(page).allInnerTexts()).map((text) => text.replaceAll("\u00a0", " "));
-  const { takeaway, question } = card("raft/leader-crash");
+  const { takeaway, question } = card("raft/first-election");
   assert.ok(first.includes(takeaway) && first.includes("Finished") && !first.includes(question), first);
   assert.ok(second.includes(card(raft.lessons[1]).question) && second.includes("Continue"), second);
   assert.equal(await layer(page).locator(".card-action").count(), 1);
@@ -138,7 +138,7 @@ test("a lesson's variants are listed below it", async (t) => {
     await toggle.click();
     const list = layer(page).getByRole("list", { name: 'Variants of "Crash the leader"' });
     assert.deepEqual(await idsOf(list.getByRole("link")), variants);
-    const [lesson, below] = [await cards(page).first().boundingBox(), await layer(page).locator(".track-variants").boundingBox()];
+    const [lesson, below] = [await cards(page).nth(1).boundingBox(), await layer(page).locator(".track-variants").boundingBox()];
     const gap = below.y - lesson.y - lesson.height;
     assert.ok(gap > 0 && gap < 16, `${gap} px`);
     await toggle.click();

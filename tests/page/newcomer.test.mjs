@@ -37,7 +37,7 @@ for (const [name, window] of WINDOWS) {
     assert.equal(pressed[0], "Crash the leader");
     assert.match(await page.locator(".predicted").innerText(), /All are kept/);
     assert.ok(await inView(page, ".predicted"), "the answer is in view");
-    assert.match(await page.locator(".answer + p").innerText(), /They reject any candidate that lacks it/);
+    assert.match(await page.locator(".answer + p").innerText(), /it rejects any candidate that lacks the write/);
     assert.ok(await inView(page, ".answer + p"), "the reason is in view");
     const next = page.locator(".primary").filter({ visible: true });
     assert.match((await next.allInnerTexts()).join("|"), /^Run again [^|]+$/, "one thing to press, still");

@@ -203,7 +203,7 @@ test("changing the mode changes the views, the form and the words", async (t) =>
 
   await page.getByLabel("Mode", { exact: true }).selectOption({ label: "Single-decree Paxos" });
   await button(page, "Propose a value…").waitFor();
-  await page.locator("#view-cluster[aria-selected=true]").waitFor();
+  await page.locator("#view-ballots[aria-selected=true]").waitFor();
   assert.deepEqual(await views(page), single);
 });
 

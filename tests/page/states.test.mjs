@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { laboratory, sizes } from "./harness.mjs";
 import { misplaced } from "./layout.mjs";
+import { drawn } from "./reading.mjs";
 import { states, violate } from "./states.mjs";
 
 const lab = laboratory();
@@ -26,6 +27,8 @@ for (const { name, text = "", axe, ...window } of WINDOWS) {
     if (window.path) await page.evaluate(() => setInterval(() => dispatchEvent(new PointerEvent("pointermove")), 50));
     const found = [];
     const look = async (state) => {
+      // What follows the size of another element takes a frame more.
+      await drawn(page);
       found.push(...(await misplaced(page, window)).map((fault) => `${state}: ${fault}`));
       if (axe) await visit.assertAccessible().catch((error) => found.push(`${state}: ${error.actual ?? error.message}`));
     };

@@ -101,7 +101,7 @@ class Notice extends Part {
     });
     this.#keep();
     // Set the text after insertion, so that screen readers announce it.
-    requestAnimationFrame(() => this.show());
+    requestAnimationFrame(() => this.isConnected && this.show());
   }
 
   show() {
