@@ -7,3 +7,4 @@ mod majorities;
 mod members;
 mod saga;
 mod snapshot;
+mod strays;
