@@ -123,6 +123,11 @@ impl<'a> Frame<'a> {
         self.subject == Subject::Links
     }
 
+    /// Whether a banner reports the violation of a program.
+    pub(super) fn has_banner(&self) -> bool {
+        self.program.is_some() && self.run.is_some_and(|run| run.fallen() > 0)
+    }
+
     /// Whether a group of servers is outlined.
     pub(super) fn has_majorities(&self) -> bool {
         self.majorities.as_ref().is_some_and(|facts| facts.saved.is_some() || facts.voted.is_some())

@@ -133,9 +133,9 @@ pub(crate) fn run_scene(input: &ClusterInput<'_>, run: Option<&dyn Run>, past: P
                 .extend(input.nodes.iter().map(|node| node.id).filter(|id| *id == traitor.node || traitor.second_face.is_some()));
         }
     }
-    // A missing value shows in the comparison with the other servers, and a halted server is red.
+    // A program's mistake shows in the comparison of its servers, so none is dimmed.
     let facts = run.and_then(ProgramFacts::of);
-    evidence.take_if(|_| facts.is_some_and(|facts| facts.journal.absence().is_some() || !facts.journal.halts.is_empty()));
+    evidence.take_if(|_| facts.is_some());
     let (banner, is_playing) = (run.and_then(|run| Banner::of(input, run)), context.is_playing);
     let head = chips_height(input) + banner.as_ref().map_or(0.0, Banner::height);
     let input = &ClusterInput { witness: evidence.as_ref(), ..*input };

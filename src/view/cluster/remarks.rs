@@ -95,7 +95,8 @@ fn results(frame: &Frame<'_>, run: &dyn Run, client: &NodeView, stored: &Stored)
         Remark { role, bold, wordings }
     };
     let operations = run.latest_operations(client.id);
-    let open = operations.iter().find(|operation| operation.returned_us.is_none());
+    // A banner is about results, which an open request would hide.
+    let open = operations.iter().find(|operation| operation.returned_us.is_none() && !frame.has_banner());
     let is_overdue = open.is_some_and(|open| now_us.saturating_sub(open.invoked_us) >= OVERDUE_US);
     let is_small = frame.placements[client.id.index()].radius < Placement::WIDE_CLIENT;
     let write = stored.acknowledged.as_ref().map(|write| &write.operation);

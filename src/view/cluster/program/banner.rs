@@ -66,14 +66,15 @@ fn halted(input: &ClusterInput<'_>, facts: ProgramFacts<'_>, first: &Halt) -> (S
     (headline, abridged(&if speaks_for_itself { failure.message.clone() } else { first.reason(lang) }, 240))
 }
 
-/// The first sentence of the earliest violation, and the others. A single sentence gets the property as its headline.
+/// The first sentence of the earliest violation, and the others. The judge of histories makes its point after a colon.
 fn violated(input: &ClusterInput<'_>, run: &dyn Run) -> Option<(String, String)> {
     let (lang, verdicts) = (input.options.lang, run.verdicts());
     let (_, verdict) =
         verdicts.iter().filter_map(|each| Some((each.witness.as_ref()?.at_us, each))).min_by_key(|(at_us, _)| *at_us)?;
     let text = words::verdict_sentence(lang, verdict, &input.names);
-    Some(match text.split_once(". ") {
-        Some((headline, details)) => (headline.to_owned(), details.to_owned()),
-        None => (words::violated_properties(lang, &[verdict.property]), text),
+    Some(match (text.split_once(". "), text.split_once(": ")) {
+        (Some((headline, details)), _) => (headline.to_owned(), details.to_owned()),
+        (_, Some((verdict, point))) => (render::capital(point.trim_end_matches('.').to_owned()), format!("{verdict}.")),
+        _ => (words::violated_properties(lang, &[verdict.property]), text),
     })
 }

@@ -42,7 +42,7 @@ pub(in crate::view::cluster) fn draw(
 
 fn chosen(frame: &Frame<'_>, ProgramFacts { journal, .. }: ProgramFacts<'_>, is_playing: bool) -> Vec<Lost> {
     let mut losses = journal.absence().map(|absence| absence.losses.clone()).unwrap_or_default();
-    if journal.absence().is_none() && !is_playing && frame.witness.is_none() {
+    if !is_playing && !frame.has_banner() {
         let sending = |lost: &Lost| (lost.id.place().node(), journal.sent(lost.id).map(|sent| sent.at_us));
         for lost in journal.losses_since((frame.now_us as u64).saturating_sub(SHOWN_US)).take(RECENT_MAX) {
             if losses.iter().all(|other| sending(other) == sending(&lost) && other.id.place().to() != lost.id.place().to()) {
@@ -65,7 +65,10 @@ fn draw_way(sheet: &mut Sheet, labels: &mut Labels, frame: &Frame<'_>, lost: Los
     let is_across = frame.panel(sender).side != frame.panel(receiver).side;
     let best = if is_across { travel::lost_at(frame, sender, from, to) } else { 0.45 };
     let places = [best, 0.55, 0.7, 0.38, 0.8, 0.3, 0.9, 0.2].map(|part| from.towards(to, part));
-    let at = places.into_iter().find(|at| labels.sheet.is_free(Area::around(*at, ARM + 2.0, ARM + 2.0))).unwrap_or(places[0]);
+    let at = places
+        .into_iter()
+        .find(|at| is_across || labels.sheet.is_free(Area::around(*at, ARM + 2.0, ARM + 2.0)))
+        .unwrap_or(places[0]);
     let (way, gap) = (from.direction(to), (2.0 * ARM).min(from.distance(at)));
     let text = || {
         let [from, to] = [sender, receiver].map(|node| frame.name(node));
