@@ -52,7 +52,7 @@ pub static ENTRY: Entry = Entry {
     numbers: requests::NUMBERS,
     controls: Controls { overlay: show::overlay, prefill: requests::prefill, mode: requests::mode, ..Controls::NONE },
     shelf: Category { id: "code", broken_rules: false },
-    template: "own/blank",
+    template: "own/broadcast",
     ..Entry::new("own", info, live::<Own>)
 };
 

@@ -12,7 +12,7 @@ export function startGlobals(seed: number) {
 
 export function defineGlobals() {
   Object.assign(globalThis, TIMER_FUNCTIONS, {
-    console: { log: addLog, info: addLog, warn: addLog, error: addLog, debug: addLog },
+    console: { log: addLog, info: addLog, warn: addLog, error: addLog, debug: addLog, table: addLog, assert },
     performance: { now: () => (step.nowUs - startUs) / 1000 },
     queueMicrotask: (callback: () => void) => void Promise.resolve().then(callback),
     structuredClone: (value: unknown) => clone(value),
@@ -25,6 +25,10 @@ export function defineGlobals() {
   defineJson(Promise.prototype, () => {
     throw new TypeError("A promise cannot be sent, saved or shown. Is an await missing?");
   });
+}
+
+function assert(condition: unknown, ...values: unknown[]) {
+  if (!condition) addLog("Assertion failed", ...values);
 }
 
 /** 32 random bits: a counter, mixed with the constants of MurmurHash3. */
