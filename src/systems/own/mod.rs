@@ -1,4 +1,4 @@
-//! The user's own nodes: servers that run a [program](crate::contract::program), under the workloads of Maelstrom.
+//! The user's own nodes: servers that run a [program], under the workloads of Maelstrom.
 
 #[allow(unreachable_pub)]
 mod checks;
