@@ -5,12 +5,14 @@
 //! inflating, so even a truncated link gives its original length.
 
 use super::link::{Link, LinkError, PACKED_MAX};
+use base64::engine::general_purpose::{GeneralPurpose, NO_PAD};
+use base64::{Engine, alphabet};
 use miniz_oxide::deflate::compress_to_vec;
 use miniz_oxide::inflate::{TINFLStatus, decompress_to_vec_with_limit};
 
 /// The start of every link's text.
 pub const PREFIX: &str = "#v1.";
-const LETTERS: &[u8; 64] = b"ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_";
+const BASE64: GeneralPurpose = GeneralPurpose::new(&alphabet::URL_SAFE, NO_PAD.with_decode_allow_trailing_bits(true));
 /// The length of the packed form's header, in bytes. The header gets its own stored (uncompressed) deflate block.
 const HEAD: usize = 4;
 /// The start of the header's deflate block: its type (stored, not final), its length, and the length's complement.
@@ -30,7 +32,7 @@ pub fn text_of(packed: &[u8]) -> String {
     bytes.push(head.first().copied().unwrap_or_default());
     bytes.extend_from_slice(&(length as u32).to_le_bytes()[..3]);
     bytes.extend_from_slice(&content);
-    format!("{PREFIX}{}", base64(&bytes))
+    format!("{PREFIX}{}", BASE64.encode(bytes))
 }
 
 /// Parses the text of a link, ignoring anything before the `#`. Never panics.
@@ -88,32 +90,12 @@ fn base64_length(bytes: usize) -> usize {
     (bytes * 4).div_ceil(3)
 }
 
-fn base64(bytes: &[u8]) -> String {
-    let mut text = String::with_capacity(base64_length(bytes.len()));
-    for chunk in bytes.chunks(3) {
-        let bits = chunk.iter().fold(0_u32, |bits, byte| bits << 8 | *byte as u32) << (8 * (3 - chunk.len()));
-        for letter in 0..=chunk.len() {
-            text.push(LETTERS[(bits >> (18 - 6 * letter) & 63) as usize] as char);
-        }
-    }
-    text
-}
-
 fn unbase64(code: &str) -> Result<Vec<u8>, LinkError> {
-    let mut bytes = Vec::with_capacity(code.len() / 4 * 3 + 3);
-    let (mut bits, mut held) = (0_u32, 0);
-    for (at, letter) in code.chars().enumerate() {
-        let Some(value) = LETTERS.iter().position(|known| *known as char == letter) else {
-            let at = PREFIX.len() + at + 1;
-            let message = format!("Character {at} of this link, `{}`, is not allowed in a link.", letter.escape_default());
-            return Err(LinkError::ask_again("link-text", format!("character {at}"), message));
-        };
-        bits = bits << 6 | value as u32;
-        held += 6;
-        if held >= 8 {
-            held -= 8;
-            bytes.push((bits >> held) as u8);
-        }
+    if let Some((at, letter)) = code.char_indices().find(|(_, letter)| !alphabet::URL_SAFE.as_str().contains(*letter)) {
+        let at = PREFIX.len() + at + 1;
+        let message = format!("Character {at} of this link, `{}`, is not allowed in a link.", letter.escape_default());
+        return Err(LinkError::ask_again("link-text", format!("character {at}"), message));
     }
-    Ok(bytes)
+    // A link may be cut anywhere. A last character that completes no byte is ignored, so the rest always decodes.
+    Ok(BASE64.decode(&code[..code.len() - usize::from(code.len() % 4 == 1)]).unwrap_or_default())
 }

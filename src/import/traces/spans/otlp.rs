@@ -4,6 +4,8 @@ use super::fields::{Read, array, object, plain, rows, skip, value, values};
 use super::{Span, Tags};
 use crate::import::json::Json;
 use crate::import::time::{self, Unit};
+use base64::engine::general_purpose::{GeneralPurpose, NO_PAD};
+use base64::{Engine, alphabet};
 
 /// The kinds of span, which are numbered from 1.
 const KINDS: [&str; 5] = ["internal", "server", "client", "producer", "consumer"];
@@ -56,24 +58,10 @@ fn id(json: &mut Json<'_>) -> Read<String> {
 }
 
 fn hex_of_base64(id: &str) -> Option<String> {
+    const BASE64: GeneralPurpose = GeneralPurpose::new(&alphabet::STANDARD, NO_PAD.with_decode_allow_trailing_bits(true));
     let digits = id.strip_suffix("==").filter(|_| id.len() == 24).or(id.strip_suffix('=').filter(|_| id.len() == 12))?;
-    let (mut hex, mut bits, mut count) = (String::new(), 0_u32, 0);
-    for digit in digits.bytes() {
-        let six = match digit {
-            b'A'..=b'Z' => digit - b'A',
-            b'a'..=b'z' => digit - b'a' + 26,
-            b'0'..=b'9' => digit - b'0' + 52,
-            b'+' | b'-' => 62,
-            b'/' | b'_' => 63,
-            _ => return None,
-        };
-        (bits, count) = (bits << 6 | u32::from(six), count + 6);
-        if count >= 8 {
-            count -= 8;
-            hex.push_str(&format!("{:02x}", (bits >> count) & 0xff));
-        }
-    }
-    Some(hex)
+    let bytes = BASE64.decode(digits.replace('-', "+").replace('_', "/")).ok()?;
+    Some(bytes.iter().flat_map(|byte| [byte >> 4, byte & 15]).filter_map(|digit| char::from_digit(digit.into(), 16)).collect())
 }
 
 /// Reads the trace id and the span id of a context, or of a link, which may wrap them in a context.
