@@ -3,7 +3,8 @@
 use super::compile::{Compiled, compile_draft};
 use super::diagnostic::{Diagnostic, did_you_mean};
 use super::schema::Scenario;
-use super::{recorded, toml};
+use super::{recorded, refusal, toml};
+use crate::sim::plan::Plan;
 use crate::systems;
 
 /// Values that are judged against another one, and that other value. They are not judged against a placeholder.
@@ -39,16 +40,17 @@ pub fn read_changed(name: &str, text: &str, change: impl FnOnce(&mut Scenario)) 
         scenario.plan.end.us = u64::MAX;
     }
     let compiled = compile_draft(&scenario, info, !source.is_sound()).and_then(|mut compiled| {
-        match systems::open(&compiled.plan) {
+        match check_opens("plan", &compiled.plan, &scenario) {
             // Recorded actions name nodes, and only a plan that opens has its system's names.
-            Ok(_) => compiled.plan.interventions = recorded::interventions(&source.actions()?, &compiled.plan, info)?,
-            Err(error) if source.is_sound() => {
-                return Err(vec![Diagnostic::at(format!("plan.{}", error.place), error.message, error.hint)]);
-            }
+            Ok(()) => compiled.plan.interventions = recorded::interventions(&source.actions()?, &compiled.plan, info)?,
+            Err(errors) if source.is_sound() => return Err(errors),
             Err(_) => {}
         }
-        if let Some(Err(error)) = compiled.lesson.fix.as_ref().map(|fix| systems::open(&fix.scenario.plan)) {
-            return Err(vec![Diagnostic::at(format!("fix.plan.{}", error.place), error.message, error.hint)]);
+        if !compiled.plan.interventions.is_empty() {
+            check_opens("plan", &compiled.plan, &scenario)?;
+        }
+        if let Some((fix, fixed)) = compiled.lesson.fix.as_ref().zip(scenario.fixed()) {
+            check_opens("fix.plan", &fix.scenario.plan, &fixed)?;
         }
         Ok(compiled)
     });
@@ -59,4 +61,8 @@ pub fn read_changed(name: &str, text: &str, change: impl FnOnce(&mut Scenario)) 
     let is_echo =
         |wrong: &Diagnostic| DEPENDENT.iter().any(|(path, on)| wrong.place.path.starts_with(path) && source.is_damaged(on));
     Err(source.report(found.into_iter().filter(|wrong| !is_echo(wrong)).collect()))
+}
+
+fn check_opens(root: &str, plan: &Plan, written: &Scenario) -> Result<(), Vec<Diagnostic>> {
+    systems::open(plan).map(drop).map_err(|error| vec![refusal::diagnostic(root, error, plan, &written.plan)])
 }

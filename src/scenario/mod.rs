@@ -34,6 +34,7 @@ pub(crate) mod measure;
 mod names;
 pub mod predicate;
 mod recorded;
+mod refusal;
 pub mod schema;
 mod search;
 pub(crate) mod story;

@@ -51,7 +51,7 @@ pub fn parse_in(text: &str, run: &dyn Run) -> Result<Predicate, Diagnostic> {
 
 /// Reports every unknown name, up to the first syntax error.
 pub(super) fn parse_with(text: &str, cluster: NodeNames, systems: Option<Systems<'_>>) -> Result<Predicate, Vec<Diagnostic>> {
-    let tokens = tokens(text).map_err(|wrong| vec![wrong])?;
+    let tokens = tokens(text, |name| cluster.node(name).is_some()).map_err(|wrong| vec![wrong])?;
     let end = text.chars().count() as u32 + 1;
     let [info, second] = RunSide::BOTH.map(|which| systems.map(|systems| systems.of(which)));
     let mut parser = Parser { tokens: &tokens, at: 0, cluster, info, second, end, depth: 0, unknown: Vec::new() };
@@ -80,7 +80,7 @@ const DEPTH_MAX: u32 = 64;
 
 #[derive(Clone, Debug, PartialEq)]
 enum Kind {
-    /// Letters, digits, `_`, `-` and `.`, beginning with a letter.
+    /// Letters, digits, `_`, `-` and `.`, beginning with a letter or a node's name.
     Word(String),
     /// Digits with an optional fraction.
     Number(String),
@@ -105,18 +105,24 @@ impl Token {
 
 const SIGNS: [&str; 11] = [">=", "<=", "!=", "=", "<", ">", "(", ")", ",", ":", "-"];
 
-fn tokens(text: &str) -> Result<Vec<Token>, Diagnostic> {
+fn tokens(text: &str, is_node: impl Fn(&str) -> bool) -> Result<Vec<Token>, Diagnostic> {
     let chars: Vec<char> = text.chars().collect();
     let mut tokens = Vec::new();
     let mut at = 0;
     while at < chars.len() {
         let (first, column) = (chars[at], at as u32 + 1);
         let run = |more: fn(char) -> bool| chars[at..].iter().take_while(|c| more(**c)).collect::<String>();
+        // A node's name may begin with a digit, and the name of a field may follow it.
+        let starts_name = || {
+            let word: String =
+                chars[at..].iter().take(2 * crate::sim::naming::NAME_MAX).take_while(|c| is_in_word(**c)).collect();
+            is_node(&word) || word.rsplit_once('.').is_some_and(|(name, _)| is_node(name))
+        };
         let kind = if first.is_whitespace() {
             at += 1;
             continue;
-        } else if first.is_alphabetic() {
-            let word = run(|c| c.is_alphanumeric() || matches!(c, '_' | '-' | '.'));
+        } else if first.is_alphabetic() || (first.is_numeric() || first == '_') && starts_name() {
+            let word = run(is_in_word);
             Kind::Word(word.trim_end_matches(['.', '-']).to_owned())
         } else if first.is_ascii_digit() {
             Kind::Number(run(|c| c.is_ascii_digit() || c == '.').trim_end_matches('.').to_owned())
@@ -135,6 +141,10 @@ fn tokens(text: &str) -> Result<Vec<Token>, Diagnostic> {
         tokens.push(token);
     }
     Ok(tokens)
+}
+
+fn is_in_word(c: char) -> bool {
+    c.is_alphanumeric() || matches!(c, '_' | '-' | '.')
 }
 
 struct Parser<'a> {
@@ -249,7 +259,8 @@ impl Parser<'_> {
     /// `S1.role = leader`
     fn dotted(&mut self) -> Option<Parsed<Predicate>> {
         let Some(Token { kind: Kind::Word(word), column }) = self.peek().cloned() else { return None };
-        let (name, field) = word.split_once('.')?;
+        let splits = [word.rsplit_once('.')?, word.split_once('.')?];
+        let (name, field) = splits.into_iter().find(|(name, _)| self.cluster.node(name).is_some()).unwrap_or(splits[0]);
         self.at += 1;
         let Some(node) = self.cluster.node(name) else {
             self.at -= 1;

@@ -14,10 +14,12 @@ pub struct NodeNames {
     given: &'static [String],
     /// By number: the id of the system if that chose the node's name, otherwise empty.
     chosen_by: &'static [String],
+    /// See [`Deployment::ALIASES`](super::Deployment::ALIASES).
+    aliases: &'static [(&'static str, &'static str)],
 }
 
-/// The most characters that a name has.
-pub const NAME_MAX: usize = 24;
+/// The most characters that a name has, as for a queue of SQS.
+pub const NAME_MAX: usize = 80;
 
 impl NodeNames {
     /// The names of a plan's nodes. `by_system` supplies those that the plan omits. Misleading names are left out: see
@@ -27,7 +29,20 @@ impl NodeNames {
         let given = if problem(plan.cluster, &given).is_none() { kept(given) } else { &[] };
         let by_plan = names(plan, |_| None);
         let system = |(name, by_plan): (&String, String)| if *name == by_plan { String::new() } else { plan.system.clone() };
-        NodeNames { cluster: plan.cluster, given, chosen_by: kept(given.iter().zip(by_plan).map(system).collect()) }
+        NodeNames { cluster: plan.cluster, given, chosen_by: kept(given.iter().zip(by_plan).map(system).collect()), aliases: &[] }
+    }
+
+    pub(crate) fn with_aliases(self, aliases: &'static [(&'static str, &'static str)]) -> NodeNames {
+        NodeNames { aliases, ..self }
+    }
+
+    pub(crate) fn aliases(&self) -> &'static [(&'static str, &'static str)] {
+        self.aliases
+    }
+
+    /// Whether a word is a node's name of the kind that programs use, such as `jobs.fifo`.
+    pub(crate) fn is_identifier(&self, word: &str) -> bool {
+        word.contains(['-', '_', '.']) && self.given.iter().any(|name| name == word)
     }
 
     /// Why the node names from the plan or its system are invalid, if they are.
@@ -55,11 +70,16 @@ impl NodeNames {
         self.given(node).map_or_else(|| self.cluster.name(node), |name| name.replace(' ', "-"))
     }
 
-    /// The node with this name, whatever its case, and with or without spaces. Its number, as in `S2`, names it, too.
+    /// The node with this name, whatever its case, and with or without spaces. Its number, as in `S2`, or an alias
+    /// names it, too.
     pub fn node(&self, name: &str) -> Option<NodeId> {
         let wanted = plain(name);
-        let given = self.given.iter().position(|given| !given.is_empty() && plain(given) == wanted);
-        given.map(|at| NodeId(at as u16)).or_else(|| self.cluster.node(name))
+        let find = |wanted: &str| self.given.iter().position(|given| !given.is_empty() && plain(given) == wanted);
+        let by_alias = || {
+            let (alias, meant) = self.aliases.iter().find(|(alias, _)| wanted.contains(&plain(alias)))?;
+            find(&wanted.replace(&plain(alias), &plain(meant)))
+        };
+        find(&wanted).or_else(by_alias).map(|at| NodeId(at as u16)).or_else(|| self.cluster.node(name))
     }
 }
 
@@ -75,9 +95,9 @@ fn names(plan: &Plan, by_system: impl Fn(NodeId) -> Option<String>) -> Vec<Strin
 fn problem(cluster: Cluster, names: &[String]) -> Option<String> {
     let mut seen = BTreeSet::new();
     for name in names.iter().filter(|name| !name.is_empty()) {
-        let fits = |letter: char| letter.is_alphanumeric() || matches!(letter, ' ' | '-' | '_');
-        let ends = name.starts_with(char::is_alphabetic) && name.ends_with(char::is_alphanumeric);
-        if name.chars().count() > NAME_MAX || !ends || !name.chars().all(fits) {
+        let fits = |letter: char| letter.is_alphanumeric() || matches!(letter, ' ' | '-' | '_' | '.');
+        let is_word = name.contains(char::is_alphabetic) && name.trim_matches([' ', '-', '.']) == name;
+        if name.chars().count() > NAME_MAX || !is_word || !name.chars().all(fits) {
             return Some(format!("`{name}` is not a valid node name"));
         }
         if cluster.node(&plain(name)).is_some() || !seen.insert(plain(name)) {
@@ -88,7 +108,7 @@ fn problem(cluster: Cluster, names: &[String]) -> Option<String> {
 }
 
 /// Normalizes a name for comparison.
-fn plain(name: &str) -> String {
+pub(crate) fn plain(name: &str) -> String {
     name.chars().filter(|letter| letter.is_alphanumeric()).flat_map(char::to_lowercase).collect()
 }
 
@@ -102,7 +122,7 @@ impl Deref for NodeNames {
 
 impl From<Cluster> for NodeNames {
     fn from(cluster: Cluster) -> NodeNames {
-        NodeNames { cluster, given: &[], chosen_by: &[] }
+        NodeNames { cluster, given: &[], chosen_by: &[], aliases: &[] }
     }
 }
 
@@ -157,7 +177,7 @@ mod tests {
     #[test]
     fn names_that_would_mislead_are_refused() {
         let long = "a".repeat(NAME_MAX + 1);
-        for name in ["ireland", "S3", "S-1", "client-1", "1st", "a.b", "Paris ", "Paris-", "S9=1", &long] {
+        for name in ["ireland", "S3", "S-1", "client-1", "12", "a.", "Paris ", "Paris-", "S9=1", &long] {
             let plan = Plan { cluster: Cluster { servers: 3, clients: 1 }, ..named(&["Ireland", name]) };
             assert!(NodeNames::problem(&plan, |_| None).is_some(), "{name}");
             assert_eq!(NodeNames::of(&plan, |_| None).given(NodeId(0)), None, "{name}");

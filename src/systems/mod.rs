@@ -22,6 +22,7 @@ pub mod store;
 #[cfg(test)]
 pub(crate) mod toy;
 
+pub(crate) use bus::explain::{design_notices, explanations, is_always_told};
 pub(crate) use own::facts as programs;
 pub use size::sized;
 pub(crate) use size::sized_by_name;
@@ -33,6 +34,7 @@ use crate::contract::excerpts::{self, Excerpts};
 use crate::contract::inspect::SystemInfo;
 use crate::contract::mixed::Systems;
 use crate::contract::pair::{Pair, part, systems_of};
+use crate::contract::program;
 use crate::contract::run::Run;
 use crate::contract::system::{CheckedWorld, System};
 use crate::contract::validate::{self, OpenError};
@@ -287,7 +289,14 @@ pub fn naming(plan: &Plan) -> (NodeNames, Option<String>) {
         entry(&plan.system).and_then(|entry| validate::check(plan, (entry.info)()).ok().and_then(|()| (entry.open)(plan).ok()));
     let names = run.map(|run| run.naming());
     let by_system = |node| names.as_ref().and_then(|names| names.given(node)).map(str::to_owned);
-    (NodeNames::of(plan, by_system), NodeNames::problem(plan, by_system))
+    let aliases = names.map(|names| names.aliases()).unwrap_or_default();
+    (NodeNames::of(plan, by_system).with_aliases(aliases), NodeNames::problem(plan, by_system))
+}
+
+/// A setting's value as its list of choices spells it: `Virginia` for `us-east-1`. Any other word stays as it is.
+#[doc(hidden)]
+pub fn listed_choice(word: &str) -> &str {
+    router::core::places::named(word).map_or(word, |place| router::core::places::PLACES[usize::from(place)].name)
 }
 
 /// The source excerpts of the named system's rules.
@@ -346,6 +355,9 @@ fn open_single(entry: &Entry, plan: &Plan) -> Result<Box<dyn Run>, OpenError> {
 }
 
 fn open_pair(entry: &Entry, plan: &Plan) -> Result<Box<dyn Run>, OpenError> {
+    if program::is_recording(plan) {
+        return Err(program::unchangeable());
+    }
     let first = open_single(entry, &plan.alone(RunSide::First))?;
     let other = plan.other_system().map(|name| known(name, "second.system")).transpose()?;
     let hint = "use settings that give both runs the same nodes";

@@ -9,7 +9,7 @@ use crate::contract::requirements::Condition;
 use crate::contract::run::Run;
 use crate::sim::plan::{KEPT_BEHAVIOUR, Plan};
 use crate::systems::no_effect::{self, NoEffect, Part};
-use crate::systems::open;
+use crate::systems::{design_notices, open};
 use crate::words::{self, Lang, Names};
 use serde::Serialize;
 
@@ -35,7 +35,9 @@ pub fn notices(plan: &Plan, lang: Lang) -> Vec<NoticeRow> {
         let own = part(&*run, which);
         found.into_iter().map(move |found| RowContext { lang, names: Names::of(own) }.notice(&found, own.info()))
     });
-    old_version(plan, lang).into_iter().chain(without_effect).collect()
+    let of_design =
+        design_notices(plan, lang).into_iter().map(|(path, text)| NoticeRow { path, name: None, text, hint: String::new() });
+    old_version(plan, lang).into_iter().chain(without_effect).chain(of_design).collect()
 }
 
 /// Says that a run of the plan keeps an earlier version of its system, if one does.

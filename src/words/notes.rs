@@ -1,6 +1,6 @@
 //! Sentences for the notes of cores and checkers.
 
-use super::render::{self, Arg, capital, fill, fill_counts};
+use super::render::{self, Arg, capital_unless_name, fill, fill_counts};
 use super::{Lang, Names, format, index, lie_text, property_name, text, word};
 use crate::base::{ArgType, NodeId, Note};
 use crate::contract::inspect::{Status, Verdict};
@@ -24,7 +24,7 @@ pub(crate) fn fill_note(lang: Lang, template: &str, note: &Note, node: Option<No
     if let Some(node) = node {
         args.push(("me", render::node(lang, names.nodes, node).into()));
     }
-    capital(fill_counts(lang, template, &args))
+    capital_unless_name(fill_counts(lang, template, &args), names)
 }
 
 /// The name of the lie with this [number](lie_number).

@@ -75,6 +75,12 @@ pub(crate) fn capital(sentence: String) -> String {
     sentence
 }
 
+/// Like [`capital`], but a node's name such as `jobs.fifo` keeps its spelling.
+pub(crate) fn capital_unless_name(sentence: String, names: &Names) -> String {
+    let is_name = sentence.split([' ', ',', ':', '\'']).next().is_some_and(|word| names.nodes.is_identifier(word));
+    if is_name { sentence } else { capital(sentence) }
+}
+
 /// Formats a note's argument according to its declared type.
 pub(crate) fn typed(lang: Lang, ty: ArgType, value: u64, names: &Names) -> Arg {
     match ty {

@@ -2,6 +2,7 @@
 
 #![cfg(feature = "cli")]
 
+mod designs;
 mod json_schema;
 mod manual;
 mod mistakes;

@@ -157,3 +157,42 @@ fn the_command_line_says_where_a_part_has_no_effect_and_which_fault_is_skipped()
     assert!(notices.contains("notice: A clock skew at S3"), "{notices}");
     assert!(out.contains("0.500 s  The planned action “Restart S1” is skipped"), "{out}");
 }
+
+#[test]
+fn an_error_that_only_the_system_finds_points_at_its_own_line() {
+    let ask = |client: &str, ask: &str| format!("{{ at = '1 s', client = '{client}', ask = '{ask}' }}");
+    let asks = |good, bad| {
+        format!(
+            "operations = [\n{},\n{}, # here\n{}]",
+            ask(netsplit::scenario::schema::EACH_CLIENT, good),
+            ask("c1", bad),
+            ask("c2", good)
+        )
+    };
+    let mut misplaced = Vec::new();
+    for (system, rest) in [
+        ("region", asks("get x", "cas x 1 0").as_str()),
+        ("raft", &asks("get x", "put x")),
+        ("bus", &asks("order pen 5", "publish pen 1")),
+        ("router", &asks("drain Ireland", "drain ap-east-1")),
+        ("raft", &format!("[fix]\nlabel = 'Fix'\nhappened = 'It works.'\n[fix.plan]\n{}", asks("get x", "put x"))),
+        ("bus", "[plan.generator]\nfrom = '0 s'\nuntil = '1 s'\nevery = '1 s'\nkeys = 1\nmix.publish = 1 # here"),
+        ("raft", "[plan.settings]\npre_vote = 1\nheartbeat_us = '900 ms' # here"),
+        ("raft", "[plan.second.settings]\npre_vote = 1\nheartbeat_us = '900 ms' # here"),
+        ("router", "[plan.settings]\nattempts = 1\ncheck_interval_us = '1 s' # here"),
+        ("router", "nodes = [\n{ node = 'S3', choices.place = 'Paris' },\n{ node = 'S4', choices.place = 'Paris' }] # here"),
+        ("bus", "[[plan.nodes]]\nnode = 'Billing'\nchoices.queue_type = 'fifo' # here"),
+        ("raft", "nodes = [\n{ node = 'S1', name = 'a' },\n{ node = 'S2', name = 'b?' }] # here"),
+        ("raft", "[plan.network]\nloss = '1 %'\ndelay = '2 h' # here"),
+        ("raft", "network.rules = [\n{ delay = '1 s' },\n{ delay = '2 h' }] # here"),
+        ("raft", "clocks = [\n{ node = 'S1', rate_ppm = 5 },\n{ node = 'S2', rate_ppm = -999999 }] # here"),
+        ("bus", "actions = [\n{ at = '1 s', do.system = { verb = 'sing', node = 'Bus' } }] # here"),
+    ] {
+        let text = format!("system = '{system}'\n[plan]\ncluster = {{ servers = 6, clients = 3 }}\nend = '3 s'\n{rest}");
+        let line = text.lines().position(|line| line.ends_with("# here")).unwrap() + 1;
+        misplaced.extend(
+            errors(&text).into_iter().filter(|error| !error.starts_with(&format!("a.toml:{line}:"))).map(|it| (line, it)),
+        );
+    }
+    assert!(misplaced.is_empty(), "{misplaced:#?}");
+}

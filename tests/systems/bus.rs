@@ -547,7 +547,7 @@ fn a_wrong_design_is_refused_at_its_place() {
         (changed("/rules/0", json!({ "name": "All" })), "design.rules[0]"),
         (changed("/queues", json!(["Work", "work"])), "design.queues[1]"),
         (changed("/queues/0", json!("<b>")), "design.queues[0]"),
-        (changed("/consumers/0/name", json!("Bus")), "design.consumers[0].name"),
+        (changed("/consumers/0/name", json!("WORK")), "design.consumers[0].name"),
         (changed("/consumers/0/job", json!("sing")), "design.consumers[0].job"),
         (changed("/consumers/0/job", json!("saga-payment")), "design.consumers"),
         (json!({ "rule": [] }), "design.rule"),
@@ -581,5 +581,39 @@ fn the_lesson_on_duplicates_ends_on_time_when_edited_rules_skip_its_order() {
     for rule in [1, 2] {
         lesson.plan = Shop(lesson.plan).act_with(2_400, "edit-rule", "Bus", &[rule], expensive).0;
         assert_eq!(ends_us(&lesson).expect("it runs"), usual_us, "rule {rule}");
+    }
+}
+
+/// Worker and Rival read the same queue.
+fn competing(settings: &[(&str, i64)]) -> Shop {
+    let mut design = plain_line();
+    design["consumers"].as_array_mut().unwrap().push(json!({ "name": "Rival", "queue": "Work" }));
+    Shop::designed(&design, settings)
+}
+
+fn effects(played: &Played) -> [i64; 2] {
+    ["Worker", "Rival"].map(|name| played.of(name, ["effects"])[0])
+}
+
+#[test]
+fn competing_consumers_share_the_messages_of_every_type_of_queue() {
+    for queue_type in 0..3 {
+        let shop = competing(&[("queue_type", queue_type), ("batch_size", 1)]);
+        let spaced = (1..=8).fold(shop.clone(), |shop, n| shop.orders(200 * n, 1));
+        assert_eq!(effects(&spaced.until(3_000).passing()), [4, 4]);
+        assert_eq!(effects(&shop.orders(10, 8).until(3_000).passing()), [4, 4]);
+    }
+}
+
+#[test]
+fn a_competing_consumer_takes_over_unless_the_message_was_deleted_first() {
+    for (crashed, expected) in [("Worker", [0, 2]), ("Rival", [2, 0])] {
+        let settings = [("work_us", S), ("visibility_timeout_us", 3 * S), ("batch_size", 1)];
+        let mut shop = competing(&settings).orders(10, 2).down(crashed, 500, HOUR_MS);
+        assert_eq!(effects(&shop.until(6_000).passing()), expected);
+        shop.0.mutants.push("delete_first".to_owned());
+        let played = shop.until(6_000);
+        assert_eq!(played.violated(), ["deleted-is-handled"]);
+        assert_eq!(played.0.verdicts().into_iter().find_map(|verdict| verdict.witness).unwrap().nodes, [shop.node(crashed)]);
     }
 }

@@ -6,8 +6,8 @@ use super::output::counted;
 use super::{Done, Failure, Language, Source, duration, json_line, pair, runs, seconds, warn};
 use netsplit::base::{EventId, Level, Note, RunSide};
 use netsplit::contract::inspect::NodeBefore;
+use netsplit::contract::program::is_recording;
 use netsplit::contract::run::Run;
-use netsplit::import::traces::Trace;
 use netsplit::judge::Model;
 use netsplit::lab::playback::{DifferenceRow, Goals, Playback};
 use netsplit::lab::recorder::Recorder;
@@ -20,7 +20,7 @@ use netsplit::sim::trace::{Event, Sink};
 use netsplit::timeline::Session;
 use netsplit::view::history::{HistoryView, StandingRow};
 use netsplit::view::notices::old_version;
-use netsplit::view::rows::{About, RowContext, VerdictRow, is_action};
+use netsplit::view::rows::{About, EventRow, RowContext, VerdictRow, is_action};
 use netsplit::words::{Lang, Names};
 use serde::Serialize;
 use std::collections::{BTreeSet, HashMap};
@@ -223,7 +223,7 @@ pub(super) fn run(arguments: &Arguments, out: &mut impl Write) -> Done {
         }
         return Ok(());
     }
-    if scenario.plan.second.is_some() || !scenario.plan.interventions.is_empty() {
+    if scenario.plan.second.is_some() || !scenario.plan.interventions.is_empty() || is_recording(&scenario.plan) {
         let mut playback = arguments.open(scenario.plan)?;
         playback.seek_time(end_us);
         return report(&mut playback, &scenario.lesson.id, arguments, out);
@@ -267,15 +267,20 @@ fn trace(to: To, arguments: &Arguments, out: &mut impl Write) -> Done {
             playback
         }
     };
-    finish_seek(&mut playback)?;
+    let recorder = record(&mut playback)?;
+    to.write(&Vec::from_iter(recorder.trace()), out)
+}
+
+/// Finishes the seek that is under way, and collects the events as a trace.
+pub(super) fn record(playback: &mut Playback) -> Result<Recorder, Failure> {
+    finish_seek(playback)?;
     playback.provenance().and_then(|found| found.text).into_iter().for_each(warn);
-    let mut recorder = Recorder::new(&playback);
+    let mut recorder = Recorder::new(playback);
     let mut gauge = Gauge::new();
-    if !recorder.work(&mut playback, &mut || gauge.is_low()) {
+    if !recorder.work(playback, &mut || gauge.is_low()) {
         return Err(too_long(&gauge, playback.cursor().at_us));
     }
-    let traces: Vec<&Trace> = recorder.trace().into_iter().collect();
-    to.write(&traces, out)
+    Ok(recorder)
 }
 
 /// Plays a link's run up to its moment (or `--until`) and checks that it matches the sender's run.
@@ -318,7 +323,7 @@ fn report(playback: &mut Playback, scenario: &str, arguments: &Arguments, out: &
                 Level::Everything => {
                     playback.sentences(row.n).iter().try_for_each(|text| write_sentence(row.at_us, text, out))?
                 }
-                _ => write_sentence(row.at_us, &row.text, out)?,
+                _ => write_lines(row, level, out)?,
             }
         }
     }
@@ -365,6 +370,10 @@ fn finish_seek(playback: &mut Playback) -> Done {
 fn too_long(gauge: &Gauge, reached_us: u64) -> Failure {
     let message = format!("the run outgrows the available memory ({}) by {}", memory::size(gauge.initial), seconds(reached_us));
     Diagnostic::at("", message, "stop earlier with --until, use fewer nodes, or allow more memory").into()
+}
+
+fn write_lines(row: &EventRow, level: Level, out: &mut impl Write) -> std::io::Result<()> {
+    row.lines(level).into_iter().try_for_each(|text| write_sentence(row.at_us, text, out))
 }
 
 fn write_sentence(at_us: u64, text: &str, out: &mut impl Write) -> std::io::Result<()> {
@@ -486,15 +495,15 @@ impl Teller {
             before: self.before.as_ref(),
             cause_n: event.cause.some().and_then(|cause| self.indexes.get(&cause).copied()),
         };
+        let explanations = self.row_context.explanations(run, &event);
         if level == Level::Everything && !json {
-            return self
-                .row_context
-                .sentences(&event, about)
-                .iter()
-                .try_for_each(|(_, text)| write_sentence(event.at_us, text, out));
+            let own = self.row_context.sentences(&event, about).into_iter().map(|(_, text)| text);
+            let mut all = own.chain(explanations.into_iter().map(|note| note.text));
+            return all.try_for_each(|text| write_sentence(event.at_us, &text, out));
         }
-        let row = self.row_context.event(n, &event, about);
-        if json { json_line(out, "event", &row) } else { write_sentence(row.at_us, &row.text, out) }
+        let mut row = self.row_context.event(n, &event, about);
+        row.notes.extend(explanations);
+        if json { json_line(out, "event", &row) } else { write_lines(&row, level, out) }
     }
 }
 

@@ -116,7 +116,7 @@ impl Playback {
     pub fn program_log(&self, node: Option<&str>) -> ProgramLog {
         let Some(facts) = ProgramFacts::of(self.session.run()) else { return ProgramLog::default() };
         let only = node.map(|node| self.node_called(node));
-        let all = || facts.journal.log.iter().filter(|printed| only.is_none_or(|only| only == Some(printed.node)));
+        let all = || facts.log().filter(|printed| only.is_none_or(|only| only == Some(printed.node)));
         let earlier = all().count().saturating_sub(LINES_MAX);
         let lines = all().skip(earlier).map(|printed| ProgramLogLine {
             at_us: printed.at_us,
@@ -163,19 +163,24 @@ impl Playback {
     pub(super) fn quoting(&self, event: &Event, key: &str, text: String) -> String {
         let Some(facts) = self.facts_after(event).filter(|_| key == event.class().key && !event.by_hand()) else { return text };
         let RowContext { lang, names } = self.context_of(event.id.which());
-        if event.kind != EventKind::Invoked {
+        // A recorded server sends when its timer fires.
+        if event.kind != EventKind::Invoked && !(event.kind == EventKind::TimerFired && self.is_recording()) {
             return facts.journal.sent(event.item).map_or(text, |sent| message_sentence(*lang, event, &sent.summary(), names));
         }
-        facts.journal.sent_by(event.id.in_run(RunSide::First)).map_or(text, |(to, sent)| {
-            let [from, to] = [event.id.place().node(), to].map(|node| self.display_name(node));
-            words::format_sentence(*lang, "program.sends", &[("from", &from), ("message", &sent.summary()), ("to", &to)])
-        })
+        let from = self.display_name(event.id.place().node());
+        let all = Vec::from_iter(facts.journal.sent_by(event.id.in_run(RunSide::First)));
+        let sentences = all.chunk_by(|(_, a), (_, b)| a.name() == b.name()).map(|alike| {
+            let (first, summary) = (alike[0].1, alike[0].1.summary());
+            let message = if alike[1..].iter().all(|(_, sent)| sent.summary() == summary) { summary } else { first.name() };
+            let to = words::render::nodes(*lang, &Vec::from_iter(alike.iter().map(|(to, _)| *to)), names.nodes);
+            words::format_sentence(*lang, "program.sends", &[("from", &from), ("message", &message), ("to", &to)])
+        });
+        sentences.reduce(|earlier, next| earlier + " " + &next).unwrap_or(text)
     }
 
     /// The latest known state of an event's run.
     fn facts_after(&self, event: &Event) -> Option<ProgramFacts<'_>> {
-        let which = event.id.which();
-        ProgramFacts::of(if which == self.focus() { self.session.furthest_run() } else { self.session.part(which) })
+        ProgramFacts::of(self.run_after(event))
     }
 
     fn program_error(&self, halt: &Halt) -> ProgramError {

@@ -5,11 +5,12 @@ use crate::base::ids::PlaceKind;
 use crate::base::{EventId, Level, NodeId, RunSide};
 use crate::contract::inspect::{NodeBefore, NodeStatus, SystemInfo};
 use crate::contract::mixed::Systems;
+use crate::contract::run::Run;
 use crate::drawing::layout::ViewOptions;
 use crate::sim::plan::{Action, Intervention, Operation};
 use crate::sim::trace::Event;
 use crate::systems::replicated::log_grid::{log_rows, log_window};
-use crate::systems::{Number, entry, views_of};
+use crate::systems::{Number, entry, is_always_told, views_of};
 use crate::timeline::{Before, Mark, MarkShape};
 use crate::view::help::HelpText;
 use crate::view::rows::{
@@ -31,7 +32,13 @@ impl Playback {
         let (context, action) = self.wording(&event, self.action_of(&event));
         let about =
             About { notes: &notes, action: action.as_ref(), before: self.before_action(&event), cause_n: self.session.cause(n) };
-        let row = context.event(n, &event, about);
+        let mut row = context.event(n, &event, about);
+        row.notes.extend(context.explanations(self.run_after(&event), &event));
+        // A note with a line of its own must say which run of a pair it is about.
+        let main = row.notes.iter().rposition(|note| note.key == row.key);
+        for (_, note) in row.notes.iter_mut().enumerate().filter(|(at, note)| Some(*at) != main && is_always_told(note.key)) {
+            note.text = self.attributed(&event, note.key, std::mem::take(&mut note.text));
+        }
         Some(match self.session.difference().filter(|difference| difference.position == n) {
             Some(difference) => EventRow {
                 text: self.difference_row(difference).text,
@@ -42,6 +49,12 @@ impl Playback {
             },
             None => EventRow { text: self.attributed(&event, row.key, self.quoting(&event, row.key, row.text)), ..row },
         })
+    }
+
+    /// The latest known state of an event's run.
+    pub(super) fn run_after(&self, event: &Event) -> &dyn Run {
+        let which = event.id.which();
+        if which == self.focus() { self.session.furthest_run() } else { self.session.part(which) }
     }
 
     /// The sentence of the event with this index.
@@ -57,10 +70,11 @@ impl Playback {
     pub fn sentences(&self, n: u64) -> Vec<String> {
         let Some(event) = self.session.event(n) else { return Vec::new() };
         let (notes, (context, action)) = (self.session.notes(n), self.wording(&event, self.action_of(&event)));
-        let all = context.sentences(
+        let mut all = context.sentences(
             &event,
             About { notes: &notes, action: action.as_ref(), before: self.before_action(&event), cause_n: None },
         );
+        all.extend(context.explanations(self.run_after(&event), &event).into_iter().map(|note| (note.key, note.text)));
         let difference = self.session.difference().filter(|difference| difference.position == n);
         let attributed = all.into_iter().map(|(key, text)| self.attributed(&event, key, self.quoting(&event, key, text)));
         attributed.chain(difference.map(|difference| self.difference_row(difference).text)).collect()

@@ -6,6 +6,7 @@ use crate::contract::inspect::SettingInfo;
 use crate::contract::pair::part;
 use crate::contract::run::Run;
 use crate::scenario::predicate::names_of;
+use crate::scenario::{refusal, schema as text};
 use crate::sim::naming::NAME_MAX;
 use crate::sim::plan::{Plan, Setting};
 use crate::sim::traitor::all_lies;
@@ -13,7 +14,7 @@ use crate::systems;
 
 impl Compiler<'_> {
     /// Takes the nodes' names from the plan and its system. An invalid setting must not cause errors about valid names.
-    pub(super) fn name_nodes(&mut self, named: &Plan) {
+    pub(super) fn name_nodes(&mut self, named: &Plan, written: &text::Plan) {
         // A program may compile against a description of its own, whose plans the lab cannot open.
         let is_built_in = systems::info(&named.system).is_some_and(|known| std::ptr::eq(known, self.info));
         let opened = systems::open(named);
@@ -27,8 +28,9 @@ impl Compiler<'_> {
         self.cluster = names;
         if let Some(problem) = problem {
             self.knows_names = false;
-            let hint = format!("use a unique name of up to {NAME_MAX} letters, digits, spaces and hyphens");
-            return self.error("plan.nodes", problem, hint);
+            let hint = format!("use a unique name of up to {NAME_MAX} letters, digits, spaces, dots and hyphens");
+            let path = refusal::quoted_name(&problem, written).unwrap_or_else(|| "nodes".to_owned());
+            return self.error(format!("plan.{path}"), problem, hint);
         }
         let renames = |known: &SettingInfo| {
             let other = with(vec![Setting { name: known.name.to_owned(), value: known.min }]);
@@ -36,7 +38,7 @@ impl Compiler<'_> {
         };
         self.knows_names &= is_sound || systems::open(&usable).is_ok() && !self.info.settings.iter().any(renames);
         if let Some(error) = refusal.filter(|_| !self.knows_names && self.errors.is_empty() && !self.is_draft) {
-            self.error(format!("plan.{}", error.place), error.message, error.hint);
+            self.errors.push(refusal::diagnostic("plan", error, named, written));
         }
     }
 

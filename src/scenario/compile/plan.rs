@@ -75,7 +75,7 @@ impl Compiler<'_> {
             let Some(node) = self.node(&format!("{path}.node"), &own.node) else { continue };
             named.nodes.push(NodePlan { node, name: own.name.clone(), settings });
         }
-        self.name_nodes(&named);
+        self.name_nodes(&named, plan);
         self.check_override_names(&plan.nodes, &named.nodes);
         for (i, own) in plan.pairs.iter().enumerate() {
             let path = format!("plan.pairs[{i}]");
@@ -113,7 +113,7 @@ impl Compiler<'_> {
         for (name, word) in choices.iter().filter(|(name, _)| !numbers.contains_key(*name)) {
             let path = format!("{path}.choices.{name}");
             let words = self.info.choices(name);
-            match words.iter().position(|known| known.eq_ignore_ascii_case(word)) {
+            match words.iter().position(|known| known.eq_ignore_ascii_case(systems::listed_choice(word))) {
                 Some(value) => settings.push(self.setting(&path, of, name, value as i64)),
                 None if self.info.settings.iter().all(|setting| setting.name != name) => _ = self.setting(&path, of, name, 0),
                 None if words.is_empty() => {

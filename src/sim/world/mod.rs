@@ -38,6 +38,9 @@ pub trait Deployment: Clone {
     /// The lies that a traitor can tell besides silence; `None` if the system has no traitors.
     const LIES: Option<&'static [Lie]> = None;
 
+    /// Other spellings that a node's name may contain, each with the words that it stands for: `("eu-west-1", "Ireland")`.
+    const ALIASES: &'static [(&'static str, &'static str)] = &[];
+
     /// A node in its initial state, for its first start or a restart.
     fn boot(&self, node: NodeId) -> Self::Node;
 
@@ -51,6 +54,12 @@ pub trait Deployment: Clone {
         None
     }
 
+    /// The end of a run that is a recording, microseconds. It has no later event, and refuses the user's actions.
+    #[doc(hidden)]
+    fn recorded_until_us(&self) -> Option<u64> {
+        None
+    }
+
     /// A node's name in place of S1 or client 1, unless the plan gives one.
     fn node_name(&self, _node: NodeId) -> Option<String> {
         None
@@ -59,9 +68,33 @@ pub trait Deployment: Clone {
     /// The `n`-th generated operation of a client. Written values are unique.
     fn generate(&self, generator: &Generator, client: NodeId, n: u32, draws: &mut Sequence) -> <Self::Node as Core>::Request;
 
+    /// The request of a client's `n`-th turn and the client that makes it, for clients whose requests depend on earlier replies.
+    #[doc(hidden)]
+    fn take_turn(
+        world: &World<Self>,
+        generator: &Generator,
+        client: NodeId,
+        n: u32,
+        draws: &mut Sequence,
+    ) -> Option<(NodeId, <Self::Node as Core>::Request)> {
+        Some((client, world.deployment.generate(generator, client, n, draws)))
+    }
+
+    /// The time of a client's turn that would be due after the generator's end, if it still takes place.
+    #[doc(hidden)]
+    fn late_turn_us(_world: &World<Self>, _client: NodeId, _due_us: u64) -> Option<u64> {
+        None
+    }
+
     /// The delays between node locations, if there are any; otherwise all links have the plan's default delay.
     fn distances(&self) -> Option<Distances> {
         None
+    }
+
+    /// Whether the extra delay of a reordered message is exponential instead of uniform, with the same mean.
+    #[doc(hidden)]
+    fn has_exponential_delays(&self) -> bool {
+        false
     }
 
     /// Parses an operation. The error says what was expected.
@@ -191,11 +224,12 @@ impl<D: Deployment> World<D> {
             budgets: None,
             has_had_system_actions: false,
             scratch: Scratch { effects: Effects::default(), bytes: Encoder::new(), launched: Vec::new() },
-            naming: NodeNames::of(&plan, |node| deployment.node_name(node)),
+            naming: NodeNames::of(&plan, |node| deployment.node_name(node)).with_aliases(D::ALIASES),
             deployment: Arc::new(deployment),
             plan,
         };
         world.deployment.distances().into_iter().for_each(|distances| world.kernel.links.set_distances(distances));
+        world.kernel.has_exponential_delays = world.deployment.has_exponential_delays();
         ids().for_each(|node| world.kernel.schedule_start(node));
         world.kernel.settle();
         world

@@ -6,6 +6,7 @@ mod controls;
 #[allow(private_interfaces, unreachable_pub)] // The traits expose its node and message types, which stay opaque.
 mod core;
 mod design;
+pub(super) mod explain;
 mod requests;
 mod setup;
 mod show;
@@ -135,7 +136,8 @@ impl System for EventBus {
         Subject::Disks(Cluster::is_client).need(&[]),
         Subject::Settings(&["saga"]).need(&[Condition::NoDesign]),
         Subject::Rules(&["saves_inbox_with_effect", "inbox_key", "is_known"]).need(&[Condition::Is("inbox", 1)]),
-        Subject::Rules(&["goes_on_after_failure"]).need(&[Condition::Above("queue_type", 0)]),
+        Subject::Rules(&["goes_on_after_failure"])
+            .need(&[Condition::Above("queue_type", 0), Condition::Own(&setup::FIFO_BY_NAME)]),
     ];
 
     fn info() -> &'static SystemInfo {

@@ -7,6 +7,7 @@ use super::design;
 use crate::base::NodeId;
 use crate::base::time::SECOND;
 use crate::contract::inspect::Scope;
+use crate::contract::requirements::Fact;
 use crate::contract::settings::{self, HOUR_US, OneOf, SettingOf, setting};
 use crate::contract::validate::OpenError;
 use crate::sim::plan::Plan;
@@ -90,15 +91,31 @@ pub(super) fn configs(plan: &Plan, design: &Design) -> Result<Vec<Config>, OpenE
     let (rules, is_version_1) = (Rules::named(&plan.mutants), plan.predates(2));
     let takes_cancellations = is_version_1 || !design.has_saga();
     let at = |node| Config { rules, is_version_1, takes_cancellations, ..settings::config_at(SETTINGS, plan, node) };
+    let of_queue = |queue| match design.queue_node(queue) {
+        node if is_fifo_by_name(plan, design, queue) => Config { queue_type: QueueType::Fifo, ..at(node) },
+        node => at(node),
+    };
     let of = |node| match design.part(node) {
+        Part::Queue(queue) => of_queue(queue),
         Part::Consumer(index) => {
-            let Config { queue_type, visibility_timeout_us, .. } = at(design.queue_node(design.consumers[index].queue));
+            let Config { queue_type, visibility_timeout_us, .. } = of_queue(design.consumers[index].queue);
             Config { queue_type, visibility_timeout_us, ..at(node) }
         }
         _ => at(node),
     };
     Ok((0..plan.cluster.nodes() as u16).map(NodeId).map(of).collect())
 }
+
+/// A queue's name decides its type only if no setting does.
+fn is_fifo_by_name(plan: &Plan, design: &Design, queue: usize) -> bool {
+    design.is_named_fifo(queue) && plan.setting_at(design.queue_node(queue), "queue_type").is_none()
+}
+
+pub(super) const FIFO_BY_NAME: Fact = Fact {
+    key: "bus.needs.fifo-name",
+    hint: "end the name of a queue with `.fifo`",
+    is_true: |plan| design(plan).is_ok_and(|design| (0..design.queues.len()).any(|queue| is_fifo_by_name(plan, &design, queue))),
+};
 
 fn check_nodes(plan: &Plan, design: &Design) -> Result<(), OpenError> {
     let servers = design.servers();

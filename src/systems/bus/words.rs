@@ -19,6 +19,9 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("bus.result.fail", "refused"),
     // Names of nodes
     ("bus.name.Orders", "Orders"),
+    ("bus.name.Shop orders", "Shop orders"),
+    ("bus.name.Shop relay", "Shop relay"),
+    ("bus.name.Shop bus", "Shop bus"),
     ("bus.name.Billing", "Billing"),
     ("bus.name.Shipping", "Shipping"),
     ("bus.name.Fraud check", "Fraud check"),
@@ -275,6 +278,10 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
         "bus.all-accounted-for.counts",
         "Deliveries: {all} in all, {pending} pending, {delivered} delivered, {dead} dead-lettered, {dropped} dropped.",
     ),
+    (
+        "bus.all-accounted-for.moves",
+        "Deliveries: {pending} pending, {delivered} delivered, {dropped} dropped. Bus and queues: {moved} dead-lettered, {redriven} redriven.",
+    ),
     ("bus.all-accounted-for.miscounted", "At {at}, {node} holds {held} {held|message|messages}, but should hold {owed}."),
     (
         "bus.all-accounted-for.same-id",
@@ -401,6 +408,9 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("undone-was-done.about", "A compensation undoes only a step that has happened."),
     ("books-balance.name", "Money and stock add up"),
     ("books-balance.about", "When no saga is open, the money charged and the stock taken are those of the shipped orders."),
+    ("bus.needs.fifo-name", "a queue whose name ends in “.fifo”"),
+    ("bus.rule-misses", "Rule “{rule}” does not match the event of order {order}. {reason}"),
+    ("bus.rule-notice", "Rule “{rule}”: {notice}"),
     ("bus.run-about", "Events are delivered at least once, in no promised order."),
     // Broken rules
     ("bus.mutant.commit_then_publish.name", "Save first, then publish"),
@@ -711,7 +721,7 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("bus.view.column.replayed", "Replayed"),
     ("bus.view.column.delivered", "delivered"),
     ("bus.view.column.effect", "effect"),
-    ("bus.view.deliveries", "From the bus to the queues"),
+    ("bus.view.deliveries", "Bus and queues"),
     ("bus.view.totals", "{pending} pending, {delivered} delivered, {dead} dead-lettered, {dropped} dropped"),
     ("bus.view.mark.published-again", "order {n} is published again"),
     ("bus.view.mark.published-again.short", "published again"),

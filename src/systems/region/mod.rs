@@ -73,6 +73,8 @@ impl Deployment for GlobalTable {
 
     const ACTIONS: &[&str] = &["failover", "switchover"];
 
+    const ALIASES: &'static [(&'static str, &'static str)] = &router::setup::PLACE_CODES;
+
     fn boot(&self, node: NodeId) -> Node {
         Node::new(node, &self.config)
     }

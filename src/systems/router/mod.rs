@@ -96,6 +96,8 @@ impl Router {
 impl Deployment for Router {
     type Node = Role;
 
+    const ALIASES: &'static [(&'static str, &'static str)] = &setup::PLACE_CODES;
+
     fn boot(&self, node: NodeId) -> Role {
         Role::new(node, &self.config)
     }

@@ -137,6 +137,17 @@ pub(crate) const PLACE_NAMES: [&str; COUNT + 1] = {
     names
 };
 
+/// The AWS code of each place, with its name.
+pub(crate) const PLACE_CODES: [(&str, &str); COUNT] = {
+    let mut codes = [("", ""); COUNT];
+    let mut at = 0;
+    while at < COUNT {
+        codes[at] = (PLACES[at].code, PLACES[at].name);
+        at += 1;
+    }
+    codes
+};
+
 /// Where regions stand if nothing is said: first one for each corner of the world.
 const REGIONS_AT: [u8; COUNT] = [0, 6, 15, 3, 5, 14, 13, 8, 12, 11, 4, 1, 2, 7, 9, 10, 16, 17, 18, 19, 20];
 /// From where Route 53 checks.

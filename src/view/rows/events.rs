@@ -4,8 +4,10 @@ use super::RowContext;
 use crate::base::ids::PlaceKind;
 use crate::base::{EventId, Level, NodeId, Note};
 use crate::contract::inspect::{Enabled, MessageView, NodeBefore, OperationView, Verdict};
+use crate::contract::run::Run;
 use crate::sim::plan::Action;
 use crate::sim::trace::{Event, EventKind};
+use crate::systems;
 use crate::view::sentences::{self, Context};
 use crate::words;
 use serde::Serialize;
@@ -182,7 +184,31 @@ pub struct About<'a> {
     pub cause_n: Option<u64>,
 }
 
+impl EventRow {
+    /// The row's text, with the notes up to a level that it must not hide, in the order of the notes.
+    #[doc(hidden)]
+    pub fn lines(&self, level: Level) -> Vec<&str> {
+        let main = self.notes.iter().rposition(|note| note.key == self.key);
+        let mut lines = Vec::from_iter(main.is_none().then_some(self.text.as_str()));
+        for (at, note) in self.notes.iter().enumerate() {
+            if Some(at) == main {
+                lines.push(&self.text);
+            } else if note.level <= level && systems::is_always_told(note.key) {
+                lines.push(&note.text);
+            }
+        }
+        lines
+    }
+}
+
 impl RowContext {
+    /// Further notes on an event whose words depend on the run, such as the reason why a rule does not match.
+    #[doc(hidden)]
+    pub fn explanations(&self, run: &dyn Run, event: &Event) -> Vec<NoteRow> {
+        let row = |(key, level, text)| NoteRow { key, level, text, rule: None };
+        systems::explanations(run, event, self.lang).into_iter().map(row).collect()
+    }
+
     /// The row of the event with index `n`.
     pub fn event(&self, n: u64, event: &Event, about: About<'_>) -> EventRow {
         let context = Context { action: about.action, before: about.before };

@@ -6,7 +6,7 @@
 use crate::contract::keys;
 use crate::sim::trace::{Event, EventKind, Loss};
 use crate::systems::entry;
-use crate::words::render::{Arg, capital, fill, node};
+use crate::words::render::{Arg, capital, capital_unless_name, fill, node};
 use crate::words::{self, Lang, Names, text};
 
 /// The sentence for a routine event.
@@ -39,7 +39,7 @@ pub(super) fn sentence(lang: Lang, event: &Event, names: &Names) -> String {
         ("n", Arg::Number(u64::from(event.detail))),
         ("key", keys::name(event.detail).into()),
     ];
-    capital(fill(template, &args))
+    capital_unless_name(fill(template, &args), names)
 }
 
 /// A timer's number in its core. The timers of a traitor's second face are numbered after those of the first.
@@ -66,7 +66,7 @@ pub(crate) fn plain(lang: Lang, event: &Event, names: &Names) -> String {
         ("message", names.messages.get(usize::from(event.sub)).map_or("?", |kind| kind.name).into()),
         ("timer", words::timer(lang, names, own_timer(event.sub.into(), names)).into()),
     ];
-    capital(fill(text(lang, key).unwrap_or(key), &args))
+    capital_unless_name(fill(text(lang, key).unwrap_or(key), &args), names)
 }
 
 /// Says which message was lost, and why.

@@ -13,7 +13,7 @@ use crate::sim::plan::{Action, ChannelRule, ClockAct, Cut, DiskAct, MessageAct, 
 use crate::sim::trace::{Event, EventKind};
 use crate::sim::traitor::{SILENT, TRUTH, TraitorAct};
 use crate::systems::entry;
-use crate::words::render::{Arg, capital, duration, fill, listed, node, nodes, per_cent, signed_duration};
+use crate::words::render::{Arg, capital_unless_name, duration, fill, listed, node, nodes, per_cent, signed_duration};
 use crate::words::{self, Lang, Names, text};
 
 type Args = Vec<(&'static str, Arg)>;
@@ -56,7 +56,7 @@ pub fn event_sentence(lang: Lang, event: &Event, context: Context<'_>, names: &N
         args.push(("subject", subject(lang, me, before, names)));
         args.push(("me", node(lang, names.nodes, me).into()));
     }
-    capital(fill(text(lang, key).unwrap_or(key), &args))
+    capital_unless_name(fill(text(lang, key).unwrap_or(key), &args), names)
 }
 
 /// A node's name, with its role (`S1, the leader of term 3`) if it is a leader or candidate. A node that is down has none.
@@ -292,7 +292,7 @@ pub fn action_sentence(lang: Lang, action: &Action, by_user: bool, before: Optio
     if let (Action::Request { client, operation }, true, Some(way)) = (action, by_user, before.and_then(|b| b.request.as_ref())) {
         return request_way(lang, *client, operation, way, own, names);
     }
-    let sentence = own.unwrap_or_else(|| ended(lang, key, ending, &args));
+    let sentence = own.unwrap_or_else(|| ended(lang, key, ending, &args, names));
     match before.filter(|_| matches!(action, Action::Crash(_))).and_then(|before| last_write(lang, before, names)) {
         Some(more) => format!("{sentence} {more}"),
         None => sentence,
@@ -324,7 +324,7 @@ fn request_way(
             ("world.invoked.sent.you", (!lost.is_empty()).then_some(why))
         }
     };
-    let sentence = |key| capital(fill(text(lang, key).unwrap_or(key), &args));
+    let sentence = |key| capital_unless_name(fill(text(lang, key).unwrap_or(key), &args), names);
     [own.unwrap_or_else(|| sentence(key))].into_iter().chain(more.map(sentence)).collect::<Vec<_>>().join(" ")
 }
 
@@ -349,7 +349,9 @@ fn last_write(lang: Lang, before: &NodeBefore, names: &Names) -> Option<String> 
 
 /// The system's words for one of its own actions, or for a request.
 fn own_words(lang: Lang, action: &Action, ending: &str, args: &Args, names: &Names) -> Option<String> {
-    let own = |kind: &str, verb: &str| Some(capital(fill(text(lang, &format!("{}.{kind}.{verb}{ending}", names.system))?, args)));
+    let own = |kind: &str, verb: &str| {
+        Some(capital_unless_name(fill(text(lang, &format!("{}.{kind}.{verb}{ending}", names.system))?, args), names))
+    };
     match action {
         Action::Request { operation, .. } => {
             (entry(names.system)?.controls.request_words)(operation, lang, ending).or_else(|| own("request", &operation.verb))
@@ -362,17 +364,17 @@ fn own_words(lang: Lang, action: &Action, ending: &str, args: &Args, names: &Nam
 /// An action in words, for menus and lists: `Crash S1`.
 pub fn action_title(lang: Lang, action: &Action, names: &Names) -> String {
     let (key, args) = action_words(lang, action, None, names);
-    own_words(lang, action, ".title", &args, names).unwrap_or_else(|| ended(lang, key, ".title", &args))
+    own_words(lang, action, ".title", &args, names).unwrap_or_else(|| ended(lang, key, ".title", &args, names))
 }
 
-fn ended(lang: Lang, key: &str, ending: &str, args: &Args) -> String {
-    capital(fill(text(lang, &format!("{key}{ending}")).or_else(|| text(lang, key)).unwrap_or(key), args))
+fn ended(lang: Lang, key: &str, ending: &str, args: &Args, names: &Names) -> String {
+    capital_unless_name(fill(text(lang, &format!("{key}{ending}")).or_else(|| text(lang, key)).unwrap_or(key), args), names)
 }
 
 /// Describes a partition without saying who created it.
 pub fn cut_label(lang: Lang, cut: &Cut, names: &Names) -> String {
     let (key, args) = cut_words(lang, cut, names);
-    ended(lang, key, "", &args)
+    ended(lang, key, "", &args, names)
 }
 
 /// The numbers of an action or a request, as the placeholders `{0}` to `{7}`.

@@ -16,6 +16,7 @@ const ORDER: u8 = 0;
 const EVENTS: u8 = 2;
 const SETTLED: u8 = 3;
 const REDRIVE: u8 = 4;
+const DEAD_LETTERS: u8 = 8;
 const HANDLED: u8 = 9;
 
 /// A consumer's notes about a message that has an effect, and about one that has none.
@@ -60,7 +61,15 @@ impl Sink for Recount {
             (EventKind::Persisted, HANDLED) => (0..event.detail).for_each(|_| self.save_result(node)),
             (EventKind::Persisted, EVENTS) => (0..event.detail).for_each(|_| self.save_event(event.at_us)),
             (EventKind::Persisted, SETTLED) => self.save_ends(event),
-            (EventKind::Persisted, REDRIVE) if node == BUS => self.shift("dead", "pending", self.count(BUS, "dead")),
+            (EventKind::Persisted, DEAD_LETTERS) => {
+                self.add(node, "dead", event.detail.into());
+                self.add(BUS, "moved", event.detail.into());
+            }
+            (EventKind::Persisted, REDRIVE) => {
+                let dead = self.counts.remove(&(node, "dead")).unwrap_or(0);
+                self.add(node, "pending", dead);
+                self.add(BUS, "redriven", dead);
+            }
             (EventKind::Crashed, _) if node == BUS => (self.accepted, self.given_up) = Default::default(),
             (EventKind::Crashed, _) => drop(self.results.remove(&node)),
             _ => {}
@@ -121,6 +130,7 @@ impl Recount {
     fn save_ends(&mut self, write: &Event) {
         for _ in 0..write.detail {
             let given_up = self.given_up.pop_front_if(|(cause, _)| *cause == write.cause);
+            self.add(BUS, "moved", matches!(given_up, Some((_, "dead"))).into());
             self.shift("pending", given_up.map_or("delivered", |(_, figure)| figure), 1);
         }
     }
@@ -151,7 +161,11 @@ impl Recount {
     /// The names of the figures that the run reports otherwise.
     pub(super) fn differences(&self, run: &dyn Run) -> Vec<&'static str> {
         let verdict = run.verdicts().into_iter().find(|verdict| verdict.property == "all-accounted-for").expect("it applies");
-        let of_bus = ["all", "pending", "delivered", "dead", "dropped"].into_iter().zip(verdict.note.args);
+        let figures = match verdict.note.kind.key {
+            "bus.all-accounted-for.moves" => ["pending", "delivered", "dropped", "moved", "redriven"],
+            _ => ["all", "pending", "delivered", "dead", "dropped"],
+        };
+        let of_bus = figures.into_iter().zip(verdict.note.args);
         let mut reported: Vec<_> = of_bus.map(|(figure, n)| (BUS, figure, n as i64)).collect();
         for node in run.nodes() {
             for figure in ["bus.field.delivered", "bus.field.effects", "bus.field.skipped", "bus.field.failed"] {

@@ -116,7 +116,8 @@ fn setting(info: &SystemInfo, name: &str, value: &str) -> Result<Setting, Diagno
     let name = known(name, info.settings.iter().map(|setting| setting.name))
         .map_err(|hint| Diagnostic::at("--set", format!("{} has no setting `{name}`", info.id), hint))?;
     let words = info.choices(name);
-    let choice = (0..).zip(words).find(|(_, word)| is_same_name(word, value)).map(|(number, _)| number);
+    let choice =
+        (0..).zip(words).find(|(_, word)| is_same_name(word, netsplit::systems::listed_choice(value))).map(|(number, _)| number);
     let Some(number) = choice.or(value.parse().ok()) else {
         let hint = if words.is_empty() { "give a whole number".to_owned() } else { did_you_mean(value, words.iter().copied()) };
         return Err(Diagnostic::at("--set", format!("{name} cannot be `{value}`"), hint));

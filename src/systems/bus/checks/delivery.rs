@@ -110,7 +110,7 @@ impl Deliveries {
                 let pair = Pair { id: envelope.event.id, order: envelope.event.order, target, since_us, has_arrived: false };
                 self.pending.insert(Delivery { envelope, target }.key(), pair);
                 self.matched += 1;
-                case.design.reader_of(own.queue).into_iter().for_each(|consumer| trail.store(consumer));
+                case.design.readers_of(own.queue).for_each(|consumer| trail.store(consumer));
             }
         }
     }
@@ -120,7 +120,7 @@ impl Deliveries {
         let (key, queue) = (delivery.key(), case.design.targets[usize::from(delivery.target)].queue);
         let trail = ledger.open(&delivery.envelope.event, case.event.at_us);
         trail.queues |= u16::from(is_saved) << queue;
-        case.design.reader_of(queue).filter(|_| is_saved).into_iter().for_each(|consumer| trail.store(consumer));
+        case.design.readers_of(queue).filter(|_| is_saved).for_each(|consumer| trail.store(consumer));
         if let Some(pair) = self.pending.get_mut(&key).or_else(|| self.dead.get_mut(&key)) {
             pair.has_arrived = trail.queues >> queue & 1 == 1;
         }
@@ -139,8 +139,8 @@ impl Deliveries {
             Fate::Dropped => self.dropped += 1,
         }
         let index = case.design.targets[usize::from(pair.target)].queue;
-        if let Some(consumer) = case.design.reader_of(index).filter(|_| fate != Fate::DeadLettered) {
-            ledger.release(pair.id, consumer);
+        if fate != Fate::DeadLettered {
+            case.design.readers_of(index).for_each(|consumer| ledger.release(pair.id, consumer));
         }
         // The bus may also give up on an event whose acknowledgments were lost, or of which the queue has saved another copy.
         match fate {

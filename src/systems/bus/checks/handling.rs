@@ -57,6 +57,11 @@ impl Handlings {
         Handlings { queues, versions, unhandled: VecDeque::new() }
     }
 
+    /// The number of dead letters that the queues hold.
+    pub(super) fn dead_letters(&self) -> u64 {
+        self.queues.iter().map(|contents| contents.dead.len() as u64).sum()
+    }
+
     pub(super) fn on_record(&mut self, case: &mut Case<'_>, node: NodeId, record: &Record, ledger: &mut Ledger) {
         match (case.design.part(node), record) {
             (Part::Queue(queue), _) => self.at_queue(case, queue, record, ledger),
@@ -83,9 +88,10 @@ impl Handlings {
             }
             Record::Deleted(ids) => {
                 for event in ids.iter().filter_map(|id| contents.messages.remove(&u64::from(*id))) {
-                    let Some(consumer) = case.design.reader_of(queue) else { continue };
-                    self.unhandled.push_back((consumer, event.id));
-                    ledger.release(event.id, consumer);
+                    let received = |consumer: &NodeId| ledger.trail(event.id).map(|trail| trail.at(*consumer).delivered);
+                    self.unhandled
+                        .extend(case.design.readers_of(queue).max_by_key(received).map(|consumer| (consumer, event.id)));
+                    case.design.readers_of(queue).for_each(|consumer| ledger.release(event.id, consumer));
                 }
             }
             // A dead letter leaves its group, and a redrive puts it at the end.
@@ -157,7 +163,7 @@ impl Handlings {
     /// The oldest deleted message is lost once its consumer no longer works on it.
     pub(super) fn find_lost(&mut self, case: &mut Case<'_>, ledger: &mut Ledger) {
         let is_handled =
-            |(consumer, id): (NodeId, BusinessId)| ledger.trail(id).is_none_or(|trail| trail.at(consumer).handled > 0);
+            |(consumer, id): (NodeId, BusinessId)| ledger.trail(id).is_none_or(|trail| trail.at(consumer).is_consumed());
         while self.unhandled.pop_front_if(|deleted| is_handled(*deleted)).is_some() {}
         let Some((consumer, id)) = self.unhandled.pop_front_if(|(consumer, id)| !is_in_progress(case, *consumer, *id)) else {
             return;
@@ -168,8 +174,13 @@ impl Handlings {
     }
 }
 
-/// Whether a consumer has the event in a batch or in a write.
+/// Whether a consumer or one of its competitors works on the event.
 pub(super) fn is_in_progress(case: &Case<'_>, consumer: NodeId, id: BusinessId) -> bool {
+    works_on(case, consumer, id) || case.design.competitors_of(consumer).any(|other| works_on(case, other, id))
+}
+
+/// Whether a consumer has the event in a batch or in a write.
+fn works_on(case: &Case<'_>, consumer: NodeId, id: BusinessId) -> bool {
     let is_meant = |message: &Queued| message.envelope.event.id == id;
     let is_written =
         |record: &Record| matches!(record, Record::Handled { messages, .. } if messages.iter().any(|own| is_meant(&own.message)));

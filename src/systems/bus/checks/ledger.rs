@@ -29,13 +29,15 @@ pub(crate) struct Ledger {
     pub(crate) known: Chunked<u32>,
     /// The order that the views follow when nothing else stands out. It stays until it is handled, so that it can be watched.
     pub(crate) featured: Option<u32>,
-    /// Oldest first.
+    /// The number of moves to a dead-letter queue, by the bus and by the queues.
+    pub(super) dead_lettered: u64,
+    /// All incidents, oldest first.
     pub(crate) incidents: Chunked<Incident>,
     /// The unhandled events of which the bus and a consumer's queue no longer store a copy, with that consumer.
     pub(super) endangered: Vec<(NodeId, BusinessId)>,
 }
 
-encode_fields!(Ledger { trails, endangered; skip orders, totals, unpublished, unsent, known, featured, incidents });
+encode_fields!(Ledger { trails, endangered; skip orders, totals, unpublished, unsent, known, featured, dead_lettered, incidents });
 
 /// A departure of one of an order's events from the usual path.
 #[derive(Clone, Copy, Debug)]
@@ -101,7 +103,9 @@ pub(crate) struct Visits {
     /// The finished copies that its inbox listed.
     pub(crate) skipped: u32,
     pub(crate) effects: u32,
-    /// Whether every copy was dropped, or deleted without being handled.
+    /// Whether another consumer of its queue has finished a copy.
+    pub(crate) is_taken: bool,
+    /// Whether every copy was dropped or deleted before this consumer handled one.
     pub(crate) is_lost: bool,
     /// The step in which the first effect reached the disk.
     pub(crate) first_effect: Option<EventId>,
@@ -111,7 +115,14 @@ pub(crate) struct Visits {
     pub(crate) turn: u32,
 }
 
-encode_fields!(Visits { stored, handled => *handled > 0, effects, is_lost; skip delivered, failed, skipped, first_effect, change, turn });
+encode_fields!(Visits { stored, handled => *handled > 0, effects, is_lost; skip is_taken, delivered, failed, skipped, first_effect, change, turn });
+
+impl Visits {
+    /// Whether any consumer of the queue has finished a copy.
+    pub(crate) fn is_consumed(&self) -> bool {
+        self.handled > 0 || self.is_taken
+    }
+}
 
 impl Trail {
     pub(crate) fn at(&self, consumer: NodeId) -> Visits {
@@ -144,6 +155,7 @@ impl Ledger {
             unsent: vec![0; servers],
             known: Chunked::new(),
             featured: None,
+            dead_lettered: 0,
             incidents: Chunked::new(),
             endangered: Vec::new(),
         }
@@ -186,13 +198,14 @@ impl Ledger {
 
     fn add_order(&mut self, order: u32) {
         let is_recent = |own: &u32| self.known.iter_from(self.known.len().saturating_sub(FEATURED_FOR)).any(|known| known == own);
-        let is_on_its_way = |trail: &Trail| trail.published == 0 || trail.consumers.iter().any(|(_, own)| own.handled == 0);
+        let is_on_its_way = |trail: &Trail| trail.published == 0 || trail.consumers.iter().any(|(_, own)| !own.is_consumed());
         let open = self.featured.filter(|own| self.trails_of(*own).any(is_on_its_way)).filter(is_recent);
         self.featured = open.or(Some(order));
         self.known.push(order);
     }
 
     pub(super) fn report(&mut self, step: &Event, order: u32, node: NodeId, kind: IncidentKind) {
+        self.dead_lettered += u64::from(kind == IncidentKind::DeadLettered);
         self.incidents.push(Incident { at_us: step.at_us, order, node, kind });
     }
 
@@ -275,6 +288,9 @@ impl Ledger {
                 visits.first_effect.get_or_insert(step.id);
             }
         });
+        for other in case.design.competitors_of(consumer) {
+            self.open(event, step.at_us).visits(other).is_taken |= matches!(result, Handled::Skipped | Handled::Done(_));
+        }
         let turn = self.totals[consumer.index()].handled;
         let visits = self.open(event, step.at_us).visits(consumer);
         match *result {

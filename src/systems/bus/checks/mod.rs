@@ -7,6 +7,7 @@ pub(crate) mod ledger;
 mod losses;
 pub(crate) mod notes;
 pub(crate) mod publishing;
+pub(crate) mod routing;
 mod saga;
 #[cfg(test)]
 mod tests;
@@ -16,6 +17,7 @@ use self::handling::Handlings;
 use self::journal::Journal;
 use self::ledger::Ledger;
 use self::publishing::Publications;
+use self::routing::RoutingLog;
 use self::saga::Sagas;
 use super::EventBus;
 use super::core::design::{Design, Part};
@@ -59,6 +61,7 @@ pub struct Checks {
     pub(crate) ledger: Ledger,
     pub(crate) deliveries: Deliveries,
     pub(crate) publications: Publications,
+    pub(crate) routing: RoutingLog,
     handlings: Handlings,
     sagas: Sagas,
     violations: Violations,
@@ -106,6 +109,7 @@ impl Checks {
             ledger: Ledger::new(&design),
             deliveries: Deliveries::new(&design),
             publications: Publications::default(),
+            routing: RoutingLog::default(),
             handlings: Handlings::new(&design),
             sagas: Sagas::default(),
             violations: Violations::default(),
@@ -116,6 +120,11 @@ impl Checks {
     /// The number of sagas that are neither all done nor all undone yet.
     pub(crate) fn open_sagas(&self) -> u32 {
         self.sagas.open
+    }
+
+    /// The number of dead letters that the bus and the queues hold.
+    pub(crate) fn dead_letters(&self) -> u64 {
+        self.deliveries.count().dead + self.handlings.dead_letters()
     }
 
     pub(crate) fn is_saga_open(&self, order: u32) -> bool {
@@ -153,8 +162,12 @@ impl Checks {
 
     /// The sentence of a passing check that has figures to report.
     fn figures(&self, property: &str) -> Option<Note> {
-        let count = self.deliveries.count();
+        let (count, moved) = (self.deliveries.count(), self.ledger.dead_lettered);
         match property {
+            "all-accounted-for" if moved > count.dead => Some(Note::new(
+                &notes::ACCOUNTED_MOVES,
+                [count.pending, count.delivered, count.dropped, moved, moved - self.dead_letters()],
+            )),
             "all-accounted-for" if count.matched > 0 => Some(Note::new(
                 &notes::ACCOUNTED_COUNTS,
                 [count.matched, count.pending, count.delivered, count.dead, count.dropped],
@@ -186,7 +199,10 @@ impl Checker<EventBus> for Checks {
                 self.sagas.on_record(case, node, record, &self.ledger);
             }
             match self.design.part(node) {
-                Part::Bus => self.deliveries.compare(case),
+                Part::Bus => {
+                    self.deliveries.compare(case);
+                    self.routing.enter(case);
+                }
                 Part::Queue(queue) => self.handlings.compare(case, queue),
                 Part::Consumer(_) => self.ledger.count_receipts(case, node),
                 _ => {}

@@ -19,6 +19,8 @@ crate::base::note_kinds! {
     ACCOUNTED_HOLDS = "bus.all-accounted-for.holds", [];
     /// The states of all deliveries.
     ACCOUNTED_COUNTS = "bus.all-accounted-for.counts", ["all": Int, "pending": Int, "delivered": Int, "dead": Int, "dropped": Int];
+    /// The states of all deliveries, and all moves to and from dead-letter queues.
+    ACCOUNTED_MOVES = "bus.all-accounted-for.moves", ["pending": Int, "delivered": Int, "dropped": Int, "moved": Int, "redriven": Int];
     /// A node has other messages than it has accepted.
     MISCOUNTED = "bus.all-accounted-for.miscounted", ["at": TimeUs, "node": Node, "owed": Int, "held": Int];
     /// Two different events have the same business id.

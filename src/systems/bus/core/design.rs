@@ -5,11 +5,12 @@ use super::event::Kind;
 use super::jobs::Job;
 use crate::base::{Encode, Encoder, NodeId};
 use crate::pattern::{Json, Pattern, Refusal};
+use crate::sim::naming::plain;
 use std::borrow::Cow;
 use std::sync::Arc;
 
-/// The names of the nodes that every design has.
-const FIXED: [&str; 3] = ["Orders", "Relay", "Bus"];
+/// The names of the nodes that every design has. Each takes its second name if a queue or a consumer has the first.
+pub(crate) const FIXED: [[&str; 2]; 3] = [["Orders", "Shop orders"], ["Relay", "Shop relay"], ["Bus", "Shop bus"]];
 
 /// The parts of a run. Its servers are the order service, the relay, the bus, then the queues, then the consumers.
 #[derive(Clone, Debug)]
@@ -33,6 +34,8 @@ pub(crate) struct Declared {
     pub(crate) kind: Kind,
     /// A `source` in place of the publisher's name.
     pub(crate) source: Option<String>,
+    /// A `region` in place of the bus's own.
+    pub(crate) region: Option<String>,
     /// Further fields of `detail`.
     pub(crate) detail: Vec<(Cow<'static, str>, Json<'static>)>,
 }
@@ -120,12 +123,24 @@ impl Design {
     /// The names of the servers, in order.
     pub(crate) fn names(&self) -> impl Iterator<Item = &str> {
         let own = self.queues.iter().chain(self.consumers.iter().map(|consumer| &consumer.name));
-        FIXED.into_iter().chain(own.map(String::as_str))
+        let fixed = FIXED.map(|names| names[usize::from(own.clone().any(|own| plain(own) == plain(names[0])))]);
+        fixed.into_iter().chain(own.map(String::as_str))
     }
 
-    /// The consumer of a queue, if it has one.
-    pub(crate) fn reader_of(&self, queue: usize) -> Option<NodeId> {
-        self.consumers.iter().position(|consumer| consumer.queue == queue).map(|consumer| self.consumer_node(consumer))
+    /// The consumers of a queue.
+    pub(crate) fn readers_of(&self, queue: usize) -> impl Iterator<Item = NodeId> {
+        (0..self.consumers.len()).filter(move |at| self.consumers[*at].queue == queue).map(|at| self.consumer_node(at))
+    }
+
+    /// The other consumers of a consumer's queue.
+    pub(crate) fn competitors_of(&self, consumer: NodeId) -> impl Iterator<Item = NodeId> {
+        let queue = if let Part::Consumer(at) = self.part(consumer) { Some(self.consumers[at].queue) } else { None };
+        queue.into_iter().flat_map(|queue| self.readers_of(queue)).filter(move |other| *other != consumer)
+    }
+
+    /// Whether a queue's name has the suffix that SQS demands of a FIFO queue.
+    pub(crate) fn is_named_fifo(&self, queue: usize) -> bool {
+        self.queues[queue].rsplit_once('.').is_some_and(|(_, suffix)| suffix.eq_ignore_ascii_case("fifo"))
     }
 
     /// The first consumer with this job.

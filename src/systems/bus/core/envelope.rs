@@ -33,7 +33,7 @@ impl Design {
             ("source".into(), text(source.unwrap_or(&self.sources[event.id.source.index()]))),
             ("account".into(), text("000000000000")),
             ("time".into(), Json::String(time_stamp(envelope.time_s).into())),
-            ("region".into(), text("us-east-1")),
+            ("region".into(), text(declared.and_then(|declared| declared.region.as_deref()).unwrap_or("us-east-1"))),
             ("resources".into(), Json::Array(Vec::new())),
             ("detail".into(), Json::Object(detail)),
         ];

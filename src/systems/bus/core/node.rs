@@ -41,7 +41,7 @@ impl Node {
             Part::Orders => Role::Orders(Orders::new(config)),
             Part::Relay => Role::Relay(Relay::new(config)),
             Part::Bus => Role::Bus(Bus::new(config, design.clone())),
-            Part::Queue(index) => Role::Queue(Queue::new(config, design.reader_of(index))),
+            Part::Queue(index) => Role::Queue(Queue::new(config, design.readers_of(index).collect())),
             Part::Consumer(index) => Role::Consumer(Box::new(Consumer::new(index, config, design))),
             Part::Client(index) => Role::Client(Client::new(config, index, clients)),
         })

@@ -13,7 +13,7 @@ use std::collections::{BTreeMap, VecDeque};
 #[derive(Clone, Debug)]
 pub(crate) struct Queue {
     pub(crate) config: Config,
-    consumer: Option<NodeId>,
+    consumers: Vec<NodeId>,
     last_id: u32,
     /// The visible messages, by id.
     pub(crate) waiting: BTreeMap<u32, Queued>,
@@ -22,17 +22,27 @@ pub(crate) struct Queue {
     pub(crate) dead: Chunked<Queued>,
     /// In a FIFO queue: the wall clock at which each recent event arrived, by the bus's id.
     recent: BTreeMap<u32, i64>,
-    /// The end of the consumer's long poll, and the number of messages that it asks for.
-    poll: Option<(u64, u8)>,
+    /// The open long polls, oldest first. Each consumer has at most one.
+    polls: VecDeque<Poll>,
     last_write: Option<WriteId>,
 }
 
-encode_fields!(Queue { last_id, waiting, in_flight, dead, recent, poll; skip config, consumer, last_write });
+encode_fields!(Queue { last_id, waiting, in_flight, dead, recent, polls; skip config, consumers, last_write });
+
+#[derive(Clone, Copy, Debug)]
+struct Poll {
+    consumer: NodeId,
+    until_us: u64,
+    /// The most messages that the consumer takes.
+    count: u8,
+}
+
+encode_fields!(Poll { consumer, until_us, count });
 
 impl Queue {
-    pub(super) fn new(config: Config, consumer: Option<NodeId>) -> Queue {
-        let (waiting, in_flight, dead, recent) = Default::default();
-        Queue { config, consumer, last_id: 0, waiting, in_flight, dead, recent, poll: None, last_write: None }
+    pub(super) fn new(config: Config, consumers: Vec<NodeId>) -> Queue {
+        let (waiting, in_flight, dead, recent, polls) = Default::default();
+        Queue { config, consumers, last_id: 0, waiting, in_flight, dead, recent, polls, last_write: None }
     }
 
     pub(super) fn handle(&mut self, now: LocalTime, input: Input<Node>, out: &mut Effects<Node>) {
@@ -40,11 +50,12 @@ impl Queue {
             Input::Started { disk } => {
                 disk.into_iter().filter_map(Slot::intact).for_each(|record| self.apply(&record));
                 // An empty batch ends a long poll that the queue has forgotten.
-                self.consumer.into_iter().for_each(|consumer| out.send(consumer, Message::Batch(Vec::new())));
+                self.consumers.iter().for_each(|consumer| out.send(*consumer, Message::Batch(Vec::new())));
             }
             Input::Message { message: Message::Deliver(deliveries), .. } => self.enqueue(now, deliveries, out),
-            Input::Message { message: Message::Receive(count), .. } => {
-                self.poll = Some((now.monotonic_us + self.config.long_poll_us, count));
+            Input::Message { from, message: Message::Receive(count) } => {
+                self.polls.retain(|poll| poll.consumer != from);
+                self.polls.push_back(Poll { consumer: from, until_us: now.monotonic_us + self.config.long_poll_us, count });
             }
             Input::Message { message: Message::Delete(messages), .. } => self.delete(now, &messages, out),
             Input::Timer(_) => self.end_timeouts(now, out),
@@ -54,7 +65,7 @@ impl Queue {
             }
             _ => return,
         }
-        self.answer_poll(now, out);
+        self.answer_polls(now, out);
         wake_at(Timer::Visibility, self.in_flight.front().map(|(due_us, _)| *due_us), now, out);
     }
 
@@ -164,13 +175,19 @@ impl Queue {
         }
     }
 
-    /// Gives the oldest available messages to a waiting consumer, and hides them. Those on the way that have used up their receives
-    /// become dead letters.
-    fn answer_poll(&mut self, now: LocalTime, out: &mut Effects<Node>) {
-        let (Some(consumer), Some((until_us, count))) = (self.consumer, self.poll) else { return };
-        if now.monotonic_us > until_us || self.waiting.is_empty() {
-            return;
+    /// Serves the consumers in the order of their polls, for as long as messages are available.
+    fn answer_polls(&mut self, now: LocalTime, out: &mut Effects<Node>) {
+        while let Some(&poll) = self.polls.front().filter(|_| !self.waiting.is_empty()) {
+            if now.monotonic_us <= poll.until_us && !self.answer(now, poll, out) {
+                break;
+            }
+            self.polls.pop_front();
         }
+    }
+
+    /// Gives the oldest available messages to a waiting consumer, and hides them. Those on the way that have used up their receives
+    /// become dead letters. Returns whether the consumer gets a message.
+    fn answer(&mut self, now: LocalTime, Poll { consumer, count, .. }: Poll, out: &mut Effects<Node>) -> bool {
         let (mut batch, mut exhausted) = (Vec::new(), Vec::new());
         for message in self.available() {
             if self.is_exhausted(message) {
@@ -185,15 +202,15 @@ impl Queue {
         }
         self.dead_letter(exhausted, out);
         if batch.is_empty() {
-            return;
+            return false;
         }
         for message in &batch {
             out.note(note(&notes::HIDES, [message.envelope.event.order, consumer.0.into(), message.receives]));
             self.waiting.remove(&message.id);
             self.in_flight.push_back((now.monotonic_us + self.config.visibility_timeout_us, *message));
         }
-        self.poll = None;
         out.send_after(consumer, Message::Batch(batch), self.last_write);
+        true
     }
 
     /// The visible messages whose groups have none in flight, oldest first.

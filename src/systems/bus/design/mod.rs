@@ -1,6 +1,6 @@
 //! Reads a design from its JSON text. Each refusal names its place, such as `design.rules[1].pattern`.
 
-use super::core::design::{ConsumerPlan, Declared, Design, Rule, RulePattern, Target};
+use super::core::design::{ConsumerPlan, Declared, Design, FIXED, Rule, RulePattern, Target};
 use crate::base::NodeId;
 use crate::base::time::SECOND;
 use crate::contract::validate::OpenError;
@@ -18,9 +18,8 @@ const RULES_MAX: usize = 32;
 const CONSUMERS_MAX: usize = 16;
 const QUEUES_MAX: usize = 16;
 const EVENTS_MAX: usize = 64;
-/// EventBridge's limits for a rule.
+/// EventBridge's limit for a rule.
 const TARGETS_MAX: usize = 5;
-const RULE_NAME_MAX: usize = 64;
 /// EventBridge's limit for a detail type, which also serves for a source.
 const TYPE_NAME_MAX: usize = 128;
 
@@ -46,8 +45,9 @@ pub(crate) fn read(text: &str, defaults: &Config) -> Result<Design, OpenError> {
     }
     for queue in top.list("queues", QUEUES_MAX)? {
         let hint = "write only its name here, and its settings under `nodes`";
-        let name = if queue.value.is_object() { Err(queue.error("a queue is a name", hint)) } else { design.new_name(&queue) }?;
-        design.queues.push(name);
+        let name = if queue.value.is_object() { Err(queue.error("a queue is a name", hint)) } else { queue.text(NAME_MAX) }?;
+        design.queues.push(name.to_owned());
+        design.check_names(&queue)?;
     }
     for rule in top.list("rules", RULES_MAX)? {
         design.add_rule(rule, defaults)?;
@@ -56,7 +56,8 @@ pub(crate) fn read(text: &str, defaults: &Config) -> Result<Design, OpenError> {
         design.add_consumer(consumer)?;
     }
     design.check_saga()?;
-    design.sources = design.names().map(str::to_lowercase).collect();
+    design.sources =
+        FIXED.map(|[name, _]| name).into_iter().chain(design.names().skip(FIXED.len())).map(str::to_lowercase).collect();
     Ok(design)
 }
 
@@ -71,30 +72,34 @@ impl Design {
     }
 
     fn add_event(&mut self, event: Place<'_>) -> Result<(), OpenError> {
-        let event = event.table(&["detail-type", "source", "detail"])?;
+        let event = event.table(&["detail-type", "source", "region", "detail"])?;
         let kind = self.kind_named(event.required("detail-type")?.text(TYPE_NAME_MAX)?);
-        let source = event.get("source").map(|source| source.text(TYPE_NAME_MAX).map(str::to_owned)).transpose()?;
+        let name = |key| event.get(key).map(|place| place.text(TYPE_NAME_MAX).map(str::to_owned)).transpose();
+        let (source, region) = (name("source")?, name("region")?);
         let fields = |detail: Place<'_>| match Json::parse(&detail.json()).map(Json::into_owned) {
             Ok(Json::Object(fields)) => Ok(fields),
             _ => Err(detail.error("the detail is not a JSON object", "for example `detail = { country = \"DE\" }`")),
         };
-        self.declared.push(Declared { kind, source, detail: event.get("detail").map(fields).transpose()?.unwrap_or_default() });
+        self.declared.push(Declared {
+            kind,
+            source,
+            region,
+            detail: event.get("detail").map(fields).transpose()?.unwrap_or_default(),
+        });
         Ok(())
     }
 
-    /// The name of a new node, if the lab can tell it from the others.
-    fn new_name(&self, place: &Place<'_>) -> Result<String, OpenError> {
-        let name = place.text(NAME_MAX)?;
-        let names: Vec<&str> = self.names().chain([name]).collect();
+    /// Checks that the newest name, which stands at `place`, is valid and differs from the others.
+    fn check_names(&self, place: &Place<'_>) -> Result<(), OpenError> {
+        let names: Vec<&str> = self.names().collect();
         let mut plan = Plan::new("", names.len() as u16, 0);
         plan.cluster.clients = 1;
         match NodeNames::problem(&plan, |node: NodeId| names.get(node.index()).map(|name| (*name).to_owned())) {
             Some(problem) => {
-                let hint =
-                    "use letters, digits, spaces, - and _; names must differ in more than case, also from Orders, Relay and Bus";
+                let hint = "use letters, digits, spaces, -, _ and dots; names must differ in more than case and punctuation";
                 Err(place.error(problem, hint))
             }
-            None => Ok(name.to_owned()),
+            None => Ok(()),
         }
     }
 
@@ -107,7 +112,7 @@ impl Design {
 
     fn add_rule(&mut self, rule: Place<'_>, defaults: &Config) -> Result<(), OpenError> {
         let rule = rule.table(&["name", "pattern", "targets"])?;
-        let name = rule.required("name")?.text(RULE_NAME_MAX)?.to_owned();
+        let name = rule.required("name")?.text(NAME_MAX)?.to_owned();
         let pattern = rule.required("pattern")?;
         let hint = "for example `pattern = '{\"source\": [\"orders\"]}'`";
         let pattern = RulePattern::parse(&pattern.json()).map_err(|refusal| pattern.error(refusal.to_string(), hint))?;
@@ -137,11 +142,8 @@ impl Design {
 
     fn add_consumer(&mut self, consumer: Place<'_>) -> Result<(), OpenError> {
         let consumer = consumer.table(&["name", "queue", "job", "publishes", "survives_poison"])?;
-        let (name, place) = (self.new_name(&consumer.required("name")?)?, consumer.required("queue")?);
-        let queue = self.queue_named(&place)?;
-        if self.reader_of(queue).is_some() {
-            return Err(place.error("this queue already has a consumer", "add a queue, or raise that consumer's `concurrency`"));
-        }
+        let name = consumer.required("name")?.text(NAME_MAX)?.to_owned();
+        let queue = self.queue_named(&consumer.required("queue")?)?;
         let job = consumer.get("job").map_or(Ok(Job::Handle), |job| self.job(&job))?;
         let publishes = match consumer.get("publishes") {
             Some(place) if job.is_in_saga() => {
@@ -152,7 +154,7 @@ impl Design {
         };
         let survives_poison = consumer.switch("survives_poison")?.unwrap_or(false);
         self.consumers.push(ConsumerPlan { name, queue, job, publishes, survives_poison });
-        Ok(())
+        self.check_names(&consumer.required("name")?)
     }
 
     fn job(&self, place: &Place<'_>) -> Result<Job, OpenError> {

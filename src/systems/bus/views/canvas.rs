@@ -1,7 +1,7 @@
 //! Rows of texts and order numbers, and the boxes of nodes, for all views.
 
 use super::followed;
-use super::frame::{Frame, joined};
+use super::frame::{Frame, SHORT_NAME_MAX, joined};
 use crate::base::{NodeId, sorted};
 use crate::contract::inspect::NodeStatus;
 use crate::drawing::chip::{Chip, Fill};
@@ -11,6 +11,7 @@ use crate::drawing::label::Label;
 use crate::drawing::scene::{Anchor, Dash, Role, Scene, Shape, Text};
 use crate::drawing::selectable::Selectable;
 use crate::drawing::sheet::{Sheet, rounded};
+use crate::drawing::text::abridged_within;
 use crate::systems::bus::core::event::BusinessEvent;
 
 /// The color of the followed order.
@@ -61,6 +62,21 @@ impl Phrase {
 
     pub(super) fn width(&self) -> f64 {
         self.label().width()
+    }
+
+    /// Whether the text is a deployed name, which often differs from others only at its end.
+    pub(super) fn is_identifier(&self) -> bool {
+        let is_compound =
+            self.text.contains(['_', '.', '…']) || self.text.contains('-') && self.text.starts_with(char::is_lowercase);
+        !self.text.contains(' ') && (is_compound || self.text.chars().count() > SHORT_NAME_MAX)
+    }
+
+    /// The label within a width. An identifier that is too long keeps both of its ends.
+    pub(super) fn within(&self, width: f64) -> Label {
+        if !self.is_identifier() || self.sized(Text::LEAST).width() <= width {
+            return self.label().within(width);
+        }
+        self.tone.of(abridged_within(self.text.trim_start_matches('…'), Text::LEAST * Text::BOLD, width - 0.5)).label()
     }
 
     pub(super) fn label(&self) -> Label {
@@ -189,7 +205,7 @@ impl<'a> Canvas<'a> {
 
     /// Writes a phrase, smaller or shortened if need be.
     pub(super) fn write(&mut self, row: Area, anchor: Anchor, phrase: &Phrase) -> Area {
-        self.label(row, anchor, &phrase.sized(phrase.size.min((row.height / 1.25).floor())).label().within(row.width))
+        self.label(row, anchor, &phrase.sized(phrase.size.min((row.height / 1.25).floor())).within(row.width))
     }
 
     /// Writes the first of several phrases that fits whole, or none.

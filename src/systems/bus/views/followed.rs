@@ -57,7 +57,7 @@ fn of_story(world: &World<EventBus>, ledger: &Ledger) -> Option<u32> {
     let is_failing = |failure: &&Incident| {
         let visits = || ledger.trails_of(failure.order).take(LATEST).map(|trail| trail.at(failure.node));
         failure.kind == IncidentKind::Failed
-            && visits().any(|visits| visits.failed > 0 && visits.handled == 0)
+            && visits().any(|visits| visits.failed > 0 && !visits.is_consumed())
             && dead().all(|letter| letter.order != failure.order)
     };
     let is_recent = |order: &u32| ledger.known.iter_from(ledger.known.len().saturating_sub(NEWER_MAX)).any(|own| own == order);

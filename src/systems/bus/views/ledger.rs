@@ -75,7 +75,7 @@ fn draw(input: &ViewInput<'_>) -> Scene {
             Column::Database => frame.word("database"),
             Column::Published => frame.word("column.published"),
             Column::Replayed => frame.word("column.replayed"),
-            Column::Consumer(consumer) => frame.name(frame.design.consumer_node(consumer)),
+            Column::Consumer(consumer) => frame.short_name(frame.design.consumer_node(consumer)),
         };
         let (upper, lower) = layout.cell(layout.head, n);
         canvas.write(upper.union(lower), Anchor::Middle, &Tone::Strong.of(heading).sized(14.0));
@@ -147,9 +147,10 @@ fn cell(frame: &Frame<'_>, trails: &[&Trail], column: Column, width: f64) -> (Ph
     }
 }
 
-/// The states of all deliveries of the run.
+/// The states of all deliveries of the run. The dead letters include those of the queues.
 fn totals(frame: &Frame<'_>) -> String {
     let count = frame.checks.deliveries.count();
-    let [pending, delivered, dead, dropped] = [count.pending, count.delivered, count.dead, count.dropped].map(|n| n.to_string());
+    let [pending, delivered, dead, dropped] =
+        [count.pending, count.delivered, frame.checks.dead_letters(), count.dropped].map(|n| n.to_string());
     frame.say("totals", &[("pending", &pending), ("delivered", &delivered), ("dead", &dead), ("dropped", &dropped)])
 }

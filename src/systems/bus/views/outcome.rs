@@ -142,12 +142,12 @@ fn step_key(job: Job, change: Change) -> Option<&'static str> {
 /// The reason why a consumer has not handled one of an order's events, and its short form.
 fn trouble(frame: &Frame<'_>, order: u32, consumer: usize, visits: &[(&BusinessEvent, Visits)]) -> Option<(Phrase, String)> {
     let say = |tone: Tone, key| Some((tone.of(frame.word(key)), frame.word(key)));
-    let failures = visits.iter().filter(|(_, own)| own.handled == 0).map(|(_, own)| own.failed).max()?;
+    let failures = visits.iter().filter(|(_, own)| !own.is_consumed()).map(|(_, own)| own.failed).max()?;
     let queue = frame.design.consumers[consumer].queue;
     let has = |kind, node| incidents(frame.ledger).any(|own| (own.order, own.kind, own.node) == (order, kind, node));
     if frame.dead.iter().any(|letter| (letter.event.order, letter.queue) == (order, queue)) {
         say(Tone::Strong, "dead-letter")
-    } else if visits.iter().any(|(_, own)| own.is_lost && own.handled == 0) {
+    } else if visits.iter().any(|(_, own)| own.is_lost && !own.is_consumed()) {
         let is_dropped = has(IncidentKind::Dropped, frame.design.queue_node(queue));
         say(Tone::Violated, if is_dropped { "dropped" } else { "lost" })
     } else if frame.stuck.iter().any(|own| (own.delivery.envelope.event.order, frame.target(own).queue) == (order, queue)) {

@@ -106,8 +106,8 @@ fn draw_rule(canvas: &mut Canvas<'_>, area: Area, rule: usize) {
 
 /// A rule without its pattern. A long name takes the line of the answer.
 fn draw_narrow_rule(canvas: &mut Canvas<'_>, area: Area, name: &str, answer: &Phrase) {
-    let (name, width) = (Tone::Plain.of(name).label(), area.width - 4.0);
-    let flowed = name.clone().flowed(width);
+    let (name, width) = (Tone::Plain.of(name), area.width - 4.0);
+    let flowed = if name.is_identifier() { name.within(width) } else { name.label().flowed(width) };
     let whole = flowed.clone().line(&answer.text, 12.0, answer.tone.color());
     let whole = if answer.tone == Tone::Quiet { whole } else { whole.bold() };
     canvas.label(area, Anchor::Middle, &fitting([whole, flowed], width, area.height).unwrap_or_else(|| name.within(width)));

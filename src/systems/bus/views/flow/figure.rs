@@ -23,10 +23,10 @@ pub(super) fn of(frame: &Frame<'_>) -> Figure {
         }
         Job::Track => Figure {
             finding: format!("{}: {}", frame.word("database"), outcome::in_database(frame, &frame.trails).text),
-            ..count(frame, "status", if outcome.verdict.is_empty() { "–" } else { &outcome.effect }, &frame.name(node))
+            ..count(frame, "status", if outcome.verdict.is_empty() { "–" } else { &outcome.effect }, &frame.short_name(node))
         },
         _ if troubled.is_some() && sums.skipped > 0 && sums.failed == 0 => {
-            count(frame, "deliveries", sums.delivered, &frame.name(node))
+            count(frame, "deliveries", sums.delivered, &frame.short_name(node))
         }
         Job::Charge if troubled.is_none() && parcels == Some(sums.effects) => count(frame, "sales", sums.effects, ""),
         Job::Charge => count(frame, "charges", sums.effects, ""),
@@ -36,7 +36,7 @@ pub(super) fn of(frame: &Frame<'_>) -> Figure {
             let waiting = frame.queue(plan.queue).map_or(0, |queue| queue.waiting.len());
             let unknown = frame.world.history().count("unknown");
             if frame.input.run.fired().of(FaultKind::Crash) == 0 || (unknown == 0 && waiting > 0) {
-                return count(frame, "backlog", waiting, &frame.name(design.queue_node(plan.queue)));
+                return count(frame, "backlog", waiting, &frame.short_name(design.queue_node(plan.queue)));
             }
             count(frame, "timeouts", unknown, "")
         }

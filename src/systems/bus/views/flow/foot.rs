@@ -157,7 +157,7 @@ fn dead_panel(frame: &Frame<'_>) -> Panel {
     let (verdict, note) = match frame.dead.iter().find(is_followed).or(frame.dead.last()) {
         None => (Phrase::default(), Tone::Quiet.of(dead_letter_policy(frame))),
         Some(letter) => {
-            let queue = frame.name(frame.design.queue_node(letter.queue));
+            let queue = frame.short_name(frame.design.queue_node(letter.queue));
             let origin = frame.say(if letter.receives.is_some() { "from-queue" } else { "for-queue" }, &[("queue", &queue)]);
             let reason = letter.receives.map_or_else(|| frame.word("undeliverable"), |n| frame.counted("after-receives", n));
             let is_alike = frame

@@ -21,8 +21,10 @@ const CHIPS_MAX: usize = 10;
 
 pub(super) fn draw(canvas: &mut Canvas<'_>, layout: &Layout) {
     let (frame, archive) = (canvas.frame, archived(canvas.frame));
-    for lane in &layout.lanes {
-        frame.queue(lane.queue).into_iter().for_each(|queue| draw_queue(canvas, lane.queue_area, lane.queue, queue));
+    for (n, lane) in layout.lanes.iter().enumerate() {
+        if let Some(queue) = frame.queue(lane.queue).filter(|_| n == 0 || layout.lanes[n - 1].queue != lane.queue) {
+            draw_queue(canvas, lane.queue_area, lane.queue, queue);
+        }
         let Some(consumer) = lane.consumer else { continue };
         let (node, outcome) = (frame.design.consumer_node(consumer), Outcome::new(frame, &frame.trails, consumer));
         let Some(panel) = frame.consumer(node).map(|core| consumer_panel(frame, node, core, &outcome, &archive)) else {
@@ -60,8 +62,7 @@ fn draw_queue(canvas: &mut Canvas<'_>, area: Area, index: usize, queue: &Queue) 
     let fifo = Tone::Strong.of(if queue.config.queue_type == QueueType::Standard { "" } else { "FIFO" });
     let count = |name, n: usize| if n > 0 { Tone::Plain } else { Tone::Quiet }.of(frame.counted(name, n));
     let counts = [count("waiting", waiting.1), count("in-flight", hidden.1)];
-    let has_passed =
-        frame.design.reader_of(index).is_some_and(|reader| frame.trails.iter().any(|own| own.at(reader).delivered > 0));
+    let has_passed = frame.design.readers_of(index).any(|reader| frame.trails.iter().any(|own| own.at(reader).delivered > 0));
     let is_lit = has_passed || messages.iter().any(|message| frame.follows(message.envelope.event.order));
     let about = || joined([&fifo.text, &counts[0].text, &counts[1].text, &remark.text], ", ");
     canvas.node(area, node, Role::Paper, if is_lit { Tone::Followed } else { Tone::Quiet }, about);
@@ -80,8 +81,14 @@ fn draw_queue(canvas: &mut Canvas<'_>, area: Area, index: usize, queue: &Queue) 
             row
         }
     };
-    let rest = canvas.write(roomy(rows[0]), Anchor::End, remark.filter(|_| !has_third_row).unwrap_or(&fifo));
-    canvas.write_whole(rest, Anchor::Start, &[&Tone::Plain.of(frame.name(node)), &Tone::Quiet.of(frame.word("queue"))]);
+    let tag = if frame.design.is_named_fifo(index) { &Phrase::default() } else { &fifo };
+    let rest = canvas.write(roomy(rows[0]), Anchor::End, remark.filter(|_| !has_third_row).unwrap_or(tag));
+    let name = Tone::Plain.of(frame.short_name(node));
+    if name.is_identifier() {
+        canvas.write(rest, Anchor::Start, &name);
+    } else {
+        canvas.write_whole(rest, Anchor::Start, &[&name, &Tone::Quiet.of(frame.word("queue"))]);
+    }
     if let Some(row) = rows.get(2) {
         let rest = remark.map_or(*row, |remark| canvas.write(roomy(*row), Anchor::End, remark));
         let rest = canvas.write_whole(rest, Anchor::Start, &[&on_left]);
@@ -118,7 +125,8 @@ fn draw_messages(canvas: &mut Canvas<'_>, row: Area, [waiting, hidden]: [(Vec<&Q
 fn queue_remark(frame: &Frame<'_>, index: usize, queue: &Queue, messages: &[&Queued]) -> Phrase {
     let visits = |message: &Queued| {
         let trail = frame.ledger.trail(message.envelope.event.id);
-        trail.zip(frame.design.reader_of(index)).map(|(trail, consumer)| trail.at(consumer)).unwrap_or_default()
+        let all = frame.design.readers_of(index).filter_map(|consumer| Some(trail?.at(consumer)));
+        all.max_by_key(|own| own.delivered).unwrap_or_default()
     };
     let followed = || messages.iter().filter(|message| frame.follows(message.envelope.event.order));
     if let Some(message) = followed().find(|message| message.receives > 1 || (message.receives > 0 && visits(message).failed > 0))
@@ -174,7 +182,7 @@ fn consumer_panel(frame: &Frame<'_>, node: NodeId, core: &Consumer, outcome: &Ou
     let unit = if failed > 0 { "attempts" } else { "copies" };
     let count = if copies > 1 { Tone::Plain.of(frame.counted(unit, copies)) } else { Phrase::default() };
     Panel {
-        title: frame.name(node),
+        title: frame.short_name(node),
         verdict: outcome.phrase(),
         short_verdict: outcome.effect.clone(),
         is_note_urgent: state.is_some() || (core.books.job != Job::Track && copies > 1),

@@ -27,7 +27,7 @@ pub(super) struct Layout {
     pub(super) foot: Vec<(Foot, Area)>,
 }
 
-/// A queue and its consumer, by their indexes.
+/// A queue and one of its consumers, by their indexes. The lanes of one queue are adjacent and share its area.
 pub(super) struct Lane {
     pub(super) queue: usize,
     pub(super) queue_area: Area,
@@ -88,12 +88,6 @@ impl Layout {
         let rules = place(rows, frame.design.rules.len(), |rule| {
             frame.trails.iter().filter(|own| own.rules >> rule & 1 == 1).count().min(1)
         });
-        let lane = |(queue, row): (usize, Area)| Lane {
-            queue,
-            queue_area: Area { left: queues.left, width: queues.width, ..row },
-            consumer: frame.design.consumers.iter().position(|own| own.queue == queue),
-            consumer_area: Area { left: consumers.left, width: consumers.width, ..row },
-        };
         let heading = |below: Area| Area { left: below.left, width: below.width + 30.0, height: 24.0, ..top };
         Layout {
             is_wide,
@@ -105,7 +99,7 @@ impl Layout {
                 .into_iter()
                 .map(|(rule, row)| (rule, Area { left: bus.left + indent, width: bus.width - indent - margin, ..row }))
                 .collect(),
-            lanes: place(rows, frame.design.queues.len(), |queue| weight(frame, queue)).into_iter().map(lane).collect(),
+            lanes: lanes(frame, rows, queues, consumers),
             return_x: stage.right() - if is_wide { 6.0 } else { 1.0 },
             foot,
         }
@@ -113,6 +107,11 @@ impl Layout {
 
     pub(super) fn foot(&self, part: Foot) -> Option<Area> {
         self.foot.iter().find(|(own, _)| *own == part).map(|(_, area)| *area)
+    }
+
+    /// The first lane of each queue in view.
+    pub(super) fn queues(&self) -> impl Iterator<Item = &Lane> {
+        self.lanes.chunk_by(|a, b| a.queue == b.queue).map(|lanes| &lanes[0])
     }
 
     pub(super) fn lane(&self, queue: usize) -> Option<&Lane> {
@@ -128,7 +127,7 @@ impl Foot {
         let is_strip = is_short && !(stage.width >= 900.0 && stage.height >= 380.0);
         let (height, gap) = match stage.height {
             all if !is_strip => ((all * 0.25).clamp(108.0, 170.0), (all * 0.045).min(28.0)),
-            all if all < 120.0 + 38.0 * frame.design.queues.len().clamp(2, 4) as f64 => (21.0, 3.0),
+            all if all < 120.0 + 38.0 * pairs(frame).len().clamp(2, 4) as f64 => (21.0, 3.0),
             all => ((all * 0.15).max(38.0), 5.0),
         };
         let has_archive = !is_short && is_about_archive(frame);
@@ -150,15 +149,44 @@ impl Foot {
     }
 }
 
-/// The claim of a queue and its consumer to a place.
-fn weight(frame: &Frame<'_>, queue: usize) -> usize {
-    let nodes = || std::iter::once(frame.design.queue_node(queue)).chain(frame.design.reader_of(queue));
+/// Each queue with each of its consumers, or alone if it has none.
+fn pairs(frame: &Frame<'_>) -> Vec<(usize, Option<usize>)> {
+    let (consumers, mut pairs) = (&frame.design.consumers, Vec::new());
+    for queue in 0..frame.design.queues.len() {
+        let mut readers = (0..consumers.len()).filter(|at| consumers[*at].queue == queue);
+        pairs.push((queue, readers.next()));
+        pairs.extend(readers.map(|consumer| (queue, Some(consumer))));
+    }
+    pairs
+}
+
+/// The lanes that fit into the rows and these two columns. A queue is centered beside its consumers.
+fn lanes(frame: &Frame<'_>, rows: Area, queues: Area, consumers: Area) -> Vec<Lane> {
+    let (pairs, mut lanes) = (pairs(frame), Vec::new());
+    for group in place(rows, pairs.len(), |at| weight(frame, pairs[at])).chunk_by(|a, b| pairs[a.0].0 == pairs[b.0].0) {
+        let top = group[0].1.top.midpoint(group[group.len() - 1].1.top);
+        lanes.extend(group.iter().map(|&(at, row)| Lane {
+            queue: pairs[at].0,
+            queue_area: Area { top, height: row.height, ..queues },
+            consumer: pairs[at].1,
+            consumer_area: Area { left: consumers.left, width: consumers.width, ..row },
+        }));
+    }
+    lanes
+}
+
+/// The priority of a queue and a consumer when not all lanes fit.
+fn weight(frame: &Frame<'_>, (queue, consumer): (usize, Option<usize>)) -> usize {
+    let consumer = consumer.map(|consumer| frame.design.consumer_node(consumer));
+    let nodes = || std::iter::once(frame.design.queue_node(queue)).chain(consumer);
+    let is_taken = consumer.is_some_and(|node| frame.trails.iter().any(|trail| trail.at(node).is_taken));
     let selected = frame.input.options.selected.as_deref().and_then(Selectable::parse);
     let claims = [
         nodes().any(|node| selected == Some(Selectable::Node(node))),
         nodes().any(|node| frame.order.is_some_and(|order| frame.blames(order, node))),
         frame.dead.iter().any(|letter| letter.queue == queue && frame.follows(letter.event.order)),
         is_on_path(frame, queue),
+        !is_taken,
         nodes().any(|node| frame.is_down(node)),
     ];
     claims.into_iter().fold(0, |weight, has_claim| 2 * weight + usize::from(has_claim))

@@ -37,7 +37,7 @@ fn draw(input: &ViewInput<'_>) -> Scene {
 fn draw_headings(canvas: &mut Canvas<'_>, layout: &Layout) {
     let frame = canvas.frame;
     let more = |hidden: usize| if hidden > 0 { frame.counted("more", hidden) } else { String::new() };
-    let queues = more(frame.design.queues.len() - layout.lanes.len());
+    let queues = more(frame.design.queues.len() - layout.queues().count());
     let Some(areas) = layout.headings else {
         canvas
             .sheet

@@ -75,7 +75,11 @@ fn rows(frame: &Frame<'_>) -> Vec<Row> {
         rows.push(Row { name: frame.word("database"), history, effect: saved });
     }
     if is_lost {
-        rows.push(Row { name: frame.name(BUS), history: "0".to_owned(), effect: Tone::Violated.of(frame.word("event-lost")) });
+        rows.push(Row {
+            name: frame.short_name(BUS),
+            history: "0".to_owned(),
+            effect: Tone::Violated.of(frame.word("event-lost")),
+        });
     }
     let consumers = (0..design.consumers.len()).filter(|consumer| design.consumers[*consumer].job != Job::Orchestrate);
     let mut outcomes: Vec<(usize, Outcome)> =
@@ -86,7 +90,7 @@ fn rows(frame: &Frame<'_>) -> Vec<Row> {
         });
     }
     rows.extend(outcomes.into_iter().map(|(consumer, own)| {
-        let name = frame.name(design.consumer_node(consumer));
+        let name = frame.short_name(design.consumer_node(consumer));
         Row { name, history: own.history, effect: own.tone.of(own.effect) }
     }));
     rows

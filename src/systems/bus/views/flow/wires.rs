@@ -105,7 +105,9 @@ impl Layout {
 }
 
 fn to_consumer(lane: &Lane) -> Path {
-    vec![right(lane.queue_area), left(lane.consumer_area)]
+    let (start, end) = (right(lane.queue_area), left(lane.consumer_area));
+    let x = start.x + (end.x - start.x) / 3.0;
+    if (start.y - end.y).abs() > 0.5 { vec![start, Point::new(x, start.y), Point::new(x, end.y), end] } else { vec![start, end] }
 }
 
 /// An arrow with its color, and the nodes at its ends.
@@ -164,7 +166,7 @@ fn wires(frame: &Frame<'_>, layout: &Layout) -> Vec<Wire> {
     wires.extend(layout.foot(Foot::Archive).map(|archive| wire(down(archive.middle().x, archive), is_published, None)));
     let Some(dead) = layout.foot(Foot::DeadLetters) else { return wires };
     let letters = |queue: Option<usize>| frame.dead.iter().filter(move |letter| letter.receives.map(|_| letter.queue) == queue);
-    let from_queues = layout.lanes.iter().map(|lane| {
+    let from_queues = layout.queues().map(|lane| {
         let start = Point::new(lane.queue_area.left, lane.queue_area.bottom() - 9.0);
         let x = (layout.bus.right() + start.x) / 2.0 - 2.0;
         (Some(lane.queue), vec![start, Point::new(x, start.y), Point::new(x, dead.top)])
@@ -216,7 +218,7 @@ fn label_wires(canvas: &mut Canvas<'_>, layout: &Layout) {
 
 /// The path between two nodes, if `to` comes after `from` in the flow and both are in view.
 fn path_between(frame: &Frame<'_>, layout: &Layout, (from, to): (NodeId, NodeId), message: &Message) -> Option<Path> {
-    let lane_of = |consumer: usize| layout.lane(frame.design.consumers[consumer].queue);
+    let lane_of = |consumer: usize| layout.lanes.iter().find(|lane| lane.consumer == Some(consumer));
     match (frame.design.part(from), frame.design.part(to)) {
         (Part::Client(_), Part::Orders) => Some(layout.to_database()),
         (Part::Orders, Part::Relay) => Some(layout.to_relay()),

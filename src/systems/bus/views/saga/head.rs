@@ -76,10 +76,10 @@ fn orders(frame: &Frame<'_>) -> Vec<Ticket> {
 fn draw_parts(canvas: &mut Canvas<'_>, mut row: Area, saga: &Saga) {
     let frame = canvas.frame;
     let nodes = (0..frame.input.run.cluster().nodes() as u16).map(NodeId);
-    let faults = nodes.filter_map(|node| Some((Some(node), format!("{}: {}", frame.name(node), frame.state(node)?))));
+    let faults = nodes.filter_map(|node| Some((Some(node), format!("{}: {}", frame.short_name(node), frame.state(node)?))));
     let cut = (!frame.input.run.cut_links().is_empty()).then(|| (None, frame.word("saga.cut")));
     let lead = match saga.orchestrator {
-        Some(node) => frame.say("saga.orchestrator", &[("node", &frame.name(node))]),
+        Some(node) => frame.say("saga.orchestrator", &[("node", &frame.short_name(node))]),
         None => frame.word("saga.no-orchestrator"),
     };
     let faults = faults.chain(cut).map(|(node, text)| (node, text, Fill::Hollow(Role::Ink)));
@@ -90,7 +90,7 @@ fn draw_parts(canvas: &mut Canvas<'_>, mut row: Area, saga: &Saga) {
         row = row.split_left(area.width + 6.0).1;
     }
     if let Some(node) = saga.orchestrator {
-        let trouble = outcome::trouble_at(frame, node).map(|trouble| format!("{}: {trouble}", frame.name(node)));
+        let trouble = outcome::trouble_at(frame, node).map(|trouble| format!("{}: {trouble}", frame.short_name(node)));
         canvas.write_whole(row, Anchor::Start, &[&Tone::Strong.of(trouble.unwrap_or_default())]);
     }
 }

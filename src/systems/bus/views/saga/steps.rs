@@ -114,7 +114,7 @@ fn places(frame: &Frame<'_>, layout: &Layout, saga: &Saga) -> Vec<Area> {
 fn draw_card(canvas: &mut Canvas<'_>, area: Area, task: &Task) {
     let (frame, fill, size) = (canvas.frame, fill(task), (area.height * 0.28).floor().min(22.0));
     let small = |text: &str| Label::new(text, (size * 0.66).floor(), fill.ink());
-    let (name, (sign, status)) = (frame.name(task.node), status(frame, task));
+    let (name, (sign, status)) = (frame.short_name(task.node), status(frame, task));
     let numbered = if let Work::Step(step) = task.work { format!("{}. {name}", step + 1) } else { name.clone() };
     let verb = Label::new(verb(frame, task.work), size, fill.ink());
     let lines = [

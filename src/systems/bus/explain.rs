@@ -1,0 +1,49 @@
+//! What a run tells beyond one sentence for each step: every dead letter of a batch, and the reason why a rule misses.
+
+use super::core::config::{BATCH_MAX, BUS};
+use super::core::notes;
+use super::{ENTRY, EventBus, setup};
+use crate::base::Level;
+use crate::contract::run::Run;
+use crate::contract::system::CheckedWorld;
+use crate::sim::plan::Plan;
+use crate::sim::trace::Event;
+use crate::words::{self, Lang};
+
+const RULE_MISSES: &str = "bus.rule-misses";
+
+/// Whether a note with this key gets a line even if another note gives its step the main sentence.
+pub(crate) fn is_always_told(key: &str) -> bool {
+    key == RULE_MISSES || key == notes::MATCHES_NONE.key || notes::ALL.iter().any(|kind| kind.weighty && kind.key == key)
+}
+
+/// The key, level and sentence for each rule of a declared design that misses an event in this step. `run` has executed the step.
+/// Only the first events of a long replay are explained.
+pub(crate) fn explanations(run: &dyn Run, step: &Event, lang: Lang) -> Vec<(&'static str, Level, String)> {
+    let Some(run) = CheckedWorld::<EventBus>::of(run).filter(|_| step.node() == Some(BUS)) else { return Vec::new() };
+    let Some(routing) = run.checks().routing.of(step.id) else { return Vec::new() };
+    let (design, mut sentences) = (&run.world().deployment().design, Vec::new());
+    for routed in routing.events.iter().take(BATCH_MAX) {
+        let (json, order) = (design.json(&routed.envelope), routed.envelope.event.order.to_string());
+        let level = if routed.matched == 0 { Level::Story } else { Level::Protocol };
+        for rule in (0..design.rules.len()).filter(|rule| (routed.offered & !routed.matched) >> rule & 1 == 1) {
+            let reason = words::pattern_reason(lang, &routing.patterns[rule].pattern.decide(&json));
+            let args = [("rule", design.rules[rule].name.as_str()), ("order", &order), ("reason", &reason)];
+            sentences.push((RULE_MISSES, level, words::format(lang, RULE_MISSES, &args)));
+        }
+    }
+    sentences
+}
+
+/// The notices about the patterns of a declared design, each with its path in a scenario file.
+pub(crate) fn design_notices(plan: &Plan, lang: Lang) -> Vec<(String, String)> {
+    let design = (plan.system == ENTRY.id && plan.design.is_some()).then(|| setup::design(plan).ok()).flatten();
+    let mut notices = Vec::new();
+    for (n, rule) in design.iter().flat_map(|design| &design.rules).enumerate() {
+        for notice in words::pattern_notices(lang, &rule.pattern.pattern) {
+            let text = words::format(lang, "bus.rule-notice", &[("rule", &rule.name), ("notice", &notice)]);
+            notices.push((format!("plan.design.rules[{n}].pattern"), text));
+        }
+    }
+    notices
+}
