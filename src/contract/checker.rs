@@ -20,6 +20,11 @@ pub trait Checker<D: Deployment>: Clone {
     /// The number of violated properties. It is called after every event, so its cost must not depend on the length of the run.
     fn fallen(&self) -> u32;
 
+    /// An estimate of the bytes that a checkpoint needs for the checkers, if they are large.
+    fn memory_bytes(&self) -> usize {
+        0
+    }
+
     /// Appends the state that can influence future verdicts, as canonical bytes for state fingerprints. Leave out absolute times,
     /// event ids and anything that grows merely with the length of the run. Equal knowledge must give equal bytes, however it was
     /// reached. A violation is permanent, so a violated property encodes nothing else.

@@ -1,6 +1,7 @@
 //! The limits of a plan's design. Its content is the business of the system.
 
 use super::pair::part;
+use super::program::is_recording;
 use super::run::Run;
 use super::validate::OpenError;
 use crate::base::RunSide;
@@ -10,6 +11,8 @@ use serde_json::Value;
 
 /// The maximum length of a design, bytes.
 const LENGTH_MAX: usize = 64 * 1024;
+/// The maximum length of a design with a recording, bytes.
+const RECORDING_LENGTH_MAX: usize = 128 << 20;
 /// The maximum nesting depth of a design.
 const DEPTH_MAX: usize = 32;
 /// The code of the error for a design that no system of the plan reads.
@@ -19,8 +22,9 @@ pub(crate) const NO_DESIGN: &str = "no-design";
 pub(crate) fn check(plan: &Plan) -> Result<(), OpenError> {
     let Some(design) = &plan.design else { return Ok(()) };
     let error = |message: String, hint: String| Err(OpenError::new("design", "bad-design", message, hint));
-    if design.len() > LENGTH_MAX {
-        return error(format!("the design has {} bytes as JSON", design.len()), format!("at most {LENGTH_MAX}"));
+    let length_max = if is_recording(plan) { RECORDING_LENGTH_MAX } else { LENGTH_MAX };
+    if design.len() > length_max {
+        return error(format!("the design has {} bytes as JSON", design.len()), format!("at most {length_max}"));
     }
     if too_deep(design, DEPTH_MAX).is_some() {
         return error("the design is nested too deeply".into(), format!("at most {DEPTH_MAX} levels"));

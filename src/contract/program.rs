@@ -1,5 +1,6 @@
 //! Nodes that run the user's code. The lab has no interpreter of its own: it asks the [`Engine`] of its thread.
 
+use super::validate::OpenError;
 use crate::sim::plan::Plan;
 use serde_json::Value;
 use std::cell::RefCell;
@@ -69,6 +70,24 @@ pub struct ProgramInfo<'a> {
     pub waits: bool,
     /// The number of servers that run the code. They are the first nodes.
     pub servers: u16,
+    /// The end of the run if it is a recording of external programs, microseconds.
+    pub recorded_until_us: Option<u64>,
+}
+
+/// The key of a recording in a design.
+pub(crate) const RECORDING: &str = "recording";
+
+/// Whether a plan replays external programs. It then needs no engine, and cannot be changed.
+pub fn is_recording(plan: &Plan) -> bool {
+    // Inside a string, such as the code, these quotes would be escaped.
+    plan.system == "own" && plan.design.as_ref().is_some_and(|design| design.contains(r#""recording":""#))
+}
+
+/// The error for a change to a recording, or a search in it.
+#[doc(hidden)]
+pub fn unchangeable() -> OpenError {
+    let hint = "to try a change, run `netsplit test` again";
+    OpenError::new("design.recording", "recording", "a recording can only be replayed", hint)
 }
 
 /// The code in a plan's design.
@@ -83,6 +102,6 @@ pub fn with_code(plan: &Plan, code: &str) -> Plan {
     Plan { design: Some(design.to_string()), ..plan.clone() }
 }
 
-fn design_of(plan: &Plan) -> Option<Value> {
+pub(crate) fn design_of(plan: &Plan) -> Option<Value> {
     serde_json::from_str(plan.design.as_ref()?).ok().filter(Value::is_object)
 }

@@ -1,6 +1,7 @@
 //! The moment of a run at which a search begins.
 
 use super::goal::{Goal, Lookout};
+use crate::contract::program::{is_recording, unchangeable};
 use crate::contract::validate::OpenError;
 use crate::sim::plan::{Moment, Plan};
 use crate::systems;
@@ -24,6 +25,9 @@ pub(crate) struct Origin {
 impl Origin {
     /// Plays a plan up to a moment.
     pub(crate) fn new(plan: &Plan, from: Moment, goal: &Goal) -> Result<Origin, OpenError> {
+        if is_recording(plan) {
+            return Err(unchangeable());
+        }
         let (mut player, mut lookout) = (Player::new(systems::open(plan)?), Lookout::new(goal));
         while player.is_before(from, &plan.interventions) {
             if player.position() >= EVENTS_MAX {

@@ -340,6 +340,7 @@ impl fmt::Display for Refusal {
             Refusal::NoSuchNode(node) => write!(f, "no node has the number {}", node.0),
             Refusal::NoSuchMessage(id) => write!(f, "message {id:?} is not in flight"),
             Refusal::NotEnabled(id) => write!(f, "{id:?} is not enabled"),
+            Refusal::NothingToDo("recording") => f.write_str("a recording can only be replayed"),
             Refusal::NothingToDo(why) if self.is_objection() => write!(f, "the node refuses: {why}"),
             Refusal::NothingToDo(why) => write!(f, "nothing to do: {why}"),
             Refusal::BadValue(field, range) => write!(f, "{field} must be {range}"),

@@ -1,8 +1,12 @@
 //! The system that runs the user's code. Rust programs stand in for JavaScript; `tests/page/` tests the real engine.
 
+mod command;
 mod exercises;
 mod kit;
+#[cfg(feature = "cli")]
+mod maelstrom;
 mod picture;
+mod recording;
 mod server;
 mod services;
 mod workloads;

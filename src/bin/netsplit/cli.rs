@@ -20,12 +20,15 @@ mod output;
 mod pair;
 mod pictures;
 mod programs;
+mod recording;
 mod run;
 mod runs;
 mod scenarios;
 mod svg;
+mod test;
 mod traces;
 mod verify;
+mod yaml;
 
 use clap::{Args, Parser, Subcommand};
 use netsplit::contract::validate::OpenError;
@@ -69,6 +72,8 @@ enum Command {
     Explore(Box<explore::Arguments>),
     /// Judge a history of client operations against a consistency model
     Check(check::Arguments),
+    /// Run a Maelstrom node, written in any language, under faults and judge it
+    Test(Box<test::Arguments>),
     /// Check a trace from another program and convert it to another format
     Convert(convert::Arguments),
     /// Compare two recorded executions and show where they differ
@@ -84,7 +89,7 @@ enum Command {
 /// Arguments that select a run.
 #[derive(Args)]
 struct Source {
-    /// A built-in scenario (`raft/leader-crash`), a TOML file, or - for standard input
+    /// A built-in scenario (`raft/leader-crash`), a TOML file, a recording of `netsplit test`, or - for standard input
     #[arg(required_unless_present = "link")]
     scenario: Option<PathBuf>,
     /// Random seed (default: the scenario's)
@@ -167,6 +172,7 @@ pub(crate) fn main() -> ExitCode {
         Command::Verify(arguments) => verify::run(&arguments, &mut out),
         Command::Explore(arguments) => explore::run(&arguments, &mut out),
         Command::Check(arguments) => check::run(&arguments, &mut out),
+        Command::Test(arguments) => test::run(&arguments, &mut out),
         Command::Convert(arguments) => convert::run(&arguments, &mut out),
         Command::Diff(arguments) => diff::run(&arguments, &mut out),
         Command::Match(arguments) => match_event::run(&arguments, &mut out),
@@ -206,7 +212,8 @@ impl Source {
 
     /// Like `load`, but applies `change` to the scenario before compiling it.
     fn load_changed(&self, change: impl FnOnce(&mut schema::Scenario)) -> Result<Compiled, Failure> {
-        let mut compiled = load_changed(&self.scenario.clone().unwrap_or_default(), change)?;
+        let path = self.scenario.clone().unwrap_or_default();
+        let mut compiled = if recording::is_in(&path) { recording::load(&path, change) } else { load_changed(&path, change) }?;
         programs::refuse(&compiled.plan)?;
         compiled.plan.seed = self.seed.unwrap_or(compiled.plan.seed);
         Ok(compiled)
@@ -255,6 +262,9 @@ fn load_changed(path: &Path, change: impl FnOnce(&mut schema::Scenario)) -> Resu
             None => "run `netsplit scenarios` for a list, or give a file name ending in .toml".to_owned(),
         };
         return Err(Diagnostic::at("", format!("unknown scenario `{name}`"), hint).into());
+    }
+    if recording::is_in(path) {
+        return Err(recording::refusal(path).into());
     }
     let text = input::text(path, input::Kind::Scenario)?;
     let (_, compiled) = scenario::file::read_changed(name, &text, change).map_err(Failure::Unusable)?;

@@ -2,7 +2,7 @@
 
 use super::output::{counted, warn};
 use super::traces::{Reading, named};
-use super::{Done, Failure};
+use super::{Done, Failure, recording};
 use netsplit::drawing::palette::Theme;
 use netsplit::drawing::svg::to_svg;
 use netsplit::import::traces::{self, Trace};
@@ -24,7 +24,7 @@ pub(super) struct Arguments {
     /// Give the picture a time axis, if the events have times
     #[arg(long)]
     by_time: bool,
-    /// Trace file, or - for standard input; several files are read as one execution
+    /// Trace file, a recording of `netsplit test`, or - for standard input; several files are read as one execution
     #[arg(required = true, value_name = "FILE")]
     files: Vec<PathBuf>,
 }
@@ -48,10 +48,20 @@ enum Output {
 }
 
 pub(super) fn run(arguments: &Arguments, out: &mut impl Write) -> Done {
+    if let [path] = &arguments.files[..]
+        && recording::is_in(path)
+    {
+        let recorder = recording::events(path, arguments.reading.lang.lang)?;
+        return convert(recorder.trace().map(std::slice::from_ref).unwrap_or_default(), false, arguments, out);
+    }
     let imported = arguments.reading.import_all(&arguments.files)?;
+    convert(&imported.traces, imported.partial(), arguments, out)
+}
+
+fn convert(all: &[Trace], is_partial: bool, arguments: &Arguments, out: &mut impl Write) -> Done {
     let traces = match &arguments.execution {
-        Some(wanted) => vec![named(&imported.traces, wanted, "--execution")?],
-        None => imported.traces.iter().collect(),
+        Some(wanted) => vec![named(all, wanted, "--execution")?],
+        None => all.iter().collect(),
     };
     let traces = if arguments.to == Output::Svg { traces.into_iter().take(1).collect() } else { traces };
     match arguments.to {
@@ -59,8 +69,8 @@ pub(super) fn run(arguments: &Arguments, out: &mut impl Write) -> Done {
         Output::Shiviz => To::Shiviz.write(&traces, out)?,
         Output::Svg => draw(&traces, arguments, out)?,
     }
-    summary(&traces, imported.partial());
-    if imported.partial() { Err(Failure::Failed) } else { Ok(()) }
+    summary(&traces, is_partial);
+    if is_partial { Err(Failure::Failed) } else { Ok(()) }
 }
 
 /// Writes the picture of the first trace.

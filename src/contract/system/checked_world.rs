@@ -77,6 +77,10 @@ impl<S: System> CheckedWorld<S> {
         &self.world
     }
 
+    pub(crate) fn world_mut(&mut self) -> &mut World<S> {
+        &mut self.world
+    }
+
     /// Switches to search mode: nothing is random from now on, and faults become choices within `budgets`.
     pub fn begin_search(&mut self, budgets: Budgets) {
         self.world.begin_search(budgets);
@@ -632,6 +636,6 @@ impl<S: System> Run for CheckedWorld<S> {
     }
 
     fn memory_bytes(&self) -> usize {
-        self.world.memory_bytes()
+        self.world.memory_bytes() + self.checks.memory_bytes()
     }
 }

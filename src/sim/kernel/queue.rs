@@ -144,6 +144,11 @@ impl Kernel {
         }
     }
 
+    /// Ends the run: no item is due any more.
+    pub(in crate::sim) fn clear_queue(&mut self) {
+        self.heap.clear();
+    }
+
     /// Rough number of bytes of the queue.
     pub fn memory_bytes(&self) -> usize {
         self.heap.len() * std::mem::size_of::<Reverse<Entry>>() + std::mem::size_of::<Kernel>()

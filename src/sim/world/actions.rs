@@ -15,6 +15,9 @@ type RequestOf<D> = <<D as Deployment>::Node as Core>::Request;
 impl<D: Deployment> World<D> {
     /// Executes the user's action number `n` now. A refused action changes nothing.
     pub fn act(&mut self, n: u32, action: &Action, sink: &mut (impl Sink + ?Sized)) -> Result<Event, Refusal> {
+        if self.deployment.recorded_until_us().is_some() {
+            return Err(Refusal::NothingToDo("recording"));
+        }
         if let Action::Choose(item) = action {
             return self.choose(*item, sink);
         }

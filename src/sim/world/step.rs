@@ -21,7 +21,19 @@ impl<D: Deployment> World<D> {
         let item = self.kernel.pop()?;
         let event = self.execute(item, sink);
         self.kernel.settle();
+        if self.deployment.recorded_until_us().is_some_and(|end_us| self.kernel.next_due_us() > Some(end_us)) {
+            self.kernel.clear_queue();
+        }
         Some(event)
+    }
+
+    /// Arms a timer of a node with a perfect clock from outside, unless it is armed.
+    pub(crate) fn ensure_timer(&mut self, node: NodeId, timer: u8, due_us: u64, cause: EventId) {
+        if self.kernel.timer(node, timer).is_none() {
+            let delay_us = due_us.saturating_sub(self.kernel.now_us());
+            self.kernel.set_timer(node, timer, delay_us, delay_us, cause);
+            self.kernel.settle();
+        }
     }
 
     /// Executes this enabled item now, whatever is due before it.
@@ -152,13 +164,15 @@ impl<D: Deployment> World<D> {
         let Some(generator) = &plan.workload.generator else { return self.missed(item, sink) };
         let mut draws = Sequence::new(plan.seed, Purpose::Workload, item.0);
         let due_us = self.kernel.now_us().saturating_add(draws.range(generator.every_us_min, generator.every_us_max));
-        if due_us < generator.end_us {
+        if let Some(due_us) = (due_us < generator.end_us).then_some(due_us).or_else(|| D::late_turn_us(self, client, due_us)) {
             self.kernel.schedule_generated(client, n + 1, due_us);
         }
         if self.process(client) != Process::Running {
             return self.missed(item, sink);
         }
-        let request = self.deployment.generate(generator, client, n, &mut draws);
+        let Some((client, request)) = D::take_turn(self, generator, client, n, &mut draws) else {
+            return self.missed(item, sink);
+        };
         self.invoke(client, request, item, EventId::NONE, sink)
     }
 

@@ -4,7 +4,7 @@ use super::core::design::Workload;
 use super::core::node::Node;
 use super::core::server::{Server, saved};
 use super::excerpt::{lists, members};
-use super::journal::Journal;
+use super::journal::{Journal, Printed};
 use super::{Own, show};
 use crate::base::NodeId;
 use crate::contract::run::Run;
@@ -32,12 +32,23 @@ impl<'a> ProgramFacts<'a> {
 
     /// Whether the workload's requests have keys.
     pub(crate) fn has_keys(self) -> bool {
-        self.world.deployment().design.workload == Workload::LinKv
+        self.world.deployment().design.workload.has_keys()
     }
 
     /// Whether clients call the insertion into a set a broadcast.
     pub(crate) fn broadcasts(self) -> bool {
         self.world.deployment().design.workload == Workload::Broadcast
+    }
+
+    /// The log lines up to the present.
+    pub(crate) fn log(self) -> impl Iterator<Item = &'a Printed> {
+        let (recording, now_us) = (&self.world.deployment().recording, self.world.kernel().now_us());
+        self.journal.log.iter().chain(recording.iter().flat_map(move |recording| recording.log_until(now_us)))
+    }
+
+    /// The services that a recording never addresses.
+    pub(crate) fn unused(self) -> Vec<NodeId> {
+        self.world.deployment().recording.as_ref().map(|recording| recording.unused.clone()).unwrap_or_default()
     }
 
     fn server(self, node: NodeId) -> Option<&'a Server> {
@@ -83,11 +94,9 @@ impl<'a> ProgramFacts<'a> {
             Node::Server(server) => {
                 shown[node.index()].iter().filter(|(name, _)| !is_on_node(server, name)).take(FIELDS_MAX).map(field).collect()
             }
-            Node::Service(service) => service
-                .entries()
-                .take(FIELDS_MAX)
-                .map(|(key, value)| field(&(key.trim_matches('"'), &value.to_string())))
-                .collect(),
+            Node::Service(service) => {
+                service.entries().take(FIELDS_MAX).map(|(key, value)| field(&(key.trim_matches('"'), value))).collect()
+            }
             Node::Client(_) => Vec::new(),
         };
         nodes().map(of_node).collect()

@@ -14,13 +14,16 @@ use crate::sim::trace::{Event, EventKind};
 use crate::words::{self, Lang};
 use std::rc::Rc;
 
+/// The messages in a chunk. Each checkpoint copies one chunk of every busy link.
+const CHUNK: usize = 16;
+
 /// The records of a run up to its present, across restarts.
 #[derive(Clone, Default)]
 pub(crate) struct Journal {
     /// The messages of each link, indexed by the number in their ids. The links are in order.
-    links: Vec<(Place, Chunked<Sent>)>,
+    links: Vec<(Place, Chunked<Sent, CHUNK>)>,
     losses: Chunked<Lost>,
-    pub(crate) log: Chunked<Printed>,
+    pub(super) log: Chunked<Printed>,
     pub(crate) halts: Vec<Rc<Halt>>,
     absence: Option<Rc<Absence>>,
     /// The time of the first final reads.
@@ -45,7 +48,7 @@ pub(crate) struct Lost {
 }
 
 /// A line of the log.
-#[derive(Clone)]
+#[derive(Clone, Debug)]
 pub(crate) struct Printed {
     pub(crate) at_us: u64,
     pub(crate) node: NodeId,
@@ -153,10 +156,10 @@ impl Journal {
         self.links[self.link(id.some()?).ok()?].1.get(id.n() as usize)
     }
 
-    /// A message that an event sent, with its receiver.
-    pub(crate) fn sent_by(&self, event: EventId) -> Option<(NodeId, &Sent)> {
-        let mut links = self.links.iter().filter(|(link, _)| link.node() == event.place().node());
-        links.find_map(|(link, sent)| Some((link.to(), sent.iter().find(|sent| sent.cause == event)?)))
+    /// The receivers of an event's messages, each with the first one that it got.
+    pub(crate) fn sent_by(&self, event: EventId) -> impl Iterator<Item = (NodeId, &Sent)> {
+        let links = self.links.iter().filter(move |(link, _)| link.node() == event.place().node());
+        links.filter_map(move |(link, sent)| Some((link.to(), first_sent_by(sent, event)?)))
     }
 
     /// The losses from a time onward, newest first.
@@ -171,4 +174,19 @@ impl Journal {
     pub(crate) fn absence(&self) -> Option<&Absence> {
         self.absence.as_deref()
     }
+
+    /// An estimate of the bytes that a clone does not share.
+    pub(super) fn memory_bytes(&self) -> usize {
+        self.links.iter().map(|(_, sent)| CHUNK * size_of::<Sent>() + sent.len() / CHUNK * size_of::<usize>()).sum()
+    }
+}
+
+/// A binary search, because the messages of a link are in the order of their sender's events.
+fn first_sent_by(sent: &Chunked<Sent, CHUNK>, event: EventId) -> Option<&Sent> {
+    let (mut low, mut high) = (0, sent.len());
+    while low < high {
+        let middle = low.midpoint(high);
+        if sent[middle].cause < event { low = middle + 1 } else { high = middle }
+    }
+    sent.get(low).filter(|sent| sent.cause == event)
 }

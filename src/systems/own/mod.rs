@@ -4,15 +4,23 @@
 mod checks;
 #[allow(private_interfaces, unreachable_pub)] // The traits expose its node and message types, which stay opaque.
 mod core;
+#[doc(hidden)]
+pub mod driver;
 mod excerpt;
 pub(crate) mod facts;
 mod journal;
 mod observer;
+mod recording;
 mod requests;
+mod script;
 mod setup;
 mod show;
 mod tolerance;
 mod tree;
+#[cfg(feature = "cli")]
+#[doc(hidden)]
+pub mod trial;
+mod turns;
 
 use self::checks::Checks;
 use self::core::client::{Client, Timing};
@@ -22,8 +30,11 @@ use self::core::node::Node;
 use self::core::server::Server;
 use self::core::service::Service;
 use self::core::step::Steps;
+use self::core::tape::Playhead;
 use self::core::workload::{Request, Response};
 use self::observer::Observer;
+use self::recording::Recording;
+use self::script::Script;
 use self::tree::Tree;
 use crate::base::NodeId;
 use crate::base::random::Sequence;
@@ -41,6 +52,7 @@ use crate::sim::plan::{Cluster, Generator, Operation, Plan};
 use crate::sim::{Deployment, World};
 use crate::systems::controls::Controls;
 use crate::systems::{Category, Entry, live};
+use std::cell::RefCell;
 use std::rc::Rc;
 use std::sync::OnceLock;
 
@@ -61,14 +73,35 @@ pub static ENTRY: Entry = Entry {
 pub struct Own {
     design: Rc<Design>,
     timing: Timing,
+    script: Rc<RefCell<Script>>,
     code: Rc<str>,
     /// `None` if no engine accepted the code.
     steps: Option<Rc<dyn Steps>>,
+    /// Replaces the code if the servers are external programs.
+    recording: Option<Rc<Recording>>,
 }
 
 impl Own {
+    /// A deployment whose servers have neither an engine nor a recording yet.
+    fn idle(plan: &Plan) -> Result<Own, OpenError> {
+        let (design, code) = setup::read(plan)?;
+        check_operations(plan, requests::verbs(design.workload), |operation| requests::parse(&design, operation))?;
+        let (design, code) = (Rc::new(design), Rc::<str>::from(code));
+        Ok(Own { timing: requests::timing(plan, &design), design, script: Rc::default(), code, steps: None, recording: None })
+    }
+
     fn waits(&self) -> bool {
-        self.steps.is_none()
+        self.steps.is_none() && !self.is_recorded()
+    }
+
+    /// Whether the servers are external programs, running or replayed.
+    fn is_recorded(&self) -> bool {
+        self.recording.is_some()
+    }
+
+    fn server(&self, node: NodeId) -> Server {
+        let playhead = self.recording.as_ref().map(|recording| Playhead::new(recording.tapes[node.index()].clone()));
+        Server::new(node, self.design.clone(), self.steps.clone(), playhead)
     }
 }
 
@@ -79,14 +112,22 @@ impl Deployment for Own {
 
     fn boot(&self, node: NodeId) -> Node {
         match self.design.service(node) {
-            Some(kind) => Node::Service(Service::new(kind, self.design.seed)),
-            None if node.0 < self.design.servers => Node::Server(Server::new(node, self.design.clone(), self.steps.clone())),
+            Some(kind) => Node::Service(Service::new(kind, &self.design)),
+            None if node.0 < self.design.servers => Node::Server(self.server(node)),
             None => Node::Client(Client::new(node, &self.design, self.timing)),
         }
     }
 
+    fn has_exponential_delays(&self) -> bool {
+        self.design.options.has_exponential_delays
+    }
+
     fn reboot(&self, node: NodeId, previous: &Node) -> Node {
         previous.server().map_or_else(|| self.boot(node), |server| Node::Server(server.rebooted()))
+    }
+
+    fn recorded_until_us(&self) -> Option<u64> {
+        self.recording.as_ref()?.end_us
     }
 
     fn node_name(&self, node: NodeId) -> Option<String> {
@@ -94,7 +135,25 @@ impl Deployment for Own {
     }
 
     fn generate(&self, generator: &Generator, client: NodeId, n: u32, draws: &mut Sequence) -> Request {
-        requests::generate(&self.design, generator, client, n, draws)
+        requests::generate(self, generator, client, n, draws)
+    }
+
+    fn take_turn(
+        world: &World<Own>,
+        generator: &Generator,
+        client: NodeId,
+        n: u32,
+        draws: &mut Sequence,
+    ) -> Option<(NodeId, Request)> {
+        let own = world.deployment();
+        match own.design.options.like_maelstrom || own.design.workload == Workload::Kafka {
+            true => turns::take(world, client, n),
+            false => Some((client, own.generate(generator, client, n, draws))),
+        }
+    }
+
+    fn late_turn_us(world: &World<Own>, client: NodeId, due_us: u64) -> Option<u64> {
+        turns::late_us(world, client, due_us)
     }
 
     fn parse(&self, operation: &Operation) -> Result<Request, String> {
@@ -114,12 +173,13 @@ impl System for Own {
     }
 
     fn deploy(plan: &Plan) -> Result<Own, OpenError> {
-        let (design, code) = setup::read(plan)?;
-        check_operations(plan, requests::verbs(design.workload), |operation| requests::parse(&design, operation))?;
-        let (design, code) = (Rc::new(design), Rc::<str>::from(code));
-        let engine = program::engine().filter(|engine| engine.accepts(&code));
-        let steps = engine.map(|engine| Rc::new(Tree::new(engine, code.clone(), design.clone())) as Rc<dyn Steps>);
-        Ok(Own { design, timing: requests::timing(plan), code, steps })
+        let mut own = Own::idle(plan)?;
+        if program::is_recording(plan) {
+            own.recording = Some(Rc::new(Recording::read(plan, &own.design)?));
+        } else if let Some(engine) = program::engine().filter(|engine| engine.accepts(&own.code)) {
+            own.steps = Some(Rc::new(Tree::new(engine, own.code.clone(), own.design.clone())));
+        }
+        Ok(own)
     }
 
     fn checks(&self, _: Cluster) -> Observer {
@@ -135,7 +195,7 @@ impl System for Own {
     }
 
     fn meaning(request: &Request, response: Option<&Response>) -> Meaning {
-        checks::calls::meaning(request.op, response)
+        checks::calls::meaning(&request.op, response)
     }
 
     fn checked_fields(world: &World<Own>, observer: &Observer, node: NodeId) -> Vec<Field> {
@@ -149,6 +209,7 @@ impl System for Own {
             workload: workload.name(),
             workloads: Workload::NAMES,
             waits: self.waits(),
+            recorded_until_us: self.recorded_until_us(),
             servers,
         })
     }

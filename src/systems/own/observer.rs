@@ -6,8 +6,8 @@ use super::journal::Journal;
 use crate::base::{Encoder, Note};
 use crate::contract::checker::Checker;
 use crate::contract::verdict::{Status, Verdict};
-use crate::sim::World;
 use crate::sim::trace::Event;
+use crate::sim::{Deployment, World};
 
 /// The workload's checks, and the records for the views.
 #[derive(Clone)]
@@ -21,7 +21,10 @@ impl Checker<Own> for Observer {
         if !world.deployment().waits() {
             self.checks.step(event, world);
         }
-        self.journal.step(event, world, &self.checks);
+        // Nothing shows a run while its programs are running, and it may be too long to keep.
+        if !world.deployment().is_recorded() || world.deployment().recorded_until_us().is_some() {
+            self.journal.step(event, world, &self.checks);
+        }
     }
 
     fn verdicts(&self, world: &World<Own>) -> Vec<Verdict> {
@@ -36,6 +39,10 @@ impl Checker<Own> for Observer {
 
     fn fallen(&self) -> u32 {
         self.checks.fallen()
+    }
+
+    fn memory_bytes(&self) -> usize {
+        self.journal.memory_bytes()
     }
 
     fn encode_state(&self, world: &World<Own>, to: &mut Encoder) {

@@ -1,17 +1,35 @@
 //! Reads and validates a plan's design.
 
 use super::core::design::{Design, ServiceKind, Topology, Workload};
+use super::core::options::Options;
+use super::driver;
+use crate::contract::program::{RECORDING, design_of, is_recording};
 use crate::contract::validate::OpenError;
 use crate::sim::plan::Plan;
 use serde_json::Value;
 
 /// The most servers that run the code.
 const SERVERS_MAX: u16 = 9;
-const KEYS: [&str; 4] = ["workload", "code", "services", "topology"];
+const KEYS: &[&str] = &[
+    "workload",
+    "code",
+    "services",
+    "topology",
+    "clients",
+    "delays",
+    "availability",
+    "consistency_models",
+    "key_count",
+    "max_txn_length",
+    "max_writes_per_key",
+];
 
 /// The design of a plan, and its code. A plan without a design has the workload `echo` and empty code.
 pub(super) fn read(plan: &Plan) -> Result<(Design, String), OpenError> {
-    let json: Value = plan.design.as_ref().and_then(|text| serde_json::from_str(text).ok()).unwrap_or_default();
+    let mut json = design_of(plan).unwrap_or_default();
+    if let Some(table) = json.as_object_mut().filter(|_| is_recording(plan)) {
+        table.remove(RECORDING);
+    }
     if let Some(key) = json.as_object().and_then(|table| table.keys().find(|key| !KEYS.contains(&key.as_str()))) {
         return Err(error(key, "unknown key", &format!("one of {}", KEYS.join(", "))));
     }
@@ -21,8 +39,12 @@ pub(super) fn read(plan: &Plan) -> Result<(Design, String), OpenError> {
     let workload = Workload::ALL[choice("workload", Workload::NAMES)?];
     let topology = Topology::ALL[choice("topology", Topology::NAMES)?];
     let services = json.get("services").map_or(Ok(Vec::new()), services)?;
+    let options = Options::read(&json).map_err(|(key, takes)| error(key, "invalid value", &format!("write {takes}")))?;
     let servers = servers(plan, services.len() as u16)?;
-    Ok((Design { workload, services, topology, servers, clients: plan.cluster.clients, seed: plan.seed }, code.to_owned()))
+    Ok((
+        Design { workload, services, topology, servers, clients: plan.cluster.clients, seed: plan.seed, options },
+        code.to_owned(),
+    ))
 }
 
 fn services(list: &Value) -> Result<Vec<ServiceKind>, OpenError> {
@@ -41,9 +63,10 @@ fn services(list: &Value) -> Result<Vec<ServiceKind>, OpenError> {
 
 /// The number of servers that are left for the code.
 fn servers(plan: &Plan, services: u16) -> Result<u16, OpenError> {
-    plan.cluster.servers.checked_sub(services).filter(|servers| (1..=SERVERS_MAX).contains(servers)).ok_or_else(|| {
-        let message = format!("the code runs on 1 to {SERVERS_MAX} servers, and each service takes one more");
-        OpenError::new("cluster.servers", "bad-value", message, format!("from {} to {}", 1 + services, SERVERS_MAX + services))
+    let most = if is_recording(plan) { driver::SERVERS_MAX } else { SERVERS_MAX };
+    plan.cluster.servers.checked_sub(services).filter(|servers| (1..=most).contains(servers)).ok_or_else(|| {
+        let message = format!("the code runs on 1 to {most} servers, and each service takes one more");
+        OpenError::new("cluster.servers", "bad-value", message, format!("from {} to {}", 1 + services, most + services))
     })
 }
 

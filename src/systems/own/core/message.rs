@@ -1,7 +1,7 @@
 //! Maelstrom's messages, the record on a server's disk, and the timers.
 
 use super::raw::Members;
-use crate::base::{Encode, Encoder, digest};
+use crate::base::{Encode, Encoder, NodeId, digest};
 use crate::node::{self, Class, messages, timers};
 use serde_json::Value;
 use std::rc::Rc;
@@ -16,6 +16,7 @@ struct Content {
     type_name: String,
     class: Class,
     line: Option<u32>,
+    src: Option<NodeId>,
 }
 
 impl Message {
@@ -26,6 +27,15 @@ impl Message {
 
     /// A message with exactly this text, which is valid JSON.
     pub fn from_json(text: &str, line: Option<u32>) -> Message {
+        Message::read(text, line, None)
+    }
+
+    /// A message of an external program, which names a sender itself.
+    pub fn written(text: &str, src: NodeId) -> Message {
+        Message::read(text, None, Some(src))
+    }
+
+    fn read(text: &str, line: Option<u32>, src: Option<NodeId>) -> Message {
         let body = Members::of(text);
         let class = match &body {
             Some(body) if body.get("in_reply_to").is_some() => Class::Reply,
@@ -33,7 +43,7 @@ impl Message {
             _ => Class::OneWay,
         };
         let type_name = body.and_then(|body| body.text("type")).unwrap_or_default();
-        Message(Rc::new(Content { text: text.into(), type_name, class, line }))
+        Message(Rc::new(Content { text: text.into(), type_name, class, line, src }))
     }
 
     /// The body as JSON.
@@ -49,6 +59,11 @@ impl Message {
     /// The body's `type`; empty if it has none.
     pub fn type_name(&self) -> &str {
         &self.0.type_name
+    }
+
+    /// The sender that an external program named.
+    pub fn src(&self) -> Option<NodeId> {
+        self.0.src
     }
 
     /// The line of the user's code that sent the message.
@@ -101,5 +116,7 @@ timers! {
         Timeout = "timeout",
         /// The first client reads every server.
         FinalReads = "final reads",
+        /// An external program writes messages.
+        Output = "output",
     }
 }

@@ -38,7 +38,10 @@ impl Core for Node {
 
     const COMPARES_LOCAL_TIME: bool = true;
 
-    fn handle(&mut self, now: LocalTime, input: Input<Node>, out: &mut Effects<Node>) {
+    fn handle(&mut self, now: LocalTime, mut input: Input<Node>, out: &mut Effects<Node>) {
+        if let Input::Message { from, message } = &mut input {
+            *from = message.src().unwrap_or(*from);
+        }
         match self {
             Node::Server(server) => server.handle(now, input, out),
             Node::Client(client) => client.handle(now, input, out),

@@ -1,4 +1,5 @@
-//! A server that runs the user's code. It is only a position in the tree of steps, so a checkpoint copies no program.
+//! A server that runs the user's code. It is only a position in the tree of steps, or on an external program's tape, so a
+//! checkpoint copies no program.
 
 use super::answer::{Answer, Failure, LogLine, Role, Shown};
 use super::design::Design;
@@ -8,6 +9,7 @@ use super::node::Node;
 use super::raw::Members;
 use super::server_notes as notes;
 use super::step::{Step, Steps};
+use super::tape::Playhead;
 use crate::base::random::{Purpose, mix};
 use crate::base::{LocalTime, NodeId, Note, encode_fields};
 use crate::node::{Effects, Input, Slot};
@@ -21,6 +23,8 @@ pub struct Server {
     design: Rc<Design>,
     /// `None` while the run waits for an engine.
     steps: Option<Rc<dyn Steps>>,
+    /// Replaces `steps` for an external program.
+    playhead: Option<Playhead>,
     last: Option<Rc<Step>>,
     /// The number of its starts, each of which has a random seed of its own.
     starts: u64,
@@ -37,7 +41,7 @@ pub struct Server {
 
 encode_fields!(Server {
     last => last.as_ref().map(|step| step.id.0), starts, loopback, skipped_us;
-    skip id, design, steps, wake_us, shown, failure, usage
+    skip id, design, steps, playhead, wake_us, shown, failure, usage
 });
 
 /// The value that a starting server reads. A torn write leaves the value before it, and a corrupt one leaves none.
@@ -50,12 +54,13 @@ pub fn saved<'a>(slots: impl IntoIterator<Item = &'a Slot<Record>>) -> Option<&'
 }
 
 impl Server {
-    pub fn new(id: NodeId, design: Rc<Design>, steps: Option<Rc<dyn Steps>>) -> Server {
+    pub fn new(id: NodeId, design: Rc<Design>, steps: Option<Rc<dyn Steps>>, playhead: Option<Playhead>) -> Server {
         let (loopback, usage) = (VecDeque::new(), Usage::default());
         Server {
             id,
             design,
             steps,
+            playhead,
             last: None,
             starts: 0,
             loopback,
@@ -70,7 +75,16 @@ impl Server {
     /// This server before its next start. The program's memory is gone, and the lab's accounts of it remain.
     pub fn rebooted(&self) -> Server {
         let Server { starts, skipped_us, usage, .. } = *self;
-        Server { starts, skipped_us, usage, ..Server::new(self.id, self.design.clone(), self.steps.clone()) }
+        Server {
+            starts,
+            skipped_us,
+            usage,
+            ..Server::new(self.id, self.design.clone(), self.steps.clone(), self.playhead.clone())
+        }
+    }
+
+    pub fn playhead(&self) -> Option<&Playhead> {
+        self.playhead.as_ref()
     }
 
     /// The shown fields, as a JSON object.
@@ -101,6 +115,9 @@ impl Server {
     }
 
     pub fn handle(&mut self, now: LocalTime, input: Input<Node>, out: &mut Effects<Node>) {
+        if let Some(playhead) = &mut self.playhead {
+            return playhead.handle(now.monotonic_us, input, out);
+        }
         let Some(steps) = self.steps.clone() else { return };
         let Some(member) = self.accept(now, input, out) else { return };
         let now_us = now.monotonic_us.saturating_add(self.skipped_us);

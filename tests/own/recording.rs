@@ -1,0 +1,312 @@
+//! Runs of external programs, and their recordings. Functions stand in for the processes.
+
+use crate::kit;
+use netsplit::base::time::{MS, SECOND};
+use netsplit::base::{NodeId, digest};
+use netsplit::contract::inspect::Status;
+use netsplit::contract::program::with_code;
+use netsplit::contract::run::Run;
+use netsplit::lab::playback::{Goals, Playback};
+use netsplit::share::SavedRun;
+use netsplit::sim::plan::{Action, Cut, Generator, Intervention, Moment, Plan, PlannedAction};
+use netsplit::sim::trace::NoTrace;
+use netsplit::systems::open;
+use netsplit::systems::own::driver::{Command, Driver, Problem, ProblemKind, SERVERS_MAX, TooLarge};
+use netsplit::timeline::Session;
+use netsplit::words::Lang;
+use serde_json::{Value, json};
+use std::collections::BTreeMap;
+
+const N0: NodeId = NodeId(0);
+const N1: NodeId = NodeId(1);
+
+/// Turns a message into messages, with a memory that a kill erases.
+type Program = fn(&Value, &mut Value) -> Vec<Value>;
+
+fn plan(workload: &str, servers: u16) -> Plan {
+    let mut plan = kit::plan(workload, servers + 1, 2);
+    plan.design = Some(json!({"workload": workload, "services": ["lin-kv"], "topology": "line"}).to_string());
+    let mix = vec![(workload.to_owned(), 1)];
+    plan.workload.generator =
+        Some(Generator { start_us: 0, end_us: 100 * MS, every_us_min: MS, every_us_max: 9 * MS, keys: 1, mix });
+    plan
+}
+
+fn send(input: &Value, dest: &str, body: Value) -> Value {
+    json!({"src": input["dest"], "dest": dest, "body": body})
+}
+
+fn reply(input: &Value, body: Value) -> Value {
+    let mut reply = kit::reply(&json!({ "message": input }), body)["send"][0].take();
+    reply["src"] = input["dest"].clone();
+    reply
+}
+
+fn kind(input: &Value) -> &str {
+    input["body"]["type"].as_str().unwrap_or_default()
+}
+
+fn echo(input: &Value, _: &mut Value) -> Vec<Value> {
+    vec![reply(input, json!({"echo": input["body"]["echo"]}))]
+}
+
+/// Passes each value on once, and panics if one arrives before the topology.
+fn broadcast(input: &Value, memory: &mut Value) -> Vec<Value> {
+    let (body, mut sent) = (&input["body"], Vec::new());
+    match kind(input) {
+        "init" => {}
+        "topology" => *memory = json!({"seen": [], "peers": body["topology"][input["dest"].as_str().unwrap()]}),
+        _ if memory["seen"].as_array().expect("the topology").contains(&body["message"]) || kind(input) == "read" => {}
+        _ => {
+            memory["seen"].as_array_mut().unwrap().push(body["message"].clone());
+            let tell = |peer: &Value| send(input, peer.as_str().unwrap(), json!({"message": body["message"]}));
+            sent.extend(memory["peers"].as_array().unwrap().iter().map(tell));
+        }
+    }
+    sent.extend(body.get("msg_id").map(|_| reply(input, json!({"messages": memory["seen"]}))));
+    sent
+}
+
+/// Runs programs that take `delay_us` for each input, and log its type.
+fn drive(plan: &Plan, program: Program, delay_us: u64, until_us: u64) -> Driver {
+    let (mut driver, mut now_us) = (Driver::open(plan).unwrap(), 0);
+    let (mut memories, mut unread) = (BTreeMap::new(), Vec::<(u64, NodeId, Value)>::new());
+    while now_us <= until_us {
+        for (_, node, line) in unread.drain(..unread.partition_point(|(at_us, ..)| *at_us <= now_us)) {
+            driver.stdout(node, now_us, &line.to_string()).unwrap();
+        }
+        for command in driver.advance(now_us).unwrap() {
+            match command {
+                Command::Start(node) => drop(memories.insert(node, Value::Null)),
+                Command::Kill(node) => unread.retain(|(_, other, _)| *other != node),
+                Command::Write(node, line) => {
+                    let input = serde_json::from_str(&line).unwrap();
+                    driver.stderr(node, now_us, kind(&input));
+                    let lines = program(&input, memories.get_mut(&node).unwrap());
+                    unread.extend(lines.into_iter().map(|line| (now_us + delay_us, node, line)));
+                }
+                _ => {}
+            }
+        }
+        now_us = driver.next_due_us().into_iter().chain(unread.first().map(|(at_us, ..)| *at_us)).min().unwrap_or(u64::MAX);
+    }
+    driver
+}
+
+fn saved(driver: &Driver) -> String {
+    serde_json::to_string(&SavedRun::new(driver.recorded().unwrap())).unwrap()
+}
+
+fn assert_replays(driver: &Driver) {
+    let mut replay = open(&SavedRun::from_json(&saved(driver)).unwrap().today().unwrap()).unwrap();
+    kit::play(&mut replay, 100 * SECOND);
+    let result = |run: &dyn Run| (run.executed(), run.run_fingerprint(), run.verdicts());
+    assert_eq!(result(&*replay), result(driver.run()));
+    assert_eq!(replay.next_due_us(), None);
+}
+
+fn assert_all_succeed(driver: &Driver) {
+    let run = driver.run();
+    assert!(run.verdicts().iter().all(|verdict| verdict.status == Status::Holds), "{:?}", run.verdicts());
+    assert!(run.operation_count() > 20 && run.operations_with("ok") == run.operation_count());
+}
+
+fn playback(driver: &Driver, at_us: u64) -> Playback {
+    let session = Session::open(driver.recorded().unwrap(), Default::default(), open).unwrap();
+    let mut playback = Playback::new(session, Lang::En, Goals::default(), 1.0);
+    playback.seek_time(at_us);
+    playback.work(&mut |_| false);
+    playback
+}
+
+fn large_message() -> String {
+    format!(r#"{{"src":"n0","dest":"n1","body":"{}"}}"#, "x".repeat(4 << 20))
+}
+
+#[test]
+fn a_replay_has_the_same_events_under_all_faults() {
+    for seed in 0..24 {
+        let mut plan = Plan { seed, ..plan("broadcast", 3) };
+        // Constant delays make many events simultaneous.
+        (plan.network.default.delay_us_min, plan.network.default.delay_us_max) = (seed % 2 * MS, seed % 2 * MS);
+        plan.workload.generator.as_mut().unwrap().every_us_max = MS + seed / 12 * 5 * MS;
+        let (pause, resume, restart) = (Action::Pause(N1), Action::Resume(N1), Action::Restart { node: N1, empty: false });
+        let (cut, heal) = (Action::Cut(Cut::Isolate(N0)), Action::Heal(Vec::new()));
+        let faults = [pause.clone(), resume.clone(), cut, pause.clone(), Action::Crash(N1), restart, pause, resume, heal];
+        plan.faults = (3..).zip(faults).map(|(n, action)| PlannedAction { at_us: n * (1 + seed % 5) * MS, action }).collect();
+        assert_replays(&drive(&plan, broadcast, seed % 3 * MS, (10 + 3 * seed) * MS));
+    }
+}
+
+#[test]
+fn a_forgetful_program_passes_until_it_is_killed() {
+    let mut plan = plan("broadcast", 3);
+    assert_all_succeed(&drive(&plan, broadcast, 100, 6 * SECOND));
+    let faults = [Action::Crash(N1), Action::Restart { node: N1, empty: false }];
+    plan.faults = faults.map(|action| PlannedAction { at_us: 50 * MS, action }).to_vec();
+    let driver = drive(&plan, broadcast, 10 * MS, 9 * SECOND);
+    assert_eq!(driver.run().fallen(), 1);
+    assert_replays(&driver);
+}
+
+#[test]
+fn requests_wait_for_programs_that_call_others_during_init() {
+    let program: Program = |input, init| match kind(input) {
+        "init" => {
+            *init = input.clone();
+            vec![send(input, "lin-kv", json!({"type": "write", "key": 1, "value": 2, "msg_id": 0}))]
+        }
+        "write_ok" => vec![send(input, input["dest"].as_str().unwrap(), json!({"type": "self"}))],
+        "self" => vec![send(input, if input["dest"] == "n0" { "n1" } else { "n0" }, json!({"type": "hello"}))],
+        "hello" => echo(init, &mut Value::Null),
+        _ => echo(input, init),
+    };
+    let driver = drive(&plan("echo", 2), program, 500 * MS, 5 * SECOND);
+    assert!(driver.run().operations(usize::MAX)[0].invoked_us >= driver.ready_us().unwrap().max(2 * SECOND));
+    assert_all_succeed(&driver);
+    assert_replays(&driver);
+    assert_replays(&drive(&plan("echo", 2), program, 500 * MS, SECOND));
+}
+
+#[test]
+fn a_forwarded_request_keeps_its_client() {
+    let program: Program = |input, memory| match kind(input) {
+        "echo" if input["dest"] != "n0" => vec![json!({"src": input["src"], "dest": "n0", "body": input["body"]})],
+        _ => echo(input, memory),
+    };
+    let driver = drive(&plan("echo", SERVERS_MAX), program, 0, SECOND);
+    assert_all_succeed(&driver);
+    assert_replays(&driver);
+    assert!(Driver::open(&plan("echo", SERVERS_MAX + 1)).is_err());
+}
+
+#[test]
+fn each_breach_of_the_protocol_is_named() {
+    let mut driver = Driver::open(&plan("broadcast", 1)).unwrap();
+    let init = r#"{"id":1,"src":"c0","dest":"n0","body":{"type":"init","msg_id":1,"node_id":"n0","node_ids":["n0"]}}"#;
+    assert_eq!(driver.advance(0), Ok(vec![Command::Start(N0), Command::Write(N0, format!("{init}\n"))]));
+    for (line, kind) in [
+        ("starting", ProblemKind::NotJson),
+        ("{}{}", ProblemKind::NotJson),
+        ("7", ProblemKind::NoEnvelope),
+        (r#"{"src":"n0","dest":"c1"}"#, ProblemKind::NoEnvelope),
+        (r#"{"src":"","dest":"c1","body":{}}"#, ProblemKind::UnknownSource(String::new())),
+        (r#"{"src":"n0","dest":"n1","body":{}}"#, ProblemKind::UnknownDestination("n1".into())),
+        (r#"{"src":"n0","dest":"c0","body":{"type":"init_ok"}}"#, ProblemKind::WrongReply("init")),
+    ] {
+        assert_eq!(driver.stdout(N0, 1, line), Err(Problem { node: N0, kind }), "{line}");
+    }
+    assert_eq!(driver.next_due_us(), Some(10 * SECOND));
+    let init_ok = r#"{"src": "n0", "dest": "c0", "body": {"type": "init_ok", "in_reply_to": 1}}"#;
+    for line in ["\r", &format!("\u{feff}{init_ok}\r"), init_ok] {
+        assert_eq!(driver.stdout(N0, 9 * SECOND, line), Ok(()));
+    }
+    assert_eq!(driver.advance(18 * SECOND).unwrap().len(), 1);
+    assert_eq!(driver.advance(19 * SECOND).unwrap_err().to_string(), "n0 did not reply to topology");
+}
+
+#[test]
+fn a_replay_shows_bodies_and_the_log_up_to_the_cursor() {
+    let mut driver = drive(&plan("echo", 2), echo, MS, SECOND);
+    let body = format!(r#"{{"n": 1e+21, "text": "{}"}}"#, "é".repeat(50_000));
+    driver.stdout(N0, SECOND, &format!(r#"{{"src":"n0","dest":"n1","body":{body}}}"#)).unwrap();
+    driver.advance(2 * SECOND).unwrap();
+    driver.stderr(N0, 3 * SECOND, "last words\r");
+    (0..9_000).for_each(|_| driver.stderr(N1, 3 * SECOND, &body));
+    let log = |at: &Playback, node| Vec::from_iter(at.program_log(Some(node)).lines.into_iter().rev().map(|line| line.text));
+    let end = playback(&driver, 2 * SECOND);
+    assert_eq!(log(&playback(&driver, MS), "n0"), ["init"]);
+    assert_eq!(log(&end, "n0")[..2], ["last words", "echo"]);
+    assert_eq!((log(&end, "n1")[0].as_str(), log(&end, "n1")[1].chars().count()), ("[…]", 1_003));
+    assert_eq!(end.program_message("n0>n1#0").unwrap().body, body);
+    assert_eq!(end.session().plan().interventions, []);
+}
+
+#[test]
+fn a_run_that_is_too_large_to_save_is_still_judged() {
+    let mut plan = plan("echo", 2);
+    plan.workload.generator.as_mut().unwrap().start_us = 80 * MS;
+    let (mut driver, line) = (drive(&plan, echo, 0, MS), large_message());
+    for now_us in (2..20).map(|n| n * MS) {
+        driver.stdout(N0, now_us, &line).unwrap();
+        driver.advance(now_us).unwrap();
+    }
+    assert_eq!(driver.recorded(), Err(TooLarge));
+    for command in driver.advance(200 * MS).unwrap() {
+        if let Command::Write(N0, request) = command {
+            driver
+                .stdout(N0, 200 * MS, &reply(&serde_json::from_str(&request).unwrap(), json!({"echo": "wrong"})).to_string())
+                .unwrap();
+        }
+    }
+    driver.advance(300 * MS).unwrap();
+    assert_eq!(driver.run().fallen(), 1);
+}
+
+#[test]
+fn a_backlog_of_messages_is_a_flood() {
+    let (mut driver, line) = (drive(&plan("echo", 2), echo, 0, SECOND), large_message());
+    let problem = (0..20).find_map(|n| driver.stdout(N0, SECOND + n, &line).and_then(|()| driver.advance(SECOND + n)).err());
+    assert_eq!(problem, Some(Problem { node: N0, kind: ProblemKind::Flood }));
+}
+
+#[test]
+fn a_recording_cannot_be_changed() {
+    let plan = drive(&plan("echo", 2), echo, MS, SECOND).recorded().unwrap();
+    let refusal = open(&plan).unwrap().act(0, &Action::Redraw(1), &mut NoTrace).unwrap_err();
+    assert_eq!(refusal.to_string(), "a recording can only be replayed");
+    let changes: [fn(&mut Plan); 5] = [
+        |plan| plan.seed += 1,
+        |plan| plan.cluster.servers += 1,
+        |plan| plan.second = Some(Default::default()),
+        |plan| plan.interventions.push(Intervention { at: Moment::default(), n: 0, action: Action::Crash(N0) }),
+        |plan| *plan = with_code(plan, "1"),
+    ];
+    for change in changes {
+        let mut changed = plan.clone();
+        change(&mut changed);
+        assert_eq!(open(&changed).err().map(|error| error.code), Some("recording"));
+    }
+}
+
+#[test]
+fn a_damaged_recording_is_refused() {
+    let plan = drive(&plan("echo", 2), echo, MS, 20 * MS).recorded().unwrap();
+    let design = plan.design.clone().unwrap();
+    let text = design.rsplit('"').nth(1).unwrap();
+    let open_as = |other: &str| open(&Plan { design: Some(design.replace(text, other)), ..plan.clone() });
+    let ((content, checksum), (_, of_plan)) = (text.rsplit_once('.').unwrap(), text.rsplit_once('-').unwrap());
+    for at in 0..content.len() {
+        let damaged = [&content[..at], if &content[at..=at] == "7" { "A" } else { "7" }, &content[at + 1..]].concat();
+        for other in [&text[..at], &format!("{damaged}.{checksum}")] {
+            assert_eq!(open_as(other).err().map(|error| error.code), Some("bad-recording"));
+        }
+        // With a matching checksum it may be another valid recording.
+        match open_as(&format!("{damaged}.{}-{of_plan}", digest(damaged.as_bytes()))) {
+            Ok(mut run) => kit::play(&mut run, SECOND),
+            Err(error) => assert_eq!(error.code, "bad-recording"),
+        }
+    }
+}
+
+#[cfg(feature = "cli")]
+#[test]
+fn the_command_line_replays_a_recording() {
+    let driver = drive(&plan("broadcast", 3), broadcast, MS, 6 * SECOND);
+    let path = format!("{}/recording.json", env!("CARGO_TARGET_TMPDIR"));
+    std::fs::write(&path, format!("\u{feff}{}\r\n", saved(&driver))).unwrap();
+    let link = netsplit::share::link_text::write(&playback(&driver, 0).link(None)).unwrap();
+    for (arguments, status, expected) in [
+        (&["run", &path][..], 0, &*driver.run().run_fingerprint().to_string()),
+        (&["svg", &path], 0, "</svg>"),
+        (&["convert", &path, "--to", "jsonl"], 0, "broadcast_ok"),
+        (&["run", &path, "--seed", "2"], 2, "can only be replayed"),
+        (&["run", &path, "--clients", "7"], 2, "can only be replayed"),
+        (&["explore", &path], 2, "can only be replayed"),
+        (&["explore", "--link", &link], 2, "can only be replayed"),
+    ] {
+        let output = std::process::Command::new(env!("CARGO_BIN_EXE_netsplit")).args(arguments).output().unwrap();
+        let text = String::from_utf8([output.stdout, output.stderr].concat()).unwrap();
+        assert!(output.status.code() == Some(status) && text.contains(expected), "{arguments:?}: {text:.2000}");
+    }
+}
