@@ -10,6 +10,7 @@ mod own_runs;
 mod patterns;
 mod raft_lines;
 mod raft_logs;
+mod raft_rs;
 mod raft_wording;
 mod round_trips;
 mod shown;

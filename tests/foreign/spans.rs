@@ -229,3 +229,106 @@ fn other_output_is_not_taken_for_spans() {
     let events = open(r#"{"events":[{"host":"a","event":"asks","traceId":"1","id":"2","name":"x"}]}"#);
     assert_eq!(events.traces[0].message(&events.traces[0].events[0]), "asks");
 }
+
+/// A Jaeger span with its own process.
+fn stored((id, parent, service, _, name, start, duration): Row) -> Value {
+    json!({ "traceID": TRACE, "spanID": hex(id), "parentSpanID": hex(parent), "operationName": name, "startTime": start,
+        "duration": duration, "process": { "serviceName": service }, "tag": { "http@route": "/cart" } })
+}
+
+fn base64(id: u8) -> String {
+    format!("AAAAAAAAAA{}=", ['A', 'E', 'I', 'M'][usize::from(id)])
+}
+
+fn grpc((id, parent, service, _, name, start, duration): Row) -> Value {
+    let trace = "AAAAAAAAAAAAAAAAAAAA-w==";
+    json!({ "traceId": trace, "spanId": base64(id), "operationName": name, "startTime": date(start),
+        "references": (parent > 0).then(|| json!([{ "traceId": trace, "spanId": base64(parent) }])),
+        "duration": format!("0.{duration:06}s"), "process": { "serviceName": service },
+        "tags": [{ "key": "route", "vStr": "/cart", "vBool": false }, { "key": "cached", "vType": "BOOL" },
+            { "key": "status", "vType": "INT64", "vInt64": "200" }] })
+}
+
+/// A span with some fields replaced. `null` removes a field.
+fn with(mut span: Value, changes: Value) -> Value {
+    let fields = span.as_object_mut().unwrap();
+    fields.extend(changes.as_object().unwrap().clone());
+    fields.retain(|_, value| !value.is_null());
+    span
+}
+
+/// An OpenTelemetry span as a store's document.
+fn flat((id, parent, service, _, name, start, duration): Row) -> Value {
+    json!({ "traceId": TRACE, "spanId": hex(id), "parentSpanId": hex(parent), "name": name, "serviceName": service,
+        "startTime": date(start), "durationInNanos": duration * 1000 })
+}
+
+#[test]
+fn every_dialect_is_read_whole_in_every_container() {
+    let dialects: [fn(Row) -> Value; 10] = [
+        stored,
+        grpc,
+        zipkin,
+        flat,
+        |row| with(grpc(row), json!({ "startTime": { "nanos": row.5 * 1000 }, "duration": format!("{}000ns", row.6) })),
+        |row| with(grpc(row), json!({ "startTime": null, "start_time": date(row.5), "duration": row.6 * 1000 })),
+        |row| with(zipkin(row), json!({ "id": base64(row.0), "timestamp": row.5.to_string() })),
+        |row| with(flat(row), json!({ "serviceName": null, "service": row.2, "startTime": [0, row.5 * 1000] })),
+        |row| with(flat(row), json!({ "serviceName": null, "resource": { "_rawAttributes": [["service.name", row.2]] } })),
+        |(id, parent, service, _, name, start, duration)| {
+            json!({ "@timestamp": date(start), "TraceId": TRACE, "SpanId": hex(id), "ParentSpanId": hex(parent), "Name": name,
+                "Duration": duration * 1000, "Resource": { "service": { "name": service } } })
+        },
+    ];
+    let containers = |spans: [Value; 3]| {
+        let each = |wrap: fn(&Value) -> Value| spans.each_ref().map(wrap);
+        [
+            format!("{:#}", json!(spans)),
+            lines(&spans),
+            lines(&spans).replace('\n', "\n{\"index\":{\"_id\":\"1\"}}\n"),
+            lines(&each(|span| json!({ "result": { "spans": [span] } }))),
+            json!({ "took": 1, "hits": { "hits": each(|span| json!({ "_id": "1", "_source": span })) } }).to_string(),
+            json!({ "pricing": spans[..1], "shop": spans[1..] }).to_string(),
+        ]
+    };
+    let listed = |row: Row| with(grpc(row), json!({ "process": null, "processId": row.2[..1] }));
+    let processes = CALL.map(|row| json!({ "processId": row.2[..1], "process": { "serviceName": row.2 } }));
+    let batch = |row: Row| json!({ "process": { "serviceName": row.2 }, "spans": [with(grpc(row), json!({ "process": null }))] });
+    let shared = [json!({ "spans": CALL.map(listed), "processMap": processes }).to_string(), lines(&CALL.map(batch))];
+    for form in dialects.into_iter().flat_map(|dialect| containers(CALL.map(dialect))).chain(shared) {
+        let imported = open(&form);
+        assert_eq!(Vec::from_iter(imported.traces.iter().map(|trace| &*trace.name)), [TRACE], "{form}");
+        assert_eq!(times(&imported), [10, 20, 30, 30, 70, 80, 100], "{form}");
+        check(&imported, EVENTS, &["spans"]);
+        assert!(!looks_like_history(form.as_bytes()), "{form}");
+    }
+}
+
+#[test]
+fn the_tags_of_protobuf_and_elasticsearch_keep_their_values() {
+    let events = written(&open(&lines(&[grpc(CALL[2]), stored(CALL[1])])));
+    for field in [r#""route":"/cart""#, r#""cached":"false""#, r#""status":"200""#, r#""http.route":"/cart""#] {
+        assert!(events.contains(field), "{field} in {events}");
+    }
+}
+
+#[test]
+fn a_span_that_would_lose_its_arrow_time_or_service_is_refused() {
+    for (changes, code, cause) in [
+        (json!({ "startTime": "Tuesday" }), "span-unread", "startTime"),
+        (json!({ "startTime": null, "beganTime": 5 }), "span-unread", "beganTime"),
+        (json!({ "duration": 40 }), "span-unread", "duration"),
+        (json!({ "references": ["2"] }), "span-unread", "references"),
+        (json!({ "references": null, "parentRef": "2" }), "span-unread", "parentRef"),
+        (json!({ "children": [grpc(CALL[1])] }), "span-unread", "children"),
+        (json!({ "process": null, "serviceCode": "pricing" }), "span-unread", "serviceCode"),
+        (json!({ "process": null, "processID": "p1" }), "span-process", "p1"),
+    ] {
+        let imported = open(&lines(&[grpc(CALL[2]), with(grpc(CALL[0]), changes)]));
+        check(&imported, "", &[code]);
+        let finding = &imported.findings.listed[0];
+        assert_eq!((finding.line, &*finding.args[0].1), (2, cause));
+    }
+    let unnamed = open(&lines(&CALL.map(|row| with(flat(row), json!({ "serviceName": null })))));
+    assert_eq!(crate::found(&unnamed), [("spans", 0, 0), ("span-no-service", 0, 0)]);
+}

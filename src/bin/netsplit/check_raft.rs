@@ -113,6 +113,11 @@ fn print(verdicts: &[(&Trace, TraceVerdict)], overall: &str, lang: Lang, out: &m
         }
         writeln!(out, "{}", verdict.text)?;
     }
+    if verdicts.len() > 1 {
+        let count = |status| verdicts.iter().filter(|(_, verdict)| verdict.status == status).count().to_string();
+        let counts = [("violated", &*count("violated")), ("unknown", &*count("unknown")), ("passes", &*count("passes"))];
+        writeln!(out, "{}", findings::of_trace(lang, "log-check.total", &counts))?;
+    }
     if overall == "unknown" && verdicts.iter().any(|(_, verdict)| verdict.needs_wording) {
         writeln!(out, "{}", findings::of_trace(lang, "log-check.flags", &[]))?;
     }

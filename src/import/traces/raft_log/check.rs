@@ -178,9 +178,10 @@ struct Checker<'a> {
 /// Checks a trace. Returns each property's id with its verdict.
 pub(crate) fn check(reading: &Reading<'_>) -> [(&'static str, Verdict); 7] {
     let trace = reading.trace;
-    let names_shard = |text: &str| text.contains("shard") || text.contains("Shard");
+    let names_shard = |text: &str| text.contains("shard") || text.contains("Shard") || text.contains("region_id");
     let sharded = ["5A", "5B", "5C"].iter().any(|lab| trace.name.contains(lab))
         || names_shard(&trace.name)
+        || trace.fields.iter().any(|name| name == "region_id")
         || trace.events.iter().any(|event| names_shard(trace.message(event)));
     let mut checker = Checker { sharded, unordered_terms: order::unordered_terms(trace), ..Checker::default() };
     for n in order::of(trace) {

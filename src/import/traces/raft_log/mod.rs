@@ -55,7 +55,7 @@ const DISORDER_US: u64 = 50_000;
 const LINE_US: u64 = 1_000;
 
 pub(crate) fn has_facts(trace: &Trace) -> bool {
-    trace.fields.iter().any(|name| name.starts_with("raft_"))
+    trace.fields.iter().any(|name| name.starts_with("raft_") && name != "raft_id")
 }
 
 pub(crate) fn field<'a>(trace: &'a Trace, event: &Event, name: &str) -> Option<&'a str> {

@@ -1,5 +1,6 @@
 //! Applies the user's own patterns, and the known phrases, to a trace that has already been read.
 
+use super::libraries::slog;
 use super::phrases::{Facts, Phrase, lower_start};
 use super::prefix::SERVER;
 use super::tokens::{in_english, tokens};
@@ -65,9 +66,20 @@ impl Wording {
         Some(names.filter_map(|(n, name)| found.group(n).map(|(start, end)| (name.as_str(), text[start..end].trim()))).collect())
     }
 
+    /// Whether the host is a word of the pattern. Then the line names no server, and its first word was taken for one.
+    fn needs_host(&self, trace: &Trace, event: &Event) -> bool {
+        let host = trace.host(event);
+        let renamed = || trace.line(event).replacen(host, "x", 1);
+        host.chars().all(char::is_alphabetic) && self.groups(trace.message(event)).is_none() && self.groups(&renamed()).is_none()
+    }
+
     /// The fields that the pattern gives an event. An empty value hides what the known phrases made of the line.
     fn fields(&self, trace: &Trace, event: &Event) -> Option<Fields> {
         let groups = self.find(trace, event)?;
+        if !groups.contains_key("server") && self.needs_host(trace, event) {
+            let maybe = if self.meaning == Meaning::Leader { MAYBE_LEADER } else { MAYBE_VOTE };
+            return Some(vec![(maybe, unclear::UNNAMED.to_owned())]);
+        }
         let group = |name: &str| groups.get(name).map(|value| (*value).to_owned());
         let mut fields = vec![(MAYBE_LEADER, String::new()), (MAYBE_VOTE, String::new())];
         fields
@@ -123,6 +135,10 @@ impl<'a> Reading<'a> {
             if plain {
                 let (server, term) = (number(trace.host(event)), field(trace, event, "term").and_then(|term| term.parse().ok()));
                 fields.extend(Facts::of(server.unwrap_or(u64::MAX), "", term, trace.message(event)).fields);
+                // One host may run several servers of the crate `raft`.
+                let id = field(trace, event, "raft_id").or_else(|| slog::value(trace.message(event), "raft_id"));
+                let leads = fields.iter().any(|(name, value)| *name == ROLE && value == "leader");
+                fields.extend(id.filter(|_| leads).map(|id| (SUBJECT, id.to_owned())));
             }
             fields
         };

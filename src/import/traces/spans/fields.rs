@@ -1,6 +1,8 @@
 //! Reads the values in a span. A value of another type than expected, such as Go's `null` for an empty array, counts as absent.
 
 use crate::import::json::{Json, Unexpected};
+use base64::engine::general_purpose::{GeneralPurpose, NO_PAD};
+use base64::{Engine, alphabet};
 
 pub(super) type Read<T> = Result<T, Unexpected>;
 
@@ -50,12 +52,37 @@ pub(super) fn rows<const N: usize>(json: &mut Json<'_>, keys: [&str; N]) -> Read
     Ok(rows)
 }
 
-/// A name in lower case and without underscores, so that `traceId`, `trace_id` and `TraceID` are the same.
+/// A name in lower case and without separators, so that `traceId`, `trace_id` and `TraceID` are the same.
 pub(super) fn plain(name: &str) -> String {
-    name.chars().filter(|letter| *letter != '_').map(|letter| letter.to_ascii_lowercase()).collect()
+    name.chars().filter(|letter| !matches!(letter, '_' | '.' | '@')).map(|letter| letter.to_ascii_lowercase()).collect()
 }
 
 /// An id without its leading zeros, which some programs leave out. An id of only zeros means "none" and becomes empty.
 pub(super) fn significant(id: &str) -> &str {
     id.trim_start_matches('0')
+}
+
+/// Reads an id as hex digits. Tempo and protobuf's own JSON write its 8 or 16 bytes in base64.
+pub(super) fn id(json: &mut Json<'_>) -> Read<String> {
+    let id = value(json)?;
+    Ok(hex_of_base64(&id).unwrap_or_else(|| id.trim_start_matches("0x").to_ascii_lowercase()))
+}
+
+fn hex_of_base64(id: &str) -> Option<String> {
+    const BASE64: GeneralPurpose = GeneralPurpose::new(&alphabet::STANDARD, NO_PAD.with_decode_allow_trailing_bits(true));
+    let digits = id.strip_suffix("==").filter(|_| id.len() == 24).or(id.strip_suffix('=').filter(|_| id.len() == 12))?;
+    let bytes = BASE64.decode(digits.replace('-', "+").replace('_', "/")).ok()?;
+    Some(bytes.iter().flat_map(|byte| [byte >> 4, byte & 15]).filter_map(|digit| char::from_digit(digit.into(), 16)).collect())
+}
+
+/// Reads the trace id and the span id of a context, or of a reference or link, which may wrap them in a context.
+pub(super) fn context(json: &mut Json<'_>) -> Read<[String; 2]> {
+    let mut ids = [String::new(), String::new()];
+    let mut member = |json: &mut Json<'_>, key: &str| match plain(key).as_str() {
+        "traceid" | "traceidlow" => id(json).map(|id| ids[0] = id),
+        "spanid" => id(json).map(|id| ids[1] = id),
+        _ => skip(json),
+    };
+    object(json, &mut |json, key| if plain(key).ends_with("context") { object(json, &mut member) } else { member(json, key) })?;
+    Ok(ids)
 }

@@ -1,43 +1,67 @@
-//! The fields of a span as Jaeger's UI and its query API write them.
+//! The fields of a Jaeger span: as its UI and its stores write them, and in the JSON of its protobuf and Thrift models.
 
-use super::Span;
-use super::fields::{Read, array, object, rows, significant, skip, value, values};
+use super::fields::{Read, array, object, plain, skip, value};
+use super::otlp::service;
+use super::{Span, Tags, common};
 use crate::import::json::Json;
 use crate::import::time::Unit;
 use std::collections::HashMap;
 
-/// Reads a span. Its service is a process id, unless the span has its own `process`.
-pub(super) fn read(mut span: Span, json: &mut Json<'_>) -> Read<Span> {
-    let (mut references, mut duration_us) = (Vec::new(), None);
-    object(json, &mut |json, key| {
+/// Reads a span; `None` for a store's other documents.
+pub(super) fn read(mut span: Span, json: &mut Json<'_>) -> Read<Option<Span>> {
+    common::read(&mut span, json, Unit::US, &mut |span, json, key| {
         match key {
-            "traceID" => span.trace = value(json)?,
-            "spanID" => span.id = value(json)?,
-            "operationName" => span.name = value(json)?,
-            "processID" => span.service = value(json)?,
-            "process" if json.peek() == Some(b'{') => [span.service] = values(json, ["serviceName"])?,
-            "startTime" => span.start_us = Unit::US.read(&value(json)?),
-            "duration" => duration_us = Unit::US.read(&value(json)?),
-            "references" => references = rows(json, ["traceID", "spanID"])?,
-            "tags" => array(json, &mut |json| values(json, ["key", "value"]).map(|[key, value]| span.tags.add(&key, &value)))?,
-            _ => skip(json)?,
+            "processid" => span.process = value(json)?,
+            "tags" if json.peek() == Some(b'[') => array(json, &mut |json| tag(json, &mut span.tags))?,
+            // Elasticsearch gets an @ for each dot in a key.
+            "tags" | "tag" => {
+                object(json, &mut |json, key| value(json).map(|value| span.tags.add(&key.replace('@', "."), &value)))?
+            }
+            _ => return Ok(false),
+        }
+        Ok(true)
+    })?;
+    span.kind = span.tags.get("span.kind").unwrap_or_default().to_owned();
+    span.duration_us.get_or_insert(0);
+    Ok((!span.id.is_empty() || span.start_us.is_some()).then_some(span))
+}
+
+/// Reads a tag. Protobuf has a member for each type, such as `vStr`, and writes either all zero values or none.
+fn tag(json: &mut Json<'_>, into: &mut Tags) -> Read<()> {
+    let (mut name, mut content, mut zero) = (String::new(), None, "");
+    object(json, &mut |json, key| {
+        let value = value(json)?;
+        match (&*plain(key), &*value) {
+            ("key", _) => name = value,
+            ("vtype" | "valuetype", "BOOL" | "bool" | "1") => zero = "false",
+            ("vtype" | "valuetype", "INT64" | "int64" | "FLOAT64" | "float64" | "LONG" | "DOUBLE" | "2" | "3") => zero = "0",
+            ("vtype" | "valuetype", _) | (_, "") => {}
+            ("value" | "vstr" | "valuestring", _) => content = Some(value),
+            (key, written) if key.starts_with('v') && !matches!(written, "0" | "0.0" | "false") => content = Some(value),
+            _ => {}
         }
         Ok(())
     })?;
-    for [trace, id] in references {
-        if trace.is_empty() || significant(&trace) == significant(&span.trace) {
-            span.parents.push(id);
-        } else {
-            span.links.push([trace, id]);
-        }
-    }
-    let kind = span.tags.get("span.kind").unwrap_or_default().to_owned();
-    Ok(Span { kind, duration_us: duration_us.or(Some(0)), ..span })
+    into.add(&name, content.as_deref().unwrap_or(zero));
+    Ok(())
 }
 
-/// Reads a trace's service names by process id.
+/// Reads a trace's service names by process id: an object, or protobuf's array of pairs.
 pub(super) fn processes(json: &mut Json<'_>) -> Read<HashMap<String, String>> {
     let mut services = HashMap::new();
-    object(json, &mut |json, id| values(json, ["serviceName"]).map(|[service]| _ = services.insert(id.to_owned(), service)))?;
+    if json.peek() == Some(b'{') {
+        object(json, &mut |json, id| service(json).map(|service| _ = services.insert(id.to_owned(), service)))?;
+        return Ok(services);
+    }
+    array(json, &mut |json| {
+        let (mut id, mut name) = (String::new(), None);
+        object(json, &mut |json, key| match &*plain(key) {
+            "processid" => value(json).map(|value| id = value),
+            "process" => service(json).map(|service| name = Some(service)),
+            _ => skip(json),
+        })?;
+        services.extend(name.map(|name| (id, name)));
+        Ok(())
+    })?;
     Ok(services)
 }

@@ -1,14 +1,16 @@
 //! Reads the JSON of tracing systems. A trace is an execution, a service is a host, and a span has a start and an end event.
 //!
-//! `layout` recognizes a file, and [`Reader`] walks through it. `jaeger`, `zipkin` and `otlp` read the fields of one span. When
+//! `layout` recognizes a file, and [`Reader`] walks through it. `jaeger`, `zipkin` and `otlp` read one span, with `common`. When
 //! all files are read, `family` finds each span's parents and [`Events`] turns the spans into events.
 
+mod common;
 mod events;
 mod family;
 mod fields;
 mod jaeger;
 mod layout;
 mod otlp;
+mod times;
 mod zipkin;
 
 pub(super) use events::Events;
@@ -24,6 +26,8 @@ use std::collections::HashMap;
 
 /// The number of spans or tokens handled between checks of the time budget.
 const SLICE: usize = 32;
+/// The depth down to which spans are looked for outside their list. It keeps reading linear.
+const DEPTH_MAX: usize = 6;
 
 /// A span of any format. A text that the file does not give is empty.
 #[derive(Clone, Debug, Default)]
@@ -34,6 +38,8 @@ pub(super) struct Span {
     id: String,
     name: String,
     service: String,
+    /// The id under which Jaeger lists the service.
+    process: String,
     /// `client`, `server`, `producer`, `consumer` or `internal`.
     kind: String,
     start_us: Option<u64>,
@@ -44,6 +50,10 @@ pub(super) struct Span {
     /// The trace ids and span ids of related spans, which may or may not be causes.
     links: Vec<[String; 2]>,
     tags: Tags,
+    /// The key of a parent or a time that could not be read.
+    unread: Option<String>,
+    /// An unknown key that may hold the service. It matters only if nothing else names one.
+    unread_service: Option<String>,
 }
 
 /// Keys with values. They share one allocation, because the tags of all spans are kept until the last file is read.
@@ -88,13 +98,15 @@ pub(super) struct Reader {
     open: Vec<usize>,
     /// The depth of the key that holds the spans, while its value is read.
     list_depth: Option<usize>,
-    /// Service names by process id, which is empty for an OTLP resource. They apply to the object at `services_depth`.
+    /// Service names by process id, which is empty for a resource or a batch. They apply to the object at `services_depth`.
     services: HashMap<String, String>,
     services_depth: usize,
     /// The number of spans that `services` was applied to.
     named: usize,
-    /// True until a span or a syntax error is found.
-    empty: bool,
+    /// The number of spans in this file so far.
+    count: usize,
+    /// True after a syntax error.
+    broken: bool,
     skipped: Skipped,
 }
 
@@ -109,21 +121,30 @@ impl Reader {
             services: HashMap::new(),
             services_depth: 0,
             named: 0,
-            empty: true,
+            count: 0,
+            broken: false,
             skipped: Skipped::default(),
         }
     }
 
+    /// The format of the span that begins here. Unless the list is called `spans`, its key may be one of many, such as a trace id.
+    fn span_at(&self, rest: &str) -> Option<Format> {
+        if self.list_depth.is_some() {
+            return rest.starts_with('{').then_some(self.layout.format);
+        }
+        (self.layout.list.as_deref() != Some("spans") && self.open.len() <= DEPTH_MAX).then(|| Format::of_span(rest))?
+    }
+
     /// Reads one span, or one token of the JSON around the spans.
-    fn token(&mut self, json: &mut Json<'_>, spans: &mut Vec<Span>) -> Result<(), Unexpected> {
-        if self.list_depth.is_some() && json.peek() == Some(b'{') {
+    fn token(&mut self, rest: &str, json: &mut Json<'_>, spans: &mut Vec<Span>) -> Result<(), Unexpected> {
+        if let Some(format) = self.span_at(rest) {
             let (span, before) = (Span { at: self.at + json.position() as u32, ..Span::default() }, spans.len());
-            match self.layout.format {
-                Format::Jaeger => spans.push(jaeger::read(span, json)?),
+            match format {
+                Format::Jaeger => spans.extend(jaeger::read(span, json)?),
                 Format::Zipkin => spans.extend(zipkin::read(span, json)?),
                 Format::Otlp => spans.extend(otlp::read(span, json)?),
             }
-            self.empty &= spans.len() == before;
+            self.count += spans.len() - before;
         } else if json.take(b'{') || json.take(b'[') {
             self.open.push(spans.len());
             return Ok(());
@@ -143,9 +164,11 @@ impl Reader {
     }
 
     fn key(&mut self, key: &str, json: &mut Json<'_>) -> Result<(), Unexpected> {
-        match (self.layout.format, key) {
-            (Format::Jaeger, "processes") => self.services = jaeger::processes(json)?,
-            (Format::Otlp, "resource") => self.services = HashMap::from([(String::new(), otlp::service(json)?)]),
+        match (self.layout.format, &*fields::plain(key)) {
+            (Format::Jaeger, "processes" | "processmap") => self.services = jaeger::processes(json)?,
+            (Format::Otlp, "resource") | (Format::Jaeger, "process") => {
+                self.services = HashMap::from([(String::new(), otlp::service(json)?)])
+            }
             _ => {
                 self.list_depth = self.list_depth.or((self.layout.list.as_deref() == Some(key)).then_some(self.open.len()));
                 return Ok(());
@@ -160,7 +183,7 @@ impl Reader {
         let services = std::mem::take(&mut self.services);
         let Some(first) = self.open.get(std::mem::take(&mut self.services_depth).wrapping_sub(1)) else { return };
         for span in &mut spans[self.named.max(*first)..] {
-            if let Some(service) = services.get(&span.service) {
+            if let Some(service) = services.get(&span.process).filter(|_| span.service.is_empty()) {
                 span.service.clone_from(service);
             }
         }
@@ -177,16 +200,49 @@ impl Reader {
         } else if self.open.is_empty() && !begins_json(rest) {
             self.skipped.add(text.line_of(self.at));
             self.at += rest.find('\n').unwrap_or(rest.len()) as u32;
-        } else if let Err(wrong) = self.token(&mut json, &mut into.spans) {
+        } else if let Err(wrong) = self.token(rest, &mut json, &mut into.spans) {
             let finding = Finding::error("span-json", &[("expected", wrong.expected)]);
             into.findings.push(text.locate(finding, self.at + wrong.at as u32));
             self.name_services(&mut into.spans);
-            self.empty = false;
+            self.broken = true;
             return false;
         } else {
             self.at += json.position() as u32;
         }
         true
+    }
+
+    /// Reports how the file was read. Takes its spans back if one of them has lost a parent, a time or its service.
+    fn finish(&self, text: &Text, into: &mut Executions) {
+        let first = into.spans.len() - self.count;
+        let spans = &mut into.spans[first..];
+        for span in spans.iter_mut().filter(|span| span.service.is_empty()) {
+            // A file that is cut off has its error already, and shows the ids of its processes.
+            span.service = span.tags.get("service.name").unwrap_or(if self.broken { &span.process } else { "" }).to_owned();
+        }
+        if let Some(loss) = spans.iter().find_map(|span| Some(text.locate(span.loss()?, span.at))) {
+            into.findings.push(loss);
+            return into.spans.truncate(first);
+        }
+        let (format, file) = ([("format", self.layout.format.name())], text.source(text.line_of(self.at.saturating_sub(1))).0);
+        let is_empty = spans.is_empty() && !self.broken;
+        let finding = if is_empty { Finding::error("no-spans", &format) } else { Finding::notice("spans", &format) };
+        into.findings.push(finding.in_file(file));
+        if spans.len() > 1 && spans.iter().all(|span| matches!(&*span.service, "" | events::UNKNOWN_SERVICE)) {
+            into.findings.push(Finding::notice("span-no-service", &[]).in_file(file));
+        }
+        into.findings.extend(self.skipped.finding(text));
+    }
+}
+
+impl Span {
+    /// The error for a span that could not be read whole.
+    fn loss(&self) -> Option<Finding> {
+        if self.service.is_empty() && !self.process.is_empty() {
+            return Some(Finding::error("span-process", &[("id", &self.process)]));
+        }
+        let key = self.unread.as_ref().or(self.unread_service.as_ref().filter(|_| self.service.is_empty()))?;
+        Some(Finding::error("span-unread", &[("key", key)]))
     }
 }
 
@@ -207,10 +263,7 @@ impl FormatReader for Reader {
                 return false;
             }
         }
-        let format = [("format", self.layout.format.name())];
-        let finding = if self.empty { Finding::error("no-spans", &format) } else { Finding::notice("spans", &format) };
-        into.findings.push(finding.in_file(text.source(text.line_of(self.at.saturating_sub(1))).0));
-        into.findings.extend(self.skipped.finding(text));
+        self.finish(text, into);
         true
     }
 

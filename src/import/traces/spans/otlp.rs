@@ -1,79 +1,47 @@
-//! The fields of an OpenTelemetry span: in OTLP/JSON, and as the console exporters of Python and Go print them.
+//! The fields of an OpenTelemetry span: in OTLP/JSON, in the documents of stores, and as console exporters print them.
 
-use super::fields::{Read, array, object, plain, rows, skip, value, values};
-use super::{Span, Tags};
+use super::fields::{Read, array, context, object, plain, rows, skip, value, values};
+use super::{Span, Tags, common};
 use crate::import::json::Json;
-use crate::import::time::{self, Unit};
-use base64::engine::general_purpose::{GeneralPurpose, NO_PAD};
-use base64::{Engine, alphabet};
+use crate::import::time::Unit;
 
 /// The kinds of span, which are numbered from 1.
 const KINDS: [&str; 5] = ["internal", "server", "client", "producer", "consumer"];
 
 /// Reads a span; `None` for the metrics and log records that a console exporter prints between spans.
 pub(super) fn read(mut span: Span, json: &mut Json<'_>) -> Read<Option<Span>> {
-    let mut end_us = None;
-    object(json, &mut |json, key| {
-        match plain(key).as_str() {
-            "traceid" => span.trace = id(json)?,
-            "spanid" => span.id = id(json)?,
-            "context" | "spancontext" => [span.trace, span.id] = context(json)?,
-            "parentspanid" | "parentid" => span.parents = vec![id(json)?],
-            "parent" => span.parents = context(json)?[1..].to_vec(),
-            "name" => span.name = value(json)?,
+    common::read(&mut span, json, Unit::NS, &mut |span, json, key| {
+        match key {
+            "context" | "spancontext" if span.id.is_empty() => [span.trace, span.id] = context(json)?,
             "kind" | "spankind" => span.kind = kind(&value(json)?).to_owned(),
-            "starttimeunixnano" | "starttime" => span.start_us = time_us(json)?,
-            "endtimeunixnano" | "endtime" => end_us = time_us(json)?,
-            "resource" => span.service = service(json)?,
-            "attributes" => attributes(json, &mut span.tags)?,
+            "attributes" | "spanattributes" | "tags" => attributes(json, &mut span.tags)?,
             "links" => array(json, &mut |json| context(json).map(|link| span.links.push(link)))?,
             "events" => span.tags.add_given("events", &rows(json, ["name"])?.into_flattened().join(", ")),
             "status" => span.tags.add_given("error", &error(json)?),
-            _ => skip(json)?,
+            _ => return Ok(false),
         }
-        Ok(())
+        Ok(true)
     })?;
-    span.duration_us = end_us.zip(span.start_us).map(|(end_us, start_us)| end_us.saturating_sub(start_us));
-    Ok((!span.name.is_empty() || span.start_us.is_some()).then_some(span))
+    let signs = [!span.id.is_empty(), !span.name.is_empty(), span.duration_us.is_some(), !span.parents.is_empty()];
+    Ok((signs.into_iter().filter(|sign| *sign).count() >= 2).then_some(span))
 }
 
-/// Reads a resource and returns its service name. Go prints only the attributes, and so did early versions of Python.
+/// Reads a resource, or a process of Jaeger, and returns its service name. Some exporters print only the attributes.
 pub(super) fn service(json: &mut Json<'_>) -> Read<String> {
     let mut all = Tags::default();
     if json.peek() == Some(b'[') {
         attributes(json, &mut all)?;
     } else {
-        object(json, &mut |json, key| match key {
-            "attributes" => attributes(json, &mut all),
-            _ => value(json).map(|value| all.add(key, &value)),
+        object(json, &mut |json, key| match plain(key).ends_with("attributes") {
+            true => attributes(json, &mut all),
+            false => value(json).map(|value| all.add(key, &value)),
         })?;
     }
-    Ok(all.get("service.name").unwrap_or(super::events::UNKNOWN_SERVICE).to_owned())
-}
-
-/// Reads an id as hex digits. Tempo and protobuf's own JSON write its 8 or 16 bytes in base64.
-fn id(json: &mut Json<'_>) -> Read<String> {
-    let id = value(json)?;
-    Ok(hex_of_base64(&id).unwrap_or_else(|| id.trim_start_matches("0x").to_ascii_lowercase()))
-}
-
-fn hex_of_base64(id: &str) -> Option<String> {
-    const BASE64: GeneralPurpose = GeneralPurpose::new(&alphabet::STANDARD, NO_PAD.with_decode_allow_trailing_bits(true));
-    let digits = id.strip_suffix("==").filter(|_| id.len() == 24).or(id.strip_suffix('=').filter(|_| id.len() == 12))?;
-    let bytes = BASE64.decode(digits.replace('-', "+").replace('_', "/")).ok()?;
-    Some(bytes.iter().flat_map(|byte| [byte >> 4, byte & 15]).filter_map(|digit| char::from_digit(digit.into(), 16)).collect())
-}
-
-/// Reads the trace id and the span id of a context, or of a link, which may wrap them in a context.
-fn context(json: &mut Json<'_>) -> Read<[String; 2]> {
-    let mut ids = [String::new(), String::new()];
-    let mut member = |json: &mut Json<'_>, key: &str| match plain(key).as_str() {
-        "traceid" => id(json).map(|id| ids[0] = id),
-        "spanid" => id(json).map(|id| ids[1] = id),
-        _ => skip(json),
-    };
-    object(json, &mut |json, key| if plain(key).ends_with("context") { object(json, &mut member) } else { member(json, key) })?;
-    Ok(ids)
+    let named = all.iter().find(|(key, _)| matches!(&*plain(key), "servicename" | "attributesservicename"));
+    let name = named.map(|(_, name)| name).or(all.get("service")).unwrap_or(super::events::UNKNOWN_SERVICE);
+    // Elasticsearch nests the key, as `{"service": {"name": …}}`, and an object of attributes may have typed values.
+    let nested = values(&mut Json::new(name), ["name", "stringValue"]).ok().map(|names| names.concat());
+    Ok(nested.filter(|name| !name.is_empty()).unwrap_or_else(|| name.to_owned()))
 }
 
 /// The kind that is written as `2`, `SPAN_KIND_SERVER` or `SpanKind.SERVER`.
@@ -81,12 +49,6 @@ fn kind(written: &str) -> &'static str {
     let name = plain(written);
     let numbered = written.parse().ok().and_then(|number: usize| KINDS.get(number.checked_sub(1)?));
     numbered.or_else(|| KINDS.iter().find(|kind| name.ends_with(**kind))).copied().unwrap_or_default()
-}
-
-/// Reads nanoseconds or a date. Zero means that the time is not set.
-fn time_us(json: &mut Json<'_>) -> Read<Option<u64>> {
-    let time = value(json)?;
-    Ok(Unit::NS.read(&time).or_else(|| time::whole(&time)).filter(|_| time != "0"))
 }
 
 /// Reads a status. Returns the message of an error, or `true` if it has none, and nothing for any other status.
@@ -100,12 +62,18 @@ fn error(json: &mut Json<'_>) -> Read<String> {
     })
 }
 
-/// Reads attributes: an array of keys with typed values, or an object.
+/// Reads attributes: an array of keys with typed values, an array of pairs, or an object.
 fn attributes(json: &mut Json<'_>, into: &mut Tags) -> Read<()> {
     if json.peek() == Some(b'{') {
         return object(json, &mut |json, key| value(json).map(|value| into.add(key, &value)));
     }
     array(json, &mut |json| {
+        if json.peek() == Some(b'[') {
+            let mut pair = Vec::new();
+            array(json, &mut |json| value(json).map(|part| pair.push(part)))?;
+            pair.chunks_exact(2).for_each(|pair| into.add(&pair[0], &pair[1]));
+            return Ok(());
+        }
         let (mut name, mut content) = (String::new(), String::new());
         object(json, &mut |json, key| match key {
             "key" | "Key" => value(json).map(|key| name = key),

@@ -1,7 +1,7 @@
 //! The fields of a Zipkin span, in versions 2 and 1 of its API.
 
-use super::Span;
 use super::fields::{Read, array, object, skip, value, values};
+use super::{Span, common};
 use crate::import::json::Json;
 use crate::import::time::Unit;
 
@@ -23,24 +23,21 @@ struct Annotation {
 /// Reads a record. In version 1, it can hold the spans of both a client and its server.
 pub(super) fn read(mut span: Span, json: &mut Json<'_>) -> Read<Vec<Span>> {
     let (mut timed, mut binary, mut shared) = (Vec::new(), Vec::new(), false);
-    object(json, &mut |json, key| {
+    common::read(&mut span, json, Unit::US, &mut |span, json, key| {
         match key {
-            "traceId" | "trace_id" => span.trace = value(json)?,
-            "id" => span.id = value(json)?,
-            "parentId" | "parent_id" => span.parents = vec![value(json)?],
-            "name" => span.name = value(json)?,
-            "kind" => span.kind = value(json)?.to_ascii_lowercase(),
+            "kind" => span.kind = kind(&value(json)?),
             "shared" => shared = value(json)? == "true",
-            "timestamp" => span.start_us = Unit::US.read(&value(json)?).filter(|us| *us > 0),
-            "duration" => span.duration_us = Unit::US.read(&value(json)?),
-            "localEndpoint" | "local_endpoint" => span.service = endpoint(json)?,
-            "remoteEndpoint" | "remote_endpoint" => span.tags.add_given("peer.service", &endpoint(json)?),
+            "localendpoint" if json.peek() == Some(b'{') => span.service = endpoint(json)?,
+            "localendpointservicename" => span.service = value(json)?,
+            "remoteendpoint" => span.tags.add_given("peer.service", &endpoint(json)?),
             "tags" => object(json, &mut |json, key| value(json).map(|value| span.tags.add(key, &value)))?,
             "annotations" => timed = annotations(json)?,
-            "binaryAnnotations" => binary = annotations(json)?,
-            _ => skip(json)?,
+            "binaryannotations" => binary = annotations(json)?,
+            // Elasticsearch's index has this time even for a part of a span.
+            "timestampmillis" => skip(json)?,
+            _ => return Ok(false),
         }
-        Ok(())
+        Ok(true)
     })?;
     if span.id.is_empty() {
         return Ok(Vec::new());
@@ -51,6 +48,12 @@ pub(super) fn read(mut span: Span, json: &mut Json<'_>) -> Read<Vec<Span>> {
     annotate(&mut span, &timed, binary);
     let sides: Vec<Span> = SIDES.iter().filter_map(|marks| side(&span, &timed, *marks)).collect();
     Ok(if sides.is_empty() { vec![span] } else { sides })
+}
+
+/// The kind that is written as `SERVER`, or as protobuf's number.
+fn kind(written: &str) -> String {
+    let numbered = written.parse().ok().and_then(|number: usize| SIDES.get(number.checked_sub(1)?));
+    numbered.map_or(written, |(kind, ..)| kind).to_ascii_lowercase()
 }
 
 /// Reads an endpoint's service name, or else its address.
@@ -67,7 +70,7 @@ fn annotations(json: &mut Json<'_>) -> Read<Vec<Annotation>> {
             "key" => value(json).map(|key| one.key = key),
             "value" => value(json).map(|value| one.value = value),
             "timestamp" => value(json).map(|time| one.at_us = Unit::US.read(&time)),
-            "endpoint" => endpoint(json).map(|service| one.service = service),
+            "endpoint" | "host" => endpoint(json).map(|service| one.service = service),
             _ => skip(json),
         })?;
         all.push(one);

@@ -2,13 +2,15 @@
 
 use crate::import::json::Json;
 use crate::import::time::{self, Unit};
-use crate::import::traces::prefix_words::{is_level, is_level_and_date, is_level_letter, is_source};
+use crate::import::traces::prefix_words::{is_component, is_level, is_level_and_date, is_level_letter, is_source};
 use std::borrow::Cow;
 
 /// The maximum number of parts of a prefix.
 const PARTS_MAX: usize = 12;
-/// The keys of the message in zap, hclog, Docker's log files and journald.
-pub(super) const MESSAGE_KEYS: [&str; 4] = ["msg", "@message", "log", "MESSAGE"];
+/// The keys of the message in zap, hclog, Docker's log files, journald, TiKV and tracing.
+pub(super) const MESSAGE_KEYS: [&str; 5] = ["msg", "@message", "log", "MESSAGE", "message"];
+/// The first words of messages that look like a component.
+const MESSAGE_STARTS: [&str; 5] = ["raft.node:", "newRaft:", "[logterm:", "[term:", "[commit:"];
 
 #[derive(Default)]
 pub(super) struct Envelope {
@@ -25,7 +27,7 @@ pub(super) struct Envelope {
 impl Envelope {
     /// `None` if the line has no time, level or component, like a banner or a stack trace.
     pub(super) fn open(line: &str) -> Option<Envelope> {
-        let mut envelope = Envelope { message: line.to_owned(), ..Envelope::default() };
+        let mut envelope = Envelope::bare(line);
         // A collector's JSON may hold the server's JSON.
         for _ in 0..3 {
             let written = std::mem::take(&mut envelope.message);
@@ -44,6 +46,11 @@ impl Envelope {
         (envelope.at_us.is_some() || envelope.has_logger()).then_some(envelope)
     }
 
+    /// A line without a known prefix.
+    pub(super) fn bare(line: &str) -> Envelope {
+        Envelope { message: line.trim().to_owned(), ..Envelope::default() }
+    }
+
     fn has_logger(&self) -> bool {
         !self.level.is_empty() || !self.component.is_empty()
     }
@@ -60,14 +67,15 @@ impl Envelope {
     fn stamp<'a>(&mut self, text: &'a str) -> Option<&'a str> {
         // etcd 3.4 writes "raft" directly before the date, and rqlite "[raft]".
         let stamp = ["raft", "[raft]"].iter().find_map(|name| text.strip_prefix(name));
+        // env_logger's bracket closes only after the level and the module.
+        let written = stamp.or(text.strip_prefix('[').filter(|_| time::leading(text).is_none())).unwrap_or(text);
         // A member id that has only digits is no Unix time.
-        let written = stamp.unwrap_or(text);
         let (at_us, length) = time::leading(written).filter(|(_, length)| written[..*length].contains([':', '.']))?;
         self.at_us = Some(at_us);
         if stamp.is_some() {
             self.component = "raft".to_owned();
         }
-        Some(&written[length..])
+        Some(written[length..].trim_start_matches(':'))
     }
 
     /// Reads a level, a place in the program or a component.
@@ -87,7 +95,9 @@ impl Envelope {
             && (first != name.to_lowercase() || text[first.len()..].starts_with('\t'))
         {
             self.level = name.to_owned();
-        } else if is_name && (first.ends_with(':') || is_source(split(rest).0)) && name != "raft.node" {
+        } else if name.contains("::") && is_component(name) && self.component.is_empty() {
+            self.component = name.to_owned();
+        } else if is_name && (first.ends_with(':') || is_source(split(rest).0)) && !MESSAGE_STARTS.contains(&first) {
             (self.component.is_empty() || name == "raft").then(|| self.component = name.to_owned())?;
         } else if !is_source(first) || text.starts_with('{') || first.contains('=') {
             return None;
@@ -119,11 +129,16 @@ impl Envelope {
         Some(rest)
     }
 
-    fn json(&mut self, text: &str) -> Option<()> {
+    fn json<'a>(&mut self, text: &'a str) -> Option<()> {
         let mut members = Vec::new();
-        let read = Json::new(text).object(|json, key, _| {
-            members.push((key, if json.peek() == Some(b'"') { json.string()? } else { json.any()?.into() }));
-            Ok(())
+        let mut member = |json: &mut Json<'a>, key: Cow<'a, str>, _: usize| {
+            let value = if json.peek() == Some(b'"') { json.string() } else { json.any().map(Cow::from) };
+            value.map(|value| members.push((key, value)))
+        };
+        // tracing puts the message into `fields`.
+        let read = Json::new(text).object(|json, key, at| match key == "fields" && json.peek() == Some(b'{') {
+            true => json.object(&mut member),
+            false => member(json, key, at),
         });
         read.ok().and_then(|()| self.members(&members))
     }
@@ -144,7 +159,7 @@ impl Envelope {
     }
 
     fn members(&mut self, members: &[(Cow<'_, str>, Cow<'_, str>)]) -> Option<()> {
-        let (message_key, message) = members.iter().find(|(key, _)| MESSAGE_KEYS.contains(&&**key))?;
+        let (message_key, message) = MESSAGE_KEYS.iter().find_map(|wanted| members.iter().find(|(key, _)| key == wanted))?;
         self.message = message.trim_end().to_owned();
         let mut separator = ": ";
         for (key, value) in members.iter().filter(|(key, _)| key != message_key) {

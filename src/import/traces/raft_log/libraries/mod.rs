@@ -1,11 +1,14 @@
-//! Reads the logs of servers that use etcd's or HashiCorp's Raft library. See `docs/raft-logs.md`.
+//! Reads the logs of servers that use etcd's, HashiCorp's or TiKV's Raft library. See `docs/raft-logs.md`.
 //!
 //! The wording is fixed, so the facts are exact. Servers have their own clocks, so nothing here compares times across servers.
 
 mod envelope;
 mod etcd;
+mod groups;
 mod hashicorp;
+mod raft_rs;
 mod servers;
+pub(super) mod slog;
 
 use super::prefix::{heading, without_colors};
 use super::{LEADER, LIBRARY, RESTART, ROLE, TERM, VOTE, VOTER, unread};
@@ -22,7 +25,7 @@ const SEARCH_MAX: usize = 4 << 20;
 /// Detection parses this many lines for each marker.
 const TRIES_MAX: usize = 200;
 /// Parts of the lines that detection parses.
-const MARKERS: [&str; 4] = [" at term ", "[term: ", "entering ", "lection won"];
+const MARKERS: [&str; 5] = [" at term ", "[term: ", "entering ", "lection won", "raft_id"];
 /// The number of lines at the start of a file in which JSON or a test's heading is looked for.
 const HEAD: usize = 20;
 
@@ -30,6 +33,7 @@ const HEAD: usize = 20;
 enum Library {
     Etcd,
     Hashicorp,
+    RaftRs,
 }
 
 /// What one line states.
@@ -37,6 +41,9 @@ enum Library {
 struct Statement {
     /// The server that logs the line.
     server: Option<String>,
+    /// True if `server` is the id by which other servers of the crate `raft` know it, and not a tag.
+    has_id: bool,
+    /// The cluster or the Raft group.
     cluster: Option<String>,
     role: Option<&'static str>,
     /// True if the line reports the count of votes that makes the server leader.
@@ -57,6 +64,7 @@ struct Statement {
 /// A vote request or its reply, as one end logs it.
 #[derive(Debug)]
 struct Ballot {
+    /// Empty for a request to all servers.
     peer: String,
     term: u64,
     reply: bool,
@@ -98,11 +106,10 @@ pub(in crate::import::traces) struct Reader {
     collected: Vec<Record>,
     /// The records that are left to add, last first.
     waiting: Vec<Record>,
-    /// Each server's cluster. Empty unless the log names several clusters.
-    clusters: BTreeMap<String, String>,
+    headings: slog::Headings,
     skipped: Skipped,
-    /// The lines that may hide a leader or a vote.
-    unread: Vec<u32>,
+    /// The lines that may hide a leader or a vote, each with its cluster if that is known.
+    unread: BTreeMap<u32, Option<String>>,
 }
 
 /// Whether a file starts with a logger's JSON lines, which the reader of JSON events would take otherwise.
@@ -124,10 +131,9 @@ impl Reader {
             let lines = searched.match_indices(marker).take(TRIES_MAX).map(|(at, _)| text.line_of(at as u32));
             lines.filter(move |line| std::mem::replace(&mut previous, *line) != *line)
         });
-        let library = marked.filter_map(|line| Envelope::open(&without_colors(text.line(line)))).find_map(|envelope| {
-            let hashicorp = || hashicorp::recognizes(&envelope, has_tests).then_some(Library::Hashicorp);
-            etcd::recognizes(&envelope, has_tests).then_some(Library::Etcd).or_else(hashicorp)
-        })?;
+        let library = marked.filter_map(|line| Library::of(&cleaned(text.line(line)), has_tests));
+        // The reader of the crate `raft` also reads the lines of etcd among them.
+        let library = library.min_by_key(|library| *library != Library::RaftRs)?;
         Some(Reader {
             library,
             lines: Lines::of(text.all()),
@@ -136,30 +142,34 @@ impl Reader {
             only_file: only_file.to_owned(),
             collected: Vec::new(),
             waiting: Vec::new(),
-            clusters: BTreeMap::new(),
+            headings: slog::Headings::default(),
             skipped: Skipped::default(),
-            unread: Vec::new(),
+            unread: BTreeMap::new(),
         })
     }
 
     fn collect(&mut self, text: &Text, line: u32, into: &mut Executions) {
-        let written = without_colors(text.line(line));
-        let bare = || Envelope { message: written.trim().to_owned(), ..Envelope::default() };
-        let (is_logged, envelope) = Envelope::open(&written).map_or_else(|| (false, bare()), |envelope| (true, envelope));
+        let (written, (path, own_line)) = (cleaned(text.line(line)), text.source(line));
+        let opened = Envelope::open(&written);
+        let (is_logged, envelope) = (opened.is_some(), opened.unwrap_or_else(|| Envelope::bare(&written)));
         let statement = match self.library {
             Library::Etcd => etcd::read(&envelope),
             Library::Hashicorp => hashicorp::read(&envelope),
+            Library::RaftRs => {
+                let Some(whole) = self.headings.complete(line - own_line, &written) else { return };
+                raft_rs::read(&whole, &envelope)
+            }
         };
-        if !statement.has_facts() && self.library.has_fact_in(&written) {
-            self.unread.push(line);
+        let is_skipped = !is_logged && statement.server.is_none();
+        if (is_skipped || !statement.has_facts()) && self.library.has_fact_in(&written) {
+            self.unread.insert(line, None);
         }
-        if !is_logged && statement.server.is_none() {
-            return if written.trim().is_empty() {
-            } else {
-                self.skipped.add(line)
-            };
+        if is_skipped {
+            if !written.trim().is_empty() {
+                self.skipped.add(line);
+            }
+            return;
         }
-        let (path, own_line) = text.source(line);
         let stream = *self.numbers.entry((line - own_line, envelope.origin.clone())).or_insert_with(|| {
             let file = host_of_file(path.unwrap_or(&self.only_file));
             let name = if envelope.origin.is_empty() { file } else { &envelope.origin }.to_owned();
@@ -175,24 +185,22 @@ impl Reader {
     /// Turns the collected records into each server's sequence of events.
     fn arrange(&mut self) {
         let mut records = std::mem::take(&mut self.collected);
-        self.unread.extend(servers::attribute(&mut records, &self.streams));
-        let mut servers: BTreeMap<String, Vec<Record>> = BTreeMap::new();
+        let attribute = if self.library == Library::RaftRs { groups::attribute } else { servers::attribute };
+        self.unread.extend(attribute(&mut records, &self.streams).into_iter().map(|line| (line, None)));
+        let mut clusters: BTreeMap<Option<String>, BTreeMap<String, Vec<Record>>> = BTreeMap::new();
         for record in records {
-            let Some(server) = record.statement.server.clone() else {
+            let Statement { server: Some(server), cluster, .. } = &record.statement else {
                 self.skipped.add(record.line);
                 continue;
             };
-            if let Some(cluster) = &record.statement.cluster {
-                self.clusters.entry(server.clone()).or_insert_with(|| cluster.clone());
-            }
-            servers.entry(server).or_default().push(record);
+            self.unread.entry(record.line).and_modify(|own| own.clone_from(cluster));
+            clusters.entry(cluster.clone()).or_default().entry(server.clone()).or_default().push(record);
         }
-        if self.clusters.values().min() == self.clusters.values().max() {
-            self.clusters.clear();
+        for servers in clusters.values_mut() {
+            servers.values_mut().for_each(|records| put_in_order(records));
+            link(servers);
         }
-        servers.values_mut().for_each(|records| put_in_order(records));
-        link(&mut servers, &self.clusters);
-        self.waiting = servers.into_values().flatten().rev().collect();
+        self.waiting = clusters.into_values().flat_map(BTreeMap::into_values).flatten().rev().collect();
     }
 
     fn add(&self, text: &Text, record: &Record, into: &mut Executions) {
@@ -209,7 +217,7 @@ impl Reader {
         ];
         let mut fields = vec![("level", record.level), ("component", record.component)];
         fields.extend(facts.into_iter().filter_map(|(name, value)| Some((name, into.texts.make(value?)))));
-        let (draft, clock_at) = (into.draft(self.clusters.get(host).map_or("", String::as_str)), text.line_start(*line));
+        let (draft, clock_at) = (into.draft(statement.cluster.as_deref().unwrap_or_default()), text.line_start(*line));
         draft.begin(host);
         if let Some((from, n)) = &record.cause {
             draft.clock(from, *n);
@@ -223,7 +231,14 @@ impl Reader {
     fn report(&self, text: &Text, into: &mut Executions) {
         into.findings.push(Finding::notice("raft-library", &[("library", self.library.name())]));
         into.findings.extend(self.skipped.finding_as("raft-no-server", text));
-        unread::report(&self.unread, text, &mut into.drafts);
+        let mut clusters: BTreeMap<Option<&str>, Vec<u32>> = BTreeMap::new();
+        self.unread.iter().for_each(|(line, cluster)| clusters.entry(cluster.as_deref()).or_default().push(*line));
+        for (cluster, lines) in clusters {
+            match cluster {
+                Some(name) => unread::report(&lines, text, std::slice::from_mut(into.draft(name))),
+                None => unread::report(&lines, text, &mut into.drafts),
+            }
+        }
     }
 }
 
@@ -251,16 +266,28 @@ impl FormatReader for Reader {
 }
 
 impl Library {
+    /// The library that has certainly written a line.
+    fn of(line: &str, has_tests: bool) -> Option<Library> {
+        match Envelope::open(line) {
+            None => raft_rs::recognizes(line, &Envelope::bare(line)).then_some(Library::RaftRs),
+            Some(envelope) if raft_rs::recognizes(line, &envelope) => Some(Library::RaftRs),
+            Some(envelope) if etcd::recognizes(&envelope, has_tests) => Some(Library::Etcd),
+            Some(envelope) => hashicorp::recognizes(&envelope, has_tests).then_some(Library::Hashicorp),
+        }
+    }
+
     fn name(self) -> &'static str {
         match self {
             Library::Etcd => "etcd",
             Library::Hashicorp => "hashicorp/raft",
+            Library::RaftRs => "raft-rs",
         }
     }
 
     /// Whether a line has the words of a victory or a vote anywhere, even behind an unknown prefix.
     fn has_fact_in(self, line: &str) -> bool {
         let phrases: &[&str] = match self {
+            Library::RaftRs => return raft_rs::has_fact_in(line),
             Library::Etcd => &["became leader at term", "cast MsgVote for", "] voted for "],
             Library::Hashicorp => {
                 &["entering leader state", "entering Leader state", "lection won", " vote granted:", "Vote granted from"]
@@ -274,6 +301,15 @@ impl Statement {
     fn has_facts(&self) -> bool {
         self.role.is_some() || self.vote.is_some() || self.voter.is_some()
     }
+}
+
+/// A line without colors, and without the no-break spaces of a copy from a web page. JSON may have both as escapes.
+fn cleaned(line: &str) -> String {
+    if line.is_ascii() && !line.contains("\\u00") {
+        return without_colors(line).into_owned();
+    }
+    let line = line.replace("\\u001b[", "\u{1b}[").replace("\\u00a0", " ").replace(['\u{a0}', '\u{202f}'], " ");
+    without_colors(&line).into_owned()
 }
 
 /// Sorts a server's records by time, because its files and excerpts come in any order. If the terms show that its clock was set
@@ -296,7 +332,7 @@ fn put_in_order(records: &mut [Record]) {
 }
 
 /// Joins each vote request and reply that was sent exactly once with the first line that receives it.
-fn link(servers: &mut BTreeMap<String, Vec<Record>>, clusters: &BTreeMap<String, String>) {
+fn link(servers: &mut BTreeMap<String, Vec<Record>>) {
     let mut sends = BTreeMap::new();
     for (server, records) in servers.iter() {
         for (n, Ballot { peer, term, reply }) in
@@ -308,8 +344,9 @@ fn link(servers: &mut BTreeMap<String, Vec<Record>>, clusters: &BTreeMap<String,
     for (server, records) in servers.iter_mut() {
         for record in records {
             let Some(Ballot { peer, term, reply }) = record.statement.received.take() else { continue };
-            let n = sends.remove(&(peer.clone(), server.clone(), term, reply)).flatten();
-            record.cause = n.filter(|_| clusters.get(&peer) == clusters.get(server)).map(|n| (peer, n));
+            let broadcast = sends.get(&(peer.clone(), String::new(), term, reply)).copied().flatten();
+            let n = sends.entry((peer.clone(), server.clone(), term, reply)).or_insert(broadcast).take();
+            record.cause = n.map(|n| (peer, n));
         }
     }
 }

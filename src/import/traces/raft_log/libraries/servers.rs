@@ -34,7 +34,23 @@ pub(super) fn attribute(records: &mut [Record], streams: &[Stream]) -> Vec<u32> 
             candidates.remove(server);
         }
     }
+    assign_clusters(records);
     doubts(records)
+}
+
+/// Gives all records of a server the first cluster that it names, or none if the log has only one cluster.
+fn assign_clusters(records: &mut [Record]) {
+    let mut clusters = BTreeMap::new();
+    for Record { statement, .. } in records.iter_mut() {
+        if let (Some(cluster), Some(server)) = (statement.cluster.take(), &statement.server) {
+            clusters.entry(server.clone()).or_insert(cluster);
+        }
+    }
+    if clusters.values().min() != clusters.values().max() {
+        for Record { statement, .. } in records {
+            statement.cluster = statement.server.as_ref().and_then(|server| clusters.get(server)).cloned();
+        }
+    }
 }
 
 /// The one server of each stream; `None` if it has several, or is another program's part of a shared file.
