@@ -56,7 +56,7 @@ fn texts_use_the_words_of_the_field() {
 }
 
 /// Names that the code once used, and the field's term for each.
-const OLD_NAMES: [(&str, &str); 23] = [
+const OLD_NAMES: [(&str, &str); 24] = [
     ("Fall|Falls|fall", "violation"),
     ("Witness", "evidence"),
     ("Portrait", "NodeDisplay"),
@@ -77,6 +77,7 @@ const OLD_NAMES: [(&str, &str); 23] = [
     ("Life", "LeaseState, incarnation"),
     ("Thing|thing|Spot|Look", "Selectable, Placement, ViewInput"),
     ("Shelf", "Category"),
+    ("Books|books|Trail|Visits", "ConsumerState, EventTrace, ConsumerDeliveries"),
     ("Usual", "DefaultValue"),
     ("Standing", "ModelStatus"),
     ("islands|everyday|bare", "sides, routine_events, clock_lines"),

@@ -30,19 +30,19 @@ pub(super) fn mode(run: &dyn Run) -> Option<&'static Mode> {
 pub(super) fn commands(run: &dyn Run, lang: Lang) -> Vec<CommandGroup> {
     let Some(world) = CheckedWorld::<EventBus>::of(run).map(CheckedWorld::world) else { return Vec::new() };
     let Role::Bus(bus) = &world.core(BUS).0 else { return Vec::new() };
-    let offer = Offer { run, world, design: &world.deployment().design, bus, lang };
+    let builder = CommandBuilder { run, world, design: &world.deployment().design, bus, lang };
     let group = |id, commands| {
         let title = words::format(lang, &format!("bus.commands.{id}"), &[]);
         CommandGroup { id, title, featured: false, sample_event: None, commands }
     };
     vec![
-        CommandGroup { featured: true, sample_event: Some(offer.sample_event()), ..group("edit-rule", offer.edits()) },
-        CommandGroup { featured: true, ..group("poison", Vec::from_iter(offer.poison())) },
-        group("replay", offer.replays()),
-        group("redrive", offer.redrives()),
-        group("fail", offer.failures()),
-        group("decline", offer.refusals()),
-        group("repair", offer.repairs()),
+        CommandGroup { featured: true, sample_event: Some(builder.sample_event()), ..group("edit-rule", builder.edits()) },
+        CommandGroup { featured: true, ..group("poison", Vec::from_iter(builder.poison())) },
+        group("replay", builder.replays()),
+        group("redrive", builder.redrives()),
+        group("fail", builder.failures()),
+        group("decline", builder.refusals()),
+        group("repair", builder.repairs()),
     ]
 }
 
@@ -55,7 +55,7 @@ pub(super) fn prefill(run: &dyn Run, verb: &str) -> Prefill {
 }
 
 /// The run at the cursor, from which the commands follow.
-struct Offer<'a> {
+struct CommandBuilder<'a> {
     run: &'a dyn Run,
     world: &'a World<EventBus>,
     design: &'a Design,
@@ -63,7 +63,7 @@ struct Offer<'a> {
     lang: Lang,
 }
 
-impl Offer<'_> {
+impl CommandBuilder<'_> {
     fn edits(&self) -> Vec<Command> {
         let edit = |rule: usize| {
             let (args, text) = (vec![rule as u64 + 1], self.bus.patterns[rule].text.clone());

@@ -26,7 +26,7 @@ pub(crate) fn explanations(run: &dyn Run, step: &Event, lang: Lang) -> Vec<(&'st
     for routed in routing.events.iter().take(BATCH_MAX) {
         let (json, order) = (design.json(&routed.envelope), routed.envelope.event.order.to_string());
         let level = if routed.matched == 0 { Level::Story } else { Level::Protocol };
-        for rule in (0..design.rules.len()).filter(|rule| (routed.offered & !routed.matched) >> rule & 1 == 1) {
+        for rule in (0..design.rules.len()).filter(|rule| (routed.eligible & !routed.matched) >> rule & 1 == 1) {
             let reason = words::pattern_reason(lang, &routing.patterns[rule].pattern.decide(&json));
             let args = [("rule", design.rules[rule].name.as_str()), ("order", &order), ("reason", &reason)];
             sentences.push((RULE_MISSES, level, words::format(lang, RULE_MISSES, &args)));

@@ -82,20 +82,20 @@ pub(super) fn describe_node(world: &World<EventBus>, node: NodeId) -> NodeDispla
             ];
             NodeDisplay::plain(QUEUE, fields.map(|(key, n)| count(key, n)).to_vec(), Some(Timer::Visibility))
         }
-        Role::Consumer(consumer) => NodeDisplay::plain(CONSUMER, Vec::from_iter(books(consumer)), Some(Timer::Work)),
+        Role::Consumer(consumer) => NodeDisplay::plain(CONSUMER, Vec::from_iter(state_field(consumer)), Some(Timer::Work)),
         Role::Client(_) => NodeDisplay::plain(CLIENT, Vec::new(), None::<Timer>),
     }
 }
 
 /// A participant's balance, or the status of the newest order that a tracking consumer knows.
-fn books(consumer: &Consumer) -> Option<Field> {
-    let balance = |key| Some(field(key, FieldValue::Int(consumer.books.balance)));
-    match consumer.books.job {
+fn state_field(consumer: &Consumer) -> Option<Field> {
+    let balance = |key| Some(field(key, FieldValue::Int(consumer.state.balance)));
+    match consumer.state.job {
         Job::Stock => balance("bus.field.reserved"),
         Job::Payment => balance("bus.field.charged"),
         Job::Shipping => balance("bus.field.shipped"),
         Job::Track => {
-            let status = match consumer.books.orders.newest_first().next() {
+            let status = match consumer.state.orders.newest_first().next() {
                 Some((_, Change::Status(Kind::ORDER_CANCELED, _))) => 2,
                 newest => usize::from(newest.is_some()),
             };

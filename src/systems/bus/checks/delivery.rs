@@ -99,18 +99,18 @@ impl Deliveries {
     }
 
     /// Finds an event's targets from the patterns, without regard to the bus's own answer.
-    fn route(&mut self, case: &Case<'_>, &Routed { envelope, offered, .. }: &Routed, since_us: i64, ledger: &mut Ledger) {
+    fn route(&mut self, case: &Case<'_>, &Routed { envelope, eligible, .. }: &Routed, since_us: i64, ledger: &mut Ledger) {
         let json = case.design.json(&envelope);
-        let trail = ledger.open(&envelope.event, case.event.at_us);
+        let trace = ledger.open(&envelope.event, case.event.at_us);
         let fitting =
-            self.patterns.iter().enumerate().filter(|(rule, own)| offered >> rule & 1 == 1 && own.pattern.matches(&json));
+            self.patterns.iter().enumerate().filter(|(rule, own)| eligible >> rule & 1 == 1 && own.pattern.matches(&json));
         for (rule, _) in fitting {
-            trail.rules |= 1 << rule;
+            trace.rules |= 1 << rule;
             for (own, target) in case.design.targets.iter().zip(0..).filter(|(own, _)| own.rule == rule) {
                 let pair = Pair { id: envelope.event.id, order: envelope.event.order, target, since_us, has_arrived: false };
                 self.pending.insert(Delivery { envelope, target }.key(), pair);
                 self.matched += 1;
-                case.design.readers_of(own.queue).for_each(|consumer| trail.store(consumer));
+                case.design.readers_of(own.queue).for_each(|consumer| trace.store(consumer));
             }
         }
     }
@@ -118,11 +118,11 @@ impl Deliveries {
     /// A copy that a queue drops has arrived only if that queue has saved the same business event before.
     fn arrive(&mut self, case: &Case<'_>, delivery: &Delivery, is_saved: bool, ledger: &mut Ledger) {
         let (key, queue) = (delivery.key(), case.design.targets[usize::from(delivery.target)].queue);
-        let trail = ledger.open(&delivery.envelope.event, case.event.at_us);
-        trail.queues |= u16::from(is_saved) << queue;
-        case.design.readers_of(queue).filter(|_| is_saved).for_each(|consumer| trail.store(consumer));
+        let trace = ledger.open(&delivery.envelope.event, case.event.at_us);
+        trace.queues |= u16::from(is_saved) << queue;
+        case.design.readers_of(queue).filter(|_| is_saved).for_each(|consumer| trace.store(consumer));
         if let Some(pair) = self.pending.get_mut(&key).or_else(|| self.dead.get_mut(&key)) {
-            pair.has_arrived = trail.queues >> queue & 1 == 1;
+            pair.has_arrived = trace.queues >> queue & 1 == 1;
         }
     }
 
@@ -147,7 +147,7 @@ impl Deliveries {
             Fate::Delivered if !pair.has_arrived => {
                 case.violates(PropertyId::Accounted, &notes::NOT_ARRIVED, &args, &[], &[BUS, queue])
             }
-            Fate::Dropped if ledger.trail(pair.id).is_none_or(|trail| trail.queues >> index & 1 == 0) => {
+            Fate::Dropped if ledger.trace(pair.id).is_none_or(|trace| trace.queues >> index & 1 == 0) => {
                 ledger.report(case.event, pair.order, queue, IncidentKind::Dropped);
                 case.violates(PropertyId::Delivered, &notes::DROPPED, &args, &[], &[BUS, queue])
             }

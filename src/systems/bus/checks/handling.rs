@@ -88,7 +88,7 @@ impl Handlings {
             }
             Record::Deleted(ids) => {
                 for event in ids.iter().filter_map(|id| contents.messages.remove(&u64::from(*id))) {
-                    let received = |consumer: &NodeId| ledger.trail(event.id).map(|trail| trail.at(*consumer).delivered);
+                    let received = |consumer: &NodeId| ledger.trace(event.id).map(|trace| trace.at(*consumer).delivered);
                     self.unhandled
                         .extend(case.design.readers_of(queue).max_by_key(received).map(|consumer| (consumer, event.id)));
                     case.design.readers_of(queue).for_each(|consumer| ledger.release(event.id, consumer));
@@ -133,11 +133,11 @@ impl Handlings {
     fn judge_effect(&mut self, case: &mut Case<'_>, consumer: usize, message: &Queued, change: Change, ledger: &Ledger) {
         let (node, event) = (case.design.consumer_node(consumer), &message.envelope.event);
         let args = [event.order.into(), node.0.into()];
-        let visits = ledger.trail(event.id).map(|trail| trail.at(node)).unwrap_or_default();
-        if change != Change::None && visits.effects > 1 {
-            case.violates(PropertyId::OneEffect, &notes::SECOND_EFFECT, &args, visits.first_effect.as_slice(), &[node]);
+        let deliveries = ledger.trace(event.id).map(|trace| trace.at(node)).unwrap_or_default();
+        if change != Change::None && deliveries.effects > 1 {
+            case.violates(PropertyId::OneEffect, &notes::SECOND_EFFECT, &args, deliveries.first_effect.as_slice(), &[node]);
             if message.envelope.replay > 0 {
-                case.violates(PropertyId::Replay, &notes::REPLAY_HARMS, &args, visits.first_effect.as_slice(), &[node]);
+                case.violates(PropertyId::Replay, &notes::REPLAY_HARMS, &args, deliveries.first_effect.as_slice(), &[node]);
             }
         }
         if let Change::Status(_, version) = change {
@@ -163,12 +163,12 @@ impl Handlings {
     /// The oldest deleted message is lost once its consumer no longer works on it.
     pub(super) fn find_lost(&mut self, case: &mut Case<'_>, ledger: &mut Ledger) {
         let is_handled =
-            |(consumer, id): (NodeId, BusinessId)| ledger.trail(id).is_none_or(|trail| trail.at(consumer).is_consumed());
+            |(consumer, id): (NodeId, BusinessId)| ledger.trace(id).is_none_or(|trace| trace.at(consumer).is_consumed());
         while self.unhandled.pop_front_if(|deleted| is_handled(*deleted)).is_some() {}
         let Some((consumer, id)) = self.unhandled.pop_front_if(|(consumer, id)| !is_in_progress(case, *consumer, *id)) else {
             return;
         };
-        let order = ledger.trail(id).map_or(0, |trail| trail.event.order);
+        let order = ledger.trace(id).map_or(0, |trace| trace.event.order);
         ledger.report(case.event, order, consumer, IncidentKind::Lost);
         case.violates(PropertyId::Handled, &notes::NEVER_HANDLED, &[order.into(), consumer.0.into()], &[], &[consumer]);
     }

@@ -16,11 +16,11 @@ const FEATURED_FOR: usize = 20;
 #[derive(Clone, Debug)]
 pub(crate) struct Ledger {
     /// By publishing node and serial number.
-    trails: Vec<Table<Option<Trail>>>,
+    traces: Vec<Table<Option<EventTrace>>>,
     /// The business events of each order, in the order in which they became known.
     pub(crate) orders: Table<Vec<BusinessId>>,
-    /// The sums of all visits, by node.
-    pub(crate) totals: Vec<Visits>,
+    /// The sums of all deliveries, by node.
+    pub(crate) totals: Vec<ConsumerDeliveries>,
     /// The number of saved events that the bus has not accepted yet.
     pub(crate) unpublished: u64,
     /// The number of unsent rows in each node's outbox.
@@ -37,14 +37,14 @@ pub(crate) struct Ledger {
     pub(super) endangered: Vec<(NodeId, BusinessId)>,
 }
 
-encode_fields!(Ledger { trails, endangered; skip orders, totals, unpublished, unsent, known, featured, dead_lettered, incidents });
+encode_fields!(Ledger { traces, endangered; skip orders, totals, unpublished, unsent, known, featured, dead_lettered, incidents });
 
 /// A departure of one of an order's events from the usual path.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Incident {
     pub(crate) at_us: u64,
     pub(crate) order: u32,
-    /// The publisher, queue or consumer that it concerns.
+    /// The publisher, queue or consumer that the incident concerns.
     pub(crate) node: NodeId,
     pub(crate) kind: IncidentKind,
 }
@@ -65,11 +65,11 @@ pub(crate) enum IncidentKind {
 
 /// The path of one business event.
 #[derive(Clone, Debug)]
-pub(crate) struct Trail {
+pub(crate) struct EventTrace {
     pub(crate) event: BusinessEvent,
     /// The event whose handling published this one.
     pub(crate) cause: Option<BusinessId>,
-    /// The time at which a disk first had it, microseconds.
+    /// The time at which the event first reached a disk, microseconds.
     pub(crate) since_us: u64,
     /// The time of its latest step, microseconds.
     pub(crate) latest_us: u64,
@@ -84,21 +84,21 @@ pub(crate) struct Trail {
     pub(crate) rules: u32,
     /// The queues that have saved a copy, a bit each.
     pub(super) queues: u16,
-    /// The consumers that it was routed to.
-    pub(crate) consumers: Vec<(NodeId, Visits)>,
+    /// The consumers of the queues to which the event was routed.
+    pub(crate) consumers: Vec<(NodeId, ConsumerDeliveries)>,
 }
 
-encode_fields!(Trail { event, cause, saved => saved.is_some(), in_outbox, published, rules, queues, consumers; skip since_us, latest_us, replayed });
+encode_fields!(EventTrace { event, cause, saved => saved.is_some(), in_outbox, published, rules, queues, consumers; skip since_us, latest_us, replayed });
 
 /// The copies of an event at one consumer.
 #[derive(Clone, Copy, Debug, Default)]
-pub(crate) struct Visits {
-    /// The copies for it on the disks of the bus and its queue, dead letters included.
+pub(crate) struct ConsumerDeliveries {
+    /// The copies on the disks of the bus and the consumer's queue, dead letters included.
     pub(super) stored: u32,
-    /// The copies that have reached its process.
+    /// The copies that have reached the consumer's process.
     pub(crate) delivered: u32,
     pub(crate) failed: u32,
-    /// The copies that it has finished, with or without an effect.
+    /// The copies that the consumer has finished, with or without an effect.
     pub(crate) handled: u32,
     /// The finished copies that its inbox listed.
     pub(crate) skipped: u32,
@@ -115,23 +115,23 @@ pub(crate) struct Visits {
     pub(crate) turn: u32,
 }
 
-encode_fields!(Visits { stored, handled => *handled > 0, effects, is_lost; skip is_taken, delivered, failed, skipped, first_effect, change, turn });
+encode_fields!(ConsumerDeliveries { stored, handled => *handled > 0, effects, is_lost; skip is_taken, delivered, failed, skipped, first_effect, change, turn });
 
-impl Visits {
+impl ConsumerDeliveries {
     /// Whether any consumer of the queue has finished a copy.
     pub(crate) fn is_consumed(&self) -> bool {
         self.handled > 0 || self.is_taken
     }
 }
 
-impl Trail {
-    pub(crate) fn at(&self, consumer: NodeId) -> Visits {
-        self.consumers.iter().find(|(node, _)| *node == consumer).map(|(_, visits)| *visits).unwrap_or_default()
+impl EventTrace {
+    pub(crate) fn at(&self, consumer: NodeId) -> ConsumerDeliveries {
+        self.consumers.iter().find(|(node, _)| *node == consumer).map(|(_, deliveries)| *deliveries).unwrap_or_default()
     }
 
-    pub(super) fn visits(&mut self, consumer: NodeId) -> &mut Visits {
+    pub(super) fn at_mut(&mut self, consumer: NodeId) -> &mut ConsumerDeliveries {
         let at = self.consumers.iter().position(|(node, _)| *node == consumer).unwrap_or_else(|| {
-            self.consumers.push((consumer, Visits::default()));
+            self.consumers.push((consumer, ConsumerDeliveries::default()));
             self.consumers.len() - 1
         });
         &mut self.consumers[at].1
@@ -139,8 +139,8 @@ impl Trail {
 
     /// Counts a copy that the bus or a queue has saved for a consumer.
     pub(super) fn store(&mut self, consumer: NodeId) {
-        let visits = self.visits(consumer);
-        (visits.stored, visits.is_lost) = (visits.stored + 1, false);
+        let deliveries = self.at_mut(consumer);
+        (deliveries.stored, deliveries.is_lost) = (deliveries.stored + 1, false);
     }
 }
 
@@ -148,9 +148,9 @@ impl Ledger {
     pub(super) fn new(design: &Design) -> Ledger {
         let servers = design.servers().into();
         Ledger {
-            trails: vec![Table::default(); servers],
+            traces: vec![Table::default(); servers],
             orders: Table::default(),
-            totals: vec![Visits::default(); servers],
+            totals: vec![ConsumerDeliveries::default(); servers],
             unpublished: 0,
             unsent: vec![0; servers],
             known: Chunked::new(),
@@ -161,24 +161,24 @@ impl Ledger {
         }
     }
 
-    pub(crate) fn trail(&self, id: BusinessId) -> Option<&Trail> {
-        self.trails[id.source.index()].get(id.serial)?.as_ref()
+    pub(crate) fn trace(&self, id: BusinessId) -> Option<&EventTrace> {
+        self.traces[id.source.index()].get(id.serial)?.as_ref()
     }
 
-    /// The trails of an order's events.
-    pub(crate) fn trails_of(&self, order: u32) -> impl DoubleEndedIterator<Item = &Trail> {
-        self.orders.get(order).into_iter().flatten().filter_map(|id| self.trail(*id))
+    /// The traces of an order's events.
+    pub(crate) fn traces_of(&self, order: u32) -> impl DoubleEndedIterator<Item = &EventTrace> {
+        self.orders.get(order).into_iter().flatten().filter_map(|id| self.trace(*id))
     }
 
-    /// The event's trail, which begins now if it is new.
-    pub(super) fn open(&mut self, event: &BusinessEvent, now_us: u64) -> &mut Trail {
+    /// The event's trace, which begins now if it is new.
+    pub(super) fn open(&mut self, event: &BusinessEvent, now_us: u64) -> &mut EventTrace {
         if self.orders.get(event.order).is_none_or(Vec::is_empty) {
             self.add_order(event.order);
         }
-        let trail = self.trails[event.id.source.index()].row(event.id.serial).get_or_insert_with(|| {
+        let trace = self.traces[event.id.source.index()].row(event.id.serial).get_or_insert_with(|| {
             self.orders.row(event.order).push(event.id);
             let (cause, saved, in_outbox, published, replayed, rules, queues, consumers) = Default::default();
-            Trail {
+            EventTrace {
                 event: *event,
                 cause,
                 since_us: now_us,
@@ -192,14 +192,15 @@ impl Ledger {
                 consumers,
             }
         });
-        trail.latest_us = now_us;
-        trail
+        trace.latest_us = now_us;
+        trace
     }
 
     fn add_order(&mut self, order: u32) {
         let is_recent = |own: &u32| self.known.iter_from(self.known.len().saturating_sub(FEATURED_FOR)).any(|known| known == own);
-        let is_on_its_way = |trail: &Trail| trail.published == 0 || trail.consumers.iter().any(|(_, own)| !own.is_consumed());
-        let open = self.featured.filter(|own| self.trails_of(*own).any(is_on_its_way)).filter(is_recent);
+        let is_on_its_way =
+            |trace: &EventTrace| trace.published == 0 || trace.consumers.iter().any(|(_, own)| !own.is_consumed());
+        let open = self.featured.filter(|own| self.traces_of(*own).any(is_on_its_way)).filter(is_recent);
         self.featured = open.or(Some(order));
         self.known.push(order);
     }
@@ -211,17 +212,17 @@ impl Ledger {
 
     /// Counts a stored copy for a consumer as gone.
     pub(super) fn release(&mut self, id: BusinessId, consumer: NodeId) {
-        let Some(trail) = self.trails[id.source.index()].row(id.serial) else { return };
-        let visits = trail.visits(consumer);
-        visits.stored = visits.stored.saturating_sub(1);
-        if visits.stored == 0 && visits.handled == 0 && !self.endangered.contains(&(consumer, id)) {
+        let Some(trace) = self.traces[id.source.index()].row(id.serial) else { return };
+        let deliveries = trace.at_mut(consumer);
+        deliveries.stored = deliveries.stored.saturating_sub(1);
+        if deliveries.stored == 0 && deliveries.handled == 0 && !self.endangered.contains(&(consumer, id)) {
             self.endangered.push((consumer, id));
         }
     }
 
     /// Notes that an event will not reach a consumer.
     pub(super) fn lose(&mut self, id: BusinessId, consumer: NodeId) {
-        self.trails[id.source.index()].row(id.serial).iter_mut().for_each(|trail| trail.visits(consumer).is_lost = true);
+        self.traces[id.source.index()].row(id.serial).iter_mut().for_each(|trace| trace.at_mut(consumer).is_lost = true);
     }
 
     /// Enters a record that has just reached a node's disk.
@@ -232,16 +233,16 @@ impl Ledger {
             Record::TimedOut { publishes: Some(event), .. } => self.save(case, event, None, true),
             Record::Marked(ids) => {
                 for id in ids.iter() {
-                    let Some(trail) = self.trails[id.source.index()].row(id.serial) else { continue };
-                    self.unsent[id.source.index()] -= u64::from(std::mem::take(&mut trail.in_outbox));
+                    let Some(trace) = self.traces[id.source.index()].row(id.serial) else { continue };
+                    self.unsent[id.source.index()] -= u64::from(std::mem::take(&mut trace.in_outbox));
                 }
             }
             Record::Accepted { events, .. } => {
                 for envelope in events.iter().map(|routed| &routed.envelope) {
-                    let trail = self.open(&envelope.event, step.at_us);
-                    let was_waiting = envelope.replay == 0 && trail.published == 0 && trail.saved.is_some();
-                    *(if envelope.replay == 0 { &mut trail.published } else { &mut trail.replayed }) += 1;
-                    if envelope.replay == 0 && trail.published > 1 {
+                    let trace = self.open(&envelope.event, step.at_us);
+                    let was_waiting = envelope.replay == 0 && trace.published == 0 && trace.saved.is_some();
+                    *(if envelope.replay == 0 { &mut trace.published } else { &mut trace.replayed }) += 1;
+                    if envelope.replay == 0 && trace.published > 1 {
                         self.report(step, envelope.event.order, envelope.event.id.source, IncidentKind::PublishedAgain);
                     }
                     self.unpublished -= u64::from(was_waiting);
@@ -253,14 +254,14 @@ impl Ledger {
     }
 
     fn save(&mut self, case: &mut Case<'_>, event: &BusinessEvent, cause: Option<BusinessId>, in_outbox: bool) {
-        let (trail, source) = (self.open(event, case.event.at_us), event.id.source);
-        if trail.saved.is_none() {
-            (trail.saved, trail.cause, trail.in_outbox) = (Some(case.event.id), cause, in_outbox);
-            self.unpublished += u64::from(trail.published == 0);
+        let (trace, source) = (self.open(event, case.event.at_us), event.id.source);
+        if trace.saved.is_none() {
+            (trace.saved, trace.cause, trace.in_outbox) = (Some(case.event.id), cause, in_outbox);
+            self.unpublished += u64::from(trace.published == 0);
             self.unsent[source.index()] += u64::from(in_outbox);
-        } else if trail.event != *event {
-            let args = [source.0.into(), event.order.into(), trail.event.order.into()];
-            case.violates(PropertyId::Accounted, &notes::SAME_ID, &args, trail.saved.as_slice(), &[source]);
+        } else if trace.event != *event {
+            let args = [source.0.into(), event.order.into(), trace.event.order.into()];
+            case.violates(PropertyId::Accounted, &notes::SAME_ID, &args, trace.saved.as_slice(), &[source]);
         }
     }
 
@@ -279,24 +280,24 @@ impl Ledger {
 
     fn handle(&mut self, case: &mut Case<'_>, consumer: NodeId, Handling { message, result, publishes }: &Handling) {
         let (event, step) = (&message.envelope.event, case.event);
-        self.count(event, consumer, step.at_us, |visits| {
-            visits.failed += u32::from(*result == Handled::Failed);
-            visits.skipped += u32::from(*result == Handled::Skipped);
-            visits.handled += u32::from(matches!(result, Handled::Skipped | Handled::Done(_)));
+        self.count(event, consumer, step.at_us, |deliveries| {
+            deliveries.failed += u32::from(*result == Handled::Failed);
+            deliveries.skipped += u32::from(*result == Handled::Skipped);
+            deliveries.handled += u32::from(matches!(result, Handled::Skipped | Handled::Done(_)));
             if matches!(result, Handled::Done(change) if *change != Change::None) {
-                visits.effects += 1;
-                visits.first_effect.get_or_insert(step.id);
+                deliveries.effects += 1;
+                deliveries.first_effect.get_or_insert(step.id);
             }
         });
         for other in case.design.competitors_of(consumer) {
-            self.open(event, step.at_us).visits(other).is_taken |= matches!(result, Handled::Skipped | Handled::Done(_));
+            self.open(event, step.at_us).at_mut(other).is_taken |= matches!(result, Handled::Skipped | Handled::Done(_));
         }
         let turn = self.totals[consumer.index()].handled;
-        let visits = self.open(event, step.at_us).visits(consumer);
+        let deliveries = self.open(event, step.at_us).at_mut(consumer);
         match *result {
-            Handled::Failed if visits.failed == 1 => self.report(step, event.order, consumer, IncidentKind::Failed),
-            Handled::Done(Change::None) => visits.turn = turn,
-            Handled::Done(change) => (visits.turn, visits.change) = (turn, change),
+            Handled::Failed if deliveries.failed == 1 => self.report(step, event.order, consumer, IncidentKind::Failed),
+            Handled::Done(Change::None) => deliveries.turn = turn,
+            Handled::Done(change) => (deliveries.turn, deliveries.change) = (turn, change),
             _ => {}
         }
         if *result == Handled::Done(Change::Step(Step::Refused)) {
@@ -311,12 +312,12 @@ impl Ledger {
             case.event.kind == EventKind::Delivered && matches!(case.design.part(case.event.peer), Part::Queue(_));
         let Some(Role::Consumer(consumer)) = case.memory(node).filter(|_| is_from_queue && case.event.detail > 0) else { return };
         for message in consumer.batches().next_back().into_iter().flatten() {
-            self.count(&message.envelope.event, node, case.event.at_us, |visits| visits.delivered += 1);
+            self.count(&message.envelope.event, node, case.event.at_us, |deliveries| deliveries.delivered += 1);
         }
     }
 
-    fn count(&mut self, event: &BusinessEvent, consumer: NodeId, now_us: u64, change: impl Fn(&mut Visits)) {
-        change(self.open(event, now_us).visits(consumer));
+    fn count(&mut self, event: &BusinessEvent, consumer: NodeId, now_us: u64, change: impl Fn(&mut ConsumerDeliveries)) {
+        change(self.open(event, now_us).at_mut(consumer));
         change(&mut self.totals[consumer.index()]);
     }
 }

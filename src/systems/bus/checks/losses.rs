@@ -14,15 +14,15 @@ use crate::systems::bus::core::record::Record;
 pub(super) fn find(case: &Case<'_>, ledger: &mut Ledger) -> Vec<u32> {
     let mut orders = Vec::new();
     for (consumer, id) in std::mem::take(&mut ledger.endangered) {
-        let Some(trail) = ledger.trail(id) else { continue };
-        let visits = trail.at(consumer);
-        if visits.handled > 0 || visits.stored > 0 {
+        let Some(trace) = ledger.trace(id) else { continue };
+        let deliveries = trace.at(consumer);
+        if deliveries.handled > 0 || deliveries.stored > 0 {
             continue;
         }
-        if trail.in_outbox || may_be_published(case, id) || is_on_its_way(case, consumer, id) {
+        if trace.in_outbox || may_be_published(case, id) || is_on_its_way(case, consumer, id) {
             ledger.endangered.push((consumer, id));
         } else {
-            orders.push(trail.event.order);
+            orders.push(trace.event.order);
             ledger.lose(id, consumer);
         }
     }

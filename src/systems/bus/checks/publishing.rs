@@ -2,7 +2,7 @@
 //!
 //! No timeout decides. An event counts as lost at the moment when no disk, process or message has it any longer.
 
-use super::ledger::{Ledger, Trail};
+use super::ledger::{EventTrace, Ledger};
 use super::{Case, PropertyId, notes};
 use crate::base::encode_fields;
 use crate::systems::bus::core::config::{BUS, ORDERS, RELAY};
@@ -25,13 +25,13 @@ encode_fields!(Publications { unpublished, unsaved });
 
 impl Publications {
     /// Whether the event is saved and will never be published.
-    pub(crate) fn is_lost(&self, trail: &Trail) -> bool {
-        trail.saved.is_some() && trail.published == 0 && !trail.in_outbox && !self.unpublished.contains(&trail.event.id)
+    pub(crate) fn is_lost(&self, trace: &EventTrace) -> bool {
+        trace.saved.is_some() && trace.published == 0 && !trace.in_outbox && !self.unpublished.contains(&trace.event.id)
     }
 
     /// Whether the event is published and will never be saved.
-    pub(crate) fn is_phantom(&self, trail: &Trail) -> bool {
-        trail.saved.is_none() && trail.published > 0 && !self.unsaved.contains(&trail.event.id)
+    pub(crate) fn is_phantom(&self, trace: &EventTrace) -> bool {
+        trace.saved.is_none() && trace.published > 0 && !self.unsaved.contains(&trace.event.id)
     }
 
     pub(super) fn on_record(&mut self, case: &mut Case<'_>, record: &Record, ledger: &Ledger) {
@@ -39,9 +39,9 @@ impl Publications {
             Record::Saved { event, in_outbox: false } => self.unpublished.push_back(event.id),
             Record::Marked(ids) => self.unpublished.extend(ids.iter()),
             Record::Accepted { events, .. } => {
-                for trail in events.iter().filter_map(|routed| ledger.trail(routed.envelope.event.id)) {
-                    self.unsaved.extend(trail.saved.is_none().then_some(trail.event.id));
-                    find_loop(case, trail, ledger);
+                for trace in events.iter().filter_map(|routed| ledger.trace(routed.envelope.event.id)) {
+                    self.unsaved.extend(trace.saved.is_none().then_some(trace.event.id));
+                    find_loop(case, trace, ledger);
                 }
             }
             _ => {}
@@ -50,16 +50,17 @@ impl Publications {
 
     /// Judges the oldest event of each list.
     pub(super) fn find_lost(&mut self, case: &mut Case<'_>, ledger: &Ledger) {
-        let trail = |id: &BusinessId| ledger.trail(*id);
-        while self.unpublished.pop_front_if(|id| trail(id).is_none_or(|trail| trail.published > 0)).is_some() {}
-        while self.unsaved.pop_front_if(|id| trail(id).is_none_or(|trail| trail.saved.is_some())).is_some() {}
-        if let Some(Trail { event, saved, .. }) =
-            self.unpublished.pop_front_if(|id| !may_be_published(case, *id)).as_ref().and_then(trail)
+        let trace = |id: &BusinessId| ledger.trace(*id);
+        while self.unpublished.pop_front_if(|id| trace(id).is_none_or(|trace| trace.published > 0)).is_some() {}
+        while self.unsaved.pop_front_if(|id| trace(id).is_none_or(|trace| trace.saved.is_some())).is_some() {}
+        if let Some(EventTrace { event, saved, .. }) =
+            self.unpublished.pop_front_if(|id| !may_be_published(case, *id)).as_ref().and_then(trace)
         {
             let args = [event.order.into(), event.id.source.0.into()];
             case.violates(PropertyId::Published, &notes::NEVER_PUBLISHED, &args, saved.as_slice(), &[event.id.source, BUS]);
         }
-        if let Some(Trail { event, .. }) = self.unsaved.pop_front_if(|id| !may_be_saved(case, *id)).as_ref().and_then(trail) {
+        if let Some(EventTrace { event, .. }) = self.unsaved.pop_front_if(|id| !may_be_saved(case, *id)).as_ref().and_then(trace)
+        {
             case.violates(
                 PropertyId::Published,
                 &notes::NEVER_SAVED,
@@ -98,9 +99,9 @@ fn may_be_saved(case: &Case<'_>, id: BusinessId) -> bool {
 const CAUSES_MAX: usize = 128;
 
 /// An event is part of a loop if one of its causes has the same publisher and type: it will have the same consequences.
-fn find_loop(case: &mut Case<'_>, trail: &Trail, ledger: &Ledger) {
-    let BusinessEvent { id: BusinessId { source, .. }, kind, order, .. } = trail.event;
-    let causes = std::iter::successors(Some(trail), |effect| ledger.trail(effect.cause?)).skip(1).take(CAUSES_MAX);
+fn find_loop(case: &mut Case<'_>, trace: &EventTrace, ledger: &Ledger) {
+    let BusinessEvent { id: BusinessId { source, .. }, kind, order, .. } = trace.event;
+    let causes = std::iter::successors(Some(trace), |effect| ledger.trace(effect.cause?)).skip(1).take(CAUSES_MAX);
     if let Some(twin) = causes.into_iter().find(|cause| cause.event.id.source == source && cause.event.kind == kind) {
         case.violates(PropertyId::NoLoop, &notes::LOOPS, &[order.into(), source.0.into()], twin.saved.as_slice(), &[source, BUS]);
     }

@@ -2,7 +2,7 @@
 //! orchestrator has no timeout running.
 
 use super::journal::Journal;
-use super::ledger::{Ledger, Trail};
+use super::ledger::{EventTrace, Ledger};
 use super::{Case, PropertyId, notes};
 use crate::base::{NodeId, encode_fields};
 use crate::sim::trace::EventKind;
@@ -86,7 +86,7 @@ impl Sagas {
         }
         orders.iter().for_each(|order| self.judge_end(case, *order, ledger));
         if self.open == 0 {
-            self.judge_books(case);
+            self.judge_balances(case);
         }
     }
 
@@ -119,7 +119,7 @@ impl Sagas {
 
     fn judge_end(&mut self, case: &mut Case<'_>, order: u32, ledger: &Ledger) {
         let saga = self.orders.row(order);
-        let is_open = saga.has_timeout || !ledger.trails_of(order).rev().all(|trail| is_at_rest(case.design, trail));
+        let is_open = saga.has_timeout || !ledger.traces_of(order).rev().all(|trace| is_at_rest(case.design, trace));
         self.open = self.open + u32::from(is_open) - u32::from(saga.is_open);
         saga.is_open = is_open;
         let node_where = |stands: bool| {
@@ -138,22 +138,23 @@ impl Sagas {
     }
 
     /// With all sagas at rest, the participants' own balances must be those of the shipped orders.
-    fn judge_books(&self, case: &mut Case<'_>) {
+    fn judge_balances(&self, case: &mut Case<'_>) {
         for (job, kind, due) in
             [(Job::Payment, &notes::MONEY_DIFFERS, self.revenue), (Job::Stock, &notes::STOCK_DIFFERS, self.shipped)]
         {
             let Some(node) = case.design.node_with(job) else { continue };
             if let Some(Role::Consumer(consumer)) = case.synced_memory(node)
-                && consumer.books.balance != due as i64
+                && consumer.state.balance != due as i64
             {
-                let args = [node.0.into(), consumer.books.balance as u64, due];
+                let args = [node.0.into(), consumer.state.balance as u64, due];
                 case.violates(PropertyId::Balance, kind, &args, &[], &[node]);
             }
         }
     }
 }
 
-fn is_at_rest(design: &Design, trail: &Trail) -> bool {
+fn is_at_rest(design: &Design, trace: &EventTrace) -> bool {
     let is_in_saga = |node| matches!(design.part(node), Part::Consumer(index) if design.consumers[index].job.is_in_saga());
-    trail.published > 0 && trail.consumers.iter().all(|(node, visits)| visits.handled > 0 || visits.is_lost || !is_in_saga(*node))
+    trace.published > 0
+        && trace.consumers.iter().all(|(node, deliveries)| deliveries.handled > 0 || deliveries.is_lost || !is_in_saga(*node))
 }

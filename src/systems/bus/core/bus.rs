@@ -35,7 +35,7 @@ pub(crate) struct Bus {
     pub(crate) dead: Chunked<Delivery>,
     /// The orders in a loop since the last change of a rule, with the number of their events since it closed.
     looping: BTreeMap<u32, u32>,
-    /// The number of next entries that fail.
+    /// The number of upcoming PutEvents entries that will fail.
     pub(crate) failing: u32,
     last_write: Option<WriteId>,
 }
@@ -143,7 +143,7 @@ impl Bus {
             }
             let envelope = Envelope { id: self.last_id + 1 + events.len() as u32, time_s, replay: 0, event };
             let routed = self.route(envelope, u32::MAX);
-            out.note(match (routed.offered, routed.matched.count_ones()) {
+            out.note(match (routed.eligible, routed.matched.count_ones()) {
                 (0, _) => note(&notes::ENDS_LOOP, [event.order]),
                 (_, 0) => note(&notes::MATCHES_NONE, [event.order, envelope.id]),
                 (_, rules) => note(&notes::MATCHES, [event.order, envelope.id, rules]),
@@ -156,13 +156,13 @@ impl Bus {
         out.send_after(from, Message::PutResult(results), self.last_write);
     }
 
-    fn route(&mut self, envelope: Envelope, offered: u32) -> Routed {
+    fn route(&mut self, envelope: Envelope, eligible: u32) -> Routed {
         if self.is_in_ended_loop(&envelope.event) {
-            return Routed { envelope, offered: 0, matched: 0 };
+            return Routed { envelope, eligible: 0, matched: 0 };
         }
         let json = self.design.json(&envelope);
         let fits = |(rule, own): (usize, &Arc<RulePattern>)| u32::from(own.pattern.matches(&json)) << rule;
-        Routed { envelope, offered, matched: offered & self.patterns.iter().enumerate().map(fits).sum::<u32>() }
+        Routed { envelope, eligible, matched: eligible & self.patterns.iter().enumerate().map(fits).sum::<u32>() }
     }
 
     /// Counts the consumers' events about an order from the first one that closes a loop. So a loop ends however widely it fans out.

@@ -4,7 +4,7 @@ use super::config::{Config, QueueType};
 use super::design::Design;
 use super::event::{BusinessEvent, BusinessId, Kind, Queued};
 use super::inbox::{Inbox, InboxKey};
-use super::jobs::{Books, Change, Job, Reaction};
+use super::jobs::{Change, ConsumerState, Job, Reaction};
 use super::message::{Message, Request, Timer};
 use super::node::{Node, wake_at};
 use super::notes::{self, note};
@@ -26,7 +26,7 @@ pub(crate) struct Consumer {
     /// The type of the event that it publishes after each effect.
     publishes: Option<Kind>,
     pub(crate) survives_poison: bool,
-    /// The number of next messages that fail.
+    /// The number of upcoming messages on which the consumer will fail.
     pub(crate) failing: u32,
     /// The batches in progress with the times at which they end, earliest first.
     pub(crate) working: VecDeque<(u64, Vec<Queued>)>,
@@ -35,7 +35,7 @@ pub(crate) struct Consumer {
     /// Whether a long poll is open.
     is_polling: bool,
     pub(crate) inbox: Inbox,
-    pub(crate) books: Books,
+    pub(crate) state: ConsumerState,
     pub(crate) outbox: Outbox,
     last_serial: u32,
     /// At the orchestrator: its commands with their deadlines, earliest first.
@@ -44,7 +44,7 @@ pub(crate) struct Consumer {
 }
 
 encode_fields!(Consumer {
-    survives_poison, failing, working, waiting, is_polling, inbox, books, outbox, last_serial, deadlines; skip config, me, index, queue, publishes, last_write
+    survives_poison, failing, working, waiting, is_polling, inbox, state, outbox, last_serial, deadlines; skip config, me, index, queue, publishes, last_write
 });
 
 impl Consumer {
@@ -62,7 +62,7 @@ impl Consumer {
             waiting: VecDeque::new(),
             is_polling: false,
             inbox: Inbox::default(),
-            books: Books::new(own.job),
+            state: ConsumerState::new(own.job),
             outbox: Outbox::new(config, Some(Relay::new(config))),
             last_serial: 0,
             deadlines: VecDeque::new(),
@@ -74,7 +74,7 @@ impl Consumer {
         match input {
             Input::Started { disk } => {
                 disk.into_iter().filter_map(Slot::intact).for_each(|record| self.recover(now, &record));
-                self.outbox.offer(out);
+                self.outbox.attempt_publish(out);
                 self.watch_steps(now, out);
                 self.poll(out);
             }
@@ -92,7 +92,7 @@ impl Consumer {
             Input::Timer(Timer::Step) => self.watch_steps(now, out),
             Input::Persisted(write) => _ = self.outbox.on_persisted(write, out),
             Input::Request { request: Request::Fail, .. } => self.failing += 1,
-            Input::Request { request: Request::Decline, .. } => self.books.declining += 1,
+            Input::Request { request: Request::Decline, .. } => self.state.declining += 1,
             Input::Request { request: Request::Repair, .. } => {
                 self.survives_poison = true;
                 out.persist(Record::Repaired);
@@ -125,10 +125,10 @@ impl Consumer {
     }
 
     fn apply(&mut self, now: LocalTime, order: u32, total: u32, change: Change, publishes: Option<BusinessEvent>) {
-        self.books.apply(order, total, change);
+        self.state.apply(order, total, change);
         let Some(event) = publishes else { return };
         self.last_serial = event.id.serial;
-        if self.books.awaits(&event) {
+        if self.state.awaits(&event) {
             self.deadlines.push_back((now.monotonic_us + self.config.step_timeout_us, event));
         }
     }
@@ -220,7 +220,7 @@ impl Consumer {
             self.inbox.insert(key, now.wall_us);
             keys.push(key);
         }
-        let Reaction { change, publishes, said } = self.books.react(&self.config, event);
+        let Reaction { change, publishes, said } = self.state.react(&self.config, event);
         out.note(said);
         let reply = publishes.map(|kind| self.next_event(kind, event));
         let own = self.publishes.filter(|_| change != Change::None).map(|kind| self.next_event(kind, event));
@@ -244,17 +244,17 @@ impl Consumer {
 
     /// At the orchestrator: turns each saga back whose step is overdue, and waits for the next deadline.
     fn watch_steps(&mut self, now: LocalTime, out: &mut Effects<Node>) {
-        if self.books.job != Job::Orchestrate {
+        if self.state.job != Job::Orchestrate {
             return;
         }
         while let Some(&(due_us, command)) = self.deadlines.front() {
-            let is_open = self.books.awaits(&command);
+            let is_open = self.state.awaits(&command);
             if is_open && due_us > now.monotonic_us {
                 break;
             }
             self.deadlines.pop_front();
             if is_open {
-                let Reaction { change, publishes, said } = self.books.after_timeout(self.config.rules, &command);
+                let Reaction { change, publishes, said } = self.state.after_timeout(self.config.rules, &command);
                 let publishes = publishes.map(|kind| self.next_event(kind, &command));
                 out.note(said);
                 self.apply(now, command.order, 0, change, publishes);

@@ -77,9 +77,9 @@ encode_fields!(BusinessEvent { id, kind, order, version, basket, lineage });
 /// The path that led to an event, like a tracing header. The bus reads it to end a rule loop.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Lineage {
-    /// The consumers that have published along it, a bit each.
+    /// The consumers that have published an event of this chain, a bit each.
     consumers: u16,
-    /// Whether it has come back to one of them.
+    /// Whether one of those consumers has published twice in the chain.
     pub(crate) repeats: bool,
 }
 
@@ -127,7 +127,7 @@ impl Delivery {
 /// A message of a queue.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct Queued {
-    /// The queue's number for it, in the order of arrival.
+    /// The message's number in its queue, in the order of arrival.
     pub(crate) id: u32,
     /// The receive count. With the id it forms the receipt handle.
     pub(crate) receives: u32,

@@ -102,17 +102,17 @@ pub(super) struct Reaction {
 
 /// A consumer's database.
 #[derive(Clone, Debug)]
-pub(crate) struct Books {
+pub(crate) struct ConsumerState {
     pub(crate) job: Job,
     /// The last change for each order.
     pub(crate) orders: Table<Change>,
     /// At a participant: the items that it has reserved or shipped, or the dollars that it has charged.
     pub(crate) balance: i64,
-    /// The number of next steps that it refuses.
+    /// The number of upcoming saga steps that the participant will refuse.
     pub(crate) declining: u32,
 }
 
-encode_fields!(Books { orders, balance, declining; skip job });
+encode_fields!(ConsumerState { orders, balance, declining; skip job });
 
 /// The events and sentences of one participant.
 struct Participant {
@@ -155,9 +155,9 @@ fn reaction(change: Change, publishes: Option<Kind>, kind: &'static NoteKind, ev
     Reaction { change, publishes, said }
 }
 
-impl Books {
-    pub(super) fn new(job: Job) -> Books {
-        Books { job, orders: Table::default(), balance: 0, declining: 0 }
+impl ConsumerState {
+    pub(super) fn new(job: Job) -> ConsumerState {
+        ConsumerState { job, orders: Table::default(), balance: 0, declining: 0 }
     }
 
     pub(super) fn apply(&mut self, order: u32, total: u32, change: Change) {

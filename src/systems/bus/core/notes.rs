@@ -40,7 +40,7 @@ note_kinds! {
     ENTRY_OVERLOOKED = "bus.entry-overlooked", Story, Some("counts_as_sent"), ["order": Int];
     /// A service marks a row as sent.
     MARKS = "bus.marks", Protocol, Some("marks_before_publishing"), ["order": Int];
-    /// A row without a mark is offered again.
+    /// A row without a mark is published again.
     STILL_UNSENT = "bus.still-unsent", Story, Some("marks_before_publishing"), ["order": Int];
 
     // The bus

@@ -44,7 +44,7 @@ impl Orders {
         match input {
             Input::Started { disk } => {
                 disk.into_iter().filter_map(Slot::intact).for_each(|record| self.recover(&record));
-                self.outbox.offer(out);
+                self.outbox.attempt_publish(out);
             }
             Input::Message { from, message: Message::Order(number, purchase) } => self.on_order(from, number, purchase, out),
             Input::Persisted(write) => {
@@ -86,7 +86,7 @@ impl Orders {
         if self.publishing == Publishing::BeforeCommit {
             out.note(note(&notes::PUBLISHES_FIRST, [event.order]));
             self.outbox.rows.push_back(event);
-            self.outbox.offer(out);
+            self.outbox.attempt_publish(out);
         } else {
             let write = self.save(event, out);
             self.outbox.add_after(write, event);

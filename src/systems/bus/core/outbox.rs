@@ -1,4 +1,4 @@
-//! The events that a service still has to publish. It offers the oldest ones to a relay until they are marked as sent.
+//! The events that a service still has to publish. It hands the oldest ones to a relay until they are marked as sent.
 
 use super::config::{BATCH_MAX, Config, RELAY};
 use super::event::{BusinessEvent, BusinessId};
@@ -21,22 +21,22 @@ pub(crate) struct Outbox {
     pub(crate) unsaved: VecDeque<(WriteId, BusinessEvent)>,
     /// The unsent events, oldest first.
     pub(crate) rows: VecDeque<BusinessEvent>,
-    /// The number of oldest rows that the relay has been given.
-    offered: usize,
-    /// The number of offers in a row that have timed out.
+    /// The number of oldest rows that are in the current publish attempt.
+    in_flight: usize,
+    /// The number of consecutive publish attempts that have timed out.
     timeouts: u32,
     /// The relay inside the service's process; `None` if the relay is a node of its own.
     pub(crate) relay: Option<Relay>,
 }
 
 encode_fields!(Outbox {
-    unsaved => unsaved.iter().map(|(_, event)| *event).collect::<Vec<BusinessEvent>>(), rows, offered, timeouts, relay; skip timeout_us
+    unsaved => unsaved.iter().map(|(_, event)| *event).collect::<Vec<BusinessEvent>>(), rows, in_flight, timeouts, relay; skip timeout_us
 });
 
 impl Outbox {
     pub(super) fn new(config: Config, relay: Option<Relay>) -> Outbox {
         let timeout_us = config.publish_delay_us + config.publish_timeout_us;
-        Outbox { timeout_us, unsaved: VecDeque::new(), rows: VecDeque::new(), offered: 0, timeouts: 0, relay }
+        Outbox { timeout_us, unsaved: VecDeque::new(), rows: VecDeque::new(), in_flight: 0, timeouts: 0, relay }
     }
 
     /// Whether the event is in the service's memory.
@@ -49,12 +49,12 @@ impl Outbox {
         self.unsaved.push_back((write, event));
     }
 
-    /// Offers the events that a write has committed, and returns them.
+    /// Starts to publish the events that a write has committed, and returns them.
     pub(super) fn on_persisted(&mut self, write: WriteId, out: &mut Effects<Node>) -> Vec<BusinessEvent> {
         let count = self.unsaved.iter().take_while(|(own, _)| *own <= write).count();
         let committed: Vec<BusinessEvent> = self.unsaved.drain(..count).map(|(_, event)| event).collect();
         self.rows.extend(&committed);
-        self.offer(out);
+        self.attempt_publish(out);
         committed
     }
 
@@ -67,34 +67,34 @@ impl Outbox {
                 relay.publish(out);
                 return Vec::new();
             }
-            (Input::Timer(Timer::Unsent), _) => return self.offer_again((self.timeouts + 1).min(DOUBLINGS_MAX), out),
-            (Input::Message { message: Message::Ready, .. }, _) => return self.offer_again(0, out),
+            (Input::Timer(Timer::Unsent), _) => return self.retry_publish((self.timeouts + 1).min(DOUBLINGS_MAX), out),
+            (Input::Message { message: Message::Ready, .. }, _) => return self.retry_publish(0, out),
             _ => return Vec::new(),
         };
         let sent = self.remove(&marks);
-        self.offered = self.offered.saturating_sub(sent.len());
-        if self.offered == 0 {
+        self.in_flight = self.in_flight.saturating_sub(sent.len());
+        if self.in_flight == 0 {
             self.timeouts = 0;
             out.cancel_timer(Timer::Unsent);
-            self.offer(out);
+            self.attempt_publish(out);
         }
         sent
     }
 
-    fn offer_again(&mut self, timeouts: u32, out: &mut Effects<Node>) -> Vec<BusinessEvent> {
-        self.rows.iter().take(self.offered).for_each(|event| out.note(note(&notes::STILL_UNSENT, [event.order])));
-        (self.offered, self.timeouts) = (0, timeouts);
-        self.offer(out);
+    fn retry_publish(&mut self, timeouts: u32, out: &mut Effects<Node>) -> Vec<BusinessEvent> {
+        self.rows.iter().take(self.in_flight).for_each(|event| out.note(note(&notes::STILL_UNSENT, [event.order])));
+        (self.in_flight, self.timeouts) = (0, timeouts);
+        self.attempt_publish(out);
         Vec::new()
     }
 
     /// Gives the oldest rows to the relay, unless it still has some.
-    pub(super) fn offer(&mut self, out: &mut Effects<Node>) {
-        if self.offered > 0 || self.rows.is_empty() {
+    pub(super) fn attempt_publish(&mut self, out: &mut Effects<Node>) {
+        if self.in_flight > 0 || self.rows.is_empty() {
             return;
         }
         let rows: Vec<BusinessEvent> = self.rows.iter().take(BATCH_MAX).copied().collect();
-        self.offered = rows.len();
+        self.in_flight = rows.len();
         match &mut self.relay {
             Some(relay) => relay.take(&rows, out),
             None => out.send(RELAY, Message::Rows(rows)),

@@ -88,12 +88,12 @@ impl Record {
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Routed {
     pub(crate) envelope: Envelope,
-    /// The rules that see it: all, those that a replay names, or none at the end of a loop.
-    pub(crate) offered: u32,
+    /// The rules that are tested against the event: all, those that a replay names, or none at the end of a loop.
+    pub(crate) eligible: u32,
     pub(crate) matched: u32,
 }
 
-encode_fields!(Routed { envelope, offered, matched });
+encode_fields!(Routed { envelope, eligible, matched });
 
 /// The end of a delivery.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -13,9 +13,9 @@ use crate::node::{Effects, Input};
 pub(crate) struct Relay {
     rules: Rules,
     delay_us: u64,
-    /// The events of its next call.
+    /// The events for the next PutEvents call.
     pub(crate) waiting: Vec<BusinessEvent>,
-    /// The events of its last call that have no result yet.
+    /// The events of the last PutEvents call that have no result yet.
     pub(crate) published: Vec<BusinessEvent>,
 }
 

@@ -99,7 +99,7 @@ pub(super) struct Ticket {
 
 impl Ticket {
     pub(super) fn of_order(frame: &Frame<'_>, order: u32) -> Ticket {
-        let is_poison = frame.ledger.trails_of(order).next().is_some_and(|trail| trail.event.basket.poison);
+        let is_poison = frame.ledger.traces_of(order).next().is_some_and(|trace| trace.event.basket.poison);
         Ticket {
             order,
             text: order.to_string(),
@@ -113,7 +113,7 @@ impl Ticket {
     /// The chip names the event's version if the order has two.
     pub(super) fn of(frame: &Frame<'_>, event: &BusinessEvent) -> Ticket {
         let chip = Ticket::of_order(frame, event.order);
-        let has_two = event.version > 1 || (chip.is_followed && frame.trails.iter().any(|trail| trail.event.version > 1));
+        let has_two = event.version > 1 || (chip.is_followed && frame.traces.iter().any(|trace| trace.event.version > 1));
         Ticket { text: if has_two { format!("{} v{}", event.order, event.version) } else { chip.text.clone() }, ..chip }
     }
 

@@ -55,9 +55,9 @@ pub(super) fn by_default(world: &World<EventBus>, ledger: &Ledger, violations: &
 fn of_story(world: &World<EventBus>, ledger: &Ledger) -> Option<u32> {
     let dead = || incidents(ledger).filter(|incident| incident.kind == IncidentKind::DeadLettered);
     let is_failing = |failure: &&Incident| {
-        let visits = || ledger.trails_of(failure.order).take(LATEST).map(|trail| trail.at(failure.node));
+        let deliveries = || ledger.traces_of(failure.order).take(LATEST).map(|trace| trace.at(failure.node));
         failure.kind == IncidentKind::Failed
-            && visits().any(|visits| visits.failed > 0 && !visits.is_consumed())
+            && deliveries().any(|deliveries| deliveries.failed > 0 && !deliveries.is_consumed())
             && dead().all(|letter| letter.order != failure.order)
     };
     let is_recent = |order: &u32| ledger.known.iter_from(ledger.known.len().saturating_sub(NEWER_MAX)).any(|own| own == order);
@@ -75,7 +75,7 @@ fn readers_request(world: &World<EventBus>, ledger: &Ledger) -> Option<(u64, u32
     let mut latest = (0..all.len()).rev().take(LATEST).map(|at| &all[at]);
     let own = latest.find(|own| matches!(own.invoked.1.place().kind(), PlaceKind::Hand | PlaceKind::Plan))?;
     let order = match own.request {
-        Request::Purchase(Purchase::Cancel(order)) => ledger.trails_of(order).next()?.event.order,
+        Request::Purchase(Purchase::Cancel(order)) => ledger.traces_of(order).next()?.event.order,
         _ => request_number(system.configs[0].first_order, own.op.client.0 - system.design.servers(), system.clients(), own.op.n),
     };
     Some((own.invoked.0, order))

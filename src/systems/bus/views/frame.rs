@@ -11,7 +11,7 @@ use crate::sim::World;
 use crate::systems::ViewInput;
 use crate::systems::bus::EventBus;
 use crate::systems::bus::checks::Checks;
-use crate::systems::bus::checks::ledger::{Ledger, Trail};
+use crate::systems::bus::checks::ledger::{EventTrace, Ledger};
 use crate::systems::bus::core::bus::{Bus, Pending};
 use crate::systems::bus::core::config::{BUS, Config, ORDERS};
 use crate::systems::bus::core::consumer::Consumer;
@@ -38,7 +38,7 @@ pub(super) struct Frame<'a> {
     /// The number of the followed order; `None` before the first one.
     pub(super) order: Option<u32>,
     /// The events of the followed order, oldest first.
-    pub(super) trails: Vec<&'a Trail>,
+    pub(super) traces: Vec<&'a EventTrace>,
     /// The dead letters that are read, oldest first for each queue and then for the bus.
     pub(super) dead: Vec<DeadLetter<'a>>,
     /// The oldest deliveries that the bus has retried, or whose queue is out of reach.
@@ -63,19 +63,19 @@ impl<'a> Frame<'a> {
         let (world, checks) = (live.world(), live.checks());
         let violations = followed::violations(input.run);
         let order = (input.options.selected.as_deref().and_then(followed::parse_id))
-            .filter(|order| checks.ledger.trails_of(*order).next().is_some())
+            .filter(|order| checks.ledger.traces_of(*order).next().is_some())
             .or_else(|| followed::by_default(world, &checks.ledger, &violations));
         let (design, ledger) = (&*world.deployment().design, &checks.ledger);
-        let (trails, dead, stuck) = Default::default();
-        let mut frame = Frame { input, world, design, checks, ledger, violations, order, trails, dead, stuck };
-        frame.trails = order.map(|order| frame.trails_of(order)).unwrap_or_default();
+        let (traces, dead, stuck) = Default::default();
+        let mut frame = Frame { input, world, design, checks, ledger, violations, order, traces, dead, stuck };
+        frame.traces = order.map(|order| frame.traces_of(order)).unwrap_or_default();
         frame.dead = frame.dead_letters();
         frame.stuck = frame.stuck_deliveries();
         Some(frame)
     }
 
-    pub(super) fn trails_of(&self, order: u32) -> Vec<&'a Trail> {
-        self.ledger.trails_of(order).take(READ_MAX).collect()
+    pub(super) fn traces_of(&self, order: u32) -> Vec<&'a EventTrace> {
+        self.ledger.traces_of(order).take(READ_MAX).collect()
     }
 
     fn dead_letters(&self) -> Vec<DeadLetter<'a>> {

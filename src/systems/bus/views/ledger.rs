@@ -8,7 +8,7 @@ use crate::drawing::geometry::Area;
 use crate::drawing::layout::{NARROW, ViewOptions};
 use crate::drawing::scene::{Anchor, Role, Scene, Shape};
 use crate::drawing::sheet::rounded;
-use crate::systems::bus::checks::ledger::Trail;
+use crate::systems::bus::checks::ledger::EventTrace;
 use crate::systems::{Axis, View, ViewInput};
 use std::ops::Range;
 
@@ -108,10 +108,10 @@ fn draw_row(canvas: &mut Canvas<'_>, layout: &Layout, row: Area, order: u32) {
         canvas.sheet.push(rounded(row, 0.0).filled(HUE).faded(0.1));
     }
     chip.chip(24.0).place(&mut canvas.sheet, &[(row.corner().by(3.0, row.height / 2.0), Anchor::Start)]);
-    let trails = frame.trails_of(order);
+    let traces = frame.traces_of(order);
     for (n, column) in layout.columns.iter().enumerate() {
         let ((mut main, below), (upper, lower)) =
-            (cell(frame, &trails, *column, layout.cell(row, n).0.width), layout.cell(row, n));
+            (cell(frame, &traces, *column, layout.cell(row, n).0.width), layout.cell(row, n));
         if main.tone == Tone::Followed && !chip.is_followed {
             main.tone = Tone::Plain;
         }
@@ -122,21 +122,21 @@ fn draw_row(canvas: &mut Canvas<'_>, layout: &Layout, row: Area, order: u32) {
 }
 
 /// A result, and a small line below it.
-fn cell(frame: &Frame<'_>, trails: &[&Trail], column: Column, width: f64) -> (Phrase, String) {
+fn cell(frame: &Frame<'_>, traces: &[&EventTrace], column: Column, width: f64) -> (Phrase, String) {
     let count = |n: u32| if n == 0 { Tone::Quiet.of("0") } else { Tone::Followed.of(frame.times(n)) };
     let fitting = |long: String, short: String| if Tone::Strong.of(&long).width() <= width { long } else { short };
     match column {
         Column::Database => {
-            let total = trails.first().map(|trail| frame.counted("dollars", trail.event.basket.total));
-            (outcome::in_database(frame, trails), total.unwrap_or_default())
+            let total = traces.first().map(|trace| frame.counted("dollars", trace.event.basket.total));
+            (outcome::in_database(frame, traces), total.unwrap_or_default())
         }
-        Column::Published if outcome::is_lost(frame, trails) => (Tone::Violated.of(frame.word("lost")), String::new()),
+        Column::Published if outcome::is_lost(frame, traces) => (Tone::Violated.of(frame.word("lost")), String::new()),
         Column::Published => {
-            let events = if trails.len() > 1 { frame.counted("events", trails.len()) } else { String::new() };
-            (count(outcome::times_published(trails)), events)
+            let events = if traces.len() > 1 { frame.counted("events", traces.len()) } else { String::new() };
+            (count(outcome::times_published(traces)), events)
         }
-        Column::Replayed => (count(trails.iter().map(|trail| trail.replayed).max().unwrap_or(0)), String::new()),
-        Column::Consumer(consumer) => match Outcome::new(frame, trails, consumer) {
+        Column::Replayed => (count(traces.iter().map(|trace| trace.replayed).max().unwrap_or(0)), String::new()),
+        Column::Consumer(consumer) => match Outcome::new(frame, traces, consumer) {
             Outcome { is_routed: false, .. } => (Tone::Quiet.of("–"), String::new()),
             Outcome { delivered, effect, verdict, tone, .. } => {
                 let long = if delivered == 0 { frame.word("not-delivered") } else { frame.repeated("delivered", delivered) };

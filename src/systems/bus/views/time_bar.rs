@@ -19,8 +19,8 @@ pub(in crate::systems::bus) fn overlay(run: &dyn Run, lang: Lang) -> Option<Over
     let ledger = &live.checks().ledger;
     let text = |name: &str, order: u32| words::format(lang, &format!("bus.view.{name}"), &[("n", &order.to_string())]);
     let band = followed::by_default(live.world(), ledger, &followed::violations(run)).and_then(|order| {
-        let from_us = ledger.trails_of(order).next()?.since_us;
-        let to_us = ledger.trails_of(order).rev().take(READ_MAX).map(|trail| trail.latest_us).max();
+        let from_us = ledger.traces_of(order).next()?.since_us;
+        let to_us = ledger.traces_of(order).rev().take(READ_MAX).map(|trace| trace.latest_us).max();
         Some(Phase { from_us, to_us, hue: Some(1), labels: vec![text("order", order), order.to_string()] })
     });
     let mark = |&Incident { at_us, order, kind, .. }: &Incident| {

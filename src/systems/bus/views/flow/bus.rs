@@ -36,15 +36,15 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, layout: &Layout) {
 
 /// Whether the rule has matched any event of the followed order.
 pub(super) fn has_matched(frame: &Frame<'_>, rule: usize) -> bool {
-    frame.trails.iter().any(|trail| trail.rules >> rule & 1 == 1)
+    frame.traces.iter().any(|trace| trace.rules >> rule & 1 == 1)
 }
 
 /// The rule's answer to the followed order's latest event on the bus.
 fn answer(frame: &Frame<'_>, rule: usize) -> Phrase {
-    let Some(trail) = frame.trails.iter().rfind(|trail| trail.published > 0) else { return Phrase::default() };
+    let Some(trace) = frame.traces.iter().rfind(|trace| trace.published > 0) else { return Phrase::default() };
     // The lab does not route the last event of a loop.
-    let is_routed = trail.rules >> rule & 1 == 1 || (frame.violates("no-rule-loop") && has_matched(frame, rule));
-    let word = match (is_routed, edited_answer(frame, rule, trail.event)) {
+    let is_routed = trace.rules >> rule & 1 == 1 || (frame.violates("no-rule-loop") && has_matched(frame, rule));
+    let word = match (is_routed, edited_answer(frame, rule, trace.event)) {
         (true, None | Some(true)) => return Tone::Followed.of(frame.word("match")),
         _ if has_matched(frame, rule) => "matched-earlier",
         (_, Some(true)) => "would-match",

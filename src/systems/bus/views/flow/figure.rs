@@ -13,16 +13,16 @@ pub(super) fn of(frame: &Frame<'_>) -> Figure {
     let (design, troubled) = (frame.design, troubled(frame));
     let (consumer, orders) = (troubled.unwrap_or(0), frame.ledger.known.len());
     let Some(plan) = design.consumers.get(consumer).filter(|_| orders > 0) else { return count(frame, "orders", orders, "") };
-    let (node, outcome) = (design.consumer_node(consumer), Outcome::new(frame, &frame.trails, consumer));
+    let (node, outcome) = (design.consumer_node(consumer), Outcome::new(frame, &frame.traces, consumer));
     let sums = frame.ledger.totals[node.index()];
     let parcels = design.node_with(Job::Ship).map(|node| frame.ledger.totals[node.index()].effects);
     let figure = match plan.job {
         _ if design.has_saga() => {
             let shipping = design.node_with(Job::Shipping).and_then(|node| frame.consumer(node));
-            count(frame, "parcels", shipping.map_or(0, |core| core.books.balance), "")
+            count(frame, "parcels", shipping.map_or(0, |core| core.state.balance), "")
         }
         Job::Track => Figure {
-            finding: format!("{}: {}", frame.word("database"), outcome::in_database(frame, &frame.trails).text),
+            finding: format!("{}: {}", frame.word("database"), outcome::in_database(frame, &frame.traces).text),
             ..count(frame, "status", if outcome.verdict.is_empty() { "–" } else { &outcome.effect }, &frame.short_name(node))
         },
         _ if troubled.is_some() && sums.skipped > 0 && sums.failed == 0 => {
@@ -44,7 +44,7 @@ pub(super) fn of(frame: &Frame<'_>) -> Figure {
     // Unlike a status, a total also counts the orders that are not followed.
     let mut evidence = frame.violations.iter().filter_map(|verdict| verdict.witness.as_ref());
     let is_blamed = plan.job != Job::Track && evidence.any(|evidence| evidence.nodes.contains(&node));
-    Figure { is_violated: is_blamed || outcome.tone == Tone::Violated || outcome::is_lost(frame, &frame.trails), ..figure }
+    Figure { is_violated: is_blamed || outcome.tone == Tone::Violated || outcome::is_lost(frame, &frame.traces), ..figure }
 }
 
 /// The consumer whose queue is out of reach, or which had the latest incident.

@@ -10,7 +10,7 @@ use crate::drawing::geometry::Area;
 use crate::drawing::scene::{Anchor, Role};
 use crate::drawing::sheet::rounded;
 use crate::pattern::Json;
-use crate::systems::bus::checks::ledger::{IncidentKind, Trail};
+use crate::systems::bus::checks::ledger::{EventTrace, IncidentKind};
 use crate::systems::bus::core::event::{BusinessEvent, Envelope};
 use crate::systems::bus::views::canvas::{Canvas, HUE, Phrase, Ticket, Tone, code_lines, padded};
 use crate::systems::bus::views::followed::incidents;
@@ -44,7 +44,7 @@ fn describe(canvas: &mut Canvas<'_>, layout: &Layout) {
     let (frame, sheet) = (canvas.frame, &mut canvas.sheet);
     let area = |part| layout.foot(part).unwrap_or(Area { height: 0.0, ..layout.foot[0].1 });
     let text = |panel: Panel| format!("{}: {}", panel.title, panel.text());
-    if let Some(event) = frame.trails.last().map(|trail| trail.event) {
+    if let Some(event) = frame.traces.last().map(|trace| trace.event) {
         let name = &frame.design.kinds[usize::from(event.kind.0)];
         sheet.describe(area(Foot::Event), || "event".to_owned(), || format!("{name}: {}", code(frame, event)));
     }
@@ -65,7 +65,7 @@ fn draw_card(canvas: &mut Canvas<'_>, area: Area) {
     let frame = canvas.frame;
     canvas.sheet.push(rounded(area, 8.0).filled(HUE).faded(0.1));
     let (head, body) = padded(area).split_top(if area.height > 125.0 { 40.0 } else { 29.0 });
-    let Some(event) = frame.trails.last().map(|trail| trail.event) else {
+    let Some(event) = frame.traces.last().map(|trace| trace.event) else {
         canvas.write(head, Anchor::Start, &Tone::Quiet.of(frame.word("no-event")).sized(13.0));
         return;
     };
@@ -98,17 +98,17 @@ pub(super) fn without_id(event: BusinessEvent) -> Envelope {
 pub(super) fn archived(frame: &Frame<'_>) -> Vec<Envelope> {
     let recent: Vec<Envelope> = frame.bus().into_iter().flat_map(|bus| latest(&bus.archive, ARCHIVED_MAX)).copied().collect();
     let mut all = Vec::new();
-    for trail in frame.trails.iter().take(ARCHIVED_MAX) {
-        let older = trail.published.saturating_sub(recent.iter().filter(|own| own.event.id == trail.event.id).count() as u32);
-        all.extend((0..older.min(COPIES_MAX)).map(|_| without_id(trail.event)));
+    for trace in frame.traces.iter().take(ARCHIVED_MAX) {
+        let older = trace.published.saturating_sub(recent.iter().filter(|own| own.event.id == trace.event.id).count() as u32);
+        all.extend((0..older.min(COPIES_MAX)).map(|_| without_id(trace.event)));
     }
     all.extend(recent);
     all
 }
 
 pub(super) fn archive_panel(frame: &Frame<'_>) -> Panel {
-    let most = |count: fn(&&Trail) -> u32| frame.trails.iter().map(count).max().unwrap_or(0);
-    let note = match (most(|trail| trail.replayed), most(|trail| trail.published)) {
+    let most = |count: fn(&&EventTrace) -> u32| frame.traces.iter().map(count).max().unwrap_or(0);
+    let note = match (most(|trace| trace.replayed), most(|trace| trace.published)) {
         (0, 0 | 1) => String::new(),
         (0, copies) => frame.counted("ids", copies),
         (replays, _) => frame.repeated("replayed", replays),
@@ -128,12 +128,12 @@ fn had_dead_letters(frame: &Frame<'_>) -> bool {
 
 /// Whether the archive matters: the bus has seen an event of the followed order more than once.
 pub(super) fn is_about_archive(frame: &Frame<'_>) -> bool {
-    frame.trails.iter().any(|trail| trail.published + trail.replayed > 1)
+    frame.traces.iter().any(|trace| trace.published + trace.replayed > 1)
 }
 
 /// Whether the dead-letter queue matters: it has been used, or the followed order is a poison message that can end up there.
 pub(super) fn is_about_dead_letters(frame: &Frame<'_>) -> bool {
-    let is_poison = frame.trails.iter().any(|trail| trail.event.basket.poison);
+    let is_poison = frame.traces.iter().any(|trace| trace.event.basket.poison);
     !frame.dead.is_empty() || had_dead_letters(frame) || (is_poison && has_receive_limit(frame))
 }
 

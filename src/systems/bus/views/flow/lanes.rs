@@ -14,9 +14,9 @@ use crate::systems::bus::core::jobs::Job;
 use crate::systems::bus::core::queue::Queue;
 use crate::systems::bus::views::canvas::{Canvas, LINE, Phrase, Ticket, Tone, fitting, padded, spread};
 use crate::systems::bus::views::frame::{Frame, READ_MAX, joined};
-use crate::systems::bus::views::outcome::{Outcome, visits_at};
+use crate::systems::bus::views::outcome::{Outcome, deliveries_at};
 
-/// The most chips of other orders that a row is offered.
+/// The most chips of other orders that are considered for a row.
 const CHIPS_MAX: usize = 10;
 
 pub(super) fn draw(canvas: &mut Canvas<'_>, layout: &Layout) {
@@ -26,7 +26,7 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, layout: &Layout) {
             draw_queue(canvas, lane.queue_area, lane.queue, queue);
         }
         let Some(consumer) = lane.consumer else { continue };
-        let (node, outcome) = (frame.design.consumer_node(consumer), Outcome::new(frame, &frame.trails, consumer));
+        let (node, outcome) = (frame.design.consumer_node(consumer), Outcome::new(frame, &frame.traces, consumer));
         let Some(panel) = frame.consumer(node).map(|core| consumer_panel(frame, node, core, &outcome, &archive)) else {
             continue;
         };
@@ -62,7 +62,7 @@ fn draw_queue(canvas: &mut Canvas<'_>, area: Area, index: usize, queue: &Queue) 
     let fifo = Tone::Strong.of(if queue.config.queue_type == QueueType::Standard { "" } else { "FIFO" });
     let count = |name, n: usize| if n > 0 { Tone::Plain } else { Tone::Quiet }.of(frame.counted(name, n));
     let counts = [count("waiting", waiting.1), count("in-flight", hidden.1)];
-    let has_passed = frame.design.readers_of(index).any(|reader| frame.trails.iter().any(|own| own.at(reader).delivered > 0));
+    let has_passed = frame.design.readers_of(index).any(|reader| frame.traces.iter().any(|own| own.at(reader).delivered > 0));
     let is_lit = has_passed || messages.iter().any(|message| frame.follows(message.envelope.event.order));
     let about = || joined([&fifo.text, &counts[0].text, &counts[1].text, &remark.text], ", ");
     canvas.node(area, node, Role::Paper, if is_lit { Tone::Followed } else { Tone::Quiet }, about);
@@ -123,20 +123,21 @@ fn draw_messages(canvas: &mut Canvas<'_>, row: Area, [waiting, hidden]: [(Vec<&Q
 
 /// The receive count of a message that has come back, or the fact that the followed event is here again.
 fn queue_remark(frame: &Frame<'_>, index: usize, queue: &Queue, messages: &[&Queued]) -> Phrase {
-    let visits = |message: &Queued| {
-        let trail = frame.ledger.trail(message.envelope.event.id);
-        let all = frame.design.readers_of(index).filter_map(|consumer| Some(trail?.at(consumer)));
+    let deliveries = |message: &Queued| {
+        let trace = frame.ledger.trace(message.envelope.event.id);
+        let all = frame.design.readers_of(index).filter_map(|consumer| Some(trace?.at(consumer)));
         all.max_by_key(|own| own.delivered).unwrap_or_default()
     };
     let followed = || messages.iter().filter(|message| frame.follows(message.envelope.event.order));
-    if let Some(message) = followed().find(|message| message.receives > 1 || (message.receives > 0 && visits(message).failed > 0))
+    if let Some(message) =
+        followed().find(|message| message.receives > 1 || (message.receives > 0 && deliveries(message).failed > 0))
     {
         let (n, most) = (message.receives.to_string(), queue.config.max_receives);
         return Tone::Followed
             .of(frame.say(if most == 0 { "receive" } else { "receive-of" }, &[("n", &n), ("most", &most.to_string())]));
     }
     let is_repeated = |message: &&&Queued| {
-        visits(message).delivered > message.receives.min(1)
+        deliveries(message).delivered > message.receives.min(1)
             || followed().any(|other| other.id < message.id && other.envelope.event.id == message.envelope.event.id)
     };
     match followed().find(|message| message.envelope.replay > 0).or_else(|| followed().find(is_repeated)) {
@@ -148,11 +149,11 @@ fn queue_remark(frame: &Frame<'_>, index: usize, queue: &Queue, messages: &[&Que
 }
 
 fn consumer_panel(frame: &Frame<'_>, node: NodeId, core: &Consumer, outcome: &Outcome, archive: &[Envelope]) -> Panel {
-    let (state, visits) = (frame.state(node), visits_at(&frame.trails, node));
-    let skipped: u32 = visits.iter().map(|(_, own)| own.skipped).sum();
-    let most_delivered = visits.iter().max_by_key(|(_, own)| own.delivered);
+    let (state, deliveries) = (frame.state(node), deliveries_at(&frame.traces, node));
+    let skipped: u32 = deliveries.iter().map(|(_, own)| own.skipped).sum();
+    let most_delivered = deliveries.iter().max_by_key(|(_, own)| own.delivered);
     let (copies, failed) = most_delivered.map_or((0, 0), |(_, own)| (own.delivered, own.failed));
-    let version = most_delivered.filter(|_| core.books.job == Job::Track).map(|(event, _)| format!("v{}", event.version));
+    let version = most_delivered.filter(|_| core.state.job == Job::Track).map(|(event, _)| format!("v{}", event.version));
     let effects = frame.ledger.totals[node.index()].effects;
     let batch = core.working.front().map_or(&[][..], |(_, batch)| batch);
     let working = batch.iter().map(|message| message.envelope.event.order).min_by_key(|order| !frame.follows(*order));
@@ -160,18 +161,18 @@ fn consumer_panel(frame: &Frame<'_>, node: NodeId, core: &Consumer, outcome: &Ou
         (Some(state), _) => Tone::Strong.of(state),
         (_, Some(order)) if frame.follows(order) => Tone::Plain.of(frame.counted("working", order)),
         _ if skipped > 0 => Tone::Plain.of(frame.counted("skipped", skipped)),
-        _ if core.books.job.step().is_some() => Tone::Quiet.of(balance(frame, core)),
+        _ if core.state.job.step().is_some() => Tone::Quiet.of(balance(frame, core)),
         _ if copies > 1 => Tone::Plain.of(joined([version.unwrap_or_default(), frame.repeated("delivered", copies)], " ")),
         (_, Some(order)) => Tone::Quiet.of(frame.counted("working", order)),
-        _ if effects > 1 && core.books.job != Job::Orchestrate => Tone::Quiet.of(frame.counted("handled-events", effects)),
+        _ if effects > 1 && core.state.job != Job::Orchestrate => Tone::Quiet.of(frame.counted("handled-events", effects)),
         _ => Tone::Quiet.of(frame.word("idle")),
     };
-    let (lead, chips) = if core.books.job == Job::Track && visits.len() > 1 {
-        let handled = visits.iter().rev().filter(|(_, own)| own.turn > 0);
+    let (lead, chips) = if core.state.job == Job::Track && deliveries.len() > 1 {
+        let handled = deliveries.iter().rev().filter(|(_, own)| own.turn > 0);
         (Some("arrived"), handled.map(|(event, _)| Ticket::of(frame, event)).collect())
     } else if !core.config.inbox {
         // A missing inbox matters only once an effect has been repeated.
-        (visits.iter().any(|(_, own)| own.effects > 1).then_some("no-inbox"), Vec::new())
+        (deliveries.iter().any(|(_, own)| own.effects > 1).then_some("no-inbox"), Vec::new())
     } else if frame.is_down(node) {
         // The process may have listed events that never reached its disk.
         (Some("inbox-on-disk"), Vec::new())
@@ -185,7 +186,7 @@ fn consumer_panel(frame: &Frame<'_>, node: NodeId, core: &Consumer, outcome: &Ou
         title: frame.short_name(node),
         verdict: outcome.phrase(),
         short_verdict: outcome.effect.clone(),
-        is_note_urgent: state.is_some() || (core.books.job != Job::Track && copies > 1),
+        is_note_urgent: state.is_some() || (core.state.job != Job::Track && copies > 1),
         aside: if state.is_some() && !outcome.verdict.is_empty() { note.clone() } else { count },
         lead: lead.map(|key| frame.word(key)).unwrap_or_default(),
         chips,
@@ -193,15 +194,15 @@ fn consumer_panel(frame: &Frame<'_>, node: NodeId, core: &Consumer, outcome: &Ou
     }
 }
 
-/// A participant's books, for all orders.
+/// A participant's balance, for all orders.
 fn balance(frame: &Frame<'_>, core: &Consumer) -> String {
-    let name = match core.books.job {
+    let name = match core.state.job {
         Job::Stock => "balance.stock",
-        Job::Payment if core.books.balance < 0 => return frame.counted("balance.debt", -core.books.balance),
+        Job::Payment if core.state.balance < 0 => return frame.counted("balance.debt", -core.state.balance),
         Job::Payment => "balance.money",
         _ => "balance.shipped",
     };
-    frame.counted(name, core.books.balance)
+    frame.counted(name, core.state.balance)
 }
 
 /// The latest events that a consumer's inbox lists, newest first. An order of a saga gets one chip for all its events.
@@ -210,8 +211,8 @@ fn inbox(frame: &Frame<'_>, node: NodeId, core: &Consumer, archive: &[Envelope])
     let (mut keys, mut chips) = (Vec::new(), Vec::<Ticket>::new());
     // A consumer that lags behind has none of the archive's latest events.
     let own =
-        core.inbox.latest(CHIPS_MAX).into_iter().filter_map(|(source, serial)| frame.ledger.trail(BusinessId { source, serial }));
-    let own: Vec<Envelope> = own.map(|trail| without_id(trail.event)).collect();
+        core.inbox.latest(CHIPS_MAX).into_iter().filter_map(|(source, serial)| frame.ledger.trace(BusinessId { source, serial }));
+    let own: Vec<Envelope> = own.map(|trace| without_id(trace.event)).collect();
     for envelope in own.iter().chain(archive).rev() {
         let key = rules.inbox_key(envelope);
         let age_us = core.inbox.handled_us(key).map(|handled_us| wall_us.saturating_sub(handled_us));

@@ -86,7 +86,7 @@ impl Layout {
         let (head, indent, margin) = if is_wide { (14.0, 24.0, 9.0) } else { (18.0, 10.0, 3.0) };
         let rows = Area { top: body.top + head, height: body.height - head - margin / 3.0, ..body };
         let rules = place(rows, frame.design.rules.len(), |rule| {
-            frame.trails.iter().filter(|own| own.rules >> rule & 1 == 1).count().min(1)
+            frame.traces.iter().filter(|own| own.rules >> rule & 1 == 1).count().min(1)
         });
         let heading = |below: Area| Area { left: below.left, width: below.width + 30.0, height: 24.0, ..top };
         Layout {
@@ -179,7 +179,7 @@ fn lanes(frame: &Frame<'_>, rows: Area, queues: Area, consumers: Area) -> Vec<La
 fn weight(frame: &Frame<'_>, (queue, consumer): (usize, Option<usize>)) -> usize {
     let consumer = consumer.map(|consumer| frame.design.consumer_node(consumer));
     let nodes = || std::iter::once(frame.design.queue_node(queue)).chain(consumer);
-    let is_taken = consumer.is_some_and(|node| frame.trails.iter().any(|trail| trail.at(node).is_taken));
+    let is_taken = consumer.is_some_and(|node| frame.traces.iter().any(|trace| trace.at(node).is_taken));
     let selected = frame.input.options.selected.as_deref().and_then(Selectable::parse);
     let claims = [
         nodes().any(|node| selected == Some(Selectable::Node(node))),
@@ -194,7 +194,7 @@ fn weight(frame: &Frame<'_>, (queue, consumer): (usize, Option<usize>)) -> usize
 
 /// Whether a rule has sent an event of the followed order to this queue.
 fn is_on_path(frame: &Frame<'_>, queue: usize) -> bool {
-    let rules = frame.trails.iter().fold(0, |rules, trail| rules | trail.rules);
+    let rules = frame.traces.iter().fold(0, |rules, trace| rules | trace.rules);
     frame.design.targets.iter().any(|target| target.queue == queue && rules >> target.rule & 1 == 1)
 }
 

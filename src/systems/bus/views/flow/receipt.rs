@@ -66,10 +66,10 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, area: Area) {
 
 /// The rows, the most telling ones first. The database and the bus have one when a consumer may disagree with them.
 fn rows(frame: &Frame<'_>) -> Vec<Row> {
-    let (design, trails, mut rows) = (frame.design, &frame.trails, Vec::new());
-    let (saved, is_lost) = (outcome::in_database(frame, trails), outcome::is_lost(frame, trails));
+    let (design, traces, mut rows) = (frame.design, &frame.traces, Vec::new());
+    let (saved, is_lost) = (outcome::in_database(frame, traces), outcome::is_lost(frame, traces));
     let version =
-        outcome::changes(trails).filter(|trail| trail.saved.is_some()).map(|trail| trail.event.version).max().unwrap_or(0);
+        outcome::changes(traces).filter(|trace| trace.saved.is_some()).map(|trace| trace.event.version).max().unwrap_or(0);
     if is_lost || version > 1 || !frame.has_outbox() {
         let history = if version > 1 { format!("v{version}") } else { String::new() };
         rows.push(Row { name: frame.word("database"), history, effect: saved });
@@ -83,7 +83,7 @@ fn rows(frame: &Frame<'_>) -> Vec<Row> {
     }
     let consumers = (0..design.consumers.len()).filter(|consumer| design.consumers[*consumer].job != Job::Orchestrate);
     let mut outcomes: Vec<(usize, Outcome)> =
-        consumers.map(|consumer| (consumer, Outcome::new(frame, trails, consumer))).collect();
+        consumers.map(|consumer| (consumer, Outcome::new(frame, traces, consumer))).collect();
     if rows.len() + outcomes.len() > 3 {
         sorted::sort_by_key(&mut outcomes, |(at, own)| {
             (own.tone != Tone::Violated, own.tone != Tone::Strong, !own.is_routed, *at)

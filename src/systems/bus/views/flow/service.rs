@@ -8,7 +8,7 @@ use crate::drawing::frame::ViewFrame;
 use crate::drawing::geometry::Area;
 use crate::drawing::label::Label;
 use crate::drawing::scene::{Anchor, Role as Color};
-use crate::systems::bus::checks::ledger::Trail;
+use crate::systems::bus::checks::ledger::EventTrace;
 use crate::systems::bus::core::config::{ORDERS, RELAY};
 use crate::systems::bus::core::event::BusinessEvent;
 use crate::systems::bus::core::node::Role;
@@ -35,8 +35,8 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, layout: &Layout) {
         summary.draw(canvas, layout.database);
     }
     let (node, panel) = if frame.has_outbox() { (RELAY, relay(frame)) } else { (ORDERS, memory(frame)) };
-    let is_passed = outcome::times_published(&frame.trails) > 0 || panel.chips.iter().any(|chip| chip.is_followed);
-    let tone = if outcome::is_lost(frame, &frame.trails) {
+    let is_passed = outcome::times_published(&frame.traces) > 0 || panel.chips.iter().any(|chip| chip.is_followed);
+    let tone = if outcome::is_lost(frame, &frame.traces) {
         Tone::Violated
     } else if is_passed {
         Tone::Followed
@@ -51,9 +51,9 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, layout: &Layout) {
 fn summary(frame: &Frame<'_>) -> Panel {
     let state = Tone::Strong.of(frame.state(ORDERS).unwrap_or_default());
     let Some(order) = frame.order else { return Panel { title: frame.name(ORDERS), verdict: state, ..Panel::default() } };
-    let saved = outcome::in_database(frame, &frame.trails);
-    let row = changes(&frame.trails).next_back().filter(|trail| frame.has_outbox() && trail.saved.is_some());
-    let outbox = row.map(|trail| format!("{}: {}", frame.word("outbox"), outbox_row(frame, trail).1));
+    let saved = outcome::in_database(frame, &frame.traces);
+    let row = changes(&frame.traces).next_back().filter(|trace| frame.has_outbox() && trace.saved.is_some());
+    let outbox = row.map(|trace| format!("{}: {}", frame.word("outbox"), outbox_row(frame, trace).1));
     Panel {
         title: frame.name(ORDERS),
         verdict: saved.tone.of(format!("#{order} {}", saved.text)),
@@ -97,7 +97,7 @@ fn draw_row(canvas: &mut Canvas<'_>, area: Area, (chip, text): &Row) {
 /// The followed order and the saved ones nearest to it, in ascending order.
 fn neighbors(frame: &Frame<'_>, count: usize) -> Vec<u32> {
     let Some(order) = frame.order else { return Vec::new() };
-    let is_saved = |order: &u32| frame.ledger.trails_of(*order).next().is_some_and(|trail| trail.saved.is_some());
+    let is_saved = |order: &u32| frame.ledger.traces_of(*order).next().is_some_and(|trace| trace.saved.is_some());
     let near = (1..NEAR).flat_map(|distance| [order.checked_add(distance), order.checked_sub(distance)]).flatten();
     let mut orders: Vec<u32> = std::iter::once(order).chain(near.filter(is_saved)).take(count).collect();
     sorted::sort_by_key(&mut orders, |order| *order);
@@ -105,13 +105,13 @@ fn neighbors(frame: &Frame<'_>, count: usize) -> Vec<u32> {
 }
 
 fn order_row(frame: &Frame<'_>, order: u32) -> Row {
-    let trails = frame.trails_of(order);
-    let (state, saved) = (outcome::in_database(frame, &trails), changes(&trails).rfind(|trail| trail.saved.is_some()));
-    let chip = saved.map_or_else(|| Ticket::of_order(frame, order).open(true), |trail| Ticket::of(frame, &trail.event));
+    let traces = frame.traces_of(order);
+    let (state, saved) = (outcome::in_database(frame, &traces), changes(&traces).rfind(|trace| trace.saved.is_some()));
+    let chip = saved.map_or_else(|| Ticket::of_order(frame, order).open(true), |trace| Ticket::of(frame, &trace.event));
     let is_violated = state.tone == Tone::Violated;
     let total = saved
-        .filter(|trail| trail.event.version == 1 && !is_violated)
-        .map(|trail| frame.counted("dollars", trail.event.basket.total));
+        .filter(|trace| trace.event.version == 1 && !is_violated)
+        .map(|trace| frame.counted("dollars", trace.event.basket.total));
     (Ticket { is_violated, ..chip }, total.unwrap_or(state.text))
 }
 
@@ -122,29 +122,29 @@ fn unsent<'a>(frame: &Frame<'a>) -> vec_deque::Iter<'a, BusinessEvent> {
 
 /// The rows of the followed order, then the oldest unsent ones, then those of these orders.
 fn outbox_rows(frame: &Frame<'_>, orders: &[u32], count: usize) -> Vec<Row> {
-    let unsent = unsent(frame).take(count).filter_map(|event| frame.ledger.trail(event.id));
-    let others = orders.iter().rev().flat_map(|order| frame.ledger.trails_of(*order).next());
-    let mut trails: Vec<&Trail> = Vec::new();
-    for trail in changes(&frame.trails).rev().chain(unsent).chain(others) {
-        if trails.len() < count && trail.saved.is_some() && trails.iter().all(|own| own.event.id != trail.event.id) {
-            trails.push(trail);
+    let unsent = unsent(frame).take(count).filter_map(|event| frame.ledger.trace(event.id));
+    let others = orders.iter().rev().flat_map(|order| frame.ledger.traces_of(*order).next());
+    let mut traces: Vec<&EventTrace> = Vec::new();
+    for trace in changes(&frame.traces).rev().chain(unsent).chain(others) {
+        if traces.len() < count && trace.saved.is_some() && traces.iter().all(|own| own.event.id != trace.event.id) {
+            traces.push(trace);
         }
     }
-    sorted::sort_by_key(&mut trails, |trail| trail.event.id.serial);
-    trails.into_iter().map(|trail| outbox_row(frame, trail)).collect()
+    sorted::sort_by_key(&mut traces, |trace| trace.event.id.serial);
+    traces.into_iter().map(|trace| outbox_row(frame, trace)).collect()
 }
 
-fn outbox_row(frame: &Frame<'_>, trail: &Trail) -> Row {
-    let chip = Ticket { is_violated: frame.checks.publications.is_lost(trail), ..Ticket::of(frame, &trail.event) };
-    (chip.open(trail.in_outbox), frame.word(if trail.in_outbox { "row.unsent" } else { "row.sent" }))
+fn outbox_row(frame: &Frame<'_>, trace: &EventTrace) -> Row {
+    let chip = Ticket { is_violated: frame.checks.publications.is_lost(trace), ..Ticket::of(frame, &trace.event) };
+    (chip.open(trace.in_outbox), frame.word(if trace.in_outbox { "row.unsent" } else { "row.sent" }))
 }
 
 /// The fate of the followed order's event on its way to the bus.
 fn publication(frame: &Frame<'_>) -> Phrase {
     let order = frame.order.unwrap_or(0).to_string();
-    let events = changes(&frame.trails).filter(|trail| trail.published > 0).count();
-    match outcome::times_published(&frame.trails) {
-        _ if outcome::is_lost(frame, &frame.trails) => Tone::Violated.of(frame.counted("lost-event", order)),
+    let events = changes(&frame.traces).filter(|trace| trace.published > 0).count();
+    match outcome::times_published(&frame.traces) {
+        _ if outcome::is_lost(frame, &frame.traces) => Tone::Violated.of(frame.counted("lost-event", order)),
         0 => Phrase::default(),
         1 if events > 1 => Tone::Plain.of(frame.counted("published-events", events)),
         copies => Tone::Plain.of(frame.repeated("has-published", copies)),
@@ -160,7 +160,7 @@ fn relay(frame: &Frame<'_>) -> Panel {
         title: frame.name(RELAY),
         verdict: Tone::Strong.of(frame.state(RELAY).unwrap_or_default()),
         chips: held.into_iter().rev().map(|event| Ticket::of(frame, event)).collect(),
-        is_note_urgent: outcome::is_lost(frame, &frame.trails),
+        is_note_urgent: outcome::is_lost(frame, &frame.traces),
         note: publication(frame),
         ..Panel::default()
     }
@@ -169,11 +169,11 @@ fn relay(frame: &Frame<'_>) -> Panel {
 /// The events that exist only in the service's memory.
 fn memory(frame: &Frame<'_>) -> Panel {
     let held = unsent(frame).take(if frame.is_down(ORDERS) { 0 } else { ROWS_MAX });
-    let lost = changes(&frame.trails).filter(|trail| frame.checks.publications.is_lost(trail));
-    let lost = lost.map(|trail| Ticket { is_violated: true, ..Ticket::of(frame, &trail.event) });
+    let lost = changes(&frame.traces).filter(|trace| frame.checks.publications.is_lost(trace));
+    let lost = lost.map(|trace| Ticket { is_violated: true, ..Ticket::of(frame, &trace.event) });
     let chips: Vec<Ticket> = held.map(|event| Ticket::of(frame, event)).chain(lost).map(|chip| chip.open(true)).collect();
     let is_waiting =
-        chips.iter().any(|chip| chip.is_followed && !chip.is_violated) && outcome::times_published(&frame.trails) == 0;
+        chips.iter().any(|chip| chip.is_followed && !chip.is_violated) && outcome::times_published(&frame.traces) == 0;
     let note = if is_waiting { Tone::Followed.of(frame.word("only-in-memory")) } else { publication(frame) };
     Panel { title: frame.word("memory"), chips, note, is_note_urgent: true, ..Panel::default() }
 }

@@ -128,11 +128,11 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, layout: &Layout) {
 }
 
 fn wires(frame: &Frame<'_>, layout: &Layout) -> Vec<Wire> {
-    let (design, trails) = (frame.design, &frame.trails);
+    let (design, traces) = (frame.design, &frame.traces);
     let wire = |path, is_lit, link| Wire { path, color: if is_lit { HUE } else { Role::Line }, link, has_head: true };
-    let (publisher, is_published) = (if frame.has_outbox() { RELAY } else { ORDERS }, outcome::times_published(trails) > 0);
+    let (publisher, is_published) = (if frame.has_outbox() { RELAY } else { ORDERS }, outcome::times_published(traces) > 0);
     let mut wires = vec![
-        wire(layout.to_relay(), changes(trails).next().is_some(), Some((ORDERS, publisher))),
+        wire(layout.to_relay(), changes(traces).next().is_some(), Some((ORDERS, publisher))),
         Wire { has_head: false, ..wire(layout.to_bus(), is_published, Some((publisher, BUS))) },
     ];
     for (rule, area) in &layout.rules {
@@ -151,9 +151,9 @@ fn wires(frame: &Frame<'_>, layout: &Layout) -> Vec<Wire> {
             wires.push(wire(layout.to_queue(Some(target.rule), lane), has_matched(frame, target.rule), Some((BUS, queue))));
         }
         let Some((consumer, node)) = lane.consumer.map(|consumer| (consumer, design.consumer_node(consumer))) else { continue };
-        wires.push(wire(to_consumer(lane), trails.iter().any(|trail| trail.at(node).delivered > 0), Some((queue, node))));
+        wires.push(wire(to_consumer(lane), traces.iter().any(|trace| trace.at(node).delivered > 0), Some((queue, node))));
         if publishes(frame, consumer) {
-            let has_published = trails.iter().any(|trail| trail.event.id.source == node && trail.published > 0);
+            let has_published = traces.iter().any(|trace| trace.event.id.source == node && trace.published > 0);
             let back = wire(layout.back_to_bus(lane), has_published, Some((node, BUS)));
             wires.push(if has_published && frame.violates("no-rule-loop") {
                 Wire { color: Role::Violated, ..back }
@@ -205,14 +205,14 @@ fn label_wires(canvas: &mut Canvas<'_>, layout: &Layout) {
         Chip::new(text, Fill::Solid(color), 17.0).place(&mut canvas.sheet, &[(at, Anchor::Middle)])
     };
     let at = if layout.is_wide { Point::new(path[1].x, layout.relay.top - 16.0) } else { path[1].towards(path[2], 0.5) };
-    match outcome::times_published(&frame.trails) {
-        _ if outcome::is_lost(frame, &frame.trails) => say(frame.word("lost"), Role::Violated, at),
+    match outcome::times_published(&frame.traces) {
+        _ if outcome::is_lost(frame, &frame.traces) => say(frame.word("lost"), Role::Violated, at),
         copies @ 2.. => say(if layout.is_wide { format!("{copies} ×") } else { frame.repeated("published", copies) }, HUE, at),
         _ => None,
     };
     if frame.violates("no-rule-loop") {
         let at = Point::new((layout.bus.right() + layout.return_x) / 2.0, layout.bus.top + 7.0);
-        say(frame.counted("loop", frame.trails.len()), Role::Violated, at);
+        say(frame.counted("loop", frame.traces.len()), Role::Violated, at);
     }
 }
 

@@ -4,7 +4,7 @@ use crate::base::{NodeId, sorted};
 use crate::systems::bus::checks::journal::{Commit, Progress};
 use crate::systems::bus::core::jobs::{Job, Step};
 use crate::systems::bus::views::frame::Frame;
-use crate::systems::bus::views::outcome::visits_at;
+use crate::systems::bus::views::outcome::deliveries_at;
 
 /// The indexes of the first two steps.
 pub(super) const STOCK: usize = 0;
@@ -68,12 +68,12 @@ impl Task {
 impl Saga {
     /// The followed order's saga, or the plan of one before the first order. `None` if the design has no saga.
     pub(super) fn new(frame: &Frame<'_>) -> Option<Saga> {
-        let order = frame.trails.first().map(|trail| trail.event.order);
+        let order = frame.traces.first().map(|trace| trace.event.order);
         let mut saga = Saga {
             progress: order.map(|order| frame.checks.journal().orders.value(order)).unwrap_or_default(),
             participants: Job::STEPS.iter().map(|job| frame.design.node_with(*job)).collect::<Option<_>>()?,
             orchestrator: frame.design.node_with(Job::Orchestrate),
-            placed_us: frame.trails.first().map(|trail| trail.since_us),
+            placed_us: frame.traces.first().map(|trace| trace.since_us),
             has_ended: order.is_some_and(|order| !frame.checks.is_saga_open(order)),
             tasks: Vec::new(),
         };
@@ -107,10 +107,10 @@ impl Saga {
     fn add_outstanding(&mut self, frame: &Frame<'_>) {
         let goes_on = !self.has_ended && self.tasks.iter().all(|task| task.status != Status::Refused);
         for (step, &node) in self.participants.iter().enumerate() {
-            let visits = visits_at(&frame.trails, node);
+            let deliveries = deliveries_at(&frame.traces, node);
             let (starts, undoes) = Job::triggers(step);
             for (work, kinds) in [(Work::Step(step), starts), (Work::Compensation(step), undoes)] {
-                let is_requested = visits.iter().any(|(event, own)| own.handled == 0 && kinds.contains(&event.kind));
+                let is_requested = deliveries.iter().any(|(event, own)| own.handled == 0 && kinds.contains(&event.kind));
                 if self.position(work).is_none() && (is_requested || (goes_on && work == Work::Step(step))) {
                     let status = if is_requested { Status::Requested } else { Status::Planned };
                     self.tasks.push(Task { node, work, status, at_us: None });

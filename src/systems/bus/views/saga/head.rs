@@ -22,7 +22,7 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, layout: &Layout, saga: &Saga) {
     let mut row = layout.head;
     if layout.is_wide {
         let (left, right) = layout.sides(Area::around(layout.cards.middle(), layout.cards.width / 2.0, 44.0));
-        let price = frame.trails.first().map(|trail| frame.counted("dollars", trail.event.basket.total));
+        let price = frame.traces.first().map(|trace| frame.counted("dollars", trace.event.basket.total));
         canvas.sheet.caption(left, Label::new(title(frame), 17.0, Role::Ink).bold(), &price.unwrap_or_default());
         canvas.sheet.caption(right, Label::new(state, if role == Role::Muted { 16.0 } else { 28.0 }, role).bold(), &reason);
         row = row.split_left(left.left - row.left).1;
@@ -43,7 +43,7 @@ pub(super) fn summary(frame: &Frame<'_>, saga: &Saga) -> String {
 }
 
 fn title(frame: &Frame<'_>) -> String {
-    frame.trails.first().map(|trail| frame.counted("order.title", trail.event.order)).unwrap_or_default()
+    frame.traces.first().map(|trace| frame.counted("order.title", trace.event.order)).unwrap_or_default()
 }
 
 /// The order's state, its explanation and its color.
@@ -53,7 +53,7 @@ fn state(frame: &Frame<'_>, saga: &Saga) -> (String, String, Role) {
         _ if saga.placed_us.is_none() => ("none", Role::Muted),
         _ if has(|status| status == Status::Unfounded) => ("unfounded", Role::Violated),
         _ if has(|status| matches!(status, Status::Repeated(_))) => ("repeated", Role::Violated),
-        0 if outcome::is_lost(frame, &frame.trails) => ("lost", Role::Violated),
+        0 if outcome::is_lost(frame, &frame.traces) => ("lost", Role::Violated),
         0 if saga.progress.commits.iter().any(|commit| commit.result == Step::Undone) => ("undone", UNDO),
         0 if saga.has_ended => ("ended", Role::Ink),
         0 => ("placed", Role::Ink),

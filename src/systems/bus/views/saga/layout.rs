@@ -55,7 +55,7 @@ impl Layout {
 fn axis(frame: &Frame<'_>, saga: &Saga, plot: Area) -> TimeAxis {
     let (now_us, usual_us) = (frame.input.now_us, usual_us(frame, saga));
     let from_us = (saga.placed_us.map_or(now_us, |at_us| at_us as f64) - usual_us * 0.08).max(0.0);
-    let latest_us = frame.ledger.trails_of(frame.order.unwrap_or(0)).next_back().map(|trail| trail.latest_us);
+    let latest_us = frame.ledger.traces_of(frame.order.unwrap_or(0)).next_back().map(|trace| trace.latest_us);
     let is_over = saga.has_ended && !saga.is_half_done();
     let end_us = latest_us.filter(|_| is_over).map_or(now_us, |at_us| now_us.min(at_us as f64 + usual_us * 0.25));
     let to_us = end_us.max(from_us + usual_us);

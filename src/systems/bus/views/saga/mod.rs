@@ -1,6 +1,6 @@
 //! The Saga view: the steps and compensations of the followed order, above the stock and the money over time.
 
-mod books;
+mod balances;
 mod facts;
 mod head;
 mod layout;
@@ -28,6 +28,6 @@ fn draw(input: &ViewInput<'_>) -> Scene {
     let (mut canvas, layout) = (Canvas::new(frame), Layout::new(frame, &saga));
     head::draw(&mut canvas, &layout, &saga);
     steps::draw(&mut canvas, &layout, &saga);
-    books::draw(&mut canvas, &layout, &saga);
+    balances::draw(&mut canvas, &layout, &saga);
     canvas.finish(head::summary(frame, &saga), |order| outcome::describe(frame, order))
 }

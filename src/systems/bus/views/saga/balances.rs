@@ -179,13 +179,13 @@ fn explain_dip(canvas: &mut Canvas<'_>, layout: &Layout, saga: &Saga, lane: &Lan
 /// Marks a declined charge, which leaves no trace in the curve.
 fn mark_declined(canvas: &mut Canvas<'_>, layout: &Layout, saga: &Saga, lane: &Lane) {
     let frame = canvas.frame;
-    let Some((at_us, trail)) = saga.time_of(PAYMENT, Step::Refused).zip(frame.trails.first()) else { return };
+    let Some((at_us, trace)) = saga.time_of(PAYMENT, Step::Refused).zip(frame.traces.first()) else { return };
     let foot = Point::new(layout.x(at_us), lane.y(frame.checks.journal().totals_at(at_us).charged));
     let (at, radius) = (Point::new(foot.x, lane.area.top.midpoint(foot.y) - 1.0), lane.size * 0.6);
     canvas.sheet.push(Shape::line(at, foot).stroked(Role::Ink, 1.5, Dash::Dashed));
     canvas.sheet.sign_disc(at, radius);
     canvas.sheet.cross(at, radius * 0.4);
-    let label = Label::new(frame.counted("saga.declined", trail.event.basket.total), lane.size.min(15.0), Role::Ink).bold();
+    let label = Label::new(frame.counted("saga.declined", trace.event.basket.total), lane.size.min(15.0), Role::Ink).bold();
     let places = [(at.by(radius + 5.0, 0.0), Anchor::Start), (at.by(-radius - 5.0, 0.0), Anchor::End)];
     canvas.sheet.label(&label, &places);
 }
