@@ -3,7 +3,7 @@
 
 use libfuzzer_sys::fuzz_target;
 use netsplit::import::histories::{Loaded, Options, Reader, looks_like_history};
-use netsplit::judge::{Budget, Model};
+use netsplit::judge::{Budget, Isolation, Model};
 use netsplit::view::history::Judged;
 use netsplit::words::Lang;
 
@@ -18,7 +18,10 @@ fuzz_target!(|bytes: &[u8]| {
     };
     let budget = Budget { steps: 10_000 };
     let by_model = Model::ALL.map(|model| Judged::by_model(history.clone(), labels.clone(), &finals, model, budget));
-    for judged in by_model.into_iter().chain([Judged::eventual(history, labels, &finals, budget)]) {
+    let by_level = ["read-uncommitted", "read-committed"]
+        .map(|level| Judged::isolated(history.clone(), labels.clone(), Isolation::parse(level).unwrap(), budget));
+    let kafka = Judged::kafka(history.clone(), labels.clone());
+    for judged in by_model.into_iter().chain(by_level).chain([kafka, Judged::eventual(history, labels, &finals, budget)]) {
         judged.report(Lang::En);
         judged.picture(360.0, Lang::En);
     }

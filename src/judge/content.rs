@@ -28,7 +28,7 @@ pub(super) fn apply(content: &mut Vec<Value>, operation: &Operation) -> bool {
         }
         Call::Remove(element) => content.retain(|other| other != element),
         Call::Acquire if content.is_empty() => content.push(Value(1)),
-        Call::Acquire | Call::Transaction(_) => return false,
+        Call::Acquire | Call::Transaction(_) | Call::Send { .. } | Call::Poll(_) => return false,
         Call::Release => return content.pop().is_some(),
     }
     true

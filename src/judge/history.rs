@@ -89,6 +89,26 @@ pub enum Call {
     /// Reads, writes and appends, each with its key, that take effect in this order as one atomic step. The key of the
     /// [`Operation`] does not count.
     Transaction(Arc<[(u32, Call)]>),
+    /// Appends a message to a Kafka log. No [`Model`](super::Model) covers this call and the next.
+    Send {
+        /// The message.
+        message: Value,
+        /// The answer: the message's offset, or nil if the client did not learn it.
+        offset: Value,
+    },
+    /// Reads a part of a Kafka log. A poll of several keys is a transaction.
+    Poll(Arc<Batch>),
+}
+
+/// A poll's request and answer for one key.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
+pub struct Batch {
+    /// The offset at which the poll should begin, if that is known.
+    pub from: Option<i64>,
+    /// The offsets and messages that it returned.
+    pub messages: Vec<(i64, Value)>,
+    /// True after the system has settled. An empty answer then means that the log has no more messages.
+    pub is_final: bool,
 }
 
 /// The kind of object behind a key. It follows from the calls.
@@ -129,7 +149,7 @@ impl Call {
         match self {
             Read(_) | Write(_) | Cas { .. } | ReadList(_) | WriteList(_) | Append(_) | Transaction(_) => DataType::Register,
             Add(_) | ReadCounter(_) => DataType::Counter,
-            Enqueue(_) | Dequeue(_) => DataType::Queue,
+            Enqueue(_) | Dequeue(_) | Send { .. } | Poll(_) => DataType::Queue,
             Insert(_) | Remove(_) | Contains(..) | ReadSet(_) => DataType::Set,
             Acquire | Release => DataType::Lock,
         }
@@ -139,12 +159,17 @@ impl Call {
     pub fn is_read(&self) -> bool {
         match self {
             Call::Transaction(steps) => steps.iter().all(|(_, step)| step.is_read()),
+            Call::Poll(_) => true,
             _ => matches!(self, Call::Read(_) | Call::ReadList(_) | Call::ReadCounter(_) | Call::Contains(..) | Call::ReadSet(_)),
         }
     }
 
     pub(crate) fn is_transaction(&self) -> bool {
         matches!(self, Call::Transaction(_))
+    }
+
+    pub(crate) fn is_kafka(&self) -> bool {
+        matches!(self, Call::Send { .. } | Call::Poll(_))
     }
 
     /// The list that a read of a register returned.
@@ -238,6 +263,10 @@ impl Encode for Operation {
             Call::Acquire => (14, &[]),
             Call::Release => (15, &[]),
             Call::Transaction(steps) => (16, &[Value(steps.len() as i64)]),
+            Call::Send { message, offset } => (17, &[*message, *offset]),
+            Call::Poll(batch) => {
+                (18 + u32::from(batch.is_final), &[batch.from.map_or(Value::NIL, Value), Value(batch.messages.len() as i64)])
+            }
         };
         for number in [self.client, self.key, self.outcome as u32, self.invoked, self.returned, tag] {
             to.u32(number);
@@ -246,6 +275,8 @@ impl Encode for Operation {
         values.iter().for_each(|value| to.i64(value.0));
         if let Call::Transaction(steps) = &self.call {
             steps.iter().for_each(|(key, call)| Operation { key: *key, call: call.clone(), ..*self }.encode(to));
+        } else if let Call::Poll(batch) = &self.call {
+            batch.messages.iter().flat_map(|(offset, message)| [*offset, message.0]).for_each(|number| to.i64(number));
         }
     }
 }
@@ -257,6 +288,17 @@ pub struct History {
     pub operations: Vec<Operation>,
     /// The content of every key at the start. Empty means nil, zero, an empty queue or set, a free lock.
     pub initial: Vec<Value>,
+}
+
+impl History {
+    pub(super) fn has_success(&self) -> bool {
+        self.operations.iter().any(|operation| operation.outcome == Outcome::Ok)
+    }
+
+    /// Whether the first step is a send or a poll.
+    pub(crate) fn is_kafka(&self) -> bool {
+        self.operations.iter().flat_map(Operation::steps).next().is_some_and(|(_, call)| call.is_kafka())
+    }
 }
 
 /// Names, times and places with which a history is shown. The judge does not read them.

@@ -192,8 +192,8 @@ impl<'a> Machine<'a> {
             Call::Contains(element, has) => Step::Has(self.see(&[*element]), *has),
             Call::Acquire => Step::Swap(0, 1),
             Call::Release => Step::Swap(1, 0),
-            // No state of a single key explains a transaction.
-            Call::Transaction(_) => Step::Is(State::MAX),
+            // No state of a single key explains these calls.
+            Call::Transaction(_) | Call::Send { .. } | Call::Poll(_) => Step::Is(State::MAX),
         }
     }
 

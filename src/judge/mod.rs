@@ -14,22 +14,31 @@
 //! judgments are the same on every platform. Every shortcut must survive the comparison with brute force in `tests/judge/`.
 
 mod arrays;
+mod assessment;
 mod content;
 mod entry;
 mod eventual;
 mod evidence;
 mod fuel;
 mod history;
+mod isolation;
 mod judgment;
+mod kafka;
 mod linear;
 mod machine;
 mod monitor;
+#[doc(hidden)]
+pub mod notes;
 mod transactions;
 mod weak;
 
+pub(crate) use assessment::{Assessment, Statement, obstacle};
 pub(crate) use eventual::{Convergence, converges};
-pub use history::{Call, DataType, History, Labels, Operation, Outcome, Value};
+pub use history::{Batch, Call, DataType, History, Labels, Operation, Outcome, Value};
+pub use isolation::Isolation;
+pub(crate) use isolation::isolated;
 pub use judgment::{Budget, Evidence, Judgment, Model, Reason};
+pub(crate) use kafka::kafka;
 #[doc(hidden)]
 pub use linear::{Search, search_only};
 pub(crate) use monitor::Storage;
@@ -44,6 +53,8 @@ pub fn judge(history: &History, model: Model, budget: Budget) -> Judgment {
     for (index, operation) in operations.iter().enumerate() {
         if std::mem::replace(&mut latest, operation.invoked) > operation.invoked {
             return judge_unsorted(history, model, budget);
+        } else if operation.call.is_kafka() {
+            return Judgment::Unknown(Reason::NotReadOrWrite(index as u32));
         } else if operation.call.is_transaction() {
             transaction.get_or_insert(index);
         }

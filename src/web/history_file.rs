@@ -12,7 +12,7 @@ use crate::drawing::layout::Naming;
 use crate::drawing::svg::to_svg;
 use crate::import::histories::{Limits, Options, Reader, looks_like_history};
 use crate::import::traces::Finding;
-use crate::judge::{Budget, DataType, History, Labels, Model};
+use crate::judge::{Budget, DataType, History, Isolation, Labels, Model};
 use crate::view::history::{HistoryView, Judged};
 use crate::view::problem::Problem;
 use crate::view::trace_report::FindingRow;
@@ -37,6 +37,24 @@ enum State {
     Judged(Box<Judged>, Vec<u32>),
     #[default]
     Freed,
+}
+
+/// The check that a model's name selects.
+#[derive(Clone, Copy)]
+enum Check {
+    Model(Model),
+    Eventual,
+    Isolation(Isolation),
+    Kafka,
+}
+
+impl Check {
+    fn by_name() -> Vec<(&'static str, Check)> {
+        let models = Model::ALL.map(|model| (model.name(), Check::Model(model)));
+        let levels = Isolation::names().filter(|name| models.iter().all(|(model, _)| model != name));
+        let levels = levels.filter_map(|name| Some((name, Check::Isolation(Isolation::parse(name).ok()?))));
+        models.into_iter().chain([("eventual", Check::Eventual), ("kafka", Check::Kafka)]).chain(levels).collect()
+    }
 }
 
 /// The error for a call at the wrong step.
@@ -88,8 +106,9 @@ impl HistoryFile {
             };
             let (data_type, findings) = match loaded {
                 Ok((loaded, final_reads)) => {
+                    let data_type = loaded.type_name();
                     *state = State::Read(loaded.history, loaded.labels, final_reads);
-                    (Some(loaded.data_type.name()), loaded.notices)
+                    (Some(data_type), loaded.notices)
                 }
                 Err(finding) => {
                     *state = State::Unusable(finding.clone());
@@ -111,9 +130,7 @@ impl HistoryFile {
     ) -> JsValue {
         answer(self.with(|state, read| {
             let name = read.property(&options, "model", "options")?;
-            let models: Vec<_> =
-                Model::ALL.iter().map(|model| (model.name(), Some(*model))).chain([("eventual", None)]).collect();
-            let model = if is_absent(&name) { Some(Model::Linearizable) } else { read.choice(&name, "options.model", &models)? };
+            let check = if is_absent(&name) { None } else { Some(read.choice(&name, "options.model", &Check::by_name())?) };
             let steps = read.property(&options, "steps", "options")?;
             let steps = read.whole_or(&steps, "options.steps", SAFE_INTEGER_MAX, Budget::default().steps)?;
             let ((history, labels), final_reads) = match std::mem::take(state) {
@@ -124,9 +141,13 @@ impl HistoryFile {
                     return Err(out_of_turn(read));
                 }
             };
-            let judged = match model {
-                Some(model) => Judged::by_model(history, labels, &final_reads, model, Budget { steps }),
-                None => Judged::eventual(history, labels, &final_reads, Budget { steps }),
+            let budget = Budget { steps };
+            let judged = match check.unwrap_or(if history.is_kafka() { Check::Kafka } else { Check::Model(Model::Linearizable) })
+            {
+                Check::Model(model) => Judged::by_model(history, labels, &final_reads, model, budget),
+                Check::Eventual => Judged::eventual(history, labels, &final_reads, budget),
+                Check::Isolation(levels) => Judged::isolated(history, labels, levels, budget),
+                Check::Kafka => Judged::kafka(history, labels),
             };
             let report = row(&judged.report(read.lang));
             *state = State::Judged(Box::new(judged), final_reads);
@@ -187,7 +208,7 @@ impl HistoryFile {
         let option = |key: &str| read.property(options, key, "options");
         let lang = read.lang(&option("lang")?, "options.lang")?;
         let name = option("data_type")?;
-        let types = DataType::ALL.map(|each| (each.name(), each));
+        let types = [&DataType::ALL.map(|each| (each.name(), each))[..], &[("kafka", DataType::Queue)]].concat();
         let data_type = if is_absent(&name) { None } else { Some(read.choice(&name, "options.data_type", &types)?) };
         let initial = read.text_or_none(&option("initial")?, "options.initial")?;
         let keyed = read.flag_or_not(&option("keyed")?, "options.keyed")?;

@@ -28,6 +28,15 @@ fn the_exit_status_is_the_verdict() {
         ("--initial 7 lock-timeout.log", "", 2, "initial value 7"),
         ("--json --svg - stale-read.edn", "", 2, "standard output"),
         ("--model causal delivered-twice.jsonl", "", 3, "unknown"),
+        ("--model read-committed write-skew.edn", "", 0, "passes: read committed"),
+        ("--model rw-register --consistency-models Read_Uncommitted write-skew.edn", "", 0, "passes: read uncommitted"),
+        ("--consistency-models read-committed,serializable write-skew.edn", "", 3, "unknown: serializable"),
+        ("--consistency-models read-committed,strict-serializable write-skew.edn", "", 1, "not strictly serializable"),
+        ("--consistency-models read-comitted write-skew.edn", "", 2, "did you mean `read-committed`?"),
+        ("--model causal --consistency-models serializable write-skew.edn", "", 2, "already chooses"),
+        ("lost-message.edn", "", 1, "poll orders: [1@10 3@14]"),
+        ("--model linearizable lost-message.edn", "", 3, "Only the model kafka"),
+        ("--model kafka write-skew.edn", "", 3, "only sends and polls"),
     ] {
         let (code, out, errors) = check(arguments, input);
         let (text, other) = if status == 2 { (errors, out) } else { (out, errors) };

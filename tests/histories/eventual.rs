@@ -41,7 +41,7 @@ fn only_the_final_reads_count() {
         ("0 add 2 | 1 read nil > 0 | 1 read nil ! | 0 read nil > 2", "passes", "The only final read"),
         ("0 read nil > 0 | 1 add 2", "unknown", "No final read follows client 1's “add 2”"),
         ("0 write [x 1] | 0 write [y 1] | 0 read [x nil] > [x 1]", "unknown", "“write y = 1”"),
-        ("0 add 2 ? | 1 read nil !", "unknown", "No final read follows client 0's “add 2”"),
+        ("1 read nil > 0 | 0 add 2 ? | 1 read nil !", "unknown", "No final read follows client 0's “add 2”"),
         ("0 enqueue 1", "unknown", "covers counters, sets and registers"),
     ] {
         let report = report(&script(operations), None);

@@ -1,5 +1,6 @@
 //! Histories from files: formats, meaning, errors, and `netsplit check`.
 
+mod anomalies;
 #[cfg(feature = "cli")]
 mod command;
 mod errors;

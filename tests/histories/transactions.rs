@@ -95,7 +95,7 @@ fn the_sentence_names_the_anomaly() {
         ("[:w x 1] & [:w y 1] & [:r x 1] [:r y nil] & [:r x nil] [:r y 1]", "No order that this model allows explains"),
     ] {
         let found = report(&rounds(history)).sentence;
-        assert!(found.contains(sentence) && found.ends_with("Elle checks those."), "{history}: {found}");
+        assert!(found.contains(sentence) && found.ends_with("may still hold."), "{history}: {found}");
     }
 }
 
@@ -120,9 +120,9 @@ fn a_likely_cause_is_looked_for_in_the_steps() {
 }
 
 #[test]
-fn weaker_isolation_is_left_to_elle() {
+fn other_models_point_to_isolation_levels() {
     let found = report_for(Model::Causal, include_str!("../../examples/histories/write-skew.edn"));
-    assert!(found.status == "unknown" && found.sentence.contains("Elle"), "{found:?}");
+    assert!(found.status == "unknown" && found.sentence.contains("read-committed"), "{found:?}");
     for name in ["strict-serializable", "txn-list-append", "list-append", "txn-rw-register"] {
         assert_eq!(Question::from_name(name).map(|question| question.model), Some(Model::Linearizable));
         assert!(!Question::is_weaker_isolation(name));

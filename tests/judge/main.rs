@@ -3,6 +3,7 @@
 mod brute_force;
 mod generated;
 mod generator;
+mod kafka;
 mod known;
 mod transactions;
 mod weak_models;

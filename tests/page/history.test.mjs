@@ -67,6 +67,21 @@ test("a late read fails linearizability with its likely cause, and passes eventu
   await cause.waitFor({ state: "detached" });
 });
 
+test("files are judged as Kafka logs, by an isolation level, and as unknown without a success", async (t) => {
+  const { page } = await lab.visit(t, calm);
+  const example = (name) => readFile(new URL(`../../examples/histories/${name}.edn`, import.meta.url), "utf8");
+  await drop(page, await example("lost-message"));
+  await verdict(page, /^Inconsistent logs\. Message.2 is lost/);
+  await page.keyboard.press("Escape");
+  await drop(page, await example("write-skew"));
+  await verdict(page, /^Not strictly serializable/);
+  await page.getByLabel("Consistency model").selectOption("read-committed");
+  await verdict(page, /^Read committed: passes/);
+  await page.keyboard.press("Escape");
+  await drop(page, line(1, "invoke", "write", 1) + line(1, "fail", "write", 1));
+  await verdict(page, /unknown\. No operation succeeded/);
+});
+
 test("a long history opens at its evidence, and keys move through it", async (t) => {
   const { page } = await lab.visit(t, calm);
   await drop(page, many(20_000, (n) => done(n % 5, "write", n)) + done(7, "read", 0));

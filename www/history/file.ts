@@ -41,6 +41,7 @@ const typeNames = (): Record<DataType | "keyed", string> => ({
   queue: t("Queue"),
   set: t("Set of elements"),
   lock: t("Lock"),
+  kafka: t("Kafka logs"),
 });
 
 const searchBlocks = () => t("The page does not respond during this search, which takes several seconds.");
@@ -70,7 +71,13 @@ export function openHistory(file: Blob, name: string) {
 export const openExampleHistory = () => openHistory(new Blob([EXAMPLE]), t("a stale read"));
 
 class FileHistory extends Part {
-  #model = select("model", [...Object.entries(modelNames()), ["eventual", t("Eventual")]]);
+  #model = select("model", [
+    ...Object.entries(modelNames()),
+    ["eventual", t("Eventual")],
+    ["read-committed", t("Read committed")],
+    ["read-uncommitted", t("Read uncommitted")],
+    ["kafka", t("Kafka logs")],
+  ]);
   #type = select("type", [["", t("Detect")], ...Object.entries(typeNames())]);
   #initial = h("input", { spellcheck: "false", autocapitalize: "off", autocomplete: "off", onchange: () => void this.#load() });
   #verdict = h("p", { class: "history-verdict", role: "status", tabindex: -1 });
@@ -144,6 +151,7 @@ class FileHistory extends Part {
     if (contents.findings.length > 0) this.#findings.append(findings(contents.findings));
     if (!contents.data_type) return drawVerdict(this.#verdict, t("This history cannot be checked."));
     this.#type.value ||= contents.data_type;
+    if (contents.data_type === "kafka") this.#model.value = "kafka";
     this.#usable = true;
     await this.#judge(STEPS.first);
   }

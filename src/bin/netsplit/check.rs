@@ -7,7 +7,7 @@ use netsplit::drawing::palette::Theme;
 use netsplit::drawing::svg::to_svg;
 use netsplit::import::histories::{Loaded, Options, Question, Reader};
 use netsplit::import::traces::Finding;
-use netsplit::judge::{Budget, DataType};
+use netsplit::judge::{Budget, DataType, Isolation};
 use netsplit::scenario::diagnostic::did_you_mean;
 use netsplit::scenario::{Diagnostic, Location};
 use netsplit::view::findings;
@@ -23,10 +23,14 @@ const PICTURE_WIDTH: f64 = 960.0;
 #[command(after_help = "Exit status: 0 passes, 1 violated, 2 unusable input, 3 unknown.")]
 pub(super) struct Arguments {
     /// Linearizability of a register, cas-register, kv, counter, queue, set or lock; or, with the data type inferred:
-    /// linearizable, sequential, causal, read-your-writes, monotonic-reads, monotonic-writes, writes-follow-reads, eventual; or raft,
-    /// for the debug log of a Raft implementation
-    #[arg(long, short, value_name = "NAME", default_value = "linearizable", value_parser = question)]
-    model: Model,
+    /// linearizable, sequential, causal, read-your-writes, monotonic-reads, monotonic-writes, writes-follow-reads, eventual, kafka, or an
+    /// isolation level; or raft, for the debug log of a Raft implementation [default: linearizable] (kafka for sends and polls)
+    #[arg(long, short, value_name = "NAME", value_parser = question)]
+    model: Option<Model>,
+    /// Isolation levels of transactions, separated by commas: read-uncommitted, read-committed, strict-serializable. Any other
+    /// level passes if the history is strictly serializable, and is otherwise unknown
+    #[arg(long, value_name = "LEVELS", value_parser = levels)]
+    consistency_models: Option<Isolation>,
     /// Content of every key at the start, such as 0, '[1 2]' or held (default: nil, zero, empty or free)
     #[arg(long, value_name = "VALUE", allow_negative_numbers = true)]
     initial: Option<String>,
@@ -60,6 +64,8 @@ pub(super) struct Arguments {
 enum Model {
     History(Question),
     Eventual(Option<DataType>),
+    Isolation(Isolation),
+    Kafka,
     Raft,
 }
 
@@ -74,7 +80,8 @@ struct Summary {
 }
 
 pub(super) fn run(arguments: &Arguments, out: &mut impl Write) -> Done {
-    if matches!(arguments.model, Model::Raft) {
+    arguments.check_models()?;
+    if matches!(arguments.model, Some(Model::Raft)) {
         if arguments.svg.is_some() || arguments.initial.is_some() || arguments.keyed || arguments.by_time {
             return Err(Diagnostic::at(
                 "--model",
@@ -126,6 +133,15 @@ impl Arguments {
         self.svg.as_deref().map(|name| if self.file.is_some() { name } else { Path::new("-") })
     }
 
+    /// Beside isolation levels, `--model` may only name the data type.
+    fn check_models(&self) -> Result<(), Diagnostic> {
+        let is_data_type = |model| matches!(model, Model::History(Question { data_type: Some(_), .. }));
+        if self.consistency_models.is_none() || self.model.is_none_or(is_data_type) {
+            return Ok(());
+        }
+        Err(Diagnostic::at("--consistency-models", "--model already chooses a check", "leave one of them out"))
+    }
+
     fn check_outputs(&self) -> Result<(), Diagnostic> {
         let is_input =
             |file| fs::canonicalize(file).is_ok_and(|path| fs::canonicalize(self.file()).is_ok_and(|input| input == path));
@@ -139,23 +155,28 @@ impl Arguments {
     }
 
     fn judge(&self) -> Result<(Judged, Summary), Diagnostic> {
-        let (Loaded { history, labels, data_type, notices }, final_reads) = self.read()?;
+        let (loaded, final_reads) = self.read()?;
+        let (data_type, is_kafka) = (loaded.type_name(), loaded.is_kafka());
+        let Loaded { history, labels, notices, .. } = loaded;
         let (clients, keys, budget) = (labels.clients.len(), labels.keys.len().max(1), Budget { steps: self.budget });
-        let judged = match self.model {
-            Model::History(question) => Judged::by_model(history, labels, &final_reads, question.model, budget),
-            _ => Judged::eventual(history, labels, &final_reads, budget),
+        let judged = match self.consistency_models.map(Model::Isolation).or(self.model).or(is_kafka.then_some(Model::Kafka)) {
+            Some(Model::History(question)) => Judged::by_model(history, labels, &final_reads, question.model, budget),
+            Some(Model::Eventual(_)) => Judged::eventual(history, labels, &final_reads, budget),
+            Some(Model::Isolation(levels)) => Judged::isolated(history, labels, levels, budget),
+            Some(Model::Kafka) => Judged::kafka(history, labels),
+            _ => Judged::by_model(history, labels, &final_reads, netsplit::judge::Model::Linearizable, budget),
         };
         let report = judged.report(self.lang.lang);
         let causes = report.causes.iter().map(|cause| self.located(cause.clone()));
         let notices = notices.iter().map(|notice| self.diagnostic(notice)).chain(causes).collect();
-        Ok((judged, Summary { report, data_type: data_type.name(), clients, keys, notices }))
+        Ok((judged, Summary { report, data_type, clients, keys, notices }))
     }
 
     fn read(&self) -> Result<(Loaded, Vec<u32>), Diagnostic> {
         let (data_type, keyed) = match self.model {
-            Model::History(question) => (question.data_type, question.keyed || self.keyed),
-            Model::Eventual(data_type) => (data_type, self.keyed),
-            Model::Raft => (None, false),
+            Some(Model::History(question)) => (question.data_type, question.keyed || self.keyed),
+            Some(Model::Eventual(data_type)) => (data_type, self.keyed),
+            _ => (None, self.keyed),
         };
         let options = Options { data_type, keyed, initial: self.initial.clone(), by_time: self.by_time, ..Options::default() };
         let mut reader = Reader::new(options);
@@ -206,14 +227,22 @@ fn question(name: &str) -> Result<Model, String> {
         // Maelstrom's workloads promise no more.
         "broadcast" | "gset" => Model::Eventual(Some(DataType::Set)),
         "gcounter" | "pncounter" => Model::Eventual(Some(DataType::Counter)),
-        _ if Question::is_weaker_isolation(name) => {
-            return Err("transactions are checked only for strict-serializable; use Elle for weaker isolation levels".to_owned());
-        }
-        _ => Model::History(
-            Question::from_name(name)
-                .ok_or_else(|| format!("unknown model; {}", did_you_mean(name, Question::names().chain(["eventual", "raft"]))))?,
-        ),
+        "kafka" => Model::Kafka,
+        _ => match Question::from_name(name) {
+            Some(question) => Model::History(question),
+            None => Model::Isolation(Isolation::parse(name).map_err(|name| {
+                let levels = Isolation::names().filter(|level| Question::names().all(|model| model != *level));
+                format!(
+                    "unknown model; {}",
+                    did_you_mean(name, Question::names().chain(["eventual", "kafka", "raft"]).chain(levels))
+                )
+            })?),
+        },
     })
+}
+
+fn levels(names: &str) -> Result<Isolation, String> {
+    Isolation::parse(names).map_err(|name| format!("unknown isolation level; {}", did_you_mean(name, Isolation::names())))
 }
 
 fn steps(text: &str) -> Result<u64, &'static str> {

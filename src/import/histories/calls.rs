@@ -134,7 +134,7 @@ impl Translator {
             (Register, Append) if self.content == Content::List => Call::Append([self.element(argument)?].into()),
             (Register, Append) => Call::Append(self.list(argument)?),
             (Register, Cas) if single => {
-                let (expected, new) = self.terms.pair(argument).ok_or_else(|| self.unfit(argument, "[1 2]"))?;
+                let (expected, new) = self.terms.pair(argument).ok_or_else(|| self.terms.unfit(argument, "[1 2]"))?;
                 let swapped = self.terms.boolean(answer).unwrap_or(true);
                 Call::Cas { expected: self.terms.value(expected)?, new: self.terms.value(new)?, swapped }
             }
@@ -155,7 +155,7 @@ impl Translator {
                 // Either `1` and then `true`, or `[1 nil]` and then `[1 true]`.
                 let (element, found) = self.terms.pair(answer).unwrap_or((argument, answer));
                 let found = self.terms.boolean(found).or((outcome != Outcome::Ok).then_some(false));
-                Call::Contains(self.element(element)?, found.ok_or_else(|| self.unfit(answer, "true"))?)
+                Call::Contains(self.element(element)?, found.ok_or_else(|| self.terms.unfit(answer, "true"))?)
             }
             (Lock, Acquire) => Call::Acquire,
             (Lock, Release) => Call::Release,
@@ -205,18 +205,18 @@ impl Translator {
         if self.terms.text(term).and_then(whole_number).is_some() {
             return Err(Finding::error("history-count-as-text", &[("what", &self.terms.show(term))]));
         }
-        if term == Term::NIL { Ok(for_nil) } else { term.number().ok_or_else(|| self.unfit(term, "1")) }
+        if term == Term::NIL { Ok(for_nil) } else { term.number().ok_or_else(|| self.terms.unfit(term, "1")) }
     }
 
     fn element(&mut self, term: Term) -> Result<Value, Finding> {
-        if term == Term::NIL { Err(self.unfit(term, "1")) } else { self.terms.value(term) }
+        if term == Term::NIL { Err(self.terms.unfit(term, "1")) } else { self.terms.value(term) }
     }
 
     fn elements(&mut self, term: Term) -> Result<Arc<[Value]>, Finding> {
         if term == Term::NIL {
             return Ok(Arc::default());
         }
-        let elements = self.terms.elements(term).ok_or_else(|| self.unfit(term, "[1 2 3]"))?.to_vec();
+        let elements = self.terms.elements(term).ok_or_else(|| self.terms.unfit(term, "[1 2 3]"))?.to_vec();
         self.terms.charge(elements.len() * size_of::<Value>())?;
         elements.into_iter().map(|element| self.element(element)).collect()
     }
@@ -226,13 +226,9 @@ impl Translator {
         if self.content == Content::List || term == Term::NIL {
             return self.elements(term);
         }
-        let text = self.terms.text(term).ok_or_else(|| self.unfit(term, "\"abc\""))?;
+        let text = self.terms.text(term).ok_or_else(|| self.terms.unfit(term, "\"abc\""))?;
         let characters: Arc<[Value]> = text.chars().map(Value::character).collect();
         self.terms.charge(size_of_val(&*characters))?;
         Ok(characters)
-    }
-
-    fn unfit(&self, term: Term, example: &str) -> Finding {
-        Finding::error("history-value", &[("what", &self.terms.show(term)), ("example", example)])
     }
 }

@@ -22,6 +22,14 @@ pub(super) enum Function {
     Release,
     /// A list of steps, each with a function of its own.
     Transaction,
+    /// This and the following belong to Kafka's histories, in which a poll is a `Dequeue`.
+    Send,
+    Assign,
+    Subscribe,
+    /// The test replaces a client.
+    Crash,
+    /// An operation that no check reads.
+    Bookkeeping,
 }
 
 impl Function {
@@ -44,9 +52,19 @@ impl Function {
                 b"acquire" | b"lock" | b"trylock" => Function::Acquire,
                 b"release" | b"unlock" => Function::Release,
                 b"txn" | b"transaction" => Function::Transaction,
+                b"send" => Function::Send,
+                b"assign" => Function::Assign,
+                b"subscribe" => Function::Subscribe,
+                b"crash" => Function::Crash,
+                b"debugtopicpartitions" | b"commitoffsets" | b"listcommittedoffsets" => Function::Bookkeeping,
                 _ => return None,
             })
         })
+    }
+
+    /// Whether only Kafka's histories have the operation. Other files use the same words for remarks.
+    pub(super) fn is_kafka(self) -> bool {
+        matches!(self, Function::Send | Function::Assign | Function::Subscribe | Function::Crash | Function::Bookkeeping)
     }
 
     /// Whether the operation's value is in its response rather than its invocation.

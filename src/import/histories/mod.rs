@@ -2,12 +2,14 @@
 //!
 //! `scan` finds the records in the stream, with `syntax` and `record`. `pairing` joins calls and answers, and keeps their values
 //! in `terms`. At the end, `shape` infers the data type and the keys, and `calls` translates each operation for the judge.
-//! `transactions` lets the steps of a transaction pass through those two as single operations.
+//! `transactions` lets the steps of a transaction pass through those two as single operations. `kafka` replaces all three
+//! for sends and polls.
 //!
 //! A verdict on part of a file would mislead, so reading stops at the first error. Each assumption becomes a notice.
 
 mod calls;
 mod function;
+mod kafka;
 mod moments;
 mod number;
 mod pairing;
@@ -87,6 +89,18 @@ pub struct Loaded {
     pub notices: Vec<Finding>,
 }
 
+impl Loaded {
+    /// Whether the history consists of Kafka's sends and polls. Its data type is then the queue.
+    pub fn is_kafka(&self) -> bool {
+        self.history.is_kafka()
+    }
+
+    /// The name of the data type in reports, or `kafka`.
+    pub fn type_name(&self) -> &'static str {
+        if self.is_kafka() { "kafka" } else { self.data_type.name() }
+    }
+}
+
 /// A streaming reader for a history file. Accepts chunks of any size and does not keep the text.
 #[derive(Debug)]
 pub struct Reader {
@@ -133,7 +147,11 @@ impl Reader {
     pub fn finish_with_final_reads(mut self) -> Result<(Loaded, Vec<u32>), Finding> {
         self.status?;
         self.scanner.push(self.decoder.finish().0.as_str(), true, &mut self.pairing)?;
-        calls::translate(self.pairing.finish()?, &self.options)
+        let draft = self.pairing.finish()?;
+        if kafka::is_kafka(&draft) {
+            return Ok((kafka::translate(draft, &self.options)?, Vec::new()));
+        }
+        calls::translate(draft, &self.options)
     }
 }
 

@@ -21,7 +21,7 @@ pub(super) struct Entry {
     pub(super) outcome: Outcome,
     pub(super) invoked: u32,
     pub(super) returned: u32,
-    /// True for a read that is marked as final.
+    /// True for a read or an assignment that is marked as final.
     pub(super) is_final: bool,
 }
 
@@ -137,7 +137,7 @@ impl Pairing {
                 self.complete(record, index, outcome, moment)
             }
             // A remark of the test, such as a nemesis with another name.
-            (Some(Phase::Complete(Outcome::Unknown)), None) if record.function().is_err() => {
+            (Some(Phase::Complete(Outcome::Unknown)), None) if record.function().ok().is_none_or(Function::is_kafka) => {
                 self.skip(line);
                 Ok(())
             }
@@ -165,7 +165,8 @@ impl Pairing {
         let index = self.draft.entries.len();
         self.limits.admit(index + 1).map_err(|finding| (record.start, finding))?;
         let function = record.function()?;
-        if (function.stores() || function == Function::Transaction) && record.get(Field::Value).is_none() {
+        if (function.stores() || matches!(function, Function::Transaction | Function::Send)) && record.get(Field::Value).is_none()
+        {
             record.require(Field::Value, "value")?;
         }
         let (key, mut argument) =
@@ -176,7 +177,7 @@ impl Pairing {
             let (from, to) = (self.term(Some(from), Term::NIL)?, self.term(Some(to), Term::NIL)?);
             argument = self.draft.terms.add_pair(from, to).map_err(|finding| (record.start, finding))?;
         }
-        let is_final = function == Function::Read && record.is_final();
+        let is_final = matches!(function, Function::Read | Function::Assign) && record.is_final();
         let (answer, outcome, returned) = (Term::NIL, Outcome::Unknown, Operation::OPEN);
         self.draft.entries.push(Entry { client, function, key, argument, answer, outcome, invoked, returned, is_final });
         Ok(index as u32)

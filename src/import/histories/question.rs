@@ -20,7 +20,7 @@ impl Question {
         ["register", "cas-register", "kv", "counter", "queue", "set", "lock"].into_iter().chain(Model::ALL.map(Model::name))
     }
 
-    /// Whether a name is that of an isolation level below strict serializability, which the judge does not check.
+    /// Whether a name ends like that of a level below strict serializability. [`Isolation`](crate::judge::Isolation) reads those.
     pub fn is_weaker_isolation(name: &str) -> bool {
         const ENDINGS: [&str; 10] = [
             "serializable",

@@ -45,7 +45,7 @@ pub(super) enum Field {
     /// The expected value of a `cas`; `To` is the new value.
     From,
     To,
-    /// True for a read that the test made after it let the system settle.
+    /// True for a read or an assignment of keys that the test made after it let the system settle.
     Final,
     /// The fifth column of a log line.
     Extra,
@@ -93,6 +93,7 @@ impl Field {
                 b"unknown" => (Field::Unknown, 0),
                 b"timedout" => (Field::Unknown, 1),
                 b"final" | b"final?" => (Field::Final, 0),
+                b"seektobeginning" => (Field::Final, 1),
                 b"from" => (Field::From, 0),
                 b"to" => (Field::To, 0),
                 b"history" | b"operations" | b"ops" => (Field::History, 0),
@@ -150,8 +151,8 @@ impl<'a> Record<'a> {
             record.unpack_input();
         }
         if record.get(Field::Function).is_none() {
-            record.fields[Field::Function as usize] =
-                record.fields[Field::Type as usize].take_if(|form| Function::from_name(form.name()).is_some());
+            record.fields[Field::Function as usize] = record.fields[Field::Type as usize]
+                .take_if(|form| Function::from_name(form.name()).is_some_and(|function| !function.is_kafka()));
         }
         if named(OUTPUT) {
             record.unpack_output();

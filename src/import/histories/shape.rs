@@ -85,7 +85,7 @@ pub(super) fn data_type(Draft { entries, terms, .. }: &Draft) -> DataType {
         Enqueue | Dequeue | Drain => Some(DataType::Queue),
         Contains | Broadcast => Some(DataType::Set),
         Acquire | Release => Some(DataType::Lock),
-        Read | Add | Remove => None,
+        Read | Add | Remove | Send | Assign | Subscribe | Crash | Bookkeeping => None,
     };
     let needs_set = |entry: &Entry| match entry.function {
         Add => entry.argument.number().is_none(),

@@ -154,6 +154,16 @@ impl Terms {
         self.collection(term).filter(|(kind, _)| COLLECTIONS[*kind].0 != Kind::Map).map(|(_, elements)| elements)
     }
 
+    /// The keys and values of a map, in turn.
+    pub(super) fn keys_and_values(&self, term: Term) -> Option<&[Term]> {
+        self.collection(term).filter(|_| self.is_map(term)).map(|(_, cells)| cells)
+    }
+
+    /// The error for a term that should look like `example`.
+    pub(super) fn unfit(&self, term: Term, example: &str) -> Finding {
+        Finding::error("history-value", &[("what", &self.show(term)), ("example", example)])
+    }
+
     pub(super) fn pair(&self, term: Term) -> Option<(Term, Term)> {
         let (kind, &[first, second]) = self.collection(term)? else { return None };
         (COLLECTIONS[kind].0 == Kind::List).then_some((first, second))

@@ -51,11 +51,13 @@ pub struct Monitor {
     /// Clients with the moments at which they restarted, sorted.
     restarts: Vec<(u32, u32)>,
     has_transaction: bool,
+    /// True if the weaker models get no budget.
+    skips_weaker: bool,
 }
 
 impl Monitor {
-    pub(crate) fn new(storage: Storage) -> Monitor {
-        Monitor { storage, ..Monitor::default() }
+    pub(crate) fn new(storage: Storage, skips_weaker: bool) -> Monitor {
+        Monitor { storage, skips_weaker, ..Monitor::default() }
     }
 
     /// Records that a client has lost its memory. Its further calls belong to a new session.
@@ -181,6 +183,9 @@ impl Monitor {
     }
 
     fn judge_weaker_models(&mut self) {
+        if self.skips_weaker {
+            return self.statuses[1..].fill(ModelStatus::Unknown(Reason::TooManyOrders { stuck_at: None }));
+        }
         let count = self.moments as usize - self.operations.len();
         if count > SHORT && count < self.judged + self.judged / 4 {
             for status in self.statuses.iter_mut().filter(|status| **status == ModelStatus::Passes) {

@@ -5,7 +5,8 @@ use super::{Finding, HistoryView, Position, Report, Source};
 use crate::drawing::layout::ViewOptions;
 use crate::drawing::scene::Scene;
 use crate::import::traces;
-use crate::judge::{Budget, Convergence, History, Judgment, Labels, Model, Operation, Value, converges, judge};
+use crate::judge::{Assessment, Budget, Convergence, History, Isolation, Judgment, Labels, Model, Operation, Statement, Value};
+use crate::judge::{converges, isolated, judge, kafka, obstacle};
 use crate::words::{self, Lang};
 
 /// The maximum height of a picture that is sized to fit its content, in logical pixels.
@@ -17,7 +18,9 @@ pub struct Judged {
     history: History,
     labels: Labels,
     model: Model,
-    judgment: Judgment,
+    /// `None` if only the assessment says why the verdict is unknown.
+    judgment: Option<Judgment>,
+    assessment: Option<Assessment>,
     ranks: Ranks,
     has_transactions: bool,
     convergence: Option<Convergence>,
@@ -44,11 +47,38 @@ impl Ranks {
 }
 
 impl Judged {
-    /// `judgment` must be the judge's answer for this history and model.
+    /// `judgment` must be the judge's answer for this history and model. If no operation succeeded, the verdict is unknown.
     pub fn new(history: History, labels: Labels, model: Model, judgment: Judgment) -> Judged {
-        let ranks = if let Judgment::Passes { order } = &judgment { Ranks::new(order) } else { Ranks::default() };
+        match obstacle(&history).filter(|_| !history.operations.is_empty()) {
+            Some(reason) => {
+                let assessment = Assessment { model: model.name(), judgment: None, statement: Statement::new(reason) };
+                Judged::assemble(history, labels, model, None, Some(assessment))
+            }
+            None => Judged::assemble(history, labels, model, Some(judgment), None),
+        }
+    }
+
+    fn assemble(
+        history: History,
+        labels: Labels,
+        model: Model,
+        judgment: Option<Judgment>,
+        assessment: Option<Assessment>,
+    ) -> Judged {
+        let ranks = if let Some(Judgment::Passes { order }) = &judgment { Ranks::new(order) } else { Ranks::default() };
         let has_transactions = history.operations.iter().any(|operation| operation.call.is_transaction());
-        Judged { history, labels, model, judgment, ranks, has_transactions, convergence: None, aside: None, causes: Vec::new() }
+        Judged {
+            history,
+            labels,
+            model,
+            judgment,
+            assessment,
+            ranks,
+            has_transactions,
+            convergence: None,
+            aside: None,
+            causes: Vec::new(),
+        }
     }
 
     /// Judges a history. Unless it passes, the report also names likely causes, and says whether the `final_reads` are right.
@@ -71,8 +101,22 @@ impl Judged {
         Judged { convergence: Some(convergence), ..judged }.with_causes()
     }
 
+    /// Judges transactions against isolation levels.
+    pub fn isolated(history: History, labels: Labels, isolation: Isolation, budget: Budget) -> Judged {
+        let assessment = isolated(&history, isolation, budget);
+        let judgment = assessment.judgment.clone();
+        let assessment = (judgment.is_none() || !assessment.is_strict()).then_some(assessment);
+        Judged::assemble(history, labels, Model::Linearizable, judgment, assessment).with_causes()
+    }
+
+    /// Judges Kafka's sends and polls, which must be in the order of their calls.
+    pub fn kafka(history: History, labels: Labels) -> Judged {
+        let assessment = kafka(&history);
+        Judged::assemble(history, labels, Model::Linearizable, assessment.judgment.clone(), Some(assessment))
+    }
+
     fn with_causes(mut self) -> Judged {
-        if let Judgment::Violated(evidence) = &self.judgment {
+        if let Some(Judgment::Violated(evidence)) = &self.judgment {
             let violation = Violation { history: &self.history, labels: &self.labels, evidence };
             let is_linearizability = self.model == Model::Linearizable && self.convergence.is_none();
             self.causes = if self.has_transactions { violation.causes_in_steps() } else { violation.causes(is_linearizability) };
@@ -88,9 +132,10 @@ impl Judged {
     /// The view, in a language.
     pub fn view(&self, lang: Lang) -> HistoryView<'_> {
         let finding = match &self.judgment {
-            Judgment::Passes { .. } => Finding::Passes,
-            Judgment::Violated(evidence) => Finding::Violated(evidence),
-            Judgment::Unknown(reason) => Finding::Unknown(*reason),
+            Some(Judgment::Passes { .. }) => Finding::Passes,
+            Some(Judgment::Violated(evidence)) => Finding::Violated(evidence),
+            Some(Judgment::Unknown(reason)) => Finding::Unknown(*reason),
+            None => Finding::Unjudged,
         };
         HistoryView {
             source: Box::new(self),
@@ -175,6 +220,10 @@ impl Source for &Judged {
 
     fn convergence(&self) -> Option<&Convergence> {
         self.convergence.as_ref()
+    }
+
+    fn assessment(&self) -> Option<&Assessment> {
+        self.assessment.as_ref()
     }
 
     fn aside(&self) -> Option<&'static str> {

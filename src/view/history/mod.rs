@@ -20,7 +20,7 @@ pub use live::standings;
 pub use report::{OperationRow, Page, Report, StandingRow};
 
 use crate::import::traces;
-use crate::judge::{Convergence, Evidence, Model, Operation, Reason, Value};
+use crate::judge::{Assessment, Convergence, Evidence, Model, Operation, Reason, Value};
 use crate::words::{self, Lang};
 
 /// The operations of a file or a live run, with their names, times and places.
@@ -69,6 +69,11 @@ trait Source {
         None
     }
 
+    /// The judge's answer, if it names its own reason.
+    fn assessment(&self) -> Option<&Assessment> {
+        None
+    }
+
     /// The key of a sentence on how the history stands with eventual consistency, if the question was another model.
     fn aside(&self) -> Option<&'static str> {
         None
@@ -88,7 +93,7 @@ enum Finding<'a> {
     PassesUpTo(u32),
     Violated(&'a Evidence),
     Unknown(Reason),
-    /// No model describes the system with its current settings.
+    /// No model describes the system with its current settings, or the source's assessment is unknown.
     Unjudged,
 }
 

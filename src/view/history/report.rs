@@ -2,7 +2,7 @@
 
 use super::{Finding, HistoryView, Position, explain, transactions};
 use crate::drawing::layout::ViewOptions;
-use crate::judge::{Call, Model, Operation, Outcome, Reason};
+use crate::judge::{Call, Model, Operation, Outcome, Reason, Statement};
 use crate::view::trace_report::FindingRow;
 use crate::words;
 use crate::words::render::capital;
@@ -35,8 +35,8 @@ pub struct StandingRow {
 #[cfg_attr(test, derive(ts_rs::TS), ts(rename = "HistoryReport"))]
 #[non_exhaustive]
 pub struct Report {
-    /// The [name](Model::name) of the consistency model, or `eventual`.
-    #[cfg_attr(test, ts(type = "ConsistencyModel | 'eventual'"))]
+    /// The [name](Model::name) of the consistency model or isolation level, `eventual` or `kafka`.
+    #[cfg_attr(test, ts(type = "HistoryModel"))]
     pub model: &'static str,
     /// `passes`, `violated` or `unknown`.
     #[cfg_attr(test, ts(type = "'passes' | 'violated' | 'unknown'"))]
@@ -99,7 +99,8 @@ pub struct Page {
 impl HistoryView<'_> {
     /// The verdict and its reason.
     pub fn standing(&self) -> StandingRow {
-        let model = if self.source.convergence().is_some() { "eventual" } else { self.model.name() };
+        let model = self.source.assessment().map_or(self.model.name(), |assessment| assessment.model);
+        let model = if self.source.convergence().is_some() { "eventual" } else { model };
         let status = match self.finding {
             Finding::Passes => "passes",
             Finding::Violated(_) => "violated",
@@ -108,13 +109,24 @@ impl HistoryView<'_> {
         let name =
             if model == Model::Linearizable.name() && self.source.has_transactions() { "strict-serializable" } else { model };
         let own = words::text(self.lang, &format!("judge.{name}.{status}"));
-        let mut verdict = own.map_or_else(|| self.say(status, &[("model", &self.say(name, &[]))]), str::to_owned);
+        // Isolation levels have the same names in all languages.
+        let title = || words::text(self.lang, &format!("judge.{name}")).map_or_else(|| name.replace('-', " "), str::to_owned);
+        let mut verdict = own.map_or_else(|| self.say(status, &[("model", &title())]), str::to_owned);
         if let (Finding::Violated(_), Some(system)) = (self.finding, self.unpromised_by) {
             verdict = self.say("unpromised", &[("verdict", &verdict), ("system", system)]);
         }
-        let mut sentence = capital(self.eventual_sentence().unwrap_or_else(|| self.sentence()));
+        let mut sentence = capital(self.statement().or_else(|| self.eventual_sentence()).unwrap_or_else(|| self.sentence()));
         sentence.extend(self.source.aside().map(|key| format!(" {}", self.say(key, &[]))));
         StandingRow { model, status, promised: self.unpromised_by.is_none(), verdict, sentence }
+    }
+
+    /// The reason that an assessment gives, with the history's names.
+    fn statement(&self) -> Option<String> {
+        let Statement { kind, client, key, value, other, n } = self.source.assessment()?.statement;
+        let (client, key) = (self.client(client), self.key(key).unwrap_or_else(|| key.to_string()));
+        let (value, other, n) = (self.value(value), self.value(other), n.to_string());
+        let args = [("client", client.as_str()), ("key", &key), ("value", &value), ("other", &other), ("n", &n)];
+        Some(self.say(kind.key.strip_prefix("judge.")?, &args))
     }
 
     /// The reason for a verdict on eventual consistency, unless another model would give the same.

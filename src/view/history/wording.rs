@@ -1,6 +1,6 @@
 //! Values and operations as text.
 
-use super::{HistoryView, Mark};
+use super::{Finding, HistoryView, Mark};
 use crate::drawing::text::abridged;
 use crate::judge::{Call, Operation, Outcome, Value};
 use crate::words;
@@ -15,7 +15,7 @@ const STEPS_MAX: usize = 4;
 /// A row about a history with transactions shows this many steps, and this many elements of each list.
 const IN_ROW_MAX: usize = 64;
 
-fn joined(values: &[Value], text: &dyn Fn(Value) -> String) -> String {
+fn joined<T: Copy>(values: &[T], text: &dyn Fn(T) -> String) -> String {
     if values.len() > ELEMENTS_MAX {
         return format!("{} … {}", joined(&values[..2], text), joined(&values[values.len() - 3..], text));
     }
@@ -34,6 +34,10 @@ impl HistoryView<'_> {
 
     pub(super) fn client(&self, client: u32) -> String {
         abridged(&self.source.client(self.lang, client), CHARACTERS_MAX)
+    }
+
+    pub(super) fn key(&self, key: u32) -> Option<String> {
+        self.source.key(key).map(|name| abridged(&name, CHARACTERS_MAX))
     }
 
     pub(super) fn value(&self, value: Value) -> String {
@@ -65,11 +69,16 @@ impl HistoryView<'_> {
         joined(values, &|value| self.value(value))
     }
 
+    /// A message at its offset: `7@2`.
+    fn message(&self, (offset, message): (i64, Value)) -> String {
+        format!("{}@{offset}", self.value(message))
+    }
+
     /// The key with the argument or answer: `x = 1`.
     pub(super) fn object(&self, operation: &Operation) -> String {
         use Call::*;
         let (joint, value) = match &operation.call {
-            Read(_) | ReadList(_) | ReadCounter(_) | ReadSet(_) | Dequeue(_) if operation.outcome != Outcome::Ok => {
+            Read(_) | ReadList(_) | ReadCounter(_) | ReadSet(_) | Dequeue(_) | Poll(_) if operation.outcome != Outcome::Ok => {
                 ("", String::new())
             }
             Acquire | Release => ("", String::new()),
@@ -80,14 +89,17 @@ impl HistoryView<'_> {
             ReadSet(values) => (" = ", format!("{{{}}}", joined(values, &|value| self.element(operation, value)))),
             Cas { expected, new, .. } => (": ", format!("{} → {}", self.value(*expected), self.value(*new))),
             Append(values) => (": ", self.list(values)),
+            Send { message, offset: Value::NIL } => (": ", self.value(*message)),
+            Send { message, offset } => (": ", self.message((offset.0, *message))),
+            Poll(batch) => (": ", format!("[{}]", joined(&batch.messages, &|pair| self.message(pair)))),
             Add(amount) => (": ", amount.to_string()),
             Enqueue(value) | Dequeue(value) | Insert(value) | Remove(value) | Contains(value, _) => {
                 (": ", self.element(operation, *value))
             }
         };
-        match self.source.key(operation.key) {
+        match self.key(operation.key) {
             Some(key) if key.parse::<i64>().is_ok() => format!("#{key}{joint}{value}"),
-            Some(key) => format!("{}{joint}{value}", abridged(&key, CHARACTERS_MAX)),
+            Some(key) => format!("{key}{joint}{value}"),
             None => value,
         }
     }
@@ -113,6 +125,8 @@ impl HistoryView<'_> {
             Contains(_, false) => "call.absent",
             Acquire => "call.acquire",
             Release => "call.release",
+            Send { .. } => "call.send",
+            Poll(_) => "call.poll",
             Transaction(_) => return self.steps(operation, STEPS_MAX, ELEMENTS_MAX),
         };
         self.say(key, &[("what", &self.object(operation))]).trim_end().to_owned()
@@ -129,9 +143,17 @@ impl HistoryView<'_> {
                 _ => text,
             }
         };
-        let rest = operation.steps().nth(most).map(|_| "…".to_owned());
-        let steps: Vec<String> = operation.steps().take(most).map(step).chain(rest).collect();
+        let focus = self.polled_key(operation);
+        let shown = operation.steps().filter(|(key, _)| focus.is_none_or(|focus| focus == *key));
+        let mut steps: Vec<String> = shown.take(most).map(step).collect();
+        steps.extend(operation.steps().nth(steps.len()).map(|_| "…".to_owned()));
         if steps.is_empty() { self.say("call.empty", &[]) } else { steps.join(", ") }
+    }
+
+    /// The key of a violated log, if the operation uses it. A poll can have hundreds of other keys.
+    fn polled_key(&self, operation: &Operation) -> Option<u32> {
+        let violated = self.source.assessment().filter(|_| matches!(self.finding, Finding::Violated(_)))?.statement.key;
+        operation.steps().any(|(key, call)| key == violated && call.is_kafka()).then_some(violated)
     }
 
     /// The text on a bar: `write x = 1: refused`.

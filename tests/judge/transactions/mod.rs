@@ -1,6 +1,7 @@
 //! Strict serializability against brute force, and on long histories.
 
 mod database;
+mod isolation;
 
 use crate::generator::Random;
 use database::{FAULTS, Fault, Shape, Workload, generate};
