@@ -13,11 +13,13 @@ const LAYERS: [&str; 18] = [
 ];
 
 /// Systems that use another one. What is in `replicated` is for all of them.
-const SERVICES: [(&str, &str); 8] = [
-    ("hotstuff", "pbft"),
+const SERVICES: [(&str, &str); 10] = [
+    ("byzantine", "raft"),
+    ("hotstuff", "byzantine"),
     ("hotstuff", "raft"),
     ("lock", "raft"),
     ("paxos", "raft"),
+    ("pbft", "byzantine"),
     ("pbft", "raft"),
     ("region", "raft"),
     ("region", "router"),
@@ -194,7 +196,9 @@ fn a_forbidden_use_is_noticed() {
 }
 
 /// The modules above `systems` that may name a system.
-const NAME_SYSTEMS: [&str; 9] = [
+const NAME_SYSTEMS: [&str; 10] = [
+    // A command of one system.
+    "bin::netsplit::test",
     // Released paths and formats.
     "released",
     "share::saved",
@@ -251,6 +255,24 @@ fn a_system_that_a_source_names_is_noticed() {
     assert_eq!(systems_in(r#"open("lock/fencing"); say("raft.votes");"#), ["raft", "lock"]);
     assert_eq!(systems_in("use netsplit::systems::{SYSTEMS, paxos::core};"), ["paxos"]);
     assert!(systems_in("// \"raft\"\nlet locked = \"locked\";\n#[cfg(test)]\nmod tests { \"raft\" }").is_empty());
+}
+
+/// The names of the methods in the trait or implementation that begins with `heading`, including those listed in a macro.
+fn methods<'a>(source: &'a str, heading: &str) -> BTreeSet<&'a str> {
+    let (block, _) = source.split_once(heading).and_then(|(_, rest)| rest.split_once("\n}\n")).expect(heading);
+    let method = Regex::new(r"(?m)^ +(?:fn (\w+)|(\w+)\(.*\) -> .*;$)").expect("a pattern");
+    method.captures_iter(block).filter_map(|found| Some(found.get(1).or(found.get(2))?.as_str())).collect()
+}
+
+/// The compiler does not notice a forgotten method that has a default.
+#[test]
+fn a_pair_forwards_every_method_of_a_run() {
+    // A pair is never searched systematically, and the other defaults call methods that it forwards.
+    let of_search = ["next_items", "certain_losses", "can_lose_writes", "reads_clocks", "is_stepped", "interchangeable"];
+    let derived = ["fingerprint_up_to", "node_sketches", "node_before", "message_sketches", "cut_links"];
+    let declared = methods(include_str!("../src/contract/run.rs"), "pub trait Run {");
+    let forwarded = methods(include_str!("../src/contract/pair.rs"), "impl Run for Pair {");
+    assert_eq!(&declared - &forwarded, of_search.into_iter().chain(derived).collect::<BTreeSet<_>>());
 }
 
 /// A namespace of the W3C, or a host under `.example`, which is reserved for documentation and never resolves (RFC 2606).

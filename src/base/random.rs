@@ -103,6 +103,19 @@ impl Sequence {
         chance(self.next_u64(), ppm)
     }
 
+    /// An exponentially distributed number. Von Neumann's method only compares draws, so every machine gets the same one.
+    pub(crate) fn exponential(&mut self, mean: u64) -> u64 {
+        let mut whole: u64 = 0;
+        loop {
+            let fraction = self.next_u64();
+            let falling = std::iter::successors(Some(fraction), |last| Some(self.next_u64()).filter(|next| next < last));
+            if falling.count() % 2 == 1 {
+                return whole.saturating_add(((u128::from(fraction) * u128::from(mean)) >> 64) as u64);
+            }
+            whole = whole.saturating_add(mean);
+        }
+    }
+
     /// A random item; `None` if the list is empty.
     pub fn pick<'a, T>(&mut self, items: &'a [T]) -> Option<&'a T> {
         let last = items.len().checked_sub(1)?;
@@ -114,5 +127,19 @@ impl Sequence {
         for i in (1..items.len()).rev() {
             items.swap(i, self.range(0, i as u64) as usize);
         }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn exponential_draws_have_their_mean_and_a_long_tail() {
+        let mut sequence = Sequence::new(1, Purpose::Send, 0);
+        let draws: Vec<u64> = (0..10_000).map(|_| sequence.exponential(1_000)).collect();
+        assert!((970..1_030).contains(&(draws.iter().sum::<u64>() / 10_000)));
+        // The share above three means is e^-3, or 5 %.
+        assert!((430..570).contains(&draws.iter().filter(|draw| **draw > 3_000).count()));
     }
 }

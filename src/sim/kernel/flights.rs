@@ -2,7 +2,7 @@
 
 use super::Kernel;
 use crate::base::ids::PlaceKind;
-use crate::base::random::{Purpose, chance, in_range, mix};
+use crate::base::random::{Purpose, Sequence, chance, in_range, mix};
 use crate::base::{EventId, NodeId, Place};
 use crate::node::Class;
 use crate::sim::fault_counts::FaultKind;
@@ -89,7 +89,12 @@ impl Kernel {
             // It vanishes half-way.
             base_due_us = self.now_us.saturating_add(delay / 2);
         } else if self.draw_chance(id, REORDER, channel.reorder_ppm) {
-            let by = self.seed.map_or(0, |seed| in_range(mix(seed, Purpose::Send, id.0, REORDER_BY), 0, channel.reorder_us_max));
+            let by = self.seed.map_or(0, |seed| match mix(seed, Purpose::Send, id.0, REORDER_BY) {
+                draw if self.has_exponential_delays => {
+                    Sequence::new(draw, Purpose::Send, id.0).exponential(channel.reorder_us_max / 2)
+                }
+                draw => in_range(draw, 0, channel.reorder_us_max),
+            });
             base_due_us = base_due_us.saturating_add(by);
         } else {
             let state = self.links.state(link);

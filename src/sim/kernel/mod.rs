@@ -87,6 +87,8 @@ pub struct Kernel {
     seed: Option<u64>,
     /// Whether an action has stopped the draws. Timeouts then take their longest time.
     is_drawing_suspended: bool,
+    /// Whether the extra delay of a reordered message is exponential instead of uniform, with the same mean.
+    pub(super) has_exponential_delays: bool,
     now_us: u64,
     executed: u64,
     heap: BinaryHeap<Reverse<Entry>>,
@@ -128,6 +130,7 @@ impl Kernel {
         let mut kernel = Kernel {
             seed: Some(plan.seed),
             is_drawing_suspended: false,
+            has_exponential_delays: false,
             now_us: 0,
             executed: 0,
             heap: BinaryHeap::new(),

@@ -4,10 +4,10 @@
 //! effect of a core passes through the world, and every event is reported to a [`Sink`](super::trace::Sink).
 
 mod actions;
+mod byzantine;
 mod next_items;
 mod state;
 mod step;
-mod treason;
 
 use super::choices::Budgets;
 use super::disk::Disk;

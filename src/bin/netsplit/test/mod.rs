@@ -1,0 +1,105 @@
+//! `netsplit test`: runs a program that speaks Maelstrom's protocol as the nodes of a cluster, and judges it.
+
+mod arguments;
+mod clock;
+mod diagnosis;
+mod flood;
+mod folder;
+mod live;
+mod log;
+mod nemesis;
+mod nodes;
+#[cfg_attr(unix, path = "unix.rs")]
+#[cfg_attr(not(unix), path = "windows.rs")]
+mod os;
+mod plan;
+mod process;
+mod program;
+mod progress;
+mod report;
+mod save;
+
+pub(super) use arguments::Arguments;
+
+use super::{Done, Failure, json_line, warn};
+use folder::Folder;
+use netsplit::contract::verdict::Status;
+use netsplit::scenario::Diagnostic;
+use netsplit::systems::own::driver::Driver;
+use os::Interrupt;
+use serde_json::json;
+use std::hash::{BuildHasher, RandomState};
+use std::io::{self, Write};
+use std::time::Duration;
+
+/// The least lag that the result mentions.
+const NOTABLE_LAG: Duration = Duration::from_millis(100);
+
+pub(super) fn run(arguments: &Arguments, out: &mut impl Write) -> Done {
+    let arguments = &arguments.clone().with_plain_dashes()?;
+    program::check(&arguments.bin)?;
+    let first_seed = arguments.seed.unwrap_or_else(|| RandomState::new().hash_one(()) % 1_000_000);
+    let interrupt = Interrupt::catch()?;
+    let done = (0..arguments.test_count).try_for_each(|n| test(arguments, first_seed.wrapping_add(n.into()), &interrupt, out));
+    interrupt.deliver();
+    done
+}
+
+fn test(arguments: &Arguments, seed: u64, interrupt: &Interrupt, out: &mut impl Write) -> Done {
+    let mut driver = Driver::open(&plan::plan(arguments, seed)?)?;
+    driver.set_init_timeout(arguments.init_timeout_us);
+    let folder = arguments.save.as_deref().map(Folder::prepare).transpose()?;
+    let ending = live::run(arguments, &mut driver, interrupt)?;
+    // The result comes first, because saving takes time.
+    let done = match &ending.failure {
+        Some(failure) => print_failure(arguments, seed, failure, out),
+        None => print_verdict(arguments, seed, &driver, &ending, out),
+    };
+    // A program that never started leaves the previous test's files alone.
+    if let Some(folder) = folder.filter(|_| ending.nodes.iter().any(|node| !node.last_input.is_empty())) {
+        save::save(arguments, &folder, driver, ending.nodes)?;
+    }
+    done
+}
+
+fn print_failure(arguments: &Arguments, seed: u64, failure: &Diagnostic, out: &mut impl Write) -> Done {
+    warn(failure);
+    if arguments.json {
+        let row = json!({ "seed": seed, "message": failure.message, "hint": failure.hint });
+        let _ = json_line(out, "diagnosis", &row).and_then(|()| out.flush());
+    }
+    Err(Failure::Unusable(Vec::new()))
+}
+
+fn print_verdict(arguments: &Arguments, seed: u64, driver: &Driver, ending: &live::Ending, out: &mut impl Write) -> Done {
+    let live::Ending { lag, stopped, .. } = *ending;
+    let notices = &notices(arguments, driver, lag);
+    let context = report::Context { seed, notices, saved: arguments.save.as_deref(), json: arguments.json, lag, stopped };
+    let mut text = Vec::new();
+    let status = report::print(driver.run(), &context, &mut text)?;
+    match (out.write_all(&text).and_then(|()| out.flush()), status) {
+        // A closed pipe must not turn a violation into a success.
+        (Err(error), _) if error.kind() != io::ErrorKind::BrokenPipe => Err(error.into()),
+        (_, Status::Holds) => Ok(()),
+        (_, Status::Violated) => Err(Failure::Failed),
+        (_, Status::Unknown) => Err(Failure::Undecided),
+    }
+}
+
+/// The ways in which the test differed from what the flags asked for.
+fn notices(arguments: &Arguments, driver: &Driver, lag: Duration) -> Vec<String> {
+    let mut notices = Vec::new();
+    if lag >= NOTABLE_LAG {
+        let ms = lag.as_millis();
+        notices.push(format!("The runner fell behind the clock by up to {ms} ms, so latencies may be too high."));
+    }
+    let (sent, planned) = (driver.run().operation_count(), (arguments.rate * arguments.time_limit_us as f64 / 1e6) as usize);
+    if planned >= 100 && sent < planned * 3 / 4 && driver.run().now_us() >= arguments.time_limit_us {
+        notices
+            .push(format!("Clients wait for each reply, and sent only {sent} of about {planned} requests. See --concurrency."));
+    }
+    if arguments.node_count == 1 && arguments.nemesis.contains(&nemesis::Fault::Partition) {
+        notices.push("A single node cannot be partitioned.".to_owned());
+    }
+    notices
+}

@@ -1,0 +1,72 @@
+//! The files of `--save`.
+
+use super::Arguments;
+use super::folder::{Folder, HISTORY, PICTURE, RUN};
+use super::nodes::Node;
+use crate::cli::{Done, warn};
+use netsplit::contract::verdict::ViolationEvidence;
+use netsplit::drawing::layout::ViewOptions;
+use netsplit::drawing::palette::Theme;
+use netsplit::drawing::scene::Scene;
+use netsplit::drawing::svg::to_svg;
+use netsplit::import::histories::{Loaded, Options, Reader};
+use netsplit::judge::{Budget, Isolation};
+use netsplit::lab::playback::{Goals, Playback};
+use netsplit::share::saved::SavedRun;
+use netsplit::sim::plan::Plan;
+use netsplit::systems::own::driver::Driver;
+use netsplit::systems::own::trial::write_history;
+use netsplit::timeline::Session;
+use netsplit::view::history::Judged;
+use netsplit::words::Lang;
+
+const WIDTH: f64 = 1200.0;
+const HEIGHT: f64 = 750.0;
+
+/// Each part is dropped once it is written, because the picture needs a replay of the run.
+pub(super) fn save(arguments: &Arguments, folder: &Folder<'_>, driver: Driver, nodes: Vec<Node>) -> Done {
+    folder.clear();
+    for node in nodes {
+        folder.write(&format!("{}.log", node.name), |out| node.log.write(out))?;
+    }
+    folder.write(HISTORY, |out| write_history(driver.run(), out))?;
+    let violations = driver.run().verdicts().into_iter().filter_map(|verdict| verdict.witness);
+    let evidence = violations.min_by_key(|evidence| evidence.at_us);
+    let mut scene = evidence.as_ref().and_then(|_| anomaly(arguments, &driver));
+    let recorded = driver.recorded().map(SavedRun::new);
+    drop(driver);
+    match recorded {
+        Ok(run) => {
+            folder.write(RUN, |out| Ok(serde_json::to_writer(out, &run)?))?;
+            scene = scene.or_else(|| moment(run.plan, &evidence?));
+        }
+        Err(reason) => warn(format!("notice: {reason}")),
+    }
+    let Some(scene) = scene else { return Ok(()) };
+    Ok(folder.write(PICTURE, |out| out.write_all(to_svg(&scene, Theme::Light.palette()).as_bytes()))?)
+}
+
+/// An anomaly among transactions or in Kafka's logs, as `netsplit check` draws it.
+fn anomaly(arguments: &Arguments, driver: &Driver) -> Option<Scene> {
+    let is_kafka = arguments.workload == "kafka";
+    if !is_kafka && !arguments.workload.starts_with("txn-") {
+        return None;
+    }
+    let (mut text, mut reader) = (Vec::new(), Reader::new(Options::default()));
+    write_history(driver.run(), &mut text).ok()?;
+    reader.push(&text).ok()?;
+    let Loaded { history, labels, .. } = reader.finish().ok()?;
+    let levels = Isolation::parse(&arguments.consistency_models.join(",")).unwrap_or_default();
+    let judged =
+        if is_kafka { Judged::kafka(history, labels) } else { Judged::isolated(history, labels, levels, Budget::default()) };
+    (judged.report(Lang::En).status == "violated").then(|| judged.picture(WIDTH, Lang::En))
+}
+
+/// The run at the moment of a violation.
+fn moment(plan: Plan, evidence: &ViolationEvidence) -> Option<Scene> {
+    let mut session = Session::open(plan, Default::default(), netsplit::systems::open).ok()?;
+    session.seek_time_begin(evidence.at_us);
+    session.finish();
+    let view = if evidence.operations.is_empty() { "cluster" } else { "history" };
+    Playback::new(session, Lang::En, Goals::default(), 1.0).whole_scene(view, &ViewOptions::sized(WIDTH, HEIGHT))
+}
