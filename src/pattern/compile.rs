@@ -15,7 +15,7 @@ const RESERVED: &str = "exactly prefix suffix equals-ignore-case wildcard numeri
     not-wildcard not-equals-ignore-case date-after date-on-or-after date-before date-on-or-before in-date-range \
     ip-address-in-range ip-address-not-in-range";
 
-fn is_reserved(key: &str) -> bool {
+pub(super) fn is_reserved(key: &str) -> bool {
     RESERVED.split(' ').any(|name| name == key)
 }
 
@@ -106,12 +106,13 @@ impl<'v> Compiler<'v> {
             self.pattern.may_be_absent.insert(index);
         }
         let replaced: FieldSet = self.pattern.paths.insert(&path, index).iter().copied().collect();
+        let replaces = self.pattern.combinations.iter().any(|combination| combination.intersects(&replaced));
         for combination in &mut self.pattern.combinations {
             *combination = *combination - replaced;
             combination.insert(index);
         }
         let tests = AnyOf::new(written.iter().map(|(test, _)| test.clone()));
-        self.pattern.fields.push(Field { path, tests, written, in_branch: self.open_branches > 0 });
+        self.pattern.fields.push(Field { path, tests, written, in_branch: self.open_branches > 0, replaces });
         Ok(())
     }
 }

@@ -1,12 +1,12 @@
 //! Finds the field that decided a match, and the reason.
 
-use super::elements::OutOfSteps;
+use super::elements::{OutOfSteps, STEPS_MAX};
 use super::field_set::FieldSet;
 use super::json::excerpt;
 use super::matching::Matching;
 use super::number::Numeric;
 use super::paths::Visitor;
-use super::{Json, Pattern};
+use super::{Json, Pattern, Remark, hints};
 
 /// The answer for one event. `words::pattern_decision` makes a sentence of it.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -23,6 +23,8 @@ pub struct Decision {
     pub fields: usize,
     /// The number of combinations that the pattern's `$or` arrays expand to; 1 without any.
     pub combinations: usize,
+    /// The likely cause of a miss.
+    pub(crate) hint: Option<Remark>,
 }
 
 /// Why a field matches or fails. Values and tests are JSON texts, cut off after 60 characters.
@@ -58,17 +60,35 @@ pub enum Reason {
 }
 
 pub(super) fn decide<N: Numeric>(pattern: &Pattern, event: &Json<'_, N>) -> Decision {
+    decide_within(pattern, event, &mut { STEPS_MAX })
+}
+
+/// Decides with a budget that several decisions share.
+pub(super) fn decide_within<N: Numeric>(pattern: &Pattern, event: &Json<'_, N>, steps_left: &mut usize) -> Decision {
+    let mut matching = Matching::new(pattern, event, *steps_left);
+    let decision = explain(pattern, event, &mut matching);
+    *steps_left = matching.steps_left;
+    decision
+}
+
+fn explain<N: Numeric>(pattern: &Pattern, event: &Json<'_, N>, matching: &mut Matching<'_, '_, N>) -> Decision {
     let combinations = pattern.combinations.len();
-    let undecided = Decision { matches: false, field: String::new(), reason: Reason::Undecided, fields: 0, combinations };
-    let mut matching = Matching::new(pattern, event);
+    let undecided =
+        Decision { matches: false, field: String::new(), reason: Reason::Undecided, fields: 0, combinations, hint: None };
     let Ok(matched) = matching.first_match() else { return undecided };
     let closest = || pattern.combinations.iter().min_by_key(|fields| matching.failing(fields).len());
     let Some(fields) = matched.or_else(closest) else { return undecided };
     let (field, reason) = match matched {
         Some(_) => explain_match(pattern, event, fields),
-        None => explain_failure(pattern, event, fields, &mut matching),
+        None => explain_failure(pattern, event, fields, matching),
     };
-    Decision { matches: matched.is_some(), field: pattern.fields[field].path.clone(), reason, fields: fields.len(), combinations }
+    let path = pattern.fields[field].path.clone();
+    let hint = match reason {
+        Reason::Absent => hints::absent(pattern, event, &path),
+        Reason::Rejected { .. } => hints::rejected(&pattern.fields[field], &Values::of(pattern, event, field).all),
+        _ => None,
+    };
+    Decision { matches: matched.is_some(), field: path, reason, fields: fields.len(), combinations, hint }
 }
 
 fn explain_match<N: Numeric>(pattern: &Pattern, event: &Json<'_, N>, fields: &FieldSet) -> (usize, Reason) {

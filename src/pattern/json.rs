@@ -31,6 +31,41 @@ impl<'a> Json<'a> {
 
     /// The same value without references to a text.
     pub fn into_owned(self) -> Json<'static> {
+        self.owned()
+    }
+}
+
+impl<'a, N> Json<'a, N> {
+    pub(super) fn text(&self) -> Option<&str> {
+        if let Json::String(text) = self { Some(text) } else { None }
+    }
+
+    /// The elements of an array. Other values have none.
+    pub(super) fn elements(&self) -> &[Self] {
+        if let Json::Array(elements) = self { elements } else { &[] }
+    }
+
+    /// The members of an object. Other values have none.
+    pub(super) fn members(&self) -> &[(Cow<'a, str>, Self)] {
+        if let Json::Object(members) = self { members } else { &[] }
+    }
+
+    /// The last member with this key.
+    pub(super) fn get(&self, key: &str) -> Option<&Self> {
+        self.members().iter().rfind(|(own, _)| own == key).map(|(_, value)| value)
+    }
+
+    /// This value and all values in it, in the order of the text.
+    pub(super) fn descendants(&self) -> impl Iterator<Item = &Self> {
+        let mut pending = vec![self];
+        std::iter::from_fn(move || {
+            let value = pending.pop()?;
+            pending.extend(value.elements().iter().chain(value.members().iter().map(|(_, member)| member)).rev());
+            Some(value)
+        })
+    }
+
+    pub(super) fn owned(self) -> Json<'static, N> {
         // Loops, because iterator adapters would add several stack frames to each level.
         match self {
             Json::Null => Json::Null,
@@ -40,14 +75,14 @@ impl<'a> Json<'a> {
             Json::Array(elements) => {
                 let mut owned = Vec::with_capacity(elements.len());
                 for element in elements {
-                    owned.push(element.into_owned());
+                    owned.push(element.owned());
                 }
                 Json::Array(owned)
             }
             Json::Object(members) => {
                 let mut owned = Vec::with_capacity(members.len());
                 for (key, value) in members {
-                    owned.push((key.into_owned().into(), value.into_owned()));
+                    owned.push((key.into_owned().into(), value.owned()));
                 }
                 Json::Object(owned)
             }

@@ -41,12 +41,14 @@ pub(super) struct Matching<'p, 'e, N> {
     open_elements: usize,
     /// Built when a combination first needs it.
     elements: Option<Elements>,
+    /// The budget for choosing elements.
+    pub(super) steps_left: usize,
 }
 
 impl<'p, 'e, N: Numeric> Matching<'p, 'e, N> {
-    pub(super) fn new(pattern: &'p Pattern, event: &'e Json<'e, N>) -> Self {
+    pub(super) fn new(pattern: &'p Pattern, event: &'e Json<'e, N>, steps_left: usize) -> Self {
         let (found, in_elements) = Default::default();
-        let mut matching = Matching { pattern, event, found, in_elements, open_elements: 0, elements: None };
+        let mut matching = Matching { pattern, event, found, in_elements, open_elements: 0, elements: None, steps_left };
         pattern.paths.walk(event, &mut matching);
         matching
     }
@@ -71,7 +73,7 @@ impl<'p, 'e, N: Numeric> Matching<'p, 'e, N> {
             return Ok(true);
         }
         let elements = self.elements.get_or_insert_with(|| Elements::new(self.pattern, self.event));
-        elements.can_match(fields, &self.pattern.may_be_absent)
+        elements.can_match(fields, &self.pattern.may_be_absent, &mut self.steps_left)
     }
 
     /// Those of the fields that fail whichever elements are chosen.

@@ -16,23 +16,30 @@
 
 mod cidr;
 mod compile;
+mod complexity;
 mod decision;
 mod elements;
+pub(crate) mod envelopes;
 mod field_set;
+mod hints;
 mod json;
 mod matching;
+mod notices;
 mod number;
 mod operators;
 mod paths;
 mod read;
 mod refusal;
+mod remark;
 mod strings;
 pub(crate) mod texts;
+mod typos;
 mod value_test;
 
 pub use decision::{Decision, Reason};
 pub use json::Json;
 pub use refusal::{Cause, Place, Refusal};
+pub(crate) use remark::Remark;
 
 use field_set::FieldSet;
 use number::Number;
@@ -70,6 +77,8 @@ struct Field {
     /// The tests as they were written, each with its JSON text, to name one in a decision.
     written: Vec<(Test, String)>,
     in_branch: bool,
+    /// Whether the field takes the place of an earlier one in some combination.
+    replaces: bool,
 }
 
 impl Pattern {
@@ -80,7 +89,7 @@ impl Pattern {
 
     /// Whether the event matches. An event that is too ambiguous to decide does not; [`Pattern::decide_text`] refuses it.
     pub fn matches(&self, event: &Json<'_>) -> bool {
-        matches!(matching::Matching::new(self, event).first_match(), Ok(Some(_)))
+        matches!(matching::Matching::new(self, event, elements::STEPS_MAX).first_match(), Ok(Some(_)))
     }
 
     /// Whether the event matches, and which field decided.

@@ -49,6 +49,11 @@ impl Paths {
         self.0.iter_mut().for_each(|node| node.fields.retain(|field| is_used(*field)));
     }
 
+    /// Whether some path begins with this key.
+    pub(super) fn begin_with(&self, key: &str) -> bool {
+        self.find(0, key).is_some()
+    }
+
     /// The node that a key, with or without dots, leads to from `node`.
     fn find(&self, mut node: usize, mut key: &str) -> Option<usize> {
         loop {

@@ -1,7 +1,7 @@
 //! Reads JSON text strictly, within the limits of size and depth, and without recursion.
 
 use super::number::Numeric;
-use super::{BYTES_MAX, Cause, DEPTH_MAX, Json, Place, Refusal};
+use super::{BYTES_MAX, Cause, DEPTH_MAX, Json, Place, Refusal, typos};
 use crate::import::json::{Json as Tokens, Unexpected};
 use std::borrow::Cow;
 
@@ -123,7 +123,13 @@ impl<'a> Reader<'a> {
         let before = self.text[..at].replace("\r\n", "\n");
         let lines = before.split(['\n', '\r']);
         let column = lines.clone().next_back().map_or(0, |line| line.chars().count()) + 1;
-        Refusal { place: Place::Text { line: lines.count(), column }, ..Refusal::new(cause, what) }
+        let (typo, quoted) = typos::explain(cause, &before, &self.text[at..]).unzip();
+        Refusal {
+            cause,
+            what: quoted.unwrap_or_else(|| what.to_owned()),
+            place: Place::Text { line: lines.count(), column },
+            typo,
+        }
     }
 }
 

@@ -13,6 +13,8 @@ pub struct Refusal {
     pub what: String,
     /// The part of the text that breaks the rule.
     pub place: Place,
+    /// The slip behind a syntax error, whose message replaces that of the cause.
+    pub(super) typo: Option<&'static str>,
 }
 
 /// The place of a [`Refusal`].
@@ -133,11 +135,33 @@ causes! {
     ReservedName = "reserved-name",
     /// The product of the lengths of all `$or` arrays is above 1,000.
     TooManyCombinations = "too-many-combinations",
+    /// The text is YAML.
+    Yaml = "yaml",
+    /// The text is Terraform source.
+    Terraform = "terraform",
+    /// The text is CDK source.
+    Cdk = "cdk",
+    /// An envelope has no rule with a pattern.
+    NoRule = "no-rule",
+    /// The output of `get-template` has its template in a string.
+    TemplateBody = "template-body",
+    /// The answer depends on a value that is known only at deployment.
+    Unresolved = "unresolved",
+    /// The answer depends on a word whose type differs between versions of YAML.
+    Unquoted = "unquoted",
+    /// The answer depends on a field that the bus adds to a PutEvents entry.
+    UnsetField = "unset-field",
+    /// A PutEvents entry lacks its source, detail type or detail.
+    IncompleteEntry = "incomplete-entry",
+    /// There are more than 500 rules, or more than 10,000 pairs of a rule and an event.
+    TooManyPairs = "too-many-pairs",
+    /// An event is inside more than 16 envelopes.
+    TooManyEnvelopes = "too-many-envelopes",
 }
 
 impl Refusal {
     pub(super) fn new(cause: Cause, what: &str) -> Refusal {
-        Refusal { cause, what: what.to_owned(), place: Place::Whole }
+        Refusal { cause, what: what.to_owned(), place: Place::Whole, typo: None }
     }
 
     pub(super) fn at_field(self, keys: &[&str]) -> Refusal {
@@ -146,7 +170,7 @@ impl Refusal {
 
     /// The catalog's key of the message.
     pub(crate) fn key(&self) -> String {
-        format!("pattern.refused.{}", self.cause.code())
+        self.typo.map_or_else(|| format!("pattern.refused.{}", self.cause.code()), |typo| format!("pattern.typo.{typo}"))
     }
 }
 

@@ -34,6 +34,31 @@ impl StringTest {
         }
     }
 
+    /// The operand of any test but a wildcard.
+    pub(super) fn literal(&self) -> Option<String> {
+        match self {
+            StringTest::Equals(own) | StringTest::Prefix(own) | StringTest::Suffix(own) => Some(own.clone()),
+            StringTest::EqualsIgnoreCase(own) | StringTest::PrefixIgnoreCase(own) | StringTest::SuffixIgnoreCase(own) => {
+                Some(own.0.iter().map(|forms| forms[0]).collect())
+            }
+            StringTest::Wildcard(..) => None,
+        }
+    }
+
+    /// The same test with `fold` applied to its case-sensitive texts, except those that would vanish.
+    pub(super) fn folded(&self, fold: fn(&str) -> String) -> StringTest {
+        let fold = |own: &String| Some(fold(own)).filter(|text| !text.is_empty()).unwrap_or_else(|| own.clone());
+        match self {
+            StringTest::Equals(own) => StringTest::Equals(fold(own)),
+            StringTest::Prefix(own) => StringTest::Prefix(fold(own)),
+            StringTest::Suffix(own) => StringTest::Suffix(fold(own)),
+            StringTest::Wildcard(first, middle, last) => {
+                StringTest::Wildcard(fold(first), middle.iter().map(fold).collect(), fold(last))
+            }
+            caseless => caseless.clone(),
+        }
+    }
+
     pub(super) fn accepts(&self, text: &str) -> bool {
         match self {
             StringTest::Equals(own) => text == own,

@@ -47,7 +47,7 @@ impl Test {
 pub(super) struct AnyOf {
     strings: Vec<String>,
     numbers: Vec<f64>,
-    others: Vec<Test>,
+    pub(super) others: Vec<Test>,
 }
 
 impl AnyOf {
@@ -63,6 +63,11 @@ impl AnyOf {
         sorted::sort_by(&mut all.strings, Ord::cmp);
         sorted::sort_by(&mut all.numbers, f64::total_cmp);
         all
+    }
+
+    pub(super) fn has_literal_star(&self) -> bool {
+        let has_star = |test: &Test| matches!(test, Test::String(test) if test.literal().is_some_and(|text| text.contains('*')));
+        self.strings.iter().any(|text| text.contains('*')) || self.others.iter().any(has_star)
     }
 
     pub(super) fn accepts<N: Numeric>(&self, leaf: &Json<'_, N>) -> bool {

@@ -1,12 +1,16 @@
 //! The result of matching an event against a pattern, for the command line and for JavaScript.
 
 use super::problem::Problem;
-use crate::pattern::{Decision, Pattern, Place, Reason, Refusal};
+use crate::pattern::envelopes::{Pair, Refused, Report};
+use crate::pattern::{Decision, Place, Reason};
 use crate::words::{self, Lang};
 use serde::Serialize;
 
+/// The `reason` of a pair without a result.
+const REFUSED: &str = "refused";
+
 /// Whether an event matches a pattern, and which field decided.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[non_exhaustive]
 pub struct PatternMatch {
@@ -18,6 +22,26 @@ pub struct PatternMatch {
     pub reason: &'static str,
     /// The result and its reason in sentences.
     pub text: String,
+    /// The part of an envelope that was used as the pattern, such as `Rules[0].EventPattern (orders)`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(test, ts(optional))]
+    pub rule: Option<String>,
+    /// The part of an envelope that was used as the event, such as `Records[0].body (SQS)`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(test, ts(optional))]
+    pub event: Option<String>,
+    /// The pattern as JSON, if an envelope held exactly one, and all its values are known.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(test, ts(optional))]
+    pub pattern: Option<String>,
+    /// Warnings, such as a test without effect.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(test, ts(optional))]
+    pub notices: Option<Vec<String>>,
+    /// With several rules or events, the result of each pair. `matches` then says whether any pair matches.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(test, ts(optional))]
+    pub results: Option<Vec<PatternMatch>>,
 }
 
 impl PatternMatch {
@@ -34,22 +58,70 @@ impl PatternMatch {
             Reason::Undecided => "undecided",
         };
         let text = words::pattern_decision(lang, decision);
-        PatternMatch { matches: decision.matches, field: decision.field.clone(), reason, text }
+        PatternMatch { matches: decision.matches, field: decision.field.clone(), reason, text, ..PatternMatch::default() }
     }
 
-    /// Matches two JSON texts. The place of an error is `pattern` or `event`, followed by `.path` or `:line:column` if it has one.
+    /// Matches two JSON texts, and opens their envelopes. The place of an error is `pattern` or `event`, followed by `.path` or
+    /// `:line:column` if it has one.
     pub fn of_texts(lang: Lang, pattern: &str, event: &str) -> Result<PatternMatch, Problem> {
-        let pattern = Pattern::parse(pattern).map_err(|refusal| problem(lang, "pattern", &refusal))?;
-        let decision = pattern.decide_text(event).map_err(|refusal| problem(lang, "event", &refusal))?;
-        Ok(PatternMatch::new(lang, &decision))
+        let report = Report::of_texts(pattern, event).map_err(|refused| problem(lang, &refused, "", ""))?;
+        let result = match &report.pairs[..] {
+            [Pair { outcome: Err(refused), rule, event, .. }] => return Err(problem(lang, refused, rule, event)),
+            [pair] => PatternMatch::of_pair(lang, pair),
+            pairs => PatternMatch::of_all(lang, pairs.iter().map(|pair| PatternMatch::of_pair(lang, pair)).collect()),
+        };
+        let notices = report.notices.iter().map(|(rule, notice)| origin(lang, rule, "") + &words::pattern_remark(lang, notice));
+        Ok(PatternMatch { pattern: report.pattern, notices: (notices.len() > 0).then(|| notices.collect()), ..result })
+    }
+
+    fn of_pair(lang: Lang, pair: &Pair) -> PatternMatch {
+        let result = match &pair.outcome {
+            Ok(decision) => PatternMatch::new(lang, decision),
+            Err(Refused::Pattern(refusal) | Refused::Event(refusal)) => {
+                let text = format!("{} {}", words::word(lang, "pattern.untested"), words::pattern_refusal(lang, refusal));
+                PatternMatch { reason: REFUSED, text, ..PatternMatch::default() }
+            }
+        };
+        let mut text = origin(lang, &pair.rule, &pair.event) + &result.text;
+        for caveat in &pair.caveats {
+            text.extend([" ", &words::pattern_remark(lang, caveat)]);
+        }
+        let [rule, event] = [&pair.rule, &pair.event].map(|place| (!place.is_empty()).then(|| place.clone()));
+        PatternMatch { text, rule, event, ..result }
+    }
+
+    /// Takes the field and the reason from the first pair without a result, or else the first match, or else the first pair.
+    fn of_all(lang: Lang, results: Vec<PatternMatch>) -> PatternMatch {
+        let matching = || results.iter().filter(|result| result.matches);
+        let untested = || results.iter().filter(|result| result.reason == REFUSED);
+        let first = untested().chain(matching()).next().unwrap_or(&results[0]);
+        let key = if first.reason == REFUSED { "pattern.summary-untested" } else { "pattern.summary" };
+        let [n, all, untested] = [matching().count(), results.len(), untested().count()].map(|n| n.to_string());
+        let mut text = words::format(lang, key, &[("n", &n), ("all", &all), ("untested", &untested)]);
+        for result in &results {
+            text.extend(["\n", &result.text]);
+        }
+        let (matches, field, reason) = (matching().next().is_some(), first.field.clone(), first.reason);
+        PatternMatch { matches, field, reason, text, results: Some(results), ..PatternMatch::default() }
     }
 }
 
-fn problem(lang: Lang, argument: &str, refusal: &Refusal) -> Problem {
-    let place = match &refusal.place {
-        Place::Whole => argument.to_owned(),
-        Place::Field(path) => format!("{argument}.{path}"),
-        Place::Text { line, column } => format!("{argument}:{line}:{column}"),
+/// The sentences that say which parts of envelopes were used, each followed by a space.
+fn origin(lang: Lang, rule: &str, event: &str) -> String {
+    let parts = [("pattern.from-rule", rule), ("pattern.from-event", event)].into_iter().filter(|(_, part)| !part.is_empty());
+    parts.map(|(key, part)| words::format(lang, key, &[("part", part)]) + " ").collect()
+}
+
+fn problem(lang: Lang, refused: &Refused, rule: &str, event: &str) -> Problem {
+    let (argument, refusal, origin) = match refused {
+        Refused::Pattern(refusal) => ("pattern", refusal, origin(lang, rule, "")),
+        Refused::Event(refusal) => ("event", refusal, origin(lang, "", event)),
     };
-    Problem { code: refusal.cause.code(), place, message: words::pattern_refusal(lang, refusal), hint: String::new() }
+    let place = match &refusal.place {
+        Place::Field(path) => format!("{argument}.{path}"),
+        // A position inside an envelope's string is no position in the argument.
+        Place::Text { line, column } if origin.is_empty() => format!("{argument}:{line}:{column}"),
+        _ => argument.to_owned(),
+    };
+    Problem { code: refusal.cause.code(), place, message: origin + &words::pattern_refusal(lang, refusal), hint: String::new() }
 }

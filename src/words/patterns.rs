@@ -2,7 +2,7 @@
 
 use super::render::{Arg, fill};
 use super::{Lang, word};
-use crate::pattern::{Decision, Place, Reason, Refusal};
+use crate::pattern::{Decision, Pattern, Place, Reason, Refusal, Remark};
 
 /// A refusal with its place: `Field detail.total: An array must not be empty.`
 pub fn pattern_refusal(lang: Lang, refusal: &Refusal) -> String {
@@ -18,6 +18,22 @@ pub fn pattern_refusal(lang: Lang, refusal: &Refusal) -> String {
 
 /// Says whether the event matches, and then which field decided and why.
 pub fn pattern_decision(lang: Lang, decision: &Decision) -> String {
+    let reason = pattern_reason(lang, decision);
+    if decision.reason == Reason::Undecided {
+        return reason;
+    }
+    let (key, n) = match (decision.matches, decision.combinations, decision.fields) {
+        (true, 1, 1) => ("pattern.match", 1),
+        (true, 1, fields) => ("pattern.match-fields", fields),
+        (true, combinations, _) => ("pattern.match-or", combinations),
+        (false, 1, _) => ("pattern.no-match", 1),
+        (false, combinations, _) => ("pattern.no-match-or", combinations),
+    };
+    format!("{} {reason}", fill(word(lang, key), &[("n", number(n))]))
+}
+
+/// Says which field decided and why, and names the likely cause of a miss.
+pub(crate) fn pattern_reason(lang: Lang, decision: &Decision) -> String {
     let say = |key: &str, args: &[(&str, Arg)]| fill(word(lang, key), args);
     let field = ("field", Arg::from(decision.field.as_str()));
     let reason = match &decision.reason {
@@ -26,6 +42,7 @@ pub fn pattern_decision(lang: Lang, decision: &Decision) -> String {
         }
         Reason::AcceptedAbsent => say("pattern.accepted-absent", &[field]),
         Reason::AcceptedInElement => say("pattern.accepted-in-element", &[field]),
+        Reason::Absent if decision.hint.is_some() => say("pattern.absent-because", &[field]),
         Reason::Absent => say("pattern.absent", &[field]),
         Reason::Rejected { value, values } => {
             let key = if *values == 1 { "pattern.rejected" } else { "pattern.rejected-all" };
@@ -33,16 +50,23 @@ pub fn pattern_decision(lang: Lang, decision: &Decision) -> String {
         }
         Reason::DifferentElements => say("pattern.different-elements", &[field]),
         Reason::PresentInElement => say("pattern.present-in-element", &[field]),
-        Reason::Undecided => return say("pattern.refused.too-ambiguous", &[]),
+        Reason::Undecided => say("pattern.refused.too-ambiguous", &[]),
     };
-    let (key, n) = match (decision.matches, decision.combinations, decision.fields) {
-        (true, 1, 1) => ("pattern.match", 1),
-        (true, 1, fields) => ("pattern.match-fields", fields),
-        (true, combinations, _) => ("pattern.match-or", combinations),
-        (false, 1, _) => ("pattern.no-match", 1),
-        (false, combinations, _) => ("pattern.no-match-or", combinations),
-    };
-    format!("{} {reason}", say(key, &[("n", number(n))]))
+    match &decision.hint {
+        Some(hint) => format!("{reason} {}", pattern_remark(lang, hint)),
+        None => reason,
+    }
+}
+
+/// Names the tests that have no effect, and the wildcards that AWS would refuse together.
+pub(crate) fn pattern_notices(lang: Lang, pattern: &Pattern) -> Vec<String> {
+    pattern.notices().iter().map(|notice| pattern_remark(lang, notice)).collect()
+}
+
+/// The sentences of a hint, a notice or a caveat.
+pub(crate) fn pattern_remark(lang: Lang, remark: &Remark) -> String {
+    let args: Vec<_> = remark.args.iter().map(|(name, value)| (*name, Arg::from(value.as_str()))).collect();
+    fill(word(lang, &format!("pattern.{}", remark.key)), &args)
 }
 
 fn number(n: usize) -> Arg {

@@ -215,6 +215,29 @@ test("the rule editor tests a pattern as it is typed, keeps a refused one, and a
   assert.match(await pattern.inputValue(), /500/, "the pattern is that at the cursor");
 });
 
+test("the rule editor opens envelopes, shows notices, and applies the bare pattern", async (t) => {
+  const visit = await visitShop(t);
+  const { page } = visit;
+  const dialog = page.getByRole("dialog", { name: "Edit a rule" });
+  const pattern = dialog.getByLabel("Pattern", { exact: true });
+  const result = (text) => dialog.getByRole("status").filter({ hasText: text }).waitFor();
+  await button(page, "Edit a rule…").press("Enter");
+  await dialog.getByLabel("Sample event").fill(JSON.stringify({ Messages: [{ Body: '{"source": "shop"}' }] }));
+  const rule = { Name: "sold", EventPattern: '{"source":["till"],"source":["shop"]}' };
+  await pattern.fill(JSON.stringify({ Rules: [rule, { EventPattern: '{"source":["Shop"]}' }] }));
+  await result(/^Matches: 1 of 2.*Messages\[0\]\.Body.*letter case.*no effect.*Only a single pattern/s);
+  assert(await button(dialog, "Apply").isDisabled());
+  await visit.assertAccessible();
+
+  await pattern.fill(JSON.stringify(rule));
+  await result(/^Pattern from EventPattern \(sold\).*The event matches/);
+  await button(dialog, "Apply").press("Enter");
+  await says(page, "You change the pattern of rule 1.");
+  await seek(page, 2);
+  await button(page, "Edit a rule…").press("Enter");
+  assert.equal(await pattern.inputValue(), rule.EventPattern);
+});
+
 test("a node offers its own commands and settings, and another saga starts a run with its nodes", async (t) => {
   const { page } = await visitShop(t, `${SHOP}\n[[steps]]\ntext = "Wait"\nuntil = "Billing.effects = 9"\n`);
   await page.locator("netsplit-stage [role=listbox]").focus();

@@ -63,3 +63,35 @@ fn files_match_however_they_were_saved() {
         assert_eq!((status, errors.as_str()), (0, ""));
     }
 }
+
+#[test]
+fn yaml_is_read_with_its_tags_and_aliases() {
+    let table = r#"
+        Resources:¶  A:¶    Properties:¶      Role: !GetAtt B.Arn¶      EventPattern:¶        a: [x] | 0 | Resources.A.Properties.EventPattern
+        Parameters: {P: {Type: String, Default: y}}¶EventPattern:¶  a:¶    - !Sub "${P}" | 1 | the default "y"
+        EventPattern: >¶  {"n": [7]} | 0 | matches
+        A:¶  Description: "b¶  c"¶  EventPattern: {¶  "a": [¶  x]¶  } | 0 | A.EventPattern
+        Base: &base {a: [y], n: [7]}¶EventPattern: {a: [x], <<: *base} | 0 | each of the 2 fields
+        ---¶EventPattern: {a: [y]}¶---¶EventPattern: {a: [x]} | 0 | Matches: 1 of 2.
+        - EventPattern: {a: [y]}¶- EventPattern: {a: [z]} | 1 | Matches: 0 of 2.
+        - EventPattern: {a: [y]}¶- EventPattern: {a: [!Ref x]} | 2 | Without a result: 1.
+        a: [y]¶a: [x] | 0 | p.json: notice: The field a is given more than once
+        n: ['7', !!str 7] | 1 | needs a string
+        a: [!Ref x] | 2 | Ref x
+        a: !If [Live, x, y] | 2 | Fn::If
+        a: [on] | 2 | Without quotes, on is
+        n: [007] | 2 | Without quotes, 007 is
+        d:¶~~a: [x] | 2 | p.json:2:1: Here is a no-break space
+        a:~[x] | 2 | no-break space
+        a: [x¶b: [y] | 2 | Invalid YAML
+        a: &a [*a] | 2 | 200 levels
+        a: {[b]: c} | 2 | not a string
+    "#;
+    let doubling: String = (1..40).map(|n| format!("¶k{n}: &k{n} [*k{0}, *k{0}]", n - 1)).collect();
+    let table = format!("{table}\nk0: &k0 x{doubling} | 2 | aliases expand\n{}x | 2 | 200 levels", "- ".repeat(5000));
+    for [yaml, expected, says] in super::rows(&table) {
+        let saved = format!("\u{feff}{yaml}").replace('¶', "\r\n").replace('~', "\u{a0}");
+        let (status, out, errors) = run("yaml", saved.as_bytes(), br#"{"a": "x", "n": 7}"#, "p.json e.json");
+        assert!(status.to_string() == expected && format!("{out}{errors}").contains(says), "{yaml:.200}: {status} {out}{errors}");
+    }
+}

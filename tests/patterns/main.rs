@@ -5,6 +5,8 @@
 #[cfg(feature = "cli")]
 mod command;
 mod decisions;
+mod envelopes;
+mod hints;
 mod language;
 mod reference;
 mod refusals;

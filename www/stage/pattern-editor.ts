@@ -9,6 +9,9 @@ import { t } from "../ui/language.ts";
 
 type SystemAction = Extract<Action, { system: unknown }>;
 
+/** The errors for which neither the pattern nor the event is invalid. */
+const UNDECIDED = ["unresolved", "unset-field", "too-many-pairs"];
+
 /** The texts that were typed but not applied, by the action that they started from. They outlast the dialog. */
 const draftsOfRun = new WeakMap<Lab, Map<string, string>>();
 
@@ -28,14 +31,24 @@ export function openPatternEditor(app: App, { title, commands, sample_event }: C
   const apply = h("button", { type: "submit", class: "strong" }, t("Apply"));
   const revert = h("button", { type: "button" }, t("Discard changes"));
 
+  /** The text to apply, which is the pattern without its envelope. Undefined if there is no single valid one. */
+  const barePattern = () => {
+    const tested = app.wasm.core?.matchPattern(pattern.value, "{}");
+    if (!tested?.ok) return undefined;
+    return tested.value.rule || tested.value.results ? tested.value.pattern : pattern.value;
+  };
   const test = () => {
     const tested = app.wasm.core?.matchPattern(pattern.value, event.value);
     if (!tested) return;
     const refused = tested.ok ? null : tested.error.place.startsWith("event") ? event : pattern;
     for (const area of [pattern, event]) area.setAttribute("aria-invalid", String(area === refused));
-    apply.disabled = refused === pattern;
+    apply.disabled = barePattern() === undefined;
     revert.hidden = pattern.value === current().text;
-    if (tested.ok) show(tested.value.matches ? "match" : "no-match", tested.value.text);
+    if (tested.ok) {
+      const { matches, text, notices = [] } = tested.value;
+      const obstacle = apply.disabled ? [t("Only a single pattern with known values can be applied.")] : [];
+      show(matches ? "match" : "no-match", [text, ...notices, ...obstacle].join("\n"));
+    } else if (UNDECIDED.includes(tested.error.code)) show("refused", tested.error.message);
     else if (refused === pattern) show("refused", t("The pattern is refused. {why}", { why: tested.error.message }));
     else show("refused", t("The pattern is valid, but the sample event is not. {why}", { why: tested.error.message }));
   };
@@ -64,7 +77,7 @@ export function openPatternEditor(app: App, { title, commands, sample_event }: C
   openDialog(title, (close) => {
     const onsubmit = (submit: SubmitEvent) => {
       submit.preventDefault();
-      const isApplied = app.actions.act({ system: { ...current(), text: pattern.value } });
+      const isApplied = app.actions.act({ system: { ...current(), text: barePattern() ?? pattern.value } });
       // An action that waits for the compared branch is applied later, and needs the run paused.
       const waits = app.run.comparing?.bar.waits;
       if (!isApplied && !waits) return show("refused", app.caption.current.text);

@@ -1,9 +1,10 @@
 //! `netsplit match`: tests an event against an event pattern.
 
 use super::input::{self, Kind};
-use super::{Done, Failure, Language, json_line};
+use super::output::warn;
+use super::{Done, Failure, Language, json_line, yaml};
 use netsplit::import::text::Decoder;
-use netsplit::pattern::{BYTES_MAX, Pattern, Refusal};
+use netsplit::pattern::{BYTES_MAX, Cause};
 use netsplit::scenario::Diagnostic;
 use netsplit::view::findings::finding;
 use netsplit::view::pattern_match::PatternMatch;
@@ -15,30 +16,59 @@ use std::path::{Path, PathBuf};
 const FILE_BYTES_MAX: usize = 4 * BYTES_MAX;
 
 #[derive(clap::Args)]
-#[command(after_help = "Exit status: 0 match, 1 no match, 2 refused pattern or unusable file.")]
+#[command(after_help = "Exit status: 0 match, 1 no match, 2 refused pattern or unusable file.\n\
+    With several rules or events: 2 if a pair has no result, or else 0 if any pair matches.")]
 pub(super) struct Arguments {
     /// Print the result as one JSON object
     #[arg(long)]
     json: bool,
     #[command(flatten)]
     lang: Language,
-    /// An EventBridge event pattern as a JSON file, or - for standard input
+    /// An EventBridge event pattern, the output of describe-rule or list-rules, or a template: a JSON or YAML file, or - for standard input
     pattern: PathBuf,
-    /// A file with any JSON object, or - for standard input
+    /// Any JSON object, PutEvents entries, or SQS or SNS messages: a JSON file, or - for standard input
     event: PathBuf,
 }
 
 pub(super) fn run(arguments: &Arguments, out: &mut impl Write) -> Done {
     let lang = arguments.lang.lang;
-    let pattern = read(&arguments.pattern, lang, Pattern::parse)?;
-    let decision = read(&arguments.event, lang, |event| pattern.decide_text(event))?;
-    let result = PatternMatch::new(lang, &decision);
-    if arguments.json { json_line(out, "match", &result) } else { writeln!(out, "{}", result.text) }?;
-    if result.matches { Ok(()) } else { Err(Failure::Failed) }
+    let result = test(arguments, lang)?;
+    if arguments.json {
+        json_line(out, "match", &result)?;
+    } else {
+        writeln!(out, "{}", result.text)?;
+        for notice in result.notices.iter().flatten() {
+            let message = words::format(lang, "pattern.notice", &[("what", notice)]);
+            warn(Diagnostic::at(input::name(&arguments.pattern), message, ""));
+        }
+    }
+    match result.reason {
+        "refused" => Err(Failure::Unusable(Vec::new())),
+        _ if result.matches => Ok(()),
+        _ => Err(Failure::Failed),
+    }
 }
 
-/// Hands the text of a file to `parse`. An unreadable byte is an error, because a replacement could change the answer.
-fn read<T>(path: &Path, lang: Lang, parse: impl FnOnce(&str) -> Result<T, Refusal>) -> Result<T, Diagnostic> {
+fn test(arguments: &Arguments, lang: Lang) -> Result<PatternMatch, Diagnostic> {
+    let (pattern, event) = (read(&arguments.pattern, lang)?, read(&arguments.event, lang)?);
+    let mut result = PatternMatch::of_texts(lang, &pattern, &event);
+    if result.as_ref().is_err_and(|problem| problem.code == Cause::Yaml.code() && problem.place == "pattern") {
+        let json = yaml::to_json(&pattern).map_err(|yaml::Error { key, what, at: (line, column) }| {
+            let mut error = Diagnostic::at("", words::format(lang, key, &[("what", &what)]), "");
+            (error.place.file, error.place.line, error.place.column) =
+                (input::name(&arguments.pattern), line as u32, column as u32);
+            error
+        })?;
+        result = PatternMatch::of_texts(lang, &json, &event);
+    }
+    result.map_err(|problem| {
+        let path = if problem.place.starts_with("event") { &arguments.event } else { &arguments.pattern };
+        Diagnostic::at(input::name(path), problem.message, "")
+    })
+}
+
+/// The text of a file. An unreadable byte is an error, because a replacement could change the answer.
+fn read(path: &Path, lang: Lang) -> Result<String, Diagnostic> {
     let unusable = |message: &str| Diagnostic::at(input::name(path), message, "");
     let (mut decoder, mut length) = (Decoder::default(), 0);
     input::stream(path, Kind::Json, |piece| {
@@ -52,5 +82,5 @@ fn read<T>(path: &Path, lang: Lang, parse: impl FnOnce(&str) -> Result<T, Refusa
         (error.place.file, error.place.line, error.place.column) = (input::name(path), byte.line, byte.column);
         return Err(error);
     }
-    parse(text.as_str()).map_err(|refusal| unusable(&words::pattern_refusal(lang, &refusal)))
+    Ok(text.as_str().to_owned())
 }

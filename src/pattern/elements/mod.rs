@@ -16,7 +16,7 @@ use super::{Json, Pattern};
 use tree::{Array, Scope};
 
 /// The budget for all combinations together. A step is one comparison of sets.
-const STEPS_MAX: usize = 100_000_000;
+pub(super) const STEPS_MAX: usize = 100_000_000;
 /// The steps that it costs to build an outcome.
 const OUTCOME_STEPS: usize = 10;
 
@@ -24,20 +24,24 @@ const OUTCOME_STEPS: usize = 10;
 #[derive(Debug)]
 pub(super) struct OutOfSteps;
 
-/// The arrays of one event, and the budget that is left for them.
+/// The arrays of one event.
 pub(super) struct Elements {
     root: Box<Scope>,
-    steps_left: usize,
 }
 
 impl Elements {
     pub(super) fn new<N: Numeric>(pattern: &Pattern, event: &Json<'_, N>) -> Elements {
-        Elements { root: Box::new(Scope::of_event(pattern, event)), steps_left: STEPS_MAX }
+        Elements { root: Box::new(Scope::of_event(pattern, event)) }
     }
 
     /// Whether there is a choice of elements with which all these fields match.
-    pub(super) fn can_match(&mut self, fields: &FieldSet, may_be_absent: &FieldSet) -> Result<bool, OutOfSteps> {
-        let mut search = Search { fields: *fields, may_be_absent: *fields & *may_be_absent, steps_left: &mut self.steps_left };
+    pub(super) fn can_match(
+        &self,
+        fields: &FieldSet,
+        may_be_absent: &FieldSet,
+        steps_left: &mut usize,
+    ) -> Result<bool, OutOfSteps> {
+        let mut search = Search { fields: *fields, may_be_absent: *fields & *may_be_absent, steps_left };
         let outcomes = search.scope(&self.root)?;
         Ok(outcomes.iter().any(|outcome| outcome.satisfies(*fields, search.may_be_absent)))
     }
