@@ -1,8 +1,12 @@
 //! What the frames of all views share. A frame is the run at the cursor, as one view reads it.
 
 use super::actors::Actors;
+use super::text::abridged;
 use crate::base::NodeId;
 use crate::words::{self, Lang};
+
+/// A name with more characters than this is shortened in a picture.
+pub(crate) const SHORT_NAME_MAX: usize = 24;
 
 /// A view's words, in the viewer's language.
 pub(crate) trait ViewFrame {
@@ -29,6 +33,21 @@ pub(crate) trait ViewFrame {
 
     fn name(&self, node: NodeId) -> String {
         words::node_name(self.lang(), node, self.actors().names.nodes)
+    }
+
+    /// A node's name for a label. A long one drops the prefix that all long names share, such as `acme-prod-`, and then its middle.
+    fn short_name(&self, node: NodeId) -> String {
+        let (name, is_long) = (self.name(node), |name: &str| name.chars().count() > SHORT_NAME_MAX);
+        if !is_long(&name) || self.actors().names.nodes.given(node) != Some(name.as_str()) {
+            return name;
+        }
+        let names = self.actors().names.nodes;
+        let given = (0..names.nodes() as u16).filter_map(|other| names.given(NodeId(other)));
+        let others: Vec<&str> = given.filter(|other| is_long(other) && *other != name).collect();
+        let is_shared = |end: &usize| !others.is_empty() && others.iter().all(|other| other.starts_with(&name[..=*end]));
+        let end = name.rmatch_indices(['-', '_']).map(|(end, _)| end).find(is_shared);
+        let rest = &name[end.map_or(0, |end| end + 1)..];
+        if is_long(rest) { abridged(rest, SHORT_NAME_MAX) } else { format!("…{rest}") }
     }
 
     fn time(&self, at_us: u64) -> String {

@@ -105,7 +105,7 @@ fn deployed_names_work_in_actions_and_conditions() {
         let faults =
             format!("faults = [{{ at = '5 s', do.crash = '{name}' }}, {{ at = '6 s', do.cut.links = ['{name} -> Packer'] }}]");
         let that = format!("Packer.effects = 1 and {name}.status = crashed and event bus.enqueues at {name}");
-        let text = format!("{}[[expect]]\nat = '9 s'\nthat = '{that}'", design(name, &["order pen 5"], &faults));
+        let text = format!("{}[[expect]]\nwhen = '9 s'\nthat = '{that}'", design(name, &["order pen 5"], &faults));
         assert_eq!(failures(&text), [""; 0], "{name}");
         let told = run(&text);
         assert_eq!(told.contains("FIFO group"), name.ends_with(".fifo"), "{told}");

@@ -21,7 +21,7 @@ pub(super) fn draw(shapes: &mut Vec<Shape>, frame: &Frame<'_>, node: &NodeView, 
     // A server whose name stands beside it shows the letter of its role, never a number that no sentence uses.
     let name = || match long_name(frame, node, placement) {
         Some(_) if !node.client => node.role.letter.to_string(),
-        _ => frame.name(node.id),
+        _ => short_name(frame, node, placement),
     };
     let epoch = node.epoch.filter(|_| node.status != NodeStatus::NotStarted);
     let letter = if is_down(node) { String::new() } else { node.role.letter.to_string().trim().to_owned() };
@@ -67,9 +67,16 @@ pub(super) fn draw(shapes: &mut Vec<Shape>, frame: &Frame<'_>, node: &NodeView, 
 /// A node's own name, if that is too long to be written on it.
 pub(super) fn long_name(frame: &Frame<'_>, node: &NodeView, placement: Placement) -> Option<String> {
     frame.names.nodes.given(node.id)?;
-    let name = frame.name(node.id);
+    let name = short_name(frame, node, placement);
     // A name such as R1 goes wherever S1 would.
-    (name.chars().count() > 2 && name_size(&name, node, placement).is_none()).then_some(name)
+    (name.chars().count() > 2 && name_size(&name, node, placement).is_none()).then(|| frame.short_name(node.id))
+}
+
+/// A node's name. A program's server that has no room for `n17` shows `17`.
+fn short_name(frame: &Frame<'_>, node: &NodeView, placement: Placement) -> String {
+    let name = frame.name(node.id);
+    let number = name.strip_prefix('n').filter(|_| frame.program.is_some() && name.len() > 2);
+    number.filter(|_| name_size(&name, node, placement).is_none()).map(str::to_owned).unwrap_or(name)
 }
 
 /// The font size at which a name fits on a node, if it is legible.

@@ -1,11 +1,11 @@
 //! Rows of texts and order numbers, and the boxes of nodes, for all views.
 
 use super::followed;
-use super::frame::{Frame, SHORT_NAME_MAX, joined};
+use super::frame::{Frame, joined};
 use crate::base::{NodeId, sorted};
 use crate::contract::inspect::NodeStatus;
 use crate::drawing::chip::{Chip, Fill};
-use crate::drawing::frame::ViewFrame;
+use crate::drawing::frame::{SHORT_NAME_MAX, ViewFrame};
 use crate::drawing::geometry::{Area, Point};
 use crate::drawing::label::Label;
 use crate::drawing::scene::{Anchor, Dash, Role, Scene, Shape, Text};

@@ -25,9 +25,6 @@ use crate::words;
 /// The most entries of a list that a frame reads.
 pub(super) const READ_MAX: usize = 256;
 
-/// A name with more characters than this is shortened in a picture.
-pub(super) const SHORT_NAME_MAX: usize = 24;
-
 pub(super) struct Frame<'a> {
     pub(super) input: &'a ViewInput<'a>,
     pub(super) world: &'a World<EventBus>,
@@ -187,18 +184,6 @@ impl Frame<'_> {
     /// A text that says how many times something has happened.
     pub(super) fn repeated(&self, name: &str, n: u32) -> String {
         self.say(name, &[("times", &self.times(n))])
-    }
-
-    /// A node's name for a box. A long one drops the prefix that all long names share, such as `acme-prod-`.
-    pub(super) fn short_name(&self, node: NodeId) -> String {
-        let (name, is_long) = (self.name(node), |name: &str| name.chars().count() > SHORT_NAME_MAX);
-        if !is_long(&name) {
-            return name;
-        }
-        let others: Vec<&str> = self.design.names().filter(|other| is_long(other) && *other != name).collect();
-        let is_shared = |end: &usize| !others.is_empty() && others.iter().all(|other| other.starts_with(&name[..=*end]));
-        let end = name.rmatch_indices(['-', '_']).map(|(end, _)| end).find(is_shared);
-        end.map_or_else(|| name.clone(), |end| format!("…{}", &name[end + 1..]))
     }
 
     pub(super) fn rule_name(&self, rule: usize) -> String {
