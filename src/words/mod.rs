@@ -33,6 +33,7 @@ pub use errors::{error, refusal};
 pub use labels::*;
 pub use lang::{Lang, learn};
 pub use notes::*;
+pub(crate) use patterns::{pattern_notices, pattern_reason, pattern_remark};
 pub use patterns::{pattern_decision, pattern_refusal};
 pub use render::exact_time;
 pub use rules::*;

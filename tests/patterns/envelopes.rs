@@ -94,7 +94,7 @@ fn a_pattern_that_names_a_key_of_the_envelope_is_tested_against_the_envelope() {
 fn an_answer_that_could_mislead_is_qualified_or_withheld() {
     let table = r#"
         {"region": ["x"], "source": ["a"]} | @ | unset-field | region
-        {"id": [{"exists": false}]} | @ | unset-field | id
+        {"id": [{"exists": false}]} | [@] | unset-field | id
         {"region": ["x"], "source": ["z"]} | @ | false | field source
         {"Source": ["a"]} | [@] | true | names its key Source
         {"source": [{"exists": false}]} | @ | true | matches the envelope itself
