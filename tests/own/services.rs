@@ -58,7 +58,7 @@ fn a_store_reports_errors_and_survives_a_restart() {
     ];
     let replies = replies("lin-kv", requests.map(|body| ("n0", body)).into());
     let codes: Value = replies.iter().map(|reply| reply["code"].clone()).collect();
-    assert_eq!(codes, json!([20, 20, null, 22, null, 20, 12, 11, 10]));
+    assert_eq!(codes, json!([20, 20, null, 22, null, 20, null, 11, 10]));
 }
 
 #[test]
@@ -75,4 +75,26 @@ fn each_store_is_as_stale_as_its_model_allows() {
 fn timestamps_rise_across_a_restart() {
     let replies = replies("lin-tso", vec![("n0", json!({"type": "ts"})); 5]);
     assert_eq!(replies.iter().map(|reply| reply["ts"].clone()).collect::<Value>(), json!([0, 1, 2, 3, 4]));
+}
+
+#[test]
+fn keys_and_values_are_any_json_and_errors_have_texts() {
+    let requests = [
+        json!({"type": "read", "key": [1]}),
+        json!({"type": "write", "key": {"a": 1, "b": 2}, "value": {"c": 3, "d": null}}),
+        json!({"type": "cas", "key": {"b": 2, "a": 1}, "from": {"d": null, "c": 3}, "to": 5}),
+        json!({"type": "cas", "key": {"b": 2, "a": 1}, "from": 4, "to": 6}),
+    ];
+    let texts: Value = replies("lin-kv", requests.map(|body| ("n0", body)).into()).iter().map(|it| it["text"].clone()).collect();
+    assert_eq!(texts, json!(["key does not exist", null, null, "current value 5 is not 4"]));
+}
+
+#[test]
+fn only_a_write_that_changes_something_makes_a_sequential_store_fresh() {
+    let is_fresh = |mark: fn(u64) -> u64| {
+        let write = |sender, key: &str, value: u64| (sender, json!({"type": "write", "key": key, "value": value}));
+        let round = |n| [write("n0", "k", n), write("n1", "mark", mark(n)), ("n1", json!({"type": "read", "key": "k"}))];
+        replies("seq-kv", (0..30).flat_map(round).collect()).iter().filter_map(|reply| reply["value"].as_u64()).eq(0..30)
+    };
+    assert!(is_fresh(|n| n) && !is_fresh(|_| 0));
 }

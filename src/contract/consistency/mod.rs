@@ -71,7 +71,7 @@ impl Consistency {
         let storage =
             Storage { lists_are_siblings: S::READS_SIBLINGS, updates_overwrite: system.overwrites_concurrent_updates() };
         Consistency {
-            monitor: Monitor::new(storage),
+            monitor: Monitor::new(storage, !system.searches_weaker_models()),
             promised,
             first_client,
             moments: Chunked::new(),

@@ -191,7 +191,13 @@ impl System for Own {
     }
 
     fn promised_models(&self) -> Option<&'static [Model]> {
-        requests::models(self.design.workload).filter(|_| !self.waits())
+        // Running programs do not wait for a search that decides nothing.
+        let is_live = self.is_recorded() && self.recorded_until_us().is_none();
+        requests::models(self.design.workload).filter(|models| !(self.waits() || (is_live && models.is_empty())))
+    }
+
+    fn searches_weaker_models(&self) -> bool {
+        !self.design.options.like_maelstrom
     }
 
     fn meaning(request: &Request, response: Option<&Response>) -> Meaning {
@@ -215,7 +221,7 @@ impl System for Own {
     }
 
     fn portray(world: &World<Own>, node: NodeId) -> NodeDisplay {
-        show::portray(world, node)
+        show::display(world, node)
     }
 
     fn describe(message: &Message) -> Description {

@@ -3,6 +3,8 @@
 use super::Own;
 use super::core::client::Timing;
 use super::core::design::{Design, Workload};
+use super::core::kafka;
+use super::core::txn::{self, TxnStep};
 use super::core::workload::{Op, Request, Response};
 use crate::base::NodeId;
 use crate::base::random::Sequence;
@@ -18,7 +20,7 @@ use crate::systems::{DefaultValue, Number, VALUE};
 
 /// The verbs of all workloads.
 pub(super) const VERBS: &[&str] =
-    &["echo", "generate", "broadcast", "add", "subtract", "write", "read", "cas", "acquire", "release"];
+    &["echo", "generate", "broadcast", "add", "subtract", "write", "read", "cas", "send", "poll", "txn", "acquire", "release"];
 
 /// The numbers that the request form asks for.
 pub(super) const NUMBERS: &[(&str, &[Number])] = &[
@@ -27,6 +29,8 @@ pub(super) const NUMBERS: &[(&str, &[Number])] = &[
     ("add", &[VALUE]),
     ("subtract", &[VALUE]),
     ("write", &[VALUE]),
+    ("send", &[VALUE]),
+    ("txn", &[VALUE]),
     ("cas", &[Number { key: "own.ask.expected", usual: DefaultValue::Last }, VALUE]),
 ];
 
@@ -45,12 +49,18 @@ const FINAL_READS_US_MAX: u64 = 30 * SECOND;
 const SHOWN_MAX: (usize, usize) = (8, 40);
 
 /// The settings, and final reads a quiet time after the last thing that the plan schedules.
-pub(super) fn timing(plan: &Plan) -> Timing {
+pub(super) fn timing(plan: &Plan, design: &Design) -> Timing {
     let timing = settings::config(SETTINGS, plan);
     let requests = plan.workload.operations.iter().map(|planned| planned.at_us);
     let generated = plan.workload.generator.iter().map(|generator| generator.end_us);
     let last_us = plan.faults.iter().map(|fault| fault.at_us).chain(requests).chain(generated).max().unwrap_or(0);
-    Timing { final_reads_us: last_us.saturating_add(LAST_REPLY_US + timing.quiet_us).min(FINAL_READS_US_MAX), ..timing }
+    let settled_us = last_us.saturating_add(timing.quiet_us);
+    let final_reads_us = match design.workload {
+        _ if design.options.like_maelstrom => settled_us,
+        Workload::Kafka => settled_us.saturating_add(LAST_REPLY_US),
+        _ => settled_us.saturating_add(LAST_REPLY_US).min(FINAL_READS_US_MAX),
+    };
+    Timing { final_reads_us, ..timing }
 }
 
 /// The verbs of one workload.
@@ -62,17 +72,19 @@ pub(super) fn verbs(workload: Workload) -> &'static [&'static str] {
         Workload::GSet | Workload::GCounter => &["add", "read"],
         Workload::PnCounter => &["add", "subtract", "read"],
         Workload::LinKv => &["write", "read", "cas"],
+        Workload::Kafka => &["send", "poll"],
+        Workload::TxnListAppend | Workload::TxnRwRegister => &["txn"],
         Workload::Election => &[],
         Workload::Lock => &["acquire", "release"],
     }
 }
 
-/// The promised models, or `None` if the judge has no calls for the workload.
+/// The promised models, or `None` if the judge cannot follow the workload while it runs.
 pub(super) fn models(workload: Workload) -> Option<&'static [Model]> {
     match workload {
-        Workload::Echo | Workload::UniqueIds | Workload::Election | Workload::Lock => None,
         Workload::LinKv => Some(&[Model::Linearizable]),
-        _ => Some(&[]),
+        Workload::Broadcast | Workload::GSet | Workload::GCounter | Workload::PnCounter => Some(&[]),
+        _ => None,
     }
 }
 
@@ -108,6 +120,11 @@ fn op(workload: Workload, verb: &str, key: u32, from: i64, value: i64) -> Op {
         ("read", _) => Op::ReadCounter,
         ("write", _) => Op::Write { key, value },
         ("cas", _) => Op::Cas { key, from, to: value },
+        ("send", _) => Op::Send { key, message: value },
+        ("poll", _) => Op::Poll { from: [(key, 0)].into(), is_final: false },
+        ("txn", _) => {
+            Op::Txn([None, Some(value)].map(|value| TxnStep::new(workload == Workload::TxnListAppend, key, value)).into())
+        }
         ("acquire", _) => Op::Acquire,
         ("release", _) => Op::Release,
         _ => Op::Echo(value),
@@ -133,25 +150,30 @@ pub(super) fn parse(design: &Design, operation: &Operation) -> Result<Request, S
 }
 
 /// A client's `n`-th request, for a random server. Values are small, so that pictures can show them.
-pub(super) fn generate(design: &Design, generator: &Generator, client: NodeId, n: u32, draws: &mut Sequence) -> Request {
+pub(super) fn generate(own: &Own, generator: &Generator, client: NodeId, n: u32, draws: &mut Sequence) -> Request {
+    let design = &own.design;
     let (workload, clients) = (design.workload, u64::from(design.clients));
     let verb = match workload {
         Workload::Lock => verbs(workload)[n as usize % 2],
         _ => generator.verb(draws).or(verbs(workload).first().copied()).unwrap_or_default(),
     };
-    let unique = u64::from(n) * clients + u64::from(client.0 - design.first_client()) + 1;
+    let unique = design.turn_number(client, n) as u64 + 1;
     let value = if is_counter(workload) { draws.range(1, 5) } else { unique };
     let recent = unique.saturating_sub(draws.range(1, 2 * clients));
     let key = draws.range(0, generator.keys.saturating_sub(1).into()) as u32;
     let target = NodeId(draws.range(0, u64::from(design.servers) - 1) as u16);
-    Request { op: op(workload, verb, key, recent as i64, value as i64), target: Some(target) }
+    let op = match workload.has_transactions() {
+        true => own.script.borrow_mut().op(design, design.turn_number(client, n)),
+        false => op(workload, verb, key, recent as i64, value as i64),
+    };
+    Request { op, target: Some(target) }
 }
 
-/// Only the key-value workload has keys, and a counter gets small amounts.
+/// Only some workloads have keys, and a counter gets small amounts.
 pub(super) fn prefill(run: &dyn Run, verb: &str) -> Prefill {
     let workload = workload_of(run);
     let numbers = if workload.is_some_and(is_counter) { vec![1; arity(verb)] } else { Vec::new() };
-    Prefill { fixed_key: (workload != Some(Workload::LinKv)).then_some("x"), numbers }
+    Prefill { fixed_key: (!workload.is_some_and(Workload::has_keys)).then_some("x"), numbers }
 }
 
 /// A request as it is typed, followed by its server: `write x 7 (n2)`.
@@ -159,11 +181,13 @@ pub(super) fn request_text(request: &Request) -> String {
     let verb = request.op.type_name();
     let typed = match request.op {
         Op::Add(delta @ ..0) => format!("subtract x {}", -delta),
-        Op::Echo(value) | Op::Broadcast(value) | Op::Insert(value) | Op::Add(value) => format!("{verb} x {value}"),
+        Op::Echo(value) | Op::EchoText(value) | Op::Broadcast(value) | Op::Insert(value) | Op::Add(value) => {
+            format!("{verb} x {value}")
+        }
         Op::Read { key } => format!("{verb} {}", keys::name(key)),
         Op::Write { key, value } => format!("{verb} {} {value}", keys::name(key)),
         Op::Cas { key, from, to } => format!("{verb} {} {from} {to}", keys::name(key)),
-        _ => verb.to_owned(),
+        ref op => op.fields().iter().fold(verb.to_owned(), |text, (_, value)| format!("{text} {}", plain(value))),
     };
     typed + &request.target.map(|server| format!(" (n{})", server.0)).unwrap_or_default()
 }
@@ -179,6 +203,14 @@ pub(super) fn response_text(response: &Response) -> String {
             shown.join(", ") + if values.len() > values_max { ", …" } else { "" }
         }
         Response::Set(_) | Response::Nothing => "nothing".to_owned(),
+        Response::Batches(batches) => plain(&kafka::json(batches)),
+        Response::Offsets(offsets) => plain(&kafka::json(offsets)),
+        Response::Txn(steps) => plain(&txn::json(steps)),
         Response::Json(text) => text.chars().take(characters_max).chain(text.chars().nth(characters_max).map(|_| '…')).collect(),
     }
+}
+
+/// JSON of numbers and known words, with less punctuation: `[[r 1 null] [w 1 5]]`.
+fn plain(json: &serde_json::Value) -> String {
+    json.to_string().replace('"', "").replace(',', " ").replace(':', ": ")
 }

@@ -2,7 +2,7 @@
 
 use super::final_reads::{Finding, Missing, Round};
 use super::quiet::{Quiet, hop_us};
-use super::{Operation, Own, PropertyId, Step, bits, notes, servers};
+use super::{Operation, Own, PropertyId, Step, node_set, notes, servers};
 use crate::base::{EventId, NodeId, Note, encode_fields};
 use crate::sim::World;
 use crate::sim::trace::EventKind;
@@ -13,7 +13,7 @@ use crate::systems::own::core::workload::{Op, Response};
 const HOPS_PER_READ: u64 = 6;
 
 #[derive(Clone, Default)]
-pub(super) struct Convergence {
+pub(crate) struct Convergence {
     /// The values that clients have sent, in rising order.
     sent: Vec<i64>,
     /// The sums of the negative and of the positive amounts that clients have sent.
@@ -21,15 +21,19 @@ pub(super) struct Convergence {
     /// The time of the last update's call or acknowledgment, or of a server's last start.
     changed_us: u64,
     /// The servers whose final reads have been right since then, as bits.
-    confirmed: u64,
+    confirmed: u128,
     /// The start of the final reads that are under way.
     round_us: Option<u64>,
-    /// The servers that have answered them, each with the event in which it did.
-    answers: Vec<(NodeId, EventId)>,
+    /// The servers that have answered them, each with the event in which it did and the time of arrival.
+    pub(crate) answers: Vec<(NodeId, EventId, u64)>,
+    /// Whether a round of final reads has ended.
+    pub(crate) has_ended: bool,
+    /// The sentence about servers that left the only round unanswered.
+    silence: Option<Note>,
     pub(super) missing: Option<Missing>,
 }
 
-encode_fields!(Convergence { changed_us, confirmed, round_us; skip sent, bounds, answers, missing });
+encode_fields!(Convergence { changed_us, confirmed, round_us; skip sent, bounds, answers, has_ended, silence, missing });
 
 impl Convergence {
     pub(super) fn invoked(&mut self, operation: &Operation) {
@@ -42,7 +46,7 @@ impl Convergence {
     }
 
     pub(super) fn returned(&mut self, step: &mut Step<'_>, operation: &Operation, response: Option<&Response>) {
-        match (operation.request.op, response) {
+        match (&operation.request.op, response) {
             (Op::ReadMessages | Op::ReadSet | Op::ReadCounter, Some(result)) => self.check_invention(step, result),
             (_, Some(_)) => self.change(step.event.at_us),
             _ => {}
@@ -60,12 +64,12 @@ impl Convergence {
             (self.round_us, self.answers) = (Some(event.at_us), Vec::new());
         }
         if let Some((server, result)) = client.final_results().get(self.answers.len()) {
-            self.answers.push((*server, event.cause));
+            self.answers.push((*server, event.cause, event.at_us));
             self.check_invention(step, result);
         }
-        if let Some(start_us) = self.round_us.take_if(|_| !client.is_reading_finally())
-            && !step.violations.has(property(step.world))
-        {
+        let Some(start_us) = self.round_us.take_if(|_| !client.is_reading_finally()) else { return };
+        self.has_ended = true;
+        if !step.violations.has(property(step.world)) {
             self.judge(step, quiet, start_us, client.final_results());
         }
     }
@@ -73,7 +77,7 @@ impl Convergence {
     /// The reason why the check does not pass yet.
     pub(super) fn open(&self, world: &World<Own>) -> Option<Note> {
         let is_confirmed = self.confirmed.count_ones() == u32::from(world.deployment().design.servers);
-        (!is_confirmed).then(|| Note::new(&notes::FINAL_OPEN, [world.deployment().timing.quiet_us]))
+        self.silence.or((!is_confirmed).then(|| Note::new(&notes::FINAL_OPEN, [world.deployment().timing.quiet_us])))
     }
 
     fn change(&mut self, at_us: u64) {
@@ -101,26 +105,30 @@ impl Convergence {
 
     /// Right results count at any time. Wrong or absent ones count only after a quiet time.
     fn judge(&mut self, step: &mut Step<'_>, quiet: &Quiet, start_us: u64, results: &[(NodeId, Response)]) {
-        let (world, round) = (step.world, Round { history: step.world.history(), results });
+        let (world, round) = (step.world, Round { world: step.world, results });
         let is_right = self.changed_us < start_us && round.disagreement().is_none() && round.wrong_result(start_us).is_none();
         let (answered, silent): (Vec<_>, Vec<_>) = servers(world).partition(|node| results.iter().any(|(of, _)| of == node));
-        self.confirmed = if is_right { self.confirmed | bits(&answered) } else { 0 };
+        self.confirmed = if is_right { self.confirmed | answered.iter().map(|node| 1_u128 << node.0).sum::<u128>() } else { 0 };
         if (is_right && silent.is_empty()) || !quiet.was_healthy_before(start_us, world) {
             return;
         }
         let timing = world.deployment().timing;
-        let due_us = start_us - timing.quiet_us;
+        let is_only_round = world.deployment().design.options.like_maelstrom;
+        let due_us = if is_only_round { start_us } else { start_us - timing.quiet_us };
         let could_answer = quiet.client_loss_us < start_us && hop_us(world) <= timing.timeout_us / HOPS_PER_READ;
         let finding = round.wrong_result(due_us).or_else(|| round.disagreement().filter(|_| self.changed_us <= due_us));
+        let silence = (!silent.is_empty()).then(|| Note::new(&notes::FINAL_SILENT, [node_set(world, &silent), timing.quiet_us]));
         if let Some(finding) = finding {
             self.report(step, finding);
-        } else if could_answer && !silent.is_empty() {
-            step.fail(property(world), Note::new(&notes::FINAL_SILENT, [bits(&silent), timing.quiet_us]), &[], &silent);
+        } else if is_only_round {
+            self.silence = silence;
+        } else if let Some(note) = silence.filter(|_| could_answer) {
+            step.fail(property(world), note, &[], &silent);
         }
     }
 
     fn report(&mut self, step: &mut Step<'_>, Finding { note, nodes, mut events, missing }: Finding) {
-        events.extend(self.answers.iter().filter(|(server, _)| nodes.contains(server)).map(|(_, event)| *event));
+        events.extend(self.answers.iter().filter(|(server, ..)| nodes.contains(server)).map(|(_, event, _)| *event));
         step.fail(property(step.world), note, &events, &nodes);
         self.missing = missing;
     }

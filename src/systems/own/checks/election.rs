@@ -1,7 +1,7 @@
 //! The checks of an election, which read the `role` and `term` that servers show.
 
 use super::quiet::{Quiet, hop_us};
-use super::{Own, PropertyId, Step, bits, notes, servers};
+use super::{Own, PropertyId, Step, node_set, notes, servers};
 use crate::base::{Chunked, EventId, NodeId, Note, encode_fields};
 use crate::sim::World;
 use crate::sim::kernel::Process;
@@ -43,7 +43,7 @@ impl Election {
         // Idle code has no event between a fault and its repair, so the deadline is checked before the repair counts.
         let quiet_us = world.deployment().timing.quiet_us;
         if !self.waiting.is_empty() && event.at_us - self.since_us > quiet_us {
-            let note = Note::new(&notes::LEADER_ELECTED_VIOLATED, [bits(&self.waiting), self.since_us]);
+            let note = Note::new(&notes::LEADER_ELECTED_VIOLATED, [node_set(step.world, &self.waiting), self.since_us]);
             step.fail(PropertyId::LeaderElected, note, &[], &self.waiting);
         }
         if quiet.since_us == event.at_us {

@@ -1,12 +1,12 @@
 //! Puts one round of final reads before the judge of eventual consistency, and words its findings.
 
 use super::calls::meaning;
-use super::{Operation, Own, bits, notes};
+use super::{Operation, Own, node_set, notes};
 use crate::base::{EventId, NodeId, Note, sorted};
 use crate::contract::consistency::Meaning;
 use crate::judge::{self, Budget, History, Judgment, converges};
 use crate::node::Outcome;
-use crate::sim::world::HistoryOf;
+use crate::sim::World;
 use crate::systems::own::core::workload::{Op, Response};
 
 /// An acknowledged value that some servers lack in the end.
@@ -30,9 +30,9 @@ impl Finding {
     }
 }
 
-/// The results of the servers that have answered, and the history before them.
+/// The results of the servers that have answered, and their run.
 pub(super) struct Round<'a> {
-    pub(super) history: &'a HistoryOf<Own>,
+    pub(super) world: &'a World<Own>,
     pub(super) results: &'a [(NodeId, Response)],
 }
 
@@ -41,14 +41,14 @@ impl Round<'_> {
     pub(super) fn disagreement(&self) -> Option<Finding> {
         let (first, result) = self.results.first()?;
         let (other, _) = self.results.iter().find(|(_, other)| other != result)?;
-        Some(Finding::new(Note::new(&notes::FINAL_DIFFER, [bits(&[*first, *other])]), &[*first, *other]))
+        Some(Finding::new(Note::new(&notes::FINAL_DIFFER, [node_set(self.world, &[*first, *other])]), &[*first, *other]))
     }
 
     /// A result that lacks an update acknowledged until `due_us`, or holds one that never took effect.
     pub(super) fn wrong_result(&self, due_us: u64) -> Option<Finding> {
         let is_effective = |it: &&Operation| !it.request.op.is_read() && !matches!(it.returned, Some((.., Outcome::Fail)));
-        let updates: Vec<&Operation> = self.history.operations().iter().filter(is_effective).collect();
-        self.results.iter().find_map(|(server, result)| {
+        let updates: Vec<&Operation> = self.world.history().operations().iter().filter(is_effective).collect();
+        self.results.chunk_by(|a, b| a.1 == b.1).map(|equal| &equal[0]).find_map(|(server, result)| {
             let history = with_read(&updates, due_us, result);
             let judgment = converges(&history, &[updates.len() as u32], Budget::default()).judgment;
             let Judgment::Violated(evidence) = judgment else { return None };
@@ -66,7 +66,7 @@ impl Round<'_> {
         let mut nodes: Vec<NodeId> = lacking.map(|(server, _)| *server).collect();
         sorted::sort_by(&mut nodes, Ord::cmp);
         Some(Finding {
-            note: Note::new(&notes::VALUES_SPREAD_VIOLATED, [value as u64, bits(&nodes), acknowledged_us]),
+            note: Note::new(&notes::VALUES_SPREAD_VIOLATED, [value as u64, node_set(self.world, &nodes), acknowledged_us]),
             events: vec![update.invoked.1, acknowledged],
             missing: Some(Missing { value, nodes: nodes.clone() }),
             nodes,
@@ -78,7 +78,7 @@ impl Round<'_> {
 fn with_read(updates: &[&Operation], due_us: u64, result: &Response) -> History {
     let read = if matches!(result, Response::Set(_)) { Op::ReadSet } else { Op::ReadCounter };
     let is_due = |update| acknowledgment(update).is_some_and(|(at_us, _)| at_us <= due_us);
-    let calls = updates.iter().map(|update| (update.request.op, is_due(update))).chain([(read, true)]);
+    let calls = updates.iter().map(|update| (&update.request.op, is_due(update))).chain([(&read, true)]);
     let operations = calls.zip(0..).filter_map(|((op, is_required), n)| {
         let Meaning::Call(key, call) = meaning(op, Some(result)) else { return None };
         let outcome = if is_required { judge::Outcome::Ok } else { judge::Outcome::Unknown };
@@ -93,7 +93,9 @@ fn wrong_sum(server: NodeId, sum: i64, updates: &[&Operation]) -> Finding {
 }
 
 fn refused_value(server: NodeId, result: &Response, updates: &[&Operation]) -> Option<Finding> {
-    let value = elements(result).iter().find(|value| updates.iter().all(|update| number(update) != Some(**value)))?;
+    let mut effective: Vec<i64> = updates.iter().filter_map(|update| number(update)).collect();
+    sorted::sort_by(&mut effective, Ord::cmp);
+    let value = elements(result).iter().find(|value| effective.binary_search(value).is_err())?;
     Some(Finding::new(Note::new(&notes::VALUES_SPREAD_REFUSED, [server.0.into(), *value as u64]), &[server]))
 }
 

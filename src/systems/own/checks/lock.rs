@@ -23,9 +23,11 @@ pub(super) struct Lock {
     highest: Option<Grant>,
     /// The time at which the release of that grant was acknowledged.
     released_us: Option<u64>,
+    /// For each node, the number of its open releases and the time at which the last one ended.
+    releases: Vec<(u32, Option<u64>)>,
 }
 
-encode_fields!(Lock { holder, highest, released_us });
+encode_fields!(Lock { holder, highest, released_us; skip releases });
 
 impl Lock {
     pub(super) fn step(&mut self, event: &Event) {
@@ -33,12 +35,20 @@ impl Lock {
     }
 
     pub(super) fn invoked(&mut self, operation: &Operation) {
-        self.holder.take_if(|holder| operation.request.op == Op::Release && operation.op.client == holder.client);
+        let client = operation.op.client;
+        if operation.request.op == Op::Release {
+            self.holder.take_if(|holder| client == holder.client);
+            self.releases.resize(self.releases.len().max(client.index() + 1), (0, None));
+            self.releases[client.index()].0 += 1;
+        }
     }
 
     pub(super) fn returned(&mut self, step: &mut Step<'_>, operation: &Operation, response: Option<&Response>) {
         let (client, asked_us) = (operation.op.client, operation.invoked.0);
-        match (operation.request.op, response) {
+        if let Some(releases) = self.releases.get_mut(client.index()).filter(|_| operation.request.op == Op::Release) {
+            *releases = (releases.0.saturating_sub(1), Some(step.event.at_us));
+        }
+        match (&operation.request.op, response) {
             (Op::Acquire, Some(&Response::Number(token))) => {
                 let grant = Grant { client, token, at_us: step.event.at_us, event: step.event.id };
                 self.check_exclusion(step, grant, asked_us);
@@ -53,9 +63,7 @@ impl Lock {
 
     /// A grant does not count if its client's release overlaps it, because the server may have handled the release later.
     fn check_exclusion(&mut self, step: &mut Step<'_>, grant: Grant, asked_us: u64) {
-        let is_release = |it: &&Operation| it.request.op == Op::Release && it.op.client == grant.client;
-        let overlaps = |it: &Operation| it.returned.as_ref().is_none_or(|(at_us, ..)| *at_us >= asked_us);
-        if step.world.history().operations().iter().filter(is_release).any(overlaps) {
+        if self.releases.get(grant.client.index()).is_some_and(|(open, ended_us)| *open > 0 || *ended_us >= Some(asked_us)) {
             return;
         }
         let holder = *self.holder.get_or_insert(grant);

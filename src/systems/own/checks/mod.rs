@@ -10,20 +10,23 @@ mod lock;
 pub(super) mod notes;
 mod quiet;
 mod replies;
+mod whole;
 
 pub(crate) use final_reads::Missing;
 
 use super::Own;
 use super::core::client::Client;
 use super::core::design::Workload;
+use super::core::message::Message;
 use super::core::node::Node;
 use super::core::workload::{Request, Response};
 use crate::base::ids::PlaceKind;
+use crate::base::note::NodesArg;
 use crate::base::{Encoder, EventId, NodeId, Note};
 use crate::contract::checker::{Checker, EventsSeen};
 use crate::contract::inspect::{Field, FieldKind, Verdict, field, int};
+use crate::contract::verdict::Status;
 use crate::contract::violation::properties;
-use crate::node::Outcome;
 use crate::sim::trace::{Event, EventKind};
 use crate::sim::{World, history};
 
@@ -39,6 +42,9 @@ properties! {
     LeaderElected, "leader-elected", LEADER_ELECTED_HOLDS, LEADER_ELECTED_UNKNOWN;
     OneHolder, "one-holder", ONE_HOLDER_HOLDS, ONE_HOLDER_UNKNOWN;
     RisingTokens, "rising-tokens", RISING_TOKENS_HOLDS, RISING_TOKENS_UNKNOWN;
+    KafkaLogs, "kafka-logs", WHOLE_OPEN, KAFKA_LOGS_UNKNOWN;
+    TxnIsolation, "txn-isolation", WHOLE_OPEN, TXN_ISOLATION_UNKNOWN;
+    EnoughSucceed, "enough-succeed", ENOUGH_SUCCEED_HOLDS, ENOUGH_SUCCEED_UNKNOWN;
     RequestsSucceed, "requests-succeed", REQUESTS_SUCCEED_HOLDS, REQUESTS_SUCCEED_UNKNOWN;
 }
 
@@ -49,19 +55,23 @@ pub(super) const FIELDS: [(&str, FieldKind); 3] = [
     ("own.field.succeeded", FieldKind::Int),
 ];
 
-type Operation = history::Operation<Request, Response>;
+pub(super) type Operation = history::Operation<Request, Response>;
 
-fn properties_of(workload: Workload) -> &'static [PropertyId] {
+fn properties_of(world: &World<Own>) -> impl Iterator<Item = PropertyId> {
     use PropertyId::*;
-    match workload {
+    let design = &world.deployment().design;
+    let own: &[PropertyId] = match design.workload {
         Workload::Echo => &[CodeRuns, ReplyShape, Echoed, RequestsSucceed],
         Workload::UniqueIds => &[CodeRuns, ReplyShape, DistinctIds, RequestsSucceed],
         Workload::Broadcast | Workload::GSet => &[CodeRuns, ReplyShape, ValuesSpread, RequestsSucceed],
         Workload::GCounter | Workload::PnCounter => &[CodeRuns, ReplyShape, CounterTotal, RequestsSucceed],
         Workload::LinKv => &[CodeRuns, ReplyShape, RequestsSucceed],
+        Workload::Kafka => &[CodeRuns, ReplyShape, KafkaLogs, RequestsSucceed],
+        Workload::TxnListAppend | Workload::TxnRwRegister => &[CodeRuns, ReplyShape, TxnIsolation, RequestsSucceed],
         Workload::Election => &[CodeRuns, OneLeader, LeaderElected],
         Workload::Lock => &[CodeRuns, ReplyShape, OneHolder, RisingTokens, RequestsSucceed],
-    }
+    };
+    own.iter().copied().chain(design.options.availability_ppm.map(|_| EnoughSucceed))
 }
 
 /// An event under inspection, and the record of violations.
@@ -74,7 +84,7 @@ struct Step<'a> {
 impl<'a> Step<'a> {
     /// Records a violation, if the workload has the property. `nodes` are the servers at fault, then the affected clients.
     fn fail(&mut self, property: PropertyId, note: Note, earlier: &[EventId], nodes: &[NodeId]) {
-        if properties_of(self.world.deployment().design.workload).contains(&property) {
+        if properties_of(self.world).any(|own| own == property) {
             self.violations.at(property, self.event, note, earlier, nodes);
         }
     }
@@ -102,7 +112,10 @@ fn servers(world: &World<Own>) -> impl Iterator<Item = NodeId> + use<> {
 }
 
 /// Servers as a note's argument.
-fn bits(nodes: &[NodeId]) -> u64 {
+fn node_set(world: &World<Own>, nodes: &[NodeId]) -> u64 {
+    if world.plan().cluster.servers > NodesArg::WHOLE_UP_TO {
+        return NodesArg::summary(nodes.iter().copied(), nodes.len());
+    }
     nodes.iter().fold(0, |bits, node| bits | 1 << node.0)
 }
 
@@ -120,12 +133,17 @@ pub(crate) struct Checks {
     /// The number of returns read from the history.
     returns: usize,
     /// The messages between servers or services that have arrived or were lost, without the network's duplicates.
-    server_messages: u64,
+    pub(super) server_messages: u64,
+    /// The same with the messages of clients.
+    pub(super) messages: u64,
+    /// The first message that a client could not read.
+    pub(super) malformed: Option<Message>,
     quiet: quiet::Quiet,
     replies: replies::Replies,
-    convergence: convergence::Convergence,
+    pub(super) convergence: convergence::Convergence,
     election: election::Election,
     lock: lock::Lock,
+    whole: whole::Whole,
 }
 
 impl Checks {
@@ -147,6 +165,7 @@ impl Checks {
             PropertyId::ValuesSpread | PropertyId::CounterTotal => self.convergence.open(world),
             PropertyId::LeaderElected => self.election.open(),
             PropertyId::RequestsSucceed => self.replies.open(),
+            PropertyId::EnoughSucceed => whole::availability_open(world),
             _ => None,
         }
     }
@@ -155,6 +174,7 @@ impl Checks {
 impl Checker<Own> for Checks {
     fn step(&mut self, event: &Event, world: &World<Own>) {
         if matches!(event.kind, EventKind::Delivered | EventKind::Lost) && event.item.place().kind() == PlaceKind::Link {
+            self.messages += 1;
             self.server_messages += u64::from(is_between_servers(event, world));
         }
         if !self.events_seen.advance(world) {
@@ -164,17 +184,24 @@ impl Checker<Own> for Checks {
         if let Some((_, note)) = world.violations().first() {
             step.fail(PropertyId::CodeRuns, *note, &[], event.node().as_slice());
         }
-        self.quiet.step(event, world);
-        replies::check_shape(step);
+        if !world.deployment().design.options.like_maelstrom {
+            self.quiet.step(event, world);
+        }
+        if self.malformed.is_none() {
+            self.malformed = replies::check_shape(step);
+        }
         if let Some(operation) = history.operations().last().filter(|_| event.kind == EventKind::Invoked) {
             self.convergence.invoked(operation);
             self.lock.invoked(operation);
         }
         for operation in history.returns().iter_from(self.returns).map(|place| &history.operations()[*place as usize]) {
-            let response = if let Some((.., Outcome::Ok(response))) = &operation.returned { Some(response) } else { None };
+            let response = calls::response(operation);
             self.replies.returned(step, operation, response);
             self.convergence.returned(step, operation, response);
             self.lock.returned(step, operation, response);
+        }
+        if self.returns < history.returns().len() || event.kind == EventKind::Missed {
+            self.whole.step(step, &self.quiet);
         }
         self.returns = history.returns().len();
         match world.deployment().design.workload {
@@ -185,11 +212,15 @@ impl Checker<Own> for Checks {
     }
 
     fn verdicts(&self, world: &World<Own>) -> Vec<Verdict> {
-        let verdict = |&property: &PropertyId| {
+        let verdict = |property: PropertyId| {
             let verdict = TABLE[property as usize].verdict(self.violations.of(property), self.events_seen.unchecked(world));
+            if matches!(property, PropertyId::KafkaLogs | PropertyId::TxnIsolation) && verdict.status == Status::Holds {
+                let (note, passes) = self.whole.assessment(world);
+                return Verdict { note, status: if passes { Status::Holds } else { Status::Unknown }, ..verdict };
+            }
             verdict.open_because(self.open(property, world))
         };
-        properties_of(world.deployment().design.workload).iter().map(verdict).collect()
+        properties_of(world).map(verdict).collect()
     }
 
     fn fallen(&self) -> u32 {
@@ -201,8 +232,9 @@ impl Checker<Own> for Checks {
         self.violations.encode(to);
         to.put(&(&self.quiet, &self.convergence, &self.election, &self.lock));
         for operation in world.history().operations().iter() {
-            to.put(&(operation.op, operation.request, operation.invoked.0));
+            to.put(&(operation.op, &operation.request, operation.invoked.0));
             to.put(&operation.returned.as_ref().map(|(at_us, _, outcome)| (*at_us, outcome.number())));
+            to.put(&calls::response(operation).filter(|_| world.deployment().design.workload.has_keys()));
         }
         to.put(&self.replies);
     }

@@ -89,4 +89,24 @@ crate::base::note_kinds! {
     REQUESTS_SUCCEED_NO_ACQUIRE = "own.requests-succeed.no-acquire", [];
     /// No release has succeeded.
     REQUESTS_SUCCEED_NO_RELEASE = "own.requests-succeed.no-release", [];
+    /// The field `offset` is not a whole number from 0.
+    REPLY_SHAPE_OFFSET = "own.reply-shape.offset", ["node": Node];
+    /// The field `msgs` does not map keys to pairs.
+    REPLY_SHAPE_MSGS = "own.reply-shape.msgs", ["node": Node];
+    /// The field `offsets` does not map keys to whole numbers.
+    REPLY_SHAPE_OFFSETS = "own.reply-shape.offsets", ["node": Node];
+    /// The field `txn` does not complete the request's steps.
+    REPLY_SHAPE_TXN = "own.reply-shape.txn", ["node": Node];
+    /// An echo differs from its request's text.
+    ECHOED_TEXT = "own.echoed.text", ["node": Node, "value": Int];
+    /// The judge has not seen the latest outcomes.
+    WHOLE_OPEN = "own.whole.open", [];
+    /// The demanded share of operations has succeeded.
+    ENOUGH_SUCCEED_HOLDS = "own.enough-succeed.holds", [];
+    /// Too few operations have succeeded.
+    ENOUGH_SUCCEED_VIOLATED = "own.enough-succeed.violated", ["ok": Int, "all": Int, "share": Ppm];
+    /// All commits of offsets have failed, or all requests for them.
+    REQUESTS_SUCCEED_NO_COMMIT = "own.requests-succeed.no-commit", [];
+    /// No compare-and-set has had a result.
+    REQUESTS_SUCCEED_NO_CAS = "own.requests-succeed.no-cas", [];
 }

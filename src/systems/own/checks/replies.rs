@@ -1,44 +1,60 @@
 //! The checks on single replies: their shape, echoes, ids, and that requests succeed at all.
 
 use super::{Operation, PropertyId, Step, notes};
-use crate::base::{Chunked, Encoder, EventId, NodeId, Note, encode_fields};
+use crate::base::{EventId, NodeId, Note, encode_fields};
 use crate::sim::trace::EventKind;
+use crate::systems::own::core::message::Message;
+use crate::systems::own::core::table::{Table, canonical};
 use crate::systems::own::core::workload::{Flaw, Op, Response};
+use std::rc::Rc;
 
-/// An id that a client has received.
+/// The reply in which a client first received an id.
 #[derive(Clone)]
 struct Issued {
-    fingerprint: u128,
     server: NodeId,
     at_us: u64,
     event: EventId,
 }
 
-encode_fields!(Issued { fingerprint; skip server, at_us, event });
-
 #[derive(Clone, Default)]
 pub(super) struct Replies {
-    ids: Chunked<Issued>,
-    /// For each of three kinds of requests, whether one has succeeded; `None` until one has ended.
+    ids: Table<Issued>,
+    /// For each kind of request, whether one has succeeded; `None` until one has ended.
     updates: Option<bool>,
     reads: Option<bool>,
     releases: Option<bool>,
+    commits: Option<bool>,
+    listings: Option<bool>,
+    /// Here a comparison that finds another value is a success.
+    comparisons: Option<bool>,
 }
 
-encode_fields!(Replies { ids, updates, reads, releases });
+encode_fields!(Replies {
+    ids => Vec::from_iter(ids.iter().map(|(id, _)| id.as_bytes())), updates, reads, releases, commits, listings, comparisons
+});
 
 impl Replies {
     pub(super) fn returned(&mut self, step: &mut Step<'_>, operation: &Operation, response: Option<&Response>) {
-        let op = operation.request.op;
+        let (op, like_maelstrom) = (&operation.request.op, step.world.deployment().design.options.like_maelstrom);
+        if matches!(op, Op::Cas { .. }) && like_maelstrom {
+            *self.comparisons.get_or_insert(false) |= response.is_some();
+        }
+        // A test that is too short for any update proves nothing.
+        self.updates = self.updates.or(like_maelstrom.then_some(false));
         let kind = match op {
             Op::Release => &mut self.releases,
+            Op::Commit(_) => &mut self.commits,
+            Op::ListCommitted(_) => &mut self.listings,
             _ if op.is_read() => &mut self.reads,
             _ => &mut self.updates,
         };
         *kind.get_or_insert(false) |= response.is_some_and(|response| *response != Response::NotSwapped);
         match (op, response) {
-            (Op::Echo(sent), Some(Response::Json(echo))) if **echo != sent.to_string() => {
-                let note = Note::new(&notes::ECHOED_VIOLATED, [step.sender(), sent as u64]);
+            (Op::Echo(sent) | Op::EchoText(sent), Some(Response::Json(echo)))
+                if *echo != canonical(&op.fields()[0].1.to_string()) =>
+            {
+                let kind = if matches!(op, Op::Echo(_)) { &notes::ECHOED_VIOLATED } else { &notes::ECHOED_TEXT };
+                let note = Note::new(kind, [step.sender(), *sent as u64]);
                 step.fail_reply(PropertyId::Echoed, note, &[operation.invoked.1]);
             }
             (Op::Generate, Some(Response::Json(id))) => self.check_id(step, id),
@@ -46,15 +62,12 @@ impl Replies {
         }
     }
 
-    fn check_id(&mut self, step: &mut Step<'_>, id: &str) {
-        let mut bytes = Encoder::new();
-        bytes.text(id);
-        let fingerprint = bytes.fingerprint().0;
-        if let Some(first) = self.ids.iter().find(|issued| issued.fingerprint == fingerprint) {
+    fn check_id(&mut self, step: &mut Step<'_>, id: &Rc<str>) {
+        if let Some(first) = self.ids.get(id) {
             let note = Note::new(&notes::DISTINCT_IDS_VIOLATED, [step.sender(), first.server.0.into(), first.at_us]);
             return step.fail_reply(PropertyId::DistinctIds, note, &[first.event]);
         }
-        self.ids.push(Issued { fingerprint, server: step.event.peer, at_us: step.event.at_us, event: step.event.id });
+        self.ids.insert(id.clone(), Issued { server: step.event.peer, at_us: step.event.at_us, event: step.event.id });
     }
 
     /// The kind of request that has yet to succeed. Code that refuses one kind would pass the other checks for free.
@@ -65,27 +78,33 @@ impl Replies {
             [Some(false), ..] => &notes::REQUESTS_SUCCEED_NO_UPDATE,
             [_, Some(false), _] => &notes::REQUESTS_SUCCEED_NO_READ,
             [.., Some(false)] => &notes::REQUESTS_SUCCEED_NO_RELEASE,
+            _ if [self.commits, self.listings].contains(&Some(false)) => &notes::REQUESTS_SUCCEED_NO_COMMIT,
+            _ if self.comparisons == Some(false) => &notes::REQUESTS_SUCCEED_NO_CAS,
             _ => return None,
         };
         Some(Note::new(kind, []))
     }
 }
 
-/// Fails if a client has just received a message that it cannot read.
-pub(super) fn check_shape(step: &mut Step<'_>) {
-    let client = step.client().filter(|_| step.event.kind == EventKind::Delivered);
-    let kind = match client.and_then(|client| client.flaw()) {
-        None => return,
-        Some(Flaw::NoReply) => &notes::REPLY_SHAPE_NO_REPLY,
-        Some(Flaw::Type) => &notes::REPLY_SHAPE_TYPE,
-        Some(Flaw::Code) => &notes::REPLY_SHAPE_CODE,
-        Some(Flaw::Result(Op::Echo(_))) => &notes::REPLY_SHAPE_ECHO,
-        Some(Flaw::Result(Op::Generate)) => &notes::REPLY_SHAPE_ID,
-        Some(Flaw::Result(Op::ReadMessages)) => &notes::REPLY_SHAPE_MESSAGES,
-        Some(Flaw::Result(Op::ReadSet)) => &notes::REPLY_SHAPE_SET,
-        Some(Flaw::Result(Op::ReadCounter)) => &notes::REPLY_SHAPE_SUM,
-        Some(Flaw::Result(Op::Acquire)) => &notes::REPLY_SHAPE_TOKEN,
-        Some(Flaw::Result(_)) => &notes::REPLY_SHAPE_VALUE,
+/// Fails if a client has just received a message that it cannot read, and returns that message.
+pub(super) fn check_shape(step: &mut Step<'_>) -> Option<Message> {
+    let (flaw, message) = step.client().filter(|_| step.event.kind == EventKind::Delivered)?.flaw()?;
+    let kind = match flaw {
+        Flaw::NoReply => &notes::REPLY_SHAPE_NO_REPLY,
+        Flaw::Type => &notes::REPLY_SHAPE_TYPE,
+        Flaw::Code => &notes::REPLY_SHAPE_CODE,
+        Flaw::Result(Op::Echo(_) | Op::EchoText(_)) => &notes::REPLY_SHAPE_ECHO,
+        Flaw::Result(Op::Generate) => &notes::REPLY_SHAPE_ID,
+        Flaw::Result(Op::ReadMessages) => &notes::REPLY_SHAPE_MESSAGES,
+        Flaw::Result(Op::ReadSet) => &notes::REPLY_SHAPE_SET,
+        Flaw::Result(Op::ReadCounter) => &notes::REPLY_SHAPE_SUM,
+        Flaw::Result(Op::Acquire) => &notes::REPLY_SHAPE_TOKEN,
+        Flaw::Result(Op::Send { .. }) => &notes::REPLY_SHAPE_OFFSET,
+        Flaw::Result(Op::Poll { .. }) => &notes::REPLY_SHAPE_MSGS,
+        Flaw::Result(Op::ListCommitted(_)) => &notes::REPLY_SHAPE_OFFSETS,
+        Flaw::Result(Op::Txn(_)) => &notes::REPLY_SHAPE_TXN,
+        Flaw::Result(_) => &notes::REPLY_SHAPE_VALUE,
     };
     step.fail_reply(PropertyId::ReplyShape, Note::new(kind, [step.sender()]), &[]);
+    Some(message.clone())
 }

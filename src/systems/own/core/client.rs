@@ -1,9 +1,10 @@
 //! A client. It sends each request once and at once, and gives up after a timeout.
 //!
 //! The first client also makes the final reads. It cannot know when the last fault ends, so it repeats them, and the checks decide
-//! which round counts.
+//! which round counts. Among Maelstrom's clients, the plan has all faults, and one round decides.
 
 use super::design::{Design, Workload};
+use super::kafka::Consumer;
 use super::message::{Message, Timer};
 use super::node::Node;
 use super::notes;
@@ -50,37 +51,39 @@ encode_fields!(Pending { msg_id, id, op, server, deadline_us });
 pub struct Client {
     timing: Timing,
     servers: u16,
-    own_server: NodeId,
+    like_maelstrom: bool,
+    pub(crate) own_server: NodeId,
+    pub(crate) consumer: Consumer,
     /// The operation for final reads, if this client makes them.
     final_read: Option<Op>,
     /// Oldest first.
     pending: Vec<Pending>,
     /// The results of the latest final reads, in the order of their arrival.
     final_results: Vec<(NodeId, Response)>,
-    /// The flaw of the last input.
-    flaw: Option<Flaw>,
+    /// The last input, if it was a message with a flaw.
+    flaw: Option<(Flaw, Message)>,
 }
 
-encode_fields!(Client { pending, final_results; skip timing, servers, own_server, final_read, flaw });
+encode_fields!(Client { pending, final_results, consumer; skip like_maelstrom, timing, servers, own_server, final_read, flaw });
 
 impl Client {
     pub(crate) fn new(node: NodeId, design: &Design, timing: Timing) -> Client {
         let number = node.0 - design.first_client();
-        let final_read = match design.workload {
-            Workload::Broadcast => Some(Op::ReadMessages),
-            Workload::GSet => Some(Op::ReadSet),
-            Workload::GCounter | Workload::PnCounter => Some(Op::ReadCounter),
-            _ => None,
-        };
         Client {
             timing,
             servers: design.servers,
             own_server: NodeId(number % design.servers),
-            final_read: final_read.filter(|_| number == 0),
+            like_maelstrom: design.options.like_maelstrom,
+            consumer: Consumer::default(),
+            final_read: final_read(design.workload).filter(|_| number == 0),
             pending: Vec::new(),
             final_results: Vec::new(),
             flaw: None,
         }
+    }
+
+    pub(crate) fn is_idle(&self) -> bool {
+        self.pending.is_empty()
     }
 
     /// Whether a final read waits for its reply.
@@ -92,8 +95,8 @@ impl Client {
         &self.final_results
     }
 
-    pub(crate) fn flaw(&self) -> Option<Flaw> {
-        self.flaw
+    pub(crate) fn flaw(&self) -> Option<&(Flaw, Message)> {
+        self.flaw.as_ref()
     }
 
     pub(crate) fn handle(&mut self, now: LocalTime, input: Input<Node>, out: &mut Effects<Node>) {
@@ -108,7 +111,7 @@ impl Client {
                 let server = request.target.unwrap_or(self.own_server);
                 self.send(Pending { msg_id: u64::from(id.n) + 1, id: Some(id), op: request.op, server, deadline_us }, out);
             }
-            Input::Message { message, .. } => self.flaw = self.on_reply(&message, out).err(),
+            Input::Message { message, .. } => self.flaw = self.on_reply(&message, out).err().map(|flaw| (flaw, message)),
             Input::Timer(Timer::FinalReads) => self.read_all(deadline_us, out),
             Input::Timer(Timer::Timeout) if !self.pending.is_empty() => {
                 out.note(Note::new(&notes::GIVES_UP, [self.pending[0].server.0.into()]));
@@ -124,41 +127,58 @@ impl Client {
 
     fn send(&mut self, pending: Pending, out: &mut Effects<Node>) {
         out.send(pending.server, Message::new(&pending.op.body(pending.msg_id)));
+        self.consumer.on_request(&pending.op);
         self.pending.push(pending);
     }
 
     /// The ids come from the clock, so that a restarted client repeats none.
     fn read_all(&mut self, deadline_us: u64, out: &mut Effects<Node>) {
-        let Some(op) = self.final_read else { return };
+        let Some(op) = self.final_read.clone() else { return };
         out.note(Note::new(&notes::FINAL_READS, []));
         self.final_results.clear();
         for server in 0..self.servers {
             let msg_id = FIRST_FINAL_ID + deadline_us / MS * u64::from(self.servers) + u64::from(server);
-            self.send(Pending { msg_id, id: None, op, server: NodeId(server), deadline_us }, out);
+            self.send(Pending { msg_id, id: None, op: op.clone(), server: NodeId(server), deadline_us }, out);
         }
     }
 
-    /// Late and repeated replies are ignored.
+    /// Late and repeated replies are ignored. Maelstrom's clients also ignore messages that are not meant as replies.
     fn on_reply(&mut self, message: &Message, out: &mut Effects<Node>) -> Result<(), Flaw> {
         let body = message.body();
-        let msg_id = body["in_reply_to"].as_u64().ok_or(Flaw::NoReply)?;
+        let Some(msg_id) = body["in_reply_to"].as_u64() else {
+            let is_awaited = self.pending.iter().any(|pending| pending.op.is_answered_by(message.type_name()));
+            return if self.like_maelstrom && !is_awaited { Ok(()) } else { Err(Flaw::NoReply) };
+        };
         let Some(at) = self.pending.iter().position(|pending| pending.msg_id == msg_id) else { return Ok(()) };
-        let outcome = self.pending[at].op.outcome(&body);
+        let outcome = self.pending[at].op.outcome(message, &body);
         self.finish(at, outcome.clone().unwrap_or(Outcome::Unknown), out);
         outcome.map(drop)
     }
 
     fn finish(&mut self, at: usize, outcome: Outcome<Response>, out: &mut Effects<Node>) {
-        let Pending { id, server, .. } = self.pending.remove(at);
+        let Pending { id, op, server, .. } = self.pending.remove(at);
+        if let Outcome::Ok(response) = &outcome {
+            self.consumer.on_response(&op, response);
+        }
         if let Some(id) = id {
             return out.reply(id, outcome);
         }
         if let Outcome::Ok(response) = outcome {
             self.final_results.push((server, response));
         }
-        if !self.is_reading_finally() {
+        if !self.is_reading_finally() && !self.like_maelstrom {
             arm(Timer::FinalReads, self.timing.quiet_us / 2, out);
         }
+    }
+}
+
+/// The operation with which the first client reads every server in the end.
+pub(crate) fn final_read(workload: Workload) -> Option<Op> {
+    match workload {
+        Workload::Broadcast => Some(Op::ReadMessages),
+        Workload::GSet => Some(Op::ReadSet),
+        Workload::GCounter | Workload::PnCounter => Some(Op::ReadCounter),
+        _ => None,
     }
 }
 

@@ -1,5 +1,6 @@
 //! The nodes of a run and their addresses: the servers that run the code, then the services, then the clients.
 
+use super::options::Options;
 use crate::base::NodeId;
 
 /// Declares an enum whose variants have names in a design.
@@ -20,7 +21,8 @@ named! {
     /// The requests of the clients, and the checks of the replies.
     Workload {
         Echo = "echo", UniqueIds = "unique-ids", Broadcast = "broadcast", GSet = "g-set", GCounter = "g-counter",
-        PnCounter = "pn-counter", LinKv = "lin-kv", Election = "election", Lock = "lock",
+        PnCounter = "pn-counter", LinKv = "lin-kv", Kafka = "kafka", TxnListAppend = "txn-list-append",
+        TxnRwRegister = "txn-rw-register", Lock = "lock", Election = "election",
     }
 }
 
@@ -35,6 +37,14 @@ named! {
 }
 
 impl Workload {
+    pub fn has_transactions(self) -> bool {
+        matches!(self, Workload::TxnListAppend | Workload::TxnRwRegister)
+    }
+
+    pub fn has_keys(self) -> bool {
+        self.has_transactions() || matches!(self, Workload::LinKv | Workload::Kafka)
+    }
+
     pub fn name(self) -> &'static str {
         Self::NAMES[self as usize]
     }
@@ -71,12 +81,18 @@ pub struct Design {
     pub servers: u16,
     pub clients: u16,
     pub seed: u64,
+    pub options: Options,
 }
 
 impl Design {
     /// The number of the first client.
     pub fn first_client(&self) -> u16 {
         self.servers + self.services.len() as u16
+    }
+
+    /// The number of a client's `n`-th generated request among those of all clients.
+    pub fn turn_number(&self, client: NodeId, n: u32) -> usize {
+        n as usize * usize::from(self.clients) + usize::from(client.0 - self.first_client())
     }
 
     /// The service that a node provides.

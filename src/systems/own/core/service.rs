@@ -1,135 +1,172 @@
-//! Maelstrom's services: three key-value stores and a timestamp oracle. Each is one node, which saves a change before it replies.
+//! Maelstrom's services: three key-value stores and a timestamp oracle. Each is one node.
+//!
+//! In the page, a service saves a change before it replies. Among Maelstrom's clients no fault strikes it, so it needs no disk.
 
-use super::design::ServiceKind;
+use super::design::{Design, ServiceKind};
 use super::message::{Message, Record};
 use super::node::Node;
 use super::notes;
+use super::raw::{Members, parts};
 use super::server::saved;
+use super::table::{Table, canonical};
 use super::workload::code;
 use crate::base::random::{Purpose, Sequence};
-use crate::base::{NodeId, Note, WriteId, encode_fields};
+use crate::base::{Encode, Encoder, NodeId, Note, WriteId};
 use crate::node::{Effects, Input};
-use serde_json::{Value, json};
+use serde_json::Value;
+use std::collections::VecDeque;
+use std::rc::Rc;
 
 /// The number of recent states that a stale request may see.
 const STATES_KEPT: usize = 32;
 /// The number of replicas that `lww-kv` imitates.
 const REPLICAS: u64 = 3;
-/// The greatest size of a service's data as JSON, bytes.
-const DATA_BYTES_MAX: usize = 64 * 1024;
+/// The greatest size of a service's data as JSON, bytes: on a disk, and without one.
+const DATA_BYTES_MAX: [usize; 2] = [64 << 10, 64 << 20];
 
-/// An error's code and text.
-type Error = (i64, &'static str);
+/// An error's code and text. Some programs match the texts of 20 and 22.
+type Error = (i64, String);
+/// A key or a value as JSON.
+type Json = Rc<str>;
 
-/// A service. A state is a JSON object, whose names are the keys as JSON.
+/// A service.
 #[derive(Clone, Debug)]
 pub struct Service {
     kind: ServiceKind,
     seed: u64,
+    like_maelstrom: bool,
     requests: u64,
-    /// The recent states, newest first; never empty.
-    states: Vec<Record>,
-    /// For each sender, or each replica of `lww-kv`, the index of the newest state that it has seen.
+    values: Table<Json>,
+    /// The size of all keys and values.
+    bytes: usize,
+    /// The keys of the recent writes with the values that they replaced, newest first.
+    replaced: VecDeque<(Json, Option<Json>)>,
+    /// For each sender, or each replica of `lww-kv`, the number of recent writes that it has not seen.
     lags: Vec<usize>,
     /// The write that replies wait for.
     last_write: Option<WriteId>,
 }
 
-encode_fields!(Service { requests, states, lags; skip kind, seed, last_write });
+impl Encode for Service {
+    fn encode(&self, to: &mut Encoder) {
+        to.put(&(self.requests, self.record(), &self.lags, self.replaced.len()));
+        self.replaced.iter().for_each(|(key, old)| to.put(&(key.as_bytes(), old.as_deref().map(str::as_bytes))));
+    }
+}
 
 impl Service {
-    pub(crate) fn new(kind: ServiceKind, seed: u64) -> Service {
-        Service { kind, seed, requests: 0, states: vec![Record("{}".into())], lags: Vec::new(), last_write: None }
+    pub(crate) fn new(kind: ServiceKind, design: &Design) -> Service {
+        Service {
+            kind,
+            seed: design.seed,
+            like_maelstrom: design.options.like_maelstrom,
+            requests: 0,
+            values: Table::default(),
+            bytes: 0,
+            replaced: VecDeque::new(),
+            lags: Vec::new(),
+            last_write: None,
+        }
     }
 
-    /// The keys as JSON, with their newest values.
-    pub(crate) fn entries(&self) -> impl Iterator<Item = (String, Value)> + use<> {
-        self.state(0).as_object_mut().map(std::mem::take).unwrap_or_default().into_iter()
+    /// The keys with their newest values, both as JSON.
+    pub(crate) fn entries(&self) -> impl Iterator<Item = (&str, &str)> {
+        self.values.iter().map(|(key, value)| (key, &**value))
     }
 
     pub(crate) fn handle(&mut self, input: Input<Node>, out: &mut Effects<Node>) {
         match input {
-            Input::Started { disk } => self.states[0] = saved(&disk).unwrap_or(&self.states[0]).clone(),
+            Input::Started { disk } => saved(&disk).into_iter().for_each(|record| self.restore(record)),
             Input::Message { from, message } => self.on_request(from, &message, out),
             Input::WriteFailed(_) => out.exit(Note::new(&notes::SERVICE_STOPS, [])),
             _ => {}
         }
     }
 
+    /// A JSON object whose names are the keys as JSON.
+    fn record(&self) -> Record {
+        let members: Vec<String> = self.entries().map(|(key, value)| format!("{}:{value}", Value::from(key))).collect();
+        Record(format!("{{{}}}", members.join(",")).into())
+    }
+
+    fn restore(&mut self, record: &Record) {
+        for pair in parts(&record.0).chunks_exact(2) {
+            let key: String = serde_json::from_str(pair[0]).unwrap_or_default();
+            self.bytes += key.len() + pair[1].len();
+            self.values.insert(key.into(), pair[1].into());
+        }
+    }
+
     fn on_request(&mut self, from: NodeId, message: &Message, out: &mut Effects<Node>) {
-        let (name, request) = (message.type_name(), message.body());
-        let mut reply = json!({ "type": format!("{name}_ok") });
+        let (name, Some(request)) = (message.type_name(), Members::of(message.text())) else { return };
         let result = match (self.kind == ServiceKind::LinTso, name) {
-            (true, "ts") => self.next_timestamp(out).map(|ts| reply["ts"] = ts.into()),
-            (true, _) => Err((code::UNSUPPORTED, "this service takes only ts")),
-            (false, "read") => self.read(from, &request).map(|value| reply["value"] = value),
-            (false, "write") => field(&request, "value").and_then(|value| self.write(from, &request, value, out)),
-            (false, "cas") => self.compare_and_set(from, &request, out),
-            (false, _) => Err((code::UNSUPPORTED, "this service takes read, write and cas")),
+            (true, "ts") => self.next_timestamp(out).map(|ts| format!(r#","ts":{ts}"#)),
+            (false, "read") => self.read(from, &request).map(|value| format!(r#","value":{value}"#)),
+            (false, "write" | "cas") => self.update(from, name, &request, out).map(|()| String::new()),
+            (true, _) => Err((code::UNSUPPORTED, "this service takes only ts".into())),
+            (false, _) => Err((code::UNSUPPORTED, "this service takes read, write and cas".into())),
         };
-        if let Err((code, text)) = result {
-            reply = json!({ "type": "error", "code": code, "text": text });
-        }
         self.requests += 1;
-        if let Some(msg_id) = request.get("msg_id") {
-            reply["in_reply_to"] = msg_id.clone();
-            out.send_after(from, Message::new(&reply), self.last_write);
-        }
+        let Some(id) = request.get("msg_id").or((self.like_maelstrom && result_is_expected(name)).then_some("null")) else {
+            return;
+        };
+        let reply = match result {
+            Ok(members) => format!(r#"{{"type":"{name}_ok"{members},"in_reply_to":{id}}}"#),
+            Err((code, text)) => format!(r#"{{"type":"error","code":{code},"text":{},"in_reply_to":{id}}}"#, Value::from(text)),
+        };
+        out.send_after(from, Message::from_json(&reply, None), self.last_write);
     }
 
     fn next_timestamp(&mut self, out: &mut Effects<Node>) -> Result<u64, Error> {
-        let ts = self.state(0)["ts"].as_u64().map_or(0, |last| last + 1);
-        self.store("ts", ts.into(), out).map(|()| ts)
+        let ts = self.values.get("ts").and_then(|last| last.parse().ok()).map_or(0, |last: u64| last + 1);
+        self.store("ts".into(), &ts.to_string(), out).map(|()| ts)
     }
 
-    fn read(&mut self, from: NodeId, request: &Value) -> Result<Value, Error> {
+    fn read(&mut self, from: NodeId, request: &Members<'_>) -> Result<Json, Error> {
+        self.observe(from, &key(request)).ok_or_else(no_such_key)
+    }
+
+    /// In `seq-kv`, an update that changes nothing may act on a stale state. Only `lww-kv` may overwrite a value unseen.
+    fn update(&mut self, from: NodeId, name: &str, request: &Members<'_>, out: &mut Effects<Node>) -> Result<(), Error> {
+        let (key, new) = (key(request), request.get(if name == "cas" { "to" } else { "value" }).unwrap_or("null"));
+        let permit = |current: Option<&Json>| if name == "cas" { compare(request, current) } else { Ok(()) };
+        let seen = self.observe(from, &key);
+        permit(seen.as_ref())?;
+        if self.kind == ServiceKind::SeqKv && seen.is_some_and(|seen| are_equal(&seen, new)) {
+            return Ok(());
+        }
+        if std::mem::take(self.lag(from)) > 0 && self.kind == ServiceKind::SeqKv {
+            permit(self.values.get(&key))?;
+        }
+        self.store(key, new, out).map(|()| *self.lag(from) = 0)
+    }
+
+    /// A key's value in a random state that is no older than the last one that the sender has seen.
+    fn observe(&mut self, from: NodeId, key: &str) -> Option<Json> {
         let lag = if self.kind == ServiceKind::LinKv { 0 } else { self.draws(0).range(0, *self.lag(from) as u64) as usize };
         *self.lag(from) = lag;
-        self.state(lag).get(key(request)?).cloned().ok_or((code::NO_SUCH_KEY, "the key does not exist"))
+        let unseen = self.replaced.iter().take(lag).rfind(|(written, _)| **written == *key);
+        unseen.map_or_else(|| self.values.get(key).cloned(), |(_, old)| old.clone())
     }
 
-    fn write(&mut self, from: NodeId, request: &Value, value: &Value, out: &mut Effects<Node>) -> Result<(), Error> {
-        self.store(&key(request)?, value.clone(), out)?;
-        *self.lag(from) = 0;
-        Ok(())
-    }
-
-    /// Only `lww-kv` may compare with a stale value, and so overwrite a newer one.
-    fn compare_and_set(&mut self, from: NodeId, request: &Value, out: &mut Effects<Node>) -> Result<(), Error> {
-        let (expected, new) = (field(request, "from")?, field(request, "to")?);
-        if self.kind != ServiceKind::LwwKv {
-            *self.lag(from) = 0;
+    fn store(&mut self, key: Json, value: &str, out: &mut Effects<Node>) -> Result<(), Error> {
+        let bytes = self.values.get(&key).map_or(self.bytes + key.len(), |old| self.bytes - old.len()) + value.len();
+        let bytes_max = DATA_BYTES_MAX[usize::from(self.like_maelstrom)];
+        if bytes > bytes_max {
+            return Err((code::UNAVAILABLE, format!("a service holds at most {} KB", bytes_max >> 10)));
         }
-        match self.read(from, request) {
-            Ok(value) if value == *expected => self.write(from, request, new, out),
-            Ok(_) => Err((code::PRECONDITION, "the key has another value")),
-            Err((code::NO_SUCH_KEY, _)) if request["create_if_not_exists"] == true => self.write(from, request, new, out),
-            Err(error) => Err(error),
-        }
-    }
-
-    fn store(&mut self, key: &str, value: Value, out: &mut Effects<Node>) -> Result<(), Error> {
-        let mut state = self.state(0);
-        state[key] = value;
-        let record = Record(state.to_string().into());
-        if record.0.len() > DATA_BYTES_MAX {
-            return Err((code::UNAVAILABLE, "a service holds at most 64 KB"));
-        }
-        self.last_write = Some(out.persist(record.clone()));
-        self.states.insert(0, record);
-        self.states.truncate(STATES_KEPT);
+        self.bytes = bytes;
+        self.replaced.push_front((key.clone(), self.values.insert(key, value.into())));
+        self.replaced.truncate(STATES_KEPT - 1);
         self.lags.iter_mut().for_each(|lag| *lag = (*lag + 1).min(STATES_KEPT - 1));
+        self.last_write = (!self.like_maelstrom).then(|| out.persist(self.record()));
         Ok(())
-    }
-
-    fn state(&self, lag: usize) -> Value {
-        serde_json::from_str(&self.states[lag].0).unwrap_or_default()
     }
 
     /// The lag of the sender, or of the replica that handles the current request.
     fn lag(&mut self, from: NodeId) -> &mut usize {
         let at = if self.kind == ServiceKind::LwwKv { self.draws(1).range(0, REPLICAS - 1) as usize } else { from.index() };
-        self.lags.resize(self.lags.len().max(at + 1), self.states.len() - 1);
+        self.lags.resize(self.lags.len().max(at + 1), self.replaced.len());
         &mut self.lags[at]
     }
 
@@ -139,10 +176,32 @@ impl Service {
     }
 }
 
-fn field<'a>(request: &'a Value, name: &str) -> Result<&'a Value, Error> {
-    request.get(name).ok_or((code::MALFORMED, "expected read {key}, write {key, value} or cas {key, from, to}"))
+/// Whether Maelstrom replies to a message of this type even if it has no `msg_id`.
+fn result_is_expected(name: &str) -> bool {
+    matches!(name, "read" | "write" | "cas" | "ts")
 }
 
-fn key(request: &Value) -> Result<String, Error> {
-    field(request, "key").map(Value::to_string)
+/// The comparison of a `cas`.
+fn compare(request: &Members<'_>, current: Option<&Json>) -> Result<(), Error> {
+    let expected = request.get("from").unwrap_or("null");
+    match current {
+        Some(value) if !are_equal(value, expected) => {
+            Err((code::PRECONDITION, format!("current value {value} is not {expected}")))
+        }
+        None if request.get("create_if_not_exists").is_none_or(|creates| creates == "false") => Err(no_such_key()),
+        _ => Ok(()),
+    }
+}
+
+fn are_equal(a: &str, b: &str) -> bool {
+    a == b || canonical(a) == canonical(b)
+}
+
+fn no_such_key() -> Error {
+    (code::NO_SUCH_KEY, "key does not exist".into())
+}
+
+/// An absent key counts as `null`, like an absent value.
+fn key(request: &Members<'_>) -> Json {
+    canonical(request.get("key").unwrap_or("null"))
 }

@@ -1,24 +1,29 @@
 //! The clients' requests and the replies that they expect, in Maelstrom's format.
 
+use super::kafka::{self, Batches, Offsets};
+use super::message::Message;
+use super::raw::Members;
+use super::table::canonical;
+use super::txn::{self, TxnStep};
 use crate::base::json::SAFE_INTEGER_MAX;
 use crate::base::{Encode, Encoder, NodeId, encode_fields, sorted};
 use crate::node::Outcome;
 use serde_json::{Value, json};
 use std::rc::Rc;
+use std::sync::Arc;
 
 /// The error codes that promise that a request had no effect.
 pub(crate) mod code {
     pub(crate) const UNSUPPORTED: i64 = 10;
     pub(crate) const UNAVAILABLE: i64 = 11;
-    pub(crate) const MALFORMED: i64 = 12;
     pub(crate) const NO_SUCH_KEY: i64 = 20;
     pub(crate) const PRECONDITION: i64 = 22;
-    /// The others mean "no such node", "aborted", "key exists" and "conflict".
-    pub(super) const DEFINITE: [i64; 9] = [UNSUPPORTED, UNAVAILABLE, MALFORMED, NO_SUCH_KEY, PRECONDITION, 1, 14, 21, 30];
+    /// The others mean "no such node", "malformed", "aborted", "key exists" and "conflict".
+    pub(super) const DEFINITE: [i64; 9] = [UNSUPPORTED, UNAVAILABLE, NO_SUCH_KEY, PRECONDITION, 1, 12, 14, 21, 30];
 }
 
 /// An operation of any workload.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Op {
     Echo(i64),
     Generate,
@@ -33,15 +38,23 @@ pub(crate) enum Op {
     Cas { key: u32, from: i64, to: i64 },
     Acquire,
     Release,
+    EchoText(i64),
+    Send { key: u32, message: i64 },
+    Poll { from: Offsets, is_final: bool },
+    Commit(Offsets),
+    ListCommitted(Arc<[u32]>),
+    Txn(Arc<[TxnStep]>),
 }
 
 encode_fields!(enum Op {
     0 => Echo(value), 1 => Generate, 2 => Broadcast(value), 3 => ReadMessages, 4 => Insert(value), 5 => ReadSet, 6 => Add(delta),
     7 => ReadCounter, 8 => Read { key }, 9 => Write { key, value }, 10 => Cas { key, from, to }, 11 => Acquire, 12 => Release,
+    13 => EchoText(value), 14 => Send { key, message }, 15 => Poll { from, is_final }, 16 => Commit(offsets), 17 => ListCommitted(keys),
+    18 => Txn(steps),
 });
 
 /// An operation and the server to ask.
-#[derive(Clone, Copy, Debug)]
+#[derive(Clone, Debug)]
 pub struct Request {
     pub(crate) op: Op,
     /// `None` stands for the client's own server.
@@ -60,12 +73,18 @@ pub enum Response {
     Nothing,
     /// The answer to a compare-and-set that found another value.
     NotSwapped,
-    /// A value, a sum or a fencing token.
+    /// A value, a sum, an offset or a fencing token.
     Number(i64),
     /// Distinct values in rising order.
     Set(Rc<[i64]>),
     /// An echo or an id, as JSON.
     Json(Rc<str>),
+    /// The messages of a poll.
+    Batches(Batches),
+    /// Committed offsets.
+    Offsets(Offsets),
+    /// The steps of a transaction, with the values that it read.
+    Txn(Arc<[TxnStep]>),
 }
 
 impl Encode for Response {
@@ -77,18 +96,21 @@ impl Encode for Response {
             Response::Number(number) => to.put(&(3_u8, number)),
             Response::Set(values) => to.put(&(4_u8, &values[..])),
             Response::Json(text) => to.put(&(5_u8, text.as_bytes())),
+            Response::Batches(batches) => to.put(&(6_u8, batches)),
+            Response::Offsets(offsets) => to.put(&(7_u8, offsets)),
+            Response::Txn(steps) => to.put(&(8_u8, steps)),
         }
     }
 }
 
 /// The reason why a client cannot read a message.
-#[derive(Clone, Copy, Debug)]
+#[derive(Clone, Debug)]
 pub(crate) enum Flaw {
     /// The message has no `in_reply_to`.
     NoReply,
     /// The type is neither `error` nor the request's with `_ok`.
     Type,
-    /// An error has no code.
+    /// An error's code is no whole number.
     Code,
     /// The result of this operation is absent or of another type.
     Result(Op),
@@ -96,9 +118,9 @@ pub(crate) enum Flaw {
 
 impl Op {
     /// The `type` of its message.
-    pub(crate) fn type_name(self) -> &'static str {
+    pub(crate) fn type_name(&self) -> &'static str {
         match self {
-            Op::Echo(_) => "echo",
+            Op::Echo(_) | Op::EchoText(_) => "echo",
             Op::Generate => "generate",
             Op::Broadcast(_) => "broadcast",
             Op::Insert(_) | Op::Add(_) => "add",
@@ -107,41 +129,59 @@ impl Op {
             Op::Cas { .. } => "cas",
             Op::Acquire => "acquire",
             Op::Release => "release",
+            Op::Send { .. } => "send",
+            Op::Poll { .. } => "poll",
+            Op::Commit(_) => "commit_offsets",
+            Op::ListCommitted(_) => "list_committed_offsets",
+            Op::Txn(_) => "txn",
         }
     }
 
-    pub(crate) fn is_read(self) -> bool {
-        self.type_name() == "read"
-    }
-
-    pub(super) fn body(self, msg_id: u64) -> Value {
-        let fields: &[(&str, i64)] = match self {
-            Op::Echo(value) => &[("echo", value)],
-            Op::Broadcast(value) => &[("message", value)],
-            Op::Insert(value) => &[("element", value)],
-            Op::Add(delta) => &[("delta", delta)],
-            Op::Read { key } => &[("key", key.into())],
-            Op::Write { key, value } => &[("key", key.into()), ("value", value)],
-            Op::Cas { key, from, to } => &[("key", key.into()), ("from", from), ("to", to)],
-            _ => &[],
-        };
-        let mut body = json!({ "type": self.type_name() });
-        fields.iter().for_each(|(name, number)| body[*name] = (*number).into());
-        body["msg_id"] = msg_id.into();
-        body
-    }
-
-    /// The outcome that the body of a reply reports.
-    pub(super) fn outcome(self, reply: &Value) -> Result<Outcome<Response>, Flaw> {
-        match reply["type"].as_str().unwrap_or_default() {
-            "error" => integer(&reply["code"]).map(|code| self.outcome_of_error(code)).ok_or(Flaw::Code),
-            name if name.strip_suffix("_ok") != Some(self.type_name()) => Err(Flaw::Type),
-            _ => self.response(reply).map(Outcome::Ok).ok_or(Flaw::Result(self)),
+    pub(crate) fn is_read(&self) -> bool {
+        match self {
+            Op::Txn(steps) => steps.iter().all(TxnStep::is_read),
+            _ => matches!(self.type_name(), "read" | "poll"),
         }
+    }
+
+    /// The fields of its message, without `type` and `msg_id`.
+    pub(crate) fn fields(&self) -> Vec<(&'static str, Value)> {
+        match self {
+            Op::Echo(value) => vec![("echo", json!(value))],
+            Op::EchoText(value) => vec![("echo", format!("Please echo {value}").into())],
+            Op::Broadcast(value) => vec![("message", json!(value))],
+            Op::Insert(value) => vec![("element", json!(value))],
+            Op::Add(delta) => vec![("delta", json!(delta))],
+            Op::Read { key } => vec![("key", json!(key))],
+            Op::Write { key, value } => vec![("key", json!(key)), ("value", json!(value))],
+            Op::Cas { key, from, to } => vec![("key", json!(key)), ("from", json!(from)), ("to", json!(to))],
+            Op::Send { key, message } => vec![("key", key.to_string().into()), ("msg", json!(message))],
+            Op::Poll { from: offsets, .. } | Op::Commit(offsets) => vec![("offsets", kafka::json(offsets))],
+            Op::ListCommitted(keys) => vec![("keys", keys.iter().map(u32::to_string).collect())],
+            Op::Txn(steps) => vec![("txn", txn::json(steps))],
+            _ => Vec::new(),
+        }
+    }
+
+    pub(super) fn body(&self, msg_id: u64) -> Value {
+        [("type", self.type_name().into())].into_iter().chain(self.fields()).chain([("msg_id", msg_id.into())]).collect()
+    }
+
+    /// The outcome that the body of a reply reports. Go leaves out the error code 0.
+    pub(super) fn outcome(&self, reply: &Message, body: &Value) -> Result<Outcome<Response>, Flaw> {
+        match reply.type_name() {
+            "error" => body.get("code").map_or(Some(0), integer).map(|code| self.outcome_of_error(code)).ok_or(Flaw::Code),
+            name if !self.is_answered_by(name) => Err(Flaw::Type),
+            _ => self.response(body, reply.text()).map(Outcome::Ok).ok_or_else(|| Flaw::Result(self.clone())),
+        }
+    }
+
+    pub(super) fn is_answered_by(&self, type_name: &str) -> bool {
+        type_name.strip_suffix("_ok") == Some(self.type_name())
     }
 
     /// Some errors describe a key's value, so they are results that the judge must see.
-    fn outcome_of_error(self, code: i64) -> Outcome<Response> {
+    fn outcome_of_error(&self, code: i64) -> Outcome<Response> {
         match (self, code) {
             (Op::Read { .. }, code::NO_SUCH_KEY) => Outcome::Ok(Response::Nothing),
             (Op::Cas { .. }, code::NO_SUCH_KEY | code::PRECONDITION) => Outcome::Ok(Response::NotSwapped),
@@ -150,27 +190,36 @@ impl Op {
         }
     }
 
-    fn response(self, reply: &Value) -> Option<Response> {
-        let json = |value: &Value| (!value.is_null()).then(|| Response::Json(value.to_string().into()));
+    fn response(&self, reply: &Value, text: &str) -> Option<Response> {
+        let json = |name| Members::of(text)?.get(name).map(canonical).map(Response::Json);
         match self {
-            Op::Echo(_) => json(&reply["echo"]),
-            Op::Generate => json(&reply["id"]),
-            Op::ReadMessages => set(&reply["messages"]),
-            Op::ReadSet => set(&reply["value"]),
+            Op::Echo(_) | Op::EchoText(_) => json("echo"),
+            Op::Generate => json("id"),
+            Op::ReadMessages => set(reply.get("messages")?),
+            Op::ReadSet => set(reply.get("value")?),
             Op::Read { .. } if reply.get("value")?.is_null() => Some(Response::Nothing),
             Op::Read { .. } | Op::ReadCounter => integer(&reply["value"]).map(Response::Number),
             Op::Acquire => integer(&reply["token"]).map(Response::Number),
+            Op::Send { .. } => kafka::offset(&reply["offset"]).map(Response::Number),
+            Op::Poll { .. } => kafka::batches(reply.get("msgs")?).map(Response::Batches),
+            Op::ListCommitted(_) => kafka::offsets(reply.get("offsets")?).map(Response::Offsets),
+            Op::Txn(steps) => txn::completed(steps, &reply["txn"]).map(Response::Txn),
             _ => Some(Response::Done),
         }
     }
 }
 
-fn integer(value: &Value) -> Option<i64> {
+pub(super) fn integer(value: &Value) -> Option<i64> {
     value.as_i64().filter(|number| number.unsigned_abs() <= SAFE_INTEGER_MAX)
 }
 
+/// The items of a list. Go writes an empty one as `null`.
+pub(super) fn items<T>(list: &Value, read: impl Fn(&Value) -> Option<T>) -> Option<Vec<T>> {
+    if list.is_null() { Some(Vec::new()) } else { list.as_array()?.iter().map(read).collect() }
+}
+
 fn set(list: &Value) -> Option<Response> {
-    let mut values = list.as_array()?.iter().map(integer).collect::<Option<Vec<i64>>>()?;
+    let mut values = items(list, integer)?;
     sorted::sort_by(&mut values, Ord::cmp);
     values.dedup();
     Some(Response::Set(values.into()))

@@ -1,0 +1,92 @@
+//! A run's history as Jepsen's records, one JSON object per line, which `netsplit check` reads.
+
+use super::{Own, final_reads};
+use crate::contract::run::Run;
+use crate::contract::system::CheckedWorld;
+use crate::node::Outcome;
+use crate::systems::own::checks::{Operation, calls};
+use crate::systems::own::core::workload::{Op, Response};
+use crate::systems::own::core::{kafka, txn};
+use serde_json::{Value, json};
+use std::io::{self, Write};
+
+/// Writes all requests and outcomes in the order of time, then the final reads.
+pub fn write_history(run: &dyn Run, out: &mut dyn Write) -> io::Result<()> {
+    let Some(run) = CheckedWorld::<Own>::of(run) else { return Ok(()) };
+    let (history, design) = (run.world().history(), &run.world().deployment().design);
+    for (place, is_outcome) in calls::moments(history) {
+        let operation = &history.operations()[place];
+        let (at_us, kind, response) = match operation.returned.as_ref().filter(|_| is_outcome) {
+            None => (operation.invoked.0, "invoke", None),
+            Some((at_us, _, Outcome::Ok(response))) => (*at_us, "ok", Some(response)),
+            Some((at_us, _, Outcome::Fail)) => (*at_us, "fail", None),
+            Some((at_us, ..)) => (*at_us, "info", None),
+        };
+        if !is_outcome {
+            write_assignment(operation, out)?;
+        }
+        let mut head = head(process(operation), kind, at_us);
+        head["node"] = operation.request.target.map(|server| design.address(server)).into();
+        write_record(head, &operation.request.op, response, out)?;
+    }
+    let mut finals = final_reads(run);
+    finals.sort_by_key(|read| read.result.map(|(at_us, ..)| at_us));
+    let calls = finals.iter().map(|read| (read, "invoke", read.invoked_us, None));
+    let results = finals.iter().filter_map(|read| read.result.map(|(at_us, _, response)| (read, "ok", at_us, Some(response))));
+    for (read, kind, at_us, response) in calls.chain(results) {
+        let mut head = head(design.address(read.server).into(), kind, at_us);
+        head["final?"] = true.into();
+        write_record(head, &read.op, response, out)?;
+    }
+    Ok(())
+}
+
+/// `c1` is process 1. As in Jepsen, the number grows by the number of clients after each unknown outcome.
+fn process(operation: &Operation) -> Value {
+    (operation.process + 1).into()
+}
+
+fn head(process: Value, kind: &str, at_us: u64) -> Value {
+    json!({ "time": at_us * 1_000, "process": process, "type": kind })
+}
+
+/// Jepsen's polls have no offsets, so a change of a consumer's keys needs records of its own.
+fn write_assignment(operation: &Operation, out: &mut dyn Write) -> io::Result<()> {
+    let (keys, is_final): (Value, _) = match &operation.request.op {
+        Op::ListCommitted(keys) => (keys.iter().map(u32::to_string).collect(), false),
+        Op::Poll { from, is_final: true } => (from.iter().map(|(key, _)| key.to_string()).collect(), true),
+        _ => return Ok(()),
+    };
+    ["invoke", "ok"].into_iter().try_for_each(|kind| {
+        let mut record = head(process(operation), kind, operation.invoked.0);
+        (record["f"], record["value"], record["seek-to-beginning?"]) = ("assign".into(), keys.clone(), is_final.into());
+        writeln!(out, "{record}")
+    })
+}
+
+/// The value is spliced in as text, so that an id keeps all its digits.
+fn write_record(mut head: Value, op: &Op, response: Option<&Response>, out: &mut dyn Write) -> io::Result<()> {
+    head["f"] = op.type_name().into();
+    if let Op::Read { key } | Op::Write { key, .. } | Op::Cas { key, .. } = op {
+        head["key"] = (*key).into();
+    }
+    let value = if let Some(Response::Json(text)) = response { text.to_string() } else { value(op, response).to_string() };
+    writeln!(out, r#"{},"value":{value}}}"#, head.to_string().trim_end_matches('}'))
+}
+
+fn value(op: &Op, response: Option<&Response>) -> Value {
+    match (op, response) {
+        (Op::Send { key, message }, Some(Response::Number(offset))) => json!([["send", key.to_string(), [offset, message]]]),
+        (Op::Send { key, message }, _) => json!([["send", key.to_string(), message]]),
+        (_, Some(Response::Batches(batches))) => json!([["poll", kafka::json(batches)]]),
+        (_, Some(Response::Offsets(offsets))) => kafka::json(offsets),
+        (_, Some(Response::Txn(steps))) => txn::json(steps),
+        (_, Some(Response::Number(number))) => json!(number),
+        (_, Some(Response::Set(values))) => json!(values[..]),
+        (_, Some(Response::NotSwapped)) => json!(false),
+        (Op::Poll { .. }, _) => json!([["poll"]]),
+        (Op::Cas { from, to, .. }, _) => json!([from, to]),
+        (Op::Read { .. }, _) => Value::Null,
+        _ => op.fields().pop().map(|(_, value)| value).unwrap_or_default(),
+    }
+}

@@ -1,0 +1,69 @@
+//! The generator's turns for clients that send one request at a time: Maelstrom's, and the consumers of `kafka`.
+
+use super::Own;
+use super::core::client::Client;
+use super::core::design::Workload;
+use super::core::node::Node;
+use super::core::workload::{Op, Request};
+use crate::base::NodeId;
+use crate::base::ids::PlaceKind;
+use crate::base::time::SECOND;
+use crate::sim::World;
+use crate::sim::history::PENDING;
+use crate::sim::kernel::Process;
+
+/// The time that consumers get for their final polls.
+const FINAL_POLLS_US: u64 = 10 * SECOND;
+
+/// The running clients, beginning with `first`.
+pub(super) fn clients(world: &World<Own>, first: NodeId) -> impl Iterator<Item = (NodeId, &Client)> {
+    let cluster = world.plan().cluster;
+    let nodes = (first.0..cluster.servers + cluster.clients).chain(cluster.servers..first.0).map(NodeId);
+    nodes.filter_map(|node| match world.core(node) {
+        Node::Client(client) if world.process(node) == Process::Running => Some((node, client)),
+        _ => None,
+    })
+}
+
+/// The request of a client's `n`-th turn. One of Maelstrom's clients that is busy passes the turn on, which keeps the rate.
+pub(super) fn take(world: &World<Own>, node: NodeId, n: u32) -> Option<(NodeId, Request)> {
+    let Own { design, script, timing, .. } = world.deployment();
+    let is_final = design.workload == Workload::Kafka && world.kernel().now_us() >= timing.final_reads_us;
+    let (candidates, number) = match design.options.like_maelstrom && !is_final {
+        true => (design.clients, world.history().operations().len()),
+        false => (1, design.turn_number(node, n)),
+    };
+    let (node, client) = clients(world, node).take(candidates.into()).find(|(_, client)| client.is_idle())?;
+    let op = match world.history().latest(node).next() {
+        _ if is_final => final_poll(world, node)?,
+        Some(last) if last.request.op == Op::Acquire => Op::Release,
+        _ => client.consumer.next(script.borrow_mut().op(design, number)),
+    };
+    Some((node, Request { op, target: Some(client.own_server) }))
+}
+
+/// The time of a consumer's next turn after the generator's end, which is for a final poll.
+pub(super) fn late_us(world: &World<Own>, node: NodeId, due_us: u64) -> Option<u64> {
+    let Own { design, timing, .. } = world.deployment();
+    let has_more = || world.kernel().now_us() < timing.final_reads_us || final_poll(world, node).is_some();
+    (design.workload == Workload::Kafka && due_us.saturating_sub(timing.final_reads_us) < FINAL_POLLS_US && has_more())
+        .then(|| due_us.max(timing.final_reads_us))
+}
+
+/// The consumers share the keys out among themselves.
+fn final_poll(world: &World<Own>, node: NodeId) -> Option<Op> {
+    let design = &world.deployment().design;
+    let last = clients(world, node).filter_map(|(_, client)| client.consumer.last_sent_key).max()?;
+    let Node::Client(client) = world.core(node) else { return None };
+    client.consumer.final_poll((u32::from(node.0 - design.first_client())..=last).step_by(design.clients.into()))
+}
+
+/// Whether every operation has its outcome, and the plan has no more.
+pub(super) fn are_over(world: &World<Own>) -> bool {
+    let (kernel, workload) = (world.kernel(), &world.plan().workload);
+    // The times are compared first, because listing the scheduled items is slow.
+    world.history().count(PENDING) == 0
+        && workload.generator.as_ref().is_none_or(|it| kernel.now_us().saturating_add(it.every_us_max) >= it.end_us)
+        && workload.operations.last().is_none_or(|last| last.at_us <= kernel.now_us())
+        && kernel.scheduled().iter().all(|(item, _)| item.place().kind() == PlaceKind::Plan)
+}
