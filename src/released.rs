@@ -129,6 +129,11 @@ macro_rules! released_names {
             mod second = sim::pair {}
         }
     };
+    (traitor) => {
+        aliases! {
+            use Conduct = sim::traitor::Behavior;
+        }
+    };
     (world) => {
         aliases! {
             type Seat<C> = sim::world::Host;
@@ -139,6 +144,10 @@ macro_rules! released_names {
             mod core = node {}
             mod mutants = node::mutants {}
             mod open = contract::validate {}
+            mod treason = contract::byzantine {
+                type Conviction = contract::byzantine::MisbehaviorProof;
+                type Testimony = contract::byzantine::SignedMessage;
+            }
             mod fall = contract::violation {
                 type Fall = contract::violation::FirstViolation;
                 use Falls = contract::violation::Violations;
@@ -194,6 +203,11 @@ macro_rules! released_names {
     (lock_command) => {
         aliases! {
             type Place = systems::replicated::locks::command::QueuePosition;
+        }
+    };
+    (lock_finder) => {
+        aliases! {
+            type Finder = systems::lock::core::consensus::finder::LeaderFinder;
         }
     };
     (lock_table) => {
@@ -325,6 +339,12 @@ macro_rules! released_names {
             use requests = systems::rpc::views::requests;
         }
     };
+    (rows) => {
+        aliases! {
+            type ShelfRow = view::rows::CategoryRow;
+            type TestimonyRow = view::rows::SignedMessageRow;
+        }
+    };
     (space_time) => {
         aliases! {
             mod live = lab::diagram {}
@@ -388,6 +408,7 @@ macro_rules! getter {
     ($old:ident -> $new:ident: $result:ty) => {
         #[doc = concat!("Now `", stringify!($new), "`.")]
         #[deprecated = concat!("use `", stringify!($new), "`")]
+        #[allow(deprecated)]
         pub fn $old(&self) -> $result {
             self.$new()
         }

@@ -86,8 +86,8 @@ fn every_mutant_names_the_violated_property_or_a_described_harm() {
             assert!(known, "{}: {}", mutant.id, mutant.falls);
         }
     }
-    for falls in UNCHECKED {
-        assert!(page.contains(&format!("{falls}: t(")), "{falls}");
+    for property in UNCHECKED {
+        assert!(page.contains(&format!("{property}: t(")), "{property}");
     }
 }
 

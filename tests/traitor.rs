@@ -4,8 +4,8 @@
 
 use netsplit::base::random::{Purpose, Sequence};
 use netsplit::base::{NodeId, RunSide};
+use netsplit::contract::byzantine::TraitorView;
 use netsplit::contract::inspect::{NodeView, Status};
-use netsplit::contract::treason::TraitorView;
 use netsplit::lab::playback::{Goals, Playback};
 use netsplit::scenario::{file, predicate, write};
 use netsplit::share::saved::SavedRun;
@@ -120,7 +120,7 @@ fn a_traitor_that_tells_the_truth_sends_what_an_honest_server_does() {
 }
 
 #[test]
-fn silence_reaches_only_the_listed_nodes_and_ends_with_the_next_conduct() {
+fn silence_reaches_only_the_listed_nodes_and_ends_with_the_next_behavior() {
     let mut session = raft();
     play(&mut session, [behave(S1, "silent", &[S3]), put(C1, 1)], 100);
     check(&session, "1 operation ok and S2.last = 2 and S3.last = 1 and event traitor.withholds at S1");
@@ -190,7 +190,7 @@ fn a_split_during_a_write_leaves_neither_face_waiting() {
 }
 
 #[test]
-fn a_second_split_changes_only_the_audience_and_another_conduct_ends_the_second_face() {
+fn a_second_split_changes_only_the_audience_and_another_behavior_ends_the_second_face() {
     let mut session = raft();
     play(&mut session, [split(S1, &[S3, C2]), put(C2, 2)], 50);
     play(&mut session, [split(S1, &[S2, S3, C2])], 140);
@@ -274,7 +274,7 @@ fn a_resend_repeats_the_earlier_choice_without_a_draft() {
 }
 
 #[test]
-fn a_crash_or_another_conduct_drops_the_drafts() {
+fn a_crash_or_another_behavior_drops_the_drafts() {
     for (action, remain) in [(Action::Crash(S1), false), (behave(S1, "truth", &[]), false), (write_by_hand(S1), true)] {
         let mut session = drafted();
         play(&mut session, [action], 0);
@@ -444,7 +444,7 @@ fn undoing_an_answer_removes_the_later_answers_too() {
 }
 
 #[test]
-fn resizing_keeps_a_conduct_and_drops_single_messages() {
+fn resizing_keeps_a_behavior_and_drops_single_messages() {
     let smaller = resized(&eventful().plan(), Cluster { servers: 2, clients: 2 });
     let acts =
         smaller.interventions.into_iter().map(|done| done.action).filter(|action| matches!(action, Action::Traitor { .. }));
@@ -538,12 +538,12 @@ fn the_time_bar_says_what_each_receiver_was_told_if_labels_can_show_it() {
 }
 
 #[test]
-fn a_condition_sees_a_conviction_in_the_event_that_brings_it() {
+fn a_condition_sees_a_proof_in_the_event_that_brings_it() {
     let mut session = pbft(write_by_hand(R0));
     play(&mut session, [tell(R0, &[(REPLICAS[2], "equivocate")])], 0);
     assert_eq!(session.run().fired().of(FaultKind::Lie), 1);
     check(&session, "R0.convicted = no and event traitor.lies at R0");
     session.run_until(predicate::parse_in("R0.convicted = yes", session.whole()).unwrap(), 100 * MS);
-    let conviction = traitor(&session).conviction.expect("two receivers compare");
-    assert_eq!(conviction.messages.map(|message| message.at_us).into_iter().max(), Some(session.run().now_us()));
+    let proof = traitor(&session).conviction.expect("two receivers compare");
+    assert_eq!(proof.messages.map(|message| message.at_us).into_iter().max(), Some(session.run().now_us()));
 }

@@ -4,7 +4,7 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 /// Phrases, separated by `|`, and what to write instead.
-const AVOID: [(&str, &str); 12] = [
+const AVOID: [(&str, &str); 14] = [
     ("for ever", "forever"),
     ("an island|the island|the islands|island a", "side"),
     ("stand still|stands still|stood still", "is paused"),
@@ -16,6 +16,8 @@ const AVOID: [(&str, &str); 12] = [
     ("wrong variant|wrong variants|wrong rule", "broken rule"),
     ("a fence|the fence|no fence", "fencing token"),
     ("property falls|property fell|property that falls", "is violated"),
+    ("its conduct|their conduct|traitor's conduct", "behavior"),
+    ("a conviction|a testimony", "proof of misbehavior, signed message"),
     ("the one before", "the previous one"),
 ];
 
@@ -41,8 +43,9 @@ fn offsets<'a>(text: &'a str, phrase: &'a str) -> impl Iterator<Item = usize> + 
 #[test]
 fn texts_use_the_words_of_the_field() {
     let mut found = Vec::new();
-    for file in
-        ["src", "www", "docs", "README.md", "ARCHITECTURE.md", "CHANGELOG.md"].iter().flat_map(|top| files(Path::new(top)))
+    for file in ["src", "www", "docs", "README.md", "ARCHITECTURE.md", "CHANGELOG.md", "CONTRIBUTING.md"]
+        .iter()
+        .flat_map(|top| files(Path::new(top)))
     {
         let text = fs::read_to_string(&file).unwrap().to_ascii_lowercase();
         for (phrases, better) in AVOID {
@@ -56,10 +59,10 @@ fn texts_use_the_words_of_the_field() {
 }
 
 /// Names that the code once used, and the field's term for each.
-const OLD_NAMES: [(&str, &str); 24] = [
-    ("Fall|Falls|fall", "violation"),
+const OLD_NAMES: [(&str, &str); 32] = [
+    ("Fall|Falls|Fallen|fall|falls|fallen", "violation"),
     ("Witness", "evidence"),
-    ("Portrait", "NodeDisplay"),
+    ("Portrait|portray", "NodeDisplay"),
     ("Future|Futures|futures", "trial, branch"),
     ("Fired|fired", "fault counts"),
     ("Which|which", "RunSide"),
@@ -76,8 +79,16 @@ const OLD_NAMES: [(&str, &str); 24] = [
     ("Says|Ruling|Told|Deed|Answer", "result, decision, event"),
     ("Life", "LeaseState, incarnation"),
     ("Thing|thing|Spot|Look", "Selectable, Placement, ViewInput"),
-    ("Shelf", "Category"),
+    ("Shelf|ShelfRow|shelf", "Category"),
     ("Books|books|Trail|Visits", "ConsumerState, EventTrace, ConsumerDeliveries"),
+    ("treason", "byzantine"),
+    ("Conduct", "Behavior"),
+    ("Testimony|TestimonyRow|Conviction", "SignedMessage, MisbehaviorProof"),
+    ("Lookout|Occasion|Kept", "GoalMonitor, EventSignature, CorpusEntry"),
+    ("Finder", "ViolationSink, LeaderFinder"),
+    ("Chronicle|chronicle", "DecisionLog"),
+    ("Presented", "ProtocolAdapter"),
+    ("Mishap|Harm|Excuse|excuses", "Fault, FaultKind, expected violation"),
     ("Usual", "DefaultValue"),
     ("Standing", "ModelStatus"),
     ("islands|everyday|bare", "sides, routine_events, clock_lines"),
@@ -96,7 +107,8 @@ fn old_names(source: &str) -> Vec<(&str, &'static str)> {
 fn no_type_or_module_has_an_old_name() {
     assert_eq!(old_names("pub(super) struct Door(u8); // enum Ear"), [("Door", "BreakerAdmission")]);
     let mut found = Vec::new();
-    for file in files(Path::new("src")).iter().filter(|file| file.extension().is_some_and(|ending| ending == "rs")) {
+    let sources = [files(Path::new("src")), files(Path::new("tests/nemesis"))].concat();
+    for file in sources.iter().filter(|file| file.extension().is_some_and(|ending| ending == "rs")) {
         let source = if file.ends_with("released.rs") { String::new() } else { fs::read_to_string(file).unwrap() };
         found.extend(old_names(&source).iter().map(|(old, better)| format!("{}: {old}; write: {better}", file.display())));
     }

@@ -1,6 +1,7 @@
 //! What a system promises to the rest of the lab: its [checkers](checker::Checker), its settings, and how its state is
 //! shown. Everything above sees only a [`run::Run`]: painters and panels never match on a protocol.
 
+pub mod byzantine;
 pub mod checker;
 pub mod conflict;
 pub mod consistency;
@@ -24,7 +25,6 @@ pub mod stored;
 pub mod system;
 pub mod tally;
 pub mod tolerance;
-pub mod treason;
 pub mod validate;
 pub mod verdict;
 pub mod violation;

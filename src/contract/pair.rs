@@ -4,6 +4,7 @@
 //! to. Neither world knows of the other. Verdicts and fingerprints cover both runs; all other queries are about the first, and
 //! [`part`] gives either.
 
+use super::byzantine::TraitorView;
 use super::conflict::Conflict;
 use super::consistency::Consistency;
 use super::cost::Cost;
@@ -15,7 +16,6 @@ use super::run::Run;
 use super::stored::Stored;
 use super::tally::Tally;
 use super::tolerance::Tolerance;
-use super::treason::TraitorView;
 use crate::base::{Encoder, Fingerprint, NodeId, Note, RunSide};
 use crate::sim::fault_counts::FaultCounts;
 use crate::sim::naming::NodeNames;

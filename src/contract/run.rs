@@ -1,5 +1,6 @@
 //! The object-safe interface of a running world. The timeline, scenario, view and web modules see nothing else.
 
+use super::byzantine::TraitorView;
 use super::conflict::Conflict;
 use super::consistency::Consistency;
 use super::inspect::{
@@ -12,7 +13,6 @@ use super::requirements::Requirement;
 use super::stored::Stored;
 use super::tally::Tally;
 use super::tolerance::Tolerance;
-use super::treason::TraitorView;
 use crate::base::{EventId, Fingerprint, NodeId, Note};
 use crate::sim::fault_counts::FaultCounts;
 use crate::sim::naming::NodeNames;
@@ -22,23 +22,23 @@ use crate::sim::traitor::Lie;
 use std::any::Any;
 
 /// A running world with its checkers. Cloning one is cheap: checkpoints are clones.
+///
+/// A system does not implement this trait: [`CheckedWorld`](super::system::CheckedWorld) does, for every system.
 pub trait Run {
-    /// An independent copy.
-    fn boxed_clone(&self) -> Box<dyn Run>;
-    /// The run with its types, for views that only its system has: see [`CheckedWorld::of`](super::system::CheckedWorld::of).
-    fn as_any(&self) -> Option<&dyn Any> {
-        None
-    }
-    /// Both runs, if the plan has a second one.
-    fn pair(&self) -> Option<&Pair> {
-        None
+    // ---- The system and its cluster ----
+
+    /// The static description of the system.
+    fn info(&self) -> &'static SystemInfo;
+    /// The numbers of servers and clients.
+    fn cluster(&self) -> Cluster;
+    /// The node names.
+    fn naming(&self) -> NodeNames {
+        self.cluster().into()
     }
     /// See [`System::label`](super::system::System::label).
     fn label(&self) -> Option<(&'static str, Note)> {
         None
     }
-    /// The static description of the system.
-    fn info(&self) -> &'static SystemInfo;
     /// See [`System::REQUIREMENTS`](super::system::System::REQUIREMENTS).
     fn requirements(&self) -> &'static [Requirement] {
         &[]
@@ -47,26 +47,228 @@ pub trait Run {
     fn tolerance(&self, property: &str) -> Tolerance {
         Tolerance::new(self.info(), property)
     }
-    /// The numbers of servers and clients.
-    fn cluster(&self) -> Cluster;
-    /// The node names.
-    fn naming(&self) -> NodeNames {
-        self.cluster().into()
+    /// Whether its system reads the plan's design.
+    fn has_design(&self) -> bool {
+        false
     }
+    /// The user's code, if the servers run any.
+    fn program(&self) -> Option<ProgramInfo<'_>> {
+        None
+    }
+
+    // ---- Time and events ----
+
+    /// Executes the earliest due item. Reports the event and its notes to `sink`. `None` if there is none.
+    fn step(&mut self, sink: &mut dyn Sink) -> Option<Event>;
     /// Virtual time, microseconds: that of the last executed event.
     fn now_us(&self) -> u64;
     /// Number of events executed so far.
     fn executed(&self) -> u64;
     /// When the next event is due in timed mode; `None` if nothing will ever happen again.
     fn next_due_us(&self) -> Option<u64>;
-    /// Executes the earliest due item. Reports the event and its notes to `sink`. `None` if there is none.
-    fn step(&mut self, sink: &mut dyn Sink) -> Option<Event>;
-    /// Executes a viewer's action now; `n` is the intervention's number. A refusal changes nothing and executes nothing.
-    fn act(&mut self, n: u32, action: &Action, sink: &mut dyn Sink) -> Result<Event, Refusal>;
     /// Advances the time without executing anything; stops before the next due item.
     fn advance_to(&mut self, at_us: u64);
     /// All items that can happen next, by (due, id).
     fn enabled(&self) -> Vec<Enabled>;
+
+    // ---- Actions ----
+
+    /// Executes a viewer's action now; `n` is the intervention's number. A refusal changes nothing and executes nothing.
+    fn act(&mut self, n: u32, action: &Action, sink: &mut dyn Sink) -> Result<Event, Refusal>;
+    /// Whether the system accepts one of its own actions or a traitor's act with these settings, whatever the state of its
+    /// nodes. A pair accepts what either run does. All other actions pass.
+    fn accepts(&self, _action: &Action) -> Result<(), Refusal> {
+        Ok(())
+    }
+    /// Whether its clients support this operation.
+    fn understands(&self, operation: &Operation) -> bool;
+    /// The verbs of the system's own actions.
+    fn action_verbs(&self) -> &'static [&'static str] {
+        &[]
+    }
+    /// The planned action with this number (the `item` of an event at the plan), or the viewer's latest action with it.
+    fn planned_action(&self, n: u32) -> Option<Action>;
+    /// How often each kind of fault has taken effect.
+    fn fired(&self) -> FaultCounts {
+        FaultCounts::default()
+    }
+
+    // ---- Checks ----
+
+    /// Every property, in the system's order.
+    fn verdicts(&self) -> Vec<Verdict>;
+    /// The number of violated properties. It is cheap enough to call after every event.
+    fn fallen(&self) -> u32;
+    /// Turns the live checkers on or off (they are on at the start). Turned off, verdicts stay *unknown*.
+    fn set_checking(&mut self, on: bool);
+    /// The history as the judge sees it; `None` if the system's history is not judged.
+    fn consistency(&self) -> Option<&Consistency> {
+        None
+    }
+
+    // ---- Nodes ----
+
+    /// All nodes, by number.
+    fn nodes(&self) -> Vec<NodeView>;
+    /// One node.
+    fn node(&self, id: NodeId) -> Option<NodeView>;
+    /// All nodes as painters need them, by number: cheap enough for every frame of a large cluster. Fields and peers may be
+    /// left out.
+    fn node_sketches(&self) -> Vec<NodeView> {
+        self.nodes()
+    }
+    /// A node, before something is done to it.
+    fn node_before(&self, id: NodeId) -> Option<NodeBefore> {
+        Some(NodeBefore { node: self.node(id)?, last_write: self.last_write(id), request: None })
+    }
+    /// Whether a node runs.
+    fn status(&self, id: NodeId) -> Option<NodeStatus> {
+        self.node(id).map(|node| node.status)
+    }
+    /// Entries `first..=last` of a node's log, as far as they exist.
+    fn log(&self, id: NodeId, first: u64, last: u64) -> Vec<EntryView>;
+    /// A node's stored data.
+    fn stored(&self, _id: NodeId) -> Stored {
+        Stored::default()
+    }
+
+    // ---- The network ----
+
+    /// Messages in flight, by id.
+    fn messages(&self) -> Vec<MessageView>;
+    /// The same as painters need them: fields may be left out.
+    fn message_sketches(&self) -> Vec<MessageView> {
+        self.messages()
+    }
+    /// Links that currently have a fault.
+    fn links(&self) -> Vec<LinkView>;
+    /// Faulty links, except those that are only cut in both directions. A clean split in half gives none.
+    fn links_beside_cuts(&self) -> Vec<LinkView> {
+        self.links()
+    }
+    /// The directed links that a partition has cut, in order.
+    fn cut_links(&self) -> Vec<(NodeId, NodeId)> {
+        self.links().iter().filter(|link| link.cut).map(|link| (link.from, link.to)).collect()
+    }
+    /// Active partitions, oldest first.
+    fn cuts(&self) -> Vec<Cut>;
+    /// The shortest round trip that the distance between two nodes allows; `None` if the nodes have no locations.
+    fn round_trip_us(&self, _from: NodeId, _to: NodeId) -> Option<u64> {
+        None
+    }
+
+    // ---- The history ----
+
+    /// The history: the last `most` operations, oldest first.
+    fn operations(&self, most: usize) -> Vec<OperationView>;
+    /// How many operations have this outcome: `ok`, `fail`, `unknown`, or `pending`. Does not go through the history.
+    fn operations_with(&self, outcome: &str) -> usize;
+    /// How many operations were invoked.
+    fn operation_count(&self) -> usize;
+    /// The operation of a client that returned last, then its oldest open one, as far as they exist.
+    fn latest_operations(&self, _client: NodeId) -> Vec<OperationView> {
+        Vec::new()
+    }
+    /// The operation that was the `n`-th to return, from 0.
+    fn returned(&self, _n: usize) -> Option<OperationView> {
+        None
+    }
+    /// The operation with the same client, number, time of invocation and request as one of another run.
+    fn counterpart(&self, _other: &OperationView) -> Option<OperationView> {
+        None
+    }
+    /// Whether an operation failed only because the system does not have its data type.
+    fn is_unsupported(&self, _operation: &OperationView) -> bool {
+        false
+    }
+    /// The results of the requests so far.
+    fn tally(&self) -> Tally {
+        Tally::default()
+    }
+
+    // ---- Copies, fingerprints and downcasts ----
+
+    /// An independent copy.
+    fn boxed_clone(&self) -> Box<dyn Run>;
+    /// Rough number of bytes that this run holds and does not share with a clone of it.
+    fn memory_bytes(&self) -> usize;
+    /// Fingerprint of all events executed so far.
+    fn run_fingerprint(&self) -> Fingerprint;
+    /// Fingerprint of the state, property monitors included, for search: see [`World::encode_state`](crate::sim::World::encode_state).
+    fn state_fingerprint(&self) -> Fingerprint;
+    /// The run with its types, for views that only its system has: see [`CheckedWorld::of`](super::system::CheckedWorld::of).
+    fn as_any(&self) -> Option<&dyn Any> {
+        None
+    }
+    /// Both runs, if the plan has a second one.
+    fn pair(&self) -> Option<&Pair> {
+        None
+    }
+
+    // ---- Majorities ----
+
+    /// Whether a node counts toward a majority.
+    fn is_voter(&self, _id: NodeId) -> bool {
+        false
+    }
+    /// See [`System::abstains`](super::system::System::abstains).
+    fn abstains(&self, _id: NodeId) -> bool {
+        false
+    }
+    /// See [`System::members`](super::system::System::members).
+    fn members(&self, _among: &[NodeId]) -> Option<Members> {
+        None
+    }
+    /// The servers on whose disks the last write of a node's log is; `None` if there is no such write.
+    fn last_write(&self, _id: NodeId) -> Option<Vec<NodeId>> {
+        None
+    }
+
+    // ---- Marks and layout in the cluster view ----
+
+    /// Whether an operation is a read that missed a write acknowledged before it began, if the system measures that.
+    fn is_stale(&self, _operation: &OperationView) -> bool {
+        false
+    }
+    /// See [`System::is_lost`](super::system::System::is_lost).
+    fn is_lost(&self, _operation: &OperationView) -> bool {
+        false
+    }
+    /// See [`System::detour`](super::system::System::detour).
+    fn detour(&self, _operation: &OperationView) -> Option<[NodeId; 2]> {
+        None
+    }
+    /// See [`System::conflict`](super::system::System::conflict).
+    fn conflict(&self) -> Option<Conflict> {
+        None
+    }
+    /// See [`System::places`](super::system::System::places).
+    fn places(&self) -> Vec<(&'static str, Vec<NodeId>)> {
+        Vec::new()
+    }
+    /// Whether each server calls the next one, so that they are laid out in a row.
+    fn is_chain(&self) -> bool {
+        false
+    }
+
+    // ---- Traitors ----
+
+    /// The lies that a traitor can tell besides silence; `None` if the system has no traitors. A pair has those of its first
+    /// system with traitors.
+    fn lies(&self) -> Option<&'static [Lie]> {
+        None
+    }
+    /// All traitors, by number.
+    fn traitors(&self) -> Vec<TraitorView> {
+        Vec::new()
+    }
+    /// Whether a traitor has a draft; in a pair, in either run. It is cheap enough to call after every event.
+    fn has_turn(&self) -> bool {
+        false
+    }
+
+    // ---- Systematic search ----
+
     /// The choices of the systematic search: see [`World::next_items`](crate::sim::World::next_items). A pair has none.
     fn next_items(&self) -> Vec<(EventId, u64)> {
         Vec::new()
@@ -97,172 +299,6 @@ pub trait Run {
     fn fingerprint_up_to(&self, _interchangeable: &[NodeId]) -> Fingerprint {
         self.state_fingerprint()
     }
-    /// Fingerprint of all events executed so far.
-    fn run_fingerprint(&self) -> Fingerprint;
-    /// Fingerprint of the state, property monitors included, for search: see [`World::encode_state`](crate::sim::World::encode_state).
-    fn state_fingerprint(&self) -> Fingerprint;
-    /// Turns the live checkers on or off (they are on at the start). Turned off, verdicts stay *unknown*.
-    fn set_checking(&mut self, on: bool);
-
-    /// All nodes, by number.
-    fn nodes(&self) -> Vec<NodeView>;
-    /// All nodes as painters need them, by number: cheap enough for every frame of a large cluster. Fields and peers may be
-    /// left out.
-    fn node_sketches(&self) -> Vec<NodeView> {
-        self.nodes()
-    }
-    /// Whether a node runs.
-    fn status(&self, id: NodeId) -> Option<NodeStatus> {
-        self.node(id).map(|node| node.status)
-    }
-    /// One node.
-    fn node(&self, id: NodeId) -> Option<NodeView>;
-    /// Entries `first..=last` of a node's log, as far as they exist.
-    fn log(&self, id: NodeId, first: u64, last: u64) -> Vec<EntryView>;
-    /// The servers on whose disks the last write of a node's log is; `None` if there is no such write.
-    fn last_write(&self, _id: NodeId) -> Option<Vec<NodeId>> {
-        None
-    }
-    /// A node's stored data.
-    fn stored(&self, _id: NodeId) -> Stored {
-        Stored::default()
-    }
-    /// Whether a node counts toward a majority.
-    fn is_voter(&self, _id: NodeId) -> bool {
-        false
-    }
-    /// See [`System::abstains`](super::system::System::abstains).
-    fn abstains(&self, _id: NodeId) -> bool {
-        false
-    }
-    /// See [`System::members`](super::system::System::members).
-    fn members(&self, _among: &[NodeId]) -> Option<Members> {
-        None
-    }
-    /// Whether an operation is a read that missed a write acknowledged before it began, if the system measures that.
-    fn is_stale(&self, _operation: &OperationView) -> bool {
-        false
-    }
-    /// See [`System::is_lost`](super::system::System::is_lost).
-    fn is_lost(&self, _operation: &OperationView) -> bool {
-        false
-    }
-    /// See [`System::conflict`](super::system::System::conflict).
-    fn conflict(&self) -> Option<Conflict> {
-        None
-    }
-    /// See [`System::places`](super::system::System::places).
-    fn places(&self) -> Vec<(&'static str, Vec<NodeId>)> {
-        Vec::new()
-    }
-    /// The shortest round trip that the distance between two nodes allows; `None` if the nodes have no locations.
-    fn round_trip_us(&self, _from: NodeId, _to: NodeId) -> Option<u64> {
-        None
-    }
-    /// Whether an operation failed only because the system does not have its data type.
-    fn is_unsupported(&self, _operation: &OperationView) -> bool {
-        false
-    }
-    /// See [`System::detour`](super::system::System::detour).
-    fn detour(&self, _operation: &OperationView) -> Option<[NodeId; 2]> {
-        None
-    }
-    /// The operation of a client that returned last, then its oldest open one, as far as they exist.
-    fn latest_operations(&self, _client: NodeId) -> Vec<OperationView> {
-        Vec::new()
-    }
-    /// A node, before something is done to it.
-    fn node_before(&self, id: NodeId) -> Option<NodeBefore> {
-        Some(NodeBefore { node: self.node(id)?, last_write: self.last_write(id), request: None })
-    }
-    /// Messages in flight, by id.
-    fn messages(&self) -> Vec<MessageView>;
-    /// The same as painters need them: fields may be left out.
-    fn message_sketches(&self) -> Vec<MessageView> {
-        self.messages()
-    }
-    /// The directed links that a partition has cut, in order.
-    fn cut_links(&self) -> Vec<(NodeId, NodeId)> {
-        self.links().iter().filter(|link| link.cut).map(|link| (link.from, link.to)).collect()
-    }
-    /// Faulty links, except those that are only cut in both directions. A clean split in half gives none.
-    fn links_beside_cuts(&self) -> Vec<LinkView> {
-        self.links()
-    }
-    /// Links that currently have a fault.
-    fn links(&self) -> Vec<LinkView>;
-    /// Active partitions, oldest first.
-    fn cuts(&self) -> Vec<Cut>;
-    /// The history: the last `most` operations, oldest first.
-    fn operations(&self, most: usize) -> Vec<OperationView>;
-    /// Whether each server calls the next one, so that they are laid out in a row.
-    fn is_chain(&self) -> bool {
-        false
-    }
-    /// How many operations have this outcome: `ok`, `fail`, `unknown`, or `pending`. Does not go through the history.
-    fn operations_with(&self, outcome: &str) -> usize;
-    /// How many operations were invoked.
-    fn operation_count(&self) -> usize;
-    /// The operation that was the `n`-th to return, from 0.
-    fn returned(&self, _n: usize) -> Option<OperationView> {
-        None
-    }
-    /// The operation with the same client, number, time of invocation and request as one of another run.
-    fn counterpart(&self, _other: &OperationView) -> Option<OperationView> {
-        None
-    }
-    /// The results of the requests so far.
-    fn tally(&self) -> Tally {
-        Tally::default()
-    }
-    /// Whether its clients support this operation.
-    fn understands(&self, operation: &Operation) -> bool;
-    /// Whether its system reads the plan's design.
-    fn has_design(&self) -> bool {
-        false
-    }
-    /// The user's code, if the servers run any.
-    fn program(&self) -> Option<ProgramInfo<'_>> {
-        None
-    }
-    /// The verbs of the system's own actions.
-    fn action_verbs(&self) -> &'static [&'static str] {
-        &[]
-    }
-    /// The lies that a traitor can tell besides silence; `None` if the system has no traitors. A pair has those of its first
-    /// system with traitors.
-    fn lies(&self) -> Option<&'static [Lie]> {
-        None
-    }
-    /// All traitors, by number.
-    fn traitors(&self) -> Vec<TraitorView> {
-        Vec::new()
-    }
-    /// Whether a traitor has a draft; in a pair, in either run. It is cheap enough to call after every event.
-    fn has_turn(&self) -> bool {
-        false
-    }
-    /// Whether the system accepts one of its own actions or a traitor's act with these settings, whatever the state of its
-    /// nodes. A pair accepts what either run does. All other actions pass.
-    fn accepts(&self, _action: &Action) -> Result<(), Refusal> {
-        Ok(())
-    }
-    /// Every property, in the system's order.
-    fn verdicts(&self) -> Vec<Verdict>;
-    /// The number of violated properties. It is cheap enough to call after every event.
-    fn fallen(&self) -> u32;
-    /// The history as the judge sees it; `None` if the system's history is not judged.
-    fn consistency(&self) -> Option<&Consistency> {
-        None
-    }
-    /// How often each kind of fault has taken effect.
-    fn fired(&self) -> FaultCounts {
-        FaultCounts::default()
-    }
-    /// The planned action with this number (the `item` of an event at the plan), or the viewer's latest action with it.
-    fn planned_action(&self, n: u32) -> Option<Action>;
-    /// Rough number of bytes that this run holds and does not share with a clone of it.
-    fn memory_bytes(&self) -> usize;
 }
 
 impl Clone for Box<dyn Run> {

@@ -1,5 +1,5 @@
 //! What a property survives. A system states that once, in [`System::limit`](super::system::System::limit). The explorer keeps
-//! its faults within these limits, and the swarm of the tests excuses a violation only beyond them.
+//! its faults within these limits, and the swarm of the tests accepts a violation only beyond them.
 
 use super::inspect::{SettingInfo, SystemInfo};
 use super::promises::Premise;

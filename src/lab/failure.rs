@@ -64,11 +64,15 @@ pub struct Arriving {
 
 impl Playback {
     /// Starts a random search from the cursor.
+    #[deprecated(note = "use `search::Explorer`")]
+    #[allow(deprecated)]
     pub fn random_search(&self) -> RandomSearch {
         self.session.random_search()
     }
 
     /// Starts shrinking the violation of a property on the current branch; `None` if it is not violated there.
+    #[deprecated(note = "use `search::Explorer`")]
+    #[allow(deprecated)]
     pub fn shortest(&mut self, property: &str) -> Option<Shrinker> {
         self.halt();
         self.session.shortest(property)

@@ -20,7 +20,7 @@ pub struct MutantInfo<M: 'static> {
 /// violates first, and its description. There can be 64 rows. Attributes before the first row apply to `Rules`.
 #[macro_export]
 macro_rules! mutants {
-    ($(#[$attribute:meta])* $($mutant:ident, $id:literal, $rule:literal, $falls:expr, $instead:literal;)*) => {
+    ($(#[$attribute:meta])* $($mutant:ident, $id:literal, $rule:literal, $property:expr, $instead:literal;)*) => {
         /// A broken version of one rule.
         #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
         #[repr(u8)]
@@ -29,7 +29,7 @@ macro_rules! mutants {
         /// All mutants, in the order of [`Mutant`].
         pub static MUTANTS: &[$crate::node::mutants::MutantInfo<Mutant>] = &[$(
             $crate::node::mutants::MutantInfo {
-                mutant: Mutant::$mutant, id: $id, rule: $rule, falls: $falls, instead: $instead,
+                mutant: Mutant::$mutant, id: $id, rule: $rule, falls: $property, instead: $instead,
             },
         )*];
         const _: () = assert!(MUTANTS.len() <= u64::BITS as usize);

@@ -2,11 +2,11 @@
 
 use super::diagnostic::{Diagnostic, did_you_mean, nearest};
 use super::predicate::{OUTCOMES, STATUSES, names_of};
+use crate::contract::byzantine;
 use crate::contract::inspect::{FieldKind, NodeStatus, SystemInfo};
 use crate::contract::mixed::Systems;
 use crate::contract::pair::systems_of;
 use crate::contract::run::Run;
-use crate::contract::treason;
 use crate::judge::Model;
 use crate::sim::naming::NodeNames;
 use crate::sim::plan::Action;
@@ -83,7 +83,7 @@ pub(super) fn property(id: &str, info: &SystemInfo) -> Known {
 /// Checks the name of a field: at least one role must have it.
 pub(super) fn field(name: &str, info: &SystemInfo) -> Known {
     let known = ["role", "status"].into_iter().chain(info.fields.iter().map(|(key, _)| last_part(key)));
-    if treason::is_field(name) || known.clone().any(|known| known == name) {
+    if byzantine::is_field(name) || known.clone().any(|known| known == name) {
         return Ok(());
     }
     Err(Diagnostic::at("", format!("nodes of {} have no field `{name}`", info.id), did_you_mean(name, known)))
@@ -99,7 +99,8 @@ pub(super) fn holds_nodes(field: &str, info: &SystemInfo) -> bool {
 pub(super) fn value(test: &Test, cluster: &NodeNames, info: &SystemInfo) -> Known {
     let field = test.field.as_str();
     let named = info.fields.iter().filter(|(key, _)| last_part(key) == field);
-    let kinds: Vec<FieldKind> = named.map(|(_, kind)| *kind).chain(treason::is_field(field).then_some(FieldKind::Bool)).collect();
+    let kinds: Vec<FieldKind> =
+        named.map(|(_, kind)| *kind).chain(byzantine::is_field(field).then_some(FieldKind::Bool)).collect();
     let words: Vec<&str> = match field {
         "role" => info.roles.iter().map(|role| role.name()).collect(),
         "status" => NodeStatus::ALL.map(NodeStatus::name).into(),

@@ -1,4 +1,4 @@
-//! What a search looks for, and the lookout that recognizes it along a run.
+//! What a search looks for, and the monitor that recognizes it along a run.
 
 use crate::base::{Encoder, Note};
 use crate::contract::inspect::Status;
@@ -32,18 +32,18 @@ pub(crate) enum Reached {
 
 /// Watches one run for a goal. It must be the sink of every event of that run.
 #[derive(Clone, Debug)]
-pub(crate) struct Lookout {
+pub(crate) struct GoalMonitor {
     goal: Rc<Goal>,
     watch: Option<Watch>,
     /// The violated properties that it has seen.
     seen: Vec<&'static str>,
 }
 
-impl Lookout {
-    /// A lookout for a run that has not begun.
-    pub(crate) fn new(goal: &Goal) -> Lookout {
+impl GoalMonitor {
+    /// A monitor for a run that has not begun.
+    pub(crate) fn new(goal: &Goal) -> GoalMonitor {
         let watch = if let Goal::Condition(predicate) = goal { Some(Watch::new(predicate.clone())) } else { None };
-        Lookout { goal: Rc::new(goal.clone()), watch, seen: Vec::new() }
+        GoalMonitor { goal: Rc::new(goal.clone()), watch, seen: Vec::new() }
     }
 
     /// The goal, if the run has reached it. Each violation is reported once. It is cheap enough to call after every event.
@@ -70,7 +70,7 @@ impl Lookout {
         self.seen.contains(&property)
     }
 
-    /// Appends what the lookout knows beyond the state of the run.
+    /// Appends what the monitor knows beyond the state of the run.
     pub(crate) fn encode_state(&self, run: &dyn Run, to: &mut Encoder) {
         self.watch.iter().for_each(|watch| watch.encode_state(run, to));
     }
@@ -81,7 +81,7 @@ impl Lookout {
     }
 }
 
-impl Sink for Lookout {
+impl Sink for GoalMonitor {
     #[inline]
     fn event(&mut self, event: &Event) {
         self.watch.iter_mut().for_each(|watch| watch.event(event, event.class().key));

@@ -3,8 +3,7 @@
 //! An [`Explorer`] answers a [`Query`] with the help of [`Searcher`]s: systematically, by the [`breadth`]-first search that also
 //! checks plain [`models`], or by guided random runs whose finding it shrinks.
 //!
-//! Two simpler tools work on a session: [`random`] tries random continuations, and [`shrink`] drops the user's actions that a
-//! violation does not need.
+//! [`random`] and [`shrink`] are deprecated. They keep the results that they were released with.
 
 pub mod breadth;
 mod explorer;

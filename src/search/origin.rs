@@ -1,6 +1,6 @@
 //! The moment of a run at which a search begins.
 
-use super::goal::{Goal, Lookout};
+use super::goal::{Goal, GoalMonitor};
 use crate::contract::program::{is_recording, unchangeable};
 use crate::contract::validate::OpenError;
 use crate::sim::plan::{Moment, Plan};
@@ -18,8 +18,8 @@ pub(crate) struct Origin {
     pub(crate) goal: Goal,
     /// The run at the moment. It has carried out all interventions of the plan.
     pub(crate) player: Player,
-    /// The lookout, which has seen the run so far and will not report its violations.
-    pub(crate) lookout: Lookout,
+    /// The monitor, which has seen the run so far and will not report its violations.
+    pub(crate) monitor: GoalMonitor,
 }
 
 impl Origin {
@@ -28,18 +28,18 @@ impl Origin {
         if is_recording(plan) {
             return Err(unchangeable());
         }
-        let (mut player, mut lookout) = (Player::new(systems::open(plan)?), Lookout::new(goal));
+        let (mut player, mut monitor) = (Player::new(systems::open(plan)?), GoalMonitor::new(goal));
         while player.is_before(from, &plan.interventions) {
             if player.position() >= EVENTS_MAX {
                 let message = "a search begins within the first two million events of a run";
                 return Err(OpenError::new("from", "bad-value", message, "start at an earlier moment"));
             }
-            player.step(&plan.interventions, &mut lookout);
+            player.step(&plan.interventions, &mut monitor);
         }
         player.advance_to(from.at_us, &plan.interventions);
-        while !matches!(goal, Goal::Condition(_)) && lookout.look(player.run()).is_some() {}
+        while !matches!(goal, Goal::Condition(_)) && monitor.look(player.run()).is_some() {}
         let plan = Plan { interventions: plan.interventions[..player.next_intervention()].to_vec(), ..plan.clone() };
-        Ok(Origin { plan, goal: goal.clone(), player, lookout })
+        Ok(Origin { plan, goal: goal.clone(), player, monitor })
     }
 
     /// Whether the servers run the user's code, which is about a hundred times slower than a core.

@@ -1,4 +1,5 @@
 //! Searches the possible continuations of a run for a property violation.
+//! Deprecated: use the [`Explorer`](super::Explorer).
 //!
 //! A continuation, or *trial*, is a list of interventions that a [`Plan`] can express, so it can be shared, replayed and shrunk.
 //! Trials run in a fixed order, and each depends only on its number and the run so far. The same moment therefore gives
@@ -20,7 +21,7 @@ use crate::contract::inspect::Status;
 use crate::sim::nemesis;
 use crate::sim::plan::{Action, Intervention, Moment, Plan};
 use crate::sim::trace::NoTrace;
-use crate::sim::traitor::{Conduct, SILENT, TraitorAct};
+use crate::sim::traitor::{Behavior, SILENT, TraitorAct};
 use crate::timeline::player::{Player, Stepped};
 use crate::timeline::session::Session;
 
@@ -135,6 +136,7 @@ struct Trial {
 impl Session {
     /// Starts a search from the cursor. It ignores properties that are already violated and those that playback [does not stop
     /// at](Session::play_on).
+    #[deprecated(note = "use `search::Explorer`")]
     pub fn random_search(&self) -> RandomSearch {
         let start = self.player().clone();
         let plan = self.plan();
@@ -278,7 +280,7 @@ impl RandomSearch {
     fn behaviors_for_writers(&self, seed: u64) -> impl Iterator<Item = Action> {
         let (run, mut draws) = (self.start.run(), Sequence::new(seed, Purpose::Search, 2));
         let lies: Vec<&str> = run.lies().unwrap_or_default().iter().map(|lie| lie.id).chain([SILENT]).collect();
-        run.traitors().into_iter().filter(|traitor| traitor.conduct == Conduct::Write).filter_map(move |traitor| {
+        run.traitors().into_iter().filter(|traitor| traitor.conduct == Behavior::Write).filter_map(move |traitor| {
             let act = TraitorAct::Behave { lie: (*draws.pick(&lies)?).to_owned(), to: Vec::new() };
             Some(Action::Traitor { node: traitor.node, act })
         })

@@ -60,7 +60,7 @@ impl Subject {
                     &format!("known: {}", known.join(", ")),
                 );
             }
-            if origin.lookout.has_seen(property) {
+            if origin.monitor.has_seen(property) {
                 return refusal("property", &format!("{property} is already violated"), "search from an earlier moment");
             }
         }

@@ -1,4 +1,5 @@
 //! Shrinks a failure: removes interventions as long as the same property is still violated, and no later than before.
+//! Deprecated: use the [`Explorer`](super::Explorer).
 //!
 //! It first tries removing everything, then ever smaller ranges, as in delta debugging. Each attempt is a separate run. The
 //! result is 1-minimal: no *single* intervention can be removed, but a shorter sequence may exist.
@@ -28,6 +29,7 @@ pub struct Shrinker {
 
 impl Session {
     /// Starts shrinking the violation of a property on the current branch. `None` if it is not violated there.
+    #[deprecated(note = "use `search::Explorer`")]
     pub fn shortest(&mut self, property: &str) -> Option<Shrinker> {
         let (property, index) = self.violation_of(property)?;
         let end = self.player_after(index)?;

@@ -1,4 +1,5 @@
-//! The choices of a systematic search: every enabled item, and faults within budgets.
+//! Deprecated: the choices of a hand-written search, which are every enabled item, and faults within budgets. Use
+//! `search::Explorer`.
 //!
 //! A search draws nothing at random. Delays are minimal and do not matter, because any message in flight may arrive next and any
 //! armed timer may fire. Loss, duplication, crashes and torn tails are separate choices, each with a budget per run. Executing
@@ -50,12 +51,14 @@ pub enum Choice {
 
 impl<D: Deployment> World<D> {
     /// Prepares the world for a search: random draws stop, and faults become choices within `budgets`.
+    #[deprecated(note = "use `search::Explorer`")]
     pub fn begin_search(&mut self, budgets: Budgets) {
         self.stop_drawing();
         self.set_budgets(Some(budgets));
     }
 
     /// All possible next steps, in a fixed order. Outside a search they include no faults.
+    #[deprecated(note = "use `search::Explorer`")]
     pub fn choices(&self) -> Vec<Choice> {
         let items: Vec<EventId> = self.kernel().enabled().into_iter().map(|(_, id)| id).collect();
         let mut choices: Vec<Choice> = items.iter().copied().map(Choice::Item).collect();
@@ -84,6 +87,7 @@ impl<D: Deployment> World<D> {
     }
 
     /// Executes a choice. A choice that is not enabled or exceeds its budget is refused and changes nothing.
+    #[deprecated(note = "use `search::Explorer`")]
     pub fn take(&mut self, choice: Choice, sink: &mut (impl Sink + ?Sized)) -> Result<Event, Refusal> {
         let mut left = self.budgets().unwrap_or_default();
         let spend = |budget: &mut u32| match budget.checked_sub(1) {

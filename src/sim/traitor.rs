@@ -1,7 +1,7 @@
 //! Traitors: servers that lie. A traitor's core stays honest, and the world changes what leaves the node.
 //!
 //! A system opts in with [`Deployment::LIES`](super::Deployment::LIES). This file has the acts and a traitor's state;
-//! `world/treason.rs` carries them out.
+//! `world/byzantine.rs` carries them out.
 
 pub mod notes;
 
@@ -21,7 +21,7 @@ pub const SILENT: &str = "silent";
 /// The greatest number of drafts that wait, and of sent drafts whose resends a traitor recognizes.
 pub(crate) const DRAFTS_MAX: usize = 64;
 
-/// An act of a traitor. Each of the first three replaces the node's previous conduct.
+/// An act of a traitor. Each of the first three replaces the node's previous behavior.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[serde(rename_all = "kebab-case")]
@@ -127,7 +127,7 @@ pub(crate) fn find_lie(id: &str, lies: &[Lie]) -> Result<Lie, Refusal> {
 /// What a traitor currently does with its messages.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
-pub enum Conduct {
+pub enum Behavior {
     /// It tells a standing lie.
     Behave {
         /// The id of the lie.
@@ -151,8 +151,8 @@ pub(crate) enum Face {
 /// The state of a traitor, apart from its first core.
 #[derive(Clone, Debug)]
 pub(crate) struct Traitor<C: Core> {
-    pub(crate) conduct: Conduct,
-    /// Present while the conduct is [`Conduct::Split`].
+    pub(crate) behavior: Behavior,
+    /// Present while the behavior is [`Behavior::Split`].
     pub(crate) second: Option<SecondFace<C>>,
     /// The messages that wait for a [`TraitorAct::Tell`], oldest first.
     pub(crate) drafts: VecDeque<Draft<C::Message>>,
@@ -196,13 +196,13 @@ pub(crate) struct Version<M> {
 }
 
 impl<C: Core> Traitor<C> {
-    pub(super) fn new(conduct: Conduct) -> Traitor<C> {
-        Traitor { conduct, second: None, drafts: VecDeque::new(), sent: VecDeque::new() }
+    pub(super) fn new(behavior: Behavior) -> Traitor<C> {
+        Traitor { behavior, second: None, drafts: VecDeque::new(), sent: VecDeque::new() }
     }
 
     /// The face that talks to a node with one face.
     pub(super) fn face_toward(&self, node: NodeId) -> Face {
-        if matches!(&self.conduct, Conduct::Split(audience) if audience.contains(&node)) { Face::Second } else { Face::First }
+        if matches!(&self.behavior, Behavior::Split(audience) if audience.contains(&node)) { Face::Second } else { Face::First }
     }
 
     /// The earlier choice for the same message and receiver.
@@ -214,10 +214,10 @@ impl<C: Core> Traitor<C> {
 
 impl<C: Core> Encode for Traitor<C> {
     fn encode(&self, to: &mut Encoder) {
-        match &self.conduct {
-            Conduct::Behave { lie, to: deceived } => to.put(&(0u8, lie_number(lie), deceived)),
-            Conduct::Split(audience) => to.put(&(1u8, audience)),
-            Conduct::Write => to.u8(2),
+        match &self.behavior {
+            Behavior::Behave { lie, to: deceived } => to.put(&(0u8, lie_number(lie), deceived)),
+            Behavior::Split(audience) => to.put(&(1u8, audience)),
+            Behavior::Write => to.u8(2),
         }
         to.put(&self.second.as_ref().map(|second| (&second.core, second.stopped)));
         to.len(self.drafts.len());
@@ -229,3 +229,5 @@ impl<C: Core> Encode for Traitor<C> {
         }
     }
 }
+
+released_names!(traitor);

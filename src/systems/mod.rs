@@ -1,6 +1,7 @@
 //! The systems of the lab, a folder each. [`SYSTEMS`] is the only list of them.
 
 pub mod bus;
+mod byzantine;
 pub mod clock;
 pub mod commit;
 pub mod controls;
@@ -69,7 +70,7 @@ pub(crate) const TEACHING_ORDER: [&str; 10] =
     ["stores", "agree", "paxos", "byzantine", "order", "lock", "rpc", "router", "region", "bus"];
 
 /// The scenarios in another catalog section than their system's: pairs of a scenario's id and that section's id.
-const SHELVED_ELSEWHERE: &[(&str, &str)] = &[("raft/two-faced-server", "byzantine")];
+const CATEGORY_OVERRIDES: &[(&str, &str)] = &[("raft/two-faced-server", "byzantine")];
 
 /// A system's entry in the registry.
 #[derive(Debug)]
@@ -144,7 +145,7 @@ impl Entry {
 
     /// The catalog section that lists one of its scenarios.
     pub fn shelf_of(&self, scenario: &str) -> Category {
-        let other = SHELVED_ELSEWHERE.iter().find(|(id, _)| *id == scenario);
+        let other = CATEGORY_OVERRIDES.iter().find(|(id, _)| *id == scenario);
         other.map_or(self.shelf, |(_, id)| Category { id, ..self.shelf })
     }
 

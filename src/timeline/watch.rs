@@ -4,11 +4,11 @@ use super::predicate::{Compare, Count, Operand, Predicate, Test};
 use crate::base::encode::digest;
 use crate::base::time::SECOND;
 use crate::base::{Encoder, NodeId, Note, RunSide};
+use crate::contract::byzantine;
 use crate::contract::consistency;
 use crate::contract::inspect::{Field, FieldValue, NodeView, Status};
 use crate::contract::pair;
 use crate::contract::run::Run;
-use crate::contract::treason;
 use crate::judge::Model;
 use crate::sim::trace::{Event, EventKind};
 use std::borrow::Cow;
@@ -290,7 +290,7 @@ pub(crate) fn field_of<'a>(node: &'a NodeView, name: &str) -> Option<Cow<'a, Fie
         ("applied", Some(log)) => int(log.applied),
         _ => match node.fields.iter().find(|field| field.key.ends_with(name) && last_part(field.key) == name) {
             Some(field) => return Some(Cow::Borrowed(&field.value)),
-            None => treason::is_field(name).then_some(FieldValue::Bool(false))?,
+            None => byzantine::is_field(name).then_some(FieldValue::Bool(false))?,
         },
     }))
 }

@@ -222,7 +222,7 @@ impl Lab {
         self.get(JsValue::NULL, |opened| opened.playback.lies())
     }
 
-    /// The traitors at the cursor, by node, with their conduct and the messages that convict them.
+    /// The traitors at the cursor, by node, with their behavior and the messages that convict them.
     #[wasm_bindgen(unchecked_return_type = "Traitor[]")]
     pub fn traitors(&self) -> JsValue {
         self.get(empty_list(), |opened| opened.playback.traitors())

@@ -30,10 +30,13 @@ impl Lab {
     /// Searches timelines that continue from the cursor for one that violates a property, within the limits in the options.
     /// Another search for the same property from the same cursor continues where the last one ended. A failure becomes a new
     /// branch; the cursor does not move. The lab stays usable during the search, and `searched` reports progress.
+    ///
+    /// @deprecated Use `explore`.
     #[wasm_bindgen(js_name = searchFailure, unchecked_return_type = "Promise<Result<Searched>>")]
     pub fn search_failure(&self, #[wasm_bindgen(unchecked_optional_param_type = "SearchOptions")] options: JsValue) -> Promise {
         let searching = Rc::clone(&self.searching);
         let begun = self.with(|opened, read| {
+            opened.check_can_branch()?;
             let signal = read.signal(&options)?;
             let more = |name: &str, place: &str, default| {
                 read.whole_or(&read.property(&options, name, "options")?, place, SAFE_INTEGER_MAX, default)
@@ -44,6 +47,7 @@ impl Lab {
             let known = slot.take().filter(|known| known.wanted() == wanted && opened.playback.session().is_at(known));
             let futures = known.unwrap_or_else(|| {
                 opened.playback.settle();
+                #[allow(deprecated)]
                 let futures = opened.playback.random_search();
                 Box::new(match wanted {
                     Some(property) => futures.only(property),
@@ -90,6 +94,7 @@ impl Lab {
         let begun = self.with(|opened, read| {
             let signal = read.signal(&options)?;
             let id = read.text(&property, "property")?;
+            #[allow(deprecated)]
             let shortest = opened.playback.shortest(&id);
             let shortest = shortest.ok_or_else(|| read.problem("not-fallen", "property", &[("property", &id)]))?;
             Ok((shortest, signal))

@@ -829,8 +829,8 @@ export interface HistoryPage {
 
 /** A verdict with its evidence. */
 export interface HistoryReport {
-  /** The name of the consistency model, or `eventual`. */
-  model: ConsistencyModel | "eventual";
+  /** The name of the consistency model or isolation level, `eventual` or `kafka`. */
+  model: HistoryModel;
   /** `passes`, `violated` or `unknown`. */
   status: "passes" | "violated" | "unknown";
   /** `not linearizable`. */
@@ -1245,6 +1245,16 @@ export interface PatternMatch {
   reason: string;
   /** The result and its reason in sentences. */
   text: string;
+  /** The part of an envelope that was used as the pattern, such as `Rules[0].EventPattern (orders)`. */
+  rule?: string;
+  /** The part of an envelope that was used as the event, such as `Records[0].body (SQS)`. */
+  event?: string;
+  /** The pattern as JSON, if an envelope held exactly one, and all its values are known. */
+  pattern?: string;
+  /** Warnings, such as a test without effect. */
+  notices?: Array<string>;
+  /** With several rules or events, the result of each pair. `matches` then says whether any pair matches. */
+  results?: Array<PatternMatch>;
 }
 
 /** A part of a paragraph in one color. */
@@ -1340,6 +1350,12 @@ export interface ProgramRow {
   engine: string | null;
   /** A sentence that names both versions, if the run was made with another engine. */
   engine_change: string | null;
+  /** The number of servers that run the program, without services. */
+  servers: number;
+  /** The end of a recording of `netsplit test`, microseconds. A recording has no code, and refuses all actions. */
+  recorded_until_us: number | null;
+  /** The numbers of the services that a recording never addresses. */
+  unused: Array<number>;
 }
 
 /** The comparison of a run with the link that it was opened from. */
@@ -2160,13 +2176,13 @@ export interface Traitor {
   lie: string | null;
   /** The nodes that talk to the second face, or those that hear the standing lie; then an empty list means all. */
   audience: Array<NodeId>;
-  /** The conduct in a sentence. */
+  /** The behavior in a sentence. */
   spoken: string;
   /** The role and protocol state of the second face. */
   second_face: Array<Field> | null;
   /** Two signed messages that contradict each other, if honest nodes have received such a pair. */
   conviction: Array<Testimony> | null;
-  /** A sentence that says whether there is a conviction. */
+  /** A sentence that says whether there is a proof of misbehavior. */
   verdict: string;
 }
 

@@ -84,7 +84,7 @@ fn declarations() -> String {
         view::pattern_match { PatternMatch }
         view::problem { Problem }
         view::rows { AskRow, CutRow, EnabledRow, EntryRow, FateRow, LinkRow, MessageRow, NodeRow, OperationRow }
-        view::rows { LessonParts, RulesText, ScenarioText, ShelfRow, SystemText, VerdictRow }
+        view::rows { LessonParts, RulesText, ScenarioText, CategoryRow, SystemText, VerdictRow }
         view::rows { ChallengeRow, CourseRow }
         view::rows { LieRow, TraitorRow, TurnRow }
         view::rows::exercise { ExerciseRow, TestReport }

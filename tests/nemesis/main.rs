@@ -4,14 +4,14 @@
 //! A system joins by being registered: its settings with their ranges, its verbs and its promises are in the catalog. A third of
 //! the runs keep the default settings, and everything is healed in the end: after a silence without requests, none may still wait,
 //! and clients must be served again. [`silence`] also takes away their deadlines. In another third disks lose data;
-//! [`excuses`] asks the system which properties cannot survive that.
+//! [`expected`] asks the system which properties cannot survive that.
 //!
 //! `NETSPLIT_NEMESIS_SEEDS=100000 cargo test --features cli --test nemesis` runs more seeds of each system than the default;
 //! `NETSPLIT_NEMESIS_FIRST=7000` begins elsewhere, `NETSPLIT_NEMESIS_SYSTEM=lock` runs one system only. Raft also has a swarm of its
 //! own, in [`raft`].
 
 mod bus;
-mod excuses;
+mod expected;
 mod found;
 mod paxos;
 mod plans;
@@ -149,7 +149,7 @@ struct Tally {
     runs: u64,
     events: u64,
     acknowledged: u64,
-    excused: u64,
+    expected: u64,
     /// The number of runs in which a node had a setting of its own.
     with_node_settings: u64,
     coverage: Coverage,
@@ -160,7 +160,7 @@ struct Tally {
 impl Tally {
     fn new(info: &'static SystemInfo) -> Tally {
         let (coverage, complaints) = Default::default();
-        Tally { info, runs: 0, events: 0, acknowledged: 0, excused: 0, with_node_settings: 0, coverage, complaints }
+        Tally { info, runs: 0, events: 0, acknowledged: 0, expected: 0, with_node_settings: 0, coverage, complaints }
     }
 
     /// Plays a plan and adds its result.
@@ -172,7 +172,7 @@ impl Tally {
         tally.runs += 1;
         tally.events += played.events;
         tally.acknowledged += played.acknowledged;
-        tally.excused += played.excused;
+        tally.expected += played.expected;
         tally.with_node_settings += u64::from(!drawn.plan.nodes.is_empty());
         tally.coverage.add(&played.coverage);
         for complaint in played.complaints {
@@ -227,6 +227,7 @@ fn replay(plan: &Plan, complaint: &Complaint) -> String {
     let shorter = violated.and_then(|(property, at_us)| {
         let mut session = session(&by_hand);
         session.seek_time(at_us + at_us / 8);
+        #[allow(deprecated)]
         let mut shortest = session.shortest(property)?;
         while !shortest.slice(100_000) && shortest.events() < SHORTEN_EVENTS_MAX {}
         let best = shortest.best();
@@ -273,7 +274,7 @@ fn report(seeds: u64, tallies: &[Tally]) {
     lines.push(line("runs", &|tally| tally.runs.to_string()));
     lines.push(line("events", &|tally| tally.events.to_string()));
     lines.push(line("operations acknowledged", &|tally| tally.acknowledged.to_string()));
-    lines.push(line("violations with an excuse", &|tally| tally.excused.to_string()));
+    lines.push(line("expected violations", &|tally| tally.expected.to_string()));
     let faults = FaultKind::ALL.into_iter().filter(|kind| !BY_HAND.contains(kind));
     lines.extend(faults.map(|kind| line(kind.name(), &|tally| tally.coverage.fired.of(kind).to_string())));
     let text = lines.join("\n");

@@ -2,7 +2,7 @@
 //! settings and disks that lose data.
 
 use crate::settings::{self, Edge};
-use crate::traitors::treason;
+use crate::traitors::traitor_acts;
 use netsplit::base::NodeId;
 use netsplit::base::random::{Purpose, Sequence};
 use netsplit::base::time::{MS, SECOND};
@@ -54,7 +54,7 @@ pub(crate) fn draw(info: &SystemInfo, seed: u64, edge: &Edge, events_max: u64) -
     plan.faults = generate(&plan, &spec);
     let run = open(&idle).expect("it opened before");
     plan.faults.extend(system_actions(&plan, &spec, run.action_verbs(), |action| run.accepts(action).is_ok()));
-    plan.faults.extend(treason(&idle, 0, FAULTS_END_US, draws));
+    plan.faults.extend(traitor_acts(&idle, 0, FAULTS_END_US, draws));
     add_crash_loop(&mut plan, draws);
     add_slow_client(&mut plan, draws);
     if !is_varied {
@@ -95,7 +95,7 @@ fn any_node(plan: &Plan, draws: &mut Sequence) -> NodeId {
 }
 
 /// Nodes of any kind go down for a moment or for long. If `loses_data`, they may come back with an empty or a damaged disk.
-/// Most runs have one victim, so that one excuse does not cover what another node gets wrong.
+/// Most runs have one victim, so that an expected violation does not hide what another node gets wrong.
 fn add_outages(plan: &mut Plan, loses_data: bool, draws: &mut Sequence) {
     let (wipes, damages) = *draws.pick(&[(true, false), (false, true), (true, true)]).expect("three");
     let writers = if loses_data && draws.chance(600_000) { writers(plan) } else { Vec::new() };

@@ -1,6 +1,6 @@
 //! Plays one plan: what happened to its nodes and messages, and what is wrong with the run.
 
-use crate::excuses::{Harm, Mishap, excuse};
+use crate::expected::{Fault, FaultKind, is_expected};
 use crate::plans::{Drawn, promised_recovery};
 use crate::raft;
 use netsplit::base::ids::PlaceKind;
@@ -65,8 +65,8 @@ pub(crate) struct Played {
     pub(crate) acknowledged: u64,
     pub(crate) coverage: Coverage,
     pub(crate) complaints: Vec<Complaint>,
-    /// The number of complaints that have an excuse.
-    pub(crate) excused: u64,
+    /// The number of complaints that were expected.
+    pub(crate) expected: u64,
 }
 
 /// Plays a plan. A run that tests recovery goes to its end; any other ends after `events_max` events.
@@ -103,17 +103,17 @@ fn play_through(info: &SystemInfo, Drawn { plan, healed_us }: &Drawn, events_max
     }));
     let all = complaints.len();
     complaints.retain_mut(|complaint| {
-        let earlier = &watch.mishaps[..watch.mishaps.partition_point(|mishap| mishap.at_us <= complaint.at_us)];
-        let losses = earlier.iter().filter(|mishap| matches!(mishap.harm, Harm::Wiped | Harm::Damaged));
-        let losses: BTreeSet<_> = losses.map(|loss| (loss.node.0, loss.role, loss.harm)).collect();
+        let earlier = &watch.faults[..watch.faults.partition_point(|fault| fault.at_us <= complaint.at_us)];
+        let losses = earlier.iter().filter(|fault| matches!(fault.kind, FaultKind::Wiped | FaultKind::Damaged));
+        let losses: BTreeSet<_> = losses.map(|loss| (loss.node.0, loss.role, loss.kind)).collect();
         complaint.text += &format!("; data lost before: {losses:?}");
-        !excuse(&*run, plan, complaint.kind, complaint.at_us, earlier)
+        !is_expected(&*run, plan, complaint.kind, complaint.at_us, earlier)
     });
     Played {
         events: run.executed(),
         acknowledged: run.operations_with("ok") as u64,
         coverage: Coverage { fired: run.fired(), ..watch.coverage },
-        excused: (all - complaints.len()) as u64,
+        expected: (all - complaints.len()) as u64,
         complaints,
     }
 }
@@ -122,7 +122,7 @@ fn play_through(info: &SystemInfo, Drawn { plan, healed_us }: &Drawn, events_max
 #[derive(Default)]
 struct Watch {
     coverage: Coverage,
-    mishaps: Vec<Mishap>,
+    faults: Vec<Fault>,
     /// Cores that halted, or that ended their process although their disk was fine.
     stops: Vec<Complaint>,
     /// Each node as it was when it last went down.
@@ -160,7 +160,7 @@ impl Watch {
         let delay_us = cause.map_or(0, |(at_us, _)| event.at_us - at_us);
         if event.kind == EventKind::Delivered && delay_us > self.longest_delay_us {
             self.longest_delay_us = delay_us;
-            self.mishaps.push(Mishap { at_us: event.at_us, node, role: view().role.key, harm: Harm::Late(delay_us) });
+            self.faults.push(Fault { at_us: event.at_us, node, role: view().role.key, kind: FaultKind::Late(delay_us) });
         }
         match event.kind {
             EventKind::Delivered if event.item.place().kind() != PlaceKind::Link => {
@@ -171,8 +171,8 @@ impl Watch {
         }
         let status = run.status(node);
         // A node can turn traitor while it is down.
-        let is_treason = event.kind == EventKind::Acted && Action::KEYS[event.detail as usize] == "world.traitor";
-        if is_treason || !matches!(status, Some(NodeStatus::Crashed | NodeStatus::Halted)) {
+        let is_traitor_act = event.kind == EventKind::Acted && Action::KEYS[event.detail as usize] == "world.traitor";
+        if is_traitor_act || !matches!(status, Some(NodeStatus::Crashed | NodeStatus::Halted)) {
             return;
         }
         let view = view();
@@ -189,19 +189,19 @@ impl Watch {
     fn restarted(&mut self, event: &Event, now: &NodeView) {
         let Some(before) = self.down.get(&now.id) else { return };
         let (role, had_records) = (before.role.key, before.disk.0 + before.disk.1 > 0);
-        let mut lose = |harm| self.mishaps.push(Mishap { at_us: event.at_us, node: now.id, role, harm });
-        lose(Harm::Restarted);
+        let mut lose = |kind| self.faults.push(Fault { at_us: event.at_us, node: now.id, role, kind });
+        lose(FaultKind::Restarted);
         if had_records {
             self.coverage.with_records.insert(role);
         }
         if event.detail == 2 {
             self.coverage.wiped.insert(role);
             if had_records {
-                lose(Harm::Wiped);
+                lose(FaultKind::Wiped);
             }
         } else if now.disk.1 > 0 {
             self.coverage.damaged.insert(role);
-            lose(Harm::Damaged);
+            lose(FaultKind::Damaged);
         }
     }
 }

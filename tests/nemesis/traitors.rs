@@ -5,9 +5,9 @@ use crate::{SEEDS, chosen_systems, swarm, variable};
 use netsplit::base::random::{Purpose, Sequence};
 use netsplit::base::time::{MS, SECOND};
 use netsplit::base::{NodeId, Note};
+use netsplit::contract::byzantine::Choice;
 use netsplit::contract::inspect::{FieldValue, Mutant, NodeView, SystemInfo};
 use netsplit::contract::run::Run;
-use netsplit::contract::treason::Choice;
 use netsplit::contract::verdict::Status;
 use netsplit::sim::plan::{
     Action, Channel, ChannelPatch, ChannelRule, Cut, DiskSettings, Generator, Operation, Plan, PlannedAction, Selector, Setting,
@@ -17,7 +17,7 @@ use netsplit::sim::traitor::{SILENT, TRUTH, TraitorAct};
 use netsplit::systems::open;
 use std::sync::atomic::{AtomicU64, Ordering};
 
-/// The end of the generated requests and of all faults except treason.
+/// The end of the generated requests and of all faults except the traitors' acts.
 const CALM_US: u64 = 800 * MS;
 /// The time within which a calm cluster must finish its next request.
 const RECOVERY_US: u64 = 4 * SECOND;
@@ -99,9 +99,9 @@ fn faults(plan: &Plan, draws: &mut Sequence) -> Vec<PlannedAction> {
     faults
 }
 
-/// The acts of f + `extra` traitors, who are often the first leaders. Some change their conduct
+/// The acts of f + `extra` traitors, who are often the first leaders. Some change their behavior
 /// until `end_us`. A system without lies of its own does not tolerate traitors, and gets none.
-pub(crate) fn treason(plan: &Plan, extra: u16, end_us: u64, draws: &mut Sequence) -> Vec<PlannedAction> {
+pub(crate) fn traitor_acts(plan: &Plan, extra: u16, end_us: u64, draws: &mut Sequence) -> Vec<PlannedAction> {
     let run = open(plan).expect("the plan opens");
     let Some(lies) = run.lies().filter(|lies| !lies.is_empty()) else { return Vec::new() };
     let lies: Vec<&str> = lies.iter().map(|lie| lie.id).chain([SILENT, TRUTH]).collect();
@@ -133,7 +133,7 @@ pub(crate) fn treason(plan: &Plan, extra: u16, end_us: u64, draws: &mut Sequence
 fn plan(info: &SystemInfo, seed: u64, extra_traitors: u16) -> Plan {
     let draws = &mut Sequence::new(seed, Purpose::Search, 2);
     let mut plan = cluster(info, seed, draws);
-    plan.faults = [treason(&plan, extra_traitors, CALM_US, draws), faults(&plan, draws)].concat();
+    plan.faults = [traitor_acts(&plan, extra_traitors, CALM_US, draws), faults(&plan, draws)].concat();
     plan.faults.sort_by_key(|planned| planned.at_us);
     plan
 }
@@ -272,7 +272,7 @@ impl Game {
 fn up_to_f_traitors_violate_nothing_and_every_waiting_request_completes() {
     let seeds = variable("NETSPLIT_NEMESIS_SEEDS", SEEDS);
     for info in systems() {
-        let [events, served, turns, convictions] = [0; 4].map(AtomicU64::new);
+        let [events, served, turns, proofs] = [0; 4].map(AtomicU64::new);
         swarm(0..seeds, |seed| {
             let mut game = Game::of(&plan(info, seed, 0));
             served.fetch_add(game.run.operations_with("ok") as u64, Ordering::Relaxed);
@@ -285,11 +285,11 @@ fn up_to_f_traitors_violate_nothing_and_every_waiting_request_completes() {
             assert_eq!(game.violated(), [""; 0], "{}, seed {seed}", info.id);
             events.fetch_add(game.run.executed(), Ordering::Relaxed);
             turns.fetch_add(game.turns, Ordering::Relaxed);
-            convictions.fetch_add(game.run.traitors().iter().any(|it| it.conviction.is_some()).into(), Ordering::Relaxed);
+            proofs.fetch_add(game.run.traitors().iter().any(|it| it.conviction.is_some()).into(), Ordering::Relaxed);
         });
-        let [events, served, turns, convictions] = [events, served, turns, convictions].map(AtomicU64::into_inner);
-        println!("{}: {events} events, {served} requests served under faults, {turns} turns, {convictions} convictions", info.id);
-        assert!(served > seeds && turns > seeds && convictions > 0, "{}: the traitors have something to do", info.id);
+        let [events, served, turns, proofs] = [events, served, turns, proofs].map(AtomicU64::into_inner);
+        println!("{}: {events} events, {served} requests served under faults, {turns} turns, {proofs} proofs", info.id);
+        assert!(served > seeds && turns > seeds && proofs > 0, "{}: the traitors have something to do", info.id);
     }
 }
 

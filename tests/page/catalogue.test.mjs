@@ -252,11 +252,11 @@ test("search and filters are kept in the address, and say what they leave", asyn
   const visit = await lab.visit(t, { path: "#scenarios?outcome=falls&property=election-safety", ...calm });
   const { page } = visit;
   await cards(page).first().waitFor();
-  const falls = await cards(page).allInnerTexts();
+  const cardTexts = await cards(page).allInnerTexts();
   const all = await page.evaluate(() => document.querySelector("netsplit-lab").app.wasm.catalogue);
   const violating = all.filter((card) => card.falls.includes("election-safety")).map(({ id }) => id);
   assert.deepEqual((await idsOf(cards(page).getByRole("link"))).sort(), violating.sort());
-  assert.equal(await layer(page).getByRole("status").first().innerText(), `${falls.length} scenarios`);
+  assert.equal(await layer(page).getByRole("status").first().innerText(), `${cardTexts.length} scenarios`);
   await layer(page).getByRole("searchbox").fill("half the votes");
   await cards(page).nth(1).waitFor({ state: "detached" });
   assert.match(await cards(page).innerText(), /^Four servers split in half/);

@@ -165,7 +165,7 @@ test("menus, keys and tabs follow the rules, and Undo brings back an action that
   }
 });
 
-test("the traitor dialog starts with the allowed conduct and the next honest server", async (t) => {
+test("the traitor dialog starts with the allowed behavior and the next honest server", async (t) => {
   const { page } = await open(t, "#pbft/challenge-split-seven");
   for (let n = 0; n < 3; n += 1) {
     await press(page, "Choose a traitor…");

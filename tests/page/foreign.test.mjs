@@ -58,9 +58,9 @@ test("a trace lies over the run, which keeps its place", async (t) => {
   assert.equal((await cursor(page)).text, before);
 
   await page.getByRole("button", { name: "Scenarios" }).click();
-  const shelf = page.locator("section").filter({ has: page.getByRole("heading", { name: "Your files" }) });
-  assert.match(await shelf.innerText(), /rpc\.log\s+Imported, 4 events/);
-  await shelf.getByRole("button").click();
+  const section = page.locator("section").filter({ has: page.getByRole("heading", { name: "Your files" }) });
+  assert.match(await section.innerText(), /rpc\.log\s+Imported, 4 events/);
+  await section.getByRole("button").click();
   await stage(page).waitFor();
 });
 

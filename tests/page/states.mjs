@@ -463,7 +463,7 @@ export const states = [
       await page.locator("#turn-about", { hasText: "COMMIT" }).waitFor();
       // In landscape, the form has taken the toolbar's place.
       await page.locator("[data-key=proof]").dispatchEvent("click");
-      await page.locator("netsplit-inspect .testimonies").waitFor();
+      await page.locator("netsplit-inspect .signed-messages").waitFor();
     },
     leave: async (page) => {
       await pressEscape(page);

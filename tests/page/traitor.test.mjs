@@ -38,9 +38,9 @@ async function openCluster(page, servers) {
   }, servers);
 }
 
-async function chooseTraitor(page, conduct) {
+async function chooseTraitor(page, behavior) {
   await pressAction(page, "Choose a traitor…");
-  await page.getByRole("radio", { name: conduct }).check();
+  await page.getByRole("radio", { name: behavior }).check();
   await page.getByRole("button", { name: /^(Make it a|Change the) traitor$/ }).click();
   await page.locator("dialog").waitFor({ state: "detached" });
 }
@@ -77,7 +77,7 @@ test("the primary tells two stories, and its two signed messages convict it", as
   assert.ok(await choice(page, "R3", /^The truth/).isChecked(), "each turn starts with the truth");
 
   await button(page, "Proof that R0 lied").click();
-  const cards = page.locator("netsplit-inspect .testimonies button");
+  const cards = page.locator("netsplit-inspect .signed-messages button");
   await cards.first().waitFor();
   assert.deepEqual((await cards.locator("b").allInnerTexts()).sort(), ["A", "no-op"]);
   const [left, right] = [await cards.first().boundingBox(), await cards.last().boundingBox()];
@@ -330,7 +330,7 @@ test("the lesson is played through the form, which lies on the picture's own pla
   await settled(page);
   assert.ok(await read(page, "goal"));
   await page.getByText("What happened, in full").click();
-  await page.locator(".story-end .testimonies").waitFor();
+  await page.locator(".story-end .signed-messages").waitFor();
   assert.equal(await form(page).count(), 0);
 });
 

@@ -1,5 +1,7 @@
 //! Searching the futures of a moment for a failure, and making one shorter.
 
+#![allow(deprecated, reason = "the older searches keep their results")]
+
 use netsplit::base::NodeId;
 use netsplit::contract::inspect::Status;
 use netsplit::lab::failure::FailureRow;
@@ -58,13 +60,13 @@ fn arrive(lab: &mut Playback, failure: Failure) -> FailureRow {
 }
 
 fn shorten(lab: &mut Playback, property: &str, budget: u64) -> netsplit::search::Shrinker {
-    let mut shortest = lab.shortest(property).expect("it fell");
+    let mut shortest = lab.shortest(property).expect("it is violated");
     while !shortest.slice(budget) {}
     shortest
 }
 
 /// Whether the property is violated in a run of its own no later than at a time.
-fn falls(plan: Plan, script: Vec<Intervention>, property: &str, at_us: u64) -> bool {
+fn violates(plan: Plan, script: Vec<Intervention>, property: &str, at_us: u64) -> bool {
     let plan = Plan { interventions: script, ..plan };
     let mut session = Session::open(plan, timeline::Config::default(), open).expect("the plan opens");
     session.seek_time(at_us);
@@ -97,10 +99,10 @@ fn a_search_yields_a_branch_with_the_violation() {
     lab.switch_branch(row.branch).expect("it exists");
     lab.seek_event(row.event);
     lab.work(&mut |_| false);
-    let fell = |lab: &Playback| {
+    let is_violated = |lab: &Playback| {
         lab.session().run().verdicts().iter().any(|v| v.property == row.property && v.status == Status::Violated)
     };
-    assert!(fell(&lab));
+    assert!(is_violated(&lab));
     let name = lab.branches().pop().expect("a branch").name;
     assert!(name.starts_with("violation at ") && name.ends_with(&row.name), "{name}");
 
@@ -111,11 +113,11 @@ fn a_search_yields_a_branch_with_the_violation() {
     sent.follow(&link);
     sent.work(&mut |_| false);
     assert_eq!(sent.provenance().expect("a link").matches, Some(true));
-    assert!(fell(&sent));
+    assert!(is_violated(&sent));
 
     lab.seek_event(row.event - 1);
     lab.work(&mut |_| false);
-    assert!(!fell(&lab), "it falls in that very event");
+    assert!(!is_violated(&lab), "it is violated in that very event");
 }
 
 #[test]
@@ -175,11 +177,11 @@ fn the_shortest_run_needs_all_that_is_left_in_it() {
     assert!(best.at_us <= row.at_us);
     assert_eq!(best.script.len() + shortest.left_out().len(), long, "nothing is forgotten");
     let plan = plan(&[BROKEN]);
-    assert!(falls(plan.clone(), best.script.clone(), row.property, best.at_us));
+    assert!(violates(plan.clone(), best.script.clone(), row.property, best.at_us));
     for n in 0..best.script.len() {
         let mut less = best.script.clone();
         let out = less.remove(n);
-        assert!(!falls(plan.clone(), less, row.property, best.at_us), "{:?} is not needed", out.action);
+        assert!(!violates(plan.clone(), less, row.property, best.at_us), "{:?} is not needed", out.action);
     }
     for budget in [1, 100] {
         let again = shorten(&mut lab, row.property, budget);

@@ -1,5 +1,7 @@
 //! The world as a state of a systematic search: choices, budgets, state fingerprints.
 
+#![allow(deprecated, reason = "the older searches keep their results")]
+
 use netsplit::base::ids::PlaceKind;
 use netsplit::base::{Encoder, EventId, NodeId};
 use netsplit::contract::run::Run;

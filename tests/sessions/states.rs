@@ -1,6 +1,8 @@
 //! State fingerprints of every system: states with equal fingerprints offer equal choices and reach equal successors. A search
 //! expands only one of them, so it would miss whatever tells them apart.
 
+#![allow(deprecated, reason = "the older searches keep their results")]
+
 use netsplit::base::random::{Purpose, Sequence};
 use netsplit::base::time::MS;
 use netsplit::base::{Fingerprint, NodeId};

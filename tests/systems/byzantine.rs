@@ -1,4 +1,4 @@
-//! PBFT and HotStuff: message counts, quorums of every size, catching up, progress, forgeries and convictions.
+//! PBFT and HotStuff: message counts, quorums of every size, catching up, progress, forgeries and proofs of misbehavior.
 
 use crate::common::{assert_unknown_after_a_gap, at, field, others, quiet, run, workload};
 use netsplit::base::time::{MS, SECOND};
@@ -125,14 +125,14 @@ fn the_receiver_of_a_forgery_says_why_it_refuses() {
 #[test]
 fn only_contradictory_messages_convict() {
     for system in BOTH {
-        let conviction = |lie| {
+        let proof = |lie| {
             let run = run(&Plan { faults: vec![at(1, behave(0, lie))], ..writes(system, 4, [10]) }, 4 * SECOND);
             run.traitors().remove(0).conviction
         };
-        let [first, second] = conviction("equivocate").expect("two honest replicas hold different proposals").messages;
+        let [first, second] = proof("equivocate").expect("two honest replicas hold different proposals").messages;
         assert_eq!((first.claim.about, &*first.claim.label, &*second.claim.label), (second.claim.about, "A", "no-op"));
         assert_ne!(first.to, second.to);
-        assert_eq!(["silent", "truth", "wrong-reply"].map(conviction), [None, None, None], "{system}");
+        assert_eq!(["silent", "truth", "wrong-reply"].map(proof), [None, None, None], "{system}");
     }
 }
 

@@ -1,6 +1,6 @@
 //! Every mutant violates its property, and the correct rules violate none, even under faults.
 
-use crate::common::{assert_falls, assert_unknown_after_a_gap, at, damage, field, others, quiet, rough, run, trouble};
+use crate::common::{assert_unknown_after_a_gap, assert_violates, at, damage, field, others, quiet, rough, run, trouble};
 use netsplit::base::NodeId;
 use netsplit::base::time::{MS, SECOND};
 use netsplit::contract::inspect::FieldValue;
@@ -264,7 +264,7 @@ fn run_of(mutant: &str) -> (Plan, u64) {
 #[test]
 fn every_mutant_violates_its_property_with_evidence() {
     for mutant in MUTANTS {
-        let witness = assert_falls(mutant, run_of(mutant.id), &[]);
+        let witness = assert_violates(mutant, run_of(mutant.id), &[]);
         if ["exact-order", "clock-condition", "unique-dots", "external-consistency"].contains(&mutant.falls) {
             assert_eq!(witness.events.len(), 2, "{}: two events show it", mutant.id);
         }

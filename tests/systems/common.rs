@@ -93,8 +93,8 @@ pub fn field(run: &dyn Run, node: NodeId, name: &str) -> Option<FieldValue> {
     node.fields.into_iter().find(|field| field.key.ends_with(&format!(".{name}"))).map(|field| field.value)
 }
 
-/// All holds with the right rule; with the mutant, and others that it needs, what it says that it breaks falls, and is shown where.
-pub fn assert_falls<M>(mutant: &MutantInfo<M>, (mut plan, until_ms): (Plan, u64), with: &[&str]) -> ViolationEvidence {
+/// Asserts that all checks pass with the correct rule, and that the mutant, `with` others, violates its property with evidence.
+pub fn assert_violates<M>(mutant: &MutantInfo<M>, (mut plan, until_ms): (Plan, u64), with: &[&str]) -> ViolationEvidence {
     let right = run(&plan, until_ms * MS);
     assert_eq!(right.fallen(), 0, "{} without the mutant: {:?}", mutant.id, others(&*right, Status::Holds));
     plan.mutants = [mutant.id].iter().chain(with).map(|id| (*id).to_owned()).collect();

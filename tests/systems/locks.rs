@@ -1,7 +1,7 @@
 //! Every lock mutant violates its property, and the correct rules violate none, even under faults.
 
 use crate::common::{
-    Planned, assert_falls, assert_unknown_after_a_gap, at, drifting, field, others, rough, run, trouble, workload,
+    Planned, assert_unknown_after_a_gap, assert_violates, at, drifting, field, others, rough, run, trouble, workload,
 };
 use netsplit::base::time::{MS, SECOND};
 use netsplit::base::{NodeId, Note};
@@ -227,7 +227,7 @@ fn every_mutant_violates_its_property_with_evidence() {
     // Mutants of the consensus variant are caught by their scenarios, in tests/scenarios.rs.
     let elsewhere = |id: &str| library::of_mutant("lock", id).is_some_and(|scenario| scenario.id.starts_with("lock/raft-"));
     for mutant in MUTANTS.iter().filter(|mutant| !elsewhere(mutant.id)) {
-        assert_falls(mutant, run_of(mutant.id), &[]);
+        assert_violates(mutant, run_of(mutant.id), &[]);
     }
 }
 

@@ -125,7 +125,7 @@ impl Story {
         self.server(node).log().last_term()
     }
 
-    fn fallen(&self, property: &str) -> (Note, ViolationEvidence) {
+    fn violation(&self, property: &str) -> (Note, ViolationEvidence) {
         let verdict = verdict(&self.run, property);
         assert_eq!(verdict.status, Status::Violated, "{:?}", self.run.verdicts());
         let witness = verdict.witness.unwrap();
@@ -139,7 +139,7 @@ fn verdict(run: &dyn Run, property: &str) -> Verdict {
     run.verdicts().into_iter().find(|verdict| verdict.property == property).unwrap()
 }
 
-fn fallen(run: &dyn Run) -> Vec<&'static str> {
+fn violated(run: &dyn Run) -> Vec<&'static str> {
     run.verdicts().iter().filter(|verdict| verdict.status == Status::Violated).map(|verdict| verdict.property).collect()
 }
 
@@ -202,7 +202,7 @@ fn playing_stops_right_after_a_violation_and_the_count_matches_the_verdicts() {
     let mut run = open(&two_and_two(&["even_majority"])).unwrap();
     for _ in 0..cursor.position + 500 {
         assert_eq!(run.fallen() > 0, run.executed() >= cursor.position);
-        assert_eq!(run.fallen() as usize, fallen(run.as_ref()).len());
+        assert_eq!(run.fallen() as usize, violated(run.as_ref()).len());
         run.step(&mut NoTrace);
     }
 }
@@ -222,11 +222,11 @@ fn voter_restarts(mutants: &[&str]) -> Story {
 #[test]
 fn election_safety_a_vote_that_is_not_persisted_is_given_twice() {
     let broken = voter_restarts(&["no_persist_vote"]);
-    let (note, witness) = broken.fallen("election-safety");
+    let (note, witness) = broken.violation("election-safety");
     assert_eq!(note.args[1..4], [0, 1, 1], "S1 and S2 both lead term 1");
     assert_eq!(witness.nodes, [S1, S2]);
     // The checker sees it earlier: the vote is gone when S3 restarts.
-    let (note, witness) = broken.fallen("monotonic-term");
+    let (note, witness) = broken.violation("monotonic-term");
     assert_eq!((note.kind.key, &note.args[1..4]), ("raft.monotonic-term.violated-vote", &[2, 1, 0][..]));
     assert_eq!(witness.nodes, [S3, S1]);
     all_hold(&voter_restarts(&[]).run);
@@ -256,7 +256,7 @@ fn stale_leader_returns(mutants: &[&str]) -> Story {
 #[test]
 fn log_matching_is_violated_when_the_previous_term_is_not_compared() {
     let broken = stale_leader_returns(&["no_prev_term_check"]);
-    let (note, witness) = broken.fallen("log-matching");
+    let (note, witness) = broken.violation("log-matching");
     assert_eq!(note.args[1..], [1, 0, 4, 4], "S2's entry 4 of term 4, after S1's of term 1");
     assert_eq!((witness.nodes, witness.indexes), (vec![S2, S1], vec![4]));
     all_hold(&stale_leader_returns(&[]).run);
@@ -265,7 +265,7 @@ fn log_matching_is_violated_when_the_previous_term_is_not_compared() {
 #[test]
 fn state_machine_safety_is_violated_when_a_stale_entry_is_applied() {
     let broken = stale_leader_returns(&["no_prev_term_check"]);
-    let (note, witness) = broken.fallen("state-machine-safety");
+    let (note, witness) = broken.violation("state-machine-safety");
     assert_eq!(note.kind.key, "raft.state-machine-safety.violated");
     assert_eq!(note.args[2..4], [0, 2], "S1 applies its own entry 2");
     assert_eq!((witness.nodes, witness.indexes), (vec![S2, S1], vec![2]));
@@ -292,7 +292,7 @@ fn candidate_behind(mutants: &[&str]) -> Story {
 #[test]
 fn leader_completeness_is_violated_when_any_log_will_do() {
     let broken = candidate_behind(&["no_up_to_date_check"]);
-    let (note, witness) = broken.fallen("leader-completeness");
+    let (note, witness) = broken.violation("leader-completeness");
     assert_eq!(note.args[1..], [2, 2, 2, 1], "S3 leads term 2 without entry 2, committed in term 1");
     assert_eq!((witness.nodes, witness.indexes), (vec![S1, S3], vec![2]));
     all_hold(&candidate_behind(&[]).run);
@@ -337,10 +337,10 @@ fn figure_8(mutants: &[&str]) -> Story {
 #[test]
 fn leader_completeness_is_violated_in_figure_8_when_old_entries_are_committed_by_counting() {
     let broken = figure_8(&["fig8"]);
-    let (note, witness) = broken.fallen("leader-completeness");
+    let (note, witness) = broken.violation("leader-completeness");
     assert_eq!(note.args[1..], [4, 4, 2, 3], "S5 leads term 4 without entry 2, committed in term 3");
     assert_eq!((witness.nodes, witness.indexes), (vec![S1, S5], vec![2]));
-    assert!(fallen(&broken.run).contains(&"state-machine-safety"), "and S5 applies another one");
+    assert!(violated(&broken.run).contains(&"state-machine-safety"), "and S5 applies another one");
     all_hold(&figure_8(&[]).run);
 }
 
@@ -393,7 +393,7 @@ fn everything_holds_in_an_unharmed_cluster_under_a_hundred_seeds_of_faults() {
         while run.next_due_us().is_some_and(|due| due <= 16 * SECOND) {
             run.step_with(&mut tally);
         }
-        assert_eq!(fallen(&run), [""; 0], "seed {seed}: {:?}", run.verdicts());
+        assert_eq!(violated(&run), [""; 0], "seed {seed}: {:?}", run.verdicts());
         all_hold(&run);
     }
     assert!(tally.elections > 300 && tally.restarts > 300, "{} elections, {} restarts", tally.elections, tally.restarts);
@@ -402,8 +402,8 @@ fn everything_holds_in_an_unharmed_cluster_under_a_hundred_seeds_of_faults() {
 #[test]
 fn monotonic_commit_is_violated_when_followers_believe_an_older_commit_index() {
     let broken = (0..20).map(|seed| (seed, run(&harmed(seed, &["commit_regress"]), 16 * SECOND)));
-    let (seed, broken) = broken.into_iter().find(|(_, run)| !fallen(run).is_empty()).expect("one of twenty seeds");
-    assert_eq!(fallen(&broken), ["monotonic-commit"]);
+    let (seed, broken) = broken.into_iter().find(|(_, run)| !violated(run).is_empty()).expect("one of twenty seeds");
+    assert_eq!(violated(&broken), ["monotonic-commit"]);
     let verdict = verdict(&broken, "monotonic-commit");
     let witness = verdict.witness.unwrap();
     let [before, after] = witness.indexes[..] else { panic!("{witness:?}") };
@@ -434,7 +434,7 @@ const FORGETFUL_SEED: u64 = 5;
 fn verdicts_survive_a_clone_and_are_equal_on_replay() {
     let plan = harmed(FORGETFUL_SEED, &["no_up_to_date_check"]);
     let straight = run(&plan, 16 * SECOND);
-    assert!(fallen(&straight).contains(&"leader-completeness"));
+    assert!(violated(&straight).contains(&"leader-completeness"));
     let mut original = CheckedWorld::<Raft>::open(&plan).unwrap();
     let mut checkpoints = Vec::new();
     let mut executed = 0;
@@ -462,8 +462,8 @@ fn a_violated_property_keeps_its_first_evidence() {
     let mut first = None;
     while run.next_due_us().is_some_and(|due| due <= 16 * SECOND) {
         run.step_with(&mut NoTrace);
-        if first.is_none() && run.executed().is_multiple_of(50) && !fallen(&run).is_empty() {
-            first = fallen(&run).first().map(|property| verdict(&run, property));
+        if first.is_none() && run.executed().is_multiple_of(50) && !violated(&run).is_empty() {
+            first = violated(&run).first().map(|property| verdict(&run, property));
         }
     }
     let first = first.unwrap();

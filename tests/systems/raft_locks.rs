@@ -137,8 +137,8 @@ fn a_release_that_comes_twice_wakes_one() {
     let right = run(&plan, 4 * SECOND);
     assert_eq!((others(&*right, Status::Holds), holds(&*right, C2)), (Vec::new(), true));
     plan.mutants = vec!["watch_parent".to_owned()];
-    let fallen = others(&*run(&plan, 4 * SECOND), Status::Holds);
-    assert!(fallen.iter().any(|fallen| fallen.starts_with("one-woken")), "{fallen:?}");
+    let violated = others(&*run(&plan, 4 * SECOND), Status::Holds);
+    assert!(violated.iter().any(|verdict| verdict.starts_with("one-woken")), "{violated:?}");
 }
 
 /// The queue order check catches a third holder of a semaphore with two permits.
@@ -149,8 +149,8 @@ fn one_permit_more_breaks_the_order_of_the_queue() {
     let right = run(&plan, 3 * SECOND);
     assert_eq!((others(&*right, Status::Holds), holds(&*right, C3)), (Vec::new(), false));
     plan.mutants = vec!["one_permit_more".to_owned()];
-    let fallen = others(&*run(&plan, 3 * SECOND), Status::Holds);
-    assert!(fallen.iter().any(|fallen| fallen.starts_with("queue-order")), "{fallen:?}");
+    let violated = others(&*run(&plan, 3 * SECOND), Status::Holds);
+    assert!(violated.iter().any(|verdict| verdict.starts_with("queue-order")), "{violated:?}");
 }
 
 /// The resource accepts nothing while the lock service is unreachable, and tries the next server if the leader is gone.

@@ -1,6 +1,6 @@
 //! Every RPC mutant violates its property, and the correct rules pass all checks under faults.
 
-use crate::common::{Planned, assert_falls, assert_unknown_after_a_gap, at, others, rough, run, trouble, workload};
+use crate::common::{Planned, assert_unknown_after_a_gap, assert_violates, at, others, rough, run, trouble, workload};
 use netsplit::base::NodeId;
 use netsplit::base::time::{MS, SECOND};
 use netsplit::contract::inspect::FieldValue;
@@ -498,7 +498,7 @@ fn run_of(mutant: &str) -> (Plan, u64) {
 fn every_mutant_violates_its_property_with_evidence() {
     for mutant in MUTANTS {
         let with: &[&str] = if mutant.id == "ignores_deadline" { &["no_cancel"] } else { &[] };
-        assert_falls(mutant, run_of(mutant.id), with);
+        assert_violates(mutant, run_of(mutant.id), with);
     }
 }
 

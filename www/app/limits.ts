@@ -84,14 +84,14 @@ export function nameOf(action: Action): string {
     case "system":
       return String(content?.verb ?? "");
     case "traitor":
-      return TREASON.get(act) ?? "";
+      return TRAITOR_ACTS.get(act) ?? "";
     // An action on a node's clocks is named with its act.
     default:
       return act === "jump" || act === "rate" ? `${kind}-${act}` : kind;
   }
 }
 
-const TREASON = new Map([
+const TRAITOR_ACTS = new Map([
   ["behave", "traitor"],
   ["split", "two-faces"],
   ["write", "write-by-hand"],
@@ -110,5 +110,5 @@ export const ACTION_NAMES = {
   clocks: ["clock-jump", "clock-rate"],
   disks: ["disk"],
   order: ["choose"],
-  other: ["request", "redraw", ...TREASON.values()],
+  other: ["request", "redraw", ...TRAITOR_ACTS.values()],
 };

@@ -23,7 +23,7 @@ import { button, fieldList, table } from "../ui/templates.ts";
 import { count, duration, time } from "../ui/words.ts";
 import { programMessage, programNode } from "./inspect-program.ts";
 import { compareNodes, drawCompared } from "./inspect-several.ts";
-import { conviction, secondFace } from "./traitor.ts";
+import { misbehaviorProof, secondFace } from "./traitor.ts";
 
 type Field = { label: string; value: string };
 
@@ -102,8 +102,8 @@ class Inspect extends TabPart {
     if (!lab) return;
     const now = lab.cursor().at_us;
     const traitor = lab.traitors().find((each) => each.node === node.id);
-    const treason = traitor && html`<p><b>${traitor.spoken}</b></p>${conviction(this.app, traitor)}`;
-    render(html`<h3>${node.name}</h3>${treason}<p>${node.spoken}</p>`, this.#head);
+    const misbehavior = traitor && html`<p><b>${traitor.spoken}</b></p>${misbehaviorProof(this.app, traitor)}`;
+    render(html`<h3>${node.name}</h3>${misbehavior}<p>${node.spoken}</p>`, this.#head);
     this.#drawActions(["node", node.id, node.status, node.timers.map((timer) => timer.item)], nodeActions(this.app, node, true));
     const name = (id: number) => this.app.run.system?.nodes.find((each) => each.id === id)?.name ?? String(id);
     const timers = node.timers.map((timer) => ({
@@ -136,6 +136,7 @@ class Inspect extends TabPart {
   /** The settings that a node can have for itself. They last as long as the run, so they are read once. */
   #ownSettings({ id, name }: NodeRow) {
     const { run } = this.app;
+    if (run.recording) return null;
     const section = () => {
       const values = settingsOf(this.app, id);
       const change = button(t("Change the settings of {node}", { node: name }), () => openNodeSettings(this.app, id));

@@ -119,7 +119,7 @@ class Rules extends TabPart {
       h(
         "p",
         { class: "muted" },
-        this.#falls(mutant),
+        this.#consequence(mutant),
         " ",
         card && h("a", { key: `card ${mutant.id}`, href: linkTo(card.id) }, card.title),
       ),
@@ -134,7 +134,7 @@ class Rules extends TabPart {
   }
 
   /** Describes the consequences of a broken rule. */
-  #falls(mutant: Mutant) {
+  #consequence(mutant: Mutant) {
     const property = this.app.lab?.rules().properties.find((property) => property.id === mutant.falls)?.name;
     return property ? t("This can violate {property}.", { property }) : (unchecked()[mutant.falls] ?? "");
   }

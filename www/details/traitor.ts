@@ -1,4 +1,4 @@
-/** What Inspect says about a traitor: its conduct, the signed messages that convict it, and its second face. */
+/** What Inspect says about a traitor: its behavior, the signed messages that convict it, and its second face. */
 
 import { html, nothing } from "lit-html";
 import type { App } from "../app/app.ts";
@@ -8,14 +8,14 @@ import { fieldList } from "../ui/templates.ts";
 import { time } from "../ui/words.ts";
 
 /** The verdict on a traitor, with the two messages side by side if there are any. */
-export function conviction(app: App, { verdict, conviction }: Traitor) {
+export function misbehaviorProof(app: App, { verdict, conviction }: Traitor) {
   const card = ({ about, label, hue, receiver, at_us, event_n }: Testimony) => html`
     <button type="button" ?disabled=${event_n === null} @click=${() => event_n !== null && app.time.lookUp(event_n + 1)}>
       ${label ? html`<b class="claimed" data-hue=${hue ?? nothing}>${label}</b>` : null}
       <span>${about}</span>
       <small>${t("Received by {node} at {time}", { node: receiver, time: time(at_us) })}</small>
     </button>`;
-  return html`<p>${verdict}</p>${conviction ? html`<div class="testimonies">${conviction.map(card)}</div>` : null}`;
+  return html`<p>${verdict}</p>${conviction ? html`<div class="signed-messages">${conviction.map(card)}</div>` : null}`;
 }
 
 export const secondFace = ({ second_face }: Traitor) =>
@@ -23,7 +23,7 @@ export const secondFace = ({ second_face }: Traitor) =>
 
 const convicted = (app: App) => app.lab?.traitors().filter(({ conviction }) => conviction) ?? [];
 
-/** The label of the button that shows a conviction. Empty if there is none. */
+/** The label of the button that shows a proof of misbehavior. Empty if there is none. */
 export function proofLabel(app: App) {
   const [first, ...others] = convicted(app);
   if (!first) return "";

@@ -52,10 +52,11 @@ class Actions extends Part {
   #draw() {
     const { lab } = this.app;
     const { cut } = this.app.look;
+    this.hidden = this.app.run.recording !== null;
     this.classList.toggle("away", cut !== null);
     // Until the lab loads, show the buttons for a healthy cluster; see `app/early.ts`.
-    const { cut: hurt, down: fallen } = lab?.census() ?? { cut: false, down: 0 };
-    const down = fallen > 0;
+    const { cut: hurt, down: nodesDown } = lab?.census() ?? { cut: false, down: 0 };
+    const down = nodesDown > 0;
     const focused = this.contains(document.activeElement);
     this.title = this.app.run.isPair ? t("Each action reaches both runs") : "";
     const boards = boardsOf(this.app);
@@ -64,7 +65,13 @@ class Actions extends Part {
     const { challenge, left } = this.app.run.limits;
     const isChallenge = byHand === true && challenge !== null;
     const isSpent = left === 0 && challenge?.status === "open";
-    const offers = [challenge?.offers, isSpent, sendingServers(this.app), this.app.look.sight.sender];
+    const offers = [
+      this.app.run.limits.actions,
+      challenge?.offers,
+      isSpent,
+      sendingServers(this.app),
+      this.app.look.sight.sender,
+    ];
     const proof = proofLabel(this.app);
     const groups = groupsAt(this.app);
     const featured = groups.filter((group) => group.featured).slice(0, FEATURED_MAX);

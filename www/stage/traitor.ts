@@ -24,7 +24,7 @@ export function openTraitor(app: App, server?: number) {
   const servers = nodes.filter(({ client }) => !client);
   const behaviors = lab.lies()?.filter(({ behavior }) => behavior !== null && limits.offers("traitor")) ?? [];
   const traitorAt = (id: number) => traitors.find((each) => each.node === id);
-  let [node, conduct, audience] = [0, "", new Set<number>()];
+  let [node, selected, audience] = [0, "", new Set<number>()];
 
   /** A traitor starts from what it does now. A new second face starts with the later half of the servers and of the clients. */
   const pick = (id: number) => {
@@ -34,19 +34,19 @@ export function openTraitor(app: App, server?: number) {
       return others.slice(Math.ceil(others.length / 2)).map((other) => other.id);
     };
     node = id;
-    conduct = traitor ? (traitor.lie ?? traitor.conduct) : conduct === TRUTH || conduct === "" ? usual : conduct;
+    selected = traitor ? (traitor.lie ?? traitor.conduct) : selected === TRUTH || selected === "" ? usual : selected;
     audience = new Set(traitor?.conduct === "split" ? traitor.audience : [...laterHalf(false), ...laterHalf(true)]);
     draw();
   };
   const option = (value: string, name: string, about: string) => {
     if ((value === "split" && !limits.offers("two-faces")) || (value === "write" && !limits.offers("write-by-hand"))) return null;
     const choose = () => {
-      conduct = value;
+      selected = value;
       draw();
     };
     return html`
-      <label class="conduct">
-        <input type="radio" name="conduct" .checked=${live(conduct === value)} @change=${choose} />
+      <label class="behavior">
+        <input type="radio" name="behavior" .checked=${live(selected === value)} @change=${choose} />
         <span><b>${name}</b> <span>${about}</span></span>
       </label>`;
   };
@@ -70,13 +70,13 @@ export function openTraitor(app: App, server?: number) {
           <span>${t("Server")}</span>
           <select @change=${(event: Event) => pick(Number((event.target as HTMLSelectElement).value))}>${servers.map(serverOption)}</select>
         </label>
-        <fieldset class="conducts">
+        <fieldset class="behaviors">
           <legend class="hidden">${t("What the traitor does")}</legend>
           <h3 ?hidden=${behaviors.length === 0}>${t("Pick a behavior")}</h3>
           ${behaviors.map(behavior)}
           <h3 ?hidden=${behaviors.length === 0 || !limits.offers("two-faces", "write-by-hand")}>${t("Or take control")}</h3>
           ${option("split", t("Show two faces"), t("Two honest copies run under one name, and each talks to its own nodes."))}
-          ${conduct === "split" ? listeners() : null}
+          ${selected === "split" ? listeners() : null}
           ${option("write", t("Write the messages"), t("The run stops when the traitor sends. You choose what each receiver is told."))}
         </fieldset>
         <div class="row">
@@ -87,8 +87,8 @@ export function openTraitor(app: App, server?: number) {
       form,
     );
   const act = () => {
-    if (conduct === "write") return conduct;
-    return conduct === "split" ? { split: [...audience].sort((a, b) => a - b) } : { behave: { lie: conduct, to: [] } };
+    if (selected === "write") return selected;
+    return selected === "split" ? { split: [...audience].sort((a, b) => a - b) } : { behave: { lie: selected, to: [] } };
   };
 
   const form = h("form", { class: "traitor" });

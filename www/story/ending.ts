@@ -3,7 +3,7 @@
 import type { App } from "../app/app.ts";
 import { startLessonOver } from "../app/run-again.ts";
 import { positionOf } from "../app/runs.ts";
-import { conviction } from "../details/traitor.ts";
+import { misbehaviorProof } from "../details/traitor.ts";
 import type { Ending, LessonParts, ScenarioText } from "../netsplit.js";
 import { type Child, h } from "../ui/dom.ts";
 import { language, t } from "../ui/language.ts";
@@ -34,7 +34,7 @@ export function endingOf(app: App, now: Finished, steps: HTMLElement, choices: C
   const inFull = [
     ...(ending.as_written && ending.summary.length > 0 ? parts.paragraphs.map(paragraph) : []),
     parts.incident && leftOut(parts.incident),
-    convicted && h("div", null, fragment(conviction(app, convicted))),
+    convicted && h("div", null, fragment(misbehaviorProof(app, convicted))),
   ];
   return [
     h("h3", { tabindex: -1, class: "hidden" }, t("What happened")),

@@ -270,8 +270,8 @@ class Story extends Part {
     }
     const choices = parts.switches.length === 0 && this.#choices;
     if (choices) drawChoices(app, choices, () => this.#focusChoice());
-    const convictions = app.lab?.traitors().map(({ conviction }) => conviction);
-    const drawn = redraw(this.#end, [ending, convictions, whereNext(app), app.run.n], () => [
+    const proofs = app.lab?.traitors().map(({ conviction }) => conviction);
+    const drawn = redraw(this.#end, [ending, proofs, whereNext(app), app.run.n], () => [
       // Expands the story when it is collapsed to a strip.
       h("button", { type: "button", class: "told primary", onclick: () => this.#unfold() }, t("What happened")),
       ...endingOf(app, { scenario, parts, ending }, this.#steps, choices),

@@ -5,6 +5,7 @@ use super::{NodeDisplay, System, traitors};
 use crate::base::ids::PlaceKind;
 use crate::base::renaming::{self, Renaming};
 use crate::base::{Encoder, EventId, Fingerprint, NodeId, Note, OpId, sorted};
+use crate::contract::byzantine::TraitorView;
 use crate::contract::checker::Checker;
 use crate::contract::conflict::Conflict;
 use crate::contract::consistency::{Consistency, is_unsupported};
@@ -18,7 +19,6 @@ use crate::contract::run::Run;
 use crate::contract::stored::Stored;
 use crate::contract::tally::Tally;
 use crate::contract::tolerance::Tolerance;
-use crate::contract::treason::TraitorView;
 use crate::contract::validate::OpenError;
 use crate::node::{Class, Core, Outcome, TimerName};
 use crate::sim::World;
@@ -82,11 +82,15 @@ impl<S: System> CheckedWorld<S> {
     }
 
     /// Switches to search mode: nothing is random from now on, and faults become choices within `budgets`.
+    #[deprecated(note = "use `search::Explorer`")]
+    #[allow(deprecated)]
     pub fn begin_search(&mut self, budgets: Budgets) {
         self.world.begin_search(budgets);
     }
 
     /// Executes a choice and checks the result.
+    #[deprecated(note = "use `search::Explorer`")]
+    #[allow(deprecated)]
     pub fn take(&mut self, choice: Choice, sink: &mut (impl Sink + ?Sized)) -> Result<Event, Refusal> {
         let event = self.world.take(choice, sink)?;
         self.finish(&event, sink);
@@ -189,7 +193,7 @@ impl<S: System> CheckedWorld<S> {
         let second = self.world.showing_second_face(node);
         Some(TraitorView {
             node,
-            conduct: traitor.conduct.clone(),
+            conduct: traitor.behavior.clone(),
             turn: traitors::turn(&self.world, node),
             waiting: traitor.drafts.len(),
             last_turn: traitors::last_turn(&self.world, node),

@@ -6,6 +6,7 @@ mod traitors;
 
 pub use checked_world::CheckedWorld;
 
+use super::byzantine::{Claim, MisbehaviorProof};
 use super::checker::Checker;
 use super::conflict::Conflict;
 use super::consistency::{Consistency, Meaning};
@@ -16,7 +17,6 @@ use super::requirements::Requirement;
 use super::stored::Stored;
 use super::tally::Anomalies;
 use super::tolerance::Tolerance;
-use super::treason::{Claim, Conviction};
 use super::validate::OpenError;
 use crate::base::{NodeId, Note, OpId};
 use crate::judge::Model;
@@ -26,21 +26,13 @@ use crate::sim::world::MessageOf;
 use crate::sim::{Deployment, World};
 
 /// A deployment with its checkers and with the functions that describe its state for display.
+///
+/// A new system needs only the required members, which come first.
 pub trait System: Deployment + 'static {
+    // ---- Required ----
+
     /// The checkers, which run after every event.
     type Checks: Checker<Self> + 'static;
-
-    /// The conditions under which its settings, broken rules and faults take effect. Those not listed always do.
-    const REQUIREMENTS: &'static [Requirement] = &[];
-
-    /// Whether a list that a read returns holds concurrent values of a register.
-    const READS_SIBLINGS: bool = false;
-
-    /// Whether a client refuses requests of unsupported data types at once. They are neither judged nor counted as refused.
-    const REFUSES_UNSUPPORTED: bool = false;
-
-    /// Whether [`System::deploy`] reads [`Plan::design`]. A plan with a design opens only if one of its systems does.
-    const HAS_DESIGN: bool = false;
 
     /// The static description of the system.
     fn info() -> &'static SystemInfo;
@@ -51,88 +43,25 @@ pub trait System: Deployment + 'static {
     /// Creates the checkers for a new run.
     fn checks(&self, cluster: Cluster) -> Self::Checks;
 
-    /// The user's code, if the servers run any.
-    fn program(&self) -> Option<ProgramInfo<'_>> {
-        None
-    }
-
-    /// Narrows or widens the faults that a property survives. Without this, it survives every fault but a traitor. The name
-    /// can also be the key of a note with which a core halts.
-    fn limit(&self, property: &str, tolerance: &mut Tolerance) {
-        let _ = (property, tolerance);
-    }
-
-    /// The consistency models promised with these settings; `None` if the history is not judged. Their verdicts follow those of
-    /// the checkers, and [`SystemInfo::properties`] must list their names. All other models are only measured.
-    fn promised_models(&self) -> Option<&'static [Model]> {
-        None
-    }
-
-    /// Whether a counter or a set is stored as one value, so that an update may overwrite a concurrent one.
-    fn overwrites_concurrent_updates(&self) -> bool {
-        false
-    }
-
-    /// Corrects verdicts of the checkers that the judge's findings contradict. It must not add or remove a violation.
-    fn reconcile(_: &mut [Verdict], _: &Consistency) {}
-
-    /// Translates a request for the consistency judge. It is called at the invocation, and again at the return with any response.
-    fn meaning(_: &<Self::Node as Core>::Request, _: Option<&<Self::Node as Core>::Response>) -> Meaning {
-        Meaning::Unsupported
-    }
-
-    /// The heading of this run in a pair: a short name for its settings, the same in every language, and a line about them.
-    fn label(&self) -> Option<(&'static str, Note)> {
-        None
-    }
-
-    /// The numbers of stale reads and conflicts so far, if the system counts them. It is called in every frame.
-    fn anomalies(_: &World<Self>, _: &Self::Checks) -> Option<Anomalies> {
-        None
-    }
-
-    /// The number of writes that merges have removed from all copies although no write replaced them, if the system counts them.
-    fn lost_writes(_: &Self::Checks) -> Option<u64> {
-        None
-    }
-
-    /// Whether an operation is the latest such write of its client. The cluster view says so beside the client.
-    fn is_lost(_: &Self::Checks, _: OpId) -> bool {
-        false
-    }
-
-    /// The latest conflict that a replica has resolved, until its key is written again. The cluster view draws both copies.
-    fn conflict(&self, _: &Self::Checks) -> Option<Conflict> {
-        None
-    }
-
-    /// The distant places, each with the key of its name and its nodes. The cluster view gives each place a panel.
-    fn places(&self) -> Vec<(&'static str, Vec<NodeId>)> {
-        Vec::new()
-    }
-
     /// Describes a node for display: its role, its fields and its log.
     fn portray(world: &World<Self>, node: NodeId) -> NodeDisplay;
 
-    /// Describes all nodes, in the order of their ids. Override it if that is faster than describing them one by one.
-    fn portray_all(world: &World<Self>, detail: Detail) -> Vec<NodeDisplay> {
-        let _ = detail;
-        (0..world.hosts().len() as u16).map(|node| Self::portray(world, NodeId(node))).collect()
+    /// The short text of a request: `put x 7`.
+    fn request_text(request: &<Self::Node as Core>::Request) -> String;
+
+    /// The short text of a response: `7`.
+    fn response_text(response: &<Self::Node as Core>::Response) -> String;
+
+    // ---- Nodes and messages ----
+
+    /// Describes a message for display.
+    fn describe(_: &MessageOf<Self>) -> Description {
+        Description::default()
     }
 
-    /// The fields of a node that only the checkers know. They are shown after those of [`System::portray`].
-    fn checked_fields(_: &World<Self>, _: &Self::Checks, _node: NodeId) -> Vec<Field> {
-        Vec::new()
-    }
-
-    /// Entries `first..=last` of a node's log, as far as they exist; none if nodes have no logs.
-    fn entries(_: &World<Self>, _node: NodeId, _first: u64, _last: u64) -> Vec<EntryView> {
-        Vec::new()
-    }
-
-    /// The servers that have saved the last write in a node's log; `None` if there is no such write.
-    fn last_write(_: &World<Self>, _node: NodeId) -> Option<Vec<NodeId>> {
-        None
+    /// Describes a message without its fields. Override it if that is faster than [`System::describe`].
+    fn describe_sketch(message: &MessageOf<Self>) -> Description {
+        Self::describe(message)
     }
 
     /// A node's stored data, which the cluster view draws beside the node.
@@ -140,16 +69,67 @@ pub trait System: Deployment + 'static {
         Stored::default()
     }
 
-    /// Whether an operation is a stale read. The cluster view says so beside its client.
-    fn is_stale(_: &Self::Checks, _: OpId) -> bool {
+    /// Entries `first..=last` of a node's log, as far as they exist; none if nodes have no logs.
+    fn entries(_: &World<Self>, _node: NodeId, _first: u64, _last: u64) -> Vec<EntryView> {
+        Vec::new()
+    }
+
+    /// The fields of a node that only the checkers know. They are shown after those of [`System::portray`].
+    fn checked_fields(_: &World<Self>, _: &Self::Checks, _node: NodeId) -> Vec<Field> {
+        Vec::new()
+    }
+
+    /// Describes all nodes, in the order of their ids. Override it if that is faster than describing them one by one.
+    fn portray_all(world: &World<Self>, detail: Detail) -> Vec<NodeDisplay> {
+        let _ = detail;
+        (0..world.hosts().len() as u16).map(|node| Self::portray(world, NodeId(node))).collect()
+    }
+
+    // ---- Assumptions ----
+
+    /// Narrows or widens the faults that a property survives. Without this, it survives every fault but a traitor. The name
+    /// can also be the key of a note with which a core halts.
+    fn limit(&self, property: &str, tolerance: &mut Tolerance) {
+        let _ = (property, tolerance);
+    }
+
+    /// The conditions under which its settings, broken rules and faults take effect. Those not listed always do.
+    const REQUIREMENTS: &'static [Requirement] = &[];
+
+    // ---- Judging the history ----
+
+    /// The consistency models promised with these settings; `None` if the history is not judged. Their verdicts follow those of
+    /// the checkers, and [`SystemInfo::properties`] must list their names. All other models are only measured.
+    fn promised_models(&self) -> Option<&'static [Model]> {
+        None
+    }
+
+    /// Translates a request for the consistency judge. It is called at the invocation, and again at the return with any response.
+    fn meaning(_: &<Self::Node as Core>::Request, _: Option<&<Self::Node as Core>::Response>) -> Meaning {
+        Meaning::Unsupported
+    }
+
+    /// Whether a list that a read returns holds concurrent values of a register.
+    const READS_SIBLINGS: bool = false;
+
+    /// Whether a client refuses requests of unsupported data types at once. They are neither judged nor counted as refused.
+    const REFUSES_UNSUPPORTED: bool = false;
+
+    /// Whether a counter or a set is stored as one value, so that an update may overwrite a concurrent one.
+    fn overwrites_concurrent_updates(&self) -> bool {
         false
     }
 
-    /// The server that was asked first and the server that replied, if they differ. Only a client's latest redirected operation
-    /// has them. The cluster view names both in the result.
-    fn detour(_: &World<Self>, _: OpId) -> Option<[NodeId; 2]> {
-        None
+    /// Whether the judge searches the weaker models once a run is not linearizable. If not, they are unknown.
+    #[doc(hidden)]
+    fn searches_weaker_models(&self) -> bool {
+        true
     }
+
+    /// Corrects verdicts of the checkers that the judge's findings contradict. It must not add or remove a violation.
+    fn reconcile(_: &mut [Verdict], _: &Consistency) {}
+
+    // ---- Majorities ----
 
     /// Whether a node counts toward a majority. The sides of a partition then say which of them has one.
     fn is_voter(_: &World<Self>, _node: NodeId) -> bool {
@@ -167,24 +147,37 @@ pub trait System: Deployment + 'static {
         None
     }
 
-    /// Describes a message for display.
-    fn describe(_: &MessageOf<Self>) -> Description {
-        Description::default()
-    }
-
-    /// Describes a message without its fields. Override it if that is faster than [`System::describe`].
-    fn describe_sketch(message: &MessageOf<Self>) -> Description {
-        Self::describe(message)
-    }
-
-    /// What a message asserts. A traitor's choices and the evidence against it show this.
-    fn claim(_: &MessageOf<Self>) -> Option<Claim> {
+    /// The servers that have saved the last write in a node's log; `None` if there is no such write.
+    fn last_write(_: &World<Self>, _node: NodeId) -> Option<Vec<NodeId>> {
         None
     }
 
-    /// Two contradictory messages that a node has signed and honest nodes have received.
-    fn conviction(_: &Self::Checks, _node: NodeId) -> Option<Conviction> {
+    // ---- Marks and layout in the cluster view ----
+
+    /// Whether an operation is a stale read. The cluster view says so beside its client.
+    fn is_stale(_: &Self::Checks, _: OpId) -> bool {
+        false
+    }
+
+    /// Whether an operation is the latest such write of its client. The cluster view says so beside the client.
+    fn is_lost(_: &Self::Checks, _: OpId) -> bool {
+        false
+    }
+
+    /// The server that was asked first and the server that replied, if they differ. Only a client's latest redirected operation
+    /// has them. The cluster view names both in the result.
+    fn detour(_: &World<Self>, _: OpId) -> Option<[NodeId; 2]> {
         None
+    }
+
+    /// The latest conflict that a replica has resolved, until its key is written again. The cluster view draws both copies.
+    fn conflict(&self, _: &Self::Checks) -> Option<Conflict> {
+        None
+    }
+
+    /// The distant places, each with the key of its name and its nodes. The cluster view gives each place a panel.
+    fn places(&self) -> Vec<(&'static str, Vec<NodeId>)> {
+        Vec::new()
     }
 
     /// Whether each server calls the next one, so that they are laid out in a row.
@@ -192,17 +185,52 @@ pub trait System: Deployment + 'static {
         false
     }
 
+    // ---- Comparing two runs ----
+
+    /// The heading of this run in a pair: a short name for its settings, the same in every language, and a line about them.
+    fn label(&self) -> Option<(&'static str, Note)> {
+        None
+    }
+
+    /// The numbers of stale reads and conflicts so far, if the system counts them. It is called in every frame.
+    fn anomalies(_: &World<Self>, _: &Self::Checks) -> Option<Anomalies> {
+        None
+    }
+
+    /// The number of writes that merges have removed from all copies although no write replaced them, if the system counts them.
+    fn lost_writes(_: &Self::Checks) -> Option<u64> {
+        None
+    }
+
+    // ---- Designs and programs ----
+
+    /// Whether [`System::deploy`] reads [`Plan::design`]. A plan with a design opens only if one of its systems does.
+    const HAS_DESIGN: bool = false;
+
+    /// The user's code, if the servers run any.
+    fn program(&self) -> Option<ProgramInfo<'_>> {
+        None
+    }
+
+    // ---- Traitors ----
+
+    /// What a message asserts. A traitor's choices and the evidence against it show this.
+    fn claim(_: &MessageOf<Self>) -> Option<Claim> {
+        None
+    }
+
+    /// Two contradictory messages that a node has signed and honest nodes have received.
+    fn conviction(_: &Self::Checks, _node: NodeId) -> Option<MisbehaviorProof> {
+        None
+    }
+
+    // ---- Systematic search ----
+
     /// The nodes that the protocol, its checkers and the remaining requests treat alike from now on. A search merges states that
     /// differ only by a renaming of them, so a wrong answer hides states. The world itself looks at links, disks and faults.
     fn interchangeable(_: &World<Self>) -> Vec<NodeId> {
         Vec::new()
     }
-
-    /// The short text of a request: `put x 7`.
-    fn request_text(request: &<Self::Node as Core>::Request) -> String;
-
-    /// The short text of a response: `7`.
-    fn response_text(response: &<Self::Node as Core>::Response) -> String;
 }
 
 /// The system-specific part of a node's view.

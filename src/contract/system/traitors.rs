@@ -2,8 +2,8 @@
 
 use super::System;
 use crate::base::{NodeId, Note};
+use crate::contract::byzantine::{Choice, FIELDS, Turn};
 use crate::contract::inspect::{Field, FieldValue, field};
-use crate::contract::treason::{Choice, FIELDS, Turn};
 use crate::node::Message;
 use crate::sim::World;
 use crate::sim::traitor::{LieKind, SILENT, TRUTH, Version, all_lies, find_lie, notes};

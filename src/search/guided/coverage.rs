@@ -4,7 +4,7 @@ use crate::base::random::{Purpose, mix};
 use crate::base::{Level, Milestone, Note};
 use crate::contract::inspect::{NodeStatus, NodeView};
 use crate::contract::run::Run;
-use crate::search::goal::Lookout;
+use crate::search::goal::GoalMonitor;
 use crate::sim::trace::{Event, EventKind, Sink};
 use std::collections::BTreeMap;
 
@@ -17,7 +17,7 @@ pub(super) const COMMIT: u64 = 3;
 
 /// An event, apart from its node, time and numbers.
 #[derive(Default)]
-pub(super) struct Occasion {
+pub(super) struct EventSignature {
     /// Hashes of the event's own kind and of the kinds of its notes.
     pub(super) signs: Vec<u64>,
     /// Whether one of its notes belongs to the run's story.
@@ -26,17 +26,17 @@ pub(super) struct Occasion {
     pub(super) has_types: bool,
 }
 
-impl Occasion {
+impl EventSignature {
     /// A hash of all signs.
     pub(super) fn kind(&self) -> u64 {
         self.signs.iter().copied().fold(0, combine)
     }
 }
 
-/// Records the latest event, and passes it on to the lookout.
+/// Records the latest event, and passes it on to the monitor.
 pub(super) struct Observer<'a> {
-    pub(super) lookout: &'a mut Lookout,
-    pub(super) latest: &'a mut Occasion,
+    pub(super) monitor: &'a mut GoalMonitor,
+    pub(super) latest: &'a mut EventSignature,
 }
 
 impl Sink for Observer<'_> {
@@ -51,7 +51,7 @@ impl Sink for Observer<'_> {
             self.latest.signs.push(combine(u64::MAX, event.detail.into()));
         }
         self.latest.is_story = false;
-        self.lookout.event(event);
+        self.monitor.event(event);
     }
 
     fn note(&mut self, note: &Note) {
@@ -64,14 +64,14 @@ impl Sink for Observer<'_> {
             self.latest.signs.push(sign);
         }
         self.latest.is_story |= note.kind.level == Level::Story;
-        self.lookout.note(note);
+        self.monitor.note(note);
     }
 }
 
 /// The counts of a campaign.
 #[derive(Default)]
 pub(super) struct Coverage {
-    pub(super) latest: Occasion,
+    pub(super) latest: EventSignature,
     /// The signs of each kind of event that has occurred.
     pub(super) known_signs: Vec<u64>,
     events: u64,
@@ -81,7 +81,7 @@ pub(super) struct Coverage {
 
 impl Coverage {
     pub(super) fn new(has_types: bool) -> Coverage {
-        Coverage { latest: Occasion { has_types, ..Occasion::default() }, ..Coverage::default() }
+        Coverage { latest: EventSignature { has_types, ..EventSignature::default() }, ..Coverage::default() }
     }
 
     /// Counts the latest event, which is of this kind. Returns its weight in parts per million: the average event has 1,000,000,

@@ -40,8 +40,8 @@ const EVENTS_MAX: [u64; 3] = [200, 2_000, 8_000];
 const START_STEPS: u64 = 32;
 /// The number of steps between two looks at the time budget.
 const SLICE_STEPS: u64 = 256;
-/// The greatest number of kept runs.
-const KEPT_MAX: usize = 256;
+/// The greatest number of runs in the corpus.
+const CORPUS_MAX: usize = 256;
 /// The least number of steps between two kept runs. A copy of a run takes as long as dozens of events.
 const KEEP_GAP: u64 = 150;
 /// The number of kept runs that compete for the next branch.
@@ -60,7 +60,7 @@ pub(crate) struct Ended {
 }
 
 /// A run at the moment at which it reached a new state.
-struct Kept {
+struct CorpusEntry {
     trial: Trial,
     state: u64,
 }
@@ -76,7 +76,7 @@ pub(crate) struct Campaign {
     events_max: u64,
     draws: Sequence,
     coverage: Coverage,
-    kept: Vec<Kept>,
+    corpus: Vec<CorpusEntry>,
     /// The step at which the last run was kept.
     kept_at: u64,
     current: Option<Trial>,
@@ -95,7 +95,7 @@ impl Campaign {
             draws: Sequence::new(seed, Purpose::Search, origin.plan.seed),
             coverage: Coverage::new(origin.has_program()),
             steps_max: if origin.has_program() { PROGRAM_STEPS } else { STEPS },
-            kept: Vec::new(),
+            corpus: Vec::new(),
             kept_at: 0,
             current: None,
             steps: 0,
@@ -132,8 +132,8 @@ impl Campaign {
         match trial.step(&mut self.coverage, &mut self.draws, &mut self.ended) {
             Step::New(state) if self.steps >= self.kept_at + KEEP_GAP => {
                 self.kept_at = self.steps;
-                let kept = Kept { trial: trial.clone(), state };
-                self.keep(kept);
+                let entry = CorpusEntry { trial: trial.clone(), state };
+                self.keep(entry);
             }
             Step::New(_) | Step::Usual => {}
             Step::Reached(reached) => self.judge(reached),
@@ -146,7 +146,7 @@ impl Campaign {
         // Early runs are short, so that a simple failure is found in a simple run.
         let events =
             self.draws.magnitude(EVENTS_MIN, 2 * EVENTS_MIN + self.events_max * self.steps.pow(2) / self.steps_max.pow(2));
-        let branches = !self.kept.is_empty() && !self.draws.one_in(if self.is_tight { 6 } else { 2 });
+        let branches = !self.corpus.is_empty() && !self.draws.one_in(if self.is_tight { 6 } else { 2 });
         let mut trial = if branches { self.rare_run() } else { self.fresh_run() };
         trial.begin(events, self.is_tight, &self.coverage, &mut self.draws);
         trial
@@ -164,7 +164,7 @@ impl Campaign {
         let run = origin.player.run();
         let mut tolerance = run.tolerance(property);
         if matches!(origin.goal, Goal::Condition(_)) {
-            // No condition is excused afterwards, so a run must keep every disk that some property depends on.
+            // A finding for a condition is never discarded, so a run must keep every disk that some property depends on.
             tolerance.disks = run.info().properties.iter().flat_map(|any| run.tolerance(any).disks).collect();
             tolerance.lost_disks_max = 0;
         }
@@ -173,28 +173,28 @@ impl Campaign {
 
     /// Of a few kept runs, the one whose state has been reached least often.
     fn rare_run(&mut self) -> Trial {
-        let contenders = (0..CONTENDERS).map(|_| &self.kept[self.draws.index(self.kept.len())]);
-        let rarest = contenders.min_by_key(|kept| self.coverage.visits(kept.state)).unwrap_or(&self.kept[0]);
+        let contenders = (0..CONTENDERS).map(|_| &self.corpus[self.draws.index(self.corpus.len())]);
+        let rarest = contenders.min_by_key(|entry| self.coverage.visits(entry.state)).unwrap_or(&self.corpus[0]);
         self.coverage.visit(rarest.state);
         rarest.trial.clone()
     }
 
-    fn keep(&mut self, kept: Kept) {
-        if self.kept.len() < KEPT_MAX {
-            return self.kept.push(kept);
+    fn keep(&mut self, entry: CorpusEntry) {
+        if self.corpus.len() < CORPUS_MAX {
+            return self.corpus.push(entry);
         }
-        self.kept[self.draws.index(KEPT_MAX)] = kept;
+        self.corpus[self.draws.index(CORPUS_MAX)] = entry;
     }
 
     /// Ends the campaign, unless the search itself has broken an assumption of the violated property.
     fn judge(&mut self, reached: Reached) {
         let Some(trial) = &self.current else { return };
         let finding = trial.finding(self.origin.player.position(), reached);
-        let is_excused = |property: &str| {
+        let is_expected = |property: &str| {
             !covers(&trial.run().tolerance(property), &finding.plan)
                 && covers(&self.origin.player.run().tolerance(property), &self.origin.plan)
         };
-        if !finding.property.as_deref().is_some_and(is_excused) {
+        if !finding.property.as_deref().is_some_and(is_expected) {
             self.ended.finding = Some(finding);
         }
     }

@@ -4,9 +4,9 @@ use super::draws::Draws;
 use crate::base::NodeId;
 use crate::base::random::Sequence;
 use crate::base::time::{MS, SECOND};
+use crate::contract::byzantine::Choice;
 use crate::contract::run::Run;
 use crate::contract::tolerance::{Strain, Tolerance};
-use crate::contract::treason::Choice;
 use crate::sim::plan::{Action, ChannelPatch, ChannelRule, ClockAct, Cut, DiskAct, MessageAct, Plan, Selector};
 use crate::sim::trace::EventKind;
 use crate::sim::traitor::{TRUTH, TraitorAct, all_lies};
@@ -40,7 +40,7 @@ pub(super) enum Fault {
     Duplicate,
     SlowDisk,
     ClockJump,
-    Treason,
+    Traitor,
 }
 
 /// The kinds of fault, each as often as it should strike.
@@ -48,7 +48,7 @@ pub(super) const FAULTS: [Fault; 21] = {
     use Fault::*;
     [
         Reboot, Reboot, Reboot, Crash, Wipe, Pause, PauseMany, Isolate, Isolate, Partition, Partition, OneWay, Hold, Mute, Lag,
-        Drop, Delay, Duplicate, SlowDisk, ClockJump, Treason,
+        Drop, Delay, Duplicate, SlowDisk, ClockJump, Traitor,
     ]
 };
 
@@ -125,7 +125,7 @@ impl Nemesis {
             }
             Fault::SlowDisk => span(fsync(lasts_us / 4, lasts_us), fsync(self.fsync_us.0, self.fsync_us.1)),
             Fault::ClockJump => vec![(0, Action::Clock { node, act: ClockAct::Jump(draws.one_of([-1, 1]) * lasts_us as i64) })],
-            Fault::Treason => self.treason(run, draws).into_iter().map(|action| (0, action)).collect(),
+            Fault::Traitor => self.traitor_acts(run, draws).into_iter().map(|action| (0, action)).collect(),
         }
     }
 
@@ -140,11 +140,11 @@ impl Nemesis {
         }
     }
 
-    /// A new conduct for each traitor.
-    pub(super) fn treason(&self, run: &dyn Run, draws: &mut Sequence) -> Vec<Action> {
+    /// A new behavior for each traitor.
+    pub(super) fn traitor_acts(&self, run: &dyn Run, draws: &mut Sequence) -> Vec<Action> {
         let Some(lies) = run.lies().filter(|_| !self.traitors.is_empty()) else { return Vec::new() };
         let lies: Vec<_> = all_lies(lies).collect();
-        let conduct = |node: &NodeId| {
+        let behavior = |node: &NodeId| {
             let audience = others(run, *node).filter(|_| draws.one_in(2)).collect();
             let lie = lies[draws.index(lies.len())].id.to_owned();
             let act = match draws.range(0, 6) {
@@ -154,7 +154,7 @@ impl Nemesis {
             };
             Action::Traitor { node: *node, act }
         };
-        self.traitors.iter().map(conduct).collect()
+        self.traitors.iter().map(behavior).collect()
     }
 
     /// A traitor's choices for the message that it holds as a draft.

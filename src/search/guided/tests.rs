@@ -23,9 +23,9 @@ fn campaign(origin: &Origin, varies: bool, seed: u64) -> Ended {
 /// The finding of the lowest seed, after checking that its plan reaches the goal at its position.
 fn find(origin: &Origin, varies: bool) -> Finding {
     let finding = (0..20).find_map(|seed| campaign(origin, varies, seed).finding).expect("a finding");
-    let Origin { mut player, mut lookout, .. } = self::origin(&finding.plan, 0, &origin.goal);
-    while lookout.look(player.run()).is_none() && player.position() <= finding.position {
-        player.step(&finding.plan.interventions, &mut lookout);
+    let Origin { mut player, mut monitor, .. } = self::origin(&finding.plan, 0, &origin.goal);
+    while monitor.look(player.run()).is_none() && player.position() <= finding.position {
+        player.step(&finding.plan.interventions, &mut monitor);
     }
     assert_eq!((player.position(), player.moment()), (finding.position, finding.moment));
     finding

@@ -2,7 +2,7 @@
 
 use super::Ended;
 use super::assumptions::bears;
-use super::coverage::{self, Coverage, Observer, Occasion};
+use super::coverage::{self, Coverage, EventSignature, Observer};
 use super::draws::Draws;
 use super::nemesis::{self, Fault, Nemesis};
 use super::setup::is_duration;
@@ -15,7 +15,7 @@ use crate::contract::inspect::Status;
 use crate::contract::run::Run;
 use crate::contract::tolerance::{Strain, Tolerance};
 use crate::search::finding::Finding;
-use crate::search::goal::{Lookout, Reached};
+use crate::search::goal::{GoalMonitor, Reached};
 use crate::search::origin::Origin;
 use crate::sim::plan::{Action, Intervention, Plan};
 use crate::sim::trace::Event;
@@ -42,7 +42,7 @@ pub(super) struct Trial {
     done: Vec<Rc<Intervention>>,
     next_number: u32,
     player: Player,
-    lookout: Lookout,
+    monitor: GoalMonitor,
     /// The limits that the faults respect.
     tolerance: Rc<Tolerance>,
     /// The nodes whose disks the trial has emptied.
@@ -74,7 +74,7 @@ impl Trial {
             done: Vec::new(),
             next_number,
             player: origin.player,
-            lookout: origin.lookout,
+            monitor: origin.monitor,
             tolerance: Rc::new(tolerance),
             wiped: Vec::new(),
             agenda: Vec::new(),
@@ -103,7 +103,7 @@ impl Trial {
         }
         if self.tactics.is_empty() || draws.one_in(2) {
             self.tactics = tactics::draw(&coverage.known_signs, is_tight, draws);
-            for action in self.nemesis.treason(self.player.run(), draws) {
+            for action in self.nemesis.traitor_acts(self.player.run(), draws) {
                 self.schedule(0, action);
             }
         }
@@ -121,7 +121,7 @@ impl Trial {
             return if is_quiet { Step::Over } else { Step::Usual };
         };
         counts.events += 1;
-        if let Some(reached) = self.lookout.look(self.player.run()) {
+        if let Some(reached) = self.monitor.look(self.player.run()) {
             return Step::Reached(reached);
         }
         let Some(node) = event.node() else { return Step::Usual };
@@ -136,7 +136,7 @@ impl Trial {
     }
 
     /// Takes a step without new faults or requests while a check is undecided, such as one that waits for final reads.
-    fn overtime(&mut self, latest: &mut Occasion, draws: &mut Sequence, counts: &mut Ended) -> Step {
+    fn overtime(&mut self, latest: &mut EventSignature, draws: &mut Sequence, counts: &mut Ended) -> Step {
         let is_quiet = self.agenda.is_empty() && self.player.next_us(&[]).is_none();
         if self.overtime_left == 0 || is_quiet || self.run().verdicts().iter().all(|verdict| verdict.status != Status::Unknown) {
             return Step::Over;
@@ -144,20 +144,20 @@ impl Trial {
         self.overtime_left -= 1;
         self.workload.stop();
         counts.events += u64::from(self.execute(latest, draws).is_some());
-        self.lookout.look(self.player.run()).map_or(Step::Usual, Step::Reached)
+        self.monitor.look(self.player.run()).map_or(Step::Usual, Step::Reached)
     }
 
     /// Executes the action that is due, or else the run's next event. `None` if there is neither, or if the action is refused.
-    fn execute(&mut self, latest: &mut Occasion, draws: &mut Sequence) -> Option<Event> {
+    fn execute(&mut self, latest: &mut EventSignature, draws: &mut Sequence) -> Option<Event> {
         let Some(action) = self.due_action(draws) else {
-            let stepped = self.player.step(&[], &mut Observer { lookout: &mut self.lookout, latest });
+            let stepped = self.player.step(&[], &mut Observer { monitor: &mut self.monitor, latest });
             return if let Stepped::Event(event) = stepped { Some(event) } else { None };
         };
         let intervention = Intervention { at: self.player.moment(), n: self.next_number, action };
         if !self.allows(intervention.at.at_us, &intervention.action) {
             return None;
         }
-        let event = self.player.act(&intervention, &mut Observer { lookout: &mut self.lookout, latest }).ok()?;
+        let event = self.player.act(&intervention, &mut Observer { monitor: &mut self.monitor, latest }).ok()?;
         self.next_number = self.next_number.saturating_add(1);
         if let Action::Restart { node, empty: true } = intervention.action {
             self.wiped.push(node);

@@ -1,7 +1,7 @@
 //! The replay of one candidate plan, from the last checkpoint that it shares with the best finding.
 
 use super::super::finding::Finding;
-use super::super::goal::{Goal, Lookout, Reached};
+use super::super::goal::{Goal, GoalMonitor, Reached};
 use super::super::origin::Origin;
 use crate::sim::plan::Plan;
 use crate::systems;
@@ -16,17 +16,17 @@ const CHECKPOINTS_MAX: u64 = 48;
 #[derive(Clone)]
 pub(super) struct Checkpoint {
     pub(super) player: Player,
-    lookout: Lookout,
+    monitor: GoalMonitor,
 }
 
 impl Checkpoint {
     pub(super) fn at(origin: &Origin) -> Checkpoint {
-        Checkpoint { player: origin.player.clone(), lookout: origin.lookout.clone() }
+        Checkpoint { player: origin.player.clone(), monitor: origin.monitor.clone() }
     }
 
     /// The run of a plan before its first event; `None` if the plan is invalid.
     pub(super) fn start(plan: &Plan, goal: &Goal) -> Option<Checkpoint> {
-        Some(Checkpoint { player: Player::new(systems::open(plan).ok()?), lookout: Lookout::new(goal) })
+        Some(Checkpoint { player: Player::new(systems::open(plan).ok()?), monitor: GoalMonitor::new(goal) })
     }
 }
 
@@ -82,15 +82,15 @@ impl Attempt {
 
     /// Replays one slice, looking for a violation of `property` or else for the origin's condition.
     pub(super) fn advance(&mut self, origin: &Origin, property: Option<&str>) -> Verdict {
-        let (Checkpoint { player, lookout }, script) = (&mut self.now, &self.plan.interventions);
+        let (Checkpoint { player, monitor }, script) = (&mut self.now, &self.plan.interventions);
         for _ in 0..STEPS_PER_SLICE {
             if player.position() >= self.limit.position || player.next_us(script).is_none_or(|us| us > self.limit.at_us) {
                 return Verdict::Missed;
             }
-            if let Stepped::Missed { .. } = player.step(script, lookout) {
+            if let Stepped::Missed { .. } = player.step(script, monitor) {
                 continue;
             }
-            if let Some(reached) = wanted(lookout, player, property).filter(|_| player.moment() > origin.player.moment()) {
+            if let Some(reached) = wanted(monitor, player, property).filter(|_| player.moment() > origin.player.moment()) {
                 return Verdict::Reached(reached);
             }
         }
@@ -116,8 +116,8 @@ impl Attempt {
 }
 
 /// The goal, if the last event has reached it. One event may violate several properties.
-fn wanted(lookout: &mut Lookout, player: &Player, property: Option<&str>) -> Option<Reached> {
-    std::iter::from_fn(|| lookout.look(player.run())).find(|reached| match reached {
+fn wanted(monitor: &mut GoalMonitor, player: &Player, property: Option<&str>) -> Option<Reached> {
+    std::iter::from_fn(|| monitor.look(player.run())).find(|reached| match reached {
         Reached::Violation(id) => Some(*id) == property,
         Reached::Condition => true,
     })

@@ -192,8 +192,8 @@ impl Minimizer {
 
     /// The replay of a candidate; `None` if it cannot run, or if it leaves the assumptions of the property.
     fn attempt_of(&self, plan: Plan) -> Option<Attempt> {
-        let is_excused = |property: &str| !is_promised(&plan, property) && is_promised(&self.best.plan, property);
-        if self.best.property.as_deref().is_some_and(is_excused) {
+        let is_expected = |property: &str| !is_promised(&plan, property) && is_promised(&self.best.plan, property);
+        if self.best.property.as_deref().is_some_and(is_expected) {
             return None;
         }
         let mut shared = attempt::shared(&self.checkpoints, &self.best.plan, &plan).to_vec();

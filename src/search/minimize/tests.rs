@@ -1,6 +1,6 @@
 //! Checks the minimizer's results by replays from the start, which share no code with it.
 
-use super::super::goal::{Goal, Lookout};
+use super::super::goal::{Goal, GoalMonitor};
 use super::*;
 use crate::base::NodeId;
 use crate::base::time::SECOND;
@@ -14,10 +14,10 @@ use crate::timeline::predicate::{Count, Predicate};
 
 /// The finding of a plan, if it reaches the goal by this time.
 fn replay(plan: &Plan, goal: &Goal, until_us: u64) -> Option<Finding> {
-    let (mut player, mut lookout) = (Player::new(systems::open(plan).ok()?), Lookout::new(goal));
+    let (mut player, mut monitor) = (Player::new(systems::open(plan).ok()?), GoalMonitor::new(goal));
     while player.next_us(&plan.interventions).is_some_and(|next_us| next_us <= until_us) {
-        player.step(&plan.interventions, &mut lookout);
-        if let Some(reached) = lookout.look(player.run()) {
+        player.step(&plan.interventions, &mut monitor);
+        if let Some(reached) = monitor.look(player.run()) {
             return Some(Finding::new(plan.clone(), 0, &player, reached));
         }
     }

@@ -15,7 +15,7 @@ mod symmetry_tests;
 
 use super::breadth::Model;
 use super::finding::Finding;
-use super::goal::{Goal, Lookout, Reached};
+use super::goal::{Goal, GoalMonitor, Reached};
 use super::origin::Origin;
 use crate::base::ids::PlaceKind;
 use crate::base::{Encoder, EventId, NodeId};
@@ -79,7 +79,7 @@ pub(crate) struct Continuations {
 #[derive(Clone, Debug)]
 pub(crate) struct State {
     player: Player,
-    lookout: Lookout,
+    monitor: GoalMonitor,
     reached: Option<Reached>,
     /// The server that must crash next, because its writes are pending.
     doomed: Option<NodeId>,
@@ -113,7 +113,7 @@ impl Continuations {
         check(&origin)?;
         let mut start = State {
             player: origin.player.clone(),
-            lookout: origin.lookout.clone(),
+            monitor: origin.monitor.clone(),
             reached: None,
             doomed: None,
             withheld: withheld(&origin),
@@ -266,12 +266,12 @@ impl Model for Continuations {
 
     fn fingerprint(&self, state: &State) -> u64 {
         let (run, mut to) = (state.player.run(), Encoder::new());
-        let marks = state.lookout.node_marks(run);
+        let marks = state.monitor.node_marks(run);
         let world = run.fingerprint_up_to(&equally_marked(&self.interchangeable, &marks));
         to.put(&(world.0, state.crashes_left, state.losses_left));
         to.put(&(&marks, &state.withheld));
         to.put(&(state.reached.is_some(), state.doomed.is_some(), state.may_request));
-        state.lookout.encode_state(run, &mut to);
+        state.monitor.encode_state(run, &mut to);
         to.fingerprint().0 as u64
     }
 
@@ -285,7 +285,7 @@ impl State {
     fn wait_for(&mut self, step: &Step) {
         let (Step::Item(_, at_us) | Step::CutOff(_, at_us)) = *step else { return };
         while self.reached.is_none() && self.player.next_us(&[]).is_some_and(|next_us| next_us < at_us) {
-            self.player.step(&[], &mut self.lookout);
+            self.player.step(&[], &mut self.monitor);
             self.look();
         }
         if self.reached.is_none() {
@@ -339,7 +339,7 @@ impl State {
 
     fn intervene(&mut self, action: Action) -> Option<Event> {
         let intervention = Intervention { at: self.player.moment(), n: self.next_number, action };
-        let event = self.player.act(&intervention, &mut self.lookout).ok()?;
+        let event = self.player.act(&intervention, &mut self.monitor).ok()?;
         self.next_number += 1;
         if let Some(script) = &mut self.script {
             script.push(intervention);
@@ -348,7 +348,7 @@ impl State {
     }
 
     fn look(&mut self) {
-        self.reached = self.lookout.look(self.player.run());
+        self.reached = self.monitor.look(self.player.run());
     }
 }
 

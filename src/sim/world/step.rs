@@ -8,7 +8,7 @@ use crate::sim::disk::{Disk, Pending};
 use crate::sim::kernel::{self, Envelope, EventPlace, Item, Process};
 use crate::sim::plan::Refusal;
 use crate::sim::trace::{Event, EventKind, Loss, Sink};
-use crate::sim::traitor::{Conduct, Face};
+use crate::sim::traitor::{Behavior, Face};
 
 impl<D: Deployment> World<D> {
     /// Lets time pass, at most until the next item is due.
@@ -76,7 +76,7 @@ impl<D: Deployment> World<D> {
         self.report(&event, &message, sink);
         if self.is_for_second_face(&flight) {
             self.handle_as_second_face(to, Input::Message { from, message }, event.id, sink);
-        } else if self.traitor(to).is_some_and(|traitor| traitor.conduct == Conduct::Write) {
+        } else if self.traitor(to).is_some_and(|traitor| traitor.behavior == Behavior::Write) {
             self.handle(to, Input::Message { from, message: message.clone() }, event.id, sink);
             self.draft_follow_up(to, &message, event.id, sink);
         } else {

@@ -19,11 +19,12 @@ use crate::judge::Model;
 use crate::node::{Message as _, TimerName};
 use crate::sim::plan::{KEPT_BEHAVIOUR, Plan};
 use crate::sim::traitor::{Lie, LieKind};
-use crate::systems::pbft::core::shared::node::Timer;
-use crate::systems::pbft::core::shared::notes as shared_notes;
-use crate::systems::pbft::core::shared::signature::Statement;
-use crate::systems::pbft::frame::{self, Presented, Replicas};
-use crate::systems::pbft::{checks, show};
+use crate::systems::byzantine::core::node::Timer;
+use crate::systems::byzantine::core::notes as shared_notes;
+use crate::systems::byzantine::core::signature::Statement;
+use crate::systems::byzantine::deployment::{self, ProtocolAdapter, Replicas};
+use crate::systems::byzantine::{checks, show};
+use crate::systems::replicated::requests;
 use crate::systems::{Category, Entry, live, raft};
 use std::sync::OnceLock;
 
@@ -38,7 +39,7 @@ pub static ENTRY: Entry = Entry {
     shelf: Category { id: "byzantine", broken_rules: true },
     template: "hotstuff/three-blocks",
     usual_verb: "put",
-    numbers: raft::requests::NUMBERS,
+    numbers: requests::NUMBERS,
     ..Entry::new("hotstuff", Replica::info, live::<HotStuff>)
 };
 
@@ -79,7 +80,7 @@ fn role(replica: &Replica) -> RoleView {
 }
 
 #[allow(private_interfaces)] // The trait cannot be named outside the crate.
-impl Presented for Replica {
+impl ProtocolAdapter for Replica {
     const LIES: &[Lie] = &[
         Lie { id: "equivocate", kind: LieKind::Equivocation },
         Lie { id: "wrong-reply", kind: LieKind::Behavior },
@@ -101,7 +102,7 @@ impl Presented for Replica {
             settings: settings::catalog(SETTINGS),
             scopes: &[],
             choices: &[],
-            verbs: raft::requests::VERBS,
+            verbs: requests::VERBS,
             views: &["blocks", "cluster", "space-time", "history"],
             promises: Promises { survives_damaged_disks: true, ..Promises::default() },
             notes: Vec::leak([core::notes::ALL, shared_notes::ALL].concat()),
@@ -112,10 +113,10 @@ impl Presented for Replica {
 
     fn config(plan: &Plan) -> Result<Config, OpenError> {
         let Settings { shared, views_per_leader } = settings::config(SETTINGS, plan);
-        Ok(Config { group: frame::group(plan, shared)?, rules: Rules::named(&plan.mutants), views_per_leader })
+        Ok(Config { group: deployment::group(plan, shared)?, rules: Rules::named(&plan.mutants), views_per_leader })
     }
 
-    fn portray(&self, detail: Detail) -> NodeDisplay {
+    fn display(&self, detail: Detail) -> NodeDisplay {
         let mut fields = Vec::new();
         if detail == Detail::Whole {
             fields.push(field("hotstuff.field.leader", FieldValue::Node(Some(self.leader()))));

@@ -37,7 +37,7 @@ pub(super) fn role(server: &Server) -> RoleView {
     }
 }
 
-pub(super) fn portray(world: &World<Own>, node: NodeId) -> NodeDisplay {
+pub(super) fn display(world: &World<Own>, node: NodeId) -> NodeDisplay {
     let (role, epoch) = match world.core(node) {
         Node::Server(server) => (role(server), server.term()),
         Node::Service(_) => (SERVICE, None),

@@ -46,7 +46,7 @@ pub static ENTRY: Entry = Entry {
     shelf: Category { id: "paxos", broken_rules: true },
     template: "paxos/one-value",
     usual_verb: "put",
-    numbers: raft::requests::NUMBERS,
+    numbers: super::replicated::requests::NUMBERS,
     ..Entry::new("paxos", info, live::<Paxos>)
 };
 

@@ -6,7 +6,8 @@ use crate::base::NodeId;
 use crate::base::random::Sequence;
 use crate::contract::keys;
 use crate::sim::plan::{Cluster, Generator, Operation};
-use crate::systems::raft;
+use crate::systems::raft::core as raft;
+use crate::systems::replicated::requests;
 use crate::systems::replicated::text::{answer_text, op_text};
 
 const PROPOSE: &str = "propose";
@@ -16,11 +17,11 @@ pub(super) const CITIES: [&str; 6] = ["Paris", "Oslo", "Lima", "Madrid", "Dublin
 
 /// The verbs of both modes.
 pub(super) fn all_verbs() -> Vec<&'static str> {
-    [&[PROPOSE], raft::requests::VERBS].concat()
+    [&[PROPOSE], requests::VERBS].concat()
 }
 
 pub(super) fn verbs(config: &Config) -> &'static [&'static str] {
-    if config.is_single() { &[PROPOSE] } else { raft::requests::VERBS }
+    if config.is_single() { &[PROPOSE] } else { requests::VERBS }
 }
 
 fn cluster(config: &Config) -> Cluster {
@@ -30,7 +31,7 @@ fn cluster(config: &Config) -> Cluster {
 /// Each proposer wants its own city.
 pub(super) fn generate(config: &Config, generator: &Generator, client: NodeId, n: u32, draws: &mut Sequence) -> Request {
     if !config.is_single() {
-        return Request::Operation(raft::requests::generate(cluster(config), generator, client, n, draws));
+        return Request::Operation(raft::Request::new(requests::generate(cluster(config), generator, client, n, draws)));
     }
     let city = CITIES[usize::from(client.0 - config.servers()) % CITIES.len()];
     Request::Propose(keys::word(city).unwrap_or_default())
@@ -38,7 +39,10 @@ pub(super) fn generate(config: &Config, generator: &Generator, client: NodeId, n
 
 pub(super) fn parse(config: &Config, operation: &Operation) -> Result<Request, String> {
     match (config.is_single(), operation.verb == PROPOSE) {
-        (false, false) => raft::requests::parse(cluster(config), operation).map(Request::Operation),
+        (false, false) => {
+            let op = requests::parse(cluster(config), operation)?;
+            Ok(Request::Operation(raft::Request::with_target(op, operation.target)))
+        }
         (false, true) => Err("propose needs the setting mode = single".to_owned()),
         (true, false) => Err(format!("{} needs the setting mode = multi", operation.verb)),
         (true, true) if !operation.args.is_empty() => Err("propose takes one word and no number".to_owned()),

@@ -1,13 +1,7 @@
-//! PBFT: a key-value store whose replicas agree although some of them lie. HotStuff shares its frame, clients and checks.
+//! PBFT: a key-value store whose replicas agree although some of them lie.
 
-#[allow(unreachable_pub)]
-pub(crate) mod checks;
 #[allow(unreachable_pub, private_interfaces, private_bounds)] // The traits expose its types, which stay opaque.
 pub(crate) mod core;
-#[allow(unreachable_pub, private_interfaces)]
-pub(crate) mod frame;
-pub(crate) mod show;
-mod tolerance;
 mod views;
 mod written;
 
@@ -15,9 +9,6 @@ use self::core::config::{Config, Settings};
 use self::core::message::{Message, Record};
 use self::core::replica::Replica;
 use self::core::rules::{MUTANTS, Rules};
-use self::core::shared::node::Timer;
-use self::core::shared::signature::Statement;
-use self::frame::{Presented, Replicas};
 use crate::base::NodeId;
 use crate::contract::corrections::Correction;
 use crate::contract::inspect::{Detail, Field, FieldKind, FieldValue, Fill, Mutant, RoleView, SystemInfo, field, int};
@@ -30,6 +21,12 @@ use crate::node::{Message as _, TimerName};
 use crate::sim::World;
 use crate::sim::plan::{Action, KEPT_BEHAVIOUR, Plan};
 use crate::sim::traitor::{Lie, LieKind, TraitorAct};
+use crate::systems::byzantine::core::node::Timer;
+use crate::systems::byzantine::core::notes as shared_notes;
+use crate::systems::byzantine::core::signature::Statement;
+use crate::systems::byzantine::deployment::{self, ProtocolAdapter, Replicas};
+use crate::systems::byzantine::{checks, show};
+use crate::systems::replicated::requests;
 use crate::systems::{Category, Entry, live, raft};
 use std::sync::OnceLock;
 
@@ -47,7 +44,7 @@ pub static ENTRY: Entry = Entry {
     shelf: Category { id: "byzantine", broken_rules: true },
     template: "pbft/silent-primary",
     usual_verb: "put",
-    numbers: raft::requests::NUMBERS,
+    numbers: requests::NUMBERS,
     ..Entry::new("pbft", Replica::info, live::<Pbft>)
 };
 
@@ -81,7 +78,7 @@ const FIELDS: &[(&str, FieldKind)] =
     &[("pbft.field.primary", FieldKind::Node), ("pbft.field.prepared", FieldKind::Int), ("pbft.field.stable", FieldKind::Int)];
 
 #[allow(private_interfaces)] // The trait cannot be named outside the crate.
-impl Presented for Replica {
+impl ProtocolAdapter for Replica {
     const LIES: &[Lie] = &[
         Lie { id: "equivocate", kind: LieKind::Equivocation },
         Lie { id: "wrong-reply", kind: LieKind::Behavior },
@@ -105,10 +102,10 @@ impl Presented for Replica {
             settings: settings::catalog(SETTINGS),
             scopes: &[],
             choices: &[],
-            verbs: raft::requests::VERBS,
+            verbs: requests::VERBS,
             views: &["replicas", "numbers", "cluster", "space-time", "history"],
             promises: Promises { survives_damaged_disks: true, ..Promises::default() },
-            notes: Vec::leak([core::notes::ALL, core::shared::notes::ALL].concat()),
+            notes: Vec::leak([core::notes::ALL, shared_notes::ALL].concat()),
             roles: &[PRIMARY, BACKUP, CHANGING, show::RETIRED, raft::show::CLIENT],
             fields: Vec::leak([FIELDS, show::FIELDS, written::FIELDS].concat()),
         })
@@ -116,11 +113,11 @@ impl Presented for Replica {
 
     fn config(plan: &Plan) -> Result<Config, OpenError> {
         let Settings { shared, checkpoint_period, in_flight } = settings::config(SETTINGS, plan);
-        let (group, rules) = (frame::group(plan, shared)?, Rules::named(&plan.mutants));
+        let (group, rules) = (deployment::group(plan, shared)?, Rules::named(&plan.mutants));
         Ok(Config { group, rules, checkpoint_period, in_flight, follows_up: !plan.predates(3) })
     }
 
-    fn portray(&self, detail: Detail) -> NodeDisplay {
+    fn display(&self, detail: Detail) -> NodeDisplay {
         let role = match (self.is_changing, self.is_primary()) {
             (true, _) => CHANGING,
             (_, true) => PRIMARY,

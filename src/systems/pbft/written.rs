@@ -6,7 +6,7 @@ use crate::base::NodeId;
 use crate::contract::inspect::{Field, FieldKind, FieldValue, field};
 use crate::contract::keys;
 use crate::sim::World;
-use crate::sim::traitor::Conduct;
+use crate::sim::traitor::Behavior;
 
 const PROPOSAL: &str = "pbft.field.told-proposal";
 const COMMIT: &str = "pbft.field.told-commit";
@@ -23,7 +23,7 @@ pub(super) const FIELDS: &[(&str, FieldKind)] =
 /// The latest PRE-PREPARE and COMMIT for an honest replica from the first traitor that writes, or wrote, by hand.
 pub(super) fn fields(world: &World<Pbft>, node: NodeId) -> Vec<Field> {
     let mut traitors = world.deployment().config.group.ids().filter_map(|id| world.traitor(id));
-    let writer = traitors.find(|traitor| traitor.conduct == Conduct::Write || !traitor.sent.is_empty());
+    let writer = traitors.find(|traitor| traitor.behavior == Behavior::Write || !traitor.sent.is_empty());
     let Some(writer) = writer.filter(|_| !world.is_traitor(node) && !world.plan().cluster.is_client(node)) else {
         return Vec::new();
     };

@@ -9,14 +9,12 @@ mod log_view;
 pub(super) mod majorities;
 mod members;
 mod remarks;
-pub(super) mod requests;
 mod requirements;
 pub(super) mod show;
 pub(super) mod stored;
 pub(super) mod tolerance;
 mod views;
 
-use self::requests::VERBS;
 use self::show::{CLIENT, CLIENT_AND_STORE_FIELDS, SERVER_FIELDS, SERVER_ROLES};
 use crate::base::random::Sequence;
 use crate::base::{NodeId, OpId};
@@ -43,6 +41,7 @@ use crate::systems::raft::core::{
 use crate::systems::replicated::calls;
 use crate::systems::replicated::machine::{self, ApplyResult};
 use crate::systems::replicated::quorum::NodeSet;
+use crate::systems::replicated::requests::{self, VERBS};
 use crate::systems::replicated::text::{answer_text, op_text};
 use crate::systems::{Category, Entry, live};
 use std::sync::{Arc, OnceLock};
@@ -108,11 +107,11 @@ impl Deployment for Raft {
     }
 
     fn generate(&self, generator: &Generator, client: NodeId, n: u32, draws: &mut Sequence) -> Request {
-        requests::generate(self.cluster, generator, client, n, draws)
+        Request::new(requests::generate(self.cluster, generator, client, n, draws))
     }
 
     fn parse(&self, operation: &Operation) -> Result<Request, String> {
-        requests::parse(self.cluster, operation)
+        Ok(Request::with_target(requests::parse(self.cluster, operation)?, operation.target))
     }
 
     fn parse_action(&self, operation: &Operation) -> Result<Request, String> {

@@ -9,4 +9,5 @@ pub mod log_grid;
 pub mod machine;
 pub(crate) mod majorities;
 pub mod quorum;
+pub(super) mod requests;
 pub(crate) mod text;

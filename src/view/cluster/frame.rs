@@ -3,10 +3,10 @@
 use super::votes::Election;
 use super::{ClusterInput, FEW};
 use crate::base::NodeId;
+use crate::contract::byzantine::TraitorView;
 use crate::contract::inspect::{Fill, NodeView};
 use crate::contract::members::Members;
 use crate::contract::run::Run;
-use crate::contract::treason::TraitorView;
 use crate::drawing::actors::Actors;
 use crate::drawing::arrangement::{Arrangement, Notes, Panel, Subject};
 use crate::drawing::frame::ViewFrame;
@@ -138,11 +138,11 @@ impl<'a> Frame<'a> {
         usize::from(self.cluster().servers) > FEW
     }
 
-    /// Whether a node, with what belongs to it, is in view.
+    /// Whether a node, with what belongs to it, is in view. A hidden node has no size.
     pub(super) fn sees(&self, Placement { center, radius }: &Placement) -> bool {
         let around = radius + 56.0;
         let in_view = |at: f64, extent: f64| at >= -around && at <= extent + around;
-        in_view(center.x, self.options.width) && in_view(center.y, self.options.height)
+        *radius > 0.0 && in_view(center.x, self.options.width) && in_view(center.y, self.options.height)
     }
 
     pub(super) fn is_selected(&self, object: Selectable) -> bool {

@@ -2,14 +2,14 @@
 
 use super::frame::Frame;
 use crate::base::NodeId;
+use crate::contract::byzantine::TraitorView;
 use crate::contract::inspect::{NodeStatus, NodeView};
-use crate::contract::treason::TraitorView;
 use crate::drawing::geometry::Point;
 use crate::drawing::layout::Placement;
 use crate::drawing::scene::{Role, Shape};
 use crate::drawing::selectable::Selectable;
 use crate::drawing::sheet::Sheet;
-use crate::sim::traitor::Conduct;
+use crate::sim::traitor::Behavior;
 use crate::view::rows::RowContext;
 use crate::words;
 
@@ -23,7 +23,7 @@ pub(super) fn face_hue(face: u8) -> Role {
 
 /// The side of a traitor on which each face is, toward the servers that hear it: -1 for the left, 1 for the right.
 pub(super) fn face_sides(frame: &Frame<'_>, traitor: NodeId) -> [f64; 2] {
-    let Some(Conduct::Split(audience)) = frame.traitor(traitor).map(|traitor| &traitor.conduct) else { return [-1.0, 1.0] };
+    let Some(Behavior::Split(audience)) = frame.traitor(traitor).map(|traitor| &traitor.conduct) else { return [-1.0, 1.0] };
     let x = |node: &NodeId| frame.placements[node.index()].center.x;
     let offset: f64 = audience.iter().filter(|node| node.0 < frame.cluster().servers).map(|node| x(node) - x(&traitor)).sum();
     if offset < -1.0 { [1.0, -1.0] } else { [-1.0, 1.0] }
@@ -32,7 +32,7 @@ pub(super) fn face_sides(frame: &Frame<'_>, traitor: NodeId) -> [f64; 2] {
 /// Draws two faces, which show on both sides of the traitor's disc.
 pub(super) fn draw_faces(shapes: &mut Vec<Shape>, frame: &Frame<'_>, traitor: &TraitorView) {
     let Placement { center, radius } = frame.placements[traitor.node.index()];
-    if matches!(traitor.conduct, Conduct::Split(_)) {
+    if matches!(traitor.conduct, Behavior::Split(_)) {
         for (face, side) in (1..).zip(face_sides(frame, traitor.node)) {
             shapes.push(Shape::circle(center.by(side * (radius * 0.4).min(14.0), 0.0), radius).filled(face_hue(face)));
         }
@@ -43,7 +43,7 @@ pub(super) fn draw_faces(shapes: &mut Vec<Shape>, frame: &Frame<'_>, traitor: &T
 pub(super) fn draw_pill(shapes: &mut Vec<Shape>, frame: &Frame<'_>, node: &NodeView, placement: Placement) {
     let lang = frame.options.lang;
     let (wordings, face) = match (frame.traitor(node.id), heard_face(frame, node.id)) {
-        (Some(traitor), _) if matches!(traitor.conduct, Conduct::Split(_)) => (
+        (Some(traitor), _) if matches!(traitor.conduct, Behavior::Split(_)) => (
             ["traitor.pill.split", "traitor.pill.split.short", "traitor.pill"]
                 .map(|key| words::word(lang, key).to_owned())
                 .into(),
@@ -95,7 +95,7 @@ pub(super) fn reserve_pills(sheet: &mut Sheet, frame: &Frame<'_>, nodes: &[&Node
 pub(super) fn label(frame: &Frame<'_>, node: NodeId) -> Option<String> {
     let (lang, names) = (frame.options.lang, frame.names);
     if let Some(traitor) = frame.traitor(node) {
-        return Some(RowContext { lang, names }.conduct(traitor));
+        return Some(RowContext { lang, names }.behavior_sentence(traitor));
     }
     let (traitor, face) = heard_face(frame, node)?;
     let traitor = words::node_name(lang, traitor, names.nodes);
@@ -105,7 +105,7 @@ pub(super) fn label(frame: &Frame<'_>, node: NodeId) -> Option<String> {
 /// A traitor with two faces, and the face (1 or 2) that a node hears. Of several such traitors, the one that is pointed at.
 pub(super) fn heard_face(frame: &Frame<'_>, node: NodeId) -> Option<(NodeId, u8)> {
     let mut split = frame.traitors.iter().filter_map(|traitor| match &traitor.conduct {
-        Conduct::Split(audience) => Some((traitor.node, 1 + u8::from(audience.contains(&node)))),
+        Behavior::Split(audience) => Some((traitor.node, 1 + u8::from(audience.contains(&node)))),
         _ => None,
     });
     let pointed = split.clone().find(|(traitor, _)| frame.is_highlighted(Selectable::Node(*traitor)));

@@ -77,7 +77,7 @@ pub fn cards(lang: Lang) -> Vec<Card> {
 /// A category of the catalog.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Shelf"))]
-pub struct ShelfRow {
+pub struct CategoryRow {
     /// The category's id, as used in URLs.
     pub id: &'static str,
     /// The display name.
@@ -87,8 +87,8 @@ pub struct ShelfRow {
 }
 
 /// The categories of all systems, in catalog order.
-pub fn shelves(lang: Lang) -> Vec<ShelfRow> {
-    let mut rows: Vec<ShelfRow> = Vec::new();
+pub fn shelves(lang: Lang) -> Vec<CategoryRow> {
+    let mut rows: Vec<CategoryRow> = Vec::new();
     for Category { id, .. } in SYSTEMS.iter().map(|entry| entry.shelf) {
         if rows.iter().any(|row| row.id == id) {
             continue;
@@ -102,7 +102,7 @@ pub fn shelves(lang: Lang) -> Vec<ShelfRow> {
         let mut scenarios: Vec<_> = library::all().iter().filter(belongs_here).collect();
         sorted::sort_by_key(&mut scenarios, |scenario| (scenario.lesson.unwrap_or(u32::MAX), scenario.plan.mutants.len()));
         let name = words::name(lang, &format!("shelf.{id}"), id);
-        rows.push(ShelfRow { id, name, scenarios: scenarios.into_iter().map(|scenario| &*scenario.id).collect() });
+        rows.push(CategoryRow { id, name, scenarios: scenarios.into_iter().map(|scenario| &*scenario.id).collect() });
     }
     rows
 }

@@ -39,3 +39,5 @@ pub struct RowContext {
     /// The names of this run.
     pub names: Names,
 }
+
+released_names!(rows);

@@ -1,10 +1,10 @@
-//! Rows for traitors: the lies on offer, each traitor's conduct and conviction, and the choices of a turn.
+//! Rows for traitors: the lies on offer, each traitor's behavior and proof of misbehavior, and the choices of a turn.
 
 use super::{FieldRow, RowContext};
 use crate::base::{EventId, NodeId};
+use crate::contract::byzantine::{Choice, SignedMessage, TraitorView};
 use crate::contract::inspect::NodeView;
-use crate::contract::treason::{Choice, Testimony, TraitorView};
-use crate::sim::traitor::{Conduct, Lie, LieKind, SILENT, TRUTH, all_lies};
+use crate::sim::traitor::{Behavior, Lie, LieKind, SILENT, TRUTH, all_lies};
 use crate::words::{self, render};
 use serde::Serialize;
 
@@ -39,13 +39,13 @@ pub struct TraitorRow {
     pub lie: Option<&'static str>,
     /// The nodes that talk to the second face, or those that hear the standing lie; then an empty list means all.
     pub audience: Vec<NodeId>,
-    /// The conduct in a sentence.
+    /// The behavior in a sentence.
     pub spoken: String,
     /// The role and protocol state of the second face.
     pub second_face: Option<Vec<FieldRow>>,
     /// Two signed messages that contradict each other, if honest nodes have received such a pair.
-    pub conviction: Option<Vec<TestimonyRow>>,
-    /// A sentence that says whether there is a conviction.
+    pub conviction: Option<Vec<SignedMessageRow>>,
+    /// A sentence that says whether there is a proof of misbehavior.
     pub verdict: String,
 }
 
@@ -53,7 +53,7 @@ pub struct TraitorRow {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Testimony"))]
 #[non_exhaustive]
-pub struct TestimonyRow {
+pub struct SignedMessageRow {
     /// The subject of the message.
     pub about: String,
     /// The value that it asserts, such as `A`. It may be empty.
@@ -133,11 +133,11 @@ impl RowContext {
     /// The row of a traitor. `position` finds the index of an event.
     pub(crate) fn traitor(&self, traitor: &TraitorView, position: &dyn Fn(EventId) -> Option<u64>) -> TraitorRow {
         let (conduct, lie, audience) = match &traitor.conduct {
-            Conduct::Behave { lie, to } => ("behave", Some(*lie), to.clone()),
-            Conduct::Split(audience) => ("split", None, audience.clone()),
-            Conduct::Write => ("write", None, Vec::new()),
+            Behavior::Behave { lie, to } => ("behave", Some(*lie), to.clone()),
+            Behavior::Split(audience) => ("split", None, audience.clone()),
+            Behavior::Write => ("write", None, Vec::new()),
         };
-        let testimony = |Testimony { claim, to, event, at_us }: &Testimony| TestimonyRow {
+        let message_row = |SignedMessage { claim, to, event, at_us }: &SignedMessage| SignedMessageRow {
             about: words::sentence(self.lang, &claim.about, Some(traitor.node), &self.names),
             label: claim.label.clone(),
             hue: claim.hue.map(palette_hue),
@@ -152,23 +152,23 @@ impl RowContext {
             conduct,
             lie,
             audience,
-            spoken: self.conduct(traitor),
+            spoken: self.behavior_sentence(traitor),
             second_face: traitor.second_face.as_ref().map(|face| self.face(face)),
-            conviction: traitor.conviction.as_ref().map(|conviction| conviction.messages.iter().map(testimony).collect()),
+            conviction: traitor.conviction.as_ref().map(|conviction| conviction.messages.iter().map(message_row).collect()),
             verdict: words::format_sentence(self.lang, &words::own_key(self.names.system, verdict), &[("node", &name)]),
             name,
         }
     }
 
-    /// A traitor's conduct in a sentence.
-    pub(crate) fn conduct(&self, traitor: &TraitorView) -> String {
+    /// A traitor's behavior in a sentence.
+    pub(crate) fn behavior_sentence(&self, traitor: &TraitorView) -> String {
         let (key, lie, to) = match &traitor.conduct {
-            Conduct::Behave { lie: TRUTH, .. } => ("conduct.truth", TRUTH, &[][..]),
-            Conduct::Behave { lie: SILENT, to } if to.is_empty() => ("conduct.silent", SILENT, &[][..]),
-            Conduct::Behave { lie: SILENT, to } => ("conduct.silent-to", SILENT, &to[..]),
-            Conduct::Behave { lie, to } => (if to.is_empty() { "conduct.lie" } else { "conduct.lie-to" }, *lie, &to[..]),
-            Conduct::Split(to) => (if to.is_empty() { "conduct.split-alone" } else { "conduct.split" }, TRUTH, &to[..]),
-            Conduct::Write => ("conduct.write", TRUTH, &[][..]),
+            Behavior::Behave { lie: TRUTH, .. } => ("conduct.truth", TRUTH, &[][..]),
+            Behavior::Behave { lie: SILENT, to } if to.is_empty() => ("conduct.silent", SILENT, &[][..]),
+            Behavior::Behave { lie: SILENT, to } => ("conduct.silent-to", SILENT, &to[..]),
+            Behavior::Behave { lie, to } => (if to.is_empty() { "conduct.lie" } else { "conduct.lie-to" }, *lie, &to[..]),
+            Behavior::Split(to) => (if to.is_empty() { "conduct.split-alone" } else { "conduct.split" }, TRUTH, &to[..]),
+            Behavior::Write => ("conduct.write", TRUTH, &[][..]),
         };
         let (node, to) = (self.name_of(traitor.node), render::nodes(self.lang, to, self.names.nodes));
         words::format_sentence(self.lang, key, &[("node", &node), ("to", &to), ("about", &self.lie_text(lie, "about"))])

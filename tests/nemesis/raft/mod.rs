@@ -9,7 +9,7 @@ mod trial;
 pub(crate) use plan::outruns_lease;
 pub(crate) use progress::{is_blocked_by_damage, unsettled};
 
-use crate::excuses::excuse;
+use crate::expected::is_expected;
 use crate::play::Complaint;
 use crate::seeds::failing;
 use crate::{SEEDS, link, session, settings, swarm, variable};
@@ -99,8 +99,8 @@ fn a_run_replays_from_its_recorded_actions() {
     }
 }
 
-const STALE_LEASE: &str = "runs with a stale read, excused by clock rates beyond the lease's margin";
-const BLOCKED: &str = "runs without progress, excused by a damaged disk";
+const STALE_LEASE: &str = "runs with a stale read, expected with clock rates beyond the lease's margin";
+const BLOCKED: &str = "runs without progress, expected with a damaged disk";
 const UNDECIDED: &str = "runs with a verdict that is unknown";
 
 /// The result of one run.
@@ -120,7 +120,7 @@ fn play(plan: Plan) -> Outcome {
     for verdict in run.verdicts().into_iter().filter(|verdict| verdict.status != Status::Holds) {
         match verdict.witness.filter(|_| verdict.status == Status::Violated).map(|witness| witness.at_us) {
             None => counts.push((UNDECIDED, 1)),
-            Some(at_us) if excuse(run, &trial.plan, verdict.property, at_us, &[]) => counts.push((STALE_LEASE, 1)),
+            Some(at_us) if is_expected(run, &trial.plan, verdict.property, at_us, &[]) => counts.push((STALE_LEASE, 1)),
             Some(at_us) => complaints.push(Complaint {
                 kind: verdict.property,
                 is_violation: true,

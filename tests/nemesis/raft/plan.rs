@@ -80,7 +80,7 @@ fn workload(draws: &mut Sequence) -> Generator {
 }
 
 /// Whether reads rely on leases, and at some moment up to `until_us` one server's clock ran at less than `lease_percent` of
-/// another one's speed. A tolerance bounds each clock by itself, so it would excuse more runs.
+/// another one's speed. A tolerance bounds each clock by itself, so it would expect violations in more runs.
 pub(crate) fn outruns_lease(plan: &Plan, until_us: u64) -> bool {
     let percent = plan.setting("lease_percent").unwrap_or(Config::default().lease_percent.into());
     let mut speeds_ppm = vec![1_000_000; plan.cluster.servers.into()];

@@ -6,7 +6,7 @@ mod tests;
 
 use super::Continuations;
 use crate::sim::plan::{Action, DiskAct, Plan};
-use crate::sim::traitor::{Conduct, TraitorAct};
+use crate::sim::traitor::{Behavior, TraitorAct};
 use crate::words::{self, Lang};
 use own_run::Retraced;
 use serde::Serialize;
@@ -61,7 +61,7 @@ impl Continuations {
         let to_come = || plan.faults.iter().filter(|fault| fault.at_us >= run.now_us()).map(|fault| &fault.action);
         let actions = || plan.faults.iter().map(|fault| &fault.action).chain(plan.interventions.iter().map(|done| &done.action));
 
-        let has_drafts = run.traitors().iter().any(|traitor| traitor.conduct == Conduct::Write)
+        let has_drafts = run.traitors().iter().any(|traitor| traitor.conduct == Behavior::Write)
             || to_come().any(|action| matches!(action, Action::Traitor { act: TraitorAct::Write, .. }));
         let later_rules = actions().filter_map(|action| if let Action::Channel(rule) = action { Some(rule) } else { None });
         let duplicates = plan.network.default.duplicate_ppm > 0

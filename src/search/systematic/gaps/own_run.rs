@@ -6,7 +6,7 @@
 use crate::base::ids::PlaceKind;
 use crate::base::{EventId, Note};
 use crate::search::breadth::Model;
-use crate::search::goal::Lookout;
+use crate::search::goal::GoalMonitor;
 use crate::search::systematic::{Continuations, State, Step};
 use crate::sim::plan::Action;
 use crate::sim::trace::{Event, EventKind, Sink};
@@ -37,7 +37,7 @@ impl Continuations {
         let size = plan.cluster.nodes() + plan.faults.len() + plan.workload.operations.len();
         let steps_max = (WORK_MAX / size.saturating_mul(size).max(1)).min(STEPS_MAX);
         let (mut state, mut retraced) = (self.start(), Retraced::default());
-        let (mut player, mut seen) = (self.origin.player.clone(), Seen::new(&self.origin.lookout));
+        let (mut player, mut seen) = (self.origin.player.clone(), Seen::new(&self.origin.monitor));
         for _ in 0..EVENTS_MAX {
             if state.reached.is_some() {
                 break;
@@ -48,7 +48,7 @@ impl Continuations {
             } else if steps_max < STEPS_MAX {
                 retraced.has_strayed = true;
             }
-            if seen.lookout.look(player.run()).is_some() {
+            if seen.monitor.look(player.run()).is_some() {
                 retraced.misses_goal = state.reached.is_none();
                 break;
             }
@@ -72,7 +72,7 @@ impl Continuations {
             return item.place().kind() == PlaceKind::Disk;
         };
         state.wait_for(&steps[number]);
-        let mut seen = Seen::new(&state.lookout);
+        let mut seen = Seen::new(&state.monitor);
         let trial = state.player.run().boxed_clone().act(state.next_number, &Action::Choose(item), &mut seen);
         if !trial.is_ok_and(|own| own.kind == event.kind) || seen.content != content {
             return false;
@@ -82,15 +82,15 @@ impl Continuations {
     }
 }
 
-/// A lookout that also keeps what the latest event carried.
+/// A monitor that also keeps what the latest event carried.
 struct Seen {
-    lookout: Lookout,
+    monitor: GoalMonitor,
     content: Vec<u8>,
 }
 
 impl Seen {
-    fn new(lookout: &Lookout) -> Seen {
-        Seen { lookout: lookout.clone(), content: Vec::new() }
+    fn new(monitor: &GoalMonitor) -> Seen {
+        Seen { monitor: monitor.clone(), content: Vec::new() }
     }
 }
 
@@ -100,10 +100,10 @@ impl Sink for Seen {
     }
 
     fn event(&mut self, event: &Event) {
-        self.lookout.event(event);
+        self.monitor.event(event);
     }
 
     fn note(&mut self, note: &Note) {
-        self.lookout.note(note);
+        self.monitor.note(note);
     }
 }

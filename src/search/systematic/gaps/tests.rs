@@ -175,7 +175,7 @@ fn a_tested_field_stays_with_its_node() {
     let test = Test { field: "term".to_owned(), compare: Compare::Equal, with: Operand::Int(9) };
     let goal = Goal::Condition(Predicate::Nodes { of: Vec::new(), count: Count::AtLeast(1), tests: vec![test] });
     let model = model(&plan(ELECTION, 0, 0), 0, &goal, NO_CRASH);
-    let marks = |state: &State| state.lookout.node_marks(state.player.run());
+    let marks = |state: &State| state.monitor.node_marks(state.player.run());
     let before = marks(&model.start());
     let timeouts = successors(&model, &model.start());
     assert_eq!((timeouts.len(), model.interchangeable.len()), (3, 3));

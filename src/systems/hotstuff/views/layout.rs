@@ -5,9 +5,9 @@ use super::reasons::Reason;
 use crate::base::sorted;
 use crate::drawing::geometry::Area;
 use crate::drawing::layout::ViewOptions;
+use crate::systems::byzantine::checks::blocks::SeenBlock;
+use crate::systems::byzantine::core::signature::Signers;
 use crate::systems::hotstuff::core::block::{BlockId, genesis};
-use crate::systems::pbft::checks::blocks::SeenBlock;
-use crate::systems::pbft::core::shared::signature::Signers;
 use std::collections::BTreeSet;
 
 const MARGIN: f64 = 6.0;

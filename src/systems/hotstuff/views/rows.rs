@@ -11,10 +11,10 @@ use crate::drawing::label::{Label, fitting};
 use crate::drawing::scene::{Anchor, Dash, Role, Shape};
 use crate::drawing::selectable::Selectable;
 use crate::drawing::sheet::{Sheet, rounded};
+use crate::systems::byzantine::show::RETIRED;
 use crate::systems::hotstuff::core::block::BlockId;
 use crate::systems::hotstuff::core::replica::Replica;
 use crate::systems::hotstuff::{FOLLOWER, role};
-use crate::systems::pbft::show::RETIRED;
 use crate::words;
 
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -155,13 +155,13 @@ impl Row {
         };
         let is_notable = *role != FOLLOWER || *status != NodeStatus::Running;
         let muted = |text: &str| Label::new(text, 12.0, Role::Muted);
-        let treason = face.map(|n| frame.say("face", &[("n", &n.to_string())]));
-        let treason = treason.or(is_traitor.then(|| words::word(lang, "traitor.pill").to_owned()));
+        let traitor_label = face.map(|n| frame.say("face", &[("n", &n.to_string())]));
+        let traitor_label = traitor_label.or(is_traitor.then(|| words::word(lang, "traitor.pill").to_owned()));
         let sign = format!("{}{}", face.map(|n| n.to_string()).unwrap_or_default(), if is_notable { &sign } else { "" });
         // A follower's role gives way to everything else.
         let side = side.map(|side| words::side_letter(lang, side));
-        let state = (is_notable || treason.is_none() && side.is_none()).then_some(state);
-        let parts: Vec<String> = [treason, state, side].into_iter().flatten().collect();
+        let state = (is_notable || traitor_label.is_none() && side.is_none()).then_some(state);
+        let parts: Vec<String> = [traitor_label, state, side].into_iter().flatten().collect();
         let first = |count: usize| {
             let stacked = parts[1..count].iter().fold(muted(&parts[0]), |label, part| label.line(part, 12.0, Role::Muted));
             [stacked, muted(&parts[..count].join(", "))]

@@ -8,7 +8,7 @@
 //! would report a failure for a write that took effect. Rejections are not saved, so a crash erases them.
 
 use super::config::Config;
-use super::consensus::finder::Finder;
+use super::consensus::finder::LeaderFinder;
 use super::message::{Accepted, Message, Record, Timer};
 use super::notes;
 use super::role::Role;
@@ -86,7 +86,7 @@ pub struct Resource {
     checks: Vec<Check>,
     /// The sequencer of each key that was found valid last.
     valid: BTreeMap<u32, Sequencer>,
-    finder: Finder,
+    finder: LeaderFinder,
     /// What the timer is set to.
     armed: Option<u64>,
     observations: Vec<WriteEvent>,
@@ -120,7 +120,7 @@ impl Resource {
             started_us: 0,
             checks: Vec::new(),
             valid: BTreeMap::new(),
-            finder: Finder::new(config.resource(), config.nodes()),
+            finder: LeaderFinder::new(config.resource(), config.nodes()),
             armed: None,
             observations: Vec::new(),
             writing: VecDeque::new(),

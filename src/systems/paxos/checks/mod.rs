@@ -59,7 +59,7 @@ impl<D: Deployment<Node = Node>> AnyPaxos for D {}
 pub struct Checks {
     config: Arc<Config>,
     events_seen: EventsSeen,
-    /// The number of the history's returns that were read.
+    /// The number of completed operations that the checks have already seen.
     returns: usize,
     requested: Requested,
     pub(crate) promises: Promises,
@@ -71,14 +71,14 @@ pub struct Checks {
 }
 
 /// The event that is being checked, and the place for its violations.
-struct Finder<'a> {
+struct ViolationSink<'a> {
     event: &'a Event,
     node: NodeId,
     is_single: bool,
     violations: &'a mut Violations,
 }
 
-impl Finder<'_> {
+impl ViolationSink<'_> {
     /// A note whose first argument is the event's time.
     fn note<const K: usize>(&self, kind: &'static NoteKind, rest: [u64; K]) -> Note {
         debug_assert_eq!(K + 1, kind.args.len(), "{}", kind.key);
@@ -118,12 +118,12 @@ impl Checks {
     fn node_step(&mut self, node: NodeId, event: &Event, world: &World<impl AnyPaxos>) -> bool {
         let Checks { promises, votes, ballots, prefixes, requested, violations, .. } = self;
         let (host, is_single) = (&world.hosts()[node.index()], self.config.is_single());
-        let finder = &mut Finder { event, node, is_single, violations };
+        let sink = &mut ViolationSink { event, node, is_single, violations };
         if let Some(acceptor) = host.core.acceptor().filter(|_| event.kind == EventKind::Started) {
             let (is_wiped, (_, damaged, _)) = (event.detail == EMPTY_DISK, host.disk.counts());
-            promises.restart(acceptor, is_wiped || damaged > 0, finder);
+            promises.restart(acceptor, is_wiped || damaged > 0, sink);
             if acceptor.is_voter {
-                votes.check_kept(acceptor, finder);
+                votes.check_kept(acceptor, sink);
             }
             prefixes.restart(node);
         }
@@ -133,14 +133,14 @@ impl Checks {
         let is_saved =
             |observation: &&Observation| matches!(observation, Observation::Promised { .. } | Observation::Voted { .. });
         for observation in host.core.observed.iter().filter(is_saved) {
-            promises.push(*observation, host.disk.next_write(), finder);
+            promises.push(*observation, host.disk.next_write(), sink);
         }
         while let Some(saved) = promises.pop_saved(node, host.disk.first_pending(), event.id) {
             if let Observation::Voted { ballot, proposal } = saved
-                && votes.vote(ballot, proposal, promises, finder)
+                && votes.vote(ballot, proposal, promises, sink)
                 && !requested.contains(proposal.value)
             {
-                finder.report(PropertyId::Validity, finder.note(&notes::NOT_REQUESTED, [ballot]), &[]);
+                sink.report(PropertyId::Validity, sink.note(&notes::NOT_REQUESTED, [ballot]), &[]);
             }
             if is_single {
                 ballots.save(node, saved, promises.highest(node), event.id);
@@ -150,9 +150,9 @@ impl Checks {
         for observation in host.core.observed.iter().filter(|observation| !is_saved(observation)) {
             match *observation {
                 Observation::Began { .. } => began = true,
-                Observation::Proposed { ballot, proposal, .. } => votes.propose(ballot, proposal, promises, finder),
-                Observation::Learned(proposal) => votes.check_learned(proposal, finder),
-                Observation::Executed(proposal) => prefixes.execute(proposal, finder),
+                Observation::Proposed { ballot, proposal, .. } => votes.propose(ballot, proposal, promises, sink),
+                Observation::Learned(proposal) => votes.check_learned(proposal, sink),
+                Observation::Executed(proposal) => prefixes.execute(proposal, sink),
                 _ => {}
             }
         }
@@ -167,8 +167,9 @@ impl Checks {
             let Some((.., Outcome::Ok(response))) = &operation.returned else { continue };
             returned = Returned::Success;
             if let Response::Chosen(word) = *response {
-                let finder = &mut Finder { event, node: operation.op.client, is_single: true, violations: &mut self.violations };
-                self.votes.check_learned(Proposal { slot: DECREE, value: Value::Word(word) }, finder);
+                let sink =
+                    &mut ViolationSink { event, node: operation.op.client, is_single: true, violations: &mut self.violations };
+                self.votes.check_learned(Proposal { slot: DECREE, value: Value::Word(word) }, sink);
             }
         }
         self.returns = returns.len();

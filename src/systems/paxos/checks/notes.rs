@@ -1,17 +1,17 @@
-//! The sentences of verdicts. Those of the single mode name words, and those of the multi mode name slots.
+//! The sentences of verdicts. Those of the single mode name values, and those of the multi mode name slots.
 
 use crate::base::note_kinds;
 
 note_kinds! {
     /// At most one value is chosen in each slot, and nodes have learned only chosen values.
     AGREEMENT_HOLDS = "paxos.agreement.holds", [];
-    /// A second word is chosen.
+    /// A second value is chosen.
     TWO_CHOSEN = "paxos.agreement.violated", ["at": TimeUs, "value": Key, "ballot": Int, "other": Key, "other_ballot": Int];
     /// A second value is chosen in a slot.
     TWO_CHOSEN_IN_SLOT = "paxos.agreement.violated-slot", ["at": TimeUs, "slot": Int, "ballot": Int, "other_ballot": Int];
-    /// A node takes a word for chosen that no quorum has voted for in one ballot.
+    /// A node learns a value, although no quorum has voted for it in one ballot.
     NOT_CHOSEN = "paxos.agreement.violated-learned", ["at": TimeUs, "node": Node, "value": Key];
-    /// A server takes a value for chosen in a slot, although no quorum has voted for it in one ballot.
+    /// A server learns a value for a slot, although no quorum has voted for it in one ballot.
     NOT_CHOSEN_IN_SLOT = "paxos.agreement.violated-learned-slot", ["at": TimeUs, "node": Node, "slot": Int];
     /// Every chosen value was requested, or is a no-op.
     VALIDITY_HOLDS = "paxos.validity.holds", [];
@@ -19,13 +19,13 @@ note_kinds! {
     NOT_REQUESTED = "paxos.validity.violated", ["at": TimeUs, "ballot": Int];
     /// No ballot had two values for a slot.
     ONE_VALUE_HOLDS = "paxos.one-value-per-ballot.holds", [];
-    /// A second word is proposed in a ballot.
+    /// A second value is proposed in a ballot.
     TWO_PROPOSED = "paxos.one-value-per-ballot.violated", ["at": TimeUs, "node": Node, "ballot": Int, "value": Key, "other": Key];
     /// A second value is proposed for a slot in a ballot.
     TWO_PROPOSED_IN_SLOT = "paxos.one-value-per-ballot.violated-slot", ["at": TimeUs, "node": Node, "ballot": Int, "slot": Int];
     /// At each vote, no lower ballot had chosen another value or could still choose one.
     SAFE_VOTES_HOLDS = "paxos.safe-votes.holds", [];
-    /// A ballot has a vote for one word, although a lower ballot has chosen another or still can.
+    /// A ballot has a vote for one value, although a lower ballot has chosen another or still can.
     UNSAFE_VOTE = "paxos.safe-votes.violated", ["at": TimeUs, "ballot": Int, "value": Key, "lower": Int, "other": Key];
     /// A ballot has a vote in a slot, although a lower ballot has chosen another value there or still can.
     UNSAFE_VOTE_IN_SLOT = "paxos.safe-votes.violated-slot", ["at": TimeUs, "ballot": Int, "slot": Int, "lower": Int];

@@ -1,6 +1,6 @@
 //! The check that all servers execute the same values in the same order.
 
-use super::{Finder, PropertyId, notes};
+use super::{PropertyId, ViolationSink, notes};
 use crate::base::encode::items;
 use crate::base::{Chunked, EventId, NodeId, encode_fields};
 use crate::systems::paxos::core::value::{Proposal, SlotNumber, Value};
@@ -25,19 +25,19 @@ impl Prefixes {
         self.last[server.index()] = 0;
     }
 
-    pub(super) fn execute(&mut self, Proposal { slot, value }: Proposal, finder: &mut Finder<'_>) {
-        let node = finder.node.0.into();
-        let expected = std::mem::replace(&mut self.last[finder.node.index()], slot) + 1;
+    pub(super) fn execute(&mut self, Proposal { slot, value }: Proposal, sink: &mut ViolationSink<'_>) {
+        let node = sink.node.0.into();
+        let expected = std::mem::replace(&mut self.last[sink.node.index()], slot) + 1;
         if slot != expected {
-            return finder.report(PropertyId::EqualPrefixes, finder.note(&notes::SKIPS_SLOT, [node, slot, expected]), &[]);
+            return sink.report(PropertyId::EqualPrefixes, sink.note(&notes::SKIPS_SLOT, [node, slot, expected]), &[]);
         }
         match self.first.get(slot as usize - 1) {
             Some((first, event)) if *first != value => {
-                let note = finder.note(&notes::PREFIXES_DIFFER, [node, slot, event.place().node().0.into()]);
-                finder.report(PropertyId::EqualPrefixes, note, &[*event]);
+                let note = sink.note(&notes::PREFIXES_DIFFER, [node, slot, event.place().node().0.into()]);
+                sink.report(PropertyId::EqualPrefixes, note, &[*event]);
             }
             Some(_) => {}
-            None => self.first.push((value, finder.event.id)),
+            None => self.first.push((value, sink.event.id)),
         }
     }
 }

@@ -1,6 +1,6 @@
 //! The check that acceptors keep their promises, also across restarts. A vote counts as a promise of its ballot.
 
-use super::{Finder, PropertyId, notes};
+use super::{PropertyId, ViolationSink, notes};
 use crate::base::encode::{list, per_node};
 use crate::base::{EventId, NodeId, encode_fields};
 use crate::systems::paxos::core::acceptor::Acceptor;
@@ -59,12 +59,12 @@ impl Promises {
     }
 
     /// Checks a new promise or vote, which will count after this many writes.
-    pub(super) fn push(&mut self, observation: Observation, writes: u32, finder: &mut Finder<'_>) {
-        let record = &mut self.0[finder.node.index()];
+    pub(super) fn push(&mut self, observation: Observation, writes: u32, sink: &mut ViolationSink<'_>) {
+        let record = &mut self.0[sink.node.index()];
         let (ballot, _) = parts(&observation);
         if ballot < record.highest {
-            let note = finder.note(&notes::PROMISE_BROKEN, [finder.node.0.into(), ballot, record.highest]);
-            finder.report(PropertyId::PromisesKept, note, &[record.since]);
+            let note = sink.note(&notes::PROMISE_BROKEN, [sink.node.0.into(), ballot, record.highest]);
+            sink.report(PropertyId::PromisesKept, note, &[record.since]);
         }
         record.unsaved.push_back((writes, observation));
     }
@@ -81,12 +81,12 @@ impl Promises {
     }
 
     /// Checks a restarted acceptor, and drops what its crash has undone. A write can survive a crash without ever completing.
-    pub(super) fn restart(&mut self, acceptor: &Acceptor, has_lost_records: bool, finder: &mut Finder<'_>) {
-        let record = &mut self.0[finder.node.index()];
+    pub(super) fn restart(&mut self, acceptor: &Acceptor, has_lost_records: bool, sink: &mut ViolationSink<'_>) {
+        let record = &mut self.0[sink.node.index()];
         record.has_lost_records |= has_lost_records;
         if acceptor.is_voter && acceptor.promised < record.highest {
-            let note = finder.note(&notes::PROMISE_FORGOTTEN, [finder.node.0.into(), record.highest]);
-            finder.report(PropertyId::PromisesKept, note, &[record.since]);
+            let note = sink.note(&notes::PROMISE_FORGOTTEN, [sink.node.0.into(), record.highest]);
+            sink.report(PropertyId::PromisesKept, note, &[record.since]);
         }
         record.unsaved.retain_mut(|(writes, observation)| {
             *writes = 0;

@@ -1,6 +1,6 @@
 //! Violations that no broken rule causes. The scenarios show the others.
 
-use super::{Checks, Finder, PropertyId};
+use super::{Checks, PropertyId, ViolationSink};
 use crate::base::{EventId, NodeId};
 use crate::contract::checker::Checker;
 use crate::contract::system::System;
@@ -48,8 +48,8 @@ fn a_slot_that_is_not_the_next_one_violates_equal_prefixes() {
     let (id, kind) = (EventId::NONE, EventKind::Delivered);
     let event = Event { id, at_us: 0, cause: id, item: id, kind, sub: 0, peer: NodeId(0), detail: 0 };
     for (slot, is_violated) in [(2, false), (4, true)] {
-        let finder = &mut Finder { event: &event, node: NodeId(0), is_single: false, violations: &mut checks.violations };
-        checks.prefixes.execute(Proposal { slot, value: Value::NO_OP }, finder);
+        let sink = &mut ViolationSink { event: &event, node: NodeId(0), is_single: false, violations: &mut checks.violations };
+        checks.prefixes.execute(Proposal { slot, value: Value::NO_OP }, sink);
         assert_eq!(checks.violations.has(PropertyId::EqualPrefixes), is_violated);
     }
 }

@@ -2,7 +2,7 @@
 
 use super::holes::Holes;
 use super::promises::Promises;
-use super::{Finder, PropertyId, notes};
+use super::{PropertyId, ViolationSink, notes};
 use crate::base::{Chunked, Encode, Encoder, EventId, NodeId};
 use crate::systems::paxos::core::acceptor::Acceptor;
 use crate::systems::paxos::core::value::{Ballot, Proposal, SlotNumber, Value};
@@ -112,19 +112,19 @@ impl Votes {
 
 /// Checks.
 impl Votes {
-    pub(super) fn propose(&mut self, ballot: Ballot, proposal: Proposal, promises: &Promises, finder: &mut Finder<'_>) {
+    pub(super) fn propose(&mut self, ballot: Ballot, proposal: Proposal, promises: &Promises, sink: &mut ViolationSink<'_>) {
         let possible = |other: &&Round| other.highest_ballot >= ballot;
         if let Some(other) = self.rivals(proposal).take_while(possible).find(|other| other.ballot == ballot) {
-            let node = finder.node.0.into();
-            let note = match finder.is_single {
-                true => finder.note(&notes::TWO_PROPOSED, [node, ballot, proposal.value.word(), other.proposal.value.word()]),
-                false => finder.note(&notes::TWO_PROPOSED_IN_SLOT, [node, ballot, proposal.slot]),
+            let node = sink.node.0.into();
+            let note = match sink.is_single {
+                true => sink.note(&notes::TWO_PROPOSED, [node, ballot, proposal.value.word(), other.proposal.value.word()]),
+                false => sink.note(&notes::TWO_PROPOSED_IN_SLOT, [node, ballot, proposal.slot]),
             };
-            finder.report(PropertyId::OneValue, note, &[other.proposed_by]);
+            sink.report(PropertyId::OneValue, note, &[other.proposed_by]);
         }
-        let at = self.begin_round(ballot, proposal, finder.event.id);
+        let at = self.begin_round(ballot, proposal, sink.event.id);
         if self.round(at).highest_ballot > ballot {
-            self.check_safe(self.round(at), promises, finder);
+            self.check_safe(self.round(at), promises, sink);
         }
     }
 
@@ -154,27 +154,27 @@ impl Votes {
     }
 
     /// Records a vote that counts from now on, and returns whether it completes a quorum.
-    pub(super) fn vote(&mut self, ballot: Ballot, proposal: Proposal, promises: &Promises, finder: &mut Finder<'_>) -> bool {
-        let at = self.begin_round(ballot, proposal, finder.event.id);
+    pub(super) fn vote(&mut self, ballot: Ballot, proposal: Proposal, promises: &Promises, sink: &mut ViolationSink<'_>) -> bool {
+        let at = self.begin_round(ballot, proposal, sink.event.id);
         let Some(round) = self.rounds.get_mut(at as usize) else { return false };
-        if !round.voters.insert(finder.node) {
+        if !round.voters.insert(sink.node) {
             return false;
         }
         let (is_first, completes_quorum) = (round.voters.len() == 1, round.voters.len() == self.quorum);
         if completes_quorum {
-            round.chosen = Some((finder.event.at_us, finder.event.id));
-            self.choose(at, finder);
+            round.chosen = Some((sink.event.at_us, sink.event.id));
+            self.choose(at, sink);
         }
         if is_first || completes_quorum {
-            self.check_safe(self.round(at), promises, finder);
+            self.check_safe(self.round(at), promises, sink);
         }
         completes_quorum
     }
 
     /// A vote is safe if no lower ballot has chosen another value or still can. A lower ballot may also make its proposal later
     /// or, after a broken promise, its quorum.
-    fn check_safe(&self, round: &Round, promises: &Promises, finder: &mut Finder<'_>) {
-        if finder.violations.has(PropertyId::SafeVotes) {
+    fn check_safe(&self, round: &Round, promises: &Promises, sink: &mut ViolationSink<'_>) {
+        if sink.violations.has(PropertyId::SafeVotes) {
             return;
         }
         let pairs = self.rivals(round.proposal).filter(|rival| rival.ballot != round.ballot);
@@ -185,46 +185,46 @@ impl Votes {
             return;
         };
         let [value, other] = [higher, lower].map(|round| round.proposal.value.word());
-        let note = match finder.is_single {
-            true => finder.note(&notes::UNSAFE_VOTE, [higher.ballot, value, lower.ballot, other]),
-            false => finder.note(&notes::UNSAFE_VOTE_IN_SLOT, [higher.ballot, round.proposal.slot, lower.ballot]),
+        let note = match sink.is_single {
+            true => sink.note(&notes::UNSAFE_VOTE, [higher.ballot, value, lower.ballot, other]),
+            false => sink.note(&notes::UNSAFE_VOTE_IN_SLOT, [higher.ballot, round.proposal.slot, lower.ballot]),
         };
-        finder.report(PropertyId::SafeVotes, note, &[lower.proposed_by, higher.proposed_by]);
+        sink.report(PropertyId::SafeVotes, note, &[lower.proposed_by, higher.proposed_by]);
     }
 
-    fn choose(&mut self, at: u32, finder: &mut Finder<'_>) {
+    fn choose(&mut self, at: u32, sink: &mut ViolationSink<'_>) {
         let slot = self.round(at).proposal.slot;
         let first = *self.slot_mut(slot).chosen.get_or_insert(at);
         self.holes = self.holes.after(slot, |slot| Some(self.chosen(slot)?.chosen?.0));
         let (round, first) = (self.round(at), self.round(first));
         if round.proposal != first.proposal {
             let [value, other] = [round, first].map(|round| round.proposal.value.word());
-            let note = match finder.is_single {
-                true => finder.note(&notes::TWO_CHOSEN, [value, round.ballot, other, first.ballot]),
-                false => finder.note(&notes::TWO_CHOSEN_IN_SLOT, [slot, round.ballot, first.ballot]),
+            let note = match sink.is_single {
+                true => sink.note(&notes::TWO_CHOSEN, [value, round.ballot, other, first.ballot]),
+                false => sink.note(&notes::TWO_CHOSEN_IN_SLOT, [slot, round.ballot, first.ballot]),
             };
-            finder.report(PropertyId::Agreement, note, first.chosen.map(|(_, event)| event).as_slice());
+            sink.report(PropertyId::Agreement, note, first.chosen.map(|(_, event)| event).as_slice());
         }
     }
 
     /// Checks that a restarted acceptor still has each of its votes, or a later one in that slot.
-    pub(super) fn check_kept(&self, acceptor: &Acceptor, finder: &mut Finder<'_>) {
+    pub(super) fn check_kept(&self, acceptor: &Acceptor, sink: &mut ViolationSink<'_>) {
         let is_gone = |round: &&Round| acceptor.votes.get(round.proposal.slot).is_none_or(|vote| vote.ballot < round.ballot);
-        if let Some(round) = self.rounds.iter().filter(|round| round.voters.contains(finder.node)).find(is_gone) {
-            let note = finder.note(&notes::VOTE_FORGOTTEN, [finder.node.0.into(), round.ballot]);
-            finder.report(PropertyId::PromisesKept, note, &[round.proposed_by]);
+        if let Some(round) = self.rounds.iter().filter(|round| round.voters.contains(sink.node)).find(is_gone) {
+            let note = sink.note(&notes::VOTE_FORGOTTEN, [sink.node.0.into(), round.ballot]);
+            sink.report(PropertyId::PromisesKept, note, &[round.proposed_by]);
         }
     }
 
-    pub(super) fn check_learned(&self, learned: Proposal, finder: &mut Finder<'_>) {
+    pub(super) fn check_learned(&self, learned: Proposal, sink: &mut ViolationSink<'_>) {
         if self.chosen(learned.slot).is_some_and(|round| round.proposal == learned) {
             return;
         }
-        let node = finder.node.0.into();
+        let node = sink.node.0.into();
         let note = match learned.value {
-            Value::Word(word) => finder.note(&notes::NOT_CHOSEN, [node, word]),
-            Value::Command(_) => finder.note(&notes::NOT_CHOSEN_IN_SLOT, [node, learned.slot]),
+            Value::Word(word) => sink.note(&notes::NOT_CHOSEN, [node, word]),
+            Value::Command(_) => sink.note(&notes::NOT_CHOSEN_IN_SLOT, [node, learned.slot]),
         };
-        finder.report(PropertyId::Agreement, note, &[]);
+        sink.report(PropertyId::Agreement, note, &[]);
     }
 }

@@ -1,8 +1,8 @@
 //! The settings of a cluster.
 
 use super::rules::Rules;
-use super::shared::config::{self as shared, Group};
 use crate::base::NodeId;
+use crate::systems::byzantine::core::config::{self as shared, Group};
 
 /// The settings that a plan can change.
 #[derive(Clone, Debug)]

@@ -3,9 +3,9 @@
 use super::message::Message;
 use super::proofs::{NewView, Proposal, ViewChange, digest_of};
 use super::replica::Replica;
-use super::shared::request::SignedRequest;
-use super::shared::signature::{Kind, Signature, Statement};
 use crate::base::NodeId;
+use crate::systems::byzantine::core::request::SignedRequest;
+use crate::systems::byzantine::core::signature::{Kind, Signature, Statement};
 use std::sync::Arc;
 
 /// The message that `to` gets in place of `truth`; `None` if the lie does not apply to it.

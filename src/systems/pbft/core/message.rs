@@ -1,11 +1,11 @@
 //! The messages and the disk records.
 
 use super::proofs::{Certified, NewView, Proposal, ViewChange};
-use super::shared::request::{Reply, SignedRequest};
-use super::shared::service::State;
-use super::shared::signature::{Certificate, Signature, Statement};
 use crate::base::encode_fields;
 use crate::node::{self, RecordSummary, messages};
+use crate::systems::byzantine::core::request::{Reply, SignedRequest};
+use crate::systems::byzantine::core::service::State;
+use crate::systems::byzantine::core::signature::{Certificate, Signature, Statement};
 use std::sync::Arc;
 
 #[derive(Clone, Debug)]

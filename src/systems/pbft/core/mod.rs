@@ -7,4 +7,3 @@ pub(crate) mod notes;
 pub(crate) mod proofs;
 pub(crate) mod replica;
 pub(crate) mod rules;
-pub(crate) mod shared;

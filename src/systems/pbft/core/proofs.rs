@@ -1,9 +1,9 @@
 //! The signed parts of messages, and how a receiver verifies them.
 
 use super::config::Config;
-use super::shared::request::SignedRequest;
-use super::shared::signature::{Certificate, Digest, Key, Kind, Signature, Signers, Statement};
 use crate::base::encode_fields;
+use crate::systems::byzantine::core::request::SignedRequest;
+use crate::systems::byzantine::core::signature::{Certificate, Digest, Key, Kind, Signature, Signers, Statement};
 use std::sync::Arc;
 
 pub(crate) fn digest_of(request: Option<SignedRequest>) -> Digest {

@@ -2,9 +2,9 @@
 //!
 //! The page shows these functions as they stand. A mutant is an `if` of its own that returns, and what follows is the right rule.
 
-use super::shared::config::DOUBLINGS_MAX;
-use super::shared::signature::Digest;
 use crate::node::mutants::mutants;
+use crate::systems::byzantine::core::config::DOUBLINGS_MAX;
+use crate::systems::byzantine::core::signature::Digest;
 
 mutants! {
     SmallQuorum, "small_quorum", "quorum", "same-order", "f + 1 replicas count as a quorum";

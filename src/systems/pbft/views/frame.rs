@@ -10,14 +10,14 @@ use crate::drawing::frame::ViewFrame;
 use crate::drawing::layout::ViewOptions;
 use crate::drawing::scene::Role;
 use crate::sim::World;
-use crate::sim::traitor::Conduct;
+use crate::sim::traitor::Behavior;
 use crate::systems::ViewInput;
+use crate::systems::byzantine::checks::Checks;
+use crate::systems::byzantine::core::signature::{Digest, Signers};
+use crate::systems::byzantine::show;
 use crate::systems::pbft::Pbft;
-use crate::systems::pbft::checks::Checks;
 use crate::systems::pbft::core::config::Config;
 use crate::systems::pbft::core::replica::Replica;
-use crate::systems::pbft::core::shared::signature::{Digest, Signers};
-use crate::systems::pbft::show;
 use crate::words;
 
 pub(super) struct Frame<'a> {
@@ -55,12 +55,12 @@ impl<'a> Frame<'a> {
 
     /// Whether the viewer writes this node's messages.
     pub(super) fn is_you(&self, node: NodeId) -> bool {
-        self.world.traitor(node).is_some_and(|traitor| traitor.conduct == Conduct::Write)
+        self.world.traitor(node).is_some_and(|traitor| traitor.behavior == Behavior::Write)
     }
 
     /// The nodes that hear a traitor's second face; `None` if it has only one.
     pub(super) fn second_audience(&self, node: NodeId) -> Option<&'a [NodeId]> {
-        if let Conduct::Split(audience) = &self.world.traitor(node)?.conduct { Some(audience) } else { None }
+        if let Behavior::Split(audience) = &self.world.traitor(node)?.behavior { Some(audience) } else { None }
     }
 }
 

@@ -35,7 +35,7 @@ fn draw(input: &ViewInput<'_>) -> Scene {
     draw_key(&mut sheet, &frame, Area { top: table.row(NodeId(frame.config.group.replicas)).top + 6.0, height: 20.0, ..below });
     let summary = || {
         let (first, last) = (table.numbers.start().to_string(), table.numbers.end().to_string());
-        let dispute = frame.checks.chronicle.disputed.map(|number| frame.numbered("dispute", number));
+        let dispute = frame.checks.decision_log.disputed.map(|number| frame.numbered("dispute", number));
         [frame.say("numbers.summary", &[("first", &first), ("last", &last)])].into_iter().chain(dispute).collect::<Vec<_>>()
     };
     sheet.finish(if input.options.naming == Naming::Full { summary().join(". ") + "." } else { String::new() })
@@ -84,7 +84,7 @@ impl Table {
         let replicas = frame.config.group.ids().filter_map(|node| frame.replica(node));
         let highest = replicas.map(|it| it.log.keys().next_back().map_or(it.executed(), |last| it.executed().max(*last))).max();
         let first = (highest.unwrap_or(0) + 2).saturating_sub(columns).max(1);
-        let first = frame.checks.chronicle.disputed.map_or(first, |number| first.min(number));
+        let first = frame.checks.decision_log.disputed.map_or(first, |number| first.min(number));
         let row = ((area.height - HEAD) / f64::from(frame.config.group.replicas)).clamp(0.1, ROW_MAX);
         Table { area, names, row, column: (area.width - names) / columns as f64, numbers: first..=first + columns - 1 }
     }
@@ -107,7 +107,7 @@ impl Table {
     pub(super) fn draw(&self, sheet: &mut Sheet, frame: &Frame<'_>) {
         frame.config.group.ids().for_each(|node| self.draw_row(sheet, frame, node));
         for number in self.numbers.clone() {
-            let is_disputed = frame.checks.chronicle.executed(number).count() > 1;
+            let is_disputed = frame.checks.decision_log.executed(number).count() > 1;
             let height = HEAD + self.row * f64::from(frame.config.group.replicas);
             let column = Area { left: self.x(number) + 1.0, top: self.area.top, width: self.column - 2.0, height };
             let label = Label::new(number.to_string(), 13.0, if is_disputed { Role::Violated } else { Role::Muted });

@@ -4,8 +4,8 @@ use super::frame::Frame;
 use crate::base::NodeId;
 use crate::drawing::chip::Fill;
 use crate::drawing::scene::Role;
+use crate::systems::byzantine::core::signature::Digest;
 use crate::systems::pbft::core::replica::{Replica, Slot};
-use crate::systems::pbft::core::shared::signature::Digest;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Stage {
@@ -57,7 +57,7 @@ impl<'a> SlotStatus<'a> {
         let proposed = slot.and_then(|slot| Some(slot.proposal.as_ref()?.statement().digest));
         let (stage, request) = match replica {
             Some(replica) if replica.executed() >= number => {
-                (Stage::Executed, decided.or_else(|| frame.checks.chronicle.executed_by(node, number)))
+                (Stage::Executed, decided.or_else(|| frame.checks.decision_log.executed_by(node, number)))
             }
             _ if decided.is_some() => (Stage::Decided, decided),
             Some(replica) if prepared.is_some() && (replica.is_changing || slot.is_some_and(Slot::is_prepared)) => {
@@ -71,8 +71,8 @@ impl<'a> SlotStatus<'a> {
 
     /// Whether the replica is one of those that have executed different requests for the number.
     pub(super) fn is_disputed(&self, frame: &Frame<'_>) -> bool {
-        let chronicle = &frame.checks.chronicle;
-        chronicle.executed(self.number).count() > 1 && chronicle.executed_by(self.node, self.number).is_some()
+        let decision_log = &frame.checks.decision_log;
+        decision_log.executed(self.number).count() > 1 && decision_log.executed_by(self.node, self.number).is_some()
     }
 
     /// The stage with its request: "prepared for A".

@@ -82,7 +82,7 @@ pub struct RaftChecks {
 }
 
 /// Whether a second face has spoken, and neither a broken rule nor a lost disk explains a violation as well.
-fn is_only_treason<D: Deployment>(world: &World<D>) -> bool {
+fn has_only_byzantine_faults<D: Deployment>(world: &World<D>) -> bool {
     let fired = world.fault_counts();
     fired.of(FaultKind::SecondFace) > 0 && fired.of(FaultKind::RestartEmpty) == 0 && world.plan().mutants.is_empty()
 }
@@ -196,7 +196,7 @@ impl<D: Deployment<Node: RunsRaft>> Checker<D> for RaftChecks {
         if !self.events_seen.advance(world) {
             return;
         }
-        if D::LIES.is_some() && self.two_faced.is_none() && is_only_treason(world) {
+        if D::LIES.is_some() && self.two_faced.is_none() && has_only_byzantine_faults(world) {
             let mut servers = (0..self.servers.len() as u16).map(NodeId);
             self.two_faced = servers.find(|node| world.faces(*node).count() > 1).map(|node| (node, event.at_us));
         }

@@ -45,6 +45,11 @@ impl Request {
         Request { op: op.into(), target: None, urgent: false, admin: None }
     }
 
+    /// A request that goes to `target` first, if there is one.
+    pub(crate) fn with_target(op: kv::Op, target: Option<NodeId>) -> Request {
+        Request { target, ..Request::new(op) }
+    }
+
     /// An operator's request to a server.
     pub fn admin(request: Admin) -> Request {
         Request { admin: Some(request), ..Request::new(kv::Op::Get(kv::Key(0))) }

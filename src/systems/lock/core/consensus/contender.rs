@@ -4,7 +4,7 @@
 //! The client measures its lease from when it *sent* the last acknowledged keep-alive. The leader starts measuring later, so the
 //! client stops first as long as their clocks run at the same rate.
 
-use super::finder::Finder;
+use super::finder::LeaderFinder;
 use super::queueing::{Queueing, Step};
 use super::watches::Watch;
 use crate::base::{LocalTime, NodeId, Note, OpId, encode_fields};
@@ -32,7 +32,7 @@ pub struct Contender {
     config: Arc<Config>,
     sessions: Vec<Session>,
     pub(in crate::systems::lock::core) writes: Writes,
-    finder: Finder,
+    finder: LeaderFinder,
     /// The timer deadlines: validity, reply, work, keep-alive.
     armed: [Option<u64>; 4],
     observations: Vec<SessionEvent>,
@@ -44,7 +44,7 @@ encode_fields!(Contender { sessions, writes, finder; skip id, config, armed, obs
 impl Contender {
     /// A client before its first start.
     pub fn new(id: NodeId, config: Arc<Config>) -> Contender {
-        let finder = Finder::new(id, config.nodes());
+        let finder = LeaderFinder::new(id, config.nodes());
         Contender {
             id,
             config,

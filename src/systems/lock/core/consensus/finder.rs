@@ -4,19 +4,19 @@ use crate::base::{NodeId, encode_fields};
 
 /// A client's current guess at the leader.
 #[derive(Clone, Debug)]
-pub struct Finder {
+pub struct LeaderFinder {
     nodes: u16,
     leader: NodeId,
     /// Redirects followed since it last turned to a server by itself: a circle of servers that name each other ends after one round.
     hops: u16,
 }
 
-encode_fields!(Finder { leader, hops; skip nodes });
+encode_fields!(LeaderFinder { leader, hops; skip nodes });
 
-impl Finder {
+impl LeaderFinder {
     /// Clients begin at different servers, so that none is special.
-    pub fn new(client: NodeId, nodes: u16) -> Finder {
-        Finder { nodes, leader: NodeId(client.0 % nodes.max(1)), hops: 0 }
+    pub fn new(client: NodeId, nodes: u16) -> LeaderFinder {
+        LeaderFinder { nodes, leader: NodeId(client.0 % nodes.max(1)), hops: 0 }
     }
 
     /// The server that it believes is the leader.
@@ -46,3 +46,5 @@ impl Finder {
         self.hops = 0;
     }
 }
+
+released_names!(lock_finder);

@@ -2,11 +2,11 @@
 
 use super::{Output, Replica, shared_notes};
 use crate::base::NodeId;
+use crate::systems::byzantine::core::output::Observation;
+use crate::systems::byzantine::core::service::State;
+use crate::systems::byzantine::core::signature::{Certificate, Kind, Signature, Statement};
 use crate::systems::pbft::core::message::{Message, Record};
 use crate::systems::pbft::core::notes;
-use crate::systems::pbft::core::shared::output::Observation;
-use crate::systems::pbft::core::shared::service::State;
-use crate::systems::pbft::core::shared::signature::{Certificate, Kind, Signature, Statement};
 use std::sync::Arc;
 
 impl Replica {

@@ -2,10 +2,10 @@
 
 use super::{Output, Replica, Slot, shared_notes};
 use crate::base::NodeId;
+use crate::systems::byzantine::core::signature::{Certificate, Kind, Statement};
 use crate::systems::pbft::core::message::{Message, Status};
 use crate::systems::pbft::core::notes;
 use crate::systems::pbft::core::proofs::Certified;
-use crate::systems::pbft::core::shared::signature::{Certificate, Kind, Statement};
 use std::sync::Arc;
 
 impl Replica {

@@ -7,8 +7,8 @@ use crate::drawing::geometry::{Area, Point};
 use crate::drawing::label::{Label, fitting};
 use crate::drawing::scene::{Anchor, Role};
 use crate::drawing::sheet::{Sheet, rounded};
-use crate::systems::pbft::checks::chronicle::Decision;
-use crate::systems::pbft::core::shared::signature::Signers;
+use crate::systems::byzantine::checks::decision_log::Decision;
+use crate::systems::byzantine::core::signature::Signers;
 use crate::systems::pbft::views::frame::{Frame, hue_of, name_of};
 
 pub(super) struct Dispute<'a> {
@@ -18,8 +18,8 @@ pub(super) struct Dispute<'a> {
 
 impl<'a> Dispute<'a> {
     pub(super) fn new(frame: &Frame<'a>) -> Option<Dispute<'a>> {
-        let number = frame.checks.chronicle.disputed?;
-        let mut decisions = frame.checks.chronicle.executed(number);
+        let number = frame.checks.decision_log.disputed?;
+        let mut decisions = frame.checks.decision_log.executed(number);
         let (one, other) = (decisions.next()?, decisions.next()?);
         // The lines are in the order of the replicas' cards.
         let is_in_order = one.executed_by.iter().next() <= other.executed_by.iter().next();

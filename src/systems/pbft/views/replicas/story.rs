@@ -27,10 +27,10 @@ pub(super) struct Story<'a> {
 
 impl<'a> Story<'a> {
     pub(super) fn new(frame: &Frame<'a>) -> Story<'a> {
-        let (view, dispute) = (frame.checks.chronicle.view, Dispute::new(frame));
+        let (view, dispute) = (frame.checks.decision_log.view, Dispute::new(frame));
         let speaker = speaker(frame, frame.config.primary(view));
         let number =
-            frame.checks.chronicle.disputed.or_else(|| drafted_number(frame, speaker)).unwrap_or_else(|| open_number(frame));
+            frame.checks.decision_log.disputed.or_else(|| drafted_number(frame, speaker)).unwrap_or_else(|| open_number(frame));
         Story {
             view,
             number,

@@ -10,9 +10,9 @@ use crate::drawing::geometry::{Area, Point};
 use crate::drawing::label::Label;
 use crate::drawing::scene::{Anchor, Role};
 use crate::drawing::sheet::Sheet;
-use crate::sim::traitor::{Conduct, SILENT, TRUTH, Version, find_lie};
+use crate::sim::traitor::{Behavior, SILENT, TRUTH, Version, find_lie};
+use crate::systems::byzantine::core::signature::{Digest, Kind, Statement};
 use crate::systems::pbft::core::message::Message;
-use crate::systems::pbft::core::shared::signature::{Digest, Kind, Statement};
 use crate::systems::pbft::views::frame::{Frame, hue_of, name_of};
 use crate::words;
 
@@ -81,7 +81,7 @@ fn in_phase(frame: &Frame<'_>, story: &Story<'_>, to: NodeId, kind: Kind) -> Opt
             .find(|it| it.statement().kind == kind && it.verified().contains(story.speaker))
             .map(|it| it.statement()),
     });
-    let is_silent = matches!(traitor.map(|it| &it.conduct), Some(Conduct::Behave { lie: SILENT, to: deceived }) if deceived.is_empty() || deceived.contains(&to));
+    let is_silent = matches!(traitor.map(|it| &it.behavior), Some(Behavior::Behave { lie: SILENT, to: deceived }) if deceived.is_empty() || deceived.contains(&to));
     let is_due = own.slot.is_some_and(|slot| match kind {
         Kind::PrePrepare => slot.proposal.as_ref().is_some_and(|it| it.signature.signer() == story.speaker),
         _ => slot.votes.iter().any(|it| it.statement().kind == kind && it.signers().contains(story.speaker)),

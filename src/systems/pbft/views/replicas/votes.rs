@@ -2,7 +2,7 @@
 
 use crate::base::NodeId;
 use crate::drawing::frame::ViewFrame;
-use crate::systems::pbft::core::shared::signature::{Certificate, Digest, Kind, Signers};
+use crate::systems::byzantine::core::signature::{Certificate, Digest, Kind, Signers};
 use crate::systems::pbft::views::frame::{Frame, name_of};
 use crate::systems::pbft::views::standing::{SlotStatus, Stage};
 
@@ -79,7 +79,7 @@ pub(super) fn sentence(frame: &Frame<'_>, standing: &SlotStatus<'_>) -> String {
     let SlotStatus { node, number, request, stage, slot, .. } = *standing;
     let say = |key| frame.about(key, node, request, 0);
     let Some(replica) = standing.replica else { return say("says.retired") };
-    let earlier = frame.checks.chronicle.executed_by(node, number);
+    let earlier = frame.checks.decision_log.executed_by(node, number);
     match stage {
         _ if frame.world.is_traitor(node) && !standing.is_disputed(frame) => say("says.traitor"),
         Stage::Executed if request.is_none() => say("says.checkpoint"),

@@ -1,15 +1,15 @@
 //! Violations that no broken rule causes. The scenarios show the others.
 
 use super::ledger::Ledger;
-use super::{Checks, Finder, PropertyId};
+use super::{Checks, PropertyId, ViolationSink};
 use crate::base::NodeId;
 use crate::contract::checker::Checker;
 use crate::contract::system::System;
 use crate::sim::World;
 use crate::sim::plan::{Operation, Plan, PlannedOperation};
 use crate::sim::trace::{Event, NoTrace};
+use crate::systems::byzantine::core::output::Observation;
 use crate::systems::pbft::Pbft;
-use crate::systems::pbft::core::shared::output::Observation;
 use std::sync::Arc;
 
 /// Runs one request on four replicas, and lets `tamper` change the checks after each event.
@@ -32,10 +32,10 @@ fn checks_after(tamper: impl Fn(&mut Checks, &Event, &World<Pbft>)) -> Checks {
 /// Makes the checks believe that R0 executes its request a second time, this many positions later.
 fn executed_again(distance: u64) -> Checks {
     checks_after(|checks, event, world| {
-        let finder = &mut Finder { event, node: NodeId(0), violations: &mut checks.violations };
+        let sink = &mut ViolationSink { event, node: NodeId(0), violations: &mut checks.violations };
         for observation in world.core(NodeId(0)).observed.iter().filter(|_| event.node() == Some(NodeId(0))) {
             if let Observation::Executed { number, digest, effect } = observation {
-                checks.execution.execute(number + distance, *digest, effect.as_ref(), finder);
+                checks.execution.execute(number + distance, *digest, effect.as_ref(), sink);
             }
         }
     })

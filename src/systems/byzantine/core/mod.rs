@@ -1,4 +1,4 @@
-//! The parts around a Byzantine ordering protocol, which HotStuff uses too: signatures, clients, the store and the node type.
+//! The parts around a Byzantine ordering protocol: signatures, clients, the store and the node type.
 
 pub(crate) mod client;
 pub(crate) mod config;

@@ -1,10 +1,10 @@
 //! The record of which replica has received which signature. It shows stolen signatures, double votes and rival certificates.
 
-use super::{Finder, PropertyId, notes};
+use super::{PropertyId, ViolationSink, notes};
 use crate::base::chunked::Chunked;
 use crate::base::encode::list;
 use crate::base::{EventId, NodeId, NodeMap, encode_fields};
-use crate::systems::pbft::core::shared::signature::{Certificate, Kind, Signers, Statement};
+use crate::systems::byzantine::core::signature::{Certificate, Kind, Signers, Statement};
 use std::sync::Arc;
 
 /// The first arrival of a signature at an honest replica.
@@ -53,14 +53,14 @@ pub(crate) struct Ledger {
     /// The rows, by the sum of view and sequence number. Both grow by steps, so the pages stay few and short.
     pages: Chunked<Arc<Vec<Row>>>,
     /// The first two contradictory messages of each replica that has signed any.
-    pub(crate) convictions: NodeMap<[Receipt; 2]>,
+    pub(crate) proofs: NodeMap<[Receipt; 2]>,
 }
 
-encode_fields!(Ledger { pages; skip replicas, convictions });
+encode_fields!(Ledger { pages; skip replicas, proofs });
 
 impl Ledger {
     pub(super) fn new(replicas: u16) -> Ledger {
-        Ledger { replicas, pages: Chunked::new(), convictions: NodeMap::default() }
+        Ledger { replicas, pages: Chunked::new(), proofs: NodeMap::default() }
     }
 
     fn rows(&self, statement: Statement) -> &[Row] {
@@ -78,20 +78,20 @@ impl Ledger {
         rows.iter_mut().find(|row| row.statement == statement)
     }
 
-    /// Records the valid signatures that the finder's node has received.
+    /// Records the valid signatures that the sink's node has received.
     pub(super) fn receive(
         &mut self,
         from: NodeId,
         them: &Certificate,
         is_traitor: &dyn Fn(NodeId) -> bool,
-        finder: &mut Finder<'_>,
+        sink: &mut ViolationSink<'_>,
     ) {
-        let (statement, signers, to) = (them.statement(), them.verified(), finder.node);
+        let (statement, signers, to) = (them.statement(), them.verified(), sink.node);
         let Some(row) = (signers.count() > 0).then(|| self.row_mut(statement)).flatten() else { return };
         let is_signer = statement.kind != Kind::Request || row.held.get(from.index()).is_none();
         let own = if is_signer { Signers::only(from) } else { Signers::default() };
         if signers.without(row.held.get(from.index()).map_or(own, |held| held.with(own))).count() > 0 {
-            finder.report(PropertyId::OwnSignatures, &notes::STOLEN_SIGNATURE, [from.0.into()], None);
+            sink.report(PropertyId::OwnSignatures, &notes::STOLEN_SIGNATURE, [from.0.into()], None);
         }
         row.held[to.index()] = row.held[to.index()].with(signers);
         let new = signers.without(row.witnessed);
@@ -99,19 +99,19 @@ impl Ledger {
             return;
         }
         row.witnessed = row.witnessed.with(new);
-        row.receipts.push((new, to, finder.event.id, finder.event.at_us));
-        let second = Receipt { statement, to, event: finder.event.id, at_us: finder.event.at_us };
+        row.receipts.push((new, to, sink.event.id, sink.event.at_us));
+        let second = Receipt { statement, to, event: sink.event.id, at_us: sink.event.at_us };
         for signer in new.iter() {
             let mut rivals = self.rows(statement).iter().filter(|row| contradict(row.statement, statement));
             let Some(first) = rivals.find_map(|row| row.receipt(signer)) else { continue };
-            if self.convictions.get(&signer).is_none() {
-                self.convictions.insert(signer, [first, second]);
+            if self.proofs.get(&signer).is_none() {
+                self.proofs.insert(signer, [first, second]);
             }
             if is_traitor(signer) {
                 continue;
             }
             if statement.digest.request == first.statement.digest.request {
-                finder.report(
+                sink.report(
                     PropertyId::OneVote,
                     &notes::TWO_VOTED_BLOCKS,
                     [signer.0.into(), statement.view],
@@ -119,31 +119,31 @@ impl Ledger {
                 );
             } else {
                 let args = [signer.0.into(), statement.view, statement.digest.word(), first.statement.digest.word()];
-                finder.report(PropertyId::OneVote, &notes::TWO_VOTES, args, Some((signer, first.event)));
+                sink.report(PropertyId::OneVote, &notes::TWO_VOTES, args, Some((signer, first.event)));
             }
         }
     }
 
-    /// Records that the finder's node takes a proposal for certified.
-    pub(super) fn certify(&mut self, statement: Statement, finder: &mut Finder<'_>) {
+    /// Records that the sink's node considers a proposal certified.
+    pub(super) fn certify(&mut self, statement: Statement, sink: &mut ViolationSink<'_>) {
         let mut rivals = self.rows(statement).iter().filter(|row| contradict(row.statement, statement));
         match rivals.find(|row| row.certified.is_some()) {
             Some(rival) if rival.statement.digest.request == statement.digest.request => {
-                finder.report(
+                sink.report(
                     PropertyId::OneCertificate,
                     &notes::TWO_CERTIFIED_BLOCKS,
-                    [finder.node.0.into(), statement.view],
+                    [sink.node.0.into(), statement.view],
                     rival.certified,
                 );
             }
             Some(rival) => {
-                let args = [finder.node.0.into(), statement.view, statement.digest.word(), rival.statement.digest.word()];
-                finder.report(PropertyId::OneCertificate, &notes::TWO_CERTIFICATES, args, rival.certified);
+                let args = [sink.node.0.into(), statement.view, statement.digest.word(), rival.statement.digest.word()];
+                sink.report(PropertyId::OneCertificate, &notes::TWO_CERTIFICATES, args, rival.certified);
             }
             None => {}
         }
         if let Some(row) = self.row_mut(statement) {
-            row.certified.get_or_insert((finder.node, finder.event.id));
+            row.certified.get_or_insert((sink.node, sink.event.id));
         }
     }
 }

@@ -1,10 +1,10 @@
 //! The order in which honest replicas execute, compared with each other and with what clients asked and accepted.
 
-use super::{Finder, PropertyId, notes};
+use super::{PropertyId, ViolationSink, notes};
 use crate::base::chunked::Chunked;
 use crate::base::{EventId, NodeId, Note, OpId, encode_fields};
-use crate::systems::pbft::core::shared::request::{RequestId, SignedRequest};
-use crate::systems::pbft::core::shared::signature::Digest;
+use crate::systems::byzantine::core::request::{RequestId, SignedRequest};
+use crate::systems::byzantine::core::signature::Digest;
 use crate::systems::replicated::kv::KvResult;
 use crate::systems::replicated::machine::Op;
 
@@ -90,13 +90,13 @@ impl Execution {
         number: u64,
         part: fn(&mut Position) -> &mut Option<First>,
         digest: Digest,
-        finder: &Finder<'_>,
+        sink: &ViolationSink<'_>,
     ) -> Option<First> {
-        self.reached[finder.node.index()] = number;
+        self.reached[sink.node.index()] = number;
         self.positions.extend((self.positions.len()..=number as usize).map(|_| Position::default()));
         let first = part(self.positions.get_mut(number as usize)?);
         let earlier = *first;
-        first.get_or_insert(First { digest, by: (finder.node, finder.event.id) });
+        first.get_or_insert(First { digest, by: (sink.node, sink.event.id) });
         earlier
     }
 
@@ -105,18 +105,18 @@ impl Execution {
         number: u64,
         digest: Digest,
         effect: Option<&(SignedRequest, KvResult)>,
-        finder: &mut Finder<'_>,
+        sink: &mut ViolationSink<'_>,
     ) {
-        let (node, expected) = (u64::from(finder.node.0), self.reached[finder.node.index()] + 1);
+        let (node, expected) = (u64::from(sink.node.0), self.reached[sink.node.index()] + 1);
         if number != expected {
-            finder.report(PropertyId::SameOrder, &notes::SKIPS_POSITION, [node, number, expected], None);
+            sink.report(PropertyId::SameOrder, &notes::SKIPS_POSITION, [node, number, expected], None);
         }
-        let earlier = self.record(number, |position| &mut position.content, digest, finder);
+        let earlier = self.record(number, |position| &mut position.content, digest, sink);
         if let Some(First { digest: other, by }) = earlier.filter(|first| first.digest != digest) {
             if other.request == digest.request {
-                finder.report(PropertyId::SameOrder, &notes::BLOCKS_DIFFER, [node, number, by.0.0.into()], Some(by));
+                sink.report(PropertyId::SameOrder, &notes::BLOCKS_DIFFER, [node, number, by.0.0.into()], Some(by));
             } else {
-                finder.report(
+                sink.report(
                     PropertyId::SameOrder,
                     &notes::ORDERS_DIFFER,
                     [digest.word(), node, other.word(), by.0.0.into()],
@@ -125,25 +125,25 @@ impl Execution {
             }
         }
         if let Some((request, result)) = effect {
-            self.take_effect(request, result, earlier.is_none(), finder);
+            self.take_effect(request, result, earlier.is_none(), sink);
         }
     }
 
-    fn take_effect(&mut self, request: &SignedRequest, result: &KvResult, is_first: bool, finder: &mut Finder<'_>) {
-        let (id, node) = (request.id(), finder.node.0.into());
+    fn take_effect(&mut self, request: &SignedRequest, result: &KvResult, is_first: bool, sink: &mut ViolationSink<'_>) {
+        let (id, node) = (request.id(), sink.node.0.into());
         let has_asked = |client: &&mut Client| client.requested.get(id.n as usize) == Some(&Op::Kv(request.op()));
         let Some(client) = self.clients.get_mut(usize::from(id.client)).filter(has_asked) else {
-            return finder.report(PropertyId::RequestedOnce, &notes::NOT_REQUESTED, [node], None);
+            return sink.report(PropertyId::RequestedOnce, &notes::NOT_REQUESTED, [node], None);
         };
         // Once the orders differ, the first executions no longer form one order.
-        if is_first && client.last_effect.replace(id.n) >= Some(id.n) && !finder.violations.has(PropertyId::SameOrder) {
-            finder.report(PropertyId::RequestedOnce, &notes::EXECUTED_AGAIN, [node, id.word()], None);
+        if is_first && client.last_effect.replace(id.n) >= Some(id.n) && !sink.violations.has(PropertyId::SameOrder) {
+            sink.report(PropertyId::RequestedOnce, &notes::EXECUTED_AGAIN, [node, id.word()], None);
         }
         // An earlier request can no longer take effect, so no result is true for it.
         for Accepted { n, result: accepted, by } in client.unjudged.extract_if(.., |accepted| accepted.n <= id.n) {
             if (n, &accepted) != (id.n, result) {
                 let args = [node, by.0.0.into(), RequestId { n, ..id }.word()];
-                finder.report(PropertyId::TrueReplies, &notes::REPLY_PROVES_FALSE, args, Some(by));
+                sink.report(PropertyId::TrueReplies, &notes::REPLY_PROVES_FALSE, args, Some(by));
             }
         }
         client.results.retain(|(n, _)| *n >= id.n);
@@ -152,21 +152,21 @@ impl Execution {
         }
     }
 
-    pub(super) fn reach(&mut self, number: u64, state: Digest, finder: &mut Finder<'_>) {
-        let earlier = self.record(number, |position| &mut position.state, state, finder);
+    pub(super) fn reach(&mut self, number: u64, state: Digest, sink: &mut ViolationSink<'_>) {
+        let earlier = self.record(number, |position| &mut position.state, state, sink);
         if let Some(First { by, .. }) = earlier.filter(|first| first.digest != state) {
-            finder.report(PropertyId::SameOrder, &notes::STATES_DIFFER, [finder.node.0.into(), number, by.0.0.into()], Some(by));
+            sink.report(PropertyId::SameOrder, &notes::STATES_DIFFER, [sink.node.0.into(), number, by.0.0.into()], Some(by));
         }
     }
 
     /// Checks a result that a client has accepted, or keeps it for later: a traitor may be the first to tell the truth.
-    pub(super) fn accept(&mut self, op: OpId, result: &KvResult, finder: &mut Finder<'_>) {
+    pub(super) fn accept(&mut self, op: OpId, result: &KvResult, sink: &mut ViolationSink<'_>) {
         let id = self.id(op);
         let client = &mut self.clients[usize::from(id.client)];
         if client.results.iter().all(|(n, _)| *n < id.n) {
-            client.unjudged.push(Accepted { n: id.n, result: result.clone(), by: (op.client, finder.event.id) });
+            client.unjudged.push(Accepted { n: id.n, result: result.clone(), by: (op.client, sink.event.id) });
         } else if !client.results.contains(&(id.n, result.clone())) {
-            finder.report(PropertyId::TrueReplies, &notes::FALSE_REPLY, [op.client.0.into(), id.word()], None);
+            sink.report(PropertyId::TrueReplies, &notes::FALSE_REPLY, [op.client.0.into(), id.word()], None);
         }
     }
 

@@ -1,7 +1,7 @@
 //! The live checks of PBFT and HotStuff. Apart from the check of signatures, they judge honest nodes only.
 
 pub(crate) mod blocks;
-pub(crate) mod chronicle;
+pub(crate) mod decision_log;
 mod execution;
 pub(crate) mod ledger;
 #[allow(unreachable_pub)]
@@ -11,13 +11,13 @@ mod progress;
 mod tests;
 
 use self::blocks::SeenBlocks;
-use self::chronicle::Chronicle;
+use self::decision_log::DecisionLog;
 use self::execution::Execution;
 use self::ledger::Ledger;
 use self::progress::Progress;
-use super::core::shared::config::Group;
-use super::core::shared::node::{Node, NodeKind, Protocol};
-use super::core::shared::output::Observation;
+use super::core::config::Group;
+use super::core::node::{Node, NodeKind, Protocol};
+use super::core::output::Observation;
 use crate::base::{Encoder, EventId, NodeId, Note, NoteKind};
 use crate::contract::checker::{Checker, EventsSeen};
 use crate::contract::verdict::Verdict;
@@ -43,10 +43,10 @@ properties! {
 pub struct Checks {
     group: Group,
     events_seen: EventsSeen,
-    /// The number of the history's returns that were read.
+    /// The number of completed operations that the checks have already seen.
     returns: usize,
     pub(crate) ledger: Ledger,
-    pub(crate) chronicle: Chronicle,
+    pub(crate) decision_log: DecisionLog,
     pub(crate) execution: Execution,
     progress: Progress,
     pub(crate) blocks: SeenBlocks,
@@ -54,13 +54,13 @@ pub struct Checks {
 }
 
 /// The event that is being checked, its node, and the place for its violations.
-struct Finder<'a> {
+struct ViolationSink<'a> {
     event: &'a Event,
     node: NodeId,
     violations: &'a mut Violations,
 }
 
-impl Finder<'_> {
+impl ViolationSink<'_> {
     /// Reports a violation with a note whose first argument is the event's time. `earlier` is the other half of the evidence.
     fn report<const K: usize>(
         &mut self,
@@ -85,7 +85,7 @@ impl Checks {
             events_seen: EventsSeen::default(),
             returns: 0,
             ledger: Ledger::new(group.replicas),
-            chronicle: Chronicle::default(),
+            decision_log: DecisionLog::default(),
             execution: Execution::new(group.replicas, clients),
             progress: Progress::default(),
             blocks: SeenBlocks::default(),
@@ -95,11 +95,11 @@ impl Checks {
     }
 
     fn replica_step<P: Protocol>(&mut self, node: NodeId, event: &Event, world: &World<impl Deployment<Node = Node<P>>>) {
-        let finder = &mut Finder { event, node, violations: &mut self.violations };
+        let sink = &mut ViolationSink { event, node, violations: &mut self.violations };
         if event.kind == EventKind::Delivered {
             // The face that did not get this message still has its previous one, which adds nothing to the ledger.
             for (from, signatures) in world.faces(node).map(|face| &face.received) {
-                signatures.iter().for_each(|them| self.ledger.receive(*from, them, &|node| world.is_traitor(node), finder));
+                signatures.iter().for_each(|them| self.ledger.receive(*from, them, &|node| world.is_traitor(node), sink));
             }
         }
         world.faces(node).flat_map(|face| &face.observed).for_each(|observation| self.blocks.record(node, observation));
@@ -108,14 +108,14 @@ impl Checks {
         }
         for observation in &world.core(node).observed {
             match observation {
-                Observation::Certified(statement) => self.ledger.certify(*statement, finder),
-                Observation::Decided(commits) => self.chronicle.decide(*commits),
-                Observation::Entered(view) => self.chronicle.enter(*view),
+                Observation::Certified(statement) => self.ledger.certify(*statement, sink),
+                Observation::Decided(commits) => self.decision_log.decide(*commits),
+                Observation::Entered(view) => self.decision_log.enter(*view),
                 Observation::Executed { number, digest, effect } => {
-                    self.chronicle.execute(node, *number, *digest);
-                    self.execution.execute(*number, *digest, effect.as_ref(), finder)
+                    self.decision_log.execute(node, *number, *digest);
+                    self.execution.execute(*number, *digest, effect.as_ref(), sink)
                 }
-                Observation::Reached { number, state } => self.execution.reach(*number, *state, finder),
+                Observation::Reached { number, state } => self.execution.reach(*number, *state, sink),
                 Observation::Block { .. } | Observation::Voted(_) => {}
             }
         }
@@ -127,8 +127,8 @@ impl Checks {
         for operation in (self.returns..returns.len()).map(|n| &operations[returns[n] as usize]) {
             match &operation.returned {
                 Some((.., Outcome::Ok(result))) => {
-                    let finder = &mut Finder { event, node: operation.op.client, violations: &mut self.violations };
-                    self.execution.accept(operation.op, result, finder);
+                    let sink = &mut ViolationSink { event, node: operation.op.client, violations: &mut self.violations };
+                    self.execution.accept(operation.op, result, sink);
                     self.progress.succeed();
                 }
                 Some((.., Outcome::Unknown)) => self.progress.give_up(self.faulty(world), &self.group, world),

@@ -1,16 +1,16 @@
 //! How clients, stores and signed messages are shown, in both protocols.
 
-use super::core::shared::client::Client;
-use super::core::shared::node::{Node, Protocol, Timer};
-use super::core::shared::request::{Reply, RequestId};
-use super::core::shared::service::Service;
-use super::core::shared::signature::{Kind, Statement};
+use super::core::client::Client;
+use super::core::node::{Node, Protocol, Timer};
+use super::core::request::{Reply, RequestId};
+use super::core::service::Service;
+use super::core::signature::{Kind, Statement};
 use crate::base::{NodeId, Note, OpId};
+use crate::contract::byzantine::Claim;
 use crate::contract::inspect::{Field, FieldKind, FieldValue, Fill, RoleView, field, int};
 use crate::contract::keys;
 use crate::contract::stored::{Item, Stored};
 use crate::contract::system::NodeDisplay;
-use crate::contract::treason::Claim;
 use crate::sim::{Deployment, World};
 use crate::systems::raft::show::CLIENT;
 use crate::systems::raft::stored::{acknowledged_in, list_value};
@@ -149,6 +149,6 @@ pub(super) fn claim(statement: Statement) -> Claim {
     Claim { about, label: subject(statement), hue: digest.request.map(hue) }
 }
 
-pub(super) fn reply_claim(reply: &Reply) -> Claim {
+pub(crate) fn reply_claim(reply: &Reply) -> Claim {
     Claim { about: Note::new(&claims::REPLY, [reply.request.word()]), label: result_text(reply), hue: None }
 }

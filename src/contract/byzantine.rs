@@ -1,9 +1,9 @@
-//! What the layers above the world see of a traitor: its conduct, its turn, and the evidence against it.
+//! What the layers above the world see of a traitor: its behavior, its turn, and the evidence against it.
 
 use super::inspect::NodeView;
 use super::stored::Stored;
 use crate::base::{EventId, NodeId, Note};
-use crate::sim::traitor::{Conduct, LieKind};
+use crate::sim::traitor::{Behavior, LieKind};
 
 /// The keys of the yes-or-no fields that only traitors have: that the node is one, that honest nodes hold evidence against it,
 /// and that it has a draft.
@@ -27,7 +27,7 @@ pub struct Claim {
 
 /// A signed message, and the honest node that received it.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Testimony {
+pub struct SignedMessage {
     /// What the message asserts.
     pub claim: Claim,
     /// The honest receiver.
@@ -40,11 +40,11 @@ pub struct Testimony {
 
 /// Two messages that a node has signed and that contradict each other.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Conviction {
+pub struct MisbehaviorProof {
     /// The signer.
     pub node: NodeId,
     /// The two messages.
-    pub messages: [Testimony; 2],
+    pub messages: [SignedMessage; 2],
 }
 
 /// A traitor as the page shows it.
@@ -54,7 +54,7 @@ pub struct TraitorView {
     /// The traitor.
     pub node: NodeId,
     /// What it currently does with its messages.
-    pub conduct: Conduct,
+    pub conduct: Behavior,
     /// The choices for its oldest draft.
     pub turn: Option<Turn>,
     /// The number of drafts, including that of the turn.
@@ -62,7 +62,7 @@ pub struct TraitorView {
     /// The draft that it sent last. Each receiver has exactly one choice: the one that was made.
     pub last_turn: Option<Turn>,
     /// The evidence against it, if honest nodes have any.
-    pub conviction: Option<Conviction>,
+    pub conviction: Option<MisbehaviorProof>,
     /// Its second face, with that face's timers.
     pub second_face: Option<NodeView>,
     /// The data of its second face.

@@ -1,12 +1,13 @@
 //! A cluster of replicas and clients as a system of the lab, for any Byzantine [`Protocol`].
 
 use super::checks::Checks;
-use super::core::shared::config::{Group, Settings};
-use super::core::shared::node::{Node, NodeKind, Protocol};
-use super::core::shared::signature::{Signers, Statement};
+use super::core::config::{Group, Settings};
+use super::core::node::{Node, NodeKind, Protocol};
+use super::core::signature::{Signers, Statement};
 use super::{show, tolerance};
 use crate::base::NodeId;
 use crate::base::random::Sequence;
+use crate::contract::byzantine::{Claim, MisbehaviorProof, SignedMessage};
 use crate::contract::consistency::Meaning;
 use crate::contract::inspect::{Detail, Field, SystemInfo};
 use crate::contract::requirements::Requirement;
@@ -15,26 +16,26 @@ use crate::contract::requirements::all_nodes;
 use crate::contract::stored::Stored;
 use crate::contract::system::{Description, NodeDisplay, System};
 use crate::contract::tolerance::Tolerance;
-use crate::contract::treason::{Claim, Conviction, Testimony};
 use crate::contract::validate::{OpenError, check_operations};
 use crate::judge::Model;
 use crate::sim::plan::{Cluster, Generator, Operation, Plan};
 use crate::sim::traitor::Lie;
 use crate::sim::{Deployment, World};
+use crate::systems::raft::Raft;
 use crate::systems::raft::core::Request;
-use crate::systems::raft::{self, Raft};
 use crate::systems::replicated::kv::KvResult;
 use crate::systems::replicated::machine::ApplyResult;
+use crate::systems::replicated::requests;
 use crate::systems::replicated::text::{answer_text, op_text};
 use std::sync::Arc;
 
 /// The parts of a system that depend on its protocol, apart from the replica itself.
-pub trait Presented: Protocol {
+pub trait ProtocolAdapter: Protocol {
     const LIES: &'static [Lie];
 
     fn info() -> &'static SystemInfo;
     fn config(plan: &Plan) -> Result<Self::Config, OpenError>;
-    fn portray(&self, detail: Detail) -> NodeDisplay;
+    fn display(&self, detail: Detail) -> NodeDisplay;
     /// The message's main signed statement.
     fn statement(message: &Self::Message) -> Option<Statement>;
     /// Whether a traitor that writes by hand sends the message without being asked.
@@ -77,7 +78,7 @@ pub(crate) fn group(plan: &Plan, settings: Settings) -> Result<Group, OpenError>
     Ok(Group { replicas, tolerated, settings, is_version_1: plan.predates(2) })
 }
 
-impl<P: Presented> Deployment for Replicas<P> {
+impl<P: ProtocolAdapter> Deployment for Replicas<P> {
     type Node = Node<P>;
 
     const LIES: Option<&'static [Lie]> = Some(P::LIES);
@@ -96,11 +97,11 @@ impl<P: Presented> Deployment for Replicas<P> {
     }
 
     fn generate(&self, generator: &Generator, client: NodeId, n: u32, draws: &mut Sequence) -> Request {
-        raft::requests::generate(self.cluster, generator, client, n, draws)
+        Request::new(requests::generate(self.cluster, generator, client, n, draws))
     }
 
     fn parse(&self, operation: &Operation) -> Result<Request, String> {
-        raft::requests::parse(self.cluster, operation)
+        Ok(Request::with_target(requests::parse(self.cluster, operation)?, operation.target))
     }
 
     fn parse_action(&self, operation: &Operation) -> Result<Request, String> {
@@ -120,7 +121,7 @@ impl<P: Presented> Deployment for Replicas<P> {
     }
 }
 
-impl<P: Presented> System for Replicas<P> {
+impl<P: ProtocolAdapter> System for Replicas<P> {
     type Checks = Checks;
 
     const REQUIREMENTS: &[Requirement] = &[WallClocks(all_nodes).need(&[]), Disks(Cluster::is_client).need(&[])];
@@ -132,7 +133,7 @@ impl<P: Presented> System for Replicas<P> {
     fn deploy(plan: &Plan) -> Result<Replicas<P>, OpenError> {
         let (cluster, actions_are_urgent) = (plan.cluster, plan.workload.generator.is_some());
         let replicas = Replicas { config: Arc::new(P::config(plan)?), cluster, actions_are_urgent };
-        check_operations(plan, raft::requests::VERBS, |operation| replicas.parse(operation))?;
+        check_operations(plan, requests::VERBS, |operation| replicas.parse(operation))?;
         Ok(replicas)
     }
 
@@ -153,11 +154,11 @@ impl<P: Presented> System for Replicas<P> {
     }
 
     fn portray(world: &World<Self>, node: NodeId) -> NodeDisplay {
-        portray(world.core(node), Detail::Whole)
+        display(world.core(node), Detail::Whole)
     }
 
     fn portray_all(world: &World<Self>, detail: Detail) -> Vec<NodeDisplay> {
-        world.hosts().iter().map(|host| portray(&host.core, detail)).collect()
+        world.hosts().iter().map(|host| display(&host.core, detail)).collect()
     }
 
     fn checked_fields(world: &World<Self>, _: &Checks, node: NodeId) -> Vec<Field> {
@@ -184,15 +185,15 @@ impl<P: Presented> System for Replicas<P> {
         P::as_reply(message).map(show::reply_claim).or_else(|| P::statement(message).map(show::claim))
     }
 
-    fn conviction(checks: &Checks, node: NodeId) -> Option<Conviction> {
-        let receipts = checks.ledger.convictions.get(&node)?;
+    fn conviction(checks: &Checks, node: NodeId) -> Option<MisbehaviorProof> {
+        let receipts = checks.ledger.proofs.get(&node)?;
         let mut messages =
-            receipts.map(|it| Testimony { claim: show::claim(it.statement), to: it.to, event: it.event, at_us: it.at_us });
+            receipts.map(|it| SignedMessage { claim: show::claim(it.statement), to: it.to, event: it.event, at_us: it.at_us });
         // Two blocks can differ and still hold the same request.
         if messages[0].claim.label == messages[1].claim.label {
             messages[1].claim.label.push('′');
         }
-        Some(Conviction { node, messages })
+        Some(MisbehaviorProof { node, messages })
     }
 
     fn request_text(request: &Request) -> String {
@@ -204,9 +205,9 @@ impl<P: Presented> System for Replicas<P> {
     }
 }
 
-fn portray<P: Presented>(node: &Node<P>, detail: Detail) -> NodeDisplay {
+fn display<P: ProtocolAdapter>(node: &Node<P>, detail: Detail) -> NodeDisplay {
     match &node.kind {
-        NodeKind::Replica(replica) => replica.portray(detail),
+        NodeKind::Replica(replica) => replica.display(detail),
         NodeKind::Retired => show::retired(),
         NodeKind::Client(client) => show::client(client),
     }

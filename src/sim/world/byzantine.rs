@@ -8,7 +8,7 @@ use crate::sim::kernel::{EventPlace, Flight, Process};
 use crate::sim::plan::{Action, Refusal};
 use crate::sim::trace::{Event, EventKind, NoTrace, Sink};
 use crate::sim::traitor::{
-    Conduct, DRAFTS_MAX, Draft, Face, LieKind, SILENT, SecondFace, SentDraft, TRUTH, Traitor, TraitorAct, Version, find_lie,
+    Behavior, DRAFTS_MAX, Draft, Face, LieKind, SILENT, SecondFace, SentDraft, TRUTH, Traitor, TraitorAct, Version, find_lie,
     notes,
 };
 use std::collections::VecDeque;
@@ -80,18 +80,18 @@ impl<D: Deployment> World<D> {
         sink: &mut (impl Sink + ?Sized),
     ) -> Result<Event, Refusal> {
         act.check(node, D::LIES, self.plan.cluster)?;
-        let conduct = match act {
+        let behavior = match act {
             TraitorAct::Tell(told) => return self.tell(node, told, item, sink),
             TraitorAct::Behave { lie, to } => {
                 let lie = find_lie(lie, D::LIES.unwrap_or_default())?;
                 let by_default = to.is_empty() && lie.kind == LieKind::Equivocation;
-                Conduct::Behave { lie: lie.id, to: if by_default { self.later_half(node) } else { to.clone() } }
+                Behavior::Behave { lie: lie.id, to: if by_default { self.later_half(node) } else { to.clone() } }
             }
-            TraitorAct::Split(audience) => Conduct::Split(audience.clone()),
-            TraitorAct::Write => Conduct::Write,
+            TraitorAct::Split(audience) => Behavior::Split(audience.clone()),
+            TraitorAct::Write => Behavior::Write,
         };
         let event = self.traitor_event(node, act.number(), item, sink);
-        self.change_conduct(node, conduct, event.id);
+        self.change_behavior(node, behavior, event.id);
         Ok(event)
     }
 
@@ -110,15 +110,15 @@ impl<D: Deployment> World<D> {
         event
     }
 
-    fn change_conduct(&mut self, node: NodeId, conduct: Conduct, event: EventId) {
-        let traitor = self.hosts[node.index()].traitor.get_or_insert_with(|| Box::new(Traitor::new(conduct.clone())));
-        if conduct != Conduct::Write {
+    fn change_behavior(&mut self, node: NodeId, behavior: Behavior, event: EventId) {
+        let traitor = self.hosts[node.index()].traitor.get_or_insert_with(|| Box::new(Traitor::new(behavior.clone())));
+        if behavior != Behavior::Write {
             traitor.drafts.clear();
         }
-        traitor.conduct = conduct;
-        match (&traitor.conduct, &traitor.second) {
-            (Conduct::Split(_), Some(_)) => {}
-            (Conduct::Split(_), None) => self.split(node, event),
+        traitor.behavior = behavior;
+        match (&traitor.behavior, &traitor.second) {
+            (Behavior::Split(_), Some(_)) => {}
+            (Behavior::Split(_), None) => self.split(node, event),
             _ => {
                 traitor.second = None;
                 self.kernel.cancel_second_timers(node);
@@ -193,13 +193,13 @@ impl<D: Deployment> World<D> {
         sink: &mut (impl Sink + ?Sized),
     ) {
         let Some(traitor) = self.traitor(from).filter(|_| self.is_receiver(from, to)) else { return };
-        let version = match &traitor.conduct {
-            Conduct::Split(_) => return self.send_as_face(from, Face::First, to, truth, cause),
-            Conduct::Write if !D::is_routine(&truth) => return self.hold_as_draft(from, to, truth, cause, sink),
-            Conduct::Behave { lie, to: deceived } if deceived.is_empty() || deceived.contains(&to) => {
+        let version = match &traitor.behavior {
+            Behavior::Split(_) => return self.send_as_face(from, Face::First, to, truth, cause),
+            Behavior::Write if !D::is_routine(&truth) => return self.hold_as_draft(from, to, truth, cause, sink),
+            Behavior::Behave { lie, to: deceived } if deceived.is_empty() || deceived.contains(&to) => {
                 self.version(from, lie, to, &truth)
             }
-            Conduct::Write | Conduct::Behave { .. } => None,
+            Behavior::Write | Behavior::Behave { .. } => None,
         };
         match version {
             Some(version) => self.send_version(from, &truth, version, cause, sink),

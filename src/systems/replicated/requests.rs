@@ -1,11 +1,10 @@
-//! Reads and generates the requests of Raft's clients.
+//! Reads and generates the requests to the key-value store.
 
-use super::core::Request;
+use super::kv::{Key, Op};
 use crate::base::NodeId;
 use crate::base::random::Sequence;
 use crate::contract::keys;
 use crate::sim::plan::{Cluster, Generator, Operation};
-use crate::systems::replicated::kv::{Key, Op};
 use crate::systems::{DefaultValue, Number, VALUE};
 
 pub(in crate::systems) const VERBS: &[&str] =
@@ -24,13 +23,7 @@ pub(in crate::systems) const NUMBERS: &[(&str, &[Number])] = &[
     ("insert", &[VALUE]),
 ];
 
-pub(in crate::systems) fn generate(
-    cluster: Cluster,
-    generator: &Generator,
-    client: NodeId,
-    n: u32,
-    draws: &mut Sequence,
-) -> Request {
+pub(in crate::systems) fn generate(cluster: Cluster, generator: &Generator, client: NodeId, n: u32, draws: &mut Sequence) -> Op {
     let verb = generator.verb(draws);
     let key = Key(draws.range(0, generator.keys.saturating_sub(1) as u64) as u32);
     // Unique among all generated operations, and small enough to read.
@@ -39,7 +32,7 @@ pub(in crate::systems) fn generate(
     // Each data type has its own keys, because a key of mixed types cannot be judged.
     let stride = generator.keys.max(keys::LETTERS);
     let [counter, queue, set] = [1, 2, 3].map(|nth| Key(key.0.wrapping_add(stride.wrapping_mul(nth))));
-    let op = match verb.unwrap_or("put") {
+    match verb.unwrap_or("put") {
         "get" => Op::Get(key),
         "delete" => Op::Delete(key),
         "cas" => Op::CompareAndSwap { key, expected, new: value },
@@ -51,11 +44,10 @@ pub(in crate::systems) fn generate(
         "insert" => Op::Insert(set, value),
         "members" => Op::Members(set),
         _ => Op::Put(key, value),
-    };
-    Request::new(op)
+    }
 }
 
-pub(in crate::systems) fn parse(cluster: Cluster, operation: &Operation) -> Result<Request, String> {
+pub(in crate::systems) fn parse(cluster: Cluster, operation: &Operation) -> Result<Op, String> {
     let key = keys::payee(&operation.key).map_or_else(|| keys::number(&operation.key, "key"), Ok).map(Key)?;
     let numbers = |count: usize, words: &str| match operation.args.len() == count {
         true => Ok(()),
@@ -83,6 +75,6 @@ pub(in crate::systems) fn parse(cluster: Cluster, operation: &Operation) -> Resu
         Some(target) if cluster.is_client(target) || target.index() >= cluster.nodes() => {
             Err("the target must be a server".to_owned())
         }
-        target => Ok(Request { target, ..Request::new(op) }),
+        _ => Ok(op),
     }
 }

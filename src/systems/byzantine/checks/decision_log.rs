@@ -2,7 +2,7 @@
 
 use crate::base::NodeId;
 use crate::base::chunked::Chunked;
-use crate::systems::pbft::core::shared::signature::{Certificate, Digest, Signers};
+use crate::systems::byzantine::core::signature::{Certificate, Digest, Signers};
 
 /// One request that was decided for a sequence number.
 #[derive(Clone, Copy, Debug)]
@@ -19,7 +19,7 @@ impl Decision {
 }
 
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Chronicle {
+pub(crate) struct DecisionLog {
     /// By sequence number. A number has more than one decision only if safety is lost.
     decisions: Chunked<Vec<Decision>>,
     /// The first number for which different requests were executed.
@@ -28,7 +28,7 @@ pub(crate) struct Chronicle {
     pub(crate) view: u64,
 }
 
-impl Chronicle {
+impl DecisionLog {
     pub(super) fn decide(&mut self, commits: Certificate) {
         let (number, digest) = (commits.statement().number as usize, commits.statement().digest);
         self.decisions.extend((self.decisions.len()..=number).map(|_| Vec::new()));

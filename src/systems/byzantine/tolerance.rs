@@ -1,6 +1,6 @@
 //! What the properties of PBFT and HotStuff survive.
 
-use super::core::shared::config::Group;
+use super::core::config::Group;
 use crate::contract::tolerance::Tolerance;
 
 /// The limit of every property: f traitors among at least 3f + 1 replicas.

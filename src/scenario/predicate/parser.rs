@@ -1,0 +1,407 @@
+//! The recursive-descent parser of predicates.
+
+use super::tokens::{Kind, Token, tokens};
+use super::{COMPARISONS, OUTCOMES, STATUSES, names_of};
+use crate::base::{NodeId, RunSide};
+use crate::contract::inspect::SystemInfo;
+use crate::contract::mixed::Systems;
+use crate::scenario::diagnostic::{Diagnostic, did_you_mean};
+use crate::scenario::names;
+use crate::scenario::schema::Time;
+use crate::sim::naming::NodeNames;
+use crate::timeline::predicate::{Compare, Count, Operand, Predicate, Test};
+
+/// Deeper than any person nests; keeps the stack from running out.
+const DEPTH_MAX: u32 = 64;
+
+/// Reports every unknown name, up to the first syntax error.
+pub(crate) fn parse_with(text: &str, cluster: NodeNames, systems: Option<Systems<'_>>) -> Result<Predicate, Vec<Diagnostic>> {
+    let tokens = tokens(text, |name| cluster.node(name).is_some()).map_err(|wrong| vec![wrong])?;
+    let end = text.chars().count() as u32 + 1;
+    let [info, second] = RunSide::BOTH.map(|which| systems.map(|systems| systems.of(which)));
+    let mut parser = Parser { tokens: &tokens, at: 0, cluster, info, second, end, depth: 0, unknown: Vec::new() };
+    match parser.complete() {
+        Ok(predicate) if parser.unknown.is_empty() => Ok(predicate),
+        parsed => Err(parser.unknown.into_iter().chain(parsed.err()).collect()),
+    }
+}
+
+struct Parser<'a> {
+    tokens: &'a [Token],
+    at: usize,
+    cluster: NodeNames,
+    /// The system whose names are checked.
+    info: Option<&'a SystemInfo>,
+    /// The system that takes its place after the word `second`.
+    second: Option<&'a SystemInfo>,
+    /// Column after the last character.
+    end: u32,
+    depth: u32,
+    /// Errors for the names that the system does not have.
+    unknown: Vec<Diagnostic>,
+}
+
+type Parsed<T> = Result<T, Diagnostic>;
+
+impl Parser<'_> {
+    fn complete(&mut self) -> Parsed<Predicate> {
+        if self.tokens.is_empty() {
+            return Err(self.wrong("the predicate is empty", "for example `1 server with role = leader`"));
+        }
+        let predicate = self.any_of()?;
+        if self.peek().is_some() {
+            let hint = "use commas between conditions on one node, and `and` between predicates";
+            return Err(self.unexpected("`and`, `or`, or the end", hint));
+        }
+        Ok(predicate)
+    }
+
+    fn any_of(&mut self) -> Parsed<Predicate> {
+        let mut parts = vec![self.all_of()?];
+        while self.take("or") {
+            parts.push(self.all_of()?);
+        }
+        Ok(if parts.len() == 1 { parts.swap_remove(0) } else { Predicate::Or(parts) })
+    }
+
+    fn all_of(&mut self) -> Parsed<Predicate> {
+        let mut parts = vec![self.one()?];
+        while self.take("and") {
+            parts.push(self.one()?);
+        }
+        Ok(if parts.len() == 1 { parts.swap_remove(0) } else { Predicate::And(parts) })
+    }
+
+    fn one(&mut self) -> Parsed<Predicate> {
+        if self.depth >= DEPTH_MAX {
+            return Err(self.wrong("this is nested too deeply", "use fewer parentheses"));
+        }
+        self.depth += 1;
+        let one = if self.take("not") {
+            self.one().map(|inner| Predicate::Not(Box::new(inner)))
+        } else if self.take("second") {
+            let outer = std::mem::replace(&mut self.info, self.second);
+            let inner = self.one();
+            self.info = outer;
+            inner.map(|inner| inner.in_run(RunSide::Second))
+        } else if self.take("(") {
+            let inner = self.any_of();
+            inner.and_then(|inner| self.expect(")", "a closing parenthesis").map(|()| inner))
+        } else {
+            self.atom()
+        };
+        self.depth -= 1;
+        one
+    }
+
+    fn atom(&mut self) -> Parsed<Predicate> {
+        if self.take("time") {
+            self.expect(">=", "`time >= 3 s`")?;
+            return Ok(Predicate::Time { at_us: self.duration()? });
+        }
+        if self.take("verdict") {
+            let column = self.column();
+            let property = self.word("the id of a property", "for example `verdict election-safety = holds`")?;
+            self.known(column, |info| names::property(&property, info));
+            self.expect("=", "`= holds`, `= violated` or `= unknown`")?;
+            return Ok(Predicate::Verdict { property, status: self.one_of(&STATUSES)? });
+        }
+        if self.take("event") {
+            return self.event(Count::AtLeast(1));
+        }
+        if let Some(node) = self.dotted() {
+            return node;
+        }
+        let column = self.column();
+        let Some(count) = self.count()? else {
+            let word = self.peek().map_or("", Token::text).to_owned();
+            let known = ["all", "any", "no", "at", "exactly", "event", "time", "verdict", "not", "second"];
+            let hint = match did_you_mean(&word, known) {
+                hint if hint.starts_with("did") => hint,
+                _ => "begin with a node (`S1.role = ...`), a count, `all`, `event`, `verdict`, `time` or `not`".to_owned(),
+            };
+            return Err(self.unexpected("a predicate", &hint));
+        };
+        if self.take("x") {
+            self.expect("event", "`event` and its key")?;
+            return self.event(count);
+        }
+        if count == Count::Exactly(0) && self.take("event") {
+            return self.event(count);
+        }
+        if self.take("operation") || self.take("operations") {
+            return Ok(Predicate::Operations { count, outcome: self.one_of(&OUTCOMES)? });
+        }
+        self.nodes(count, column)
+    }
+
+    /// `S1.role = leader`
+    fn dotted(&mut self) -> Option<Parsed<Predicate>> {
+        let Some(Token { kind: Kind::Word(word), column }) = self.peek().cloned() else { return None };
+        let splits = [word.rsplit_once('.')?, word.split_once('.')?];
+        let (name, field) = splits.into_iter().find(|(name, _)| self.cluster.node(name).is_some()).unwrap_or(splits[0]);
+        self.at += 1;
+        let Some(node) = self.cluster.node(name) else {
+            self.at -= 1;
+            return Some(Err(self.no_such_node(name, column)));
+        };
+        let (field, column) = (field.to_owned(), column + name.chars().count() as u32 + 1);
+        Some(self.comparison(field, column).map(|test| Predicate::Nodes { of: vec![node], count: Count::All, tests: vec![test] }))
+    }
+
+    fn nodes(&mut self, count: Count, column: u32) -> Parsed<Predicate> {
+        let of = if self.take("servers") || self.take("server") || self.take("nodes") || self.take("node") {
+            if self.take("of") { self.node_list()? } else { Vec::new() }
+        } else if self.take("clients") || self.take("client") && !matches!(self.peek(), Some(Token { kind: Kind::Number(_), .. }))
+        {
+            let clients: Vec<NodeId> = (0..self.cluster.clients).map(|n| self.cluster.client(n)).collect();
+            if clients.is_empty() {
+                let hint = "set plan.cluster.clients";
+                return Err(Diagnostic::at("", "this cluster has no clients", hint).at_column(column));
+            }
+            clients
+        } else {
+            // `client 2` began with the word that was just taken.
+            if self.at > 0 && self.tokens[self.at - 1].text() == "client" {
+                self.at -= 1;
+            }
+            if count != Count::All {
+                self.expect("of", "`servers`, `clients`, `operations`, `x event`, or `of S1, S2`")?;
+            }
+            self.node_list()?
+        };
+        if count == Count::All {
+            self.expect(":", "a colon, then the condition that all must meet")?
+        } else {
+            self.expect("with", "`with`, then the condition that a node must meet")?
+        }
+        let mut tests = vec![self.test()?];
+        while self.take(",") {
+            tests.push(self.test()?);
+        }
+        Ok(Predicate::Nodes { of, count, tests })
+    }
+
+    fn event(&mut self, times: Count) -> Parsed<Predicate> {
+        let column = self.column();
+        let key = self.word("the key of an event", "for example `event world.crashed`")?;
+        self.known(column, |info| names::event(&key, info));
+        let node = if self.take("at") { Some(self.node()?) } else { None };
+        Ok(Predicate::Event { key, node, times })
+    }
+
+    fn count(&mut self) -> Parsed<Option<Count>> {
+        let count = if self.take("all") {
+            Count::All
+        } else if self.take("any") || self.take("some") {
+            Count::AtLeast(1)
+        } else if self.take("no") {
+            Count::Exactly(0)
+        } else if self.take("exactly") {
+            Count::Exactly(self.whole()?)
+        } else if self.take("at") {
+            if self.take("most") {
+                Count::AtMost(self.whole()?)
+            } else {
+                self.expect("least", "`least` or `most`")?;
+                Count::AtLeast(self.whole()?)
+            }
+        } else if matches!(self.peek(), Some(Token { kind: Kind::Number(_), .. })) {
+            Count::AtLeast(self.whole()?)
+        } else {
+            return Ok(None);
+        };
+        Ok(Some(count))
+    }
+
+    fn test(&mut self) -> Parsed<Test> {
+        let column = self.column();
+        let field = self.word("the name of a field", "for example `role = leader` or `term >= 2`")?;
+        self.comparison(field, column)
+    }
+
+    /// The rest of a test whose field stands at this column.
+    fn comparison(&mut self, field: String, column: u32) -> Parsed<Test> {
+        let exists = self.known(column, |info| names::field(&field, info));
+        let compare = COMPARISONS.iter().find(|(_, sign)| self.take(sign)).map(|(compare, _)| *compare);
+        let Some(compare) = compare else {
+            return Err(self.unexpected("=, !=, <, <=, > or >=", "compare the field with a value"));
+        };
+        if compare == Compare::Equal {
+            // Programmers write `==`.
+            self.take("=");
+        }
+        let column = self.column();
+        // A node's name may coincide with a field value.
+        let nodes = self.info.is_none_or(|info| names::holds_nodes(&field, info));
+        let test = Test { field, compare, with: self.operand(nodes)? };
+        if exists {
+            let cluster = self.cluster;
+            self.known(column, |info| names::value(&test, &cluster, info));
+        }
+        Ok(test)
+    }
+
+    fn operand(&mut self, nodes: bool) -> Parsed<Operand> {
+        let negative = self.take("-");
+        match self.peek().map(|token| token.kind.clone()) {
+            Some(Kind::Number(number)) => {
+                let column = self.column();
+                self.at += 1;
+                if let Some(unit) = self.unit() {
+                    return Ok(Operand::Int(signed(negative, time(&number, &unit, column)? as i64)));
+                }
+                let int = number.parse::<i64>().map_err(|_| {
+                    Diagnostic::at(
+                        "",
+                        format!("`{number}` is not a whole number"),
+                        "leave out the fraction, or add a unit of time",
+                    )
+                    .at_column(column)
+                })?;
+                Ok(Operand::Int(signed(negative, int)))
+            }
+            Some(Kind::Word(_)) if !negative => match nodes.then(|| self.maybe_node()).flatten() {
+                Some(node) => Ok(Operand::Node(node)),
+                None => Ok(Operand::Name(self.word("a value", "a number, a name or a node")?)),
+            },
+            _ => Err(self.unexpected("a number, a name or a node", "for example `term >= 2`")),
+        }
+    }
+
+    fn node_list(&mut self) -> Parsed<Vec<NodeId>> {
+        let mut nodes = vec![self.node()?];
+        while self.take(",") {
+            nodes.push(self.node()?);
+        }
+        Ok(nodes)
+    }
+
+    fn node(&mut self) -> Parsed<NodeId> {
+        let column = self.column();
+        if let Some(node) = self.maybe_node() {
+            return Ok(node);
+        }
+        let name = self.peek().map_or("", Token::text).to_owned();
+        if name.is_empty() {
+            Err(self.unexpected("a node", "nodes are S1, S2, ... and client 1, ..."))
+        } else {
+            Err(self.no_such_node(&name, column))
+        }
+    }
+
+    /// `S1`, `client1`, `client 1`
+    fn maybe_node(&mut self) -> Option<NodeId> {
+        let word = self.peek()?.text().to_owned();
+        if let Some(node) = self.cluster.node(&word) {
+            self.at += 1;
+            return Some(node);
+        }
+        let number = self.tokens.get(self.at + 1).filter(|_| word == "client")?;
+        let node = self.cluster.node(&format!("client{}", number.text()))?;
+        self.at += 2;
+        Some(node)
+    }
+
+    fn duration(&mut self) -> Parsed<u64> {
+        let (column, token) = (self.column(), self.peek().cloned());
+        let Some(Token { kind: Kind::Number(number), .. }) = token else {
+            return Err(self.unexpected("a time", "for example `3 s` or `150 ms`"));
+        };
+        self.at += 1;
+        match self.unit() {
+            Some(unit) => time(&number, &unit, column),
+            None => Err(self.unexpected("a unit of time", "us, ms, s, min or h")),
+        }
+    }
+
+    fn unit(&mut self) -> Option<String> {
+        let unit = self.peek()?.text();
+        let unit = ["us", "ms", "s", "min", "h"].into_iter().find(|known| *known == unit)?;
+        self.at += 1;
+        Some(unit.to_owned())
+    }
+
+    fn whole(&mut self) -> Parsed<u32> {
+        let number = self.peek().and_then(|token| token.text().parse::<u32>().ok());
+        let number = number.ok_or_else(|| self.unexpected("a whole number", "for example `exactly 1`"))?;
+        self.at += 1;
+        Ok(number)
+    }
+
+    fn word(&mut self, what: &str, hint: &str) -> Parsed<String> {
+        match self.peek().map(|token| token.kind.clone()) {
+            Some(Kind::Word(word)) => {
+                self.at += 1;
+                Ok(word)
+            }
+            _ => Err(self.unexpected(what, hint)),
+        }
+    }
+
+    fn one_of(&mut self, words: &[&str]) -> Parsed<String> {
+        let found = self.peek().map_or("", Token::text);
+        match words.iter().find(|word| **word == found) {
+            Some(word) => {
+                self.at += 1;
+                Ok((*word).to_owned())
+            }
+            None => {
+                let hint = did_you_mean(found, words.iter().copied());
+                Err(self.unexpected(&words.join(", "), &hint))
+            }
+        }
+    }
+
+    /// Checks a name at this column, if the system is known.
+    fn known(&mut self, column: u32, check: impl FnOnce(&SystemInfo) -> Parsed<()>) -> bool {
+        self.info.map_or(Ok(()), check).map_err(|wrong| self.unknown.push(wrong.at_column(column))).is_ok()
+    }
+
+    fn peek(&self) -> Option<&Token> {
+        self.tokens.get(self.at)
+    }
+
+    fn take(&mut self, text: &str) -> bool {
+        let found = self.peek().is_some_and(|token| token.text() == text);
+        self.at += usize::from(found);
+        found
+    }
+
+    fn expect(&mut self, text: &str, hint: &str) -> Parsed<()> {
+        if self.take(text) { Ok(()) } else { Err(self.unexpected(&format!("`{text}`"), &format!("write {hint}"))) }
+    }
+
+    fn column(&self) -> u32 {
+        self.peek().map_or(self.end, |token| token.column)
+    }
+
+    fn wrong(&self, message: &str, hint: &str) -> Diagnostic {
+        Diagnostic::at("", message, hint).at_column(self.column())
+    }
+
+    fn unexpected(&self, expected: &str, hint: &str) -> Diagnostic {
+        let found = self.peek().map_or("the end".to_owned(), |token| format!("`{}`", token.text()));
+        self.wrong(&format!("found {found}, expected {expected}"), hint)
+    }
+
+    fn no_such_node(&self, name: &str, column: u32) -> Diagnostic {
+        let message = format!("no node is named `{name}`");
+        let mut hint = names_of(&self.cluster);
+        let begins_name = |node: &NodeId| self.cluster.given(*node).is_some_and(|given| given.starts_with(&format!("{name} ")));
+        if let Some(node) = (0..self.cluster.nodes() as u16).map(NodeId).find(begins_name) {
+            hint += &format!("; a condition has a hyphen for each space: `{}`", self.cluster.word(node));
+        }
+        Diagnostic::at("", message, hint).at_column(column)
+    }
+}
+
+fn time(number: &str, unit: &str, column: u32) -> Parsed<u64> {
+    let time: Result<Time, String> = format!("{number} {unit}").parse();
+    time.map(|time| time.us)
+        .map_err(|message| Diagnostic::at("", message, "the smallest unit is one microsecond").at_column(column))
+}
+
+fn signed(negative: bool, value: i64) -> i64 {
+    if negative { -value } else { value }
+}

@@ -1,0 +1,109 @@
+//! Writes a predicate as text.
+
+use super::COMPARISONS;
+use crate::base::NodeId;
+use crate::scenario::schema::Time;
+use crate::sim::naming::NodeNames;
+use crate::sim::plan::Cluster;
+use crate::timeline::predicate::{Count, Operand, Predicate, Test};
+use std::fmt;
+
+/// A predicate with the names of a cluster: parsing its text gives it back.
+#[derive(Clone, Copy, Debug)]
+pub struct Shown<'a, N = Cluster> {
+    /// The predicate to format.
+    pub predicate: &'a Predicate,
+    /// The cluster that supplies the node names.
+    pub cluster: &'a N,
+}
+
+impl<'a, N> fmt::Display for Shown<'a, N>
+where
+    &'a N: Into<NodeNames>,
+{
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        Text { predicate: self.predicate, cluster: self.cluster.into() }.fmt(f)
+    }
+}
+
+/// A predicate with the names of nodes.
+#[derive(Clone, Copy)]
+struct Text<'a> {
+    predicate: &'a Predicate,
+    cluster: NodeNames,
+}
+
+impl fmt::Display for Text<'_> {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let cluster = self.cluster;
+        if let Some(plain) = self.predicate.of_second() {
+            return write!(f, "second {}", Text { predicate: &plain, cluster });
+        }
+        let joined = |f: &mut fmt::Formatter<'_>, parts: &[Predicate], word: &str| {
+            for (i, inner) in parts.iter().enumerate() {
+                f.write_str(if i == 0 { "" } else { word })?;
+                match inner {
+                    Predicate::And(_) | Predicate::Or(_) => write!(f, "({})", Text { predicate: inner, cluster })?,
+                    _ => write!(f, "{}", Text { predicate: inner, cluster })?,
+                }
+            }
+            Ok(())
+        };
+        match self.predicate {
+            Predicate::And(parts) => joined(f, parts, " and "),
+            Predicate::Or(parts) => joined(f, parts, " or "),
+            Predicate::Not(inner) => match **inner {
+                Predicate::And(_) | Predicate::Or(_) => write!(f, "not ({})", Text { predicate: inner, cluster }),
+                _ => write!(f, "not {}", Text { predicate: inner, cluster }),
+            },
+            Predicate::Nodes { of, count, tests } => self.fmt_nodes(f, of, *count, tests),
+            Predicate::Event { key, node, times } => {
+                match times {
+                    Count::AtLeast(1) => write!(f, "event {key}")?,
+                    times => write!(f, "{} x event {key}", count_text(*times))?,
+                }
+                node.map_or(Ok(()), |node| write!(f, " at {}", self.cluster.word(node)))
+            }
+            Predicate::Verdict { property, status } => write!(f, "verdict {property} = {status}"),
+            Predicate::Operations { outcome, count } => {
+                let noun = if matches!(count, Count::AtLeast(1)) { "operation" } else { "operations" };
+                write!(f, "{} {noun} {outcome}", count_text(*count))
+            }
+            Predicate::Time { at_us } => write!(f, "time >= {}", Time { us: *at_us }),
+        }
+    }
+}
+
+impl Text<'_> {
+    fn fmt_nodes(&self, f: &mut fmt::Formatter<'_>, of: &[NodeId], count: Count, tests: &[Test]) -> fmt::Result {
+        let names = || of.iter().map(|node| self.cluster.word(*node)).collect::<Vec<_>>().join(", ");
+        match (of, count, tests) {
+            ([node], Count::All, [_]) if !self.cluster.is_client(*node) => write!(f, "{}.", self.cluster.word(*node))?,
+            ([], Count::All, _) => f.write_str("all servers: ")?,
+            (_, Count::All, _) => write!(f, "all {}: ", names())?,
+            ([], Count::AtLeast(1), _) => f.write_str("1 server with ")?,
+            ([], _, _) => write!(f, "{} servers with ", count_text(count))?,
+            _ => write!(f, "{} of {} with ", count_text(count), names())?,
+        }
+        for (i, test) in tests.iter().enumerate() {
+            f.write_str(if i == 0 { "" } else { ", " })?;
+            let sign = COMPARISONS.iter().find(|(compare, _)| *compare == test.compare).map_or("=", |(_, sign)| sign);
+            write!(f, "{} {sign} ", test.field)?;
+            match &test.with {
+                Operand::Int(int) => write!(f, "{int}")?,
+                Operand::Name(name) => f.write_str(name)?,
+                Operand::Node(node) => f.write_str(&self.cluster.word(*node))?,
+            }
+        }
+        Ok(())
+    }
+}
+
+fn count_text(count: Count) -> String {
+    match count {
+        Count::AtLeast(n) => n.to_string(),
+        Count::AtMost(n) => format!("at most {n}"),
+        Count::Exactly(n) => format!("exactly {n}"),
+        Count::All => "all".to_owned(),
+    }
+}

@@ -1,0 +1,72 @@
+//! Splits the text of a predicate into words, numbers and signs.
+
+use crate::scenario::diagnostic::Diagnostic;
+
+#[derive(Clone, Debug, PartialEq)]
+pub(super) enum Kind {
+    /// Letters, digits, `_`, `-` and `.`, beginning with a letter or a node's name.
+    Word(String),
+    /// Digits with an optional fraction.
+    Number(String),
+    /// Anything else: `=`, `>=`, `(`, `,`, `:`, `-`.
+    Sign(&'static str),
+}
+
+#[derive(Clone, Debug)]
+pub(super) struct Token {
+    pub(super) kind: Kind,
+    pub(super) column: u32,
+}
+
+impl Token {
+    pub(super) fn text(&self) -> &str {
+        match &self.kind {
+            Kind::Word(text) | Kind::Number(text) => text,
+            Kind::Sign(text) => text,
+        }
+    }
+}
+
+const SIGNS: [&str; 11] = [">=", "<=", "!=", "=", "<", ">", "(", ")", ",", ":", "-"];
+
+pub(super) fn tokens(text: &str, is_node: impl Fn(&str) -> bool) -> Result<Vec<Token>, Diagnostic> {
+    let chars: Vec<char> = text.chars().collect();
+    let mut tokens = Vec::new();
+    let mut at = 0;
+    while at < chars.len() {
+        let (first, column) = (chars[at], at as u32 + 1);
+        let run = |more: fn(char) -> bool| chars[at..].iter().take_while(|c| more(**c)).collect::<String>();
+        // A node's name may begin with a digit, and the name of a field may follow it.
+        let starts_name = || {
+            let word: String =
+                chars[at..].iter().take(2 * crate::sim::naming::NAME_MAX).take_while(|c| is_in_word(**c)).collect();
+            is_node(&word) || word.rsplit_once('.').is_some_and(|(name, _)| is_node(name))
+        };
+        let kind = if first.is_whitespace() {
+            at += 1;
+            continue;
+        } else if first.is_alphabetic() || (first.is_numeric() || first == '_') && starts_name() {
+            let word = run(is_in_word);
+            Kind::Word(word.trim_end_matches(['.', '-']).to_owned())
+        } else if first.is_ascii_digit() {
+            Kind::Number(run(|c| c.is_ascii_digit() || c == '.').trim_end_matches('.').to_owned())
+        } else {
+            let rest: String = chars[at..chars.len().min(at + 2)].iter().collect();
+            match SIGNS.iter().find(|sign| rest.starts_with(**sign)) {
+                Some(sign) => Kind::Sign(sign),
+                None => {
+                    let message = format!("unexpected character `{first}`");
+                    return Err(Diagnostic::at("", message, "for example `S1.role = leader`").at_column(column));
+                }
+            }
+        };
+        let token = Token { kind, column };
+        at += token.text().chars().count();
+        tokens.push(token);
+    }
+    Ok(tokens)
+}
+
+fn is_in_word(c: char) -> bool {
+    c.is_alphanumeric() || matches!(c, '_' | '-' | '.')
+}
