@@ -152,3 +152,16 @@ fn a_word_of_the_pattern_is_no_server() {
     let status = |pattern| verdict(Lang::En, &imported.traces[0], &[Wording::new(Meaning::Leader, pattern).unwrap()]).status;
     assert_eq!([status("seized power"), status(r"seized power.*me: (?<server>\d)")], ["unknown", "violated"]);
 }
+
+#[test]
+fn the_sides_of_a_split_network_are_one_group() {
+    let groups = |keys: [&'static str; 2]| open(&log(FORMS[0], 1, &[(1, LEADS, keys[0]), (3, LEADS, keys[1])])).traces.len();
+    assert_eq!(groups(["partition=majority", "partition=minority"]), 1);
+    assert_eq!(groups(["partition=1", "partition=2"]), 2);
+}
+
+#[test]
+fn an_array_of_records_is_named_as_the_cause() {
+    let array = format!("[{}]", log(FORMS[3], 1, &ELECTION).trim().replace('\n', ","));
+    assert!(open(&array).all_findings().any(|finding| finding.code == "raft-array"));
+}

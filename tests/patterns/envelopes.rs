@@ -175,3 +175,8 @@ fn limits_hold_inside_envelopes() {
     let doubled = (0..60).fold(json!("x"), |inner, _| json!({"Fn::Sub": ["${A}${A}", {"A": inner}]}));
     expect(&json!({"EventPattern": {"a": [doubled]}}).to_string(), "{}", "too-large", "");
 }
+
+#[test]
+fn a_bare_pattern_matches_a_field_that_is_named_like_a_function() {
+    expect(r#"{"detail": {"Fn::Sub": ["x"]}}"#, r#"{"detail": {"Fn::Sub": "x"}}"#, "true", "detail.Fn::Sub");
+}

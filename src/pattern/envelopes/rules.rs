@@ -22,10 +22,10 @@ pub(super) struct Rule {
 pub(super) fn read(text: &str, event: Option<&Value>, notices: &mut Vec<(String, Remark)>) -> Result<Vec<Rule>, Refusal> {
     let root = source::read(text)?;
     let bare = Pattern::parse(text);
+    let matches = |pattern: &Pattern| event.is_some_and(|event| decision::decide(pattern, event).matches);
     if !bare.as_ref().is_ok_and(|pattern| event.is_some_and(|event| names_a_key(pattern, event))) {
         let mut search = Search { resolver: Resolver::new(&root), rules: Vec::new(), skipped: Vec::new() };
         search.document(&root);
-        let matches = |pattern| event.is_some_and(|event| decision::decide(pattern, event).matches);
         if search.rules.len() + search.skipped.len() > RULES_MAX {
             return Err(Refusal::new(Cause::TooManyPairs, ""));
         }
@@ -44,7 +44,7 @@ pub(super) fn read(text: &str, event: Option<&Value>, notices: &mut Vec<(String,
         }
     }
     let mut caveats = Vec::new();
-    let bounds = if has_function(&root) {
+    let bounds = if has_function(&root) && !bare.as_ref().is_ok_and(matches) {
         Bounds::of_template(Resolver::new(&Json::Null).pattern(&root, &mut caveats)?)?
     } else {
         Bounds::exact(bare?, root)

@@ -111,7 +111,9 @@ impl FormatReader for Reader {
         if done {
             into.findings.extend(self.comments.finding(text));
             if !self.any_event {
-                into.findings.push(text.locate(Finding::error("no-lines", &[]), self.file.map_or(0, |file| file.from)));
+                let is_array = self.file.is_some_and(|file| super::raft_log::libraries::is_record_array(text, file));
+                let finding = if is_array { Finding::error("raft-array", &[]) } else { Finding::error("no-lines", &[]) };
+                into.findings.push(text.locate(finding, self.file.map_or(0, |file| file.from)));
             }
         }
         done

@@ -120,6 +120,15 @@ pub(in crate::import::traces) fn is_logger_json(text: &Text, file: File) -> bool
     })
 }
 
+/// Whether a file is a JSON array with the records of a Raft library.
+pub(in crate::import::traces) fn is_record_array(text: &Text, file: File) -> bool {
+    let all = text.slice((file.from, file.to)).trim_start();
+    let start = &all[..all.floor_char_boundary(SEARCH_MAX)];
+    start.starts_with('[')
+        && MESSAGE_KEYS.into_iter().any(|key| start.contains(&format!("\"{key}\"")))
+        && MARKERS.into_iter().any(|marker| start.contains(marker))
+}
+
 impl Reader {
     /// A reader for all files, if they have a line of a known library. `everywhere` lifts the limit of the search.
     pub(in crate::import::traces) fn detect(text: &Text, only_file: &str, everywhere: bool) -> Option<Reader> {

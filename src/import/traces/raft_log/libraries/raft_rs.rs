@@ -106,8 +106,10 @@ fn group(line: &str) -> Option<String> {
     if let Some(region) = number(line, "region_id").or_else(|| Some(region_tag(line)?.0)) {
         return Some(format!("region {region}"));
     }
-    // A `region` alone is more often a place, where only some servers of a group run.
-    let id = |key: &str| value(line, &format!("{key}_id")).or_else(|| value(line, key).filter(|_| key != "region"));
+    // A `region` alone is more often a place, where only some servers of a group run. A `partition` without a digit
+    // is more often a side of a split network.
+    let is_group = |key: &str, name: &str| key != "region" && (key != "partition" || name.contains(char::is_numeric));
+    let id = |key: &str| value(line, &format!("{key}_id")).or_else(|| value(line, key).filter(|name| is_group(key, name)));
     let names = GROUPS.into_iter().filter(|key| line.contains(key)).filter_map(|key| Some(format!("{key} {}", id(key)?)));
     // The default logger adds the thread's name, which in a test is the test's.
     let outer = value(line, "case").filter(|name| name.starts_with("test_")).or_else(|| value(line, "topic"));
