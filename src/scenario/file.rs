@@ -46,11 +46,6 @@ pub fn read_changed(name: &str, text: &str, change: impl FnOnce(&mut Scenario)) 
             Err(errors) if source.is_sound() => return Err(errors),
             Err(_) => {}
         }
-        if source.is_sound()
-            && let Some(error) = refusal::bad_request(&compiled.plan, &scenario, info)
-        {
-            return Err(vec![error]);
-        }
         if !compiled.plan.interventions.is_empty() {
             check_opens("plan", &compiled.plan, &scenario)?;
         }

@@ -2,12 +2,9 @@
 //! the file may spell in another way or leave out.
 
 use super::diagnostic::Diagnostic;
-use super::{compile, schema as text};
-use crate::base::RunSide;
-use crate::contract::inspect::SystemInfo;
-use crate::contract::pair::part;
+use super::schema as text;
 use crate::contract::validate::OpenError;
-use crate::sim::plan::{Action, Plan, PlannedOperation, Setting};
+use crate::sim::plan::{Plan, Setting};
 use crate::systems;
 use std::collections::BTreeMap;
 
@@ -18,38 +15,6 @@ const TRIALS_MAX: usize = 100;
 pub(super) fn diagnostic(root: &str, error: OpenError, plan: &Plan, written: &text::Plan) -> Diagnostic {
     let path = path(&error, plan, written).unwrap_or(error.place);
     Diagnostic::at(format!("{root}.{path}"), error.message, error.hint)
-}
-
-/// The error at the first request in a fault or a step that the system's clients would refuse.
-pub(super) fn bad_request(plan: &Plan, written: &text::Scenario, info: &SystemInfo) -> Option<Diagnostic> {
-    let run = systems::open(plan).ok()?;
-    requests(written).into_iter().find_map(|(path, request)| {
-        let Ok(Action::Request { client, operation }) = compile::action(request, run.naming(), info, &[]) else { return None };
-        if [RunSide::First, RunSide::Second].into_iter().any(|side| part(&*run, side).understands(&operation)) {
-            return None;
-        }
-        // A system gives its reason only for a planned operation.
-        let mut trial = plan.clone();
-        trial.workload.operations = vec![PlannedOperation { at_us: 0, client, operation }];
-        systems::open(&trial).err().map(|error| Diagnostic::at(format!("{path}.request.ask"), error.message, error.hint))
-    })
-}
-
-/// The requests among the faults and the steps, each with its path.
-fn requests(written: &text::Scenario) -> Vec<(String, &text::Action)> {
-    let faults = written.plan.faults.iter().enumerate();
-    let mut actions: Vec<_> = faults.map(|(i, fault)| (format!("plan.faults[{i}].do"), &fault.action)).collect();
-    for (i, step) in written.steps.iter().enumerate() {
-        match &step.action {
-            Some(text::Action::All(all)) => {
-                actions.extend(all.iter().enumerate().map(|(n, one)| (format!("steps[{i}].do[{n}]"), one)))
-            }
-            Some(one) => actions.push((format!("steps[{i}].do"), one)),
-            None => {}
-        }
-    }
-    actions.retain(|(_, action)| matches!(action, text::Action::Request { .. }));
-    actions
 }
 
 /// The path of the last name in `nodes` that a message quotes.

@@ -173,8 +173,6 @@ fn an_error_that_only_the_system_finds_points_at_its_own_line() {
     for (system, rest) in [
         ("region", asks("get x", "cas x 1 0").as_str()),
         ("raft", &asks("get x", "put x")),
-        ("region", "faults = [\n{ at = '1 s', do.request = { client = 'c1', ask = 'put y 0' } }] # here"),
-        ("raft", "[[steps]]\ntext = 'Write'\nuntil = 'after 1 s'\ndo.request = { client = 'c1', ask = 'put x' } # here"),
         ("bus", &asks("order pen 5", "publish pen 1")),
         ("router", &asks("drain Ireland", "drain ap-east-1")),
         ("raft", &format!("[fix]\nlabel = 'Fix'\nhappened = 'It works.'\n[fix.plan]\n{}", asks("get x", "put x"))),
