@@ -2,6 +2,7 @@
 
 import json
 import os
+import signal
 import subprocess
 import sys
 import time
@@ -16,6 +17,8 @@ def write(text):
 
 
 if flaw == "parent":
+    # The kernel sends this signal to a paused group that loses its parent, which would hide a leak.
+    signal.signal(signal.SIGHUP, signal.SIG_IGN)
     child = subprocess.Popen(["sleep", "120"], start_new_session="detached" in sys.argv)
     print("owns", os.getpid(), child.pid, os.environ["NETSPLIT_DATA"], file=sys.stderr, flush=True)
 if flaw == "chatty":

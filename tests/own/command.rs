@@ -43,7 +43,7 @@ fn unique_ids() -> PathBuf {
     let modified = |file: &Path| file.metadata().and_then(|file| file.modified()).ok();
     if modified(&program) < modified("examples/nodes/unique_ids.rs".as_ref()) {
         let profile = if cfg!(debug_assertions) { "test" } else { "release" };
-        let build = ["build", "--features", "cli", "--example", "unique_ids", "--profile", profile];
+        let build = ["build", "--locked", "--features", "cli", "--example", "unique_ids", "--profile", profile];
         assert!(Command::new(env!("CARGO")).args(build).status().unwrap().success());
     }
     program
@@ -69,7 +69,7 @@ fn the_python_node_survives_a_partition_only_with_retries() {
 #[test]
 fn the_rust_node_survives_a_kill_only_with_its_folder() {
     // A request to a killed node blocks its client for 5 s. With this many, others are left.
-    let flags = "-w unique-ids --bin {} --node-count 1 --concurrency 200 --time-limit 1.5 --rate 100 --nemesis kill --log-stderr";
+    let flags = "-w unique-ids --bin {} --node-count 1 --concurrency 200 --time-limit 4 --rate 40 --nemesis kill --log-stderr";
     let program = unique_ids();
     let [right, wrong] = ["", " -- --no-disk"].map(|bug| start(&format!("{flags}{bug}"), &[&program]));
     ends(right, 0, &["n0 logs: start 2"]);

@@ -218,6 +218,19 @@ fn a_log_must_return_its_last_message_and_well_formed_replies() {
 }
 
 #[test]
+fn a_message_that_only_one_server_returns_is_not_lost() {
+    engine(|start| {
+        let (mut lists, has_logs) = (Lists::new(), start["id"] == "n0");
+        move |input: &Value| match input["message"].get("body") {
+            Some(request) if request["type"] == "send" && !has_logs => reply(input, json!({"type": "error", "code": 11})),
+            Some(request) => reply(input, answer("kafka", &mut lists, request)),
+            None => json!({}),
+        }
+    });
+    expect_twice(&plan("kafka", 2, &load()), "kafka", Holds, "one message");
+}
+
+#[test]
 fn transactions_keep_to_the_rate_and_the_limits() {
     serve("txn-rw-register", |_, _| {});
     let limited = Load { key_count: Some(1), max_txn_length: Some(6), max_writes_per_key: Some(3), ..load() };

@@ -50,12 +50,14 @@ pub(super) fn late_us(world: &World<Own>, node: NodeId, due_us: u64) -> Option<u
         .then(|| due_us.max(timing.final_reads_us))
 }
 
-/// The consumers share the keys out among themselves.
+/// The consumers of one server share out all keys, because a message is lost only if no server returns it.
 fn final_poll(world: &World<Own>, node: NodeId) -> Option<Op> {
     let design = &world.deployment().design;
     let last = clients(world, node).filter_map(|(_, client)| client.consumer.last_sent_key).max()?;
     let Node::Client(client) = world.core(node) else { return None };
-    client.consumer.final_poll((u32::from(node.0 - design.first_client())..=last).step_by(design.clients.into()))
+    let first = (node.0 - design.first_client()) / design.servers;
+    let consumers = (design.clients - client.own_server.0).div_ceil(design.servers);
+    client.consumer.final_poll((u32::from(first)..=last).step_by(consumers.into()))
 }
 
 /// Whether every operation has its outcome, and the plan has no more.
