@@ -109,6 +109,16 @@ fn a_missing_value_is_shown_with_its_lost_message() {
 }
 
 #[test]
+fn the_picture_of_the_manual_is_current() {
+    let scene = played(&broadcast(5), Lang::En, END_MS).scene("cluster", &ViewOptions::sized(900.0, 480.0)).unwrap();
+    let (path, drawn) = ("tests/golden/own-missing.svg", svg::to_svg(&scene, Theme::Light.palette()));
+    if std::env::var_os("NETSPLIT_REWRITE").is_some() {
+        std::fs::write(path, &drawn).unwrap();
+    }
+    assert!(std::fs::read_to_string(path).unwrap() == drawn, "{path} is outdated: run this test with NETSPLIT_REWRITE=1");
+}
+
+#[test]
 fn a_partition_of_servers_shows_its_sides_and_latest_loss() {
     assert_legible("partition", &broadcast(5), 1_500, &["Side A", "Side B", "gossip"]);
 }

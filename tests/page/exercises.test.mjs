@@ -1,5 +1,6 @@
 // The built-in exercises, judged and drawn by the npm package.
 import assert from "node:assert/strict";
+import { readFile } from "node:fs/promises";
 import { test } from "node:test";
 import { headless } from "./headless.mjs";
 import { EXERCISES, solution } from "./solutions.mjs";
@@ -46,6 +47,12 @@ function drawnText(lab) {
 test("every exercise of the track is tested", () => {
   const ids = Object.keys(EXERCISES).map((name) => `own/${name}`);
   assert.deepEqual(course().tracks.find(({ id }) => id === "code").lessons, ids);
+});
+
+test("the README's node passes the exercise that it names", async (t) => {
+  const readme = await readFile(new URL("../../README.md", import.meta.url), "utf8");
+  const [, scenario, code] = /#(own\/[\w-]+).*?```js\n(.*?)```/s.exec(readme);
+  assert.equal((await judge(open(t, { scenario }), code)).text, "passed");
 });
 
 for (const [name, { drawn, start, empty = /^No faults: code-runs/, wrong, others = [] }] of Object.entries(EXERCISES)) {

@@ -26,6 +26,7 @@ test("Help, Share and the trace dialog link to published pages of the manual", a
     "embedding",
     "publishing",
     "command-line",
+    "maelstrom",
     "explorer",
     "javascript",
     "performance",
@@ -55,11 +56,13 @@ test("the manual is accessible and fits a phone", async (t) => {
   }
 });
 
-test("the manual's links within the site lead to existing files and headings", async (t) => {
+test("the manual's links within the site lead to existing files and headings, and its pictures load", async (t) => {
   const { page } = await lab.visit(t, { path: "docs/index.html", started: false });
   const pages = new Set([page.url()]);
   for (const from of pages) {
     await page.goto(from);
+    const broken = await page.evaluate(() => [...document.images].filter((image) => !image.naturalWidth).map(({ src }) => src));
+    assert.deepEqual(broken, [], from);
     const urls = new Set(
       await page.evaluate(() => [...document.links].filter((link) => link.origin === location.origin).map((link) => link.href)),
     );

@@ -23,6 +23,8 @@ fn the_generated_tables_and_the_json_schema_are_current() {
     let page = |path: String, tables: String| (format!("{}\n\n{MARKER}\n{tables}", prose(&path)), path);
     let mut files = vec![
         page("docs/scenario-format.md".to_owned(), reference::reference()),
+        page("docs/events.md".to_owned(), reference::events()),
+        page("docs/course.md".to_owned(), reference::course()),
         (format!("{:#}\n", json_schema::schema()), "docs/scenario.schema.json".to_owned()),
     ];
     files.extend(systems::systems().into_iter().map(|info| page(page_path(info.id), reference::system(info))));
@@ -49,5 +51,19 @@ fn every_system_has_a_page_with_its_checks_its_limits_and_existing_scenarios() {
             assert!(library::find(id).is_some(), "{path}: there is no scenario {id}");
         }
         assert!(include_str!("../../README.md").contains(&format!("({path})")), "README.md does not link to {path}");
+    }
+}
+
+#[test]
+#[cfg(feature = "cli")]
+fn the_commands_that_the_readme_gives_to_learners_and_teachers_succeed() {
+    let readme = fs::read_to_string("README.md").unwrap();
+    let folder = tempfile::TempDir::new().unwrap();
+    for heading in ["\n## Learn\n", "\n## Teach\n"] {
+        let block = readme.split_once(heading).unwrap().1.split("```sh\n").nth(1).unwrap().split("```").next().unwrap();
+        let script = format!("netsplit() {{ \"$0\" \"$@\"; }}\n{block}");
+        let mut shell = std::process::Command::new("sh");
+        let output = shell.args(["-ec", &script, env!("CARGO_BIN_EXE_netsplit")]).current_dir(&folder).output().unwrap();
+        assert!(output.status.success(), "{block}{}", String::from_utf8_lossy(&output.stderr));
     }
 }

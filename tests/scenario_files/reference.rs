@@ -1,19 +1,20 @@
-//! Generates the reference parts of docs/scenario-format.md and of the pages in docs/systems/.
+//! Generates the tables of the manual: the keys of scenario files, the names and events of the systems, and the course.
 
 use netsplit::contract::inspect::{FieldKind, NodeStatus, Scope, SystemInfo};
+use netsplit::scenario::library;
 use netsplit::scenario::toml::grammar::{Key, SCENARIO, Shape};
 use netsplit::sim::{plan::Action, trace::Event};
 use netsplit::systems;
-use netsplit::view::sentences::system_text;
+use netsplit::view::{rows, sentences::system_text};
 use netsplit::words::{self, Lang};
-use std::collections::{BTreeSet, VecDeque};
+use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
 /// The keys of a scenario file, and the names that all systems share.
 pub(super) fn reference() -> String {
     // The anchors are published addresses.
     let link = |info: &SystemInfo| format!("- <a id=\"system-{0}\"></a>[`{0}`](systems/{0}.md#names)\n", info.id);
     format!(
-        "\n## Keys\n{}\n## All systems\n\nEach system's page lists its names, settings, properties, broken rules, fields and events:\n\n{}\n\
+        "\n## Keys\n{}\n## All systems\n\nEach system's page lists its names, settings, properties, broken rules and fields, and links to its [events](events.md):\n\n{}\n\
          In every system, a node has a `role` and a `status`: {}.\n\nEvents of every system: {}.\n",
         keys(),
         systems::systems().into_iter().map(link).collect::<String>(),
@@ -77,6 +78,8 @@ pub(super) fn system(info: &SystemInfo) -> String {
         _ => english(key),
     };
     let fields = info.fields.iter().map(|(key, kind)| [list([last(key)]), values(*kind), label(key)]);
+    let groups = event_groups().into_keys().filter(|ids| ids.contains(&info.id));
+    let events: Vec<_> = groups.map(|ids| format!("[{}](../events.md#{})", ids.join(", "), ids.join("-"))).collect();
     [
         "\n## Names\n\nThe rest of this page lists the names that [scenario files](../scenario-format.md) and their conditions can use.\n",
         &table(["Kind", "Names"], names.into_iter().map(|(kind, names)| [kind.into(), names])),
@@ -88,10 +91,44 @@ pub(super) fn system(info: &SystemInfo) -> String {
         &if info.mutants.is_empty() { "\nNone.\n".to_owned() } else { table(["Broken rule", "Violates", "Meaning"], mutants) },
         "\n## Fields\n",
         &table(["Field", "Values", "Label"], fields),
-        "\n## Events\n",
-        &table(["Event", "Sentence"], info.notes.iter().map(|kind| [list([kind.key]), english(kind.key)])),
+        &format!("\n## Events\n\nThe event reference lists them under {}.\n", events.join("; ")),
     ]
     .concat()
+}
+
+/// The tables of docs/events.md, with each event once.
+pub(super) fn events() -> String {
+    let section = |(ids, keys): (Vec<&str>, Vec<&str>)| {
+        let rows = keys.into_iter().map(|key| [list([key]), english(key)]);
+        format!("\n## {}\n{}", ids.join(", "), table(["Event", "Sentence"], rows))
+    };
+    event_groups().into_iter().map(section).collect()
+}
+
+/// The keys of all events, grouped by the ids of the systems that have them.
+fn event_groups() -> BTreeMap<Vec<&'static str>, Vec<&'static str>> {
+    let all = systems::systems();
+    let keys: BTreeSet<_> = all.iter().flat_map(|info| info.notes.iter().map(|kind| kind.key)).collect();
+    let mut groups = BTreeMap::<_, Vec<_>>::new();
+    for key in keys {
+        let owners = all.iter().filter(|info| info.notes.iter().any(|kind| kind.key == key));
+        groups.entry(owners.map(|info| info.id).collect::<Vec<_>>()).or_default().push(key);
+    }
+    groups
+}
+
+/// The tracks of docs/course.md, each with its lessons and its challenge.
+pub(super) fn course() -> String {
+    let row = |id: &str| {
+        let scenario = library::find(id).unwrap();
+        let kind = if scenario.challenge.is_some() { "Challenge: " } else { "" };
+        [format!("{kind}{}", scenario.title), scenario.question.clone(), list([id])]
+    };
+    let section = |track: &rows::TrackRow| {
+        let ids = track.lessons.iter().copied().chain(track.challenge);
+        format!("\n### {}\n{}", track.name, table(["Title", "Question", "Id"], ids.map(row)))
+    };
+    rows::course(Lang::En).tracks.iter().map(section).collect()
 }
 
 pub(super) fn about_setting(info: &SystemInfo, name: &str) -> String {
