@@ -33,9 +33,24 @@ const { outputFiles } = await build({
   write: false,
 });
 
+const effects = pathOf("../www/engine/standalone/effects.mts");
+const standalone = await build({
+  entryPoints: [pathOf("../www/engine/standalone/main.mts")],
+  absWorkingDir: pathOf("../www/engine"),
+  bundle: true,
+  platform: "node",
+  format: "iife",
+  target: "node20",
+  write: false,
+  plugins: [
+    { name: "effects", setup: ({ onResolve }) => onResolve({ filter: /^\.\/(step|timers)\.ts$/ }, () => ({ path: effects })) },
+  ],
+});
+
 /** The option `define` for a bundle with www/engine/engine.ts. */
 export const ENGINE_DEFINE = {
   ENGINE_PATH: JSON.stringify(ENGINE_PATH),
   ENGINE_PRELUDE: JSON.stringify(`(() => { ${outputFiles[0]?.text} return prelude.default })()`),
+  ENGINE_STANDALONE: JSON.stringify(standalone.outputFiles[0]?.text),
   ENGINE_VERSION: JSON.stringify(`quickjs-${QUICKJS}/${REVISION}`),
 };

@@ -15,6 +15,8 @@ use wasm_bindgen::{JsCast, JsValue};
 
 /// The longest JSON text of an argument, in UTF-16 units; a plan with a hundred thousand interventions is shorter.
 const LENGTH_MAX: u32 = 1 << 24;
+/// The further length that a plan's design may have, because it can hold a recording.
+const DESIGN_MAX: u32 = 3 << 24;
 /// The deepest nesting of an argument.
 const DEPTH_MAX: usize = 64;
 /// The longest string argument, in UTF-16 units.
@@ -109,12 +111,14 @@ impl Arguments {
 
     /// Any data that has a JSON form.
     pub(super) fn data<T: DeserializeOwned>(self, value: &JsValue, place: &str) -> Fallible<T> {
-        decode(&self.copy(value, place)?).map_err(|error| self.bad_data(place, &error))
+        decode(&self.copy(value, place, LENGTH_MAX)?).map_err(|error| self.bad_data(place, &error))
     }
 
     /// The plan that replays a [`SavedRun`], and the texts that accompany it.
     pub(super) fn run(self, value: &JsValue, place: &str) -> Fallible<(Plan, Attachments)> {
-        let json = self.copy(value, place)?;
+        let design = self.property(value, "design", place).unwrap_or_default();
+        let further = design.dyn_ref().map_or(0, js_sys::JsString::length).min(DESIGN_MAX);
+        let json = self.copy(value, place, LENGTH_MAX + further)?;
         let plan = SavedRun::from_value(&json).and_then(SavedRun::today).map_err(|error| self.bad_data(place, &error))?;
         let [lesson, engine] = ["lesson", "engine"].map(|key| json[key].as_str().map(str::to_owned));
         Ok((plan, Attachments { lesson, engine }))
@@ -126,10 +130,10 @@ impl Arguments {
 
     /// Copies a value into Rust. `JSON.stringify` comes first, because it catches cycles and getters or proxies that throw, and
     /// its text can be bounded. The copy is untyped, so that arguments and links share one decoder for each type.
-    fn copy(self, value: &JsValue, place: &str) -> Fallible<Value> {
+    fn copy(self, value: &JsValue, place: &str, length_max: u32) -> Fallible<Value> {
         let wrong = |why: &str| self.problem("bad-data", place, &[("why", why)]);
         let json = self.json(value, place)?;
-        if json.length() > LENGTH_MAX {
+        if json.length() > length_max {
             return Err(wrong("too long"));
         }
         let text = String::from(&json);

@@ -7,6 +7,7 @@ use super::lab_files::OwnLesson;
 use super::lab_lesson::{no_steps, perform_steps};
 use super::lab_search::Searching;
 use super::panic::{self, PanicContext};
+use crate::contract::program::unchangeable;
 use crate::contract::validate::MAX_NODES;
 use crate::lab::playback::{Goals, Playback};
 use crate::scenario::{Compiled, Lesson, free_play, library};
@@ -259,6 +260,11 @@ impl OpenLab {
 
     pub(super) fn read(&self) -> Arguments {
         Arguments { lang: self.playback.row_context().lang }
+    }
+
+    /// Fails for a recording, which has only one timeline.
+    pub(super) fn check_can_branch(&self) -> Fallible<()> {
+        if self.playback.is_recording() { Err(Problem::of_plan(self.read().lang, unchangeable())) } else { Ok(()) }
     }
 
     pub(super) fn problem(&self, error: &timeline::Error) -> Problem {

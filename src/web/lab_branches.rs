@@ -22,6 +22,7 @@ impl Lab {
     pub fn fork(&self, #[wasm_bindgen(unchecked_optional_param_type = "string")] name: JsValue) -> JsValue {
         answer(self.with(|opened, read| {
             let name = read.text_or_none(&name, "name")?;
+            opened.check_can_branch()?;
             let branch = opened.playback.fork(name);
             opened.remember_plan();
             Ok(branch.into())

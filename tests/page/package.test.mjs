@@ -225,3 +225,15 @@ test("in Node, a timer can abort long work after its current slice", async () =>
   const result = await run.testCode(`${run.program().code}\n${slow}`, { signal: AbortSignal.timeout(20) });
   assert.equal(result.error?.code, "aborted");
 });
+
+test("the package replays a recording of `netsplit test`", async () => {
+  const flags =
+    "test -w broadcast --node-count 1 --time-limit 1 --rate 20 --recovery-time 0.1 --init-timeout 60 --seed 1 --save out".split(
+      " ",
+    );
+  await run(BINARY, [...flags, "--bin", join(ROOT, "examples/nodes/broadcast.py")], { cwd: project });
+  const { value: replay } = netsplit.Lab.open({ plan: JSON.parse(await readFile(join(project, "out/run.json"), "utf8")) });
+  await replay.seekTime(replay.program().recorded_until_us);
+  assert.equal(replay.verdicts().find(({ property }) => property === "values-spread").status, "holds");
+  assert.match(replay.programLog("n0").lines[0].text, /^n0 accepts/);
+});

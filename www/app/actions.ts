@@ -8,6 +8,7 @@ import { type Captions, waitingText } from "./caption.ts";
 import type { Frames } from "./frames.ts";
 import { nameOf } from "./limits.ts";
 import type { Settings } from "./preferences.ts";
+import { unchangeable } from "./recording.ts";
 import type { OpenRun } from "./run.ts";
 import type { Time } from "./time.ts";
 
@@ -110,6 +111,7 @@ export class Actions {
 
   /** The same with a challenge's rules, which limit neither Undo nor the host page. */
   #whyForbidden(actions: Action[]) {
+    if (this.run.recording) return unchangeable();
     if (this.run.limits.allowsAll(actions)) return this.#whyNotInEmbed(actions);
     return this.#whyNotInEmbed(actions) ?? t("The rules of this challenge do not allow that.");
   }
@@ -195,6 +197,7 @@ export class Actions {
   }
 
   fork() {
+    if (this.run.recording) return this.caption.say(unchangeable());
     if (this.run.needsRun()) return;
     const lab = this.run.need();
     const parent = currentBranchOf(lab)?.name;

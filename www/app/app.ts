@@ -22,6 +22,7 @@ import { Look } from "./look.ts";
 import { Navigation } from "./navigation.ts";
 import { Settings } from "./preferences.ts";
 import { Presenter } from "./presenter.ts";
+import { reopenRecording } from "./recording.ts";
 import { Recovery } from "./recovery.ts";
 import { regrowLeft } from "./reload.ts";
 import { OpenRun } from "./run.ts";
@@ -69,6 +70,7 @@ export class App {
     {
       lab: () => this.recovery.again("address"),
       comparison: (link, fromSecond) => resumeComparison(this, link, fromSecond),
+      recording: (left) => reopenRecording(this, left),
       branches: (left) => regrowLeft(this, left),
     },
   );
@@ -128,7 +130,7 @@ export class App {
     this.wasm.forgetTexts();
     this.run.scenario = toldOf(this.lab);
     this.run.system = this.lab.system();
-    this.run.program = this.lab.program();
+    this.run.readProgram();
     this.runs.translate();
     this.runs.title();
     const { event, verdict } = this.caption.current;

@@ -177,6 +177,7 @@ export class Look {
     const scenario = this.run.program && (this.run.scenario?.id ?? "");
     if (scenario === null) {
       if (this.tab === "code") this.openPanel(null);
+      if (this.run.recording) this.lastTab = "inspect";
     } else if (scenario !== this.#programOf) {
       this.lastTab = "code";
       this.openPanel(hasRoomForPanel() ? "code" : null, false);

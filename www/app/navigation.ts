@@ -37,6 +37,8 @@ type Restore = {
   /** Restarts the wasm after a trap, then opens the URL. */
   lab(): Promise<unknown>;
   comparison(link: string, fromSecond: boolean): Promise<unknown>;
+  /** The recording from before a reload. Returns whether it is open. */
+  recording(left: Left): Promise<boolean>;
   /** The branches from before a reload. */
   branches(left: Left): Promise<unknown>;
 };
@@ -145,7 +147,9 @@ export class Navigation {
     if (!this.wasm.core) return;
     this.address.problems = [];
     const hash = this.address.opened;
-    const left = leftAt(hash);
+    const stored = leftAt(hash);
+    if (stored?.recording && (await this.restore.recording(stored))) return;
+    const left = stored?.recording ? null : stored;
     if (isLink(hash)) return this.#openLink(hash, left);
     if (isTrackLink(hash)) return this.#openTrack(hash);
     const address = parseAddress(hash);
@@ -203,7 +207,7 @@ export class Navigation {
     }
     await this.run.onceRunning(async () => {
       const run = this.run.n;
-      if (left) this.run.isRecording = left.isRecording;
+      if (left) this.run.hasSharedActions = left.hasSharedActions;
       await this.arrive();
       if (second && wanted()) await this.restore.comparison(`#${second}`, fromSecond !== undefined);
       // The URL has been rewritten by now.

@@ -79,8 +79,8 @@ export class Presenter {
 
   /** False for a challenge, a run without steps, and a link with its author's actions, to which nothing may be added. */
   get hasSteps() {
-    const { lab, scenario, isRecording } = this.run;
-    return this.mayPerform && lab !== null && Boolean(scenario?.steps.length) && !isRecording && lab.challenge() === null;
+    const { lab, scenario, hasSharedActions } = this.run;
+    return this.mayPerform && lab !== null && Boolean(scenario?.steps.length) && !hasSharedActions && lab.challenge() === null;
   }
 
   get progress(): Progress {

@@ -14,10 +14,12 @@ export type Left = {
   at_us: number;
   playing: boolean;
   /** A reload turns any run with actions into a link. This tells whether it was one before. */
-  isRecording: boolean;
+  hasSharedActions: boolean;
   branch: number;
   /** Number, name, and link as text. */
   branches: [number, string, string | null][];
+  /** A recording from a file. It has no plan if the storage is too small. */
+  recording?: { file: string; plan: object | null };
 };
 
 const KEY = "netsplit.left";
@@ -30,7 +32,7 @@ export const isReload = () => (performance.getEntriesByType("navigation") as Per
 /** Saves the state on page unload. */
 export function keepForReload(app: App) {
   const { lab } = app;
-  const { kept, playing, isRecording } = app.run;
+  const { kept, playing, hasSharedActions, recording, file } = app.run;
   try {
     sessionStorage.removeItem(KEY);
     if (!lab || !kept || app.runs.trace || !app.address.addressed) return;
@@ -44,11 +46,15 @@ export function keepForReload(app: App) {
       event: lab.cursor().event,
       at_us: lab.cursor().at_us,
       playing,
-      isRecording,
+      hasSharedActions,
       branch: kept.branch,
       branches: branches.map(([id, { name, link }]) => [id, name, link && textNow(link)]),
     };
-    sessionStorage.setItem(KEY, JSON.stringify(left));
+    const store = (recording?: Left["recording"]) => sessionStorage.setItem(KEY, JSON.stringify({ ...left, recording }));
+    if (!recording || file === null) return store();
+    // The first entry stays if the second is too large.
+    store({ file, plan: null });
+    store({ file, plan: kept.plan });
   } catch {
     // Storage is unavailable or full. Only the URL survives.
   }

@@ -55,7 +55,7 @@ export async function moveSwitch(app: App, index: number, option: number, change
   const replayed = !run && app.run.need().switchedPlan(index, option);
   if (replayed) await replayWith(app, replayed, change);
   // A link's actions and deliberately late ones would be lost.
-  const isKept = app.run.isRecording || app.lab?.story()?.marks.includes("different");
+  const isKept = app.run.hasSharedActions || app.lab?.story()?.marks.includes("different");
   if (!run || !(isKept ? restart : replace)(app, run.plan, `${change}.`)) return;
   const { lab } = app;
   await app.time.seekEvent(run.event, run.at_us);

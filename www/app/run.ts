@@ -7,6 +7,7 @@ import { currentBranchOf } from "./branches.ts";
 import { Stopped } from "./core.ts";
 import type { Frames } from "./frames.ts";
 import { Limits } from "./limits.ts";
+import { isRecorded, type Recording } from "./recording.ts";
 import type { Again } from "./recovery.ts";
 
 export type Kept = {
@@ -60,7 +61,7 @@ export class OpenRun {
   /** Whether the replay matches the shared run. Null unless opened from a link. */
   provenance: Provenance | null = null;
   /** True for a run from a link with actions. */
-  isRecording = false;
+  hasSharedActions = false;
   /** Whether the plan has a second run. */
   isPair = false;
   /** Whether playback has asked the user for the turn at the cursor. */
@@ -72,15 +73,25 @@ export class OpenRun {
   #limits: Limits | null = null;
   /** The code that the servers run, if the system takes any. */
   program: ProgramRow | null = null;
+  /** Set instead of `program` for a recording of `netsplit test`. */
+  recording: Recording | null = null;
+  /** The name of the file that the run was opened from. */
+  file: string | null = null;
   /** Leads the reader to *Run*. */
   askForRun = () => {};
   #postponed = new WeakMap<Lab, (() => unknown)[]>();
 
   constructor(private readonly frames: Frames) {}
 
-  /** The embed's limits, and those of a challenge at the cursor. */
+  readProgram() {
+    const program = this.need().program();
+    [this.program, this.recording] = isRecorded(program) ? [null, program] : [program, null];
+  }
+
+  /** The embed's limits, and those of a recording or of a challenge at the cursor. */
   get limits() {
     if (!this.lab || this.failure) return this.embedLimits;
+    if (this.recording) return new Limits(this.embedLimits.from_us, this.embedLimits.to_us, []);
     return (this.#limits ??= this.embedLimits.within(this.lab.challenge()));
   }
 
@@ -176,7 +187,9 @@ export class OpenRun {
   /** Backs up the user's actions as a plan and, if they fit, as a link. */
   keepPlan() {
     const { kept } = this;
-    if (kept) {
+    // A recording is large, and never changes.
+    if (kept && this.recording) kept.plan ??= this.need().plan();
+    else if (kept) {
       const link = this.need().link();
       kept.link = link.ok ? link.value : null;
       kept.plan = this.need().plan();

@@ -13,6 +13,7 @@ import type { Core, Source } from "./core.ts";
 import type { Frames } from "./frames.ts";
 import type { Look } from "./look.ts";
 import type { Settings } from "./preferences.ts";
+import { recordingTexts } from "./recording.ts";
 import type { Kept, OpenRun } from "./run.ts";
 import type { Time } from "./time.ts";
 import type { Wasm } from "./wasm.ts";
@@ -136,6 +137,7 @@ export class Runs {
     this.#adopt(opened.value, scenario);
     this.#startNodes();
     this.run.hasNoAddress = true;
+    this.run.file = name;
     this.caption.say(
       [t("Opened {file} at the start of the run.", { file: name }), ...(kept ? [t("Your previous run is saved.")] : [])].join(
         " ",
@@ -175,7 +177,8 @@ export class Runs {
   #adopt(lab: Lab, scenario: ScenarioText, n = ++this.#runs) {
     this.trace = null;
     this.run.lab = lab;
-    this.run.program = lab.program();
+    this.run.readProgram();
+    this.run.file = null;
     this.isOpen();
     this.run.n = n;
     this.look.forgetNodes(scenario.id);
@@ -185,7 +188,7 @@ export class Runs {
     this.run.hasNoAddress = false;
     this.run.kept = { scenario: scenario.id, seed: lab.seed(), link: null, plan: null, event: 0, branch: 0, branches: new Map() };
     this.run.provenance = lab.provenance();
-    this.run.isRecording = this.run.provenance !== null && Boolean(currentBranchOf(lab)?.interventions.length);
+    this.run.hasSharedActions = this.run.provenance !== null && Boolean(currentBranchOf(lab)?.interventions.length);
     this.look.selected = this.look.hovered = this.look.cut = null;
     this.look.sight.reset();
     this.look.followProgram();
@@ -400,5 +403,6 @@ function untold(lab: Lab): ScenarioText {
     start_us: 0,
     end_us: lab.cursor().end_us,
     other_rules: false,
+    ...recordingTexts(lab),
   };
 }

@@ -155,6 +155,7 @@ export class Time {
 
   /** The caption when no event is due. */
   get #quiet() {
+    if (this.run.recording) return t("The recording ends here.");
     if (this.#waitsForDelivery) return t("Nothing more happens until you deliver a message.");
     return this.run.need().freePlay() ? t("The run waits for your next action.") : t("Nothing more will happen in this run.");
   }

@@ -6,13 +6,15 @@ import { fileName, save, textIn } from "../share/run-file.ts";
 import { h } from "../ui/dom.ts";
 import { t } from "../ui/language.ts";
 import { openMenu } from "../ui/menu.ts";
+import { codeIn, downloadStandalone, runsStandalone } from "./standalone.ts";
 
 /** The largest file that the editor opens. *Run* has a lower limit, and says so. */
 const FILE_BYTES_MAX = 1 << 18;
 
 export function openFileMenu(app: App, at: Element) {
   const { text, program } = app.code;
-  const name = `${fileName(app.run.scenario?.id || (program?.workload ?? ""))}.js`;
+  const workload = program?.workload ?? "";
+  const name = `${fileName(app.run.scenario?.id || workload)}.js`;
   const replacing = (label: string, other: string | null) => ({
     label,
     offered: other !== null && other !== text,
@@ -20,6 +22,11 @@ export function openFileMenu(app: App, at: Element) {
   });
   const items = [
     { label: t("Save as a file"), run: () => save(name, "text/javascript", text) },
+    {
+      label: t("Download as a program for Node"),
+      offered: runsStandalone(workload),
+      run: () => downloadStandalone(text, workload),
+    },
     { label: t("Open a file…"), run: () => chooseFile(app) },
     replacing(t("Back to the starting code"), app.lab?.exercise()?.code ?? null),
     replacing(t("Restore the replaced code"), app.code.drafts.replaced),
@@ -36,7 +43,7 @@ function chooseFile(app: App) {
 /** Puts a file's text into the editor, without running it. */
 export async function openCodeFile(app: App, file: File) {
   const text = file.size > FILE_BYTES_MAX ? null : await tracked(textIn(file)).catch(() => null);
-  if (text !== null && !text.includes("\0")) return replace(app, text.replace(/\r\n?/g, "\n"));
+  if (text !== null && !text.includes("\0")) return replace(app, codeIn(text.replace(/\r\n?/g, "\n")));
   app.code.refusal = t("{file} is too large, or is not a text file.", { file: file.name });
   app.changed("code");
 }

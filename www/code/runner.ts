@@ -31,7 +31,7 @@ export async function runCode(app: App, code: string, workload: string): Promise
   const design = JSON.stringify({ ...JSON.parse(plan.design), code, workload });
   const changed = workload === program?.workload ? { ...plan, design } : withNewRequests(app, { ...plan, design });
   // The new run has only this branch, and only the link could bring back a shared run.
-  const saves = lab.branches().length > 1 || app.run.isRecording;
+  const saves = lab.branches().length > 1 || app.run.hasSharedActions;
   if (!open(app, sourceOf(app, changed), saves)) return false;
   await showResult(app);
   return true;

@@ -33,7 +33,7 @@ export class Tests {
     return Boolean(this.report?.passed) && !this.isStale;
   }
 
-  /** Tests the editor's code. Somebody else's solution does not count as the reader's progress. */
+  /** Tests the editor's code. Another person's solution does not count as the reader's progress. */
   start() {
     const { code } = this.app;
     const { text, isForeign } = code;

@@ -2,6 +2,7 @@
 
 import { html } from "lit-html";
 import type { App } from "../app/app.ts";
+import type { ProgramLog, ProgramLogLine } from "../netsplit.js";
 import { t } from "../ui/language.ts";
 import { button, fieldList } from "../ui/templates.ts";
 import { time } from "../ui/words.ts";
@@ -18,11 +19,21 @@ const section = (title: string, content: unknown) =>
 
 const toCode = (app: App, label: string) => html`<p class="row">${button(label, () => app.code.reveal())}</p>`;
 
+const logLines = (lines: ProgramLogLine[]) =>
+  lines.length > 0 && fieldList(lines.map(({ at_us, text }) => [time(at_us), value(text)]));
+
+/** A recording has no Code tab, so Inspect shows all the lines that the lab gives. */
+const recordedLog = ({ lines, earlier }: ProgramLog) => [
+  section(t("Log, newest first"), logLines(lines.toReversed())),
+  earlier > 0 ? html`<p class="muted">${t("Rewind to see earlier lines.")}</p>` : null,
+];
+
 /** A server's error, shown fields, disk and log; null for a node without code. */
 export function programNode(app: App, id: string) {
   const lab = app.run.need();
-  const node = app.run.program && lab.programNode(id);
+  const node = lab.programNode(id);
   if (!node) return null;
+  if (app.run.recording) return recordedLog(lab.programLog(id));
   const { error, shown, disk } = node;
   const lines = lab.programLog(id).lines.slice(-LOG_LINES);
   return [
@@ -30,13 +41,13 @@ export function programNode(app: App, id: string) {
     error?.line ? toCode(app, t("Show line {n}", { n: error.line })) : null,
     section(t("Shown fields"), shown.length > 0 && fieldList(shown.map((field) => [value(field.name), value(field.value)]))),
     section(t("On disk"), disk !== null && value(disk)),
-    section(t("Latest log lines"), lines.length > 0 && fieldList(lines.map(({ at_us, text }) => [time(at_us), value(text)]))),
+    section(t("Latest log lines"), logLines(lines)),
   ];
 }
 
 /** The body of the selected message, also after its delivery or loss. */
 export function programMessage(app: App) {
-  const message = app.run.program && app.run.need().programMessage(app.look.selected ?? "");
+  const message = app.run.need().programMessage(app.look.selected ?? "");
   if (!message) return null;
   const { body, line } = message;
   return [section(t("Body"), value(body)), line === null ? null : toCode(app, t("Show line {n}, which sent it", { n: line }))];

@@ -19,10 +19,13 @@ import "../pair/switch.ts";
 import "../traces/trace.ts";
 import "../settings/settings.ts";
 
-const commonTabs: () => [Tab, string][] = () => [
+const readingTabs: () => [Tab, string][] = () => [
   ["inspect", t("Inspect")],
   ["events", t("Events")],
   ["properties", t("Properties")],
+];
+const commonTabs: () => [Tab, string][] = () => [
+  ...readingTabs(),
   ["faults", t("Faults")],
   ["rules", t("Rules")],
   ["settings", t("Settings#tab")],
@@ -59,6 +62,7 @@ class Panel extends Part {
 
   /** The Messages tab exists during delivery by hand, and stays while it is open. */
   #names(): [Tab, string][] {
+    if (this.app.run.recording) return readingTabs();
     const byHand = this.app.lab?.byHand();
     let tabs = commonTabs().filter(([id]) => id !== "faults" || hasFaultsTab(this.app));
     if (this.app.run.program) {

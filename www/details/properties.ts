@@ -2,7 +2,8 @@
  * `<netsplit-properties>`: the checked properties with their verdicts and evidence, and the search for a run that violates one.
  */
 
-import type { Lab, VerdictRow } from "../netsplit.js";
+import type { App } from "../app/app.ts";
+import type { EventRow, VerdictRow } from "../netsplit.js";
 import { h, redraw } from "../ui/dom.ts";
 import { verdictIcon } from "../ui/icons.ts";
 import { t } from "../ui/language.ts";
@@ -36,7 +37,7 @@ class Properties extends TabPart {
               null,
               h("h3", null, verdict.name, " ", h("small", null, verdictWord(verdict.status))),
               h("p", null, unbroken(verdict.text)),
-              evidence(lab, verdict),
+              evidence(this.app, verdict),
               verdict.witness &&
                 h(
                   "button",
@@ -53,14 +54,23 @@ class Properties extends TabPart {
 customElements.define("netsplit-properties", Properties);
 
 /** The events that show a violation, such as two elections with their votes. */
-function evidence(lab: Lab, { witness }: VerdictRow) {
-  const events = [...new Set(witness?.events)].sort((a, b) => a - b).flatMap((n) => lab.events(n, n + 1));
+function evidence(app: App, { witness }: VerdictRow) {
+  const lab = app.run.need();
+  // A recording is often judged at its end, long after the evidence.
+  const when = ({ n, at_us }: EventRow) =>
+    app.run.recording
+      ? h("button", { type: "button", title: t("Go to that event"), onclick: () => void app.time.lookUp(n + 1) }, time(at_us))
+      : time(at_us);
+  const events = [...new Set(witness?.events)]
+    .sort((a, b) => a - b)
+    .flatMap((n) => lab.events(n, n + 1))
+    .filter(({ key }) => key !== "world.missed");
   return (
     events.length > 0 &&
     h(
       "dl",
       { class: "evidence" },
-      events.flatMap(({ at_us, text }) => [h("dt", null, time(at_us)), h("dd", null, text)]),
+      events.flatMap((event) => [h("dt", null, when(event)), h("dd", null, event.text)]),
     )
   );
 }

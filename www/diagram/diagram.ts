@@ -277,6 +277,7 @@ class SpaceTime extends Part {
       this.#differences.show(null);
       delete this.dataset.ready;
     }
+    for (const lane of subject.unused ?? []) this.#hidden.add(lane);
     this.#bar.draw();
   }
 

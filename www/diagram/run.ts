@@ -33,6 +33,10 @@ export class Run implements Subject {
     return { level, lane: node ? Number(node.slice("node:".length)) : null, chips: true };
   }
 
+  get unused() {
+    return this.#app.run.recording?.unused;
+  }
+
   begins() {
     return this.cursor()?.event ?? 0;
   }

@@ -9,6 +9,8 @@ export type Subject = {
   readonly name: string;
   isAnother: (before: string) => boolean;
   look: () => Partial<Look>;
+  /** The lanes that are hidden at first. */
+  readonly unused?: number[];
   /** The last event of the initial window. */
   begins: () => number;
   /** The starting event for keyboard navigation. */

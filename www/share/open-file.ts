@@ -1,6 +1,7 @@
 /** Opens scenario files, saved runs, imported traces and histories. Errors include line and column. */
 
 import type { App } from "../app/app.ts";
+import { showRecording } from "../app/recording.ts";
 import { tracked } from "../app/settled.ts";
 import { isHistory, openExampleHistory, openHistory } from "../history/file.ts";
 import { openPatterns, openTrace } from "../traces/open.ts";
@@ -104,7 +105,8 @@ async function openRun(app: App, file: File): Promise<(Node | string)[] | null> 
   }
   const wrong = await app.runs.openPlan(plan, file.name);
   if (wrong !== null) return [`${file.name}: ${wrong}`];
-  showFileNotice(app);
+  if (app.run.recording) void tracked(showRecording(app));
+  else showFileNotice(app);
   return null;
 }
 

@@ -2,7 +2,7 @@
 
 import { h } from "../ui/dom.ts";
 
-/** Maximum file size in bytes. Fits the lab's limit of 16 million characters at three bytes each. */
+/** Maximum file size in bytes. Fits the largest recording, and the lab's limit of 16 million characters at three bytes each. */
 export const SIZE_MAX = 64 << 20;
 /** Plans up to this many characters are pretty-printed. */
 const FOR_PEOPLE_MAX = 1 << 20;

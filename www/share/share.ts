@@ -3,7 +3,7 @@
 import { html } from "lit-html";
 import type { App } from "../app/app.ts";
 import { currentBranchOf } from "../app/branches.ts";
-import { textOf } from "../app/link.ts";
+import { PACKED_MAX, textOf } from "../app/link.ts";
 import type { OpenTrace } from "../app/runs.ts";
 import { isSandboxed } from "../app/sandboxed.ts";
 import type { Lab } from "../netsplit.js";
@@ -26,19 +26,21 @@ export async function openShare(app: App) {
   if (trace) return void openDialog(t("Share"), () => shownTrace(app, trace));
   // Pause now, so that the link matches the cursor.
   const goOn = holdRun();
-  const link = lab.link();
-  const text = link.ok ? await textOf(link.value) : null;
+  // Packing a large recording would take long, and then fail.
+  const { design }: { design?: string } = app.run.kept?.plan ?? {};
+  const link = design && design.length > PACKED_MAX ? null : lab.link();
+  const text = link?.ok ? await textOf(link.value) : null;
   const name = fileName(app.run.scenario?.id ?? "");
   const { event } = lab.cursor();
   const dialog = openDialog(
     t("Share"),
     () => html`
-      ${text === null ? tooLong(lab) : linked(app, text, event)}
+      ${text === null ? tooLong(app) : linked(app, text, event)}
       ${picture(app, name)}
       <h3>${t("File")}</h3>
       <div class="row">
         ${button(t("Save the run (JSON)"), () => save(`${name}.json`, "application/json", runText(lab.plan())))}
-        ${scenarioFile(lab, name)}
+        ${app.run.recording ? "" : scenarioFile(lab, name)}
         ${traces(lab, name)}
       </div>
       ${isSandboxed() ? html`<p>${t("This frame may block downloads. If nothing is saved, open the link in a tab of its own.")}</p>` : ""}
@@ -52,8 +54,11 @@ export async function openShare(app: App) {
  * @param event the cursor position
  */
 function linked(app: App, text: string, event: number) {
+  const about = app.run.recording
+    ? t("The link includes all messages and logs, and opens at event {n}.", { n: count(event) })
+    : t("The link includes all your actions and opens at event {n}.", { n: count(event) });
   return [
-    app.run.awaitsRun ? "" : h("p", null, t("The link includes all your actions and opens at event {n}.", { n: count(event) })),
+    app.run.awaitsRun ? "" : h("p", null, about),
     app.run.program ? h("p", null, aboutCode(app)) : "",
     copyable(t("Link"), lineToCopy(new URL(text, location.href).href)),
     location.protocol === "file:"
@@ -63,8 +68,8 @@ function linked(app: App, text: string, event: number) {
           t("This link names a file on your disk. Others can add the part from # onward to the address of their own copy."),
         )
       : "",
-    // The command line has no engine.
-    app.run.program ? "" : copyable(t("Command"), lineToCopy(`netsplit run --link '${text}'`)),
+    // The command line has no engine, and a recording can be too long for an argument.
+    app.run.program || app.run.recording ? "" : copyable(t("Command"), lineToCopy(`netsplit run --link '${text}'`)),
     embed(app, text),
   ];
 }
@@ -75,8 +80,9 @@ function aboutCode({ code }: App) {
 }
 
 /** Shown when the run does not fit in a link. */
-function tooLong(lab: Lab) {
-  const done = count(currentBranchOf(lab)?.interventions.length ?? 0);
+function tooLong({ run }: App) {
+  if (run.recording) return html`<p role="status">${t("This recording is too large for a link. Share its file instead.")}</p>`;
+  const done = count(currentBranchOf(run.need())?.interventions.length ?? 0);
   const text = t("This run is too large for a link because it has {n} actions. Save it as a file instead.", { n: done });
   return html`<p role="status">${text}</p>`;
 }

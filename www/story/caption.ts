@@ -72,7 +72,7 @@ class CaptionBar extends Part {
     const from = this.app.time.lookedUpFrom;
     redraw(this.#more, [why, seen, shorter, from?.event, hidesCode], () => [
       hidesCode && h("button", { type: "button", key: "code", onclick: () => this.app.code.reveal() }, t("Show the code")),
-      from && h("span", { class: "muted", key: "past" }, t("Any action here starts a new branch.")),
+      from && !this.app.run.recording && h("span", { class: "muted", key: "past" }, t("Any action here starts a new branch.")),
       from &&
         h(
           "button",

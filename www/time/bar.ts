@@ -18,7 +18,7 @@ import "./branch-tree.ts";
 /** The speed option for stepping event by event. */
 const BY_EVENT = "event";
 /** The buttons that a small window has in a menu. */
-const FOLDED = ".fork, netsplit-zoom button, netsplit-branches > [data-key=unfold], .kept > button";
+const FOLDED = ".fork:not([hidden]), netsplit-zoom button, netsplit-branches > [data-key=unfold], .kept > button";
 
 class TimeBar extends Part {
   #play = h("button", {
@@ -140,6 +140,7 @@ class TimeBar extends Part {
     if (!lab) return;
     const branches = branchesOf(lab);
     const focused = this.querySelector(":focus");
+    this.#fork.hidden = this.#undo.hidden = this.app.run.recording !== null;
     this.#disable(this.#undo, !this.app.actions.canUndo);
     if (branches.length < 2) this.#tree?.remove();
     else if (!this.#tree) this.#branches.prepend(document.createElement("netsplit-branches"));

@@ -11,6 +11,7 @@ const manual = () => [
   manualLink("embedding", t("Embedding")),
   manualLink("publishing", t("Publishing")),
   manualLink("command-line", t("Command line")),
+  manualLink("maelstrom", t("Testing a Maelstrom program")),
   manualLink("explorer", t("The explorer")),
   manualLink("javascript", t("JavaScript API")),
   manualLink("performance", t("Performance")),

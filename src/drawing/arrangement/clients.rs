@@ -81,7 +81,13 @@ fn column(count: usize, area: Area) -> Vec<(Placement, Notes)> {
     (0..count).map(|n| (Placement { center: center(n), radius }, Notes::Below(0))).collect()
 }
 
-pub(super) fn row(panel: &Panel, count: usize, area: Area) -> Vec<(Placement, Notes)> {
+/// The places in a panel that is only a row of clients.
+pub(super) fn foot(panel: &Panel) -> Vec<(Placement, Notes)> {
+    let count = panel.clients.len();
+    if panel.grouped { row(panel, 1, panel.area).repeat(count) } else { row(panel, count, panel.area) }
+}
+
+fn row(panel: &Panel, count: usize, area: Area) -> Vec<(Placement, Notes)> {
     let step = area.width / count as f64;
     let largest = if step >= 200.0 { 22.0 } else { SMALL };
     let radius = (area.height.min(step) / 2.0 - 3.0).clamp(2.0, largest);

@@ -76,22 +76,23 @@ impl Panel {
 impl Arrangement {
     /// Keeps `head` pixels at the top free. `sides` is empty if there is no partition.
     pub(crate) fn new(cluster: Cluster, options: &ViewOptions, head: f64, sides: &[Vec<NodeId>]) -> Arrangement {
-        Arrangement::about(Subject::Servers, cluster, options, head, sides)
+        Arrangement::about(Subject::Servers, cluster, options, head, sides, &[])
     }
 
-    /// Like [`Arrangement::new`], with room for a subject.
+    /// Like [`Arrangement::new`], with room for a subject, and none for the `hidden` nodes.
     pub(crate) fn about(
         subject: Subject,
         cluster: Cluster,
         options: &ViewOptions,
         head: f64,
         sides: &[Vec<NodeId>],
+        hidden: &[NodeId],
     ) -> Arrangement {
         // Small nodes do not show their epoch, so they need the legend at the foot.
-        let foot = if cluster.servers > 12 && !options.is_short() { STRIP } else { 0.0 };
+        let foot = if cluster.servers > 12 && subject != Subject::Programs && !options.is_short() { STRIP } else { 0.0 };
         let stage = Area { left: 0.0, top: head, width: options.width, height: options.height - head - foot };
         let margin = if options.width < NARROW || stage.height < 360.0 { 3.0 } else { 12.0 };
-        let panels = panels(subject, cluster, options, stage.inset(margin), sides);
+        let panels = panels(subject, cluster, options, stage.inset(margin), sides, hidden);
         let mut placements = vec![Placement { center: stage.middle(), radius: 0.0 }; cluster.nodes()];
         let (mut notes, mut panel_of) = (vec![Notes::Below(0); placements.len()], vec![0; placements.len()]);
         let mut put = |panel: usize, nodes: &[NodeId], places: Vec<(Placement, Notes)>| {
@@ -106,7 +107,7 @@ impl Arrangement {
                 .then(|| clients::with_outcomes(panel, inner, subject))
                 .flatten();
             let is_foot = subject == Subject::Programs && panel.side.is_none() && panel.servers.is_empty();
-            let roomy = roomy.or_else(|| is_foot.then(|| (clients::row(panel, panel.clients.len(), panel.area), inner)));
+            let roomy = roomy.or_else(|| is_foot.then(|| (clients::foot(panel), inner)));
             let (places, mut rest) = roomy.unwrap_or_else(|| clients::place(panel, inner, options));
             if subject == Subject::Places && panel.servers.len() == 1 && panels.len() > 2 {
                 // Every other server stands lower, so that the link between its neighbors passes above it.
@@ -167,7 +168,14 @@ pub(crate) fn gap(width: f64) -> f64 {
     if width < NARROW { 12.0 } else { 44.0 }
 }
 
-fn panels(subject: Subject, cluster: Cluster, options: &ViewOptions, stage: Area, sides: &[Vec<NodeId>]) -> Vec<Panel> {
+fn panels(
+    subject: Subject,
+    cluster: Cluster,
+    options: &ViewOptions,
+    stage: Area,
+    sides: &[Vec<NodeId>],
+    hidden: &[NodeId],
+) -> Vec<Panel> {
     let selected = options.selected.as_deref().and_then(Selectable::parse);
     let panel = |side: Option<usize>, nodes: Vec<NodeId>| {
         let (clients, servers): (Vec<NodeId>, _) = nodes.into_iter().partition(|node| cluster.is_client(*node));
@@ -175,7 +183,7 @@ fn panels(subject: Subject, cluster: Cluster, options: &ViewOptions, stage: Area
         let panel = Panel { area: stage, side, servers, clients, grouped: false };
         Panel { grouped: panel.has_many_clients() && !open, ..panel }
     };
-    let mut free = vec![true; cluster.nodes()];
+    let mut free = Vec::from_iter((0..cluster.nodes() as u16).map(|node| !hidden.contains(&NodeId(node))));
     let mut claim = |node: &NodeId| free.get_mut(node.index()).is_some_and(std::mem::take);
     let mut panels: Vec<Panel> =
         sides.iter().enumerate().map(|(n, side)| panel(Some(n), side.iter().copied().filter(&mut claim).collect())).collect();

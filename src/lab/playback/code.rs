@@ -2,6 +2,7 @@
 
 use super::Playback;
 use crate::contract::program::engine;
+use crate::systems::programs::ProgramFacts;
 use crate::words;
 use serde::Serialize;
 
@@ -25,11 +26,18 @@ pub struct ProgramRow {
     pub engine: Option<String>,
     /// A sentence that names both versions, if the run was made with another engine.
     pub engine_change: Option<String>,
+    /// The number of servers that run the program, without services.
+    pub servers: u16,
+    /// The end of a recording of `netsplit test`, microseconds. A recording has no code, and refuses all actions.
+    pub recorded_until_us: Option<u64>,
+    /// The numbers of the services that a recording never addresses.
+    pub unused: Vec<u16>,
 }
 
 impl Playback {
     /// The run's code; `None` if its system takes none.
     pub fn program(&self) -> Option<ProgramRow> {
+        let unused = ProgramFacts::of(self.session.run()).into_iter().flat_map(ProgramFacts::unused);
         self.session.run().program().map(|program| ProgramRow {
             code: program.code.to_owned(),
             workload: program.workload,
@@ -37,6 +45,9 @@ impl Playback {
             waits: program.waits,
             engine: self.engine_version(),
             engine_change: self.engine_change(),
+            servers: program.servers,
+            recorded_until_us: program.recorded_until_us,
+            unused: unused.map(|node| node.0).collect(),
         })
     }
 
@@ -47,13 +58,19 @@ impl Playback {
 
     /// The version of the engine for this run's links and files.
     pub(crate) fn engine_version(&self) -> Option<String> {
-        if self.session.run().program()?.waits { self.original_engine.clone() } else { Some(engine()?.version()) }
+        let program = self.session.run().program().filter(|_| !self.is_recording())?;
+        if program.waits { self.original_engine.clone() } else { Some(engine()?.version()) }
     }
 
     pub(super) fn engine_change(&self) -> Option<String> {
         let (original, here) = (self.original_engine.as_deref()?, self.engine_version()?);
         let versions = [("original", original), ("here", &here)];
         (original != here).then(|| words::format(self.row_context().lang, "link.engine", &versions))
+    }
+
+    /// Whether the run replays external programs.
+    pub(crate) fn is_recording(&self) -> bool {
+        self.session.run().program().is_some_and(|program| program.recorded_until_us.is_some())
     }
 
     pub(super) fn code_waits(&self) -> bool {

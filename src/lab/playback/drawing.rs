@@ -3,7 +3,7 @@
 use super::Playback;
 use crate::base::{Level, NodeId, RunSide};
 use crate::contract::holds::faulty_links;
-use crate::contract::inspect::Status;
+use crate::contract::inspect::{LinkView, Status};
 use crate::drawing::geometry::Point;
 use crate::drawing::layout::{LayoutKind, STRIP, ViewOptions};
 use crate::drawing::scene::{Role, Scene, Shape};
@@ -142,15 +142,19 @@ impl Playback {
         let position = |property: &str| self.session.violated().iter().find(|(id, _)| *id == property).map(|(_, n)| *n);
         let witnesses = verdicts.iter().filter_map(|verdict| Some((verdict.witness.as_ref()?, position(verdict.property))));
         let evidence = witnesses.max_by_key(|(evidence, position)| (evidence.at_us, *position)).map(|(evidence, _)| evidence);
-        // In a large cluster, a partition has too many links to process in one frame.
+        // In a large cluster, a partition has too many links to process in one frame. That of a program has no other form.
         let cuts = run.cuts();
-        let large = run.cluster().nodes() > LISTED_LINKS;
+        let large = run.cluster().nodes() > LISTED_LINKS && run.program().is_none();
         let sides = large.then(|| sides_of(run.cluster().nodes(), &run.cut_links(), &cuts));
         let input = ClusterInput {
             nodes: &run.node_sketches(),
             messages: &if run.cluster().nodes() <= LABELED_NODES { run.messages() } else { run.message_sketches() },
             links: &match large {
                 true => run.links_beside_cuts(),
+                // The latency of a recording is no fault.
+                false if self.is_recording() => {
+                    run.links().into_iter().filter(|link| link.cut).map(|link| LinkView { delay_us: None, ..link }).collect()
+                }
                 false if self.controls().delivers_by_hand || run.is_stepped() => faulty_links(run),
                 false => run.links(),
             },

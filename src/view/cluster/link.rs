@@ -2,7 +2,7 @@
 
 use super::frame::Frame;
 use super::label::Labels;
-use crate::base::NodeId;
+use crate::base::{NodeId, sorted};
 use crate::contract::inspect::LinkView;
 use crate::drawing::arrangement::Notes;
 use crate::drawing::frame::ViewFrame;
@@ -21,17 +21,22 @@ const LANE: f64 = 4.0;
 
 /// No more faulty links than this are drawn; of more, words tell how many there are.
 const DRAWN_FAULTS: usize = 400;
+/// The same for a program, whose messages would vanish among the cuts of a large ring.
+const DRAWN_PROGRAM_FAULTS: usize = 100;
 
 /// Draws healthy links, then faulty ones.
 pub(super) fn draw(scene: &mut Scene, labels: &mut Labels, input: &Frame<'_>, sides: &[Vec<NodeId>]) {
     let placements = &input.placements[..];
-    let view = |from: NodeId, to: NodeId| input.links.iter().find(|link| link.from == from && link.to == to);
-    let cut = |from, to| view(from, to).is_some_and(|link| link.cut);
+    let key = |from: NodeId, to: NodeId| u64::from(from.0) << 16 | u64::from(to.0);
+    let mut cuts = Vec::from_iter(input.links.iter().filter(|link| link.cut).map(|link| key(link.from, link.to)));
+    sorted::sort(&mut cuts);
+    let cut = |from, to| cuts.binary_search(&key(from, to)).is_ok();
+    let is_shown = |node: &u16| placements[usize::from(*node)].radius > 0.0;
     let side_of = |node: NodeId| sides.iter().position(|side| side.contains(&node));
-    if usize::from(input.cluster().servers) <= DRAWN_UP_TO {
+    if (0..input.cluster().servers).filter(is_shown).count() <= DRAWN_UP_TO {
         let drawn = if input.cluster().clients <= 4 { placements.len() as u16 } else { input.cluster().servers };
-        for a in 0..drawn {
-            for b in a + 1..drawn {
+        for a in (0..drawn).filter(is_shown) {
+            for b in (a + 1..drawn).filter(is_shown) {
                 let (a, b) = (NodeId(a), NodeId(b));
                 // Healthy client links are not drawn, because they would cross the ring.
                 let client = input.cluster().is_client(a) || input.cluster().is_client(b);
@@ -83,7 +88,7 @@ fn draw_faults(scene: &mut Scene, labels: &mut Labels, input: &Frame<'_>, hidden
         .iter()
         .filter(|link| !hidden(link) && link.from.index() < placements.len() && link.to.index() < placements.len())
         .collect();
-    let all_drawn = faults.len() <= DRAWN_FAULTS;
+    let all_drawn = faults.len() <= if input.program.is_some() { DRAWN_PROGRAM_FAULTS } else { DRAWN_FAULTS };
     let mut remarks: Vec<(String, Vec<&LinkView>)> = Vec::new();
     for link in faults {
         let object = Selectable::Link(link.from, link.to);

@@ -241,7 +241,9 @@ fn arrange<'a>(
         Some(_) if !run.is_some_and(has_log) => (if context.compares_waits { Subject::Waits } else { Subject::Outcomes }, sides),
         _ => (Subject::Servers, sides),
     };
-    let mut frame = Frame::new(input, run, elections, Arrangement::about(subject, input.cluster(), input.options, head, groups));
+    let unused = run.and_then(ProgramFacts::of).map(ProgramFacts::unused).unwrap_or_default();
+    let arrangement = Arrangement::about(subject, input.cluster(), input.options, head, groups, &unused);
+    let mut frame = Frame::new(input, run, elections, arrangement);
     (frame.subject, frame.places) = (subject, names);
     frame
 }

@@ -16,6 +16,8 @@ pub(super) const BAND_FROM: usize = 6;
 const GLYPHS_UP_TO: usize = 150;
 /// Above this many messages, all are drawn as dots.
 const DOTS_FROM: usize = 400;
+/// The same between the small servers of a program, none of whose messages count as routine.
+const PROGRAM_DOTS_FROM: usize = 30;
 /// Up to this many messages, all pairs are checked for overlap; above it, only neighbors.
 const APART_UP_TO: usize = 64;
 /// How far to the right of the middle of the link a message travels.
@@ -44,6 +46,8 @@ pub(super) struct Placed<'a> {
 pub(super) fn place<'a>(input: &Frame<'a>) -> Vec<Placed<'a>> {
     let messages = input.input.messages;
     let mut all: Vec<Placed<'a>> = Vec::with_capacity(messages.len());
+    let is_tight = input.program.is_some() && input.placements.first().is_some_and(|first| first.radius < Placement::NAMED);
+    let dots_from = if is_tight { PROGRAM_DOTS_FROM } else { DOTS_FROM };
     // Messages are in the order of their ids: those on one link come one after the other.
     let way = |at: usize| messages.get(at).map(|message| (message.from, message.to));
     let (mut run, mut run_end, mut run_placed) = (0, 0, 0);
@@ -73,7 +77,7 @@ pub(super) fn place<'a>(input: &Frame<'a>) -> Vec<Placed<'a>> {
             lane += 10.0 * beside.min(3) as f64;
             (start, end) = link::ends(input, message.from, message.to, lane);
         }
-        let much = messages.len() > DOTS_FROM || crowd > BAND_FROM;
+        let much = messages.len() > dots_from || crowd > BAND_FROM;
         let routine = message.faint && (input.is_crowd() || messages.len() > GLYPHS_UP_TO);
         let dot = (much || routine) && !input.points_at(Selectable::Message(message.id));
         all.push(Placed { message, from: start, to: end, at: start.towards(end, way), crowd, first: i == run, dot });

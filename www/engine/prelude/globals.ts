@@ -1,5 +1,6 @@
 /** The global functions that QuickJS lacks, or that must be deterministic. `Date` gets its time from `../machine.ts`. */
 
+import { extendJson } from "./json.ts";
 import { addLog, step } from "./step.ts";
 import { TIMER_FUNCTIONS } from "./timers.ts";
 
@@ -19,12 +20,7 @@ export function defineGlobals() {
   });
   Math.random = () => (randomWord() * 2 ** 21 + (randomWord() >>> 11)) / 2 ** 53;
   for (const name of ["WeakRef", "FinalizationRegistry"]) Reflect.deleteProperty(globalThis, name);
-  // JSON would silently turn each of these into `{}`.
-  defineJson(Set.prototype, (set) => [...set]);
-  defineJson(Map.prototype, Object.fromEntries);
-  defineJson(Promise.prototype, () => {
-    throw new TypeError("A promise cannot be sent, saved or shown. Is an await missing?");
-  });
+  extendJson();
 }
 
 function assert(condition: unknown, ...values: unknown[]) {
@@ -37,13 +33,6 @@ function randomWord() {
   word = Math.imul(word ^ (word >>> 16), 0x85ebca6b);
   word = Math.imul(word ^ (word >>> 13), 0xc2b2ae35);
   return (word ^ (word >>> 16)) >>> 0;
-}
-
-function defineJson<T>(prototype: T, convert: (value: T) => unknown) {
-  function toJSON(this: T) {
-    return convert(this);
-  }
-  Object.defineProperty(prototype, "toJSON", { value: toJSON, writable: true, configurable: true });
 }
 
 /** A deep copy of data without cycles. */

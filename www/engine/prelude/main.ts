@@ -4,15 +4,16 @@
  */
 
 import type { Limit } from "../limits.ts";
-import { DiskError, save, settleSave } from "./disk.ts";
+import { DiskError, settleSave } from "./disk.ts";
 import { defineGlobals, startGlobals } from "./globals.ts";
-import { call, connect, endStartup, LAB, type Message, on, receive, send } from "./messages.ts";
+import { type Message, receive } from "./messages.ts";
+import { type Server, startNode } from "./node.ts";
 import { reportUnhandled, watch, watchBuiltIns } from "./promises.ts";
-import { changedFields, show } from "./show.ts";
-import { addLog, blame, currentLine, fail, step, takeAnswer } from "./step.ts";
-import { addTimer, nextWakeUs, runDueTimer } from "./timers.ts";
+import { changedFields } from "./show.ts";
+import { addLog, blame, fail, step, takeAnswer } from "./step.ts";
+import { nextWakeUs, runDueTimer } from "./timers.ts";
 
-type Start = { id: string; ids: string[]; neighbors: string[]; seed: number; saved?: unknown };
+type Start = Server & { seed: number };
 type Input = { now_us: number; start?: Start; message?: Message; wake?: true; persisted?: boolean };
 /** The value of the script from `../script.ts`, or its syntax error. */
 type Code = ((watcher: typeof watch) => Promise<void>) | Error;
@@ -39,16 +40,10 @@ function begin(json: string) {
   else settleSave(input.persisted === true);
 }
 
-function start({ id, ids, neighbors, seed, saved }: Start) {
+function start(server: Start) {
   if (typeof code !== "function") return fail(code, "syntax");
-  startGlobals(seed);
-  connect([...ids]);
-  const peers = ids.filter((other) => other !== id);
-  const sleep = (ms: unknown) => new Promise<void>((resolve) => addTimer(resolve, ms, currentLine()));
-  Object.assign(globalThis, { node: { id, ids, peers, neighbors, saved, on, send, call, save, show, sleep } });
-  code(watch).then(endStartup, fail);
-  receive({ src: LAB, body: { type: "init", node_id: id, node_ids: ids } });
-  receive({ src: LAB, body: { type: "topology", topology: { [id]: neighbors } } });
+  startGlobals(server.seed);
+  startNode(server, code.bind(undefined, watch));
 }
 
 const uncaught = (reason: unknown) => (reason instanceof DiskError ? addLog(reason) : fail(reason));

@@ -32,7 +32,8 @@ export function connect(ids: string[]) {
 export function on(type: unknown, handler: unknown) {
   if (typeof type !== "string" || typeof handler !== "function")
     throw new TypeError('node.on needs a type and a function, as in node.on("read", () => ({ value })).');
-  if (handlers.has(type)) throw new Error(`"${type}" already has a handler, in line ${handlers.get(type)?.line}.`);
+  const known = handlers.get(type);
+  if (known) throw new Error(`"${type}" already has a handler${known.line ? `, in line ${known.line}` : ""}.`);
   handlers.set(type, { handler: handler as Handler, line: currentLine() });
   if (early?.length) queueMicrotask(() => early?.splice(0).forEach(receive));
 }
