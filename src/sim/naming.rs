@@ -2,6 +2,7 @@
 
 use super::plan::{Cluster, Plan};
 use crate::base::NodeId;
+use crate::base::names::plain;
 use std::collections::BTreeSet;
 use std::ops::Deref;
 use std::sync::Mutex;
@@ -105,11 +106,6 @@ fn problem(cluster: Cluster, names: &[String]) -> Option<String> {
         }
     }
     None
-}
-
-/// Normalizes a name for comparison.
-pub(crate) fn plain(name: &str) -> String {
-    name.chars().filter(|letter| letter.is_alphanumeric()).flat_map(char::to_lowercase).collect()
 }
 
 impl Deref for NodeNames {

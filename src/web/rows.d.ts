@@ -830,7 +830,7 @@ export interface HistoryPage {
 /** A verdict with its evidence. */
 export interface HistoryReport {
   /** The name of the consistency model or isolation level, `eventual` or `kafka`. */
-  model: HistoryModel;
+  model: ConsistencyModel | "eventual" | "kafka" | IsolationLevel;
   /** `passes`, `violated` or `unknown`. */
   status: "passes" | "violated" | "unknown";
   /** `not linearizable`. */

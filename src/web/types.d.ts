@@ -134,12 +134,20 @@ export interface PaintOptions {
 
 export type ConsistencyModel =
   | "linearizable" | "sequential" | "causal" | "read-your-writes" | "monotonic-reads" | "monotonic-writes" | "writes-follow-reads";
+/** Only the first three have checks of their own. The others pass if the first does, and are otherwise unknown. */
+export type IsolationLevel =
+  | "strict-serializable" | "read-committed" | "read-uncommitted" | "strong-session-serializable" | "session-serializable"
+  | "serializable" | "view-serializable" | "1SR" | "update-serializable" | "strong-snapshot-isolation"
+  | "strong-session-snapshot-isolation" | "snapshot-isolation" | "parallel-snapshot-isolation" | "repeatable-read"
+  | "forward-consistent-view" | "consistent-view" | "cursor-stability" | "prefix" | "causal-cerone" | "ROLA" | "read-atomic"
+  | "monotonic-atomic-view" | "monotonic-snapshot-read" | "monotonic-view" | "strong-read-committed"
+  | "strong-session-read-committed" | "strong-read-uncommitted" | "strong-session-read-uncommitted" | "PRAM";
 /** A model that a history file can be judged against. */
-export type HistoryModel = ConsistencyModel | "eventual";
+export type HistoryModel = ConsistencyModel | "eventual" | "kafka" | IsolationLevel;
 /** A field for the user's pattern in `TraceFile.verdict`, with the pattern's error or notice. */
 export type PatternField = { key: string; label: string; example: string; problem: FindingRow | null };
 /** A key-value map is a register per key. */
-export type DataType = "register" | "counter" | "queue" | "set" | "lock";
+export type DataType = "register" | "counter" | "queue" | "set" | "lock" | "kafka";
 /** What the History view shows. Without `from` and `up_to`: the evidence, or else the start of a file or the end of a run. */
 export interface HistoryLook {
   /** For a run; `linearizable` by default. A file shows its last judgment. */

@@ -33,8 +33,8 @@ pub use errors::{error, refusal};
 pub use labels::*;
 pub use lang::{Lang, learn};
 pub use notes::*;
-pub(crate) use patterns::{pattern_notices, pattern_reason, pattern_remark};
 pub use patterns::{pattern_decision, pattern_refusal};
+pub(crate) use patterns::{pattern_notices, pattern_reason, pattern_remark};
 pub use render::exact_time;
 pub use rules::*;
 

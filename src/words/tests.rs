@@ -40,7 +40,12 @@ fn every_text_is_found_by_its_key() {
 
 /// Every kind of note that a core or a checker declares.
 fn kinds() -> impl Iterator<Item = &'static NoteKind> {
-    SYSTEMS.iter().flat_map(|entry| (entry.info)().notes.iter().chain(entry.says)).chain(traitor::notes::ALL).copied()
+    SYSTEMS
+        .iter()
+        .flat_map(|entry| (entry.info)().notes.iter().chain(entry.says))
+        .chain(traitor::notes::ALL)
+        .chain(crate::judge::notes::ALL)
+        .copied()
 }
 
 /// The names of a template's placeholders.

@@ -7,6 +7,7 @@ use netsplit::lab::recorder::Recorder;
 use netsplit::scenario::schema::Scenario;
 use netsplit::scenario::{Compiled, Diagnostic, library};
 use netsplit::share::SavedRun;
+use netsplit::systems::own;
 use netsplit::timeline::Session;
 use netsplit::words::Lang;
 use std::fs::File;
@@ -23,12 +24,12 @@ pub(super) fn is_in(path: &Path) -> bool {
         return false;
     }
     let text: String = sample.into_iter().filter(u8::is_ascii_graphic).map(char::from).collect();
-    text.starts_with('{') && text.contains(r#""system":"own""#) && text.contains(r#""behaviour":"#)
+    text.starts_with('{') && text.contains(&format!(r#""system":"{}""#, own::ENTRY.id)) && text.contains(r#""behaviour":"#)
 }
 
 /// A recording as a scenario that opens at its end. Fails if `change` changes a scenario.
 pub(super) fn load(path: &Path, change: impl FnOnce(&mut Scenario)) -> Result<Compiled, Failure> {
-    let blank = library::find("own/blank").expect("a built-in scenario");
+    let blank = library::find(own::trial::BLANK).expect("a built-in scenario");
     let mut changed = blank.clone();
     change(&mut changed);
     if changed != *blank {

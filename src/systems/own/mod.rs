@@ -10,6 +10,7 @@ mod excerpt;
 pub(crate) mod facts;
 mod journal;
 mod observer;
+mod options;
 mod recording;
 mod requests;
 mod script;
@@ -46,7 +47,7 @@ use crate::contract::settings;
 use crate::contract::system::{Description, NodeDisplay, System};
 use crate::contract::tolerance::Tolerance;
 use crate::contract::validate::{OpenError, check_operations};
-use crate::judge::Model;
+use crate::judge::{Isolation, Model};
 use crate::node::{Message as _, TimerName};
 use crate::sim::plan::{Cluster, Generator, Operation, Plan};
 use crate::sim::{Deployment, World};
@@ -72,6 +73,7 @@ pub static ENTRY: Entry = Entry {
 #[derive(Clone, Debug)]
 pub struct Own {
     design: Rc<Design>,
+    levels: Isolation,
     timing: Timing,
     script: Rc<RefCell<Script>>,
     code: Rc<str>,
@@ -84,10 +86,18 @@ pub struct Own {
 impl Own {
     /// A deployment whose servers have neither an engine nor a recording yet.
     fn idle(plan: &Plan) -> Result<Own, OpenError> {
-        let (design, code) = setup::read(plan)?;
+        let (design, levels, code) = setup::read(plan)?;
         check_operations(plan, requests::verbs(design.workload), |operation| requests::parse(&design, operation))?;
         let (design, code) = (Rc::new(design), Rc::<str>::from(code));
-        Ok(Own { timing: requests::timing(plan, &design), design, script: Rc::default(), code, steps: None, recording: None })
+        Ok(Own {
+            timing: requests::timing(plan, &design),
+            design,
+            levels,
+            script: Rc::default(),
+            code,
+            steps: None,
+            recording: None,
+        })
     }
 
     fn waits(&self) -> bool {

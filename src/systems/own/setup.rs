@@ -1,10 +1,10 @@
 //! Reads and validates a plan's design.
 
 use super::core::design::{Design, ServiceKind, Topology, Workload};
-use super::core::options::Options;
-use super::driver;
+use super::{driver, options};
 use crate::contract::program::{RECORDING, design_of, is_recording};
 use crate::contract::validate::OpenError;
+use crate::judge::Isolation;
 use crate::sim::plan::Plan;
 use serde_json::Value;
 
@@ -24,8 +24,8 @@ const KEYS: &[&str] = &[
     "max_writes_per_key",
 ];
 
-/// The design of a plan, and its code. A plan without a design has the workload `echo` and empty code.
-pub(super) fn read(plan: &Plan) -> Result<(Design, String), OpenError> {
+/// The design of a plan, its isolation levels and its code. A plan without a design has the workload `echo` and empty code.
+pub(super) fn read(plan: &Plan) -> Result<(Design, Isolation, String), OpenError> {
     let mut json = design_of(plan).unwrap_or_default();
     if let Some(table) = json.as_object_mut().filter(|_| is_recording(plan)) {
         table.remove(RECORDING);
@@ -39,10 +39,12 @@ pub(super) fn read(plan: &Plan) -> Result<(Design, String), OpenError> {
     let workload = Workload::ALL[choice("workload", Workload::NAMES)?];
     let topology = Topology::ALL[choice("topology", Topology::NAMES)?];
     let services = json.get("services").map_or(Ok(Vec::new()), services)?;
-    let options = Options::read(&json).map_err(|(key, takes)| error(key, "invalid value", &format!("write {takes}")))?;
+    let (options, levels) =
+        options::read(&json).map_err(|(key, takes)| error(key, "invalid value", &format!("write {takes}")))?;
     let servers = servers(plan, services.len() as u16)?;
     Ok((
         Design { workload, services, topology, servers, clients: plan.cluster.clients, seed: plan.seed, options },
+        levels,
         code.to_owned(),
     ))
 }

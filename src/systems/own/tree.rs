@@ -3,7 +3,7 @@
 //! A known step runs no code. For a new one, a program that stands at the step before answers. If there is none, as after a
 //! fork, a new program first replays that server's inputs. The tree is only a cache: no event depends on its content.
 
-use super::core::answer::Answer;
+use super::core::answer::StepResult;
 use super::core::design::Design;
 use super::core::limits::RECORDING_BYTES;
 use super::core::step::{Step, Steps};
@@ -68,7 +68,7 @@ impl Tree {
         let kept = &mut self.programs.borrow_mut()[node.index()];
         let mut program = self.program_after(parent, kept);
         let json = program.answer(input);
-        let answer = Answer::read(&json, &self.design);
+        let answer = StepResult::read(&json, &self.design);
         if answer.failure.is_none() {
             kept.insert(0, Idle { after: id, program });
         }

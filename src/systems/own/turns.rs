@@ -6,10 +6,8 @@ use super::core::design::Workload;
 use super::core::node::Node;
 use super::core::workload::{Op, Request};
 use crate::base::NodeId;
-use crate::base::ids::PlaceKind;
 use crate::base::time::SECOND;
 use crate::sim::World;
-use crate::sim::history::PENDING;
 use crate::sim::kernel::Process;
 
 /// The time that consumers get for their final polls.
@@ -58,14 +56,4 @@ fn final_poll(world: &World<Own>, node: NodeId) -> Option<Op> {
     let first = (node.0 - design.first_client()) / design.servers;
     let consumers = (design.clients - client.own_server.0).div_ceil(design.servers);
     client.consumer.final_poll((u32::from(first)..=last).step_by(consumers.into()))
-}
-
-/// Whether every operation has its outcome, and the plan has no more.
-pub(super) fn are_over(world: &World<Own>) -> bool {
-    let (kernel, workload) = (world.kernel(), &world.plan().workload);
-    // The times are compared first, because listing the scheduled items is slow.
-    world.history().count(PENDING) == 0
-        && workload.generator.as_ref().is_none_or(|it| kernel.now_us().saturating_add(it.every_us_max) >= it.end_us)
-        && workload.operations.last().is_none_or(|last| last.at_us <= kernel.now_us())
-        && kernel.scheduled().iter().all(|(item, _)| item.place().kind() == PlaceKind::Plan)
 }

@@ -36,7 +36,7 @@ pub struct StandingRow {
 #[non_exhaustive]
 pub struct Report {
     /// The [name](Model::name) of the consistency model or isolation level, `eventual` or `kafka`.
-    #[cfg_attr(test, ts(type = "HistoryModel"))]
+    #[cfg_attr(test, ts(type = r#"ConsistencyModel | "eventual" | "kafka" | IsolationLevel"#))]
     pub model: &'static str,
     /// `passes`, `violated` or `unknown`.
     #[cfg_attr(test, ts(type = "'passes' | 'violated' | 'unknown'"))]

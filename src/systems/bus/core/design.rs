@@ -3,9 +3,9 @@
 use super::config::{BUS, ORDERS, RELAY};
 use super::event::Kind;
 use super::jobs::Job;
+use crate::base::names::plain;
 use crate::base::{Encode, Encoder, NodeId};
 use crate::pattern::{Json, Pattern, Refusal};
-use crate::sim::naming::plain;
 use std::borrow::Cow;
 use std::sync::Arc;
 

@@ -10,7 +10,7 @@ mod lock;
 pub(super) mod notes;
 mod quiet;
 mod replies;
-mod whole;
+pub(super) mod whole;
 
 pub(crate) use final_reads::Missing;
 

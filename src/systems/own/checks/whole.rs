@@ -2,13 +2,14 @@
 
 use super::quiet::Quiet;
 use super::{Operation, Own, PropertyId, Step, calls, notes};
+use crate::base::ids::PlaceKind;
 use crate::base::{EventId, NodeId, Note, sorted};
 use crate::judge::{self, Budget, Evidence, Judgment};
 use crate::node::Outcome;
 use crate::sim::World;
+use crate::sim::history::PENDING;
 use crate::systems::own::core::design::Workload;
 use crate::systems::own::core::options::ALL_PPM;
-use crate::systems::own::turns;
 
 /// The number of outcomes up to which code in the page is judged at each one. Later it is judged whenever they have doubled.
 const SHORT: usize = 64;
@@ -38,7 +39,7 @@ impl Whole {
         if step.violations.has(property) {
             return;
         }
-        if turns::are_over(step.world) {
+        if is_complete(step.world) {
             self.judge(step, quiet, property, BUDGETS[0]);
         } else if !design.options.like_maelstrom && (outcomes <= SHORT || outcomes >= 2 * self.judged) {
             self.judge(step, quiet, property, BUDGETS[1]);
@@ -50,7 +51,7 @@ impl Whole {
         let (history, operations) = calls::history(world.history(), quiet.was_healthy_before(own.timing.final_reads_us, world));
         let assessment = match property {
             PropertyId::KafkaLogs => judge::kafka(&history),
-            _ => judge::isolated(&history, own.design.options.levels, budget),
+            _ => judge::isolated(&history, own.levels, budget),
         };
         let note = assessment.note(|client| NodeId(client as u16));
         if let Some(Judgment::Violated(Evidence { operations: shown, sources, .. })) = &assessment.judgment {
@@ -81,7 +82,7 @@ fn shortfall(world: &World<Own>, ppm: u32) -> Option<Note> {
 /// The evidence is the first few operations that did not succeed. A run without any success stays unknown.
 fn check_availability(step: &mut Step<'_>, ppm: u32) {
     let world = step.world;
-    if let Some(note) = shortfall(world, ppm).filter(|_| world.history().count("ok") > 0 && turns::are_over(world)) {
+    if let Some(note) = shortfall(world, ppm).filter(|_| world.history().count("ok") > 0 && is_complete(world)) {
         let failed = world.history().operations().iter().filter(|it| !matches!(it.returned, Some((.., Outcome::Ok(_)))));
         fail(step, PropertyId::EnoughSucceed, note, &Vec::from_iter(failed.take(3)));
     }
@@ -97,4 +98,14 @@ fn fail(step: &mut Step<'_>, property: PropertyId, note: Note, evidence: &[&Oper
     sorted::sort_by(&mut nodes, Ord::cmp);
     nodes.dedup();
     step.fail(property, note, &events, &nodes);
+}
+
+/// Whether every operation has its outcome, and the plan has no more.
+pub(crate) fn is_complete(world: &World<Own>) -> bool {
+    let (kernel, workload) = (world.kernel(), &world.plan().workload);
+    // The times are compared first, because listing the scheduled items is slow.
+    world.history().count(PENDING) == 0
+        && workload.generator.as_ref().is_none_or(|it| kernel.now_us().saturating_add(it.every_us_max) >= it.end_us)
+        && workload.operations.last().is_none_or(|last| last.at_us <= kernel.now_us())
+        && kernel.scheduled().iter().all(|(item, _)| item.place().kind() == PlaceKind::Plan)
 }

@@ -13,7 +13,7 @@ const MESSAGE_MAX: usize = 1_000;
 
 /// The effects of one input.
 #[derive(Debug, Default)]
-pub struct Answer {
+pub struct StepResult {
     pub sends: Vec<(NodeId, Message)>,
     pub saves: Vec<Record>,
     pub log: Vec<LogLine>,
@@ -78,10 +78,10 @@ impl Failure {
     }
 }
 
-impl Answer {
+impl StepResult {
     /// Reads any text.
-    pub fn read(json: &str, design: &Design) -> Answer {
-        let mut answer = Answer::default();
+    pub fn read(json: &str, design: &Design) -> StepResult {
+        let mut answer = StepResult::default();
         answer.failure = answer.fill(json, design).err();
         answer
     }

@@ -1,8 +1,5 @@
 //! The keys of a design that shape the requests and their checks.
 
-use crate::judge::Isolation;
-use serde_json::Value;
-
 /// A share of 100 %, in parts per million.
 pub const ALL_PPM: u32 = 1_000_000;
 
@@ -12,43 +9,10 @@ pub struct Options {
     /// Whether clients and services act as Maelstrom's do, and not as suits a picture.
     pub like_maelstrom: bool,
     pub has_exponential_delays: bool,
-    pub levels: Isolation,
     /// The share of operations that must succeed, parts per million.
     pub availability_ppm: Option<u32>,
     /// The number of keys in use at a time.
     pub key_count: u32,
     pub max_txn_length: u32,
     pub max_writes_per_key: u32,
-}
-
-/// A key with a bad value, and the values that it takes.
-type Refusal = (&'static str, String);
-
-impl Options {
-    pub fn read(design: &Value) -> Result<Options, Refusal> {
-        let count = |key, default, most: u64| {
-            let read = |value: &Value| value.as_u64().filter(|count| (1..=most).contains(count));
-            optional(design, key, &format!("a whole number from 1 to {most}"), read).map(|count| count.unwrap_or(default) as u32)
-        };
-        let share = |value: &Value| value.as_f64().filter(|share| (0.0..=1.0).contains(share));
-        let levels = |value: &Value| Isolation::parse(value.as_str()?).ok();
-        let examples = "isolation levels such as read-uncommitted, read-committed or strict-serializable";
-        Ok(Options {
-            like_maelstrom: optional(design, "clients", "\"maelstrom\"", |value| (value == "maelstrom").then_some(()))?.is_some(),
-            has_exponential_delays: optional(design, "delays", "\"exponential\"", |value| {
-                (value == "exponential").then_some(())
-            })?
-            .is_some(),
-            levels: optional(design, "consistency_models", examples, levels)?.unwrap_or_default(),
-            availability_ppm: optional(design, "availability", "a number from 0 to 1", share)?
-                .map(|share| (share * f64::from(ALL_PPM)).round() as u32),
-            key_count: count("key_count", 10, 10_000)?,
-            max_txn_length: count("max_txn_length", 4, 100)?,
-            max_writes_per_key: count("max_writes_per_key", 16, 1_000_000_000)?,
-        })
-    }
-}
-
-fn optional<T>(design: &Value, key: &'static str, takes: &str, read: impl Fn(&Value) -> Option<T>) -> Result<Option<T>, Refusal> {
-    design.get(key).map(|value| read(value).ok_or_else(|| (key, takes.to_owned()))).transpose()
 }

@@ -1,7 +1,7 @@
 //! A server that runs the user's code. It is only a position in the tree of steps, or on an external program's tape, so a
 //! checkpoint copies no program.
 
-use super::answer::{Answer, Failure, LogLine, Role, Shown};
+use super::answer::{Failure, LogLine, Role, Shown, StepResult};
 use super::design::Design;
 use super::limits::Usage;
 use super::message::{Message, Record, Timer};
@@ -185,7 +185,7 @@ impl Server {
         self.shown = Some(shown.clone());
     }
 
-    fn carry_out(&mut self, now_us: u64, answer: &Answer, out: &mut Effects<Node>) {
+    fn carry_out(&mut self, now_us: u64, answer: &StepResult, out: &mut Effects<Node>) {
         for record in &answer.saves {
             out.persist(record.clone());
         }

@@ -1,6 +1,6 @@
 //! A server's state is the list of its inputs since its start. The lists of all branches of a run form a tree of steps.
 
-use super::answer::Answer;
+use super::answer::StepResult;
 use crate::base::{Fingerprint, NodeId};
 use std::fmt;
 use std::rc::Rc;
@@ -12,7 +12,7 @@ pub struct Step {
     /// The step before; `None` at a start.
     pub parent: Option<Rc<Step>>,
     pub input: Box<str>,
-    pub answer: Answer,
+    pub answer: StepResult,
     /// An estimate of the step's memory that is the same on all platforms.
     pub bytes: u64,
 }

@@ -3,7 +3,7 @@
 use crate::base::time::SECOND;
 use crate::sim::plan::{Action, Generator, Plan, Setting};
 use crate::systems::own::core::design::Workload;
-use crate::systems::own::core::options::Options;
+use crate::systems::own::options;
 use crate::systems::own::requests;
 use serde_json::{Value, json};
 
@@ -66,7 +66,7 @@ impl Load {
             ("max_writes_per_key", json!(self.max_writes_per_key)),
         ];
         options.into_iter().filter(|(_, value)| !value.is_null()).for_each(|(key, value)| design[key] = value);
-        Options::read(&design)
+        options::read(&design)
             .map_err(|(key, takes)| format!("--{} takes {takes}, not {}", key.replace('_', "-"), design[key]))?;
         plan.design = Some(design.to_string());
         plan.workload.generator = Some(self.generator(workload, plan.cluster.clients));

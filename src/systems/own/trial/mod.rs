@@ -22,6 +22,8 @@ use crate::contract::system::CheckedWorld;
 
 /// The workloads that a program can run. The last one, `election`, needs shown fields.
 pub const WORKLOADS: &[&str] = Workload::NAMES.split_at(Workload::Election as usize).0;
+/// The scenario in which a recording is replayed.
+pub const BLANK: &str = "own/blank";
 /// The names of the topologies.
 pub const TOPOLOGIES: &[&str] = Topology::NAMES;
 
@@ -30,7 +32,7 @@ pub fn is_over(run: &dyn Run) -> bool {
     CheckedWorld::<Own>::of(run).is_none_or(|run| {
         let has_read =
             final_read(run.world().deployment().design.workload).is_none() || run.checks().checks.convergence.has_ended;
-        has_read && turns::are_over(run.world())
+        has_read && super::checks::whole::is_complete(run.world())
     })
 }
 

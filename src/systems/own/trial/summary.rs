@@ -96,7 +96,7 @@ impl Summary {
             workload: design.workload.name(),
             nodes: design.servers,
             clients: design.clients,
-            consistency_models: design.workload.has_transactions().then(|| design.options.levels.to_string()),
+            consistency_models: design.workload.has_transactions().then(|| run.world().deployment().levels.to_string()),
             checks,
             malformed_reply: seen.malformed.as_ref().map(|message| message.text().to_owned()),
             operations: operations("all", &spans),
