@@ -20,7 +20,6 @@ mod output;
 mod pair;
 mod pictures;
 mod programs;
-mod recording;
 mod run;
 mod runs;
 mod scenarios;
@@ -213,7 +212,8 @@ impl Source {
     /// Like `load`, but applies `change` to the scenario before compiling it.
     fn load_changed(&self, change: impl FnOnce(&mut schema::Scenario)) -> Result<Compiled, Failure> {
         let path = self.scenario.clone().unwrap_or_default();
-        let mut compiled = if recording::is_in(&path) { recording::load(&path, change) } else { load_changed(&path, change) }?;
+        let mut compiled =
+            if test::recording::is_in(&path) { test::recording::load(&path, change) } else { load_changed(&path, change) }?;
         programs::refuse(&compiled.plan)?;
         compiled.plan.seed = self.seed.unwrap_or(compiled.plan.seed);
         Ok(compiled)
@@ -263,8 +263,8 @@ fn load_changed(path: &Path, change: impl FnOnce(&mut schema::Scenario)) -> Resu
         };
         return Err(Diagnostic::at("", format!("unknown scenario `{name}`"), hint).into());
     }
-    if recording::is_in(path) {
-        return Err(recording::refusal(path).into());
+    if test::recording::is_in(path) {
+        return Err(test::recording::refusal(path).into());
     }
     let text = input::text(path, input::Kind::Scenario)?;
     let (_, compiled) = scenario::file::read_changed(name, &text, change).map_err(Failure::Unusable)?;

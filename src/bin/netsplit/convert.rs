@@ -1,8 +1,9 @@
 //! `netsplit convert`: checks a trace from another program and converts it to another format.
 
 use super::output::{counted, warn};
+use super::test::recording;
 use super::traces::{Reading, named};
-use super::{Done, Failure, recording};
+use super::{Done, Failure};
 use netsplit::drawing::palette::Theme;
 use netsplit::drawing::svg::to_svg;
 use netsplit::import::traces::{self, Trace};

@@ -16,6 +16,7 @@ mod plan;
 mod process;
 mod program;
 mod progress;
+pub(super) mod recording;
 mod report;
 mod save;
 

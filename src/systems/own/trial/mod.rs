@@ -22,8 +22,6 @@ use crate::contract::system::CheckedWorld;
 
 /// The workloads that a program can run. The last one, `election`, needs shown fields.
 pub const WORKLOADS: &[&str] = Workload::NAMES.split_at(Workload::Election as usize).0;
-/// The scenario in which a recording is replayed.
-pub const BLANK: &str = "own/blank";
 /// The names of the topologies.
 pub const TOPOLOGIES: &[&str] = Topology::NAMES;
 
