@@ -76,6 +76,28 @@ test("a student finds the lost message and its line, repairs the code and solves
   await page.locator(".exercise-goal.solved, .code-tests li b").first().waitFor({ state: "detached" });
 });
 
+test("the time bar leads to the loss, Esc keeps the editor open, and a run that passes says so", async (t) => {
+  const { page } = await open(t);
+  await press(page, "Run");
+  assert.doesNotMatch(await page.locator(".code-bar").innerText(), /passes/);
+  const labels = page.locator(".scrubber text");
+  await labels.getByText("partition").waitFor();
+  const { x, y } = await placeOf(page, /\blost\b/i);
+  await page.mouse.click(x, y);
+  await button(page, "Go to when it was lost").waitFor();
+  await page.keyboard.press("Escape");
+  await page.locator(".code-tip").waitFor();
+
+  await labels.getByText("is lost").click({ force: true });
+  await settled(page);
+  const now = await page.locator("output.now").innerText();
+  assert.ok(await page.getByRole("option", { name: `lost at ${now}` }).count(), `no message is lost at ${now}`);
+
+  await write(page, "Control+End", REPAIR);
+  await press(page, "Run");
+  await page.getByText("This run passes.").waitFor();
+});
+
 test("an error shows at its line until the next edit, and the log follows the cursor", async (t) => {
   const visit = await open(t, "#own/broadcast", { theme: "dark" });
   const { page } = visit;

@@ -136,7 +136,10 @@ customElements.define("netsplit-code", CodeTab);
 function stateOf(app: App) {
   if (app.code.running) return t("The code is running.");
   if (app.code.waits) return t("This code has not run yet.");
-  return isEdited(app) ? t("Edited since the last run.") : t("Same seed, same faults.");
+  if (isEdited(app)) return t("Edited since the last run.");
+  // On a phone, the caption and the checks are out of sight.
+  const passes = app.lab?.cursor().at_end && app.run.verdicts().every(({ status }) => status === "holds");
+  return passes ? t("This run passes.") : t("Same seed, same faults.");
 }
 
 /** @param marked the line that sent the message, if the editor has it */
@@ -153,7 +156,7 @@ function toLoss({ lab, time }: App, { id, lost_us }: ProgramMessage) {
     const fate = lab?.fate(id);
     return fate ? time.lookUp(fate.event.n + 1) : time.seekTime(lost_us);
   };
-  return button(t("Go to its loss"), go, { class: "quiet", key: "loss" });
+  return button(t("Go to when it was lost"), go, { class: "quiet", key: "loss" });
 }
 
 /** Closes the panel where it covers the picture, as in a narrow embed. An error is to be read in the code. */

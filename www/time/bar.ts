@@ -75,7 +75,7 @@ class TimeBar extends Part {
       ),
       this.#speed,
       this.#now,
-      h("div", { class: "scrubber" }, this.#range),
+      h("div", { class: "scrubber", onmousedown: (event: MouseEvent) => this.#seekLabel(event) }, this.#range),
       this.#fork,
       this.#branches,
       this.#more,
@@ -85,6 +85,18 @@ class TimeBar extends Part {
     this.on(["open", "moment"], () => this.#describe(), { slow: true });
     this.on(["open", "branches"], () => this.#drawBranches());
     this.onResize(() => drawSavedRuns(this.app, this.#kept));
+  }
+
+  /** A press on a moment's label goes to that moment, not to the time below the pointer. */
+  #seekLabel(event: MouseEvent) {
+    const label = [...this.querySelectorAll<SVGElement>(".scrubber [data-us]")].find((each) => {
+      const { left, right, top, bottom } = each.getBoundingClientRect();
+      return left <= event.x && event.x <= right && top <= event.y && event.y <= bottom;
+    });
+    if (!label || event.button !== 0) return;
+    event.preventDefault();
+    this.#range.focus();
+    void this.app.time.seekTime(Number(label.dataset.us));
   }
 
   #openMore() {

@@ -98,10 +98,10 @@ export function track(bar: TimeBar, scale: Scale, width: number, lift: number): 
     ...(curve ? [curve.path] : []),
     ...marks.map((mark) => shape(mark.shape, x(mark.at_us), -lift)),
     ...marks.filter((mark) => mark.shape === "violation").flatMap(label),
-    ...moments.filter(({ from_us }) => visible(from_us)).flatMap(({ from_us, labels }) => row.flag(x(from_us), labels)),
+    ...moments.filter(({ from_us }) => visible(from_us)).flatMap(({ from_us, labels }) => row.flag(x(from_us), from_us, labels)),
     ...partitions.flatMap((extent) => [
       s("path", { class: "partition", d: `M${extent.left} ${TOP + HEIGHT}V${TOP - 2 - lift}H${extent.right}V${TOP + HEIGHT}` }),
-      ...row.over(extent, [t("partition")], ""),
+      ...labelPartition(extent, row, bands.length === 0 && !curve),
     ]),
     ...marks.filter((mark) => mark.shape !== "violation").flatMap(label),
     ...(curve && bar.overlay ? row.over(curve, [bar.overlay.curve_label], "") : []),
@@ -110,6 +110,14 @@ export function track(bar: TimeBar, scale: Scale, width: number, lift: number): 
       ? [s("path", { class: "commit", d: [...commits].map((at) => `M${at} ${TOP + HEIGHT + 1}v4`).join("") })]
       : []),
   ];
+}
+
+/** The label goes above the partition. If that place is taken, it goes inside an empty track. */
+function labelPartition(extent: Extent, row: Row, isTrackEmpty: boolean) {
+  const label = t("partition");
+  const above = row.over(extent, [label], "");
+  const fits = isTrackEmpty && widthOf(label) + 2 * GAP <= extent.right - extent.left;
+  return above.length === 0 && fits ? [s("text", { x: extent.left + GAP, y: TOP + 11 }, label)] : above;
 }
 
 /** The area under the visible part of a curve, from its first rise. Null if the curve is zero there. */
@@ -204,10 +212,11 @@ class Row {
   }
 
   /** Marks a moment with a tick, and writes the first label that finds a place on either side of it. */
-  flag(at: number, labels: string[]) {
+  flag(at: number, us: number, labels: string[]) {
     const tick = s("path", { class: "moment", d: `M${at} ${this.baseline - 9}V${TOP}` });
     for (const label of labels) {
       const written = this.#write(label, "", [at, at - widthOf(label) - 2 * GAP]);
+      written[0]?.setAttribute("data-us", String(us));
       if (written.length > 0) return [tick, ...written];
     }
     return [tick];
