@@ -1267,7 +1267,7 @@ export interface Phrase {
 /** An error that halted one or more servers. */
 export interface ProgramError {
   /** Virtual time of its first occurrence, microseconds. */
-  at_us: number;
+  at_us: Microseconds;
   /** The names of the servers. */
   nodes: Array<string>;
   /** The reason in a word, such as `syntax`, `thrown` or `time`. */
@@ -1297,7 +1297,7 @@ export interface ProgramLog {
 /** A text that the code printed. */
 export interface ProgramLogLine {
   /** Virtual time, microseconds. */
-  at_us: number;
+  at_us: Microseconds;
   /** The server's name. */
   node: string;
   /** Plain text, which may have several lines. */
@@ -1321,9 +1321,9 @@ export interface ProgramMessage {
   /** The line of the code that sent it, from 1. Clients and services have none. */
   line: number | null;
   /** The send time, microseconds. */
-  sent_us: number;
+  sent_us: Microseconds;
   /** The time of its loss, even if that lies after the cursor. */
-  lost_us: number | null;
+  lost_us: Microseconds | null;
 }
 
 /** The state of a server's program. */
@@ -1353,7 +1353,7 @@ export interface ProgramRow {
   /** The number of servers that run the program, without services. */
   servers: number;
   /** The end of a recording of `netsplit test`, microseconds. A recording has no code, and refuses all actions. */
-  recorded_until_us: number | null;
+  recorded_until_us: Microseconds | null;
   /** The numbers of the services that a recording never addresses. */
   unused: Array<number>;
 }
