@@ -99,7 +99,7 @@ fn one_mistake_gives_one_message_that_names_its_cause() {
         ("[plan]", "[[faults]]\n[plan]", "2:3", "[[plan.faults]]"),
         ("[plan]", "[[expect]]\nwhen = '1'\nthat = 'S1.term == 1'\n[plan]", "3:8", "no unit"),
         ("[plan]", "[plan]\nseed = 1 // lucky", "3:10", "`#` before a comment"),
-        ("heartbeat_us = 40000", "election_timeout_us_min = 900000", "5:12", "election_timeout_us_max"),
+        ("heartbeat_us = 40000", "election_timeout_us_min = 900000", "5:40", "election_timeout_us_max"),
         ("system", "```toml\nsystem", "1:1", "Markdown"),
         ("raft", "rafd", "1:10", "did you mean `raft`?"),
     ] {
