@@ -273,7 +273,8 @@ test("a comparison, a scenario file, an embed's snippet and another setting keep
 
 test("Run takes every workload", async (t) => {
   const { page } = await open(t, "#own/blank");
-  for (const workload of await withApp(page, ({ code }) => code.program.workloads)) {
+  // An election has no requests, and the workload after it must get them back.
+  for (const workload of [...(await withApp(page, ({ code }) => code.program.workloads)), "election", "echo"]) {
     const run = ({ code }, workload) => code.run("", workload).then(() => code.refusal ?? code.program.workload);
     assert.equal(await withApp(page, run, workload), workload);
   }
