@@ -47,7 +47,7 @@ export function openPatternEditor(app: App, { title, commands, sample_event }: C
     if (tested.ok) {
       const { matches, text, notices = [] } = tested.value;
       const obstacle = apply.disabled ? [t("Only a single pattern with known values can be applied.")] : [];
-      show(matches ? "match" : "no-match", [text, ...notices, ...obstacle].join("\n"));
+      show(matches ? "match" : "no-match", [...text.split("\n"), ...notices, ...obstacle].join("\n\n"));
     } else if (UNDECIDED.includes(tested.error.code)) show("refused", tested.error.message);
     else if (refused === pattern) show("refused", t("The pattern is refused. {why}", { why: tested.error.message }));
     else show("refused", t("The pattern is valid, but the sample event is not. {why}", { why: tested.error.message }));
