@@ -5,7 +5,7 @@ use super::spans::Spans;
 use super::steps::{Findings, Judge, Point, StepAction, Steps};
 use super::trace::{Body, Collector, Kinds, Mark, MarkShape, Reading, Recorder, Trace};
 use super::watch::Watch;
-use crate::base::{EventId, Level, NodeId, Note, RunSide};
+use crate::base::{EventId, Fingerprint, Level, NodeId, Note, RunSide};
 use crate::contract::inspect::Status;
 use crate::contract::pair::{Difference, Pair, part};
 use crate::sim::plan::{Action, Intervention, Refusal};
@@ -123,6 +123,8 @@ pub(super) struct Branch {
     /// By run.
     pub(super) spans: [Spans; 2],
     checkpoints: Vec<Checkpoint>,
+    /// The fingerprint at each multiple of [`FINGERPRINT_GAP`] after `from`.
+    fingerprints: Vec<Fingerprint>,
     pub(super) end_us: u64,
     /// The results of the lesson's steps and goal.
     pub(super) findings: Findings,
@@ -133,10 +135,21 @@ pub(super) struct Branch {
     pub(super) difference: Option<Difference>,
 }
 
+impl Branch {
+    /// The fingerprint at a position, if this branch has recorded it.
+    pub(super) fn fingerprint_at(&self, position: u64) -> Option<Fingerprint> {
+        let index = (position / FINGERPRINT_GAP).checked_sub(self.from / FINGERPRINT_GAP + 1)?;
+        self.fingerprints.get(usize::try_from(index).ok()?).copied().filter(|_| position.is_multiple_of(FINGERPRINT_GAP))
+    }
+}
+
 struct Checkpoint {
     player: Player,
     bytes: usize,
 }
+
+/// The number of events between recorded fingerprints. A power of two, so that the marks of a long run need no replay.
+const FINGERPRINT_GAP: u64 = 16;
 
 /// Number of branches whose steps are being judged at the same time.
 const JUDGED: usize = 2;
@@ -190,6 +203,7 @@ impl Tree {
             trace: Trace::new(base),
             spans: Default::default(),
             checkpoints: Vec::new(),
+            fingerprints: Vec::new(),
             end_us: start.moment().at_us,
             findings: Findings::default(),
             violations: Vec::new(),
@@ -231,6 +245,7 @@ impl Tree {
             trace: Trace::new(from),
             spans: old.spans.each_ref().map(|spans| spans.before(from)),
             checkpoints: Vec::new(),
+            fingerprints: Vec::new(),
             end_us: player.moment().at_us,
             findings: old.findings.until(player.point()),
             violations: old.violations[..violations].to_vec(),
@@ -346,6 +361,9 @@ impl Tree {
                 }
             }
             Stepped::Event(_) => {}
+        }
+        if position.is_multiple_of(FINGERPRINT_GAP) {
+            branch.fingerprints.push(player.fingerprint());
         }
         self.stamp += 1;
         if branch.trace.settle(self.stamp, || player.fingerprint()) {

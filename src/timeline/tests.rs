@@ -281,6 +281,19 @@ fn undoing_an_action_just_done_leads_back_to_where_it_was_done() {
 }
 
 #[test]
+fn earlier_fingerprints_are_those_of_a_replay_on_every_branch() {
+    let mut session = session(7);
+    session.seek(200);
+    for (position, node) in [(96, 0), (111, 1), (21, 2)] {
+        session.seek(position);
+        assert!(session.act(Action::Crash(NodeId(node))).unwrap().branched);
+        session.seek(200);
+        let known: Vec<_> = (0..300).filter_map(|events| session.fingerprint_at(events)).collect();
+        assert_eq!(known, by_seeking(&mut session));
+    }
+}
+
+#[test]
 fn checkpoints_thin_out_beyond_their_budget_and_seeks_stay_right() {
     let config = Config { checkpoint_gap: 16, checkpoint_bytes: 20 * 5_000, ..Config::default() };
     let mut session = Session::open(plan(7), config, fake::open).unwrap();

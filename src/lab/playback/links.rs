@@ -9,7 +9,6 @@ use crate::systems::{corrections, entry};
 use crate::timeline::{BranchId, BranchName};
 use crate::words;
 use std::cmp::Ordering;
-use std::collections::BTreeMap;
 
 /// The run that the opened link describes.
 pub(super) struct OpenedLink {
@@ -23,11 +22,6 @@ pub(super) struct OpenedLink {
     /// On a mismatch: the last event count at which the runs are known to be equal, and the first at which they differ.
     diverged: Option<(u64, u64)>,
 }
-
-/// Cached fingerprint marks, keyed by the branch that owns the position. The past never changes, and forks share it.
-pub(super) type MarkCache = BTreeMap<(BranchId, u64), u32>;
-/// Maximum number of cached marks.
-const CACHED_MARKS_MAX: usize = 4_096;
 
 impl Playback {
     /// A link to this branch at the cursor. `scenario` is the id of the scenario whose lesson it shows.
@@ -66,16 +60,7 @@ impl Playback {
     }
 
     fn link_mark(&mut self, place: u64) -> Option<u32> {
-        let key = (self.session.owner_of(place), place);
-        if let Some(print) = self.mark_cache.get(&key) {
-            return Some(*print);
-        }
-        let print = Marks::print(self.session.fingerprint_at(place)?);
-        if self.mark_cache.len() >= CACHED_MARKS_MAX {
-            self.mark_cache.clear();
-        }
-        self.mark_cache.insert(key, print);
-        Some(print)
+        self.session.fingerprint_at(place).map(Marks::print)
     }
 
     /// Starts the seek to a link's cursor, in a session opened from its plan. Also names the branch, and checks the fingerprint

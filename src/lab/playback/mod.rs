@@ -133,8 +133,6 @@ pub struct Playback {
     opened_link: Option<links::OpenedLink>,
     /// The version of the engine that the opened link or file names.
     original_engine: Option<String>,
-    /// The cached fingerprint marks for links.
-    mark_cache: links::MarkCache,
 }
 
 /// The conditions of a scenario's steps and goal. Use [`Playback::of_lesson`] to also supply the lesson's start and actions.
@@ -207,7 +205,6 @@ impl Playback {
             last_reported: None,
             opened_link: None,
             original_engine: None,
-            mark_cache: links::MarkCache::new(),
         };
         playback.set_pause_on(PauseOn::default());
         playback

@@ -312,7 +312,8 @@ impl Session {
 
     /// Fingerprint of a prefix of the current branch; `None` if those events have not been executed.
     pub fn fingerprint_at(&mut self, events: u64) -> Option<Fingerprint> {
-        self.tree.player_at(self.here.branch, events).map(|player| player.fingerprint())
+        let recorded = self.tree.branch(self.owner_of(events)).fingerprint_at(events);
+        recorded.or_else(|| self.tree.player_at(self.here.branch, events).map(|player| player.fingerprint()))
     }
 
     /// The branch that executed the last event of a prefix of the current branch. It is the same for all branches that share the
