@@ -112,9 +112,7 @@ impl<'a> Frame<'a> {
             return Area::around(placement.center, placement.client_half_width() + 2.0, placement.radius + 2.0);
         }
         let queue = if node.queue.is_some() && placement.radius >= Placement::NAMED { 12.0 } else { 0.0 };
-        // A program's servers have no timer ring.
-        let is_bare = self.program.is_some() && node.epoch.is_none() && node.role.fill != Fill::Diamond;
-        let reach = if is_bare { placement.reach().min(placement.radius + 4.0) } else { placement.reach() };
+        let reach = if self.is_bare(node) { placement.reach().min(placement.radius + 4.0) } else { placement.reach() };
         Area::around(placement.center.by(-queue / 2.0, 0.0), reach + queue / 2.0, reach)
     }
 
@@ -143,6 +141,11 @@ impl<'a> Frame<'a> {
         let around = radius + 56.0;
         let in_view = |at: f64, extent: f64| at >= -around && at <= extent + around;
         *radius > 0.0 && in_view(center.x, self.options.width) && in_view(center.y, self.options.height)
+    }
+
+    /// Whether a node is a plain circle, as a program's server without a term is. Labels come closer to it.
+    pub(super) fn is_bare(&self, node: &NodeView) -> bool {
+        self.program.is_some() && !node.client && node.epoch.is_none() && node.role.fill != Fill::Diamond
     }
 
     pub(super) fn is_selected(&self, object: Selectable) -> bool {

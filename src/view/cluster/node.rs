@@ -244,8 +244,8 @@ fn draw_pause(shapes: &mut Vec<Shape>, at: Point, half: f64, role: Role) {
 fn draw_pointed(scene: &mut Scene, input: &Frame<'_>, node: &NodeView, placement: Placement) {
     let object = Selectable::Node(node.id);
     let selected = input.is_selected(object);
-    // Among small nodes the rings stay close.
-    let near = if placement.radius >= Placement::NAMED && !node.client { 0.0 } else { -5.0 };
+    // Around small and bare nodes the rings stay close.
+    let near = if placement.radius >= Placement::NAMED && !node.client && !input.is_bare(node) { 0.0 } else { -5.0 };
     let mut ring =
         |by: f64, role: Role, width: f64| scene.push(body(node, placement, placement.radius + by).outlined(role, width));
     let away = |by: f64| by + near;

@@ -229,8 +229,27 @@ fn cut_words(lang: Lang, cut: &Cut, names: &Names) -> (&'static str, Args) {
         }
         Cut::OneWay { from, to } => ("world.cut.one-way", vec![("from", group(from)), ("to", group(to))]),
         Cut::Isolate(node) => ("world.cut.isolate", vec![("node", name(node))]),
-        Cut::Links(paths) => ("world.cut.links", vec![("links", links(lang, paths, names))]),
+        Cut::Links(paths) => match sides(paths) {
+            Some([here, there]) if (0..names.cluster.servers).map(NodeId).all(|id| here.contains(&id) || there.contains(&id)) => {
+                ("world.cut.halves", vec![("here", group(&here)), ("there", group(&there))])
+            }
+            Some(sides) => {
+                let sides = sides.map(|side| nodes(lang, &side, names.nodes)).join(words::word(lang, "list.versus"));
+                ("world.cut.links", vec![("links", sides.into())])
+            }
+            None => ("world.cut.links", vec![("links", links(lang, paths, names))]),
+        },
     }
+}
+
+/// Two groups of nodes, if the links are those between them in both directions. A single connection has a wording of its own.
+fn sides(links: &[(NodeId, NodeId)]) -> Option<[Vec<NodeId>; 2]> {
+    let (sender, receiver) = *links.first()?;
+    let here: Vec<NodeId> = links.iter().filter(|link| link.1 == receiver).map(|link| link.0).collect();
+    let there: Vec<NodeId> = links.iter().filter(|link| link.0 == sender).map(|link| link.1).collect();
+    let joins = |a, b| here.contains(a) && there.contains(b);
+    let is_complete = links.len() == 2 * here.len() * there.len() && links.iter().all(|(a, b)| joins(a, b) || joins(b, a));
+    (is_complete && links.len() > 2).then_some([here, there])
 }
 
 fn disk_words(lang: Lang, act: &DiskAct, node: Arg) -> (&'static str, Args) {
