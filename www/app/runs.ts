@@ -129,7 +129,9 @@ export class Runs {
    */
   async openPlan(plan: object, name: string): Promise<string | null> {
     if (!this.wasm.core) return null;
-    const opened = this.wasm.core.open({ plan });
+    const named = "scenario" in plan && plan.scenario;
+    const exercise = this.wasm.catalogue.find(({ id, kind }) => id === named && kind === "exercise");
+    const opened = this.wasm.core.open(exercise ? { scenario: exercise.id, plan } : { plan });
     if (!opened.ok) return refusal(opened.error);
     const scenario = toldOf(opened.value);
     const kept = this.#leave();

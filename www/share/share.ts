@@ -31,6 +31,7 @@ export async function openShare(app: App) {
   const link = design && design.length > PACKED_MAX ? null : lab.link();
   const text = link?.ok ? await textOf(link.value) : null;
   const name = fileName(app.run.scenario?.id ?? "");
+  const exercise = (lab.exercise() && app.run.scenario?.id) || undefined;
   const { event } = lab.cursor();
   const dialog = openDialog(
     t("Share"),
@@ -39,7 +40,7 @@ export async function openShare(app: App) {
       ${picture(app, name)}
       <h3>${t("File")}</h3>
       <div class="row">
-        ${button(t("Save the run (JSON)"), () => save(`${name}.json`, "application/json", runText(lab.plan())))}
+        ${button(t("Save the run (JSON)"), () => save(`${name}.json`, "application/json", runText({ scenario: exercise, ...lab.plan() })))}
         ${app.run.recording ? "" : scenarioFile(lab, name)}
         ${traces(lab, name)}
       </div>
