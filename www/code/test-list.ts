@@ -27,13 +27,13 @@ export function testList(app: App, exercise: Exercise, onOpened: () => void) {
   return html`
     <section class="code-tests ${tests.isStale ? "stale" : ""}">
       <div class="code-heading">
-        <h3>${t("Tests")}</h3>
+        <h3><button type="button" aria-expanded=${!tests.isFolded} @click=${() => tests.toggle()}>${t("Tests")}</button></h3>
         <p role="status">${statusOf(tests)}</p>
         ${button(job ? t("Stop") : t("Run the tests"), () => (job ? tests.stop() : tests.start()), { key: "test" })}
       </div>
       ${job?.test === null ? html`<progress aria-label=${t("Tests")} max=${report?.total ?? 1} value=${report?.done ?? 0}></progress>` : null}
-      <ul>${results.map(item)}</ul>
-      ${report && exercise.messages_limit !== null ? cost(report) : null}
+      <ul ?hidden=${tests.isFolded}>${results.map(item)}</ul>
+      ${report && exercise.messages_limit !== null && !tests.isFolded ? cost(report) : null}
     </section>`;
 }
 

@@ -15,6 +15,8 @@ export class Tests {
   job: { control: AbortController; test: number | null } | null = null;
   /** The test whose shortest run was opened last, and that run's serial number. */
   opened: { test: number; run: number } | null = null;
+  /** Whether the reader has hidden the list to make room for the code. */
+  isFolded = false;
   /** The code that the report is about. */
   #code = "";
   #exercise: string;
@@ -39,6 +41,7 @@ export class Tests {
     const { text, isForeign } = code;
     const id = idOfRun(this.app);
     this.report = this.opened = null;
+    this.isFolded = false;
     this.#code = text;
     return this.#work(null, async (signal) => {
       // The picture should show the code that is tested.
@@ -62,6 +65,11 @@ export class Tests {
       await this.app.code.openFailure(failure);
       if (!signal.aborted) this.opened = { test, run: this.app.run.n };
     });
+  }
+
+  toggle() {
+    this.isFolded = !this.isFolded;
+    this.app.changed("code");
   }
 
   stop() {
