@@ -7,7 +7,7 @@ use super::lab_drawing::view_options;
 use crate::drawing::layout::Naming;
 use crate::judge::Model;
 use crate::lab::playback::Playback;
-use crate::view::history::{Position, standings};
+use crate::view::history::{Position, standings, workload_check};
 use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
 
@@ -49,13 +49,26 @@ impl HistoryLook {
 
 #[wasm_bindgen]
 impl Lab {
-    /// How the run stands with each consistency model at the cursor, strongest first. Empty if the system has no History view.
+    /// How the run stands with each consistency model at the cursor, strongest first. Empty if no models judge it.
     #[wasm_bindgen(unchecked_return_type = "StandingRow[]")]
     pub fn standings(
         &self,
         #[wasm_bindgen(unchecked_optional_param_type = "{ there?: boolean; run?: Which }")] options: JsValue,
     ) -> JsValue {
         self.list(|opened, read| opened.on_branch(read, &options, |lab| row(&standings(lab.session().run(), read.lang))))
+    }
+
+    /// The verdict that the History view shows instead of `standings`, in a run of your own nodes; otherwise null.
+    #[wasm_bindgen(js_name = historyCheck, unchecked_return_type = "Result<HistoryCheck | null>")]
+    pub fn history_check(
+        &self,
+        #[wasm_bindgen(unchecked_optional_param_type = "{ there?: boolean; run?: Which }")] options: JsValue,
+    ) -> JsValue {
+        answer(
+            self.with(|opened, read| {
+                opened.on_branch(read, &options, |lab| row(&workload_check(lab.session().run(), read.lang)))
+            }),
+        )
     }
 
     /// The operations that the History view shows with these options and `lanes_only`.

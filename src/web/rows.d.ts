@@ -791,6 +791,20 @@ export interface HelpText {
   glossary: Array<GlossaryRow>;
 }
 
+/** The verdict of a workload's check on a history. */
+export interface HistoryCheck {
+  /** The id of the property. */
+  property: string;
+  /** `passes`, `violated` or `unknown`. */
+  status: "passes" | "violated" | "unknown";
+  /** Whether the view marks any operation. */
+  has_evidence: boolean;
+  /** The property's name with its status. */
+  verdict: string;
+  /** The reason for the verdict. */
+  sentence: string;
+}
+
 /** The result of reading a history file. */
 export interface HistoryContents {
   /** null if the file is unusable. */
@@ -1764,7 +1778,7 @@ export interface SpaceTimeWhere {
 
 /** A history's verdict for one consistency model. */
 export interface StandingRow {
-  /** The name of the consistency model. */
+  /** The name of the consistency model. In the summary of a run that its workload judges, the id of a property. */
   model: ConsistencyModel;
   /** `passes`, `violated` or `unknown`. */
   status: "passes" | "violated" | "unknown";

@@ -92,7 +92,7 @@ fn declarations() -> String {
         view::trace_checks { TraceVerdict }
         view::trace_diff { TraceDiffRow }
         view::help { HelpText }
-        view::history { Page, Report }
+        view::history { CheckRow, Page, Report }
         view::trace_report { FileRow }
         lab::compare { ComparedRow, DivergenceRow }
         lab::explore { ExplorableRow }

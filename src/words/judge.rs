@@ -42,7 +42,6 @@ pub(super) static TEXTS: &[(&str, &str)] = &[
     ("judge.call.add", "add {what}"),
     ("judge.call.enqueue", "enqueue {what}"),
     ("judge.call.dequeue", "dequeue {what}"),
-    ("judge.call.broadcast", "broadcast {what}"),
     ("judge.call.insert", "add {what}"),
     ("judge.call.remove", "remove {what}"),
     ("judge.call.contains", "has {what}?"),

@@ -13,7 +13,8 @@ use netsplit::lab::playback::Playback;
 use netsplit::sim::plan::{Action, Cut, MessageAct, Operation, Plan, PlannedAction};
 use netsplit::systems::open;
 use netsplit::timeline::Session;
-use netsplit::words::Lang;
+use netsplit::view::sentences::action_title;
+use netsplit::words::{Lang, Names};
 use serde_json::{Value, json};
 
 const SIZES: [(f64, f64); 4] = [(540.0, 434.0), (1026.0, 434.0), (640.0, 288.0), (360.0, 280.0)];
@@ -183,7 +184,7 @@ fn messages_and_their_duplicates_go_by_their_type() {
 #[test]
 fn the_history_has_the_verbs_of_the_workload() {
     let scene = played(&broadcast(2), Lang::En, 300).scene("history", &ViewOptions::sized(1026.0, 434.0)).unwrap();
-    assert!(texts(&scene).contains(&"broadcast 1"), "{:?}", texts(&scene));
+    assert!(texts(&scene).contains(&"broadcast 1 (n0)"), "{:?}", texts(&scene));
 }
 
 #[test]
@@ -245,4 +246,15 @@ fn any_shown_data_stays_within_its_card() {
     for size in [0.0, 1.0, 40.0] {
         played(&plan, Lang::En, 0).scene("cluster", &ViewOptions::sized(size, size));
     }
+}
+
+#[test]
+fn links_are_told_as_a_partition_only_if_they_separate_two_sides() {
+    let title = |servers, links: [(u16, u16); 4]| {
+        let names = Names::of(&*open(&broadcast(servers)).unwrap());
+        action_title(Lang::En, &Action::Cut(Cut::Links(links.map(|(a, b)| (NodeId(a), NodeId(b))).into())), &names)
+    };
+    assert_eq!(title(3, [(0, 1), (1, 0), (2, 1), (1, 2)]), "Partition: n0 and n2 versus n1");
+    assert_eq!(title(4, [(0, 1), (1, 0), (2, 1), (1, 2)]), "Disconnect n0 and n2 versus n1");
+    assert_eq!(title(3, [(0, 1), (1, 0), (2, 1), (2, 0)]), "Disconnect 4 links");
 }

@@ -5,8 +5,10 @@ use netsplit::base::NodeId;
 use netsplit::base::time::{MS, SECOND};
 use netsplit::contract::inspect::{FieldValue, Status};
 use netsplit::contract::run::Run;
+use netsplit::judge::Model;
 use netsplit::sim::plan::{Action, Cut, DiskAct, Generator, Operation, Plan, PlannedAction, PlannedOperation};
 use netsplit::systems::open;
+use netsplit::view::history::{HistoryView, standings};
 use netsplit::words::{Lang, Names, verdict_sentence};
 use serde_json::{Value, json};
 
@@ -306,4 +308,37 @@ fn a_lock_has_one_holder_and_rising_tokens() {
     fails(&plan, "does not rise");
     lock(false, 1);
     fails(&plan, "Two clients hold the lock");
+}
+
+/// The property and status above the History view, and the labels of the marked operations.
+fn history(plan: &Plan) -> (String, Vec<String>) {
+    let run = played(plan);
+    assert_eq!(standings(&*run, Lang::En), []);
+    let report = HistoryView::of_run(&*run, Model::Linearizable, false, Lang::En).report();
+    (format!("{} {}", report.model, report.status), report.evidence.into_iter().map(|row| row.label).collect())
+}
+
+#[test]
+fn the_history_marks_a_missing_value_and_the_final_read_that_lacks_it() {
+    let healed = with(one_value(), &[(500, ISOLATE), (2_000, Action::Heal(vec![]))]);
+    gossip(true);
+    assert_eq!(history(&healed), ("values-spread passes".into(), vec![]));
+    gossip(false);
+    let (verdict, marked) = history(&healed);
+    assert_eq!(verdict, "values-spread violated");
+    assert_eq!(marked, ["broadcast 7 (n1)", "final read (n0): []"]);
+    always(error(11), json!({}));
+    assert_eq!(history(&one_value()).1, [0, 1, 2].map(|n| format!("final read (n{n}): refused")));
+}
+
+#[test]
+fn the_history_marks_wrong_replies_and_never_passes_a_failed_run() {
+    serve(|count: &mut u32, _, _| json!({"id": std::mem::replace(count, *count + 1)}));
+    assert_eq!(history(&restarted(busy("unique-ids", 1, &["generate"]))).1, ["generate (n0): 0"; 2]);
+    lock(false, 1);
+    let (verdict, marked) = history(&busy("lock", 1, &["acquire"]));
+    assert_eq!((&*verdict, marked.len()), ("one-holder violated", 2));
+    assert!(marked.iter().all(|label| label.starts_with("acquire (n0): ")), "{marked:?}");
+    engine(|_| |_: &Value| json!({"error": {"kind": "thrown", "message": "no"}}));
+    assert_eq!(history(&busy("echo", 1, &["echo"])), ("code-runs violated".into(), vec![]));
 }

@@ -98,6 +98,38 @@ test("the time bar leads to the loss, Esc keeps the editor open, and a run that 
   await page.getByText("This run passes.").waitFor();
 });
 
+test("a shortest run has its failure in History, and keeps its exercise in a file", async (t) => {
+  const visit = await open(t);
+  const { page } = visit;
+  await press(page, "Run the tests");
+  await page.locator(".code-tests li button").last().click();
+  await settled(page);
+  await page.getByRole("tab", { name: "History" }).click();
+  await page.locator(".history-verdict", { hasText: /Every value everywhere: fails\. Value.\d+ is missing/ }).waitFor();
+  assert.ok(await page.locator(".history-models").isHidden());
+  await visit.assertAccessible();
+
+  await press(page, "Share");
+  const [saved] = await Promise.all([page.waitForEvent("download"), button(page, "Save the run (JSON)").click()]);
+  const { page: other } = await open(t, "#scenarios");
+  await other.locator("input[type=file]").setInputFiles(await saved.path());
+  await press(other, "Run");
+  await button(other, "Run the tests").waitFor();
+  assert.equal((await cursor(other)).event, (await cursor(page)).event);
+});
+
+test("folded tests leave their room to the code, until they run", async (t) => {
+  const { page } = await open(t);
+  const height = async () => (await page.locator(".code-editor").boundingBox()).height;
+  const before = await height();
+  await press(page, "Tests");
+  assert.ok((await height()) > before + 60);
+  await write(page, "Control+a", "let a = ;");
+  await press(page, "Run the tests");
+  assert.ok(await page.locator(".code-tests ul").isVisible());
+  assert.match(await page.locator(".note.error").innerText(), /has a syntax error: unexpected/);
+});
+
 test("an error shows at its line until the next edit, and the log follows the cursor", async (t) => {
   const visit = await open(t, "#own/broadcast", { theme: "dark" });
   const { page } = visit;

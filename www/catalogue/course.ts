@@ -77,7 +77,8 @@ export class Course {
     const tracks = this.#tracks();
     const lessons = tracks.flatMap(lessonsOf).filter(({ kind }) => kind !== "exercise");
     const counts = { tracks: tracks.length, n: countFinished(lessons), all: lessons.length };
-    if (counts.n === 0) return t("A course of {all} lessons in {tracks} tracks.", counts);
+    const exercises = tracks.flatMap(lessonsOf).length - lessons.length;
+    if (counts.n === 0) return t("{all} lessons, and {exercises} exercises for your own code.", { ...counts, exercises });
     return t("A course in {tracks} tracks. You have finished {n} of {all} lessons.", counts);
   }
 

@@ -1,6 +1,6 @@
-/** `<netsplit-history>`: the History view of the open run, with its standing under each consistency model. */
+/** `<netsplit-history>`: the History view of the open run, with its standing under each consistency model or its workload's check. */
 
-import type { ConsistencyModel, StandingRow } from "../netsplit.js";
+import type { ConsistencyModel, HistoryCheck, StandingRow } from "../netsplit.js";
 import type { Stage } from "../stage/stage.ts";
 import { h, redraw } from "../ui/dom.ts";
 import { verdictIcon } from "../ui/icons.ts";
@@ -14,7 +14,7 @@ class RunHistory extends Part {
   #verdict = h("p", { class: "history-verdict" });
   #chips = h("div", { class: "history-chips" });
   #lanes = new Lanes();
-  #standing: StandingRow | undefined;
+  #standing: StandingRow | HistoryCheck | undefined;
 
   /** Whether it shows the compared branch. */
   get #there() {
@@ -32,7 +32,8 @@ class RunHistory extends Part {
       view: this.app.look.sight,
       paint: (canvas, options) => this.app.lab?.paint(canvas, "history", { ...options, there, run: this.#run }),
       page: (options) => this.app.lab?.historyPage({ ...options, there, run: this.#run }),
-      hasEvidence: () => this.#standing?.status === "violated",
+      hasEvidence: () =>
+        this.#standing && "has_evidence" in this.#standing ? this.#standing.has_evidence : this.#standing?.status === "violated",
     });
     this.on(["moment"], () => this.#lanes.paint());
     this.on(["open", "moment", "look"], () => this.#draw(), { slow: true });
@@ -40,10 +41,13 @@ class RunHistory extends Part {
   }
 
   #draw() {
-    const standings = this.app.lab?.standings({ there: this.#there, run: this.#run }) ?? [];
-    this.#standing = standings.find(({ model }) => model === this.app.look.sight.history.model) ?? standings[0];
+    const where = { there: this.#there, run: this.#run };
+    const standings = this.app.lab?.standings(where) ?? [];
+    const check = this.app.lab?.historyCheck(where);
+    const chosen = standings.find(({ model }) => model === this.app.look.sight.history.model) ?? standings[0];
+    this.#standing = (check?.ok && check.value) || chosen;
     this.#drawChips();
-    this.#drawModels(standings);
+    this.#drawModels(standings, chosen?.model);
     drawVerdict(this.#verdict, this.#standing ?? "");
     this.#lanes.draw();
   }
@@ -61,8 +65,8 @@ class RunHistory extends Part {
   }
 
   /** Buttons for a wide stage and a list for a narrow one. */
-  #drawModels(standings: StandingRow[]) {
-    const chosen = this.#standing?.model;
+  #drawModels(standings: StandingRow[], chosen?: ConsistencyModel) {
+    this.#models.hidden = standings.length === 0;
     const choose = (model: ConsistencyModel) => {
       this.app.look.sight.history = { model };
       this.app.changed("look");

@@ -1,6 +1,6 @@
 /** The names of the consistency models, and a verdict with its reason. */
 
-import type { ConsistencyModel, HistoryReport, StandingRow } from "../netsplit.js";
+import type { ConsistencyModel, HistoryCheck, HistoryReport, StandingRow } from "../netsplit.js";
 import { h, redraw } from "../ui/dom.ts";
 import { t } from "../ui/language.ts";
 import { unbroken } from "../ui/words.ts";
@@ -18,7 +18,7 @@ export const modelNames = (): Record<ConsistencyModel, string> => ({
 export const capital = (text: string) => text.charAt(0).toUpperCase() + text.slice(1);
 
 /** @param row a verdict, or a message in its place */
-export function drawVerdict(element: Element, row: StandingRow | HistoryReport | string) {
+export function drawVerdict(element: Element, row: StandingRow | HistoryCheck | HistoryReport | string) {
   redraw(element, row, () => {
     if (typeof row === "string") return [row];
     const broken = row.status === "violated" && !("promised" in row && !row.promised);

@@ -1,6 +1,5 @@
 //! What the shared views and rows know about a run with a program.
 
-use super::core::design::Workload;
 use super::core::node::Node;
 use super::core::server::{Server, saved};
 use super::excerpt::{lists, members};
@@ -13,6 +12,7 @@ use crate::sim::World;
 
 pub(crate) use super::excerpt::ShownField;
 pub(crate) use super::journal::{Halt, Lost, Sent};
+pub(crate) use super::listing::{Listed, decisive};
 
 /// The most fields of a node in a picture or its description. Inspect has all.
 const FIELDS_MAX: usize = 6;
@@ -20,7 +20,7 @@ const FIELDS_MAX: usize = 6;
 /// A run with a program, at its present.
 #[derive(Clone, Copy)]
 pub(crate) struct ProgramFacts<'a> {
-    world: &'a World<Own>,
+    pub(super) world: &'a World<Own>,
     pub(crate) journal: &'a Journal,
 }
 
@@ -28,16 +28,6 @@ impl<'a> ProgramFacts<'a> {
     /// `None` if the run has no program.
     pub(crate) fn of(run: &'a dyn Run) -> Option<ProgramFacts<'a>> {
         CheckedWorld::<Own>::of(run).map(|run| ProgramFacts { world: run.world(), journal: &run.checks().journal })
-    }
-
-    /// Whether the workload's requests have keys.
-    pub(crate) fn has_keys(self) -> bool {
-        self.world.deployment().design.workload.has_keys()
-    }
-
-    /// Whether clients call the insertion into a set a broadcast.
-    pub(crate) fn broadcasts(self) -> bool {
-        self.world.deployment().design.workload == Workload::Broadcast
     }
 
     /// The log lines up to the present.

@@ -4,7 +4,9 @@ use super::Own;
 use super::checks::Checks;
 use super::core::answer::{Failure, LogLine};
 use super::core::message::{Message, Timer};
+use super::core::node::Node;
 use super::excerpt;
+use super::listing::FinalReads;
 use crate::base::chunked::Chunked;
 use crate::base::ids::PlaceKind;
 use crate::base::{EventId, NodeId, Place};
@@ -28,6 +30,7 @@ pub(crate) struct Journal {
     absence: Option<Rc<Absence>>,
     /// The time of the first final reads.
     pub(super) final_reads_us: Option<u64>,
+    pub(super) final_reads: FinalReads,
 }
 
 /// A message with the time of its sending.
@@ -87,7 +90,10 @@ impl Halt {
     pub(crate) fn reason(&self, lang: Lang) -> String {
         let sentences = words::word(lang, self.failure.reason.key);
         let reason = sentences.split_once(". ").map_or(sentences, |(_, reason)| reason);
-        format!("{reason} {}", self.failure.message).trim_end().to_owned()
+        match self.failure.message.strip_prefix("SyntaxError: ").filter(|_| self.failure.kind() == "syntax") {
+            Some(detail) => format!("{}: {detail}", reason.trim_end_matches('.')),
+            None => format!("{reason} {}", self.failure.message).trim_end().to_owned(),
+        }
     }
 }
 
@@ -106,9 +112,7 @@ impl Journal {
             self.log.extend(server.log().iter().map(|output| Printed { at_us, node, output: output.clone() }));
             self.halts.extend(server.failure().map(|failure| Rc::new(Halt { at_us, node, failure: failure.clone() })));
         }
-        if event.kind == EventKind::TimerFired && event.sub == Timer::FinalReads.index() {
-            self.final_reads_us.get_or_insert(at_us);
-        }
+        self.record_final_reads(event, world, checks);
         if self.absence.is_none()
             && let Some(missing) = checks.missing()
         {
@@ -117,6 +121,18 @@ impl Journal {
             let losses = receivers.filter_map(|node| self.last_loss(missing.value, node, design.first_client())).collect();
             self.absence = Some(Rc::new(Absence { value: missing.value, nodes: missing.nodes.to_vec(), losses }));
         }
+    }
+
+    fn record_final_reads(&mut self, event: &Event, world: &World<Own>, checks: &Checks) {
+        let Some(Node::Client(client)) = event.node().map(|node| world.core(node)) else { return };
+        if event.kind == EventKind::TimerFired && event.sub == Timer::FinalReads.index() {
+            self.final_reads_us.get_or_insert(event.at_us);
+            if !checks.has_diverged() {
+                self.final_reads = FinalReads::begin(event, &world.deployment().design);
+            }
+        }
+        let reply = (event.kind == EventKind::Delivered).then(|| Some(self.sent(event.item)?.message.clone())).flatten();
+        self.final_reads.follow(event, client, reply.as_ref());
     }
 
     fn record_sends(&mut self, world: &World<Own>) {

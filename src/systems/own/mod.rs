@@ -9,6 +9,7 @@ pub mod driver;
 mod excerpt;
 pub(crate) mod facts;
 mod journal;
+mod listing;
 mod observer;
 mod options;
 mod recording;
@@ -201,9 +202,7 @@ impl System for Own {
     }
 
     fn promised_models(&self) -> Option<&'static [Model]> {
-        // Running programs do not wait for a search that decides nothing.
-        let is_live = self.is_recorded() && self.recorded_until_us().is_none();
-        requests::models(self.design.workload).filter(|models| !(self.waits() || (is_live && models.is_empty())))
+        (self.design.workload == Workload::LinKv && !self.waits()).then_some(&[Model::Linearizable])
     }
 
     fn searches_weaker_models(&self) -> bool {

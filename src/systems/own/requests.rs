@@ -13,7 +13,6 @@ use crate::contract::keys;
 use crate::contract::run::Run;
 use crate::contract::settings::{self, SettingOf, setting};
 use crate::contract::system::CheckedWorld;
-use crate::judge::Model;
 use crate::sim::plan::{Generator, Operation, Plan};
 use crate::systems::controls::{Mode, Prefill};
 use crate::systems::{DefaultValue, Number, VALUE};
@@ -79,19 +78,10 @@ pub(super) fn verbs(workload: Workload) -> &'static [&'static str] {
     }
 }
 
-/// The promised models, or `None` if the judge cannot follow the workload while it runs.
-pub(super) fn models(workload: Workload) -> Option<&'static [Model]> {
-    match workload {
-        Workload::LinKv => Some(&[Model::Linearizable]),
-        Workload::Broadcast | Workload::GSet | Workload::GCounter | Workload::PnCounter => Some(&[]),
-        _ => None,
-    }
-}
-
-/// The mode of a workload without a History view.
+/// The mode of an election, which has no requests and so no History view.
 pub(super) fn mode(run: &dyn Run) -> Option<&'static Mode> {
-    static UNJUDGED: Mode = Mode { id: "own", views: &["cluster", "space-time"], client_keys: &[] };
-    models(workload_of(run)?).is_none().then_some(&UNJUDGED)
+    static ELECTION: Mode = Mode { id: "own", views: &["cluster", "space-time"], client_keys: &[] };
+    (workload_of(run)? == Workload::Election).then_some(&ELECTION)
 }
 
 fn workload_of(run: &dyn Run) -> Option<Workload> {
@@ -211,6 +201,6 @@ pub(super) fn response_text(response: &Response) -> String {
 }
 
 /// JSON of numbers and known words, with less punctuation: `[[r 1 null] [w 1 5]]`.
-fn plain(json: &serde_json::Value) -> String {
+pub(super) fn plain(json: &serde_json::Value) -> String {
     json.to_string().replace('"', "").replace(',', " ").replace(':', ": ")
 }

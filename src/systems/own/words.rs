@@ -34,6 +34,7 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("program.value-lost", "{value} is lost"),
     ("program.lost", "lost at {at}"),
     ("program.never-again", "never sent again"),
+    ("own.final-read", "final read"),
     ("own.halted.syntax.short", "syntax error"),
     ("own.halted.thrown.short", "error"),
     ("own.halted.time.short", "ran too long"),

@@ -1,7 +1,7 @@
 //! The shapes of the History view.
 
 use super::layout::{AXIS, Bar, Layout, MARGIN, PADDING, SIZE, TAIL};
-use super::{Finding, HistoryView, Mark, Position};
+use super::{HistoryView, Mark, Position};
 use crate::drawing::geometry::Point;
 use crate::drawing::layout::{Naming, ViewOptions};
 use crate::drawing::scene::{Anchor, Dash, Role, Scene, Shape, Text};
@@ -41,7 +41,7 @@ impl HistoryView<'_> {
         let verdict = capital(status.verdict);
         let mut scene = Scene::new(options.width, options.height, format!("{verdict}. {}", status.sentence));
         let room = options.width - 2.0 * MARGIN;
-        let color = if matches!(self.finding, Finding::Violated(_)) { self.highlight().0 } else { Role::Ink };
+        let color = if status.status == "violated" { self.highlight().0 } else { Role::Ink };
         let line = |content: String| Shape::text(Point::new(MARGIN, LINE / 2.0), content, HEADING).anchored(Anchor::Start);
         let heading =
             wrap(&verdict, HEADING, room / Text::BOLD, usize::MAX).into_iter().map(|content| line(content).bold().filled(color));

@@ -1,6 +1,6 @@
 //! Chooses the operations that fit a rectangle, and places them.
 
-use super::{Finding, HistoryView};
+use super::HistoryView;
 use crate::base::sorted;
 use crate::drawing::geometry::Area;
 use crate::drawing::scene::Text;
@@ -129,12 +129,12 @@ impl HistoryView<'_> {
         let shows = |layout: &Layout, index: u32| layout.bars.iter().any(|bar| bar.index == index);
         // At either end of the history, fill the picture from that end.
         let ending_at = |last: u32| Some(up_to(last)).filter(|layout| !shows(layout, 0)).unwrap_or_else(|| from(0));
-        match (position, self.finding) {
+        match (position, self.evidence()) {
             (Position::From(first), _) => {
                 Some(from(first.min(end))).filter(|layout| !shows(layout, end)).unwrap_or_else(|| up_to(end))
             }
             (Position::UpTo(last), _) => ending_at(last.min(end)),
-            (Position::Evidence, Finding::Violated(evidence)) => {
+            (Position::Evidence, Some(evidence)) => {
                 let by_weight = evidence.operations.iter().rev().chain(&evidence.sources).copied();
                 let wanted: Vec<u32> = by_weight.take(BARS_MAX as usize + 1).collect();
                 let in_context = ending_at(wanted.iter().copied().max().unwrap_or(end));

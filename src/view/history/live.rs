@@ -1,13 +1,13 @@
 //! The history of a run up to its cursor.
 
 use super::file::Ranks;
-use super::{Finding, HistoryView, Judged, Position, Source, StandingRow};
+use super::workload::WorkloadSource;
+use super::{Finding, HistoryView, Judged, Position, Source, StandingRow, workload_check};
 use crate::contract::consistency::Consistency;
 use crate::contract::keys;
 use crate::contract::run::Run;
 use crate::judge::{History, Judgment, Labels, Model, ModelStatus, Operation};
 use crate::sim::naming::NodeNames;
-use crate::systems::programs::ProgramFacts;
 use crate::words::{self, Lang};
 use std::cell::OnceCell;
 use std::sync::LazyLock;
@@ -23,14 +23,14 @@ struct RunSource<'a> {
     consistency: &'a Consistency,
     system: &'static str,
     names: NodeNames,
-    program: Option<ProgramFacts<'a>>,
     /// `None` if operations are not numbered.
     ranks: Option<OnceCell<Ranks>>,
 }
 
-/// How a run stands with each model, strongest first. Empty if the system has no History view.
+/// How a run stands with each model, strongest first. Empty if no models judge it.
 pub fn standings(run: &dyn Run, lang: Lang) -> Vec<StandingRow> {
-    let models = Model::ALL.into_iter().filter(|_| crate::systems::views_of(run).contains(&"history"));
+    let has_models = crate::systems::views_of(run).contains(&"history") && workload_check(run, lang).is_none();
+    let models = Model::ALL.into_iter().filter(|_| has_models);
     models.map(|model| HistoryView::of_run(run, model, false, lang).standing()).collect()
 }
 
@@ -38,7 +38,11 @@ impl<'a> HistoryView<'a> {
     /// The view of a run.
     pub fn of_run(run: &'a dyn Run, model: Model, playing: bool, lang: Lang) -> HistoryView<'a> {
         let Some(consistency) = run.consistency() else {
-            return HistoryView { model, finding: Finding::Unjudged, ..EMPTY.view(lang) };
+            let unjudged = HistoryView { model, finding: Finding::Unjudged, ..EMPTY.view(lang) };
+            return match WorkloadSource::of(run) {
+                Some(source) => HistoryView { source: Box::new(source), home: Position::UpTo(u32::MAX), ..unjudged },
+                None => unjudged,
+            };
         };
         let (monitor, system) = (consistency.monitor(), run.info().id);
         let count = monitor.operations().len();
@@ -53,10 +57,10 @@ impl<'a> HistoryView<'a> {
         let ranks = (ordered && (!playing || count <= NUMBERED_WHILE_PLAYING)).then(OnceCell::new);
         let implies = |promise: &Model| *promise == model || (*promise <= Model::Causal && *promise < model);
         let promised = consistency.promised().iter().any(implies);
-        let variant = || run.label().map(|(name, _)| name).or_else(|| Some(run.program()?.workload));
+        let variant = || run.label().map(|(name, _)| name);
         let name = || variant().unwrap_or_else(|| words::name(lang, &format!("system.{system}"), system));
         HistoryView {
-            source: Box::new(RunSource { consistency, system, names: run.naming(), program: ProgramFacts::of(run), ranks }),
+            source: Box::new(RunSource { consistency, system, names: run.naming(), ranks }),
             model,
             finding,
             unpromised_by: (!promised).then(name),
@@ -87,11 +91,7 @@ impl Source for RunSource<'_> {
     }
 
     fn key(&self, key: u32) -> Option<String> {
-        self.program.is_none_or(ProgramFacts::has_keys).then(|| keys::name(key))
-    }
-
-    fn broadcasts(&self) -> bool {
-        self.program.is_some_and(ProgramFacts::broadcasts)
+        Some(keys::name(key))
     }
 
     fn system(&self) -> &'static str {

@@ -13,11 +13,14 @@ mod report;
 mod transactions;
 mod window;
 mod wording;
+mod workload;
 
 pub use file::Judged;
 pub use layout::Position;
 pub use live::standings;
+pub(crate) use report::CheckRow;
 pub use report::{OperationRow, Page, Report, StandingRow};
+pub(crate) use workload::workload_check;
 
 use crate::import::traces;
 use crate::judge::{Assessment, Convergence, Evidence, Model, Operation, Reason, Value};
@@ -47,9 +50,19 @@ trait Source {
         ""
     }
 
-    /// Whether the insertion into a set is called a broadcast.
-    fn broadcasts(&self) -> bool {
-        false
+    /// An operation's text, if its call does not describe it.
+    fn label(&self, _lang: Lang, _operation: &Operation) -> Option<String> {
+        None
+    }
+
+    /// The verdict that replaces the judge's.
+    fn check(&self, _lang: Lang) -> Option<CheckRow> {
+        None
+    }
+
+    /// The operations that show a violation of that check.
+    fn evidence(&self) -> Option<&Evidence> {
+        None
     }
 
     fn has_transactions(&self) -> bool {
@@ -136,10 +149,14 @@ impl HistoryView<'_> {
         }
     }
 
+    fn evidence(&self) -> Option<&Evidence> {
+        if let Finding::Violated(evidence) = self.finding { Some(evidence) } else { self.source.evidence() }
+    }
+
     fn mark(&self, index: u32) -> Option<Mark> {
-        match self.finding {
-            Finding::Violated(evidence) if evidence.operations.contains(&index) => Some(Mark::Evidence),
-            Finding::Violated(evidence) if evidence.sources.contains(&index) => Some(Mark::Source),
+        match self.evidence() {
+            Some(evidence) if evidence.operations.contains(&index) => Some(Mark::Evidence),
+            Some(evidence) if evidence.sources.contains(&index) => Some(Mark::Source),
             _ => (self.stuck_at() == Some(index)).then_some(Mark::Stuck),
         }
     }

@@ -16,7 +16,7 @@ const LISTED: usize = 50;
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[non_exhaustive]
 pub struct StandingRow {
-    /// The [name](Model::name) of the consistency model.
+    /// The [name](Model::name) of the consistency model. In the summary of a run that its workload judges, the id of a property.
     #[cfg_attr(test, ts(type = "ConsistencyModel"))]
     pub model: &'static str,
     /// `passes`, `violated` or `unknown`.
@@ -28,6 +28,23 @@ pub struct StandingRow {
     pub verdict: String,
     /// The reason for the verdict.
     pub sentence: String,
+}
+
+/// The verdict of a workload's check on a history.
+#[derive(Clone, Debug, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "HistoryCheck"))]
+pub(crate) struct CheckRow {
+    /// The id of the property.
+    pub(super) property: &'static str,
+    /// `passes`, `violated` or `unknown`.
+    #[cfg_attr(test, ts(type = "'passes' | 'violated' | 'unknown'"))]
+    pub(super) status: &'static str,
+    /// Whether the view marks any operation.
+    pub(super) has_evidence: bool,
+    /// The property's name with its status.
+    pub(super) verdict: String,
+    /// The reason for the verdict.
+    pub(super) sentence: String,
 }
 
 /// A verdict with its evidence.
@@ -99,6 +116,9 @@ pub struct Page {
 impl HistoryView<'_> {
     /// The verdict and its reason.
     pub fn standing(&self) -> StandingRow {
+        if let Some(CheckRow { property, status, verdict, sentence, .. }) = self.source.check(self.lang) {
+            return StandingRow { model: property, status, promised: true, verdict, sentence };
+        }
         let model = self.source.assessment().map_or(self.model.name(), |assessment| assessment.model);
         let model = if self.source.convergence().is_some() { "eventual" } else { model };
         let status = match self.finding {
@@ -171,8 +191,8 @@ impl HistoryView<'_> {
     /// The verdict, its reason and its evidence.
     pub fn report(&self) -> Report {
         let StandingRow { model, status, verdict, mut sentence, .. } = self.standing();
-        let (lists, minimal): ([&[u32]; 2], bool) = match self.finding {
-            Finding::Violated(evidence) => ([&evidence.operations, &evidence.sources], evidence.minimal),
+        let (lists, minimal): ([&[u32]; 2], bool) = match self.evidence() {
+            Some(evidence) => ([&evidence.operations, &evidence.sources], evidence.minimal),
             _ => ([&[], &[]], true),
         };
         let excess = |list: &[u32]| list.len().saturating_sub(LISTED);

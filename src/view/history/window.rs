@@ -1,7 +1,7 @@
 //! The part of a live history that a picture shows: all of it in several bands, or the same times as the other run of a pair.
 
 use super::layout::{AXIS, Layout, ROW_MAX, ROW_MIN, fullest};
-use super::{Finding, HistoryView, Position};
+use super::{HistoryView, Position};
 
 /// Longer histories are not wrapped into bands.
 const WRAPPED_MAX: u32 = 48;
@@ -24,7 +24,7 @@ impl HistoryView<'_> {
     }
 
     fn is_violated(&self) -> bool {
-        matches!(self.finding, Finding::Violated(_))
+        self.evidence().is_some()
     }
 
     /// The run of a pair with the greater weight chooses the times.

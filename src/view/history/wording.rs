@@ -10,6 +10,8 @@ use crate::words::render::{Arg, fill};
 const CHARACTERS_MAX: usize = 28;
 /// So do longer lists.
 const ELEMENTS_MAX: usize = 6;
+/// The length at which a source's own label loses its middle on a bar.
+const LABEL_MAX: usize = 90;
 /// A bar or a sentence shows this many steps of a transaction.
 const STEPS_MAX: usize = 4;
 /// A row about a history with transactions shows this many steps, and this many elements of each list.
@@ -107,6 +109,9 @@ impl HistoryView<'_> {
     /// `write x = 1`.
     pub(super) fn call(&self, operation: &Operation) -> String {
         use Call::*;
+        if let Some(label) = self.source.label(self.lang, operation) {
+            return abridged(&label, LABEL_MAX);
+        }
         let answered = operation.outcome == Outcome::Ok;
         let key = match operation.call {
             Read(_) | ReadList(_) | ReadCounter(_) | ReadSet(_) => "call.read",
@@ -117,7 +122,6 @@ impl HistoryView<'_> {
             Add(_) => "call.add",
             Enqueue(_) => "call.enqueue",
             Dequeue(_) => "call.dequeue",
-            Insert(_) if self.source.broadcasts() => "call.broadcast",
             Insert(_) => "call.insert",
             Remove(_) => "call.remove",
             Contains(..) if !answered => "call.contains",
@@ -165,7 +169,7 @@ impl HistoryView<'_> {
     fn full_label(&self, operation: &Operation) -> String {
         let call =
             if self.source.has_transactions() { self.steps(operation, IN_ROW_MAX, IN_ROW_MAX) } else { self.call(operation) };
-        self.with_refusal(call, operation)
+        self.with_refusal(self.source.label(self.lang, operation).unwrap_or(call), operation)
     }
 
     fn with_refusal(&self, call: String, operation: &Operation) -> String {

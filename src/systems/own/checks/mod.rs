@@ -152,6 +152,11 @@ impl Checks {
         self.convergence.missing.clone()
     }
 
+    /// Whether the check of a set or a counter has failed.
+    pub(super) fn has_diverged(&self) -> bool {
+        self.violations.has(PropertyId::ValuesSpread) || self.violations.has(PropertyId::CounterTotal)
+    }
+
     /// The values of [`FIELDS`].
     pub(super) fn fields(&self, world: &World<Own>, node: NodeId) -> Vec<Field> {
         let operations = world.history().operations().len().max(1) as u64;

@@ -91,6 +91,10 @@ impl Client {
         self.pending.iter().any(|pending| pending.id.is_none())
     }
 
+    pub(crate) fn awaits_final_read(&self, server: NodeId) -> bool {
+        self.pending.iter().any(|pending| pending.id.is_none() && pending.server == server)
+    }
+
     pub(crate) fn final_results(&self) -> &[(NodeId, Response)] {
         &self.final_results
     }

@@ -168,7 +168,7 @@ impl Op {
     }
 
     /// The outcome that the body of a reply reports. Go leaves out the error code 0.
-    pub(super) fn outcome(&self, reply: &Message, body: &Value) -> Result<Outcome<Response>, Flaw> {
+    pub(crate) fn outcome(&self, reply: &Message, body: &Value) -> Result<Outcome<Response>, Flaw> {
         match reply.type_name() {
             "error" => body.get("code").map_or(Some(0), integer).map(|code| self.outcome_of_error(code)).ok_or(Flaw::Code),
             name if !self.is_answered_by(name) => Err(Flaw::Type),

@@ -1,0 +1,113 @@
+//! The operations of a run as the History view lists them, with the final reads and the check that judges them.
+
+use super::checks::{Operation, calls};
+use super::core::client::{Client, final_read};
+use super::core::design::Design;
+use super::core::message::Message;
+use super::core::node::Node;
+use super::core::workload::{Op, Request, Response};
+use super::excerpt::ShownField;
+use super::facts::ProgramFacts;
+use super::requests::{plain, response_text};
+use crate::base::{EventId, NodeId, OpId};
+use crate::contract::verdict::{Status, Verdict};
+use crate::node::Outcome;
+use crate::sim::trace::Event;
+use crate::words::{self, Lang};
+
+/// The properties that all workloads have.
+const GENERAL: [&str; 3] = ["code-runs", "reply-shape", "requests-succeed"];
+/// The properties of a whole history. The reply at which one fails need not be a part of its evidence.
+const WHOLE: [&str; 3] = ["kafka-logs", "txn-isolation", "enough-succeed"];
+
+/// The latest round of final reads, or the one that failed. Each read has the cause of its outcome, or else its own event.
+#[derive(Clone, Default)]
+pub(super) struct FinalReads(Vec<(Operation, EventId)>);
+
+impl FinalReads {
+    /// The round that a client starts in this event.
+    pub(super) fn begin(event: &Event, design: &Design) -> FinalReads {
+        let read = |server| {
+            let request = Request { op: final_read(design.workload)?, target: Some(NodeId(server)) };
+            let (op, invoked) = (OpId { client: event.node()?, n: 0 }, (event.at_us, event.id));
+            Some((Operation { op, process: 0, request, invoked, returned: None }, event.id))
+        };
+        FinalReads((0..design.servers).filter_map(read).collect())
+    }
+
+    /// Ends the reads that the client no longer waits for. `reply` is the message that it has just received.
+    pub(super) fn follow(&mut self, event: &Event, client: &Client, reply: Option<&Message>) {
+        for (read, cause) in self.0.iter_mut().filter(|(read, _)| read.returned.is_none() && Some(read.op.client) == event.node())
+        {
+            if read.request.target.is_some_and(|server| !client.awaits_final_read(server)) {
+                let outcome = reply.and_then(|reply| read.request.op.outcome(reply, &reply.body()).ok());
+                (read.returned, *cause) = (Some((event.at_us, event.id, outcome.unwrap_or(Outcome::Unknown))), event.cause);
+            }
+        }
+    }
+}
+
+/// A client's operation or a final read.
+#[derive(Clone, Copy)]
+pub(crate) struct Listed<'a> {
+    pub(crate) operation: &'a Operation,
+    /// The cause of a final read's outcome.
+    final_reply: Option<EventId>,
+}
+
+impl Listed<'_> {
+    /// Whether the operation is a part of a violation's evidence.
+    pub(crate) fn is_evidence(self, verdict: &Verdict) -> bool {
+        let reply = self.operation.returned.as_ref().filter(|_| !WHOLE.contains(&verdict.property)).map(|(_, event, _)| *event);
+        let event = self.final_reply.or(reply).unwrap_or(self.operation.invoked.1);
+        let Some(witness) = &verdict.witness else { return false };
+        let is_silent =
+            self.final_reply.is_some() && calls::response(self.operation).is_none() && !GENERAL.contains(&verdict.property);
+        witness.events.contains(&event)
+            || (is_silent && self.operation.request.target.is_some_and(|server| witness.nodes.contains(&server)))
+    }
+}
+
+impl<'a> ProgramFacts<'a> {
+    /// All operations, then the final reads.
+    pub(crate) fn listed(self) -> Vec<Listed<'a>> {
+        let requested = self.world.history().operations().iter().map(|operation| Listed { operation, final_reply: None });
+        let reads = self.journal.final_reads.0.iter();
+        requested.chain(reads.map(|(operation, reply)| Listed { operation, final_reply: Some(*reply) })).collect()
+    }
+
+    /// An operation with its server and its result: `acquire (n2): 7`.
+    pub(crate) fn label(self, lang: Lang, Listed { operation, final_reply }: Listed<'_>) -> String {
+        let (Request { op, target }, response) = (&operation.request, calls::response(operation));
+        let mut label = if final_reply.is_some() { words::word(lang, "own.final-read") } else { op.type_name() }.to_owned();
+        // The result of a transaction repeats its steps.
+        if !matches!((op, response), (Op::Txn(_), Some(_))) {
+            label.extend(op.fields().iter().map(|(_, value)| format!(" {}", plain(value))));
+        }
+        if let Node::Client(client) = self.world.core(operation.op.client) {
+            label += &format!(" (n{})", target.unwrap_or(client.own_server).0);
+        }
+        match response {
+            None | Some(Response::Done) => label,
+            Some(Response::Set(values)) => {
+                let missing = final_reply.and(self.journal.absence()).map(|absence| absence.value);
+                format!("{label}: {}", set_text(values, missing))
+            }
+            Some(result) => format!("{label}: {}", response_text(result)),
+        }
+    }
+}
+
+/// A set as on a server's card: its end, or the part around a missing value.
+fn set_text(values: &[i64], missing: Option<i64>) -> String {
+    let json = serde_json::Value::from(values).to_string();
+    let around = missing.filter(|_| !values.is_empty()).and_then(|value| ShownField::around("", &json, value));
+    around.unwrap_or_else(|| ShownField::new("", &json)).wordings().next().unwrap_or_default()
+}
+
+/// The worst verdict, and among equals the first that is the workload's own.
+pub(crate) fn decisive(verdicts: Vec<Verdict>) -> Option<Verdict> {
+    verdicts
+        .into_iter()
+        .min_by_key(|it| (it.status != Status::Violated, it.status == Status::Holds, GENERAL.contains(&it.property)))
+}

@@ -1,0 +1,112 @@
+//! The history of a run that its workload's checks judge instead of a consistency model.
+
+use super::{CheckRow, Source};
+use crate::base::{NodeId, sorted};
+use crate::contract::run::Run;
+use crate::contract::verdict::{Status, Verdict};
+use crate::judge::{Call, Evidence, Operation, Outcome, Value};
+use crate::node;
+use crate::systems::programs::{Listed, ProgramFacts, decisive};
+use crate::words::{self, Lang, Names};
+
+pub(super) struct WorkloadSource<'a> {
+    run: &'a dyn Run,
+    facts: ProgramFacts<'a>,
+    listed: Vec<Listed<'a>>,
+    /// The bars in the order of their calls. Each has its place in `listed` as its key, and a placeholder as its call.
+    operations: Vec<Operation>,
+    /// The time of each moment.
+    times_us: Vec<u64>,
+    evidence: Option<Evidence>,
+}
+
+/// The verdict above the History view, unless consistency models judge the run.
+pub(crate) fn workload_check(run: &dyn Run, lang: Lang) -> Option<CheckRow> {
+    let verdict = verdict_of(run)?;
+    let status = if verdict.status == Status::Holds { "passes" } else { verdict.status.name() };
+    Some(CheckRow {
+        property: verdict.property,
+        status,
+        has_evidence: ProgramFacts::of(run)?.listed().iter().any(|listed| listed.is_evidence(&verdict)),
+        verdict: words::format(lang, &format!("judge.{status}"), &[("model", words::property_name(lang, verdict.property))]),
+        sentence: words::verdict_sentence(lang, &verdict, &Names::of(run)),
+    })
+}
+
+fn verdict_of(run: &dyn Run) -> Option<Verdict> {
+    run.program().filter(|_| run.consistency().is_none()).and_then(|_| decisive(run.verdicts()))
+}
+
+impl<'a> WorkloadSource<'a> {
+    pub(super) fn of(run: &'a dyn Run) -> Option<WorkloadSource<'a>> {
+        let (facts, verdict) = (ProgramFacts::of(run)?, verdict_of(run)?);
+        let listed = facts.listed();
+        let (operations, times_us) = in_order(&listed);
+        let is_evidence = |index: &u32| listed[operations[*index as usize].key as usize].is_evidence(&verdict);
+        let marked: Vec<u32> = (0..operations.len() as u32).filter(is_evidence).collect();
+        let evidence = (!marked.is_empty()).then_some(Evidence { operations: marked, sources: Vec::new(), minimal: false });
+        Some(WorkloadSource { run, facts, listed, operations, times_us, evidence })
+    }
+}
+
+/// The operations in the order of their calls, and the times of all calls and outcomes.
+fn in_order(listed: &[Listed<'_>]) -> (Vec<Operation>, Vec<u64>) {
+    let mut moments = Vec::new();
+    for (place, Listed { operation, .. }) in listed.iter().enumerate() {
+        moments.push((operation.invoked, place, false));
+        moments.extend(operation.returned.as_ref().map(|(at_us, event, _)| ((*at_us, *event), place, true)));
+    }
+    sorted::sort_by(&mut moments, Ord::cmp);
+    let mut returned = vec![Operation::OPEN; listed.len()];
+    for ((_, place, _), moment) in moments.iter().zip(0..).filter(|((.., is_outcome), _)| *is_outcome) {
+        returned[*place] = moment;
+    }
+    let operations = moments.iter().zip(0..).filter(|((.., is_outcome), _)| !is_outcome).map(|(&(_, place, _), invoked)| {
+        let outcome = match listed[place].operation.returned {
+            Some((.., node::Outcome::Ok(_))) => Outcome::Ok,
+            Some((.., node::Outcome::Fail)) => Outcome::Fail,
+            _ => Outcome::Unknown,
+        };
+        let client = listed[place].operation.op.client.0.into();
+        Operation { client, key: place as u32, call: Call::Read(Value::NIL), outcome, invoked, returned: returned[place] }
+    });
+    (operations.collect(), moments.iter().map(|((at_us, _), ..)| *at_us).collect())
+}
+
+impl Source for WorkloadSource<'_> {
+    fn count(&self) -> u32 {
+        self.operations.len() as u32
+    }
+
+    fn operation(&self, index: u32) -> &Operation {
+        &self.operations[index as usize]
+    }
+
+    fn client(&self, lang: Lang, client: u32) -> String {
+        words::node_name(lang, NodeId(client as u16), self.run.naming())
+    }
+
+    fn key(&self, _: u32) -> Option<String> {
+        None
+    }
+
+    fn time_us(&self, moment: u32) -> Option<u64> {
+        self.times_us.get(moment as usize).copied()
+    }
+
+    fn rank(&self, _: u32) -> Option<u32> {
+        None
+    }
+
+    fn label(&self, lang: Lang, operation: &Operation) -> Option<String> {
+        Some(self.facts.label(lang, self.listed[operation.key as usize]))
+    }
+
+    fn check(&self, lang: Lang) -> Option<CheckRow> {
+        workload_check(self.run, lang)
+    }
+
+    fn evidence(&self) -> Option<&Evidence> {
+        self.evidence.as_ref()
+    }
+}
