@@ -78,7 +78,7 @@ export class Course {
     const lessons = tracks.flatMap(lessonsOf).filter(({ kind }) => kind !== "exercise");
     const counts = { tracks: tracks.length, n: countFinished(lessons), all: lessons.length };
     const exercises = tracks.flatMap(lessonsOf).length - lessons.length;
-    if (counts.n === 0) return t("{all} lessons, and {exercises} exercises for your own code.", { ...counts, exercises });
+    if (counts.n === 0) return t("{all} lessons and {exercises} coding exercises.", { ...counts, exercises });
     return t("A course in {tracks} tracks. You have finished {n} of {all} lessons.", counts);
   }
 
