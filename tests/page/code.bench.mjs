@@ -6,17 +6,21 @@ import { figure } from "./measure.mjs";
 import { GOSSIP } from "./programs.mjs";
 
 const SOLUTIONS = new URL("../solutions/", import.meta.url);
+const median = (values) => values.toSorted((a, b) => a - b)[values.length >> 1];
 
 const site = await serve();
 const browser = await launch();
 try {
-  const page = await open("broadcast");
-  await lengthen(page);
-  figure("page: own code, first run", await run(page, GOSSIP), "ms");
-  const runs = [];
-  for (let n = 0; n < 5; n++) runs.push(await run(page, `${GOSSIP}// ${n}`));
-  figure("page: own code, later run", runs.sort((a, b) => a - b)[2], "ms");
-  await page.close();
+  const [first, later] = [[], []];
+  for (let visit = 0; visit < 5; visit++) {
+    const page = await open("broadcast");
+    await lengthen(page);
+    first.push(await run(page, GOSSIP));
+    for (let n = 0; n < 5; n++) later.push(await run(page, `${GOSSIP}// ${n}`));
+    await page.close();
+  }
+  figure("page: own code, first run", median(first), "ms");
+  figure("page: own code, later run", median(later), "ms");
 
   const tests = [];
   for (const file of readdirSync(SOLUTIONS).filter((file) => /^[\w-]+\.js$/.test(file)))

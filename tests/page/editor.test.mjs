@@ -127,7 +127,7 @@ test("folded tests leave their room to the code, until they run", async (t) => {
   await write(page, "Control+a", "let a = ;");
   await press(page, "Run the tests");
   assert.ok(await page.locator(".code-tests ul").isVisible());
-  assert.match(await page.locator(".note.error").innerText(), /has a syntax error: unexpected/);
+  assert.match(await page.locator(".note.error").innerText(), /has a syntax error: Unexpected/);
 });
 
 test("an error shows at its line until the next edit, and the log follows the cursor", async (t) => {

@@ -7,6 +7,18 @@ import { EXERCISES, solution } from "./solutions.mjs";
 
 const { Lab, course } = await headless();
 
+/** The fingerprints of the starting code. If the engine changes them, raise `REVISION` in `scripts/engine.mjs`. */
+const PINNED = {
+  "own/echo": "36223677e39e291590bdbbd3da9213c6",
+  "own/unique-ids": "793cfd3b1c0fa1b0c9a6ea11564601c7",
+  "own/broadcast": "cd193c4a7eee1c3ae019360bfe52633b",
+  "own/counter": "f0804cf74c6ed9896a3fd54cf8835f42",
+  "own/register": "bd9915adc545a5a31c035d211950d106",
+  "own/election": "5e88a5242b0565a3c6df5a6156b5a2a0",
+  "own/lock": "215e69f9ae9baf28b6424c1e772dc619",
+  "own/replicated-log": "bc74bf7cd411ed207a998e4121efe904",
+};
+
 function need({ ok, value, error }) {
   assert.ok(ok, error?.message);
   return value;
@@ -65,6 +77,7 @@ for (const [name, { drawn, start, empty = /^No faults: code-runs/, wrong, others
     assert.equal(lab.exercise().hints.length, 3);
     assert.doesNotMatch(lab.exercise().code, /.{61}/, "each line fits the editor");
     assert.notDeepEqual(await atEnd(lab, "violated"), []);
+    assert.equal(lab.fingerprint(), PINNED[scenario]);
     assert.match(drawnText(lab), drawn);
     assert.equal((await atEnd(solved(t, lab.plan()), "holds")).length, lab.verdicts().length);
   });
