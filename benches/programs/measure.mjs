@@ -6,10 +6,10 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
-import { launch, serve, sizes } from "../../tests/page/harness.mjs";
-import { figure } from "../../tests/page/measure.mjs";
-import { caption } from "../../tests/page/reading.mjs";
-import { dropRun } from "../../tests/page/recordings.mjs";
+import { launch, serve, sizes } from "../../tests/page/support/harness.mjs";
+import { caption } from "../../tests/page/support/reading.mjs";
+import { dropRun } from "../../tests/page/support/recordings.mjs";
+import { figure } from "../page/measure.mjs";
 
 const [binary] = process.argv.slice(2);
 const NODE = fileURLToPath(new URL("node.py", import.meta.url));

@@ -1,0 +1,104 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { laboratory } from "../support/harness.mjs";
+import { cursor, cursorWhere, placeOf, twin } from "../support/reading.mjs";
+
+const lab = laboratory();
+
+test("the page opens playing, and what it shows moves", async (t) => {
+  const { page } = await lab.visit(t);
+  await page.getByRole("button", { name: "Pause", exact: true }).waitFor();
+  const { event } = await cursor(page);
+  await cursorWhere(page, (at) => at.event > event);
+  assert.match((await twin(page)).join("\n"), /S1.*\n.*S2/);
+});
+
+test("with reduced motion it opens paused, and paused means still", async (t) => {
+  const { page } = await lab.visit(t, { calm: true, clock: true });
+  await page.getByRole("button", { name: "Play", exact: true }).waitFor();
+  // Once nothing more comes: the address is looked at when the run has stood still for a while.
+  await page.clock.runFor(2000);
+  await page.evaluate(() => {
+    const ask = window.requestAnimationFrame;
+    Reflect.set(window, "asked", 0);
+    window.requestAnimationFrame = (callback) => {
+      Reflect.set(window, "asked", Reflect.get(window, "asked") + 1);
+      return ask.call(window, callback);
+    };
+  });
+  await page.clock.runFor(1000);
+  assert.equal(await page.evaluate(() => Reflect.get(window, "asked")), 0, "no frame is asked for while nothing changes");
+});
+
+test("the first load is bare: at most 20 Tab stops, one filled button, three regions, 60 words of prose", async (t) => {
+  const { page } = await lab.visit(t, { calm: true });
+  const found = await page.evaluate(() => {
+    const visible = (element) => element.checkVisibility({ visibilityProperty: true });
+    const controls = [...document.querySelectorAll("button, a[href], input, select, summary, [tabindex]")];
+    const stops = controls.filter((each) => visible(each) && each.tabIndex >= 0);
+    // Radio buttons of one group are one stop.
+    const groups = new Set(stops.map((each) => (each instanceof HTMLInputElement && each.type === "radio" ? each.name : each)));
+    const prose = [...document.querySelectorAll("h2, p, legend")].filter((each) => visible(each) && !each.matches(".hidden"));
+    const text = prose.map((each) => each.innerText).join(" ");
+    return {
+      stops: groups.size,
+      words: text.split(/\s+/).filter(Boolean).length,
+      filled: [...document.querySelectorAll("button.primary")].filter(visible).length,
+      regions: ["netsplit-story", "main", "netsplit-time", "netsplit-panel"].filter((name) => {
+        const region = document.querySelector(name);
+        return region !== null && visible(region);
+      }),
+      dialogs: document.querySelectorAll("dialog").length,
+    };
+  });
+  assert.ok(found.stops <= 20, `${found.stops} Tab stops`);
+  assert.ok(found.words <= 60, `${found.words} words`);
+  assert.equal(found.filled, 1);
+  assert.deepEqual(found.regions, ["netsplit-story", "main", "netsplit-time"]);
+  assert.equal(found.dialogs, 0);
+});
+
+test("before the lab is there, its opening moment is; the canvas takes its place without a jump", async (t) => {
+  const visit = await lab.visit(t, { calm: true });
+  const { page } = visit;
+  let deliver = () => {};
+  const delivered = new Promise((done) => (deliver = () => done(undefined)));
+  await page.route("**/*.wasm", async (route) => {
+    await delivered;
+    await route.continue();
+  });
+  await page.reload();
+  const picture = page.locator(".opening.wide svg");
+  await picture.waitFor();
+  await page.locator(".caption-text", { hasText: "Loading the lab" }).waitFor();
+  const before = await page.locator("netsplit-stage").boundingBox();
+  const name = await picture.locator("text", { hasText: /^S1$/ }).boundingBox();
+  const fill = await picture
+    .locator(".f-ink")
+    .first()
+    .evaluate((text) => getComputedStyle(text).fill);
+  assert.equal(fill, "rgb(27, 31, 36)", "its colours are the page's");
+  const [story, step] = [page.locator("netsplit-story"), page.getByRole("button", { name: "Crash the leader" })];
+  const [text, box] = [await story.innerText(), await step.boundingBox()];
+  deliver();
+  await visit.started();
+  await picture.waitFor({ state: "detached" });
+  assert.deepEqual([await story.innerText(), await step.boundingBox()], [text, box], "question and first step are there, too");
+  assert.deepEqual(await page.locator("netsplit-stage").boundingBox(), before);
+  const node = await placeOf(page, /^S1/);
+  assert.ok(Math.abs(node.x - ((name?.x ?? 0) + (name?.width ?? 0) / 2)) < 2, "the node stands where it stood");
+  assert.ok(Math.abs(node.y - ((name?.y ?? 0) + (name?.height ?? 0) / 2)) < 12, "the node stands where it stood");
+  const other = await lab.visit(t, { path: "#raft/split-vote", calm: true, started: false });
+  await other.page.locator("netsplit-stage canvas").waitFor({ state: "attached" });
+  assert.equal(await other.page.locator(".opening").count(), 0, "another run has another opening");
+});
+
+test("on a low laptop screen, the opening picture fits the stage", async (t) => {
+  const prepare = (page) => page.route("**/*.wasm", () => {});
+  const visit = await lab.visit(t, { size: { width: 1366, height: 650 }, started: false, prepare });
+  visit.expectComplaint(/request failed/);
+  const picture = visit.page.locator(".opening.low svg");
+  await picture.waitFor();
+  const [inner, outer] = [await picture.boundingBox(), await visit.page.locator("netsplit-stage").boundingBox()];
+  assert.ok(inner.y + inner.height <= outer.y + outer.height + 1);
+});

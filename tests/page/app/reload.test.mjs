@@ -1,0 +1,73 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { laboratory, sizes } from "../support/harness.mjs";
+
+const lab = laboratory();
+
+/** @param page what of the run should outlive a reload */
+const run = (page) =>
+  page.evaluate(() => {
+    const { lab } = document.querySelector("netsplit-lab").app;
+    const branches = lab.branches().map((each) => [each.name, each.interventions.length, each.current]);
+    return { event: lab.cursor().event, fingerprint: lab.fingerprint(), branches: branches.sort() };
+  });
+
+test("a reload keeps all branches and their names", async (t) => {
+  const visit = await lab.visit(t, { path: "#raft/leader-crash", calm: true });
+  const { page } = visit;
+  await page.evaluate(async () => {
+    const { app } = document.querySelector("netsplit-lab");
+    app.actions.act({ crash: 0 });
+    await app.time.seekTime(1_500_000);
+    app.actions.fork();
+    app.actions.act({ crash: 1 });
+    app.actions.renameBranch(app.lab.cursor().branch, "two are down");
+    await app.time.seekTime(1_200_000);
+    app.actions.fork();
+    app.actions.renameBranch(app.lab.cursor().branch, "nothing more");
+    await app.time.seekTime(2_000_000);
+  });
+  await page.waitForFunction(() => location.hash.startsWith("#v1."));
+  const before = await run(page);
+  assert.equal(before.branches.length, 3);
+  await page.reload();
+  await visit.started();
+  await page.waitForFunction(() => document.querySelector("netsplit-lab").app.lab.branches().length === 3);
+  await page.getByText("two are down").first().waitFor();
+  assert.deepEqual(await run(page), before);
+});
+
+test("a reload finds a run in which nothing was done where it stood; its address opens it anew", async (t) => {
+  const visit = await lab.visit(t, { path: "#raft/leader-crash", calm: true });
+  const { page } = visit;
+  const opening = await run(page);
+  await page.evaluate(() => document.querySelector("netsplit-lab").app.time.seekTime(3_000_000));
+  const before = await run(page);
+  await page.reload();
+  await visit.started();
+  assert.deepEqual(await run(page), before);
+  await page.goto("about:blank");
+  await page.goto(`${lab.url}#raft/leader-crash`);
+  await visit.started();
+  assert.deepEqual(await run(page), opening);
+});
+
+test("whoever looks an event up finds the way back, and is told that acting there starts a branch", async (t) => {
+  const { page } = await lab.visit(t, { path: "#raft/leader-crash?tab=events", calm: true });
+  await page.evaluate(async () => {
+    const { app } = document.querySelector("netsplit-lab");
+    await app.time.seekTime(2_000_000);
+    app.look.openPanel("events");
+  });
+  const before = await run(page);
+  await page.locator("netsplit-events li > button").filter({ hasText: "leader" }).first().click();
+  await page.getByText("Any action here starts a new branch.").waitFor();
+  assert.notEqual((await run(page)).event, before.event);
+  await page.setViewportSize(sizes.phone);
+  const text = await page.locator(".caption-text").boundingBox();
+  assert.ok(text && text.width > sizes.phone.width / 2, `on phones the sentence keeps its width, not ${text?.width} pixels`);
+  await page.setViewportSize(sizes.desktop);
+  await page.getByRole("button", { name: "Back to 2" }).click();
+  await page.waitForFunction((event) => document.querySelector("netsplit-lab").app.lab.cursor().event === event, before.event);
+  assert.equal(await page.getByText("Any action here starts a new branch.").count(), 0);
+});

@@ -1,0 +1,179 @@
+// www/engine/ by itself, in Node: the handler API, errors and containment.
+import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
+import { test } from "node:test";
+import { fileURLToPath } from "node:url";
+import { build } from "esbuild";
+import { ENGINE_DEFINE, ENGINE_WASM } from "../../../scripts/engine.mjs";
+import { RUNAWAYS } from "../support/programs.mjs";
+
+process.env.TZ = "Asia/Tokyo";
+
+const entryPoints = [fileURLToPath(new URL("../../../www/engine/engine.ts", import.meta.url))];
+const { outputFiles } = await build({ entryPoints, bundle: true, globalName: "bundle", define: ENGINE_DEFINE, write: false });
+const { QuickJsEngine } = new Function(`${outputFiles[0].text}; return bundle`)();
+const engine = new QuickJsEngine(await WebAssembly.compile(readFileSync(ENGINE_WASM)), () => true);
+
+/** Starts n0, whose wall clock is 5 s ahead. `first` is its first answer. */
+function start(code, fields = {}, startUs = 0) {
+  const program = engine.start(code);
+  const give = (input, now_us = startUs) =>
+    JSON.parse(program.answer(JSON.stringify({ now_us, wall_us: now_us + 5e6, ...input })));
+  const first = give({ start: { id: "n0", ids: ["n0", "n1", "n2"], neighbors: ["n1"], seed: 1, ...fields } });
+  return { first, give, free: program.free, receive: (body, src = "c1") => give({ message: { src, dest: "n0", body } }) };
+}
+const printed = ({ log = [], error }) => (error ? assert.fail(error.message) : log.map(({ text }) => text));
+const GO = { type: "go", msg_id: 7 };
+
+test("sends and replies carry their lines, and shown fields come only when they change", () => {
+  const node = start(
+    `const seen = new Set(node.saved);
+    node.on("go", (body, src) => {
+      node.send(node.neighbors[0], body);
+      return { seen, src, peers: node.peers };
+    });
+    node.show(() => ({ seen }));`,
+    { saved: ["ü😀"] },
+  );
+  assert.deepEqual(node.first, { show: { seen: ["ü😀"] } });
+  const forwarded = { dest: "n1", body: { type: "go" }, line: 3 };
+  const body = { type: "go_ok", seen: ["ü😀"], src: "c1", peers: ["n1", "n2"], in_reply_to: 7 };
+  assert.deepEqual(node.receive(GO), { send: [forwarded, { dest: "c1", body, line: 2 }] });
+  assert.deepEqual(node.receive({ type: "go" }), { send: [forwarded] });
+});
+
+test("a call ends once, with its reply or a timeout, and never with a reply from before a crash", () => {
+  const code = 'node.on("go", (body) => node.call("n1", body, 50));';
+  const node = start(code);
+  const reply = { type: "go_ok", value: 3, in_reply_to: node.receive(GO).send[0].body.msg_id };
+  assert.deepEqual(node.receive(reply, "n1"), { send: [{ dest: "c1", body: { ...reply, in_reply_to: 7 }, line: 1 }] });
+  assert.deepEqual(node.receive(reply, "n1"), {});
+  const restarted = start(code, {}, 1000);
+  restarted.receive(GO);
+  assert.deepEqual(restarted.receive(reply, "n1"), { wake_us: 51_000 });
+  assert.equal(restarted.give({ wake: true }, 51_000).send[0].body.code, 0);
+});
+
+test("a message that is built from a reply is no reply itself", () => {
+  const node = start('node.send("n2", { ...(await node.call("n1", { type: "get" })), type: "put" });');
+  const { send } = node.receive({ type: "get_ok", value: 3, in_reply_to: node.first.send[0].body.msg_id }, "n1");
+  assert.deepEqual(send[0].body, { type: "put", value: 3 });
+});
+
+test("messages wait for a top-level await, a reply waits for its save, and a failed write is error 13", () => {
+  const node = start('await node.save(1); node.on("go", async () => { await node.save(2); });');
+  assert.deepEqual([node.first, node.receive(GO), node.give({ persisted: true })], [{ save: [1] }, {}, { save: [2] }]);
+  assert.equal(node.give({ persisted: true }).send[0].body.type, "go_ok");
+  node.receive(GO);
+  assert.equal(node.give({ persisted: false }).send[0].body.code, 13);
+});
+
+test("timers run in order with promise jobs between them, and an interval does not catch up", () => {
+  const node = start(`setInterval(console.log, 10, "c"); node.sleep(5).then(() => console.log("a"));
+    setTimeout(() => console.log("b", performance.now()), 5); clearTimeout(setTimeout(console.log));`);
+  assert.equal(node.first.wake_us, 5000);
+  const late = node.give({ wake: true }, 100_000);
+  assert.deepEqual([printed(late), late.wake_us], [["a", "b 100", "c"], 110_000]);
+});
+
+test("the code sees the node's clock in UTC, seeded randomness, and nothing of its host", () => {
+  const print = (values, fields) => printed(start(`console.log(${values})`, fields).first)[0];
+  assert.equal(print("Date.now(), Date(), +new Date(1970, 0)"), "5000 Thu Jan 01 1970 00:00:05 GMT+0000 0");
+  assert.equal(print("Math.random()"), print("Math.random()"));
+  assert.notEqual(print("Math.random()"), print("Math.random()", { seed: 2 }));
+  for (const name of "window document fetch localStorage process require WebAssembly WeakRef Intl std os prelude".split(" "))
+    assert.equal(print(`node.on.constructor("return typeof ${name}")()`), "undefined", name);
+  assert.equal(print('structuredClone({ a: new Map([[1, new Set("x")]]) })'), '{a: Map {1 => Set {"x"}}}');
+  assert.equal(print("Array(1e5).fill(globalThis)").length, 1001);
+});
+
+test("async functions of every form keep their meaning, and handled rejections halt nothing", () => {
+  const { first } = start(`class A { async f() { return 1 } }
+    class B extends A { x = 2; static async g() { return arguments[0] } async f() { return await super.f() + this.x } }
+    const o = { async async(n) { var n = n || 0; return n }, p: async x => async y => ({ x, y }), async *g() { yield 6 } };
+    console.log(await new B().f(), await B.g(4), await o.async(5), await (await o.p(1))(2), (await o.g().next()).value);
+    try { await bad() } catch {}
+    bad().finally(() => {}).catch(() => {});
+    await Promise.allSettled([bad(), new Promise((_, reject) => reject())]);
+    await Promise.any([bad(), 1]);
+    async function bad() { throw new Error("async") }async function other() {} // the end`);
+  assert.deepEqual(printed(first), ["3 4 5 {x: 1, y: 2} 6"]);
+});
+
+/** The error of a handler whose second line is this one. */
+function errorOf(line, prefix = "") {
+  const node = start(`node.on("go", ${prefix}() => {\n${line}\n});`);
+  return node.receive(GO).error ?? node.give({ wake: true }, 1e6).error;
+}
+
+for (const [code, message, line = 2] of [
+  ["let = 1 1", /^SyntaxError/],
+  ["if (true) {", /^SyntaxError/, 3],
+  ["await node.save(1)", /outside an async function/],
+  ['import("fs")', /without import/],
+  ["console.log();\nwhile (true) {}", /^time$/, 3],
+  ["let done;\nwhile (!done) {}", /^time$/, 3],
+  ["cuont++", /'cuont' is not defined/],
+  ["const a = 1;\n\nconst b = cuont;", /'cuont' is not defined/, 4],
+  ["const a = 1;\n\na = 2;", /read-only/, 4],
+  ["const a = 1;\nfor (const b of a) {}", /not iterable/, 3],
+  ["const a = 1;\nconst { b } = node.saved;", /TypeError/, 3],
+  ["const seen = new Set(); seen.push(1)", /seen\.push is not a function/],
+  ["node.peers.forEach(async () => { await 0; node.reply() })", /node\.reply is not a function/],
+  ['node.call("n1", { type: "a" }).then((reply) => reply.a.b)', /'b' of undefined/],
+  ["Promise.all([(async () => null.a)()])", /of null/],
+  ["new Promise(() => null.a)", /of null/],
+  ["setTimeout(async () => null.a)", /of null/],
+  ["setTimeout(console.log(), 1)", /needs a function/],
+  ['node.send(node.peers, { type: "a" })', /one node's id/],
+  ['node.send("n1", "a")', /a body with a type/],
+  ['node.on("go", () => {})', /already has a handler, in line 1/],
+  ["node.show(() => { a: 1 })", /returns an object/],
+  ["return { value: node.sleep(1) }", /await missing/, 1],
+  ["return [1]", /must return an object/, 1],
+  ['throw "up"', /Uncaught up/, 1],
+  ["throw { get a() { throw 1 } }", /Error/, 1],
+])
+  test(`the mistake ${JSON.stringify(code)} is explained at its line`, () => {
+    const error = errorOf(code);
+    assert.match(error.message ?? error.kind, message);
+    assert.equal(error.line, line);
+  });
+
+test("a message without a handler halts the node with advice", () => {
+  assert.match(start("").receive(GO).error.message, /Add node\.on\("go"/);
+});
+
+const COUNTER = 'let count = 0; node.on("go", () => ({ count: ++count }));';
+const count = (node) => node.receive(GO).send[0].body.count;
+
+for (const [kind, code] of RUNAWAYS)
+  test(`only its own node halts, for ${kind}: ${code}`, () => {
+    const bystander = start(COUNTER);
+    const error = errorOf(code, "async ");
+    assert.equal(error.kind, kind, error.message);
+    assert.deepEqual([count(bystander), count(start(COUNTER))], [1, 1]);
+  });
+
+test("memory runs out at the same step, whatever else the engine has run", () => {
+  const steps = (between) => {
+    const node = start('const kept = []; node.on("go", () => { kept.push(new Uint8Array(3e6)) });');
+    let n = 0;
+    for (; !node.receive(GO).error; n++) between();
+    return n;
+  };
+  assert.deepEqual([steps(() => {}), steps(() => Array.from({ length: 10 }, () => start(COUNTER)))], [9, 9]);
+});
+
+test("programs keep their state when there are more than machines", () => {
+  const nodes = Array.from({ length: 30 }, () => start(COUNTER));
+  for (const round of [1, 2, 3]) for (const node of nodes) assert.equal(count(node), round);
+});
+
+test("neither starts nor steps leak", () => {
+  const before = process.memoryUsage().external;
+  for (let n = 0; n < 3000; n++) start(COUNTER).free();
+  assert.ok(process.memoryUsage().external - before < 20e6);
+  const node = start('node.on("go", async ({ text }) => ({ size: text.length }))');
+  for (let n = 0; n < 1000; n++) assert.ok(node.receive({ ...GO, text: "x".repeat(30_000) }).send);
+});

@@ -1,0 +1,113 @@
+// In short windows the picture keeps one sufficient height from a lesson's opening to the ending of its fix.
+// The page is in German, whose texts are longer. `tests/legibility/` checks what is drawn at these sizes.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { course, follow, hurry, playToNext } from "../support/course.mjs";
+import { laboratory } from "../support/harness.mjs";
+import { go, settled } from "../support/reading.mjs";
+
+const lab = laboratory();
+
+/** Runs in the page. It records the visible height of the canvas whenever its size changes. */
+function recordHeights() {
+  window.recorder?.disconnect();
+  window.heights = new Set();
+  const canvas = document.querySelector("#stage > canvas");
+  window.recorder = new ResizeObserver(() => {
+    const { top, bottom } = canvas.getBoundingClientRect();
+    heights.add(Math.round(Math.min(bottom, innerHeight) - Math.max(top, 0)));
+  });
+  recorder.observe(canvas);
+}
+
+/** Runs in the page. Whether an element can be clicked without scrolling. */
+function isInReach(element) {
+  const { left, top, bottom, width } = element.getBoundingClientRect();
+  return [top + 2, bottom - 2].every((y) => element.contains(document.elementFromPoint(left + width / 2, y)));
+}
+
+/** Runs in the page. Whether a prediction is shown without the setup above it. */
+function asksBeforeSetup() {
+  const [setup, guess] = [".story-head > p", ".story-guess input"].map((each) => document.querySelector(each));
+  if (!guess?.checkVisibility()) return false;
+  return !setup.checkVisibility() || setup.getBoundingClientRect().bottom > guess.getBoundingClientRect().top;
+}
+
+/** Opens each lesson and incident, lets `read` play it, and returns one line per fault. */
+async function walk(page, leastHeight, read) {
+  const { tracks } = await course(page);
+  const cards = await page.evaluate(() => document.querySelector("netsplit-lab").app.wasm.catalogue);
+  const ids = [...tracks.flatMap(({ lessons }) => lessons), ...cards.flatMap(({ kind, id }) => (kind === "incident" ? id : []))];
+  assert.ok(ids.length >= 60, `${ids.length} lessons and incidents`);
+  const faults = [];
+  for (const id of ids) {
+    await follow(page, null, () => go(page, `#${id}`));
+    await settled(page);
+    await page.evaluate(recordHeights);
+    if (await page.evaluate(asksBeforeSetup)) faults.push(`${id}: the prediction comes before the setup`);
+    await read(async (button) => {
+      if (!(await button.evaluate(isInReach))) faults.push(`${id}: "${await button.innerText()}" is out of reach`);
+      await button.dispatchEvent("click");
+    });
+    const heights = await page.evaluate(() => [...window.heights]);
+    if (heights.length !== 1 || heights[0] < leastHeight) faults.push(`${id}: ${heights.join(", ")} px`);
+    if (!(await isComplete(page))) faults.push(`${id}: no ending`);
+  }
+  return faults;
+}
+
+const isComplete = (page) => page.evaluate(() => document.querySelector("netsplit-lab").app.presenter.isComplete);
+
+/** Makes moves until the lesson has its ending. */
+async function finish(page, move) {
+  for (let moves = 0; moves < 30; moves++) {
+    await hurry(page);
+    await settled(page);
+    if (await isComplete(page)) return;
+    await move();
+  }
+}
+
+const visit = (t, path, width, height, started = true) =>
+  lab.visit(t, { path: `${path}#raft/split-vote`, size: { width, height }, locale: "de-DE", calm: true, started });
+
+test("a laptop gives every lesson 400 px, its setup first and its main button without scrolling", async (t) => {
+  const { page } = await visit(t, "", 1366, 650);
+  assert.deepEqual(await walk(page, 400, (press) => playToNext(page, press)), []);
+});
+
+test("a projector gives every lesson 480 px", async (t) => {
+  const { page } = await visit(t, "?present=1", 1280, 720);
+  const [forward, fix] = [() => page.keyboard.press("PageDown"), page.locator("netsplit-step [data-key=fix]")];
+  const read = async () => {
+    await finish(page, forward);
+    if ((await fix.count()) === 0) return;
+    await follow(page, fix, (button) => button.dispatchEvent("click"));
+    await finish(page, forward);
+  };
+  assert.deepEqual(await walk(page, 480, read), []);
+});
+
+test("an embed with question and steps gives every lesson 260 px, and its main button without scrolling", async (t) => {
+  const embed = await visit(t, "embed.html?story=1&actions=1&views=1", 640, 420, false);
+  const { page } = embed;
+  await page.locator(".poster-play").click();
+  await embed.started();
+  const step = page.locator("[data-key=step], netsplit-turn .primary").filter({ visible: true }).last();
+  const fix = page.locator("netsplit-story [data-key=fix]").filter({ visible: true });
+  const read = async (press) => {
+    await finish(page, () => press(step));
+    if (await page.evaluate(() => document.querySelector("netsplit-lab").app.lab.lessonParts().fix === null)) return;
+    await follow(page, fix, press);
+    await finish(page, () => press(step));
+  };
+  assert.deepEqual(await walk(page, 260, read), []);
+});
+
+test("a traitor's form leaves the picture its height while Details is open", async (t) => {
+  const { page } = await lab.visit(t, { path: "#pbft/you-are-the-traitor", size: { width: 1366, height: 650 }, calm: true });
+  await page.getByRole("button", { name: "Details", exact: true }).click();
+  await settled(page);
+  assert.ok((await page.locator("#stage > canvas").boundingBox()).height >= 400);
+  assert.ok(await page.getByRole("button", { name: "Send and continue" }).evaluate(isInReach));
+});

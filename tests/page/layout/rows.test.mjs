@@ -1,0 +1,43 @@
+// Rows keep their height in a short window, and their surplus stays reachable.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { laboratory, sizes } from "../support/harness.mjs";
+import { settled } from "../support/reading.mjs";
+
+const lab = laboratory();
+
+const STORM = { path: "#rpc/metastable", calm: true };
+
+const box = (page, selector) => page.locator(selector).evaluate((element) => element.getBoundingClientRect().toJSON());
+
+test("surplus actions go under More and wide switches become selects, until there is room again", async (t) => {
+  const { page } = await lab.visit(t, { ...STORM, size: { width: 1024, height: 650 } });
+  const more = page.getByRole("button", { name: "More", exact: true });
+  const before = await box(page, "#stage");
+  await more.press("Enter");
+  await page.getByRole("menuitem", { name: "Partition…" }).press("Enter");
+  await page.getByRole("button", { name: "Apply" }).press("Enter");
+  await page.locator("netsplit-actions :focus").waitFor();
+  const budget = page.getByRole("combobox", { name: "Retry budget" });
+  await budget.focus();
+  await budget.selectOption("on");
+  await settled(page);
+  assert.deepEqual(await box(page, "#stage"), before);
+  await page.setViewportSize(sizes.wide);
+  await more.waitFor({ state: "hidden" });
+  const on = page.getByRole("radiogroup", { name: "Retry budget" }).getByRole("radio", { name: "on", checked: true });
+  await on.and(page.locator(":focus")).waitFor();
+});
+
+test("setup, prediction and the step's button stand in this order above the time bar", async (t) => {
+  const { page } = await lab.visit(t, { path: "#pbft/silent-primary", calm: true, locale: "de-DE" });
+  for (const size of [sizes.laptop, { width: 960, height: 540 }, sizes.tablet, sizes.phone]) {
+    await page.setViewportSize(size);
+    await settled(page);
+    const parts = [".story-head > p", ".story-guess", "netsplit-story [data-key=step]", "netsplit-time"];
+    const [setup, guess, step, time] = await Promise.all(parts.map((each) => box(page, each)));
+    assert.ok(setup.height > 0 && setup.bottom <= guess.top, `setup at ${size.width}`);
+    assert.ok(guess.bottom <= step.top || guess.right <= step.left, `answers at ${size.width}`);
+    assert.ok(step.bottom <= time.top, `button at ${size.width}`);
+  }
+});

@@ -1,0 +1,96 @@
+// The page in Firefox: it starts, a lesson plays to its end, and every system computes the same run as natively.
+import assert from "node:assert/strict";
+import { readFile } from "node:fs/promises";
+import { after, before, test } from "node:test";
+import { SMALL, search } from "../support/explorer.mjs";
+import { launchFirefox } from "../support/firefox.mjs";
+import { serve, sizes } from "../support/harness.mjs";
+import { inPackage, inPage } from "../support/headless.mjs";
+import { GOSSIP, RUNAWAYS } from "../support/programs.mjs";
+
+let site;
+let browser;
+
+before(async () => {
+  site = await serve();
+  browser = await launchFirefox();
+});
+after(async () => {
+  await browser?.close();
+  await site?.stop();
+});
+
+/** Opens the page and waits for the lab. The test fails if the page throws or logs an error. */
+async function visit(t) {
+  const page = await browser.newPage();
+  const errors = [];
+  page.on("pageerror", (error) => errors.push(String(error)));
+  page.on("console", (message) => message.type() === "error" && errors.push(message.text()));
+  t.after(async () => {
+    await page.close();
+    for (const error of errors) t.diagnostic(error);
+    assert.deepEqual(errors, []);
+  });
+  page.setDefaultTimeout(Number(process.env.NETSPLIT_WAIT_MS ?? 60_000));
+  await page.setViewport(sizes.desktop);
+  await page.goto(site.url);
+  await page.waitForSelector(":root[data-lab=ready]");
+  return page;
+}
+
+/** Waits until a visible element that matches the selector has the text, and returns the element. */
+const shown = (page, selector, text) =>
+  page.waitForFunction(
+    (selector, text) =>
+      [...document.querySelectorAll(selector)].find((each) => each.checkVisibility() && each.innerText.includes(text)),
+    {},
+    selector,
+    text,
+  );
+
+test("in Firefox, the buttons play the first lesson to its takeaway, and the stage is drawn", async (t) => {
+  const page = await visit(t);
+  await (await shown(page, "button.primary", "Crash the leader")).click();
+  await page.waitForSelector(".steps li.done");
+  await (await shown(page, "button.primary", "Play to the next step")).click();
+  await shown(page, "netsplit-story", "An acknowledged write survives its leader.");
+
+  const nodes = await page.$$eval("netsplit-stage [role=option]", (options) => options.map((option) => option.textContent));
+  assert.equal(nodes.filter((text) => /crashed/.test(text)).length, 1, nodes.join("\n"));
+  const colors = await page.$eval("netsplit-stage canvas", (canvas) => {
+    const { data } = canvas.getContext("2d").getImageData(0, 0, canvas.width, canvas.height);
+    return new Set(new Uint32Array(data.buffer)).size;
+  });
+  assert.ok(colors > 100, `the stage has ${colors} colors`);
+});
+
+test("in Firefox, the explorer searches in workers", async (t) => {
+  const { state, workers, covered } = await search(await visit(t), { ...SMALL, depth: 5 });
+  assert.deepEqual([state, workers > 0, covered.complete_depth], ["ended", true, 5]);
+});
+
+test("in Firefox, a lesson of every system has its native fingerprint", async (t) => {
+  const table = await readFile(new URL("../../pinned.txt", import.meta.url), "utf8");
+  const pinned = new Map([...table.matchAll(/^(\S+) steps (\w+)$/gm)].map(([, id, fingerprint]) => [id, fingerprint]));
+  const page = await visit(t);
+  const found = await page.evaluate(async () => {
+    const { Lab, scenarios } = await import(new URL("netsplit.js", location.href).href);
+    const found = {};
+    for (const { id, system, kind } of scenarios()) {
+      if (kind !== "lesson" || system in found) continue;
+      const { value: lab } = Lab.open({ scenario: id, steps: true });
+      await lab.seekTime(lab.scenario().end_us);
+      found[system] = { id, fingerprint: lab.fingerprint() };
+      lab.free();
+    }
+    return found;
+  });
+  assert.deepEqual(new Set(Object.keys(found)), new Set([...pinned.keys()].map((id) => id.split("/")[0])));
+  for (const { id, fingerprint } of Object.values(found)) assert.equal(fingerprint, pinned.get(id), id);
+});
+
+test("code gives the same run as in the npm package, also when its stack overflows", async (t) => {
+  const page = await visit(t);
+  const overflows = RUNAWAYS.filter(([kind]) => kind === "stack").map(([, code]) => `if (node.id === "n1") { ${code} }`);
+  for (const code of [...overflows, GOSSIP]) assert.deepEqual(await inPage(page, code, 2e6), await inPackage(code, 2e6), code);
+});

@@ -1,0 +1,105 @@
+import assert from "node:assert/strict";
+import { readFile } from "node:fs/promises";
+import { test } from "node:test";
+import { laboratory, sizes } from "../support/harness.mjs";
+
+const lab = laboratory();
+
+test("Help, Share and the trace dialog link to published pages of the manual", async (t) => {
+  const { page } = await lab.visit(t, { calm: true });
+  /** @param names the pages that the open dialog links to */
+  const linksTo = async (names) => {
+    const links = page.locator("dialog .manual a");
+    await links.first().waitFor();
+    const urls = await links.evaluateAll((all) => all.map((link) => link.href));
+    assert.deepEqual(
+      urls,
+      names.map((name) => `${lab.url}docs/${name}.html`),
+    );
+    for (const url of urls) assert.equal((await fetch(url, { method: "HEAD" })).status, 200, url);
+    await page.keyboard.press("Escape");
+    await links.first().waitFor({ state: "detached" });
+  };
+  await page.getByRole("button", { name: "Help" }).click();
+  await linksTo([
+    "index",
+    "embedding",
+    "publishing",
+    "command-line",
+    "maelstrom",
+    "explorer",
+    "javascript",
+    "performance",
+    "trace-format",
+    "scenario-format",
+    "histories",
+    "translating",
+    "adding-a-system",
+  ]);
+  await page.getByRole("button", { name: "Share" }).click();
+  await page.getByRole("dialog").getByText("Embed", { exact: true }).click();
+  await linksTo(["embedding"]);
+  await page.getByRole("button", { name: "Scenarios" }).click();
+  await page.getByRole("button", { name: "Paste a trace…" }).click();
+  await linksTo(["trace-format"]);
+});
+
+test("the manual is accessible and fits a phone", async (t) => {
+  for (const [name, theme] of [
+    ["index", "light"],
+    ["embedding", "dark"],
+    ["systems/rpc", "light"],
+  ]) {
+    const visit = await lab.visit(t, { path: `docs/${name}.html`, size: sizes.phone, theme, started: false });
+    await visit.assertAccessible();
+    assert.ok(await visit.page.evaluate(() => document.documentElement.scrollWidth <= innerWidth), name);
+  }
+});
+
+test("the manual's links within the site lead to existing files and headings, and its pictures load", async (t) => {
+  const { page } = await lab.visit(t, { path: "docs/index.html", started: false });
+  const pages = new Set([page.url()]);
+  for (const from of pages) {
+    await page.goto(from);
+    const broken = await page.evaluate(() => [...document.images].filter((image) => !image.naturalWidth).map(({ src }) => src));
+    assert.deepEqual(broken, [], from);
+    const urls = new Set(
+      await page.evaluate(() => [...document.links].filter((link) => link.origin === location.origin).map((link) => link.href)),
+    );
+    for (const url of urls) {
+      const [file = "", heading] = url.split("#");
+      const response = await fetch(file);
+      const html = await response.text();
+      assert.equal(response.status, 200, `${from}: ${url}`);
+      if (!/\/docs\/.+\.html$/.test(file)) continue;
+      pages.add(file);
+      if (heading) assert.ok(html.includes(`id="${heading}"`), `${from}: ${url}`);
+    }
+  }
+  assert.ok(pages.size >= 9 && pages.has(`${lab.url}docs/systems/store.html`));
+});
+
+test("every published address of the manual still leads to its page and section", async () => {
+  const list = await readFile(new URL("../../released/manual.txt", import.meta.url), "utf8");
+  for (const line of list.trim().split("\n")) {
+    const [file, ...sections] = line.split(" ");
+    const response = await fetch(`${lab.url}docs/${file}`);
+    const html = await response.text();
+    assert.equal(response.status, 200, file);
+    for (const section of sections) assert.ok(html.includes(`id="${section}"`), `${file}#${section}`);
+  }
+});
+
+test("the old address of a section that has moved shows a link to its new place", async (t) => {
+  const { page } = await lab.visit(t, { path: "docs/index.html", started: false });
+  for (const [from, to] of [
+    ["stores.html#the-ap-store", "systems/store.html#the-ap-store"],
+    ["scenario-format.html#system-rpc", "systems/rpc.html#names"],
+  ]) {
+    await page.goto(`${lab.url}docs/${from}`);
+    await page.locator(":target + a").click();
+    await page.waitForURL(`${lab.url}docs/${to}`);
+  }
+  await page.getByRole("link", { name: "Manual", exact: true }).click();
+  await page.waitForURL(`${lab.url}docs/index.html#manual`);
+});

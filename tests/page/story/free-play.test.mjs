@@ -1,0 +1,78 @@
+// Free play: it starts by itself, suggests things to try, and plays after an action.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { laboratory, sizes } from "../support/harness.mjs";
+import { caption, pressAction, settled } from "../support/reading.mjs";
+
+const lab = laboratory();
+
+const button = (within, name) => within.getByRole("button", { name, exact: true });
+const read = (page, member) => page.evaluate((member) => document.querySelector("netsplit-lab").app.lab[member](), member);
+
+async function propose(page) {
+  await pressAction(page, "Propose a value…");
+  await button(page, "Propose").click();
+  await settled(page);
+}
+
+test("free play starts by itself, plays after an action, and keeps its suggestions in a link", async (t) => {
+  const visit = await lab.visit(t, { path: "#paxos" });
+  const { page } = visit;
+  await settled(page);
+  assert.match(await caption(page), /^P1 .* Paris is chosen\. The run waits for your next action\.$/);
+  await propose(page);
+  assert.match(await caption(page), /^P2 .* Paris is chosen\./);
+  await page.waitForURL(/#v\d/);
+  await page.reload();
+  await page.locator(".suggestions li").nth(2).waitFor();
+  await visit.assertAccessible();
+});
+
+test("an action starts no playback with reduced motion or during delivery by hand", async (t) => {
+  for (const calm of [true, false]) {
+    const { page } = await lab.visit(t, { path: "#paxos", calm });
+    await settled(page);
+    if (!calm) await pressAction(page, "Deliver by hand");
+    await propose(page);
+    assert.match(await caption(page), /^You /);
+  }
+});
+
+test("an embed opens the empty cluster, and plays after an action up to its limit", async (t) => {
+  const { page } = await lab.visit(t, { path: "embed.html?actions=1&to=50ms#paxos" });
+  await settled(page);
+  assert.equal(await read(page, "freePlay"), null);
+  await propose(page);
+  assert.equal((await read(page, "cursor")).at_us, 50_000);
+});
+
+test("Play works beside a drawer, which follows the run", async (t) => {
+  for (const size of [sizes.laptop, sizes.phone]) {
+    const { page } = await lab.visit(t, { path: "#router", calm: true, size });
+    await pressAction(page, "Fail a region…");
+    const virginia = page.getByRole("dialog").getByRole("group", { name: "Virginia" });
+    await button(virginia, "Down").click();
+    await button(page, "Play").click();
+    await virginia.getByText(/[1-9]\d*\s\/s fail/).waitFor();
+    await button(page, "Pause").click();
+    await page.keyboard.press("Escape");
+    await virginia.waitFor({ state: "detached" });
+  }
+});
+
+test("the time bar of a long run keeps the reader's action in view", async (t) => {
+  const { page } = await lab.visit(t, { path: "#bus", calm: true });
+  await pressAction(page, "Send a poison message");
+  await page.evaluate(() => document.querySelector("netsplit-lab").app.time.seekTime(40e6));
+  await settled(page);
+  assert.equal(await page.getByRole("slider").getAttribute("min"), "0");
+});
+
+test("a setting that rules out the opening requests drops them, and the suggestions", async (t) => {
+  const { page } = await lab.visit(t, { path: "?tab=settings#clock", calm: true });
+  await page.locator(".suggestions").waitFor();
+  await page.getByRole("spinbutton", { name: "Servers" }).fill("2");
+  await page.keyboard.press("Enter");
+  await page.locator(".suggestions").waitFor({ state: "detached" });
+  assert.equal((await read(page, "plan")).cluster.servers, 2);
+});

@@ -1,0 +1,28 @@
+// The Flow view of the event bus: following an order with the pointer and the keyboard.
+import { test } from "node:test";
+import { laboratory } from "../support/harness.mjs";
+import { drawn, selected } from "../support/reading.mjs";
+
+const lab = laboratory();
+
+const follows = (page, order) =>
+  selected(page)
+    .filter({ hasText: `Order ${order}: saved` })
+    .waitFor({ state: "attached" });
+
+test("a click follows an order, and the arrow keys go on to its neighbors", async (t) => {
+  const { page } = await lab.visit(t, { path: "#bus/target-down", calm: true });
+  await page.getByRole("tab", { name: "Flow" }).click();
+  await drawn(page);
+  const stage = page.locator("netsplit-stage");
+  const chip = await stage.evaluate((element) => element.targets().find(({ id }) => id === "item:100"));
+  const canvas = await stage.locator("canvas").boundingBox();
+  await page.mouse.click(canvas.x + chip.x + chip.width / 2, canvas.y + chip.y + chip.height / 2);
+  await follows(page, 100);
+
+  await stage.getByRole("listbox").focus();
+  for (const order of [99, 98, 97]) {
+    await page.keyboard.press("ArrowUp");
+    await follows(page, order);
+  }
+});
