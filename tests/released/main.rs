@@ -1,4 +1,5 @@
 //! What was released stays. Each folder holds what the commit of its name offered; all of it is still there, and more may come.
+//! From 1b2b049 onward, a folder leaves out what an earlier one has.
 
 #![cfg(feature = "cli")]
 // Old paths are what it is about.
@@ -8,10 +9,14 @@
 mod members;
 
 mod api;
+#[path = "1b2b049/api.rs"]
+mod api_1b2b049;
 #[path = "b5056cd/api.rs"]
 mod api_b5056cd;
 #[path = "c7c1986/api.rs"]
 mod api_c7c1986;
+#[path = "1b2b049/members.rs"]
+mod members_1b2b049;
 #[path = "b5056cd/members.rs"]
 mod members_b5056cd;
 #[path = "c7c1986/members.rs"]
@@ -27,7 +32,7 @@ use regex_lite::Regex;
 use std::collections::BTreeSet;
 
 /// The releases after the first, whose folders have files of the same names and formats.
-const RELEASES: [&str; 2] = ["c7c1986", "b5056cd"];
+const RELEASES: [&str; 3] = ["c7c1986", "b5056cd", "1b2b049"];
 
 fn read(release: &str, name: &str) -> String {
     let path = format!("{}/tests/released/{release}/{name}", env!("CARGO_MANIFEST_DIR"));
@@ -116,8 +121,8 @@ fn every_name_that_was_released_is_still_there() {
         let (own_types, _) = declarations.split_once("export class").expect("classes");
         pairs.extend([(lists(&read(release, "systems.txt")), &systems), (types(own_types), &lab)]);
     }
+    assert_eq!(pairs.iter().map(|(released, _)| released.len()).collect::<Vec<_>>(), [42, 81, 62, 107, 139, 140, 26, 37]);
     for (released, now) in pairs {
-        assert!(released.len() > 40);
         for (name, words) in released {
             let (_, known) =
                 now.iter().find(|(known, _)| *known == name).unwrap_or_else(|| panic!("there is no {name} any more"));

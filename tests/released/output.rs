@@ -37,7 +37,7 @@ fn every_help_page_still_lists_its_commands_flags_values_and_defaults() {
     };
     let help = RELEASES.map(|release| read(release, "help.txt")).concat();
     let pages: Vec<&str> = help.split("$ netsplit ").skip(1).collect();
-    assert_eq!(pages.len(), 13 + 15);
+    assert_eq!(pages.len(), 13 + 15 + 3);
     for page in pages {
         let (command, released) = page.split_once('\n').expect("a command and its help");
         let (released, now) = (items(released), items(&printed(command, 0)));
@@ -82,6 +82,8 @@ fn scenarios_and_broken_rules_are_listed_as_they_were() {
     let mutants: String = systems().iter().map(|system| printed(&format!("mutants --system {} --json", system.id), 0)).collect();
     for release in RELEASES {
         assert_kept(&read(release, "scenarios.jsonl"), &scenarios, &["type", "id", "system"]);
+    }
+    for release in ["c7c1986", "b5056cd"] {
         assert_kept(&read(release, "mutants.jsonl"), &mutants, &["type", "id", "rule", "property", "checked", "scenario"]);
     }
 }
@@ -89,7 +91,7 @@ fn scenarios_and_broken_rules_are_listed_as_they_were() {
 #[test]
 fn a_solution_that_was_handed_in_still_solves_its_challenge() {
     let solved = read("b5056cd", "challenge.jsonl");
-    for [challenge, link] in rows("b5056cd", "solutions.txt", 10) {
+    for [challenge, link] in [rows("b5056cd", "solutions.txt", 10), rows("1b2b049", "solutions.txt", 5)].concat() {
         let result = printed(&format!("run --challenge {challenge} --link {link} --json"), 0);
         assert_kept(&solved, &result, &["type", "status"]);
     }
@@ -127,4 +129,19 @@ fn two_runs_and_a_judgment_are_reported_as_they_were() {
 fn a_finding_is_reported_as_it_was() {
     let finding = printed("explore --system raft --mutant no_self_vote --seeds 0..20 --threads 1 --json", 1);
     assert_kept(&read("b5056cd", "explore.jsonl"), &finding, &["type", "property", "end", "method"]);
+}
+
+#[test]
+#[cfg(unix)]
+fn a_test_of_a_program_is_reported_as_it_was() {
+    let test = "test -w broadcast --bin examples/nodes/broadcast.py --node-count 2 --time-limit 2 --rate 50 --recovery-time 2 \
+                --seed 1 --init-timeout 60 --nemesis partition --json";
+    let results = [printed(test, 0), printed(&format!("{test} -- --no-retry"), 1), printed("test --json --bin missing", 2)];
+    assert_kept(&read("1b2b049", "test.jsonl"), &results.concat(), &["type", "status", "workload", "nodes", "clients"]);
+}
+
+#[test]
+fn a_recording_replays_with_all_its_events_and_its_violation() {
+    let replay = printed("run tests/released/1b2b049/saved-run-recording.json --json", 0);
+    assert_kept(&read("1b2b049", "recording.jsonl"), &replay, &["type", "property", "status", "events", "end_us", "fingerprint"]);
 }

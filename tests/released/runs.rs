@@ -46,7 +46,7 @@ fn link(name: &str, text: &str) -> Link {
 
 #[test]
 fn the_link_of_every_scenario_gives_its_run_and_its_story() {
-    for (release, count) in [("c7c1986", 218), ("b5056cd", 359)] {
+    for (release, count) in [("c7c1986", 218), ("b5056cd", 359), ("1b2b049", 161)] {
         for [scenario, fingerprint, events, text] in rows(release, "links.txt", count) {
             let name = &format!("{release}/links.txt {scenario}");
             let link = link(name, &text);
@@ -79,11 +79,10 @@ fn links_of_rough_runs_give_their_runs_also_when_shared_again_or_saved() {
 
 #[test]
 fn a_lesson_file_still_passes_and_its_link_gives_its_run_and_its_lesson() {
-    for (release, count) in [("c7c1986", 6), ("b5056cd", 12)] {
+    for (release, files, count) in [("c7c1986", "c7c1986", 6), ("b5056cd", "b5056cd", 12), ("1b2b049", "b5056cd", 6)] {
         for [file, fingerprint, text] in rows(release, "lessons.txt", count) {
             let (name, row) = (&format!("{release}/{file}"), &format!("{release}/lessons.txt {file}"));
-            let (scenario, compiled) =
-                file::read(name, &read(release, &file)).unwrap_or_else(|wrong| panic!("{name}: {wrong:#?}"));
+            let (scenario, compiled) = file::read(name, &read(files, &file)).unwrap_or_else(|wrong| panic!("{name}: {wrong:#?}"));
             let report = verify(&compiled).expect("it runs");
             assert!(report.passed(), "{name}: {report:#?}");
 
@@ -102,7 +101,7 @@ fn a_lesson_file_still_passes_and_its_link_gives_its_run_and_its_lesson() {
 
 #[test]
 fn a_saved_run_gives_its_run_with_and_without_its_version() {
-    for (release, count) in [("c7c1986", 2), ("b5056cd", 4)] {
+    for (release, count) in [("c7c1986", 2), ("b5056cd", 4), ("1b2b049", 4)] {
         for [file, end_us, fingerprint] in rows(release, "saved-runs.txt", count) {
             let name = format!("{release}/{file}");
             let text = read(release, &file);

@@ -1,4 +1,4 @@
-// The published wasm computes every pinned run bit for bit as the native build does, which `tests/determinism.rs` checks.
+// The wasm computes every pinned run bit for bit as the native build does, which `tests/determinism.rs` checks.
 // It also gives every released link its run, unless `tests/released/corrected.txt` lists the link.
 import assert from "node:assert/strict";
 import { execFile } from "node:child_process";
@@ -69,7 +69,7 @@ async function released(path) {
 
 const CORRECTED = await released("corrected.txt");
 const LINKS = [];
-for (const table of ["c7c1986/links.txt", "c7c1986/rough-links.txt", "b5056cd/links.txt"]) {
+for (const table of ["c7c1986/links.txt", "c7c1986/rough-links.txt", "b5056cd/links.txt", "1b2b049/links.txt"]) {
   for (const row of (await released(table)).map((line) => line.split(" "))) {
     LINKS.push({ name: `${table} ${row[0]}`, link: row.at(-1) });
   }
