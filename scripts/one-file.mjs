@@ -10,8 +10,6 @@ import { SHORT } from "./esbuild-options.mjs";
 
 /** The files that pages load. The modules and the glue are bundled instead. */
 const PACKED = /^(index\.html|embed\.html|.+\.wasm|(data|docs|styles)\/.+)$/;
-/** The thumbnails of key moments, which no page shows. */
-const THUMBNAIL = /^data\/pictures\/[^.]+\.(\w\w\.)?(light|dark)\.svg$/;
 
 /**
  * @param {string} root the repository
@@ -104,7 +102,7 @@ function packs(/** @type {Map<string, Buffer>} */ files) {
   const groups = new Map();
   for (const [path, content] of files) {
     const [name = ""] = path.split(".", 1);
-    if (PACKED.test(path) && !THUMBNAIL.test(path)) groups.set(name, [...(groups.get(name) ?? []), [path, content]]);
+    if (PACKED.test(path)) groups.set(name, [...(groups.get(name) ?? []), [path, content]]);
   }
   return [...groups].map(([name, members]) => {
     let end = 0;

@@ -15,9 +15,6 @@ const inSite = (path: string) => new URL(`../${path}`, import.meta.url);
 
 export const fetchFile = (path: string): Promise<Response> => fetch(inSite(path));
 
-/** The URL for an image's `src`. */
-export const imageUrl = (path: string): string | Promise<string> => inSite(path).href;
-
 /** The URL of a page: `""` for the lab, `embed.html`, or a page of the manual. It may have a query already. */
 export const pageUrl = (path: string): URL => inSite(path);
 

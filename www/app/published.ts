@@ -1,2 +1,2 @@
-/** Whether `make build` finished this site. Development builds have no picture files, no one-file copy and no service worker. */
+/** Whether `make build` finished this site. Development builds have no posters, no one-file copy and no service worker. */
 export const isPublished = () => document.querySelector("meta[name=version][data-published]") !== null;

@@ -2,7 +2,6 @@
 
 import { html, nothing } from "lit-html";
 import { repeat } from "lit-html/directives/repeat.js";
-import { until } from "lit-html/directives/until.js";
 import { linkTo } from "../app/address.ts";
 import type { App } from "../app/app.ts";
 import { isFinished } from "../course/progress.ts";
@@ -10,8 +9,7 @@ import type { ScenarioCard as Card } from "../netsplit.js";
 import { icon } from "../ui/icons.ts";
 import { t } from "../ui/language.ts";
 import { list, unbroken, unchecked } from "../ui/words.ts";
-import { drawnPicture } from "./drawn-pictures.ts";
-import { hasPictureFiles, pictureOf } from "./pictures.ts";
+import { drawnPicture } from "./pictures.ts";
 
 /** The catalog's dialog, as its parts see it. */
 export type Host = {
@@ -67,22 +65,10 @@ export const scenarioLink = (host: Host, card: Card, content: unknown) =>
   html`<a href=${linkTo(card.id)} aria-current=${isOpen(host.app, card) ? "page" : nothing}
     @click=${(event: MouseEvent) => host.choose(event, card.id)}>${content}</a>`;
 
-/** False once a picture file has failed to load, as it may offline. Cards then show text only. */
-let pictures = true;
-
 /** A challenge shows a star, because a picture could give away the solution. */
 export function picture(host: Host, card: Card) {
-  if (!pictures) return null;
   if (card.kind === "challenge") return html`<span class="card-picture">${star(isFinished(card.id))}</span>`;
-  const lost = () => {
-    if (!pictures) return;
-    pictures = false;
-    host.draw();
-  };
-  const theme = host.app.look.theme === "dark" ? "dark" : "light";
-  if (!hasPictureFiles()) return drawnPicture(host.app.wasm, card.id, "teaser", theme);
-  const source = pictureOf(card.id, theme, "teaser");
-  return html`<img class="card-picture" loading="lazy" decoding="async" src=${until(source)} alt="" width="480" height="300" @error=${lost} />`;
+  return drawnPicture(host.app.wasm, card.id, "teaser", host.app.look.theme === "dark" ? "dark" : "light");
 }
 
 /** A card that stands outside its track, so it names its kind and track. */

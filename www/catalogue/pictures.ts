@@ -1,14 +1,39 @@
-/** The pictures of scenarios, as the build draws them: in both themes and in every language. */
+/** Draws the cards' pictures in the browser. */
 
-import { IS_ONE_FILE, imageUrl } from "../app/files.ts";
-import { isPublished } from "../app/published.ts";
+import { html, nothing } from "lit-html";
+import { keyed } from "lit-html/directives/keyed.js";
+import { ref } from "lit-html/directives/ref.js";
+import type { Core } from "../app/core.ts";
+import type { Wasm } from "../app/wasm.ts";
 import { language } from "../ui/language.ts";
 
-/** Whether the build has drawn the pictures. `make run` skips that step. */
-export const hasPictureFiles = () => IS_ONE_FILE || isPublished();
+/** The URLs of the pictures drawn so far. */
+const drawn: Map<string, string> = new Map();
 
-/** The URL of a scenario's picture file. */
-export function pictureOf(id: string, theme: string, kind: "teaser" | "opening"): string | Promise<string> {
-  const lang = language() === "en" ? "" : `${language()}.`;
-  return imageUrl(`data/pictures/${id.replaceAll("/", "-")}.${kind}.${lang}${theme}.svg`);
+/** An image that stays empty until it comes into view, because drawing it opens the scenario. */
+export function drawnPicture(wasm: Wasm, ...which: Parameters<Core["scenarioPicture"]>) {
+  const key = [...which, language()].join();
+  const draw = (image: Element) => {
+    const svg = !drawn.has(key) && wasm.core?.isAlive && wasm.core.scenarioPicture(...which);
+    if (svg) drawn.set(key, URL.createObjectURL(new Blob([svg], { type: "image/svg+xml" })));
+    const url = drawn.get(key);
+    if (url) image.setAttribute("src", url);
+  };
+  const image = html`<img class="card-picture" src=${drawn.get(key) ?? nothing} alt="" width="480" height="300" ${ref(whenInView(draw))} />`;
+  return keyed(key, image);
+}
+
+/** A `ref` callback that calls `draw` in a task of its own, so that input is handled between two pictures. */
+function whenInView(draw: (element: Element) => void) {
+  let task = 0;
+  const observer = new IntersectionObserver((entries) => {
+    const entry = entries.at(-1);
+    clearTimeout(task);
+    if (entry?.isIntersecting) task = setTimeout(() => draw(entry.target));
+  });
+  return (element?: Element) => {
+    clearTimeout(task);
+    observer.disconnect();
+    if (element) observer.observe(element);
+  };
 }

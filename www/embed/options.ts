@@ -4,8 +4,8 @@
  */
 
 import { HOME, isLink, parseAddress } from "../app/address.ts";
-import { pageUrl } from "../app/files.ts";
-import { hasPictureFiles } from "../catalogue/pictures.ts";
+import { IS_ONE_FILE, pageUrl } from "../app/files.ts";
+import { isPublished } from "../app/published.ts";
 import type { Lab } from "../netsplit.js";
 
 export type EmbedOptions = {
@@ -65,7 +65,7 @@ export function readOptions(search: string, hash: string): EmbedOptions {
     parent: read("parent", isOrigin),
     slides: flag("slides"),
     performs: read("perform", isFlag) !== "0",
-    picture: hasPictureFiles() ? picture : null,
+    picture: IS_ONE_FILE || isPublished() ? picture : null,
     theme: theme === "light" || theme === "dark" ? theme : null,
     wrong,
   };

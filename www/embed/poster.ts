@@ -2,15 +2,14 @@
 
 import type { Progress } from "../app/download.ts";
 import { fetchFile } from "../app/files.ts";
-import { pictureOf } from "../catalogue/pictures.ts";
 import { h, setText } from "../ui/dom.ts";
 import { icon } from "../ui/icons.ts";
 import { language, t } from "../ui/language.ts";
 import { progressIn } from "../ui/progress.ts";
 import { type EmbedOptions, fullLab } from "./options.ts";
 
-/** A scenario's poster texts. */
-type Words = { title: string; question: string; picture: string };
+/** A scenario's poster in one language, from `scripts/posters.mjs`. `picture` describes the SVG of the two themes. */
+type Poster = { title: string; question: string; picture: string; light: string; dark: string };
 
 export function drawPoster(options: EmbedOptions, { play, retry }: { play(): void; retry(): void }) {
   const place = document.querySelector(".poster") as HTMLElement;
@@ -33,15 +32,15 @@ export function drawPoster(options: EmbedOptions, { play, retry }: { play(): voi
   if (options.picture) void fill(options.picture);
 
   async function fill(scenario: string) {
-    const words = await wordsOf(scenario);
+    const poster = await posterOf(scenario);
     // Without a picture, show only the button.
-    if (!words) return;
-    title.textContent = words.title;
-    question.textContent = words.question;
-    document.title = `${words.title} - Netsplit`;
-    const source = (theme: string) => pictureOf(scenario, theme, "opening");
-    const img = h("img", { alt: words.picture, src: await source(options.theme ?? "light") });
-    const dark = options.theme === null && h("source", { media: "(prefers-color-scheme: dark)", srcset: await source("dark") });
+    if (!poster) return;
+    title.textContent = poster.title;
+    question.textContent = poster.question;
+    document.title = `${poster.title} - Netsplit`;
+    const source = (theme: "light" | "dark") => `data:image/svg+xml,${encodeURIComponent(poster[theme])}`;
+    const img = h("img", { alt: poster.picture, src: source(options.theme ?? "light") });
+    const dark = options.theme === null && h("source", { media: "(prefers-color-scheme: dark)", srcset: source("dark") });
     picture.append(h("picture", null, dark, img));
   }
 
@@ -81,12 +80,12 @@ export function drawPoster(options: EmbedOptions, { play, retry }: { play(): voi
   };
 }
 
-async function wordsOf(scenario: string): Promise<Words | null> {
+async function posterOf(scenario: string): Promise<Poster | null> {
   try {
     const response = await fetchFile(`data/pictures/${scenario.replaceAll("/", "-")}.json`);
     if (!response.ok) return null;
-    const words: Record<string, Words> = await response.json();
-    return words[language()] ?? words.en ?? null;
+    const posters: Record<string, Poster> = await response.json();
+    return posters[language()] ?? posters.en ?? null;
   } catch {
     return null;
   }

@@ -12,21 +12,6 @@ export const fetchFile: typeof Site.fetchFile = async (path) => {
   return new Response(file, { status: file ? 200 : 404 });
 };
 
-const images: Map<string, string | Promise<string>> = new Map();
-
-export const imageUrl: typeof Site.imageUrl = (path) => {
-  const image =
-    images.get(path) ??
-    read(path).then((file) => {
-      // A missing image is empty, so its element reports an error as it does on the site.
-      const url = URL.createObjectURL(file ?? new Blob());
-      images.set(path, url);
-      return url;
-    });
-  images.set(path, image);
-  return image;
-};
-
 export const pageUrl: typeof Site.pageUrl = (path) => {
   const url = new URL(location.href);
   url.hash = "";

@@ -1,7 +1,7 @@
 /** Entry point of `netsplit.html`. The query decides which page of the site it becomes: the lab, an embed, or the manual. */
 
 import { read } from "./archive.ts";
-import { imageUrl, loadStyles, pageUrl } from "./files.ts";
+import { loadStyles, pageUrl } from "./files.ts";
 import { adaptToSandbox } from "./sandbox.ts";
 
 adaptToSandbox();
@@ -57,11 +57,16 @@ async function showManual(path: string) {
     if (protocol !== "site:") continue;
     const target = pathname.slice(1);
     if (target.endsWith(".html")) link.href = pageUrl(target).href + hash;
-    else Object.assign(link, { href: await imageUrl(target), download: target.split("/").at(-1) });
+    else Object.assign(link, { href: await blobUrl(target), download: target.split("/").at(-1) });
   }
   for (const image of page.querySelectorAll("img"))
-    image.src = await imageUrl(resolve(image.getAttribute("src")).pathname.slice(1));
+    image.src = await blobUrl(resolve(image.getAttribute("src")).pathname.slice(1));
   await loadStyles("styles/manual.css");
   show(page);
   document.getElementById(location.hash.slice(1))?.scrollIntoView();
+}
+
+/** The URL of a file in the archive. A missing image is empty, so its element reports an error as it does on the site. */
+async function blobUrl(path: string) {
+  return URL.createObjectURL((await read(path)) ?? new Blob());
 }

@@ -206,17 +206,17 @@ test("addresses of shelves and filters list their scenarios without a notice", a
   }
 });
 
-test("every card has its picture, in the colors of the page", async (t) => {
-  for (const theme of ["light", "dark"]) {
-    const { page, visit } = await catalog(t, { path: "#scenarios?level=first", theme });
-    const pictures = layer(page).locator(".card img");
-    assert.equal(await pictures.count(), await layer(page).locator(".card:not(.challenge-card)").count());
-    await pictures.evaluateAll((all) => {
-      for (const picture of all) picture.loading = "eager";
-    });
-    await page.waitForFunction(() => [...document.images].every((image) => image.complete && image.naturalWidth > 0));
-    assert.ok(visit.requests.some((url) => url.endsWith(`.${theme}.svg`)));
-  }
+test("every card gets its picture, without a request", async (t) => {
+  const { page, visit } = await catalog(t, { path: "#scenarios?level=first" });
+  const requests = visit.requests.length;
+  const pictures = layer(page).locator(".card img");
+  assert.equal(await pictures.count(), await layer(page).locator(".card:not(.challenge-card)").count());
+  await page.waitForFunction(() => {
+    const empty = [...document.querySelectorAll(".card img")].find((image) => image.naturalWidth === 0);
+    empty?.scrollIntoView();
+    return !empty;
+  });
+  assert.deepEqual(visit.requests.slice(requests), []);
 });
 
 test("no card's text can break inside a quantity, a numbered name or an equation", async (t) => {
@@ -234,18 +234,7 @@ test("only a finished card names the violated property, and it keeps its illustr
   const links = cards(page).getByRole("link");
   assert.ok((await links.count()) > 2);
   assert.deepEqual(await idsOf(links.filter({ hasText: /Violates: .*Election Safety/ })), finished);
-  assert.deepEqual(await idsOf(links.filter({ hasText: "Finished", has: page.locator("img[src*=teaser]") })), finished);
-});
-
-test("a host without pictures shows cards of text", async (t) => {
-  const visit = await lab.visit(t, calm);
-  const { page } = visit;
-  visit.expectComplaint(/pictures|Failed to load/);
-  await page.route("**/data/pictures/**", (route) => route.fulfill({ status: 404, body: "" }));
-  await page.getByRole("button", { name: "Scenarios" }).click();
-  await cards(page).first().waitFor();
-  await page.waitForFunction(() => document.querySelectorAll(".card img").length === 0);
-  assert.ok((await cards(page).count()) > 3);
+  assert.deepEqual(await idsOf(links.filter({ hasText: "Finished", has: page.locator("img.card-picture") })), finished);
 });
 
 test("search and filters are kept in the address, and say what they leave", async (t) => {

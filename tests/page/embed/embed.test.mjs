@@ -25,10 +25,10 @@ test("before Play an embed loads its picture, its words and little else; Play br
     loaded.filter((path) => /wasm|^netsplit|data\/words/.test(path)),
     [],
   );
-  assert.equal(loaded.filter((path) => /data\/pictures\/.*svg$/.test(path)).length, 1, "one picture");
+  assert.equal(loaded.filter((path) => path.startsWith("data/pictures/")).length, 1, "one picture");
   const sizes = await Promise.all(
     loaded
-      .filter((path) => !path.endsWith(".svg"))
+      .filter((path) => !path.startsWith("data/pictures/"))
       .map(async (path) => gzipSync(await (await fetch(`${lab.url}${path}`)).text()).length),
   );
   const sum = sizes.reduce((a, b) => a + b, 0);

@@ -162,7 +162,7 @@ test("one played embed makes the others of a course page work offline, with thei
   const [first, second] = page.mainFrame().childFrames();
   await play(first);
   await installed(second, 2);
-  await cached(first, "data/pictures/raft-leader-crash.opening.light.svg");
+  await cached(first, "data/pictures/raft-leader-crash.json");
   await site.stop();
   await (await page.context().newCDPSession(page)).send("Network.clearBrowserCache");
   await play(second);

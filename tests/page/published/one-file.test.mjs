@@ -7,6 +7,7 @@ import { after, test } from "node:test";
 import { pathToFileURL } from "node:url";
 import { SMALL, search } from "../support/explorer.mjs";
 import { DIST, laboratory, serve, sizes } from "../support/harness.mjs";
+import { headless } from "../support/headless.mjs";
 import { typeAndRun } from "../support/programs.mjs";
 import { cursor, cursorWhere, drawn, until } from "../support/reading.mjs";
 
@@ -164,7 +165,7 @@ test("the embed answers a command that arrives while the file is being unpacked"
 
 test("the file's course has pictures for finished and unfinished lessons", async (t) => {
   const finish = (page) => page.addInitScript(() => localStorage.setItem("netsplit.finished.raft/leader-crash", "1"));
-  const name = "raft-leader-crash.teaser.light.svg";
+  const teaser = (await headless()).scenarioPicture("raft/leader-crash", "teaser");
   for (const prepare of [undefined, finish]) {
     const { page } = await fromDisk(t, FILE, { prepare });
     await page.evaluate(() => {
@@ -184,7 +185,7 @@ test("the file's course has pictures for finished and unfinished lessons", async
       .locator(selector)
       .first()
       .evaluate((image) => window.blobs[image.src].text());
-    assert.equal(shown, await readFile(join(DIST, "data/pictures", name), "utf8"), name);
+    assert.equal(shown, teaser);
   }
 });
 
