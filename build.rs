@@ -33,6 +33,11 @@ const FREE_PLAY: &str = "free-play.toml";
 fn main() {
     // Cargo reruns the script by itself when one of the modules above changes.
     println!("cargo::rerun-if-changed={SYSTEMS}");
+    // `self_checks` replaces `debug_assertions`, which the profile `test` turns off. Cargo calls that profile "debug", too.
+    println!("cargo::rustc-check-cfg=cfg(self_checks)");
+    if env::var("PROFILE").is_ok_and(|profile| profile == "debug") || env::var_os("CARGO_CFG_DEBUG_ASSERTIONS").is_some() {
+        println!("cargo::rustc-cfg=self_checks");
+    }
     let (mut scenarios, mut free_play) = (Vec::new(), Vec::new());
     let mut broken = 0;
     for file in files(Path::new(SYSTEMS), "toml").into_iter().filter(|file| !file.ends_with(TEMPLATE)) {

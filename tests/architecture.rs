@@ -128,6 +128,7 @@ fn forbidden_uses(module: &str, source: &str) -> Vec<String> {
         let said = words.iter().filter(|word| code.contains(*word) && !ALLOWED.contains(&(module, **word)));
         found.extend(said.map(|word| format!("says {word}: {why}")));
     }
+    found.extend(code.contains("debug_assert").then(|| "says debug_assert, which tests skip: use cfg!(self_checks)".to_owned()));
     let web_only = ["wasm_bindgen", "web_sys", "js_sys", "getrandom", "target_arch"];
     if !is_in(module, "web") {
         found.extend(web_only.iter().filter(|word| code.contains(*word)).map(|word| format!("says {word}: only web may")));
@@ -172,6 +173,13 @@ fn modules_use_only_what_they_may() {
         complaints.extend(forbidden_uses(&module, &source).into_iter().map(|what| format!("{module} {what}")));
     }
     assert!(complaints.is_empty(), "{}", complaints.join("\n"));
+}
+
+#[test]
+fn the_test_profile_keeps_the_crates_own_assertions() {
+    let is_test_profile = std::env::current_exe().expect("a program").parent().is_some_and(|it| it.ends_with("debug/deps"));
+    let kind = netsplit::systems::systems()[0].notes.iter().find(|kind| !kind.args.is_empty()).expect("a note with arguments");
+    assert_eq!(std::panic::catch_unwind(|| netsplit::base::Note::new(kind, [])).is_err(), is_test_profile);
 }
 
 #[test]

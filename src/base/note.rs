@@ -140,7 +140,9 @@ impl Note {
 
     /// A note of `kind` with its arguments in the order that the kind declares.
     pub fn new<const K: usize>(kind: &'static NoteKind, args: [u64; K]) -> Note {
-        debug_assert_eq!(K, kind.args.len(), "{}: one value for each declared argument", kind.key);
+        if cfg!(self_checks) {
+            assert_eq!(K, kind.args.len(), "{}: one value for each declared argument", kind.key);
+        }
         let mut all = [0; Note::MAX_ARGS];
         all[..K].copy_from_slice(&args);
         Note { kind, args: all }

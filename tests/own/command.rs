@@ -42,7 +42,7 @@ fn unique_ids() -> PathBuf {
     let program = Path::new(NETSPLIT).with_file_name("examples/unique_ids");
     let modified = |file: &Path| file.metadata().and_then(|file| file.modified()).ok();
     if modified(&program) < modified("examples/nodes/unique_ids.rs".as_ref()) {
-        let profile = if cfg!(debug_assertions) { "test" } else { "release" };
+        let profile = if cfg!(self_checks) { "test" } else { "release" };
         let build = ["build", "--locked", "--features", "cli", "--example", "unique_ids", "--profile", profile];
         assert!(Command::new(env!("CARGO")).args(build).status().unwrap().success());
     }

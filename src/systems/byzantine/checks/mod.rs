@@ -69,7 +69,9 @@ impl ViolationSink<'_> {
         rest: [u64; K],
         earlier: Option<(NodeId, EventId)>,
     ) {
-        debug_assert_eq!(K + 1, kind.args.len(), "{}", kind.key);
+        if cfg!(self_checks) {
+            assert_eq!(K + 1, kind.args.len(), "{}", kind.key);
+        }
         let mut args = [0; Note::MAX_ARGS];
         args[0] = self.event.at_us;
         args[1..=K].copy_from_slice(&rest);

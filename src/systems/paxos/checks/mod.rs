@@ -81,7 +81,9 @@ struct ViolationSink<'a> {
 impl ViolationSink<'_> {
     /// A note whose first argument is the event's time.
     fn note<const K: usize>(&self, kind: &'static NoteKind, rest: [u64; K]) -> Note {
-        debug_assert_eq!(K + 1, kind.args.len(), "{}", kind.key);
+        if cfg!(self_checks) {
+            assert_eq!(K + 1, kind.args.len(), "{}", kind.key);
+        }
         let mut args = [0; Note::MAX_ARGS];
         args[0] = self.event.at_us;
         args[1..=K].copy_from_slice(&rest);

@@ -70,7 +70,9 @@ impl Client {
             self.due.put(seq, moments, call.is_some_and(|call| call.phase == Phase::Held));
         }
         // The comparison visits every call, so it would make a retry storm quadratic.
-        debug_assert!(self.calls.len() > 32 || self.is_indexed(), "a call changed without an update of the index");
+        if cfg!(self_checks) {
+            assert!(self.calls.len() > 32 || self.is_indexed(), "a call changed without an update of the index");
+        }
     }
 
     /// When a call has to be looked at, by timer; a call that is held waits for a token besides.
