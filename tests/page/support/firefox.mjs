@@ -1,6 +1,6 @@
 /** The system's Firefox, driven over WebDriver BiDi. Playwright needs its own patched build, so this uses Puppeteer. */
 import puppeteer from "puppeteer-core";
-import { programPath } from "./harness.mjs";
+import { findBrowser } from "../../../scripts/browsers.mjs";
 
 /** Switches off Firefox's own traffic. The tests' server has an IP address, so nothing needs a name lookup. */
 const OFFLINE = {
@@ -19,7 +19,7 @@ const OFFLINE = {
 export const launchFirefox = () =>
   puppeteer.launch({
     browser: "firefox",
-    executablePath: process.env.FIREFOX ?? programPath(["firefox-esr", "firefox"]),
+    executablePath: findBrowser("FIREFOX"),
     extraPrefsFirefox: OFFLINE,
     timeout: 120_000,
   });

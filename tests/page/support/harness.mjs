@@ -2,9 +2,9 @@
  * What a page test stands on: the built page on a static host, and a Chromium that
  * looks at it.
  *
- *     import { laboratory, sizes } from "./harness.mjs";
+ *     import { laboratory, sizes } from "../support/harness.mjs";
  *
- *     const lab = laboratory();           // one server and one browser for this file
+ *     const lab = laboratory();
  *
  *     test("the expected behavior", async (t) => {
  *       const visit = await lab.visit(t, { size: sizes.phone, theme: "dark" });
@@ -17,23 +17,23 @@
  */
 import assert from "node:assert/strict";
 import { createHash } from "node:crypto";
-import { existsSync } from "node:fs";
 import { readFile } from "node:fs/promises";
 import { createServer } from "node:http";
 import { createRequire } from "node:module";
-import { delimiter, extname, join, normalize } from "node:path";
+import { extname, join, normalize } from "node:path";
 import { after, before } from "node:test";
 import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
 import { gzip } from "node:zlib";
+import { findBrowser } from "../../../scripts/browsers.mjs";
 
 const require = createRequire(import.meta.url);
 // An `import` would first scan Playwright's bundles for exports, which takes half a second in every test file.
 const { chromium } = require("playwright-core");
 
-const ROOT = fileURLToPath(new URL("../../../", import.meta.url));
+export const ROOT = fileURLToPath(new URL("../../../", import.meta.url));
 export const DIST = process.env.NETSPLIT_DIST ?? join(ROOT, "dist");
-/** The command line. `scripts/build` builds it, to draw the catalog's pictures. */
+/** The command line. The native tests build it. */
 export const BINARY = join(process.env.CARGO_TARGET_DIR ?? join(ROOT, "target"), "debug/netsplit");
 
 /** The page must run below any path of a host; the tests run it below this one. */
@@ -113,26 +113,13 @@ export async function serve(folder = DIST, base = BASE, caching = "no-store", { 
   };
 }
 
-/** The path of the first of these programs that is on PATH. */
-export function programPath(names) {
-  const folders = (process.env.PATH ?? "").split(delimiter);
-  const found = names.flatMap((name) => folders.map((folder) => join(folder, name))).find(existsSync);
-  assert(found, `there is no ${names.join(" or ")} on PATH; \`make setup\` installs it`);
-  return found;
-}
-
-/** The Chromium of this system, or the one that CHROMIUM names. */
-const browserPath = () =>
-  process.env.CHROMIUM ||
-  programPath(["chromium-headless-shell", "chromium", "chromium-browser", "google-chrome", "google-chrome-stable"]);
-
 /**
  * Starts a headless Chromium without background networking.
  * @param {string[]} [flags] further flags
  */
 export const launch = (flags = []) =>
   chromium.launch({
-    executablePath: browserPath(),
+    executablePath: findBrowser("CHROMIUM"),
     args: [
       "--no-sandbox",
       "--disable-gpu",
@@ -154,20 +141,28 @@ async function keepCompiled(page, site) {
   await page.evaluate(async () => void (window.kept = await WebAssembly.compileStreaming(fetch("netsplit_bg.wasm"))));
 }
 
-/**
- * One server and one browser for all tests of a file. Call it once, at its top.
- */
+/** The server and the browser that the test files of this process share, and the number of files that still need them. */
+const shared = { started: null, files: 0 };
+
+async function start() {
+  const browser = await launch(["--process-per-site"]);
+  return { browser, site: await serve(DIST, BASE, "no-store", { compresses: false }), free: new Map() };
+}
+
+/** The site in a browser, for all tests of a file. Call it once, at its top. */
 export function laboratory() {
   let site;
   let browser;
   /** Idle profiles for reuse. Creating one takes as long as the page's startup. */
-  const free = new Map();
+  let free;
 
+  shared.files += 1;
   before(async () => {
-    site = await serve(DIST, BASE, "no-store", { compresses: false });
-    browser = await launch(["--process-per-site"]);
+    ({ site, browser, free } = await (shared.started ??= start()));
   });
   after(async () => {
+    if (--shared.files > 0) return;
+    shared.started = null;
     await browser?.close();
     await site?.stop();
   });
