@@ -2,7 +2,7 @@
 # says so, and takes no time for that when nothing is. The work is in scripts/.
 
 .DEFAULT_GOAL := help
-.PHONY: help run build check test lint test-native test-wasm test-page test-package bench package fmt setup clean
+.PHONY: help run build check test test-slow lint test-native test-wasm test-page test-package bench package fmt setup clean
 
 run:          ## build the page and serve it (PORT=8080)
 	@scripts/run
@@ -10,22 +10,27 @@ run:          ## build the page and serve it (PORT=8080)
 check:        ## the quick checks, for after a change
 	@scripts/check
 
-test:         ## every test: lint, native, wasm, the page, the npm package and the examples
-	@scripts/test lint native wasm page package
+test:         ## test every part: natively with fewer seeds, as wasm, and the page's main paths
+	@scripts/test build native wasm page
+
+test-slow:    ## the rest: all seeds, the whole published page, Firefox, the npm package and the examples
+	@scripts/test publish seeds site package
 
 lint:         ## formatting, Biome, clippy (natively, for wasm32, of fuzz/) and the API docs
-	@scripts/test lint
+	@scripts/lint
 
-test-native:  ## native tests only
+test-native:  ## only the native part of make test
 	@scripts/test native
 
-test-wasm:    ## wasm tests only
+test-wasm:    ## only its wasm tests
 	@scripts/test wasm
 
-test-page:    ## build the page, check its types, test it in Chromium and Firefox
+test-page:    ## only its tests of the page
 	@scripts/test page
 
 test-package: ## check the npm package, run the Node and Playwright examples
+	@scripts/setup chromium
+	@scripts/build
 	@scripts/test package
 
 build:        ## build the page into dist/, ready for any static host

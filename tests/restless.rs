@@ -1,4 +1,5 @@
 //! A restless reader plays, pauses, seeks, undoes, moves switches and presses steps in any order. Every lesson stays true.
+//! `NETSPLIT_READERS` sets the number of ways through each lesson.
 
 #![cfg(feature = "cli")]
 
@@ -16,6 +17,7 @@ use netsplit::view::rows::EndingRow;
 use netsplit::words::Lang;
 use std::collections::BTreeSet;
 
+/// The default number of ways through a lesson. From this number onward, each condition must be false in some run.
 const WAYS: u64 = 50;
 /// The number of ways through a variant without a story.
 const VARIANT_WAYS: u64 = 3;
@@ -222,7 +224,8 @@ fn read_restlessly(written: &Scenario, scenario: &Compiled) {
         untrue.extend(reader.audit(&ending));
         orderly.push(ending);
     }
-    for way in 0..if needs_story(written) { WAYS } else { VARIANT_WAYS } {
+    let ways = std::env::var("NETSPLIT_READERS").map_or(WAYS, |ways| ways.parse().expect("a number"));
+    for way in 0..if needs_story(written) { ways } else { (ways * VARIANT_WAYS).div_ceil(WAYS) } {
         let (mut dice, meddles) = (Sequence::new(way, Purpose::Nemesis, id.bytes().map(u64::from).sum()), way % 3 == 2);
         let mut reader = Reader::new(written, scenario, &scenario.plan);
         for _ in 0..dice.range(3, MOVES_MAX) {
@@ -235,6 +238,9 @@ fn read_restlessly(written: &Scenario, scenario: &Compiled) {
         assert!(meddles || is_orderly, "{id}, way {way}: {:?} after {:?}", reader.story(), reader.lab.branches().pop());
         reader.press();
         assert!(is_explained(&reader.finish()), "{id}, way {way}: starting over leads to a written ending");
+    }
+    if ways < WAYS {
+        return;
     }
     // An outcome also describes a run that is stuck, which may be before the lesson's fault.
     let (unread, outcomes) = (Reader::new(written, scenario, &scenario.plan), written.story.iter().flat_map(|it| &it.outcomes));

@@ -2,8 +2,8 @@
 import assert from "node:assert/strict";
 import { readdirSync, readFileSync } from "node:fs";
 import { launch, serve, sizes } from "../../tests/page/support/harness.mjs";
-import { figure } from "./measure.mjs";
 import { GOSSIP } from "../../tests/page/support/programs.mjs";
+import { figure } from "./measure.mjs";
 
 const SOLUTIONS = new URL("../../tests/solutions/", import.meta.url);
 const median = (values) => values.toSorted((a, b) => a - b)[values.length >> 1];

@@ -264,7 +264,7 @@ fn swarm(seeds: std::ops::Range<u64>, each: impl Fn(u64) + Sync) {
     std::thread::scope(|scope| (0..threads).for_each(|_| drop(scope.spawn(work))));
 }
 
-/// Says what the seeds met: on the test's output, and in a file that `make test` shows.
+/// Says what the seeds met: on the test's output, and in a file that `make test-slow` shows.
 fn report(seeds: u64, tallies: &[Tally]) {
     let line = |what: &str, of: &dyn Fn(&Tally) -> String| {
         let columns: String = tallies.iter().map(|tally| format!("{:>12}", of(tally))).collect();

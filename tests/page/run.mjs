@@ -1,0 +1,76 @@
+// Runs page tests. The files of a folder share one process, and so one Chromium with one compiled wasm.
+//   node tests/page/run.mjs quick             the page's main paths
+//   node tests/page/run.mjs slow              all other files
+//   node tests/page/run.mjs story app/words   the files whose paths start like this
+
+import { spawnSync } from "node:child_process";
+import { mkdtempSync, readdirSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { dirname, join } from "node:path";
+
+/** The files of the page's main paths. */
+const QUICK = [
+  "access/keyboard",
+  "app/opening",
+  "app/settled",
+  "app/words",
+  "code/editor",
+  "code/engine",
+  "details/inspect",
+  "details/rules",
+  "explorer/explorer-lab",
+  "files/links",
+  "released/calls",
+  "released/pinned",
+  "released/stored",
+  "stage/stage",
+  "story/lesson-parts",
+  "story/newcomer",
+  "story/violation",
+  "systems/systems",
+  "time/time",
+];
+
+const ALL = readdirSync(new URL(".", import.meta.url), { recursive: true })
+  .filter((path) => path.endsWith(".test.mjs"))
+  .sort();
+
+/** @param {string} name a tier, or the start of a path */
+function filesOf(name) {
+  if (name === "quick") return QUICK.flatMap((name) => filesOf(`${name}.`));
+  if (name === "slow") return ALL.filter((file) => !filesOf("quick").includes(file));
+  const files = ALL.filter((file) => file.startsWith(name));
+  if (files.length === 0) throw new Error(`no test file starts with tests/page/${name}`);
+  return files;
+}
+
+/**
+ * A module that runs a folder's files. Its first test keeps the others waiting until all are declared.
+ * @param {string} folder
+ * @param {string[]} files
+ */
+const moduleOf = (folder, files) => `import { test } from "node:test";
+  const urls = ${JSON.stringify(files.map((file) => new URL(file, import.meta.url)))};
+  const loaded = (async () => { for (const url of urls) await import(url); })();
+  test("the files in ${folder}/ load", () => loaded);`;
+
+const names = process.argv.slice(2);
+const files = names.length > 0 ? [...new Set(names.flatMap(filesOf))] : ALL;
+const scratch = mkdtempSync(join(tmpdir(), "netsplit-"));
+const modules = [...new Set(files.map(dirname))].map((folder) => {
+  const path = join(scratch, `${folder}.mjs`);
+  writeFileSync(
+    path,
+    moduleOf(
+      folder,
+      files.filter((file) => dirname(file) === folder),
+    ),
+  );
+  return path;
+});
+// Tests often wait for playback, so three at a time suit even two cores.
+const { status } = spawnSync(process.execPath, ["--test", "--test-concurrency=3", "--test-reporter=spec", ...modules], {
+  stdio: "inherit",
+});
+rmSync(scratch, { recursive: true });
+process.exitCode = status ?? 1;
