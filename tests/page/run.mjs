@@ -16,6 +16,7 @@ const QUICK = [
   "app/words",
   "code/editor",
   "code/engine",
+  "course/ranking",
   "details/inspect",
   "details/rules",
   "explorer/explorer-lab",

@@ -1,14 +1,23 @@
 // A student who presses only the main button gets through all lessons, and meets each challenge.
+// The page is in German, whose texts are longer, and the window is a laptop's.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { course, finished, follow, main, openId, playToNext, skipChallenges } from "../support/course.mjs";
-import { laboratory } from "../support/harness.mjs";
+import { laboratory, sizes } from "../support/harness.mjs";
+import { layoutFaults } from "../support/lesson-layout.mjs";
 import { go, settled } from "../support/reading.mjs";
 
 const lab = laboratory();
 
+const LAPTOP = { size: sizes.laptop, locale: "de-DE" };
+
+/** Plays the open lesson. Its picture keeps one height of at least 400 px, and its main button needs no scrolling. */
+async function read(page, id) {
+  assert.deepEqual(await layoutFaults(page, id, 400, (press) => playToNext(page, press)), []);
+}
+
 test("the main button leads from the opening page through the tour and all tracks, without a dead end or a repeat", async (t) => {
-  const { page } = await lab.visit(t, { size: { width: 1280, height: 720 } });
+  const { page } = await lab.visit(t, LAPTOP);
   const { tour, tracks } = await course(page);
   const lessons = [...new Set([...tour, ...tracks.flatMap(({ lessons }) => lessons)])];
   assert.ok(lessons.length >= 52, `${lessons.length} lessons`);
@@ -17,32 +26,32 @@ test("the main button leads from the opening page through the tour and all track
     if (n > 0) await follow(page);
     met.push(...(await skipChallenges(page)));
     assert.equal(await openId(page), id);
-    await playToNext(page);
+    await read(page, id);
     assert.deepEqual(await finished(page), lessons.slice(0, n + 1).sort(), `after ${id}`);
-    assert.match(await main(page).innerText(), /^Next: /);
+    assert.match(await main(page).innerText(), /^Weiter: /);
   }
   met.push((await main(page).getAttribute("href")).split("#")[1]);
   assert.deepEqual(
     met,
     tracks.map(({ challenge }) => challenge),
   );
-  await page.getByText("Setup, steps, variants and sources").click();
-  assert.equal(await page.locator(".story-end .place").innerText(), "You have finished all lessons of the course.");
-  await page.locator(".story-end").getByRole("link", { name: "Real incidents" }).waitFor();
-  await page.locator(".story-end").getByRole("link", { name: "Interview questions" }).click();
+  await page.getByText("Aufbau, Schritte, Varianten und Quellen").click();
+  assert.equal(await page.locator(".story-end .place").innerText(), "Sie haben alle Lektionen des Kurses abgeschlossen.");
+  await page.locator(".story-end").getByRole("link", { name: "Echte Vorfälle" }).waitFor();
+  await page.locator(".story-end").getByRole("link", { name: "Interviewfragen" }).click();
   await page.getByRole("dialog").waitFor();
 });
 
 test("the main button leads through all incidents, which wait for their reader", async (t) => {
-  const { page } = await lab.visit(t, { size: { width: 1280, height: 720 } });
+  const { page } = await lab.visit(t, LAPTOP);
   const cards = await page.evaluate(() => document.querySelector("netsplit-lab").app.wasm.catalogue);
   const incidents = cards.filter(({ kind }) => kind === "incident").map(({ id }) => id);
   await follow(page, null, () => go(page, `#${incidents[0]}`));
   for (const id of incidents) {
     assert.equal(await openId(page), id);
     await settled(page);
-    assert.ok(await page.getByRole("button", { name: "Play", exact: true }).isVisible(), `${id} opens paused`);
-    await playToNext(page);
+    assert.ok(await page.getByRole("button", { name: "Abspielen", exact: true }).isVisible(), `${id} opens paused`);
+    await read(page, id);
     await follow(page);
   }
   assert.deepEqual(await finished(page), incidents.toSorted());

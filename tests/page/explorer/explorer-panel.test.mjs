@@ -238,6 +238,7 @@ test("a found run has its own story, plays without waiting for the lesson, and l
     await page.evaluate(() => document.querySelector("netsplit-lab").app.time.seekEvent(0));
     await page.getByLabel("Speed").selectOption({ label: "real time" });
     await page.getByRole("button", { name: "Play", exact: true }).click();
+    await settled(page);
     await main(page).getByText("Go to the first step").waitFor();
     assert.deepEqual(await finished(page), []);
     await story.getByRole("button", { name: "Return to your run" }).click();

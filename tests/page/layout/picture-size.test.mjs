@@ -1,37 +1,14 @@
 // In short windows the picture keeps one sufficient height from a lesson's opening to the ending of its fix.
 // The page is in German, whose texts are longer. `tests/legibility/` checks what is drawn at these sizes.
+// `course/course-walk.test.mjs` checks the same on a laptop.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { course, follow, hurry, playToNext } from "../support/course.mjs";
+import { course, follow, hurry } from "../support/course.mjs";
 import { laboratory } from "../support/harness.mjs";
+import { isComplete, isInReach, layoutFaults } from "../support/lesson-layout.mjs";
 import { go, settled } from "../support/reading.mjs";
 
 const lab = laboratory();
-
-/** Runs in the page. It records the visible height of the canvas whenever its size changes. */
-function recordHeights() {
-  window.recorder?.disconnect();
-  window.heights = new Set();
-  const canvas = document.querySelector("#stage > canvas");
-  window.recorder = new ResizeObserver(() => {
-    const { top, bottom } = canvas.getBoundingClientRect();
-    heights.add(Math.round(Math.min(bottom, innerHeight) - Math.max(top, 0)));
-  });
-  recorder.observe(canvas);
-}
-
-/** Runs in the page. Whether an element can be clicked without scrolling. */
-function isInReach(element) {
-  const { left, top, bottom, width } = element.getBoundingClientRect();
-  return [top + 2, bottom - 2].every((y) => element.contains(document.elementFromPoint(left + width / 2, y)));
-}
-
-/** Runs in the page. Whether a prediction is shown without the setup above it. */
-function asksBeforeSetup() {
-  const [setup, guess] = [".story-head > p", ".story-guess input"].map((each) => document.querySelector(each));
-  if (!guess?.checkVisibility()) return false;
-  return !setup.checkVisibility() || setup.getBoundingClientRect().bottom > guess.getBoundingClientRect().top;
-}
 
 /** Opens each lesson and incident, lets `read` play it, and returns one line per fault. */
 async function walk(page, leastHeight, read) {
@@ -43,20 +20,10 @@ async function walk(page, leastHeight, read) {
   for (const id of ids) {
     await follow(page, null, () => go(page, `#${id}`));
     await settled(page);
-    await page.evaluate(recordHeights);
-    if (await page.evaluate(asksBeforeSetup)) faults.push(`${id}: the prediction comes before the setup`);
-    await read(async (button) => {
-      if (!(await button.evaluate(isInReach))) faults.push(`${id}: "${await button.innerText()}" is out of reach`);
-      await button.dispatchEvent("click");
-    });
-    const heights = await page.evaluate(() => [...window.heights]);
-    if (heights.length !== 1 || heights[0] < leastHeight) faults.push(`${id}: ${heights.join(", ")} px`);
-    if (!(await isComplete(page))) faults.push(`${id}: no ending`);
+    faults.push(...(await layoutFaults(page, id, leastHeight, read)));
   }
   return faults;
 }
-
-const isComplete = (page) => page.evaluate(() => document.querySelector("netsplit-lab").app.presenter.isComplete);
 
 /** Makes moves until the lesson has its ending. */
 async function finish(page, move) {
@@ -70,11 +37,6 @@ async function finish(page, move) {
 
 const visit = (t, path, width, height, started = true) =>
   lab.visit(t, { path: `${path}#raft/split-vote`, size: { width, height }, locale: "de-DE", calm: true, started });
-
-test("a laptop gives every lesson 400 px, its setup first and its main button without scrolling", async (t) => {
-  const { page } = await visit(t, "", 1366, 650);
-  assert.deepEqual(await walk(page, 400, (press) => playToNext(page, press)), []);
-});
 
 test("a projector gives every lesson 480 px", async (t) => {
   const { page } = await visit(t, "?present=1", 1280, 720);

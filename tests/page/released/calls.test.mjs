@@ -3,24 +3,10 @@ import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { join, resolve } from "node:path";
 import { test } from "node:test";
-import { fileURLToPath } from "node:url";
-import { build } from "esbuild";
 import { DIST, ROOT } from "../support/harness.mjs";
+import { importFromPage } from "../support/in-node.mjs";
 
-// As much of a browser as the module asks for when it is loaded.
-const banner = {
-  js: `const location = new URL("http://localhost/"), navigator = { languages: [] }, document = { documentElement: { dataset: {} } };`,
-};
-const entryPoints = [fileURLToPath(new URL("../../../www/embed/commands.ts", import.meta.url))];
-const { outputFiles } = await build({
-  entryPoints,
-  banner,
-  bundle: true,
-  external: ["*/netsplit.js"],
-  format: "esm",
-  write: false,
-});
-const { readCommand } = await import(`data:text/javascript,${encodeURIComponent(outputFiles[0].text)}`);
+const { readCommand } = await importFromPage(["embed/commands.ts"]);
 
 const read = (path) => readFile(resolve(ROOT, path), "utf8");
 const released = JSON.parse(await read("tests/released/96ed6b2/embed.json"));

@@ -64,7 +64,7 @@ export async function playToNext(page, press = (button) => button.click()) {
     assert.equal(shown.length, 1, `one main button after ${story}`);
     const [[tag, label]] = shown;
     if (tag === "a") return labels;
-    assert.doesNotMatch(label, /^Start over|Rewinds to/, `a dead end after ${story}`);
+    assert.doesNotMatch(label, /^Start over|^Von vorn|Rewinds to|Springt zum Zeitpunkt/, `a dead end after ${story}`);
     assert.ok(labels.push(label) <= 30, `no end after ${story}`);
     await press(main(page));
     await hurry(page);

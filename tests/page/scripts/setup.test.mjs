@@ -1,0 +1,57 @@
+// The set-up on other people's machines, which stand-ins for their programs imitate.
+import assert from "node:assert/strict";
+import { spawnSync } from "node:child_process";
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { dirname, join } from "node:path";
+import { test } from "node:test";
+import { fileURLToPath } from "node:url";
+import { findBrowser } from "../../../scripts/browsers.mjs";
+
+const SETUP = fileURLToPath(new URL("../../../scripts/setup", import.meta.url));
+
+/** A folder with these shell scripts, by path. */
+function folderWith(t, programs) {
+  const folder = mkdtempSync(join(tmpdir(), "netsplit-"));
+  t.after(() => rmSync(folder, { recursive: true }));
+  for (const [path, script] of Object.entries(programs)) {
+    mkdirSync(dirname(join(folder, path)), { recursive: true });
+    writeFileSync(join(folder, path), `#!/bin/sh\n${script}\n`, { mode: 0o755 });
+  }
+  return folder;
+}
+
+/** Sets up Firefox for a user who is not root, and whose `sudo` only prints its arguments. */
+function setUpFirefox(t, programs, FIREFOX = "") {
+  const folder = folderWith(t, { id: "echo 1000", sudo: 'echo "SUDO $*"', "apt-get": "exit 1", ...programs });
+  return spawnSync(SETUP, ["firefox"], {
+    env: { ...process.env, PATH: `${folder}:${process.env.PATH}`, FIREFOX },
+    encoding: "utf8",
+  });
+}
+
+test("browsers are found among the applications of macOS", (t) => {
+  const CHROMIUM = "Applications/Chromium.app/Contents/MacOS/Chromium";
+  const FIREFOX = "Applications/Firefox.app/Contents/MacOS/firefox";
+  const HOME = folderWith(t, { [CHROMIUM]: "", [FIREFOX]: "" });
+  for (const [variable, path] of Object.entries({ CHROMIUM, FIREFOX }))
+    assert.equal(findBrowser(variable, { HOME, PATH: HOME }), join(HOME, path));
+});
+
+test("a variable's path or command comes before the usual browser", (t) => {
+  const PATH = folderWith(t, { chromium: "", "my browser": "" });
+  assert.equal(findBrowser("CHROMIUM", { PATH }), join(PATH, "chromium"));
+  for (const CHROMIUM of ["my browser", join(PATH, "my browser")])
+    assert.equal(findBrowser("CHROMIUM", { PATH, CHROMIUM }), join(PATH, "my browser"));
+});
+
+test("the set-up installs nothing for a browser that a variable names, and reports a wrong name", (t) => {
+  const [right, wrong] = ["my-fox", "no-fox"].map((name) => setUpFirefox(t, { "my-fox": "" }, name));
+  assert.deepEqual([right.status, right.stdout, wrong.status, wrong.stdout], [0, "", 1, ""]);
+  assert.match(wrong.stderr, /FIREFOX is set to "no-fox"/);
+});
+
+test("the set-up names the missing program and the command before it calls sudo", (t) => {
+  const { stdout } = setUpFirefox(t, { node: '[ "$1" = --version ] && echo v22.0.0' });
+  assert.match(stdout, /^setup: Firefox is missing.*sudo apt-get install .*firefox-esr\n.*\nSUDO apt-get update/);
+});
