@@ -678,7 +678,7 @@ fn what_is_called_next_begins_where_the_last_call_meant_to_stand() {
     assert_eq!(crash_far_away(false), crash_far_away(true));
 }
 
-/// What the README's example in JavaScript does; `tests/page/published/package.test.mjs` runs that as it stands there.
+/// What the README's example in JavaScript does; `tests/page/package/package.test.mjs` runs that as it stands there.
 #[test]
 fn the_example_of_the_readme_ends_with_the_fingerprint_that_it_names() {
     let scenario = library::find("raft/leader-crash").expect("a built-in scenario");

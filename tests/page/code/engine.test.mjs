@@ -7,8 +7,6 @@ import { build } from "esbuild";
 import { ENGINE_DEFINE, ENGINE_WASM } from "../../../scripts/engine.mjs";
 import { RUNAWAYS } from "../support/programs.mjs";
 
-process.env.TZ = "Asia/Tokyo";
-
 const entryPoints = [fileURLToPath(new URL("../../../www/engine/engine.ts", import.meta.url))];
 const { outputFiles } = await build({ entryPoints, bundle: true, globalName: "bundle", define: ENGINE_DEFINE, write: false });
 const { QuickJsEngine } = new Function(`${outputFiles[0].text}; return bundle`)();
@@ -76,7 +74,10 @@ test("timers run in order with promise jobs between them, and an interval does n
   assert.deepEqual([printed(late), late.wake_us], [["a", "b 100", "c"], 110_000]);
 });
 
-test("the code sees the node's clock in UTC, seeded randomness, and nothing of its host", () => {
+test("the code sees the node's clock in UTC, seeded randomness, and nothing of its host", (t) => {
+  const { timeZone } = new Intl.DateTimeFormat().resolvedOptions();
+  t.after(() => (process.env.TZ = timeZone));
+  process.env.TZ = "Asia/Tokyo";
   const print = (values, fields) => printed(start(`console.log(${values})`, fields).first)[0];
   assert.equal(print("Date.now(), Date(), +new Date(1970, 0)"), "5000 Thu Jan 01 1970 00:00:05 GMT+0000 0");
   assert.equal(print("Math.random()"), print("Math.random()"));

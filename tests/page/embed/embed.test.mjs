@@ -25,7 +25,7 @@ test("before Play an embed loads its picture, its words and little else; Play br
     loaded.filter((path) => /wasm|^netsplit|data\/words/.test(path)),
     [],
   );
-  assert.equal(loaded.filter((path) => path.startsWith("data/pictures/")).length, 1, "one picture");
+  assert.equal(loaded.filter((path) => path.startsWith("data/pictures/")).length, 1, "one poster");
   const sizes = await Promise.all(
     loaded
       .filter((path) => !path.startsWith("data/pictures/"))

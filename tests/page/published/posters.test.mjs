@@ -5,6 +5,7 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test } from "node:test";
+import { gzipSync } from "node:zlib";
 import { BINARY, DIST, laboratory } from "../support/harness.mjs";
 import { headless } from "../support/headless.mjs";
 
@@ -17,6 +18,11 @@ test("every scenario has a poster, and the site has fewer than 1,000 files", asy
   assert.deepEqual(readdirSync(POSTERS).sort(), names.sort());
   const files = readdirSync(DIST, { recursive: true, withFileTypes: true }).filter((entry) => entry.isFile());
   assert.ok(files.length < 1000, `${files.length} files`);
+});
+
+test("no poster has more than 50 kB with gzip", () => {
+  const isLarge = (name) => gzipSync(readFileSync(join(POSTERS, name))).length > 50_000;
+  assert.deepEqual(readdirSync(POSTERS).filter(isLarge), []);
 });
 
 /** The elements of a picture that show, without their ids. */

@@ -141,28 +141,22 @@ async function keepCompiled(page, site) {
   await page.evaluate(async () => void (window.kept = await WebAssembly.compileStreaming(fetch("netsplit_bg.wasm"))));
 }
 
-/** The server and the browser that the test files of this process share, and the number of files that still need them. */
-const shared = { started: null, files: 0 };
+let shared;
 
-async function start() {
-  const browser = await launch(["--process-per-site"]);
-  return { browser, site: await serve(DIST, BASE, "no-store", { compresses: false }), free: new Map() };
-}
+/** The site in a browser. Call it at the top of a test file. All files of a process get the same one. */
+export const laboratory = () => (shared ??= newLaboratory());
 
-/** The site in a browser, for all tests of a file. Call it once, at its top. */
-export function laboratory() {
+function newLaboratory() {
   let site;
   let browser;
   /** Idle profiles for reuse. Creating one takes as long as the page's startup. */
-  let free;
+  const free = new Map();
 
-  shared.files += 1;
   before(async () => {
-    ({ site, browser, free } = await (shared.started ??= start()));
+    site = await serve(DIST, BASE, "no-store", { compresses: false });
+    browser = await launch(["--process-per-site"]);
   });
   after(async () => {
-    if (--shared.files > 0) return;
-    shared.started = null;
     await browser?.close();
     await site?.stop();
   });
