@@ -1,4 +1,4 @@
-//! The still pictures of a scenario. The build writes them to files, and a page without those files draws them itself.
+//! The still pictures of a scenario. The build draws the embeds' posters, and the page draws the cards.
 
 use super::cards::illustration;
 use super::playback::{Goals, Playback};
@@ -30,6 +30,11 @@ pub enum Kind {
     Thumbnail,
     /// The illustration on the scenario's card: its situation, without the result.
     Teaser,
+}
+
+/// The illustration on a scenario's card, which needs no run. `None` if it is malformed. The size is in logical pixels.
+pub(crate) fn teaser(Compiled { lesson, .. }: &Compiled, lang: Lang, (width, height): (u32, u32)) -> Option<Scene> {
+    illustration(&lesson.id, ScenarioText::new(lang, lesson).question, (f64::from(width), f64::from(height)))
 }
 
 /// A scenario's run at one of the moments that have pictures.
@@ -76,10 +81,7 @@ impl<'a> Still<'a> {
             // The embed's caption names the violated property. The picture itself names the broken rule.
             Kind::Opening => ViewOptions { verdicts_elsewhere: true, ..ViewOptions::sized(EMBED.0, EMBED.1) },
             Kind::Thumbnail => ViewOptions::sized(width * STAGE, height * STAGE),
-            Kind::Teaser => {
-                let lesson = &self.scenario.lesson;
-                return illustration(&lesson.id, ScenarioText::new(lang, lesson).question, (width, height));
-            }
+            Kind::Teaser => return teaser(self.scenario, lang, size),
         };
         // The picture's chips are rows of the lab.
         self.playback.set_lang(lang);

@@ -3,14 +3,14 @@
 use super::arguments::{Arguments, is_absent};
 use crate::drawing::palette::Theme;
 use crate::drawing::svg::to_svg;
-use crate::lab::pictures::{CARD, Kind, Still};
+use crate::lab::pictures::{CARD, Kind, Still, teaser};
 use crate::scenario::library;
 use crate::words::Lang;
 use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
 
 /// A built-in scenario's picture as SVG, as `netsplit pictures` writes it: a thumbnail of its key moment, its card's
-/// illustration, or its opening moment. The call plays the scenario. An unknown argument gives `undefined`.
+/// illustration, or its opening moment. Only the card needs no run. An unknown argument gives `undefined`.
 #[wasm_bindgen(js_name = scenarioPicture)]
 #[allow(unreachable_pub, reason = "wasm-bindgen exports only public functions")]
 pub fn scenario_picture(
@@ -23,7 +23,11 @@ pub fn scenario_picture(
     let theme = chosen(&theme, &[("light", Theme::Light), ("dark", Theme::Dark)])?;
     let lang = READ.lang(&lang, "lang").ok()?;
     let scenario = library::compiled(&READ.text(&id, "id").ok()?)?.ok()?;
-    Some(to_svg(&Still::of(&scenario, kind).ok()?.scene(kind, lang, CARD)?, theme.palette()))
+    let scene = match kind {
+        Kind::Teaser => teaser(&scenario, lang, CARD),
+        _ => Still::of(&scenario, kind).ok()?.scene(kind, lang, CARD),
+    };
+    Some(to_svg(&scene?, theme.palette()))
 }
 
 const READ: Arguments = Arguments { lang: Lang::En };

@@ -10,7 +10,7 @@ import { language } from "../ui/language.ts";
 /** The URLs of the pictures drawn so far. */
 const drawn: Map<string, string> = new Map();
 
-/** An image that stays empty until it comes into view, because drawing it opens the scenario. */
+/** An image that stays empty until it comes into view, because a list may have hundreds. */
 export function drawnPicture(wasm: Wasm, ...which: Parameters<Core["scenarioPicture"]>) {
   const key = [...which, language()].join();
   const draw = (image: Element) => {
