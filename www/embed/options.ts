@@ -30,7 +30,7 @@ export type EmbedOptions = {
   /** The scenario shown on the poster. Without one, the lab loads as soon as it is in view. */
   picture: string | null;
   /** `light`, `dark`, or null for the system theme. */
-  theme: string | null;
+  theme: "light" | "dark" | null;
   /** Names of parameters with invalid values. */
   wrong: string[];
 };
