@@ -187,6 +187,9 @@ macro_rules! released_names {
             type Spot = drawing::layout::Placement;
         }
     };
+    (own) => {
+        aliases! { mod trial = systems::own::maelstrom {} }
+    };
     (systems) => {
         aliases! {
             type Look<'a> = systems::ViewInput;

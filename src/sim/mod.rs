@@ -8,6 +8,8 @@ pub(crate) mod action;
 pub mod choices;
 pub mod clock;
 pub mod disk;
+#[doc(hidden)]
+pub mod fault;
 pub mod fault_counts;
 pub mod history;
 pub mod kernel;

@@ -5,7 +5,7 @@ use netsplit::base::time::{MS, SECOND};
 use netsplit::contract::run::Run;
 use netsplit::contract::verdict::Status::{self, Holds, Unknown, Violated};
 use netsplit::sim::plan::Plan;
-use netsplit::systems::own::trial::{Load, Summary, is_over, write_history};
+use netsplit::systems::own::maelstrom::{Load, Summary, is_over, write_history};
 use serde_json::{Value, json};
 use std::cell::RefCell;
 use std::collections::BTreeMap;

@@ -1,12 +1,13 @@
 //! One run of a test, and its verdict.
 
-use super::faults::{self, Episode};
+use super::faults;
 use super::{Test, Untestable};
 use crate::base::{NodeId, sorted};
 use crate::contract::inspect::{FieldValue, Status, Verdict};
 use crate::contract::program::with_code;
 use crate::contract::run::Run;
 use crate::scenario::Compiled;
+use crate::sim::fault::Episode;
 use crate::sim::plan::Plan;
 use crate::sim::trace::NoTrace;
 use crate::systems;

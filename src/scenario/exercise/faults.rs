@@ -5,7 +5,8 @@ use crate::base::NodeId;
 use crate::base::random::{Purpose, Sequence};
 use crate::base::time::{MS, SECOND};
 use crate::scenario::schema::{FaultKind, RandomFault, Span};
-use crate::sim::plan::{Action, Channel, ChannelPatch, ChannelRule, ClockAct, Cut, Plan, PlannedAction, Selector};
+use crate::sim::fault::{Episode, Fault};
+use crate::sim::plan::{Action, Channel, ChannelPatch, ChannelRule, ClockAct, Plan, Selector};
 
 /// The defaults of a random fault.
 const LASTS_US: (u64, u64) = (500 * MS, 2 * SECOND);
@@ -15,9 +16,6 @@ const CHANCE_PPM: u32 = 300_000;
 const REORDER_US: u64 = 300 * MS;
 /// The greatest number of times that one random fault strikes in a run.
 const EPISODES_MAX: usize = 200;
-
-/// A fault with its repair. Shrinking removes them only together, so that correct code passes the shorter run.
-pub(super) type Episode = Vec<PlannedAction>;
 
 impl FaultKind {
     /// Whether the fault affects each message by chance.
@@ -67,10 +65,9 @@ impl Series {
         let mut at_us = start_us + self.duration_us(self.random.gap, GAP_US) % (end_us - start_us).max(1);
         while at_us < end_us && episodes.len() < EPISODES_MAX {
             let lasts_us = self.duration_us(self.random.lasts, LASTS_US);
-            let (fault, repair) = self.strike(lasts_us);
-            let until_us = if repair.is_empty() { at_us } else { end_us.min(at_us + lasts_us) };
-            let at = |at_us| move |action| PlannedAction { at_us, action };
-            episodes.push(fault.into_iter().map(at(at_us)).chain(repair.into_iter().map(at(until_us))).collect());
+            let fault = self.strike(lasts_us);
+            let until_us = if fault.repair.is_empty() { at_us } else { end_us.min(at_us + lasts_us) };
+            episodes.push(fault.during(at_us, until_us));
             at_us = until_us + self.duration_us(self.random.gap, GAP_US);
         }
         episodes
@@ -82,11 +79,9 @@ impl Series {
         self.draws.range(min_us / MS, max_us / MS).max(1) * MS
     }
 
-    /// The actions that begin the fault, and those that repair it.
-    fn strike(&mut self, lasts_us: u64) -> (Vec<Action>, Vec<Action>) {
+    fn strike(&mut self, lasts_us: u64) -> Fault {
         let node = self.first_victim.take().or_else(|| self.draws.pick(&self.servers).copied()).unwrap_or_default();
-        let crash = |&node: &NodeId| (Action::Crash(node), Action::Restart { node, empty: false });
-        let (fault, repair) = match self.random.fault {
+        match self.random.fault {
             FaultKind::Loss | FaultKind::Duplicate | FaultKind::Reorder => {
                 let ppm = self.random.chance.map_or(CHANCE_PPM, |chance| chance.ppm);
                 let faulty = Channel {
@@ -96,16 +91,18 @@ impl Series {
                     reorder_us_max: REORDER_US,
                     ..Channel::default()
                 };
-                (self.channel(faulty), self.usual.map_or(Action::ResetChannels, |usual| self.channel(usual)))
+                let repair = self.usual.map_or(Action::ResetChannels, |usual| self.channel(usual));
+                Fault { begin: vec![self.channel(faulty)], repair: vec![repair] }
             }
-            FaultKind::Partition => (self.cut(node, self.servers.len() / 2), Action::Heal(Vec::new())),
-            FaultKind::Isolate => (self.cut(node, 1), Action::Heal(Vec::new())),
-            FaultKind::Crash => crash(&node),
-            FaultKind::CrashAll => return self.servers.iter().map(crash).unzip(),
-            FaultKind::Pause => (Action::Pause(node), Action::Resume(node)),
-            FaultKind::ClockJump => return (vec![Action::Clock { node, act: ClockAct::Jump(-(lasts_us as i64)) }], Vec::new()),
-        };
-        (vec![fault], vec![repair])
+            FaultKind::Partition => self.split(node, self.servers.len() / 2),
+            FaultKind::Isolate => self.split(node, 1),
+            FaultKind::Crash => Fault::crash(&[node]),
+            FaultKind::CrashAll => Fault::crash(&self.servers),
+            FaultKind::Pause => Fault::pause(&[node]),
+            FaultKind::ClockJump => {
+                Fault { begin: vec![Action::Clock { node, act: ClockAct::Jump(-(lasts_us as i64)) }], repair: Vec::new() }
+            }
+        }
     }
 
     /// The action that gives the links between servers this fault's part of a channel.
@@ -122,13 +119,12 @@ impl Series {
         Action::Channel(ChannelRule { select, set })
     }
 
-    /// A partition with `size` servers on the side of `node`. Clients and services reach both sides.
-    fn cut(&mut self, node: NodeId, size: usize) -> Action {
+    /// A partition with `size` servers on the side of `node`.
+    fn split(&mut self, node: NodeId, size: usize) -> Fault {
         let mut near: Vec<NodeId> = self.servers.iter().copied().filter(|other| *other != node).collect();
         self.draws.shuffle(&mut near);
         near.truncate(size.saturating_sub(1));
         near.push(node);
-        let links = self.servers.iter().flat_map(|from| self.servers.iter().map(move |to| (*from, *to)));
-        Action::Cut(Cut::Links(links.filter(|(from, to)| near.contains(from) != near.contains(to)).collect()))
+        Fault::split(&self.servers, &near)
     }
 }

@@ -2,6 +2,7 @@
 
 #[allow(unreachable_pub)]
 mod checks;
+mod clients;
 #[allow(private_interfaces, unreachable_pub)] // The traits expose its node and message types, which stay opaque.
 mod core;
 #[doc(hidden)]
@@ -10,21 +11,20 @@ mod excerpt;
 pub(crate) mod facts;
 mod journal;
 mod listing;
+#[cfg(feature = "cli")]
+#[doc(hidden)]
+pub mod maelstrom;
 mod observer;
 mod options;
 mod recording;
 mod requests;
-mod script;
 mod setup;
 mod show;
 mod tolerance;
 mod tree;
-#[cfg(feature = "cli")]
-#[doc(hidden)]
-pub mod trial;
-mod turns;
 
 use self::checks::Checks;
+use self::clients::{operations::Operations, turns};
 use self::core::client::{Client, Timing};
 use self::core::design::{Design, Workload};
 use self::core::message::{Message, Timer};
@@ -36,7 +36,6 @@ use self::core::tape::Playhead;
 use self::core::workload::{Request, Response};
 use self::observer::Observer;
 use self::recording::Recording;
-use self::script::Script;
 use self::tree::Tree;
 use crate::base::NodeId;
 use crate::base::random::Sequence;
@@ -76,7 +75,7 @@ pub struct Own {
     design: Rc<Design>,
     levels: Isolation,
     timing: Timing,
-    script: Rc<RefCell<Script>>,
+    operations: Rc<RefCell<Operations>>,
     code: Rc<str>,
     /// `None` if no engine accepted the code.
     steps: Option<Rc<dyn Steps>>,
@@ -94,7 +93,7 @@ impl Own {
             timing: requests::timing(plan, &design),
             design,
             levels,
-            script: Rc::default(),
+            operations: Rc::default(),
             code,
             steps: None,
             recording: None,
@@ -157,7 +156,7 @@ impl Deployment for Own {
         draws: &mut Sequence,
     ) -> Option<(NodeId, Request)> {
         let own = world.deployment();
-        match own.design.options.like_maelstrom || own.design.workload == Workload::Kafka {
+        match own.design.policy.shares_turns || own.design.workload == Workload::Kafka {
             true => turns::take(world, client, n),
             false => Some((client, own.generate(generator, client, n, draws))),
         }
@@ -206,7 +205,7 @@ impl System for Own {
     }
 
     fn searches_weaker_models(&self) -> bool {
-        !self.design.options.like_maelstrom
+        self.design.policy.judges_all_along
     }
 
     fn meaning(request: &Request, response: Option<&Response>) -> Meaning {
@@ -264,3 +263,6 @@ fn info() -> &'static SystemInfo {
         ..SystemInfo::default()
     })
 }
+
+#[cfg(feature = "cli")]
+released_names!(own);

@@ -17,7 +17,6 @@ pub(super) fn read(design: &Value) -> Result<(Options, Isolation), Refusal> {
     let levels = |value: &Value| Isolation::parse(value.as_str()?).ok();
     let examples = "isolation levels such as read-uncommitted, read-committed or strict-serializable";
     let options = Options {
-        like_maelstrom: optional(design, "clients", "\"maelstrom\"", |value| (value == "maelstrom").then_some(()))?.is_some(),
         has_exponential_delays: optional(design, "delays", "\"exponential\"", |value| (value == "exponential").then_some(()))?
             .is_some(),
         availability_ppm: optional(design, "availability", "a number from 0 to 1", share)?

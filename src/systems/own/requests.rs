@@ -55,7 +55,7 @@ pub(super) fn timing(plan: &Plan, design: &Design) -> Timing {
     let last_us = plan.faults.iter().map(|fault| fault.at_us).chain(requests).chain(generated).max().unwrap_or(0);
     let settled_us = last_us.saturating_add(timing.quiet_us);
     let final_reads_us = match design.workload {
-        _ if design.options.like_maelstrom => settled_us,
+        _ if design.policy.knows_all_faults => settled_us,
         Workload::Kafka => settled_us.saturating_add(LAST_REPLY_US),
         _ => settled_us.saturating_add(LAST_REPLY_US).min(FINAL_READS_US_MAX),
     };
@@ -153,7 +153,7 @@ pub(super) fn generate(own: &Own, generator: &Generator, client: NodeId, n: u32,
     let key = draws.range(0, generator.keys.saturating_sub(1).into()) as u32;
     let target = NodeId(draws.range(0, u64::from(design.servers) - 1) as u16);
     let op = match workload.has_transactions() {
-        true => own.script.borrow_mut().op(design, design.turn_number(client, n)),
+        true => own.operations.borrow_mut().op(design, design.turn_number(client, n)),
         false => op(workload, verb, key, recent as i64, value as i64),
     };
     Request { op, target: Some(target) }

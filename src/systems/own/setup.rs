@@ -1,6 +1,7 @@
 //! Reads and validates a plan's design.
 
 use super::core::design::{Design, ServiceKind, Topology, Workload};
+use super::core::policy::Policy;
 use super::{driver, options};
 use crate::contract::program::{RECORDING, design_of, is_recording};
 use crate::contract::validate::OpenError;
@@ -41,12 +42,20 @@ pub(super) fn read(plan: &Plan) -> Result<(Design, Isolation, String), OpenError
     let services = json.get("services").map_or(Ok(Vec::new()), services)?;
     let (options, levels) =
         options::read(&json).map_err(|(key, takes)| error(key, "invalid value", &format!("write {takes}")))?;
-    let servers = servers(plan, services.len() as u16)?;
+    let (servers, policy) = (servers(plan, services.len() as u16)?, policy(&json)?);
     Ok((
-        Design { workload, services, topology, servers, clients: plan.cluster.clients, seed: plan.seed, options },
+        Design { workload, services, topology, servers, clients: plan.cluster.clients, seed: plan.seed, options, policy },
         levels,
         code.to_owned(),
     ))
+}
+
+fn policy(design: &Value) -> Result<Policy, OpenError> {
+    match design.get("clients") {
+        None => Ok(Policy::PAGE),
+        Some(name) if name == "maelstrom" => Ok(Policy::MAELSTROM),
+        Some(_) => Err(error("clients", "invalid value", "write \"maelstrom\"")),
+    }
 }
 
 fn services(list: &Value) -> Result<Vec<ServiceKind>, OpenError> {

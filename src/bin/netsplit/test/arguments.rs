@@ -6,7 +6,7 @@ use clap::builder::{PossibleValuesParser, TypedValueParser};
 use clap::{Arg, ArgAction, ValueEnum, value_parser};
 use netsplit::scenario::Diagnostic;
 use netsplit::systems::own::driver::SERVERS_MAX;
-use netsplit::systems::own::trial::{TOPOLOGIES, WORKLOADS};
+use netsplit::systems::own::maelstrom::{TOPOLOGIES, WORKLOADS};
 use std::ffi::OsString;
 use std::path::PathBuf;
 

@@ -15,7 +15,7 @@ use netsplit::base::NodeId;
 use netsplit::contract::verdict::Status;
 use netsplit::scenario::Diagnostic;
 use netsplit::systems::own::driver::{Command, Driver, LINE_BYTES_MAX, Problem, ProblemKind};
-use netsplit::systems::own::trial::is_over;
+use netsplit::systems::own::maelstrom::is_over;
 use std::io::{self, Write};
 use std::time::{Duration, Instant};
 

@@ -5,7 +5,7 @@ use super::nemesis;
 use netsplit::base::NodeId;
 use netsplit::scenario::Diagnostic;
 use netsplit::sim::plan::{Channel, ChannelPatch, ChannelRule, Cluster, Network, Plan, Selector};
-use netsplit::systems::own::trial::Load;
+use netsplit::systems::own::maelstrom::Load;
 use serde_json::json;
 
 pub(super) const SERVICES: [&str; 4] = ["lin-kv", "seq-kv", "lww-kv", "lin-tso"];

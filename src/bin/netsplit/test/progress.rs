@@ -3,7 +3,7 @@
 use super::Arguments;
 use crate::cli::output::counted;
 use netsplit::systems::own::driver::Driver;
-use netsplit::systems::own::trial::final_reads_us;
+use netsplit::systems::own::maelstrom::final_reads_us;
 use std::io::{self, IsTerminal, Write};
 
 const SECOND: u64 = 1_000_000;

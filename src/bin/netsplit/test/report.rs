@@ -3,7 +3,7 @@
 use crate::cli::output::{counted, json_line, one_line};
 use netsplit::contract::run::Run;
 use netsplit::contract::verdict::Status;
-use netsplit::systems::own::trial::{Check, Exchange, Operations, Summary};
+use netsplit::systems::own::maelstrom::{Check, Exchange, Operations, Summary};
 use serde_json::json;
 use std::io::{self, Write};
 use std::path::Path;

@@ -15,7 +15,7 @@ use netsplit::lab::playback::{Goals, Playback};
 use netsplit::share::saved::SavedRun;
 use netsplit::sim::plan::Plan;
 use netsplit::systems::own::driver::Driver;
-use netsplit::systems::own::trial::write_history;
+use netsplit::systems::own::maelstrom::write_history;
 use netsplit::timeline::Session;
 use netsplit::view::history::Judged;
 use netsplit::words::Lang;

@@ -113,7 +113,7 @@ impl Convergence {
             return;
         }
         let timing = world.deployment().timing;
-        let is_only_round = world.deployment().design.options.like_maelstrom;
+        let is_only_round = world.deployment().design.policy.knows_all_faults;
         let due_us = if is_only_round { start_us } else { start_us - timing.quiet_us };
         let could_answer = quiet.client_loss_us < start_us && hop_us(world) <= timing.timeout_us / HOPS_PER_READ;
         let finding = round.wrong_result(due_us).or_else(|| round.disagreement().filter(|_| self.changed_us <= due_us));

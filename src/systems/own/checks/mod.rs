@@ -6,11 +6,11 @@ pub(super) mod calls;
 mod convergence;
 mod election;
 mod final_reads;
+pub(super) mod history;
 mod lock;
 pub(super) mod notes;
 mod quiet;
 mod replies;
-pub(super) mod whole;
 
 pub(crate) use final_reads::Missing;
 
@@ -28,7 +28,7 @@ use crate::contract::inspect::{Field, FieldKind, Verdict, field, int};
 use crate::contract::verdict::Status;
 use crate::contract::violation::properties;
 use crate::sim::trace::{Event, EventKind};
-use crate::sim::{World, history};
+use crate::sim::{self, World};
 
 properties! {
     "own";
@@ -55,7 +55,7 @@ pub(super) const FIELDS: [(&str, FieldKind); 3] = [
     ("own.field.succeeded", FieldKind::Int),
 ];
 
-pub(super) type Operation = history::Operation<Request, Response>;
+pub(super) type Operation = sim::history::Operation<Request, Response>;
 
 fn properties_of(world: &World<Own>) -> impl Iterator<Item = PropertyId> {
     use PropertyId::*;
@@ -143,7 +143,7 @@ pub(crate) struct Checks {
     pub(super) convergence: convergence::Convergence,
     election: election::Election,
     lock: lock::Lock,
-    whole: whole::Whole,
+    history: history::HistoryCheck,
 }
 
 impl Checks {
@@ -170,7 +170,7 @@ impl Checks {
             PropertyId::ValuesSpread | PropertyId::CounterTotal => self.convergence.open(world),
             PropertyId::LeaderElected => self.election.open(),
             PropertyId::RequestsSucceed => self.replies.open(),
-            PropertyId::EnoughSucceed => whole::availability_open(world),
+            PropertyId::EnoughSucceed => history::availability_open(world),
             _ => None,
         }
     }
@@ -189,7 +189,7 @@ impl Checker<Own> for Checks {
         if let Some((_, note)) = world.violations().first() {
             step.fail(PropertyId::CodeRuns, *note, &[], event.node().as_slice());
         }
-        if !world.deployment().design.options.like_maelstrom {
+        if !world.deployment().design.policy.knows_all_faults {
             self.quiet.step(event, world);
         }
         if self.malformed.is_none() {
@@ -206,7 +206,7 @@ impl Checker<Own> for Checks {
             self.lock.returned(step, operation, response);
         }
         if self.returns < history.returns().len() || event.kind == EventKind::Missed {
-            self.whole.step(step, &self.quiet);
+            self.history.step(step, &self.quiet);
         }
         self.returns = history.returns().len();
         match world.deployment().design.workload {
@@ -220,7 +220,7 @@ impl Checker<Own> for Checks {
         let verdict = |property: PropertyId| {
             let verdict = TABLE[property as usize].verdict(self.violations.of(property), self.events_seen.unchecked(world));
             if matches!(property, PropertyId::KafkaLogs | PropertyId::TxnIsolation) && verdict.status == Status::Holds {
-                let (note, passes) = self.whole.assessment(world);
+                let (note, passes) = self.history.assessment(world);
                 return Verdict { note, status: if passes { Status::Holds } else { Status::Unknown }, ..verdict };
             }
             verdict.open_because(self.open(property, world))

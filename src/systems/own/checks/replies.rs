@@ -35,12 +35,12 @@ encode_fields!(Replies {
 
 impl Replies {
     pub(super) fn returned(&mut self, step: &mut Step<'_>, operation: &Operation, response: Option<&Response>) {
-        let (op, like_maelstrom) = (&operation.request.op, step.world.deployment().design.options.like_maelstrom);
-        if matches!(op, Op::Cas { .. }) && like_maelstrom {
+        let (op, demands_updates) = (&operation.request.op, step.world.deployment().design.policy.demands_updates);
+        if matches!(op, Op::Cas { .. }) && demands_updates {
             *self.comparisons.get_or_insert(false) |= response.is_some();
         }
         // A test that is too short for any update proves nothing.
-        self.updates = self.updates.or(like_maelstrom.then_some(false));
+        self.updates = self.updates.or(demands_updates.then_some(false));
         let kind = match op {
             Op::Release => &mut self.releases,
             Op::Commit(_) => &mut self.commits,

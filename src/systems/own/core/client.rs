@@ -8,6 +8,7 @@ use super::kafka::Consumer;
 use super::message::{Message, Timer};
 use super::node::Node;
 use super::notes;
+use super::policy::Policy;
 use super::workload::{Flaw, Op, Response};
 use crate::base::time::{MS, SECOND};
 use crate::base::{LocalTime, NodeId, Note, OpId, encode_fields};
@@ -51,7 +52,7 @@ encode_fields!(Pending { msg_id, id, op, server, deadline_us });
 pub struct Client {
     timing: Timing,
     servers: u16,
-    like_maelstrom: bool,
+    policy: Policy,
     pub(crate) own_server: NodeId,
     pub(crate) consumer: Consumer,
     /// The operation for final reads, if this client makes them.
@@ -64,7 +65,7 @@ pub struct Client {
     flaw: Option<(Flaw, Message)>,
 }
 
-encode_fields!(Client { pending, final_results, consumer; skip like_maelstrom, timing, servers, own_server, final_read, flaw });
+encode_fields!(Client { pending, final_results, consumer; skip policy, timing, servers, own_server, final_read, flaw });
 
 impl Client {
     pub(crate) fn new(node: NodeId, design: &Design, timing: Timing) -> Client {
@@ -73,7 +74,7 @@ impl Client {
             timing,
             servers: design.servers,
             own_server: NodeId(number % design.servers),
-            like_maelstrom: design.options.like_maelstrom,
+            policy: design.policy,
             consumer: Consumer::default(),
             final_read: final_read(design.workload).filter(|_| number == 0),
             pending: Vec::new(),
@@ -151,7 +152,7 @@ impl Client {
         let body = message.body();
         let Some(msg_id) = body["in_reply_to"].as_u64() else {
             let is_awaited = self.pending.iter().any(|pending| pending.op.is_answered_by(message.type_name()));
-            return if self.like_maelstrom && !is_awaited { Ok(()) } else { Err(Flaw::NoReply) };
+            return if self.policy.ignores_stray_messages && !is_awaited { Ok(()) } else { Err(Flaw::NoReply) };
         };
         let Some(at) = self.pending.iter().position(|pending| pending.msg_id == msg_id) else { return Ok(()) };
         let outcome = self.pending[at].op.outcome(message, &body);
@@ -170,7 +171,7 @@ impl Client {
         if let Outcome::Ok(response) = outcome {
             self.final_results.push((server, response));
         }
-        if !self.is_reading_finally() && !self.like_maelstrom {
+        if !self.is_reading_finally() && !self.policy.knows_all_faults {
             arm(Timer::FinalReads, self.timing.quiet_us / 2, out);
         }
     }

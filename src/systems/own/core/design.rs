@@ -1,6 +1,7 @@
 //! The nodes of a run and their addresses: the servers that run the code, then the services, then the clients.
 
 use super::options::Options;
+use super::policy::Policy;
 use crate::base::NodeId;
 
 /// Declares an enum whose variants have names in a design.
@@ -82,6 +83,7 @@ pub struct Design {
     pub clients: u16,
     pub seed: u64,
     pub options: Options,
+    pub policy: Policy,
 }
 
 impl Design {

@@ -9,6 +9,7 @@ pub mod message;
 pub mod node;
 pub mod notes;
 pub mod options;
+pub mod policy;
 pub mod raw;
 pub mod server;
 pub mod server_notes;

@@ -6,8 +6,6 @@ pub const ALL_PPM: u32 = 1_000_000;
 /// The options of a workload.
 #[derive(Clone, Copy, Debug)]
 pub struct Options {
-    /// Whether clients and services act as Maelstrom's do, and not as suits a picture.
-    pub like_maelstrom: bool,
     pub has_exponential_delays: bool,
     /// The share of operations that must succeed, parts per million.
     pub availability_ppm: Option<u32>,

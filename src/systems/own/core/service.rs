@@ -1,11 +1,10 @@
 //! Maelstrom's services: three key-value stores and a timestamp oracle. Each is one node.
-//!
-//! In the page, a service saves a change before it replies. Among Maelstrom's clients no fault strikes it, so it needs no disk.
 
 use super::design::{Design, ServiceKind};
 use super::message::{Message, Record};
 use super::node::Node;
 use super::notes;
+use super::policy::Policy;
 use super::raw::{Members, parts};
 use super::server::saved;
 use super::table::{Table, canonical};
@@ -21,8 +20,6 @@ use std::rc::Rc;
 const STATES_KEPT: usize = 32;
 /// The number of replicas that `lww-kv` imitates.
 const REPLICAS: u64 = 3;
-/// The greatest size of a service's data as JSON, bytes: on a disk, and without one.
-const DATA_BYTES_MAX: [usize; 2] = [64 << 10, 64 << 20];
 
 /// An error's code and text. Some programs match the texts of 20 and 22.
 type Error = (i64, String);
@@ -34,7 +31,7 @@ type Json = Rc<str>;
 pub struct Service {
     kind: ServiceKind,
     seed: u64,
-    like_maelstrom: bool,
+    policy: Policy,
     requests: u64,
     values: Table<Json>,
     /// The size of all keys and values.
@@ -59,7 +56,7 @@ impl Service {
         Service {
             kind,
             seed: design.seed,
-            like_maelstrom: design.options.like_maelstrom,
+            policy: design.policy,
             requests: 0,
             values: Table::default(),
             bytes: 0,
@@ -107,7 +104,9 @@ impl Service {
             (false, _) => Err((code::UNSUPPORTED, "this service takes read, write and cas".into())),
         };
         self.requests += 1;
-        let Some(id) = request.get("msg_id").or((self.like_maelstrom && result_is_expected(name)).then_some("null")) else {
+        let Some(id) =
+            request.get("msg_id").or((self.policy.services_always_reply && result_is_expected(name)).then_some("null"))
+        else {
             return;
         };
         let reply = match result {
@@ -151,7 +150,7 @@ impl Service {
 
     fn store(&mut self, key: Json, value: &str, out: &mut Effects<Node>) -> Result<(), Error> {
         let bytes = self.values.get(&key).map_or(self.bytes + key.len(), |old| self.bytes - old.len()) + value.len();
-        let bytes_max = DATA_BYTES_MAX[usize::from(self.like_maelstrom)];
+        let bytes_max = self.policy.service_bytes_max;
         if bytes > bytes_max {
             return Err((code::UNAVAILABLE, format!("a service holds at most {} KB", bytes_max >> 10)));
         }
@@ -159,7 +158,7 @@ impl Service {
         self.replaced.push_front((key.clone(), self.values.insert(key, value.into())));
         self.replaced.truncate(STATES_KEPT - 1);
         self.lags.iter_mut().for_each(|lag| *lag = (*lag + 1).min(STATES_KEPT - 1));
-        self.last_write = (!self.like_maelstrom).then(|| out.persist(self.record()));
+        self.last_write = self.policy.services_save.then(|| out.persist(self.record()));
         Ok(())
     }
 

@@ -1,15 +1,14 @@
 //! Runs a plan whose servers are external programs, and records it. The caller owns the processes and the clock.
 
-mod log;
 mod problem;
 mod protocol;
 
 pub use problem::{Problem, ProblemKind, TooLarge};
 
-use self::log::Log;
 use self::protocol::{Envelope, Protocol};
 use super::core::message::Timer;
 use super::core::tape::{Output, Playhead};
+use super::recording::log::Log;
 use super::recording::{self, Recording, TAPE_BYTES_MAX};
 use super::{Own, setup};
 use crate::base::time::SECOND;

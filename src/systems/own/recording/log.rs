@@ -1,6 +1,6 @@
 //! The part of the programs' standard error that a recording keeps.
 
-use super::super::recording::{LOG_BYTES_MAX, Logged, size};
+use super::{LOG_BYTES_MAX, Logged, size};
 use crate::base::NodeId;
 
 /// The characters that are kept of a line.
@@ -9,19 +9,19 @@ const LINE_MAX: usize = 1_000;
 const CUT: &str = "[…]";
 
 /// The first lines of each server, in equal shares.
-pub(super) struct Log {
+pub(crate) struct Log {
     /// Packed [`Logged`] lines.
-    pub(super) bytes: Vec<u8>,
+    pub(crate) bytes: Vec<u8>,
     /// The bytes left for each server; `None` once its log is full.
     room: Vec<Option<usize>>,
 }
 
 impl Log {
-    pub(super) fn new(servers: usize) -> Log {
+    pub(crate) fn new(servers: usize) -> Log {
         Log { bytes: Vec::new(), room: vec![Some(LOG_BYTES_MAX / servers - size(CUT)); servers] }
     }
 
-    pub(super) fn push(&mut self, node: NodeId, at_us: u64, line: &str) {
+    pub(crate) fn push(&mut self, node: NodeId, at_us: u64, line: &str) {
         let Some(room @ Some(_)) = self.room.get_mut(node.index()) else { return };
         let shortened = line.char_indices().nth(LINE_MAX).map(|(end, _)| [&line[..end], CUT].concat());
         let line = shortened.as_deref().unwrap_or(line);

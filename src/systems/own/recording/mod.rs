@@ -3,6 +3,8 @@
 //! The text is `END.LOG.TAPE.TAPE….CHECKSUM`, with the end in microseconds and a tape for each server. The log and the tapes are
 //! base64(deflate(postcard)). The checksum also covers the plan, because the recorded replies fit no other run.
 
+pub(super) mod log;
+
 use super::core::answer::LogLine;
 use super::core::design::Design;
 use super::core::tape::{Output, Tape};
@@ -22,7 +24,7 @@ use std::rc::Rc;
 /// The greatest [`size`] of all messages together.
 pub(super) const TAPE_BYTES_MAX: usize = 64 << 20;
 /// The greatest [`size`] of all log lines together.
-pub(super) const LOG_BYTES_MAX: usize = 16 << 20;
+const LOG_BYTES_MAX: usize = 16 << 20;
 /// The fastest level of deflate.
 const COMPRESSION: u8 = 1;
 

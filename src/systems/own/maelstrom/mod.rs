@@ -12,10 +12,11 @@ pub use latency::Latencies;
 pub use load::Load;
 pub use summary::{Check, Messages, Operations, Summary};
 
+use super::Own;
+use super::clients::turns;
 use super::core::client::final_read;
 use super::core::design::{Topology, Workload};
 use super::core::workload::{Op, Response};
-use super::{Own, turns};
 use crate::base::{EventId, NodeId};
 use crate::contract::run::Run;
 use crate::contract::system::CheckedWorld;
@@ -30,7 +31,7 @@ pub fn is_over(run: &dyn Run) -> bool {
     CheckedWorld::<Own>::of(run).is_none_or(|run| {
         let has_read =
             final_read(run.world().deployment().design.workload).is_none() || run.checks().checks.convergence.has_ended;
-        has_read && super::checks::whole::is_complete(run.world())
+        has_read && super::checks::history::is_complete(run.world())
     })
 }
 

@@ -79,7 +79,7 @@ impl Load {
         Ok(())
     }
 
-    /// The script chooses the verbs and the keys, so only the times matter.
+    /// The clients draw the verbs and the keys, so only the times matter.
     fn generator(&self, workload: Workload, clients: u16) -> Generator {
         let end_us = self.start_us + self.time_limit_us;
         let every_us = (f64::from(clients) * 1e6 / self.rate).clamp(2.0, 1e12) as u64;

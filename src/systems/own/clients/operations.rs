@@ -1,17 +1,17 @@
 //! The operations of a workload in Maelstrom's proportions. They depend only on the seed, so all branches of a run share them.
 
-use super::core::design::{Design, Workload};
-use super::core::txn::TxnStep;
-use super::core::workload::Op;
 use crate::base::random::{Purpose, Sequence};
 use crate::contract::keys;
+use crate::systems::own::core::design::{Design, Workload};
+use crate::systems::own::core::txn::TxnStep;
+use crate::systems::own::core::workload::Op;
 
 /// The number of operations after which `lin-kv` takes a new key. It bounds the judge's search.
 const OPERATIONS_PER_KEY: usize = 50;
 
 /// The operations that have been drawn so far.
 #[derive(Debug, Default)]
-pub(super) struct Script {
+pub(crate) struct Operations {
     ops: Vec<Op>,
     /// The keys in use, each with the number of its writes.
     keys: Vec<(u32, u32)>,
@@ -19,9 +19,9 @@ pub(super) struct Script {
     elements: i64,
 }
 
-impl Script {
+impl Operations {
     /// The operation with this number among those of all clients.
-    pub(super) fn op(&mut self, design: &Design, number: usize) -> Op {
+    pub(crate) fn op(&mut self, design: &Design, number: usize) -> Op {
         self.keys.extend((self.keys.len() as u32..design.options.key_count).map(|key| (key, 0)));
         while self.ops.len() <= number {
             let op = self.draw(design, &mut Sequence::new(design.seed, Purpose::Workload, !(self.ops.len() as u64)));

@@ -17,14 +17,14 @@ const SHORT: usize = 64;
 const BUDGETS: [Budget; 2] = [Budget { steps: 100_000_000 }, Budget { steps: 2_000_000 }];
 
 #[derive(Clone, Default)]
-pub(super) struct Whole {
+pub(super) struct HistoryCheck {
     /// The number of outcomes at the last assessment.
     judged: usize,
     /// The sentence of that assessment, and whether it is a pass.
     assessment: Option<(Note, bool)>,
 }
 
-impl Whole {
+impl HistoryCheck {
     /// Follows an outcome or an unused turn. A real program is judged only at the end, because its clock does not wait.
     pub(super) fn step(&mut self, step: &mut Step<'_>, quiet: &Quiet) {
         let (design, outcomes) = (&step.world.deployment().design, step.world.history().returns().len());
@@ -41,7 +41,7 @@ impl Whole {
         }
         if is_complete(step.world) {
             self.judge(step, quiet, property, BUDGETS[0]);
-        } else if !design.options.like_maelstrom && (outcomes <= SHORT || outcomes >= 2 * self.judged) {
+        } else if design.policy.judges_all_along && (outcomes <= SHORT || outcomes >= 2 * self.judged) {
             self.judge(step, quiet, property, BUDGETS[1]);
         }
     }

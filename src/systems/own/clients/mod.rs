@@ -1,0 +1,4 @@
+//! The generated requests of clients that send one at a time: which operations they draw, and when it is their turn.
+
+pub(super) mod operations;
+pub(super) mod turns;

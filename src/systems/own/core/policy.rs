@@ -1,0 +1,48 @@
+//! The behavior of clients and services, which a design chooses as a whole.
+
+/// The ways in which an exercise differs from a test of a real program.
+#[derive(Clone, Copy, Debug)]
+pub struct Policy {
+    /// A client waits for each reply, and meanwhile passes its turns on.
+    pub shares_turns: bool,
+    /// A message that is not meant as a reply is no flaw.
+    pub ignores_stray_messages: bool,
+    /// The plan has all faults, so one round of final reads decides, and no check has to watch for quiet times.
+    pub knows_all_faults: bool,
+    /// The run is short, and a reader watches it, so expensive checks run all along and not just at its end.
+    pub judges_all_along: bool,
+    /// A run does not pass without an acknowledged update, or if no `cas` had a result.
+    pub demands_updates: bool,
+    /// Faults can strike a service, so it saves a change before it replies.
+    pub services_save: bool,
+    /// A service also replies to a request without a `msg_id`.
+    pub services_always_reply: bool,
+    /// The greatest size of a service's data as JSON, bytes.
+    pub service_bytes_max: usize,
+}
+
+impl Policy {
+    /// The policy that suits a picture, in which the reader may add faults.
+    pub const PAGE: Policy = Policy {
+        shares_turns: false,
+        ignores_stray_messages: false,
+        knows_all_faults: false,
+        judges_all_along: true,
+        demands_updates: false,
+        services_save: true,
+        services_always_reply: false,
+        service_bytes_max: 64 << 10,
+    };
+
+    /// The policy that programs written for Maelstrom expect.
+    pub const MAELSTROM: Policy = Policy {
+        shares_turns: true,
+        ignores_stray_messages: true,
+        knows_all_faults: true,
+        judges_all_along: false,
+        demands_updates: true,
+        services_save: false,
+        services_always_reply: true,
+        service_bytes_max: 64 << 20,
+    };
+}
