@@ -88,6 +88,8 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("pattern.caveat.bus", "But the rule is on the bus {name}, and the entry goes to {other}."),
     ("pattern.caveat.disabled", "The rule is disabled, so it delivers nothing."),
     ("pattern.caveat.condition", "The rule exists only if the condition {name} is true."),
+    ("pattern.caveat.assumed", "This assumes that {name} is \"{value}\" at deployment."),
+    ("pattern.caveat.own-field", "This assumes that the bus sets the field {field} to the value of {name}."),
     ("pattern.caveat.default", "This assumes the default {value} of the parameter {name}."),
     (
         "pattern.typo.no-break-space",

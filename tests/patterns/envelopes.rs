@@ -133,7 +133,7 @@ fn intrinsic_functions_are_evaluated_or_named() {
         {"detail": {"n": [{"Ref": "One"}]}} | false | needs a string
         {"source": [{"Ref": "Bucket"}, "shop"]} | true | accepts
         {"source": [{"Ref": "Bucket"}], "detail": {"n": [2]}} | false | detail.n
-        {"source": [{"Ref": "Stored"}]} | unresolved | Ref Stored
+        {"source": [{"Ref": "Stored"}]} | true | Stored is "shop"
         {"source": [{"anything-but": {"Fn::Sub": "${AWS::Region}"}}]} | unresolved | AWS::Region
         {"source": ["{{resolve:ssm:a}}"]} | unresolved | resolve:ssm
         {"detail": {"Fn::If": ["Live", "a", "b"]}} | unresolved | Fn::If
@@ -179,4 +179,28 @@ fn limits_hold_inside_envelopes() {
 #[test]
 fn a_bare_pattern_matches_a_field_that_is_named_like_a_function() {
     expect(r#"{"detail": {"Fn::Sub": ["x"]}}"#, r#"{"detail": {"Fn::Sub": "x"}}"#, "true", "detail.Fn::Sub");
+}
+
+#[test]
+fn a_match_names_the_values_that_it_assumes_for_placeholders() {
+    let event =
+        r#"{"account": "12", "source": "shop", "resources": ["x", "arn:s3:eu:12:logs/a"], "detail": {"to": [{"id": "34"}]}}"#;
+    let rule = |pattern| {
+        format!(r#"{{"Resources": {{"A": {{"Type": "AWS::Events::Rule", "Properties": {{"EventPattern": {pattern}}}}}}}}}"#)
+    };
+    let own = r#"{"account": [{"Ref": "AWS::AccountId"}], "source": ["shop"]}"#;
+    for (pattern, expected, says) in [
+        (own, "true", r#"AWS::AccountId is "12""#),
+        (r#"{"account": [{"Ref": "AWS::AccountId"}], "source": ["bank"]}"#, "false", "source"),
+        (r#"{"account": {"Ref": "Accounts"}}"#, "true", r#"Accounts is "12""#),
+        (r#"{"resources": [{"prefix": {"Fn::Sub": "arn:s3:${Region}:12:${Bucket}/"}}]}"#, "true", r#"Bucket is "logs""#),
+        (r#"{"resources": [{"wildcard": {"Fn::Sub": "arn:*:eu:${Id}:*"}}]}"#, "true", r#"Id is "12""#),
+        (r#"{"$or": [{"a": [1]}, {"detail": {"to": {"id": [{"Fn::GetAtt": "Q.Id"}]}}}]}"#, "true", r#"Q.Id is "34""#),
+        (r#"{"account": [{"Ref": "A"}], "source": [{"Fn::Sub": "${A}"}]}"#, "unresolved", "Ref A"),
+        (r#"{"source": [{"Fn::If": ["Live", "a", "b"]}]}"#, "unresolved", "Fn::If"),
+    ] {
+        expect(&rule(pattern), event, expected, says);
+    }
+    assert!(!test(&rule(r#"{"source": [{"Ref": "Needed"}, {"Ref": "Spare"}]}"#), event).text.contains("Spare is"));
+    expect(&rule(own), r#"{"Source": "shop", "DetailType": "Sold", "Detail": "{}"}"#, "true", "sets the field account");
 }

@@ -45,6 +45,11 @@ impl Bounds {
         Ok(Bounds { written, narrow, wide })
     }
 
+    /// The pattern as written, if it has placeholders.
+    pub(super) fn template(&self) -> Option<&Value> {
+        self.wide.as_ref().map(|_| &self.written)
+    }
+
     /// The pattern's text, if all its values are known.
     pub(super) fn json(&self) -> Option<String> {
         self.wide.is_none().then(|| self.written.to_string())

@@ -1,5 +1,6 @@
 //! Opens the envelopes in which AWS's tools keep patterns and events, and tests each rule against each event.
 
+mod assumptions;
 mod bounds;
 mod events;
 mod functions;
@@ -86,9 +87,15 @@ impl Report {
             return Err(Refused::Event(Refusal::new(Cause::TooManyPairs, "")));
         }
         for event in events {
-            let outcome = bounds.decide(event, steps_left);
+            let (mut outcome, mut caveats) = (bounds.decide(event, steps_left), rule.caveats.clone());
+            if let Err(Refused::Pattern(refusal) | Refused::Event(refusal)) = &outcome
+                && matches!(refusal.cause, Cause::Unresolved | Cause::UnsetField)
+                && let Some((decision, assumed)) = assumptions::for_match(bounds, event, steps_left)
+            {
+                outcome = Ok(decision);
+                caveats.extend(assumed);
+            }
             let matches = outcome.as_ref().is_ok_and(|decision| decision.matches);
-            let mut caveats = rule.caveats.clone();
             if !(matches && rule.place.is_empty() && event.place.is_empty()) {
                 caveats.extend(event.closed_by(pattern).map(|key| Remark::new("caveat.closed", &[("field", key)])));
             }
