@@ -136,3 +136,19 @@ fn a_run_that_outgrows_the_memory_says_how_far_it_got() {
     let (_, refusal) = sh("ulimit -d 16000; netsplit run raft/leader-crash --steps --until 100000s", 2);
     assert!(refusal.contains("outgrows the available memory") && !refusal.contains(" 0.000 s"), "{refusal}");
 }
+
+#[test]
+#[cfg(target_os = "linux")]
+fn under_a_memory_limit_a_history_of_lists_passes_or_is_refused() {
+    let op = r#"function op(f, a, b) { print "{:process 0 :type :invoke :f :" f " :value " a "}\n{:process 0 :type :ok :f :" f " :value " b "}" }"#;
+    let lists = r#"for (i = 0; i < n; i++) { k = int(i / 50); l[k] = l[k] " " i; a = "[[:append " k " " i "] [:r " k; op("txn", a " nil]]", a " [" l[k] "]]]") }"#;
+    let polls = r#"for (k = 0; k < n; k++) { op("send", "[[:send " k " 1]]", "[[:send " k " [0 1]]]"); all = all " " k }
+        all = "[" all "] :seek-to-beginning? true"; op("assign", all, all)
+        for (k = 0; k < n; k++) op("poll", "[[:poll]]", "[[:poll {" k " [[0 1]]}]]")"#;
+    for program in [lists, polls] {
+        let check =
+            format!("awk -v n=$n '{op} BEGIN {{ {program} }}' | (ulimit -d 16000; netsplit check - >/dev/null; printf $?)");
+        let statuses = sh(&format!("for n in 2000 4000 6000 8000 11000 16000 30000; do {check}; done"), 0).0;
+        assert!(statuses.starts_with('0') && statuses.ends_with('2') && statuses.len() == 7, "{statuses}");
+    }
+}

@@ -19,7 +19,9 @@ pub(crate) fn kafka(history: &History) -> Assessment {
     } else if !steps.clone().all(|step| step.call.is_kafka()) {
         return Assessment::unknown(MODEL, &notes::NOT_KAFKA);
     }
-    let (mut polled, mut unpolled) = (0, 0);
+    let is_final = |step: &Step<'_>| matches!(step.call, Call::Poll(batch) if batch.is_final);
+    let last_final_poll = steps.clone().filter(is_final).map(|step| step.operation.invoked).max();
+    let (mut polled, mut unpolled, mut unseen) = (0, 0, 0);
     for steps in entry::split(steps, |step| step.key) {
         let log = Log::new(&steps);
         if let Err(anomaly) = log.check() {
@@ -27,9 +29,15 @@ pub(crate) fn kafka(history: &History) -> Assessment {
         }
         polled += log.polled.len();
         unpolled += log.unpolled().count();
+        unseen += log.unpolled().filter(|(send, _)| Some(send.operation.returned) < last_final_poll).count();
     }
     match (polled, unpolled) {
         (0, _) => Assessment::unknown(MODEL, &notes::NOTHING_POLLED),
+        _ if unseen > 0 => Assessment {
+            model: MODEL,
+            judgment: None,
+            statement: Statement { n: unseen as i64, ..Statement::new(&notes::UNSEEN) },
+        },
         (_, 0) => Assessment::passes(MODEL, Statement::new(&notes::LOGS_AGREE)),
         (_, n) => Assessment::passes(MODEL, Statement { n: n as i64, ..Statement::new(&notes::UNPOLLED) }),
     }
@@ -170,6 +178,8 @@ impl<'a> Log<'a> {
         let polls = self.claims.iter().filter(|claim| claim.step.batch().is_some());
         let highest = polls.clone().next_back().map(|claim| claim.offset);
         let end = self.steps.iter().rfind(|step| step.batch().is_some_and(|batch| batch.is_final && batch.messages.is_empty()));
+        // An empty poll is not the end if a later one returns more.
+        let end = end.filter(|end| polls.clone().all(|claim| claim.step.index < end.index));
         for (send, (message, offset)) in self.unpolled() {
             if let Some(offset) = offset.filter(|_| offset < highest)
                 && let Some(next) = polls.clone().find(|claim| claim.offset > offset)

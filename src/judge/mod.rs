@@ -36,7 +36,7 @@ pub(crate) use assessment::{Assessment, Statement, obstacle};
 pub(crate) use eventual::{Convergence, converges};
 pub use history::{Batch, Call, DataType, History, Labels, Operation, Outcome, Value};
 pub use isolation::Isolation;
-pub(crate) use isolation::isolated;
+pub(crate) use isolation::{by_weak_level, isolated};
 pub use judgment::{Budget, Evidence, Judgment, Model, Reason};
 pub(crate) use kafka::kafka;
 #[doc(hidden)]

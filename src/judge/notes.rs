@@ -45,6 +45,8 @@ crate::base::note_kinds! {
     LOGS_AGREE = "judge.kafka.agree", [];
     /// The logs pass as far as they were polled.
     UNPOLLED = "judge.kafka.unpolled", ["n": Signed];
+    /// The final polls failed, or ended too early.
+    UNSEEN = "judge.kafka.unseen", ["n": Signed];
     /// An offset was given out twice.
     TWO_MESSAGES = "judge.kafka.two-messages", ["key": Int, "value": Signed, "other": Signed, "n": Signed];
     /// A message was duplicated.

@@ -251,6 +251,8 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("trace.history-drain-unknown.hint", "End the history before it, or record each dequeue."),
     ("trace.history-initial", "The initial value {what} does not fit the data type."),
     ("trace.history-initial.hint", "Examples: 0 for a register or counter, [1 2] for a queue or set, held for a lock."),
+    ("trace.history-poll-without-result", "The file lacks the result of this poll. Such polls prove no loss."),
+    ("trace.history-poll-without-result.hint", "Maelstrom writes the results of its final polls only to history.txt."),
     ("trace.history-skipped", "Lines without an operation are skipped, starting with this one."),
     ("trace.history-skipped.hint", "Start a comment with a semicolon."),
     ("trace.history-unanswered", "This call has no answer. It may take effect at any later time, or never."),

@@ -142,12 +142,12 @@ impl HistoryFile {
                 }
             };
             let budget = Budget { steps };
-            let judged = match check.unwrap_or(if history.is_kafka() { Check::Kafka } else { Check::Model(Model::Linearizable) })
-            {
-                Check::Model(model) => Judged::by_model(history, labels, &final_reads, model, budget),
-                Check::Eventual => Judged::eventual(history, labels, &final_reads, budget),
-                Check::Isolation(levels) => Judged::isolated(history, labels, levels, budget),
-                Check::Kafka => Judged::kafka(history, labels),
+            let judged = match check {
+                Some(Check::Model(model)) => Judged::by_model(history, labels, &final_reads, model, budget),
+                Some(Check::Eventual) => Judged::eventual(history, labels, &final_reads, budget),
+                Some(Check::Isolation(levels)) => Judged::isolated(history, labels, levels, budget),
+                Some(Check::Kafka) => Judged::kafka(history, labels),
+                None => Judged::by_default(history, labels, &final_reads, budget),
             };
             let report = row(&judged.report(read.lang));
             *state = State::Judged(Box::new(judged), final_reads);

@@ -107,6 +107,7 @@ pub(super) static TEXTS: &[(&str, &str)] = &[
     ("judge.no-success", "No operation succeeded, so there is nothing to check."),
     ("judge.isolation.strict", "The transactions are strictly serializable, which implies every isolation level."),
     ("judge.isolation.not-strict", "No serial order of the transactions that respects real time explains what {client} read."),
+    ("judge.isolation.stronger", "Read committed and every stronger level forbid this."),
     ("judge.isolation.exhausted", "The search for a serial order of the transactions reached its limit."),
     (
         "judge.isolation.unchecked",
@@ -148,6 +149,10 @@ pub(super) static TEXTS: &[(&str, &str)] = &[
     ("judge.kafka.only", "Only the model kafka applies to a history of sends and polls."),
     ("judge.kafka.other-type", "The model kafka covers only sends and polls, and this history has other operations."),
     ("judge.kafka.nothing-polled", "No poll returned a message, so the logs cannot be checked."),
+    (
+        "judge.kafka.unseen",
+        "The final polls failed or ended too early. No poll returned {n} of the acknowledged messages, which may be lost.",
+    ),
     ("judge.kafka.agree", "Each offset has one message, and no message is lost, skipped or out of order."),
     (
         "judge.kafka.unpolled",

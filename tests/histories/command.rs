@@ -99,3 +99,48 @@ fn a_picture_replaces_only_a_picture() {
         assert_eq!((output.status.code(), std::fs::read_to_string(file).unwrap() == content), (Some(status), status == 2));
     }
 }
+
+/// An operation of client 0 as its two records.
+fn edn(function: &str, call: &str, outcome: &str, answer: &str) -> String {
+    format!(
+        "{{:process 0 :type :invoke :f :{function} :value {call}}}\n{{:process 0 :type :{outcome} :f :{function} :value {answer}}}\n"
+    )
+}
+
+#[test]
+fn only_a_recorded_end_of_a_log_proves_a_loss() {
+    let send = |n: u8| edn("send", &format!("[[:send 7 {n}]]"), "ok", &format!("[[:send 7 [{n} {n}]]]"));
+    let poll = |answer: &str| edn("poll", "[[:poll]]", "ok", &format!("[[:poll {answer}]]"));
+    let rewind = edn("assign", "[7] :seek-to-beginning? true", "ok", "[7] :seek-to-beginning? true");
+    let start = [send(0), send(1), send(2), poll("{7 [[0 0]]}"), rewind].concat();
+    for (polls, status, says) in [
+        (vec![poll("")], 0, "history.txt"),
+        (vec![poll("{}"), poll("nil")], 0, "history.txt"),
+        (vec![poll("{}")], 1, "Message 1 is lost"),
+        (vec![poll("{}"), poll("{7 [[0 0] [1 1] [2 2]]}")], 0, "Each offset"),
+        (vec![poll("{}"), poll("{7 [[0 0] [1 1]]}")], 3, "No poll returned 1 of"),
+        (vec![edn("poll", "[[:poll]]", "fail", "[[:poll]]")], 3, "No poll returned 2 of"),
+        (vec![poll("{7 [[0 0]]}"), poll(""), poll("{7 [[2 2]]}")], 3, "history.txt"),
+    ] {
+        let (found, out, notices) = check("-", &(start.clone() + &polls.concat()));
+        assert!(found == status && (out.clone() + &notices).contains(says), "{polls:?}: {found}, {out}");
+    }
+}
+
+#[test]
+fn a_write_cycle_through_an_unread_append_violates_every_level() {
+    let txn = |steps| edn("txn", steps, "ok", steps);
+    let history =
+        ["[[:append 1 1] [:append 2 1]]", "[[:append 1 2] [:append 2 2]]", "[[:r 1 [1 2]] [:r 2 [2]]]"].map(txn).concat();
+    for model in ["read-uncommitted", "strong-read-uncommitted", "repeatable-read", "snapshot-isolation", "linearizable"] {
+        let (status, out, _) = check(&format!("--model {model} -"), &history);
+        assert!(status == 1 && out.contains("G0") && !out.contains("may still"), "{model}: {out}");
+    }
+}
+
+#[test]
+fn a_set_with_final_reads_need_only_converge() {
+    let history =
+        edn("add", "1", "ok", "1") + &edn("read", "nil", "ok", "[]") + &edn("read", "nil :final? true", "ok", "[1] :final? true");
+    assert_eq!(["-", "--model set -"].map(|arguments| check(arguments, &history).0), [0, 1]);
+}

@@ -81,6 +81,13 @@ fn fits(history: &[Operation], logs: &Logs<'_>) -> bool {
     polls(history).all(is_slice) && acknowledged().all(is_kept) && acknowledged().all(is_in_order)
 }
 
+/// Whether no poll returned some acknowledged message. Each generated history ends with a final poll.
+fn has_unseen_message(history: &[Operation]) -> bool {
+    let is_seen = |key, entry| polls(history).any(|(poll, batch)| poll.key == key && batch.messages.contains(&entry));
+    let mut succeeded = history.iter().filter(|each| each.outcome == Outcome::Ok);
+    succeeded.any(|each| matches!(each.call, Call::Send { message, offset } if !is_seen(each.key, (offset.0, message))))
+}
+
 #[test]
 fn kafka_agrees_with_brute_force() {
     let (mut passed, mut sentences) = (0, BTreeSet::new());
@@ -89,6 +96,7 @@ fn kafka_agrees_with_brute_force() {
         let expected = match explains(&operations, &operations, &Logs::new()) {
             false => "violated",
             true if polls(&operations).all(|(_, batch)| batch.messages.is_empty()) => "unknown",
+            true if has_unseen_message(&operations) => "unknown",
             true => "passes",
         };
         let found = Judged::kafka(History { operations, initial: Vec::new() }, Labels::default()).report(Lang::En);

@@ -24,11 +24,12 @@ const PICTURE_WIDTH: f64 = 960.0;
 pub(super) struct Arguments {
     /// Linearizability of a register, cas-register, kv, counter, queue, set or lock; or, with the data type inferred:
     /// linearizable, sequential, causal, read-your-writes, monotonic-reads, monotonic-writes, writes-follow-reads, eventual, kafka, or an
-    /// isolation level; or raft, for the debug log of a Raft implementation [default: linearizable] (kafka for sends and polls)
+    /// isolation level; or raft, for the debug log of a Raft implementation [default: linearizable] (kafka for sends and polls,
+    /// eventual for a set or counter with final reads)
     #[arg(long, short, value_name = "NAME", value_parser = question)]
     model: Option<Model>,
     /// Isolation levels of transactions, separated by commas: read-uncommitted, read-committed, strict-serializable. Any other
-    /// level passes if the history is strictly serializable, and is otherwise unknown
+    /// level passes if the history is strictly serializable, fails if a level that it includes does, and is otherwise unknown
     #[arg(long, value_name = "LEVELS", value_parser = levels)]
     consistency_models: Option<Isolation>,
     /// Content of every key at the start, such as 0, '[1 2]' or held (default: nil, zero, empty or free)
@@ -156,15 +157,15 @@ impl Arguments {
 
     fn judge(&self) -> Result<(Judged, Summary), Diagnostic> {
         let (loaded, final_reads) = self.read()?;
-        let (data_type, is_kafka) = (loaded.type_name(), loaded.is_kafka());
+        let data_type = loaded.type_name();
         let Loaded { history, labels, notices, .. } = loaded;
         let (clients, keys, budget) = (labels.clients.len(), labels.keys.len().max(1), Budget { steps: self.budget });
-        let judged = match self.consistency_models.map(Model::Isolation).or(self.model).or(is_kafka.then_some(Model::Kafka)) {
+        let judged = match self.consistency_models.map(Model::Isolation).or(self.model) {
             Some(Model::History(question)) => Judged::by_model(history, labels, &final_reads, question.model, budget),
             Some(Model::Eventual(_)) => Judged::eventual(history, labels, &final_reads, budget),
             Some(Model::Isolation(levels)) => Judged::isolated(history, labels, levels, budget),
             Some(Model::Kafka) => Judged::kafka(history, labels),
-            _ => Judged::by_model(history, labels, &final_reads, netsplit::judge::Model::Linearizable, budget),
+            _ => Judged::by_default(history, labels, &final_reads, budget),
         };
         let report = judged.report(self.lang.lang);
         let causes = report.causes.iter().map(|cause| self.located(cause.clone()));

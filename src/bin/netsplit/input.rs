@@ -41,8 +41,15 @@ impl Kind {
             Kind::History => (1, 150),
             Kind::Json => (30, 0),
         };
-        (piece.len() * per_byte + records * per_record) as u64
+        let collections = if self == Kind::History { 80 * count(b'[') + 30 * listed_numbers(piece) } else { 0 };
+        (piece.len() * per_byte + records * per_record + collections) as u64
     }
+}
+
+/// About the count of numbers in lists: those that follow another number.
+fn listed_numbers(piece: &[u8]) -> usize {
+    let words = || piece.split(|byte| b" ,\n".contains(byte)).filter(|word| !word.is_empty());
+    words().zip(words().skip(1)).filter(|(word, next)| word[word.len() - 1].is_ascii_digit() && next[0].is_ascii_digit()).count()
 }
 
 /// Whether a path stands for standard input or output.

@@ -7,7 +7,7 @@ use super::pairing::{Draft, Entry};
 use super::terms::{ENTRY_BYTES, Term, Terms};
 use super::{Finding, Loaded, Options};
 use crate::judge::{Batch, Call, DataType, History, Labels, Operation, Outcome, Value};
-use rustc_hash::{FxHashMap, FxHashSet};
+use rustc_hash::FxHashMap;
 use std::sync::Arc;
 
 /// The key of a poll that returned nothing. It has no label.
@@ -29,7 +29,7 @@ fn step(term: Term, terms: &Terms) -> Option<(Function, &[Term])> {
 }
 
 pub(super) fn translate(
-    Draft { entries, terms, clients, moments, notices }: Draft,
+    Draft { entries, terms, clients, moments, mut notices }: Draft,
     options: &Options,
 ) -> Result<Loaded, Finding> {
     if let Some(other) = options.data_type.filter(|data_type| *data_type != DataType::Queue) {
@@ -37,16 +37,30 @@ pub(super) fn translate(
     } else if let Some(initial) = &options.initial {
         return Err(Finding::error("history-initial", &[("what", initial)]));
     }
-    let mut translator = Translator { terms, numbers: FxHashMap::default(), keys: Vec::new() };
+    let mut translator = Translator { terms, numbers: FxHashMap::default(), keys: Vec::new(), lacks_results: false };
     let (mut consumers, mut operations) = (vec![Consumer::default(); clients.labels.len()], Vec::new());
-    for entry in entries {
+    let last_polls = last_polls(&entries, clients.labels.len());
+    for (entry, is_last_poll) in entries.into_iter().zip(last_polls) {
         let line = moments.line(if entry.outcome == Outcome::Ok { entry.returned } else { entry.invoked });
-        let operation = translator.add(entry, &mut consumers[entry.client as usize]);
+        let operation = translator.add(entry, is_last_poll, &mut consumers[entry.client as usize]);
         operations.extend(operation.map_err(|finding| finding.at(line, 1))?);
+        if translator.lacks_results {
+            notices.add("history-poll-without-result", line);
+        }
     }
     let (keys, texts) = (translator.keys, translator.terms.into_labels());
     let labels = Labels { clients: clients.labels, keys, texts, times_ns: moments.times_ns, lines: moments.lines };
     Ok(Loaded { history: History { operations, initial: Vec::new() }, labels, data_type: DataType::Queue, notices: notices.0 })
+}
+
+/// For each entry, whether its client polls no more before its keys change.
+fn last_polls(entries: &[Entry], clients: usize) -> Vec<bool> {
+    let (mut polls_later, mut is_last) = (vec![false; clients], vec![false; entries.len()]);
+    for (at, entry) in entries.iter().enumerate().rev().filter(|(_, entry)| !matches!(entry.function, Send | Bookkeeping)) {
+        is_last[at] =
+            !std::mem::replace(&mut polls_later[entry.client as usize], matches!(entry.function, Dequeue | Transaction));
+    }
+    is_last
 }
 
 /// A client's place in the logs.
@@ -65,13 +79,15 @@ struct Translator {
     /// By name, because JSON turns a number into a text where it is the key of a map.
     numbers: FxHashMap<String, u32>,
     keys: Vec<String>,
+    /// Whether a successful poll so far had no recorded result.
+    lacks_results: bool,
 }
 
 impl Translator {
     /// The entry's operation, if it sends or polls.
-    fn add(&mut self, entry: Entry, consumer: &mut Consumer) -> Result<Option<Operation>, Finding> {
+    fn add(&mut self, entry: Entry, is_last_poll: bool, consumer: &mut Consumer) -> Result<Option<Operation>, Finding> {
         match entry.function {
-            Send | Dequeue | Transaction => return self.operation(entry, consumer).map(Some),
+            Send | Dequeue | Transaction => return self.operation(entry, is_last_poll, consumer).map(Some),
             Assign | Subscribe if entry.outcome != Outcome::Fail => self.assign(entry, consumer)?,
             Crash => *consumer = Consumer::default(),
             Assign | Subscribe | Bookkeeping => {}
@@ -94,7 +110,7 @@ impl Translator {
         Ok(())
     }
 
-    fn operation(&mut self, entry: Entry, consumer: &mut Consumer) -> Result<Operation, Finding> {
+    fn operation(&mut self, entry: Entry, is_last_poll: bool, consumer: &mut Consumer) -> Result<Operation, Finding> {
         let Entry { client, outcome, invoked, returned, .. } = entry;
         let (calls, answers) = (self.list(entry.argument, STEPS_EXAMPLE)?, self.list(entry.answer, STEPS_EXAMPLE)?);
         if outcome == Outcome::Ok && answers.len() != calls.len() {
@@ -104,14 +120,15 @@ impl Translator {
         for (at, call) in calls.into_iter().enumerate() {
             match (step(call, &self.terms), answers.get(at).copied()) {
                 (Some((Send, &[key, message])), answer) => steps.push(self.send(key, message, answer)?),
-                (Some((Dequeue, [] | [_])), Some(answer)) => self.poll(answer, consumer, &mut steps)?,
+                (Some((Dequeue, [] | [_])), Some(answer)) => self.poll(answer, is_last_poll, consumer, &mut steps)?,
                 // The client may have received messages before its poll failed.
                 (Some((Dequeue, [] | [_])), None) => consumer.positions = FxHashMap::default(),
                 _ => return Err(self.terms.unfit(entry.argument, STEPS_EXAMPLE)),
             }
         }
+        let is_final = is_last_poll && outcome != Outcome::Ok && !consumer.final_keys.is_empty();
         let (key, call) = match &steps[..] {
-            [] => (NO_KEY, Call::Poll(Arc::default())),
+            [] => (NO_KEY, Call::Poll(Arc::new(Batch { is_final, ..Batch::default() }))),
             [single] => single.clone(),
             _ => (NO_KEY, Call::Transaction(steps.into())),
         };
@@ -131,25 +148,40 @@ impl Translator {
         Ok((self.key(key)?, Call::Send { message: self.terms.value(message)?, offset }))
     }
 
-    /// Adds a step for each key in the answer, and for each further key of a final poll.
-    fn poll(&mut self, answer: Term, consumer: &mut Consumer, steps: &mut Vec<(u32, Call)>) -> Result<(), Finding> {
+    /// Adds a step for each key in the answer. Only the last final poll can show the end of a log.
+    fn poll(
+        &mut self,
+        answer: Term,
+        is_last: bool,
+        consumer: &mut Consumer,
+        steps: &mut Vec<(u32, Call)>,
+    ) -> Result<(), Finding> {
         let map = match step(answer, &self.terms) {
-            Some((Dequeue, [] | [Term::NIL])) => Some(&[][..]),
+            Some((Dequeue, [] | [Term::NIL])) => {
+                (self.lacks_results, consumer.positions) = (true, FxHashMap::default());
+                return Ok(());
+            }
             Some((Dequeue, [map])) => self.terms.keys_and_values(*map),
             _ => None,
         };
         let map = map.ok_or_else(|| self.terms.unfit(answer, POLL_EXAMPLE))?.to_vec();
-        let mut answered = FxHashSet::default();
+        let (is_final, mut empty) = (!consumer.final_keys.is_empty(), Vec::new());
         for (key, list) in map.iter().zip(map.iter().skip(1)).step_by(2) {
             let (key, messages) = (self.key(*key)?, self.messages(*list)?);
-            let Some(&(last, _)) = messages.last() else { continue };
+            let Some(&(last, _)) = messages.last() else {
+                empty.push(key);
+                continue;
+            };
             let from = if consumer.subscribes { None } else { consumer.positions.insert(key, last.saturating_add(1)) };
-            steps.push((key, Call::Poll(Arc::new(Batch { from, messages, is_final: !consumer.final_keys.is_empty() }))));
-            answered.insert(key);
+            steps.push((key, Call::Poll(Arc::new(Batch { from, messages, is_final }))));
         }
-        self.terms.charge(consumer.final_keys.len() * ENTRY_BYTES)?;
-        let end = Call::Poll(Arc::new(Batch { is_final: true, ..Batch::default() }));
-        steps.extend(consumer.final_keys.iter().filter(|key| !answered.contains(*key)).map(|key| (*key, end.clone())));
+        if is_final && is_last {
+            // An answer with messages may leave other keys for the next poll.
+            let ended = if 2 * empty.len() == map.len() { std::mem::take(&mut consumer.final_keys) } else { empty };
+            self.terms.charge(ended.len() * ENTRY_BYTES)?;
+            let end = Call::Poll(Arc::new(Batch { is_final, ..Batch::default() }));
+            steps.extend(ended.into_iter().map(|key| (key, end.clone())));
+        }
         Ok(())
     }
 

@@ -46,6 +46,15 @@ const LEVELS: &[&[&str]] = &[
     &[UNCOMMITTED, "PL-1"],
 ];
 
+/// The models that are defined for single operations, and so imply no isolation.
+const WITHOUT_ISOLATION: [&str; 6] =
+    ["causal", "PRAM", "writes-follow-reads", "read-your-writes", "monotonic-reads", "monotonic-writes"];
+
+/// Whether a level forbids all that `weak` does, which is read committed or read uncommitted.
+pub(super) fn implies(level: &str, weak: &str) -> bool {
+    !WITHOUT_ISOLATION.contains(&level) && (weak == UNCOMMITTED || !level.ends_with(UNCOMMITTED))
+}
+
 /// One or more isolation levels, all of which a history must satisfy. The default is strict serializability.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Isolation(u64);

@@ -9,7 +9,7 @@ pub use levels::Isolation;
 
 use super::assessment::{Assessment, Statement, obstacle};
 use super::{Budget, History, Judgment, Model, Reason, judge, notes};
-use levels::{COMMITTED, STRICT, UNCOMMITTED};
+use levels::{COMMITTED, STRICT, UNCOMMITTED, implies};
 use reads::Reads;
 
 /// Judges a history of transactions against isolation levels.
@@ -18,15 +18,21 @@ pub(crate) fn isolated(history: &History, isolation: Isolation, budget: Budget) 
     if let Some(reason) = obstacle(history) {
         return Assessment::unknown(model, reason);
     }
-    if let Some(weak) = isolation.levels().find(|level| matches!(*level, COMMITTED | UNCOMMITTED)) {
-        match Reads::new(history, weak == COMMITTED).map(Reads::check) {
-            Some(Err(anomaly)) => return Assessment::violated(weak, anomaly, history),
-            Some(Ok(())) if model == COMMITTED => return Assessment::passes(model, Statement::new(&notes::COMMITTED)),
-            Some(Ok(())) if model == UNCOMMITTED => return Assessment::passes(model, Statement::new(&notes::UNCOMMITTED)),
-            _ => {}
-        }
+    by_weak_level(history, isolation).unwrap_or_else(|| by_strict_serializability(history, model, budget))
+}
+
+/// The verdict, if read committed or read uncommitted decides it. Their anomalies are the simplest, so they come first.
+pub(crate) fn by_weak_level(history: &History, isolation: Isolation) -> Option<Assessment> {
+    let weakest_above = |weak| Some((weak, isolation.levels().filter(|level| implies(level, weak)).last()?));
+    let (weak, level) = [COMMITTED, UNCOMMITTED].into_iter().find_map(weakest_above)?;
+    match Reads::new(history, weak == COMMITTED)?.check() {
+        Err(anomaly) => Some(Assessment::violated(level, anomaly, history)),
+        Ok(()) if isolation.levels().next() != Some(weak) => None,
+        Ok(()) => Some(Assessment::passes(
+            weak,
+            Statement::new(if weak == COMMITTED { &notes::COMMITTED } else { &notes::UNCOMMITTED }),
+        )),
     }
-    by_strict_serializability(history, model, budget)
 }
 
 fn by_strict_serializability(history: &History, model: &'static str, budget: Budget) -> Assessment {
@@ -49,6 +55,7 @@ fn by_strict_serializability(history: &History, model: &'static str, budget: Bud
 impl Assessment {
     /// Whether the judgment is that of [`Model::Linearizable`], which the History view explains in more detail.
     pub(crate) fn is_strict(&self) -> bool {
-        self.model == STRICT
+        let of_search = [&notes::STRICT, &notes::NOT_STRICT, &notes::EXHAUSTED];
+        self.model == STRICT && of_search.iter().any(|kind| kind.key == self.statement.kind.key)
     }
 }

@@ -76,9 +76,7 @@ impl<'a> Reads<'a> {
         for (index, operation) in (0..).zip(&self.history.operations).filter(|(_, each)| each.outcome == Outcome::Ok) {
             self.check_transaction(index, operation)?;
         }
-        for read in std::mem::take(&mut self.longest).into_iter().flatten() {
-            self.add_order(read);
-        }
+        self.add_orders();
         let Some(cycle) = self.graph.cycle(false).or_else(|| self.graph.cycle(self.committed)) else { return Ok(()) };
         let (kind, named) =
             cycle.iter().find(|each| !each.overwrites).map_or((&notes::G0, &cycle[0]), |read| (&notes::G1C, read));
@@ -185,15 +183,28 @@ impl<'a> Reads<'a> {
         }
     }
 
-    /// Adds the dependencies between the writers of a list.
-    fn add_order(&mut self, Read { place, key, list }: Read<'_>) {
-        let mut previous = None;
-        for &next in list {
-            if let Some(writer) = self.writer(key, next).filter(|writer| self.has_committed(*writer))
-                && let Some((earlier, value)) = previous.replace((writer.transaction, next))
-            {
-                let (later, reader) = (writer.transaction, place.transaction);
-                self.graph.add(Dependency { earlier, later, reader, key, value, overwrites: true });
+    /// Adds the dependencies between the writers of each list. The appends that no read shows follow those that a read shows.
+    fn add_orders(&mut self) {
+        let (mut ends, mut shown) = (FxHashMap::default(), FxHashSet::default());
+        for Read { place, key, list } in std::mem::take(&mut self.longest).into_iter().flatten() {
+            for &value in list {
+                let Some(writer) = self.writer(key, value).filter(|writer| self.has_committed(*writer)) else { continue };
+                let (earlier, later) = (writer.transaction, writer.transaction);
+                let end = Dependency { earlier, later, reader: place.transaction, key, value, overwrites: true };
+                if let Some(previous) = ends.insert(key, end) {
+                    self.graph.add(Dependency { later, ..previous });
+                }
+                shown.insert((key, value));
+            }
+        }
+        // A transaction that may have failed lies on a cycle only if a read proves that it has committed.
+        for (later, operation) in (0..).zip(&self.history.operations) {
+            for (key, call) in operation.steps() {
+                if let (Some(&[value]), Some(end)) = (call.list_stored(), ends.get(&key))
+                    && !shown.contains(&(key, value))
+                {
+                    self.graph.add(Dependency { later, ..*end });
+                }
             }
         }
     }

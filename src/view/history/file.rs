@@ -6,7 +6,7 @@ use crate::drawing::layout::ViewOptions;
 use crate::drawing::scene::Scene;
 use crate::import::traces;
 use crate::judge::{Assessment, Budget, Convergence, History, Isolation, Judgment, Labels, Model, Operation, Statement, Value};
-use crate::judge::{converges, isolated, judge, kafka, obstacle};
+use crate::judge::{Call, by_weak_level, converges, isolated, judge, kafka, obstacle};
 use crate::words::{self, Lang};
 
 /// The maximum height of a picture that is sized to fit its content, in logical pixels.
@@ -83,6 +83,10 @@ impl Judged {
 
     /// Judges a history. Unless it passes, the report also names likely causes, and says whether the `final_reads` are right.
     pub fn by_model(history: History, labels: Labels, final_reads: &[u32], model: Model, budget: Budget) -> Judged {
+        let is_serial = model <= Model::Sequential && history.operations.iter().any(|operation| operation.call.is_transaction());
+        if is_serial && let Some(anomaly) = by_weak_level(&history, Isolation::default()) {
+            return Judged::assessed(history, labels, model, Assessment { model: model.name(), ..anomaly });
+        }
         let judgment = judge(&history, model, budget);
         let eventual = || converges(&history, final_reads, Budget { steps: budget.steps / 10 }).judgment;
         let aside = match (!matches!(judgment, Judgment::Passes { .. })).then(eventual) {
@@ -91,6 +95,16 @@ impl Judged {
             _ => None,
         };
         Judged { aside, ..Judged::new(history, labels, model, judgment) }.with_causes()
+    }
+
+    /// Judges a history by the check that its workload promises. Sets and counters with final reads promise only convergence.
+    #[doc(hidden)]
+    pub fn by_default(history: History, labels: Labels, final_reads: &[u32], budget: Budget) -> Judged {
+        match final_reads.first().map(|read| &history.operations[*read as usize].call) {
+            _ if history.is_kafka() => Judged::kafka(history, labels),
+            Some(Call::ReadSet(_) | Call::ReadCounter(_)) => Judged::eventual(history, labels, final_reads, budget),
+            _ => Judged::by_model(history, labels, final_reads, Model::Linearizable, budget),
+        }
     }
 
     /// Judges a history against eventual consistency. If no `final_reads` are listed, each client's last read counts.
@@ -104,9 +118,14 @@ impl Judged {
     /// Judges transactions against isolation levels.
     pub fn isolated(history: History, labels: Labels, isolation: Isolation, budget: Budget) -> Judged {
         let assessment = isolated(&history, isolation, budget);
+        Judged::assessed(history, labels, Model::Linearizable, assessment)
+    }
+
+    fn assessed(history: History, labels: Labels, model: Model, assessment: Assessment) -> Judged {
         let judgment = assessment.judgment.clone();
         let assessment = (judgment.is_none() || !assessment.is_strict()).then_some(assessment);
-        Judged::assemble(history, labels, Model::Linearizable, judgment, assessment).with_causes()
+        let aside = (assessment.is_some() && matches!(judgment, Some(Judgment::Violated(_)))).then_some("isolation.stronger");
+        Judged { aside, ..Judged::assemble(history, labels, model, judgment, assessment) }.with_causes()
     }
 
     /// Judges Kafka's sends and polls, which must be in the order of their calls.
