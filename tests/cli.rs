@@ -465,3 +465,45 @@ fn the_stage_tells_stale_refused_and_unknown_results_apart() {
         assert!(picture.contains(result) && picture.contains(">R1<"), "{scenario}");
     }
 }
+
+fn told(arguments: &str) -> String {
+    let output = netsplit(&Vec::from_iter(arguments.split(' ')));
+    assert!(output.status.success(), "{arguments}: {output:?}");
+    String::from_utf8([output.stderr, output.stdout].concat()).expect("UTF-8")
+}
+
+#[test]
+fn every_lesson_is_told_in_100_lines_from_its_question_to_its_takeaway() {
+    let lessons = Vec::from_iter(library::all().iter().filter(|it| !it.takeaway.is_empty() && it.system != "own"));
+    assert!(lessons.len() > 55);
+    for lesson in lessons {
+        let text = told(&format!("run {} --steps", lesson.id));
+        assert!(text.lines().count() <= 100 && text.contains(&format!("question  {}\n", lesson.question)), "{text}");
+        assert_eq!(text.lines().nth_back(2), Some(&*format!(" takeaway  {}", lesson.takeaway)), "{text}");
+    }
+}
+
+#[test]
+fn a_run_tells_results_clocks_and_its_outcome() {
+    for (arguments, says) in [
+        ("store/one-partition --steps", "AP: Client 2, get x: returned 1, stale"),
+        ("clock/vectors-tell --steps", "[Lamport clock: 5; vector: (1, 2, 2)]"),
+        ("clock/vectors-tell", "[Lamport clock: 1; vector: (1, 0, 0)]"),
+        ("router/blind-check", "outcome  0 of the users' 144,000 requests failed."),
+        ("router/blind-check", "This run went differently."),
+        ("lock/pause-unfenced --fix", "Requests: 2 succeeded, 1 failed. 1 of 12 checks failed."),
+        ("lock/pause-unfenced --fix", "One check still fails"),
+        ("lock/pause-unfenced --steps --twin", "rejected"),
+    ] {
+        let text = told(&format!("run {arguments}"));
+        assert!(text.contains(says) && !text.contains("overwrote it"), "{arguments}: {text}");
+    }
+}
+
+#[test]
+fn folded_sentences_are_counted_and_a_flag_prints_them() {
+    let [folded, all] = ["", " --all"].map(|flag| told(&format!("run rpc/no-jitter --steps{flag}")));
+    let hidden: usize = folded.split("(And ").skip(1).map(|rest| rest.split(' ').next().unwrap().parse::<usize>().unwrap()).sum();
+    assert!(hidden > 0 && folded.starts_with("netsplit: notice"), "{folded}");
+    assert_eq!(folded.lines().count() - 1 + hidden, all.lines().count());
+}

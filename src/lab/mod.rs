@@ -10,6 +10,9 @@ pub mod diagram;
 pub(crate) mod explore;
 pub mod failure;
 mod groups;
+#[cfg(feature = "cli")]
+#[doc(hidden)]
+pub mod narration;
 pub mod pair;
 #[doc(hidden)] // Public only for the command line.
 pub mod pictures;

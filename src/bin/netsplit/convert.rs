@@ -64,6 +64,12 @@ fn convert(all: &[Trace], is_partial: bool, arguments: &Arguments, out: &mut imp
         Some(wanted) => vec![named(all, wanted, "--execution")?],
         None => all.iter().collect(),
     };
+    if arguments.to == Output::Svg && traces.len() > 1 {
+        warn(format_args!(
+            "notice: the picture shows the largest of {} executions; choose another with --execution",
+            traces.len()
+        ));
+    }
     let traces = if arguments.to == Output::Svg { traces.into_iter().take(1).collect() } else { traces };
     match arguments.to {
         Output::Jsonl => To::Jsonl.write(&traces, out)?,

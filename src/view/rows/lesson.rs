@@ -70,7 +70,7 @@ struct LessonSwitch {
 }
 
 /// A part of a lesson in a language; `own` is its text in the file. A fix has the lesson's translation unless it has its own.
-pub(super) fn lesson_text<'a>(lang: Lang, lesson: &Lesson, part: &str, own: &'a str) -> &'a str {
+pub(crate) fn lesson_text<'a>(lang: Lang, lesson: &Lesson, part: &str, own: &'a str) -> &'a str {
     let text = |part: &str| words::scenario_text(lang, &lesson.id, part);
     let step_of_result =
         || text(&format!("results.{}.{part}", lesson.story.position.filter(|_| part.starts_with("steps."))? + 1));

@@ -28,6 +28,8 @@ pub use lesson::LessonParts;
 pub use nodes::*;
 pub use system::*;
 pub use traitors::*;
+#[cfg(feature = "cli")]
+pub(crate) use {lesson::lesson_text, prose::plain as plain_prose};
 
 use crate::words::{Lang, Names};
 

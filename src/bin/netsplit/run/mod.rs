@@ -1,14 +1,20 @@
 //! `netsplit run`: what happened, the verdicts, the fingerprint.
 
+mod folding;
+mod narrator;
+mod teller;
+
+use self::narrator::Narrator;
+use self::teller::Teller;
 use super::convert::To;
 use super::memory::{self, Gauge};
 use super::output::counted;
 use super::{Done, Failure, Language, Source, duration, json_line, pair, runs, seconds, warn};
-use netsplit::base::{EventId, Level, Note, RunSide};
-use netsplit::contract::inspect::NodeBefore;
+use netsplit::base::{EventId, Level, RunSide};
 use netsplit::contract::program::is_recording;
 use netsplit::contract::run::Run;
 use netsplit::judge::Model;
+use netsplit::lab::narration;
 use netsplit::lab::playback::{DifferenceRow, Goals, Playback};
 use netsplit::lab::recorder::Recorder;
 use netsplit::scenario::schema::{Scenario, Second};
@@ -16,14 +22,12 @@ use netsplit::scenario::verify::with_steps;
 use netsplit::scenario::{Compiled, Diagnostic, library, write};
 use netsplit::share::Link;
 use netsplit::sim::plan::Plan;
-use netsplit::sim::trace::{Event, Sink};
 use netsplit::timeline::Session;
 use netsplit::view::history::{HistoryView, StandingRow};
 use netsplit::view::notices::old_version;
-use netsplit::view::rows::{About, EventRow, RowContext, VerdictRow, is_action};
-use netsplit::words::{Lang, Names};
+use netsplit::view::rows::VerdictRow;
+use netsplit::words::Lang;
 use serde::Serialize;
-use std::collections::{BTreeSet, HashMap};
 use std::io::Write;
 use std::path::PathBuf;
 
@@ -43,6 +47,9 @@ pub(super) struct Arguments {
     /// Level of detail: story, protocol or everything (default: story, or everything with --json)
     #[arg(long, value_parser = level)]
     level: Option<Level>,
+    /// Print every sentence. Without this flag or --level, similar sentences are folded to fit 100 lines
+    #[arg(long)]
+    all: bool,
     /// Number of clients (default: the scenario's)
     #[arg(long, value_name = "N", conflicts_with = "link")]
     clients: Option<u16>,
@@ -76,8 +83,21 @@ pub(super) struct Arguments {
 
 impl Arguments {
     fn open(&self, plan: Plan) -> Result<Playback, Failure> {
-        let session = Session::open(plan, Default::default(), netsplit::systems::open)?;
-        Ok(Playback::new(session, self.lang.lang, Goals::default(), 1.0))
+        Ok(Playback::new(session(plan)?, self.lang.lang, Goals::default(), 1.0))
+    }
+
+    fn level(&self) -> Level {
+        self.level.unwrap_or(if self.json { Level::Everything } else { Level::Story })
+    }
+
+    /// Prints a lesson's question, and returns the narrator, unless the output is JSON.
+    fn begin(&self, plan: &Plan, lesson: Option<&Compiled>, out: &mut impl Write) -> std::io::Result<Option<Narrator>> {
+        if let Some((label, question)) =
+            lesson.and_then(|lesson| narration::question(self.lang.lang, lesson)).filter(|_| !self.json)
+        {
+            write_labeled(label, &question, out)?;
+        }
+        Ok((!self.json).then(|| Narrator::new(self.lang.lang, plan, !self.all && self.level.is_none())))
     }
 
     /// Opens a link and begins to seek to `--until` or the link's moment. From the start of a lesson file it goes on to the end.
@@ -115,8 +135,14 @@ impl Arguments {
         Ok(std::fs::write(path, text).map_err(|error| unwritable(&error.to_string()))?)
     }
 
-    /// Loads the scenario, applies the command-line overrides, and saves the result if asked to.
-    fn load(&self) -> Result<Compiled, Failure> {
+    /// The scenario as written, if it is a lesson. Overrides change the run, but not what the lesson says.
+    fn lesson(&self, story: Option<&Scenario>) -> Option<Compiled> {
+        let lesson = super::compile(story.filter(|story| !story.takeaway.is_empty())?).ok()?;
+        if self.fix { super::fix_of(lesson).ok() } else { Some(lesson) }
+    }
+
+    /// Loads the scenario, applies the command-line overrides, and saves the result if asked to. Also returns its lesson.
+    fn load(&self) -> Result<(Compiled, Option<Compiled>), Failure> {
         let mut story = None;
         let mut scenario = self.source.load_changed(|text| {
             story = Some(text.clone());
@@ -178,7 +204,7 @@ impl Arguments {
             scenario.plan = netsplit::systems::alone(&scenario.plan, which);
         }
         self.save(&scenario.plan, story.as_ref(), scenario.lesson.end_us)?;
-        Ok(scenario)
+        Ok((scenario, self.lesson(story.as_ref())))
     }
 }
 
@@ -207,7 +233,7 @@ pub(super) fn run(arguments: &Arguments, out: &mut impl Write) -> Done {
             None => follow(&link, lesson.as_ref(), arguments, out),
         };
     }
-    let scenario = arguments.load()?;
+    let (scenario, lesson) = arguments.load()?;
     let end_us = arguments.until.unwrap_or(scenario.lesson.end_us);
     if let Some(runs) = arguments.runs {
         if !scenario.plan.interventions.is_empty() {
@@ -226,34 +252,35 @@ pub(super) fn run(arguments: &Arguments, out: &mut impl Write) -> Done {
     if scenario.plan.second.is_some() || !scenario.plan.interventions.is_empty() || is_recording(&scenario.plan) {
         let mut playback = arguments.open(scenario.plan)?;
         playback.seek_time(end_us);
-        return report(&mut playback, &scenario.lesson.id, arguments, out);
+        return report(&mut playback, &scenario.lesson.id, lesson.as_ref(), arguments, out);
     }
-    let level = arguments.level.unwrap_or(if arguments.json { Level::Everything } else { Level::Story });
-    let mut run = netsplit::systems::open(&scenario.plan)?;
-    let mut teller = Teller::new(arguments.lang.lang, &*run, &scenario.plan);
+    play(&scenario, lesson.as_ref(), end_us, arguments, out)
+}
+
+/// Plays and prints a plan without user actions, which needs no timeline.
+fn play(scenario: &Compiled, lesson: Option<&Compiled>, end_us: u64, arguments: &Arguments, out: &mut impl Write) -> Done {
+    let (mut run, lang) = (netsplit::systems::open(&scenario.plan)?, arguments.lang.lang);
+    let (mut teller, mut narrator) = (Teller::new(lang, &*run, &scenario.plan), arguments.begin(&scenario.plan, lesson, out)?);
     let mut gauge = Gauge::new();
     while run.next_due_us().is_some_and(|due| due <= end_us) {
         if run.executed().is_multiple_of(64) && gauge.is_low() {
             return Err(too_long(&gauge, run.now_us()));
         }
         teller.step(&mut *run);
-        teller.tell(&*run, level, arguments.json, out)?;
+        teller.tell(&*run, arguments.level(), narrator.as_mut(), out)?;
     }
     run.advance_to(end_us);
     let index = |id: EventId| teller.indexes.get(&id).copied();
-    for verdict in run.verdicts() {
-        let row = teller.row_context.verdict(&verdict, &index);
-        if arguments.json { json_line(out, "verdict", &row)? } else { write_verdict(&row, out)? }
-    }
-    let summary = summary(&scenario, &*run, end_us, arguments.lang.lang);
-    if arguments.json {
-        json_line(out, "summary", &summary)?;
-    } else {
-        write_measured(&*run, arguments.lang.lang, out)?;
-        writeln!(out, "{} in {}, seed {}", counted(summary.events, "event"), seconds(end_us), summary.seed)?;
-        writeln!(out, "fingerprint {}", run.run_fingerprint())?;
-    }
-    Ok(())
+    let verdicts = Vec::from_iter(run.verdicts().iter().map(|verdict| teller.row_context.verdict(verdict, &index)));
+    let summary = summary(scenario, &*run, end_us, lang);
+    let Some(narrator) = narrator else {
+        verdicts.iter().try_for_each(|row| json_line(out, "verdict", row))?;
+        return Ok(json_line(out, "summary", &summary)?);
+    };
+    let mut ending = Vec::new();
+    write_results(&verdicts, &*run, lang, &mut ending)?;
+    write_conclusion(lesson, &scenario.plan, &summary, lang, &mut ending)?;
+    Ok(narrator.finish(&[&*run], end_us, &ending, out)?)
 }
 
 /// Plays a run up to its end, its moment or `--until`, and writes its events as a trace.
@@ -261,7 +288,7 @@ fn trace(to: To, arguments: &Arguments, out: &mut impl Write) -> Done {
     let mut playback = match arguments.source.link()? {
         Some((link, lesson)) => arguments.open_link(&link, lesson.as_ref())?,
         None => {
-            let scenario = arguments.load()?;
+            let (scenario, _) = arguments.load()?;
             let mut playback = arguments.open(scenario.plan)?;
             playback.seek_time(arguments.until.unwrap_or(scenario.lesson.end_us));
             playback
@@ -287,7 +314,8 @@ pub(super) fn record(playback: &mut Playback) -> Result<Recorder, Failure> {
 fn follow(link: &Link, lesson: Option<&Scenario>, arguments: &Arguments, out: &mut impl Write) -> Done {
     let mut playback = arguments.open_link(link, lesson)?;
     let id = link.scenario.as_deref().or(lesson.map(|lesson| lesson.id.as_str()));
-    report(&mut playback, id.unwrap_or_default(), arguments, out)?;
+    let lesson = arguments.lesson(lesson.or_else(|| library::find(id?)));
+    report(&mut playback, id.unwrap_or_default(), lesson.map(|lesson| lesson.for_plan(&link.plan)).as_ref(), arguments, out)?;
     let provenance = playback.provenance();
     if let Some(keeps) = provenance.as_ref().and_then(|found| found.keeps.as_ref()) {
         warn(keeps);
@@ -306,56 +334,105 @@ fn follow(link: &Link, lesson: Option<&Scenario>, arguments: &Arguments, out: &m
 }
 
 /// Finishes the seek that is under way, and prints the run up to the cursor.
-fn report(playback: &mut Playback, scenario: &str, arguments: &Arguments, out: &mut impl Write) -> Done {
+fn report(
+    playback: &mut Playback,
+    scenario: &str,
+    lesson: Option<&Compiled>,
+    arguments: &Arguments,
+    out: &mut impl Write,
+) -> Done {
     finish_seek(playback)?;
-    let level = arguments.level.unwrap_or(if arguments.json { Level::Everything } else { Level::Story });
-    let cursor = playback.cursor();
-    let mut from = 0;
-    while from < cursor.event {
-        let rows = playback.events(from..cursor.event);
-        if rows.is_empty() {
-            break;
+    let (plan, cursor, lang) = (playback.session().plan(), playback.cursor(), arguments.lang.lang);
+    let mut narrator = arguments.begin(&plan, lesson, out)?;
+    if let Some(narrator) = narrator.as_mut().filter(|_| plan.second.is_some()) {
+        narrator.prefixes = RunSide::BOTH.map(|which| playback.run_name(which) + ": ");
+    }
+    write_events(playback, &plan, arguments.level(), narrator.as_mut(), out)?;
+    let both = playback.pair();
+    let summary = Summary {
+        scenario,
+        system: &plan.system,
+        behaviour: playback.session().whole().info().behaviour,
+        seed: plan.seed,
+        events: cursor.event,
+        end_us: cursor.at_us,
+        fingerprint: playback.session().fingerprint().to_string(),
+        consistency: standings(playback.session().run(), lang),
+        difference: both.as_ref().and_then(|both| both.difference.clone()),
+    };
+    let Some(narrator) = narrator else {
+        match &both {
+            Some(both) => pair::write_json(playback, both, out)?,
+            None => playback.verdicts().iter().try_for_each(|row| json_line(out, "verdict", row))?,
         }
+        return Ok(json_line(out, "summary", &summary)?);
+    };
+    let mut ending = Vec::new();
+    match &both {
+        Some(both) => pair::write_text(playback, both, &mut ending)?,
+        None => write_results(&playback.verdicts(), playback.session().run(), lang, &mut ending)?,
+    }
+    write_conclusion(lesson, &plan, &summary, lang, &mut ending)?;
+    Ok(narrator.finish(&parts(playback, &plan), cursor.at_us, &ending, out)?)
+}
+
+/// Prints the events up to the cursor, as JSON if there is no narrator.
+fn write_events(
+    playback: &mut Playback,
+    plan: &Plan,
+    level: Level,
+    mut narrator: Option<&mut Narrator>,
+    out: &mut impl Write,
+) -> Done {
+    // The trace has no clocks, so a second session follows the events.
+    let has_clocks = parts(playback, plan).into_iter().any(narration::has_clocks);
+    let mut follower = has_clocks.then(|| session(plan.clone())).transpose()?;
+    let (mut from, end) = (0, playback.cursor().event);
+    while let rows @ [_, ..] = &playback.events(from..end)[..] {
         from += rows.len() as u64;
         for row in rows.iter().filter(|row| row.level <= level) {
-            match level {
-                _ if arguments.json => json_line(out, "event", row)?,
-                Level::Everything => {
-                    playback.sentences(row.n).iter().try_for_each(|text| write_sentence(row.at_us, text, out))?
-                }
-                _ => write_lines(row, level, out)?,
-            }
+            let Some(narrator) = narrator.as_deref_mut() else {
+                json_line(out, "event", row)?;
+                continue;
+            };
+            let sentences = match level {
+                Level::Everything => playback.sentences(row.n),
+                _ => row.lines(level).into_iter().map(str::to_owned).collect(),
+            };
+            let after = follower.as_mut().map(|follower| {
+                follower.seek(row.n + 1);
+                follower.part(row.id.which())
+            });
+            narrator.results_before(&parts(playback, plan), row.at_us, out)?;
+            narrator.event(row, sentences, after, out)?;
         }
-    }
-    let (plan, both) = (playback.session().plan(), playback.pair());
-    match &both {
-        Some(both) if arguments.json => pair::write_json(playback, both, out)?,
-        Some(both) => pair::write_text(playback, both, out)?,
-        None if arguments.json => playback.verdicts().iter().try_for_each(|row| json_line(out, "verdict", row))?,
-        None => {
-            playback.verdicts().iter().try_for_each(|row| write_verdict(row, out))?;
-            write_measured(playback.session().run(), arguments.lang.lang, out)?;
-        }
-    }
-    let fingerprint = playback.session().fingerprint().to_string();
-    if arguments.json {
-        let summary = Summary {
-            scenario,
-            system: &plan.system,
-            behaviour: playback.session().whole().info().behaviour,
-            seed: plan.seed,
-            events: cursor.event,
-            end_us: cursor.at_us,
-            fingerprint,
-            consistency: standings(playback.session().run(), arguments.lang.lang),
-            difference: both.and_then(|both| both.difference),
-        };
-        json_line(out, "summary", &summary)?;
-    } else {
-        writeln!(out, "{} in {}, seed {}", counted(cursor.event, "event"), seconds(cursor.at_us), plan.seed)?;
-        writeln!(out, "fingerprint {fingerprint}")?;
     }
     Ok(())
+}
+
+fn parts<'a>(playback: &'a Playback, plan: &Plan) -> Vec<&'a dyn Run> {
+    plan.runs().iter().map(|which| playback.session().part(*which)).collect()
+}
+
+fn session(plan: Plan) -> Result<Session, Failure> {
+    Ok(Session::open(plan, Default::default(), netsplit::systems::open)?)
+}
+
+/// The verdicts of one run, and its outcome.
+pub(super) fn write_results(verdicts: &[VerdictRow], run: &dyn Run, lang: Lang, out: &mut impl Write) -> std::io::Result<()> {
+    verdicts.iter().try_for_each(|row| write_labeled(row.status, &row.text, out))?;
+    write_measured(run, lang, out)?;
+    write_labeled("outcome", &narration::outcome(lang, run), out)
+}
+
+/// The lesson's words, and the two lines that identify the run.
+fn write_conclusion(lesson: Option<&Compiled>, plan: &Plan, summary: &Summary<'_>, lang: Lang, out: &mut impl Write) -> Done {
+    if let Some(lesson) = lesson {
+        let lines = narration::conclusion(lang, lesson, session(plan.clone())?, summary.end_us.min(lesson.lesson.end_us));
+        lines.iter().try_for_each(|(label, text)| write_labeled(label, text, out))?;
+    }
+    writeln!(out, "{} in {}, seed {}", counted(summary.events, "event"), seconds(summary.end_us), summary.seed)?;
+    Ok(writeln!(out, "fingerprint {}", summary.fingerprint)?)
 }
 
 fn finish_seek(playback: &mut Playback) -> Done {
@@ -372,16 +449,8 @@ fn too_long(gauge: &Gauge, reached_us: u64) -> Failure {
     Diagnostic::at("", message, "stop earlier with --until, use fewer nodes, or allow more memory").into()
 }
 
-fn write_lines(row: &EventRow, level: Level, out: &mut impl Write) -> std::io::Result<()> {
-    row.lines(level).into_iter().try_for_each(|text| write_sentence(row.at_us, text, out))
-}
-
-fn write_sentence(at_us: u64, text: &str, out: &mut impl Write) -> std::io::Result<()> {
-    writeln!(out, "{:>9}  {text}", seconds(at_us))
-}
-
-pub(super) fn write_verdict(row: &VerdictRow, out: &mut impl Write) -> std::io::Result<()> {
-    writeln!(out, "{:>9}  {}", row.status, row.text)
+fn write_labeled(label: &str, text: &str, out: &mut impl Write) -> std::io::Result<()> {
+    writeln!(out, "{label:>9}  {text}")
 }
 
 /// Every consistency model; none if no operation was judged.
@@ -391,7 +460,7 @@ pub(super) fn standings(run: &dyn Run, lang: Lang) -> Vec<StandingRow> {
 }
 
 /// The models that have no verdict of their own.
-pub(super) fn write_measured(run: &dyn Run, lang: Lang, out: &mut impl Write) -> std::io::Result<()> {
+fn write_measured(run: &dyn Run, lang: Lang, out: &mut impl Write) -> std::io::Result<()> {
     let verdicts = run.verdicts();
     for row in standings(run, lang).iter().filter(|row| verdicts.iter().all(|verdict| verdict.property != row.model)) {
         let reason = if row.status == "passes" { String::new() } else { format!(". {}", row.sentence) };
@@ -433,86 +502,5 @@ fn level(text: &str) -> Result<Level, String> {
         "protocol" => Ok(Level::Protocol),
         "everything" => Ok(Level::Everything),
         other => Err(format!("unknown level `{other}`: use story, protocol or everything")),
-    }
-}
-
-/// Puts events into words, one by one.
-struct Teller {
-    row_context: RowContext,
-    /// The index of every event so far, for causes and evidence, which only JSON has.
-    indexes: HashMap<EventId, u64>,
-    events_seen: u64,
-    event: Option<Event>,
-    notes: Vec<Note>,
-    before: Option<NodeBefore>,
-    /// When the plan acts, microseconds.
-    planned_us: BTreeSet<u64>,
-}
-
-impl Teller {
-    fn new(lang: Lang, run: &dyn Run, plan: &Plan) -> Teller {
-        let context = RowContext { lang, names: Names::of(run) };
-        let planned_us = plan.faults.iter().map(|fault| fault.at_us).collect();
-        Teller {
-            row_context: context,
-            indexes: HashMap::new(),
-            events_seen: 0,
-            event: None,
-            notes: Vec::new(),
-            before: None,
-            planned_us,
-        }
-    }
-
-    fn step(&mut self, run: &mut dyn Run) {
-        self.event = None;
-        self.notes.clear();
-        self.before = None;
-        // The sentence for a crash describes the node before it. Only planned actions need that snapshot.
-        let planned = run.next_due_us().is_some_and(|due| self.planned_us.contains(&due));
-        let nodes = planned.then(|| run.nodes());
-        run.step(self);
-        let node = self.event.as_ref().and_then(Event::node);
-        let before = nodes.zip(node).and_then(|(nodes, node)| nodes.into_iter().nth(node.index()));
-        // Only crashes use the last write, and a crash leaves the stored core unchanged.
-        self.before = before.map(|node| NodeBefore { last_write: run.last_write(node.id), node, request: None });
-    }
-
-    fn tell(&mut self, run: &dyn Run, level: Level, json: bool, out: &mut impl Write) -> std::io::Result<()> {
-        let Some(event) = self.event else { return Ok(()) };
-        let n = self.events_seen;
-        self.events_seen += 1;
-        if json {
-            self.indexes.insert(event.id, n);
-        }
-        if event.class().level > level && self.notes.iter().all(|note| note.kind.level > level) {
-            return Ok(());
-        }
-        let action = if is_action(&event) { run.planned_action(event.item.n()) } else { None };
-        let about = About {
-            notes: &self.notes,
-            action: action.as_ref(),
-            before: self.before.as_ref(),
-            cause_n: event.cause.some().and_then(|cause| self.indexes.get(&cause).copied()),
-        };
-        let explanations = self.row_context.explanations(run, &event);
-        if level == Level::Everything && !json {
-            let own = self.row_context.sentences(&event, about).into_iter().map(|(_, text)| text);
-            let mut all = own.chain(explanations.into_iter().map(|note| note.text));
-            return all.try_for_each(|text| write_sentence(event.at_us, &text, out));
-        }
-        let mut row = self.row_context.event(n, &event, about);
-        row.notes.extend(explanations);
-        if json { json_line(out, "event", &row) } else { write_lines(&row, level, out) }
-    }
-}
-
-impl Sink for Teller {
-    fn event(&mut self, event: &Event) {
-        self.event = Some(*event);
-    }
-
-    fn note(&mut self, note: &Note) {
-        self.notes.push(*note);
     }
 }
