@@ -55,7 +55,7 @@ impl Lab {
         &self,
         #[wasm_bindgen(unchecked_optional_param_type = "{ there?: boolean; run?: Which }")] options: JsValue,
     ) -> JsValue {
-        self.list(|opened, read| opened.on_branch(read, &options, |lab| row(&standings(lab.session().run(), read.lang))))
+        self.list(|opened, read| opened.on_branch(read, &options, |lab| row(&standings(lab.judged_run(), read.lang))))
     }
 
     /// The verdict that the History view shows instead of `standings`, in a run of your own nodes; otherwise null.
@@ -65,9 +65,7 @@ impl Lab {
         #[wasm_bindgen(unchecked_optional_param_type = "{ there?: boolean; run?: Which }")] options: JsValue,
     ) -> JsValue {
         answer(
-            self.with(|opened, read| {
-                opened.on_branch(read, &options, |lab| row(&workload_check(lab.session().run(), read.lang)))
-            }),
+            self.with(|opened, read| opened.on_branch(read, &options, |lab| row(&workload_check(lab.judged_run(), read.lang)))),
         )
     }
 

@@ -15,7 +15,7 @@ use std::time::{Duration, Instant};
 use tempfile::TempDir;
 
 const NETSPLIT: &str = env!("CARGO_BIN_EXE_netsplit");
-const ECHO: &str = "-w echo --node-count 1 --time-limit 0.3 --rate 50";
+const ECHO: &str = "-w echo --nodes n1 --time-limit 0.3 --rate 50";
 const BROKEN: &str = "--bin python3 -- tests/own/broken.py";
 
 /// Starts a test. Each `{}` among the flags stands for the next path.
@@ -57,10 +57,10 @@ fn the_python_node_survives_a_partition_only_with_retries() {
     let wrong = start(&format!("{flags} –-nemesis partition --save {{}} -- --no-retry"), &[out.path()]);
     let screen = ends(right, 0, &["✓ Passes", "Messages per operation", "Stable latency"]);
     assert!(screen.lines().count() <= 24 && screen.lines().all(|line| line.chars().count() <= 80), "{screen}");
-    ends(wrong, 1, &["en dash", "✗ Violated", "final read"]);
+    ends(wrong, 1, &["en dash", "✗ Violated", "final read", "partition cuts off n"]);
     let saved = |name| fs::read_to_string(out.path().join(name)).unwrap();
     assert!(saved("n1.log").contains("n1 accepts") && saved("violation.svg").contains("<svg"));
-    assert!(!saved("run.json").contains("broadcast.py"));
+    assert!(saved("history.jsonl").contains("start-partition") && !saved("run.json").contains("broadcast.py"));
     let netsplit = |words: &[&str]| Command::new(NETSPLIT).args(words).current_dir(&out).output().unwrap();
     assert_eq!(netsplit(&["check", "--model", "broadcast", "history.jsonl"]).status.code(), Some(1));
     assert!(String::from_utf8(netsplit(&["run", "run.json", "--json"]).stdout).unwrap().contains(r#""status":"violated""#));
@@ -124,8 +124,7 @@ fn a_program_that_does_not_start_gets_a_diagnosis() {
 
 #[test]
 fn a_flag_that_cannot_work_is_refused_by_name() {
-    for flag in ["--nodes a,b", "--no-ssh", "--rate NaN", "--concurrency 999n", "--nemesis clock", "--time-limit 0", "—rate 5"]
-    {
+    for flag in ["--nodes 3", "--no-ssh", "--rate NaN", "--concurrency 999n", "--nemesis clock", "--time-limit 0", "—rate 5"] {
         ends(start(&format!("--bin true {flag}"), &[]), 2, &[flag.split(' ').next().unwrap()]);
     }
 }

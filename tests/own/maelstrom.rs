@@ -5,7 +5,7 @@ use netsplit::base::time::{MS, SECOND};
 use netsplit::contract::run::Run;
 use netsplit::contract::verdict::Status::{self, Holds, Unknown, Violated};
 use netsplit::sim::plan::Plan;
-use netsplit::systems::own::maelstrom::{Load, Summary, is_over, write_history};
+use netsplit::systems::own::maelstrom::{Causes, Load, Summary, is_over, write_history};
 use serde_json::{Value, json};
 use std::cell::RefCell;
 use std::collections::BTreeMap;
@@ -175,7 +175,10 @@ fn the_level_decides_which_anomalies_count() {
         }
     });
     at("read-uncommitted", Holds, "");
-    at("read-committed", Violated, "aborted read");
+    for level in ["read-committed", "snapshot-isolation", "serializable", "strict-serializable"] {
+        at(level, Violated, "aborted read");
+    }
+    at("strong-read-uncommitted", Unknown, "");
 }
 
 #[test]
@@ -215,6 +218,27 @@ fn a_log_must_return_its_last_message_and_well_formed_replies() {
     }
     serve("kafka", |request, body| body["type"] = json!((request["type"] == "commit_offsets").then_some("error")));
     expect(&plan, Unknown, "commit_offsets");
+}
+
+#[test]
+fn final_polls_go_on_after_an_empty_one_and_do_not_pass_if_they_fail() {
+    let plan = plan("kafka", 1, &Load { max_writes_per_key: Some(2), ..load() });
+    serve("kafka", |request, body| {
+        if !request["msg_id"].as_u64().unwrap().is_multiple_of(3) {
+            body["msgs"] = json!({});
+        }
+    });
+    expect_twice(&plan, "kafka", Holds, "Each offset has one message");
+    serve("kafka", |request, body| {
+        if request["type"] == "poll" && request["offsets"].get("10").is_some() {
+            *body = json!({"type": "error", "code": 20, "text": format!("no log for request {}", request["msg_id"])});
+        }
+    });
+    expect_twice(&plan, "kafka", Unknown, "No poll returned 2 of");
+    let run = finished(&plan);
+    let [error] = &Causes::of(&*run).unwrap().errors[..] else { panic!("texts that differ in a number are one error") };
+    assert_eq!((error.code, &error.text[..6], error.count), (20, "no log", run.operations_with("fail")));
+    assert!(history(&plan).contains(r#""error-code":20,"error-text":"no log"#));
 }
 
 #[test]

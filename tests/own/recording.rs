@@ -181,6 +181,57 @@ fn a_forwarded_request_keeps_its_client() {
 }
 
 #[test]
+fn a_message_to_oneself_crosses_the_network() {
+    let program: Program = |input, memory| match kind(input) {
+        "echo" => vec![send(input, "n0", json!({"type": "later", "request": input}))],
+        "later" => echo(&input["body"]["request"], memory),
+        _ => echo(input, memory),
+    };
+    let mut plan = plan("echo", 1);
+    (plan.network.default.delay_us_min, plan.network.default.delay_us_max) = (10 * MS, 10 * MS);
+    let driver = drive(&plan, program, 0, SECOND);
+    assert_all_succeed(&driver);
+    assert_replays(&driver);
+    assert!(driver.run().operations(usize::MAX).iter().all(|it| it.returned_us >= Some(it.invoked_us + 30 * MS)));
+    assert_eq!(playback(&driver, SECOND).program_message("n0>n0#0").unwrap().r#type, "later");
+}
+
+#[test]
+fn a_reply_is_caused_by_its_request_and_other_causes_are_guesses() {
+    let late: Program = |input, held| match std::mem::replace(held, input.clone()) {
+        _ if kind(input) == "init" => echo(&held.take(), held),
+        Value::Null => vec![send(input, "n0", json!({"type": "hello"}))],
+        previous if kind(&previous) == "echo" => echo(&previous, held),
+        _ => Vec::new(),
+    };
+    let rows = playback(&drive(&plan("echo", 1), late, 0, SECOND), SECOND).events(0..1_000);
+    let content = |text: &str| text.split(['{', '}']).nth(1).unwrap().to_owned();
+    let replies = Vec::from_iter(rows.iter().filter(|row| row.text.contains("echo_ok")));
+    assert!(replies.len() > 40);
+    for reply in replies {
+        let cause = &rows[reply.cause_n.unwrap() as usize];
+        assert_eq!((cause.kind, content(&cause.text), reply.notes.len()), ("delivered", content(&reply.text), 0));
+    }
+    assert_eq!(rows.iter().find(|row| row.text.contains("sends hello")).unwrap().notes[0].key, "program.guessed-cause");
+}
+
+#[test]
+fn a_violation_stands_at_its_evidence_and_stays_while_one_rewinds() {
+    let mut plan = plan("kafka", 1);
+    plan.design = Some(json!({"workload": "kafka", "clients": "maelstrom"}).to_string());
+    plan.workload.generator.as_mut().unwrap().mix[0].0 = "send".to_owned();
+    let same_offset: Program = |input, _| vec![reply(input, json!({"offset": 0, "msgs": {}, "offsets": {}}))];
+    let mut playback = playback(&drive(&plan, same_offset, 0, 20 * SECOND), 20 * SECOND);
+    let verdicts = playback.verdicts();
+    let evidence = verdicts.iter().find_map(|verdict| verdict.witness.as_ref()).unwrap();
+    assert!(evidence.at_us < SECOND && evidence.events.len() == 4, "{evidence:?}");
+    playback.seek_time(0);
+    playback.work(&mut |_| false);
+    assert_eq!(playback.verdicts(), verdicts);
+    assert_eq!(playback.marks().iter().find(|mark| mark.shape == "violation").unwrap().at_us, evidence.at_us);
+}
+
+#[test]
 fn each_breach_of_the_protocol_is_named() {
     let mut driver = Driver::open(&plan("broadcast", 1)).unwrap();
     let init = r#"{"id":1,"src":"c0","dest":"n0","body":{"type":"init","msg_id":1,"node_id":"n0","node_ids":["n0"]}}"#;
@@ -295,9 +346,13 @@ fn the_command_line_replays_a_recording() {
     let driver = drive(&plan("broadcast", 3), broadcast, MS, 6 * SECOND);
     let path = format!("{}/recording.json", env!("CARGO_TARGET_TMPDIR"));
     std::fs::write(&path, format!("\u{feff}{}\r\n", saved(&driver))).unwrap();
+    let (sorted, mut run) = (format!("{path}.sorted"), serde_json::from_str::<Value>(&saved(&driver)).unwrap());
+    run.sort_all_objects();
+    std::fs::write(&sorted, format!("{run:#}")).unwrap();
     let link = netsplit::share::link_text::write(&playback(&driver, 0).link(None)).unwrap();
     for (arguments, status, expected) in [
         (&["run", &path][..], 0, &*driver.run().run_fingerprint().to_string()),
+        (&["run", &sorted], 0, "fingerprint"),
         (&["svg", &path], 0, "</svg>"),
         (&["convert", &path, "--to", "jsonl"], 0, "broadcast_ok"),
         (&["run", &path, "--seed", "2"], 2, "can only be replayed"),

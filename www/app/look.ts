@@ -205,6 +205,14 @@ export class Look {
     this.frames.changed("mode", "look");
   }
 
+  /** A recording's servers show no state, so only History shows an anomaly among the clients' operations. */
+  chooseViewFor({ witness }: Verdict) {
+    const lab = this.run.need();
+    if (!this.run.recording || this.viewFixed || !witness) return;
+    const hasClient = lab.nodes().some(({ id, client }) => client && witness.nodes.includes(id));
+    if (hasClient || lab.standings()[0]?.status === "violated") this.setView("history");
+  }
+
   async showEvidence(verdict: Verdict) {
     const { witness } = verdict;
     if (!witness) return;
@@ -222,6 +230,7 @@ export class Look {
       this.view = "history";
       this.sight.history = { model: standing.model };
     }
+    this.chooseViewFor(verdict);
     this.frames.changed("look");
     if (witness.event_n !== null) await this.time.lookUp(witness.event_n + 1);
     else await this.time.seekTime(witness.at_us);

@@ -43,7 +43,9 @@ export async function showRecording(app: App, at?: { event: number; at_us: numbe
   app.caption.say(
     verdicts.find(({ status }) => status === "unknown")?.text ?? t("The recording ends here, and no check has failed."),
   );
-  app.caption.tellViolation();
+  const violation = verdicts.find(({ witness }) => witness?.event_n === first - 1);
+  app.caption.tellViolation(violation?.property);
+  if (violation && !at) app.look.chooseViewFor(violation);
 }
 
 /** Opens the recording from before a reload. Returns false if it was not stored. */

@@ -183,8 +183,8 @@ class SpaceTime extends Part {
       selected: this.#choice.selected,
       other: this.#choice.other,
       hover: this.#choice.hover,
-      found: this.#match,
       ...this.#subject?.look(),
+      ...(this.#match.length > 0 ? { found: this.#match } : {}),
     };
   }
 

@@ -30,7 +30,9 @@ export class Run implements Subject {
   look(): Partial<SpaceTimeLook> {
     const { selected, hovered, level } = this.#app.look;
     const node = [hovered, selected].find((id) => id?.startsWith("node:"));
-    return { level, lane: node ? Number(node.slice("node:".length)) : null, chips: true };
+    const { run } = this.#app;
+    const found = run.recording ? run.verdicts().flatMap(({ witness }) => witness?.events ?? []) : [];
+    return { level, found, lane: node ? Number(node.slice("node:".length)) : null, chips: true };
   }
 
   get unused() {

@@ -45,7 +45,8 @@ function caused(app: App, event: EventRow, close: () => void) {
     close();
     void app.time.lookUp(cause.n + 1);
   };
-  return html`<h3>${t("Caused by")}</h3><p>${time(cause.at_us)} ${cause.text}</p>${button(t("Go there"), go)}`;
+  const isGuess = event.notes.some(({ key }) => key === "program.guessed-cause");
+  return html`<h3>${isGuess ? t("Possible cause") : t("Caused by")}</h3><p>${time(cause.at_us)} ${cause.text}</p>${button(t("Go there"), go)}`;
 }
 
 function told(app: App, protocol: string, names: string[], broken: MutantRow[]) {

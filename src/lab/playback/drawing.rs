@@ -72,7 +72,7 @@ impl Playback {
     /// The history up to the cursor, judged by one model.
     pub fn history(&self, model: Model) -> HistoryView<'_> {
         let view = |run| HistoryView::of_run(run, model, self.playing, self.row_context().lang);
-        let (own, focus) = (view(self.session.run()), self.focus());
+        let (own, focus) = (view(self.judged_run()), self.focus());
         if self.is_pair() { own.beside(view(self.session.part(focus.other())), focus == RunSide::First) } else { own }
     }
 

@@ -1,11 +1,11 @@
 //! Rows for the output of a run's program: errors, log lines, shown fields and messages.
 
 use super::Playback;
-use crate::base::{EventId, NodeId, RunSide};
+use crate::base::{EventId, Level, NodeId, RunSide};
 use crate::drawing::selectable::Selectable;
 use crate::sim::trace::{Event, EventKind};
-use crate::systems::programs::{Halt, ProgramFacts, Sent};
-use crate::view::rows::RowContext;
+use crate::systems::programs::{Cause, Halt, ProgramFacts, Sent};
+use crate::view::rows::{EventRow, NoteRow, RowContext};
 use crate::view::sentences::message_sentence;
 use crate::words;
 use serde::Serialize;
@@ -165,17 +165,30 @@ impl Playback {
         let RowContext { lang, names } = self.context_of(event.id.which());
         // A recorded server sends when its timer fires.
         if event.kind != EventKind::Invoked && !(event.kind == EventKind::TimerFired && self.is_recording()) {
-            return facts.journal.sent(event.item).map_or(text, |sent| message_sentence(*lang, event, &sent.summary(), names));
+            return facts.journal.sent(event.item).map_or(text, |sent| message_sentence(*lang, event, &sent.quotation(), names));
         }
         let from = self.display_name(event.id.place().node());
         let all = Vec::from_iter(facts.journal.sent_by(event.id.in_run(RunSide::First)));
         let sentences = all.chunk_by(|(_, a), (_, b)| a.name() == b.name()).map(|alike| {
-            let (first, summary) = (alike[0].1, alike[0].1.summary());
-            let message = if alike[1..].iter().all(|(_, sent)| sent.summary() == summary) { summary } else { first.name() };
+            let (first, summary) = (alike[0].1, alike[0].1.quotation());
+            let message = if alike[1..].iter().all(|(_, sent)| sent.quotation() == summary) { summary } else { first.name() };
             let to = words::render::nodes(*lang, &Vec::from_iter(alike.iter().map(|(to, _)| *to)), names.nodes);
             words::format_sentence(*lang, "program.sends", &[("from", &from), ("message", &message), ("to", &to)])
         });
         sentences.reduce(|earlier, next| earlier + " " + &next).unwrap_or(text)
+    }
+
+    /// Gives an event of a recording its proven cause, or says that the cause is a guess.
+    pub(super) fn correct_cause(&self, event: &Event, row: &mut EventRow) {
+        match self.facts_after(event).and_then(|facts| facts.cause(event)) {
+            Some(Cause::Request(arrival)) => row.cause_n = self.session.find(arrival),
+            Some(Cause::Guessed) => {
+                let key = "program.guessed-cause";
+                let text = words::word(self.row_context().lang, key).to_owned();
+                row.notes.push(NoteRow { key, level: Level::Everything, text, rule: None });
+            }
+            None => {}
+        }
     }
 
     /// The latest known state of an event's run.

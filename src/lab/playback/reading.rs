@@ -34,6 +34,7 @@ impl Playback {
             About { notes: &notes, action: action.as_ref(), before: self.before_action(&event), cause_n: self.session.cause(n) };
         let mut row = context.event(n, &event, about);
         row.notes.extend(context.explanations(self.run_after(&event), &event));
+        self.correct_cause(&event, &mut row);
         // A note with a line of its own must say which run of a pair it is about.
         let main = row.notes.iter().rposition(|note| note.key == row.key);
         for (_, note) in row.notes.iter_mut().enumerate().filter(|(at, note)| Some(*at) != main && is_always_told(note.key)) {
@@ -130,11 +131,24 @@ impl Playback {
     /// The time bar's marks on the current branch, in event order.
     pub fn marks(&self) -> Vec<MarkRow> {
         let mut marks: Vec<MarkRow> = self.session.marks().iter().map(|mark| self.mark(mark)).collect();
+        if self.is_recording() {
+            self.move_violations_to_evidence(&mut marks);
+        }
         if let Some(row) = self.session.difference().map(|difference| self.difference_row(difference)) {
             let place = marks.partition_point(|mark| mark.event <= row.event);
             marks.insert(place, MarkRow { at_us: row.at_us, event: row.event, shape: "difference", label: row.text });
         }
         marks
+    }
+
+    /// A recording is often judged at its end, long after the anomaly.
+    fn move_violations_to_evidence(&self, marks: &mut Vec<MarkRow>) {
+        marks.retain(|mark| mark.shape != "violation");
+        for VerdictRow { witness, text, .. } in self.verdicts() {
+            let Some((at_us, event)) = witness.and_then(|evidence| Some((evidence.at_us, evidence.event_n?))) else { continue };
+            let place = marks.partition_point(|mark| mark.event <= event);
+            marks.insert(place, MarkRow { at_us, event, shape: "violation", label: text });
+        }
     }
 
     fn mark(&self, mark: &Mark) -> MarkRow {
@@ -237,10 +251,16 @@ impl Playback {
         operations.iter().map(|operation| self.row_context().operation(operation)).collect()
     }
 
+    /// The state whose verdicts are shown. A recording has only one future, so it keeps a violation while one rewinds.
+    pub(crate) fn judged_run(&self) -> &dyn Run {
+        let furthest = self.session.furthest_run();
+        if self.is_recording() && furthest.fallen() > 0 { furthest } else { self.session.run() }
+    }
+
     /// The verdict for every property.
     pub fn verdicts(&self) -> Vec<VerdictRow> {
         let index = |id: EventId| self.session.find(id.in_run(self.focus()));
-        self.session.run().verdicts().iter().map(|verdict| self.row_context().verdict(verdict, &index)).collect()
+        self.judged_run().verdicts().iter().map(|verdict| self.row_context().verdict(verdict, &index)).collect()
     }
 
     /// The pending events that can be triggered now, ordered by due time and id.

@@ -32,6 +32,10 @@ pub trait Deployment: Clone {
     #[doc(hidden)]
     const LISTS_SENDS: bool = false;
 
+    /// Whether the network carries a node's messages to itself.
+    #[doc(hidden)]
+    const SENDS_TO_ITSELF: bool = false;
+
     /// The verbs of the system's own actions.
     const ACTIONS: &'static [&'static str] = &[];
 

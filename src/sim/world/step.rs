@@ -302,10 +302,10 @@ impl<D: Deployment> World<D> {
         }
     }
 
-    /// Whether `to` is another node. Any other message disappears, as on a real network.
+    /// Whether the network has a link to `to`. Any other message disappears, as on a real network.
     #[inline]
     pub(super) fn is_receiver(&self, from: NodeId, to: NodeId) -> bool {
-        self.node(to).is_ok() && from != to
+        self.node(to).is_ok() && (from != to || D::SENDS_TO_ITSELF)
     }
 
     /// Puts a message on the network, perhaps for one face of its receiver.

@@ -15,6 +15,8 @@ const ITEMS_MAX: usize = 16;
 const NEIGHBORS: usize = 2;
 /// The most items of a list or object inside another value.
 const NESTED_MAX: usize = 4;
+/// The most characters of a transaction or a poll in a sentence.
+const STEPS_MAX: usize = 400;
 
 /// A field that a server shows, or a key of a service.
 pub(crate) struct ShownField {
@@ -109,6 +111,12 @@ pub(super) fn type_name(message: &Message) -> String {
 pub(super) fn summary(message: &Message) -> String {
     let content = listed(&mut content(message).map(|(name, json)| format!("{}: {}", word(name), brief(json, 2))));
     if content.is_empty() { type_name(message) } else { format!("{} {{{}}}", type_name(message), abridged(&content, 44)) }
+}
+
+/// A summary that keeps all steps of a transaction and all messages of a poll, because any of them may be the evidence.
+pub(super) fn quotation(message: &Message) -> String {
+    let Some((_, json)) = content(message).find(|(name, _)| matches!(*name, "txn" | "msgs")) else { return summary(message) };
+    format!("{} {}", type_name(message), abridged(&json.replace(['"', ' '], "").replace(',', " ").replace(':', ": "), STEPS_MAX))
 }
 
 /// A value without quotes, and without what is nested deeper than `depth`.

@@ -13,6 +13,7 @@ use crate::sim::World;
 pub(crate) use super::excerpt::ShownField;
 pub(crate) use super::journal::{Halt, Lost, Sent};
 pub(crate) use super::listing::{Listed, decisive};
+pub(crate) use super::recording::causes::Cause;
 
 /// The most fields of a node in a picture or its description. Inspect has all.
 const FIELDS_MAX: usize = 6;

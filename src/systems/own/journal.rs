@@ -38,7 +38,9 @@ pub(crate) struct Journal {
 pub(crate) struct Sent {
     pub(crate) at_us: u64,
     pub(crate) message: Message,
-    cause: EventId,
+    pub(super) cause: EventId,
+    /// The event of its delivery, in a recording.
+    pub(super) delivery: Option<EventId>,
 }
 
 /// The loss of a message.
@@ -79,6 +81,11 @@ impl Sent {
         excerpt::type_name(&self.message)
     }
 
+    /// The type with the content that a sentence needs.
+    pub(crate) fn quotation(&self) -> String {
+        excerpt::quotation(&self.message)
+    }
+
     /// The type with the start of the content.
     pub(crate) fn summary(&self) -> String {
         excerpt::summary(&self.message)
@@ -112,6 +119,12 @@ impl Journal {
             self.log.extend(server.log().iter().map(|output| Printed { at_us, node, output: output.clone() }));
             self.halts.extend(server.failure().map(|failure| Rc::new(Halt { at_us, node, failure: failure.clone() })));
         }
+        if event.kind == EventKind::Delivered
+            && world.deployment().is_recorded()
+            && let Some(sent) = self.link(event.item).ok().and_then(|link| self.links[link].1.get_mut(event.item.n() as usize))
+        {
+            sent.delivery = Some(event.id);
+        }
         self.record_final_reads(event, world, checks);
         if self.absence.is_none()
             && let Some(missing) = checks.missing()
@@ -144,7 +157,7 @@ impl Journal {
             });
             let sent = &mut self.links[link].1;
             if let Some(message) = world.payload(slot).filter(|_| sent.len() == flight.id.n() as usize) {
-                sent.push(Sent { at_us: flight.sent_us, message: message.clone(), cause: flight.cause });
+                sent.push(Sent { at_us: flight.sent_us, message: message.clone(), cause: flight.cause, delivery: None });
             }
         }
     }
@@ -178,6 +191,12 @@ impl Journal {
         links.filter_map(move |(link, sent)| Some((link.to(), first_sent_by(sent, event)?)))
     }
 
+    /// The messages of a link that were sent before a time, newest first.
+    pub(super) fn sent_before(&self, from: NodeId, to: NodeId, at_us: u64) -> impl Iterator<Item = &Sent> {
+        let link = self.link(EventId::new(Place::of_link(PlaceKind::Link, from, to), 0)).map(|link| &self.links[link].1);
+        link.into_iter().flat_map(move |sent| (0..count_while(sent, |sent| sent.at_us < at_us)).rev().map(|n| &sent[n]))
+    }
+
     /// The losses from a time onward, newest first.
     pub(crate) fn losses_since(&self, from_us: u64) -> impl Iterator<Item = Lost> {
         (0..self.losses.len()).rev().map(|n| self.losses[n]).take_while(move |lost| lost.at_us >= from_us)
@@ -197,12 +216,17 @@ impl Journal {
     }
 }
 
-/// A binary search, because the messages of a link are in the order of their sender's events.
+/// The messages of a link are in the order of their sender's events.
 fn first_sent_by(sent: &Chunked<Sent, CHUNK>, event: EventId) -> Option<&Sent> {
+    sent.get(count_while(sent, |sent| sent.cause < event)).filter(|sent| sent.cause == event)
+}
+
+/// The length of the prefix that passes a test, by binary search.
+fn count_while(sent: &Chunked<Sent, CHUNK>, passes: impl Fn(&Sent) -> bool) -> usize {
     let (mut low, mut high) = (0, sent.len());
     while low < high {
         let middle = low.midpoint(high);
-        if sent[middle].cause < event { low = middle + 1 } else { high = middle }
+        if passes(&sent[middle]) { low = middle + 1 } else { high = middle }
     }
-    sent.get(low).filter(|sent| sent.cause == event)
+    low
 }

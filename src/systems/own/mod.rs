@@ -24,7 +24,7 @@ mod tolerance;
 mod tree;
 
 use self::checks::Checks;
-use self::clients::{operations::Operations, turns};
+use self::clients::{final_turns, operations::Operations, turns};
 use self::core::client::{Client, Timing};
 use self::core::design::{Design, Workload};
 use self::core::message::{Message, Timer};
@@ -40,6 +40,7 @@ use self::tree::Tree;
 use crate::base::NodeId;
 use crate::base::random::Sequence;
 use crate::contract::consistency::Meaning;
+use crate::contract::corrections::Correction;
 use crate::contract::inspect::{Field, SystemInfo};
 use crate::contract::program::{self, ProgramInfo};
 use crate::contract::requirements::{Requirement, Subject};
@@ -49,7 +50,7 @@ use crate::contract::tolerance::Tolerance;
 use crate::contract::validate::{OpenError, check_operations};
 use crate::judge::{Isolation, Model};
 use crate::node::{Message as _, TimerName};
-use crate::sim::plan::{Cluster, Generator, Operation, Plan};
+use crate::sim::plan::{Cluster, Generator, KEPT_BEHAVIOUR, Operation, Plan};
 use crate::sim::{Deployment, World};
 use crate::systems::controls::Controls;
 use crate::systems::{Category, Entry, live};
@@ -59,6 +60,12 @@ use std::sync::OnceLock;
 
 /// This system's registry entry.
 pub static ENTRY: Entry = Entry {
+    corrections: &[Correction {
+        since: 2,
+        mutant: None,
+        settings: &[(KEPT_BEHAVIOUR, 1)],
+        concerns: setup::differs_in_version_1,
+    }],
     records: &["value"],
     says: checks::notes::ALL,
     words: crate::words::index::own::TEXTS,
@@ -120,9 +127,11 @@ impl Deployment for Own {
 
     const LISTS_SENDS: bool = true;
 
+    const SENDS_TO_ITSELF: bool = true;
+
     fn boot(&self, node: NodeId) -> Node {
         match self.design.service(node) {
-            Some(kind) => Node::Service(Service::new(kind, &self.design)),
+            Some(kind) => Node::Service(Service::new(kind, &self.design, self.timing)),
             None if node.0 < self.design.servers => Node::Server(self.server(node)),
             None => Node::Client(Client::new(node, &self.design, self.timing)),
         }
@@ -163,7 +172,7 @@ impl Deployment for Own {
     }
 
     fn late_turn_us(world: &World<Own>, client: NodeId, due_us: u64) -> Option<u64> {
-        turns::late_us(world, client, due_us)
+        final_turns::next_us(world, client, due_us)
     }
 
     fn parse(&self, operation: &Operation) -> Result<Request, String> {
@@ -249,7 +258,7 @@ fn info() -> &'static SystemInfo {
     static INFO: OnceLock<SystemInfo> = OnceLock::new();
     INFO.get_or_init(|| SystemInfo {
         id: "own",
-        behaviour: 1,
+        behaviour: 2,
         messages: Message::KINDS,
         timers: Timer::NAMES,
         properties: [checks::PROPERTIES, &[Model::Linearizable.name()]].concat().leak(),

@@ -52,14 +52,15 @@ pub(super) fn timing(plan: &Plan, design: &Design) -> Timing {
     let timing = settings::config(SETTINGS, plan);
     let requests = plan.workload.operations.iter().map(|planned| planned.at_us);
     let generated = plan.workload.generator.iter().map(|generator| generator.end_us);
-    let last_us = plan.faults.iter().map(|fault| fault.at_us).chain(requests).chain(generated).max().unwrap_or(0);
+    let requests_end_us = requests.chain(generated).max().unwrap_or(0);
+    let last_us = plan.faults.iter().map(|fault| fault.at_us).fold(requests_end_us, u64::max);
     let settled_us = last_us.saturating_add(timing.quiet_us);
     let final_reads_us = match design.workload {
         _ if design.policy.knows_all_faults => settled_us,
         Workload::Kafka => settled_us.saturating_add(LAST_REPLY_US),
         _ => settled_us.saturating_add(LAST_REPLY_US).min(FINAL_READS_US_MAX),
     };
-    Timing { final_reads_us, ..timing }
+    Timing { requests_end_us, final_reads_us, ..timing }
 }
 
 /// The verbs of one workload.

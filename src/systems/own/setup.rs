@@ -42,7 +42,7 @@ pub(super) fn read(plan: &Plan) -> Result<(Design, Isolation, String), OpenError
     let services = json.get("services").map_or(Ok(Vec::new()), services)?;
     let (options, levels) =
         options::read(&json).map_err(|(key, takes)| error(key, "invalid value", &format!("write {takes}")))?;
-    let (servers, policy) = (servers(plan, services.len() as u16)?, policy(&json)?);
+    let (servers, policy) = (servers(plan, services.len() as u16)?, policy(&json, plan)?);
     Ok((
         Design { workload, services, topology, servers, clients: plan.cluster.clients, seed: plan.seed, options, policy },
         levels,
@@ -50,12 +50,18 @@ pub(super) fn read(plan: &Plan) -> Result<(Design, Isolation, String), OpenError
     ))
 }
 
-fn policy(design: &Value) -> Result<Policy, OpenError> {
-    match design.get("clients") {
-        None => Ok(Policy::PAGE),
-        Some(name) if name == "maelstrom" => Ok(Policy::MAELSTROM),
-        Some(_) => Err(error("clients", "invalid value", "write \"maelstrom\"")),
-    }
+/// Whether version 1 had other requests or answers in this plan.
+pub(super) fn differs_in_version_1(plan: &Plan) -> bool {
+    design_of(plan).is_some_and(|design| design.get("clients").is_some() || design["workload"] == Workload::Kafka.name())
+}
+
+fn policy(design: &Value, plan: &Plan) -> Result<Policy, OpenError> {
+    let policy = match design.get("clients") {
+        None => Policy::PAGE,
+        Some(name) if name == "maelstrom" => Policy::MAELSTROM,
+        Some(_) => return Err(error("clients", "invalid value", "write \"maelstrom\"")),
+    };
+    Ok(if plan.predates(2) { Policy { provokes_bugs: false, repeats_final_polls: false, ..policy } } else { policy })
 }
 
 fn services(list: &Value) -> Result<Vec<ServiceKind>, OpenError> {

@@ -195,3 +195,23 @@ test("all views of a recording fit a phone, in German", async (t) => {
     assert.deepEqual(await misplaced(page), [], view);
   }
 });
+
+test("an anomaly among operations opens in History, and keeps its evidence while one rewinds", async (t) => {
+  await download(t, `node.on("txn", ({ txn }) => ({ txn: txn.map(([f, key, value]) => [f, key, value ?? 999]) }));`);
+  const flags = "test -w txn-rw-register --nodes n1 --rate 50 --time-limit 2 --init-timeout 60 --seed 1 --save txn --bin";
+  await new Promise((done) => execFile(BINARY, [...flags.split(" "), process.execPath, "broadcast.mjs"], { cwd: folder }, done));
+  const { page } = await lab.visit(t, { size: sizes.laptop, calm: true });
+  await dropRun(page, await readFile(join(folder, "txn/run.json"), "utf8"));
+  const [view, end_us] = await inApp(page, ({ look, run }) => [look.view, run.recording.recorded_until_us]);
+  assert.equal(view, "history");
+  const opened = await cursor(page);
+  assert.ok(opened.at_us < end_us - 500_000);
+  await page.locator("netsplit-caption").getByRole("button", { name: "Show evidence" }).click();
+  const evidence = page.locator(".violated .evidence");
+  const listed = await evidence.innerText();
+  assert.match(listed, /\[r \d+ 999\]/);
+  await evidence.getByRole("button").first().click();
+  await settled(page);
+  assert.ok((await cursor(page)).event < opened.event);
+  assert.equal(await evidence.innerText(), listed);
+});

@@ -1,6 +1,6 @@
 //! Maelstrom's flags with their defaults, and a few of our own.
 
-use super::nemesis::Fault;
+use super::nemesis::Kind;
 use crate::cli::{duration, warn};
 use clap::builder::{PossibleValuesParser, TypedValueParser};
 use clap::{Arg, ArgAction, ValueEnum, value_parser};
@@ -24,6 +24,9 @@ pub(in crate::cli) struct Arguments {
     /// Number of nodes
     #[arg(long, value_name = "N", default_value_t = 5, value_parser = value_parser!(u16).range(1..=i64::from(SERVERS_MAX)))]
     pub(super) node_count: u16,
+    /// Names separated by commas, in place of --node-count. Only their number counts: the nodes are called n0, n1 and so on
+    #[arg(long, value_name = "NAMES", value_parser = name_count, overrides_with = "node_count")]
+    pub(super) nodes: Option<u16>,
     /// How long clients send requests
     #[arg(long = "time-limit", value_name = "SECONDS", default_value = "60", value_parser = seconds)]
     pub(super) time_limit_us: u64,
@@ -41,7 +44,7 @@ pub(in crate::cli) struct Arguments {
     pub(super) latency_dist: Distribution,
     /// Faults, separated by commas: partition, kill, pause
     #[arg(long, value_name = "FAULTS", value_delimiter = ',', value_parser = fault)]
-    pub(super) nemesis: Vec<Fault>,
+    pub(super) nemesis: Vec<Kind>,
     /// Mean length of a fault, and of the time between two
     #[arg(long = "nemesis-interval", value_name = "SECONDS", default_value = "10", value_parser = seconds)]
     pub(super) nemesis_interval_us: u64,
@@ -113,13 +116,18 @@ impl Arguments {
         self.concurrency.clients.saturating_mul(if self.concurrency.is_per_node { self.node_count } else { 1 })
     }
 
+    /// The flags with each setting in one place.
+    pub(super) fn normalized(self) -> Result<Arguments, Diagnostic> {
+        Arguments { node_count: self.nodes.unwrap_or(self.node_count), ..self }.with_plain_dashes()
+    }
+
     /// Reads `–-nemesis` as the flag: challenge 6c is widely copied with that en dash. Refuses other flags with such a dash,
     /// which would silently go to the program.
-    pub(super) fn with_plain_dashes(mut self) -> Result<Arguments, Diagnostic> {
+    fn with_plain_dashes(mut self) -> Result<Arguments, Diagnostic> {
         let words = &mut self.program_arguments;
         if let Some(at) = words.windows(2).position(|pair| pair == ["–-nemesis", "partition"]) {
             words.drain(at..at + 2);
-            self.nemesis.push(Fault::Partition);
+            self.nemesis.push(Kind::Partition);
             warn("notice: `–-nemesis` begins with an en dash, and is read as --nemesis");
         }
         match words.iter().map(|word| word.to_string_lossy()).find(|word| word.starts_with(['–', '—'])) {
@@ -132,7 +140,7 @@ impl Arguments {
 /// The flags that Maelstrom inherits from Jepsen, and that have no meaning here.
 fn refused_flags() -> impl Iterator<Item = Arg> {
     let groups: [(&[&str], &str); 4] = [
-        (&["node", "nodes", "nodes-file"], "use --node-count; the nodes are called n0, n1 and so on"),
+        (&["node", "nodes-file"], "use --node-count or --nodes; the nodes are called n0, n1 and so on"),
         (&["username", "password", "ssh-private-key", "strict-host-key-checking", "no-ssh"], "all nodes run on this machine"),
         (&["leave-db-running"], "no node outlives the command"),
         (&["logging-json"], "use --json"),
@@ -183,14 +191,22 @@ fn availability(text: &str) -> Result<f64, String> {
     if text == "total" { Ok(1.0) } else { number(text, 1.0).map_err(|hint| hint + ", or total") }
 }
 
+fn name_count(text: &str) -> Result<u16, String> {
+    if text.trim().parse::<u64>().is_ok() {
+        return Err("give names such as n1,n2, or use --node-count".to_owned());
+    }
+    let count = text.split([',', ' ']).filter(|name| !name.is_empty()).count().try_into().ok();
+    count.filter(|count| (1..=SERVERS_MAX).contains(count)).ok_or_else(|| format!("name 1 to {SERVERS_MAX} nodes"))
+}
+
 fn concurrency(text: &str) -> Result<Concurrency, &'static str> {
     let clients = text.strip_suffix('n').unwrap_or(text).parse().ok().filter(|clients| *clients > 0);
     Ok(Concurrency { clients: clients.ok_or("use a number such as 10, or 2n")?, is_per_node: text.ends_with('n') })
 }
 
-fn fault(name: &str) -> Result<Fault, &'static str> {
-    match Fault::from_str(name.trim(), true) {
-        Ok(Fault::Pause) if !super::os::CAN_PAUSE => Err("this operating system cannot pause a process"),
+fn fault(name: &str) -> Result<Kind, &'static str> {
+    match Kind::from_str(name.trim(), true) {
+        Ok(Kind::Pause) if !super::os::CAN_PAUSE => Err("this operating system cannot pause a process"),
         fault => fault.or(Err("use partition, kill or pause")),
     }
 }

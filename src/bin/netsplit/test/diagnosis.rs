@@ -1,6 +1,7 @@
 //! What a broken program did, the lines that show it, and the likely cause.
 
 use super::flood::{Volume, WINDOW_US};
+use super::lag::Lag;
 use super::nodes::Node;
 use super::plan::SERVICES;
 use crate::cli::seconds;
@@ -32,7 +33,7 @@ pub(super) enum Symptom {
 }
 
 impl Symptom {
-    pub(super) fn diagnose(&self, node: &Node) -> Diagnostic {
+    pub(super) fn diagnose(&self, node: &Node, lag: Lag) -> Diagnostic {
         let (message, hint) = self.explain(node);
         let unfinished = String::from_utf8_lossy(&node.unfinished);
         let awaits_line = matches!(
@@ -47,7 +48,17 @@ impl Symptom {
         let log = node.log.tail(LOG_LINES);
         lines.extend((!log.is_empty()).then(|| "  its standard error ends with:".to_owned()));
         lines.extend(log.iter().map(|line| format!("    {}", shortened(line))));
+        if self.depends_on_speed() {
+            lines.extend(lag.notice("the machine may be too busy").map(|notice| format!("  {notice}")));
+        }
         Diagnostic::at("", lines.join("\n"), hint)
+    }
+
+    fn depends_on_speed(&self) -> bool {
+        match self {
+            Symptom::Protocol(problem) => matches!(problem.kind, ProblemKind::NoReply(_) | ProblemKind::Flood),
+            other => !matches!(other, Symptom::Exited(_) | Symptom::EndlessLine),
+        }
     }
 
     /// The message and the hint.

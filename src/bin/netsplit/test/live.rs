@@ -4,6 +4,7 @@ use super::Arguments;
 use super::clock::Clock;
 use super::diagnosis::Symptom;
 use super::flood::Meter;
+use super::lag::Lag;
 use super::log::complete_lines;
 use super::nodes::{Node, Nodes};
 use super::os::Interrupt;
@@ -15,9 +16,9 @@ use netsplit::base::NodeId;
 use netsplit::contract::verdict::Status;
 use netsplit::scenario::Diagnostic;
 use netsplit::systems::own::driver::{Command, Driver, LINE_BYTES_MAX, Problem, ProblemKind};
-use netsplit::systems::own::maelstrom::is_over;
+use netsplit::systems::own::maelstrom::{final_reads_us, is_over};
 use std::io::{self, Write};
-use std::time::{Duration, Instant};
+use std::time::Instant;
 
 /// The time between two inspections of the processes.
 const INSPECTION_US: u64 = 50_000;
@@ -31,8 +32,7 @@ const BUFFERED_BYTES_MAX: u64 = 64 << 20;
 /// What a test leaves behind, once all its processes have ended.
 pub(super) struct Ending {
     pub(super) nodes: Vec<Node>,
-    /// The longest time for which an event or a line had to wait for the command.
-    pub(super) lag: Duration,
+    pub(super) lag: Lag,
     /// The instant up to which the run has advanced.
     pub(super) stopped: Instant,
     /// The reason why the test ended without a verdict.
@@ -50,18 +50,18 @@ struct Live<'a> {
     nodes: Nodes,
     clock: Clock,
     meter: Meter,
-    lag: Duration,
+    lag: Lag,
 }
 
 pub(super) fn run(arguments: &Arguments, driver: &mut Driver, interrupt: &Interrupt) -> Result<Ending, Diagnostic> {
     let nodes = Nodes::new(arguments.node_count).map_err(|error| {
         Diagnostic::at("", format!("cannot prepare the nodes: {error}"), "check that TMPDIR names a writable folder")
     })?;
-    let mut live = Live { arguments, driver, nodes, clock: Clock::start(), meter: Meter::default(), lag: Duration::ZERO };
+    let mut live = Live { arguments, driver, nodes, clock: Clock::start(), meter: Meter::default(), lag: Lag::default() };
     let abort = live.play(interrupt).err();
     let nodes = live.nodes.stop();
     let failure = abort.map(|abort| match abort {
-        Abort::Broken(id, symptom) => symptom.diagnose(&nodes[usize::from(id.0)]),
+        Abort::Broken(id, symptom) => symptom.diagnose(&nodes[usize::from(id.0)], live.lag),
         Abort::Other(diagnostic) => diagnostic,
     });
     Ok(Ending { nodes, lag: live.lag, stopped: live.clock.instant(live.clock.now_us), failure })
@@ -109,7 +109,7 @@ impl Live<'_> {
             self.clock.advance(at);
             // A slow start, and the time to judge a finished run, distort nothing.
             if self.driver.ready_us().is_some() && !self.is_over() {
-                self.lag = self.lag.max(at.min(due).elapsed());
+                self.lag.runner_us = self.lag.runner_us.max(at.min(due).elapsed().as_micros() as u64);
             }
             match chunk {
                 Some(chunk) if chunk.stream == Stream::Stdout => self.on_stdout(&chunk)?,
@@ -150,8 +150,10 @@ impl Live<'_> {
     fn on_stdout(&mut self, chunk: &Chunk) -> Result<(), Abort> {
         let (node, now_us) = (self.nodes.get(chunk.node), self.clock.now_us);
         // The last output of a killed process is lost with it.
-        if node.process.as_ref().is_none_or(|process| process.child.id() != chunk.pid) {
-            return Ok(());
+        let Some(process) = node.process.as_mut().filter(|process| process.child.id() == chunk.pid) else { return Ok(()) };
+        // On a busy machine, a node that still prints may just be working off what it has read.
+        if self.lag.is_notable() {
+            process.excuse_stall(now_us);
         }
         for line in String::from_utf8_lossy(&complete_lines(&mut node.unfinished, &chunk.bytes)).lines() {
             if self.arguments.log_net_send {
@@ -187,12 +189,18 @@ impl Live<'_> {
     /// Checks that all processes run and read. Returns the longest current stall.
     fn inspect(&mut self) -> Result<u64, Abort> {
         let mut longest_us = 0;
+        let should_be_idle =
+            final_reads_us(self.driver.run()).is_some_and(|at_us| at_us <= self.clock.now_us + self.arguments.recovery_us / 2);
         for (id, node) in (0..).map(NodeId).zip(&mut self.nodes.all) {
             let Some(process) = &mut node.process else { continue };
             if let Ok(Some(status)) = process.child.try_wait() {
                 return Err(Abort::Broken(id, Symptom::Exited(status)));
             }
             longest_us = process.stalled_us(self.clock.now_us).max(longest_us);
+            let behind_us = process.behind_us(self.clock.now_us);
+            if should_be_idle {
+                self.lag.input_us = self.lag.input_us.max(behind_us);
+            }
             if longest_us > STALL_US_MAX {
                 return Err(Abort::Broken(id, Symptom::StoppedReading { for_us: longest_us }));
             }

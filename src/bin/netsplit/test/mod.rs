@@ -5,6 +5,7 @@ mod clock;
 mod diagnosis;
 mod flood;
 mod folder;
+mod lag;
 mod live;
 mod log;
 mod nemesis;
@@ -19,6 +20,8 @@ mod progress;
 pub(super) mod recording;
 mod report;
 mod save;
+#[cfg(test)]
+mod simulated;
 
 pub(super) use arguments::Arguments;
 
@@ -31,13 +34,9 @@ use os::Interrupt;
 use serde_json::json;
 use std::hash::{BuildHasher, RandomState};
 use std::io::{self, Write};
-use std::time::Duration;
-
-/// The least lag that the result mentions.
-const NOTABLE_LAG: Duration = Duration::from_millis(100);
 
 pub(super) fn run(arguments: &Arguments, out: &mut impl Write) -> Done {
-    let arguments = &arguments.clone().with_plain_dashes()?;
+    let arguments = &arguments.clone().normalized()?;
     program::check(&arguments.bin)?;
     let first_seed = arguments.seed.unwrap_or_else(|| RandomState::new().hash_one(()) % 1_000_000);
     let interrupt = Interrupt::catch()?;
@@ -75,7 +74,15 @@ fn print_failure(arguments: &Arguments, seed: u64, failure: &Diagnostic, out: &m
 fn print_verdict(arguments: &Arguments, seed: u64, driver: &Driver, ending: &live::Ending, out: &mut impl Write) -> Done {
     let live::Ending { lag, stopped, .. } = *ending;
     let notices = &notices(arguments, driver, lag);
-    let context = report::Context { seed, notices, saved: arguments.save.as_deref(), json: arguments.json, lag, stopped };
+    let context = report::Context {
+        seed,
+        notices,
+        saved: arguments.save.as_deref(),
+        json: arguments.json,
+        lag_us: lag.runner_us,
+        doubt: lag.doubt(arguments.recovery_us),
+        stopped,
+    };
     let mut text = Vec::new();
     let status = report::print(driver.run(), &context, &mut text)?;
     match (out.write_all(&text).and_then(|()| out.flush()), status) {
@@ -88,19 +95,18 @@ fn print_verdict(arguments: &Arguments, seed: u64, driver: &Driver, ending: &liv
 }
 
 /// The ways in which the test differed from what the flags asked for.
-fn notices(arguments: &Arguments, driver: &Driver, lag: Duration) -> Vec<String> {
-    let mut notices = Vec::new();
-    if lag >= NOTABLE_LAG {
-        let ms = lag.as_millis();
-        notices.push(format!("The runner fell behind the clock by up to {ms} ms, so latencies may be too high."));
-    }
+fn notices(arguments: &Arguments, driver: &Driver, lag: lag::Lag) -> Vec<String> {
+    let mut notices = Vec::from_iter(lag.notice("latencies may be too high"));
     let (sent, planned) = (driver.run().operation_count(), (arguments.rate * arguments.time_limit_us as f64 / 1e6) as usize);
     if planned >= 100 && sent < planned * 3 / 4 && driver.run().now_us() >= arguments.time_limit_us {
         notices
             .push(format!("Clients wait for each reply, and sent only {sent} of about {planned} requests. See --concurrency."));
     }
-    if arguments.node_count == 1 && arguments.nemesis.contains(&nemesis::Fault::Partition) {
+    if arguments.node_count == 1 && arguments.nemesis.contains(&nemesis::Kind::Partition) {
         notices.push("A single node cannot be partitioned.".to_owned());
+    }
+    if arguments.nodes.is_some() {
+        notices.push("The nodes are numbered from n0, whatever their names in --nodes.".to_owned());
     }
     notices
 }

@@ -38,6 +38,8 @@ pub(super) struct Process {
     read_bytes: u64,
     /// The last time at which the process read, or had no reason to.
     read_us: u64,
+    /// The size of all input at some time, and that time. It is renewed once the process has read that far.
+    marker: (u64, u64),
 }
 
 impl Process {
@@ -58,7 +60,17 @@ impl Process {
         let ((input, lines), written_bytes) = (mpsc::channel(), Arc::new(AtomicU64::new(0)));
         let counter = written_bytes.clone();
         in_thread(move || write(to_stdin, &lines, &counter))?;
-        Ok(Process { child, is_paused: false, input, stdin, queued_bytes: 0, written_bytes, read_bytes: 0, read_us: 0 })
+        Ok(Process {
+            child,
+            is_paused: false,
+            input,
+            stdin,
+            queued_bytes: 0,
+            written_bytes,
+            read_bytes: 0,
+            read_us: 0,
+            marker: (0, 0),
+        })
     }
 
     pub(super) fn write(&mut self, line: String) {
@@ -78,6 +90,19 @@ impl Process {
             (self.read_bytes, self.read_us) = (read_bytes, now_us);
         }
         now_us - self.read_us
+    }
+
+    /// How long some input has waited, even if the process reads earlier input. Call it after `stalled_us`.
+    pub(super) fn behind_us(&mut self, now_us: u64) -> u64 {
+        if self.is_paused || self.read_bytes >= self.marker.0 {
+            self.marker = (self.queued_bytes, now_us);
+        }
+        now_us - self.marker.1
+    }
+
+    /// Ends a stall for which the process is not to blame.
+    pub(super) fn excuse_stall(&mut self, now_us: u64) {
+        self.read_us = now_us;
     }
 
     pub(super) fn has_read(&self) -> bool {

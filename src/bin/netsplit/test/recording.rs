@@ -15,7 +15,7 @@ use std::io::Read;
 use std::path::Path;
 
 /// The start of a file by which a recording is recognized, bytes.
-const SAMPLE_BYTES: u64 = 1_024;
+const SAMPLE_BYTES: u64 = 4_096;
 
 /// Whether a file begins like a saved run of the system `own`, in any encoding and layout. A pipe is left unread.
 pub(in crate::cli) fn is_in(path: &Path) -> bool {
@@ -24,7 +24,9 @@ pub(in crate::cli) fn is_in(path: &Path) -> bool {
         return false;
     }
     let text: String = sample.into_iter().filter(u8::is_ascii_graphic).map(char::from).collect();
-    text.starts_with('{') && text.contains(&format!(r#""system":"{}""#, own::ENTRY.id)) && text.contains(r#""behaviour":"#)
+    // With sorted keys, the system follows the recording.
+    let is_own = text.contains(&format!(r#""system":"{}""#, own::ENTRY.id)) || text.contains(r#"\"recording\":\""#);
+    text.starts_with('{') && is_own && text.contains(r#""behaviour":"#)
 }
 
 /// A recording as a scenario that opens at its end. Fails if `change` changes a scenario.

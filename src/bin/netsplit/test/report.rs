@@ -3,13 +3,17 @@
 use crate::cli::output::{counted, json_line, one_line};
 use netsplit::contract::run::Run;
 use netsplit::contract::verdict::Status;
-use netsplit::systems::own::maelstrom::{Check, Exchange, Operations, Summary};
+use netsplit::systems::own::maelstrom::{Causes, Check, ErrorCount, Exchange, FaultSpan, Operations, Summary};
 use serde_json::json;
 use std::io::{self, Write};
 use std::path::Path;
-use std::time::{Duration, Instant};
+use std::time::Instant;
 
 const LINES_MAX: usize = 24;
+/// The lines that the evidence gets even on a full screen.
+const EVIDENCE_LINES_MIN: usize = 5;
+/// The most faults, and kinds of errors, on the screen.
+const LISTED_MAX: usize = 3;
 /// The width of sentences and of the table.
 const COLUMNS: usize = 80;
 /// The width at which a line of evidence is cut.
@@ -23,36 +27,54 @@ pub(super) struct Context<'a> {
     pub(super) saved: Option<&'a Path>,
     pub(super) json: bool,
     /// The longest time by which the command fell behind the clock.
-    pub(super) lag: Duration,
+    pub(super) lag_us: u64,
+    /// The reason why something that is missing may only be late.
+    pub(super) doubt: Option<String>,
     /// The instant of the run's present.
     pub(super) stopped: Instant,
 }
 
 pub(super) fn print(run: &dyn Run, context: &Context<'_>, out: &mut impl Write) -> io::Result<Status> {
-    let summary = Summary::of(run).ok_or_else(|| io::Error::other("the run has no programs"))?;
+    let (mut summary, causes) =
+        Summary::of(run).zip(Causes::of(run)).ok_or_else(|| io::Error::other("the run has no programs"))?;
+    if let Some(reason) = &context.doubt {
+        summary.doubt(run, reason);
+    }
     if context.json {
         let mut row = json!(summary);
+        row["causes"] = json!(causes);
         row["seed"] = context.seed.into();
-        row["lag_us"] = (context.lag.as_micros() as u64).into();
+        row["lag_us"] = context.lag_us.into();
         row["verdict_delay_us"] = (run.now_us() - summary.ended_us + context.stopped.elapsed().as_micros() as u64).into();
         row["notices"] = context.notices.into();
         row["saved"] = context.saved.map(Path::to_string_lossy).into();
         json_line(out, "result", &row)?;
     } else {
-        writeln!(out, "{}", screen(&summary, context).join("\n"))?;
+        writeln!(out, "{}", screen(&summary, &causes, context).join("\n"))?;
     }
     Ok(summary.status)
 }
 
 /// The evidence gets the lines that the other parts leave.
-fn screen(summary: &Summary, context: &Context<'_>) -> Vec<String> {
+fn screen(summary: &Summary, causes: &Causes, context: &Context<'_>) -> Vec<String> {
     let (gap, first) = (|| vec![String::new()], &summary.checks[0]);
     let above = [vec![heading(summary, context.seed)], gap(), verdict(first)].concat();
     let reply = Vec::from_iter(summary.malformed_reply.iter().map(|body| cut(&format!("  Reply: {body}"))));
     let others = summary.checks[1..].iter().filter(|check| check.status == Status::Violated);
     let others = others.map(|check| cut(&format!("Also violated: {}", check.sentence))).collect();
-    let below = [reply, others, gap(), table(summary), gap(), figures(summary), footer(summary, context)].concat();
-    let evidence = evidence(&first.evidence, LINES_MAX.saturating_sub(above.len() + below.len()));
+    let below = [
+        reply,
+        others,
+        remarks(summary, causes),
+        gap(),
+        table(summary),
+        gap(),
+        figures(summary),
+        circumstances(causes),
+        footer(summary, context),
+    ]
+    .concat();
+    let evidence = evidence(&first.evidence, LINES_MAX.saturating_sub(above.len() + below.len()).max(EVIDENCE_LINES_MIN));
     [above, evidence, below].concat()
 }
 
@@ -77,10 +99,18 @@ fn evidence(exchanges: &[Exchange], room: usize) -> Vec<String> {
     let (clients, servers, requests) = (widest(|it| &it.client), widest(|it| &it.server), widest(|it| &it.request).min(24));
     let line = |Exchange { at_us, client, server, request, outcome }: &Exchange| {
         let seconds = *at_us as f64 / 1e6;
-        cut(&format!("  {seconds:>8.3} s  {client:clients$} to {server:servers$}  {request:requests$} → {outcome}"))
+        let call = format!("  {seconds:>8.3} s  {client:clients$} to {server:servers$}  {request:requests$}");
+        let whole = format!("{call} → {outcome}");
+        if whole == cut(&whole) {
+            return vec![whole];
+        }
+        // Any step of a transaction may be the decisive one.
+        let rest = wrapped(&" ".repeat(14), &format!("→ {outcome}"));
+        let more = rest.get(EVIDENCE_LINES_MIN).map(|_| format!("{:14}…", ""));
+        [call].iter().chain(rest.iter().take(EVIDENCE_LINES_MIN)).map(|line| cut(line.trim_end())).chain(more).collect()
     };
     let rest = exchanges.len() - shown.len();
-    shown.iter().map(line).chain((rest > 0).then(|| format!("    and {rest} more, which --json lists"))).collect()
+    shown.iter().flat_map(line).chain((rest > 0).then(|| format!("    and {rest} more, which --json lists"))).collect()
 }
 
 fn table(summary: &Summary) -> Vec<String> {
@@ -104,6 +134,37 @@ fn figures(summary: &Summary) -> Vec<String> {
         .stable_latency
         .map(|it| format!("Stable latency          median {}, maximum {}", duration(it.median_us), duration(it.max_us)));
     [format!("Messages per operation  {each:.2} ({servers} between servers)")].into_iter().chain(stable).collect()
+}
+
+fn remarks(summary: &Summary, causes: &Causes) -> Vec<String> {
+    let lost =
+        (causes.lost_values > 1).then(|| format!("In all, {} acknowledged values are missing somewhere.", causes.lost_values));
+    let remarks = lost.iter().chain(&causes.stale_answer).filter(|_| summary.status != Status::Holds);
+    remarks.flat_map(|remark| wrapped("  ", remark)).collect()
+}
+
+/// The faults and the commonest errors.
+fn circumstances(causes: &Causes) -> Vec<String> {
+    let error = |ErrorCount { code, text, count, .. }: &ErrorCount| {
+        format!("{} × code {code}{}{text}", grouped(*count as u64), if text.is_empty() { "" } else { ": " })
+    };
+    [listed("Faults", causes.faults.iter().map(fault).collect()), listed("Errors", causes.errors.iter().map(error).collect())]
+        .concat()
+}
+
+fn fault(FaultSpan { kind, nodes, start_us, end_us, .. }: &FaultSpan) -> String {
+    let seconds = |us: u64| format!("{:.1} s", us as f64 / 1e6);
+    let nodes = if nodes.len() > 4 { counted(nodes.len(), "node") } else { nodes.join(", ") };
+    let verb = if *kind == "partition" { "cuts off" } else { "of" };
+    format!("{} to {}: {kind} {verb} {nodes}", seconds(*start_us), end_us.map_or("the end".to_owned(), seconds))
+}
+
+fn listed(title: &str, mut items: Vec<String>) -> Vec<String> {
+    if items.len() > LISTED_MAX + 1 {
+        let rest = items.split_off(LISTED_MAX).len();
+        items.push(format!("and {rest} more, which --json lists"));
+    }
+    items.iter().enumerate().map(|(n, item)| cut(&format!("{:24}{item}", if n == 0 { title } else { "" }))).collect()
 }
 
 fn footer(summary: &Summary, context: &Context<'_>) -> Vec<String> {

@@ -65,8 +65,9 @@ fn anomaly(arguments: &Arguments, driver: &Driver) -> Option<Scene> {
 /// The run at the moment of a violation.
 fn moment(plan: Plan, evidence: &ViolationEvidence) -> Option<Scene> {
     let mut session = Session::open(plan, Default::default(), netsplit::systems::open).ok()?;
-    session.seek_time_begin(evidence.at_us);
-    session.finish();
-    let view = if evidence.operations.is_empty() { "cluster" } else { "history" };
+    // Availability is judged at the end, and its evidence lies earlier.
+    session.seek_time(session.run().program()?.recorded_until_us?);
+    session.seek_time(evidence.at_us);
+    let view = if evidence.operations.is_empty() && session.run().fallen() > 0 { "cluster" } else { "history" };
     Playback::new(session, Lang::En, Goals::default(), 1.0).whole_scene(view, &ViewOptions::sized(WIDTH, HEIGHT))
 }

@@ -83,13 +83,18 @@ fn call(operation: &Operation, trusts_final_polls: bool) -> Option<(u32, Call)> 
             (*key, Call::Send { message: Value(*message), offset })
         }
         (Op::Poll { from, is_final }, Some(Response::Batches(batches))) => {
-            let empty = from.iter().filter(|(key, _)| find(batches, *key).is_none()).map(|(key, _)| (*key, &[][..]));
+            // A server may leave some keys for the next poll.
+            let is_empty = batches.iter().all(|(_, pairs)| pairs.is_empty());
+            let empty = from.iter().filter(|(key, _)| is_empty && find(batches, *key).is_none()).map(|(key, _)| (*key, &[][..]));
             let steps = batches.iter().map(|(key, pairs)| (*key, &pairs[..])).chain(empty).map(|(key, pairs)| {
                 let (from, messages) =
                     (find(from, key).copied(), pairs.iter().map(|&(offset, it)| (offset, Value(it))).collect());
                 (key, Call::Poll(Batch { from, messages, is_final: *is_final && trusts_final_polls && from.is_some() }.into()))
             });
             (0, Call::Transaction(steps.collect()))
+        }
+        (Op::Poll { is_final: true, .. }, None) if trusts_final_polls => {
+            (0, Call::Poll(Batch { is_final: true, ..Batch::default() }.into()))
         }
         _ => return None,
     })

@@ -119,7 +119,7 @@ impl Convergence {
         let finding = round.wrong_result(due_us).or_else(|| round.disagreement().filter(|_| self.changed_us <= due_us));
         let silence = (!silent.is_empty()).then(|| Note::new(&notes::FINAL_SILENT, [node_set(world, &silent), timing.quiet_us]));
         if let Some(finding) = finding {
-            self.report(step, finding);
+            self.report(step, start_us, finding);
         } else if is_only_round {
             self.silence = silence;
         } else if let Some(note) = silence.filter(|_| could_answer) {
@@ -127,7 +127,9 @@ impl Convergence {
         }
     }
 
-    fn report(&mut self, step: &mut Step<'_>, Finding { note, nodes, mut events, missing }: Finding) {
+    fn report(&mut self, step: &mut Step<'_>, start_us: u64, Finding { note, nodes, mut events, missing }: Finding) {
+        let stale_reads = nodes.iter().filter_map(|node| step.clues.stale_reads.get(node));
+        events.extend(stale_reads.filter(|(event, _)| event.at_us >= start_us).map(|(event, _)| event.id));
         events.extend(self.answers.iter().filter(|(server, ..)| nodes.contains(server)).map(|(_, event, _)| *event));
         step.fail(property(step.world), note, &events, &nodes);
         self.missing = missing;

@@ -8,6 +8,7 @@ use crate::judge::{self, Budget, Evidence, Judgment};
 use crate::node::Outcome;
 use crate::sim::World;
 use crate::sim::history::PENDING;
+use crate::sim::trace::Event;
 use crate::systems::own::core::design::Workload;
 use crate::systems::own::core::options::ALL_PPM;
 
@@ -48,7 +49,8 @@ impl HistoryCheck {
 
     fn judge(&mut self, step: &mut Step<'_>, quiet: &Quiet, property: PropertyId, budget: Budget) {
         let (world, own) = (step.world, step.world.deployment());
-        let (history, operations) = calls::history(world.history(), quiet.was_healthy_before(own.timing.final_reads_us, world));
+        let trusts_final_polls = quiet.was_healthy_before(own.timing.final_reads_us, world) && is_complete(world);
+        let (history, operations) = calls::history(world.history(), trusts_final_polls);
         let assessment = match property {
             PropertyId::KafkaLogs => judge::kafka(&history),
             _ => judge::isolated(&history, own.levels, budget),
@@ -93,11 +95,14 @@ fn fail(step: &mut Step<'_>, property: PropertyId, note: Note, evidence: &[&Oper
     let ends = evidence.iter().filter_map(|it| it.returned.as_ref().map(|(at_us, event, _)| (*at_us, *event)));
     let mut moments: Vec<(u64, EventId)> = evidence.iter().map(|it| it.invoked).chain(ends).collect();
     sorted::sort_by_key(&mut moments, |(at_us, _)| *at_us);
-    let events: Vec<EventId> = moments.into_iter().map(|(_, event)| event).filter(|event| *event != step.event.id).collect();
+    // A recording keeps its verdicts while one rewinds, so its violation can stand where the evidence is complete.
+    let last = moments.last().filter(|_| step.world.deployment().is_recorded());
+    let last = last.map_or(*step.event, |&(at_us, id)| Event { at_us, id, ..*step.event });
+    let events: Vec<EventId> = moments.into_iter().map(|(_, event)| event).filter(|event| *event != last.id).collect();
     let mut nodes: Vec<NodeId> = evidence.iter().flat_map(|it| it.request.target.into_iter().chain([it.op.client])).collect();
     sorted::sort_by(&mut nodes, Ord::cmp);
     nodes.dedup();
-    step.fail(property, note, &events, &nodes);
+    step.violations.at(property, &last, note, &events, &nodes);
 }
 
 /// Whether every operation has its outcome, and the plan has no more.

@@ -3,6 +3,7 @@
 //! A check on progress is unknown until the progress has happened, and fails only after a [quiet time](quiet).
 
 pub(super) mod calls;
+mod clues;
 mod convergence;
 mod election;
 mod final_reads;
@@ -78,6 +79,7 @@ fn properties_of(world: &World<Own>) -> impl Iterator<Item = PropertyId> {
 struct Step<'a> {
     event: &'a Event,
     world: &'a World<Own>,
+    clues: &'a clues::Clues,
     violations: &'a mut Violations,
 }
 
@@ -138,6 +140,7 @@ pub(crate) struct Checks {
     pub(super) messages: u64,
     /// The first message that a client could not read.
     pub(super) malformed: Option<Message>,
+    pub(super) clues: clues::Clues,
     quiet: quiet::Quiet,
     replies: replies::Replies,
     pub(super) convergence: convergence::Convergence,
@@ -185,7 +188,8 @@ impl Checker<Own> for Checks {
         if !self.events_seen.advance(world) {
             return;
         }
-        let (step, history) = (&mut Step { event, world, violations: &mut self.violations }, world.history());
+        self.clues.step(event, world);
+        let (step, history) = (&mut Step { event, world, clues: &self.clues, violations: &mut self.violations }, world.history());
         if let Some((_, note)) = world.violations().first() {
             step.fail(PropertyId::CodeRuns, *note, &[], event.node().as_slice());
         }

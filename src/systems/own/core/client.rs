@@ -4,6 +4,7 @@
 //! which round counts. Among Maelstrom's clients, the plan has all faults, and one round decides.
 
 use super::design::{Design, Workload};
+use super::final_polls::FinalPolls;
 use super::kafka::Consumer;
 use super::message::{Message, Timer};
 use super::node::Node;
@@ -24,13 +25,15 @@ pub(crate) struct Timing {
     pub(crate) timeout_us: u64,
     /// The time without faults in which servers must spread a value or elect a leader.
     pub(crate) quiet_us: u64,
+    /// The end of the planned requests.
+    pub(crate) requests_end_us: u64,
     /// The time of the first final reads.
     pub(crate) final_reads_us: u64,
 }
 
 impl Default for Timing {
     fn default() -> Timing {
-        Timing { timeout_us: SECOND, quiet_us: 3 * SECOND, final_reads_us: 0 }
+        Timing { timeout_us: SECOND, quiet_us: 3 * SECOND, requests_end_us: 0, final_reads_us: 0 }
     }
 }
 
@@ -55,6 +58,11 @@ pub struct Client {
     policy: Policy,
     pub(crate) own_server: NodeId,
     pub(crate) consumer: Consumer,
+    pub(crate) final_polls: FinalPolls,
+    /// The number of its requests from the time of the final reads onward.
+    pub(crate) final_requests: u32,
+    /// The last input, if it was an error that left a request without a result.
+    pub(crate) error: Option<Message>,
     /// The operation for final reads, if this client makes them.
     final_read: Option<Op>,
     /// Oldest first.
@@ -65,7 +73,9 @@ pub struct Client {
     flaw: Option<(Flaw, Message)>,
 }
 
-encode_fields!(Client { pending, final_results, consumer; skip policy, timing, servers, own_server, final_read, flaw });
+encode_fields!(Client {
+    pending, final_results, consumer; skip policy, timing, servers, own_server, final_polls, final_requests, error, final_read, flaw
+});
 
 impl Client {
     pub(crate) fn new(node: NodeId, design: &Design, timing: Timing) -> Client {
@@ -76,6 +86,9 @@ impl Client {
             own_server: NodeId(number % design.servers),
             policy: design.policy,
             consumer: Consumer::default(),
+            final_polls: FinalPolls::default(),
+            final_requests: 0,
+            error: None,
             final_read: final_read(design.workload).filter(|_| number == 0),
             pending: Vec::new(),
             final_results: Vec::new(),
@@ -107,20 +120,21 @@ impl Client {
     pub(crate) fn handle(&mut self, now: LocalTime, input: Input<Node>, out: &mut Effects<Node>) {
         let now_us = now.monotonic_us;
         let deadline_us = now_us.saturating_add(self.timing.timeout_us);
-        self.flaw = None;
+        (self.flaw, self.error) = (None, None);
         match input {
             Input::Started { .. } if self.final_read.is_some() => {
                 arm(Timer::FinalReads, self.timing.final_reads_us.saturating_sub(now_us), out);
             }
             Input::Request { op: id, request } => {
+                self.final_requests += u32::from(now_us >= self.timing.final_reads_us);
                 let server = request.target.unwrap_or(self.own_server);
                 self.send(Pending { msg_id: u64::from(id.n) + 1, id: Some(id), op: request.op, server, deadline_us }, out);
             }
-            Input::Message { message, .. } => self.flaw = self.on_reply(&message, out).err().map(|flaw| (flaw, message)),
+            Input::Message { message, .. } => self.flaw = self.on_reply(now_us, &message, out).err().map(|flaw| (flaw, message)),
             Input::Timer(Timer::FinalReads) => self.read_all(deadline_us, out),
             Input::Timer(Timer::Timeout) if !self.pending.is_empty() => {
                 out.note(Note::new(&notes::GIVES_UP, [self.pending[0].server.0.into()]));
-                self.finish(0, Outcome::Unknown, out);
+                self.finish(now_us, 0, Outcome::Unknown, out);
             }
             _ => {}
         }
@@ -148,7 +162,7 @@ impl Client {
     }
 
     /// Late and repeated replies are ignored. Maelstrom's clients also ignore messages that are not meant as replies.
-    fn on_reply(&mut self, message: &Message, out: &mut Effects<Node>) -> Result<(), Flaw> {
+    fn on_reply(&mut self, now_us: u64, message: &Message, out: &mut Effects<Node>) -> Result<(), Flaw> {
         let body = message.body();
         let Some(msg_id) = body["in_reply_to"].as_u64() else {
             let is_awaited = self.pending.iter().any(|pending| pending.op.is_answered_by(message.type_name()));
@@ -156,14 +170,19 @@ impl Client {
         };
         let Some(at) = self.pending.iter().position(|pending| pending.msg_id == msg_id) else { return Ok(()) };
         let outcome = self.pending[at].op.outcome(message, &body);
-        self.finish(at, outcome.clone().unwrap_or(Outcome::Unknown), out);
+        self.error = matches!(outcome, Ok(Outcome::Fail | Outcome::Unknown)).then(|| message.clone());
+        self.finish(now_us, at, outcome.clone().unwrap_or(Outcome::Unknown), out);
         outcome.map(drop)
     }
 
-    fn finish(&mut self, at: usize, outcome: Outcome<Response>, out: &mut Effects<Node>) {
+    fn finish(&mut self, now_us: u64, at: usize, outcome: Outcome<Response>, out: &mut Effects<Node>) {
         let Pending { id, op, server, .. } = self.pending.remove(at);
-        if let Outcome::Ok(response) = &outcome {
+        let response = if let Outcome::Ok(response) = &outcome { Some(response) } else { None };
+        if let Some(response) = response {
             self.consumer.on_response(&op, response);
+        }
+        if self.policy.repeats_final_polls {
+            self.final_polls.on_outcome(now_us, &op, response);
         }
         if let Some(id) = id {
             return out.reply(id, outcome);

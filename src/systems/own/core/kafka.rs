@@ -11,7 +11,7 @@ pub type Offsets = Arc<[(u32, i64)]>;
 pub type Batches = Arc<[(u32, Vec<(i64, i64)>)]>;
 
 /// The most keys in one final poll. A server may need a call to a service for each message.
-const FINAL_KEYS_MAX: usize = 8;
+pub const FINAL_KEYS_MAX: usize = 8;
 
 /// A consumer. It polls each newly assigned key from offset 0, and commits what it has polled.
 #[derive(Clone, Debug, Default)]
@@ -37,7 +37,7 @@ impl Consumer {
         }
     }
 
-    /// The next final poll of these rising keys; `None` once it has read each to its end.
+    /// Version 1's next final poll of these rising keys; `None` once each has had an empty one.
     pub fn final_poll(&self, keys: impl Iterator<Item = u32>) -> Option<Op> {
         let begun = self.positions.iter().copied().filter(|_| self.last_final_key.is_some());
         let fresh = keys.filter(|key| Some(*key) > self.last_final_key).map(|key| (key, 0));

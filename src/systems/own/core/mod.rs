@@ -3,6 +3,7 @@
 pub mod answer;
 pub mod client;
 pub mod design;
+pub mod final_polls;
 pub mod kafka;
 pub mod limits;
 pub mod message;

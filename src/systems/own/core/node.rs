@@ -45,7 +45,7 @@ impl Core for Node {
         match self {
             Node::Server(server) => server.handle(now, input, out),
             Node::Client(client) => client.handle(now, input, out),
-            Node::Service(service) => service.handle(input, out),
+            Node::Service(service) => service.handle(now.monotonic_us, input, out),
         }
     }
 

@@ -13,6 +13,10 @@ pub struct Policy {
     pub judges_all_along: bool,
     /// A run does not pass without an acknowledged update, or if no `cas` had a result.
     pub demands_updates: bool,
+    /// Clients return to old keys, and `seq-kv` is as stale as it may be when that matters most.
+    pub provokes_bugs: bool,
+    /// An empty final poll is repeated while messages are missing. Only version 1 gives up.
+    pub repeats_final_polls: bool,
     /// Faults can strike a service, so it saves a change before it replies.
     pub services_save: bool,
     /// A service also replies to a request without a `msg_id`.
@@ -29,6 +33,8 @@ impl Policy {
         knows_all_faults: false,
         judges_all_along: true,
         demands_updates: false,
+        provokes_bugs: false,
+        repeats_final_polls: true,
         services_save: true,
         services_always_reply: false,
         service_bytes_max: 64 << 10,
@@ -41,6 +47,8 @@ impl Policy {
         knows_all_faults: true,
         judges_all_along: false,
         demands_updates: true,
+        provokes_bugs: true,
+        repeats_final_polls: true,
         services_save: false,
         services_always_reply: true,
         service_bytes_max: 64 << 20,

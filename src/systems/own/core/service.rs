@@ -1,5 +1,6 @@
 //! Maelstrom's services: three key-value stores and a timestamp oracle. Each is one node.
 
+use super::client::{Timing, final_read};
 use super::design::{Design, ServiceKind};
 use super::message::{Message, Record};
 use super::node::Node;
@@ -10,6 +11,7 @@ use super::server::saved;
 use super::table::{Table, canonical};
 use super::workload::code;
 use crate::base::random::{Purpose, Sequence};
+use crate::base::time::MS;
 use crate::base::{Encode, Encoder, NodeId, Note, WriteId};
 use crate::node::{Effects, Input};
 use serde_json::Value;
@@ -20,11 +22,22 @@ use std::rc::Rc;
 const STATES_KEPT: usize = 32;
 /// The number of replicas that `lww-kv` imitates.
 const REPLICAS: u64 = 3;
+/// The distance from a decisive moment within which reads are as stale as they may be.
+const STALEST_US: u64 = 250 * MS;
 
 /// An error's code and text. Some programs match the texts of 20 and 22.
 type Error = (i64, String);
 /// A key or a value as JSON.
 type Json = Rc<str>;
+
+/// A read that did not get the newest value.
+#[derive(Clone, Debug)]
+pub struct StaleRead {
+    pub reader: NodeId,
+    pub key: Json,
+    pub seen: Option<Json>,
+    pub newest: Option<Json>,
+}
 
 /// A service.
 #[derive(Clone, Debug)]
@@ -32,6 +45,10 @@ pub struct Service {
     kind: ServiceKind,
     seed: u64,
     policy: Policy,
+    /// The end of the requests and the final reads. If a program trusts `seq-kv` to be fresh, its total goes wrong there.
+    decisive_us: Option<[u64; 2]>,
+    /// The last input, if it was a stale read.
+    pub(crate) stale_read: Option<StaleRead>,
     requests: u64,
     values: Table<Json>,
     /// The size of all keys and values.
@@ -52,11 +69,14 @@ impl Encode for Service {
 }
 
 impl Service {
-    pub(crate) fn new(kind: ServiceKind, design: &Design) -> Service {
+    pub(crate) fn new(kind: ServiceKind, design: &Design, timing: Timing) -> Service {
+        let provokes = design.policy.provokes_bugs && kind == ServiceKind::SeqKv && final_read(design.workload).is_some();
         Service {
             kind,
             seed: design.seed,
             policy: design.policy,
+            decisive_us: provokes.then_some([timing.requests_end_us, timing.final_reads_us]),
+            stale_read: None,
             requests: 0,
             values: Table::default(),
             bytes: 0,
@@ -71,10 +91,11 @@ impl Service {
         self.values.iter().map(|(key, value)| (key, &**value))
     }
 
-    pub(crate) fn handle(&mut self, input: Input<Node>, out: &mut Effects<Node>) {
+    pub(crate) fn handle(&mut self, now_us: u64, input: Input<Node>, out: &mut Effects<Node>) {
+        self.stale_read = None;
         match input {
             Input::Started { disk } => saved(&disk).into_iter().for_each(|record| self.restore(record)),
-            Input::Message { from, message } => self.on_request(from, &message, out),
+            Input::Message { from, message } => self.on_request(now_us, from, &message, out),
             Input::WriteFailed(_) => out.exit(Note::new(&notes::SERVICE_STOPS, [])),
             _ => {}
         }
@@ -94,11 +115,11 @@ impl Service {
         }
     }
 
-    fn on_request(&mut self, from: NodeId, message: &Message, out: &mut Effects<Node>) {
+    fn on_request(&mut self, now_us: u64, from: NodeId, message: &Message, out: &mut Effects<Node>) {
         let (name, Some(request)) = (message.type_name(), Members::of(message.text())) else { return };
         let result = match (self.kind == ServiceKind::LinTso, name) {
             (true, "ts") => self.next_timestamp(out).map(|ts| format!(r#","ts":{ts}"#)),
-            (false, "read") => self.read(from, &request).map(|value| format!(r#","value":{value}"#)),
+            (false, "read") => self.read(now_us, from, key(&request), out).map(|value| format!(r#","value":{value}"#)),
             (false, "write" | "cas") => self.update(from, name, &request, out).map(|()| String::new()),
             (true, _) => Err((code::UNSUPPORTED, "this service takes only ts".into())),
             (false, _) => Err((code::UNSUPPORTED, "this service takes read, write and cas".into())),
@@ -121,8 +142,15 @@ impl Service {
         self.store("ts".into(), &ts.to_string(), out).map(|()| ts)
     }
 
-    fn read(&mut self, from: NodeId, request: &Members<'_>) -> Result<Json, Error> {
-        self.observe(from, &key(request)).ok_or_else(no_such_key)
+    fn read(&mut self, now_us: u64, reader: NodeId, key: Json, out: &mut Effects<Node>) -> Result<Json, Error> {
+        let is_decisive = self.decisive_us.iter().flatten().any(|at_us| at_us.abs_diff(now_us) < STALEST_US);
+        let seen = if is_decisive { self.as_last_seen(reader, &key) } else { self.observe(reader, &key) };
+        let newest = self.values.get(&key).cloned();
+        if seen != newest {
+            out.note(Note::new(&notes::STALE_READ, [reader.0.into()]));
+            self.stale_read = Some(StaleRead { reader, key, seen: seen.clone(), newest });
+        }
+        seen.ok_or_else(no_such_key)
     }
 
     /// In `seq-kv`, an update that changes nothing may act on a stale state. Only `lww-kv` may overwrite a value unseen.
@@ -144,6 +172,12 @@ impl Service {
     fn observe(&mut self, from: NodeId, key: &str) -> Option<Json> {
         let lag = if self.kind == ServiceKind::LinKv { 0 } else { self.draws(0).range(0, *self.lag(from) as u64) as usize };
         *self.lag(from) = lag;
+        self.as_last_seen(from, key)
+    }
+
+    /// A key's value in the last state that the sender has seen.
+    fn as_last_seen(&mut self, from: NodeId, key: &str) -> Option<Json> {
+        let lag = *self.lag(from);
         let unseen = self.replaced.iter().take(lag).rfind(|(written, _)| **written == *key);
         unseen.map_or_else(|| self.values.get(key).cloned(), |(_, old)| old.clone())
     }

@@ -70,7 +70,7 @@ impl Playhead {
         Playhead { tape, position: 0, received: None }
     }
 
-    /// Every input arms the timer again, which makes the latest input the cause of an output.
+    /// Every input arms the timer again, so the trace has the latest input as its cause.
     pub fn handle(&mut self, now_us: u64, input: Input<Node>, out: &mut Effects<Node>) {
         match input {
             // The unsent outputs of the previous process are lost.

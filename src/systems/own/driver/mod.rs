@@ -61,7 +61,7 @@ pub struct Driver {
     recording: Rc<Recording>,
     protocol: Protocol,
     log: Log,
-    /// The latest input of each server, which is the cause of its next output.
+    /// The latest input of each server, which arms the timer of its next output. `recording::causes` finds the true cause.
     causes: Vec<EventId>,
     ready_us: Option<u64>,
     last_line_us: u64,

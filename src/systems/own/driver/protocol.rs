@@ -103,10 +103,6 @@ impl Protocol {
         if !std::mem::replace(&mut self.connections[node.index()].has_sent, true) {
             self.release(node);
         }
-        if envelope.dest == node {
-            self.deliver(envelope);
-            return Ok(None);
-        }
         Ok(Some(envelope))
     }
 

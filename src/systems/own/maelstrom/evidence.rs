@@ -1,5 +1,6 @@
 //! The requests and replies behind a violation.
 
+use super::causes::{Errors, errors};
 use super::{Own, final_reads};
 use crate::base::NodeId;
 use crate::contract::system::CheckedWorld;
@@ -31,12 +32,13 @@ pub struct Exchange {
 pub(super) fn of(run: &CheckedWorld<Own>, verdict: &Verdict) -> Vec<Exchange> {
     let Some(witness) = &verdict.witness else { return Vec::new() };
     let (own, missing) = (run.world().deployment(), run.checks().checks.missing());
+    let errors = errors(run);
     let events = BTreeSet::from_iter(witness.events.iter().copied());
     // These checks end in an event that has nothing to do with their evidence.
     let is_late = ["kafka-logs", "txn-isolation", "enough-succeed"].contains(&verdict.property);
     let has_ended = |it: &Operation| it.returned.as_ref().is_some_and(|(_, event, _)| events.contains(event));
     let is_shown = |it: &&Operation| events.contains(&it.invoked.1) || (!is_late && has_ended(it));
-    let ordinary = run.world().history().operations().iter().filter(is_shown).map(|it| exchange(own, it, verdict));
+    let ordinary = run.world().history().operations().iter().filter(is_shown).map(|it| exchange(own, it, verdict, &errors));
     let finals = final_reads(run).into_iter().filter_map(|read| {
         let (_, _, response) = read.result.filter(|(_, event, _)| events.contains(event))?;
         let outcome = match (response, &missing) {
@@ -50,7 +52,7 @@ pub(super) fn of(run: &CheckedWorld<Own>, verdict: &Verdict) -> Vec<Exchange> {
     ordinary.chain(finals).collect()
 }
 
-fn exchange(own: &Own, operation: &Operation, verdict: &Verdict) -> Exchange {
+fn exchange(own: &Own, operation: &Operation, verdict: &Verdict, errors: &Errors) -> Exchange {
     let (at_us, Request { op, target }) = (operation.invoked.0, operation.request.clone());
     let request = match (&op, &operation.returned) {
         (Op::Txn(_), Some((.., Outcome::Ok(_)))) => op.type_name().to_owned(),
@@ -64,6 +66,11 @@ fn exchange(own: &Own, operation: &Operation, verdict: &Verdict) -> Exchange {
         Some(_) if verdict.property == "reply-shape" => "a malformed reply".to_owned(),
         Some((end_us, ..)) if end_us - at_us < own.timing.timeout_us => "an error that leaves the outcome unknown".to_owned(),
         _ => "no reply".to_owned(),
+    };
+    let outcome = match operation.returned.as_ref().and_then(|(_, event, _)| errors.get(event)) {
+        Some((code, text)) if text.is_empty() => format!("{outcome} (code {code})"),
+        Some((code, text)) => format!("{outcome} (code {code}: {text})"),
+        None => outcome,
     };
     let server = target.map(|server| own.design.address(server)).unwrap_or_default();
     Exchange { at_us, client: own.design.address(operation.op.client), server, request, outcome }

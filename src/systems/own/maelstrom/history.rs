@@ -1,6 +1,6 @@
 //! A run's history as Jepsen's records, one JSON object per line, which `netsplit check` reads.
 
-use super::{Own, final_reads};
+use super::{FaultSpan, Own, causes, faults, final_reads};
 use crate::contract::run::Run;
 use crate::contract::system::CheckedWorld;
 use crate::node::Outcome;
@@ -10,10 +10,11 @@ use crate::systems::own::core::{kafka, txn};
 use serde_json::{Value, json};
 use std::io::{self, Write};
 
-/// Writes all requests and outcomes in the order of time, then the final reads.
+/// Writes all requests, outcomes and faults in the order of time, then the final reads.
 pub fn write_history(run: &dyn Run, out: &mut dyn Write) -> io::Result<()> {
     let Some(run) = CheckedWorld::<Own>::of(run) else { return Ok(()) };
     let (history, design) = (run.world().history(), &run.world().deployment().design);
+    let (errors, mut nemesis) = (causes::errors(run), nemesis_records(faults::of(run.world())).into_iter().peekable());
     for (place, is_outcome) in calls::moments(history) {
         let operation = &history.operations()[place];
         let (at_us, kind, response) = match operation.returned.as_ref().filter(|_| is_outcome) {
@@ -22,13 +23,21 @@ pub fn write_history(run: &dyn Run, out: &mut dyn Write) -> io::Result<()> {
             Some((at_us, _, Outcome::Fail)) => (*at_us, "fail", None),
             Some((at_us, ..)) => (*at_us, "info", None),
         };
+        while let Some((_, record)) = nemesis.next_if(|(fault_us, _)| *fault_us <= at_us) {
+            writeln!(out, "{record}")?;
+        }
         if !is_outcome {
             write_assignment(operation, out)?;
         }
         let mut head = head(process(operation), kind, at_us);
         head["node"] = operation.request.target.map(|server| design.address(server)).into();
+        if let Some((code, text)) = operation.returned.as_ref().filter(|_| is_outcome).and_then(|(_, event, _)| errors.get(event))
+        {
+            (head["error-code"], head["error-text"]) = (json!(code), json!(text));
+        }
         write_record(head, &operation.request.op, response, out)?;
     }
+    nemesis.try_for_each(|(_, record)| writeln!(out, "{record}"))?;
     let mut finals = final_reads(run);
     finals.sort_by_key(|read| read.result.map(|(at_us, ..)| at_us));
     let calls = finals.iter().map(|read| (read, "invoke", read.invoked_us, None));
@@ -39,6 +48,20 @@ pub fn write_history(run: &dyn Run, out: &mut dyn Write) -> io::Result<()> {
         write_record(head, &read.op, response, out)?;
     }
     Ok(())
+}
+
+/// The start and the end of each fault, with their times.
+fn nemesis_records(faults: Vec<FaultSpan>) -> Vec<(u64, Value)> {
+    let mut records = Vec::new();
+    for FaultSpan { kind, nodes, start_us, end_us } in faults {
+        for (verb, at_us) in [("start", start_us)].into_iter().chain(end_us.map(|end_us| ("stop", end_us))) {
+            let mut record = head("nemesis".into(), "info", at_us);
+            (record["f"], record["value"]) = (format!("{verb}-{kind}").into(), json!(nodes));
+            records.push((at_us, record));
+        }
+    }
+    records.sort_by_key(|(at_us, _)| *at_us);
+    records
 }
 
 /// `c1` is process 1. As in Jepsen, the number grows by the number of clients after each unknown outcome.

@@ -1,19 +1,23 @@
 //! The workload's side of `netsplit test`: the flags as a plan, the end of a run, and its results.
 
+mod causes;
 mod evidence;
+mod faults;
 mod history;
 mod latency;
 mod load;
 mod summary;
 
+pub use causes::{Causes, ErrorCount};
 pub use evidence::Exchange;
+pub use faults::FaultSpan;
 pub use history::write_history;
 pub use latency::Latencies;
 pub use load::Load;
 pub use summary::{Check, Messages, Operations, Summary};
 
 use super::Own;
-use super::clients::turns;
+use super::clients::{final_turns, turns};
 use super::core::client::final_read;
 use super::core::design::{Topology, Workload};
 use super::core::workload::{Op, Response};
@@ -37,8 +41,9 @@ pub fn is_over(run: &dyn Run) -> bool {
 
 /// The time of the final reads or polls, if the workload has them.
 pub fn final_reads_us(run: &dyn Run) -> Option<u64> {
-    let Own { design, timing, .. } = CheckedWorld::<Own>::of(run)?.world().deployment();
-    (design.workload == Workload::Kafka || final_read(design.workload).is_some()).then_some(timing.final_reads_us)
+    let world = CheckedWorld::<Own>::of(run)?.world();
+    let Own { design, timing, .. } = world.deployment();
+    final_read(design.workload).map(|_| timing.final_reads_us).or(final_turns::start_us(world))
 }
 
 /// A server's final read. The run's history does not list it.

@@ -3,6 +3,7 @@
 //! The text is `END.LOG.TAPE.TAPE….CHECKSUM`, with the end in microseconds and a tape for each server. The log and the tapes are
 //! base64(deflate(postcard)). The checksum also covers the plan, because the recorded replies fit no other run.
 
+pub(super) mod causes;
 pub(super) mod log;
 
 use super::core::answer::LogLine;

@@ -1,0 +1,41 @@
+//! How far the runner and the nodes fell behind, and what that means for a result.
+
+use crate::cli::seconds;
+
+/// The least lag that a result mentions.
+const NOTABLE_US: u64 = 100_000;
+/// The lag from which a missing value or reply proves nothing.
+const OVERLOAD_US: u64 = 1_000_000;
+
+#[derive(Clone, Copy, Default)]
+pub(super) struct Lag {
+    /// The longest time for which an event or a line had to wait for the command.
+    pub(super) runner_us: u64,
+    /// The longest time for which a node left a message unread, as seen in the second half of the recovery time or later.
+    pub(super) input_us: u64,
+}
+
+impl Lag {
+    pub(super) fn is_notable(self) -> bool {
+        self.runner_us >= NOTABLE_US
+    }
+
+    /// The sentence on a runner that fell behind, with its consequence.
+    pub(super) fn notice(self, consequence: &str) -> Option<String> {
+        self.is_notable()
+            .then(|| format!("The runner fell behind the clock by up to {} ms, so {consequence}.", self.runner_us / 1_000))
+    }
+
+    /// The reason why something that is missing may only be late.
+    pub(super) fn doubt(self, recovery_us: u64) -> Option<String> {
+        let least_us = recovery_us.clamp(OVERLOAD_US / 2, OVERLOAD_US);
+        let cause = if self.runner_us >= least_us {
+            format!("this machine was overloaded, and the runner lagged by up to {}", seconds(self.runner_us))
+        } else if self.input_us >= least_us {
+            format!("a node still lagged {} behind its input", seconds(self.input_us))
+        } else {
+            return None;
+        };
+        Some(format!("That proves nothing: {cause}. Lower --rate or --node-count."))
+    }
+}

@@ -1,0 +1,179 @@
+//! Proves that the published commands bring the usual bugs to the checks. The driver runs in simulated time.
+
+mod programs;
+mod store;
+
+use super::{Arguments, plan};
+use clap::Parser;
+use netsplit::base::NodeId;
+use netsplit::base::time::MS;
+use netsplit::contract::verdict::Status;
+use netsplit::sim::plan::{Action, Cut};
+use netsplit::systems::own::driver::{Command, Driver};
+use netsplit::systems::own::maelstrom::{Causes, Summary, is_over};
+use programs::{Design, Design::*, Program};
+use std::collections::BTreeMap;
+
+const TICK_US: u64 = 200 * MS;
+/// The time that a program takes for each line that it prints.
+const LINE_US: u64 = 30;
+
+const CHALLENGE_3C: &str = "-w broadcast --node-count 5 --time-limit 20 --rate 10 --nemesis partition";
+const CHALLENGE_4: &str = "-w g-counter --node-count 3 --time-limit 20 --rate 100 --nemesis partition";
+
+#[derive(Parser)]
+struct Flags {
+    #[command(flatten)]
+    arguments: Arguments,
+}
+
+fn arguments(flags: &str) -> Arguments {
+    Flags::parse_from(["test", "--bin", "none"].into_iter().chain(flags.split(' '))).arguments
+}
+
+/// Runs a test to its end. Duplicate ids end it early, to save time.
+fn test(flags: &str, seed: u64, design: Design) -> Driver {
+    let mut driver = Driver::open(&plan::plan(&arguments(flags), seed).unwrap()).unwrap();
+    let (mut programs, mut printed) = (BTreeMap::<NodeId, (Program, u64)>::new(), BTreeMap::new());
+    let (mut now_us, mut tick_us) = (0, TICK_US);
+    while driver.ready_us().is_none() || !((design == UsesTheClock && driver.run().fallen() > 0) || is_over(driver.run())) {
+        for command in driver.advance(now_us).unwrap() {
+            match command {
+                Command::Start(node) => drop(programs.insert(node, (Program::new(design, flags.contains("counter")), 0))),
+                Command::Kill(node) => drop(programs.remove(&node)),
+                Command::Write(node, line) => programs.get_mut(&node).unwrap().0.receive(now_us, &line),
+                other => panic!("{other:?} is not simulated"),
+            }
+        }
+        if now_us == tick_us {
+            programs.values_mut().for_each(|(program, _)| program.tick(now_us));
+            tick_us += TICK_US;
+        }
+        for (node, (program, busy_us)) in &mut programs {
+            for line in program.output.drain(..) {
+                *busy_us = now_us.max(*busy_us) + LINE_US;
+                printed.insert((*busy_us, *node), line);
+            }
+        }
+        now_us = printed.keys().next().map(|(at_us, _)| *at_us).into_iter().chain(driver.next_due_us()).fold(tick_us, u64::min);
+        while let Some(line) = printed.first_entry().filter(|line| line.key().0 <= now_us) {
+            driver.stdout(line.key().1, now_us, &line.remove()).unwrap();
+        }
+    }
+    driver
+}
+
+/// Each right program passes for all of 10 seeds, and each wrong one violates its property for at least 9.
+#[track_caller]
+fn separates(flags: &str, right: &[Design], wrong: &[(Design, &str)]) {
+    let checks = |design| (1..=10).map(move |seed| Summary::of(test(flags, seed, design).run()).unwrap().checks.remove(0));
+    for &design in right {
+        checks(design).for_each(|check| assert_eq!(check.status, Status::Holds, "{design:?} with {flags}: {check:?}"));
+    }
+    for &(design, property) in wrong {
+        let lucky = Vec::from_iter(checks(design).filter(|check| (check.property, check.status) != (property, Status::Violated)));
+        println!("{design:?} with {flags}: {} of 10 fail", 10 - lucky.len());
+        assert!(lucky.len() <= 1, "{design:?} with {flags}: {lucky:#?}");
+    }
+}
+
+#[test]
+fn every_test_has_a_split_that_heals_under_load_and_one_that_outlasts_it() {
+    for seed in 0..200 {
+        let (nodes, seconds, interval) = (2 + seed % 7, [1, 10, 20, 60, 300][seed as usize % 5], [1, 10, 500][seed as usize % 3]);
+        let workload = ["broadcast", "lin-kv"][seed as usize % 2];
+        let flags = format!(
+            "-w {workload} --nemesis partition --node-count {nodes} --time-limit {seconds} --nemesis-interval {interval}"
+        );
+        let (faults, end_us) = (plan::plan(&arguments(&flags), seed).unwrap().faults, seconds * 1_000 * MS);
+        let [first, heal, .., last, last_heal] = &faults[..] else { panic!("{flags}: {faults:?}") };
+        let across = 2 * (nodes / 2 * nodes.div_ceil(2)) as usize;
+        assert!([first, last].iter().all(|cut| matches!(&cut.action, Action::Cut(Cut::Links(links)) if links.len() == across)));
+        assert!(heal.at_us < last.at_us && last.at_us < end_us && end_us < last_heal.at_us, "{flags}");
+    }
+}
+
+#[test]
+fn an_echo_must_come_back_each_time() {
+    separates(
+        "-w echo --node-count 1 --time-limit 10",
+        &[Alone],
+        &[(RepeatsFirstReply, "echoed"), (DropsSomeRequests, "enough-succeed")],
+    );
+}
+
+#[test]
+fn sets_need_retries_until_the_partition_heals() {
+    let wrong = [SendsOnce, SendsAllWithEachUpdate, RetriesForASecond].map(|design| (design, "values-spread"));
+    separates(CHALLENGE_3C, &[Gossips], &wrong);
+    separates("-w g-set --time-limit 30 --rate 10 --nemesis partition", &[Gossips], &wrong);
+}
+
+#[test]
+fn counters_need_retries_and_fresh_reads() {
+    let wrong = [SendsOnce, SendsAllWithEachUpdate, TrustsSeqKv].map(|design| (design, "counter-total"));
+    separates(CHALLENGE_4, &[WritesBeforeReadingSeqKv], &wrong);
+    separates("-w pn-counter --time-limit 30 --rate 10 --nemesis partition", &[Gossips], &wrong);
+}
+
+#[test]
+fn a_store_must_keep_its_data_across_failovers_and_kills() {
+    let flags = "-w lin-kv --node-count 3 --concurrency 2n --rate 100 --time-limit 20 --nemesis";
+    separates(
+        &format!("{flags} partition"),
+        &[AsksFirstNode],
+        &[(FailsOverEmpty, "linearizable"), (CopiesWrites, "linearizable")],
+    );
+    separates(&format!("{flags} kill"), &[AsksLinKv], &[(FailsOverEmpty, "linearizable"), (AsksFirstNode, "linearizable")]);
+    let flags = "-w txn-list-append --node-count 2 --rate 100 --time-limit 20 --nemesis";
+    separates(&format!("{flags} partition"), &[AsksFirstNode], &[(CopiesWrites, "txn-isolation")]);
+    separates(&format!("{flags} kill"), &[], &[(AsksFirstNode, "txn-isolation")]);
+}
+
+#[test]
+fn a_lock_needs_one_owner_and_rising_tokens() {
+    let flags = "-w lock --node-count 3 --rate 20 --time-limit 20 --nemesis partition";
+    separates(flags, &[AsksFirstNode], &[(Alone, "one-holder")]);
+    separates("-w lock --node-count 1 --rate 20 --time-limit 20 --nemesis kill", &[], &[(Alone, "rising-tokens")]);
+}
+
+#[test]
+fn at_the_full_rate_ids_need_the_node_and_no_coordinator() {
+    let flags = "-w unique-ids --node-count 3 --time-limit 30 --rate 1000 --availability total --nemesis partition";
+    separates(flags, &[Alone], &[(UsesTheClock, "distinct-ids"), (AsksFirstNode, "enough-succeed")]);
+}
+
+#[test]
+fn at_the_full_rate_logs_need_one_order_and_every_message() {
+    let flags = "-w kafka --node-count 2 --concurrency 2n --time-limit 20 --rate 1000";
+    separates(flags, &[AsksFirstNode], &[(Alone, "kafka-logs"), (HidesTheNewestMessage, "kafka-logs")]);
+}
+
+#[test]
+fn at_the_full_rate_transactions_replicate_whole_and_stay_available() {
+    let flags = "-w txn-rw-register --node-count 2 --concurrency 2n --time-limit 20 --rate 1000 \
+        --consistency-models read-committed --availability total --nemesis partition";
+    separates(flags, &[CopiesWrites], &[(CopiesEachStep, "txn-isolation"), (AsksFirstNode, "enough-succeed")]);
+}
+
+#[test]
+fn a_result_names_the_faults_the_lost_values_and_a_stale_answer() {
+    let causes = Causes::of(test(CHALLENGE_3C, 1, SendsOnce).run()).unwrap();
+    let faults = Vec::from_iter(causes.faults.iter().map(|it| (it.kind, it.nodes.len(), it.end_us > Some(20_000 * MS))));
+    assert_eq!(faults, [("partition", 2, false), ("partition", 2, true)]);
+    assert!(causes.lost_values > 30 && causes.stale_answer.is_none(), "{causes:?}");
+    let stale = Causes::of(test(CHALLENGE_4, 1, TrustsSeqKv).run()).unwrap().stale_answer.unwrap();
+    assert!(stale.starts_with("At 32.") && stale.contains("of seq-kv, which held") && stale.ends_with("legal."), "{stale}");
+}
+
+#[test]
+fn lag_makes_a_missing_value_unknown_but_not_a_wrong_answer() {
+    let doubt = |runner_us, input_us| super::lag::Lag { runner_us, input_us }.doubt(10_000 * MS);
+    assert!(doubt(300 * MS, 300 * MS).is_none() && doubt(0, 2_000 * MS).is_some());
+    for (flags, status) in [(CHALLENGE_3C, Status::Unknown), ("-w lin-kv", Status::Violated)] {
+        let driver = test(flags, 1, if status == Status::Unknown { SendsOnce } else { Alone });
+        let mut summary = Summary::of(driver.run()).unwrap();
+        summary.doubt(driver.run(), &doubt(1_200 * MS, 0).unwrap());
+        assert_eq!((summary.status, summary.checks[0].sentence.contains("1.200 s")), (status, status == Status::Unknown));
+    }
+}

@@ -1,0 +1,54 @@
+//! The turns after the last fault, in which the clients of each server share out all keys and read them again.
+
+use super::turns::clients;
+use crate::base::NodeId;
+use crate::base::time::SECOND;
+use crate::judge::Isolation;
+use crate::sim::World;
+use crate::systems::own::Own;
+use crate::systems::own::core::client::Client;
+use crate::systems::own::core::design::Workload;
+use crate::systems::own::core::node::Node;
+use crate::systems::own::core::workload::Op;
+
+/// The time that a client gets for its final turns. A poll with new messages starts it again.
+const PATIENCE_US: u64 = 10 * SECOND;
+/// The time after which even new messages do not prolong them.
+const LENGTH_US_MAX: u64 = 300 * SECOND;
+
+/// The start of the final turns, if the run has any. Below strict serializability, a read of lost data proves nothing.
+pub(crate) fn start_us(world: &World<Own>) -> Option<u64> {
+    let Own { design, timing, levels, .. } = world.deployment();
+    let is_strict = design.workload == Workload::LinKv || (design.workload.has_transactions() && *levels == Isolation::default());
+    let reads_again = is_strict && design.policy.provokes_bugs && !world.plan().faults.is_empty();
+    (reads_again || design.workload == Workload::Kafka).then_some(timing.final_reads_us)
+}
+
+/// The time of a client's next turn after the generator's end.
+pub(crate) fn next_us(world: &World<Own>, node: NodeId, due_us: u64) -> Option<u64> {
+    let start_us = start_us(world)?;
+    let since_us = client(world, node)?.final_polls.progress_us.clamp(start_us, start_us.saturating_add(LENGTH_US_MAX));
+    let has_more = || world.kernel().now_us() < start_us || op(world, node).is_some();
+    (due_us.saturating_sub(since_us) < PATIENCE_US && has_more()).then(|| due_us.max(start_us))
+}
+
+/// A client's next final read or poll.
+pub(super) fn op(world: &World<Own>, node: NodeId) -> Option<Op> {
+    let (Own { design, operations, timing, .. }, client) = (world.deployment(), client(world, node)?);
+    let first = u32::from((node.0 - design.first_client()) / design.servers);
+    let sharers = (design.clients - client.own_server.0).div_ceil(design.servers);
+    if design.workload != Workload::Kafka {
+        let n = first + client.final_requests * u32::from(sharers);
+        return operations.borrow().read_again(design, world.history().invoked_before(timing.final_reads_us), n);
+    }
+    let last = clients(world, node).filter_map(|(_, client)| client.consumer.last_sent_key).max()?;
+    let keys = (first..=last).step_by(sharers.into());
+    if !design.policy.repeats_final_polls {
+        return client.consumer.final_poll(keys);
+    }
+    client.final_polls.next(keys, &Vec::from_iter(clients(world, node).map(|(_, client)| &client.final_polls)))
+}
+
+fn client(world: &World<Own>, node: NodeId) -> Option<&Client> {
+    if let Node::Client(client) = world.core(node) { Some(client) } else { None }
+}

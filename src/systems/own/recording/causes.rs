@@ -1,0 +1,41 @@
+//! The causes of a program's messages. From outside, only `in_reply_to` proves one.
+
+use crate::base::{EventId, NodeId};
+use crate::sim::trace::{Event, EventKind};
+use crate::systems::own::core::raw::Members;
+use crate::systems::own::facts::{ProgramFacts, Sent};
+
+/// The number of a link's latest messages that are searched for a request.
+const SEARCHED_MAX: usize = 200;
+
+/// The cause of an event in a recording.
+pub(crate) enum Cause {
+    /// The arrival of the request that the message answers.
+    Request(EventId),
+    /// The trace has the server's latest event, which may be unrelated.
+    Guessed,
+}
+
+impl ProgramFacts<'_> {
+    /// The cause of a program's output, or of the fate of its reply. `None` if the trace's cause is right.
+    pub(crate) fn cause(self, event: &Event) -> Option<Cause> {
+        let own = self.world.deployment();
+        let is_program = |node: &NodeId| own.is_recorded() && node.0 < own.design.servers;
+        if event.kind == EventKind::TimerFired {
+            let server = event.node().filter(is_program)?;
+            let sent = Vec::from_iter(self.journal.sent_by(event.id).take(2));
+            let request = if let [(to, reply)] = sent[..] { self.request(server, to, reply) } else { None };
+            return Some(request.map_or(Cause::Guessed, Cause::Request));
+        }
+        let (reply, link) = (self.journal.sent(event.item)?, event.item.place());
+        self.request(Some(link.node()).filter(is_program)?, link.to(), reply).map(Cause::Request)
+    }
+
+    fn request(self, server: NodeId, to: NodeId, reply: &Sent) -> Option<EventId> {
+        let id = Members::of(reply.message.text())?.get("in_reply_to")?;
+        let has_id = |sent: &&Sent| Members::of(sent.message.text()).and_then(|body| body.get("msg_id")) == Some(id);
+        let requests = self.journal.sent_before(to, server, reply.at_us).take(SEARCHED_MAX).filter(has_id);
+        // A retry with the same id may arrive after the reply.
+        requests.filter_map(|request| request.delivery).find(|delivery| *delivery < reply.cause)
+    }
+}
