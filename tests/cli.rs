@@ -490,7 +490,7 @@ fn a_run_tells_results_clocks_and_its_outcome() {
         ("clock/vectors-tell --steps", "[Lamport clock: 5; vector: (1, 2, 2)]"),
         ("clock/vectors-tell", "[Lamport clock: 1; vector: (1, 0, 0)]"),
         ("router/blind-check", "outcome  0 of the users' 144,000 requests failed."),
-        ("router/blind-check", "This run went differently."),
+        ("router/blind-check", "This refers to the whole lesson"),
         ("lock/pause-unfenced --fix", "Requests: 2 succeeded, 1 failed. 1 of 12 checks failed."),
         ("lock/pause-unfenced --fix", "One check still fails"),
         ("lock/pause-unfenced --steps --twin", "rejected"),

@@ -111,6 +111,11 @@ pub struct Batch {
     pub is_final: bool,
 }
 
+impl Batch {
+    /// A successful poll whose answer the history lacks. It may have returned any message.
+    pub(crate) const UNRECORDED: Batch = Batch { from: Some(i64::MIN), messages: Vec::new(), is_final: false };
+}
+
 /// The kind of object behind a key. It follows from the calls.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum DataType {

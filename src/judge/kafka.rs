@@ -21,15 +21,17 @@ pub(crate) fn kafka(history: &History) -> Assessment {
     }
     let is_final = |step: &Step<'_>| matches!(step.call, Call::Poll(batch) if batch.is_final);
     let last_final_poll = steps.clone().filter(is_final).map(|step| step.operation.invoked).max();
+    let lacks_answers = steps.clone().any(|step| step.batch() == Some(&Batch::UNRECORDED));
     let (mut polled, mut unpolled, mut unseen) = (0, 0, 0);
     for steps in entry::split(steps, |step| step.key) {
         let log = Log::new(&steps);
-        if let Err(anomaly) = log.check() {
+        if let Err(anomaly) = log.check(lacks_answers) {
             return Assessment::violated(MODEL, anomaly, history);
         }
         polled += log.polled.len();
         unpolled += log.unpolled().count();
-        unseen += log.unpolled().filter(|(send, _)| Some(send.operation.returned) < last_final_poll).count();
+        let seems_lost = lacks_answers && log.check_losses().is_err();
+        unseen += log.unpolled().filter(|(send, _)| seems_lost || Some(send.operation.returned) < last_final_poll).count();
     }
     match (polled, unpolled) {
         (0, _) => Assessment::unknown(MODEL, &notes::NOTHING_POLLED),
@@ -100,11 +102,13 @@ impl<'a> Log<'a> {
         Log { steps, claims, polled }
     }
 
-    fn check(&self) -> Result<(), Anomaly> {
+    fn check(&self, lacks_answers: bool) -> Result<(), Anomaly> {
         self.check_offsets()?;
         self.check_origins()?;
         self.check_send_order()?;
-        self.check_losses()?;
+        if !lacks_answers {
+            self.check_losses()?;
+        }
         self.steps.iter().try_for_each(|step| self.check_poll(step))
     }
 

@@ -404,7 +404,7 @@ pub(super) static TEXTS: &[(&str, &str)] = &[
     ("narration.traffic", "{n} of the users' {all} requests failed."),
     ("narration.no-violation", "No check failed."),
     ("narration.violations", "{n} of {all} checks failed."),
-    ("narration.not-shown", "{takeaway} (That is the lesson's result. This run went differently.)"),
+    ("narration.not-shown", "{takeaway} (This refers to the whole lesson, with its steps and settings.)"),
     ("narration.folded", "{sentence} (And {n} more like this, until {time}.)"),
     ("world.invoked.plain", "{me} makes a request."),
     ("world.lost.receiver-down", "{peer} is down and misses {message} from {me}."),

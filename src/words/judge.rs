@@ -151,7 +151,7 @@ pub(super) static TEXTS: &[(&str, &str)] = &[
     ("judge.kafka.nothing-polled", "No poll returned a message, so the logs cannot be checked."),
     (
         "judge.kafka.unseen",
-        "The final polls failed or ended too early. No poll returned {n} of the acknowledged messages, which may be lost.",
+        "No poll returned {n} of the acknowledged messages. The final polls failed, ended early or were not recorded.",
     ),
     ("judge.kafka.agree", "Each offset has one message, and no message is lost, skipped or out of order."),
     (

@@ -116,6 +116,7 @@ fn only_a_recorded_end_of_a_log_proves_a_loss() {
     for (polls, status, says) in [
         (vec![poll("")], 0, "history.txt"),
         (vec![poll("{}"), poll("nil")], 0, "history.txt"),
+        (vec![edn("assign", "[7] :seek-to-beginning? true", "info", "[7]")], 3, "No poll returned 2 of"),
         (vec![poll("{}")], 1, "Message 1 is lost"),
         (vec![poll("{}"), poll("{7 [[0 0] [1 1] [2 2]]}")], 0, "Each offset"),
         (vec![poll("{}"), poll("{7 [[0 0] [1 1]]}")], 3, "No poll returned 1 of"),

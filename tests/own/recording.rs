@@ -206,8 +206,8 @@ fn a_reply_is_caused_by_its_request_and_other_causes_are_guesses() {
     };
     let rows = playback(&drive(&plan("echo", 1), late, 0, SECOND), SECOND).events(0..1_000);
     let content = |text: &str| text.split(['{', '}']).nth(1).unwrap().to_owned();
-    let replies = Vec::from_iter(rows.iter().filter(|row| row.text.contains("echo_ok")));
-    assert!(replies.len() > 40);
+    let replies = Vec::from_iter(rows.iter().filter(|row| row.text.contains("receives echo_ok")));
+    assert!(replies.len() > 20);
     for reply in replies {
         let cause = &rows[reply.cause_n.unwrap() as usize];
         assert_eq!((cause.kind, content(&cause.text), reply.notes.len()), ("delivered", content(&reply.text), 0));
@@ -227,7 +227,7 @@ fn a_violation_stands_at_its_evidence_and_stays_while_one_rewinds() {
     assert!(evidence.at_us < SECOND && evidence.events.len() == 4, "{evidence:?}");
     playback.seek_time(0);
     playback.work(&mut |_| false);
-    assert_eq!(playback.verdicts(), verdicts);
+    assert_eq!((playback.time_bar().marks[0].at_us, &playback.verdicts()), (evidence.at_us, &verdicts));
     assert_eq!(playback.marks().iter().find(|mark| mark.shape == "violation").unwrap().at_us, evidence.at_us);
 }
 

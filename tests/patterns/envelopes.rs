@@ -202,5 +202,16 @@ fn a_match_names_the_values_that_it_assumes_for_placeholders() {
         expect(&rule(pattern), event, expected, says);
     }
     assert!(!test(&rule(r#"{"source": [{"Ref": "Needed"}, {"Ref": "Spare"}]}"#), event).text.contains("Spare is"));
+    for (name, value, expected) in [
+        ("Stage", "shop", "true"),
+        ("Stage", "bank", "unresolved"),
+        ("Files", "bank", "unresolved"),
+        ("AWS::AccountId", "", "unresolved"),
+    ] {
+        let files = json!({"Type": "AWS::S3::Bucket", "Properties": {"BucketName": value}});
+        let rule = json!({"Type": "AWS::Events::Rule", "Properties": {"EventPattern": {"source": [{"Ref": name}]}}});
+        let template = json!({"Parameters": {"Stage": {"AllowedValues": [value]}}, "Resources": {"Files": files, "Rule": rule}});
+        expect(&template.to_string(), event, expected, name);
+    }
     expect(&rule(own), r#"{"Source": "shop", "DetailType": "Sold", "Detail": "{}"}"#, "true", "sets the field account");
 }

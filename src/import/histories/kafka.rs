@@ -88,6 +88,13 @@ impl Translator {
     fn add(&mut self, entry: Entry, is_last_poll: bool, consumer: &mut Consumer) -> Result<Option<Operation>, Finding> {
         match entry.function {
             Send | Dequeue | Transaction => return self.operation(entry, is_last_poll, consumer).map(Some),
+            // It stands for the final polls that it prevents.
+            Assign if entry.is_final && entry.outcome != Outcome::Ok => {
+                let Entry { client, outcome, invoked, returned, .. } = entry;
+                *consumer = Consumer::default();
+                let call = Call::Poll(Arc::new(Batch { is_final: true, ..Batch::default() }));
+                return Ok(Some(Operation { client, key: NO_KEY, call, outcome, invoked, returned }));
+            }
             Assign | Subscribe if entry.outcome != Outcome::Fail => self.assign(entry, consumer)?,
             Crash => *consumer = Consumer::default(),
             Assign | Subscribe | Bookkeeping => {}
@@ -159,6 +166,7 @@ impl Translator {
         let map = match step(answer, &self.terms) {
             Some((Dequeue, [] | [Term::NIL])) => {
                 (self.lacks_results, consumer.positions) = (true, FxHashMap::default());
+                steps.push((NO_KEY, Call::Poll(Arc::new(Batch::UNRECORDED))));
                 return Ok(());
             }
             Some((Dequeue, [map])) => self.terms.keys_and_values(*map),

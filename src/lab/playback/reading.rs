@@ -144,11 +144,15 @@ impl Playback {
     /// A recording is often judged at its end, long after the anomaly.
     fn move_violations_to_evidence(&self, marks: &mut Vec<MarkRow>) {
         marks.retain(|mark| mark.shape != "violation");
-        for VerdictRow { witness, text, .. } in self.verdicts() {
-            let Some((at_us, event)) = witness.and_then(|evidence| Some((evidence.at_us, evidence.event_n?))) else { continue };
+        for (at_us, event, verdict) in self.anomalies() {
             let place = marks.partition_point(|mark| mark.event <= event);
-            marks.insert(place, MarkRow { at_us, event, shape: "violation", label: text });
+            marks.insert(place, MarkRow { at_us, event, shape: "violation", label: verdict.text });
         }
+    }
+
+    /// Each violated verdict, after the time and index of its last event.
+    pub(super) fn anomalies(&self) -> impl Iterator<Item = (u64, u64, VerdictRow)> {
+        self.verdicts().into_iter().filter_map(|it| Some((it.witness.as_ref()?.at_us, it.witness.as_ref()?.event_n?, it)))
     }
 
     fn mark(&self, mark: &Mark) -> MarkRow {

@@ -71,6 +71,16 @@ impl Playback {
         let mut labeled: Vec<ShortMarkRow> = others.filter_map(|mark| self.short_mark(mark)).collect();
         // Violations in the same event share a mark.
         labeled.dedup();
+        if self.is_recording() {
+            labeled.retain(|mark| mark.shape != "violation");
+            for (at_us, _, verdict) in self.anomalies() {
+                let label = words::violated_properties(self.row_context().lang, &[verdict.property]);
+                labeled.insert(
+                    labeled.partition_point(|mark| mark.at_us <= at_us),
+                    ShortMarkRow { at_us, shape: "violation", label },
+                );
+            }
+        }
         if let Some(at_us) = self.session.difference().map(|difference| difference.at_us) {
             let label = words::word(self.row_context().lang, "pair.first-difference").to_owned();
             labeled

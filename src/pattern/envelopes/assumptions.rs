@@ -4,6 +4,7 @@
 use super::Value;
 use super::bounds::Bounds;
 use super::events::Event;
+use super::functions::Choices;
 use crate::base::sorted;
 use crate::pattern::{CHARACTERS_MAX, Decision, Json, Remark};
 
@@ -16,14 +17,22 @@ const OWN_FIELDS: [(&str, &str); 2] = [("account", "AWS::AccountId"), ("region",
 type Assumed = Vec<(String, String)>;
 
 /// A match, and the assumptions that it needs.
-pub(super) fn for_match(bounds: &Bounds, event: &Event, steps_left: &mut usize) -> Option<(Decision, Vec<Remark>)> {
+pub(super) fn for_match(
+    bounds: &Bounds,
+    choices: &Choices,
+    event: &Event,
+    steps_left: &mut usize,
+) -> Option<(Decision, Vec<Remark>)> {
     let (mut pattern, mut candidates) = (bounds.template()?.clone(), Vec::new());
     let mut remarks = remove_own_fields(&mut pattern, event);
     collect(&pattern, event.value.as_ref().ok()?, &mut candidates);
-    sorted::sort_by_key(&mut candidates, |(test, _)| test.matches("${").count());
+    sorted::sort_by_key(&mut candidates, |(test, _)| test.matches(['$', '*']).count());
     let mut assumed = Assumed::new();
     for (test, value) in candidates {
-        assumed.extend(read_off(&filled_text(&test, &assumed), value).unwrap_or_default());
+        let found = read_off(&filled_text(&test, &assumed), value);
+        assumed.extend(
+            found.filter(|found| found.iter().all(|(name, value)| is_possible(name, value, choices))).unwrap_or_default(),
+        );
     }
     let mut decide = |assumed: &Assumed| {
         let decision = Bounds::of_template(filled(&pattern, assumed, false)).ok()?.decide(event, steps_left).ok();
@@ -38,6 +47,15 @@ pub(super) fn for_match(bounds: &Bounds, event: &Event, steps_left: &mut usize) 
     }
     remarks.extend(assumed.iter().map(|(name, value)| Remark::new("caveat.assumed", &[("name", name), ("value", value)])));
     Some((decision, remarks))
+}
+
+fn is_possible(name: &str, value: &str, choices: &Choices) -> bool {
+    match name {
+        "AWS::NoValue" => false,
+        "AWS::AccountId" => value.bytes().all(|byte| byte.is_ascii_digit()),
+        _ if name.ends_with(".Arn") => value.starts_with("arn:"),
+        _ => choices.iter().all(|(limited, allowed)| limited != name || allowed.iter().any(|it| it == value)),
+    }
 }
 
 /// Removes the tests that an entry passes if it is sent in the stack's own account and region.

@@ -9,6 +9,9 @@ use crate::pattern::{BYTES_MAX, CHARACTERS_MAX, Cause, Json, Refusal, Remark};
 const WORK_MAX: usize = 16 * BYTES_MAX;
 /// The most caveats of one pattern.
 const CAVEATS_MAX: usize = 20;
+/// The common types of resources whose `Ref` is a name, and the property that sets it.
+const NAMED_BY_REF: [(&str, &str); 3] =
+    [("AWS::S3::Bucket", "BucketName"), ("AWS::DynamoDB::Table", "TableName"), ("AWS::Lambda::Function", "FunctionName")];
 
 /// The name and the argument of the function that a value calls.
 fn function(value: &Value) -> Option<(&str, &Value)> {
@@ -26,7 +29,13 @@ pub(super) fn placeholder(text: &str) -> Option<&str> {
     Some(rest.rfind('}').map_or(rest, |end| &rest[..=end]))
 }
 
+/// The names of placeholders, each with the only values that the template allows.
+pub(super) type Choices = Vec<(String, Vec<String>)>;
+
 pub(super) struct Resolver<'v> {
+    resources: Option<&'v Value>,
+    /// Those of the patterns since they were last taken.
+    pub(super) choices: Choices,
     parameters: Option<&'v Value>,
     work: usize,
     caveats: Vec<Remark>,
@@ -34,7 +43,9 @@ pub(super) struct Resolver<'v> {
 
 impl<'v> Resolver<'v> {
     pub(super) fn new(template: &'v Value) -> Resolver<'v> {
-        Resolver { parameters: template.get("TemplateBody").unwrap_or(template).get("Parameters"), work: 0, caveats: Vec::new() }
+        let [parameters, resources] =
+            ["Parameters", "Resources"].map(|key| template.get("TemplateBody").unwrap_or(template).get(key));
+        Resolver { parameters, resources, choices: Vec::new(), work: 0, caveats: Vec::new() }
     }
 
     /// A pattern without functions. Its assumptions go into `caveats`.
@@ -100,6 +111,7 @@ impl<'v> Resolver<'v> {
 
     /// The default of a parameter. That of an SSM parameter is only the name under which its value is stored.
     fn parameter(&mut self, name: &str) -> Option<Value> {
+        self.note_choices(name);
         self.spend(self.parameters?.members().len())?;
         let parameter = self.parameters?.get(name)?;
         self.spend(parameter.members().len())?;
@@ -111,6 +123,21 @@ impl<'v> Resolver<'v> {
         let value = if is_list { Json::Array(text.split(',').map(str::trim).map(string).collect()) } else { string(&text) };
         self.note(Remark::new("caveat.default", &[("name", name), ("value", &excerpt(&value))]));
         Some(value)
+    }
+
+    /// Notes a parameter's allowed values, or the name of a resource whose `Ref` is that name.
+    fn note_choices(&mut self, name: &str) -> Option<()> {
+        self.spend(self.resources.map_or(0, |resources| resources.members().len()))?;
+        let allowed = self.parameters.and_then(|parameters| parameters.get(name)?.get("AllowedValues")).map(Json::elements);
+        let named = || {
+            let resource = self.resources?.get(name)?;
+            let (_, key) = NAMED_BY_REF.iter().find(|(kind, _)| resource.get("Type").and_then(Json::text) == Some(kind))?;
+            resource.get("Properties")?.get(key).map(std::slice::from_ref)
+        };
+        let values: Vec<String> = allowed.or_else(named)?.iter().map(scalar).collect::<Option<_>>()?;
+        self.spend(values.iter().map(|value| value.len() + size_of::<String>()).sum())?;
+        self.choices.push((name.to_owned(), values));
+        Some(())
     }
 
     fn substitute(&mut self, text: &str, variables: &Value) -> Option<Value> {

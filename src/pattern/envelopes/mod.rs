@@ -90,7 +90,7 @@ impl Report {
             let (mut outcome, mut caveats) = (bounds.decide(event, steps_left), rule.caveats.clone());
             if let Err(Refused::Pattern(refusal) | Refused::Event(refusal)) = &outcome
                 && matches!(refusal.cause, Cause::Unresolved | Cause::UnsetField)
-                && let Some((decision, assumed)) = assumptions::for_match(bounds, event, steps_left)
+                && let Some((decision, assumed)) = assumptions::for_match(bounds, &rule.choices, event, steps_left)
             {
                 outcome = Ok(decision);
                 caveats.extend(assumed);

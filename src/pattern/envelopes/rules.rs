@@ -1,7 +1,7 @@
 //! Finds the patterns in the output of the AWS CLI and of Terraform, and in templates.
 
 use super::bounds::Bounds;
-use super::functions::{Resolver, has_function};
+use super::functions::{Choices, Resolver, has_function};
 use super::{RULES_MAX, Value, bus_name, embedded, is_quoted_object, join, source};
 use crate::pattern::remark::clipped;
 use crate::pattern::{Cause, Json, Pattern, Refusal, Remark, decision};
@@ -16,6 +16,7 @@ pub(super) struct Rule {
     pub(super) bounds: Result<Bounds, Refusal>,
     pub(super) bus: Option<String>,
     pub(super) caveats: Vec<Remark>,
+    pub(super) choices: Choices,
 }
 
 /// The rules of a text: at least one. A valid pattern that looks like an envelope is none if it fits the event as it is.
@@ -49,7 +50,7 @@ pub(super) fn read(text: &str, event: Option<&Value>, notices: &mut Vec<(String,
     } else {
         Bounds::exact(bare?, root)
     };
-    Ok(vec![Rule { place: String::new(), bounds: Ok(bounds), bus: None, caveats }])
+    Ok(vec![Rule { place: String::new(), bounds: Ok(bounds), bus: None, caveats, choices: Choices::new() }])
 }
 
 fn names_a_key(pattern: &Pattern, event: &Value) -> bool {
@@ -146,7 +147,13 @@ impl<'v> Search<'v> {
         caveats.extend(context.condition.map(|name| Remark::new("caveat.condition", &[("name", name)])));
         let default = matches!(context.kind, "AWS::Events::Rule" | "EventBridgeRule").then(|| "default".to_owned());
         let bus = rule.get("EventBusName").map_or(default, bus_name);
-        self.rules.push(Rule { place: place(path, rule), bounds, bus, caveats });
+        self.rules.push(Rule {
+            place: place(path, rule),
+            bounds,
+            bus,
+            caveats,
+            choices: std::mem::take(&mut self.resolver.choices),
+        });
     }
 }
 

@@ -124,7 +124,9 @@ impl Judged {
     fn assessed(history: History, labels: Labels, model: Model, assessment: Assessment) -> Judged {
         let judgment = assessment.judgment.clone();
         let assessment = (judgment.is_none() || !assessment.is_strict()).then_some(assessment);
-        let aside = (assessment.is_some() && matches!(judgment, Some(Judgment::Violated(_)))).then_some("isolation.stronger");
+        let aside = (assessment.as_ref().is_some_and(|it| !it.model.ends_with("committed"))
+            && matches!(judgment, Some(Judgment::Violated(_))))
+        .then_some("isolation.stronger");
         Judged { aside, ..Judged::assemble(history, labels, model, judgment, assessment) }.with_causes()
     }
 

@@ -3,7 +3,7 @@
 use super::database::{Workload, generate};
 use super::{long, steps};
 use crate::generator::Random;
-use netsplit::judge::{Budget, Call, History, Isolation, Labels, Operation, Outcome, Value};
+use netsplit::judge::{Budget, Call, History, Isolation, Judgment, Labels, Model, Operation, Outcome, Value, judge};
 use netsplit::view::history::{Judged, Report};
 use netsplit::words::Lang;
 use std::collections::BTreeSet;
@@ -96,6 +96,15 @@ impl Search {
             }
             Call::ReadList(_) if !self.lists_agree(key) => !self.committed,
             Call::ReadList(list) if !list.iter().filter_map(rank).is_sorted() => false,
+            // An append that the list lacks cannot precede one that it has.
+            Call::ReadList(list)
+                if order[..list.iter().filter_map(rank).max().unwrap_or(0)]
+                    .iter()
+                    .flat_map(writes)
+                    .any(|it| !list.contains(&it)) =>
+            {
+                false
+            }
             Call::ReadList(list) if self.committed => {
                 list.iter().all(|value| own.contains(value) || rank(value).is_some_and(|rank| rank < earlier.len()))
                     && list.last().is_none_or(|last| own.contains(last) || installs(earlier, last))
@@ -117,7 +126,10 @@ fn weak_levels_agree_with_brute_force() {
             let passes = Search { transactions, committed: level == "read-committed" }.explains(&[]);
             let found = report(&history, level);
             assert_eq!(found.status, if passes { "passes" } else { "violated" }, "{level}, {seed}: {history:?}");
-            assert!(passes || report(&history, "strict-serializable").status == "violated", "{level}, {seed}");
+            assert!(
+                passes || matches!(judge(&history, Model::Linearizable, Budget::default()), Judgment::Violated(_)),
+                "{level}, {seed}"
+            );
             passed += u32::from(passes);
             sentences.insert(found.sentence.replace(char::is_numeric, ""));
         }

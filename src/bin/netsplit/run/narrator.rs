@@ -14,6 +14,8 @@ use std::io::{self, Write};
 
 /// The lines beside the story and the ending: the question, and notices on standard error.
 const OTHER_LINES: usize = 3;
+/// The number of latest operations among which those that still wait are told.
+const SEARCHED_MAX: usize = 10_000;
 
 pub(super) struct Narrator {
     lang: Lang,
@@ -89,9 +91,7 @@ impl Narrator {
     pub(super) fn finish(mut self, runs: &[&dyn Run], end_us: u64, ending: &[u8], out: &mut impl Write) -> io::Result<()> {
         self.results_before(runs, u64::MAX, out)?;
         for (run, state) in runs.iter().enumerate() {
-            let latest =
-                (state.cluster().servers..state.cluster().nodes() as u16).flat_map(|node| state.latest_operations(NodeId(node)));
-            for operation in latest.filter(|operation| operation.returned_us.is_none()) {
+            for operation in state.operations(SEARCHED_MAX).into_iter().filter(|operation| operation.returned_us.is_none()) {
                 let Some(result) = narration::result(self.lang, *state, &operation) else { continue };
                 let sentence = self.prefixes[run].clone() + &result;
                 self.line(Kind { run, key: operation.outcome.to_owned(), is_planned: false }, end_us, sentence, out)?;

@@ -6,11 +6,15 @@ use crate::cli::seconds;
 const NOTABLE_US: u64 = 100_000;
 /// The lag from which a missing value or reply proves nothing.
 const OVERLOAD_US: u64 = 1_000_000;
+/// The lag that can time out a request, at any point of a test.
+const TIMEOUT_US: u64 = 4_000_000;
 
 #[derive(Clone, Copy, Default)]
 pub(super) struct Lag {
     /// The longest time for which an event or a line had to wait for the command.
     pub(super) runner_us: u64,
+    /// The same from the last quarter of the requests onward. The nodes can work off an earlier backlog.
+    pub(super) late_us: u64,
     /// The longest time for which a node left a message unread, as seen in the second half of the recovery time or later.
     pub(super) input_us: u64,
 }
@@ -29,7 +33,7 @@ impl Lag {
     /// The reason why something that is missing may only be late.
     pub(super) fn doubt(self, recovery_us: u64) -> Option<String> {
         let least_us = recovery_us.clamp(OVERLOAD_US / 2, OVERLOAD_US);
-        let cause = if self.runner_us >= least_us {
+        let cause = if self.late_us >= least_us || self.runner_us >= TIMEOUT_US {
             format!("this machine was overloaded, and the runner lagged by up to {}", seconds(self.runner_us))
         } else if self.input_us >= least_us {
             format!("a node still lagged {} behind its input", seconds(self.input_us))

@@ -108,8 +108,12 @@ impl Live<'_> {
             let at = chunk.as_ref().map_or_else(Instant::now, |chunk| chunk.read_at);
             self.clock.advance(at);
             // A slow start, and the time to judge a finished run, distort nothing.
-            if self.driver.ready_us().is_some() && !self.is_over() {
-                self.lag.runner_us = self.lag.runner_us.max(at.min(due).elapsed().as_micros() as u64);
+            if let Some(ready_us) = self.driver.ready_us().filter(|_| !self.is_over()) {
+                let lag_us = at.min(due).elapsed().as_micros() as u64;
+                self.lag.runner_us = self.lag.runner_us.max(lag_us);
+                if self.clock.now_us >= ready_us + self.arguments.time_limit_us * 3 / 4 {
+                    self.lag.late_us = self.lag.late_us.max(lag_us);
+                }
             }
             match chunk {
                 Some(chunk) if chunk.stream == Stream::Stdout => self.on_stdout(&chunk)?,

@@ -58,14 +58,15 @@ fn partitions(arguments: &Arguments, draws: &mut Sequence) -> Vec<Episode> {
 /// The first kill hits all nodes, so that only their disks have the data. Other faults hit one, a minority, a majority or all.
 fn stops(arguments: &Arguments, draws: &mut Sequence) -> Vec<Episode> {
     let kinds = Vec::from_iter([Kind::Kill, Kind::Pause].into_iter().filter(|kind| arguments.nemesis.contains(kind)));
-    let (periods, all) = (Periods::new(arguments, 2), usize::from(arguments.node_count));
+    let (periods, all) = (Periods::new(arguments, kinds.len().max(1) as u64), usize::from(arguments.node_count));
     let episode = |(n, kind)| {
         let count = [1, (all - 1) / 2, all / 2 + 1, all][draws.range(0, 3) as usize].max(1);
         let fault = match (kind, shuffled(arguments, draws)) {
             (Kind::Kill, nodes) => Fault::crash(if n == 0 { &nodes } else { &nodes[..count] }),
             (_, nodes) => Fault::pause(&nodes[..count]),
         };
-        fault.during(periods.time_us(n, (40, 50), draws), periods.time_us(n, (70, 90), draws))
+        // It ends early, because the clients of a killed node must time out before they ask again.
+        fault.during(periods.time_us(n, (25, 35), draws), periods.time_us(n, (55, 70), draws))
     };
     (0..periods.count).zip(kinds.into_iter().cycle()).map(episode).collect()
 }

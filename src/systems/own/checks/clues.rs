@@ -1,7 +1,6 @@
 //! Facts that may explain a verdict, but decide none: the servers' errors and the services' stale answers.
 
 use super::Own;
-use crate::base::sorted::NodeMap;
 use crate::base::{Chunked, EventId};
 use crate::sim::World;
 use crate::sim::trace::{Event, EventKind};
@@ -13,19 +12,15 @@ use crate::systems::own::core::service::StaleRead;
 pub(crate) struct Clues {
     /// The errors that ended requests, each with the event of its arrival.
     pub(crate) errors: Chunked<(EventId, Message)>,
-    /// Each server's latest stale read, with its event at the service.
-    pub(crate) stale_reads: NodeMap<(Event, StaleRead)>,
+    /// The stale reads, each with its event at the service.
+    pub(crate) stale_reads: Chunked<(Event, StaleRead)>,
 }
 
 impl Clues {
     pub(super) fn step(&mut self, event: &Event, world: &World<Own>) {
         match event.node().filter(|_| event.kind == EventKind::Delivered).map(|node| world.core(node)) {
             Some(Node::Client(client)) => self.errors.extend(client.error.clone().map(|error| (event.id, error))),
-            Some(Node::Service(service)) => {
-                if let Some(read) = service.stale_read.clone() {
-                    self.stale_reads.insert(read.reader, (*event, read));
-                }
-            }
+            Some(Node::Service(service)) => self.stale_reads.extend(service.stale_read.clone().map(|read| (*event, read))),
             _ => {}
         }
     }

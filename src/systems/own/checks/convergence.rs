@@ -128,8 +128,9 @@ impl Convergence {
     }
 
     fn report(&mut self, step: &mut Step<'_>, start_us: u64, Finding { note, nodes, mut events, missing }: Finding) {
-        let stale_reads = nodes.iter().filter_map(|node| step.clues.stale_reads.get(node));
-        events.extend(stale_reads.filter(|(event, _)| event.at_us >= start_us).map(|(event, _)| event.id));
+        let stale_reads =
+            step.clues.stale_reads.iter().filter(|(event, read)| event.at_us >= start_us && nodes.contains(&read.reader));
+        events.extend(stale_reads.last().map(|(event, _)| event.id));
         events.extend(self.answers.iter().filter(|(server, ..)| nodes.contains(server)).map(|(_, event, _)| *event));
         step.fail(property(step.world), note, &events, &nodes);
         self.missing = missing;

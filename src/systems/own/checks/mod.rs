@@ -12,6 +12,7 @@ mod lock;
 pub(super) mod notes;
 mod quiet;
 mod replies;
+mod unseen;
 
 pub(crate) use final_reads::Missing;
 
@@ -172,7 +173,7 @@ impl Checks {
         match property {
             PropertyId::ValuesSpread | PropertyId::CounterTotal => self.convergence.open(world),
             PropertyId::LeaderElected => self.election.open(),
-            PropertyId::RequestsSucceed => self.replies.open(),
+            PropertyId::RequestsSucceed => self.replies.open().or_else(|| unseen::open(world)),
             PropertyId::EnoughSucceed => history::availability_open(world),
             _ => None,
         }

@@ -107,7 +107,9 @@ crate::base::note_kinds! {
     ENOUGH_SUCCEED_VIOLATED = "own.enough-succeed.violated", ["ok": Int, "all": Int, "share": Ppm];
     /// All commits of offsets have failed, or all requests for them.
     REQUESTS_SUCCEED_NO_COMMIT = "own.requests-succeed.no-commit", [];
-    /// All final reads or polls of keys have failed.
+    /// No request has reached a restarted server.
+    REQUESTS_SUCCEED_NO_RESTART = "own.requests-succeed.no-restart", ["since": TimeUs];
+    /// All final reads of a key, or all final polls, have failed.
     REQUESTS_SUCCEED_NO_FINAL = "own.requests-succeed.no-final", [];
     /// No compare-and-set has had a result.
     REQUESTS_SUCCEED_NO_CAS = "own.requests-succeed.no-cas", [];

@@ -3,7 +3,6 @@
 use super::{Operation, PropertyId, Step, notes};
 use crate::base::{EventId, NodeId, Note, encode_fields};
 use crate::sim::trace::EventKind;
-use crate::systems::own::clients::final_turns;
 use crate::systems::own::core::message::Message;
 use crate::systems::own::core::table::{Table, canonical};
 use crate::systems::own::core::workload::{Flaw, Op, Response};
@@ -28,12 +27,10 @@ pub(super) struct Replies {
     listings: Option<bool>,
     /// Here a comparison that finds another value is a success.
     comparisons: Option<bool>,
-    final_turns: Option<bool>,
 }
 
 encode_fields!(Replies {
-    ids => Vec::from_iter(ids.iter().map(|(id, _)| id.as_bytes())), updates, reads, releases, commits, listings, comparisons;
-    skip final_turns
+    ids => Vec::from_iter(ids.iter().map(|(id, _)| id.as_bytes())), updates, reads, releases, commits, listings, comparisons
 });
 
 impl Replies {
@@ -41,9 +38,6 @@ impl Replies {
         let (op, demands_updates) = (&operation.request.op, step.world.deployment().design.policy.demands_updates);
         if matches!(op, Op::Cas { .. }) && demands_updates {
             *self.comparisons.get_or_insert(false) |= response.is_some();
-        }
-        if final_turns::start_us(step.world).is_some_and(|start_us| start_us <= operation.invoked.0) && op.is_read() {
-            *self.final_turns.get_or_insert(false) |= response.is_some();
         }
         // A test that is too short for any update proves nothing.
         self.updates = self.updates.or(demands_updates.then_some(false));
@@ -86,7 +80,6 @@ impl Replies {
             [.., Some(false)] => &notes::REQUESTS_SUCCEED_NO_RELEASE,
             _ if [self.commits, self.listings].contains(&Some(false)) => &notes::REQUESTS_SUCCEED_NO_COMMIT,
             _ if self.comparisons == Some(false) => &notes::REQUESTS_SUCCEED_NO_CAS,
-            _ if self.final_turns == Some(false) => &notes::REQUESTS_SUCCEED_NO_FINAL,
             _ => return None,
         };
         Some(Note::new(kind, []))

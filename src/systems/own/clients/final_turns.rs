@@ -38,7 +38,7 @@ pub(super) fn op(world: &World<Own>, node: NodeId) -> Option<Op> {
     let first = u32::from((node.0 - design.first_client()) / design.servers);
     let sharers = (design.clients - client.own_server.0).div_ceil(design.servers);
     if design.workload != Workload::Kafka {
-        let n = first + client.final_requests * u32::from(sharers);
+        let n = first + client.keys_read_again() * u32::from(sharers);
         return operations.borrow().read_again(design, world.history().invoked_before(timing.final_reads_us), n);
     }
     let last = clients(world, node).filter_map(|(_, client)| client.consumer.last_sent_key).max()?;

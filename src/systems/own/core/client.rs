@@ -17,6 +17,8 @@ use crate::node::{Effects, Input, Outcome};
 
 /// The ids of final reads start here, above those of operations.
 const FIRST_FINAL_ID: u64 = 1_000_000_000;
+/// The most final reads of one key by one client.
+const ATTEMPTS_PER_KEY: u32 = 3;
 
 /// The times that clients and checks go by, microseconds.
 #[derive(Clone, Copy, Debug)]
@@ -59,8 +61,8 @@ pub struct Client {
     pub(crate) own_server: NodeId,
     pub(crate) consumer: Consumer,
     pub(crate) final_polls: FinalPolls,
-    /// The number of its requests from the time of the final reads onward.
-    pub(crate) final_requests: u32,
+    /// The attempts at final reads of keys. A success uses up those that its key has left.
+    final_attempts: u32,
     /// The last input, if it was an error that left a request without a result.
     pub(crate) error: Option<Message>,
     /// The operation for final reads, if this client makes them.
@@ -74,7 +76,7 @@ pub struct Client {
 }
 
 encode_fields!(Client {
-    pending, final_results, consumer; skip policy, timing, servers, own_server, final_polls, final_requests, error, final_read, flaw
+    pending, final_results, consumer; skip policy, timing, servers, own_server, final_polls, final_attempts, error, final_read, flaw
 });
 
 impl Client {
@@ -87,13 +89,18 @@ impl Client {
             policy: design.policy,
             consumer: Consumer::default(),
             final_polls: FinalPolls::default(),
-            final_requests: 0,
+            final_attempts: 0,
             error: None,
             final_read: final_read(design.workload).filter(|_| number == 0),
             pending: Vec::new(),
             final_results: Vec::new(),
             flaw: None,
         }
+    }
+
+    /// The number of keys whose final reads are over.
+    pub(crate) fn keys_read_again(&self) -> u32 {
+        self.final_attempts / ATTEMPTS_PER_KEY
     }
 
     pub(crate) fn is_idle(&self) -> bool {
@@ -126,7 +133,6 @@ impl Client {
                 arm(Timer::FinalReads, self.timing.final_reads_us.saturating_sub(now_us), out);
             }
             Input::Request { op: id, request } => {
-                self.final_requests += u32::from(now_us >= self.timing.final_reads_us);
                 let server = request.target.unwrap_or(self.own_server);
                 self.send(Pending { msg_id: u64::from(id.n) + 1, id: Some(id), op: request.op, server, deadline_us }, out);
             }
@@ -176,10 +182,14 @@ impl Client {
     }
 
     fn finish(&mut self, now_us: u64, at: usize, outcome: Outcome<Response>, out: &mut Effects<Node>) {
-        let Pending { id, op, server, .. } = self.pending.remove(at);
+        let Pending { id, op, server, deadline_us, .. } = self.pending.remove(at);
         let response = if let Outcome::Ok(response) = &outcome { Some(response) } else { None };
         if let Some(response) = response {
             self.consumer.on_response(&op, response);
+        }
+        if deadline_us - self.timing.timeout_us >= self.timing.final_reads_us {
+            self.final_attempts =
+                (self.final_attempts + 1).next_multiple_of(if response.is_some() { ATTEMPTS_PER_KEY } else { 1 });
         }
         if self.policy.repeats_final_polls {
             self.final_polls.on_outcome(now_us, &op, response);

@@ -24,6 +24,8 @@ const STATES_KEPT: usize = 32;
 const REPLICAS: u64 = 3;
 /// The distance from a decisive moment within which reads are as stale as they may be.
 const STALEST_US: u64 = 250 * MS;
+/// The characters that a [`StaleRead`] keeps of a key or value.
+const QUOTED_MAX: usize = 24;
 
 /// An error's code and text. Some programs match the texts of 20 and 22.
 type Error = (i64, String);
@@ -34,9 +36,9 @@ type Json = Rc<str>;
 #[derive(Clone, Debug)]
 pub struct StaleRead {
     pub reader: NodeId,
-    pub key: Json,
-    pub seen: Option<Json>,
-    pub newest: Option<Json>,
+    /// The starts of the key, the answer and the newest value, as JSON.
+    #[cfg_attr(not(feature = "cli"), allow(dead_code))]
+    pub texts: [String; 3],
 }
 
 /// A service.
@@ -148,7 +150,9 @@ impl Service {
         let newest = self.values.get(&key).cloned();
         if seen != newest {
             out.note(Note::new(&notes::STALE_READ, [reader.0.into()]));
-            self.stale_read = Some(StaleRead { reader, key, seen: seen.clone(), newest });
+            let start = |json: &str| json.chars().take(QUOTED_MAX).chain(json.chars().nth(QUOTED_MAX).map(|_| '…')).collect();
+            let texts = [Some(&*key), seen.as_deref(), newest.as_deref()].map(|json| start(json.unwrap_or("null")));
+            self.stale_read = Some(StaleRead { reader, texts });
         }
         seen.ok_or_else(no_such_key)
     }

@@ -5,7 +5,7 @@ use crate::base::EventId;
 use crate::contract::run::Run;
 use crate::contract::system::CheckedWorld;
 use crate::drawing::text::abridged;
-use crate::systems::own::checks::calls;
+use crate::systems::own::checks::{Operation, calls};
 use crate::systems::own::core::raw::Members;
 use crate::systems::own::core::workload::{Op, Response};
 use crate::words::{self, Lang};
@@ -17,8 +17,6 @@ use std::collections::BTreeMap;
 const ERRORS_MAX: usize = 10;
 /// The most characters of an error's text.
 const TEXT_MAX: usize = 200;
-/// The most characters of a service's key or value.
-const VALUE_MAX: usize = 24;
 
 /// The circumstances of a verdict.
 #[derive(Clone, Debug, Serialize)]
@@ -30,7 +28,7 @@ pub struct Causes {
     pub errors: Vec<ErrorCount>,
     /// The number of acknowledged values that some final read lacks.
     pub lost_values: usize,
-    /// The sentence about a service's last stale answer to a server of the evidence.
+    /// The sentence about a service's stale answer during an operation of the evidence.
     pub stale_answer: Option<String>,
 }
 
@@ -84,11 +82,18 @@ fn lost_values(run: &CheckedWorld<Own>) -> usize {
 
 fn stale_answer(run: &CheckedWorld<Own>) -> Option<String> {
     let evidence = run.verdicts().into_iter().find_map(|verdict| verdict.witness)?;
-    let reads = evidence.nodes.iter().filter_map(|node| run.checks().checks.clues.stale_reads.get(node));
-    let (event, read) = reads.max_by_key(|(event, _)| event.at_us)?;
+    let is_evidence = |it: &&Operation| it.returned.as_ref().is_some_and(|(_, event, _)| evidence.events.contains(event));
+    // Sets and counters may be stale before their final reads, which the evidence lists itself.
+    let has_keys = run.world().deployment().design.workload.has_keys();
+    let shown = Vec::from_iter(run.world().history().operations().iter().filter(is_evidence).filter(|_| has_keys));
+    let reads = run.checks().checks.clues.stale_reads.iter().filter(|(event, read)| {
+        let is_open =
+            |it: &Operation| it.returned.as_ref().is_some_and(|(end_us, ..)| (it.invoked.0..=*end_us).contains(&event.at_us));
+        evidence.events.contains(&event.id) || shown.iter().any(|it| it.request.target == Some(read.reader) && is_open(it))
+    });
+    let (event, read) = reads.last()?;
     let [service, reader] = [event.node()?, read.reader].map(|node| run.world().deployment().design.address(node));
-    let [key, seen, newest] =
-        [Some(&*read.key), read.seen.as_deref(), read.newest.as_deref()].map(|it| abridged(it.unwrap_or("nothing"), VALUE_MAX));
+    let [key, seen, newest] = &read.texts;
     let at = words::time(Lang::En, event.at_us);
     Some(format!("At {at}, {reader} read {seen} from key {key} of {service}, which held {newest}. Such a stale answer is legal."))
 }

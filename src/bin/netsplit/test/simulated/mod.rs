@@ -131,6 +131,21 @@ fn a_store_must_keep_its_data_across_failovers_and_kills() {
 }
 
 #[test]
+fn a_short_test_reaches_the_restarted_nodes_or_says_that_it_did_not() {
+    let flags = "-w unique-ids --node-count 3 --rate 100 --nemesis kill --time-limit";
+    separates(&format!("{flags} 10"), &[], &[(Alone, "distinct-ids")]);
+    let check = Summary::of(test(&format!("{flags} 3"), 1, Alone).run()).unwrap().checks.remove(0);
+    assert!(check.status == Status::Unknown && check.sentence.contains("since the restart"), "{check:?}");
+}
+
+#[test]
+fn a_key_that_cannot_be_read_again_is_no_pass() {
+    let driver = test("-w lin-kv --node-count 2 --rate 100 --time-limit 10 --nemesis partition", 1, FailsOnOneKey);
+    let check = Summary::of(driver.run()).unwrap().checks.remove(0);
+    assert!(check.status == Status::Unknown && check.sentence.contains("final reads of a key"), "{check:?}");
+}
+
+#[test]
 fn a_lock_needs_one_owner_and_rising_tokens() {
     let flags = "-w lock --node-count 3 --rate 20 --time-limit 20 --nemesis partition";
     separates(flags, &[AsksFirstNode], &[(Alone, "one-holder")]);
@@ -168,7 +183,7 @@ fn a_result_names_the_faults_the_lost_values_and_a_stale_answer() {
 
 #[test]
 fn lag_makes_a_missing_value_unknown_but_not_a_wrong_answer() {
-    let doubt = |runner_us, input_us| super::lag::Lag { runner_us, input_us }.doubt(10_000 * MS);
+    let doubt = |late_us, input_us| super::lag::Lag { runner_us: 1_200 * MS, late_us, input_us }.doubt(10_000 * MS);
     assert!(doubt(300 * MS, 300 * MS).is_none() && doubt(0, 2_000 * MS).is_some());
     for (flags, status) in [(CHALLENGE_3C, Status::Unknown), ("-w lin-kv", Status::Violated)] {
         let driver = test(flags, 1, if status == Status::Unknown { SendsOnce } else { Alone });

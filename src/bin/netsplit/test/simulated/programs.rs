@@ -27,6 +27,7 @@ pub(super) enum Design {
     RepeatsFirstReply,
     DropsSomeRequests,
     UsesTheClock,
+    FailsOnOneKey,
 }
 
 pub(super) struct Program {
@@ -79,7 +80,8 @@ impl Program {
             ("heartbeat", _) => drop(self.heard_us.insert(message["src"].as_str().unwrap().to_owned(), now_us)),
             (_, Gossips | SendsOnce | SendsAllWithEachUpdate | RetriesForASecond) => self.spread(now_us, &message),
             (_, TrustsSeqKv | WritesBeforeReadingSeqKv) => self.count_in_seq_kv(&message),
-            (_, AsksLinKv) => self.forward(message, "lin-kv"),
+            ("read", FailsOnOneKey) if body["key"] == 5 => self.reply(&message, error(13)),
+            (_, AsksLinKv | FailsOnOneKey) => self.forward(message, "lin-kv"),
             (_, AsksFirstNode | HidesTheNewestMessage) if self.me != "n0" => self.forward(message, "n0"),
             (_, FailsOverEmpty) if self.leads_since_us.is_none_or(|since_us| now_us < since_us + SECOND) => {
                 self.reply(&message, error(11))
