@@ -49,7 +49,10 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("own.halted.body.short", "no type"),
     ("own.halted.answer.short", "bad output"),
     ("program.sends", "{from} sends {message} to {to}."),
-    ("program.guessed-cause", "A recording does not show why a program sends a message. The previous event at this server is only a guess."),
+    (
+        "program.guessed-cause",
+        "A recording does not show why a program sends a message. The previous event at this server is only a guess.",
+    ),
     ("program.final-reads", "final reads"),
     ("own.hears.Request", "{me} receives a request from {peer}."),
     ("own.hears.Reply", "{me} receives a reply from {peer}."),
