@@ -204,7 +204,7 @@ test("an anomaly among operations opens in History, and keeps its evidence while
   await dropRun(page, await readFile(join(folder, "txn/run.json"), "utf8"));
   const [view, end_us] = await inApp(page, ({ look, run }) => [look.view, run.recording.recorded_until_us]);
   assert.equal(view, "history");
-  const opened = await cursor(page);
+  const opened = await inApp(page, ({ lab }) => lab.cursor());
   assert.ok(opened.at_us < end_us - 500_000);
   await page.locator("netsplit-caption").getByRole("button", { name: "Show evidence" }).click();
   const evidence = page.locator(".violated .evidence");
@@ -212,6 +212,6 @@ test("an anomaly among operations opens in History, and keeps its evidence while
   assert.match(listed, /\[r \d+ 999\]/);
   await evidence.getByRole("button").first().click();
   await settled(page);
-  assert.ok((await cursor(page)).event < opened.event);
+  assert.ok((await inApp(page, ({ lab }) => lab.cursor())).event < opened.event);
   assert.equal(await evidence.innerText(), listed);
 });
