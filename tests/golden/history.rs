@@ -154,6 +154,30 @@ fn evidence_is_shown_whole_however_far_apart() {
 }
 
 #[test]
+fn a_narrow_picture_keeps_every_step_of_the_evidence() {
+    let transaction = |steps: [(u32, Call); 6], n: u32| Operation {
+        client: n,
+        key: 0,
+        call: Call::Transaction(steps.into()),
+        outcome: Outcome::Ok,
+        invoked: 2 * n,
+        returned: 2 * n + 1,
+    };
+    let writes = [0, 1, 2, 3, 4, 5].map(|key| (key, Call::Write(Value(1001 + i64::from(key)))));
+    let reads = [0, 1, 2, 3, 4, 5].map(|key| (key, Call::Read(if key == 4 { Value::NIL } else { Value(1001 + i64::from(key)) })));
+    let history = History { operations: vec![transaction(writes, 0), transaction(reads, 1)], initial: Vec::new() };
+    let judgment = judge(&history, Linearizable, Budget::default());
+    let keys = "a b c d e f".split(' ').map(String::from).collect();
+    let judged = Judged::new(history, Labels { keys, ..Labels::default() }, Linearizable, judgment);
+    for (width, height) in [(330.0, 220.0), (540.0, 200.0), (1200.0, 300.0)] {
+        let scene = judged.view(Lang::En).lanes(Position::Evidence, &ViewOptions::sized(width, height));
+        let shown = texts(&scene).join(" ");
+        assert!(shown.contains("write e = 1005") && shown.contains("read e = ") && !shown.contains('…'), "{width}: {shown}");
+        assert!(scene.shapes.iter().map(|shape| shape.bounds()).all(|(_, _, right, bottom)| right <= width && bottom <= height));
+    }
+}
+
+#[test]
 fn paging_reaches_every_operation() {
     let script: Vec<String> = (0..200).map(|n| format!("{} write {n}", n % 30)).collect();
     let judged = judged(history(&script.join(", ")), Linearizable);

@@ -55,6 +55,12 @@ fn a_poll_continues_where_its_client_left_off() {
         ("b crash nil ? | b {k [[0 7]]}", "passes", ""),
         ("b subscribe [k] | b {k [[0 7]]} | b {k [[0 7]]}", "passes", ""),
         ("b assign [k j] :seek-to-beginning? true | b {k [[0 7] [5 8]]} | b {}", "violated", "Message 9 is lost"),
+        ("b assign [k j] :seek-to-beginning? true", "unknown", ""),
+        (
+            "b assign [k] :seek-to-beginning? true | b assign [k] :seek-to-beginning? true | b {k [[0 7] [5 8] [6 9]]}",
+            "passes",
+            "",
+        ),
         ("b txn [[:send j 1] [:poll]] > [[:send j [nil 1]] [:poll {k [[5 9]]}]]", "violated", "two messages, 8 and 9"),
     ] {
         let poll = |each: &str| match each.split_at(2) {

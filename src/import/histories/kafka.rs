@@ -88,9 +88,10 @@ impl Translator {
     fn add(&mut self, entry: Entry, is_last_poll: bool, consumer: &mut Consumer) -> Result<Option<Operation>, Finding> {
         match entry.function {
             Send | Dequeue | Transaction => return self.operation(entry, is_last_poll, consumer).map(Some),
-            // It stands for the final polls that it prevents.
-            Assign if entry.is_final && entry.outcome != Outcome::Ok => {
+            // It stands for the final polls that it prevents, or that the history lacks.
+            Assign if entry.is_final && (entry.outcome != Outcome::Ok || is_last_poll) => {
                 let Entry { client, outcome, invoked, returned, .. } = entry;
+                let outcome = if outcome == Outcome::Ok { Outcome::Unknown } else { outcome };
                 *consumer = Consumer::default();
                 let call = Call::Poll(Arc::new(Batch { is_final: true, ..Batch::default() }));
                 return Ok(Some(Operation { client, key: NO_KEY, call, outcome, invoked, returned }));

@@ -1,6 +1,6 @@
 //! The shapes of the History view.
 
-use super::layout::{AXIS, Bar, Layout, MARGIN, PADDING, SIZE, TAIL};
+use super::layout::{AXIS, BOLD, Bar, LEADING, Layout, MARGIN, PADDING, SIZE, TAIL};
 use super::{HistoryView, Mark, Position};
 use crate::drawing::geometry::Point;
 use crate::drawing::layout::{Naming, ViewOptions};
@@ -10,8 +10,6 @@ use crate::judge::Outcome;
 use crate::words::render::capital;
 
 const HEADING: f64 = 14.0;
-/// The font size at which a plain text is as wide as a bold label.
-const BOLD: f64 = SIZE * Text::BOLD;
 const LINE: f64 = 20.0;
 
 fn text(x: f64, y: f64, content: impl Into<String>) -> Shape {
@@ -156,12 +154,15 @@ impl HistoryView<'_> {
             shapes.push(Shape::rect(corner, bar.rank_width(), area.height, 4.0).filled(Role::Muted));
             shapes.push(text(area.left + bar.rank_width() / 2.0, y, rank).anchored(Anchor::Middle).filled(Role::Paper).bold());
         }
-        let label = if layout.stacked {
-            text(right + PADDING, y, abridged_within(&bar.label, BOLD, options.width - right - 2.0 * PADDING)).rimmed()
-        } else {
-            let room = area.width - bar.rank_width();
-            text(right - room / 2.0, y, abridged_within(&bar.label, BOLD, room - PADDING)).anchored(Anchor::Middle).filled(ink)
-        };
-        shapes.push(if mark == Some(Mark::Evidence) { label.bold() } else { label });
+        for (n, line) in bar.lines().iter().enumerate() {
+            let y = y + LEADING * (n as f64 - (bar.lines().len() - 1) as f64 / 2.0);
+            let line = abridged_within(line, BOLD, layout.label_room(bar, options.width));
+            let label = if layout.stacked {
+                text(right + PADDING, y, line).rimmed()
+            } else {
+                text(right - (area.width - bar.rank_width()) / 2.0, y, line).anchored(Anchor::Middle).filled(ink)
+            };
+            shapes.push(if mark == Some(Mark::Evidence) { label.bold() } else { label });
+        }
     }
 }

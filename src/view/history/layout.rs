@@ -1,12 +1,17 @@
 //! Chooses the operations that fit a rectangle, and places them.
 
-use super::HistoryView;
+use super::{HistoryView, Mark};
 use crate::base::sorted;
 use crate::drawing::geometry::Area;
 use crate::drawing::scene::Text;
+use crate::drawing::text::wrap;
 use crate::judge::{Evidence, Operation, Outcome};
 
 pub(super) const SIZE: f64 = Text::LEAST;
+/// The font size at which a plain text is as wide as a bold label.
+pub(super) const BOLD: f64 = SIZE * Text::BOLD;
+/// The distance between the lines of a label.
+pub(super) const LEADING: f64 = 15.0;
 pub(super) const MARGIN: f64 = 12.0;
 /// Between a bar's end and its label.
 pub(super) const PADDING: f64 = 6.0;
@@ -35,7 +40,9 @@ pub enum Position {
 
 pub(super) struct Bar {
     pub(super) index: u32,
-    pub(super) label: String,
+    label: String,
+    /// The lines of a label of the evidence that is too wide for one; otherwise empty.
+    broken: Vec<String>,
     pub(super) rank: Option<String>,
     left: f64,
     right: f64,
@@ -45,6 +52,10 @@ pub(super) struct Bar {
 impl Bar {
     pub(super) fn rank_width(&self) -> f64 {
         self.rank.as_deref().map_or(0.0, |rank| text_width(rank) + PADDING)
+    }
+
+    pub(super) fn lines(&self) -> &[String] {
+        if self.broken.is_empty() { std::slice::from_ref(&self.label) } else { &self.broken }
     }
 
     fn least_width(&self) -> f64 {
@@ -86,8 +97,15 @@ impl Layout {
     }
 
     pub(super) fn area(&self, bar: &Bar) -> Area {
-        let height = (self.row_height - 4.0).min(28.0);
+        let inner_lines = if self.stacked { 1 } else { bar.lines().len() };
+        let height = (self.row_height - 4.0).min(13.0 + LEADING * inner_lines as f64);
         Area { left: self.x(bar.left), top: self.y(bar.row) - height / 2.0, width: (bar.right - bar.left) * self.scale, height }
+    }
+
+    /// The width that a bar's label may take, in a picture of this width.
+    pub(super) fn label_room(&self, bar: &Bar, width: f64) -> f64 {
+        let area = self.area(bar);
+        if self.stacked { width - area.left - area.width - 2.0 * PADDING } else { area.width - bar.rank_width() - PADDING }
     }
 }
 
@@ -168,8 +186,8 @@ impl HistoryView<'_> {
     pub(super) fn place(&self, mut indexes: Vec<u32>, stacked: bool, width: f64, height: f64) -> Layout {
         sorted::sort_by(&mut indexes, Ord::cmp);
         let bar = |index: u32| {
-            let (label, rank) = (self.label(self.source.operation(index)), self.source.rank(index).map(|rank| rank.to_string()));
-            Bar { index, label, rank, left: 0.0, right: 0.0, row: 0 }
+            let (label, rank) = (self.bar_label(index), self.source.rank(index).map(|rank| rank.to_string()));
+            Bar { index, label, broken: Vec::new(), rank, left: 0.0, right: 0.0, row: 0 }
         };
         let mut layout = Layout { bars: indexes.into_iter().map(bar).collect(), stacked, ..Layout::default() };
         let length = self.spread(&mut layout);
@@ -184,7 +202,21 @@ impl HistoryView<'_> {
         layout.fits = row_height >= ROW_MIN && (stacked || length <= room);
         layout.row_height = row_height.clamp(ROW_MIN, ROW_MAX);
         layout.scale = (room / length).min(STRETCH_MAX);
+        self.break_evidence(&mut layout, width, row_height);
         layout
+    }
+
+    /// Gives the evidence several lines where one is too narrow, because any step of a transaction may be the decisive one.
+    fn break_evidence(&self, layout: &mut Layout, width: f64, row_height_max: f64) {
+        let most = ((row_height_max - 4.0) / LEADING) as usize;
+        for n in 0..layout.bars.len() {
+            let (bar, room) = (&layout.bars[n], layout.label_room(&layout.bars[n], width));
+            if most > 1 && text_width(&bar.label) > room + 0.5 && self.mark(bar.index) == Some(Mark::Evidence) {
+                let lines = wrap(&bar.label, BOLD, room, most);
+                layout.row_height = layout.row_height.max(row_height_max.min(LEADING * (lines.len() + 1) as f64));
+                layout.bars[n].broken = lines;
+            }
+        }
     }
 
     /// Puts each call and answer as far left as their order and the labels allow. Returns the total length.

@@ -16,6 +16,8 @@ const LABEL_MAX: usize = 90;
 const STEPS_MAX: usize = 4;
 /// A row about a history with transactions shows this many steps, and this many elements of each list.
 const IN_ROW_MAX: usize = 64;
+/// The most characters on a bar of the evidence.
+const EVIDENCE_MAX: usize = 200;
 
 fn joined<T: Copy>(values: &[T], text: &dyn Fn(T) -> String) -> String {
     if values.len() > ELEMENTS_MAX {
@@ -160,9 +162,16 @@ impl HistoryView<'_> {
         operation.steps().any(|(key, call)| key == violated && call.is_kafka()).then_some(violated)
     }
 
-    /// The text on a bar: `write x = 1: refused`.
+    /// The short text of an operation: `write x = 1: refused`.
     pub(super) fn label(&self, operation: &Operation) -> String {
         self.with_refusal(self.call(operation), operation)
+    }
+
+    /// The text on an operation's bar. The evidence keeps all its steps, unless it is very long.
+    pub(super) fn bar_label(&self, index: u32) -> String {
+        let operation = self.source.operation(index);
+        let whole = (self.mark(index) == Some(Mark::Evidence)).then(|| abridged(&self.full_label(operation), EVIDENCE_MAX + 1));
+        whole.filter(|whole| whole.chars().count() <= EVIDENCE_MAX).unwrap_or_else(|| self.label(operation))
     }
 
     /// The label in a row. A contradiction among transactions can lie in any step, and in the middle of a list.

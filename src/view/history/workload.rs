@@ -6,12 +6,13 @@ use crate::contract::run::Run;
 use crate::contract::verdict::{Status, Verdict};
 use crate::judge::{Call, Evidence, Operation, Outcome, Value};
 use crate::node;
-use crate::systems::programs::{Listed, ProgramFacts, decisive};
+use crate::systems::program_facts;
+use crate::systems::programs::{Listed, ProgramFacts};
 use crate::words::{self, Lang, Names};
 
 pub(super) struct WorkloadSource<'a> {
     run: &'a dyn Run,
-    facts: ProgramFacts<'a>,
+    facts: &'a dyn ProgramFacts,
     listed: Vec<Listed<'a>>,
     /// The bars in the order of their calls. Each has its place in `listed` as its key, and a placeholder as its call.
     operations: Vec<Operation>,
@@ -27,19 +28,19 @@ pub(crate) fn workload_check(run: &dyn Run, lang: Lang) -> Option<CheckRow> {
     Some(CheckRow {
         property: verdict.property,
         status,
-        has_evidence: ProgramFacts::of(run)?.listed().iter().any(|listed| listed.is_evidence(&verdict)),
+        has_evidence: program_facts(run)?.listed().iter().any(|listed| listed.is_evidence(&verdict)),
         verdict: words::format(lang, &format!("judge.{status}"), &[("model", words::property_name(lang, verdict.property))]),
         sentence: words::verdict_sentence(lang, &verdict, &Names::of(run)),
     })
 }
 
 fn verdict_of(run: &dyn Run) -> Option<Verdict> {
-    run.program().filter(|_| run.consistency().is_none()).and_then(|_| decisive(run.verdicts()))
+    program_facts(run).filter(|_| run.consistency().is_none())?.decisive()
 }
 
 impl<'a> WorkloadSource<'a> {
     pub(super) fn of(run: &'a dyn Run) -> Option<WorkloadSource<'a>> {
-        let (facts, verdict) = (ProgramFacts::of(run)?, verdict_of(run)?);
+        let (facts, verdict) = (program_facts(run)?, verdict_of(run)?);
         let listed = facts.listed();
         let (operations, times_us) = in_order(&listed);
         let is_evidence = |index: &u32| listed[operations[*index as usize].key as usize].is_evidence(&verdict);
@@ -99,7 +100,7 @@ impl Source for WorkloadSource<'_> {
     }
 
     fn label(&self, lang: Lang, operation: &Operation) -> Option<String> {
-        Some(self.facts.label(lang, self.listed[operation.key as usize]))
+        Some(self.facts.operation_label(lang, self.listed[operation.key as usize]))
     }
 
     fn check(&self, lang: Lang) -> Option<CheckRow> {

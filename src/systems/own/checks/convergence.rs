@@ -5,7 +5,7 @@ use super::quiet::{Quiet, hop_us};
 use super::{Operation, Own, PropertyId, Step, node_set, notes, servers};
 use crate::base::{EventId, NodeId, Note, encode_fields};
 use crate::sim::World;
-use crate::sim::trace::EventKind;
+use crate::sim::trace::{Event, EventKind};
 use crate::systems::own::core::design::Workload;
 use crate::systems::own::core::workload::{Op, Response};
 
@@ -26,6 +26,8 @@ pub(crate) struct Convergence {
     round_us: Option<u64>,
     /// The servers that have answered them, each with the event in which it did and the time of arrival.
     pub(crate) answers: Vec<(NodeId, EventId, u64)>,
+    /// The arrivals of those answers.
+    arrivals: Vec<Event>,
     /// Whether a round of final reads has ended.
     pub(crate) has_ended: bool,
     /// The sentence about servers that left the only round unanswered.
@@ -33,7 +35,7 @@ pub(crate) struct Convergence {
     pub(super) missing: Option<Missing>,
 }
 
-encode_fields!(Convergence { changed_us, confirmed, round_us; skip sent, bounds, answers, has_ended, silence, missing });
+encode_fields!(Convergence { changed_us, confirmed, round_us; skip sent, bounds, answers, arrivals, has_ended, silence, missing });
 
 impl Convergence {
     pub(super) fn invoked(&mut self, operation: &Operation) {
@@ -61,10 +63,11 @@ impl Convergence {
         }
         let Some(client) = step.client().filter(|_| event.node() == Some(step.world.plan().cluster.client(0))) else { return };
         if client.is_reading_finally() && self.round_us.is_none() {
-            (self.round_us, self.answers) = (Some(event.at_us), Vec::new());
+            (self.round_us, self.answers, self.arrivals) = (Some(event.at_us), Vec::new(), Vec::new());
         }
         if let Some((server, result)) = client.final_results().get(self.answers.len()) {
             self.answers.push((*server, event.cause, event.at_us));
+            self.arrivals.push(*event);
             self.check_invention(step, result);
         }
         let Some(start_us) = self.round_us.take_if(|_| !client.is_reading_finally()) else { return };
@@ -132,6 +135,10 @@ impl Convergence {
             step.clues.stale_reads.iter().filter(|(event, read)| event.at_us >= start_us && nodes.contains(&read.reader));
         events.extend(stale_reads.last().map(|(event, _)| event.id));
         events.extend(self.answers.iter().filter(|(server, ..)| nodes.contains(server)).map(|(_, event, _)| *event));
+        // A recording's wrong total stands at its own reply, and not at the round's last one. A missing value needs all replies.
+        let is_at_reply = missing.is_none() && step.world.deployment().is_recorded();
+        let reply = self.arrivals.iter().rfind(|arrival| is_at_reply && nodes.contains(&arrival.peer));
+        let mut step = Step { event: reply.unwrap_or(step.event), violations: step.violations, ..*step };
         step.fail(property(step.world), note, &events, &nodes);
         self.missing = missing;
     }

@@ -9,6 +9,7 @@ use netsplit::base::NodeId;
 use netsplit::base::time::MS;
 use netsplit::contract::verdict::Status;
 use netsplit::sim::plan::{Action, Cut};
+use netsplit::sim::trace::{Event, NoTrace};
 use netsplit::systems::own::driver::{Command, Driver};
 use netsplit::systems::own::maelstrom::{Causes, Summary, is_over};
 use programs::{Design, Design::*, Program};
@@ -179,6 +180,19 @@ fn a_result_names_the_faults_the_lost_values_and_a_stale_answer() {
     assert!(causes.lost_values > 30 && causes.stale_answer.is_none(), "{causes:?}");
     let stale = Causes::of(test(CHALLENGE_4, 1, TrustsSeqKv).run()).unwrap().stale_answer.unwrap();
     assert!(stale.starts_with("At 32.") && stale.contains("of seq-kv, which held") && stale.ends_with("legal."), "{stale}");
+}
+
+#[test]
+fn the_evidence_of_a_wrong_total_has_no_reply_of_another_server() {
+    for seed in 1..=5 {
+        let driver = test(CHALLENGE_4, seed, SendsOnce);
+        let witness = driver.run().verdicts().into_iter().find_map(|verdict| verdict.witness).unwrap();
+        let (mut replay, mut last) = (netsplit::systems::open(&driver.recorded().unwrap()).unwrap(), None);
+        while last.is_none_or(|event: Event| Some(&event.id) != witness.events.last()) {
+            last = Some(replay.step(&mut NoTrace).unwrap());
+        }
+        assert_eq!(witness.nodes, [last.unwrap().peer], "seed {seed}");
+    }
 }
 
 #[test]
