@@ -1,4 +1,4 @@
-//! Gathers the data files of each system in `src/systems/`: its texts in all languages, for `words`, and its scenarios, as one
+//! Gathers the data files of each system in `src/systems/`: its texts in all languages, for `words`, and its scenarios, as a
 //! compact blob for `scenario::library`, so that the page parses no TOML to start. A broken scenario breaks the build, with file, line,
 //! column and a hint.
 
@@ -25,6 +25,7 @@ use std::path::{Path, PathBuf};
 use std::{env, fs, process};
 
 const SYSTEMS: &str = "src/systems";
+const WORDS: &str = "words.rs";
 /// The lesson that `netsplit new` prints for a system.
 const TEMPLATE: &str = "template.toml";
 /// The run that the page opens for a system without a lesson.
@@ -38,35 +39,48 @@ fn main() {
     if env::var("PROFILE").is_ok_and(|profile| profile == "debug") || env::var_os("CARGO_CFG_DEBUG_ASSERTIONS").is_some() {
         println!("cargo::rustc-cfg=self_checks");
     }
-    let (mut scenarios, mut free_play) = (Vec::new(), Vec::new());
     let mut broken = 0;
-    for file in files(Path::new(SYSTEMS), "toml").into_iter().filter(|file| !file.ends_with(TEMPLATE)) {
-        let name = file.display().to_string();
-        let text = fs::read_to_string(&file).unwrap_or_else(|error| stop(&format!("{name}: {error}")));
-        match toml::parse(&name, &text) {
-            Ok(scenario) if file.ends_with(FREE_PLAY) => free_play.push(scenario),
-            Ok(scenario) => scenarios.push((name, scenario)),
-            Err(diagnostics) => {
-                broken += diagnostics.len();
-                for diagnostic in diagnostics {
-                    println!("cargo::error={}", diagnostic.to_string().replace("\n  hint: ", " (hint: ") + ")");
-                }
+    for folder in system_folders() {
+        let (mut scenarios, mut free_play) = (Vec::new(), Vec::new());
+        for file in files(&folder, "toml").into_iter().filter(|file| !file.ends_with(TEMPLATE)) {
+            let list = if file.ends_with(FREE_PLAY) { &mut free_play } else { &mut scenarios };
+            match scenario(&file) {
+                Some(scenario) => list.push(scenario),
+                None => broken += 1,
             }
+        }
+        for (kind, list) in [("scenarios", scenarios), ("free-play", free_play)] {
+            let blob = postcard::to_allocvec(&list).unwrap_or_else(|error| stop(&error.to_string()));
+            write(&format!("{}.{kind}", folder.file_name().unwrap_or_default().display()), &blob);
         }
     }
     if broken > 0 {
         process::exit(1);
     }
-    // Catalog order: correct rules before broken ones, then by level, then by name.
-    scenarios.sort_by_key(|(name, scenario)| (!scenario.plan.mutants.is_empty(), scenario.level, name.clone()));
-    let scenarios: Vec<schema::Scenario> = scenarios.into_iter().map(|(_, scenario)| scenario).collect();
-    for (name, list) in [("scenarios.postcard", scenarios), ("free-play.postcard", free_play)] {
-        write(name, &postcard::to_allocvec(&list).unwrap_or_else(|error| stop(&error.to_string())));
-    }
     write("english.rs", english().as_bytes());
     write("languages.rs", languages().as_bytes());
     write("templates.rs", templates().as_bytes());
     write("cards.txt", cards().as_bytes());
+}
+
+/// The folders of the systems, and of their shared parts, sorted by name.
+fn system_folders() -> Vec<PathBuf> {
+    let entries = fs::read_dir(SYSTEMS).unwrap_or_else(|error| stop(&format!("{SYSTEMS}: {error}")));
+    let mut folders: Vec<PathBuf> = entries.flatten().map(|entry| entry.path()).filter(|path| path.is_dir()).collect();
+    folders.sort();
+    folders
+}
+
+/// The scenario in a file; `None` after reporting its errors.
+fn scenario(file: &Path) -> Option<schema::Scenario> {
+    let name = file.display().to_string();
+    let text = fs::read_to_string(file).unwrap_or_else(|error| stop(&format!("{name}: {error}")));
+    let report = |diagnostics: Vec<diagnostic::Diagnostic>| {
+        for diagnostic in diagnostics {
+            println!("cargo::error={}", diagnostic.to_string().replace("\n  hint: ", " (hint: ") + ")");
+        }
+    };
+    toml::parse(&name, &text).map_err(report).ok()
 }
 
 /// The files `cards.txt` of all systems, joined.
@@ -89,21 +103,16 @@ fn templates() -> String {
     format!("&[\n{}]", files(Path::new(SYSTEMS), "toml").into_iter().filter_map(file).collect::<String>())
 }
 
-/// The file `words.rs` of each system as a module with the system's name, and `SYSTEM_TEXTS`, the list of their tables.
+/// The file `words.rs` of each system as a module with the system's name, and `system_texts`, the list of their tables.
 fn english() -> String {
     let root = env::var("CARGO_MANIFEST_DIR").unwrap_or_default();
     let (mut modules, mut tables) = (String::new(), String::new());
-    for path in files(Path::new(SYSTEMS), "rs") {
-        let Some(folder) =
-            path.parent().filter(|folder| path.ends_with("words.rs") && folder.parent() == Some(Path::new(SYSTEMS)))
-        else {
-            continue;
-        };
+    for folder in system_folders().into_iter().filter(|folder| folder.join(WORDS).exists()) {
         let system = folder.file_name().unwrap_or_default().display();
-        modules += &format!("#[path = {:?}]\npub(crate) mod {system};\n", Path::new(&root).join(&path));
+        modules += &format!("#[path = {:?}]\npub(crate) mod {system};\n", Path::new(&root).join(&folder).join(WORDS));
         tables += &format!("{system}::TEXTS, ");
     }
-    format!("{modules}static SYSTEM_TEXTS: &[&[(&str, &str)]] = &[{tables}];\n")
+    format!("{modules}replaceable! {{ fn system_texts() -> &'static [Texts] {{ NETSPLIT_TEXTS = &[{tables}] }} }}\n")
 }
 
 /// The files `words.<code>.json` of all systems, as a Rust array of codes and texts.

@@ -2,7 +2,7 @@
 // translations. Bundle names contain a hash, so a browser cache never mixes two versions.
 
 import { createHash } from "node:crypto";
-import { copyFileSync, existsSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { copyFileSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { build } from "esbuild";
@@ -10,6 +10,7 @@ import { ENGINE_DEFINE, ENGINE_PACKAGES, ENGINE_PATH, ENGINE_WASM } from "./engi
 import { SHORT } from "./esbuild-options.mjs";
 import { crateLicenses, packageLicenses } from "./licenses.mjs";
 import { writeManual } from "./manual.mjs";
+import { textsIn } from "./texts.mjs";
 
 const www = join(dirname(fileURLToPath(import.meta.url)), "../www");
 const site = process.env.TRUNK_STAGING_DIR;
@@ -55,8 +56,6 @@ const { metafile } = await build({
   chunkNames: "[name]-[hash]",
   sourcemap: true,
   metafile: true,
-  // The glue stays a separate module so that it can be imported again, under a new URL, after a trap.
-  external: ["../netsplit.js"],
 });
 const outputs = Object.entries(metafile.outputs);
 
@@ -89,18 +88,8 @@ writeFileSync(join(site, "lab/package-licenses.txt"), packageLicenses(join(www, 
 writeFileSync(join(site, "lab/crate-licenses.txt"), crateLicenses(join(www, "..")));
 
 // A language is one file: the page's texts, and those of every system.
-const systems = join(www, "../src/systems");
-for (const language of readdirSync(join(www, "data/words"))) {
-  const texts = JSON.parse(readFileSync(join(www, "data/words", language), "utf8"));
-  for (const file of readdirSync(systems)
-    .map((system) => join(systems, system, `words.${language}`))
-    .filter((file) => existsSync(file))) {
-    const { lab, rules } = JSON.parse(readFileSync(file, "utf8"));
-    Object.assign(texts.lab, lab);
-    Object.assign(texts.rules, rules);
-  }
-  writeFileSync(join(site, "data/words", language), JSON.stringify(texts));
-}
+for (const file of readdirSync(join(www, "data/words")))
+  writeFileSync(join(site, "data/words", file), JSON.stringify(textsIn(join(www, ".."), basename(file, ".json"))));
 
 const hash = createHash("sha256").update(readFileSync(join(site, "netsplit_bg.wasm")));
 for (const name of Object.values(PAGES)) hash.update(bundleOf(name).file);
@@ -113,17 +102,17 @@ for (const [page, name] of Object.entries(PAGES)) {
   const html = readFileSync(path, "utf8")
     .replace('<meta name="version" content="" />', `<meta name="version" content="${version}" />`)
     .replace(`<script type="module" src="./${name}">`, `${preloads}<script type="module" src="./lab/${file}">`);
-  writeFileSync(path, await withStyles(await withExplanation(html)));
+  writeFileSync(path, await withStyles(await withInlineScript(html)));
 }
 
 /**
- * Inlines app/blocked.ts with its translations. The CSP allows it by hash.
+ * Inlines app/inline.ts with the translations of app/blocked.ts. The CSP allows it by hash.
  * @param {string} html
  * @returns {Promise<string>}
  */
-async function withExplanation(html) {
-  const entry = join(www, "app/blocked.ts");
-  const source = readFileSync(entry, "utf8");
+async function withInlineScript(html) {
+  const entry = join(www, "app/inline.ts");
+  const source = readFileSync(join(www, "app/blocked.ts"), "utf8");
   const texts = readdirSync(join(www, "data/words")).map((file) => {
     const { page } = JSON.parse(readFileSync(join(www, "data/words", file), "utf8"));
     const used = Object.entries(page).filter(([english]) => source.includes(`t("${english}")`));

@@ -8,7 +8,7 @@ import { build, transform } from "esbuild";
 import { ENGINE_DEFINE } from "./engine.mjs";
 import { SHORT } from "./esbuild-options.mjs";
 
-/** The files that pages load. The modules and the glue are bundled instead. */
+/** The files that pages load. The page's scripts and the glue are bundled instead. */
 const PACKED = /^(index\.html|embed\.html|.+\.wasm|(data|docs|styles)\/.+)$/;
 
 /**

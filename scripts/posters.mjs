@@ -1,17 +1,13 @@
 // Draws what an embed shows before it loads the wasm. www/embed/poster.ts reads these files.
 
-import { basename } from "node:path";
-
 /**
  * One file for each scenario, with its title, its question and its opening picture in every language and theme.
- * @param {Map<string, Buffer>} site the built files, by path
- * @returns {Promise<Map<string, Buffer>>} the new files, by path
+ * @param {import("./site-lab.mjs").SiteLab} full the full module
+ * @returns {Map<string, Buffer>} the new files, by path
  */
-export async function posters(site) {
-  const lab = await import(`data:text/javascript;base64,${site.get("netsplit.js").toString("base64")}`);
-  lab.initSync({ module: site.get("netsplit_bg.wasm") });
+export function posters({ lab, languages }) {
   const byId = new Map();
-  for (const lang of ["en", ...addLanguages(lab, site)])
+  for (const lang of languages)
     for (const card of lab.scenarios(lang)) byId.set(card.id, { ...byId.get(card.id), [lang]: poster(lab, card, lang) });
   return new Map(
     [...byId].map(([id, all]) => [`data/pictures/${id.replaceAll("/", "-")}.json`, Buffer.from(JSON.stringify(all))]),
@@ -19,17 +15,6 @@ export async function posters(site) {
 }
 
 /** @typedef {typeof import("../dist/netsplit.js")} Glue */
-
-/** Gives the site's translations to the wasm, and returns their language codes. */
-function addLanguages(/** @type {Glue} */ lab, /** @type {Map<string, Buffer>} */ site) {
-  const files = [...site].filter(([path]) => path.startsWith("data/words/"));
-  return files.map(([path, content]) => {
-    const lang = basename(path, ".json");
-    const added = lab.addLanguage(lang, JSON.parse(String(content)).lab);
-    if (!added.ok) throw new Error(`${path}: ${added.error.message}`);
-    return lang;
-  });
-}
 
 /**
  * @param {Glue} lab

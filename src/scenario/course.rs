@@ -2,12 +2,12 @@
 
 use super::library;
 use super::schema::Scenario;
-use crate::systems::{SYSTEMS, TEACHING_ORDER, entry};
+use crate::systems::{TEACHING_ORDER, entries, entry};
 
 /// The ids of all tracks, in teaching order.
 pub(crate) fn tracks() -> Vec<&'static str> {
     let mut tracks = TEACHING_ORDER.to_vec();
-    for entry in SYSTEMS {
+    for entry in entries() {
         if !tracks.contains(&entry.shelf.id) {
             tracks.push(entry.shelf.id);
         }

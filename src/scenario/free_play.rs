@@ -1,17 +1,16 @@
 //! Free play: a cluster with a few requests to watch and no lesson. Each system describes it in its `free-play.toml`.
 
 use super::compile::{Compiled, compile};
+use super::library::decoded;
 use super::schema::Scenario;
 use crate::sim::plan::Plan;
-use crate::systems::info;
+use crate::systems::{info, linked};
 use std::sync::LazyLock;
 
 /// The plan, view and pace of a system's free play.
 pub(crate) fn of_system(system: &str) -> Option<Compiled> {
-    static ALL: LazyLock<Vec<Scenario>> = LazyLock::new(|| {
-        // The blob was written by this crate's own build with the same types: it cannot fail to decode.
-        postcard::from_bytes(include_bytes!(concat!(env!("OUT_DIR"), "/free-play.postcard"))).unwrap_or_default()
-    });
+    static ALL: LazyLock<Vec<Scenario>> =
+        LazyLock::new(|| linked().iter().flat_map(|package| decoded(package.free_play)).collect());
     compile(ALL.iter().find(|scenario| scenario.system == system)?, info(system)?).ok()
 }
 

@@ -1,6 +1,6 @@
 //! The scenarios that come with the laboratory.
 //!
-//! The build script has read them from `src/systems/*/scenarios/`; here they are decoded from its blob.
+//! The build script has read them from `src/systems/*/scenarios/`; here they are decoded from its blobs.
 
 use super::compile::{Compiled, compile};
 use super::course;
@@ -8,16 +8,23 @@ use super::diagnostic::Diagnostic;
 use super::schema::{Action, FaultKind, Level, Network, Scenario};
 use crate::base::sorted;
 use crate::sim::plan::{Cluster, Plan, Workload};
-use crate::systems::{entry, info};
+use crate::systems::{entry, info, is_left_out, linked};
 use std::sync::LazyLock;
 
 /// All scenarios in display order: correct rules before broken ones, then by level.
 pub fn all() -> &'static [Scenario] {
     static ALL: LazyLock<Vec<Scenario>> = LazyLock::new(|| {
-        // The blob was written by this crate's own build with the same types: it cannot fail to decode.
-        postcard::from_bytes(include_bytes!(concat!(env!("OUT_DIR"), "/scenarios.postcard"))).unwrap_or_default()
+        let mut all: Vec<Scenario> = linked().iter().flat_map(|package| decoded(package.scenarios)).collect();
+        let rank = |scenario: &Scenario| (!scenario.plan.mutants.is_empty(), scenario.level);
+        sorted::sort_by(&mut all, |a, b| (rank(a), &a.system).cmp(&(rank(b), &b.system)));
+        all
     });
     &ALL
+}
+
+/// The scenarios in a blob. This crate's own build wrote it with the same types, so it cannot fail to decode.
+pub(super) fn decoded(blob: &[u8]) -> Vec<Scenario> {
+    postcard::from_bytes(blob).unwrap_or_default()
 }
 
 /// Renamed scenarios: the released id, which links and URLs still use, and the current id.
@@ -32,6 +39,11 @@ fn present<'a>(id: &'a str, renamed: &[(&str, &'a str)]) -> &'a str {
 pub fn find(id: &str) -> Option<&'static Scenario> {
     let id = present(id, RENAMED);
     all().iter().find(|scenario| scenario.id == id)
+}
+
+/// Whether no scenario has this id. A small module cannot tell for the systems that it lacks, and takes their ids on trust.
+pub(super) fn is_unknown(id: &str) -> bool {
+    find(id).is_none() && !id.split_once('/').is_some_and(|(system, _)| is_left_out(system))
 }
 
 /// Compiles the scenario with this id. `None` if there is no such scenario or system.

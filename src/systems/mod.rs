@@ -1,4 +1,4 @@
-//! The systems of the lab, a folder each. [`SYSTEMS`] is the only list of them.
+//! The systems of the lab, a folder each. `register!` has the only list of them.
 
 pub mod bus;
 mod byzantine;
@@ -13,8 +13,10 @@ pub mod own;
 pub mod past;
 pub mod paxos;
 pub mod pbft;
+pub(crate) mod programs;
 pub mod raft;
 pub mod region;
+mod registry;
 pub mod replicated;
 pub mod router;
 pub mod rpc;
@@ -23,8 +25,8 @@ pub mod store;
 #[cfg(test)]
 pub(crate) mod toy;
 
-pub(crate) use bus::explain::{design_notices, explanations, is_always_told};
-pub(crate) use own::facts as programs;
+pub use registry::listed_choice;
+pub(crate) use registry::{design_notices, entries, explanations, is_always_told, majorities, program_facts};
 pub use size::sized;
 pub(crate) use size::sized_by_name;
 
@@ -48,22 +50,21 @@ use crate::words::Names;
 use serde::Serialize;
 use std::fmt;
 
-/// All systems, in catalog order.
-pub static SYSTEMS: &[&Entry] = &[
-    &raft::ENTRY,
-    &clock::ENTRY,
-    &lock::ENTRY,
-    &rpc::ENTRY,
-    &router::ENTRY,
-    &store::ENTRY,
-    &region::ENTRY,
-    &paxos::ENTRY,
-    &commit::ENTRY,
-    &pbft::ENTRY,
-    &hotstuff::ENTRY,
-    &bus::ENTRY,
-    &own::ENTRY,
-];
+registry::register! {
+    raft with HOOKS,
+    clock,
+    lock,
+    rpc,
+    router with HOOKS,
+    store,
+    region with HOOKS,
+    paxos,
+    commit,
+    pbft,
+    hotstuff,
+    bus with HOOKS,
+    own with HOOKS,
+}
 
 /// The catalog's sections in the order of the course. A section that is not listed comes after them.
 pub(crate) const TEACHING_ORDER: [&str; 10] =
@@ -153,7 +154,7 @@ impl Entry {
     pub(crate) fn reused(&self) -> impl Iterator<Item = &'static str> {
         let (id, base, notes) = (self.id, self.rests_on, (self.info)().notes);
         let has_notes_of = move |other: &str| notes.iter().any(|note| note.key.split('.').next() == Some(other));
-        let others = SYSTEMS.iter().map(|entry| entry.id).filter(move |other| *other != id && Some(*other) != base);
+        let others = IDS.iter().copied().filter(move |other| *other != id && Some(*other) != base);
         base.into_iter().chain(others.filter(move |other| has_notes_of(other)))
     }
 }
@@ -255,12 +256,17 @@ pub fn entry(name: &str) -> Option<&'static Entry> {
     if name == toy::ENTRY.id {
         return Some(&toy::ENTRY);
     }
-    SYSTEMS.iter().copied().find(|entry| entry.id == name)
+    entries().find(|entry| entry.id == name)
+}
+
+/// Whether the named system exists, but is not linked into this module.
+pub(crate) fn is_left_out(name: &str) -> bool {
+    IDS.contains(&name) && entry(name).is_none()
 }
 
 /// Whether the named system runs the user's code. Without an engine, as on the command line, its runs wait.
 pub fn runs_programs(system: &str) -> bool {
-    system == own::ENTRY.id
+    system == own::ID
 }
 
 /// The mode of a run, if its system has modes.
@@ -275,7 +281,7 @@ pub(crate) fn views_of(run: &dyn Run) -> &'static [&'static str] {
 
 /// The descriptions of all systems, in catalog order.
 pub fn systems() -> Vec<&'static SystemInfo> {
-    SYSTEMS.iter().map(|entry| (entry.info)()).collect()
+    entries().map(|entry| (entry.info)()).collect()
 }
 
 /// Looks up a system's description by name.
@@ -294,12 +300,6 @@ pub fn naming(plan: &Plan) -> (NodeNames, Option<String>) {
     (NodeNames::of(plan, by_system).with_aliases(aliases), NodeNames::problem(plan, by_system))
 }
 
-/// A setting's value as its list of choices spells it: `Virginia` for `us-east-1`. Any other word stays as it is.
-#[doc(hidden)]
-pub fn listed_choice(word: &str) -> &str {
-    router::core::places::named(word).map_or(word, |place| router::core::places::PLACES[usize::from(place)].name)
-}
-
 /// The source excerpts of the named system's rules.
 pub fn excerpts(name: &str) -> Option<Excerpts> {
     let entry = entry(name)?;
@@ -315,19 +315,13 @@ pub fn open(plan: &Plan) -> Result<Box<dyn Run>, OpenError> {
 /// The entry of the system that a plan names in the field `place`.
 fn known(name: &str, place: &str) -> Result<&'static Entry, OpenError> {
     entry(name).ok_or_else(|| {
-        let known: Vec<&str> = SYSTEMS.iter().map(|entry| entry.id).collect();
-        OpenError::new(place, "unknown-system", format!("no system is called \"{name}\""), format!("known: {}", known.join(", ")))
+        OpenError::new(place, "unknown-system", format!("no system is called \"{name}\""), format!("known: {}", IDS.join(", ")))
     })
 }
 
 /// The systems of a plan's runs, given that of the first. An unknown second system is reported when the plan opens.
 pub(crate) fn beside<'a>(first: &'a SystemInfo, plan: &Plan) -> Systems<'a> {
     Systems([first, plan.other_system().and_then(info).unwrap_or(first)])
-}
-
-/// The logs and majorities for the cluster view, if the run's system reports them.
-pub(crate) fn majorities(run: &dyn Run, past: past::Past<'_>) -> Option<replicated::majorities::Majorities> {
-    raft::majorities::of(run, past)
 }
 
 /// Like [`open`], for a system that need not be in [`SYSTEMS`].

@@ -4,11 +4,11 @@ use super::answers::{Fallible, answer, row};
 use super::arguments::{Arguments, is_absent};
 use super::foreign::chunk;
 use super::lab::{Lab, OpenLab, lesson_for, with};
+use super::lab_compare::grafting;
 use super::lab_files::OwnLesson;
 use super::lab_time::aborted;
 use super::panic;
-use super::promises::promise;
-use super::rows::Grafted;
+use super::promises::sliced;
 use crate::lab::explore::{Dispatcher, Runner};
 use crate::search::{Coordinator, Finding, Query};
 use crate::view::problem::Problem;
@@ -76,30 +76,24 @@ impl Exploration {
     /// Whether there is a finding that `branch` can add to the lab. If its size, rules or settings differ, only `open` shows it.
     #[wasm_bindgen(js_name = isBranch)]
     pub fn is_branch(&self) -> bool {
-        self.found().and_then(|finding| with(&self.lab, |opened, _| Ok(opened.playback.is_branch(&finding)))).unwrap_or(false)
+        self.found()
+            .and_then(|finding| with(&self.lab, |opened, _| Ok(opened.playback.is_branch(&finding.plan))))
+            .unwrap_or(false)
     }
 
     /// Adds the finding to the lab as a branch, unless the current branch leads to it. The cursor does not move.
     #[wasm_bindgen(unchecked_return_type = "Promise<Result<Grafted>>")]
     pub fn branch(&self) -> Promise {
-        let lab = Rc::clone(&self.lab);
-        let begun = self.found().and_then(|finding| {
-            with(&lab, |opened, read| {
-                if !opened.playback.is_branch(&finding) {
+        let begun = self.found().and_then(|Finding { plan, property, position, moment, .. }| {
+            with(&self.lab, |opened, read| {
+                if !opened.playback.is_branch(&plan) {
                     return Err(read.problem("other-run", "", &[]));
                 }
-                Ok((opened.playback.graft_finding(&finding).map_err(|error| opened.problem(&error))?, finding.position))
+                let graft = opened.playback.graft_finding(&plan.interventions, moment.at_us, property.as_deref());
+                Ok((graft.map_err(|error| opened.problem(&error))?, position))
             })
         });
-        sliced(begun, move |(graft, event), spent| {
-            with(&lab, |opened, _| {
-                let branch = match graft {
-                    Some(graft) => opened.playback.graft_work(graft, &mut |_| spent()).map_err(|error| opened.problem(&error))?,
-                    None => Some(opened.playback.session().cursor().branch.0),
-                };
-                Ok(branch.map(|branch| row(&Grafted { branch, event: *event })))
-            })
-        })
+        grafting(&self.lab, begun)
     }
 
     /// Opens the finding in a lab of its own, at its last event. That lab has its `link`, `plan` and `scenarioFile`.
@@ -215,16 +209,6 @@ impl Searcher {
     pub fn free(&self) {
         free(&self.runner);
     }
-}
-
-/// A promise that calls `slice` with the begun work until it returns a value or fails.
-fn sliced<T: 'static>(
-    mut begun: Fallible<T>,
-    mut slice: impl FnMut(&mut T, &mut dyn FnMut() -> bool) -> Fallible<Option<JsValue>> + 'static,
-) -> Promise {
-    promise(move |spent| {
-        begun.as_mut().map_err(|problem| problem.clone()).and_then(|work| slice(work, spent)).transpose().map(answer)
-    })
 }
 
 /// Works on a handle's content, unless it was freed, has stopped, or is at work right now.

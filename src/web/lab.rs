@@ -7,6 +7,7 @@ use super::lab_files::OwnLesson;
 use super::lab_lesson::{no_steps, perform_steps};
 use super::lab_search::Searching;
 use super::panic::{self, PanicContext};
+use super::tools::unpack_link;
 use crate::contract::program::unchangeable;
 use crate::contract::validate::MAX_NODES;
 use crate::lab::playback::{Goals, Playback};
@@ -123,8 +124,7 @@ impl Lab {
                 return Err(no_steps(read));
             }
             let packed = read.bytes(&link, "source.link")?;
-            let (link, Attachments { lesson, engine }) =
-                Link::unpack_all(&packed).map_err(|error| Problem::of_link("source.link", &error))?;
+            let (link, Attachments { lesson, engine }) = unpack_link(&packed, "source.link")?;
             let own = lesson.map(|text| OwnLesson::read(text, "source.link")).transpose()?;
             return OpenLab::open_link(read, link, own).map(|opened| opened.made_with(engine.as_deref()));
         }
@@ -170,7 +170,7 @@ impl From<OpenLab> for Lab {
 
 fn plan_of_system(read: Arguments, source: &JsValue) -> Fallible<Plan> {
     let system = read.property(source, "system", "source")?;
-    let choices: Vec<_> = systems::SYSTEMS.iter().map(|entry| (entry.id, entry.id)).collect();
+    let choices: Vec<_> = systems::entries().map(|entry| (entry.id, entry.id)).collect();
     let system = (!is_absent(&system)).then(|| read.choice(&system, "source.system", &choices)).transpose()?;
     let is_free_play = read.flag_or_not(&read.property(source, "free_play", "source")?, "source.free_play")?;
     let plan = |id| if is_free_play { free_play::of_system(id).map(|free| free.plan) } else { library::empty_cluster(id) };

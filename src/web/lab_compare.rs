@@ -1,17 +1,19 @@
 //! Lab calls that compare two branches or show a branch other than the current one.
 
-use super::answers::{answer, row};
-use super::arguments::is_absent;
-use super::lab::{Lab, packed, with};
+use super::answers::{Fallible, answer, row};
+use super::arguments::{Arguments, is_absent};
+use super::lab::{Lab, OpenLab, packed, with};
 use super::lab_drawing::{Picture, view_options};
-use super::promises::promise;
+use super::promises::sliced;
 use super::rows::{Glance, Grafted};
+use super::tools::unpack_link;
 use crate::base::Level;
 use crate::base::json::SAFE_INTEGER_MAX;
 use crate::drawing::layout::Naming;
 use crate::share::Link;
-use crate::view::problem::Problem;
+use crate::timeline::Graft;
 use js_sys::Promise;
+use std::cell::RefCell;
 use std::rc::Rc;
 use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
@@ -50,28 +52,28 @@ impl Lab {
     #[wasm_bindgen(unchecked_return_type = "Promise<Result<Grafted>>")]
     pub fn graft(&self, #[wasm_bindgen(unchecked_param_type = "Uint8Array")] link: JsValue) -> Promise {
         let begun = self.with(|opened, read| {
-            let packed = read.bytes(&link, "link")?;
-            let link = Link::unpack(&packed).map_err(|error| Problem::of_link("link", &error))?;
-            let ours = opened.playback.session().plan();
-            let theirs = crate::sim::plan::Plan { interventions: ours.interventions.clone(), ..link.plan.clone() };
-            if ours != theirs {
-                return Err(read.problem("other-run", "link", &[]));
-            }
-            let graft =
-                opened.playback.graft_begin(link.plan.interventions, link.branch).map_err(|error| opened.problem(&error))?;
-            Ok((graft, link.marks.events))
+            let Link { plan, branch, marks, .. } = opened.link_of_this_run(read, &link)?;
+            let graft = opened.playback.graft_begin(plan.interventions, branch).map_err(|error| opened.problem(&error))?;
+            Ok((Some(graft), marks.events))
         });
-        let (mut graft, event) = match begun {
-            Ok(graft) => graft,
-            Err(problem) => return Promise::resolve(&answer(Err(problem))),
-        };
-        let opened = Rc::clone(&self.opened);
-        promise(move |spent| {
-            let worked = with(&opened, |opened, _| {
-                opened.playback.graft_work(&mut graft, &mut |_| spent()).map_err(|error| opened.problem(&error))
-            });
-            worked.map(|branch| branch.map(|branch| row(&Grafted { branch, event }))).transpose().map(answer)
-        })
+        grafting(&self.opened, begun)
+    }
+
+    /// Like `Exploration.branch`, for a search in a copy of this lab. The link is that of the opened finding, and `property` is
+    /// the id of the property that it violates, if any.
+    #[wasm_bindgen(js_name = graftFinding, unchecked_return_type = "Promise<Result<Grafted>>")]
+    pub fn graft_finding(
+        &self,
+        #[wasm_bindgen(unchecked_param_type = "Uint8Array")] link: JsValue,
+        #[wasm_bindgen(unchecked_param_type = "string | null")] property: JsValue,
+    ) -> Promise {
+        let begun = self.with(|opened, read| {
+            let Link { plan, cursor, marks, .. } = opened.link_of_this_run(read, &link)?;
+            let property = read.text_or_none(&property, "property")?;
+            let graft = opened.playback.graft_finding(&plan.interventions, cursor.at_us, property.as_deref());
+            Ok((graft.map_err(|error| opened.problem(&error))?, marks.events))
+        });
+        grafting(&self.opened, begun)
     }
 
     /// Where two branches first differ; null if they are equal as far as they have been played.
@@ -106,5 +108,27 @@ impl Lab {
             }
             Ok(row(&Glance { latest }))
         }))
+    }
+}
+
+/// The promise of a begun branch, and of an event on it. Without a graft, the current branch is the result.
+pub(super) fn grafting(lab: &Rc<RefCell<Option<OpenLab>>>, begun: Fallible<(Option<Graft>, u64)>) -> Promise {
+    let lab = Rc::clone(lab);
+    sliced(begun, move |(graft, event), spent| {
+        with(&lab, |opened, _| {
+            let branch = match graft {
+                Some(graft) => opened.playback.graft_work(graft, &mut |_| spent()).map_err(|error| opened.problem(&error))?,
+                None => Some(opened.playback.session().cursor().branch.0),
+            };
+            Ok(branch.map(|branch| row(&Grafted { branch, event: *event })))
+        })
+    })
+}
+
+impl OpenLab {
+    /// The argument `link`, whose plan may differ from this run's only in the user's actions.
+    fn link_of_this_run(&self, read: Arguments, link: &JsValue) -> Fallible<Link> {
+        let (link, _) = unpack_link(&read.bytes(link, "link")?, "link")?;
+        if self.playback.is_branch(&link.plan) { Ok(link) } else { Err(read.problem("other-run", "link", &[])) }
     }
 }

@@ -4,6 +4,7 @@ use super::answers::{Fallible, answer, row};
 use super::arguments::Arguments;
 use super::lab::{Lab, OpenLab};
 use super::rows::{RunWithLesson, ScenarioFile};
+use super::tools::read_lesson;
 use crate::scenario::schema::Scenario;
 use crate::scenario::{Compiled, Diagnostic, file, library, write};
 use crate::share::SavedRun;
@@ -23,7 +24,7 @@ pub(super) struct OwnLesson {
 
 impl OwnLesson {
     pub(super) fn read(text: String, place: &str) -> Fallible<Rc<OwnLesson>> {
-        let (scenario, mut compiled) = file::read("lesson", &text).map_err(|wrong| {
+        let (scenario, mut compiled) = read_lesson(&text).map_err(|wrong| {
             let first = wrong.into_iter().next().unwrap_or_else(|| Diagnostic::at("", "this is not a scenario", ""));
             Problem::of_text("bad-scenario", place, &first)
         })?;

@@ -4,7 +4,7 @@ use super::answers::{Fallible, answer, row};
 use super::arguments::Arguments;
 use super::lab::{Lab, lesson_for};
 use super::rows::SwitchedRun;
-use crate::scenario::verify::with_steps;
+use super::tools::tools;
 use crate::scenario::{Compiled, free_play};
 use crate::sim::plan::{Action, Intervention, Plan};
 use crate::sim::traitor::TraitorAct;
@@ -133,7 +133,8 @@ pub(super) fn perform_steps(read: Arguments, plan: Plan, scenario: Option<&Compi
         return Err(no_steps(read));
     }
     let lesson = scenario.clone().for_plan(&plan).lesson;
-    with_steps(&Compiled { plan, lesson }).map_err(|error| Problem::of_plan(read.lang, error))
+    let tools = tools().ok_or_else(|| no_steps(read))?;
+    (tools.with_steps)(&Compiled { plan, lesson }).map_err(|error| Problem::of_plan(read.lang, error))
 }
 
 pub(super) fn no_steps(read: Arguments) -> Problem {

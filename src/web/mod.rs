@@ -44,4 +44,6 @@ mod promises;
 mod record;
 mod rows;
 pub mod stage;
+#[doc(hidden)]
+pub mod tools;
 mod types;

@@ -1,5 +1,6 @@
 //! Promises for long work, done in slices so that the browser can paint and handle input in between.
 
+use super::answers::{Fallible, answer};
 use js_sys::{Function, Promise};
 use std::cell::{OnceCell, RefCell};
 use std::collections::VecDeque;
@@ -45,6 +46,16 @@ pub(super) fn promise(mut slice: impl FnMut(&mut dyn FnMut() -> bool) -> Option<
             }
             None => true,
         }));
+    })
+}
+
+/// A promise that calls `slice` with the begun work until it returns a value or fails.
+pub(super) fn sliced<T: 'static>(
+    mut begun: Fallible<T>,
+    mut slice: impl FnMut(&mut T, &mut dyn FnMut() -> bool) -> Fallible<Option<JsValue>> + 'static,
+) -> Promise {
+    promise(move |spent| {
+        begun.as_mut().map_err(|problem| problem.clone()).and_then(|work| slice(work, spent)).transpose().map(answer)
     })
 }
 

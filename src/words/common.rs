@@ -222,6 +222,7 @@ pub(super) static TEXTS: &[(&str, &str)] = &[
         "Cluster at {at}: {servers} {servers|server|servers}, {clients} {clients|client|clients}; leaders: {leaders}; {messages} {messages|message|messages} in flight.",
     ),
     ("view.cluster.name", "Cluster"),
+    ("view.replicas.name", "Replicas"),
     ("view.space-time.name", "Space-time"),
     ("view.log.name", "Log"),
     ("view.log", "Logs of {rows} {rows|server|servers}, positions {first} to {last}."),

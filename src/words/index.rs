@@ -4,9 +4,13 @@
 //! set it up, and imports no system.
 
 use super::{common, judge};
+use crate::base::linked::replaceable;
 use crate::base::sorted;
 use crate::pattern;
 use std::sync::LazyLock;
+
+/// A table of keys and texts.
+type Texts = &'static [(&'static str, &'static str)];
 
 include!(concat!(env!("OUT_DIR"), "/english.rs"));
 
@@ -23,5 +27,5 @@ pub(super) fn text(key: &str) -> Option<&'static str> {
 
 /// The common texts, followed by each system's.
 pub(super) fn all() -> impl Iterator<Item = (&'static str, &'static str)> {
-    common::TEXTS.iter().chain(judge::TEXTS).chain(pattern::texts::TEXTS).chain(SYSTEM_TEXTS.iter().copied().flatten()).copied()
+    common::TEXTS.iter().chain(judge::TEXTS).chain(pattern::texts::TEXTS).chain(system_texts().iter().copied().flatten()).copied()
 }

@@ -5,6 +5,7 @@
  */
 
 import { resumeComparison } from "../compare/compare.ts";
+import { openedTrack } from "../course/own-track.ts";
 import { followCourse } from "../course/path.ts";
 import { recordProgress } from "../course/record.ts";
 import { Explorer } from "../explorer/explorer.ts";
@@ -12,6 +13,7 @@ import { SearchLesson } from "../explorer/lesson.ts";
 import type { Lang } from "../netsplit.js";
 import { keepInAddress, speak, t } from "../ui/language.ts";
 import { showNotice } from "../ui/notice.ts";
+import { waitInDialog } from "../ui/waiting.ts";
 import { Actions } from "./actions.ts";
 import { AddressBar } from "./address-bar.ts";
 import { forgetBranches } from "./branches.ts";
@@ -48,7 +50,11 @@ export class App {
       if (CHANGES_QUERY.some((change) => changes.has(change))) this.address.writeLook();
     },
   });
-  readonly wasm: Wasm = new Wasm((error, report) => this.recovery.fail(error, report));
+  readonly wasm: Wasm = new Wasm(
+    (error, report) => this.recovery.fail(error, report),
+    // Until a run is open, the caption shows the download.
+    (job) => (this.lab ? waitInDialog(job) : job),
+  );
   readonly run = new OpenRun(this.frames);
   readonly caption = new Captions(this.frames, this.run);
   readonly time = new Time(this.frames, this.run, this.caption);
@@ -110,7 +116,8 @@ export class App {
   async #start() {
     this.navigation.readAddress();
     try {
-      await this.wasm.load();
+      // The course names the lesson files of a lecturer's track, and so must read them.
+      await this.wasm.load(Boolean(openedTrack()?.items.some((item) => typeof item !== "string")));
     } catch (error) {
       this.recovery.fail(error);
       return;
@@ -120,14 +127,12 @@ export class App {
 
   /** Switches the language. Elements that show text must be rebuilt. */
   async speak(code: Lang) {
-    const { core } = this.wasm;
     if (!(await tracked(speak(code)))) return this.caption.say(t("The language could not be loaded."));
-    core?.learn();
+    await tracked(this.wasm.learn());
     this.settings.set("lang", code);
     keepInAddress();
-    if (!core || core !== this.wasm.core || !this.lab) return;
+    if (!this.lab) return;
     this.lab.setLanguage(code);
-    this.wasm.forgetTexts();
     this.run.scenario = toldOf(this.lab);
     this.run.system = this.lab.system();
     this.run.readProgram();

@@ -21,28 +21,52 @@ import type {
 import { labTexts, language } from "../ui/language.ts";
 import type { Attempt } from "./download.ts";
 import { type Glue, loadWasm } from "./files.ts";
+import { gluePath, type Module } from "./modules.ts";
 import { tracked } from "./settled.ts";
 
 export type Source = Parameters<typeof Lab.open>[0];
 
 export type OnTrap = (error: unknown, report: PanicReport | null) => void;
 
+/** The calls that only the full module has; see `modules/link`. A Lab's own tools need `Wasm.withTools`. */
+type ToolCall =
+  | "scenarios"
+  | "course"
+  | "interview"
+  | "scenarioPicture"
+  | "explore"
+  | "openFinding"
+  | "readScenario"
+  | "beginTrace"
+  | "isHistory"
+  | "beginHistory"
+  | "checkPattern"
+  | "matchPattern";
+
+export type Tools = Pick<Core, ToolCall | "isAlive">;
+export type Basics = Omit<Core, ToolCall>;
+
 /** Unwinds the page's code after a trap. Never shown to the user. */
 export class Stopped extends Error {}
 
 /** One instance of the wasm. */
 export class Core {
-  /** @param again the instance number */
-  constructor(glue: Glue, again: number, onTrap: OnTrap) {
+  /** @param again the number of the module's instance */
+  constructor(
+    glue: Glue,
+    readonly module: Module,
+    again: number,
+    onTrap: OnTrap,
+  ) {
     this.#glue = glue;
-    this.#again = again;
+    this.#path = gluePath(module, again);
     this.#onTrap = onTrap;
     glue.onPanic((report) => this.#panicked(report));
     addEventListener("error", this.#escaped);
   }
 
   #glue;
-  #again;
+  #path;
   #onTrap;
   /** Set after a trap. The instance must not be called again. */
   #stopped = false;
@@ -50,12 +74,12 @@ export class Core {
   #falling = false;
   /** Reject functions of the pending promises. */
   #owed: Set<(reason: unknown) => void> = new Set();
+  /** The labs that `open` has returned. */
+  #labs: WeakSet<Lab> = new WeakSet();
 
-  /** Loads the wasm. `again` is 0 for the first instance; every other number is an instance of its own. */
-  static async load(again: number, attempt: Attempt, onTrap: OnTrap) {
-    const core = new Core(await loadWasm(again, attempt), again, onTrap);
-    core.learn();
-    return core;
+  /** Loads a module. `again` is 0 for its first instance; every other number is an instance of its own. */
+  static async load(module: Module, again: number, attempt: Attempt, onTrap: OnTrap) {
+    return new Core(await loadWasm(module, again, attempt), module, again, onTrap);
   }
 
   /** False after a trap. */
@@ -102,7 +126,14 @@ export class Core {
   /** Opens a run. An invalid source returns an error and does not throw. */
   open(source: Source): Result<Lab> {
     const opened = this.#guard(() => this.#glue.Lab.open(source, { lang: language() }));
-    return opened.ok ? { ok: true, value: this.#guarded(opened.value) } : opened;
+    if (!opened.ok) return opened;
+    const lab = this.#guarded(opened.value);
+    this.#labs.add(lab);
+    return { ok: true, value: lab };
+  }
+
+  owns(lab: Lab) {
+    return this.#labs.has(lab);
   }
 
   /** Prepares a search of a lab's run. */
@@ -202,8 +233,8 @@ export class Core {
   #escaped = (event: ErrorEvent) => {
     const { error } = event;
     if (!(error instanceof WebAssembly.RuntimeError)) return;
-    const glue = /netsplit\.js(?:\?again=(\d+))?/.exec(error.stack ?? "");
-    if (!this.#falling && glue && Number(glue[1] ?? 0) !== this.#again) return;
+    const glue = /(?:netsplit|modules\/\w+)\.js(?:\?again=\d+)?/.exec(error.stack ?? "");
+    if (!this.#falling && glue && glue[0] !== this.#path) return;
     this.#falling = false;
     event.preventDefault();
     this.#stop(error);

@@ -23,7 +23,7 @@ export type Attempt = {
 };
 
 /** A download that ends sooner is never shown. */
-const QUIET_MS = 400;
+export const QUIET_MS = 400;
 /** The time without a byte after which a download counts as stalled. */
 export const STALL_MS = 10_000;
 

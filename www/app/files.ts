@@ -5,6 +5,7 @@
 
 import { h } from "../ui/dom.ts";
 import { type Attempt, DownloadError } from "./download.ts";
+import { filesOf, gluePath, type Module, SMALL_BYTES } from "./modules.ts";
 
 export type Glue = typeof import("../netsplit.js");
 
@@ -30,31 +31,38 @@ export function loadStyles(path: string): Promise<unknown> {
   return sheet;
 }
 
-/** The code of the current instance, which its workers share. */
+/** The code of the full module's current instance, which its workers share. */
 let compiled: WebAssembly.Module | null = null;
+let fullBytes = 0;
 
-/** From `scripts/bundle.mjs`: the size of the wasm. `Content-Length` may be missing, or count compressed bytes. */
+/** From `scripts/bundle.mjs`: the size of the full module. `Content-Length` may be missing, or count compressed bytes. */
 declare const WASM_BYTES: number;
 
-/** Starts the wasm. `again` is 0 for the first instance. Importing the glue under a new URL creates a fresh one. */
-export async function loadWasm(again: number, attempt: Attempt): Promise<Glue> {
+const bytesOf = (module: Module) => (module === null ? WASM_BYTES : (SMALL_BYTES[module] ?? 0));
+
+/** Whether the full module that arrived last has the size of this page's version. */
+export const hasFullSize = () => fullBytes === WASM_BYTES;
+
+/** Starts a module. `again` is 0 for its first instance. Importing the glue under a new URL creates a fresh one. */
+export async function loadWasm(module: Module, again: number, attempt: Attempt): Promise<Glue> {
   if (typeof WebAssembly === "undefined") throw new Error("WebAssembly is not available");
   attempt.report(0);
-  const [glue, { compiling, bytes }] = await Promise.all([importGlue(again), downloadWasm(attempt)]);
+  const [glue, { compiling, bytes }] = await Promise.all([importGlue(module, again), downloadWasm(module, attempt)]);
   attempt.signal.throwIfAborted();
   attempt.report(1);
   try {
-    compiled = await compiling;
-    await glue.default({ module_or_path: compiled });
+    const code = await compiling;
+    await glue.default({ module_or_path: code });
+    if (module === null) [compiled, fullBytes] = [code, bytes];
   } catch (error) {
-    throw bytes === WASM_BYTES ? error : new DownloadError("damaged");
+    throw bytes === bytesOf(module) ? error : new DownloadError("damaged");
   }
   return glue;
 }
 
-async function importGlue(again: number): Promise<Glue> {
+async function importGlue(module: Module, again: number): Promise<Glue> {
   try {
-    return again === 0 ? await import("../netsplit.js") : await import(inSite(`netsplit.js?again=${again}`).href);
+    return await import(inSite(gluePath(module, again)).href);
   } catch (error) {
     // A module that the browser cannot parse gives a SyntaxError.
     throw error instanceof TypeError ? new DownloadError("network") : error;
@@ -62,14 +70,16 @@ async function importGlue(again: number): Promise<Glue> {
 }
 
 /** Resolves when the last byte has arrived. The compilation may take longer. */
-async function downloadWasm({ signal, isRetry, report }: Attempt) {
+async function downloadWasm(module: Module, { signal, isRetry, report }: Attempt) {
   const disconnected = (): never => {
     throw new DownloadError("network");
   };
   // The signal does not reach a preload, which would keep its share of the connection.
   if (isRetry) document.querySelector("link[rel=preload][href$=wasm]")?.remove();
   // A retry must neither wait for the stalled request's cache entry nor get a damaged copy from it.
-  const response = await fetch(inSite("netsplit_bg.wasm"), { signal, cache: isRetry ? "reload" : "default" }).catch(disconnected);
+  const response = await fetch(inSite(filesOf(module).wasm), { signal, cache: isRetry ? "reload" : "default" }).catch(
+    disconnected,
+  );
   if (!response.ok) throw new DownloadError(response.status);
   // Count on a clone, because browsers cache the compiled code only for the response that they fetched.
   const reader = response.clone().body?.getReader();
@@ -81,7 +91,7 @@ async function downloadWasm({ signal, isRetry, report }: Attempt) {
     const { value } = await reader.read().catch(disconnected);
     if (!value) break;
     bytes += value.length;
-    report(Math.min(bytes / WASM_BYTES, 0.99));
+    report(Math.min(bytes / bytesOf(module), 0.99));
   }
   return { compiling, bytes };
 }

@@ -5,9 +5,9 @@
 
 import { openRequest } from "../stage/request.ts";
 import { pickToSend } from "../stage/sending.ts";
-import { openHelp } from "../ui/help.ts";
 import { t } from "../ui/language.ts";
 import type { App } from "./app.ts";
+import { withParts } from "./on-demand.ts";
 
 export function listenToKeys(app: App) {
   addEventListener("keydown", (event) => {
@@ -109,7 +109,7 @@ function shortcut(app: App, event: KeyboardEvent, target: HTMLElement) {
       toEvidence(app);
       return true;
     case "?":
-      openHelp(app);
+      withParts(app, ({ openHelp }) => openHelp(app));
       return true;
   }
   return false;

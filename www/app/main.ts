@@ -2,14 +2,16 @@
 
 // First, because every other element asks the root for the App.
 import "./root.ts";
-import { listenToDrops } from "../share/open-file.ts";
+import { listenToDrops } from "../share/drops.ts";
 import { offerSecondView } from "../stage/second-view.ts";
 import { prepareLongRuns } from "../time/zoom.ts";
 import { preparePrint } from "../ui/print.ts";
+import type { App } from "./app.ts";
 import { silenceStopped } from "./core.ts";
 import { pressEarly } from "./early.ts";
 import { listenToKeys } from "./keys.ts";
 import { followWorker, keepOffline, onNewWorker } from "./offline.ts";
+import { loadParts } from "./on-demand.ts";
 import { followPointer } from "./pointing.ts";
 import { LabRoot } from "./root.ts";
 import { followRun } from "./run-address.ts";
@@ -31,6 +33,9 @@ import "../time/bar.ts";
 import "../details/panel.ts";
 import "../ui/failure.ts";
 
+/** The time that the first lesson has to itself before the full module loads. */
+const HEAD_START_MS = 1000;
+
 silenceStopped();
 const root = document.querySelector("netsplit-lab");
 if (root instanceof LabRoot) {
@@ -42,10 +47,19 @@ if (root instanceof LabRoot) {
   offerSecondView(root.app);
   prepareLongRuns(root.app);
   preparePrint(root.app);
-  followVersion(root.app.start());
+  followVersion(root.app.start().then(() => loadRest(root.app)));
 }
 
-/** Looks for a new version once the lab has started, and whenever the user returns to the tab. */
+/** Loads what the opening did without, so that nothing waits later and the tab survives a new version. */
+async function loadRest({ wasm }: App) {
+  // Whoever needs a part reports its failure.
+  await loadParts().catch(() => {});
+  if (wasm.tools || !wasm.core) return;
+  await new Promise((done) => setTimeout(done, HEAD_START_MS));
+  await wasm.prefetch().catch(() => {});
+}
+
+/** Looks for a new version once the lab has loaded, and whenever the user returns to the tab. */
 function followVersion(started: Promise<unknown>) {
   followWorker();
   onNewWorker(offerNewVersion);

@@ -145,8 +145,10 @@ export class Navigation {
     this.readAddress();
     // The URL is read again once the wasm has loaded.
     if (!this.wasm.core) return;
-    this.address.problems = [];
     const hash = this.address.opened;
+    if (!this.wasm.opens(hash) && !(await this.wasm.loadTools())) return this.#forget(hash);
+    if (hash !== this.address.opened || this.run.failure) return;
+    this.address.problems = [];
     const stored = leftAt(hash);
     if (stored?.recording && (await this.restore.recording(stored))) return;
     const left = stored?.recording ? null : stored;
@@ -186,6 +188,8 @@ export class Navigation {
   async #openHome() {
     if (this.run.lab !== null || this.run.failure) return;
     const { text } = this.caption.current;
+    if (!this.wasm.opens("")) await this.wasm.loadTools();
+    if (this.run.lab !== null) return;
     await this.runs.open({ scenario: HOME });
     void this.address.report([{ name: "", value: text }]);
   }

@@ -121,7 +121,7 @@ export function startOver(app: App) {
   const plan: { lesson?: string; interventions: never[] } = { ...current, interventions: [] };
   const said = t("The challenge starts over.");
   if (!restart(app, plan, said) || app.lab?.challenge()?.status !== "forbidden") return;
-  const own = plan.lesson === undefined ? null : app.wasm.core?.readScenario("lesson", plan.lesson);
+  const own = plan.lesson === undefined ? null : app.wasm.tools?.readScenario("lesson", plan.lesson);
   if (own?.ok && own.value.plan) restart(app, own.value.plan, said);
   else app.navigation.visit(app.run.scenario?.id ?? "");
 }

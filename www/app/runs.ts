@@ -9,7 +9,7 @@ import { alone } from "./address.ts";
 import type { AddressBar } from "./address-bar.ts";
 import { currentBranchOf } from "./branches.ts";
 import type { Captions } from "./caption.ts";
-import type { Core, Source } from "./core.ts";
+import type { Basics, Source } from "./core.ts";
 import type { Frames } from "./frames.ts";
 import type { Look } from "./look.ts";
 import type { Settings } from "./preferences.ts";
@@ -128,7 +128,7 @@ export class Runs {
    * @returns an error message, or null
    */
   async openPlan(plan: object, name: string): Promise<string | null> {
-    if (!this.wasm.core) return null;
+    if (!(await this.wasm.loadTools()) || !this.wasm.core) return null;
     const named = "scenario" in plan && plan.scenario;
     const exercise = this.wasm.catalogue.find(({ id, kind }) => id === named && kind === "exercise");
     const opened = this.wasm.core.open(exercise ? { scenario: exercise.id, plan } : { plan });
@@ -157,7 +157,7 @@ export class Runs {
     const { scenario } = this.run;
     const { view } = this.look;
     const { playing, speed, by_event } = this.run.need().cursor();
-    const opened = this.caption.accept((this.wasm.core as Core).open(source));
+    const opened = this.caption.accept((this.wasm.core as Basics).open(source));
     if (!opened || !scenario) return false;
     if (this.run.isPair) opened.value.setFocus(changedRun(this.run.need().plan(), opened.value.plan()) ?? this.run.focus);
     this.#leave(true);

@@ -2,6 +2,7 @@
 
 import { h } from "../ui/dom.ts";
 import { t } from "../ui/language.ts";
+import { filesOf, moduleOf } from "./modules.ts";
 
 const versionOf = (page: Document) => page.querySelector("meta[name=version]")?.getAttribute("content") ?? null;
 
@@ -34,9 +35,9 @@ export async function offerNewVersion() {
 
 /** The wasm and its glue have no hash in their names, so refresh the cached copies first. */
 export async function reload() {
-  const fetched = ["netsplit.js", "netsplit_bg.wasm"].map(async (name) =>
-    (await fetch(new URL(name, document.baseURI), { cache: "reload" })).arrayBuffer(),
-  );
+  const fetched = [...new Set([null, moduleOf(location.hash)])]
+    .flatMap((module) => Object.values(filesOf(module)))
+    .map(async (name) => (await fetch(new URL(name, document.baseURI), { cache: "reload" })).arrayBuffer());
   await Promise.allSettled(fetched);
   location.reload();
 }

@@ -8,17 +8,16 @@
 import { html, render } from "lit-html";
 import { CATALOGUE, formatAddress, isCatalogue } from "../app/address.ts";
 import type { App } from "../app/app.ts";
-import { ownTrackRow } from "../course/own-track-row.ts";
+import { withParts } from "../app/on-demand.ts";
+import { tracked } from "../app/settled.ts";
 import { onProgress } from "../course/progress.ts";
 import { openDialog } from "../ui/dialog.ts";
 import { h, setText } from "../ui/dom.ts";
 import { t } from "../ui/language.ts";
 import { sentenceOf } from "../ui/notice.ts";
 import { type Host, lineIcon } from "./cards.ts";
-import { Course } from "./course.ts";
-import { Entrances, sections } from "./entrances.ts";
-import { Filters, withoutShelf } from "./filters.ts";
-import { listing } from "./listing.ts";
+import type { Content } from "./content.ts";
+import { withoutShelf } from "./filters.ts";
 
 const SEARCH_ICON = "M17 10a7 7 0 1 1-14 0 7 7 0 0 1 14 0M15 15l6 6";
 
@@ -58,20 +57,16 @@ class Catalogue implements Host {
   #status = h("p", { role: "status", class: "catalogue-status" });
   /** Reports invalid URL parameters. */
   #wrong = h("p", { role: "status", hidden: true });
-  #content = h("div", { class: "catalogue-content" });
-  #course = new Course(this);
-  #entrances;
-  /** Null until the scenarios load. */
-  #filters: Filters | null = null;
-  /** The sections shown so far. They keep their state while the reader searches. */
-  #sections = new Map<string, unknown>();
+  #place = h("div", { class: "catalogue-content" });
+  /** Null until its bundle has loaded. */
+  #content: Content | null = null;
 
   constructor(readonly app: App) {
-    this.#entrances = new Entrances(this);
     const form = html`<form role="search" aria-label=${t("Scenarios")} @submit=${(event: Event) => event.preventDefault()}>
       ${lineIcon(SEARCH_ICON)}${this.#search}
     </form>`;
-    this.#dialog = openDialog(t("Scenarios"), () => [this.#status, form, this.#wrong, this.#content], { layer: true });
+    const download = document.createElement("netsplit-download");
+    this.#dialog = openDialog(t("Scenarios"), () => [this.#status, form, this.#wrong, download, this.#place], { layer: true });
     const follow = () => (isCatalogue(location.hash) ? this.#read() : this.close());
     addEventListener("popstate", follow);
     const stops = [app.on(["open"], () => this.draw()), onProgress(() => this.draw())];
@@ -81,6 +76,15 @@ class Catalogue implements Host {
       removeEventListener("popstate", follow);
       if (isCatalogue(location.hash)) this.#returnToRun();
     });
+    withParts(app, ({ CatalogueContent }) => {
+      this.#content = new CatalogueContent(this, (event) => this.#backToCourse(event));
+      this.draw();
+    });
+    // The cards' pictures and some sections need the full module. The error screen reports a browser that cannot run it.
+    tracked(app.wasm.useFull()).then(
+      () => this.#dialog.open && !app.run.failure && this.draw(),
+      () => {},
+    );
     this.#read();
     // On a phone, the keyboard would cover half of the scenarios.
     if (!matchMedia("(pointer: coarse)").matches) this.#search.focus();
@@ -98,16 +102,16 @@ class Catalogue implements Host {
     this.draw();
     if (this.#query.get("section") === left && this.#dialog.contains(document.activeElement)) return;
     this.#dialog.scrollTop = 0;
-    const entrances = [...this.#content.querySelectorAll<HTMLElement>("[data-section]")];
+    const entrances = [...this.#place.querySelectorAll<HTMLElement>("[data-section]")];
     const target =
       entrances.find(({ dataset }) => dataset.section === left) ??
-      this.#content.querySelector<HTMLElement>("section > h3, .track button");
+      this.#place.querySelector<HTMLElement>("section > h3, .track button");
     if (target?.matches("h3")) target.tabIndex = -1;
     target?.focus();
   }
 
   change(parameters: Record<string, string>) {
-    for (const { name } of this.#problems()) this.#query.delete(name);
+    for (const { name } of this.#content?.problems(this.#query) ?? []) this.#query.delete(name);
     for (const [name, value] of Object.entries(parameters)) {
       if (value) this.#query.set(name, value);
       else this.#query.delete(name);
@@ -171,42 +175,12 @@ class Catalogue implements Host {
     this.app.navigation.visit(id);
   }
 
-  /** The URL's invalid parameters. None are known until the scenarios load. */
-  #problems() {
-    if (!this.#filters) return [];
-    const known = new Map([...this.#filters.values, ["section", Object.keys(sections())]]);
-    return [...this.#query].flatMap(([name, value]) => {
-      const values = known.get(name);
-      if (name === "search" || values?.includes(value)) return [];
-      return [values ? { name, value, known: values } : { name }];
-    });
-  }
-
   draw() {
-    if (this.app.wasm.catalogue.length > 0) this.#filters ??= new Filters(this);
-    const problems = this.#problems();
+    const problems = this.#content?.problems(this.#query) ?? [];
     setText(this.#wrong, sentenceOf(problems));
     this.#wrong.hidden = problems.length === 0;
-    const { status, content } = this.#view();
+    const { status, content } = this.#content?.view(this.#query) ?? { status: t("Loading the lab"), content: null };
     setText(this.#status, status);
-    render(content, this.#content);
-  }
-
-  #view() {
-    const filters = this.#filters;
-    const front = (course: unknown) => html`<div class="course">${course}</div>${this.#entrances.template()}`;
-    if (!filters) return { status: t("Loading the lab"), content: front(html`<netsplit-download></netsplit-download>`) };
-    const section = this.#query.get("section") ?? "";
-    const back = html`<a class="to-course" href=${location.pathname + location.search + CATALOGUE} @click=${(event: MouseEvent) => this.#backToCourse(event)}>${t("Back to the course")}</a>`;
-    if (section === "all" || this.#query.get("search") || filters.chosen(this.#query).length > 0) {
-      const { status, content } = listing(this, filters, this.#query);
-      return { status, content: html`${back}${content}` };
-    }
-    const status = this.#course.summary();
-    const draw = sections()[section]?.draw;
-    if (!draw) return { status, content: front(html`${ownTrackRow(this)}${this.#course.template()}`) };
-    const content = this.#sections.get(section) ?? draw(this);
-    if (content instanceof Node) this.#sections.set(section, content);
-    return { status, content: html`${back}${content}` };
+    render(content, this.#place);
   }
 }

@@ -20,6 +20,8 @@ type Section = {
   icon: string;
   /** Returns a template, or an element that the catalog keeps. *All scenarios* has none, because the search shares its list. */
   draw?: (host: Host) => unknown;
+  /** Whether it stays empty until the full module has loaded. */
+  needsTools?: boolean;
 };
 
 /** The sections by their value of the URL's `section` parameter. */
@@ -29,6 +31,7 @@ export const sections = (): Record<string, Section> => ({
     hint: t("Answer, then test it in the lab"),
     icon: "M2 3h20v15H10l-5 4v-4H2ZM9.5 8.5a2.5 2.5 0 1 1 3.7 2.2c-.8.4-1.2.8-1.2 1.6M12 14.7v.3",
     draw: interviewSection,
+    needsTools: true,
   },
   incidents: {
     name: t("Real incidents"),
@@ -46,6 +49,7 @@ export const sections = (): Record<string, Section> => ({
     hint: t("One link for your class"),
     icon: "M3 5h2M9 5h12M3 12h2M9 12h12M3 19h2M9 19h5M19 16v6M16 19h6",
     draw: (host) => ownTrackSection(host.app),
+    needsTools: true,
   },
 });
 

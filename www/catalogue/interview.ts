@@ -20,7 +20,7 @@ export function interviewSection(host: Host) {
   return html`
     <section class="interview">
       <h3>${t("Interview questions")}</h3>
-      ${host.app.wasm.core?.interview()?.map(group)}
+      ${host.app.wasm.tools?.interview()?.map(group)}
     </section>`;
 }
 

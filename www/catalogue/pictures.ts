@@ -3,18 +3,18 @@
 import { html, nothing } from "lit-html";
 import { keyed } from "lit-html/directives/keyed.js";
 import { ref } from "lit-html/directives/ref.js";
-import type { Core } from "../app/core.ts";
+import type { Tools } from "../app/core.ts";
 import type { Wasm } from "../app/wasm.ts";
 import { language } from "../ui/language.ts";
 
 /** The URLs of the pictures drawn so far. */
 const drawn: Map<string, string> = new Map();
 
-/** An image that stays empty until it comes into view, because a list may have hundreds. */
-export function drawnPicture(wasm: Wasm, ...which: Parameters<Core["scenarioPicture"]>) {
+/** An image that stays empty until it comes into view, because a list may have hundreds. It needs the full module. */
+export function drawnPicture(wasm: Wasm, ...which: Parameters<Tools["scenarioPicture"]>) {
   const key = [...which, language()].join();
   const draw = (image: Element) => {
-    const svg = !drawn.has(key) && wasm.core?.isAlive && wasm.core.scenarioPicture(...which);
+    const svg = !drawn.has(key) && wasm.tools?.isAlive && wasm.tools.scenarioPicture(...which);
     if (svg) drawn.set(key, URL.createObjectURL(new Blob([svg], { type: "image/svg+xml" })));
     const url = drawn.get(key);
     if (url) image.setAttribute("src", url);

@@ -115,7 +115,7 @@ function searchQuestions(questions: InterviewQuestion[], query: string) {
  * @param labelsOf the labels under which the filters list a card
  */
 export function search(app: App, cards: Card[], typed: string, labelsOf: (card: Card) => string[]) {
-  const questions = app.wasm.core?.interview()?.flatMap((group) => group.questions) ?? [];
+  const questions = app.wasm.tools?.interview()?.flatMap((group) => group.questions) ?? [];
   const find = (query: string) =>
     gapIn(query)
       ? { query, cards: [], questions: [] }

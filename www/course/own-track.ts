@@ -118,9 +118,9 @@ export function isChallenge(wasm: Wasm, id: string): boolean {
   return challenges.get(id) ?? false;
 }
 
-function planOf({ core }: Wasm, lesson: string) {
-  if (core && !plans.has(lesson)) {
-    const read = core.readScenario("lesson", lesson);
+function planOf({ tools }: Wasm, lesson: string) {
+  if (tools && !plans.has(lesson)) {
+    const read = tools.readScenario("lesson", lesson);
     // The run carries the track's text and not a rewritten one, so that its hash stays the same in every version.
     plans.set(lesson, read.ok && read.value.plan ? { ...read.value.plan, lesson } : null);
   }

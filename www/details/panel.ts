@@ -2,6 +2,7 @@
 
 import { html, render } from "lit-html";
 import type { Tab } from "../app/look.ts";
+import { withParts } from "../app/on-demand.ts";
 import { loadCodeTab } from "../code/load.ts";
 import { focusNear, h } from "../ui/dom.ts";
 import { icon } from "../ui/icons.ts";
@@ -9,15 +10,7 @@ import { t } from "../ui/language.ts";
 import { Part } from "../ui/part.ts";
 import { hasFaultsTab } from "./fault-offers.ts";
 import { showStageAbove } from "./sheet.ts";
-import "./inspect.ts";
-import "./events.ts";
-import "./messages.ts";
-import "./properties.ts";
-import "./faults.ts";
-import "./rules.ts";
 import "../pair/switch.ts";
-import "../traces/trace.ts";
-import "../settings/settings.ts";
 
 const readingTabs: () => [Tab, string][] = () => [
   ["inspect", t("Inspect")],
@@ -116,6 +109,11 @@ class Panel extends Part {
     const content = document.createElement(element);
     this.#body.replaceChildren(content);
     if (element === "netsplit-code") loadCodeTab(content);
+    else if (!content.matches(":defined")) {
+      const note = h("p", { role: "status" }, t("Loading…"));
+      this.#body.append(note);
+      withParts(this.app, () => note.remove());
+    }
   }
 
   #key(event: KeyboardEvent) {

@@ -85,7 +85,7 @@ class Rules extends TabPart {
   #search(goal: string) {
     const { explorer } = this.app;
     explorer.choose({ method: "guided", from: "start", goal, varies: true });
-    explorer.start();
+    void explorer.start();
     explorer.reveal(true);
     document.getElementById("tab-properties")?.focus();
   }

@@ -96,7 +96,8 @@ export class Embed {
   /** Replaces the run in the loaded lab. Returns false if the address is refused. */
   async open(app: App, address: string) {
     const { toOpening } = await import("./lab.ts");
-    const isOpen = await app.navigation.replace(address);
+    // The full module may have to load first, and the host should not wait for the reader to try again.
+    const isOpen = await Promise.race([app.navigation.replace(address), this.#failed.promise]);
     if (isOpen) await toOpening(app, this.options);
     return isOpen;
   }

@@ -2,6 +2,7 @@
 
 import type { App } from "../app/app.ts";
 import { currentBranchOf } from "../app/branches.ts";
+import { tracked } from "../app/settled.ts";
 import type { Branch, EventRow, TimeBar } from "../netsplit.js";
 import { t } from "../ui/language.ts";
 import { capitalized, sentence } from "../ui/words.ts";
@@ -27,6 +28,7 @@ export class Explorer {
   isUnfolded = false;
   #choices: Choices | null = null;
   #search: Search | null = null;
+  #starting: Promise<unknown> | null = null;
   /** Why the search could not start. */
   #error = "";
   /** The point of the run at which the search takes over. */
@@ -106,16 +108,29 @@ export class Explorer {
   }
 
   /** @param seed the first seed of a guided search */
-  start(seed = 0) {
+  async start(seed = 0) {
     const { app, choices } = this;
     this.#drop();
     if (app.run.playing) app.time.pause();
-    const started = startSearch(app, optionsOf(choices, seed));
+    const from = choices.from === "cursor" ? app.run.need().cursor() : START;
+    const starting = (this.#starting = tracked(app.wasm.withTools(app.run.need())));
+    const searched = await starting;
+    this.#follow();
+    if (starting !== this.#starting) return searched?.release();
+    this.#starting = null;
+    app.changed("search");
+    const started = searched && startSearch(app, searched, optionsOf(choices, seed));
+    if (!started) return;
     if (!started.ok)
       return void (this.#error = [started.error.message, started.error.hint].filter(Boolean).map(asSentence).join(" "));
-    this.from = choices.from === "cursor" ? app.run.need().cursor() : START;
+    this.from = from;
     this.#search = started.value;
     this.#search.onchange = () => app.changed("search");
+  }
+
+  /** Whether a search waits for the full module. */
+  get isStarting() {
+    return this.#starting !== null;
   }
 
   /** Whether the search can go on with the same goal. A systematic one ends at its first finding. */
@@ -132,7 +147,7 @@ export class Explorer {
     if (search.state === "stopped") return search.resume();
     if (search.progress.end === "depth")
       this.choose({ depth: DEPTHS.find((depth) => depth > (this.choices.depth ?? 0)) ?? null });
-    this.start(Number(search.options.seed ?? 0) + search.progress.seeds);
+    void this.start(Number(search.options.seed ?? 0) + search.progress.seeds);
   }
 
   /**
@@ -219,7 +234,7 @@ export class Explorer {
 
   #drop() {
     const search = this.#search;
-    this.#search = this.#opened = null;
+    this.#search = this.#opened = this.#starting = null;
     this.#error = "";
     search?.dispose();
     this.app.changed("search");

@@ -4,13 +4,12 @@ import type { App } from "../app/app.ts";
 import type { Progress } from "../app/presenter.ts";
 import { t } from "../ui/language.ts";
 import { defaultChoices } from "./choices.ts";
-import type { Search } from "./search.ts";
 
 export class SearchLesson {
   /** The serial number of the run whose question is answered. It stays answered while the reader goes back through the steps. */
   #answered = 0;
-  /** The search whose finding opens as soon as it is there. */
-  #opens: Search | null = null;
+  /** Whether the running search's finding opens as soon as it is there. */
+  #opens = false;
   /** Whether a run's lesson has a search. Every frame asks. */
   #known = { run: 0, hasSearch: false };
   /** Whether a step opened the panel. */
@@ -37,7 +36,7 @@ export class SearchLesson {
   }
 
   get isSearching() {
-    return this.#search?.state === "running";
+    return this.app.explorer.isStarting || this.#search?.state === "running";
   }
 
   get steps() {
@@ -57,13 +56,14 @@ export class SearchLesson {
   press() {
     const { explorer } = this.app;
     const search = this.#search;
-    this.#opens = null;
+    this.#opens = false;
+    if (explorer.isStarting) return;
     if (search?.finding) return void explorer.show();
     if (search?.state === "running") return search.stop();
     if (search?.state === "stopped") search.resume();
     else {
       explorer.choose(defaultChoices(this.app));
-      explorer.start();
+      void explorer.start();
     }
     // In an embed the panel would cover the picture and the next step.
     this.#hasRevealed = !("embed" in document.documentElement.dataset);
@@ -73,7 +73,7 @@ export class SearchLesson {
   /** Does all steps. */
   play() {
     if (!this.isSearching) this.press();
-    if (this.isSearching) this.#opens = this.#search;
+    this.#opens = this.isSearching;
   }
 
   /** A clicker searches, and then goes through the result step by step. Returns false at the end. */
@@ -119,6 +119,7 @@ export class SearchLesson {
   #follow() {
     if (this.app.run.failure || !this.isOn) return;
     if (this.#isAnswered) this.#answered = this.app.run.n;
-    if (this.#opens?.finding && this.#opens === this.#search) this.press();
+    if (this.#opens && this.#search?.finding) this.press();
+    this.#opens &&= this.isSearching || this.#search !== null;
   }
 }

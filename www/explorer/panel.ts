@@ -73,9 +73,9 @@ class ExplorerPanel extends Part {
     const { app } = this;
     const { search, finding } = app.explorer;
     this.#offer ??= { ...explorable(app), properties: app.run.need().verdicts() };
-    const submit = (event: Event) => {
+    const submit = async (event: Event) => {
       event.preventDefault();
-      app.explorer.start();
+      await app.explorer.start();
       this.#draw();
       if (app.explorer.error) this.querySelector("#search-error")?.scrollIntoView({ block: "nearest" });
     };

@@ -1,8 +1,8 @@
 /** The explorer as the panel sees it. A search runs in workers, or in slices on the main thread where workers cannot start. */
 
 import type { App } from "../app/app.ts";
-import type { Core } from "../app/core.ts";
 import { tracked } from "../app/settled.ts";
+import type { Wasm } from "../app/wasm.ts";
 import type { Counterexample, Explorable, Exploration, Explored, ExploreOptions, Lab, Result } from "../netsplit.js";
 import { language, t } from "../ui/language.ts";
 import { type Outcome, Pool } from "./pool.ts";
@@ -29,11 +29,14 @@ const QUEUE = { systematic: 4, guided: 1 };
 /** What a search of the open run can be asked. */
 export const explorable = (app: App): Explorable => app.run.need().explorable();
 
+/** The open run or its copy, in the full module. */
+type Searched = NonNullable<Awaited<ReturnType<Wasm["withTools"]>>>;
+
 /** Starts a search of the open run. It is disposed when another run opens. */
-export function startSearch(app: App, options: ExploreOptions): Result<Search> {
-  const core = app.wasm.core as Core;
-  const made = core.explore(app.run.need(), options);
-  return made.ok ? { ok: true, value: new Search(app, core, made.value, options) } : made;
+export function startSearch(app: App, searched: Searched, options: ExploreOptions): Result<Search> {
+  const made = searched.tools.explore(searched.lab, options);
+  if (!made.ok) searched.release();
+  return made.ok ? { ok: true, value: new Search(app, searched, made.value, options) } : made;
 }
 
 export class Search {
@@ -55,7 +58,7 @@ export class Search {
 
   constructor(
     private readonly app: App,
-    private readonly core: Core,
+    private readonly searched: Searched,
     private readonly exploration: Exploration,
     readonly options: ExploreOptions,
   ) {
@@ -78,7 +81,7 @@ export class Search {
 
   /** Whether `open` adds a branch to the open run. If not, it opens a new run. */
   get opensAsBranch() {
-    return this.core.isAlive && this.exploration.isBranch();
+    return this.searched.tools.isAlive && this.exploration.isBranch();
   }
 
   stop() {
@@ -115,12 +118,13 @@ export class Search {
     if (this.state === "disposed") return;
     this.#unsubscribe();
     this.#halt();
-    if (this.core.isAlive) this.exploration.free();
+    if (this.searched.tools.isAlive) this.exploration.free();
+    this.searched.release();
     this.#enter("disposed");
   }
 
   get #isCurrent() {
-    return this.core.isAlive && this.app.lab === this.#lab;
+    return this.searched.tools.isAlive && this.app.lab === this.#lab;
   }
 
   /** The run's code for the workers; null if it has none, or the reader has not allowed it. */
@@ -138,7 +142,7 @@ export class Search {
     let workers = pool.size;
     const measure = () => {
       workers = pool.size || workers;
-      if (this.core.isAlive) this.#measure(performance.now() - began, workers);
+      if (this.searched.tools.isAlive) this.#measure(performance.now() - began, workers);
     };
     const timer = setInterval(() => {
       measure();
@@ -183,14 +187,18 @@ export class Search {
   }
 
   async #addBranch() {
-    const made = await this.exploration.branch();
+    const own = this.app.caption.accept(this.searched.tools.openFinding(this.exploration))?.value;
+    const link = own && this.app.caption.accept(own.link())?.value;
+    own?.free();
+    if (!link) return null;
+    const made = await this.app.run.need().graftFinding(link, this.finding?.property ?? null);
     if (!this.#isCurrent) return null;
     this.app.changed("branches");
     return this.app.caption.accept(made)?.value ?? null;
   }
 
   #openRun() {
-    const own = this.app.caption.accept(this.core.openFinding(this.exploration))?.value;
+    const own = this.app.caption.accept(this.searched.tools.openFinding(this.exploration))?.value;
     if (!own) return null;
     const [plan, scenario, { branch, event }] = [own.plan(), own.scenario()?.id, own.cursor()];
     own.free();

@@ -1,6 +1,7 @@
 /** `<netsplit-history-file>`: reads a history file in chunks, judges it, and shows the result in a dialog. */
 
 import type { App } from "../app/app.ts";
+import type { Tools } from "../app/core.ts";
 import { tracked } from "../app/settled.ts";
 import type { DataType, HistoryContents, HistoryFile, HistoryModel, Result } from "../netsplit.js";
 import { save } from "../share/run-file.ts";
@@ -51,18 +52,12 @@ const chunkAt = async (file: Blob, at: number) => new Uint8Array(await file.slic
 /** Resolves after the browser has shown pending changes. */
 const painted = () => new Promise((done) => requestAnimationFrame(() => setTimeout(done)));
 
-/** Files can be chosen while the wasm is still loading. */
-async function coreOf(app: App) {
-  while (!app.wasm.core && !app.run.failure) await painted();
-  return app.wasm.core;
-}
-
 function unwrap<T>(result: Result<T>) {
   if (result.ok) return result.value;
   throw new Error(refusal(result.error));
 }
 
-export const isHistory = async (app: App, file: Blob) => (await coreOf(app))?.isHistory(await chunkAt(file, 0)) ?? false;
+export const isHistory = async (tools: Tools, file: Blob) => tools.isHistory(await chunkAt(file, 0));
 
 export function openHistory(file: Blob, name: string) {
   openDialog(t("History: {file}", { file: name }), () => [new FileHistory(file, name)]);
@@ -158,12 +153,12 @@ class FileHistory extends Part {
 
   /** Null if the dialog was closed or another reading began. */
   async #read(): Promise<HistoryContents | null> {
-    const core = await coreOf(this.app);
-    if (!core || !this.isConnected) return null;
+    const tools = await this.app.wasm.loadTools();
+    if (!tools || !this.isConnected) return null;
     this.#release(this.app);
     const keyed = this.#type.value === "keyed";
     const data_type = (keyed ? "register" : this.#type.value || null) as DataType | null;
-    const history = unwrap(core.beginHistory({ data_type, keyed, initial: this.#initial.value.trim() || null }));
+    const history = unwrap(tools.beginHistory({ data_type, keyed, initial: this.#initial.value.trim() || null }));
     this.#history = history;
     for (let at = 0; at < this.file.size; at += CHUNK) {
       const chunk = await chunkAt(this.file, at);

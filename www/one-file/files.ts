@@ -28,6 +28,8 @@ export const loadStyles: typeof Site.loadStyles = (path) => {
   return sheet;
 };
 
+export const hasFullSize: typeof Site.hasFullSize = () => true;
+
 let current: ReturnType<typeof createGlue> | null = null;
 
 export const loadWasm: typeof Site.loadWasm = async () => {

@@ -15,9 +15,12 @@ const choose = (app: App, run: Which, { name, label, choices }: FeaturedSetting,
 export function aboutRun(app: App, row: RunSummary) {
   const about = h("p", { class: "muted" }, row.about);
   if (app.lab?.lessonParts()?.switches.length) return [about];
-  const pairing = !app.run.isPair && (row.featured[0] ?? app.lab?.partners()[0]) && pairingButton(app);
+  const pairing = !app.run.isPair && (row.featured[0] ?? mayHavePartners(app)) && pairingButton(app);
   return [about, ...row.featured.map((setting) => field(app, row, setting)), pairing];
 }
+
+/** A small module does not know the other systems. */
+const mayHavePartners = ({ lab, wasm }: App) => lab !== null && (wasm.lacksTools(lab) || lab.partners().length > 0);
 
 function field(app: App, { run, name: title }: RunSummary, setting: FeaturedSetting) {
   const { name, label, value, choices } = setting;

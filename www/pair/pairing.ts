@@ -2,6 +2,7 @@
 
 import type { App } from "../app/app.ts";
 import { replayWith } from "../app/run-again.ts";
+import { tracked } from "../app/settled.ts";
 import type { Lab } from "../netsplit.js";
 import { h } from "../ui/dom.ts";
 import { t } from "../ui/language.ts";
@@ -11,7 +12,7 @@ import { variantOf, withSetting } from "./plan.ts";
 type Offer = { label: string; plan: object; said: string };
 
 export function pairingButton(app: App) {
-  const onclick = () => openPairing(app, button);
+  const onclick = () => void tracked(openPairing(app, button));
   const button = h("button", { type: "button", key: "pairing", class: "pairing", onclick }, t("Side by side…"));
   return button;
 }
@@ -24,12 +25,16 @@ export function unpairingButton(app: App) {
   return h("button", { type: "button", key: "pairing", class: "pairing", onclick }, t("Remove the second run"));
 }
 
-function openPairing(app: App, button: Element) {
+async function openPairing(app: App, button: Element) {
   const at = button.getBoundingClientRect();
   // The menu replaces the open results, so it must return the focus to their button.
   button.closest<HTMLElement>(":popover-open")?.hidePopover();
   const lab = app.run.need();
-  const offers = [...otherValues(lab).filter(({ plan }) => opens(app, plan)), ...otherSystems(lab)];
+  const full = await app.wasm.withTools(lab);
+  if (!full) return;
+  const offers = [...otherValues(lab).filter(({ plan }) => opens(app, plan)), ...otherSystems(full.lab)];
+  full.release();
+  if (lab !== app.lab) return;
   const items = offers.map(({ label, plan, said }) => ({ label, run: () => void replayWith(app, plan, said) }));
   if (items.length > 0) openMenu(t("Run side by side with"), items, at);
   else app.caption.say(t("No other system takes the requests of this run."));

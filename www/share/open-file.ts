@@ -1,6 +1,7 @@
 /** Opens scenario files, saved runs, imported traces and histories. Errors include line and column. */
 
 import type { App } from "../app/app.ts";
+import type { Tools } from "../app/core.ts";
 import { showRecording } from "../app/recording.ts";
 import { tracked } from "../app/settled.ts";
 import { isHistory, openExampleHistory, openHistory } from "../history/file.ts";
@@ -30,11 +31,13 @@ export function openFile(app: App, close: () => void) {
       said.replaceChildren(...((await tracked(openFiles(app, files, close))) ?? []));
     },
   });
-  const paste = () => {
+  const paste = async () => {
+    if (!(await app.wasm.loadTools())) return;
     close();
     openPatterns(app, null);
   };
-  const example = () => {
+  const example = async () => {
+    if (!(await app.wasm.loadTools())) return;
     close();
     openExampleHistory();
   };
@@ -49,7 +52,7 @@ export function openFile(app: App, close: () => void) {
   );
 }
 
-async function openDropped(app: App, files: File[]) {
+export async function openDropped(app: App, files: File[]) {
   for (const dialog of document.querySelectorAll("dialog")) dialog.close();
   const wrong = await tracked(openFiles(app, files, () => {}));
   if (wrong !== null) openDialog(t("This file cannot be opened"), () => [h("p", null, ...wrong)]);
@@ -62,8 +65,9 @@ async function openDropped(app: App, files: File[]) {
  */
 async function openFiles(app: App, files: File[], close: () => void): Promise<(Node | string)[] | null> {
   const [file] = files;
-  if (!file) return null;
-  const kinds = await Promise.all(files.map((each) => kindOf(app, each)));
+  const tools = file && (await app.wasm.loadTools());
+  if (!file || !tools) return null;
+  const kinds = await Promise.all(files.map((each) => kindOf(tools, each)));
   const single = files.find((_, n) => kinds[n] !== "trace");
   if (single && files.length > 1) return [t("Only logs can be opened together. Open {file} by itself.", { file: single.name })];
   const [kind] = kinds;
@@ -76,9 +80,8 @@ async function openFiles(app: App, files: File[], close: () => void): Promise<(N
   return null;
 }
 
-async function kindOf(app: App, file: File) {
-  // This also waits for the lab to load.
-  const history = await isHistory(app, file);
+async function kindOf(tools: Tools, file: File) {
+  const history = await isHistory(tools, file);
   const head = await textIn(file.slice(0, HEAD));
   if (isScenario(file.name, head)) return "scenario";
   if (history) return "history";
@@ -123,18 +126,4 @@ function place(name: string, text: string, error: unknown) {
   const [row = 1, col = 1] = at;
   const shown = (text.split("\n")[row - 1] ?? "").slice(Math.max(0, col - 40), col + 40);
   return [t("{file} is not JSON: line {row}, column {col}: ", { file: name, row, col }), h("code", null, shown), `. ${message}`];
-}
-
-export function listenToDrops(app: App) {
-  addEventListener("dragover", (event) => {
-    if (!event.dataTransfer || ![...event.dataTransfer.items].some((item) => item.kind === "file")) return;
-    event.preventDefault();
-    event.dataTransfer.dropEffect = "copy";
-  });
-  addEventListener("drop", (event) => {
-    const files = [...(event.dataTransfer?.files ?? [])];
-    if (files.length === 0) return;
-    event.preventDefault();
-    void openDropped(app, files);
-  });
 }

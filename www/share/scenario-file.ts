@@ -32,7 +32,7 @@ export async function readScenarioFile(app: App, file: File): Promise<object | n
   if (file.size > SIZE_MAX)
     return refuse(t("{file} is too large for a run. The limit is {n} MB.", { file: file.name, n: SIZE_MAX >> 20 }));
   const text = await textIn(file);
-  const read = app.wasm.core?.readScenario(file.name, text);
+  const read = app.wasm.tools?.readScenario(file.name, text);
   if (!read) return null;
   if (!read.ok) return refuse(`${file.name}: ${refusal(read.error)}`);
   const { plan, diagnostics } = read.value;

@@ -41,8 +41,8 @@ export async function openShare(app: App) {
       <h3>${t("File")}</h3>
       <div class="row">
         ${button(t("Save the run (JSON)"), () => save(`${name}.json`, "application/json", runText({ scenario: exercise, ...lab.plan() })))}
-        ${app.run.recording ? "" : scenarioFile(lab, name)}
-        ${traces(lab, name)}
+        ${app.run.recording ? "" : scenarioFile(app, lab, name)}
+        ${traces(app, lab, name)}
       </div>
       ${isSandboxed() ? html`<p>${t("This frame may block downloads. If nothing is saved, open the link in a tab of its own.")}</p>` : ""}
       ${offlineCopy()}`,
@@ -98,19 +98,24 @@ function embed(app: App, link: string) {
 }
 
 /** Saves the run with the user's actions in the format that authors edit. */
-function scenarioFile(lab: Lab, name: string) {
-  return button(t("Save as a scenario (TOML)"), () => {
-    const written = lab.scenarioFile();
+function scenarioFile(app: App, lab: Lab, name: string) {
+  return button(t("Save as a scenario (TOML)"), async () => {
+    const full = await app.wasm.withTools(lab);
+    if (!full) return;
+    const written = full.lab.scenarioFile();
+    full.release();
     if (written.ok) save(`${name}.toml`, "application/toml", written.value);
     else openDialog(t("Save as a scenario (TOML)"), () => [h("p", null, refusal(written.error))]);
   });
 }
 
 /** Exports the events up to the cursor for other tools. */
-function traces(lab: Lab, name: string) {
+function traces(app: App, lab: Lab, name: string) {
   const said = h("span", { role: "status" });
   const write = async (format: "shiviz" | "jsonl", file: string) => {
-    const written = await lab.trace(format);
+    const full = await app.wasm.withTools(lab);
+    if (!full) return;
+    const written = await full.lab.trace(format).finally(full.release);
     if (written.ok) save(file, "text/plain", written.value);
     else said.textContent = written.error.message;
   };

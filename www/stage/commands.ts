@@ -1,11 +1,11 @@
 /** The commands that a system declares, as toolbar buttons and menu items. */
 
 import type { App } from "../app/app.ts";
+import { withParts } from "../app/on-demand.ts";
 import { restart } from "../app/run-again.ts";
 import type { Action, Command, CommandGroup } from "../netsplit.js";
 import { t } from "../ui/language.ts";
 import { type Item, openMenu } from "../ui/menu.ts";
-import { openPatternEditor } from "./pattern-editor.ts";
 
 /** An item for each group, or only for the commands of one node. */
 export function commandItems(app: App, node?: number): Item[] {
@@ -24,7 +24,7 @@ export function runGroup(app: App, id: string, at: Element | DOMRect, node?: num
   if (!group) return;
   const only = onlyCommand(group);
   if (only) void run(app, only);
-  else if (group.sample_event !== null) openPatternEditor(app, group);
+  else if (group.sample_event !== null) withParts(app, ({ openPatternEditor }) => openPatternEditor(app, group));
   else
     openMenu(
       group.title,

@@ -15,9 +15,10 @@ const UNDECIDED = ["unresolved", "unset-field", "too-many-pairs"];
 /** The texts that were typed but not applied, by the action that they started from. They outlast the dialog. */
 const draftsOfRun = new WeakMap<Lab, Map<string, string>>();
 
-export function openPatternEditor(app: App, { title, commands, sample_event }: CommandGroup) {
+export async function openPatternEditor(app: App, { title, commands, sample_event }: CommandGroup) {
   const usable = commands.filter(({ enabled }) => enabled);
   if (usable.length === 0) return app.caption.refuse(commands[0]?.note ?? "");
+  if (!(await app.wasm.loadTools())) return;
   const drafts = draftsOf(app.run.need());
   const rule = select(
     "rule",
@@ -33,12 +34,12 @@ export function openPatternEditor(app: App, { title, commands, sample_event }: C
 
   /** The text to apply, which is the pattern without its envelope. Undefined if there is no single valid one. */
   const barePattern = () => {
-    const tested = app.wasm.core?.matchPattern(pattern.value, "{}");
+    const tested = app.wasm.tools?.matchPattern(pattern.value, "{}");
     if (!tested?.ok) return undefined;
     return tested.value.rule || tested.value.results ? tested.value.pattern : pattern.value;
   };
   const test = () => {
-    const tested = app.wasm.core?.matchPattern(pattern.value, event.value);
+    const tested = app.wasm.tools?.matchPattern(pattern.value, event.value);
     if (!tested) return;
     const refused = tested.ok ? null : tested.error.place.startsWith("event") ? event : pattern;
     for (const area of [pattern, event]) area.setAttribute("aria-invalid", String(area === refused));

@@ -29,6 +29,8 @@ class CaptionBar extends Part {
   setUp() {
     const download = document.createElement("netsplit-download");
     this.append(h("div", { class: "caption-line" }, this.#text, this.#more, download), this.#status, this.#alert);
+    // Later downloads have a dialog.
+    this.on(["open"], () => this.app.lab && download.remove());
     this.later(() => {
       if (!this.app.lab && !this.app.run.failure && !this.app.caption.current.text) setText(this.#text, t("Loading the lab"));
     }, LOADING_MS);

@@ -1,10 +1,10 @@
 /** The story of a challenge: its rules, the lab's judgment of the run, and hints. It fills the places of a lesson's parts. */
 
 import type { App } from "../app/app.ts";
+import { withParts } from "../app/on-demand.ts";
 import { startOver } from "../app/run-again.ts";
 import { whereNext } from "../course/next.ts";
 import type { Challenge, ChallengePart, ScenarioText } from "../netsplit.js";
-import { openShare } from "../share/share.ts";
 import { h, redraw } from "../ui/dom.ts";
 import { icon } from "../ui/icons.ts";
 import { t } from "../ui/language.ts";
@@ -101,7 +101,7 @@ export class ChallengeStory {
     const isFolded = challenge.parts.length > 0 && paragraphs.length > 0;
     const share = h(
       "button",
-      { type: "button", key: "share", onclick: () => openShare(app) },
+      { type: "button", key: "share", onclick: () => withParts(app, ({ openShare }) => openShare(app)) },
       t("Share your solution as a link"),
     );
     return [

@@ -104,8 +104,8 @@ async function read(
   const files = [logs].flat();
   const size = files.reduce((sum, file) => sum + file.size, 0);
   if (size > SIZE_MAX) return t("The file is too large. The limit is 1 GB.");
-  if (!app.wasm.core) throw new Stopped("no lab is loaded");
-  const begun = app.wasm.core.beginTrace({ size, ...patterns });
+  if (!app.wasm.tools) throw new Stopped("no lab is loaded");
+  const begun = app.wasm.tools.beginTrace({ size, ...patterns });
   if (!begun.ok) return refusal(begun.error);
   const trace = begun.value;
   const timer = setInterval(() => tell(trace), PROGRESS_MS);
@@ -234,7 +234,7 @@ export function openPatterns(app: App, source: { file: Logs; name: string } | nu
 }
 
 function tellPattern(app: App, which: "parser" | "delimiter", input: HTMLInputElement, said: HTMLElement) {
-  const found = input.value === "" ? [] : (app.wasm.core?.checkPattern(which, input.value) ?? []);
+  const found = input.value === "" ? [] : (app.wasm.tools?.checkPattern(which, input.value) ?? []);
   input.setAttribute("aria-invalid", String(found.length > 0));
   redraw(said, found, () =>
     found.map((each) =>

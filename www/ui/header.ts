@@ -2,13 +2,11 @@
 
 import { html, nothing, render } from "lit-html";
 import { isCatalogue } from "../app/address.ts";
+import { withParts } from "../app/on-demand.ts";
 import { singleKey } from "../app/preferences.ts";
 import { followCatalogue, openCatalogue } from "../catalogue/catalogue.ts";
 import { placeInWords } from "../course/path.ts";
-import { openShare } from "../share/share.ts";
-import { openDisplay } from "./display.ts";
 import { h, setText } from "./dom.ts";
-import { openHelp } from "./help.ts";
 import { t } from "./language.ts";
 import { Part } from "./part.ts";
 import { button } from "./templates.ts";
@@ -16,6 +14,8 @@ import { button } from "./templates.ts";
 class Header extends Part {
   setUp() {
     const crumb = h("p", { class: "crumb" });
+    const open = (dialog: "openShare" | "openDisplay" | "openHelp") => () =>
+      withParts(this.app, (parts) => parts[dialog](this.app));
     render(
       html`
         <h1>Netsplit</h1>
@@ -23,10 +23,10 @@ class Header extends Part {
         <netsplit-question></netsplit-question>
         <nav aria-label=${t("Lab")}>
           ${button(t("Scenarios"), () => openCatalogue(this.app), { class: "quiet" })}
-          ${button(t("Share"), () => openShare(this.app), { class: "quiet", key: "share" })}
-          ${button(t("Display"), () => openDisplay(this.app), { class: "quiet", key: "display" })}
+          ${button(t("Share"), open("openShare"), { class: "quiet", key: "share" })}
+          ${button(t("Display"), open("openDisplay"), { class: "quiet", key: "display" })}
           <button type="button" class="quiet" aria-keyshortcuts=${singleKey("?") || nothing}
-            @click=${() => openHelp(this.app)}>${t("Help")}</button>
+            @click=${open("openHelp")}>${t("Help")}</button>
         </nav>`,
       this,
     );

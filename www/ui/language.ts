@@ -9,12 +9,13 @@
  * Importing modules run only after the initial language has loaded.
  */
 
-import { STALL_MS } from "../app/download.ts";
+import { DownloadError, STALL_MS } from "../app/download.ts";
 import { fetchFile } from "../app/files.ts";
+import { firstModule, type Module } from "../app/modules.ts";
 import { stored } from "../app/preferences.ts";
 import type { Lang } from "../netsplit.js";
 
-type Texts = { page: Record<string, string>; lab: Record<string, string>; rules: Record<string, string> };
+type Texts = { page: Record<string, string>; lab: Record<string, string>; rules: Record<string, string>; isPart?: boolean };
 
 /** Languages by their native names. */
 export const LANGUAGES = { en: "English", de: "Deutsch" } as Record<Lang, string>;
@@ -32,10 +33,21 @@ export const labTexts = () => texts.lab;
 /** Translated rule descriptions, by rule name. */
 export const ruleTexts = () => texts.rules;
 
-async function textsIn(wanted: Lang): Promise<Texts> {
-  const response = await fetchFile(`data/words/${wanted}.json`);
-  if (!response.ok) throw new Error(`the language cannot be loaded: ${response.status}`);
-  return response.json();
+/** The texts that a small module needs, or all. */
+async function textsIn(wanted: Lang, module: Module): Promise<Texts> {
+  const response = await fetchFile(module === null ? `data/words/${wanted}.json` : `modules/${module}.${wanted}.json`);
+  if (!response.ok) throw new DownloadError(response.status);
+  return { ...(await response.json()), isPart: module !== null };
+}
+
+/** Adds the texts of the other systems, if the page started with those of a small module. */
+export async function completeTexts() {
+  const part = texts;
+  if (!part.isPart) return;
+  const all = await textsIn(code, null).catch((error) => {
+    throw error instanceof DownloadError ? error : new DownloadError("network");
+  });
+  if (texts === part) texts = all;
 }
 
 /**
@@ -68,9 +80,11 @@ export function numbers(value: number) {
  * Loads a language, and keeps the current one if the download fails or stalls.
  * @returns whether it succeeded
  */
-export async function speak(wanted: Lang): Promise<boolean> {
+export async function speak(wanted: Lang, module: Module = null): Promise<boolean> {
   const stalled = () => new Promise<null>((done) => setTimeout(done, STALL_MS, null));
-  const loaded = wanted === "en" ? ENGLISH : await Promise.race([textsIn(wanted).catch(() => null), stalled()]);
+  // Offline, the service worker may have only the complete file.
+  const load = () => textsIn(wanted, module).catch(() => (module === null ? null : textsIn(wanted, null).catch(() => null)));
+  const loaded = wanted === "en" ? ENGLISH : await Promise.race([load(), stalled()]);
   if (!loaded) return false;
   texts = loaded;
   code = wanted;
@@ -101,7 +115,7 @@ function preferred() {
 
 /** Loads the language that the page starts in. */
 export async function speakPreferred() {
-  if (preferred() !== "en") await speak(preferred());
+  if (preferred() !== "en") await speak(preferred(), await firstModule());
 }
 
 // The one-file copy calls this from its entry point instead; see `scripts/one-file.mjs`.

@@ -12,6 +12,7 @@ declare const self: ServiceWorkerGlobalScope;
 declare const BUILD: { version: string; listHash: string; names: string[] };
 
 const PAGES = ["index.html", "embed.html"];
+const FULL = "netsplit_bg.wasm";
 const IS_LOCAL = ["127.0.0.1", "localhost", "[::1]"].includes(location.hostname);
 
 const current = new VersionCache(BUILD.version);
@@ -33,9 +34,11 @@ function pathOf(url: string) {
 }
 
 async function install() {
-  await current.install(BUILD.listHash);
-  // Pictures that worked offline before an update still do after it.
-  for (const cache of await VersionCache.all()) await current.keep(await cache.files());
+  // What worked offline before an update still does after it. The full module replaces the small ones.
+  const stored = (await Promise.all((await VersionCache.all()).map((cache) => cache.files()))).flat();
+  const isSmall = (path: string) => path.startsWith("modules/");
+  await current.install(BUILD.listHash, stored.includes(FULL) ? [FULL] : stored.filter(isSmall));
+  await current.keep(stored.filter((path) => !isSmall(path)));
   await self.skipWaiting();
 }
 

@@ -5,8 +5,8 @@ type Hashes = Record<string, string>;
 
 /** Stored last, so a cache that has this list is complete. */
 const LIST = "files.json";
-/** Everything that the lab needs to run. Other files are cached on first use. */
-const NEEDED = /^(index\.html|embed\.html|netsplit\.js|netsplit_bg\.wasm|lab\/.*\.(js|wasm)|styles\/.*|data\/words\/.*)$/;
+/** Everything that the lab needs besides a wasm module. Other files are cached on first use. */
+const NEEDED = /^(index\.html|embed\.html|netsplit\.js|lab\/.*\.(js|wasm)|styles\/.*|data\/(words|course)\/.*)$/;
 /** Empty entries below this path record the tabs and frames that run this version. */
 const CLIENTS = "clients/";
 
@@ -32,13 +32,13 @@ export class VersionCache {
     return (await this.#stored(LIST)) !== undefined;
   }
 
-  /** Stores all needed files, or nothing. */
-  async install(listHash: string) {
+  /** Stores all needed files and these modules, or nothing. */
+  async install(listHash: string, modules: string[] = []) {
     if (await this.isComplete()) return;
     try {
       const list = await download(LIST, listHash);
       const hashes: Hashes = await list.clone().json();
-      const needed = Object.entries(hashes).filter(([path]) => NEEDED.test(path));
+      const needed = Object.entries(hashes).filter(([path]) => NEEDED.test(path) || modules.includes(path));
       const files = await Promise.all(needed.map(async ([path, hash]) => [path, await download(path, hash)] as const));
       for (const [path, file] of files) await this.#store(path, file);
       await this.#store(LIST, list);

@@ -7,25 +7,29 @@ pub(crate) use exchange::{Dispatcher, Runner};
 pub(crate) use query::{ExplorableRow, Options, STATES_MAX, default_bounds};
 
 use super::playback::Playback;
-use crate::search::Finding;
-use crate::sim::plan::Plan;
+use crate::sim::plan::{Intervention, Plan};
 use crate::timeline::{BranchName, Error, Graft};
 use crate::words;
 
 impl Playback {
-    /// Whether a finding's plan differs from this session's only in the user's actions.
-    pub(crate) fn is_branch(&self, finding: &Finding) -> bool {
-        Plan { interventions: finding.plan.interventions.clone(), ..self.session.plan() } == finding.plan
+    /// Whether a plan differs from this session's only in the user's actions.
+    pub(crate) fn is_branch(&self, plan: &Plan) -> bool {
+        Plan { interventions: plan.interventions.clone(), ..self.session.plan() } == *plan
     }
 
-    /// Starts a branch for a finding of this session's plan; `None` if the current branch already leads to it.
-    pub(crate) fn graft_finding(&mut self, finding: &Finding) -> Result<Option<Graft>, Error> {
-        let (lang, at_us) = (self.row_context().lang, finding.moment.at_us);
+    /// Starts a branch with the actions of a finding at `at_us`; `None` if the current branch already leads to it.
+    pub(crate) fn graft_finding(
+        &mut self,
+        actions: &[Intervention],
+        at_us: u64,
+        violated: Option<&str>,
+    ) -> Result<Option<Graft>, Error> {
+        let lang = self.row_context().lang;
         let mut properties = self.session.run().info().properties.iter();
-        let name = match properties.find(|id| finding.property.as_deref() == Some(**id)) {
+        let name = match properties.find(|id| violated == Some(**id)) {
             Some(property) => BranchName::Found { property, at_us },
             None => BranchName::Custom(words::format(lang, "branch.reached", &[("at", &words::time(lang, at_us))])),
         };
-        self.graft_unless_current(&finding.plan.interventions, at_us, name)
+        self.graft_unless_current(actions, at_us, name)
     }
 }

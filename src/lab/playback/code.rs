@@ -2,6 +2,7 @@
 
 use super::Playback;
 use crate::contract::program::engine;
+use crate::systems::program_facts;
 use crate::systems::programs::ProgramFacts;
 use crate::words;
 use serde::Serialize;
@@ -37,7 +38,7 @@ pub struct ProgramRow {
 impl Playback {
     /// The run's code; `None` if its system takes none.
     pub fn program(&self) -> Option<ProgramRow> {
-        let unused = ProgramFacts::of(self.session.run()).into_iter().flat_map(ProgramFacts::unused);
+        let unused = program_facts(self.session.run()).into_iter().flat_map(ProgramFacts::unused);
         self.session.run().program().map(|program| ProgramRow {
             code: program.code.to_owned(),
             workload: program.workload,

@@ -4,6 +4,7 @@ use super::Playback;
 use crate::base::{EventId, Level, NodeId, RunSide};
 use crate::drawing::selectable::Selectable;
 use crate::sim::trace::{Event, EventKind};
+use crate::systems::program_facts;
 use crate::systems::programs::{Cause, Halt, ProgramFacts, Sent};
 use crate::view::rows::{EventRow, NoteRow, RowContext};
 use crate::view::sentences::message_sentence;
@@ -101,7 +102,7 @@ impl Playback {
     /// The errors up to the cursor, oldest first. Equal errors of several servers are one.
     pub fn program_errors(&self) -> Vec<ProgramError> {
         let mut errors: Vec<ProgramError> = Vec::new();
-        for halt in ProgramFacts::of(self.session.run()).iter().flat_map(|facts| &facts.journal.halts) {
+        for halt in program_facts(self.session.run()).iter().flat_map(|facts| &facts.journal().halts) {
             let error = self.program_error(halt);
             match errors.iter_mut().find(|known| (known.line, &known.text) == (error.line, &error.text)) {
                 Some(known) if known.nodes.contains(&error.nodes[0]) => {}
@@ -114,7 +115,7 @@ impl Playback {
 
     /// The log up to the cursor: that of all servers, or of the one with this name or shape id.
     pub fn program_log(&self, node: Option<&str>) -> ProgramLog {
-        let Some(facts) = ProgramFacts::of(self.session.run()) else { return ProgramLog::default() };
+        let Some(facts) = program_facts(self.session.run()) else { return ProgramLog::default() };
         let only = node.map(|node| self.node_called(node));
         let all = || facts.log().filter(|printed| only.is_none_or(|only| only == Some(printed.node)));
         let earlier = all().count().saturating_sub(LINES_MAX);
@@ -129,7 +130,7 @@ impl Playback {
 
     /// The program of the server with this name or shape id; `None` for clients and services.
     pub fn program_node(&self, node: &str) -> Option<ProgramNode> {
-        let (facts, node) = (ProgramFacts::of(self.session.run())?, self.node_called(node)?);
+        let (facts, node) = (program_facts(self.session.run())?, self.node_called(node)?);
         let field = |(name, value): (&str, &str)| ProgramField { name: name.to_owned(), value: value.to_owned() };
         Some(ProgramNode {
             shown: facts.shown(node)?.into_iter().map(field).collect(),
@@ -140,7 +141,7 @@ impl Playback {
 
     /// A played message, by its own id or by that of a shape: `message:ID`, `edge:N`, or `event:N` for its delivery or loss.
     pub fn program_message(&self, id: &str) -> Option<ProgramMessage> {
-        let (journal, id) = (ProgramFacts::of(self.session.furthest_run())?.journal, self.item_called(id)?);
+        let (journal, id) = (program_facts(self.session.furthest_run())?.journal(), self.item_called(id)?);
         let sent = journal.sent(id)?;
         Some(ProgramMessage {
             id,
@@ -156,7 +157,7 @@ impl Playback {
 
     /// The message that an event of this branch delivered or lost, if the run has a program.
     pub(in crate::lab) fn message_of(&self, event: &Event) -> Option<&Sent> {
-        self.facts_after(event)?.journal.sent(event.item)
+        self.facts_after(event)?.journal().sent(event.item)
     }
 
     /// Replaces an event's own sentence, which has this key, with one that quotes a program's message.
@@ -165,10 +166,13 @@ impl Playback {
         let RowContext { lang, names } = self.context_of(event.id.which());
         // A recorded server sends when its timer fires.
         if event.kind != EventKind::Invoked && !(event.kind == EventKind::TimerFired && self.is_recording()) {
-            return facts.journal.sent(event.item).map_or(text, |sent| message_sentence(*lang, event, &sent.quotation(), names));
+            return facts
+                .journal()
+                .sent(event.item)
+                .map_or(text, |sent| message_sentence(*lang, event, &sent.quotation(), names));
         }
         let from = self.display_name(event.id.place().node());
-        let all = Vec::from_iter(facts.journal.sent_by(event.id.in_run(RunSide::First)));
+        let all = Vec::from_iter(facts.journal().sent_by(event.id.in_run(RunSide::First)));
         let sentences = all.chunk_by(|(_, a), (_, b)| a.name() == b.name()).map(|alike| {
             let (first, summary) = (alike[0].1, alike[0].1.quotation());
             let message = if alike[1..].iter().all(|(_, sent)| sent.quotation() == summary) { summary } else { first.name() };
@@ -192,8 +196,8 @@ impl Playback {
     }
 
     /// The latest known state of an event's run.
-    fn facts_after(&self, event: &Event) -> Option<ProgramFacts<'_>> {
-        ProgramFacts::of(self.run_after(event))
+    fn facts_after(&self, event: &Event) -> Option<&dyn ProgramFacts> {
+        program_facts(self.run_after(event))
     }
 
     fn program_error(&self, halt: &Halt) -> ProgramError {

@@ -17,7 +17,7 @@ impl Compiler<'_> {
     pub(super) fn exercise(&mut self, scenario: &text::Scenario, plan: &Plan) -> Option<Exercise> {
         let written = scenario.exercise.as_ref()?;
         if !systems::runs_programs(&scenario.system) {
-            let system = systems::SYSTEMS.iter().find(|entry| entry.runs_programs()).map_or("", |entry| entry.id);
+            let system = systems::entries().find(|entry| entry.runs_programs()).map_or("", |entry| entry.id);
             self.error(
                 "exercise",
                 format!("{} does not run your code", scenario.system),
@@ -63,7 +63,7 @@ impl Compiler<'_> {
         if written.goal.trim().is_empty() {
             self.error("exercise.goal", "the goal has no text", "for example `Pass all tests.`");
         }
-        if let Some(id) = written.follows.as_ref().filter(|id| library::find(id).is_none()) {
+        if let Some(id) = written.follows.as_ref().filter(|id| library::is_unknown(id)) {
             let near = nearest(id, library::all().iter().map(|known| known.id.as_str()));
             let hint = near.map_or("`netsplit scenarios` lists them".to_owned(), |near| format!("did you mean `{near}`?"));
             self.error("exercise.follows", format!("there is no built-in scenario `{id}`"), hint);

@@ -229,6 +229,11 @@ impl Link {
     }
 
     pub(crate) fn unpack_all(bytes: &[u8]) -> Result<(Link, Attachments), LinkError> {
+        Link::unpack_by(bytes, Some(OLD_LINKS))
+    }
+
+    /// Reads versions 1 and 2 only if it is given their reader.
+    pub(crate) fn unpack_by(bytes: &[u8], old: Option<OldLinks>) -> Result<(Link, Attachments), LinkError> {
         let Some(version) = bytes.first() else {
             return Err(LinkError::ask_again("link-empty", "byte 0", "This link is empty."));
         };
@@ -236,9 +241,9 @@ impl Link {
             let message = format!("This link has {} bytes; the limit is {PACKED_MAX}.", bytes.len());
             return Err(too_long(message));
         }
-        let (link, attached) = match version {
-            1 | 2 => (old::unpack(*version, bytes)?, Attachments::default()),
-            &VERSION => unpack(bytes)?,
+        let (link, attached) = match (*version, old) {
+            (1 | 2, Some(unpack_old)) => (unpack_old(*version, bytes)?, Attachments::default()),
+            (VERSION, _) => unpack(bytes)?,
             _ => {
                 let message = format!("This link uses format version {version}; this lab reads versions 1 to {VERSION}.");
                 return Err(newer("byte 0", message));
@@ -265,6 +270,12 @@ impl Link {
         Ok(Link { scenario: self.scenario.filter(|id| library::find(id).is_some()), ..self })
     }
 }
+
+/// A reader of links of the given version, 1 or 2.
+pub(crate) type OldLinks = fn(u8, &[u8]) -> Result<Link, LinkError>;
+
+/// That reader, which needs the plans of the first release.
+pub(crate) const OLD_LINKS: OldLinks = old::unpack;
 
 /// Reads a packed link of the current format version.
 fn unpack(bytes: &[u8]) -> Result<(Link, Attachments), LinkError> {

@@ -13,13 +13,13 @@ use crate::words::{self, Lang};
 const RULE_MISSES: &str = "bus.rule-misses";
 
 /// Whether a note with this key gets a line even if another note gives its step the main sentence.
-pub(crate) fn is_always_told(key: &str) -> bool {
+pub(super) fn is_always_told(key: &str) -> bool {
     key == RULE_MISSES || key == notes::MATCHES_NONE.key || notes::ALL.iter().any(|kind| kind.weighty && kind.key == key)
 }
 
 /// The key, level and sentence for each rule of a declared design that misses an event in this step. `run` has executed the step.
 /// Only the first events of a long replay are explained.
-pub(crate) fn explanations(run: &dyn Run, step: &Event, lang: Lang) -> Vec<(&'static str, Level, String)> {
+pub(super) fn explanations(run: &dyn Run, step: &Event, lang: Lang) -> Vec<(&'static str, Level, String)> {
     let Some(run) = CheckedWorld::<EventBus>::of(run).filter(|_| step.node() == Some(BUS)) else { return Vec::new() };
     let Some(routing) = run.checks().routing.of(step.id) else { return Vec::new() };
     let (design, mut sentences) = (&run.world().deployment().design, Vec::new());
@@ -36,7 +36,7 @@ pub(crate) fn explanations(run: &dyn Run, step: &Event, lang: Lang) -> Vec<(&'st
 }
 
 /// The notices about the patterns of a declared design, each with its path in a scenario file.
-pub(crate) fn design_notices(plan: &Plan, lang: Lang) -> Vec<(String, String)> {
+pub(super) fn design_notices(plan: &Plan, lang: Lang) -> Vec<(String, String)> {
     let design = (plan.system == ENTRY.id && plan.design.is_some()).then(|| setup::design(plan).ok()).flatten();
     let mut notices = Vec::new();
     for (n, rule) in design.iter().flat_map(|design| &design.rules).enumerate() {

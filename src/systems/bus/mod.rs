@@ -6,7 +6,7 @@ mod controls;
 #[allow(private_interfaces, unreachable_pub)] // The traits expose its node and message types, which stay opaque.
 mod core;
 mod design;
-pub(super) mod explain;
+mod explain;
 mod requests;
 mod setup;
 mod show;
@@ -34,10 +34,18 @@ use crate::node::{Message as _, TimerName};
 use crate::sim::plan::{Cluster, Generator, KEPT_BEHAVIOUR, Operation, Plan};
 use crate::sim::{Deployment, World};
 use crate::systems::controls::Controls;
+use crate::systems::registry::Hooks;
 use crate::systems::{DefaultValue, Entry, Number, live};
 use std::sync::{Arc, OnceLock};
 
 const TOTAL: Number = Number { key: "bus.ask.total", usual: DefaultValue::Is(80) };
+
+pub(super) const HOOKS: Hooks = Hooks {
+    explanations: explain::explanations,
+    is_always_told: explain::is_always_told,
+    design_notices: explain::design_notices,
+    ..Hooks::NONE
+};
 
 /// This system's registry entry.
 pub static ENTRY: Entry = Entry {

@@ -1,5 +1,6 @@
 //! The operations of a run as the History view lists them, with the final reads and the check that judges them.
 
+use super::Own;
 use super::checks::{Operation, calls};
 use super::core::client::{Client, final_read};
 use super::core::design::Design;
@@ -7,11 +8,12 @@ use super::core::message::Message;
 use super::core::node::Node;
 use super::core::workload::{Op, Request, Response};
 use super::excerpt::ShownField;
-use super::facts::ProgramFacts;
+use super::journal::Journal;
 use super::requests::{plain, response_text};
 use crate::base::{EventId, NodeId, OpId};
 use crate::contract::verdict::{Status, Verdict};
 use crate::node::Outcome;
+use crate::sim::World;
 use crate::sim::trace::Event;
 use crate::words::{self, Lang};
 
@@ -68,33 +70,29 @@ impl Listed<'_> {
     }
 }
 
-impl<'a> ProgramFacts<'a> {
-    /// All operations, then the final reads.
-    pub(crate) fn listed(self) -> Vec<Listed<'a>> {
-        let requested = self.world.history().operations().iter().map(|operation| Listed { operation, final_reply: None });
-        let reads = self.journal.final_reads.0.iter();
-        requested.chain(reads.map(|(operation, reply)| Listed { operation, final_reply: Some(*reply) })).collect()
-    }
+pub(super) fn listed<'a>(world: &'a World<Own>, journal: &'a Journal) -> Vec<Listed<'a>> {
+    let requested = world.history().operations().iter().map(|operation| Listed { operation, final_reply: None });
+    let reads = journal.final_reads.0.iter();
+    requested.chain(reads.map(|(operation, reply)| Listed { operation, final_reply: Some(*reply) })).collect()
+}
 
-    /// An operation with its server and its result: `acquire (n2): 7`.
-    pub(crate) fn label(self, lang: Lang, Listed { operation, final_reply }: Listed<'_>) -> String {
-        let (Request { op, target }, response) = (&operation.request, calls::response(operation));
-        let mut label = if final_reply.is_some() { words::word(lang, "own.final-read") } else { op.type_name() }.to_owned();
-        // The result of a transaction repeats its steps.
-        if !matches!((op, response), (Op::Txn(_), Some(_))) {
-            label.extend(op.fields().iter().map(|(_, value)| format!(" {}", plain(value))));
+pub(super) fn label(world: &World<Own>, journal: &Journal, lang: Lang, Listed { operation, final_reply }: Listed<'_>) -> String {
+    let (Request { op, target }, response) = (&operation.request, calls::response(operation));
+    let mut label = if final_reply.is_some() { words::word(lang, "own.final-read") } else { op.type_name() }.to_owned();
+    // The result of a transaction repeats its steps.
+    if !matches!((op, response), (Op::Txn(_), Some(_))) {
+        label.extend(op.fields().iter().map(|(_, value)| format!(" {}", plain(value))));
+    }
+    if let Node::Client(client) = world.core(operation.op.client) {
+        label += &format!(" (n{})", target.unwrap_or(client.own_server).0);
+    }
+    match response {
+        None | Some(Response::Done) => label,
+        Some(Response::Set(values)) => {
+            let missing = final_reply.and(journal.absence()).map(|absence| absence.value);
+            format!("{label}: {}", set_text(values, missing))
         }
-        if let Node::Client(client) = self.world.core(operation.op.client) {
-            label += &format!(" (n{})", target.unwrap_or(client.own_server).0);
-        }
-        match response {
-            None | Some(Response::Done) => label,
-            Some(Response::Set(values)) => {
-                let missing = final_reply.and(self.journal.absence()).map(|absence| absence.value);
-                format!("{label}: {}", set_text(values, missing))
-            }
-            Some(result) => format!("{label}: {}", response_text(result)),
-        }
+        Some(result) => format!("{label}: {}", response_text(result)),
     }
 }
 
@@ -105,8 +103,7 @@ fn set_text(values: &[i64], missing: Option<i64>) -> String {
     around.unwrap_or_else(|| ShownField::new("", &json)).wordings().next().unwrap_or_default()
 }
 
-/// The worst verdict, and among equals the first that is the workload's own.
-pub(crate) fn decisive(verdicts: Vec<Verdict>) -> Option<Verdict> {
+pub(super) fn decisive(verdicts: Vec<Verdict>) -> Option<Verdict> {
     verdicts
         .into_iter()
         .min_by_key(|it| (it.status != Status::Violated, it.status == Status::Holds, GENERAL.contains(&it.property)))

@@ -8,7 +8,7 @@ mod core;
 #[doc(hidden)]
 pub mod driver;
 mod excerpt;
-pub(crate) mod facts;
+pub(super) mod facts;
 mod journal;
 mod listing;
 #[cfg(feature = "cli")]
@@ -53,10 +53,15 @@ use crate::node::{Message as _, TimerName};
 use crate::sim::plan::{Cluster, Generator, KEPT_BEHAVIOUR, Operation, Plan};
 use crate::sim::{Deployment, World};
 use crate::systems::controls::Controls;
+use crate::systems::registry::Hooks;
 use crate::systems::{Category, Entry, live};
 use std::cell::RefCell;
 use std::rc::Rc;
 use std::sync::OnceLock;
+
+pub(super) const ID: &str = "own";
+
+pub(super) const HOOKS: Hooks = Hooks { program_facts: facts::of, ..Hooks::NONE };
 
 /// This system's registry entry.
 pub static ENTRY: Entry = Entry {
@@ -73,7 +78,7 @@ pub static ENTRY: Entry = Entry {
     controls: Controls { overlay: show::overlay, prefill: requests::prefill, mode: requests::mode, ..Controls::NONE },
     shelf: Category { id: "code", broken_rules: false },
     template: "own/broadcast",
-    ..Entry::new("own", info, live::<Own>)
+    ..Entry::new(ID, info, live::<Own>)
 };
 
 /// Servers that run the user's code, with their services and clients.

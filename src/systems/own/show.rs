@@ -6,7 +6,7 @@ use super::core::message::{Message, Timer};
 use super::core::node::Node;
 use super::core::server::Server;
 use super::excerpt::type_name;
-use super::facts::ProgramFacts;
+use super::facts;
 use crate::base::NodeId;
 use crate::contract::inspect::{FieldKind, FieldValue, Fill, RoleView, field};
 use crate::contract::run::Run;
@@ -53,7 +53,7 @@ pub(super) fn describe(message: &Message) -> Description {
 
 /// The moments at which a missing value was lost and the final reads began.
 pub(super) fn overlay(run: &dyn Run, lang: Lang) -> Option<Overlay> {
-    let journal = ProgramFacts::of(run)?.journal;
+    let journal = facts::of(run)?.journal();
     let moment = |at_us, label| Phase { from_us: at_us, to_us: Some(at_us), hue: None, labels: vec![label] };
     let lost = journal.absence().and_then(|absence| {
         let label = words::format(lang, "program.value-lost", &[("value", &absence.value.to_string())]);

@@ -32,7 +32,7 @@ struct Cluster<'a> {
 }
 
 /// The facts of a run; `None` if it is not Raft's, or has another subject.
-pub(crate) fn of(run: &dyn Run, past: Past<'_>) -> Option<Majorities> {
+pub(super) fn of(run: &dyn Run, past: Past<'_>) -> Option<Majorities> {
     let world = CheckedWorld::<Raft>::of(run).map(CheckedWorld::world).filter(|world| is_basic(world))?;
     let cluster = Cluster { servers: world.hosts().iter().filter_map(|host| host.core.as_server()).collect(), past };
     let election = cluster.decisions(Milestone::Epoch).next();

@@ -6,7 +6,7 @@ mod controls;
 pub mod core;
 mod features;
 mod log_view;
-pub(super) mod majorities;
+mod majorities;
 mod members;
 mod remarks;
 mod requirements;
@@ -38,6 +38,7 @@ use crate::systems::raft::checks::{PROPERTIES, RaftChecks};
 use crate::systems::raft::core::{
     Client, Config, MAX_CHANGING_SERVERS, MUTANTS, Message, Node, Reads, Request, Rules, Server, Timer, notes,
 };
+use crate::systems::registry::Hooks;
 use crate::systems::replicated::calls;
 use crate::systems::replicated::machine::{self, ApplyResult};
 use crate::systems::replicated::quorum::NodeSet;
@@ -45,6 +46,8 @@ use crate::systems::replicated::requests::{self, VERBS};
 use crate::systems::replicated::text::{answer_text, op_text};
 use crate::systems::{Category, Entry, live};
 use std::sync::{Arc, OnceLock};
+
+pub(super) const HOOKS: Hooks = Hooks { majorities: majorities::of, ..Hooks::NONE };
 
 /// Raft's entry in the list of systems.
 pub static ENTRY: Entry = Entry {

@@ -41,6 +41,9 @@ use crate::systems::router::core::message::Record as RoutingRecord;
 use crate::systems::{DefaultValue, Entry, Number, VALUE, live, raft, router};
 use std::sync::{Arc, OnceLock};
 
+// Its settings name the router's places.
+pub(super) use crate::systems::router::HOOKS;
+
 /// This system's registry entry.
 pub static ENTRY: Entry = Entry {
     records: Record::KINDS,

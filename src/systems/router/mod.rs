@@ -28,6 +28,7 @@ use crate::node::{Message as _, TimerName};
 use crate::sim::links::Distances;
 use crate::sim::plan::{Cluster, Generator, KEPT_BEHAVIOUR, Operation, Plan};
 use crate::sim::{Deployment, World};
+use crate::systems::registry::Hooks;
 use crate::systems::router::checks::{PROPERTIES, RouterChecks};
 use crate::systems::router::core::config::Config;
 use crate::systems::router::core::message::{Message, Order, Record, Request, Response, Timer};
@@ -38,6 +39,11 @@ use crate::systems::router::core::rules::MUTANTS;
 use crate::systems::router::show::{FIELDS, ROLES, checked, describe, describe_node, request_text, response_text};
 use crate::systems::{DefaultValue, Entry, Number, live};
 use std::sync::{Arc, OnceLock};
+
+pub(super) const HOOKS: Hooks = Hooks {
+    listed_choice: |word| Some(self::core::places::PLACES[usize::from(self::core::places::named(word)?)].name),
+    ..Hooks::NONE
+};
 
 /// This system's registry entry.
 pub static ENTRY: Entry = Entry {

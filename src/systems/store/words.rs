@@ -374,7 +374,6 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("store.setting.max_age_us", "Age limit"),
     ("store.setting.max_age_us.about", "The age at which broken rules purge tombstones or prune version vectors."),
     // The Replicas view and the glossary
-    ("view.replicas.name", "Replicas"),
     ("legend.replicas.hollow-bar", "A value and its version. R1 #2 is the second write that R1 accepted"),
     ("legend.replicas.split-bar", "Siblings: concurrent values that a replica keeps side by side"),
     ("legend.replicas.struck-bar", "A tombstone: the key was deleted"),

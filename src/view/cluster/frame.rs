@@ -13,6 +13,7 @@ use crate::drawing::frame::ViewFrame;
 use crate::drawing::geometry::Area;
 use crate::drawing::layout::Placement;
 use crate::drawing::selectable::Selectable;
+use crate::systems::program_facts;
 use crate::systems::programs::{ProgramFacts, ShownField};
 use crate::systems::replicated::majorities::Majorities;
 use std::ops::Deref;
@@ -36,7 +37,7 @@ pub(super) struct Frame<'a> {
     pub(super) members: Option<Members>,
     /// The logs and majorities, if they are the picture's subject.
     pub(super) majorities: Option<Majorities>,
-    pub(super) program: Option<ProgramFacts<'a>>,
+    pub(super) program: Option<&'a dyn ProgramFacts>,
     /// The fields that a program shows, by server.
     pub(super) shown: Vec<Vec<ShownField>>,
     selected: Option<Selectable>,
@@ -68,7 +69,7 @@ impl<'a> Frame<'a> {
                 *chosen = true;
             }
         }
-        let program = run.and_then(ProgramFacts::of);
+        let program = run.and_then(program_facts);
         Frame {
             input,
             placements,

@@ -43,6 +43,7 @@ use crate::drawing::sides::sides_of_links;
 use crate::node::MessageKind;
 use crate::sim::plan::{Cluster, Cut};
 use crate::systems::past::Past;
+use crate::systems::program_facts;
 use crate::systems::programs::ProgramFacts;
 use crate::systems::replicated::log_grid;
 use crate::words::{self, Names};
@@ -134,7 +135,7 @@ pub(crate) fn run_scene(input: &ClusterInput<'_>, run: Option<&dyn Run>, past: P
         }
     }
     // A program's mistake shows in the comparison of its servers, so none is dimmed.
-    let facts = run.and_then(ProgramFacts::of);
+    let facts = run.and_then(program_facts);
     evidence.take_if(|_| facts.is_some());
     let (banner, is_playing) = (run.and_then(|run| Banner::of(input, run)), context.is_playing);
     let head = chips_height(input) + banner.as_ref().map_or(0.0, Banner::height);
@@ -235,13 +236,13 @@ fn arrange<'a>(
     let (names, places): (Vec<_>, Vec<_>) = run.filter(|_| sides.is_empty()).map(Run::places).into_iter().flatten().unzip();
     let (subject, groups) = match run.and_then(Run::label) {
         _ if !places.is_empty() => (Subject::Places, &places[..]),
-        _ if run.and_then(ProgramFacts::of).is_some() => (Subject::Programs, sides),
+        _ if run.and_then(program_facts).is_some() => (Subject::Programs, sides),
         _ if context.rival_costs.is_some() => (Subject::Links, sides),
         // A run has a label so that its results can be compared with those of another. Replicated logs are compared by their servers.
         Some(_) if !run.is_some_and(has_log) => (if context.compares_waits { Subject::Waits } else { Subject::Outcomes }, sides),
         _ => (Subject::Servers, sides),
     };
-    let unused = run.and_then(ProgramFacts::of).map(ProgramFacts::unused).unwrap_or_default();
+    let unused = run.and_then(program_facts).map(ProgramFacts::unused).unwrap_or_default();
     let arrangement = Arrangement::about(subject, input.cluster(), input.options, head, groups, &unused);
     let mut frame = Frame::new(input, run, elections, arrangement);
     (frame.subject, frame.places) = (subject, names);

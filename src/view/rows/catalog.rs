@@ -5,7 +5,7 @@ use super::prose;
 use super::system::system_name;
 use crate::base::sorted;
 use crate::scenario::{Card, Lesson, Prediction, library, schema};
-use crate::systems::{Category, SYSTEMS, entry};
+use crate::systems::{Category, entries, entry};
 use crate::words::{self, Lang};
 use serde::Serialize;
 
@@ -89,7 +89,7 @@ pub struct CategoryRow {
 /// The categories of all systems, in catalog order.
 pub fn shelves(lang: Lang) -> Vec<CategoryRow> {
     let mut rows: Vec<CategoryRow> = Vec::new();
-    for Category { id, .. } in SYSTEMS.iter().map(|entry| entry.shelf) {
+    for Category { id, .. } in entries().map(|entry| entry.shelf) {
         if rows.iter().any(|row| row.id == id) {
             continue;
         }

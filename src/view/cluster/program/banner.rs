@@ -8,6 +8,7 @@ use crate::drawing::geometry::{Area, Point};
 use crate::drawing::label::Label;
 use crate::drawing::scene::{Anchor, Role, Text};
 use crate::drawing::text::abridged;
+use crate::systems::program_facts;
 use crate::systems::programs::{Halt, ProgramFacts};
 use crate::words::{self, render};
 
@@ -26,8 +27,8 @@ pub(in crate::view::cluster) struct Banner {
 impl Banner {
     /// `None` while no property is violated.
     pub(in crate::view::cluster) fn of(input: &ClusterInput<'_>, run: &dyn Run) -> Option<Banner> {
-        let facts = ProgramFacts::of(run).filter(|_| run.fallen() > 0)?;
-        let halt = facts.journal.halts.first();
+        let facts = program_facts(run).filter(|_| run.fallen() > 0)?;
+        let halt = facts.journal().halts.first();
         let (headline, details) = halt.map(|halt| halted(input, facts, halt)).or_else(|| violated(input, run))?;
         let (width, is_high) = (input.options.width - INDENT - 4.0 * MARGIN, input.options.height >= DETAILED_FROM);
         let mut label = Label::new(&headline, if is_high { 18.0 } else { 14.0 }, Role::Violated).bold().flowed(width);
@@ -53,10 +54,10 @@ impl Banner {
 }
 
 /// The headline and the reason for all servers that halted as the first one did.
-fn halted(input: &ClusterInput<'_>, facts: ProgramFacts<'_>, first: &Halt) -> (String, String) {
+fn halted(input: &ClusterInput<'_>, facts: &dyn ProgramFacts, first: &Halt) -> (String, String) {
     let (lang, failure) = (input.options.lang, &first.failure);
     let alike =
-        || facts.journal.halts.iter().filter(|halt| (halt.failure.kind(), halt.failure.line) == (failure.kind(), failure.line));
+        || facts.journal().halts.iter().filter(|halt| (halt.failure.kind(), halt.failure.line) == (failure.kind(), failure.line));
     let nodes = Vec::from_iter(input.nodes.iter().map(|node| node.id).filter(|node| alike().any(|halt| halt.node == *node)));
     let [n, line] = [nodes.len() as u32, failure.line.unwrap_or(0)].map(|number| number.to_string());
     let key = if failure.line.is_some() { "program.halts.at" } else { "program.halts" };

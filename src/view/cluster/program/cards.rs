@@ -61,7 +61,7 @@ struct Form {
 type Places<'a> = Vec<(&'a Card<'a>, Area)>;
 
 /// Draws the cards. Those with a fault choose their places first.
-pub(in crate::view::cluster) fn draw(labels: &mut Labels, frame: &Frame<'_>, facts: ProgramFacts<'_>) {
+pub(in crate::view::cluster) fn draw(labels: &mut Labels, frame: &Frame<'_>, facts: &dyn ProgramFacts) {
     let cards = frame.nodes.iter().zip(&frame.shown).map(|(node, fields)| {
         let name = inscription::long_name(frame, node, frame.placements[node.id.index()]).unwrap_or_default();
         Card { node, title: Label::new(name, SIZE, Role::Ink).bold(), fields, fault: fault(frame, facts, node) }
@@ -80,7 +80,7 @@ pub(in crate::view::cluster) fn draw(labels: &mut Labels, frame: &Frame<'_>, fac
 }
 
 /// A node's fields and fault, for screen readers.
-pub(in crate::view::cluster) fn phrases(frame: &Frame<'_>, facts: ProgramFacts<'_>, node: &NodeView) -> Vec<String> {
+pub(in crate::view::cluster) fn phrases(frame: &Frame<'_>, facts: &dyn ProgramFacts, node: &NodeView) -> Vec<String> {
     let fields = frame.shown.get(node.id.index()).into_iter().flatten();
     let fields = fields.filter_map(|field| Some(format!("{} = {}", field.name, field.wordings().next()?)));
     fields
@@ -89,7 +89,7 @@ pub(in crate::view::cluster) fn phrases(frame: &Frame<'_>, facts: ProgramFacts<'
         .collect()
 }
 
-fn fault(frame: &Frame<'_>, facts: ProgramFacts<'_>, node: &NodeView) -> Vec<String> {
+fn fault(frame: &Frame<'_>, facts: &dyn ProgramFacts, node: &NodeView) -> Vec<String> {
     if let Some(halt) = facts.halt(node.id) {
         let line = halt.failure.line.map(|line| frame.numbered("program.line", line.into()));
         let reason = frame.word(&format!("{}.short", halt.failure.reason.key));

@@ -22,12 +22,12 @@ pub(in crate::view::cluster) fn draw(
     sheet: &mut Sheet,
     labels: &mut Labels,
     frame: &Frame<'_>,
-    facts: ProgramFacts<'_>,
+    facts: &dyn ProgramFacts,
     is_playing: bool,
 ) -> bool {
     let losses = chosen(frame, facts, is_playing);
     let drawn = losses.into_iter().filter_map(|lost| {
-        let sent = facts.journal.sent(lost.id)?;
+        let sent = facts.journal().sent(lost.id)?;
         Some((lost, sent, draw_way(sheet, labels, frame, lost, sent)))
     });
     let drawn = Vec::from_iter(drawn);
@@ -40,7 +40,8 @@ pub(in crate::view::cluster) fn draw(
     true
 }
 
-fn chosen(frame: &Frame<'_>, ProgramFacts { journal, .. }: ProgramFacts<'_>, is_playing: bool) -> Vec<Lost> {
+fn chosen(frame: &Frame<'_>, facts: &dyn ProgramFacts, is_playing: bool) -> Vec<Lost> {
+    let journal = facts.journal();
     let mut losses = journal.absence().map(|absence| absence.losses.clone()).unwrap_or_default();
     if !is_playing && !frame.has_banner() {
         let sending = |lost: &Lost| (lost.id.place().node(), journal.sent(lost.id).map(|sent| sent.at_us));

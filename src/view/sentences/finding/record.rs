@@ -8,7 +8,8 @@ use crate::search::Finding;
 use crate::sim::plan::{Action, MessageAct};
 use crate::sim::trace::{Event, EventKind, Loss, Sink};
 use crate::systems;
-use crate::systems::programs::{ProgramFacts, Sent};
+use crate::systems::program_facts;
+use crate::systems::programs::Sent;
 use crate::timeline::player::{Player, Stepped};
 use crate::words::{self, Lang, Names};
 
@@ -55,7 +56,7 @@ impl Entry {
             _ => {}
         }
         let item = self.loss.as_ref().map_or(event.item, |loss| loss.id);
-        self.message = ProgramFacts::of(run).and_then(|facts| facts.journal.sent(item).cloned());
+        self.message = program_facts(run).and_then(|facts| facts.journal().sent(item).cloned());
     }
 }
 

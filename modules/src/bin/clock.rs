@@ -1,0 +1,3 @@
+#![no_main]
+
+netsplit_modules::module!(systems: [clock]);

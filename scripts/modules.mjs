@@ -1,0 +1,81 @@
+// Links the small wasm modules of modules/, and writes the data that they need beside them. www/app/wasm.ts loads both.
+
+import { execFile } from "node:child_process";
+import { existsSync, readdirSync, readFileSync } from "node:fs";
+import { availableParallelism } from "node:os";
+import { basename, join } from "node:path";
+import { promisify } from "node:util";
+import { transform } from "esbuild";
+import { textsIn } from "./texts.mjs";
+
+const run = promisify(execFile);
+const WASM = "wasm32-unknown-unknown";
+
+/**
+ * @param {string} root the repository
+ * @param {string} profile the Cargo profile with which the library is compiled already
+ * @param {import("./site-lab.mjs").SiteLab} full the full module
+ * @param {Map<string, Buffer>} site the built files, by path
+ * @returns {Promise<Map<string, Buffer>>} the new and changed files, by path
+ */
+export async function smallModules(root, profile, { lab, languages }, site) {
+  const sources = join(root, "modules/src/bin");
+  const all = readdirSync(sources).map((file) => basename(file, ".rs"));
+  // The quick tests make do with the opening's module.
+  const names = all.filter((name) => profile === "page" || String(site.get("index.html")).includes(`data-home="${name}/`));
+  const files = new Map(await link(root, profile, names));
+
+  const json = (/** @type {unknown} */ value) => Buffer.from(JSON.stringify(value));
+  for (const name of names) {
+    const words = readFileSync(join(sources, `${name}.rs`), "utf8").match(/\w+/g) ?? [];
+    const systems = words.filter((word) => existsSync(join(root, "src/systems", word)));
+    for (const lang of languages.slice(1)) files.set(`modules/${name}.${lang}.json`, json(textsIn(root, lang, systems)));
+  }
+  for (const lang of languages)
+    files.set(`data/course/${lang}.json`, json({ cards: lab.scenarios(lang), course: lab.course(lang) }));
+
+  const sizes = JSON.stringify(Object.fromEntries(names.map((name) => [name, files.get(`modules/${name}_bg.wasm`).length])));
+  for (const page of ["index.html", "embed.html"]) {
+    const html = String(site.get(page)).replace(/(<meta name="modules" content=)(""|'.*?')/, `$1'${sizes}'`);
+    files.set(page, Buffer.from(html));
+  }
+  return files;
+}
+
+/**
+ * Cargo links one module at a time, while the previous ones are finished.
+ * @param {string} root
+ * @param {string} profile
+ * @param {string[]} names
+ * @returns {Promise<[string, Buffer][]>} the glue and the wasm of each, by path
+ */
+async function link(root, profile, names) {
+  const folder = join(process.env.CARGO_TARGET_DIR ?? join(root, "target"), WASM, profile);
+  const flags = ["-C", `linker=${join(root, "modules/link")}`, "-C", "strip=debuginfo"];
+  const finished = [];
+  for (const name of names) {
+    const target = ["--package", "netsplit-modules", "--bin", name, "--target", WASM, "--profile", profile];
+    await run("cargo", ["rustc", "--quiet", "--locked", ...target, "--", ...flags], { cwd: root });
+    finished.push(finish(root, folder, name));
+    await finished.at(-availableParallelism());
+  }
+  return (await Promise.all(finished)).flat();
+}
+
+/**
+ * @param {string} root
+ * @param {string} folder Cargo's output
+ * @param {string} name
+ */
+async function finish(root, folder, name) {
+  const [glue, wasm] = [`modules/${name}.js`, `modules/${name}_bg.wasm`];
+  await run("wasm-bindgen", ["--target", "web", "--no-typescript", "--out-dir", "modules", `${name}.wasm`], { cwd: folder });
+  // Functions with similar names have similar code, so this order compresses 6 % better. No optimization gains more.
+  const order = ["--reorder-functions-by-name", "--strip-debug", wasm, "--output", wasm];
+  await run(join(root, "node_modules/.bin/wasm-opt"), order, { cwd: folder });
+  const { code } = await transform(readFileSync(join(folder, glue)), { minify: true, logLevel: "error" });
+  return [
+    [glue, Buffer.from(code)],
+    [wasm, readFileSync(join(folder, wasm))],
+  ];
+}

@@ -1,0 +1,20 @@
+// Merges the files of a language into what www/ui/language.ts loads.
+
+import { existsSync, readdirSync, readFileSync } from "node:fs";
+import { join } from "node:path";
+
+/**
+ * The page's texts in a language, with those of some systems.
+ * @param {string} root the repository
+ * @param {string} lang the language's code
+ * @param {string[]} systems the systems' folders; all by default
+ */
+export function textsIn(root, lang, systems = readdirSync(join(root, "src/systems"))) {
+  const texts = JSON.parse(readFileSync(join(root, "www/data/words", `${lang}.json`), "utf8"));
+  for (const file of systems.map((system) => join(root, "src/systems", system, `words.${lang}.json`)).filter(existsSync)) {
+    const { lab, rules } = JSON.parse(readFileSync(file, "utf8"));
+    Object.assign(texts.lab, lab);
+    Object.assign(texts.rules, rules);
+  }
+  return texts;
+}

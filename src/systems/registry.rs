@@ -1,0 +1,118 @@
+//! The only way from the layers above to a system's code and data. A small module of the page links only some systems.
+
+use super::Entry;
+use super::past::Past;
+use super::programs::ProgramFacts;
+use super::replicated::majorities::Majorities;
+use crate::base::Level;
+use crate::contract::run::Run;
+use crate::sim::plan::Plan;
+use crate::sim::trace::Event;
+use crate::words::Lang;
+
+/// A system with all that belongs to it.
+#[derive(Debug)]
+pub struct Package {
+    pub(crate) entry: &'static Entry,
+    /// Its scenarios, as `build.rs` encoded them.
+    pub(crate) scenarios: &'static [u8],
+    /// Its free play, in the same form.
+    pub(crate) free_play: &'static [u8],
+    pub(super) hooks: Hooks,
+}
+
+/// A system's additions to the shared views and rows. Each function answers only for the system's own runs, plans and keys.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Hooks {
+    pub(super) majorities: fn(&dyn Run, Past<'_>) -> Option<Majorities>,
+    pub(super) program_facts: fn(&dyn Run) -> Option<&dyn ProgramFacts>,
+    pub(super) explanations: fn(&dyn Run, &Event, Lang) -> Vec<Explanation>,
+    pub(super) is_always_told: fn(&str) -> bool,
+    pub(super) design_notices: fn(&Plan, Lang) -> Vec<(String, String)>,
+    pub(super) listed_choice: fn(&str) -> Option<&'static str>,
+}
+
+/// The key, level and sentence of a further note on an event.
+type Explanation = (&'static str, Level, String);
+
+impl Hooks {
+    pub(super) const NONE: Hooks = Hooks {
+        majorities: |_, _| None,
+        program_facts: |_| None,
+        explanations: |_, _, _| Vec::new(),
+        is_always_told: |_| false,
+        design_notices: |_, _| Vec::new(),
+        listed_choice: |_| None,
+    };
+}
+
+/// Declares the lists of systems from their folders' names. A name may be followed by that of the folder's [`Hooks`].
+macro_rules! register {
+    ($($system:ident $(with $hooks:ident)?,)+) => {
+        /// All systems, in catalog order.
+        pub static SYSTEMS: &[&Entry] = &[$(&$system::ENTRY),+];
+
+        /// The ids of all systems, linked or not.
+        const IDS: &[&str] = &[$(stringify!($system)),+];
+
+        /// The packages that the small modules choose from.
+        #[doc(hidden)]
+        #[allow(non_upper_case_globals)]
+        pub mod packages {
+            pub use super::registry::Package;
+            $(pub static $system: Package = Package {
+                entry: &super::$system::ENTRY,
+                scenarios: include_bytes!(concat!(env!("OUT_DIR"), "/", stringify!($system), ".scenarios")),
+                free_play: include_bytes!(concat!(env!("OUT_DIR"), "/", stringify!($system), ".free-play")),
+                hooks: [$(super::$system::$hooks,)? super::registry::Hooks::NONE][0],
+            };)+
+        }
+
+        crate::base::linked::replaceable! {
+            /// The systems of this program or module.
+            pub(crate) fn linked() -> &'static [&'static packages::Package] { NETSPLIT_SYSTEMS = &[$(&packages::$system),+] }
+        }
+    };
+}
+
+pub(super) use register;
+
+/// The entries of the linked systems.
+pub(crate) fn entries() -> impl Iterator<Item = &'static Entry> {
+    super::linked().iter().map(|package| package.entry)
+}
+
+fn hooks() -> impl Iterator<Item = &'static Hooks> {
+    super::linked().iter().map(|package| &package.hooks)
+}
+
+/// The logs and majorities for the cluster view, if the run's system reports them.
+pub(crate) fn majorities(run: &dyn Run, past: Past<'_>) -> Option<Majorities> {
+    hooks().find_map(|hooks| (hooks.majorities)(run, past))
+}
+
+/// The output and state of a run's program; `None` if it has none.
+pub(crate) fn program_facts(run: &dyn Run) -> Option<&dyn ProgramFacts> {
+    hooks().find_map(|hooks| (hooks.program_facts)(run))
+}
+
+/// The notes on a step whose words depend on the run. `run` has executed the step.
+pub(crate) fn explanations(run: &dyn Run, step: &Event, lang: Lang) -> Vec<Explanation> {
+    hooks().flat_map(|hooks| (hooks.explanations)(run, step, lang)).collect()
+}
+
+/// Whether a note with this key gets a line even if another note gives its step the main sentence.
+pub(crate) fn is_always_told(key: &str) -> bool {
+    hooks().any(|hooks| (hooks.is_always_told)(key))
+}
+
+/// The notices about a plan's design, each with its path in a scenario file.
+pub(crate) fn design_notices(plan: &Plan, lang: Lang) -> Vec<(String, String)> {
+    hooks().flat_map(|hooks| (hooks.design_notices)(plan, lang)).collect()
+}
+
+/// A setting's value as its list of choices spells it: `Virginia` for `us-east-1`. Any other word stays as it is.
+#[doc(hidden)]
+pub fn listed_choice(word: &str) -> &str {
+    hooks().find_map(|hooks| (hooks.listed_choice)(word)).unwrap_or(word)
+}

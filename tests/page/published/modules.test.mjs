@@ -1,0 +1,57 @@
+// The small wasm modules under Node: each plays and tells its scenarios as the full module does.
+import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { test } from "node:test";
+import { gzipSync } from "node:zlib";
+import { DIST } from "../support/harness.mjs";
+
+const read = (path) => readFileSync(join(DIST, path));
+
+async function start(name, texts) {
+  const glue = await import(`data:text/javascript;base64,${read(`${name}.js`).toString("base64")}`);
+  glue.initSync({ module: read(`${name}_bg.wasm`) });
+  glue.addLanguage("de", JSON.parse(read(texts)).lab);
+  return glue;
+}
+
+const full = await start("netsplit", "data/words/de.json");
+const systems = [...new Set(full.scenarios().map(({ system }) => system))];
+
+/** All that the page reads about a run at its end. */
+async function told(glue, source, lang) {
+  const opened = glue.Lab.open(source, { lang });
+  assert.ok(opened.ok, opened.error?.message);
+  const lab = opened.value;
+  await lab.seekTime(lab.scenario()?.end_us ?? 3_000_000);
+  const calls = "scenario system help rules asks boards commands notices verdicts summaries story nodes faults explorable plan";
+  const rows = Object.fromEntries(calls.split(" ").map((call) => [call, lab[call]()]));
+  const pictures = rows.system.view_texts.map(({ id }) => lab.svg(id, { width: 900, height: 500 }));
+  const { event } = lab.cursor();
+  const events = [...lab.events(0, Math.min(event, 150)), ...lab.recentEvents("story", 100)];
+  lab.free();
+  return { ...rows, pictures, events };
+}
+
+for (const system of systems)
+  test(`the module of ${system} has the texts and pictures of its lessons and its free play, in both languages`, async () => {
+    const small = await start(`modules/${system}`, `modules/${system}.de.json`);
+    assert.equal(small.Lab.prototype.explore, undefined, "it has no tools");
+    const cards = full.scenarios().filter((card) => card.system === system && (process.env.ALL || card.kind !== "variant"));
+    const sources = cards.map(({ id }) => {
+      const performed = full.Lab.open({ scenario: id, steps: true });
+      return { scenario: id, ...(performed.ok && { plan: performed.value.plan() }) };
+    });
+    for (const source of [{ system, free_play: true }, ...sources])
+      for (const lang of ["en", "de"])
+        assert.deepEqual(
+          await told(small, source, lang),
+          await told(full, source, lang),
+          `${source.scenario ?? system} in ${lang}`,
+        );
+  });
+
+test("the full module stays within 3.6 MB with gzip", () => {
+  const { length } = gzipSync(read("netsplit_bg.wasm"));
+  assert.ok(length <= 3_600_000, `${length} bytes`);
+});

@@ -1,0 +1,44 @@
+/**
+ * Chooses the wasm module that the page starts with. A published site has a small one for each system besides the full one.
+ * A module is named after its system, and null stands for the full one.
+ */
+
+export type Module = string | null;
+
+/** From `scripts/modules.mjs`: the size of each small module, in bytes. */
+export const SMALL_BYTES: Record<string, number> = JSON.parse(
+  document.querySelector("meta[name=modules]")?.getAttribute("content") || "{}",
+);
+
+/** The paths of a module's glue and wasm in the site. */
+export function filesOf(module: Module) {
+  const name = module === null ? "netsplit" : `modules/${module}`;
+  return { glue: `${name}.js`, wasm: `${name}_bg.wasm` };
+}
+
+/** The path of the glue of a module's instance, counted from 0. */
+export const gluePath = (module: Module, again: number) => filesOf(module).glue + (again === 0 ? "" : `?again=${again}`);
+
+/** The small module that opens an address. Only those of scenarios and systems have one. The catalog lies over the opening. */
+export function moduleOf(hash: string): Module {
+  const isHome = /^#?(scenarios)?(\?|$)/.test(hash);
+  const [system = ""] = (isHome ? (document.documentElement.dataset.home ?? "") : hash.slice(1)).split(/[/?]/, 1);
+  return Object.hasOwn(SMALL_BYTES, system) ? system : null;
+}
+
+let first: Promise<Module> | null = null;
+
+/** The module of the page's first address, or the full one if the service worker has stored it. */
+export function firstModule() {
+  const module = moduleOf(location.hash);
+  return (first ??= module === null ? Promise.resolve(null) : isFullStored().then((isStored) => (isStored ? null : module)));
+}
+
+async function isFullStored() {
+  try {
+    return Boolean(navigator.serviceWorker.controller && (await caches.match(filesOf(null).wasm)));
+  } catch {
+    // The browser or a sandbox offers no workers.
+    return false;
+  }
+}

@@ -1,0 +1,17 @@
+/** The bundle that `on-demand.ts` loads. Nothing else may import these modules, or the page would wait for them. */
+
+import "../details/inspect.ts";
+import "../details/events.ts";
+import "../details/messages.ts";
+import "../details/properties.ts";
+import "../details/faults.ts";
+import "../details/rules.ts";
+import "../traces/trace.ts";
+import "../settings/settings.ts";
+
+export { Content as CatalogueContent } from "../catalogue/content.ts";
+export { openDropped } from "../share/open-file.ts";
+export { openShare } from "../share/share.ts";
+export { openPatternEditor } from "../stage/pattern-editor.ts";
+export { openDisplay } from "../ui/display.ts";
+export { openHelp } from "../ui/help.ts";
