@@ -5,6 +5,7 @@ use super::arguments::Arguments;
 use super::lab::{Lab, lesson_for};
 use super::rows::SwitchedRun;
 use super::tools::tools;
+use crate::scenario::verify::with_own_steps;
 use crate::scenario::{Compiled, free_play};
 use crate::sim::plan::{Action, Intervention, Plan};
 use crate::sim::traitor::TraitorAct;
@@ -102,7 +103,7 @@ impl Lab {
     pub fn fix_plan(&self) -> JsValue {
         self.get(JsValue::NULL, |opened| {
             let fix = opened.lesson.as_ref()?.fix.as_ref()?;
-            let mut plan = with_steps(&fix.scenario).ok()?;
+            let mut plan = with_own_steps(&fix.scenario).ok()?;
             let is_turn = |done: &Intervention| matches!(done.action, Action::Traitor { act: TraitorAct::Tell(_), .. });
             plan.interventions.truncate(plan.interventions.iter().position(is_turn).unwrap_or(usize::MAX));
             Some(opened.saved(plan))

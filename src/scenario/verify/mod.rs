@@ -74,6 +74,11 @@ pub fn with_steps(scenario: &Compiled) -> Result<Plan, OpenError> {
     if let Some(solution) = scenario.solution().or(scenario.found()?) {
         return with_steps(&solution);
     }
+    with_own_steps(scenario)
+}
+
+/// Like [`with_steps`], for a scenario that has no solution and no search to replace its steps, such as a fix.
+pub(crate) fn with_own_steps(scenario: &Compiled) -> Result<Plan, OpenError> {
     let mut reader = Reader::new(scenario, &scenario.plan, &scenario.lesson.expect)?;
     reader.read();
     Ok(Plan { interventions: reader.interventions, ..scenario.plan.clone() })
