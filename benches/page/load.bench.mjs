@@ -26,7 +26,12 @@ try {
     figure(`first picture on ${where}`, Math.round(median(visits.map(({ picture }) => picture))), "ms");
     figure(`stage reacts on ${where}`, Math.round(median(visits.map(({ reacts }) => reacts))), "ms");
     figure(`stage reacts on ${where}, second visit`, Math.round(median(visits.map(({ again }) => again))), "ms");
-    if (prepare) continue;
+    if (prepare) {
+      const whole = [];
+      for (let n = 0; n < VISITS; n++) whole.push(await visitWithFullModule(size, prepare));
+      figure(`stage reacts on ${where}, full module`, Math.round(median(whole)), "ms");
+      continue;
+    }
     figure("transferred until the stage reacts, gzip", median(visits.map(({ bytes }) => bytes)), "B");
     figure("requests until the stage reacts", median(visits.map(({ requests }) => requests)), "");
   }
@@ -36,7 +41,6 @@ try {
 }
 const dist = pathToFileURL(`${DIST}/`);
 const wasm = readFileSync(new URL("netsplit_bg.wasm", dist));
-figure("wasm", wasm.length, "B");
 figure("wasm, gzip", gzipSync(wasm).length, "B");
 figure("wasm, brotli", brotliCompressSync(wasm).length, "B");
 const modules = readdirSync(new URL("lab/", dist)).filter((name) => name.endsWith(".js"));
@@ -64,7 +68,15 @@ async function visitTwice(size, prepare) {
   return { ...first, again: second.reacts };
 }
 
-async function visit(page, prepare) {
+/** No small module is chosen for an address with an escape in it. */
+async function visitWithFullModule(size, prepare) {
+  const context = await browser.newContext({ viewport: size });
+  const { reacts } = await visit(await context.newPage(), prepare, "#raft%2Fleader-crash");
+  await context.close();
+  return reacts;
+}
+
+async function visit(page, prepare, address = "") {
   const transferred = await transfers(page);
   await prepare?.(page);
   await page.addInitScript(() => {
@@ -74,7 +86,7 @@ async function visit(page, prepare) {
       attributeFilter: ["data-lab"],
     });
   });
-  await page.goto(site.url);
+  await page.goto(site.url + address);
   await page.waitForFunction(() => performance.getEntriesByName("ready").length > 0, null, { timeout: 120_000 });
   const ended = transferred();
   const [picture = NaN, reacts = NaN] = await page.evaluate(() =>

@@ -82,6 +82,7 @@ function keep(name, unit, value) {
 /** @param page takes the time of what makes and paints the diagram; tasks under 50 ms do not count as long */
 function watch(page) {
   return page.evaluate(async () => {
+    await document.querySelector("netsplit-lab").app.wasm.useFull();
     const { TraceFile, TraceDiagram } = await import(new URL("netsplit.js", document.baseURI).href);
     const times = {
       begun: NaN,

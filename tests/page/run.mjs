@@ -11,6 +11,7 @@ import { dirname, join } from "node:path";
 /** The files of the page's main paths. */
 const QUICK = [
   "access/keyboard",
+  "app/modules",
   "app/opening",
   "app/settled",
   "app/words",

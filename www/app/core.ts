@@ -59,14 +59,15 @@ export class Core {
     onTrap: OnTrap,
   ) {
     this.#glue = glue;
-    this.#path = gluePath(module, again);
+    this.path = gluePath(module, again);
     this.#onTrap = onTrap;
     glue.onPanic((report) => this.#panicked(report));
     addEventListener("error", this.#escaped);
   }
 
   #glue;
-  #path;
+  /** The path of its glue in the site. */
+  readonly path;
   #onTrap;
   /** Set after a trap. The instance must not be called again. */
   #stopped = false;
@@ -234,7 +235,7 @@ export class Core {
     const { error } = event;
     if (!(error instanceof WebAssembly.RuntimeError)) return;
     const glue = /(?:netsplit|modules\/\w+)\.js(?:\?again=\d+)?/.exec(error.stack ?? "");
-    if (!this.#falling && glue && glue[0] !== this.#path) return;
+    if (!this.#falling && glue && glue[0] !== this.path) return;
     this.#falling = false;
     event.preventDefault();
     this.#stop(error);

@@ -33,7 +33,7 @@ import "../time/bar.ts";
 import "../details/panel.ts";
 import "../ui/failure.ts";
 
-/** The time that the first lesson has to itself before the full module loads. */
+/** The time that the first lesson has to itself before the rest loads. */
 const HEAD_START_MS = 1000;
 
 silenceStopped();
@@ -52,11 +52,10 @@ if (root instanceof LabRoot) {
 
 /** Loads what the opening did without, so that nothing waits later and the tab survives a new version. */
 async function loadRest({ wasm }: App) {
-  // Whoever needs a part reports its failure.
-  await loadParts().catch(() => {});
-  if (wasm.tools || !wasm.core) return;
   await new Promise((done) => setTimeout(done, HEAD_START_MS));
-  await wasm.prefetch().catch(() => {});
+  // Whoever needs one of them reports its failure.
+  await loadParts().catch(() => {});
+  if (wasm.core) await wasm.prefetch().catch(() => {});
 }
 
 /** Looks for a new version once the lab has loaded, and whenever the user returns to the tab. */

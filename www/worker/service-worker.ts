@@ -87,8 +87,9 @@ async function welcome(clientId: string, { version, loaded }: { version: string;
   // Restores a cache that the browser or another script has deleted.
   if (version === current.version) await current.install(BUILD.listHash);
   if (await own.isComplete()) {
-    await own.addClient(clientId);
+    // The page's module is among these files.
     await own.keep(loaded.flatMap((url) => pathOf(url) ?? []));
+    await own.addClient(clientId);
   }
   await deleteUnusedVersions();
 }

@@ -52,7 +52,7 @@ for (const [how, headers] of [
     reply.finish();
     await visit.started();
     assert.equal(await page.getByRole("progressbar").count(), 0);
-    assert.equal(visit.requests.filter((url) => url.endsWith(".wasm")).length, 1, "the preload is used");
+    assert.equal(visit.requests.filter((url) => url.endsWith(reply.path)).length, 1, "the preload is used");
   });
 }
 
@@ -179,7 +179,7 @@ test("the catalog shows the download too, in German", async (t) => {
   await button(page, "Szenarien").click();
   const catalog = page.getByRole("dialog");
   const reply = (await host.next()).begin().sendTo(30);
-  await arrived(catalog, 30);
+  await catalog.locator('[role=progressbar][aria-valuenow="30"]').waitFor();
   reply.response.destroy();
   await problem(catalog, "Prüfen Sie Ihre Verbindung.").waitFor();
   await button(catalog, "Erneut versuchen").click();
@@ -188,7 +188,7 @@ test("the catalog shows the download too, in German", async (t) => {
 });
 
 for (const [file, path, pattern, ready] of [
-  ["the wasm's glue", "", /netsplit\.js/, ":root[data-lab=ready]"],
+  ["the wasm's glue", "", /modules\/raft\.js/, ":root[data-lab=ready]"],
   ["the page's modules", "", /lab\/main-/, ":root[data-lab=ready]"],
   ["the poster's modules", "embed.html", /lab\/embed-/, ".poster-play"],
 ]) {
@@ -235,7 +235,7 @@ test("an embed whose modules stall offers to load the frame again", async (t) =>
 test("the page starts in English if its language stalls", async (t) => {
   let hold;
   const asked = new Promise((resolve) => (hold = resolve));
-  const prepare = (page) => page.route("**/de.json", hold);
+  const prepare = (page) => page.route(/de\.json$/, hold);
   const visit = await lab.visit(t, { calm: true, started: false, clock: true, path: "?lang=de", prepare });
   visit.expectComplaint(NETWORK_ERRORS);
   await asked;

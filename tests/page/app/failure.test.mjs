@@ -8,22 +8,22 @@ const lab = laboratory();
 /** @param page makes the next step end as a trap in wasm does */
 const trapOnStep = (page) =>
   page.evaluate(async () => {
-    const { Lab } = await import(new URL("netsplit.js", location.href).href);
+    const { Lab } = await import(new URL(document.querySelector("netsplit-lab").app.wasm.core.path, location.href).href);
     Lab.prototype.step = () => {
       throw new WebAssembly.RuntimeError("unreachable executed");
     };
   });
 
-/** @param [instance] panics in the wasm, not within a call of the page's */
-const panic = (page, instance = "") =>
-  page.evaluate(async (instance) => {
-    const { panicForTest } = await import(new URL(`netsplit.js${instance}`, location.href).href);
+/** @param page panics in the wasm, not within a call of the page's */
+const panic = (page) =>
+  page.evaluate(async () => {
+    const { panicForTest } = await import(new URL(document.querySelector("netsplit-lab").app.wasm.core.path, location.href).href);
     try {
       panicForTest();
     } catch {
       // The trap.
     }
-  }, instance);
+  });
 
 test("a trap shows where it happened; just before it the same run goes on in a fresh instance", async (t) => {
   const { page } = await lab.visit(t, { calm: true });
@@ -69,7 +69,7 @@ test("a panic outside of any call of the page's shows the error screen, and keys
   await screen.waitFor({ state: "hidden" });
   await cursorWhere(page, (at) => at.event === event - 1);
   // The second instance may stop as well, and be followed by a third.
-  await panic(page, "?again=1");
+  await panic(page);
   await screen.waitFor();
   await page.getByRole("button", { name: "Start over" }).click();
   await screen.waitFor({ state: "hidden" });
@@ -93,7 +93,7 @@ test("a panic while it plays shows the error screen", async (t) => {
 test("a trap in a later slice of a promise: the error screen, and whoever waits hears of it", async (t) => {
   const { page } = await lab.visit(t, { calm: true });
   const ended = await page.evaluate(async () => {
-    const { panicForTest } = await import(new URL("netsplit.js", location.href).href);
+    const { panicForTest } = await import(new URL(document.querySelector("netsplit-lab").app.wasm.core.path, location.href).href);
     const { app } = document.querySelector("netsplit-lab");
     const now = performance.now;
     const seek = app.time.seekEvent(500_000).then(
@@ -102,7 +102,7 @@ test("a trap in a later slice of a promise: the error screen, and whoever waits 
     );
     // The next slice asks for the time from within the wasm.
     performance.now = () => {
-      if (!new Error().stack?.includes("netsplit.js")) return now.call(performance);
+      if (!new Error().stack?.includes(app.wasm.core.path)) return now.call(performance);
       performance.now = now;
       return panicForTest();
     };
@@ -160,13 +160,12 @@ test("starting over keeps a rule that was broken by hand", async (t) => {
 });
 
 test("if the way back after a crash cannot be loaded, trying again leads there all the same", async (t) => {
-  const visit = await lab.visit(t, { calm: true });
+  const visit = await lab.visit(t, { calm: true, prepare: (page) => page.route("**/netsplit.js*", (route) => route.abort()) });
   visit.expectComplaint(/panic|unreachable|netsplit/);
   const { page } = visit;
   await page.getByRole("button", { name: "Crash the leader" }).click();
   await page.waitForFunction(() => location.hash.startsWith("#v1."));
   await panic(page);
-  await page.route("**/netsplit.js*", (route) => route.abort());
   await page.getByRole("button", { name: "Reopen just before the error" }).click();
   const again = page.getByRole("button", { name: "Try again" });
   await again.waitFor();
@@ -182,13 +181,12 @@ test("if the way back after a crash cannot be loaded, trying again leads there a
 });
 
 test("after a failed download, another way back tries again and replaces the first", async (t) => {
-  const visit = await lab.visit(t, { calm: true });
+  const visit = await lab.visit(t, { calm: true, prepare: (page) => page.route("**/netsplit.js*", (route) => route.abort()) });
   visit.expectComplaint(/panic|unreachable|netsplit/);
   const { page } = visit;
   await page.getByRole("button", { name: "Crash the leader" }).click();
   await page.waitForFunction(() => location.hash.startsWith("#v1."));
   await panic(page);
-  await page.route("**/netsplit.js*", (route) => route.abort());
   await page.getByRole("button", { name: "Reopen just before the error" }).click();
   await page.getByRole("button", { name: "Try again" }).waitFor();
   await page.unroute("**/netsplit.js*");
@@ -238,7 +236,7 @@ test("what stood beside a run outlives a trap: its other branches, and runs that
   await page.evaluate(() => void (location.hash = "#raft/split-vote"));
   const back = page.getByRole("button", { name: /^Back to/ });
   await back.waitFor();
-  await panic(page, "?again=1");
+  await panic(page);
   await screen.getByText("1 other run is saved too.").waitFor();
   await page.getByRole("button", { name: "Start over" }).click();
   await screen.waitFor({ state: "hidden" });

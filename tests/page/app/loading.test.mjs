@@ -69,10 +69,16 @@ for (const when of ["before the lab is there", "while the run plays"]) {
 test("a tab that was open before a new version was published says so, goes on, and loads it on request", async (t) => {
   const visit = await lab.visit(t, { calm: true });
   const { page } = visit;
+  await page.evaluate(() =>
+    document
+      .querySelector("netsplit-lab")
+      .app.wasm.prefetch()
+      .then(() => {}),
+  );
   assert.deepEqual(
     visit.requests.filter((url) => url.endsWith(".wasm")),
-    [`${lab.url}netsplit_bg.wasm`],
-    "one module, loaded once",
+    [`${lab.url}modules/raft_bg.wasm`, `${lab.url}netsplit_bg.wasm`],
+    "each module is loaded once",
   );
   const comeBack = () => page.evaluate(() => void document.dispatchEvent(new Event("visibilitychange")));
   const version = () => page.locator("meta[name=version]").getAttribute("content");

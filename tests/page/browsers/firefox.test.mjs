@@ -74,6 +74,7 @@ test("in Firefox, a lesson of every system has its native fingerprint", async (t
   const pinned = new Map([...table.matchAll(/^(\S+) steps (\w+)$/gm)].map(([, id, fingerprint]) => [id, fingerprint]));
   const page = await visit(t);
   const found = await page.evaluate(async () => {
+    await document.querySelector("netsplit-lab").app.wasm.useFull();
     const { Lab, scenarios } = await import(new URL("netsplit.js", location.href).href);
     const found = {};
     for (const { id, system, kind } of scenarios()) {

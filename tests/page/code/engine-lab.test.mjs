@@ -67,7 +67,11 @@ test("Run works after a failed download of the engine, and after a trap", async 
   await page.unroute(/quickjs/);
   await typeAndRun(page);
 
-  await assert.rejects(page.evaluate(async () => (await import("./netsplit.js")).panicForTest()));
+  await assert.rejects(
+    page.evaluate(async () =>
+      (await import(new URL(document.querySelector("netsplit-lab").app.wasm.core.path, location.href).href)).panicForTest(),
+    ),
+  );
   await page.getByRole("button", { name: "Start over" }).click();
   await opened.started();
   assert.deepEqual(await inPage(page, GOSSIP, 1e6), await inPackage(GOSSIP, 1e6));

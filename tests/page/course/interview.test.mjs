@@ -48,7 +48,7 @@ test("every question links to its own experiment", async (t) => {
   await questions(page).first().waitFor();
   const links = await questions(page).evaluateAll((all) => all.map((each) => each.querySelector("a")?.hash.slice(1)));
   const scenarios = await page.evaluate(() => {
-    const groups = document.querySelector("netsplit-lab").app.wasm.core.interview();
+    const groups = document.querySelector("netsplit-lab").app.wasm.tools.interview();
     return groups.flatMap(({ questions }) => questions.map(({ scenario }) => scenario));
   });
   assert.deepEqual(links, scenarios);

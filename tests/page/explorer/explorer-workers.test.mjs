@@ -148,7 +148,11 @@ test("a trap in the page ends the workers", async (t) => {
   const { page } = await visit(t);
   await start(page, ENDLESS);
   await workersAre(page, CPUS);
-  await page.evaluate(async () => (await import(new URL("netsplit.js", location.href).href)).panicForTest()).catch(() => {});
+  await page
+    .evaluate(async () =>
+      (await import(new URL(document.querySelector("netsplit-lab").app.wasm.core.path, location.href).href)).panicForTest(),
+    )
+    .catch(() => {});
   await page.locator("netsplit-failure dl").waitFor();
   await workersAre(page, 0);
 });

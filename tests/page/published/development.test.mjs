@@ -1,4 +1,4 @@
-// The site as `make run` serves it: without picture files, the service worker and the one-file copy.
+// The site as `make run` serves it: without small modules, picture files, the service worker and the one-file copy.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { laboratory } from "../support/harness.mjs";
@@ -9,9 +9,14 @@ const lab = laboratory();
 async function prepare(page) {
   await page.route(/\/(embed\.html)?(\?.*)?$/, async (route) => {
     const response = await route.fetch();
-    await route.fulfill({ response, body: (await response.text()).replace(" data-published />", " />") });
+    await route.fulfill({
+      response,
+      body: (await response.text()).replace(" data-published />", " />").replace(/<meta name="modules".*?>/, ""),
+    });
   });
-  await page.route(/data\/pictures\/|service-worker\.js|netsplit\.html/, (route) => route.fulfill({ status: 404 }));
+  await page.route(/modules\/|data\/(course|pictures)\/|service-worker\.js|netsplit\.html/, (route) =>
+    route.fulfill({ status: 404 }),
+  );
   await page.addInitScript(() => {
     const { createObjectURL } = URL;
     window.blobs = new Map();
@@ -36,8 +41,8 @@ test("a card draws its picture when it comes into view, in the page's colors and
   await last.and(page.locator("[src]")).waitFor();
   const [shown, teaser] = await last.evaluate(async (image) => {
     await image.decode();
-    const { core } = document.querySelector("netsplit-lab").app.wasm;
-    return [await window.blobs.get(image.src).text(), core.scenarioPicture(image.closest("a").hash.slice(1), "teaser", "dark")];
+    const { tools } = document.querySelector("netsplit-lab").app.wasm;
+    return [await window.blobs.get(image.src).text(), tools.scenarioPicture(image.closest("a").hash.slice(1), "teaser", "dark")];
   });
   assert.equal(shown, teaser);
   assert.ok(Math.abs((await last.boundingBox()).height - height) < 1, "the empty picture had the same height");

@@ -3,7 +3,6 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
-import { gzipSync } from "node:zlib";
 import { DIST } from "../support/harness.mjs";
 
 const read = (path) => readFileSync(join(DIST, path));
@@ -24,7 +23,8 @@ async function told(glue, source, lang) {
   assert.ok(opened.ok, opened.error?.message);
   const lab = opened.value;
   await lab.seekTime(lab.scenario()?.end_us ?? 3_000_000);
-  const calls = "scenario system help rules asks boards commands notices verdicts summaries story nodes faults explorable plan fixPlan";
+  const calls =
+    "scenario system help rules asks boards commands notices verdicts summaries story nodes faults explorable plan fixPlan";
   const rows = Object.fromEntries(calls.split(" ").map((call) => [call, lab[call]()]));
   const pictures = rows.system.view_texts.map(({ id }) => lab.svg(id, { width: 900, height: 500 }));
   const { event } = lab.cursor();
@@ -37,7 +37,7 @@ for (const system of systems)
   test(`the module of ${system} has the texts and pictures of its lessons and its free play, in both languages`, async () => {
     const small = await start(`modules/${system}`, `modules/${system}.de.json`);
     assert.equal(small.Lab.prototype.explore, undefined, "it has no tools");
-    const cards = full.scenarios().filter((card) => card.system === system && (process.env.ALL || card.kind !== "variant"));
+    const cards = full.scenarios().filter((card) => card.system === system && card.kind !== "variant");
     const sources = cards.map(({ id }) => {
       const performed = full.Lab.open({ scenario: id, steps: true });
       return { scenario: id, ...(performed.ok && { plan: performed.value.plan() }) };
@@ -50,8 +50,3 @@ for (const system of systems)
           `${source.scenario ?? system} in ${lang}`,
         );
   });
-
-test("the full module stays within 3.6 MB with gzip", () => {
-  const { length } = gzipSync(read("netsplit_bg.wasm"));
-  assert.ok(length <= 3_600_000, `${length} bytes`);
-});

@@ -16,7 +16,7 @@ after(() => browser.close());
 
 /** The built site, with only one scenario's pictures and one page of the manual. */
 const PART =
-  /^(index\.html|embed\.html|netsplit\.js|.*\.wasm|lab\/.*\.js|styles\/.+|data\/words\/.+|data\/pictures\/raft-leader-crash\..*|docs\/publishing\.html)$/;
+  /^(index\.html|embed\.html|netsplit(\.js|_bg\.wasm)|modules\/raft.+|lab\/.*\.(js|wasm)|styles\/.+|data\/(words|course)\/.+|data\/pictures\/raft-leader-crash\..*|docs\/publishing\.html)$/;
 const built = new Map();
 for (const path of await readdir(DIST, { recursive: true }))
   if (PART.test(path)) built.set(path, await readFile(join(DIST, path)));
@@ -106,12 +106,12 @@ const update = (page) =>
     return installing.state;
   });
 
-test("after one visit, which downloads the wasm once, the lab works offline in both languages", async (t) => {
+test("after one visit, which downloads each module once, the lab works offline in both languages", async (t) => {
   const site = await host(t);
   await site.deploy(OLD);
   const page = await installed(await site.open());
   const order = site.sent.filter((path) => /_bg.wasm$|service-worker|raft-leader-crash|docs/.test(path));
-  assert.deepEqual(order, ["/lab/netsplit_bg.wasm", "/lab/service-worker.js"]);
+  assert.deepEqual(order, ["/lab/modules/raft_bg.wasm", "/lab/netsplit_bg.wasm", "/lab/service-worker.js"]);
   await page.goto(`${site.url}lab/docs/publishing.html`);
   await site.stop();
   await (await page.context().newCDPSession(page)).send("Network.clearBrowserCache");
@@ -122,6 +122,11 @@ test("after one visit, which downloads the wasm once, the lab works offline in b
   await page.getByRole("button", { name: "Szenarien" }).waitFor();
   await page.locator("button.primary").click();
   await page.locator(".steps li.done").first().waitFor();
+  assert.equal(
+    await page.evaluate(() => document.querySelector("netsplit-lab").app.wasm.core.module),
+    null,
+    "the stored full module",
+  );
 });
 
 test("only the worker downloads the engine, and then the editor and the engine work offline", async (t) => {
@@ -147,7 +152,7 @@ test("the explorer's workers start offline", async (t) => {
   assert.ok(state === "ended" && workers > 0);
 });
 
-test("one played embed makes the others of a course page work offline, with their posters", async (t) => {
+test("one played embed makes the others of its system work offline, with their posters, and fetches no other module", async (t) => {
   const site = await host(t);
   await site.deploy(OLD);
   const frame = `<iframe width="600" height="400" src="lab/embed.html#raft/leader-crash"></iframe>`;
@@ -163,6 +168,8 @@ test("one played embed makes the others of a course page work offline, with thei
   await play(first);
   await installed(second, 2);
   await cached(first, "data/pictures/raft-leader-crash.json");
+  await cached(first, "modules/raft_bg.wasm");
+  assert.ok(!site.sent.includes("/lab/netsplit_bg.wasm"));
   await site.stop();
   await (await page.context().newCDPSession(page)).send("Network.clearBrowserCache");
   await play(second);

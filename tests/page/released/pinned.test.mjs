@@ -19,26 +19,47 @@ async function solutionOf(id, folder) {
   return readFile(file, "utf8");
 }
 
-/** Runs in the page: plays the run of each row to the end of its scenario, and returns the fingerprints. */
+/**
+ * Runs in the page: plays the run of each row to the end of its scenario, and returns the fingerprints. A run is played in the module
+ * that the page opens for it, and those with steps also in the full one.
+ */
 async function fingerprintsOf(rows) {
-  const { Lab, readScenario } = await import(new URL("netsplit.js", location.href).href);
+  const start = async (name) => {
+    const glue = await import(new URL(`${name}.js?test`, location.href).href);
+    await glue.default();
+    return glue;
+  };
+  const small = JSON.parse(document.querySelector("meta[name=modules]").content);
+  const full = await start("netsplit");
   const ok = (result, id) => {
     if (!result.ok) throw new Error(`${id}: ${result.error.message}`);
     return result.value;
   };
+  const play = async (lab) => {
+    ok(await lab.seekTime(lab.scenario().end_us));
+    const fingerprint = lab.fingerprint();
+    lab.free();
+    return fingerprint;
+  };
   const found = [];
   for (const { id, seed, solution } of rows) {
-    let source = seed === "steps" ? { steps: true } : { seed };
-    if (solution) source = { plan: ok(readScenario(id, solution), id).plan };
-    const lab = ok(Lab.open({ scenario: id, ...source }), id);
-    ok(await lab.seekTime(lab.scenario().end_us), id);
-    found.push(lab.fingerprint());
-    lab.free();
+    const [system] = id.split("/");
+    const own = system in small ? await start(`modules/${system}`) : full;
+    let source = { seed };
+    const fingerprints = new Set();
+    if (seed === "steps") {
+      const performed = solution ? { plan: ok(full.readScenario(id, solution), id).plan } : { steps: true };
+      const lab = ok(full.Lab.open({ scenario: id, ...performed }), id);
+      source = { plan: lab.plan() };
+      fingerprints.add(await play(lab));
+    }
+    if (own !== full || seed !== "steps") fingerprints.add(await play(ok(own.Lab.open({ scenario: id, ...source }), id)));
+    found.push([...fingerprints].join(" or "));
   }
   return found;
 }
 
-test("every pinned run has its native fingerprint", async (t) => {
+test("every pinned run has its native fingerprint, in the module that opens it", async (t) => {
   const { page } = await lab.visit(t, { calm: true });
   const cards = await page.evaluate(() => document.querySelector("netsplit-lab").app.wasm.catalogue);
   const folder = await mkdtemp(join(tmpdir(), "netsplit-pinned-"));
@@ -77,6 +98,7 @@ for (const table of ["c7c1986/links.txt", "c7c1986/rough-links.txt", "b5056cd/li
 
 /** Runs in the page: follows each link, and returns its comparison with the shared run and the actions that had no effect. */
 async function arrivalsOf(links) {
+  await document.querySelector("netsplit-lab").app.wasm.useFull();
   const { Lab } = await import(new URL("netsplit.js", location.href).href);
   const { packedOf } = await import(new URL("lab/link.js", location.href).href);
   const found = [];

@@ -7,10 +7,10 @@ export const ENDLESS = { method: "systematic", servers: 5, terms: null, crashes:
 
 /** Starts a search with these choices of the panel. */
 export const start = (page, choices) =>
-  page.evaluate((choices) => {
+  page.evaluate(async (choices) => {
     const { explorer } = document.querySelector("netsplit-lab").app;
     explorer.choose(choices);
-    explorer.start();
+    await explorer.start();
     if (explorer.error) throw new Error(explorer.error);
   }, choices);
 

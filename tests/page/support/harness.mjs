@@ -17,6 +17,7 @@
  */
 import assert from "node:assert/strict";
 import { createHash } from "node:crypto";
+import { readdirSync } from "node:fs";
 import { readFile } from "node:fs/promises";
 import { createServer } from "node:http";
 import { createRequire } from "node:module";
@@ -133,12 +134,17 @@ export const launch = (flags = []) =>
   });
 
 /**
- * Lets a profile's first window hold the compiled wasm. Later visits share its process, in which V8 reuses the code of an
+ * Lets a profile's first window hold the compiled full module and the opening's. Later visits share its process, in which V8 reuses the code of an
  * identical module. Each visit still downloads the wasm, and gets an instance of its own.
  */
 async function keepCompiled(page, site) {
   await page.goto(`${site.url}netsplit.js`);
-  await page.evaluate(async () => void (window.kept = await WebAssembly.compileStreaming(fetch("netsplit_bg.wasm"))));
+  await page.evaluate(
+    async (paths) => {
+      window.kept = await Promise.all(paths.map((path) => WebAssembly.compileStreaming(fetch(path))));
+    },
+    ["netsplit_bg.wasm", "modules/raft_bg.wasm"],
+  );
 }
 
 let shared;
@@ -222,6 +228,9 @@ function newLaboratory() {
   };
 }
 
+/** The bundle of dialogs and tabs, relative to the page. */
+const onDemandParts = () => `./lab/${readdirSync(join(DIST, "lab")).find((name) => /^on-demand-parts-\w+\.js$/.test(name))}`;
+
 /** The page in one window, and everything that went wrong in it. */
 class Visit {
   /** Unexpected errors, one line each. */
@@ -267,6 +276,11 @@ class Visit {
     await this.page.waitForSelector(":root[data-lab=ready]", { state: "attached" }).catch((error) => {
       throw new Error(["the page did not start", ...this.complaints, error.message].join("\n"));
     });
+    // The page loads its dialogs and tabs a second later. Tests should not race with that.
+    await this.page.evaluate(
+      (path) => document.querySelector("meta[name=version]") && import(path).then(() => {}),
+      onDemandParts(),
+    );
   }
 
   /** Fails if axe finds an accessibility problem in the page as it is now. */

@@ -50,7 +50,7 @@ export async function slow(page) {
  */
 export async function hostByHand(t, site) {
   const server = createServer((request, response) => {
-    if (request.url.endsWith(".wasm")) return void server.emit("wasm", new Reply(response));
+    if (request.url.endsWith(".wasm")) return void server.emit("wasm", new Reply(request, response));
     get(new URL(request.url, site), (file) => file.pipe(response.writeHead(file.statusCode, file.headers))).on("error", () =>
       response.destroy(),
     );
@@ -74,12 +74,15 @@ function inTime(promise, what) {
 
 /** The response to one request for the wasm. */
 class Reply {
-  #wasm = readFileSync(join(DIST, "netsplit_bg.wasm"));
+  #wasm;
   #body;
   #closed;
   #sent = 0;
 
-  constructor(response) {
+  constructor({ url }, response) {
+    /** The file's path in the site. */
+    this.path = /(modules\/)?\w+\.wasm$/.exec(url)[0];
+    this.#wasm = readFileSync(join(DIST, this.path));
     this.response = response;
     this.#closed = once(response, "close");
   }
@@ -110,7 +113,8 @@ class Reply {
     return this;
   }
 
-  finish() {
-    this.#body.end(this.#wasm.subarray(this.#sent));
+  /** Sends the rest, and then `more`. */
+  finish(more = Buffer.alloc(0)) {
+    this.#body.end(Buffer.concat([this.#wasm.subarray(this.#sent), more]));
   }
 }

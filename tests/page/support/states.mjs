@@ -274,7 +274,7 @@ export const states = [
     name: "stopped",
     enter: async (page) => {
       await page.evaluate(async () => {
-        const { Lab } = await import(new URL("netsplit.js", location.href).href);
+        const { Lab } = await import(new URL(document.querySelector("netsplit-lab").app.wasm.core.path, location.href).href);
         const { step } = Lab.prototype;
         Lab.prototype.step = () => {
           Lab.prototype.step = step;

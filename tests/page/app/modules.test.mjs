@@ -1,0 +1,124 @@
+// The change from the opening's small module to the full one.
+import assert from "node:assert/strict";
+import { readFile } from "node:fs/promises";
+import { test } from "node:test";
+import { laboratory } from "../support/harness.mjs";
+import { headless } from "../support/headless.mjs";
+import { hostByHand } from "../support/network.mjs";
+import { caption, go, opens, settled } from "../support/reading.mjs";
+
+const lab = laboratory();
+
+const button = (page, name) => page.getByRole("button", { name, exact: true });
+const waiting = (page) => page.getByRole("dialog", { name: "Loading the lab" });
+
+/** Opens the first lesson. The test answers the requests for the full module. */
+async function open(t, path = "") {
+  const host = await hostByHand(t, lab.url);
+  const visit = await lab.visit(t, { calm: true, started: false, path: host.url + path, sites: [host.origin] });
+  visit.expectComplaint(/request failed|Failed to load/);
+  (await host.next()).begin().finish();
+  await visit.started();
+  return { host, visit, page: visit.page };
+}
+
+/** All that a reader could lose. */
+const stateOf = (page) =>
+  page.evaluate(() => {
+    const { lab, look } = document.querySelector("netsplit-lab").app;
+    const prediction = document.querySelector("netsplit-story input:checked")?.value;
+    return { branches: lab.branches(), cursor: lab.cursor(), steps: lab.steps(), selected: look.selection, prediction };
+  });
+
+test("a tool waits for the full module, and leaves the run, its branches, the selection and the focus as they are", async (t) => {
+  const { host, page } = await open(t);
+  await page.evaluate(async () => {
+    const { actions, time, look } = document.querySelector("netsplit-lab").app;
+    await time.seekTime(900_000);
+    actions.act({ crash: 3 });
+    await time.seekTime(500_000);
+    actions.act({ crash: 1 });
+    await time.seekTime(700_123);
+    look.select("node:2");
+  });
+  await settled(page);
+  const before = await stateOf(page);
+  const reply = (await host.next()).begin().sendTo(40);
+  assert.equal(await page.getByRole("progressbar").count(), 0, "the background download is silent");
+  await button(page, "Share").click();
+  const save = button(page, "Save as a scenario (TOML)");
+  await save.click();
+  await waiting(page).getByText("40 %").waitFor();
+  const saved = page.waitForEvent("download");
+  reply.finish();
+  const text = await readFile(await (await saved).path(), "utf8");
+  await save.and(page.locator(":focus")).waitFor();
+  assert.deepEqual(await stateOf(page), before);
+
+  const { Lab, readScenario } = await headless();
+  const { value: replay } = Lab.open({ plan: readScenario("saved", text).value.plan });
+  await replay.seekTime(before.cursor.at_us);
+  assert.deepEqual(
+    replay.nodes().flatMap(({ id, status }) => (status === "crashed" ? id : [])),
+    [1],
+  );
+});
+
+test("if the full module fails, the lesson goes on, and another system opens after trying again", async (t) => {
+  const { host, visit, page } = await open(t);
+  (await host.next()).response.writeHead(503).end();
+  await page.waitForFunction(() => document.querySelector("netsplit-lab").app.wasm.download.hasFailed);
+  assert.equal(await page.getByRole("alert").filter({ hasText: /\w/ }).count(), 0, "nobody has asked for it yet");
+
+  await go(page, "#lock/pause-unfenced");
+  (await host.next()).response.writeHead(404).end();
+  await waiting(page).getByText("error 404").waitFor();
+  await visit.assertAccessible();
+  await button(page, "Cancel").click();
+  await page.waitForFunction(() => !location.hash.includes("lock"));
+  await button(page, "Crash the leader").click();
+  await page.locator(".steps li.done", { hasText: "Crash the leader" }).waitFor();
+  assert.doesNotMatch(await caption(page), /error/);
+
+  await go(page, "#lock/pause-unfenced");
+  (await host.next()).response.writeHead(503).end();
+  await button(page, "Try again").click();
+  (await host.next()).begin().finish();
+  await opens(page, "lock/pause-unfenced");
+  await page.goBack();
+  await opens(page, "raft/leader-crash");
+  await page.locator(".steps li.done", { hasText: "Crash the leader" }).waitFor();
+});
+
+test("a full module of another version is refused", async (t) => {
+  const { host, page } = await open(t);
+  // A custom section without a name leaves the module valid.
+  (await host.next()).begin({ length: false }).finish(Buffer.from([0, 1, 0]));
+  await page.waitForFunction(() => document.querySelector("netsplit-lab").app.wasm.download.hasFailed);
+});
+
+test("without the full module, the catalog shows the course and opens the system's other lessons", async (t) => {
+  const { host, visit, page } = await open(t, "?lang=de");
+  assert.match(await page.locator(".crumb").innerText(), /1 von [3-9]/);
+  assert.ok(!visit.requests.some((url) => url.endsWith("words/de.json")), "only Raft's texts have loaded");
+  await button(page, "Szenarien").click();
+  await page.locator(".track").nth(9).waitFor();
+  await page.keyboard.press("Escape");
+  await page.waitForFunction(() => location.hash === "");
+  await go(page, "#raft/split-vote");
+  await opens(page, "raft/split-vote");
+
+  (await host.next()).begin().finish();
+  await go(page, "#lock/pause-unfenced");
+  await opens(page, "lock/pause-unfenced");
+  const title = await page.evaluate(() => {
+    const { run, wasm } = document.querySelector("netsplit-lab").app;
+    return [run.scenario.title, wasm.catalogue.find(({ id }) => id === run.scenario.id).title];
+  });
+  assert.equal(title[0], title[1], "the other systems are in German too");
+});
+
+test("an unknown scenario of another system falls back to the opening", async (t) => {
+  const { page } = await lab.visit(t, { calm: true, path: "#lock/nothing" });
+  await opens(page, "raft/leader-crash");
+});

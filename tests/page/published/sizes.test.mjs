@@ -1,0 +1,56 @@
+// The budgets of the download, with gzip.
+import assert from "node:assert/strict";
+import { readdirSync, readFileSync } from "node:fs";
+import { join } from "node:path";
+import { test } from "node:test";
+import { gzipSync } from "node:zlib";
+import { DIST, laboratory } from "../support/harness.mjs";
+
+const lab = laboratory();
+
+const sizeOf = (...paths) => paths.reduce((sum, path) => sum + gzipSync(readFileSync(join(DIST, path))).length, 0);
+
+/** The files that a visit asks for until the simulation responds, with the page itself. */
+async function filesUntilReady(t, path, start = async () => {}) {
+  const prepare = (page) =>
+    page.addInitScript(() => {
+      const observer = new MutationObserver(() => performance.mark("ready"));
+      observer.observe(document, { attributes: true, subtree: true, attributeFilter: ["data-lab"] });
+    });
+  const visit = await lab.visit(t, { path, prepare, calm: true, started: false });
+  await start(visit.page);
+  await visit.started();
+  const urls = await visit.page.evaluate(() => {
+    const [ready] = performance.getEntriesByName("ready");
+    const files = performance.getEntriesByType("resource").filter(({ startTime }) => startTime < ready.startTime);
+    return [location.href, ...files.map(({ name }) => name)];
+  });
+  return urls.map((url) => url.slice(lab.url.length).split(/[?#]/)[0] || "index.html");
+}
+
+function assertWithin(t, budget, files) {
+  const size = sizeOf(...files);
+  t.diagnostic(`${size} bytes`);
+  assert.ok(
+    files.some((path) => path.endsWith(".wasm")),
+    "the module is counted",
+  );
+  assert.ok(size <= budget, `${size} bytes: ${files.map((path) => `${path} ${sizeOf(path)}`).join(", ")}`);
+}
+
+test("the opening takes at most 1.3 MB", async (t) => assertWithin(t, 1_300_000, await filesUntilReady(t, "")));
+
+test("the largest module's system takes at most 1.7 MB in German, as a page and as an embed", async (t) => {
+  const systems = readdirSync(join(DIST, "modules")).flatMap((file) => /^(\w+)_bg\.wasm$/.exec(file)?.[1] ?? []);
+  const sizes = new Map(systems.map((each) => [each, sizeOf(`modules/${each}_bg.wasm`, `modules/${each}.de.json`)]));
+  const [largest] = systems.sort((a, b) => sizes.get(b) - sizes.get(a));
+  const { id } = JSON.parse(readFileSync(join(DIST, "data/course/en.json"))).cards.find(({ system }) => system === largest);
+  assertWithin(t, 1_700_000, await filesUntilReady(t, `?lang=de#${id}`));
+  assertWithin(
+    t,
+    1_700_000,
+    await filesUntilReady(t, `embed.html?lang=de#${id}`, (page) => page.locator(".poster-play").click()),
+  );
+});
+
+test("the full module takes at most 3.6 MB", (t) => assertWithin(t, 3_600_000, ["netsplit_bg.wasm"]));
