@@ -53,7 +53,7 @@ export class App {
   readonly wasm: Wasm = new Wasm(
     (error, report) => this.recovery.fail(error, report),
     // Until a run is open, the caption shows the download.
-    (job) => (this.lab ? waitInDialog(job) : job),
+    (job) => (this.lab ? waitInDialog(job, this.wasm.download) : job),
   );
   readonly run = new OpenRun(this.frames);
   readonly caption = new Captions(this.frames, this.run);

@@ -38,6 +38,18 @@ export class Download extends EventTarget {
     return problem !== null && problem !== "stalled";
   }
 
+  /** Resolves at the next failure. */
+  failure(): Promise<null> {
+    return new Promise((failed) => {
+      const look = () => {
+        if (!this.hasFailed) return;
+        this.removeEventListener("change", look);
+        failed(null);
+      };
+      this.addEventListener("change", look);
+    });
+  }
+
   /** Replaces a failed or stalled attempt with a new one. */
   retry() {
     if (this.progress?.problem) this.#retry();

@@ -109,7 +109,7 @@ function shortcut(app: App, event: KeyboardEvent, target: HTMLElement) {
       toEvidence(app);
       return true;
     case "?":
-      withParts(app, ({ openHelp }) => openHelp(app));
+      withParts(({ openHelp }) => openHelp(app));
       return true;
   }
   return false;

@@ -55,7 +55,10 @@ async function loadRest({ wasm }: App) {
   await new Promise((done) => setTimeout(done, HEAD_START_MS));
   // Whoever needs one of them reports its failure.
   await loadParts().catch(() => {});
-  if (wasm.core) await wasm.prefetch().catch(() => {});
+  if (!wasm.core) return;
+  addEventListener("online", () => wasm.download.hasFailed && wasm.download.retry());
+  // Without the full module, the lesson's own is still worth storing.
+  await Promise.race([wasm.prefetch().catch(() => {}), wasm.download.failure()]);
 }
 
 /** Looks for a new version once the lab has loaded, and whenever the user returns to the tab. */

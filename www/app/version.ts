@@ -25,10 +25,13 @@ export async function isOutdated() {
 
 /** Offers a reload if there is a new version. */
 export async function offerNewVersion() {
-  if (!(await isOutdated()) || document.querySelector(".new-version")) return;
+  if (!(await isOutdated())) return;
+  // A failed download in a dialog may be due to the new version.
+  const place = document.querySelector("dialog .download[data-problem]") ?? document.querySelector("netsplit-caption");
+  if (place?.parentElement?.querySelector(":scope > .new-version")) return;
   const text = h("p", { role: "status" });
   const button = h("button", { type: "button", onclick: () => void reload() }, t("Reload"));
-  document.querySelector("netsplit-caption")?.before(h("div", { class: "new-version" }, text, button));
+  place?.before(h("div", { class: "new-version" }, text, button));
   // Set the text after insertion, so that screen readers announce it.
   requestAnimationFrame(() => (text.textContent = t("A new version of this page is available.")));
 }

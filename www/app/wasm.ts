@@ -13,7 +13,6 @@ import { type Attempt, Download, DownloadError } from "./download.ts";
 import { fetchFile, hasFullSize } from "./files.ts";
 import { firstModule, type Module, moduleOf } from "./modules.ts";
 import { tracked } from "./settled.ts";
-import { offerNewVersion } from "./version.ts";
 
 /** From `scripts/engine.mjs`: the path of QuickJS's wasm. */
 declare const ENGINE_PATH: string;
@@ -85,20 +84,22 @@ export class Wasm {
 
   /**
    * Loads a fresh instance, or joins a load in progress. Rejects only if the browser cannot run it: a failed download waits for a retry.
-   * @param needsTools whether a small module would not do. After a trap it never does, because saved runs may be of any system
+   * @param needsTools whether a small module would not do
    */
-  load(needsTools = true) {
+  load(needsTools = false) {
     this.#loading ??= this.#load(needsTools).finally(() => (this.#loading = null));
     return this.#loading;
   }
 
   async #load(needsTools: boolean) {
-    const module = needsTools ? null : await firstModule();
+    const module = needsTools || this.#full ? null : await firstModule();
     if (this.tools) this.#full = null;
     this.#small = null;
-    if (module === null) return this.#use(await this.prefetch());
+    if (module === null) return this.#use(await this.#fetchFull());
+    const lang = language();
     const loadBoth = (attempt: Attempt) => Promise.all([this.#instantiate(module, attempt), fetchCatalogue()]);
     [this.#small, this.#catalogue] = await this.download.run(loadBoth);
+    if (lang !== language()) await this.learn();
     this.#use(this.#small);
   }
 
@@ -107,8 +108,13 @@ export class Wasm {
     return this.tools !== null || moduleOf(hash) === this.#core?.module;
   }
 
-  /** Downloads the full module without changing to it. Call it only after `load` has ended, because they share the download. */
-  prefetch() {
+  /** Downloads the full module without changing to it. */
+  async prefetch() {
+    await this.#loading;
+    return this.#fetchFull();
+  }
+
+  #fetchFull() {
     this.#full ??= this.download.run((attempt) => this.#instantiateFull(attempt));
     this.#full.catch(() => (this.#full = null));
     return this.#full;
@@ -119,7 +125,7 @@ export class Wasm {
     await this.#loading;
     if (this.tools) return this.tools;
     if (this.download.hasFailed) this.download.retry();
-    const full = await this.prefetch();
+    const full = await this.#fetchFull();
     if (this.#core !== full) this.#use(full);
     return full;
   }
@@ -149,6 +155,7 @@ export class Wasm {
 
   #use(core: Core) {
     this.#core = core;
+    if (this.tools) this.#catalogue = null;
     core.learn();
     if (this.engine) core.setEngine(this.engine);
   }
@@ -164,10 +171,11 @@ export class Wasm {
   }
 
   async #instantiateFull(attempt: Attempt) {
-    const [core] = await Promise.all([this.#instantiate(null, attempt), completeTexts()]);
-    // The host may have a newer version by now, which does not fit this page.
-    if (!this.#small || hasFullSize()) return core;
-    void offerNewVersion();
+    const loading = Promise.all([this.#instantiate(null, attempt), completeTexts()]).then(([core]) => core);
+    if (!this.#small) return loading;
+    // The open run goes on whatever fails now. Another size means that the host has a newer version, which does not fit this page.
+    const core = await loading.catch((error) => (error instanceof DownloadError ? Promise.reject(error) : null));
+    if (core && hasFullSize()) return core;
     throw new DownloadError("damaged");
   }
 

@@ -76,7 +76,7 @@ class Catalogue implements Host {
       removeEventListener("popstate", follow);
       if (isCatalogue(location.hash)) this.#returnToRun();
     });
-    withParts(app, ({ CatalogueContent }) => {
+    withParts(({ CatalogueContent }) => {
       this.#content = new CatalogueContent(this, (event) => this.#backToCourse(event));
       this.draw();
     });

@@ -1,17 +1,16 @@
 /** Loads the parts of the page that only a run with a program needs. */
 
 import { loadStyles } from "../app/files.ts";
+import { notLoaded } from "../app/on-demand.ts";
 import { tracked } from "../app/settled.ts";
-import { h } from "../ui/dom.ts";
 import { t } from "../ui/language.ts";
 
-/** Returns null after reporting a failure in `place`. A browser remembers a failed import, so only a reload can try again. */
+/** Returns null after reporting a failure in `place`. */
 async function withStyles<Module>(module: Promise<Module>, place: Element): Promise<Module | null> {
   try {
     return (await tracked(Promise.all([module, loadStyles("styles/code.css")])))[0];
   } catch {
-    const reload = h("button", { type: "button", onclick: () => location.reload() }, t("Reload"));
-    place.replaceChildren(h("p", { role: "alert" }, t("This part of the page could not be loaded."), " ", reload));
+    place.replaceChildren(notLoaded());
     return null;
   }
 }

@@ -112,7 +112,7 @@ class Panel extends Part {
     else if (!content.matches(":defined")) {
       const note = h("p", { role: "status" }, t("Loading…"));
       this.#body.append(note);
-      withParts(this.app, () => note.remove());
+      withParts(() => note.remove());
     }
   }
 

@@ -95,9 +95,8 @@ export class Embed {
 
   /** Replaces the run in the loaded lab. Returns false if the address is refused. */
   async open(app: App, address: string) {
-    const { toOpening } = await import("./lab.ts");
-    // The full module may have to load first, and the host should not wait for the reader to try again.
-    const isOpen = await Promise.race([app.navigation.replace(address), this.#failed.promise]);
+    const { loadForHost, toOpening } = await import("./lab.ts");
+    const isOpen = (app.wasm.opens(address) || (await loadForHost(app))) && (await app.navigation.replace(address));
     if (isOpen) await toOpening(app, this.options);
     return isOpen;
   }

@@ -8,7 +8,9 @@ import type { Download } from "../app/download.ts";
 import { loadStyles } from "../app/files.ts";
 import { listenToKeys } from "../app/keys.ts";
 import { ACTION_NAMES, Limits } from "../app/limits.ts";
+import { onNewWorker } from "../app/offline.ts";
 import { LabRoot } from "../app/root.ts";
+import { offerNewVersion } from "../app/version.ts";
 import { prepareLongRuns } from "../time/zoom.ts";
 import { h } from "../ui/dom.ts";
 import { t } from "../ui/language.ts";
@@ -55,6 +57,7 @@ export async function openLab(options: EmbedOptions, follow: (download: Download
   app.on(["open"], () => arrange(root, options, more));
   app.look.viewFixed = !options.views;
   listenToKeys(app);
+  onNewWorker(() => app.wasm.download.hasFailed && void offerNewVersion());
   prepareLongRuns(app);
   preparePrint(app);
   const drawn = new Promise((done) => {
@@ -72,6 +75,16 @@ export async function openLab(options: EmbedOptions, follow: (download: Download
   if (wrong.length > 0)
     void app.address.report([{ name: "", value: t("The embed's URL has an invalid value for {name}.", { name: list(wrong) }) }]);
   return app;
+}
+
+/** Loads the full module for the host, without a dialog that would take its focus. Returns false after reporting a failure. */
+export async function loadForHost({ wasm, caption }: App) {
+  const progress = document.createElement("netsplit-download");
+  document.querySelector(".caption-line")?.append(progress);
+  const tools = await Promise.race([wasm.useFull(), wasm.download.failure()]);
+  progress.remove();
+  if (!tools) caption.say(t("The lab could not be loaded. Check your connection."));
+  return tools !== null;
 }
 
 /** Moves a newly opened run to where the embed opens. */

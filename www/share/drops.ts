@@ -13,6 +13,6 @@ export function listenToDrops(app: App) {
     const files = [...(event.dataTransfer?.files ?? [])];
     if (files.length === 0) return;
     event.preventDefault();
-    withParts(app, ({ openDropped }) => openDropped(app, files));
+    withParts(({ openDropped }) => openDropped(app, files));
   });
 }

@@ -24,7 +24,7 @@ export function runGroup(app: App, id: string, at: Element | DOMRect, node?: num
   if (!group) return;
   const only = onlyCommand(group);
   if (only) void run(app, only);
-  else if (group.sample_event !== null) withParts(app, ({ openPatternEditor }) => openPatternEditor(app, group));
+  else if (group.sample_event !== null) withParts(({ openPatternEditor }) => openPatternEditor(app, group));
   else
     openMenu(
       group.title,

@@ -101,7 +101,7 @@ export class ChallengeStory {
     const isFolded = challenge.parts.length > 0 && paragraphs.length > 0;
     const share = h(
       "button",
-      { type: "button", key: "share", onclick: () => withParts(app, ({ openShare }) => openShare(app)) },
+      { type: "button", key: "share", onclick: () => withParts(({ openShare }) => openShare(app)) },
       t("Share your solution as a link"),
     );
     return [

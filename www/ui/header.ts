@@ -14,8 +14,7 @@ import { button } from "./templates.ts";
 class Header extends Part {
   setUp() {
     const crumb = h("p", { class: "crumb" });
-    const open = (dialog: "openShare" | "openDisplay" | "openHelp") => () =>
-      withParts(this.app, (parts) => parts[dialog](this.app));
+    const open = (dialog: "openShare" | "openDisplay" | "openHelp") => () => withParts((parts) => parts[dialog](this.app));
     render(
       html`
         <h1>Netsplit</h1>

@@ -56,7 +56,7 @@ async function openPage(event: FetchEvent, path: string) {
 async function loadFile({ request, clientId }: FetchEvent, path: string) {
   // A page that fetches its own HTML wants to know the version that a reload would get.
   const cache = PAGES.includes(path) ? current : await cacheOf(clientId);
-  return (await cache?.get(path)) ?? fromHost(request);
+  return (await (path.endsWith("_bg.wasm") ? cache?.stream(path) : cache?.get(path))) ?? fromHost(request);
 }
 
 /** Revalidates, because the HTTP cache may hold a file of an earlier version. A retry bypasses that cache. */

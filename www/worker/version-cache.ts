@@ -55,12 +55,33 @@ export class VersionCache {
   async get(path: string): Promise<Response | null> {
     const stored = await this.#stored(path);
     if (stored) return stored;
-    const hashes: Hashes = (await (await this.#stored(LIST))?.json()) ?? {};
-    if (!Object.hasOwn(hashes, path)) return null;
-    const file = await download(path, hashes[path] ?? "");
+    const hash = await this.#hashOf(path);
+    if (!hash) return null;
+    const file = await download(path, hash);
     // A full disk does not keep the page from getting the file.
     await this.#store(path, file.clone()).catch(() => {});
     return file;
+  }
+
+  /** Like `get`, but passes a download on while it arrives, so that the page can show its progress. A wrong file fails at its end. */
+  async stream(path: string): Promise<Response | null> {
+    const [stored, hash] = [await this.#stored(path), await this.#hashOf(path)];
+    if (stored || !hash) return stored ?? null;
+    const response = await fetch(BASE + path, { cache: "no-cache" });
+    if (!response.ok || !response.body) return response;
+    const chunks: Uint8Array<ArrayBuffer>[] = [];
+    const storing = new TransformStream({
+      transform(chunk, page) {
+        chunks.push(chunk);
+        page.enqueue(chunk);
+      },
+      flush: async () => {
+        const bytes = await new Blob(chunks).arrayBuffer();
+        if ((await hashOf(bytes)) !== hash) throw otherVersion(path);
+        await this.#store(path, like(response, bytes)).catch(() => {});
+      },
+    });
+    return like(response, response.body.pipeThrough(storing));
   }
 
   /** Caches those of the files that are available. */
@@ -100,6 +121,11 @@ export class VersionCache {
     return caches.delete(this.#name);
   }
 
+  async #hashOf(path: string) {
+    const hashes: Hashes = (await (await this.#stored(LIST))?.json()) ?? {};
+    return Object.hasOwn(hashes, path) ? hashes[path] : undefined;
+  }
+
   #stored(path: string) {
     return caches.match(BASE + path, { cacheName: this.#name });
   }
@@ -120,12 +146,19 @@ async function download(path: string, hash: string): Promise<Response> {
     const response = await source();
     if (!response?.ok) continue;
     const bytes = await response.arrayBuffer();
-    const digest = new Uint8Array(await crypto.subtle.digest("SHA-256", bytes));
-    if (btoa(String.fromCharCode(...digest)) !== hash) continue;
-    // A new response, because a page cannot be served from one that was redirected.
-    const headers = new Headers(response.headers);
-    for (const name of ["content-encoding", "content-length", "vary"]) headers.delete(name);
-    return new Response(bytes, { headers });
+    if ((await hashOf(bytes)) === hash) return like(response, bytes);
   }
-  throw new Error(`the host does not have this version of ${path}`);
+  throw otherVersion(path);
+}
+
+const otherVersion = (path: string) => new Error(`the host does not have this version of ${path}`);
+
+const hashOf = async (bytes: ArrayBuffer) =>
+  btoa(String.fromCharCode(...new Uint8Array(await crypto.subtle.digest("SHA-256", bytes))));
+
+/** A new response with the same type, because a page cannot be served from one that was redirected. */
+function like(response: Response, body: BodyInit) {
+  const headers = new Headers(response.headers);
+  for (const name of ["content-encoding", "content-length", "vary"]) headers.delete(name);
+  return new Response(body, { headers });
 }

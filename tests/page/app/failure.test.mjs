@@ -5,6 +5,9 @@ import { cursor, cursorWhere } from "../support/reading.mjs";
 
 const lab = laboratory();
 
+/** The glue of every instance but the first. */
+const LATER_GLUE = /netsplit\.js|\.js\?again/;
+
 /** @param page makes the next step end as a trap in wasm does */
 const trapOnStep = (page) =>
   page.evaluate(async () => {
@@ -160,7 +163,7 @@ test("starting over keeps a rule that was broken by hand", async (t) => {
 });
 
 test("if the way back after a crash cannot be loaded, trying again leads there all the same", async (t) => {
-  const visit = await lab.visit(t, { calm: true, prepare: (page) => page.route("**/netsplit.js*", (route) => route.abort()) });
+  const visit = await lab.visit(t, { calm: true, prepare: (page) => page.route(LATER_GLUE, (route) => route.abort()) });
   visit.expectComplaint(/panic|unreachable|netsplit/);
   const { page } = visit;
   await page.getByRole("button", { name: "Crash the leader" }).click();
@@ -169,7 +172,7 @@ test("if the way back after a crash cannot be loaded, trying again leads there a
   await page.getByRole("button", { name: "Reopen just before the error" }).click();
   const again = page.getByRole("button", { name: "Try again" });
   await again.waitFor();
-  await page.unroute("**/netsplit.js*");
+  await page.unroute(LATER_GLUE);
   await again.click();
   await page.locator("netsplit-failure").waitFor({ state: "hidden" });
   await page.waitForFunction(() =>
@@ -181,7 +184,7 @@ test("if the way back after a crash cannot be loaded, trying again leads there a
 });
 
 test("after a failed download, another way back tries again and replaces the first", async (t) => {
-  const visit = await lab.visit(t, { calm: true, prepare: (page) => page.route("**/netsplit.js*", (route) => route.abort()) });
+  const visit = await lab.visit(t, { calm: true, prepare: (page) => page.route(LATER_GLUE, (route) => route.abort()) });
   visit.expectComplaint(/panic|unreachable|netsplit/);
   const { page } = visit;
   await page.getByRole("button", { name: "Crash the leader" }).click();
@@ -189,7 +192,7 @@ test("after a failed download, another way back tries again and replaces the fir
   await panic(page);
   await page.getByRole("button", { name: "Reopen just before the error" }).click();
   await page.getByRole("button", { name: "Try again" }).waitFor();
-  await page.unroute("**/netsplit.js*");
+  await page.unroute(LATER_GLUE);
   await page.getByRole("button", { name: "Start over" }).click();
   await page.locator("netsplit-failure").waitFor({ state: "hidden" });
   await page.getByRole("button", { name: "Crash the leader" }).waitFor();

@@ -4,6 +4,7 @@ import { readFile } from "node:fs/promises";
 import { test } from "node:test";
 import { laboratory } from "../support/harness.mjs";
 import { headless } from "../support/headless.mjs";
+import { ask, frame, hostPage } from "../support/host-page.mjs";
 import { hostByHand } from "../support/network.mjs";
 import { caption, go, opens, settled } from "../support/reading.mjs";
 
@@ -116,6 +117,26 @@ test("without the full module, the catalog shows the course and opens the system
     return [run.scenario.title, wasm.catalogue.find(({ id }) => id === run.scenario.id).title];
   });
   assert.equal(title[0], title[1], "the other systems are in German too");
+});
+
+test("an embed fetches the full module only for a host that opens another system, and changes nothing if that fails", async (t) => {
+  const host = await hostByHand(t, lab.url);
+  const site = { url: host.url, visit: (t, o) => lab.visit(t, { ...o, sites: [...o.sites, host.origin] }) };
+  const { page, visit } = await hostPage(site, t, (at) => frame(`${at.lab}embed.html?parent=${at.host}`));
+  visit.expectComplaint(/request failed|Failed to load/);
+  await page.waitForFunction(() => window.got.length > 0);
+  const sought = ask(page, { type: "seek", event: 12 });
+  (await host.next()).begin().finish();
+  await sought;
+  const open = () => ask(page, { type: "open", address: "#lock/pause-unfenced" });
+  const refused = open();
+  (await host.next()).response.writeHead(503).end();
+  assert.equal((await refused).code, "refused");
+  const { state } = await ask(page, { type: "state" });
+  assert.deepEqual([state.scenario, state.event], ["raft/leader-crash", 12]);
+  const opened = open();
+  (await host.next()).begin().finish();
+  assert.equal((await opened).state.scenario, "lock/pause-unfenced");
 });
 
 test("an unknown scenario of another system falls back to the opening", async (t) => {

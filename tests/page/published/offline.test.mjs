@@ -177,6 +177,24 @@ test("one played embed makes the others of its system work offline, with their p
   await play(later);
 });
 
+test("an embed stores the full module when it needs it, and offers a reload if the host has another one by then", async (t) => {
+  const site = await host(t);
+  const other = version("new");
+  other.set("netsplit_bg.wasm", Buffer.concat([built.get("netsplit_bg.wasm"), Buffer.from([0, 1, 0])]));
+  await site.deploy(OLD);
+  const page = await site.open("lab/embed.html#raft/leader-crash");
+  await page.getByRole("button", { name: "Play" }).click();
+  await installed(page);
+  await site.deploy(await publish(other));
+  const loadTools = () => page.evaluate(() => void document.querySelector("netsplit-lab").app.wasm.loadTools());
+  await loadTools();
+  await Promise.all([page.waitForEvent("load"), page.getByRole("dialog").getByRole("button", { name: "Reload" }).click()]);
+  await page.getByRole("button", { name: "Play" }).click();
+  await ready(page);
+  await loadTools();
+  await cached(page, "netsplit_bg.wasm");
+});
+
 test("an update leaves an open tab its own files, and the old cache goes with the last such tab", async (t) => {
   const site = await host(t);
   await site.deploy(OLD);
