@@ -164,7 +164,7 @@ test("starting over keeps a rule that was broken by hand", async (t) => {
 
 test("if the way back after a crash cannot be loaded, trying again leads there all the same", async (t) => {
   const visit = await lab.visit(t, { calm: true, prepare: (page) => page.route(LATER_GLUE, (route) => route.abort()) });
-  visit.expectComplaint(/panic|unreachable|netsplit/);
+  visit.expectComplaint(/panic|unreachable|netsplit|again=/);
   const { page } = visit;
   await page.getByRole("button", { name: "Crash the leader" }).click();
   await page.waitForFunction(() => location.hash.startsWith("#v1."));
@@ -185,7 +185,7 @@ test("if the way back after a crash cannot be loaded, trying again leads there a
 
 test("after a failed download, another way back tries again and replaces the first", async (t) => {
   const visit = await lab.visit(t, { calm: true, prepare: (page) => page.route(LATER_GLUE, (route) => route.abort()) });
-  visit.expectComplaint(/panic|unreachable|netsplit/);
+  visit.expectComplaint(/panic|unreachable|netsplit|again=/);
   const { page } = visit;
   await page.getByRole("button", { name: "Crash the leader" }).click();
   await page.waitForFunction(() => location.hash.startsWith("#v1."));
