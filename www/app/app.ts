@@ -108,16 +108,19 @@ export class App {
     return this.run.lab;
   }
 
-  /** Loads the wasm and opens the run in the URL. */
-  start() {
-    return tracked(this.#start());
+  /**
+   * Loads the wasm and opens the run in the URL.
+   * @param needsTools whether to start with the full module
+   */
+  start(needsTools = false) {
+    return tracked(this.#start(needsTools));
   }
 
-  async #start() {
+  async #start(needsTools: boolean) {
     this.navigation.readAddress();
     try {
       // The course names the lesson files of a lecturer's track, and so must read them.
-      await this.wasm.load(Boolean(openedTrack()?.items.some((item) => typeof item !== "string")));
+      await this.wasm.load(needsTools || Boolean(openedTrack()?.items.some((item) => typeof item !== "string")));
     } catch (error) {
       this.recovery.fail(error);
       return;

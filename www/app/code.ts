@@ -3,6 +3,7 @@
  * that has not passed `allow`, so a run with any other code waits, wherever it came from.
  */
 
+import type { Tests } from "../code/tests.ts";
 import type { FailingRun, Lab, ProgramRow } from "../netsplit.js";
 import { t } from "../ui/language.ts";
 import { count } from "../ui/words.ts";
@@ -17,6 +18,8 @@ const BYTES_MAX = 65_000;
 export class Code {
   /** The reason that the last *Run* or *Test* was refused. */
   refusal: string | null = null;
+  /** Null until the parts of an exercise have loaded. */
+  tests: Tests | null = null;
   #jobs = 0;
   #drafts = new Drafts("", "", null);
   /** The run that the drafts belong to, and its code. */

@@ -119,7 +119,5 @@ function identityOf({ lab, run }: App) {
   return exercise ? JSON.stringify([exercise, (run.need().plan() as { lesson?: string }).lesson]) : "";
 }
 
-let tests: Tests | null = null;
-
 /** The tests that the Code tab and the story share. */
-export const testsOf = (app: App) => (tests ??= new Tests(app));
+export const testsOf = (app: App) => (app.code.tests ??= new Tests(app));

@@ -2,6 +2,7 @@
 
 import { isCatalogue, isLink, parseAddress } from "../app/address.ts";
 import type { Action } from "../netsplit.js";
+import type { Theme } from "./options.ts";
 
 export type MessageId = string | number | null;
 
@@ -11,12 +12,16 @@ export type Command =
   | { type: "state" }
   | { type: "verdicts" }
   | { type: "challenge" }
+  | { type: "tests" }
+  | { type: "prediction" }
   | { type: "link" }
   | { type: "act"; action: Action }
   | { type: "seek"; time_us: number }
   | { type: "seek"; event: number }
   | { type: "step"; kind: "event" | "story"; way: 1 | -1 }
-  | { type: "open"; address: string };
+  | { type: "open"; address: string }
+  | { type: "lesson"; text: string }
+  | { type: "theme"; theme: Theme };
 
 type Wrong = "malformed" | "version" | "unknown-type" | "too-long";
 
@@ -26,6 +31,8 @@ type Read = { ok: true; id: MessageId; command: Command } | { ok: false; id: Mes
 export const VERSION = 1;
 /** Maximum address length in characters, far above any link that the lab creates. */
 export const ADDRESS_MAX = 1 << 18;
+/** Maximum length of a lesson file in characters. A link could not hold a longer one. */
+const LESSON_MAX = 1 << 18;
 const ID_MAX = 64;
 const KEYS_MAX = 8;
 /** An action's greatest size, counting its values and the characters of its names and texts. */
@@ -38,11 +45,15 @@ const FIELDS: Record<Command["type"], string[]> = {
   state: [],
   verdicts: [],
   challenge: [],
+  tests: [],
+  prediction: [],
   link: [],
   act: ["action"],
   seek: ["time_us", "event"],
   step: ["kind", "way"],
   open: ["address"],
+  lesson: ["text"],
+  theme: ["theme"],
 };
 
 /** @param data the raw message */
@@ -81,6 +92,16 @@ function fieldsOf(type: Command["type"], message: Record<string, unknown>, id: M
       if (address.length > ADDRESS_MAX) return refuse(id, "too-long", "address");
       const hash = address.startsWith("#") ? address : `#${address}`;
       return namesRun(hash) ? { ok: true, id, command: { type, address: hash } } : refuse(id, "malformed", "address");
+    }
+    case "lesson": {
+      const { text } = message;
+      if (typeof text !== "string") return refuse(id, "malformed", "text");
+      return text.length > LESSON_MAX ? refuse(id, "too-long", "text") : { ok: true, id, command: { type, text } };
+    }
+    case "theme": {
+      const { theme } = message;
+      if (theme !== "light" && theme !== "dark" && theme !== "system") return refuse(id, "malformed", "theme");
+      return { ok: true, id, command: { type, theme } };
     }
     case "act": {
       const { action } = message;

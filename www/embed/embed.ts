@@ -7,7 +7,7 @@ import type { App } from "../app/app.ts";
 import { type Download, STALL_MS } from "../app/download.ts";
 import { followWorker, keepOffline } from "../app/offline.ts";
 import { isOutdated, reload } from "../app/version.ts";
-import { readOptions } from "./options.ts";
+import { readOptions, type Theme } from "./options.ts";
 import { drawPoster } from "./poster.ts";
 import { followSlides } from "./slides.ts";
 
@@ -25,8 +25,12 @@ export class Embed {
   #isLoaded: (app: App) => void = () => {};
   /** Resolves when the lab has loaded. */
   loaded: Promise<App> = new Promise((loaded) => (this.#isLoaded = loaded));
+  /** Opens the first run in place of the address's, while the poster still covers the lab. */
+  #openFirst: ((app: App) => Promise<unknown>) | null = null;
   #inView = false;
   #outdated = false;
+  /** The theme that the host page has set. */
+  #theme: Theme | null = null;
   /** Resolves once the embed's visibility is known. */
   #looked: Promise<void>;
 
@@ -65,6 +69,19 @@ export class Embed {
     return Promise.race([this.#loading, this.#failed.promise]);
   }
 
+  /** Loads the lab if need be, and lets `open` replace its run. A lab that loads for this starts with the full module. */
+  async loadWith<T>(open: (app: App) => Promise<T>): Promise<T> {
+    let opened: Promise<T> | undefined;
+    if (!this.#loading) this.#openFirst = (app) => (opened = open(app));
+    const app = await this.load();
+    if (opened) return opened;
+    const { toOpening } = await import("./lab.ts");
+    const before = app.run.n;
+    const result = await Promise.race([open(app), this.#failed.promise]);
+    if (app.run.n !== before) await toOpening(app, this.options);
+    return result;
+  }
+
   async #load() {
     this.poster.show(null);
     // Modules report no progress, so only their total time can tell of a stall.
@@ -72,7 +89,7 @@ export class Embed {
     let app: App;
     try {
       const { openLab } = await import("./lab.ts");
-      app = await openLab(this.options, (download) => {
+      app = await openLab(this.options, this.#openFirst, (download) => {
         clearTimeout(stall);
         this.#follow(download);
       });
@@ -80,6 +97,7 @@ export class Embed {
       clearTimeout(stall);
     }
     this.app = app;
+    if (this.#theme) app.settings.override("theme", this.#theme);
     this.poster.leave(app.run.failure !== null);
     // A retry may still succeed behind the poster.
     if (app.run.failure) {
@@ -100,6 +118,12 @@ export class Embed {
     const isOpen = await Promise.race([app.navigation.replace(address), this.#failed.promise]);
     if (isOpen) await toOpening(app, this.options);
     return isOpen;
+  }
+
+  setTheme(theme: Theme) {
+    this.#theme = document.documentElement.dataset.theme = theme;
+    this.poster.setTheme(theme);
+    this.app?.settings.override("theme", theme);
   }
 
   #follow(download: Download) {

@@ -35,9 +35,14 @@ import "./link.ts";
 
 /**
  * Opens the URL's run, paused. Resolves once the run or an error screen is shown.
+ * @param openFirst replaces that run with the help of the full module
  * @param follow gets the wasm's download before it starts
  */
-export async function openLab(options: EmbedOptions, follow: (download: Download) => void): Promise<App> {
+export async function openLab(
+  options: EmbedOptions,
+  openFirst: ((app: App) => Promise<unknown>) | null,
+  follow: (download: Download) => void,
+): Promise<App> {
   silenceStopped();
   await loadStyles("styles/embed-lab.css");
   const root = new LabRoot();
@@ -65,8 +70,9 @@ export async function openLab(options: EmbedOptions, follow: (download: Download
     });
   }) as Promise<void>;
   follow(app.wasm.download);
-  await app.start();
+  await app.start(openFirst !== null);
   await drawn;
+  if (app.lab) await openFirst?.(app);
   await toOpening(app, options);
   const wrong = [...options.wrong, ...(hasUnknownAction(app) ? ["actions"] : [])];
   if (wrong.length > 0)

@@ -11,12 +11,13 @@
 import type { App } from "../app/app.ts";
 import { textOf } from "../app/link.ts";
 import type { Verdict } from "../app/run.ts";
-import type { Lab } from "../netsplit.js";
 import { t } from "../ui/language.ts";
 import { refusal } from "../ui/words.ts";
 import { type Command, type MessageId, readCommand, VERSION } from "./commands.ts";
 import type { Embed } from "./embed.ts";
+import { openLesson } from "./lesson.ts";
 import { addressOf, type EmbedOptions, partsOf } from "./options.ts";
+import { isComplete, RESULTS } from "./results.ts";
 
 /** Minimum interval between change notifications. */
 const NOTICE_MS = 250;
@@ -56,9 +57,11 @@ export function listen(embed: Embed) {
         read.code,
         t("The embed received an invalid message. Check this field: {place}.", { place: read.place || "?" }),
       );
+    // The theme does not wait for a download.
+    if (read.command.type === "theme") embed.setTheme(read.command.theme);
     const step = async () => {
       const outcome = await obey(embed, read.command);
-      if ("code" in outcome) return refuse(read.id, outcome.code, outcome.message);
+      if ("code" in outcome) return tell("error", { id: read.id, ...outcome });
       tell("done", { id: read.id, state: stateOf(embed.app), ...outcome.answer });
     };
     // A failed command does not block the next one.
@@ -105,10 +108,14 @@ async function turn(embed: Embed, comes: boolean) {
 type Outcome = { code: string; message: string } | { answer?: object };
 
 async function obey(embed: Embed, command: Command): Promise<Outcome> {
-  if (command.type === "state" || (command.type === "pause" && !embed.app)) return {};
+  if (command.type === "state" || command.type === "theme" || (command.type === "pause" && !embed.app)) return {};
   // Out of view nothing is loaded, and nothing plays.
   if ((command.type === "play" || !embed.app) && !(await embed.visible())) {
     return { code: "out-of-view", message: t("The embed is out of view.") };
+  }
+  if (command.type === "lesson") {
+    const refused = await embed.loadWith((app) => openLesson(app, command.text));
+    return refused ? { code: "refused", ...refused } : {};
   }
   const app = await embed.load();
   const { lab } = app;
@@ -125,7 +132,9 @@ async function obey(embed: Embed, command: Command): Promise<Outcome> {
     case "verdicts":
       return { answer: { verdicts: app.run.verdicts().map(verdictOf) } };
     case "challenge":
-      return { answer: { challenge: challengeOf(app) } };
+    case "tests":
+    case "prediction":
+      return { answer: { [command.type]: RESULTS[command.type](app) } };
     case "link": {
       const link = lab.link();
       return link.ok
@@ -178,7 +187,7 @@ function stateOf(app: App | null) {
     end_us,
     caption: app.caption.text,
     steps: lab.steps().map((step) => step.done),
-    goal: isComplete(lab),
+    goal: isComplete(app),
     ...(app.run.program && { waits: app.run.awaitsRun }),
     verdicts: { holds: many("holds"), violated: many("violated"), unknown: many("unknown") },
     // A fingerprint describes one moment, so only a paused run has one.
@@ -196,18 +205,10 @@ const verdictOf = ({ property, name, status, text, witness, run }: Verdict) => (
   ...(run && { run }),
 });
 
-/** A challenge's result at the cursor, or null for another kind of run. */
-function challengeOf({ lab }: App) {
-  const challenge = lab?.challenge();
-  if (!challenge) return null;
-  const { status, sentence, solved_us, actions, changes } = challenge;
-  return { status, sentence, solved_us, actions, changes };
-}
-
 /** Starts notifying the host page of changes. */
 function notice(app: App, tell: (type: string, content: object) => void) {
   let told = "";
-  let toldChallenge = "null";
+  const toldResults = new Map<string, string>();
   let due = 0;
   let statuses = statusesOf(app);
   /** The run whose goal was met. */
@@ -216,11 +217,14 @@ function notice(app: App, tell: (type: string, content: object) => void) {
 
   const look = () => {
     due = 0;
-    const challenge = challengeOf(app);
-    if (JSON.stringify(challenge) !== toldChallenge) tell("challenge", { challenge });
-    toldChallenge = JSON.stringify(challenge);
+    for (const [type, resultOf] of Object.entries(RESULTS)) {
+      const result = resultOf(app);
+      if (JSON.stringify(result) !== (toldResults.get(type) ?? "null")) tell(type, { [type]: result });
+      toldResults.set(type, JSON.stringify(result));
+    }
     const state = stateOf(app);
-    const text = JSON.stringify(state);
+    // Other code may give a run with the same state.
+    const text = JSON.stringify([state, app.run.n]);
     if (text === told) return;
     told = text;
     tell("state", { state });
@@ -234,7 +238,7 @@ function notice(app: App, tell: (type: string, content: object) => void) {
     statuses = statusesOf(app);
     for (const verdict of at.run === app.run.n ? app.run.verdicts() : [])
       if (before.get(`${verdict.run} ${verdict.property}`) !== verdict.status) tell("verdict", { verdict: verdictOf(verdict) });
-    if (isComplete(lab) && completed !== app.run.n) {
+    if (isComplete(app) && completed !== app.run.n) {
       completed = app.run.n;
       tell("completed", { state });
     }
@@ -243,12 +247,11 @@ function notice(app: App, tell: (type: string, content: object) => void) {
   const lookSoon = () => {
     if (due === 0) due = window.setTimeout(look, NOTICE_MS);
   };
-  app.on(["open", "moment", "branches", "caption", "failed"], lookSoon);
-  if (challengeOf(app)) lookSoon();
+  app.on(["open", "moment", "branches", "caption", "failed", "code"], lookSoon);
+  // A prediction changes nothing in the app.
+  addEventListener("change", lookSoon);
+  if (Object.values(RESULTS).some((resultOf) => resultOf(app))) lookSoon();
 }
-
-/** A challenge also ends at its time limit or after a forbidden action, and is then not complete. */
-const isComplete = (lab: Lab) => lab.goal() && (lab.challenge()?.status ?? "solved") === "solved";
 
 /** The status of each property. */
 const statusesOf = (app: App): Map<string, string> =>

@@ -8,6 +8,8 @@ import { IS_ONE_FILE, pageUrl } from "../app/files.ts";
 import { isPublished } from "../app/published.ts";
 import type { Lab } from "../netsplit.js";
 
+export type Theme = "light" | "dark" | "system";
+
 export type EmbedOptions = {
   /** Show the scenario's question and steps. Null leaves it to the run; see `partsOf`. */
   story: boolean | null;
@@ -27,7 +29,7 @@ export type EmbedOptions = {
   slides: boolean;
   /** Let Play and a clicker perform the lesson's steps. */
   performs: boolean;
-  /** The scenario shown on the poster. Without one, the lab loads as soon as it is in view. */
+  /** The scenario shown on the poster, or `none` for an empty poster. With null, the lab loads as soon as it is in view. */
   picture: string | null;
   /** `light`, `dark`, or null for the system theme. */
   theme: "light" | "dark" | null;
@@ -65,7 +67,7 @@ export function readOptions(search: string, hash: string): EmbedOptions {
     parent: read("parent", isOrigin),
     slides: flag("slides"),
     performs: read("perform", isFlag) !== "0",
-    picture: IS_ONE_FILE || isPublished() ? picture : null,
+    picture: IS_ONE_FILE || isPublished() || picture === "none" ? picture : null,
     theme: theme === "light" || theme === "dark" ? theme : null,
     wrong,
   };

@@ -6,7 +6,7 @@ import { h, setText } from "../ui/dom.ts";
 import { icon } from "../ui/icons.ts";
 import { language, t } from "../ui/language.ts";
 import { progressIn } from "../ui/progress.ts";
-import { type EmbedOptions, fullLab } from "./options.ts";
+import { type EmbedOptions, fullLab, type Theme } from "./options.ts";
 
 /** A scenario's poster in one language, from `scripts/posters.mjs`. `picture` describes the SVG of the two themes. */
 type Poster = { title: string; question: string; picture: string; light: string; dark: string };
@@ -29,19 +29,26 @@ export function drawPoster(options: EmbedOptions, { play, retry }: { play(): voi
     picture,
     h("div", { class: "poster-foot" }, button, beside),
   );
-  if (options.picture) void fill(options.picture);
+  let theme: Theme = options.theme ?? "system";
+  let poster: Poster | null = null;
+  if (options.picture && options.picture !== "none") void fill(options.picture);
 
   async function fill(scenario: string) {
-    const poster = await posterOf(scenario);
+    poster = await posterOf(scenario);
     // Without a picture, show only the button.
     if (!poster) return;
     title.textContent = poster.title;
     question.textContent = poster.question;
     document.title = `${poster.title} - Netsplit`;
-    const source = (theme: "light" | "dark") => `data:image/svg+xml,${encodeURIComponent(poster[theme])}`;
-    const img = h("img", { alt: poster.picture, src: source(options.theme ?? "light") });
-    const dark = options.theme === null && h("source", { media: "(prefers-color-scheme: dark)", srcset: source("dark") });
-    picture.append(h("picture", null, dark, img));
+    paint();
+  }
+
+  function paint() {
+    if (!poster) return;
+    const source = (svg: string) => `data:image/svg+xml,${encodeURIComponent(svg)}`;
+    const img = h("img", { alt: poster.picture, src: source(theme === "dark" ? poster.dark : poster.light) });
+    const dark = theme === "system" && h("source", { media: "(prefers-color-scheme: dark)", srcset: source(poster.dark) });
+    picture.replaceChildren(h("picture", null, dark, img));
   }
 
   /** Covers the question, which keeps its room so that the picture does not move. */
@@ -57,6 +64,11 @@ export function drawPoster(options: EmbedOptions, { play, retry }: { play(): voi
     show(progress: Progress | null) {
       say(progress?.problem ? "" : t("Loading the lab"), progress);
       button.ariaDisabled = progress?.problem ? null : "true";
+    },
+
+    setTheme(next: Theme) {
+      theme = next;
+      paint();
     },
 
     offerNewVersion() {
