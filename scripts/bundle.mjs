@@ -75,10 +75,14 @@ function bundleOf(name) {
 }
 writeFileSync(join(site, "lab/link.js"), `export * from "./${bundleOf(PUBLIC).file}";\n`);
 
+// Classic scripts for other pages, under names that never change.
+for (const [name, path] of Object.entries({ "host/fence.ts": "fence.js", "host/scorm.ts": "lab/scorm.js" }))
+  writeFileSync(join(site, path), await scriptWithTexts(name));
+
 // The style sheets that are not inlined.
 await build({
   ...SHORT,
-  entryPoints: ["code", "embed-lab", "manual"].map((name) => join(www, `styles/${name}.css`)),
+  entryPoints: ["code", "embed-lab", "manual", "scorm"].map((name) => join(www, `styles/${name}.css`)),
   outdir: join(site, "styles"),
 });
 writeManual(join(www, ".."), site);
@@ -106,21 +110,29 @@ for (const [page, name] of Object.entries(PAGES)) {
 }
 
 /**
- * Inlines app/inline.ts with the translations of app/blocked.ts. The CSP allows it by hash.
+ * Bundles a script that cannot load a language. It finds the translations of its own texts in `TEXTS`.
+ * @param {string} name its entry module
+ * @returns {Promise<string>}
+ */
+async function scriptWithTexts(name) {
+  const options = { ...SHORT, entryPoints: [join(www, name)], write: false };
+  const source = (await build({ ...options, minify: false, charset: "utf8" })).outputFiles?.[0]?.text ?? "";
+  const texts = readdirSync(join(www, "data/words")).map((file) => {
+    const { page } = JSON.parse(readFileSync(join(www, "data/words", file), "utf8"));
+    const used = Object.entries(page).filter(([english]) => source.includes(`(${JSON.stringify(english)}`));
+    return [basename(file, ".json"), Object.fromEntries(used)];
+  });
+  const define = { TEXTS: JSON.stringify(Object.fromEntries(texts)) };
+  return (await build({ ...options, define })).outputFiles?.[0]?.text ?? "";
+}
+
+/**
+ * Inlines app/inline.ts. The CSP allows it by hash.
  * @param {string} html
  * @returns {Promise<string>}
  */
 async function withInlineScript(html) {
-  const entry = join(www, "app/inline.ts");
-  const source = readFileSync(join(www, "app/blocked.ts"), "utf8");
-  const texts = readdirSync(join(www, "data/words")).map((file) => {
-    const { page } = JSON.parse(readFileSync(join(www, "data/words", file), "utf8"));
-    const used = Object.entries(page).filter(([english]) => source.includes(`t("${english}")`));
-    return [basename(file, ".json"), Object.fromEntries(used)];
-  });
-  const define = { TEXTS: JSON.stringify(Object.fromEntries(texts)) };
-  const { outputFiles } = await build({ ...SHORT, entryPoints: [entry], define, write: false });
-  const script = outputFiles[0]?.text ?? "";
+  const script = await scriptWithTexts("app/inline.ts");
   const digest = createHash("sha256").update(script).digest("base64");
   return html
     .replace("</title>", () => `</title>\n    <script>${script}</script>`)

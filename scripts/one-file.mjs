@@ -85,6 +85,8 @@ async function bundle(/** @type {string} */ root, /** @type {string} */ glue) {
             contents: readFileSync(path, "utf8").replace(/^await speakPreferred\(\);$/m, ""),
             loader: "ts",
           }));
+          // The file cannot read itself, so it makes no SCORM package.
+          onLoad({ filter: /\/share\/scorm-package\.ts$/ }, () => ({ contents: "" }));
           onResolve({ filter: /^netsplit:glue$/ }, ({ path }) => ({ path, namespace: "glue" }));
           onLoad({ filter: /./, namespace: "glue" }, () => ({
             contents: `export default function () { ${code}; return glue; }`,

@@ -283,11 +283,12 @@ fn a_pair_forwards_every_method_of_a_run() {
     assert_eq!(&declared - &forwarded, of_search.into_iter().chain(derived).collect::<BTreeSet<_>>());
 }
 
-/// A namespace of the W3C, or a host under `.example`, which is reserved for documentation and never resolves (RFC 2606).
+/// A namespace of the W3C or of SCORM, or a host under `.example`, which is reserved for documentation and never resolves (RFC 2606).
 fn is_no_site(address: &str) -> bool {
     let host = address.split("//").nth(1).unwrap_or("");
     let host = host.split(|next: char| !next.is_ascii_alphanumeric() && next != '.' && next != '-').next().unwrap_or("");
-    address.starts_with("http://www.w3.org/") || host.ends_with(".example")
+    let namespaces = ["http://www.w3.org/", "http://www.imsproject.org/xsd/", "http://www.adlnet.org/xsd/"];
+    namespaces.iter().any(|start| address.starts_with(start)) || host.ends_with(".example")
 }
 
 #[test]

@@ -1,18 +1,19 @@
 /** Share > Embed: the options, a preview and the HTML snippet. */
 
-import { formatAddress } from "../app/address.ts";
 import type { App } from "../app/app.ts";
 import { IS_ONE_FILE, pageUrl } from "../app/files.ts";
 import { isOrigin, readOptions } from "../embed/options.ts";
+import { SANDBOX } from "../host/frame.ts";
 import { manualLink } from "../ui/dialog.ts";
 import { h } from "../ui/dom.ts";
 import { check, copyable, field, select } from "../ui/fields.ts";
 import { language, t } from "../ui/language.ts";
 import { count } from "../ui/words.ts";
 import { limitFields } from "./embed-limits.ts";
-import { linkToStart, openingPicture } from "./embed-opening.ts";
+import { addressOfStart, openingPicture } from "./embed-opening.ts";
+import { siteField } from "./embed-site.ts";
 import { sourceField } from "./one-file.ts";
-import { SANDBOX, snippetOf } from "./snippet.ts";
+import { snippetOf } from "./snippet.ts";
 
 /** Frame sizes in CSS pixels: the minimum, beside text, and full width. */
 const SIZES = { small: [320, 280], medium: [640, 420], large: [960, 600] } as const;
@@ -21,7 +22,6 @@ const SIZES = { small: [320, 280], medium: [640, 420], large: [960, 600] } as co
 export function embedOptions(app: App, link: string): HTMLElement {
   const { lab } = app;
   const { scenario } = app.run;
-  const id = scenario?.id ?? "";
   const places: [string, string][] = [["here", t("This run, at event {n}", { n: count(lab?.cursor().event ?? 0) })]];
   if (lab?.scenario()) places.push(["start", t("The start of the scenario")]);
   const isTask = Boolean(lab?.challenge() || lab?.exercise());
@@ -50,6 +50,8 @@ export function embedOptions(app: App, link: string): HTMLElement {
   const clicker = h("p", { class: "muted", hidden: isTask || !scenario?.steps.length });
   const limits = limitFields(app, isTask);
   const source = sourceField();
+  const site = siteField();
+  const fallback = check("fallback", t("Add a picture and a link, for pages that cannot run the lab"));
   const parent = h("input", {
     type: "url",
     name: "parent",
@@ -96,16 +98,23 @@ export function embedOptions(app: App, link: string): HTMLElement {
       story.input.checked || start.value === "here"
         ? t('For a clicker on slides, open with the start of the scenario and turn off "Question and steps".')
         : t("On a reveal.js slide, Page Down performs each step and then turns the slide. The size Large fills a slide.");
+    const published = site.read(source.isSite());
     snippet.value = "";
-    const hash = start.value === "here" ? link : id ? formatAddress(id, lab?.seed() ?? null) : await linkToStart(app);
+    const hash = start.value === "here" ? link : await addressOfStart(app);
     const src = address(hash);
     const { from_us, to_us } = readOptions(new URL(src).search, hash);
     const look = { width, height, theme: theme.value === "dark" ? ("dark" as const) : ("light" as const) };
-    const picture = await openingPicture(app, hash, { from_us, to_us }, look).catch(() => null);
+    const picture = fallback.input.checked ? await openingPicture(app, hash, { from_us, to_us }, look).catch(() => null) : null;
     if (n !== drawing) return drawn;
     const title = t("Netsplit: {scenario}", { scenario: scenario?.title ?? "" });
-    const toLab = source.address(new URL(hash, pageUrl("")).href, "lab");
-    snippet.value = snippetOf({ src: source.address(src, "embed"), title, width, height, picture, link: toLab });
+    const toLab = published(source.address(new URL(hash, pageUrl("")).href, "lab"));
+    snippet.value = snippetOf({
+      src: published(source.address(src, "embed")),
+      title,
+      width,
+      height,
+      fallback: fallback.input.checked ? { picture, link: toLab } : null,
+    });
     if (IS_ONE_FILE)
       return preview.replaceChildren(h("p", { class: "muted" }, t("The offline copy loads no frames, so it has no preview.")));
     const scale = Math.min(1, (preview.clientWidth || width) / width);
@@ -126,8 +135,9 @@ export function embedOptions(app: App, link: string): HTMLElement {
     field(t("Origin of the page that controls the embed (optional)"), parent),
     wrong,
     preview,
+    site.part,
+    fallback.label,
     copyable(t("Snippet"), snippet, () => drawn),
-    h("p", { class: "muted" }, t("The snippet includes a picture and a link, for print and for pages that cannot run the lab.")),
     h("p", { class: "manual" }, manualLink("embedding", t("How to embed the lab"))),
   );
   requestAnimationFrame(redraw);

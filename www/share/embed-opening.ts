@@ -1,6 +1,6 @@
 /** The moment at which an embed opens, worked out on a copy of the run: its picture, and the link to an own lesson's start. */
 
-import { isLink, parseAddress } from "../app/address.ts";
+import { formatAddress, isLink, parseAddress } from "../app/address.ts";
 import type { App } from "../app/app.ts";
 import type { Source } from "../app/core.ts";
 import { packedOf, textOf } from "../app/link.ts";
@@ -12,8 +12,9 @@ type Look = { width: number; height: number; theme: "light" | "dark" };
 /** The length of a data URL above which a bitmap may be shorter than the SVG. */
 const SVG_MAX = 24_000;
 
-/** The link to the open run without the user's actions and code, at its scenario's opening. */
-export async function linkToStart(app: App): Promise<string> {
+/** The hash of the open run without the user's actions and code, at its scenario's opening. Empty if it does not fit in a link. */
+export async function addressOfStart(app: App): Promise<string> {
+  if (app.run.scenario?.id) return formatAddress(app.run.scenario.id, app.run.need().seed());
   const plan: { design?: string } = app.run.need().plan();
   const code = app.run.need().exercise()?.code;
   if (plan.design && code !== undefined) plan.design = JSON.stringify({ ...JSON.parse(plan.design), code });

@@ -38,6 +38,7 @@ export function sourceField() {
   return {
     field: field(t("Source#embed"), source),
     hint,
+    isSite: () => source.value === "site",
     /** The snippet's address for a URL of this site's lab or embed. */
     address(href: string, page: "lab" | "embed") {
       if (source.value !== "file") return href;

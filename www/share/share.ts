@@ -16,6 +16,7 @@ import { count, refusal } from "../ui/words.ts";
 import { embedOptions } from "./embed-code.ts";
 import { offlineCopy } from "./one-file.ts";
 import { fileName, runText, save } from "./run-file.ts";
+import { scormPart } from "./scorm.ts";
 
 const PICTURE = { width: 960, height: 600, dpr: 1 };
 
@@ -45,6 +46,7 @@ export async function openShare(app: App) {
         ${traces(app, lab, name)}
       </div>
       ${isSandboxed() ? html`<p>${t("This frame may block downloads. If nothing is saved, open the link in a tab of its own.")}</p>` : ""}
+      ${scormPart(app, name)}
       ${offlineCopy()}`,
   );
   dialog.addEventListener("close", goOn);

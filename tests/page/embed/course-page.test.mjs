@@ -209,6 +209,7 @@ test("Copy waits for the snippet of a changed option, also if its picture fails"
   const { page } = await lab.visit(t, { calm: true });
   await page.getByRole("button", { name: "Share" }).click();
   await page.getByText("Embed", { exact: true }).click();
+  await page.getByLabel("Add a picture and a link").check();
   await page.locator(".embed-preview iframe").waitFor();
   await page.evaluate(() => {
     navigator.clipboard.writeText = async (text) => void (window.copied = text);
@@ -235,6 +236,7 @@ test("the snippet of an own lesson has the chosen limits, and a picture that sho
   await page.getByRole("heading", { name: "Who leads?" }).waitFor();
   await page.getByRole("button", { name: "Share" }).click();
   await page.getByText("Embed", { exact: true }).click();
+  await page.getByLabel("Add a picture and a link").check();
   await page.getByLabel("Opens with").selectOption("start");
   await page.getByLabel("Actions for the reader").selectOption("chosen");
   await page.getByLabel("Partition the network and heal it").check();

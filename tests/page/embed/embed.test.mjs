@@ -450,9 +450,19 @@ test("Share makes an embed: the preview shows it, and the snippet works in a pag
     () => lines.inputValue(),
     (text) => text.includes("parent="),
   );
-  assert.match(snippet, /\n<iframe src="[^"<>]*embed\.html\?actions=1&amp;theme=dark&amp;parent=https:\/\/course\.example#v1\./);
-  for (const attribute of ['title="Netsplit: ', 'loading="lazy"', `sandbox="${SANDBOX}"`, 'width="320"', 'height="280"'])
+  assert.match(snippet, /^<iframe src="[^"<>]*embed\.html\?actions=1&amp;theme=dark&amp;parent=https:\/\/course\.example#v1\./);
+  for (const attribute of ['title="Netsplit: ', `sandbox="${SANDBOX}"`, 'width="320"', 'height="280"'])
     assert.ok(snippet.includes(attribute), attribute);
+  assert.doesNotMatch(snippet, /loading=|data:/);
+  await dialog.getByText("the snippet works only for you").waitFor();
+  await dialog.getByLabel("Address of the published lab").fill("https://course.example/lab/index.html#raft");
+  await lines.focus();
+  const published = await until(
+    page,
+    () => lines.inputValue(),
+    (text) => text !== "" && text !== snippet,
+  );
+  assert.equal(published, snippet.replace(lab.url, "https://course.example/lab/"));
   // The run that is shared, where it stands, and no other picture of its scenario; the same with Play.
   const here = await page.locator("#stage > .twin").innerText();
   const preview = page.frameLocator(".embed-preview iframe");

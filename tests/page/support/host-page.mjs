@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { serve } from "./harness.mjs";
 
 /** What Share puts into its snippet. */
-export const SANDBOX = "allow-scripts allow-same-origin allow-forms allow-popups allow-popups-to-escape-sandbox";
+export const SANDBOX = "allow-scripts allow-same-origin allow-forms allow-downloads allow-popups allow-popups-to-escape-sandbox";
 
 /**
  * A page of another site with embeds in it, which keeps what they send.

@@ -1,0 +1,13 @@
+# Course notes with two lessons. In this folder, with Netsplit's npm package installed:
+#   pip install -r requirements.txt
+#   npx netsplit-page copy docs/netsplit
+#   mkdocs serve
+site_name: Distributed systems
+theme:
+  name: mkdocs
+  color_mode: auto
+  user_color_mode_toggle: true
+  # The theme would load it from another site.
+  highlightjs: false
+extra_javascript:
+  - netsplit/fence.js

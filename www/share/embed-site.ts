@@ -1,0 +1,42 @@
+/** Share > Embed: the address of the published lab, which the snippet needs if this one runs on the author's machine. */
+
+import { pageUrl } from "../app/files.ts";
+import { h } from "../ui/dom.ts";
+import { field } from "../ui/fields.ts";
+import { t } from "../ui/language.ts";
+
+const EXAMPLE = "https://course.example/netsplit/";
+const IS_LOCAL = /^(127(\.\d+){3}|0\.0\.0\.0|\[::1\]|(.+\.)?localhost)$/.test(location.hostname);
+
+/** Lasts for this visit. */
+let written = "";
+
+export function siteField() {
+  const input = h("input", { type: "url", name: "site", value: written, placeholder: EXAMPLE, spellcheck: "false" });
+  const said = h("p", { role: "status", class: "muted" });
+  const part = h("div", { hidden: !IS_LOCAL }, field(t("Address of the published lab"), input), said);
+  return {
+    part,
+    /** Reads the field, and returns a function that moves a URL of this site to the published one. */
+    read(isNeeded: boolean) {
+      part.hidden = !IS_LOCAL || !isNeeded;
+      written = input.value.trim();
+      const site = folderOf(written);
+      said.textContent = site
+        ? ""
+        : written
+          ? t("Enter a whole address, such as {example}.", { example: EXAMPLE })
+          : t("This lab runs on your computer. Without a published address, the snippet works only for you.");
+      const [here = ""] = pageUrl("").href.split("?");
+      return (href: string) => (site && !part.hidden ? site + href.slice(here.length) : href);
+    },
+  };
+}
+
+/** Accepts the address of a page of the lab, too. For the offline copy, the result is that file. */
+function folderOf(text: string) {
+  if (!URL.canParse(text) || !/^https?:\/\//i.test(text)) return null;
+  const { origin, pathname } = new URL(text);
+  const folder = origin + pathname.replace(/(\/(index|embed|netsplit)\.html|\/)?$/, "/");
+  return pageUrl("").pathname.endsWith("/") ? folder : `${folder}netsplit.html`;
+}

@@ -1,0 +1,48 @@
+/** The Share dialog's part that saves a scenario as a SCORM package. */
+
+import { html } from "lit-html";
+import type { App } from "../app/app.ts";
+import { fetchFile, IS_ONE_FILE } from "../app/files.ts";
+import { isPublished } from "../app/published.ts";
+import { tracked } from "../app/settled.ts";
+import { h } from "../ui/dom.ts";
+import { language, t } from "../ui/language.ts";
+import { button } from "../ui/templates.ts";
+import { addressOfStart } from "./embed-opening.ts";
+import { save } from "./run-file.ts";
+
+/** Empty for a run without a goal to grade. */
+export function scormPart(app: App, name: string) {
+  const { lab, run } = app;
+  const exercise = lab?.exercise();
+  if (!lab?.scenario() || !(exercise ? exercise.tests.length : lab.challenge() || run.scenario?.steps.length)) return "";
+  const heading = html`<h3>${t("Learning platform")}</h3>`;
+  if (IS_ONE_FILE) return html`${heading}<p>${t("The offline copy cannot save a SCORM package. Use the lab on a website.")}</p>`;
+  if (!isPublished()) return html`${heading}<p>${t("This development build cannot save a SCORM package. Run make build.")}</p>`;
+  const said = h("span", { role: "status" });
+  const onPress = async () => {
+    said.textContent = t("Packing the lab…");
+    said.textContent = await tracked(savePackage(app, name)).then(
+      () => "",
+      () => t("The package could not be made. Check the connection and try again."),
+    );
+  };
+  return html`${heading}
+    <p>${t("Upload the package to a platform such as Moodle. It hosts the scenario from its start, and keeps grades and work.")}</p>
+    <div class="row">${button(t("Save a SCORM package (ZIP)"), onPress)}${said}</div>`;
+}
+
+async function savePackage(app: App, name: string) {
+  const { id = "", title = "" } = app.run.scenario ?? {};
+  const [address, { PACKED, scormPackage }] = await Promise.all([addressOfStart(app), import("./scorm-package.ts")]);
+  if (address === "") throw new Error("the scenario does not fit in a link");
+  const files = await Promise.all(
+    PACKED.map(async (path) => {
+      const response = await fetchFile(path);
+      if (!response.ok) throw new Error(`${path} is missing`);
+      return [path, new Uint8Array(await response.arrayBuffer())];
+    }),
+  );
+  const assignment = { title: title || "Netsplit", address, scenario: id, language: language() };
+  save(`${name}-scorm.zip`, "application/zip", scormPackage(assignment, Object.fromEntries(files)));
+}
