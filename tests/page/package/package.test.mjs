@@ -1,13 +1,13 @@
 // The npm package, installed in a project of its own: in Node, in a plain page, and beside the page and the command line.
 import assert from "node:assert/strict";
 import { execFile } from "node:child_process";
-import { mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
-import { tmpdir } from "node:os";
+import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { after, before, test } from "node:test";
+import { before, test } from "node:test";
 import { fileURLToPath, pathToFileURL } from "node:url";
 import { promisify } from "node:util";
 import { BINARY, laboratory, serve } from "../support/harness.mjs";
+import { installedPackage } from "../support/package.mjs";
 import { until } from "../support/reading.mjs";
 
 const run = promisify(execFile);
@@ -26,15 +26,10 @@ let project = "";
 let netsplit;
 
 before(async () => {
-  await run(join(ROOT, "scripts/package"));
-  project = await mkdtemp(join(tmpdir(), "project-"));
-  await writeFile(join(project, "package.json"), "{}");
-  // As from a registry: a copy of the files that the package names.
-  await run("npm", ["install", "--offline", "--install-links", join(ROOT, "target/npm")], { cwd: project });
+  project = await installedPackage();
   netsplit = await import(pathToFileURL(join(project, "node_modules/netsplit/netsplit.js")));
   await netsplit.default();
 });
-after(() => rm(project, { recursive: true, force: true }));
 
 test("the README's example ends as it says there in Node, and Node with it", async () => {
   // So long that it takes many slices.

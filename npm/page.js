@@ -1,0 +1,103 @@
+#!/usr/bin/env node
+// The command `netsplit-page`. It serves or copies the folder `page/` beside it.
+
+import { createHash } from "node:crypto";
+import { copyFileSync, lstatSync, mkdirSync, readdirSync, readFileSync, rmSync } from "node:fs";
+import { createServer } from "node:http";
+import { dirname, extname, join, sep } from "node:path";
+import { fileURLToPath } from "node:url";
+import { parseArgs } from "node:util";
+
+const USAGE = `Usage:
+  netsplit-page serve [--port 8080]   serve the lab to this computer only
+  netsplit-page copy FOLDER           copy the lab into a folder of your site, or update it there`;
+
+const PAGE = fileURLToPath(new URL("page/", import.meta.url));
+/** The hashes of the site's files. */
+const LIST = "files.json";
+/** The files that have no hash there. The list is last, so that an interrupted update can be repeated. */
+const UNLISTED = ["netsplit.html", "service-worker.js", LIST];
+const TYPES = {
+  ".css": "text/css",
+  ".html": "text/html; charset=utf-8",
+  ".js": "text/javascript",
+  ".json": "application/json",
+  ".png": "image/png",
+  ".svg": "image/svg+xml",
+  ".wasm": "application/wasm",
+};
+
+const hashes = JSON.parse(readFileSync(join(PAGE, LIST), "utf8"));
+const paths = [...Object.keys(hashes), ...UNLISTED];
+
+function fail(message, status = 1) {
+  console.error(`netsplit-page: ${message}`);
+  process.exit(status);
+}
+
+function serve(port) {
+  if (!/^\d+$/.test(port) || Number(port) > 65535) fail(`the port must be a number up to 65535, not "${port}"`, 2);
+  const server = createServer((request, response) => {
+    const path = request.url.split("?", 1)[0].replace(/\/$/, "/index.html").slice(1);
+    if (!paths.includes(path)) return response.writeHead(404, { "content-type": "text/plain" }).end("Not found");
+    const type = TYPES[extname(path)] ?? "text/plain; charset=utf-8";
+    response.writeHead(200, { "content-type": type, "cache-control": "no-cache" }).end(readFileSync(join(PAGE, path)));
+  });
+  server.on("error", ({ code, message }) =>
+    fail(code === "EADDRINUSE" ? `port ${port} is in use. Choose another with --port.` : message),
+  );
+  server.listen(Number(port), "127.0.0.1", () =>
+    console.log(`The lab is at http://127.0.0.1:${server.address().port}/ (Ctrl+C stops it)`),
+  );
+}
+
+/** The hashes of an earlier copy in this folder, or null if it has none. */
+function earlierHashes(folder) {
+  try {
+    const list = JSON.parse(readFileSync(join(folder, LIST), "utf8"));
+    return Object.hasOwn(list, "netsplit_bg.wasm") ? list : null;
+  } catch {
+    return null;
+  }
+}
+
+/** Replaces or removes only the unchanged files of an earlier copy. It checks everything before it writes. */
+function copy(folder) {
+  mkdirSync(folder, { recursive: true });
+  const earlier = earlierHashes(folder);
+  if (!earlier && readdirSync(folder).some((name) => !name.startsWith(".")))
+    fail(`${folder} has other files. Give the lab a folder of its own, such as ${join(folder, "netsplit")}.`);
+  const isOurs = (path) => {
+    if (!lstatSync(join(folder, path)).isFile()) return false;
+    const hash = createHash("sha256")
+      .update(readFileSync(join(folder, path)))
+      .digest("base64");
+    return UNLISTED.includes(path) || hash === earlier?.[path] || hash === hashes[path];
+  };
+  const present = readdirSync(folder, { recursive: true }).map((path) => path.replaceAll(sep, "/"));
+  const changed = present.filter((path) => paths.includes(path) && !isOurs(path));
+  if (changed.length > 0)
+    fail(`nothing was copied, because it would overwrite your changes. Move these out of ${folder}:\n  ${changed.join("\n  ")}`);
+  const outdated = present.filter((path) => earlier && Object.hasOwn(earlier, path) && !paths.includes(path) && isOurs(path));
+  for (const path of outdated) rmSync(join(folder, path));
+  for (const path of paths) {
+    mkdirSync(dirname(join(folder, path)), { recursive: true });
+    copyFileSync(join(PAGE, path), join(folder, path));
+  }
+  console.log(
+    `${earlier ? "Updated the lab in" : "Copied the lab to"} ${folder}. For lessons in Markdown, load its fence.js in your pages.`,
+  );
+}
+
+try {
+  const options = { port: { type: "string" }, help: { type: "boolean", short: "h" } };
+  const { values, positionals } = parseArgs({ options, allowPositionals: true });
+  const [command, folder] = positionals;
+  if (values.help) console.log(USAGE);
+  else if (command === "serve" && positionals.length === 1) serve(values.port ?? "8080");
+  else if (command === "copy" && positionals.length === 2 && folder && !values.port) copy(folder);
+  else fail(`expected one of these commands.\n${USAGE}`, 2);
+} catch ({ code, message }) {
+  if (code?.startsWith("ERR_PARSE_ARGS")) fail(`${message.split(". ")[0]}\n${USAGE}`, 2);
+  fail(message);
+}
