@@ -5,8 +5,6 @@
 site_name: Distributed systems
 theme:
   name: mkdocs
-  color_mode: auto
-  user_color_mode_toggle: true
   # The theme would load it from another site.
   highlightjs: false
 extra_javascript:

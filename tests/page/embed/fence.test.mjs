@@ -17,7 +17,11 @@ async function notes(t, body, files = {}, lang = "en") {
     // Like the host of a single-page app, this one answers every path.
     return route.fulfill(Object.hasOwn(files, path) ? { body: files[path] } : { body: html, contentType: "text/html" });
   };
-  return lab.visit(t, { path: "/notes/week/", started: false, prepare: (page) => page.route("**/notes/**", answer) });
+  const visit = await lab.visit(t, { path: "about:blank", started: false });
+  visit.expectComplaint(/404.*leader-crsh/);
+  await visit.page.route("**/notes/**", answer);
+  await visit.page.goto(new URL("/notes/week/", lab.url).href);
+  return visit;
 }
 
 const mkdocs = (text) => `<pre><code class="language-netsplit">${text}\n</code></pre>`;
@@ -76,7 +80,6 @@ test("each mistake shows in its place with its line, as text, and a lesson below
     "my%20lesson.toml": `\ufeff${LESSON.replaceAll("\n", "\r\n")}`,
   });
   const { page } = visit;
-  visit.expectComplaint(/404.*leader-crsh/);
   const expected = [
     /Line 1 of the netsplit block:\s+Begin with/,
     /Line 3 of the netsplit block: stroy: 1\nExpected one of these options: story/,

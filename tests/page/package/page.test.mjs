@@ -80,7 +80,7 @@ test("the manual's lesson plays to its takeaway on a nested page of the MkDocs e
 
   const site = await serve(join(project, "site"), "/course/", "no-store", { compresses: false });
   t.after(site.stop);
-  const visit = await lab.visit(t, { path: site.url, sites: [new URL(site.url).origin], started: false, theme: "dark" });
+  const visit = await lab.visit(t, { path: site.url, sites: [new URL(site.url).origin], started: false });
   // The script first looks beside the built page.
   visit.expectComplaint(/404.*week-1\/two-crashes\.toml/);
   const embed = visit.page.frameLocator("iframe");
@@ -91,5 +91,4 @@ test("the manual's lesson plays to its takeaway on a nested page of the MkDocs e
   await embed.locator(":root[data-settled]").waitFor({ state: "attached" });
   await embed.getByRole("button", { name: "Play to the next step" }).click();
   await embed.getByText("only while a majority is running").filter({ visible: true }).first().waitFor();
-  assert.equal(await embed.locator("html").getAttribute("data-theme"), "dark");
 });
