@@ -218,6 +218,7 @@ for (const from of ["the site", "the file"])
     const { page } = await fromDisk(t, from === "the site" ? "" : FILE);
     await page.getByRole("button", { name: "Share", exact: true }).click();
     await page.getByText("Embed", { exact: true }).click();
+    await page.getByLabel("Add a picture and a link").check();
     await page.getByLabel("Opens with").selectOption("here");
     await page.getByRole("combobox", { name: "Theme" }).selectOption("dark");
     await page.getByRole("combobox", { name: "Source" }).selectOption("Offline copy");
