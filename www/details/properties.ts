@@ -51,7 +51,6 @@ class Properties extends TabPart {
     ]);
   }
 }
-customElements.define("netsplit-properties", Properties);
 
 /** The events that show a violation, such as two elections with their votes. */
 function evidence(app: App, { witness }: VerdictRow) {
@@ -77,3 +76,6 @@ function evidence(app: App, { witness }: VerdictRow) {
 
 const verdictWord = (status: string) =>
   ({ holds: t("passes"), violated: t("violated"), unknown: t("unknown") })[status] ?? status;
+
+// Last, because an element that is already in the page draws at once.
+customElements.define("netsplit-properties", Properties);
