@@ -268,6 +268,7 @@ test("a comparison, a scenario file, an embed's snippet and another setting keep
 
   await press(page, "Share");
   await page.locator("summary", { hasText: "Embed" }).click();
+  await page.getByLabel("Add a picture and a link").check();
   await page.waitForFunction(() => /<img.*embed.html#v1/s.test(document.querySelector(".embed-options textarea")?.value));
 });
 
