@@ -1,0 +1,11 @@
+# Course notes with two lessons. In this folder, with Netsplit's npm package installed:
+#   pip install -r requirements.txt
+#   npx netsplit-page copy docs/netsplit
+#   mkdocs serve
+site_name: Distributed systems
+theme:
+  name: mkdocs
+  # The theme would load it from another site.
+  highlightjs: false
+extra_javascript:
+  - netsplit/fence.js
