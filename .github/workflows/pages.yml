@@ -1,5 +1,5 @@
-# Publishes the lab on GitHub Pages. Copy this file to .github/workflows/pages.yml in your copy of the repository.
-name: Publish the lab
+# Needs "GitHub Actions" as the source under Settings > Pages.
+name: Publish the page
 
 on:
   push:
