@@ -2,7 +2,7 @@
 # says so, and takes no time for that when nothing is. The work is in scripts/.
 
 .DEFAULT_GOAL := help
-.PHONY: help run build check test test-slow lint test-native test-wasm test-page test-package bench package fmt setup clean
+.PHONY: help run build check test test-slow lint test-native test-wasm test-page test-package bench package release fmt setup clean
 
 run:          ## build the page and serve it (PORT=8080)
 	@scripts/run
@@ -13,7 +13,7 @@ check:        ## the quick checks, for after a change
 test:         ## test every part: natively with fewer seeds, as wasm, and the page's main paths
 	@scripts/test build native wasm page
 
-test-slow:    ## the rest: all seeds, the whole published page, Firefox, the npm package and the examples
+test-slow:    ## the rest: all seeds, the whole published page, Firefox, WebKit, the npm package and the examples
 	@scripts/test publish seeds site package
 
 lint:         ## formatting, Biome, clippy (natively, for wasm32, of fuzz/) and the API docs
@@ -39,6 +39,9 @@ build:        ## build the page into dist/, ready for any static host
 package:      ## the lab as an npm package, in target/npm/
 	@scripts/build
 	@scripts/package
+
+release:      ## the site as a zip, the one file and the npm tarball, in target/release-files/
+	@scripts/release
 
 bench:        ## measure; write docs/performance.md and target/bench.json (PARTS="judge peers")
 	@scripts/bench $(PARTS)
