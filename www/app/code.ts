@@ -3,6 +3,7 @@
  * that has not passed `allow`, so a run with any other code waits, wherever it came from.
  */
 
+import { isEmbed } from "../course/storage.ts";
 import type { FailingRun, Lab, ProgramRow } from "../netsplit.js";
 import { t } from "../ui/language.ts";
 import { count } from "../ui/words.ts";
@@ -145,7 +146,8 @@ export class Code {
     const key = lab.scenario()?.id || (starting === undefined ? workload : `${lab.scenario()?.title} ${checksum(starting)}`);
     // Another setting or a search's result leaves the editor alone.
     if (!provenance && hasNoAddress && key === this.#drafts.key && code === this.#of?.code) return;
-    const isFresh = !provenance && (!hasNoAddress || code === starting);
+    // An author's own exercise reaches an embed as a link.
+    const isFresh = provenance ? isEmbed() && code === starting : !hasNoAddress || code === starting;
     const version = (this.#resumes && lastShown(key)) || (isFresh ? "mine" : "shared");
     this.#drafts = new Drafts(key, starting ?? code, version === "mine" ? null : code);
     this.#drafts.show(version === "shared" && this.#drafts.textOf("mine") === code ? "mine" : version);

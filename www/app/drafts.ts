@@ -5,11 +5,12 @@ import { Store } from "../course/storage.ts";
 /** mine: the reader's code; shared: that of a link or file; copy: the reader's edits of shared code. */
 export type Version = "mine" | "shared" | "copy";
 
-const texts = new Store("localStorage", "netsplit.code.");
+/** By version and exercise, as in `mine KEY`. */
+export const texts = new Store("localStorage", "netsplit.code.", { inEmbeds: true });
 /** The version that this tab shows of each exercise. */
 const shown = new Store("sessionStorage", "netsplit.code.");
 /** The last text of each document that was replaced as a whole. */
-const replaced = new Store("localStorage", "netsplit.replaced-code.");
+export const replaced = new Store("localStorage", "netsplit.replaced-code.", { inEmbeds: true });
 
 export class Drafts {
   version: Version = "mine";

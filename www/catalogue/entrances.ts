@@ -1,4 +1,4 @@
-/** Below the course: the entrances to the other sections, the reader's own files, and *Clear progress*. */
+/** Below the course: the entrances to the other sections, the reader's own files, and the reader's progress. */
 
 import { html } from "lit-html";
 import { linkToSection } from "../app/address.ts";
@@ -6,6 +6,7 @@ import type { OpenTrace } from "../app/runs.ts";
 import { ownTrackSection } from "../course/own-track-editor.ts";
 import { clearProgress, finish, finishedIds } from "../course/progress.ts";
 import { openFile } from "../share/open-file.ts";
+import { exportProgress, progressChooser } from "../share/progress-transfer.ts";
 import { showTrace } from "../traces/open.ts";
 import { t } from "../ui/language.ts";
 import { button } from "../ui/templates.ts";
@@ -65,11 +66,13 @@ function incidents(host: Host) {
 
 export class Entrances {
   #openFile;
+  #chooseProgress;
   /** The scenarios that were finished before *Clear progress*. */
   #cleared: string[] = [];
 
   constructor(private readonly host: Host) {
     this.#openFile = openFile(host.app, () => host.close());
+    this.#chooseProgress = progressChooser(host.app);
   }
 
   template() {
@@ -82,7 +85,7 @@ export class Entrances {
       </li>`;
     return html`
       <ul class="entrances">${Object.entries(sections()).map(entrance)}</ul>
-      <div class="course-foot">${this.#openFile}${this.#clearProgress()}</div>
+      <div class="course-foot">${this.#openFile}${this.#progress()}</div>
       ${traces.length > 0 ? html`<section><h3>${t("Your files")}</h3><ul class="traces">${traces.map((trace) => this.#trace(trace))}</ul></section>` : null}`;
   }
 
@@ -105,21 +108,22 @@ export class Entrances {
   }
 
   /** One button clears and undoes, so that it keeps the focus. */
-  #clearProgress() {
+  #progress() {
     const finished = finishedIds();
     const canUndo = this.#cleared.length > 0;
-    if (finished.length === 0 && !canUndo) return null;
     const toggle = () => {
       const restored = this.#cleared;
       this.#cleared = canUndo ? [] : finished;
       if (!canUndo) clearProgress();
-      for (const id of restored) finish(id);
+      finish(...restored);
       this.host.draw();
     };
     return html`
-      <p class="clear-progress">
-        <small>${canUndo ? t("Your progress is cleared.") : t("Your progress is stored only in this browser.")}</small>
-        ${button(canUndo ? t("Undo") : t("Clear progress"), toggle, { class: "quiet" })}
+      <p class="own-progress">
+        <small>${canUndo ? t("Your progress is cleared.") : t("Your progress and code are stored only in this browser.")}</small>
+        ${button(t("Export"), exportProgress, { class: "quiet" })}
+        ${button(t("Import…"), this.#chooseProgress, { class: "quiet" })}
+        ${finished.length > 0 || canUndo ? button(canUndo ? t("Undo") : t("Clear progress"), toggle, { class: "quiet" }) : null}
       </p>`;
   }
 }

@@ -2,8 +2,11 @@
 
 import type { App } from "../app/app.ts";
 import { tracked } from "../app/settled.ts";
+import { importedCode, setImportedCode } from "../course/imported-code.ts";
 import { fileName, save, textIn } from "../share/run-file.ts";
+import { openDialog } from "../ui/dialog.ts";
 import { h } from "../ui/dom.ts";
+import { copyable } from "../ui/fields.ts";
 import { t } from "../ui/language.ts";
 import { openMenu } from "../ui/menu.ts";
 import { codeIn, downloadStandalone, runsStandalone } from "./standalone.ts";
@@ -12,7 +15,7 @@ import { codeIn, downloadStandalone, runsStandalone } from "./standalone.ts";
 const FILE_BYTES_MAX = 1 << 18;
 
 export function openFileMenu(app: App, at: Element) {
-  const { text, program } = app.code;
+  const { text, program, drafts } = app.code;
   const workload = program?.workload ?? "";
   const name = `${fileName(app.run.scenario?.id || workload)}.js`;
   const replacing = (label: string, other: string | null) => ({
@@ -21,7 +24,7 @@ export function openFileMenu(app: App, at: Element) {
     run: () => replace(app, other ?? text),
   });
   const items = [
-    { label: t("Save as a file"), run: () => save(name, "text/javascript", text) },
+    { label: t("Save as a file"), run: () => saveCode(name, text) },
     {
       label: t("Download as a program for Node"),
       offered: runsStandalone(workload),
@@ -29,9 +32,26 @@ export function openFileMenu(app: App, at: Element) {
     },
     { label: t("Open a file…"), run: () => chooseFile(app) },
     replacing(t("Back to the starting code"), app.lab?.exercise()?.code ?? null),
-    replacing(t("Restore the replaced code"), app.code.drafts.replaced),
+    replacing(t("Restore the replaced code"), drafts.replaced),
+    ...importedCode(drafts.key).map((_, n) => ({
+      label: t("Swap with other version {n}", { n: n + 1 }),
+      run: () => swap(app, n),
+    })),
   ];
   openMenu(t("Code"), items, at);
+}
+
+function saveCode(name: string, text: string) {
+  save(name, "text/javascript", text);
+  // A frame cannot find out whether its sandbox has blocked the download.
+  if (parent !== window) offerCopy(text, t("If no file was saved, this page blocks downloads. Copy the code instead."));
+}
+
+export function offerCopy(text: string, reason: string) {
+  openDialog(t("Keep your code"), () => [
+    h("p", null, reason),
+    copyable(t("Code"), h("textarea", { readonly: true, rows: 3 }, text)),
+  ]);
 }
 
 function chooseFile(app: App) {
@@ -54,4 +74,12 @@ function replace(app: App, text: string) {
   if (before === text || before === app.lab?.exercise()?.code) return;
   app.code.drafts.replaced = before;
   app.caption.say(t("The File menu can restore the code that was replaced."));
+}
+
+/** The editor's text takes the place of the imported one, so that the reader can look at all versions and lose none. */
+function swap({ code }: App, n: number) {
+  const versions = importedCode(code.drafts.key);
+  const [other = code.text] = versions.splice(n, 1, code.text);
+  code.edit(other);
+  setImportedCode(code.drafts.key, versions);
 }

@@ -5,12 +5,17 @@ import type { App } from "../app/app.ts";
 import type { Version } from "../app/drafts.ts";
 import { t } from "../ui/language.ts";
 import { button } from "../ui/templates.ts";
+import { offerCopy } from "./file-menu.ts";
 
 export function codeNotices(app: App) {
   const { drafts, refusal, program } = app.code;
-  const unstored = !drafts.isStored && t("Your code is not stored here, so a reload loses it. Save it as a file.");
-  const texts = [refusal, unstored, program?.engine_change].filter(Boolean);
-  return html`${versions(app)}<div role="status">${texts.map((text) => html`<p class="code-notice">${text}</p>`)}</div>`;
+  const notices = [refusal, program?.engine_change].filter(Boolean).map((text) => html`<p class="code-notice">${text}</p>`);
+  return html`${versions(app)}<div role="status">${notices}${drafts.isStored ? null : unstored(app)}</div>`;
+}
+
+function unstored({ code }: App) {
+  const warning = t("Your code is not stored here, so a reload loses it.");
+  return html`<div class="code-notice"><p>${warning}</p>${button(t("Copy the code…"), () => offerCopy(code.text, warning))}</div>`;
 }
 
 /** The way between the reader's own code and shared code, if there are both. */

@@ -10,11 +10,14 @@ export const isFinished = (id: string) => store.get(id) === "1";
 export const finishedIds = () => store.keys().filter(isFinished);
 
 /** Does nothing in an embed. */
-export function finish(id: string) {
-  if (isEmbed() || isFinished(id)) return;
-  store.set(id, "1");
+export function finish(...ids: string[]) {
+  if (isEmbed() || ids.every(isFinished)) return;
+  for (const id of ids) store.set(id, "1");
   notify();
 }
+
+/** Whether the browser has refused to store that a scenario is finished. */
+export const isUnsaved = (id: string) => store.isUnsaved(id);
 
 export function clearProgress() {
   for (const id of store.keys()) store.set(id, null);

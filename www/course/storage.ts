@@ -1,4 +1,4 @@
-/** Texts in the browser's storage. In an embed, or if the browser refuses to store them, they are kept in memory for this visit. */
+/** Texts in the browser's storage. If the browser refuses to store them, they are kept in memory for this visit. */
 
 export const isEmbed = () => "embed" in document.documentElement.dataset;
 
@@ -6,10 +6,14 @@ export class Store {
   /** The values that could not be stored. Null marks one that could not be removed. */
   #unsaved = new Map<string, string | null>();
 
-  /** @param prefix the beginning of every key in the storage */
+  /**
+   * @param prefix the beginning of every key in the storage
+   * @param options without `inEmbeds`, an embed uses only its memory
+   */
   constructor(
     private readonly area: "localStorage" | "sessionStorage",
     readonly prefix: string,
+    private readonly options = { inEmbeds: false },
   ) {}
 
   get(key: string): string | null {
@@ -43,7 +47,7 @@ export class Store {
   }
 
   get #storage() {
-    if (isEmbed()) throw new Error("an embed stores nothing");
+    if (isEmbed() && !this.options.inEmbeds) throw new Error("an embed does not store this");
     return window[this.area];
   }
 

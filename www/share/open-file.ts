@@ -1,15 +1,17 @@
-/** Opens scenario files, saved runs, imported traces and histories. Errors include line and column. */
+/** Opens scenario files, saved runs, exported progress, imported traces and histories. Errors include line and column. */
 
 import type { App } from "../app/app.ts";
 import type { Tools } from "../app/core.ts";
 import { showRecording } from "../app/recording.ts";
 import { tracked } from "../app/settled.ts";
+import { isProgress } from "../course/progress-file.ts";
 import { isHistory, openExampleHistory, openHistory } from "../history/file.ts";
 import { openPatterns, openTrace } from "../traces/open.ts";
 import { openDialog } from "../ui/dialog.ts";
 import { h } from "../ui/dom.ts";
 import { t } from "../ui/language.ts";
 import { showFileNotice } from "../ui/notice.ts";
+import { importProgress } from "./progress-transfer.ts";
 import { SIZE_MAX, textIn } from "./run-file.ts";
 import { isScenario, openScenario } from "./scenario-file.ts";
 
@@ -71,6 +73,7 @@ async function openFiles(app: App, files: File[], close: () => void): Promise<(N
   const single = files.find((_, n) => kinds[n] !== "trace");
   if (single && files.length > 1) return [t("Only logs can be opened together. Open {file} by itself.", { file: single.name })];
   const [kind] = kinds;
+  if (kind === "progress") return importProgress(app, file).then(() => null);
   const wrong = kind === "run" ? await openRun(app, file) : null;
   if (wrong !== null) return wrong;
   close();
@@ -81,8 +84,9 @@ async function openFiles(app: App, files: File[], close: () => void): Promise<(N
 }
 
 async function kindOf(tools: Tools, file: File) {
-  const history = await isHistory(tools, file);
   const head = await textIn(file.slice(0, HEAD));
+  if (isProgress(head)) return "progress";
+  const history = await isHistory(tools, file);
   if (isScenario(file.name, head)) return "scenario";
   if (history) return "history";
   return isRun(head) ? "run" : "trace";

@@ -1,0 +1,17 @@
+/** The versions of an exercise's code that an import has kept beside the editor's. The File menu swaps them with it. */
+
+import { Store } from "./storage.ts";
+
+/** A JSON list of texts for each exercise. */
+export const imported = new Store("localStorage", "netsplit.imported-code.", { inEmbeds: true });
+
+export function importedCode(key: string): string[] {
+  try {
+    return JSON.parse(imported.get(key) ?? "[]").filter((text: unknown) => typeof text === "string");
+  } catch {
+    return [];
+  }
+}
+
+export const setImportedCode = (key: string, texts: string[]) =>
+  imported.set(key, texts.length > 0 ? JSON.stringify(texts) : null);
