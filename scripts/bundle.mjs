@@ -41,8 +41,21 @@ const worker = await build({
 });
 const [workerPath = ""] = Object.keys(worker.metafile.outputs);
 
+/** @type {import("esbuild").Plugin} Wraps dynamic imports; www/ui/language.ts says why. */
+const importsInTurn = {
+  name: "imports-in-turn",
+  setup: ({ onLoad }) =>
+    onLoad({ filter: /\.ts$/ }, ({ path }) => {
+      const source = readFileSync(path, "utf8");
+      const wrapped = source.replaceAll(/(?<!typeof )\bimport\("[^"]+"\)/g, "importInTurn(() => $&)");
+      const helper = `import { importInTurn } from ${JSON.stringify(join(www, "ui/language.ts"))};`;
+      return wrapped === source ? null : { contents: wrapped + helper, loader: "ts" };
+    }),
+};
+
 const { metafile } = await build({
   ...SHORT,
+  plugins: [importsInTurn],
   define: {
     ...ENGINE_DEFINE,
     EXPLORER_WORKER: JSON.stringify(`lab/${basename(workerPath)}`),
@@ -119,7 +132,8 @@ async function withInlineScript(html) {
     return [basename(file, ".json"), Object.fromEntries(used)];
   });
   const define = { TEXTS: JSON.stringify(Object.fromEntries(texts)) };
-  const { outputFiles } = await build({ ...SHORT, entryPoints: [entry], define, write: false });
+  // Browsers that are too old for the lab must parse it, to say so.
+  const { outputFiles } = await build({ ...SHORT, target: "es2017", entryPoints: [entry], define, write: false });
   const script = outputFiles[0]?.text ?? "";
   const digest = createHash("sha256").update(script).digest("base64");
   return html

@@ -4,6 +4,7 @@ import { formatLook, type LookQuery, type Problem, parseLook } from "./address.t
 import { isLinkable, type Look } from "./look.ts";
 import type { Settings } from "./preferences.ts";
 import type { OpenRun } from "./run.ts";
+import { pushEntry, replaceEntry, updateEntry } from "./session-history.ts";
 
 export class AddressBar {
   /** The last address opened. Overlays such as the catalog have their own address. */
@@ -45,8 +46,7 @@ export class AddressBar {
   readLook() {
     const read = parseLook(location.search, this.readElsewhere);
     const { compare } = read.look;
-    if (compare)
-      history.replaceState(history.state, "", `${location.pathname}${formatLook(location.search, { compare: null })}#${compare}`);
+    if (compare) replaceEntry(history.state, `${location.pathname}${formatLook(location.search, { compare: null })}#${compare}`);
     return read;
   }
 
@@ -67,18 +67,13 @@ export class AddressBar {
     const mark = this.addressed ? { run: this.run.n, since: performance.timeOrigin } : {};
     const state = { ...history.state, ...mark };
     if (search === location.search && state.run === history.state?.run && state.since === history.state?.since) return;
-    history.replaceState(state, "", `${location.pathname}${search}${location.hash}`);
+    updateEntry(state, `${location.pathname}${search}${location.hash}`);
   }
 
   /** Sets the URL to the open run's link. `push` creates a new history entry. */
   enterLink(hash: string, { state = history.state, push = false }: { state?: unknown; push?: boolean } = {}) {
     const address = location.pathname + location.search + hash;
-    try {
-      if (push) history.pushState(state, "", address);
-      else history.replaceState(state, "", address);
-      this.hash = this.opened = hash;
-    } catch {
-      // The browser is throttling history updates. The next update will catch up.
-    }
+    // If the browser refuses, the next update catches up.
+    if ((push ? pushEntry : replaceEntry)(state, address)) this.hash = this.opened = hash;
   }
 }

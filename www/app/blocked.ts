@@ -1,20 +1,24 @@
 /**
- * Replaces the page with an explanation where browsers refuse to load its modules: on a disk, and in a sandbox without an
- * origin. Elsewhere it offers to try again if their download fails or stalls. The build inlines this script, because a file
- * would fail too.
+ * Replaces the page with an explanation where its modules cannot run: on a disk, in a sandbox without an origin, and in a browser
+ * that is too old. Elsewhere it offers to try again if their download fails or stalls. The build inlines this script, because a
+ * file would fail too. It may call only what old browsers have.
  */
 
 import { h } from "../ui/dom.ts";
 import { STALL_MS } from "./download.ts";
 import { isPublished } from "./published.ts";
 import { isSandboxed } from "./sandboxed.ts";
+import { isTooOld } from "./too-old.ts";
 
 /** This module's texts by language. The build fills them in. */
 declare const TEXTS: Record<string, Record<string, string>>;
 
 const asked = [new URLSearchParams(location.search).get("lang"), ...navigator.languages].map((each) => each?.split("-")[0] ?? "");
-const lang = asked.find((each) => each === "en" || Object.hasOwn(TEXTS, each)) ?? "en";
+const lang = asked.find((each) => each === "en" || Object.keys(TEXTS).includes(each)) ?? "en";
 const t = (english: string) => TEXTS[lang]?.[english] ?? english;
+
+// A second policy keeps the modules from starting behind the explanation.
+if (isTooOld()) document.head.append(h("meta", { "http-equiv": "Content-Security-Policy", content: "script-src 'none'" }));
 
 let failed = false;
 addEventListener("error", ({ target }) => (failed ||= target instanceof HTMLScriptElement && target.type === "module"), {
@@ -26,7 +30,8 @@ const stall = setTimeout(() => offerRetry(t("The download is slow or has stalled
 addEventListener("DOMContentLoaded", () => {
   clearTimeout(stall);
   offer?.remove();
-  if (location.protocol === "file:" || (failed && isSandboxed())) explain();
+  if (isTooOld()) explain(t("This browser is too old for the lab, which needs Safari 17.5, Chrome 123, Firefox 125 or later."));
+  else if (location.protocol === "file:" || (failed && isSandboxed())) offerOneFile();
   else if (failed) offerRetry(t("The lab could not be loaded. Check your connection."));
 });
 
@@ -39,7 +44,7 @@ function offerRetry(problem: string) {
   (caption ?? document.body)?.append(offer);
 }
 
-function explain() {
+function offerOneFile() {
   const copy = new URL(`netsplit.html${location.search}${location.hash}`, location.href);
   if ("embed" in document.documentElement.dataset) copy.searchParams.set("embed", "1");
   const reason =
@@ -49,7 +54,10 @@ function explain() {
   const link = isPublished()
     ? h("a", { href: copy.href }, "netsplit.html")
     : t("This development build has no offline copy. Run make build to get one.");
-  document.body.replaceChildren(
-    h("main", { class: "blocked", lang }, h("h1", null, "Netsplit"), h("p", null, reason, " ", link)),
-  );
+  explain(reason, " ", link);
+}
+
+function explain(...sentence: (Node | string)[]) {
+  document.body.textContent = "";
+  document.body.append(h("main", { class: "blocked", lang }, h("h1", null, "Netsplit"), h("p", null, sentence)));
 }

@@ -3,8 +3,9 @@
 import "./blocked.ts";
 import { h } from "../ui/dom.ts";
 import { filesOf, firstModule } from "./modules.ts";
+import { isTooOld } from "./too-old.ts";
 
-if (!("embed" in document.documentElement.dataset) && location.protocol !== "file:") void preload();
+if (!("embed" in document.documentElement.dataset) && location.protocol !== "file:" && !isTooOld()) void preload();
 
 async function preload() {
   const { glue, wasm } = filesOf(await firstModule());

@@ -28,6 +28,7 @@ import type { Settings } from "./preferences.ts";
 import { type Left, leftAt } from "./reload.ts";
 import type { OpenRun } from "./run.ts";
 import type { Runs } from "./runs.ts";
+import { pushEntry, replaceEntry } from "./session-history.ts";
 import { tracked } from "./settled.ts";
 import type { Time } from "./time.ts";
 import type { Wasm } from "./wasm.ts";
@@ -173,13 +174,13 @@ export class Navigation {
     const run = this.run.n;
     const address = this.address.opened;
     const before = location.hash;
-    history.replaceState(history.state, "", hash);
+    replaceEntry(history.state, hash);
     const asked = location.hash;
     await this.openAddress();
     // Do not override a newer navigation.
     if (location.hash !== asked) return false;
     if (this.run.n !== run) return true;
-    history.replaceState(history.state, "", before || location.pathname + location.search);
+    replaceEntry(history.state, before || location.pathname + location.search);
     this.address.opened = address;
     return false;
   }
@@ -227,10 +228,10 @@ export class Navigation {
     const ids = adoptTrack(this.wasm, read.track);
     followTrack(OWN_TRACK);
     const first = formatAddress(ids.find((id) => !isFinished(id)) ?? ids[0] ?? HOME, null);
-    history.replaceState(null, "", first);
+    replaceEntry(null, first);
     await this.openAddress();
     // The header opens the catalog when it draws the run.
-    history.pushState({ over: first }, "", CATALOGUE);
+    pushEntry({ over: first }, CATALOGUE);
   }
 
   async #openOwnLesson(hash: string, id: string) {

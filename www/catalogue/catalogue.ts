@@ -9,6 +9,7 @@ import { html, render } from "lit-html";
 import { CATALOGUE, formatAddress, isCatalogue } from "../app/address.ts";
 import type { App } from "../app/app.ts";
 import { withParts } from "../app/on-demand.ts";
+import { pushEntry, replaceEntry, updateEntry } from "../app/session-history.ts";
 import { tracked } from "../app/settled.ts";
 import { onProgress } from "../course/progress.ts";
 import { openDialog } from "../ui/dialog.ts";
@@ -31,7 +32,7 @@ export function followCatalogue(app: App) {
 /** Adds a history entry, so that Back closes the catalog. */
 export function openCatalogue(app: App) {
   if (open) return;
-  history.pushState({ over: app.address.opened }, "", CATALOGUE);
+  pushEntry({ over: app.address.opened }, CATALOGUE);
   followCatalogue(app);
 }
 
@@ -116,13 +117,13 @@ class Catalogue implements Host {
       if (value) this.#query.set(name, value);
       else this.#query.delete(name);
     }
-    history.replaceState(history.state, "", addressOf(this.#query));
+    updateEntry(history.state, addressOf(this.#query));
     this.draw();
   }
 
   clearSearch() {
     const section = this.#query.get("section");
-    history.replaceState(history.state, "", addressOf(new URLSearchParams(section ? { section } : {})));
+    replaceEntry(history.state, addressOf(new URLSearchParams(section ? { section } : {})));
     this.#read();
     this.#search.focus();
   }
@@ -132,10 +133,10 @@ class Catalogue implements Host {
     event.preventDefault();
     // The course is the entry before a section, also if the link was among search results.
     if (!cameFromCourse()) {
-      history.replaceState(history.state, "", CATALOGUE);
-      history.pushState({ over: history.state?.over, fromCourse: true }, "");
+      replaceEntry(history.state, CATALOGUE);
+      pushEntry({ over: history.state?.over, fromCourse: true });
     }
-    history.replaceState(history.state, "", addressOf(new URLSearchParams({ section })));
+    replaceEntry(history.state, addressOf(new URLSearchParams({ section })));
     this.#read();
   }
 
@@ -143,14 +144,14 @@ class Catalogue implements Host {
     if (isForBrowser(event)) return;
     event.preventDefault();
     if (cameFromCourse()) return history.back();
-    history.replaceState(history.state, "", CATALOGUE);
+    replaceEntry(history.state, CATALOGUE);
     this.#read();
   }
 
   #returnToRun() {
     const { opened } = this.app.address;
     if (history.state?.over === opened) history.go(cameFromCourse() ? -2 : -1);
-    else history.replaceState(null, "", `${location.pathname}${location.search}${opened}`);
+    else replaceEntry(null, `${location.pathname}${location.search}${opened}`);
   }
 
   choose(event: MouseEvent, id: string) {
@@ -170,7 +171,7 @@ class Catalogue implements Host {
     });
     const address = formatAddress(id, null);
     if (address !== this.app.address.opened) return location.replace(address);
-    history.replaceState(null, "", address);
+    replaceEntry(null, address);
     this.close();
     this.app.navigation.visit(id);
   }

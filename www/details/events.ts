@@ -52,6 +52,7 @@ class Events extends TabPart {
   );
   #status = h("p", { class: "muted", role: "status" });
   #clear = h("button", { type: "button", class: "quiet", onclick: () => this.#clearFilter() }, t("Clear the filter"));
+  #statusRow = h("div", { class: "row event-status", hidden: true }, this.#status, this.#clear);
   #list = h("ol", { class: "events" });
   #read = new Reading("", "story", parseFilter(""), new Set(), new Set());
   /** Run, branch and level of what was read. */
@@ -72,7 +73,7 @@ class Events extends TabPart {
       h("div", { class: "row" }, this.#levels, this.#choice.button),
       this.#choice.element,
       this.#find.element,
-      h("div", { class: "row event-status" }, this.#status, this.#clear),
+      this.#statusRow,
       this.#list,
     );
     this.keep(["look", "branches", "search"], () => this.#draw());
@@ -178,6 +179,7 @@ class Events extends TabPart {
     else if (hidden > 0) setText(this.#status, t("{n} hidden by the filter.", { n: hidden }));
     else if (found.length === 0) setText(this.#status, t("Nothing has happened yet."));
     else setText(this.#status, none ? t("No event matches {sought}.", { sought }) : "");
+    this.#statusRow.hidden = this.#status.textContent === "";
   }
 
   #choose(level: Level) {

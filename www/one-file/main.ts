@@ -1,5 +1,6 @@
 /** Entry point of `netsplit.html`. The query decides which page of the site it becomes: the lab, an embed, or the manual. */
 
+import { isTooOld } from "../app/too-old.ts";
 import { read } from "./archive.ts";
 import { loadStyles, pageUrl } from "./files.ts";
 import { adaptToSandbox } from "./sandbox.ts";
@@ -10,6 +11,7 @@ void start(new URLSearchParams(location.search));
 async function start(query: URLSearchParams) {
   const manual = query.get("manual");
   if (manual !== null) return showManual(`docs/${manual}`);
+  if (isTooOld()) return sayTooOld();
   const isEmbed = query.get("embed") === "1";
   const release = holdMessages();
   show(await parse(isEmbed ? "embed.html" : "index.html"));
@@ -18,6 +20,13 @@ async function start(query: URLSearchParams) {
   await speakPreferred();
   await (isEmbed ? import("../embed/embed.ts").then(({ listening }) => listening) : import("../app/main.ts"));
   release();
+}
+
+async function sayTooOld() {
+  const { speakPreferred, t } = await import("../ui/language.ts");
+  // The browser may also be too old to unpack a language.
+  await speakPreferred().catch(() => {});
+  document.body.append(t("This browser is too old for the lab, which needs Safari 17.5, Chrome 123, Firefox 125 or later."));
 }
 
 /** A deck announces its slide as soon as the frame has loaded, which is before the embed is unpacked. */

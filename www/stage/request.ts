@@ -82,6 +82,7 @@ export function openRequest(app: App, client?: number) {
   const moveText = h("span");
   const moveField = h("label", { class: "toggle" }, move, moveText);
   const ends = () => ({ client: from.selectedOptions[0]?.text ?? "", server: target.selectedOptions[0]?.text ?? "" });
+  const routeRow = h("div", { class: "route" }, warning, moveField);
   const route = () => (target.value === "" || to.hidden ? null : app.run.need().route(Number(from.value), Number(target.value)));
   /** The actions that move the client to the server's side, if no client is there. */
   const moves = () => {
@@ -95,6 +96,7 @@ export function openRequest(app: App, client?: number) {
     warning.textContent = isMoved
       ? t("The partition leaves no client on the side of {server}.", ends())
       : (route()?.warning ?? "");
+    routeRow.classList.toggle("warns", warning.textContent !== "");
   };
   let isClientChosen = client !== undefined;
   from.addEventListener("change", () => {
@@ -189,7 +191,7 @@ export function openRequest(app: App, client?: number) {
       about,
       numbers,
       h("div", { class: "fields" }, !isNamed && fromField, to),
-      h("div", { class: "route" }, warning, moveField),
+      routeRow,
       refused,
       h("div", { class: "row" }, h("button", { type: "submit", autofocus: true }, term("request.send") ?? t("Send"))),
     ),

@@ -5,6 +5,7 @@
 
 import { formatLook } from "../app/address.ts";
 import type { App } from "../app/app.ts";
+import { updateEntry } from "../app/session-history.ts";
 import type { ViewName } from "../netsplit.js";
 import { h, redraw } from "../ui/dom.ts";
 import { t } from "../ui/language.ts";
@@ -80,11 +81,7 @@ class SecondView extends Part {
   }
 
   #enter(view: ViewName | "") {
-    history.replaceState(
-      history.state,
-      "",
-      `${location.pathname}${formatLook(location.search, { [NAME]: view || null })}${location.hash}`,
-    );
+    updateEntry(history.state, `${location.pathname}${formatLook(location.search, { [NAME]: view || null })}${location.hash}`);
   }
 }
 customElements.define("netsplit-second-view", SecondView);

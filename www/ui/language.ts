@@ -13,6 +13,7 @@ import { DownloadError, STALL_MS } from "../app/download.ts";
 import { fetchFile } from "../app/files.ts";
 import { firstModule, type Module } from "../app/modules.ts";
 import { stored } from "../app/preferences.ts";
+import { updateEntry } from "../app/session-history.ts";
 import type { Lang } from "../netsplit.js";
 
 type Texts = { page: Record<string, string>; lab: Record<string, string>; rules: Record<string, string>; isPart?: boolean };
@@ -103,7 +104,7 @@ export function nameRegions(root: Element) {
 export function keepInAddress() {
   const url = new URL(location.href);
   url.searchParams.set("lang", code);
-  history.replaceState(history.state, "", url);
+  updateEntry(history.state, url);
 }
 
 /** The language from the URL, else the user's setting, else the browser's. */
@@ -116,6 +117,16 @@ function preferred() {
 /** Loads the language that the page starts in. */
 export async function speakPreferred() {
   if (preferred() !== "en") await speak(preferred(), await firstModule());
+}
+
+let lastImport: Promise<unknown> = Promise.resolve();
+
+/**
+ * If two dynamic imports that depend on the `await` below overlap, WebKit resolves one before its modules have run (WebKit bug
+ * 242740). So `scripts/bundle.mjs` passes all of them through here.
+ */
+export function importInTurn(load: () => Promise<unknown>) {
+  return navigator.vendor.startsWith("Apple") ? (lastImport = lastImport.then(load, load)) : load();
 }
 
 // The one-file copy calls this from its entry point instead; see `scripts/one-file.mjs`.
