@@ -13,6 +13,7 @@ const USUAL = {
   },
   CHROMEDRIVER: { commands: ["chromedriver"], applications: [] },
   FIREFOX: { commands: ["firefox-esr", "firefox"], applications: ["Firefox.app/Contents/MacOS/firefox"] },
+  WEBKITDRIVER: { commands: ["WebKitWebDriver"], applications: [] },
 };
 
 /**

@@ -24,7 +24,8 @@ async function told(glue, source, lang) {
   assert.ok(opened.ok, opened.error?.message);
   const lab = opened.value;
   await lab.seekTime(lab.scenario()?.end_us ?? 3_000_000);
-  const calls = "scenario system help rules asks boards commands notices verdicts summaries story nodes faults explorable plan fixPlan";
+  const calls =
+    "scenario system help rules asks boards commands notices verdicts summaries story nodes faults explorable plan fixPlan";
   const rows = Object.fromEntries(calls.split(" ").map((call) => [call, lab[call]()]));
   const pictures = rows.system.view_texts.map(({ id }) => lab.svg(id, { width: 900, height: 500 }));
   const { event } = lab.cursor();

@@ -51,6 +51,12 @@ test("the set-up installs nothing for a browser that a variable names, and repor
   assert.match(wrong.stderr, /FIREFOX is set to "no-fox"/);
 });
 
+test("on macOS, the set-up says that WebKit is not tested", (t) => {
+  const PATH = `${folderWith(t, { uname: "echo Darwin" })}:${process.env.PATH}`;
+  const { status, stdout } = spawnSync(SETUP, ["webkit"], { env: { ...process.env, PATH, WEBKITDRIVER: "" }, encoding: "utf8" });
+  assert.deepEqual([status, stdout], [0, "setup: WebKitGTK needs Linux, so the tests in WebKit are skipped here\n"]);
+});
+
 test("the set-up names the missing program and the command before it calls sudo", (t) => {
   const { stdout } = setUpFirefox(t, { node: '[ "$1" = --version ] && echo v22.0.0' });
   assert.match(stdout, /^setup: Firefox is missing.*sudo apt-get install .*firefox-esr\n.*\nSUDO apt-get update/);
