@@ -41,8 +41,21 @@ const worker = await build({
 });
 const [workerPath = ""] = Object.keys(worker.metafile.outputs);
 
+/** @type {import("esbuild").Plugin} Wraps dynamic imports; www/ui/language.ts says why. */
+const importsInTurn = {
+  name: "imports-in-turn",
+  setup: ({ onLoad }) =>
+    onLoad({ filter: /\.ts$/ }, ({ path }) => {
+      const source = readFileSync(path, "utf8");
+      const wrapped = source.replaceAll(/(?<!typeof )\bimport\("[^"]+"\)/g, "importInTurn(() => $&)");
+      const helper = `import { importInTurn } from ${JSON.stringify(join(www, "ui/language.ts"))};`;
+      return wrapped === source ? null : { contents: wrapped + helper, loader: "ts" };
+    }),
+};
+
 const { metafile } = await build({
   ...SHORT,
+  plugins: [importsInTurn],
   define: {
     ...ENGINE_DEFINE,
     EXPLORER_WORKER: JSON.stringify(`lab/${basename(workerPath)}`),
@@ -115,7 +128,8 @@ for (const [page, name] of Object.entries(PAGES)) {
  * @returns {Promise<string>}
  */
 async function scriptWithTexts(name) {
-  const options = { ...SHORT, entryPoints: [join(www, name)], write: false };
+  // Browsers that are too old for the lab must parse it, to say so.
+  const options = { ...SHORT, target: "es2017", entryPoints: [join(www, name)], write: false };
   const source = (await build({ ...options, minify: false, charset: "utf8" })).outputFiles?.[0]?.text ?? "";
   const texts = readdirSync(join(www, "data/words")).map((file) => {
     const { page } = JSON.parse(readFileSync(join(www, "data/words", file), "utf8"));

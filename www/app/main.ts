@@ -53,7 +53,7 @@ if (root instanceof LabRoot) {
 /** Loads what the opening did without, so that nothing waits later and the tab survives a new version. */
 async function loadRest({ wasm }: App) {
   await new Promise((done) => setTimeout(done, HEAD_START_MS));
-  // Whoever needs one of them reports its failure.
+  // A failure is reported when the reader needs the file.
   await loadParts().catch(() => {});
   if (!wasm.core) return;
   addEventListener("online", () => wasm.download.hasFailed && wasm.download.retry());
