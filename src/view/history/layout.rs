@@ -1,6 +1,6 @@
 //! Chooses the operations that fit a rectangle, and places them.
 
-use super::{HistoryView, Mark};
+use super::HistoryView;
 use crate::base::sorted;
 use crate::drawing::geometry::Area;
 use crate::drawing::scene::Text;
@@ -211,7 +211,7 @@ impl HistoryView<'_> {
         let most = ((row_height_max - 4.0) / LEADING) as usize;
         for n in 0..layout.bars.len() {
             let (bar, room) = (&layout.bars[n], layout.label_room(&layout.bars[n], width));
-            if most > 1 && text_width(&bar.label) > room + 0.5 && self.mark(bar.index) == Some(Mark::Evidence) {
+            if most > 1 && text_width(&bar.label) > room + 0.5 && self.is_evidence(bar.index) {
                 let lines = wrap(&bar.label, BOLD, room, most);
                 layout.row_height = layout.row_height.max(row_height_max.min(LEADING * (lines.len() + 1) as f64));
                 layout.bars[n].broken = lines;

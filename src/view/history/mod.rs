@@ -160,4 +160,9 @@ impl HistoryView<'_> {
             _ => (self.stuck_at() == Some(index)).then_some(Mark::Stuck),
         }
     }
+
+    /// Whether an operation is a part of the contradiction, or one of its sources.
+    fn is_evidence(&self, index: u32) -> bool {
+        matches!(self.mark(index), Some(Mark::Evidence | Mark::Source))
+    }
 }

@@ -170,7 +170,7 @@ impl HistoryView<'_> {
     /// The text on an operation's bar. The evidence keeps all its steps, unless it is very long.
     pub(super) fn bar_label(&self, index: u32) -> String {
         let operation = self.source.operation(index);
-        let whole = (self.mark(index) == Some(Mark::Evidence)).then(|| abridged(&self.full_label(operation), EVIDENCE_MAX + 1));
+        let whole = self.is_evidence(index).then(|| abridged(&self.full_label(operation), EVIDENCE_MAX + 1));
         whole.filter(|whole| whole.chars().count() <= EVIDENCE_MAX).unwrap_or_else(|| self.label(operation))
     }
 
