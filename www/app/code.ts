@@ -9,7 +9,7 @@ import type { FailingRun, Lab, ProgramRow } from "../netsplit.js";
 import { t } from "../ui/language.ts";
 import { count } from "../ui/words.ts";
 import type { App } from "./app.ts";
-import { Drafts, lastShown } from "./drafts.ts";
+import { Drafts, lastShown, READER } from "./drafts.ts";
 import { isReload } from "./reload.ts";
 import { requestFrame, tracked } from "./settled.ts";
 
@@ -151,7 +151,9 @@ export class Code {
     if (!provenance && hasNoAddress && key === this.#drafts.key && code === this.#of?.code) return;
     // An author's own exercise reaches an embed as a link.
     const isFresh = provenance ? isEmbed() && code === starting : !hasNoAddress || code === starting;
-    const version = (this.#resumes && lastShown(key)) || (isFresh ? "mine" : "shared");
+    // A learning platform reopens the link of the last run, which may be older than the last edit.
+    const resumes = this.#resumes || (READER !== null && provenance !== null);
+    const version = (resumes && lastShown(key)) || (isFresh ? "mine" : "shared");
     this.#drafts = new Drafts(key, starting ?? code, version === "mine" ? null : code);
     this.#drafts.show(version === "shared" && this.#drafts.textOf("mine") === code ? "mine" : version);
   }

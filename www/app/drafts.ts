@@ -1,16 +1,20 @@
 /** The reader's stored code for one exercise, and the choice between it and the code that came with a link or file. */
 
-import { Store } from "../course/storage.ts";
+import { isEmbed, Store } from "../course/storage.ts";
 
 /** mine: the reader's code; shared: that of a link or file; copy: the reader's edits of shared code. */
 export type Version = "mine" | "shared" | "copy";
 
+/** The name under which an embed stores code, if its host tells readers apart. */
+export const READER = (isEmbed() && new URLSearchParams(location.search).get("reader")) || null;
+const PREFIX = READER === null ? "netsplit." : `netsplit.reader.${encodeURIComponent(READER)} `;
+
 /** By version and exercise, as in `mine KEY`. */
-export const texts = new Store("localStorage", "netsplit.code.", { inEmbeds: true });
+export const texts = new Store("localStorage", `${PREFIX}code.`, { inEmbeds: true });
 /** The version that this tab shows of each exercise. */
-const shown = new Store("sessionStorage", "netsplit.code.");
+const shown = new Store("sessionStorage", `${PREFIX}code.`, { inEmbeds: READER !== null });
 /** The last text of each document that was replaced as a whole. */
-export const replaced = new Store("localStorage", "netsplit.replaced-code.", { inEmbeds: true });
+export const replaced = new Store("localStorage", `${PREFIX}replaced-code.`, { inEmbeds: true });
 
 export class Drafts {
   version: Version = "mine";

@@ -38,7 +38,7 @@ export type EmbedOptions = {
 };
 
 /** Parameters that only the embed reads. */
-export const NAMES = ["story", "actions", "from", "to", "views", "parent", "slides", "perform", "picture"];
+export const NAMES = ["story", "actions", "from", "to", "views", "parent", "slides", "perform", "picture", "reader"];
 
 export function readOptions(search: string, hash: string): EmbedOptions {
   const query = new URLSearchParams(search);

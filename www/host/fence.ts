@@ -8,7 +8,7 @@ import { followTheme, themeAround } from "./theme.ts";
 import { language, t } from "./words.ts";
 
 const SCRIPT = (document.currentScript as HTMLScriptElement).src;
-/** What MkDocs, its SuperFences, reveal.js and Sphinx make of a fence. */
+/** What MkDocs, its SuperFences, reveal.js and Sphinx make of a code fence. */
 const FENCES = "pre > code.language-netsplit, pre.netsplit, pre > code.netsplit, div.highlight-netsplit, div.language-netsplit";
 /** How often an embed is asked whether it has come into view. */
 const ASK_MS = 300;
@@ -104,7 +104,7 @@ function fullScreenButton(frame: HTMLIFrameElement) {
   return button;
 }
 
-/** @param file the lesson file that has the mistakes, if they are not in the fence */
+/** @param file the lesson file that has the mistakes, if they are not in the code fence */
 function showMistakes(place: HTMLElement, mistakes: Mistake[], file?: string) {
   const entries = mistakes.map(({ line, source, message }) => {
     const where = file ? t("Line {line} of {file}:", { line, file }) : t("Line {line} of the netsplit block:", { line });

@@ -25,6 +25,12 @@ export class Attempt {
     this.#store({ "cmi.core.exit": "suspend", ...(!this.hasPassed && { "cmi.core.lesson_status": "incomplete" }) });
   }
 
+  /** A short name for the learner, which does not reveal the platform's id. */
+  get reader() {
+    const id = String(this.api.LMSGetValue("cmi.core.student_id"));
+    return [...id].reduce((hash, letter) => Math.imul(hash ^ letter.charCodeAt(0), 0x01000193) >>> 0, 0x811c9dc5).toString(36);
+  }
+
   pass() {
     this.hasPassed ||= this.#store({
       "cmi.core.score.min": "0",

@@ -13,19 +13,36 @@ const { address = "", scenario = "" } = document.body.dataset;
 const attempt = Attempt.begin();
 let isAssigned = true;
 let isSolved = false;
+/** Whether the next press of the button discards the saved work. */
+let isConfirming = false;
 let saved: ReturnType<Attempt["save"]> | null = null;
 let due: { timer: number; isPlaying: boolean } | null = null;
 
 const url = new URL(`netsplit.html?embed=1&story=1&lang=${language}${attempt?.work || address}`, location.href);
+if (attempt) url.searchParams.set("reader", attempt.reader);
 const { frame, send } = connect(url, document.title, receive);
 const status = h("span", { role: "status" });
 const keep = h("a", { target: "_blank", hidden: true }, t("Link to your work"));
-const again = h("button", { type: "button", onclick: () => send({ type: "open", address }) }, t("Start over"));
+const again = h("button", { type: "button", onclick: press, onblur: () => confirming(false) });
 document.body.append(h("main", null, frame), h("footer", null, h("p", null, status, " ", keep), again));
 show();
 addEventListener("pagehide", () => attempt?.finish());
 
+/** Returns to the assignment, or starts it over. A platform may block `confirm`, so saved work goes only at a second press. */
+function press() {
+  if (!isAssigned) send({ type: "open", id: "back", address: attempt?.work || address });
+  else if (isConfirming || !attempt?.work) send({ type: "open", address });
+  confirming(isAssigned && !isConfirming && Boolean(attempt?.work));
+}
+
+function confirming(is: boolean) {
+  isConfirming = is;
+  show();
+}
+
 function receive({ type, id, state, link }: Message) {
+  // The saved work is damaged.
+  if (type === "error" && id === "back") send({ type: "open", address });
   if (!attempt || !state?.loaded) return;
   // The reader can follow links to other scenarios.
   isAssigned = state.scenario === scenario;
@@ -49,12 +66,16 @@ function saveSoon(isPlaying: boolean) {
 
 function show() {
   keep.hidden = !isAssigned || saved === null || saved === "saved";
+  setText(
+    again,
+    !isAssigned ? t("Back to your assignment") : isConfirming ? t("Discard your run and start over") : t("Start over"),
+  );
   setText(status, sentences().join(" "));
 }
 
 function sentences() {
   if (!attempt) return [t("No learning platform was found, so neither your result nor your work is saved.")];
-  if (!isAssigned) return [t("This scenario is not your assignment. Start over to return to it.")];
+  if (!isAssigned) return [t("This scenario is not your assignment.")];
   const unpassed = isSolved ? t("Solved, but the platform did not save the result.") : t("Not passed yet.");
   const work = {
     saved: t("Your last run is saved."),

@@ -69,14 +69,14 @@ export class VersionCache {
     if (stored || !hash) return stored ?? null;
     const response = await fetch(BASE + path, { cache: "no-cache" });
     if (!response.ok || !response.body) return response;
-    const chunks: Uint8Array<ArrayBuffer>[] = [];
+    const chunks: Uint8Array[] = [];
     const storing = new TransformStream({
       transform(chunk, page) {
         chunks.push(chunk);
         page.enqueue(chunk);
       },
       flush: async () => {
-        const bytes = await new Blob(chunks).arrayBuffer();
+        const bytes = joined(chunks);
         if ((await hashOf(bytes)) !== hash) throw otherVersion(path);
         await this.#store(path, like(response, bytes)).catch(() => {});
       },
@@ -149,6 +149,17 @@ async function download(path: string, hash: string): Promise<Response> {
     if ((await hashOf(bytes)) === hash) return like(response, bytes);
   }
   throw otherVersion(path);
+}
+
+/** WebKit cannot read a Blob in the worker of a frame on another site. */
+function joined(chunks: Uint8Array[]) {
+  const bytes = new Uint8Array(chunks.reduce((sum, { length }) => sum + length, 0));
+  let end = 0;
+  for (const chunk of chunks) {
+    bytes.set(chunk, end);
+    end += chunk.length;
+  }
+  return bytes.buffer;
 }
 
 const otherVersion = (path: string) => new Error(`the host does not have this version of ${path}`);

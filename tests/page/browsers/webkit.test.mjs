@@ -103,12 +103,18 @@ describe("in WebKit", { skip }, () => {
     const found = await page.evaluate(async () => {
       const small = JSON.parse(document.querySelector("meta[name=modules]").content);
       const { cards } = await (await fetch("data/course/en.json")).json();
-      const found = {};
+      const start = async (path) => {
+        const module = await import(new URL(path, location.href).href);
+        await module.default();
+        return module;
+      };
+      const [full, found] = [await start("netsplit.js"), {}];
       for (const { id, system, kind } of cards) {
         if (kind !== "lesson" || system in found) continue;
-        const module = await import(new URL(system in small ? `modules/${system}.js` : "netsplit.js", location.href).href);
-        await module.default();
-        const { value: lab } = module.Lab.open({ scenario: id, steps: true });
+        const module = system in small ? await start(`modules/${system}.js`) : full;
+        // Only the full module performs steps by itself.
+        const plan = full.Lab.open({ scenario: id, steps: true }).value.plan();
+        const { value: lab } = module.Lab.open({ scenario: id, plan });
         await lab.seekTime(lab.scenario().end_us);
         found[system] = { id, fingerprint: lab.fingerprint() };
         lab.free();

@@ -30,16 +30,17 @@ async function upload(t, visit) {
   const site = await serve(folder, "/", "no-store", { compresses: false });
   t.after(() => site.stop().then(() => rm(folder, { recursive: true })));
   const learner = await lab.visit(t, { path: `${site.url}platform.html`, started: false, sites: [new URL(site.url).origin] });
-  const launch = (record = {}) =>
-    learner.page.evaluate((record) => {
-      document.querySelector("iframe")?.remove();
-      // As on another computer.
-      localStorage.clear();
-      sessionStorage.clear();
-      window.API = new Scorm12API({ logLevel: 5 });
-      API.loadFromJSON(record);
-      document.body.innerHTML = '<iframe src="index.html" width="990" height="700"></iframe>';
-    }, record);
+  const launch = (record = {}, { onSameComputer = false } = {}) =>
+    learner.page.evaluate(
+      ([record, onSameComputer]) => {
+        document.querySelector("iframe")?.remove();
+        if (!onSameComputer) for (const storage of [localStorage, sessionStorage]) storage.clear();
+        window.API = new Scorm12API({ logLevel: 5 });
+        API.loadFromJSON(record);
+        document.body.innerHTML = '<iframe src="index.html" width="990" height="700"></iframe>';
+      },
+      [record, onSameComputer],
+    );
   const record = () =>
     learner.page.evaluate(() => {
       const { suspend_data, core } = API.cmi;
@@ -72,6 +73,13 @@ test("wrong code does not score, right code does, a learner resumes, and long wo
   const wrong = await until(page, record, hasCode("my first try"));
   await sco.getByText("Not passed yet. Your last run is saved.").waitFor();
   assert.deepEqual(wrong.core, { lesson_status: "incomplete", score: { raw: "" } });
+
+  await sco.getByRole("button", { name: "Start over" }).click();
+  await sco.getByRole("button", { name: "Discard your run" }).waitFor();
+  await launch({ core: { student_id: "another learner" } }, { onSameComputer: true });
+  await embed.getByRole("button", { name: "Play", exact: true }).click();
+  await embed.getByRole("button", { name: "Open the editor" }).click();
+  assert.doesNotMatch(await editor.innerText(), /my first try/);
 
   await launch(wrong);
   await embed.getByRole("button", { name: "Open the editor" }).click();
@@ -120,7 +128,7 @@ test("a lesson file keeps its title as text, and only that lesson scores", async
   await page.frames()[2].evaluate((message) => parent.postMessage(message, "*"), completed);
   await sco.getByText("This scenario is not your assignment.").waitFor();
   assert.equal((await record()).core.lesson_status, "incomplete");
-  await sco.getByRole("button", { name: "Start over" }).click();
+  await sco.getByRole("button", { name: "Back to your assignment" }).click();
   await embed.getByRole("button", { name: "Crash S2 and S3" }).click();
   await embed.getByRole("button", { name: "Write x = 7" }).click();
   await embed.locator(":root[data-settled]").waitFor({ state: "attached" });
