@@ -117,6 +117,7 @@ for (const [page, name] of Object.entries(PAGES)) {
   const { file, imports } = bundleOf(name);
   const preloads = imports.map((each) => `<link rel="modulepreload" href="./lab/${each}" />\n    `).join("");
   const html = readFileSync(path, "utf8")
+    .replaceAll(/\s*<!--.*?-->/gs, "")
     .replace('<meta name="version" content="" />', `<meta name="version" content="${version}" />`)
     .replace(`<script type="module" src="./${name}">`, `${preloads}<script type="module" src="./lab/${file}">`);
   writeFileSync(path, await withStyles(await withInlineScript(html)));

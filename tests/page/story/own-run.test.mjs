@@ -38,8 +38,9 @@ test("break a rule in free play, find a failure, and run the same faults with th
 
 test("playing to a step passes a violation on the way", async (t) => {
   const { page } = await lab.visit(t, { path: "#raft/even-majority", calm: true });
-  await page.evaluate(() => {
+  await page.evaluate(async () => {
     const { app } = document.querySelector("netsplit-lab");
+    await app.wasm.useFull();
     // This story waits for a crash that the plan does not have, so its step lasts until the time is up.
     const lesson = `system = "raft"
       steps = [{ text = "Wait for a crash", until = "event world.crashed" }]

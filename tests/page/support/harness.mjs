@@ -231,13 +231,17 @@ function newLaboratory() {
 /** The bundle of dialogs and tabs, relative to the page. */
 const onDemandParts = () => `./lab/${readdirSync(join(DIST, "lab")).find((name) => /^on-demand-parts-\w+\.js$/.test(name))}`;
 
+/** A test's own host may stop while the page fetches one of these files in the background. */
+const HOST_STOPPED =
+  /^(?=.*(netsplit_bg\.wasm|on-demand-parts|\/lab\/chunk-))(?=.*ERR_(INCOMPLETE_CHUNKED|CONNECTION_RE|EMPTY_RESPONSE))/;
+
 /** The page in one window, and everything that went wrong in it. */
 class Visit {
   /** Unexpected errors, one line each. */
   complaints = [];
   /** Requested URLs, in order. */
   requests = [];
-  #expected = [];
+  #expected = [HOST_STOPPED];
 
   /** @param origins origins that the page may request */
   constructor(page, origins) {

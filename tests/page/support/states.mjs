@@ -273,11 +273,11 @@ export const states = [
   {
     name: "stopped",
     enter: async (page) => {
-      await page.evaluate(async () => {
-        const { Lab } = await import(new URL(document.querySelector("netsplit-lab").app.wasm.core.path, location.href).href);
-        const { step } = Lab.prototype;
-        Lab.prototype.step = () => {
-          Lab.prototype.step = step;
+      await page.evaluate(() => {
+        const calls = Object.getPrototypeOf(document.querySelector("netsplit-lab").app.lab);
+        const { step } = calls;
+        calls.step = () => {
+          calls.step = step;
           throw new WebAssembly.RuntimeError("unreachable executed");
         };
       });

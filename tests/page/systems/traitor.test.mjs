@@ -284,6 +284,7 @@ test("a behavior is picked by name, and Raft's leader gets two faces under More 
 test("the Lab stops for a draft unless the plan sends it, and refuses a bad answer", async (t) => {
   const { page } = await cluster(t);
   const seen = await page.evaluate(async () => {
+    await document.querySelector("netsplit-lab").app.wasm.useFull();
     const { Lab } = await import(new URL(document.querySelector("netsplit-lab").app.wasm.core.path, location.href).href);
     const plan = document.querySelector("netsplit-lab").app.lab.plan();
     const traitor = (act) => ({ traitor: { node: 0, act } });

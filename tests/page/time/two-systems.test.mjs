@@ -43,9 +43,10 @@ test("Multi-Paxos runs beside Raft, with its own settings and its cost per decis
 
 test("a Multi-Paxos run offers Raft, and no mode that cannot take its requests", async (t) => {
   const { page } = await lab.visit(t, raft);
-  await page.evaluate(() => {
+  await page.evaluate(async () => {
     const { app } = document.querySelector("netsplit-lab");
-    const { system, settings } = app.lab.partners().find(({ title }) => title === "Multi-Paxos").second;
+    const { lab } = await app.wasm.withTools(app.lab);
+    const { system, settings } = lab.partners().find(({ title }) => title === "Multi-Paxos").second;
     app.runs.openBeside({ plan: { ...app.lab.plan(), behaviour: "latest", system, settings } });
   });
   await button(page.locator("netsplit-settings"), "Side by side…").click();
