@@ -17,7 +17,7 @@
  */
 import assert from "node:assert/strict";
 import { createHash } from "node:crypto";
-import { readdirSync } from "node:fs";
+import { existsSync, readdirSync } from "node:fs";
 import { readFile } from "node:fs/promises";
 import { createServer } from "node:http";
 import { createRequire } from "node:module";
@@ -143,7 +143,7 @@ async function keepCompiled(page, site) {
     async (paths) => {
       window.kept = await Promise.all(paths.map((path) => WebAssembly.compileStreaming(fetch(path))));
     },
-    ["netsplit_bg.wasm", "modules/raft_bg.wasm"],
+    ["netsplit_bg.wasm", "modules/raft_bg.wasm"].filter((path) => existsSync(join(DIST, path))),
   );
 }
 
