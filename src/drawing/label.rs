@@ -75,6 +75,14 @@ impl Label {
         wrap(text, size, width, most).into_iter().fold(self, |label, line| label.line(line, size, role).within(width))
     }
 
+    /// Adds a text below, broken into as many lines of this width as it needs.
+    pub(crate) fn paragraph(mut self, text: &str, size: f64, role: Role, is_bold: bool, width: f64) -> Label {
+        let size = size.max(Text::LEAST);
+        let lines = wrap(text, size * if is_bold { Text::BOLD } else { 1.0 }, width, usize::MAX);
+        self.0.extend(lines.into_iter().map(|text| Line { text, size, role, is_bold }));
+        self
+    }
+
     /// The first of several wordings that fits a width without an ellipsis, in a smaller font if need be. It is empty if none does.
     pub(crate) fn first_within(wordings: impl IntoIterator<Item = Label>, width: f64) -> Label {
         let fits = |label: &Label| label.lines().all(|line| line.width() * Text::LEAST / line.size <= width);

@@ -70,6 +70,13 @@ impl Sheet {
         self.reserve(Area::around(at, radius, radius));
     }
 
+    /// Draws a filled disc with a tick.
+    pub(crate) fn tick_disc(&mut self, at: Point, radius: f64, hue: Role) {
+        let tick = [(-0.42, 0.02), (-0.12, 0.32), (0.42, -0.28)].map(|(x, y)| at.by(x * radius, y * radius));
+        self.push(Shape::circle(at, radius).filled(hue));
+        self.push(Shape::polyline(tick.into()).outlined(Role::Paper, (radius / 6.0).max(1.5)));
+    }
+
     /// Draws the red octagon of a violation.
     pub(crate) fn violation_sign(&mut self, at: Point) {
         self.push(Shape::polygon(octagon(at, 10.0)).filled(Role::Violated));

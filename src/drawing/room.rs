@@ -31,6 +31,18 @@ impl Room {
         self.limits.contains(area) && !self.taken.iter().any(|taken| taken.overlaps(area))
     }
 
+    /// An area, shifted as far as needed to lie within the limits.
+    pub(crate) fn pulled_in(&self, area: Area) -> Area {
+        let shift = self.limits.inset(3.0).pull(area);
+        Area { left: area.left + shift.x, top: area.top + shift.y, ..area }
+    }
+
+    /// Whether something lies across the middle of a line that is longer than a gap between neighbors.
+    pub(crate) fn blocks(&self, (from, to): (Point, Point)) -> bool {
+        from.distance(to) > 16.0
+            && [0.25, 0.5, 0.7].iter().any(|part| !self.is_free(Area::around(from.towards(to, *part), 1.0, 1.0)))
+    }
+
     /// The best free area of this size at one of the distances from a node. Among equals, the first distance wins.
     pub(crate) fn near(
         &self,
@@ -41,9 +53,7 @@ impl Room {
         const SIDES: [(f64, f64); 4] = [(1.0, 0.0), (0.0, 1.0), (-1.0, 0.0), (0.0, -1.0)];
         let area = |gap: f64, slide: f64, (x, y): (f64, f64)| {
             let offset = |way: f64, half: f64| if way == 0.0 { slide * (half - 8.0) } else { way * (radius + gap + half) };
-            let area = Area::around(center.by(offset(x, width / 2.0), offset(y, height / 2.0)), width / 2.0, height / 2.0);
-            let shift = self.limits.inset(3.0).pull(area);
-            Area { left: area.left + shift.x, top: area.top + shift.y, ..area }
+            self.pulled_in(Area::around(center.by(offset(x, width / 2.0), offset(y, height / 2.0)), width / 2.0, height / 2.0))
         };
         let areas = gaps.iter().flat_map(|gap| [0.0, 1.0, -1.0].map(|slide| SIDES.map(|side| area(*gap, slide, side)))).flatten();
         areas.filter(|area| self.is_free(*area)).min_by_key(|area| (self.strangers(center, *area), self.covered(*area)))

@@ -1,0 +1,121 @@
+//! A speech bubble that touches its subject. A picture has at most one.
+
+use super::geometry::{Area, Point};
+use super::label::Label;
+use super::scene::{Anchor, Role, Shape};
+use super::sheet::{Sheet, rounded};
+
+/// The id of the callout's shape.
+pub(crate) const ID: &str = "callout";
+/// The font sizes and the widths of the text, best first.
+const FORMS: [(f64, f64); 6] = [(14.0, 290.0), (14.0, 200.0), (13.0, 160.0), (12.0, 290.0), (12.0, 170.0), (12.0, 116.0)];
+/// The lengths of the tail, best first.
+const TAILS: [f64; 4] = [11.0, 24.0, 44.0, 70.0];
+
+/// A bold line and its reason.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Callout {
+    pub(crate) title: String,
+    /// May be empty.
+    pub(crate) reason: String,
+    /// True if it tells of a violation or of harm to a user, which makes it red.
+    pub(crate) is_violated: bool,
+}
+
+impl Callout {
+    pub(crate) fn new(title: impl Into<String>, reason: impl Into<String>) -> Callout {
+        Callout { title: title.into(), reason: reason.into(), is_violated: false }
+    }
+
+    /// The callout as one text for screen readers.
+    pub(crate) fn text(&self) -> String {
+        format!("{} {}", self.title, self.reason).trim().to_owned()
+    }
+
+    /// Draws the callout in a free place beside its subject, without the reason if need be. Returns its area, or `None` if it was
+    /// left out.
+    pub(crate) fn draw(&self, sheet: &mut Sheet, subject: Area) -> Option<Area> {
+        let brief = Callout { reason: String::new(), ..self.clone() };
+        let (area, label) = self.place(sheet, subject).or_else(|| brief.place(sheet, subject))?;
+        let role = self.role();
+        sheet.push(rounded(area, 8.0).filled(Role::Paper).outlined(role, 1.5));
+        draw_tail(sheet, area, subject, role);
+        sheet.write(&label, Point::new(area.middle().x - label.width() / 2.0, area.middle().y), Anchor::Start);
+        sheet.reserve(area);
+        sheet.describe(area, || ID.to_owned(), || self.text());
+        Some(area)
+    }
+
+    fn role(&self) -> Role {
+        if self.is_violated { Role::Violated } else { Role::Ink }
+    }
+
+    /// The best free area, with the label that fits it. A short tail counts more than a large font.
+    fn place(&self, sheet: &Sheet, subject: Area) -> Option<(Area, Label)> {
+        let labels = FORMS.map(|(size, width)| {
+            let title = Label::default().paragraph(&self.title, size, self.role(), true, width);
+            (title.paragraph(&self.reason, size - 1.0, Role::Ink, false, width), size - 6.0)
+        });
+        TAILS.into_iter().find_map(|tail| {
+            labels.iter().filter(|(label, _)| label.width() > 0.0).find_map(|(label, pad)| {
+                let areas = around(subject, (label.width() + 2.5 * pad, label.height() + 2.0 * pad - 2.0), tail);
+                let free = areas.map(|area| sheet.room.pulled_in(area)).filter(|area| {
+                    sheet.is_free(*area) && !area.overlaps(subject.inset(-6.0)) && !sheet.room.blocks(ends(*area, subject))
+                });
+                Some((free.min_by_key(|area| sheet.room.covered(*area))?, label.clone()))
+            })
+        })
+    }
+}
+
+/// The areas of one size at a distance from the subject: right of it, left, below and above, first centered and then shifted.
+fn around(subject: Area, (width, height): (f64, f64), gap: f64) -> impl Iterator<Item = Area> {
+    let (right, down) = ((subject.width + width) / 2.0 + gap, (subject.height + height) / 2.0 + gap);
+    [0.0, 0.5, -0.5, 1.0, -1.0].into_iter().flat_map(move |slide: f64| {
+        let (x, y) = (slide * (width / 2.0 - 14.0), slide * (height / 2.0 - 12.0));
+        [(right, y), (-right, y), (x, down), (x, -down)]
+            .map(|(x, y)| Area::around(subject.middle().by(x, y), width / 2.0, height / 2.0))
+    })
+}
+
+/// The root of the tail on the bubble's edge, and its tip at the subject.
+fn ends(area: Area, subject: Area) -> (Point, Point) {
+    let (inner, middle) = (area.inset(13.0_f64.min(area.height / 2.0)).nearest(subject.middle()), subject.middle());
+    let is_beside = area.left >= subject.right() || area.right() <= subject.left;
+    let edge = area.nearest(middle);
+    let root = if is_beside { Point::new(edge.x, inner.y) } else { Point::new(inner.x, edge.y) };
+    let tip = subject.nearest(if is_beside { Point::new(root.x, middle.y) } else { Point::new(middle.x, root.y) });
+    (root, tip.along(tip.direction(root), 2.0))
+}
+
+fn draw_tail(sheet: &mut Sheet, area: Area, subject: Area, role: Role) {
+    let (root, tip) = ends(area, subject);
+    let is_beside = root.x <= area.left || root.x >= area.right();
+    let along = if is_beside { Point::new(0.0, 1.0) } else { Point::new(1.0, 0.0) };
+    let corners = vec![root.along(along, -6.0), tip, root.along(along, 6.0)];
+    // The fill reaches into the bubble, where it hides the outline.
+    let inside = root.along(tip.direction(root), 2.0);
+    sheet.push(
+        Shape::polygon([&corners[..], &[inside.along(along, 6.0), inside.along(along, -6.0)]].concat()).filled(Role::Paper),
+    );
+    sheet.push(Shape::polyline(corners).outlined(role, 1.5));
+    sheet.reserve(Area::around(root.towards(tip, 0.4), 4.0, 4.0));
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::drawing::layout::ViewOptions;
+
+    #[test]
+    fn a_callout_stands_on_the_free_side_of_its_subject_or_is_left_out() {
+        let callout = Callout::new("S5 has x = 9.", "It would not vote for S4, which lacks the write.");
+        let subject = Area { left: 300.0, top: 80.0, width: 40.0, height: 40.0 };
+        let mut sheet = Sheet::new(&ViewOptions::sized(640.0, 200.0));
+        sheet.reserve(Area { left: 300.0, top: 0.0, width: 340.0, height: 200.0 });
+        let area = callout.draw(&mut sheet, subject).expect("there is room on the left");
+        assert!((6.0..=12.0).contains(&(subject.left - area.right())), "{area:?}");
+        sheet.reserve(Area { left: 0.0, top: 0.0, width: 300.0, height: 200.0 });
+        assert_eq!(callout.draw(&mut sheet, subject), None);
+    }
+}

@@ -1,0 +1,154 @@
+//! Two quorums as two rows with a column for each server. A column that is in both is outlined.
+
+use super::chip::Fill;
+use super::geometry::{Area, Point};
+use super::label::Label;
+use super::scene::{Anchor, Dash, Role, Shape};
+use super::sheet::{Sheet, rounded};
+use super::value::{Look, Value};
+
+/// The height of the form whose titles stand left of their rows.
+pub(crate) const STRIP: f64 = 62.0;
+/// The least height of the form whose titles stand above and below the rows.
+const CARD: f64 = 122.0;
+
+/// A server's part in a quorum.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Mark {
+    In,
+    Out,
+    /// It was asked, and said no.
+    Refused,
+}
+
+/// One row.
+#[derive(Clone, Debug)]
+pub(crate) struct Quorum {
+    /// `Has x = 9`.
+    pub(crate) title: String,
+    /// `3 of 5`.
+    pub(crate) count: String,
+    pub(crate) hue: Role,
+    /// The value in a member's box, such as `9`. Without one, members are discs with a tick.
+    pub(crate) value: Option<String>,
+    /// One for each column.
+    pub(crate) marks: Vec<Mark>,
+}
+
+/// One or two quorums of the same servers.
+#[derive(Clone, Debug)]
+pub(crate) struct Tally {
+    /// The servers' names.
+    pub(crate) names: Vec<String>,
+    pub(crate) upper: Quorum,
+    pub(crate) lower: Option<Quorum>,
+    /// A sentence at the foot, if there is room. May be empty.
+    pub(crate) remark: String,
+}
+
+impl Tally {
+    /// The tally in sentences for screen readers.
+    pub(crate) fn text(&self) -> String {
+        let sentence = |row: &Quorum| {
+            let members = self.names.iter().zip(&row.marks).filter(|(_, mark)| **mark == Mark::In).map(|(name, _)| &**name);
+            format!("{} ({}): {}. ", row.title, row.count, Vec::from_iter(members).join(", "))
+        };
+        (self.rows().map(sentence).collect::<String>() + &self.remark).trim().to_owned()
+    }
+
+    /// Draws the tally at the top of an area, with the id `tally`, and returns the part that it covers. The full form takes
+    /// 48 pixels for each server and 300 in height; a strip of [`STRIP`] pixels suits a phone.
+    pub(crate) fn draw(&self, sheet: &mut Sheet, area: Area) -> Area {
+        let used = if area.height < CARD { self.draw_strip(sheet, area) } else { self.draw_card(sheet, area) };
+        sheet.reserve(used);
+        sheet.describe(used, || "tally".to_owned(), || self.text());
+        used
+    }
+
+    fn rows(&self) -> impl Iterator<Item = &Quorum> {
+        [&self.upper].into_iter().chain(&self.lower)
+    }
+
+    fn draw_card(&self, sheet: &mut Sheet, area: Area) -> Area {
+        let is_large = area.width >= 220.0 && area.height >= 220.0;
+        let (pad, size, title) = if is_large { (14.0, 15.0, 36.0) } else { (6.0, 13.0, 23.0) };
+        let inner = area.inset(pad);
+        let side = (inner.width / self.names.len() as f64 * 0.72).min((inner.height - 2.0 * title) / 3.2).min(34.0).floor();
+        let grid = Area { top: inner.top + title, height: side * if self.lower.is_some() { 3.2 } else { 2.0 }, ..inner };
+        let bottom = grid.bottom() + if self.lower.is_some() { title } else { 0.0 };
+        let remark = Label::default().paragraph(&self.remark, size - 1.0, Role::Ink, false, inner.width - 8.0);
+        let has_remark = remark.width() > 0.0 && bottom + 16.0 + remark.height() <= inner.bottom();
+        let used = Area { height: bottom + pad - area.top + if has_remark { 16.0 + remark.height() } else { 0.0 }, ..area };
+        sheet.panel(used, Fill::Solid(Role::Raised));
+        for (row, y) in self.rows().zip([inner.top + size * 0.7, bottom - size * 0.7]) {
+            let (name, count) = (Label::new(&row.title, size, row.hue).bold(), Label::new(&row.count, size, row.hue));
+            let is_whole = name.width() * 12.0 / size + count.width() + 14.0 <= inner.width;
+            let count = if is_whole { count } else { Label::default() };
+            sheet.write(&name.within(inner.width - count.width() - 14.0), Point::new(inner.left + 4.0, y), Anchor::Start);
+            sheet.write(&count, Point::new(inner.right() - 4.0, y), Anchor::End);
+        }
+        self.draw_grid(sheet, grid, side);
+        if has_remark {
+            let left = Point::new(inner.left + 4.0, bottom + 5.0);
+            sheet.push(Shape::line(left, left.by(inner.width - 8.0, 0.0)).outlined(Role::Line, 1.0).faded(0.4));
+            sheet.write(&remark, left.by(0.0, 10.0 + remark.height() / 2.0), Anchor::Start);
+        }
+        used
+    }
+
+    fn draw_strip(&self, sheet: &mut Sheet, area: Area) -> Area {
+        let used = Area { height: area.height.min(STRIP), ..area };
+        sheet.panel(used, Fill::Solid(Role::Raised));
+        let inner = used.inset(5.0);
+        let (titles, grid) = inner.split_left((inner.width - 30.0 * self.names.len() as f64).max(inner.width * 0.36));
+        let side = (grid.height / 3.1).floor();
+        for (row, y) in self.rows().zip([grid.top + side / 2.0, grid.bottom() - side / 2.0]) {
+            let wordings = [format!("{}: {}", row.title, row.count), row.title.clone(), row.count.clone()];
+            let label = Label::first_within(wordings.map(|text| Label::new(text, 13.0, row.hue).bold()), titles.width - 8.0);
+            sheet.write(&label, Point::new(titles.left + 3.0, y), Anchor::Start);
+        }
+        self.draw_grid(sheet, grid, side);
+        used
+    }
+
+    /// Draws the marks at the top and the bottom of an area, and the names between them.
+    fn draw_grid(&self, sheet: &mut Sheet, grid: Area, side: f64) {
+        let step = grid.width / self.names.len() as f64;
+        for (n, name) in self.names.iter().enumerate() {
+            let x = grid.left + step * (n as f64 + 0.5);
+            let is_shared = self.lower.is_some() && self.rows().all(|row| row.marks.get(n) == Some(&Mark::In));
+            if is_shared {
+                let half = (step / 2.0 - 1.0).min(side / 2.0 + 7.0);
+                let column = Area::around(Point::new(x, grid.middle().y), half, grid.height / 2.0 + (side / 5.0).floor());
+                sheet.push(
+                    rounded(column, side / 3.0).filled(Role::Paper).outlined(Role::Ink, if side > 24.0 { 2.5 } else { 1.5 }),
+                );
+            }
+            let label = |text: &str| {
+                let label = Label::new(text, (side * 0.42).floor(), if is_shared { Role::Ink } else { Role::Muted });
+                if is_shared { label.bold() } else { label }
+            };
+            let label = Label::first_within([label(name), label(name.trim_start_matches(char::is_alphabetic))], step - 1.0);
+            sheet.write(&label, Point::new(x, grid.top + side * 1.6), Anchor::Middle);
+            for (row, y) in self.rows().zip([grid.top + side / 2.0, grid.bottom() - side / 2.0]) {
+                row.draw_mark(sheet, n, Area::around(Point::new(x, y), side / 2.0, side / 2.0));
+            }
+        }
+    }
+}
+
+impl Quorum {
+    fn draw_mark(&self, sheet: &mut Sheet, column: usize, area: Area) {
+        let (at, radius) = (area.middle(), area.width * 0.46);
+        match (self.marks.get(column).copied().unwrap_or(Mark::Out), &self.value) {
+            (Mark::In, Some(value)) => Value::new(value, self.hue, Look::Followed).draw(sheet, area),
+            (Mark::Out, Some(_)) => Value::new("", self.hue, Look::Missing).draw(sheet, area),
+            (Mark::In, None) => sheet.tick_disc(at, radius, self.hue),
+            (Mark::Out, None) => sheet.push(Shape::circle(at, radius).stroked(Role::Line, 1.3, Dash::Dotted)),
+            (Mark::Refused, _) => {
+                sheet.sign_disc(at, radius);
+                sheet.cross(at, radius * 0.4);
+            }
+        }
+    }
+}

@@ -1,0 +1,95 @@
+//! A stored value as a box, as large as its area allows. Its look says what became of it, alike in every system.
+
+use super::geometry::{Area, Point};
+use super::label::Label;
+use super::scene::{Anchor, Dash, Role, Shape};
+use super::sheet::{Sheet, rounded};
+
+/// From this height on, a key is small and its value large.
+const TALL: f64 = 52.0;
+
+/// The state of a value.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Look {
+    /// The value that the picture follows: solid.
+    Followed,
+    /// Any other stored value: pale.
+    Context,
+    /// Dashed.
+    Uncommitted,
+    /// Dashed and struck through.
+    Replaced,
+    /// Dotted, in gray. The text says what is missing.
+    Missing,
+}
+
+/// A value with its look.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct Value<'a> {
+    /// `x = 9`, or any other text. May be empty.
+    pub(crate) text: &'a str,
+    /// A small line below the text, if there is room. May be empty.
+    pub(crate) note: &'a str,
+    pub(crate) hue: Role,
+    pub(crate) look: Look,
+}
+
+impl<'a> Value<'a> {
+    pub(crate) fn new(text: &'a str, hue: Role, look: Look) -> Value<'a> {
+        Value { text, note: "", hue, look }
+    }
+
+    /// Draws the box and keeps labels off it. A text that does not fit loses its key, and is then left out.
+    pub(crate) fn draw(&self, sheet: &mut Sheet, area: Area) {
+        let rect = || rounded(area, (area.width.min(area.height) / 4.0).min(6.0));
+        let paper = rect().filled(Role::Paper);
+        match self.look {
+            Look::Followed => sheet.push(rect().filled(self.hue)),
+            Look::Context => {
+                [paper.outlined(self.hue, 1.0), rect().filled(self.hue).faded(0.12)].into_iter().for_each(|it| sheet.push(it))
+            }
+            Look::Uncommitted | Look::Replaced => sheet.push(paper.stroked(self.hue, 1.5, Dash::Dashed)),
+            Look::Missing => sheet.push(paper.stroked(Role::Line, 1.3, Dash::Dotted)),
+        }
+        sheet.reserve(area);
+        if area.height >= 14.0 && !self.text.is_empty() {
+            self.write(sheet, area);
+        }
+    }
+
+    fn write(&self, sheet: &mut Sheet, area: Area) {
+        let (role, width) = (self.ink(), area.width - (area.width / 8.0).clamp(2.0, 16.0));
+        let note = if area.height >= 40.0 { self.note } else { "" };
+        let note =
+            Label::first_within([Label::new(note, 13.0, if self.look == Look::Followed { role } else { Role::Ink })], width);
+        let (area, foot) = area.split_top(area.height - if note.width() > 0.0 { note.height() + 5.0 } else { 0.0 });
+        sheet.write(&note, foot.middle().by(0.0, -3.0), Anchor::Middle);
+        let (key, value) = self.text.split_once(" = ").unwrap_or(("", self.text));
+        let is_heavy = !matches!(self.look, Look::Missing | Look::Replaced);
+        let line = |text: &str, size: f64| {
+            let label = Label::new(text, size.floor(), role);
+            if is_heavy { label.bold() } else { label }
+        };
+        let size = if self.look == Look::Missing { 14.0_f64.min(area.height * 0.6) } else { (area.height * 0.56).min(52.0) };
+        let key = Label::new(if key.is_empty() { String::new() } else { format!("{key} =") }, size.min(50.0) * 0.36, role);
+        let is_split = area.height >= TALL && key.width() > 0.0 && key.width() + 6.0 + line(value, size * 0.7).width() <= width;
+        let (key, indent) = if is_split { (key.clone(), key.width() + 6.0) } else { (Label::default(), 0.0) };
+        let whole = if is_split { value } else { self.text };
+        let label = Label::first_within([line(whole, size), line(value, size)], width - indent);
+        let left = area.middle().by(-(indent + label.width()) / 2.0, 0.0);
+        sheet.write(&key, left.by(0.0, label.height() * 0.14), Anchor::Start);
+        sheet.write(&label, left.by(indent + label.width() / 2.0, 0.0), Anchor::Middle);
+        if self.look == Look::Replaced {
+            sheet.push(Shape::line(left.by(-3.0, 0.0), left.by(indent + label.width() + 3.0, 0.0)).outlined(role, 1.5));
+        }
+    }
+
+    fn ink(&self) -> Role {
+        match (self.look, self.hue) {
+            (Look::Followed, Role::Ink | Role::Muted) => Role::Paper,
+            (Look::Followed, _) => Role::OnEpoch,
+            (Look::Missing, _) => Role::Muted,
+            (_, hue) => hue,
+        }
+    }
+}
