@@ -7,6 +7,7 @@ pub mod commit;
 pub mod controls;
 pub mod corrections;
 pub mod hotstuff;
+pub(crate) mod lanes;
 pub mod lock;
 pub(crate) mod no_effect;
 pub mod own;

@@ -1,0 +1,136 @@
+//! The shared steps of the systems that read a run into a lane [`Chart`].
+//!
+//! A reader takes the [`span`], picks its lanes with [`choose`], fills them, calls [`add_faults`], and ends with [`Chart::draw`].
+//! Its view has the id `lanes` and [`Axis::Ahead`](super::Axis::Ahead).
+
+use super::ViewInput;
+use super::past::Past;
+use crate::base::{NodeId, sorted};
+use crate::drawing::lanes::chart::{Chart, Hatch, HatchPlace};
+use crate::sim::links::Links;
+use crate::sim::plan::{Action, ClockAct, Network};
+use crate::sim::trace::Event;
+use crate::words::{self, Lang, render};
+
+/// The greatest number of lanes.
+pub(crate) const LANES_MAX: usize = 4;
+
+/// The visible times. Unless the viewer asks for others, they are `usual_us` long and end shortly after the cursor.
+pub(crate) fn span(input: &ViewInput<'_>, usual_us: u64) -> (u64, u64) {
+    let from_us = (input.now_us as u64).saturating_sub(usual_us - usual_us / 10);
+    input.options.span.map_or((from_us, from_us + usual_us), |(from_us, to_us)| (from_us as u64, to_us.max(from_us) as u64))
+}
+
+/// The reasons to show a node, weakest first.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum Interest {
+    None,
+    Operation,
+    Fault,
+    Evidence,
+}
+
+/// Splits the candidates into the `most` most interesting ones and the rest. Both keep their order, and among equals the first wins.
+pub(crate) fn choose<T: Copy>(candidates: &[(T, Interest)], most: usize) -> (Vec<T>, Vec<T>) {
+    let mut order: Vec<usize> = (0..candidates.len()).collect();
+    sorted::sort_by_key(&mut order, |&index| (std::cmp::Reverse(candidates[index].1), index));
+    order.truncate(most);
+    let part =
+        |is_chosen| (0..candidates.len()).filter(|index| order.contains(index) == is_chosen).map(|n| candidates[n].0).collect();
+    (part(true), part(false))
+}
+
+/// Adds the hatches for the crashes, pauses, clock skews and partitions of the lanes that have a node.
+pub(crate) fn add_faults(chart: &mut Chart, input: &ViewInput<'_>, past: Past<'_>) {
+    let nodes: Vec<(usize, NodeId)> = chart.lanes.iter().enumerate().filter_map(|(n, lane)| Some((n, lane.node?))).collect();
+    let (lang, actions) = (input.options.lang, past.actions());
+    for outage in past.outages() {
+        let [long, short] =
+            if outage.is_pause { ["lanes.paused-for", "lanes.paused"] } else { ["lanes.crashed-for", "lanes.crashed"] };
+        let long = outage.to_us.map(|to_us| with_length(lang, long, to_us - outage.from_us));
+        let texts: Vec<String> = long.into_iter().chain([words::format(lang, short, &[])]).collect();
+        for (lane, _) in nodes.iter().filter(|(_, node)| *node == outage.node) {
+            chart.hatches.push(Hatch {
+                place: HatchPlace::On(*lane),
+                from_us: outage.from_us,
+                to_us: outage.to_us,
+                texts: texts.clone(),
+            });
+        }
+    }
+    chart.hatches.extend(nodes.iter().flat_map(|&(lane, node)| skews(lang, &actions, lane, node)));
+    chart.hatches.extend(partitions(input, &actions, &nodes));
+}
+
+fn with_length(lang: Lang, key: &str, us: u64) -> String {
+    words::format(lang, key, &[("length", &words::duration(lang, us))])
+}
+
+/// Ends the open hatches that are not among the `present` ones, and begins the new ones.
+fn update(hatches: &mut Vec<Hatch>, at_us: u64, mut present: Vec<(HatchPlace, String)>) {
+    for hatch in hatches.iter_mut().filter(|hatch| hatch.to_us.is_none()) {
+        match present.iter().position(|(place, text)| *place == hatch.place && hatch.texts.first() == Some(text)) {
+            Some(lasting) => drop(present.remove(lasting)),
+            None => hatch.to_us = Some(at_us),
+        }
+    }
+    hatches.retain(|hatch| hatch.to_us != Some(hatch.from_us));
+    hatches.extend(present.into_iter().map(|(place, text)| Hatch { place, from_us: at_us, to_us: None, texts: vec![text] }));
+}
+
+/// The periods in which a node's wall clock is wrong.
+fn skews(lang: Lang, actions: &[(Event, Action)], lane: usize, node: NodeId) -> Vec<Hatch> {
+    let (mut hatches, mut offset_us, mut drift_ppm, mut since_us) = (Vec::new(), 0i64, 0i64, 0);
+    for (event, action) in actions {
+        let Action::Clock { node: owner, act } = *action else { continue };
+        if owner != node {
+            continue;
+        }
+        offset_us = offset_us.saturating_add(((event.at_us - since_us) as f64 * drift_ppm as f64 / 1e6) as i64);
+        since_us = event.at_us;
+        match act {
+            ClockAct::Jump(by_us) => offset_us = offset_us.saturating_add(by_us),
+            ClockAct::Rate(ppm) => drift_ppm = ppm,
+        }
+        let text = match (drift_ppm, offset_us) {
+            (0, 0) => None,
+            (0, _) => {
+                Some(with_length(lang, if offset_us > 0 { "lanes.ahead" } else { "lanes.behind" }, offset_us.unsigned_abs()))
+            }
+            _ => Some(words::format(lang, "lanes.drifts", &[])),
+        };
+        update(&mut hatches, event.at_us, text.map(|text| (HatchPlace::Along(lane), text)).into_iter().collect());
+    }
+    hatches
+}
+
+/// The periods in which links of the lanes' nodes are cut.
+fn partitions(input: &ViewInput<'_>, actions: &[(Event, Action)], nodes: &[(usize, NodeId)]) -> Vec<Hatch> {
+    let (mut hatches, mut links) = (Vec::new(), Links::new(input.names.cluster, &Network::default()));
+    for (event, action) in actions {
+        match action {
+            Action::Cut(cut) if links.cut(cut).is_ok() => {}
+            Action::Heal(healed) if links.heal(healed).is_ok() => {}
+            _ => continue,
+        }
+        update(&mut hatches, event.at_us, cuts(input, &links.all_cut().collect::<Vec<_>>(), nodes));
+    }
+    hatches
+}
+
+/// The hatches for these cut links: between neighboring lanes, or else along the first lane that has lost a server.
+fn cuts(input: &ViewInput<'_>, cut: &[(NodeId, NodeId)], nodes: &[(usize, NodeId)]) -> Vec<(HatchPlace, String)> {
+    let lang = input.options.lang;
+    let directions = |a: NodeId, b: NodeId| [(a, b), (b, a)].iter().filter(|link| cut.contains(link)).count();
+    let between = |pair: &[(usize, NodeId)]| {
+        let key = [None, Some("lanes.one-way"), Some("lanes.partition")][directions(pair[0].1, pair[1].1)]?;
+        Some((HatchPlace::Above(pair[1].0), words::format(lang, key, &[])))
+    };
+    let along = |&(lane, node): &(usize, NodeId)| {
+        let lost: Vec<NodeId> = (0..input.names.cluster.servers).map(NodeId).filter(|peer| directions(node, *peer) > 0).collect();
+        let text = || words::format(lang, "lanes.cut-off", &[("nodes", &render::nodes(lang, &lost, input.names.nodes))]);
+        (!lost.is_empty()).then(|| (HatchPlace::Along(lane), text()))
+    };
+    let hatches: Vec<_> = nodes.windows(2).filter_map(between).collect();
+    if hatches.is_empty() { nodes.iter().find_map(along).into_iter().collect() } else { hatches }
+}
