@@ -31,6 +31,7 @@ impl Scenario {
             happened_if: fix.happened_if,
             summary: fix.summary,
             captions: Vec::new(),
+            subjects: Vec::new(),
             results: Vec::new(),
             ..self.story.clone().unwrap_or_default()
         };

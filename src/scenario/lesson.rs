@@ -228,6 +228,12 @@ impl Lesson {
     }
 }
 
+/// The node with this name, or the first that now has this role, as an action chooses it.
+pub(crate) fn node_named(name: &str, run: &dyn Run) -> Option<NodeId> {
+    let by_role = || roles(&run.nodes()).into_iter().find(|(role, _)| role.eq_ignore_ascii_case(name)).map(|(_, node)| node);
+    run.naming().node(name).or_else(by_role)
+}
+
 /// The roles of running nodes: servers first, latest epoch first.
 fn roles(nodes: &[NodeView]) -> Vec<(&'static str, NodeId)> {
     let mut running: Vec<&NodeView> = nodes.iter().filter(|node| node.status == NodeStatus::Running).collect();

@@ -89,6 +89,11 @@ impl<'a> Reading<'a> {
         Some(Reading { player: session.player_at(point)?, session, lang })
     }
 
+    /// The reading at the cursor.
+    pub(crate) fn here(session: &'a Session, lang: Lang) -> Reading<'a> {
+        Reading { player: session.player_here(), session, lang }
+    }
+
     pub(crate) fn run(&self) -> &dyn Run {
         self.player.run()
     }

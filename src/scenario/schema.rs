@@ -220,6 +220,8 @@ pub struct Story {
     pub bars: Vec<Bar>,
     /// The captions at the start and after each step.
     pub captions: Vec<String>,
+    /// The subject of each caption, up to the last that has one; empty for none. A file has it in the caption, as `about`.
+    pub subjects: Vec<String>,
     /// The ways in which any run can end. The first one that holds is shown.
     pub outcomes: Vec<StoryOutcome>,
     /// The explanations for other positions of the switches.

@@ -101,7 +101,8 @@ impl Lab {
         answer(self.with(|opened, read| {
             let branch = read.whole(&branch, "branch", SAFE_INTEGER_MAX)?.min(u32::MAX.into()) as u32;
             let (view, theme, dpr) = view_options(read, &options, Naming::None)?;
-            let seen = opened.playback.glance(branch, |lab| (lab.scene("cluster", &view), lab.recent(Level::Story, 1).pop()));
+            let seen =
+                opened.playback.glance(branch, |lab| (lab.bare_scene("cluster", &view), lab.recent(Level::Story, 1).pop()));
             let (scene, latest) = seen.map_err(|error| opened.problem(&error))?;
             if let Some(scene) = scene {
                 Picture { scene, theme, dpr }.paint(read, &canvas)?;

@@ -112,6 +112,8 @@ fn faults_of(id: &str) -> BTreeMap<String, Vec<String>> {
                 let figure = figure.iter().filter(|(text, run)| !decisive::shows(&scenes[*run], text, true));
                 let missing = texts.map(|text| format!("the text `{text}` is missing"));
                 let missing = missing.chain(figure.map(|(text, _)| format!("the figure `{text}` is missing")));
+                let lacks_callout = moment.starts_with("caption-") && scenes.iter().all(|it| it.find("callout").is_none());
+                let missing = missing.chain(lacks_callout.then(|| format!("the callout of {moment} is missing")));
                 for fault in scenes.iter().flat_map(faults::of).chain(missing) {
                     found.entry(fault).or_default().push(format!("{moment} {} {code}", window.name));
                 }

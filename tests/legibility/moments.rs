@@ -1,11 +1,12 @@
-//! The key moments of a scenario: its opening, the middle and the end of each step, its ending, and the ending of its fix.
+//! The key moments of a scenario: its opening, the middle and the end of each step, its ending, the ending of its fix, and each
+//! caption that has a subject.
 
-use netsplit::lab::playback::Playback;
-use netsplit::scenario::Compiled;
+use netsplit::lab::playback::{PauseOn, Playback};
 use netsplit::scenario::verify::{ends_us, with_steps};
+use netsplit::scenario::{Compiled, library};
 use netsplit::sim::plan::Plan;
 use netsplit::systems::open;
-use netsplit::timeline::Session;
+use netsplit::timeline::{NextMove, Session};
 use netsplit::words::Lang;
 
 /// Calls `visit` with each moment's name and the lab at that moment.
@@ -29,6 +30,30 @@ pub(super) fn walk(scenario: &Compiled, mut visit: impl FnMut(&str, &mut Playbac
     }
     if let Some(fix) = &scenario.lesson.fix {
         visit("fix", &mut ended(&fix.scenario));
+    }
+    let subjects = library::find(&scenario.lesson.id).and_then(|it| it.story.as_ref()).map_or(&[][..], |story| &story.subjects);
+    let mut lab = opened(scenario, scenario.plan.clone());
+    seek(&mut lab, scenario.lesson.start_us);
+    for (steps, _) in subjects.iter().enumerate().filter(|(_, subject)| !subject.is_empty()) {
+        follow(&mut lab, steps);
+        visit(&format!("caption-{}", steps + 1), &mut lab);
+    }
+}
+
+/// Presses the lesson's main button until this many steps are over.
+fn follow(lab: &mut Playback, steps: usize) {
+    lab.pause_when_due(true);
+    lab.set_pause_on(PauseOn { violation: false, step: true, goal: true });
+    while let Some(story) = lab.story().filter(|story| story.marks.len() < steps) {
+        match story.next {
+            NextMove::Act => drop(lab.act_all(lab.due_actions()).expect("the step can be performed")),
+            NextMove::Play => {
+                lab.set_playing(true);
+                lab.tick(100.0, &mut |_| false);
+                lab.set_playing(false);
+            }
+            next => panic!("step {} does not end: {next:?}", story.marks.len() + 1),
+        }
     }
 }
 

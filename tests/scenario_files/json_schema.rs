@@ -33,6 +33,7 @@ fn of_shape(shape: &Shape, definitions: &mut Map<String, Value>) -> Value {
         Shape::Map(_, inner) => json!({ "type": "object", "additionalProperties": of_shape(inner, definitions) }),
         Shape::Design => json!({ "type": "object" }),
         Shape::Table(keys) => of_table(keys, |key| key.required, definitions),
+        Shape::TextOrTable(keys) => json!({ "anyOf": [{ "type": "string" }, of_shape(&Shape::Table(keys), definitions)] }),
         Shape::OneOf(what, keys) => {
             let choice = |key: &Key| match key.shape {
                 Shape::Nothing => json!({ "const": key.name, "description": key.about }),

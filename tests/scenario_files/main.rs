@@ -2,6 +2,7 @@
 
 #![cfg(feature = "cli")]
 
+mod captions;
 mod designs;
 mod json_schema;
 mod manual;
@@ -155,7 +156,8 @@ fn the_grammar_has_every_field_of_the_types() {
             (_, Shape::OneOrList(inner)) if value["all"].is_array() => walk(&value["all"], &Shape::List(inner)),
             (_, Shape::OneOrList(inner)) => walk(value, inner),
             (Value::Object(fields), Shape::Table(keys) | Shape::OneOf(_, keys)) => {
-                for (name, value) in fields {
+                // A file has the subjects inside the captions.
+                for (name, value) in fields.iter().filter(|(name, _)| *name != "subjects") {
                     walk(value, keys.iter().find(|key| key.name == name).expect(name).shape);
                 }
             }

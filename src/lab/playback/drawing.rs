@@ -1,11 +1,12 @@
 //! The pictures at the cursor.
 
 use super::Playback;
+use super::annotation::annotate;
 use crate::base::{Level, NodeId, RunSide};
 use crate::contract::holds::faulty_links;
 use crate::contract::inspect::{LinkView, Status};
 use crate::drawing::geometry::Point;
-use crate::drawing::layout::{LayoutKind, STRIP, ViewOptions};
+use crate::drawing::layout::{LayoutKind, Naming, STRIP, ViewOptions};
 use crate::drawing::scene::{Role, Scene, Shape};
 use crate::drawing::sides::sides_of;
 use crate::drawing::text::shortened;
@@ -29,6 +30,18 @@ const LABELED_NODES: usize = 12;
 impl Playback {
     /// The picture of a view at the cursor; `None` if no run has such a view.
     pub fn scene(&self, view: &str, options: &ViewOptions) -> Option<Scene> {
+        let Some((caption, subject)) = self.caption_on_picture().filter(|_| options.draft.is_none()) else {
+            return self.bare_scene(view, options);
+        };
+        // The subject, and a callout of the view's own, are found by their ids.
+        let naming = if options.naming == Naming::None { Naming::Ids } else { options.naming };
+        let mut scene = self.bare_scene(view, &ViewOptions { naming, ..options.clone() })?;
+        annotate(&mut scene, &caption, &subject);
+        Some(scene)
+    }
+
+    /// The picture without the lesson's caption.
+    pub(crate) fn bare_scene(&self, view: &str, options: &ViewOptions) -> Option<Scene> {
         match view {
             _ if self.lacks_view(view) => self.borrowed_view(view, options).or_else(|| Some(self.missing_view(view, options))),
             "cluster" => Some(self.cluster(options)),

@@ -3,6 +3,7 @@
 //! This is the Lab handle without its JavaScript. It has no clock: the caller says when a time slice is used up. No call panics,
 //! whatever its arguments and whatever came before.
 
+mod annotation;
 mod by_hand;
 mod challenge;
 mod code;

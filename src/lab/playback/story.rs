@@ -1,8 +1,10 @@
 //! A lesson as its reader sees it: the steps that earned their ticks, the main button's next move, and the ending.
 
 use super::Playback;
+use crate::drawing::selectable::Selectable;
 use crate::scenario::Compiled;
-use crate::scenario::measure::Reading;
+use crate::scenario::lesson::node_named;
+use crate::scenario::measure::{Reading, split_run};
 use crate::scenario::story::Explanation;
 use crate::timeline::steps::Point;
 use crate::timeline::{BranchId, NextMove, Session, StepMark};
@@ -56,15 +58,35 @@ impl Playback {
         self.last_ending.as_ref().map(|(_, ending)| ending.clone())
     }
 
-    fn story_caption(&mut self, step: usize, next: NextMove) -> Option<String> {
-        let (scenario, point, lang) = (self.scenario.as_deref()?, self.session.point(), self.row_context().lang);
-        let story = &scenario.lesson.story.written;
-        if next == NextMove::Stuck || self.session.completed_at() == Some(point) && !story.outcomes.is_empty() {
-            return Some(outcome(&Reading::at(&mut self.session, point, lang)?, &scenario.lesson).measured);
+    fn story_caption(&self, step: usize, next: NextMove) -> Option<String> {
+        let scenario = self.scenario.as_deref()?;
+        if next == NextMove::Stuck || self.is_at_outcome(scenario) {
+            return Some(outcome(&Reading::here(&self.session, self.row_context().lang), &scenario.lesson).measured);
         }
-        let is_scripted = self.session.findings().turn(step) == Some(point) && scenario.is_verified_run(&self.session);
-        let own = story.captions.get(step).filter(|_| is_scripted)?;
-        filled_text(&Reading::at(&mut self.session, point, lang)?, &scenario.lesson, &format!("captions.{}", step + 1), own)
+        self.written_caption(scenario, step)
+    }
+
+    fn is_at_outcome(&self, scenario: &Compiled) -> bool {
+        self.session.completed_at() == Some(self.session.point()) && !scenario.lesson.story.written.outcomes.is_empty()
+    }
+
+    /// The caption after this many steps, if the cursor is at its moment of the scripted run.
+    fn written_caption(&self, scenario: &Compiled, step: usize) -> Option<String> {
+        let is_scripted =
+            self.session.findings().turn(step) == Some(self.session.point()) && scenario.is_verified_run(&self.session);
+        let own = scenario.lesson.story.written.captions.get(step).filter(|_| is_scripted)?;
+        let reading = Reading::here(&self.session, self.row_context().lang);
+        filled_text(&reading, &scenario.lesson, &format!("captions.{}", step + 1), own)
+    }
+
+    /// The caption that the focused run's picture shows, and the id of its subject's shape. There is none during playback.
+    pub(super) fn caption_on_picture(&self) -> Option<(String, String)> {
+        let scenario = self.scenario.as_deref().filter(|scenario| !self.playing && !self.is_at_outcome(scenario))?;
+        let step = self.session.step_marks().len();
+        let (run, subject) = split_run(scenario.lesson.story.written.subjects.get(step)?.trim());
+        let text = (run == self.focus() && !subject.is_empty()).then(|| self.written_caption(scenario, step))??;
+        let node = node_named(subject, self.session.run());
+        Some((text, node.map_or_else(|| subject.to_owned(), |node| Selectable::Node(node).id())))
     }
 
     /// Sets whether playing and stepping stop when they arrive where a step's action is due. They do not by default.

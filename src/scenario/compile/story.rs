@@ -1,8 +1,10 @@
 //! Compiles a lesson's story. Its conditions and measures stay text, because a switch may renumber the nodes that they name.
 
 use super::Compiler;
+use crate::base::RunSide;
 use crate::scenario::lesson::LessonStep;
-use crate::scenario::measure::{Measure, measures_in};
+use crate::scenario::measure::{Measure, measures_in, split_run};
+use crate::scenario::predicate::names_of;
 use crate::scenario::schema as text;
 use crate::scenario::story::{Position, Story};
 use crate::scenario::switch::Switch;
@@ -19,6 +21,9 @@ impl Compiler<'_> {
         }
         for (i, caption) in story.captions.iter().enumerate() {
             self.check_template(&format!("story.captions[{i}]"), caption);
+        }
+        for (i, subject) in story.subjects.iter().enumerate().filter(|(_, subject)| !subject.is_empty()) {
+            self.check_subject(&format!("story.captions[{i}].about"), subject);
         }
         for (i, outcome) in story.outcomes.iter().enumerate() {
             self.check_condition(&format!("story.outcomes[{i}].if"), &outcome.condition);
@@ -75,6 +80,21 @@ impl Compiler<'_> {
             self.error(path, format!("there is no step {number}"), format!("1 to {count}"));
         }
         index
+    }
+
+    /// Reports a caption's subject that is no node, role or shape id. Only the picture knows whether it has such a shape.
+    fn check_subject(&mut self, path: &str, subject: &str) {
+        let (run, name) = split_run(subject.trim());
+        if run == RunSide::Second && !self.has_second {
+            self.error(path, "this scenario has no second run", "add `[plan.second]`, or remove `second`");
+        }
+        let roles: Vec<&str> = self.systems.of(run).roles.iter().map(|role| role.name()).collect();
+        let is_known = self.cluster.node(name).is_some() || roles.iter().any(|role| role.eq_ignore_ascii_case(name));
+        if self.knows_names && !is_known && !name.contains(':') {
+            let hint =
+                format!("{}; the roles are {}; a shape id has a colon: `link:0:1`", names_of(&self.cluster), roles.join(", "));
+            self.error(path, format!("no node or role is named `{name}`"), hint);
+        }
     }
 
     /// Reports the errors of a condition, which may be empty.

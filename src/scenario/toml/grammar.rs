@@ -2,7 +2,7 @@
 //! Schema all come from these tables.
 
 use super::schema::{Chance, Pace, Shift, Span, Time};
-use Shape::{Design, List, Map, Nothing, Number, OneOf, OneOrList, Seed, Setting, Switch, Table, Text, Two};
+use Shape::{Design, List, Map, Nothing, Number, OneOf, OneOrList, Seed, Setting, Switch, Table, Text, TextOrTable, Two};
 
 /// The form of a value.
 #[derive(Clone, Copy, Debug)]
@@ -36,6 +36,8 @@ pub enum Shape {
     OneOf(&'static str, &'static [Key]),
     /// A table of any values that JSON can hold, which the system defines.
     Design,
+    /// A table with these keys, or only the string of the first one.
+    TextOrTable(&'static [Key]),
 }
 
 /// A kind of number with a unit.
@@ -63,7 +65,7 @@ pub struct Key {
 impl Shape {
     /// The keys of a table, or the alternatives.
     pub fn keys(&self) -> &'static [Key] {
-        if let Table(keys) | OneOf(_, keys) = self { keys } else { &[] }
+        if let Table(keys) | TextOrTable(keys) | OneOf(_, keys) = self { keys } else { &[] }
     }
 
     /// Completes "this must be ...".
@@ -76,6 +78,7 @@ impl Shape {
             Seed => "a whole number, 0 or more".into(),
             Text(_) => "a string in double quotes".into(),
             Shape::Quantity(quantity) => format!("{} with its unit, in double quotes", quantity.name),
+            TextOrTable(_) => "a string in double quotes or a table".into(),
             List(_) => "a list".into(),
             OneOrList(inner) => format!("{} or a list", inner.describe()),
             Two(_) => "a list of two".into(),
@@ -100,6 +103,7 @@ impl Shape {
                 let shown = keys.iter().enumerate().filter(|(i, key)| *i == 0 || key.required);
                 format!("{{ {} }}", shown.map(|(_, key)| key.example()).collect::<Vec<_>>().join(", "))
             }
+            TextOrTable(_) => PROSE.example(),
             OneOf(_, keys) => keys.first().map(Key::as_choice).unwrap_or_default(),
         }
     }
@@ -207,8 +211,13 @@ const STORY: Shape = Table(&[
     key("bars", &List(&BAR), "The parts of that number."),
     key("outcomes", &List(&OUTCOME), "The ways in which any run can end. The first one that holds is shown."),
     key("results", &List(&RESULT), "Explanations for other positions of the switches."),
-    key("captions", &List(&PROSE), "The captions at the start and after each step. Default: the latest event."),
+    key("captions", &List(&CAPTION), "The captions at the start and after each step. Default: the latest event."),
     key("any_time", &Switch, "Whether the steps are right at any moment, so that time does not wait. Default: false."),
+]);
+
+const CAPTION: Shape = TextOrTable(&[
+    required("text", &PROSE, "The caption. A plain string stands for this key alone."),
+    key("about", &NODE, "The node, role or shape at which the picture shows it as a callout. Default: none."),
 ]);
 
 const BAR: Shape = Table(&[required("of", &MEASURE, "Its length."), key("hue", &Number(1, 4), "Its hue. Default: gray.")]);

@@ -83,7 +83,8 @@ impl Reader<'_> {
                 let entry = |(name, item): (&str, &Item)| (name.to_owned(), self.read(item, inner, &join(path, name), at));
                 Value::Table(item.as_table_like()?.iter().map(entry).collect())
             }
-            Shape::Table(keys) => self.table(item.as_table_like()?, keys, path, at),
+            Shape::TextOrTable(_) if item.is_str() => Value::Text(item.as_str()?.to_owned()),
+            Shape::Table(keys) | Shape::TextOrTable(keys) => self.table(item.as_table_like()?, keys, path, at),
             Shape::Design => {
                 item.as_table_like()?;
                 design::read(self.source, item, path, at).unwrap_or_else(|(at, wrong)| {
@@ -132,6 +133,9 @@ impl Reader<'_> {
         if path == "plan" {
             self.source.actions = entries.iter().position(|(name, _)| name == "actions").map(|at| entries.remove(at).1);
         }
+        if path == "story" {
+            split_captions(&mut entries);
+        }
         Value::Table(entries)
     }
 
@@ -167,6 +171,24 @@ impl Reader<'_> {
     }
 }
 
+/// Moves the subjects of a story's captions into a list of their own, as the schema has them.
+fn split_captions(story: &mut Vec<(String, Value)>) {
+    let Some((_, Value::List(captions))) = story.iter_mut().find(|(name, _)| name == "captions") else { return };
+    let mut subjects = Vec::new();
+    for (n, caption) in captions.iter_mut().enumerate() {
+        let Value::Table(entries) = caption else { continue };
+        for (name, value) in std::mem::take(entries) {
+            if name == "text" {
+                *caption = value;
+            } else {
+                subjects.resize_with(n, || Value::Text(String::new()));
+                subjects.push(value);
+            }
+        }
+    }
+    story.push(("subjects".to_owned(), Value::List(subjects)));
+}
+
 fn any_value(shape: &Shape) -> Value {
     let entry = |key: &Key| (key.name.to_owned(), any_value(key.shape));
     match *shape {
@@ -174,6 +196,7 @@ fn any_value(shape: &Shape) -> Value {
         Shape::Switch => Value::Switch(false),
         Shape::Number(..) | Shape::Seed | Shape::Setting => Value::Number(1),
         Shape::Text(example) => Value::Text(example.to_owned()),
+        Shape::TextOrTable(_) => Value::Text(String::new()),
         Shape::Quantity(quantity) => Value::Text(quantity.example.to_owned()),
         Shape::List(_) => Value::List(Vec::new()),
         Shape::OneOrList(inner) => any_value(inner),

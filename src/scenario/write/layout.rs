@@ -5,10 +5,13 @@ use crate::base::json::to_json;
 use crate::scenario::recorded::Recorded;
 use crate::scenario::schema::Scenario;
 use serde::Serialize;
-use serde_json::Value;
+use serde_json::{Map, Value, json};
 
 pub(super) fn document(scenario: &Scenario, actions: &[Recorded]) -> String {
-    let root = tree(scenario);
+    let mut root = tree(scenario);
+    if let Some(Value::Object(story)) = root.get_mut("story") {
+        join_captions(story);
+    }
     let is_set = |(key, value): &(&String, &Value)| match value {
         Value::String(text) => !text.is_empty(),
         _ => *key != "minutes" || scenario.minutes > 0,
@@ -37,6 +40,17 @@ pub(super) fn document(scenario: &Scenario, actions: &[Recorded]) -> String {
     text += &design::table("plan", scenario.plan.design.as_ref());
     text += &design::table("twin", scenario.twin.as_ref().and_then(|twin| twin.design.as_ref()));
     text + &design::table("fix.plan", scenario.fix.as_ref().and_then(|fix| fix.plan.design.as_ref()))
+}
+
+/// Moves each subject into its caption, as a file has it.
+fn join_captions(story: &mut Map<String, Value>) {
+    let (Some(Value::Array(subjects)), Some(Value::Array(captions))) = (story.remove("subjects"), story.get_mut("captions"))
+    else {
+        return;
+    };
+    for (caption, about) in captions.iter_mut().zip(subjects).filter(|(_, about)| about != "") {
+        *caption = json!({ "text": caption.take(), "about": about });
+    }
 }
 
 fn tree<T: Serialize + ?Sized>(value: &T) -> Value {

@@ -1,6 +1,7 @@
 //! Leads a reader through a lesson: the next move from wherever the cursor is, and the way back to a step's moment.
 
 use super::{Session, Stop};
+use crate::timeline::player::Player;
 use crate::timeline::steps::{Findings, Point, StepMark, after, is_equivalent};
 use serde::Serialize;
 
@@ -31,6 +32,11 @@ impl Session {
     /// The cursor as a point of its branch.
     pub(crate) fn point(&self) -> Point {
         self.here.player.point()
+    }
+
+    /// A copy of the player at the cursor.
+    pub(crate) fn player_here(&self) -> Player {
+        self.here.player.clone()
     }
 
     /// The marks of the steps that are over.

@@ -1,0 +1,144 @@
+//! Puts a lesson's caption on a finished picture of any view, as a callout at its subject.
+
+use crate::drawing::callout::{self, Callout};
+use crate::drawing::geometry::{Area, Point, edges};
+use crate::drawing::layout::ViewOptions;
+use crate::drawing::scene::{Form, Scene, Shape};
+use crate::drawing::sheet::Sheet;
+
+/// The font size from which a label is never removed.
+const MAJOR_SIZE: f64 = 15.0;
+/// The distance between the points of a line that the callout avoids, pixels.
+const LINE_STEP: f64 = 12.0;
+
+/// Adds the callout, unless the picture has one, lacks the subject, or has no room even without its minor labels.
+pub(super) fn annotate(scene: &mut Scene, caption: &str, subject: &str) {
+    let Some(subject) = find(scene, subject).filter(|_| scene.find(callout::ID).is_none()) else { return };
+    let (title, reason) = caption.split_at(caption.find(". ").map_or(caption.len(), |end| end + 1));
+    let callout = Callout::new(title, reason.trim());
+    let solids = Vec::from_iter(scene.shapes.iter().filter(|shape| is_solid(shape, subject, scene)).map(Shape::area));
+    let labels = labels(scene);
+    for keeps_all in [true, false] {
+        let is_minor = |label: &&Lines| !keeps_all && label.is_plain && !solids.iter().any(|solid| solid.overlaps(label.area));
+        let mut sheet = Sheet::new(&ViewOptions::sized(scene.width, scene.height));
+        solids.iter().for_each(|solid| sheet.reserve(*solid));
+        scene.shapes.iter().for_each(|shape| avoid_lines(shape, &mut sheet.room.avoided));
+        for label in &labels {
+            if is_minor(&label) { sheet.room.avoided.extend([label.area.middle(); 8]) } else { sheet.reserve(label.area) }
+        }
+        if callout.draw(&mut sheet, subject).is_none() {
+            continue;
+        }
+        let added = sheet.finish(String::new()).shapes;
+        let covered = labels.iter().filter(is_minor).filter(|label| added.iter().any(|shape| shape.area().overlaps(label.area)));
+        for label in covered.rev() {
+            scene.shapes.drain(label.first..label.first + label.count);
+        }
+        return scene.shapes.extend(added);
+    }
+}
+
+/// The area of the shape with this id. `kind:` stands for the first shape of a kind.
+fn find(scene: &Scene, subject: &str) -> Option<Area> {
+    let is_meant = |id: &str| id == subject || subject.strip_suffix(':') == id.split(':').next();
+    let shape = scene.shapes.iter().find(|shape| shape.id.as_deref().is_some_and(is_meant))?;
+    let area = match &shape.form {
+        Form::Line { points } => {
+            Area::around(points.get((points.len().max(1) - 1) / 2)?.towards(points[points.len() / 2], 0.5), 2.0, 2.0)
+        }
+        _ => shape.area(),
+    };
+    Area { left: 0.0, top: 0.0, width: scene.width, height: scene.height }.overlaps(area).then_some(area)
+}
+
+/// Whether a shape is a node, a box or a mark. The callout may stand on a background: a large or pale shape, or one around its subject.
+fn is_solid(shape: &Shape, subject: Area, scene: &Scene) -> bool {
+    let area = shape.area();
+    let is_background = shape.opacity < 0.3 && shape.stroke.is_none()
+        || area.width * area.height > scene.width * scene.height / 8.0
+        || area.inset(12.0).contains(subject);
+    let is_visible = shape.fill.is_some() || shape.stroke.is_some();
+    let is_small = area.width.max(area.height) < 24.0;
+    is_visible
+        && !is_background
+        && match shape.form {
+            Form::Circle { .. } | Form::Rect { .. } => true,
+            Form::Polygon { .. } => shape.fill.is_some(),
+            Form::Hatch { .. } => is_small,
+            _ => false,
+        }
+}
+
+/// Adds points along a shape's lines.
+fn avoid_lines(shape: &Shape, avoided: &mut Vec<Point>) {
+    let lines: Vec<(Point, Point)> = match &shape.form {
+        Form::Line { points } | Form::Polygon { points } if shape.stroke.is_some() => {
+            edges(points).take(points.len().saturating_sub(1)).collect()
+        }
+        Form::Hatch { lines } => lines.clone(),
+        Form::Dots { at, .. } => return avoided.extend(at),
+        _ => return,
+    };
+    for (from, to) in lines {
+        let count = (from.distance(to) / LINE_STEP).clamp(1.0, 100.0) as u8;
+        avoided.extend((0..count).map(|n| from.towards(to, (f64::from(n) + 0.5) / f64::from(count))));
+    }
+}
+
+/// Consecutive texts of a scene that touch, and so are read as one label.
+struct Lines {
+    /// The index of the first one among the shapes.
+    first: usize,
+    count: usize,
+    area: Area,
+    /// True if none of them is bold, large or selectable.
+    is_plain: bool,
+}
+
+fn labels(scene: &Scene) -> Vec<Lines> {
+    let mut labels: Vec<Lines> = Vec::new();
+    for (n, shape) in scene.shapes.iter().enumerate() {
+        let Form::Text(text) = &shape.form else { continue };
+        let (area, is_plain) = (shape.area().inset(-2.0), !text.bold && text.size < MAJOR_SIZE && shape.id.is_none());
+        match labels.last_mut().filter(|last| last.first + last.count == n && last.area.overlaps(area)) {
+            Some(last) => {
+                *last = Lines { count: last.count + 1, area: last.area.union(area), is_plain: last.is_plain && is_plain, ..*last }
+            }
+            None => labels.push(Lines { first: n, count: 1, area, is_plain }),
+        }
+    }
+    labels
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    /// The texts of a picture with a node at its left edge and two lines in the only free place, after it is annotated.
+    fn texts(line: impl Fn(Shape) -> Shape, subject: &str) -> Vec<String> {
+        let mut scene = Scene::new(200.0, 50.0, "");
+        scene.push(Shape::circle(Point::new(20.0, 25.0), 15.0).named("node:0", ""));
+        scene.shapes.extend([18.0, 33.0].map(|y| line(Shape::text(Point::new(100.0, y), "remark", 12.0))));
+        annotate(&mut scene, "S1 leads.", subject);
+        let content = |shape: Shape| if let Form::Text(text) = shape.form { Some(text.content) } else { None };
+        scene.shapes.into_iter().filter_map(content).collect()
+    }
+
+    #[test]
+    fn a_callout_replaces_only_minor_labels() {
+        assert_eq!(texts(|line| line, "node:0"), ["S1 leads."]);
+        assert_eq!(texts(|line| line, "node:"), ["S1 leads."]);
+        assert_eq!(texts(|line| line, "node:1"), ["remark"; 2]);
+        assert_eq!(texts(Shape::bold, "node:0"), ["remark"; 2]);
+    }
+
+    #[test]
+    fn a_picture_keeps_its_own_callout() {
+        let mut scene = Scene::new(600.0, 300.0, "");
+        scene.push(Shape::circle(Point::new(300.0, 150.0), 15.0).named("node:0", ""));
+        annotate(&mut scene, "S1 leads.", "node:0");
+        let before = scene.clone();
+        annotate(&mut scene, "S1 has crashed.", "node:0");
+        assert!(before.find(callout::ID).is_some() && scene == before);
+    }
+}
