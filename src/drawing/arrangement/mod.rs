@@ -3,7 +3,10 @@
 //! The result depends on the cluster's size, the sides and the options only, so nodes stay in place while their data changes.
 
 mod clients;
+mod logs;
 mod servers;
+
+pub(crate) use logs::log_size;
 
 use super::geometry::{Area, Point};
 use super::layout::{LayoutKind, NARROW, Placement, STRIP, ViewOptions};
@@ -24,6 +27,8 @@ pub(crate) enum Notes {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Subject {
     Servers,
+    /// The servers are small and have their logs beside them. A tally has an area of its own.
+    Logs,
     /// The servers are small, and have wide cards outside their ring.
     Programs,
     /// The servers have no data, and keep their ring so that no link runs through one.
@@ -53,6 +58,8 @@ pub(crate) struct Arrangement {
     pub(crate) notes: Vec<Notes>,
     pub(crate) panels: Vec<Panel>,
     pub(crate) panel_of: Vec<usize>,
+    /// The area for a tally, if the subject has one and there is room.
+    pub(crate) side: Option<Area>,
 }
 
 impl Panel {
@@ -92,7 +99,10 @@ impl Arrangement {
         let foot = if cluster.servers > 12 && subject != Subject::Programs && !options.is_short() { STRIP } else { 0.0 };
         let stage = Area { left: 0.0, top: head, width: options.width, height: options.height - head - foot };
         let margin = if options.width < NARROW || stage.height < 360.0 { 3.0 } else { 12.0 };
-        let panels = panels(subject, cluster, options, stage.inset(margin), sides, hidden);
+        let inner = stage.inset(margin);
+        let (inner, side) =
+            if subject == Subject::Logs { logs::with_tally(inner, cluster.servers, options) } else { (inner, None) };
+        let panels = panels(subject, cluster, options, inner, sides, hidden);
         let mut placements = vec![Placement { center: stage.middle(), radius: 0.0 }; cluster.nodes()];
         let (mut notes, mut panel_of) = (vec![Notes::Below(0); placements.len()], vec![0; placements.len()]);
         let mut put = |panel: usize, nodes: &[NodeId], places: Vec<(Placement, Notes)>| {
@@ -100,10 +110,19 @@ impl Arrangement {
                 (placements[node.index()], notes[node.index()], panel_of[node.index()]) = (placement, note, panel);
             }
         };
+        let layout = if sides.is_empty() { options.layout } else { LayoutKind::Ring };
+        let has_logs = subject == Subject::Logs && layout == LayoutKind::Ring;
+        let whole = [(usize::from(cluster.servers), inner.inset(margin / 3.0))];
+        let ring = logs::place(&whole).filter(|_| has_logs && panels.len() == 1 && cluster.clients == 1);
+        if let Some(places) = ring.and_then(|mut rooms| rooms.pop()).filter(|places| !places.is_empty()) {
+            put(0, &panels[0].clients, vec![logs::client(inner, places[0].0)]);
+            put(0, &panels[0].servers, places);
+            return Arrangement { placements, notes, panels, panel_of, side }.viewed(options);
+        }
         let mut rooms = Vec::new();
         for (n, panel) in panels.iter().enumerate() {
             let inner = panel.area.split_top(panel.header()).1.inset(margin - 2.0);
-            let roomy = (!matches!(subject, Subject::Servers | Subject::Programs | Subject::Links))
+            let roomy = (!matches!(subject, Subject::Servers | Subject::Logs | Subject::Programs | Subject::Links))
                 .then(|| clients::with_outcomes(panel, inner, subject))
                 .flatten();
             let is_foot = subject == Subject::Programs && panel.side.is_none() && panel.servers.is_empty();
@@ -117,14 +136,17 @@ impl Arrangement {
             put(n, &panel.clients, places);
             rooms.push((panel.servers.len(), rest));
         }
-        let layout = if sides.is_empty() { options.layout } else { LayoutKind::Ring };
-        for (n, places) in servers::place(&rooms, layout, subject).into_iter().enumerate() {
+        let places = has_logs.then(|| logs::place(&rooms)).flatten().unwrap_or_else(|| servers::place(&rooms, layout, subject));
+        for (n, places) in places.into_iter().enumerate() {
             put(n, &panels[n].servers, places);
         }
-        let mut arrangement = Arrangement { placements, notes, panels, panel_of };
-        arrangement.apply_moves(options);
-        arrangement.apply_camera(options);
-        arrangement
+        Arrangement { placements, notes, panels, panel_of, side }.viewed(options)
+    }
+
+    fn viewed(mut self, options: &ViewOptions) -> Arrangement {
+        self.apply_moves(options);
+        self.apply_camera(options);
+        self
     }
 
     /// A node that the user moved stays on its side. A group moves with its first member.

@@ -1,65 +1,201 @@
-//! The majorities behind a replicated log's leader and one of its writes, as the cluster view draws them.
+//! One write in a replicated log and one election: the facts, their tally, and the callout that explains it.
 
-use crate::base::NodeId;
+use crate::base::{EventId, NodeId};
+use crate::drawing::actors::Actors;
+use crate::drawing::callout::Callout;
+use crate::drawing::frame::ViewFrame;
+use crate::drawing::scene::Role;
+use crate::drawing::tally::{Mark, Quorum, Tally};
+use crate::drawing::value::Look;
+use crate::words::{self, render};
 
 /// The facts about one write and one election.
 #[derive(Debug)]
 pub(crate) struct Majorities {
     pub(crate) write: Option<Write>,
-    /// The servers whose copies of the write a leader counted.
-    pub(crate) saved: Option<Group>,
-    /// The servers whose votes elected the present leader. They are left out while the write is pending.
-    pub(crate) voted: Option<Group>,
+    /// The election that follows the write or, until there is one, the copies that the leader counted.
+    pub(crate) group: Option<Group>,
+    /// The voters of another leader of the group's epoch.
+    pub(crate) rival: Option<Group>,
+    /// The servers that count toward a majority.
+    pub(crate) voters: Vec<NodeId>,
     /// Each server's log around the write, by the server's number.
     pub(crate) logs: Vec<Vec<Cell>>,
-    /// The keys of the texts that explain the picture's words, most important first.
-    pub(crate) glossary: Vec<&'static str>,
+    pub(crate) point: Option<(NodeId, Point)>,
+    /// True if further requests are planned.
+    pub(crate) is_busy: bool,
 }
 
-/// The write that the picture follows.
+/// The write that the picture follows: the last acknowledged one, or a newer one in a run without steady traffic.
 #[derive(Debug)]
 pub(crate) struct Write {
     /// `x = 7`.
     pub(crate) text: String,
-    pub(crate) stage: Stage,
+    pub(crate) client: NodeId,
+    pub(crate) epoch: u64,
+    pub(crate) is_committed: bool,
+    pub(crate) is_acknowledged: bool,
+    /// The servers that have it.
+    pub(crate) holders: Vec<NodeId>,
+    /// The messages in flight that carry it.
+    pub(crate) copies: Vec<EventId>,
 }
 
-/// The progress of a write.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Stage {
-    /// The leader has too few copies.
-    Pending,
-    /// The present leader committed it.
-    Committed,
-    /// It is committed, and the newest leader has crashed or stepped down.
-    Leaderless,
-    /// An earlier leader committed it, and the present one has it.
-    Inherited,
-}
-
-/// The servers that a leader counted.
+/// The servers that a leader or a candidate counted.
 #[derive(Debug)]
 pub(crate) struct Group {
+    pub(crate) stage: Stage,
     pub(crate) leader: NodeId,
     pub(crate) epoch: u64,
     pub(crate) members: Vec<NodeId>,
+    /// The servers that refused their vote because the candidate's log is behind.
+    pub(crate) refusers: Vec<NodeId>,
 }
 
-/// One entry in a server's log.
+/// The subject of a count, and its progress.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Stage {
+    PreVote,
+    Election,
+    /// The leader has won, and has committed nothing yet.
+    JustElected,
+    Elected,
+    /// The members have confirmed the write, and are too few.
+    Replicating,
+    /// The members' confirmations committed the write.
+    Committed,
+}
+
+/// The most notable fact about one server.
+#[derive(Debug)]
+pub(crate) enum Point {
+    /// It voted for both leaders of an epoch.
+    VotedTwice { has_crashed: bool },
+    /// It has the write, and voted for a leader that lacks it.
+    VotedBlindly { compares_logs: bool },
+    /// It leads without the write, which none of its voters has.
+    Lacks,
+    /// It has the write, and refused a candidate.
+    Refused,
+    /// It has the write and voted for the new leader. The other server lacks the write.
+    Guards(Option<NodeId>),
+    /// It is one of these running servers, which the acknowledged write has not reached.
+    Lags(Vec<NodeId>),
+}
+
+/// One place in a server's log.
 #[derive(Debug)]
 pub(crate) struct Cell {
-    pub(crate) index: u64,
     pub(crate) epoch: u64,
-    /// `x=7`; empty if the entry writes nothing.
-    pub(crate) text: String,
-    /// Whether any leader has committed the entry. This server may not know yet.
-    pub(crate) is_committed: bool,
-    /// Whether the entry is the write that the picture follows.
-    pub(crate) is_followed: bool,
+    pub(crate) look: Look,
+    /// The text of the one large cell. It is empty if the write is missing.
+    pub(crate) large: Option<String>,
+}
+
+/// The words of the tally and the callout.
+struct Words<'a>(Actors<'a>);
+
+impl ViewFrame for Words<'_> {
+    const WORDS: &'static str = "majorities.";
+
+    fn actors(&self) -> Actors<'_> {
+        self.0
+    }
 }
 
 impl Majorities {
     pub(crate) fn stage(&self) -> Option<Stage> {
-        self.write.as_ref().map(|write| write.stage)
+        self.group.as_ref().map(|group| group.stage)
+    }
+
+    /// The write's holders above the group, or two leaders' voters. `None` before the first election.
+    pub(crate) fn tally(&self, actors: Actors<'_>) -> Option<Tally> {
+        let words = Words(actors);
+        let first = self.rival.as_ref().map(|rival| self.counted(&words, rival));
+        let first = first.or_else(|| self.write.as_ref().map(|write| self.holders(&words, write)));
+        let mut rows = first.into_iter().chain(self.group.iter().map(|group| self.counted(&words, group)));
+        let names = (0..self.logs.len() as u16).map(|server| words.name(NodeId(server))).collect();
+        Some(Tally { names, upper: rows.next()?, lower: rows.next(), remark: self.remark(&words) })
+    }
+
+    /// The callout, and the server that it is about.
+    pub(crate) fn callout(&self, actors: Actors<'_>) -> Option<(NodeId, Callout)> {
+        let (words, (server, point)) = (Words(actors), self.point.as_ref()?);
+        let (title, reason, others) = match point {
+            Point::VotedTwice { has_crashed: true } => ("twice", "twice.forgot", &[][..]),
+            Point::VotedTwice { has_crashed: false } => ("twice", "twice.both", &[][..]),
+            Point::VotedBlindly { compares_logs: false } => ("blind", "blind.unchecked", &[][..]),
+            Point::VotedBlindly { compares_logs: true } => ("blind", "blind.lacks", &[][..]),
+            Point::Lacks => ("lacks", "lacks.voters", &[][..]),
+            Point::Refused => ("refused", "refused.behind", &[][..]),
+            Point::Guards(None) => ("guards", "guards.any", &[][..]),
+            Point::Guards(other) => ("guards", "guards.one", other.as_slice()),
+            Point::Lags(servers) => ("lags", "lags.reason", &servers[..]),
+        };
+        let [leader, rival] =
+            [&self.group, &self.rival].map(|it| it.as_ref().map(|it| words.name(it.leader)).unwrap_or_default());
+        let epoch = words::epoch(words.lang(), actors.names.system, self.group.as_ref().map_or(0, |group| group.epoch));
+        let args = [
+            ("node", &*words.name(*server)),
+            ("write", self.write.as_ref().map_or("", |write| &write.text)),
+            ("leader", &leader),
+            ("rival", &rival),
+            ("epoch", &epoch),
+            ("others", &render::nodes(words.lang(), others, actors.names.nodes)),
+            ("n", &others.len().to_string()),
+        ];
+        let is_violated = matches!(point, Point::VotedTwice { .. } | Point::VotedBlindly { .. } | Point::Lacks);
+        Some((*server, Callout { is_violated, ..Callout::new(words.say(title, &args), words.say(reason, &args)) }))
+    }
+
+    fn holders(&self, words: &Words<'_>, write: &Write) -> Quorum {
+        let value = write.text.split_once(" = ").map_or("", |(_, value)| value);
+        let row = self.row(words, words.say("has", &[("write", &write.text)]), write.epoch, &write.holders, &[]);
+        Quorum { value: Some(value.to_owned()), ..row }
+    }
+
+    fn counted(&self, words: &Words<'_>, group: &Group) -> Quorum {
+        let key = match group.stage {
+            Stage::PreVote => "pre-votes",
+            Stage::Election => "votes",
+            Stage::JustElected | Stage::Elected => "elected",
+            Stage::Replicating => "confirmed",
+            Stage::Committed => "confirmed-first",
+        };
+        self.row(words, words.say(key, &[("leader", &words.name(group.leader))]), group.epoch, &group.members, &group.refusers)
+    }
+
+    fn row(&self, words: &Words<'_>, title: String, epoch: u64, members: &[NodeId], refusers: &[NodeId]) -> Quorum {
+        let mark = |server| match (members.contains(&server), refusers.contains(&server)) {
+            (true, _) => Mark::In,
+            (false, true) => Mark::Refused,
+            (false, false) => Mark::Out,
+        };
+        let [n, of] = [self.count(members), self.voters.len()].map(|n| n.to_string());
+        let marks = (0..self.logs.len() as u16).map(NodeId).map(mark).collect();
+        let hue = if epoch == 0 { Role::Muted } else { Role::epoch(epoch) };
+        Quorum { title, count: words.say("count", &[("n", &n), ("of", &of)]), hue, value: None, marks }
+    }
+
+    fn count(&self, servers: &[NodeId]) -> usize {
+        servers.iter().filter(|server| self.voters.contains(server)).count()
+    }
+
+    /// The sentence below the rows.
+    fn remark(&self, words: &Words<'_>) -> String {
+        let needed = self.voters.len() / 2 + 1;
+        let Some(group) = &self.group else { return String::new() };
+        let first = self.rival.as_ref().map(|rival| &rival.members).or(self.write.as_ref().map(|write| &write.holders));
+        let is_short = |servers: &[NodeId]| self.count(servers) < needed;
+        let key = match group.stage {
+            Stage::PreVote => "pre-vote",
+            Stage::Election => "needs-votes",
+            Stage::Replicating => "pending",
+            _ if is_short(&group.members) => "no-majority",
+            Stage::Committed => "committed",
+            _ if first.is_some_and(|first| !is_short(first)) => "overlap",
+            _ => return String::new(),
+        };
+        words.numbered(key, needed as u64)
     }
 }

@@ -15,7 +15,7 @@ use crate::drawing::layout::Placement;
 use crate::drawing::selectable::Selectable;
 use crate::systems::program_facts;
 use crate::systems::programs::{ProgramFacts, ShownField};
-use crate::systems::replicated::majorities::Majorities;
+use crate::systems::replicated::majorities::{Majorities, Stage};
 use std::ops::Deref;
 
 /// One picture: its input, where nodes stand, and what is pointed at.
@@ -26,7 +26,10 @@ pub(super) struct Frame<'a> {
     pub(super) notes: Vec<Notes>,
     pub(super) panels: Vec<Panel>,
     panel_of: Vec<usize>,
+    /// The area for the tally.
+    pub(super) side: Option<Area>,
     pub(super) subject: Subject,
+    pub(super) is_playing: bool,
     /// The key of each panel's name, if the panels are places.
     pub(super) places: Vec<&'static str>,
     /// Asked for the data of only those nodes that show it.
@@ -61,7 +64,7 @@ impl<'a> Frame<'a> {
         elections: Vec<Election>,
         arrangement: Arrangement,
     ) -> Frame<'a> {
-        let Arrangement { placements, notes, panels, panel_of } = arrangement;
+        let Arrangement { placements, notes, panels, panel_of, side } = arrangement;
         let object = |id: &Option<String>| id.as_deref().and_then(Selectable::parse);
         let mut chosen = vec![false; placements.len()];
         for node in &input.options.chosen {
@@ -76,7 +79,9 @@ impl<'a> Frame<'a> {
             notes,
             panels,
             panel_of,
+            side,
             subject: Subject::Servers,
+            is_playing: false,
             places: Vec::new(),
             run,
             elections,
@@ -127,9 +132,10 @@ impl<'a> Frame<'a> {
         self.program.is_some() && self.run.is_some_and(|run| run.fallen() > 0)
     }
 
-    /// Whether a group of servers is outlined.
-    pub(super) fn has_majorities(&self) -> bool {
-        self.majorities.as_ref().is_some_and(|facts| facts.saved.is_some() || facts.voted.is_some())
+    /// Whether playback rests at a new leader's election, so that timers and routine messages would distract from the votes.
+    pub(super) fn is_calm(&self) -> bool {
+        let is_failover = |facts: &Majorities| facts.write.is_some() && facts.stage() == Some(Stage::JustElected);
+        !self.is_playing && self.majorities.as_ref().is_some_and(is_failover)
     }
 
     /// Whether names come on focus and with the zoom only.

@@ -36,7 +36,9 @@ pub(crate) struct Context<'a> {
 /// The most telling number. A zero counts only while a fault threatens it.
 pub(super) fn of(frame: &Frame<'_>, run: &dyn Run, conflict: Option<&Conflict>, context: Context<'_>) -> Option<Headline> {
     let is_split = frame.panels.len() > 1 && frame.places.is_empty();
-    let is_partly_cut = !is_split && frame.cluster().clients > 0 && frame.links.iter().any(|link| link.cut);
+    let is_partly_cut = !is_split
+        && frame.cluster().clients > 0
+        && frame.links.iter().any(|link| link.cut && !super::logs::is_dead(frame, link.from, link.to));
     let given_up = || counted(frame, "headline.unanswered", run.operations_with("unknown") as u64, "");
     // Majorities rule out stale reads, so their zero says nothing.
     let stale = || Some(run.tally().anomalies?.stale_reads).filter(|n| *n > 0 || !run.is_voter(NodeId(0)));

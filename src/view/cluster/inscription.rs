@@ -3,7 +3,7 @@
 use super::frame::Frame;
 use super::label::two_lines;
 use super::node::{hue, is_down, role_ink};
-use crate::contract::inspect::{NodeStatus, NodeView};
+use crate::contract::inspect::{Fill, NodeStatus, NodeView};
 use crate::drawing::frame::ViewFrame;
 use crate::drawing::layout::Placement;
 use crate::drawing::scene::{Role, Shape, Text};
@@ -23,8 +23,9 @@ pub(super) fn draw(shapes: &mut Vec<Shape>, frame: &Frame<'_>, node: &NodeView, 
         Some(_) if !node.client => node.role.letter.to_string(),
         _ => short_name(frame, node, placement),
     };
-    let epoch = node.epoch.filter(|_| node.status != NodeStatus::NotStarted);
-    let letter = if is_down(node) { String::new() } else { node.role.letter.to_string().trim().to_owned() };
+    let epoch = node.epoch.filter(|_| node.status != NodeStatus::NotStarted && shows_epoch(frame, node));
+    let letter =
+        if is_down(node) || is_plain(frame, node) { String::new() } else { node.role.letter.to_string().trim().to_owned() };
     if node.client {
         let number = (node.id.0 + 1).saturating_sub(frame.cluster().servers);
         let names = [name(), format!("c{number}"), number.to_string()];
@@ -58,10 +59,25 @@ pub(super) fn draw(shapes: &mut Vec<Shape>, frame: &Frame<'_>, node: &NodeView, 
         };
         match [lines[0].as_str(), lines[1].trim()] {
             ["", ""] => {}
+            [only, ""] if is_plain(frame, node) && only.len() == 2 => {
+                shapes.push(text(0.0, only, (placement.radius * 0.7).floor().max(12.0)).bold())
+            }
             [only, ""] | ["", only] => shapes.push(text(0.0, only, 12.0).bold()),
             [first, second] => shapes.extend([text(-6.5, first, 12.0).bold(), text(6.5, second, 12.0)]),
         }
     }
+}
+
+/// Whether a node is a follower beside its log, and so needs no title.
+pub(super) fn is_plain(frame: &Frame<'_>, node: &NodeView) -> bool {
+    frame.majorities.is_some() && !node.client && node.role.letter == 'F' && !is_down(node)
+}
+
+/// Beside logs, a follower shows its epoch only if no leader has it, and a crashed server shows none.
+fn shows_epoch(frame: &Frame<'_>, node: &NodeView) -> bool {
+    let leads = |other: &NodeView| other.role.fill == Fill::Solid && other.epoch == node.epoch;
+    let is_told = is_plain(frame, node) && (node.epoch == Some(0) || frame.nodes.iter().any(leads));
+    frame.majorities.is_none() || !(is_told || is_down(node))
 }
 
 /// A node's own name, if that is too long to be written on it.
@@ -102,7 +118,7 @@ pub(super) fn has_title(frame: &Frame<'_>, node: &NodeView, placement: Placement
 
 /// The title's lines and font size; `None` if it is too long for the node.
 fn fitted_title(frame: &Frame<'_>, node: &NodeView, placement: Placement) -> Option<(Vec<String>, f64)> {
-    if frame.program.is_some() && node.role.letter == ' ' && !is_down(node) {
+    if is_plain(frame, node) || (frame.program.is_some() && node.role.letter == ' ' && !is_down(node)) {
         return Some((Vec::new(), Text::LEAST));
     }
     let title = capital(title(frame, node).to_owned());

@@ -1,5 +1,6 @@
 //! Label placement: a label goes where nothing else is, or is left out.
 
+use crate::base::NodeId;
 use crate::drawing::geometry::{Area, Point};
 use crate::drawing::layout::ViewOptions;
 use crate::drawing::scene::{Anchor, Role, Shape};
@@ -12,12 +13,14 @@ pub(super) struct Labels {
     stage: Area,
     /// The reserved areas that hold a text.
     written: Vec<Area>,
+    /// The area of each server's log.
+    pub(super) logs: Vec<(NodeId, Area)>,
 }
 
 impl Labels {
     pub(super) fn new(options: &ViewOptions) -> Labels {
         let stage = Area { left: 0.0, top: 0.0, width: options.width, height: options.height }.inset(1.0);
-        Labels { sheet: Sheet::new(options), stage, written: Vec::new() }
+        Labels { sheet: Sheet::new(options), stage, written: Vec::new(), logs: Vec::new() }
     }
 
     /// Keeps labels, arrows and messages off a text's area.

@@ -2,6 +2,7 @@
 
 use super::frame::Frame;
 use super::label::Labels;
+use super::logs;
 use crate::base::{NodeId, sorted};
 use crate::contract::inspect::LinkView;
 use crate::drawing::arrangement::Notes;
@@ -41,7 +42,8 @@ pub(super) fn draw(scene: &mut Scene, labels: &mut Labels, input: &Frame<'_>, si
                 // Healthy client links are not drawn, because they would cross the ring.
                 let client = input.cluster().is_client(a) || input.cluster().is_client(b);
                 let spoken = input.messages.iter().any(|m| (m.from, m.to) == (a, b) || (m.from, m.to) == (b, a));
-                if (cut(a, b) && cut(b, a)) || (client && !spoken) {
+                let is_dead = logs::is_dead(input, a, b) || logs::is_dead(input, b, a);
+                if (cut(a, b) && cut(b, a)) || (client && !spoken) || is_dead {
                     continue;
                 }
                 let (from, to) = ends(input, a, b, 0.0);
@@ -50,14 +52,15 @@ pub(super) fn draw(scene: &mut Scene, labels: &mut Labels, input: &Frame<'_>, si
                 let line = if pointed {
                     Shape::line(from, to).outlined(Role::Ink, 3.0)
                 } else {
-                    Shape::line(from, to).outlined(Role::Line, 1.0).faded(if input.has_majorities() { 0.12 } else { 0.35 })
+                    Shape::line(from, to).outlined(Role::Line, 1.0).faded(if input.majorities.is_some() { 0.16 } else { 0.35 })
                 };
                 scene.push(input.actors().named(line, Selectable::Link(a, b), label).faded(input.strength_between(a, b)));
             }
         }
     }
     draw_faults(scene, labels, input, &|link| {
-        cut(link.from, link.to) && cut(link.to, link.from) && side_of(link.from) != side_of(link.to)
+        let is_between_sides = cut(link.from, link.to) && cut(link.to, link.from) && side_of(link.from) != side_of(link.to);
+        is_between_sides || logs::is_dead(input, link.from, link.to)
     });
 }
 
@@ -112,6 +115,17 @@ fn draw_faults(scene: &mut Scene, labels: &mut Labels, input: &Frame<'_>, hidden
     let few = remarks.iter().map(|(_, links)| links.len()).sum::<usize>() <= most;
     let corners = corner_places(input.options.width, input.options.height);
     for (fault, links) in &remarks {
+        // Two links from one sender share one label between them.
+        if links.len() == 2
+            && links[0].from == links[1].from
+            && !links.iter().any(|it| input.points_at(Selectable::Link(it.from, it.to)))
+        {
+            let [a, b] = [0, 1].map(|n| ends(input, links[n].from, links[n].to, LANE));
+            let between = |part| (a.0.towards(a.1, part).towards(b.0.towards(b.1, part), 0.5), Anchor::Middle);
+            if labels.put(&[0.75, 0.9, 0.6, 0.4].map(between), fault) {
+                continue;
+            }
+        }
         for link in links.iter().filter(|link| few || input.points_at(Selectable::Link(link.from, link.to))) {
             let (from, to) = ends(input, link.from, link.to, LANE);
             let places = label_places(from, to, Point::new(input.options.width / 2.0, input.options.height / 2.0));

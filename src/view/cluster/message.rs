@@ -11,13 +11,13 @@ use crate::contract::inspect::MessageView;
 use crate::drawing::frame::ViewFrame;
 use crate::drawing::geometry::{Area, Point};
 use crate::drawing::glyph::glyph;
-use crate::drawing::layout::NARROW;
+use crate::drawing::layout::{NARROW, Placement};
 use crate::drawing::room::beside;
-use crate::drawing::scene::{Anchor, Dash, Role, Scene, Shape};
+use crate::drawing::scene::{Anchor, Dash, Role, Scene, Shape, Text};
 use crate::drawing::selectable::Selectable;
 use crate::drawing::sheet::Sheet;
-use crate::node::Class;
-use crate::systems::replicated::majorities::Stage;
+use crate::drawing::value::{Look, Value};
+use crate::node::{Class, Shape as Glyph};
 use crate::words;
 
 /// Kinds are written while no more than this many messages that are not routine are in view.
@@ -70,7 +70,7 @@ pub(super) fn draw_beneath(scene: &mut Scene, input: &Frame<'_>, all: &[Placed<'
 
 fn strength(input: &Frame<'_>, message: &MessageView) -> f64 {
     let shown = if message.faint && !input.points_at(Selectable::Message(message.id)) { FAINT } else { 1.0 };
-    if input.witness.is_some() { shown * DIMMED } else { shown }
+    if input.witness.is_some() || input.is_calm() { shown * DIMMED } else { shown }
 }
 
 /// The messages themselves, and their labels. `has_lost_mark` tells that the gap between the sides already says "lost".
@@ -84,15 +84,21 @@ pub(super) fn draw(sheet: &mut Sheet, labels: &mut Labels, input: &Frame<'_>, al
         let is_clear = !labels.covers(area) || is_pointed_at(placed);
         let strength = strength(input, placed.message) * if is_clear { 1.0 } else { BEHIND_TEXT };
         faded(sheet, strength, |sheet| draw_one(sheet, input, placed));
+        if is_clear && !is_pointed_at(placed) && draw_copy(labels, input, placed) {
+            continue;
+        }
         if is_clear {
             labels.sheet.reserve(area);
             clear.push(placed);
         }
     }
     let (routine, others): (Vec<&Placed<'_>>, Vec<_>) = clear.into_iter().partition(|placed| placed.message.faint);
-    let few = others.len() <= WRITTEN_UP_TO && input.witness.is_none();
-    let is_failover = input.majorities.as_ref().is_some_and(|facts| facts.stage() == Some(Stage::Inherited));
-    let with_routine = others.len() + routine.len() <= WRITTEN_UP_TO && input.options.width >= NARROW && !is_failover;
+    let few = others.len() <= WRITTEN_UP_TO && input.witness.is_none() && !input.is_calm();
+    // Beside a write that is followed through steady traffic, only an election is news.
+    let follows = input.majorities.as_ref().is_some_and(|facts| facts.write.is_some());
+    let is_steady = follows && input.majorities.as_ref().is_some_and(|facts| facts.is_busy);
+    let is_news = |message: &MessageView| !is_steady || input.kind(message).is_some_and(|kind| kind.shape == Glyph::Election);
+    let with_routine = others.len() + routine.len() <= WRITTEN_UP_TO && input.options.width >= NARROW && !follows;
     let with_routine = with_routine && input.traitors.is_empty();
     // Messages that say the same share one label.
     let lost = words::word(input.options.lang, "message.lost").to_owned();
@@ -101,13 +107,29 @@ pub(super) fn draw(sheet: &mut Sheet, labels: &mut Labels, input: &Frame<'_>, al
         let wordings = || wordings(input, placed.message);
         if is_pointed_at(placed) {
             labels.insist(&label_places(placed), &wordings()[0]);
-        } else if few && (with_routine || !placed.message.faint) {
+        } else if few && (with_routine || !placed.message.faint) && is_news(placed.message) {
             let wordings = if input.actors().is_vanishing(placed.message) { vec![lost.clone()] } else { wordings() };
             if !written.contains(&wordings[0]) && wordings.iter().any(|text| labels.put(&label_places(placed), text)) {
                 written.extend(wordings.into_iter().next());
             }
         }
     }
+}
+
+/// Covers a message that carries the followed write with that write, if there is room.
+fn draw_copy(labels: &mut Labels, frame: &Frame<'_>, placed: &Placed<'_>) -> bool {
+    let write = frame.majorities.as_ref().and_then(|facts| facts.write.as_ref());
+    let Some(write) = write.filter(|write| write.copies.contains(&placed.message.id)) else { return false };
+    let message = placed.message;
+    let height = if frame.placements[0].radius >= Placement::TITLED { 26.0 } else { 19.0 };
+    let area = Area::around(placed.at, Text::width_of(&write.text, height * 0.36) + 3.0, height / 2.0);
+    let is_plain = !(message.waiting || message.copy || frame.is_calm() || frame.actors().is_vanishing(message));
+    let fits = is_plain && frame.witness.is_none() && labels.sheet.is_free(area);
+    if fits {
+        let look = if write.is_committed { Look::Followed } else { Look::Uncommitted };
+        Value::new(&write.text, Role::epoch(write.epoch), look).draw(&mut labels.sheet, area);
+    }
+    fits
 }
 
 /// A message's labels. Beside majorities, a label omits an epoch that the sender shows or has yet to reach.

@@ -1,6 +1,6 @@
 //! The cluster view: nodes, links, partitions and messages in flight at one moment.
 //!
-//! Drawn from below: sides or majorities, links, votes, bands and tails, nodes, messages, notes and labels, chips. Notes and labels look for a free place;
+//! Drawn from below: sides, links, votes, bands and tails, nodes, messages, notes and labels, chips. Notes and labels look for a free place;
 //! one that finds none is left out unless something points at its owner.
 //!
 //! Large clusters show less of each node and of each message ([`crate::drawing::layout::Placement`], `message`), and what is out of view is not
@@ -16,7 +16,7 @@ mod inscription;
 mod item;
 mod label;
 mod link;
-mod majorities;
+mod logs;
 mod message;
 mod node;
 mod notes;
@@ -46,6 +46,7 @@ use crate::systems::past::Past;
 use crate::systems::program_facts;
 use crate::systems::programs::ProgramFacts;
 use crate::systems::replicated::log_grid;
+use crate::systems::replicated::majorities::Majorities;
 use crate::words::{self, Names};
 use frame::Frame;
 pub(crate) use headline::Context;
@@ -124,7 +125,10 @@ pub fn cluster_scene(input: &ClusterInput<'_>) -> Scene {
 
 /// Draws the cluster with the data and results of its run.
 pub(crate) fn run_scene(input: &ClusterInput<'_>, run: Option<&dyn Run>, past: Past<'_>, context: Context<'_>) -> Scene {
-    let elections = votes::elections(input, past);
+    // Beside another run, or with a traitor's two faces, the servers are compared by their values.
+    let is_plain = |run: &&dyn Run| !context.is_paired && run.traitors().iter().all(|traitor| traitor.second_face.is_none());
+    let majorities = run.filter(is_plain).and_then(|run| crate::systems::majorities(run, past));
+    let elections = votes::elections(input, past, majorities.as_ref());
     let mut evidence = input.witness.map(|evidence| votes::with_voters(evidence, &elections));
     // The evidence names only honest nodes, but a traitor is its cause. Two faces deceive every node.
     if let Some((evidence, run)) = evidence.as_mut().zip(run) {
@@ -146,10 +150,8 @@ pub(crate) fn run_scene(input: &ClusterInput<'_>, run: Option<&dyn Run>, past: P
     let sides = run.filter(|_| sides.is_empty()).and_then(|run| program::sides(input, run)).unwrap_or(sides);
     let draft: Option<Vec<_>> =
         options.draft.as_ref().map(|draft| draft.iter().filter(|side| !side.is_empty()).cloned().collect());
-    let mut frame = arrange(input, run, elections, &context, head, draft.as_ref().unwrap_or(&sides));
-    frame.majorities = if context.is_paired { None } else { majorities::of(&frame, past) };
+    let frame = arrange(input, run, (elections, majorities), &context, head, draft.as_ref().unwrap_or(&sides));
     let (faces, costs) = (faces::Faces::of(&frame), context.rival_costs);
-    let groups = majorities::groups(&frame);
     let conflict = run.and_then(Run::conflict);
     let headline = run.and_then(|run| headline::of(&frame, run, conflict.as_ref(), context));
     let mut summary = String::new();
@@ -158,7 +160,7 @@ pub(crate) fn run_scene(input: &ClusterInput<'_>, run: Option<&dyn Run>, past: P
         summary.extend(banner.iter().map(|banner| banner.sentences.trim_end()));
         summary.extend(headline.iter().map(|(number, words)| format!(" {number} {words}.")));
         summary += &if frame.places.is_empty() { sides::sentences(&frame) } else { places::sentences(&frame) };
-        summary += &majorities::sentences(&frame, &groups);
+        summary += &logs::sentences(&frame);
         summary.extend(faces.iter().map(|faces| faces.sentences(&frame)));
         summary += &votes::sentences(&frame);
         summary.extend(conflict.iter().map(|conflict| conflict::sentences(&frame, conflict)));
@@ -173,7 +175,7 @@ pub(crate) fn run_scene(input: &ClusterInput<'_>, run: Option<&dyn Run>, past: P
 
     let draw_panels = if frame.places.is_empty() { sides::draw } else { places::draw };
     draw_panels(sheet.scene(), &mut labels, &frame);
-    majorities::draw_tags(&mut labels, &frame, &groups, &nodes);
+    logs::draw_tally(&mut labels, &frame);
     if let Some(costs) = costs {
         cost::draw(&mut labels, &frame, costs, chips_height(input));
         cost::draw_links(&mut sheet, &frame, costs[0]);
@@ -182,7 +184,9 @@ pub(crate) fn run_scene(input: &ClusterInput<'_>, run: Option<&dyn Run>, past: P
     facts.into_iter().for_each(|facts| program::cards::draw(&mut labels, &frame, facts));
     let with_card = faces.as_ref().map(|faces| faces.draw(&mut sheet, &mut labels, &frame)).unwrap_or_default();
     notes::draw(&mut labels, &frame, &Vec::from_iter(nodes.iter().copied().filter(|node| !with_card.contains(&node.id))));
-    majorities::draw(sheet.scene(), &mut labels, &frame, &groups);
+    logs::draw_losses(&mut sheet, &mut labels, &frame);
+    votes::avoid(&mut labels, &frame);
+    logs::draw_callout(&mut labels, &frame);
     // On a panel, a card would seem to belong to that side or place.
     if let (Some(conflict), [_]) = (&conflict, &frame.panels[..]) {
         conflict::draw(&mut labels, &frame, conflict);
@@ -201,7 +205,7 @@ pub(crate) fn run_scene(input: &ClusterInput<'_>, run: Option<&dyn Run>, past: P
     message::draw(&mut sheet, &mut labels, &frame, &placed, has_lost_mark);
     let mut scene = sheet.finish(summary);
     scene.shapes.extend(labels.sheet.finish(String::new()).shapes.into_iter().chain(chips));
-    if frame.panels.len() > 1 || frame.has_majorities() {
+    if frame.panels.len() > 1 {
         remove_halos(&mut scene.shapes);
     }
     scene
@@ -226,7 +230,7 @@ fn faded(sheet: &mut Sheet, strength: f64, draw: impl FnOnce(&mut Sheet)) {
 fn arrange<'a>(
     input: &'a ClusterInput<'a>,
     run: Option<&'a dyn Run>,
-    elections: Vec<votes::Election>,
+    (elections, majorities): (Vec<votes::Election>, Option<Majorities>),
     context: &Context<'_>,
     head: f64,
     sides: &[Vec<NodeId>],
@@ -235,6 +239,7 @@ fn arrange<'a>(
     let head = head + context.rival_costs.map_or(0.0, |_| cost::height(input.options));
     let (names, places): (Vec<_>, Vec<_>) = run.filter(|_| sides.is_empty()).map(Run::places).into_iter().flatten().unzip();
     let (subject, groups) = match run.and_then(Run::label) {
+        _ if majorities.is_some() => (Subject::Logs, sides),
         _ if !places.is_empty() => (Subject::Places, &places[..]),
         _ if run.and_then(program_facts).is_some() => (Subject::Programs, sides),
         _ if context.rival_costs.is_some() => (Subject::Links, sides),
@@ -245,7 +250,7 @@ fn arrange<'a>(
     let unused = run.and_then(program_facts).map(ProgramFacts::unused).unwrap_or_default();
     let arrangement = Arrangement::about(subject, input.cluster(), input.options, head, groups, &unused);
     let mut frame = Frame::new(input, run, elections, arrangement);
-    (frame.subject, frame.places) = (subject, names);
+    (frame.subject, frame.places, frame.majorities, frame.is_playing) = (subject, names, majorities, context.is_playing);
     frame
 }
 

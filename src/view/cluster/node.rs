@@ -22,7 +22,7 @@ pub(super) fn draw(scene: &mut Scene, input: &Frame<'_>, node: &NodeView, placem
     let node = plain.as_ref().unwrap_or(node);
     let mut shapes = Vec::new();
     let named = placement.radius >= Placement::NAMED;
-    if named && matches!(node.status, NodeStatus::Running | NodeStatus::Paused) {
+    if named && !input.is_calm() && matches!(node.status, NodeStatus::Running | NodeStatus::Paused) {
         draw_timer(&mut shapes, input, node, placement);
     }
     if let Some(traitor) = input.traitor(node.id).filter(|_| !is_down(node)) {
@@ -31,14 +31,12 @@ pub(super) fn draw(scene: &mut Scene, input: &Frame<'_>, node: &NodeView, placem
     let first = shapes.len();
     draw_body(&mut shapes, input, node, placement);
     if is_down(node) {
-        let strength = if node.status == NodeStatus::Crashed { 0.45 } else { 0.7 };
-        shapes[first..].iter_mut().for_each(|shape| shape.opacity *= strength);
+        shapes[first..].iter_mut().for_each(|shape| shape.opacity *= 0.7);
         // Faint, but nothing shines through it.
         shapes.insert(first, body(node, placement, placement.radius).filled(Role::Paper));
     }
     if node.status == NodeStatus::Crashed {
-        // Its name stays as legible as the others', on top of the cross.
-        draw_cross(&mut shapes, placement);
+        draw_crash(&mut shapes, node, placement);
     }
     if !named && node.status == NodeStatus::Paused {
         draw_pause(&mut shapes, placement.center, (placement.radius * 0.4).max(2.0), role_ink(node));
@@ -124,7 +122,7 @@ fn draw_body(shapes: &mut Vec<Shape>, input: &Frame<'_>, node: &NodeView, placem
         Role::Violated
     } else if is_traitor {
         Role::Ink
-    } else if node.epoch.is_none() || dash == Dash::Dotted {
+    } else if node.epoch.is_none() || node.status == NodeStatus::Crashed || dash == Dash::Dotted {
         Role::Muted
     } else {
         hue(node)
@@ -199,13 +197,27 @@ fn draw_timer(shapes: &mut Vec<Shape>, input: &Frame<'_>, node: &NodeView, place
     shapes.push(ring.outlined(Role::Line, 2.5));
 }
 
-/// The arms of a cross, which leave room for the name in their middle.
-fn draw_cross(shapes: &mut Vec<Shape>, placement: Placement) {
-    let (c, far) = (placement.center, placement.radius * 0.86);
-    let (near, width) = if placement.radius >= Placement::LETTERED { (far * 0.62, 2.5) } else { (0.0, 1.5) };
-    for (x, y) in [(-1.0, -1.0), (1.0, -1.0), (1.0, 1.0), (-1.0, 1.0)] {
-        shapes.push(Shape::line(c.by(far * x, far * y), c.by(near * x, near * y)).outlined(Role::Ink, width));
+/// A hatching, and a small cross on the edge. A tiny node is crossed out.
+fn draw_crash(shapes: &mut Vec<Shape>, node: &NodeView, placement: Placement) {
+    let Placement { center, radius } = placement;
+    let cross =
+        |at: Point, arm: f64| Shape::hatch(vec![(at.by(-arm, -arm), at.by(arm, arm)), (at.by(-arm, arm), at.by(arm, -arm))]);
+    if radius < Placement::LETTERED {
+        return shapes.push(cross(center, radius * 0.86).outlined(Role::Ink, 1.5));
     }
+    let (along, across) = (direction_at(0.125), direction_at(0.375));
+    let chord = |n: i32| {
+        let offset = f64::from(n) * radius / 4.0;
+        let (middle, half) = (center.along(across, offset), (radius * radius - offset * offset).sqrt() - 1.0);
+        (middle.along(along, -half), middle.along(along, half))
+    };
+    shapes.push(Shape::hatch((-3..=3).map(chord).collect()).outlined(Role::Line, 1.0).faded(0.4));
+    let wider = if node.client { placement.client_half_width() - radius } else { 0.0 };
+    let (at, size) = (center.by(wider, 0.0).along(along, radius + 1.0), (radius * 0.27).clamp(6.0, 10.0));
+    shapes.extend([
+        Shape::circle(at, size).filled(Role::Ink).outlined(Role::Paper, 1.5),
+        cross(at, size * 0.38).outlined(Role::Paper, 2.0),
+    ]);
 }
 
 /// Paused: two bars at eleven o'clock. Slow: a queue at the left. Skewed: a dial at one.
@@ -224,7 +236,7 @@ fn draw_badges(shapes: &mut Vec<Shape>, node: &NodeView, placement: Placement) {
         shapes.push(Shape::rect(at, width, height, 2.0).filled(Role::Raised).outlined(Role::Ink, 1.0));
         shapes.push(Shape::rect(at.by(0.0, height - full), width, full, 0.0).filled(Role::Ink));
     }
-    if node.wall_skew_us.unsigned_abs() >= 1_000 {
+    if node.wall_skew_us.unsigned_abs() >= 1_000 && node.status != NodeStatus::Crashed {
         let at = c.by(half_width - placement.radius, 0.0).along(direction_at(1.0 / 12.0), placement.radius + 2.0);
         let ahead = node.wall_skew_us > 0;
         shapes.push(Shape::circle(at, 8.5).filled(Role::Paper).outlined(Role::Ink, 1.5));

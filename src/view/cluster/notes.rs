@@ -4,10 +4,10 @@ use super::faces::Faces;
 use super::frame::Frame;
 use super::label::{Labels, two_lines};
 use super::remarks::{self, Remark};
-use super::{inscription, item, majorities, outcome};
+use super::{inscription, item, logs, outcome};
 use crate::contract::inspect::{FieldValue, NodeStatus, NodeView};
 use crate::contract::stored::{Item, Stored};
-use crate::drawing::arrangement::{Notes, Subject};
+use crate::drawing::arrangement::{Notes, Subject, log_size};
 use crate::drawing::geometry::{Area, Point};
 use crate::drawing::layout::Placement;
 use crate::drawing::scene::{Anchor, Role, Shape};
@@ -67,6 +67,8 @@ struct Column<'a> {
     shown: Vec<FieldValue>,
     /// The first row is the node's name or its log.
     has_head: bool,
+    /// The first row is a client's last acknowledged write.
+    shows_write: bool,
     /// The top of the next row.
     at: Point,
 }
@@ -84,7 +86,7 @@ impl<'a> Column<'a> {
             Notes::Right => Point::new(area.right() + 5.0, top),
             Notes::Below(_) => Point::new(placement.center.x, area.bottom() + 2.0),
         };
-        Column { frame, node, placement, notes, stored, shown: Vec::new(), has_head: false, at }
+        Column { frame, node, placement, notes, stored, shown: Vec::new(), has_head: false, shows_write: false, at }
     }
 
     fn is_replica(&self) -> bool {
@@ -95,6 +97,10 @@ impl<'a> Column<'a> {
         let Some(name) = inscription::long_name(self.frame, self.node, self.placement) else { return };
         self.has_head = true;
         if self.node.client || !matches!(self.notes, Notes::Below(_)) {
+            // A log stands level with its server, so the name goes above it.
+            if self.frame.majorities.is_some() && !self.node.client {
+                self.at.y = self.placement.center.y - log_size(self.placement).1 / 2.0 - LINE - 1.0;
+            }
             return self.write(labels, &Remark::plain(Role::Ink, name));
         }
         // On a tight ring, a name goes only where it is clearly nearest to its own node.
@@ -123,8 +129,8 @@ impl<'a> Column<'a> {
             if let Notes::Below(rows) = self.notes { usize::from(rows) } else { 2 + usize::from(self.placement.is_large()) };
         let strength = if self.node.status == NodeStatus::Crashed { 0.6 } else { 1.0 };
         let strength = strength * self.frame.strength(self.node.id);
-        if let Some(facts) = self.frame.majorities.as_ref().filter(|_| !self.node.client && rows > 0) {
-            return self.draw_row(labels, majorities::log::versions(self.frame, facts, self.node));
+        if self.frame.majorities.is_some() {
+            return self.draw_log(labels);
         }
         if let Some(faces) = self.frame.traitor(self.node.id).and_then(|_| Faces::of(self.frame)) {
             return self.draw_row(labels, std::iter::once(faces.chips(self.frame)));
@@ -144,6 +150,19 @@ impl<'a> Column<'a> {
         }
     }
 
+    /// Draws a server's log, or a client's last acknowledged write.
+    fn draw_log(&mut self, labels: &mut Labels) {
+        let area = match self.stored.acknowledged.as_ref().filter(|_| self.node.client) {
+            Some(write) => logs::draw_acknowledged(labels, self.frame, self.node, write),
+            None => logs::draw_log(labels, self.frame, self.node),
+        };
+        let Some(area) = area else { return };
+        labels.logs.push((self.node.id, area));
+        self.at.y = area.bottom() + 2.0;
+        self.has_head = true;
+        self.shows_write = self.node.client;
+    }
+
     /// Draws the first version of a row that fits.
     fn draw_row(&mut self, labels: &mut Labels, versions: impl Iterator<Item = Vec<Shape>>) {
         for shapes in versions {
@@ -158,7 +177,7 @@ impl<'a> Column<'a> {
 
     /// Draws a client's latest outcome in large type, if that is the subject and there is room.
     fn draw_outcome(&mut self, labels: &mut Labels) -> bool {
-        let is_wanted = !matches!(self.frame.subject, Subject::Servers | Subject::Programs)
+        let is_wanted = !matches!(self.frame.subject, Subject::Servers | Subject::Logs | Subject::Programs)
             && self.placement.radius >= Placement::WIDE_CLIENT;
         let Some(run) = self.frame.run.filter(|_| is_wanted) else { return false };
         let Some(operation) = run.latest_operations(self.node.id).pop() else { return false };
@@ -183,7 +202,7 @@ impl<'a> Column<'a> {
             let state = remarks::state(self.frame, self.node).into_iter();
             return state.for_each(|text| self.write(labels, &Remark::plain(Role::Muted, text)));
         }
-        let mut remarks = remarks::of(self.frame, self.node, &self.stored, &self.shown);
+        let mut remarks = remarks::of(self.frame, self.node, &self.stored, &self.shown, self.shows_write);
         if self.frame.options.is_short() && !self.node.client {
             // Minor remarks would take the room of the decisive one.
             remarks.sort_by_key(|remark| !remark.bold);

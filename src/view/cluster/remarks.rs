@@ -29,19 +29,18 @@ impl Remark {
     }
 }
 
-/// A node's remarks from top to bottom. Items with the `shown` keys are drawn above them.
-pub(super) fn of(frame: &Frame<'_>, node: &NodeView, stored: &Stored, shown: &[FieldValue]) -> Vec<Remark> {
-    // Beside two majorities, a client's retries and its queue would distract from its writes.
-    let is_failover = frame.majorities.as_ref().is_some_and(|facts| facts.stage() == Some(Stage::Inherited));
-    if let Some(run) = frame.run.filter(|_| is_failover && node.client && node.status == NodeStatus::Running) {
-        return results(frame, run, node, stored);
+/// A node's remarks from top to bottom. Above them stand the items with the `shown` keys or, if `shows_write`, a client's last write.
+pub(super) fn of(frame: &Frame<'_>, node: &NodeView, stored: &Stored, shown: &[FieldValue], shows_write: bool) -> Vec<Remark> {
+    // Beside logs, a client's retries and its queue would distract from its writes.
+    if let Some(run) = frame.run.filter(|_| frame.majorities.is_some() && node.client && node.status == NodeStatus::Running) {
+        return results(frame, run, node, stored, shows_write);
     }
     let mut remarks: Vec<Remark> =
         on_items(frame, node, stored, shown).into_iter().map(|text| Remark::plain(Role::Muted, text)).collect();
     let own = stored.remarks.iter().map(|remark| words::stage::remark(frame.options.lang, remark, &frame.names));
     remarks.extend(own.map(|wordings| Remark { role: Role::Ink, bold: false, wordings }));
     match frame.run {
-        Some(run) if node.client => remarks.extend(results(frame, run, node, stored)),
+        Some(run) if node.client => remarks.extend(results(frame, run, node, stored, shows_write)),
         _ => remarks.extend(acknowledged_write(frame, node, stored).or_else(|| conflict(frame, node))),
     }
     let tally = frame.elections.iter().find(|election| election.node == node.id).map(|election| election.tally(frame));
@@ -49,7 +48,8 @@ pub(super) fn of(frame: &Frame<'_>, node: &NodeView, stored: &Stored, shown: &[F
     // The items say what the stamp would say.
     let is_repeated = |text: &String| Some(text) == tally.as_ref() || (!shown.is_empty() && Some(text) == stamp.as_ref());
     let texts = state(frame, node).into_iter().filter(|text| !is_repeated(text));
-    remarks.extend(tally.clone().map(|text| Remark { bold: true, ..Remark::plain(Role::Ink, text) }));
+    let is_tallied = frame.side.is_some() && frame.elections.len() == 1;
+    remarks.extend(tally.clone().filter(|_| !is_tallied).map(|text| Remark { bold: true, ..Remark::plain(Role::Ink, text) }));
     remarks.extend(texts.map(|text| Remark::plain(if Some(&text) == stamp.as_ref() { Role::Ink } else { Role::Muted }, text)));
     remarks
 }
@@ -76,7 +76,7 @@ fn acknowledged_write(frame: &Frame<'_>, node: &NodeView, stored: &Stored) -> Op
     let is_down = |node: &NodeView| !node.client && node.status == NodeStatus::Crashed;
     let write = stored.acknowledged.as_ref().filter(|write| {
         let is_stored = stored.items.iter().any(|item| item.key == write.item.key && item.values == write.item.values);
-        !is_down(node) && (write.missing || (is_stored && frame.majorities.is_none() && frame.nodes.iter().any(is_down)))
+        !is_down(node) && frame.majorities.is_none() && (write.missing || (is_stored && frame.nodes.iter().any(is_down)))
     })?;
     let is_evidence = write.missing && frame.witness.is_some_and(|evidence| evidence.nodes.contains(&node.id));
     let wordings = words::stage::acknowledged(frame.options.lang, write, &frame.names).into();
@@ -84,7 +84,7 @@ fn acknowledged_write(frame: &Frame<'_>, node: &NodeView, stored: &Stored) -> Op
 }
 
 /// A client's last acknowledged write, its last result and its open request.
-fn results(frame: &Frame<'_>, run: &dyn Run, client: &NodeView, stored: &Stored) -> Vec<Remark> {
+fn results(frame: &Frame<'_>, run: &dyn Run, client: &NodeView, stored: &Stored, shows_write: bool) -> Vec<Remark> {
     let now_us = frame.now_us as u64;
     let remark = |operation: &OperationView, role, bold| {
         let mut wordings = Vec::from(words::stage::result(frame.lang(), run, operation, now_us));
@@ -105,7 +105,12 @@ fn results(frame: &Frame<'_>, run: &dyn Run, client: &NodeView, stored: &Stored)
     let last =
         operations.iter().find(|last| last.returned_us.is_some() && !yields && write.is_none_or(|write| write.n != last.n));
 
-    let mut ticked = write.filter(|_| !is_small || (!is_overdue && last.is_none())).map(|write| remark(write, Role::Ink, true));
+    // Below a large write, only a request that waits in vain or for a long time is news.
+    let is_news = is_overdue && !frame.is_calm() && frame.majorities.as_ref().is_none_or(|it| it.stage() != Some(Stage::Elected));
+    let open = open.filter(|_| !shows_write || is_news);
+    let mut ticked = write
+        .filter(|_| !shows_write && (!is_small || (!is_overdue && last.is_none())))
+        .map(|write| remark(write, Role::Ink, true));
     if let Some(Remark { wordings, .. }) = &mut ticked {
         // With its duration, the text of a small client would reach in between the servers.
         *wordings = wordings.iter().skip(usize::from(is_small)).map(|text| format!("{}{text}", item::TICK)).collect();
@@ -124,7 +129,11 @@ pub(super) fn state(frame: &Frame<'_>, node: &NodeView) -> Vec<String> {
     let title = inscription::title(frame, node);
     if inscription::has_title(frame, node, placement) {
         texts.retain(|text| text != title);
-    } else if !node.client && placement.is_large() && !texts.iter().any(|text| text == title) {
+    } else if !node.client
+        && placement.is_large()
+        && !inscription::is_plain(frame, node)
+        && !texts.iter().any(|text| text == title)
+    {
         texts.push(title.to_owned());
     }
     texts
@@ -132,7 +141,7 @@ pub(super) fn state(frame: &Frame<'_>, node: &NodeView) -> Vec<String> {
 
 /// The position at which logs differ. Of all nodes that differ there, only the first one in the oldest epoch reports it.
 fn conflict(frame: &Frame<'_>, node: &NodeView) -> Option<Remark> {
-    let from = node.log?.conflict.filter(|_| frame.placements[node.id.index()].is_large())?;
+    let from = node.log?.conflict.filter(|_| frame.placements[node.id.index()].is_large() && frame.majorities.is_none())?;
     let differing = frame.nodes.iter().filter(|other| other.log.is_some_and(|log| log.conflict == Some(from)));
     let text = || frame.say("node.conflict.short", &[("from", &from.to_string())]);
     (differing.min_by_key(|other| other.epoch)?.id == node.id).then(|| Remark::plain(Role::Muted, text()))

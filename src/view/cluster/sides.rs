@@ -13,8 +13,6 @@ use crate::sim::trace::{EventKind, Loss};
 use crate::systems::past::Past;
 use crate::words;
 
-/// Opacity of a side's hue.
-const TINT: f64 = 0.11;
 /// The time for which a loss at the cut stays marked, microseconds. It spans several heartbeats, so the mark does not blink.
 const LOSS_SHOWN_US: u64 = 300_000;
 
@@ -25,9 +23,7 @@ pub(super) fn draw(scene: &mut Scene, labels: &mut Labels, frame: &Frame<'_>) {
         let Some(side) = panel.side else { continue };
         let area = panel.area;
         let ground = Shape::rect(area.corner(), area.width, area.height, (area.width.min(area.height) / 8.0).min(14.0));
-        if !frame.options.hueless {
-            scene.push(ground.clone().filled(Role::epoch(side as u64 + 2)).faded(TINT));
-        }
+        scene.push(ground.clone().filled(Role::Raised));
         if frame.options.draft.is_some() {
             scene.push(ground.stroked(Role::Muted, 1.5, Dash::Dashed));
         } else if frame.options.hueless {

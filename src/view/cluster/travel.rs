@@ -1,7 +1,7 @@
 //! The places of messages in flight: each glides along the right-hand lane of its link, so that those going the other way pass it.
 
 use super::frame::Frame;
-use super::{Placement, link};
+use super::{Placement, link, logs};
 use crate::base::NodeId;
 use crate::contract::inspect::{MessageView, NodeStatus};
 use crate::drawing::arrangement::gap;
@@ -62,12 +62,18 @@ pub(super) fn place<'a>(input: &Frame<'a>) -> Vec<Placed<'a>> {
         let (Some(&from), Some(&to)) = (placements.get(message.from.index()), placements.get(message.to.index())) else {
             continue;
         };
+        if logs::is_dead(input, message.from, message.to) || (message.faint && input.is_calm()) {
+            continue;
+        }
         let mut lane = LANE * (from.radius.min(to.radius) / Placement::FULL).clamp(0.45, 1.0);
         let (mut start, mut end) = link::ends(input, message.from, message.to, lane);
         let before = if all.len() <= APART_UP_TO { &all[..] } else { &all[run_placed..] };
         let ahead = before.iter().filter(|other| (other.message.from, other.message.to) == (message.from, message.to));
         let length = start.distance(end);
-        let crowd = run_end - run;
+        // A slow link is full of heartbeats, which do not make it busy.
+        let is_counted = |message: &&MessageView| !message.faint || input.majorities.is_none();
+        let crowd =
+            if run_end - run > 4 * BAND_FROM { run_end - run } else { messages[run..run_end].iter().filter(is_counted).count() };
         let waiting_before = ahead.clone().filter(|other| other.message.waiting).count();
         let way = progress(input, message, (start, end), waiting_before);
         // Two at the same place on one lane: the later one steps aside.

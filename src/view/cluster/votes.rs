@@ -1,4 +1,4 @@
-//! Votes, as arrows from voters to a candidate, or to a leader whose election is the evidence of a violation.
+//! Votes, as arrows from voters to a candidate, or to a leader whose election is fresh or the evidence of a violation.
 
 use super::frame::Frame;
 use super::label::Labels;
@@ -11,6 +11,7 @@ use crate::drawing::marks::Head;
 use crate::drawing::scene::Role;
 use crate::drawing::sheet::Sheet;
 use crate::systems::past::Past;
+use crate::systems::replicated::majorities::{Majorities, Stage};
 use crate::words::{self, render};
 
 /// The length of an arrow's head.
@@ -33,7 +34,7 @@ impl Election {
 }
 
 /// The elections to draw. Like links, they are left out in larger clusters.
-pub(super) fn elections(input: &ClusterInput<'_>, past: Past<'_>) -> Vec<Election> {
+pub(super) fn elections(input: &ClusterInput<'_>, past: Past<'_>, majorities: Option<&Majorities>) -> Vec<Election> {
     if usize::from(input.cluster().servers) > link::DRAWN_UP_TO {
         return Vec::new();
     }
@@ -46,6 +47,9 @@ pub(super) fn elections(input: &ClusterInput<'_>, past: Past<'_>) -> Vec<Electio
             let is_evidence = evidence.event == Some(event.id) || evidence.events.contains(&event.id);
             *voters = voters_in(note, input.cluster().servers).filter(|_| is_evidence).unwrap_or_default();
         });
+    }
+    if let Some(group) = majorities.and_then(|facts| facts.group.as_ref()).filter(|group| group.stage == Stage::JustElected) {
+        won[group.leader.index()].clone_from(&group.members);
     }
     let election = |(node, won): (&NodeView, Vec<NodeId>)| {
         let voters = match node.role.fill {
@@ -83,9 +87,18 @@ pub(super) fn sentences(frame: &Frame<'_>) -> String {
     frame.elections.iter().map(sentence).collect()
 }
 
+/// Keeps a callout off the arrows, if it can stand elsewhere.
+pub(super) fn avoid(labels: &mut Labels, frame: &Frame<'_>) {
+    for Election { node, voters } in &frame.elections {
+        let others = voters.iter().filter(|voter| *voter != node && voter.index() < frame.placements.len());
+        labels.sheet.room.arrows.extend(others.map(|voter| link::ends(frame, *voter, *node, 0.0)));
+    }
+}
+
 pub(super) fn draw(sheet: &mut Sheet, labels: &mut Labels, frame: &Frame<'_>) {
     let middle = Point::new(frame.options.width / 2.0, frame.options.height / 2.0);
     for Election { node, voters } in &frame.elections {
+        let mut is_labeled = false;
         let hue = frame.nodes.get(node.index()).map_or(Role::Line, node::hue);
         for voter in voters.iter().filter(|voter| *voter != node && voter.index() < frame.placements.len()) {
             // Two nodes can vote for each other.
@@ -95,7 +108,8 @@ pub(super) fn draw(sheet: &mut Sheet, labels: &mut Labels, frame: &Frame<'_>) {
             let Some((from, to)) = longest.filter(|(from, to)| from.distance(*to) > HEAD) else { continue };
             faded(sheet, frame.strength_between(*voter, *node), |sheet| sheet.arrow(from, to, hue, 2.5, Head::Filled));
             labels.sheet.reserve(Area::around(to.along(to.direction(from), HEAD), 4.0, 4.0));
-            labels.put(&link::label_places(from, to, middle), &frame.word(&words::own_key(frame.names.system, "node.vote")));
+            let word = frame.word(&words::own_key(frame.names.system, "node.vote"));
+            is_labeled = is_labeled || labels.put(&link::label_places(from, to, middle), &word);
         }
     }
 }

@@ -1,0 +1,96 @@
+//! Finds the write that a picture follows, the servers that have it, and those that elected the next leader.
+
+mod elections;
+mod write;
+
+use super::core::Server;
+use super::{Raft, members};
+use crate::base::NodeId;
+use crate::contract::run::Run;
+use crate::contract::system::CheckedWorld;
+use crate::sim::World;
+use crate::systems::past::Past;
+use crate::systems::replicated::majorities::{Group, Majorities, Point, Stage, Write};
+
+/// The largest cluster whose logs and majorities are drawn.
+const SERVERS_MAX: u16 = 9;
+
+/// The servers at the cursor, and their past.
+struct Cluster<'a> {
+    world: &'a World<Raft>,
+    servers: Vec<&'a Server>,
+    past: Past<'a>,
+    now_us: u64,
+}
+
+/// The facts of a run; `None` if it is not Raft's, or too large.
+pub(super) fn of(run: &dyn Run, past: Past<'_>) -> Option<Majorities> {
+    let world = CheckedWorld::<Raft>::of(run).map(CheckedWorld::world).filter(|_| run.cluster().servers <= SERVERS_MAX)?;
+    let servers = world.hosts().iter().filter_map(|host| host.core.as_server()).collect();
+    let cluster = Cluster { world, servers, past, now_us: run.now_us() };
+    let followed = cluster.followed();
+    let write = followed.as_ref().map(|followed| cluster.write(followed));
+    let (election, rival) = cluster.elections();
+    let election = election.filter(|election| {
+        let is_later = write.as_ref().is_none_or(|write| write.epoch < election.epoch);
+        is_later || rival.is_some() || election.stage == Stage::PreVote
+    });
+    let group = election.or_else(|| cluster.confirmations(followed.as_ref()?));
+    let counter = cluster.servers.get(group.as_ref().map(|group| group.leader).or(cluster.leader().map(Server::id))?.index());
+    let mut facts = Majorities {
+        voters: counter?.voters().iter().collect(),
+        logs: cluster.servers.iter().map(|server| cluster.cells(server, followed.as_ref())).collect(),
+        point: None,
+        is_busy: world.has_requests_to_come(),
+        write,
+        group,
+        rival,
+    };
+    facts.point = cluster.point(&facts, run.fallen() > 0);
+    Some(facts)
+}
+
+impl Cluster<'_> {
+    fn is_up(&self, server: NodeId) -> bool {
+        self.servers.get(server.index()).is_some_and(|server| members::is_up(self.world, server))
+    }
+
+    /// The newest running leader or, without one, the server with the most up-to-date log.
+    fn leader(&self) -> Option<&Server> {
+        let freshest = || self.servers.iter().copied().max_by_key(|server| (server.log().last_term(), server.log().last_index()));
+        members::leader(self.world).or_else(freshest)
+    }
+
+    fn point(&self, facts: &Majorities, is_violated: bool) -> Option<(NodeId, Point)> {
+        if let Some((group, rival)) = facts.group.as_ref().zip(facts.rival.as_ref()) {
+            let voter = *group.members.iter().find(|voter| rival.members.contains(voter))?;
+            let has_crashed = self.past.outages().iter().any(|outage| outage.node == voter && !outage.is_pause);
+            return Some((voter, Point::VotedTwice { has_crashed }));
+        }
+        let write = facts.write.as_ref().filter(|write| write.is_acknowledged)?;
+        let servers = self.servers.iter().map(|server| server.id());
+        let behind =
+            Vec::from_iter(servers.filter(|it| !write.holders.contains(it) && self.is_up(*it) && facts.voters.contains(it)));
+        match &facts.group {
+            Some(group) if matches!(group.stage, Stage::JustElected | Stage::Elected) => self.on_leader(write, group, &behind),
+            Some(group) if matches!(group.stage, Stage::PreVote | Stage::Election) => {
+                let refuser = group.refusers.iter().find(|it| write.holders.contains(it) && behind.contains(&group.leader));
+                Some((*refuser?, Point::Refused))
+            }
+            // Across a partition, the picture shows the reason.
+            _ if is_violated || members::leader(self.world).is_none() || !self.world.kernel().links.cuts().is_empty() => None,
+            _ => Some((*behind.first()?, Point::Lags(behind))),
+        }
+    }
+
+    /// The reason why a new leader has an earlier write, or lacks it.
+    fn on_leader(&self, write: &Write, group: &Group, behind: &[NodeId]) -> Option<(NodeId, Point)> {
+        let compares_logs = self.world.plan().mutants.iter().all(|mutant| mutant != "no_up_to_date_check");
+        if write.holders.contains(&group.leader) {
+            let is_correct = self.world.plan().mutants.is_empty();
+            return is_correct.then(|| (group.leader, Point::Guards(behind.last().copied())));
+        }
+        let voter = group.members.iter().find(|voter| write.holders.contains(voter));
+        Some(voter.map_or((group.leader, Point::Lacks), |voter| (*voter, Point::VotedBlindly { compares_logs })))
+    }
+}

@@ -1,0 +1,142 @@
+//! The followed write, and each server's log around it.
+
+use super::Cluster;
+use crate::base::{Milestone, NodeId};
+use crate::drawing::value::Look;
+use crate::node::Outcome;
+use crate::systems::raft::core::{Entry, Message, Server};
+use crate::systems::raft::members;
+use crate::systems::raft::stored::{SEARCHED, has_confirmed};
+use crate::systems::replicated::majorities::{Cell, Group, Stage, Write};
+use crate::systems::replicated::text::{label_of, spaced};
+
+/// The number of cells on either side of a log's large one.
+const NEARBY: u64 = 3;
+/// The number of results that are searched for an acknowledged write.
+const RESULTS: usize = 32;
+
+/// An entry that writes.
+pub(super) struct Followed {
+    index: u64,
+    entry: Entry,
+    is_acknowledged: bool,
+}
+
+impl Cluster<'_> {
+    /// The last acknowledged write. Without steady traffic, a newer write in the leader's log takes its place.
+    pub(super) fn followed(&self) -> Option<Followed> {
+        let acknowledged = self.acknowledged();
+        let newest = self.leader().and_then(|leader| writes(leader).next()).filter(|_| !self.world.has_requests_to_come());
+        let is_newer = |(index, _): &(u64, Entry)| acknowledged.as_ref().is_none_or(|write| write.index < *index);
+        newest.filter(is_newer).map(|(index, entry)| Followed { index, entry, is_acknowledged: false }).or(acknowledged)
+    }
+
+    fn acknowledged(&self) -> Option<Followed> {
+        let (operations, returns) = (self.world.history().operations(), self.world.history().returns());
+        let mut latest = (0..returns.len()).rev().take(RESULTS).filter_map(|n| operations.get(returns[n] as usize));
+        let write = latest.find(|it| matches!(it.returned, Some((.., Outcome::Ok(_)))) && !it.request.op.is_read())?.op;
+        let is_it = |entry: &Entry| entry.command.asked().is_some_and(|(client, n, _)| (client, n) == (write.client, write.n));
+        // After a retry, the request may stand in several entries. One that a server knows to be committed counts first.
+        let copies = self.servers.iter().filter_map(|server| {
+            let (index, entry) = writes(server).find(|(_, entry)| is_it(entry))?;
+            Some((index <= server.commit_index(), entry.term, index, entry))
+        });
+        let (.., index, entry) = copies.max_by_key(|(is_committed, term, ..)| (*is_committed, *term))?;
+        Some(Followed { index, entry, is_acknowledged: true })
+    }
+
+    pub(super) fn write(&self, followed: &Followed) -> Write {
+        let Followed { index, entry, is_acknowledged } = *followed;
+        let carries = |slot| match self.world.payload(slot) {
+            Some(Message::AppendEntries { prev_index, entries, .. }) => {
+                index.checked_sub(prev_index + 1).and_then(|place| entries.get(place as usize)) == Some(&entry)
+            }
+            _ => false,
+        };
+        Write {
+            text: text_of(&entry),
+            client: entry.command.asked().map_or(NodeId(0), |(client, ..)| client),
+            epoch: entry.term,
+            is_committed: self.is_followed_committed(followed),
+            is_acknowledged,
+            holders: self.servers.iter().filter(|server| self.has(server, followed)).map(|server| server.id()).collect(),
+            copies: self.world.kernel().flights().filter(|(slot, _)| carries(*slot)).map(|(_, flight)| flight.id).collect(),
+        }
+    }
+
+    /// The copies that committed the write or, until then, those that its leader knows of. Under steady traffic they would
+    /// change with every write, so they are left out.
+    pub(super) fn confirmations(&self, followed: &Followed) -> Option<Group> {
+        let leader =
+            members::leader(self.world).filter(|it| it.term() == followed.entry.term && !self.world.has_requests_to_come())?;
+        if leader.commit_index() >= followed.index {
+            let since =
+                self.decisions(Milestone::Commit).take_while(|(by, note)| *by == leader.id() && note.args[0] >= followed.index);
+            return since.last().map(|(_, commit)| self.group(Stage::Committed, leader.id(), leader.term(), commit));
+        }
+        let members = leader.voters().iter().filter(|voter| has_confirmed(leader, *voter, followed.index)).collect();
+        Some(Group { stage: Stage::Replicating, leader: leader.id(), epoch: leader.term(), members, refusers: Vec::new() })
+    }
+
+    /// A server's log around its large cell, or its last entries.
+    pub(super) fn cells(&self, server: &Server, followed: Option<&Followed>) -> Vec<Cell> {
+        let small = |index: u64| match server.log().get(index) {
+            Some(entry) if !self.is_committed(index, entry) => Cell { epoch: entry.term, look: Look::Uncommitted, large: None },
+            Some(entry) => Cell { epoch: entry.term, look: Look::Context, large: None },
+            None => Cell { epoch: 0, look: Look::Missing, large: None },
+        };
+        let (first, last) = (server.log().first_index(), server.log().last_index());
+        let Some((index, large)) = self.large(server, followed) else {
+            return (last.saturating_sub(2 * NEARBY).max(first)..=last).map(small).collect();
+        };
+        let before = (index.saturating_sub(NEARBY).max(first)..index).map(small);
+        before.chain([large]).chain(((index + 1).max(first)..=last.min(index + NEARBY)).map(small)).collect()
+    }
+
+    /// The followed write if the server has it; or else a write of its own that the leader lacks; or else the gap.
+    fn large(&self, server: &Server, followed: Option<&Followed>) -> Option<(u64, Cell)> {
+        let cell = |entry: &Entry, look| Cell { epoch: entry.term, look, large: Some(text_of(entry)) };
+        if let Some(followed) = followed.filter(|followed| self.has(server, followed)) {
+            let look = if self.is_followed_committed(followed) { Look::Followed } else { Look::Uncommitted };
+            return Some((followed.index, cell(&followed.entry, look)));
+        }
+        let leader = self.leader()?;
+        let is_own =
+            |(index, entry): &(u64, Entry)| *index > leader.log().snapshot_index() && leader.log().get(*index) != Some(entry);
+        let own = writes(server).next().filter(|write| is_own(write) || followed.is_none());
+        let look = |index, entry| if self.is_committed(index, entry) { Look::Context } else { Look::Uncommitted };
+        let own = own.as_ref().map(|(index, entry)| (*index, cell(entry, look(*index, entry))));
+        own.or_else(|| Some((followed?.index, Cell { epoch: 0, look: Look::Missing, large: Some(String::new()) })))
+    }
+
+    /// Whether a write is in a server's log or, being committed, in its snapshot.
+    fn has(&self, server: &Server, followed: &Followed) -> bool {
+        let is_compacted = followed.index <= server.log().snapshot_index() && self.is_followed_committed(followed);
+        is_compacted || server.log().get(followed.index) == Some(&followed.entry)
+    }
+
+    fn is_followed_committed(&self, followed: &Followed) -> bool {
+        followed.is_acknowledged || self.is_committed(followed.index, &followed.entry)
+    }
+
+    /// Whether any leader has committed an entry. A server with a copy may not know yet, or may have forgotten in a crash.
+    fn is_committed(&self, index: u64, entry: &Entry) -> bool {
+        let has = |server: &Server| server.log().get(index) == Some(entry);
+        let last = self.decisions(Milestone::Commit).next().filter(|(_, commit)| index <= commit.args[0]);
+        last.is_some_and(|(leader, _)| self.servers.get(leader.index()).is_some_and(|leader| has(leader)))
+            || self
+                .servers
+                .iter()
+                .any(|server| index <= server.commit_index() && (has(server) || index <= server.log().snapshot_index()))
+    }
+}
+
+/// A server's latest entries that write, newest first, each with its index.
+fn writes(server: &Server) -> impl Iterator<Item = (u64, Entry)> {
+    let latest = (1..=server.log().last_index()).rev().take(SEARCHED as usize);
+    latest.filter_map(|index| Some((index, *server.log().get(index)?))).filter(|(_, entry)| entry.command.writes())
+}
+
+fn text_of(entry: &Entry) -> String {
+    entry.command.asked().map(|(.., op)| spaced(&label_of(&op))).unwrap_or_default()
+}
