@@ -79,6 +79,15 @@ impl TimeAxis {
 
     /// Draws the base line, the ticks with their labels and faint grid lines. The compressed stretch is labeled as such.
     pub(crate) fn draw(&self, sheet: &mut Sheet, lang: Lang) {
+        self.draw_ticks(sheet, lang, true);
+    }
+
+    /// Like [`TimeAxis::draw`], without grid lines.
+    pub(crate) fn draw_base(&self, sheet: &mut Sheet, lang: Lang) {
+        self.draw_ticks(sheet, lang, false);
+    }
+
+    fn draw_ticks(&self, sheet: &mut Sheet, lang: Lang, has_grid: bool) {
         let bottom = self.plot.bottom();
         let at = |x: f64, below: f64| Point::new(x, bottom + below);
         sheet.push(Shape::line(at(self.plot.left, 0.0), at(self.plot.right(), 0.0)).outlined(Role::Line, 1.0));
@@ -93,7 +102,9 @@ impl TimeAxis {
         };
         for at_us in ticks(self.from_us, idle_from).filter(|at_us| *at_us < idle_from).chain(ticks(idle_to, self.to_us)) {
             let x = self.x(at_us);
-            sheet.push(Shape::line(Point::new(x, self.plot.top), at(x, 0.0)).outlined(Role::Line, 1.0).faded(0.16));
+            if has_grid {
+                sheet.push(Shape::line(Point::new(x, self.plot.top), at(x, 0.0)).outlined(Role::Line, 1.0).faded(0.16));
+            }
             sheet.push(Shape::line(at(x, 0.0), at(x, 4.0)).outlined(Role::Line, 1.0));
             let text = if at_us == 0.0 { "0".to_owned() } else { words::exact_time(lang, at_us as u64) };
             let places = [Anchor::Middle, Anchor::End, Anchor::Start].map(|anchor| (at(x, 13.0), anchor));

@@ -1,13 +1,132 @@
 //! Paints a [`Chart`].
+//!
+//! `layout` divides the stage. Each other file draws one kind of thing, and `story` tells them all in words.
 
+mod arrows;
+mod backlog;
+mod bands;
+mod hatches;
+mod layout;
+mod margins;
+mod pins;
+mod story;
+
+use self::layout::Layout;
+use super::TimeAxis;
 use super::chart::Chart;
 use crate::contract::run::Run;
 use crate::drawing::actors::Actors;
-use crate::drawing::scene::Scene;
+use crate::drawing::frame::ViewFrame;
+use crate::drawing::geometry::{Area, Point};
+use crate::drawing::label::Label;
+use crate::drawing::layout::Naming;
+use crate::drawing::scene::{Role, Scene, Shape};
+use crate::drawing::sheet::Sheet;
+
+/// The distance by which a lasting band or hatch passes the cursor, pixels.
+const LEAD: f64 = 28.0;
+/// The greatest factor by which an idle stretch is compressed.
+const COMPRESSION_MAX: f64 = 200.0;
 
 impl Chart {
     /// Paints the chart at the cursor. The scene's summary tells its contents in the order of time.
-    pub(crate) fn draw(&self, actors: Actors<'_>, _run: &dyn Run) -> Scene {
-        Scene::new(actors.options.width, actors.options.height, "")
+    pub(crate) fn draw(&self, actors: Actors<'_>, run: &dyn Run) -> Scene {
+        let layout = Layout::new(self, actors.options);
+        let axis = TimeAxis::new(layout.plot, (self.span_us.0 as f64, self.span_us.1 as f64));
+        let axis = if self.compresses { axis.compressed_by(self.busy_times(), COMPRESSION_MAX) } else { axis };
+        let painter = Painter { chart: self, actors, layout, axis, now_us: actors.now_us as u64 };
+        let mut sheet = Sheet::new(actors.options);
+        painter.draw(&mut sheet, run);
+        sheet.finish(if actors.options.naming == Naming::None { String::new() } else { painter.story() })
+    }
+
+    /// The times at which something begins or ends, and the end of the span.
+    fn busy_times(&self) -> Vec<u64> {
+        let mut times = vec![self.span_us.1];
+        for lane in &self.lanes {
+            let stripes = lane.backlog.iter().flat_map(|backlog| &backlog.stripes);
+            times.extend(lane.bands.iter().chain(stripes).flat_map(|band| band.to_us.into_iter().chain([band.from_us])));
+            times.extend(lane.pins.iter().flat_map(|pin| pin.answered_us.into_iter().chain([pin.at_us])));
+        }
+        times.extend(self.arrows.iter().flat_map(|arrow| [arrow.from.1, arrow.to.1]));
+        times.extend(self.hatches.iter().flat_map(|hatch| hatch.to_us.into_iter().chain([hatch.from_us])));
+        times
+    }
+}
+
+/// A chart with its places on the stage.
+struct Painter<'a> {
+    chart: &'a Chart,
+    actors: Actors<'a>,
+    layout: Layout,
+    axis: TimeAxis,
+    now_us: u64,
+}
+
+impl ViewFrame for Painter<'_> {
+    const WORDS: &'static str = "lanes.";
+
+    fn actors(&self) -> Actors<'_> {
+        self.actors
+    }
+}
+
+impl Painter<'_> {
+    /// Draws all shapes, and then the labels that need a free place.
+    fn draw(&self, sheet: &mut Sheet, run: &dyn Run) {
+        self.draw_margins(sheet, run);
+        self.draw_bracket(sheet);
+        for lane in 0..self.chart.lanes.len() {
+            self.draw_bands(sheet, lane);
+            self.draw_backlog(sheet, lane);
+        }
+        let hatches = self.draw_hatches(sheet);
+        let arrows = self.draw_arrows(sheet);
+        (0..self.chart.lanes.len()).for_each(|lane| self.draw_pins(sheet, lane));
+        self.label_hatches(sheet, &hatches);
+        self.label_arrows(sheet, &arrows);
+        for lane in 0..self.chart.lanes.len() {
+            self.label_losses(sheet, lane);
+            self.label_backlog(sheet, lane);
+        }
+    }
+
+    fn x(&self, at_us: u64) -> f64 {
+        self.axis.x(at_us as f64)
+    }
+
+    fn shows(&self, at_us: u64) -> bool {
+        self.axis.shows(at_us as f64)
+    }
+
+    fn shows_period(&self, from_us: u64, to_us: Option<u64>) -> bool {
+        from_us <= self.chart.span_us.1 && to_us.is_none_or(|to_us| to_us > self.chart.span_us.0.max(from_us))
+    }
+
+    /// The part of a row that a period covers. One that lasts passes the cursor, and is at least `least` pixels wide.
+    fn period(&self, row: Area, from_us: u64, to_us: Option<u64>, least: f64) -> Option<Area> {
+        let left = self.x(from_us);
+        let lasting = || (self.axis.x(self.actors.now_us) + LEAD).max(left + least).min(self.layout.plot.right());
+        let right = to_us.map_or_else(lasting, |to_us| self.x(to_us) - 1.5);
+        self.shows_period(from_us, to_us).then_some(Area { left, width: (right - left).max(1.5), ..row })
+    }
+
+    /// Small words in the size that suits the stage.
+    fn words(&self, text: &str, role: Role) -> Label {
+        Label::new(text, self.layout.font, role)
+    }
+
+    /// Writes a label left or right of a point, whichever covers fewer arrows, or else above or below it.
+    fn label_beside(&self, sheet: &mut Sheet, label: &Label, at: Point) -> bool {
+        let (across, down) = (label.width() / 2.0 + 12.0, label.height() / 2.0 + 8.0);
+        let beside = [0.0, -4.0, 4.0].map(|down| [at.by(across, down), at.by(-across, down)]);
+        sheet.label_clear(label, beside.as_flattened()) || sheet.label_clear(label, &[at.by(0.0, -down), at.by(0.0, down)])
+    }
+
+    /// Draws the cross of a loss on a clear ground.
+    fn cross(&self, sheet: &mut Sheet, at: Point) {
+        let arm = self.layout.font * 0.45;
+        sheet.push(Shape::circle(at, arm + 2.5).filled(Role::Paper));
+        sheet.cross(at, arm);
     }
 }
