@@ -8,7 +8,8 @@ use super::sheet::{Sheet, rounded};
 /// The id of the callout's shape.
 pub(crate) const ID: &str = "callout";
 /// The font sizes and the widths of the text, best first.
-const FORMS: [(f64, f64); 6] = [(14.0, 290.0), (14.0, 200.0), (13.0, 160.0), (12.0, 290.0), (12.0, 170.0), (12.0, 116.0)];
+const FORMS: [(f64, f64); 7] =
+    [(14.0, 290.0), (14.0, 200.0), (13.0, 160.0), (12.0, 290.0), (12.0, 170.0), (12.0, 116.0), (12.0, 84.0)];
 /// The lengths of the tail, best first.
 const TAILS: [f64; 4] = [11.0, 24.0, 44.0, 70.0];
 

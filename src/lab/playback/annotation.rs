@@ -10,32 +10,46 @@ use crate::drawing::sheet::Sheet;
 const MAJOR_SIZE: f64 = 15.0;
 /// The distance between the points of a line that the callout avoids, pixels.
 const LINE_STEP: f64 = 12.0;
+/// The number of such points that a minor label counts for.
+const MINOR_WEIGHT: usize = 8;
 
 /// Adds the callout, unless the picture has one, lacks the subject, or has no room even without its minor labels.
 pub(super) fn annotate(scene: &mut Scene, caption: &str, subject: &str) {
     let Some(subject) = find(scene, subject).filter(|_| scene.find(callout::ID).is_none()) else { return };
     let (title, reason) = caption.split_at(caption.find(". ").map_or(caption.len(), |end| end + 1));
     let callout = Callout::new(title, reason.trim());
-    let solids = Vec::from_iter(scene.shapes.iter().filter(|shape| is_solid(shape, subject, scene)).map(Shape::area));
-    let labels = labels(scene);
+    let (major, minor) = obstacles(scene, subject);
     for keeps_all in [true, false] {
-        let is_minor = |label: &&Lines| !keeps_all && label.is_plain && !solids.iter().any(|solid| solid.overlaps(label.area));
         let mut sheet = Sheet::new(&ViewOptions::sized(scene.width, scene.height));
-        solids.iter().for_each(|solid| sheet.reserve(*solid));
+        major.iter().chain(minor.iter().filter(|_| keeps_all)).for_each(|area| sheet.reserve(*area));
         scene.shapes.iter().for_each(|shape| avoid_lines(shape, &mut sheet.room.avoided));
-        for label in &labels {
-            if is_minor(&label) { sheet.room.avoided.extend([label.area.middle(); 8]) } else { sheet.reserve(label.area) }
+        sheet.room.avoided.extend(minor.iter().flat_map(|area| [area.middle(); MINOR_WEIGHT]));
+        if callout.draw(&mut sheet, subject).is_some() {
+            let added = sheet.finish(String::new()).shapes;
+            for covered in minor.iter().filter(|area| !keeps_all && added.iter().any(|shape| shape.area().overlaps(**area))) {
+                scene.shapes.retain(|shape| !covered.contains(shape.area()));
+            }
+            return scene.shapes.extend(added);
         }
-        if callout.draw(&mut sheet, subject).is_none() {
-            continue;
-        }
-        let added = sheet.finish(String::new()).shapes;
-        let covered = labels.iter().filter(is_minor).filter(|label| added.iter().any(|shape| shape.area().overlaps(label.area)));
-        for label in covered.rev() {
-            scene.shapes.drain(label.first..label.first + label.count);
-        }
-        return scene.shapes.extend(added);
     }
+}
+
+/// The areas that must stay visible, and those that the callout may replace: plain labels and messages in flight.
+fn obstacles(scene: &Scene, subject: Area) -> (Vec<Area>, Vec<Area>) {
+    let is_message = |shape: &&Shape| shape.id.as_deref().is_some_and(|id| id.starts_with("message:")) && is_small(shape.area());
+    let messages = scene.shapes.iter().filter(is_message).map(|shape| shape.area().inset(-4.0));
+    let mut minor = Vec::from_iter(messages.filter(|area| !area.overlaps(subject)));
+    let solids = scene.shapes.iter().filter(|shape| is_solid(shape, subject, scene)).map(Shape::area);
+    let mut major = Vec::from_iter(solids.filter(|solid| !minor.iter().any(|message| message.contains(*solid))));
+    for (area, is_plain) in labels(scene) {
+        let is_free = is_plain && !area.overlaps(subject) && !major.iter().any(|other| other.overlaps(area.inset(4.0)));
+        if is_free { minor.push(area) } else { major.push(area) }
+    }
+    (major, minor)
+}
+
+fn is_small(area: Area) -> bool {
+    area.width.max(area.height) < 26.0
 }
 
 /// The area of the shape with this id. `kind:` stands for the first shape of a kind.
@@ -58,13 +72,12 @@ fn is_solid(shape: &Shape, subject: Area, scene: &Scene) -> bool {
         || area.width * area.height > scene.width * scene.height / 8.0
         || area.inset(12.0).contains(subject);
     let is_visible = shape.fill.is_some() || shape.stroke.is_some();
-    let is_small = area.width.max(area.height) < 24.0;
     is_visible
         && !is_background
         && match shape.form {
             Form::Circle { .. } | Form::Rect { .. } => true,
             Form::Polygon { .. } => shape.fill.is_some(),
-            Form::Hatch { .. } => is_small,
+            Form::Hatch { .. } => is_small(area),
             _ => false,
         }
 }
@@ -85,26 +98,15 @@ fn avoid_lines(shape: &Shape, avoided: &mut Vec<Point>) {
     }
 }
 
-/// Consecutive texts of a scene that touch, and so are read as one label.
-struct Lines {
-    /// The index of the first one among the shapes.
-    first: usize,
-    count: usize,
-    area: Area,
-    /// True if none of them is bold, large or selectable.
-    is_plain: bool,
-}
-
-fn labels(scene: &Scene) -> Vec<Lines> {
-    let mut labels: Vec<Lines> = Vec::new();
-    for (n, shape) in scene.shapes.iter().enumerate() {
+/// The areas of consecutive texts that touch, each with whether none of its texts is bold, large or selectable.
+fn labels(scene: &Scene) -> Vec<(Area, bool)> {
+    let mut labels: Vec<(Area, bool)> = Vec::new();
+    for shape in &scene.shapes {
         let Form::Text(text) = &shape.form else { continue };
         let (area, is_plain) = (shape.area().inset(-2.0), !text.bold && text.size < MAJOR_SIZE && shape.id.is_none());
-        match labels.last_mut().filter(|last| last.first + last.count == n && last.area.overlaps(area)) {
-            Some(last) => {
-                *last = Lines { count: last.count + 1, area: last.area.union(area), is_plain: last.is_plain && is_plain, ..*last }
-            }
-            None => labels.push(Lines { first: n, count: 1, area, is_plain }),
+        match labels.last_mut().filter(|(last, _)| last.overlaps(area)) {
+            Some(last) => *last = (last.0.union(area), last.1 && is_plain),
+            None => labels.push((area, is_plain)),
         }
     }
     labels
