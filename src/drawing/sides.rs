@@ -8,6 +8,7 @@ use crate::sim::plan::Cut;
 ///
 /// Sides are derived from the links, so two partitions combine and a healed link joins two sides. The exception is a bridge,
 /// which keeps all nodes connected through one node and is shown as it was created. Empty if the cluster is not split.
+/// Sides that the latest partition lists keep its order. Others are ordered by their lowest node.
 pub(crate) fn sides_of_links(nodes: usize, links: &[LinkView], cuts: &[Cut]) -> Vec<Vec<NodeId>> {
     let cut: Vec<(NodeId, NodeId)> = links.iter().filter(|link| link.cut).map(|link| (link.from, link.to)).collect();
     sides_of(nodes, &cut, cuts)
@@ -15,8 +16,14 @@ pub(crate) fn sides_of_links(nodes: usize, links: &[LinkView], cuts: &[Cut]) -> 
 
 /// Like [`sides_of_links`], from a list of the directed links that are cut.
 pub(crate) fn sides_of(nodes: usize, cut: &[(NodeId, NodeId)], cuts: &[Cut]) -> Vec<Vec<NodeId>> {
-    let sides = if cut.is_empty() { Vec::new() } else { components(nodes, cut) };
+    let mut sides = if cut.is_empty() { Vec::new() } else { components(nodes, cut) };
     if sides.len() > 1 {
+        if let Some(Cut::Islands(listed)) = cuts.last()
+            && listed.len() > 1
+        {
+            let rank = |side: &[NodeId]| listed.iter().position(|island| island.contains(&side[0])).unwrap_or(usize::MAX);
+            sorted::sort_few(&mut sides, |a, b| (rank(a), a[0]) < (rank(b), b[0]));
+        }
         return sides;
     }
     let bridged = cuts.iter().find_map(|cut| match cut {
@@ -91,6 +98,8 @@ mod tests {
         let ids = |nodes: &[u16]| nodes.iter().map(|&n| NodeId(n)).collect::<Vec<_>>();
         assert_eq!(sides_of_links(5, &links, &[]), [ids(&[0, 1]), ids(&[2, 3, 4])]);
         assert_eq!(sides_of_links(5, &links[1..], &[]).len(), 0, "one direction is open");
+        let listed = vec![ids(&[2, 3, 4]), ids(&[0, 1])];
+        assert_eq!(sides_of_links(5, &links, &[Cut::Islands(listed.clone())]), listed);
         let bridge = Cut::Bridge { bridge: NodeId(2), left: ids(&[0, 1]), right: ids(&[3, 4]) };
         assert_eq!(sides_of_links(5, &between(&[0, 1], &[3, 4]), &[bridge]), [ids(&[0, 1]), ids(&[3, 4])]);
     }
