@@ -55,6 +55,12 @@ impl Lab {
         self.get(JsValue::NULL, |opened| opened.playback.story())
     }
 
+    /// The times that a view over time shows in this lesson without `options.span`, in microseconds. Null if the view chooses them.
+    #[wasm_bindgen(js_name = lessonSpan, unchecked_return_type = "[number, number] | null")]
+    pub fn lesson_span(&self, #[wasm_bindgen(unchecked_param_type = "ViewName")] view: JsValue) -> JsValue {
+        self.get(JsValue::NULL, |opened| opened.playback.lesson_span(&view.as_string()?))
+    }
+
     /// Sets whether playing and stepping stop when they arrive where a step's action is due (off by default).
     #[wasm_bindgen(js_name = pauseWhenDue, unchecked_return_type = "Result<null>")]
     pub fn pause_when_due(&self, #[wasm_bindgen(unchecked_param_type = "boolean")] on: JsValue) -> JsValue {

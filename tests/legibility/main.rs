@@ -49,7 +49,9 @@ fn pictures(lab: &Playback, lesson: &Lesson, window: &Window, lang: Lang) -> Vec
     };
     let view = entry(&lesson.system).and_then(|entry| entry.views.iter().find(|view| view.id == lesson.view));
     let span = match view.map(|view| view.axis) {
-        Some(Axis::Time(least_us @ 1..)) => Some((0.0, lab.cursor().at_us.max(least_us) as f64)),
+        Some(Axis::Time(least_us @ 1..)) if lab.lesson_span(&lesson.view).is_none() => {
+            Some((0.0, lab.cursor().at_us.max(least_us) as f64))
+        }
         _ => None,
     };
     let options = ViewOptions { lang, span, verdicts_elsewhere: true, ..ViewOptions::sized(width, height) };

@@ -41,7 +41,7 @@ pub(super) fn walk(scenario: &Compiled, mut visit: impl FnMut(&str, &mut Playbac
 }
 
 /// Presses the lesson's main button until this many steps are over.
-fn follow(lab: &mut Playback, steps: usize) {
+pub(super) fn follow(lab: &mut Playback, steps: usize) {
     lab.pause_when_due(true);
     lab.set_pause_on(PauseOn { violation: false, step: true, goal: true });
     while let Some(story) = lab.story().filter(|story| story.marks.len() < steps) {
@@ -57,7 +57,7 @@ fn follow(lab: &mut Playback, steps: usize) {
     }
 }
 
-fn opened(scenario: &Compiled, plan: Plan) -> Playback {
+pub(super) fn opened(scenario: &Compiled, plan: Plan) -> Playback {
     Playback::of_lesson(Session::open(plan, Default::default(), open).expect("the plan opens"), Lang::En, scenario.clone())
 }
 
@@ -71,7 +71,7 @@ fn ended(scenario: &Compiled) -> Playback {
     lab
 }
 
-fn seek(lab: &mut Playback, at_us: u64) {
+pub(super) fn seek(lab: &mut Playback, at_us: u64) {
     lab.seek_time(at_us);
     lab.work(&mut |_| false);
 }

@@ -2,7 +2,7 @@
  * The visible time range, shared by the time bar and every view with a time axis. Zooming or panning one moves them all.
  *
  * Until the user does so, the range is automatic: all of a short run, the end of a long one, and in a diagram as much as keeps
- * events distinct. It follows the cursor, and widens during fast playback.
+ * events distinct. It follows the cursor, and widens during fast playback. A lesson has a fixed range in a system's views over time.
  */
 
 import type { App } from "../app/app.ts";
@@ -70,14 +70,21 @@ export class TimeWindow extends Window {
     return this.#app.look.viewText()?.least_us ?? 0;
   }
 
+  /** The lesson's fixed range in this view, if it has one. An embed's own range comes first. */
+  get #fixed(): Range | null {
+    const { lab, look, run } = this.#app;
+    const span = run.limits.hasRange ? null : lab?.lessonSpan(look.view);
+    return span ? { from: span[0], to: span[1] } : null;
+  }
+
   get whole() {
     const { from_us, to_us } = this.#app.run.limits;
-    return { from: from_us, to: to_us < Infinity ? to_us : Math.max(this.end, from_us + Math.max(1, this.#least)) };
+    return this.#fixed ?? { from: from_us, to: to_us < Infinity ? to_us : Math.max(this.end, from_us + Math.max(1, this.#least)) };
   }
 
   /** Whether the run is too long to show in full by default. */
   get isLong() {
-    return this.end > LONG * this.#watched;
+    return this.end > LONG * this.#watched && !this.#fixed;
   }
 
   /** Whether part of the played time is out of view. */
@@ -178,7 +185,7 @@ export class TimeWindow extends Window {
 
   /** The whole run's range. Null for a short run, so that each view chooses. */
   #all(): Range | null {
-    return this.isLong || this.#least > 0 || this.#app.run.limits.hasRange ? this.whole : null;
+    return this.isLong || this.#fixed || this.#least > 0 || this.#app.run.limits.hasRange ? this.whole : null;
   }
 }
 

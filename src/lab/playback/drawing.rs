@@ -42,6 +42,8 @@ impl Playback {
 
     /// The picture without the lesson's caption.
     pub(crate) fn bare_scene(&self, view: &str, options: &ViewOptions) -> Option<Scene> {
+        let span = options.span.or_else(|| self.lesson_span(view).map(|(from_us, to_us)| (from_us as f64, to_us as f64)));
+        let options = &ViewOptions { span, ..options.clone() };
         match view {
             _ if self.lacks_view(view) => self.borrowed_view(view, options).or_else(|| Some(self.missing_view(view, options))),
             "cluster" => Some(self.cluster(options)),

@@ -17,6 +17,7 @@ mod program_output;
 mod reading;
 mod requests;
 mod rows;
+mod scale;
 mod story;
 mod tally;
 mod time_bar;
@@ -44,6 +45,7 @@ use crate::timeline::{Acted, BranchId, BranchInfo, BranchName, Predicate, Progre
 use crate::view::rows::{EventRow, RowContext};
 use crate::words::{self, Names};
 use serde::Serialize;
+use std::cell::OnceCell;
 use std::collections::BTreeMap;
 
 /// Takes the number of executed events before the cursor and returns whether the time budget is spent.
@@ -107,6 +109,8 @@ pub struct Playback {
     scenario: Option<Box<Compiled>>,
     last_replay: LastReplay,
     last_ending: story::LastEnding,
+    /// The length of the lesson's scripted runs, once a view has asked for it.
+    scripted_us: OnceCell<Option<u64>>,
     last_result: Option<challenge::LastResult>,
     pub(super) playing: bool,
     speed: f64,
@@ -191,6 +195,7 @@ impl Playback {
             scenario: None,
             last_replay: LastReplay::default(),
             last_ending: None,
+            scripted_us: OnceCell::new(),
             last_result: None,
             playing: false,
             speed: speed.clamp(SPEED_MIN, SPEED_MAX),

@@ -95,6 +95,16 @@ pub fn ends_us(scenario: &Compiled) -> Result<u64, OpenError> {
     Ok(ends.max().unwrap_or(0))
 }
 
+/// Like [`ends_us`] for a lesson with steps of its own, but `None` if the ending does not come within this many events.
+pub(crate) fn ending_within(scenario: &Compiled, events: u64) -> Option<u64> {
+    let ending = |reader: &Reader<'_>| {
+        (0..=scenario.lesson.steps.len()).rev().try_fold(0, |last, n| Some(reader.reached_us(n)?.max(last)))
+    };
+    let mut reader = Reader::new(scenario, &scenario.plan, &[]).ok()?;
+    reader.read_until(&|reader| reader.run.executed() > events || ending(reader).is_some());
+    ending(&reader)
+}
+
 /// Runs a scenario to its end.
 pub fn verify(scenario: &Compiled) -> Result<Report, OpenError> {
     let lesson = &scenario.lesson;
@@ -338,9 +348,16 @@ impl<'a> Reader<'a> {
     }
 
     fn read(&mut self) {
+        self.read_until(&|_| false);
+    }
+
+    fn read_until(&mut self, stops: &dyn Fn(&Self) -> bool) {
         let end_us = self.scenario.lesson.end_us;
         loop {
             self.evaluate();
+            if stops(self) {
+                return;
+            }
             let now = self.run.now_us();
             let stop = self.next_evaluation_us(now).min(end_us);
             if let Some(recorded) = self.next_recorded().filter(|recorded| recorded.at.at_us <= stop) {

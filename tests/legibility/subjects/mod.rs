@@ -6,5 +6,6 @@ mod hole;
 mod majorities;
 mod members;
 mod saga;
+mod scales;
 mod snapshot;
 mod strays;

@@ -101,10 +101,11 @@ impl<'a> Canvas<'a> {
         let Some(area) = self.area(strip, bar.from_us, bar.until_us) else { return };
         if let Fill::Solid(role) | Fill::Tinted(role) = bar.style
             && bar.until_us > self.chart.now_us
-            && self.layout.overhang > 0.0
+            && (self.layout.overhang > 0.0 || bar.until_us != OPEN)
         {
             let opacity = if bar.style == Fill::Solid(role) { 0.35 } else { 0.14 };
-            let rest = Shape::rect(Point::new(self.x(OPEN), area.top), self.layout.overhang, area.height, 0.0);
+            let width = self.layout.overhang.max(self.layout.axis.x(bar.until_us as f64) - self.x(OPEN));
+            let rest = Shape::rect(Point::new(self.x(OPEN), area.top), width, area.height, 0.0);
             self.sheet.push(rest.filled(role).faded(opacity));
         }
         self.sheet.panel(area, bar.style);

@@ -131,7 +131,7 @@ fn axis(stage: &Stage<'_>, episode: &Episode) -> TimeAxis {
     times.extend(faults.flatten());
     let axis = stage.axis(episode.from_us, times.iter().copied().max().filter(|_| !is_busy));
     times.push(now_us.min(axis.span().1 as u64));
-    axis.compressed_by(times, COMPRESSION_MAX)
+    if stage.input.options.span.is_some() { axis } else { axis.compressed_by(times, COMPRESSION_MAX) }
 }
 
 /// Draws the diagram. Ids: `node:0`, `call:1:1`, `figure`, and those of messages.

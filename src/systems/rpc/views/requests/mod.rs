@@ -34,7 +34,7 @@ use stage::Stage;
 use tally::Tally;
 
 /// The view.
-pub(crate) const VIEW: View = View { id: "requests", axis: Axis::None, draw: |input| draw(input, Past::default()) };
+pub(crate) const VIEW: View = View { id: "requests", axis: Axis::Ahead, draw: |input| draw(input, Past::default()) };
 
 /// The most clients that get a lane each.
 const CLIENTS_MAX: u16 = 4;

@@ -76,7 +76,7 @@ impl<'a> Stage<'a> {
         self.input.requests.clients.iter().filter(|caller| is_client(caller.node)).map(|client| client.open).sum()
     }
 
-    /// A linear axis from just before the first call to the cursor. Once nothing is open, it ends just after `last_us`.
+    /// A linear axis over the requested span, or else from just before the first call to the cursor. Once nothing is open, it ends just after `last_us`.
     pub(super) fn axis(&self, first_us: u64, last_us: Option<u64>) -> TimeAxis {
         let Circumstances { now_us, least_us, .. } = self.circumstances;
         let (first, now) = (first_us as f64, now_us as f64);
@@ -84,7 +84,7 @@ impl<'a> Stage<'a> {
         let length = (last - first).max(least_us.max(10_000) as f64);
         let lead = (length * 0.06).min(least_us as f64 / 4.0);
         let plot = Area { width: (self.columns.plot.width - TAIL).max(1.0), ..self.columns.plot };
-        TimeAxis::new(plot, ((first - lead).max(0.0), first + length))
+        TimeAxis::new(plot, self.input.options.span.unwrap_or(((first - lead).max(0.0), first + length)))
     }
 
     /// Writes a label at the first free place that does not reach into the figures' column.

@@ -1,0 +1,55 @@
+//! A lesson's fixed time axis, from its scripted runs.
+
+use super::Playback;
+use crate::scenario::verify::ending_within;
+use crate::scenario::{Compiled, library};
+use crate::systems::{Axis, entry};
+
+/// The greatest number of events that are played ahead, for each of a lesson's runs, to find its ending.
+const EVENTS_MAX: u64 = 100_000;
+/// The factor by which the axis grows with a reader's longer run, before it gives way to the view's own.
+const GROWTH_MAX: u64 = 3;
+
+impl Playback {
+    /// The first and last time that a system's view over time shows in this lesson, unless the viewer asks for others. `None` for
+    /// other views, without a script, and if the run has gone far beyond the script or the cursor is before it.
+    pub fn lesson_span(&self, view: &str) -> Option<(u64, u64)> {
+        let entries = self.session.systems().0.map(|info| entry(info.id));
+        // A chart begins at 0 unless that would take half of it. Lanes need more of their width for the lesson.
+        let (least_us, lead_percent) =
+            match entries.iter().flatten().flat_map(|entry| entry.views).find(|own| own.id == view)?.axis {
+                Axis::Time(least_us) => (least_us, 100),
+                Axis::Ahead => (0, 35),
+                Axis::None | Axis::Stage | Axis::Positions => return None,
+            };
+        let scenario = self.scenario.as_deref()?;
+        let (start_us, script_us) = (scenario.lesson.start_us, (*self.scripted_us.get_or_init(|| scripted_us(scenario)))?);
+        let from_us = if start_us <= script_us / 100 * lead_percent { 0 } else { start_us.saturating_sub(script_us / 10) };
+        let (cursor, planned_us) = (self.session.cursor(), start_us + script_us - from_us);
+        let usual_us = (planned_us + planned_us / 16).max(least_us);
+        let length_us = usual_us.max(cursor.end_us.saturating_sub(from_us) + planned_us / 50);
+        (cursor.moment.at_us >= from_us && length_us / GROWTH_MAX <= usual_us).then_some((from_us, from_us + length_us))
+    }
+}
+
+/// The time from a lesson's start to its ending. Its two runs share the longer one, unless one would then be too small to read.
+fn scripted_us(scenario: &Compiled) -> Option<u64> {
+    let lesson = &scenario.lesson;
+    if lesson.challenge.is_some() || lesson.exercise.is_some() || lesson.search.is_some() {
+        return None;
+    }
+    // A second run does not know its first one, and a moved switch changes the steps.
+    let is_own = |first: &Compiled| runs(first).any(|run| run.plan == scenario.plan);
+    let built_in = library::compiled(&lesson.id).and_then(Result::ok).filter(is_own);
+    let length = |run: &Compiled| ending_within(run, EVENTS_MAX)?.checked_sub(lesson.start_us).filter(|us| *us > 0);
+    match Vec::from_iter(runs(built_in.as_ref().unwrap_or(scenario)).map(length))[..] {
+        [Some(first), Some(second)] if first >= second / 2 && second >= first / 4 => Some(first.max(second)),
+        [_, second] if lesson.is_fix => second,
+        ref lengths => *lengths.first()?,
+    }
+}
+
+/// A lesson's first run, and its second if it has one.
+fn runs(first: &Compiled) -> impl Iterator<Item = &Compiled> {
+    [first].into_iter().chain(first.lesson.fix.iter().map(|fix| &fix.scenario))
+}
