@@ -224,9 +224,9 @@ impl Sheet {
         self.scene().shapes.extend(highlight.map(|(role, width)| rounded(area, radius).outlined(role, width)));
     }
 
-    /// Tints the area around nodes on one side of a partition.
+    /// Shades the area around nodes on one side of a partition. Neighboring sides differ in their gray.
     pub(crate) fn tint_side(&mut self, area: Area, side: usize) {
-        self.push(rounded(area, 8.0).filled(Role::Epoch(((side + 2) % 4) as u8)).faded(0.12));
+        self.push(rounded(area, 8.0).filled(Role::Line).faded(if side.is_multiple_of(2) { 0.08 } else { 0.16 }));
         self.push(rounded(area, 8.0).stroked(Role::Ink, 1.5, Dash::Dotted));
     }
 

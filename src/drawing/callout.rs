@@ -9,7 +9,7 @@ use super::sheet::{Sheet, rounded};
 pub(crate) const ID: &str = "callout";
 /// The font sizes and the widths of the text, best first.
 const FORMS: [(f64, f64); 7] =
-    [(14.0, 290.0), (14.0, 200.0), (13.0, 160.0), (12.0, 290.0), (12.0, 170.0), (12.0, 116.0), (12.0, 84.0)];
+    [(14.0, 210.0), (14.0, 290.0), (13.0, 160.0), (12.0, 290.0), (12.0, 170.0), (12.0, 116.0), (12.0, 84.0)];
 /// The lengths of the tail, best first.
 const TAILS: [f64; 4] = [11.0, 24.0, 44.0, 70.0];
 
@@ -51,20 +51,21 @@ impl Callout {
         if self.is_violated { Role::Violated } else { Role::Ink }
     }
 
-    /// The best free area, with the label that fits it. A short tail counts more than a large font.
+    /// The best free area, with the label that fits it. A short tail counts most, then few covered lines, then a large font.
     fn place(&self, sheet: &Sheet, subject: Area) -> Option<(Area, Label)> {
         let labels = FORMS.map(|(size, width)| {
             let title = Label::default().paragraph(&self.title, size, self.role(), true, width);
             (title.paragraph(&self.reason, size - 1.0, Role::Ink, false, width), size - 6.0)
         });
         TAILS.into_iter().find_map(|tail| {
-            labels.iter().filter(|(label, _)| label.width() > 0.0).find_map(|(label, pad)| {
-                let areas = around(subject, (label.width() + 2.5 * pad, label.height() + 2.0 * pad - 2.0), tail);
-                let free = areas.map(|area| sheet.room.pulled_in(area)).filter(|area| {
-                    sheet.is_free(*area) && !area.overlaps(subject.inset(-6.0)) && !sheet.room.blocks(ends(*area, subject))
-                });
-                Some((free.min_by_key(|area| sheet.room.covered(*area))?, label.clone()))
-            })
+            let places = labels.iter().filter(|(label, _)| label.width() > 0.0).flat_map(|(label, pad)| {
+                let size = (label.width() + 2.5 * pad, label.height() + 2.0 * pad - 2.0);
+                around(subject, size, tail).map(move |area| (sheet.room.pulled_in(area), label))
+            });
+            let free = places.filter(|(area, _)| {
+                sheet.is_free(*area) && !area.overlaps(subject.inset(-6.0)) && !sheet.room.blocks(ends(*area, subject))
+            });
+            free.min_by_key(|(area, _)| sheet.room.covered(*area)).map(|(area, label)| (area, label.clone()))
         })
     }
 }

@@ -37,10 +37,11 @@ impl Room {
         Area { left: area.left + shift.x, top: area.top + shift.y, ..area }
     }
 
-    /// Whether something lies across the middle of a line that is longer than a gap between neighbors.
+    /// Whether something lies across a line, apart from its ends.
     pub(crate) fn blocks(&self, (from, to): (Point, Point)) -> bool {
-        from.distance(to) > 16.0
-            && [0.25, 0.5, 0.7].iter().any(|part| !self.is_free(Area::around(from.towards(to, *part), 1.0, 1.0)))
+        let (way, length) = (from.direction(to), from.distance(to));
+        let mut steps = (1..).map(|n| 6.0 * f64::from(n)).take_while(|step| *step < length - 8.0);
+        steps.any(|step| !self.is_free(Area::around(from.along(way, step), 1.0, 1.0)))
     }
 
     /// The best free area of this size at one of the distances from a node. Among equals, the first distance wins.

@@ -2,8 +2,8 @@
 
 use super::chip::Fill;
 use super::geometry::{Area, Point};
-use super::label::Label;
-use super::scene::{Anchor, Dash, Role, Shape};
+use super::label::{Label, fitting};
+use super::scene::{Anchor, Dash, Role, Shape, Text};
 use super::sheet::{Sheet, rounded};
 use super::value::{Look, Value};
 
@@ -71,7 +71,7 @@ impl Tally {
 
     fn draw_card(&self, sheet: &mut Sheet, area: Area) -> Area {
         let is_large = area.width >= 220.0 && area.height >= 220.0;
-        let (pad, size, title) = if is_large { (14.0, 15.0, 36.0) } else { (6.0, 13.0, 23.0) };
+        let (pad, size, title) = if is_large { (14.0, 15.0, 36.0) } else { (6.0, 13.0, 25.0) };
         let inner = area.inset(pad);
         let side = (inner.width / self.names.len() as f64 * 0.72).min((inner.height - 2.0 * title) / 3.2).min(34.0).floor();
         let grid = Area { top: inner.top + title, height: side * if self.lower.is_some() { 3.2 } else { 2.0 }, ..inner };
@@ -81,15 +81,16 @@ impl Tally {
         let used = Area { height: bottom + pad - area.top + if has_remark { 16.0 + remark.height() } else { 0.0 }, ..area };
         sheet.panel(used, Fill::Solid(Role::Raised));
         for (row, y) in self.rows().zip([inner.top + size * 0.7, bottom - size * 0.7]) {
-            let (name, count) = (Label::new(&row.title, size, row.hue).bold(), Label::new(&row.count, size, row.hue));
-            let is_whole = name.width() * 12.0 / size + count.width() + 14.0 <= inner.width;
-            let count = if is_whole { count } else { Label::default() };
-            sheet.write(&name.within(inner.width - count.width() - 14.0), Point::new(inner.left + 4.0, y), Anchor::Start);
-            sheet.write(&count, Point::new(inner.right() - 4.0, y), Anchor::End);
+            let name = Label::new(&row.title, size, row.hue).bold();
+            let numbers = Vec::from_iter(row.count.split(' ').filter(|word| word.starts_with(char::is_numeric))).join("/");
+            let counts = [&row.count, &numbers].map(|text| Label::new(text, size, row.hue));
+            let count = fitting(counts, inner.width - name.width() * 12.0 / size - 10.0, title).unwrap_or_default();
+            sheet.write(&name.within(inner.width - count.width() - 9.0), Point::new(inner.left + 2.0, y), Anchor::Start);
+            sheet.write(&count, Point::new(inner.right() - 2.0, y), Anchor::End);
         }
         self.draw_grid(sheet, grid, side);
         if has_remark {
-            let left = Point::new(inner.left + 4.0, bottom + 5.0);
+            let left = Point::new(inner.left + 2.0, bottom + 5.0);
             sheet.push(Shape::line(left, left.by(inner.width - 8.0, 0.0)).outlined(Role::Line, 1.0).faded(0.4));
             sheet.write(&remark, left.by(0.0, 10.0 + remark.height() / 2.0), Anchor::Start);
         }
@@ -107,6 +108,10 @@ impl Tally {
             let label = Label::first_within(wordings.map(|text| Label::new(text, 13.0, row.hue).bold()), titles.width - 8.0);
             sheet.write(&label, Point::new(titles.left + 3.0, y), Anchor::Start);
         }
+        // The remark's first clause has room beside the names.
+        let clause = Label::new(self.remark.split([':', '.']).next().unwrap_or_default(), 12.0, Role::Ink);
+        let clause = Label::first_within([clause], titles.width - 8.0);
+        sheet.write(&clause, Point::new(titles.left + 3.0, grid.top + side * 1.55), Anchor::Start);
         self.draw_grid(sheet, grid, side);
         used
     }
@@ -118,7 +123,7 @@ impl Tally {
             let x = grid.left + step * (n as f64 + 0.5);
             let is_shared = self.lower.is_some() && self.rows().all(|row| row.marks.get(n) == Some(&Mark::In));
             if is_shared {
-                let half = (step / 2.0 - 1.0).min(side / 2.0 + 7.0);
+                let half = (step / 2.0 - 1.0).min((side / 2.0 + 7.0).max(Text::width_of(name, 8.0) + 4.0));
                 let column = Area::around(Point::new(x, grid.middle().y), half, grid.height / 2.0 + (side / 5.0).floor());
                 sheet.push(
                     rounded(column, side / 3.0).filled(Role::Paper).outlined(Role::Ink, if side > 24.0 { 2.5 } else { 1.5 }),
@@ -128,7 +133,7 @@ impl Tally {
                 let label = Label::new(text, (side * 0.42).floor(), if is_shared { Role::Ink } else { Role::Muted });
                 if is_shared { label.bold() } else { label }
             };
-            let label = Label::first_within([label(name), label(name.trim_start_matches(char::is_alphabetic))], step - 1.0);
+            let label = Label::first_within([label(name), label(name.trim_start_matches(char::is_alphabetic))], step - 4.0);
             sheet.write(&label, Point::new(x, grid.top + side * 1.6), Anchor::Middle);
             for (row, y) in self.rows().zip([grid.top + side / 2.0, grid.bottom() - side / 2.0]) {
                 row.draw_mark(sheet, n, Area::around(Point::new(x, y), side / 2.0, side / 2.0));
@@ -141,7 +146,10 @@ impl Quorum {
     fn draw_mark(&self, sheet: &mut Sheet, column: usize, area: Area) {
         let (at, radius) = (area.middle(), area.width * 0.46);
         match (self.marks.get(column).copied().unwrap_or(Mark::Out), &self.value) {
-            (Mark::In, Some(value)) => Value::new(value, self.hue, Look::Followed).draw(sheet, area),
+            (Mark::In, Some(value)) => {
+                let fits = !value.is_empty() && Text::width_of(value, 14.0) <= area.width * 0.9;
+                Value::new(if fits { value } else { "✓" }, self.hue, Look::Followed).draw(sheet, area);
+            }
             (Mark::Out, Some(_)) => Value::new("", self.hue, Look::Missing).draw(sheet, area),
             (Mark::In, None) => sheet.tick_disc(at, radius, self.hue),
             (Mark::Out, None) => sheet.push(Shape::circle(at, radius).stroked(Role::Line, 1.3, Dash::Dotted)),

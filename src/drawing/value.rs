@@ -1,6 +1,6 @@
 //! A stored value as a box, as large as its area allows. Its look says what became of it, alike in every system.
 
-use super::geometry::{Area, Point};
+use super::geometry::Area;
 use super::label::Label;
 use super::scene::{Anchor, Dash, Role, Shape};
 use super::sheet::{Sheet, rounded};

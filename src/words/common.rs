@@ -99,7 +99,7 @@ pub(super) static TEXTS: &[(&str, &str)] = &[
     ("majorities.elected", "Elected {leader}"),
     ("majorities.confirmed", "Confirmed"),
     ("majorities.confirmed-first", "Confirmed first"),
-    ("majorities.pre-vote", "A pre-vote is a trial election. It needs {n} votes."),
+    ("majorities.pre-vote", "Pre-vote, a trial election: it needs {n} votes."),
     ("majorities.needs-votes", "A majority is {n} {n|vote|votes}."),
     ("majorities.pending", "Not committed: a majority is {n}."),
     ("majorities.committed", "Committed: a majority has confirmed it."),

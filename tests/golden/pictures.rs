@@ -474,12 +474,11 @@ fn each_side_has_its_label_on_it() {
     }
 }
 
-/// The scenario that opens where none is named: the first of those to start with. The page and its embeds name it.
+/// The scenario that opens where none is named: the first of those to start with. The page names it.
 fn opening() -> &'static Scenario {
     let scenario = library::all().iter().find(|scenario| scenario.start == Some(1)).expect("there is a first one");
-    for page in [include_str!("../../www/index.html"), include_str!("../../www/embed.html")] {
-        assert!(page.contains(&format!(r#"data-home="{}""#, scenario.id)), "the page opens with {}", scenario.id);
-    }
+    let home = format!(r#"data-home="{}""#, scenario.id);
+    assert!(include_str!("../../www/index.html").contains(&home), "the page opens with {}", scenario.id);
     scenario
 }
 

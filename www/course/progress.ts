@@ -5,13 +5,17 @@ import { isEmbed, Store } from "./storage.ts";
 const store = new Store("localStorage", "netsplit.finished.");
 const listeners = new Set<() => void>();
 
-export const isFinished = (id: string) => store.get(id) === "1";
+const { home, formerHome } = document.documentElement.dataset;
+const isStored = (id: string) => store.get(id) === "1";
 
-export const finishedIds = () => store.keys().filter(isFinished);
+/** The lesson that opened the page in earlier releases counts for today's. */
+export const isFinished = (id: string) => isStored(id) || (id === home && formerHome !== undefined && isStored(formerHome));
+
+export const finishedIds = () => store.keys().filter(isStored);
 
 /** Does nothing in an embed. */
 export function finish(...ids: string[]) {
-  if (isEmbed() || ids.every(isFinished)) return;
+  if (isEmbed() || ids.every(isStored)) return;
   for (const id of ids) store.set(id, "1");
   notify();
 }

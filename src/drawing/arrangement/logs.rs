@@ -1,7 +1,7 @@
 //! Places servers that have their logs beside them: in rows, as a ring or as one side's half of it.
 
 use super::Notes;
-use crate::drawing::geometry::{Area, Point};
+use crate::drawing::geometry::{Area, Point, direction_at};
 use crate::drawing::layout::{NARROW, Placement, ViewOptions};
 use crate::drawing::tally;
 
@@ -31,9 +31,17 @@ pub(super) fn with_tally(stage: Area, servers: u16, options: &ViewOptions) -> (A
 
 /// The places in each room, given as a number of servers and their area. `None` if the logs do not fit.
 pub(super) fn place(rooms: &[(usize, Area)]) -> Option<Vec<Vec<(Placement, Notes)>>> {
-    RADII.into_iter().find_map(|radius| match rooms {
-        [(count, area)] => Some(vec![ring(*count, *area, radius)?]),
-        _ => rooms.iter().enumerate().map(|(n, (count, area))| bow(*count, *area, radius, 2 * n + 1 < rooms.len())).collect(),
+    let is_tall = rooms.iter().all(|(_, area)| area.height >= 480.0);
+    RADII.into_iter().skip(usize::from(!is_tall)).find_map(|radius| {
+        // A small leader has a capsule below it.
+        let upper = |area: Area| {
+            area.split_top(area.height - if radius < Placement::TITLED { radius + 11.0 - margin(radius) } else { 0.0 }).0
+        };
+        let side = |(n, (count, area)): (usize, &(usize, Area))| bow(*count, upper(*area), radius, 2 * n + 1 < rooms.len());
+        match rooms {
+            [(count, area)] => Some(vec![ring(*count, upper(*area), radius)?]),
+            _ => rooms.iter().enumerate().map(side).collect(),
+        }
     })
 }
 
@@ -55,7 +63,7 @@ fn ring(count: usize, area: Area, radius: f64) -> Option<Vec<(Placement, Notes)>
     }
     let place = |n: usize| {
         let (row, side) = if n <= rows { (n, 1.0) } else { (count - n, -1.0) };
-        let x = crate::drawing::geometry::direction_at(row as f64 / count as f64).x / if count == 3 { 1.2 } else { 0.95 };
+        let x = direction_at(row as f64 / count as f64).x / if count == 3 { 1.2 } else { 0.95 };
         let center = area.middle().by(side * x.min(1.0) * half, (row as f64 - rows as f64 / 2.0) * pitch);
         (Placement { center, radius }, if side < 0.0 { Notes::Left } else { Notes::Right })
     };

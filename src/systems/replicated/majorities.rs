@@ -21,7 +21,7 @@ pub(crate) struct Majorities {
     pub(crate) voters: Vec<NodeId>,
     /// Each server's log around the write, by the server's number.
     pub(crate) logs: Vec<Vec<Cell>>,
-    pub(crate) point: Option<(NodeId, Point)>,
+    pub(crate) fact: Option<(NodeId, Fact)>,
     /// True if further requests are planned.
     pub(crate) is_busy: bool,
 }
@@ -68,7 +68,7 @@ pub(crate) enum Stage {
 
 /// The most notable fact about one server.
 #[derive(Debug)]
-pub(crate) enum Point {
+pub(crate) enum Fact {
     /// It voted for both leaders of an epoch.
     VotedTwice { has_crashed: bool },
     /// It has the write, and voted for a leader that lacks it.
@@ -120,17 +120,17 @@ impl Majorities {
 
     /// The callout, and the server that it is about.
     pub(crate) fn callout(&self, actors: Actors<'_>) -> Option<(NodeId, Callout)> {
-        let (words, (server, point)) = (Words(actors), self.point.as_ref()?);
-        let (title, reason, others) = match point {
-            Point::VotedTwice { has_crashed: true } => ("twice", "twice.forgot", &[][..]),
-            Point::VotedTwice { has_crashed: false } => ("twice", "twice.both", &[][..]),
-            Point::VotedBlindly { compares_logs: false } => ("blind", "blind.unchecked", &[][..]),
-            Point::VotedBlindly { compares_logs: true } => ("blind", "blind.lacks", &[][..]),
-            Point::Lacks => ("lacks", "lacks.voters", &[][..]),
-            Point::Refused => ("refused", "refused.behind", &[][..]),
-            Point::Guards(None) => ("guards", "guards.any", &[][..]),
-            Point::Guards(other) => ("guards", "guards.one", other.as_slice()),
-            Point::Lags(servers) => ("lags", "lags.reason", &servers[..]),
+        let (words, (server, fact)) = (Words(actors), self.fact.as_ref()?);
+        let (title, reason, others) = match fact {
+            Fact::VotedTwice { has_crashed: true } => ("twice", "twice.forgot", &[][..]),
+            Fact::VotedTwice { has_crashed: false } => ("twice", "twice.both", &[][..]),
+            Fact::VotedBlindly { compares_logs: false } => ("blind", "blind.unchecked", &[][..]),
+            Fact::VotedBlindly { compares_logs: true } => ("blind", "blind.lacks", &[][..]),
+            Fact::Lacks => ("lacks", "lacks.voters", &[][..]),
+            Fact::Refused => ("refused", "refused.behind", &[][..]),
+            Fact::Guards(None) => ("guards", "guards.any", &[][..]),
+            Fact::Guards(other) => ("guards", "guards.one", other.as_slice()),
+            Fact::Lags(servers) => ("lags", "lags.reason", &servers[..]),
         };
         let [leader, rival] =
             [&self.group, &self.rival].map(|it| it.as_ref().map(|it| words.name(it.leader)).unwrap_or_default());
@@ -144,7 +144,7 @@ impl Majorities {
             ("others", &render::nodes(words.lang(), others, actors.names.nodes)),
             ("n", &others.len().to_string()),
         ];
-        let is_violated = matches!(point, Point::VotedTwice { .. } | Point::VotedBlindly { .. } | Point::Lacks);
+        let is_violated = matches!(fact, Fact::VotedTwice { .. } | Fact::VotedBlindly { .. } | Fact::Lacks);
         Some((*server, Callout { is_violated, ..Callout::new(words.say(title, &args), words.say(reason, &args)) }))
     }
 

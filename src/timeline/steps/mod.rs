@@ -249,6 +249,11 @@ impl Judge {
                 found.0.push((point, Fact::Unmet(step)));
             }
             let is_earned = holds && found.has(Fact::Unmet(step)) && found.acted_ever(step) == 0;
+            // Where the moment does not matter, a reader may do only the part of a step that meets its condition, and play on.
+            let is_past_action = |(at, fact): &(Point, Fact)| *fact == Fact::Acted(step) && at.at_us < point.at_us;
+            let is_partial = steps.is_untimed && holds && found.0.iter().any(is_past_action) && found.due(steps, run).is_some();
+            found.0.extend(is_partial.then_some((point, Fact::Improvised)));
+            let is_earned = is_earned || is_partial;
             let may_end = holds || is_overdue(found);
             if !is_earned && (!may_end || self.can_act(steps, found, run, (step, point.position))) {
                 if (may_end || found.has_advanced_at(point))

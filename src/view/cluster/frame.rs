@@ -1,7 +1,7 @@
 //! State shared by all parts of one cluster picture, computed once.
 
 use super::votes::Election;
-use super::{ClusterInput, FEW};
+use super::{ClusterInput, FEW, inscription};
 use crate::base::NodeId;
 use crate::contract::byzantine::TraitorView;
 use crate::contract::inspect::{Fill, NodeView};
@@ -119,7 +119,9 @@ impl<'a> Frame<'a> {
         }
         let queue = if node.queue.is_some() && placement.radius >= Placement::NAMED { 12.0 } else { 0.0 };
         let reach = if self.is_bare(node) { placement.reach().min(placement.radius + 4.0) } else { placement.reach() };
-        Area::around(placement.center.by(-queue / 2.0, 0.0), reach + queue / 2.0, reach)
+        let area = Area::around(placement.center.by(-queue / 2.0, 0.0), reach + queue / 2.0, reach);
+        let capsule = if inscription::has_capsule(self, node, placement) { placement.radius + 12.0 - reach } else { 0.0 };
+        Area { height: area.height + capsule, ..area }
     }
 
     /// Whether the number of messages is the subject. Servers then show neither data nor epochs.

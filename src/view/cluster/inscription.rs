@@ -47,6 +47,15 @@ pub(super) fn draw(shapes: &mut Vec<Shape>, frame: &Frame<'_>, node: &NodeView, 
         if let Some(epoch) = epoch.and_then(|_| words::node_epoch(frame.options.lang, frame.names.system, node)) {
             draw_epoch(shapes, epoch, hue(node), placement);
         }
+    } else if has_capsule(frame, node, placement) {
+        shapes.push(text(-7.5, &name(), 12.0).bold());
+        draw_epoch(
+            shapes,
+            capital(title(frame, node).to_owned()),
+            hue(node),
+            Placement { radius: placement.radius + 4.0, ..placement },
+        );
+        shapes.extend(epoch.map(|epoch| text(5.5, &format!("T{epoch}"), 12.0)));
     } else {
         // Sentences use names, so a name goes before role and epoch. In a crowd, names are too long.
         let lines = if frame.is_crowd() && placement.radius < Placement::NAMED {
@@ -71,6 +80,14 @@ pub(super) fn draw(shapes: &mut Vec<Shape>, frame: &Frame<'_>, node: &NodeView, 
 /// Whether a node is a follower beside its log, and so needs no title.
 pub(super) fn is_plain(frame: &Frame<'_>, node: &NodeView) -> bool {
     frame.majorities.is_some() && !node.client && node.role.letter == 'F' && !is_down(node)
+}
+
+/// Whether a small leader beside its log has its role in a capsule.
+pub(super) fn has_capsule(frame: &Frame<'_>, node: &NodeView, placement: Placement) -> bool {
+    frame.majorities.is_some()
+        && node.role.fill == Fill::Solid
+        && !is_down(node)
+        && (Placement::READ..Placement::TITLED).contains(&placement.radius)
 }
 
 /// Beside logs, a follower shows its epoch only if no leader has it, and a crashed server shows none.
@@ -136,7 +153,7 @@ fn fitted_title(frame: &Frame<'_>, node: &NodeView, placement: Placement) -> Opt
     fits(&title, 12.0, if role_ink(node) == Role::Ink { ACROSS } else { WITHIN }).then(|| (vec![title], 12.0))
 }
 
-/// The epoch, in a capsule on the lower edge.
+/// A text, usually the epoch, in a capsule on the lower edge.
 fn draw_epoch(shapes: &mut Vec<Shape>, epoch: String, hue: Role, placement: Placement) {
     let at = placement.center.by(0.0, placement.radius - 1.0);
     let text = Shape::text(at, epoch, 12.0).filled(if hue == Role::Line { Role::Muted } else { hue }).bold();

@@ -12,9 +12,10 @@ use crate::drawing::geometry::{Area, Point};
 use crate::drawing::label::Label;
 use crate::drawing::layout::Placement;
 use crate::drawing::scene::{Anchor, Role};
+use crate::drawing::selectable::Selectable;
 use crate::drawing::sheet::Sheet;
 use crate::drawing::value::{Look, Value};
-use crate::systems::replicated::majorities::{Cell, Stage};
+use crate::systems::replicated::majorities::{Cell, Fact, Stage};
 use crate::words;
 
 /// The tally and the callout in sentences for screen readers, each after a space.
@@ -99,17 +100,21 @@ pub(super) fn draw_acknowledged(
     })
 }
 
-/// Draws the callout at its server, or else at the server's log.
+/// Draws the callout at its server or, if it is about a gap, at the server's log.
 pub(super) fn draw_callout(labels: &mut Labels, frame: &Frame<'_>) {
     let Some(facts) = frame.majorities.as_ref().filter(|_| frame.options.draft.is_none()) else { return };
     let Some((server, callout)) = facts.callout(frame.actors()) else { return };
-    // Once a quiet cluster has moved on, the tally is enough.
+    // Once the new leader is at work, its messages need the room.
     if frame.is_playing && facts.stage() == Some(Stage::Elected) && !callout.is_violated {
         return;
     }
     let Some(node) = frame.nodes.get(server.index()) else { return };
     let with_log = labels.logs.iter().find(|(node, _)| *node == server).map(|(_, log)| log.union(frame.area(node)));
-    let drawn = with_log.into_iter().chain([frame.area(node)]).find_map(|subject| callout.draw(&mut labels.sheet, subject));
+    let mut subjects = [frame.area(node), with_log.unwrap_or(frame.area(node))];
+    if matches!(facts.fact, Some((_, Fact::Lags(_)))) {
+        subjects.reverse();
+    }
+    let drawn = subjects.into_iter().find_map(|subject| callout.draw(&mut labels.sheet, subject));
     drawn.into_iter().for_each(|area| labels.protect(area));
 }
 
@@ -131,7 +136,7 @@ pub(super) fn draw_losses(sheet: &mut Sheet, labels: &mut Labels, frame: &Frame<
         let Placement { radius, .. } = frame.placements[link.from.index()];
         let cross = sheet.cross(from.along(from.direction(to), radius * 0.4), (radius / 6.0).max(4.0));
         let label = || words::link_label(frame.lang(), link, &frame.names);
-        sheet.describe(cross, || crate::drawing::selectable::Selectable::Link(link.from, link.to).id(), label);
+        sheet.describe(cross, || Selectable::Link(link.from, link.to).id(), label);
         labels.sheet.reserve(cross);
         crosses.push(cross);
         lost += u64::from(holders.contains(&link.from) && !holders.contains(&link.to));

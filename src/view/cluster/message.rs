@@ -119,13 +119,14 @@ pub(super) fn draw(sheet: &mut Sheet, labels: &mut Labels, input: &Frame<'_>, al
 /// Covers a message that carries the followed write with that write, if there is room.
 fn draw_copy(labels: &mut Labels, frame: &Frame<'_>, placed: &Placed<'_>) -> bool {
     let write = frame.majorities.as_ref().and_then(|facts| facts.write.as_ref());
-    let Some(write) = write.filter(|write| write.copies.contains(&placed.message.id)) else { return false };
+    let Some(write) = write.filter(|_| placed.copy) else { return false };
     let message = placed.message;
     let height = if frame.placements[0].radius >= Placement::TITLED { 26.0 } else { 19.0 };
     let area = Area::around(placed.at, Text::width_of(&write.text, height * 0.36) + 3.0, height / 2.0);
     let is_plain = !(message.waiting || message.copy || frame.is_calm() || frame.actors().is_vanishing(message));
-    let fits = is_plain && frame.witness.is_none() && labels.sheet.is_free(area);
+    let fits = is_plain && frame.witness.is_none() && !labels.covers(area);
     if fits {
+        labels.protect(area);
         let look = if write.is_committed { Look::Followed } else { Look::Uncommitted };
         Value::new(&write.text, Role::epoch(write.epoch), look).draw(&mut labels.sheet, area);
     }

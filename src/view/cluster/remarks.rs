@@ -48,7 +48,8 @@ pub(super) fn of(frame: &Frame<'_>, node: &NodeView, stored: &Stored, shown: &[F
     // The items say what the stamp would say.
     let is_repeated = |text: &String| Some(text) == tally.as_ref() || (!shown.is_empty() && Some(text) == stamp.as_ref());
     let texts = state(frame, node).into_iter().filter(|text| !is_repeated(text));
-    let is_tallied = frame.side.is_some() && frame.elections.len() == 1;
+    let mut groups = frame.majorities.iter().flat_map(|facts| facts.group.iter().chain(&facts.rival));
+    let is_tallied = frame.side.is_some() && groups.any(|group| group.leader == node.id);
     remarks.extend(tally.clone().filter(|_| !is_tallied).map(|text| Remark { bold: true, ..Remark::plain(Role::Ink, text) }));
     remarks.extend(texts.map(|text| Remark::plain(if Some(&text) == stamp.as_ref() { Role::Ink } else { Role::Muted }, text)));
     remarks
@@ -127,7 +128,8 @@ pub(super) fn state(frame: &Frame<'_>, node: &NodeView) -> Vec<String> {
     // A card gives the reason instead.
     texts.retain(|text| frame.program.is_none() || text != words::status(frame.lang(), NodeStatus::Halted));
     let title = inscription::title(frame, node);
-    if inscription::has_title(frame, node, placement) {
+    // Beside a log, the badge of a crash is enough.
+    if inscription::has_title(frame, node, placement) || (frame.majorities.is_some() && node.status == NodeStatus::Crashed) {
         texts.retain(|text| text != title);
     } else if !node.client
         && placement.is_large()

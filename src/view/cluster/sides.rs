@@ -1,4 +1,4 @@
-//! The sides of a partition: tinted panels, each labeled with its share of the servers, and the cut between them.
+//! The sides of a partition: gray panels, each labeled with its share of the servers, and the cut between them.
 
 use super::FEW;
 use super::frame::Frame;

@@ -40,6 +40,8 @@ pub(super) struct Placed<'a> {
     pub(super) first: bool,
     /// Drawn as a dot.
     pub(super) dot: bool,
+    /// The foremost message on its link that carries the followed write.
+    pub(super) copy: bool,
 }
 
 /// Where all messages are.
@@ -50,6 +52,7 @@ pub(super) fn place<'a>(input: &Frame<'a>) -> Vec<Placed<'a>> {
     let dots_from = if is_tight { PROGRAM_DOTS_FROM } else { DOTS_FROM };
     // Messages are in the order of their ids: those on one link come one after the other.
     let way = |at: usize| messages.get(at).map(|message| (message.from, message.to));
+    let copies = input.majorities.as_ref().and_then(|facts| facts.write.as_ref()).map_or(&[][..], |write| &write.copies);
     let (mut run, mut run_end, mut run_placed) = (0, 0, 0);
     for (i, message) in messages.iter().enumerate() {
         if i >= run_end {
@@ -70,10 +73,7 @@ pub(super) fn place<'a>(input: &Frame<'a>) -> Vec<Placed<'a>> {
         let before = if all.len() <= APART_UP_TO { &all[..] } else { &all[run_placed..] };
         let ahead = before.iter().filter(|other| (other.message.from, other.message.to) == (message.from, message.to));
         let length = start.distance(end);
-        // A slow link is full of heartbeats, which do not make it busy.
-        let is_counted = |message: &&MessageView| !message.faint || input.majorities.is_none();
-        let crowd =
-            if run_end - run > 4 * BAND_FROM { run_end - run } else { messages[run..run_end].iter().filter(is_counted).count() };
+        let crowd = run_end - run;
         let waiting_before = ahead.clone().filter(|other| other.message.waiting).count();
         let way = progress(input, message, (start, end), waiting_before);
         // Two at the same place on one lane: the later one steps aside.
@@ -85,8 +85,12 @@ pub(super) fn place<'a>(input: &Frame<'a>) -> Vec<Placed<'a>> {
         }
         let much = messages.len() > dots_from || crowd > BAND_FROM;
         let routine = message.faint && (input.is_crowd() || messages.len() > GLYPHS_UP_TO);
-        let dot = (much || routine) && !input.points_at(Selectable::Message(message.id));
-        all.push(Placed { message, from: start, to: end, at: start.towards(end, way), crowd, first: i == run, dot });
+        // On a slow link, the foremost copy of the followed write stands out from the dots.
+        let is_copy = |message: &MessageView| copies.contains(&message.id);
+        let copy = is_copy(message) && !messages[run..i].iter().any(is_copy);
+        let first = i == run && (input.majorities.is_none() || crowd > 4 * BAND_FROM);
+        let dot = (much || routine) && !copy && !input.points_at(Selectable::Message(message.id));
+        all.push(Placed { message, from: start, to: end, at: start.towards(end, way), crowd, first, dot, copy });
     }
     if input.panels.iter().any(|panel| panel.has_many_clients()) {
         bundle(input, &mut all);

@@ -1,11 +1,11 @@
-//! The majorities in Raft's cluster view, compared with the servers' logs and votes.
+//! The tally and the logs in Raft's cluster view, compared with the servers' logs and votes.
 
 use crate::decisive::shows;
 use crate::{WINDOWS, faults, write_sheet};
 use netsplit::base::NodeId;
 use netsplit::contract::inspect::{FieldValue, NodeStatus, field};
 use netsplit::drawing::layout::ViewOptions;
-use netsplit::drawing::scene::{Form, Role, Scene};
+use netsplit::drawing::scene::Scene;
 use netsplit::lab::playback::{Goals, Playback};
 use netsplit::scenario::library;
 use netsplit::sim::plan::{Action, Cut};
@@ -43,52 +43,50 @@ fn laptop(lab: &Playback) -> Scene {
     picture(lab, WINDOWS[0].whole, Lang::En)
 }
 
-/// The rest of a group's title, and its members, as screen readers get them.
-fn group<'a>(scene: &'a Scene, title: &str) -> (&'a str, Vec<NodeId>) {
-    let (subject, rest) = scene.label.split_once(title).and_then(|(_, rest)| rest.split_once(':')).expect(&scene.label);
-    let numbers = rest.chars().take_while(|c| *c != '(').filter_map(|c| c.to_digit(10));
-    (subject, numbers.map(|n| NodeId(n as u16 - 1)).collect())
+/// The rest of a row's title, and its members, as screen readers get them.
+fn row<'a>(scene: &'a Scene, title: &str) -> (&'a str, Vec<NodeId>) {
+    let tally = scene.find("tally").and_then(|tally| tally.label.as_deref()).expect("a tally");
+    let (subject, rest) = tally.split_once(title).and_then(|(_, rest)| rest.split_once(" (")).expect(tally);
+    let names = rest.split_once("): ").and_then(|(_, rest)| rest.split('.').next()).expect(tally);
+    (subject, names.chars().filter_map(|c| c.to_digit(10)).map(|n| NodeId(n as u16 - 1)).collect())
 }
 
-/// The servers whose centers lie within an outline of a term's hue.
-fn enclosed(scene: &Scene, servers: u16, term: u64) -> Vec<NodeId> {
-    let outlines = scene.shapes.iter().filter(|shape| {
-        let has_hue = shape.fill == Some(Role::epoch(term));
-        matches!(shape.form, Form::Polygon { .. }) && shape.opacity == 0.12 && has_hue
-    });
-    let outlines = Scene { shapes: outlines.map(|shape| shape.clone().named("outline", "")).collect(), ..scene.clone() };
-    let is_inside = |n: &u16| {
-        let (left, top, right, bottom) = scene.find(&format!("node:{n}")).expect("a server").bounds();
-        outlines.hit(left.midpoint(right), top.midpoint(bottom)).is_some()
-    };
-    (0..servers).filter(is_inside).map(NodeId).collect()
+/// The last acknowledged write, as the history has it: `x = 7`.
+fn last_acknowledged(lab: &Playback) -> String {
+    let done = lab.session().run().operations(64).into_iter().filter(|it| it.outcome == "ok" && it.request.starts_with("put "));
+    done.max_by_key(|it| it.returned_us).expect("a write").request["put ".len()..].replace(' ', " = ")
+}
+
+/// The servers whose logs have a write.
+fn holders(lab: &Playback, write: &str) -> Vec<NodeId> {
+    let (run, label) = (lab.session().run(), write.replace(' ', ""));
+    let has = |node: &NodeId| run.log(*node, 1, 10_000).iter().any(|entry| entry.label == label);
+    (0..run.cluster().servers).map(NodeId).filter(has).collect()
 }
 
 #[test]
-fn both_groups_agree_with_the_run_after_each_of_two_crashes() {
+fn both_rows_agree_with_the_run_after_each_of_two_crashes() {
     for (servers, seed, wait_us) in [(5, 152, 30_000_000), (5, 3, 2_100_000), (7, 4, 2_000_000), (9, 5, 2_500_000)] {
         let (mut lab, mut sheet) = (opened(servers, seed), Vec::new());
         for wait_us in [wait_us, 1_500_000] {
             let at_us = lab.cursor().at_us + wait_us;
             seek(&mut lab, at_us);
-            let (old, old_term) = await_leader(&mut lab);
+            let (old, _) = await_leader(&mut lab);
             lab.act(Action::Crash(old)).expect("it runs");
-            let (new, term) = await_leader(&mut lab);
+            let (new, _) = await_leader(&mut lab);
             let (scene, run) = (laptop(&lab), lab.session().run());
-            let ((write, saved), (_, voted)) = (group(&scene, "Saved "), group(&scene, "Voted for "));
-            let committed = run.node(old).and_then(|node| node.log).expect("a log").committed;
-            let last = run.log(old, 1, committed).into_iter().rfind(|entry| entry.label.contains('=')).expect("a write");
-            assert_eq!(write.replace(' ', ""), last.label);
-            assert!(saved.iter().chain([&new]).all(|node| run.log(*node, last.index, last.index)[0].label == last.label));
+            let ((write, saved), (leader, voted)) = (row(&scene, "Has "), row(&scene, "Elected "));
+            assert_eq!((write, leader), (&*last_acknowledged(&lab), &*format!("S{}", new.0 + 1)));
+            assert_eq!(saved, holders(&lab, write));
             let vote = field("raft.field.voted-for", FieldValue::Node(Some(new)));
             assert!(voted.iter().all(|node| run.node(*node).is_some_and(|node| node.fields.contains(&vote))));
-            assert_eq!([saved.len(), voted.len()], [usize::from(servers / 2 + 1); 2], "{}", scene.label);
-            assert!(shows(&scene, &format!("The new leader's log has ✓ {write}"), false), "{}", scene.label);
+            assert_eq!(voted.len(), usize::from(servers / 2 + 1), "{}", scene.label);
+            assert!(shows(&scene, &format!("{leader} has {write}"), true), "{}", scene.label);
             for (window, lang) in WINDOWS.iter().flat_map(|window| Lang::ALL.map(|lang| (window, lang))) {
                 let scene = picture(&lab, window.whole, lang);
-                assert_eq!([&enclosed(&scene, servers, old_term), &enclosed(&scene, servers, term)], [&saved, &voted]);
+                sheet.extend((lang == Lang::En).then(|| scene.clone()));
+                assert!(scene.find("tally").is_some());
                 assert_eq!(faults::of(&scene), [""; 0], "{servers} servers, {}", window.name);
-                sheet.extend((lang == Lang::En).then_some(scene));
             }
         }
         write_sheet(&format!("majorities.{seed}"), &sheet);
@@ -96,22 +94,22 @@ fn both_groups_agree_with_the_run_after_each_of_two_crashes() {
 }
 
 #[test]
-fn the_groups_appear_with_a_failover_and_survive_a_partition() {
+fn the_second_row_appears_with_a_failover_and_survives_a_partition() {
     let mut lab = opened(5, 152);
     seek(&mut lab, 800_000);
     lab.act(Action::Crash(NodeId(0))).expect("it runs");
-    let shown = |lab: &Playback| ["S3's log", "Saved", "Voted"].map(|text| shows(&laptop(lab), text, false));
-    for (at_ms, saved, voted) in [(4_000, false, false), (790, false, false), (1_000, true, false), (1_150, true, true)] {
+    let shown = |lab: &Playback| ["Has", "Elected"].map(|text| shows(&laptop(lab), text, false));
+    for (at_ms, elected) in [(4_000, false), (790, false), (1_000, false), (1_150, true)] {
         seek(&mut lab, at_ms * 1_000);
-        assert_eq!(shown(&lab), [true, saved, voted], "at {at_ms} ms");
+        assert_eq!(shown(&lab), [true, elected], "at {at_ms} ms");
     }
     lab.act(Action::Cut(Cut::Islands(vec![vec![NodeId(4)]]))).expect("the links are up");
-    assert_eq!(["x=1", "saved", "voted", "in both"].map(|text| shows(&laptop(&lab), text, false)), [true; 4]);
-    assert_eq!(enclosed(&laptop(&lab), 5, 1), []);
+    write_sheet("majorities.partition", &WINDOWS.map(|window| picture(&lab, window.whole, Lang::En)));
+    assert_eq!(shown(&lab), [true, true]);
 }
 
 #[test]
-fn a_phone_explains_the_pre_vote_and_the_ending_omits_the_clients_retries() {
+fn a_phone_explains_the_pre_vote() {
     let mut lab = opened(5, 152);
     seek(&mut lab, 800_000);
     lab.act(Action::Crash(NodeId(0))).expect("it runs");
@@ -119,8 +117,40 @@ fn a_phone_explains_the_pre_vote_and_the_ending_omits_the_clients_retries() {
         lab.step().expect("a follower times out");
     }
     let phones = [Lang::En, Lang::De].map(|lang| picture(&lab, (360.0, 280.0), lang));
-    write_sheet("majorities.pre-vote", &phones);
     assert!(shows(&phones[0], "a trial election", false) && shows(&phones[1], "Wahl auf Probe", false));
-    seek(&mut lab, 1_150_000);
-    assert_eq!(["waiting", "did not answer"].map(|text| shows(&laptop(&lab), text, false)), [true, false]);
+}
+
+/// The opening, with its step performed at a time, either by its button or as a plain crash by hand.
+fn crashed_opening(at_us: u64, by_button: bool) -> Playback {
+    let scenario = library::compiled("raft/write-at-risk").expect("it is built in").expect("it compiles");
+    let session = Session::open(scenario.plan.clone(), Default::default(), netsplit::systems::open).expect("it opens");
+    let mut lab = Playback::of_lesson(session, Lang::En, scenario);
+    seek(&mut lab, at_us);
+    for action in if by_button { lab.due_actions() } else { vec![Action::Crash(NodeId(0))] } {
+        lab.act(action).expect("it applies");
+    }
+    lab
+}
+
+#[test]
+fn in_the_opening_two_servers_lack_the_write_whenever_the_leader_crashes() {
+    for (at_us, by_button) in (0..20).flat_map(|n| [true, false].map(|by_button| (2_760_000 + n * 57_000, by_button))) {
+        let mut lab = crashed_opening(at_us, by_button);
+        let what = format!("at {at_us} us, by the button: {by_button}");
+        assert_eq!(holders(&lab, &last_acknowledged(&lab)), [0, 1, 4].map(NodeId), "{what}");
+        for _ in 0..3 {
+            let caption = lab.story().and_then(|story| story.caption).unwrap_or_default();
+            assert!(by_button || !caption.contains("lost"), "{what}: {caption}");
+            lab.step().expect("the run goes on");
+        }
+        assert_eq!(shows(&laptop(&lab), "2 copies lost", false), by_button, "{what}");
+        seek(&mut lab, at_us + 3_000_000);
+        let ending = lab.story().and_then(|story| story.ending).expect(&what);
+        assert!(ending.as_written && !ending.harm, "{what}");
+        lab.seek_event(ending.event);
+        lab.work(&mut |_| false);
+        let scene = laptop(&lab);
+        assert!(shows(&scene, "Two majorities always share a server", false), "{what}: {}", scene.label);
+        assert!(!by_button || row(&scene, "Has ").1.len() == 3, "{what}: {}", scene.label);
+    }
 }

@@ -1,7 +1,7 @@
 //! The latest election, from the servers' state and their notes.
 
 use super::Cluster;
-use crate::base::{Milestone, NodeId, NodesArg, Note};
+use crate::base::{Milestone, NodeId, NodesArg, Note, NoteKind};
 use crate::systems::raft::core::{Role, Server, notes};
 use crate::systems::raft::members;
 use crate::systems::replicated::majorities::{Group, Stage};
@@ -63,7 +63,7 @@ impl Cluster<'_> {
         let mut refusers = Vec::new();
         self.past.visit(self.now_us.saturating_sub(CAMPAIGN_US)..=self.now_us, |event, told| {
             for (server, note) in told.iter().filter_map(|note| Some((event.node()?, note))) {
-                let is = |kinds: [&crate::base::NoteKind; 2]| kinds.iter().any(|kind| kind.key == note.kind.key);
+                let is = |kinds: [&NoteKind; 2]| kinds.iter().any(|kind| kind.key == note.kind.key);
                 if server == candidate && is([&notes::TIMES_OUT, &notes::TIMES_OUT_PRE]) {
                     refusers.clear();
                 } else if note.kind.elects

@@ -10,7 +10,7 @@ use crate::contract::run::Run;
 use crate::contract::system::CheckedWorld;
 use crate::sim::World;
 use crate::systems::past::Past;
-use crate::systems::replicated::majorities::{Group, Majorities, Point, Stage, Write};
+use crate::systems::replicated::majorities::{Fact, Group, Majorities, Stage, Write};
 
 /// The largest cluster whose logs and majorities are drawn.
 const SERVERS_MAX: u16 = 9;
@@ -40,13 +40,13 @@ pub(super) fn of(run: &dyn Run, past: Past<'_>) -> Option<Majorities> {
     let mut facts = Majorities {
         voters: counter?.voters().iter().collect(),
         logs: cluster.servers.iter().map(|server| cluster.cells(server, followed.as_ref())).collect(),
-        point: None,
+        fact: None,
         is_busy: world.has_requests_to_come(),
         write,
         group,
         rival,
     };
-    facts.point = cluster.point(&facts, run.fallen() > 0);
+    facts.fact = cluster.fact(&facts, run.fallen() > 0);
     Some(facts)
 }
 
@@ -61,11 +61,11 @@ impl Cluster<'_> {
         members::leader(self.world).or_else(freshest)
     }
 
-    fn point(&self, facts: &Majorities, is_violated: bool) -> Option<(NodeId, Point)> {
+    fn fact(&self, facts: &Majorities, is_violated: bool) -> Option<(NodeId, Fact)> {
         if let Some((group, rival)) = facts.group.as_ref().zip(facts.rival.as_ref()) {
             let voter = *group.members.iter().find(|voter| rival.members.contains(voter))?;
             let has_crashed = self.past.outages().iter().any(|outage| outage.node == voter && !outage.is_pause);
-            return Some((voter, Point::VotedTwice { has_crashed }));
+            return Some((voter, Fact::VotedTwice { has_crashed }));
         }
         let write = facts.write.as_ref().filter(|write| write.is_acknowledged)?;
         let servers = self.servers.iter().map(|server| server.id());
@@ -75,22 +75,22 @@ impl Cluster<'_> {
             Some(group) if matches!(group.stage, Stage::JustElected | Stage::Elected) => self.on_leader(write, group, &behind),
             Some(group) if matches!(group.stage, Stage::PreVote | Stage::Election) => {
                 let refuser = group.refusers.iter().find(|it| write.holders.contains(it) && behind.contains(&group.leader));
-                Some((*refuser?, Point::Refused))
+                Some((*refuser?, Fact::Refused))
             }
             // Across a partition, the picture shows the reason.
             _ if is_violated || members::leader(self.world).is_none() || !self.world.kernel().links.cuts().is_empty() => None,
-            _ => Some((*behind.first()?, Point::Lags(behind))),
+            _ => Some((*behind.first()?, Fact::Lags(behind))),
         }
     }
 
     /// The reason why a new leader has an earlier write, or lacks it.
-    fn on_leader(&self, write: &Write, group: &Group, behind: &[NodeId]) -> Option<(NodeId, Point)> {
+    fn on_leader(&self, write: &Write, group: &Group, behind: &[NodeId]) -> Option<(NodeId, Fact)> {
         let compares_logs = self.world.plan().mutants.iter().all(|mutant| mutant != "no_up_to_date_check");
         if write.holders.contains(&group.leader) {
             let is_correct = self.world.plan().mutants.is_empty();
-            return is_correct.then(|| (group.leader, Point::Guards(behind.last().copied())));
+            return is_correct.then(|| (group.leader, Fact::Guards(behind.last().copied())));
         }
         let voter = group.members.iter().find(|voter| write.holders.contains(voter));
-        Some(voter.map_or((group.leader, Point::Lacks), |voter| (*voter, Point::VotedBlindly { compares_logs })))
+        Some(voter.map_or((group.leader, Fact::Lacks), |voter| (*voter, Fact::VotedBlindly { compares_logs })))
     }
 }
