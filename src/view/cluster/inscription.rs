@@ -5,8 +5,10 @@ use super::label::two_lines;
 use super::node::{hue, is_down, role_ink};
 use crate::contract::inspect::{Fill, NodeStatus, NodeView};
 use crate::drawing::frame::ViewFrame;
+use crate::drawing::geometry::Area;
 use crate::drawing::layout::Placement;
 use crate::drawing::scene::{Role, Shape, Text};
+use crate::drawing::sheet::Sheet;
 use crate::words;
 use crate::words::render::capital;
 
@@ -88,6 +90,15 @@ pub(super) fn has_capsule(frame: &Frame<'_>, node: &NodeView, placement: Placeme
         && node.role.fill == Fill::Solid
         && !is_down(node)
         && (Placement::READ..Placement::TITLED).contains(&placement.radius)
+}
+
+/// Keeps labels off the capsules of small leaders, which are wider than their nodes.
+pub(super) fn reserve_capsules(sheet: &mut Sheet, frame: &Frame<'_>, nodes: &[&NodeView]) {
+    for (node, placement) in nodes.iter().map(|node| (node, frame.placements[node.id.index()])) {
+        if has_capsule(frame, node, placement) {
+            sheet.reserve(Area::around(placement.center.by(0.0, placement.radius + 3.0), 30.0, 8.0));
+        }
+    }
 }
 
 /// Beside logs, a follower shows its epoch only if no leader has it, and a crashed server shows none.

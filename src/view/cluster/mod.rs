@@ -171,6 +171,7 @@ pub(crate) fn run_scene(input: &ClusterInput<'_>, run: Option<&dyn Run>, past: P
     let width = draw_chips(&mut chips, input.chips, Point::new(12.0, layout::STRIP / 2.0 + 4.0), options.width);
     labels.sheet.reserve(Area { left: 0.0, top: 0.0, width, height: chips_height(input) });
     nodes.iter().for_each(|node| labels.sheet.reserve(frame.area(node)));
+    inscription::reserve_capsules(&mut labels.sheet, &frame, &nodes);
     traitor::reserve_pills(&mut labels.sheet, &frame, &nodes);
 
     let draw_panels = if frame.places.is_empty() { sides::draw } else { places::draw };
