@@ -37,7 +37,10 @@ pub(super) fn place(rooms: &[(usize, Area)]) -> Option<Vec<Vec<(Placement, Notes
         let upper = |area: Area| {
             area.split_top(area.height - if radius < Placement::TITLED { radius + 11.0 - margin(radius) } else { 0.0 }).0
         };
-        let side = |(n, (count, area)): (usize, &(usize, Area))| bow(*count, upper(*area), radius, 2 * n + 1 < rooms.len());
+        let side = |(n, &(count, area)): (usize, &(usize, Area))| {
+            let ring = ring(count, upper(area), radius).filter(|_| count > 3);
+            ring.or_else(|| bow(count, upper(area), radius, 2 * n + 1 < rooms.len())).or_else(|| column(count, area, radius))
+        };
         match rooms {
             [(count, area)] => Some(vec![ring(*count, upper(*area), radius)?]),
             _ => rooms.iter().enumerate().map(side).collect(),
@@ -86,6 +89,15 @@ fn bow(count: usize, area: Area, radius: f64, is_left: bool) -> Option<Vec<(Plac
         (Placement { center: Point::new(x, area.middle().y + down * pitch), radius }, notes)
     };
     Some((0..count).map(place).collect())
+}
+
+/// One or two servers of a narrow side, each with its log below it.
+fn column(count: usize, area: Area, radius: f64) -> Option<Vec<(Placement, Notes)>> {
+    let (width, height) = log_size(Placement { center: Point::default(), radius });
+    let pitch = 2.0 * margin(radius) + height + 14.0;
+    let center = |n: usize| area.middle().by(0.0, (n as f64 - (count - 1) as f64 / 2.0) * pitch - height / 2.0);
+    let fits = count <= 2 && width <= area.width && pitch * count as f64 <= area.height;
+    fits.then(|| (0..count).map(|n| (Placement { center: center(n), radius }, Notes::Below(1))).collect())
 }
 
 /// The distance between rows; `None` if it would be less than `least` radii.

@@ -104,7 +104,12 @@ fn the_second_row_appears_with_a_failover_and_survives_a_partition() {
         assert_eq!(shown(&lab), [true, elected], "at {at_ms} ms");
     }
     lab.act(Action::Cut(Cut::Islands(vec![vec![NodeId(4)]]))).expect("the links are up");
-    write_sheet("majorities.partition", &WINDOWS.map(|window| picture(&lab, window.whole, Lang::En)));
+    let scenes = WINDOWS.map(|window| picture(&lab, window.whole, Lang::En));
+    write_sheet("majorities.partition", &scenes);
+    for scene in &scenes {
+        let values = scene.shapes.iter().filter_map(faults::text_of).filter(|text| text.content == "x = 1");
+        assert_eq!((values.count(), faults::of(scene)), (5, Vec::new()), "each server has its log at {}", scene.width);
+    }
     assert_eq!(shown(&lab), [true, true]);
 }
 
