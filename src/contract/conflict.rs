@@ -1,4 +1,4 @@
-//! Two conflicting copies of a key and how a replica resolved them, in the form in which the cluster view draws them.
+//! Two conflicting copies of a key and how a replica resolved them.
 
 use crate::base::NodeId;
 

@@ -27,7 +27,7 @@ pub mod store;
 pub(crate) mod toy;
 
 pub use registry::listed_choice;
-pub(crate) use registry::{design_notices, entries, explanations, is_always_told, majorities, program_facts};
+pub(crate) use registry::{design_notices, entries, explanations, is_always_told, majorities, own_cluster, program_facts};
 pub use size::sized;
 pub(crate) use size::sized_by_name;
 
@@ -57,7 +57,7 @@ registry::register! {
     lock,
     rpc,
     router with HOOKS,
-    store,
+    store with HOOKS,
     region with HOOKS,
     paxos,
     commit,

@@ -1,11 +1,13 @@
 //! The only way from the layers above to a system's code and data. A small module of the page links only some systems.
 
-use super::Entry;
 use super::past::Past;
 use super::programs::ProgramFacts;
 use super::replicated::majorities::Majorities;
+use super::{Entry, ViewInput};
 use crate::base::Level;
+use crate::contract::inspect::ViolationEvidence;
 use crate::contract::run::Run;
+use crate::drawing::scene::Scene;
 use crate::sim::plan::Plan;
 use crate::sim::trace::Event;
 use crate::words::Lang;
@@ -25,6 +27,7 @@ pub struct Package {
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Hooks {
     pub(super) majorities: fn(&dyn Run, Past<'_>) -> Option<Majorities>,
+    pub(super) cluster: fn(&ViewInput<'_>) -> Option<DrawCluster>,
     pub(super) program_facts: fn(&dyn Run) -> Option<&dyn ProgramFacts>,
     pub(super) explanations: fn(&dyn Run, &Event, Lang) -> Vec<Explanation>,
     pub(super) is_always_told: fn(&str) -> bool,
@@ -32,12 +35,16 @@ pub(super) struct Hooks {
     pub(super) listed_choice: fn(&str) -> Option<&'static str>,
 }
 
+/// Draws a system's own cluster view, with the evidence that is shown.
+pub(crate) type DrawCluster = fn(&ViewInput<'_>, Option<&ViolationEvidence>) -> Scene;
+
 /// The key, level and sentence of a further note on an event.
 type Explanation = (&'static str, Level, String);
 
 impl Hooks {
     pub(super) const NONE: Hooks = Hooks {
         majorities: |_, _| None,
+        cluster: |_| None,
         program_facts: |_| None,
         explanations: |_, _, _| Vec::new(),
         is_always_told: |_| false,
@@ -89,6 +96,11 @@ fn hooks() -> impl Iterator<Item = &'static Hooks> {
 /// The logs and majorities for the cluster view, if the run's system reports them.
 pub(crate) fn majorities(run: &dyn Run, past: Past<'_>) -> Option<Majorities> {
     hooks().find_map(|hooks| (hooks.majorities)(run, past))
+}
+
+/// The view that replaces the shared cluster view for this run on this stage, if its system has one.
+pub(crate) fn own_cluster(look: &ViewInput<'_>) -> Option<DrawCluster> {
+    hooks().find_map(|hooks| (hooks.cluster)(look))
 }
 
 /// The output and state of a run's program; `None` if it has none.

@@ -1,6 +1,6 @@
 //! Places a panel's clients: in a row at its foot or, in a flat panel, in a column at its left.
 
-use super::{Notes, Panel, Subject};
+use super::{Notes, Panel};
 use crate::drawing::crowd::{self, Order};
 use crate::drawing::geometry::{Area, Point};
 use crate::drawing::layout::{LayoutKind, Placement, ViewOptions};
@@ -38,30 +38,6 @@ pub(super) fn place(panel: &Panel, area: Area, options: &ViewOptions) -> (Vec<(P
         }
     };
     (places.into_iter().cycle().take(panel.clients.len()).collect(), rest)
-}
-
-/// A row of named clients with room for large outcomes, beside them or else below them. `None` if there is no such room.
-pub(super) fn with_outcomes(panel: &Panel, area: Area, subject: Subject) -> Option<(Vec<(Placement, Notes)>, Area)> {
-    let step = area.width / panel.clients.len() as f64;
-    let (radius, notes, height) = match step {
-        190.0.. if area.height >= 240.0 => (22.0, Notes::Right, 64.0),
-        190.0.. => (18.0, Notes::Right, 46.0),
-        _ if subject != Subject::Outcomes || (panel.servers.len() == 1 && area.height >= 200.0) => {
-            (Placement::WIDE_CLIENT, Notes::Below(0), 90.0)
-        }
-        _ => (Placement::WIDE_CLIENT, Notes::Below(0), 72.0),
-    };
-    if panel.clients.is_empty() || panel.has_many_clients() || step < 74.0 || area.height < height + 82.0 {
-        return None;
-    }
-    let (rest, own) = area.split_top(area.height - height);
-    let half = Placement { center: Point::default(), radius }.client_half_width();
-    let first = match notes {
-        Notes::Right => Point::new(own.left + ((step - WITH_RESULT) / 2.0).max(6.0) + half, own.middle().y),
-        _ => Point::new(own.left + step / 2.0, own.top + 4.0 + radius),
-    };
-    let place = |n: usize| (Placement { center: first.by(step * n as f64, 0.0), radius }, notes);
-    Some(((0..panel.clients.len()).map(place).collect(), rest))
 }
 
 fn grid(count: usize, area: Area) -> (Vec<(Placement, Notes)>, Area) {

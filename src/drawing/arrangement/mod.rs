@@ -33,12 +33,6 @@ pub(crate) enum Subject {
     Programs,
     /// The servers have no data, and keep their ring so that no link runs through one.
     Links,
-    /// Each client has its latest outcome in large type.
-    Outcomes,
-    /// Each client has its latest waiting time in large type.
-    Waits,
-    /// The same, and the sides are distant places whose servers are all linked.
-    Places,
 }
 
 /// The area of one side, or of the nodes that are on no side.
@@ -122,17 +116,8 @@ impl Arrangement {
         let mut rooms = Vec::new();
         for (n, panel) in panels.iter().enumerate() {
             let inner = panel.area.split_top(panel.header()).1.inset(margin - 2.0);
-            let roomy = (!matches!(subject, Subject::Servers | Subject::Logs | Subject::Programs | Subject::Links))
-                .then(|| clients::with_outcomes(panel, inner, subject))
-                .flatten();
             let is_foot = subject == Subject::Programs && panel.side.is_none() && panel.servers.is_empty();
-            let roomy = roomy.or_else(|| is_foot.then(|| (clients::foot(panel), inner)));
-            let (places, mut rest) = roomy.unwrap_or_else(|| clients::place(panel, inner, options));
-            if subject == Subject::Places && panel.servers.len() == 1 && panels.len() > 2 {
-                // Every other server stands lower, so that the link between its neighbors passes above it.
-                let drop = (rest.height - 82.0).clamp(0.0, rest.height * 0.34);
-                rest = if n % 2 == 0 { rest.split_top(rest.height - drop).0 } else { rest.split_top(drop).1 };
-            }
+            let (places, rest) = if is_foot { (clients::foot(panel), inner) } else { clients::place(panel, inner, options) };
             put(n, &panel.clients, places);
             rooms.push((panel.servers.len(), rest));
         }

@@ -11,9 +11,8 @@ use crate::drawing::scene::{Role, Scene, Shape};
 use crate::drawing::sides::sides_of;
 use crate::drawing::text::shortened;
 use crate::judge::Model;
-use crate::sim::fault_counts::FaultKind;
 use crate::systems::past::Past;
-use crate::systems::{ViewInput, entry, views_of};
+use crate::systems::{ViewInput, entry, own_cluster, views_of};
 use crate::view::cluster::{Chip, ClusterInput, Context, draw_chips, run_scene};
 use crate::view::history::{HistoryView, Position};
 use crate::view::rows::RowContext;
@@ -157,6 +156,9 @@ impl Playback {
         let position = |property: &str| self.session.violated().iter().find(|(id, _)| *id == property).map(|(_, n)| *n);
         let witnesses = verdicts.iter().filter_map(|verdict| Some((verdict.witness.as_ref()?, position(verdict.property))));
         let evidence = witnesses.max_by_key(|(evidence, position)| (evidence.at_us, *position)).map(|(evidence, _)| evidence);
+        if let Some(draw) = own_cluster(&self.view_input(options)) {
+            return self.beneath_chips(options, |options| draw(&self.view_input(options), evidence));
+        }
         // In a large cluster, a partition has too many links to process in one frame. That of a program has no other form.
         let cuts = run.cuts();
         let large = run.cluster().nodes() > LISTED_LINKS && run.program().is_none();
@@ -196,14 +198,7 @@ impl Playback {
             let words = words::format(lang, "headline.cost", &[("time", &time.text)]);
             messages.value.map(|_| (messages.text, words)).unwrap_or_default()
         });
-        let is_unharmed = [FaultKind::LostInCut, FaultKind::Crash].iter().all(|kind| self.session.run().fired().of(*kind) == 0);
-        Context {
-            rival_costs,
-            cost,
-            compares_waits: self.is_pair() && self.session.run().cuts().is_empty() && is_unharmed,
-            is_paired: self.is_pair(),
-            is_playing: self.playing,
-        }
+        Context { rival_costs, cost, is_paired: self.is_pair(), is_playing: self.playing }
     }
 
     /// The nodes whose role just changed, each with the fraction of its pulse that has passed. A pulse lasts the virtual time

@@ -37,6 +37,7 @@ use crate::sim::links::Distances;
 use crate::sim::plan::{Cluster, Generator, KEPT_BEHAVIOUR, Operation, Plan};
 use crate::sim::{Deployment, World};
 use crate::systems::controls::Controls;
+use crate::systems::registry::Hooks;
 use crate::systems::{Category, DefaultValue, Entry, Number, VALUE, live};
 use std::sync::{Arc, OnceLock};
 
@@ -69,6 +70,8 @@ pub static ENTRY: Entry = Entry {
     ],
     ..Entry::new("store", info, live::<Store>)
 };
+
+pub(super) const HOOKS: Hooks = Hooks { cluster: views::cluster::of, ..Hooks::NONE };
 
 const QUORUM: Number = Number { key: "store.ask.quorum", usual: DefaultValue::Is(0) };
 const AMOUNT: Number = Number { key: "store.ask.amount", usual: DefaultValue::Is(1) };

@@ -30,8 +30,6 @@ pub(super) struct Frame<'a> {
     pub(super) side: Option<Area>,
     pub(super) subject: Subject,
     pub(super) is_playing: bool,
-    /// The key of each panel's name, if the panels are places.
-    pub(super) places: Vec<&'static str>,
     /// Asked for the data of only those nodes that show it.
     pub(super) run: Option<&'a dyn Run>,
     pub(super) elections: Vec<Election>,
@@ -82,7 +80,6 @@ impl<'a> Frame<'a> {
             side,
             subject: Subject::Servers,
             is_playing: false,
-            places: Vec::new(),
             run,
             elections,
             traitors: run.map(Run::traitors).unwrap_or_default(),

@@ -2,11 +2,8 @@
 
 use super::frame::Frame;
 use super::label::Labels;
-use crate::base::NodeId;
-use crate::contract::conflict::{Conflict, Resolution};
 use crate::contract::cost::Cost;
-use crate::contract::inspect::{FieldValue, Fill as RoleFill};
-use crate::contract::keys;
+use crate::contract::inspect::Fill as RoleFill;
 use crate::contract::run::Run;
 use crate::drawing::chip::Fill;
 use crate::drawing::frame::ViewFrame;
@@ -25,8 +22,6 @@ pub(crate) struct Context<'a> {
     pub(crate) rival_costs: Option<[&'a Cost; 2]>,
     /// The cost of a decision, if another protocol runs beside it. It is empty until the first decision.
     pub(crate) cost: Option<Headline>,
-    /// True beside another run while there has been no partition or crash, so that the two differ mainly in speed.
-    pub(crate) compares_waits: bool,
     /// True beside another run, whose picture must be comparable.
     pub(crate) is_paired: bool,
     /// True during playback, when marks for single lost messages would flicker.
@@ -34,20 +29,14 @@ pub(crate) struct Context<'a> {
 }
 
 /// The most telling number. A zero counts only while a fault threatens it.
-pub(super) fn of(frame: &Frame<'_>, run: &dyn Run, conflict: Option<&Conflict>, context: Context<'_>) -> Option<Headline> {
-    let is_split = frame.panels.len() > 1 && frame.places.is_empty();
+pub(super) fn of(frame: &Frame<'_>, run: &dyn Run, context: Context<'_>) -> Option<Headline> {
+    let is_split = frame.panels.len() > 1;
     let is_partly_cut = !is_split
         && frame.cluster().clients > 0
         && frame.links.iter().any(|link| link.cut && !super::logs::is_dead(frame, link.from, link.to));
     let given_up = || counted(frame, "headline.unanswered", run.operations_with("unknown") as u64, "");
-    // Majorities rule out stale reads, so their zero says nothing.
-    let stale = || Some(run.tally().anomalies?.stale_reads).filter(|n| *n > 0 || !run.is_voter(NodeId(0)));
-    let own = match conflict {
-        _ if frame.nodes.len() > super::DETAILED => None,
-        _ if super::has_log(run) => leaders(frame, is_split).or_else(|| is_partly_cut.then(given_up)),
-        _ if is_split => stale().map(|n| counted(frame, "headline.stale", n, "")),
-        conflict => conflict.and_then(|conflict| kept(frame, run, conflict)),
-    };
+    let has_own = frame.nodes.len() <= super::DETAILED && super::has_log(run);
+    let own = has_own.then(|| leaders(frame, is_split).or_else(|| is_partly_cut.then(given_up))).flatten();
     context.cost.or(own).filter(|(number, _)| !number.is_empty())
 }
 
@@ -65,24 +54,6 @@ fn leaders(frame: &Frame<'_>, is_split: bool) -> Option<Headline> {
     let n = leaders().filter(|node| node.epoch == Some(epoch)).count() as u64;
     let epoch = words::epoch(frame.lang(), frame.names.system, epoch);
     (n > 1 || (is_split && leaders().next().is_none())).then(|| counted(frame, "headline.leaders", n, &epoch))
-}
-
-/// The values, or the items of a set, that a conflict left.
-fn kept(frame: &Frame<'_>, run: &dyn Run, conflict: &Conflict) -> Option<Headline> {
-    let key = keys::name(conflict.key);
-    let value = match &conflict.resolution {
-        Resolution::Siblings => {
-            let items = frame.nodes.iter().flat_map(|node| run.stored(node.id).items);
-            let counts = items.filter(|item| item.key == FieldValue::Data(key.clone())).map(|item| item.values.len());
-            return counts.max().filter(|n| *n > 1).map(|n| counted(frame, "headline.values", n as u64, &key));
-        }
-        Resolution::LastWriter(winner) => &conflict.copies[*winner].value,
-        Resolution::Merged(value) => value,
-    };
-    Some(match value.strip_prefix('{').and_then(|set| set.strip_suffix('}')) {
-        Some(set) => counted(frame, "headline.items", set.split_terminator(',').count() as u64, &key),
-        None => counted(frame, "headline.values", 1, &key),
-    })
 }
 
 /// Draws the largest card that fits along the top or, failing that, anywhere, with the widest margin that it has room for.

@@ -6,7 +6,6 @@
 //! Large clusters show less of each node and of each message ([`crate::drawing::layout::Placement`], `message`), and what is out of view is not
 //! drawn at all.
 
-mod conflict;
 mod cost;
 mod faces;
 mod frame;
@@ -20,8 +19,6 @@ mod logs;
 mod message;
 mod node;
 mod notes;
-mod outcome;
-mod places;
 mod program;
 mod remarks;
 mod sides;
@@ -152,18 +149,16 @@ pub(crate) fn run_scene(input: &ClusterInput<'_>, run: Option<&dyn Run>, past: P
         options.draft.as_ref().map(|draft| draft.iter().filter(|side| !side.is_empty()).cloned().collect());
     let frame = arrange(input, run, (elections, majorities), &context, head, draft.as_ref().unwrap_or(&sides));
     let (faces, costs) = (faces::Faces::of(&frame), context.rival_costs);
-    let conflict = run.and_then(Run::conflict);
-    let headline = run.and_then(|run| headline::of(&frame, run, conflict.as_ref(), context));
+    let headline = run.and_then(|run| headline::of(&frame, run, context));
     let mut summary = String::new();
     if options.naming == Naming::Full {
         summary = words::cluster_label(options.lang, input.nodes, input.messages.len(), input.now_us as u64, &input.names);
         summary.extend(banner.iter().map(|banner| banner.sentences.trim_end()));
         summary.extend(headline.iter().map(|(number, words)| format!(" {number} {words}.")));
-        summary += &if frame.places.is_empty() { sides::sentences(&frame) } else { places::sentences(&frame) };
+        summary += &sides::sentences(&frame);
         summary += &logs::sentences(&frame);
         summary.extend(faces.iter().map(|faces| faces.sentences(&frame)));
         summary += &votes::sentences(&frame);
-        summary.extend(conflict.iter().map(|conflict| conflict::sentences(&frame, conflict)));
     }
     let in_view = |node: &&NodeView| frame.placements.get(node.id.index()).is_some_and(|placement| frame.sees(placement));
     let nodes: Vec<&NodeView> = input.nodes.iter().filter(in_view).collect();
@@ -174,8 +169,7 @@ pub(crate) fn run_scene(input: &ClusterInput<'_>, run: Option<&dyn Run>, past: P
     inscription::reserve_capsules(&mut labels.sheet, &frame, &nodes);
     traitor::reserve_pills(&mut labels.sheet, &frame, &nodes);
 
-    let draw_panels = if frame.places.is_empty() { sides::draw } else { places::draw };
-    draw_panels(sheet.scene(), &mut labels, &frame);
+    sides::draw(sheet.scene(), &mut labels, &frame);
     logs::draw_tally(&mut labels, &frame);
     if let Some(costs) = costs {
         cost::draw(&mut labels, &frame, costs, chips_height(input));
@@ -188,18 +182,13 @@ pub(crate) fn run_scene(input: &ClusterInput<'_>, run: Option<&dyn Run>, past: P
     logs::draw_losses(&mut sheet, &mut labels, &frame);
     votes::avoid(&mut labels, &frame);
     logs::draw_callout(&mut labels, &frame);
-    // On a panel, a card would seem to belong to that side or place.
-    if let (Some(conflict), [_]) = (&conflict, &frame.panels[..]) {
-        conflict::draw(&mut labels, &frame, conflict);
-    }
     headline.iter().for_each(|headline| headline::draw(&mut labels, &frame, headline));
-    places::draw_round_trips(&mut labels, &frame);
     draw_legend(&mut labels, &frame);
     link::draw(sheet.scene(), &mut labels, &frame, &sides);
     votes::draw(&mut sheet, &mut labels, &frame);
     let has_losses = facts.is_some_and(|facts| program::losses::draw(&mut sheet, &mut labels, &frame, facts, is_playing));
     let unmarked = if has_losses { Past::default() } else { past };
-    let has_lost_mark = frame.places.is_empty() && sides::draw_cut(&mut sheet, &mut labels, &frame, unmarked);
+    let has_lost_mark = sides::draw_cut(&mut sheet, &mut labels, &frame, unmarked);
     let placed = travel::place(&frame);
     message::draw_beneath(sheet.scene(), &frame, &placed);
     draw_nodes(sheet.scene(), &mut labels, &frame, &nodes);
@@ -227,7 +216,7 @@ fn faded(sheet: &mut Sheet, strength: f64, draw: impl FnOnce(&mut Sheet)) {
     sheet.scene().shapes[first..].iter_mut().for_each(|shape| shape.opacity *= strength);
 }
 
-/// Gives a panel to each side of a partition or, if there is none, to each of the run's places.
+/// Gives a panel to each side of a partition.
 fn arrange<'a>(
     input: &'a ClusterInput<'a>,
     run: Option<&'a dyn Run>,
@@ -238,20 +227,16 @@ fn arrange<'a>(
 ) -> Frame<'a> {
     let head = head + if context.cost.is_some() { layout::STRIP - 2.0 } else { 0.0 };
     let head = head + context.rival_costs.map_or(0.0, |_| cost::height(input.options));
-    let (names, places): (Vec<_>, Vec<_>) = run.filter(|_| sides.is_empty()).map(Run::places).into_iter().flatten().unzip();
-    let (subject, groups) = match run.and_then(Run::label) {
-        _ if majorities.is_some() => (Subject::Logs, sides),
-        _ if !places.is_empty() => (Subject::Places, &places[..]),
-        _ if run.and_then(program_facts).is_some() => (Subject::Programs, sides),
-        _ if context.rival_costs.is_some() => (Subject::Links, sides),
-        // A run has a label so that its results can be compared with those of another. Replicated logs are compared by their servers.
-        Some(_) if !run.is_some_and(has_log) => (if context.compares_waits { Subject::Waits } else { Subject::Outcomes }, sides),
-        _ => (Subject::Servers, sides),
+    let subject = match run.and_then(program_facts) {
+        _ if majorities.is_some() => Subject::Logs,
+        Some(_) => Subject::Programs,
+        None if context.rival_costs.is_some() => Subject::Links,
+        None => Subject::Servers,
     };
     let unused = run.and_then(program_facts).map(ProgramFacts::unused).unwrap_or_default();
-    let arrangement = Arrangement::about(subject, input.cluster(), input.options, head, groups, &unused);
+    let arrangement = Arrangement::about(subject, input.cluster(), input.options, head, sides, &unused);
     let mut frame = Frame::new(input, run, elections, arrangement);
-    (frame.subject, frame.places, frame.majorities, frame.is_playing) = (subject, names, majorities, context.is_playing);
+    (frame.subject, frame.majorities, frame.is_playing) = (subject, majorities, context.is_playing);
     frame
 }
 

@@ -4,10 +4,10 @@ use super::faces::Faces;
 use super::frame::Frame;
 use super::label::{Labels, two_lines};
 use super::remarks::{self, Remark};
-use super::{inscription, item, logs, outcome};
+use super::{inscription, item, logs};
 use crate::contract::inspect::{FieldValue, NodeStatus, NodeView};
 use crate::contract::stored::{Item, Stored};
-use crate::drawing::arrangement::{Notes, Subject, log_size};
+use crate::drawing::arrangement::{Notes, log_size};
 use crate::drawing::geometry::{Area, Point};
 use crate::drawing::layout::Placement;
 use crate::drawing::scene::{Anchor, Role, Shape};
@@ -30,8 +30,7 @@ pub(super) fn draw(labels: &mut Labels, frame: &Frame<'_>, nodes: &[&NodeView]) 
     // With a program, the cards have the names of the servers.
     columns.iter_mut().filter(|column| column.node.client || frame.program.is_none()).for_each(|column| column.draw_name(labels));
     let key = shared_key(&columns);
-    let disputed = if frame.subject == Subject::Servers { Vec::new() } else { disputed(&columns) };
-    columns.iter_mut().for_each(|column| column.draw_items(labels, key.as_ref(), &disputed));
+    columns.iter_mut().for_each(|column| column.draw_items(labels, key.as_ref()));
     // Backward, so that the results of clients go before the remarks of servers.
     columns.iter_mut().rev().for_each(|column| column.draw_remarks(labels));
     for node in nodes.iter().filter(|node| frame.is_highlighted(Selectable::Node(node.id))) {
@@ -48,13 +47,6 @@ fn shared_key(columns: &[Column<'_>]) -> Option<FieldValue> {
     let acknowledged = columns.iter().find_map(|column| Some(&column.stored.acknowledged.as_ref()?.item));
     let first = || columns.iter().filter(|column| column.is_replica()).find_map(|column| column.stored.items.first());
     acknowledged.or_else(first).map(|item| item.key.clone())
-}
-
-/// The keys for which two nodes store different values, among the first keys of each.
-fn disputed(columns: &[Column<'_>]) -> Vec<FieldValue> {
-    let items = || columns.iter().flat_map(|column| column.stored.items.iter().take(3));
-    let differs = |item: &&Item| items().find(|first| first.key == item.key).is_some_and(|first| first.values != item.values);
-    items().filter(differs).map(|item| item.key.clone()).collect()
 }
 
 struct Column<'a> {
@@ -123,7 +115,7 @@ impl<'a> Column<'a> {
         }
     }
 
-    fn draw_items(&mut self, labels: &mut Labels, shared_key: Option<&FieldValue>, disputed: &[FieldValue]) {
+    fn draw_items(&mut self, labels: &mut Labels, shared_key: Option<&FieldValue>) {
         let (width, pitch) = self.placement.item_size();
         let rows =
             if let Notes::Below(rows) = self.notes { usize::from(rows) } else { 2 + usize::from(self.placement.is_large()) };
@@ -139,10 +131,7 @@ impl<'a> Column<'a> {
             self.stored.acknowledged.as_ref().filter(|_| self.node.status == NodeStatus::Running).map(|write| &write.item);
         for item in chosen(&self.stored.items, rows, shared_key.filter(|_| self.is_replica())) {
             let draw = if Some(item) == acknowledged { item::ticked } else { item::shapes };
-            let mut shapes = draw(item, (width, pitch - 3.0), self.frame.options.lang, &self.frame.names);
-            if !item.pending && disputed.contains(&item.key) {
-                shapes.push(Shape { fill: None, ..shapes[0].clone() }.outlined(Role::Ink, 2.25));
-            }
+            let shapes = draw(item, (width, pitch - 3.0), self.frame.options.lang, &self.frame.names);
             if self.put(labels, shapes.into_iter().map(|shape| shape.faded(strength)).collect(), self.at, self.notes) {
                 self.at.y += pitch;
                 self.shown.push(item.key.clone());
@@ -175,33 +164,7 @@ impl<'a> Column<'a> {
         }
     }
 
-    /// Draws a client's latest outcome in large type, if that is the subject and there is room.
-    fn draw_outcome(&mut self, labels: &mut Labels) -> bool {
-        let is_wanted = !matches!(self.frame.subject, Subject::Servers | Subject::Logs | Subject::Programs)
-            && self.placement.radius >= Placement::WIDE_CLIENT;
-        let Some(run) = self.frame.run.filter(|_| is_wanted) else { return false };
-        let Some(operation) = run.latest_operations(self.node.id).pop() else { return false };
-        let is_below = matches!(self.notes, Notes::Below(_));
-        let panel = self.frame.panel(self.node.id);
-        let share = panel.area.width / panel.clients.len() as f64;
-        let beside = (share - 2.0 * self.placement.client_half_width() - 20.0).min(panel.area.right() - self.at.x - 8.0);
-        let room = if is_below { share - 2.0 } else { beside };
-        // Large bold type is wider than estimated in some fonts.
-        for label in outcome::labels(self.frame, run, &operation).iter().filter(|label| label.width() * 1.05 <= room) {
-            let at = if is_below { self.at } else { Point::new(self.at.x + 4.0, self.placement.center.y - label.height() / 2.0) };
-            if self.put(labels, label.shapes(at, alignment(self.notes).0).map(Shape::rimmed).collect(), at, self.notes) {
-                self.at.y = at.y + label.height();
-                return true;
-            }
-        }
-        false
-    }
-
     fn draw_remarks(&mut self, labels: &mut Labels) {
-        if self.draw_outcome(labels) {
-            let state = remarks::state(self.frame, self.node).into_iter();
-            return state.for_each(|text| self.write(labels, &Remark::plain(Role::Muted, text)));
-        }
         let mut remarks = remarks::of(self.frame, self.node, &self.stored, &self.shown, self.shows_write);
         if self.frame.options.is_short() && !self.node.client {
             // Minor remarks would take the room of the decisive one.

@@ -122,7 +122,7 @@ fn results(frame: &Frame<'_>, run: &dyn Run, client: &NodeView, stored: &Stored,
 }
 
 /// The node's status, queue and clock, and its role if that is not written on it.
-pub(super) fn state(frame: &Frame<'_>, node: &NodeView) -> Vec<String> {
+fn state(frame: &Frame<'_>, node: &NodeView) -> Vec<String> {
     let placement = frame.placements[node.id.index()];
     let mut texts = words::node_remarks(frame.options.lang, node, &frame.names);
     // A card gives the reason instead.

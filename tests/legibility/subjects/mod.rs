@@ -8,4 +8,5 @@ mod members;
 mod saga;
 mod scales;
 mod snapshot;
+mod stores;
 mod strays;

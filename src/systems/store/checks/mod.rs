@@ -2,6 +2,7 @@
 
 pub mod ap;
 pub mod cp;
+mod quorums;
 pub mod reads;
 mod stale;
 
@@ -12,6 +13,7 @@ use crate::contract::checker::Checker;
 use crate::contract::verdict::Verdict;
 use crate::sim::trace::Event;
 use crate::sim::{Deployment, World};
+use quorums::Quorums;
 use reads::Reads;
 use std::sync::Arc;
 
@@ -26,6 +28,7 @@ pub trait AnyStore: Deployment<Node = Node> {
 pub struct StoreChecks {
     own: Either<ap::Checks, cp::Checks>,
     reads: Reads,
+    quorums: Quorums,
 }
 
 impl StoreChecks {
@@ -34,12 +37,17 @@ impl StoreChecks {
             Mode::Ap => Either::Ap(ap::Checks::default()),
             Mode::Cp => Either::Cp(cp::Checks::default()),
         };
-        StoreChecks { own, reads: Reads::default() }
+        StoreChecks { own, reads: Reads::default(), quorums: Quorums::default() }
     }
 
     /// What the clients have read.
     pub fn reads(&self) -> &Reads {
         &self.reads
+    }
+
+    /// The replies that the clients' latest requests counted.
+    pub(super) fn quorums(&self) -> &Quorums {
+        &self.quorums
     }
 
     /// The number of conflicts. The CP store has none, because tags order all its writes.
@@ -61,6 +69,7 @@ impl StoreChecks {
 impl<D: AnyStore> Checker<D> for StoreChecks {
     fn step(&mut self, event: &Event, world: &World<D>) {
         self.reads.follow(world.history());
+        self.quorums.step(event, world);
         match &mut self.own {
             Either::Ap(checks) => checks.step(event, world),
             Either::Cp(checks) => checks.step(event, world),

@@ -2,6 +2,7 @@
 
 pub mod ap;
 pub mod config;
+pub(crate) mod count;
 pub mod cp;
 pub mod node;
 pub mod request;

@@ -1,6 +1,7 @@
 //! Both stores behind one type. In the tables of messages, records and timers, the AP store's come first.
 
 use super::config::{Config, Mode};
+use super::count::Count;
 use super::request::{Request, Response};
 use super::{ap, cp, join};
 use crate::base::{LocalTime, NodeId, encode_fields};
@@ -62,6 +63,15 @@ impl Node {
     /// The node as a replica of the CP store.
     pub fn cp_replica(&self) -> Option<&cp::Replica> {
         if let Node::Cp(cp::Node::Replica(replica)) = self { Some(replica) } else { None }
+    }
+
+    /// The counts of replies that the latest input changed.
+    pub(crate) fn counts(&self) -> &[Count] {
+        match self {
+            Node::Ap(ap::Node::Replica(replica)) => replica.counts(),
+            Node::Cp(cp::Node::Client(client)) => client.count.as_slice(),
+            _ => &[],
+        }
     }
 }
 

@@ -1,4 +1,5 @@
-//! The table of replicas, which the stores fill here.
+//! The stores' own views.
 
+pub(crate) mod cluster;
 pub(crate) mod replicas;
 pub(crate) mod table;

@@ -5,6 +5,7 @@ use crate::base::encode::items;
 use crate::base::{LocalTime, NodeId, Note, OpId, encode_fields};
 use crate::node::{Effects, Input, Outcome, TimerName};
 use crate::systems::store::core::config::Config;
+use crate::systems::store::core::count::Count;
 use crate::systems::store::core::request::{Op, Request, Response};
 use std::collections::{BTreeMap, VecDeque};
 use std::sync::Arc;
@@ -36,12 +37,14 @@ pub struct Client {
     /// Request ids with the ends of their attempts, earliest first. The first is open, and the timer runs for it.
     deadlines: VecDeque<(u32, u64)>,
     served: Tagged,
+    /// The count that the latest input changed.
+    pub(crate) count: Option<Count>,
 }
 
 encode_fields!(Client {
     open => open.len(),
     deadlines => items(deadlines.iter().filter_map(|(id, _)| open.get(id)));
-    skip config, served
+    skip config, served, count
 });
 
 /// An open request.
@@ -71,7 +74,7 @@ encode_fields!(Call {
 
 impl Client {
     pub(super) fn new(config: Arc<Config>) -> Client {
-        Client { config, open: BTreeMap::new(), deadlines: VecDeque::new(), served: Tagged::default() }
+        Client { config, open: BTreeMap::new(), deadlines: VecDeque::new(), served: Tagged::default(), count: None }
     }
 
     /// What the last successful request read or wrote. One input ends at most one request.
@@ -86,6 +89,7 @@ impl Client {
 
     pub(super) fn handle(&mut self, now: LocalTime, input: Input<Node>, out: &mut Effects<Node>) {
         let mut armed = self.deadlines.front().copied();
+        self.count = None;
         match input {
             Input::Request { op, request } => self.on_request(now, op, request, out),
             Input::Message { from, message } => self.on_reply(from, message, out),
@@ -165,13 +169,14 @@ impl Client {
                 }
                 _ => {
                     call.succeed(&self.config, out);
-                    self.served = call.tagged;
+                    (self.served, self.count) = (call.tagged, Some(call.count(&self.config)));
                     self.open.remove(&id);
                     return;
                 }
             }
             call.send(&self.config, out);
         }
+        self.count = Some(call.count(&self.config));
     }
 
     fn on_timeout(&mut self, now: LocalTime, out: &mut Effects<Node>) {
@@ -198,6 +203,10 @@ impl Call {
         } else {
             rules.replies_to_write(self.phase, quorum, members)
         }
+    }
+
+    fn count(&self, config: &Config) -> Count {
+        Count::new(self.id, self.replied.iter().copied(), self.needs(config))
     }
 
     fn begin(&mut self, phase: Phase) {

@@ -8,6 +8,7 @@ use super::{Cause, Change, Replica};
 use crate::base::encode::{items, list};
 use crate::base::{NodeId, Note, OpId, encode_fields};
 use crate::node::Effects;
+use crate::systems::store::core::count::Count;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
@@ -199,6 +200,10 @@ impl Replica {
         };
         if is_new && replies == round.quorum && !is_enough {
             out.note(Note::new(&notes::WAITS, [round.key.into(), op.client.0.into()]));
+        }
+        if !round.answered {
+            let replied = round.asked.iter().filter(|asked| asked.copy.is_some()).map(|asked| asked.replica);
+            self.counts.push(Count::new(op, replied, if is_enough { replies.min(round.quorum) } else { round.quorum }));
         }
         let is_over = is_enough && replies == round.asked.len();
         if is_enough && !std::mem::replace(&mut round.answered, true) {

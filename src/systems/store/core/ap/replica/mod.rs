@@ -13,6 +13,7 @@ use super::{Body, Message, Node, Object, Record, Ring, StoreConfig, Timer, notes
 use crate::base::encode::{items, list};
 use crate::base::{Encoder, LocalTime, NodeId, NodeMap, Note, OpId, WriteId, encode_fields};
 use crate::node::{Effects, Input, Slot};
+use crate::systems::store::core::count::Count;
 use coordinator::{Applied, PARTS, Round};
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -42,6 +43,7 @@ pub struct Replica {
     partner: NodeId,
     last_write: Option<WriteId>,
     changes: Vec<Change>,
+    counts: Vec<Count>,
 }
 
 encode_fields!(Replica {
@@ -53,7 +55,7 @@ encode_fields!(Replica {
     rounds => (list(rounds.values()), items(rounds.keys())),
     unforwarded => (list(unforwarded.values()), items(unforwarded.keys().map(|op| op.client))),
     deadlines, silent, partner;
-    skip config, ring, now, merkle, last_write, changes
+    skip config, ring, now, merkle, last_write, changes, counts
 });
 
 /// A change to a copy or a hint, for the checks.
@@ -93,6 +95,7 @@ impl Replica {
             partner: id,
             last_write: None,
             changes: Vec::new(),
+            counts: Vec::new(),
         }
     }
 
@@ -122,6 +125,11 @@ impl Replica {
         &self.changes
     }
 
+    /// The counts of unanswered requests that the latest input changed.
+    pub(crate) fn counts(&self) -> &[Count] {
+        &self.counts
+    }
+
     pub(crate) fn is_home(&self, key: u32) -> bool {
         self.ring.is_home(self.me.node, key)
     }
@@ -144,6 +152,7 @@ impl Replica {
     pub(super) fn handle(&mut self, now: LocalTime, input: Input<Node>, out: &mut Effects<Node>) {
         self.now = now;
         self.changes.clear();
+        self.counts.clear();
         match input {
             Input::Started { disk } => self.start(disk, out),
             Input::Message { from, message } => self.receive(from, message.0, out),

@@ -1,0 +1,170 @@
+//! The run at the cursor as the picture reads it: the followed key, its copies, and each client's last request.
+
+use crate::base::{NodeId, OpId};
+use crate::contract::inspect::NodeView;
+use crate::contract::system::CheckedWorld;
+use crate::drawing::actors::Actors;
+use crate::drawing::frame::ViewFrame;
+use crate::drawing::scene::Role;
+use crate::drawing::value::Look;
+use crate::node::Outcome;
+use crate::sim::history::Operation;
+use crate::systems::ViewInput;
+use crate::systems::store::Store;
+use crate::systems::store::core::ap::{self, Content, Object, Ring};
+use crate::systems::store::core::config::{Config, Mode};
+use crate::systems::store::core::request::{self, Op, Response};
+use crate::words;
+
+/// The writes among this many of the latest operations have a hue. Older values are gray.
+const REMEMBERED: usize = 64;
+
+pub(super) struct Frame<'a> {
+    pub(super) look: &'a ViewInput<'a>,
+    pub(super) run: &'a CheckedWorld<Store>,
+    pub(super) nodes: Vec<NodeView>,
+    /// The key of the newest request, or x under generated load. After a violation, a key whose copies differ comes first.
+    pub(super) key: u32,
+    /// In the order of their clients.
+    pub(super) requests: Vec<Request<'a>>,
+    /// The latest writes with their hues, newest first.
+    writes: Vec<(OpId, request::Request, Role)>,
+}
+
+/// A client's last request.
+pub(super) struct Request<'a> {
+    pub(super) operation: &'a Operation<request::Request, Response>,
+    pub(super) client: NodeId,
+    /// The replicas whose replies counted, ascending.
+    pub(super) replied: Vec<NodeId>,
+    pub(super) needs: usize,
+}
+
+/// A value that a replica stores or a read returned.
+pub(super) struct Shown {
+    pub(super) text: String,
+    pub(super) hue: Role,
+    pub(super) look: Look,
+    /// The home for which a stand-in keeps it.
+    pub(super) hint_for: Option<NodeId>,
+}
+
+impl Request<'_> {
+    pub(super) fn is_read(&self) -> bool {
+        self.operation.request.op.is_read()
+    }
+
+    pub(super) fn response(&self) -> Option<&Response> {
+        if let Some((.., Outcome::Ok(response))) = &self.operation.returned { Some(response) } else { None }
+    }
+
+    /// Whether it succeeded with a quorum, which a broken rule may do without.
+    pub(super) fn has_quorum(&self) -> bool {
+        self.response().is_some() && self.replied.len() >= self.needs.max(1)
+    }
+}
+
+impl<'a> Frame<'a> {
+    pub(super) fn new(look: &'a ViewInput<'a>) -> Option<Frame<'a>> {
+        let run = CheckedWorld::<Store>::of(look.run)?;
+        let (history, quorums, cluster) = (run.world().history(), run.checks().quorums(), look.run.cluster());
+        let last = |client: NodeId| {
+            let operation = history.latest(client).max_by_key(|operation| operation.op.n)?;
+            let count = quorums.count(operation.op);
+            let replied = count.iter().flat_map(|count| count.replied()).collect();
+            Some(Request { operation, client, replied, needs: count.map_or(0, |count| count.needs) })
+        };
+        let requests = (0..cluster.clients).filter_map(|n| last(cluster.client(n))).collect();
+        let all = history.operations();
+        let recent = (0..all.len()).rev().take(REMEMBERED).map(|place| &all[place]).filter(|it| !it.request.op.is_read());
+        let writes = recent.zip((1..=quorums.writes()).rev()).map(|(it, n)| (it.op, it.request, Role::epoch(n))).collect();
+        let key = all.last().filter(|_| run.world().plan().workload.generator.is_none()).map_or(0, |newest| newest.request.key);
+        let frame = Frame { look, run, nodes: look.run.node_sketches(), key, requests, writes };
+        let is_about_copies = look.run.fallen() > 0 && run.checks().reads().stale_count() == 0;
+        let disputed = [key, 0, 1, 2].into_iter().find(|key| is_about_copies && frame.is_disputed(*key));
+        Some(Frame { key: disputed.unwrap_or(key), ..frame })
+    }
+
+    /// Whether two replicas have different copies of a key.
+    fn is_disputed(&self, key: u32) -> bool {
+        let texts = |n: u16| Vec::from_iter(self.copy(NodeId(n), key).into_iter().map(|value| value.text));
+        (1..self.config().replicas).any(|n| texts(n) != texts(0))
+    }
+
+    pub(super) fn config(&self) -> &Config {
+        self.run.world().deployment().config()
+    }
+
+    pub(super) fn is_home(&self, replica: NodeId) -> bool {
+        self.config().mode == Mode::Cp || Ring::new(self.config()).is_home(replica, self.key)
+    }
+
+    /// A replica's copy of a key: each sibling, and each hint.
+    pub(super) fn copy(&self, replica: NodeId, key: u32) -> Vec<Shown> {
+        let core = self.run.world().core(replica);
+        if let Some(cp) = core.cp_replica() {
+            let entry = cp.entries().find(|(own, _)| *own == key);
+            return Vec::from_iter(entry.map(|(_, newest)| {
+                let shown = self.shown(key, &newest.value.map_or(Content::Deleted, Content::Value), None);
+                if newest == cp.saved(key) { shown } else { Shown { look: Look::Uncommitted, ..shown } }
+            }));
+        }
+        let Some(ap) = core.ap().and_then(ap::Node::replica) else { return Vec::new() };
+        let hints = ap.hints().filter(|(_, own, _)| *own == key).map(|(home, _, object)| (Some(home), object));
+        let values = |(hint_for, object): (Option<NodeId>, &Object)| {
+            let tombstone = (object.is_deleted() || object.has_tombstone_sibling()).then_some(Content::Deleted);
+            let contents = object.contents().into_iter().chain(tombstone);
+            Vec::from_iter(contents.map(|content| Shown { hint_for, ..self.shown(key, &content, Some(object)) }))
+        };
+        ap.object(key).map(|object| (None, object)).into_iter().chain(hints).flat_map(values).collect()
+    }
+
+    /// The values that a read returned. A counter, set or map has the hue of an equal copy.
+    pub(super) fn result(&self, request: &Request<'_>) -> Vec<Shown> {
+        let registers = |values: &[u64]| Vec::from_iter(values.iter().copied().map(Content::Value));
+        let contents = match request.response() {
+            Some(Response::Values(values)) => registers(values),
+            Some(Response::ValuesAndTombstone(values)) => [registers(values), vec![Content::Deleted]].concat(),
+            Some(Response::Sum(sum)) => vec![Content::Sum(*sum)],
+            Some(Response::Members(members)) => vec![Content::Set(members[..].into())],
+            Some(Response::Fields(fields)) => vec![Content::Map(fields[..].into())],
+            _ => Vec::new(),
+        };
+        let key = request.operation.request.key;
+        let with_hue = |shown: Shown| {
+            let mut copies = (0..self.config().replicas).flat_map(|n| self.copy(NodeId(n), key));
+            let equal = (shown.hue == Role::Muted).then(|| copies.find(|copy| copy.text == shown.text)).flatten();
+            Shown { hue: equal.map_or(shown.hue, |copy| copy.hue), ..shown }
+        };
+        contents.iter().map(|content| with_hue(self.shown(key, content, None))).collect()
+    }
+
+    /// The hue of a write, or of the one value that a read returned.
+    pub(super) fn hue(&self, request: &Request<'_>) -> Role {
+        match &self.result(request)[..] {
+            [only] => only.hue,
+            _ => self.writes.iter().find(|(op, ..)| *op == request.operation.op).map_or(Role::Muted, |(.., hue)| *hue),
+        }
+    }
+
+    /// A register has the hue of its value's write, and any other content that of the newest write in its object.
+    fn shown(&self, key: u32, content: &Content, object: Option<&Object>) -> Shown {
+        let wrote = |(op, request, _): &&(OpId, request::Request, Role)| match content {
+            Content::Value(value) => request.key == key && [Op::Put(*value), Op::Resolve(*value)].contains(&request.op),
+            _ => object.is_some_and(|object| object.versions.iter().any(|version| version.op == *op)),
+        };
+        let (text, look) = match content {
+            Content::Deleted => (words::word(self.lang(), "stored.deleted").to_owned(), Look::Missing),
+            _ => (words::operations::named_sets(self.lang(), self.look.names.system, &content.to_string()), Look::Followed),
+        };
+        Shown { text, look, hue: self.writes.iter().find(wrote).map_or(Role::Muted, |(.., hue)| *hue), hint_for: None }
+    }
+}
+
+impl ViewFrame for Frame<'_> {
+    const WORDS: &'static str = "store.cluster.";
+
+    fn actors(&self) -> Actors<'_> {
+        self.look.actors()
+    }
+}

@@ -1,0 +1,172 @@
+//! Replicas with their values, and clients.
+
+use super::frame::{Frame, Shown};
+use super::layout::Layout;
+use super::put;
+use crate::base::NodeId;
+use crate::contract::inspect::{FieldValue, NodeView, ViolationEvidence};
+use crate::contract::keys;
+use crate::drawing::actors::Disc;
+use crate::drawing::chip::Fill;
+use crate::drawing::frame::ViewFrame;
+use crate::drawing::geometry::{Area, Point};
+use crate::drawing::label::{Label, fitting};
+use crate::drawing::layout::Placement;
+use crate::drawing::scene::{Anchor, Dash, Role, Shape, Text};
+use crate::drawing::selectable::Selectable;
+use crate::drawing::sheet::{Sheet, rounded};
+use crate::drawing::value::{Look, Value};
+use crate::words;
+
+/// The least width of each of several values side by side, pixels.
+const SIBLING: f64 = 24.0;
+
+pub(super) fn draw(sheet: &mut Sheet, frame: &Frame<'_>, layout: &Layout, evidence: Option<&ViolationEvidence>) {
+    for node in &frame.nodes {
+        let area = layout.area(node.id);
+        if evidence.is_some_and(|evidence| evidence.nodes.contains(&node.id)) {
+            sheet.push(rounded(area.inset(-3.0), 9.0).outlined(Role::Violated, 2.0));
+        }
+        if node.client {
+            draw_client(sheet, frame, node, area);
+        } else {
+            draw_copy(sheet, frame, node, area);
+            let disc =
+                Disc { place: layout.disc(node.id), fill: Fill::Hollow(Role::Ink), name: &frame.name(node.id), remarks: &[] };
+            frame.actors().draw_node(sheet, node, disc, || label(frame, node));
+            // A click on the value selects its replica too.
+            sheet.describe(area, || Selectable::Node(node.id).id(), || label(frame, node));
+        }
+    }
+}
+
+fn draw_client(sheet: &mut Sheet, frame: &Frame<'_>, node: &NodeView, area: Area) {
+    let actors = frame.actors();
+    let (role, dash) = if actors.is_down(node) { (Role::Muted, Dash::Dashed) } else { (Role::Ink, Dash::Solid) };
+    let body = rounded(area, area.height / 3.2).filled(Role::Paper).stroked(role, 1.5, dash);
+    sheet.outline(area.inset(-4.0), 12.0, actors.node_highlight(node.id));
+    sheet.push(actors.named(body, Selectable::Node(node.id), || label(frame, node)));
+    let names = [frame.name(node.id), format!("c{}", node.id.0 + 1 - frame.config().replicas)];
+    sheet.write(
+        &Label::first_within(names.map(|name| Label::new(name, 14.0, role)), area.width - 6.0),
+        area.middle(),
+        Anchor::Middle,
+    );
+    sheet.reserve(area);
+}
+
+fn draw_copy(sheet: &mut Sheet, frame: &Frame<'_>, node: &NodeView, area: Area) {
+    let mut values = frame.copy(node.id, frame.key);
+    for value in values.iter_mut().filter(|value| value.look == Look::Followed) {
+        if value.hint_for.is_some() || frame.actors().is_down(node) {
+            value.look = Look::Context;
+        }
+    }
+    let mut homes = Vec::from_iter(values.iter().filter_map(|value| value.hint_for).map(|home| frame.name(home)));
+    homes.dedup();
+    let notes = match &homes[..] {
+        _ if frame.look.run.abstains(node.id) => vec![frame.word("stays-out")],
+        [] => other_keys(frame, node.id),
+        _ => Vec::from(["hint", "hint.short"].map(|key| frame.say(key, &[("node", &homes.join(", "))]))),
+    };
+    // Hints for several homes are often the same value.
+    values.dedup_by(|one, other| one.text == other.text);
+    if values.is_empty() {
+        let text = frame.say("missing", &[("key", &keys::name(frame.key))]);
+        values.push(Shown { text, hue: Role::Muted, look: Look::Missing, hint_for: None });
+    }
+    let note = notes.into_iter().find(|note| Text::width_of(note, Text::LEAST) <= area.width * 0.87);
+    draw_values(sheet, area, &keys::name(frame.key), &values, &note.unwrap_or_default());
+}
+
+/// The wordings for a replica's other keys, longest first.
+fn other_keys(frame: &Frame<'_>, replica: NodeId) -> Vec<String> {
+    let followed = [FieldValue::Data(keys::name(frame.key)), FieldValue::Word("store.stored.cart")];
+    let mut items = frame.look.run.stored(replica).items;
+    items.retain(|item| !followed[..if frame.key == 0 { 2 } else { 1 }].contains(&item.key));
+    let text = |value: &FieldValue| words::field_value(frame.lang(), value, &frame.look.names);
+    let only = match &items[..] {
+        [] => return Vec::new(),
+        [item] if item.values.len() == 1 => Some(format!("{} = {}", text(&item.key), text(&item.values[0]))),
+        _ => None,
+    };
+    only.into_iter().chain([words::format(frame.lang(), "stored.more", &[("n", &items.len().to_string())])]).collect()
+}
+
+/// Draws values side by side. Those without room are counted. The key and the note, which may be empty, go to a single value.
+pub(super) fn draw_values(sheet: &mut Sheet, area: Area, key: &str, values: &[Shown], note: &str) {
+    let count = values.len().min(((area.width / SIBLING) as usize).max(2));
+    let step = (area.width + 3.0) / count as f64;
+    for (n, shown) in values.iter().take(count).enumerate() {
+        let area = Area { left: area.left + step * n as f64, width: step - 3.0, ..area };
+        if n + 1 == count && count < values.len() {
+            return Value::new(&format!("+{}", values.len() - n), Role::Muted, Look::Context).draw(sheet, area);
+        }
+        let is_long = shown.text.contains(' ') || Text::width_of(&shown.text, Text::LEAST * Text::BOLD) > area.width * 0.85;
+        let text = match shown.look {
+            _ if is_long => String::new(),
+            Look::Missing => shown.text.clone(),
+            _ if key.is_empty() || count > 1 => shown.text.clone(),
+            _ => format!("{key} = {}", shown.text),
+        };
+        Value { note: if count == 1 { note } else { "" }, ..Value::new(&text, shown.hue, shown.look) }.draw(sheet, area);
+        if is_long {
+            write_long(sheet, area, shown);
+        }
+    }
+}
+
+/// Writes a set or a long number on as many lines as it needs, or else only an ellipsis.
+fn write_long(sheet: &mut Sheet, area: Area, Shown { text, hue, look, .. }: &Shown) {
+    let label = |size: f64| match look {
+        Look::Missing => Label::default().paragraph(text, size.min(14.0), Role::Muted, false, area.width - 6.0),
+        Look::Followed => Label::default().paragraph(text, size, Role::Paper, true, area.width - 6.0),
+        _ => Label::default().paragraph(text, size, *hue, true, area.width - 6.0),
+    };
+    let fitted = fitting([22.0, 18.0, 15.0, 13.0, 12.0].map(label), area.width - 4.0, area.height * 0.75);
+    let ellipsis = || Label::new("…", 14.0, if *look == Look::Followed { Role::Paper } else { Role::Muted });
+    sheet.write(&fitted.unwrap_or_else(ellipsis), area.middle(), Anchor::Middle);
+}
+
+/// Writes each node's status, queue and clock beside or above it, and names the key's homes.
+pub(super) fn draw_remarks(sheet: &mut Sheet, frame: &Frame<'_>, layout: &Layout) {
+    for node in frame.nodes.iter().filter(|node| frame.actors().status(node) == node.status) {
+        let Placement { center, radius } = layout.disc(node.id);
+        let at = if node.client { layout.area(node.id) } else { Area::around(center.by(0.0, -3.0), radius + 2.0, radius) };
+        let (y, top) = (at.middle().y, at.top - 9.0);
+        let places =
+            [(at.right() + 3.0, y, Anchor::Start), (at.middle().x, top, Anchor::Middle), (at.left - 3.0, y, Anchor::End)];
+        for remark in words::node_remarks(frame.lang(), node, &frame.look.names) {
+            put(sheet, &Label::new(remark, 12.0, Role::Ink), &places.map(|(x, y, anchor)| (Point::new(x, y), anchor)));
+        }
+    }
+    draw_homes(sheet, frame, layout);
+}
+
+/// Draws a bracket above the key's homes, if they are neighbors and there are other replicas.
+fn draw_homes(sheet: &mut Sheet, frame: &Frame<'_>, layout: &Layout) {
+    let homes = Vec::from_iter((0..frame.config().replicas).map(NodeId).filter(|node| frame.is_home(*node)));
+    let Some(area) = layout.around(&homes).filter(|_| homes.len() < frame.config().replicas.into()) else { return };
+    let (y, tick) = (area.top - 12.0 - 14.0 * layout.scale, 5.0 + 6.0 * layout.scale);
+    let [left, right] = [area.left, area.right()].map(|x| Point::new(x, y));
+    let text = frame.say("homes", &[("key", &keys::name(frame.key)), ("n", &homes.len().to_string())]);
+    let label = Label::new(text, (12.0 + 3.0 * layout.scale).floor(), Role::Ink).bold();
+    let places = [0.5, 0.35, 0.65].map(|part| (left.towards(right, part).by(0.0, -2.0 - label.height() / 2.0), Anchor::Middle));
+    if put(sheet, &label, &places).is_some() {
+        sheet.push(Shape::polyline(vec![left.by(0.0, tick), left, right, right.by(0.0, tick)]).outlined(Role::Ink, 1.25));
+    }
+}
+
+/// A node for screen readers, with what it stores and its latest requests.
+fn label(frame: &Frame<'_>, node: &NodeView) -> String {
+    let (lang, run, names) = (frame.lang(), frame.look.run, &frame.look.names);
+    let mut parts = vec![words::node_label(lang, node, names)];
+    parts.extend(words::stage::stored(lang, &run.stored(node.id), names));
+    let homes = frame.copy(node.id, frame.key).into_iter().filter_map(|value| value.hint_for);
+    parts.extend(homes.map(|home| frame.say("hint", &[("node", &frame.name(home))])));
+    for operation in run.latest_operations(node.id) {
+        let [_, short] = words::stage::result(lang, run, &operation, 0);
+        parts.push(short);
+    }
+    parts.join(", ")
+}
