@@ -19,7 +19,8 @@ fn plan() -> Plan {
 }
 
 fn switches(run: &dyn Run, plan: &Plan) -> Vec<Switch> {
-    ENTRY.controls.boards.iter().flat_map(|board| (board.groups)(run, plan, Lang::En)).flat_map(|group| group.switches).collect()
+    let boards = ENTRY.controls.boards.iter().filter(|board| board.view == "map");
+    boards.flat_map(|board| (board.groups)(run, plan, Lang::En)).flat_map(|group| group.switches).collect()
 }
 
 /// The traffic after 200 s, with the first switch for each command clicked at the start.

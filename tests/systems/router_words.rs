@@ -116,9 +116,7 @@ fn lessons_about_leaving_a_region_end_when_the_map_shows_no_request_to_it() {
 fn the_last_picture_of_each_lesson_shows_its_answer() {
     for (id, answer) in [
         ("region-down", &["155 s", "Users have left Virginia", "98 s health checks", "57 s DNS caches"][..]),
-        ("blind-check", &["Ireland fails requests", "16 of 16 vote healthy"]),
         ("one-vote", &["15/16", "DNS removed Ireland", "checker Tokyo"]),
-        ("herd", &["140 %", "1000 /s capacity", "400 /s too many"]),
         ("nearest", &["6342 km: 3", "9985 km: 1", "Cape Town to Ireland"]),
     ] {
         let map = view("map", after_steps(id).run(), Lang::En);
@@ -127,17 +125,6 @@ fn the_last_picture_of_each_lesson_shows_its_answer() {
     }
     let label = view("map", after_steps("nearest").run(), Lang::En).label;
     assert!(label.contains("São Paulo, 6342 km: 3") && label.contains("Ireland, 9985 km: 1"), "{label}");
-}
-
-#[test]
-fn a_failover_that_nearly_fills_a_region_ends_with_its_load() {
-    for (capacity, headline) in [(1_500, "93 %"), (2_000, "Failover time")] {
-        let Compiled { mut plan, .. } = library::compiled("router/herd").expect("it is built in").expect("it compiles");
-        plan.settings.push(netsplit::sim::plan::Setting { name: "capacity".into(), value: capacity });
-        plan.faults = vec![at(20_000, Action::Crash(NodeId(2)))];
-        let map = view("map", &*run(&plan, 150 * SECOND), Lang::En);
-        assert!(texts(&map).contains(&headline), "{:?}", texts(&map));
-    }
 }
 
 #[test]
@@ -250,7 +237,7 @@ fn german_has_no_english_names_and_declines_the_users() {
         said.iter().any(|text| text == "Alle Anfragen von Nutzern in São Paulo gehen jetzt an Irland, keine mehr an Virginia.")
     );
     said.extend(playback.faults().into_iter().map(|row| row.spoken));
-    for scene in ["map", "regions"].map(|id| view(id, &*run, Lang::De)) {
+    for scene in ["map", "load", "health", "regions"].map(|id| view(id, &*run, Lang::De)) {
         said.extend(
             texts(&scene).into_iter().map(str::to_owned).chain(scene.shapes.iter().filter_map(|shape| shape.label.clone())),
         );
@@ -283,8 +270,8 @@ fn the_headline_names_what_matters_most() {
     let one_checker = Action::Cut(Cut::Links(vec![(NodeId(12), NodeId(3))]));
     for (settings, fault, wanted) in [
         (&[][..], None, "Requests per second: 1200. No request fails."),
-        (&[("capacity", 500)], None, "Capacity in use: 120 %. Ireland is overloaded."),
-        (&[("deep_check", 0)], Some(order("fail", "Tokyo", &[100])), "second: 200. Tokyo fails requests. 16 of 16 vote healthy."),
+        (&[("capacity", 500)], None, "Ireland fails requests."),
+        (&[("deep_check", 0)], Some(order("fail", "Tokyo", &[100])), "rate: 100 %. Tokyo fails requests. 16 of 16 vote healthy."),
         (&fast, Some(one_checker), "15/16. DNS keeps Ireland. The region itself works."),
         (&fast, Some(Action::Crash(VIRGINIA)), "Users have left Virginia. Planned worst case: 20 s."),
         (&[("policy", 2)], None, "Cape Town to Ireland."),

@@ -66,7 +66,9 @@ function choicesOf(app: App): [string, string[]][] {
   const commands = lab
     .commands()
     .map(({ title, commands }): [string, string[]] => [title, commands.map(({ action }) => nameOf(action))]);
-  const boards = lab.boards().map(({ id, title }): [string, string[]] => {
+  // Several views may offer the same board.
+  const titles = new Map(lab.boards().map(({ id, title }) => [id, title]));
+  const boards = [...titles].map(([id, title]): [string, string[]] => {
     const changes = lab.switches(id).flatMap(({ switches }) => switches.map(({ change }) => change));
     return [title, changes.flatMap((change) => (change && "action" in change ? nameOf(change.action) : []))];
   });

@@ -23,6 +23,11 @@ pub(super) fn vote(lang: Lang, traffic: &Traffic, checker: usize) -> String {
     words::format(lang, key, &[("n", &healthy.to_string()), ("regions", &traffic.regions.len().to_string())])
 }
 
+/// The number of a region's conditions that the user caused. They come first.
+pub(super) fn faults(region: &RegionTraffic) -> usize {
+    conditions(region).count() - usize::from(region.is_overloaded())
+}
+
 fn conditions(region: &RegionTraffic) -> impl Iterator<Item = &'static str> {
     let all = [
         ("drained", region.is_drained),

@@ -5,6 +5,7 @@ mod cards;
 mod hole;
 mod majorities;
 mod members;
+mod router;
 mod saga;
 mod scales;
 mod snapshot;

@@ -1,4 +1,4 @@
-//! The map's switches, and which settings belong to which kind of node.
+//! The views' switches, and which settings belong to which kind of node.
 
 mod active;
 mod faults;
@@ -21,6 +21,11 @@ pub(super) const CONTROLS: Controls = Controls {
         Board { id: "router.board.links", view: "map", groups: faults::links },
         Board { id: "router.board.checkers", view: "map", groups: faults::checkers },
         Board { id: "router.board.serving", view: "map", groups: serving::places },
+        Board { id: "router.board.regions", view: "load", groups: faults::regions },
+        Board { id: "router.board.links", view: "load", groups: faults::links },
+        Board { id: "router.board.regions", view: "health", groups: faults::regions },
+        Board { id: "router.board.links", view: "health", groups: faults::links },
+        Board { id: "router.board.checkers", view: "health", groups: faults::checkers },
     ],
     uses_setting,
     faults: active::faults,

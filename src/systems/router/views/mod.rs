@@ -1,4 +1,8 @@
-//! The router's own views: the world map and traffic over time.
+//! The router's own views: the world map, the regions' load, one region's health check, and traffic over time.
 
+pub(super) mod health;
+mod homes;
+pub(super) mod load;
 pub mod map;
 pub mod regions;
+mod signs;

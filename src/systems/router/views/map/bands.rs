@@ -21,11 +21,11 @@ const BAR: f64 = 3.0;
 /// The requests of some users to a region.
 pub(super) struct Band {
     pub(super) users: NodeId,
-    region: NodeId,
+    pub(super) region: NodeId,
     rate: Rate,
     pub(super) way: Way,
     /// Whether it fails, leads to the subject, or avoids a nearer region that is in trouble.
-    matters: bool,
+    pub(super) matters: bool,
 }
 
 fn is_sparse(frame: &Frame<'_>) -> bool {
@@ -60,13 +60,13 @@ fn way(frame: &Frame<'_>, users: &UsersTraffic, region: &RegionTraffic) -> Way {
 }
 
 /// Draws traffic: the width is the rate. Across failing traffic there are bars of ink, as long as its share is wide.
-/// Returns the bands that matter, beside which the others are faint.
+/// Beside the bands that matter, the others are faint. Returns all bands.
 pub(super) fn draw(sheet: &mut Sheet, frame: &Frame<'_>) -> Vec<Band> {
     let users = &frame.input.traffic.users;
     let widest = if frame.stage.is_large() { 4.5 } else { 3.0 } * if users.len() <= 6 { 1.4 } else { 1.0 };
     let most = users.iter().map(|users| users.rate().requests).max().unwrap_or(0);
     let scale = widest / f64::from(most.max(1));
-    let mut bands = all(frame);
+    let bands = all(frame);
     let usual = if bands.iter().any(|band| band.matters) { 0.3 } else { 0.6 };
     for band in &bands {
         if is_sparse(frame) {
@@ -74,7 +74,6 @@ pub(super) fn draw(sheet: &mut Sheet, frame: &Frame<'_>) -> Vec<Band> {
         }
         band.way.0.iter().for_each(|line| draw_line(sheet, frame, band, line, scale, if band.matters { 0.95 } else { usual }));
     }
-    bands.retain(|band| band.matters);
     bands
 }
 

@@ -22,8 +22,6 @@ use std::cmp::Reverse;
 const FEW: usize = 8;
 /// The distances from its node that a card tries, pixels.
 const GAPS: [f64; 6] = [14.0, 6.0, 24.0, 36.0, 50.0, 70.0];
-/// The load from which every card shows it, percent. Above it, a region cannot take over from an equal one.
-const BUSY: u64 = 50;
 
 /// Draws all cards and names for which there is room. Only a card that is pointed at may cover one of `routes`.
 pub(super) fn draw(sheet: &mut Sheet, frame: &Frame<'_>, routes: &[Band], link_names: Vec<(Point, String)>) {
@@ -176,8 +174,7 @@ fn region_lines(frame: &Frame<'_>, region: &RegionTraffic) -> Vec<String> {
     let before = input.traffic.regions.iter().zip(&frame.before).find(|(other, _)| other.node == region.node);
     let before = before.map(|(_, rate)| rate.requests).filter(|before| has_room && before.abs_diff(requests) > before / 8);
     let is_judged = region.votes() < region.voters || (frame.is_subject(region) && frame.headline.notes.is_empty());
-    let is_busy = region.load_percent() > BUSY && input.traffic.regions.len() <= 2;
-    let has_load = region.runs && requests > 0 && (is_full || is_busy || region.is_overloaded());
+    let has_load = region.runs && requests > 0 && (is_full || region.is_overloaded());
     let lines = [
         Some(conditions::labels(input.lang(), region).join(", ")).filter(|line| !line.is_empty()),
         (errors > 0).then(|| counted(frame, "errors", errors)),

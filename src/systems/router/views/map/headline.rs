@@ -51,8 +51,6 @@ impl Headline {
     pub(super) fn of(input: &MapInput<'_>, run: Option<&dyn Run>) -> Headline {
         let writer = Writer { input };
         (run.and_then(|run| writer.double_charge(run)))
-            .or_else(|| writer.overload(run))
-            .or_else(|| writer.near_capacity(run))
             .or_else(|| writer.failover())
             .or_else(|| writer.failures())
             .or_else(|| writer.votes())
@@ -107,12 +105,6 @@ impl ViewFrame for Writer<'_> {
 }
 
 impl Writer<'_> {
-    /// The note on the requests that a region has rejected.
-    fn rejected(&self, region: &RegionTraffic, run: Option<&dyn Run>) -> Option<(NodeId, String)> {
-        let Core::Region(core) = CheckedWorld::<Router>::of(run?)?.world().core(region.node) else { return None };
-        Some((region.node, self.say("rejected", &[("n", &self.count(core.counts().refused))])))
-    }
-
     fn about(&self, key: &str, region: &RegionTraffic) -> String {
         self.say(key, &[("region", &self.name(region.node))])
     }
@@ -142,38 +134,6 @@ impl Writer<'_> {
         Some(Headline { figure: Figure { is_violated: true, ..figure }, ..Headline::default() })
     }
 
-    fn overload(&self, run: Option<&dyn Run>) -> Option<Headline> {
-        let overloaded = self.input.traffic.regions.iter().filter(|region| region.is_overloaded());
-        let region = overloaded.max_by_key(|region| region.load_percent())?;
-        let errors = self.say("failing", &[("n", &self.count(region.rate.errors))]);
-        let value = format!("{} %", self.count(region.load_percent()));
-        let excess = self.part("excess", region.rate.requests - region.capacity, Role::Ink);
-        Some(Headline {
-            figure: self.figure("load", value, self.about("overloaded", region), errors),
-            parts: vec![self.part("capacity", region.capacity, TRAFFIC), excess],
-            notes: Vec::from_iter(self.rejected(region, run)),
-            ..Headline::about(region.node)
-        })
-    }
-
-    /// The load of the fullest region after a failover, if it has little room left.
-    fn near_capacity(&self, run: Option<&dyn Run>) -> Option<Headline> {
-        let traffic = self.input.traffic;
-        let failed = traffic.failover.filter(|failover| failover.is_over)?.region;
-        let region = traffic.regions.iter().max_by_key(|region| region.load_percent())?;
-        if !region.runs || region.rate.errors > 0 || region.load_percent() < NEAR_CAPACITY_PERCENT {
-            return None;
-        }
-        let moved = self.say("moved", &[("region", &self.name(failed))]);
-        let spare = self.part("spare", region.capacity.saturating_sub(region.rate.requests), Role::Muted);
-        Some(Headline {
-            figure: self.figure("load", format!("{} %", region.load_percent()), self.about("keeps-up", region), moved),
-            parts: vec![self.part("served", region.rate.requests, TRAFFIC), spare],
-            notes: Vec::from_iter(self.rejected(region, run)),
-            ..Headline::about(region.node)
-        })
-    }
-
     fn failover(&self) -> Option<Headline> {
         let failover = self.input.traffic.failover?;
         let (title, finding) = if failover.is_over { ("failover", "moved") } else { ("failover.so-far", "moving") };
@@ -189,7 +149,7 @@ impl Writer<'_> {
         })
     }
 
-    /// Also applies while a region fails only a few requests, so that the headline does not change from second to second.
+    /// A region that was made to fail shows its share of failures, which is known at once and does not change from second to second.
     fn failures(&self) -> Option<Headline> {
         let traffic = self.input.traffic;
         let all = sum(traffic.users.iter().map(UsersTraffic::rate));
@@ -206,7 +166,11 @@ impl Writer<'_> {
             None => (self.about("errors-in", worst), says::votes(self.input, worst)),
         };
         let subject = (worst.rate.errors > 0 || worst.fails_percent > 0).then_some(worst.node);
-        Some(Headline { subject, figure: self.figure("failures", self.count(all.errors), finding, remark), ..self.traffic() })
+        let (title, value) = match worst.fails_percent {
+            percent @ 1.. if worst.rate.errors == all.errors => ("error-rate", format!("{percent} %")),
+            _ => ("failures", self.count(all.errors)),
+        };
+        Some(Headline { subject, figure: self.figure(title, value, finding, remark), ..self.traffic() })
     }
 
     fn votes(&self) -> Option<Headline> {
@@ -280,6 +244,3 @@ impl Writer<'_> {
         }
     }
 }
-
-/// From this load onward, the remaining capacity matters more than the time that a failover took.
-const NEAR_CAPACITY_PERCENT: u64 = 90;

@@ -12,7 +12,7 @@ mod headline;
 pub(crate) mod land;
 mod links;
 pub(crate) mod nodes;
-mod says;
+pub(super) mod says;
 mod stage;
 pub(crate) mod way;
 
@@ -35,17 +35,19 @@ use links::Faults;
 use stage::Stage;
 
 /// The view.
-pub(crate) const VIEW: View = View { id: "map", axis: Axis::Stage, draw };
+pub(crate) const VIEW: View =
+    View { id: "map", axis: Axis::Stage, draw: |look| with_input(look, |input| Some(scene(input, Some(look.run)))) };
 
 /// The color of traffic.
-const TRAFFIC: Role = Role::Epoch(0);
+pub(super) const TRAFFIC: Role = Role::Epoch(0);
 
-fn draw(look: &ViewInput<'_>) -> Scene {
+/// Draws a view from the traffic at the cursor. A run without traffic has an empty picture.
+pub(super) fn with_input(look: &ViewInput<'_>, draw: impl FnOnce(&MapInput<'_>) -> Option<Scene>) -> Scene {
     let &ViewInput { run, names, now_us, options } = look;
-    let Some(traffic) = traffic_of(run) else { return Scene::new(options.width, options.height, "") };
     let nodes = 0..names.cluster.nodes() as u16;
     let statuses: Vec<NodeStatus> = nodes.filter_map(|node| run.status(NodeId(node))).collect();
-    scene(&MapInput { traffic: &traffic, statuses: &statuses, links: &run.links(), names, now_us, options }, Some(run))
+    let draw = |traffic| draw(&MapInput { traffic: &traffic, statuses: &statuses, links: &run.links(), names, now_us, options });
+    traffic_of(run).and_then(draw).unwrap_or_else(|| Scene::new(options.width, options.height, ""))
 }
 
 /// The input of the map.
@@ -74,6 +76,21 @@ impl ViewFrame for MapInput<'_> {
 }
 
 impl MapInput<'_> {
+    pub(super) fn status(&self, node: NodeId) -> NodeStatus {
+        self.statuses.get(node.index()).copied().unwrap_or(NodeStatus::Running)
+    }
+
+    /// Whether the link between two nodes is cut in some direction.
+    pub(super) fn is_cut(&self, a: NodeId, b: NodeId) -> bool {
+        self.links.iter().any(|link| link.cut && [(a, b), (b, a)].contains(&(link.from, link.to)))
+    }
+
+    /// The number of the selected region.
+    pub(super) fn selected_region(&self) -> Option<u8> {
+        let selected = Selectable::parse(self.options.selected.as_deref()?)?;
+        self.traffic.regions.iter().position(|region| Selectable::Node(region.node) == selected).map(|at| at as u8)
+    }
+
     /// Whether a node stands in the world, and not in the foot.
     fn is_on_map(&self, node: NodeId) -> bool {
         let Traffic { regions, users, .. } = self.traffic;
@@ -114,7 +131,7 @@ struct Frame<'a> {
 
 impl Frame<'_> {
     fn status(&self, node: NodeId) -> NodeStatus {
-        self.input.statuses.get(node.index()).copied().unwrap_or(NodeStatus::Running)
+        self.input.status(node)
     }
 
     fn runs(&self, node: NodeId) -> bool {
@@ -169,8 +186,10 @@ fn scene(input: &MapInput<'_>, run: Option<&dyn Run>) -> Scene {
     };
     let mut sheet = Sheet::new(options);
     frame.stage.atlas.draw_land(&mut sheet, frame.stage.area);
-    let routes = bands::draw(&mut sheet, &frame);
-    let link_names = links::draw_lines(&mut sheet, &frame);
+    links::draw_sides(&mut sheet, &frame);
+    let mut routes = bands::draw(&mut sheet, &frame);
+    let link_names = links::draw_lines(&mut sheet, &frame, &routes);
+    routes.retain(|band| band.matters);
     for users in traffic.users.iter().filter(|users| frame.sees(users.node)) {
         nodes::draw_users(&mut sheet, &frame, users);
     }

@@ -45,7 +45,7 @@ pub(super) fn map(input: &MapInput<'_>) -> String {
 }
 
 /// A region: its load, its health, and what keeps users away.
-pub(super) fn region(input: &MapInput<'_>, region: &RegionTraffic, status: NodeStatus) -> String {
+pub(crate) fn region(input: &MapInput<'_>, region: &RegionTraffic, status: NodeStatus) -> String {
     let mut said = String::new();
     add_status(input, &mut said, region.node, status);
     let (requests, capacity) = (region.rate.requests.to_string(), count(input.options.lang, region.capacity.into()));
@@ -106,7 +106,7 @@ pub(super) fn share(input: &MapInput<'_>, key: &str, region: &RegionTraffic) -> 
 }
 
 /// Users: where their requests go.
-pub(super) fn users(input: &MapInput<'_>, users: &UsersTraffic, status: NodeStatus) -> String {
+pub(crate) fn users(input: &MapInput<'_>, users: &UsersTraffic, status: NodeStatus) -> String {
     let mut said = String::new();
     add_status(input, &mut said, users.node, status);
     let all = users.rate();
@@ -136,7 +136,7 @@ pub(super) fn band(input: &MapInput<'_>, users: NodeId, region: NodeId, rate: Ra
 }
 
 /// A health checker, by its place among them: which regions it reaches.
-pub(super) fn checker(input: &MapInput<'_>, at: usize, status: NodeStatus) -> String {
+pub(crate) fn checker(input: &MapInput<'_>, at: usize, status: NodeStatus) -> String {
     let (node, regions) = (input.traffic.checkers[at].node, &input.traffic.regions);
     let mut said = String::new();
     add_status(input, &mut said, node, status);
@@ -163,7 +163,7 @@ pub(super) fn service_in_short(input: &MapInput<'_>, node: NodeId) -> String {
 }
 
 /// The DNS service or the payment service.
-pub(super) fn service(input: &MapInput<'_>, node: NodeId, status: NodeStatus) -> String {
+pub(crate) fn service(input: &MapInput<'_>, node: NodeId, status: NodeStatus) -> String {
     let (lang, traffic) = (input.options.lang, input.traffic);
     let mut said = String::new();
     add_status(input, &mut said, node, status);

@@ -43,10 +43,15 @@ impl Way {
         self.0.iter().max_by_key(|line| line.len()).map_or(Point::default(), |line| line[line.len() / 2])
     }
 
+    /// The distance of a point from the way.
+    pub(super) fn distance(&self, point: Point) -> f64 {
+        let pieces = self.0.iter().flat_map(|line| line.windows(2));
+        pieces.map(|ends| segment_distance(point, ends[0], ends[1])).fold(f64::MAX, f64::min)
+    }
+
     /// Whether it passes through a node.
     pub(super) fn touches(&self, spot: &Placement) -> bool {
-        let mut pieces = self.0.iter().flat_map(|line| line.windows(2));
-        pieces.any(|ends| segment_distance(spot.center, ends[0], ends[1]) < spot.radius + 3.0)
+        self.distance(spot.center) < spot.radius + 3.0
     }
 }
 

@@ -1,0 +1,137 @@
+//! The health checkers with their votes, the path of a check, and DNS.
+
+use super::Frame;
+use crate::drawing::callout::Callout;
+use crate::drawing::frame::ViewFrame;
+use crate::drawing::geometry::{Area, Point, direction_at};
+use crate::drawing::label::Label;
+use crate::drawing::layout::Placement;
+use crate::drawing::marks::Head;
+use crate::drawing::scene::{Anchor, Dash, Role, Shape};
+use crate::drawing::selectable::Selectable;
+use crate::drawing::sheet::Sheet;
+use crate::systems::router::checks::seconds::fails_checks;
+use crate::systems::router::failover::CHECKS_HUE;
+use crate::systems::router::views::map::nodes::{draw_highlight, draw_status};
+use crate::systems::router::views::map::says;
+use crate::systems::router::views::signs::{draw_result, explain};
+
+const HUE: Role = Role::Epoch(CHECKS_HUE - 1);
+
+/// Draws all three, and returns the callout on the check, if there is one.
+pub(super) fn draw(sheet: &mut Sheet, frame: &Frame<'_>) -> Option<Callout> {
+    let grid = draw_checkers(sheet, frame);
+    draw_dns(sheet, frame, grid.bottom());
+    let end = draw_path(sheet, frame);
+    draw_labels(sheet, frame);
+    let callout = callout(frame)?;
+    sheet.reserve(frame.panel.split_left(frame.panel.width - 3.0).1);
+    explain(sheet, &callout, end, frame.panel.right() - 4.0);
+    Some(callout)
+}
+
+/// Draws a dot for each checker: with a tick if it votes for the region, hollow if against, and dotted without a vote. A slash marks
+/// one that is cut off. Returns the area of all.
+fn draw_checkers(sheet: &mut Sheet, frame: &Frame<'_>) -> Area {
+    let (input, column, count) = (frame.input, frame.column, frame.region.health.len());
+    let columns = (count as f64).sqrt().ceil().max(1.0);
+    let pitch = ((column.width - 12.0).min(column.height * 0.27) / columns).clamp(1.0, 30.0);
+    let middle = Point::new(column.middle().x, frame.check_ys.0.midpoint(frame.check_ys.1));
+    let grid = Area::around(middle, columns * pitch / 2.0, (count as f64 / columns).ceil() * pitch / 2.0);
+    let title = Label::new(frame.word("checkers"), frame.font, HUE).bold().flowed(column.width - 4.0);
+    sheet.write(&title, Point::new(middle.x, grid.top - 4.0 - title.height() / 2.0), Anchor::Middle);
+    for (n, checker) in input.traffic.checkers.iter().enumerate() {
+        let center =
+            grid.corner().by(((n % columns as usize) as f64 + 0.5) * pitch, ((n / columns as usize) as f64 + 0.5) * pitch);
+        let (spot, status) = (Placement { center, radius: pitch * 0.4 }, input.status(checker.node));
+        let circle = |spot: Placement| Shape::circle(spot.center, spot.radius);
+        draw_highlight(sheet, input.actors(), checker.node, spot, &circle);
+        let dot = circle(spot).stroked(HUE, 1.5, if checker.has_vote { Dash::Solid } else { Dash::Dotted });
+        sheet.push(input.actors().named(dot, Selectable::Node(checker.node), || says::checker(input, n, status)));
+        if frame.region.health[n] {
+            sheet.tick_disc(center, spot.radius, HUE);
+        }
+        draw_status(sheet, status, spot);
+        if frame.is_cut_off(checker.node) {
+            sheet.push(
+                Shape::line(center.by(-spot.radius, spot.radius), center.by(spot.radius, -spot.radius)).outlined(Role::Ink, 2.0),
+            );
+        }
+    }
+    grid
+}
+
+/// Draws DNS between the checkers, whose votes it counts, and the users, whom it directs.
+fn draw_dns(sheet: &mut Sheet, frame: &Frame<'_>, top: f64) {
+    let (input, dns, bottom) = (frame.input, frame.input.traffic.dns, frame.users_y - frame.font * 1.6);
+    let (center, wide, high) = (Point::new(frame.column.middle().x, top.midpoint(bottom)), frame.font * 2.0, frame.font * 1.15);
+    for (from, to) in [(top + 2.0, center.y - high - 1.0), (center.y + high + 1.0, bottom)] {
+        sheet.arrow(Point::new(center.x, from.min(to)), Point::new(center.x, to), Role::Line, 1.2, Head::Filled);
+    }
+    let corners = [(0.0, -high), (wide, 0.0), (0.0, high), (-wide, 0.0)].map(|(x, y)| center.by(x, y));
+    sheet.push(Shape::polygon(corners.into()).filled(Role::Paper).outlined(Role::Ink, 1.5));
+    sheet.write(&Label::new(frame.name(dns), frame.font - 3.0, Role::Ink).bold().within(2.0 * wide), center, Anchor::Middle);
+    draw_status(sheet, input.status(dns), Placement { center: center.by(wide + 6.0, 0.0), radius: 9.0 });
+    frame.select(sheet, Area::around(center, wide, high), dns, || says::service(input, dns, input.status(dns)));
+}
+
+/// Whether the fault of a running region makes some of its checks fail.
+fn fails(frame: &Frame<'_>) -> bool {
+    let region = frame.region;
+    (frame.is_deep && region.fails_percent > 0) || fails_checks(frame.config, frame.at, region.fails_percent, region.slower_us)
+}
+
+/// Draws the way of a check to the part that answers it, and back. Returns the area of its far end.
+fn draw_path(sheet: &mut Sheet, frame: &Frame<'_>) -> Area {
+    let ((there, back), left, width) = (frame.check_ys, frame.column.right(), frame.font / 4.0);
+    let (radius, sign) = ((back - there) / 2.0, frame.font * 0.85);
+    let is_unreachable = frame.input.traffic.checkers.iter().all(|checker| frame.is_cut_off(checker.node));
+    sheet.arrow(Point::new(left, there), Point::new(frame.between() + frame.font, there), HUE, width, Head::Filled);
+    sheet.reserve(Area { left, top: there - 4.0, width: frame.panel.left - left, height: back - there + 8.0 });
+    if !frame.region.runs || is_unreachable {
+        let end = Point::new(frame.panel.left, there);
+        sheet.push(Shape::line(Point::new(left, there), end).outlined(HUE, width));
+        sheet.push(Shape::line(Point::new(left, back), Point::new(end.x, back)).stroked(Role::Line, 1.5, Dash::Dotted));
+        draw_result(sheet, end, sign, true);
+        return Area::around(end, sign, sign);
+    }
+    let x = if frame.is_deep { frame.code.left + sign * 2.0 } else { frame.process.right() - sign * 2.0 };
+    let end = Point::new(x, there + radius);
+    let turn = (0..=12).map(|n| end.by(-radius, 0.0).along(direction_at(f64::from(n) / 24.0), radius));
+    let points = [Point::new(left, there)].into_iter().chain(turn).chain([Point::new(left + 20.0, back)]);
+    sheet.push(Shape::polyline(points.collect()).outlined(HUE, width));
+    sheet.arrow(Point::new(left + 24.0, back), Point::new(left, back), HUE, width, Head::Filled);
+    sheet.reserve(Area { left, top: there, width: x - left, height: back - there });
+    sheet.push(Shape::circle(end, sign + 1.5).filled(Role::Paper));
+    if fails(frame) {
+        draw_result(sheet, end, sign, true);
+    } else if frame.is_deep && frame.region.is_overloaded() {
+        // Whether the full queue takes a check depends on the moment.
+        sheet.sign_disc(end, sign);
+        sheet.write(&Label::new("?", sign * 1.2, Role::Ink).bold(), end, Anchor::Middle);
+    } else {
+        sheet.tick_disc(end, sign, HUE);
+    }
+    Area::around(end, sign, sign)
+}
+
+/// Writes the check's question above its path, and the votes below.
+fn draw_labels(sheet: &mut Sheet, frame: &Frame<'_>) {
+    let (x, width, region) = (frame.between(), frame.panel.left - frame.column.right() - 4.0, frame.region);
+    let question =
+        Label::new(frame.word(if frame.is_deep { "deep" } else { "shallow" }), frame.font - 1.0, Role::Ink).flowed(width);
+    sheet.write(&question, Point::new(x, frame.check_ys.0 - frame.font * 0.6 - question.height() / 2.0), Anchor::Middle);
+    let votes = frame.say("votes", &[("votes", &region.votes().to_string()), ("checkers", &region.voters.to_string())]);
+    let votes = Label::new(votes, frame.font * 1.9, HUE).bold().within(width);
+    let votes = votes.line(frame.word("healthy"), frame.font - 1.0, Role::Ink).flowed(width);
+    sheet.write(&votes, Point::new(x, frame.check_ys.1 + 6.0 + votes.height() / 2.0), Anchor::Middle);
+}
+
+/// What the check makes of the region's fault.
+fn callout(frame: &Frame<'_>) -> Option<Callout> {
+    if !frame.region.runs {
+        return Some(Callout::new(frame.word("silent"), ""));
+    }
+    let key = if fails(frame) { Some("fails") } else { (frame.region.fails_percent > 0).then_some("misses") }?;
+    Some(Callout::new(frame.word(key), frame.word(&format!("{key}.reason"))))
+}
