@@ -119,11 +119,13 @@ fn a_majority_counts_a_bridge_but_no_crashed_server() {
 
 #[test]
 fn a_failover_shows_both_majorities() {
-    let mut run = run("raft/leader-crash", 800, &[]);
+    let mut run = run("raft/write-at-risk", 2_760, &[]);
     run.act(Action::Crash(NodeId(0))).expect("the leader runs");
-    run.seek_time(1_150_000);
-    run.work(&mut |_| false);
-    golden("stage-majorities", &cluster(&run, &desktop()), Theme::Light);
+    run.act(Action::Cut(Cut::Links([2, 3].map(|slow| (NodeId(0), NodeId(slow))).into()))).expect("the links are up");
+    while run.session().run().nodes().iter().all(|node| node.role.name() != "leader" || node.epoch == Some(1)) {
+        run.step().expect("a new leader is elected");
+    }
+    golden("stage-majorities", &cluster(&run, &ViewOptions::sized(1026.0, 434.0)), Theme::Light);
 }
 
 #[test]

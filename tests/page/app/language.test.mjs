@@ -25,7 +25,7 @@ async function events(page) {
 }
 
 test("the page becomes German by keyboard, with the run as it is, and English again", async (t) => {
-  const visit = await lab.visit(t, { calm: true });
+  const visit = await lab.visit(t, { path: "", calm: true });
   const { page } = visit;
   assert.deepEqual(
     visit.requests.filter((url) => url.includes("/data/words/")),
@@ -71,7 +71,7 @@ test("the page becomes German by keyboard, with the run as it is, and English ag
 });
 
 test("a browser that prefers German opens in German, and an address that says English in English", async (t) => {
-  const german = await lab.visit(t, { locale: "de-CH" });
+  const german = await lab.visit(t, { path: "", locale: "de-CH" });
   assert.equal(await german.page.getAttribute(":root", "lang"), "de");
   assert.equal(await german.page.title(), "Der Leader stürzt ab - Netsplit");
   const english = await lab.visit(t, { locale: "de-CH", path: "?lang=en" });
@@ -79,7 +79,7 @@ test("a browser that prefers German opens in German, and an address that says En
 });
 
 test("a saved run is renamed in the new language", async (t) => {
-  const { page } = await lab.visit(t, { calm: true });
+  const { page } = await lab.visit(t, { path: "", calm: true });
   await page.getByRole("button", { name: "Crash the leader" }).click();
   await page.goto(`${lab.url}#raft/split-vote`);
   await page.getByText("Back to Crash the leader").waitFor();

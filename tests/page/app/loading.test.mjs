@@ -22,7 +22,7 @@ async function late(page) {
 
 test("a step that is pressed before the lab is there is done as soon as it is", async (t) => {
   let deliver = () => {};
-  const { page } = await lab.visit(t, { started: false, prepare: async (page) => void (deliver = await late(page)) });
+  const { page } = await lab.visit(t, { path: "", started: false, prepare: async (page) => void (deliver = await late(page)) });
   await page.getByRole("toolbar").getByRole("button").first().waitFor();
   await page.getByRole("button", { name: "Crash the leader" }).click();
   await page.locator(".caption-text", { hasText: "Loading the lab. Up next: Crash the leader" }).waitFor();
@@ -32,7 +32,7 @@ test("a step that is pressed before the lab is there is done as soon as it is", 
 
 test("Play that is pressed before the lab is there does not pause a run that plays by itself", async (t) => {
   let deliver = () => {};
-  const { page } = await lab.visit(t, { started: false, prepare: async (page) => void (deliver = await late(page)) });
+  const { page } = await lab.visit(t, { path: "", started: false, prepare: async (page) => void (deliver = await late(page)) });
   await page.getByRole("button", { name: "Play", exact: true }).click();
   deliver();
   const { event } = await cursorWhere(page, (at) => at.event > 0);
@@ -43,7 +43,11 @@ for (const when of ["before the lab is there", "while the run plays"]) {
   test(`what is typed right after the click on Scenarios is searched for, ${when}`, async (t) => {
     const early = when === "before the lab is there";
     let deliver = () => {};
-    const visit = await lab.visit(t, { started: !early, prepare: async (page) => void (early && (deliver = await late(page))) });
+    const visit = await lab.visit(t, {
+      path: "",
+      started: !early,
+      prepare: async (page) => void (early && (deliver = await late(page))),
+    });
     const { page } = visit;
     await page.getByRole("button", { name: "Scenarios" }).click();
     await page.keyboard.type("fence crash");
@@ -67,7 +71,7 @@ for (const when of ["before the lab is there", "while the run plays"]) {
 }
 
 test("a tab that was open before a new version was published says so, goes on, and loads it on request", async (t) => {
-  const visit = await lab.visit(t, { calm: true });
+  const visit = await lab.visit(t, { path: "", calm: true });
   const { page } = visit;
   await page.evaluate(() =>
     document

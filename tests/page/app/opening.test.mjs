@@ -6,7 +6,7 @@ import { cursor, cursorWhere, placeOf, twin } from "../support/reading.mjs";
 const lab = laboratory();
 
 test("the page opens playing, and what it shows moves", async (t) => {
-  const { page } = await lab.visit(t);
+  const { page } = await lab.visit(t, { path: "" });
   await page.getByRole("button", { name: "Pause", exact: true }).waitFor();
   const { event } = await cursor(page);
   await cursorWhere(page, (at) => at.event > event);
@@ -14,7 +14,7 @@ test("the page opens playing, and what it shows moves", async (t) => {
 });
 
 test("with reduced motion it opens paused, and paused means still", async (t) => {
-  const { page } = await lab.visit(t, { calm: true, clock: true });
+  const { page } = await lab.visit(t, { path: "", calm: true, clock: true });
   await page.getByRole("button", { name: "Play", exact: true }).waitFor();
   // Once nothing more comes: the address is looked at when the run has stood still for a while.
   await page.clock.runFor(2000);
@@ -31,7 +31,7 @@ test("with reduced motion it opens paused, and paused means still", async (t) =>
 });
 
 test("the first load is bare: at most 20 Tab stops, one filled button, three regions, 60 words of prose", async (t) => {
-  const { page } = await lab.visit(t, { calm: true });
+  const { page } = await lab.visit(t, { path: "", calm: true });
   const found = await page.evaluate(() => {
     const visible = (element) => element.checkVisibility({ visibilityProperty: true });
     const controls = [...document.querySelectorAll("button, a[href], input, select, summary, [tabindex]")];
@@ -59,7 +59,7 @@ test("the first load is bare: at most 20 Tab stops, one filled button, three reg
 });
 
 test("before the lab is there, its opening moment is; the canvas takes its place without a jump", async (t) => {
-  const visit = await lab.visit(t, { calm: true });
+  const visit = await lab.visit(t, { path: "", calm: true });
   const { page } = visit;
   let deliver = () => {};
   const delivered = new Promise((done) => (deliver = () => done(undefined)));
@@ -95,7 +95,7 @@ test("before the lab is there, its opening moment is; the canvas takes its place
 
 test("on a low laptop screen, the opening picture fits the stage", async (t) => {
   const prepare = (page) => page.route("**/*.wasm", () => {});
-  const visit = await lab.visit(t, { size: { width: 1366, height: 650 }, started: false, prepare });
+  const visit = await lab.visit(t, { path: "", size: { width: 1366, height: 650 }, started: false, prepare });
   visit.expectComplaint(/request failed/);
   const picture = visit.page.locator(".opening.low svg");
   await picture.waitFor();

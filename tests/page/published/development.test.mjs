@@ -29,7 +29,7 @@ async function prepare(page) {
 }
 
 test("a card draws its picture when it comes into view, in the page's colors and without the lesson's result", async (t) => {
-  const { page } = await lab.visit(t, { calm: true, theme: "dark", prepare });
+  const { page } = await lab.visit(t, { path: "", calm: true, theme: "dark", prepare });
   assert.equal(await page.evaluate(() => window.blobs.size), 0, "the first page waits for no picture");
   await page.evaluate(() => (location.hash = "#scenarios?section=all"));
   const pictures = page.locator(".lesson-card img");
@@ -55,7 +55,7 @@ test("an embed shows the paused lab instead of a poster", async (t) => {
 });
 
 test("Share offers no one-file copy", async (t) => {
-  const { page } = await lab.visit(t, { calm: true, prepare });
+  const { page } = await lab.visit(t, { path: "", calm: true, prepare });
   await page.getByRole("button", { name: "Share" }).click();
   await page.getByText("This development build has no offline copy.").waitFor();
   assert.equal(await page.locator("a[href*='netsplit.html']").count(), 0);

@@ -147,6 +147,9 @@ async function keepCompiled(page, site) {
   );
 }
 
+/** Five Raft servers with healthy links and a client. Its plan never changes, whatever the page opens with. */
+const PLAIN_RUN = "#raft/leader-crash";
+
 let shared;
 
 /** The site in a browser. Call it at the top of a test file. All files of a process get the same one. */
@@ -181,7 +184,7 @@ function newLaboratory() {
      * @returns {Promise<Visit>}
      *
      * @typedef {object} VisitOptions
-     * @property {string} [path] address relative to the page, such as "#raft/leader-crash"
+     * @property {string} [path] address relative to the page; "" for the opening. The default is `PLAIN_RUN`
      * @property {{ width: number, height: number }} [size] of the window; `sizes` has the usual ones
      * @property {"light" | "dark"} [theme]
      * @property {boolean} [calm] the visitor prefers reduced motion
@@ -193,7 +196,7 @@ function newLaboratory() {
      * @property {(page: import("playwright-core").Page) => Promise<void>} [prepare] done before the page is opened
      */
     async visit(t, options = {}) {
-      const { path = "", started = true } = options;
+      const { path = PLAIN_RUN, started = true } = options;
       // A service worker would answer requests before `page.route` sees them.
       const profile = { hasTouch: options.touch ?? false, locale: options.locale ?? "en-US", serviceWorkers: "block" };
       const unused = free.get(JSON.stringify(profile)) ?? [];
