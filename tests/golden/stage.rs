@@ -8,7 +8,7 @@ use netsplit::drawing::palette::Theme;
 use netsplit::drawing::scene::Scene;
 use netsplit::lab::playback::{Goals, Playback};
 use netsplit::scenario::{compile, library};
-use netsplit::sim::plan::{Action, Cut, PlannedAction};
+use netsplit::sim::plan::{Action, Cut, Operation, PlannedAction};
 use netsplit::timeline::Session;
 use netsplit::words::Lang;
 
@@ -75,16 +75,20 @@ fn two_leaders_show_which_one_has_the_acknowledged_write() {
     let run = run(PARTITION, 1_400, &[minority()]);
     let scene = cluster(&run, &desktop());
     let count = |wanted: &str| texts(&scene).iter().filter(|(text, _)| text.starts_with(wanted)).count();
-    assert_eq!([count("Leader"), count("lost"), count("✓ 4"), count("✓ put y 4: acknowledged")], [2, 1, 1, 1]);
+    assert_eq!([count("Leader"), count("lost"), count("y = 4"), count("✓ y = 4")], [2, 1, 3, 1]);
     assert_says(&scene, "node:0", "lacks the acknowledged y = 4");
     assert_says(&scene, "node:3", "has the acknowledged y = 4");
 }
 
 #[test]
-fn a_message_is_labeled_with_its_write_and_a_conflict_is_named_once() {
-    assert_shows(&cluster(&run(PARTITION, 490, &[]), &desktop()), "append x=2");
-    let scene = cluster(&run(PARTITION, 1_000, &[minority()]), &desktop());
-    assert_eq!(texts(&scene).iter().filter(|(text, _)| text.starts_with("logs differ")).count(), 1);
+fn without_steady_traffic_a_message_shows_its_write() {
+    let mut run = run("raft/no-up-to-date-check", 250, &[]);
+    let put = Operation { verb: "put".into(), key: "x".into(), args: vec![7], target: Some(NodeId(0)) };
+    run.act(Action::Request { client: NodeId(3), operation: put }).expect("the client is idle");
+    run.seek_time(280_000);
+    run.work(&mut |_| false);
+    // One is in the leader's log, and two are on their way.
+    assert_eq!(texts(&cluster(&run, &desktop())).iter().filter(|(text, _)| *text == "x = 7").count(), 3);
 }
 
 #[test]
@@ -93,17 +97,17 @@ fn the_evidence_of_two_leaders_includes_their_voters() {
     golden("stage-votes", &scene, Theme::Light);
     assert!(scene.label.ends_with("Votes for S1: S1 and S2. Votes for S3: S3 and S4."), "{}", scene.label);
     let count = |wanted: &str| texts(&scene).iter().filter(|(text, _)| *text == wanted).count();
-    assert_eq!([count("vote"), count("2 of 4 votes")], [2, 2]);
+    assert_eq!([count("vote"), count("2 of 4")], [2, 2]);
     assert_eq!(["node:1", "node:3"].map(|voter| scene.find(voter).map(|shape| shape.opacity)), [Some(1.0); 2]);
 }
 
 #[test]
-fn on_a_phone_all_servers_show_the_same_key_and_no_role_is_a_letter() {
+fn on_a_phone_every_server_shows_a_write_or_its_gap_and_the_leader_is_named() {
     for at_ms in (700..1_400).step_by(25) {
         let scene = cluster(&run(PARTITION, at_ms, &[minority()]), &ViewOptions::sized(360.0, 300.0));
-        let shows = |wanted: &str| texts(&scene).iter().any(|(text, _)| *text == wanted);
-        assert!(shows("x") != shows("y"), "at {at_ms} ms");
-        assert!(shows("Leader") && !["F", "P", "C", "L"].into_iter().any(shows), "at {at_ms} ms");
+        let is_entry = |text: &str| text.starts_with("x = ") || text.starts_with("y = ") || text == "missing";
+        assert!(texts(&scene).iter().filter(|(text, _)| is_entry(text)).count() >= 5, "at {at_ms} ms");
+        assert_shows(&scene, "Leader");
     }
 }
 

@@ -58,7 +58,12 @@ pub(super) fn of(frame: &Frame<'_>, node: &NodeView, stored: &Stored, shown: &[F
 /// The number of items that found no room, and the copies of a pending write.
 fn on_items(frame: &Frame<'_>, node: &NodeView, stored: &Stored, shown: &[FieldValue]) -> Vec<String> {
     if shown.is_empty() {
-        return Vec::new();
+        // Beside its log, only a leader that is cut off from a majority counts its copies.
+        let is_cut_off =
+            frame.majorities.as_ref().is_some_and(|facts| 2 * frame.panel(node.id).servers.len() <= facts.voters.len());
+        return Vec::from_iter(
+            words::stage::copies(frame.lang(), stored).filter(|_| is_cut_off && node.status == NodeStatus::Running),
+        );
     }
     let left_out = stored.items.iter().filter(|item| !shown.contains(&item.key)).count();
     let more = (left_out > 0 && frame.placements[node.id.index()].is_large())
