@@ -47,6 +47,12 @@ fn the_grid_shows_snapshots_and_an_installation() {
 }
 
 #[test]
+fn the_rows_show_a_leader_without_a_committed_write() {
+    let scene = first_with("The new leader", "raft/no-up-to-date-check", "log", ViewOptions::sized(1026.0, 434.0));
+    golden("raft-rows", &scene, Theme::Light);
+}
+
+#[test]
 fn the_snapshot_view_shows_a_transfer() {
     golden("raft-snapshot", &first_with("2 of 4", "raft/far-behind", "snapshot", wide()), Theme::Light);
 }
@@ -64,7 +70,7 @@ fn the_stage_shows_a_learner_and_a_waiting_read() {
 }
 
 #[test]
-fn the_members_view_shows_both_groups_and_the_pause() {
+fn the_members_view_shows_the_voters_and_the_pause() {
     golden("raft-members", &first_with("109 ms", "raft/replace-a-server", "members", wide()), Theme::Light);
 }
 

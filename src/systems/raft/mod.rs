@@ -5,7 +5,6 @@ pub mod checks;
 mod controls;
 pub mod core;
 mod features;
-mod log_view;
 mod majorities;
 mod members;
 mod remarks;
@@ -56,12 +55,12 @@ pub static ENTRY: Entry = Entry {
     rules: include_str!("core/rules.rs"),
     says: checks::notes::ALL,
     words: crate::words::index::raft::TEXTS,
-    views: &[log_view::VIEW, views::members::VIEW, views::snapshot::VIEW],
+    views: &[views::log::VIEW, views::members::VIEW, views::snapshot::VIEW],
     controls: Controls {
         mode: views::offer::mode,
         commands: controls::commands,
         plan_for_command: controls::plan_for_command,
-        draw_past: &[("snapshot", views::snapshot::draw)],
+        draw_past: &[("log", views::log::draw), ("snapshot", views::snapshot::draw)],
         ..Controls::NONE
     },
     shelf: Category { id: "agree", broken_rules: false },

@@ -3,6 +3,7 @@
 mod byzantine;
 mod cards;
 mod hole;
+mod logs;
 mod majorities;
 mod members;
 mod router;

@@ -36,7 +36,7 @@ test("a step that is done while the run stands still plays until it is met, and 
   await settled(page);
   await page.locator(".steps li.done").waitFor();
   await page.getByRole("button", { name: "Play", exact: true }).waitFor();
-  assert.equal(await caption(page), "Each side now has a leader: S1 in term 1, and S4 in term 2.");
+  assert.equal(await caption(page), "Each side now has a leader. S4 won term 2, and S1 still leads term 1.");
   assert.equal(await done(page), 1);
 });
 

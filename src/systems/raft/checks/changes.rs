@@ -22,8 +22,6 @@ pub(crate) struct ChangeRecord {
     pub(crate) began_us: u64,
     pub(crate) ended_us: Option<u64>,
     pub(crate) old: NodeSet,
-    /// The time of the previous change's last step, or 0.
-    pub(crate) old_since_us: u64,
     /// The voters that the change aims at.
     pub(crate) new: NodeSet,
     /// The servers that have to copy the log.
@@ -81,8 +79,7 @@ pub(super) fn follow<D: Deployment<Node: RunsRaft>>(
     let leads = server.is_leader() && matches!(world.process(server.id()), Process::Running | Process::Paused);
     if leads && record.as_ref().is_none_or(|record| record.is_superseded_by(server)) {
         let old = server.membership_at(server.membership_index().saturating_sub(1));
-        let old_since_us = record.as_ref().and_then(|record| record.steps.last()).map_or(0, |step| step.at_us);
-        *record = Some(Arc::new(ChangeRecord { old_since_us, ..ChangeRecord::new(event.at_us, old.voters().clone(), server) }));
+        *record = Some(Arc::new(ChangeRecord::new(event.at_us, old.voters().clone(), server)));
     }
     let Some(record) = record.as_mut().filter(|record| event.at_us <= record.last_us()).map(Arc::make_mut) else { return };
     if leads && server.term() > record.leader.0 {
@@ -107,7 +104,6 @@ impl ChangeRecord {
             ended_us: None,
             newcomers: if new == old { leader.membership().learners().clone() } else { new.difference(&old) },
             old,
-            old_since_us: 0,
             new,
             steps: Vec::new(),
             lengths: VecDeque::new(),

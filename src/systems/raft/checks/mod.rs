@@ -16,6 +16,7 @@
 
 pub(super) mod changes;
 mod election_safety;
+pub(super) mod entries;
 mod leader_append_only;
 mod leader_completeness;
 mod log_matching;
@@ -39,6 +40,7 @@ use crate::sim::{Deployment, World};
 use crate::systems::raft::core::{Log, Node, Server, notes as core_notes};
 use changes::ChangeRecord;
 use election_safety::ElectionSafety;
+use entries::{EntryRecord, EntryRecords};
 use leader_append_only::LeaderAppendOnly;
 use leader_completeness::LeaderCompleteness;
 use log_matching::LogMatching;
@@ -71,6 +73,7 @@ pub struct RaftChecks {
     /// The first server whose second face has sent a message, and since when, microseconds.
     two_faced: Option<(NodeId, u64)>,
     change: Option<Arc<ChangeRecord>>,
+    entries: EntryRecords,
     election_safety: ElectionSafety,
     leader_append_only: LeaderAppendOnly,
     log_matching: LogMatching,
@@ -96,6 +99,7 @@ impl RaftChecks {
             reported: 0,
             two_faced: None,
             change: None,
+            entries: (cluster.servers <= entries::SERVERS_MAX).then(Arc::default),
             election_safety: ElectionSafety::default(),
             leader_append_only: LeaderAppendOnly::default(),
             log_matching: LogMatching::default(),
@@ -117,6 +121,11 @@ impl RaftChecks {
     /// The latest change of members. `None` also if some of the `executed` events went unchecked.
     pub(super) fn change(&self, executed: u64) -> Option<&ChangeRecord> {
         self.change.as_deref().filter(|_| self.events_seen.is_complete(executed))
+    }
+
+    /// All entries so far. `None` unless the logs have always been short and all `executed` events were checked.
+    pub(super) fn entries(&self, executed: u64) -> Option<&[EntryRecord]> {
+        self.entries.as_deref().map(Vec::as_slice).filter(|_| self.events_seen.is_complete(executed))
     }
 
     /// In the order of [`PROPERTIES`].
@@ -228,6 +237,7 @@ impl<D: Deployment<Node: RunsRaft>> Checker<D> for RaftChecks {
         if world.process(node) == Process::Running {
             let disk = &world.hosts()[node.index()].disk;
             let disk = DiskState { next_write: disk.next_write(), idle: disk.pending().len() == 0 };
+            entries::follow(&mut self.entries, server, !world.kernel().links.cuts().is_empty());
             let servers = self.servers.len() as u16;
             self.see(event, node, server, disk, || (0..servers).any(|node| world.is_traitor(NodeId(node))));
         }

@@ -1,5 +1,6 @@
-//! The views of single features of Raft.
+//! Raft's own views.
 
+pub(super) mod log;
 pub(super) mod members;
 pub(super) mod offer;
 pub(super) mod snapshot;

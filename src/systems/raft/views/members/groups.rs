@@ -1,4 +1,5 @@
-//! The servers in a row, between the counts of the old and of the new voters. A group's outline skips the servers outside it.
+//! The servers in a row, with an outline and a count for each set of voters that needs a majority: one, or two in a joint
+//! configuration. An outline skips the servers outside it.
 
 use super::{CONFIRMED, Frame, NEW, OLD, borrowed};
 use crate::base::NodeId;
@@ -9,9 +10,8 @@ use crate::drawing::frame::ViewFrame;
 use crate::drawing::geometry::{Area, Point};
 use crate::drawing::label::Label;
 use crate::drawing::layout::Placement;
-use crate::drawing::scene::{Anchor, Role};
+use crate::drawing::scene::{Anchor, Dash, Role, Shape};
 use crate::drawing::sheet::{Sheet, rounded};
-use crate::systems::raft::checks::changes::Step;
 use crate::systems::replicated::quorum::NodeSet;
 use crate::words::{self, render};
 
@@ -24,13 +24,11 @@ struct Group<'a> {
 }
 
 pub(super) fn draw(sheet: &mut Sheet, frame: &Frame<'_>, area: Area) {
-    let (servers, change) = (usize::from(frame.run.cluster().servers), &frame.change);
+    let servers = usize::from(frame.run.cluster().servers);
     // The two outlines are staggered, so that both can be followed where they overlap.
     let stagger = area.height * 0.045;
     let columns = columns(Area { top: area.top + stagger, height: area.height - 2.0 * stagger, ..area }, servers);
-    let old = Group { key: if change.old == change.new { "voters" } else { "old" }, voters: &change.old, hue: OLD, column: 0 };
-    let new = (change.old != change.new).then(|| Group { key: "new", voters: &change.new, hue: NEW, column: servers + 1 });
-    for (group, top) in [old].into_iter().chain(new).zip([area.top, area.top + stagger]) {
+    for (group, top) in groups(frame, servers).into_iter().zip([area.top, area.top + stagger]) {
         group.outline(sheet, &columns, top, area.height - stagger);
         group.count(sheet, frame, columns[group.column]);
     }
@@ -38,6 +36,18 @@ pub(super) fn draw(sheet: &mut Sheet, frame: &Frame<'_>, area: Area) {
     for (node, column) in frame.run.node_sketches().iter().zip(&columns[1..=servers]) {
         let side = sides.iter().position(|side| side.contains(&node.id)).filter(|_| sides.len() > 1);
         draw_server(sheet, frame, node, side, column.inset((column.width * 0.04).min(stagger)));
+    }
+}
+
+/// The voters of the entry that links the old ones to the new ones or, before there is one, the old voters.
+fn groups<'a>(frame: &'a Frame<'_>, servers: usize) -> Vec<Group<'a>> {
+    let (change, first) = (&frame.change, |key, voters, hue| Group { key, voters, hue, column: 0 });
+    match change.bridge().map(|step| &step.membership) {
+        None => vec![first("voters", &change.old, OLD)],
+        Some(joint) if joint.is_joint() => {
+            vec![first("old", &change.old, OLD), Group { key: "new", voters: &change.new, hue: NEW, column: servers + 1 }]
+        }
+        Some(single) => vec![first(if *single.voters() == change.new { "new" } else { "between" }, single.voters(), NEW)],
     }
 }
 
@@ -63,15 +73,8 @@ impl Group<'_> {
     /// The large figure, and the wordings of the verdict and the remark below it.
     fn tally(&self, frame: &Frame<'_>) -> (String, [Vec<String>; 2]) {
         let needed = frame.rules().majority(self.voters.len());
-        // A single step needs only a majority of its own voters, which may be just half of this group.
-        let is_moot = |step: &Step| {
-            step.is_committed && !step.membership.is_joint() && step.confirmed.intersection(self.voters).len() < needed
-        };
-        let Some(step) = frame.change.bridge().filter(|step| !is_moot(step)) else {
-            return match self.voters == frame.change.steps.last().map_or(&frame.change.old, |step| step.membership.voters()) {
-                true => (frame.share(needed, self.voters), ["must-confirm", "each-write"].map(|key| frame.wordings(key, &[]))),
-                false => (String::new(), [frame.wordings("not-in-force", &[]), Vec::new()]),
-            };
+        let Some(step) = frame.change.bridge() else {
+            return (frame.share(needed, self.voters), ["must-confirm", "each-write"].map(|key| frame.wordings(key, &[])));
         };
         let count = step.confirmed.intersection(self.voters).len();
         let keys = match count >= needed {
@@ -85,11 +88,12 @@ impl Group<'_> {
 
     fn count(&self, sheet: &mut Sheet, frame: &Frame<'_>, area: Area) {
         let (figure, [verdict, remark]) = self.tally(frame);
+        let titles = frame.wordings(self.key, &[("n", &self.voters.len().to_string())]);
         let (width, size) = (area.width * 0.94, (area.height * 0.125).min(area.width / 9.0).floor().min(20.0));
         let bold =
             |texts: &[String], size, role| Label::first_within(texts.iter().map(|it| Label::new(it, size, role).bold()), width);
         let lines = [
-            bold(&frame.wordings(self.key, &[]), size, self.hue),
+            bold(&titles, size, self.hue),
             Label::new(&figure, (area.height * 0.3).floor().min(54.0), self.hue).bold().within(width * 0.92),
             bold(&verdict, size - 2.0, Role::Ink),
             Label::first_within(remark.iter().map(|text| Label::new(text, size - 5.0, Role::Muted)), width),
@@ -101,7 +105,7 @@ impl Group<'_> {
         }
         let text = || {
             let parts = [Some(&figure), verdict.first(), remark.first()].into_iter().flatten().filter(|part| !part.is_empty());
-            format!("{} ({}): {}", frame.word(self.key), frame.names(self.voters), Vec::from_iter(parts.cloned()).join(" "))
+            format!("{} ({}): {}", titles[0], frame.names(self.voters), Vec::from_iter(parts.cloned()).join(" "))
         };
         frame.actors.select_box(sheet, area.inset(4.0), || format!("group:{}", self.key), text);
     }
@@ -109,23 +113,23 @@ impl Group<'_> {
 
 /// Draws a server with its part in the change above it, and its answer below.
 fn draw_server(sheet: &mut Sheet, frame: &Frame<'_>, node: &NodeView, side: Option<usize>, column: Area) {
-    let row = (column.height * 0.18).clamp(16.0, 32.0);
+    let row = (column.height * 0.18).clamp(16.0, 30.0);
     let (above, rest) = column.split_top(row * 0.85);
     let (middle, below) = rest.split_top(rest.height - row);
-    let radius = (middle.height / 2.0 - 7.0).min(column.width * 0.42).clamp(1.0, 44.0);
+    let radius = (middle.height / 2.0 - 5.0).min(column.width * 0.42).clamp(1.0, 38.0);
     let role = render::capital(words::word(frame.lang(), node.role.key).to_owned());
     let role = if frame.actors.is_down(node) { words::status(frame.lang(), node.status) } else { &role };
     let ((part, hue), answer) = (part(frame, node.id), answer(frame, node.id));
     let letter = side.map(|side| words::side_letter(frame.lang(), side));
     let text = || {
-        let more = part.first().into_iter().chain(answer.iter().flat_map(|(texts, _)| texts.first())).chain(&letter);
+        let more = part.first().into_iter().chain(answer.iter().map(|(text, _)| text)).chain(&letter);
         more.fold(words::node_label(frame.lang(), node, &frame.actors.names), |all, text| format!("{all}; {text}"))
     };
     let place = Placement { center: middle.middle(), radius };
     let disc = Disc { place, fill: fill(frame, node), name: &frame.name(node.id), remarks: &[role] };
-    let shows_role = frame.actors.draw_node(sheet, node, disc, text);
+    let shows_role = frame.actors.draw_node(sheet, &NodeView { timers: Vec::new(), ..node.clone() }, disc, text);
     let is_plain = frame.change.old.contains(node.id) == frame.change.new.contains(node.id);
-    let names_role = !shows_role && is_plain && (part.is_empty() || node.role.fill == inspect::Fill::Solid);
+    let names_role = !shows_role && is_plain && node.role.fill != inspect::Fill::Outline;
     let tags = names_role.then_some(role).into_iter().chain(borrowed(&part));
     let tags =
         tags.map(|text| Label::new(text, (row * 0.6).floor().min(15.0), hue)).map(|tag| if is_plain { tag } else { tag.bold() });
@@ -138,8 +142,11 @@ fn draw_server(sheet: &mut Sheet, frame: &Frame<'_>, node: &NodeView, side: Opti
         }
         None => sheet.write(&Label::first_within(tags, above.width), above.middle(), Anchor::Middle),
     }
-    if let Some((texts, fill)) = answer {
-        sheet.span(Area::around(below.middle(), (below.width * 0.48).min(66.0), row / 2.0), fill, &borrowed(&texts));
+    let (at, radius) = (below.middle().by(0.0, -2.0), (row * 0.42).min(below.width * 0.4));
+    match answer {
+        Some((_, true)) => sheet.tick_disc(at, radius, CONFIRMED),
+        Some((_, false)) => sheet.push(Shape::circle(at, radius).stroked(Role::Line, 1.3, Dash::Dotted)),
+        None => {}
     }
 }
 
@@ -159,7 +166,6 @@ fn part(frame: &Frame<'_>, node: NodeId) -> (Vec<String>, Role) {
     let change = &frame.change;
     let is_pursued = change.old != change.new && change.steps.last().is_some_and(|step| *step.membership.target() == change.new);
     let (key, sign, hue) = match (is_pursued, change.old.contains(node), change.new.contains(node)) {
-        (true, true, true) => ("stays", "=", Role::Muted),
         (true, true, false) => (if change.is_settled() { "left" } else { "leaves" }, "−", OLD),
         (true, false, true) => (if change.is_settled() { "joined" } else { "joins" }, "+", NEW),
         _ => return (Vec::new(), Role::Muted),
@@ -167,12 +173,16 @@ fn part(frame: &Frame<'_>, node: NodeId) -> (Vec<String>, Role) {
     (vec![frame.word(key), sign.to_owned()], hue)
 }
 
-/// The wordings and the look of a voter's answer to the entry that both groups count.
-fn answer(frame: &Frame<'_>, node: NodeId) -> Option<(Vec<String>, Fill)> {
-    let step = frame.change.bridge().filter(|_| frame.change.old.contains(node) || frame.change.new.contains(node))?;
-    Some(match step.confirmed.contains(node) {
-        true => (vec![frame.numbered("entry", step.index), format!("✓ {}", step.index), "✓".to_owned()], Fill::Solid(CONFIRMED)),
-        false if step.is_committed => (vec![frame.word("not-awaited"), "–".to_owned()], Fill::Dashed(Role::Line)),
-        false => (vec![frame.word("no-answer"), "?".to_owned()], Fill::Dashed(CONFIRMED)),
-    })
+/// A voter's answer to the counted entry in words, and whether it has confirmed that entry.
+fn answer(frame: &Frame<'_>, node: NodeId) -> Option<(String, bool)> {
+    let step = frame.change.bridge().filter(|step| step.membership.is_voter(node))?;
+    let has_confirmed = step.confirmed.contains(node);
+    let key = if has_confirmed {
+        "confirmed"
+    } else if step.is_committed {
+        "not-awaited"
+    } else {
+        "no-answer"
+    };
+    Some((frame.numbered(key, step.index), has_confirmed))
 }

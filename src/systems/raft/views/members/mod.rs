@@ -1,4 +1,4 @@
-//! The Members view: the old and the new voters of the latest change, and below them its course over time.
+//! The Members view: the voters that decide the latest change, and below them its course over time.
 
 mod course;
 mod groups;
@@ -52,7 +52,7 @@ fn draw(input: &ViewInput<'_>) -> Scene {
     let mut sheet = Sheet::new(input.options);
     let Some(frame) = Frame::of(input) else { return sheet.finish(String::new()) };
     let stage = Area { left: 0.0, top: 0.0, width: input.options.width, height: input.options.height };
-    let (top, rest) = stage.split_top((stage.height * 0.39).min(stage.width * 0.36).min(240.0));
+    let (top, rest) = stage.split_top((stage.height * 0.42).min(stage.width * 0.36).min(240.0));
     let (line, bottom) = rest.split_top(if frame.is_narrow() { 32.0 } else { (stage.height * 0.075).min(44.0) });
     groups::draw(&mut sheet, &frame, top.inset(if frame.is_narrow() { 2.0 } else { 4.0 }));
     let status = frame.status();

@@ -1,12 +1,12 @@
 //! The clients' writes during a change, and the pauses in which no leader committed any.
 
-use super::{CONFIRMED, Frame, borrowed};
+use super::{CONFIRMED, Frame, NEW, borrowed};
 use crate::drawing::chip::Fill;
 use crate::drawing::frame::ViewFrame;
 use crate::drawing::geometry::{Area, Point};
 use crate::drawing::label::Label;
 use crate::drawing::lanes::TimeAxis;
-use crate::drawing::scene::{Anchor, Role};
+use crate::drawing::scene::{Anchor, Role, Shape};
 use crate::drawing::sheet::{Sheet, rounded};
 use crate::node::Outcome;
 use crate::systems::raft::checks::changes::Pause;
@@ -76,6 +76,7 @@ impl Writes {
             }
             None => {}
         }
+        draw_catching_up(sheet, frame, axis, head);
     }
 
     fn description(&self, frame: &Frame<'_>) -> String {
@@ -89,11 +90,26 @@ impl Write {
         let spans = |pause: &Pause| pause.end.is_some_and(|(end_us, _)| (self.from_us..=self.to_us).contains(&end_us));
         let hue = if frame.change.pauses.iter().any(spans) { DELAYED } else { CONFIRMED };
         let (texts, fill) = match self.is_acknowledged {
-            Some(true) => (vec![format!("{} ✓", frame.duration(self.to_us - self.from_us)), "✓".to_owned()], Fill::Solid(hue)),
+            Some(true) => (vec!["✓".to_owned()], if hue == DELAYED { Fill::Solid(hue) } else { Fill::Tinted(hue) }),
             Some(false) => (vec![frame.word("given-up"), "×".to_owned()], Fill::Hollow(Role::Ink)),
             None => (vec![frame.word("pending")], Fill::Dashed(hue)),
         };
         sheet.span(bar, fill, &borrowed(&texts));
+    }
+}
+
+/// Brackets the time in which the newcomers copied the log, at the foot of `head`.
+fn draw_catching_up(sheet: &mut Sheet, frame: &Frame<'_>, axis: &TimeAxis, head: Area) {
+    let change = &frame.change;
+    let promotion = change.steps.iter().find(|step| change.newcomers.iter().any(|node| step.membership.is_voter(node)));
+    let bar = promotion.and_then(|step| axis.bar((change.began_us as f64, step.at_us as f64), head.bottom(), 6.0));
+    let Some(bar) = bar else { return };
+    let texts = frame.wordings("caught-up", &[("servers", &frame.names(&change.newcomers))]);
+    let label = Label::first_within(texts.iter().map(|text| Label::new(text, 15.0, NEW).bold()), bar.width + 24.0);
+    if label.width() > 0.0 && sheet.label(&label, &[(bar.middle().by(0.0, -14.0), Anchor::Middle)]).is_some() {
+        let corners = [(0.0, 1.0), (0.0, 0.0), (1.0, 0.0), (1.0, 1.0)];
+        let points = corners.map(|(x, y)| bar.corner().by(x * bar.width, y * bar.height));
+        sheet.push(Shape::polyline(points.into()).outlined(NEW, 2.0));
     }
 }
 

@@ -1,21 +1,23 @@
-//! Raft's log view: the shared grid, with snapshots, configurations, pipelines and reads.
+//! The shared grid, with Raft's snapshots, configurations, pipelines and reads.
 
-use super::core::{Membership, Mutant, Server};
-use super::{Raft, features, members};
 use crate::base::NodeId;
 use crate::contract::system::CheckedWorld;
 use crate::drawing::scene::Scene;
 use crate::drawing::selectable::Selectable;
 use crate::sim::World;
+use crate::systems::ViewInput;
+use crate::systems::raft::core::{Membership, Mutant, Server};
+use crate::systems::raft::{Raft, features, members};
 use crate::systems::replicated::log_grid::{self, Configuration, Extras, Window};
 use crate::systems::replicated::quorum::NodeSet;
 use crate::systems::replicated::text::store_text;
-use crate::systems::{View, ViewInput};
 use crate::words::{self, render};
 
-pub(super) const VIEW: View = View { draw, ..log_grid::VIEW };
+/// The broken rules that mislead a leader about its followers' logs.
+pub(super) const MISLEADING: [Mutant; 4] =
+    [Mutant::AckLastIndex, Mutant::StaleAckOtherLeadership, Mutant::AckBeforeFsync, Mutant::SnapshotOffByOne];
 
-fn draw(look: &ViewInput<'_>) -> Scene {
+pub(super) fn draw(look: &ViewInput<'_>) -> Scene {
     let world = CheckedWorld::<Raft>::of(look.run).map(CheckedWorld::world);
     log_grid::draw_with(look, &|node, window| world.and_then(|world| extras(look, world, node, window)).unwrap_or_default())
 }
@@ -37,7 +39,6 @@ fn extras(look: &ViewInput<'_>, world: &World<Raft>, node: NodeId, window: Windo
 /// Whether the leader's view of a server's log matters: a server is selected, the run batches its commands, a broken rule misleads
 /// the leader, or the leader is repairing a log that ends in an earlier term.
 fn shows_progress(look: &ViewInput<'_>, world: &World<Raft>, server: &Server) -> bool {
-    let misleading = [Mutant::AckLastIndex, Mutant::StaleAckOtherLeadership, Mutant::AckBeforeFsync, Mutant::SnapshotOffByOne];
     let is_repairing = |leader: &Server| {
         let (log, own) = (server.log(), leader.log());
         // Lacking only the entries of the leader's own term is normal after an election.
@@ -47,7 +48,7 @@ fn shows_progress(look: &ViewInput<'_>, world: &World<Raft>, server: &Server) ->
     let follows = |leader: &&Server| server.leader() == Some(leader.id()) && members::is_up(world, server);
     matches!(look.options.selected.as_deref().and_then(Selectable::parse), Some(Selectable::Node(_)))
         || server.config().batch_commands
-        || misleading.into_iter().any(|mutant| server.config().rules.has(mutant))
+        || MISLEADING.into_iter().any(|mutant| server.config().rules.has(mutant))
         || members::leader(world).filter(follows).is_some_and(is_repairing)
 }
 

@@ -1,0 +1,86 @@
+//! Raft's Log view. The short logs of a small cluster are rows of large entries; all others use the shared grid.
+
+mod cells;
+mod facts;
+mod grid;
+mod layout;
+mod nodes;
+mod remarks;
+
+use self::facts::Facts;
+use self::layout::Layout;
+use crate::base::NodeId;
+use crate::contract::inspect::NodeView;
+use crate::drawing::actors::Actors;
+use crate::drawing::frame::ViewFrame;
+use crate::drawing::scene::Scene;
+use crate::drawing::sheet::Sheet;
+use crate::systems::past::Past;
+use crate::systems::replicated::log_grid::{self, log_rows, log_window};
+use crate::systems::{View, ViewInput};
+use crate::words;
+
+pub(in crate::systems::raft) const VIEW: View = View { draw: |look| draw(look, Past::default()), ..log_grid::VIEW };
+
+/// The run at the cursor, as the rows show it.
+struct Frame<'a> {
+    look: &'a ViewInput<'a>,
+    facts: Facts<'a>,
+    layout: Layout,
+    nodes: Vec<NodeView>,
+    /// The sides of the partition; empty without one.
+    sides: Vec<Vec<NodeId>>,
+}
+
+impl ViewFrame for Frame<'_> {
+    const WORDS: &'static str = "raft.rows.";
+
+    fn actors(&self) -> Actors<'_> {
+        self.look.actors()
+    }
+}
+
+pub(in crate::systems::raft) fn draw(look: &ViewInput<'_>, past: Past<'_>) -> Scene {
+    let Some(frame) = Frame::of(look, past) else { return grid::draw(look) };
+    let mut sheet = Sheet::new(look.options);
+    frame.draw_sides(&mut sheet);
+    frame.draw_columns(&mut sheet);
+    frame.draw_votes(&mut sheet);
+    frame.draw_nodes(&mut sheet);
+    frame.draw_cells(&mut sheet);
+    let sentences = frame.draw_remarks(&mut sheet);
+    frame.draw_side_counts(&mut sheet);
+    frame.draw_messages(&mut sheet);
+    let label = words::log_label(frame.lang(), frame.facts.servers.len(), 1, frame.layout.columns.len().max(1) as u64);
+    sheet.finish(sentences.iter().fold(label, |all, sentence| format!("{all} {sentence}")))
+}
+
+impl<'a> Frame<'a> {
+    /// `None` if the run needs the grid. The rows do not scroll, so they are used only where the grid would not either.
+    fn of(look: &'a ViewInput<'a>, past: Past<'_>) -> Option<Frame<'a>> {
+        let (mut facts, nodes) = (Facts::read(look, past)?, look.run.node_sketches());
+        if log_window(&nodes, None, look.options).first > 1 || log_rows(&nodes, look.options).len() < facts.servers.len() {
+            return None;
+        }
+        let layout = Layout::new(&facts, look.run.cluster().clients, look.options).or_else(|| {
+            facts.tally.take()?;
+            Layout::new(&facts, look.run.cluster().clients, look.options)
+        })?;
+        let sides = Some(look.actors().sides(look.run)).filter(|sides| sides.len() > 1).unwrap_or_default();
+        Some(Frame { look, facts, layout, nodes, sides })
+    }
+
+    fn majority(&self) -> usize {
+        self.facts.servers.len() / 2 + 1
+    }
+
+    /// The number of servers on a side. `None` beside a bridge, which can complete the majority of either side.
+    fn size_of(&self, side: usize) -> Option<usize> {
+        let sides: Vec<usize> = self.facts.servers.iter().map(|server| self.side_of(server.id())).collect::<Option<_>>()?;
+        Some(sides.into_iter().filter(|other| *other == side).count())
+    }
+
+    fn side_of(&self, node: NodeId) -> Option<usize> {
+        self.sides.iter().position(|side| side.contains(&node))
+    }
+}

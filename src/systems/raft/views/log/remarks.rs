@@ -1,0 +1,185 @@
+//! The words around the rows: the tally, one callout, the captions below the writes, and notes at the ends of rows.
+
+use super::Frame;
+use super::facts::{has, text_of};
+use super::layout::FOOT;
+use crate::base::NodeId;
+use crate::drawing::callout::Callout;
+use crate::drawing::frame::ViewFrame;
+use crate::drawing::geometry::{Area, Point};
+use crate::drawing::label::Label;
+use crate::drawing::layout::NARROW;
+use crate::drawing::scene::{Anchor, Role};
+use crate::drawing::selectable::Selectable;
+use crate::drawing::sheet::Sheet;
+use crate::node::Outcome;
+use crate::systems::raft::checks::entries::EntryRecord;
+use crate::systems::raft::members;
+use crate::words;
+
+impl Frame<'_> {
+    /// Returns the remarks as sentences for screen readers.
+    pub(super) fn draw_remarks(&self, sheet: &mut Sheet) -> Vec<String> {
+        let mut sentences = Vec::from_iter((0..self.facts.records.len()).filter_map(|n| self.draw_caption(sheet, n)));
+        if let Some(tally) = &self.facts.tally {
+            tally.draw(sheet, self.layout.tally);
+            sentences.push(tally.text());
+        }
+        self.draw_progress(sheet);
+        let voter = || self.facts.voter.clone().map(|(server, callout)| (self.row_end(server), callout));
+        if let Some((subject, callout)) = self.replacement().or_else(voter).or_else(|| self.stalled_write()) {
+            self.draw_callout(sheet, &callout, subject);
+            sentences.push(callout.text());
+        }
+        sentences.extend(self.draw_notes(sheet));
+        sentences
+    }
+
+    /// Where even a brief callout has no room, its title stands below the subject.
+    fn draw_callout(&self, sheet: &mut Sheet, callout: &Callout, subject: Area) {
+        // In low rows, a violation's reason would push aside the note about the leader.
+        let is_brief = callout.is_violated && self.layout.pitch < 80.0 && self.layout.body.width < NARROW;
+        let callout = Callout { reason: if is_brief { String::new() } else { callout.reason.clone() }, ..callout.clone() };
+        if callout.draw(sheet, subject).is_none() {
+            let title = Label::new(callout.title, 12.0, Role::Ink).bold();
+            sheet.label(&title, &[(Point::new(subject.middle().x, subject.bottom() + 12.0), Anchor::Middle)]);
+        }
+    }
+
+    /// The last box in a server's row.
+    fn row_end(&self, server: NodeId) -> Area {
+        let lacks = |n: &usize| {
+            Some(*n) == self.facts.followed
+                && self.facts.leads_without(self.facts.servers[server.index()], &self.facts.records[*n])
+        };
+        let shown = (0..self.facts.records.len()).filter(|n| self.facts.records[*n].holders.contains(server) || lacks(n));
+        let start =
+            Area::around(Point::new(self.layout.role_left() + self.layout.role, self.layout.row(server).middle().y), 1.0, 1.0);
+        shown.map(|n| self.layout.entry(&self.facts, n, server)).fold(start, |a, b| if b.right() > a.right() { b } else { a })
+    }
+
+    /// A text with a count of servers, and a record's write and client.
+    fn about(&self, key: &str, record: &EntryRecord, count: usize) -> String {
+        let client = record.entry.command.asked().map(|(client, ..)| self.name(client)).unwrap_or_default();
+        let [n, all] = [count, self.facts.servers.len()].map(|n| n.to_string());
+        self.say(key, &[("write", &text_of(record).unwrap_or_default()), ("client", &client), ("n", &n), ("all", &all)])
+    }
+
+    fn is_acknowledged(&self, record: &EntryRecord) -> bool {
+        matches!(self.facts.outcome(record), Some((_, Some(Outcome::Ok(_)))))
+    }
+
+    /// The callout for the latest write that another entry has replaced.
+    fn replacement(&self) -> Option<(Area, Callout)> {
+        let (n, record, server) = self.facts.records.iter().enumerate().rev().find_map(|(n, record)| {
+            let server = self.facts.deleter(record).filter(|server| server.log().get(record.index).is_some())?;
+            record.entry.command.writes().then_some((n, record, server))
+        })?;
+        let reason = match record.commit {
+            Some(_) => "replaced.committed",
+            None if record.holders.len() < self.majority() => "replaced.minority",
+            None => "replaced.uncommitted",
+        };
+        let callout = Callout::new(self.word("replaced"), self.about(reason, record, record.holders.len()));
+        Some((self.layout.cell(n, server.id()), Callout { is_violated: record.commit.is_some(), ..callout }))
+    }
+
+    /// The callout for the latest write whose copies are all on a side without a majority.
+    fn stalled_write(&self) -> Option<(Area, Callout)> {
+        let open = self.facts.records.iter().rev().filter(|record| record.commit.is_none() && record.entry.command.writes());
+        open.filter(|_| self.look.options.draft.is_none()).find_map(|record| {
+            let copies = self.facts.copies(record);
+            let side = self.side_of(*copies.first()?)?;
+            let size = self.size_of(side)?;
+            (size < self.majority() && copies.iter().all(|server| self.side_of(*server) == Some(side))).then(|| {
+                let waits = matches!(self.facts.outcome(record), Some((_, None)));
+                let reason = self.about(if waits { "stalled.waiting" } else { "stalled.reason" }, record, size);
+                (self.row_end(copies[0]), Callout::new(self.about("stalled", record, 0), reason))
+            })
+        })
+    }
+
+    /// Whether an entry is captioned below the rows.
+    fn has_caption(&self, n: usize) -> bool {
+        self.layout.is_alone(n) && self.facts.deleter(&self.facts.records[n]).is_none()
+    }
+
+    /// The caption of a no-op, if it has room for one.
+    pub(super) fn term_caption(&self, n: usize) -> Option<Label> {
+        let (entry, width) = (self.facts.records[n].entry, self.layout.slots[n].width + 3.0);
+        let term = Label::new(words::epoch(self.lang(), "raft", entry.term), 14.0, Role::epoch(entry.term));
+        let label = Label::first_within([term.clone().line(self.word("begins"), 13.0, Role::Muted), term], width);
+        (entry.command.asked().is_none() && self.has_caption(n) && label.width() > 0.0).then_some(label)
+    }
+
+    /// Writes a no-op's term below it, and below a write whether it is committed. Returns a sentence about the write.
+    fn draw_caption(&self, sheet: &mut Sheet, n: usize) -> Option<String> {
+        let (record, slot) = (&self.facts.records[n], self.layout.slots[n]);
+        if let Some(label) = self.term_caption(n) {
+            sheet.write(&label, Point::new(slot.middle().x, slot.bottom() + 2.0 + label.height() / 2.0), Anchor::Middle);
+        }
+        (record.entry.command.writes() && self.has_caption(n)).then_some(())?;
+        let count = self.facts.copies(record).len();
+        let is_current = members::leader(self.facts.world).is_some_and(|leader| leader.term() == record.entry.term);
+        let writes = self.facts.records.iter().filter(|record| record.entry.command.writes());
+        let commits = Vec::from_iter(writes.filter_map(|record| Some((record.index, record.commit?.in_partition))));
+        let keys = match (record.commit, &commits[..]) {
+            (None, _) if is_current && count >= self.majority() => ["uncommitted", "unconfirmed"],
+            (None, _) => ["uncommitted", "copies"],
+            (_, &[(first, true), (_, false)]) if first == record.index => ["first", "in-partition"],
+            (_, &[(_, true), (_, false)]) => ["second", "after-heal"],
+            _ if self.is_acknowledged(record) => ["committed", "acknowledged"],
+            _ => ["committed", "copies"],
+        };
+
+        let [title, detail] = keys.map(|key| [key.to_owned(), format!("{key}.short")].map(|key| self.about(&key, record, count)));
+        let sentence = format!("{}: {}, {}.", text_of(record)?, title[0], detail[0]);
+        let title = title.map(|text| match self.facts.followed == Some(n) {
+            true => Label::new(text, 15.0, Role::epoch(record.entry.term)).bold(),
+            false => Label::new(text, 15.0, Role::Ink),
+        });
+        let lines = [title, detail.map(|text| Label::new(text, 13.0, Role::Muted))];
+        for (wordings, y) in lines.into_iter().zip([FOOT * 0.28, FOOT * 0.72]) {
+            let label = Label::first_within(wordings, slot.width + 2.0);
+            sheet.write(&label, Point::new(slot.middle().x, slot.bottom() + y), Anchor::Middle);
+        }
+        Some(sentence)
+    }
+
+    /// Writes the first wording that fits behind a server's row.
+    fn note(&self, sheet: &mut Sheet, server: NodeId, indent: f64, wordings: &[Label]) -> Option<Area> {
+        let end = self.row_end(server);
+        let at = Point::new(end.right() + indent, end.middle().y);
+        let labels = wordings.iter().map(|label| label.clone().flowed(self.layout.body.right() - at.x - 4.0));
+        labels
+            .filter(|label| label.height() <= end.height.max(18.0))
+            .find_map(|label| sheet.label(&label, &[(at, Anchor::Start)]))
+    }
+
+    /// Says that the followed write is acknowledged, and that a later leader lacks it. Returns a sentence about that leader.
+    fn draw_notes(&self, sheet: &mut Sheet) -> Option<String> {
+        let (n, record) = self.facts.followed.map(|n| (n, &self.facts.records[n]))?;
+        let (server, hue) = (record.commit?.server, Role::epoch(record.entry.term));
+        let is_last = has(self.facts.servers[server.index()], record) && self.row_end(server).left == self.layout.slots[n].left;
+        if is_last && self.is_acknowledged(record) && !self.has_caption(n) {
+            let wordings = ["acknowledged", "acknowledged.short"].map(|key| Label::new(self.about(key, record, 0), 15.0, hue));
+            self.note(sheet, server, 12.0, &wordings);
+        }
+        let leader = self.facts.servers.iter().find(|server| self.facts.leads_without(server, record))?.id();
+        let text = self.about("lacks", record, 0);
+        if let Some(area) = self.note(sheet, leader, 38.0, &[Label::new(&text, 15.0, Role::Violated).bold()]) {
+            sheet.violation_sign(Point::new(area.left - 16.0, area.middle().y));
+        }
+        Some(format!("{text}."))
+    }
+
+    /// While a server is selected, writes the leader's match index and next index behind each follower's row.
+    fn draw_progress(&self, sheet: &mut Sheet) {
+        let is_asked = matches!(self.look.options.selected.as_deref().and_then(Selectable::parse), Some(Selectable::Node(_)));
+        let [matched, next] = ["log.legend.match", "log.legend.next"].map(|key| words::word(self.lang(), key));
+        for (server, it) in members::leader(self.facts.world).filter(|_| is_asked).into_iter().flat_map(|it| it.followers()) {
+            let text = format!("{matched} {}, {next} {}", it.match_index, it.next_index);
+            self.note(sheet, server, 12.0, &[Label::new(text, 13.0, Role::Muted)]);
+        }
+    }
+}
