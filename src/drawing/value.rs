@@ -71,7 +71,7 @@ impl<'a> Value<'a> {
             if is_heavy { label.bold() } else { label }
         };
         let size = if self.look == Look::Missing { 14.0_f64.min(area.height * 0.6) } else { (area.height * 0.56).min(52.0) };
-        let key = Label::new(if key.is_empty() { String::new() } else { format!("{key} =") }, size.min(50.0) * 0.36, role);
+        let key = Label::new(if key.is_empty() { String::new() } else { format!("{key} =") }, (size * 0.6).min(18.0), role);
         let is_split = area.height >= TALL && key.width() > 0.0 && key.width() + 6.0 + line(value, size * 0.7).width() <= width;
         let (key, indent) = if is_split { (key.clone(), key.width() + 6.0) } else { (Label::default(), 0.0) };
         let whole = if is_split { value } else { self.text };
