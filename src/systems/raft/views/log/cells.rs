@@ -108,7 +108,7 @@ impl Frame<'_> {
         let free = cell.split_left(rival.map_or(0.0, |rival| self.layout.entry(&self.facts, rival, server.id()).width)).1;
         let text = self.say("missing", &[("write", &text_of(record).unwrap_or_default())]);
         let labels =
-            [Label::new(&text, if is_violated { 20.0 } else { 15.0 }, role), Label::new(self.word("missing.short"), 12.0, role)];
+            [Label::new(&text, if is_violated { 18.0 } else { 15.0 }, role), Label::new(self.word("missing.short"), 12.0, role)];
         let label = Label::first_within(labels.map(|label| if is_violated { label.bold() } else { label }), free.width - 2.0);
         sheet.write(&label, free.middle(), Anchor::Middle);
         if is_violated && label.width() == 0.0 && free.width.min(free.height) >= 22.0 {

@@ -128,6 +128,7 @@ impl Frame<'_> {
             (None, _) => ["uncommitted", "copies"],
             (_, &[(first, true), (_, false)]) if first == record.index => ["first", "in-partition"],
             (_, &[(_, true), (_, false)]) => ["second", "after-heal"],
+            (_, [_, _, _, ..]) if self.facts.followed != Some(n) => return None,
             _ if self.is_acknowledged(record) => ["committed", "acknowledged"],
             _ => ["committed", "copies"],
         };
