@@ -49,7 +49,13 @@ impl<'a> Painter<'a> {
         let nearness = |band: &&Band| (Some(band.hue) == hue, if is_above { band.row } else { usize::MAX - band.row });
         let area = match bands.max_by_key(nearness) {
             _ if is_down || self.chart.lanes[lane].backlog.is_some() => self.layout.lanes[lane],
-            Some(band) => self.layout.row(lane, band.row),
+            Some(band) if is_above => self.layout.row(lane, band.row),
+            Some(band) => {
+                // An arrow that would cross the value of a lower band leaves from that band.
+                let is_in_way = |own: &&Band| covers(own.from_us, own.to_us) && self.x(at_us) - self.x(own.from_us) < 24.0;
+                let rows = self.chart.lanes[lane].bands.iter().filter(is_in_way).map(|own| own.row);
+                self.layout.row(lane, rows.fold(band.row, usize::min))
+            }
             None if self.chart.lanes[lane].bands.is_empty() => return None,
             None => self.layout.row(lane, 0),
         };

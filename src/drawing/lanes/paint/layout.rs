@@ -49,7 +49,11 @@ impl Layout {
                 .line(remark, 12.0, Role::Ink)
                 .width()
         };
-        let names = chart.lanes.iter().map(name_width).fold(20.0, f64::max).min(width * if is_narrow { 0.2 } else { 0.15 });
+        // A long word cannot wrap, so it gets more room.
+        let words = chart.lanes.iter().flat_map(|lane| lane.name.split(' '));
+        let longest = words.map(|word| Label::new(word, 12.0, Role::Ink).width() + 1.0).fold(0.0, f64::max);
+        let most = (width * if is_narrow { 0.2 } else { 0.15 }).max(longest.min(width * 0.28));
+        let names = chart.lanes.iter().map(name_width).fold(20.0, f64::max).min(most);
         let left = names + if is_narrow { 12.0 } else { 26.0 };
         let card_width = (width * 0.165).clamp(124.0, 170.0).floor();
         let (right, bottom, card) = if is_narrow {
