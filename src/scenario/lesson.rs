@@ -42,6 +42,9 @@ pub struct Lesson {
     pub minutes: u32,
     /// The view that the stage opens with.
     pub view: String,
+    /// The nodes that the lane view shows from the start; empty if the run decides.
+    #[serde(default)]
+    pub lanes: Vec<NodeId>,
     /// Speed of playback: virtual microseconds per real millisecond.
     pub pace_us_per_ms: u64,
     /// Where the page opens, microseconds.

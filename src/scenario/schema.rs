@@ -46,6 +46,9 @@ pub struct Scenario {
     /// The view that the stage opens with: `cluster`, `log`, ...
     #[serde(default)]
     pub view: String,
+    /// The nodes that the lane view shows from the start.
+    #[serde(default)]
+    pub lanes: Vec<String>,
     /// The playback speed.
     #[serde(default)]
     pub pace: Pace,

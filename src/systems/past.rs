@@ -27,6 +27,8 @@ pub(crate) trait Trace {
     fn milestones(&self) -> Box<dyn Iterator<Item = (NodeId, &Note)> + '_>;
     /// The action that an event executed.
     fn action(&self, event: &Event) -> Option<Action>;
+    /// The nodes that the open lesson chooses for the lane view.
+    fn lanes(&self) -> Vec<NodeId>;
 }
 
 /// A run's events up to the cursor. The default has none, for a run that was not recorded.
@@ -147,6 +149,11 @@ impl<'a> Past<'a> {
     pub(crate) fn actions(&self) -> Vec<(Event, Action)> {
         let Some(trace) = self.0 else { return Vec::new() };
         trace.faults().into_iter().filter_map(|event| Some((event, trace.action(&event)?))).collect()
+    }
+
+    /// The nodes that the open lesson chooses for the lane view.
+    pub(crate) fn lanes(&self) -> Vec<NodeId> {
+        self.0.map(Trace::lanes).unwrap_or_default()
     }
 
     /// All elections and commits since the start, each with its node, newest first.

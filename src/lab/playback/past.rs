@@ -49,4 +49,8 @@ impl Trace for Playback {
     fn action(&self, event: &Event) -> Option<Action> {
         self.action_of(event)
     }
+
+    fn lanes(&self) -> Vec<NodeId> {
+        self.scenario.as_ref().map(|scenario| scenario.lesson.lanes.clone()).unwrap_or_default()
+    }
 }

@@ -27,6 +27,7 @@ impl Compiler<'_> {
                 self.error(format!("plays_on[{i}]"), format!("{} has no property `{property}`", self.systems.either()), hint);
             }
         }
+        let lanes = scenario.lanes.iter().zip(0..).filter_map(|(name, i)| self.node(&format!("lanes[{i}]"), name)).collect();
         let prediction = scenario.prediction.as_ref().map(|prediction| self.prediction(prediction));
         let expect = self.expectations("expect", &scenario.expect, end);
         let twin = scenario.twin.as_ref().map(|twin| self.twin(twin, plan, end));
@@ -47,6 +48,7 @@ impl Compiler<'_> {
             level: scenario.level,
             minutes: scenario.minutes,
             view: view.copied().unwrap_or_default().to_owned(),
+            lanes,
             pace_us_per_ms: scenario.pace.us_per_ms(),
             start_us: scenario.start_at.us,
             end_us: scenario.plan.end.us,
