@@ -1,4 +1,4 @@
-//! The Flow, Saga and Ledger views of the event bus.
+//! The lanes and the Flow, Saga and Ledger views of the event bus.
 
 use super::leases::last_picture;
 use super::legible::{assert_legible, texts};
@@ -47,7 +47,8 @@ fn assert_shows(scene: &Scene, expected: &[&str]) {
 
 #[test]
 fn an_order_is_charged_twice() {
-    golden("flow-twice", &last_picture("bus/delivered-twice", "flow", &wide()), Theme::Light);
+    let options = ViewOptions { span: Some((2.3e6, 4.7e6)), ..ViewOptions::sized(1026.0, 434.0) };
+    golden("lanes-twice", &last_picture("bus/delivered-twice", "lanes", &options), Theme::Light);
 }
 
 #[test]
@@ -72,11 +73,11 @@ fn the_ledger_lists_the_newest_orders() {
 #[test]
 fn the_last_picture_of_a_lesson_shows_its_answer() {
     let answers: [(&str, &[&str]); 7] = [
-        ("bus/saved-not-published", &["event of 42 is lost", "lost"]),
+        ("bus/saved-not-published", &["event of 42 is lost"]),
         ("bus/delivered-twice", &["published twice", "charged twice"]),
         ("bus/poison-message", &["receive 4", "failed 4 times"]),
-        ("bus/out-of-order", &["status: placed", "42 v1", "42 v2", "published 2 events"]),
-        ("bus/payment-fails", &["declined", "released"]),
+        ("bus/out-of-order", &["status: placed", "#42 canceled"]),
+        ("bus/payment-fails", &["declined", "undone"]),
         ("bus/slow-consumer", &["Dead-letter queue", "after 3 receives"]),
         ("bus/rule-loop", &["loop: 5 events from one order"]),
     ];
@@ -88,10 +89,10 @@ fn the_last_picture_of_a_lesson_shows_its_answer() {
 #[test]
 fn a_selected_order_is_followed() {
     let follow = |id: &str| last_picture("bus/poison-message", "flow", &ViewOptions { selected: Some(id.to_owned()), ..wide() });
-    assert_shows(&follow("item:41"), &["Order 41", "checked once"]);
-    assert_shows(&follow("item:999"), &["Order 42"]);
+    assert_shows(&follow("item:41"), &["#41 saved", "checked once"]);
+    assert_shows(&follow("item:999"), &["#42 saved"]);
     let orders: Vec<String> =
-        follow("item:43").targets().into_iter().map(|own| own.id).filter(|id| id.starts_with("item:")).collect();
+        follow("item:42").targets().into_iter().map(|own| own.id).filter(|id| id.starts_with("item:")).collect();
     assert_eq!(orders, ["item:41", "item:42", "item:43"]);
 }
 
@@ -105,7 +106,7 @@ fn deliveries_to_a_crashed_queue_are_pending_and_then_dead_letters() {
 #[test]
 fn an_order_stays_followed_while_it_is_on_its_way() {
     let scene = lab_at(plan_of("bus/target-down"), 10 * SECOND).scene("flow", &wide()).expect("it has the view");
-    assert_shows(&scene, &["Order 1"]);
+    assert_shows(&scene, &["#1 saved"]);
 }
 
 #[test]
@@ -171,7 +172,8 @@ fn any_design_is_legible_at_any_size() {
                 (940.0, 430.0),
                 (2500.0, 1300.0),
             ] {
-                for (view, lang) in [("flow", Lang::En), ("flow", Lang::De), ("ledger", Lang::De)] {
+                let lanes = (height >= 280.0 && width >= 360.0).then_some(("lanes", Lang::En));
+                for (view, lang) in [("flow", Lang::En), ("flow", Lang::De), ("ledger", Lang::De)].into_iter().chain(lanes) {
                     let scene =
                         lab.scene(view, &ViewOptions { lang, ..ViewOptions::sized(width, height) }).expect("it has the view");
                     assert_legible(&scene, &format!("{view} of {rules} rules and {queues} queues"));

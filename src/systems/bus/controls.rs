@@ -20,11 +20,12 @@ use crate::words::{self, Lang};
 /// The item of a poison order and of the sample event.
 const ITEM: &str = "book";
 
-static WITHOUT_SAGA: Mode = Mode { id: "bus", views: &["flow", "ledger", "cluster", "space-time"], client_keys: &[] };
+static WITHOUT_SAGA: Mode = Mode { id: "bus", views: &["flow", "lanes", "ledger", "cluster", "space-time"], client_keys: &[] };
+static WITH_SAGA: Mode = Mode { id: "bus", views: &["flow", "saga", "ledger", "cluster", "space-time"], client_keys: &[] };
 
-/// Only a design with a saga has the Saga view.
+/// A design with a saga has the Saga view in place of the lanes.
 pub(super) fn mode(run: &dyn Run) -> Option<&'static Mode> {
-    (!CheckedWorld::<EventBus>::of(run)?.world().deployment().design.has_saga()).then_some(&WITHOUT_SAGA)
+    Some(if CheckedWorld::<EventBus>::of(run)?.world().deployment().design.has_saga() { &WITH_SAGA } else { &WITHOUT_SAGA })
 }
 
 pub(super) fn commands(run: &dyn Run, lang: Lang) -> Vec<CommandGroup> {

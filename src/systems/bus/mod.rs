@@ -61,10 +61,11 @@ pub static ENTRY: Entry = Entry {
         mode: controls::mode,
         prefill: controls::prefill,
         table_rows: views::ledger::rows,
+        draw_past: &[("lanes", views::lanes::draw)],
         overlay: views::overlay,
         ..Controls::NONE
     },
-    views: &[views::flow::VIEW, views::saga::VIEW, views::ledger::VIEW],
+    views: &[views::flow::VIEW, views::lanes::VIEW, views::saga::VIEW, views::ledger::VIEW],
     template: "bus/shop",
     usual_verb: "order",
     numbers: &[
@@ -112,6 +113,7 @@ impl Deployment for EventBus {
     type Node = Node;
 
     const ACTIONS: &'static [&'static str] = requests::ACTIONS;
+    const LISTS_SENDS: bool = true;
 
     fn boot(&self, node: NodeId) -> Node {
         Node::new(node, self.configs[node.index()], &self.design, self.clients())
@@ -202,7 +204,7 @@ fn info() -> &'static SystemInfo {
         scopes: setup::SCOPES,
         choices: setup::CHOICES,
         verbs: requests::VERBS,
-        views: &["flow", "saga", "ledger", "cluster", "space-time"],
+        views: &["flow", "lanes", "saga", "ledger", "cluster", "space-time"],
         promises: tolerance::PROMISES,
         notes: core::notes::ALL,
         roles: show::ROLES,

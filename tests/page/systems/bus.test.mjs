@@ -84,7 +84,7 @@ test("free play from the catalog takes an order, and has the same toolbar in its
   const { page } = await lab.visit(t, { path: "#scenarios?section=all", calm: true });
   await page.getByRole("link", { name: "Free play: Event bus" }).click();
   await button(page, "Place an order…").waitFor();
-  for (const view of ["Cluster", "Ledger", "Flow"]) {
+  for (const view of ["Cluster", "Ledger", "Lanes", "Flow"]) {
     await page.getByRole("tab", { name: view, exact: true }).click();
     await page.getByRole("tab", { name: view, selected: true }).waitFor();
     assert.deepEqual(await toolbar(page), ["Place an order…", "Crash…", "Edit a rule…", "Send a poison message", "More"]);

@@ -15,13 +15,14 @@ test("a click follows an order, and the arrow keys go on to its neighbors", asyn
   await page.getByRole("tab", { name: "Flow" }).click();
   await drawn(page);
   const stage = page.locator("netsplit-stage");
-  const chip = await stage.evaluate((element) => element.targets().find(({ id }) => id === "item:100"));
+  const chip = await stage.evaluate((element) => element.targets().findLast(({ id }) => id.startsWith("item:")));
+  const newest = Number(chip.id.slice("item:".length));
   const canvas = await stage.locator("canvas").boundingBox();
   await page.mouse.click(canvas.x + chip.x + chip.width / 2, canvas.y + chip.y + chip.height / 2);
-  await follows(page, 100);
+  await follows(page, newest);
 
   await stage.getByRole("listbox").focus();
-  for (const order of [99, 98, 97]) {
+  for (const order of [newest - 1, newest - 2, newest - 3]) {
     await page.keyboard.press("ArrowUp");
     await follows(page, order);
   }

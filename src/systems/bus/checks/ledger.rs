@@ -29,6 +29,8 @@ pub(crate) struct Ledger {
     pub(crate) known: Chunked<u32>,
     /// The order that the views follow when nothing else stands out. It stays until it is handled, so that it can be watched.
     pub(crate) featured: Option<u32>,
+    /// The steps in which clients have sent a request that is an action, not part of the workload.
+    pub(crate) own_requests: Chunked<EventId>,
     /// The number of moves to a dead-letter queue, by the bus and by the queues.
     pub(super) dead_lettered: u64,
     /// All incidents, oldest first.
@@ -37,7 +39,7 @@ pub(crate) struct Ledger {
     pub(super) endangered: Vec<(NodeId, BusinessId)>,
 }
 
-encode_fields!(Ledger { traces, endangered; skip orders, totals, unpublished, unsent, known, featured, dead_lettered, incidents });
+encode_fields!(Ledger { traces, endangered; skip orders, totals, unpublished, unsent, known, featured, own_requests, dead_lettered, incidents });
 
 /// A departure of one of an order's events from the usual path.
 #[derive(Clone, Copy, Debug)]
@@ -125,6 +127,11 @@ impl ConsumerDeliveries {
 }
 
 impl EventTrace {
+    /// Whether the bus or one of the event's consumers still lacks it.
+    pub(crate) fn is_on_its_way(&self) -> bool {
+        self.published == 0 || self.consumers.iter().any(|(_, own)| !own.is_consumed())
+    }
+
     pub(crate) fn at(&self, consumer: NodeId) -> ConsumerDeliveries {
         self.consumers.iter().find(|(node, _)| *node == consumer).map(|(_, deliveries)| *deliveries).unwrap_or_default()
     }
@@ -155,6 +162,7 @@ impl Ledger {
             unsent: vec![0; servers],
             known: Chunked::new(),
             featured: None,
+            own_requests: Chunked::new(),
             dead_lettered: 0,
             incidents: Chunked::new(),
             endangered: Vec::new(),
@@ -198,9 +206,7 @@ impl Ledger {
 
     fn add_order(&mut self, order: u32) {
         let is_recent = |own: &u32| self.known.iter_from(self.known.len().saturating_sub(FEATURED_FOR)).any(|known| known == own);
-        let is_on_its_way =
-            |trace: &EventTrace| trace.published == 0 || trace.consumers.iter().any(|(_, own)| !own.is_consumed());
-        let open = self.featured.filter(|own| self.traces_of(*own).any(is_on_its_way)).filter(is_recent);
+        let open = self.featured.filter(|own| self.traces_of(*own).any(EventTrace::is_on_its_way)).filter(is_recent);
         self.featured = open.or(Some(order));
         self.known.push(order);
     }

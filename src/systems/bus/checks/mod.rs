@@ -2,6 +2,7 @@
 
 pub(crate) mod delivery;
 mod handling;
+pub(crate) mod itinerary;
 pub(crate) mod journal;
 pub(crate) mod ledger;
 mod losses;
@@ -14,6 +15,7 @@ mod tests;
 
 use self::delivery::Deliveries;
 use self::handling::Handlings;
+use self::itinerary::Itineraries;
 use self::journal::Journal;
 use self::ledger::Ledger;
 use self::publishing::Publications;
@@ -24,6 +26,7 @@ use super::core::design::{Design, Part};
 use super::core::jobs::Job;
 use super::core::node::Role;
 use super::core::record::Record;
+use crate::base::ids::PlaceKind;
 use crate::base::{Encoder, EventId, NodeId, Note, NoteKind};
 use crate::contract::checker::{Checker, EventsSeen};
 use crate::contract::verdict::{Status, Verdict};
@@ -62,6 +65,7 @@ pub struct Checks {
     pub(crate) deliveries: Deliveries,
     pub(crate) publications: Publications,
     pub(crate) routing: RoutingLog,
+    pub(crate) itineraries: Itineraries,
     handlings: Handlings,
     sagas: Sagas,
     violations: Violations,
@@ -110,6 +114,7 @@ impl Checks {
             deliveries: Deliveries::new(&design),
             publications: Publications::default(),
             routing: RoutingLog::default(),
+            itineraries: Itineraries::new(design.servers().into()),
             handlings: Handlings::new(&design),
             sagas: Sagas::default(),
             violations: Violations::default(),
@@ -209,6 +214,9 @@ impl Checker<EventBus> for Checks {
             }
             self.ledger.compare(case, node);
         }
+        let is_action = matches!(event.item.place().kind(), PlaceKind::Hand | PlaceKind::Plan);
+        self.ledger.own_requests.extend((event.kind == EventKind::Invoked && is_action).then_some(event.id));
+        self.itineraries.enter(case, &records, &self.ledger);
         self.deliveries.find_overdue(case);
         self.publications.find_lost(case, &self.ledger);
         self.handlings.find_lost(case, &mut self.ledger);

@@ -18,15 +18,6 @@ impl Inbox {
         self.0.get(node.index())?.value(number)
     }
 
-    /// The listed keys among the `most` highest numbers of each node, in ascending order for that node.
-    pub(crate) fn latest(&self, most: usize) -> Vec<InboxKey> {
-        let of_node = |(table, node): (&Table<Option<i64>>, u16)| -> Vec<InboxKey> {
-            let listed = table.newest_first().take(most).filter(|(_, handled_us)| handled_us.is_some());
-            listed.map(|(number, _)| (NodeId(node), number)).collect()
-        };
-        self.0.iter().zip(0..).flat_map(|own| of_node(own).into_iter().rev()).collect()
-    }
-
     pub(super) fn insert(&mut self, (node, number): InboxKey, wall_us: i64) {
         if self.0.len() <= node.index() {
             self.0.resize(node.index() + 1, Table::default());

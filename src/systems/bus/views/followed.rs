@@ -1,9 +1,10 @@
 //! The choice of the order that the views follow.
 
-use crate::base::ids::PlaceKind;
+use super::frame::latest;
 use crate::contract::run::Run;
 use crate::contract::verdict::Verdict;
 use crate::sim::World;
+use crate::sim::history::Operation;
 use crate::systems::bus::EventBus;
 use crate::systems::bus::checks::ledger::{Incident, IncidentKind, Ledger};
 use crate::systems::bus::core::client::request_number;
@@ -50,8 +51,8 @@ pub(super) fn by_default(world: &World<EventBus>, ledger: &Ledger, violations: &
     violators.max().map(|(_, order)| order).or_else(|| of_story(world, ledger))
 }
 
-/// The order that a run without a violation is about. In order of preference: one on which a consumer is failing, the later of the
-/// last dead letter and the reader's last request, a recent one with any incident, the featured one.
+/// The order that a run without a violation is about. In order of preference: one on which a consumer is failing, a recent poison
+/// message on its way, the later of the last dead letter and the reader's last request, a recent one with any incident, the featured one.
 fn of_story(world: &World<EventBus>, ledger: &Ledger) -> Option<u32> {
     let dead = || incidents(ledger).filter(|incident| incident.kind == IncidentKind::DeadLettered);
     let is_failing = |failure: &&Incident| {
@@ -60,23 +61,38 @@ fn of_story(world: &World<EventBus>, ledger: &Ledger) -> Option<u32> {
             && deliveries().any(|deliveries| deliveries.failed > 0 && !deliveries.is_consumed())
             && dead().all(|letter| letter.order != failure.order)
     };
-    let is_recent = |order: &u32| ledger.known.iter_from(ledger.known.len().saturating_sub(NEWER_MAX)).any(|own| own == order);
+    let recent = || latest(&ledger.known, NEWER_MAX).copied();
+    let is_recent = |order: &u32| recent().any(|own| own == *order);
+    let is_poison = |order: &u32| {
+        ledger.traces_of(*order).next().is_some_and(|trace| trace.event.basket.poison && trace.is_on_its_way())
+            && dead().all(|letter| letter.order != *order)
+    };
     // Of dead letters that move together, the first is the one that has failed.
     let dead_letter = dead().min_by_key(|letter| Reverse(letter.at_us)).map(|letter| (letter.at_us, letter.order));
     (incidents(ledger).rev().find(is_failing).map(|failure| failure.order))
+        .or_else(|| recent().find(is_poison))
         .or_else(|| dead_letter.max(readers_request(world, ledger)).map(|(_, order)| order))
         .or_else(|| incidents(ledger).next_back().map(|incident| incident.order).filter(is_recent))
         .or(ledger.featured)
 }
 
-/// The time and the order of the latest request that is an action, not part of the workload.
+/// The time and the order of the reader's latest request, if that is recent and its order is known.
 fn readers_request(world: &World<EventBus>, ledger: &Ledger) -> Option<(u64, u32)> {
+    let mut known = requests(world).take(NEWER_MAX).filter(|(_, order)| ledger.traces_of(*order).next().is_some());
+    known.find(|(request, _)| is_readers(ledger, request)).map(|(request, order)| (request.invoked.0, order))
+}
+
+/// Whether a request is one of the latest that are actions, not part of the workload.
+pub(super) fn is_readers(ledger: &Ledger, request: &Operation<Request, u32>) -> bool {
+    latest(&ledger.own_requests, NEWER_MAX).any(|step| *step == request.invoked.1)
+}
+
+/// The latest requests, newest first, each with the order that it places or cancels.
+pub(super) fn requests(world: &World<EventBus>) -> impl Iterator<Item = (&Operation<Request, u32>, u32)> {
     let (all, system) = (world.history().operations(), world.deployment());
-    let mut latest = (0..all.len()).rev().take(LATEST).map(|at| &all[at]);
-    let own = latest.find(|own| matches!(own.invoked.1.place().kind(), PlaceKind::Hand | PlaceKind::Plan))?;
-    let order = match own.request {
-        Request::Purchase(Purchase::Cancel(order)) => ledger.traces_of(order).next()?.event.order,
+    let order = |own: &Operation<Request, u32>| match own.request {
+        Request::Purchase(Purchase::Cancel(order)) => order,
         _ => request_number(system.configs[0].first_order, own.op.client.0 - system.design.servers(), system.clients(), own.op.n),
     };
-    Some((own.invoked.0, order))
+    (0..all.len()).rev().take(LATEST).map(move |at| (&all[at], order(&all[at])))
 }

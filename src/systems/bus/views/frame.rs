@@ -13,7 +13,7 @@ use crate::systems::bus::EventBus;
 use crate::systems::bus::checks::Checks;
 use crate::systems::bus::checks::ledger::{EventTrace, Ledger};
 use crate::systems::bus::core::bus::{Bus, Pending};
-use crate::systems::bus::core::config::{BUS, Config, ORDERS};
+use crate::systems::bus::core::config::{BUS, Config, ORDERS, RELAY};
 use crate::systems::bus::core::consumer::Consumer;
 use crate::systems::bus::core::design::{Design, Target};
 use crate::systems::bus::core::event::BusinessEvent;
@@ -104,6 +104,15 @@ impl<'a> Frame<'a> {
         self.order == Some(order)
     }
 
+    /// The consumer whose queue is out of reach, or which had the latest incident.
+    pub(super) fn troubled(&self) -> Option<usize> {
+        let design = self.design;
+        let lane = |at: usize| [design.consumer_node(at), design.queue_node(design.consumers[at].queue)];
+        let stuck = self.stuck.iter().map(|pending| design.queue_node(self.target(pending).queue));
+        let mut nodes = stuck.chain(followed::incidents(self.ledger).rev().map(|incident| incident.node));
+        nodes.find_map(|node| (0..design.consumers.len()).find(|at| lane(*at).contains(&node)))
+    }
+
     /// Whether the evidence of a violation names this order and this node.
     pub(super) fn blames(&self, order: u32, node: NodeId) -> bool {
         let names_node = |verdict: &Verdict| verdict.witness.as_ref().is_some_and(|evidence| evidence.nodes.contains(&node));
@@ -140,6 +149,11 @@ impl<'a> Frame<'a> {
 
     pub(super) fn has_outbox(&self) -> bool {
         self.config(ORDERS).rules.publishing() == Publishing::Outbox
+    }
+
+    /// The node that publishes the order service's events.
+    pub(super) fn publisher(&self) -> NodeId {
+        if self.has_outbox() { RELAY } else { ORDERS }
     }
 
     pub(super) fn status(&self, node: NodeId) -> NodeStatus {

@@ -4,6 +4,7 @@ mod canvas;
 pub(super) mod flow;
 mod followed;
 mod frame;
+pub(super) mod lanes;
 pub(super) mod ledger;
 mod outcome;
 pub(super) mod saga;

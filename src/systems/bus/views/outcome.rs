@@ -18,8 +18,6 @@ pub(super) struct Outcome {
     pub(super) is_routed: bool,
     /// The number of copies of the order's events that the consumer has received.
     pub(super) delivered: u32,
-    /// The deliveries in words: `twice`, `v2, then v1`, `2 events`.
-    pub(super) history: String,
     /// The result under a heading: `once`, `placed`, `released`.
     pub(super) effect: String,
     /// The result on its own: `charged once`. Empty if there is none yet.
@@ -41,13 +39,11 @@ impl Outcome {
         let (node, job) = (frame.design.consumer_node(consumer), frame.design.consumers[consumer].job);
         let deliveries = deliveries_at(traces, node);
         let Some(order) = deliveries.first().map(|(event, _)| event.order) else {
-            return Outcome { history: "0".to_owned(), effect: "0".to_owned(), ..Outcome::default() };
+            return Outcome { effect: "0".to_owned(), ..Outcome::default() };
         };
         let delivered = deliveries.iter().map(|(_, own)| own.delivered).sum();
         let mut outcome = match job {
-            _ if deliveries.iter().all(|(_, own)| own.effects == 0) => {
-                Outcome { history: frame.times(delivered), effect: "0".to_owned(), ..Outcome::default() }
-            }
+            _ if deliveries.iter().all(|(_, own)| own.effects == 0) => Outcome { effect: "0".to_owned(), ..Outcome::default() },
             Job::Track => status(frame, &deliveries),
             Job::Stock | Job::Payment | Job::Shipping | Job::Orchestrate => steps(frame, job, &deliveries),
             _ => effects(frame, job, &deliveries),
@@ -68,10 +64,8 @@ impl Outcome {
 fn effects(frame: &Frame<'_>, job: Job, deliveries: &[(&BusinessEvent, ConsumerDeliveries)]) -> Outcome {
     let effective = || deliveries.iter().filter(|(_, own)| own.effects > 0);
     let Some((event, own)) = effective().max_by_key(|(_, own)| own.effects) else { return Outcome::default() };
-    let (history, effect, verdict) = match effective().count() as u32 {
-        events if events > 1 && own.effects == 1 => {
-            (frame.counted("events", events), frame.times(events), frame.counted("handled-events", events))
-        }
+    let (effect, verdict) = match effective().count() as u32 {
+        events if events > 1 && own.effects == 1 => (frame.times(events), frame.counted("handled-events", events)),
         _ => {
             let verb = match job {
                 _ if event.kind != Kind::ORDER_PLACED => "handled",
@@ -80,22 +74,21 @@ fn effects(frame: &Frame<'_>, job: Job, deliveries: &[(&BusinessEvent, ConsumerD
                 Job::Check => "checked",
                 _ => "handled",
             };
-            (frame.times(own.delivered), frame.times(own.effects), frame.repeated(verb, own.effects))
+            (frame.times(own.effects), frame.repeated(verb, own.effects))
         }
     };
-    Outcome { history, effect, verdict, tone: Tone::Followed, ..Outcome::default() }
+    Outcome { effect, verdict, tone: Tone::Followed, ..Outcome::default() }
 }
 
-/// The status at a tracking consumer, and the versions in the order in which it has handled them.
+/// The status at a tracking consumer.
 fn status(frame: &Frame<'_>, deliveries: &[(&BusinessEvent, ConsumerDeliveries)]) -> Outcome {
-    let versions = deliveries.iter().filter(|(_, own)| own.turn > 0).map(|(event, _)| format!("v{}", event.version));
     let last = deliveries.iter().rfind(|(_, own)| own.effects > 0);
     let effect = last.map(|(event, _)| status_word(frame, event)).unwrap_or_default();
     let verdict = frame.say("status", &[("status", &effect)]);
-    Outcome { history: joined(versions, &frame.word("then")), effect, verdict, tone: Tone::Followed, ..Outcome::default() }
+    Outcome { effect, verdict, tone: Tone::Followed, ..Outcome::default() }
 }
 
-fn status_word(frame: &Frame<'_>, event: &BusinessEvent) -> String {
+pub(super) fn status_word(frame: &Frame<'_>, event: &BusinessEvent) -> String {
     frame.word(if event.kind == Kind::ORDER_CANCELED { "canceled" } else { "placed" })
 }
 
@@ -114,8 +107,7 @@ fn steps(frame: &Frame<'_>, job: Job, deliveries: &[(&BusinessEvent, ConsumerDel
     }
     let verdict = joined(&words, ", ");
     let effect = words.pop().unwrap_or_default();
-    let history = frame.counted("events", deliveries.iter().filter(|(_, own)| own.delivered > 0).count());
-    Outcome { history, effect, verdict, tone: Tone::Followed, ..Outcome::default() }
+    Outcome { effect, verdict, tone: Tone::Followed, ..Outcome::default() }
 }
 
 fn step_key(job: Job, change: Change) -> Option<&'static str> {

@@ -1,7 +1,6 @@
 //! The bus and its rules: each with its pattern, its answer to the followed event, and the deliveries that it still retries.
 
-use super::foot::{archive_panel, without_id};
-use super::layout::{Foot, Layout};
+use super::layout::Layout;
 use super::panel::sizes;
 use crate::drawing::chip::Fill;
 use crate::drawing::frame::ViewFrame;
@@ -9,7 +8,7 @@ use crate::drawing::geometry::Area;
 use crate::drawing::label::fitting;
 use crate::drawing::scene::{Anchor, Role};
 use crate::systems::bus::core::config::BUS;
-use crate::systems::bus::core::event::BusinessEvent;
+use crate::systems::bus::core::event::{BusinessEvent, Envelope};
 use crate::systems::bus::views::canvas::{Canvas, HUE, LINE, Phrase, Ticket, Tone, code_lines, padded, spread};
 use crate::systems::bus::views::frame::{Frame, READ_MAX, joined, latest};
 
@@ -20,8 +19,7 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, layout: &Layout) {
     let frame = canvas.frame;
     canvas.node(layout.bus, BUS, Role::Raised, Tone::Plain, || {
         let about = |rule| joined([frame.rule_name(rule), answer(frame, rule).text, retries(frame, rule).1.text], ", ");
-        let archive = layout.foot(Foot::Archive).is_none().then(|| archive_panel(frame));
-        joined((0..frame.design.rules.len()).map(about).chain(archive.map(|it| format!("{}: {}", it.title, it.text()))), ". ")
+        joined((0..frame.design.rules.len()).map(about), ". ")
     });
     let (head, state) = (padded(layout.bus.split_top(LINE + 2.0).0), Tone::Strong.of(frame.state(BUS).unwrap_or_default()));
     if layout.is_wide {
@@ -57,7 +55,7 @@ fn answer(frame: &Frame<'_>, rule: usize) -> Phrase {
 fn edited_answer(frame: &Frame<'_>, rule: usize, event: BusinessEvent) -> Option<bool> {
     let bus = frame.bus().filter(|bus| bus.patterns[rule].text != frame.design.rules[rule].pattern.text)?;
     let copy = latest(&bus.archive, READ_MAX).find(|copy| copy.event.id == event.id).copied();
-    Some(bus.patterns[rule].pattern.matches(&frame.design.json(&copy.unwrap_or_else(|| without_id(event)))))
+    Some(bus.patterns[rule].pattern.matches(&frame.design.json(&copy.unwrap_or(Envelope { id: 0, time_s: 0, replay: 0, event }))))
 }
 
 /// The deliveries of a rule that are stuck, and their number with the attempts at the followed or oldest one.
@@ -114,7 +112,7 @@ fn draw_narrow_rule(canvas: &mut Canvas<'_>, area: Area, name: &str, answer: &Ph
 }
 
 /// The start of a JSON text on one line, with a space after each colon and comma.
-pub(super) fn spaced(json: &str) -> String {
+fn spaced(json: &str) -> String {
     let (mut line, mut is_in_string, mut is_escaped) = (String::new(), false, false);
     for c in json.chars() {
         match c {

@@ -1,6 +1,5 @@
 //! The queues and their consumers.
 
-use super::foot::{archived, without_id};
 use super::layout::Layout;
 use super::panel::{Panel, sizes};
 use crate::base::NodeId;
@@ -9,25 +8,25 @@ use crate::drawing::geometry::{Area, Point};
 use crate::drawing::scene::{Anchor, Dash, Role, Shape};
 use crate::systems::bus::core::config::QueueType;
 use crate::systems::bus::core::consumer::Consumer;
-use crate::systems::bus::core::event::{BusinessId, Envelope, Queued};
+use crate::systems::bus::core::event::Queued;
 use crate::systems::bus::core::jobs::Job;
 use crate::systems::bus::core::queue::Queue;
 use crate::systems::bus::views::canvas::{Canvas, LINE, Phrase, Ticket, Tone, fitting, padded, spread};
 use crate::systems::bus::views::frame::{Frame, READ_MAX, joined};
-use crate::systems::bus::views::outcome::{Outcome, deliveries_at};
+use crate::systems::bus::views::outcome::Outcome;
 
 /// The most chips of other orders that are considered for a row.
 const CHIPS_MAX: usize = 10;
 
 pub(super) fn draw(canvas: &mut Canvas<'_>, layout: &Layout) {
-    let (frame, archive) = (canvas.frame, archived(canvas.frame));
+    let frame = canvas.frame;
     for (n, lane) in layout.lanes.iter().enumerate() {
         if let Some(queue) = frame.queue(lane.queue).filter(|_| n == 0 || layout.lanes[n - 1].queue != lane.queue) {
             draw_queue(canvas, lane.queue_area, lane.queue, queue);
         }
         let Some(consumer) = lane.consumer else { continue };
         let (node, outcome) = (frame.design.consumer_node(consumer), Outcome::new(frame, &frame.traces, consumer));
-        let Some(panel) = frame.consumer(node).map(|core| consumer_panel(frame, node, core, &outcome, &archive)) else {
+        let Some(panel) = frame.consumer(node).map(|core| consumer_panel(frame, node, core, &outcome)) else {
             continue;
         };
         let tone = match outcome.tone {
@@ -58,7 +57,7 @@ fn draw_queue(canvas: &mut Canvas<'_>, area: Area, index: usize, queue: &Queue) 
         // Only the queue's memory knew which messages were hidden.
         (waiting, hidden) = ((messages.clone(), waiting.1 + hidden.1), (Vec::new(), 0));
     }
-    let remark = frame.state(node).map_or_else(|| queue_remark(frame, index, queue, &messages), |state| Tone::Strong.of(state));
+    let remark = frame.state(node).map_or_else(|| receive_count(frame, queue, &messages), |state| Tone::Strong.of(state));
     let fifo = Tone::Strong.of(if queue.config.queue_type == QueueType::Standard { "" } else { "FIFO" });
     let count = |name, n: usize| if n > 0 { Tone::Plain } else { Tone::Quiet }.of(frame.counted(name, n));
     let counts = [count("waiting", waiting.1), count("in-flight", hidden.1)];
@@ -121,40 +120,17 @@ fn draw_messages(canvas: &mut Canvas<'_>, row: Area, [waiting, hidden]: [(Vec<&Q
     }
 }
 
-/// The receive count of a message that has come back, or the fact that the followed event is here again.
-fn queue_remark(frame: &Frame<'_>, index: usize, queue: &Queue, messages: &[&Queued]) -> Phrase {
-    let deliveries = |message: &Queued| {
-        let trace = frame.ledger.trace(message.envelope.event.id);
-        let all = frame.design.readers_of(index).filter_map(|consumer| Some(trace?.at(consumer)));
-        all.max_by_key(|own| own.delivered).unwrap_or_default()
-    };
-    let followed = || messages.iter().filter(|message| frame.follows(message.envelope.event.order));
-    if let Some(message) =
-        followed().find(|message| message.receives > 1 || (message.receives > 0 && deliveries(message).failed > 0))
-    {
-        let (n, most) = (message.receives.to_string(), queue.config.max_receives);
-        return Tone::Followed
-            .of(frame.say(if most == 0 { "receive" } else { "receive-of" }, &[("n", &n), ("most", &most.to_string())]));
-    }
-    let is_repeated = |message: &&&Queued| {
-        deliveries(message).delivered > message.receives.min(1)
-            || followed().any(|other| other.id < message.id && other.envelope.event.id == message.envelope.event.id)
-    };
-    match followed().find(|message| message.envelope.replay > 0).or_else(|| followed().find(is_repeated)) {
-        Some(message) => {
-            Tone::Followed.of(frame.word(if message.envelope.replay > 0 { "replayed-copy" } else { "another-copy" }))
-        }
-        None => Phrase::default(),
-    }
+/// The receive count of the followed order's message, if that has come back.
+fn receive_count(frame: &Frame<'_>, queue: &Queue, messages: &[&Queued]) -> Phrase {
+    let returned = messages.iter().find(|message| message.receives > 1 && frame.follows(message.envelope.event.order));
+    let Some(message) = returned else { return Phrase::default() };
+    let (n, most) = (message.receives.to_string(), queue.config.max_receives);
+    Tone::Followed.of(frame.say(if most == 0 { "receive" } else { "receive-of" }, &[("n", &n), ("most", &most.to_string())]))
 }
 
-fn consumer_panel(frame: &Frame<'_>, node: NodeId, core: &Consumer, outcome: &Outcome, archive: &[Envelope]) -> Panel {
-    let (state, deliveries) = (frame.state(node), deliveries_at(&frame.traces, node));
-    let skipped: u32 = deliveries.iter().map(|(_, own)| own.skipped).sum();
-    let most_delivered = deliveries.iter().max_by_key(|(_, own)| own.delivered);
-    let (copies, failed) = most_delivered.map_or((0, 0), |(_, own)| (own.delivered, own.failed));
-    let version = most_delivered.filter(|_| core.state.job == Job::Track).map(|(event, _)| format!("v{}", event.version));
-    let effects = frame.ledger.totals[node.index()].effects;
+fn consumer_panel(frame: &Frame<'_>, node: NodeId, core: &Consumer, outcome: &Outcome) -> Panel {
+    let (state, effects) = (frame.state(node), frame.ledger.totals[node.index()].effects);
+    let skipped: u32 = frame.traces.iter().map(|trace| trace.at(node).skipped).sum();
     let batch = core.working.front().map_or(&[][..], |(_, batch)| batch);
     let working = batch.iter().map(|message| message.envelope.event.order).min_by_key(|order| !frame.follows(*order));
     let note = match (&state, working) {
@@ -162,35 +138,17 @@ fn consumer_panel(frame: &Frame<'_>, node: NodeId, core: &Consumer, outcome: &Ou
         (_, Some(order)) if frame.follows(order) => Tone::Plain.of(frame.counted("working", order)),
         _ if skipped > 0 => Tone::Plain.of(frame.counted("skipped", skipped)),
         _ if core.state.job.step().is_some() => Tone::Quiet.of(balance(frame, core)),
-        _ if copies > 1 => Tone::Plain.of(joined([version.unwrap_or_default(), frame.repeated("delivered", copies)], " ")),
         (_, Some(order)) => Tone::Quiet.of(frame.counted("working", order)),
         _ if effects > 1 && core.state.job != Job::Orchestrate => Tone::Quiet.of(frame.counted("handled-events", effects)),
         _ => Tone::Quiet.of(frame.word("idle")),
     };
-    let (lead, chips) = if core.state.job == Job::Track && deliveries.len() > 1 {
-        let handled = deliveries.iter().rev().filter(|(_, own)| own.turn > 0);
-        (Some("arrived"), handled.map(|(event, _)| Ticket::of(frame, event)).collect())
-    } else if !core.config.inbox {
-        // A missing inbox matters only once an effect has been repeated.
-        (deliveries.iter().any(|(_, own)| own.effects > 1).then_some("no-inbox"), Vec::new())
-    } else if frame.is_down(node) {
-        // The process may have listed events that never reached its disk.
-        (Some("inbox-on-disk"), Vec::new())
-    } else {
-        let chips = inbox(frame, node, core, archive);
-        (Some(if chips.is_empty() && frame.ledger.totals[node.index()].handled == 0 { "empty-inbox" } else { "inbox" }), chips)
-    };
-    let unit = if failed > 0 { "attempts" } else { "copies" };
-    let count = if copies > 1 { Tone::Plain.of(frame.counted(unit, copies)) } else { Phrase::default() };
     Panel {
         title: frame.short_name(node),
         verdict: outcome.phrase(),
         short_verdict: outcome.effect.clone(),
-        is_note_urgent: state.is_some() || (core.state.job != Job::Track && copies > 1),
-        aside: if state.is_some() && !outcome.verdict.is_empty() { note.clone() } else { count },
-        lead: lead.map(|key| frame.word(key)).unwrap_or_default(),
-        chips,
+        aside: if state.is_some() && !outcome.verdict.is_empty() { note.clone() } else { Phrase::default() },
         note,
+        ..Panel::default()
     }
 }
 
@@ -203,24 +161,4 @@ fn balance(frame: &Frame<'_>, core: &Consumer) -> String {
         _ => "balance.shipped",
     };
     frame.counted(name, core.state.balance)
-}
-
-/// The latest events that a consumer's inbox lists, newest first. An order of a saga gets one chip for all its events.
-fn inbox(frame: &Frame<'_>, node: NodeId, core: &Consumer, archive: &[Envelope]) -> Vec<Ticket> {
-    let (rules, wall_us) = (core.config.rules, frame.world.local_time(node).wall_us);
-    let (mut keys, mut chips) = (Vec::new(), Vec::<Ticket>::new());
-    // A consumer that lags behind has none of the archive's latest events.
-    let own =
-        core.inbox.latest(CHIPS_MAX).into_iter().filter_map(|(source, serial)| frame.ledger.trace(BusinessId { source, serial }));
-    let own: Vec<Envelope> = own.map(|trace| without_id(trace.event)).collect();
-    for envelope in own.iter().chain(archive).rev() {
-        let key = rules.inbox_key(envelope);
-        let age_us = core.inbox.handled_us(key).map(|handled_us| wall_us.saturating_sub(handled_us));
-        let is_listed = frame.design.has_saga() && chips.iter().any(|chip| chip.order == envelope.event.order);
-        if rules.is_known(age_us, core.config.visibility_timeout_us) && !keys.contains(&key) && !is_listed {
-            keys.push(key);
-            chips.push(Ticket::of(frame, &envelope.event));
-        }
-    }
-    chips
 }

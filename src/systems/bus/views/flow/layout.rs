@@ -1,6 +1,6 @@
 //! The places of the Flow view. If not all rules and queues fit, those on the followed order's path are shown.
 
-use super::foot::{is_about_archive, is_about_dead_letters};
+use super::foot::has_dead_letters;
 use crate::base::sorted;
 use crate::drawing::geometry::Area;
 use crate::drawing::layout::ViewOptions;
@@ -24,7 +24,8 @@ pub(super) struct Layout {
     pub(super) lanes: Vec<Lane>,
     /// The x of the line on which consumers' events return to the bus.
     pub(super) return_x: f64,
-    pub(super) foot: Vec<(Foot, Area)>,
+    pub(super) dead_letters: Option<Area>,
+    pub(super) figure: Area,
 }
 
 /// A queue and one of its consumers, by their indexes. The lanes of one queue are adjacent and share its area.
@@ -33,16 +34,6 @@ pub(super) struct Lane {
     pub(super) queue_area: Area,
     pub(super) consumer: Option<usize>,
     pub(super) consumer_area: Area,
-}
-
-/// A box in the row below the flow.
-#[derive(Clone, Copy, PartialEq)]
-pub(super) enum Foot {
-    Event,
-    Archive,
-    DeadLetters,
-    Figure,
-    Receipt,
 }
 
 /// The part of an area between two fractions of its width.
@@ -67,16 +58,18 @@ impl Layout {
         } else {
             stage.inset(5.0)
         };
-        let (main, foot) = Foot::below(frame, stage, is_wide);
+        let (main, foot) = above_foot(frame, stage);
+        let (has_dead, split) = (has_dead_letters(frame), if is_wide { 0.545 } else { 0.46 });
         let has_return = (0..frame.design.consumers.len()).any(|consumer| publishes(frame, consumer));
         let return_width = if is_wide { 24.0 } else { 9.0 };
         let main = Area { width: main.width - if has_return { return_width } else { 0.0 }, ..main };
         let (top, body) = main.split_top(if is_wide { 28.0 } else { (main.height * 0.2).clamp(40.0, 64.0) + 20.0 });
         let (database, relay, [bus, queues, consumers]) = if is_wide {
             let share = (134.0 / body.width).max(0.165);
-            let (service, relay) = (columns(body, 0.0, share), (body.height * 0.2).clamp(44.0, 76.0));
+            let (service, height) = (columns(body, 0.0, share), (body.height * 0.4).min(112.0));
+            let [database, relay] = [-height - 18.0, 18.0].map(|by| Area { top: body.middle().y + by, height, ..service });
             let parts = [((share + 0.04).max(0.22), 0.48), (0.525, 0.725), (0.77, 1.0)].map(|(from, to)| columns(body, from, to));
-            (service.split_top(body.height - relay - 32.0).0, service.split_top(body.height - relay).1, parts)
+            (database, relay, parts)
         } else {
             let service = top.split_top(top.height - 20.0).0;
             let parts = [(0.0, 0.3), (0.337, 0.595), (0.63, 1.0)].map(|(from, to)| columns(body, from, to));
@@ -101,12 +94,9 @@ impl Layout {
                 .collect(),
             lanes: lanes(frame, rows, queues, consumers),
             return_x: stage.right() - if is_wide { 6.0 } else { 1.0 },
-            foot,
+            dead_letters: has_dead.then(|| columns(foot, 0.0, split - 0.004)),
+            figure: if has_dead { columns(foot, split + 0.004, 1.0) } else { foot },
         }
-    }
-
-    pub(super) fn foot(&self, part: Foot) -> Option<Area> {
-        self.foot.iter().find(|(own, _)| *own == part).map(|(_, area)| *area)
     }
 
     /// The first lane of each queue in view.
@@ -119,34 +109,14 @@ impl Layout {
     }
 }
 
-impl Foot {
-    /// The rest of the stage, and the boxes below it. A short stage has no room for the archive.
-    fn below(frame: &Frame<'_>, stage: Area, is_wide: bool) -> (Area, Vec<(Foot, Area)>) {
-        use Foot::*;
-        let is_short = frame.input.options.is_short();
-        let is_strip = is_short && !(stage.width >= 900.0 && stage.height >= 380.0);
-        let (height, gap) = match stage.height {
-            all if !is_strip => ((all * 0.25).clamp(108.0, 170.0), (all * 0.045).min(28.0)),
-            all if all < 120.0 + 38.0 * pairs(frame).len().clamp(2, 4) as f64 => (21.0, 3.0),
-            all => ((all * 0.15).max(38.0), 5.0),
-        };
-        let has_archive = !is_short && is_about_archive(frame);
-        let parts: &[(Foot, f64, f64)] = match (is_strip, is_wide, is_about_dead_letters(frame)) {
-            (true, _, false) => &[(Figure, 0.0, 1.0)],
-            (true, true, true) => &[(DeadLetters, 0.0, 0.54), (Figure, 0.55, 1.0)],
-            (true, false, true) => &[(DeadLetters, 0.0, 0.456), (Figure, 0.464, 1.0)],
-            (false, false, has_dead) => &[(if has_dead { DeadLetters } else { Figure }, 0.0, 0.42), (Receipt, 0.44, 1.0)],
-            (false, true, false) if !has_archive => &[(Event, 0.0, 0.225), (Figure, 0.238, 0.682), (Receipt, 0.695, 1.0)],
-            (false, true, has_dead) => &[
-                (Event, 0.0, 0.225),
-                (if has_archive { Archive } else { Figure }, 0.238, 0.432),
-                (if has_dead { DeadLetters } else { Figure }, 0.445, 0.682),
-                (Receipt, 0.695, 1.0),
-            ],
-        };
-        let (main, area) = (stage.split_top(stage.height - height - gap).0, stage.split_top(stage.height - height).1);
-        (main, parts.iter().map(|&(part, from, to)| (part, columns(area, from, to))).collect())
-    }
+/// The rest of the stage, and the row below it.
+fn above_foot(frame: &Frame<'_>, stage: Area) -> (Area, Area) {
+    let (height, gap) = match stage.height {
+        all if all < 120.0 + 38.0 * pairs(frame).len().clamp(2, 4) as f64 => (21.0, 3.0),
+        all if all < 380.0 => ((all * 0.15).max(38.0), 5.0),
+        _ => (64.0, 18.0),
+    };
+    (stage.split_top(stage.height - height - gap).0, stage.split_top(stage.height - height).1)
 }
 
 /// Each queue with each of its consumers, or alone if it has none.

@@ -1,12 +1,10 @@
 //! The Flow view: the order service, the bus with its rules, the queues and their consumers, with one order followed through them.
 
 mod bus;
-mod figure;
 mod foot;
 mod lanes;
 mod layout;
 mod panel;
-mod receipt;
 mod service;
 mod wires;
 

@@ -14,8 +14,6 @@ pub(super) struct Panel {
     pub(super) short_verdict: String,
     /// A short fact that stands beside the title if there is room, and the note is left out.
     pub(super) aside: Phrase,
-    /// The word before the chips.
-    pub(super) lead: String,
     /// The newest first; they are drawn with the newest on the right.
     pub(super) chips: Vec<Ticket>,
     pub(super) note: Phrase,
@@ -43,7 +41,7 @@ pub(super) fn sizes(area: Area) -> (f64, f64) {
 impl Panel {
     pub(super) fn text(&self) -> String {
         let chips = joined(self.chips.iter().take(10).map(|chip| &chip.text), " ");
-        joined([&self.verdict.text, &joined([&self.lead, &chips], " "), &self.note.text], ", ")
+        joined([&self.verdict.text, &chips, &self.note.text], ", ")
     }
 
     pub(super) fn draw(&self, canvas: &mut Canvas<'_>, area: Area) {
@@ -73,25 +71,19 @@ impl Panel {
                     }
                 }
                 Row::Verdict => _ = canvas.write(place, Anchor::Start, &verdict),
-                Row::Chips if self.lead.is_empty() && !rows.contains(&Row::Note) && self.note.width() + 34.0 <= place.width => {
+                Row::Chips if !rows.contains(&Row::Note) && self.note.width() + 34.0 <= place.width => {
                     let rest = canvas.write(place, Anchor::End, &self.note);
                     self.draw_chips(canvas, rest);
                 }
                 Row::Chips => self.draw_chips(canvas, place),
-                Row::Note => {
-                    let rest = canvas.write_whole(place, Anchor::Start, &[&self.note, &self.aside]);
-                    if !rows.contains(&Row::Chips) {
-                        self.draw_followed_chip(canvas, rest);
-                    }
-                }
+                Row::Note => _ = canvas.write_whole(place, Anchor::Start, &[&self.note, &self.aside]),
             }
         }
     }
 
     /// The rows that fit, from the top. An empty row keeps its place if there is room, so that the others do not jump.
     fn rows(&self, mut room: f64, has_verdict: bool, height: impl Fn(Row) -> f64) -> Vec<Row> {
-        let has_chips = !self.chips.is_empty() || !self.lead.is_empty();
-        let is_note_first = !self.note.text.is_empty() && (self.is_note_urgent || !has_chips);
+        let is_note_first = !self.note.text.is_empty() && (self.is_note_urgent || self.chips.is_empty());
         let last = if is_note_first { [Row::Note, Row::Chips] } else { [Row::Chips, Row::Note] };
         let (gap, mut kept) = (if room > 47.0 { 4.0 } else { 0.5 }, Vec::new());
         for row in std::iter::once(Row::Title).chain(has_verdict.then_some(Row::Verdict)).chain(last) {
@@ -103,23 +95,8 @@ impl Panel {
         [Row::Title, Row::Verdict, Row::Chips, Row::Note].into_iter().filter(|row| kept.contains(row)).collect()
     }
 
-    /// The lead and the followed order's chip at the end of the note's row, if both fit.
-    fn draw_followed_chip(&self, canvas: &mut Canvas<'_>, row: Area) {
-        let (lead, row) = (Tone::Quiet.of(&self.lead), Area::around(row.middle(), row.width / 2.0, 9.0));
-        let Some(chip) = self.chips.iter().find(|chip| chip.is_followed) else { return };
-        if !lead.text.is_empty() && lead.width() + chip.width(row.height) + 10.0 <= row.width {
-            let rest = canvas.chips(row, Anchor::End, std::slice::from_ref(chip));
-            canvas.write(rest, Anchor::End, &lead);
-        }
-    }
-
-    /// The lead gives way to the second chip of the followed order.
     fn draw_chips(&self, canvas: &mut Canvas<'_>, row: Area) {
-        let lead = Tone::Quiet.of(&self.lead);
-        let followed = |row| fitting(&self.chips, row).iter().filter(|chip| chip.is_followed).count().min(2);
-        let has_room = followed(row.split_left(lead.width() + 7.0).1) == followed(row);
-        let rest = if has_room { canvas.write_whole(row, Anchor::Start, &[&lead]) } else { row };
-        let chips: Vec<Ticket> = fitting(&self.chips, rest).into_iter().rev().cloned().collect();
-        canvas.chips(rest, Anchor::Start, &chips);
+        let chips: Vec<Ticket> = fitting(&self.chips, row).into_iter().rev().cloned().collect();
+        canvas.chips(row, Anchor::Start, &chips);
     }
 }

@@ -1,7 +1,7 @@
 //! The arrows between the parts, and the messages that travel along them.
 
 use super::bus::has_matched;
-use super::layout::{Foot, Lane, Layout, publishes};
+use super::layout::{Lane, Layout, publishes};
 use crate::base::NodeId;
 use crate::contract::inspect::MessageView;
 use crate::drawing::chip::{Chip, Fill};
@@ -10,7 +10,7 @@ use crate::drawing::geometry::{Area, Point};
 use crate::drawing::marks::Head;
 use crate::drawing::scene::{Anchor, Dash, Role, Shape};
 use crate::drawing::selectable::Selectable;
-use crate::systems::bus::core::config::{BUS, ORDERS, RELAY};
+use crate::systems::bus::core::config::{BUS, ORDERS};
 use crate::systems::bus::core::design::Part;
 use crate::systems::bus::core::message::{Message, Purchase};
 use crate::systems::bus::views::canvas::{Canvas, HUE, Ticket};
@@ -123,14 +123,18 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, layout: &Layout) {
     for color in [Role::Line, HUE, Role::Violated] {
         wires.iter().filter(|wire| wire.color == color).for_each(|wire| draw_wire(canvas, layout, wire));
     }
-    label_wires(canvas, layout);
+    if canvas.frame.violates("no-rule-loop") {
+        let chip = Chip::new(canvas.frame.counted("loop", canvas.frame.traces.len()), Fill::Solid(Role::Violated), 17.0);
+        let at = Point::new((layout.bus.right() + layout.return_x) / 2.0, layout.bus.top + 7.0);
+        chip.place(&mut canvas.sheet, &[(at, Anchor::Middle)]);
+    }
     draw_messages(canvas, layout);
 }
 
 fn wires(frame: &Frame<'_>, layout: &Layout) -> Vec<Wire> {
     let (design, traces) = (frame.design, &frame.traces);
     let wire = |path, is_lit, link| Wire { path, color: if is_lit { HUE } else { Role::Line }, link, has_head: true };
-    let (publisher, is_published) = (if frame.has_outbox() { RELAY } else { ORDERS }, outcome::times_published(traces) > 0);
+    let (publisher, is_published) = (frame.publisher(), outcome::times_published(traces) > 0);
     let mut wires = vec![
         wire(layout.to_relay(), changes(traces).next().is_some(), Some((ORDERS, publisher))),
         Wire { has_head: false, ..wire(layout.to_bus(), is_published, Some((publisher, BUS))) },
@@ -163,8 +167,7 @@ fn wires(frame: &Frame<'_>, layout: &Layout) -> Vec<Wire> {
         }
     }
     let down = |x: f64, to: Area| vec![Point::new(x, layout.bus.bottom()), Point::new(x, to.top)];
-    wires.extend(layout.foot(Foot::Archive).map(|archive| wire(down(archive.middle().x, archive), is_published, None)));
-    let Some(dead) = layout.foot(Foot::DeadLetters) else { return wires };
+    let Some(dead) = layout.dead_letters else { return wires };
     let letters = |queue: Option<usize>| frame.dead.iter().filter(move |letter| letter.receives.map(|_| letter.queue) == queue);
     let from_queues = layout.queues().map(|lane| {
         let start = Point::new(lane.queue_area.left, lane.queue_area.bottom() - 9.0);
@@ -195,24 +198,6 @@ fn draw_wire(canvas: &mut Canvas<'_>, layout: &Layout, Wire { path, color, link,
     if is_cut {
         let at = if path.len() > 3 { path[1].towards(path[2], 0.2) } else { along(path, 0.45) };
         canvas.sheet.cross(at, if layout.is_wide { 7.0 } else { 5.0 });
-    }
-}
-
-/// Says on the arrows into the bus that an event was published again, was lost, or is in a loop.
-fn label_wires(canvas: &mut Canvas<'_>, layout: &Layout) {
-    let (frame, path) = (canvas.frame, layout.to_bus());
-    let mut say = |text: String, color, at: Point| {
-        Chip::new(text, Fill::Solid(color), 17.0).place(&mut canvas.sheet, &[(at, Anchor::Middle)])
-    };
-    let at = if layout.is_wide { Point::new(path[1].x, layout.relay.top - 16.0) } else { path[1].towards(path[2], 0.5) };
-    match outcome::times_published(&frame.traces) {
-        _ if outcome::is_lost(frame, &frame.traces) => say(frame.word("lost"), Role::Violated, at),
-        copies @ 2.. => say(if layout.is_wide { format!("{copies} ×") } else { frame.repeated("published", copies) }, HUE, at),
-        _ => None,
-    };
-    if frame.violates("no-rule-loop") {
-        let at = Point::new((layout.bus.right() + layout.return_x) / 2.0, layout.bus.top + 7.0);
-        say(frame.counted("loop", frame.traces.len()), Role::Violated, at);
     }
 }
 
