@@ -60,14 +60,14 @@ class Titles extends Part {
     this.#draw();
   }
 
-  /** Turns a single stage, once, to the run that the lesson's answer is about. A fix stays with the run that it changed. */
+  /** Turns a single stage, once, to the run of the lesson's figure, or else the second. A fix stays with the run that it changed. */
   #followEnding() {
     const { lab, look, run } = this.app;
     if (!run.isPair || run.busy || look.showsBoth || this.#followed === run.n) return;
     const ending = lab?.story()?.ending;
-    if (!ending?.figure) return;
+    if (!ending) return;
     this.#followed = run.n;
-    if (ending.as_written && !lab?.lessonParts()?.is_fix) look.focusOn(ending.figure.run);
+    if (ending.as_written && !lab?.lessonParts()?.is_fix) look.focusOn(ending.figure?.run ?? "second");
   }
 
   #draw() {
