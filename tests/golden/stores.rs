@@ -103,7 +103,7 @@ fn the_last_pictures_show_what_a_conflict_has_kept() {
         played(with_steps(scenario).expect("it opens"))
     };
     for (name, is_fix, wanted) in [
-        ("conflict-rule", false, &["x = 3 was discarded.", "x = 2 has the higher timestamp."][..]),
+        ("conflict-rule", false, &["x = 3 was discarded.", "Lost"][..]),
         ("conflict-rule", true, &["2", "3"]),
         ("shopping-cart", false, &["x = {tea, rice} was discarded.", "{tea, oil}"]),
         ("shopping-cart", true, &["{tea, rice, oil}"]),
