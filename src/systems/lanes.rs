@@ -58,7 +58,7 @@ pub(crate) fn add_faults(chart: &mut Chart, input: &ViewInput<'_>, past: Past<'_
             });
         }
     }
-    chart.hatches.extend(nodes.iter().flat_map(|&(lane, node)| skews(lang, &actions, lane, node)));
+    chart.hatches.extend(nodes.iter().flat_map(|&(lane, node)| skews(input, &actions, lane, node)));
     chart.hatches.extend(partitions(input, &actions, &nodes));
 }
 
@@ -79,15 +79,21 @@ fn update(hatches: &mut Vec<Hatch>, at_us: u64, mut present: Vec<(HatchPlace, St
 }
 
 /// The periods in which a node's wall clock is wrong.
-fn skews(lang: Lang, actions: &[(Event, Action)], lane: usize, node: NodeId) -> Vec<Hatch> {
-    let (mut hatches, mut offset_us, mut drift_ppm, mut since_us) = (Vec::new(), 0i64, 0i64, 0);
-    for (event, action) in actions {
-        let Action::Clock { node: owner, act } = *action else { continue };
-        if owner != node {
-            continue;
-        }
-        offset_us = offset_us.saturating_add(((event.at_us - since_us) as f64 * drift_ppm as f64 / 1e6) as i64);
-        since_us = event.at_us;
+fn skews(input: &ViewInput<'_>, actions: &[(Event, Action)], lane: usize, node: NodeId) -> Vec<Hatch> {
+    let own = actions.iter().filter_map(|(event, action)| match *action {
+        Action::Clock { node: owner, act } if owner == node => Some((event.at_us, act)),
+        _ => None,
+    });
+    // A clock can be wrong from the start. Unless an action has changed its rate, the jumps lead back to that state.
+    let undo = |us: i64, (_, act)| if let ClockAct::Jump(by_us) = act { Some(us.saturating_sub(by_us)) } else { None };
+    let first = input.run.node(node).and_then(|now| {
+        let offset_us = own.clone().try_fold(now.wall_skew_us, undo)?;
+        Some((0, if now.rate_ppm == 0 { ClockAct::Jump(offset_us) } else { ClockAct::Rate(now.rate_ppm) }))
+    });
+    let (lang, mut hatches, mut offset_us, mut drift_ppm, mut since_us) = (input.options.lang, Vec::new(), 0i64, 0i64, 0);
+    for (at_us, act) in first.into_iter().chain(own) {
+        offset_us = offset_us.saturating_add(((at_us - since_us) as f64 * drift_ppm as f64 / 1e6) as i64);
+        since_us = at_us;
         match act {
             ClockAct::Jump(by_us) => offset_us = offset_us.saturating_add(by_us),
             ClockAct::Rate(ppm) => drift_ppm = ppm,
@@ -99,7 +105,7 @@ fn skews(lang: Lang, actions: &[(Event, Action)], lane: usize, node: NodeId) -> 
             }
             _ => Some(words::format(lang, "lanes.drifts", &[])),
         };
-        update(&mut hatches, event.at_us, text.map(|text| (HatchPlace::Along(lane), text)).into_iter().collect());
+        update(&mut hatches, at_us, text.map(|text| (HatchPlace::Along(lane), text)).into_iter().collect());
     }
     hatches
 }

@@ -49,6 +49,7 @@ impl Painter<'_> {
 
     fn draw_stem(&self, sheet: &mut Sheet, pin: &Pin, stems: Stems) {
         let [at, end] = [stems.edge, stems.end].map(|y| Point::new(self.x(pin.at_us), y));
+        sheet.room.arrows.push((at, end));
         match pin.kind {
             PinKind::Write => sheet.arrow(end, at, pin.hue, 1.5, Head::Filled),
             PinKind::Read => {
