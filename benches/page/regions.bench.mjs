@@ -1,4 +1,4 @@
-/** Data in many regions in the page: ten minutes of writes with two outages, and the map's frame rate with 21 regions. */
+/** Data in many regions in the page: ten minutes of writes with two outages, and the frame rates of the map and the lane view. */
 import { plan } from "../../tests/page/support/crowd.mjs";
 import { launch, serve, sizes } from "../../tests/page/support/harness.mjs";
 import { figure, frameRate, seek } from "./measure.mjs";
@@ -12,11 +12,24 @@ try {
   await open(page, 5);
   figure("page: ten minutes in 5 regions", await seek(page, 600), "ms");
   await open(page, 21);
+  await page.locator("#view-world").click();
   await seek(page, 20);
   figure("page: data in 21 regions, frames", await frameRate(page, 1_000), "1/s");
+  await openOutage(page);
+  figure("page: region-returns, lane view, frames", await frameRate(page, 4_000), "1/s");
 } finally {
   await browser.close();
   await site.stop();
+}
+
+/** Opens the lesson `region/region-returns`, crashes Tokyo, and goes on until 20 s of writes are waiting for it. */
+async function openOutage(page) {
+  await page.evaluate(() => void (location.hash = "#region/region-returns"));
+  await page.locator("#view-lanes[aria-selected=true]").waitFor();
+  await page.getByRole("button", { name: "Crash Tokyo and wait a minute" }).click();
+  await page.waitForFunction(() => document.querySelector("netsplit-lab").app.run.playing);
+  await page.evaluate(() => document.querySelector("netsplit-lab").app.time.pause());
+  await seek(page, 25);
 }
 
 /** Opens a run with ten writes per second in each region. One region is down for a minute, and later another is cut off. */

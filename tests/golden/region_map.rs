@@ -1,18 +1,17 @@
-//! The map of regions at the end of two lessons.
+//! The regions after two of them have sold the same seat.
 
 use super::leases::last_picture;
 use super::pictures::golden;
 use netsplit::drawing::layout::ViewOptions;
 use netsplit::drawing::palette::Theme;
-use netsplit::words::Lang;
 
 #[test]
-fn two_regions_sell_the_same_seat() {
-    golden("region-map-seat", &last_picture("region/same-seat", "world", &ViewOptions::sized(1100.0, 600.0)), Theme::Light);
+fn the_lanes_of_a_double_sale() {
+    let options = ViewOptions { span: Some((0.88e6, 2.1e6)), ..ViewOptions::sized(1026.0, 434.0) };
+    golden("region-lanes-seat", &last_picture("region/same-seat", "lanes", &options), Theme::Light);
 }
 
 #[test]
-fn a_failover_on_a_phone() {
-    let options = ViewOptions { lang: Lang::De, ..ViewOptions::sized(360.0, 330.0) };
-    golden("region-map-failover-360", &last_picture("region/writer-fails", "world", &options), Theme::Dark);
+fn the_map_of_a_double_sale() {
+    golden("region-map-seat", &last_picture("region/same-seat", "world", &ViewOptions::sized(1026.0, 434.0)), Theme::Light);
 }

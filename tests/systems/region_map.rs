@@ -1,4 +1,4 @@
-//! The map of regions: it agrees with the run, and its labels stay apart.
+//! The map of regions and the figures of the lane view: they agree with the run, and the map's labels stay apart.
 
 use crate::common::{at, run, trouble};
 use crate::region::{CONTROLLER, IRELAND, MODES, TOKYO, VIRGINIA, ask, cut_off, figure, keep_busy, order, plan, restart};
@@ -18,6 +18,19 @@ fn draw(run: &dyn Run, options: &ViewOptions) -> Scene {
 
 fn picture(plan: &Plan, at_ms: u64) -> Scene {
     draw(&*run(plan, at_ms * MS), &ViewOptions::sized(1100.0, 600.0))
+}
+
+/// The lane view of the whole run, without the trace.
+fn lanes(plan: &Plan, at_ms: u64) -> Scene {
+    let view = entry("region").expect("the system").views.iter().find(|view| view.id == "lanes").expect("the view");
+    let (run, now_us) = (run(plan, at_ms * MS), (at_ms * MS) as f64);
+    let options = ViewOptions { span: Some((0.0, now_us)), ..ViewOptions::sized(1100.0, 600.0) };
+    (view.draw)(&ViewInput { run: &*run, names: Names::of(&*run), now_us, options: &options })
+}
+
+/// The card of the lane view.
+fn outcome(plan: &Plan, at_ms: u64) -> String {
+    says(&lanes(plan, at_ms), "figure")
 }
 
 fn says(scene: &Scene, id: &str) -> String {
@@ -46,52 +59,38 @@ fn two_bookings(settings: &[(&str, &str)]) -> Plan {
 }
 
 #[test]
-fn cards_follow_a_conflict_and_a_cut() {
+fn cards_follow_the_latest_write_and_a_cut() {
     let mut plan = two_bookings(&[]);
     plan.faults = vec![at(2_000, cut_off(&plan, TOKYO))];
     ask(&mut plan, 4_000, 2, "book 15C 3", None);
     let before = picture(&plan, 3_400);
     assert_has(&card(&before, VIRGINIA), &["seat 14A: Virginia (only here)"]);
-    assert_has(&says(&before, "figure:lost"), &["Lost writes: 0"]);
 
     let after = picture(&plan, 9_000);
-    assert_has(&card(&after, VIRGINIA), &["seat 14A: Ireland (Virginia is lost)", "seat 15C: free (stale)"]);
-    assert_has(&card(&after, TOKYO), &["cut off", "seat 14A: free (stale)", "15C: Tokyo (only here)", "1 write is waiting"]);
-    assert_has(&says(&after, "finding"), &["Conflict on seat 14A", "user in Virginia: lost", "user in Ireland: wins"]);
+    assert_has(&card(&after, VIRGINIA), &["seat 15C: free (stale)"]);
+    assert_has(&card(&after, TOKYO), &["cut off", "15C: Tokyo (only here)", "1 write is waiting"]);
     assert_has(&says(&after, "link:2:4"), &["Lag 5.9 s, growing"]);
     assert!(texts(&after).any(|(text, _)| text == "Side B"));
 }
 
 #[test]
-fn each_rule_has_its_own_outcome() {
-    let finding = |plan: &Plan| says(&picture(plan, 6_000), "finding");
-    let strong = finding(&two_bookings(&[("mode", "strong")]));
-    assert_has(&strong, &["user in Virginia: booked", "user in Ireland: refused", "2 of 3 regions"]);
-    let siblings = two_bookings(&[("conflicts", "siblings")]);
-    assert_has(&finding(&siblings), &["user in Virginia: kept", "user in Ireland: kept"]);
-    assert_has(&card(&picture(&siblings, 6_000), TOKYO), &["Virginia | Ireland (siblings)"]);
+fn cards_show_siblings_and_skewed_clocks() {
+    let mut plan = two_bookings(&[("conflicts", "siblings")]);
+    plan.clocks = vec![ClockPlan { node: TOKYO, wall_offset_us: 2_000_000, rate_ppm: 0 }];
+    assert_has(&card(&picture(&plan, 6_000), TOKYO), &["clock +2 s", "Virginia | Ireland (siblings)"]);
+}
+
+#[test]
+fn each_rule_has_its_own_outcome_in_the_lanes() {
+    assert_has(&outcome(&two_bookings(&[]), 3_400), &["Seat 14A: Virginia | Ireland", "Sold twice"]);
+    assert_has(&outcome(&two_bookings(&[]), 6_000), &["Seat 14A: Ireland", "Sold twice"]);
+    assert_has(&outcome(&two_bookings(&[("conflicts", "siblings")]), 6_000), &["Virginia | Ireland", "Sold twice"]);
+    let plan = two_bookings(&[("mode", "strong")]);
+    let latency = words::duration(Lang::En, figure(&*run(&plan, 6 * SECOND), CONTROLLER, "write-latency"));
+    assert_has(&outcome(&plan, 6_000), &[&latency, "Sold once"]);
     let mut skewed = two_bookings(&[]);
     skewed.clocks = vec![ClockPlan { node: VIRGINIA, wall_offset_us: 2_000_000, rate_ppm: 0 }];
-    assert_has(&finding(&skewed), &["user in Ireland: lost", "older", "(+2 s)"]);
-    assert_has(&card(&picture(&skewed, 6_000), VIRGINIA), &["clock +2 s"]);
-}
-
-#[test]
-fn the_rpo_counts_the_writes_at_risk_in_all_regions() {
-    let rpo = |at_ms| says(&picture(&two_bookings(&[]), at_ms), "figure:rpo");
-    assert_has(&rpo(3_200), &["1 write exists only in Virginia"]);
-    assert_has(&rpo(3_400), &["2 writes, each in only one region"]);
-}
-
-#[test]
-fn a_finding_on_two_seats_names_both() {
-    for (booking, title) in [("book 14A 3", "Seat 14A is already taken."), ("book 15C 3", "Requests for seat 14A and seat 15C.")]
-    {
-        let mut plan = two_bookings(&[("mode", "strong"), ("timeout_us", "2000000")]);
-        plan.faults = vec![at(4_000, cut_off(&plan, TOKYO))];
-        ask(&mut plan, 4_100, 2, booking, None);
-        assert_has(&says(&picture(&plan, 7_000), "finding"), &[title, "user in Tokyo: no answer"]);
-    }
+    assert_has(&lanes(&skewed, 6_000).label, &["Seat 14A: Virginia", "timestamp is 2 s in the future"]);
 }
 
 #[test]
@@ -105,16 +104,12 @@ fn the_time_bar_names_the_lag_of_the_slowest_link() {
 
 #[test]
 fn broken_rules_show_their_damage() {
-    for (mutant, finding) in
-        [("no_version_check", "The regions disagree on seat 14A"), ("ack_before_commit", "Acknowledged, but not saved: seat 14A")]
-    {
+    for (mutant, finding) in [("no_version_check", "Regions disagree"), ("ack_before_commit", "while not on disk")] {
         let mut plan = two_bookings(&[]);
         plan.mutants = vec![mutant.to_owned()];
         plan.disk.fsync_us_min = 50 * MS;
         plan.disk.fsync_us_max = 50 * MS;
-        let scene = picture(&plan, 6_000);
-        assert_has(&says(&scene, "finding"), &[finding]);
-        assert_has(&says(&scene, "figure:lost"), &["Lost writes: –; not measured"]);
+        assert_has(&outcome(&plan, 6_000), &[finding]);
     }
 }
 
@@ -135,36 +130,35 @@ fn a_failover_shows_the_figures_of_the_run() {
     assert_has(&card(&during, IRELAND), &["promoting"]);
 
     let run = run(&plan, 20 * SECOND);
-    let scene = draw(&*run, &ViewOptions::sized(1100.0, 600.0));
-    let lost = figure(&*run, CONTROLLER, "lost");
+    let [lost, rpo_us, rto_us] = ["lost", "rpo", "rto"].map(|field| figure(&*run, CONTROLLER, field));
+    let [rpo, rto] = [rpo_us, rto_us].map(|us| words::duration(Lang::En, us));
     assert!(lost > 100);
-    assert_has(&says(&scene, "finding"), &[&format!("{lost} acknowledged writes are gone"), &format!("+{}: earlier", lost - 4)]);
-    for (id, field) in [("figure:latency", "write-latency"), ("figure:rpo", "rpo"), ("figure:rto", "rto")] {
-        assert_has(&says(&scene, id), &[&format!(": {};", words::duration(Lang::En, figure(&*run, CONTROLLER, field)))]);
-    }
-    assert_has(&says(&scene, "figure:rto"), &["decision 3 s + promotion 4"]);
+    assert_has(
+        &lanes(&plan, 20_000).label,
+        &[&format!("Writes lost: {lost}."), &format!("{rpo} (RPO)"), &format!("{rto} (RTO)")],
+    );
 }
 
 #[test]
-fn lost_writes_stay_on_the_map_when_more_are_at_risk() {
-    let mut plan = plan(3, &[("mode", "one_writer"), ("promotion_us", "1000000")]);
-    keep_busy(&mut plan, 30, &["put"]);
-    plan.faults =
-        vec![at(4_000, cut_off(&plan, VIRGINIA)), at(5_000, order("failover", IRELAND)), at(6_000, Action::Crash(VIRGINIA))];
-    plan.faults.push(at(20_000, cut_off(&plan, IRELAND)));
-    let (scene, lost) = (picture(&plan, 28_000), figure(&*run(&plan, 28 * SECOND), CONTROLLER, "lost"));
-    assert_has(&says(&scene, "figure:rpo"), &["RPO now", "only in Ireland"]);
-    assert_has(&says(&scene, "finding"), &[&format!("{lost} acknowledged writes are gone")]);
+fn the_backlog_counts_the_writes_that_a_region_has_missed() {
+    let mut plan = plan(3, &[]);
+    plan.cluster.clients = 1;
+    keep_busy(&mut plan, 20, &["put"]);
+    plan.faults = vec![at(5_000, Action::Crash(TOKYO)), at(25_000, restart(TOKYO))];
+    let run = run(&plan, 24 * SECOND);
+    let (all, missed) = (figure(&*run, CONTROLLER, "acknowledged"), figure(&*run, VIRGINIA, "backlog"));
+    assert_has(&lanes(&plan, 24_000).label, &[&format!("for Tokyo, {missed} writes"), &format!(": {} writes", all - missed)]);
+    assert_eq!(lanes(&plan, 30_000).label.matches(&format!(": {all} writes")).count(), 2);
 }
 
 #[test]
-fn the_loser_of_a_conflict_stays_on_the_map_when_its_disk_is_lost() {
+fn the_loser_of_a_conflict_stays_lost_when_its_disk_is_lost() {
     let mut plan = plan(3, &[]);
     plan.clocks = vec![ClockPlan { node: IRELAND, wall_offset_us: 5_000_000, rate_ppm: 0 }];
     ask(&mut plan, 1_000, 1, "put x 1", None);
     ask(&mut plan, 3_000, 0, "put x 2", None);
     plan.faults = vec![at(3_100, Action::Crash(VIRGINIA)), at(4_000, Action::Restart { node: VIRGINIA, empty: true })];
-    assert_has(&says(&picture(&plan, 6_000), "finding"), &["1 acknowledged write is gone"]);
+    assert_has(&outcome(&plan, 6_000), &["Value of x: 1", "Virginia's write is lost"]);
 }
 
 #[test]
@@ -176,7 +170,6 @@ fn the_region_that_keeps_dns_and_the_controller_is_not_cut_off() {
         for region in (VIRGINIA.0..).take(regions.into()).map(NodeId) {
             assert_eq!(card(&scene, region).contains("cut off"), apart.contains(&region), "{}", card(&scene, region));
         }
-        assert_has(&says(&scene, "finding"), &[if apart == [VIRGINIA] { "Virginia is cut off" } else { "Ireland is cut off" }]);
     }
 }
 
@@ -201,12 +194,9 @@ fn the_parts_of_the_rto_name_what_the_user_waited_for() {
         plan.cluster.clients = 1;
         keep_busy(&mut plan, 190, &["put"]);
         let run = run(&plan, 190 * SECOND);
-        let figure = says(&draw(&*run, &ViewOptions::sized(1100.0, 600.0)), "figure:rto");
-        let parts: Vec<&str> = figure.split_once("; ").expect("parts").1.split(" + ").collect();
-        let names: Vec<&str> = parts.iter().filter_map(|part| part.split(char::is_numeric).next()).map(str::trim).collect();
-        assert_eq!(names, expected, "{settings:?}: {figure}");
         let bands = (entry("region").expect("the system").controls.overlay)(&*run, Lang::En).expect("an overlay").phases;
-        assert_eq!(Vec::from_iter(bands.iter().map(|band| &band.labels[0])), parts, "the time bar agrees");
+        let names = bands.iter().filter_map(|band| band.labels[0].split(char::is_numeric).next()).map(str::trim);
+        assert_eq!(Vec::from_iter(names), expected, "{settings:?}");
     }
 }
 

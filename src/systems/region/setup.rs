@@ -55,7 +55,8 @@ pub(super) fn config(plan: &Plan) -> Result<Config, OpenError> {
         settings.conflicts = Conflicts::HybridClock;
     }
     let routing = routing(plan, regions(plan, &settings)?)?;
-    Ok(Config { settings, routing: Arc::new(routing), rules: Rules::named(&plan.mutants) })
+    let has_steady_traffic = plan.workload.generator.is_some();
+    Ok(Config { settings, routing: Arc::new(routing), rules: Rules::named(&plan.mutants), has_steady_traffic })
 }
 
 /// The number of regions with the witness, which the setting may count or not.

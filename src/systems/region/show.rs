@@ -143,7 +143,7 @@ pub(super) fn measured(world: &World<GlobalTable>, checks: &Checks, node: NodeId
         field("region.field.lost-to-older", int(losses.to_older)),
         field("region.field.missed-own-writes", int(checks.users.missed_own_writes)),
     ];
-    fields.extend(checks.latencies.median().map(|latency| duration("region.field.write-latency", latency.total_us())));
+    fields.extend(checks.latencies.median_us().map(|us| duration("region.field.write-latency", us)));
     fields.push(duration("region.field.rpo", checks.rpo(now_us).map_or(0, |rpo| rpo.writes.us)));
     fields.extend(checks.outages.current().map(|outage| duration("region.field.rto", outage.rto_us(now_us))));
     fields

@@ -1,4 +1,4 @@
-// Data in many regions: the map's switches, the request form, and two modes side by side.
+// Data in many regions: the toolbar's switches, the request form, and two modes side by side.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { laboratory, sizes } from "../support/harness.mjs";
@@ -41,11 +41,13 @@ test("a region that is cut off from the toolbar sells a seat again, and healing 
   await seek(page, 2);
   await book(page, "Ann");
   await seek(page, 6);
-  await stageSays(page, /^Ireland.*cut off.*14A: Bob \(only here\)/);
+  await stageSays(page, /^Ireland since .*Bob/);
   await page.locator("netsplit-time .curve").waitFor();
   await button(page, "Heal the network").click();
   await seek(page, 10);
-  await stageSays(page, /^Lost write: 1/);
+  await stageSays(page, /^Seat 14A: Ann.*Sold twice/);
+  await page.getByRole("tab", { name: "Map" }).click();
+  await stageSays(page, /^Ireland.*14A: Ann/);
   await page.getByRole("listbox", { name: /^Map\. / }).waitFor();
   await page.locator("netsplit-views .chip", { hasText: "Data lost, but no check fails" }).waitFor();
   await page.getByRole("tab", { name: "Replicas" }).click();
@@ -59,19 +61,20 @@ test("a failover from a region's menu survives a link, and can be undone", async
   await page.mouse.click(x, y, { button: "right" });
   await page.getByRole("menuitem", { name: "Fail over to Ireland" }).click();
   await seek(page, 40);
-  await stageSays(page, /^Ireland.*accepts all writes/);
+  await stageSays(page, /^Ireland at .*Failover, takes 30/);
   await page.waitForFunction(() => location.hash !== "#region/writer-fails");
   const linked = await lab.visit(t, { calm: true, path: new URL(page.url()).hash });
   await seek(linked.page, 40);
-  await stageSays(linked.page, /^Ireland.*accepts all writes/);
+  await stageSays(linked.page, /^Ireland at .*Failover, takes 30/);
   await page.keyboard.press("Control+z");
   await seek(page, 41);
-  await stageSays(page, /^Virginia.*accepts all writes/);
+  await stageSays(page, /^Virginia since .*\d{3} writes/);
 });
 
 test("a second mode runs beside the first, and only the run with one writer fails over", async (t) => {
   const { page } = await lab.visit(t, freePlay);
   await seek(page, 1);
+  await page.getByRole("tab", { name: "Map" }).click();
   assert.equal(await button(page, "Change the writer…").count(), 0);
   await page.locator("netsplit-titles select").first().selectOption({ index: 1 });
   await button(page, "Side by side…").click();
@@ -105,5 +108,6 @@ test("settings that cannot work are refused with the reason", async (t) => {
     .waitFor();
   await page.locator("#setting-witness").selectOption("1");
   await page.locator("#setting-mode").selectOption("1");
+  await page.getByRole("tab", { name: "Map" }).click();
   await stageSays(page, /^Tokyo.*witness/);
 });

@@ -18,7 +18,7 @@ const SHOWN = [
   ["rpc/id-per-attempt", "requests", [/1 took effect more than once/]],
   ["rpc/metastable", "plot", [/In second (9|1\d),/]],
   ["router/region-down", "map", [/Virginia \(us-east-1\) gets \d+ requests/, /Checker \w+ finds every region healthy/]],
-  ["region/writer-fails", "world", [/^Virginia, writer/, /^Write latency: \d/]],
+  ["region/writer-fails", "lanes", [/^Virginia since .*\d+ writes/, /^Writes lost: 0/]],
 ];
 
 test("what a system shows is told, too, and fits a telephone", async (t) => {

@@ -1,6 +1,7 @@
 //! The checks on the regions' copies: versions grow, the order of writes does not matter, logs drain, and copies converge.
 
 use super::disks::Unsaved;
+use super::journal::KeyChange;
 use super::ledger::{Fate, Write, dots_between};
 use super::{AnyRegions, Checks, PropertyId, notes};
 use crate::base::{Note, NoteKind};
@@ -24,7 +25,7 @@ impl Checks {
         }
         for change in region.table().changes() {
             match change {
-                Change::Called(op) => self.users.arrive(*op, event.at_us),
+                Change::Called(op) => self.users.arrive(*op),
                 // Raft executes only what is on disk already.
                 _ => self.disks.push(
                     at,
@@ -44,7 +45,10 @@ impl Checks {
                     self.store(at, *key, object, write, event);
                     self.check_converged(*key, event, world);
                 }
-                Change::Replaced { epoch, items } => self.replace(at, region, *epoch, items, event),
+                Change::Replaced { epoch, items } => {
+                    self.record_replacement(at, items, event.at_us, Some(unsaved.at_us));
+                    self.replace(at, region, *epoch, items, event);
+                }
                 Change::Called(_) => {}
             }
         }
@@ -59,6 +63,7 @@ impl Checks {
             self.ledger.wipe(at, self.outages.stopped_us(at).unwrap_or(event.at_us), event.at_us);
         }
         if region.has_lost_disk() || region.raft().is_some() {
+            self.record_replacement(at, &Items::new(), event.at_us, None);
             self.disks.wipe(at);
         }
         self.disks.restart(at, region.table().database());
@@ -107,7 +112,8 @@ impl Checks {
         };
         let new = write.filter(|write| !is_known(write)).map(|write| {
             let (op, number) = (write.version.op, self.ledger.add(write));
-            self.users.commit(op, number, event.at_us);
+            self.users.commit(op, number);
+            self.journal.executed(op, number);
             number
         });
         self.ledger.arrive(at, key, [&before, after], event.at_us);
@@ -128,6 +134,7 @@ impl Checks {
         self.count_siblings(key, after);
         self.check_versions(at, key, [&before, after], event);
         self.check_order(at, key, [&before, after], event);
+        self.record_change(KeyChange { region: at, key, at_us: event.at_us, before, after: after.clone(), rebuilt_us: None });
     }
 
     /// Whether a write that a region has just dropped is gone: that region is its own, or its own is out and all others have dropped it.

@@ -4,7 +4,8 @@
 
 mod copies;
 mod disks;
-pub(crate) mod latency;
+pub(crate) mod journal;
+mod latency;
 pub(crate) mod ledger;
 #[allow(unreachable_pub)]
 pub(crate) mod notes;
@@ -12,6 +13,7 @@ pub(crate) mod outages;
 mod users;
 
 use self::disks::Disks;
+use self::journal::Journal;
 use self::latency::Latencies;
 use self::ledger::{Ledger, Rpo};
 use self::outages::{Outages, executes_writes};
@@ -52,6 +54,7 @@ pub struct Checks {
     pub(crate) users: Users,
     pub(crate) latencies: Latencies,
     pub(crate) outages: Outages,
+    pub(crate) journal: Journal,
     violations: Violations,
 }
 
@@ -64,6 +67,7 @@ impl Checks {
             users: Users::default(),
             latencies: Latencies::default(),
             outages: Outages::new(),
+            journal: Journal::new(config.region_count()),
             violations: Violations::default(),
             config,
         }
@@ -114,16 +118,21 @@ impl<D: AnyRegions> Checker<D> for Checks {
             return;
         }
         // A node whose write fails exits without a step.
-        if let Some(node) = event.node().filter(|_| event.kind.is_step() && event.kind != EventKind::WriteFailed) {
+        let stepped = event.node().filter(|_| event.kind.is_step() && event.kind != EventKind::WriteFailed);
+        if let Some(node) = stepped {
             match (world.core(node), self.config.routing.region_at(node)) {
                 (Node::Region(region), Some(at)) => self.region_step(at, region, event, world),
-                (Node::User(user), _) => self.user_step(node, user, event, world),
+                (Node::User(user), _) => {
+                    self.user_step(node, user, event, world);
+                    self.record_user(user, event, world);
+                }
                 _ => {}
             }
         }
         self.outages.step(event, &self.config, world);
         self.ledger.follow_old_writers(|region, epoch| executes_writes(region, epoch, &self.config, world), event.at_us);
         self.ledger.sample_lag(event.at_us);
+        self.record_regions(stepped.and_then(|node| self.config.routing.region_at(node)), event.at_us, world);
     }
 
     fn verdicts(&self, world: &World<D>) -> Vec<Verdict> {

@@ -1,6 +1,5 @@
 //! The checks on replies to users: an acknowledged write is saved, and a session reads its own writes.
 
-use super::latency::Latency;
 use super::ledger::Fate;
 use super::{AnyRegions, Checks, PropertyId, notes};
 use crate::base::encode::list;
@@ -16,41 +15,32 @@ use std::collections::BTreeMap;
 /// The records about users' requests.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Users {
-    /// The requests that have reached a region, and have had no reply.
-    open: BTreeMap<OpId, Progress>,
+    /// The requests that have reached a region, and have had no reply. A saved write has its number in the ledger.
+    open: BTreeMap<OpId, Option<u32>>,
     /// Each user's latest acknowledged write to each key, as its number in the ledger.
     written: BTreeMap<(NodeId, u32), u32>,
     /// The number of reads that missed a write that was acknowledged before they began.
     pub(crate) stale_reads: u64,
     /// The number of those reads that missed their own user's write.
     pub(crate) missed_own_writes: u64,
-    /// The user, key and time of the latest acknowledgment of a write that was not saved. The ledger does not count it.
-    pub(crate) unsaved: Option<(NodeId, u32, u64)>,
     /// Each user's latest stale read.
     stale: BTreeMap<NodeId, u32>,
 }
 
 encode_fields!(Users {
-    open => list(open.iter().map(|(op, progress)| (op, progress.committed.is_some()))),
+    open => list(open.iter().map(|(op, number)| (op, number.is_some()))),
     written => list(written.keys());
-    skip stale_reads, missed_own_writes, unsaved, stale
+    skip stale_reads, missed_own_writes, stale
 });
 
-#[derive(Clone, Copy, Debug)]
-struct Progress {
-    arrived_us: u64,
-    /// The write's number in the ledger, and the time at which it was saved.
-    committed: Option<(u32, u64)>,
-}
-
 impl Users {
-    pub(super) fn arrive(&mut self, op: OpId, now_us: u64) {
-        self.open.entry(op).or_insert(Progress { arrived_us: now_us, committed: None });
+    pub(super) fn arrive(&mut self, op: OpId) {
+        self.open.entry(op).or_default();
     }
 
-    pub(super) fn commit(&mut self, op: OpId, number: u32, now_us: u64) {
-        if let Some(progress) = self.open.get_mut(&op) {
-            progress.committed = Some((number, now_us));
+    pub(super) fn commit(&mut self, op: OpId, number: u32) {
+        if let Some(saved) = self.open.get_mut(&op) {
+            *saved = Some(number);
         }
     }
 
@@ -67,19 +57,19 @@ impl Checks {
         self.outages.user_step(node, event, &self.config, world);
         let Some((call, reply)) = user.answered() else { return };
         let Some(invoked_us) = world.history().latest(node).next().map(|operation| operation.invoked.0) else { return };
-        let (key, progress) = (call.op.key().0, self.users.open.remove(&call.id));
+        let (key, saved) = (call.op.key().0, self.users.open.remove(&call.id).flatten());
         if call.op.is_read() {
             return self.read(call.id, key, &reply.object, invoked_us, event);
         }
         if reply.result != KvResult::Swapped(false) {
-            self.acknowledge(node, key, progress, invoked_us, event);
+            self.acknowledge(node, key, saved, invoked_us, event);
         }
     }
 
     /// Appends what the ledger knows about the writes by which acknowledgments and reads will be judged.
     pub(super) fn encode_users_writes(&self, world: &World<impl AnyRegions>, to: &mut Encoder) {
-        for (number, _) in self.users.open.values().filter_map(|progress| progress.committed) {
-            to.bool(self.ledger.get(number).is_durable);
+        for number in self.users.open.values().flatten() {
+            to.bool(self.ledger.get(*number).is_durable);
         }
         for ((user, _), number) in self.users.written.iter().filter(|_| self.applies("session-reads")) {
             let write = self.ledger.get(*number);
@@ -89,10 +79,9 @@ impl Checks {
         }
     }
 
-    fn acknowledge(&mut self, user: NodeId, key: u32, progress: Option<Progress>, invoked_us: u64, event: &Event) {
+    fn acknowledge(&mut self, user: NodeId, key: u32, saved: Option<u32>, invoked_us: u64, event: &Event) {
         let args = [event.at_us, user.0.into(), key.into()];
-        let Some(Progress { arrived_us, committed: Some((number, committed_us)) }) = progress else {
-            self.users.unsaved = Some((user, key, event.at_us));
+        let Some(number) = saved else {
             return self.violations.at(
                 PropertyId::WriteSaved,
                 event,
@@ -102,7 +91,7 @@ impl Checks {
             );
         };
         self.ledger.acknowledge(number, invoked_us, event.at_us);
-        self.latencies.add(Latency::between([invoked_us, arrived_us, committed_us, event.at_us]));
+        self.latencies.add(event.at_us - invoked_us);
         self.users.written.insert((user, key), number);
         let write = self.ledger.get(number);
         if !write.is_durable {

@@ -1,4 +1,4 @@
-//! The map's switches, the names of active faults, and the system's part of the time bar.
+//! The toolbar's switches, the names of active faults, and the system's part of the time bar.
 
 mod clocks;
 mod outages;
@@ -23,11 +23,15 @@ pub(super) const CONTROLS: Controls = Controls {
         Board { id: "region.board.writer", view: "world", groups: writer::switches },
         Board { id: "region.board.clocks", view: "world", groups: clocks::switches },
         Board { id: "router.board.serving", view: "world", groups: places },
+        Board { id: "region.board.outages", view: "lanes", groups: outages::switches },
+        Board { id: "region.board.writer", view: "lanes", groups: writer::switches },
+        Board { id: "region.board.clocks", view: "lanes", groups: clocks::switches },
     ],
     uses_setting,
     featured: setup::featured,
     faults,
     table_rows: views::replicas::rows,
+    draw_past: &[("lanes", views::lanes::draw_past)],
     overlay: overlay::overlay,
     ..Controls::NONE
 };

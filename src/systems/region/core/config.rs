@@ -71,6 +71,8 @@ pub(crate) struct Config {
     /// The nodes and their places, and the settings of DNS and the health checkers.
     pub(crate) routing: Arc<Routing>,
     pub(crate) rules: Rules,
+    /// Whether the plan generates requests. Only the views depend on it.
+    pub(crate) has_steady_traffic: bool,
 }
 
 impl Config {

@@ -52,11 +52,9 @@ impl Ledger {
         match self.get(number).fate {
             Fate::Discarded { .. } => self.losses.discarded += 1,
             Fate::Overwritten { winner } => {
-                self.losses.overwritten += 1;
                 self.losses.to_older += u64::from(self.get(winner).written_us < self.get(number).written_us);
             }
             _ => {
-                self.losses.stranded += 1;
                 let author = self.get(number).version.dot.actor;
                 self.last_stranded = Some(author);
                 let ([oldest, newest], count) = self.stranded.entry(author).or_insert(([number; 2], 0));
@@ -84,8 +82,7 @@ impl Ledger {
     pub(in super::super) fn wipe(&mut self, region: u8, stopped_us: u64, now_us: u64) {
         self.wiped = self.wiped.set(region, true);
         for number in self.numbers(|write| write.reached.has(region)) {
-            let write = self.get_mut(number);
-            write.reached = write.reached.set(region, false);
+            self.set_reached(number, region, false);
         }
         self.strand(|write| write.reached.is_empty(), |_| stopped_us, now_us);
     }

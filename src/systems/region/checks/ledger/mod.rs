@@ -61,14 +61,12 @@ impl Write {
     }
 }
 
-/// The numbers of lost writes by cause.
+/// The numbers of lost writes with a particular cause.
 #[derive(Clone, Copy, Debug, Default)]
 pub(crate) struct Losses {
     pub(crate) discarded: u64,
-    pub(crate) overwritten: u64,
     /// The overwritten writes whose winner was made earlier in true time.
     pub(crate) to_older: u64,
-    pub(crate) stranded: u64,
 }
 
 /// Writes that have not arrived somewhere.
@@ -103,6 +101,9 @@ pub(crate) struct Ledger {
     /// The writes of each key and actor, by the number in their dot.
     by_dot: BTreeMap<(u32, Actor), Chunked<u32>>,
     by_region: Vec<Chunked<u32, 256>>,
+    /// The number of writes that each region has, and that any region has.
+    held: Vec<u64>,
+    held_anywhere: u64,
     /// The links by source, then by destination.
     links: Vec<Link>,
     /// The regions that have lost their disk, and with it the writes that their links count as arrived.
@@ -121,7 +122,7 @@ pub(crate) struct Ledger {
     /// By author, the oldest and the newest acknowledged write that is stranded, and their number.
     stranded: BTreeMap<Actor, ([u32; 2], u64)>,
     /// The author of the write that was lost last in that way.
-    pub(crate) last_stranded: Option<Actor>,
+    last_stranded: Option<Actor>,
     /// The writes that each old writer has executed since it was replaced, until it stops.
     unfenced: BTreeMap<u8, Chunked<u32, 256>>,
 }
@@ -140,6 +141,8 @@ impl Ledger {
             writes: Chunked::new(),
             by_dot: BTreeMap::new(),
             by_region: vec![Chunked::new(); regions],
+            held: vec![0; regions],
+            held_anywhere: 0,
             links: vec![Link::default(); regions * regions],
             wiped: Regions::default(),
             epoch: 1,
@@ -165,6 +168,16 @@ impl Ledger {
 
     pub(crate) fn find(&self, key: u32, dot: Dot) -> Option<u32> {
         self.by_dot.get(&(key, dot.actor))?.get(dot.n.checked_sub(1)? as usize).copied()
+    }
+
+    /// The number of writes that a region's disk reflects.
+    pub(super) fn held(&self, region: u8) -> u64 {
+        self.held[usize::from(region)]
+    }
+
+    /// The number of writes that some region has and this one lacks, even if they are stranded.
+    pub(super) fn lacking(&self, region: u8) -> u64 {
+        self.held_anywhere - self.held(region)
     }
 
     /// For each author of a key, its first write that a copy does not reflect. Stranded writes are left out.
@@ -245,9 +258,19 @@ impl Ledger {
         if write.fate == Fate::Stranded {
             self.unfenced.entry(region).or_default().push(number);
         }
-        self.writes.push(write);
+        let reached = write.reached;
+        self.writes.push(Write { reached: Regions::default(), ..write });
+        reached.iter().for_each(|holder| self.set_reached(number, holder, true));
         self.regions().for_each(|to| self.settle(region, to));
         number
+    }
+
+    fn set_reached(&mut self, number: u32, region: u8, is_there: bool) {
+        let write = self.get_mut(number);
+        let (old, new) = (write.reached, write.reached.set(region, is_there));
+        write.reached = new;
+        self.held[usize::from(region)] = self.held(region) + u64::from(is_there) - u64::from(old.has(region));
+        self.held_anywhere = self.held_anywhere + u64::from(old.is_empty()) - u64::from(new.is_empty());
     }
 
     /// Notes that a region has the writes that its new copy of a key reflects, and its old copy did not.
@@ -255,9 +278,9 @@ impl Ledger {
         for dot in dots_between(old, new) {
             let Some(number) = self.find(key, dot) else { continue };
             self.rescue(number, region);
-            let write = self.get_mut(number);
+            let write = self.get(number);
             let (from, delay_us) = (write.region, now_us - write.written_us);
-            write.reached = write.reached.set(region, true);
+            self.set_reached(number, region, true);
             let link = self.link(from, region);
             self.links[link].last_delay_us = Some(delay_us);
             if from != region && whole_ms(delay_us) > self.sampled_ms() {
@@ -271,9 +294,9 @@ impl Ledger {
     pub(super) fn depart(&mut self, region: u8, key: u32, [old, new]: [&Object; 2]) {
         for dot in dots_between(new, old) {
             let Some(number) = self.find(key, dot) else { continue };
-            let write = self.get_mut(number);
+            let write = self.get(number);
             let (from, is_stranded) = (write.region, write.fate == Fate::Stranded);
-            write.reached = write.reached.set(region, false);
+            self.set_reached(number, region, false);
             if !is_stranded {
                 let link = self.link(from, region);
                 self.links[link].settled = 0;

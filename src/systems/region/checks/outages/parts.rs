@@ -26,15 +26,15 @@ impl Part {
     /// The key of its text, which takes a `time`.
     pub(crate) fn key(self) -> &'static str {
         match self {
-            Part::Detection => "region.map.part.detection",
-            Part::Decision => "region.map.part.decision",
-            Part::Promotion => "region.map.part.promotion",
-            Part::NoWriter => "region.map.part.no-writer",
-            Part::NoLeader => "region.map.part.no-leader",
-            Part::NoHome => "region.map.part.no-home",
-            Part::CutOff => "region.map.part.cut-off",
-            Part::Dns => "region.map.part.dns",
-            Part::Retries => "region.map.part.retries",
+            Part::Detection => "region.view.part.detection",
+            Part::Decision => "region.view.part.decision",
+            Part::Promotion => "region.view.part.promotion",
+            Part::NoWriter => "region.view.part.no-writer",
+            Part::NoLeader => "region.view.part.no-leader",
+            Part::NoHome => "region.view.part.no-home",
+            Part::CutOff => "region.view.part.cut-off",
+            Part::Dns => "region.view.part.dns",
+            Part::Retries => "region.view.part.retries",
         }
     }
 }

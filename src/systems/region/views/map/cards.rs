@@ -1,15 +1,14 @@
-//! A region's card: its name and badges, a row for each key, and a remark.
+//! A region's card: its name and badges, its copy of one key, and a remark.
 
-use super::finding::Finding;
 use super::state;
-use super::values::{Row, Style};
+use super::values::Row;
 use super::{DATA, Frame, joined};
 use crate::contract::keys;
-use crate::drawing::chip::{Chip, Fill};
+use crate::drawing::chip::Chip;
 use crate::drawing::frame::ViewFrame;
 use crate::drawing::geometry::{Area, Point};
 use crate::drawing::label::{Label, fitting};
-use crate::drawing::scene::{Anchor, Role, Shape, Text};
+use crate::drawing::scene::{Anchor, Role, Text};
 use crate::drawing::selectable::Selectable;
 use crate::drawing::sheet::{Sheet, rounded};
 use crate::systems::router::core::places::PLACES;
@@ -22,7 +21,7 @@ pub(super) struct Contents {
     region: u8,
     name: String,
     badges: Vec<Chip>,
-    rows: Vec<Row>,
+    row: Option<Row>,
     remark: String,
 }
 
@@ -45,22 +44,15 @@ impl Heights {
         Heights { head, row, remark }
     }
 
-    pub(super) fn total(self, rows: usize) -> f64 {
-        self.head + self.row * rows.max(1) as f64 + self.remark + 3.0
+    pub(super) fn total(self) -> f64 {
+        self.head + self.row + self.remark + 3.0
     }
 }
 
-/// Writes a label that starts at `at`, with a line through it.
-pub(super) fn strike(sheet: &mut Sheet, label: &Label, at: Point) {
-    sheet.write(label, at, Anchor::Start);
-    let width = (label.height() / 16.0).max(1.5);
-    sheet.push(Shape::line(at.by(-2.0, 1.0), at.by(label.width() + 1.0, 1.0)).outlined(Role::Ink, width));
-}
-
 impl Contents {
-    pub(super) fn new(frame: &Frame<'_>, region: u8, keys: &[u32], finding: &Finding) -> Contents {
-        let rows = keys.iter().map(|key| Row::new(frame, region, *key, finding)).collect();
-        Contents { rows, remark: state::remark(frame, region, finding), ..Contents::without_values(frame, region) }
+    pub(super) fn new(frame: &Frame<'_>, region: u8, key: Option<u32>) -> Contents {
+        let row = key.map(|key| Row::new(frame, region, key));
+        Contents { row, remark: state::remark(frame, region), ..Contents::without_values(frame, region) }
     }
 
     pub(super) fn without_values(frame: &Frame<'_>, region: u8) -> Contents {
@@ -68,7 +60,7 @@ impl Contents {
             region,
             name: frame.region_name(region),
             badges: state::badges(frame, region),
-            rows: Vec::new(),
+            row: None,
             remark: String::new(),
         }
     }
@@ -76,8 +68,8 @@ impl Contents {
     /// The card for screen readers: `Tokyo, cut off; seat 14A: free (stale); 3 writes wait to be sent`.
     pub(super) fn text(&self, frame: &Frame<'_>) -> String {
         let head = joined([&self.name].into_iter().chain(self.badges.iter().map(|badge| &badge.text)), ", ");
-        let rows: Vec<String> = self.rows.iter().map(|row| row.text(frame)).collect();
-        joined([&head].into_iter().chain(&rows).chain([&self.remark]), "; ")
+        let row = self.row.as_ref().map(|row| row.text(frame));
+        joined([&head].into_iter().chain(&row).chain([&self.remark]), "; ")
     }
 
     pub(super) fn draw(&self, sheet: &mut Sheet, frame: &Frame<'_>, area: Area, heights: Heights) {
@@ -88,15 +80,13 @@ impl Contents {
         sheet.describe(area, || Selectable::Node(frame.config.node(self.region)).id(), || self.text(frame));
 
         let margin = if is_wide { 8.0 } else { 4.0 };
-        let (top, mut rest) = Area { left: area.left + margin, width: area.width - 2.0 * margin, ..area }.split_top(heights.head);
+        let (top, rest) = Area { left: area.left + margin, width: area.width - 2.0 * margin, ..area }.split_top(heights.head);
         let hidden = self.draw_head(sheet, frame, top, is_wide);
-        if self.rows.is_empty() {
+        if let Some(row) = &self.row {
+            draw_row(sheet, frame, row, Area { height: heights.row - 3.0, ..rest }, is_wide);
+        } else {
             let label = Label::new(frame.word("no-data"), 13.0, Role::Muted).within(rest.width);
             sheet.write(&label, rest.corner().by(0.0, heights.row / 2.0 - 2.0), Anchor::Start);
-        }
-        for row in &self.rows {
-            draw_row(sheet, frame, row, Area { height: heights.row - 3.0, ..rest }, is_wide);
-            rest.top += heights.row;
         }
         let text = joined(hidden.iter().map(|badge| &badge.text).chain([&self.remark]), "; ");
         let remarks = [&text, &self.remark].map(|text| Label::new(text, 12.0, Role::Muted).flowed(rest.width));
@@ -128,38 +118,18 @@ impl Contents {
 
 /// Draws the key, the values and the tag: in one line, or with the values in a second one.
 fn draw_row(sheet: &mut Sheet, frame: &Frame<'_>, row: &Row, area: Area, is_wide: bool) {
-    match row.style {
-        Style::Winner => sheet.panel(area, Fill::Tinted(DATA)),
-        Style::Lost => sheet.panel(area, Fill::Dashed(Role::Line)),
-        _ => sheet.push(rounded(area, 5.0).outlined(Role::Line, 1.0)),
-    }
+    sheet.push(rounded(area, 5.0).outlined(Role::Line, 1.0));
     let margin = if is_wide { 8.0 } else { 4.0 };
     let (left, right) = (area.left + margin, area.right() - margin);
     let (upper, lower) = if is_wide { (area.middle().y, area.middle().y) } else { (area.top + 9.0, area.top + 25.0) };
     let tag = Label::new(&row.tag, 12.0, Role::Ink).within((right - left) * if is_wide { 0.42 } else { 0.72 });
-    let values = Text::width_of(&joined(row.values.iter().chain([&row.struck]), " | "), 16.0) + 16.0;
+    let values = Text::width_of(&row.value, 16.0) + 16.0;
     let [whole, brief] = [frame.key_name(row.key), keys::name(row.key)].map(|name| Label::new(name, 12.0, Role::Muted));
     let room = right - left - tag.width() - 3.0;
     let key = if whole.width() + if is_wide { values } else { 0.0 } <= room { whole } else { brief.within(room) };
     sheet.write(&key, Point::new(left, upper), Anchor::Start);
     sheet.write(&tag, Point::new(right, upper), Anchor::End);
     let (left, right) = if is_wide { (left + key.width().max(18.0) + 12.0, right - tag.width() - 4.0) } else { (left, right) };
-    draw_values(sheet, row, Point::new(left, lower), right - left, if is_wide { 18.0 } else { 14.0 });
-}
-
-fn draw_values(sheet: &mut Sheet, row: &Row, mut at: Point, mut room: f64, size: f64) {
-    let text = row.values.join(" | ");
-    let value = match row.style {
-        Style::Plain => Label::new(text, size, Role::Ink),
-        Style::Winner => Label::new(text, size, DATA).bold(),
-        Style::OnlyHere => Label::new(text, size, Role::Ink).bold(),
-        Style::Lost => return strike(sheet, &Label::new(text, size, Role::Muted).within(room), at),
-    };
-    let struck = Label::new(&row.struck, size, Role::Muted).within((room - value.width() - 8.0).max(room * 0.4));
-    if struck.width() > 0.0 {
-        strike(sheet, &struck, at);
-        at.x += struck.width() + 8.0;
-        room -= struck.width() + 8.0;
-    }
-    sheet.write(&value.within(room), at, Anchor::Start);
+    let value = Label::new(&row.value, if is_wide { 18.0 } else { 14.0 }, Role::Ink).bold().within(right - left);
+    sheet.write(&value, Point::new(left, lower), Anchor::Start);
 }

@@ -1,6 +1,5 @@
 //! The replication links with their lag, and the ways of users who are served in another place than their own.
 
-use super::finding::Finding;
 use super::stage::{FEW, Stage};
 use super::{DATA, Frame, state};
 use crate::base::sorted;
@@ -39,10 +38,10 @@ struct Link {
     line: Vec<Point>,
 }
 
-pub(super) fn draw(sheet: &mut Sheet, frame: &Frame<'_>, stage: &Stage, finding: &Finding, dividers: &[f64]) {
+pub(super) fn draw(sheet: &mut Sheet, frame: &Frame<'_>, stage: &Stage, dividers: &[f64]) {
     let faults = frame.run.links_beside_cuts();
     let mut links: Vec<Link> = pairs(frame).into_iter().map(|pair| Link::new(frame, stage, pair, &faults)).collect();
-    let main = links.iter().min_by_key(|link| link.rank(frame, finding)).map(|link| (link.from, link.to));
+    let main = links.iter().min_by_key(|link| link.rank(frame)).map(|link| (link.from, link.to));
     let is_main = |link: &Link| main == Some((link.from, link.to)) && frame.latest_writes().next().is_some();
     let is_overdue = |link: &Link| link.lag.us > frame.config.settings.batch_us + RESEND_US;
     let is_minor = |link: &Link| frame.options.is_short() && !is_main(link) && link.fault.is_none() && !is_overdue(link);
@@ -133,12 +132,11 @@ impl Link {
         }
     }
 
-    /// The link with the lowest rank matters most: the one that a strong write waits for, or the shortest of the finding's.
-    fn rank(&self, frame: &Frame<'_>, finding: &Finding) -> impl Ord + use<> {
-        let strangers = [self.from, self.to].into_iter().filter(|region| !finding.regions.has(*region)).count();
+    /// The link with the lowest rank matters most: the one that the writer uses, or else the shortest.
+    fn rank(&self, frame: &Frame<'_>) -> impl Ord + use<> {
         let is_awaited = !self.is_blocked && frame.writer().is_some_and(|leader| leader == self.from || leader == self.to);
         let distance = round_trip_us(frame.place(self.from), frame.place(self.to));
-        (if frame.mode() == Mode::Strong { usize::from(!is_awaited) } else { strangers }, distance)
+        (!is_awaited, distance)
     }
 
     /// Alternative labels, longest first.

@@ -1,8 +1,7 @@
 //! The positions of regions and cards. The world is scaled so that all regions stand above one row of cards.
 
 use super::cards::{Contents, Heights};
-use super::finding::Finding;
-use super::{DATA, Frame, state, values};
+use super::{DATA, Frame, state};
 use crate::base::sorted;
 use crate::drawing::frame::ViewFrame;
 use crate::drawing::geometry::{Area, Point};
@@ -21,7 +20,7 @@ pub(super) const FEW: usize = 5;
 /// The least and the greatest width of a card, pixels.
 const CARD_WIDTH: (f64, f64) = (98.0, 380.0);
 
-/// The map's part of the picture.
+/// The layout of the map.
 pub(super) struct Stage {
     pub(super) area: Area,
     /// The part above the cards.
@@ -30,21 +29,18 @@ pub(super) struct Stage {
     pub(super) spots: Vec<Placement>,
     /// The regions with cards, from left to right.
     pub(super) cards: Vec<(u8, Area)>,
-    /// The keys on the cards.
-    pub(super) keys: Vec<u32>,
     pub(super) heights: Heights,
     pub(super) atlas: Atlas,
 }
 
 impl Stage {
-    pub(super) fn new(frame: &Frame<'_>, area: Area, finding: &Finding) -> Stage {
+    pub(super) fn new(frame: &Frame<'_>, area: Area) -> Stage {
         let (count, gap) = (frame.config.region_count(), 6.0);
         let columns = |width: f64| ((area.width - gap) / (width + gap)) as usize;
         let slots = if count <= FEW { count.min(columns(CARD_WIDTH.0)) } else { columns(240.0).max(3) }.max(1);
         let width = ((area.width - gap) / slots as f64 - gap).clamp(1.0, CARD_WIDTH.1).floor();
         let heights = Heights::new(width, area.height);
-        let rows = (1..=3).rfind(|rows| heights.total(*rows) <= area.height * if count <= 3 { 0.47 } else { 0.34 }).unwrap_or(1);
-        let (sky, _) = area.split_top((area.height - heights.total(rows)).max(1.0));
+        let (sky, _) = area.split_top((area.height - heights.total()).max(1.0));
 
         // The links need room above the regions.
         let (side, above) = if count <= 3 { (0.15, 0.4) } else { (0.08, 0.15) };
@@ -55,11 +51,8 @@ impl Stage {
             Atlas::cropped(places, Area { left, top, width: sky.width - 2.0 * left, height: sky.height - 1.5 * top }, 2.0);
         let radius = (sky.height / 14.0).min(sky.width / 60.0).clamp(6.0, if count > FEW { 8.0 } else { 11.0 });
         let spots = atlas.spots(regions().map(|place| (place, radius)), sky);
-        let regions = with_cards(frame, finding, slots);
-        let keys = values::keys(frame, &regions, rows, finding);
-        let height = heights.total(keys.len());
-        let mut stage = Stage { area, sky, spots, cards: Vec::new(), keys, heights, atlas };
-        stage.place_cards(regions, (width, height), gap);
+        let mut stage = Stage { area, sky, spots, cards: Vec::new(), heights, atlas };
+        stage.place_cards(with_cards(frame, slots), (width, heights.total()), gap);
         stage
     }
 
@@ -121,12 +114,12 @@ impl Stage {
     }
 }
 
-/// The regions that get cards: the selected ones, those of the finding, those in trouble, the writer, and then the first ones.
-fn with_cards(frame: &Frame<'_>, finding: &Finding, slots: usize) -> Vec<u8> {
+/// The regions that get cards: the selected ones, those in trouble, the writer, and then the first ones.
+fn with_cards(frame: &Frame<'_>, slots: usize) -> Vec<u8> {
     let writer = frame.writer();
     let rank = |region: u8| {
         let is_pointed = frame.is_selected(region) || frame.is_region(frame.options.focus.as_deref(), region);
-        let reasons = [is_pointed, finding.regions.has(region), state::is_troubled(frame, region), writer == Some(region), true];
+        let reasons = [is_pointed, state::is_troubled(frame, region), writer == Some(region), true];
         reasons.iter().position(|applies| *applies)
     };
     let mut ranked: Vec<_> = frame.config.regions().iter().map(|region| (rank(region), region)).collect();

@@ -1,26 +1,22 @@
 //! A region's state in words: its badges, and one remark.
 
-use super::finding::Finding;
 use super::{DATA, Frame};
 use crate::base::NodeId;
-use crate::base::time::MS;
 use crate::contract::inspect::NodeStatus;
 use crate::drawing::chip::{Chip, Fill};
 use crate::drawing::frame::ViewFrame;
 use crate::drawing::scene::Role;
-use crate::systems::region::checks::ledger::Fate;
 use crate::systems::region::core::config::{Mode, RESEND_US};
 use crate::systems::region::core::node::Node;
-use crate::systems::router::core::places::round_trip_us;
 use crate::words::{self, render};
 
-pub(super) const FAULT: Fill = Fill::Solid(Role::Ink);
-/// The look of the role or the outcome that counts: the writer, the leader, the winner.
+const FAULT: Fill = Fill::Solid(Role::Ink);
+/// The look of the writer, the leader and a working link.
 pub(super) const MAIN: Fill = Fill::Solid(DATA);
 const PLAIN: Fill = Fill::Hollow(Role::Line);
 
-/// A word on the state of a region or a write.
-pub(super) fn badge(text: String, fill: Fill) -> Chip {
+/// A word on the state of a region.
+fn badge(text: String, fill: Fill) -> Chip {
     Chip::new(text, fill, 18.0)
 }
 
@@ -39,26 +35,12 @@ pub(super) fn users<'a>(frame: &'a Frame<'_>) -> impl Iterator<Item = User> + 'a
     routing.users.iter().enumerate().filter_map(move |(at, user)| {
         let node = routing.users(at);
         let Node::User(core) = frame.world.core(node) else { return None };
-        let distance = |region: &u8| (frame.place(*region) != user.place, round_trip_us(user.place, frame.place(*region)));
-        let nearest = frame.config.regions().iter().min_by_key(distance)?;
-        Some(User { node, place: user.place, nearest, region: routing.region_at(core.region()?)? })
+        Some(User { node, place: user.place, nearest: frame.nearest(node), region: routing.region_at(core.region()?)? })
     })
 }
 
-/// The offset of a region's wall clock in microseconds, if it is a millisecond or more.
-fn skew_us(frame: &Frame<'_>, region: u8) -> Option<i64> {
-    let wall_us = frame.world.local_time(frame.config.node(region)).wall_us;
-    Some(wall_us.saturating_sub(frame.run.now_us().cast_signed())).filter(|us| us.unsigned_abs() >= MS)
-}
-
 pub(super) fn is_troubled(frame: &Frame<'_>, region: u8) -> bool {
-    !frame.works(region) || frame.is_cut_off(region) || is_old_writer(frame, region) || skew_us(frame, region).is_some()
-}
-
-/// Whether a region takes itself for the writer, although the controller has named another.
-fn is_old_writer(frame: &Frame<'_>, region: u8) -> bool {
-    let believes = frame.core(region).is_some_and(|core| core.assignment().writer == region);
-    frame.mode() == Mode::OneWriter && believes && frame.writer() != Some(region)
+    !frame.works(region) || frame.is_cut_off(region) || frame.is_old_writer(region) || frame.skew_us(region).is_some()
 }
 
 /// The badges of a region, the most important one first.
@@ -69,8 +51,7 @@ pub(super) fn badges(frame: &Frame<'_>, region: u8) -> Vec<Chip> {
         NodeStatus::Crashed => Some(frame.word("down")),
         status => Some(words::status(frame.options.lang, status).to_owned()),
     };
-    let clock =
-        skew_us(frame, region).map(|us| frame.say("clock", &[("time", &render::signed_duration(frame.options.lang, us))]));
+    let clock = frame.skew_us(region).map(|us| frame.say("clock", &[("time", &render::signed_duration(frame.options.lang, us))]));
     let witness = (frame.config.witness() == Some(region)).then_some(("witness", PLAIN));
     let roles = role(frame, region).into_iter().chain(witness).map(|(key, fill)| badge(frame.word(key), fill));
     let of_fault = |text| badge(text, FAULT);
@@ -81,7 +62,7 @@ fn role(frame: &Frame<'_>, region: u8) -> Option<(&'static str, Fill)> {
     let (core, is_named) = (frame.core(region)?, frame.writer() == Some(region));
     match frame.mode() {
         Mode::Strong => is_named.then_some(("leader", MAIN)),
-        Mode::OneWriter if is_old_writer(frame, region) => Some(("old-writer", PLAIN)),
+        Mode::OneWriter if frame.is_old_writer(region) => Some(("old-writer", PLAIN)),
         Mode::OneWriter if !is_named || core.assignment().successor.is_some() => Some(("read-only", PLAIN)),
         Mode::OneWriter if core.accepts_writes() || core.has_lost_disk() => Some(("writer", MAIN)),
         Mode::OneWriter => Some(("promoting", MAIN)),
@@ -90,10 +71,9 @@ fn role(frame: &Frame<'_>, region: u8) -> Option<(&'static str, Fill)> {
 }
 
 /// The one thing that matters most about a region; may be empty.
-pub(super) fn remark(frame: &Frame<'_>, region: u8, finding: &Finding) -> String {
+pub(super) fn remark(frame: &Frame<'_>, region: u8) -> String {
     let trouble = about_trouble(frame, region).or_else(|| about_backlog(frame, region));
-    let remark = trouble.or_else(|| about_loss(frame, region, finding)).or_else(|| about_users(frame, region));
-    remark.or_else(|| about_role(frame, region)).unwrap_or_default()
+    trouble.or_else(|| about_users(frame, region)).or_else(|| about_role(frame, region)).unwrap_or_default()
 }
 
 fn about_trouble(frame: &Frame<'_>, region: u8) -> Option<String> {
@@ -106,7 +86,7 @@ fn about_trouble(frame: &Frame<'_>, region: u8) -> Option<String> {
         let stuck = (only_here > 0).then(|| frame.numbered("note.only-here", only_here));
         return stuck.or_else(|| is_addressed().then(|| frame.word("note.still-addressed")));
     }
-    if is_old_writer(frame, region) && core.accepts_writes() {
+    if frame.is_old_writer(region) && core.accepts_writes() {
         return Some(frame.word("note.still-accepts"));
     }
     let has_peer =
@@ -128,24 +108,6 @@ fn about_backlog(frame: &Frame<'_>, region: u8) -> Option<String> {
         .map(|peer| ledger.lag(peer, region, frame.now_us));
     let missing: u64 = lags.filter(|lag| lag.us > usual_us).map(|lag| lag.waiting).sum();
     (missing > 0).then(|| frame.numbered("note.behind", missing))
-}
-
-/// A region's part in the loss that the finding shows.
-fn about_loss(frame: &Frame<'_>, region: u8, finding: &Finding) -> Option<String> {
-    let (ledger, lost) = (&frame.checks.ledger, finding.lost.as_ref()?);
-    let (Fate::Discarded { winner } | Fate::Overwritten { winner }) = lost.fate else {
-        let gone = ledger.stranded_span(frame.now_us).filter(|rpo| rpo.region == region)?;
-        return Some(frame.numbered("note.gone", gone.writes.waiting));
-    };
-    let winner = ledger.get(winner);
-    frame.checks.saved(region).get(&winner.key).filter(|object| object.has(winner.version.dot))?;
-    let key = match lost.fate {
-        Fate::Overwritten { .. } if region == lost.region => "note.replaced",
-        _ if lost.reached.has(region) => "note.kept",
-        _ => return None,
-    };
-    let [winner, loser] = [winner, lost].map(|write| frame.short_value(write.key, &write.version));
-    Some(frame.say(key, &[("winner", &winner), ("loser", &loser)]))
 }
 
 fn about_users(frame: &Frame<'_>, region: u8) -> Option<String> {

@@ -1,0 +1,159 @@
+//! The lane view: what each region held over time, the requests of users, and the copies between regions.
+//!
+//! Single requests are drawn as the [`values`] of one key. Steady [`traffic`] is drawn as each region's state, and a backlog.
+
+mod card;
+mod copies;
+mod requests;
+mod traffic;
+mod trips;
+mod values;
+
+use self::requests::Request;
+use super::frame::Frame;
+use crate::base::time::SECOND;
+use crate::base::{NodeId, sorted};
+use crate::drawing::frame::ViewFrame;
+use crate::drawing::lanes::chart::{Bracket, Chart, Lane};
+use crate::drawing::scene::{Role, Scene};
+use crate::systems::lanes::{self, Interest, LANES_MAX};
+use crate::systems::past::Past;
+use crate::systems::region::core::config::Mode;
+use crate::systems::{Axis, View, ViewInput};
+use crate::words::render;
+
+/// The view.
+pub(crate) const VIEW: View = View { id: "lanes", axis: Axis::Ahead, draw: |input| draw_past(input, Past::default()) };
+
+pub(crate) fn draw_past(input: &ViewInput<'_>, past: Past<'_>) -> Scene {
+    let Some(frame) = Frame::new(input) else { return Chart::default().draw(input.actors(), input.run) };
+    let is_steady = frame.config.has_steady_traffic;
+    let span_us = lanes::span(input, if is_steady { 60 * SECOND } else { 5 * SECOND });
+    let mut reader = Reader { frame: &frame, span_us, key: frame.key(), requests: Request::latest(&frame), regions: Vec::new() };
+    // Of simultaneous pins, the last one gets the best place.
+    let key = reader.key;
+    sorted::sort_by_key(&mut reader.requests, |request| (request.at_us, !request.op.is_read(), Some(request.key()) == key));
+    reader.regions = if is_steady { reader.traffic_lanes() } else { reader.key_lanes() };
+
+    let left_out = frame.config.regions().iter().filter(|region| reader.lane_of(*region).is_none());
+    let mut chart = Chart {
+        span_us,
+        lanes: reader.regions.iter().map(|region| region.map_or_else(Lane::default, |region| reader.lane(region))).collect(),
+        left_out: left_out.map(|region| frame.region_name(region)).collect(),
+        card: reader.card(),
+        ..Chart::default()
+    };
+    if is_steady {
+        reader.add_traffic(&mut chart)
+    } else {
+        reader.add_values(&mut chart, past)
+    }
+    lanes::add_faults(&mut chart, input, past);
+    chart.draw(input.actors(), input.run)
+}
+
+/// A run, with the choice of what its picture shows.
+struct Reader<'a> {
+    frame: &'a Frame<'a>,
+    span_us: (u64, u64),
+    key: Option<u32>,
+    /// The latest single requests, oldest first.
+    requests: Vec<Request<'a>>,
+    /// The region of each lane; `None` for the backlog.
+    regions: Vec<Option<u8>>,
+}
+
+impl Reader<'_> {
+    /// The regions with a reason to be shown, and at least two.
+    fn key_lanes(&self) -> Vec<Option<u8>> {
+        let routing = &self.frame.config.routing;
+        let has_user = |region| (0..routing.users.len()).any(|at| self.frame.nearest(routing.users(at)) == region);
+        let is_used = |region| has_user(region) || self.frame.mode() == Mode::Strong;
+        let all = self.frame.config.regions().iter().map(|region| (region, self.interest(region, is_used(region))));
+        let all: Vec<(u8, Interest)> = all.collect();
+        let wanted = all.iter().filter(|(_, interest)| *interest > Interest::None).count();
+        let mut regions = lanes::choose(&all, if self.is_crowded() { 2 } else { wanted.clamp(2, LANES_MAX) }).0;
+        // A home region without users stands between the regions that forward to it.
+        if self.frame.mode() == Mode::HomeRegion && matches!(regions[..], [_, _, last] if !has_user(last)) {
+            regions.swap(1, 2);
+        }
+        regions.into_iter().map(Some).collect()
+    }
+
+    /// Whether more regions have requests than there are lanes. Two of them then stand for all.
+    fn is_crowded(&self) -> bool {
+        let is_asked = |region| self.requests.iter().any(|request| request.region == region);
+        self.frame.config.regions().filter(is_asked).len() as usize > LANES_MAX
+    }
+
+    fn interest(&self, region: u8, is_used: bool) -> Interest {
+        let (frame, outages) = (self.frame, &self.frame.checks.outages.all);
+        let is_home = |key| frame.mode() == Mode::HomeRegion && frame.config.home(key) == region;
+        let is_latest = self.requests.last().is_some_and(|request| request.region == region);
+        let has_failed = outages.iter_from(outages.len().saturating_sub(LANES_MAX)).any(|outage| outage.region == region);
+        let is_asked = self.requests.iter().any(|request| request.region == region);
+        let has_conflict = self.conflict().is_some_and(|both| both.iter().any(|it| it.region == region)) && !self.is_crowded();
+        if is_latest || has_conflict || frame.is_selected(region) {
+            Interest::Evidence
+        } else if has_failed || frame.skew_us(region).is_some() {
+            Interest::Fault
+        } else if is_used || is_asked || self.key.is_some_and(is_home) || frame.writer() == Some(region) {
+            Interest::Operation
+        } else {
+            Interest::None
+        }
+    }
+
+    fn lane(&self, region: u8) -> Lane {
+        let pins = self.requests.iter().filter(|request| request.region == region).map(|request| self.pin(request));
+        Lane {
+            name: self.frame.region_name(region),
+            remark: self.role(region).map_or_else(String::new, |role| self.frame.word(role)),
+            node: Some(self.frame.config.node(region)),
+            rows: 1,
+            pins: pins.collect(),
+            ..Lane::default()
+        }
+    }
+
+    /// The key of the words below a region's name.
+    fn role(&self, region: u8) -> Option<&'static str> {
+        let (frame, core) = (self.frame, self.frame.core(region)?);
+        let is_named = frame.writer() == Some(region);
+        match frame.mode() {
+            _ if core.has_lost_disk() => Some("lost-disk"),
+            Mode::Strong if is_named => Some("leader"),
+            Mode::Strong => (frame.config.witness() == Some(region)).then_some("witness"),
+            Mode::OneWriter if is_named && !core.accepts_writes() && core.assignment().successor.is_none() => Some("promoting"),
+            Mode::OneWriter if is_named => Some(if core.assignment().epoch > 1 { "new-writer" } else { "writer" }),
+            Mode::OneWriter => (region == 0 || frame.is_old_writer(region)).then_some("old-writer"),
+            Mode::HomeRegion => self.key.filter(|key| frame.config.home(*key) == region).map(|_| "home"),
+            Mode::MultiActive => None,
+        }
+    }
+
+    fn lane_of(&self, region: u8) -> Option<usize> {
+        self.regions.iter().position(|shown| *shown == Some(region))
+    }
+
+    fn lane_at(&self, node: NodeId) -> Option<usize> {
+        self.lane_of(self.frame.config.routing.region_at(node)?)
+    }
+
+    /// The lanes of regions, each with its region.
+    fn shown(&self) -> impl Iterator<Item = (usize, u8)> {
+        self.regions.iter().enumerate().filter_map(|(lane, region)| Some((lane, (*region)?)))
+    }
+
+    /// The hue of a user's writes.
+    fn hue(&self, user: NodeId) -> Role {
+        Role::Epoch((self.frame.config.routing.users_at(user).unwrap_or(0) % 4) as u8)
+    }
+
+    /// A bracket whose text takes its length as `time`, and a node's name as `name`.
+    fn bracket(&self, key: &str, node: NodeId, from: (usize, u64), to: (usize, u64)) -> Bracket {
+        let time = self.frame.duration(to.1.saturating_sub(from.1));
+        let text = render::capital(self.frame.say(key, &[("name", &self.frame.name(node)), ("time", &time)]));
+        Bracket { from, to, texts: vec![text, time] }
+    }
+}
