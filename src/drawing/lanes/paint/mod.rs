@@ -84,11 +84,9 @@ impl Painter<'_> {
         let arrows = self.draw_arrows(sheet);
         (0..self.chart.lanes.len()).for_each(|lane| self.draw_pins(sheet, lane));
         self.label_hatches(sheet, &hatches);
+        (0..self.chart.lanes.len()).for_each(|lane| self.label_backlog(sheet, lane));
         self.label_arrows(sheet, &arrows);
-        for lane in 0..self.chart.lanes.len() {
-            self.label_losses(sheet, lane);
-            self.label_backlog(sheet, lane);
-        }
+        (0..self.chart.lanes.len()).for_each(|lane| self.label_losses(sheet, lane));
     }
 
     fn x(&self, at_us: u64) -> f64 {
