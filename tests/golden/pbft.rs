@@ -152,7 +152,7 @@ fn a_replica_that_is_cut_off_does_not_hold_the_picture_back() {
     assert!(number > 10, "{}", scene.label);
 }
 
-/// Checks both views of a run at some moments, in every size and language.
+/// Checks all views of a run at some moments, in every size and language.
 fn assert_always_legible(plan: Plan, until_us: u64, what: &str) {
     let mut lab = lab_at(plan, 0);
     for at_us in (0..=7).map(|part| until_us * part / 7) {
@@ -160,12 +160,12 @@ fn assert_always_legible(plan: Plan, until_us: u64, what: &str) {
         lab.work(&mut |_| false);
         for ((width, height), lang) in SIZES.into_iter().flat_map(|size| [(size, Lang::En), (size, Lang::De)]) {
             let options = ViewOptions { lang, verdicts_elsewhere: true, ..ViewOptions::sized(width, height) };
-            for view in ["replicas", "numbers"] {
+            for view in ["replicas", "phases", "numbers"] {
                 let (scene, run) = (lab.scene(view, &options).expect("PBFT has this view"), lab.session().run());
                 assert_legible(&scene, &format!("{view} of {what} at {at_us} us"));
                 let is_red = scene.shapes.iter().any(|shape| shape.fill == Some(Role::Violated));
                 assert!(!is_red || run.fallen() > 0, "{what} at {at_us} us is red without a violation");
-                let nodes = run.nodes().into_iter().filter(|node| view == "replicas" || !node.client);
+                let nodes = run.nodes().into_iter().filter(|node| view != "numbers" || !node.client);
                 nodes.for_each(|node| {
                     assert!(scene.find(&format!("node:{}", node.id.0)).is_some(), "{what}: {node:?} is missing")
                 });
@@ -201,7 +201,7 @@ fn clusters_of_any_size_are_legible() {
 fn the_endings_of_two_faces_an_honest_round_and_the_comparison_with_hotstuff() {
     for (name, id, view, width) in [
         ("cluster-two-faces", "raft/two-faced-server", "cluster", 1026.0),
-        ("pbft-phases", "pbft/honest-round", "replicas", 1026.0),
+        ("pbft-phases", "pbft/honest-round", "phases", 1026.0),
         ("cluster-cost", "hotstuff/beside-pbft", "cluster", 512.0),
     ] {
         golden(name, &last_picture(id, view, &ViewOptions::sized(width, 434.0)), Theme::Light);

@@ -123,6 +123,7 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("hotstuff.blocks.committed.gap.short", "Block {block} is committed despite a gap"),
     ("hotstuff.blocks.committed.two", "Block {block} is committed after only two certified blocks"),
     ("hotstuff.blocks.committed.two.short", "Only two in a row commit block {block}"),
+    ("hotstuff.blocks.took", "{request} took four blocks"),
     ("hotstuff.blocks.waiting", "A commit of block {block} needs {n} more {n|certificate|certificates} in these views"),
     ("hotstuff.blocks.waiting.short", "Block {block} needs {n} more {n|certificate|certificates}"),
     (

@@ -26,6 +26,7 @@ use crate::systems::byzantine::core::notes as shared_notes;
 use crate::systems::byzantine::core::signature::Statement;
 use crate::systems::byzantine::deployment::{self, ProtocolAdapter, Replicas};
 use crate::systems::byzantine::{checks, show};
+use crate::systems::controls::Controls;
 use crate::systems::replicated::requests;
 use crate::systems::{Category, Entry, live, raft};
 use std::sync::OnceLock;
@@ -40,7 +41,8 @@ pub static ENTRY: Entry = Entry {
     rules: include_str!("core/rules.rs"),
     says: checks::notes::ALL,
     words: crate::words::index::pbft::TEXTS,
-    views: &[views::REPLICAS, views::NUMBERS],
+    views: &[views::REPLICAS, views::PHASES, views::NUMBERS],
+    controls: Controls { draw_past: &[("phases", views::draw_phases)], ..Controls::NONE },
     shelf: Category { id: "byzantine", broken_rules: true },
     template: "pbft/silent-primary",
     usual_verb: "put",
@@ -103,7 +105,7 @@ impl ProtocolAdapter for Replica {
             scopes: &[],
             choices: &[],
             verbs: requests::VERBS,
-            views: &["replicas", "numbers", "cluster", "space-time", "history"],
+            views: &["replicas", "phases", "numbers", "cluster", "space-time", "history"],
             promises: Promises { survives_damaged_disks: true, ..Promises::default() },
             notes: Vec::leak([core::notes::ALL, shared_notes::ALL].concat()),
             roles: &[PRIMARY, BACKUP, CHANGING, show::RETIRED, raft::show::CLIENT],

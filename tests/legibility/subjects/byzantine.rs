@@ -4,7 +4,7 @@ use crate::decisive::shows;
 use crate::{WINDOWS, faults};
 use netsplit::base::RunSide;
 use netsplit::drawing::layout::ViewOptions;
-use netsplit::drawing::scene::Scene;
+use netsplit::drawing::scene::{Form, Scene};
 use netsplit::lab::playback::Playback;
 use netsplit::scenario::file;
 use netsplit::systems::open;
@@ -76,15 +76,26 @@ fn honest_servers_disagree_only_if_both_faces_have_a_majority() {
 const PAYMENT: &str = r#"operations = [{ at = "10 ms", client = "client 2", ask = "add Bob 7" }]"#;
 
 #[test]
-fn a_phase_is_explained_once_it_has_begun() {
-    let begun = |plan: &str, ms| {
-        let scene = legible(&lab_at("pbft", 7, plan, ms), "replicas");
-        assert!(shows(&scene, "Pay Bob $7", false));
-        ["proposes a number", "5 of 7 are a quorum", "once 5 of 7"].iter().filter(|text| shows(&scene, text, false)).count()
+fn each_phase_keeps_an_arrow_for_every_message_that_has_arrived() {
+    let arrows = |plan: &str, ms| {
+        let scene = legible(&lab_at("pbft", 7, plan, ms), "phases");
+        let [first, second, third] = [0, 1, 2].map(|n| scene.find(&format!("phase:{n}")).expect("a phase").bounds());
+        let heads = || scene.shapes.iter().filter(|it| matches!(&it.form, Form::Polygon { points } if points.len() == 3));
+        let counts = [first, second, third].map(|it| heads().filter(|head| (it.0..it.2).contains(&head.bounds().2)).count());
+        (counts, shows(&scene, "executed B", false))
     };
-    assert_eq!([20, 45, 65, 150].map(|ms| begun(PAYMENT, ms)), [0, 1, 2, 3]);
+    let wanted = [([0, 0, 0], false), ([6, 0, 0], false), ([6, 36, 0], false), ([6, 36, 42], true)];
+    assert_eq!([20, 55, 85, 150].map(|ms| arrows(PAYMENT, ms)), wanted);
     let cut = r#"faults = [{ at = "1 ms", do = { cut = { islands = [["R1", "R3", "R5"]] } } }]"#;
-    assert_eq!(begun(&format!("{PAYMENT}\n{cut}"), 150), 2);
+    assert_eq!(arrows(&format!("{PAYMENT}\n{cut}"), 150), ([3, 9, 0], false));
+}
+
+#[test]
+fn blocks_have_pins_only_where_replicas_can_differ_and_count_the_first_requests_blocks() {
+    let scene = |plan: &str, ms| legible(&lab_at("hotstuff", 4, &format!("{PAYMENT}\n{plan}"), ms), "blocks");
+    let [early, late] = [120, 280].map(|ms| scene("", ms));
+    assert!(!shows(&early, "took", false) && shows(&late, "B took four blocks", true) && !shows(&late, "lock", false));
+    assert!(shows(&scene(r#"faults = [{ at = "1 ms", do = { cut = { isolate = "R3" } } }]"#, 280), "lock", false));
 }
 
 #[test]

@@ -14,7 +14,7 @@ const MARGIN: f64 = 6.0;
 /// The greatest number of views that are shown only because they are new.
 const NEWEST_MAX: usize = 16;
 /// The greatest number of blocks in a chain that is shown whole, and the least width of its columns.
-const WHOLE_MAX: usize = 10;
+pub(super) const WHOLE_MAX: usize = 10;
 const SLIM: f64 = 20.0;
 /// The least height of a row with words in it.
 pub(super) const LETTERED: f64 = 15.0;
@@ -77,7 +77,8 @@ pub(super) fn rows_that_fit(options: &ViewOptions) -> usize {
 }
 
 impl Layout {
-    pub(super) fn new(frame: &Frame<'_>, reasons: &[Reason], rows: usize) -> Layout {
+    /// `rows` is the number of rows with pins. Without them, the replicas share one line.
+    pub(super) fn new(frame: &Frame<'_>, reasons: &[Reason], rows: Option<usize>) -> Layout {
         let stage = Area { left: 0.0, top: 0.0, width: frame.options.width, height: frame.options.height }.inset(MARGIN);
         let is_narrow = stage.width < 600.0;
         let names = if is_narrow { 48.0 } else { (stage.width * 0.155).floor().clamp(98.0, 124.0) };
@@ -95,22 +96,30 @@ impl Layout {
 
         // Every part gets its least height, and then the same share of what it could use beyond that. Two lanes and two reasons
         // are set aside if they fit, so that the picture rarely jumps.
-        let lanes = if stage.height < 320.0 { lanes } else { lanes.max(2) };
+        let lanes = if stage.height < 320.0 || rows.is_none() { lanes } else { lanes.max(2) };
         let lines = if stage.height < 260.0 { 1 } else { 2 };
         // A short stage explains the pins only if they have no words beside them.
         let needs_key = !frame.options.is_short() || is_narrow || room.share(&columns) < 78.0;
-        let key = if needs_key && stage.height >= 230.0 { 20.0 } else { 0.0 };
-        let parts = [(1, 30.0, 44.0), (lanes, 22.0, 96.0), (lines, 23.0, 36.0), (rows, LETTERED, 38.0)];
+        let key = if rows.is_some() && needs_key && stage.height >= 230.0 { 20.0 } else { 0.0 };
+        // Without pins, blocks are higher and a callout has room below the reasons.
+        let (lane, spare) = if rows.is_some() { (96.0, 0) } else { (130.0, 1) };
+        let parts = [
+            (1, 30.0, 44.0),
+            (lanes, 22.0, lane),
+            (lines, 23.0, 36.0),
+            (spare, 40.0, 110.0),
+            (rows.unwrap_or(1), LETTERED, 38.0),
+        ];
         let [least, most] = [0, 1].map(|end| parts.iter().map(|(n, low, high)| *n as f64 * [low, high][end]).sum::<f64>());
         let share = ((stage.height - key - least) / (most - least)).clamp(0.0, 1.0);
-        let [head, tree, lines_height, rows] = parts.map(|(n, low, high)| n as f64 * (low + (high - low) * share));
-        let squeeze = ((stage.height - key - head - lines_height) / (tree + rows)).clamp(0.01, 1.0);
+        let [head, tree, lines_height, spare, rows] = parts.map(|(n, low, high)| n as f64 * (low + (high - low) * share));
+        let squeeze = ((stage.height - key - head - lines_height - spare) / (tree + rows)).clamp(0.01, 1.0);
 
         let (head, rest) = stage.split_top(head);
         let (tree, rest) = rest.split_top(tree * squeeze);
         let height = lines_height / lines as f64;
         let reasons = (0..lines).map(|n| Area { top: rest.top + height * n as f64, height, ..rest }).collect();
-        let (rows, rest) = rest.split_top(lines_height).1.split_top(rows * squeeze);
+        let (rows, rest) = rest.split_top(lines_height + spare).1.split_top(rows * squeeze);
         let key = (key > 0.0).then_some(Area { top: rest.top + 4.0, height: key - 4.0, ..rest });
         Layout { is_narrow, columns, placed, names, head, tree, reasons, rows, key, lanes, room }
     }

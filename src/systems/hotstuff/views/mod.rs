@@ -1,4 +1,5 @@
-//! The picture of HotStuff: one tree of blocks with views as columns, and below it a row of pins for each replica.
+//! The picture of HotStuff: one tree of blocks with views as columns, and below it the replicas. Where their
+//! progress matters, each has a row of pins.
 //!
 //! [`frame`] reads the run, [`reasons`] finds out why a block is committed or not, and [`layout`] gives everything its place.
 
@@ -21,15 +22,20 @@ pub(super) const BLOCKS: View = View { id: "blocks", axis: Axis::None, draw };
 fn draw(input: &ViewInput<'_>) -> Scene {
     let mut sheet = Sheet::new(input.options);
     let Some(frame) = Frame::new(input) else { return sheet.finish(String::new()) };
-    let (reasons, mut rows) = (reasons::find(&frame), rows::find(&frame));
+    let has_pins = rows::need_pins(&frame);
+    let (reasons, mut rows) = (reasons::find(&frame, has_pins), rows::find(&frame));
     if rows.len() > layout::rows_that_fit(input.options) {
         rows = rows::grouped(rows);
     }
-    let layout = Layout::new(&frame, &reasons, rows.len());
+    let layout = Layout::new(&frame, &reasons, has_pins.then_some(rows.len()));
 
     tree::draw(&mut sheet, &frame, &layout);
     reasons::draw(&mut sheet, &reasons, &layout);
-    rows::draw(&mut sheet, &frame, &rows, &layout);
+    if has_pins {
+        rows::draw(&mut sheet, &frame, &rows, &layout);
+    } else {
+        rows::draw_names(&mut sheet, &frame, &rows, layout.rows);
+    }
 
     let summary = || {
         let reasons = reasons.iter().map(|reason| reason.texts[0].clone());

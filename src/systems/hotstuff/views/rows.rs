@@ -11,6 +11,7 @@ use crate::drawing::label::{Label, fitting};
 use crate::drawing::scene::{Anchor, Dash, Role, Shape};
 use crate::drawing::selectable::Selectable;
 use crate::drawing::sheet::{Sheet, rounded};
+use crate::sim::fault_counts::FaultKind;
 use crate::systems::byzantine::show::RETIRED;
 use crate::systems::hotstuff::core::block::BlockId;
 use crate::systems::hotstuff::core::replica::Replica;
@@ -44,6 +45,18 @@ struct RowState {
     asks_for: Option<u64>,
     /// The genesis block gets no pins.
     pins: Vec<(Pin, BlockId)>,
+}
+
+/// Whether replicas can differ in their pins for longer than a message takes, or the viewer has selected one.
+pub(super) fn need_pins(frame: &Frame<'_>) -> bool {
+    let selected = frame.options.selected.as_deref().and_then(Selectable::parse);
+    let setbacks = [FaultKind::LostInCut, FaultKind::Restart, FaultKind::RestartEmpty, FaultKind::Pause];
+    matches!(selected, Some(Selectable::Node(_)))
+        || frame.config.group.ids().any(|node| frame.world.is_traitor(node))
+        || !frame.world.plan().mutants.is_empty()
+        || setbacks.into_iter().any(|kind| frame.run.fired().of(kind) > 0)
+        || !frame.actors().sides(frame.run).is_empty()
+        || frame.conflict.is_some()
 }
 
 pub(super) fn find(frame: &Frame<'_>) -> Vec<Row> {
@@ -105,6 +118,16 @@ pub(super) fn draw(sheet: &mut Sheet, frame: &Frame<'_>, rows: &[Row], layout: &
     }
     if let Some(area) = layout.key {
         draw_key(sheet, frame, area);
+    }
+}
+
+/// Draws only the names and roles, side by side.
+pub(super) fn draw_names(sheet: &mut Sheet, frame: &Frame<'_>, rows: &[Row], area: Area) {
+    sheet.push(Shape::line(area.corner(), Point::new(area.right(), area.top)).outlined(Role::Line, 1.0).faded(0.3));
+    let width = (area.width / rows.len() as f64).min(160.0);
+    for (index, row) in rows.iter().enumerate() {
+        let cell = Area { left: area.left + width * index as f64, width, ..area };
+        row.draw_name(sheet, frame, cell, cell.right());
     }
 }
 

@@ -1,4 +1,4 @@
-//! The pictures of PBFT: the replicas with their votes, and the table of sequence numbers.
+//! The pictures of PBFT: the replicas with their votes, the phases of a request, and the table of sequence numbers.
 
 mod frame;
 mod numbers;
@@ -7,3 +7,4 @@ mod standing;
 
 pub(super) use numbers::VIEW as NUMBERS;
 pub(super) use replicas::VIEW as REPLICAS;
+pub(super) use replicas::phases::{VIEW as PHASES, draw_past as draw_phases};

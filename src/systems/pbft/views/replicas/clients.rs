@@ -1,7 +1,6 @@
 //! The clients, each as a tile with its latest request and the outcome.
 
 use super::cards;
-use super::layout::Layout;
 use super::story::Story;
 use crate::base::NodeId;
 use crate::contract::inspect::OperationView;
@@ -20,13 +19,12 @@ use crate::systems::pbft::views::frame::{Frame, hue_of, name_of};
 use crate::systems::replicated::kv::KvResult;
 use crate::words;
 
-pub(super) fn draw(sheet: &mut Sheet, frame: &Frame<'_>, story: &Story<'_>, layout: &Layout) {
-    let heading = layout.clients_heading;
-    if heading.height > 0.0 && !layout.clients.is_empty() {
+pub(super) fn draw(sheet: &mut Sheet, frame: &Frame<'_>, story: &Story<'_>, heading: Area, tiles: &[Area]) {
+    if heading.height > 0.0 && !tiles.is_empty() {
         let label = Label::new(frame.word("requests"), 13.0, Role::Muted).within(heading.width - 4.0);
         sheet.write(&label, Point::new(heading.left + 3.0, heading.middle().y), Anchor::Start);
     }
-    for (client, tile) in (0..).zip(&layout.clients) {
+    for (client, tile) in (0..).zip(tiles) {
         let node = NodeId(frame.config.group.replicas + client);
         let (object, operation) = (Selectable::Node(node), frame.run.latest_operations(node).pop());
         let plain = if is_deceived(frame, operation.as_ref()) { (Role::Violated, 2.0) } else { (Role::Line, 0.7) };

@@ -32,7 +32,7 @@ impl<'a> Dispute<'a> {
         one.without(one.without(other))
     }
 
-    fn reason(&self, frame: &Frame<'_>) -> String {
+    pub(super) fn reason(&self, frame: &Frame<'_>) -> String {
         let (shared, quorum) = (self.shared(), frame.config.quorum());
         let say = |key, nodes: Signers| frame.say(key, &[("nodes", &frame.list(nodes)), ("n", &nodes.count().to_string())]);
         let forged =

@@ -1,7 +1,6 @@
 //! The places of the picture's parts. A wide stage has a panel below the speaker and the other replicas on the right. A narrow
 //! one has them below the speaker, and a strip at the bottom for a dispute or a view change.
 
-use super::phases;
 use super::story::Story;
 use crate::base::NodeId;
 use crate::drawing::geometry::{Area, Point};
@@ -53,8 +52,6 @@ pub(super) struct Layout {
     pub(super) panel: Option<(Panel, Area)>,
     /// The room for the table of numbers.
     pub(super) numbers: Option<Area>,
-    /// The room for the phases of the first request, which replace that table.
-    pub(super) phases: Option<Area>,
 }
 
 impl Layout {
@@ -109,7 +106,6 @@ impl Layout {
             rows,
             panel: Some((panel, area)),
             numbers: (rest.height >= 42.0 + (17.0 * (count + 1.0)).min(68.0)).then_some(rest),
-            phases: (rest.height >= phases::HEIGHTS.0 && phases::apply(frame, story)).then_some(rest),
         }
     }
 
@@ -138,7 +134,6 @@ impl Layout {
             rows,
             panel: panel.map(|panel| (panel, strip.split_top(3.0).1)),
             numbers: None,
-            phases: None,
         }
     }
 

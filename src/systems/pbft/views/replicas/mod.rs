@@ -10,7 +10,7 @@ mod dispute;
 mod layout;
 mod messages;
 mod nodes;
-mod phases;
+pub(super) mod phases;
 mod story;
 mod told;
 mod view_change;
@@ -48,7 +48,7 @@ fn draw(input: &ViewInput<'_>) -> Scene {
         cards::draw(&mut sheet, &frame, &story.standings[row.node.index()], row.card);
     }
     nodes::draw(&mut sheet, &frame, &story, &layout);
-    clients::draw(&mut sheet, &frame, &story, &layout);
+    clients::draw(&mut sheet, &frame, &story, layout.clients_heading, &layout.clients);
     arrows::label_faces(&mut sheet, &frame, &story, &layout);
     nodes::label_sides(&mut sheet, &frame, &story, &layout);
     sheet.label_messages(&captions, 6.0);
@@ -68,9 +68,7 @@ fn draw_panel(sheet: &mut Sheet, frame: &Frame<'_>, story: &Story<'_>, layout: &
         Panel::ViewChange => story.change.iter().for_each(|change| change.draw(sheet, frame, area)),
         Panel::Card => cards::draw(sheet, frame, &story.standings[story.speaker.index()], area),
     }
-    if let Some(area) = layout.phases {
-        phases::draw(sheet, frame, story, area);
-    } else if let Some(area) = layout.numbers {
+    if let Some(area) = layout.numbers {
         let (title, table) = area.split_top(20.0);
         let label = Label::new(frame.word("numbers"), 13.0, Role::Muted);
         sheet.write(&label, title.corner().by(3.0, 10.0), Anchor::Start);

@@ -31,7 +31,7 @@ pub(super) fn draw(sheet: &mut Sheet, frame: &Frame<'_>, story: &Story<'_>, layo
     }
 }
 
-fn draw_disc(sheet: &mut Sheet, frame: &Frame<'_>, standing: &SlotStatus<'_>, place: Placement, is_speaker: bool) {
+pub(super) fn draw_disc(sheet: &mut Sheet, frame: &Frame<'_>, standing: &SlotStatus<'_>, place: Placement, is_speaker: bool) {
     let (node, hue) = (standing.node, standing.request.map_or(Role::Muted, hue_of));
     let fill = if frame.world.is_traitor(node) { Fill::Solid(Role::Ink) } else { standing.stage.fill(hue) };
     let (name, role) = (frame.name(node), role(frame, standing));
@@ -45,7 +45,7 @@ fn draw_disc(sheet: &mut Sheet, frame: &Frame<'_>, standing: &SlotStatus<'_>, pl
 }
 
 /// The word below a replica's name. Among traitors, it matters more that a backup is honest.
-fn role(frame: &Frame<'_>, standing: &SlotStatus<'_>) -> String {
+pub(super) fn role(frame: &Frame<'_>, standing: &SlotStatus<'_>) -> String {
     let has_traitors = || frame.config.group.ids().any(|node| frame.world.is_traitor(node));
     match standing.replica {
         Some(replica) if replica.is_primary() => words::word(frame.options.lang, "pbft.role.primary").to_owned(),

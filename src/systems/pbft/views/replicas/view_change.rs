@@ -17,11 +17,11 @@ use crate::words;
 use std::sync::Arc;
 
 pub(super) struct Change<'a> {
-    view: u64,
+    pub(super) view: u64,
     /// The reports in the NEW-VIEW, or else those that the next primary has received.
     reports: Vec<&'a ViewChange>,
     /// The NEW-VIEW that an honest replica has accepted.
-    start: Option<&'a NewView>,
+    pub(super) start: Option<&'a NewView>,
 }
 
 impl<'a> Change<'a> {
@@ -52,14 +52,14 @@ impl<'a> Change<'a> {
     }
 
     /// A replica's report, and whether the primary has it.
-    fn report(&self, frame: &Frame<'a>, node: NodeId) -> Option<(&'a ViewChange, bool)> {
+    pub(super) fn report(&self, frame: &Frame<'a>, node: NodeId) -> Option<(&'a ViewChange, bool)> {
         let is_wanted = |report: &&ViewChange| report.signature.signer() == node && report.view() == self.view;
         let own = frame.replica(node).filter(|_| self.start.is_none() && !frame.world.is_traitor(node));
         let sent = || own?.reports.iter().map(Arc::as_ref).find(is_wanted).map(|report| (report, false));
         self.reports.iter().copied().find(is_wanted).map(|report| (report, true)).or_else(sent)
     }
 
-    fn result(&self, frame: &Frame<'_>) -> String {
+    pub(super) fn result(&self, frame: &Frame<'_>) -> String {
         let (node, quorum) = (frame.name(frame.config.primary(self.view)), frame.config.quorum());
         let key = match self.start {
             Some(start) if start.proposals.is_empty() => "change.empty",
@@ -70,7 +70,7 @@ impl<'a> Change<'a> {
         frame.say(key, &[("node", &node), ("n", &self.reports.len().to_string()), ("all", &quorum.to_string())])
     }
 
-    fn proposals(&self) -> Vec<Statement> {
+    pub(super) fn proposals(&self) -> Vec<Statement> {
         self.start.iter().flat_map(|start| &start.proposals).map(|proposal| proposal.statement()).collect()
     }
 
@@ -235,7 +235,7 @@ fn draw_certificates(sheet: &mut Sheet, frame: &Frame<'_>, held: &[Statement], a
     }
 }
 
-fn entry_text(frame: &Frame<'_>, key: &str, entry: &Statement) -> String {
+pub(super) fn entry_text(frame: &Frame<'_>, key: &str, entry: &Statement) -> String {
     frame.say(key, &[("n", &entry.number.to_string()), ("request", &name_of(entry.digest)), ("view", &entry.view.to_string())])
 }
 
