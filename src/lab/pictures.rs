@@ -1,13 +1,14 @@
 //! The still pictures of a scenario. The build draws the embeds' posters, and the page draws the cards.
 
 use super::cards::illustration;
-use super::playback::{Goals, Playback};
+use super::playback::Playback;
 use crate::contract::validate::OpenError;
 use crate::drawing::layout::ViewOptions;
 use crate::drawing::scene::Scene;
 use crate::drawing::thumbnail::thumbnail;
 use crate::scenario::Compiled;
 use crate::scenario::verify::{ends_us, with_steps};
+use crate::sim::plan::Plan;
 use crate::systems;
 use crate::timeline::Session;
 use crate::view::rows::ScenarioText;
@@ -54,11 +55,7 @@ impl<'a> Still<'a> {
 
     /// The run at the moment with which it opens.
     pub fn opening(scenario: &'a Compiled) -> Result<Self, OpenError> {
-        let session = Session::open(scenario.plan.clone(), Default::default(), systems::open)?;
-        let mut playback = Playback::of_lesson(session, Lang::En, scenario.clone());
-        playback.seek_time(scenario.lesson.start_us);
-        playback.work(&mut |_| false);
-        Ok(Still { scenario, playback })
+        Still::at(scenario, scenario.plan.clone(), scenario.lesson.start_us)
     }
 
     /// The run after the reader has performed the steps and reached the goal.
@@ -67,10 +64,14 @@ impl<'a> Still<'a> {
         if scenario.lesson.challenge.is_some() || scenario.lesson.exercise.is_some() {
             return Still::opening(scenario);
         }
-        let mut session = Session::open(with_steps(scenario)?, Default::default(), systems::open)?;
-        session.seek_time_begin(ends_us(scenario)?);
-        session.finish();
-        let playback = Playback::new(session, Lang::En, Goals::default(), scenario.lesson.pace_us_per_ms as f64);
+        Still::at(scenario, with_steps(scenario)?, ends_us(scenario)?)
+    }
+
+    fn at(scenario: &'a Compiled, plan: Plan, at_us: u64) -> Result<Self, OpenError> {
+        let session = Session::open(plan, Default::default(), systems::open)?;
+        let mut playback = Playback::of_lesson(session, Lang::En, scenario.clone());
+        playback.seek_time(at_us);
+        playback.work(&mut |_| false);
         Ok(Still { scenario, playback })
     }
 

@@ -45,10 +45,10 @@ pub(super) struct Arguments {
 }
 
 pub(super) fn run(arguments: &Arguments, out: &mut impl Write) -> Done {
-    let (plan, start, own_view, pace) = match arguments.source.link()? {
+    let (plan, start, own_view, scenario) = match arguments.source.link()? {
         Some((link, lesson)) => {
             old_version(&link.plan, arguments.lang.lang).iter().for_each(|notice| super::warn(&notice.text));
-            (link.plan, Err(link.cursor), lesson.map(|own| own.view).filter(|view| !view.is_empty()), PACE)
+            (link.plan, Err(link.cursor), lesson.map(|own| own.view).filter(|view| !view.is_empty()), None)
         }
         None => {
             let scenario = arguments.source.load()?;
@@ -56,19 +56,22 @@ pub(super) fn run(arguments: &Arguments, out: &mut impl Write) -> Done {
             let (plan, at_us) = if arguments.steps || arguments.fix {
                 (with_steps(&scenario)?, ends_us(&scenario)?)
             } else {
-                (scenario.plan, scenario.lesson.start_us)
+                (scenario.plan.clone(), scenario.lesson.start_us)
             };
-            (plan, Ok(at_us), Some(scenario.lesson.view), scenario.lesson.pace_us_per_ms)
+            (plan, Ok(at_us), Some(scenario.lesson.view.clone()), Some(scenario))
         }
     };
-    let mut session = Session::open(plan, Default::default(), netsplit::systems::open).map_err(Failure::from)?;
+    let (session, lang) =
+        (Session::open(plan, Default::default(), netsplit::systems::open).map_err(Failure::from)?, arguments.lang.lang);
+    let mut playback = match scenario {
+        Some(scenario) => Playback::of_lesson(session, lang, scenario),
+        None => Playback::new(session, lang, Goals::default(), PACE as f64),
+    };
     match arguments.at.map_or(start, Ok) {
-        Ok(at_us) => session.seek_time_begin(at_us),
-        Err(moment) => session.seek_moment_begin(moment),
-    }
-    session.finish();
-    let lang = arguments.lang.lang;
-    let playback = Playback::new(session, lang, Goals::default(), pace as f64);
+        Ok(at_us) => playback.seek_time(at_us),
+        Err(moment) => playback.seek_moment(moment),
+    };
+    playback.work(&mut |_| false);
     let views: Vec<&str> = playback.system().view_texts.iter().map(|view| view.id).collect();
     let view = arguments.view.clone().or(own_view).unwrap_or_else(|| views.first().copied().unwrap_or_default().to_owned());
     let options = ViewOptions { lang, ..ViewOptions::sized(arguments.width.into(), arguments.height.into()) };
