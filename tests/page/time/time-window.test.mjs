@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { laboratory } from "../support/harness.mjs";
-import { cursor, cursorWhere, go, pause, until } from "../support/reading.mjs";
+import { cursor, cursorWhere, go, pause, settled, until } from "../support/reading.mjs";
 
 const lab = laboratory();
 
@@ -229,7 +229,31 @@ test("a plot and leases show the time bar's window", async (t) => {
   await page.getByRole("slider").focus();
   await page.keyboard.press("+");
   await barWhere(page, ({ from }) => from > 0);
-  assert.ok((await line("leases")) > usual, "the cursor is at the end of what is in view");
+  const zoomed = await page.evaluate(() => document.querySelector("netsplit-lab").app.look.sight.span);
+  assert.ok(Math.abs(zoomed[0] - (await bar(page)).from) <= 1);
+  assert.ok(Math.abs((await line("leases")) - usual) < 2, "the cursor stays in its place");
+});
+
+test("a lesson keeps one axis from its opening to its ending, and the time bar has the same", async (t) => {
+  const { page } = await lab.visit(t, { path: "#lock/holder-crash", calm: true });
+  await page.locator("netsplit-zoom").waitFor({ state: "attached" });
+  const span = () => page.evaluate(() => document.querySelector("netsplit-lab").app.lab.lessonSpan("leases"));
+  const [from, to] = await span();
+  const { x, width } = await page.locator(".scrubber").boundingBox();
+  const assertPlaced = async () => {
+    await settled(page);
+    assert.deepEqual(await span(), [from, to]);
+    const cursor = await bar(page);
+    assert.ok(Math.abs((cursor.x - x - 8) / (width - 16) - (cursor.at - from) / (to - from)) < 0.02, JSON.stringify(cursor));
+    return cursor.at;
+  };
+  assert.ok((await assertPlaced()) < to / 10);
+  while (!(await page.locator("button.fix").isVisible())) {
+    await page.locator(".steps button.primary").click();
+    await assertPlaced();
+  }
+  assert.ok((await assertPlaced()) > to * 0.9);
+  assert.equal(await buttons(page).isVisible(), false);
 });
 
 test("a story that is played fast ends with its answer, once", async (t) => {

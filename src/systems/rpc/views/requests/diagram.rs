@@ -131,7 +131,9 @@ fn axis(stage: &Stage<'_>, episode: &Episode) -> TimeAxis {
     times.extend(faults.flatten());
     let axis = stage.axis(episode.from_us, times.iter().copied().max().filter(|_| !is_busy));
     times.push(now_us.min(axis.span().1 as u64));
-    if stage.input.options.span.is_some() { axis } else { axis.compressed_by(times, COMPRESSION_MAX) }
+    // A requested span stays linear, unless a message's trip would vanish in it.
+    let is_linear = |(from_us, to_us): (f64, f64)| to_us - from_us < 100.0 * stage.circumstances.least_us as f64;
+    if stage.input.options.span.is_some_and(is_linear) { axis } else { axis.compressed_by(times, COMPRESSION_MAX) }
 }
 
 /// Draws the diagram. Ids: `node:0`, `call:1:1`, `figure`, and those of messages.
