@@ -32,7 +32,8 @@ export function preset(app: App, kind: CutKind) {
   const half = Math.floor(servers.length / 2);
   const others = servers.filter((id) => id !== chosen);
   const side = (id: number): number => {
-    if (kind === "isolate") return id === chosen ? A : B;
+    // An isolation lists no sides, so the picture will begin with that of the first node.
+    if (kind === "isolate") return (id === chosen) === (chosen === nodes[0]?.id) ? A : B;
     if (kind === "one-way") return id === chosen ? A : B;
     if (kind === "bridge")
       return id === chosen ? BRIDGE : others.indexOf(id) >= 0 && others.indexOf(id) < others.length / 2 ? A : B;
@@ -66,7 +67,9 @@ export function cutAlong(
   a: { x: number; y: number },
   b: { x: number; y: number },
 ): boolean {
-  const side = (p: { x: number; y: number }) => ((b.x - a.x) * (p.y - a.y) - (b.y - a.y) * (p.x - a.x) > 0 ? A : B);
+  // Side A is the left one, whichever way the line was drawn.
+  const way = b.y < a.y ? -1 : 1;
+  const side = (p: { x: number; y: number }) => (way * ((b.x - a.x) * (p.y - a.y) - (b.y - a.y) * (p.x - a.x)) > 0 ? A : B);
   const sides = new Map(centres.map((centre) => [centre.node, side(centre)]));
   if (new Set(sides.values()).size < 2) return false;
   app.look.setCut({ kind: "islands", sides });
@@ -119,7 +122,7 @@ function cutAction(cut: CutMode, servers: number[]): Action {
   const [a, b] = [nodesOn(cut, A), nodesOn(cut, B)];
   switch (cut.kind) {
     case "isolate":
-      return { cut: { isolate: a[0] ?? 0 } };
+      return { cut: { isolate: (a.length === 1 ? a[0] : b[0]) ?? 0 } };
     case "bridge":
       return { cut: { bridge: { bridge: nodesOn(cut, BRIDGE)[0] ?? 0, left: a, right: b } } };
     case "ring":

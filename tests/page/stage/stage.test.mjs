@@ -3,7 +3,7 @@ import { test } from "node:test";
 import { isDeepStrictEqual } from "node:util";
 import { openCrowd } from "../support/crowd.mjs";
 import { laboratory, sizes } from "../support/harness.mjs";
-import { branches, caption, cursor, cursorWhere, placeOf, twin, until } from "../support/reading.mjs";
+import { branches, caption, cursor, cursorWhere, placeOf, pressAction, settled, twin, until } from "../support/reading.mjs";
 
 const lab = laboratory();
 
@@ -68,6 +68,34 @@ test("a band drawn with Shift selects the nodes within; a line without it cuts",
   await page.mouse.move(box.x + box.width - 4, box.y + box.height / 2, { steps: 5 });
   await page.mouse.up();
   await page.locator("netsplit-cut-bar").getByRole("button", { name: "Apply" }).waitFor();
+});
+
+test("Apply and a reload keep a partition's sides where its preview had them", async (t) => {
+  const { page } = await lab.visit(t, { calm: true });
+  const columns = async () => {
+    await settled(page);
+    const places = await Promise.all(["S1", "S2", "S3", "S4", "S5"].map((name) => middle(page, name)));
+    return places.map(({ x }) => Math.round(x / 10));
+  };
+  const bar = page.locator("netsplit-cut-bar");
+  await pressAction(page, "Partition…");
+  await bar.getByRole("button", { name: /^S1/ }).click();
+  const preview = await columns();
+  assert.ok(preview[1] < preview[0], "side A has S2, and lacks the first node");
+  await bar.getByRole("button", { name: "Apply" }).click();
+  assert.deepEqual(await columns(), preview);
+  await page.waitForURL(/#v\d/);
+  await page.reload();
+  await page.getByRole("button", { name: "Heal the network" }).waitFor();
+  assert.deepEqual(await columns(), preview);
+
+  await page.mouse.click(...xy(await middle(page, "S3")));
+  await pressAction(page, "Partition…");
+  await bar.getByRole("button", { name: "Isolate" }).click();
+  const isolated = await columns();
+  await bar.getByRole("button", { name: "Apply" }).click();
+  assert.deepEqual(await columns(), isolated);
+  await page.locator(".caption-text", { hasText: "You isolate S3" }).waitFor();
 });
 
 test("a dragged node stays where it is put, in its layout, until it is put back", async (t) => {
