@@ -1,5 +1,6 @@
 /** The buttons on the stage while it is zoomed in or several nodes are selected. */
 
+import type { App } from "../app/app.ts";
 import { h, redraw } from "../ui/dom.ts";
 import { t } from "../ui/language.ts";
 import type { Choosing } from "./choosing.ts";
@@ -17,7 +18,7 @@ export function stageTools(stage: Stage, lens: Lens, choosing: Choosing): HTMLEl
     const { chosen, log } = sight;
     const partly = zooms && lens.zoom > 1;
     const older = scrolls && log.first !== null;
-    const several = view === "cluster" && (chosen.size > 1 || sight.choosing);
+    const several = view === "cluster" && (sight.choosing || (chosen.size > 1 && !isEvidence(stage.app)));
     redraw(tools, [partly, older, several, chosen.size], () => [
       several && button("chosen", t("{n} selected…", { n: chosen.size }), openChosen),
       several && button("done", t("Clear"), () => choosing.choose([])),
@@ -37,6 +38,13 @@ export function stageTools(stage: Stage, lens: Lens, choosing: Choosing): HTMLEl
   stage.on(["open", "look", "settings"], draw);
   draw();
   return tools;
+}
+
+/** Whether the selected nodes are those of a violation. Buttons would then cover the picture that shows it. */
+function isEvidence({ run, look: { sight } }: App) {
+  const isChosen = (nodes: number[]) =>
+    new Set(nodes).size === sight.chosen.size && nodes.every((node) => sight.chosen.has(node));
+  return run.verdicts().some(({ witness }) => witness && isChosen(witness.nodes));
 }
 
 /** @param spoken the accessible name, if the label is a symbol */

@@ -29,6 +29,8 @@ test("a violation pauses, is the caption, is spoken at once, and its witness is 
   await cursorWhere(page, (at) => at.event === 0);
   await page.getByRole("button", { name: /violated/ }).waitFor({ state: "detached" });
   await page.keyboard.press("End");
+  // The stage gets its buttons when the pointer first comes.
+  await page.locator("#stage").hover();
   await row.getByRole("button", { name: "Show evidence" }).click();
   await cursorWhere(page, (at) => at.event > 0);
   await page.locator(".caption-text", { hasText: verdict }).waitFor();
@@ -37,6 +39,8 @@ test("a violation pauses, is the caption, is spoken at once, and its witness is 
   await page.locator("netsplit-stage [role=option][aria-selected=true]").nth(1).waitFor({ state: "attached" });
   const ringed = await page.locator("netsplit-stage [role=option][aria-selected=true]").allInnerTexts();
   assert.deepEqual(ringed.map((text) => text.split(":")[0] ?? "").sort(), about.sort());
+  await settled(page);
+  assert.equal(await page.locator(".stage-tools button").count(), 0, "no button covers the evidence");
 });
 
 test("the stage says which rule is broken, the page how many properties fell; a picture alone says both", async (t) => {
