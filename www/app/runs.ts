@@ -220,7 +220,9 @@ export class Runs {
     this.#opening = false;
     this.look.followChallenge();
     if (this.caption.current.text === "") this.caption.tellLatest();
-    if (this.caption.current.event || this.caption.current.text === "") this.caption.tellPicture();
+    // The time bar also offers the saved run, so the lesson's own caption comes first.
+    const { event, text } = this.caption.current;
+    if (event || text === "" || text === t("Your previous run is saved.")) this.caption.tellPicture();
     // Free play starts by itself, and so does a lesson whose first action is right at any time.
     const story = this.run.lab?.story();
     if (this.#plays && (story ? story.next === "act" && !story.waits : this.run.lab?.freePlay())) this.time.play();
