@@ -63,11 +63,11 @@ class Titles extends Part {
   /** Turns a single stage, once, to the run of the lesson's figure, or else the second. A fix stays with the run that it changed. */
   #followEnding() {
     const { lab, look, run } = this.app;
-    if (!run.isPair || run.busy || look.showsBoth || this.#followed === run.n) return;
+    if (!run.isPair || run.busy || this.#followed === run.n) return;
     const ending = lab?.story()?.ending;
     if (!ending) return;
     this.#followed = run.n;
-    if (ending.as_written && !lab?.lessonParts()?.is_fix) look.focusOn(ending.figure?.run ?? "second");
+    if (!look.showsBoth && ending.as_written && !lab?.lessonParts()?.is_fix) look.focusOn(ending.figure?.run ?? "second");
   }
 
   #draw() {

@@ -70,7 +70,9 @@ class Views extends Part {
 
   #openChecks() {
     const failed = this.app.run.verdicts().find(({ status }) => status === "violated");
-    if (failed?.run) this.app.look.focusOn(failed.run);
+    const runs = this.app.lab?.summaries() ?? [];
+    const harmed = failed ?? runWith(runs, "lost") ?? runWith(runs, "stale-reads");
+    if (harmed?.run) this.app.look.focusOn(harmed.run);
     this.app.look.openPanel("properties");
   }
 

@@ -79,7 +79,9 @@ export class TimeWindow extends Window {
 
   get whole() {
     const { from_us, to_us } = this.#app.run.limits;
-    return this.#fixed ?? { from: from_us, to: to_us < Infinity ? to_us : Math.max(this.end, from_us + Math.max(1, this.#least)) };
+    return (
+      this.#fixed ?? { from: from_us, to: to_us < Infinity ? to_us : Math.max(this.end, from_us + Math.max(1, this.#least)) }
+    );
   }
 
   /** Whether the run is too long to show in full by default. */

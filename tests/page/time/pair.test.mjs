@@ -272,6 +272,22 @@ test("a laptop opens the full results over the stages, and keeps the next step i
   assert.ok(step.y + step.height <= story.y + story.height);
 });
 
+test("beside Details, the chip turns to the harmed run, and the names form a switch above its stage", async (t) => {
+  const { page } = await lab.visit(t, { ...pair, size: sizes.laptop });
+  await steps(page, 3);
+  await page.locator("netsplit-views .chip", { hasText: "CP refused, AP stale" }).click();
+  await settled(page);
+  assert.equal(await stage(page, "CP").count(), 0);
+  await stage(page, "AP").waitFor();
+  const [cp, ap] = await Promise.all(["CP store", "AP store"].map((name) => button(page, name).boundingBox()));
+  assert.ok(ap.x - (cp.x + cp.width) < 16, "no name heads a half of the picture");
+  const figures = () => page.locator(".run-figures:visible > b").allInnerTexts();
+  assert.match((await figures()).join(), /^1\sstale read\s*$/);
+  await button(page, "CP store").click();
+  await settled(page);
+  assert.match((await figures()).join(), /^1\srefused\s*$/);
+});
+
 test("a German verdict keeps the client's number apart from the time", async (t) => {
   const { page } = await lab.visit(t, { ...pair, locale: "de-DE" });
   await steps(page, 3);
