@@ -11,6 +11,7 @@ pub(crate) mod lanes;
 pub mod lock;
 pub(crate) mod no_effect;
 pub mod own;
+pub(crate) mod partitions;
 pub mod past;
 pub mod paxos;
 pub mod pbft;

@@ -58,6 +58,8 @@ pub(super) static TEXTS: &[(&str, &str)] = &[
     ("lanes.partition", "Partition"),
     ("lanes.one-way", "One-way partition"),
     ("lanes.cut-off", "Cut off from {nodes}"),
+    ("lanes.apart", "{nodes} cut off"),
+    ("lanes.apart-from", "{node} cut off from {nodes}"),
     ("lanes.ahead", "Clock {length} ahead"),
     ("lanes.behind", "Clock {length} behind"),
     ("lanes.drifts", "Clock drifts"),

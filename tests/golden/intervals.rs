@@ -126,10 +126,12 @@ fn an_estimate_is_red_only_beyond_its_bound() {
 fn a_hybrid_timestamp_shows_whose_clock_it_came_from() {
     let plan = performed("hybrid-skew");
     let scene = desktop(&plan, 660);
-    assert_shows(&scene, &["(560, 0)", "(560, 1)", "(560, 3)", "(660, 0)", "340 ms ahead", "Time taken from S1"]);
+    assert_shows(&scene, &["560", "220", "660", "340 ms", "S2's clock reaches 560."]);
+    let said: Vec<String> = scene.targets().into_iter().map(|target| target.label).collect();
+    assert!(said.contains(&"S2's clock reads 420 ms, and its event gets the timestamp (560, 3).".to_owned()), "{said:?}");
     golden("intervals-hybrid-360", &draw(&at(&plan, 660 * MS), &ViewOptions::sized(360.0, 330.0)), Theme::Dark);
     let limited = desktop(&set(plan, "max_offset_us", 250_000), 660);
-    assert_shows(&limited, &["Rejected by S2", "340 ms ahead", "(420, 0)"]);
+    assert_shows(&limited, &["S2 rejects the message.", "340 ms", "limit: 250 ms"]);
     assert!(!is_red(&scene) && !is_red(&limited) && is_red(&desktop(&performed("hybrid-unbounded"), 500)));
 }
 

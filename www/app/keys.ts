@@ -4,7 +4,7 @@
  */
 
 import { openRequest } from "../stage/request.ts";
-import { pickToSend } from "../stage/sending.ts";
+import { cancelSending } from "../stage/sending.ts";
 import { t } from "../ui/language.ts";
 import type { App } from "./app.ts";
 import { withParts } from "./on-demand.ts";
@@ -124,7 +124,7 @@ function toEvidence(app: App) {
 
 /** Each Esc dismisses one thing: mode, multiple selection, panel, selection. Menus and dialogs close themselves. */
 function leave(app: App) {
-  if (pickToSend(app, app.look.sight.sender)) return true;
+  if (cancelSending(app)) return true;
   if (app.look.cut) app.look.endCut();
   else if (app.presenter.explains) app.presenter.explain(false);
   else if (app.look.sight.chosen.size > 0 || app.look.sight.choosing) app.look.chooseNone();

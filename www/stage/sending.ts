@@ -1,12 +1,15 @@
-/** Sending a message in a challenge: the reader picks the sender, then the receiver. */
+/** Sending a message in a challenge or in free play: the reader picks the sender, then the receiver. */
 
 import type { App } from "../app/app.ts";
+import type { Operation } from "../netsplit.js";
 import { t } from "../ui/language.ts";
 
 /** The verb for which the system names a sender, if the reader may send it now. */
 function sendVerb({ lab, run }: App) {
-  if (!run.limits.challenge || !run.limits.offers("request")) return undefined;
-  return lab?.asks().find(({ verb }) => run.term(`request.sender.${verb}`) !== null)?.verb;
+  const verb = run.system?.verbs.find((verb) => run.term(`request.sender.${verb}`) !== null);
+  if (verb === undefined) return undefined;
+  const isOffered = run.limits.challenge ? run.limits.offers("request") : run.limits.offers(verb) && lab?.freePlay();
+  return isOffered && lab?.asks().some((ask) => ask.verb === verb) ? verb : undefined;
 }
 
 /** The servers that can be picked. */
@@ -17,26 +20,54 @@ export const nextPick = (app: App) =>
   app.run.term(`request.${app.look.sight.sender === null ? "sender" : "receiver"}.${sendVerb(app)}`);
 
 /**
- * Picks the sender or the receiver. Picking the sender again cancels.
+ * Picks the sender or the receiver. Picking the sender again cancels in a challenge, and adds a local event in free play.
  * @returns false if the node cannot be picked
  */
 export function pickToSend(app: App, node: number | null): boolean {
   const verb = sendVerb(app);
   const server = sendingServers(app).find(({ id }) => id === node);
-  const client = app.run.system?.nodes.find(({ client }) => client);
-  if (!verb || !server || !client) return false;
+  if (!verb || !server) return false;
   const { sender } = app.look.sight;
-  app.look.sight.sender = sender === null ? server.id : null;
-  app.look.select(sender === null ? `node:${server.id}` : null);
-  app.changed("look");
-  if (sender === null) app.caption.say(t("{node} is the sender. Now choose the receiver.", { node: server.name }));
-  else if (sender === server.id) app.caption.say(t("Nothing was sent."));
-  else {
-    const refused = app.actions.request(client.id, { verb, key: server.key, args: [], target: sender });
-    if (refused) app.caption.say(refused);
-    else app.time.playThrough(() => nextHop(app, client.id, sender, server.id));
-  }
+  const isChallenge = app.run.limits.challenge !== null;
+  if (sender === server.id && isChallenge) return cancelSending(app);
+  setSender(app, sender === null ? server.id : null);
+  if (sender === null)
+    app.caption.say(
+      isChallenge
+        ? t("{node} is the sender. Now choose the receiver.", { node: server.name })
+        : t("Choose the receiver of {node}'s message, or {node} again for a local event.", { node: server.name }),
+    );
+  else if (isChallenge) askToSend(app, { verb, key: server.key, args: [], target: sender }, server.id);
+  // The system's own actions need no client, so they also reach a server that is cut off. They count servers from 1.
+  else if (sender === server.id) app.actions.act({ system: { verb: "event", node: sender, args: [] } });
+  else app.actions.act({ system: { verb, node: sender, args: [server.id + 1] } });
   return true;
+}
+
+/**
+ * Forgets the picked sender.
+ * @returns false if there was none
+ */
+export function cancelSending(app: App): boolean {
+  if (app.look.sight.sender === null) return false;
+  setSender(app, null);
+  app.caption.say(t("Nothing was sent."));
+  return true;
+}
+
+function setSender(app: App, sender: number | null) {
+  app.look.sight.sender = sender;
+  app.look.select(sender === null ? null : `node:${sender}`);
+  app.changed("look");
+}
+
+/** Has the first client pass the request on to the sender, and plays until the message arrives. */
+function askToSend(app: App, operation: Operation & { target: number }, receiver: number) {
+  const client = app.run.system?.nodes.find(({ client }) => client);
+  if (!client) return;
+  const refused = app.actions.request(client.id, operation);
+  if (refused) app.caption.say(refused);
+  else app.time.playThrough(() => nextHop(app, client.id, operation.target, receiver));
 }
 
 /** The time of the next event on the way from the client over the sender to the receiver, or Infinity after the arrival. */

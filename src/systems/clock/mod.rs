@@ -93,6 +93,8 @@ impl Clocks {
 impl Deployment for Clocks {
     type Node = Node;
 
+    const ACTIONS: &'static [&'static str] = &["event", "send"];
+
     fn boot(&self, node: NodeId) -> Node {
         if self.cluster.is_client(node) { Node::client(node, &self.config) } else { Node::server(node, &self.config) }
     }
@@ -155,6 +157,25 @@ impl Deployment for Clocks {
             }
             target => Ok(Request { ask, target }),
         }
+    }
+
+    /// A process acts without a client, so that no partition can stop the command. `send` names the receiver from 1, as in S1.
+    fn action(&self, verb: &str, node: NodeId, args: &[u64]) -> Result<(NodeId, Request), String> {
+        if self.cluster.is_client(node) || !matches!(self.config.mode, Mode::Processes(_)) {
+            return Err(format!("\"{verb}\" needs a server with a logical clock"));
+        }
+        let is_peer = |number: u64| (1..=u64::from(self.cluster.servers)).contains(&number) && number != u64::from(node.0) + 1;
+        let act = match (verb, args) {
+            ("event", []) => Act::Local,
+            ("event", _) => return Err("\"event\" takes no number".to_owned()),
+            (_, &[to]) if is_peer(to) => Act::Send(NodeId(to as u16 - 1)),
+            _ => return Err(format!("\"{verb}\" takes the number of another server, from 1 to {}", self.cluster.servers)),
+        };
+        Ok((node, Request { ask: Ask::Act(act), target: None }))
+    }
+
+    fn objection(&self, handler: &Node, _: &Request) -> Option<&'static str> {
+        matches!(handler, Node::Process(process) if !process.is_ready()).then_some("clock.starting")
     }
 }
 

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { laboratory, sizes } from "../support/harness.mjs";
-import { caption, pressAction, settled } from "../support/reading.mjs";
+import { caption, placeOf, pressAction, settled } from "../support/reading.mjs";
 
 const lab = laboratory();
 
@@ -75,4 +75,31 @@ test("a setting that rules out the opening requests drops them, and the suggesti
   await page.keyboard.press("Enter");
   await page.locator(".suggestions").waitFor({ state: "detached" });
   assert.equal((await read(page, "plan")).cluster.servers, 2);
+});
+
+test("the clocks' free play takes taps without a client, also on a server that is cut off", async (t) => {
+  const { page } = await lab.visit(t, { path: "#clock" });
+  await settled(page);
+  const tap = async (...names) => {
+    for (const name of names) {
+      const { x, y } = await placeOf(page, new RegExp(`^${name}[,:]`));
+      await page.mouse.click(x, y);
+      await settled(page);
+    }
+  };
+  await pressAction(page, "Partition…");
+  await button(page, "Apply").click();
+  await settled(page);
+  await placeOf(page, /^S1 cut off/);
+  await tap("S2");
+  await page.keyboard.press("Escape");
+  await tap("S1", "S1");
+  await placeOf(page, /S1 at .*: performs a local event \(3, 2, 3\)/);
+  await tap("S1", "S2");
+  await placeOf(page, /^A message from S1 to S2 is lost/);
+  const [, ...taps] = (await read(page, "plan")).interventions.map(({ action }) => action.system);
+  assert.deepEqual(taps, [
+    { verb: "event", node: 0, args: [] },
+    { verb: "send", node: 0, args: [2] },
+  ]);
 });

@@ -7,7 +7,7 @@ use super::config::Config;
 use super::hlc::Hlc;
 use super::itc;
 use super::lamport::Lamport;
-use super::message::{Act, Message, Record, Timer};
+use super::message::{Act, Ask, Message, Record, Request, Timer};
 use super::node::Node;
 use super::notes;
 use super::stamp::{Actor, Carried, Stamp};
@@ -136,6 +136,7 @@ impl Process {
             Input::Message { from, .. } if !self.ready => out.note(Note::new(&notes::NOT_READY, [u64::from(from.0)])),
             Input::Message { message: Message::Command(act), .. } => self.act(act, now, out),
             Input::Message { from, message } => self.receive(from, message, now, out),
+            Input::Request { request: Request { ask: Ask::Act(act), .. }, .. } if self.ready => self.act(act, now, out),
             Input::Timer(Timer::Act) => self.by_itself(now, out),
             Input::WriteFailed(_) => out.exit(Note::new(&notes::CANNOT_WRITE, [])),
             Input::Timer(_) | Input::Request { .. } | Input::Persisted(_) => {}

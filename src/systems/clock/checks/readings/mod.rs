@@ -121,6 +121,8 @@ pub(crate) struct HybridEvents {
     pub(crate) recent: VecDeque<HybridEvent>,
     /// Each process's number of events since its start.
     counts: NodeMap<u64>,
+    /// The time of the latest event that is no longer kept, microseconds; 0 if all are.
+    pub(crate) complete_from_us: u64,
 }
 
 impl HybridEvents {
@@ -131,7 +133,7 @@ impl HybridEvents {
         let inherited = || self.recent.iter().rfind(|earlier| earlier.stamp.l == stamp.l)?.source;
         let source = if stamp.l == reading_us { Some(node) } else { inherited() };
         if self.recent.len() == HYBRID_KEPT {
-            self.recent.pop_front();
+            self.complete_from_us = self.recent.pop_front().map_or(0, |oldest| oldest.at_us);
         }
         self.recent.push_back(HybridEvent { id: event.id, node, at_us: event.at_us, reading_us, stamp, source });
     }

@@ -7,14 +7,17 @@ use super::comparison::Comparison;
 use super::order_axis::{OrderAxis, Stop};
 use super::{EVENTS_MAX, Frame, hue, selection};
 use crate::base::NodeId;
+use crate::contract::inspect::NodeStatus;
 use crate::drawing::chip::Fill;
 use crate::drawing::frame::ViewFrame;
 use crate::drawing::geometry::{Area, Point};
 use crate::drawing::label::Label;
+use crate::drawing::layout::Placement;
 use crate::drawing::scene::{Anchor, Role, Shape};
 use crate::drawing::selectable::Selectable;
 use crate::drawing::sheet::Sheet;
 use crate::systems::clock::checks::event_log::{Activity, LogEntry, Subject};
+use crate::systems::partitions;
 use crate::systems::past::Past;
 use crate::words::{self, render};
 
@@ -54,17 +57,15 @@ pub(super) fn draw(sheet: &mut Sheet, frame: &Frame<'_>, past: Past<'_>, compari
     arrows::draw_bands(sheet, frame, &diagram);
     diagram.draw_lanes(sheet, frame, area);
     let outages = diagram.draw_spans(sheet, frame, past);
+    let partitions = diagram.draw_partitions(sheet, frame, past);
     arrows::draw(sheet, frame, &diagram);
     diagram.marks.iter().for_each(|mark| draw_mark(sheet, frame, comparison, mark));
     diagram.marks.iter().filter(|mark| mark.is_origin).for_each(|mark| diagram.draw_chip(sheet, mark));
+    outages.iter().chain(&partitions).rev().for_each(|(text, span)| diagram.label_fault(sheet, text, *span));
     diagram.marks.iter().rev().filter(|mark| !mark.is_origin).for_each(|mark| diagram.draw_chip(sheet, mark));
     arrows::label_losses(sheet, frame, &diagram);
     let (urgent, usual): (Vec<_>, Vec<_>) = diagram.marks.iter().rev().partition(|mark| is_urgent(frame, mark.entry));
     urgent.into_iter().chain(usual).for_each(|mark| diagram.draw_note(sheet, frame, mark));
-    for (key, span) in outages {
-        let label = Label::new(words::word(frame.lang(), key), diagram.sized(12.0, 14.0), Role::Ink).bold();
-        sheet.label_clear(&label, &[1.0, -1.0].map(|side| span.middle().by(0.0, side * (span.height / 2.0 + 11.0))));
-    }
     arrows::label_bands(sheet, frame, &diagram);
 }
 
@@ -127,12 +128,18 @@ impl<'a> Diagram<'a> {
         for node in (0..frame.servers() as u16).map(NodeId) {
             let (center, id) =
                 (Point::new(area.left + radius + self.sized(1.0, 12.0), self.y(node)), Selectable::Node(node).id());
+            if let Some(side) = frame.input.options.draft.iter().flatten().position(|side| side.contains(&node)) {
+                sheet.tint_side(Area { top: center.y - self.pitch / 2.0, height: self.pitch, ..area }.inset(1.5), side);
+            }
             let line = Shape::line(center.by(radius, 0.0), Point::new(self.plot.right(), center.y));
             sheet.push(line.outlined(Role::Line, self.sized(1.0, 2.0)).faded(0.7));
             if has_circles {
                 let width = frame.actors().highlight(|| id.clone()).map_or(self.sized(1.5, 2.0), |(_, width)| width + 1.0);
                 sheet.push(Shape::circle(center, radius).filled(Role::Paper).outlined(Role::Ink, width));
                 sheet.reserve(Area::around(center, radius, radius));
+                if let Some(view) = frame.input.run.node(node).filter(|view| view.status != NodeStatus::Running) {
+                    frame.actors().draw_status(sheet, &view, Placement { center, radius });
+                }
             }
             let label = Label::new(frame.name(node), self.sized(12.0, 22.0).round(), Role::Ink).bold().within(2.0 * radius + 2.0);
             match has_circles {
@@ -148,8 +155,8 @@ impl<'a> Diagram<'a> {
         sheet.push(Shape::line(cursor, cursor.by(0.0, (self.plot.height - 6.0).max(0.0))).outlined(Role::Line, 1.0).faded(0.6));
     }
 
-    /// Draws the periods in which a message is held back or a server does not run. Returns the latter with the keys of their labels.
-    fn draw_spans(&self, sheet: &mut Sheet, frame: &Frame<'_>, past: Past<'_>) -> Vec<(&'static str, Area)> {
+    /// Draws the periods in which a message is held back or a server does not run. Returns the latter with their names.
+    fn draw_spans(&self, sheet: &mut Sheet, frame: &Frame<'_>, past: Past<'_>) -> Vec<(String, Area)> {
         let height = self.sized(10.0, 18.0).min(self.pitch);
         let span = |left: f64, right: f64, y: f64| Area { left, top: y - height / 2.0, width: (right - left).max(2.0), height };
         let outages = past.outages();
@@ -166,13 +173,50 @@ impl<'a> Diagram<'a> {
         let mut labels = Vec::new();
         for outage in outages {
             if outage.node.index() < frame.servers() && outage.to_us.is_none_or(|to_us| to_us > self.axis.start_us()) {
-                let right = self.axis.x(outage.to_us.map_or(f64::MAX, |to_us| to_us as f64));
-                let area = span(self.axis.x(outage.from_us as f64), right, self.y(outage.node));
+                let area = self.period(outage.from_us, outage.to_us.unwrap_or(u64::MAX), self.y(outage.node), height);
                 sheet.span(area, Fill::Hatched, &[]);
-                labels.push((if outage.is_pause { "status.paused" } else { "status.crashed" }, area));
+                let key = if outage.is_pause { "status.paused" } else { "status.crashed" };
+                labels.push((words::word(frame.lang(), key).to_owned(), area));
             }
         }
         labels
+    }
+
+    /// The strip of a fault around `y`. One that has not ended reaches beyond the cursor, so that it shows from its first moment.
+    fn period(&self, from_us: u64, until_us: u64, y: f64, height: f64) -> Area {
+        let left = self.axis.x(from_us as f64);
+        let right = self.axis.x(until_us as f64) + if until_us == u64::MAX { self.sized(24.0, 56.0) } else { 0.0 };
+        Area { left, top: y - height / 2.0, width: (right - left).max(2.0), height }
+    }
+
+    /// Draws each partition as walls between the lanes of its sides. Returns the first wall of each, with the partition's name.
+    fn draw_partitions(&self, sheet: &mut Sheet, frame: &Frame<'_>, past: Past<'_>) -> Vec<(String, Area)> {
+        let height = self.sized(8.0, 14.0).min(self.pitch / 3.0);
+        let all = partitions::since(self.axis.start_us(), &past.actions(), frame.servers(), frame.lang(), frame.input.names);
+        let mut labels = Vec::new();
+        for (n, partition) in all.iter().enumerate() {
+            let is_apart = |lane: u16| partition.apart.contains(&NodeId(lane));
+            let below_walls = (1..frame.servers() as u16).filter(|lane| is_apart(lane - 1) != is_apart(*lane));
+            let wall = |lane| self.period(partition.from_us, partition.until_us, self.y(NodeId(lane)) - self.pitch / 2.0, height);
+            let walls: Vec<Area> = below_walls.map(wall).collect();
+            walls.iter().for_each(|wall| sheet.panel(*wall, Fill::Hatched));
+            if let Some(first) = walls.first() {
+                sheet.describe(*first, || format!("partition:{n}"), || partition.text.clone());
+                labels.push((partition.text.clone(), *first));
+            }
+            walls.into_iter().for_each(|wall| sheet.reserve(wall));
+        }
+        labels
+    }
+
+    /// Names a fault above or below its strip, or else before it.
+    fn label_fault(&self, sheet: &mut Sheet, text: &str, span: Area) {
+        let label = Label::new(text, self.sized(12.0, 14.0), Role::Ink).bold();
+        let (half, dy) = (label.width() / 2.0, (span.height + label.height()) / 2.0 + 1.0);
+        let xs = [span.middle().x, span.right() - half, span.left + half];
+        let mut places = xs.map(|x| [dy, -dy].map(|dy| Point::new(x, span.middle().y + dy))).concat();
+        places.push(Point::new(span.left - half - 6.0, span.middle().y));
+        sheet.label_clear(&label, &places);
     }
 
     fn draw_chip(&self, sheet: &mut Sheet, mark: &Mark<'_>) {

@@ -1,4 +1,4 @@
-//! The Intervals view: physical clocks on one axis of true time.
+//! The Intervals view: physical clocks against the true time.
 //!
 //! Each mode has its picture of the latest thing that happened: `commits` for TrueTime, `exchanges` for clock synchronization,
 //! `hybrid` for hybrid clocks, and `wall_clocks` for the algorithms that read no clock. The axis fits itself to that.
@@ -22,6 +22,7 @@ use crate::systems::ViewInput;
 use crate::systems::clock::Clocks;
 use crate::systems::clock::checks::readings::Readings;
 use crate::systems::clock::core::config::Config;
+use crate::systems::partitions::{self, Partition};
 use crate::systems::past::{Flight, Past};
 use crate::words;
 
@@ -32,7 +33,8 @@ pub(in crate::systems::clock) fn draw(input: &ViewInput<'_>, past: Past<'_>) -> 
     };
     let world = run.world();
     let now_us = (input.now_us as u64).max(world.kernel().now_us());
-    let moment = &Moment { input, past, world, config: &world.deployment().config, now_us };
+    let partitions = partitions::since(0, &past.actions(), input.run.cluster().servers.into(), input.options.lang, input.names);
+    let moment = &Moment { input, past, world, config: &world.deployment().config, now_us, partitions };
     match run.checks().readings() {
         Readings::Commits(commits) => commits::draw(moment, commits),
         Readings::Estimates(estimates) => exchanges::draw(moment, estimates),
@@ -48,6 +50,8 @@ struct Moment<'a> {
     world: &'a World<Clocks>,
     config: &'a Config,
     now_us: u64,
+    /// The partitions among the servers.
+    partitions: Vec<Partition>,
 }
 
 impl ViewFrame for Moment<'_> {
@@ -106,6 +110,12 @@ impl Moment<'_> {
     fn exact(&self, us: i64) -> String {
         let (whole, decimals) = self.milliseconds(us);
         whole + &decimals
+    }
+
+    /// A server's skew in words, or its status if it does not run.
+    fn state(&self, node: NodeId) -> String {
+        let status = self.input.run.status(node).filter(|_| !self.is_running(node));
+        status.map_or_else(|| self.skew(self.skew_us(node)), |status| words::status(self.lang(), status).to_owned())
     }
 
     /// A skew in words: `clock 6 ms ahead`.

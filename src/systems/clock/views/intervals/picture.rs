@@ -38,8 +38,8 @@ pub(super) struct Picture<'a> {
     pub(super) strip: Option<Area>,
     /// The font size of labels.
     pub(super) size: f64,
-    /// The pauses and crashes drawn so far, which are labeled last.
-    outages: Vec<(Area, NodeStatus)>,
+    /// The pauses, crashes and partitions drawn so far, with the names that they get last.
+    faults: Vec<(Area, String)>,
 }
 
 /// The rows of a server that is drawn above or below a middle lane.
@@ -87,7 +87,7 @@ impl<'a> Picture<'a> {
         let (body, foot) = columns.plot.split_top(columns.plot.height - foot_height);
         let size = if columns.is_narrow || body.height < 280.0 { 12.0 } else { 14.0 };
         let mut picture =
-            Picture { moment, sheet: Sheet::new(options), columns, axis, body, foot, strip, size, outages: Vec::new() };
+            Picture { moment, sheet: Sheet::new(options), columns, axis, body, foot, strip, size, faults: Vec::new() };
         picture.draw_axis();
         picture
     }
@@ -135,7 +135,7 @@ impl<'a> Picture<'a> {
         Point::new(self.axis.x(at_us), y)
     }
 
-    /// Draws the line of a node's lane, with its pauses and crashes.
+    /// Draws the line of a node's lane, with its pauses and crashes, and below it the periods in which it is cut off.
     pub(super) fn lane(&mut self, node: NodeId, lane: Area) {
         if !self.has_lanes() {
             return;
@@ -145,7 +145,15 @@ impl<'a> Picture<'a> {
             let period = (outage.from_us as f64, outage.to_us.unwrap_or(self.moment.now_us) as f64);
             let Some(area) = self.axis.bar(period, lane.middle().y, lane.height.min(22.0)) else { continue };
             self.sheet.panel(area, Fill::Hatched);
-            self.outages.push((area, if outage.is_pause { NodeStatus::Paused } else { NodeStatus::Crashed }));
+            let status = if outage.is_pause { NodeStatus::Paused } else { NodeStatus::Crashed };
+            self.faults.push((area, words::status(self.moment.lang(), status).to_owned()));
+        }
+        for partition in self.moment.partitions.iter().filter(|partition| partition.apart.contains(&node)) {
+            let Some(area) = self.axis.bar((partition.from_us as f64, partition.until_us as f64), lane.bottom(), 7.0) else {
+                continue;
+            };
+            self.sheet.span(area, Fill::Hatched, &[]);
+            self.faults.push((area, partition.text.clone()));
         }
     }
 
@@ -153,11 +161,11 @@ impl<'a> Picture<'a> {
     pub(super) fn name_server(&mut self, node: NodeId, lane: Area) {
         let moment = self.moment;
         let (name, skew_us) = (moment.name(node), moment.skew_us(node));
-        let status = moment.input.run.status(node).filter(|_| !moment.is_running(node));
-        let (about, brief) = match status.map(|status| words::status(moment.lang(), status)) {
-            Some(status) => (status.to_owned(), status.to_owned()),
-            None if skew_us == 0 => (moment.skew(0), String::new()),
-            None => (moment.skew(skew_us), words::render::signed_duration(moment.lang(), skew_us)),
+        let about = moment.state(node);
+        let brief = match skew_us {
+            _ if !moment.is_running(node) => about.clone(),
+            0 => String::new(),
+            _ => words::render::signed_duration(moment.lang(), skew_us),
         };
         let fits = Text::width_of(&about, 13.0) <= self.columns.plot.left - 20.0;
         self.name(lane, [&name, if fits { &about } else { &brief }, format!("{name} {brief}").trim_end()]);
@@ -246,9 +254,10 @@ impl<'a> Picture<'a> {
     }
 
     pub(super) fn finish(mut self, figure: &Figure) -> Scene {
-        for (area, status) in &self.outages {
-            let label = Label::new(words::status(self.moment.lang(), *status), 12.0, Role::Ink);
-            self.sheet.label(&label, &[(area.middle(), Anchor::Middle), (area.middle().by(0.0, -area.height), Anchor::Middle)]);
+        for (area, text) in &self.faults {
+            let away = area.height.max(12.0);
+            let places = [0.0, -away, away].map(|dy| (area.middle().by(0.0, dy), Anchor::Middle));
+            self.sheet.label(&Label::new(text, 12.0, Role::Ink), &places);
         }
         let time = words::time(self.moment.lang(), self.moment.now_us);
         self.sheet.finish(self.moment.say("label", &[("time", &time), ("figure", &figure.text())]))

@@ -46,7 +46,7 @@ pub(super) fn figure(moment: &Moment<'_>) -> Figure {
 }
 
 /// Draws a bar from a true time to the clock's reading at that time.
-pub(super) fn draw_skew(picture: &mut Picture<'_>, node: NodeId, (true_us, reading_us): (u64, i64), row: Area) {
+fn draw_skew(picture: &mut Picture<'_>, node: NodeId, (true_us, reading_us): (u64, i64), row: Area) {
     let text = picture.moment.skew(reading_us.saturating_sub_unsigned(true_us));
     picture.bar((true_us as f64, reading_us as f64), row, Fill::Hatched, &[&text]);
     picture.tick(reading_us as f64, row, hue(node));
