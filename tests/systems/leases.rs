@@ -99,7 +99,10 @@ fn the_large_figure_answers_each_lesson() {
         let lesson = library::compiled(id).expect("a scenario").expect("it compiles");
         let mut lab = watched(id, Lang::En);
         let opening = scene_at(&mut lab, lesson.lesson.start_us / MS);
-        assert!(texts(&opening).iter().any(|text| text.starts_with("Client 1's")), "{id} opens with a lease in view");
+        assert!(
+            texts(&opening).iter().any(|text| text.starts_with("Client 1's") || *text == "lock: client 1"),
+            "{id} opens with a lease in view"
+        );
         assert_eq!(label(&scene_at(&mut lab, ends_us(&lesson).expect("it runs") / MS), "figure"), figure);
     }
 }

@@ -24,12 +24,22 @@ impl Playback {
             };
         let scenario = self.scenario.as_deref()?;
         let (start_us, script_us) = (scenario.lesson.start_us, (*self.scripted_us.get_or_init(|| scripted_us(scenario)))?);
-        let from_us = if start_us <= script_us / 100 * lead_percent { 0 } else { start_us.saturating_sub(script_us / 10) };
+        let from_us = if start_us <= script_us / 100 * lead_percent { 0 } else { lead_in_us(scenario, script_us) };
         let (cursor, planned_us) = (self.session.cursor(), start_us + script_us - from_us);
         let usual_us = (planned_us + planned_us / 16).max(least_us);
         let length_us = usual_us.max(cursor.end_us.saturating_sub(from_us) + planned_us / 50);
         (cursor.moment.at_us >= from_us && length_us / GROWTH_MAX <= usual_us).then_some((from_us, from_us + length_us))
     }
+}
+
+/// The first time of a late lesson's axis: shortly before its start or, if all its requests are already under way by then, the
+/// first of those, unless they would take more than half of the axis.
+fn lead_in_us(scenario: &Compiled, script_us: u64) -> u64 {
+    let (workload, start_us) = (&scenario.plan.workload, scenario.lesson.start_us);
+    let usual_us = start_us.saturating_sub(script_us / 10);
+    let asked_us = Vec::from_iter(workload.operations.iter().map(|it| it.at_us).filter(|at_us| *at_us < start_us + script_us));
+    let are_recent = asked_us.iter().all(|at_us| (start_us.saturating_sub(script_us / 4 * 3)..usual_us).contains(at_us));
+    asked_us.into_iter().min().filter(|_| are_recent && workload.generator.is_none()).unwrap_or(usual_us)
 }
 
 /// The time from a lesson's start to its ending. Its two runs share the longer one, unless one would then be too small to read.

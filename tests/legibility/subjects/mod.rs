@@ -2,6 +2,8 @@
 
 mod byzantine;
 mod cards;
+mod clocks;
+mod failover;
 mod hole;
 mod logs;
 mod majorities;

@@ -47,8 +47,10 @@ fn the_shorter_run_has_the_axis_of_the_longer_one() {
 }
 
 #[test]
-fn a_late_lesson_begins_shortly_before_its_start() {
+fn a_late_lesson_begins_with_its_requests_or_shortly_before_its_start() {
     let mut scenario = lesson("lock/raft-leader-crash");
+    assert_eq!(at_start(&scenario).lesson_span("leases").map(|span| span.0), Some(1_000_000), "client 1 asks for the lock");
+    scenario.plan.workload.operations[0].at_us = 500_000;
     let start_us = scenario.lesson.start_us;
     let mut lab = at_start(&scenario);
     let (from_us, to_us) = lab.lesson_span("leases").expect("a span");

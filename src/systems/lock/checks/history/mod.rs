@@ -2,8 +2,10 @@
 //!
 //! They are saved in every checkpoint, but enter no verdict and no fingerprint. All times are microseconds of true time.
 
+mod failover;
 mod service;
 
+pub(crate) use failover::{Cause, Countdown, Logged};
 pub(crate) use service::{Delay, End, Grant, Leader, Service};
 
 use super::leases::MOST;

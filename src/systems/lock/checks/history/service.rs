@@ -1,6 +1,7 @@
 //! The past of the lock service: the keys of Redlock's nodes or, on Raft, the leaders and the holders in their lock table.
 
 use super::super::clock;
+use super::failover::Failover;
 use super::{OPEN, Period, Periods};
 use crate::base::NodeId;
 use crate::sim::kernel::Process;
@@ -80,13 +81,14 @@ pub(crate) struct Service {
     pub(crate) grants: Periods<Grant>,
     pub(crate) leaders: Periods<Leader>,
     pub(crate) delays: Periods<Delay>,
+    pub(crate) failover: Failover,
     /// The newest leader's term, and the highest log index that a leader has applied.
     term: u64,
     applied: u64,
 }
 
 /// The true time at which a node's clock will have advanced by `left_us`.
-fn true_time<D: Deployment>(world: &World<D>, node: NodeId, left_us: u64) -> u64 {
+pub(super) fn true_time<D: Deployment>(world: &World<D>, node: NodeId, left_us: u64) -> u64 {
     let delay_us = world.kernel().node(node).map_or(left_us, |state| state.clock.true_delay(left_us));
     world.kernel().now_us().saturating_add(delay_us)
 }
@@ -96,7 +98,7 @@ impl Grant {
         Grant { node, key, token, from_us, until_us, expires_us: until_us, renewed_us: None, end: End::Expiry }
     }
 
-    fn lease(&self) -> Lease {
+    pub(super) fn lease(&self) -> Lease {
         Lease { client: self.token.client, op: self.token.op }
     }
 }
@@ -146,7 +148,13 @@ impl Service {
 /// Raft.
 impl Service {
     /// Follows the newest leader. Its table counts once it has applied as much of the log as its predecessors.
-    pub(super) fn follow_replica<D: Deployment>(&mut self, event: &Event, replica: &Replica, is_up: bool, world: &World<D>) {
+    pub(super) fn follow_replica<D: Deployment<Node = Role>>(
+        &mut self,
+        event: &Event,
+        replica: &Replica,
+        is_up: bool,
+        world: &World<D>,
+    ) {
         let (raft, node) = (replica.raft(), replica.raft().id());
         let leads = is_up && raft.is_leader() && raft.term() >= self.term;
         let is_known = self.leaders.open.iter().any(|leader| leader.node == node);
@@ -156,7 +164,9 @@ impl Service {
                 true
             });
             self.leaders.open.extend(leads.then_some(Leader { node, from_us: event.at_us, until_us: OPEN }));
+            self.failover.stop(event.at_us);
         }
+        self.failover.follow_log(node, world);
         if !leads {
             return;
         }
@@ -173,6 +183,7 @@ impl Service {
             }
             grant.expires_us = true_time(world, node, left_us);
         }
+        self.failover.follow_leader(replica, self.grants.open.first(), world);
     }
 
     fn follow_table(&mut self, at_us: u64, replica: &Replica) {

@@ -2,9 +2,10 @@
 
 use super::chart::Chart;
 use super::layout::{Lane, Layout, Subject};
-use super::state;
+use super::{failover, state};
 use crate::base::{NodeId, sorted};
 use crate::drawing::actors::Actors;
+use crate::drawing::callout::Callout;
 use crate::drawing::chip::Fill;
 use crate::drawing::geometry::{Area, Point};
 use crate::drawing::label::Label;
@@ -32,6 +33,8 @@ pub(super) struct Canvas<'a> {
     pub(super) chart: &'a Chart,
     pub(super) layout: &'a Layout,
     pub(super) sheet: Sheet,
+    /// The callout and its subject.
+    pub(super) callout: Option<(Callout, Area)>,
     options: &'a ViewOptions,
     bars: Vec<(Area, Bar)>,
     /// The x positions of vertical lines.
@@ -45,11 +48,31 @@ pub(super) struct Canvas<'a> {
 impl<'a> Canvas<'a> {
     pub(super) fn new(chart: &'a Chart, layout: &'a Layout, options: &'a ViewOptions) -> Canvas<'a> {
         let mut sheet = Sheet::new(options);
+        failover::draw_gaps(&mut sheet, chart, layout);
         layout.axis.draw(&mut sheet, chart.lang);
-        layout.lanes.iter().filter(|lane| lane.subject != Subject::Storage).for_each(|lane| sheet.lane_line(lane.bar));
-        let mut canvas =
-            Canvas { chart, layout, sheet, options, bars: Vec::new(), lines: Vec::new(), labels: Vec::new(), notes: Vec::new() };
-        if layout.axis.span().0 < chart.complete_from_us as f64 {
+        for lane in &layout.lanes {
+            if let Some(side) =
+                options.draft.iter().flatten().position(|side| side.iter().any(|node| lane.node(chart) == Some(*node)))
+            {
+                sheet.tint_side(lane.target(), side);
+            }
+            if !matches!(lane.subject, Subject::Storage | Subject::Timer) {
+                sheet.lane_line(lane.bar);
+            }
+        }
+        let mut canvas = Canvas {
+            chart,
+            layout,
+            sheet,
+            callout: None,
+            options,
+            bars: Vec::new(),
+            lines: Vec::new(),
+            labels: Vec::new(),
+            notes: Vec::new(),
+        };
+        let logs_from_us = layout.lane(Subject::Timer).map_or(0, |_| chart.logs_from_us);
+        if layout.axis.span().0 < chart.complete_from_us.max(logs_from_us) as f64 {
             let at = layout.columns.plot.corner().by(4.0, 8.0);
             canvas.label(vec![Label::new(chart.text("forgotten", &[]), 12.0, Role::Muted)], vec![(at, Anchor::Start)]);
         }
@@ -69,6 +92,12 @@ impl<'a> Canvas<'a> {
     pub(super) fn area(&self, strip: Area, from_us: u64, until_us: u64) -> Option<Area> {
         let period = (from_us as f64, until_us.min(self.chart.now_us) as f64);
         self.layout.axis.bar(period, strip.middle().y, strip.height).filter(|_| from_us < until_us)
+    }
+
+    /// A period's area. One that has not ended reaches beyond the cursor, so that it shows from its first moment.
+    pub(super) fn lasting(&self, area: Area, until_us: u64) -> Area {
+        let beyond = (self.layout.columns.plot.right() - area.right()).clamp(0.0, 24.0);
+        Area { width: area.width + if until_us == OPEN { beyond } else { 0.0 }, ..area }
     }
 
     /// The font size of labels beside things.
@@ -108,7 +137,7 @@ impl<'a> Canvas<'a> {
             let rest = Shape::rect(Point::new(self.x(OPEN), area.top), width, area.height, 0.0);
             self.sheet.push(rest.filled(role).faded(opacity));
         }
-        self.sheet.panel(area, bar.style);
+        self.sheet.panel(if bar.style == Fill::Hatched { self.lasting(area, bar.until_us) } else { area }, bar.style);
         bar.texts.iter().take(1).for_each(|text| self.note(lane, bar.from_us, text));
         self.bars.push((area, bar));
     }
@@ -187,12 +216,16 @@ impl<'a> Canvas<'a> {
         self.sheet.reserve(Area { left: plot.right() + 4.0, width: self.options.width, ..plot });
         self.layout.axis.reserve_cursor(&mut self.sheet, self.chart.now_us as f64);
         self.sheet.reserve(Area { top: plot.bottom(), ..plot });
+        if let Some((callout, subject)) = &self.callout {
+            callout.draw(&mut self.sheet, *subject);
+        }
         for (alternatives, places) in &self.labels {
             alternatives.iter().find_map(|label| self.sheet.label(label, places));
         }
         sorted::sort_by_key(&mut self.notes, |(_, at_us, _)| *at_us);
         self.layout.lanes.iter().for_each(|lane| self.describe(lane));
-        self.sheet.finish(summary)
+        let callout = self.callout.map(|(callout, _)| format!(" {}", callout.text()));
+        self.sheet.finish(summary + &callout.unwrap_or_default())
     }
 
     /// Writes a bar's text in the first stretch that no line crosses.
@@ -230,17 +263,21 @@ impl<'a> Canvas<'a> {
     fn describe(&mut self, lane: &Lane) {
         let (chart, options) = (self.chart, self.options);
         let id = match lane.subject {
-            Subject::Client(node) | Subject::Node(node) => format!("node:{}", node.0),
+            Subject::Client(node) | Subject::Node(node) | Subject::Log(node) => format!("node:{}", node.0),
             Subject::Storage => format!("node:{}", chart.storage().0),
             Subject::Others => "clients".to_owned(),
-            Subject::Service => "service".to_owned(),
+            Subject::Service | Subject::Timer => "service".to_owned(),
             Subject::Leader => "leader".to_owned(),
             Subject::Network => "network".to_owned(),
         };
-        let area = Area { left: 3.0, width: lane.bar.right() - 2.0, top: lane.bar.top - 2.0, height: lane.bar.height + 4.0 };
         let notes = self.notes.iter().filter(|(subject, ..)| *subject == lane.subject);
         let note = |(_, at_us, text): &(Subject, u64, String)| format!(" {}: {text}.", words::time(chart.lang, *at_us));
         let text = || state::sentence(chart, self.layout, lane.subject) + &notes.map(note).collect::<String>();
-        Actors { names: chart.names, now_us: chart.now_us as f64, options }.describe_lane(&mut self.sheet, area, id, text);
+        Actors { names: chart.names, now_us: chart.now_us as f64, options }.describe_lane(
+            &mut self.sheet,
+            lane.target(),
+            id,
+            text,
+        );
     }
 }

@@ -2,8 +2,9 @@
 
 use crate::base::{NodeId, sorted};
 use crate::drawing::scene::Role;
-use crate::systems::lock::checks::history::{Delay, End, Grant, Leader, OPEN, Value, Wait};
+use crate::systems::lock::checks::history::{Countdown, Delay, End, Grant, Leader, Logged, OPEN, Value, Wait};
 use crate::systems::lock::core::message::{Accepted, Token};
+use crate::systems::partitions::Partition;
 use crate::systems::past::Outage;
 use crate::words::{self, Lang, Names, render};
 
@@ -53,14 +54,6 @@ pub(super) enum Outcome {
     Rejected,
 }
 
-/// A period in which the same links are cut.
-#[derive(Clone, Debug)]
-pub(super) struct Partition {
-    pub(super) from_us: u64,
-    pub(super) until_us: u64,
-    pub(super) text: String,
-}
-
 /// The recent past of a run of locks.
 #[derive(Clone, Debug)]
 pub(super) struct Chart {
@@ -87,6 +80,10 @@ pub(super) struct Chart {
     /// The grants of the service as a whole: of a majority of nodes, or of Raft's lock table.
     pub(super) leases: Vec<Grant>,
     pub(super) leaders: Vec<Leader>,
+    pub(super) countdowns: Vec<Countdown>,
+    pub(super) logged: Vec<Logged>,
+    /// The time from which the countdowns and the logged holders are complete.
+    pub(super) logs_from_us: u64,
     pub(super) delays: Vec<Delay>,
     pub(super) writes: Vec<Write>,
     pub(super) values: Vec<Value>,
@@ -124,6 +121,22 @@ impl Chart {
 
     pub(super) fn lease_of(&self, token: Token) -> Option<&Grant> {
         self.leases.iter().rfind(|lease| lease.token == token)
+    }
+
+    /// Raft's leader at the cursor.
+    pub(super) fn leader(&self) -> Option<NodeId> {
+        self.leaders.last().filter(|leader| leader.until_us == OPEN).map(|leader| leader.node)
+    }
+
+    /// The periods without a leader since the first election, oldest first.
+    pub(super) fn gaps(&self) -> Vec<(u64, u64)> {
+        let next_us = self.leaders.iter().skip(1).map(|next| next.from_us).chain([OPEN]);
+        self.leaders.iter().map(|leader| leader.until_us).zip(next_us).filter(|(from_us, until_us)| from_us < until_us).collect()
+    }
+
+    /// Whether several clients may hold locks at once.
+    pub(super) fn has_many_holders(&self) -> bool {
+        self.permits > 1 || self.has_many_keys() || self.holds.iter().any(|hold| hold.is_shared)
     }
 
     /// The pause or crash of a node at a time.

@@ -1,7 +1,7 @@
 //! Builds the chart from a run, or from the released `LeasesView`.
 
+use super::LeasesInput;
 use super::chart::{Chart, Hold, Outcome, Write};
-use super::{LeasesInput, partitions};
 use crate::base::{NodeId, sorted};
 use crate::contract::inspect::NodeStatus;
 use crate::contract::run::Run;
@@ -16,6 +16,7 @@ use crate::systems::lock::checks::leases::{self, Belief, MOST};
 use crate::systems::lock::core::config::{Config, Variant};
 use crate::systems::lock::core::message::{Accepted, Message, Token};
 use crate::systems::lock::leases::{Lease, LeaseKind};
+use crate::systems::partitions;
 use crate::systems::past::{Outage, Past};
 use crate::words::{Lang, Names};
 
@@ -38,6 +39,9 @@ fn empty(lang: Lang, names: Names, now_us: f64, config: &Config) -> Chart {
         keys: Vec::new(),
         leases: Vec::new(),
         leaders: Vec::new(),
+        countdowns: Vec::new(),
+        logged: Vec::new(),
+        logs_from_us: 0,
         delays: Vec::new(),
         writes: Vec::new(),
         values: Vec::new(),
@@ -51,7 +55,7 @@ fn empty(lang: Lang, names: Names, now_us: f64, config: &Config) -> Chart {
 pub(super) fn of_run(input: &ViewInput<'_>, past: Past<'_>) -> Option<Chart> {
     let live = CheckedWorld::<Locks>::of(input.run)?;
     let (checks, history) = (live.checks(), &live.checks().history);
-    let actions = past.actions();
+    let (actions, failover) = (past.actions(), &history.service.failover);
     let jump = |(event, action): &(crate::sim::trace::Event, Action)| match *action {
         Action::Clock { node, act: ClockAct::Jump(by_us) } => Some((node, event.at_us, by_us)),
         _ => None,
@@ -61,13 +65,16 @@ pub(super) fn of_run(input: &ViewInput<'_>, past: Past<'_>) -> Option<Chart> {
         expects_writes: !history.sent.is_empty() || plans_writes(live.world().plan()),
         waits: history.waits.all(),
         leaders: history.service.leaders.all(),
+        countdowns: failover.countdowns.all(),
+        logged: failover.logged.all(),
+        logs_from_us: failover.countdowns.forgotten_us.max(failover.logged.forgotten_us),
         delays: history.service.delays.all(),
         values: history.values.all(),
         outages: past.outages(),
         jumps: actions.iter().filter_map(jump).collect(),
         ..empty(input.options.lang, input.names, input.now_us, live.world().deployment().config())
     };
-    chart.partitions = partitions::collect(&chart, &actions);
+    chart.partitions = partitions::since(chart.complete_from_us, &actions, chart.names.cluster.nodes(), chart.lang, chart.names);
     if chart.is_on_raft {
         chart.leases = history.service.grants.all();
     } else {

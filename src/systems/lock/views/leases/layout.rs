@@ -4,7 +4,7 @@ use super::chart::{Chart, Hold};
 use crate::base::{NodeId, sorted};
 use crate::drawing::geometry::Area;
 use crate::drawing::lanes::{Columns, TimeAxis};
-use crate::drawing::layout::ViewOptions;
+use crate::drawing::layout::{NARROW, ViewOptions};
 use crate::systems::lock::checks::history::OPEN;
 
 /// The least height of a bar with a text, pixels.
@@ -20,6 +20,10 @@ const HOLD_WIDTH: f64 = 72.0;
 const NAMES_NARROW: f64 = 58.0;
 /// The distance between the figure and the bars above and below it, pixels.
 const FIGURE_GAP: f64 = 12.0;
+/// The least height of the timer and all headroom together, beyond that of a bar, pixels.
+const TIMER_MIN: f64 = 80.0;
+/// The time that stays in view before a fault on Raft, in lengths of a lease.
+const LEASES_SHOWN: u64 = 2;
 
 /// The owner of a lane.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -31,6 +35,9 @@ pub(super) enum Subject {
     Service,
     Node(NodeId),
     Leader,
+    /// The leader's timer of a single lock on Raft. With the logs, it replaces the service and the leader.
+    Timer,
+    Log(NodeId),
     Network,
     Storage,
 }
@@ -41,6 +48,22 @@ pub(super) struct Lane {
     pub(super) subject: Subject,
     pub(super) headroom: Area,
     pub(super) bar: Area,
+}
+
+impl Lane {
+    /// The node that the lane shows, if it shows one.
+    pub(super) fn node(&self, chart: &Chart) -> Option<NodeId> {
+        match self.subject {
+            Subject::Client(node) | Subject::Node(node) | Subject::Log(node) => Some(node),
+            Subject::Storage => Some(chart.storage()),
+            _ => None,
+        }
+    }
+
+    /// The area that selects the lane: its bar and its name.
+    pub(super) fn target(&self) -> Area {
+        Area { left: 3.0, width: self.bar.right() - 2.0, top: self.bar.top - 2.0, height: self.bar.height + 4.0 }
+    }
 }
 
 #[derive(Debug)]
@@ -60,15 +83,45 @@ type Weights = (Subject, f64, f64);
 
 impl Layout {
     pub(super) fn new(chart: &Chart, options: &ViewOptions) -> Layout {
+        if let Some(layout) = Layout::of_failover(chart, options) {
+            return layout;
+        }
         let columns = Columns::new(options, true).with_names(NAMES_NARROW);
-        let overhang = if options.span.is_some() { 0.0 } else { (columns.plot.width * 0.04).floor() };
-        let axis = axis(chart, options, columns.plot.split_left(columns.plot.width - overhang).0);
+        let (plot, overhang) = without_overhang(columns.plot, options);
+        let axis = axis(chart, options, plot);
         let from_us = (axis.span().0 as u64).max(chart.complete_from_us);
-        let nodes_agree = chart.is_on_raft || chart.nodes_agree(from_us);
+        // While the reader draws a partition, each node needs a lane to be picked by.
+        let nodes_agree = chart.is_on_raft || (options.draft.is_none() && chart.nodes_agree(from_us));
         let has_partition = chart.partitions.iter().any(|partition| partition.until_us > from_us);
         let lanes = stack(&choose(chart, nodes_agree, has_partition, &columns, options.is_short()), columns.plot);
         let figure = figure_area(&lanes, &columns);
         Layout { columns, axis, overhang, lanes, figure, nodes_agree }
+    }
+
+    /// The layout with the leader's timer and every log, if the run has a single lock on Raft, no writes, and room for all lanes.
+    fn of_failover(chart: &Chart, options: &ViewOptions) -> Option<Layout> {
+        if !chart.is_on_raft || chart.expects_writes || chart.has_many_holders() || chart.clients().len() > CLIENTS_MAX_NARROW {
+            return None;
+        }
+        let columns = Columns::new(options, options.width >= NARROW).with_names(NAMES_NARROW);
+        let (plot, overhang) = without_overhang(columns.plot, options);
+        let axis = options.span.map_or_else(|| failover_axis(chart, plot), |span| TimeAxis::new(plot, span));
+        let has_partition = chart.partitions.iter().any(|partition| partition.until_us as f64 > axis.span().0);
+        let mut clients = chart.clients().map(|client| (Subject::Client(client), 0.24, 0.26));
+        let mut weights: Vec<Weights> = clients.next().into_iter().collect();
+        weights.push((Subject::Timer, 0.42, 1.1));
+        weights.extend(chart.lock_nodes().map(|node| (Subject::Log(node), if node.0 == 0 { 0.16 } else { 0.04 }, 0.22)));
+        weights.extend(has_partition.then_some((Subject::Network, 0.1, 0.22)));
+        weights.extend(clients);
+        if weights.len() as f64 * BAR_MIN + TIMER_MIN > columns.plot.height {
+            return None;
+        }
+        let lanes = stack(&weights, columns.plot);
+        let logs =
+            lanes.iter().filter(|lane| matches!(lane.subject, Subject::Log(_))).map(|lane| lane.bar).reduce(Area::union)?;
+        let below = Area { top: columns.plot.bottom(), height: 22.0, ..columns.plot };
+        let figure = if columns.is_narrow { below } else { Area { top: logs.top, height: logs.height, ..columns.side } };
+        Some(Layout { columns, axis, overhang, lanes, figure, nodes_agree: true })
     }
 
     pub(super) fn lane(&self, subject: Subject) -> Option<&Lane> {
@@ -89,6 +142,12 @@ impl Layout {
     pub(super) fn is_folded(&self, client: NodeId) -> bool {
         self.lane(Subject::Client(client)).is_none()
     }
+}
+
+/// The plot up to the cursor, and the width beyond it. The viewer's time window leaves none.
+fn without_overhang(plot: Area, options: &ViewOptions) -> (Area, f64) {
+    let overhang = if options.span.is_some() { 0.0 } else { (plot.width * 0.04).floor() };
+    (plot.split_left(plot.width - overhang).0, overhang)
 }
 
 /// The figure stands beside the storage's lane, or else beside the largest headroom.
@@ -140,6 +199,20 @@ fn axis(chart: &Chart, options: &ViewOptions, plot: Area) -> TimeAxis {
     axis.compressed(busy_us)
 }
 
+/// The time from a few leases before the latest fault, so that single renewals can be seen. A long calm after it is compressed.
+fn failover_axis(chart: &Chart, plot: Area) -> TimeAxis {
+    let mut faults_us: Vec<u64> = chart.outages.iter().map(|outage| outage.from_us).collect();
+    faults_us.extend(chart.partitions.iter().map(|partition| partition.from_us));
+    let reach_us = chart.ttl_us.saturating_mul(LEASES_SHOWN);
+    let first_us = chart.waits.iter().map(|wait| wait.from_us).min().unwrap_or(0);
+    let latest_us = faults_us.iter().copied().max().unwrap_or(chart.now_us);
+    let start_us = faults_us.iter().copied().fold(first_us, u64::min);
+    let from_us = latest_us.saturating_sub(reach_us).max(start_us).max(chart.complete_from_us).max(chart.logs_from_us);
+    let changes_us = chart.holds.iter().map(|hold| hold.from_us).chain(chart.leaders.iter().map(|leader| leader.from_us));
+    let calm_us = changes_us.fold(latest_us, u64::max).saturating_add(reach_us);
+    TimeAxis::new(plot, (from_us as f64, (chart.now_us as f64).max(1_000.0))).compressed([calm_us, chart.now_us.max(calm_us)])
+}
+
 /// The most detailed lanes that fit. Clients are folded first, then the network's lane goes, and then the nodes are folded.
 fn choose(chart: &Chart, nodes_agree: bool, has_partition: bool, columns: &Columns, is_short: bool) -> Vec<Weights> {
     let ranked = by_importance(chart);
@@ -184,8 +257,7 @@ fn weights(
     if is_split {
         lanes.extend(chart.lock_nodes().map(|node| (Subject::Node(node), if node.0 == 0 { 0.45 } else { 0.08 }, 0.28)));
     } else {
-        let has_rows = chart.permits > 1 || chart.has_many_keys() || chart.holds.iter().any(|hold| hold.is_shared);
-        lanes.push((Subject::Service, 0.55 - extra / 2.0, if has_rows { 0.8 } else { 0.45 }));
+        lanes.push((Subject::Service, 0.55 - extra / 2.0, if chart.has_many_holders() { 0.8 } else { 0.45 }));
     }
     lanes.extend(has_leader.then_some((Subject::Leader, 0.1, 0.28)));
     lanes.extend(has_network.then_some((Subject::Network, 0.1, 0.28)));

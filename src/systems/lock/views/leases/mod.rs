@@ -1,12 +1,13 @@
 //! The Leases view: what each client believes, what the lock service has granted, and what the storage holds, in true time.
 //!
-//! `collect` reads a run into a `Chart`, and `layout` divides the stage into lanes. `clients`, `service`, `partitions` and `storage`
-//! draw their lanes on a `Canvas`. `state` and `figure` say how things stand at the cursor.
+//! `collect` reads a run into a `Chart`, and `layout` divides the stage into lanes. `clients`, `service`, `failover`, `partitions`
+//! and `storage` draw their lanes on a `Canvas`. `state` and `figure` say how things stand at the cursor.
 
 mod canvas;
 mod chart;
 mod clients;
 mod collect;
+mod failover;
 mod figure;
 mod layout;
 mod partitions;
@@ -60,7 +61,13 @@ fn draw(chart: &Chart, options: &ViewOptions) -> Scene {
     let layout = Layout::new(chart, options);
     let mut canvas = Canvas::new(chart, &layout, options);
     let figure = figure::of(chart);
-    figure.draw(&mut canvas.sheet, layout.figure);
+    match layout.lane(Subject::Timer) {
+        // The timer is the large figure, and a card appears only for a violation.
+        Some(_) if !figure.is_violated || layout.columns.is_narrow => {
+            canvas.sheet.describe(layout.figure, || "figure".to_owned(), || figure.text());
+        }
+        _ => figure.draw(&mut canvas.sheet, layout.figure),
+    }
     for lane in &layout.lanes {
         state::draw(&mut canvas, lane);
         match lane.subject {
@@ -69,10 +76,13 @@ fn draw(chart: &Chart, options: &ViewOptions) -> Scene {
             Subject::Service => service::draw_service(&mut canvas, lane),
             Subject::Node(node) => service::draw_node(&mut canvas, lane, node),
             Subject::Leader => service::draw_leaders(&mut canvas, lane),
+            Subject::Timer => failover::draw_timer(&mut canvas, lane),
+            Subject::Log(node) => failover::draw_log(&mut canvas, lane, node),
             Subject::Network => partitions::draw(&mut canvas, lane),
             Subject::Storage => storage::draw_values(&mut canvas, lane),
         }
     }
+    partitions::draw_without_lane(&mut canvas);
     layout.axis.draw_cursor(&mut canvas.sheet, chart.now_us as f64);
     service::draw_expiries(&mut canvas);
     clients::draw_grants(&mut canvas);

@@ -1,61 +1,40 @@
-//! The network's lane: the periods in which links were cut.
+//! The periods in which links were cut: in the network's lane or, if that has no room, as a thin strip below the service.
 
 use super::canvas::{Bar, Canvas};
-use super::chart::{Chart, Partition};
-use super::layout::Lane;
-use crate::base::NodeId;
+use super::layout::{Lane, Subject};
 use crate::drawing::chip::Fill;
-use crate::drawing::sides::sides_of;
-use crate::sim::links::Links;
-use crate::sim::plan::{Action, Network};
-use crate::sim::trace::Event;
-use crate::systems::lock::checks::history::OPEN;
-use crate::words::render;
+use crate::drawing::geometry::{Area, Point};
+use crate::drawing::label::Label;
+use crate::drawing::scene::{Anchor, Role};
+use crate::systems::partitions::Partition;
 
-/// Replays the cuts and heals of the time that the chart covers.
-pub(super) fn collect(chart: &Chart, actions: &[(Event, Action)]) -> Vec<Partition> {
-    let heals_all = |action: &Action| matches!(action, Action::Heal(links) if links.is_empty());
-    let first = actions.iter().rposition(|(event, action)| event.at_us < chart.complete_from_us && heals_all(action));
-    let mut links = Links::new(chart.names.cluster, &Network::default());
-    let mut partitions: Vec<Partition> = Vec::new();
-    for (event, action) in &actions[first.unwrap_or(0)..] {
-        match action {
-            Action::Cut(cut) if links.cut(cut).is_ok() => {}
-            Action::Heal(healed) if links.heal(healed).is_ok() => {}
-            _ => continue,
-        }
-        if let Some(previous) = partitions.last_mut() {
-            previous.until_us = previous.until_us.min(event.at_us);
-        }
-        let cut: Vec<_> = links.all_cut().collect();
-        partitions.extend(describe(chart, &cut).map(|text| Partition { from_us: event.at_us, until_us: OPEN, text }));
-    }
-    partitions
-}
-
-/// Names the nodes outside the largest side, or else the node that all cut links share. `None` if no link is cut.
-fn describe(chart: &Chart, cut: &[(NodeId, NodeId)]) -> Option<String> {
-    let &(from, to) = cut.first()?;
-    let count = chart.names.cluster.nodes();
-    let list = |keep: &dyn Fn(&NodeId) -> bool| {
-        render::nodes(chart.lang, &(0..count as u16).map(NodeId).filter(keep).collect::<Vec<_>>(), chart.names.nodes)
-    };
-    if let Some(largest) = sides_of(count, cut, &[]).iter().max_by_key(|side| side.len()) {
-        return Some(chart.title("cut-off", &[("nodes", &list(&|node| !largest.contains(node)))]));
-    }
-    Some(match [from, to].into_iter().find(|node| cut.iter().all(|(a, b)| a == node || b == node)) {
-        Some(node) => {
-            let peers = list(&|peer| cut.contains(&(node, *peer)) || cut.contains(&(*peer, node)));
-            chart.title("cut-off-from", &[("node", &chart.name(node)), ("nodes", &peers)])
-        }
-        None => chart.title("partition", &[]),
-    })
-}
+/// The height of the thin strip, pixels.
+const STRIP: f64 = 6.0;
 
 pub(super) fn draw(canvas: &mut Canvas<'_>, lane: &Lane) {
     let chart = canvas.chart;
-    for &Partition { from_us, until_us, ref text } in &chart.partitions {
+    for &Partition { from_us, until_us, ref text, .. } in &chart.partitions {
+        let Some(area) = canvas.area(lane.bar, from_us, until_us) else { continue };
         let texts = vec![text.clone(), chart.title("partition", &[])];
+        let labels: Vec<Label> = texts.iter().map(|text| Label::new(text, 12.0, Role::Ink).bold()).collect();
+        let y = area.middle().y;
+        let before = (Point::new(area.left - 6.0, y), Anchor::End);
+        if area.height <= STRIP {
+            let below = [(area.left, Anchor::Start), (area.right() - 4.0, Anchor::End), (area.middle().x, Anchor::Middle)];
+            canvas
+                .label(labels, below.map(|(x, anchor)| (Point::new(x, y + 11.0), anchor)).into_iter().chain([before]).collect());
+        } else if area.width < labels[1].width() + 8.0 {
+            canvas.label(labels, vec![before, (Point::new(area.right() + 6.0, y), Anchor::Start)]);
+        }
         canvas.bar(lane, lane.bar, Bar { from_us, until_us, style: Fill::Hatched, texts });
+    }
+}
+
+/// Draws the thin strip, if the layout has no lane for the network.
+pub(super) fn draw_without_lane(canvas: &mut Canvas<'_>) {
+    let layout = canvas.layout;
+    let last = layout.lanes.iter().rfind(|lane| matches!(lane.subject, Subject::Service | Subject::Node(_) | Subject::Leader));
+    if let Some(last) = last.filter(|_| layout.lane(Subject::Network).is_none()) {
+        draw(canvas, &Lane { bar: Area { top: last.bar.bottom() + 2.0, height: STRIP, ..last.bar }, ..*last });
     }
 }

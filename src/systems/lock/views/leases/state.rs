@@ -13,8 +13,11 @@ use crate::words::{self, render};
 /// A heading, its color, and a remark that may be empty.
 type Caption = (String, Role, String);
 
-/// Writes a lane's name on its left and, on a wide stage, its state on its right.
+/// Writes a lane's name on its left and, on a wide stage, its state on its right. The lanes of `failover` write their own.
 pub(super) fn draw(canvas: &mut Canvas<'_>, lane: &Lane) {
+    if matches!(lane.subject, Subject::Timer | Subject::Log(_)) {
+        return;
+    }
     let (chart, layout) = (canvas.chart, canvas.layout);
     let (columns, row) = (layout.columns, layout.row(lane));
     let (name, role, about) = name(chart, layout, lane.subject, columns.is_narrow);
@@ -39,7 +42,7 @@ fn name(chart: &Chart, layout: &Layout, subject: Subject, is_short: bool) -> Cap
             (render::capital(chart.name(client)), chart.hue(client), token)
         }
         Subject::Others => (title("others", folded(chart, layout).len()), Role::Ink, String::new()),
-        Subject::Service => {
+        Subject::Service | Subject::Timer => {
             let nodes = chart.lock_nodes().len();
             let up = chart.lock_nodes().filter(|node| chart.outage_at(*node, chart.now_us).is_none()).count();
             let key = match (chart.is_on_raft, layout.nodes_agree) {
@@ -50,6 +53,7 @@ fn name(chart: &Chart, layout: &Layout, subject: Subject, is_short: bool) -> Cap
             };
             (title("service", 0), Role::Ink, chart.text(key, &[("n", &nodes.to_string()), ("up", &up.to_string())]))
         }
+        Subject::Log(node) => (chart.name(node), Role::Ink, String::new()),
         Subject::Node(node) if is_short => (chart.name(node), Role::Ink, String::new()),
         Subject::Node(node) => (chart.title("node", &[("node", &chart.name(node))]), Role::Ink, String::new()),
         Subject::Leader => (chart.title("leader", &[]), Role::Ink, String::new()),
@@ -70,10 +74,14 @@ fn state(chart: &Chart, layout: &Layout, subject: Subject) -> Caption {
             let waiting = chart.waits.iter().filter(|wait| wait.until_us == OPEN && layout.is_folded(wait.client)).count();
             plain(chart.title("others-wait", &[("n", &waiting.to_string())]))
         }
-        Subject::Service => grant_state(chart, &chart.leases, None),
+        Subject::Service | Subject::Timer => grant_state(chart, &chart.leases, None),
+        Subject::Log(node) => plain(
+            outage(chart, node)
+                .unwrap_or_else(|| chart.title(if chart.leader() == Some(node) { "leader" } else { "follower" }, &[])),
+        ),
         Subject::Node(node) => outage(chart, node).map_or_else(|| grant_state(chart, &chart.keys, Some(node)), plain),
-        Subject::Leader => plain(match chart.leaders.last().filter(|leader| leader.until_us == OPEN) {
-            Some(leader) => chart.title("leads", &[("node", &chart.name(leader.node))]),
+        Subject::Leader => plain(match chart.leader() {
+            Some(leader) => chart.title("leads", &[("node", &chart.name(leader))]),
             None => chart.title("no-leader", &[]),
         }),
         Subject::Network => {
@@ -132,7 +140,7 @@ fn grant_state(chart: &Chart, grants: &[Grant], node: Option<NodeId>) -> Caption
     let plain = |key: &str| (chart.title(key, &[("n", &current.len().to_string())]), Role::Ink, String::new());
     match current[..] {
         [grant] => {
-            let has_timer = !chart.is_on_raft || chart.leaders.last().is_some_and(|leader| leader.until_us == OPEN);
+            let has_timer = !chart.is_on_raft || chart.leader().is_some();
             let left = chart.text("left", &[("length", &chart.duration(grant.expires_us.saturating_sub(chart.now_us)))]);
             let heading = chart.title("held-by", &[("client", &chart.name(grant.token.client))]);
             (heading, chart.hue(grant.token.client), if has_timer { left } else { String::new() })
@@ -154,7 +162,8 @@ pub(super) fn sentence(chart: &Chart, layout: &Layout, subject: Subject) -> Stri
     let ((name, _, about), (heading, _, remark)) = (name(chart, layout, subject, false), state(chart, layout, subject));
     let joined = |first: String, second: String| if second.is_empty() { first } else { format!("{first}, {second}") };
     let own = format!("{}: {}.", joined(name, about), joined(heading, remark));
-    let names_leader = subject == Subject::Service && chart.is_on_raft && layout.lane(Subject::Leader).is_none();
+    let names_leader =
+        matches!(subject, Subject::Service | Subject::Timer) && chart.is_on_raft && layout.lane(Subject::Leader).is_none();
     if names_leader { format!("{own} {}", sentence(chart, layout, Subject::Leader)) } else { own }
 }
 
