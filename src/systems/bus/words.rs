@@ -718,6 +718,8 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("bus.lanes.is-poison", "Order {n} has a bad field"),
     ("bus.lanes.none-stuck", "No order is stuck"),
     ("bus.lanes.event-lost", "Saved, but its event is lost"),
+    ("bus.lanes.effect-erased", "An effect was lost with the disk"),
+    ("bus.lanes.applied-again", "An event was applied again"),
     ("bus.lanes.phantom", "Published, but never saved"),
     ("bus.lanes.never-handled", "Lost before it was handled"),
     ("bus.lanes.not-routed", "No rule sends it here"),

@@ -147,11 +147,11 @@ impl Reader<'_> {
     fn never_saved(&self, order: &Order<'_>) -> Option<Band> {
         let trace = order.traces.iter().find(|trace| trace.event.id.source == ORDERS && trace.saved.is_none())?;
         let key = if self.frame.checks.publications.is_phantom(trace) { "never-saved" } else { "not-saved" };
-        Some(self.missing(order, trace.since_us, None, self.numbered(key, order.number.into())))
+        Some(self.missing(order, trace.since_us, None, self.say(key, &[("n", &order.name())])))
     }
 
     fn missing(&self, order: &Order<'_>, from_us: u64, to_us: Option<u64>, text: String) -> Band {
-        Band { to_us, state: BandState::Missing, short: order.number.to_string(), ..Band::new(from_us, order.hue, text) }
+        Band { to_us, state: BandState::Missing, short: order.name(), ..Band::new(from_us, order.hue, text) }
     }
 
     /// The key of the texts for the consumer's effect.
@@ -204,7 +204,7 @@ impl Reader<'_> {
             0 => (format!("{}.not", self.verb(trace.event.kind)), 0),
             failures => ("failed".to_owned(), failures),
         };
-        let text = self.say(&key, &[("name", &order.number.to_string()), ("times", &self.frame.times(times))]);
+        let text = self.say(&key, &[("name", &order.name()), ("times", &self.frame.times(times))]);
         // The band begins when the consumer has had its turn, and stays clear of its work and of the previous order's arrow.
         let mut ends = order.hops_to(Some(consumer)).filter_map(|hop| self.work_end(order, hop)).map(|(at_us, _)| at_us);
         let from_us = if self.shows_work() { ends.rfind(|at_us| to_us.is_none_or(|to_us| *at_us <= to_us)) } else { ends.next() };

@@ -8,6 +8,7 @@ use crate::drawing::lanes::chart::{Bracket, CONTEXT, Pin, PinKind};
 use crate::node::Outcome;
 use crate::sim::fault_counts::FaultKind;
 use crate::systems::bus::checks::itinerary::{Hop, Place};
+use crate::systems::bus::checks::ledger::EventTrace;
 use crate::systems::bus::core::config::{BUS, ORDERS};
 use crate::systems::bus::core::event::Kind;
 use crate::systems::bus::core::jobs::Job;
@@ -110,13 +111,17 @@ impl Reader<'_> {
             _ if self.follows_poison() && self.orders.len() > 1 => self.progress(order),
             _ => self.effects(order),
         };
-        let finding = match outcome::is_lost(frame, &order.traces) {
-            true => self.word("event-lost"),
+        let is_lost = outcome::is_lost(frame, &order.traces);
+        let is_erased =
+            order.stays.iter().any(|(node, stay)| Some(*node) == self.route.node(Station::Consumer) && stay.is_erased);
+        let finding = match card.finding.is_empty() {
+            _ if is_lost => self.word("event-lost"),
             _ if is_phantom => self.word("phantom"),
-            _ if card.finding.is_empty() && outcome.is_routed => capitalized(&outcome.verdict),
-            _ => card.finding,
+            true if is_erased => self.word("effect-erased"),
+            true => capitalized(&outcome.verdict),
+            false => card.finding,
         };
-        let is_violated = outcome.tone == Tone::Violated || is_phantom || outcome::is_lost(frame, &order.traces);
+        let is_violated = outcome.tone == Tone::Violated || is_phantom || is_lost;
         Some(Figure { finding, is_violated: is_violated || card.is_violated, ..card })
     }
 
@@ -126,8 +131,12 @@ impl Reader<'_> {
             let row = order.stays_in(node, Place::Row).find(|stay| stay.to_us.is_none())?;
             Some(status_word(self.frame, &order.trace(row.item)?.event))
         };
-        let (shown, saved) = (status(self.route.node(Station::Consumer)), status(Some(ORDERS)));
+        let consumer = self.route.node(Station::Consumer);
+        let (shown, saved) = (status(consumer), status(Some(ORDERS)));
+        let is_repeated =
+            |trace: &&EventTrace| trace.consumers.iter().any(|(node, own)| Some(*node) == consumer && own.effects > 1);
         let finding = match (&shown, &saved) {
+            _ if shown == saved && order.traces.iter().any(is_repeated) => self.word("applied-again"),
             (Some(shown), Some(saved)) => self.say(if shown == saved { "agrees" } else { "differs" }, &[("status", saved)]),
             _ => String::new(),
         };

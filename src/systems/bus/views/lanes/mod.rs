@@ -138,8 +138,8 @@ impl<'a> Reader<'a> {
         match order.trace(item).map(|trace| trace.event) {
             Some(event) if event.id.source != ORDERS => self.frame.design.kinds[usize::from(event.kind.0)].clone(),
             Some(event) if has_two && self.frame.follows(order.number) => format!("v{}", event.version),
-            Some(event) if has_two => format!("{} v{}", order.number, event.version),
-            _ => order.number.to_string(),
+            Some(event) if has_two => format!("{} v{}", order.name(), event.version),
+            _ => order.name(),
         }
     }
 
@@ -186,6 +186,11 @@ impl<'a> Reader<'a> {
 }
 
 impl Order<'_> {
+    /// A single digit gets a sign, or `1 sent` would read as a count.
+    fn name(&self) -> String {
+        format!("{}{}", if self.number < 10 { "#" } else { "" }, self.number)
+    }
+
     fn trace(&self, item: Item) -> Option<&EventTrace> {
         self.traces.iter().copied().find(|trace| trace.event.id == item.id)
     }

@@ -95,6 +95,7 @@ impl Route {
             let interest = match station {
                 _ if is_chosen => Interest::Evidence,
                 Station::Database if chosen.is_empty() => Interest::Evidence,
+                Station::Queue if has_trouble(station) => Interest::Evidence,
                 _ if has_trouble(station) || outages.iter().any(|outage| outage.node == node) => Interest::Fault,
                 _ if !chosen.is_empty() => return None,
                 Station::Publisher if frame.has_outbox() => Interest::None,
