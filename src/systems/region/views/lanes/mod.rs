@@ -29,9 +29,9 @@ pub(crate) fn draw_past(input: &ViewInput<'_>, past: Past<'_>) -> Scene {
     let Some(frame) = Frame::new(input) else { return Chart::default().draw(input.actors(), input.run) };
     let is_steady = frame.config.has_steady_traffic;
     let span_us = lanes::span(input, if is_steady { 60 * SECOND } else { 5 * SECOND });
-    let mut reader = Reader { frame: &frame, span_us, key: frame.key(), requests: Request::latest(&frame), regions: Vec::new() };
+    let (key, requests) = (frame.key(), Request::latest(&frame));
+    let mut reader = Reader { frame: &frame, span_us, key, requests, chosen: past.lanes(), regions: Vec::new() };
     // Of simultaneous pins, the last one gets the best place.
-    let key = reader.key;
     sorted::sort_by_key(&mut reader.requests, |request| (request.at_us, !request.op.is_read(), Some(request.key()) == key));
     reader.regions = if is_steady { reader.traffic_lanes() } else { reader.key_lanes() };
 
@@ -59,6 +59,8 @@ struct Reader<'a> {
     key: Option<u32>,
     /// The latest single requests, oldest first.
     requests: Vec<Request<'a>>,
+    /// The nodes that the lesson wants to show.
+    chosen: Vec<NodeId>,
     /// The region of each lane; `None` for the backlog.
     regions: Vec<Option<u8>>,
 }
@@ -93,7 +95,7 @@ impl Reader<'_> {
         let has_failed = outages.iter_from(outages.len().saturating_sub(LANES_MAX)).any(|outage| outage.region == region);
         let is_asked = self.requests.iter().any(|request| request.region == region);
         let has_conflict = self.conflict().is_some_and(|both| both.iter().any(|it| it.region == region)) && !self.is_crowded();
-        if is_latest || has_conflict || frame.is_selected(region) {
+        if is_latest || has_conflict || frame.is_selected(region) || self.chosen.contains(&frame.config.node(region)) {
             Interest::Evidence
         } else if has_failed || frame.skew_us(region).is_some() {
             Interest::Fault
