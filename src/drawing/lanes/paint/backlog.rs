@@ -68,7 +68,8 @@ impl Painter<'_> {
         let (across, up) = (label.width() / 2.0, -label.height() / 2.0 - 1.0);
         let peak = outline.iter().copied().reduce(|peak, point| if point.y <= peak.y { point } else { peak });
         if let Some(at) = stack.map(|area| Point::new(area.middle().x, area.top)).or(peak) {
-            let shifts = if stack.is_some() { [0.0, across, -across] } else { [-across - 16.0, across + 16.0, 0.0] };
+            let aside = if at.x - label.width() < self.layout.plot.left { across + 16.0 } else { -across - 16.0 };
+            let shifts = if stack.is_some() { [0.0, across, -across] } else { [aside, -aside, 0.0] };
             let pulled = |x: f64| sheet.room.pulled_in(Area::around(at.by(x, up), across, 1.0)).middle();
             let centers = shifts.map(pulled);
             sheet.label_clear(&label, &centers);
