@@ -7,6 +7,9 @@ use super::geometry::{self, Area, Point};
 use crate::base::sorted;
 use std::collections::BTreeSet;
 
+/// The distance in pixels within which a line is hit before the shapes beneath it.
+const LINE_REACH: f64 = 6.0;
+
 /// What a color stands for. A palette says which color that is.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Role {
@@ -451,7 +454,10 @@ impl Scene {
     pub fn hit(&self, x: f64, y: f64) -> Option<&str> {
         let p = Point { x, y };
         let named = || self.shapes.iter().rev().filter_map(|shape| Some((shape, shape.id.as_deref()?)));
-        if let Some((_, id)) = named().find(|(shape, _)| shape.distance(p) <= 0.0) {
+        // A line gets some width, or the area beneath it would take every click.
+        let is_there =
+            |shape: &Shape| shape.distance(p) <= if matches!(shape.form, Form::Line { .. }) { LINE_REACH } else { 0.0 };
+        if let Some((_, id)) = named().find(|(shape, _)| is_there(shape)) {
             return Some(id);
         }
         let mut best: Option<(f64, &str)> = None;
@@ -530,6 +536,13 @@ mod tests {
     fn the_topmost_shape_is_hit() {
         assert_eq!(scene().hit(50.0, 50.0), Some("message"));
         assert_eq!(scene().hit(70.0, 50.0), Some("node"));
+    }
+
+    #[test]
+    fn a_line_on_an_area_is_hit_from_nearby() {
+        let mut scene = scene();
+        scene.push(Shape::line(Point::new(30.0, 30.0), Point::new(70.0, 30.0)).named("arrow", "an arrow"));
+        assert_eq!([34.0, 38.0].map(|y| scene.hit(50.0, y)), [Some("arrow"), Some("node")]);
     }
 
     #[test]

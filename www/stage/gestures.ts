@@ -379,4 +379,4 @@ export class Gestures {
 }
 
 /** Whether Inspect can show this item. */
-const isInspected = (id: string | null) => id !== null && /^(node|message|link|entry|cell):/.test(id);
+const isInspected = (id: string | null) => id !== null && /^((node|message|link|entry|cell):|item:[a-z]+-)/.test(id);
