@@ -62,7 +62,7 @@ pub(super) fn opened(scenario: &Compiled, plan: Plan) -> Playback {
 }
 
 /// The lab where the page stops after the last step.
-fn ended(scenario: &Compiled) -> Playback {
+pub(super) fn ended(scenario: &Compiled) -> Playback {
     let mut lab = opened(scenario, with_steps(scenario).expect("the steps can be performed"));
     seek(&mut lab, ends_us(scenario).expect("the plan opens"));
     if let Some(ending) = lab.story().and_then(|story| story.ending) {

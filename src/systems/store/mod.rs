@@ -48,8 +48,13 @@ pub static ENTRY: Entry = Entry {
     rules: include_str!("core/rules.rs"),
     says: join!(label::ALL, checks::cp::notes::ALL, checks::ap::notes::ALL),
     words: crate::words::index::store::TEXTS,
-    views: &[views::replicas::VIEW],
-    controls: Controls { featured: setup::featured, table_rows: views::replicas::rows, ..Controls::NONE },
+    views: &[views::lanes::VIEW, views::replicas::VIEW],
+    controls: Controls {
+        featured: setup::featured,
+        table_rows: views::replicas::rows,
+        draw_past: &[("lanes", views::lanes::draw)],
+        ..Controls::NONE
+    },
     shelf: Category { id: "stores", broken_rules: true },
     template: "store/one-partition",
     usual_verb: "put",
@@ -106,6 +111,8 @@ impl checks::AnyStore for Store {
 
 impl Deployment for Store {
     type Node = Node;
+
+    const LISTS_SENDS: bool = true;
 
     fn boot(&self, node: NodeId) -> Node {
         Node::new(node, &self.config)
@@ -252,7 +259,7 @@ pub fn info() -> &'static SystemInfo {
         scopes: &[],
         choices: setup::CHOICES,
         verbs: Op::VERBS,
-        views: &["cluster", "replicas", "space-time", "history"],
+        views: &["cluster", "lanes", "replicas", "space-time", "history"],
         promises: tolerance::PROMISES,
         notes: NOTES,
         roles: show::ROLES,

@@ -5,6 +5,7 @@ mod cards;
 mod clocks;
 mod failover;
 mod hole;
+mod lanes;
 mod logs;
 mod majorities;
 mod members;

@@ -1,7 +1,7 @@
 //! The copies between lanes.
 
 use super::Painter;
-use crate::drawing::geometry::Point;
+use crate::drawing::geometry::{Area, Point};
 use crate::drawing::label::Label;
 use crate::drawing::lanes::chart::{Arrow, ArrowEnd, ArrowKind, Band, HatchPlace};
 use crate::drawing::layout::Naming;
@@ -21,6 +21,12 @@ pub(super) struct Stroke<'a> {
     has_cross: bool,
 }
 
+/// The strokes that may get a label, the newest first.
+fn labeled<'s, 'a>(strokes: &'s [Stroke<'a>]) -> impl Iterator<Item = &'s Stroke<'a>> {
+    const LABELED_MAX: usize = 16;
+    strokes.iter().rev().filter(|stroke| !stroke.arrow.label.is_empty()).take(LABELED_MAX)
+}
+
 impl<'a> Painter<'a> {
     /// Draws the visible arrows without their labels.
     pub(super) fn draw_arrows(&self, sheet: &mut Sheet) -> Vec<Stroke<'a>> {
@@ -36,6 +42,7 @@ impl<'a> Painter<'a> {
             };
             strokes.extend(stroke);
         }
+        strokes.iter().for_each(|stroke| self.draw_ground(sheet, stroke));
         strokes.iter().for_each(|stroke| self.draw_stroke(sheet, stroke));
         strokes.iter().filter(|stroke| stroke.has_cross).for_each(|stroke| self.cross(sheet, stroke.to));
         strokes
@@ -92,7 +99,7 @@ impl<'a> Painter<'a> {
         })
     }
 
-    /// The part of its way at which an arrow is lost: the edge of the first partition that it meets, or else a little past the middle.
+    /// The part of its way at which an arrow is lost: the edge of the first partition that it meets, or else in the last gap.
     fn lost_at(&self, arrow: &Arrow, from_y: f64, to_y: f64) -> f64 {
         let during =
             self.chart.hatches.iter().filter(|it| it.from_us <= arrow.to.1 && it.to_us.is_none_or(|us| us >= arrow.from.1));
@@ -100,14 +107,25 @@ impl<'a> Painter<'a> {
             .filter(|it| matches!(it.place, HatchPlace::Above(_)))
             .filter_map(|it| self.layout.hatch_row(self.chart, it.place));
         let parts = rows.map(|row| (if from_y < to_y { row.top } else { row.bottom() } - from_y) / (to_y - from_y));
-        parts.filter(|part| 0.0 < *part && *part < 1.0).reduce(f64::min).unwrap_or(0.6)
+        let last_gap = if arrow.from.0 < arrow.to.0 {
+            self.layout.lanes[arrow.to.0 - 1].bottom()
+        } else {
+            self.layout.lanes[arrow.to.0 + 1].top
+        };
+        let otherwise = 1.0 - 0.4 * ((to_y - last_gap).abs() / (to_y - from_y).abs().max(1.0)).min(1.0);
+        parts.filter(|part| 0.0 < *part && *part < 1.0).reduce(f64::min).unwrap_or(otherwise)
     }
 
-    fn draw_stroke(&self, sheet: &mut Sheet, &Stroke { arrow, from, to, has_cross }: &Stroke<'_>) {
+    fn line_width(&self, arrow: &Arrow) -> f64 {
+        if arrow.kind == ArrowKind::Copy { self.layout.font / 6.0 } else { 1.3 }
+    }
+
+    /// Clears an arrow's way across other lanes, and makes it selectable.
+    fn draw_ground(&self, sheet: &mut Sheet, &Stroke { arrow, from, to, .. }: &Stroke<'_>) {
         let id = || {
             arrow.message.map_or_else(|| format!("item:copy-{}-{}-{}", arrow.from.0, arrow.to.0, arrow.from.1), words::message_id)
         };
-        let width = if arrow.kind == ArrowKind::Copy { self.layout.font / 6.0 } else { 1.3 };
+        let width = self.line_width(arrow);
         if let Some((role, extra)) = self.actors.highlight(id) {
             sheet.push(Shape::line(from, to).outlined(role, width + 3.0 + 2.0 * extra));
         }
@@ -117,6 +135,10 @@ impl<'a> Painter<'a> {
             Naming::Ids => ground.named(id(), ""),
             Naming::None => ground,
         });
+    }
+
+    fn draw_stroke(&self, sheet: &mut Sheet, &Stroke { arrow, from, to, has_cross }: &Stroke<'_>) {
+        let width = self.line_width(arrow);
         match arrow.kind {
             _ if has_cross || (arrow.end == ArrowEnd::Discarded && arrow.to.1 <= self.now_us) => {
                 let dash = if arrow.kind == ArrowKind::Implied { Dash::Dashed } else { Dash::Solid };
@@ -137,17 +159,21 @@ impl<'a> Painter<'a> {
         sheet.room.arrows.push((from, to));
     }
 
-    /// Labels the newest arrows first.
-    pub(super) fn label_arrows(&self, sheet: &mut Sheet, strokes: &[Stroke<'_>]) {
-        const LABELED_MAX: usize = 16;
-        let labeled = strokes.iter().rev().filter(|stroke| !stroke.arrow.label.is_empty()).take(LABELED_MAX);
-        for stroke in labeled.clone().filter(|stroke| stroke.has_cross) {
-            let label = self.words(&stroke.arrow.label, Role::Ink).bold();
-            if !self.label_beside(sheet, &label, stroke.to) {
-                self.label_along(sheet, &label, stroke);
+    /// Labels the crosses, the newest first. Of `older, discarded` only the last part remains if there is no room for both.
+    pub(super) fn label_crosses(&self, sheet: &mut Sheet, strokes: &[Stroke<'_>]) {
+        for stroke in labeled(strokes).filter(|stroke| stroke.has_cross) {
+            let text = &stroke.arrow.label;
+            let labels = [text, text.rsplit(", ").next().unwrap_or(text)].map(|text| self.words(text, Role::Ink).bold());
+            if !labels.iter().any(|label| self.label_beside(sheet, label, stroke.to)) {
+                self.label_along(sheet, &labels[1], stroke);
             }
         }
-        for stroke in labeled.filter(|stroke| stroke.arrow.end == ArrowEnd::Arrives) {
+        // Any other words beside a cross would seem to explain it.
+        strokes.iter().filter(|stroke| stroke.has_cross).for_each(|stroke| sheet.reserve(Area::around(stroke.to, 22.0, 5.0)));
+    }
+
+    pub(super) fn label_arrows(&self, sheet: &mut Sheet, strokes: &[Stroke<'_>]) {
+        for stroke in labeled(strokes).filter(|stroke| stroke.arrow.end == ArrowEnd::Arrives) {
             self.label_along(sheet, &self.words(&stroke.arrow.label, stroke.arrow.hue), stroke);
         }
     }

@@ -1,6 +1,7 @@
 //! The values that a lane holds.
 
 use super::Painter;
+use crate::drawing::chip::Fill;
 use crate::drawing::geometry::{Area, Point};
 use crate::drawing::label::Label;
 use crate::drawing::lanes::chart::{Band, BandState, CONTEXT, HatchPlace};
@@ -31,7 +32,7 @@ pub(super) fn fill(sheet: &mut Sheet, area: Area, band: &Band) {
 
 /// The color of the texts in a band.
 fn ink(band: &Band) -> Role {
-    if band.state == BandState::Stored && band.hue != CONTEXT { Role::OnEpoch } else { band.hue }
+    if band.state == BandState::Stored && band.hue != CONTEXT { Fill::Solid(band.hue).ink() } else { band.hue }
 }
 
 /// The room left and right of a band's texts.
@@ -105,7 +106,7 @@ impl Painter<'_> {
         }
         let start = left.by(value.width() + 9.0, (value.height() - self.layout.font * 1.25).max(0.0) * 0.2);
         if value.width() > 0.0 {
-            let remark = self.words(&band.remark, if ink(band) == Role::OnEpoch { Role::OnEpoch } else { Role::Ink });
+            let remark = self.words(&band.remark, if ink(band) == band.hue { Role::Ink } else { ink(band) });
             sheet.write(&Label::first_within([remark], right - start.x), start, Anchor::Start);
         }
     }

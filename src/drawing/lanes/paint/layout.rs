@@ -68,6 +68,11 @@ impl Layout {
         layout
     }
 
+    /// The part of the plot that the span covers. The rest gives a value that begins at the span's end room for its text.
+    pub(super) fn axis(&self) -> Area {
+        Area { width: self.plot.width * 0.96, ..self.plot }
+    }
+
     /// The height of a pin's box.
     pub(super) fn pin_height(&self) -> f64 {
         self.font * 2.0 - 4.0

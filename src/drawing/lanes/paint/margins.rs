@@ -1,35 +1,30 @@
-//! The parts around the lanes: their names, the axis, the card and the bracket.
+//! The parts around the lanes: their names, the axis and the bracket.
 
 use super::Painter;
 use crate::contract::run::Run;
-use crate::drawing::figure::Figure;
+
 use crate::drawing::frame::ViewFrame;
 use crate::drawing::geometry::{Area, Point};
 use crate::drawing::label::Label;
 use crate::drawing::scene::{Anchor, Dash, Role, Shape};
 use crate::drawing::selectable::Selectable;
-use crate::drawing::sheet::{Sheet, rounded};
+use crate::drawing::sheet::Sheet;
 use crate::words::{self, render};
 
 impl Painter<'_> {
     pub(super) fn draw_margins(&self, sheet: &mut Sheet, run: &dyn Run) {
         let plot = self.layout.plot;
         // The page pans and zooms over the shape that has the view's name.
-        sheet.describe(plot, || "lanes".to_owned(), || words::word(self.lang(), "view.lanes.name").to_owned());
+        sheet.describe(self.layout.axis(), || "lanes".to_owned(), || words::word(self.lang(), "view.lanes.name").to_owned());
         match &self.chart.card {
-            Some(card) if self.layout.is_narrow => card.draw(sheet, self.layout.card),
+            Some(card) if self.layout.is_narrow => self.draw_strip(sheet, card),
             Some(card) => self.draw_card(sheet, card),
             None => {}
         }
         sheet.reserve(self.layout.card);
-        if let Some(text) = self.left_out() {
-            let count = self.numbered("left-out.count", self.chart.left_out.len() as u64);
-            let label = Label::first_within(
-                [text, count].map(|text| Label::new(text, 12.0, Role::Muted)),
-                (plot.right() * 0.3).max(130.0),
-            );
-            sheet.write(&label, Point::new(self.layout.card.right(), plot.bottom() + 13.0), Anchor::End);
-        }
+        self.draw_bracket(sheet);
+        self.draw_left_out(sheet);
+        sheet.reserve(Area { top: 0.0, height: plot.top - 1.0, ..plot });
         self.axis.draw_base(sheet, self.lang());
         sheet.reserve(Area { left: 0.0, top: plot.bottom(), width: self.actors.options.width, height: 30.0 });
         if self.shows(self.now_us) {
@@ -44,6 +39,18 @@ impl Painter<'_> {
     pub(super) fn left_out(&self) -> Option<String> {
         let names = Some(&self.chart.left_out).filter(|names| !names.is_empty())?;
         Some(self.say("left-out", &[("nodes", &render::listed(self.lang(), names))]))
+    }
+
+    /// A narrow stage has its axis in the lower corner, so it prefers the upper one.
+    fn draw_left_out(&self, sheet: &mut Sheet) {
+        let Some(text) = self.left_out() else { return };
+        let (plot, count) = (self.layout.plot, self.numbered("left-out.count", self.chart.left_out.len() as u64));
+        let label =
+            Label::first_within([text, count].map(|text| Label::new(text, 12.0, Role::Muted)), (plot.right() * 0.3).max(130.0));
+        let [upper, lower] = [9.0, plot.bottom() + 13.0].map(|y| Point::new(self.layout.card.right(), y));
+        if !self.layout.is_narrow || sheet.label(&label, &[(upper, Anchor::End)]).is_none() {
+            sheet.write(&label, lower, Anchor::End);
+        }
     }
 
     fn draw_name(&self, sheet: &mut Sheet, index: usize, run: &dyn Run) {
@@ -70,39 +77,7 @@ impl Painter<'_> {
         }
     }
 
-    /// Draws the card in the middle of its column, as high as its lines are.
-    fn draw_card(&self, sheet: &mut Sheet, card: &Figure) {
-        let (column, font) = (self.layout.card, self.layout.font);
-        let (pad, role) = (font - 3.0, if card.is_violated { Role::Violated } else { Role::Ink });
-        let width = column.width - 2.0 * pad;
-        let title = Label::new(&card.title, font, Role::Ink).bold().flowed(width - if card.is_violated { 20.0 } else { 0.0 });
-        let value = Label::new(&card.value, font * 3.0, role).bold().flowed(width);
-        let struck = Label::first_within([Label::new(&card.struck, font * 1.5, Role::Muted)], width);
-        let finding = Label::default().paragraph(&card.finding, font, role, true, width);
-        let lines = [title, value, struck, finding.paragraph(&card.remark, font - 1.0, Role::Ink, false, width)];
-        let step = |label: &Label| if label.height() > 0.0 { label.height() + 3.0 } else { 0.0 };
-        let height = lines.iter().map(step).sum::<f64>() + 2.0 * pad - 3.0;
-        let area = Area { top: self.layout.plot.middle().y - height / 2.0, height, ..column };
-        if card.is_violated {
-            sheet.push(rounded(area, 8.0).filled(role).faded(0.07));
-            sheet.push(rounded(area, 8.0).outlined(role, 1.25));
-            sheet.violation_sign(Point::new(area.right() - 17.0, area.top + pad + 8.0));
-        } else {
-            sheet.push(rounded(area, 8.0).filled(Role::Raised));
-        }
-        sheet.describe(area, || "figure".to_owned(), || card.text());
-        let mut top = area.top + pad;
-        for (index, label) in lines.iter().enumerate().filter(|(_, label)| label.height() > 0.0) {
-            let at = Point::new(area.left + pad, top + label.height() / 2.0);
-            sheet.write(label, at, Anchor::Start);
-            if index == 2 {
-                sheet.push(Shape::line(at.by(-3.0, 1.0), at.by(label.width() * 0.95 + 2.0, 1.0)).outlined(Role::Muted, 1.5));
-            }
-            top += step(label);
-        }
-    }
-
-    pub(super) fn draw_bracket(&self, sheet: &mut Sheet) {
+    fn draw_bracket(&self, sheet: &mut Sheet) {
         let bracket = self.chart.bracket.as_ref().filter(|bracket| self.shows_period(bracket.from.1, Some(bracket.to.1)));
         let (Some(bracket), plot) = (bracket, self.layout.plot) else { return };
         let [left, right] = [bracket.from, bracket.to].map(|(_, at_us)| Point::new(self.x(at_us), plot.top - 9.0));
@@ -124,6 +99,5 @@ impl Painter<'_> {
         );
         let x = ((left.x + right.x) / 2.0).max(plot.left + label.width() / 2.0).min(plot.right() - label.width() / 2.0);
         sheet.write(&label, Point::new(x, left.y - self.layout.font + 1.0), Anchor::Middle);
-        sheet.reserve(Area { top: 0.0, height: plot.top - 1.0, ..plot });
     }
 }

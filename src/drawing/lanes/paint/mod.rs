@@ -5,6 +5,7 @@
 mod arrows;
 mod backlog;
 mod bands;
+mod card;
 mod hatches;
 mod layout;
 mod margins;
@@ -32,7 +33,7 @@ impl Chart {
     /// Paints the chart at the cursor. The scene's summary tells its contents in the order of time.
     pub(crate) fn draw(&self, actors: Actors<'_>, run: &dyn Run) -> Scene {
         let layout = Layout::new(self, actors.options);
-        let axis = TimeAxis::new(layout.plot, (self.span_us.0 as f64, self.span_us.1 as f64));
+        let axis = TimeAxis::new(layout.axis(), (self.span_us.0 as f64, self.span_us.1 as f64));
         let axis = if self.compresses { axis.compressed_by(self.busy_times(), COMPRESSION_MAX) } else { axis };
         let painter = Painter { chart: self, actors, layout, axis, now_us: actors.now_us as u64 };
         let mut sheet = Sheet::new(actors.options);
@@ -75,7 +76,7 @@ impl Painter<'_> {
     /// Draws all shapes, and then the labels that need a free place.
     fn draw(&self, sheet: &mut Sheet, run: &dyn Run) {
         self.draw_margins(sheet, run);
-        self.draw_bracket(sheet);
+
         for lane in 0..self.chart.lanes.len() {
             self.draw_bands(sheet, lane);
             self.draw_backlog(sheet, lane);
@@ -85,6 +86,7 @@ impl Painter<'_> {
         (0..self.chart.lanes.len()).for_each(|lane| self.draw_pins(sheet, lane));
         self.label_hatches(sheet, &hatches);
         (0..self.chart.lanes.len()).for_each(|lane| self.label_backlog(sheet, lane));
+        self.label_crosses(sheet, &arrows);
         self.label_arrows(sheet, &arrows);
         (0..self.chart.lanes.len()).for_each(|lane| self.label_losses(sheet, lane));
     }
@@ -116,7 +118,7 @@ impl Painter<'_> {
 
     /// Writes a label left or right of a point, whichever covers fewer arrows, or else above or below it.
     fn label_beside(&self, sheet: &mut Sheet, label: &Label, at: Point) -> bool {
-        let (across, down) = (label.width() / 2.0 + 12.0, label.height() / 2.0 + 8.0);
+        let (across, down) = (label.width() * 0.52 + 12.0, label.height() / 2.0 + 8.0);
         let beside = [0.0, -4.0, 4.0].map(|down| [at.by(across, down), at.by(-across, down)]);
         sheet.label_clear(label, beside.as_flattened()) || sheet.label_clear(label, &[at.by(0.0, -down), at.by(0.0, down)])
     }

@@ -79,8 +79,10 @@ impl Painter<'_> {
         let (x, short) = (self.x(pin.at_us), if pin.short.is_empty() { &pin.text } else { &pin.short });
         let wordings = [(&pin.text, pin.answer.as_str()), (short, &pin.answer), (&pin.text, ""), (short, "")];
         let wordings = wordings.map(|(text, answer)| (self.words(text, pin.hue).bold(), self.words(answer, Role::Ink)));
+        // The gap grows with the text, because fonts differ in width.
+        let indent = |text: &Label| pad * 1.7 + text.width() * 1.04;
         let width =
-            |(text, answer): &(Label, Label)| text.width() + answer.width() + pad * if answer.width() > 0.0 { 2.6 } else { 2.0 };
+            |(text, answer): &(Label, Label)| indent(text) + answer.width() + if answer.width() > 0.0 { pad } else { 2.0 };
         let places = wordings.iter().flat_map(|wording| {
             let width = width(wording);
             [x - INDENT, x - width / 2.0, x + INDENT - width].map(|left| {
@@ -96,7 +98,7 @@ impl Painter<'_> {
         let ((text, answer), area) = free.min_by_key(|(_, area)| touched(*area))?;
         sheet.push(rounded(area, 7.0).filled(Role::Paper).outlined(pin.hue, 1.4));
         sheet.write(text, Point::new(area.left + pad, area.middle().y), Anchor::Start);
-        sheet.write(answer, Point::new(area.left + pad * 1.6 + text.width(), area.middle().y), Anchor::Start);
+        sheet.write(answer, Point::new(area.left + indent(text), area.middle().y), Anchor::Start);
         sheet.reserve(Area { left: area.left - 3.0, width: area.width + 6.0, ..area });
         Some(area)
     }

@@ -2,6 +2,7 @@
 
 pub mod ap;
 pub mod cp;
+pub(crate) mod journal;
 mod quorums;
 pub mod reads;
 mod stale;
@@ -13,6 +14,7 @@ use crate::contract::checker::Checker;
 use crate::contract::verdict::Verdict;
 use crate::sim::trace::Event;
 use crate::sim::{Deployment, World};
+use journal::Journal;
 use quorums::Quorums;
 use reads::Reads;
 use std::sync::Arc;
@@ -29,6 +31,7 @@ pub struct StoreChecks {
     own: Either<ap::Checks, cp::Checks>,
     reads: Reads,
     quorums: Quorums,
+    pub(super) journal: Journal,
 }
 
 impl StoreChecks {
@@ -37,7 +40,7 @@ impl StoreChecks {
             Mode::Ap => Either::Ap(ap::Checks::default()),
             Mode::Cp => Either::Cp(cp::Checks::default()),
         };
-        StoreChecks { own, reads: Reads::default(), quorums: Quorums::default() }
+        StoreChecks { own, reads: Reads::default(), quorums: Quorums::default(), journal: Journal::default() }
     }
 
     /// What the clients have read.
@@ -70,6 +73,7 @@ impl<D: AnyStore> Checker<D> for StoreChecks {
     fn step(&mut self, event: &Event, world: &World<D>) {
         self.reads.follow(world.history());
         self.quorums.step(event, world);
+        self.journal.step(event, world);
         match &mut self.own {
             Either::Ap(checks) => checks.step(event, world),
             Either::Cp(checks) => checks.step(event, world),

@@ -6,6 +6,9 @@ use crate::sim::World;
 use crate::systems::store::checks::AnyStore;
 use crate::systems::store::core::ap::{Dot, Version};
 
+/// The number of dropped writes that are remembered.
+const RECENT: usize = 16;
+
 /// The lost writes of a run. They are measured, and decide no verdict.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Losses {
@@ -14,6 +17,8 @@ pub(crate) struct Losses {
     latest: NodeMap<u32>,
     /// The key, dot and request of each write that one replica has dropped and another still has.
     dropped: Vec<(u32, Dot, OpId)>,
+    /// The latest writes that a replica has dropped, oldest first.
+    recent: Vec<OpId>,
 }
 
 impl Losses {
@@ -26,7 +31,14 @@ impl Losses {
         self.latest.get(&op.client) == Some(&op.n)
     }
 
+    /// Whether a replica has recently dropped this write.
+    pub(crate) fn was_dropped(&self, op: OpId) -> bool {
+        self.recent.contains(&op)
+    }
+
     pub(super) fn dropped(&mut self, key: u32, version: &Version) {
+        self.recent.drain(..self.recent.len().saturating_sub(RECENT - 1));
+        self.recent.push(version.op);
         self.dropped.push((key, version.dot, version.op));
     }
 

@@ -21,7 +21,7 @@ impl Encode for Message {
 /// A client's request, with what its session knows.
 #[derive(Clone, Debug)]
 pub(crate) struct Call {
-    pub(super) n: u32,
+    pub(crate) n: u32,
     pub(crate) request: Request,
     pub(super) context: Context,
     pub(super) dependencies: Dependencies,

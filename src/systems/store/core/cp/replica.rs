@@ -68,6 +68,16 @@ impl Replica {
         self.register(key).saved
     }
 
+    /// A key's value, on disk or not.
+    pub(crate) fn newest(&self, key: u32) -> Tagged {
+        self.register(key).newest
+    }
+
+    /// The key of the newest write that is not on disk yet.
+    pub(crate) fn last_unsaved_key(&self) -> Option<u32> {
+        self.unsaved.back().map(|(key, _)| *key)
+    }
+
     fn register(&self, key: u32) -> Register {
         self.registers.get(&key).copied().unwrap_or_default()
     }

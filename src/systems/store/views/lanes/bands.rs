@@ -1,0 +1,162 @@
+//! The values of a replica over time.
+
+use super::Frame;
+use super::record::{Request, is_same, writes};
+use crate::base::{NodeId, OpId};
+use crate::contract::keys;
+use crate::drawing::frame::ViewFrame;
+use crate::drawing::lanes::chart::{Band, BandState, CONTEXT};
+use crate::drawing::scene::Role;
+use crate::systems::store::checks::journal::{Held, Value};
+use crate::systems::store::core::ap::{Content, Object};
+use crate::words::{self, operations};
+use std::sync::Arc;
+
+/// More siblings than this share one band.
+const SIBLING_ROWS: usize = 2;
+/// A write that reaches the disk within this part of the span is not shown as pending.
+const BRIEF_PARTS: u64 = 100;
+
+/// The parts of a copy that get a band each: its siblings, or else the whole copy.
+fn parts(value: Option<&Value>) -> Vec<Option<Value>> {
+    match value {
+        Some(Value::Ap(object)) if object.has_conflict() && object.versions.len() <= SIBLING_ROWS => {
+            let alone = |version| Some(Value::Ap(Arc::new(Object { versions: vec![version], ..Object::default() })));
+            object.versions.iter().cloned().map(alone).collect()
+        }
+        _ => vec![value.cloned()],
+    }
+}
+
+/// Whether a value is a set, which the stores call a cart.
+pub(super) fn is_cart(value: &Value) -> bool {
+    value.ap().is_some_and(|object| matches!(object.contents()[..], [Content::Set(_)]))
+}
+
+impl Frame<'_> {
+    pub(super) fn bands(&self, replica: NodeId) -> Vec<Band> {
+        let (copies, (first_us, last_us)) = (&self.record.copies[replica.index()], self.record.span_us);
+        let mut bands: Vec<Band> = Vec::new();
+        // The index of each lasting band, with its part of the copy.
+        let mut lasting: Vec<(usize, Option<Value>, bool)> = Vec::new();
+        for (index, (at_us, Held { value, is_pending })) in
+            copies.iter().enumerate().take_while(|(_, (at_us, _))| *at_us <= last_us)
+        {
+            let next = copies.get(index + 1);
+            if next.is_some_and(|(next_us, _)| *next_us <= first_us.max(*at_us)) {
+                continue;
+            }
+            let is_brief = next.map_or(self.input.now_us as u64, |(next_us, _)| *next_us).saturating_sub(*at_us)
+                < (last_us - first_us) / BRIEF_PARTS;
+            let is_pending = *is_pending && !(is_brief && matches!(value, Some(Value::Cp(_))));
+            let mut new = parts(value.as_ref());
+            lasting.retain(|(band, old, was_pending)| {
+                let same =
+                    new.iter().position(|part| is_same(part.as_ref(), old.as_ref())).filter(|_| *was_pending == is_pending);
+                if same.map(|same| new.remove(same)).is_none() {
+                    self.end(&mut bands[*band], *at_us, old.as_ref(), value.as_ref());
+                }
+                same.is_some()
+            });
+            for part in new {
+                let row = (0..).find(|row| lasting.iter().all(|(band, ..)| bands[*band].row != *row)).unwrap_or(0);
+                bands.push(Band { row, ..self.band(*at_us, part.as_ref(), is_pending) });
+                lasting.push((bands.len() - 1, part, is_pending));
+            }
+        }
+        // A sibling comes from another lane, so the first lane gets it at its lower edge.
+        if self.lane_of(replica) == Some(0) && bands.iter().any(|band| band.row > 0) {
+            bands.iter_mut().for_each(|band| band.row = SIBLING_ROWS - 1 - band.row);
+        }
+        bands
+    }
+
+    fn end(&self, band: &mut Band, at_us: u64, old: Option<&Value>, new: Option<&Value>) {
+        band.to_us = Some(at_us);
+        if writes(old).iter().any(|write| self.is_dropped(*write) && !writes(new).contains(write)) {
+            band.loss = self.word("lost");
+        }
+    }
+
+    /// Whether a merge has dropped a write that no other write replaced.
+    pub(super) fn is_dropped(&self, write: OpId) -> bool {
+        self.live.checks().losses().is_some_and(|losses| losses.was_dropped(write))
+    }
+
+    fn band(&self, from_us: u64, value: Option<&Value>, is_pending: bool) -> Band {
+        let Some(value) = value else {
+            return Band { state: BandState::Missing, ..Band::new(from_us, CONTEXT, self.word("no-value")) };
+        };
+        let (hue, bare) = (self.value_hue(value), self.value_text(value));
+        let (text, short) = match value.ap().map(|object| object.contents()).as_deref() {
+            Some([Content::Set(items)]) => (bare, self.numbered("items", items.len() as u64)),
+            _ if bare == self.word("deleted") => (bare, String::new()),
+            _ => (format!("{} = {bare}", keys::name(self.record.key)), bare),
+        };
+        let remark = match value {
+            Value::Ap(_) if is_pending => self.word("hint"),
+            Value::Cp(_) if is_pending => self.word("unsaved"),
+            _ if self.is_calm || hue == CONTEXT => String::new(),
+            Value::Ap(object) if self.resolves_by_clock() => {
+                let stamp = object.latest();
+                self.say(
+                    "timestamp",
+                    &[("time", &words::stage::timestamp(self.lang(), (stamp.wall_us, stamp.count), words::time))],
+                )
+            }
+            Value::Ap(_) => String::new(),
+            Value::Cp(tagged) => self.numbered("tag", tagged.tag.counter),
+        };
+        let state = if is_pending { BandState::Pending } else { BandState::Stored };
+        Band { state, short, remark, ..Band::new(from_us, hue, text) }
+    }
+
+    /// A value without its key: `2`, `2 | 3`, `tea, rice`.
+    pub(super) fn value_text(&self, value: &Value) -> String {
+        let text = match value {
+            Value::Ap(object) if !object.is_deleted() => Some(object.sibling_texts().join(" | ")),
+            Value::Ap(_) => None,
+            Value::Cp(tagged) => tagged.value.map(|value| value.to_string()),
+        };
+        match text {
+            Some(text) if is_cart(value) => self.cart_text(&text),
+            Some(text) => text,
+            None => self.word("deleted"),
+        }
+    }
+
+    /// The names of a set's elements, from `{1, 2}`.
+    pub(super) fn cart_text(&self, set: &str) -> String {
+        let names = operations::named_sets(self.lang(), "store", set).replace(['{', '}'], "");
+        if names.is_empty() { self.word("empty") } else { names }
+    }
+
+    /// The hue of a value that holds writes of several clients: the first one that no client has.
+    pub(super) fn merged_hue(&self) -> Role {
+        if self.config().clients < 4 { Role::Epoch(self.config().clients as u8) } else { Role::Ink }
+    }
+
+    /// Whether a write is only context: in a calm run every one but the last, and otherwise one that all lanes had at the start.
+    pub(super) fn is_context(&self, write: OpId) -> bool {
+        let had = |replica: &NodeId| self.record.around(*replica, self.record.span_us.0)[1];
+        match self.last_write().filter(|_| self.is_calm) {
+            Some(last) => last.id() != write,
+            None => self.replicas.iter().all(|replica| writes(had(replica)).contains(&write)),
+        }
+    }
+
+    /// The hue of the client whose writes a value holds, apart from context.
+    pub(super) fn value_hue(&self, value: &Value) -> Role {
+        // A broken rule leaves the writer out of the tag.
+        let anonymous = value.cp().filter(|tagged| tagged.tag.writer.0 < self.config().replicas);
+        let has_value = |request: &&Request<'_>| anonymous.is_some_and(|it| it.value == request.value());
+        let named = self.record.requests.iter().filter(|request| request.is_write()).rfind(has_value).map(Request::id);
+        let own = if anonymous.is_some() { named.into_iter().collect() } else { writes(Some(value)) };
+        let mut hues = own.into_iter().filter(|write| !self.is_context(*write)).map(|write| self.hue(write.client));
+        match hues.next() {
+            Some(hue) if hues.all(|other| other == hue) => hue,
+            Some(_) => self.merged_hue(),
+            None => CONTEXT,
+        }
+    }
+}

@@ -1,0 +1,130 @@
+//! The lane view of both stores: the replicas' copies of one key over time.
+//!
+//! `record` takes that key's past from the journal. `bands`, `pins` and `arrows` fill the lanes, and `result` adds bracket and card.
+
+mod arrows;
+mod bands;
+mod pins;
+mod record;
+mod result;
+
+use self::record::Record;
+use crate::base::{NodeId, sorted};
+use crate::contract::system::CheckedWorld;
+use crate::drawing::actors::Actors;
+use crate::drawing::frame::ViewFrame;
+use crate::drawing::lanes::chart::{Chart, Lane};
+use crate::drawing::scene::{Role, Scene};
+use crate::systems::lanes::{self, Interest, LANES_MAX};
+use crate::systems::past::Past;
+use crate::systems::store::Store;
+
+use crate::systems::store::core::config::{Config, Mode};
+use crate::systems::store::core::rules::Rules;
+use crate::systems::{Axis, View, ViewInput};
+use crate::words;
+
+pub(crate) const VIEW: View = View { id: "lanes", axis: Axis::Ahead, draw: |input| draw(input, Past::default()) };
+
+/// The length of the axis, unless the viewer asks for another.
+const USUAL_SPAN_US: u64 = 2_000_000;
+
+pub(crate) fn draw(input: &ViewInput<'_>, past: Past<'_>) -> Scene {
+    let mut chart = Chart { span_us: lanes::span(input, USUAL_SPAN_US), ..Chart::default() };
+    if let Some(live) = CheckedWorld::<Store>::of(input.run) {
+        let mut frame = Frame { input, live, record: Record::read(live, chart.span_us), replicas: Vec::new(), is_calm: true };
+        frame.add_lanes(&mut chart, past);
+        lanes::add_faults(&mut chart, input, past);
+        let is_faultless = chart.hatches.is_empty() && frame.config().rules == Rules::RIGHT;
+        frame.is_calm = is_faultless && live.checks().conflicts() == 0;
+        for (lane, replica) in chart.lanes.iter_mut().zip(&frame.replicas) {
+            lane.bands = frame.bands(*replica);
+            lane.pins = frame.pins(*replica, &lane.bands);
+        }
+        (chart.arrows, chart.bracket, chart.card) = (frame.arrows(), frame.bracket(), frame.card());
+    }
+    chart.draw(input.actors(), input.run)
+}
+
+struct Frame<'a> {
+    input: &'a ViewInput<'a>,
+    live: &'a CheckedWorld<Store>,
+    record: Record<'a>,
+    /// The replica of each lane.
+    replicas: Vec<NodeId>,
+    /// True without faults, broken rules and conflicts. The picture is then about waiting times, and otherwise about values.
+    is_calm: bool,
+}
+
+impl ViewFrame for Frame<'_> {
+    const WORDS: &'static str = "store.lanes.";
+
+    fn actors(&self) -> Actors<'_> {
+        self.input.actors()
+    }
+}
+
+impl Frame<'_> {
+    fn config(&self) -> &Config {
+        self.live.world().deployment().config()
+    }
+
+    /// Whether replicas and clients are spread over regions.
+    fn has_regions(&self) -> bool {
+        self.live.world().deployment().continents
+    }
+
+    fn resolves_by_clock(&self) -> bool {
+        self.config().mode == Mode::Ap && self.config().ap.conflicts.by_clock()
+    }
+
+    fn lane_of(&self, replica: NodeId) -> Option<usize> {
+        self.replicas.iter().position(|other| *other == replica)
+    }
+
+    fn hue(&self, client: NodeId) -> Role {
+        Role::Epoch((client.0.saturating_sub(self.config().replicas) % 4) as u8)
+    }
+
+    fn add_lanes(&mut self, chart: &mut Chart, past: Past<'_>) {
+        let faulty: Vec<NodeId> = past.outages().iter().map(|outage| outage.node).collect();
+        let interest = |replica: NodeId| match self.interest(replica) {
+            own if faulty.contains(&replica) => own.max(Interest::Fault),
+            own => own,
+        };
+        let candidates: Vec<(NodeId, Interest)> = (0..self.config().replicas).map(NodeId).map(|it| (it, interest(it))).collect();
+        let involved = candidates.iter().filter(|(_, interest)| *interest > Interest::None).count();
+        let (mut shown, left_out) = lanes::choose(&candidates, involved.clamp(2, LANES_MAX));
+        let places = self.input.run.places();
+        let place = |replica: NodeId| places.iter().position(|(_, nodes)| nodes.contains(&replica));
+        // From west to east: Tokyo, Virginia, Ireland. Each region is then beside its nearest one.
+        sorted::sort_by_key(&mut shown, |replica| place(*replica).map(|place| (place + 1) % 3));
+        let lane = |&replica: &NodeId| {
+            let region = place(replica).map(|place| words::word(self.lang(), places[place].0).to_owned());
+            let (name, remark) = match region {
+                Some(region) if self.config().replicas <= 3 => (region, String::new()),
+                region => (self.name(replica), region.unwrap_or_default()),
+            };
+            Lane { name, remark, node: Some(replica), ..Lane::default() }
+        };
+        chart.lanes = shown.iter().map(lane).collect();
+        chart.left_out = left_out.iter().map(|replica| self.name(*replica)).collect();
+        self.replicas = shown;
+    }
+
+    /// An AP replica is of no interest while it only follows the others. Any CP replica can be part of a quorum.
+    fn interest(&self, replica: NodeId) -> Interest {
+        let config = self.config();
+        if self.record.requests.iter().any(|request| request.replica == replica) {
+            Interest::Evidence
+        } else if config.mode == Mode::Cp
+            || replica.0 < config.clients
+            || config.rules != Rules::RIGHT
+            || self.has_passed_news(replica)
+        {
+            Interest::Operation
+        } else {
+            Interest::None
+        }
+    }
+}

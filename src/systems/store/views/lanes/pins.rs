@@ -1,0 +1,123 @@
+//! The requests at a replica, with their answers.
+
+use super::Frame;
+use super::record::{Request, Transfer, writes};
+use crate::base::NodeId;
+use crate::contract::keys;
+use crate::drawing::frame::ViewFrame;
+use crate::drawing::lanes::chart::{Band, CONTEXT, Pin, PinKind};
+use crate::drawing::scene::Role;
+use crate::node::Outcome;
+use crate::systems::store::checks::journal::Content;
+use crate::systems::store::core::config::Mode;
+use crate::systems::store::core::cp::Body;
+use crate::systems::store::core::request::{Op, Response};
+use crate::systems::store::show::response_text;
+use crate::words::{self, operations, render};
+
+impl Frame<'_> {
+    pub(super) fn pins(&self, replica: NodeId, bands: &[Band]) -> Vec<Pin> {
+        let own = self.record.requests.iter().filter(|request| request.replica == replica);
+        let pin = |request: &Request<'_>| {
+            let pin = if request.is_write() { self.write_pin(request) } else { self.read_pin(request, bands) };
+            // The way back to the client is no wait of interest.
+            let is_prompt = !self.is_calm
+                && request.response().is_some()
+                && request.at_us > request.operation.invoked.0
+                && self.is_prompt(request);
+            let answered_us = if is_prompt { Some(request.at_us) } else { request.returned_us() };
+            let kind = if request.is_lost { PinKind::Discarded(self.word("request-lost")) } else { pin.kind };
+            if request.is_write() && self.is_calm && self.is_context(request.id()) {
+                return Pin { message: request.message, ..Pin::new(request.at_us, kind, CONTEXT, pin.short) };
+            }
+            Pin { answered_us, kind, message: request.message, ..pin }
+        };
+        own.map(pin).collect()
+    }
+
+    /// Whether the answer took hardly longer than the request.
+    fn is_prompt(&self, request: &Request<'_>) -> bool {
+        request
+            .returned_us()
+            .is_some_and(|at_us| at_us.saturating_sub(request.at_us) < 2 * (request.at_us - request.operation.invoked.0))
+    }
+
+    /// The word for a kind of write, and the value that it writes, adds or removes.
+    pub(super) fn describe_write(&self, request: &Request<'_>) -> (&'static str, String) {
+        let element = |element: u64| operations::element(self.lang(), "store", &element.to_string()).to_owned();
+        match request.operation.request.op {
+            Op::Put(value) | Op::Resolve(value) => ("write", value.to_string()),
+            Op::Assign(field, value) => ("write", format!("{field}: {value}")),
+            Op::Add(amount) => ("add", amount.to_string()),
+            Op::Insert(number) => ("add", element(number)),
+            Op::Subtract(amount) => ("subtract", amount.to_string()),
+            Op::Remove(number) => ("remove", element(number)),
+            Op::Unassign(field) => ("remove", field.to_string()),
+            _ => ("delete", keys::name(self.record.key)),
+        }
+    }
+
+    /// The long and the short wording of a request.
+    fn wordings(&self, request: &Request<'_>, verb: &str, value: &str) -> [String; 2] {
+        let args = [("client", &*self.name(request.id().client)), ("value", value)];
+        [verb.to_owned(), format!("{verb}.short")].map(|key| render::capital(self.say(&key, &args)))
+    }
+
+    fn write_pin(&self, request: &Request<'_>) -> Pin {
+        let (verb, value) = self.describe_write(request);
+        let [text, short] = self.wordings(request, verb, &value);
+        let answer = match request.response().and(request.returned_us()) {
+            Some(at_us) if self.is_calm => self.say("done-in", &[("time", &self.duration(at_us - request.operation.invoked.0))]),
+            _ => self.outcome(request),
+        };
+        let kind = self.discard_reason(request).map_or(PinKind::Write, |key| PinKind::Discarded(self.word(key)));
+        Pin { short, answer, ..Pin::new(request.at_us, kind, self.hue(request.id().client), text) }
+    }
+
+    /// The reason for which a write that has arrived was never stored.
+    fn discard_reason(&self, request: &Request<'_>) -> Option<&'static str> {
+        if self.config().mode == Mode::Cp {
+            let mut copies = self.record.copies.iter().flatten().filter_map(|(_, held)| held.value.as_ref()?.cp());
+            let is_stored = copies.any(|tagged| tagged.value == request.value());
+            let is_confirmation = |it: &Transfer<'_>| {
+                it.is_delivered && matches!(it.content, Content::Phase(id, Body::UpdateOk) if *id == request.id())
+            };
+            return (!is_stored && self.record.transfers.iter().any(is_confirmation)).then_some("old-tag");
+        }
+        let is_handled = self.record.copies[request.replica.index()].iter().any(|(at_us, _)| *at_us == request.at_us);
+        let [_, after] = self.record.around(request.replica, request.at_us);
+        (self.resolves_by_clock() && is_handled && after.is_some() && !writes(after).contains(&request.id())).then_some("lower")
+    }
+
+    /// A read has the hue of the value that it returns.
+    fn read_pin(&self, request: &Request<'_>, bands: &[Band]) -> Pin {
+        let Some(response) = request.response() else {
+            let [text, short] = self.wordings(request, "read", "");
+            return Pin { short, answer: self.outcome(request), ..Pin::new(request.at_us, PinKind::Read, Role::Ink, text) };
+        };
+        let value = match response {
+            Response::Members(set) if !set.is_empty() => self.cart_text(&format!("{{{}}}", response_text(response))),
+            Response::OtherType => words::word(self.lang(), "result.other-type").to_owned(),
+            _ => response_text(response)
+                .replace(" | ", ", ")
+                .replace("deleted", &self.word("deleted"))
+                .replace("nothing", &self.word("no-value")),
+        };
+        let hue = bands.iter().rfind(|band| band.short == value || band.text == value).map_or(Role::Ink, |band| band.hue);
+        // After a lost write, the card says what the read has missed.
+        let has_loss = self.record.requests.iter().any(|other| self.is_dropped(other.id()));
+        let answer =
+            if !has_loss && self.live.checks().reads().is_stale(request.id()) { self.word("stale") } else { String::new() };
+        Pin { answer, ..Pin::new(request.at_us, PinKind::Read, hue, self.say("returns", &[("value", &value)])) }
+    }
+
+    fn outcome(&self, request: &Request<'_>) -> String {
+        let key = match &request.operation.returned {
+            None => "result.pending",
+            Some((.., Outcome::Ok(_))) => "result.acknowledged",
+            Some((.., Outcome::Fail)) => "store.result.fail",
+            Some((.., Outcome::Unknown)) => "result.unknown",
+        };
+        words::word(self.lang(), key).to_owned()
+    }
+}

@@ -1,0 +1,199 @@
+//! The lane views under random requests and faults: each band shows what its node stored at that time.
+
+use crate::decisive::shows;
+use crate::{WINDOWS, faults, moments, pictures, write_sheet};
+use netsplit::base::NodeId;
+use netsplit::contract::inspect::{FieldValue, NodeStatus};
+use netsplit::contract::run::Run;
+use netsplit::drawing::layout::ViewOptions;
+use netsplit::drawing::scene::Scene;
+use netsplit::lab::playback::{Goals, Playback};
+use netsplit::scenario::{file, library};
+use netsplit::timeline::Session;
+use netsplit::words::Lang;
+
+/// The length of a run, and of the axis, in milliseconds.
+const RUN_MS: u64 = 3_000;
+const SPAN_MS: u64 = 800;
+/// The number of moments that are compared in each run.
+const MOMENTS: u64 = 8;
+
+/// A running node at a moment, with its bands in a later picture.
+struct Sample<'a> {
+    /// The run at that moment.
+    run: &'a dyn Run,
+    /// The run when the picture was drawn.
+    later: &'a dyn Run,
+    node: NodeId,
+    /// The words that screen readers get for each band: `x = 2, timestamp 1.204 s, lost`.
+    bands: Vec<&'a str>,
+}
+
+/// A system's reading of a sample: what the bands say, and what the node stored.
+type Compare = fn(&Sample<'_>) -> [Vec<String>; 2];
+
+struct Draws(u64);
+
+impl Draws {
+    fn below(&mut self, bound: u64) -> u64 {
+        self.0 = self.0.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1_442_695_040_888_963_407);
+        (self.0 >> 33) % bound
+    }
+}
+
+/// Four faults of these servers, each with its repair.
+fn random_faults(servers: &[&str], draws: &mut Draws) -> String {
+    let mut faults = Vec::new();
+    for n in 0..4 {
+        let node = servers[draws.below(servers.len() as u64) as usize];
+        let named = |verb: &str| format!("{verb} = '{node}'");
+        let jump = |by: &str| format!("clock-jump = {{ node = '{node}', by = '{by}' }}");
+        let actions = match draws.below(5) {
+            0 => [named("crash"), named("restart")],
+            1 => [named("crash"), named("restart-empty")],
+            2 => [named("pause"), named("resume")],
+            3 => [jump("2 s"), jump("-2 s")],
+            _ => [format!("cut.islands = [['{node}']]"), "heal = []".to_owned()],
+        };
+        let from_ms = n * RUN_MS / 4 + 50 + draws.below(RUN_MS / 10);
+        let times = [from_ms, from_ms + 20 + draws.below(RUN_MS / 10)];
+        faults.extend(times.iter().zip(actions).map(|(ms, action)| format!("{{ at = '{ms} ms', do = {{ {action} }} }}")));
+    }
+    faults.join(", ")
+}
+
+fn seek(lab: &mut Playback, at_us: u64) {
+    lab.seek_time(at_us);
+    lab.work(&mut |_| false);
+}
+
+/// The words of a node's bands that began by this time; `None` if the node has no lane.
+fn bands_of(scene: &Scene, node: NodeId, at_us: u64) -> Option<Vec<&str>> {
+    let (_, top, _, bottom) = scene.find(&format!("node:{}", node.0))?.bounds();
+    let bands = scene.shapes.iter().filter_map(|shape| {
+        let from_us: u64 = shape.id.as_ref()?.strip_prefix("item:band-")?.rsplit('-').next()?.parse().ok()?;
+        let (_, upper, _, lower) = shape.bounds();
+        let words = shape.label.as_ref()?.split_once(" s: ")?.1.trim_end_matches('.');
+        (from_us <= at_us && (top..bottom).contains(&upper.midpoint(lower))).then_some((shape.id.as_ref(), words))
+    });
+    let mut bands = Vec::from_iter(bands);
+    // A crash or a pause cuts a band into pieces.
+    bands.dedup();
+    Some(bands.into_iter().map(|(_, words)| words).collect())
+}
+
+/// Plays a plan with random faults of the named servers. Returns the number of samples in which a node stored something.
+///
+/// Each picture is drawn some time after its moment, and its axis begins at that moment.
+fn assert_bands_agree(system: &str, plan: &str, servers: &[&str], seed: u64, compare: Compare) -> usize {
+    let mut draws = Draws(seed);
+    let faults = random_faults(servers, &mut draws);
+    let text = format!("system = '{system}'\n[plan]\nseed = {seed}\nend = '60 s'\n{plan}\nfaults = [{faults}]");
+    let session =
+        Session::open(file::read("lanes.toml", &text).expect("it compiles").1.plan, Default::default(), netsplit::systems::open);
+    let mut lab = Playback::new(session.expect("it opens"), Lang::En, Goals::default(), 1.0);
+    let (mut filled, step_us) = (0, RUN_MS * 1_000 / MOMENTS);
+    for n in 0..MOMENTS {
+        let at_us = n * step_us + draws.below(step_us);
+        seek(&mut lab, at_us);
+        let run = lab.session().run().boxed_clone();
+        seek(&mut lab, at_us + draws.below(SPAN_MS * 1_000));
+        let span = Some((at_us as f64, (at_us + SPAN_MS * 1_000) as f64));
+        let options = |(width, height)| ViewOptions { span, verdicts_elsewhere: true, ..ViewOptions::sized(width, height) };
+        let scenes = WINDOWS.each_ref().map(|window| lab.scene("lanes", &options(window.whole)).expect("the view exists"));
+        write_sheet(&format!("lanes.{system}.{seed}.{n}"), &scenes);
+        assert_eq!(Vec::from_iter(scenes.iter().flat_map(faults::of)), [""; 0], "seed {seed}, moment {n}");
+        for node in (0..run.cluster().servers).map(NodeId).filter(|node| run.status(*node) == Some(NodeStatus::Running)) {
+            let Some(bands) = bands_of(&scenes[0], node, at_us) else { continue };
+            let [mut shown, mut stored] = compare(&Sample { run: &*run, later: lab.session().run(), node, bands });
+            shown.sort();
+            stored.sort();
+            assert_eq!(shown, stored, "{node:?} at {at_us} µs of\n{text}\n{}", scenes[0].label);
+            filled += usize::from(!stored.is_empty());
+        }
+    }
+    filled
+}
+
+/// The values of the last request's key.
+fn store_values(sample: &Sample<'_>) -> [Vec<String>; 2] {
+    let last = sample.later.operations(1).pop().map(|operation| operation.request);
+    let key = last.as_deref().and_then(|request| request.split(' ').nth(1)).unwrap_or("x");
+    let is_remark =
+        |part: &&str| ["timestamp", "tag", "hint", "not on disk", "pending", "lost"].iter().any(|it| part.starts_with(it));
+    let value = |band: &&str| Vec::from_iter(band.split(", ").take_while(|part| !is_remark(part))).join(", ");
+    let values = sample.bands.iter().map(value).map(|value| value.trim_start_matches(&format!("{key} = ")).to_owned());
+    let mut shown = Vec::from_iter(values.flat_map(|value| Vec::from_iter(value.split(" | ").map(str::to_owned))));
+    shown.retain(|value| !["no value", "deleted", "empty", "–"].contains(&value.as_str()));
+    let is_key =
+        |name: &FieldValue| *name == FieldValue::Data(key.to_owned()) || (key == "x" && matches!(name, FieldValue::Word(_)));
+    // A value that waits for the disk follows the saved one.
+    let item = sample.run.stored(sample.node).items.into_iter().rfind(|item| is_key(&item.key)).filter(|item| !item.deleted);
+    let name = |element: &str| {
+        element
+            .parse::<usize>()
+            .ok()
+            .and_then(|n| ["0", "tea", "rice", "oil"].get(n))
+            .map_or(element.to_owned(), |it| (*it).to_owned())
+    };
+    let text = |value: FieldValue| match value {
+        FieldValue::Data(set) if set.starts_with('{') => {
+            Vec::from_iter(set.trim_matches(['{', '}']).split(", ").map(name)).join(", ")
+        }
+        FieldValue::Data(text) => text,
+        FieldValue::Int(number) => number.to_string(),
+        other => panic!("{other:?} is no value of a store"),
+    };
+    [shown, item.into_iter().flat_map(|item| item.values).map(text).filter(|text| !["", "–"].contains(&text.as_str())).collect()]
+}
+
+#[test]
+fn the_bands_of_a_store_show_what_its_replicas_stored() {
+    let registers = "put = 4, get = 2, delete = 1";
+    let stores = [
+        (3, "choices = { mode = 'cp' }\ndisk.fsync = '30 ms'", registers),
+        (3, "choices = { mode = 'cp' }\nsettings.continents = 1", registers),
+        (3, "choices = { mode = 'ap', conflicts = 'wall_clock' }\ndisk.fsync = '30 ms'", registers),
+        (3, "choices = { mode = 'ap', conflicts = 'siblings' }", registers),
+        (9, "choices = { mode = 'ap', conflicts = 'hybrid_clock' }", registers),
+        (3, "choices = { mode = 'ap', conflicts = 'crdt' }", "insert = 3, remove = 1, members = 1"),
+        (3, "choices = { mode = 'ap', conflicts = 'crdt' }", "add = 2, subtract = 1, sum = 1"),
+    ];
+    for (seed, (servers, store, mix)) in (1..).zip(stores) {
+        let requests =
+            format!("generator = {{ from = '20 ms', until = '60 s', every = '200 ms to 600 ms', keys = 2, mix = {{ {mix} }} }}");
+        let plan =
+            format!("cluster = {{ servers = {servers}, clients = 3 }}\nnetwork.delay = '10 ms to 60 ms'\n{store}\n{requests}");
+        let filled = assert_bands_agree("store", &plan, &["R1", "R2", "R3"], seed, store_values);
+        assert!(filled >= MOMENTS as usize, "only {filled} samples have a value: {plan}");
+    }
+}
+
+#[test]
+fn a_store_names_the_replicas_that_have_no_lane() {
+    let scenario = library::compiled("store/conflict-rule").expect("it is built in").expect("it compiles");
+    moments::walk(&scenario, |moment, lab| {
+        for scene in WINDOWS.iter().flat_map(|window| pictures(lab, &scenario.lesson, window, Lang::En)) {
+            assert_eq!(scene.find("node:2").is_none(), shows(&scene, "Not shown: R3", false), "{moment}");
+        }
+    });
+}
+
+#[test]
+fn variants_that_open_in_lanes_can_be_read() {
+    let mut found = Vec::new();
+    for variant in library::all().iter().filter(|it| it.parent.is_some()) {
+        let scenario = library::compiled(&variant.id).expect("it is built in").expect("it compiles");
+        if scenario.lesson.view != "lanes" {
+            continue;
+        }
+        let mut lab = moments::ended(&scenario);
+        for (lang, code) in [(Lang::En, "en"), (Lang::De, "de")] {
+            lab.set_lang(lang);
+            let scenes = Vec::from_iter(WINDOWS.iter().flat_map(|window| pictures(&lab, &scenario.lesson, window, lang)));
+            write_sheet(&format!("{}.ending.{code}", variant.id.replace('/', ".")), &scenes);
+            found.extend(scenes.iter().flat_map(faults::of).map(|fault| format!("{}: {fault}", variant.id)));
+        }
+    }
+    assert_eq!(found, [""; 0]);
+}
