@@ -182,7 +182,7 @@ test("each proposer has its own city, Enter proposes it, and a bad word is refus
 
 test("changing the mode changes the views, the form and the words", async (t) => {
   const { page } = await lab.visit(t, { path: "#paxos/dueling-proposers", calm: true });
-  const single = ["Ballots", "Cluster", "Space-time"];
+  const single = ["Ballots", "Lanes", "Cluster", "Space-time"];
   assert.deepEqual(await views(page), single);
   await button(page, "Details").click();
   await page.getByRole("tab", { name: "Settings" }).click();

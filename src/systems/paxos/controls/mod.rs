@@ -9,12 +9,12 @@ use crate::systems::controls::{Controls, Mode};
 pub(super) const CONTROLS: Controls = Controls {
     mode,
     overlay: views::overlay,
-    draw_past: &[("slots:raft", views::draw_raft)],
+    draw_past: &[("lanes", views::lanes::draw), ("slots:raft", views::draw_raft)],
     delivers_by_hand: true,
     ..Controls::NONE
 };
 
-static SINGLE: Mode = Mode { id: "paxos.single", views: &["ballots", "cluster", "space-time"], client_keys: &CITIES };
+static SINGLE: Mode = Mode { id: "paxos.single", views: &["ballots", "lanes", "cluster", "space-time"], client_keys: &CITIES };
 static MULTI: Mode = Mode { id: "paxos.multi", views: &["cluster", "log", "slots", "space-time", "history"], client_keys: &[] };
 
 fn mode(run: &dyn Run) -> Option<&'static Mode> {
