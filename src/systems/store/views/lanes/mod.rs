@@ -88,7 +88,9 @@ impl Frame<'_> {
 
     fn add_lanes(&mut self, chart: &mut Chart, past: Past<'_>) {
         let faulty: Vec<NodeId> = past.outages().iter().map(|outage| outage.node).collect();
+        let chosen = past.lanes();
         let interest = |replica: NodeId| match self.interest(replica) {
+            _ if chosen.contains(&replica) => Interest::Evidence,
             own if faulty.contains(&replica) => own.max(Interest::Fault),
             own => own,
         };
