@@ -197,3 +197,39 @@ fn variants_that_open_in_lanes_can_be_read() {
     }
     assert_eq!(found, [""; 0]);
 }
+
+/// The values of `x`. A pending write is in the log, and not yet in the database.
+fn region_values(sample: &Sample<'_>) -> [Vec<String>; 2] {
+    let values = sample.bands.iter().filter_map(|band| band.split(", ").next()?.strip_prefix("x = "));
+    let shown = values.flat_map(|value| value.split(" | ")).filter(|value| *value != "deleted").map(str::to_owned);
+    let item = sample.run.stored(sample.node).items.into_iter().find(|item| !item.deleted);
+    let text = |value| if let FieldValue::Data(text) = value { Some(text) } else { None };
+    let stored = item.into_iter().flat_map(|item| item.values).filter_map(text);
+    [shown.collect(), stored.filter(|text| text.parse::<u64>().is_ok()).collect()]
+}
+
+#[test]
+fn the_bands_of_a_region_show_what_it_stored() {
+    let tables = [
+        ("conflicts = 'wall_clock'", "put"),
+        ("conflicts = 'hybrid_clock'", "put"),
+        ("conflicts = 'siblings'", "put"),
+        ("conflicts = 'crdt'", "add"),
+        ("mode = 'home_region'", "put"),
+        ("mode = 'one_writer'", "put"),
+        ("mode = 'strong'", "put"),
+    ];
+    let mut filled = 0;
+    for (seed, (choices, verb)) in (1..).zip(tables) {
+        let mut draws = Draws(!seed);
+        let request = |n: u64| {
+            let ask = if n % 4 == 3 { "get x".to_owned() } else { format!("{verb} x {}", n + 1) };
+            format!("{{ at = '{} ms', client = 'client {}', ask = '{ask}' }}", 100 + n * RUN_MS / 12, 1 + draws.below(3))
+        };
+        let requests = Vec::from_iter((0..12).map(request)).join(", ");
+        let table = format!("choices = {{ {choices} }}\nsettings.batch_us = '100 ms'\ndisk.fsync = '0 s'");
+        let plan = format!("cluster = {{ servers = 6, clients = 3 }}\n{table}\noperations = [{requests}]");
+        filled += assert_bands_agree("region", &plan, &["S3", "S4", "S5"], seed, region_values);
+    }
+    assert!(filled >= tables.len() * MOMENTS as usize, "only {filled} samples have a value");
+}
