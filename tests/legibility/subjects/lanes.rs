@@ -9,6 +9,7 @@ use netsplit::drawing::layout::ViewOptions;
 use netsplit::drawing::scene::Scene;
 use netsplit::lab::playback::{Goals, Playback};
 use netsplit::scenario::{file, library};
+use netsplit::sim::fault_counts::FaultKind;
 use netsplit::timeline::Session;
 use netsplit::words::Lang;
 
@@ -232,4 +233,54 @@ fn the_bands_of_a_region_show_what_it_stored() {
         filled += assert_bands_agree("region", &plan, &["S3", "S4", "S5"], seed, region_values);
     }
     assert!(filled >= tables.len() * MOMENTS as usize, "only {filled} samples have a value");
+}
+
+/// The copies of a run's only order. The bus has bands only for the deliveries that it retries.
+fn bus_copies(sample: &Sample<'_>) -> [Vec<String>; 2] {
+    let fields = sample.run.node(sample.node).expect("a node").fields;
+    let field = |name: &str| fields.iter().find(|field| field.key == format!("bus.field.{name}")).map(|field| &field.value);
+    let number = |name| if let Some(FieldValue::Int(n)) = field(name) { Some(*n as usize) } else { None };
+    let count = |part: &str| sample.bands.iter().filter(|band| band.contains(part)).count();
+    let (shown, stored) = if let Some(FieldValue::Word(status)) = field("tracked") {
+        let shown = sample.bands.iter().map(|band| band.split(',').next().unwrap_or(band).replace("no status", "none"));
+        let stored = status.trim_start_matches("bus.status.").to_owned();
+        return [shown.collect(), vec![stored]].map(|all: Vec<_>| all.into_iter().filter(|it| it != "none").collect());
+    } else if let Some(effects) = number("effects") {
+        // The checker's count of effects outlives a lost disk.
+        if sample.run.fired().of(FaultKind::RestartEmpty) > 0 { (0, 0) } else { (count("$"), effects) }
+    } else if let Some(unsent) = number("unsent") {
+        (count("pending"), if count("saved") + count("placed") + count("canceled") > 0 { 0 } else { unsent })
+    } else if let Some(held) = number("publishing") {
+        (count("").min(1), held.min(1))
+    } else if let Some(pending) = number("pending") {
+        (count(""), count("").min(pending))
+    } else {
+        (count(""), number("waiting").zip(number("hidden")).map_or(0, |(waiting, hidden)| waiting + hidden))
+    };
+    [shown, stored].map(|n| vec!["a copy".to_owned(); n])
+}
+
+#[test]
+fn the_bands_of_a_bus_show_what_its_parts_stored() {
+    let order = |ask| format!("{{ at = '10 ms', client = 'client 1', ask = '{ask}' }}");
+    let cancel = "{ at = '700 ms', client = 'client 1', ask = 'cancel order 1' }";
+    let shops = [
+        ("charge", "", order("order book 80")),
+        ("charge", "mutants = ['commit_then_publish']", order("order book 80")),
+        ("check", "", order("poison book")),
+        ("track", "", format!("{}, {cancel}", order("order book 80"))),
+        ("track", "choices.queue_type = 'fifo'", format!("{}, {cancel}", order("order book 80"))),
+    ];
+    for (n, (job, more, requests)) in (0..).zip(shops) {
+        let plan = format!(
+            "cluster.clients = 1\ndisk.fsync = '1 us'\n{more}\noperations = [{requests}]\n\
+             network = {{ delay = '60 ms to 200 ms', rules = [{{ kind = 'Order', delay = '1 ms' }}] }}\n\
+             settings = {{ inbox = 0, versions = 0, max_receives = 3, visibility_timeout_us = '400 ms', backoff_us = '50 ms' }}\n\
+             design.rules = [{{ name = 'All', pattern.source = ['orders'], targets = ['Jobs'] }}]\n\
+             design.queues = ['Jobs']\ndesign.consumers = [{{ name = 'Worker', queue = 'Jobs', job = '{job}' }}]"
+        );
+        let servers = ["Orders", "Relay", "Bus", "Jobs", "Worker"];
+        let filled: usize = (3 * n..3 * n + 3).map(|seed| assert_bands_agree("bus", &plan, &servers, seed, bus_copies)).sum();
+        assert!(filled >= MOMENTS as usize, "only {filled} samples have a copy: {plan}");
+    }
 }
