@@ -112,7 +112,9 @@ fn english() -> String {
         modules += &format!("#[path = {:?}]\npub(crate) mod {system};\n", Path::new(&root).join(&folder).join(WORDS));
         tables += &format!("{system}::TEXTS, ");
     }
-    format!("{modules}replaceable! {{ fn system_texts() -> &'static [Texts] {{ NETSPLIT_TEXTS = &[{tables}] }} }}\n")
+    format!(
+        "{modules}replaceable! {{ fn system_texts() -> &'static [Texts] {{ NETSPLIT_TEXTS = &[{tables}pattern::TEXTS] }} }}\n"
+    )
 }
 
 /// The files `words.<code>.json` of all systems, as a Rust array of codes and texts.

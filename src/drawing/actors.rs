@@ -5,6 +5,7 @@ use super::geometry::{Area, Point, direction_at};
 use super::glyph::glyph;
 use super::label::{Label, fitting};
 use super::layout::{Naming, Placement, ViewOptions};
+use super::marks::crash_marks;
 use super::room::beside;
 use super::scene::{Anchor, Dash, Role, Shape};
 use super::selectable::Selectable;
@@ -128,13 +129,10 @@ impl Actors<'_> {
         }
     }
 
-    /// Crosses a crashed node out, and marks a paused one.
+    /// Marks a crashed or a paused node.
     pub(crate) fn draw_status(&self, sheet: &mut Sheet, node: &NodeView, Placement { center, radius }: Placement) {
         if node.status == NodeStatus::Crashed {
-            let (near, far) = if radius < 10.0 { (0.0, radius) } else { ((radius * 0.8).max(11.0), (radius * 1.2).max(16.0)) };
-            let arm = |turns| (center.along(direction_at(turns), near), center.along(direction_at(turns), far));
-            let arms = Shape::hatch([0.125, 0.375, 0.625, 0.875].map(arm).into());
-            sheet.push(arms.outlined(Role::Ink, (radius / 6.0).min(2.0) * 1.25));
+            sheet.scene().shapes.extend(crash_marks(Placement { center, radius }, 0.0));
         }
         if node.status == NodeStatus::Paused {
             let (at, half) = (center.along(direction_at(0.875), radius + 1.0), (radius * 0.25).min(4.5));

@@ -1,7 +1,8 @@
 //! Arrows, hatching and signs.
 
-use super::geometry::{Area, Point, octagon};
+use super::geometry::{Area, Point, direction_at, octagon};
 use super::label::Label;
+use super::layout::Placement;
 use super::scene::{Anchor, Dash, Role, Shape};
 use super::sheet::Sheet;
 
@@ -82,4 +83,25 @@ impl Sheet {
         self.push(Shape::polygon(octagon(at, 10.0)).filled(Role::Violated));
         self.write(&Label::new("!", 14.0, Role::OnEpoch).bold(), at, Anchor::Middle);
     }
+}
+
+/// A crashed node's hatching, and the small cross on its edge, which lies `wider` pixels further right. A tiny node is crossed out.
+pub(crate) fn crash_marks(Placement { center, radius }: Placement, wider: f64) -> Vec<Shape> {
+    let cross =
+        |at: Point, arm: f64| Shape::hatch(vec![(at.by(-arm, -arm), at.by(arm, arm)), (at.by(-arm, arm), at.by(arm, -arm))]);
+    if radius < Placement::LETTERED {
+        return vec![cross(center, radius * 0.86).outlined(Role::Ink, 1.5)];
+    }
+    let (along, across) = (direction_at(0.125), direction_at(0.375));
+    let chord = |n: i32| {
+        let offset = f64::from(n) * radius / 4.0;
+        let (middle, half) = (center.along(across, offset), (radius * radius - offset * offset).sqrt() - 1.0);
+        (middle.along(along, -half), middle.along(along, half))
+    };
+    let (at, size) = (center.by(wider, 0.0).along(along, radius.max(15.0) + 1.0), (radius * 0.27).clamp(6.0, 10.0));
+    vec![
+        Shape::hatch((-3..=3).map(chord).collect()).outlined(Role::Line, 1.0).faded(0.4),
+        Shape::circle(at, size).filled(Role::Ink).outlined(Role::Paper, 1.5),
+        cross(at, size * 0.38).outlined(Role::Paper, 2.0),
+    ]
 }

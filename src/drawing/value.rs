@@ -1,4 +1,4 @@
-//! A stored value as a box, as large as its area allows. Its look says what became of it, alike in every system.
+//! A stored value as a box, as large as its area allows. Each state looks alike in every system.
 
 use super::geometry::Area;
 use super::label::Label;

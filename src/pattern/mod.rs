@@ -40,6 +40,8 @@ pub use decision::{Decision, Reason};
 pub use json::Json;
 pub use refusal::{Cause, Place, Refusal};
 pub(crate) use remark::Remark;
+#[doc(hidden)]
+pub use texts::TEXTS;
 
 use field_set::FieldSet;
 use number::Number;

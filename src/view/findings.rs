@@ -3,7 +3,7 @@
 
 use crate::import::traces::Finding;
 use crate::words::render::{Arg, fill_counts};
-use crate::words::{Lang, lang};
+use crate::words::{self, Lang, lang};
 use std::borrow::Cow;
 
 /// `trace.<code>` is a finding's message and `trace.<code>.hint` its hint. `diff.` keys compare two executions.
@@ -325,12 +325,6 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("trace.check-not-minimal", "Fewer operations may be enough; a larger --budget can shorten the evidence."),
     ("trace.check-exhausted", "A --budget above {steps} may decide it."),
     // The order of two events
-    ("order.same", "Both are the same event."),
-    ("order.before", "“{a}” happened before “{b}”."),
-    ("order.after", "“{a}” happened after “{b}”."),
-    ("order.concurrent", "“{a}” and “{b}” are concurrent: neither could have caused the other."),
-    ("order.unknown", "“{a}” and “{b}” are concurrent as far as the log shows. It may lack messages."),
-    ("order.apart", "“{a}” and “{b}” belong to different executions and have no order."),
     // Raft logs
     ("trace.raft-log", "This is read as a Raft log, with one cluster per test and one clock."),
     ("trace.raft-log.hint", "Arrows are inferred from the wording. The checks (netsplit check --model raft) do not use them."),
@@ -418,7 +412,6 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("diff.event-otherwise", "{side}, {host}: {text} (depends on different events in {other})"),
     ("diff.lane", "{side} {host}"),
     ("diff.lane-only", "{side} only: {host}"),
-    ("diff.mark", "First difference"),
 ];
 
 /// A finding in words: what is wrong, and what was expected.
@@ -439,13 +432,18 @@ pub fn isolated(text: &str) -> Cow<'_, str> {
     format!("\u{2068}{text}{}", "\u{2069}".repeat(open + 1)).into()
 }
 
-/// Fills a template from this table. Returns an empty string for an unknown key.
+/// Fills a template from this table or the catalog. Returns an empty string for an unknown key.
 pub fn of_trace<'a>(language: Lang, key: &str, args: &[(&'a str, &'a str)]) -> String {
+    let english = || TEXTS.iter().find(|(known, _)| *known == key).map(|(_, text)| *text);
+    let template = lang::text(language, key).or_else(english).or_else(|| words::text(language, key));
+    template.map_or(String::new(), |template| with_foreign_names(language, template, args))
+}
+
+/// Fills a template with texts from a trace.
+pub(crate) fn with_foreign_names<'a>(language: Lang, template: &str, args: &[(&'a str, &'a str)]) -> String {
     let number = |value: &str| value.parse().map_or_else(|_| Arg::from(value), Arg::Number);
     // Only `n` is treated as a number, because a host may be named 1.
     let arg =
         |&(name, value): &(&'a str, &'a str)| (name, if name == "n" { number(value) } else { Arg::from(&*isolated(value)) });
-    let args: Vec<(&str, Arg)> = args.iter().map(arg).collect();
-    let english = || TEXTS.iter().find(|(known, _)| *known == key).map(|(_, text)| *text);
-    lang::text(language, key).or_else(english).map_or(String::new(), |template| fill_counts(language, template, &args))
+    fill_counts(language, template, &Vec::from_iter(args.iter().map(arg)))
 }

@@ -25,7 +25,7 @@ pub(super) fn text(key: &str) -> Option<&'static str> {
     INDEX.binary_search_by_key(&key, |(each, _)| each).ok().map(|n| INDEX[n].1)
 }
 
-/// The common texts, followed by each system's.
+/// The common texts, followed by each system's and those of event patterns.
 pub(super) fn all() -> impl Iterator<Item = (&'static str, &'static str)> {
-    common::TEXTS.iter().chain(judge::TEXTS).chain(pattern::texts::TEXTS).chain(system_texts().iter().copied().flatten()).copied()
+    common::TEXTS.iter().chain(judge::TEXTS).chain(system_texts().iter().copied().flatten()).copied()
 }

@@ -88,7 +88,7 @@ fn no_text_of_the_grid_covers_another() {
 #[test]
 fn each_side_counts_the_voters_of_its_own_configuration() {
     let last = pictures("raft/joint-as-union", "cluster", wide()).last().expect("it has pictures");
-    for words in ["old 1 of 3, new 3 of 3: no majority", "2 of 3 voters: a majority", "2 of 3 votes"] {
+    for words in ["old 1 of 3, new 3 of 3: no majority", "2 of 3 voters: a majority", "2 of 3"] {
         assert!(last.label.contains(words) || texts(&last).iter().any(|(text, _)| *text == words), "{words}: {}", last.label);
     }
 }

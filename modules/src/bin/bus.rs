@@ -1,3 +1,3 @@
 #![no_main]
 
-netsplit_modules::module!(systems: [bus]);
+netsplit_modules::module!(systems: [bus], table: netsplit::pattern::TEXTS);

@@ -6,6 +6,7 @@ use crate::contract::inspect::{Fill, NodeStatus, NodeView, RoleView};
 use crate::drawing::frame::ViewFrame;
 use crate::drawing::geometry::{Point, direction_at, octagon};
 use crate::drawing::layout::Placement;
+use crate::drawing::marks::crash_marks;
 use crate::drawing::scene::{Dash, Role, Scene, Shape};
 use crate::drawing::selectable::Selectable;
 use crate::words;
@@ -36,7 +37,7 @@ pub(super) fn draw(scene: &mut Scene, input: &Frame<'_>, node: &NodeView, placem
         shapes.insert(first, body(node, placement, placement.radius).filled(Role::Paper));
     }
     if node.status == NodeStatus::Crashed {
-        draw_crash(&mut shapes, node, placement);
+        shapes.extend(crash_marks(placement, if node.client { placement.client_half_width() - placement.radius } else { 0.0 }));
     }
     if !named && node.status == NodeStatus::Paused {
         draw_pause(&mut shapes, placement.center, (placement.radius * 0.4).max(2.0), role_ink(node));
@@ -195,29 +196,6 @@ fn draw_timer(shapes: &mut Vec<Shape>, input: &Frame<'_>, node: &NodeView, place
         Shape::arc(placement.center, radius, 1.0 - left, 1.0)
     };
     shapes.push(ring.outlined(Role::Line, 2.5));
-}
-
-/// A hatching, and a small cross on the edge. A tiny node is crossed out.
-fn draw_crash(shapes: &mut Vec<Shape>, node: &NodeView, placement: Placement) {
-    let Placement { center, radius } = placement;
-    let cross =
-        |at: Point, arm: f64| Shape::hatch(vec![(at.by(-arm, -arm), at.by(arm, arm)), (at.by(-arm, arm), at.by(arm, -arm))]);
-    if radius < Placement::LETTERED {
-        return shapes.push(cross(center, radius * 0.86).outlined(Role::Ink, 1.5));
-    }
-    let (along, across) = (direction_at(0.125), direction_at(0.375));
-    let chord = |n: i32| {
-        let offset = f64::from(n) * radius / 4.0;
-        let (middle, half) = (center.along(across, offset), (radius * radius - offset * offset).sqrt() - 1.0);
-        (middle.along(along, -half), middle.along(along, half))
-    };
-    shapes.push(Shape::hatch((-3..=3).map(chord).collect()).outlined(Role::Line, 1.0).faded(0.4));
-    let wider = if node.client { placement.client_half_width() - radius } else { 0.0 };
-    let (at, size) = (center.by(wider, 0.0).along(along, radius + 1.0), (radius * 0.27).clamp(6.0, 10.0));
-    shapes.extend([
-        Shape::circle(at, size).filled(Role::Ink).outlined(Role::Paper, 1.5),
-        cross(at, size * 0.38).outlined(Role::Paper, 2.0),
-    ]);
 }
 
 /// Paused: two bars at eleven o'clock. Slow: a queue at the left. Skewed: a dial at one.

@@ -3,9 +3,9 @@
 use super::{Diagram, Texts};
 use crate::timeline::causal_graph::CausalGraph;
 use crate::timeline::causal_graph::cone::{Cones, Relation};
-use crate::view::findings::of_trace;
+use crate::view::findings::with_foreign_names;
 use crate::view::trace_diff::shortened;
-use crate::words::Lang;
+use crate::words::{self, Lang};
 
 impl Diagram {
     /// Says how event `a` is ordered relative to event `b`. Empty unless both are on a lane.
@@ -21,6 +21,6 @@ impl Diagram {
             Some(Relation::Concurrent) => "order.concurrent",
         };
         let [a, b] = [a, b].map(|event| shortened(texts.event(event).trim_end_matches('.')));
-        of_trace(lang, key, &[("a", &a), ("b", &b)])
+        with_foreign_names(lang, words::word(lang, key), &[("a", &a), ("b", &b)])
     }
 }

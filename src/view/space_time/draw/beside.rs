@@ -8,7 +8,7 @@ use super::super::beside::{ONLY, OTHERWISE};
 use super::Drawing;
 use crate::drawing::geometry::Point;
 use crate::drawing::scene::{Anchor, Role, Shape};
-use crate::view::findings;
+use crate::words;
 
 /// Maximum number of letters in one picture, and of difference marks above the lanes.
 const LETTERS_MAX: usize = 200;
@@ -83,7 +83,7 @@ impl Drawing<'_> {
         let (one, two) = (line(at), line(at - 3.0));
         self.scene.push(one.outlined(Role::Ink, 2.0));
         self.scene.push(two.outlined(Role::Ink, 1.0));
-        let text = findings::of_trace(self.options.lang, "diff.mark", &[]);
+        let text = words::word(self.options.lang, "diff.mark").to_owned();
         let anchor = if at > self.options.width * 0.6 { Anchor::End } else { Anchor::Start };
         let shift = if anchor == Anchor::End { -8.0 } else { 5.0 };
         let foot = Point::new(at + shift, self.metrics.bottom - 9.0);
