@@ -32,7 +32,7 @@ mod read;
 mod refusal;
 mod remark;
 mod strings;
-pub(crate) mod texts;
+mod texts;
 mod typos;
 mod value_test;
 
