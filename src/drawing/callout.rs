@@ -2,7 +2,7 @@
 
 use super::geometry::{Area, Point};
 use super::label::Label;
-use super::scene::{Anchor, Role, Shape};
+use super::scene::{Anchor, Role, Shape, Text};
 use super::sheet::{Sheet, rounded};
 
 /// The id of the callout's shape.
@@ -54,6 +54,9 @@ impl Callout {
     /// The best free area, with the label that fits it. A short tail counts most, then few covered lines, then a large font.
     fn place(&self, sheet: &Sheet, subject: Area) -> Option<(Area, Label)> {
         let labels = FORMS.map(|(size, width)| {
+            // A title that is slightly too long widens the first form, instead of leaving one word on a line.
+            let whole = Text::width_of(&self.title, size * Text::BOLD) + 1.0;
+            let width = if (size, width) == FORMS[0] && whole < 280.0 { width.max(whole) } else { width };
             let title = Label::default().paragraph(&self.title, size, self.role(), true, width);
             (title.paragraph(&self.reason, size - 1.0, Role::Ink, false, width), size - 6.0)
         });
