@@ -380,8 +380,14 @@ fn the_page_names_no_system() {
         // The ARIA role `region` and the time bar's mark `commit` have the names of systems.
         let source = fs::read_to_string(&path).expect("a readable module");
         let source = source.replace(r#"["commit", run.term("#, "[run.term(").replace(r#"class: "commit""#, "");
-        // So has a lecturer's own track, and a limit of the engine has the name of a view.
-        let namesakes = [("course/own-track.ts", "own"), ("course/own-track-row.ts", "own"), ("engine/limits.ts", "log")];
+        // So has a lecturer's own track. A limit of the engine, a DOM event and a setting have the names of views.
+        let namesakes = [
+            ("course/own-track.ts", "own"),
+            ("course/own-track-row.ts", "own"),
+            ("engine/limits.ts", "log"),
+            ("host/theme.ts", "load"),
+            ("settings/settings.ts", "load"),
+        ];
         let here = namesakes.iter().filter(|(module, _)| path.ends_with(module));
         let source = here.fold(source, |source, (_, word)| source.replace(&format!("{word:?}"), ""));
         let named = systems_named(&source.replace(r#"role: "region""#, "").replace(r#", "region", t("#, ", t("));

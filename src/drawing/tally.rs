@@ -5,7 +5,7 @@ use super::geometry::{Area, Point};
 use super::label::{Label, fitting};
 use super::scene::{Anchor, Dash, Role, Shape, Text};
 use super::sheet::{Sheet, rounded};
-use super::value::{Look, Value};
+use super::value::{Value, ValueState};
 
 /// The height of the form whose titles stand left of their rows.
 pub(crate) const STRIP: f64 = 62.0;
@@ -148,9 +148,9 @@ impl Quorum {
         match (self.marks.get(column).copied().unwrap_or(Mark::Out), &self.value) {
             (Mark::In, Some(value)) => {
                 let fits = !value.is_empty() && Text::width_of(value, 14.0) <= area.width * 0.9;
-                Value::new(if fits { value } else { "✓" }, self.hue, Look::Followed).draw(sheet, area);
+                Value::new(if fits { value } else { "✓" }, self.hue, ValueState::Followed).draw(sheet, area);
             }
-            (Mark::Out, Some(_)) => Value::new("", self.hue, Look::Missing).draw(sheet, area),
+            (Mark::Out, Some(_)) => Value::new("", self.hue, ValueState::Missing).draw(sheet, area),
             (Mark::In, None) => sheet.tick_disc(at, radius, self.hue),
             (Mark::Out, None) => sheet.push(Shape::circle(at, radius).stroked(Role::Line, 1.3, Dash::Dotted)),
             (Mark::Refused, _) => {

@@ -10,7 +10,7 @@ const TALL: f64 = 52.0;
 
 /// The state of a value.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Look {
+pub(crate) enum ValueState {
     /// The value that the picture follows: solid.
     Followed,
     /// Any other stored value: pale.
@@ -31,11 +31,11 @@ pub(crate) struct Value<'a> {
     /// A small line below the text, if there is room. May be empty.
     pub(crate) note: &'a str,
     pub(crate) hue: Role,
-    pub(crate) look: Look,
+    pub(crate) look: ValueState,
 }
 
 impl<'a> Value<'a> {
-    pub(crate) fn new(text: &'a str, hue: Role, look: Look) -> Value<'a> {
+    pub(crate) fn new(text: &'a str, hue: Role, look: ValueState) -> Value<'a> {
         Value { text, note: "", hue, look }
     }
 
@@ -44,12 +44,12 @@ impl<'a> Value<'a> {
         let rect = || rounded(area, (area.width.min(area.height) / 4.0).min(6.0));
         let paper = rect().filled(Role::Paper);
         match self.look {
-            Look::Followed => sheet.push(rect().filled(self.hue)),
-            Look::Context => {
+            ValueState::Followed => sheet.push(rect().filled(self.hue)),
+            ValueState::Context => {
                 [paper.outlined(self.hue, 1.0), rect().filled(self.hue).faded(0.12)].into_iter().for_each(|it| sheet.push(it))
             }
-            Look::Uncommitted | Look::Replaced => sheet.push(paper.stroked(self.hue, 1.5, Dash::Dashed)),
-            Look::Missing => sheet.push(paper.stroked(Role::Line, 1.3, Dash::Dotted)),
+            ValueState::Uncommitted | ValueState::Replaced => sheet.push(paper.stroked(self.hue, 1.5, Dash::Dashed)),
+            ValueState::Missing => sheet.push(paper.stroked(Role::Line, 1.3, Dash::Dotted)),
         }
         sheet.reserve(area);
         if area.height >= 14.0 && !self.text.is_empty() {
@@ -60,17 +60,20 @@ impl<'a> Value<'a> {
     fn write(&self, sheet: &mut Sheet, area: Area) {
         let (role, width) = (self.ink(), area.width - (area.width / 8.0).clamp(2.0, 16.0));
         let note = if area.height >= 40.0 { self.note } else { "" };
-        let note =
-            Label::first_within([Label::new(note, 13.0, if self.look == Look::Followed { role } else { Role::Ink })], width);
+        let note = Label::first_within(
+            [Label::new(note, 13.0, if self.look == ValueState::Followed { role } else { Role::Ink })],
+            width,
+        );
         let (area, foot) = area.split_top(area.height - if note.width() > 0.0 { note.height() + 5.0 } else { 0.0 });
         sheet.write(&note, foot.middle().by(0.0, -3.0), Anchor::Middle);
         let (key, value) = self.text.split_once(" = ").unwrap_or(("", self.text));
-        let is_heavy = !matches!(self.look, Look::Missing | Look::Replaced);
+        let is_heavy = !matches!(self.look, ValueState::Missing | ValueState::Replaced);
         let line = |text: &str, size: f64| {
             let label = Label::new(text, size.floor(), role);
             if is_heavy { label.bold() } else { label }
         };
-        let size = if self.look == Look::Missing { 14.0_f64.min(area.height * 0.6) } else { (area.height * 0.56).min(52.0) };
+        let size =
+            if self.look == ValueState::Missing { 14.0_f64.min(area.height * 0.6) } else { (area.height * 0.56).min(52.0) };
         let key = Label::new(if key.is_empty() { String::new() } else { format!("{key} =") }, (size * 0.6).min(18.0), role);
         let is_split = area.height >= TALL && key.width() > 0.0 && key.width() + 6.0 + line(value, size * 0.7).width() <= width;
         let (key, indent) = if is_split { (key.clone(), key.width() + 6.0) } else { (Label::default(), 0.0) };
@@ -79,16 +82,16 @@ impl<'a> Value<'a> {
         let left = area.middle().by(-(indent + label.width()) / 2.0, 0.0);
         sheet.write(&key, left.by(0.0, label.height() * 0.14), Anchor::Start);
         sheet.write(&label, left.by(indent + label.width() / 2.0, 0.0), Anchor::Middle);
-        if self.look == Look::Replaced {
+        if self.look == ValueState::Replaced {
             sheet.push(Shape::line(left.by(-3.0, 0.0), left.by(indent + label.width() + 3.0, 0.0)).outlined(role, 1.5));
         }
     }
 
     fn ink(&self) -> Role {
         match (self.look, self.hue) {
-            (Look::Followed, Role::Ink | Role::Muted) => Role::Paper,
-            (Look::Followed, _) => Role::OnEpoch,
-            (Look::Missing, _) => Role::Muted,
+            (ValueState::Followed, Role::Ink | Role::Muted) => Role::Paper,
+            (ValueState::Followed, _) => Role::OnEpoch,
+            (ValueState::Missing, _) => Role::Muted,
             (_, hue) => hue,
         }
     }

@@ -6,7 +6,7 @@ use crate::drawing::callout::Callout;
 use crate::drawing::frame::ViewFrame;
 use crate::drawing::scene::Role;
 use crate::drawing::tally::{Mark, Quorum, Tally};
-use crate::drawing::value::Look;
+use crate::drawing::value::ValueState;
 use crate::words::{self, render};
 
 /// The facts about one write and one election.
@@ -87,7 +87,7 @@ pub(crate) enum Fact {
 #[derive(Debug)]
 pub(crate) struct Cell {
     pub(crate) epoch: u64,
-    pub(crate) look: Look,
+    pub(crate) look: ValueState,
     /// The text of the one large cell. It is empty if the write is missing.
     pub(crate) large: Option<String>,
 }

@@ -14,7 +14,7 @@ use crate::drawing::layout::Placement;
 use crate::drawing::scene::{Anchor, Role};
 use crate::drawing::selectable::Selectable;
 use crate::drawing::sheet::Sheet;
-use crate::drawing::value::{Look, Value};
+use crate::drawing::value::{Value, ValueState};
 use crate::systems::replicated::majorities::{Cell, Fact, Stage};
 use crate::words;
 
@@ -58,7 +58,7 @@ pub(super) fn draw_log(labels: &mut Labels, frame: &Frame<'_>, node: &NodeView) 
     faded(&mut labels.sheet, frame.strength(node.id), |sheet| {
         let mut left = area.left;
         for cell in cells {
-            let text = if cell.look == Look::Missing { cell.large.as_ref().map(|_| &missing) } else { cell.large.as_ref() };
+            let text = if cell.look == ValueState::Missing { cell.large.as_ref().map(|_| &missing) } else { cell.large.as_ref() };
             let value = Value::new(text.map_or("", String::as_str), Role::epoch(cell.epoch), cell.look);
             value.draw(sheet, Area { left, width: width(cell) - gap, ..area });
             left += width(cell);

@@ -16,7 +16,7 @@ use crate::drawing::room::beside;
 use crate::drawing::scene::{Anchor, Dash, Role, Scene, Shape, Text};
 use crate::drawing::selectable::Selectable;
 use crate::drawing::sheet::Sheet;
-use crate::drawing::value::{Look, Value};
+use crate::drawing::value::{Value, ValueState};
 use crate::node::{Class, Shape as Glyph};
 use crate::words;
 
@@ -127,7 +127,7 @@ fn draw_copy(labels: &mut Labels, frame: &Frame<'_>, placed: &Placed<'_>) -> boo
     let fits = is_plain && frame.witness.is_none() && !labels.covers(area);
     if fits {
         labels.protect(area);
-        let look = if write.is_committed { Look::Followed } else { Look::Uncommitted };
+        let look = if write.is_committed { ValueState::Followed } else { ValueState::Uncommitted };
         Value::new(&write.text, Role::epoch(write.epoch), look).draw(&mut labels.sheet, area);
     }
     fits

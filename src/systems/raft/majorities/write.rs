@@ -2,7 +2,7 @@
 
 use super::Cluster;
 use crate::base::{Milestone, NodeId};
-use crate::drawing::value::Look;
+use crate::drawing::value::ValueState;
 use crate::node::Outcome;
 use crate::systems::raft::core::{Entry, Message, Server};
 use crate::systems::raft::members;
@@ -81,9 +81,11 @@ impl Cluster<'_> {
     /// A server's log around its large cell, or its last entries.
     pub(super) fn cells(&self, server: &Server, followed: Option<&Followed>) -> Vec<Cell> {
         let small = |index: u64| match server.log().get(index) {
-            Some(entry) if !self.is_committed(index, entry) => Cell { epoch: entry.term, look: Look::Uncommitted, large: None },
-            Some(entry) => Cell { epoch: entry.term, look: Look::Context, large: None },
-            None => Cell { epoch: 0, look: Look::Missing, large: None },
+            Some(entry) if !self.is_committed(index, entry) => {
+                Cell { epoch: entry.term, look: ValueState::Uncommitted, large: None }
+            }
+            Some(entry) => Cell { epoch: entry.term, look: ValueState::Context, large: None },
+            None => Cell { epoch: 0, look: ValueState::Missing, large: None },
         };
         let (first, last) = (server.log().first_index(), server.log().last_index());
         let Some((index, large)) = self.large(server, followed) else {
@@ -97,16 +99,16 @@ impl Cluster<'_> {
     fn large(&self, server: &Server, followed: Option<&Followed>) -> Option<(u64, Cell)> {
         let cell = |entry: &Entry, look| Cell { epoch: entry.term, look, large: Some(text_of(entry)) };
         if let Some(followed) = followed.filter(|followed| self.has(server, followed)) {
-            let look = if self.is_followed_committed(followed) { Look::Followed } else { Look::Uncommitted };
+            let look = if self.is_followed_committed(followed) { ValueState::Followed } else { ValueState::Uncommitted };
             return Some((followed.index, cell(&followed.entry, look)));
         }
         let leader = self.leader()?;
         let is_own =
             |(index, entry): &(u64, Entry)| *index > leader.log().snapshot_index() && leader.log().get(*index) != Some(entry);
         let own = writes(server).next().filter(|write| is_own(write) || followed.is_none());
-        let look = |index, entry| if self.is_committed(index, entry) { Look::Context } else { Look::Uncommitted };
+        let look = |index, entry| if self.is_committed(index, entry) { ValueState::Context } else { ValueState::Uncommitted };
         let own = own.as_ref().map(|(index, entry)| (*index, cell(entry, look(*index, entry))));
-        own.or_else(|| Some((followed?.index, Cell { epoch: 0, look: Look::Missing, large: Some(String::new()) })))
+        own.or_else(|| Some((followed?.index, Cell { epoch: 0, look: ValueState::Missing, large: Some(String::new()) })))
     }
 
     /// Whether a write is in a server's log or, being committed, in its snapshot.

@@ -9,7 +9,7 @@ use crate::drawing::label::{Label, fitting};
 use crate::drawing::marks::Head;
 use crate::drawing::scene::{Anchor, Role, Shape};
 use crate::drawing::sheet::{Sheet, rounded};
-use crate::drawing::value::{Look, Value};
+use crate::drawing::value::{Value, ValueState};
 use crate::systems::raft::core::Server;
 use crate::words;
 
@@ -59,10 +59,10 @@ impl Frame<'_> {
         let (record, node) = (&self.facts.records[n], server.id());
         let (area, hue) = (self.layout.entry(&self.facts, n, node), Role::epoch(record.entry.term));
         let look = match record.commit {
-            _ if !has(server, record) => Look::Replaced,
-            None => Look::Uncommitted,
-            Some(_) if self.facts.followed == Some(n) => Look::Followed,
-            Some(_) => Look::Context,
+            _ if !has(server, record) => ValueState::Replaced,
+            None => ValueState::Uncommitted,
+            Some(_) if self.facts.followed == Some(n) => ValueState::Followed,
+            Some(_) => ValueState::Context,
         };
         let (text, term) = (text_of(record).unwrap_or_default(), words::epoch(self.lang(), "raft", record.entry.term));
         let is_tight = Label::new(&text, 12.0, hue).bold().width() > area.width * 0.875;
@@ -71,15 +71,16 @@ impl Frame<'_> {
             let stacked = term.split(' ').fold(Label::default(), |label, word| label.line(word, 12.0, hue));
             let wordings = [Label::new(&term, 13.0, hue), stacked, Label::new(record.entry.term.to_string(), 12.0, hue)];
             sheet.write(&fitting(wordings, area.width - 3.0, area.height).unwrap_or_default(), area.middle(), Anchor::Middle);
-            if look == Look::Replaced {
+            if look == ValueState::Replaced {
                 sheet.push(Shape::line(area.corner().by(0.0, area.height), area.corner().by(area.width, 0.0)).outlined(hue, 1.5));
             }
         }
         let id = || match look {
-            Look::Replaced => format!("deleted:{}:{}:{}", node.0, record.index, record.entry.term),
+            ValueState::Replaced => format!("deleted:{}:{}:{}", node.0, record.index, record.entry.term),
             _ => format!("entry:{}:{}", node.0, record.index),
         };
-        let label = || match self.look.run.log(node, record.index, record.index).first().filter(|_| look != Look::Replaced) {
+        let label = || match self.look.run.log(node, record.index, record.index).first().filter(|_| look != ValueState::Replaced)
+        {
             Some(entry) => words::entry_label(self.lang(), node, entry, &self.look.names),
             None => {
                 let entry = format!("{}, {term} {text}", self.numbered("entry", record.index));
@@ -101,7 +102,7 @@ impl Frame<'_> {
         let (cell, role) = (self.layout.cell(n, server.id()), if is_violated { Role::Violated } else { Role::Muted });
         match is_violated {
             true => sheet.panel(cell.inset(-3.0), Fill::Tinted(role)),
-            false => Value::new("", role, Look::Missing).draw(sheet, cell),
+            false => Value::new("", role, ValueState::Missing).draw(sheet, cell),
         }
         sheet.reserve(cell);
         let rival = own.find(|other| self.layout.slots[*other].left == cell.left);

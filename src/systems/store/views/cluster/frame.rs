@@ -6,7 +6,7 @@ use crate::contract::system::CheckedWorld;
 use crate::drawing::actors::Actors;
 use crate::drawing::frame::ViewFrame;
 use crate::drawing::scene::Role;
-use crate::drawing::value::Look;
+use crate::drawing::value::ValueState;
 use crate::node::Outcome;
 use crate::sim::history::Operation;
 use crate::systems::ViewInput;
@@ -44,7 +44,7 @@ pub(super) struct Request<'a> {
 pub(super) struct Shown {
     pub(super) text: String,
     pub(super) hue: Role,
-    pub(super) look: Look,
+    pub(super) look: ValueState,
     /// The home for which a stand-in keeps it.
     pub(super) hint_for: Option<NodeId>,
 }
@@ -106,7 +106,7 @@ impl<'a> Frame<'a> {
             let entry = cp.entries().find(|(own, _)| *own == key);
             return Vec::from_iter(entry.map(|(_, newest)| {
                 let shown = self.shown(key, &newest.value.map_or(Content::Deleted, Content::Value), None);
-                if newest == cp.saved(key) { shown } else { Shown { look: Look::Uncommitted, ..shown } }
+                if newest == cp.saved(key) { shown } else { Shown { look: ValueState::Uncommitted, ..shown } }
             }));
         }
         let Some(ap) = core.ap().and_then(ap::Node::replica) else { return Vec::new() };
@@ -154,8 +154,8 @@ impl<'a> Frame<'a> {
             _ => object.is_some_and(|object| object.versions.iter().any(|version| version.op == *op)),
         };
         let (text, look) = match content {
-            Content::Deleted => (words::word(self.lang(), "stored.deleted").to_owned(), Look::Missing),
-            _ => (words::operations::named_sets(self.lang(), self.look.names.system, &content.to_string()), Look::Followed),
+            Content::Deleted => (words::word(self.lang(), "stored.deleted").to_owned(), ValueState::Missing),
+            _ => (words::operations::named_sets(self.lang(), self.look.names.system, &content.to_string()), ValueState::Followed),
         };
         Shown { text, look, hue: self.writes.iter().find(wrote).map_or(Role::Muted, |(.., hue)| *hue), hint_for: None }
     }

@@ -15,7 +15,7 @@ use crate::drawing::layout::Placement;
 use crate::drawing::scene::{Anchor, Dash, Role, Shape, Text};
 use crate::drawing::selectable::Selectable;
 use crate::drawing::sheet::{Sheet, rounded};
-use crate::drawing::value::{Look, Value};
+use crate::drawing::value::{Value, ValueState};
 use crate::words;
 
 /// The least width of each of several values side by side, pixels.
@@ -57,9 +57,9 @@ fn draw_client(sheet: &mut Sheet, frame: &Frame<'_>, node: &NodeView, area: Area
 
 fn draw_copy(sheet: &mut Sheet, frame: &Frame<'_>, node: &NodeView, area: Area) {
     let mut values = frame.copy(node.id, frame.key);
-    for value in values.iter_mut().filter(|value| value.look == Look::Followed) {
+    for value in values.iter_mut().filter(|value| value.look == ValueState::Followed) {
         if value.hint_for.is_some() || frame.actors().is_down(node) {
-            value.look = Look::Context;
+            value.look = ValueState::Context;
         }
     }
     let mut homes = Vec::from_iter(values.iter().filter_map(|value| value.hint_for).map(|home| frame.name(home)));
@@ -73,7 +73,7 @@ fn draw_copy(sheet: &mut Sheet, frame: &Frame<'_>, node: &NodeView, area: Area) 
     values.dedup_by(|one, other| one.text == other.text);
     if values.is_empty() {
         let text = frame.say("missing", &[("key", &keys::name(frame.key))]);
-        values.push(Shown { text, hue: Role::Muted, look: Look::Missing, hint_for: None });
+        values.push(Shown { text, hue: Role::Muted, look: ValueState::Missing, hint_for: None });
     }
     let note = notes.into_iter().find(|note| Text::width_of(note, Text::LEAST) <= area.width * 0.87);
     draw_values(sheet, area, &keys::name(frame.key), &values, &note.unwrap_or_default());
@@ -100,12 +100,12 @@ pub(super) fn draw_values(sheet: &mut Sheet, area: Area, key: &str, values: &[Sh
     for (n, shown) in values.iter().take(count).enumerate() {
         let area = Area { left: area.left + step * n as f64, width: step - 3.0, ..area };
         if n + 1 == count && count < values.len() {
-            return Value::new(&format!("+{}", values.len() - n), Role::Muted, Look::Context).draw(sheet, area);
+            return Value::new(&format!("+{}", values.len() - n), Role::Muted, ValueState::Context).draw(sheet, area);
         }
         let is_long = shown.text.contains(' ') || Text::width_of(&shown.text, Text::LEAST * Text::BOLD) > area.width * 0.85;
         let text = match shown.look {
             _ if is_long => String::new(),
-            Look::Missing => shown.text.clone(),
+            ValueState::Missing => shown.text.clone(),
             _ if key.is_empty() || count > 1 => shown.text.clone(),
             _ => format!("{key} = {}", shown.text),
         };
@@ -119,12 +119,12 @@ pub(super) fn draw_values(sheet: &mut Sheet, area: Area, key: &str, values: &[Sh
 /// Writes a set or a long number on as many lines as it needs, or else only an ellipsis.
 fn write_long(sheet: &mut Sheet, area: Area, Shown { text, hue, look, .. }: &Shown) {
     let label = |size: f64| match look {
-        Look::Missing => Label::default().paragraph(text, size.min(14.0), Role::Muted, false, area.width - 6.0),
-        Look::Followed => Label::default().paragraph(text, size, Role::Paper, true, area.width - 6.0),
+        ValueState::Missing => Label::default().paragraph(text, size.min(14.0), Role::Muted, false, area.width - 6.0),
+        ValueState::Followed => Label::default().paragraph(text, size, Role::Paper, true, area.width - 6.0),
         _ => Label::default().paragraph(text, size, *hue, true, area.width - 6.0),
     };
     let fitted = fitting([22.0, 18.0, 15.0, 13.0, 12.0].map(label), area.width - 4.0, area.height * 0.75);
-    let ellipsis = || Label::new("…", 14.0, if *look == Look::Followed { Role::Paper } else { Role::Muted });
+    let ellipsis = || Label::new("…", 14.0, if *look == ValueState::Followed { Role::Paper } else { Role::Muted });
     sheet.write(&fitted.unwrap_or_else(ellipsis), area.middle(), Anchor::Middle);
 }
 
