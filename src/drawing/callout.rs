@@ -121,6 +121,6 @@ mod tests {
         let area = callout.draw(&mut sheet, subject).expect("there is room on the left");
         assert!((6.0..=12.0).contains(&(subject.left - area.right())), "{area:?}");
         sheet.reserve(Area { left: 0.0, top: 0.0, width: 300.0, height: 200.0 });
-        assert_eq!(callout.draw(&mut sheet, subject), None);
+        assert!(callout.draw(&mut sheet, subject).is_none());
     }
 }

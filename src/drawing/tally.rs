@@ -51,7 +51,8 @@ impl Tally {
     pub(crate) fn text(&self) -> String {
         let sentence = |row: &Quorum| {
             let members = self.names.iter().zip(&row.marks).filter(|(_, mark)| **mark == Mark::In).map(|(name, _)| &**name);
-            format!("{} ({}): {}. ", row.title, row.count, Vec::from_iter(members).join(", "))
+            let count = if row.count.is_empty() { String::new() } else { format!(" ({})", row.count) };
+            format!("{}{count}: {}. ", row.title, Vec::from_iter(members).join(", "))
         };
         (self.rows().map(sentence).collect::<String>() + &self.remark).trim().to_owned()
     }
@@ -104,7 +105,11 @@ impl Tally {
         let (titles, grid) = inner.split_left((inner.width - 30.0 * self.names.len() as f64).max(inner.width * 0.36));
         let side = (grid.height / 3.1).floor();
         for (row, y) in self.rows().zip([grid.top + side / 2.0, grid.bottom() - side / 2.0]) {
-            let wordings = [format!("{}: {}", row.title, row.count), row.title.clone(), row.count.clone()];
+            let wordings = [
+                format!("{}: {}", row.title, row.count).trim_end_matches([':', ' ']).to_owned(),
+                row.title.clone(),
+                row.count.clone(),
+            ];
             let label = Label::first_within(wordings.map(|text| Label::new(text, 13.0, row.hue).bold()), titles.width - 8.0);
             sheet.write(&label, Point::new(titles.left + 3.0, y), Anchor::Start);
         }

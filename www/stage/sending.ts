@@ -27,8 +27,12 @@ export function pickToSend(app: App, node: number | null): boolean {
   const verb = sendVerb(app);
   const server = sendingServers(app).find(({ id }) => id === node);
   if (!verb || !server) return false;
-  const { sender } = app.look.sight;
   const isChallenge = app.run.limits.challenge !== null;
+  // In free play, a server that is down is selected as usual, and sends nothing.
+  const canSend = (id: number) => isChallenge || app.lab?.node(id)?.status === "running";
+  const picked = app.look.sight.sender;
+  const sender = (app.look.sight.sender = picked !== null && canSend(picked) ? picked : null);
+  if (sender === null && !canSend(server.id)) return false;
   if (sender === server.id && isChallenge) return cancelSending(app);
   setSender(app, sender === null ? server.id : null);
   if (sender === null)

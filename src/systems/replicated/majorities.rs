@@ -48,6 +48,8 @@ pub(crate) struct Group {
     pub(crate) leader: NodeId,
     pub(crate) epoch: u64,
     pub(crate) members: Vec<NodeId>,
+    /// The number of voters at the time of the count; 0 in a joint configuration, which has two majorities.
+    pub(crate) voters: usize,
     /// The servers that refused their vote because the candidate's log is behind.
     pub(crate) refusers: Vec<NodeId>,
 }
@@ -103,6 +105,12 @@ impl ViewFrame for Words<'_> {
     }
 }
 
+impl Words<'_> {
+    fn share(&self, n: usize, of: usize) -> String {
+        self.say("count", &[("n", &n.to_string()), ("of", &of.to_string())])
+    }
+}
+
 impl Majorities {
     pub(crate) fn stage(&self) -> Option<Stage> {
         self.group.as_ref().map(|group| group.stage)
@@ -150,7 +158,8 @@ impl Majorities {
 
     fn holders(&self, words: &Words<'_>, write: &Write) -> Quorum {
         let value = write.text.split_once(" = ").map_or("", |(_, value)| value);
-        let row = self.row(words, words.say("has", &[("write", &write.text)]), write.epoch, &write.holders, &[]);
+        let count = words.share(self.count(&write.holders), self.voters.len());
+        let row = self.row(words.say("has", &[("write", &write.text)]), count, write.epoch, &write.holders, &[]);
         Quorum { value: Some(value.to_owned()), ..row }
     }
 
@@ -162,19 +171,20 @@ impl Majorities {
             Stage::Replicating => "confirmed",
             Stage::Committed => "confirmed-first",
         };
-        self.row(words, words.say(key, &[("leader", &words.name(group.leader))]), group.epoch, &group.members, &group.refusers)
+        let title = words.say(key, &[("leader", &words.name(group.leader))]);
+        let count = if group.voters == 0 { String::new() } else { words.share(group.members.len(), group.voters) };
+        self.row(title, count, group.epoch, &group.members, &group.refusers)
     }
 
-    fn row(&self, words: &Words<'_>, title: String, epoch: u64, members: &[NodeId], refusers: &[NodeId]) -> Quorum {
+    fn row(&self, title: String, count: String, epoch: u64, members: &[NodeId], refusers: &[NodeId]) -> Quorum {
         let mark = |server| match (members.contains(&server), refusers.contains(&server)) {
             (true, _) => Mark::In,
             (false, true) => Mark::Refused,
             (false, false) => Mark::Out,
         };
-        let [n, of] = [self.count(members), self.voters.len()].map(|n| n.to_string());
         let marks = (0..self.logs.len() as u16).map(NodeId).map(mark).collect();
         let hue = if epoch == 0 { Role::Muted } else { Role::epoch(epoch) };
-        Quorum { title, count: words.say("count", &[("n", &n), ("of", &of)]), hue, value: None, marks }
+        Quorum { title, count, hue, value: None, marks }
     }
 
     fn count(&self, servers: &[NodeId]) -> usize {
@@ -183,17 +193,16 @@ impl Majorities {
 
     /// The sentence below the rows.
     fn remark(&self, words: &Words<'_>) -> String {
-        let needed = self.voters.len() / 2 + 1;
-        let Some(group) = &self.group else { return String::new() };
+        let Some(group) = self.group.as_ref().filter(|group| group.voters > 0) else { return String::new() };
+        let needed = group.voters / 2 + 1;
         let first = self.rival.as_ref().map(|rival| &rival.members).or(self.write.as_ref().map(|write| &write.holders));
-        let is_short = |servers: &[NodeId]| self.count(servers) < needed;
         let key = match group.stage {
             Stage::PreVote => "pre-vote",
             Stage::Election => "needs-votes",
             Stage::Replicating => "pending",
-            _ if is_short(&group.members) => "no-majority",
+            _ if group.members.len() < needed => "no-majority",
             Stage::Committed => "committed",
-            _ if first.is_some_and(|first| !is_short(first)) => "overlap",
+            _ if group.voters == self.voters.len() && first.is_some_and(|first| self.count(first) >= needed) => "overlap",
             _ => return String::new(),
         };
         words.numbered(key, needed as u64)

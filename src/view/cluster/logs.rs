@@ -4,7 +4,7 @@ use super::frame::Frame;
 use super::label::Labels;
 use super::{faded, item, link};
 use crate::base::NodeId;
-use crate::contract::inspect::{LinkView, NodeStatus, NodeView};
+use crate::contract::inspect::{Fill, LinkView, NodeStatus, NodeView};
 use crate::contract::stored::AcknowledgedWrite;
 use crate::drawing::arrangement::{self, Notes};
 use crate::drawing::frame::ViewFrame;
@@ -15,7 +15,7 @@ use crate::drawing::scene::{Anchor, Role};
 use crate::drawing::selectable::Selectable;
 use crate::drawing::sheet::Sheet;
 use crate::drawing::value::{Value, ValueState};
-use crate::systems::replicated::majorities::{Cell, Fact, Stage};
+use crate::systems::replicated::majorities::{Cell, Fact, Stage, Write};
 use crate::words;
 
 /// The tally and the callout in sentences for screen readers, each after a space.
@@ -129,7 +129,12 @@ pub(super) fn is_dead(frame: &Frame<'_>, from: NodeId, to: NodeId) -> bool {
 
 /// Draws a cross on each dead link, and says how many copies of the write were lost there.
 pub(super) fn draw_losses(sheet: &mut Sheet, labels: &mut Labels, frame: &Frame<'_>) {
-    let holders = frame.majorities.as_ref().and_then(|facts| facts.write.as_ref()).map_or(&[][..], |write| &write.holders);
+    let write = frame.majorities.as_ref().and_then(|facts| facts.write.as_ref());
+    let had_copy = |link: &LinkView, write: &Write| {
+        let sender = &frame.nodes[link.from.index()];
+        let is_from_leader = sender.role.fill == Fill::Solid && sender.epoch == Some(write.epoch);
+        is_from_leader && !frame.cluster().is_client(link.to) && !write.holders.contains(&link.to)
+    };
     let (mut crosses, mut lost) = (Vec::new(), 0);
     for link in frame.links.iter().filter(|link| is_dead(frame, link.from, link.to)) {
         let (from, to) = link::ends(frame, link.from, link.to, 0.0);
@@ -139,7 +144,7 @@ pub(super) fn draw_losses(sheet: &mut Sheet, labels: &mut Labels, frame: &Frame<
         sheet.describe(cross, || Selectable::Link(link.from, link.to).id(), label);
         labels.sheet.reserve(cross);
         crosses.push(cross);
-        lost += u64::from(holders.contains(&link.from) && !holders.contains(&link.to));
+        lost += u64::from(write.is_some_and(|write| had_copy(link, write)));
     }
     if let Some(area) = crosses.into_iter().reduce(Area::union).filter(|_| lost > 0) {
         let (y, below) = (area.middle().y, Point::new(area.middle().x, area.bottom() + 10.0));

@@ -159,3 +159,13 @@ fn in_the_opening_two_servers_lack_the_write_whenever_the_leader_crashes() {
         assert!(!by_button || row(&scene, "Has ").1.len() == 3, "{what}: {}", scene.label);
     }
 }
+
+#[test]
+fn only_a_leaders_links_to_servers_lose_copies() {
+    let mut lab = crashed_opening(2_760_000, false);
+    let links = [(0, 5), (1, 2), (1, 3)].map(|(from, to)| (NodeId(from), NodeId(to)));
+    for action in [Action::Crash(NodeId(1)), Action::Cut(Cut::Links(links.into()))] {
+        lab.act(action).expect("it applies");
+    }
+    assert!(!shows(&laptop(&lab), "lost", false));
+}

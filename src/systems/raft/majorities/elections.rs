@@ -1,6 +1,6 @@
 //! The latest election, from the servers' state and their notes.
 
-use super::Cluster;
+use super::{Cluster, voters_of};
 use crate::base::{Milestone, NodeId, NodesArg, Note, NoteKind};
 use crate::systems::raft::core::{Role, Server, notes};
 use crate::systems::raft::members;
@@ -10,14 +10,18 @@ use crate::systems::replicated::majorities::{Group, Stage};
 const CAMPAIGN_US: u64 = 10_000_000;
 
 impl Cluster<'_> {
-    /// The campaign that is ahead, or else the running leader's election. The second group elected another leader of that term.
-    pub(super) fn elections(&self) -> (Option<Group>, Option<Group>) {
-        let mut won =
-            self.decisions(Milestone::Epoch).map(|(leader, note)| self.group(Stage::Elected, leader, note.args[0], note));
-        let (last, earlier) = (won.next(), won.next());
+    /// The campaign that is ahead, or else the running leader's election if that came after the term `since`. The second group
+    /// elected another leader of that term, which only a violation allows.
+    pub(super) fn elections(&self, since: u64, is_violated: bool) -> (Option<Group>, Option<Group>) {
         let leader = members::leader(self.world);
+        // The search passes every later commit, so it is spared under a leader that has long been at work.
+        let wanted = if is_violated { 2 } else { usize::from(leader.is_some_and(|leader| since < leader.term())) };
+        let won = self.decisions(Milestone::Epoch).take(wanted);
+        let mut won = won.map(|(leader, note)| self.group(Stage::Elected, leader, note.args[0], note));
+        let (last, earlier) = (won.next(), won.next());
         // A pre-vote cannot unseat a leader.
         let campaign = self.campaign().filter(|campaign| leader.is_none_or(|leader| leader.term() < campaign.epoch));
+        let campaign = campaign.map(|campaign| Group { refusers: self.refusers(campaign.leader), ..campaign });
         match (last, earlier) {
             (Some(last), Some(earlier)) if last.epoch == earlier.epoch && last.leader != earlier.leader => {
                 (Some(last), Some(earlier))
@@ -33,14 +37,14 @@ impl Cluster<'_> {
         }
     }
 
-    /// The elections or the commits, newest first. Both notes begin with a number and a set of servers.
+    /// The elections or the commits, newest first. Both notes begin with a number, a set of servers, its size and the number of voters.
     pub(super) fn decisions(&self, milestone: Milestone) -> impl Iterator<Item = (NodeId, &Note)> {
         self.past.milestones().filter(move |(_, note)| note.kind.mark == Some(milestone))
     }
 
     pub(super) fn group(&self, stage: Stage, leader: NodeId, epoch: u64, decision: &Note) -> Group {
         let members = NodesArg::read(decision.args[1], self.servers.len() as u16).named;
-        Group { stage, leader, epoch, members, refusers: Vec::new() }
+        Group { stage, leader, epoch, members, voters: decision.args[3] as usize, refusers: Vec::new() }
     }
 
     /// The count of the candidate that is furthest ahead.
@@ -54,7 +58,8 @@ impl Cluster<'_> {
             leader: candidate.id(),
             epoch: candidate.term(),
             members: candidate.votes().iter().collect(),
-            refusers: self.refusers(candidate.id()),
+            voters: voters_of(candidate),
+            refusers: Vec::new(),
         })
     }
 

@@ -9,6 +9,7 @@ use crate::base::NodeId;
 use crate::contract::run::Run;
 use crate::contract::system::CheckedWorld;
 use crate::sim::World;
+use crate::sim::fault_counts::FaultKind;
 use crate::systems::past::Past;
 use crate::systems::replicated::majorities::{Fact, Group, Majorities, Stage, Write};
 
@@ -30,7 +31,7 @@ pub(super) fn of(run: &dyn Run, past: Past<'_>) -> Option<Majorities> {
     let cluster = Cluster { world, servers, past, now_us: run.now_us() };
     let followed = cluster.followed();
     let write = followed.as_ref().map(|followed| cluster.write(followed));
-    let (election, rival) = cluster.elections();
+    let (election, rival) = cluster.elections(write.as_ref().map_or(0, |write| write.epoch), run.fallen() > 0);
     let election = election.filter(|election| {
         let is_later = write.as_ref().is_none_or(|write| write.epoch < election.epoch);
         is_later || rival.is_some() || election.stage == Stage::PreVote
@@ -50,7 +51,20 @@ pub(super) fn of(run: &dyn Run, past: Past<'_>) -> Option<Majorities> {
     Some(facts)
 }
 
+/// The number of a server's voters; 0 in a joint configuration.
+fn voters_of(server: &Server) -> usize {
+    if server.membership().outgoing().is_empty() { server.voters().len() } else { 0 }
+}
+
 impl Cluster<'_> {
+    fn has_wiped_a_disk(&self) -> bool {
+        self.world.fault_counts().of(FaultKind::RestartEmpty) > 0
+    }
+
+    fn breaks(&self, rule: &str) -> bool {
+        self.world.plan().mutants.iter().any(|mutant| mutant == rule)
+    }
+
     fn is_up(&self, server: NodeId) -> bool {
         self.servers.get(server.index()).is_some_and(|server| members::is_up(self.world, server))
     }
@@ -64,7 +78,8 @@ impl Cluster<'_> {
     fn fact(&self, facts: &Majorities, is_violated: bool) -> Option<(NodeId, Fact)> {
         if let Some((group, rival)) = facts.group.as_ref().zip(facts.rival.as_ref()) {
             let voter = *group.members.iter().find(|voter| rival.members.contains(voter))?;
-            let has_crashed = self.past.outages().iter().any(|outage| outage.node == voter && !outage.is_pause);
+            let can_forget = self.breaks("no_persist_vote") || self.has_wiped_a_disk();
+            let has_crashed = can_forget && self.past.outages().iter().any(|outage| outage.node == voter && !outage.is_pause);
             return Some((voter, Fact::VotedTwice { has_crashed }));
         }
         let write = facts.write.as_ref().filter(|write| write.is_acknowledged)?;
@@ -77,6 +92,7 @@ impl Cluster<'_> {
                 let refuser = group.refusers.iter().find(|it| write.holders.contains(it) && behind.contains(&group.leader));
                 Some((*refuser?, Fact::Refused))
             }
+            _ if self.has_wiped_a_disk() => None,
             // Across a partition, the picture shows the reason.
             _ if is_violated || members::leader(self.world).is_none() || !self.world.kernel().links.cuts().is_empty() => None,
             _ => Some((*behind.first()?, Fact::Lags(behind))),
@@ -85,9 +101,9 @@ impl Cluster<'_> {
 
     /// The reason why a new leader has an earlier write, or lacks it.
     fn on_leader(&self, write: &Write, group: &Group, behind: &[NodeId]) -> Option<(NodeId, Fact)> {
-        let compares_logs = self.world.plan().mutants.iter().all(|mutant| mutant != "no_up_to_date_check");
+        let compares_logs = !self.breaks("no_up_to_date_check");
         if write.holders.contains(&group.leader) {
-            let is_correct = self.world.plan().mutants.is_empty();
+            let is_correct = self.world.plan().mutants.is_empty() && !self.has_wiped_a_disk();
             return is_correct.then(|| (group.leader, Fact::Guards(behind.last().copied())));
         }
         let voter = group.members.iter().find(|voter| write.holders.contains(voter));

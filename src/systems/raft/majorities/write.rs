@@ -1,6 +1,6 @@
 //! The followed write, and each server's log around it.
 
-use super::Cluster;
+use super::{Cluster, voters_of};
 use crate::base::{Milestone, NodeId};
 use crate::drawing::value::ValueState;
 use crate::node::Outcome;
@@ -75,7 +75,14 @@ impl Cluster<'_> {
             return since.last().map(|(_, commit)| self.group(Stage::Committed, leader.id(), leader.term(), commit));
         }
         let members = leader.voters().iter().filter(|voter| has_confirmed(leader, *voter, followed.index)).collect();
-        Some(Group { stage: Stage::Replicating, leader: leader.id(), epoch: leader.term(), members, refusers: Vec::new() })
+        Some(Group {
+            stage: Stage::Replicating,
+            leader: leader.id(),
+            epoch: leader.term(),
+            members,
+            voters: voters_of(leader),
+            refusers: Vec::new(),
+        })
     }
 
     /// A server's log around its large cell, or its last entries.
@@ -124,12 +131,14 @@ impl Cluster<'_> {
     /// Whether any leader has committed an entry. A server with a copy may not know yet, or may have forgotten in a crash.
     fn is_committed(&self, index: u64, entry: &Entry) -> bool {
         let has = |server: &Server| server.log().get(index) == Some(entry);
+        // A term's entries all come from one leader, so a snapshot that ends in that term has the earlier ones.
+        let has_compacted = |server: &Server| {
+            let end = server.log().snapshot_index();
+            index <= end && server.log().term(end) == Some(entry.term)
+        };
         let last = self.decisions(Milestone::Commit).next().filter(|(_, commit)| index <= commit.args[0]);
         last.is_some_and(|(leader, _)| self.servers.get(leader.index()).is_some_and(|leader| has(leader)))
-            || self
-                .servers
-                .iter()
-                .any(|server| index <= server.commit_index() && (has(server) || index <= server.log().snapshot_index()))
+            || self.servers.iter().any(|server| index <= server.commit_index() && (has(server) || has_compacted(server)))
     }
 }
 

@@ -154,7 +154,8 @@ fn callout(canvas: &Canvas<'_>, lane: &Lane, visible: &[&Countdown]) -> Option<(
         return (has_run_out && is_up).then(|| (say("gives-up", "cannot-renew"), end));
     }
     if until_us == OPEN {
-        return Some((say("timer-lost", "logs-keep"), low(OPEN)));
+        let is_logged = chart.logged.iter().any(|logged| logged.token == hold.token && logged.until_us == OPEN);
+        return is_logged.then(|| (say("timer-lost", "logs-keep"), low(OPEN)));
     }
     let has_restarted = visible.iter().any(|it| (it.from_us, it.token) == (until_us, hold.token));
     let leader = chart.leaders.iter().find(|leader| leader.from_us == until_us && has_restarted)?;
