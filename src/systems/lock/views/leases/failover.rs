@@ -194,7 +194,8 @@ pub(super) fn draw_log(canvas: &mut Canvas<'_>, lane: &Lane, node: NodeId) {
     }
     for leader in chart.leaders.iter().filter(|leader| leader.node == node) {
         let Some(area) = canvas.area(bar, leader.from_us, leader.until_us) else { continue };
-        canvas.sheet.push(rounded(canvas.lasting(area, leader.until_us), 4.0).outlined(Role::Ink, 1.8));
+        let outline = if area.width < 8.0 { canvas.lasting(area, leader.until_us) } else { area };
+        canvas.sheet.push(rounded(outline, 4.0).outlined(Role::Ink, 1.8));
         canvas.note(lane, leader.from_us, &chart.text("leader", &[]));
         words.push((Label::new(chart.text("leader", &[]), 12.0, Role::Ink).bold(), area));
     }

@@ -35,6 +35,9 @@ pub(super) fn draw_without_lane(canvas: &mut Canvas<'_>) {
     let layout = canvas.layout;
     let last = layout.lanes.iter().rfind(|lane| matches!(lane.subject, Subject::Service | Subject::Node(_) | Subject::Leader));
     if let Some(last) = last.filter(|_| layout.lane(Subject::Network).is_none()) {
-        draw(canvas, &Lane { bar: Area { top: last.bar.bottom() + 2.0, height: STRIP, ..last.bar }, ..*last });
+        draw(
+            canvas,
+            &Lane { subject: Subject::Network, bar: Area { top: last.bar.bottom() + 2.0, height: STRIP, ..last.bar }, ..*last },
+        );
     }
 }

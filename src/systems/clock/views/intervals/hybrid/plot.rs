@@ -47,21 +47,14 @@ impl<'a> Plot<'a> {
             _ => (112.0, 18.0, 15.0),
         };
         let axis_y = options.height - 26.0;
-        // Below the lines there is room for half a disc, and for the faults.
-        let foot =
-            FAULT_ROW * faults.len() as f64 + if chart.marks.iter().any(|mark| is_low(chart, mark)) { radius + 3.0 } else { 0.0 };
+        let (low, high) = range(chart, named);
+        // Below the lines there is room for the faults, and for half a disc if an event lies that low.
+        let has_low_mark = chart.marks.iter().any(|mark| (mark.event.stamp.l as f64) < low + (high - low) / 10.0);
+        let foot = FAULT_ROW * faults.len() as f64 + if has_low_mark { radius + 3.0 } else { 0.0 };
         let area =
             Area { left, top: 24.0, width: (options.width - left - 14.0).max(1.0), height: (axis_y - foot - 24.0).max(1.0) };
-        let mut plot = Plot {
-            moment,
-            chart,
-            sheet: Sheet::new(options),
-            area,
-            radius,
-            size,
-            range_us: range(chart, named),
-            protected: Vec::new(),
-        };
+        let mut plot =
+            Plot { moment, chart, sheet: Sheet::new(options), area, radius, size, range_us: (low, high), protected: Vec::new() };
         plot.draw_axes(axis_y);
         for (row, (from_us, until_us, text)) in faults.iter().enumerate() {
             plot.draw_fault(*from_us, *until_us, text, axis_y - FAULT_ROW * (row as f64 + 0.5));
@@ -149,12 +142,6 @@ impl<'a> Plot<'a> {
 fn points(from: Point, to: Point) -> impl Iterator<Item = Point> {
     let steps = (from.distance(to) / 10.0) as u32 + 1;
     (0..=steps).map(move |n| from.towards(to, f64::from(n) / f64::from(steps)))
-}
-
-/// Whether a mark's timestamp is about as low as the subject's clock gets, so that its disc would cover the time axis.
-fn is_low(chart: &Chart, mark: &Mark) -> bool {
-    let margin_us = (chart.end_us - chart.from_us) as f64 / 10.0;
-    chart.from_us > 0 || chart.clock(chart.subject).iter().all(|it| (mark.event.stamp.l as f64) < it.from.1 + margin_us)
 }
 
 /// The least and the greatest visible reading. The range holds the subject's clock up to the end of the axis, so it rarely changes.
