@@ -6,9 +6,10 @@
 use super::ViewInput;
 use super::past::Past;
 use crate::base::{NodeId, sorted};
+use crate::contract::inspect::NodeStatus;
 use crate::drawing::lanes::chart::{Chart, Hatch, HatchPlace};
 use crate::sim::links::Links;
-use crate::sim::plan::{Action, ClockAct, Network};
+use crate::sim::plan::{Action, ClockAct, ClockPlan, Network};
 use crate::sim::trace::Event;
 use crate::words::{self, Lang, render};
 
@@ -41,10 +42,20 @@ pub(crate) fn choose<T: Copy>(candidates: &[(T, Interest)], most: usize) -> (Vec
 }
 
 /// Adds the hatches for the crashes, pauses, clock skews and partitions of the lanes that have a node.
+///
+/// Most hatches that ended before the span are left out. One stays, so an empty list means that the lanes have had no fault.
 pub(crate) fn add_faults(chart: &mut Chart, input: &ViewInput<'_>, past: Past<'_>) {
     let nodes: Vec<(usize, NodeId)> = chart.lanes.iter().enumerate().filter_map(|(n, lane)| Some((n, lane.node?))).collect();
-    let (lang, actions) = (input.options.lang, past.actions());
+    let (lang, actions, clocks, first_us) = (input.options.lang, past.actions(), past.clocks(), chart.span_us.0);
     for outage in past.outages() {
+        let is_omitted = match outage.to_us {
+            Some(to_us) => to_us < first_us && !chart.hatches.is_empty(),
+            // The trace may have dropped the restart.
+            None => input.run.status(outage.node) == Some(NodeStatus::Running),
+        };
+        if is_omitted {
+            continue;
+        }
         let [long, short] =
             if outage.is_pause { ["lanes.paused-for", "lanes.paused"] } else { ["lanes.crashed-for", "lanes.crashed"] };
         let long = outage.to_us.map(|to_us| with_length(lang, long, to_us - outage.from_us));
@@ -58,8 +69,10 @@ pub(crate) fn add_faults(chart: &mut Chart, input: &ViewInput<'_>, past: Past<'_
             });
         }
     }
-    chart.hatches.extend(nodes.iter().flat_map(|&(lane, node)| skews(input, &actions, lane, node)));
-    chart.hatches.extend(partitions(input, &actions, &nodes));
+    chart
+        .hatches
+        .extend(nodes.iter().flat_map(|&(lane, node)| skews(input, &actions, clocks.as_deref(), (lane, node), first_us)));
+    chart.hatches.extend(partitions(input, &actions, &nodes, first_us));
 }
 
 fn with_length(lang: Lang, key: &str, us: u64) -> String {
@@ -67,7 +80,10 @@ fn with_length(lang: Lang, key: &str, us: u64) -> String {
 }
 
 /// Ends the open hatches that are not among the `present` ones, and begins the new ones.
-fn update(hatches: &mut Vec<Hatch>, at_us: u64, mut present: Vec<(HatchPlace, String)>) {
+/// A hatch that ended before `first_us` stays only until another takes its place, which keeps the layout steady.
+fn update(hatches: &mut Vec<Hatch>, first_us: u64, at_us: u64, mut present: Vec<(HatchPlace, String)>) {
+    let is_replaced = |hatch: &Hatch| present.iter().any(|(place, _)| *place == hatch.place);
+    hatches.retain(|hatch| hatch.to_us.is_none_or(|to_us| to_us >= first_us) || !is_replaced(hatch));
     for hatch in hatches.iter_mut().filter(|hatch| hatch.to_us.is_none()) {
         match present.iter().position(|(place, text)| *place == hatch.place && hatch.texts.first() == Some(text)) {
             Some(lasting) => drop(present.remove(lasting)),
@@ -79,19 +95,25 @@ fn update(hatches: &mut Vec<Hatch>, at_us: u64, mut present: Vec<(HatchPlace, St
 }
 
 /// The periods in which a node's wall clock is wrong.
-fn skews(input: &ViewInput<'_>, actions: &[(Event, Action)], lane: usize, node: NodeId) -> Vec<Hatch> {
+fn skews(
+    input: &ViewInput<'_>,
+    actions: &[(Event, Action)],
+    clocks: Option<&[ClockPlan]>,
+    (lane, node): (usize, NodeId),
+    first_us: u64,
+) -> Vec<Hatch> {
     let own = actions.iter().filter_map(|(event, action)| match *action {
         Action::Clock { node: owner, act } if owner == node => Some((event.at_us, act)),
         _ => None,
     });
-    // A clock can be wrong from the start. Unless an action has changed its rate, the jumps lead back to that state.
-    let undo = |us: i64, (_, act)| if let ClockAct::Jump(by_us) = act { Some(us.saturating_sub(by_us)) } else { None };
-    let first = input.run.node(node).and_then(|now| {
-        let offset_us = own.clone().try_fold(now.wall_skew_us, undo)?;
-        Some((0, if now.rate_ppm == 0 { ClockAct::Jump(offset_us) } else { ClockAct::Rate(now.rate_ppm) }))
-    });
+    // A clock can be wrong from the start. Without a recording, only its present state is known.
+    let start = match clocks {
+        Some(clocks) => clocks.iter().rfind(|clock| clock.node == node).map(|clock| (clock.wall_offset_us, clock.rate_ppm)),
+        None => input.run.node(node).map(|now| (now.wall_skew_us, now.rate_ppm)),
+    };
+    let first = start.into_iter().flat_map(|(offset_us, ppm)| [(0, ClockAct::Jump(offset_us)), (0, ClockAct::Rate(ppm))]);
     let (lang, mut hatches, mut offset_us, mut drift_ppm, mut since_us) = (input.options.lang, Vec::new(), 0i64, 0i64, 0);
-    for (at_us, act) in first.into_iter().chain(own) {
+    for (at_us, act) in first.chain(own) {
         offset_us = offset_us.saturating_add(((at_us - since_us) as f64 * drift_ppm as f64 / 1e6) as i64);
         since_us = at_us;
         match act {
@@ -105,13 +127,13 @@ fn skews(input: &ViewInput<'_>, actions: &[(Event, Action)], lane: usize, node: 
             }
             _ => Some(words::format(lang, "lanes.drifts", &[])),
         };
-        update(&mut hatches, at_us, text.map(|text| (HatchPlace::Along(lane), text)).into_iter().collect());
+        update(&mut hatches, first_us, at_us, text.map(|text| (HatchPlace::Along(lane), text)).into_iter().collect());
     }
     hatches
 }
 
 /// The periods in which links of the lanes' nodes are cut.
-fn partitions(input: &ViewInput<'_>, actions: &[(Event, Action)], nodes: &[(usize, NodeId)]) -> Vec<Hatch> {
+fn partitions(input: &ViewInput<'_>, actions: &[(Event, Action)], nodes: &[(usize, NodeId)], first_us: u64) -> Vec<Hatch> {
     let (mut hatches, mut links) = (Vec::new(), Links::new(input.names.cluster, &Network::default()));
     for (event, action) in actions {
         match action {
@@ -119,7 +141,7 @@ fn partitions(input: &ViewInput<'_>, actions: &[(Event, Action)], nodes: &[(usiz
             Action::Heal(healed) if links.heal(healed).is_ok() => {}
             _ => continue,
         }
-        update(&mut hatches, event.at_us, cuts(input, &links.all_cut().collect::<Vec<_>>(), nodes));
+        update(&mut hatches, first_us, event.at_us, cuts(input, &links.all_cut().collect::<Vec<_>>(), nodes));
     }
     hatches
 }

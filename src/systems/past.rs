@@ -5,7 +5,7 @@
 
 use crate::base::{EventId, NodeId, Note};
 use crate::contract::run::Run;
-use crate::sim::plan::Action;
+use crate::sim::plan::{Action, ClockPlan};
 use crate::sim::trace::{Event, EventKind, Loss};
 use std::fmt;
 use std::ops::{Range, RangeInclusive};
@@ -29,6 +29,8 @@ pub(crate) trait Trace {
     fn action(&self, event: &Event) -> Option<Action>;
     /// The nodes that the open lesson chooses for the lane view.
     fn lanes(&self) -> Vec<NodeId>;
+    /// The clocks that start with skew or drift.
+    fn clocks(&self) -> Vec<ClockPlan>;
 }
 
 /// A run's events up to the cursor. The default has none, for a run that was not recorded.
@@ -154,6 +156,11 @@ impl<'a> Past<'a> {
     /// The nodes that the open lesson chooses for the lane view.
     pub(crate) fn lanes(&self) -> Vec<NodeId> {
         self.0.map(Trace::lanes).unwrap_or_default()
+    }
+
+    /// The clocks that start with skew or drift; `None` for a run that was not recorded.
+    pub(crate) fn clocks(&self) -> Option<Vec<ClockPlan>> {
+        self.0.map(Trace::clocks)
     }
 
     /// All elections and commits since the start, each with its node, newest first.

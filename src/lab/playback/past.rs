@@ -2,7 +2,7 @@
 
 use super::Playback;
 use crate::base::{EventId, NodeId, Note, RunSide};
-use crate::sim::plan::Action;
+use crate::sim::plan::{Action, ClockPlan};
 use crate::sim::trace::Event;
 use crate::systems::past::Trace;
 use crate::timeline::MarkShape;
@@ -48,6 +48,10 @@ impl Trace for Playback {
 
     fn action(&self, event: &Event) -> Option<Action> {
         self.action_of(event)
+    }
+
+    fn clocks(&self) -> Vec<ClockPlan> {
+        self.session.plan().clocks
     }
 
     fn lanes(&self) -> Vec<NodeId> {

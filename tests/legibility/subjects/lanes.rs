@@ -63,6 +63,21 @@ fn random_faults(servers: &[&str], draws: &mut Draws) -> String {
     faults.join(", ")
 }
 
+fn open(system: &str, plan: &str) -> Playback {
+    let text = format!("system = '{system}'\n[plan]\nend = '60 s'\n{plan}");
+    let session =
+        Session::open(file::read("lanes.toml", &text).expect("it compiles").1.plan, Default::default(), netsplit::systems::open);
+    Playback::new(session.expect("it opens"), Lang::En, Goals::default(), 1.0)
+}
+
+/// A plan's picture between two times in milliseconds, with the cursor at the later one.
+fn picture(system: &str, plan: &str, from_ms: u64, to_ms: u64) -> Scene {
+    let mut lab = open(system, &format!("seed = 1\n{plan}"));
+    seek(&mut lab, to_ms * 1_000);
+    let (span, (width, height)) = (Some((from_ms as f64 * 1e3, to_ms as f64 * 1e3)), WINDOWS[0].whole);
+    lab.scene("lanes", &ViewOptions { span, ..ViewOptions::sized(width, height) }).expect("the view exists")
+}
+
 fn seek(lab: &mut Playback, at_us: u64) {
     lab.seek_time(at_us);
     lab.work(&mut |_| false);
@@ -89,10 +104,8 @@ fn bands_of(scene: &Scene, node: NodeId, at_us: u64) -> Option<Vec<&str>> {
 fn assert_bands_agree(system: &str, plan: &str, servers: &[&str], seed: u64, compare: Compare) -> usize {
     let mut draws = Draws(seed);
     let faults = random_faults(servers, &mut draws);
-    let text = format!("system = '{system}'\n[plan]\nseed = {seed}\nend = '60 s'\n{plan}\nfaults = [{faults}]");
-    let session =
-        Session::open(file::read("lanes.toml", &text).expect("it compiles").1.plan, Default::default(), netsplit::systems::open);
-    let mut lab = Playback::new(session.expect("it opens"), Lang::En, Goals::default(), 1.0);
+    let text = format!("seed = {seed}\n{plan}\nfaults = [{faults}]");
+    let mut lab = open(system, &text);
     let (mut filled, step_us) = (0, RUN_MS * 1_000 / MOMENTS);
     for n in 0..MOMENTS {
         let at_us = n * step_us + draws.below(step_us);
@@ -283,4 +296,64 @@ fn the_bands_of_a_bus_show_what_its_parts_stored() {
         let filled: usize = (3 * n..3 * n + 3).map(|seed| assert_bands_agree("bus", &plan, &servers, seed, bus_copies)).sum();
         assert!(filled >= MOMENTS as usize, "only {filled} samples have a copy: {plan}");
     }
+}
+
+fn request(at_ms: u64, ask: &str) -> String {
+    format!("{{ at = '{at_ms} ms', client = 'client 1', ask = '{ask}' }}")
+}
+
+#[test]
+fn a_heartbeat_is_no_majority_for_a_write() {
+    let has_majority = |faults: &str| {
+        let table = "cluster = { servers = 6, clients = 3 }\nchoices.mode = 'strong'";
+        let plan = format!("{table}\noperations = [{}]\nfaults = [{faults}]", request(2_000, "put x 1"));
+        shows(&picture("region", &plan, 1_900, 2_600), "2 of 3 have it", false)
+    };
+    assert!(has_majority(""));
+    assert!(!has_majority("{ at = '1900 ms', do.cut.islands = [['client 1']] }"));
+}
+
+#[test]
+fn a_corrupt_record_erases_only_its_own_charge() {
+    let plan = format!(
+        "cluster.clients = 1\noperations = [{}, {}]\n\
+         design.rules = [{{ name = 'All', pattern.source = ['orders'], targets = ['Jobs'] }}]\n\
+         design.queues = ['Jobs']\ndesign.consumers = [{{ name = 'Worker', queue = 'Jobs', job = 'charge' }}]\n\
+         faults = [{{ at = '2400 ms', do.disk = {{ node = 'Worker', act.corrupt = 0 }} }}, \
+         {{ at = '2500 ms', do.crash = 'Worker' }}, {{ at = '2600 ms', do.restart = 'Worker' }}]",
+        request(10, "order book 80"),
+        request(1_000, "order book 30"),
+    );
+    let scene = picture("bus", &plan, 0, 3_500);
+    let bands = bands_of(&scene, NodeId(4), u64::MAX).expect("the worker has a lane");
+    let has = |charge: &str, word: &str| bands.iter().any(|band| band.contains(charge) && band.contains(word));
+    assert!(has("$30", "lost") && has("#1", "") && !has("#1", "lost") && !has("#1", "again"), "{bands:?}");
+}
+
+const AP_STORE: &str = "cluster = { servers = 3, clients = 1 }\nchoices.mode = 'ap'";
+
+#[test]
+fn an_old_value_outlasts_the_trimming_of_the_journal() {
+    let others = Vec::from_iter((0..500).map(|n| request(500 + 20 * n, "put y 7"))).join(", ");
+    let operations = format!("operations = [{}, {others}, {}]", request(100, "put x 1"), request(12_000, "put x 2"));
+    let scene = picture("store", &format!("{AP_STORE}\nnetwork.delay = '1 ms'\n{operations}"), 11_500, 12_500);
+    let bands = bands_of(&scene, NodeId(0), 11_500_000).expect("R1 has a lane");
+    assert!(bands.iter().any(|band| band.starts_with("x = 1")), "{bands:?}");
+}
+
+#[test]
+fn the_last_copy_may_be_at_a_replica_without_a_lane() {
+    let network = "network = { delay = '10 ms', rules = [{ to = ['R3'], delay = '500 ms' }] }";
+    let plan = format!("{AP_STORE}\n{network}\noperations = [{}]", request(100, "put x 1"));
+    let [early, late] = [400, 1_000].map(|to_ms| picture("store", &plan, 0, to_ms));
+    assert!(shows(&early, "Not shown: R3", false) && !shows(&early, "The last copy takes", false), "{}", early.label);
+    assert!((500..520).any(|ms| shows(&late, &format!("The last copy takes {ms} ms"), false)), "{}", late.label);
+}
+
+#[test]
+fn a_change_of_rate_keeps_the_first_offset_of_a_clock() {
+    let rate = |at: &str, ppm: i64| format!("{{ at = '{at}', do.clock-rate = {{ node = 'R1', ppm = {ppm} }} }}");
+    let faults = format!("faults = [{}, {}]", rate("100 ms", 1_000), rate("200 ms", 0));
+    let scene = picture("store", &format!("{AP_STORE}\nclocks = [{{ node = 'R1', ahead = '-2 s' }}]\n{faults}"), 500, 1_500);
+    assert!(shows(&scene, "behind", false) && !shows(&scene, "ahead", false), "{}", scene.label);
 }

@@ -322,21 +322,30 @@ impl Itineraries {
         }
     }
 
-    /// Starts over with the records that a restarted server finds, if it has lost any.
+    /// Compares the stays with the records that a restarted server finds, if it has lost any.
     fn reread(&mut self, case: &Case<'_>, node: NodeId, ledger: &Ledger) {
         let slots = case.world.hosts()[node.index()].disk.slots();
         let intact = || slots.iter().filter_map(|slot| if let Slot::Intact(record) = slot { Some(record) } else { None });
         if intact().count() == self.disks[node.index()].records {
             return;
         }
-        let orders = self.stays.latest[node.index()].newest_first().map(|(order, _)| order);
-        let lasting = orders.flat_map(|order| self.stays.chain(node, order)).filter(|(_, stay)| stay.to_us.is_none());
-        for number in lasting.map(|(number, _)| number).collect::<Vec<u32>>() {
-            let Some(stay) = self.stays.get_mut(number) else { continue };
-            (stay.to_us, stay.is_erased) = (Some(case.event.at_us), true);
+        let mut replay = Itineraries::new(self.disks.len());
+        intact().for_each(|record| replay.on_record(case, node, record, ledger));
+        for (number, Stay { item, place, .. }) in self.lasting(node) {
+            let is_recreated = replay.end(case, (node, place), item.order, &|own| own == item).is_some();
+            if let Some(stay) = self.stays.get_mut(number).filter(|_| !is_recreated) {
+                (stay.to_us, stay.is_erased) = (Some(case.event.at_us), true);
+            }
         }
-        self.disks[node.index()] = Disk::default();
-        intact().for_each(|record| self.on_record(case, node, record, ledger));
+        replay.lasting(node).iter().rev().for_each(|(_, stay)| self.begin(case, node, stay.place, stay.item));
+        self.disks[node.index()] = replay.disks.swap_remove(node.index());
+    }
+
+    /// A node's lasting stays with their numbers, newest first within each order.
+    fn lasting(&self, node: NodeId) -> Vec<(u32, Stay)> {
+        let orders = self.stays.latest[node.index()].newest_first().map(|(order, _)| order);
+        let stays = orders.flat_map(|order| self.stays.chain(node, order));
+        stays.filter(|(_, stay)| stay.to_us.is_none()).map(|(number, stay)| (number, *stay)).collect()
     }
 
     /// Compares the publisher's memory with its previous contents.

@@ -9,6 +9,7 @@ use crate::sim::trace::{Event, EventKind};
 use crate::systems::store::core::ap::{self, Object};
 use crate::systems::store::core::cp::{self, Tagged};
 use crate::systems::store::core::node::{Either, Message, Node};
+use std::collections::BTreeMap;
 use std::sync::Arc;
 
 /// The number of entries to keep, at least.
@@ -19,6 +20,8 @@ pub(crate) type Value = Either<Arc<Object>, Tagged>;
 
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Journal {
+    /// The state that the removed entries led to: each replica's last start, and its last copy of each key since then.
+    base: Arc<BTreeMap<(NodeId, Option<u32>), Entry>>,
     entries: Chunked<Entry, 32>,
     /// The time from which the entries are complete.
     pub(crate) complete_from_us: u64,
@@ -84,7 +87,7 @@ pub(crate) fn held(node: &Node, key: u32) -> Held {
 
 impl Journal {
     pub(crate) fn entries(&self) -> impl Iterator<Item = &Entry> {
-        self.entries.iter()
+        self.base.values().chain(self.entries.iter())
     }
 
     pub(super) fn step(&mut self, event: &Event, world: &World<impl AnyStore>) {
@@ -96,9 +99,26 @@ impl Journal {
             self.record_sends(event, world);
         }
         if self.entries.len() >= 2 * KEPT {
-            self.complete_from_us = self.entries[KEPT].at_us;
-            self.entries.remove_front(KEPT);
+            self.trim();
         }
+    }
+
+    /// Folds the oldest entries into the base.
+    fn trim(&mut self) {
+        self.complete_from_us = self.entries[KEPT].at_us;
+        let base = Arc::make_mut(&mut self.base);
+        for entry in self.entries.iter().take(KEPT) {
+            match entry.fact {
+                Fact::Started(node) => {
+                    base.retain(|(owner, _), _| *owner != node);
+                    base.insert((node, None), entry.clone());
+                }
+                Fact::Holds(node, key, _) => _ = base.insert((node, Some(key)), entry.clone()),
+                _ => {}
+            }
+        }
+        base.values_mut().for_each(|entry| entry.at_us = self.complete_from_us);
+        self.entries.remove_front(KEPT);
     }
 
     fn push(&mut self, event: &Event, fact: Fact) {

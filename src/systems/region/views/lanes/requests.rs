@@ -1,7 +1,7 @@
 //! The single requests of users, as pins.
 
 use super::{Frame, Reader};
-use crate::base::NodeId;
+use crate::base::{NodeId, OpId};
 use crate::contract::keys;
 use crate::drawing::frame::ViewFrame;
 use crate::drawing::lanes::chart::{Pin, PinKind};
@@ -14,6 +14,7 @@ use crate::words::render;
 
 /// A request that is not part of the steady traffic. Times are microseconds.
 pub(super) struct Request<'a> {
+    pub(super) id: OpId,
     pub(super) user: NodeId,
     pub(super) op: Op,
     pub(super) region: u8,
@@ -34,6 +35,7 @@ impl<'a> Request<'a> {
             let operation = &operations[record.index];
             let message::Request::Data { op, .. } = operation.request else { return None };
             Some(Request {
+                id: operation.op,
                 user: operation.op.client,
                 op,
                 region: record.region.unwrap_or_else(|| frame.nearest(operation.op.client)),

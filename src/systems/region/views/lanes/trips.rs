@@ -66,6 +66,10 @@ impl Reader<'_> {
         flights: &[&'a Flight],
         (leader, since_us): (NodeId, u64),
     ) -> Option<[&'a Flight; 2]> {
+        // Earlier messages are heartbeats, or copies of other entries.
+        let mut pending = self.frame.checks.journal.pending.iter();
+        let logged = pending.find(|it| it.op == request.id && self.frame.config.node(it.region) == leader)?;
+        let since_us = since_us.max(logged.from_us);
         let (hue, mut trips) = (self.hue(request.user), Vec::new());
         for (_, region) in self.shown().filter(|_| !request.is_refused && !request.op.is_read()) {
             let follower = self.frame.config.node(region);
@@ -79,7 +83,7 @@ impl Reader<'_> {
         let [entry, reply] = trips.into_iter().min_by_key(|[_, reply]| reply.end_us)?;
         let is_drawn = chart.arrows.iter().any(|arrow| arrow.message == Some(entry.id));
         chart.arrows.extend(self.arrow(entry, hue).filter(|_| !is_drawn));
-        let label = self.frame.word("majority");
+        let label = if request.write.is_some() { self.frame.word("majority") } else { String::new() };
         chart.arrows.extend(self.arrow(reply, hue).map(|arrow| Arrow { kind: ArrowKind::Reply, label, ..arrow }));
         Some([entry, reply])
     }

@@ -10,7 +10,7 @@ use crate::drawing::figure::Figure;
 use crate::drawing::frame::ViewFrame;
 use crate::drawing::lanes::chart::Bracket;
 use crate::systems::store::checks::journal::{Value, held};
-use crate::systems::store::core::ap::Content;
+use crate::systems::store::core::ap::{Content, Ring};
 use crate::systems::store::core::config::Mode;
 use crate::words::{self, render};
 
@@ -39,18 +39,18 @@ impl Frame<'_> {
         Some(Bracket { from: from?, to: to?, texts: vec![text, gap] })
     }
 
-    /// The time until the last lane had a write.
+    /// The time until all home replicas had a write, including those without a lane.
     fn lag(&self, write: &Request<'_>) -> Option<Bracket> {
-        let arrival = |(lane, replica): (usize, &NodeId)| {
+        let arrival = |replica: NodeId| {
             let copies = &self.record.copies[replica.index()];
-            Some((lane, copies.iter().find(|(_, held)| writes(held.value.as_ref()).contains(&write.id()))?.0))
+            Some((replica, copies.iter().find(|(_, held)| writes(held.value.as_ref()).contains(&write.id()))?.0))
         };
-        let arrivals: Option<Vec<(usize, u64)>> = self.replicas.iter().enumerate().map(arrival).collect();
-        let to = arrivals?.into_iter().max_by_key(|(_, at_us)| *at_us)?;
-        let time = self.duration(to.1.checked_sub(write.at_us)?);
+        let arrivals: Option<Vec<(NodeId, u64)>> = Ring::new(self.config()).homes(self.record.key).map(arrival).collect();
+        let (last, at_us) = arrivals?.into_iter().max_by_key(|(replica, at_us)| (*at_us, self.lane_of(*replica)))?;
+        let (lane, time) = (self.lane_of(write.replica)?, self.duration(at_us.checked_sub(write.at_us)?));
         Some(Bracket {
-            from: (self.lane_of(write.replica)?, write.at_us),
-            to,
+            from: (lane, write.at_us),
+            to: (self.lane_of(last).unwrap_or(lane), at_us),
             texts: vec![self.say("lag", &[("time", &time)]), time],
         })
     }
