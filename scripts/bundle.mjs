@@ -10,11 +10,14 @@ import { ENGINE_DEFINE, ENGINE_PACKAGES, ENGINE_PATH, ENGINE_WASM } from "./engi
 import { SHORT } from "./esbuild-options.mjs";
 import { crateLicenses, packageLicenses } from "./licenses.mjs";
 import { writeManual } from "./manual.mjs";
+import { sortFunctions } from "./sorted-wasm.mjs";
 import { textsIn } from "./texts.mjs";
 
 const www = join(dirname(fileURLToPath(import.meta.url)), "../www");
 const site = process.env.TRUNK_STAGING_DIR;
 if (!site) throw new Error("Trunk runs this: `trunk build`");
+
+await sortFunctions(join(site, "netsplit_bg.wasm"));
 
 /** The entry module of each HTML file. */
 const PAGES = { "index.html": "app/main.ts", "embed.html": "embed/embed.ts" };

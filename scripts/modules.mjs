@@ -6,6 +6,7 @@ import { availableParallelism } from "node:os";
 import { basename, join } from "node:path";
 import { promisify } from "node:util";
 import { transform } from "esbuild";
+import { sortFunctions } from "./sorted-wasm.mjs";
 import { textsIn } from "./texts.mjs";
 
 const run = promisify(execFile);
@@ -58,23 +59,20 @@ async function link(root, profile, names) {
   for (const name of names) {
     const target = ["--package", "netsplit-modules", "--bin", name, "--target", WASM, "--profile", profile];
     await run("cargo", ["rustc", "--quiet", "--locked", ...target, "--", ...flags], { cwd: root });
-    finished.push(finish(root, folder, name));
+    finished.push(finish(folder, name));
     await finished.at(-availableParallelism());
   }
   return (await Promise.all(finished)).flat();
 }
 
 /**
- * @param {string} root
  * @param {string} folder Cargo's output
  * @param {string} name
  */
-async function finish(root, folder, name) {
+async function finish(folder, name) {
   const [glue, wasm] = [`modules/${name}.js`, `modules/${name}_bg.wasm`];
   await run("wasm-bindgen", ["--target", "web", "--no-typescript", "--out-dir", "modules", `${name}.wasm`], { cwd: folder });
-  // Functions with similar names have similar code, so this order compresses 6 % better. No optimization gains more.
-  const order = ["--reorder-functions-by-name", "--strip-debug", wasm, "--output", wasm];
-  await run(join(root, "node_modules/.bin/wasm-opt"), order, { cwd: folder });
+  await sortFunctions(join(folder, wasm));
   const { code } = await transform(readFileSync(join(folder, glue)), { minify: true, logLevel: "error" });
   return [
     [glue, Buffer.from(code)],
