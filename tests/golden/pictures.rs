@@ -464,8 +464,11 @@ fn each_side_has_its_label_on_it() {
                 assert!(name.0 >= 0.0 && name.2 <= width, "{what}: {name:?}");
                 assert!(names[..n].iter().all(|(_, other)| apart(*name, *other)), "{what}: {names:?}");
                 assert!(nodes.iter().all(|node| apart(*name, *node)), "{what}: {name:?}");
-                let tints = scene.shapes.iter().filter(|shape| matches!(shape.fill, Some(Role::Epoch(_))));
-                let ground = tints.map(Shape::bounds).find(|ground| !apart(*ground, *name)).expect("it is on a tint");
+                let tints = scene
+                    .shapes
+                    .iter()
+                    .filter(|shape| shape.fill == Some(Role::Raised) && matches!(shape.form, Form::Rect { .. }));
+                let ground = tints.map(Shape::bounds).find(|ground| !apart(*ground, *name)).expect("it is on a gray panel");
                 for (node, area) in (0..).zip(&nodes) {
                     assert_eq!(!apart(ground, *area), split.contains(&node) == *first, "{what}: node {node}");
                 }

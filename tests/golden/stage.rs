@@ -88,7 +88,7 @@ fn without_steady_traffic_a_message_shows_its_write() {
     run.seek_time(280_000);
     run.work(&mut |_| false);
     // One is in the leader's log, and two are on their way.
-    assert_eq!(texts(&cluster(&run, &desktop())).iter().filter(|(text, _)| *text == "x = 7").count(), 3);
+    assert_eq!(texts(&cluster(&run, &ViewOptions::sized(1026.0, 434.0))).iter().filter(|(text, _)| *text == "x = 7").count(), 3);
 }
 
 #[test]

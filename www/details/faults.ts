@@ -130,8 +130,10 @@ class Faults extends TabPart {
       </div>`;
   }
 }
-customElements.define("netsplit-faults", Faults);
 
 /** Whether a link has a fault other than being cut or held. */
 const hasOwnFault = ({ clogged_until_us, delay_us, loss_ppm, duplicate_ppm, reorder_ppm }: LinkRow) =>
   clogged_until_us !== null || delay_us !== null || [...loss_ppm, duplicate_ppm, reorder_ppm].some(Boolean);
+
+// Last, because an element that is already in the page uses the helpers at once.
+customElements.define("netsplit-faults", Faults);

@@ -330,7 +330,6 @@ class Inspect extends TabPart {
     return was === undefined ? null : html`<small> (${t("was {value}", { value: was })})</small>`;
   }
 }
-customElements.define("netsplit-inspect", Inspect);
 
 /** Previous values of the changed fields. */
 function changed(before: Field[], now: Field[]): Map<string, string> {
@@ -376,3 +375,6 @@ function logText(log: { first: number; last: number; committed: number; applied:
   const counts = { ...logCounts(log), n: log.last + 1 - log.first, start: log.first - 1 };
   return t("{n} {n|entry|entries} after index {start}, committed to {committed}, applied to {applied}", counts);
 }
+
+// Last, because an element that is already in the page uses the helpers at once.
+customElements.define("netsplit-inspect", Inspect);

@@ -402,7 +402,6 @@ class Branches extends Part {
     input.select();
   }
 }
-customElements.define("netsplit-branches", Branches);
 
 /** Flattens the tree in preorder. */
 function itemsOf(branches: Branch[]): Item[] {
@@ -436,3 +435,6 @@ function about({ parent, from_us, end_us }: Branch, items: Item[]) {
 const idOf = (button: Element) => Number(button.getAttribute("data-key")?.slice("branch".length));
 
 const levelOf = (button: Element | undefined) => Number(button?.getAttribute("aria-level") ?? 0);
+
+// Last, because an element that is already in the page uses the helpers at once.
+customElements.define("netsplit-branches", Branches);

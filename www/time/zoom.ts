@@ -114,7 +114,10 @@ class Zoom extends Part {
     range.value = String(at_us);
     const whole = from >= 0 && to <= end;
     range.style.marginLeft = whole ? "" : `${x(first) - thumb}px`;
-    range.style.width = whole ? "" : `${x(last) - x(first) + 2 * thumb}px`;
+    const width = x(last) - x(first) + 2 * thumb;
+    range.style.width = whole ? "" : `${width}px`;
+    // A finger must find the slider early in a lesson, too. The thumb does not enter the padding.
+    range.style.paddingRight = whole ? "" : `max(0px, var(--target) - ${width}px)`;
   }
 
   /** One cursor line runs through the time bar and the view above it: the scrubber begins and ends where the view's axis does. */
@@ -230,7 +233,6 @@ class Zoom extends Part {
     this.#window.center(((clientX - left) / width) * this.#window.end);
   }
 }
-customElements.define("netsplit-zoom", Zoom);
 
 const button = (text: string, label: string, onclick: () => void) =>
   h("button", { type: "button", class: "quiet", "aria-label": label, title: label, onclick }, text);
@@ -255,3 +257,6 @@ export function prepareLongRuns(app: App) {
  * this off too, because the goal is often a violation.
  */
 const pauseAtAnswer = (app: App) => app.lab?.pauseOn("goal", app.settings.values.stopAtViolation);
+
+// Last, because an element that is already in the page uses the helpers at once.
+customElements.define("netsplit-zoom", Zoom);

@@ -16,7 +16,7 @@ pub(crate) fn log_size(placement: Placement) -> (f64, f64) {
 
 /// Divides the stage into the cluster's area and the tally's: a column on the right or, on a phone, a strip at the foot.
 pub(super) fn with_tally(stage: Area, servers: u16, options: &ViewOptions) -> (Area, Option<Area>) {
-    if options.camera.zoom() > 1.0 || stage.height < 190.0 {
+    if stage.height < 190.0 {
         return (stage, None);
     }
     if options.width < NARROW {
@@ -61,7 +61,7 @@ fn ring(count: usize, area: Area, radius: f64) -> Option<Vec<(Placement, Notes)>
     let (rows, reach, log) = (count / 2, margin(radius), width(radius));
     let (pitch, half) = (row_pitch(rows + 1, area, radius, 2.5)?, (area.width / 2.0 - reach - log).min(radius * 5.0));
     // The inside needs room for messages and a callout.
-    if count > 2 && half < radius * if radius > 18.0 { 3.9 } else { 2.0 } {
+    if count > 2 && half < radius * if radius > 18.0 { 3.9 } else { 1.5 } {
         return None;
     }
     let place = |n: usize| {

@@ -154,6 +154,8 @@ impl Arrangement {
         if zoom <= 1.0 {
             return;
         }
+        // The enlarged cluster needs the tally's room.
+        self.side = None;
         let project = |at: Point| options.camera.look(at, options.width, options.height);
         for (placement, notes) in self.placements.iter_mut().zip(&mut self.notes) {
             // Nodes grow more slowly than their distances, which makes room for rings and data.

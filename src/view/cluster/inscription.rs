@@ -50,14 +50,14 @@ pub(super) fn draw(shapes: &mut Vec<Shape>, frame: &Frame<'_>, node: &NodeView, 
             draw_epoch(shapes, epoch, hue(node), placement);
         }
     } else if has_capsule(frame, node, placement) {
-        shapes.push(text(-7.5, &name(), 12.0).bold());
+        shapes.push(text(-8.3, &name(), 12.0).bold());
         draw_epoch(
             shapes,
             capital(title(frame, node).to_owned()),
             hue(node),
             Placement { radius: placement.radius + 4.0, ..placement },
         );
-        shapes.extend(epoch.map(|epoch| text(5.5, &format!("T{epoch}"), 12.0)));
+        shapes.extend(epoch.map(|epoch| text(4.6, &format!("T{epoch}"), 12.0)));
     } else {
         // Sentences use names, so a name goes before role and epoch. In a crowd, names are too long.
         let lines = if frame.is_crowd() && placement.radius < Placement::NAMED {

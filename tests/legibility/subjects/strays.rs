@@ -51,15 +51,15 @@ fn assert_shows(scenes: &[Scene], texts: &[&str]) {
 }
 
 #[test]
-fn logs_and_tags_survive_a_second_client_and_a_partition() {
+fn logs_and_the_tally_survive_a_second_client_and_a_partition() {
     let lab = raft(5, "", &[(400, PUT), (600, OTHER_PUT), (800, "cut.islands = [['S1', 'S2', 'client 1']]")], 1_600);
-    assert_shows(&legible(&lab, "cluster", "partition"), &["x=2", "saved", "in both"]);
+    assert_shows(&legible(&lab, "cluster", "partition"), &["Has x = 2", "Elected S5", "x = 2 acknowledged"]);
 }
 
 #[test]
 fn a_write_stays_saved_when_its_leader_loses_its_disk() {
     let lab = raft(3, "", &[(400, PUT), (850, "crash = 'S1'"), (860, "restart-empty = 'S1'")], 900);
-    assert_shows(&legible(&lab, "cluster", "wiped")[..1], &["Saved x = 1", "so S1 committed it"]);
+    assert_shows(&legible(&lab, "cluster", "wiped")[..1], &["Has x = 1 2 of 3", "missing"]);
 }
 
 #[test]
@@ -68,7 +68,7 @@ fn a_finished_change_of_eight_voters_lacks_no_majority() {
     let lab = raft(9, more, &[(800, "system = { verb = 'replace-server', node = 'S1', args = [1, 9] }")], 1_600);
     let scenes = legible(&lab, "members", "eight");
     assert!(!shows(&scenes[0], "No majority", false));
-    assert_shows(&scenes[..1], &["New voters 5 of 8 must confirm"]);
+    assert_shows(&scenes[..1], &["9 voters 5 of 9", "A majority"]);
 }
 
 #[test]

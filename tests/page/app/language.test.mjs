@@ -73,13 +73,13 @@ test("the page becomes German by keyboard, with the run as it is, and English ag
 test("a browser that prefers German opens in German, and an address that says English in English", async (t) => {
   const german = await lab.visit(t, { path: "", locale: "de-CH" });
   assert.equal(await german.page.getAttribute(":root", "lang"), "de");
-  assert.equal(await german.page.title(), "Der Leader stürzt ab - Netsplit");
+  assert.equal(await german.page.title(), "Absturz nach einem Schreibvorgang - Netsplit");
   const english = await lab.visit(t, { locale: "de-CH", path: "?lang=en" });
   assert.equal(await english.page.getAttribute(":root", "lang"), "en");
 });
 
 test("a saved run is renamed in the new language", async (t) => {
-  const { page } = await lab.visit(t, { path: "", calm: true });
+  const { page } = await lab.visit(t, { calm: true });
   await page.getByRole("button", { name: "Crash the leader" }).click();
   await page.goto(`${lab.url}#raft/split-vote`);
   await page.getByText("Back to Crash the leader").waitFor();

@@ -133,10 +133,10 @@ test("a finished track offers a review, a finished tour is gone, and clearing th
 test("a lesson's variants are listed below it", async (t) => {
   for (const size of [{ width: 1440, height: 900 }, sizes.phone]) {
     const { page, all } = await catalog(t, { size });
-    const variants = all.filter(({ parent }) => parent === "raft/leader-crash").map(({ id }) => id);
-    const toggle = layer(page).getByRole("button", { name: `${variants.length} variants: Crash the leader` });
+    const variants = all.filter(({ parent }) => parent === "raft/write-at-risk").map(({ id }) => id);
+    const toggle = layer(page).getByRole("button", { name: `${variants.length} variants: Crash the leader after a write` });
     await toggle.click();
-    const list = layer(page).getByRole("list", { name: 'Variants of "Crash the leader"' });
+    const list = layer(page).getByRole("list", { name: 'Variants of "Crash the leader after a write"' });
     assert.deepEqual(await idsOf(list.getByRole("link")), variants);
     const [lesson, below] = [await cards(page).nth(1).boundingBox(), await layer(page).locator(".track-variants").boundingBox()];
     const gap = below.y - lesson.y - lesson.height;
@@ -180,7 +180,11 @@ test("All scenarios lists each scenario once, variants after their lesson, and m
     const { parent } = card(id);
     if (parent) assert.ok(ids[n - 1] === parent || card(ids[n - 1]).parent === parent, id);
   }
-  assert.deepEqual(await idsOf(links.filter({ hasText: /Finished\s*(·|$)/ })), finished);
+  // The earlier opening counts for today's.
+  assert.deepEqual(
+    await idsOf(links.filter({ hasText: /Finished\s*(·|$)/ })).then((ids) => ids.sort()),
+    [...finished, "raft/write-at-risk"].sort(),
+  );
 });
 
 test("addresses of shelves and filters list their scenarios without a notice", async (t) => {

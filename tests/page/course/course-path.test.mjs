@@ -86,7 +86,7 @@ test("a lesson's address enters its track; Next and See also skip what is finish
 });
 
 test("the tour holds through Reload and Back, and an address leaves it", async (t) => {
-  const visit = await lab.visit(t);
+  const visit = await lab.visit(t, { path: "" });
   const { page } = visit;
   const { tour } = await course(page);
   assert.equal(await crumb(page), "Tour, 1 of 6");
@@ -224,7 +224,7 @@ test("the keyboard alone gets from lesson to lesson without storage", async (t) 
         });
     });
   // The opening page stays paused, or its steps would advance between a look at the focus and the next key.
-  const { page } = await lab.visit(t, { prepare, calm: true });
+  const { page } = await lab.visit(t, { path: "", prepare, calm: true });
   const enter = async (button) => {
     for (let tabs = 0; !(await button.evaluate((element) => element === document.activeElement)); tabs++) {
       assert.ok(tabs < 12, "the main button is a few Tab stops ahead");

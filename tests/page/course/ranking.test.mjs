@@ -30,7 +30,7 @@ const KEY_CONCEPTS = [
   ["store/latency", "consistency", "Konsistenz"],
   ["store/one-partition", "availability", "Verfügbarkeit"],
   ["store/one-partition", "partition tolerance", "Partitionstoleranz"],
-  ["raft/leader-crash", "consensus algorithms", "Konsensalgorithmen"],
+  ["raft/write-at-risk", "consensus algorithms", "Konsensalgorithmen"],
   ["raft/first-election", "Raft", "Raft-Algorithmus"],
   ["paxos/one-value", "Paxos", "Paxos-Protokoll"],
   ["pbft/you-are-the-traitor", "Byzantine fault tolerance", "byzantinische Fehlertoleranz"],

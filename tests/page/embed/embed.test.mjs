@@ -467,7 +467,8 @@ test("Share makes an embed: the preview shows it, and the snippet works in a pag
   const here = await page.locator("#stage > .twin").innerText();
   const preview = page.frameLocator(".embed-preview iframe");
   await preview.locator(".twin [role=option]").first().waitFor({ state: "attached" });
-  assert.equal(await preview.locator(".twin").innerText(), here);
+  // The small embed has no room for the tally.
+  assert.equal(await preview.locator(".twin").innerText(), here.replace(/\nHas .*$/, ""));
   await preview.getByRole("button", { name: "Play", exact: true }).waitFor();
   const at = await page.getByRole("slider", { includeHidden: true }).getAttribute("aria-valuetext");
 

@@ -26,7 +26,7 @@ pub(super) fn draw(sheet: &mut Sheet, frame: &Frame<'_>, area: Area) {
     let writes = Writes::within(frame, change.began_us.saturating_sub(BEFORE_US).max(to_us.saturating_sub(SPAN_MAX_US)), to_us);
     let axis = TimeAxis::new(plot, (writes.from_us as f64, to_us as f64));
     axis.draw(sheet, frame.lang());
-    let is_copying = !change.steps.is_empty() && !change.newcomers.is_empty() && change.bridge().is_none();
+    let is_copying = !change.steps.is_empty() && !change.newcomers.is_empty() && change.bridge().is_none() && !change.is_paused();
     let (key, hue) = if is_copying { ("log", NEW) } else { ("writes", Role::Ink) };
     let texts = frame.wordings(key, &[("servers", &frame.names(&change.newcomers))]);
     let fits = |text: &&String| Label::new(*text, 12.0, hue).bold().width() <= left - if frame.is_narrow() { 6.0 } else { 21.0 };
