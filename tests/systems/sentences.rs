@@ -145,7 +145,10 @@ fn a_side_does_not_count_a_server_that_runs_without_taking_part() {
         let mut lab = playback(plan);
         lab.seek_time(50_000);
         lab.work(&mut |_| false);
-        let scene = lab.scene("cluster", &ViewOptions::sized(1140.0, 600.0)).expect("every system has this view");
+        // In this layout the stores have the shared view, too.
+        let options =
+            ViewOptions { layout: netsplit::drawing::layout::LayoutKind::TwoSites, ..ViewOptions::sized(1140.0, 600.0) };
+        let scene = lab.scene("cluster", &options).expect("every system has this view");
         let shares: Vec<&str> =
             texts(&scene).into_iter().map(|(text, _)| text).filter(|text| text.ends_with("majority")).collect();
         assert_eq!(shares, ["1 of 3 taking part: no majority", &format!("{other_side}: no majority")], "{system}");

@@ -31,8 +31,9 @@ impl Remark {
 
 /// A node's remarks from top to bottom. Above them stand the items with the `shown` keys or, if `shows_write`, a client's last write.
 pub(super) fn of(frame: &Frame<'_>, node: &NodeView, stored: &Stored, shown: &[FieldValue], shows_write: bool) -> Vec<Remark> {
-    // Beside logs, a client's retries and its queue would distract from its writes.
-    if let Some(run) = frame.run.filter(|_| frame.majorities.is_some() && node.client && node.status == NodeStatus::Running) {
+    // Under steady traffic, a client's retries and its queue would distract from its writes.
+    let is_busy = frame.majorities.as_ref().is_some_and(|facts| facts.is_busy);
+    if let Some(run) = frame.run.filter(|_| is_busy && node.client && node.status == NodeStatus::Running) {
         return results(frame, run, node, stored, shows_write);
     }
     let mut remarks: Vec<Remark> =
