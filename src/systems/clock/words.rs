@@ -644,5 +644,8 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("clock.free-play.about", "Three processes exchange a few messages. Each event gets a timestamp."),
     ("clock.free-play.try.1", "Select two events in the picture. Did one happen before the other?"),
     ("clock.free-play.try.2", "Choose S1, then S2, to send a message. Which entries of S2's vector grow?"),
-    ("clock.free-play.try.3", "Cut off S1 with \"Partition\", then choose it twice to add an event. Is that event concurrent with a later one at S2?"),
+    (
+        "clock.free-play.try.3",
+        "Cut off S1 with \"Partition\", then choose it twice to add an event. Is that event concurrent with a later one at S2?",
+    ),
 ];

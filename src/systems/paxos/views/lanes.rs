@@ -196,8 +196,11 @@ impl Frame<'_> {
                 ];
                 let args = args.each_ref().map(|(name, value)| (*name, value.as_str()));
                 let texts = ["overtakes", "overtakes.short"].map(|key| self.say(key, &args)).into();
-                chart.bracket =
-                    (promise.short == args[0].1).then(|| Bracket { from: (to, promise.from_us), to: (to, flight.end_us), texts });
+                chart.bracket = (promise.short == args[0].1).then_some(Bracket {
+                    from: (to, promise.from_us),
+                    to: (to, flight.end_us),
+                    texts,
+                });
             }
         }
     }

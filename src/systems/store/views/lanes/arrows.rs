@@ -50,7 +50,8 @@ impl<'a> Frame<'a> {
             let Content::Copy(object) = transfer.content else { continue };
             let (value, [before, after]) = (Value::Ap(object.clone()), self.record.around(transfer.to, transfer.end_us));
             let hue = self.news_hue(object, before);
-            let is_shown = !is_same(Some(&value), before) && !(self.is_calm && hue == CONTEXT && self.last_write().is_some());
+            let is_routine = self.is_calm && hue == CONTEXT && self.last_write().is_some();
+            let is_shown = !is_routine && !is_same(Some(&value), before);
             let Some(mut arrow) = self.arrow(transfer, [transfer.from, transfer.to], hue).filter(|_| is_shown) else { continue };
             if transfer.is_delivered {
                 self.explain(&mut arrow, &value, before, after);
