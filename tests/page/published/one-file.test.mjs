@@ -164,8 +164,8 @@ test("the embed answers a command that arrives while the file is being unpacked"
 });
 
 test("the file's course has pictures for finished and unfinished lessons", async (t) => {
-  const finish = (page) => page.addInitScript(() => localStorage.setItem("netsplit.finished.raft/leader-crash", "1"));
-  const teaser = (await headless()).scenarioPicture("raft/leader-crash", "teaser");
+  const finish = (page) => page.addInitScript(() => localStorage.setItem("netsplit.finished.raft/write-at-risk", "1"));
+  const teaser = (await headless()).scenarioPicture("raft/write-at-risk", "teaser");
   for (const prepare of [undefined, finish]) {
     const { page } = await fromDisk(t, FILE, { prepare });
     await page.evaluate(() => {
@@ -178,7 +178,7 @@ test("the file's course has pictures for finished and unfinished lessons", async
       };
     });
     await page.getByRole("button", { name: "Scenarios" }).click();
-    const selector = 'a[href*="raft/leader-crash"] img.card-picture';
+    const selector = 'a[href*="raft/write-at-risk"] img.card-picture';
     await page.locator(selector).first().scrollIntoViewIfNeeded();
     await pictureIn(page, selector);
     const shown = await page
