@@ -72,7 +72,7 @@ test("before the lab is there, its opening moment is; the canvas takes its place
   await picture.waitFor();
   await page.locator(".caption-text", { hasText: "Loading the lab" }).waitFor();
   const before = await page.locator("netsplit-stage").boundingBox();
-  const name = await picture.locator("text", { hasText: /^S1$/ }).boundingBox();
+  const name = await picture.locator("text", { hasText: /^S1$/ }).first().boundingBox();
   const fill = await picture
     .locator(".f-ink")
     .first()

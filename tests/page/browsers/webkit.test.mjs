@@ -76,7 +76,7 @@ describe("in WebKit", { skip }, () => {
     await openLab("#raft");
     const { x, top, bottom } = await page.until(() => {
       const { left, width, top, bottom } = document.querySelector("netsplit-stage canvas").getBoundingClientRect();
-      return document.querySelector("netsplit-stage [role=option]") && { x: left + width / 2 + 60, top, bottom };
+      return document.querySelector("netsplit-stage [role=option]") && { x: left + width * 0.435, top, bottom };
     });
     await page.drag({ x, y: top + 5 }, { x, y: (top + bottom) / 2 }, { x, y: bottom - 5 });
     await page.shown("netsplit-cut-bar p", "Side B");
