@@ -50,6 +50,8 @@ const shown = (page, selector, text) =>
 
 test("in Firefox, the buttons play the first lesson to its takeaway, and the stage is drawn", async (t) => {
   const page = await visit(t);
+  // A run that plays on could reach its ending before the second button is pressed.
+  await page.evaluate(() => document.querySelector("netsplit-lab").app.time.pause());
   await (await shown(page, "button.primary", "Crash the leader")).click();
   await page.waitForSelector(".steps li.done");
   await (await shown(page, "button.primary", "Play to the next step")).click();

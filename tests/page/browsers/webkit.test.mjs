@@ -60,6 +60,8 @@ describe("in WebKit", { skip }, () => {
       ["fieldset", "legend"].map((part) => document.querySelector(`.story-guess ${part}`).getBoundingClientRect().top),
     );
     assert.ok(question > card, "the question sticks out");
+    // A run that plays on could reach its ending before the second button is pressed.
+    await page.evaluate(() => document.querySelector("netsplit-lab").app.time.pause());
     await page.click("button.primary", "Crash the leader");
     await page.shown(".steps li.done");
     await hurry();
