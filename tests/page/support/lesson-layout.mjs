@@ -12,8 +12,9 @@ function recordHeights() {
   recorder.observe(canvas);
 }
 
-/** Runs in the page. Whether an element can be clicked without scrolling. */
+/** Runs in the page. Whether an element can be clicked without scrolling, or null if the page has just replaced it. */
 export function isInReach(element) {
+  if (!element.isConnected) return null;
   const { left, top, bottom, width } = element.getBoundingClientRect();
   return [top + 2, bottom - 2].every((y) => element.contains(document.elementFromPoint(left + width / 2, y)));
 }
@@ -38,7 +39,9 @@ export async function layoutFaults(page, id, leastHeight, read) {
   await page.evaluate(recordHeights);
   if (await page.evaluate(asksBeforeSetup)) faults.push(`${id}: the prediction comes before the setup`);
   await read(async (button) => {
-    if (!(await button.evaluate(isInReach))) faults.push(`${id}: "${await button.innerText()}" is out of reach`);
+    let isReached = null;
+    while (isReached === null) isReached = await button.evaluate(isInReach);
+    if (!isReached) faults.push(`${id}: "${await button.innerText()}" is out of reach`);
     await button.dispatchEvent("click");
   });
   const heights = await page.evaluate(() => [...window.heights]);
