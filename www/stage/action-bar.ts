@@ -1,4 +1,7 @@
-/** `<netsplit-actions>`: the toolbar for injecting and repairing faults. Buttons that do not fit its box go under More. */
+/**
+ * `<netsplit-actions>`: the toolbar for injecting and repairing faults. Buttons that do not fit its box go under More. In a lesson,
+ * so do all but the basic faults and the repairs.
+ */
 
 import { BETRAYALS } from "../app/limits.ts";
 import { singleKey } from "../app/preferences.ts";
@@ -7,6 +10,9 @@ import { proofLabel, showProof } from "../details/traitor.ts";
 import { openBoard } from "../map/board.ts";
 import { boardsOf } from "../map/switches.ts";
 import type { Board } from "../netsplit.js";
+import { isLesson, isQuiet } from "../story/quiet.ts";
+import { switchMenus } from "../story/switches.ts";
+import { otherRunsItem } from "../time/saved-runs.ts";
 import { h, redraw } from "../ui/dom.ts";
 import { itemFor, overflows } from "../ui/fit.ts";
 import { icon } from "../ui/icons.ts";
@@ -26,6 +32,8 @@ import { hasOwnLies, openTraitor } from "./traitor.ts";
 const FEATURED_MAX = 2;
 /** The buttons that go under More last, because they answer the state of the run. */
 const URGENT = "[data-key=heal], [data-key=restart], [data-key=proof], [data-key=by-hand]:not([aria-pressed=false])";
+/** The buttons that a lesson keeps in view. A view with boards has its basic faults on the first one. */
+const BASIC = `[data-key=crash], [data-key=cut], .first-board, ${URGENT}`;
 /** More senders than this are picked only in the picture. */
 const SENDERS_MAX = 6;
 
@@ -44,7 +52,7 @@ class Actions extends Part {
   setUp() {
     this.addEventListener("focusin", ({ target }) => this.#stopAt(target as HTMLElement));
     this.addEventListener("keydown", (event) => this.#key(event));
-    this.on(["open", "moment", "mode", "look"], () => this.#draw(), { slow: true });
+    this.on(["open", "moment", "mode", "look", "search"], () => this.#draw(), { slow: true });
     this.onResize(() => this.#fit(this.contains(document.activeElement)));
     this.#draw();
   }
@@ -78,10 +86,27 @@ class Actions extends Part {
     const isFeatured = groups.length > 0 && featuresCommands(this.app);
     const hasMenu = groups.length > 0 && !isFeatured;
     const commands = isFeatured && featured.map((group) => ({ id: group.id, label: groupLabel(group) }));
-    this.#extras = () => (commands && boards.length === 0 ? this.#otherCommands(commands) : []);
+    this.#extras = () => [
+      ...(commands && boards.length === 0 ? this.#otherCommands(commands) : []),
+      ...(this.#isBasic ? this.#timeItems() : []),
+    ];
+    const lesson = [this.#isBasic, isQuiet(this.app), this.app.run.n];
     const isNew = redraw(
       this,
-      [hurt, down, boards, commands, hasMenu, byHand, isChallenge, requestLabel(this.app), hasOwnLies(this.app), proof, offers],
+      [
+        hurt,
+        down,
+        boards,
+        commands,
+        hasMenu,
+        byHand,
+        isChallenge,
+        requestLabel(this.app),
+        hasOwnLies(this.app),
+        proof,
+        offers,
+        lesson,
+      ],
       () => [
         isSpent && h("p", { class: "muted" }, t("You have used all your actions. Undo takes one back.")),
         this.#senders(),
@@ -100,13 +125,18 @@ class Actions extends Part {
     if (isNew) this.#fit(focused);
   }
 
+  /** Whether only the basic buttons are in view. An embed that names its actions shows them all. */
+  get #isBasic() {
+    return isLesson(this.app) && this.app.run.limits.offersAll;
+  }
+
   /** Hides buttons, from the end, until the rest fit. */
   #fit(focused: boolean) {
     // More faults goes first, so that it never stands beside More.
     const rank = (button: HTMLElement) => (button.dataset.key === "faults" ? -1 : Number(button.matches(URGENT)));
     const buttons = this.#foldable.reverse().sort((a, b) => rank(a) - rank(b));
-    for (const button of buttons) button.hidden = false;
-    this.#more.hidden = !this.#extras().some(isOffered);
+    for (const button of buttons) button.hidden = this.#isBasic && !button.matches(BASIC);
+    this.#more.hidden = !this.#underMore().some(isOffered);
     for (const button of buttons) {
       if (!overflows(this)) break;
       button.hidden = true;
@@ -117,9 +147,19 @@ class Actions extends Part {
     if (focused) this.#buttons.find((button) => button.tabIndex === 0)?.focus({ preventScroll: true });
   }
 
-  #openMore() {
+  #underMore(): Item[] {
     const folded = this.#foldable.filter((button) => button.hidden);
-    openMenu(t("More actions"), [...folded.map(itemFor), ...this.#extras()], this.#more);
+    return [...switchMenus(this.app), ...folded.map(itemFor), ...this.#extras()];
+  }
+
+  #openMore() {
+    openMenu(t("More actions"), this.#underMore(), this.#more);
+  }
+
+  /** The items that the time bar leaves out in a lesson. */
+  #timeItems(): Item[] {
+    const { app } = this;
+    return [{ label: t("Fork"), offered: app.lab?.cursor().at_end === false, run: () => app.actions.fork() }, otherRunsItem(app)];
   }
 
   /**
@@ -130,7 +170,7 @@ class Actions extends Part {
     const title = this.app.run.term("commands") ?? t("More actions");
     return [
       this.#crash(),
-      this.#offers("cut") && this.#button("cut", t("Partition…"), () => startCut(this.app)),
+      this.#cut(),
       this.#request(),
       hasOwnLies(this.app) &&
         this.#offers(...BETRAYALS) &&
@@ -143,7 +183,7 @@ class Actions extends Part {
   /** The buttons of a system with featured commands. */
   #commands(featured: { id: string; label: string }[]) {
     const own = featured.map(({ id, label }) => this.#button(id, label, (at) => runGroup(this.app, id, at)));
-    return [this.#request(), this.#crash(), ...own];
+    return [this.#request(), this.#crash(), this.#isBasic && this.#cut(), ...own];
   }
 
   /** The commands and faults that have no button beside the featured commands. */
@@ -151,7 +191,7 @@ class Actions extends Part {
     const { app } = this;
     return [
       ...commandItems(app).filter((item) => !featured.some(({ label }) => label === item.label)),
-      { label: t("Partition…"), offered: this.#offers("cut"), run: () => startCut(app) },
+      { label: t("Partition…"), offered: !this.#isBasic && this.#offers("cut"), run: () => startCut(app) },
       { label: t("More faults"), offered: needsFaultsTab(app), run: () => app.look.openPanel("faults") },
     ];
   }
@@ -159,6 +199,7 @@ class Actions extends Part {
   /** A view's own switches. A system that keeps a history is also explored by single requests. */
   #own(boards: Board[]) {
     const own = boards.map((board) => this.#button(board.id, `${board.title}…`, () => openBoard(this.app, board)));
+    own[0]?.classList.add("first-board");
     return this.app.run.system?.views.includes("history") ? [this.#request(), ...own] : own;
   }
 
@@ -168,6 +209,10 @@ class Actions extends Part {
 
   #crash() {
     return this.#offers("crash") && this.#button("crash", t("Crash…"), (at) => openCrash(this.app, at));
+  }
+
+  #cut() {
+    return this.#offers("cut") && this.#button("cut", t("Partition…"), () => startCut(this.app));
   }
 
   /** A button for each server, which acts like a tap on it in the picture. */

@@ -3,6 +3,7 @@
 import { singleKey } from "../app/preferences.ts";
 import { proofLabel } from "../details/traitor.ts";
 import type { Lab, RunSummary } from "../netsplit.js";
+import { isQuiet } from "../story/quiet.ts";
 import { h, redraw, setText } from "../ui/dom.ts";
 import { tighten } from "../ui/fit.ts";
 import { verdictIcon } from "../ui/icons.ts";
@@ -54,7 +55,7 @@ class Views extends Part {
   setUp() {
     this.append(this.#tabs, h("span", { class: "space" }), this.#broken, this.#convicted, this.#chip, this.#details);
     this.on(["open", "look"], () => this.#drawTabs());
-    this.on(["open", "moment"], () => this.#drawChips(), { slow: true });
+    this.on(["open", "moment", "search"], () => this.#drawChips(), { slow: true });
     this.on(["open", "moment"], () => setText(this.#convicted, proofLabel(this.app)), { slow: true });
     this.on(["panel"], () => this.#details.setAttribute("aria-expanded", String(this.app.look.tab !== null)));
     this.onResize(() => this.#fit());
@@ -127,7 +128,9 @@ class Views extends Part {
     const worst = violated > 0 ? "violated" : holds > 0 ? "holds" : "unknown";
     const shown = own?.harm ? "violated" : own?.isExplained ? "holds" : worst;
     const most = { violated, holds, unknown }[shown];
-    const isNew = redraw(this.#chip, [shown, own?.verdict, checks], () => [
+    // Passing checks would answer a lesson's question. An embed has no other way to Details.
+    const isHidden = verdicts.length === 0 || (shown !== "violated" && !this.closest("[data-embed]") && isQuiet(this.app));
+    const isNew = redraw(this.#chip, [shown, own?.verdict, checks, isHidden], () => [
       verdictIcon(shown),
       h("span", { class: "hidden" }, `${t("Properties")}: `),
       h("span", { class: "chip-words" }, own?.verdict ?? checks, own && violated > 0 && h("small", null, " ", checks)),
@@ -135,7 +138,7 @@ class Views extends Part {
       most > 0 && h("span", { class: "chip-count", "aria-hidden": "true" }, String(most)),
     ]);
     this.#chip.classList.toggle("violated", shown === "violated");
-    this.#chip.hidden = verdicts.length === 0;
+    this.#chip.hidden = isHidden;
     if (isNew) this.#fit();
 
     const foreign = this.app.run.provenance?.matches === false ? [t("This run differs from the shared run.")] : [];

@@ -1,26 +1,44 @@
-/** `<netsplit-switches>`: the settings and rules that matter to a lesson. Choosing a value replays the reader's actions with it. */
+/**
+ * `<netsplit-switches>`: the settings and rules that matter to a lesson. Choosing a value replays the reader's actions with it.
+ * Until the lesson's first ending they are menus under More.
+ */
 
-import { HOME } from "../app/address.ts";
+import type { App } from "../app/app.ts";
 import { moveSwitch } from "../app/run-again.ts";
 import { requestFrame } from "../app/settled.ts";
 import type { LessonSwitch } from "../netsplit.js";
 import { h, redraw } from "../ui/dom.ts";
 import { overflows } from "../ui/fit.ts";
+import { type Item, openMenu } from "../ui/menu.ts";
 import { Part } from "../ui/part.ts";
+import { isQuiet } from "./quiet.ts";
+
+const move = (app: App, { label, options }: LessonSwitch, index: number, option: number) =>
+  void moveSwitch(app, index, option, `${label}: ${options[option]}`);
+
+/** An item for each switch that is not in view yet. An embed without a story has no switches. */
+export function switchMenus(app: App): Item[] {
+  const switches = isQuiet(app) && document.querySelector("netsplit-switches") ? app.lab?.lessonParts()?.switches : null;
+  return (switches ?? []).map((each, index) => {
+    const options = each.options.map((label, n) => ({
+      label,
+      disabled: n === each.chosen,
+      run: () => move(app, each, index, n),
+    }));
+    return { label: `${each.label}…`, note: each.options[each.chosen ?? -1], run: (at) => openMenu(each.label, options, at) };
+  });
+}
 
 class Switches extends Part {
   #switches: LessonSwitch[] = [];
-  /** Whether the opening page still shows only its question and steps. */
-  #isBare = true;
+  #isQuiet = true;
 
   setUp() {
     this.on(["open"], () => {
-      const parts = this.app.lab?.lessonParts();
-      this.#switches = parts?.switches ?? [];
-      this.#isBare = this.app.run.scenario?.id === HOME && !parts?.is_fix && this.app.lab?.changes().length === 0;
+      this.#switches = this.app.lab?.lessonParts()?.switches ?? [];
       this.#draw();
     });
-    this.on(["moment"], () => this.#isBare && this.app.lab?.goal() && this.#draw(), { slow: true });
+    this.on(["moment", "search"], () => this.#isQuiet && !isQuiet(this.app) && this.#draw(), { slow: true });
     this.onResize(() => requestFrame(() => this.isConnected && this.#draw()), this.#room);
   }
 
@@ -31,8 +49,8 @@ class Switches extends Part {
 
   /** Draws radio buttons, or selects where those are too wide. */
   #draw() {
-    this.#isBare &&= !this.app.lab?.goal();
-    const switches = this.#isBare ? [] : this.#switches;
+    this.#isQuiet = isQuiet(this.app);
+    const switches = this.#isQuiet ? [] : this.#switches;
     const focused = [...this.children].findIndex((each) => each.contains(document.activeElement));
     const state = [switches, this.#room.clientWidth];
     if (!redraw(this, state, () => switches.map((each, index) => this.#group(each, index)))) return;
@@ -42,7 +60,7 @@ class Switches extends Part {
 
   #choose(index: number, option: number) {
     const each = this.#switches[index];
-    if (each) void moveSwitch(this.app, index, option, `${each.label}: ${each.options[option]}`);
+    if (each) move(this.app, each, index, option);
   }
 
   #select({ label, options, chosen }: LessonSwitch, index: number) {

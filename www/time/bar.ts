@@ -5,6 +5,7 @@
 
 import { branchesOf } from "../app/branches.ts";
 import { singleKey } from "../app/preferences.ts";
+import { isLesson } from "../story/quiet.ts";
 import { h, redraw, setText } from "../ui/dom.ts";
 import { itemFor } from "../ui/fit.ts";
 import { icon } from "../ui/icons.ts";
@@ -153,6 +154,7 @@ class TimeBar extends Part {
     const branches = branchesOf(lab);
     const focused = this.querySelector(":focus");
     this.#fork.hidden = this.#undo.hidden = this.app.run.recording !== null;
+    this.#fork.classList.toggle("folded", isLesson(this.app));
     this.#disable(this.#undo, !this.app.actions.canUndo);
     if (branches.length < 2) this.#tree?.remove();
     else if (!this.#tree) this.#branches.prepend(document.createElement("netsplit-branches"));

@@ -1,21 +1,39 @@
-/** The way back to saved runs: a button that names the newest. It opens a menu if there are more, or if the name is cut. */
+/**
+ * The way back to saved runs: a button that names the newest. It opens a menu if there are more, or if the name is cut. A scenario
+ * has that button only for its own runs.
+ */
 
 import type { App } from "../app/app.ts";
 import type { Run } from "../app/runs.ts";
 import { h, redraw } from "../ui/dom.ts";
 import { t } from "../ui/language.ts";
-import { openMenu } from "../ui/menu.ts";
+import { type Item, openMenu } from "../ui/menu.ts";
 
 /** The longest name on a button, in characters: beside the scrubber, and in a row below it. */
 const NAME_MAX = { narrow: 20, wide: 45 };
 
 const narrow = matchMedia("(width < 768px), (height < 800px)");
 
+/** Whether a run was saved outside the open scenario. */
+function isFromElsewhere({ run: { scenario } }: App, saved: Run) {
+  if (!scenario || (scenario.id === "" && scenario.steps.length === 0)) return false;
+  return scenario.id ? saved.scenario.id !== scenario.id : saved.scenario.title !== scenario.title;
+}
+
+/** Newest first. */
+const itemsFor = (app: App, runs: Run[]) =>
+  runs.map((run) => ({ label: labelOf(app, run), run: () => app.runs.backTo(run) })).reverse();
+
+/** The menu of the runs that the button leaves out. */
+export function otherRunsItem(app: App): Item {
+  const runs = app.runs.saved.filter((run) => isFromElsewhere(app, run));
+  return { label: t("Back to…"), offered: runs.length > 0, run: (at) => openMenu(t("Back to…"), itemsFor(app, runs), at) };
+}
+
 export function drawSavedRuns(app: App, element: HTMLElement) {
-  const runs = app.runs.saved;
-  const labels = runs.map((run) => labelOf(app, run));
-  redraw(element, [runs.map(({ n }) => n), labels, narrow.matches], () => {
-    const items = runs.map((run, at) => ({ label: labels[at] ?? "", run: () => app.runs.backTo(run) })).reverse();
+  const runs = app.runs.saved.filter((run) => !isFromElsewhere(app, run));
+  const items = itemsFor(app, runs);
+  redraw(element, [runs.map(({ n }) => n), items, narrow.matches], () => {
     const [newest] = items;
     if (!newest) return [];
     const button = { type: "button", class: "quiet", key: "runs" };

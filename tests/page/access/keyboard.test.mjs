@@ -59,12 +59,12 @@ test("the actions are one stop for Tab: arrows walk them, round and round, and T
   const at = () => page.evaluate(() => document.activeElement?.getAttribute("data-key"));
   await tabTo(page, "netsplit-actions button");
   const walk = [
-    ["ArrowLeft", "commands"],
+    ["ArrowLeft", "more"],
     ["ArrowRight", "crash"],
-    ["End", "commands"],
+    ["End", "more"],
     ["Home", "crash"],
     ["ArrowRight", "cut"],
-    ["ArrowRight", "request"],
+    ["ArrowRight", "more"],
   ];
   for (const [key, to] of walk) {
     await page.keyboard.press(key);
@@ -74,7 +74,7 @@ test("the actions are one stop for Tab: arrows walk them, round and round, and T
   await page.keyboard.press("Tab");
   assert.equal(await page.evaluate(() => document.activeElement?.closest("netsplit-actions")), null);
   await page.keyboard.press("Shift+Tab");
-  assert.equal(await at(), "request");
+  assert.equal(await at(), "more");
   assert.equal((await cursor(page)).event, event, "no arrow was the lab's");
   // What comes and goes leaves the toolbar a stop.
   await page.evaluate(() => document.querySelector("netsplit-lab").app.actions.act({ crash: 0 }));
@@ -213,11 +213,13 @@ test("what is gone once it was pressed leaves the focus where one goes on", asyn
   await page.keyboard.press("Escape");
   await page.waitForFunction(() => document.activeElement?.matches("netsplit-actions [data-key=cut]"));
 
-  // Undone is all there was: nothing more can be undone. And a branch that has just begun has no past to fork in.
+  // Nothing more can be undone.
   await press("Undo", "netsplit-time .play");
   await page.keyboard.press("Home");
-  await page.locator(".fork:enabled").waitFor();
-  await press("Fork", "netsplit-time .play");
+  await page.locator(".fork:enabled").waitFor({ state: "attached" });
+  await press("More", "[role=menuitem]");
+  await page.getByRole("menuitem", { name: "Fork" }).press("Enter");
+  await page.locator("netsplit-actions [data-key=more]:focus").waitFor();
 
   await press("Compare…", "[role=menuitem]");
   await page.keyboard.press("Enter");

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { laboratory } from "../support/harness.mjs";
-import { drawn, go, opens } from "../support/reading.mjs";
+import { drawn, go, opens, pressUnderMore } from "../support/reading.mjs";
 
 const lab = laboratory();
 
@@ -223,16 +223,16 @@ test("back and forward find the run that was left, with all its branches, and ma
   await linked(page);
   await go(page, "#raft/split-vote");
   await opens(page, "raft/split-vote");
-  const kept = page.locator(".kept button");
   for (let n = 0; n < 3; n++) {
     await page.goBack();
     await opens(page, "raft/leader-crash");
     await page.locator(".branch").nth(1).waitFor();
-    await kept.first().waitFor({ state: "detached" });
+    assert.equal(await page.locator(".kept button").count(), 0);
     await page.goForward();
     await opens(page, "raft/split-vote");
-    await kept.first().waitFor();
-    assert.deepEqual(await kept.allInnerTexts(), ["Back to Crash the leader"]);
+    await pressUnderMore(page, "Back to…");
+    assert.deepEqual(await page.getByRole("menuitem").allInnerTexts(), ["Crash the leader"]);
+    await page.keyboard.press("Escape");
   }
 });
 

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { laboratory } from "../support/harness.mjs";
-import { cursor, cursorWhere } from "../support/reading.mjs";
+import { cursor, cursorWhere, opens, pressUnderMore } from "../support/reading.mjs";
 
 const lab = laboratory();
 
@@ -237,13 +237,12 @@ test("what stood beside a run outlives a trap: its other branches, and runs that
 
   // The same of a run that was left.
   await page.evaluate(() => void (location.hash = "#raft/split-vote"));
-  const back = page.getByRole("button", { name: /^Back to/ });
-  await back.waitFor();
+  await opens(page, "raft/split-vote");
   await panic(page);
   await screen.getByText("1 other run is saved too.").waitFor();
   await page.getByRole("button", { name: "Start over" }).click();
   await screen.waitFor({ state: "hidden" });
-  await back.click();
+  await pressUnderMore(page, "Back to…", "Crash the leader");
   await grownAgain(page, before);
   assert.deepEqual(await grown(page), before);
 });

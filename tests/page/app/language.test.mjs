@@ -81,7 +81,7 @@ test("a browser that prefers German opens in German, and an address that says En
 test("a saved run is renamed in the new language", async (t) => {
   const { page } = await lab.visit(t, { calm: true });
   await page.getByRole("button", { name: "Crash the leader" }).click();
-  await page.goto(`${lab.url}#raft/split-vote`);
+  await page.goto(`${lab.url}#raft`);
   await page.getByText("Back to Crash the leader").waitFor();
   await choose(page, "Display", "de");
   await page.locator(".kept", { hasText: "Der Leader stürzt ab" }).waitFor();

@@ -67,7 +67,7 @@ test("in a small embed, the setup and the controls under More open over a pictur
   await page.locator(".poster-play").click();
   for (const [opener, parts] of [
     [".unfold", [".story-head > p", ".story-guess"]],
-    [".embed-more", ["#view-cluster", "netsplit-actions", "netsplit-switches", "[aria-label=Speed]"]],
+    [".embed-more", ["#view-cluster", "netsplit-actions", "[aria-label=Speed]"]],
   ]) {
     await page.locator(opener).click();
     for (const part of parts) assert.ok(await page.locator(part).isVisible(), part);

@@ -4,7 +4,7 @@ import { execFileSync } from "node:child_process";
 import { test } from "node:test";
 import { finished, main, playPastStep } from "../support/course.mjs";
 import { BINARY, laboratory } from "../support/harness.mjs";
-import { caption, drawn, go, opens, settled, until } from "../support/reading.mjs";
+import { caption, drawn, go, opens, settled, switchUnderMore, until } from "../support/reading.mjs";
 
 const lab = laboratory();
 
@@ -34,7 +34,7 @@ async function find(page) {
 
 test("the lesson finds two leaders, and finds nothing with the fix", async (t) => {
   const { page } = await lab.visit(t, { path: `#${LESSON}`, calm: true });
-  await page.getByRole("button", { name: "All 9 checks pass" }).waitFor();
+  await page.locator(".chip", { hasText: "All 9 checks pass" }).waitFor({ state: "attached" });
   await main(page).filter({ hasText: "Search every order of events" }).press("Enter");
   await status(page).getByText("Election Safety is violated. 8 steps. No shorter run exists within these bounds.").waitFor();
   const bars = await page.getByRole("list", { name: "New states at each depth" }).locator(".hidden").allTextContents();
@@ -76,7 +76,7 @@ test("a laptop shows the chart with the result, numbers the steps, and keeps eac
 
 test("a search with other bounds does not earn the fix's explanation", async (t) => {
   const { page } = await visitSearch(t, LESSON);
-  await page.getByRole("radio", { name: "yes" }).check();
+  await switchUnderMore(page, ".*", "yes");
   await page.getByText("This is the lesson's second run.").waitFor();
   await field(page, "depth").selectOption("6");
   await button(page, "Start the search").click();

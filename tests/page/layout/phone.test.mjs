@@ -20,7 +20,7 @@ for (const locale of ["en-US", "de-DE"]) {
       touch: true,
       calm: true,
       locale,
-      path: "#rpc/first-call",
+      path: "#rpc",
     });
     const fits = async () => assert.deepEqual(await misplaced(page, { touch: true }), []);
     await page.locator("netsplit-views [role=tab]").nth(3).waitFor();

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { laboratory, sizes } from "../support/harness.mjs";
-import { settled } from "../support/reading.mjs";
+import { settled, switchUnderMore } from "../support/reading.mjs";
 
 const lab = laboratory();
 
@@ -10,23 +10,33 @@ const STORM = { path: "#rpc/metastable", calm: true };
 
 const box = (page, selector) => page.locator(selector).evaluate((element) => element.getBoundingClientRect().toJSON());
 
-test("surplus actions go under More and wide switches become selects, until there is room again", async (t) => {
-  const { page } = await lab.visit(t, { ...STORM, size: { width: 1024, height: 650 } });
+test("surplus actions go under More until there is room again", async (t) => {
+  const { page } = await lab.visit(t, { path: "#raft", calm: true, size: { width: 768, height: 650 } });
+  await page.getByRole("button", { name: "Details", exact: true }).click();
   const more = page.getByRole("button", { name: "More", exact: true });
+  await settled(page);
   const before = await box(page, "#stage");
   await more.press("Enter");
-  await page.getByRole("menuitem", { name: "Partition…" }).press("Enter");
-  await page.getByRole("button", { name: "Apply" }).press("Enter");
+  await page.getByRole("menuitem", { name: "Servers…" }).press("Enter");
+  await page.keyboard.press("Escape");
   await page.locator("netsplit-actions :focus").waitFor();
-  const budget = page.getByRole("combobox", { name: "Retry budget" });
-  await budget.focus();
-  await budget.selectOption("on");
-  await settled(page);
   assert.deepEqual(await box(page, "#stage"), before);
   await page.setViewportSize(sizes.wide);
   await more.waitFor({ state: "hidden" });
-  const on = page.getByRole("radiogroup", { name: "Retry budget" }).getByRole("radio", { name: "on", checked: true });
-  await on.and(page.locator(":focus")).waitFor();
+});
+
+test("wide switches become selects until there is room again", async (t) => {
+  const { page } = await lab.visit(t, { ...STORM, size: { width: 1024, height: 650 } });
+  const before = await box(page, "#stage");
+  await switchUnderMore(page, "Retry budget", "on");
+  const budget = page.getByRole("combobox", { name: "Retry budget" });
+  await budget.focus();
+  await budget.selectOption("off");
+  await settled(page);
+  assert.deepEqual(await box(page, "#stage"), before);
+  await page.setViewportSize(sizes.wide);
+  const off = page.getByRole("radiogroup", { name: "Retry budget" }).getByRole("radio", { name: "off", checked: true });
+  await off.and(page.locator(":focus")).waitFor();
 });
 
 test("setup, prediction and the step's button stand in this order above the time bar", async (t) => {

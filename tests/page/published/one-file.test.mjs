@@ -9,7 +9,7 @@ import { SMALL, search } from "../support/explorer.mjs";
 import { DIST, laboratory, serve, sizes } from "../support/harness.mjs";
 import { headless } from "../support/headless.mjs";
 import { typeAndRun } from "../support/programs.mjs";
-import { cursor, cursorWhere, drawn, until } from "../support/reading.mjs";
+import { cursor, cursorWhere, drawn, pressAction, until } from "../support/reading.mjs";
 
 const lab = laboratory();
 
@@ -193,7 +193,7 @@ test("in a sandbox, the lab's forms work", async (t) => {
   const { visit, frame } = await framed(t, course.url, "netsplit.html");
   visit.expectComplaint(/Blocked autofocusing/);
   await ready(frame);
-  await frame.getByRole("button", { name: "Send a request" }).click();
+  await pressAction(frame, "Send a request…");
   await frame.locator("form button[type=submit]:visible").click();
   await frame.waitForFunction(() =>
     document

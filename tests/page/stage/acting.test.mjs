@@ -2,7 +2,19 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { openCrowd } from "../support/crowd.mjs";
 import { laboratory } from "../support/harness.mjs";
-import { branches, caption, cursor, cursorWhere, drawn, go, opens, placeOf, selected, twin } from "../support/reading.mjs";
+import {
+  branches,
+  caption,
+  cursor,
+  cursorWhere,
+  drawn,
+  go,
+  opens,
+  placeOf,
+  pressAction,
+  selected,
+  twin,
+} from "../support/reading.mjs";
 
 const lab = laboratory();
 const calm = { calm: true };
@@ -101,7 +113,7 @@ test("the form asks for what each system understands, and Enter sends it", async
     await go(page, `#${scenario}`);
     await opens(page, scenario);
     for (const verb of offered) {
-      await page.getByRole("button", { name: "Send a request…" }).click();
+      await pressAction(page, "Send a request…");
       const verbs = form.getByLabel("Operation");
       await verbs.waitFor();
       assert.deepEqual(await verbs.locator("option").allInnerTexts(), offered);
@@ -119,7 +131,7 @@ test("a request to the minority goes at once from that side, and its result name
   const form = page.getByRole("dialog", { name: "Send a request" });
   const move = form.getByRole("checkbox");
   const choose = async (server) => {
-    await page.getByRole("button", { name: "Send a request…" }).click();
+    await pressAction(page, "Send a request…");
     await form.locator("[name=target]").selectOption({ label: server });
   };
   await page.getByRole("button", { name: "Partition…" }).click();
@@ -149,7 +161,7 @@ test("the form picks the client on the side of the chosen server", async (t) => 
   await go(page, "#raft/minority-partition");
   await opens(page, "raft/minority-partition");
   await page.getByRole("button", { name: "Cut off S1, S2 and client 1" }).click();
-  await page.getByRole("button", { name: "Send a request…" }).click();
+  await pressAction(page, "Send a request…");
   const form = page.getByRole("dialog", { name: "Send a request" });
   await form.locator("[name=target]").selectOption({ label: "S4" });
   assert.equal(await form.locator("[name=client] option:checked").innerText(), "client 2");
@@ -167,7 +179,7 @@ async function openFaults(page, title) {
 
 test("every fault of the panel is taken by the lab", async (t) => {
   const { page } = await lab.visit(t, calm);
-  await page.getByRole("button", { name: "More faults" }).click();
+  await pressAction(page, "More faults");
   for (const group of ["Links", "Clocks", "Disks"]) {
     const details = await openFaults(page, group);
     if (group === "Links") await details.getByLabel("Lost (%)").fill("30");
@@ -187,7 +199,7 @@ test("faults and cuts are of the nodes of the open run, and it is said if some w
   );
   await page.locator(".caption-text", { hasText: /S3\b.* Applied 2 of 3 actions\. The rest were rejected\.$/ }).waitFor();
   const names = () => page.evaluate(() => document.querySelector("netsplit-lab").app.run.system.nodes.map(({ name }) => name));
-  await page.getByRole("button", { name: "More faults" }).click();
+  await pressAction(page, "More faults");
   const choice = (await openFaults(page, "Nodes")).locator("select").first();
   const offered = async () => (await choice.locator("option").allInnerTexts()).filter((text) => !text.startsWith("All"));
   assert.deepEqual(await offered(), await names());
@@ -224,7 +236,7 @@ const done = (page) =>
 
 test("faults are for one kind of message, for all servers, for one message, and for what comes next", async (t) => {
   const { page } = await lab.visit(t, calm);
-  await page.getByRole("button", { name: "More faults" }).click();
+  await pressAction(page, "More faults");
   const links = await openFaults(page, "Links");
   await links.locator("select").first().selectOption({ label: "All servers" });
   await links.getByLabel("Applies to").selectOption({ label: "AppendEntriesResponse" });
@@ -273,7 +285,7 @@ test("faults are for one kind of message, for all servers, for one message, and 
 
 test("what is left blank about links stays as it is, and the fields show what is the case", async (t) => {
   const { page } = await lab.visit(t, calm);
-  await page.getByRole("button", { name: "More faults" }).click();
+  await pressAction(page, "More faults");
   const links = await openFaults(page, "Links");
   const [from, to, loss] = [links.getByLabel("Min delay (ms)"), links.getByLabel("Max delay (ms)"), links.getByLabel("Lost (%)")];
   const delays = [await from.getAttribute("placeholder"), await to.getAttribute("placeholder")];
@@ -295,7 +307,7 @@ test("what is left blank about links stays as it is, and the fields show what is
 test("figures that cannot be used are said at their field, and nothing is done", async (t) => {
   const visit = await lab.visit(t, calm);
   const { page } = visit;
-  await page.getByRole("button", { name: "More faults" }).click();
+  await pressAction(page, "More faults");
   const links = await openFaults(page, "Links");
   const change = links.getByRole("button", { name: "Change these links" });
   const loss = links.getByLabel("Lost (%)", { exact: true });
@@ -451,7 +463,7 @@ test("a selected message becomes its delivery, and leads to it", async (t) => {
 test("what links do is shown without listing all pairs of nodes", async (t) => {
   const { page } = await lab.visit(t, calm);
   await openCrowd(page, 200);
-  await page.getByRole("button", { name: "More faults" }).click();
+  await pressAction(page, "More faults");
   const links = await openFaults(page, "Links");
   await links.getByLabel("Min delay (ms)").and(page.locator("[placeholder='1']")).waitFor();
   const added = await page.evaluate(async () => {

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { laboratory, sizes } from "../support/harness.mjs";
-import { caption, placeOf, twin, until } from "../support/reading.mjs";
+import { caption, placeOf, pressAction, twin, until } from "../support/reading.mjs";
 
 /** @typedef {import("playwright-core").Page} Page */
 
@@ -50,7 +50,7 @@ test("a region is added on the map and removed in the list", async (t) => {
   await page.mouse.click(x, y, { button: "right" });
   await page.getByRole("menuitem", { name: "Add a region in Mumbai" }).click();
   await mapSays(page, /ap-south-1\) gets [1-9]/);
-  await page.getByRole("button", { name: "Choose regions…" }).click();
+  await pressAction(page, "Choose regions…");
   await page.getByRole("button", { name: "Virginia", pressed: true }).click();
   await mapSays(page, /users in Ohio: \d+ to Oregon/);
 });

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { laboratory, sizes } from "../support/harness.mjs";
-import { caption, cursor, cursorWhere, pause, settled } from "../support/reading.mjs";
+import { caption, cursor, cursorWhere, pause, pressAction, settled } from "../support/reading.mjs";
 
 const lab = laboratory();
 
@@ -101,7 +101,8 @@ test("whoever has a dialog before them misses nothing: the run stands still, and
   const { page } = await lab.visit(t);
   const plays = () => page.evaluate(() => document.querySelector("netsplit-lab").app.run.playing);
   for (const name of ["Send a request…", "Display", "Share", "Help", "Scenarios"]) {
-    await page.getByRole("button", { name, exact: true }).click();
+    if (name.endsWith("…")) await pressAction(page, name);
+    else await page.getByRole("button", { name, exact: true }).click();
     await page.locator("dialog[open]").waitFor();
     assert.equal(await plays(), false, name);
     await page.keyboard.press("Escape");

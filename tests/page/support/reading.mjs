@@ -125,11 +125,20 @@ export async function still(page, what) {
   return same ?? before;
 }
 
-/** Presses a button of the toolbar, or its item under More if the row has no room for it. */
+/** Presses a button of the toolbar, or its item under More if the row leaves it out. */
 export const pressAction = (page, name) => pressFolded(page, "netsplit-actions", "[data-key=more]", name);
 
 /** The same for a button of the time bar. */
 export const pressInTimeBar = (page, name) => pressFolded(page, "netsplit-time", ".time-more", name);
+
+/** Opens the toolbar's More, and presses an item and then those of the menus that follow. */
+export async function pressUnderMore(page, ...names) {
+  await page.locator("netsplit-actions [data-key=more]").click();
+  for (const name of names) await page.getByRole("menuitem", { name, exact: true }).click();
+}
+
+/** Moves a lesson's switch before its first ending, while that is under More. */
+export const switchUnderMore = (page, label, option) => pressUnderMore(page, new RegExp(`^${label}…`), option);
 
 async function pressFolded(page, row, more, name) {
   const button = page.locator(row).getByRole("button", { name, exact: true, includeHidden: true });

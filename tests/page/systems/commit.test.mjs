@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { laboratory, sizes } from "../support/harness.mjs";
 import { misplaced } from "../support/layout.mjs";
-import { settled, twin, until } from "../support/reading.mjs";
+import { pressAction, settled, twin, until } from "../support/reading.mjs";
 
 const lab = laboratory();
 const lesson = { calm: true, path: "#commit/coordinator-crashes" };
@@ -54,7 +54,7 @@ test("the request form makes a participant vote no, on a phone", async (t) => {
   const visit = await lab.visit(t, { calm: true, path: "#commit", size: sizes.phone });
   const { page } = visit;
   await page.evaluate(() => document.querySelector("netsplit-lab").app.time.seekTime(2e6));
-  await button(page, "Send a request…").click();
+  await pressAction(page, "Send a request…");
   const form = page.getByRole("dialog");
   await form.getByLabel("Operation").selectOption("veto");
   await form.getByLabel("Participant that votes no").fill("3");

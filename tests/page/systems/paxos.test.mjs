@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { laboratory } from "../support/harness.mjs";
-import { caption, drawn, settled, twin, until } from "../support/reading.mjs";
+import { caption, drawn, pressAction, settled, twin, until } from "../support/reading.mjs";
 
 const lab = laboratory();
 
@@ -29,7 +29,7 @@ async function byHand(t, { mutants = [], fsync_us = 2_000 } = {}) {
     },
     [mutants, fsync_us],
   );
-  await button(visit.page, "Deliver by hand").click();
+  await pressAction(visit.page, "Deliver by hand");
   return visit;
 }
 
@@ -153,14 +153,14 @@ test("healing a partition does not end delivery by hand, and a crashed node rece
 
 test("each proposer has its own city, Enter proposes it, and a bad word is refused", async (t) => {
   const { page } = await lab.visit(t, { path: "#paxos/proposer-crashes", calm: true });
-  await button(page, "Propose a value…").click();
+  await pressAction(page, "Propose a value…");
   const value = page.getByRole("textbox", { name: "Value" });
   assert.equal(await value.inputValue(), "Paris");
   await page.keyboard.press("Enter");
   await says(page, /^You asked P1 to propose Paris\./);
   await page.locator("dialog").waitFor({ state: "detached" });
 
-  await button(page, "Propose a value…").click();
+  await pressAction(page, "Propose a value…");
   assert.equal(await value.inputValue(), "Oslo");
   for (const word of ["Stockholm", "New York"]) {
     await value.fill(word);
@@ -192,7 +192,7 @@ test("changing the mode changes the views, the form and the words", async (t) =>
   await page.getByLabel("Clients", { exact: true }).waitFor();
   assert.deepEqual(await views(page), ["Cluster", "Log", "Slots", "Space-time", "History"]);
   await page.getByRole("tab", { name: "Log", exact: true }).click();
-  await button(page, "Send a request…").click();
+  await pressAction(page, "Send a request…");
   await button(page, "Send").click();
   await page.evaluate(() => document.querySelector("netsplit-lab").app.time.seekTime(3_000_000));
   await until(

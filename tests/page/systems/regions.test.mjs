@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { laboratory, sizes } from "../support/harness.mjs";
-import { placeOf, twin, until } from "../support/reading.mjs";
+import { placeOf, pressAction, twin, until } from "../support/reading.mjs";
 
 const lab = laboratory();
 const freePlay = { calm: true, path: "#region" };
@@ -19,7 +19,7 @@ const stageSays = (page, wanted) =>
   );
 
 async function book(page, user) {
-  await button(page, "Send a request…").click();
+  await pressAction(page, "Send a request…");
   const form = page.getByRole("dialog");
   await form.getByLabel("Operation").selectOption("book");
   await form.getByLabel("From").selectOption({ label: user });
@@ -80,7 +80,7 @@ test("a second mode runs beside the first, and only the run with one writer fail
   await button(page, "Side by side…").click();
   await page.getByRole("menuitem").nth(1).click();
   await page.getByRole("group", { name: "Results of Single-writer" }).waitFor();
-  await button(page, "Change the writer…").click();
+  await pressAction(page, "Change the writer…");
   await toggle(page, "Tokyo", "Fail over").click();
   await page.keyboard.press("Escape");
   await seek(page, 40);

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { laboratory, sizes } from "../support/harness.mjs";
-import { caption, drawn, pause, settled, twin, until } from "../support/reading.mjs";
+import { caption, drawn, pause, pressAction, settled, twin, until } from "../support/reading.mjs";
 
 const lab = laboratory();
 
@@ -73,7 +73,7 @@ test("each fault is listed by name, and the time bar names a failing region", as
     ["Fail a region…", "Oregon", "Down"],
     ["Break a link…", "Virginia", "Tokyo"],
   ]) {
-    await page.getByRole("button", { name: board }).click();
+    await pressAction(page, board);
     await page.getByRole("group", { name: group, exact: true }).getByRole("button", { name }).click();
     await page.keyboard.press("Escape");
   }

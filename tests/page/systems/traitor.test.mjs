@@ -186,7 +186,7 @@ test("a traitor that stops lying sends its draft, and the request completes", as
     (await read(page, "nodes")).every(({ client, epoch }) => client || epoch === 0),
     "no view change was needed",
   );
-  await button(page, "More faults").click();
+  await pressAction(page, "More faults");
   await page.getByText("R0 is a traitor that lies low").last().waitFor();
   await page.evaluate(() => document.querySelector("netsplit-lab").app.look.select("node:0"));
   await page.getByRole("tab", { name: "Inspect" }).click();
@@ -259,7 +259,7 @@ test("a behavior is picked by name, and Raft's leader gets two faces under More 
 
   const { page } = await lab.visit(t, { path: "#raft/leader-crash", calm: true });
   assert.equal(await button(page, "Choose a traitor…").count(), 0);
-  await button(page, "More faults").click();
+  await pressAction(page, "More faults");
   await button(page, "Choose a traitor…").click();
   await page.getByRole("radio", { name: /^Show two faces/ }).check();
   await page.getByRole("checkbox", { name: "S4" }).uncheck();

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { laboratory, sizes } from "../support/harness.mjs";
 import { misplaced } from "../support/layout.mjs";
-import { holdAtStep, settled } from "../support/reading.mjs";
+import { holdAtStep, pressAction, settled } from "../support/reading.mjs";
 
 const lab = laboratory();
 const pair = { calm: true, path: "#store/one-partition" };
@@ -92,7 +92,8 @@ test("an action on the second stage reaches both runs, and Details follow that s
   await page.keyboard.press("Enter");
   await page.getByRole("menuitem", { name: "Crash", exact: true }).click();
   for (const run of ["CP", "AP"]) await shows(page, run, /^R\d.*crashed/);
-  await page.locator("netsplit-views .chip").click();
+  await button(page, "Details").click();
+  await page.getByRole("tab", { name: "Properties" }).click();
   await page.locator("netsplit-properties", { hasText: "Copies converge" }).waitFor();
   await button(page.locator("netsplit-panel"), "CP").click();
   await page.locator("netsplit-properties", { hasText: /linearizab/i, hasNotText: "Copies converge" }).waitFor();
@@ -118,7 +119,7 @@ test("a setting changes one run, and an impossible one is refused with the reaso
 test("a request chooses its own quorum, and an unknown outcome is not counted as refused", async (t) => {
   const { page } = await lab.visit(t, pair);
   await steps(page, 1);
-  await button(page, "Send a request…").click();
+  await pressAction(page, "Send a request…");
   await page
     .getByRole("dialog")
     .getByLabel(/quorum/)
@@ -176,7 +177,7 @@ test("the caption gives both results of each request", async (t) => {
   await says(page, 'Client 1 sent "put x 2": CP refuses it, but AP acknowledges it.');
   await steps(page, 3);
   await says(page, "CP refused 1 request, and AP answered 1 read with stale data.");
-  await button(page, "Send a request…").click();
+  await pressAction(page, "Send a request…");
   await page.getByRole("dialog").locator("select[name=client]").selectOption({ index: 1 });
   await page.getByRole("dialog").locator("select[name=verb]").selectOption("get");
   await button(page, "Send").click();
@@ -186,7 +187,7 @@ test("the caption gives both results of each request", async (t) => {
 
 test("a request from the form leaves out the quorum that was not chosen", async (t) => {
   const { page } = await lab.visit(t, pair);
-  await button(page, "Send a request…").click();
+  await pressAction(page, "Send a request…");
   await button(page, "Send").click();
   await says(page, 'You sent "put x 1001" from');
 });
@@ -194,7 +195,7 @@ test("a request from the form leaves out the quorum that was not chosen", async 
 test("a counter is not refused by CP, and is not an empty register in AP", async (t) => {
   const { page } = await lab.visit(t, pair);
   const send = async (verb) => {
-    await button(page, "Send a request…").click();
+    await pressAction(page, "Send a request…");
     await page.getByRole("dialog").locator("select[name=verb]").selectOption(verb);
     await button(page, "Send").click();
   };
@@ -210,7 +211,7 @@ test("a counter is not refused by CP, and is not an empty register in AP", async
 
 test("an extra write does not tick the step that reads", async (t) => {
   const { page } = await lab.visit(t, pair);
-  await button(page, "Send a request…").click();
+  await pressAction(page, "Send a request…");
   await button(page, "Send").click();
   await seek(page, 2_000_000);
   await steps(page, 2);

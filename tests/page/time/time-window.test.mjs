@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { laboratory } from "../support/harness.mjs";
-import { cursor, cursorWhere, go, pause, settled, until } from "../support/reading.mjs";
+import { cursor, cursorWhere, go, pause, pressUnderMore, settled, until } from "../support/reading.mjs";
 
 const lab = laboratory();
 
@@ -128,7 +128,7 @@ test("marks and forks outside of the window are not drawn", async (t) => {
   const start = await cursor(page);
   await page.keyboard.press("Shift+ArrowLeft");
   await cursorWhere(page, (at) => at.event < start.event);
-  await page.getByRole("button", { name: "Fork", exact: true }).click();
+  await pressUnderMore(page, "Fork");
   const forks = page.locator("netsplit-forks text");
   await forks.waitFor();
   await page.evaluate(() => document.querySelector("netsplit-lab").app.actions.act({ clock: { node: 0, act: { jump: 1 } } }));

@@ -1,0 +1,21 @@
+/** A lesson shows few controls, so that its question stands out. The others are under More. */
+
+import type { App } from "../app/app.ts";
+import { currentEnding } from "./outcome.ts";
+
+/** The lessons that the reader has ended or changed since the page loaded, by id or title. */
+const explored = new Set<string>();
+
+/** Whether the open run has steps to follow. The page that is still loading counts, since it opens with a lesson. */
+export const isLesson = ({ run: { scenario, program, limits } }: App) =>
+  scenario === null || (scenario.steps.length > 0 && !program && !limits.challenge);
+
+/** Whether the open lesson is still on the way to its first ending, with its own settings and rules. */
+export function isQuiet(app: App) {
+  const { lab, run, explorer } = app;
+  if (!lab || !run.scenario || !isLesson(app)) return false;
+  const key = run.scenario.id || run.scenario.title;
+  if (explored.has(key)) return false;
+  if (currentEnding(app) || explorer.found || lab.changes().length > 0 || lab.lessonParts()?.is_fix) explored.add(key);
+  return !explored.has(key);
+}
