@@ -17,7 +17,7 @@ use crate::contract::run::Run;
 use crate::sim::plan::{Action, Plan};
 use crate::sim::trace::NoTrace;
 use crate::timeline::predicate::Predicate;
-use crate::timeline::steps::{Steps, TRIAL_N};
+use crate::timeline::steps::{Step, Steps, TRIAL_N};
 use serde::{Deserialize, Serialize};
 use std::sync::Arc;
 
@@ -214,14 +214,14 @@ impl Lesson {
     /// The steps and the goal as their judge takes them.
     pub(crate) fn judged(&self) -> Steps {
         let lesson = Lesson { fix: None, ..self.clone() };
+        let step =
+            |step: &LessonStep| Step { until: step.until.clone(), wait_us: step.wait_us, action_count: step.action_count() };
         Steps {
-            untils: self.steps.iter().map(|step| step.until.clone()).collect(),
-            waits_us: self.steps.iter().map(|step| step.wait_us).collect(),
+            list: self.steps.iter().map(step).collect(),
             goal: Some(self.goal.clone()),
             start_us: self.start_us,
             limit_us: None,
             is_automatic: self.is_fix,
-            action_counts: self.steps.iter().map(LessonStep::action_count).collect(),
             length_us: self.end_us.saturating_sub(self.start_us),
             is_untimed: self.story.written.any_time,
             is_strict: self.has_condition() && !self.story.written.any_time,

@@ -356,7 +356,7 @@ impl Tree {
                 let note = branch.trace.notes(position - 1, &self.kinds).find(is_tells);
                 let mark = Mark { position: position - 1, at_us: event.at_us, shape, event: *event, note };
                 branch.trace.mark(mark);
-                if !self.steps.untils.is_empty() {
+                if !self.steps.list.is_empty() {
                     branch.findings.acted(acts, player.point());
                 }
             }

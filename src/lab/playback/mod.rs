@@ -182,7 +182,7 @@ impl Playback {
     /// A paused playback of a session; `speed` is in virtual microseconds per real millisecond.
     pub fn new(mut session: Session, lang: words::Lang, goals: Goals, speed: f64) -> Playback {
         let row_contexts = RunSide::BOTH.map(|which| RowContext { lang, names: Names::of(session.part(which)) });
-        session.set_steps(Steps { untils: goals.steps, goal: goals.goal, ..Steps::default() });
+        session.set_steps(Steps::watching(goals.steps, goals.goal));
         session.play_on(goals.plays_on);
         let plan = session.plan();
         let mut playback = Playback {

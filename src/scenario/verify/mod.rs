@@ -521,12 +521,12 @@ impl<'a> Reader<'a> {
 
     /// The step that was open when the goal was reached, after the actions that the reader took at that very moment.
     fn open_at_goal(&self) -> Option<usize> {
-        let mut point = self.findings.end(self.steps.untils.len())?.point;
+        let mut point = self.findings.end(self.steps.list.len())?.point;
         while self.acted_at.contains(&point) {
             point.position += 1;
         }
         let found = self.findings.until(point);
-        let is_last_wait = |step: usize| step + 1 == self.steps.untils.len() && found.wait_ends_us(&self.steps).is_some();
+        let is_last_wait = |step: usize| step + 1 == self.steps.list.len() && found.wait_ends_us(&self.steps).is_some();
         // Such a goal leaves the end to the steps.
         let is_always_true = self.scenario.lesson.goal == Predicate::Time { at_us: 0 };
         found.open(&self.steps).filter(|step| !is_last_wait(*step) && !is_always_true)
@@ -534,7 +534,7 @@ impl<'a> Reader<'a> {
 
     /// The goal is the harm that a mutant does, and was not reached without it.
     fn spared(&self) -> Check {
-        let reached = self.reached_us(self.steps.untils.len());
+        let reached = self.reached_us(self.steps.list.len());
         Check {
             what: "the goal is not reached".to_owned(),
             at_us: reached,

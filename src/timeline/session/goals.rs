@@ -9,7 +9,7 @@ impl Session {
     /// Predicates to be watched from now on: a scenario's steps, each judged from the end of the previous one, and last its goal.
     pub fn set_goals(&mut self, mut goals: Vec<Predicate>) {
         let goal = goals.pop();
-        self.set_steps(Steps { untils: goals, goal, ..Steps::default() });
+        self.set_steps(Steps::watching(goals, goal));
     }
 
     pub(crate) fn set_steps(&mut self, steps: Steps) {
@@ -24,7 +24,7 @@ impl Session {
 
     /// The number of steps, without the goal.
     pub(crate) fn step_count(&self) -> usize {
-        self.tree.steps.untils.len()
+        self.tree.steps.list.len()
     }
 
     /// For each step and the goal, its end if that is at or before the cursor.
@@ -55,7 +55,7 @@ impl Session {
     /// The open step's action, if the reader has yet to take it.
     pub(crate) fn due_action(&self) -> Option<Action> {
         let (findings, player) = (&self.tree.branch(self.here.branch).findings, &self.here.player);
-        let action = findings.until(player.point()).due(&self.tree.steps, player.run())?;
+        let action = findings.until(player.point()).next_action(&self.tree.steps, player.run())?;
         (!self.will_replay(&action)).then_some(action)
     }
 

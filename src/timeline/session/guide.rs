@@ -59,7 +59,7 @@ impl Session {
         let findings = &self.tree.branch(self.here.branch).findings;
         let goal = findings.end(self.step_count())?.point;
         let last = (0..self.step_count()).try_fold(goal, |last, step| Some(last.max(findings.end(step)?.point)))?;
-        findings.owed(&self.tree.steps).is_none().then_some(last)
+        findings.lacking_action(&self.tree.steps).is_none().then_some(last)
     }
 
     pub(crate) fn next_move(&mut self) -> NextMove {
@@ -67,14 +67,16 @@ impl Session {
             return NextMove::End;
         }
         let (found, steps, run) = (self.findings(), &self.tree.steps, self.whole());
-        let Some((step, due)) = found.owed(steps) else {
+        let Some((step, due)) = found.lacking_action(steps) else {
             // Where the moment does not matter, an action is offered whenever it is possible.
             if !steps.is_strict && self.due_action().is_some_and(|action| after(run, &action).is_some()) {
                 return NextMove::Act;
             }
             return if self.is_stuck(&found) { NextMove::Stuck } else { NextMove::Play };
         };
-        let Some(action) = found.due(steps, run).filter(|_| found.open(steps) == Some(step)) else { return NextMove::Back };
+        let Some(action) = found.next_action(steps, run).filter(|_| found.open(steps) == Some(step)) else {
+            return NextMove::Back;
+        };
         let mut ahead = self.tree.branch(self.here.branch).script.iter().skip(self.here.player.next_intervention());
         if ahead.any(|recorded| is_equivalent(run, &action, &recorded.action)) {
             NextMove::Play
@@ -95,9 +97,9 @@ impl Session {
             || is_idle && self.tree.alarm_us(self.here.branch, &self.here.player).is_none()
     }
 
-    /// Moves the cursor to where the owed step was due. Acting there keeps the later events on their own branch.
+    /// Moves the cursor to where the action that the lesson lacks was due. Acting there keeps the later events on their own branch.
     pub(crate) fn return_to_step(&mut self) {
-        if let Some((_, due)) = self.findings().owed(&self.tree.steps) {
+        if let Some((_, due)) = self.findings().lacking_action(&self.tree.steps) {
             self.seek(due.position);
             self.let_time_pass(due.at_us);
         }
@@ -106,7 +108,7 @@ impl Session {
     /// Whether the cursor is at the moment of a step whose action only the reader can take.
     pub(crate) fn waits_for_step(&self) -> bool {
         let found = self.findings();
-        let is_due = found.owed(&self.tree.steps).is_some_and(|(_, due)| found.is_same_moment(due, self.point()));
+        let is_due = found.lacking_action(&self.tree.steps).is_some_and(|(_, due)| found.is_same_moment(due, self.point()));
         is_due && !self.tree.steps.is_untimed && !self.has_actions_ahead()
     }
 

@@ -1,6 +1,7 @@
 //! Reads from the judge's findings whether the reader took each step's actions when they were due.
 
-use super::{Fact, Findings, Point, Steps};
+use super::findings::{Fact, Findings, StepState};
+use super::{Point, Steps};
 use serde::Serialize;
 
 /// How a step went.
@@ -20,19 +21,19 @@ pub enum StepMark {
 }
 
 impl Findings {
-    /// The marks of the steps that are over, up to the first one that is owed.
+    /// The marks of the steps that are over, up to the first one that lacks its action.
     pub(crate) fn marks(&self, steps: &Steps) -> Vec<StepMark> {
-        let count = self.owed(steps).map_or(steps.untils.len(), |(step, _)| step);
+        let count = self.lacking_action(steps).map_or(steps.list.len(), |(step, _)| step);
         (0..count).map_while(|step| self.mark(steps, step)).collect()
     }
 
     fn mark(&self, steps: &Steps, step: usize) -> Option<StepMark> {
-        let (end, actions) = (self.end(step)?, steps.action_counts.get(step).copied().unwrap_or(0));
-        let is_due_action = |(point, fact): &&(Point, Fact)| *fact == Fact::Due(step) && self.is_answered_at_once(step, *point);
+        let (end, actions) = (self.end(step)?, steps.list[step].action_count);
+        let is_due_action = |(point, fact): &&(Point, Fact)| *fact == Fact::Due(step) && self.is_taken_at_once(step, *point);
         let is_on_time = self.0.iter().filter(is_due_action).count() == actions;
         let lacks_premise = step > 0 && self.has(Fact::Missed(step - 1));
         let is_later_action = |(point, fact): &(Point, Fact)| *point < end.point && matches!(fact, Fact::Acted(n) if *n > step);
-        let is_cut_short = steps.wait_us(step) > 0 && self.0.iter().any(is_later_action);
+        let is_cut_short = steps.list[step].wait_us > 0 && self.0.iter().any(is_later_action);
         Some(if !end.met {
             StepMark::Missed
         } else if !steps.is_strict || is_on_time && !lacks_premise && !is_cut_short {
@@ -45,25 +46,26 @@ impl Findings {
     }
 
     /// The first step that waits for its action, or that ended although the reader did nothing, and the point at which it was due.
-    pub(crate) fn owed(&self, steps: &Steps) -> Option<(usize, Point)> {
-        (0..steps.untils.len()).find_map(|step| {
-            let due = self.unanswered(step)?;
-            let is_end = |fact: &Fact| matches!(fact, Fact::Waits(n) | Fact::Met(n) | Fact::Missed(n) if *n == step);
-            let Some((end, _)) = self.0.iter().find(|(_, fact)| is_end(fact)) else { return Some((step, due)) };
-            let is_replaced = self.0.iter().any(|(point, fact)| *fact == Fact::Improvised && due < *point && point <= end);
-            (steps.is_strict && !is_replaced && !self.has(Fact::Acted(step))).then_some((step, due))
+    pub(crate) fn lacking_action(&self, steps: &Steps) -> Option<(usize, Point)> {
+        (0..steps.list.len()).find_map(|step| match self.state(steps, step) {
+            StepState::Upcoming | StepState::Open => None,
+            StepState::Due(due) => Some((step, due)),
+            StepState::Waiting { .. } | StepState::Ended => {
+                self.due_since(step).filter(|due| steps.is_strict && self.is_skipped(step, *due)).map(|due| (step, due))
+            }
         })
     }
 
-    /// The point at which a step's action became due, if the reader has not taken it since.
-    pub(super) fn unanswered(&self, step: usize) -> Option<Point> {
-        let (point, fact) = self.0.iter().rfind(|(_, fact)| [Fact::Due(step), Fact::Acted(step)].contains(fact))?;
-        (*fact == Fact::Due(step)).then_some(*point)
+    /// Whether a step whose action was due ended without that action or another in its place.
+    fn is_skipped(&self, step: usize, due: Point) -> bool {
+        let is_end = |fact: &Fact| matches!(fact, Fact::Waits(n) | Fact::Met(n) | Fact::Missed(n) if *n == step);
+        let mut before_end = self.0.iter().take_while(|(_, fact)| !is_end(fact));
+        !self.has(Fact::Acted(step)) && !before_end.any(|(point, fact)| *fact == Fact::Improvised && due < *point)
     }
 
-    fn is_answered_at_once(&self, step: usize, due: Point) -> bool {
-        let answer = self.0.iter().find(|(point, fact)| *fact == Fact::Acted(step) && *point > due);
-        answer.is_some_and(|(point, _)| self.is_same_moment(due, *point))
+    fn is_taken_at_once(&self, step: usize, due: Point) -> bool {
+        let taken = self.0.iter().find(|(point, fact)| *fact == Fact::Acted(step) && *point > due);
+        taken.is_some_and(|(point, _)| self.is_same_moment(due, *point))
     }
 
     /// Whether only actions of the reader lie between two points.
@@ -87,14 +89,6 @@ impl Findings {
             Fact::Due(index) if steps.stops_when_due => Some((index, point)),
             _ => None,
         })
-    }
-
-    /// The point at which a step's turn began.
-    pub(crate) fn turn(&self, step: usize) -> Option<Point> {
-        match step.checked_sub(1) {
-            Some(previous) => self.end(previous).map(|end| end.point),
-            None => self.0.iter().find(|(_, fact)| *fact == Fact::Began).map(|(point, _)| *point),
-        }
     }
 
     /// Whether the reader has done anything but the steps' own actions.

@@ -1,0 +1,126 @@
+//! The judge, which takes each step from one state to the next.
+
+use super::findings::{Fact, Findings, StepState};
+use super::{Point, Steps, after};
+use crate::contract::run::Run;
+use crate::sim::plan::Action;
+use crate::timeline::watch::Watch;
+
+/// Number of events after which a waiting step's action is tried again. A trial copies the world.
+const TRIAL_GAP: u64 = 256;
+
+/// The watched conditions at the furthest point of a run.
+pub(crate) struct Judge {
+    /// One for each step, then one for the goal. The caller tells them every event.
+    pub(crate) watches: Vec<Watch>,
+    /// The indexes of the action that was possible at the latest trial, and the position of that trial.
+    trial: Option<((usize, usize), u64)>,
+}
+
+impl Judge {
+    /// A judge at the beginning of a run.
+    pub(crate) fn new(steps: &Steps) -> Judge {
+        let conditions = steps.list.iter().map(|step| &step.until).chain(&steps.goal);
+        Judge { watches: conditions.cloned().map(Watch::new).collect(), trial: None }
+    }
+
+    /// Evaluates the steps for a run that is at `point`.
+    pub(crate) fn evaluate(&mut self, steps: &Steps, found: &mut Findings, run: &dyn Run, point: Point) {
+        let now = Now { steps, run, point };
+        if !found.has_begun() && (now.is_past(steps.start_us) || found.has(Fact::Acted(0))) {
+            found.0.push((point, Fact::Began));
+        }
+        while let Some(step) = found.open(steps) {
+            let next = match found.state(steps, step) {
+                StepState::Open | StepState::Due(_) => self.judge_turn(now, found, step),
+                StepState::Waiting { end_us } => now.is_past(end_us).then_some(Fact::Met(step)),
+                StepState::Upcoming | StepState::Ended => None,
+            };
+            found.0.extend(next.map(|fact| (point, fact)));
+            if matches!(next, None | Some(Fact::Due(_))) {
+                break;
+            }
+        }
+        self.judge_goal(now, found);
+    }
+
+    /// The fact that takes a step whose turn it is to its next state, if there is one.
+    fn judge_turn(&mut self, now: Now<'_>, found: &mut Findings, step: usize) -> Option<Fact> {
+        let holds = self.watches[step].holds(now.run, now.point.at_us);
+        if !holds && !found.has(Fact::Unmet(step)) {
+            found.0.push((now.point, Fact::Unmet(step)));
+        }
+        let met = if now.steps.list[step].wait_us > 0 { Fact::Waits(step) } else { Fact::Met(step) };
+        if holds && now.is_left_half_done(found, step) {
+            found.0.push((now.point, Fact::Improvised));
+            return Some(met);
+        }
+        let came_true_without_action = holds && found.has(Fact::Unmet(step)) && found.acted_ever(step) == 0;
+        let may_end = holds || now.is_overdue(found);
+        if came_true_without_action || may_end && !self.can_act(now, found, step) {
+            return Some(if holds { met } else { Fact::Missed(step) });
+        }
+        let is_moment = (may_end || found.has_advanced_at(now.point)) && found.state(now.steps, step) == StepState::Open;
+        let is_possible = |action: Action| after(now.run, &action).is_some();
+        (is_moment && found.next_action(now.steps, now.run).is_some_and(is_possible)).then_some(Fact::Due(step))
+    }
+
+    fn judge_goal(&mut self, now: Now<'_>, found: &mut Findings) {
+        let goal = now.steps.list.len();
+        let Some(watch) = self.watches.get_mut(goal).filter(|_| found.end(goal).is_none()) else { return };
+        if watch.holds(now.run, now.point.at_us) {
+            found.0.push((now.point, Fact::Met(goal)));
+        } else if found.open(now.steps).is_none() && now.is_overdue(found) {
+            found.0.push((now.point, Fact::Missed(goal)));
+        }
+    }
+
+    /// The next time after `now_us`, and before the run's next event, at which time alone may change a result.
+    pub(crate) fn alarm_us(&self, steps: &Steps, found: &Findings, run: &dyn Run, now_us: u64) -> Option<u64> {
+        let goal = Some(steps.list.len()).filter(|goal| steps.goal.is_some() && found.end(*goal).is_none());
+        let step = found.open(steps);
+        // A cursor that went back without passing an event must not judge that time again.
+        let now_us = found.latest().map_or(now_us, |latest| latest.at_us.max(now_us));
+        let watched = step.filter(|_| found.has_begun()).into_iter().chain(goal);
+        let times = watched.filter_map(|index| self.watches[index].next_time(now_us));
+        let limits = step.or(goal).and_then(|_| if found.has_begun() { found.deadline_us(steps) } else { Some(steps.start_us) });
+        let alarm_us = times.chain(limits).chain(found.wait_ends_us(steps)).filter(|at_us| *at_us > now_us).min()?;
+        run.next_due_us().is_none_or(|due| alarm_us < due).then_some(alarm_us)
+    }
+
+    /// Whether the open step has an action that was never taken and that the world would accept.
+    fn can_act(&mut self, Now { steps, run, point }: Now<'_>, found: &Findings, step: usize) -> bool {
+        let (n, position) = (found.acted_ever(step), point.position);
+        if self.trial.is_some_and(|(tried, at)| tried == (step, n) && position < at + TRIAL_GAP) {
+            return true;
+        }
+        let is_possible = steps.action(step, n, run).is_some_and(|action| after(run, &action).is_some());
+        self.trial = is_possible.then_some(((step, n), position));
+        is_possible
+    }
+}
+
+/// A lesson's run at the point that is being judged.
+#[derive(Clone, Copy)]
+struct Now<'a> {
+    steps: &'a Steps,
+    run: &'a dyn Run,
+    point: Point,
+}
+
+impl Now<'_> {
+    /// Whether everything due at a time has happened. The nodes start at time 0.
+    fn is_past(self, at_us: u64) -> bool {
+        self.point.at_us > at_us || self.point.at_us == at_us && self.run.next_due_us().is_none_or(|due| due > at_us)
+    }
+
+    fn is_overdue(self, found: &Findings) -> bool {
+        found.deadline_us(self.steps).is_some_and(|at_us| self.is_past(at_us))
+    }
+
+    /// Whether the reader took only some of a step's actions and played on. That is allowed where the moment does not matter.
+    fn is_left_half_done(self, found: &Findings, step: usize) -> bool {
+        let is_past_action = |(at, fact): &(Point, Fact)| *fact == Fact::Acted(step) && at.at_us < self.point.at_us;
+        self.steps.is_untimed && found.0.iter().any(is_past_action) && found.next_action(self.steps, self.run).is_some()
+    }
+}
