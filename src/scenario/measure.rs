@@ -72,7 +72,7 @@ impl Term {
 }
 
 /// The measures in a text's braces, without their plural forms.
-pub(super) fn measures_in(template: &str) -> impl Iterator<Item = &str> {
+pub(crate) fn measures_in(template: &str) -> impl Iterator<Item = &str> {
     template.split('{').skip(1).filter_map(|rest| rest.split_once('}')?.0.split('|').next())
 }
 

@@ -6,7 +6,7 @@ use crate::base::RunSide;
 use crate::contract::inspect::{FieldValue, Status, Verdict};
 use crate::contract::pair::part;
 use crate::scenario::Lesson;
-use crate::scenario::measure::{Reading, split_run};
+use crate::scenario::measure::{Reading, measures_in, split_run};
 use crate::scenario::story::Explanation;
 use crate::timeline::steps::Point;
 use crate::words::{self, Names, render};
@@ -47,7 +47,7 @@ struct EndingFigure {
     text: String,
     /// The words that follow it.
     label: String,
-    /// Its parts, or the whole as one bar. A value that is not a quantity has none.
+    /// Its parts, or the whole as one bar. There are none unless it is a quantity that the verdict quotes, or there is no verdict.
     bars: Vec<EndingBar>,
     /// The run of a pair in which it is measured.
     run: RunSide,
@@ -68,6 +68,8 @@ pub(crate) struct Outcome {
     verdict: String,
     harm: bool,
     pub(crate) measured: String,
+    /// True if a written verdict does not quote the lesson's number. That number is then beside the point, or still grows.
+    ignores_figure: bool,
 }
 
 impl EndingRow {
@@ -88,7 +90,7 @@ impl EndingRow {
             Some(n) => lesson_text(reading.lang, lesson, &format!("results.{}.takeaway", n + 1), &story.results[n].takeaway),
             None => lesson_text(reading.lang, lesson, "takeaway", &lesson.takeaway),
         });
-        let Outcome { verdict, harm, measured } = outcome(reading, lesson);
+        let Outcome { verdict, harm, measured, ignores_figure } = outcome(reading, lesson);
         EndingRow {
             event: end.position,
             at_us: end.at_us,
@@ -101,7 +103,7 @@ impl EndingRow {
             harm,
             measured,
             // The number's label is a fixed text too.
-            figure: explanation.and_then(|_| figure(reading, lesson)),
+            figure: explanation.and_then(|_| figure(reading, lesson, !ignores_figure)),
         }
     }
 }
@@ -113,6 +115,7 @@ pub(crate) fn filled_text(reading: &Reading<'_>, lesson: &Lesson, part: &str, ow
 
 /// The first of the lesson's outcomes that holds, or else the result of the checks.
 pub(crate) fn outcome(reading: &Reading<'_>, lesson: &Lesson) -> Outcome {
+    let figure = &lesson.story.written.figure;
     let mut holding = (1..).zip(&lesson.story.written.outcomes).filter(|(_, outcome)| reading.holds(&outcome.condition));
     let written = holding.find_map(|(n, outcome)| {
         let text = |part: &str, own: &str| reading.fill(lesson_text(reading.lang, lesson, &format!("outcomes.{n}.{part}"), own));
@@ -120,9 +123,15 @@ pub(crate) fn outcome(reading: &Reading<'_>, lesson: &Lesson) -> Outcome {
             verdict: text("verdict", &outcome.verdict)?,
             harm: outcome.harm,
             measured: text("measured", &outcome.measured)?,
+            ignores_figure: !outcome.verdict.is_empty() && measures_in(&outcome.verdict).all(|quoted| quoted != figure),
         })
     });
-    written.unwrap_or_else(|| Outcome { verdict: String::new(), harm: false, measured: checks_sentence(reading, lesson) })
+    written.unwrap_or_else(|| Outcome {
+        verdict: String::new(),
+        harm: false,
+        measured: checks_sentence(reading, lesson),
+        ignores_figure: false,
+    })
 }
 
 /// The sentence of an unexpected violation, or of the property that the lesson is about.
@@ -143,10 +152,10 @@ fn checks_sentence(reading: &Reading<'_>, lesson: &Lesson) -> String {
     words::format(reading.lang, key, &[("ok", &ok), ("all", &all)])
 }
 
-fn figure(reading: &Reading<'_>, lesson: &Lesson) -> Option<EndingFigure> {
+fn figure(reading: &Reading<'_>, lesson: &Lesson, has_bars: bool) -> Option<EndingFigure> {
     let story = &lesson.story.written;
     let bar = |measure: &str, hue: Option<u8>| {
-        let value = reading.value(measure)?;
+        let value = reading.value(measure).filter(|_| has_bars)?;
         let length = match value {
             FieldValue::Int(n) => u64::try_from(n).ok()?,
             FieldValue::DurationUs(us) => us,
