@@ -9,7 +9,7 @@ use netsplit::lab::playback::{PauseOn, Playback, SPEED_MAX, StoryRow};
 use netsplit::scenario::schema::Scenario;
 use netsplit::scenario::verify::with_steps;
 use netsplit::scenario::{Compiled, file, library, predicate, verify, write};
-use netsplit::sim::plan::{Action, Cut, Moment, Plan};
+use netsplit::sim::plan::{Action, ClockAct, Cut, Moment, Plan};
 use netsplit::sim::traitor::TraitorAct;
 use netsplit::systems::open;
 use netsplit::timeline::{NextMove, Session, StepMark};
@@ -102,6 +102,24 @@ impl<'a> Reader<'a> {
             self.press();
         }
         panic!("{} has a dead end: {:?}", self.written.id, self.story());
+    }
+
+    /// Presses the main button until the lesson is stuck or has an ending.
+    fn press_on(&mut self) -> StoryRow {
+        for _ in 0..200 {
+            let story = self.story();
+            if matches!(story.next, NextMove::Stuck | NextMove::End) {
+                return story;
+            }
+            self.press();
+        }
+        panic!("{} neither ends nor gives up: {:?}", self.written.id, self.story());
+    }
+
+    fn undo_experiment(&mut self) {
+        self.lab.undo_experiment().expect("there is an experiment");
+        self.work();
+        assert_eq!(self.lab.experiment(), None, "{}", self.written.id);
     }
 
     fn switch(&mut self, switch: usize, option: usize) {
@@ -264,6 +282,126 @@ fn every_lesson_stays_true_and_ends() {
 #[test]
 fn every_incident_and_variant_stays_true_and_ends() {
     check_all(|scenario| scenario.lesson.is_none(), read_restlessly);
+}
+
+/// Adds one fault before the first or second step. Its kind, node and step differ from lesson to lesson.
+fn add_an_extra_fault(written: &Scenario, scenario: &Compiled) {
+    let (id, mut reader) = (&written.id, Reader::new(written, scenario, &scenario.plan));
+    let mut dice = Sequence::new(0, Purpose::Nemesis, id.bytes().map(u64::from).sum());
+    if scenario.lesson.steps.len() > 1 && dice.chance(500_000) {
+        while reader.story().marks.is_empty() {
+            reader.press();
+        }
+    }
+    let node = NodeId(dice.range(0, u64::from(scenario.plan.cluster.servers) - 1) as u16);
+    let mut faults =
+        [(Action::Crash(node), "crashed"), (Action::Pause(node), "paused"), (Action::Cut(Cut::Isolate(node)), "isolated")];
+    faults.rotate_left(dice.range(0, 2) as usize);
+    // A fault may be impossible, or be the action of a step.
+    let is_extra = |(fault, _): &(Action, &str)| reader.lab.act(fault.clone()).is_ok() && reader.lab.experiment().is_some();
+    let (fault, verb) = faults.into_iter().find(is_extra).expect("one of them is an extra fault");
+    let named = reader.lab.experiment().expect("it was just found");
+    assert!(named.text.starts_with(&format!("You also {verb} ")) && named.actions == [fault], "{id}: {named:?}");
+    assert!(named.repair.is_some() && !named.repair_text.is_empty(), "{id}: {named:?}");
+    let story = reader.press_on();
+    // A step whose action the fault has made impossible leads back to before the fault.
+    if let Some(experiment) = reader.lab.experiment() {
+        assert!(story.ending.is_some() || !experiment.measured.is_empty(), "{id}: {experiment:?}");
+        if let Some(repair) = experiment.repair.filter(|_| experiment.repair_leads_on) {
+            reader.lab.act(repair).expect("the repair is possible");
+            while reader.story().next == NextMove::Play && reader.story().marks == story.marks {
+                reader.press();
+            }
+            assert!(reader.story().next != NextMove::Stuck || reader.story().marks != story.marks, "{id}: the repair leads on");
+        }
+        reader.undo_experiment();
+    }
+    assert!(reader.press_on().ending.is_some_and(|ending| ending.as_written), "{id}: Undo leads to the written ending");
+}
+
+#[test]
+fn every_lesson_names_an_extra_fault_and_leads_on() {
+    check_all(|scenario| scenario.lesson.is_some(), add_an_extra_fault);
+}
+
+#[test]
+fn a_blocked_step_is_given_up_within_seconds_and_says_what_happened() {
+    let (written, scenario) = built_in("paxos/one-value");
+    let mut reader = Reader::new(written, &scenario, &scenario.plan);
+    reader.lab.act(Action::Crash(NodeId(0))).expect("A1 runs");
+    reader.press();
+    while reader.story().next == NextMove::Play {
+        reader.play(100 * scenario.lesson.pace_us_per_ms, true);
+    }
+    assert!(reader.lab.cursor().at_us < 5_500 * scenario.lesson.pace_us_per_ms, "it plays for about 5 s");
+    let stuck = reader.lab.experiment().expect("the crash is no step's");
+    assert_eq!((&*stuck.text, &*stuck.repair_text, stuck.repair_leads_on), ("You also crashed A1.", "Restart A1", false));
+    assert!(stuck.measured.starts_with("Paris is chosen"), "{stuck:?}");
+    reader.lab.set_lang(Lang::De);
+    assert_eq!(reader.lab.experiment().expect("it stays").text, "Sie haben außerdem A1 abstürzen lassen.");
+}
+
+#[test]
+fn a_repair_is_offered_until_it_is_made_and_may_unblock_the_step() {
+    let (written, scenario) = built_in("paxos/one-value");
+    let (a1, jump) = (NodeId(0), ClockAct::Jump(5_000));
+    let slow = Action::Slow { node: a1, service_us: 1_000, queue: 4 };
+    let hold = Action::Hold(vec![(a1, NodeId(1))]);
+    for fault in [Action::Crash(a1), Action::Cut(Cut::Isolate(a1)), slow, hold, Action::Clock { node: a1, act: jump }] {
+        let mut reader = Reader::new(written, &scenario, &scenario.plan);
+        reader.lab.act(fault.clone()).expect("it is possible");
+        let repair = reader.lab.experiment().and_then(|experiment| experiment.repair).expect("it has a repair");
+        reader.lab.act(repair).expect("it is possible");
+        assert_eq!(reader.lab.experiment().expect("both are named").repair, None, "{fault:?}");
+    }
+    let mut reader = Reader::new(written, &scenario, &scenario.plan);
+    reader.lab.act(Action::Pause(a1)).expect("A1 runs");
+    assert_eq!(reader.press_on().next, NextMove::Stuck);
+    assert!(reader.lab.experiment().is_some_and(|stuck| stuck.repair_text == "Resume A1" && stuck.repair_leads_on));
+}
+
+#[test]
+fn a_fault_from_a_systems_board_is_repaired_by_its_switch() {
+    let (written, scenario) = built_in("router/nearest");
+    let mut reader = Reader::new(written, &scenario, &scenario.plan);
+    let change = |reader: &Reader<'_>| match reader.lab.switches(reader.lab.boards()[0].id).remove(0).switches.remove(0).change {
+        Some(netsplit::systems::controls::Change::Action(action)) => action,
+        other => panic!("{other:?} is no action"),
+    };
+    reader.lab.act(change(&reader)).expect("it is possible");
+    assert_eq!(reader.lab.experiment().and_then(|experiment| experiment.repair), Some(change(&reader)));
+}
+
+#[test]
+fn an_action_after_the_ending_keeps_it_and_adds_the_present_outcome() {
+    let (written, scenario) = built_in("commit/coordinator-crashes");
+    let mut reader = Reader::new(written, &scenario, &scenario.plan);
+    let ending = reader.finish();
+    assert_eq!(reader.lab.experiment(), None);
+    reader.lab.act(Action::Restart { node: NodeId(0), empty: false }).expect("C is down");
+    reader.seek(scenario.lesson.end_us);
+    let later = reader.lab.experiment().expect("the restart is no step's");
+    assert!(later.after_ending && later.text == "You also restarted C.", "{later:?}");
+    assert!(later.measured.starts_with("All participants have committed"), "{later:?}");
+    reader.undo_experiment();
+    assert_eq!(reader.story().ending, Some(ending));
+}
+
+/// The page compares two runs by their verdicts, and by their numbers where those are equal. `--nocapture` prints the table.
+fn compare_with_the_second_run(written: &Scenario, scenario: &Compiled) {
+    let fix = &scenario.lesson.fix.as_ref().expect("it has a fix");
+    let [before, now] = [&scenario.plan, &fix.scenario.plan].map(|plan| {
+        let ending = Reader::new(written, scenario, plan).finish();
+        let figure = serde_json::to_value(&ending).expect("it is a row")["figure"].take();
+        (ending.verdict, figure["text"].clone(), figure["bars"].as_array().map_or(0, Vec::len))
+    });
+    println!("{} | {} | {before:?} | {now:?}", written.id, fix.label);
+    assert!(!before.0.is_empty() && !now.0.is_empty() && (&before.0, &before.1) != (&now.0, &now.1), "{}", written.id);
+}
+
+#[test]
+fn every_second_run_ends_with_another_verdict_or_number() {
+    check_all(|scenario| scenario.fix.is_some() && needs_story(scenario), compare_with_the_second_run);
 }
 
 #[test]

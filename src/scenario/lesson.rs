@@ -21,6 +21,9 @@ use crate::timeline::steps::{Step, Steps, TRIAL_N};
 use serde::{Deserialize, Serialize};
 use std::sync::Arc;
 
+/// The real time for which a lesson plays on after an extra action has blocked its step, milliseconds.
+const GLANCE_MS: u64 = 5_000;
+
 /// The scenario's texts, steps and expectations.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Lesson {
@@ -223,6 +226,7 @@ impl Lesson {
             limit_us: None,
             is_automatic: self.is_fix,
             length_us: self.end_us.saturating_sub(self.start_us),
+            glance_us: self.pace_us_per_ms.saturating_mul(GLANCE_MS),
             is_untimed: self.story.written.any_time,
             is_strict: self.has_condition() && !self.story.written.any_time,
             stops_when_due: false,

@@ -55,6 +55,23 @@ impl Lab {
         self.get(JsValue::NULL, |opened| opened.playback.story())
     }
 
+    /// The reader's actions that no step of the lesson asks for, with their result and repair; null if there are none.
+    #[wasm_bindgen(unchecked_return_type = "Experiment | null")]
+    pub fn experiment(&self) -> JsValue {
+        self.get(JsValue::NULL, |opened| opened.playback.experiment())
+    }
+
+    /// Returns to the moment before the experiment, on a new branch without it and all later actions.
+    #[wasm_bindgen(js_name = undoExperiment, unchecked_return_type = "Result<null>")]
+    pub fn undo_experiment(&self) -> JsValue {
+        answer(self.with(|opened, _| {
+            opened.playback.undo_experiment().map_err(|error| opened.problem(&error))?;
+            opened.remember_plan();
+            opened.playback.set_out();
+            Ok(JsValue::NULL)
+        }))
+    }
+
     /// The times that a view over time shows in this lesson without `options.span`, in microseconds. Null if the view chooses them.
     #[wasm_bindgen(js_name = lessonSpan, unchecked_return_type = "[number, number] | null")]
     pub fn lesson_span(&self, #[wasm_bindgen(unchecked_param_type = "ViewName")] view: JsValue) -> JsValue {

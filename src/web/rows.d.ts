@@ -548,7 +548,7 @@ export interface EndingFigure {
   text: string;
   /** The words that follow it. */
   label: string;
-  /** Its parts, or the whole as one bar. A value that is not a quantity has none. */
+  /** Its parts, or the whole as one bar. There are none unless it is a quantity that the verdict quotes, or there is no verdict. */
   bars: Array<EndingBar>;
   /** The run of a pair in which it is measured. */
   run: Which;
@@ -632,6 +632,26 @@ export interface Exercise {
   tests: Array<TestResult>;
   /** The number of messages per operation that the code must stay below. */
   messages_limit: number | null;
+}
+
+/** What the reader did in a lesson besides its steps. */
+export interface Experiment {
+  /** The sentence that names the actions: `You also crashed A1.` */
+  text: string;
+  /** The actions, oldest first. */
+  actions: Array<Action>;
+  /** The time of the first action, microseconds. */
+  from_us: number;
+  /** True if the actions came after the lesson's ending. */
+  after_ending: boolean;
+  /** One sentence on the run at the cursor. It is empty unless the lesson is stuck, or the actions came after its ending. */
+  measured: string;
+  /** The action that ends the latest of the faults that are still active. */
+  repair: Action | null;
+  /** The repair's name; empty if there is none. */
+  repair_text: string;
+  /** True if the lesson is stuck, and the repair gets it going again. */
+  repair_leads_on: boolean;
 }
 
 /** The choices for a search of a run, with the default bounds. */

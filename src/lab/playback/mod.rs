@@ -9,6 +9,7 @@ mod challenge;
 mod code;
 mod controls;
 mod drawing;
+mod experiment;
 mod lesson;
 mod links;
 mod pair;
@@ -25,6 +26,7 @@ mod traitors;
 
 pub use code::ProgramRow;
 pub use controls::{BoardRow, FaultRow};
+pub use experiment::ExperimentRow;
 pub use lesson::{ChangeRow, EndRow};
 pub use pair::{DifferenceRow, FigureRow, PairRow, RunRow};
 pub use program_output::{ProgramError, ProgramField, ProgramLog, ProgramLogLine, ProgramMessage, ProgramNode};
@@ -109,6 +111,7 @@ pub struct Playback {
     scenario: Option<Box<Compiled>>,
     last_replay: LastReplay,
     last_ending: story::LastEnding,
+    last_experiment: experiment::LastExperiment,
     /// The length of the lesson's scripted runs, once a view has asked for it.
     scripted_us: OnceCell<Option<u64>>,
     last_result: Option<challenge::LastResult>,
@@ -195,6 +198,7 @@ impl Playback {
             scenario: None,
             last_replay: LastReplay::default(),
             last_ending: None,
+            last_experiment: None,
             scripted_us: OnceCell::new(),
             last_result: None,
             playing: false,
@@ -592,14 +596,19 @@ impl Playback {
         self.catch_up()?;
         let parent = self.session.cursor().branch;
         let undone = self.session.undo_among(self.groups.on(parent))?;
+        Ok(self.after_undo(parent, undone.branch))
+    }
+
+    /// Follows the session to the branch that an undo has made, and starts the seek there.
+    fn after_undo(&mut self, parent: BranchId, branch: BranchId) -> JobId {
         let before = std::mem::take(&mut self.interventions);
         self.branch_changed();
-        self.groups.inherit(parent, undone.branch, &self.interventions);
+        self.groups.inherit(parent, branch, &self.interventions);
         let left: Vec<u32> = self.interventions.iter().map(|done| done.n).collect();
         let gone: Vec<Intervention> = before.into_iter().filter(|done| !left.contains(&done.n)).collect();
         self.undo_on_compared(&gone);
         self.return_to_turn(&gone);
-        Ok(self.begin())
+        self.begin()
     }
 
     /// Makes a branch the current one.

@@ -1,8 +1,10 @@
 //! Leads a reader through a lesson: the next move from wherever the cursor is, and the way back to a step's moment.
 
-use super::{Session, Stop};
+use super::{Error, Session, Stop, Undone};
+use crate::sim::plan::{Action, Intervention};
+use crate::timeline::branch::{BranchId, BranchName};
 use crate::timeline::player::Player;
-use crate::timeline::steps::{Findings, Point, StepMark, after, is_equivalent};
+use crate::timeline::steps::{Findings, Judge, Outlook, Point, StepMark, after, is_equivalent};
 use serde::Serialize;
 
 /// What a lesson's main button does.
@@ -17,11 +19,14 @@ pub enum NextMove {
     Back,
     /// The button plays to the end of the step.
     Play,
-    /// The step's result has not come. The button starts the lesson over.
+    /// The step's result has not come. The button repairs or undoes an extra action, or else starts the lesson over.
     Stuck,
     /// The lesson is complete on this branch, possibly after the cursor.
     End,
 }
+
+/// Whether the open step still comes true, for a branch and its latest finding.
+pub(super) type LastOutlook = Option<((BranchId, Option<Point>), bool)>;
 
 impl Session {
     /// The findings up to the lesson's ending or, until it has one, up to the cursor.
@@ -95,6 +100,63 @@ impl Session {
         let is_idle = self.here.player.next_us(&branch.script).is_none() && !self.run().has_turn();
         self.point().at_us > found.patience_us(&self.tree.steps)
             || is_idle && self.tree.alarm_us(self.here.branch, &self.here.player).is_none()
+            || self.is_blocked(found)
+    }
+
+    /// Whether the reader has watched an extra action's effect for a while, and the open step will not come true.
+    fn is_blocked(&mut self, found: &Findings) -> bool {
+        let key = (self.here.branch, found.latest());
+        let has_watched =
+            key.1.is_some_and(|latest| self.point().at_us >= latest.at_us.saturating_add(self.tree.steps.glance_us));
+        if !has_watched || self.extra_indexes().0.is_empty() {
+            return false;
+        }
+        if self.last_outlook.is_none_or(|(known, _)| known != key) {
+            self.last_outlook = Some((key, self.leads_on(None)));
+        }
+        self.last_outlook.is_some_and(|(_, leads_on)| !leads_on)
+    }
+
+    /// Whether the open step comes true if the reader only plays on, or first takes this action.
+    pub(crate) fn leads_on(&self, action: Option<Action>) -> bool {
+        let (steps, player) = (&self.tree.steps, self.player_here());
+        let mut judge = Judge::new(steps);
+        judge.watches.iter_mut().for_each(|watch| self.tree.recount(self.here.branch, player.position(), watch));
+        let mut outlook = Outlook { player, judge, found: self.findings() };
+        action.is_none_or(|action| outlook.act(action)) && outlook.leads_on(steps)
+    }
+
+    /// The reader's actions that belong to no step, up to the cursor or a later ending. If some came after the ending, only those
+    /// count, and the flag is true.
+    pub(crate) fn extra_actions(&self) -> (Vec<Intervention>, bool) {
+        let ((indexes, is_after_ending), script) = (self.extra_indexes(), &self.tree.branch(self.here.branch).script);
+        (indexes.into_iter().map(|index| script[index].clone()).collect(), is_after_ending)
+    }
+
+    /// Like [`extra_actions`](Session::extra_actions), as indexes in the branch's script.
+    fn extra_indexes(&self) -> (Vec<usize>, bool) {
+        let (branch, end) = (self.tree.branch(self.here.branch), self.completed_at());
+        let until = end.unwrap_or(self.point()).max(self.point());
+        let with_index = |point: Point| {
+            let index = branch.done.partition_point(|before| *before < point.position).checked_sub(1)?;
+            // A traitor's messages are its part in the lesson.
+            let is_extra = branch.done[index] + 1 == point.position && branch.script.get(index)?.action.teller().is_none();
+            is_extra.then_some((index, end.is_some_and(|end| end < point)))
+        };
+        let all: Vec<_> = branch.findings.extra_actions().take_while(|point| *point <= until).filter_map(with_index).collect();
+        let is_after_ending = all.last().is_some_and(|(_, is_after)| *is_after);
+        (all.into_iter().filter(|(_, is_after)| *is_after == is_after_ending).map(|(index, _)| index).collect(), is_after_ending)
+    }
+
+    /// Makes a branch without the first extra action and all later actions, and begins a seek to that one's moment.
+    pub(crate) fn undo_extra_actions(&mut self) -> Result<Undone, Error> {
+        let first = *self.extra_indexes().0.first().ok_or(Error::NothingToUndo)?;
+        let script = &self.tree.branch(self.here.branch).script;
+        let (Intervention { at, action, .. }, count) = (script[first].clone(), script.len());
+        let undone = self.undo_range(first..count)?;
+        self.tree.branch_mut(undone.branch).name = BranchName::Undone { action, at_us: at.at_us };
+        self.seek_moment_begin(at);
+        Ok(undone)
     }
 
     /// Moves the cursor to where the action that the lesson lacks was due. Acting there keeps the later events on their own branch.

@@ -156,6 +156,7 @@ pub struct Session {
     plays_on: Vec<String>,
     /// A cell, because one picture reads both runs of a pair.
     focus: Cell<RunSide>,
+    last_outlook: guide::LastOutlook,
 }
 
 /// A cursor: a moment of a branch.
@@ -236,6 +237,7 @@ impl Session {
             pause_on_violation: true,
             plays_on: Vec::new(),
             focus: Cell::default(),
+            last_outlook: None,
         })
     }
 

@@ -15,10 +15,12 @@
 
 mod findings;
 mod judge;
+mod outlook;
 mod timing;
 
 pub(crate) use findings::{End, Findings, StepAction};
 pub(crate) use judge::Judge;
+pub(crate) use outlook::Outlook;
 pub use timing::StepMark;
 
 use super::predicate::Predicate;
@@ -56,6 +58,8 @@ pub(crate) struct Steps {
     pub(crate) is_automatic: bool,
     /// The length of the scenario after its start, microseconds.
     pub(crate) length_us: u64,
+    /// How long a reader watches the effect of an extra action before a step that cannot come true is given up, microseconds.
+    pub(crate) glance_us: u64,
     /// True if the actions are right at any moment of their turn.
     pub(crate) is_untimed: bool,
     /// True if only a step's own actions, taken when they are due, earn its tick.
@@ -89,7 +93,7 @@ pub(crate) struct Point {
 }
 
 /// A copy of the run after an action; `None` if the world refuses it.
-pub(super) fn after(run: &dyn Run, action: &Action) -> Option<Box<dyn Run>> {
+pub(crate) fn after(run: &dyn Run, action: &Action) -> Option<Box<dyn Run>> {
     let mut copy = run.boxed_clone();
     copy.act(TRIAL_N, action, &mut NoTrace).is_ok().then_some(copy)
 }

@@ -96,6 +96,12 @@ impl Findings {
         self.has(Fact::Improvised)
     }
 
+    /// The points just after the reader's actions that belong to no step.
+    pub(crate) fn extra_actions(&self) -> impl Iterator<Item = Point> + '_ {
+        let is_steps = |n: usize| n > 0 && self.0[n - 1].0 == self.0[n].0 && matches!(self.0[n - 1].1, Fact::Acted(_));
+        (0..self.0.len()).filter(move |&n| self.0[n].1 == Fact::Improvised && !is_steps(n)).map(|n| self.0[n].0)
+    }
+
     /// The time after which the open step counts as stuck: the scenario's length after the latest progress or action.
     pub(crate) fn patience_us(&self, steps: &Steps) -> u64 {
         let latest_us = self.latest().map_or(0, |latest| latest.at_us).max(steps.start_us);

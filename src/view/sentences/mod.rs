@@ -14,6 +14,7 @@ use crate::words::{Lang, Names, fill_note, format, sentence, text};
 
 pub use finding::{FindingRow, FindingStep, finding_rows};
 pub(crate) use routine_events::{message_sentence, plain};
+pub(crate) use world::extra_actions_sentence;
 pub use world::{action_sentence, action_title, cut_label, event_sentence};
 
 /// Optional facts about an event that make its sentence more specific.

@@ -16,6 +16,9 @@ use crate::systems::entry;
 use crate::words::render::{Arg, capital_unless_name, duration, fill, listed, node, nodes, per_cent, signed_duration};
 use crate::words::{self, Lang, Names, text};
 
+/// The greatest number of phrases in the sentence on a reader's extra actions.
+const EXTRA_NAMED_MAX: usize = 3;
+
 type Args = Vec<(&'static str, Arg)>;
 
 /// The sentence of an event of the world itself.
@@ -384,6 +387,22 @@ fn own_words(lang: Lang, action: &Action, ending: &str, args: &Args, names: &Nam
 pub fn action_title(lang: Lang, action: &Action, names: &Names) -> String {
     let (key, args) = action_words(lang, action, None, names);
     own_words(lang, action, ".title", &args, names).unwrap_or_else(|| ended(lang, key, ".title", &args, names))
+}
+
+/// Names the actions that a reader took besides a lesson's steps: `You also crashed A1 and paused A2.`
+pub(crate) fn extra_actions_sentence(lang: Lang, actions: &[Action], names: &Names) -> String {
+    let phrase = |action: &Action| {
+        let (key, mut args) = action_words(lang, action, None, names);
+        args.push(("title", action_title(lang, action, names).into()));
+        let own = text(lang, &key.replace("world.", "extra.")).or_else(|| text(lang, "extra.other"));
+        fill(own.unwrap_or(key), &args)
+    };
+    let named = if actions.len() > EXTRA_NAMED_MAX { EXTRA_NAMED_MAX - 1 } else { actions.len() };
+    let mut phrases: Vec<String> = actions[..named].iter().map(phrase).collect();
+    if named < actions.len() {
+        phrases.push(words::format(lang, "extra.more", &[("n", &(actions.len() - named).to_string())]));
+    }
+    words::format(lang, "extra.sentence", &[("actions", &listed(lang, &phrases))])
 }
 
 fn ended(lang: Lang, key: &str, ending: &str, args: &Args, names: &Names) -> String {

@@ -1,0 +1,63 @@
+//! Looks ahead on a copy of the run, to learn whether a step still comes true.
+
+use super::findings::{Findings, StepState};
+use super::{Judge, Steps, TRIAL_N};
+use crate::base::Note;
+use crate::sim::plan::{Action, Intervention};
+use crate::sim::trace::{Event, Sink};
+use crate::timeline::player::{Player, Stepped};
+
+/// The number of events after which a step gets the benefit of the doubt. The page waits for the result.
+const EVENTS_MAX: u64 = 200_000;
+
+/// A copy of a lesson's run that is played without a record.
+pub(crate) struct Outlook {
+    pub(crate) player: Player,
+    pub(crate) judge: Judge,
+    pub(crate) found: Findings,
+}
+
+impl Outlook {
+    /// Takes an action that belongs to no step, and returns whether the world accepts it.
+    pub(crate) fn act(&mut self, action: Action) -> bool {
+        let intervention = Intervention { at: self.player.moment(), n: TRIAL_N, action };
+        let is_accepted = self.player.act(&intervention, &mut self.judge).is_ok();
+        self.found.acted(None, self.player.point());
+        is_accepted
+    }
+
+    /// Whether the open step, or after the last one the goal, is met in time or asks the reader for an action.
+    pub(crate) fn leads_on(mut self, steps: &Steps) -> bool {
+        let (index, until_us) = (self.found.open(steps).unwrap_or(steps.list.len()), self.found.patience_us(steps));
+        for _ in 0..EVENTS_MAX {
+            let (run, point) = (self.player.run(), self.player.point());
+            if point.at_us > until_us {
+                return false;
+            }
+            self.judge.evaluate(steps, &mut self.found, run, point);
+            match self.found.state(steps, index) {
+                StepState::Ended => return self.found.end(index).is_some_and(|end| end.met),
+                StepState::Due(_) | StepState::Waiting { .. } => return true,
+                StepState::Upcoming | StepState::Open if run.has_turn() => return true,
+                StepState::Upcoming | StepState::Open => {}
+            }
+            if let Some(alarm_us) = self.judge.alarm_us(steps, &self.found, run, point.at_us) {
+                self.player.advance_to(alarm_us, &[]);
+            } else if self.player.step(&[], &mut self.judge) == Stepped::Quiet {
+                return false;
+            }
+        }
+        true
+    }
+}
+
+impl Sink for Judge {
+    fn event(&mut self, event: &Event) {
+        let key = event.class().key;
+        self.watches.iter_mut().for_each(|watch| watch.event(event, key));
+    }
+
+    fn note(&mut self, note: &Note) {
+        self.watches.iter_mut().for_each(|watch| watch.note(note));
+    }
+}
