@@ -109,9 +109,20 @@ function searchQuestions(questions: InterviewQuestion[], query: string) {
   return questions.filter(({ question }) => terms.length > 0 && terms.every((term) => has(question, term)));
 }
 
+/** The query without one word, if a card is about the rest. A word that no card has goes first. */
+function withoutOneWord(query: string, cards: Texts[]): string {
+  const subjects = cards.flatMap(({ title, groups, keywords }) => [...title, ...groups, ...keywords]);
+  const all = cards.flatMap((texts) => Object.values(texts).flat());
+  const words = query.split(/\s+/);
+  const candidates = words
+    .map((word, at) => ({ rest: words.toSpliced(at, 1).join(" "), isKnown: bestMatch(termsOf(word), all) > NO_MATCH }))
+    .filter(({ rest }) => termsOf(rest).length > 0 && bestMatch(termsOf(rest), subjects) >= WHOLE_WORDS);
+  return (candidates.find(({ isKnown }) => !isKnown) ?? candidates[0])?.rest ?? query;
+}
+
 /**
- * The cards and interview questions that match what the reader typed or, if there are none, the `query` without its typos. A topic
- * that the lab lacks finds nothing, even if some card has its words.
+ * The cards and interview questions that match what the reader typed. If there are none, `query` is that text without its typos, and
+ * then also without one word. A topic that the lab lacks finds nothing, even if some card has its words.
  * @param labelsOf the labels under which the filters list a card
  */
 export function search(app: App, cards: Card[], typed: string, labelsOf: (card: Card) => string[]) {
@@ -120,9 +131,15 @@ export function search(app: App, cards: Card[], typed: string, labelsOf: (card: 
     gapIn(query)
       ? { query, cards: [], questions: [] }
       : { query, cards: searchCards(app, cards, query, labelsOf), questions: searchQuestions(questions, query) };
+  const isEmpty = (result: ReturnType<typeof find>) => result.cards.length + result.questions.length === 0;
   const found = find(typed);
-  if (found.cards.length + found.questions.length > 0) return found;
-  const texts = app.wasm.catalogue.flatMap((card) => Object.values(textsOf(app, card, labelsOf(card))).flat());
+  if (!isEmpty(found)) return found;
+  const catalog = app.wasm.catalogue.map((card) => textsOf(app, card, labelsOf(card)));
+  const texts = catalog.flatMap((each) => Object.values(each).flat());
   const corrected = withoutTypos(typed, [...texts, ...questions.map(({ question }) => question), ...gaps().flat()]);
-  return corrected === typed ? found : find(corrected);
+  const whole = corrected === typed ? found : find(corrected);
+  if (!isEmpty(whole) || gapIn(corrected) || seeksInterview(corrected)) return whole;
+  // A filter may hide the cards that have every word.
+  if (searchCards(app, app.wasm.catalogue, corrected, labelsOf).length > 0) return whole;
+  return find(withoutOneWord(corrected, catalog));
 }

@@ -95,6 +95,15 @@ test("the terms that students type find their lesson first", () => {
   ]);
 });
 
+test("one extra word does not empty the search, unless it names a topic that the lab lacks", () => {
+  assertFirst(english, [
+    ["store/one-partition", "two of three", "choose two of three"],
+    ["rpc/no-jitter", "thundering herd xylophone", "xylophone jiter"],
+  ]);
+  assertFirst(german, [["clock/vectors-tell", "Vektoruhren bitte"]]);
+  for (const query of ["raft sharding", "xylophone marimba"]) assert.deepEqual(english.search(query), [], query);
+});
+
 test("a word matches only the start of a word, and a short word only itself", () => {
   const locks = english.search("locks");
   assert.ok(locks.includes("lock/holder-crash"));
