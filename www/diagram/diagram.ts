@@ -459,7 +459,9 @@ class SpaceTime extends Part {
     this.#match = found?.events ?? [];
     if (!found) return;
     const first = found.events[0];
-    if (first !== undefined) this.#window.show(this.#placeOf(first));
+    // Selecting an event of a run would move its cursor.
+    if (first !== undefined && this.#subject instanceof Trace && !this.#choice.chaining) this.#choice.select(first);
+    if (first !== undefined) this.#focusEvent(first);
     this.#telling.say(`${count(found.index + 1)}: ${found.text}`);
     this.#ask();
   }

@@ -30,7 +30,11 @@ export class Find {
   #among = "";
   /** The first event of the current match. */
   #at: number | null = null;
-  /** Its position among the matches. */
+  /** The event after which a new search begins. A match shown while typing does not move it. */
+  #start: number | null = null;
+  /** The first event of the last match shown. */
+  #shown: number | null = null;
+  /** The current match's position. */
   #index = 0;
   /** The number of matches, once it is certain. */
   #total: number | null = null;
@@ -106,6 +110,7 @@ export class Find {
 
   #search(sought: SpaceTimeSought | null) {
     const begun = this.#target.source()?.spaceTimeSearch(sought);
+    if (this.#target.from() !== this.#shown) this.#start = this.#target.from();
     this.forget();
     setText(this.#count, "");
     this.#seeks = this.#jumps = Boolean(begun?.ok) && sought !== null && !("words" in sought && sought.words.trim() === "");
@@ -128,7 +133,7 @@ export class Find {
     );
     this.#total = done && undecided === 0 ? found : null;
     this.#showPosition();
-    if (found > 0 && this.#jumps) this.next(false, this.#target.from());
+    if (found > 0 && this.#jumps) this.next(false, this.#start);
     this.#jumps &&= found === 0 && !done;
     this.#target.changed();
     if (this.#searching) requestFrame(() => this.#searchOn());
@@ -143,7 +148,7 @@ export class Find {
   next(back: boolean, from: number | null = this.#at) {
     const found = this.#target.source()?.spaceTimeFound(from, back);
     if (!found) return;
-    this.#at = found.events[0] ?? null;
+    this.#at = this.#shown = found.events[0] ?? null;
     this.#index = found.index;
     this.#showPosition();
     this.#target.found(found);

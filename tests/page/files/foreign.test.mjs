@@ -450,3 +450,18 @@ test("spans open as a trace, even with the tags of a history or a saved run", as
     await stage(page).getByText(text).first().waitFor({ state: "attached" });
   }
 });
+
+test("Find selects its match and shows its text, and the keys go on from there", async (t) => {
+  const { page } = await lab.visit(t, calm);
+  await drop(page, "rpc.log", FILE);
+  await stage(page).getByRole("button", { name: "Find…" }).click();
+  // Both calls match each of these letters.
+  await stage(page).getByRole("searchbox", { name: "Search event text" }).pressSequentially("call");
+  const shows = (text) => stage(page).locator(".st-note", { hasText: text }).waitFor();
+  await shows("Making a call");
+  await page.keyboard.press("Enter");
+  await shows("Received the call");
+  await stage(page).locator("[role=option][aria-selected=true]", { hasText: "Received the call" }).waitFor({ state: "attached" });
+  await stage(page).getByRole("listbox").press("ArrowLeft");
+  await shows(/Initialization Complete\s*server 1/);
+});
