@@ -81,10 +81,10 @@ export class Actions {
 
   #act(action: Action): boolean {
     const lab = this.run.need();
-    const parent = currentBranchOf(lab)?.name;
+    const [parent, wasFree] = [currentBranchOf(lab)?.name, this.#isFree];
     const acted = this.caption.accept(lab.act(action), () => this.#act(action));
     if (acted) this.#acted(acted.value, parent);
-    if (acted && !isOnOneItem(action)) this.#playEffect();
+    if (acted && !isOnOneItem(action) && wasFree) this.#playEffect();
     return acted !== null;
   }
 
@@ -135,11 +135,11 @@ export class Actions {
 
   #actAll(actions: Action[], told?: string): boolean {
     const lab = this.run.need();
-    const parent = currentBranchOf(lab)?.name;
+    const [parent, wasFree] = [currentBranchOf(lab)?.name, this.#isFree];
     const acted = this.caption.accept(lab.actAll(actions), () => this.#actAll(actions, told));
     if (!acted) return true;
     this.#acted(acted.value, parent);
-    this.#playEffect();
+    if (wasFree) this.#playEffect();
     const { done } = acted.value;
     if (done < actions.length)
       this.#add(t("Applied {done} of {n} actions. The rest were rejected.", { done, n: actions.length }));
@@ -158,7 +158,7 @@ export class Actions {
   request(client: number, operation: Operation): string | null {
     if (this.run.needsRun()) return waitingText();
     const lab = this.run.need();
-    const parent = currentBranchOf(lab)?.name;
+    const [parent, wasFree] = [currentBranchOf(lab)?.name, this.#isFree];
     const forbidden = this.#whyForbidden([{ request: { client, operation } }]);
     if (forbidden) return forbidden;
     const result = lab.request(client, operation);
@@ -167,7 +167,9 @@ export class Actions {
     const asked = this.caption.accept(result, () => this.request(client, operation));
     if (asked) {
       this.#acted(asked.value, parent);
-      this.#playEffect();
+      if (wasFree) this.#playEffect();
+      if (!this.run.playing && !lab.byHand() && !this.run.waits && !this.run.limits.challenge)
+        this.#add(t("Press Play to see the answer."));
     }
     return result.ok || result.error.code === "other-behind" ? null : refusal(result.error);
   }
@@ -188,12 +190,18 @@ export class Actions {
     this.run.keepPlan();
   }
 
-  /** Plays a run that has no lesson, to show what an action does. */
+  /** Whether no step is left to follow: the run has no scenario, or its cursor has reached the lesson's ending. */
+  get #isFree() {
+    const lab = this.run.need();
+    return lab.scenario() === null || lab.cursor().event >= (lab.story()?.ending?.event ?? Infinity);
+  }
+
+  /** Plays on, to show what an action does. */
   #playEffect() {
     const { run, time } = this;
     const lab = run.need();
     const staysPaused = this.settings.reducedMotion || lab.byHand() || run.waits || run.comparing || time.isAtLimit;
-    if (!staysPaused && lab.scenario() === null) time.play();
+    if (!staysPaused) time.play();
   }
 
   fork() {

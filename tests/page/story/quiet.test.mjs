@@ -4,7 +4,7 @@ import { test } from "node:test";
 import { follow, hurry, main } from "../support/course.mjs";
 import { laboratory, sizes } from "../support/harness.mjs";
 import { isComplete } from "../support/lesson-layout.mjs";
-import { go, opens, pressUnderMore, settled, switchUnderMore } from "../support/reading.mjs";
+import { go, opens, pressAction, pressUnderMore, settled, switchUnderMore } from "../support/reading.mjs";
 
 const lab = laboratory();
 
@@ -71,4 +71,22 @@ test("a repair and a violation show before the ending, and free play shows every
   await follow(page, null, () => go(page, "#raft"));
   assert.deepEqual((await toolbar(page)).slice(0, 4), ["Crash…", "Partition…", "Send a request…", "More faults"]);
   for (const part of [".chip", ".fork"]) assert.ok(await page.locator(part).isVisible(), part);
+});
+
+test("a request after the ending plays on, and a paused one says how to go on", async (t) => {
+  const page = await open(t, "#raft/leader-crash");
+  const send = async () => {
+    await pressAction(page, "Send a request…");
+    await page.getByRole("button", { name: "Send", exact: true }).click();
+  };
+  await finish(page);
+  await send();
+  await page.locator(".caption-text", { hasText: "Press Play to see the answer." }).waitFor();
+  await page.emulateMedia({ reducedMotion: "no-preference" });
+  await page.evaluate(() => {
+    const { app } = document.querySelector("netsplit-lab");
+    return app.time.seekTime(app.lab.cursor().at_us + 1_000_000);
+  });
+  await send();
+  await page.getByRole("button", { name: "Pause", exact: true }).click();
 });
