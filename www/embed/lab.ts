@@ -34,6 +34,7 @@ import "../time/bar.ts";
 import "../details/panel.ts";
 import "../ui/failure.ts";
 import "./link.ts";
+import "./prediction.ts";
 
 /**
  * Opens the URL's run, paused. Resolves once the run or an error screen is shown.
@@ -164,6 +165,7 @@ function arrange(root: LabRoot, options: EmbedOptions, more: More) {
   if (isChallenge) more.setOpen(true);
   root.app.presenter.hidesStory = !story;
   show(story, region("netsplit-story", "region", t("Story")), "main");
+  show(story, part("netsplit-predict"), "main");
   show(!story, part("netsplit-question"), "netsplit-titles");
   show(actions, region("netsplit-actions", "toolbar", t("Actions")), "netsplit-found-steps");
   show(story && (actions || isChallenge), part("netsplit-switches"), "netsplit-found-steps");

@@ -53,9 +53,10 @@ export class More {
     [...controls].find((each) => each.checkVisibility())?.focus();
   }
 
-  /** Clears the picture when the reader turns to it. */
+  /** Clears the picture when the reader turns to it. An ending's explanation does not cover it. */
   #uncover(target: Element) {
-    if (target.closest("[data-key=step], [data-key=code], .play, netsplit-stage")) this.#fold?.click();
+    const isCovered = !this.root.querySelector("[data-over]");
+    if (isCovered && target.closest("[data-key=step], [data-key=code], .play, netsplit-stage")) this.#fold?.click();
     if (target.closest("[data-key=step], .story-foot, netsplit-step, netsplit-compare, netsplit-stage")) this.setOpen(false);
   }
 

@@ -108,6 +108,8 @@ class Story extends Part {
     const open = !this.hasAttribute("data-unfolded");
     this.#showsReport = false;
     this.#setUnfolded(open);
+    // A phone needs the header's room for the explanation and the picture.
+    if (open && this.hasAttribute("data-over")) scrollBy(0, this.getBoundingClientRect().top);
     if (!open || !document.activeElement?.matches(".told, body")) return;
     // The rules of a challenge stand above its hints, and may not fit with them.
     if (this.#guess.querySelector(".challenge-rules, .exercise-goal")) this.querySelector<HTMLElement>(".unfold")?.focus();

@@ -57,7 +57,9 @@ test("an embed with question and steps gives every lesson 260 px, and its main b
   await embed.started();
   const step = page.locator("[data-key=step], netsplit-turn .primary").filter({ visible: true }).last();
   const fix = page.locator("netsplit-story [data-key=fix]").filter({ visible: true });
+  const predict = page.locator("netsplit-predict button");
   const read = async (press) => {
+    if (await predict.isVisible()) await press(predict);
     await finish(page, () => press(step));
     if (await page.evaluate(() => document.querySelector("netsplit-lab").app.lab.lessonParts().fix === null)) return;
     await follow(page, fix, press);

@@ -103,6 +103,7 @@ const EMBED = { size: { width: 640, height: 420 }, started: false };
 test("an embed with steps waits at the first one after Play, and ends as written", async (t) => {
   const { page } = await lab.visit(t, { ...EMBED, path: "embed.html?story=1#region/same-seat" });
   await page.getByRole("button", { name: "Play" }).click();
+  await page.getByRole("button", { name: "Make a prediction" }).click();
   await page.locator(".steps [data-move=held]").waitFor();
   assert.equal((await cursor(page)).at_us, 1_000_000);
   await finishRestlessly(page, /Time waits here/);
@@ -113,6 +114,6 @@ test("an embed with steps waits at the first one after Play, and ends as written
 test("with perform=0, Play only plays", async (t) => {
   const { page } = await lab.visit(t, { ...EMBED, path: "embed.html?story=1&perform=0#region/same-seat" });
   await page.getByRole("button", { name: "Play" }).click();
-  await page.locator(".steps [data-move=back]").waitFor();
+  await page.locator(".steps [data-move=back]").waitFor({ state: "attached" });
   assert.ok((await cursor(page)).at_us > 1_000_000);
 });

@@ -1,0 +1,25 @@
+/** `<netsplit-predict>`: the main button of a folded story until the reader has predicted. It unfolds the setup and the answers. */
+
+import { h } from "../ui/dom.ts";
+import { t } from "../ui/language.ts";
+import { Part } from "../ui/part.ts";
+
+class Predict extends Part {
+  setUp() {
+    this.append(h("button", { type: "button", class: "primary", onclick: () => this.#ask() }, t("Make a prediction")));
+    this.on(["open", "moment"], () => this.#draw(), { slow: true });
+    this.#draw();
+  }
+
+  /** The styles hide it while the story shows the prediction, or has none that is open. */
+  #draw() {
+    const { lab, time, actions } = this.app;
+    this.hidden = lab?.story()?.marks.length !== 0 || time.watched !== null || actions.doneUntil(Infinity).length > 0;
+  }
+
+  #ask() {
+    document.querySelector<HTMLElement>(".unfold")?.click();
+    document.querySelector<HTMLElement>(".story-guess input")?.focus();
+  }
+}
+customElements.define("netsplit-predict", Predict);
