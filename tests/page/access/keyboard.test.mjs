@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { laboratory } from "../support/harness.mjs";
-import { branches, caption, cursor, cursorWhere, drawn, go, selected, twin } from "../support/reading.mjs";
+import { branches, caption, cursor, cursorWhere, drawn, go, selected, settled, twin } from "../support/reading.mjs";
 
 const lab = laboratory();
 
@@ -225,4 +225,21 @@ test("what is gone once it was pressed leaves the focus where one goes on", asyn
   await page.keyboard.press("Enter");
   await page.locator("netsplit-compare").waitFor();
   await press("End the comparison", "netsplit-branches [data-key=compare]", "netsplit-compare");
+});
+
+test("the stage has a focus ring over its canvas, and an active option after the selected message has arrived", async (t) => {
+  const { page } = await lab.visit(t, { calm: true });
+  await page.evaluate(async () => {
+    const { app } = document.querySelector("netsplit-lab");
+    while (app.lab.messages().length === 0) await app.time.step("event");
+    app.look.select(`message:${app.lab.messages()[0].id}`);
+    await app.time.seekTime(app.lab.cursor().at_us + 200_000);
+  });
+  await settled(page);
+  const { x, y } = await page.locator("#stage").boundingBox();
+  const edge = () => page.screenshot({ clip: { x, y: y + 100, width: 6, height: 6 } });
+  const before = await edge();
+  await tabTo(page, "netsplit-stage [role=listbox]");
+  await page.locator("netsplit-stage [aria-activedescendant]").waitFor();
+  assert.notDeepEqual(await edge(), before);
 });
