@@ -4,7 +4,6 @@
  * Elements read the Lab when notified of a change, and send their commands to a part. There is one cursor and one selection.
  */
 
-import { resumeComparison } from "../compare/compare.ts";
 import { openedTrack } from "../course/own-track.ts";
 import { followCourse } from "../course/path.ts";
 import { recordProgress } from "../course/record.ts";
@@ -22,6 +21,7 @@ import { Code } from "./code.ts";
 import { type Change, Frames } from "./frames.ts";
 import { Look } from "./look.ts";
 import { Navigation } from "./navigation.ts";
+import { withParts } from "./on-demand.ts";
 import { Settings } from "./preferences.ts";
 import { Presenter } from "./presenter.ts";
 import { reopenRecording } from "./recording.ts";
@@ -75,7 +75,7 @@ export class App {
     this.runs,
     {
       lab: () => this.recovery.again("address"),
-      comparison: (link, fromSecond) => resumeComparison(this, link, fromSecond),
+      comparison: (link, fromSecond) => withParts(({ resumeComparison }) => resumeComparison(this, link, fromSecond)),
       recording: (left) => reopenRecording(this, left),
       branches: (left) => regrowLeft(this, left),
     },

@@ -8,10 +8,14 @@ import "../details/faults.ts";
 import "../details/rules.ts";
 import "../traces/trace.ts";
 import "../settings/settings.ts";
+import "../stage/diagrams.ts";
+import "../time/branch-tree.ts";
 
 export { Content as CatalogueContent } from "../catalogue/content.ts";
+export { resumeComparison } from "../compare/compare.ts";
 export { openDropped } from "../share/open-file.ts";
 export { openShare } from "../share/share.ts";
 export { openPatternEditor } from "../stage/pattern-editor.ts";
 export { openDisplay } from "../ui/display.ts";
 export { openHelp } from "../ui/help.ts";
+export { regrow } from "./regrowth.ts";

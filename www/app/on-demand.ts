@@ -1,4 +1,4 @@
-/** Loads the dialogs and the panel's tabs, which the first picture does not need. */
+/** Loads the dialogs, the panel's tabs, the diagrams and the branches' controls, which the first picture does not need. */
 
 import { openDialog } from "../ui/dialog.ts";
 import { h } from "../ui/dom.ts";
@@ -12,10 +12,19 @@ let parts: Parts | null = null;
 export const loadParts = async () => (parts ??= await tracked(import("./on-demand-parts.ts")));
 
 /** Calls `use` at once if the parts have loaded. */
-export function withParts(use: (parts: Parts) => unknown) {
-  if (parts) use(parts);
-  else loadParts().then(use, () => openDialog(t("Loading the lab"), () => [notLoaded()]));
+export async function withParts(use: (parts: Parts) => unknown) {
+  await (parts ? use(parts) : loadParts().then(use, reportFailure));
 }
+
+/** Loads the space-time diagram and the History view, which the parts also contain. Returns whether they are there. */
+export const loadDiagrams = async () =>
+  customElements.get("netsplit-history") !== undefined ||
+  tracked(import("../stage/diagrams.ts")).then(
+    () => true,
+    () => false,
+  );
+
+const reportFailure = () => openDialog(t("Loading the lab"), () => [notLoaded()]);
 
 /** The notice of a failed import. A browser remembers the failure, so only a reload can try again. */
 export function notLoaded() {

@@ -1,12 +1,12 @@
 /**
- * Saves in this tab's storage what a reload would lose: the cursor, and the branches with their names. The URL holds only one
+ * Saves in this tab's storage what a reload would lose: the cursor, and the tree of branches. The URL holds only one
  * branch, or just the scenario if the user has not acted.
  */
 
 import { isLink } from "./address.ts";
 import type { App } from "./app.ts";
 import { packedOf, textNow } from "./link.ts";
-import type { Kept } from "./run.ts";
+import type { BranchPlace, Kept } from "./run.ts";
 
 export type Left = {
   address: string;
@@ -16,8 +16,9 @@ export type Left = {
   /** A reload turns any run with actions into a link. This tells whether it was one before. */
   hasSharedActions: boolean;
   branch: number;
-  /** Number, name, and link as text. */
-  branches: [number, string, string | null][];
+  compared?: number | undefined;
+  /** Number, name, link as text, and place. Earlier releases stored no places. */
+  branches: [number, string, string | null, (BranchPlace | undefined)?][];
   /** A recording from a file. It has no plan if the storage is too small. */
   recording?: { file: string; plan: object | null };
 };
@@ -38,9 +39,6 @@ export function keepForReload(app: App) {
     if (!lab || !kept || app.runs.trace || !app.address.addressed) return;
     // A waiting run has not used the previous reload's state yet.
     if (app.run.awaitsRun) return sessionStorage.setItem(KEY, JSON.stringify(app.run.postponed.length > 0 ? taken : null));
-    // The compared branch is already in the URL.
-    const compared = lab.compared()?.branch;
-    const branches = [...kept.branches].filter(([id]) => id !== compared);
     const left: Left = {
       address: location.hash,
       event: lab.cursor().event,
@@ -48,7 +46,8 @@ export function keepForReload(app: App) {
       playing,
       hasSharedActions,
       branch: kept.branch,
-      branches: branches.map(([id, { name, link }]) => [id, name, link && textNow(link)]),
+      compared: lab.compared()?.branch,
+      branches: [...kept.branches].map(([id, { name, link, place }]) => [id, name, link && textNow(link), place]),
     };
     const store = (recording?: Left["recording"]) => sessionStorage.setItem(KEY, JSON.stringify({ ...left, recording }));
     if (!recording || file === null) return store();
@@ -74,14 +73,14 @@ export function leftAt(address: string): Left | null {
   }
 }
 
-/** Restores the cursor, the other branches and all branch names. */
-export async function regrowLeft(app: App, { event, at_us, branch, branches }: Left) {
+/** Restores the cursor and the tree of branches. */
+export async function regrowLeft(app: App, { event, at_us, branch, compared, branches }: Left) {
   const read: Kept["branches"] = new Map();
-  for (const [id, name, text] of branches) {
+  for (const [id, name, text, place] of branches) {
     const packed = text === null ? null : await packedOf(text);
-    read.set(id, { name, link: packed?.ok ? packed.value : null });
+    read.set(id, { name, link: packed?.ok ? packed.value : null, place });
   }
   const cursor = app.lab?.cursor();
   if (cursor && (cursor.event !== event || cursor.at_us < at_us)) await app.time.seekEvent(event, at_us);
-  if (app.run.kept) await app.runs.regrow({ ...app.run.kept, event, branch, branches: read });
+  await app.runs.regrow({ branch, compared, branches: read });
 }

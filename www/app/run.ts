@@ -1,9 +1,9 @@
 /** The open run: its Lab, its texts, and a backup outside the wasm that survives a trap. */
 
 import type { Comparison } from "../compare/compare.ts";
-import type { Lab, ProgramRow, Provenance, ScenarioText, SystemText, VerdictRow, Which } from "../netsplit.js";
+import type { Branch, Lab, ProgramRow, Provenance, ScenarioText, SystemText, VerdictRow, Which } from "../netsplit.js";
 import { fill } from "../ui/language.ts";
-import { currentBranchOf } from "./branches.ts";
+import { branchesOf } from "./branches.ts";
 import { Stopped } from "./core.ts";
 import type { Frames } from "./frames.ts";
 import { Limits } from "./limits.ts";
@@ -23,7 +23,10 @@ export type Kept = {
   branches: Map<number, KeptBranch>;
 };
 
-export type KeptBranch = { name: string; link: Uint8Array | null };
+export type KeptBranch = { name: string; link: Uint8Array | null; place?: BranchPlace | undefined };
+
+/** Where a branch forks, how far it has been played, and whether it has actions after its fork. */
+export type BranchPlace = Pick<Branch, "parent" | "from_event" | "from_us" | "events" | "end_us"> & { acts: boolean };
 
 export type Failure = {
   error: unknown;
@@ -193,16 +196,44 @@ export class OpenRun {
       const link = this.need().link();
       kept.link = link.ok ? link.value : null;
       kept.plan = this.need().plan();
-      const branch = currentBranchOf(this.need());
-      if (branch) {
-        kept.branch = branch.id;
-        kept.branches.set(branch.id, { name: branch.name, link: kept.link });
-      }
+      this.#keepBranches(kept);
     }
     this.#keptAt = performance.now();
+  }
+
+  /** Only the current and the compared branch can have new actions. */
+  #keepBranches(kept: Kept) {
+    const lab = this.need();
+    const compared = lab.compared()?.branch;
+    const branches = branchesOf(lab);
+    for (const branch of branches) {
+      const { id, name, current } = branch;
+      if (current) kept.branch = id;
+      const link = current ? kept.link : id === compared ? lab.linkThere() : kept.branches.get(id)?.link;
+      if (link !== undefined) kept.branches.set(id, { name, link, place: placeOf(branch, branches) });
+    }
+  }
+
+  /** Continues the run in another Lab, which has these branches. */
+  replaceLab(lab: Lab, branches: Kept["branches"]) {
+    const old = this.need();
+    this.lab = lab;
+    old.free();
+    if (this.kept) this.kept.branches = branches;
+    this.moved();
+    this.keepPlan();
+    this.frames.changed("open", "branches", "look");
   }
 
   keepPlanIfDue() {
     if (performance.now() - this.#keptAt >= KEEP_MS) this.keepPlan();
   }
+}
+
+function placeOf({ parent, from_event, from_us, events, end_us, interventions }: Branch, all: Branch[]): BranchPlace {
+  const inherited = all.find(({ id }) => id === parent)?.interventions ?? [];
+  const acts = interventions.some(
+    ({ at_us, text }, n) => at_us > from_us || at_us !== inherited[n]?.at_us || text !== inherited[n]?.text,
+  );
+  return { parent, from_event, from_us, events, end_us, acts };
 }

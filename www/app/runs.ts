@@ -12,9 +12,12 @@ import type { Captions } from "./caption.ts";
 import type { Basics, Source } from "./core.ts";
 import type { Frames } from "./frames.ts";
 import type { Look } from "./look.ts";
+import { withParts } from "./on-demand.ts";
 import type { Settings } from "./preferences.ts";
 import { recordingTexts } from "./recording.ts";
+import type { StoredTree } from "./regrowth.ts";
 import type { Kept, OpenRun } from "./run.ts";
+import { tracked } from "./settled.ts";
 import type { Time } from "./time.ts";
 import type { Wasm } from "./wasm.ts";
 
@@ -300,34 +303,16 @@ export class Runs {
     return null;
   }
 
-  /** Restores the other branches and the current branch's name. Reports branches that could not be restored. */
-  regrow(kept: Kept) {
-    return this.run.onceRunning(() => this.#regrow(kept));
-  }
-
-  async #regrow({ branches, branch: current }: Kept) {
-    const { lab } = this.run;
-    if (!lab || branches.size < 2) return;
-    await lab.arrive();
-    // The user may fork while the other branches are being restored.
-    const own = lab.cursor().branch;
-    const lost: string[] = [];
-    for (const [id, { name, link }] of branches) {
-      if (lab !== this.run.lab) return;
-      if (id === current) {
-        lab.renameBranch(own, name);
-        continue;
-      }
-      const made = link && (await lab.graft(link));
-      if (made?.ok) {
-        lab.renameBranch(made.value.branch, name);
-        this.run.kept?.branches.set(made.value.branch, { name, link });
-      } else lost.push(name);
-    }
-    if (lab !== this.run.lab) return;
-    this.run.keepPlan();
-    this.frames.changed("branches");
-    if (lost.length > 0) this.caption.say(t("Could not restore: {branches}.", { branches: list(lost) }));
+  /** Restores the open run's tree of branches. */
+  regrow(stored: StoredTree) {
+    return this.run.onceRunning(async () => {
+      const [{ lab }, { core }] = [this.run, this.wasm];
+      if (lab && core && stored.branches.size > 1)
+        await withParts(async ({ regrow }) => {
+          await tracked(regrow(core, this.run, this.caption, lab, stored));
+          this.run.lab?.pauseOn("violation", this.settings.values.stopAtViolation);
+        });
+    });
   }
 }
 

@@ -48,10 +48,6 @@ export const finishedWord = ({ kind }: Card) => (kind === "challenge" || kind ==
 
 export const minutesOf = ({ minutes }: Card) => t("{n} min", { n: minutes });
 
-/** @param path in a square of 24 */
-export const lineIcon = (path: string) =>
-  html`<svg class="line-icon" viewBox="0 0 24 24" aria-hidden="true"><path d=${path} /></svg>`;
-
 export const tick = () => html`<span class="dot finished" aria-hidden="true">${icon("tick")}</span>`;
 
 export const star = (filled: boolean) =>

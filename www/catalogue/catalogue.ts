@@ -16,9 +16,9 @@ import { openDialog } from "../ui/dialog.ts";
 import { h, setText } from "../ui/dom.ts";
 import { t } from "../ui/language.ts";
 import { sentenceOf } from "../ui/notice.ts";
-import { type Host, lineIcon } from "./cards.ts";
+import type { Host } from "./cards.ts";
 import type { Content } from "./content.ts";
-import { withoutShelf } from "./filters.ts";
+import { lineIcon } from "./line-icon.ts";
 
 const SEARCH_ICON = "M17 10a7 7 0 1 1-14 0 7 7 0 0 1 14 0M15 15l6 6";
 
@@ -184,4 +184,14 @@ class Catalogue implements Host {
     setText(this.#status, status);
     render(content, this.#place);
   }
+}
+
+/** Replaces the `shelf` parameter of older URLs with the filter that lists the same scenarios. */
+function withoutShelf(query: URLSearchParams) {
+  const shelf = query.get("shelf");
+  if (shelf === null) return query;
+  query.delete("shelf");
+  if (shelf === "break") query.set("outcome", "falls");
+  else query.set("track", shelf === "start" ? "tour" : shelf);
+  return query;
 }

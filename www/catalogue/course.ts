@@ -14,7 +14,6 @@ import {
   finishedWord,
   type Host,
   isOpen,
-  lineIcon,
   minutesOf,
   picture,
   scenarioLink,
@@ -23,6 +22,7 @@ import {
   variantList,
   variantsOf,
 } from "./cards.ts";
+import { lineIcon } from "./line-icon.ts";
 
 type Row = {
   id: string;

@@ -10,9 +10,10 @@ import { exportProgress, progressChooser } from "../share/progress-transfer.ts";
 import { showTrace } from "../traces/open.ts";
 import { t } from "../ui/language.ts";
 import { button } from "../ui/templates.ts";
-import { cardGrid, type Host, lineIcon } from "./cards.ts";
+import { cardGrid, type Host } from "./cards.ts";
 import { inTeachingOrder } from "./filters.ts";
 import { interviewSection } from "./interview.ts";
+import { lineIcon } from "./line-icon.ts";
 
 type Section = {
   name: string;

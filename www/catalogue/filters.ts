@@ -62,16 +62,6 @@ export function inTeachingOrder({ wasm: { catalogue, course } }: App): Card[] {
 /** The id and name of each system, in teaching order. */
 export const systemsOf = (app: App) => [...new Map(inTeachingOrder(app).map(({ system, system_name }) => [system, system_name]))];
 
-/** Replaces the `shelf` parameter of older URLs with the filter that lists the same scenarios. */
-export function withoutShelf(query: URLSearchParams) {
-  const shelf = query.get("shelf");
-  if (shelf === null) return query;
-  query.delete("shelf");
-  if (shelf === "break") query.set("outcome", "falls");
-  else query.set("track", shelf === "start" ? "tour" : shelf);
-  return query;
-}
-
 export class Filters {
   #filters;
   /** Each filter's values by its name, in teaching order. */

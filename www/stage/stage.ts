@@ -9,6 +9,7 @@
 
 import { HOME, parseAddress } from "../app/address.ts";
 import { isPickable } from "../app/look.ts";
+import { loadDiagrams, notLoaded } from "../app/on-demand.ts";
 import type { Target, ViewName, Which } from "../netsplit.js";
 import { h, redraw } from "../ui/dom.ts";
 import { t } from "../ui/language.ts";
@@ -16,8 +17,6 @@ import { Part } from "../ui/part.ts";
 import { Gestures } from "./gestures.ts";
 import { openActions } from "./node-actions.ts";
 import { pickToSend } from "./sending.ts";
-import "../diagram/diagram.ts";
-import "../history/run.ts";
 import "./rule-sign.ts";
 
 /** Maximum items in the twin. A large cluster lists those around the selection. */
@@ -49,7 +48,7 @@ export class Stage extends Part {
     "aria-multiselectable": "true",
     "aria-label": this.#label,
     onkeydown: (event: KeyboardEvent) => this.#key(event),
-    onfocus: () => this.#focused(),
+    onfocus: (event: FocusEvent) => this.#focused(event),
   });
   #size = { width: 0, height: 0, dpr: 1 };
   #twinAt = 0;
@@ -84,6 +83,8 @@ export class Stage extends Part {
   setUp() {
     const { scenario, seed } = parseAddress(location.hash);
     if (seed !== null || (scenario ?? HOME) !== HOME) this.#dropOpening();
+    // Another run may open with a diagram, which then loads beside the wasm.
+    if (!this.querySelector(".opening")) void loadDiagrams();
     this.id ||= "stage";
     this.append(this.#canvas, this.#twin);
     this.onResize(() => this.#resized());
@@ -123,7 +124,8 @@ export class Stage extends Part {
     if (element) return;
     this.#dropOpening();
     this.removeAttribute("data-loading");
-    this.append(document.createElement(name));
+    const added = this.appendChild(document.createElement(name));
+    void loadDiagrams().then((isThere) => isThere || added.append(notLoaded()));
   }
 
   // ---- painting
@@ -203,9 +205,15 @@ export class Stage extends Part {
     return `${this.id}-${id.replace(/[^\w-]/g, "_")}`;
   }
 
-  #focused() {
+  /** The keyboard starts at the first item if none is selected, or if the selected message has left the picture. */
+  #focused({ relatedTarget: from }: FocusEvent) {
     this.#withGestures();
-    if (this.app.look.selected === null && this.matches(":has(:focus-visible)")) this.walk(0);
+    if (!this.matches(":has(:focus-visible)")) return;
+    const { selected, selectedMessage } = this.app.look;
+    // After an action from the menu, Inspect shows what happened to the message.
+    const isFromControl = from instanceof Element && !from.closest("netsplit-menu, netsplit-stage");
+    const isGone = selectedMessage !== null && isFromControl && !this.targets().some(({ id }) => id === selected);
+    if (selected === null || isGone) this.walk(0);
   }
 
   /** @param way how many items to move by; 0 goes to the first */

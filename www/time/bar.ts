@@ -4,6 +4,7 @@
  */
 
 import { branchesOf } from "../app/branches.ts";
+import { withParts } from "../app/on-demand.ts";
 import { singleKey } from "../app/preferences.ts";
 import { isLesson } from "../story/quiet.ts";
 import { h, redraw, setText } from "../ui/dom.ts";
@@ -14,7 +15,6 @@ import { openMenu } from "../ui/menu.ts";
 import { Part } from "../ui/part.ts";
 import { count, speed, speeds, time } from "../ui/words.ts";
 import { drawSavedRuns } from "./saved-runs.ts";
-import "./branch-tree.ts";
 
 /** The speed option for stepping event by event. */
 const BY_EVENT = "event";
@@ -157,10 +157,16 @@ class TimeBar extends Part {
     this.#fork.classList.toggle("folded", isLesson(this.app));
     this.#disable(this.#undo, !this.app.actions.canUndo);
     if (branches.length < 2) this.#tree?.remove();
-    else if (!this.#tree) this.#branches.prepend(document.createElement("netsplit-branches"));
+    else if (!this.#tree) this.#addTree();
     drawSavedRuns(this.app, this.#kept);
     // Back can disappear when pressed.
     if (focused && !this.querySelector(":focus")?.checkVisibility({ visibilityProperty: true })) this.#play.focus();
+  }
+
+  /** The element draws itself once the parts have defined it. */
+  #addTree() {
+    this.#branches.prepend(document.createElement("netsplit-branches"));
+    void withParts(() => {});
   }
 
   get #tree() {

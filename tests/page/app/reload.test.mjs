@@ -8,11 +8,10 @@ const lab = laboratory();
 const run = (page) =>
   page.evaluate(() => {
     const { lab } = document.querySelector("netsplit-lab").app;
-    const branches = lab.branches().map((each) => [each.name, each.interventions.length, each.current]);
-    return { event: lab.cursor().event, fingerprint: lab.fingerprint(), branches: branches.sort() };
+    return { event: lab.cursor().event, fingerprint: lab.fingerprint(), branches: lab.branches() };
   });
 
-test("a reload keeps all branches and their names", async (t) => {
+test("a reload keeps the tree of branches: their names, forks and ends", async (t) => {
   const visit = await lab.visit(t, { path: "#raft/leader-crash", calm: true });
   const { page } = visit;
   await page.evaluate(async () => {
@@ -35,6 +34,29 @@ test("a reload keeps all branches and their names", async (t) => {
   await page.waitForFunction(() => document.querySelector("netsplit-lab").app.lab.branches().length === 3);
   await page.getByText("two are down").first().waitFor();
   assert.deepEqual(await run(page), before);
+});
+
+test("branches that an earlier release stored without their places grow from the original", async (t) => {
+  const visit = await lab.visit(t, { path: "#raft/leader-crash", calm: true });
+  const { page } = visit;
+  await page.evaluate(async () => {
+    const { app } = document.querySelector("netsplit-lab");
+    app.actions.act({ crash: 0 });
+    await app.time.seekTime(1_500_000);
+    await app.time.seekTime(1_200_000);
+    app.actions.act({ crash: 1 });
+  });
+  await page.waitForFunction(() => location.hash.startsWith("#v1."));
+  const outline = ({ branches, ...rest }) => [rest, branches.map(({ name, parent, current }) => [name, parent, current])];
+  const before = outline(await run(page));
+  await page.addInitScript(() => {
+    const left = JSON.parse(sessionStorage.getItem("netsplit.left"));
+    sessionStorage.setItem("netsplit.left", JSON.stringify({ ...left, branches: left.branches.map((each) => each.slice(0, 3)) }));
+  });
+  await page.reload();
+  await visit.started();
+  await page.locator(".branches .branch").nth(1).waitFor();
+  assert.deepEqual(outline(await run(page)), before);
 });
 
 test("a reload finds a run in which nothing was done where it stood; its address opens it anew", async (t) => {

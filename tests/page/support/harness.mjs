@@ -236,7 +236,7 @@ const onDemandParts = () => `./lab/${readdirSync(join(DIST, "lab")).find((name) 
 
 /** A test's own host may stop while the page fetches one of these files in the background. */
 const HOST_STOPPED =
-  /^(?=.*(netsplit_bg\.wasm|on-demand-parts|\/lab\/chunk-))(?=.*ERR_(INCOMPLETE_CHUNKED|CONNECTION_RE|EMPTY_RESPONSE))/;
+  /^(?=.*(netsplit_bg\.wasm|on-demand-parts|\/lab\/(chunk|diagrams)-))(?=.*ERR_(INCOMPLETE_CHUNKED|CONNECTION_RE|EMPTY_RESPONSE))/;
 
 /** The page in one window, and everything that went wrong in it. */
 class Visit {
