@@ -63,7 +63,7 @@ const stateOf = (lab: Lab) => JSON.stringify([lab.cursor(), lab.branches(), lab.
 function joined(stored: Branches, open: Branches, storedId: (id: number) => number): Branches {
   const all = new Map(stored);
   for (const [id, { name, link, place }] of open) {
-    const own = place && { ...place, parent: place.parent === null ? null : storedId(place.parent) };
+    const own = place && { ...place, source: place.source === null ? null : storedId(place.source) };
     all.set(storedId(id), { name, place: own, ...stored.get(storedId(id)), link });
   }
   return new Map([...all].sort(([a], [b]) => a - b));
@@ -92,15 +92,10 @@ async function growTree(
   return { lab, ids };
 }
 
-/** Adds a branch at its stored fork. One with actions of its own forks where those first differ from its parent's. */
+/** Adds a branch at its stored fork. One with actions of its own forks where those first differ from its source's. */
 async function graft(lab: Lab, ids: Grown["ids"], { link, place }: KeptBranch) {
   if (!link) return null;
-  const parent = ids.get(place?.parent ?? -1);
-  if (place && parent !== undefined) {
-    await goTo(lab, parent, place.from_event, place.from_us);
-    // After Undo, the fork's time is that of the undone action, which the cursor has then passed.
-    if (!place.acts && lab.cursor().event === place.from_event && lab.fork().ok) return lab.cursor().branch;
-  }
+  if (place) await goTo(lab, ids.get(place.source ?? -1) ?? 0, place.from_event, place.from_us);
   const made = await lab.graft(link);
   return made.ok ? made.value.branch : null;
 }

@@ -25,8 +25,8 @@ export type Kept = {
 
 export type KeptBranch = { name: string; link: Uint8Array | null; place?: BranchPlace | undefined };
 
-/** Where a branch forks, how far it has been played, and whether it has actions after its fork. */
-export type BranchPlace = Pick<Branch, "parent" | "from_event" | "from_us" | "events" | "end_us"> & { acts: boolean };
+/** Where a branch forks, and how far it has been played. `source` is the branch from which to make it again. */
+export type BranchPlace = Pick<Branch, "from_event" | "from_us" | "events" | "end_us"> & { source: number | null };
 
 export type Failure = {
   error: unknown;
@@ -230,10 +230,11 @@ export class OpenRun {
   }
 }
 
-function placeOf({ parent, from_event, from_us, events, end_us, interventions }: Branch, all: Branch[]): BranchPlace {
-  const inherited = all.find(({ id }) => id === parent)?.interventions ?? [];
-  const acts = interventions.some(
-    ({ at_us, text }, n) => at_us > from_us || at_us !== inherited[n]?.at_us || text !== inherited[n]?.text,
-  );
-  return { parent, from_event, from_us, events, end_us, acts };
+/** A fork without an action of its own has the actions of the branch that it was made on, which need not be its parent. */
+function placeOf({ id, parent, from_event, from_us, events, end_us, interventions }: Branch, all: Branch[]): BranchPlace {
+  const hasSameActions = (other: Branch) =>
+    other.interventions.length === interventions.length &&
+    other.interventions.every(({ at_us, text }, n) => at_us === interventions[n]?.at_us && text === interventions[n]?.text);
+  const source = all.find((other) => other.id < id && hasSameActions(other))?.id ?? parent;
+  return { source, from_event, from_us, events, end_us };
 }

@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { test } from "node:test";
 import { gzipSync } from "node:zlib";
+import { main } from "../support/course.mjs";
 import { laboratory } from "../support/harness.mjs";
 import { ask, frame, got, hostPage, SANDBOX } from "../support/host-page.mjs";
 import { misplaced } from "../support/layout.mjs";
@@ -72,7 +73,7 @@ test("in a small embed, the setup and the controls under More open over a pictur
     await page.locator(opener).click();
     for (const part of parts) assert.ok(await page.locator(part).isVisible(), part);
     assert.deepEqual(await page.locator("#stage").boundingBox(), poster);
-    await page.locator("[data-key=step]").click({ trial: true });
+    await main(page).click({ trial: true });
     await visit.assertAccessible();
     await page.keyboard.press("Escape");
     for (const part of parts) assert.ok(await page.locator(part).isHidden(), part);

@@ -67,10 +67,8 @@ test("an embed without a story also explains its ending beside the picture", asy
 test("a phone keeps the picture below the explanation, and has the switch before the faults", async (t) => {
   const { page } = await lab.visit(t, { path: LESSON, size: sizes.phone, touch: true, calm: true });
   await finish(page);
-  const [switches, faults, time] = await Promise.all(
-    ["switches", "actions", "time"].map((each) => box(page, `netsplit-${each}`)),
-  );
-  assert.ok(switches.bottom <= faults.top && switches.bottom <= time.top, `${switches.bottom}, ${faults.top}, ${time.top}`);
+  const [switches, faults] = await Promise.all(["switches", "actions"].map((each) => box(page, `netsplit-${each}`)));
+  assert.ok(switches.height > 0 && switches.bottom <= faults.top, `${switches.bottom}, ${faults.top}`);
   await page.getByRole("button", { name: "What happened" }).tap();
   await assertTogether(page, "netsplit-story", 280);
 
