@@ -72,6 +72,7 @@ fn without_reason(sentence: &str) -> String {
 impl Playback {
     /// Starts a comparison with another branch, or ends it. That branch gets a second cursor, which follows the main one.
     pub fn compare(&mut self, branch: Option<u32>) -> Result<(), Error> {
+        self.keep_move();
         self.session.compare(branch.map(BranchId))?;
         self.compared_interventions.clear();
         if self.swap_cursors() {
@@ -186,6 +187,7 @@ impl Playback {
 
     /// Continues a graft until the time budget is spent. Returns the branch's id once it exists.
     pub fn graft_work(&mut self, graft: &mut Graft, spent: Spent<'_>) -> Result<Option<u32>, Error> {
+        self.keep_move();
         loop {
             if let Some(branch) = self.session.graft_slice(graft, SLICE)? {
                 return Ok(Some(branch.0));

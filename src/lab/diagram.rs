@@ -85,6 +85,15 @@ impl LiveDiagram {
         Read { read: u64::from(self.run.graph().len()), all: session.event_count(), compared }
     }
 
+    /// Forgets all but the first events, because the branch's id now stands for another run.
+    pub(in crate::lab) fn rewind(&mut self, events: u64) {
+        let events = events.min(u64::from(u32::MAX)) as u32;
+        self.run.truncate(events);
+        self.diagram.sought.truncate(events);
+        self.diagram.forget();
+        self.replays = None;
+    }
+
     /// Drops the pictures and search results, and begins any comparison again.
     fn restart(&mut self, session: &Session) {
         self.diagram.sought.truncate(0);

@@ -33,6 +33,7 @@ impl Scenario {
             captions: Vec::new(),
             subjects: Vec::new(),
             results: Vec::new(),
+            what_if: self.what_if_among(&fix.steps),
             ..self.story.clone().unwrap_or_default()
         };
         Some(Scenario {
@@ -51,6 +52,15 @@ impl Scenario {
             switches: Vec::new(),
             ..self.clone()
         })
+    }
+
+    /// The lesson's invitation, for the step with the same action among a fix's own steps.
+    fn what_if_among(&self, steps: &[schema::Step]) -> Option<schema::WhatIf> {
+        let what_if = self.story.as_ref()?.what_if.clone()?;
+        let invited = self.steps.get((what_if.step as usize).checked_sub(1)?)?;
+        let step =
+            if steps.is_empty() { what_if.step } else { (1..).zip(steps).find(|(_, own)| own.action == invited.action)?.0 };
+        Some(schema::WhatIf { step, ..what_if })
     }
 }
 

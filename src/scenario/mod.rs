@@ -42,6 +42,7 @@ mod switch;
 pub mod toml;
 mod units;
 pub mod verify;
+mod what_if;
 pub mod write;
 
 pub use challenge::Challenge;

@@ -229,6 +229,39 @@ pub struct Story {
     pub outcomes: Vec<StoryOutcome>,
     /// The explanations for other positions of the switches.
     pub results: Vec<StoryResult>,
+    /// The action that the ending invites the reader to move.
+    pub what_if: Option<WhatIf>,
+}
+
+/// An invitation to move a step's action to another time.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(default, deny_unknown_fields)]
+#[non_exhaustive]
+pub struct WhatIf {
+    /// The step's number, from 1.
+    pub step: u32,
+    /// The words before the list of outcomes.
+    pub lead: String,
+    /// The ways in which the run can end. The first one that holds at the plan's end counts.
+    pub outcomes: Vec<WhatIfOutcome>,
+}
+
+/// One way in which a run with a moved action can end.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(default, deny_unknown_fields)]
+#[non_exhaustive]
+pub struct WhatIfOutcome {
+    /// Its condition; always true by default.
+    #[serde(rename = "if")]
+    pub condition: String,
+    /// Its name, in a few words.
+    pub verdict: String,
+    /// Whether it is a bad outcome.
+    pub harm: bool,
+    /// The words for the time at which it begins.
+    pub border: String,
+    /// A time of the action at which `verify` expects it.
+    pub example: Option<Time>,
 }
 
 /// A part of a lesson's decisive number.

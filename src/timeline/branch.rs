@@ -13,7 +13,7 @@ use crate::sim::trace::{Event, NoTrace, Sink};
 use crate::sim::traitor::notes::is_tells;
 use std::ops::Range;
 
-/// A branch of a session, counted from 0 (the original) in the order of making. Never reused.
+/// A branch of a session, counted from 0 (the original) in the order of making. Only a preview's id is reused.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct BranchId(pub u32);
 
@@ -136,6 +136,10 @@ pub(super) struct Branch {
 }
 
 impl Branch {
+    fn checkpoint_bytes(&self) -> usize {
+        self.checkpoints.iter().map(|checkpoint| checkpoint.bytes).sum()
+    }
+
     /// The fingerprint at a position, if this branch has recorded it.
     pub(super) fn fingerprint_at(&self, position: u64) -> Option<Fingerprint> {
         let index = (position / FINGERPRINT_GAP).checked_sub(self.from / FINGERPRINT_GAP + 1)?;
@@ -252,6 +256,21 @@ impl Tree {
             violated_in: old.violated_in[..violations].to_vec(),
             difference: old.difference.clone().filter(|difference| difference.position < from),
         };
+        self.branches.push(branch);
+        BranchId(self.branches.len() as u32 - 1)
+    }
+
+    /// Takes the last branch out of the tree. It must have no children.
+    pub(super) fn pop(&mut self) -> Option<Branch> {
+        let branch = self.branches.pop()?;
+        self.checkpoint_bytes -= branch.checkpoint_bytes();
+        self.judging.retain(|judging| (judging.branch.0 as usize) < self.branches.len());
+        Some(branch)
+    }
+
+    /// Puts a branch back that [`pop`](Tree::pop) took out, possibly under another id.
+    pub(super) fn push(&mut self, branch: Branch) -> BranchId {
+        self.checkpoint_bytes += branch.checkpoint_bytes();
         self.branches.push(branch);
         BranchId(self.branches.len() as u32 - 1)
     }
@@ -524,8 +543,7 @@ impl Tree {
                 keep
             });
         }
-        let all = self.branches.iter().flat_map(|branch| &branch.checkpoints);
-        self.checkpoint_bytes = all.map(|checkpoint| checkpoint.bytes).sum();
+        self.checkpoint_bytes = self.branches.iter().map(Branch::checkpoint_bytes).sum();
         dropped || self.branches.iter().any(|branch| branch.checkpoints.len() > 1)
     }
 

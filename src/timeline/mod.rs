@@ -18,6 +18,7 @@ pub mod branch;
 pub mod causal_graph;
 pub mod compare;
 pub mod cone;
+pub(crate) mod moving;
 pub mod player;
 pub mod predicate;
 pub mod replay;

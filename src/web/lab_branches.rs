@@ -55,8 +55,8 @@ impl Lab {
         }))
     }
 
-    /// Undoes your last action before the cursor, on a new branch. During a comparison it applies to both branches, and fails
-    /// until the other branch has caught up (`compared().there`), which takes a few ticks.
+    /// Undoes your last action before the cursor, on a new branch, or a move by returning to the branch before it. During a
+    /// comparison an action is undone on both branches, and the call fails until the other branch has caught up (`compared().there`), which takes a few ticks.
     #[wasm_bindgen(unchecked_return_type = "Result<null>")]
     pub fn undo(&self) -> JsValue {
         answer(self.with(|opened, _| {

@@ -104,7 +104,7 @@ fn exercise_of(opened: &OpenLab) -> Fallible<(&Compiled, RowContext)> {
     Ok((scenario, RowContext { lang: opened.read().lang, names: Names::of(&*systems::open(&scenario.plan)?) }))
 }
 
-fn progress_listener(read: Arguments, options: &JsValue) -> Fallible<Option<Function>> {
+pub(super) fn progress_listener(read: Arguments, options: &JsValue) -> Fallible<Option<Function>> {
     let listener = Some(read.property(options, "onProgress", "options")?).filter(|listener| !is_absent(listener));
     let wrong = |_| read.problem("bad-data", "options.onProgress", &[("why", "not a function")]);
     listener.map(JsCast::dyn_into).transpose().map_err(wrong)

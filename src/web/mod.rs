@@ -31,6 +31,7 @@ mod lab_explore;
 pub mod lab_files;
 mod lab_history;
 mod lab_lesson;
+mod lab_moves;
 mod lab_pair;
 mod lab_program_output;
 mod lab_reading;

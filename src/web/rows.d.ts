@@ -1108,6 +1108,38 @@ export interface MessageRow {
   spoken: string;
 }
 
+/** The actions of one press, which move together. */
+export interface Movable {
+  /** The numbers of the interventions. Moves and links keep them. */
+  ids: Array<number>;
+  /** Such as `Resume client 1`. */
+  name: string;
+  /** The actions, in plan format. */
+  actions: Array<Action>;
+  /** Their time. */
+  at_us: Microseconds;
+  /** The earliest allowed time. */
+  from_us: Microseconds;
+  /** The latest allowed time. It may lie beyond what was played. */
+  to_us: Microseconds;
+  /** The time before the move that made this branch, as long as Undo takes that move back. */
+  was_us: Microseconds | null;
+  /** True if one of the actions does not apply at its time. */
+  missed: boolean;
+  /** The lead-in with which the lesson's ending invites this move, such as `If you resume client 1…`. */
+  invitation: string | null;
+}
+
+/** The result of a move or its preview. */
+export interface Moved {
+  /** The new time: the nearest allowed one. */
+  at_us: Microseconds;
+  /** True if the move was kept as a new branch. */
+  branched: boolean;
+  /** A sentence for each action that no longer applies. */
+  missed: Array<string>;
+}
+
 /** A broken rule (mutant). */
 export interface MutantRow {
   /** The id that plans use to enable it. */
@@ -1849,6 +1881,36 @@ export interface StoryStep {
   ended: "reached" | "quiet" | "limit";
   /** The event that was reached. */
   event: EventRow | null;
+}
+
+/** Adjacent times whose samples have the same outcome. */
+export interface Stretch {
+  /** The time of the first sample. */
+  from_us: Microseconds;
+  /** The start of the next stretch, or the end of the range. */
+  to_us: Microseconds;
+  /** The outcome in the lesson's words, or else the violated checks. */
+  name: string;
+  /** True for a bad outcome of the lesson or, without its words, a violation. */
+  harm: boolean;
+  /** True if there is no harm, but a check fails here that passes at another time. */
+  warning: boolean;
+  /** The ids of the properties that any of the samples violates. */
+  violated: Array<string>;
+  /** The times in words, such as `before 10.2 s`. */
+  when: string;
+}
+
+/** How a run ends for each time of an action, as far as that was sampled. */
+export interface Sweep {
+  /** The whole range in order. Each stretch ends where the next one begins. */
+  stretches: Array<Stretch>;
+  /** The number of runs so far. */
+  samples: number;
+  /** The time at which each run is judged. */
+  until_us: Microseconds;
+  /** False for a partial result. */
+  done: boolean;
 }
 
 /** A toggle that one click turns on or off. */

@@ -100,6 +100,7 @@ fn declarations() -> String {
         lab::pair { Partner, RunSummary }
         lab::playback { BoardRow, BranchRow, Census, ChangeRow, CursorRow, DifferenceRow, FaultRow, LogPartRow, MarkRow }
         lab::playback { ExperimentRow, ProgramError, ProgramLog, ProgramMessage, ProgramNode }
+        lab::playback { MovableRow, MovedRow, SweepRow }
         lab::playback { ProgramRow, ProvenanceRow, RequestForm, RouteRow, StoryRow, StoryStepRow, TickRow, TimeBarRow }
         rows { Acted, Glance, Grafted, HistoryContents, ScenarioFile, StepState, TraceDifference, TraceOrigin }
         rows { SpaceTimeBetween, SpaceTimeDiff, SpaceTimeEvent, SpaceTimeFound, SpaceTimeHit, SpaceTimeLane<'static> }

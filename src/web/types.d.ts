@@ -49,6 +49,14 @@ export interface LabOptions { lang?: Lang }
 export interface JobOptions { signal?: AbortSignal }
 /** `onProgress` gets the results so far after each run. */
 export interface TestOptions extends JobOptions { onProgress?: (report: TestReport) => void }
+/** The range is that of the `Movable` by default. `samples`, 32 by default, does not count those that find the borders. */
+export interface SweepOptions extends JobOptions {
+  from_us?: Microseconds;
+  to_us?: Microseconds;
+  samples?: number;
+  /** Gets the result so far, which always covers the whole range. */
+  onProgress?: (sweep: Sweep) => void;
+}
 /** A run that fails a test of an exercise, and the point at which it has failed. */
 export interface FailingRun { plan: object; event: number; at_us: Microseconds; reason: string }
 export interface RunUntilOptions extends JobOptions { limit_us?: Microseconds }

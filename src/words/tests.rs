@@ -139,6 +139,11 @@ fn story_texts(scenario: &crate::scenario::schema::Scenario) -> Vec<(String, &St
         texts
             .extend([(format!("outcomes.{n}.verdict"), &outcome.verdict), (format!("outcomes.{n}.measured"), &outcome.measured)]);
     }
+    texts.extend(story.what_if.iter().map(|what_if| ("what_if.lead".to_owned(), &what_if.lead)));
+    for (n, outcome) in (1..).zip(story.what_if.iter().flat_map(|what_if| &what_if.outcomes)) {
+        let key = format!("what_if.outcomes.{n}");
+        texts.extend([(format!("{key}.verdict"), &outcome.verdict), (format!("{key}.border"), &outcome.border)]);
+    }
     for (n, result) in (1..).zip(&story.results) {
         texts.extend([(format!("results.{n}.summary"), &result.summary), (format!("results.{n}.takeaway"), &result.takeaway)]);
         texts.extend(result.steps.iter().map(|change| (format!("results.{n}.steps.{}", change.step), &change.text)));

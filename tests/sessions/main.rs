@@ -6,6 +6,7 @@ mod fork;
 mod free_play;
 mod lesson_parts;
 mod lessons;
+mod moves;
 mod pair;
 mod playback;
 mod requests;

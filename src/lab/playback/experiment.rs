@@ -51,6 +51,7 @@ impl Playback {
 
     /// Returns to the moment before the experiment, on a new branch without it and all later actions.
     pub fn undo_experiment(&mut self) -> Result<JobId, Error> {
+        self.keep_move();
         self.settle();
         self.catch_up()?;
         let parent = self.session.cursor().branch;

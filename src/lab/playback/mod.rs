@@ -12,6 +12,8 @@ mod drawing;
 mod experiment;
 mod lesson;
 mod links;
+mod movable;
+mod moves;
 mod pair;
 mod past;
 mod program_output;
@@ -20,6 +22,7 @@ mod requests;
 mod rows;
 mod scale;
 mod story;
+mod sweep;
 mod tally;
 mod time_bar;
 mod traitors;
@@ -28,11 +31,14 @@ pub use code::ProgramRow;
 pub use controls::{BoardRow, FaultRow};
 pub use experiment::ExperimentRow;
 pub use lesson::{ChangeRow, EndRow};
+pub use movable::MovableRow;
+pub use moves::{MovedRow, PendingMove};
 pub use pair::{DifferenceRow, FigureRow, PairRow, RunRow};
 pub use program_output::{ProgramError, ProgramField, ProgramLog, ProgramLogLine, ProgramMessage, ProgramNode};
 pub use requests::{RequestForm, RouteRow};
 pub use rows::{BranchRow, Census, CursorRow, InterventionRow, LogPartRow, MarkRow, ProvenanceRow, StoryStepRow, TickRow};
 pub use story::StoryRow;
+pub use sweep::{StretchRow, Sweep, SweepOptions, SweepRow};
 pub use time_bar::{RoleSpanRow, ShortMarkRow, TimeBarRow};
 
 use super::diagram::LiveDiagram;
@@ -49,6 +55,7 @@ use crate::words::{self, Names};
 use serde::Serialize;
 use std::cell::OnceCell;
 use std::collections::BTreeMap;
+use std::sync::Arc;
 
 /// Takes the number of executed events before the cursor and returns whether the time budget is spent.
 pub type Spent<'a> = &'a mut dyn FnMut(u64) -> bool;
@@ -137,6 +144,9 @@ pub struct Playback {
     before: Vec<(EventId, NodeBefore)>,
     /// Actions that are undone together.
     pub(super) groups: Groups,
+    moves: moves::Moves,
+    /// Tells a sweep whether it is continued in the playback in which it began.
+    identity: Arc<()>,
     last_reported: Option<(BranchId, u64)>,
     opened_link: Option<links::OpenedLink>,
     /// The version of the engine that the opened link or file names.
@@ -212,6 +222,8 @@ impl Playback {
             ended: None,
             jobs: 0,
             before: Vec::new(),
+            moves: moves::Moves::default(),
+            identity: Arc::default(),
             last_reported: None,
             opened_link: None,
             original_engine: None,
@@ -248,7 +260,7 @@ impl Playback {
             at_us: cursor.moment.at_us,
             event: cursor.position,
             events: cursor.events,
-            end_us: cursor.end_us,
+            end_us: self.shown_end_us(),
             branch: cursor.branch.0,
             playing: self.playing,
             speed: self.speed,
@@ -488,8 +500,9 @@ impl Playback {
         id
     }
 
-    /// Finishes a job left by `set_out` and drops any other. Call this before moving the cursor directly.
+    /// Keeps a preview, finishes a job left by `set_out` and drops any other. Call this before moving the cursor directly.
     pub(in crate::lab) fn halt(&mut self) {
+        self.keep_move();
         self.settle();
         self.drop_job();
     }
@@ -590,8 +603,11 @@ impl Playback {
     }
 
     /// Undoes the last user action or group on a new branch, and starts a seek to the cursor's time there. During a comparison it
-    /// undoes on both branches. Undoing a traitor's message returns to that turn.
+    /// undoes on both branches. Undoing a traitor's message returns to that turn, and undoing a move to the branch before it.
     pub fn undo(&mut self) -> Result<JobId, crate::timeline::Error> {
+        if self.undo_move() {
+            return Ok(self.begin());
+        }
         self.settle();
         self.catch_up()?;
         let parent = self.session.cursor().branch;

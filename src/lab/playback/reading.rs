@@ -109,7 +109,7 @@ impl Playback {
     }
 
     fn before_action(&self, event: &Event) -> Option<&NodeBefore> {
-        self.before.iter().find(|(id, _)| *id == event.id).map(|(_, node)| node)
+        self.before.iter().find(|(id, _)| *id == event.id && !self.is_previewing()).map(|(_, node)| node)
     }
 
     pub(super) fn action_of(&self, event: &Event) -> Option<Action> {

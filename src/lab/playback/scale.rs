@@ -27,7 +27,7 @@ impl Playback {
         let from_us = if start_us <= script_us / 100 * lead_percent { 0 } else { lead_in_us(scenario, script_us) };
         let (cursor, planned_us) = (self.session.cursor(), start_us + script_us - from_us);
         let usual_us = (planned_us + planned_us / 16).max(least_us);
-        let length_us = usual_us.max(cursor.end_us.saturating_sub(from_us) + planned_us / 50);
+        let length_us = usual_us.max(self.shown_end_us().saturating_sub(from_us) + planned_us / 50);
         (cursor.moment.at_us >= from_us && length_us / GROWTH_MAX <= usual_us).then_some((from_us, from_us + length_us))
     }
 }

@@ -30,6 +30,9 @@ impl Compiler<'_> {
             self.check_template(&format!("story.outcomes[{i}].verdict"), &outcome.verdict);
             self.check_template(&format!("story.outcomes[{i}].measured"), &outcome.measured);
         }
+        if let Some(what_if) = &story.what_if {
+            self.check_what_if(what_if, steps);
+        }
         let position = |(i, result): (usize, &text::StoryResult)| {
             let path = format!("story.results[{i}]");
             self.check_condition(&format!("{path}.if"), &result.condition);
@@ -40,6 +43,16 @@ impl Compiler<'_> {
             }
         };
         Story { written: story.clone(), positions: story.results.iter().enumerate().map(position).collect(), position: None }
+    }
+
+    fn check_what_if(&mut self, what_if: &text::WhatIf, steps: &[LessonStep]) {
+        let index = self.step_index("story.what_if.step".to_owned(), what_if.step, steps.len());
+        if self.errors.is_empty() && index.is_some_and(|index| steps[index].action.is_none()) {
+            self.error("story.what_if.step", format!("step {} has no action", what_if.step), "name a step with `do`");
+        }
+        for (i, outcome) in what_if.outcomes.iter().enumerate() {
+            self.check_condition(&format!("story.what_if.outcomes[{i}].if"), &outcome.condition);
+        }
     }
 
     /// The index of the named option of each switch; `None` for `*`.

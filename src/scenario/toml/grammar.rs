@@ -212,6 +212,7 @@ const STORY: Shape = Table(&[
     key("bars", &List(&BAR), "The parts of that number."),
     key("outcomes", &List(&OUTCOME), "The ways in which any run can end. The first one that holds is shown."),
     key("results", &List(&RESULT), "Explanations for other positions of the switches."),
+    key("what_if", &WHAT_IF, "The action that the ending invites the reader to move to another time."),
     key("captions", &List(&CAPTION), "The captions at the start and after each step. Default: the latest event."),
     key("any_time", &Switch, "Whether the steps are right at any moment, so that time does not wait. Default: false."),
 ]);
@@ -228,6 +229,20 @@ const OUTCOME: Shape = Table(&[
     key("if", &CONDITION, "Its condition. Default: always."),
     key("verdict", &PROSE, "A few words for the verdict chip."),
     key("harm", &Switch, "Whether the chip is red. Default: false."),
+]);
+
+const WHAT_IF: Shape = Table(&[
+    required("step", &COUNT, "The number of the step with that action, from 1."),
+    required("lead", &PROSE, "The words before the list of outcomes."),
+    key("outcomes", &List(&WHAT_IF_OUTCOME), "The first one that holds at the plan's end counts. Default: the story's."),
+]);
+
+const WHAT_IF_OUTCOME: Shape = Table(&[
+    required("verdict", &PROSE, "Its name, in a few words."),
+    key("if", &CONDITION, "Its condition. Default: always."),
+    key("harm", &Switch, "Whether it is red. Default: false."),
+    key("border", &PROSE, "The words for the time at which it begins."),
+    key("example", &TIME, "A time of the action at which `verify` expects it."),
 ]);
 
 const RESULT: Shape = Table(&[

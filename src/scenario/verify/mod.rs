@@ -13,6 +13,7 @@
 
 mod parts;
 mod story;
+mod what_if;
 
 use super::challenge::AttemptStatus;
 use super::compile::Compiled;

@@ -63,6 +63,11 @@ impl RunGraph {
         to == end
     }
 
+    /// Forgets all but the first events.
+    pub(crate) fn truncate(&mut self, events: u32) {
+        self.graph.truncate(events);
+    }
+
     /// Takes away what another branch, or another run, does not share. Returns the first event to read.
     fn begin(&mut self, session: &Session, branch: BranchId) -> u64 {
         if session.focus() != self.which {

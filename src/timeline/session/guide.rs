@@ -46,12 +46,16 @@ impl Session {
 
     /// The marks of the steps that are over.
     pub(crate) fn step_marks(&self) -> Vec<StepMark> {
-        self.findings().marks(&self.tree.steps)
+        let mut marks = self.findings().marks(&self.tree.steps);
+        if self.retimed_end().is_some() {
+            marks.resize(self.step_count(), StepMark::Different);
+        }
+        marks
     }
 
     /// Whether the reader has only taken the steps' actions, each when it was due.
     pub(crate) fn is_scripted(&self) -> bool {
-        !self.findings().is_improvised() && self.step_marks().iter().all(|mark| *mark == StepMark::Done)
+        !self.is_retimed() && !self.findings().is_improvised() && self.step_marks().iter().all(|mark| *mark == StepMark::Done)
     }
 
     /// Whether this branch has any action but those of the steps, also after the ending.
@@ -61,6 +65,10 @@ impl Session {
 
     /// The point of this branch at which all steps and the goal were over, wherever the cursor is.
     pub(crate) fn completed_at(&self) -> Option<Point> {
+        self.steps_completed_at().or_else(|| self.retimed_end())
+    }
+
+    fn steps_completed_at(&self) -> Option<Point> {
         let findings = &self.tree.branch(self.here.branch).findings;
         let goal = findings.end(self.step_count())?.point;
         let last = (0..self.step_count()).try_fold(goal, |last, step| Some(last.max(findings.end(step)?.point)))?;
@@ -137,11 +145,12 @@ impl Session {
     fn extra_indexes(&self) -> (Vec<usize>, bool) {
         let (branch, end) = (self.tree.branch(self.here.branch), self.completed_at());
         let until = end.unwrap_or(self.point()).max(self.point());
+        let retimed = self.scripted_run().filter(|_| self.is_retimed()).map_or(0, |scripted| scripted.actions.len());
         let with_index = |point: Point| {
             let index = branch.done.partition_point(|before| *before < point.position).checked_sub(1)?;
             // A traitor's messages are its part in the lesson.
             let is_extra = branch.done[index] + 1 == point.position && branch.script.get(index)?.action.teller().is_none();
-            is_extra.then_some((index, end.is_some_and(|end| end < point)))
+            (is_extra && index >= retimed).then_some((index, end.is_some_and(|end| end < point)))
         };
         let all: Vec<_> = branch.findings.extra_actions().take_while(|point| *point <= until).filter_map(with_index).collect();
         let is_after_ending = all.last().is_some_and(|(_, is_after)| *is_after);

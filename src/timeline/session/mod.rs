@@ -5,9 +5,12 @@ mod goals;
 mod guide;
 mod jobs;
 mod reading;
+mod retimed;
+mod trial;
 
 pub use guide::NextMove;
 pub use reading::Before;
+pub(crate) use trial::{Place, Trial};
 
 use super::branch::{BranchId, Tree};
 use super::player::{Opened, Player, Stepped};
@@ -157,6 +160,7 @@ pub struct Session {
     /// A cell, because one picture reads both runs of a pair.
     focus: Cell<RunSide>,
     last_outlook: guide::LastOutlook,
+    scripted_run: Option<retimed::ScriptedRun>,
 }
 
 /// A cursor: a moment of a branch.
@@ -238,6 +242,7 @@ impl Session {
             plays_on: Vec::new(),
             focus: Cell::default(),
             last_outlook: None,
+            scripted_run: None,
         })
     }
 

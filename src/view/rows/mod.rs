@@ -25,11 +25,12 @@ pub use ending::EndingRow;
 pub(crate) use ending::{filled_text, outcome};
 pub use events::*;
 pub use lesson::LessonParts;
+pub(crate) use lesson::lesson_text;
 pub use nodes::*;
+#[cfg(feature = "cli")]
+pub(crate) use prose::plain as plain_prose;
 pub use system::*;
 pub use traitors::*;
-#[cfg(feature = "cli")]
-pub(crate) use {lesson::lesson_text, prose::plain as plain_prose};
 
 use crate::words::{Lang, Names};
 

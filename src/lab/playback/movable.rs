@@ -1,0 +1,127 @@
+//! The reader's actions that can move to another time, and how far.
+
+use super::Playback;
+use crate::contract::program::unchangeable;
+use crate::sim::plan::{Action, Intervention};
+use crate::timeline::BranchId;
+use crate::timeline::moving::{Press, is_movable, range_of};
+use crate::view::problem::Problem;
+use crate::view::rows::lesson_text;
+use serde::Serialize;
+use std::ops::{Range, RangeInclusive};
+
+/// The actions of one press, which move together.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Movable"))]
+#[non_exhaustive]
+pub struct MovableRow {
+    /// The numbers of the interventions. Moves and links keep them.
+    pub ids: Vec<u32>,
+    /// Such as `Resume client 1`.
+    pub name: String,
+    /// The actions, in plan format.
+    pub actions: Vec<Action>,
+    /// Their time.
+    pub at_us: u64,
+    /// The earliest allowed time.
+    pub from_us: u64,
+    /// The latest allowed time. It may lie beyond what was played.
+    pub to_us: u64,
+    /// The time before the move that made this branch, as long as Undo takes that move back.
+    pub was_us: Option<u64>,
+    /// True if one of the actions does not apply at its time.
+    pub missed: bool,
+    /// The lead-in with which the lesson's ending invites this move, such as `If you resume client 1…`.
+    pub invitation: Option<String>,
+}
+
+impl Playback {
+    /// The movable actions of the current branch, in time order. A recording and a run whose code waits have none.
+    pub fn movable(&self) -> Vec<MovableRow> {
+        let (mut rows, mut start) = (Vec::new(), 0);
+        let script = self.session.script_on(self.session.cursor().branch);
+        while start < script.len() && self.check_can_move().is_ok() {
+            let count = self.press_length(&script[start..]);
+            rows.extend((count > 0).then(|| self.movable_row(script, start..start + count)));
+            start += count.max(1);
+        }
+        rows
+    }
+
+    /// The number of movable actions at the start of a script that one press took. A link records no presses, but a lesson's
+    /// steps show theirs.
+    fn press_length(&self, script: &[Intervention]) -> usize {
+        let is_together = |done: &&Intervention| done.at.at_us == script[0].at.at_us && is_movable(&done.action);
+        let together = &script[..script.iter().take_while(is_together).count()];
+        if together.len() < 2 {
+            return together.len();
+        }
+        if let Some(group) = self.groups.on(self.move_source()).iter().find(|group| group.contains(&together[0].n)) {
+            return together.iter().take_while(|done| group.contains(&done.n)).count();
+        }
+        let steps = 0..self.scenario.as_ref().map_or(0, |scenario| scenario.lesson.steps.len());
+        let mut of_steps = steps.filter_map(|step| Some(self.scenario.as_ref()?.lesson.actions(step, 0, self.session.whole())));
+        let is_taken = |own: &Vec<Action>| {
+            (2..=together.len()).contains(&own.len())
+                && own.iter().zip(together).all(|(own, done)| own.number() == done.action.number())
+        };
+        of_steps.find(is_taken).map_or(1, |own| own.len())
+    }
+
+    fn movable_row(&self, script: &[Intervention], indexes: Range<usize>) -> MovableRow {
+        let (own, branch, lang) = (&script[indexes.clone()], self.session.cursor().branch, self.row_context().lang);
+        let range = range_of(script, indexes, self.move_bounds(self.horizon_us()));
+        let inviting = self.scenario.as_ref().filter(|_| self.is_invited(own)).map(|scenario| &scenario.lesson);
+        MovableRow {
+            ids: own.iter().map(|done| done.n).collect(),
+            name: self.press_name(own),
+            actions: own.iter().map(|done| done.action.clone()).collect(),
+            at_us: own[0].at.at_us,
+            from_us: *range.start(),
+            to_us: *range.end(),
+            was_us: self.latest_move().filter(|latest| latest.n == own[0].n).map(|latest| latest.was_us),
+            missed: own.iter().any(|done| self.session.is_missed_on(branch, done.n)),
+            invitation: inviting.and_then(|lesson| {
+                Some(lesson_text(lang, lesson, "what_if.lead", &lesson.story.written.what_if.as_ref()?.lead).to_owned())
+            }),
+        }
+    }
+
+    fn press_name(&self, own: &[Intervention]) -> String {
+        let titles: Vec<String> = own.iter().map(|done| self.action_title(&done.action)).collect();
+        titles.join(", ")
+    }
+
+    /// Whether the lesson's ending invites the reader to move these actions.
+    pub(super) fn is_invited(&self, own: &[Intervention]) -> bool {
+        let invited = self.scenario.as_ref().and_then(|scenario| scenario.lesson.invited_action(self.session.whole()));
+        invited.is_some_and(|invited| own[0].action == invited)
+    }
+
+    /// The plan's end, or the end of what was played if that is later.
+    pub(super) fn horizon_us(&self) -> u64 {
+        let planned_us = self.scenario.as_ref().map_or(0, |scenario| scenario.lesson.end_us);
+        planned_us.max(self.session.end_us_on(self.move_source()))
+    }
+
+    /// The times from the lesson's start up to `to_us` or a challenge's time limit.
+    pub(super) fn move_bounds(&self, to_us: u64) -> RangeInclusive<u64> {
+        let Some(lesson) = self.scenario.as_ref().map(|scenario| &scenario.lesson) else { return 0..=to_us };
+        lesson.start_us..=if lesson.challenge.is_some() { lesson.end_us.min(to_us) } else { to_us }
+    }
+
+    /// The actions with these numbers on a branch, if they can move.
+    pub(super) fn press(&self, branch: BranchId, ids: &[u32]) -> Result<Press, Problem> {
+        self.check_can_move()?;
+        let press = Press::find(self.session.script_on(branch).to_vec(), ids);
+        press.ok_or_else(|| Problem::new(self.row_context().lang, "not-movable", "ids", &[]))
+    }
+
+    fn check_can_move(&self) -> Result<(), Problem> {
+        match self.row_context().lang {
+            lang if self.is_recording() => Err(Problem::of_plan(lang, unchangeable())),
+            lang if self.code_waits() => Err(Problem::new(lang, "code-waits", "", &[])),
+            _ => Ok(()),
+        }
+    }
+}

@@ -1,0 +1,222 @@
+//! Moving actions to another time: a preview that replaces the previous one, and the one branch that keeps it.
+
+use super::{Playback, SLICE, Spent};
+use crate::sim::plan::Moment;
+use crate::timeline::moving::{Press, range_of};
+use crate::timeline::session::{Place, Trial};
+use crate::timeline::{BranchId, BranchName};
+use crate::view::problem::Problem;
+use crate::words;
+use serde::Serialize;
+use std::sync::Arc;
+
+/// The result of a move or its preview.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Moved"))]
+#[non_exhaustive]
+pub struct MovedRow {
+    /// The new time: the nearest allowed one.
+    pub at_us: u64,
+    /// True if the move was kept as a new branch.
+    pub branched: bool,
+    /// A sentence for each action that no longer applies.
+    pub missed: Vec<String>,
+}
+
+/// A preview that is being played. The playback shows the previous run until it is complete.
+pub struct PendingMove {
+    ticket: Arc<()>,
+    record: Move,
+    /// `None` if there is nothing to play.
+    trial: Option<Trial>,
+    /// The moments to which the trial has yet to seek, last first.
+    seeks: Vec<Moment>,
+    is_kept: bool,
+}
+
+/// A move of the press whose first action has the number `n`.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) struct Move {
+    source: BranchId,
+    pub(super) n: u32,
+    pub(super) was_us: u64,
+    at_us: u64,
+    /// The number of the source's actions.
+    actions: usize,
+}
+
+/// A playback's previewed and kept moves.
+#[derive(Default)]
+pub(super) struct Moves {
+    /// Identifies the only [`PendingMove`] that may still complete.
+    ticket: Arc<()>,
+    preview: Option<(Move, Place)>,
+    kept: Vec<(BranchId, Move)>,
+    has_scripted_run: bool,
+}
+
+impl Playback {
+    /// Pauses, and begins the run in which the actions with these numbers happen at the allowed time nearest to `at_us`.
+    /// [`move_work`](Playback::move_work) then shows it as a preview or, with `is_kept`, as a new branch.
+    pub fn move_begin(&mut self, ids: &[u32], at_us: u64, is_kept: bool) -> Result<PendingMove, Problem> {
+        let source = self.move_source();
+        let press = self.press(source, ids)?;
+        self.settle();
+        self.drop_job();
+        self.playing = false;
+        self.moves.ticket = Arc::default();
+        self.load_scripted_run();
+        let range = range_of(&press.script, press.indexes.clone(), self.move_bounds(self.horizon_us()));
+        let at_us = at_us.clamp(*range.start(), *range.end());
+        let record = Move { source, n: ids[0], was_us: press.at_us(), at_us, actions: press.script.len() };
+        let is_shown = self.moves.preview.as_ref().is_some_and(|(shown, _)| *shown == record);
+        let trial = if is_shown || at_us == record.was_us { None } else { self.trial_of(source, &press, at_us) };
+        let cursor = self.moves.preview.as_ref().map_or(self.session.cursor().moment, |(_, place)| place.moment());
+        let cursor = if cursor.at_us < at_us.min(record.was_us) { cursor } else { all_of(cursor.at_us) };
+        let seeks = vec![cursor, all_of(self.session.end_us_on(source))];
+        Ok(PendingMove { ticket: Arc::clone(&self.moves.ticket), record, trial, seeks, is_kept })
+    }
+
+    /// The trial in which a press of a branch happens at another time.
+    pub(super) fn trial_of(&mut self, source: BranchId, press: &Press, at_us: u64) -> Option<Trial> {
+        let name = BranchName::Acted { action: press.actions()[0].action.clone(), at_us };
+        self.session.trial(source, press.moved(at_us, self.plans.len()), name)
+    }
+
+    /// Continues a move until the time budget is spent. Returns its row once the playback shows it. Fails with `replaced` after
+    /// a later move, a cancellation, or another change of the run.
+    pub fn move_work(&mut self, pending: &mut PendingMove, spent: Spent<'_>) -> Result<Option<MovedRow>, Problem> {
+        let Move { source, at_us, was_us, .. } = pending.record;
+        if !Arc::ptr_eq(&pending.ticket, &self.moves.ticket) {
+            return Err(Problem::new(self.row_context().lang, "replaced", "", &[]));
+        }
+        if let Some(trial) = pending.trial.take() {
+            let place = self.session.visit_trial(trial);
+            let is_complete = self.play_trial(source, &mut pending.seeks, spent);
+            pending.trial = self.session.leave(place);
+            if !is_complete {
+                return Ok(None);
+            }
+        }
+        if let Some(trial) = pending.trial.take() {
+            self.leave_preview(trial.shared());
+            self.drop_job();
+            self.moves.preview = Some((pending.record, self.session.visit_trial(trial)));
+            self.branch_changed();
+        } else if at_us == was_us {
+            self.leave_preview(0);
+        }
+        let row = MovedRow { at_us, branched: pending.is_kept && at_us != was_us, missed: self.newly_missed(source) };
+        if pending.is_kept {
+            self.keep_move();
+        }
+        Ok(Some(row))
+    }
+
+    /// Plays the visited trial as far as its source and to the lesson's ending, and returns to the cursor's time.
+    fn play_trial(&mut self, source: BranchId, seeks: &mut Vec<Moment>, spent: Spent<'_>) -> bool {
+        loop {
+            if !self.session.busy() {
+                let cursor = self.session.cursor();
+                let source_end_us = self.session.end_us_on(source);
+                let is_ending_due = cursor.end_us >= source_end_us
+                    && self.session.scripted_run().is_some_and(|scripted| scripted.end_us <= source_end_us)
+                    && self.session.completed_at().is_none();
+                let ending_us = self.session.retimed_end_us(cursor.branch).filter(|us| is_ending_due && *us > cursor.end_us);
+                let Some(moment) = ending_us.map(all_of).or_else(|| seeks.pop()) else { return true };
+                self.session.seek_moment_begin(moment);
+            }
+            if self.session.slice(SLICE).stop.is_none() && spent(self.session.cursor().position) {
+                return false;
+            }
+        }
+    }
+
+    fn newly_missed(&self, source: BranchId) -> Vec<String> {
+        let (lang, branch) = (self.row_context().lang, self.session.cursor().branch);
+        let is_missed = |n| self.session.is_missed_on(branch, n) && !self.session.is_missed_on(source, n);
+        let missed = self.interventions.iter().filter(|done| is_missed(done.n));
+        let texts = missed.map(|done| (self.action_title(&done.action), words::duration(lang, done.at.at_us)));
+        texts.map(|(action, at)| words::format(lang, "move.missed", &[("action", &action), ("at", &at)])).collect()
+    }
+
+    /// Ends the preview, and returns to the branch and the cursor from before it.
+    pub fn cancel_move(&mut self) {
+        self.moves.ticket = Arc::default();
+        if self.moves.preview.is_some() {
+            self.leave_preview(0);
+        }
+    }
+
+    /// Removes the preview and all that was cached for its branch's id. The next branch shares this many events with the source.
+    fn leave_preview(&mut self, mut shared: u64) {
+        if let Some((_, place)) = self.moves.preview.take() {
+            self.drop_job();
+            shared = self.session.leave(place).map_or(0, |left| left.shared().min(shared));
+            self.branch_changed();
+        }
+        (self.last_ending, self.last_experiment, self.last_reported) = (None, None, None);
+        if let Some(live) = &mut self.space_time {
+            live.rewind(shared);
+        }
+    }
+
+    /// Makes the preview an ordinary branch. Every call that may add a branch does this first.
+    pub(in crate::lab) fn keep_move(&mut self) {
+        self.moves.ticket = Arc::default();
+        let Some((record, _)) = self.moves.preview.take() else { return };
+        let branch = self.session.cursor().branch;
+        self.groups.inherit(record.source, branch, &self.interventions);
+        self.moves.kept.push((branch, record));
+        // The actions now meet other states.
+        self.before.clear();
+    }
+
+    /// Returns to the source of the move that made this branch; false if there is no such move.
+    pub(super) fn undo_move(&mut self) -> bool {
+        self.keep_move();
+        let Some(Move { source, .. }) = self.latest_move() else { return false };
+        let at_us = self.session.cursor().moment.at_us;
+        let is_undone = self.switch_branch(source.0).is_ok();
+        self.session.seek_time_begin(at_us);
+        is_undone
+    }
+
+    /// The previewed move, or the one that made the current branch if the reader has not acted since.
+    pub(super) fn latest_move(&self) -> Option<Move> {
+        let kept = self.moves.kept.iter().find(|(branch, _)| *branch == self.session.cursor().branch);
+        let latest = self.moves.preview.as_ref().map(|(record, _)| record).or(kept.map(|(_, record)| record));
+        latest.copied().filter(|latest| latest.actions == self.interventions.len())
+    }
+
+    /// The branch that the preview replaces, or else the current one.
+    pub(super) fn move_source(&self) -> BranchId {
+        self.moves.preview.as_ref().map_or(self.session.cursor().branch, |(_, place)| place.branch())
+    }
+
+    /// The furthest time played, microseconds. A preview does not change it, so that time axes hold still.
+    pub(super) fn shown_end_us(&self) -> u64 {
+        self.session.end_us_on(self.move_source())
+    }
+
+    pub(super) fn is_previewing(&self) -> bool {
+        self.moves.preview.is_some()
+    }
+
+    /// Lets the session recognize a retimed lesson. That costs a replay, so it waits until a run may be one.
+    pub(super) fn load_scripted_run(&mut self) {
+        let Some(scenario) = self.scenario.as_deref().filter(|_| !self.moves.has_scripted_run) else { return };
+        let actions: usize = scenario.lesson.steps.iter().map(|step| step.action_count()).sum();
+        if (1..=self.interventions.len()).contains(&actions)
+            && let Ok(scripted) = scenario.performed(&self.session.plan(), usize::MAX)
+        {
+            self.session.set_scripted_run(&scripted);
+            self.moves.has_scripted_run = true;
+        }
+    }
+}
+
+/// The moment after everything that is due at a time.
+fn all_of(at_us: u64) -> Moment {
+    Moment { at_us, executed: u32::MAX }
+}

@@ -1,0 +1,105 @@
+//! Moves the actions of one press to another time of their script.
+
+use crate::base::NodeId;
+use crate::base::ids::PlaceKind;
+use crate::sim::plan::{Action, DiskAct, Intervention, Moment};
+use std::ops::{Range, RangeInclusive};
+
+/// Adjacent actions of a script that have the same time, and move together.
+#[derive(Clone, Debug)]
+pub(crate) struct Press {
+    pub(crate) script: Vec<Intervention>,
+    pub(crate) indexes: Range<usize>,
+}
+
+/// What a fault and its repair both change.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Subject {
+    Process(NodeId),
+    Pause(NodeId),
+    Speed(NodeId),
+    DiskSpace(NodeId),
+    /// The state behind a system's own actions at a node.
+    System(NodeId),
+    Traitor(NodeId),
+    Links,
+    Channels,
+}
+
+impl Press {
+    /// The actions with these numbers; `None` unless they are adjacent, in order, simultaneous and movable.
+    pub(crate) fn find(script: Vec<Intervention>, numbers: &[u32]) -> Option<Press> {
+        let start = script.iter().position(|done| Some(&done.n) == numbers.first())?;
+        let own = script.get(start..start + numbers.len())?;
+        let fits =
+            |(done, n): (&Intervention, &u32)| done.n == *n && done.at.at_us == own[0].at.at_us && is_movable(&done.action);
+        own.iter().zip(numbers).all(fits).then(|| Press { indexes: start..start + numbers.len(), script })
+    }
+
+    pub(crate) fn actions(&self) -> &[Intervention] {
+        &self.script[self.indexes.clone()]
+    }
+
+    pub(crate) fn at_us(&self) -> u64 {
+        self.actions()[0].at.at_us
+    }
+
+    /// The script with the actions at another time: before the events that are due then, but after its other actions. Each action
+    /// is an event in each of the plan's `runs`.
+    pub(crate) fn moved(&self, at_us: u64, runs: usize) -> Vec<Intervention> {
+        let (mut script, was) = (self.script.clone(), self.actions()[0].at);
+        if at_us == was.at_us {
+            return script;
+        }
+        script.drain(self.indexes.clone());
+        let events = (self.indexes.len() * runs) as u32;
+        for later in script[self.indexes.start..].iter_mut().filter(|later| later.at.at_us == was.at_us) {
+            later.at.executed = later.at.executed.saturating_sub(events).max(was.executed);
+        }
+        let index = script.partition_point(|done| done.at.at_us <= at_us);
+        let previous = script[..index].last().filter(|done| done.at.at_us == at_us);
+        let first = previous.map_or(0, |done| done.at.executed.saturating_add(runs as u32));
+        for (offset, done) in self.actions().iter().enumerate() {
+            let executed = first.saturating_add(done.at.executed.saturating_sub(was.executed));
+            script.insert(index + offset, Intervention { at: Moment { at_us, executed }, ..done.clone() });
+        }
+        script
+    }
+}
+
+/// The times within `bounds` to which some actions of a script may move: no repair passes its fault, and no fault its repair.
+/// Their own time is always one of them.
+pub(crate) fn range_of(script: &[Intervention], indexes: Range<usize>, bounds: RangeInclusive<u64>) -> RangeInclusive<u64> {
+    let own = &script[indexes.clone()];
+    let is_related = |other: &&Intervention| {
+        subject(&other.action).is_some_and(|theirs| own.iter().any(|done| subject(&done.action) == Some(theirs)))
+    };
+    // The nodes start at time 0, and nothing can happen to them before that.
+    let from_us = script[..indexes.start].iter().rfind(is_related).map_or(0, |earlier| earlier.at.at_us).saturating_add(1);
+    let to_us = script[indexes.end..].iter().find(is_related).map_or(u64::MAX, |later| later.at.at_us.saturating_sub(1));
+    from_us.max(*bounds.start()).min(own[0].at.at_us)..=to_us.min(*bounds.end()).max(own[0].at.at_us)
+}
+
+/// Whether an action is a fault, a repair, a request or a timeout, and no mere choice of the next event or draw.
+pub(crate) fn is_movable(action: &Action) -> bool {
+    match action {
+        Action::Choose(item) => item.place().kind() == PlaceKind::Timer,
+        Action::Redraw(_) | Action::StopDrawing => false,
+        _ => action.teller().is_none(),
+    }
+}
+
+fn subject(action: &Action) -> Option<Subject> {
+    Some(match *action {
+        Action::Crash(node) | Action::Restart { node, .. } => Subject::Process(node),
+        Action::Pause(node) | Action::Resume(node) => Subject::Pause(node),
+        Action::Slow { node, .. } => Subject::Speed(node),
+        Action::Disk { node, act: DiskAct::Full(_) } => Subject::DiskSpace(node),
+        Action::System { node, .. } => Subject::System(node),
+        Action::Traitor { node, .. } => Subject::Traitor(node),
+        Action::Cut(_) | Action::Heal(_) | Action::Hold(_) | Action::Release(_) => Subject::Links,
+        Action::Clog { .. } | Action::SwizzleClog { .. } => Subject::Links,
+        Action::Channel(_) | Action::ResetChannels => Subject::Channels,
+        _ => return None,
+    })
+}

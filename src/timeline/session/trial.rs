@@ -1,0 +1,92 @@
+//! Trials: branches that are in the tree only while they are played or shown, and leave nothing behind.
+
+use super::{BranchCursor, Session, Target};
+use crate::sim::plan::{Intervention, Moment};
+use crate::sim::trace::NoTrace;
+use crate::timeline::branch::{Branch, BranchId, BranchName};
+use crate::timeline::player::Player;
+use std::mem::swap;
+
+/// A branch outside the tree, with a cursor of its own.
+pub(crate) struct Trial {
+    branch: Branch,
+    place: Place,
+}
+
+/// The place to which [`Session::leave`] returns. Dropping it keeps the trial as an ordinary branch.
+pub(crate) struct Place {
+    cursor: BranchCursor,
+    furthest: Option<(BranchId, Player)>,
+}
+
+impl Trial {
+    /// The number of events that it shares with its source.
+    pub(crate) fn shared(&self) -> u64 {
+        self.branch.from
+    }
+}
+
+impl Place {
+    pub(crate) fn branch(&self) -> BranchId {
+        self.cursor.branch
+    }
+
+    pub(crate) fn moment(&self) -> Moment {
+        self.cursor.player.moment()
+    }
+}
+
+impl Session {
+    /// A trial of a script. It forks from `source` where their scripts first differ, or at the end of what was played there.
+    pub(crate) fn trial(&mut self, source: BranchId, script: Vec<Intervention>, name: BranchName) -> Option<Trial> {
+        let Branch { script: ours, end_us, .. } = self.tree.get(source)?;
+        let common = ours.iter().zip(&script).take_while(|(a, b)| a == b).count();
+        let parting = [ours.get(common), script.get(common)].into_iter().flatten().map(|done| done.at).min();
+        let played = Moment { at_us: *end_us, executed: u32::MAX };
+        let parting = parting.map_or(played, |parting| parting.min(played));
+        let is_shared = |player: &Player| player.moment() <= parting && player.next_intervention() <= common;
+        let mut player = self.tree.checkpoint(source, is_shared)?.clone();
+        while player.position() < self.tree.end(source) && Target::Moment(parting).wants_step(&player, &ours[..common]) {
+            player.step(&ours[..common], &mut NoTrace);
+        }
+        player.advance_to(parting.at_us, &ours[..common]);
+        let id = self.tree.add(source, &player, name, script);
+        Some(Trial { branch: self.tree.pop()?, place: Place { cursor: BranchCursor::new(id, player), furthest: None } })
+    }
+
+    /// Makes a trial the last and current branch. No branch may be added until it is left or kept.
+    pub(crate) fn visit_trial(&mut self, Trial { branch, mut place }: Trial) -> Place {
+        let id = self.tree.push(branch);
+        place.cursor.branch = id;
+        place.furthest.iter_mut().for_each(|(branch, _)| *branch = id);
+        self.change_place(&mut place);
+        place
+    }
+
+    /// Takes the visited trial out of the tree again.
+    pub(crate) fn leave(&mut self, mut place: Place) -> Option<Trial> {
+        self.change_place(&mut place);
+        Some(Trial { branch: self.tree.pop()?, place })
+    }
+
+    fn change_place(&mut self, place: &mut Place) {
+        swap(&mut self.here, &mut place.cursor);
+        swap(&mut self.furthest, &mut place.furthest);
+        self.last_outlook.take_if(|((branch, _), _)| branch.0 as usize + 1 == self.tree.branches.len());
+    }
+
+    /// A branch's actions.
+    pub(crate) fn script_on(&self, branch: BranchId) -> &[Intervention] {
+        &self.tree.branch(branch).script
+    }
+
+    /// The furthest time played on a branch, microseconds.
+    pub(crate) fn end_us_on(&self, branch: BranchId) -> u64 {
+        self.tree.branch(branch).end_us
+    }
+
+    /// Whether the action with this number did not apply when its moment came on a branch.
+    pub(crate) fn is_missed_on(&self, branch: BranchId, n: u32) -> bool {
+        self.tree.branch(branch).missed.iter().any(|missed| missed.n == n)
+    }
+}

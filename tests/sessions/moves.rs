@@ -1,0 +1,287 @@
+//! Moving an action to another time, and sweeping its times. Both are compared with fresh runs of the same plans.
+
+use netsplit::base::{NodeId, RunSide};
+use netsplit::contract::inspect::Status;
+use netsplit::lab::playback::{Goals, MovableRow, MovedRow, PauseOn, Playback, StretchRow, SweepOptions, SweepRow};
+use netsplit::scenario::verify::with_steps;
+use netsplit::scenario::{Compiled, library};
+use netsplit::share::Link;
+use netsplit::sim::plan::{Action, Cut, Plan};
+use netsplit::systems::{SYSTEMS, open};
+use netsplit::timeline::{Config, NextMove, Session};
+use netsplit::words::Lang;
+use std::collections::BTreeSet;
+
+const MS: u64 = 1_000;
+const LOCK: &str = "lock/pause-unfenced";
+
+fn built_in(id: &str) -> Compiled {
+    library::compiled(id).expect("a built-in scenario").expect("it compiles")
+}
+
+fn fresh(plan: Plan, at_us: u64) -> Session {
+    let mut session = Session::open(plan, Config::default(), open).expect("the plan opens");
+    session.seek_time(at_us);
+    session
+}
+
+fn seek(lab: &mut Playback, at_us: u64) {
+    lab.seek_time(at_us);
+    lab.work(&mut |_| false);
+}
+
+/// A lesson at its ending, after a reader has followed its steps.
+fn completed(scenario: &Compiled) -> Playback {
+    let mut lab = Playback::of_lesson(fresh(scenario.plan.clone(), 0), Lang::En, scenario.clone());
+    seek(&mut lab, scenario.lesson.start_us);
+    lab.pause_when_due(true);
+    lab.set_pause_on(PauseOn { violation: false, step: true, goal: true });
+    lab.set_speed(1e6);
+    loop {
+        match lab.story().expect("a lesson").next {
+            NextMove::Act => _ = lab.act_all(lab.due_actions()).expect("the step's actions apply"),
+            NextMove::Play => {
+                lab.set_playing(true);
+                lab.tick(16.0, &mut |_| false);
+            }
+            NextMove::End => return lab,
+            next => panic!("{}: {next:?}", scenario.lesson.id),
+        }
+    }
+}
+
+/// A run without a lesson that has these actions, and is played up to a time.
+fn played(plan: Plan, actions: &[(u64, Action)], end_us: u64) -> Playback {
+    let mut lab = Playback::new(fresh(plan, 0), Lang::En, Goals::default(), 1.0);
+    for (at_us, action) in actions {
+        seek(&mut lab, *at_us);
+        lab.act(action.clone()).expect("the action applies");
+    }
+    seek(&mut lab, end_us);
+    lab
+}
+
+fn crash_and_restart(crash_us: u64, restart_us: u64) -> [(u64, Action); 2] {
+    [(crash_us, Action::Crash(NodeId(0))), (restart_us, Action::Restart { node: NodeId(0), empty: false })]
+}
+
+fn invited(lab: &Playback) -> MovableRow {
+    lab.movable().into_iter().find(|row| row.invitation.is_some()).expect("an invitation")
+}
+
+/// Moves in the smallest slices.
+fn shift(lab: &mut Playback, ids: &[u32], at_us: u64, is_kept: bool) -> MovedRow {
+    let mut pending = lab.move_begin(ids, at_us, is_kept).expect("the actions can move");
+    std::iter::repeat_with(|| lab.move_work(&mut pending, &mut |_| true).expect("no other move")).flatten().next().expect("a row")
+}
+
+fn sweep(lab: &mut Playback, ids: &[u32], samples: u32, to_us: Option<u64>) -> SweepRow {
+    let mut options = SweepOptions::default();
+    (options.samples, options.to_us) = (samples, to_us);
+    let mut sweep = lab.sweep_begin(ids, options).expect("the actions can move");
+    while !lab.sweep_work(&mut sweep, &mut |_| true).expect("the same lab") {}
+    sweep.row()
+}
+
+/// The plan with some actions at another time, written without the code under test.
+fn with_time(mut plan: Plan, ids: &[u32], at_us: u64) -> Plan {
+    let runs = plan.runs().len() as u32;
+    for (earlier, done) in (0..).zip(plan.interventions.iter_mut().filter(|done| ids.contains(&done.n) && done.at.at_us != at_us))
+    {
+        (done.at.at_us, done.at.executed) = (at_us, earlier * runs);
+    }
+    plan.interventions.sort_by_key(|done| done.at.at_us);
+    plan
+}
+
+fn violated(session: &Session) -> BTreeSet<&'static str> {
+    let verdicts = RunSide::BOTH.into_iter().flat_map(|which| session.part(which).verdicts());
+    verdicts.filter(|verdict| verdict.status == Status::Violated).map(|verdict| verdict.property).collect()
+}
+
+#[test]
+fn moved_runs_and_the_borders_of_a_sweep_equal_fresh_runs_in_every_system() {
+    for entry in SYSTEMS.iter().filter(|entry| entry.id != "own") {
+        let plan = Plan { interventions: Vec::new(), ..built_in(entry.template).plan };
+        let mut lab = played(plan, &crash_and_restart(150 * MS, 300 * MS), 400 * MS);
+        let original = lab.session().plan();
+        for (n, at_us) in [(0, 31 * MS), (0, 250 * MS), (1, 170 * MS), (1, 390 * MS)] {
+            assert_eq!(shift(&mut lab, &[n], at_us, false).at_us, at_us, "{}", entry.id);
+            let expected = fresh(with_time(original.clone(), &[n], at_us), 400 * MS);
+            assert_eq!(lab.session().plan(), expected.plan(), "{}", entry.id);
+            assert_eq!(lab.session().fingerprint(), expected.fingerprint(), "{} at {at_us}", entry.id);
+        }
+        let row = sweep(&mut lab, &[0], 2, None);
+        assert_eq!(row.stretches[0].from_us, 1);
+        for stretch in &row.stretches {
+            let expected = fresh(with_time(original.clone(), &[0], stretch.from_us), row.until_us);
+            assert_eq!(BTreeSet::from_iter(stretch.violated.clone()), violated(&expected), "{}", entry.id);
+        }
+    }
+}
+
+/// The strip of a lesson's invitation, with `!` after a harmful outcome.
+fn strip(scenario: &Compiled) -> String {
+    let mut lab = completed(scenario);
+    let ids = invited(&lab).ids;
+    let told = |stretch: &StretchRow| format!("{}: {}{}", stretch.when, stretch.name, if stretch.harm { "!" } else { "" });
+    Vec::from_iter(sweep(&mut lab, &ids, 8, None).stretches.iter().map(told)).join(" | ")
+}
+
+#[test]
+fn the_lessons_name_their_outcomes_and_borders_in_both_runs() {
+    let mut found = String::new();
+    for id in include_str!("strips.txt").lines().filter(|line| !line.starts_with(' ')) {
+        let first = built_in(id);
+        let second = first.clone().for_plan(&first.lesson.fix.as_ref().expect("a second run").scenario.plan);
+        found += &format!("{id}\n  {}\n  {}\n", strip(&first), strip(&second));
+    }
+    assert!(found == include_str!("strips.txt"), "the strips are now:\n{found}");
+}
+
+#[test]
+fn fresh_runs_on_both_sides_of_a_border_end_as_the_sweep_says() {
+    let lessons =
+        [(LOCK, 10 * MS), ("bus/delivered-twice", MS), ("raft/no-up-to-date-check", MS), ("store/one-partition", 10 * MS)];
+    for (id, unit_us) in lessons {
+        let mut lab = completed(&built_in(id));
+        let (plan, ids) = (lab.session().plan(), invited(&lab).ids);
+        let row = sweep(&mut lab, &ids, 8, None);
+        assert!(row.done && row.stretches.len() > 1, "{id}");
+        for sides in row.stretches.windows(2) {
+            assert!(sides[0].to_us == sides[1].from_us && sides[0].violated != sides[1].violated, "{id}");
+            for (stretch, at_us) in [(&sides[0], sides[1].from_us - unit_us), (&sides[1], sides[1].from_us)] {
+                let moved = with_time(plan.clone(), &ids, at_us);
+                assert_eq!(
+                    BTreeSet::from_iter(stretch.violated.clone()),
+                    violated(&fresh(moved.clone(), row.until_us)),
+                    "{id} at {at_us}"
+                );
+                shift(&mut lab, &ids, at_us, false);
+                assert_eq!(lab.session().fingerprint(), fresh(moved, lab.cursor().at_us).fingerprint(), "{id} at {at_us}");
+                assert_eq!(lab.story().map(|story| story.next), Some(NextMove::End), "{id} at {at_us}");
+            }
+        }
+    }
+}
+
+#[test]
+fn nothing_moves_while_code_waits() {
+    let mut lab = played(built_in("own/broadcast").plan, &crash_and_restart(150 * MS, 300 * MS), 400 * MS);
+    assert_eq!(lab.movable(), []);
+    assert_eq!(lab.move_begin(&[0], MS, true).err().map(|problem| problem.code), Some("code-waits"));
+    assert_eq!(lab.sweep_begin(&[0], SweepOptions::default()).err().map(|problem| problem.code), Some("code-waits"));
+}
+
+#[test]
+fn a_preview_holds_cursor_and_axis_still_and_a_cancel_restores_everything() {
+    let mut lab = completed(&built_in(LOCK));
+    let state = |lab: &mut Playback| (lab.cursor(), lab.branches(), lab.story(), lab.session().fingerprint(), lab.time_bar());
+    let (before, axis, ids) = (state(&mut lab), lab.lesson_span("leases"), invited(&lab).ids);
+    let checkpoints = lab.session().memory().checkpoint_count;
+    for at_us in [9_500 * MS, 12_900 * MS, 10_500 * MS] {
+        shift(&mut lab, &ids, at_us, false);
+        assert_eq!((lab.cursor().at_us, lab.cursor().end_us, lab.lesson_span("leases")), (before.0.at_us, before.0.end_us, axis));
+        assert_eq!((lab.branches().len(), invited(&lab).was_us), (2, Some(before.1[0].interventions[1].at_us)));
+        assert_ne!(lab.session().fingerprint(), before.3);
+    }
+    lab.cancel_move();
+    assert_eq!((state(&mut lab), lab.session().memory().checkpoint_count), (before, checkpoints));
+}
+
+#[test]
+fn an_unfinished_preview_shows_the_previous_run_and_gives_way_to_the_next() {
+    let mut lab = completed(&built_in("raft/far-behind"));
+    let (ids, before) = (invited(&lab).ids, (lab.cursor(), lab.branches()));
+    let mut slow = lab.move_begin(&ids, 510 * MS, false).expect("it can move");
+    assert_eq!(lab.move_work(&mut slow, &mut |_| true), Ok(None));
+    assert_eq!((lab.cursor().event, lab.branches()), (before.0.event, before.1));
+    shift(&mut lab, &ids, 700 * MS, false);
+    assert_eq!(lab.move_work(&mut slow, &mut |_| false).map_err(|problem| problem.code), Err("replaced"));
+    assert_eq!(invited(&lab).at_us, 700 * MS);
+}
+
+#[test]
+fn a_kept_move_is_one_branch_with_a_true_ending_a_link_and_an_undo() {
+    let scenario = built_in(LOCK);
+    let mut lab = completed(&scenario);
+    let (resume, original) = (invited(&lab), lab.session().fingerprint());
+    assert!(!shift(&mut lab, &resume.ids, resume.at_us, true).branched);
+    shift(&mut lab, &resume.ids, 11_500 * MS, false);
+    assert!(lab.story().and_then(|story| story.ending).is_some_and(|ending| ending.harm));
+    assert!(shift(&mut lab, &resume.ids, 9_500 * MS, true).branched);
+    assert_eq!(lab.branches().len(), 2);
+    let story = lab.story().expect("a lesson");
+    let ending = story.ending.as_ref().expect("an ending");
+    assert_eq!((story.next, ending.harm, ending.as_written, ending.off_path), (NextMove::End, false, false, false));
+
+    let link = Link::unpack(&lab.link(Some(LOCK)).pack().expect("it fits")).expect("it opens");
+    let mut copy = Playback::of_lesson(fresh(link.plan.clone(), 0), Lang::En, scenario);
+    copy.follow(&link);
+    copy.work(&mut |_| false);
+    assert_eq!((copy.session().fingerprint(), copy.story()), (lab.session().fingerprint(), Some(story)));
+
+    lab.undo().expect("there is a move");
+    lab.work(&mut |_| false);
+    assert_eq!((lab.session().fingerprint(), lab.branches().len(), invited(&lab)), (original, 2, resume));
+}
+
+#[test]
+fn an_action_keeps_a_preview_and_is_undone_before_the_move() {
+    let mut lab = played(built_in("raft/far-behind").plan, &crash_and_restart(150 * MS, 300 * MS), 400 * MS);
+    shift(&mut lab, &[0], 100 * MS, false);
+    lab.act(Action::Pause(NodeId(1))).expect("it applies");
+    lab.cancel_move();
+    lab.undo().expect("there is an action");
+    assert_eq!(Vec::from_iter(lab.movable().iter().map(|row| row.at_us)), [100 * MS, 300 * MS]);
+}
+
+#[test]
+fn a_fault_and_its_repair_keep_their_order_and_pass_other_actions() {
+    let [crash, restart] = crash_and_restart(150 * MS, 300 * MS);
+    let actions = [crash, (200 * MS, Action::Cut(Cut::Isolate(NodeId(1)))), restart, (350 * MS, Action::Heal(Vec::new()))];
+    let mut lab = played(built_in("raft/far-behind").plan, &actions, 400 * MS);
+    let ranges = Vec::from_iter(lab.movable().iter().map(|row| (row.from_us, row.to_us)));
+    assert_eq!(ranges, [(1, 299_999), (1, 349_999), (150_001, 400_000), (200_001, 400_000)]);
+    assert_eq!(shift(&mut lab, &[0], 390 * MS, false).at_us, 299_999);
+    assert_eq!(shift(&mut lab, &[2], 0, true).at_us, 150_001);
+    assert_eq!(Vec::from_iter(lab.movable().iter().map(|row| row.ids[0])), [0, 2, 1, 3]);
+    for ids in [&[][..], &[9], &[0, 2], &[0, 0]] {
+        assert_eq!(lab.move_begin(ids, 0, true).err().map(|problem| problem.code), Some("not-movable"));
+    }
+}
+
+#[test]
+fn the_actions_of_a_step_move_together_also_from_a_link_and_a_missed_one_is_named() {
+    let scenario = built_in("raft/no-up-to-date-check");
+    let plan = with_steps(&scenario).expect("it opens");
+    let opened = Playback::of_lesson(fresh(plan, 0), Lang::En, scenario.clone());
+    let mut lab = completed(&scenario);
+    for lab in [&opened, &lab] {
+        assert_eq!(Vec::from_iter(lab.movable().into_iter().map(|row| row.ids)), [vec![0, 1], vec![2, 3], vec![4]]);
+    }
+    shift(&mut lab, &[2, 3], 300 * MS, true);
+    assert_eq!(Vec::from_iter(lab.movable().iter().map(|row| row.ids.len())), [2, 2, 1]);
+
+    let mut lab = completed(&built_in("clock/overtaken"));
+    let moved = shift(&mut lab, &[0], 500 * MS, false);
+    assert!(matches!(&moved.missed[..], [sentence] if sentence.ends_with("at 500 ms no longer applies.")), "{moved:?}");
+    assert!(lab.movable().iter().any(|row| row.missed));
+}
+
+#[test]
+fn a_challenge_keeps_its_start_and_its_time_limit() {
+    let challenge = built_in("lock/challenge-two-holders");
+    let (start_us, end_us) = (challenge.lesson.start_us, challenge.lesson.end_us);
+    let plan = with_steps(&challenge.solution().expect("a solution")).expect("it opens");
+    let mut lab = Playback::of_lesson(fresh(plan, 0), Lang::En, challenge);
+    seek(&mut lab, end_us + 1_000 * MS);
+    assert_eq!(lab.challenge().map(|row| row.status), Some("solved"));
+    let rows = lab.movable();
+    assert_eq!(shift(&mut lab, &rows[0].ids, 0, false).at_us, start_us.max(1));
+    assert_ne!(lab.challenge().map(|row| row.status), Some("forbidden"));
+    let last = &rows[rows.len() - 1].ids;
+    assert_eq!(shift(&mut lab, last, u64::MAX, false).at_us, end_us);
+    assert_eq!(lab.challenge().map(|row| row.status), Some("missed"));
+    assert_eq!(sweep(&mut lab, last, 1, Some(2 * end_us)).stretches.pop().map(|stretch| stretch.to_us), Some(end_us));
+}
