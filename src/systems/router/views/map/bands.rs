@@ -5,7 +5,7 @@ use super::{Frame, TRAFFIC, says};
 use crate::base::NodeId;
 use crate::drawing::frame::ViewFrame;
 use crate::drawing::geometry::Point;
-use crate::drawing::scene::{Role, Shape};
+use crate::drawing::scene::{Dash, Role, Shape};
 use crate::drawing::selectable::Selectable;
 use crate::drawing::sheet::Sheet;
 use crate::systems::router::core::places::round_trip_us;
@@ -75,6 +75,20 @@ pub(super) fn draw(sheet: &mut Sheet, frame: &Frame<'_>) -> Vec<Band> {
         band.way.0.iter().for_each(|line| draw_line(sheet, frame, band, line, scale, if band.matters { 0.95 } else { usual }));
     }
     bands
+}
+
+/// Draws a dashed line for each idle route whose latency the headline compares with the present one.
+pub(super) fn draw_idle(sheet: &mut Sheet, frame: &Frame<'_>) {
+    let traffic = frame.input.traffic;
+    let Some(users) = frame.headline.users.and_then(|at| traffic.users.get(at)) else { return };
+    for (n, region) in (0..).zip(&traffic.regions) {
+        let is_compared = frame.headline.notes.iter().any(|(node, _)| *node == region.node);
+        if is_compared && users.flows.iter().all(|(used, _)| *used != n) {
+            let way = way(frame, users, region);
+            sheet.room.avoided.extend(way.points());
+            way.0.into_iter().for_each(|line| sheet.push(Shape::polyline(line).stroked(Role::Muted, 2.5, Dash::Dashed)));
+        }
+    }
 }
 
 fn draw_line(sheet: &mut Sheet, frame: &Frame<'_>, band: &Band, line: &[Point], scale: f64, opacity: f64) {

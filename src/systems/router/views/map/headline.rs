@@ -22,6 +22,9 @@ use crate::systems::router::failover::{CACHES_HUE, CHECKS_HUE};
 use crate::systems::router::traffic::{Rate, RegionTraffic, UsersTraffic, place_name};
 use crate::words::render;
 
+/// The least time that a failover's whole bar stands for, seconds. So a faster failover has a shorter bar.
+const FAILOVER_BAR_S: u64 = 165;
+
 /// A figure and its bar.
 #[derive(Default)]
 pub(super) struct Headline {
@@ -34,6 +37,8 @@ pub(super) struct Headline {
     pub(super) subject: Option<NodeId>,
     /// Lines for the cards of regions.
     pub(super) notes: Vec<(NodeId, String)>,
+    /// The index of the users whose routes those lines describe.
+    pub(super) users: Option<usize>,
 }
 
 struct Part {
@@ -144,7 +149,7 @@ impl Writer<'_> {
         Some(Headline {
             figure: self.figure(title, format!("{} s", self.count(failover.elapsed.total_s())), finding, limit),
             parts: vec![checks, caches],
-            whole: failover.limit.total_s(),
+            whole: failover.limit.total_s().max(FAILOVER_BAR_S),
             ..Headline::about(failover.region)
         })
     }
@@ -230,6 +235,7 @@ impl Writer<'_> {
         Some(Headline {
             figure: self.figure("latency", self.duration(current_us), finding, String::new()),
             notes: (0..).zip(&traffic.regions).filter_map(note).collect(),
+            users: Some(users),
             ..Headline::about(traffic.regions[usize::from(region)].node)
         })
     }

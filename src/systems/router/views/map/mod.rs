@@ -187,6 +187,7 @@ fn scene(input: &MapInput<'_>, run: Option<&dyn Run>) -> Scene {
     let mut sheet = Sheet::new(options);
     frame.stage.atlas.draw_land(&mut sheet, frame.stage.area);
     links::draw_sides(&mut sheet, &frame);
+    bands::draw_idle(&mut sheet, &frame);
     let mut routes = bands::draw(&mut sheet, &frame);
     let link_names = links::draw_lines(&mut sheet, &frame, &routes);
     routes.retain(|band| band.matters);
