@@ -38,7 +38,7 @@ impl Scenario {
         };
         Some(Scenario {
             story: (story != schema::Story::default()).then_some(story),
-            about: String::new(),
+            about: fix.about,
             happened: fix.happened,
             takeaway: or(fix.takeaway, &self.takeaway),
             goal: or(fix.goal, if self.search.is_some() { &self.goal } else { ALWAYS }),

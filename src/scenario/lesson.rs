@@ -5,6 +5,7 @@ use super::compile;
 use super::diagnostic::Diagnostic;
 use super::exercise::Exercise;
 use super::fix::Fix;
+use super::library;
 use super::schema;
 pub use super::schema::Level;
 use super::story::Story;
@@ -16,6 +17,7 @@ use crate::contract::pair::systems_of;
 use crate::contract::run::Run;
 use crate::sim::plan::{Action, Plan};
 use crate::sim::trace::NoTrace;
+use crate::systems;
 use crate::timeline::predicate::Predicate;
 use crate::timeline::steps::{Step, Steps, TRIAL_N};
 use serde::{Deserialize, Serialize};
@@ -212,6 +214,18 @@ impl Lesson {
     pub(crate) fn violates(&self) -> Option<&str> {
         let conditions = [&self.goal].into_iter().chain(self.steps.last().map(|step| &step.until));
         conditions.flat_map(|condition| super::verify::violations(condition, true)).map(|name| RunSide::split(name).1).next()
+    }
+
+    /// The properties whose violation is beside the point of a built-in lesson: the lesson expects it, and it comes from rules
+    /// that stay broken in the second run.
+    pub(crate) fn incidental(&self) -> Vec<&'static str> {
+        let keeps_rules = |written: &&schema::Scenario| written.fix.as_ref().is_some_and(|fix| fix.plan.mutants.is_none());
+        let Some((written, info)) = library::find(&self.id).filter(keeps_rules).zip(systems::info(&self.system)) else {
+            return Vec::new();
+        };
+        let mut properties = info.falls_with(&written.plan.mutants);
+        properties.retain(|id| written.plays_on.iter().any(|known| known == id) && self.violates() != Some(*id));
+        properties
     }
 
     /// The steps and the goal as their judge takes them.

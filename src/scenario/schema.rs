@@ -446,6 +446,8 @@ pub struct Fix {
     pub happened_if: String,
     /// Its explanation in a sentence or two.
     pub summary: String,
+    /// What differs from the first run, in one sentence.
+    pub about: String,
 }
 
 /// The keys of a [`Plan`] that a fix changes. Settings and choices are merged with the lesson's; all other keys replace them.

@@ -133,6 +133,13 @@ impl Lab {
         })
     }
 
+    /// In the run of a built-in lesson's `fixPlan`, a time shortly before it first differs from the first run, in microseconds.
+    /// Null in other runs.
+    #[wasm_bindgen(js_name = fixStart, unchecked_return_type = "number | null")]
+    pub fn fix_start(&self) -> JsValue {
+        self.get(JsValue::NULL, |opened| opened.playback.fix_start_us())
+    }
+
     /// Like `plan()`, with one of the lesson's switches set to an option; null if there is none with these indexes.
     #[wasm_bindgen(js_name = switchedPlan, unchecked_return_type = "object | null")]
     pub fn switched_plan(

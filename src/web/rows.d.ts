@@ -974,6 +974,8 @@ export interface LessonParts {
   has_condition: boolean;
   /** The id of the property whose violation ends the lesson, if any. */
   violates: string | null;
+  /** The ids of the properties whose violation is beside the lesson's point. */
+  incidental: Array<string>;
   switches: Array<LessonSwitch>;
   /** The published outage or test that the scenario replays. */
   incident: Incident | null;

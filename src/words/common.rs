@@ -422,6 +422,7 @@ pub(super) static TEXTS: &[(&str, &str)] = &[
     ("extra.message.drop", "dropped a message from {from} to {to}"),
     ("extra.other", "chose “{title}”"),
     ("extra.more", "took {n} more actions"),
+    ("first-run", "First run"),
     ("measured.no-failure", "No check failed in this run."),
     ("measured.requests", "No check failed. Successful requests: {ok} of {all}."),
     ("measured.node", "{node} now: {fields}."),

@@ -184,7 +184,7 @@ fn every_language_tells_every_scenario_in_all_its_parts_and_nothing_else() {
             }
             parts.extend((!scenario.takeaway.is_empty()).then(|| "takeaway".to_owned()));
             if let Some(fix) = &scenario.fix {
-                parts.extend(["fix.label", "fix.happened"].map(str::to_owned));
+                parts.extend(["fix.label", "fix.about", "fix.happened"].map(str::to_owned));
                 parts.extend((!fix.takeaway.is_empty()).then(|| "fix.takeaway".to_owned()));
                 parts.extend((1..=fix.steps.len()).map(|n| format!("fix.steps.{n}")));
             }

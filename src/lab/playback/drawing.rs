@@ -1,7 +1,7 @@
 //! The pictures at the cursor.
 
 use super::Playback;
-use super::annotation::annotate;
+use super::annotation::{annotate, recall};
 use crate::base::{Level, NodeId, RunSide};
 use crate::contract::holds::faulty_links;
 use crate::contract::inspect::{LinkView, Status};
@@ -29,13 +29,19 @@ const LABELED_NODES: usize = 12;
 impl Playback {
     /// The picture of a view at the cursor; `None` if no run has such a view.
     pub fn scene(&self, view: &str, options: &ViewOptions) -> Option<Scene> {
-        let Some((caption, subject)) = self.caption_on_picture().filter(|_| options.draft.is_none()) else {
+        let (caption, earlier) = (self.caption_on_picture(), self.first_result(view, options.lang));
+        if options.draft.is_some() || caption.is_none() && earlier.is_none() {
             return self.bare_scene(view, options);
-        };
+        }
         // The subject, and a callout of the view's own, are found by their ids.
         let naming = if options.naming == Naming::None { Naming::Ids } else { options.naming };
         let mut scene = self.bare_scene(view, &ViewOptions { naming, ..options.clone() })?;
-        annotate(&mut scene, &caption, &subject);
+        if let Some((caption, subject)) = caption {
+            annotate(&mut scene, &caption, &subject);
+        }
+        if let Some(earlier) = earlier {
+            recall(&mut scene, earlier, self.playing);
+        }
         Some(scene)
     }
 
@@ -198,7 +204,9 @@ impl Playback {
             let words = words::format(lang, "headline.cost", &[("time", &time.text)]);
             messages.value.map(|_| (messages.text, words)).unwrap_or_default()
         });
-        Context { rival_costs, cost, is_paired: self.is_pair(), is_playing: self.playing }
+        let is_lesson = self.scenario.as_ref().is_some_and(|scenario| !scenario.lesson.takeaway.is_empty());
+        let is_ending = is_lesson && !self.playing && self.session.completed_at() == Some(self.session.point());
+        Context { rival_costs, cost, is_paired: self.is_pair(), is_playing: self.playing, is_ending }
     }
 
     /// The nodes whose role just changed, each with the fraction of its pulse that has passed. A pulse lasts the virtual time

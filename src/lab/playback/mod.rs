@@ -21,6 +21,7 @@ mod reading;
 mod requests;
 mod rows;
 mod scale;
+mod second_run;
 mod story;
 mod sweep;
 mod tally;
@@ -121,6 +122,8 @@ pub struct Playback {
     last_experiment: experiment::LastExperiment,
     /// The length of the lesson's scripted runs, once a view has asked for it.
     scripted_us: OnceCell<Option<u64>>,
+    /// The lesson's first run, once this second one has asked for it.
+    first_run: OnceCell<Option<second_run::FirstRun>>,
     last_result: Option<challenge::LastResult>,
     pub(super) playing: bool,
     speed: f64,
@@ -210,6 +213,7 @@ impl Playback {
             last_ending: None,
             last_experiment: None,
             scripted_us: OnceCell::new(),
+            first_run: OnceCell::new(),
             last_result: None,
             playing: false,
             speed: speed.clamp(SPEED_MIN, SPEED_MAX),

@@ -126,7 +126,11 @@ impl Playback {
             },
             MarkShape::Violation => {
                 let here = self.session.violated().iter().filter(|(_, position)| *position == mark.position);
-                let properties: Vec<&str> = here.map(|(property, _)| *property).collect();
+                let incidental = self.scenario.as_ref().map(|scenario| scenario.lesson.incidental()).unwrap_or_default();
+                let properties: Vec<&str> = here.map(|(property, _)| *property).filter(|it| !incidental.contains(it)).collect();
+                if properties.is_empty() {
+                    return None;
+                }
                 ("violation", self.attributed(&mark.event, "", words::violated_properties(*lang, &properties)))
             }
         };

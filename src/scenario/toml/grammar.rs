@@ -361,6 +361,7 @@ const SEARCH: Shape = Table(&[
 
 const FIX: Shape = Table(&[
     required("label", &Text("Run again with the fix"), "The text of its button."),
+    key("about", &PROSE, "What differs from the first run, in one sentence."),
     required("plan", &FIX_PLAN, "The keys of the plan that differ."),
     key("happened", &PROSE, "Its explanation."),
     HAPPENED_IF,

@@ -30,6 +30,7 @@ pub(super) struct Frame<'a> {
     pub(super) side: Option<Area>,
     pub(super) subject: Subject,
     pub(super) is_playing: bool,
+    pub(super) is_ending: bool,
     /// Asked for the data of only those nodes that show it.
     pub(super) run: Option<&'a dyn Run>,
     pub(super) elections: Vec<Election>,
@@ -80,6 +81,7 @@ impl<'a> Frame<'a> {
             side,
             subject: Subject::Servers,
             is_playing: false,
+            is_ending: false,
             run,
             elections,
             traitors: run.map(Run::traitors).unwrap_or_default(),
@@ -135,6 +137,11 @@ impl<'a> Frame<'a> {
     pub(super) fn is_calm(&self) -> bool {
         let is_failover = |facts: &Majorities| facts.write.is_some() && facts.stage() == Some(Stage::JustElected);
         !self.is_playing && self.majorities.as_ref().is_some_and(is_failover)
+    }
+
+    /// Whether timer rings and routine messages are left out, so that a result stands alone.
+    pub(super) fn hides_routine(&self) -> bool {
+        self.is_ending || self.is_calm()
     }
 
     /// Whether names come on focus and with the zoom only.

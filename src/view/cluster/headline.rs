@@ -26,6 +26,8 @@ pub(crate) struct Context<'a> {
     pub(crate) is_paired: bool,
     /// True during playback, when marks for single lost messages would flicker.
     pub(crate) is_playing: bool,
+    /// True while playback rests at a lesson's ending.
+    pub(crate) is_ending: bool,
 }
 
 /// The most telling number. A zero counts only while a fault threatens it.

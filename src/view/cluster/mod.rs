@@ -237,6 +237,7 @@ fn arrange<'a>(
     let arrangement = Arrangement::about(subject, input.cluster(), input.options, head, sides, &unused);
     let mut frame = Frame::new(input, run, elections, arrangement);
     (frame.subject, frame.majorities, frame.is_playing) = (subject, majorities, context.is_playing);
+    frame.is_ending = context.is_ending;
     frame
 }
 

@@ -23,7 +23,7 @@ pub(super) fn draw(scene: &mut Scene, input: &Frame<'_>, node: &NodeView, placem
     let node = plain.as_ref().unwrap_or(node);
     let mut shapes = Vec::new();
     let named = placement.radius >= Placement::NAMED;
-    if named && !input.is_calm() && matches!(node.status, NodeStatus::Running | NodeStatus::Paused) {
+    if named && !input.hides_routine() && matches!(node.status, NodeStatus::Running | NodeStatus::Paused) {
         draw_timer(&mut shapes, input, node, placement);
     }
     if let Some(traitor) = input.traitor(node.id).filter(|_| !is_down(node)) {

@@ -65,7 +65,7 @@ pub(super) fn place<'a>(input: &Frame<'a>) -> Vec<Placed<'a>> {
         let (Some(&from), Some(&to)) = (placements.get(message.from.index()), placements.get(message.to.index())) else {
             continue;
         };
-        if logs::is_dead(input, message.from, message.to) || (message.faint && input.is_calm()) {
+        if logs::is_dead(input, message.from, message.to) || (message.faint && input.hides_routine()) {
             continue;
         }
         let mut lane = LANE * (from.radius.min(to.radius) / Placement::FULL).clamp(0.45, 1.0);

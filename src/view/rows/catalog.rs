@@ -124,7 +124,7 @@ impl ScenarioText {
             system_name: system_name(lang, &lesson.system).to_owned(),
             title: text("title", &lesson.title),
             question: text("question", &lesson.question),
-            sentences: if lesson.is_fix { String::new() } else { text("about", &lesson.about) },
+            sentences: if lesson.about.is_empty() { String::new() } else { text("about", &lesson.about) },
             looks_for: text("looks_for", &lesson.looks_for),
             steps: (0..lesson.steps.len()).map(|n| step_text(lang, lesson, n)).collect(),
             prediction: lesson.prediction.as_ref().map(|prediction| Prediction {

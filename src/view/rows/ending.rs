@@ -73,6 +73,13 @@ pub(crate) struct Outcome {
 }
 
 impl EndingRow {
+    /// The decisive number with its label, and the run of a pair that it is about. The verdict stands in for a number that
+    /// measures no harm and that it does not quote.
+    pub(crate) fn in_brief(&self) -> (&str, &str, RunSide) {
+        let figure = self.figure.as_ref().filter(|figure| self.harm || !figure.bars.is_empty());
+        figure.map_or(("", &self.verdict, RunSide::Second), |it| (&it.text, &it.label, it.run))
+    }
+
     pub(crate) fn new(
         reading: &Reading<'_>,
         lesson: &Lesson,

@@ -29,6 +29,8 @@ pub struct LessonParts {
     has_condition: bool,
     /// The id of the property whose violation ends the lesson, if any.
     violates: Option<String>,
+    /// The ids of the properties whose violation is beside the lesson's point.
+    incidental: Vec<&'static str>,
     switches: Vec<LessonSwitch>,
     /// The published outage or test that the scenario replays.
     incident: Option<Incident>,
@@ -94,6 +96,7 @@ impl LessonParts {
             has_result: lesson.story.position.is_some(),
             has_condition: lesson.has_condition(),
             violates: lesson.violates().map(str::to_owned),
+            incidental: lesson.incidental(),
             switches: switches.collect(),
             incident: lesson.incident.clone().map(|incident| Incident {
                 report: text("incident.report", &incident.report),

@@ -12,6 +12,8 @@ mod members;
 mod router;
 mod saga;
 mod scales;
+mod second_runs;
 mod snapshot;
+mod stops;
 mod stores;
 mod strays;

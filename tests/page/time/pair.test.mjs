@@ -66,7 +66,7 @@ test("a newcomer answers 'CP or AP?' from the opening page", async (t) => {
     .getByText(/^Not linearizable.*not promise/)
     .waitFor();
   await shows(page, "AP", /^R1.*x = 2/);
-  await page.locator("netsplit-views .chip", { hasText: "CP refused, AP stale" }).waitFor();
+  await page.locator("netsplit-views .chip", { hasText: "CP refused, AP answered" }).waitFor();
   await page.getByText("What happened, in full").click();
   await page.locator("netsplit-story").getByText("This is the CAP theorem").waitFor();
   await visit.assertAccessible();
@@ -176,7 +176,7 @@ test("the caption gives both results of each request", async (t) => {
   await steps(page, 2);
   await says(page, 'Client 1 sent "put x 2": CP refuses it, but AP acknowledges it.');
   await steps(page, 3);
-  await says(page, "CP refused 1 request, and AP answered 1 read with stale data.");
+  await says(page, "CP refused 1 request, and AP answered 1 read with an old value.");
   await pressAction(page, "Send a request…");
   await page.getByRole("dialog").locator("select[name=client]").selectOption({ index: 1 });
   await page.getByRole("dialog").locator("select[name=verb]").selectOption("get");
@@ -276,7 +276,7 @@ test("a laptop opens the full results over the stages, and keeps the next step i
 test("beside Details, the chip turns to the harmed run, and the names form a switch above its stage", async (t) => {
   const { page } = await lab.visit(t, { ...pair, size: sizes.laptop });
   await steps(page, 3);
-  await page.locator("netsplit-views .chip", { hasText: "CP refused, AP stale" }).click();
+  await page.locator("netsplit-views .chip", { hasText: "CP refused, AP answered" }).click();
   await settled(page);
   assert.equal(await stage(page, "CP").count(), 0);
   await stage(page, "AP").waitFor();
