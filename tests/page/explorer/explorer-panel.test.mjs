@@ -76,7 +76,7 @@ test("a laptop shows the chart with the result, numbers the steps, and keeps eac
 
 test("a search with other bounds does not earn the fix's explanation", async (t) => {
   const { page } = await visitSearch(t, LESSON);
-  await switchUnderMore(page, ".*", "yes");
+  await switchUnderMore(page, "Votes are saved", "yes");
   await page.getByText("This is the lesson's second run.").waitFor();
   await field(page, "depth").selectOption("6");
   await button(page, "Start the search").click();
@@ -136,7 +136,7 @@ test("a result outlives the panel, and vanishes with other choices or rules", as
   await field(page, "losses").selectOption("1");
   await page.locator(".search-result").waitFor({ state: "detached" });
   await find(page);
-  await page.getByRole("radio", { name: "yes" }).check();
+  await switchUnderMore(page, "Votes are saved", "yes");
   await page.locator(".search-result").waitFor({ state: "detached" });
   assert.equal(await status(page).textContent(), "");
 });

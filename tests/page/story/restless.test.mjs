@@ -104,6 +104,7 @@ test("an embed with steps waits at the first one after Play, and ends as written
   const { page } = await lab.visit(t, { ...EMBED, path: "embed.html?story=1#region/same-seat" });
   await page.getByRole("button", { name: "Play" }).click();
   await page.getByRole("button", { name: "Make a prediction" }).click();
+  await page.keyboard.press("Space");
   await page.locator(".steps [data-move=held]").waitFor();
   assert.equal((await cursor(page)).at_us, 1_000_000);
   await finishRestlessly(page, /Time waits here/);
