@@ -1,6 +1,6 @@
 /** User actions on the run, and its branches. */
 
-import type { Acted, Action, Operation } from "../netsplit.js";
+import type { Acted, Action, Experiment, Operation } from "../netsplit.js";
 import { t } from "../ui/language.ts";
 import { refusal, sentence } from "../ui/words.ts";
 import { currentBranchOf } from "./branches.ts";
@@ -237,7 +237,26 @@ export class Actions {
     const forbidden = this.#mayBeLast.map(({ action, at_us }) => this.#whyNotInEmbed([action], at_us)).find(Boolean);
     if (forbidden) return this.caption.say(forbidden);
     const before = currentBranchOf(lab);
-    if (!this.caption.accept(lab.undo(), () => this.undo())) return;
+    if (this.caption.accept(lab.undo(), () => this.undo())) this.#undone(before, "cut");
+  }
+
+  /** Whether the reader could have taken an experiment's actions, and so may undo them. */
+  mayUndo({ actions, from_us }: Experiment) {
+    return this.#whyNotInEmbed(actions, from_us) === null;
+  }
+
+  /** Returns to the moment before the actions that no step of the lesson asks for. */
+  undoExperiment() {
+    const lab = this.run.need();
+    const [experiment, before] = [lab.experiment(), currentBranchOf(lab)];
+    if (!experiment || !this.mayUndo(experiment)) return;
+    this.time.pause();
+    if (this.caption.accept(lab.undoExperiment(), () => this.undoExperiment())) this.#undone(before);
+  }
+
+  /** @param named the kind of action that the caption names, if one was undone; otherwise it names the first */
+  #undone(before: ReturnType<typeof currentBranchOf>, named?: string) {
+    const lab = this.run.need();
     this.caption.tellLatest();
     this.run.moved();
     this.frames.changed("branches");
@@ -245,7 +264,7 @@ export class Actions {
     const after = currentBranchOf(lab);
     const left = new Set(after?.interventions.map((each) => each.n));
     const gone = before?.interventions.filter((each) => !left.has(each.n)) ?? [];
-    const undone = gone.find(({ action }) => nameOf(action) === "cut") ?? gone[0];
+    const undone = gone.find(({ action }) => nameOf(action) === named) ?? gone[0];
     if (before && after && undone) {
       this.caption.say(
         t('Undone: {what} That timeline is saved as "{branch}".', { what: sentence(undone.text), branch: before.name }),

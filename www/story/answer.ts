@@ -1,12 +1,12 @@
-/** The card at the top of a lesson's ending: the answer to its prediction, or its decisive number in two runs. */
+/** The card at the top of a lesson's ending: the answer to its prediction, or the results of two runs. */
 
 import type { Ending, EndingFigure, ScenarioText } from "../netsplit.js";
-import { type Child, h } from "../ui/dom.ts";
+import { h } from "../ui/dom.ts";
 import { t } from "../ui/language.ts";
 import { unbroken } from "../ui/words.ts";
 import { answerTo } from "./prediction.ts";
 
-type NamedFigure = EndingFigure & { name: string };
+type NamedEnding = Ending & { name: string };
 
 /** The share of the longest bar from which a part has room for its number. */
 const LABELED_FROM = 0.24;
@@ -32,19 +32,33 @@ export function answerCard(scenario: ScenarioText, { as_written, figure }: Endin
   );
 }
 
-export function comparisonCard(before: NamedFigure, now: NamedFigure) {
-  const total = ({ bars }: EndingFigure) => bars.reduce((sum, { length }) => sum + length, 0);
-  const longest = Math.max(total(before), total(now), 1);
-  const row = (when: string, { name, text, bars }: NamedFigure, label: Child) => {
-    const parts = bars.map((bar) => {
-      const share = bar.length / longest;
-      const part = h("span", { "data-hue": bar.hue }, bars.length > 1 && share >= LABELED_FROM && unbroken(bar.text));
-      part.style.width = `${share * 100}%`;
-      return part;
-    });
-    const title = h("p", null, when, name && ` · ${unbroken(name)}`);
-    return h("div", null, title, h("div", { class: "bars", "aria-hidden": "true" }, parts), h("b", null, unbroken(text)), label);
+/** Compares two runs by their verdicts. Bars need a quantity in both, and equal verdicts get their numbers as text. */
+export function comparisonCard(before: NamedEnding, now: NamedEnding) {
+  const lengths = [before, now].map(({ figure }) => figure?.bars.reduce((sum, { length }) => sum + length, 0) ?? 0);
+  const hasBars = [before, now].every(({ figure }) => figure?.bars.length);
+  const hasVerdicts = before.verdict !== "" && now.verdict !== "";
+  const hasNumbers = Boolean(before.figure && now.figure) && (!hasVerdicts || before.verdict === now.verdict);
+  if (!hasVerdicts && !hasNumbers) return null;
+  const row = (when: string, { name, verdict, harm, figure }: NamedEnding) => {
+    const number = `${figure?.text} ${figure?.label}`;
+    return h(
+      "div",
+      null,
+      h("p", null, when, name && ` · ${unbroken(name)}`),
+      h("b", { class: harm && "harm" }, unbroken(hasVerdicts ? verdict : number)),
+      hasBars && figure && bars(figure, Math.max(...lengths, 1)),
+      hasVerdicts && hasNumbers && !hasBars && h("small", null, unbroken(number)),
+    );
   };
-  const label = now.label !== "" && h("small", null, " ", unbroken(now.label));
-  return h("div", { class: "answer before-now" }, row(t("Before"), before, null), row(t("Now"), now, label));
+  return h("div", { class: "answer before-now" }, row(t("Before"), before), row(t("Now"), now));
+}
+
+function bars(figure: EndingFigure, longest: number) {
+  const parts = figure.bars.map(({ length, hue, text }) => {
+    const share = length / longest;
+    const part = h("span", { "data-hue": hue }, figure.bars.length > 1 && share >= LABELED_FROM && unbroken(text));
+    part.style.width = `${share * 100}%`;
+    return part;
+  });
+  return h("div", { class: "bars", "aria-hidden": "true" }, parts);
 }

@@ -2,34 +2,35 @@
 
 import type { App } from "../app/app.ts";
 import { startLessonOver } from "../app/run-again.ts";
-import { positionOf } from "../app/runs.ts";
 import { misbehaviorProof } from "../details/traitor.ts";
-import type { Ending, LessonParts, ScenarioText } from "../netsplit.js";
+import type { LessonParts, ScenarioText } from "../netsplit.js";
 import { type Child, h } from "../ui/dom.ts";
-import { language, t } from "../ui/language.ts";
+import { t } from "../ui/language.ts";
 import { fragment } from "../ui/templates.ts";
 import { unbroken } from "../ui/words.ts";
 import { answerCard, comparisonCard } from "./answer.ts";
+import { type Offer, offerButton } from "./experiment.ts";
+import { type Finished, firstEnding, firstRunButton, movedSwitches, noteRun } from "./first-run.ts";
 import { fold, foot } from "./folds.ts";
 import { incidentReport, leftOut } from "./incident.ts";
 import { nextLink, recap, related } from "./onward.ts";
 import { explanation, paragraph, runAgainButton, takeawayLine, unexplained } from "./outcome.ts";
 
-type Finished = { scenario: ScenarioText; parts: LessonParts; ending: Ending };
+/** The parts of an ending that the story draws or chooses. */
+type Given = {
+  /** The reader's experiment. */
+  above: HTMLElement;
+  steps: HTMLElement;
+  /** The settings to try, in a lesson without switches. */
+  choices: Child;
+  /** The offer that leads back to the lesson's path. */
+  wayBack: Offer | undefined;
+};
 
-/** The reader's run of each lesson as it is written, by language and title. Later runs are compared with it. */
-const firstRuns = new Map<string, Finished>();
-
-/**
- * @param steps the list of steps
- * @param choices the settings to try, in a lesson without switches
- */
-export function endingOf(app: App, now: Finished, steps: HTMLElement, choices: Child) {
+export function endingOf(app: App, now: Finished, { above, steps, choices, wayBack }: Given) {
   const { scenario, parts, ending } = now;
-  const key = `${language()} ${scenario.title} ${scenario.question}`;
-  const isOriginal = !parts.is_fix && app.run.need().changes().length === 0;
-  if (isOriginal && ending.as_written) firstRuns.set(key, now);
-  const first = isOriginal ? undefined : firstRuns.get(key);
+  noteRun(app, scenario, parts, ending);
+  const first = firstEnding(app, now);
   const convicted = app.lab?.traitors().find((traitor) => traitor.conviction);
   const inFull = [
     ...(ending.as_written && ending.summary.length > 0 ? parts.paragraphs.map(paragraph) : []),
@@ -38,7 +39,9 @@ export function endingOf(app: App, now: Finished, steps: HTMLElement, choices: C
   ];
   return [
     h("h3", { tabindex: -1, class: "hidden" }, t("What happened")),
-    (first && comparison(first, now)) || answerCard(scenario, ending),
+    above,
+    // A borrowed prediction is about the first run.
+    (first && comparison(first, now)) || answerCard(parts.is_fix ? { ...scenario, prediction: null } : scenario, ending),
     ...inShort(app, now),
     choices,
     recap(app),
@@ -62,7 +65,7 @@ export function endingOf(app: App, now: Finished, steps: HTMLElement, choices: C
         related(app, scenario),
       ),
     ),
-    nextActions(app, now),
+    nextActions(app, now, wayBack),
   ];
 }
 
@@ -78,18 +81,16 @@ function inShort(app: App, { scenario, parts, ending }: Finished) {
   return [unexplained(app, scenario, ending), takeawayLine(ending.takeaway)];
 }
 
-/** The two runs' numbers, named by the switches in which they differ. */
+/** The two runs' results, named by the button of the second run or by the switches in which they differ. */
 function comparison(first: Finished, now: Finished) {
-  const name = (own: Finished, other: Finished) =>
-    positionOf(own.parts.switches)
-      .filter((option) => !positionOf(other.parts.switches).includes(option))
-      .join(" · ");
-  const [before, after] = [first.ending.figure, now.ending.figure];
-  return before && after && comparisonCard({ ...before, name: name(first, now) }, { ...after, name: name(now, first) });
+  const moved = (own: Finished, other: Finished) => movedSwitches(own.parts, other.parts).join(" · ");
+  const [before, after] = now.parts.is_fix ? [t("First run"), first.parts.fix ?? ""] : [moved(first, now), moved(now, first)];
+  return comparisonCard({ ...first.ending, name: before }, { ...now.ending, name: after });
 }
 
 /** The first of them is the page's main button. */
-function nextActions(app: App, { scenario, parts, ending }: Finished) {
+function nextActions(app: App, now: Finished, wayBack: Offer | undefined) {
+  const { scenario, parts, ending } = now;
   const actions = app.actions.doneUntil(Infinity).map(({ action }) => action);
   const hasLied = actions.some(
     (it) => typeof it === "object" && "traitor" in it && Object.hasOwn(Object(it.traitor.act), "tell"),
@@ -99,7 +100,11 @@ function nextActions(app: App, { scenario, parts, ending }: Finished) {
     { type: "button", key: "over", onclick: () => startLessonOver(app) },
     hasLied ? t("Try another lie") : t("Start over"),
   );
-  const main = ending.off_path ? again : runAgainButton(app, parts);
+  const main = wayBack
+    ? offerButton(wayBack)
+    : ending.off_path
+      ? again
+      : (firstRunButton(app, now) ?? runAgainButton(app, parts));
   const all = foot(main, nextLink(app, scenario), hasLied && main !== again && again);
   all.firstElementChild?.classList.add("primary");
   return all;

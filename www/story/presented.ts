@@ -9,6 +9,7 @@ import { icon } from "../ui/icons.ts";
 import { t } from "../ui/language.ts";
 import { Part } from "../ui/part.ts";
 import { unbroken } from "../ui/words.ts";
+import { currentExperiment, type Offered, offerButton, presentOutcome } from "./experiment.ts";
 import { currentEnding, explanation, runAgainButton, unexplained } from "./outcome.ts";
 
 class Question extends Part {
@@ -65,7 +66,12 @@ class Step extends Part {
     if (this.hidden || !parts || !run.scenario) return;
     const progress = isSearch ? this.app.searchLesson.progress : presenter.progress;
     this.dataset.state = isOver ? "over" : progress.state;
-    if (isOver) this.#drawEnd(run.scenario, parts);
+    const experiment = currentExperiment(this.app);
+    // Only these have a result to tell: a step that is stuck, and actions after the ending.
+    const isTold = Boolean(experiment?.measured) && (isOver || !run.playing);
+    if (isTold) this.dataset.state = "experiment";
+    if (experiment && isTold) this.#drawExperiment(experiment);
+    else if (isOver) this.#drawEnd(run.scenario, parts, experiment);
     else this.#drawStep(progress, isSearch ? this.app.searchLesson.steps : run.need().steps());
   }
 
@@ -95,19 +101,28 @@ class Step extends Part {
     redraw(this.#buttons, null, () => []);
   }
 
-  #drawEnd(scenario: ScenarioText, parts: LessonParts) {
+  /** The caption has the result of a step that is stuck. */
+  #drawExperiment(experiment: Offered) {
+    const { text, after_ending, offers } = experiment;
+    const line = unbroken(after_ending ? presentOutcome(this.app, experiment) : text);
+    redraw(this.#line, line, () => [line]);
+    redraw(this.#buttons, [offers[0], this.app.run.n], () => offers.slice(0, 1).map(offerButton));
+  }
+
+  #drawEnd(scenario: ScenarioText, parts: LessonParts, experiment: Offered | null) {
     const { app } = this;
     const ending = currentEnding(app);
     if (!ending) return;
     const paragraphs = ending.as_written ? parts.paragraphs : ending.summary;
-    const text = takeawayOf(ending);
+    const wayBack = ending.off_path ? experiment?.offers.find(({ key }) => key === "rewind") : undefined;
+    const text = experiment && ending.off_path ? unbroken(`${experiment.text} ${ending.measured}`) : takeawayOf(ending);
     redraw(this.#line, text, () => [text]);
     const { explains } = app.presenter;
     const toggle = () => app.presenter.explain(!explains);
     const hint = !explains && this.#keyHint && h("span", { "aria-hidden": "true" }, this.#keyHint);
-    redraw(this.#buttons, [explains, parts.fix, app.run.n], () => [
+    redraw(this.#buttons, [explains, parts.fix, wayBack, app.run.n], () => [
       h("button", { type: "button", key: "told", "aria-expanded": String(explains), onclick: toggle }, hint, t("What happened")),
-      parts.fix !== null && runAgainButton(app, parts),
+      wayBack ? offerButton(wayBack) : parts.fix !== null && runAgainButton(app, parts),
     ]);
     redraw(this.#explanation, [ending, paragraphs], () =>
       paragraphs.length > 0 ? explanation(app, scenario, { paragraphs, takeaway: "" }) : [unexplained(app, scenario, ending)],

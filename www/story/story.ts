@@ -19,6 +19,8 @@ import { Part } from "../ui/part.ts";
 import { unbroken } from "../ui/words.ts";
 import { ChallengeStory } from "./challenge.ts";
 import { earlyExplanation, endingOf } from "./ending.ts";
+import { currentExperiment, drawAboveEnding, type Offered } from "./experiment.ts";
+import { noteRun, withSetup } from "./first-run.ts";
 import { incidentReport } from "./incident.ts";
 import { currentEnding } from "./outcome.ts";
 import { answerTo, predictionForm, saveAnswer } from "./prediction.ts";
@@ -35,7 +37,10 @@ class Story extends Part {
   #end = h("div", { class: "story-end" });
   #places = { rules: this.#guess, result: this.#steps, end: this.#end };
   #choices = h("div", { class: "story-choices" });
+  #aboveEnding = h("div", { class: "story-experiment" });
   #parts: LessonParts | null = null;
+  /** The open run's texts, with the lesson's setup if the reader still needs it. */
+  #scenario: ScenarioText | null = null;
   #challenge: ChallengeStory | null = null;
   #exercise: Exercise | null = null;
   /** The module that draws an exercise. Undefined until one is opened, and null until it has loaded. */
@@ -63,6 +68,8 @@ class Story extends Part {
     const { scenario } = this.app.run;
     if (!scenario || !this.app.lab) return;
     this.#parts = this.app.lab.lessonParts();
+    if (this.#parts) noteRun(this.app, scenario, this.#parts, null);
+    this.#scenario = this.#parts ? withSetup(this.app, scenario, this.#parts) : scenario;
     this.#exercise = this.app.lab.exercise();
     this.#suggestions = this.app.run.limits.offersAll ? freePlayTexts(this.app.lab)?.suggestions : undefined;
     this.querySelector(".opening-story")?.remove();
@@ -71,7 +78,7 @@ class Story extends Part {
     const other = scenario.title !== this.#title;
     this.#title = scenario.title;
     const incident = this.#parts?.incident;
-    this.#drawHead(scenario);
+    this.#drawHead(this.#scenario);
     if (focused && other) this.#head.querySelector("h2")?.focus();
     // A strip would hide the report, so it stays unfolded until the first step.
     const isUnread = incident && other && !this.#parts?.is_fix && !this.app.lab.steps()[0]?.done;
@@ -122,8 +129,7 @@ class Story extends Part {
   }
 
   #draw() {
-    const { lab } = this.app;
-    const { scenario } = this.app.run;
+    const [{ lab }, scenario] = [this.app, this.#scenario];
     if (!lab || !scenario) return;
     this.#drawHead(scenario);
     const { found } = this.app.explorer;
@@ -140,15 +146,18 @@ class Story extends Part {
     const pressed = document.activeElement?.matches("[data-key=step]");
     const wasInEnding = this.#end.contains(document.activeElement);
     const { texts, marks, move } = this.#progress(scenario);
-    const advanced = redraw(this.#steps, [texts, marks, move], () =>
-      stepItems(texts, marks, move, () => this.#press(marks.length, move)),
+    const experiment = currentExperiment(this.app);
+    const inStep = ending ? null : experiment;
+    const advanced = redraw(this.#steps, [texts, marks, move, inStep, inStep && this.app.run.n], () =>
+      stepItems(texts, marks, move, inStep, () => this.#press(marks.length, move)),
     );
     const isNewGuess = this.#drawGuess(scenario, ending !== null);
     // The opening page keeps its strip as low as the prerendered one.
     const isAtStart = texts.length > 0 && marks.length === 0 && this.app.actions.doneUntil(Infinity).length === 0;
     this.toggleAttribute("data-asking", scenario.id !== HOME && isAtStart);
-    this.#drawEnd(scenario, ending);
-    setText(this.#said, ending ? t('The scenario is complete. See "What happened" for the explanation.') : noteOn(move));
+    this.#drawEnd(scenario, ending, experiment);
+    const note = `${inStep?.text ?? ""} ${noteOn(move)}`.trim();
+    setText(this.#said, ending ? t('The scenario is complete. See "What happened" for the explanation.') : note);
     // The focused button disappears after the last step.
     const step = this.#steps.querySelector<HTMLElement>("[data-key=step]");
     const lost = pressed ? !step : focused && document.activeElement === document.body;
@@ -179,8 +188,14 @@ class Story extends Part {
     if (this.#showsReport) this.#unfold();
     if (app.searchLesson.isOn) app.searchLesson.press();
     else if (move === "stop") app.time.pause();
-    else if (move === "stuck") startLessonOver(app);
+    else if (move === "stuck") this.#getUnstuck();
     else void app.actions.doStep(step);
+  }
+
+  #getUnstuck() {
+    const offer = currentExperiment(this.app)?.offers[0];
+    if (offer) offer.take();
+    else startLessonOver(this.app);
   }
 
   #drawFound(scenario: ScenarioText, found: FoundRun) {
@@ -261,7 +276,7 @@ class Story extends Part {
     ]);
   }
 
-  #drawEnd(scenario: ScenarioText, ending: Ending | null) {
+  #drawEnd(scenario: ScenarioText, ending: Ending | null, experiment: Offered | null) {
     const [app, parts] = [this.app, this.#parts];
     // The ending has the introduction in a fold, but changed settings stay in view.
     const isChanged = ending && !ending.as_written && ending.result === null && app.lab?.changes().some(({ rule }) => !rule);
@@ -273,10 +288,19 @@ class Story extends Part {
     const choices = parts.switches.length === 0 && this.#choices;
     if (choices) drawChoices(app, choices, () => this.#focusChoice());
     const proofs = app.lab?.traitors().map(({ conviction }) => conviction);
-    const drawn = redraw(this.#end, [ending, proofs, whereNext(app), app.run.n], () => [
+    const offers = experiment?.offers ?? [];
+    const wayBack = ending.off_path ? offers.find(({ key }) => key === "rewind") : undefined;
+    drawAboveEnding(
+      app,
+      this.#aboveEnding,
+      experiment,
+      offers.filter((offer) => offer !== wayBack),
+      ending.at_us,
+    );
+    const drawn = redraw(this.#end, [ending, proofs, wayBack, whereNext(app), app.run.n], () => [
       // Expands the story when it is collapsed to a strip.
       h("button", { type: "button", class: "told primary", onclick: () => this.#unfold() }, t("What happened")),
-      ...endingOf(app, { scenario, parts, ending }, this.#steps, choices),
+      ...endingOf(app, { scenario, parts, ending }, { above: this.#aboveEnding, steps: this.#steps, choices, wayBack }),
     ]);
     if (drawn) this.scrollTop = 0;
   }

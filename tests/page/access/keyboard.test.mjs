@@ -51,7 +51,7 @@ test("cutting the network without a pointer", async (t) => {
   await page.keyboard.press("Space");
   await tabTo(page, "[data-key=apply]");
   await page.keyboard.press("Enter");
-  await page.getByRole("button", { name: "Heal the network" }).waitFor();
+  await page.locator("netsplit-actions").getByRole("button", { name: "Heal the network" }).waitFor();
 });
 
 test("the actions are one stop for Tab: arrows walk them, round and round, and Tab comes back to the last", async (t) => {

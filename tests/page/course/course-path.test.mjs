@@ -303,13 +303,13 @@ test("a step whose moment has passed says so and leads back to it", async (t) =>
   assert.deepEqual(await finished(page), [CHARGE]);
 });
 
-test("a run in which a step can no longer happen offers to start over", async (t) => {
+test("a run in which a step can no longer happen offers to undo the extra fault", async (t) => {
   const { page } = await lab.visit(t, { path: `#${CHARGE}` });
   await page.evaluate(() => document.querySelector("netsplit-lab").app.actions.act({ crash: 0 }));
   await fullSpeed(page);
   await main(page).click();
   await page.locator(".steps").getByText("This step did not happen as the scenario expects.").waitFor();
-  await follow(page, button(page, "Start over"));
+  await button(page, "Undo and rewind").click();
   assert.equal((await playToNext(page))[0], "Charge 5 to account x");
   assert.deepEqual(await finished(page), [CHARGE]);
 });

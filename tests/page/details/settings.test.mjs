@@ -41,7 +41,7 @@ test("a setting keeps the actions taken while its form was open", async (t) => {
   const heartbeat = page.getByLabel("Heartbeat interval");
   await heartbeat.waitFor();
   await page.evaluate(() => document.querySelector("netsplit-lab").app.actions.act({ crash: 0 }));
-  await page.getByRole("button", { name: "Undo", disabled: false }).waitFor();
+  await page.getByRole("button", { name: "Undo", exact: true, disabled: false }).waitFor();
   await heartbeat.fill("80");
   await heartbeat.press("Enter");
   await page.waitForFunction(() => document.querySelector("netsplit-lab").app.runs.saved.length > 0);

@@ -74,7 +74,7 @@ test("only the chosen actions are offered, and the others are refused", async (t
   await embed.getByRole("menu").waitFor();
   assert.deepEqual(await embed.getByRole("menuitem").allInnerTexts(), ["Crash", "Only events on S2", "Select more", "Inspect"]);
   await embed.getByRole("menuitem", { name: "Crash" }).click();
-  await embed.getByRole("button", { name: "Undo", disabled: false }).waitFor();
+  await embed.getByRole("button", { name: "Undo", exact: true, disabled: false }).waitFor();
   assert.deepEqual(await buttons(), ["Crash…"], "and no Restart");
   const { x, y, width, height } = await embed.locator("netsplit-stage canvas").boundingBox();
   await page.mouse.move(x + width * 0.45, y + 3);

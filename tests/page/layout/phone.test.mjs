@@ -121,7 +121,7 @@ test("once there are branches, the time bar keeps its height, with Undo in view 
       },
     });
   });
-  await page.getByRole("button", { name: "Undo", disabled: false }).waitFor();
+  await page.getByRole("button", { name: "Undo", exact: true, disabled: false }).waitFor();
   await pressInTimeBar(page, "Zoom in");
   await page.locator(".time-whole").waitFor();
   assert.equal((await box(page, "netsplit-time")).height, before.height);

@@ -24,7 +24,7 @@ test("the network is cut by a line over the stage, by hand or in one of the usua
   const { event } = await cursor(page);
   const start = page.getByRole("button", { name: "Partition…" });
   const apply = page.getByRole("button", { name: "Apply" });
-  const heal = page.getByRole("button", { name: "Heal the network" });
+  const heal = page.locator("netsplit-actions").getByRole("button", { name: "Heal the network" });
   const said = page.locator("netsplit-cut-bar p");
   await start.click();
   const before = await said.innerText();
@@ -362,7 +362,7 @@ test("undo says what it took back and where the future with it is kept; nothing 
   await page.getByRole("button", { name: "Apply" }).waitFor();
   assert.deepEqual(await stage(), before, "while cutting");
   await page.getByRole("button", { name: "Apply" }).click();
-  await page.getByRole("button", { name: "Heal the network" }).waitFor();
+  await page.locator("netsplit-actions").getByRole("button", { name: "Heal the network" }).waitFor();
   assert.deepEqual(await stage(), before, "with a cut");
 });
 

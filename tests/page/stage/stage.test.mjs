@@ -86,7 +86,7 @@ test("Apply and a reload keep a partition's sides where its preview had them", a
   assert.deepEqual(await columns(), preview);
   await page.waitForURL(/#v\d/);
   await page.reload();
-  await page.getByRole("button", { name: "Heal the network" }).waitFor();
+  await page.locator("netsplit-actions").getByRole("button", { name: "Heal the network" }).waitFor();
   assert.deepEqual(await columns(), preview);
 
   await page.mouse.click(...xy(await middle(page, "S3")));
@@ -232,7 +232,7 @@ test("two hundred servers can be seen, selected and cut by keyboard and pointer"
     .getByText(/Side A: S1, S2, S3 and 97 others/)
     .waitFor();
   await page.locator("netsplit-cut-bar").getByRole("button", { name: "Apply" }).click();
-  await page.getByRole("button", { name: "Heal the network" }).waitFor();
+  await page.locator("netsplit-actions").getByRole("button", { name: "Heal the network" }).waitFor();
 });
 
 const xy = ({ x, y }) => [x, y];

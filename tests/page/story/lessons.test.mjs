@@ -135,7 +135,7 @@ test("a switch that delays a finished lesson's end by a moment does not play far
     .locator("netsplit-switches")
     .getByText(/^0\ss$/)
     .click();
-  await page.locator(".before-now", { hasText: /Now · .*\b0\ss/ }).waitFor();
+  await page.locator(".before-now", { hasText: /Now · .*(\b0\ss|lose nothing).*No write lost/ }).waitFor();
   const { at_us } = await page.evaluate(() => document.querySelector("netsplit-lab").app.lab.cursor());
   assert.ok(at_us < 50_000_000, `${at_us}`);
 });

@@ -157,7 +157,7 @@ export const states = [
       await page.keyboard.press("Shift+ArrowLeft");
       await pressAction(page, "Partition…");
       await page.getByRole("button", { name: "Apply" }).click();
-      await page.getByRole("button", { name: "Heal the network" }).waitFor();
+      await page.locator("netsplit-actions").getByRole("button", { name: "Heal the network" }).waitFor();
       await pressAction(page, "Crash…");
       await page.getByRole("menuitem", { name: /^S3/ }).click();
       await page.getByRole("button", { name: "Restart…" }).waitFor();

@@ -146,7 +146,7 @@ test("healing a partition does not end delivery by hand, and a crashed node rece
   await page.locator(".undelivered li", { hasText: "A3 is not running" }).locator("button:disabled").waitFor();
   await button(page, "Partition…").click();
   await button(page, "Apply").click();
-  await button(page, "Heal the network").click();
+  await button(page.locator("netsplit-actions"), "Heal the network").click();
   await says(page, /still wait/);
   assert.equal((await waiting(page)).length, 3);
 });

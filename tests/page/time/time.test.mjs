@@ -136,7 +136,7 @@ test("the thumb runs along the leaders, and what the marks mean is said below", 
   assert.equal(Math.round(track.right), Math.round(stage.right), "the time reaches as far as what stands above it");
   await page.getByRole("button", { name: "Crash the leader" }).click();
   await page.locator("netsplit-zoom li", { hasText: "your action" }).waitFor();
-  assert.ok(await page.getByRole("button", { name: "Undo", disabled: false }).isVisible());
+  assert.ok(await page.getByRole("button", { name: "Undo", exact: true, disabled: false }).isVisible());
 });
 
 test("the many holders of busy locks share a few paths on the track, and each gets its part of the height", async (t) => {

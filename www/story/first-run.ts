@@ -1,0 +1,60 @@
+/** The reader's run of each lesson as it is written. Other runs of the lesson borrow its setup, and are compared with it. */
+
+import type { App } from "../app/app.ts";
+import { restart } from "../app/run-again.ts";
+import { positionOf } from "../app/runs.ts";
+import type { Ending, LessonParts, ScenarioText } from "../netsplit.js";
+import { h } from "../ui/dom.ts";
+import { language, t } from "../ui/language.ts";
+
+export type Finished = { scenario: ScenarioText; parts: LessonParts; ending: Ending };
+
+/** `finished` is set by an ending that went as written, and `hasEnded` by any. */
+type FirstRun = { scenario: ScenarioText; parts: LessonParts; plan: object; hasEnded?: boolean; finished?: Finished };
+
+const firstRuns = new Map<string, FirstRun>();
+
+const keyOf = ({ title, question }: ScenarioText) => `${language()} ${title} ${question}`;
+
+const isOriginal = (app: App, parts: LessonParts) => !parts.is_fix && app.run.need().changes().length === 0;
+
+/** Remembers the open run, and its ending, if it is a lesson's first run. */
+export function noteRun(app: App, scenario: ScenarioText, parts: LessonParts, ending: Ending | null) {
+  if (!isOriginal(app, parts)) return;
+  const first = { ...firstRuns.get(keyOf(scenario)), scenario, parts, plan: { ...app.run.need().plan(), interventions: [] } };
+  if (ending) first.hasEnded = true;
+  if (ending?.as_written) first.finished = { scenario, parts, ending };
+  firstRuns.set(keyOf(scenario), first);
+}
+
+const firstRunOf = (app: App, scenario: ScenarioText, parts: LessonParts) =>
+  isOriginal(app, parts) ? undefined : firstRuns.get(keyOf(scenario));
+
+/** The first run's ending, if the open run is another one. */
+export const firstEnding = (app: App, { scenario, parts }: Finished) => firstRunOf(app, scenario, parts)?.finished;
+
+/** The first run, if the reader has moved a switch before it ended, and the switches' positions that differ from it. */
+function skipped(app: App, scenario: ScenarioText, parts: LessonParts) {
+  const first = parts.is_fix || parts.has_result ? firstRunOf(app, scenario, parts) : undefined;
+  const moved = first && !first.hasEnded ? movedSwitches(parts, first.parts) : [];
+  return first && moved.length > 0 ? { ...first, moved } : null;
+}
+
+/** The positions of a run's switches that another run lacks. */
+export const movedSwitches = (own: LessonParts, other: LessonParts) =>
+  positionOf(own.switches).filter((option) => !positionOf(other.switches).includes(option));
+
+/** The open run's texts. A reader who has not finished the first run still needs its setup and prediction. */
+export function withSetup(app: App, scenario: ScenarioText, parts: LessonParts): ScenarioText {
+  const first = skipped(app, scenario, parts);
+  if (!first) return scenario;
+  const change = t("Your change: {switches}.", { switches: first.moved.join(", ") });
+  return { ...scenario, prediction: first.scenario.prediction, sentences: `${first.scenario.sentences} ${change}` };
+}
+
+/** The button that leads to a skipped first run. */
+export function firstRunButton(app: App, { scenario, parts }: Finished) {
+  const first = skipped(app, scenario, parts);
+  const onclick = () => first && restart(app, first.plan, t("The scenario starts over."));
+  return first && h("button", { type: "button", key: "first", onclick }, t("Run with the original settings"));
+}
