@@ -14,11 +14,11 @@ pub(crate) fn of_system(system: &str) -> Option<Compiled> {
     compile(ALL.iter().find(|scenario| scenario.system == system)?, info(system)?).ok()
 }
 
-/// The free play that a plan started from. It is recognized by its scripted requests, so links need no flag for it.
+/// The free play that a plan started from. It is recognized by its scripted requests and actions, so links need no flag for it.
 pub(crate) fn of_plan(plan: &Plan) -> Option<Compiled> {
     // Clients have other numbers in a cluster of another size.
     let script = |plan: &Plan| -> Vec<_> {
         plan.workload.operations.iter().map(|planned| (planned.at_us, planned.operation.clone())).collect()
     };
-    of_system(&plan.system).filter(|free| script(&free.plan) == script(plan))
+    of_system(&plan.system).filter(|free| script(&free.plan) == script(plan) && plan.faults.starts_with(&free.plan.faults))
 }

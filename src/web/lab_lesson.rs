@@ -31,6 +31,8 @@ impl Lab {
     pub fn free_play(&self) -> JsValue {
         self.get(JsValue::NULL, |opened| {
             let free = opened.lesson.is_none().then(|| free_play::of_plan(&opened.playback.session().plan()))??;
+            // Other settings may rule out the script.
+            free.plan.faults.iter().try_for_each(|planned| opened.playback.session().run().accepts(&planned.action)).ok()?;
             let (lang, prefix) = (opened.read().lang, format!("{}.free-play", free.plan.system));
             Some(FreePlay {
                 view: free.lesson.view,

@@ -24,6 +24,7 @@ import { featuresJump, openJump } from "./clock-jump.ts";
 import { commandItems, featuresCommands, groupLabel, groupsAt, runGroup } from "./commands.ts";
 import { openCrash, openRestart } from "./crash-menu.ts";
 import { startCut } from "./cutting.ts";
+import { openActions } from "./node-actions.ts";
 import { openRequest, requestLabel } from "./request.ts";
 import { nextPick, pickToSend, sendingServers } from "./sending.ts";
 import { hasOwnLies, openTraitor } from "./traitor.ts";
@@ -222,7 +223,11 @@ class Actions extends Part {
     if (servers.length === 0 || servers.length > SENDERS_MAX) return null;
     const buttons = servers.map(({ id, name }) =>
       Object.assign(
-        this.#button(`send ${id}`, name, () => pickToSend(app, id)),
+        this.#button(
+          `send ${id}`,
+          name,
+          (at) => pickToSend(app, id) || openActions(app, `node:${id}`, at.getBoundingClientRect()),
+        ),
         { ariaPressed: String(id === app.look.sight.sender) },
       ),
     );
@@ -231,7 +236,9 @@ class Actions extends Part {
   }
 
   #request() {
-    const label = sendingServers(this.app).length > 0 ? t("Other…#request") : requestLabel(this.app);
+    const isPicked = sendingServers(this.app).length > 0;
+    if (isPicked && !this.app.run.system?.nodes.some(({ client }) => client)) return false;
+    const label = isPicked ? t("Other…#request") : requestLabel(this.app);
     return this.#offers("request") && this.#button("request", label, () => openRequest(this.app), "c");
   }
 

@@ -14,6 +14,7 @@ import { featuresJump, openJump } from "./clock-jump.ts";
 import { commandItems, featuresCommands } from "./commands.ts";
 import { openLinkActions } from "./link-actions.ts";
 import { openRequest, requestLabel } from "./request.ts";
+import { localEventItem } from "./sending.ts";
 import { actOnAll } from "./several.ts";
 import { openTraitor } from "./traitor.ts";
 
@@ -32,6 +33,7 @@ export function nodeActions(app: App, node: NodeRow, isBrief = false): Item[] {
     ...(node.client && up && app.run.limits.offers("request")
       ? [{ label: requestLabel(app), run: () => openRequest(app, id) }]
       : []),
+    ...(status === "running" ? localEventItem(app, id) : []),
     ...(areFirst ? commands : []),
     ...(up ? [item(t("Crash"), { crash: id })] : []),
     ...(status !== "crashed" && status !== "halted"

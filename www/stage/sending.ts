@@ -3,6 +3,8 @@
 import type { App } from "../app/app.ts";
 import type { Operation } from "../netsplit.js";
 import { t } from "../ui/language.ts";
+import type { Item } from "../ui/menu.ts";
+import { actionItem } from "./action-item.ts";
 
 /** The verb for which the system names a sender, if the reader may send it now. */
 function sendVerb({ lab, run }: App) {
@@ -20,8 +22,9 @@ export const nextPick = (app: App) =>
   app.run.term(`request.${app.look.sight.sender === null ? "sender" : "receiver"}.${sendVerb(app)}`);
 
 /**
- * Picks the sender or the receiver. Picking the sender again cancels in a challenge, and adds a local event in free play.
- * @returns false if the node cannot be picked
+ * Picks the sender or the receiver. Picking the sender again cancels in a challenge, and is left to the server's menu
+ * in free play.
+ * @returns false if the node was not picked
  */
 export function pickToSend(app: App, node: number | null): boolean {
   const verb = sendVerb(app);
@@ -34,19 +37,30 @@ export function pickToSend(app: App, node: number | null): boolean {
   const sender = (app.look.sight.sender = picked !== null && canSend(picked) ? picked : null);
   if (sender === null && !canSend(server.id)) return false;
   if (sender === server.id && isChallenge) return cancelSending(app);
+  if (sender === server.id) {
+    app.look.sight.sender = null;
+    app.caption.tellLatest();
+    app.changed("look");
+    return false;
+  }
   setSender(app, sender === null ? server.id : null);
   if (sender === null)
     app.caption.say(
       isChallenge
         ? t("{node} is the sender. Now choose the receiver.", { node: server.name })
-        : t("Choose the receiver of {node}'s message, or {node} again for a local event.", { node: server.name }),
+        : t("Choose the receiver of {node}'s message, or {node} again for its menu.", { node: server.name }),
     );
   else if (isChallenge) askToSend(app, { verb, key: server.key, args: [], target: sender }, server.id);
   // The system's own actions need no client, so they also reach a server that is cut off. They count servers from 1.
-  else if (sender === server.id) app.actions.act({ system: { verb: "event", node: sender, args: [] } });
   else app.actions.act({ system: { verb, node: sender, args: [server.id + 1] } });
   return true;
 }
+
+/** The menu item for an event that involves no other server, in free play. */
+export const localEventItem = (app: App, node: number): Item[] =>
+  app.run.limits.challenge === null && sendingServers(app).some(({ id }) => id === node)
+    ? [actionItem(app, t("Add a local event"), { system: { verb: "event", node, args: [] } })]
+    : [];
 
 /**
  * Forgets the picked sender.

@@ -122,6 +122,7 @@ impl Playback {
             MarkShape::Fault => match self.action_of(&mark.event)? {
                 // A scenario's requests and its choice of the next event are not faults.
                 Action::Request { .. } | Action::Choose(_) => return None,
+                Action::System { verb, .. } if self.session.run().info().verbs.contains(&&*verb) => return None,
                 action => ("fault", title(action)),
             },
             MarkShape::Violation => {

@@ -646,6 +646,6 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("clock.free-play.try.2", "Choose S1, then S2, to send a message. Which entries of S2's vector grow?"),
     (
         "clock.free-play.try.3",
-        "Cut off S1 with \"Partition\", then choose it twice to add an event. Is that event concurrent with a later one at S2?",
+        "Cut off S1 with \"Partition\", then choose it twice and add a local event. Is that event concurrent with a later one at S2?",
     ),
 ];

@@ -94,6 +94,8 @@ test("the clocks' free play takes taps without a client, also on a server that i
   await tap("S2");
   await page.keyboard.press("Escape");
   await tap("S1", "S1");
+  await page.getByRole("menuitem", { name: "Add a local event" }).click();
+  await settled(page);
   await placeOf(page, /S1 at .*: performs a local event \(3, 2, 3\)/);
   await tap("S1", "S2");
   await placeOf(page, /^A message from S1 to S2 is lost/);
@@ -102,4 +104,25 @@ test("the clocks' free play takes taps without a client, also on a server that i
     { verb: "event", node: 0, args: [] },
     { verb: "send", node: 0, args: [2] },
   ]);
+  assert.equal((await read(page, "plan")).cluster.clients, 0);
+  await tap("S2", "S2");
+  await page.getByRole("menuitem", { name: "Crash", exact: true }).click();
+  await settled(page);
+  assert.equal((await read(page, "nodes"))[1].status, "crashed");
+});
+
+test("in the clocks' free play, touch and the keyboard also reach a server's faults", async (t) => {
+  const { page } = await lab.visit(t, { path: "#clock", calm: true, touch: true });
+  await settled(page);
+  await page.evaluate(() => document.querySelector("netsplit-lab").app.time.seekTime(1_000_000));
+  await settled(page);
+  const { x, y } = await placeOf(page, /^S3[,:]/);
+  for (const _ of [1, 2]) await page.touchscreen.tap(x, y);
+  await page.getByRole("menuitem", { name: "Isolate" }).tap();
+  await placeOf(page, /^S3 cut off/);
+  await page.locator("#stage > .twin").focus();
+  for (const key of ["Enter", "Enter"]) await page.keyboard.press(key);
+  await page.getByRole("menuitem", { name: "Crash", exact: true }).press("Enter");
+  await settled(page);
+  assert.equal((await read(page, "nodes"))[2].status, "crashed");
 });
