@@ -3,7 +3,8 @@
  */
 
 import type { App } from "../app/app.ts";
-import type { EventRow, VerdictRow } from "../netsplit.js";
+import { capital } from "../history/verdict.ts";
+import type { EventRow, StandingRow, VerdictRow } from "../netsplit.js";
 import { h, redraw } from "../ui/dom.ts";
 import { verdictIcon } from "../ui/icons.ts";
 import { t } from "../ui/language.ts";
@@ -23,10 +24,14 @@ class Properties extends TabPart {
     const { lab } = this.app;
     if (!lab) return;
     const verdicts = lab.verdicts().sort((a, b) => Number(b.status === "violated") - Number(a.status === "violated"));
-    redraw(this.#list, verdicts, () => [
+    const { standing, tally } = lab.summaries().find(({ run }) => run === this.app.run.focus) ?? {};
+    const stale = tally?.find(({ id, value }) => id === "stale-reads" && value);
+    const unchecked = stale && standing?.status === "violated" && !standing.promised ? standing : null;
+    redraw(this.#list, [verdicts, unchecked, stale?.text], () => [
       h(
         "ul",
         { class: "verdicts" },
+        unchecked && unpromised(this.app, `${stale?.label}: ${stale?.text}`, unchecked),
         verdicts.map((verdict) =>
           h(
             "li",
@@ -50,6 +55,26 @@ class Properties extends TabPart {
       ),
     ]);
   }
+}
+
+/** Harm to clients that breaks no promise of the system, so that no check reports it. */
+function unpromised({ look }: App, title: string, { model, verdict, sentence }: StandingRow) {
+  const showHistory = () => {
+    look.sight.history = { model };
+    look.setView("history");
+  };
+  return h(
+    "li",
+    { class: "violated" },
+    verdictIcon("violated"),
+    h(
+      "div",
+      null,
+      h("h3", null, capital(title), " ", h("small", null, verdict)),
+      h("p", null, unbroken(sentence)),
+      !look.viewFixed && h("button", { type: "button", key: "unpromised", onclick: showHistory }, t("Show evidence")),
+    ),
+  );
 }
 
 /** The events that show a violation, such as two elections with their votes. */
