@@ -2,7 +2,8 @@
 
 use super::plan::{ChannelRule, Operation};
 use super::traitor::TraitorAct;
-use crate::base::{EventId, NodeId};
+use crate::base::ids::PlaceKind;
+use crate::base::{EventId, NodeId, Place, RunSide};
 use serde::ser::SerializeStruct;
 use serde::{Deserialize, Serialize, Serializer};
 use std::fmt;
@@ -13,6 +14,9 @@ const VERB_MAX: usize = 32;
 const ARGS_MAX: usize = 8;
 /// The longest text of a system's own action, bytes.
 const TEXT_MAX: usize = 16 * 1024;
+
+/// The sequence number that stands for all messages on a link. No message reaches it.
+const ALL_MESSAGES: u32 = u32::MAX;
 
 /// Everything that the plan, the nemesis or the user can do to a world. `redraw` takes a new seed below 2^32.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -72,7 +76,7 @@ pub enum Action {
     Release(Vec<(NodeId, NodeId)>),
     /// Act on one message in flight.
     Message {
-        /// The message's id: its link and sequence number.
+        /// The message's id: its link and sequence number. With the number 4294967295, `drop` applies to all messages on the link.
         message: EventId,
         /// What to do with it.
         #[cfg_attr(test, ts(inline))]
@@ -147,6 +151,18 @@ fn system_action<S: Serializer>(verb: &str, node: &NodeId, args: &[u64], text: &
 }
 
 impl Action {
+    /// The action that drops all messages that are on a link at its moment. It leaves no fault behind.
+    pub(crate) fn drop_all(from: NodeId, to: NodeId) -> Action {
+        Action::Message { message: EventId::new(Place::of_link(PlaceKind::Link, from, to), ALL_MESSAGES), act: MessageAct::Drop }
+    }
+
+    /// The link of an action that [drops all its messages](Action::drop_all).
+    pub(crate) fn emptied_link(&self) -> Option<(NodeId, NodeId)> {
+        let Action::Message { message, .. } = self else { return None };
+        let place = message.in_run(RunSide::First).place();
+        (self.in_run(RunSide::First) == Action::drop_all(place.node(), place.to())).then(|| (place.node(), place.to()))
+    }
+
     /// The traitor whose draft the action sends, if it sends one.
     pub(crate) fn teller(&self) -> Option<NodeId> {
         if let Action::Traitor { node, act: TraitorAct::Tell(_) } = self { Some(*node) } else { None }

@@ -80,6 +80,7 @@ impl Aim {
             Action::Choose(item) => aim.item(*item),
             Action::Message { message, act } => {
                 aim.item(*message);
+                aim.links.extend(action.emptied_link());
                 if let MessageAct::Swap(other) = act {
                     aim.item(*other);
                 }

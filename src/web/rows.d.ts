@@ -68,7 +68,7 @@ export type Action = {
   "release": Array<[NodeId, NodeId]>;
 } | {
   "message": {
-    /** The message's id: its link and sequence number. */
+    /** The message's id: its link and sequence number. With the number 4294967295, `drop` applies to all messages on the link. */
     message: Id;
     /** What to do with it. */
     act: "deliver" | "drop" | "duplicate" | {

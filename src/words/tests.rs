@@ -417,6 +417,7 @@ fn actions() -> Vec<Action> {
     all.push(Action::Choose(EventId::new(Place::of_node(PlaceKind::Timer, a), 1)));
     all.extend(cuts.map(Action::Cut));
     all.extend(messages.map(|act| Action::Message { message, act }));
+    all.push(Action::drop_all(a, b));
     all.extend(clocks.map(|act| Action::Clock { node: a, act }));
     all.extend(disks.map(|act| Action::Disk { node: a, act }));
     all.extend(places.map(|place| Action::Choose(EventId::new(place, 0))));

@@ -124,8 +124,9 @@ fn a_majority_counts_a_bridge_but_no_crashed_server() {
 #[test]
 fn a_failover_shows_both_majorities() {
     let mut run = run("raft/write-at-risk", 2_760, &[]);
-    run.act(Action::Crash(NodeId(0))).expect("the leader runs");
-    run.act(Action::Cut(Cut::Links([2, 3].map(|slow| (NodeId(0), NodeId(slow))).into()))).expect("the links are up");
+    let lesson =
+        netsplit::scenario::library::compiled("raft/write-at-risk").expect("it is built in").expect("it compiles").lesson;
+    run.act_all(lesson.actions(0, 0, run.session().run())).expect("the leader runs");
     while run.session().run().nodes().iter().all(|node| node.role.name() != "leader" || node.epoch == Some(1)) {
         run.step().expect("a new leader is elected");
     }

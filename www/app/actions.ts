@@ -46,9 +46,17 @@ export class Actions {
     if (isOnOneItem(action)) this.run.setFocus("first");
     // A step is the author's, so an embed's choice of actions does not apply to it.
     if (!(actions.length > 1 ? this.#actAll(actions) : this.#act(action))) return this.run.moved();
-    if (playsOn) return;
-    if (!lab.steps()[n]?.done) this.time.playUntilStep(n);
-    else if (!isLate) this.caption.tellPicture();
+    if (!isOnOneItem(action) && actions.some(isOnOneItem)) this.#tellAll(actions.length);
+    const isDone = lab.steps()[n]?.done;
+    if (isDone && !isLate) this.caption.tellPicture();
+    else if (!isDone && !playsOn) this.time.playUntilStep(n);
+  }
+
+  /** Tells all of the last actions, because one on messages would not explain a step by itself. */
+  #tellAll(count: number) {
+    const told = this.doneUntil(this.run.need().cursor().at_us).slice(-count, -1);
+    const { current } = this.caption;
+    this.caption.show({ ...current, text: [...told.map(({ text }) => sentence(text)), current.text].join(" ") });
   }
 
   /** Whether a step's button takes its action. */

@@ -34,7 +34,10 @@ impl Compiler<'_> {
             Text::Deliver(message) => {
                 Action::Message { message: self.message(&at("deliver"), message)?, act: MessageAct::Deliver }
             }
-            Text::Drop(message) => Action::Message { message: self.message(&at("drop"), message)?, act: MessageAct::Drop },
+            Text::Drop(message) => match message.trim().strip_prefix("all from ").and_then(|link| link.split_once(" to ")) {
+                Some((from, to)) => Action::drop_all(self.node(&at("drop"), from)?, self.node(&at("drop"), to)?),
+                None => Action::Message { message: self.message(&at("drop"), message)?, act: MessageAct::Drop },
+            },
             Text::Duplicate(message) => {
                 Action::Message { message: self.message(&at("duplicate"), message)?, act: MessageAct::Duplicate }
             }

@@ -564,7 +564,7 @@ pub(crate) const ACTION: Shape = OneOf(
         key("hold", &LINKS, "Holds back the messages on links."),
         key("release", &LINKS, "Releases held messages."),
         key("deliver", &MESSAGE, "The message arrives now. Messages count from 1 on each link."),
-        key("drop", &MESSAGE, "The message is lost."),
+        key("drop", &MESSAGE, "The message is lost. `all from S1 to S2` names all that are on that link at the moment."),
         key("duplicate", &MESSAGE, "The message arrives twice."),
         key("delay", &LATER, "The message arrives later."),
         key("swap", &Two(&MESSAGE), "Two messages swap their arrival times."),

@@ -168,7 +168,9 @@ impl Writer<'_> {
             Action::Hold(links) => Text::Hold(self.links(links)),
             Action::Release(links) => Text::Release(self.links(links)),
             Action::Message { message, act } => {
-                let message = self.item(*message);
+                let link = action.emptied_link().filter(|_| message.which() == RunSide::First);
+                let all = link.map(|(from, to)| format!("all from {} to {}", self.node(from), self.node(to)));
+                let message = all.unwrap_or_else(|| self.item(*message));
                 match *act {
                     MessageAct::Deliver => Text::Deliver(message),
                     MessageAct::Drop => Text::Drop(message),

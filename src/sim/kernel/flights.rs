@@ -259,6 +259,11 @@ impl Kernel {
         });
     }
 
+    /// Drops all messages on a link now.
+    pub(crate) fn drop_all(&mut self, link: Link) {
+        self.slots_on(&[link]).into_iter().for_each(|slot| self.drop_now(slot));
+    }
+
     /// Postpones the message's arrival.
     pub fn delay(&mut self, slot: u32, by_us: u64) {
         let Some(flight) = self.flight(slot) else { return };

@@ -133,7 +133,10 @@ impl<D: Deployment> World<D> {
                 let released = self.kernel.links.release(links)?;
                 self.kernel.release(&released);
             }
-            Action::Message { message, act } => self.act_on_message(*message, *act)?,
+            Action::Message { message, act } => match action.emptied_link() {
+                Some((from, to)) => self.node(from).and(self.node(to)).map(|()| self.kernel.drop_all((from, to)))?,
+                None => self.act_on_message(*message, *act)?,
+            },
             Action::Clock { node, act } => {
                 self.node(*node)?;
                 match *act {

@@ -122,6 +122,7 @@ fn action_words(lang: Lang, action: &Action, before: Option<&NodeView>, names: &
                 vec![("from", name(&message.place().node())), ("to", name(&message.in_run(RunSide::First).place().to()))];
             let key = match act {
                 MessageAct::Deliver => "world.message.deliver",
+                MessageAct::Drop if action.emptied_link().is_some() => "world.message.drop-all",
                 MessageAct::Drop => "world.message.drop",
                 MessageAct::Duplicate => "world.message.duplicate",
                 MessageAct::Delay(by_us) => {

@@ -102,3 +102,10 @@ test("on a low laptop screen, the opening picture fits the stage", async (t) => 
   const [inner, outer] = [await picture.boundingBox(), await visit.page.locator("netsplit-stage").boundingBox()];
   assert.ok(inner.y + inner.height <= outer.y + outer.height + 1);
 });
+
+test("the opening's step crashes the leader and loses its copies, but cuts no link", async (t) => {
+  const { page } = await lab.visit(t, { path: "#raft/write-at-risk", calm: true });
+  await page.getByRole("button", { name: "Crash the leader" }).click();
+  await page.locator(".caption-text", { hasText: "S1 has crashed, and its copies for S3 and S4 are lost." }).waitFor();
+  assert.equal(await page.evaluate(() => document.querySelector("netsplit-lab").app.lab.census().cut), false);
+});
