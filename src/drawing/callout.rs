@@ -7,11 +7,16 @@ use super::sheet::{Sheet, rounded};
 
 /// The id of the callout's shape.
 pub(crate) const ID: &str = "callout";
+/// Its id if the reason had no room. The page then adds the shape's label to the caption.
+pub(crate) const BRIEF_ID: &str = "callout-brief";
 /// The font sizes and the widths of the text, best first.
 const FORMS: [(f64, f64); 7] =
     [(14.0, 210.0), (14.0, 290.0), (13.0, 160.0), (12.0, 290.0), (12.0, 170.0), (12.0, 116.0), (12.0, 84.0)];
 /// The lengths of the tail, best first.
 const TAILS: [f64; 4] = [11.0, 24.0, 44.0, 70.0];
+/// The same for a crowded picture, where the bubble also has a narrower margin.
+const TIGHT_FORMS: [(f64, f64); 6] = [(12.0, 330.0), (12.0, 220.0), (12.0, 170.0), (12.0, 140.0), (12.0, 110.0), (12.0, 72.0)];
+const TIGHT_TAILS: [f64; 6] = [7.0, 15.0, 26.0, 38.0, 54.0, 76.0];
 
 /// A bold line and its reason.
 #[derive(Clone, Debug, Default)]
@@ -33,18 +38,54 @@ impl Callout {
         format!("{} {}", self.title, self.reason).trim().to_owned()
     }
 
-    /// Draws the callout in a free place beside its subject, without the reason if need be. Returns its area, or `None` if it was
-    /// left out.
-    pub(crate) fn draw(&self, sheet: &mut Sheet, subject: Area) -> Option<Area> {
-        let brief = Callout { reason: String::new(), ..self.clone() };
-        let (area, label) = self.place(sheet, subject).or_else(|| brief.place(sheet, subject))?;
+    /// Draws the callout at the first of these subjects that has room. If need be it loses its reason, then its bubble, and at last
+    /// its place, so that only the caption has it. Returns its area.
+    pub(crate) fn draw(&self, sheet: &mut Sheet, subjects: &[Area]) -> Option<Area> {
+        self.draw_whole(sheet, subjects).or_else(|| self.draw_brief(sheet, subjects))
+    }
+
+    /// Draws only the bold line, with or without its bubble.
+    pub(crate) fn draw_brief(&self, sheet: &mut Sheet, subjects: &[Area]) -> Option<Area> {
+        self.draw_title(sheet, subjects).or_else(|| self.draw_bare(sheet, subjects))
+    }
+
+    /// Draws the bubble with the reason, if it has room.
+    pub(crate) fn draw_whole(&self, sheet: &mut Sheet, subjects: &[Area]) -> Option<Area> {
+        let (subject, place) =
+            subjects.iter().find_map(|subject| Some((*subject, self.place(sheet, *subject, &self.reason)?)))?;
+        Some(self.paint(sheet, subject, place, ID))
+    }
+
+    /// Draws the bubble without the reason, if it has room.
+    pub(crate) fn draw_title(&self, sheet: &mut Sheet, subjects: &[Area]) -> Option<Area> {
+        let (subject, place) = subjects.iter().find_map(|subject| Some((*subject, self.place(sheet, *subject, "")?)))?;
+        Some(self.paint(sheet, subject, place, BRIEF_ID))
+    }
+
+    fn draw_bare(&self, sheet: &mut Sheet, subjects: &[Area]) -> Option<Area> {
+        let labels = TIGHT_FORMS.map(|(size, width)| Label::default().paragraph(&self.title, size, self.role(), true, width));
+        let place = |subject: &Area, gap: f64| {
+            labels.iter().find_map(|label| {
+                let mut areas = around(*subject, (label.width(), label.height()), gap).map(|area| sheet.room.pulled_in(area));
+                areas.find(|area| sheet.is_free(*area) && !area.overlaps(*subject)).map(|area| (area, label))
+            })
+        };
+        let found = [4.0, 12.0, 24.0].into_iter().find_map(|gap| subjects.iter().find_map(|subject| place(subject, gap)));
+        let area = found.and_then(|(area, label)| sheet.label(label, &[(area.middle(), Anchor::Middle)]));
+        if !subjects.is_empty() {
+            sheet.describe(area.unwrap_or(Area::around(Point::default(), 0.0, 0.0)), || BRIEF_ID.to_owned(), || self.text());
+        }
+        area
+    }
+
+    fn paint(&self, sheet: &mut Sheet, subject: Area, (area, label): (Area, Label), id: &str) -> Area {
         let role = self.role();
         sheet.push(rounded(area, 8.0).filled(Role::Paper).outlined(role, 1.5));
         draw_tail(sheet, area, subject, role);
         sheet.write(&label, Point::new(area.middle().x - label.width() / 2.0, area.middle().y), Anchor::Start);
         sheet.reserve(area);
-        sheet.describe(area, || ID.to_owned(), || self.text());
-        Some(area)
+        sheet.describe(area, || id.to_owned(), || self.text());
+        area
     }
 
     fn role(&self) -> Role {
@@ -52,25 +93,31 @@ impl Callout {
     }
 
     /// The best free area, with the label that fits it. A short tail counts most, then few covered lines, then a large font.
-    fn place(&self, sheet: &Sheet, subject: Area) -> Option<(Area, Label)> {
-        let labels = FORMS.map(|(size, width)| {
+    fn place(&self, sheet: &Sheet, subject: Area, reason: &str) -> Option<(Area, Label)> {
+        let label = |(size, width): (f64, f64)| {
             // A title that is slightly too long widens the first form, instead of leaving one word on a line.
             let whole = Text::width_of(&self.title, size * Text::BOLD) + 1.0;
             let width = if (size, width) == FORMS[0] && whole < 280.0 { width.max(whole) } else { width };
             let title = Label::default().paragraph(&self.title, size, self.role(), true, width);
-            (title.paragraph(&self.reason, size - 1.0, Role::Ink, false, width), size - 6.0)
-        });
-        TAILS.into_iter().find_map(|tail| {
-            let places = labels.iter().filter(|(label, _)| label.width() > 0.0).flat_map(|(label, pad)| {
-                let size = (label.width() + 2.5 * pad, label.height() + 2.0 * pad - 2.0);
-                around(subject, size, tail).map(move |area| (sheet.room.pulled_in(area), label))
-            });
-            let free = places.filter(|(area, _)| {
-                sheet.is_free(*area) && !area.overlaps(subject.inset(-6.0)) && !sheet.room.blocks(ends(*area, subject))
-            });
-            free.min_by_key(|(area, _)| sheet.room.covered(*area)).map(|(area, label)| (area, label.clone()))
-        })
+            title.paragraph(reason, size - 1.0, Role::Ink, false, width)
+        };
+        best_place(sheet, subject, &FORMS.map(|form| (label(form), form.0 - 6.0)), &TAILS)
+            .or_else(|| best_place(sheet, subject, &TIGHT_FORMS.map(|form| (label(form), 3.5)), &TIGHT_TAILS))
     }
+}
+
+/// The best free area for one of these labels, each given with its margin.
+fn best_place(sheet: &Sheet, subject: Area, labels: &[(Label, f64)], tails: &[f64]) -> Option<(Area, Label)> {
+    tails.iter().find_map(|&tail| {
+        let places = labels.iter().filter(|(label, _)| label.width() > 0.0).flat_map(|(label, pad)| {
+            let size = (label.width() + 2.5 * pad, label.height() + 2.0 * pad - 2.0);
+            around(subject, size, tail).map(move |area| (sheet.room.pulled_in(area), label))
+        });
+        let free = places.filter(|(area, _)| {
+            sheet.is_free(*area) && !area.overlaps(subject.inset(-6.0)) && !sheet.room.blocks(ends(*area, subject))
+        });
+        free.min_by_key(|(area, _)| sheet.room.covered(*area)).map(|(area, label)| (area, label.clone()))
+    })
 }
 
 /// The areas of one size at a distance from the subject: right of it, left, below and above, first centered and then shifted.
@@ -118,9 +165,10 @@ mod tests {
         let subject = Area { left: 300.0, top: 80.0, width: 40.0, height: 40.0 };
         let mut sheet = Sheet::new(&ViewOptions::sized(640.0, 200.0));
         sheet.reserve(Area { left: 300.0, top: 0.0, width: 340.0, height: 200.0 });
-        let area = callout.draw(&mut sheet, subject).expect("there is room on the left");
+        let area = callout.draw(&mut sheet, &[subject]).expect("there is room on the left");
         assert!((6.0..=12.0).contains(&(subject.left - area.right())), "{area:?}");
         sheet.reserve(Area { left: 0.0, top: 0.0, width: 300.0, height: 200.0 });
-        assert!(callout.draw(&mut sheet, subject).is_none());
+        assert!(callout.draw(&mut sheet, &[subject]).is_none());
+        assert!(sheet.finish(String::new()).find(BRIEF_ID).is_some(), "the caption gets it");
     }
 }

@@ -28,7 +28,9 @@ pub mod store;
 pub(crate) mod toy;
 
 pub use registry::listed_choice;
-pub(crate) use registry::{design_notices, entries, explanations, is_always_told, majorities, own_cluster, program_facts};
+pub(crate) use registry::{
+    design_notices, entries, explanations, is_always_told, log_ends, majorities, own_cluster, program_facts,
+};
 pub use size::sized;
 pub(crate) use size::sized_by_name;
 

@@ -2,9 +2,9 @@
 
 use super::past::Past;
 use super::programs::ProgramFacts;
-use super::replicated::majorities::Majorities;
+use super::replicated::majorities::{LogEnd, Majorities};
 use super::{Entry, ViewInput};
-use crate::base::Level;
+use crate::base::{Level, NodeId};
 use crate::contract::inspect::ViolationEvidence;
 use crate::contract::run::Run;
 use crate::drawing::scene::Scene;
@@ -27,6 +27,7 @@ pub struct Package {
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Hooks {
     pub(super) majorities: fn(&dyn Run, Past<'_>) -> Option<Majorities>,
+    pub(super) log_ends: fn(&dyn Run, &[NodeId]) -> Vec<LogEnd>,
     pub(super) cluster: fn(&ViewInput<'_>) -> Option<DrawCluster>,
     pub(super) program_facts: fn(&dyn Run) -> Option<&dyn ProgramFacts>,
     pub(super) explanations: fn(&dyn Run, &Event, Lang) -> Vec<Explanation>,
@@ -44,6 +45,7 @@ type Explanation = (&'static str, Level, String);
 impl Hooks {
     pub(super) const NONE: Hooks = Hooks {
         majorities: |_, _| None,
+        log_ends: |_, _| Vec::new(),
         cluster: |_| None,
         program_facts: |_| None,
         explanations: |_, _, _| Vec::new(),
@@ -96,6 +98,11 @@ fn hooks() -> impl Iterator<Item = &'static Hooks> {
 /// The logs and majorities for the cluster view, if the run's system reports them.
 pub(crate) fn majorities(run: &dyn Run, past: Past<'_>) -> Option<Majorities> {
     hooks().find_map(|hooks| (hooks.majorities)(run, past))
+}
+
+/// The ends of these servers' logs, if the run's system reports them.
+pub(crate) fn log_ends(run: &dyn Run, servers: &[NodeId]) -> Vec<LogEnd> {
+    hooks().flat_map(|hooks| (hooks.log_ends)(run, servers)).collect()
 }
 
 /// The view that replaces the shared cluster view for this run on this stage, if its system has one.

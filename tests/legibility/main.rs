@@ -89,6 +89,14 @@ fn write_sheet(name: &str, scenes: &[Scene]) {
         .expect("a writable folder");
 }
 
+/// The fault of a window that lacks a callout that a caption asks for, or that the laptop has. The page tells the reason of a brief one.
+fn callout_fault(moment: &str, scenes: &[Scene], laptop: &[Scene]) -> Option<String> {
+    let text =
+        |scene: &Scene| scene.find("callout").or(scene.find("callout-brief")).filter(|it| it.bounds().2 > 1.0)?.label.clone();
+    let wanted = laptop.iter().find_map(text).or_else(|| moment.starts_with("caption-").then(|| moment.to_owned()))?;
+    scenes.iter().all(|scene| text(scene).is_none()).then(|| format!("the callout `{wanted}` is missing"))
+}
+
 /// A scenario's faults, each with the pictures that have it.
 fn faults_of(id: &str) -> BTreeMap<String, Vec<String>> {
     let scenario = library::compiled(id).expect("it is built in").expect("it compiles");
@@ -114,8 +122,7 @@ fn faults_of(id: &str) -> BTreeMap<String, Vec<String>> {
                 let figure = figure.iter().filter(|(text, run)| !decisive::shows(&scenes[*run], text, true));
                 let missing = texts.map(|text| format!("the text `{text}` is missing"));
                 let missing = missing.chain(figure.map(|(text, _)| format!("the figure `{text}` is missing")));
-                let lacks_callout = moment.starts_with("caption-") && scenes.iter().all(|it| it.find("callout").is_none());
-                let missing = missing.chain(lacks_callout.then(|| format!("the callout of {moment} is missing")));
+                let missing = missing.chain(callout_fault(moment, &scenes, &sheet[..sheet.len().min(scenes.len())]));
                 for fault in scenes.iter().flat_map(faults::of).chain(missing) {
                     found.entry(fault).or_default().push(format!("{moment} {} {code}", window.name));
                 }

@@ -42,6 +42,7 @@ export class Captions {
   /** Gives an event other words, such as those of a step in a search's result. */
   retell = (event: EventRow) => event;
   #captionSince = 0;
+  #aside = { text: "", picture: "" };
   /** The newest story event waiting to be shown. */
   #waiting: EventRow | null = null;
   #violations = 0;
@@ -59,6 +60,19 @@ export class Captions {
   get text() {
     if (this.run.awaitsRun) return `${this.current.event ? "" : this.current.text} ${waitingText()}`.trim();
     return this.run.waits && !this.showsResult ? `${t("The run waits for you.")} ${this.#sentence}`.trim() : this.#sentence;
+  }
+
+  /** The text of a callout whose reason has no room on the picture, unless the caption already has it. */
+  get aside() {
+    return this.text.includes(this.#aside.text) ? "" : this.#aside.text;
+  }
+
+  /** @param picture names the run, view and moment. A text stays with it, because a longer caption may resize the picture. */
+  setAside(text: string, picture: string) {
+    const before = this.#aside;
+    if (text === "" && picture === before.picture) return;
+    this.#aside = { text, picture };
+    if (text !== before.text) this.frames.changed("caption");
   }
 
   /** Whether the stage shows a violation or a finished lesson. A turn does not cover that until the user plays on. */

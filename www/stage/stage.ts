@@ -178,10 +178,11 @@ export class Stage extends Part {
     const { selected, sight } = this.app.look;
     const { playing } = this.app.run;
     const now = performance.now();
-    if (this.isDiagram) return;
+    if (this.isDiagram) return this.#tellReason([]);
     if (this.#crowd && playing && now - this.#twinAt < CROWD_MS && !this.contains(document.activeElement)) return;
     this.#twinAt = now;
     const targets = this.targets();
+    this.#tellReason(playing ? [] : targets);
     const name = this.app.run.isPair && this.app.lab?.summaries().find(({ run }) => run === this.run)?.name;
     const view = this.app.look.viewText(this.view)?.name;
     this.#twin.ariaLabel = [name, view, this.#label].filter(Boolean).join(". ");
@@ -199,6 +200,15 @@ export class Stage extends Part {
     const active = targets.some(({ id }) => id === selected) ? selected : null;
     if (active) this.#twin.setAttribute("aria-activedescendant", this.#twinId(active));
     else this.#twin.removeAttribute("aria-activedescendant");
+  }
+
+  /** Hands a callout that has no room for its reason to the caption. */
+  #tellReason(targets: Target[]) {
+    const { lab, run, caption } = this.app;
+    if (this.#there || this.run !== run.focus || this.view !== this.app.look.view) return;
+    const cursor = lab?.cursor();
+    const picture = [run.n, run.focus, run.playing, this.view, cursor?.branch, cursor?.event, cursor?.at_us].join();
+    caption.setAside(targets.find(({ id }) => id === "callout-brief")?.label ?? "", picture);
   }
 
   #twinId(id: string) {

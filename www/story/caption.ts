@@ -47,8 +47,13 @@ class CaptionBar extends Part {
     clearTimeout(this.#waits);
   }
 
+  get #shown() {
+    const { text, aside } = this.app.caption;
+    return unbroken(`${text} ${aside}`.trim());
+  }
+
   #drawText() {
-    const text = unbroken(this.app.caption.text);
+    const text = this.#shown;
     if (text === this.#text.textContent) return;
     this.#text.textContent = text;
     this.#fit();
@@ -61,7 +66,7 @@ class CaptionBar extends Part {
 
   #draw() {
     const { text, event, verdict } = this.app.caption.current;
-    setText(this.#text, unbroken(this.app.caption.text));
+    setText(this.#text, this.#shown);
     this.classList.toggle("violated", verdict !== null);
     const seen = verdict?.witness ? verdict : null;
     // A run without user actions cannot be shortened, and a search's result already is.

@@ -8,6 +8,9 @@ use crate::drawing::tally;
 /// The radii of servers, best first.
 const RADII: [f64; 7] = [46.0, 36.0, 30.0, 26.0, 22.0, 18.0, 16.0];
 
+/// The greatest number of servers that a tally has columns for.
+const TALLIED_MAX: u16 = 9;
+
 /// The usual width and the height of a server's log.
 pub(crate) fn log_size(placement: Placement) -> (f64, f64) {
     let radius = placement.radius.min(RADII[0]);
@@ -16,7 +19,7 @@ pub(crate) fn log_size(placement: Placement) -> (f64, f64) {
 
 /// Divides the stage into the cluster's area and the tally's: a column on the right or, on a phone, a strip at the foot.
 pub(super) fn with_tally(stage: Area, servers: u16, options: &ViewOptions) -> (Area, Option<Area>) {
-    if stage.height < 190.0 {
+    if stage.height < 190.0 || servers > TALLIED_MAX {
         return (stage, None);
     }
     if options.width < NARROW {

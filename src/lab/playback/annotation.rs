@@ -23,7 +23,8 @@ const NEAR: f64 = 60.0;
 
 /// Adds the callout, unless the picture has one, lacks the subject, or has no room even without its minor labels.
 pub(super) fn annotate(scene: &mut Scene, caption: &str, subject: &str) {
-    let Some(subject) = find(scene, subject).filter(|_| scene.find(callout::ID).is_none()) else { return };
+    let has_own = scene.find(callout::ID).or(scene.find(callout::BRIEF_ID)).is_some();
+    let Some(subject) = find(scene, subject).filter(|_| !has_own) else { return };
     let (title, reason) = caption.split_at(caption.find(". ").map_or(caption.len(), |end| end + 1));
     let callout = Callout::new(title, reason.trim());
     let (major, minor) = obstacles(scene, subject);
@@ -32,7 +33,7 @@ pub(super) fn annotate(scene: &mut Scene, caption: &str, subject: &str) {
         major.iter().chain(minor.iter().filter(|_| keeps_all)).for_each(|area| sheet.reserve(*area));
         scene.shapes.iter().for_each(|shape| avoid_lines(shape, &mut sheet.room.avoided));
         sheet.room.avoided.extend(minor.iter().flat_map(|area| [area.middle(); MINOR_WEIGHT]));
-        if callout.draw(&mut sheet, subject).is_some() {
+        if callout.draw_whole(&mut sheet, &[subject]).or_else(|| callout.draw_title(&mut sheet, &[subject])).is_some() {
             let added = sheet.finish(String::new()).shapes;
             for covered in minor.iter().filter(|area| !keeps_all && added.iter().any(|shape| shape.area().overlaps(**area))) {
                 scene.shapes.retain(|shape| !covered.contains(shape.area()));

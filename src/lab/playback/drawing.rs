@@ -206,7 +206,8 @@ impl Playback {
         });
         let is_lesson = self.scenario.as_ref().is_some_and(|scenario| !scenario.lesson.takeaway.is_empty());
         let is_ending = is_lesson && !self.playing && self.session.completed_at() == Some(self.session.point());
-        Context { rival_costs, cost, is_paired: self.is_pair(), is_playing: self.playing, is_ending }
+        let is_compared = self.scenario.as_ref().is_some_and(|it| it.lesson.is_fix && !it.lesson.story.written.figure.is_empty());
+        Context { rival_costs, cost, is_compared, is_playing: self.playing, is_ending }
     }
 
     /// The nodes whose role just changed, each with the fraction of its pulse that has passed. A pulse lasts the virtual time

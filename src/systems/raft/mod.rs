@@ -46,7 +46,7 @@ use crate::systems::replicated::text::{answer_text, op_text};
 use crate::systems::{Category, Entry, live};
 use std::sync::{Arc, OnceLock};
 
-pub(super) const HOOKS: Hooks = Hooks { majorities: majorities::of, ..Hooks::NONE };
+pub(super) const HOOKS: Hooks = Hooks { majorities: majorities::of, log_ends: majorities::log_ends::of, ..Hooks::NONE };
 
 /// Raft's entry in the list of systems.
 pub static ENTRY: Entry = Entry {

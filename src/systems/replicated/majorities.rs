@@ -21,6 +21,8 @@ pub(crate) struct Majorities {
     pub(crate) voters: Vec<NodeId>,
     /// Each server's log around the write, by the server's number.
     pub(crate) logs: Vec<Vec<Cell>>,
+    /// The links whose messages were all dropped after their sender, which is still down, had crashed.
+    pub(crate) emptied: Vec<(NodeId, NodeId)>,
     pub(crate) fact: Option<(NodeId, Fact)>,
     /// True if further requests are planned.
     pub(crate) is_busy: bool,
@@ -92,6 +94,24 @@ pub(crate) struct Cell {
     pub(crate) look: ValueState,
     /// The text of the one large cell. It is empty if the write is missing.
     pub(crate) large: Option<String>,
+}
+
+/// The last positions of a server's log.
+#[derive(Debug)]
+pub(crate) struct LogEnd {
+    pub(crate) server: NodeId,
+    /// One row of cells, or two for a traitor with two faces.
+    pub(crate) faces: Vec<Vec<EndCell>>,
+}
+
+/// One position of a [`LogEnd`].
+#[derive(Debug)]
+pub(crate) struct EndCell {
+    /// `None` if the entry is missing or in a snapshot.
+    pub(crate) epoch: Option<u64>,
+    /// The traitor's face (1 or 2) that has the entry, if the other face lacks it.
+    pub(crate) face: Option<u8>,
+    pub(crate) look: ValueState,
 }
 
 /// The words of the tally and the callout.

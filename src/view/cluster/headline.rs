@@ -22,23 +22,24 @@ pub(crate) struct Context<'a> {
     pub(crate) rival_costs: Option<[&'a Cost; 2]>,
     /// The cost of a decision, if another protocol runs beside it. It is empty until the first decision.
     pub(crate) cost: Option<Headline>,
-    /// True beside another run, whose picture must be comparable.
-    pub(crate) is_paired: bool,
+    /// True in a second run whose figure is compared with the first run's, so that a zero is a result.
+    pub(crate) is_compared: bool,
     /// True during playback, when marks for single lost messages would flicker.
     pub(crate) is_playing: bool,
     /// True while playback rests at a lesson's ending.
     pub(crate) is_ending: bool,
 }
 
-/// The most telling number. A zero counts only while a fault threatens it.
+/// The most telling number.
 pub(super) fn of(frame: &Frame<'_>, run: &dyn Run, context: Context<'_>) -> Option<Headline> {
     let is_split = frame.panels.len() > 1;
-    let is_partly_cut = !is_split
-        && frame.cluster().clients > 0
-        && frame.links.iter().any(|link| link.cut && !super::logs::is_dead(frame, link.from, link.to));
-    let given_up = || counted(frame, "headline.unanswered", run.operations_with("unknown") as u64, "");
+    let is_partly_cut = !is_split && frame.links.iter().any(|link| link.cut);
+    let given_up = || {
+        let n = is_partly_cut.then(|| run.operations_with("unknown") as u64).filter(|n| *n > 0 || context.is_compared)?;
+        Some(counted(frame, "headline.unanswered", n, ""))
+    };
     let has_own = frame.nodes.len() <= super::DETAILED && super::has_log(run);
-    let own = has_own.then(|| leaders(frame, is_split).or_else(|| is_partly_cut.then(given_up))).flatten();
+    let own = has_own.then(|| leaders(frame, is_split).or_else(given_up)).flatten();
     context.cost.or(own).filter(|(number, _)| !number.is_empty())
 }
 

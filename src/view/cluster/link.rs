@@ -60,7 +60,7 @@ pub(super) fn draw(scene: &mut Scene, labels: &mut Labels, input: &Frame<'_>, si
     }
     draw_faults(scene, labels, input, &|link| {
         let is_between_sides = cut(link.from, link.to) && cut(link.to, link.from) && side_of(link.from) != side_of(link.to);
-        is_between_sides || logs::is_dead(input, link.from, link.to)
+        is_between_sides || (!link.cut && logs::is_dead(input, link.from, link.to))
     });
 }
 

@@ -4,7 +4,7 @@ use super::frame::Frame;
 use super::label::Labels;
 use super::{faded, item, link};
 use crate::base::NodeId;
-use crate::contract::inspect::{Fill, LinkView, NodeStatus, NodeView};
+use crate::contract::inspect::{Fill, NodeView};
 use crate::contract::stored::AcknowledgedWrite;
 use crate::drawing::arrangement::{self, Notes};
 use crate::drawing::frame::ViewFrame;
@@ -12,7 +12,6 @@ use crate::drawing::geometry::{Area, Point};
 use crate::drawing::label::Label;
 use crate::drawing::layout::Placement;
 use crate::drawing::scene::{Anchor, Role};
-use crate::drawing::selectable::Selectable;
 use crate::drawing::sheet::Sheet;
 use crate::drawing::value::{Value, ValueState};
 use crate::systems::replicated::majorities::{Cell, Fact, Stage, Write};
@@ -114,37 +113,29 @@ pub(super) fn draw_callout(labels: &mut Labels, frame: &Frame<'_>) {
     if matches!(facts.fact, Some((_, Fact::Lags(_)))) {
         subjects.reverse();
     }
-    let drawn = subjects.into_iter().find_map(|subject| callout.draw(&mut labels.sheet, subject));
-    drawn.into_iter().for_each(|area| labels.protect(area));
+    callout.draw(&mut labels.sheet, &subjects).into_iter().for_each(|area| labels.protect(area));
 }
 
-/// Whether a link is cut and its sender has crashed, so that all which is still on it gets lost.
+/// Whether all messages on a link were lost with their crashed sender.
 pub(super) fn is_dead(frame: &Frame<'_>, from: NodeId, to: NodeId) -> bool {
-    let is_cut = |from, to| frame.links.iter().any(|link: &LinkView| link.cut && (link.from, link.to) == (from, to));
-    frame.majorities.is_some()
-        && frame.nodes.get(from.index()).is_some_and(|node| node.status == NodeStatus::Crashed)
-        && is_cut(from, to)
-        && !is_cut(to, from)
+    frame.majorities.as_ref().is_some_and(|facts| facts.emptied.contains(&(from, to)))
 }
 
 /// Draws a cross on each dead link, and says how many copies of the write were lost there.
 pub(super) fn draw_losses(sheet: &mut Sheet, labels: &mut Labels, frame: &Frame<'_>) {
-    let write = frame.majorities.as_ref().and_then(|facts| facts.write.as_ref());
-    let had_copy = |link: &LinkView, write: &Write| {
-        let sender = &frame.nodes[link.from.index()];
+    let Some(facts) = &frame.majorities else { return };
+    let had_copy = |sender: &NodeView, to: NodeId, write: &Write| {
         let is_from_leader = sender.role.fill == Fill::Solid && sender.epoch == Some(write.epoch);
-        is_from_leader && !frame.cluster().is_client(link.to) && !write.holders.contains(&link.to)
+        is_from_leader && !frame.cluster().is_client(to) && !write.holders.contains(&to)
     };
     let (mut crosses, mut lost) = (Vec::new(), 0);
-    for link in frame.links.iter().filter(|link| is_dead(frame, link.from, link.to)) {
-        let (from, to) = link::ends(frame, link.from, link.to, 0.0);
-        let Placement { radius, .. } = frame.placements[link.from.index()];
+    for &(sender, receiver) in &facts.emptied {
+        let (from, to) = link::ends(frame, sender, receiver, 0.0);
+        let Placement { radius, .. } = frame.placements[sender.index()];
         let cross = sheet.cross(from.along(from.direction(to), radius * 0.4), (radius / 6.0).max(4.0));
-        let label = || words::link_label(frame.lang(), link, &frame.names);
-        sheet.describe(cross, || Selectable::Link(link.from, link.to).id(), label);
         labels.sheet.reserve(cross);
         crosses.push(cross);
-        lost += u64::from(write.is_some_and(|write| had_copy(link, write)));
+        lost += u64::from(facts.write.as_ref().is_some_and(|write| had_copy(&frame.nodes[sender.index()], receiver, write)));
     }
     if let Some(area) = crosses.into_iter().reduce(Area::union).filter(|_| lost > 0) {
         let (y, below) = (area.middle().y, Point::new(area.middle().x, area.bottom() + 10.0));

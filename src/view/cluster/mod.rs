@@ -15,6 +15,7 @@ mod inscription;
 mod item;
 mod label;
 mod link;
+mod log_ends;
 mod logs;
 mod message;
 mod node;
@@ -122,9 +123,9 @@ pub fn cluster_scene(input: &ClusterInput<'_>) -> Scene {
 
 /// Draws the cluster with the data and results of its run.
 pub(crate) fn run_scene(input: &ClusterInput<'_>, run: Option<&dyn Run>, past: Past<'_>, context: Context<'_>) -> Scene {
-    // Beside another run, or with a traitor's two faces, the servers are compared by their values.
-    let is_plain = |run: &&dyn Run| !context.is_paired && run.traitors().iter().all(|traitor| traitor.second_face.is_none());
-    let majorities = run.filter(is_plain).and_then(|run| crate::systems::majorities(run, past));
+    // With a traitor's two faces, no single write is followed: the cards compare two, and the logs are small.
+    let follows_write = |run: &&dyn Run| run.traitors().iter().all(|traitor| traitor.second_face.is_none());
+    let majorities = run.filter(follows_write).and_then(|run| crate::systems::majorities(run, past));
     let elections = votes::elections(input, past, majorities.as_ref());
     let mut evidence = input.witness.map(|evidence| votes::with_voters(evidence, &elections));
     // The evidence names only honest nodes, but a traitor is its cause. Two faces deceive every node.
@@ -177,8 +178,14 @@ pub(crate) fn run_scene(input: &ClusterInput<'_>, run: Option<&dyn Run>, past: P
     }
     banner.iter().for_each(|banner| banner.draw(&mut labels, chips_height(input), options.width));
     facts.into_iter().for_each(|facts| program::cards::draw(&mut labels, &frame, facts));
+    if frame.majorities.is_none() {
+        log_ends::draw(&mut labels, &frame, &nodes);
+    }
     let with_card = faces.as_ref().map(|faces| faces.draw(&mut sheet, &mut labels, &frame)).unwrap_or_default();
     notes::draw(&mut labels, &frame, &Vec::from_iter(nodes.iter().copied().filter(|node| !with_card.contains(&node.id))));
+    if frame.majorities.is_some() {
+        log_ends::draw(&mut labels, &frame, &nodes);
+    }
     logs::draw_losses(&mut sheet, &mut labels, &frame);
     votes::avoid(&mut labels, &frame);
     logs::draw_callout(&mut labels, &frame);

@@ -1,11 +1,12 @@
 //! The tally and the logs in Raft's cluster view, compared with the servers' logs and votes.
 
 use crate::decisive::shows;
+use crate::moments::ended;
 use crate::{WINDOWS, faults, write_sheet};
-use netsplit::base::NodeId;
+use netsplit::base::{NodeId, RunSide};
 use netsplit::contract::inspect::{FieldValue, NodeStatus, field};
-use netsplit::drawing::layout::ViewOptions;
-use netsplit::drawing::scene::Scene;
+use netsplit::drawing::layout::{LayoutKind, ViewOptions};
+use netsplit::drawing::scene::{Form, Scene, Shape, Text};
 use netsplit::lab::playback::{Goals, Playback};
 use netsplit::scenario::library;
 use netsplit::sim::plan::{Action, Cut};
@@ -143,6 +144,8 @@ fn in_the_opening_two_servers_lack_the_write_whenever_the_leader_crashes() {
         let mut lab = crashed_opening(at_us, by_button);
         let what = format!("at {at_us} us, by the button: {by_button}");
         assert_eq!(holders(&lab, &last_acknowledged(&lab)), [0, 1, 4].map(NodeId), "{what}");
+        let caption = lab.story().and_then(|story| story.caption).unwrap_or_default();
+        assert_eq!(caption.contains("S1 has crashed") && caption.contains("lost"), by_button, "{what}: {caption}");
         for _ in 0..3 {
             let caption = lab.story().and_then(|story| story.caption).unwrap_or_default();
             assert!(by_button || !caption.contains("lost"), "{what}: {caption}");
@@ -161,11 +164,75 @@ fn in_the_opening_two_servers_lack_the_write_whenever_the_leader_crashes() {
 }
 
 #[test]
-fn only_a_leaders_links_to_servers_lose_copies() {
-    let mut lab = crashed_opening(2_760_000, false);
-    let links = [(0, 5), (1, 2), (1, 3)].map(|(from, to)| (NodeId(from), NodeId(to)));
-    for action in [Action::Crash(NodeId(1)), Action::Cut(Cut::Links(links.into()))] {
-        lab.act(action).expect("it applies");
-    }
+fn the_openings_step_leaves_no_fault_behind() {
+    let mut lab = crashed_opening(2_760_000, true);
+    seek(&mut lab, 2_760_001);
+    assert!(lab.session().run().messages().iter().all(|it| it.from != NodeId(0) || ![2, 3].contains(&it.to.0)));
+    assert!(lab.session().run().cut_links().is_empty() && lab.time_bar().partitions.is_empty());
+    lab.act(Action::Restart { node: NodeId(0), empty: false }).expect("it is down");
     assert!(!shows(&laptop(&lab), "lost", false));
+    lab.act(Action::Crash(NodeId(0))).expect("it runs");
+    assert!(!shows(&laptop(&lab), "lost", false), "the second crash drops nothing");
+}
+
+#[test]
+fn a_cut_link_alone_gives_no_card_with_a_zero() {
+    let mut lab = opened(5, 152);
+    seek(&mut lab, 800_000);
+    lab.act(Action::Cut(Cut::Links(vec![(NodeId(0), NodeId(2))]))).expect("the link is up");
+    assert!(!shows(&laptop(&lab), "given up", false));
+}
+
+/// The number of logs in the small form: rows of equal cells, at least `cells` long.
+fn small_logs(scene: &Scene, cells: usize) -> usize {
+    let mut rects = Vec::from_iter(scene.shapes.iter().filter(|it| matches!(it.form, Form::Rect { .. })).map(Shape::bounds));
+    rects.dedup();
+    let is_next = |a: &(f64, f64, f64, f64), b: &(f64, f64, f64, f64)| {
+        (a.1, a.3) == (b.1, b.3) && (0.5..3.5).contains(&(b.0 - a.2)) && ((a.2 - a.0) - (b.2 - b.0)).abs() < 0.01
+    };
+    rects.chunk_by(is_next).filter(|row| row.len() >= cells).count()
+}
+
+#[test]
+fn every_server_has_its_log_at_any_size_and_in_any_layout() {
+    for (servers, is_split) in [(5, false), (9, true), (13, false), (24, true), (50, false)] {
+        let (mut lab, mut sheet) = (opened(servers, 152), Vec::new());
+        seek(&mut lab, 2_000_000);
+        let write = last_acknowledged(&lab);
+        if is_split {
+            lab.act(Action::Cut(Cut::Islands(vec![(0..servers / 2).map(NodeId).collect()]))).expect("the links are up");
+        }
+        for (window, layout) in WINDOWS.iter().flat_map(|window| [LayoutKind::Ring, LayoutKind::Row].map(|it| (window, it))) {
+            let options = ViewOptions { layout, ..ViewOptions::sized(window.whole.0, window.whole.1) };
+            let scene = lab.scene("cluster", &options).expect("the view exists");
+            let is_large = |text: &&Text| servers <= 15 && [&*write, "missing"].contains(&&*text.content);
+            let logs = scene.shapes.iter().filter_map(faults::text_of).filter(is_large).count() + small_logs(&scene, 2);
+            sheet.push(scene);
+            write_sheet(&format!("logs.{servers}"), &sheet);
+            assert!(logs >= usize::from(servers), "{logs} of {servers} in {} as {layout:?}", window.name);
+        }
+    }
+}
+
+#[test]
+fn logs_are_drawn_in_pairs_and_for_both_faces_of_a_traitor() {
+    let compiled = |id| library::compiled(id).expect("it is built in").expect("it compiles");
+    let (two_faced, rivals) = (ended(&compiled("raft/two-faced-server")), ended(&compiled("paxos/fill-a-hole")));
+    let mut plan = compiled("raft/leader-crash").plan;
+    plan.second = compiled("paxos/fill-a-hole").plan.second;
+    let session = Session::open(plan, Default::default(), netsplit::systems::open).expect("it opens");
+    let (mut twins, mut sheet) = (Playback::new(session, Lang::En, Goals::default(), 1.0), Vec::new());
+    seek(&mut twins, 2_000_000);
+    for window in &WINDOWS {
+        let second = |lab: &Playback| lab.with_focus(RunSide::Second, |lab| picture(lab, window.of_pair, Lang::En));
+        sheet.extend([picture(&two_faced, window.whole, Lang::En), second(&rivals), second(&twins)]);
+    }
+    write_sheet("logs.pairs", &sheet);
+    for scenes in sheet.chunks(3) {
+        assert_eq!(small_logs(&scenes[0], 2), 4, "three servers and a second face, at {}", scenes[0].width);
+        for (scene, write, servers) in [(&scenes[1], "z = 3", 3), (&scenes[2], "y = 10", 5)] {
+            let logs = scene.shapes.iter().filter_map(faults::text_of).filter(|text| text.content == write && text.bold);
+            assert_eq!((logs.count(), faults::of(scene)), (servers, Vec::new()), "{}", scene.label);
+        }
+    }
 }

@@ -1,6 +1,7 @@
 //! Finds the write that a picture follows, the servers that have it, and those that elected the next leader.
 
 mod elections;
+pub(super) mod log_ends;
 mod write;
 
 use super::core::Server;
@@ -10,11 +11,13 @@ use crate::contract::run::Run;
 use crate::contract::system::CheckedWorld;
 use crate::sim::World;
 use crate::sim::fault_counts::FaultKind;
+use crate::sim::kernel::Process;
+use crate::sim::plan::Action;
 use crate::systems::past::Past;
 use crate::systems::replicated::majorities::{Fact, Group, Majorities, Stage, Write};
 
-/// The largest cluster whose logs and majorities are drawn.
-const SERVERS_MAX: u16 = 9;
+/// The largest cluster in which a write is followed. A larger one has no room beside its servers, and shows only [`log_ends`].
+const SERVERS_MAX: u16 = 15;
 
 /// The servers at the cursor, and their past.
 struct Cluster<'a> {
@@ -41,6 +44,7 @@ pub(super) fn of(run: &dyn Run, past: Past<'_>) -> Option<Majorities> {
     let mut facts = Majorities {
         voters: counter?.voters().iter().collect(),
         logs: cluster.servers.iter().map(|server| cluster.cells(server, followed.as_ref())).collect(),
+        emptied: cluster.emptied(),
         fact: None,
         is_busy: world.has_requests_to_come(),
         write,
@@ -59,6 +63,19 @@ fn voters_of(server: &Server) -> usize {
 impl Cluster<'_> {
     fn has_wiped_a_disk(&self) -> bool {
         self.world.fault_counts().of(FaultKind::RestartEmpty) > 0
+    }
+
+    fn emptied(&self) -> Vec<(NodeId, NodeId)> {
+        let mut links = Vec::new();
+        // Only a run with a server down pays for the search.
+        if self.servers.iter().any(|server| !self.is_up(server.id())) {
+            for (_, action) in self.past.actions() {
+                links.retain(|(from, _)| action != Action::Crash(*from));
+                links.extend(action.emptied_link().filter(|link| !links.contains(link)));
+            }
+        }
+        links.retain(|(from, _)| self.world.process(*from) == Process::Crashed);
+        links
     }
 
     fn breaks(&self, rule: &str) -> bool {

@@ -1,9 +1,7 @@
 //! The signs that the views of load and of health checks share.
 
-use crate::drawing::callout::Callout;
 use crate::drawing::geometry::{Area, Point};
-use crate::drawing::label::Label;
-use crate::drawing::scene::{Anchor, Role, Shape};
+use crate::drawing::scene::{Role, Shape};
 use crate::drawing::sheet::Sheet;
 
 /// Draws a disc in ink with a cross if something fails, and else with a tick.
@@ -16,13 +14,4 @@ pub(super) fn draw_result(sheet: &mut Sheet, at: Point, radius: f64, fails: bool
     let arms = vec![(at.by(-arm, -arm), at.by(arm, arm)), (at.by(-arm, arm), at.by(arm, -arm))];
     sheet.push(Shape::circle(at, radius).filled(Role::Ink));
     sheet.push(Shape::hatch(arms).outlined(Role::Paper, (radius / 4.5).max(1.5)));
-}
-
-/// Draws a callout. If it has no room, its title stands right of the subject and ends before `right`.
-pub(super) fn explain(sheet: &mut Sheet, callout: &Callout, subject: Area, right: f64) {
-    if callout.draw(sheet, subject).is_none() {
-        let at = Point::new(subject.right() + 5.0, subject.middle().y);
-        let title = Label::default().paragraph(&callout.title, 12.0, Role::Ink, true, right - at.x);
-        sheet.label(&title, &[(at, Anchor::Start), (at.by(0.0, 12.0), Anchor::Start)]);
-    }
 }

@@ -217,7 +217,7 @@ impl<'a> Canvas<'a> {
         self.layout.axis.reserve_cursor(&mut self.sheet, self.chart.now_us as f64);
         self.sheet.reserve(Area { top: plot.bottom(), ..plot });
         if let Some((callout, subject)) = &self.callout {
-            callout.draw(&mut self.sheet, *subject);
+            callout.draw(&mut self.sheet, &[*subject]);
         }
         for (alternatives, places) in &self.labels {
             alternatives.iter().find_map(|label| self.sheet.label(label, places));

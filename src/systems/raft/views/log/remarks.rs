@@ -35,15 +35,11 @@ impl Frame<'_> {
         sentences
     }
 
-    /// Where even a brief callout has no room, its title stands below the subject.
     fn draw_callout(&self, sheet: &mut Sheet, callout: &Callout, subject: Area) {
         // In low rows, a violation's reason would push aside the note about the leader.
         let is_brief = callout.is_violated && self.layout.pitch < 80.0 && self.layout.body.width < NARROW;
-        let callout = Callout { reason: if is_brief { String::new() } else { callout.reason.clone() }, ..callout.clone() };
-        if callout.draw(sheet, subject).is_none() {
-            let title = Label::new(callout.title, 12.0, Role::Ink).bold();
-            sheet.label(&title, &[(Point::new(subject.middle().x, subject.bottom() + 12.0), Anchor::Middle)]);
-        }
+        let draw = if is_brief { Callout::draw_brief } else { Callout::draw };
+        draw(callout, sheet, &[subject]);
     }
 
     /// The last box in a server's row.

@@ -14,7 +14,7 @@ use crate::systems::router::checks::seconds::fails_checks;
 use crate::systems::router::failover::CHECKS_HUE;
 use crate::systems::router::views::map::nodes::{draw_highlight, draw_status};
 use crate::systems::router::views::map::says;
-use crate::systems::router::views::signs::{draw_result, explain};
+use crate::systems::router::views::signs::draw_result;
 
 const HUE: Role = Role::Epoch(CHECKS_HUE - 1);
 
@@ -26,7 +26,7 @@ pub(super) fn draw(sheet: &mut Sheet, frame: &Frame<'_>) -> Option<Callout> {
     draw_labels(sheet, frame);
     let callout = callout(frame)?;
     sheet.reserve(frame.panel.split_left(frame.panel.width - 3.0).1);
-    explain(sheet, &callout, end, frame.panel.right() - 4.0);
+    callout.draw(sheet, &[end]);
     Some(callout)
 }
 

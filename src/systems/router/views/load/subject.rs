@@ -10,7 +10,7 @@ use crate::drawing::marks::Head;
 use crate::drawing::scene::{Anchor, Role, Shape};
 use crate::drawing::sheet::Sheet;
 use crate::systems::router::traffic::Rate;
-use crate::systems::router::views::signs::{draw_result, explain};
+use crate::systems::router::views::signs::draw_result;
 
 /// The size of the large figure, as a multiple of the frame's font.
 const LARGE: f64 = 3.0;
@@ -99,7 +99,9 @@ pub(super) fn draw_finding(
     let callout = callout(frame, tank);
     let wall = Area { top: frame.inset.bottom().max(vessel.top), height: frame.font * 6.0, ..vessel };
     let subject = spill.map_or(wall, |fall| Area { height: fall.height * 0.8, ..fall });
-    callout.iter().for_each(|callout| explain(sheet, callout, subject, right));
+    if let Some(callout) = &callout {
+        callout.draw(sheet, &[subject]);
+    }
     Some(format!("{}. {}", frame.counted("rejected", rejected), callout.unwrap_or_default().text()).trim_end().to_owned())
 }
 

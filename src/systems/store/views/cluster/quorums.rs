@@ -108,7 +108,7 @@ impl<'a> Quorums<'a> {
             }
             (None, _) => discarded(frame, layout)?,
         };
-        subjects.into_iter().find_map(|subject| callout.draw(sheet, subject));
+        callout.draw(sheet, &subjects);
         Some(callout.text())
     }
 }

@@ -32,9 +32,8 @@ pub(super) fn draw(plot: &mut Plot<'_>, stampings: &[Stamping], named: &[NodeId]
         plot.protect_lines(subject);
         // A callout about the mark itself may also point at its upright line.
         let upright = plot.place(&mark).towards(plot.at((mark.event.at_us as f64, mark.event.reading_us as f64)), 0.55);
-        if callout.draw(&mut plot.sheet, subject).is_none() && subject.contains(Area::around(plot.place(&mark), 5.0, 5.0)) {
-            callout.draw(&mut plot.sheet, Area::around(upright, 3.0, 3.0));
-        }
+        let count = 1 + usize::from(subject.contains(Area::around(plot.place(&mark), 5.0, 5.0)));
+        callout.draw(&mut plot.sheet, &[subject, Area::around(upright, 3.0, 3.0)][..count]);
         callout.text()
     });
     for &node in named {
