@@ -41,6 +41,10 @@ pub(super) fn draw_log(labels: &mut Labels, frame: &Frame<'_>, node: &NodeView) 
     let large = (whole - 3.0 * (small + gap)).max(whole * 0.74).round();
     let width = |cell: &Cell| gap + if cell.large.is_some() { large } else { small };
     let limits = frame.panel(node.id).area;
+    // In a row of servers, a log leaves room for its neighbors' logs.
+    let centers = frame.panel(node.id).servers.iter().map(|id| frame.placements[id.index()].center);
+    let in_row = centers.filter(|at| *at != placement.center && (at.y - placement.center.y).abs() < height);
+    let widest = in_row.map(|at| (at.x - placement.center.x).abs() - 5.0).fold(f64::MAX, f64::min);
     let place = |cells: &[Cell]| {
         let width = (cells.iter().map(width).sum::<f64>() - gap).max(small);
         let area = match notes {
@@ -50,7 +54,8 @@ pub(super) fn draw_log(labels: &mut Labels, frame: &Frame<'_>, node: &NodeView) 
                 Anchor::Middle.area(Point::new(placement.center.x, own.bottom() + 2.0 + height / 2.0), width, height)
             }
         };
-        Some(area).filter(|area| notes != Notes::Below(0) && limits.contains(*area) && labels.sheet.is_free(*area))
+        let has_room = !matches!(notes, Notes::Below(rows) if rows == 0 || width > widest);
+        Some(area).filter(|area| has_room && limits.contains(*area) && labels.sheet.is_free(*area))
     };
     let (area, cells) = shortened(cells).find_map(|cells| Some((place(cells)?, cells)))?;
     let missing = frame.word("majorities.missing");
