@@ -88,7 +88,9 @@ impl Playback {
     }
 
     fn press_name(&self, own: &[Intervention]) -> String {
-        let titles: Vec<String> = own.iter().map(|done| self.action_title(&done.action)).collect();
+        // The messages that are lost with a fault do not lengthen its name.
+        let named = own.iter().filter(|done| done.n == own[0].n || done.action.emptied_link().is_none());
+        let titles: Vec<String> = named.map(|done| self.action_title(&done.action)).collect();
         titles.join(", ")
     }
 
