@@ -330,6 +330,7 @@ async fn no_bad_value_throws_or_changes_anything() {
             assert_eq!(lab.list(method, &format!("[{bad}, {bad}, {bad}]")).len(), 0, "{method}({bad})");
         }
         assert!(lab.with("hit", &format!("[{bad}, {bad}, {bad}, {bad}]")).is_null());
+        assert!(lab.with("eventById", &format!("[{bad}]")).is_null());
         code(&Lab::open(js(bad), js(bad)));
         code(&Lab::open(js("({plan: {}})"), js(bad)));
     }

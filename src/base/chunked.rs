@@ -65,6 +65,8 @@ impl<T: Clone, const N: usize> Chunked<T, N> {
     /// The item at `index`.
     #[inline]
     pub fn get(&self, index: usize) -> Option<&T> {
+        #[cfg(test)]
+        super::visits::add(1);
         self.chunks.get(index / N)?.get(index % N)
     }
 
@@ -106,7 +108,25 @@ impl<T: Clone, const N: usize> Chunked<T, N> {
         let (chunk, offset) = (start / N, start % N);
         let head = self.chunks.get(chunk).map(|c| c.get(offset..).unwrap_or(&[])).unwrap_or(&[]);
         let rest = self.chunks.get(chunk + 1..).unwrap_or(&[]);
-        head.iter().chain(rest.iter().flat_map(|c| c.iter()))
+        let rest = rest.iter().flat_map(|c| c.iter());
+        #[cfg(test)]
+        let rest = rest.inspect(|_| super::visits::add(1));
+        head.iter().chain(rest)
+    }
+
+    /// The last `most` items, in order.
+    pub(crate) fn latest(&self, most: usize) -> impl Iterator<Item = &T> + '_ {
+        self.iter_from(self.len.saturating_sub(most))
+    }
+
+    /// The number of items that pass a test, if those come first.
+    pub(crate) fn partition_point(&self, passes: impl Fn(&T) -> bool) -> usize {
+        let (mut low, mut high) = (0, self.len);
+        while low < high {
+            let middle = low.midpoint(high);
+            if passes(&self[middle]) { low = middle + 1 } else { high = middle }
+        }
+        low
     }
 
     /// All items, in order.

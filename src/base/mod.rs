@@ -15,6 +15,8 @@ pub mod random;
 pub(crate) mod renaming;
 pub mod sorted;
 pub mod time;
+#[cfg(test)]
+pub(crate) mod visits;
 
 pub use chunked::Chunked;
 pub use encode::{Encode, Encoder, Fingerprint, RunHash, digest, encode_fields};

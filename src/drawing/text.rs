@@ -5,6 +5,12 @@ use super::scene::Text;
 /// The nouns that form a name with the number after them, in all languages.
 const NUMBERED: [&str; 9] = ["client", "node", "term", "ballot", "view", "slot", "block", "commit", "token"];
 
+/// The texts that are not empty, as one.
+pub(crate) fn joined<T: AsRef<str>>(texts: impl IntoIterator<Item = T>, separator: &str) -> String {
+    let texts = texts.into_iter().filter(|text| !text.as_ref().is_empty());
+    texts.fold(String::new(), |all, text| [all.as_str(), if all.is_empty() { "" } else { separator }, text.as_ref()].concat())
+}
+
 /// The words of a text. Those of `client 1`, `x = 2` and `3 ms` stay together.
 pub(crate) fn phrases(text: &str) -> Vec<String> {
     let belong_together = |left: &&str, right: &&str| {

@@ -4,14 +4,16 @@
 //! Its view has the id `lanes` and [`Axis::Ahead`](super::Axis::Ahead).
 
 use super::ViewInput;
-use super::past::Past;
+use super::past::{Fate, Flight, Past};
 use crate::base::{NodeId, sorted};
-use crate::contract::inspect::NodeStatus;
-use crate::drawing::lanes::chart::{Chart, Hatch, HatchPlace};
+use crate::drawing::frame::ViewFrame;
+use crate::drawing::lanes::chart::{Arrow, ArrowEnd, Bracket, Chart, Hatch, HatchPlace};
+use crate::drawing::scene::Role;
 use crate::sim::links::Links;
 use crate::sim::plan::{Action, ClockAct, ClockPlan, Network};
 use crate::sim::trace::Event;
 use crate::words::{self, Lang, render};
+use std::ops::RangeInclusive;
 
 /// The greatest number of lanes.
 pub(crate) const LANES_MAX: usize = 4;
@@ -41,6 +43,31 @@ pub(crate) fn choose<T: Copy>(candidates: &[(T, Interest)], most: usize) -> (Vec
     (part(true), part(false))
 }
 
+/// The hue of the client with this index.
+pub(crate) fn hue(index: impl Into<u64>) -> Role {
+    Role::epoch(index.into() + 1)
+}
+
+/// The times whose events a chart may show: from a time in its span to the end of the messages that leave the span.
+pub(crate) fn times_from(chart: &Chart, from_us: u64) -> RangeInclusive<u64> {
+    let (first_us, last_us) = chart.span_us;
+    from_us.max(first_us)..=last_us.saturating_add(last_us - first_us)
+}
+
+/// The arrow of a message, if both of its nodes have a lane.
+pub(crate) fn arrow(chart: &Chart, flight: &Flight, hue: Role) -> Option<Arrow> {
+    let arrow = Arrow::new((chart.lane_of(flight.from)?, flight.sent_us), (chart.lane_of(flight.to)?, flight.end_us), hue);
+    let end = if matches!(flight.fate, Fate::Lost(_)) { ArrowEnd::Lost } else { ArrowEnd::Arrives };
+    Some(Arrow { end, message: Some(flight.id), ..arrow })
+}
+
+/// A bracket between two lanes and times. Its text also gets its length as `time`, which stands alone where the text has no room.
+pub(crate) fn bracket(words: &impl ViewFrame, key: &str, args: &[(&str, &str)], from: (usize, u64), to: (usize, u64)) -> Bracket {
+    let time = words.duration(to.1.saturating_sub(from.1));
+    let text = render::capital(words.say(key, &[args, &[("time", &time)]].concat()));
+    Bracket { from, to, texts: vec![text, time] }
+}
+
 /// Adds the hatches for the crashes, pauses, clock skews and partitions of the lanes that have a node.
 ///
 /// Most hatches that ended before the span are left out. One stays, so an empty list means that the lanes have had no fault.
@@ -48,12 +75,7 @@ pub(crate) fn add_faults(chart: &mut Chart, input: &ViewInput<'_>, past: Past<'_
     let nodes: Vec<(usize, NodeId)> = chart.lanes.iter().enumerate().filter_map(|(n, lane)| Some((n, lane.node?))).collect();
     let (lang, actions, clocks, first_us) = (input.options.lang, past.actions(), past.clocks(), chart.span_us.0);
     for outage in past.outages() {
-        let is_omitted = match outage.to_us {
-            Some(to_us) => to_us < first_us && !chart.hatches.is_empty(),
-            // The trace may have dropped the restart.
-            None => input.run.status(outage.node) == Some(NodeStatus::Running),
-        };
-        if is_omitted {
+        if outage.to_us.is_some_and(|to_us| to_us < first_us) && !chart.hatches.is_empty() {
             continue;
         }
         let [long, short] =

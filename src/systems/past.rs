@@ -21,7 +21,7 @@ pub(crate) trait Trace {
     fn visit(&self, positions: Range<u64>, visit: &mut dyn FnMut(&Event, &[Note]));
     /// The time of the event with this id, if it is still in memory.
     fn time_of(&self, id: EventId) -> Option<u64>;
-    /// The events of all faults and user actions.
+    /// The events of all faults, restarts and user actions.
     fn faults(&self) -> Vec<Event>;
     /// The notes that mark the time bar, each with its node, newest first.
     fn milestones(&self) -> Box<dyn Iterator<Item = (NodeId, &Note)> + '_>;
@@ -29,6 +29,10 @@ pub(crate) trait Trace {
     fn action(&self, event: &Event) -> Option<Action>;
     /// The nodes that the open lesson chooses for the lane view.
     fn lanes(&self) -> Vec<NodeId>;
+    /// The name of the key that the open lesson's first request is about.
+    fn first_key(&self) -> Option<&str>;
+    /// The first and last time of the open lesson's fixed axis.
+    fn lesson_span(&self) -> Option<(u64, u64)>;
     /// The clocks that start with skew or drift.
     fn clocks(&self) -> Vec<ClockPlan>;
 }
@@ -158,6 +162,16 @@ impl<'a> Past<'a> {
         self.0.map(Trace::lanes).unwrap_or_default()
     }
 
+    /// The name of the key that the open lesson's first request is about.
+    pub(crate) fn first_key(&self) -> Option<&'a str> {
+        self.0?.first_key()
+    }
+
+    /// The open lesson's fixed axis, for a view that cannot be panned and so gets no span in its options.
+    pub(crate) fn lesson_span(&self) -> Option<(u64, u64)> {
+        self.0?.lesson_span()
+    }
+
     /// The clocks that start with skew or drift; `None` for a run that was not recorded.
     pub(crate) fn clocks(&self) -> Option<Vec<ClockPlan>> {
         self.0.map(Trace::clocks)
@@ -180,16 +194,9 @@ impl<'a> Past<'a> {
             }
             if matches!(event.kind, EventKind::Paused | EventKind::Crashed) {
                 let is_pause = event.kind == EventKind::Paused;
-                let to_us = if is_pause { None } else { self.restart_us(&event) };
-                outages.push(Outage { node, is_pause, from_us: event.at_us, to_us });
+                outages.push(Outage { node, is_pause, from_us: event.at_us, to_us: None });
             }
         }
         outages
-    }
-
-    /// The time of a crashed node's next event, if the cursor has passed it. A planned restart is not among the faults.
-    fn restart_us(&self, crash: &Event) -> Option<u64> {
-        let at_us = self.0?.time_of(EventId::new(crash.id.place(), crash.id.n() + 1))?;
-        (at_us > crash.at_us && !self.positions(&(at_us..=at_us)).is_empty()).then_some(at_us)
     }
 }

@@ -579,6 +579,8 @@ impl Tree {
     }
 
     pub(super) fn event(&self, id: BranchId, index: u64) -> Option<&Event> {
+        #[cfg(test)]
+        crate::base::visits::add(1);
         self.holder(id, index).event(index)
     }
 
@@ -633,7 +635,17 @@ impl Tree {
         let marks = line
             .iter()
             .flat_map(|(id, below)| self.branch(*id).trace.marks().iter().filter(|mark| mark.position < *below).copied());
+        #[cfg(test)]
+        let marks = marks.inspect(|_| crate::base::visits::add(1));
         marks.collect()
+    }
+
+    /// The events of a branch's faults, restarts and user actions before a position, newest first.
+    pub(super) fn faults_backward(&self, id: BranchId, end: u64) -> impl Iterator<Item = &Event> {
+        self.line(id).flat_map(move |(id, below)| {
+            let faults = self.branch(id).trace.faults();
+            faults[..faults.partition_point(|(position, _)| *position < below.min(end))].iter().rev().map(|(_, event)| event)
+        })
     }
 
     /// The marks of a branch before a position, newest first.

@@ -265,6 +265,8 @@ pub(super) struct Trace {
     base: u64,
     segments: Vec<Segment>,
     marks: Vec<Mark>,
+    /// The events of faults, restarts and user actions, with their positions. Like marks, they outlive their segments.
+    faults: Vec<(u64, Event)>,
     full_bytes: usize,
     /// The fill of the role that the notes of the last event announced.
     pub(super) noted_role: Option<Fill>,
@@ -274,7 +276,8 @@ pub(super) struct Trace {
 
 impl Trace {
     pub(super) fn new(base: u64) -> Trace {
-        Trace { base, segments: Vec::new(), marks: Vec::new(), full_bytes: 0, noted_role: None, is_second_face: false }
+        let (segments, marks, faults) = Default::default();
+        Trace { base, segments, marks, faults, full_bytes: 0, noted_role: None, is_second_face: false }
     }
 
     /// Position after the last event.
@@ -286,15 +289,22 @@ impl Trace {
         &self.marks
     }
 
+    pub(super) fn faults(&self) -> &[(u64, Event)] {
+        &self.faults
+    }
+
     /// Adds a mark; marks stay in the order of their events.
     pub(super) fn mark(&mut self, mark: Mark) {
         let at = self.marks.partition_point(|known| known.position <= mark.position);
         self.marks.insert(at, mark);
+        if mark.shape == MarkShape::Intervention && self.faults.last().is_none_or(|(position, _)| *position < mark.position) {
+            self.faults.push((mark.position, mark.event));
+        }
     }
 
     pub(super) fn memory_bytes(&self) -> usize {
         let open = self.segments.last().filter(|last| !last.full()).map_or(0, Segment::memory_bytes);
-        self.full_bytes + open + self.marks.capacity() * size_of::<Mark>()
+        self.full_bytes + open + self.marks.capacity() * size_of::<Mark>() + size_of_val(&self.faults[..])
     }
 
     fn push(&mut self, event: &Event) {
@@ -304,7 +314,11 @@ impl Trace {
         (self.noted_role, self.is_second_face) = (None, false);
         let position = self.end();
         let level = event.class().level;
-        if let Some(shape) = mark_of(event, &self.marks) {
+        let shape = mark_of(event, &self.marks);
+        if shape.is_some() || (event.kind == EventKind::Started && event.detail > 0) {
+            self.faults.push((position, *event));
+        }
+        if let Some(shape) = shape {
             self.marks.push(Mark { position, at_us: event.at_us, shape, event: *event, note: None });
         }
         if let Some(segment) = self.segments.last_mut() {

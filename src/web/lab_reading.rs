@@ -101,6 +101,12 @@ impl Lab {
         })
     }
 
+    /// The event with this id; null if it lies after the cursor, or is no longer in memory.
+    #[wasm_bindgen(js_name = eventById, unchecked_return_type = "EventRow | null")]
+    pub fn event_by_id(&self, #[wasm_bindgen(unchecked_param_type = "Id")] id: JsValue) -> JsValue {
+        self.with(|opened, read| Ok(row(&opened.playback.event_by_id(read.data(&id, "id")?)))).unwrap_or(JsValue::NULL)
+    }
+
     /// The outcome of the message with this id; null if it has not been delivered or lost before the cursor.
     #[wasm_bindgen(unchecked_return_type = "Fate | null")]
     pub fn fate(&self, #[wasm_bindgen(unchecked_param_type = "Id")] message: JsValue) -> JsValue {

@@ -37,7 +37,7 @@ fn says(scene: &Scene, id: &str) -> String {
     scene.find(id).and_then(|shape| shape.label.clone()).unwrap_or_else(|| panic!("no {id}"))
 }
 
-fn card(scene: &Scene, region: NodeId) -> String {
+fn state(scene: &Scene, region: NodeId) -> String {
     says(scene, &format!("node:{}", region.0))
 }
 
@@ -59,25 +59,20 @@ fn two_bookings(settings: &[(&str, &str)]) -> Plan {
 }
 
 #[test]
-fn cards_follow_the_latest_write_and_a_cut() {
+fn the_map_shows_a_cut_and_its_lag() {
     let mut plan = two_bookings(&[]);
     plan.faults = vec![at(2_000, cut_off(&plan, TOKYO))];
-    ask(&mut plan, 4_000, 2, "book 15C 3", None);
-    let before = picture(&plan, 3_400);
-    assert_has(&card(&before, VIRGINIA), &["seat 14A: Virginia (only here)"]);
-
-    let after = picture(&plan, 9_000);
-    assert_has(&card(&after, VIRGINIA), &["seat 15C: free (stale)"]);
-    assert_has(&card(&after, TOKYO), &["cut off", "15C: Tokyo (only here)", "1 write is waiting"]);
-    assert_has(&says(&after, "link:2:4"), &["Lag 5.9 s, growing"]);
-    assert!(texts(&after).any(|(text, _)| text == "Side B"));
+    let scene = picture(&plan, 9_000);
+    assert_eq!([VIRGINIA, TOKYO].map(|region| state(&scene, region)), ["Virginia, Side A", "Tokyo, cut off, Side B"]);
+    assert_has(&says(&scene, "link:2:4"), &["Lag 5.9 s, growing"]);
+    assert!(texts(&scene).any(|(text, _)| text == "Side B"));
 }
 
 #[test]
-fn cards_show_siblings_and_skewed_clocks() {
-    let mut plan = two_bookings(&[("conflicts", "siblings")]);
+fn the_map_shows_a_skewed_clock() {
+    let mut plan = two_bookings(&[]);
     plan.clocks = vec![ClockPlan { node: TOKYO, wall_offset_us: 2_000_000, rate_ppm: 0 }];
-    assert_has(&card(&picture(&plan, 6_000), TOKYO), &["clock +2 s", "Virginia | Ireland (siblings)"]);
+    assert_has(&state(&picture(&plan, 6_000), TOKYO), &["clock +2 s"]);
 }
 
 #[test]
@@ -114,10 +109,10 @@ fn broken_rules_show_their_damage() {
 }
 
 #[test]
-fn a_witness_forwards_no_writes() {
+fn the_map_names_the_witness() {
     let mut plan = plan(3, &[("mode", "strong"), ("witness", "1")]);
     plan.cluster.clients = 1;
-    assert_has(&card(&picture(&plan, 6_000), TOKYO), &["witness", "serves no users"]);
+    assert_has(&state(&picture(&plan, 6_000), TOKYO), &["witness"]);
 }
 
 #[test]
@@ -126,8 +121,8 @@ fn a_failover_shows_the_figures_of_the_run() {
     keep_busy(&mut plan, 30, &["put"]);
     plan.faults = vec![at(5_000, cut_off(&plan, VIRGINIA)), at(8_000, order("failover", IRELAND))];
     let during = picture(&plan, 10_000);
-    assert_has(&card(&during, VIRGINIA), &["old writer", "(lost)", "still accepts writes"]);
-    assert_has(&card(&during, IRELAND), &["promoting"]);
+    assert_has(&state(&during, VIRGINIA), &["cut off", "old writer"]);
+    assert_has(&state(&during, IRELAND), &["promoting"]);
 
     let run = run(&plan, 20 * SECOND);
     let [lost, rpo_us, rto_us] = ["lost", "rpo", "rto"].map(|field| figure(&*run, CONTROLLER, field));
@@ -168,7 +163,7 @@ fn the_region_that_keeps_dns_and_the_controller_is_not_cut_off() {
         plan.faults = apart.iter().zip(1..).map(|(region, n)| at(n * 1_000, cut_off(&plan, *region))).collect();
         let scene = picture(&plan, 5_000);
         for region in (VIRGINIA.0..).take(regions.into()).map(NodeId) {
-            assert_eq!(card(&scene, region).contains("cut off"), apart.contains(&region), "{}", card(&scene, region));
+            assert_eq!(state(&scene, region).contains("cut off"), apart.contains(&region), "{}", state(&scene, region));
         }
     }
 }
@@ -204,20 +199,20 @@ fn the_parts_of_the_rto_name_what_the_user_waited_for() {
 fn a_writer_that_has_lost_its_disk_is_not_being_promoted() {
     let mut plan = plan(3, &[("mode", "one_writer")]);
     plan.faults = vec![at(3_000, Action::Crash(VIRGINIA)), at(4_000, Action::Restart { node: VIRGINIA, empty: true })];
-    let card = card(&picture(&plan, 6_000), VIRGINIA);
-    assert!(card.contains("lost disk") && !card.contains("promoting"), "{card}");
+    let state = state(&picture(&plan, 6_000), VIRGINIA);
+    assert!(state.contains("lost disk") && !state.contains("promoting"), "{state}");
 }
 
 #[test]
 fn users_are_shown_where_dns_sends_them() {
     let mut plan = plan(3, &[("ttl_us", "2000000"), ("check_interval_us", "2000000")]);
     plan.faults = vec![at(3_000, Action::Crash(VIRGINIA))];
-    assert_has(&card(&picture(&plan, 4_000), VIRGINIA), &["down", "DNS still sends users here"]);
-    assert_has(&card(&picture(&plan, 40_000), plan.cluster.client(0)), &["users go to Ireland"]);
+    assert_has(&state(&picture(&plan, 4_000), VIRGINIA), &["down"]);
+    assert_has(&state(&picture(&plan, 40_000), plan.cluster.client(0)), &["users go to Ireland"]);
 }
 
 #[test]
-fn every_region_can_be_selected_and_then_has_a_card() {
+fn every_region_can_be_selected_and_then_has_its_name() {
     let mut plan = plan(21, &[]);
     ask(&mut plan, 1_000, 0, "put x 7", None);
     let run = run(&plan, 3 * SECOND);
@@ -227,7 +222,8 @@ fn every_region_can_be_selected_and_then_has_a_card() {
         let (left, top, right, bottom) = scene.find(&id).expect("a target").bounds();
         assert_eq!(scene.hit((left + right) / 2.0, (top + bottom) / 2.0), Some(&*id));
         let selected = draw(&*run, &ViewOptions { selected: Some(id), ..ViewOptions::sized(360.0, 330.0) });
-        assert_has(&card(&selected, NodeId(region)), &["x: 7"]);
+        let name = state(&selected, NodeId(region));
+        assert!(texts(&selected).any(|(text, _)| text == name), "{name}");
     }
 }
 

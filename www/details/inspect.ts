@@ -31,6 +31,8 @@ const ENTRIES = 12;
 /** How far back to search for a node's latest event. */
 const RECENT = 60;
 
+const eventLine = ({ at_us, text }: EventRow) => html`<p><span class="muted">${time(at_us)}</span> ${text}</p>`;
+
 class Inspect extends TabPart {
   #head = h("div");
   #latest = h("div", { class: "latest" });
@@ -74,17 +76,32 @@ class Inspect extends TabPart {
     }
   }
 
-  /** Describes a selected shape of a system's own view, such as a table's cell. Returns false if there is none. */
+  /**
+   * Describes a selected shape of a system's own view, such as a table's cell, and the event that its id names after an `@`.
+   * Returns false if there is no such shape.
+   */
   #drawShape() {
     const { selected } = this.app.look;
     if (selected === null) return false;
     const stages = [...document.querySelectorAll<Stage>("netsplit-stage:not([data-diagram], [data-history])")];
-    const shape = stages.flatMap((stage) => stage.targets()).find(({ id }) => id === selected);
-    if (!shape) return false;
-    render(html`<p>${shape.label}</p>`, this.#head);
-    this.#drawActions(["shape"], []);
+    const showing = stages.flatMap((stage) =>
+      stage.targets().flatMap(({ id, label }) => (id === selected ? [{ label, run: stage.run }] : [])),
+    );
+    if (!showing[0]) return false;
+    const own = showing.find(({ run }) => run === this.app.run.focus);
+    const [, id] = selected.split("@");
+    const event = own && id ? this.app.run.need().eventById(id) : null;
+    render(html`<p>${(own ?? showing[0]).label}</p>${event && eventLine(event)}`, this.#head);
+    this.#drawWayTo(event);
     render(programMessage(this.app), this.#state);
     return true;
+  }
+
+  #drawWayTo(event: EventRow | null) {
+    this.#drawActions(
+      ["event", event?.n],
+      event === null ? [] : [{ label: t("Go to that event"), run: () => void this.app.time.lookUp(event.n + 1) }],
+    );
   }
 
   /** @param event the inspected item's latest event */
@@ -227,10 +244,7 @@ class Inspect extends TabPart {
     const fate = lab.fate(id);
     const { text, event } = fate ?? { text: t("This message is not in flight at this moment."), event: null };
     render(html`<p>${text}</p>${event?.kind === "delivered" ? html`<p>${event.text}</p>` : null}`, this.#head);
-    this.#drawActions(
-      ["gone", event?.n],
-      event === null ? [] : [{ label: t("Go to that event"), run: () => void this.app.time.lookUp(event.n + 1) }],
-    );
+    this.#drawWayTo(event);
     const fields = this.#last?.id === id ? this.#last.fields : [];
     this.#was = new Map();
     render(

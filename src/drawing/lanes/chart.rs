@@ -29,6 +29,13 @@ pub(crate) struct Chart {
     pub(crate) card: Option<Figure>,
 }
 
+impl Chart {
+    /// The lane of a node.
+    pub(crate) fn lane_of(&self, node: NodeId) -> Option<usize> {
+        self.lanes.iter().position(|lane| lane.node == Some(node))
+    }
+}
+
 /// Something that holds data. A lane without bands and backlog is a line, on which arrows meet in dots.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Lane {
@@ -65,13 +72,21 @@ pub(crate) struct Band {
     pub(crate) remark: String,
     /// The words beside a cross at the band's end: `lost`. Without them there is no cross.
     pub(crate) loss: String,
+    /// The event that began it, which a click selects; [`EventId::NONE`] for a starting value or an absence.
+    pub(crate) event: EventId,
 }
 
 impl Band {
     /// A stored value in row 0 that lasts at the cursor.
     pub(crate) fn new(from_us: u64, hue: Role, text: impl Into<String>) -> Band {
         let (short, remark, loss) = Default::default();
-        Band { from_us, to_us: None, row: 0, hue, state: BandState::Stored, text: text.into(), short, remark, loss }
+        let (state, event) = (BandState::Stored, EventId::NONE);
+        Band { from_us, to_us: None, row: 0, hue, state, text: text.into(), short, remark, loss, event }
+    }
+
+    /// The absence of a value, in gray.
+    pub(crate) fn missing(from_us: u64, text: impl Into<String>) -> Band {
+        Band { state: BandState::Missing, ..Band::new(from_us, CONTEXT, text) }
     }
 }
 
@@ -100,15 +115,16 @@ pub(crate) struct Pin {
     pub(crate) short: String,
     /// The answer: `acknowledged`.
     pub(crate) answer: String,
-    /// The message that a click selects. Without one, Inspect shows the pin's texts.
+    /// The message that a click selects. Without one, it selects `event`.
     pub(crate) message: Option<EventId>,
+    pub(crate) event: EventId,
 }
 
 impl Pin {
     /// An operation without a wait or an answer.
     pub(crate) fn new(at_us: u64, kind: PinKind, hue: Role, text: impl Into<String>) -> Pin {
         let (short, answer) = Default::default();
-        Pin { at_us, answered_us: Some(at_us), kind, hue, text: text.into(), short, answer, message: None }
+        Pin { at_us, answered_us: Some(at_us), kind, hue, text: text.into(), short, answer, message: None, event: EventId::NONE }
     }
 }
 
@@ -135,14 +151,16 @@ pub(crate) struct Arrow {
     pub(crate) end: ArrowEnd,
     /// A few words beside the arrow, or beside its cross: `older, discarded`.
     pub(crate) label: String,
-    /// The message that a click selects. Without one, Inspect describes the arrow.
+    /// The message that a click selects. Without one, it selects `event`.
     pub(crate) message: Option<EventId>,
+    pub(crate) event: EventId,
 }
 
 impl Arrow {
     /// A copy that arrives, without a label.
     pub(crate) fn new(from: (usize, u64), to: (usize, u64), hue: Role) -> Arrow {
-        Arrow { from, to, hue, kind: ArrowKind::Copy, end: ArrowEnd::Arrives, label: String::new(), message: None }
+        let (kind, end) = (ArrowKind::Copy, ArrowEnd::Arrives);
+        Arrow { from, to, hue, kind, end, label: String::new(), message: None, event: EventId::NONE }
     }
 }
 

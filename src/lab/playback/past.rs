@@ -1,11 +1,12 @@
 //! The focused run's trace, as the views of systems read it.
 
 use super::Playback;
+use super::scale::LANES_LEAD_PERCENT;
 use crate::base::{EventId, NodeId, Note, RunSide};
+use crate::scenario::schema;
 use crate::sim::plan::{Action, ClockPlan};
 use crate::sim::trace::Event;
 use crate::systems::past::Trace;
-use crate::timeline::MarkShape;
 use std::ops::Range;
 
 impl Playback {
@@ -33,11 +34,10 @@ impl Trace for Playback {
     }
 
     fn faults(&self) -> Vec<Event> {
-        let cursor = self.session.cursor().position;
-        let marks = self.session.marks();
-        let faults = marks.iter().filter(|mark| matches!(mark.shape, MarkShape::Fault | MarkShape::Intervention));
-        // An action reaches both runs of a pair, and has its mark in the first.
-        faults.filter(|mark| mark.position < cursor && mark.event.id.which() == RunSide::First).map(|mark| mark.event).collect()
+        // An action reaches both runs of a pair, and has its event in the first.
+        let mut faults = Vec::from_iter(self.session.faults_backward().filter(|it| it.id.which() == RunSide::First).copied());
+        faults.reverse();
+        faults
     }
 
     fn milestones(&self) -> Box<dyn Iterator<Item = (NodeId, &Note)> + '_> {
@@ -51,10 +51,91 @@ impl Trace for Playback {
     }
 
     fn clocks(&self) -> Vec<ClockPlan> {
-        self.session.plan().clocks
+        self.session.clocks().to_vec()
     }
 
     fn lanes(&self) -> Vec<NodeId> {
         self.scenario.as_ref().map(|scenario| scenario.lesson.lanes.clone()).unwrap_or_default()
+    }
+
+    fn first_key(&self) -> Option<&str> {
+        let steps = self.scenario.as_ref()?.lesson.steps.iter();
+        steps.filter_map(|step| step.action.as_ref()).flat_map(schema::Action::parts).find_map(|action| match action {
+            schema::Action::Request { ask, .. } => ask.split_whitespace().nth(1),
+            _ => None,
+        })
+    }
+
+    fn lesson_span(&self) -> Option<(u64, u64)> {
+        self.scripted_span(0, LANES_LEAD_PERCENT)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use crate::base::time::SECOND;
+    use crate::base::visits;
+    use crate::drawing::layout::ViewOptions;
+    use crate::lab::playback::{Goals, Playback};
+    use crate::scenario::file;
+    use crate::systems::past::Past;
+    use crate::timeline::{Config, Session};
+    use crate::words::Lang;
+
+    fn open(system: &str, plan: &str, config: Config) -> Playback {
+        let text = format!("system = '{system}'\n[plan]\nseed = 1\nend = '1000 s'\n{plan}");
+        let plan = file::read("lanes.toml", &text).expect("it compiles").1.plan;
+        Playback::new(Session::open(plan, config, crate::systems::open).expect("it opens"), Lang::En, Goals::default(), 1.0)
+    }
+
+    fn seek(lab: &mut Playback, at_us: u64) {
+        lab.seek_time(at_us);
+        lab.work(&mut |_| false);
+    }
+
+    const DUEL: &str = "cluster = { servers = 3, clients = 2 }\nmutants = ['no_backoff']\ndisk.fsync = '5 ms'\n\
+        network = { delay = '20 ms', rules = [{ kind = 'Accept', delay = '60 ms' }] }\n\
+        operations = [{ at = '0 s', client = 'client 1', ask = 'propose a' }, \
+        { at = '70 ms', client = 'client 2', ask = 'propose b' }]";
+
+    /// A journal holds between one and two times the entries that it must keep, so a frame's cost may double.
+    #[test]
+    fn a_frame_of_lanes_reads_no_more_of_a_run_that_is_six_times_as_long() {
+        let busy = |nodes: &str, mix: &str| {
+            format!(
+                "{nodes}\ngenerator = {{ from = '0 s', until = '1000 s', every = '20 ms to 40 ms', keys = 1, mix = {{ {mix} }} }}"
+            )
+        };
+        let runs = [
+            ("store", busy("cluster = { servers = 3, clients = 3 }\nchoices.mode = 'ap'", "put = 1, get = 1"), 4),
+            ("region", busy("cluster = { servers = 6, clients = 1 }", "put = 1"), 10),
+            ("bus", busy("cluster.clients = 1", "order = 1"), 8),
+            ("paxos", DUEL.to_owned(), 10),
+        ];
+        for (system, plan, seconds) in runs {
+            let mut lab = open(system, &plan, Config::default());
+            let [early, late] = [1, 6].map(|times| {
+                let now_us = times * seconds * SECOND;
+                seek(&mut lab, now_us);
+                // The whole run, and its first second.
+                [now_us, SECOND].map(|to_us| {
+                    let options = ViewOptions { span: Some((0.0, to_us as f64)), ..ViewOptions::sized(1026.0, 434.0) };
+                    visits::during(|| drop(lab.scene("lanes", &options)))
+                })
+            });
+            let is_bounded = early.iter().zip(late).all(|(early, late)| *early > 0 && late <= 2 * early);
+            assert!(is_bounded, "{system}: {early:?}, then {late:?}");
+        }
+    }
+
+    #[test]
+    fn a_planned_restart_ends_its_outage_after_the_trace_has_dropped_it() {
+        let faults = "faults = [{ at = '1 s', do.crash = 'S3' }, { at = '2 s', do.restart = 'S3' }, \
+            { at = '120 s', do.crash = 'S3' }]";
+        let mut lab = open("paxos", &format!("{DUEL}\n{faults}"), Config { trace_bytes: 1, ..Config::default() });
+        seek(&mut lab, 121 * SECOND);
+        assert_eq!(lab.session.event(lab.session.position_at(2 * SECOND)), None, "the trace has dropped the restart");
+        let outages = Vec::from_iter(Past::of(&lab).outages().iter().map(|it| (it.from_us, it.to_us)));
+        assert_eq!(outages, [(SECOND, Some(2 * SECOND)), (120 * SECOND, None)]);
     }
 }

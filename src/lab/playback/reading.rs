@@ -96,6 +96,11 @@ impl Playback {
         self.session.recent(level, most.min(ROWS_MAX as usize)).into_iter().filter_map(|n| self.event(n)).collect()
     }
 
+    /// The focused run's event with this id; `None` if it lies after the cursor, or the trace has dropped it.
+    pub fn event_by_id(&self, id: EventId) -> Option<EventRow> {
+        self.event(self.session.find(id.some()?.in_run(self.focus())).filter(|n| *n < self.session.cursor().position)?)
+    }
+
     /// The outcome of a message; `None` if it has not been delivered or lost by the cursor.
     pub fn fate(&self, message: EventId) -> Option<FateRow> {
         let n = self.session.find_item(message, 0).filter(|n| *n < self.session.cursor().position)?;

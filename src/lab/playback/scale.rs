@@ -9,19 +9,23 @@ use crate::systems::{Axis, entry};
 const EVENTS_MAX: u64 = 100_000;
 /// The factor by which the axis grows with a reader's longer run, before it gives way to the view's own.
 const GROWTH_MAX: u64 = 3;
+/// Lanes need more of their width for the lesson than a chart, which may give half of it to the time before.
+pub(super) const LANES_LEAD_PERCENT: u64 = 35;
 
 impl Playback {
     /// The first and last time that a system's view over time shows in this lesson, unless the viewer asks for others. `None` for
     /// other views, without a script, and if the run has gone far beyond the script or the cursor is before it.
     pub fn lesson_span(&self, view: &str) -> Option<(u64, u64)> {
         let entries = self.session.systems().0.map(|info| entry(info.id));
-        // A chart begins at 0 unless that would take half of it. Lanes need more of their width for the lesson.
-        let (least_us, lead_percent) =
-            match entries.iter().flatten().flat_map(|entry| entry.views).find(|own| own.id == view)?.axis {
-                Axis::Time(least_us) => (least_us, 100),
-                Axis::Ahead => (0, 35),
-                Axis::None | Axis::Stage | Axis::Positions => return None,
-            };
+        match entries.iter().flatten().flat_map(|entry| entry.views).find(|own| own.id == view)?.axis {
+            Axis::Time(least_us) => self.scripted_span(least_us, 100),
+            Axis::Ahead => self.scripted_span(0, LANES_LEAD_PERCENT),
+            Axis::None | Axis::Stage | Axis::Positions => None,
+        }
+    }
+
+    /// A span of at least `least_us`. It begins at 0 unless the time before the lesson exceeds `lead_percent` of the lesson's.
+    pub(super) fn scripted_span(&self, least_us: u64, lead_percent: u64) -> Option<(u64, u64)> {
         let scenario = self.scenario.as_deref()?;
         let (start_us, script_us) = (scenario.lesson.start_us, (*self.scripted_us.get_or_init(|| scripted_us(scenario)))?);
         let from_us = if start_us <= script_us / 100 * lead_percent { 0 } else { lead_in_us(scenario, script_us) };

@@ -61,7 +61,7 @@ pub static ENTRY: Entry = Entry {
         mode: controls::mode,
         prefill: controls::prefill,
         table_rows: views::ledger::rows,
-        draw_past: &[("lanes", views::lanes::draw)],
+        draw_past: &[("lanes", views::lanes::draw), ("saga", views::saga::draw)],
         overlay: views::overlay,
         ..Controls::NONE
     },

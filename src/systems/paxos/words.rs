@@ -94,6 +94,7 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("paxos.lanes.rejected", "Accept, rejected"),
     ("paxos.lanes.overtakes", "Prepare {promised} arrives {time} before Accept {ballot}"),
     ("paxos.lanes.overtakes.short", "Prepare {promised} overtakes Accept {ballot}"),
+    ("paxos.lanes.earlier", "{n} earlier {n|change|changes}"),
     ("paxos.lanes.failed", "Failed ballots"),
     ("paxos.ballots.figure.failed", "{n|ballot|ballots} failed"),
     ("paxos.ballots.no-votes", "no votes"),

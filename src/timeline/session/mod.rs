@@ -21,7 +21,7 @@ use crate::base::{Fingerprint, Level, Note, RunSide};
 use crate::contract::mixed::Systems;
 use crate::contract::pair::{Pair, part, systems_of};
 use crate::contract::run::Run;
-use crate::sim::plan::{Intervention, Moment, Plan, Refusal};
+use crate::sim::plan::{ClockPlan, Intervention, Moment, Plan, Refusal};
 use crate::sim::trace::Event;
 use std::cell::Cell;
 use std::fmt;
@@ -332,6 +332,11 @@ impl Session {
     /// The current branch's plan, including all user actions. A shared link carries this plan.
     pub fn plan(&self) -> Plan {
         Plan { interventions: self.tree.branch(self.here.branch).script.clone(), ..self.plan.clone() }
+    }
+
+    /// The clocks that start with skew or drift.
+    pub(crate) fn clocks(&self) -> &[ClockPlan] {
+        &self.plan.clocks
     }
 
     /// Turns the live checkers on or off, from the cursor on. Switch before playing: verdicts of the past stay as they are.

@@ -188,6 +188,11 @@ impl Session {
         self.tree.marks_backward(self.here.branch, self.cursor().position)
     }
 
+    /// The events of the faults, restarts and user actions before the cursor, newest first.
+    pub(crate) fn faults_backward(&self) -> impl Iterator<Item = &Event> {
+        self.tree.faults_backward(self.here.branch, self.cursor().position)
+    }
+
     /// The first difference between the runs of a pair on the current branch, even if it lies after the cursor.
     pub fn difference(&self) -> Option<&Difference> {
         self.tree.branch(self.here.branch).difference.as_ref()

@@ -2,7 +2,7 @@
 
 use crate::decisive::shows;
 use crate::{WINDOWS, faults, moments, pictures, write_sheet};
-use netsplit::base::NodeId;
+use netsplit::base::{EventId, NodeId};
 use netsplit::contract::inspect::{FieldValue, NodeStatus};
 use netsplit::contract::run::Run;
 use netsplit::drawing::layout::ViewOptions;
@@ -87,7 +87,7 @@ fn seek(lab: &mut Playback, at_us: u64) {
 fn bands_of(scene: &Scene, node: NodeId, at_us: u64) -> Option<Vec<&str>> {
     let (_, top, _, bottom) = scene.find(&format!("node:{}", node.0))?.bounds();
     let bands = scene.shapes.iter().filter_map(|shape| {
-        let from_us: u64 = shape.id.as_ref()?.strip_prefix("item:band-")?.rsplit('-').next()?.parse().ok()?;
+        let from_us: u64 = shape.id.as_ref()?.strip_prefix("item:band-")?.split(['-', '@']).nth(2)?.parse().ok()?;
         let (_, upper, _, lower) = shape.bounds();
         let words = shape.label.as_ref()?.split_once(" s: ")?.1.trim_end_matches('.');
         (from_us <= at_us && (top..bottom).contains(&upper.midpoint(lower))).then_some((shape.id.as_ref(), words))
@@ -98,6 +98,22 @@ fn bands_of(scene: &Scene, node: NodeId, at_us: u64) -> Option<Vec<&str>> {
     Some(bands.into_iter().map(|(_, words)| words).collect())
 }
 
+/// Checks that each band that names an event begins with that event, at its lane's node. Returns the number of such bands.
+fn assert_bands_name_their_events(lab: &Playback, scene: &Scene) -> usize {
+    let bands = scene.targets().into_iter().filter_map(|band| {
+        let (name, event) = band.id.strip_prefix("item:band-")?.split_once('@')?;
+        Some((name.rsplit('-').next()?.parse::<u64>().ok()?, event.parse().expect("an event's id"), band.y + band.height / 2.0))
+    });
+    let lanes = Vec::from_iter(scene.targets().into_iter().filter(|lane| lane.id.starts_with("node:")));
+    let check = |(from_us, id, y): (u64, EventId, f64)| {
+        let event = lab.event_by_id(id).expect("the event is in the past");
+        assert_eq!(event.at_us, from_us, "{}", event.text);
+        let lane = lanes.iter().find(|lane| (lane.y..lane.y + lane.height).contains(&y));
+        assert!(lane.is_none_or(|lane| lane.id == format!("node:{}", id.place().node().0)), "{}", event.text);
+    };
+    bands.map(check).count()
+}
+
 /// Plays a plan with random faults of the named servers. Returns the number of samples in which a node stored something.
 ///
 /// Each picture is drawn some time after its moment, and its axis begins at that moment.
@@ -106,7 +122,7 @@ fn assert_bands_agree(system: &str, plan: &str, servers: &[&str], seed: u64, com
     let faults = random_faults(servers, &mut draws);
     let text = format!("seed = {seed}\n{plan}\nfaults = [{faults}]");
     let mut lab = open(system, &text);
-    let (mut filled, step_us) = (0, RUN_MS * 1_000 / MOMENTS);
+    let (mut filled, mut with_events, step_us) = (0, 0, RUN_MS * 1_000 / MOMENTS);
     for n in 0..MOMENTS {
         let at_us = n * step_us + draws.below(step_us);
         seek(&mut lab, at_us);
@@ -117,7 +133,8 @@ fn assert_bands_agree(system: &str, plan: &str, servers: &[&str], seed: u64, com
         let scenes = WINDOWS.each_ref().map(|window| lab.scene("lanes", &options(window.whole)).expect("the view exists"));
         write_sheet(&format!("lanes.{system}.{seed}.{n}"), &scenes);
         assert_eq!(Vec::from_iter(scenes.iter().flat_map(faults::of)), [""; 0], "seed {seed}, moment {n}");
-        for node in (0..run.cluster().servers).map(NodeId).filter(|node| run.status(*node) == Some(NodeStatus::Running)) {
+        with_events += assert_bands_name_their_events(&lab, &scenes[0]);
+        for node in (0..run.cluster().nodes() as u16).map(NodeId).filter(|node| run.status(*node) == Some(NodeStatus::Running)) {
             let Some(bands) = bands_of(&scenes[0], node, at_us) else { continue };
             let [mut shown, mut stored] = compare(&Sample { run: &*run, later: lab.session().run(), node, bands });
             shown.sort();
@@ -126,6 +143,7 @@ fn assert_bands_agree(system: &str, plan: &str, servers: &[&str], seed: u64, com
             filled += usize::from(!stored.is_empty());
         }
     }
+    assert!(with_events > 0 || filled == 0, "no band names its event: {text}");
     filled
 }
 
@@ -295,6 +313,78 @@ fn the_bands_of_a_bus_show_what_its_parts_stored() {
         let servers = ["Orders", "Relay", "Bus", "Jobs", "Worker"];
         let filled: usize = (3 * n..3 * n + 3).map(|seed| assert_bands_agree("bus", &plan, &servers, seed, bus_copies)).sum();
         assert!(filled >= MOMENTS as usize, "only {filled} samples have a copy: {plan}");
+    }
+}
+
+/// An acceptor's promise and vote, or the ballot that a proposer works on.
+fn paxos_state(sample: &Sample<'_>) -> [Vec<String>; 2] {
+    let fields = sample.run.node(sample.node).expect("a node").fields;
+    let field = |name: &str| fields.iter().find(|field| field.key == format!("paxos.field.{name}")).map(|field| &field.value);
+    let number = |name| if let Some(FieldValue::Int(n)) = field(name) { *n } else { 0 };
+    let mut stored = Vec::new();
+    if let Some(FieldValue::Word(phase)) = field("phase") {
+        stored.push(match phase.rsplit('.').next() {
+            Some("idle") if field("learned").is_none() => "no ballot".to_owned(),
+            Some("backing-off") => "waits before it retries".to_owned(),
+            _ => format!("Ballot {}", number("ballot")),
+        });
+    } else {
+        stored.extend((number("promised") > number("voted-in")).then(|| format!("promised {}", number("promised"))));
+        if let Some(FieldValue::Data(value)) = field("voted-for") {
+            stored.push(format!("voted for {value}"));
+        }
+    }
+    // A ballot's value may have been proposed after the sample's moment.
+    let is_compared = |part: &&str| !["pending", "no promise", "a", "b"].contains(part);
+    [sample.bands.iter().flat_map(|band| band.split(", ")).filter(is_compared).map(str::to_owned).collect(), stored]
+}
+
+const DUEL: &str = "cluster = { servers = 3, clients = 2 }\n\
+    network = { delay = '20 ms', rules = [{ kind = 'Accept', delay = '60 ms' }] }";
+
+/// Two proposers that each propose this many times, 700 ms apart.
+fn proposals(times: u64) -> String {
+    let request = |n: u64| {
+        let (at_ms, value) = (n / 2 * 700 + n % 2 * 70, ["a", "b"][n as usize % 2]);
+        format!("{{ at = '{at_ms} ms', client = 'client {}', ask = 'propose {value}' }}", 1 + n % 2)
+    };
+    format!("operations = [{}]", Vec::from_iter((0..2 * times).map(request)).join(", "))
+}
+
+#[test]
+fn the_bands_of_paxos_show_promises_votes_and_ballots() {
+    let rules = ["", "'no_backoff'", "'promise_not_saved'"];
+    for (seed, (mutant, fsync_ms)) in (1..).zip(rules.into_iter().flat_map(|mutant| [(mutant, 5), (mutant, 40)])) {
+        let plan = format!("{DUEL}\nmutants = [{mutant}]\ndisk.fsync = '{fsync_ms} ms'\n{}", proposals(4));
+        let filled = assert_bands_agree("paxos", &plan, &["S1", "client 1", "client 2"], seed, paxos_state);
+        assert!(filled >= MOMENTS as usize, "only {filled} samples have a state: {plan}");
+    }
+}
+
+#[test]
+fn a_long_duel_leaves_no_lane_blank() {
+    let plan = format!("seed = 1\n{DUEL}\nmutants = ['no_backoff']\ndisk.fsync = '5 ms'\n{}", proposals(1));
+    let mut lab = open("paxos", &plan);
+    seek(&mut lab, 30_000_000);
+    for (from_us, to_us, is_shared) in [(0, 30_000_000, true), (1_000_000, 2_000_000, false)] {
+        let options = ViewOptions { span: Some((from_us as f64, to_us as f64)), ..ViewOptions::sized(1026.0, 434.0) };
+        let scene = lab.scene("lanes", &options).expect("the view exists");
+        write_sheet(&format!("lanes.duel.{is_shared}"), std::slice::from_ref(&scene));
+        for node in [0, 3, 4].map(NodeId) {
+            let bands = bands_of(&scene, node, from_us).expect("the node has a lane");
+            assert!(matches!(bands[..], [first] if first.contains("earlier changes") == is_shared), "{node:?}: {bands:?}");
+        }
+    }
+}
+
+#[test]
+fn a_lesson_shows_its_key_before_the_first_request() {
+    for (id, text) in [("region/same-seat", "free"), ("region/strong-seat", "free"), ("region/fast-clock", "no value")] {
+        let scenario = library::compiled(id).expect("it is built in").expect("it compiles");
+        let mut lab = moments::opened(&scenario, scenario.plan.clone());
+        seek(&mut lab, scenario.lesson.start_us);
+        let scene = &pictures(&lab, &scenario.lesson, &WINDOWS[0], Lang::En)[0];
+        assert_eq!(bands_of(scene, NodeId(2), u64::MAX), Some(vec![text]), "{id}");
     }
 }
 

@@ -1,4 +1,4 @@
-// The Flow view of the event bus: following an order with the pointer and the keyboard.
+// The Ledger and the Flow view of the event bus: following an order with the pointer and the keyboard.
 import { test } from "node:test";
 import { laboratory } from "../support/harness.mjs";
 import { drawn, selected } from "../support/reading.mjs";
@@ -12,7 +12,8 @@ const follows = (page, order) =>
 
 test("a click follows an order, and the arrow keys go on to its neighbors", async (t) => {
   const { page } = await lab.visit(t, { path: "#bus/target-down", calm: true });
-  await page.getByRole("tab", { name: "Flow" }).click();
+  await page.evaluate(() => document.querySelector("netsplit-lab").app.time.seekTime(120e6));
+  await page.getByRole("tab", { name: "Ledger" }).click();
   await drawn(page);
   const stage = page.locator("netsplit-stage");
   const chip = await stage.evaluate((element) => element.targets().findLast(({ id }) => id.startsWith("item:")));
@@ -26,4 +27,6 @@ test("a click follows an order, and the arrow keys go on to its neighbors", asyn
     await page.keyboard.press("ArrowUp");
     await follows(page, order);
   }
+  await page.getByRole("tab", { name: "Flow" }).click();
+  await follows(page, newest - 3);
 });

@@ -47,7 +47,7 @@ test("a region that is cut off from the toolbar sells a seat again, and healing 
   await seek(page, 10);
   await stageSays(page, /^Seat 14A: Ann.*Sold twice/);
   await page.getByRole("tab", { name: "Map" }).click();
-  await stageSays(page, /^Ireland.*14A: Ann/);
+  await stageSays(page, /^Ireland$/);
   await page.getByRole("listbox", { name: /^Map\. / }).waitFor();
   await page.locator("netsplit-views .chip", { hasText: "Data lost, but no check fails" }).waitFor();
   await page.getByRole("tab", { name: "Replicas" }).click();

@@ -1,6 +1,6 @@
 //! The copies between lanes.
 
-use super::Painter;
+use super::{Painter, shape_id};
 use crate::drawing::geometry::{Area, Point};
 use crate::drawing::label::Label;
 use crate::drawing::lanes::chart::{Arrow, ArrowEnd, ArrowKind, Band, HatchPlace};
@@ -8,7 +8,6 @@ use crate::drawing::layout::Naming;
 use crate::drawing::marks::Head;
 use crate::drawing::scene::{Dash, Role, Shape};
 use crate::drawing::sheet::Sheet;
-use crate::words;
 
 /// The distance between arrows with the same ends, pixels.
 const PARALLEL: f64 = 5.0;
@@ -122,9 +121,7 @@ impl<'a> Painter<'a> {
 
     /// Clears an arrow's way across other lanes, and makes it selectable.
     fn draw_ground(&self, sheet: &mut Sheet, &Stroke { arrow, from, to, .. }: &Stroke<'_>) {
-        let id = || {
-            arrow.message.map_or_else(|| format!("item:copy-{}-{}-{}", arrow.from.0, arrow.to.0, arrow.from.1), words::message_id)
-        };
+        let id = || shape_id(format_args!("copy-{}-{}-{}", arrow.from.0, arrow.to.0, arrow.from.1), arrow.message, arrow.event);
         let width = self.line_width(arrow);
         if let Some((role, extra)) = self.actors.highlight(id) {
             sheet.push(Shape::line(from, to).outlined(role, width + 3.0 + 2.0 * extra));

@@ -1,6 +1,6 @@
 //! The values that a lane holds.
 
-use super::Painter;
+use super::{Painter, shape_id};
 use crate::drawing::chip::Fill;
 use crate::drawing::geometry::{Area, Point};
 use crate::drawing::label::Label;
@@ -52,7 +52,7 @@ impl Painter<'_> {
             for area in self.pieces(lane, band) {
                 fill(sheet, area, band);
                 self.write_band(sheet, area, band);
-                let id = || format!("item:band-{lane}-{}-{}", band.row, band.from_us);
+                let id = || shape_id(format_args!("band-{lane}-{}-{}", band.row, band.from_us), None, band.event);
                 self.actors.select_box(sheet, area, id, || self.tell_band(lane, band));
             }
         }

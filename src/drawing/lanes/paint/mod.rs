@@ -15,6 +15,7 @@ mod story;
 use self::layout::Layout;
 use super::TimeAxis;
 use super::chart::Chart;
+use crate::base::EventId;
 use crate::contract::run::Run;
 use crate::drawing::actors::Actors;
 use crate::drawing::frame::ViewFrame;
@@ -23,6 +24,8 @@ use crate::drawing::label::Label;
 use crate::drawing::layout::Naming;
 use crate::drawing::scene::{Role, Scene, Shape};
 use crate::drawing::sheet::Sheet;
+use crate::words;
+use std::fmt;
 
 /// The distance by which a lasting band or hatch passes the cursor, pixels.
 const LEAD: f64 = 28.0;
@@ -52,6 +55,15 @@ impl Chart {
         times.extend(self.arrows.iter().flat_map(|arrow| [arrow.from.1, arrow.to.1]));
         times.extend(self.hatches.iter().flat_map(|hatch| hatch.to_us.into_iter().chain([hatch.from_us])));
         times
+    }
+}
+
+/// The id of a shape that selects its message, or else of one with this name. The page reads the event after the `@`.
+fn shape_id(name: fmt::Arguments<'_>, message: Option<EventId>, event: EventId) -> String {
+    match (message, event.some()) {
+        (Some(message), _) => words::message_id(message),
+        (None, Some(event)) => format!("item:{name}@{event}"),
+        (None, None) => format!("item:{name}"),
     }
 }
 

@@ -1,13 +1,12 @@
 //! The operations at a lane.
 
-use super::Painter;
+use super::{Painter, shape_id};
 use crate::drawing::geometry::{Area, Point};
 use crate::drawing::label::Label;
 use crate::drawing::lanes::chart::{Pin, PinKind};
 use crate::drawing::marks::Head;
 use crate::drawing::scene::{Anchor, Role, Shape};
 use crate::drawing::sheet::{Sheet, rounded};
-use crate::words;
 
 /// Only this many of a lane's newest pins can get a box.
 const BOXES_MAX: usize = 8;
@@ -33,7 +32,7 @@ impl Painter<'_> {
         let visible: Vec<&Pin> = pins.iter().filter(|pin| self.shows(pin.at_us)).collect();
         visible.iter().for_each(|pin| self.draw_stem(sheet, pin, stems));
         for (index, pin) in visible.iter().enumerate().rev() {
-            let id = || pin.message.map_or_else(|| format!("item:operation-{lane}-{}", pin.at_us), words::message_id);
+            let id = || shape_id(format_args!("operation-{lane}-{}", pin.at_us), pin.message, pin.event);
             let stem = Area::around(Point::new(self.x(pin.at_us), (stems.edge + stems.end) / 2.0), 4.0, 5.0);
             let area = if visible.len() - index <= BOXES_MAX { self.draw_box(sheet, &visible, index, stems) } else { None };
             self.actors.select_box(sheet, area.unwrap_or(stem), id, || self.tell_pin(lane, pin));

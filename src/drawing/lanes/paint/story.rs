@@ -4,14 +4,10 @@ use super::Painter;
 use crate::base::sorted;
 use crate::drawing::frame::ViewFrame;
 use crate::drawing::lanes::chart::{Arrow, ArrowEnd, Band, BandState, Hatch, HatchPlace, Pin, PinKind};
+use crate::drawing::text::joined;
 
 /// The summary tells at most this many of the newest things.
 const TOLD_MAX: usize = 30;
-
-/// The parts that are not empty, with commas between them.
-fn joined(parts: &[&str]) -> String {
-    parts.iter().filter(|part| !part.is_empty()).copied().collect::<Vec<_>>().join(", ")
-}
 
 impl Painter<'_> {
     /// The visible things in the order of time, then the backlogs, the bracket, the card and the nodes without a lane.
@@ -30,7 +26,7 @@ impl Painter<'_> {
         let mut sentences: Vec<String> = told.drain(told.len().saturating_sub(TOLD_MAX)..).map(|(_, text)| text).collect();
         for (lane, backlog) in chart.lanes.iter().filter_map(|lane| Some((lane, lane.backlog.as_ref()?))) {
             let probe = backlog.probe.as_ref().map_or("", |(_, text)| text);
-            sentences.push(format!("{}.", joined(&[&lane.name, &lane.remark, &backlog.label, probe])));
+            sentences.push(format!("{}.", joined([&*lane.name, &lane.remark, &backlog.label, probe], ", ")));
         }
         sentences.extend(chart.bracket.iter().filter_map(|bracket| bracket.texts.first()).map(|text| format!("{text}.")));
         sentences.extend(chart.card.iter().map(|card| card.text()));
@@ -51,12 +47,12 @@ impl Painter<'_> {
         let value = if band.text.is_empty() { self.word("empty") } else { band.text.clone() };
         let state = if band.state == BandState::Pending { self.word("pending") } else { String::new() };
         let period = self.tell_period(band.from_us, band.to_us);
-        format!("{} {period}: {}.", self.lane_name(lane), joined(&[&value, &band.remark, &state, &band.loss]))
+        format!("{} {period}: {}.", self.lane_name(lane), joined([&value, &band.remark, &state, &band.loss], ", "))
     }
 
     pub(super) fn tell_pin(&self, lane: usize, pin: &Pin) -> String {
         let reason = if let PinKind::Discarded(reason) = &pin.kind { reason.as_str() } else { "" };
-        let text = joined(&[&pin.text, &pin.answer, reason]);
+        let text = joined([&*pin.text, &pin.answer, reason], ", ");
         self.say("operation", &[("lane", self.lane_name(lane)), ("at", &self.time(pin.at_us)), ("text", &text)])
     }
 
@@ -66,7 +62,7 @@ impl Painter<'_> {
             ArrowEnd::Lost if arrow.label.is_empty() => self.word("lost"),
             _ => String::new(),
         };
-        format!("{}.", joined(&[&self.say("arrow", &ends), &fate, &arrow.label]))
+        format!("{}.", joined([&self.say("arrow", &ends), &fate, &arrow.label], ", "))
     }
 
     pub(super) fn tell_hatch(&self, hatch: &Hatch) -> String {

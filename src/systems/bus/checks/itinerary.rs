@@ -77,6 +77,8 @@ pub(crate) struct Stay {
     pub(crate) item: Item,
     pub(crate) place: Place,
     pub(crate) from_us: u64,
+    /// The event that began it.
+    pub(crate) event: EventId,
     /// `None` while it lasts.
     pub(crate) to_us: Option<u64>,
     /// Whether a crash, a lost disk or an exhausted retry policy ended it.
@@ -106,6 +108,7 @@ pub(crate) struct Hop {
     pub(crate) sent_us: u64,
     /// The time of the message's delivery or loss; `None` while it is in flight.
     pub(crate) end_us: Option<u64>,
+    pub(crate) ended_by: EventId,
     pub(crate) is_lost: bool,
     /// The time at which the receiving consumer finished the copy, and its result.
     pub(crate) result: Option<(u64, Handled)>,
@@ -223,7 +226,7 @@ impl Itineraries {
     }
 
     fn begin(&mut self, case: &Case<'_>, node: NodeId, place: Place, item: Item) {
-        let stay = Stay { item, place, from_us: case.event.at_us, to_us: None, is_erased: false };
+        let stay = Stay { item, place, from_us: case.event.at_us, event: case.event.id, to_us: None, is_erased: false };
         self.stays.push(node, item.order, stay);
     }
 
@@ -402,7 +405,17 @@ impl Itineraries {
         let mut numbers = None;
         let mut add = |leg, item: Item, receives| {
             let (message, sent_us) = (flight.id, flight.sent_us);
-            let hop = Hop { item, leg, message, receives, sent_us, end_us: None, is_lost: false, result: None };
+            let hop = Hop {
+                item,
+                leg,
+                message,
+                receives,
+                sent_us,
+                end_us: None,
+                ended_by: EventId::NONE,
+                is_lost: false,
+                result: None,
+            };
             let number = self.hops.push(flight.envelope.from, item.order, hop);
             numbers.get_or_insert((number, number)).1 = number;
         };
@@ -432,7 +445,7 @@ impl Itineraries {
         let (_, first, last) = self.in_flight.swap_remove(at);
         for number in first..=last {
             let Some(hop) = self.hops.get_mut(number) else { continue };
-            (hop.end_us, hop.is_lost) = (Some(case.event.at_us), case.event.kind == EventKind::Lost);
+            (hop.end_us, hop.ended_by, hop.is_lost) = (Some(case.event.at_us), case.event.id, case.event.kind == EventKind::Lost);
         }
     }
 }

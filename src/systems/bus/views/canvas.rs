@@ -1,7 +1,7 @@
 //! Rows of texts and order numbers, and the boxes of nodes, for all views.
 
 use super::followed;
-use super::frame::{Frame, joined};
+use super::frame::Frame;
 use crate::base::{NodeId, sorted};
 use crate::contract::inspect::NodeStatus;
 use crate::drawing::chip::{Chip, Fill};
@@ -12,7 +12,7 @@ use crate::drawing::scene::{Anchor, Dash, Role, Scene, Shape, Text};
 use crate::drawing::selectable::Selectable;
 use crate::drawing::sheet::{Sheet, rounded};
 use crate::drawing::text::abridged_within;
-use crate::systems::bus::core::event::BusinessEvent;
+use crate::drawing::text::joined;
 
 /// The color of the followed order.
 pub(super) const HUE: Role = Role::Epoch(0);
@@ -92,29 +92,14 @@ pub(super) struct Ticket {
     pub(super) text: String,
     pub(super) is_followed: bool,
     pub(super) is_poison: bool,
-    /// Hidden, unsent or unsaved: drawn dashed.
+    /// Hidden in its queue, or being retried: drawn dashed.
     pub(super) is_open: bool,
-    pub(super) is_violated: bool,
 }
 
 impl Ticket {
     pub(super) fn of_order(frame: &Frame<'_>, order: u32) -> Ticket {
         let is_poison = frame.ledger.traces_of(order).next().is_some_and(|trace| trace.event.basket.poison);
-        Ticket {
-            order,
-            text: order.to_string(),
-            is_followed: frame.follows(order),
-            is_poison,
-            is_open: false,
-            is_violated: false,
-        }
-    }
-
-    /// The chip names the event's version if the order has two.
-    pub(super) fn of(frame: &Frame<'_>, event: &BusinessEvent) -> Ticket {
-        let chip = Ticket::of_order(frame, event.order);
-        let has_two = event.version > 1 || (chip.is_followed && frame.traces.iter().any(|trace| trace.event.version > 1));
-        Ticket { text: if has_two { format!("{} v{}", event.order, event.version) } else { chip.text.clone() }, ..chip }
+        Ticket { order, text: order.to_string(), is_followed: frame.follows(order), is_poison, is_open: false }
     }
 
     pub(super) fn open(self, is_open: bool) -> Ticket {
@@ -122,7 +107,7 @@ impl Ticket {
     }
 
     pub(super) fn chip(&self, height: f64) -> Chip {
-        let marks = [(self.is_violated, Role::Violated), (self.is_followed, HUE), (self.is_poison, Role::Ink)];
+        let marks = [(self.is_followed, HUE), (self.is_poison, Role::Ink)];
         let fill = match marks.into_iter().find_map(|(has_mark, role)| has_mark.then_some(role)) {
             role if self.is_open => Fill::Dashed(role.unwrap_or(Role::Line)),
             role => role.map_or(Fill::Hollow(Role::Line), Fill::Solid),

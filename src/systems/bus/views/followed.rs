@@ -1,6 +1,5 @@
 //! The choice of the order that the views follow.
 
-use super::frame::latest;
 use crate::contract::run::Run;
 use crate::contract::verdict::Verdict;
 use crate::sim::World;
@@ -61,7 +60,7 @@ fn of_story(world: &World<EventBus>, ledger: &Ledger) -> Option<u32> {
             && deliveries().any(|deliveries| deliveries.failed > 0 && !deliveries.is_consumed())
             && dead().all(|letter| letter.order != failure.order)
     };
-    let recent = || latest(&ledger.known, NEWER_MAX).copied();
+    let recent = || ledger.known.latest(NEWER_MAX).copied();
     let is_recent = |order: &u32| recent().any(|own| own == *order);
     let is_poison = |order: &u32| {
         ledger.traces_of(*order).next().is_some_and(|trace| trace.event.basket.poison && trace.is_on_its_way())
@@ -84,7 +83,7 @@ fn readers_request(world: &World<EventBus>, ledger: &Ledger) -> Option<(u64, u32
 
 /// Whether a request is one of the latest that are actions, not part of the workload.
 pub(super) fn is_readers(ledger: &Ledger, request: &Operation<Request, u32>) -> bool {
-    latest(&ledger.own_requests, NEWER_MAX).any(|step| *step == request.invoked.1)
+    ledger.own_requests.latest(NEWER_MAX).any(|step| *step == request.invoked.1)
 }
 
 /// The latest requests, newest first, each with the order that it places or cancels.

@@ -1,7 +1,7 @@
 //! The run at the cursor, as all views read it.
 
 use super::followed::{self, order_of};
-use crate::base::{Chunked, NodeId};
+use crate::base::NodeId;
 use crate::contract::inspect::NodeStatus;
 use crate::contract::system::CheckedWorld;
 use crate::contract::verdict::Verdict;
@@ -49,11 +49,6 @@ pub(super) struct DeadLetter<'a> {
     pub(super) receives: Option<u32>,
 }
 
-/// The last entries of a list, oldest first.
-pub(super) fn latest<T: Clone>(list: &Chunked<T>, most: usize) -> impl Iterator<Item = &T> {
-    list.iter_from(list.len().saturating_sub(most))
-}
-
 impl<'a> Frame<'a> {
     pub(super) fn new(input: &'a ViewInput<'a>) -> Option<Frame<'a>> {
         let live = CheckedWorld::<EventBus>::of(input.run)?;
@@ -78,10 +73,10 @@ impl<'a> Frame<'a> {
     fn dead_letters(&self) -> Vec<DeadLetter<'a>> {
         let mut letters = Vec::new();
         for queue in 0..self.design.queues.len() {
-            let messages = self.queue(queue).into_iter().flat_map(|own| latest(&own.dead, READ_MAX));
+            let messages = self.queue(queue).into_iter().flat_map(|own| own.dead.latest(READ_MAX));
             letters.extend(messages.map(|own| DeadLetter { event: &own.envelope.event, queue, receives: Some(own.receives) }));
         }
-        for own in self.bus().into_iter().flat_map(|bus| latest(&bus.dead, READ_MAX)) {
+        for own in self.bus().into_iter().flat_map(|bus| bus.dead.latest(READ_MAX)) {
             let queue = self.design.targets[usize::from(own.target)].queue;
             letters.push(DeadLetter { event: &own.envelope.event, queue, receives: None });
         }
@@ -211,10 +206,4 @@ impl Frame<'_> {
         let side = side.map(|side| words::side_letter(lang, side));
         side.or_else(|| (status != NodeStatus::Running).then(|| words::status(lang, status).to_owned()))
     }
-}
-
-/// The texts that are not empty, as one.
-pub(super) fn joined<T: AsRef<str>>(texts: impl IntoIterator<Item = T>, separator: &str) -> String {
-    let texts = texts.into_iter().filter(|text| !text.as_ref().is_empty());
-    texts.fold(String::new(), |all, text| [all.as_str(), if all.is_empty() { "" } else { separator }, text.as_ref()].concat())
 }

@@ -2,9 +2,10 @@
 
 use super::canvas::{Phrase, Tone};
 use super::followed::incidents;
-use super::frame::{Frame, joined};
+use super::frame::Frame;
 use crate::base::{NodeId, sorted};
 use crate::drawing::frame::ViewFrame;
+use crate::drawing::text::joined;
 use crate::systems::bus::checks::ledger::{ConsumerDeliveries, EventTrace, IncidentKind};
 use crate::systems::bus::core::config::ORDERS;
 use crate::systems::bus::core::design::Part;
@@ -54,10 +55,6 @@ impl Outcome {
         let is_violated = frame.blames(order, node) || deliveries.iter().any(|(_, own)| own.effects > 1);
         Outcome { is_routed: true, delivered, tone: if is_violated { Tone::Violated } else { outcome.tone }, ..outcome }
     }
-
-    pub(super) fn phrase(&self) -> Phrase {
-        self.tone.of(self.verdict.clone())
-    }
 }
 
 /// A plain effect. If one event has taken effect repeatedly, the other events are left out.
@@ -66,18 +63,19 @@ fn effects(frame: &Frame<'_>, job: Job, deliveries: &[(&BusinessEvent, ConsumerD
     let Some((event, own)) = effective().max_by_key(|(_, own)| own.effects) else { return Outcome::default() };
     let (effect, verdict) = match effective().count() as u32 {
         events if events > 1 && own.effects == 1 => (frame.times(events), frame.counted("handled-events", events)),
-        _ => {
-            let verb = match job {
-                _ if event.kind != Kind::ORDER_PLACED => "handled",
-                Job::Charge => "charged",
-                Job::Ship => "shipped",
-                Job::Check => "checked",
-                _ => "handled",
-            };
-            (frame.times(own.effects), frame.repeated(verb, own.effects))
-        }
+        _ => (frame.times(own.effects), frame.repeated(verb(job, event.kind), own.effects)),
     };
     Outcome { effect, verdict, tone: Tone::Followed, ..Outcome::default() }
+}
+
+/// The key of the texts for an event's effect at a consumer.
+pub(super) fn verb(job: Job, kind: Kind) -> &'static str {
+    match job {
+        Job::Charge if kind == Kind::ORDER_PLACED => "charged",
+        Job::Ship if kind == Kind::ORDER_PLACED => "shipped",
+        Job::Check if kind == Kind::ORDER_PLACED => "checked",
+        _ => "handled",
+    }
 }
 
 /// The status at a tracking consumer.

@@ -2,7 +2,6 @@
 
 use super::followed;
 use super::frame::READ_MAX;
-use super::frame::latest;
 use crate::contract::run::Run;
 use crate::contract::system::CheckedWorld;
 use crate::systems::bus::EventBus;
@@ -35,8 +34,5 @@ pub(in crate::systems::bus) fn overlay(run: &dyn Run, lang: Lang) -> Option<Over
         let labels = vec![text(name, order), text(&format!("{name}.short"), order)];
         Phase { from_us: at_us, to_us: Some(at_us), hue: None, labels }
     };
-    Some(Overlay {
-        phases: band.into_iter().chain(latest(&ledger.incidents, MARKS_MAX).map(mark)).collect(),
-        ..Overlay::default()
-    })
+    Some(Overlay { phases: band.into_iter().chain(ledger.incidents.latest(MARKS_MAX).map(mark)).collect(), ..Overlay::default() })
 }

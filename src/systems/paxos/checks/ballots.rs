@@ -54,18 +54,30 @@ impl Attempt {
         let saved = self.promises.iter().filter(|promise| promise.sent_by.is_some());
         self.counted.iter().chain(saved).find(|promise| promise.acceptor == acceptor).copied()
     }
+
+    fn has_failed(&self, quorum: usize) -> bool {
+        self.ended_us.is_some() && !self.has_learned && self.voted_under.len() < quorum
+    }
 }
 
 /// All attempts.
-#[derive(Clone, Debug, Default)]
+#[derive(Clone, Debug)]
 pub(crate) struct Ballots {
     /// In the order in which they began.
     pub(crate) attempts: Chunked<Attempt, 16>,
     /// The proposers that are in the middle of an attempt.
     busy: Vec<NodeId>,
+    /// The number of votes that a proposer waits for.
+    pub(crate) quorum: usize,
+    /// The number of attempts that have ended without a quorum of votes or a learned value.
+    pub(crate) failed: u64,
 }
 
 impl Ballots {
+    pub(super) fn new(quorum: usize) -> Ballots {
+        Ballots { attempts: Chunked::new(), busy: Vec::new(), quorum, failed: 0 }
+    }
+
     /// Records a node's step.
     pub(super) fn step(&mut self, node: NodeId, event: &Event, core: &Node) {
         for observation in &core.observed {
@@ -93,9 +105,8 @@ impl Ballots {
                 attempt
             }
             Observation::Voted { ballot, proposal } => {
-                let attempt = self.latest(|attempt| (attempt.ballot, attempt.proposal) == (ballot, Some(proposal.value)))?;
-                attempt.voted_under.push((acceptor, highest));
-                attempt
+                let is_meant = |attempt: &Attempt| (attempt.ballot, attempt.proposal) == (ballot, Some(proposal.value));
+                self.decide(is_meant, |attempt| attempt.voted_under.push((acceptor, highest)))?
             }
             _ => return None,
         };
@@ -138,7 +149,7 @@ impl Ballots {
                 (attempt.proposal, attempt.forced_by) = (Some(proposal.value), forced_by);
                 attempt.steps.push(event.id);
             }
-            Observation::Learned(_) => self.latest_of(node)?.has_learned = true,
+            Observation::Learned(_) => _ = self.decide(|attempt| attempt.proposer == node, |attempt| attempt.has_learned = true),
             Observation::Voted { .. } | Observation::Executed(_) => {}
         }
         Some(())
@@ -166,9 +177,17 @@ impl Ballots {
     fn end(&mut self, proposer: NodeId, at_us: u64) {
         let Some(at) = self.busy.iter().position(|busy| *busy == proposer) else { return };
         self.busy.swap_remove(at);
-        if let Some(attempt) = self.latest_of(proposer) {
-            attempt.ended_us = Some(at_us);
-        }
+        self.decide(|attempt| attempt.proposer == proposer, |attempt| attempt.ended_us = Some(at_us));
+    }
+
+    /// Changes the latest attempt that fits in a way that may decide whether it has failed.
+    fn decide(&mut self, fits: impl Fn(&Attempt) -> bool, change: impl FnOnce(&mut Attempt)) -> Option<&mut Attempt> {
+        let at = (0..self.attempts.len()).rev().find(|at| fits(&self.attempts[*at]))?;
+        let attempt = self.attempts.get_mut(at)?;
+        self.failed -= u64::from(attempt.has_failed(self.quorum));
+        change(attempt);
+        self.failed += u64::from(attempt.has_failed(self.quorum));
+        Some(attempt)
     }
 
     /// The proposer's attempt that caused an event, such as the delivery or the loss of a message.

@@ -4,6 +4,7 @@
 
 pub(crate) mod ballots;
 mod holes;
+pub(crate) mod journal;
 #[allow(unreachable_pub)]
 pub(crate) mod notes;
 mod prefixes;
@@ -15,6 +16,7 @@ mod tests;
 pub(crate) mod votes;
 
 use self::ballots::Ballots;
+use self::journal::Journal;
 use self::prefixes::Prefixes;
 use self::progress::{Conditions, Progress, Returned};
 use self::promises::Promises;
@@ -65,6 +67,7 @@ pub struct Checks {
     pub(crate) promises: Promises,
     pub(crate) votes: Votes,
     pub(crate) ballots: Ballots,
+    pub(crate) journal: Journal,
     prefixes: Prefixes,
     progress: Progress,
     violations: Violations,
@@ -108,7 +111,8 @@ impl Checks {
             requested: Requested::default(),
             promises: Promises::new(config.acceptors),
             votes: Votes::new(quorum(config.settings.accept_quorum, &config)),
-            ballots: Ballots::default(),
+            ballots: Ballots::new(config.accept_quorum()),
+            journal: Journal::default(),
             prefixes: Prefixes::new(config.acceptors),
             progress: Progress::default(),
             violations: Violations::default(),
@@ -118,7 +122,7 @@ impl Checks {
 
     /// Checks a step of a node, and returns whether the node started a ballot.
     fn node_step(&mut self, node: NodeId, event: &Event, world: &World<impl AnyPaxos>) -> bool {
-        let Checks { promises, votes, ballots, prefixes, requested, violations, .. } = self;
+        let Checks { promises, votes, ballots, journal, prefixes, requested, violations, .. } = self;
         let (host, is_single) = (&world.hosts()[node.index()], self.config.is_single());
         let sink = &mut ViolationSink { event, node, is_single, violations };
         if let Some(acceptor) = host.core.acceptor().filter(|_| event.kind == EventKind::Started) {
@@ -131,6 +135,7 @@ impl Checks {
         }
         if is_single {
             ballots.step(node, event, &host.core);
+            journal.step(node, event, &host.core, ballots.attempts.len());
         }
         let is_saved =
             |observation: &&Observation| matches!(observation, Observation::Promised { .. } | Observation::Voted { .. });

@@ -8,13 +8,12 @@ use crate::drawing::figure::Figure;
 use crate::drawing::frame::ViewFrame;
 use crate::drawing::lanes::chart::{Arrow, ArrowEnd, Band, BandState, Bracket, CONTEXT, Chart, Lane};
 use crate::drawing::scene::{Role, Scene};
-use crate::sim::trace::EventKind;
 use crate::systems::lanes::{self, Interest};
-use crate::systems::past::{Fate, Past};
-use crate::systems::paxos::checks::ballots::Attempt;
-use crate::systems::paxos::core::node::NodeKind;
+use crate::systems::past::{Flight, Past};
+use crate::systems::paxos::checks::Checks;
+use crate::systems::paxos::checks::journal::{Change, State};
 use crate::systems::paxos::core::notes;
-use crate::systems::paxos::core::proposer::Phase;
+use crate::systems::paxos::core::value::{Ballot, Vote};
 use crate::systems::paxos::{Paxos, show};
 use crate::systems::{Axis, View, ViewInput};
 use crate::words;
@@ -23,40 +22,26 @@ pub(crate) const VIEW: View = View { id: "lanes", axis: Axis::Ahead, draw: |inpu
 
 const ACCEPTOR: NodeId = NodeId(0);
 const USUAL_SPAN_US: u64 = 1_000_000;
-/// Only this many of the latest attempts are drawn.
-const ATTEMPTS_MAX: usize = 100;
-
+/// The most changes of a lane that get a band each. Earlier visible ones share one.
+const CHANGES_MAX: usize = 48;
 /// Among more arrows than this, labels would cover their neighbors.
 const LABELED_MAX: usize = 10;
-
-/// An Accept that the acceptor has rejected, with its ballot and the promised one.
-type Rejection = (EventId, [u64; 2]);
 
 pub(crate) fn draw(input: &ViewInput<'_>, past: Past<'_>) -> Scene {
     let mut chart = Chart { span_us: lanes::span(input, USUAL_SPAN_US), ..Chart::default() };
     if let Some(live) = CheckedWorld::<Paxos>::of(input.run).filter(|live| live.world().deployment().config.is_single()) {
-        let all = &live.checks().ballots.attempts;
-        let frame = Frame { input, live, attempts: all.iter_from(all.len().saturating_sub(ATTEMPTS_MAX)).collect() };
-        frame.add_lanes(&mut chart);
-        let rejections = frame.add_promises(&mut chart, past);
-        frame.add_requests(&mut chart, past, &rejections);
-        if chart.arrows.len() > LABELED_MAX {
-            chart.arrows.iter_mut().for_each(|arrow| arrow.label.clear());
-        }
+        let frame = Frame { input, checks: live.checks() };
+        let detailed_from_us = frame.add_lanes(&mut chart);
+        frame.add_requests(&mut chart, past, detailed_from_us);
         lanes::add_faults(&mut chart, input, past);
         chart.card = frame.card();
     }
     chart.draw(input.actors(), input.run)
 }
 
-fn lane_of(chart: &Chart, node: NodeId) -> Option<usize> {
-    chart.lanes.iter().position(|lane| lane.node == Some(node))
-}
-
 struct Frame<'a> {
     input: &'a ViewInput<'a>,
-    live: &'a CheckedWorld<Paxos>,
-    attempts: Vec<&'a Attempt>,
+    checks: &'a Checks,
 }
 
 impl ViewFrame for Frame<'_> {
@@ -69,7 +54,7 @@ impl ViewFrame for Frame<'_> {
 
 impl Frame<'_> {
     fn hue(&self, proposer: NodeId) -> Role {
-        Role::Epoch((proposer.0.saturating_sub(self.input.names.cluster.servers) % 4) as u8)
+        lanes::hue(proposer.0.saturating_sub(self.input.names.cluster.servers))
     }
 
     /// A text of the table of ballots.
@@ -77,143 +62,132 @@ impl Frame<'_> {
         words::format(self.lang(), &["paxos.ballots.", key].concat(), args)
     }
 
-    fn has_quorum(&self, attempt: &Attempt) -> bool {
-        attempt.voted_under.len() >= self.live.world().deployment().config.accept_quorum()
-    }
-
-    fn has_failed(&self, attempt: &Attempt) -> bool {
-        attempt.ended_us.is_some() && !attempt.has_learned && !self.has_quorum(attempt)
-    }
-
-    fn add_lanes(&self, chart: &mut Chart) {
+    /// Adds the lanes with their bands. Returns the time from which every change has a band of its own.
+    fn add_lanes(&self, chart: &mut Chart) -> u64 {
         let nodes = (0..self.input.names.cluster.nodes() as u16).map(NodeId);
-        let has_proposed = |node| self.attempts.iter().any(|attempt| attempt.proposer == node);
+        let has_proposed = |node| self.checks.journal.of(node).is_some_and(|changes| changes.len() > 1);
         let proposers = nodes.clone().filter(|node| self.input.names.cluster.is_client(*node));
         let interest = |node| (node, if has_proposed(node) { Interest::Operation } else { Interest::None });
         let (mut shown, _) = lanes::choose(&proposers.map(interest).collect::<Vec<_>>(), 2);
         shown.insert(shown.len().min(1), ACCEPTOR);
-        let lane = |&node: &NodeId| {
+        let mut detailed_from_us = 0;
+        for &node in &shown {
+            let (shared, bands) = self.bands(node, chart.span_us);
+            detailed_from_us = shared.iter().filter_map(|band| band.to_us).fold(detailed_from_us, u64::max);
             let remark = self.word(if node == ACCEPTOR { "acceptor" } else { "proposer" });
-            Lane { name: self.name(node), remark, node: Some(node), bands: self.ballots(node), ..Lane::default() }
-        };
-        chart.lanes = shown.iter().map(lane).collect();
-        chart.left_out = nodes.filter(|node| !shown.contains(node)).map(|node| self.name(node)).collect();
-    }
-
-    /// A proposer's ballots, and its waits between them.
-    fn ballots(&self, node: NodeId) -> Vec<Band> {
-        let NodeKind::Proposer(proposer) = &self.live.world().core(node).kind else { return Vec::new() };
-        let missing =
-            |from_us, to_us| Band { to_us, state: BandState::Missing, ..Band::new(from_us, CONTEXT, self.word("idle")) };
-        let mut own = self.attempts.iter().filter(|attempt| attempt.proposer == node).peekable();
-        let is_complete = self.attempts.len() < ATTEMPTS_MAX;
-        let mut bands = Vec::from_iter(is_complete.then(|| missing(0, own.peek().map(|first| first.began_us))));
-        while let Some(attempt) = own.next() {
-            let next_us = own.peek().map(|next| next.began_us);
-            let (has_failed, hue) = (self.has_failed(attempt), self.hue(node));
-            bands.push(Band {
-                to_us: attempt.ended_us.filter(|_| has_failed).or(next_us),
-                state: if self.has_quorum(attempt) { BandState::Stored } else { BandState::Pending },
-                short: attempt.ballot.to_string(),
-                remark: attempt.proposal.map(show::label).unwrap_or_default(),
-                ..Band::new(attempt.began_us, hue, self.numbered("ballot", attempt.ballot))
-            });
-            if let Some(ended_us) = attempt.ended_us.filter(|_| has_failed) {
-                let waits = next_us.is_none() && matches!(proposer.phase, Phase::BackingOff);
-                let idle = missing(ended_us, next_us);
-                let [text, short] = ["backs-off", "backs-off.short"].map(|key| self.shared_word(key, &[]));
-                bands.push(if waits { Band { text, short, ..idle } } else { idle });
-            }
+            let bands = shared.into_iter().chain(bands).collect();
+            chart.lanes.push(Lane { name: self.name(node), remark, node: Some(node), bands, ..Lane::default() });
         }
-        bands
+        chart.left_out = nodes.filter(|node| !shown.contains(node)).map(|node| self.name(node)).collect();
+        detailed_from_us
     }
 
-    /// Fills the acceptor's lane. Nothing is claimed from a restart until its next promise or vote.
-    fn add_promises(&self, chart: &mut Chart, past: Past<'_>) -> Vec<Rejection> {
-        let (mut bands, mut rejections): (Vec<Band>, _) = (Vec::new(), Vec::new());
-        past.visit(0..=chart.span_us.1, |event, said| {
-            if event.node() != Some(ACCEPTOR) {
-                return;
-            }
-            let find = |key: &str| said.iter().find(|note| note.kind.key == key).map(|note| note.args);
-            let band = |state, text, short| Band { state, short, ..Band::new(event.at_us, self.hue(event.peer), text) };
-            let voted = |value| self.say("voted", &[("value", &words::key_name(value))]);
-            let promise = |ballot: u64| band(BandState::Pending, self.numbered("promised", ballot), ballot.to_string());
-            rejections.extend(find(notes::REJECTS_ACCEPT.key).map(|[_, ballot, promised, ..]| (event.item, [ballot, promised])));
-            let is_first = event.kind == EventKind::Started && event.detail == 0;
-            let new = (find(notes::VOTES.key)
-                .map(|[_, value, ..]| band(BandState::Stored, voted(value), words::key_name(value))))
-            .or_else(|| find(notes::PROMISES.key).map(|[_, ballot, ..]| promise(ballot)))
-            .or_else(|| {
-                find(notes::PROMISES_AND_REPORTS.key)
-                    .map(|[_, ballot, value, ..]| Band { remark: voted(value), ..promise(ballot) })
-            })
-            .or_else(|| {
-                is_first.then(|| Band { hue: CONTEXT, ..band(BandState::Missing, self.word("no-promise"), String::new()) })
-            });
-            if let Some(last) = bands.last_mut().filter(|_| new.is_some() || event.kind == EventKind::Started) {
-                last.to_us.get_or_insert(event.at_us);
-            }
-            bands.extend(new);
+    /// One band for the visible changes beyond [`CHANGES_MAX`], if there are any, and a band for each of the others.
+    fn bands(&self, node: NodeId, (from_us, to_us): (u64, u64)) -> (Option<Band>, Vec<Band>) {
+        let Some(changes) = self.checks.journal.of(node).filter(|changes| !changes.is_empty()) else {
+            return (None, vec![Band::missing(0, self.word(if node == ACCEPTOR { "no-promise" } else { "idle" }))]);
+        };
+        let [first, end] = [from_us, to_us].map(|at_us| changes.partition_point(|change| change.at_us <= at_us));
+        let first = first.saturating_sub(1);
+        let detailed = first.max(end.saturating_sub(CHANGES_MAX));
+        let until = |index: usize, band| Band { to_us: changes.get(index).map(|next| next.at_us), ..band };
+        let shared = (first < detailed).then(|| {
+            let text = self.numbered("earlier", (detailed - first) as u64);
+            until(detailed, Band { short: "…".to_owned(), ..Band::new(changes[first].at_us, CONTEXT, text) })
         });
-        chart
-            .lanes
-            .iter_mut()
-            .find(|lane| lane.node == Some(ACCEPTOR))
-            .into_iter()
-            .for_each(|lane| lane.bands = std::mem::take(&mut bands));
-        rejections
+        (shared, (detailed..end).map(|index| until(index + 1, self.band(node, &changes[index]))).collect())
+    }
+
+    fn band(&self, node: NodeId, &Change { at_us, event, sender, state }: &Change) -> Band {
+        let band = match state {
+            State::Idle => Band::missing(at_us, self.word("idle")),
+            State::BackingOff => {
+                let [text, short] = ["backs-off", "backs-off.short"].map(|key| self.shared_word(key, &[]));
+                Band { short, ..Band::missing(at_us, text) }
+            }
+            State::Attempting(index) => {
+                let (attempt, quorum) = (&self.checks.ballots.attempts[index], self.checks.ballots.quorum);
+                Band {
+                    state: if attempt.voted_under.len() >= quorum { BandState::Stored } else { BandState::Pending },
+                    short: attempt.ballot.to_string(),
+                    remark: attempt.proposal.map(show::label).unwrap_or_default(),
+                    ..Band::new(at_us, self.hue(node), self.numbered("ballot", attempt.ballot))
+                }
+            }
+            State::Promised(0, None) => Band::missing(at_us, self.word("no-promise")),
+            State::Promised(ballot, vote) => self.promise(at_us, sender.map_or(CONTEXT, |it| self.hue(it)), ballot, vote),
+        };
+        Band { event, ..band }
+    }
+
+    /// An acceptor's vote, or its later promise.
+    fn promise(&self, at_us: u64, hue: Role, ballot: Ballot, vote: Option<Vote>) -> Band {
+        let voted = |vote: Vote| self.say("voted", &[("value", &show::label(vote.value))]);
+        match vote {
+            Some(vote) if vote.ballot >= ballot => Band { short: show::label(vote.value), ..Band::new(at_us, hue, voted(vote)) },
+            _ => Band {
+                state: BandState::Pending,
+                short: ballot.to_string(),
+                remark: vote.map(voted).unwrap_or_default(),
+                ..Band::new(at_us, hue, self.numbered("promised", ballot))
+            },
+        }
     }
 
     /// Adds the Prepares and Accepts to the acceptor, and the bracket for the first Accept that came too late.
-    fn add_requests(&self, chart: &mut Chart, past: Past<'_>, rejections: &[Rejection]) {
-        for flight in past.flights(self.input.run, chart.span_us.0..=self.input.now_us as u64) {
+    fn add_requests(&self, chart: &mut Chart, past: Past<'_>, from_us: u64) {
+        // A chart with shared bands reads nothing beyond its span, which may hold any number of ballots.
+        let times_us = if from_us > 0 { from_us..=chart.span_us.1 } else { lanes::times_from(chart, 0) };
+        let mut rejections: Vec<(EventId, [Ballot; 2])> = Vec::new();
+        past.visit(times_us.clone(), |event, said| {
+            let note = said.iter().find(|note| note.kind.key == notes::REJECTS_ACCEPT.key && event.node() == Some(ACCEPTOR));
+            rejections.extend(note.map(|note| (event.item, [note.args[1], note.args[2]])));
+        });
+        for flight in past.flights(self.input.run, times_us) {
             let kind = self.input.names.messages[usize::from(flight.kind)].name;
-            let lanes = lane_of(chart, flight.from).zip(lane_of(chart, flight.to));
-            let Some((from, to)) = lanes.filter(|_| matches!(kind, "Prepare" | "Accept") && flight.to == ACCEPTOR) else {
-                continue;
-            };
-            let rejection = rejections.iter().rfind(|(message, _)| *message == flight.id);
-            let (end, label) = match (flight.fate, rejection) {
-                (Fate::Lost(_), _) => (ArrowEnd::Lost, String::new()),
+            let is_shown = matches!(kind, "Prepare" | "Accept") && flight.to == ACCEPTOR && flight.sent_us <= chart.span_us.1;
+            let Some(arrow) = lanes::arrow(chart, &flight, self.hue(flight.from)).filter(|_| is_shown) else { continue };
+            let rejection = rejections.iter().rfind(|(message, _)| *message == flight.id).map(|(_, ballots)| *ballots);
+            let (end, label) = match (arrow.end, rejection) {
+                (ArrowEnd::Lost, _) => (ArrowEnd::Lost, String::new()),
                 (_, Some(_)) => (ArrowEnd::Discarded, self.word("rejected")),
                 _ => (ArrowEnd::Arrives, kind.to_owned()),
             };
-            let is_new = chart.arrows.iter().all(|other| (other.from.0, &other.label) != (from, &label));
-            let arrow = Arrow::new((from, flight.sent_us), (to, flight.end_us), self.hue(flight.from));
-            chart.arrows.push(Arrow {
-                end,
-                label: if is_new { label } else { String::new() },
-                message: Some(flight.id),
-                ..arrow
-            });
-            let promise = chart.lanes[to].bands.iter().rfind(|band| band.from_us <= flight.end_us);
-            if let Some(((_, [ballot, promised]), promise)) = rejection.zip(promise).filter(|_| chart.bracket.is_none()) {
-                let args = [
-                    ("promised", promised.to_string()),
-                    ("ballot", ballot.to_string()),
-                    ("time", self.duration(flight.end_us - promise.from_us)),
-                ];
-                let args = args.each_ref().map(|(name, value)| (*name, value.as_str()));
-                let texts = ["overtakes", "overtakes.short"].map(|key| self.say(key, &args)).into();
-                chart.bracket = (promise.short == args[0].1).then_some(Bracket {
-                    from: (to, promise.from_us),
-                    to: (to, flight.end_us),
-                    texts,
-                });
+            if chart.bracket.is_none() {
+                chart.bracket = rejection.and_then(|ballots| self.overtaking(arrow.to.0, &flight, ballots));
             }
+            let is_new = chart.arrows.iter().all(|other| (other.from.0, &other.label) != (arrow.from.0, &label));
+            chart.arrows.push(Arrow { end, label: if is_new { label } else { String::new() }, ..arrow });
+        }
+        if chart.arrows.len() > LABELED_MAX {
+            chart.arrows.iter_mut().for_each(|arrow| arrow.label.clear());
         }
     }
 
+    /// The bracket from a promise to the Accept that the acceptor rejects because of it.
+    fn overtaking(&self, lane: usize, accept: &Flight, [ballot, promised]: [Ballot; 2]) -> Option<Bracket> {
+        let changes = self.checks.journal.of(ACCEPTOR)?;
+        let promise = changes.get(changes.partition_point(|change| change.at_us <= accept.end_us).checked_sub(1)?)?;
+        let is_cause =
+            matches!(promise.state, State::Promised(own, vote) if own == promised && vote.is_none_or(|it| it.ballot < own));
+        let (promised, ballot, time) = (promised.to_string(), ballot.to_string(), self.duration(accept.end_us - promise.at_us));
+        let args = [("promised", &*promised), ("ballot", &ballot), ("time", &time)];
+        let texts = ["overtakes", "overtakes.short"].map(|key| self.say(key, &args)).into();
+        (is_cause && promise.sender.is_some()).then_some(Bracket {
+            from: (lane, promise.at_us),
+            to: (lane, accept.end_us),
+            texts,
+        })
+    }
+
     fn card(&self) -> Option<Figure> {
-        let failed = self.live.checks().ballots.attempts.iter().filter(|attempt| self.has_failed(attempt)).count() as u64;
-        let finding = match decisions(&self.live.checks().votes) {
+        let finding = match decisions(&self.checks.votes) {
             [Some(_), Some(_)] => self.shared_word("two-chosen.short", &[]),
             [Some(round), _] => self.shared_word("chosen", &[("value", &show::label(round.proposal.value))]),
             _ => self.shared_word("nothing-chosen", &[]),
         };
-        let is_violated = self.input.run.fallen() > 0;
-        let card = Figure { title: self.word("failed"), value: failed.to_string(), finding, is_violated, ..Figure::default() };
-        (!self.attempts.is_empty()).then_some(card)
+        let (value, is_violated) = (self.checks.ballots.failed.to_string(), self.input.run.fallen() > 0);
+        let card = Figure { title: self.word("failed"), value, finding, is_violated, ..Figure::default() };
+        (!self.checks.ballots.attempts.is_empty()).then_some(card)
     }
 }

@@ -46,7 +46,7 @@ impl Checks {
                     self.check_converged(*key, event, world);
                 }
                 Change::Replaced { epoch, items } => {
-                    self.record_replacement(at, items, event.at_us, Some(unsaved.at_us));
+                    self.record_replacement(at, items, event, Some(unsaved.at_us));
                     self.replace(at, region, *epoch, items, event);
                 }
                 Change::Called(_) => {}
@@ -63,7 +63,7 @@ impl Checks {
             self.ledger.wipe(at, self.outages.stopped_us(at).unwrap_or(event.at_us), event.at_us);
         }
         if region.has_lost_disk() || region.raft().is_some() {
-            self.record_replacement(at, &Items::new(), event.at_us, None);
+            self.record_replacement(at, &Items::new(), event, None);
             self.disks.wipe(at);
         }
         self.disks.restart(at, region.table().database());
@@ -134,7 +134,15 @@ impl Checks {
         self.count_siblings(key, after);
         self.check_versions(at, key, [&before, after], event);
         self.check_order(at, key, [&before, after], event);
-        self.record_change(KeyChange { region: at, key, at_us: event.at_us, before, after: after.clone(), rebuilt_us: None });
+        self.record_change(KeyChange {
+            region: at,
+            key,
+            at_us: event.at_us,
+            event: event.id,
+            before,
+            after: after.clone(),
+            rebuilt_us: None,
+        });
     }
 
     /// Whether a write that a region has just dropped is gone: that region is its own, or its own is out and all others have dropped it.

@@ -5,7 +5,7 @@
 use super::ledger::Ledger;
 use super::{AnyRegions, Checks};
 use crate::base::time::MS;
-use crate::base::{Chunked, OpId};
+use crate::base::{Chunked, EventId, OpId};
 use crate::sim::World;
 use crate::sim::trace::{Event, EventKind};
 use crate::systems::raft::core::{Command, Server};
@@ -31,6 +31,7 @@ pub(crate) struct KeyChange {
     pub(crate) region: u8,
     pub(crate) key: u32,
     pub(crate) at_us: u64,
+    pub(crate) event: EventId,
     pub(crate) before: Arc<Object>,
     pub(crate) after: Arc<Object>,
     /// The time at which the region took a new writer's database, if that caused the change.
@@ -59,6 +60,8 @@ pub(crate) struct Pending {
     pub(crate) op: OpId,
     pub(crate) key: u32,
     pub(crate) from_us: u64,
+    /// The event that began it.
+    pub(crate) event: EventId,
     pub(crate) to_us: Option<u64>,
 }
 
@@ -66,6 +69,8 @@ pub(crate) struct Pending {
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Period {
     pub(crate) from_us: u64,
+    /// The region's event that began it; [`EventId::NONE`] if only time has passed.
+    pub(crate) event: EventId,
     /// The epoch of the database.
     pub(crate) epoch: u64,
     /// Whether writes are overdue in the region, or it is still being promoted.
@@ -93,7 +98,15 @@ pub(crate) struct Journal {
 
 impl Journal {
     pub(super) fn new(regions: usize) -> Journal {
-        let first = Period { from_us: 0, epoch: 1, is_behind: false, is_writer: false, is_forced: false, writes: [0; 2] };
+        let first = Period {
+            from_us: 0,
+            event: EventId::NONE,
+            epoch: 1,
+            is_behind: false,
+            is_writer: false,
+            is_forced: false,
+            writes: [0; 2],
+        };
         Journal {
             periods: vec![Chunked::from_iter([first]); regions],
             backlogs: vec![Chunked::new(); regions],
@@ -110,7 +123,7 @@ impl Journal {
         self.request(id).into_iter().for_each(|request| request.write = Some(number));
     }
 
-    fn follow_log(&mut self, region: u8, raft: &Server, now_us: u64) {
+    fn follow_log(&mut self, region: u8, raft: &Server, &Event { id: event, at_us: now_us, .. }: &Event) {
         let next = raft.log().iter_from(raft.last_applied() + 1).find_map(|entry| match entry.command {
             Command::Client { client, seq, op } if !op.is_read() => Some((OpId { client, n: seq }, op.key().0)),
             _ => None,
@@ -120,7 +133,7 @@ impl Journal {
             return;
         }
         open.and_then(|at| self.pending.get_mut(at)).into_iter().for_each(|pending| pending.to_us = Some(now_us));
-        self.pending.extend(next.map(|(op, key)| Pending { region, op, key, from_us: now_us, to_us: None }));
+        self.pending.extend(next.map(|(op, key)| Pending { region, op, key, from_us: now_us, event, to_us: None }));
         self.pending.remove_front(self.pending.len().saturating_sub(REQUESTS_KEPT));
     }
 
@@ -152,11 +165,11 @@ impl Checks {
     }
 
     /// Records the changes by which a region's disk is about to get these contents.
-    pub(super) fn record_replacement(&mut self, region: u8, new: &Items, at_us: u64, rebuilt_us: Option<u64>) {
+    pub(super) fn record_replacement(&mut self, region: u8, new: &Items, event: &Event, rebuilt_us: Option<u64>) {
         let old = self.disks.items(region).clone();
         for &key in new.keys().chain(old.keys().filter(|key| !new.contains_key(key))) {
             let [before, after] = [&old, new].map(|items| items.get(&key).cloned().unwrap_or_default());
-            self.record_change(KeyChange { region, key, at_us, before, after, rebuilt_us });
+            self.record_change(KeyChange { region, key, at_us: event.at_us, event: event.id, before, after, rebuilt_us });
         }
     }
 
@@ -178,23 +191,24 @@ impl Checks {
     }
 
     /// Follows any event. `stepped` is the region that handled it.
-    pub(super) fn record_regions(&mut self, stepped: Option<u8>, now_us: u64, world: &World<impl AnyRegions>) {
+    pub(super) fn record_regions(&mut self, stepped: Option<u8>, event: &Event, world: &World<impl AnyRegions>) {
+        let now_us = event.at_us;
         if !self.config.has_steady_traffic {
             let raft = stepped.and_then(|region| Some((region, world.core(self.config.node(region)).region()?.raft()?)));
-            return raft.into_iter().for_each(|(region, raft)| self.journal.follow_log(region, raft, now_us));
+            return raft.into_iter().for_each(|(region, raft)| self.journal.follow_log(region, raft, event));
         }
         if let Some(region) = stepped {
             self.journal.sample_backlogs(&self.ledger, now_us);
-            self.review(region, now_us, world);
+            self.review(region, now_us, event.id, world);
         }
         if now_us >= self.journal.review_us {
             self.journal.review_us = now_us + REVIEW_US;
-            self.config.regions().iter().for_each(|region| self.review(region, now_us, world));
+            self.config.regions().iter().for_each(|region| self.review(region, now_us, EventId::NONE, world));
         }
     }
 
     /// Extends a region's latest period, or begins a new one.
-    fn review(&mut self, region: u8, now_us: u64, world: &World<impl AnyRegions>) {
+    fn review(&mut self, region: u8, now_us: u64, event: EventId, world: &World<impl AnyRegions>) {
         let (config, ledger) = (&self.config, &self.ledger);
         let Some(core) = world.core(config.node(region)).region() else { return };
         let assignment = core.assignment();
@@ -207,6 +221,7 @@ impl Checks {
             Some(last) if (last.epoch, last.is_behind) == (epoch, is_behind) => last.writes[1] = writes,
             _ => periods.push(Period {
                 from_us: now_us,
+                event,
                 epoch,
                 is_behind,
                 is_writer,

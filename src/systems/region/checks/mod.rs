@@ -132,7 +132,7 @@ impl<D: AnyRegions> Checker<D> for Checks {
         self.outages.step(event, &self.config, world);
         self.ledger.follow_old_writers(|region, epoch| executes_writes(region, epoch, &self.config, world), event.at_us);
         self.ledger.sample_lag(event.at_us);
-        self.record_regions(stepped.and_then(|node| self.config.routing.region_at(node)), event.at_us, world);
+        self.record_regions(stepped.and_then(|node| self.config.routing.region_at(node)), event, world);
     }
 
     fn verdicts(&self, world: &World<D>) -> Vec<Verdict> {

@@ -64,12 +64,8 @@ impl<'a> Frame<'a> {
         status.filter(|status| *status != NodeStatus::NotStarted || self.now_us > 0).unwrap_or(NodeStatus::Running)
     }
 
-    pub(super) fn has_lost_disk(&self, region: u8) -> bool {
-        self.core(region).is_some_and(Region::has_lost_disk)
-    }
-
     pub(super) fn works(&self, region: u8) -> bool {
-        self.status(region) == NodeStatus::Running && !self.has_lost_disk(region)
+        self.status(region) == NodeStatus::Running && !self.core(region).is_some_and(Region::has_lost_disk)
     }
 
     /// The number of directions in which the link between two regions is cut.
@@ -92,10 +88,19 @@ impl<'a> Frame<'a> {
         self.config.regions().iter().filter_map(|region| Some((term(region)?, region))).max().map(|(_, region)| region)
     }
 
-    /// Whether a region takes itself for the writer, although the controller has named another.
-    pub(super) fn is_old_writer(&self, region: u8) -> bool {
-        let believes = self.core(region).is_some_and(|core| core.assignment().writer == region);
-        self.mode() == Mode::OneWriter && believes && self.writer() != Some(region)
+    /// The key of the word for a region's role. A home is that of the key that the view follows.
+    pub(super) fn role(&self, region: u8, key: Option<u32>) -> Option<&'static str> {
+        let (core, is_named) = (self.core(region)?, self.writer() == Some(region));
+        match self.mode() {
+            _ if core.has_lost_disk() => Some("lost-disk"),
+            Mode::Strong if is_named => Some("leader"),
+            Mode::Strong => (self.config.witness() == Some(region)).then_some("witness"),
+            Mode::OneWriter if is_named && !core.accepts_writes() && core.assignment().successor.is_none() => Some("promoting"),
+            Mode::OneWriter if is_named => Some(if core.assignment().epoch > 1 { "new-writer" } else { "writer" }),
+            Mode::OneWriter => (region == 0 || core.assignment().writer == region).then_some("old-writer"),
+            Mode::HomeRegion => key.filter(|key| self.config.home(*key) == region).map(|_| "home"),
+            Mode::MultiActive => None,
+        }
     }
 
     /// The offset of a region's wall clock in microseconds, if it is a millisecond or more.
@@ -111,12 +116,9 @@ impl<'a> Frame<'a> {
         self.config.regions().iter().min_by_key(distance).unwrap_or(0)
     }
 
-    pub(super) fn is_region(&self, id: Option<&str>, region: u8) -> bool {
-        id.and_then(Selectable::parse) == Some(Selectable::Node(self.config.node(region)))
-    }
-
     pub(super) fn is_selected(&self, region: u8) -> bool {
-        self.is_region(self.options.selected.as_deref(), region) || self.options.chosen.contains(&self.config.node(region))
+        let (node, selected) = (self.config.node(region), self.options.selected.as_deref().and_then(Selectable::parse));
+        selected == Some(Selectable::Node(node)) || self.options.chosen.contains(&node)
     }
 }
 
@@ -135,8 +137,8 @@ impl<'a> Frame<'a> {
     }
 
     /// The key that the views follow: that of the latest single write, unless a write was lost since. Steady traffic does not change
-    /// it, and another user's write does so only once it is executed or refused.
-    pub(super) fn key(&self) -> Option<u32> {
+    /// it, and another user's write does so only once it is executed or refused. Before any request, it is the lesson's first key or the plan's.
+    pub(super) fn key(&self, of_lesson: Option<&str>) -> Option<u32> {
         let (operations, mut latest) = (self.world.history().operations(), None);
         for request in self.checks.journal.requests.iter() {
             let operation = &operations[request.index];
@@ -148,8 +150,9 @@ impl<'a> Frame<'a> {
         }
         let is_newer = |write: &&Write| !self.config.has_steady_traffic && latest.is_none_or(|it| it.1 <= write.fate_us);
         let key = self.latest_lost().next().filter(is_newer).map(|write| write.key).or(latest.map(|(key, ..)| key));
-        let planned = || self.world.plan().workload.operations.first().and_then(|it| keys::seat(&it.operation.key));
-        key.or(self.config.has_steady_traffic.then_some(0)).or_else(planned)
+        let planned = self.world.plan().workload.operations.first().map(|it| it.operation.key.as_str()).or(of_lesson);
+        let number = |name| keys::seat(name).or_else(|| keys::number(name, "").ok());
+        key.or(self.config.has_steady_traffic.then_some(0)).or_else(|| number(planned?))
     }
 }
 

@@ -30,6 +30,7 @@ pub(crate) struct Journal {
 #[derive(Clone, Debug)]
 pub(crate) struct Entry {
     pub(crate) at_us: u64,
+    pub(crate) event: EventId,
     pub(crate) fact: Fact,
 }
 
@@ -122,7 +123,7 @@ impl Journal {
     }
 
     fn push(&mut self, event: &Event, fact: Fact) {
-        self.entries.push(Entry { at_us: event.at_us, fact });
+        self.entries.push(Entry { at_us: event.at_us, event: event.id, fact });
     }
 
     fn record_copies(&mut self, event: &Event, id: NodeId, node: &Node) {

@@ -7,10 +7,11 @@ use crate::drawing::frame::ViewFrame;
 use crate::drawing::geometry::Area;
 use crate::drawing::label::fitting;
 use crate::drawing::scene::{Anchor, Role};
+use crate::drawing::text::joined;
 use crate::systems::bus::core::config::BUS;
 use crate::systems::bus::core::event::{BusinessEvent, Envelope};
 use crate::systems::bus::views::canvas::{Canvas, HUE, LINE, Phrase, Ticket, Tone, code_lines, padded, spread};
-use crate::systems::bus::views::frame::{Frame, READ_MAX, joined, latest};
+use crate::systems::bus::views::frame::{Frame, READ_MAX};
 
 /// The most characters of a pattern that are read.
 const PATTERN_MAX: usize = 600;
@@ -54,7 +55,7 @@ fn answer(frame: &Frame<'_>, rule: usize) -> Phrase {
 /// Whether an edited rule matches an event now; `None` if the rule still has its first pattern.
 fn edited_answer(frame: &Frame<'_>, rule: usize, event: BusinessEvent) -> Option<bool> {
     let bus = frame.bus().filter(|bus| bus.patterns[rule].text != frame.design.rules[rule].pattern.text)?;
-    let copy = latest(&bus.archive, READ_MAX).find(|copy| copy.event.id == event.id).copied();
+    let copy = bus.archive.latest(READ_MAX).find(|copy| copy.event.id == event.id).copied();
     Some(bus.patterns[rule].pattern.matches(&frame.design.json(&copy.unwrap_or(Envelope { id: 0, time_s: 0, replay: 0, event }))))
 }
 
@@ -65,7 +66,10 @@ fn retries(frame: &Frame<'_>, rule: usize) -> (Vec<Ticket>, Phrase) {
         return Default::default();
     };
     let text = joined([pending_count(frame, stuck.len()), frame.counted("attempt", shown.attempts)], ", ");
-    (stuck.iter().map(|own| Ticket::of(frame, &own.delivery.envelope.event).open(true)).collect(), Tone::Strong.of(text))
+    (
+        stuck.iter().map(|own| Ticket::of_order(frame, own.delivery.envelope.event.order).open(true)).collect(),
+        Tone::Strong.of(text),
+    )
 }
 
 /// The count is a lower bound if the bus has more deliveries than a frame reads.

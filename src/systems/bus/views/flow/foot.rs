@@ -8,7 +8,7 @@ use crate::drawing::frame::ViewFrame;
 use crate::drawing::scene::Role;
 use crate::systems::bus::checks::ledger::IncidentKind;
 use crate::systems::bus::core::jobs::Job;
-use crate::systems::bus::views::canvas::{Canvas, HUE, Phrase, Ticket, Tone};
+use crate::systems::bus::views::canvas::{Canvas, HUE, LINE, Phrase, Tone};
 use crate::systems::bus::views::followed::incidents;
 use crate::systems::bus::views::frame::{DeadLetter, Frame};
 use crate::systems::bus::views::outcome;
@@ -16,7 +16,8 @@ use crate::systems::bus::views::outcome;
 pub(super) fn draw(canvas: &mut Canvas<'_>, layout: &Layout) {
     let frame = canvas.frame;
     if let Some(area) = layout.dead_letters {
-        let (panel, is_lit) = (dead_panel(frame), frame.dead.iter().any(|letter| frame.follows(letter.event.order)));
+        let (panel, is_lit) =
+            (dead_panel(frame, area.height < 3.0 * LINE), frame.dead.iter().any(|letter| frame.follows(letter.event.order)));
         canvas.sheet.panel(area, Fill::Dashed(if is_lit { HUE } else { Role::Line }));
         panel.draw(canvas, area);
         canvas.sheet.describe(area, || "dead-letters".to_owned(), || format!("{}: {}", panel.title, panel.text()));
@@ -59,15 +60,14 @@ pub(super) fn has_dead_letters(frame: &Frame<'_>) -> bool {
     !frame.dead.is_empty() || incidents(frame.ledger).any(|incident| incident.kind == IncidentKind::DeadLettered)
 }
 
-/// The dead letters of all queues and of the bus. The note is about the followed order's, or else the last one.
-fn dead_panel(frame: &Frame<'_>) -> Panel {
+/// The dead letters of all queues and of the bus. The facts are about the followed order's, or else the last one.
+/// A low box has room for one fact, the reason.
+fn dead_panel(frame: &Frame<'_>, is_low: bool) -> Panel {
     let in_queues = (0..frame.design.queues.len()).filter_map(|queue| frame.queue(queue)).map(|queue| queue.dead.len());
     let count = in_queues.sum::<usize>() + frame.bus().map_or(0, |bus| bus.dead.len());
     let is_followed = |letter: &&DeadLetter<'_>| frame.follows(letter.event.order);
-    let others = frame.dead.iter().rev().filter(|letter| !is_followed(letter)).take(12);
-    let chips = frame.dead.iter().filter(is_followed).chain(others).map(|letter| Ticket::of(frame, letter.event)).collect();
-    let (verdict, note) = match frame.dead.iter().find(is_followed).or(frame.dead.last()) {
-        None => (Phrase::default(), Tone::Quiet.of(frame.word("empty-again"))),
+    let facts = match frame.dead.iter().find(is_followed).or(frame.dead.last()) {
+        None => [Tone::Quiet.of(frame.word("empty-again")), Phrase::default()],
         Some(letter) => {
             let queue = frame.short_name(frame.design.queue_node(letter.queue));
             let origin = frame.say(if letter.receives.is_some() { "from-queue" } else { "for-queue" }, &[("queue", &queue)]);
@@ -77,9 +77,8 @@ fn dead_panel(frame: &Frame<'_>) -> Panel {
                 .iter()
                 .all(|other| (other.queue, other.receives.is_some()) == (letter.queue, letter.receives.is_some()));
             let origin = if is_alike { format!("{count} {origin}") } else { frame.counted("messages", count) };
-            (Tone::Quiet.of(origin), Tone::Plain.of(reason))
+            if is_low { [reason, origin] } else { [origin, reason] }.map(|text| Tone::Plain.of(text))
         }
     };
-    let aside = Tone::Strong.of(if count > 1 { count.to_string() } else { String::new() });
-    Panel { title: frame.word("dead-letters"), verdict, aside, chips, note, ..Panel::default() }
+    Panel { title: frame.word("dead-letters"), facts }
 }

@@ -243,7 +243,7 @@ fn chip_of(frame: &Frame<'_>, message: &Message) -> Option<Ticket> {
         return Some(Ticket::of_order(frame, *order));
     }
     let events = message.events();
-    let chip = Ticket::of(frame, events.iter().min_by_key(|event| !frame.follows(event.order))?);
+    let chip = Ticket::of_order(frame, events.iter().map(|event| event.order).min_by_key(|order| !frame.follows(*order))?);
     Some(if events.len() > 1 { Ticket { text: format!("{}+{}", chip.text, events.len() - 1), ..chip } } else { chip })
 }
 

@@ -2,6 +2,7 @@
 
 use super::route::Station;
 use super::{Order, Reader};
+use crate::base::EventId;
 use crate::drawing::frame::ViewFrame;
 use crate::drawing::lanes::chart::{Arrow, ArrowEnd, ArrowKind, CONTEXT};
 use crate::drawing::scene::Role;
@@ -165,26 +166,33 @@ impl Reader<'_> {
     /// The steps without a message: into the service's memory, to the dead letters and back, and back to the queue after a failure.
     fn implied(&self, order: &Order<'_>) -> Vec<Arrow> {
         let mut arrows = Vec::new();
-        let mut add = |from: (Station, u64), to: (Station, u64), kind, key| {
+        let mut add = |from: (Station, u64), to: (Station, u64), kind, key, event| {
             let lanes = self.route.lane(from.0).zip(self.route.lane(to.0));
             let arrow = lanes.map(|lanes| Arrow::new((lanes.0, from.1), (lanes.1, to.1), order.hue));
-            arrows.extend(arrow.map(|arrow| Arrow { kind, label: self.reason(Some(key)), ..arrow }));
+            arrows.extend(arrow.map(|arrow| Arrow { kind, event, label: self.reason(Some(key)), ..arrow }));
         };
         for (node, stay) in &order.stays {
             let (from_us, owner) = (stay.from_us, if *node == BUS { Station::Bus } else { Station::Queue });
             if stay.place == Place::DeadLetters {
-                add((owner, from_us), (Station::DeadLetters, from_us), ArrowKind::Implied, "");
+                add((owner, from_us), (Station::DeadLetters, from_us), ArrowKind::Implied, "", stay.event);
                 let Some(to_us) = stay.to_us.filter(|_| !stay.is_erased) else { continue };
-                add((Station::DeadLetters, to_us), (owner, to_us), ArrowKind::Implied, "redrive");
+                let event = order.stay_after(*node, stay.item, to_us).map_or(EventId::NONE, |next| next.event);
+                add((Station::DeadLetters, to_us), (owner, to_us), ArrowKind::Implied, "redrive", event);
             } else if stay.place == Place::Memory {
                 if order.stays_in(Some(*node), Place::Row).any(|row| row.from_us == from_us) {
-                    add((Station::Database, from_us), (Station::Publisher, from_us), ArrowKind::Copy, "");
+                    add((Station::Database, from_us), (Station::Publisher, from_us), ArrowKind::Copy, "", stay.event);
                 }
                 let due_us = from_us + self.frame.config(ORDERS).publish_delay_us;
                 let is_lost = order.trace(stay.item).is_some_and(|trace| self.frame.checks.publications.is_lost(trace));
                 if is_lost && stay.is_erased && order.publications(stay.item, u64::MAX) == 0 && due_us <= self.now_us {
                     let to_us = due_us + (self.span_us.1 - self.span_us.0) / 25;
-                    add((Station::Publisher, due_us), (Station::Bus, to_us), ArrowKind::Implied, "never-published");
+                    add(
+                        (Station::Publisher, due_us),
+                        (Station::Bus, to_us),
+                        ArrowKind::Implied,
+                        "never-published",
+                        EventId::NONE,
+                    );
                 }
             }
         }
@@ -192,7 +200,7 @@ impl Reader<'_> {
         let is_poison = order.traces.iter().any(|trace| trace.event.basket.poison);
         for pair in receives.windows(2).filter(|pair| is_poison && pair[0].item == pair[1].item) {
             let Some((at_us, Handled::Failed)) = pair[0].result.filter(|(at_us, _)| *at_us < pair[1].sent_us) else { continue };
-            add((Station::Consumer, at_us), (Station::Queue, pair[1].sent_us), ArrowKind::Implied, "");
+            add((Station::Consumer, at_us), (Station::Queue, pair[1].sent_us), ArrowKind::Implied, "", EventId::NONE);
         }
         arrows
     }

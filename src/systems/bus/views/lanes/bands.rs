@@ -6,10 +6,9 @@ use crate::drawing::frame::ViewFrame;
 use crate::drawing::lanes::chart::{Band, BandState, CONTEXT, Lane};
 use crate::systems::bus::checks::itinerary::{Place, Stay};
 use crate::systems::bus::core::config::{BUS, ORDERS, QueueType};
-use crate::systems::bus::core::event::Kind;
 use crate::systems::bus::core::jobs::Job;
 use crate::systems::bus::core::record::Handled;
-use crate::systems::bus::views::outcome::status_word;
+use crate::systems::bus::views::outcome::{status_word, verb};
 
 /// The most rows of a lane.
 const ROWS_MAX: usize = 4;
@@ -39,7 +38,7 @@ impl Reader<'_> {
         let mut bands: Vec<Band> = orders.flat_map(|order| self.bands(order, station)).collect();
         if frame.ledger.known.is_empty() && station == Station::Consumer {
             let text = self.word(if self.job() == Job::Track { "no-status" } else { "no-orders" });
-            bands.push(Band { state: BandState::Missing, ..Band::new(0, CONTEXT, text) });
+            bands.push(Band::missing(0, text));
         }
         let hidden = self.stack(&mut lane, bands);
         if hidden > 0 {
@@ -130,7 +129,7 @@ impl Reader<'_> {
             BandState::Pending
         };
         let band = Band::new(stay.from_us, order.hue_of(stay.item, is_repeat), text);
-        Band { to_us: stay.to_us, state, short, remark, loss: self.reason(Some(loss)), ..band }
+        Band { to_us: stay.to_us, event: stay.event, state, short, remark, loss: self.reason(Some(loss)), ..band }
     }
 
     /// The reason why a message is still in the queue, or is a dead letter.
@@ -154,21 +153,11 @@ impl Reader<'_> {
         Band { to_us, state: BandState::Missing, short: order.name(), ..Band::new(from_us, order.hue, text) }
     }
 
-    /// The key of the texts for the consumer's effect.
-    pub(super) fn verb(&self, kind: Kind) -> &'static str {
-        match self.job() {
-            Job::Charge if kind == Kind::ORDER_PLACED => "charged",
-            Job::Ship if kind == Kind::ORDER_PLACED => "shipped",
-            Job::Check if kind == Kind::ORDER_PLACED => "checked",
-            _ => "handled",
-        }
-    }
-
     fn effect(&self, order: &Order<'_>, stay: &Stay) -> Band {
         let effects = || order.stays_in(self.route.node(Station::Consumer), Place::Effects);
         let is_repeat = effects().any(|other| other.item.id == stay.item.id && other.from_us < stay.from_us);
         let Some(event) = order.trace(stay.item).map(|trace| trace.event) else { return self.band(order, stay) };
-        let (verb, name) = (self.verb(event.kind), self.name_of(order, stay.item));
+        let (verb, name) = (verb(self.job(), event.kind), self.name_of(order, stay.item));
         let is_sum = verb == "charged" && self.frame.follows(order.number);
         let name = if is_sum { self.frame.counted("dollars", event.basket.total) } else { name };
         let text = self.say(if is_repeat { "again" } else { verb }, &[("name", &name)]);
@@ -183,7 +172,14 @@ impl Reader<'_> {
             let (name, end) = (self.name_of(order, hop.item), self.work_end(order, hop));
             let band = Band::new(hop.end_us?, self.hue_of_receive(order, hop), self.say("working", &[("name", &name)]));
             let loss = self.reason(end.and_then(|(_, reason)| reason));
-            Some(Band { to_us: end.map(|(at_us, _)| at_us), state: BandState::Pending, short: name, loss, ..band })
+            Some(Band {
+                to_us: end.map(|(at_us, _)| at_us),
+                state: BandState::Pending,
+                event: hop.ended_by,
+                short: name,
+                loss,
+                ..band
+            })
         });
         bands.collect()
     }
@@ -194,14 +190,14 @@ impl Reader<'_> {
         let trace = order.traces.iter().find(|trace| self.route.is_due(self.frame, trace) && !trace.at(consumer).is_taken)?;
         let to_us = order.stays.iter().find(|(node, _)| *node == consumer).map(|(_, stay)| stay.from_us);
         if self.job() == Job::Track {
-            return Some(Band { to_us, state: BandState::Missing, ..Band::new(0, CONTEXT, self.word("no-status")) });
+            return Some(Band { to_us, ..Band::missing(0, self.word("no-status")) });
         }
         let own = trace.at(consumer);
         let is_passed_over = order.hops.iter().any(|hop| matches!(hop.result, Some((_, Handled::NotTried))));
         let (key, times) = match own.failed {
             0 if own.handled > 0 || (self.shows_work() && own.delivered > 0 && !own.is_lost) => return None,
             0 if is_passed_over => ("not-tried".to_owned(), 0),
-            0 => (format!("{}.not", self.verb(trace.event.kind)), 0),
+            0 => (format!("{}.not", verb(self.job(), trace.event.kind)), 0),
             failures => ("failed".to_owned(), failures),
         };
         let text = self.say(&key, &[("name", &order.name()), ("times", &self.frame.times(times))]);

@@ -16,7 +16,9 @@ use crate::systems::bus::core::message::{Purchase, Request};
 use crate::systems::bus::core::record::Handled;
 use crate::systems::bus::views::canvas::Tone;
 use crate::systems::bus::views::followed::{is_readers, requests};
-use crate::systems::bus::views::outcome::{self, status_word};
+use crate::systems::bus::views::outcome::{self, status_word, verb};
+use crate::systems::lanes;
+use crate::words::render;
 
 /// The most requests that get a pin.
 const PINS_MAX: usize = 6;
@@ -39,6 +41,7 @@ impl Reader<'_> {
             let (answered_us, short) = (request.returned.as_ref().map(|(at_us, ..)| *at_us), number.to_string());
             Some(Pin {
                 answered_us,
+                event: request.invoked.1,
                 short,
                 answer: self.reason(answer),
                 ..Pin::new(request.invoked.0, PinKind::Write, hue, text)
@@ -53,10 +56,8 @@ impl Reader<'_> {
     pub(super) fn bracket(&self) -> Option<Bracket> {
         let order = self.followed()?;
         let bracket = |(from, from_us): (Station, u64), (to, to_us): (Station, u64), key: &str, name: &str| {
-            let length = self.duration(to_us - from_us);
-            let texts = vec![self.say(key, &[("length", &length), ("name", name)]), length];
             let (from, to) = ((self.route.lane(from)?, from_us), (self.route.lane(to)?, to_us));
-            (from_us >= self.span_us.0).then_some(Bracket { from, to, texts })
+            (from_us >= self.span_us.0).then(|| lanes::bracket(self, key, &[("name", name)], from, to))
         };
         let repeat = |sender: Station, receiver: Station, is_same: fn(&Hop, &Hop) -> bool| {
             let hops = || order.hops_to(self.route.node(receiver)).filter(|hop| hop.sent_us >= self.span_us.0);
@@ -118,7 +119,7 @@ impl Reader<'_> {
             _ if is_lost => self.word("event-lost"),
             _ if is_phantom => self.word("phantom"),
             true if is_erased => self.word("effect-erased"),
-            true => capitalized(&outcome.verdict),
+            true => render::capital(outcome.verdict.clone()),
             false => card.finding,
         };
         let is_violated = outcome.tone == Tone::Violated || is_phantom || is_lost;
@@ -168,7 +169,7 @@ impl Reader<'_> {
             _ => about("is-poison", poison),
         };
         Figure {
-            title: self.word(&format!("{}.title", self.verb(Kind::ORDER_PLACED))),
+            title: self.word(&format!("{}.title", verb(self.job(), Kind::ORDER_PLACED))),
             value: self.say("n-of", &[("n", &done.to_string()), ("all", &all.to_string())]),
             finding,
             is_violated: self.orders.iter().any(|order| is_stuck(&order)),
@@ -179,12 +180,12 @@ impl Reader<'_> {
     /// The money, parcels or other effects that an order has led to.
     fn effects(&self, order: &Order<'_>) -> Figure {
         let (trace, count) = (order.traces[0], self.count(order));
-        let value = match self.verb(trace.event.kind) {
+        let value = match verb(self.job(), trace.event.kind) {
             "charged" => self.frame.counted("dollars", count * u64::from(trace.event.basket.total)),
             verb => self.numbered(&format!("{verb}.count"), count),
         };
         let own = self.route.node(Station::Consumer).map(|node| trace.at(node)).unwrap_or_default();
-        let effect = self.frame.repeated(self.verb(trace.event.kind), own.effects);
+        let effect = self.frame.repeated(verb(self.job(), trace.event.kind), own.effects);
         let finding = match own.skipped {
             _ if !self.route.is_due(self.frame, trace) => self.word("not-routed"),
             0 if own.is_lost => self.word("never-handled"),
@@ -193,9 +194,4 @@ impl Reader<'_> {
         };
         Figure { title: self.frame.counted("order.title", order.number), value, finding, ..Figure::default() }
     }
-}
-
-fn capitalized(text: &str) -> String {
-    let mut letters = text.chars();
-    letters.next().map(|first| first.to_ascii_uppercase()).into_iter().chain(letters).collect()
 }

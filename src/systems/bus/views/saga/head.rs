@@ -9,9 +9,10 @@ use crate::drawing::frame::ViewFrame;
 use crate::drawing::geometry::Area;
 use crate::drawing::label::Label;
 use crate::drawing::scene::{Anchor, Role};
+use crate::drawing::text::joined;
 use crate::systems::bus::core::jobs::{Job, Step};
 use crate::systems::bus::views::canvas::{Canvas, HUE, Ticket, Tone, anchored};
-use crate::systems::bus::views::frame::{Frame, joined, latest};
+use crate::systems::bus::views::frame::Frame;
 use crate::systems::bus::views::outcome;
 
 /// The number of latest orders that can be selected.
@@ -66,7 +67,7 @@ fn state(frame: &Frame<'_>, saga: &Saga) -> (String, String, Role) {
 
 /// The latest orders and the followed one, newest first; none if there is no choice.
 fn orders(frame: &Frame<'_>) -> Vec<Ticket> {
-    let mut orders: Vec<u32> = latest(&frame.ledger.known, ORDERS_MAX).copied().chain(frame.order).collect();
+    let mut orders: Vec<u32> = frame.ledger.known.latest(ORDERS_MAX).copied().chain(frame.order).collect();
     sorted::sort_by_key(&mut orders, |order| *order);
     orders.dedup();
     orders.iter().rev().filter(|_| orders.len() > 1).map(|order| Ticket::of_order(frame, *order)).collect()

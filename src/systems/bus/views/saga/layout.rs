@@ -22,7 +22,7 @@ pub(super) struct Layout {
 }
 
 impl Layout {
-    pub(super) fn new(frame: &Frame<'_>, saga: &Saga) -> Layout {
+    pub(super) fn new(frame: &Frame<'_>, saga: &Saga, lesson_us: Option<(u64, u64)>) -> Layout {
         let ViewOptions { width, height, .. } = *frame.input.options;
         let (is_wide, middle) = (width >= 740.0, Area { left: 0.0, top: 0.0, width, height }.middle());
         let stage = Area::around(middle, width.clamp(200.0, 1500.0) / 2.0, height.clamp(200.0, 720.0) / 2.0).inset(3.0);
@@ -36,7 +36,10 @@ impl Layout {
         let (figure, rest) = plot.split_top(plot.height * 0.26);
         let (stock, money) = rest.split_top(rest.height * 0.56);
         let cards = if is_wide { column(cards) } else { cards };
-        Layout { is_wide, stage, head, arcs, cards, figure, stock, money, axis: axis(frame, saga, plot) }
+        let fixed = lesson_us.filter(|(from_us, _)| saga.placed_us.is_none_or(|at_us| at_us >= *from_us));
+        let axis =
+            fixed.map_or_else(|| axis(frame, saga, plot), |(from_us, to_us)| TimeAxis::new(plot, (from_us as f64, to_us as f64)));
+        Layout { is_wide, stage, head, arcs, cards, figure, stock, money, axis }
     }
 
     /// The places left and right of a row, for its name and its present state.

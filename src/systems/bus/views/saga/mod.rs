@@ -12,20 +12,21 @@ use super::canvas::Canvas;
 use super::frame::Frame;
 use super::outcome;
 use crate::drawing::scene::{Role, Scene};
+use crate::systems::past::Past;
 use crate::systems::{Axis, View, ViewInput};
 
-/// The view. Its time axis spans one order, however long the run is.
-pub(crate) const VIEW: View = View { id: "saga", axis: Axis::None, draw };
+/// The view. Its time axis spans one order, however long the run is, or else its lesson.
+pub(crate) const VIEW: View = View { id: "saga", axis: Axis::None, draw: |input| draw(input, Past::default()) };
 
 /// The color of compensations.
 const UNDO: Role = Role::Epoch(1);
 
-fn draw(input: &ViewInput<'_>) -> Scene {
+pub(crate) fn draw(input: &ViewInput<'_>, past: Past<'_>) -> Scene {
     let frame = Frame::new(input);
     let Some((frame, saga)) = frame.as_ref().and_then(|frame| Some((frame, Saga::new(frame)?))) else {
         return Scene::new(input.options.width, input.options.height, "");
     };
-    let (mut canvas, layout) = (Canvas::new(frame), Layout::new(frame, &saga));
+    let (mut canvas, layout) = (Canvas::new(frame), Layout::new(frame, &saga, past.lesson_span()));
     head::draw(&mut canvas, &layout, &saga);
     steps::draw(&mut canvas, &layout, &saga);
     balances::draw(&mut canvas, &layout, &saga);

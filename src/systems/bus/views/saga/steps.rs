@@ -10,8 +10,9 @@ use crate::drawing::geometry::{Area, Point};
 use crate::drawing::label::Label;
 use crate::drawing::marks::Head;
 use crate::drawing::scene::{Anchor, Role, Shape, Text};
+use crate::drawing::text::joined;
 use crate::systems::bus::views::canvas::{Canvas, HUE, anchored, spread};
-use crate::systems::bus::views::frame::{Frame, joined};
+use crate::systems::bus::views::frame::Frame;
 use crate::systems::bus::views::outcome;
 
 pub(super) fn draw(canvas: &mut Canvas<'_>, layout: &Layout, saga: &Saga) {

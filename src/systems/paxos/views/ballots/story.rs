@@ -12,9 +12,9 @@ const ROWS_MAX: usize = 40;
 
 /// The first round that chose a value, and the first that chose another one.
 pub(crate) fn decisions(votes: &Votes) -> [Option<&Round>; 2] {
-    let first = votes.chosen(DECREE);
-    let is_rival = |round: &&Round| round.chosen.is_some() && first.is_some_and(|first| first.proposal != round.proposal);
-    [first, votes.rounds(DECREE).filter(is_rival).min_by_key(|round| round.chosen.map(|(at_us, _)| at_us))]
+    let Some(first) = votes.chosen(DECREE) else { return [None; 2] };
+    let is_rival = |round: &&Round| round.chosen.is_some() && first.proposal != round.proposal;
+    [Some(first), votes.rounds(DECREE).filter(is_rival).min_by_key(|round| round.chosen.map(|(at_us, _)| at_us))]
 }
 
 /// An attempt with its votes.

@@ -5,6 +5,7 @@ use super::trips::is_kind;
 use crate::drawing::frame::ViewFrame;
 use crate::drawing::lanes::chart::{Arrow, ArrowEnd, Bracket, Chart};
 use crate::drawing::scene::Role;
+use crate::systems::lanes;
 use crate::systems::past::{self, Flight};
 use crate::systems::region::checks::journal::KeyChange;
 use crate::systems::region::checks::ledger::{Fate, Write};
@@ -20,7 +21,9 @@ impl Reader<'_> {
         let (key, mut brackets) = (self.key.filter(|_| self.frame.mode() != Mode::Strong)?, Vec::new());
         for (lane, region) in self.shown().filter(|(_, region)| self.lane_key(*region) == Some(key)) {
             let changes: Vec<&KeyChange> = self.changes(region, key).collect();
-            chart.arrows.extend(changes.iter().filter_map(|change| self.rebuild(lane, change.rebuilt_us?, flights)));
+            let rebuilds =
+                Vec::from_iter(changes.iter().filter_map(|change| self.rebuild(chart, lane, change.rebuilt_us?, flights)));
+            chart.arrows.extend(rebuilds);
             let is_sent = |write: &&Write| write.region != region && !matches!(write.fate, Fate::Discarded { .. });
             for write in self.writes().take(WRITES_MAX).filter(is_sent) {
                 let Some(source) = self.lane_of(write.region) else { continue };
@@ -40,7 +43,11 @@ impl Reader<'_> {
                     continue;
                 }
                 let batch = batches.rfind(|it| is_kind(it, "Replicate") && it.end_us <= change.at_us);
-                let mut arrow = self.arrived(write, change, Arrow { message: batch.map(|it| it.id), ..arrow(change.at_us) });
+                let mut arrow = self.arrived(
+                    write,
+                    change,
+                    Arrow { message: batch.map(|it| it.id), event: change.event, ..arrow(change.at_us) },
+                );
                 let bracket = self.bracket("bracket.copy", write.version.op.client, arrow.from, arrow.to);
                 let is_newest = self.writes().next().is_some_and(|newest| newest.version.dot == dot);
                 let is_discarded = arrow.end == ArrowEnd::Discarded;
@@ -83,10 +90,10 @@ impl Reader<'_> {
     }
 
     /// The arrow of a new writer's database, which a lane took at this time.
-    fn rebuild(&self, lane: usize, at_us: u64, flights: &[Flight]) -> Option<Arrow> {
+    fn rebuild(&self, chart: &Chart, lane: usize, at_us: u64, flights: &[Flight]) -> Option<Arrow> {
         let flight =
-            flights.iter().find(|it| it.end_us == at_us && self.lane_at(it.to) == Some(lane) && is_kind(it, "Rebuild"))?;
+            flights.iter().find(|it| it.end_us == at_us && chart.lane_of(it.to) == Some(lane) && is_kind(it, "Rebuild"))?;
         let label = self.frame.say("rebuild", &[("region", &self.frame.name(flight.from))]);
-        Some(Arrow { label, ..self.arrow(flight, Role::Ink)? })
+        Some(Arrow { label, ..lanes::arrow(chart, flight, Role::Ink)? })
     }
 }

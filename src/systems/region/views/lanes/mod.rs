@@ -20,7 +20,6 @@ use crate::systems::lanes::{self, Interest, LANES_MAX};
 use crate::systems::past::Past;
 use crate::systems::region::core::config::Mode;
 use crate::systems::{Axis, View, ViewInput};
-use crate::words::render;
 
 /// The view.
 pub(crate) const VIEW: View = View { id: "lanes", axis: Axis::Ahead, draw: |input| draw_past(input, Past::default()) };
@@ -29,7 +28,7 @@ pub(crate) fn draw_past(input: &ViewInput<'_>, past: Past<'_>) -> Scene {
     let Some(frame) = Frame::new(input) else { return Chart::default().draw(input.actors(), input.run) };
     let is_steady = frame.config.has_steady_traffic;
     let span_us = lanes::span(input, if is_steady { 60 * SECOND } else { 5 * SECOND });
-    let (key, requests) = (frame.key(), Request::latest(&frame));
+    let (key, requests) = (frame.key(past.first_key()), Request::latest(&frame));
     let mut reader = Reader { frame: &frame, span_us, key, requests, chosen: past.lanes(), regions: Vec::new() };
     // Of simultaneous pins, the last one gets the best place.
     sorted::sort_by_key(&mut reader.requests, |request| (request.at_us, !request.op.is_read(), Some(request.key()) == key));
@@ -92,7 +91,7 @@ impl Reader<'_> {
         let (frame, outages) = (self.frame, &self.frame.checks.outages.all);
         let is_home = |key| frame.mode() == Mode::HomeRegion && frame.config.home(key) == region;
         let is_latest = self.requests.last().is_some_and(|request| request.region == region);
-        let has_failed = outages.iter_from(outages.len().saturating_sub(LANES_MAX)).any(|outage| outage.region == region);
+        let has_failed = outages.latest(LANES_MAX).any(|outage| outage.region == region);
         let is_asked = self.requests.iter().any(|request| request.region == region);
         let has_conflict = self.conflict().is_some_and(|both| both.iter().any(|it| it.region == region)) && !self.is_crowded();
         if is_latest || has_conflict || frame.is_selected(region) || self.chosen.contains(&frame.config.node(region)) {
@@ -110,7 +109,7 @@ impl Reader<'_> {
         let pins = self.requests.iter().filter(|request| request.region == region).map(|request| self.pin(request));
         Lane {
             name: self.frame.region_name(region),
-            remark: self.role(region).map_or_else(String::new, |role| self.frame.word(role)),
+            remark: self.frame.role(region, self.key).map_or_else(String::new, |role| self.frame.word(role)),
             node: Some(self.frame.config.node(region)),
             rows: 1,
             pins: pins.collect(),
@@ -118,28 +117,8 @@ impl Reader<'_> {
         }
     }
 
-    /// The key of the words below a region's name.
-    fn role(&self, region: u8) -> Option<&'static str> {
-        let (frame, core) = (self.frame, self.frame.core(region)?);
-        let is_named = frame.writer() == Some(region);
-        match frame.mode() {
-            _ if core.has_lost_disk() => Some("lost-disk"),
-            Mode::Strong if is_named => Some("leader"),
-            Mode::Strong => (frame.config.witness() == Some(region)).then_some("witness"),
-            Mode::OneWriter if is_named && !core.accepts_writes() && core.assignment().successor.is_none() => Some("promoting"),
-            Mode::OneWriter if is_named => Some(if core.assignment().epoch > 1 { "new-writer" } else { "writer" }),
-            Mode::OneWriter => (region == 0 || frame.is_old_writer(region)).then_some("old-writer"),
-            Mode::HomeRegion => self.key.filter(|key| frame.config.home(*key) == region).map(|_| "home"),
-            Mode::MultiActive => None,
-        }
-    }
-
     fn lane_of(&self, region: u8) -> Option<usize> {
         self.regions.iter().position(|shown| *shown == Some(region))
-    }
-
-    fn lane_at(&self, node: NodeId) -> Option<usize> {
-        self.lane_of(self.frame.config.routing.region_at(node)?)
     }
 
     /// The lanes of regions, each with its region.
@@ -149,13 +128,11 @@ impl Reader<'_> {
 
     /// The hue of a user's writes.
     fn hue(&self, user: NodeId) -> Role {
-        Role::Epoch((self.frame.config.routing.users_at(user).unwrap_or(0) % 4) as u8)
+        lanes::hue(self.frame.config.routing.users_at(user).unwrap_or(0) as u64)
     }
 
     /// A bracket whose text takes its length as `time`, and a node's name as `name`.
     fn bracket(&self, key: &str, node: NodeId, from: (usize, u64), to: (usize, u64)) -> Bracket {
-        let time = self.frame.duration(to.1.saturating_sub(from.1));
-        let text = render::capital(self.frame.say(key, &[("name", &self.frame.name(node)), ("time", &time)]));
-        Bracket { from, to, texts: vec![text, time] }
+        lanes::bracket(self.frame, key, &[("name", &self.frame.name(node))], from, to)
     }
 }

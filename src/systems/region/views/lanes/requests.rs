@@ -1,7 +1,7 @@
 //! The single requests of users, as pins.
 
 use super::{Frame, Reader};
-use crate::base::{NodeId, OpId};
+use crate::base::{EventId, NodeId, OpId};
 use crate::contract::keys;
 use crate::drawing::frame::ViewFrame;
 use crate::drawing::lanes::chart::{Pin, PinKind};
@@ -19,6 +19,7 @@ pub(super) struct Request<'a> {
     pub(super) op: Op,
     pub(super) region: u8,
     pub(super) at_us: u64,
+    pub(super) event: EventId,
     /// The time of the reply or the timeout.
     pub(super) end_us: Option<u64>,
     /// The copy that the reply came from.
@@ -40,6 +41,7 @@ impl<'a> Request<'a> {
                 op,
                 region: record.region.unwrap_or_else(|| frame.nearest(operation.op.client)),
                 at_us: operation.invoked.0,
+                event: operation.invoked.1,
                 end_us: operation.returned.as_ref().map(|(at_us, ..)| *at_us),
                 object: record.object.as_deref(),
                 write: record.write.map(|number| ledger.get(number)),
@@ -88,6 +90,7 @@ impl Reader<'_> {
         };
         Pin {
             answered_us: request.end_us,
+            event: request.event,
             short: render::capital(frame.say(&format!("{verb}.short"), &args)),
             answer,
             ..Pin::new(request.at_us, self.pin_kind(request), self.hue(request.user), render::capital(frame.say(verb, &args)))

@@ -25,21 +25,12 @@ type Samples = Chunked<(u64, u64), 256>;
 
 /// The number of samples up to and including a time.
 fn samples_until(samples: &Samples, at_us: u64) -> usize {
-    let (mut low, mut high) = (0, samples.len());
-    while low < high {
-        let middle = low.midpoint(high);
-        if samples[middle].0 <= at_us { low = middle + 1 } else { high = middle }
-    }
-    low
+    samples.partition_point(|sample| sample.0 <= at_us)
 }
 
 /// The backlog before the sample with this index.
 fn count_before(samples: &Samples, index: usize) -> u64 {
     index.checked_sub(1).map_or(0, |previous| samples[previous].1)
-}
-
-fn epoch_hue(epoch: u64) -> Role {
-    Role::Epoch(((epoch + 3) % 4) as u8)
 }
 
 /// The lanes.
@@ -87,8 +78,7 @@ impl Reader<'_> {
     }
 
     fn periods(&self, region: u8) -> Vec<Period> {
-        let periods = &self.frame.checks.journal.periods[usize::from(region)];
-        periods.iter_from(periods.len().saturating_sub(PERIODS_MAX)).copied().collect()
+        self.frame.checks.journal.periods[usize::from(region)].latest(PERIODS_MAX).copied().collect()
     }
 
     /// A band for each period, with the number of writes at its end. The periods in which a region is behind are gray.
@@ -96,18 +86,16 @@ impl Reader<'_> {
         let (frame, mut bands) = (self.frame, Vec::<Band>::new());
         for same in periods.chunk_by(|a, b| a.is_behind && b.is_behind) {
             let (first, writes) = (same[0], same[same.len() - 1].writes[1]);
-            let hue = if first.is_behind { CONTEXT } else { epoch_hue(first.epoch) };
+            let hue = if first.is_behind { CONTEXT } else { Role::epoch(first.epoch) };
             let band = |text: String, n| Band { short: render::count(frame.lang(), n), ..Band::new(first.from_us, hue, text) };
             bands.last_mut().into_iter().for_each(|previous| previous.to_us = Some(first.from_us));
-            bands.push(
-                match self.writer_of(first.epoch).filter(|_| !first.is_behind).map_or(first, |(.., start)| start).writes[0] {
-                    old if old == writes || (first.epoch == 1 && !first.is_behind) => {
-                        band(frame.numbered("writes", writes), writes)
-                    }
-                    _ if first.is_behind => Band::new(first.from_us, hue, frame.word("stale")),
-                    old => Band { remark: frame.word("and-new"), ..band(render::count(frame.lang(), old), old) },
-                },
-            );
+            let start = self.writer_of(first.epoch).filter(|_| !first.is_behind).map_or(first, |(.., start)| start);
+            let band = match start.writes[0] {
+                old if old == writes || (first.epoch == 1 && !first.is_behind) => band(frame.numbered("writes", writes), writes),
+                _ if first.is_behind => Band::new(first.from_us, hue, frame.word("stale")),
+                old => Band { remark: frame.word("and-new"), ..band(render::count(frame.lang(), old), old) },
+            };
+            bands.push(Band { event: first.event, ..band });
         }
         bands
     }
@@ -118,6 +106,7 @@ impl Reader<'_> {
         let text = self.frame.word(if start.is_forced { "failover" } else { "switchover" });
         let wait_us = ready.map(|ready| (ready.from_us - start.from_us).next_multiple_of(10 * MS)).filter(|us| *us > 0);
         Pin {
+            event: start.event,
             answered_us: ready.map(|ready| ready.from_us),
             answer: wait_us.map_or_else(String::new, |us| self.frame.lasting("takes", us)),
             ..Pin::new(start.from_us, PinKind::Write, Role::Ink, text)
@@ -134,8 +123,8 @@ impl Reader<'_> {
     fn rebuilt(&self, lane: usize, region: u8, period: Period) -> Option<Arrow> {
         let (frame, (source, writer, _)) = (self.frame, self.writer_of(period.epoch)?);
         let sent_us = period.from_us.saturating_sub(round_trip_us(frame.place(writer), frame.place(region)) / 2);
-        let arrow = Arrow::new((source, sent_us), (lane, period.from_us), epoch_hue(period.epoch));
-        Some(Arrow { label: frame.naming("rebuild", writer), ..arrow })
+        let arrow = Arrow::new((source, sent_us), (lane, period.from_us), Role::epoch(period.epoch));
+        Some(Arrow { label: frame.naming("rebuild", writer), event: period.event, ..arrow })
     }
 }
 
@@ -146,7 +135,7 @@ impl Reader<'_> {
         let mut counts = self.outline(samples);
         let (peak_us, peak) = counts.iter().copied().max_by_key(|(_, count)| *count).unwrap_or_default();
         let hue =
-            epoch_hue(self.periods(source).iter().rfind(|period| period.from_us < peak_us).map_or(1, |period| period.epoch));
+            Role::epoch(self.periods(source).iter().rfind(|period| period.from_us < peak_us).map_or(1, |period| period.epoch));
         let stripes = if peak <= STRIPES_MAX { self.stripes(samples, hue) } else { Vec::new() };
         let stuck = stripes.iter().filter(|stripe| stripe.hue != CONTEXT).count() as u64;
         let size = if stuck > 0 { stuck } else { peak };

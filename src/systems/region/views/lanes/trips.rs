@@ -5,9 +5,9 @@ use super::requests::Request;
 use crate::base::NodeId;
 use crate::contract::keys;
 use crate::drawing::frame::ViewFrame;
-use crate::drawing::lanes::chart::{Arrow, ArrowEnd, ArrowKind, Bracket, Chart};
-use crate::drawing::scene::Role;
+use crate::drawing::lanes::chart::{Arrow, ArrowKind, Bracket, Chart};
 use crate::node::Message as _;
+use crate::systems::lanes;
 use crate::systems::past::{Fate, Flight};
 use crate::systems::region::core::message::Message;
 
@@ -33,7 +33,7 @@ impl Reader<'_> {
             let wait_us = request.at_us..=request.end_us.unwrap_or(u64::MAX);
             let during: Vec<&Flight> = flights.iter().filter(|flight| wait_us.contains(&flight.sent_us)).collect();
             if let Some([out, back]) = self.add_trip(chart, request, &during).filter(|_| request.is_acknowledged())
-                && let Some(lane) = self.lane_at(out.from)
+                && let Some(lane) = chart.lane_of(out.from)
             {
                 bracket = Some(self.bracket("bracket.trip", out.to, (lane, out.sent_us), (lane, back.end_us)));
             }
@@ -48,13 +48,13 @@ impl Reader<'_> {
         let Some(forward) = first(flights, "Forward", |from, _| from == own, 0).filter(|_| may_be_forwarded) else {
             return self.add_quorum(chart, request, flights, (own, 0));
         };
-        chart.arrows.extend(self.arrow(forward, hue));
+        chart.arrows.extend(lanes::arrow(chart, forward, hue));
         Some(forward).filter(has_arrived)?;
         self.add_quorum(chart, request, flights, (forward.to, forward.end_us));
         let reply = first(flights, "ForwardReply", |from, to| (from, to) == (forward.to, own), forward.end_us)?;
         let refusal = if keys::is_seat(request.key()) { "taken.seat" } else { "taken" };
         let label = if request.is_refused { self.frame.word(refusal) } else { String::new() };
-        chart.arrows.extend(self.arrow(reply, hue).map(|arrow| Arrow { kind: ArrowKind::Reply, label, ..arrow }));
+        chart.arrows.extend(lanes::arrow(chart, reply, hue).map(|arrow| Arrow { kind: ArrowKind::Reply, label, ..arrow }));
         Some([forward, reply])
     }
 
@@ -76,22 +76,15 @@ impl Reader<'_> {
             let Some(entry) = first(flights, "AppendEntries", |from, to| (from, to) == (leader, follower), since_us) else {
                 continue;
             };
-            chart.arrows.extend(self.arrow(entry, hue).filter(|_| self.lane_key(region) == Some(request.key())));
+            chart.arrows.extend(lanes::arrow(chart, entry, hue).filter(|_| self.lane_key(region) == Some(request.key())));
             let reply = first(flights, "AppendEntriesResponse", |from, to| (from, to) == (follower, leader), entry.end_us);
             trips.extend(reply.filter(|it| has_arrived(&entry) && !matches!(it.fate, Fate::Lost(_))).map(|reply| [entry, reply]));
         }
         let [entry, reply] = trips.into_iter().min_by_key(|[_, reply]| reply.end_us)?;
         let is_drawn = chart.arrows.iter().any(|arrow| arrow.message == Some(entry.id));
-        chart.arrows.extend(self.arrow(entry, hue).filter(|_| !is_drawn));
+        chart.arrows.extend(lanes::arrow(chart, entry, hue).filter(|_| !is_drawn));
         let label = if request.write.is_some() { self.frame.word("majority") } else { String::new() };
-        chart.arrows.extend(self.arrow(reply, hue).map(|arrow| Arrow { kind: ArrowKind::Reply, label, ..arrow }));
+        chart.arrows.extend(lanes::arrow(chart, reply, hue).map(|arrow| Arrow { kind: ArrowKind::Reply, label, ..arrow }));
         Some([entry, reply])
-    }
-
-    /// The arrow of a message between two lanes.
-    pub(super) fn arrow(&self, flight: &Flight, hue: Role) -> Option<Arrow> {
-        let arrow = Arrow::new((self.lane_at(flight.from)?, flight.sent_us), (self.lane_at(flight.to)?, flight.end_us), hue);
-        let end = if matches!(flight.fate, Fate::Lost(_)) { ArrowEnd::Lost } else { ArrowEnd::Arrives };
-        Some(Arrow { end, message: Some(flight.id), ..arrow })
     }
 }

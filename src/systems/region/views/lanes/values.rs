@@ -1,10 +1,12 @@
 //! The values of one key on each region's disk, as bands.
 
 use super::Reader;
+use crate::base::EventId;
 use crate::base::time::MS;
 use crate::contract::keys;
 use crate::drawing::frame::ViewFrame;
-use crate::drawing::lanes::chart::{Band, BandState, Bracket, CONTEXT, Chart};
+use crate::drawing::lanes::chart::{Band, BandState, Bracket, Chart};
+use crate::systems::lanes;
 use crate::systems::past::Past;
 use crate::systems::region::checks::journal::KeyChange;
 use crate::systems::region::checks::ledger::Write;
@@ -18,12 +20,12 @@ impl<'a> Reader<'a> {
     pub(super) fn add_values(&self, chart: &mut Chart, past: Past<'_>) {
         let frame = self.frame;
         for (lane, region) in self.shown() {
-            let nothing = || vec![Band { state: BandState::Missing, ..Band::new(0, CONTEXT, frame.word("no-data")) }];
+            let nothing = || vec![Band::missing(0, frame.word("empty"))];
             chart.lanes[lane].bands = self.lane_key(region).map_or_else(nothing, |key| self.bands(region, key));
             chart.lanes[lane].rows = if frame.config.settings.conflicts == Conflicts::Siblings { 2 } else { 1 };
         }
         let first_us = self.requests.first().map_or(frame.now_us, |request| request.at_us);
-        let flights = past.flights(frame.run, first_us.max(self.span_us.0)..=frame.now_us);
+        let flights = past.flights(frame.run, lanes::times_from(chart, first_us));
         let trip = self.add_trips(chart, &flights);
         let copy = self.add_copies(chart, &flights);
         chart.compresses = self.requests.iter().any(|it| it.end_us.unwrap_or(frame.now_us) - it.at_us > RESEND_US);
@@ -44,14 +46,14 @@ impl<'a> Reader<'a> {
     fn bands(&self, region: u8, key: u32) -> Vec<Band> {
         let (checks, mut bands) = (self.frame.checks, Vec::new());
         let present = checks.saved(region).get(&key).cloned().unwrap_or_default();
-        let mut from_us = checks.journal.forgotten_us;
+        let mut start = (checks.journal.forgotten_us, EventId::NONE);
         for change in self.changes(region, key).filter(|change| change.before.versions != change.after.versions) {
-            if change.at_us >= self.span_us.0.max(from_us) {
-                bands.extend(self.held(region, key, &change.before, from_us, Some(change)));
+            if change.at_us >= self.span_us.0.max(start.0) {
+                bands.extend(self.held(region, key, &change.before, start, Some(change)));
             }
-            from_us = from_us.max(change.at_us);
+            start = (start.0.max(change.at_us), change.event);
         }
-        let mut last = self.held(region, key, &present, from_us, None);
+        let mut last = self.held(region, key, &present, start, None);
         if let Some((band, cache)) = last.last_mut().zip(self.frame.wrong_cache(region, key)) {
             band.remark = cache;
         }
@@ -59,11 +61,18 @@ impl<'a> Reader<'a> {
         bands
     }
 
-    /// The bands of one copy, until the change that replaces it.
-    fn held(&self, region: u8, key: u32, object: &Object, from_us: u64, end: Option<&KeyChange>) -> Vec<Band> {
+    /// The bands of one copy, from a time and an event until the change that replaces it.
+    fn held(
+        &self,
+        region: u8,
+        key: u32,
+        object: &Object,
+        (from_us, event): (u64, EventId),
+        end: Option<&KeyChange>,
+    ) -> Vec<Band> {
         let (frame, to_us) = (self.frame, end.map(|change| change.at_us));
         let Some(newest) = object.versions.iter().max_by_key(|version| version.stamp) else {
-            return self.empty(region, key, from_us, to_us);
+            return self.empty(region, key, (from_us, event), to_us);
         };
         let band = |row: usize, version: &Version, value: String| {
             let is_gone = end.is_some_and(|change| !change.after.has(version.dot));
@@ -72,6 +81,7 @@ impl<'a> Reader<'a> {
             Band {
                 to_us,
                 row,
+                event,
                 remark: if self.has_skewed_write() { self.timestamp(version) } else { String::new() },
                 loss: if is_lost { frame.word("lost") } else { String::new() },
                 short: value.clone(),
@@ -85,17 +95,20 @@ impl<'a> Reader<'a> {
     }
 
     /// The band of a copy without a value. In the strong mode, its end shows the write that waits in the region's log.
-    fn empty(&self, region: u8, key: u32, from_us: u64, to_us: Option<u64>) -> Vec<Band> {
+    fn empty(&self, region: u8, key: u32, (from_us, event): (u64, EventId), to_us: Option<u64>) -> Vec<Band> {
         let (frame, word) = (self.frame, self.frame.no_value(key));
         let text = if self.has_other_keys() { format!("{}: {word}", keys::name(key)) } else { word.clone() };
-        let empty = Band { to_us, state: BandState::Missing, short: word, ..Band::new(from_us, CONTEXT, text) };
+        let empty = Band { to_us, event, short: word, ..Band::missing(from_us, text) };
         let mut pending = frame.checks.journal.pending.iter();
         let Some(pending) = pending.find(|it| (it.region, it.key, it.to_us) == (region, key, to_us) && it.from_us >= from_us)
         else {
             return vec![empty];
         };
         let waiting = Band::new(pending.from_us, self.hue(pending.op.client), frame.word("pending"));
-        vec![Band { to_us: Some(pending.from_us), ..empty }, Band { to_us, state: BandState::Pending, ..waiting }]
+        vec![
+            Band { to_us: Some(pending.from_us), ..empty },
+            Band { to_us, event: pending.event, state: BandState::Pending, ..waiting },
+        ]
     }
 
     fn has_other_keys(&self) -> bool {

@@ -1,19 +1,20 @@
 //! The replication links with their lag, and the ways of users who are served in another place than their own.
 
-use super::stage::{FEW, Stage};
-use super::{DATA, Frame, state};
+use super::{DATA, FEW, Frame, Stage, regions};
 use crate::base::sorted;
 use crate::contract::inspect::LinkView;
 use crate::drawing::chip::{Chip, Fill};
 use crate::drawing::frame::ViewFrame;
 use crate::drawing::geometry::{Area, Point};
 use crate::drawing::label::Label;
+use crate::drawing::layout::NARROW;
 use crate::drawing::marks::Head;
 use crate::drawing::scene::{Anchor, Dash, Role, Shape};
 use crate::drawing::selectable::Selectable;
 use crate::drawing::sheet::Sheet;
 use crate::systems::region::checks::ledger::Lag;
-use crate::systems::region::core::config::{Mode, RESEND_US};
+use crate::systems::region::core::config::Mode;
+use crate::systems::region::core::node::Node;
 use crate::systems::router::core::places::round_trip_us;
 use crate::systems::router::views::map::way::curve;
 use crate::words;
@@ -38,37 +39,34 @@ struct Link {
     line: Vec<Point>,
 }
 
-pub(super) fn draw(sheet: &mut Sheet, frame: &Frame<'_>, stage: &Stage, dividers: &[f64]) {
+pub(super) fn draw(sheet: &mut Sheet, frame: &Frame<'_>, stage: &Stage) {
     let faults = frame.run.links_beside_cuts();
     let mut links: Vec<Link> = pairs(frame).into_iter().map(|pair| Link::new(frame, stage, pair, &faults)).collect();
-    let main = links.iter().min_by_key(|link| link.rank(frame)).map(|link| (link.from, link.to));
-    let is_main = |link: &Link| main == Some((link.from, link.to)) && frame.latest_writes().next().is_some();
-    let is_overdue = |link: &Link| link.lag.us > frame.config.settings.batch_us + RESEND_US;
-    let is_minor = |link: &Link| frame.options.is_short() && !is_main(link) && link.fault.is_none() && !is_overdue(link);
-    sorted::sort_by_key(&mut links, |link| (!is_main(link), !link.is_blocked, link.fault.is_none()));
+    sorted::sort_by_key(&mut links, |link| (!link.is_blocked, link.fault.is_none()));
     let is_crowded = links.len() > 3;
     for link in links.iter().rev() {
         let line = Shape::polyline(link.line.clone());
         sheet.push(match (link.is_blocked, &link.fault) {
             (true, _) => line.stroked(Role::Ink, if is_crowded { 1.2 } else { 2.0 }, Dash::Dashed),
             (_, Some(_)) => line.stroked(DATA, 2.0, Dash::Dashed),
-            _ if is_minor(link) => line.outlined(DATA, 1.5).faded(0.45),
             _ if is_crowded => line.outlined(DATA, 1.5),
             _ => line.outlined(DATA, 3.5),
         });
     }
     let moves = draw_users(sheet, frame, stage);
     for link in links.iter().filter(|link| link.is_cut).take(LABELS_UP_TO) {
-        link.draw_cross(sheet, dividers, if stage.sky.height < 100.0 { 3.5 } else { 5.5 });
+        let at = along(&link.line, 0.75);
+        if sheet.is_free(Area::around(at, 5.5, 5.5)) {
+            sheet.push(Shape::circle(at, 11.0).filled(Role::Paper));
+            sheet.cross(at, 5.5);
+        }
     }
     let mut written: Vec<String> = Vec::new();
     for link in &links {
         let mut texts = link.texts(frame);
         texts.truncate(if is_crowded && link.lag.waiting == 0 { 1 } else { usize::MAX });
         let is_wanted = !is_crowded || (written.len() < LABELS_UP_TO && !written.contains(&texts[0]));
-        let area = (is_wanted && !is_minor(link))
-            .then(|| link.draw_label(sheet, &texts, stage.sky.height >= 150.0 && !is_crowded))
-            .flatten();
+        let area = is_wanted.then(|| link.draw_label(sheet, &texts, stage.area.width >= NARROW && !is_crowded)).flatten();
         written.extend(area.map(|_| texts[0].clone()));
         let [from, to] = [link.from, link.to].map(|region| frame.config.node(region));
         let text = || words::link_words(frame.options.lang, &texts[0], from, to, &frame.names);
@@ -86,7 +84,7 @@ fn pairs(frame: &Frame<'_>) -> Vec<(u8, u8)> {
     let first_that = |test: &dyn Fn(u8) -> bool| regions.iter().find(|region| test(*region));
     let hub = (regions.len() as usize > FEW).then(|| {
         let selected = first_that(&|region| frame.is_selected(region));
-        selected.or(writer).or_else(|| first_that(&|region| state::is_troubled(frame, region))).unwrap_or(0)
+        selected.or(writer).or_else(|| first_that(&|region| regions::is_troubled(frame, region))).unwrap_or(0)
     });
     let waits = |from, to| frame.checks.ledger.lag(from, to, frame.now_us).waiting > 0;
     let is_used = |&(one, other): &(u8, u8)| {
@@ -103,10 +101,10 @@ fn along(line: &[Point], share: f64) -> Point {
     line[at].towards(line[at + 1], position - at as f64)
 }
 
-/// A curve that bows to the north, or with a negative `bow` to the south, as far as the sky allows.
+/// A curve that bows to the north, or with a negative `bow` to the south, as far as the stage allows.
 fn arc(stage: &Stage, from: Point, to: Point, bow: f64) -> Vec<Point> {
     let middle = from.towards(to, 0.5).y;
-    let room = if bow > 0.0 { middle - stage.sky.top - 13.0 } else { stage.sky.bottom() - middle - 16.0 };
+    let room = if bow > 0.0 { middle - stage.area.top - 13.0 } else { stage.area.bottom() - middle - 16.0 };
     let most = room.max(0.0) / from.distance(to).max(1.0);
     curve(from, to, bow.clamp(-most, most))
 }
@@ -118,7 +116,8 @@ impl Link {
         let (from, to) = if behind(one, other) >= behind(other, one) { (one, other) } else { (other, one) };
         let ends = [one, other].map(|region| frame.config.node(region));
         let fault = faults.iter().find(|link| !link.cut && ends.contains(&link.from) && ends.contains(&link.to));
-        let (is_cut, [start, end]) = (frame.cuts(one, other) > 0, [one, other].map(|region| stage.center(region)));
+        let (is_cut, [start, end]) =
+            (frame.cuts(one, other) > 0, [one, other].map(|region| stage.spots[usize::from(region)].center));
         // A link bows over the regions between its ends.
         let passes = stage.spots.iter().any(|spot| (spot.center.x - start.x) * (spot.center.x - end.x) < 0.0);
         Link {
@@ -130,13 +129,6 @@ impl Link {
             fault: fault.map(|link| words::link_fault(frame.options.lang, link, &frame.names)),
             line: arc(stage, start, end, if passes { 0.17 } else { 0.04 }),
         }
-    }
-
-    /// The link with the lowest rank matters most: the one that the writer uses, or else the shortest.
-    fn rank(&self, frame: &Frame<'_>) -> impl Ord + use<> {
-        let is_awaited = !self.is_blocked && frame.writer().is_some_and(|leader| leader == self.from || leader == self.to);
-        let distance = round_trip_us(frame.place(self.from), frame.place(self.to));
-        (!is_awaited, distance)
     }
 
     /// Alternative labels, longest first.
@@ -161,23 +153,10 @@ impl Link {
         texts
     }
 
-    /// Draws a cross where the link meets the partition, or else near its end.
-    fn draw_cross(&self, sheet: &mut Sheet, dividers: &[f64], arm: f64) {
-        let meeting = |piece: &[Point]| {
-            let x = dividers.iter().find(|x| (piece[0].x - **x) * (piece[1].x - **x) < 0.0)?;
-            Some(piece[0].towards(piece[1], (x - piece[0].x) / (piece[1].x - piece[0].x)))
-        };
-        let at = self.line.windows(2).find_map(meeting).unwrap_or(along(&self.line, 0.75));
-        if sheet.is_free(Area::around(at, arm, arm)) {
-            sheet.push(Shape::circle(at, 2.0 * arm).filled(Role::Paper));
-            sheet.cross(at, arm);
-        }
-    }
-
     /// Draws the longest label that has a free place on the line.
     fn draw_label(&self, sheet: &mut Sheet, texts: &[String], is_large: bool) -> Option<Area> {
         let (fill, height) =
-            (if self.is_blocked { Fill::Hollow(Role::Ink) } else { state::MAIN }, if is_large { 26.0 } else { 19.0 });
+            (if self.is_blocked { Fill::Hollow(Role::Ink) } else { Fill::Solid(DATA) }, if is_large { 26.0 } else { 19.0 });
         // A link between neighbors is too short for a label, which then stands above it.
         let places =
             [0.0, -height, -height - 9.0].map(|down| STOPS.map(|share| (along(&self.line, share).by(0.0, down), Anchor::Middle)));
@@ -192,24 +171,26 @@ impl Link {
 /// Draws an arrow from each place whose users are served elsewhere. Returns the line and the label of those that DNS has moved.
 fn draw_users(sheet: &mut Sheet, frame: &Frame<'_>, stage: &Stage) -> Vec<(Vec<Point>, String)> {
     let (mut drawn, mut moves) = (Vec::new(), Vec::new());
-    for user in state::users(frame).filter(|user| user.place != frame.place(user.region)) {
-        if drawn.contains(&(user.place, user.region)) {
+    let routing = &frame.config.routing;
+    for (node, place) in routing.users.iter().enumerate().map(|(at, user)| (routing.users(at), user.place)) {
+        let Node::User(core) = frame.world.core(node) else { continue };
+        let Some(region) = core.region().and_then(|node| routing.region_at(node)) else { continue };
+        if place == frame.place(region) || drawn.contains(&(place, region)) {
             continue;
         }
-        drawn.push((user.place, user.region));
-        let (spot, is_moved) = (stage.spots[usize::from(user.region)], user.region != user.nearest);
-        let home = stage.spots[usize::from(user.nearest)];
-        let is_at_region = user.place == frame.place(user.nearest);
+        drawn.push((place, region));
+        let nearest = frame.nearest(node);
+        let (spot, home, is_moved) = (stage.spots[usize::from(region)], stage.spots[usize::from(nearest)], region != nearest);
         let beside = (home.radius + 9.0).copysign(spot.center.x - home.center.x);
-        let from = if is_at_region { home.center.by(beside, home.radius) } else { stage.atlas.place(user.place) };
+        let from = if place == frame.place(nearest) { home.center.by(beside, home.radius) } else { stage.atlas.place(place) };
         let to = spot.center.by((spot.radius + 3.0).copysign(from.x - spot.center.x), spot.radius * 0.8);
         let (line, width) = (arc(stage, from, to, -0.08), if is_moved { 2.0 } else { 1.0 });
         sheet.push(Shape::polyline(line[..line.len() - 1].to_vec()).outlined(USERS, width));
         sheet.arrow(line[line.len() - 2], to, USERS, width, Head::Filled);
         sheet.push(Shape::circle(from, 4.5).filled(Role::Paper).outlined(USERS, 2.0));
-        let text = frame.naming("users-go", user.region);
-        let about = || format!("{}: {text}", frame.name(user.node));
-        sheet.describe(Area::around(from, 4.5, 4.5), || Selectable::Node(user.node).id(), about);
+        let text = frame.naming("users-go", region);
+        let about = || format!("{}: {text}", frame.name(node));
+        sheet.describe(Area::around(from, 4.5, 4.5), || Selectable::Node(node).id(), about);
         moves.extend(is_moved.then_some((line, text)));
     }
     moves

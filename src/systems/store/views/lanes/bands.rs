@@ -35,18 +35,20 @@ pub(super) fn is_cart(value: &Value) -> bool {
 
 impl Frame<'_> {
     pub(super) fn bands(&self, replica: NodeId) -> Vec<Band> {
-        let (copies, (first_us, last_us)) = (&self.record.copies[replica.index()], self.record.span_us);
+        let (first_us, last_us) = self.record.span_us;
+        let mut copies = Vec::from_iter(&self.record.copies[replica.index()]);
+        copies
+            .dedup_by(|(.., new), (.., old)| new.is_pending == old.is_pending && is_same(new.value.as_ref(), old.value.as_ref()));
         let mut bands: Vec<Band> = Vec::new();
         // The index of each lasting band, with its part of the copy.
         let mut lasting: Vec<(usize, Option<Value>, bool)> = Vec::new();
-        for (index, (at_us, Held { value, is_pending })) in
-            copies.iter().enumerate().take_while(|(_, (at_us, _))| *at_us <= last_us)
+        for (index, (at_us, event, Held { value, is_pending })) in copies.iter().enumerate().take_while(|(_, it)| it.0 <= last_us)
         {
             let next = copies.get(index + 1);
-            if next.is_some_and(|(next_us, _)| *next_us <= first_us.max(*at_us)) {
+            if next.is_some_and(|(next_us, ..)| *next_us <= first_us.max(*at_us)) {
                 continue;
             }
-            let is_brief = next.map_or(self.input.now_us as u64, |(next_us, _)| *next_us).saturating_sub(*at_us)
+            let is_brief = next.map_or(self.input.now_us as u64, |(next_us, ..)| *next_us).saturating_sub(*at_us)
                 < (last_us - first_us) / BRIEF_PARTS;
             let is_pending = *is_pending && !(is_brief && matches!(value, Some(Value::Cp(_))));
             let mut new = parts(value.as_ref());
@@ -60,7 +62,7 @@ impl Frame<'_> {
             });
             for part in new {
                 let row = (0..).find(|row| lasting.iter().all(|(band, ..)| bands[*band].row != *row)).unwrap_or(0);
-                bands.push(Band { row, ..self.band(*at_us, part.as_ref(), is_pending) });
+                bands.push(Band { row, event: *event, ..self.band(*at_us, part.as_ref(), is_pending) });
                 lasting.push((bands.len() - 1, part, is_pending));
             }
         }
@@ -84,9 +86,7 @@ impl Frame<'_> {
     }
 
     fn band(&self, from_us: u64, value: Option<&Value>, is_pending: bool) -> Band {
-        let Some(value) = value else {
-            return Band { state: BandState::Missing, ..Band::new(from_us, CONTEXT, self.word("no-value")) };
-        };
+        let Some(value) = value else { return Band::missing(from_us, self.word("no-value")) };
         let (hue, bare) = (self.value_hue(value), self.value_text(value));
         let (text, short) = match value.ap().map(|object| object.contents()).as_deref() {
             Some([Content::Set(items)]) => (bare, self.numbered("items", items.len() as u64)),

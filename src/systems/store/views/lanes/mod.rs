@@ -18,7 +18,6 @@ use crate::drawing::scene::{Role, Scene};
 use crate::systems::lanes::{self, Interest, LANES_MAX};
 use crate::systems::past::Past;
 use crate::systems::store::Store;
-
 use crate::systems::store::core::config::{Config, Mode};
 use crate::systems::store::core::rules::Rules;
 use crate::systems::{Axis, View, ViewInput};
@@ -83,7 +82,7 @@ impl Frame<'_> {
     }
 
     fn hue(&self, client: NodeId) -> Role {
-        Role::Epoch((client.0.saturating_sub(self.config().replicas) % 4) as u8)
+        lanes::hue(client.0.saturating_sub(self.config().replicas))
     }
 
     fn add_lanes(&mut self, chart: &mut Chart, past: Past<'_>) {

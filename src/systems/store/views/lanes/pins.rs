@@ -26,11 +26,11 @@ impl Frame<'_> {
                 && request.at_us > request.operation.invoked.0
                 && self.is_prompt(request);
             let answered_us = if is_prompt { Some(request.at_us) } else { request.returned_us() };
-            let kind = if request.is_lost { PinKind::Discarded(self.word("request-lost")) } else { pin.kind };
-            if request.is_write() && self.is_calm && self.is_context(request.id()) {
-                return Pin { message: request.message, ..Pin::new(request.at_us, kind, CONTEXT, pin.short) };
-            }
-            Pin { answered_us, kind, message: request.message, ..pin }
+            let kind = if request.is_lost { PinKind::Discarded(self.word("request-lost")) } else { pin.kind.clone() };
+            let is_context = request.is_write() && self.is_calm && self.is_context(request.id());
+            let pin =
+                if is_context { Pin::new(request.at_us, kind, CONTEXT, pin.short) } else { Pin { answered_us, kind, ..pin } };
+            Pin { message: request.message, event: request.operation.invoked.1, ..pin }
         };
         own.map(pin).collect()
     }
@@ -77,14 +77,14 @@ impl Frame<'_> {
     /// The reason for which a write that has arrived was never stored.
     fn discard_reason(&self, request: &Request<'_>) -> Option<&'static str> {
         if self.config().mode == Mode::Cp {
-            let mut copies = self.record.copies.iter().flatten().filter_map(|(_, held)| held.value.as_ref()?.cp());
+            let mut copies = self.record.copies.iter().flatten().filter_map(|(.., held)| held.value.as_ref()?.cp());
             let is_stored = copies.any(|tagged| tagged.value == request.value());
             let is_confirmation = |it: &Transfer<'_>| {
                 it.is_delivered && matches!(it.content, Content::Phase(id, Body::UpdateOk) if *id == request.id())
             };
             return (!is_stored && self.record.transfers.iter().any(is_confirmation)).then_some("old-tag");
         }
-        let is_handled = self.record.copies[request.replica.index()].iter().any(|(at_us, _)| *at_us == request.at_us);
+        let is_handled = self.record.copies[request.replica.index()].iter().any(|(at_us, ..)| *at_us == request.at_us);
         let [_, after] = self.record.around(request.replica, request.at_us);
         (self.resolves_by_clock() && is_handled && after.is_some() && !writes(after).contains(&request.id())).then_some("lower")
     }

@@ -17,8 +17,8 @@ pub(super) struct Record<'a> {
     /// The key of the latest request.
     pub(super) key: u32,
     pub(super) span_us: (u64, u64),
-    /// For each replica, its copies with the times from which it held them, oldest first.
-    pub(super) copies: Vec<Vec<(u64, Held)>>,
+    /// For each replica, its copies with the times and events from which it held them, oldest first.
+    pub(super) copies: Vec<Vec<(u64, EventId, Held)>>,
     /// The messages that had not ended before the span, in the order of their sending.
     pub(super) transfers: Vec<Transfer<'a>>,
     /// The requests that had not returned before the span, oldest first.
@@ -130,10 +130,12 @@ impl<'a> Record<'a> {
         let mut open = BTreeMap::new();
         for entry in journal.entries() {
             match &entry.fact {
-                Fact::Started(node) => {
-                    self.copies.get_mut(node.index()).into_iter().for_each(|it| it.push((entry.at_us, Held::default())))
+                Fact::Started(node) if node.index() < self.copies.len() => {
+                    self.copies[node.index()].push((entry.at_us, entry.event, Held::default()));
                 }
-                Fact::Holds(node, key, held) if *key == self.key => self.copies[node.index()].push((entry.at_us, held.clone())),
+                Fact::Holds(node, key, held) if *key == self.key => {
+                    self.copies[node.index()].push((entry.at_us, entry.event, held.clone()))
+                }
                 Fact::Sent(sent) if sent.key == self.key && !open.contains_key(&sent.id) => {
                     open.insert(sent.id, self.transfers.len());
                     let (id, content, sent_us, end_us) = (sent.id, &sent.content, entry.at_us, 2 * now_us - entry.at_us + 1);
@@ -154,7 +156,7 @@ impl<'a> Record<'a> {
             }
         }
         for (copies, node) in self.copies.iter_mut().zip(0..).filter(|(copies, _)| copies.is_empty()) {
-            copies.push((journal.complete_from_us, held(world.core(NodeId(node)), self.key)));
+            copies.push((journal.complete_from_us, EventId::NONE, held(world.core(NodeId(node)), self.key)));
         }
     }
 
@@ -179,8 +181,8 @@ impl<'a> Record<'a> {
     /// A replica's value just before and just after the events of a time.
     pub(super) fn around(&self, replica: NodeId, at_us: u64) -> [Option<&Value>; 2] {
         let copies = &self.copies[replica.index()];
-        let counts = [copies.partition_point(|(us, _)| *us < at_us), copies.partition_point(|(us, _)| *us <= at_us)];
-        counts.map(|count| copies[count.checked_sub(1)?].1.value.as_ref())
+        let counts = [copies.partition_point(|(us, ..)| *us < at_us), copies.partition_point(|(us, ..)| *us <= at_us)];
+        counts.map(|count| copies[count.checked_sub(1)?].2.value.as_ref())
     }
 }
 

@@ -9,10 +9,11 @@ use crate::contract::keys;
 use crate::drawing::figure::Figure;
 use crate::drawing::frame::ViewFrame;
 use crate::drawing::lanes::chart::Bracket;
+use crate::systems::lanes;
 use crate::systems::store::checks::journal::{Value, held};
 use crate::systems::store::core::ap::{Content, Ring};
 use crate::systems::store::core::config::Mode;
-use crate::words::{self, render};
+use crate::words;
 
 impl Frame<'_> {
     pub(super) fn bracket(&self) -> Option<Bracket> {
@@ -31,28 +32,22 @@ impl Frame<'_> {
             return None;
         }
         let [(verb, second), (other_verb, first)] = [later, earlier].map(|request| self.describe_write(request));
-        let gap = self.duration(later.at_us - earlier.at_us);
         let key =
             if verb == other_verb && matches!(verb, "write" | "add") { format!("after.{verb}") } else { "apart".to_owned() };
-        let text = render::capital(self.say(&key, &[("second", &second), ("gap", &gap), ("first", &first)]));
         let [from, to] = [earlier, later].map(|request| Some((self.lane_of(request.replica)?, request.at_us)));
-        Some(Bracket { from: from?, to: to?, texts: vec![text, gap] })
+        Some(lanes::bracket(self, &key, &[("second", &second), ("first", &first)], from?, to?))
     }
 
     /// The time until all home replicas had a write, including those without a lane.
     fn lag(&self, write: &Request<'_>) -> Option<Bracket> {
         let arrival = |replica: NodeId| {
             let copies = &self.record.copies[replica.index()];
-            Some((replica, copies.iter().find(|(_, held)| writes(held.value.as_ref()).contains(&write.id()))?.0))
+            Some((replica, copies.iter().find(|(.., held)| writes(held.value.as_ref()).contains(&write.id()))?.0))
         };
         let arrivals: Option<Vec<(NodeId, u64)>> = Ring::new(self.config()).homes(self.record.key).map(arrival).collect();
         let (last, at_us) = arrivals?.into_iter().max_by_key(|(replica, at_us)| (*at_us, self.lane_of(*replica)))?;
-        let (lane, time) = (self.lane_of(write.replica)?, self.duration(at_us.checked_sub(write.at_us)?));
-        Some(Bracket {
-            from: (lane, write.at_us),
-            to: (self.lane_of(last).unwrap_or(lane), at_us),
-            texts: vec![self.say("lag", &[("time", &time)]), time],
-        })
+        let lane = self.lane_of(write.replica).filter(|_| at_us >= write.at_us)?;
+        Some(lanes::bracket(self, "lag", &[], (lane, write.at_us), (self.lane_of(last).unwrap_or(lane), at_us)))
     }
 
     fn wait(&self, write: &Request<'_>) -> Option<Bracket> {
