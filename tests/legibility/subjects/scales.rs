@@ -1,9 +1,14 @@
 //! A lesson's fixed time axis.
 
-use crate::moments::{follow, opened, seek};
+use crate::faults::text_of;
+use crate::moments::{follow, opened, seek, walk};
+use crate::{WINDOWS, pictures};
 use netsplit::drawing::layout::ViewOptions;
+use netsplit::drawing::scene::Scene;
 use netsplit::lab::playback::Playback;
 use netsplit::scenario::{Compiled, library};
+use netsplit::words::Lang;
+use std::collections::BTreeMap;
 
 fn at_start(scenario: &Compiled) -> Playback {
     let mut lab = opened(scenario, scenario.plan.clone());
@@ -59,4 +64,48 @@ fn a_late_lesson_begins_with_its_requests_or_shortly_before_its_start() {
     assert_eq!(lab.lesson_span("leases"), None);
     scenario = lesson("lock/challenge-two-holders");
     assert_eq!(at_start(&scenario).lesson_span("leases"), None, "an axis would give the solution's length away");
+}
+
+/// The labels on a picture's time axis, with their places.
+fn ticks(scene: &Scene) -> Vec<(String, i64)> {
+    let is_time = |text: &str| text.ends_with('s') && text.starts_with(char::is_numeric) && text.split_whitespace().count() == 2;
+    let low = scene.shapes.iter().filter(|shape| shape.bounds().1 > scene.height - 30.0);
+    low.filter_map(|shape| {
+        Some((text_of(shape).filter(|text| is_time(&text.content))?.content.to_string(), shape.bounds().0 as i64))
+    })
+    .collect()
+}
+
+fn laptop(lab: &Playback, scenario: &Compiled) -> Scene {
+    pictures(lab, &scenario.lesson, &WINDOWS[0], Lang::En).remove(0)
+}
+
+#[test]
+fn views_that_cannot_be_panned_keep_their_ticks_through_both_runs() {
+    for id in ["bus/payment-fails", "raft/replace-a-server", "clock/no-commit-wait", "clock/hybrid-skew"] {
+        let (scenario, mut first) = (lesson(id), None);
+        walk(&scenario, |moment, lab| {
+            let ticks = ticks(&laptop(lab, &scenario));
+            assert!(ticks.len() > 3, "{id}, {moment}: {ticks:?}");
+            // With commit wait, the second run is three times as long as the first.
+            if (id, moment) == ("clock/no-commit-wait", "fix") {
+                return;
+            }
+            assert_eq!(first.get_or_insert_with(|| ticks.clone()), &ticks, "{id}, {moment}");
+        });
+    }
+}
+
+#[test]
+fn the_events_of_logical_clocks_keep_their_places() {
+    for id in ["clock/lamport-concurrent", "clock/vectors-tell", "clock/overtaken"] {
+        let (scenario, mut places) = (lesson(id), BTreeMap::new());
+        walk(&scenario, |moment, lab| {
+            let events = laptop(lab, &scenario).targets().into_iter().filter(|it| it.id.starts_with("pick:") && moment != "fix");
+            for (event, x) in events.map(|it| (it.id, it.x + it.width / 2.0)) {
+                assert!((*places.entry(event.clone()).or_insert(x) - x).abs() < 1.0, "{id}, {moment}: {event} has moved to {x}");
+            }
+        });
+        assert!(places.len() > 3, "{id}");
+    }
 }

@@ -87,7 +87,7 @@ pub(super) fn draw(sheet: &mut Sheet, frame: &Frame<'_>, diagram: &Diagram<'_>) 
             (Fate::Lost(_), _) => {
                 let (arm, lane_y) = (2.0 + 3.5 * width, diagram.y(flight.to));
                 let end_x = to.x + (to.x - from.x) * diagram.pitch / 2.0 / (to.y - from.y).abs().max(diagram.pitch / 2.0);
-                let end = Point::new(end_x.min(diagram.plot.right()), lane_y);
+                let end = Point::new(end_x.min(diagram.axis.cursor()), lane_y);
                 sheet.push(Shape::line(from, to.along(to.direction(from), arm + 3.0)).outlined(Role::Ink, width));
                 sheet.push(Shape::line(to, end).stroked(Role::Line, 1.5, Dash::Dotted));
                 let cross = sheet.cross(to, arm);

@@ -52,7 +52,7 @@ pub(super) struct Diagram<'a> {
 
 /// Draws the lanes. Labels come last, the most important ones first.
 pub(super) fn draw(sheet: &mut Sheet, frame: &Frame<'_>, past: Past<'_>, comparison: &Comparison, area: Area) {
-    let mut diagram = Diagram::new(frame, area);
+    let mut diagram = Diagram::new(frame, past, area);
     diagram.arrows = arrows::arrows(frame, past, &diagram);
     arrows::draw_bands(sheet, frame, &diagram);
     diagram.draw_lanes(sheet, frame, area);
@@ -70,7 +70,7 @@ pub(super) fn draw(sheet: &mut Sheet, frame: &Frame<'_>, past: Past<'_>, compari
 }
 
 impl<'a> Diagram<'a> {
-    fn new(frame: &Frame<'a>, area: Area) -> Diagram<'a> {
+    fn new(frame: &Frame<'a>, past: Past<'_>, area: Area) -> Diagram<'a> {
         let pitch = area.height / frame.servers() as f64;
         let room = ((pitch - 60.0) / 66.0).min((area.width - 400.0) / 500.0).clamp(0.0, 1.0);
         let sized = |small: f64, large: f64| small + (large - small) * room;
@@ -96,8 +96,9 @@ impl<'a> Diagram<'a> {
         let (left, right) = (sized(30.0, 84.0), sized(26.0, 62.0));
         let plot = Area { left: area.left + left, width: (area.width - left - right).max(1.0), ..area };
         let start_us = first.checked_sub(1).and_then(|index| frame.log.get(index)).map_or(0, |entry| entry.at_us);
-        let axis =
-            OrderAxis::new(plot, &marks.iter().map(stop).collect::<Vec<_>>(), (start_us, frame.input.now_us), sized(10.0, 24.0));
+        let (stops, now_us, step) = (Vec::from_iter(marks.iter().map(stop)), frame.input.now_us, sized(10.0, 24.0));
+        let fixed = past.lesson_span().filter(|_| first == 0).and_then(|span| OrderAxis::fixed(plot, &stops, span, now_us, step));
+        let axis = fixed.unwrap_or_else(|| OrderAxis::new(plot, &stops, (start_us, now_us), step));
         marks.drain(..marks.len() - axis.stops().len());
         for (mark, x) in marks.iter_mut().zip(axis.stops()) {
             mark.at = Point::new(x, plot.top + pitch * (mark.entry.node.index() as f64 + 0.5));
@@ -151,7 +152,7 @@ impl<'a> Diagram<'a> {
             let text = || input.run.node(node).map(|view| words::node_label(input.options.lang, &view, &input.names));
             sheet.describe(place, || id, || text().unwrap_or_default());
         }
-        let cursor = Point::new(self.plot.right(), self.plot.top);
+        let cursor = Point::new(self.axis.cursor(), self.plot.top);
         sheet.push(Shape::line(cursor, cursor.by(0.0, (self.plot.height - 6.0).max(0.0))).outlined(Role::Line, 1.0).faded(0.6));
     }
 

@@ -1,8 +1,12 @@
 //! A horizontal axis that keeps the order of time and gives every event room for its clock.
 //!
-//! The distance between two events grows with the square root of their time apart, so long waits stay short.
+//! The distance between two events grows with the square root of their time apart, so long waits stay short. In a lesson,
+//! each event keeps its place instead, as long as all of them fit.
 
 use crate::drawing::geometry::Area;
+
+/// The part of the plot that a fixed span takes. The rest is for events that others push to the right.
+const FIXED_SHARE: f64 = 0.95;
 
 /// An event that needs a place on the axis.
 pub(super) struct Stop {
@@ -39,6 +43,29 @@ impl OrderAxis {
         knots.extend(stops.iter().map(|stop| stop.at_us as f64).zip(xs));
         knots.push((now_us, plot.right()));
         OrderAxis { knots }
+    }
+
+    /// Places `stops` in proportion to their times within a span, and further right where they lack room. `None` if they do not fit.
+    pub(super) fn fixed(plot: Area, stops: &[Stop], (from_us, to_us): (u64, u64), now_us: f64, step: f64) -> Option<OrderAxis> {
+        let lead_us = (to_us - from_us) / 20;
+        let from_us = stops.first().map_or(from_us, |first| from_us.min(first.at_us.saturating_sub(lead_us)));
+        let linear =
+            |at_us: f64| plot.left + plot.width * FIXED_SHARE * (at_us - from_us as f64) / (to_us - from_us).max(1) as f64;
+        let mut taken = vec![plot.left; stops.iter().map(|stop| stop.lane + 1).max().unwrap_or(0)];
+        let (mut knots, mut x) = (vec![(from_us as f64, plot.left)], plot.left);
+        for stop in stops {
+            x = linear(stop.at_us as f64).max(x + step).max(taken[stop.lane] + stop.width / 2.0);
+            taken[stop.lane] = x + stop.width / 2.0;
+            knots.push((stop.at_us as f64, x));
+        }
+        knots.push((now_us, linear(now_us).max(x)));
+        let axis = OrderAxis { knots };
+        (axis.cursor() <= plot.right()).then_some(axis)
+    }
+
+    /// The x position of the cursor.
+    pub(super) fn cursor(&self) -> f64 {
+        self.knots[self.knots.len() - 1].1
     }
 
     /// The x positions of the visible events, which are the last of the stops.

@@ -15,6 +15,9 @@ use crate::systems::clock::checks::readings::{Commit, Commits, Timestamp};
 use crate::systems::clock::core::truetime::Interval;
 use crate::words::render::capital;
 
+/// The longest fixed axis, in multiples of epsilon. On a longer one, an interval would be too short to read.
+const FIXED_EPSILONS_MAX: f64 = 10.0;
+
 /// A server's lane, and the commit that it shows.
 #[derive(Clone, Copy)]
 struct Lane {
@@ -67,7 +70,12 @@ pub(super) fn draw(moment: &Moment<'_>, commits: &Commits) -> Scene {
     let lanes = lanes(moment, &pair);
     let times: Vec<f64> = lanes.iter().flat_map(|lane| lane.times_us(moment)).collect();
     let on_the_way_us: u64 = pair.iter().filter_map(|commit| Some(commit.timestamp?.chosen_us - commit.begun_us)).sum();
-    let mut picture = Picture::new(moment, &times, 4.0 * moment.config.epsilon_us as f64 + 2.0 * on_the_way_us as f64);
+    // Intervals reach back before the lesson, and the timestamps of a short lesson lie beyond its end.
+    let epsilon_us = moment.config.epsilon_us as f64;
+    let widened = |from_us: f64, to_us: f64| (from_us - 1.5 * epsilon_us, to_us.max(from_us + 4.5 * epsilon_us));
+    let fixed = moment.past.lesson_span().map(|(from_us, to_us)| widened(from_us as f64, to_us as f64));
+    let fixed = fixed.filter(|(from_us, to_us)| to_us - from_us <= FIXED_EPSILONS_MAX * epsilon_us);
+    let mut picture = Picture::new(moment, &times, 4.0 * epsilon_us + 2.0 * on_the_way_us as f64, fixed);
     let (sides, middle) = picture.sides();
     let rows = || lanes.iter().zip(sides);
     picture.sheet.lane_line(middle);

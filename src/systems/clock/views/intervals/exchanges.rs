@@ -76,7 +76,7 @@ pub(super) fn draw(moment: &Moment<'_>, estimates: &NodeMap<Estimate>) -> Scene 
     let exchanges: Vec<Exchange> =
         clients.iter().map(|node| Exchange::new(moment, *node, estimates.get(node).copied())).collect();
     let times: Vec<f64> = exchanges.iter().flat_map(|exchange| exchange.times_us(moment.now_us)).collect();
-    let mut picture = Picture::new(moment, &times, exchanges.iter().map(Exchange::length_us).sum());
+    let mut picture = Picture::new(moment, &times, exchanges.iter().map(Exchange::length_us).sum(), None);
     let (sides, middle) = picture.sides();
     let rows = || exchanges.iter().zip(sides);
     picture.lane(TIME_SERVER, middle);

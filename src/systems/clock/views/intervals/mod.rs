@@ -1,7 +1,8 @@
 //! The Intervals view: physical clocks against the true time.
 //!
 //! Each mode has its picture of the latest thing that happened: `commits` for TrueTime, `exchanges` for clock synchronization,
-//! `hybrid` for hybrid clocks, and `wall_clocks` for the algorithms that read no clock. The axis fits itself to that.
+//! `hybrid` for hybrid clocks, and `wall_clocks` for the algorithms that read no clock. The axis fits itself to that,
+//! except in a lesson on commits.
 
 mod cards;
 mod commits;

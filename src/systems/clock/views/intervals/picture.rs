@@ -68,8 +68,8 @@ fn divide(options: &ViewOptions) -> (Columns, Option<Area>) {
 
 impl<'a> Picture<'a> {
     /// Starts a picture whose axis shows all of these times. `busy_us` is the length of the periods in which something happens; a
-    /// much longer gap between them is compressed.
-    pub(super) fn new(moment: &'a Moment<'a>, times_us: &[f64], busy_us: f64) -> Picture<'a> {
+    /// much longer gap between them is compressed. A `fixed` span is used instead if it holds all the times.
+    pub(super) fn new(moment: &'a Moment<'a>, times_us: &[f64], busy_us: f64, fixed: Option<(f64, f64)>) -> Picture<'a> {
         let options = moment.input.options;
         let (columns, strip) = divide(options);
         let (from_us, to_us) = times_us.iter().fold((f64::MAX, f64::MIN), |(from, to), at| (from.min(*at), to.max(*at)));
@@ -78,7 +78,11 @@ impl<'a> Picture<'a> {
         let padding_us = PADDING * if has_gap { 1.6 * busy_us } else { busy_us.max(to_us - from_us) };
         let linear = TimeAxis::new(columns.plot, (from_us - padding_us, to_us + padding_us));
         let padded = times_us.iter().flat_map(|at| [at - padding_us / 2.0, at + padding_us / 2.0]).map(|at| at as u64);
-        let axis = if has_gap { linear.compressed_by(padded, f64::INFINITY) } else { linear };
+        let axis = match fixed.filter(|span| span.0 <= from_us && to_us <= span.1) {
+            Some(span) => TimeAxis::new(columns.plot, span),
+            None if has_gap => linear.compressed_by(padded, f64::INFINITY),
+            None => linear,
+        };
         let foot_height = match strip {
             _ if columns.plot.height < LANES_FROM => columns.plot.height,
             Some(_) => (columns.plot.height * 0.27).clamp(44.0, 96.0),

@@ -20,7 +20,7 @@ pub(super) fn draw(moment: &Moment<'_>) -> Scene {
     sorted::sort_by_key(&mut servers, |node| Reverse(moment.skew_us(*node).unsigned_abs()));
     let reach_us = servers.first().map_or(0, |node| moment.skew_us(*node).unsigned_abs()).max(REACH_MIN_US) as f64;
     let now_us = moment.now_us as f64;
-    let mut picture = Picture::new(moment, &[now_us - reach_us, now_us + reach_us], 2.0 * reach_us);
+    let mut picture = Picture::new(moment, &[now_us - reach_us, now_us + reach_us], 2.0 * reach_us, None);
     if picture.strip.is_some() {
         picture.body = picture.columns.plot;
     }
