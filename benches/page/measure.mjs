@@ -1,5 +1,5 @@
 /** Measurements that the page's benchmarks share. */
-const SECONDS = Number(process.env.SECONDS ?? 6);
+export const SECONDS = Number(process.env.SECONDS ?? 6);
 
 /** Prints a figure as `make bench` collects it. */
 export function figure(name, value, unit) {

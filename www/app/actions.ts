@@ -1,8 +1,8 @@
 /** User actions on the run, and its branches. */
 
-import type { Acted, Action, Experiment, Operation } from "../netsplit.js";
+import type { Acted, Action, Experiment, Movable, Moved, Operation, Result } from "../netsplit.js";
 import { t } from "../ui/language.ts";
-import { refusal, sentence } from "../ui/words.ts";
+import { refusal, sentence, time as timeText } from "../ui/words.ts";
 import { currentBranchOf } from "./branches.ts";
 import { type Captions, waitingText } from "./caption.ts";
 import type { Frames } from "./frames.ts";
@@ -212,6 +212,71 @@ export class Actions {
     if (!staysPaused) time.play();
   }
 
+  /** The actions that the reader may move in time. The Lab keeps a move within a challenge's rules. */
+  get movable(): Movable[] {
+    const all = this.run.failure ? [] : (this.run.lab?.movable() ?? []);
+    return all.filter(({ actions, at_us }) => this.#whyNotInEmbed(actions, at_us) === null);
+  }
+
+  /** Shows the run with an action at another time, until the move is kept or canceled. */
+  async previewMove(movable: Movable, at_us: number, signal: AbortSignal) {
+    const lab = this.run.need();
+    if (!this.#beginMove(movable, at_us)) return null;
+    const result = await lab.previewMove(movable.ids, at_us, { signal });
+    return lab === this.run.lab && !signal.aborted ? this.#showMove(result) : null;
+  }
+
+  /** Makes a branch with an action at another time. */
+  async keepMove(movable: Movable, at_us: number) {
+    const lab = this.run.need();
+    if (!this.#beginMove(movable, at_us)) return null;
+    const result = await lab.moveAction(movable.ids, at_us);
+    if (!result.ok && result.error.code === "replaced") return null;
+    const moved = lab === this.run.lab ? this.#showMove(result) : null;
+    this.endMove();
+    return moved;
+  }
+
+  /** Takes back a move that is not kept. */
+  endMove() {
+    this.run.need().cancelMove();
+    this.run.isPreview = false;
+    this.run.moved();
+    this.frames.changed("branches");
+    this.run.keepPlan();
+  }
+
+  /** Reports a move that an embed forbids in the caption. */
+  #beginMove({ actions, at_us }: Movable, to_us: number) {
+    const forbidden = this.#whyNotInEmbed(actions, at_us) ?? this.#whyNotInEmbed(actions, to_us);
+    if (forbidden) this.caption.say(forbidden);
+    else this.run.isPreview = true;
+    return forbidden === null;
+  }
+
+  #showMove(result: Result<Moved>) {
+    const moved = this.caption.accept(result)?.value;
+    if (!moved) return null;
+    this.run.previews += 1;
+    this.run.moved();
+    this.#tellOutcome();
+    if (moved.missed.length > 0) this.caption.say(moved.missed.join(" "));
+    return moved;
+  }
+
+  /** Says what a moved action has led to at the cursor. */
+  #tellOutcome() {
+    const { ending } = this.run.need().story() ?? {};
+    this.caption.tellLatest();
+    if (this.caption.violatedCount > 0) this.caption.tellViolation();
+    else if (ending?.measured && ending.at_us <= this.run.need().cursor().at_us) this.caption.say(ending.measured);
+  }
+
+  /** The action whose move made this branch. Undo takes that move back. */
+  get #lastMoved() {
+    return this.run.lab?.movable().find(({ was_us }) => was_us !== null);
+  }
+
   fork() {
     if (this.run.recording) return this.caption.say(unchangeable());
     if (this.run.needsRun()) return;
@@ -228,6 +293,7 @@ export class Actions {
 
   /** Whether there is an action to undo. In an embed, it must be one that the reader could have taken. */
   get canUndo() {
+    if (this.#lastMoved) return true;
     const last = this.doneUntil(this.run.limits.to_us).at(-1);
     return last !== undefined && this.#whyNotInEmbed([last.action], last.at_us) === null;
   }
@@ -242,10 +308,14 @@ export class Actions {
   undo() {
     if (this.run.needsRun()) return;
     const lab = this.run.need();
+    const moved = this.#lastMoved;
     const forbidden = this.#mayBeLast.map(({ action, at_us }) => this.#whyNotInEmbed([action], at_us)).find(Boolean);
-    if (forbidden) return this.caption.say(forbidden);
+    if (forbidden && !moved) return this.caption.say(forbidden);
     const before = currentBranchOf(lab);
-    if (this.caption.accept(lab.undo(), () => this.undo())) this.#undone(before, "cut");
+    if (!this.caption.accept(lab.undo(), () => this.undo())) return;
+    this.#undone(before, "cut");
+    if (moved)
+      this.caption.say(t('Undone: "{action}" is back at {time}.', { action: moved.name, time: timeText(moved.was_us ?? 0) }));
   }
 
   /** Whether the reader could have taken an experiment's actions, and so may undo them. */

@@ -80,6 +80,10 @@ export class OpenRun {
   recording: Recording | null = null;
   /** The name of the file that the run was opened from. */
   file: string | null = null;
+  /** Whether the Lab shows a move that is not kept yet. Nothing saves or reports such a run. */
+  isPreview = false;
+  /** The number of previews so far. Those of one move share a branch id. */
+  previews = 0;
   /** Leads the reader to *Run*. */
   askForRun = () => {};
   #postponed = new WeakMap<Lab, (() => unknown)[]>();
@@ -139,10 +143,14 @@ export class OpenRun {
     return this.lab !== null && this.failure === null && this.lab.cursor().busy;
   }
 
-  /** A key for the run, the branch and the event at the cursor. */
+  /** A key for the run and its branch. */
+  get branchKey() {
+    return `${this.n} ${this.lab?.cursor().branch} ${this.previews}`;
+  }
+
+  /** The same with the event at the cursor. */
   get place() {
-    const { branch, event } = this.need().cursor();
-    return `${this.n} ${branch} ${event}`;
+    return `${this.branchKey} ${this.need().cursor().event}`;
   }
 
   /** Returns the Lab. A run must be open. */
@@ -190,6 +198,7 @@ export class OpenRun {
   /** Backs up the user's actions as a plan and, if they fit, as a link. */
   keepPlan() {
     const { kept } = this;
+    if (this.isPreview) return;
     // A recording is large, and never changes.
     if (kept && this.recording) kept.plan ??= this.need().plan();
     else if (kept) {

@@ -13,7 +13,7 @@ export function recordProgress(app: App) {
   let borrowed = "";
   const look = () => {
     const { lab, run } = app;
-    if (!lab || run.failure || run.busy || recorded === run.n) return;
+    if (!lab || run.failure || run.busy || run.isPreview || recorded === run.n) return;
     const id = idOfRun(app);
     const isMet = id !== "" && !app.explorer.found && isAchieved(lab);
     if (seen !== run.n) {

@@ -104,7 +104,7 @@ class Events extends TabPart {
     this.#event = cursor.event;
     const filter = parseFilter(this.app.look.filter);
     const sought = filter.sought.toLowerCase();
-    const among = JSON.stringify([this.app.run.n, cursor.branch, this.app.look.level]);
+    const among = JSON.stringify([this.app.run.branchKey, this.app.look.level]);
     const of = JSON.stringify([among, filter.nodes, filter.kinds]);
     const shorter = this.#read.upTo > lab.eventCount();
     if (this.#read.of !== of || shorter) {

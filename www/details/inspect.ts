@@ -202,7 +202,7 @@ class Inspect extends TabPart {
     const { app } = this;
     const lab = app.run.need();
     if (app.run.playing || app.run.busy) return null;
-    const of = latest ? JSON.stringify([app.run.n, lab.cursor().branch, latest.id, node.id]) : "";
+    const of = latest ? JSON.stringify([app.run.branchKey, latest.id, node.id]) : "";
     if (this.#before.of !== of) {
       this.#before = { of, node: null };
       if (latest) void lab.nodeBefore(node.id, latest.n).then((found) => this.#found(of, found.ok ? found.value : null));

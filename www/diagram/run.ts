@@ -16,7 +16,7 @@ export class Run implements Subject {
   }
 
   get key() {
-    return `${this.#app.run.n} ${this.#app.lab?.cursor().branch} ${this.#app.run.focus}`;
+    return `${this.#app.run.branchKey} ${this.#app.run.focus}`;
   }
 
   get name() {

@@ -217,6 +217,7 @@ function notice(app: App, tell: (type: string, content: object) => void) {
 
   const look = () => {
     due = 0;
+    if (app.run.isPreview) return;
     for (const [type, resultOf] of Object.entries(RESULTS)) {
       const result = resultOf(app);
       if (JSON.stringify(result) !== (toldResults.get(type) ?? "null")) tell(type, { [type]: result });

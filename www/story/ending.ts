@@ -43,6 +43,7 @@ export function endingOf(app: App, now: Finished, { above, steps, choices, wayBa
     // A borrowed prediction is about the first run.
     (first && comparison(first, now)) || answerCard(parts.is_fix ? { ...scenario, prediction: null } : scenario, ending),
     ...inShort(app, now),
+    document.createElement("netsplit-invitation"),
     choices,
     recap(app),
     h(

@@ -4,8 +4,10 @@
  */
 
 import { branchesOf } from "../app/branches.ts";
+import { loadStyles } from "../app/files.ts";
 import { withParts } from "../app/on-demand.ts";
 import { singleKey } from "../app/preferences.ts";
+import { tracked } from "../app/settled.ts";
 import { isLesson } from "../story/quiet.ts";
 import { h, redraw, setText } from "../ui/dom.ts";
 import { itemFor } from "../ui/fit.ts";
@@ -85,7 +87,18 @@ class TimeBar extends Part {
     this.#drawTime();
     this.on(["open", "moment"], () => this.#describe(), { slow: true });
     this.on(["open", "branches"], () => this.#drawBranches());
+    const stop = this.on(["open", "branches"], () => {
+      if (this.app.actions.movable.length === 0) return;
+      stop();
+      void this.#addFlags();
+    });
     this.onResize(() => drawSavedRuns(this.app, this.#kept));
+  }
+
+  /** If their code cannot be loaded, the flags stay plain marks. */
+  async #addFlags() {
+    const loaded = await tracked(Promise.all([import("../drag/flags.ts"), loadStyles("styles/drag.css")])).catch(() => null);
+    if (loaded && this.isConnected) this.#range.after(document.createElement("netsplit-flags"));
   }
 
   /** A press on a moment's label goes to that moment, not to the time below the pointer. */
@@ -94,7 +107,7 @@ class TimeBar extends Part {
       const { left, right, top, bottom } = each.getBoundingClientRect();
       return left <= event.x && event.x <= right && top <= event.y && event.y <= bottom;
     });
-    if (!label || event.button !== 0) return;
+    if (!label || event.button !== 0 || (event.target !== event.currentTarget && event.target !== this.#range)) return;
     event.preventDefault();
     this.#range.focus();
     void this.app.time.seekTime(Number(label.dataset.us));

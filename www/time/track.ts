@@ -10,7 +10,12 @@ import { s } from "../ui/dom.ts";
 import { t } from "../ui/language.ts";
 
 /** A horizontal range in pixels. */
-type Extent = { left: number; right: number };
+export type Extent = { left: number; right: number };
+/**
+ * The flag of a movable action, or of its old place. It may stand beside `x`, the place of its time.
+ * Without a `look` it only takes room, for a handle.
+ */
+export type Flag = Extent & { x: number; label: string; look: "intervention" | "was" | null; key: number | null };
 type Band = Extent & { kind: string; hue: number | null; labels: string[] };
 /** A piece of a band that shares the track's height with `lanes - 1` others. */
 type Piece = Extent & { lane: number; lanes: number };
@@ -24,7 +29,7 @@ const HEIGHT = 14;
 /** The height of the bands if a curve shares the track with them. */
 const THIN = 5;
 const GAP = 4;
-const MARK_RADIUS = 6;
+export const MARK_RADIUS = 6;
 /** The greatest number of labels whose widths are kept. */
 const WIDTHS_MAX = 2000;
 /** If space is short, earlier shapes win. */
@@ -55,8 +60,9 @@ export const timeMarks = (run: OpenRun): [Mark["shape"], string][] => [
 /**
  * @param scale its `to` is no later than the end of the branch
  * @param lift the pixels between the track and the marks, for a curve
+ * @param flags they get their room before all marks
  */
-export function track(bar: TimeBar, scale: Scale, width: number, lift: number): SVGElement[] {
+export function track(bar: TimeBar, scale: Scale, width: number, lift: number, flags: Flag[]): SVGElement[] {
   const { from, to, x } = scale;
   const bandHeight = bar.overlay?.curve_label && lift === 0 ? THIN : HEIGHT;
   const bandStrip = { top: TOP + HEIGHT - bandHeight, height: bandHeight };
@@ -70,10 +76,15 @@ export function track(bar: TimeBar, scale: Scale, width: number, lift: number): 
   const row = new Row(width, 12 - lift);
   const all = PRIORITY.flatMap((name) => bar.marks.filter((mark) => mark.shape === name && visible(mark.at_us))).map((mark) => ({
     ...mark,
+    x: x(mark.at_us),
     left: x(mark.at_us) - MARK_RADIUS,
     right: x(mark.at_us) + MARK_RADIUS,
   }));
-  const marks = all.filter((mark) => row.take(mark));
+  const placed = flags.flatMap((flag) => (flag.look === "was" ? row.takeBeside(flag, flags) : row.take(flag) ? [flag] : []));
+  const isApart = (mark: { x: number }, before?: { x: number }) => !before || mark.x - before.x >= 2 * MARK_RADIUS;
+  const marks = all.flatMap((mark, n) =>
+    row.takeBeside(mark, mark.shape === "violation" && isApart(mark, all[n - 1]) ? flags : []),
+  );
   const partitions = bar.partitions.flatMap(([start, end]) => clip(start, end));
   const phases = bar.overlay?.phases ?? [];
   const moments = phases.filter((phase) => phase.hue === null && phase.to_us === phase.from_us);
@@ -87,8 +98,7 @@ export function track(bar: TimeBar, scale: Scale, width: number, lift: number): 
     .filter((band, n, bands) => band.right - band.left > 1 || bands[n - 1]?.left !== band.left);
   const commits = new Set(bar.commits_us.filter(visible).map((us) => Math.round(x(us))));
   const label = (mark: (typeof marks)[number]) => {
-    const covered =
-      all.filter(({ shape, left, right }) => shape === mark.shape && left < mark.right && mark.left < right).length - 1;
+    const covered = all.filter((other) => other.shape === mark.shape && Math.abs(other.x - mark.x) < 2 * MARK_RADIUS).length - 1;
     return row.beside(mark, covered > 0 ? `${mark.label} (+${covered})` : mark.label, mark.shape);
   };
   return [
@@ -96,13 +106,15 @@ export function track(bar: TimeBar, scale: Scale, width: number, lift: number): 
       s("rect", { class: "played", x: left, y: TOP, width: right - left, height: HEIGHT }),
     ),
     ...(curve ? [curve.path] : []),
-    ...marks.map((mark) => shape(mark.shape, x(mark.at_us), -lift)),
+    ...placed.flatMap((flag) => (flag.look ? drawMark("intervention", flag, lift, flag.look) : [])),
+    ...marks.flatMap((mark) => drawMark(mark.shape, mark, lift)),
     ...marks.filter((mark) => mark.shape === "violation").flatMap(label),
     ...moments.filter(({ from_us }) => visible(from_us)).flatMap(({ from_us, labels }) => row.flag(x(from_us), from_us, labels)),
     ...partitions.flatMap((extent) => [
       s("path", { class: "partition", d: `M${extent.left} ${TOP + HEIGHT}V${TOP - 2 - lift}H${extent.right}V${TOP + HEIGHT}` }),
       ...labelPartition(extent, row, bands.length === 0 && !curve),
     ]),
+    ...placed.flatMap((flag) => labelFlag(flag, row)),
     ...marks.filter((mark) => mark.shape !== "violation").flatMap(label),
     ...(curve && bar.overlay ? row.over(curve, [bar.overlay.curve_label], "") : []),
     ...drawBands(bands, bandStrip, row),
@@ -110,6 +122,20 @@ export function track(bar: TimeBar, scale: Scale, width: number, lift: number): 
       ? [s("path", { class: "commit", d: [...commits].map((at) => `M${at} ${TOP + HEIGHT + 1}v4`).join("") })]
       : []),
   ];
+}
+
+/** A mark that stands beside its time has a line to it. */
+function drawMark(name: Mark["shape"], { x, left, right }: Extent & { x: number }, lift: number, look: string = name) {
+  const center = (left + right) / 2;
+  const isAside = Math.abs(center - x) >= 1;
+  const line = isAside ? [s("path", { class: "aside", d: `M${center} ${14 - lift}V${TOP - 2}H${x}V${TOP + 2}` })] : [];
+  return [...line, shape(name, center, -lift, look)];
+}
+
+function labelFlag(flag: Flag, row: Row) {
+  const written = flag.look ? row.beside(flag, flag.label, flag.look) : [];
+  if (flag.key !== null) written[0]?.setAttribute("data-flag", String(flag.key));
+  return written;
 }
 
 /** The label goes above the partition. If that place is taken, it goes inside an empty track. */
@@ -194,6 +220,21 @@ class Row {
     return free;
   }
 
+  /** Takes a mark's place or, if a flag stands there, the nearest free one beside a flag. */
+  takeBeside<T extends Extent>(mark: T, flags: Extent[]): T[] {
+    if (this.take(mark)) return [mark];
+    if (!flags.some((flag) => flag.left < mark.right && mark.left < flag.right)) return [];
+    const width = mark.right - mark.left;
+    const moved = flags
+      .filter((flag) => flag !== mark)
+      .flatMap(({ left, right }) => [right + 2, left - width - 2])
+      .sort((a, b) => Math.abs(a - mark.left) - Math.abs(b - mark.left))
+      .slice(0, 2)
+      .map((left) => ({ ...mark, left, right: left + width }))
+      .find((place) => this.take(place));
+    return moved ? [moved] : [];
+  }
+
   /** Labels a mark on its right. A label on the left is used only where no other mark could claim it. */
   beside({ left, right }: Extent, label: string, kind: string) {
     const before = left - widthOf(label) - 2 * GAP - 1;
@@ -230,14 +271,16 @@ class Row {
 }
 
 const ruler = document.createElement("canvas").getContext("2d");
-// The font of `.marks text`.
-if (ruler) ruler.font = "12px system-ui, sans-serif";
 /** The measured labels. Measuring is slow, and hundreds of bands repeat a few labels in every drawing. */
 const widths = new Map<string, number>();
 
-function widthOf(text: string) {
+/** The width of a text in the font of `.marks text`. */
+export function widthOf(text: string, isBold = false) {
   if (widths.size > WIDTHS_MAX) widths.clear();
-  const width = widths.get(text) ?? ruler?.measureText(text).width ?? Infinity;
-  widths.set(text, width);
-  return width;
+  const key = isBold ? `\n${text}` : text;
+  if (ruler && !widths.has(key)) {
+    ruler.font = `${isBold ? 600 : 400} 12px system-ui, sans-serif`;
+    widths.set(key, ruler.measureText(text).width);
+  }
+  return widths.get(key) ?? Infinity;
 }

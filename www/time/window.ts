@@ -36,8 +36,8 @@ export class TimeWindow extends Window {
   #fitting: number | null = null;
   /** The current length. Infinity means the whole run, and NaN not yet known. */
   #length = Infinity;
-  /** Where the cursor was: branch and time. */
-  #at = "";
+  /** The cursor's last time. */
+  #at_us = NaN;
   #run = -1;
 
   constructor(app: App) {
@@ -145,11 +145,10 @@ export class TimeWindow extends Window {
     if (!lab) return;
     this.#renew();
     if (this.held) return;
-    const { at_us, branch, end_us } = lab.cursor();
+    const { at_us, end_us } = lab.cursor();
     const length = this.#fit();
     const { from, to } = this.shown;
-    const at = `${branch} ${at_us}`;
-    const moved = at !== this.#at;
+    const moved = at_us !== this.#at_us;
     const empty = to > end_us + length * (1.01 - BEFORE);
     const left = at_us < from || at_us > to - length * 0.04;
     if (length === Infinity) this.range = this.#all();
@@ -158,7 +157,7 @@ export class TimeWindow extends Window {
     // Reapply the range, because the view may have changed.
     else this.range = super.range;
     this.#length = length;
-    this.#at = at;
+    this.#at_us = at_us;
   }
 
   /** Resets the user's zoom when the run changes. */

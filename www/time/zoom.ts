@@ -6,6 +6,7 @@
  */
 
 import type { App } from "../app/app.ts";
+import type { Flags } from "../drag/flags.ts";
 import { h, redraw, s, setText } from "../ui/dom.ts";
 import { t } from "../ui/language.ts";
 import { Part } from "../ui/part.ts";
@@ -48,6 +49,7 @@ class Zoom extends Part {
     scrubber.append(this.#whole);
     this.append(this.#buttons, this.#said, this.#key);
     scrubber.addEventListener("keydown", (event) => this.#press(event), { signal });
+    scrubber.addEventListener("flags", () => this.#drawMarks(), { signal });
     scrubber.addEventListener("wheel", (event) => this.#wheel(event), { signal, passive: false });
     scrubber.addEventListener("pointerdown", ({ button }) => button === 0 && this.#grasp(true), { signal });
     for (const type of ["pointerup", "pointercancel"]) addEventListener(type, () => this.#grasp(false), { signal });
@@ -153,12 +155,15 @@ class Zoom extends Part {
     if (!lab || width === 0) return;
     const { from, to, x } = timeScale(this.app, width);
     const whole = lab.timeBar();
-    const bar = { ...whole, marks: this.app.explorer.marked(whole.marks) };
+    const marked = { ...whole, marks: this.app.explorer.marked(whole.marks) };
+    const sliders = this.#scrubber.querySelector<Flags>("netsplit-flags");
+    const { bar, flags } = sliders?.place(marked, width) ?? { bar: marked, flags: [] };
     const scale = { from, to: Math.min(to, this.#window.end), x };
     const hasCurve = Boolean(bar.overlay?.curve_label);
     this.#scrubber.classList.toggle("with-curve", hasCurve);
     const lift = hasCurve ? Number.parseFloat(getComputedStyle(this.#scrubber).getPropertyValue("--lift")) || 0 : 0;
-    redraw(this.#marks, [width, to, scale, bar, lift], () => track(bar, scale, width, lift));
+    redraw(this.#marks, [width, to, scale, bar, lift, flags], () => track(bar, scale, width, lift, flags));
+    sliders?.draw(this.#marks);
     // Each shape has the hue of its first mark on the track.
     const met = timeMarks(this.app.run).flatMap(([name, label]) => {
       const look = this.#marks.querySelector(`.${name}`)?.getAttribute("class");

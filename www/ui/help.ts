@@ -49,6 +49,8 @@ const keys: () => [string[], string][] = () => [
   [["+", "-", "0"], t("On the time bar or in the space-time diagram: zoom in, zoom out, show all")],
   [["/"], t("In the space-time diagram: find events")],
   [["N", t("Shift + N")], t("In the space-time diagram: next or previous match or difference")],
+  [[t("Left"), t("Right"), t("Page up"), t("Page down")], t("On an action's flag: move it in time, or to the next outcome")],
+  [[t("Enter"), t("Esc")], t("On an action's flag: keep or cancel the move")],
   [["F2"], t("On a branch: rename it")],
   [[t("Esc")], t("Close the menu, mode, comparison, panel or selection, in that order")],
   [["?"], t("Show this help")],

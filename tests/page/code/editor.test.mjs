@@ -143,7 +143,7 @@ test("an error shows at its line until the next edit, and the log follows the cu
   await write(page, "Control+Home", "const nothing = () => {};\n");
   assert.equal(await page.locator(".cm-line.error").count(), 0);
   await press(page, "Go to line 4");
-  await page.getByRole("slider").press("Home");
+  await page.locator(".scrubber input").press("Home");
   await page.getByText("0 lines from console.log so far").waitFor();
 });
 

@@ -48,7 +48,7 @@ test("a time range opens at its start, and no message, key or playback leaves it
     assert.equal(await after(message), TO, JSON.stringify(message));
   assert.equal((await stateOf(page)).end_us, TO, "nothing later was simulated");
 
-  const slider = embed.getByRole("slider");
+  const slider = embed.locator(".scrubber input");
   assert.deepEqual([await slider.getAttribute("min"), await slider.getAttribute("max")], [String(FROM), String(TO)]);
   await embed.locator(".play").press("Home");
   await reaches(page, FROM);
@@ -170,7 +170,7 @@ test("the example course page shows the result of a challenge and collects its l
     await embed.getByRole("menuitem", { name: item }).click();
   };
   const stepUntil = async (us) => {
-    const slider = embed.getByRole("slider");
+    const slider = embed.locator(".scrubber input");
     while (Number(await slider.inputValue()) < us) {
       const before = await slider.getAttribute("aria-valuetext");
       await embed.getByRole("button", { name: "One event forward" }).press("ArrowRight");

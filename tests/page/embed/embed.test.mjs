@@ -93,7 +93,7 @@ test("Open in the full lab: the same run at the same event, in a window of its o
   await embed.getByRole("link", { name: "Open in the full lab" }).click();
   const whole = await opened;
   await whole.waitForSelector(":root[data-lab=ready]");
-  const here = await embed.getByRole("slider").getAttribute("aria-valuetext");
+  const here = await embed.locator(".scrubber input").getAttribute("aria-valuetext");
   const place = (text) => text?.split(" of ")[0];
   await whole.waitForFunction(
     (text) => document.querySelector("input[type=range]")?.getAttribute("aria-valuetext")?.split(" of ")[0] === text,
@@ -471,14 +471,14 @@ test("Share makes an embed: the preview shows it, and the snippet works in a pag
   // The small embed has no room for the tally.
   assert.equal(await preview.locator(".twin").innerText(), here.replace(/\nHas .*$/, ""));
   await preview.getByRole("button", { name: "Play", exact: true }).waitFor();
-  const at = await page.getByRole("slider", { includeHidden: true }).getAttribute("aria-valuetext");
+  const at = await page.locator(".scrubber input").getAttribute("aria-valuetext");
 
   const host = await course(t, () => snippet);
   const embed = host.page.frameLocator("iframe");
   // Not the one of the picture that stands there first.
   await embed.getByRole("region", { name: "Time" }).getByRole("button", { name: "Play" }).click();
   await embed.getByRole("button", { name: "Pause", exact: true }).waitFor();
-  const there = await embed.getByRole("slider").getAttribute("aria-valuetext");
+  const there = await embed.locator(".scrubber input").getAttribute("aria-valuetext");
   assert.equal(there?.split(" of ")[0]?.startsWith("event"), true);
   assert.ok(
     Number(/event ([\d,]+)/.exec(there ?? "")?.[1]?.replaceAll(",", "")) >=

@@ -68,7 +68,7 @@ test("wrong code does not score, right code does, a learner resumes, and long wo
   await embed.getByRole("button", { name: "Open the editor" }).click();
   await write('node.on("echo", () => ({ echo: "my first try" }));', "Run the tests");
   await embed.locator(".code-tests li button").first().waitFor();
-  await embed.getByRole("slider").press("End");
+  await embed.locator(".scrubber input").press("End");
   await embed.locator(":root[data-settled]").waitFor({ state: "attached" });
   const wrong = await until(page, record, hasCode("my first try"));
   await sco.getByText("Not passed yet. Your last run is saved.").waitFor();
@@ -122,7 +122,7 @@ test("a lesson file keeps its title as text, and only that lesson scores", async
 
   // Damaged work opens the default lesson.
   await launch({ suspend_data: "#v1.AAAA" });
-  await embed.getByRole("slider").waitFor();
+  await embed.locator(".scrubber input").waitFor();
   assert.equal(await page.frames()[1].title(), title);
   const completed = { netsplit: 1, type: "completed", state: { loaded: true, scenario: "raft/leader-crash" } };
   await page.frames()[2].evaluate((message) => parent.postMessage(message, "*"), completed);

@@ -37,7 +37,7 @@ test("another view stands beside the first, at the same moment, with the same se
   const { x, y } = await placeOf(page, /^S2\b/);
   await page.mouse.click(x, y);
   await there.locator("[role=option][aria-selected=true]", { hasText: /^S2\b/ }).waitFor({ state: "attached" });
-  await page.getByRole("slider").focus();
+  await page.locator(".scrubber input").focus();
   for (let n = 0; n < 4; n++) await page.keyboard.press("PageDown");
   await page.waitForFunction(
     (before) => [...document.querySelectorAll("[data-beside] [role=option]")].map((each) => each.innerText).join() !== before,

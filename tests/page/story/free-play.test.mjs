@@ -65,7 +65,7 @@ test("the time bar of a long run keeps the reader's action in view", async (t) =
   await pressAction(page, "Send a poison message");
   await page.evaluate(() => document.querySelector("netsplit-lab").app.time.seekTime(40e6));
   await settled(page);
-  assert.equal(await page.getByRole("slider").getAttribute("min"), "0");
+  assert.equal(await page.locator(".scrubber input").getAttribute("min"), "0");
 });
 
 test("a setting that rules out the opening requests drops them, and the suggestions", async (t) => {

@@ -64,7 +64,7 @@ for (const [n, id] of LESSONS.entries()) {
     }
 
     const [ending, { at_us }] = [await page.locator(".story-end").innerText(), await cursor(page)];
-    await page.locator("netsplit-time").getByRole("slider").press("Home");
+    await page.locator("netsplit-time").locator(".scrubber input").press("Home");
     await settled(page);
     assert.ok((await cursor(page)).at_us < at_us);
     assert.equal(await page.locator(".story-end").innerText(), ending);
@@ -85,7 +85,7 @@ test("Play and single steps stop when they arrive at the next step", async (t) =
   await step(page).getByRole("button").click();
   await settled(page);
   const due = await cursor(page);
-  await page.locator("netsplit-time").getByRole("slider").press("Home");
+  await page.locator("netsplit-time").locator(".scrubber input").press("Home");
   await settled(page);
   await pressPlay(page);
   await settled(page);

@@ -24,7 +24,7 @@ test("a violation pauses, is the caption, is spoken at once, and its witness is 
   const row = page.locator("netsplit-properties li.violated");
   assert.match(await row.innerText(), /violated/);
 
-  await page.getByRole("slider").focus();
+  await page.locator(".scrubber input").focus();
   await page.keyboard.press("Home");
   await cursorWhere(page, (at) => at.event === 0);
   await page.getByRole("button", { name: /violated/ }).waitFor({ state: "detached" });

@@ -5,7 +5,7 @@ export const caption = async (page) => (await page.locator(".caption-text").inne
 
 /** Where the cursor stands, as the scrubber says it. */
 export async function cursor(page) {
-  const text = (await page.getByRole("slider").getAttribute("aria-valuetext")) ?? "";
+  const text = (await page.locator(".scrubber input").getAttribute("aria-valuetext")) ?? "";
   const [, event = "", events = ""] = /^event ([\d,]+) of ([\d,]+)/.exec(text) ?? [];
   return { event: Number(event.replaceAll(",", "")), events: Number(events.replaceAll(",", "")), text };
 }

@@ -4,7 +4,8 @@
  * @typedef {{ name: string, enter: (page: Page) => Promise<void>, leave?: (page: Page) => Promise<void> }} State
  */
 
-import { holdAtStep, pressAction, pressInTimeBar } from "./reading.mjs";
+import { playToEnding } from "./drag.mjs";
+import { holdAtStep, opens, pressAction, pressInTimeBar, settled } from "./reading.mjs";
 
 const pressEscape = (page) => page.keyboard.press("Escape");
 
@@ -306,6 +307,28 @@ export const states = [
       await page.evaluate(() => void (location.hash = "#store/one-partition"));
       await page.getByRole("button", { name: "AP store", exact: true }).click();
       await page.locator("netsplit-titles [data-focus]", { hasText: "AP store" }).waitFor();
+    },
+  },
+  {
+    name: "invitation to drag",
+    enter: async (page) => {
+      await page.evaluate(() => void (location.hash = "#lock/pause-unfenced"));
+      await opens(page, "lock/pause-unfenced");
+      await playToEnding(page);
+      await page.locator("netsplit-flags > .handle").waitFor();
+    },
+  },
+  {
+    name: "dragging",
+    enter: async (page) => {
+      await page.getByRole("slider", { name: "Resume client 1" }).press("PageDown");
+      await settled(page);
+      await page.locator(".stretches [aria-current=true]").waitFor();
+    },
+    leave: async (page) => {
+      await pressEscape(page);
+      await pressEscape(page);
+      await page.locator(".stretches").waitFor({ state: "detached" });
     },
   },
   {

@@ -181,7 +181,7 @@ test("forks hang from the time with the letters of their branches; B and Shift+B
   await page.keyboard.press("Shift+B");
   await cursorWhere(page, (at) => at.event === later);
   await page.locator(".caption-text", { hasText: /^B ".*S5.*" forks from this branch here/ }).waitFor();
-  assert.match((await page.getByRole("slider").getAttribute("aria-valuetext")) ?? "", /B .* forks from this branch here/);
+  assert.match((await page.locator(".scrubber input").getAttribute("aria-valuetext")) ?? "", /B .* forks from this branch here/);
   await page.keyboard.press("Shift+B");
   await cursorWhere(page, (at) => at.event === earlier);
   await page.keyboard.press("Shift+B");

@@ -7,7 +7,7 @@ import { cursor, cursorWhere, go, pause, pressUnderMore, settled, until } from "
 const lab = laboratory();
 
 const bar = (page) =>
-  page.getByRole("slider").evaluate((element) => {
+  page.locator(".scrubber input").evaluate((element) => {
     const range = element;
     const [from, to, at] = [range.min, range.max, range.value].map(Number);
     const { left, width } = range.getBoundingClientRect();
@@ -55,7 +55,7 @@ test("after a long fast play one steps back to what just happened; the window go
   const start = await barWhere(page, ({ at }) => at === 0);
   assert.equal(start.from, 0);
   assert.ok(start.to < end.from);
-  const box = await page.getByRole("slider").boundingBox();
+  const box = await page.locator(".scrubber input").boundingBox();
   assert(box);
   const y = box.y + box.height / 2;
   await page.mouse.move(start.x, y);
@@ -90,19 +90,19 @@ test("after a long fast play one steps back to what just happened; the window go
 test("what is gone once it was pressed leaves the focus at the time", async (t) => {
   const { page } = await lab.visit(t, { calm: true });
   await page.locator("netsplit-zoom").waitFor({ state: "attached" });
-  await page.getByRole("slider").press("+");
+  await page.locator(".scrubber input").press("+");
   await barWhere(page, ({ from }) => from > 0);
   await buttons(page).getByRole("button", { name: "Zoom out" }).press("Enter");
   await barWhere(page, ({ from }) => from === 0);
   await buttons(page).waitFor({ state: "hidden" });
-  assert.equal(await page.getByRole("slider").evaluate((slider) => slider === document.activeElement), true);
+  assert.equal(await page.locator(".scrubber input").evaluate((slider) => slider === document.activeElement), true);
 });
 
 test("on the scrubber keys zoom around the cursor, and so does the wheel with Ctrl", async (t) => {
   const { page } = await lab.visit(t, { calm: true });
   await page.locator("netsplit-zoom").waitFor({ state: "attached" });
   const speed = await page.getByLabel("Speed").inputValue();
-  const slider = page.getByRole("slider");
+  const slider = page.locator(".scrubber input");
   await slider.focus();
   const before = await bar(page);
   await page.keyboard.press("+");
@@ -186,7 +186,7 @@ test("a diagram that opens with the page shows so much that its events can be to
 test("a window that somebody has chosen is the diagram's, too, and the time bar stands beneath it", async (t) => {
   const { page } = await lab.visit(t, { calm: true });
   await page.locator("netsplit-zoom").waitFor({ state: "attached" });
-  await page.getByRole("slider").press("+");
+  await page.locator(".scrubber input").press("+");
   const chosen = await barWhere(page, ({ from }) => from > 0);
   await page.getByRole("tab", { name: "Space-time" }).click();
   await page.locator("netsplit-time[data-axis]").waitFor();
@@ -218,7 +218,7 @@ test("a plot and leases show the time bar's window", async (t) => {
       (pixels) => pixels < 2,
     );
   await same();
-  await page.getByRole("slider").focus();
+  await page.locator(".scrubber input").focus();
   await page.keyboard.press("+");
   await barWhere(page, ({ from }) => from > 0);
   await same();
@@ -226,7 +226,7 @@ test("a plot and leases show the time bar's window", async (t) => {
   await go(page, "#lock/clock-jump");
   await page.locator("#view-leases[aria-selected=true]").waitFor();
   const usual = await line("leases");
-  await page.getByRole("slider").focus();
+  await page.locator(".scrubber input").focus();
   await page.keyboard.press("+");
   await barWhere(page, ({ from }) => from > 0);
   const zoomed = await page.evaluate(() => document.querySelector("netsplit-lab").app.look.sight.span);

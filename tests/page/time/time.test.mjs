@@ -24,7 +24,7 @@ test("one event forward, one back: the same moment and the same state", async (t
 test("the scrubber seeks as it is dragged, and by click", async (t) => {
   const { page } = await lab.visit(t, calm);
   const start = await cursor(page);
-  const box = await page.getByRole("slider").boundingBox();
+  const box = await page.locator(".scrubber input").boundingBox();
   assert(box);
   await page.mouse.move(box.x + box.width - 8, box.y + box.height / 2);
   await page.mouse.down();

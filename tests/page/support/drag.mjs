@@ -1,0 +1,33 @@
+/** What the tests and the benchmark of moving an action share. */
+import { hurry, main } from "./course.mjs";
+import { settled } from "./reading.mjs";
+
+export const flags = (page) => page.locator("netsplit-flags").getByRole("slider");
+
+/** Takes the open lesson's steps until its ending. */
+export async function playToEnding(page) {
+  await settled(page);
+  while (!(await page.evaluate(() => document.querySelector("netsplit-lab").app.presenter.isComplete))) {
+    if (await main(page).isVisible()) await main(page).click();
+    else await page.keyboard.press("PageDown");
+    await hurry(page);
+    await settled(page);
+  }
+}
+
+/** The place of a time on the time bar, in the window. */
+export const xOf = (page, at_us) =>
+  page.locator(".scrubber input").evaluate((input, at_us) => {
+    const { left, width } = input.getBoundingClientRect();
+    return left + 8 + ((at_us - input.min) / (input.max - input.min)) * (width - 16);
+  }, at_us);
+
+/** Presses the mouse on a flag. Returns a function that moves it to a time. */
+export async function grasp(page, flag) {
+  const box = await flag.boundingBox();
+  const [x, y] = [box.x + Math.min(12, box.width / 2), box.y + box.height / 2];
+  const offset = x - (await xOf(page, Number(await flag.getAttribute("aria-valuenow"))));
+  await page.mouse.move(x, y);
+  await page.mouse.down();
+  return async (at_us) => page.mouse.move((await xOf(page, at_us)) + offset, y, { steps: 2 });
+}

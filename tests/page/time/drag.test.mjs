@@ -1,0 +1,226 @@
+// Moving an action along the time bar: its flag, the strip of outcomes, and their list.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { hurry, main } from "../support/course.mjs";
+import { flags, grasp, playToEnding, xOf } from "../support/drag.mjs";
+import { laboratory, sizes } from "../support/harness.mjs";
+import { misplaced } from "../support/layout.mjs";
+import { caption, drawn, go, settled } from "../support/reading.mjs";
+
+const lab = laboratory();
+
+const LESSON = "#lock/pause-unfenced";
+
+const read = (page, member) => page.evaluate((member) => document.querySelector("netsplit-lab").app.lab[member](), member);
+const times = async (page) => (await read(page, "plan")).interventions.map(({ at }) => at.at_us);
+const branchCount = async (page) => (await read(page, "branches")).length;
+const resume = (page) => page.getByRole("slider", { name: "Resume client 1" });
+const timeOf = async (flag) => Number(await flag.getAttribute("aria-valuenow"));
+const outcomes = (page) =>
+  page
+    .locator(".stretches li span")
+    .allInnerTexts()
+    .then((all) => all.map(withoutSign));
+const present = (page) => page.locator(".stretches [aria-current=true] span").innerText().then(withoutSign);
+const withoutSign = (text) => text.replace("!", "").trim();
+
+async function open(t, path, options) {
+  const visit = await lab.visit(t, { path, calm: true, started: false, size: sizes.laptop, ...options });
+  // An embed without a poster starts by itself.
+  if (path.startsWith("embed")) {
+    await visit.page.locator(".poster-play, netsplit-lab").first().waitFor({ state: "attached" });
+    await visit.page.evaluate(() => document.querySelector(".poster-play")?.click());
+  }
+  await visit.started();
+  await settled(visit.page);
+  return visit;
+}
+
+async function ending(t, path = LESSON, options = {}) {
+  const visit = await open(t, path, options);
+  await playToEnding(visit.page);
+  return visit;
+}
+
+async function press(page, ...keys) {
+  for (const key of keys) await page.keyboard.press(key);
+  await settled(page);
+}
+
+/** Takes actions, each after a time in microseconds, and plays 1 s more. */
+async function act(page, ...actions) {
+  await page.evaluate(async (actions) => {
+    const { app } = document.querySelector("netsplit-lab");
+    for (const [after_us, action] of [...actions, [1e6, null]]) {
+      await app.time.seekTime(app.lab.cursor().at_us + after_us);
+      if (action) app.actions.act(action);
+    }
+  }, actions);
+  await settled(page);
+}
+
+test("a dragged flag changes the ending while axis and cursor hold still, and letting go makes one branch", async (t) => {
+  const { page } = await ending(t);
+  const still = async () => [
+    await page.locator(".scrubber input").evaluate(({ min, max, value }) => [min, max, value]),
+    await page.locator(".scrubber").boundingBox(),
+    await page.locator("#stage").boundingBox(),
+  ];
+  const [before, planned] = [await still(), await times(page)];
+  const moveTo = await grasp(page, resume(page));
+  await moveTo(10_600_000);
+  await settled(page);
+  assert.deepEqual(await outcomes(page), ["One holder at a time", "Two holders", "Newer write lost"]);
+  assert.match(await resume(page).getAttribute("aria-valuetext"), /^10\.\d+ s, Two holders$/);
+  await moveTo(9_500_000);
+  await settled(page);
+  assert.equal(await present(page), "One holder at a time");
+  assert.ok((await read(page, "verdicts")).every(({ status }) => status !== "violated"));
+  assert.match(await page.locator(".marks text.was").textContent(), /^was 12\.\d+ s$/);
+  assert.match(await page.locator(".stretches .sample").innerText(), /^Sampled at \d+ moments/);
+  assert.deepEqual(await still(), before);
+
+  const link = await page.evaluate(() => location.hash);
+  await page.mouse.up();
+  await settled(page);
+  assert.equal(await branchCount(page), 2);
+  assert.deepEqual(await still(), before);
+  const moved = await times(page);
+  assert.deepEqual(moved, [planned[0], await timeOf(resume(page))]);
+
+  await page.waitForFunction((link) => location.hash !== link, link);
+  const { page: other } = await open(t, await page.evaluate(() => location.hash));
+  assert.deepEqual(await times(other), moved);
+  await page.getByRole("button", { name: "Undo", exact: true }).click();
+  await settled(page);
+  assert.deepEqual([await times(page), await timeOf(resume(page))], [planned, planned[1]]);
+  assert.match(await caption(page), /^Undone: "Resume client 1" is back at 12/);
+});
+
+test("keys move a flag, Esc cancels and Enter keeps; a preview is not saved", async (t) => {
+  const { page } = await ending(t);
+  const planned = await times(page);
+  const saved = () =>
+    page.evaluate(() => {
+      const { run } = document.querySelector("netsplit-lab").app;
+      run.keepPlan();
+      return run.kept.plan;
+    });
+  const [plan, said] = [await saved(), await caption(page)];
+  await resume(page).focus();
+  await press(page, "ArrowLeft");
+  assert.ok((await times(page))[1] < planned[1]);
+  await press(page, "PageDown");
+  assert.equal(await present(page), "Two holders");
+  await press(page, "Home");
+  assert.ok((await timeOf(resume(page))) >= planned[0], "a repair does not pass its fault");
+  assert.deepEqual(await saved(), plan);
+  await press(page, "Escape");
+  assert.deepEqual([await times(page), await branchCount(page), await caption(page)], [planned, 1, said]);
+  await press(page, "ArrowLeft", "ArrowLeft", "ArrowLeft", "Enter");
+  assert.equal(await branchCount(page), 2);
+  await press(page, "Escape");
+  assert.equal(await page.locator(".stretches").count(), 0);
+  assert.ok(await page.locator(".story-end .folds").isVisible());
+});
+
+test("an ending invites the move, a stretch can be pressed, and the second run loses no write", async (t) => {
+  const visit = await open(t, LESSON);
+  const { page } = visit;
+  assert.ok(!visit.requests.some((url) => /flags-|drag\.css/.test(url)), "nothing is loaded before the first action");
+  await playToEnding(page);
+  const invite = () => page.getByRole("button", { name: /^What if it had happened/ }).click();
+  await invite();
+  await settled(page);
+  await page
+    .locator(".stretches")
+    .getByRole("button", { name: /Two holders$/ })
+    .click();
+  await settled(page);
+  assert.deepEqual([await present(page), await branchCount(page)], ["Two holders", 2]);
+  await press(page, "Control+z", "Escape");
+  await main(page).click();
+  await hurry(page);
+  await playToEnding(page);
+  await invite();
+  await settled(page);
+  assert.ok((await outcomes(page)).length > 0);
+  assert.equal(await page.locator(".outcome-strip > .harm").count(), 0);
+});
+
+test("flags at one place can each be grasped, the track still seeks, and an action that no longer applies is named", async (t) => {
+  const { page } = await open(t, "#raft/leader-crash");
+  await act(page, [1e5, { pause: 1 }], [1e3, { crash: 2 }], [1e3, { crash: 1 }]);
+  assert.equal(await flags(page).count(), 3);
+  for (const flag of await flags(page).all()) await flag.hover({ trial: true });
+  const [pause, , crash] = await times(page);
+  const track = await page.locator(".scrubber input").boundingBox();
+  await page.mouse.click(await xOf(page, crash), track.y + track.height / 2);
+  await settled(page);
+  assert.ok(Math.abs((await read(page, "cursor")).at_us - crash) < 10_000);
+  assert.equal(await branchCount(page), 1);
+  await press(page, "End");
+  const moveTo = await grasp(page, flags(page).last());
+  await moveTo(pause - 50_000);
+  await settled(page);
+  assert.match(await page.locator(".no-longer").innerText(), /Pause S2.*no longer applies/);
+});
+
+test("a finger drags a flag on a phone, where the outcomes stand above the time bar", async (t) => {
+  const visit = await ending(t, LESSON, { size: sizes.phone, touch: true, theme: "dark" });
+  const { page } = visit;
+  const { x, y, width, height } = await resume(page).boundingBox();
+  const session = await page.context().newCDPSession(page);
+  const touch = (type, by) =>
+    session.send("Input.dispatchTouchEvent", {
+      type,
+      touchPoints: by === null ? [] : [{ x: x + width / 2 + by, y: y + height / 2 }],
+    });
+  await touch("touchStart", 0);
+  for (const by of [-20, -40, -60]) await touch("touchMove", by);
+  await touch("touchEnd", null);
+  await page.waitForFunction(() =>
+    document
+      .querySelector("netsplit-lab")
+      .app.lab.movable()
+      .some(({ was_us }) => was_us),
+  );
+  await settled(page);
+  assert.deepEqual([await present(page), await branchCount(page)], ["One holder at a time", 2]);
+  assert.ok(await page.locator(".stretches:popover-open").isVisible());
+  assert.deepEqual(await misplaced(page, { touch: true }), []);
+});
+
+test("an embed offers only the flags of its actions, and keeps a move within its range", async (t) => {
+  const size = { width: 640, height: 420 };
+  const { page } = await ending(t, `embed.html?story=1&actions=resume&to=13s${LESSON}`, { size });
+  assert.deepEqual(await flags(page).evaluateAll((all) => all.map((flag) => flag.ariaLabel)), ["Resume client 1"]);
+  const planned = await times(page);
+  await page.evaluate(async () => {
+    const { lab, actions } = document.querySelector("netsplit-lab").app;
+    const [pause, resume] = lab.movable();
+    await actions.keepMove(pause, 5e6);
+    await actions.keepMove(resume, 13.5e6);
+  });
+  await drawn(page);
+  assert.deepEqual([await times(page), await caption(page)], [planned, "This embed does not allow that action."]);
+  await resume(page).focus();
+  await press(page, "End", "Enter");
+  assert.deepEqual(await times(page), [planned[0], 13e6]);
+});
+
+test("the free play of every system has flags that move", async (t) => {
+  const { page } = await open(t, LESSON);
+  const cards = await page.evaluate(() => document.querySelector("netsplit-lab").app.wasm.catalogue);
+  for (const system of new Set(cards.map(({ system }) => system).filter((system) => system !== "own"))) {
+    const before = await page.evaluate(() => document.querySelector("netsplit-lab").app.run.n);
+    await go(page, `#${system}`);
+    await page.waitForFunction((before) => document.querySelector("netsplit-lab").app.run.n !== before, before);
+    await settled(page);
+    await act(page, [1e5, { crash: 0 }]);
+    const [planned] = await times(page);
+    await flags(page).focus();
+    await press(page, "ArrowRight", "Enter", "Escape");
+    assert.ok((await times(page))[0] > planned, system);
+  }
+});

@@ -1,0 +1,278 @@
+/**
+ * `<netsplit-flags>`: a slider on the time bar for each of the reader's actions. The track draws the flags, and the sliders lie over
+ * them. The flag that is in hand, has the focus or is invited by a lesson's ending becomes a handle with the action's name.
+ */
+
+import type { Movable, TimeBar } from "../netsplit.js";
+import { type Flag, widthOf } from "../time/track.ts";
+import { timeScale } from "../time/window.ts";
+import { h, setText } from "../ui/dom.ts";
+import { t } from "../ui/language.ts";
+import { Part } from "../ui/part.ts";
+import { exactTime, time } from "../ui/words.ts";
+import { grainOf, rangeOf, roundTo, timeAfterKey } from "./axis.ts";
+import { Hand } from "./hand.ts";
+import { drawInvitation } from "./invitation.ts";
+import { StretchList } from "./list.ts";
+import { type Place, spread } from "./spread.ts";
+import { Strip } from "./strip.ts";
+
+/** Pixels that a pressed pointer must move before the flag follows. */
+const STILL = 3;
+/** The width of a flag's target in pixels, for a mouse and for a finger. */
+const TARGET = { fine: 24, coarse: 44 };
+/** The width of a handle without its text. */
+const HANDLE_FRAME = 40;
+/** The greatest share of the track that a handle with the action's name may take. */
+const HANDLE_SHARE = 0.45;
+
+const finger = matchMedia("(pointer: coarse)");
+
+const keyOf = ({ ids }: Movable) => ids[0] ?? 0;
+
+export class Flags extends Part {
+  #movables: Movable[] = [];
+  #hand: Hand | null = null;
+  #sliders = new Map<number, HTMLElement>();
+  #places: (Place & { movable: Movable; handle: string | null })[] = [];
+  #strip = new Strip();
+  #list = new StretchList(() => this.#putDown());
+  /** The track's width in pixels. */
+  #width = 0;
+  /** Ends the pointer's drag. Null without one. */
+  #drag: AbortController | null = null;
+
+  setUp() {
+    this.parentElement?.prepend(this.#strip.element);
+    this.on(["open"], () => this.#release());
+    this.on(["open", "branches"], () => this.#read());
+    this.on(["moment"], () => this.app.run.playing && this.#putDown());
+    this.onDisconnect(() => this.#release());
+    this.#read();
+  }
+
+  /** The action that the lesson's ending invites the reader to move. */
+  get #invited() {
+    const movable = this.#movables.find(({ invitation }) => invitation !== null);
+    return movable && !this.app.run.playing && this.app.lab?.story()?.ending ? movable : null;
+  }
+
+  #accept(invited: Movable) {
+    this.#take(invited).reveal();
+    this.#changed();
+    this.#sliders.get(keyOf(invited))?.focus();
+  }
+
+  #read() {
+    this.#movables = this.app.actions.movable;
+    if (this.#hand && !this.#hand.follow(this.#movables)) this.#release();
+    this.#changed();
+  }
+
+  /** Asks the time bar to draw its track, which calls `place` and `draw`. */
+  #changed() {
+    this.dispatchEvent(new Event("flags", { bubbles: true }));
+  }
+
+  #take(movable: Movable): Hand {
+    if (this.#hand && keyOf(this.#hand.movable) === keyOf(movable)) return this.#hand;
+    this.#putDown();
+    this.app.time.pause();
+    const bar = this.closest("netsplit-time");
+    bar?.setAttribute("data-moving", bar.querySelector("netsplit-branches") ? "" : "first");
+    this.#hand = new Hand(this.app, movable, () => this.#changed());
+    return this.#hand;
+  }
+
+  #putDown() {
+    if (!this.#hand) return;
+    const slider = this.#list.hasFocus && this.#sliders.get(keyOf(this.#hand.movable));
+    this.#hand.keep();
+    this.#release();
+    if (slider) slider.focus();
+    this.#changed();
+  }
+
+  /** Empties the hand without keeping its move. */
+  #release() {
+    this.#endDrag();
+    this.#hand?.end();
+    this.#hand = null;
+    this.#list.remove();
+    this.closest("netsplit-time")?.removeAttribute("data-moving");
+  }
+
+  // ---- drawing
+
+  /** Places the flags, and returns them with what else the track shows. The strip replaces the run's bands and marks. */
+  place(bar: TimeBar, width: number): { bar: TimeBar; flags: Flag[] } {
+    this.#width = width;
+    const hand = this.#hand;
+    const { from, to, x } = timeScale(this.app, width);
+    const shown = this.#shown().filter(({ at_us }) => from <= at_us && at_us <= to);
+    const focused = shown.find((each) => this.#sliders.get(keyOf(each))?.matches(":focus-visible"));
+    const raised = focused ?? hand?.movable ?? this.#invited;
+    const items = shown.map((movable) => {
+      const handle = raised && keyOf(raised) === keyOf(movable) ? this.#handleText(movable) : null;
+      return { movable, handle, x: x(movable.at_us), width: handle === null ? null : widthOf(handle, true) + HANDLE_FRAME };
+    });
+    this.#places = spread(items, width, finger.matches ? TARGET.coarse : TARGET.fine, this.#drag === null);
+    const flags = this.#places.map(({ movable, handle, x, left, right }): Flag => {
+      const label = movable.missed ? t("{action} (does not apply)", { action: movable.name }) : movable.name;
+      return { x, left, right, label, look: handle === null ? "intervention" : null, key: keyOf(movable) };
+    });
+    const isFlagged = (at_us: number) => this.#movables.some((movable) => movable.at_us === at_us);
+    const marks = bar.marks.filter(({ shape, at_us }) => shape !== "intervention" || !isFlagged(at_us));
+    const overlay = bar.overlay && { ...bar.overlay, curve: [], phases: [] };
+    return {
+      bar: hand ? { roles: [], partitions: [], commits_us: [], marks: [], overlay } : { ...bar, marks },
+      flags: [...flags, ...this.#oldPlace()],
+    };
+  }
+
+  /** The actions that have a flag, with the one in hand at the pointer. Those of a run that is yet to be played have none. */
+  #shown(): Movable[] {
+    const { run, lab } = this.app;
+    if (!lab || run.comparing) return [];
+    const { end_us } = lab.cursor();
+    const hand = this.#hand;
+    return this.#movables.flatMap((movable) => {
+      if (hand && keyOf(hand.movable) === keyOf(movable)) return [{ ...movable, at_us: hand.at_us }];
+      return movable.at_us <= end_us || movable.was_us !== null ? [movable] : [];
+    });
+  }
+
+  #handleText(movable: Movable) {
+    const isHeld = this.#hand && keyOf(this.#hand.movable) === keyOf(movable);
+    const [long, short] = isHeld ? [`${movable.name} · ${time(movable.at_us)}`, time(movable.at_us)] : [movable.name, t("Drag")];
+    return widthOf(long, true) + HANDLE_FRAME <= this.#width * HANDLE_SHARE ? long : short;
+  }
+
+  #oldPlace(): Flag[] {
+    const was_us = this.#hand?.was_us ?? null;
+    const { from, to, x } = timeScale(this.app, this.#width);
+    if (was_us === null || was_us < from || was_us > to) return [];
+    const label = t("was {time}", { time: exactTime(roundTo(was_us, grainOf(this.app))) });
+    return [{ x: x(was_us), left: x(was_us) - 6, right: x(was_us) + 6, label, look: "was", key: null }];
+  }
+
+  /** Lays the sliders over the flags and their labels in the drawn track. */
+  draw(track: SVGElement) {
+    const keys = new Set(this.#places.map(({ movable }) => keyOf(movable)));
+    for (const [key, slider] of this.#sliders) {
+      if (keys.has(key)) continue;
+      if (slider === document.activeElement) this.parentElement?.querySelector("input")?.focus();
+      this.#sliders.delete(key);
+      slider.remove();
+    }
+    for (const { movable, handle, x, target } of this.#places) {
+      const slider = this.#sliders.get(keyOf(movable)) ?? this.#add(keyOf(movable));
+      const label = track.querySelector(`[data-flag="${keyOf(movable)}"]`);
+      const start = label ? Number(label.getAttribute("x")) : target.left;
+      const left = Math.min(target.left, start);
+      slider.style.left = `${left}px`;
+      slider.style.width = `${Math.max(target.right, start + widthOf(label?.textContent ?? "")) - left}px`;
+      slider.style.setProperty("--pole", `${x - left}px`);
+      slider.classList.toggle("handle", handle !== null);
+      setText(slider, handle ?? "");
+      this.#describe(slider, movable);
+    }
+    this.#hand?.sampleVisible();
+    const invitation = document.querySelector("netsplit-invitation");
+    if (invitation) drawInvitation(invitation, this.#invited, (movable) => this.#accept(movable));
+    this.#strip.draw(this.#hand, this.app.lab?.cursor().at_us ?? 0, timeScale(this.app, this.#width).x);
+    if (this.#hand) this.#list.draw(this.#hand);
+  }
+
+  #describe(slider: HTMLElement, movable: Movable) {
+    const { from, to } = rangeOf(this.app, movable);
+    const hand = this.#hand && keyOf(this.#hand.movable) === keyOf(movable) ? this.#hand : null;
+    const outcome = hand?.stretch?.name ?? this.app.lab?.story()?.ending?.verdict;
+    const values = {
+      "aria-label": movable.name,
+      "aria-valuemin": Math.min(from, movable.at_us),
+      "aria-valuemax": Math.max(to, movable.at_us),
+      "aria-valuenow": movable.at_us,
+      "aria-valuetext": [time(movable.at_us), outcome].filter(Boolean).join(", "),
+      title: hand ? "" : t("Drag to move: {action}", { action: movable.name }),
+    };
+    for (const [name, value] of Object.entries(values))
+      if (slider.getAttribute(name) !== String(value)) slider.setAttribute(name, String(value));
+  }
+
+  /** Sliders stay in the order in which the actions were taken, because moving an element would take its focus. */
+  #add(key: number) {
+    const withMovable = (use: (movable: Movable) => void) => {
+      const movable = this.#movables.find((each) => keyOf(each) === key);
+      if (movable) use(movable);
+    };
+    const slider = h("div", {
+      role: "slider",
+      tabindex: 0,
+      onpointerdown: (event: PointerEvent) => withMovable((movable) => this.#grasp(movable, event)),
+      onkeydown: (event: KeyboardEvent) => withMovable((movable) => this.#press(movable, event)),
+      onfocus: () => queueMicrotask(() => this.#changed()),
+      onblur: () => queueMicrotask(() => this.#left(key)),
+    });
+    const later = Math.min(...[...this.#sliders.keys()].filter((other) => other > key));
+    this.insertBefore(slider, this.#sliders.get(later) ?? null);
+    this.#sliders.set(key, slider);
+    return slider;
+  }
+
+  // ---- pointer and keys
+
+  /** A move stays when its flag loses the focus. */
+  #left(key: number) {
+    if (!this.isConnected) return;
+    if (this.#hand && keyOf(this.#hand.movable) === key && !this.#drag) this.#hand.keep();
+    this.#changed();
+  }
+
+  #grasp(movable: Movable, down: PointerEvent) {
+    if (down.button !== 0 || this.#drag) return;
+    const slider = down.currentTarget as HTMLElement;
+    const hand = this.#take(movable);
+    const start_us = hand.at_us;
+    // Presentation mode enlarges the track.
+    const zoom = this.getBoundingClientRect().width / this.#width;
+    let isDragged = false;
+    this.#drag = new AbortController();
+    const listen = (type: "pointermove" | "pointerup" | "pointercancel", run: (event: PointerEvent) => void) =>
+      addEventListener(type, (event) => event.pointerId === down.pointerId && run(event), { signal: this.#drag?.signal });
+    listen("pointermove", ({ clientX }) => {
+      const by = (clientX - down.clientX) / zoom;
+      isDragged ||= Math.abs(by) > STILL;
+      const { x, at } = timeScale(this.app, this.#width);
+      if (isDragged) hand.moveTo(Math.abs(by) < 1 ? start_us : roundTo(at(x(start_us) + by), grainOf(this.app)));
+    });
+    listen("pointerup", () => this.#endDrag(() => hand.keep()));
+    listen("pointercancel", () => this.#endDrag(() => hand.cancel()));
+    slider.setPointerCapture(down.pointerId);
+    this.#changed();
+  }
+
+  #endDrag(finish?: () => void) {
+    this.#drag?.abort();
+    this.#drag = null;
+    if (!finish) return;
+    finish();
+    this.#changed();
+  }
+
+  #press(movable: Movable, event: KeyboardEvent) {
+    const { key, ctrlKey, metaKey, altKey } = event;
+    const hand = this.#hand;
+    if (/^(Shift|Control|Meta|Alt)$/.test(key)) return;
+    // Any other command applies to the run as it is shown.
+    if (ctrlKey || metaKey || altKey || !/^(Arrow|Page|Home|End|Enter|Escape)/.test(key)) return hand?.keep();
+    if (key === "Escape" && !hand) return;
+    event.preventDefault();
+    if (key === "Escape") return hand?.isMoving || this.#drag ? this.#endDrag(() => hand?.cancel()) : this.#putDown();
+    const taken = this.#take(movable);
+    if (key === "Enter") taken.keep();
+    else taken.moveTo(timeAfterKey(this.app, taken, event));
+    this.#changed();
+  }
+}
+customElements.define("netsplit-flags", Flags);
