@@ -141,10 +141,11 @@ export class App {
     this.run.readProgram();
     this.runs.translate();
     this.runs.title();
-    const { event, verdict } = this.caption.current;
+    const { text, event, verdict } = this.caption.current;
     const told = event && this.lab.events(event.n, event.n + 1).find((row) => row.n === event.n);
     if (told) this.caption.tell(told);
     else if (!verdict) this.caption.tellLatest();
     else this.caption.tellViolation();
+    if (verdict && verdict.text !== text) this.caption.tellPicture();
   }
 }

@@ -178,8 +178,8 @@ export class Captions {
   }
 
   /**
-   * Shows the lesson's own sentence on the stopped picture, if it has one. A finished lesson closes with the violation that it is
-   * about, or else with what was measured or its takeaway.
+   * Shows the lesson's own sentence on the stopped picture, if it has one. A finished lesson closes with what was measured or with
+   * its takeaway. That replaces a checker's sentence, but keeps the way to the evidence.
    */
   tellPicture() {
     const lab = this.run.need();
@@ -188,25 +188,28 @@ export class Captions {
     const isOver = challenge ? challenge.status === "solved" : ending?.event === lab.cursor().event;
     const subject = isOver && lab.lessonParts()?.violates;
     const violated = this.run.verdicts().find(({ property, status }) => property === subject && status === "violated");
-    // A violation, a new leader or the results of two runs are themselves the answer.
-    const { event, verdict } = this.current;
-    const isAnswer = verdict || event?.weighty || event?.key === "pair.results";
-    if (violated) this.tellViolation(violated.property);
+    const takeaway = isOver && this.tellsLesson && ending?.takeaway;
+    const text = takeaway && t("The run is complete. {takeaway}", { takeaway });
+    // A new leader or the results of two runs are themselves the answer.
+    const isAnswer = this.current.event?.weighty || this.current.event?.key === "pair.results";
+    if (violated) this.tellViolation(violated.property, text || undefined);
     else if (challenge) this.say(challenge.sentence);
     else if (caption) this.show({ text: caption, event: null, verdict: null, at_us: lab.cursor().at_us });
-    else if (isOver && ending?.takeaway && this.tellsLesson && !isAnswer)
-      this.say(t("The run is complete. {takeaway}", { takeaway: ending.takeaway }));
+    else if (text && !isAnswer) this.say(text);
   }
 
-  /** Shows the latest violation, of one property or of all. */
-  tellViolation(property?: string) {
+  /**
+   * Shows the latest violation, of one property or of all.
+   * @param text replaces the checker's sentence
+   */
+  tellViolation(property?: string, text?: string) {
     const violated = this.run
       .verdicts()
       .filter((verdict) => verdict.status === "violated" && verdict.property === (property ?? verdict.property));
     this.countViolations();
     const last = violated.reduce((a, b) => (a && lead(b, a) <= 0 ? a : b), violated[0]);
     if (last?.run) this.run.setFocus(last.run);
-    if (last) this.show({ text: last.text, event: null, verdict: last });
+    if (last) this.show({ text: text ?? last.text, event: null, verdict: last });
   }
 
   /** Marks the current violations as already reported. */

@@ -95,11 +95,17 @@ export function runWithCorrectRules(app: App) {
   if (restart(app, plan, t("The run restarts with correct rules."))) app.time.play();
 }
 
-/** Starts the lesson's second run, which performs its steps by itself. */
-export function runWithFix(app: App) {
+/** Starts the lesson's second run shortly before it differs from the first. It performs its steps by itself. */
+export async function runWithFix(app: App) {
   const plan = app.run.need().fixPlan();
   if (!plan || !restart(app, plan, t("The second run starts."))) return;
   if (app.searchLesson.isOn) return app.searchLesson.press();
+  const lab = app.run.need();
+  const { sentences, start_us = 0 } = lab.scenario() ?? {};
+  const from_us = lab.fixStart() ?? 0;
+  if (from_us > start_us) await app.time.seekTime(from_us);
+  if (lab !== app.lab) return;
+  if (sentences) app.caption.say(sentences);
   app.time.setSpeed(app.run.scenario?.pace ?? app.run.need().cursor().speed);
   app.time.playUntilStep(app.run.need().steps().length);
 }

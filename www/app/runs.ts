@@ -338,7 +338,7 @@ function lessonOf(lab: Lab): ScenarioText | null {
   const texts = {
     ...lesson,
     question: lesson.question || t("What happens in this run?"),
-    sentences: lab.lessonParts()?.is_fix ? t("This is the lesson's second run.") : lesson.sentences || invitation,
+    sentences: lesson.sentences || (lab.lessonParts()?.is_fix ? t("This is the lesson's second run.") : invitation),
   };
   const changes = lab.changes();
   // A challenge or an exercise asks for changes.

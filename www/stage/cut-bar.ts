@@ -132,7 +132,7 @@ class CutBar extends Part {
     const { cut } = this.app.look;
     if (!cut) return;
     this.app.look.endCut();
-    applyCut(this.app, cut);
+    void applyCut(this.app, cut);
   }
 }
 customElements.define("netsplit-cut-bar", CutBar);

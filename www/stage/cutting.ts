@@ -2,7 +2,7 @@
 
 import type { App } from "../app/app.ts";
 import type { CutKind, CutMode } from "../app/look.ts";
-import type { Action, Link, LinkRow } from "../netsplit.js";
+import type { Action, Lab, Link, LinkRow } from "../netsplit.js";
 import { t } from "../ui/language.ts";
 
 /** Indexed by side. A bridge node belongs to neither A nor B. */
@@ -81,10 +81,13 @@ export function nodesOn({ sides }: CutMode, side: number) {
 }
 
 /** Gives the network the partition that the preview shows. A cut only adds to earlier ones, so those may need a heal first. */
-export function applyCut(app: App, cut: CutMode) {
+export async function applyCut(app: App, cut: CutMode) {
   const lab = app.run.need();
   const nodes = app.run.system?.nodes ?? [];
   const servers = nodes.filter(({ client }) => !client).map(({ id }) => id);
+  const planned_us = plannedRival(lab, (from, to) => severs(cut, servers, from, to));
+  if (planned_us !== undefined) await app.time.seekTime(planned_us);
+  if (lab !== app.lab) return;
   const isCrowd = nodes.length > CROWD;
   const links = isCrowd ? [] : lab.links();
   const reconnects = isCrowd
@@ -96,6 +99,19 @@ export function applyCut(app: App, cut: CutMode) {
   const all = [...(heals ? healing(links) : []), action];
   if (app.run.limits.allowsAll(all)) app.actions.actAll(all);
   else app.actions.actAll([action], t("The earlier partition stays, because this challenge does not allow healing it."));
+}
+
+/**
+ * The time at which the plan will make the open step's partition by itself, if that would add to the reader's other one. The
+ * reader's comes right after it, and so replaces it.
+ */
+function plannedRival(lab: Lab, isSevered: (from: number, to: number) => boolean) {
+  const [own] = lab.steps().flatMap(({ actions }) => actions);
+  if (typeof own !== "object" || !("cut" in own) || !("islands" in own.cut)) return;
+  const [a = [], b = []] = own.cut.islands;
+  if (a.every((from) => b.every((to) => isSevered(from, to)))) return;
+  const { faults } = lab.plan() as { faults: { at_us: number; action: Action }[] };
+  return faults.find(({ at_us, action }) => at_us > lab.cursor().at_us && JSON.stringify(action) === JSON.stringify(own))?.at_us;
 }
 
 /** Whether the partition cuts a link. Nodes without a side are a side of their own. */

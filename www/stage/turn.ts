@@ -5,7 +5,7 @@
 
 import { html, nothing, render } from "lit-html";
 import { live } from "lit-html/directives/live.js";
-import type { Choice, Turn } from "../netsplit.js";
+import type { Choice, Lab, Turn } from "../netsplit.js";
 import { icon } from "../ui/icons.ts";
 import { t } from "../ui/language.ts";
 import { Part } from "../ui/part.ts";
@@ -55,11 +55,14 @@ class TurnForm extends Part {
     if (hadFocus && !this.contains(document.activeElement)) this.#giveFocusBack();
   }
 
-  /** Every receiver starts with its first choice, the truth. */
+  /** Every receiver starts with the lie of the lesson's step, or else with its first choice, the truth. */
   #begin(turn: Turn | null) {
     this.#turn = turn;
     this.#forges = false;
-    this.app.look.sight.choices = new Map(turn?.receivers.map(({ node, choices }) => [node, choices[0]?.lie ?? ""]));
+    const lies = new Map(turn ? suggestedLies(this.app.run.need()) : []);
+    const first = ({ node, choices }: Turn["receivers"][number]) =>
+      choices.find(({ lie, forged }) => !forged && lie === lies.get(node)) ?? choices[0];
+    this.app.look.sight.choices = new Map(turn?.receivers.map((receiver) => [receiver.node, first(receiver)?.lie ?? ""]));
     this.app.changed("look");
   }
 
@@ -206,6 +209,13 @@ class TurnForm extends Part {
   }
 }
 customElements.define("netsplit-turn", TurnForm);
+
+/** What the lesson's open step tells each receiver. */
+function suggestedLies(lab: Lab) {
+  const [action] = lab.steps().flatMap(({ actions }) => actions);
+  const act = typeof action === "object" && "traitor" in action && action.traitor.act;
+  return typeof act === "object" && "tell" in act ? act.tell : [];
+}
 
 /** One choice per lie. It keeps its label only if that is the same for all receivers. */
 function forEveryone(all: Choice[]): Choice[] {

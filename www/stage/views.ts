@@ -2,7 +2,7 @@
 
 import { singleKey } from "../app/preferences.ts";
 import { proofLabel } from "../details/traitor.ts";
-import type { Lab, RunSummary } from "../netsplit.js";
+import type { Lab, RunSummary, VerdictRow } from "../netsplit.js";
 import { isQuiet } from "../story/quiet.ts";
 import { h, redraw, setText } from "../ui/dom.ts";
 import { tighten } from "../ui/fit.ts";
@@ -30,6 +30,12 @@ function outcome(lab: Lab, runs: RunSummary[]) {
     return { ...ending, isExplained: ending.as_written || ending.result !== null };
   if (lab.goal() && lab.challenge()?.status === "missed") return { verdict: t("Not solved"), harm: true, isExplained: true };
   return runWith(runs, "lost") ? { verdict: t("Data lost, but no check fails"), harm: true, isExplained: false } : null;
+}
+
+/** Whether all violations are beside the lesson's point. Properties lists them anyway. */
+function areIncidental(lab: Lab, verdicts: VerdictRow[]) {
+  const incidental = lab.lessonParts()?.incidental ?? [];
+  return verdicts.every(({ property, status }) => status !== "violated" || incidental.includes(property));
 }
 
 /** Replaces "All checks pass" above stale reads, which a run may have without breaking its promise. */
@@ -129,11 +135,13 @@ class Views extends Part {
     const shown = own?.harm ? "violated" : own?.isExplained ? "holds" : worst;
     const most = { violated, holds, unknown }[shown];
     // Passing checks would answer a lesson's question. An embed has no other way to Details.
-    const isHidden = verdicts.length === 0 || (shown !== "violated" && !this.closest("[data-embed]") && isQuiet(this.app));
+    const distracts = (shown !== "violated" && isQuiet(this.app)) || (!own && violated > 0 && areIncidental(lab, verdicts));
+    const isHidden = verdicts.length === 0 || (distracts && !this.closest("[data-embed]"));
+    const count = own && violated > 0 && shown === "violated" && h("small", null, " ", checks);
     const isNew = redraw(this.#chip, [shown, own?.verdict, checks, isHidden], () => [
       verdictIcon(shown),
       h("span", { class: "hidden" }, `${t("Properties")}: `),
-      h("span", { class: "chip-words" }, own?.verdict ?? checks, own && violated > 0 && h("small", null, " ", checks)),
+      h("span", { class: "chip-words" }, own?.verdict ?? checks, count),
       // The short form for narrow screens.
       most > 0 && h("span", { class: "chip-count", "aria-hidden": "true" }, String(most)),
     ]);

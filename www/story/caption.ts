@@ -68,6 +68,7 @@ class CaptionBar extends Part {
     const { text, event, verdict } = this.app.caption.current;
     setText(this.#text, this.#shown);
     this.classList.toggle("violated", verdict !== null);
+    this.classList.toggle("retold", verdict !== null && verdict.text !== text);
     const seen = verdict?.witness ? verdict : null;
     // A run without user actions cannot be shortened, and a search's result already is.
     const isFound = this.app.explorer.place?.isExact ?? false;
@@ -104,7 +105,7 @@ class CaptionBar extends Part {
     ]);
     this.#fit();
     // Clear the alert in between, so that a repeated violation is announced again.
-    setText(this.#alert, verdict ? text : "");
+    setText(this.#alert, verdict?.text ?? "");
     clearTimeout(this.#waits);
     this.#waits = 0;
     const wait = this.app.run.playing ? this.#spokenAt + SPOKEN_MS_MIN - performance.now() : 0;

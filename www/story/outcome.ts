@@ -73,7 +73,8 @@ function whyUnexplained(lab: Lab) {
 
 /** The button for the lesson's fix or, in a scenario without one, for the correct rules. */
 export function runAgainButton(app: App, parts: LessonParts | null) {
-  if (parts?.fix) return h("button", { type: "button", class: "fix", key: "fix", onclick: () => runWithFix(app) }, parts.fix);
+  if (parts?.fix)
+    return h("button", { type: "button", class: "fix", key: "fix", onclick: () => void runWithFix(app) }, parts.fix);
   const n = parts?.is_fix
     ? 0
     : app.run

@@ -68,3 +68,14 @@ test("the time bar's legend shows the primary in the color of its band", async (
   const fill = (selector) => page.locator(selector).evaluate((shape) => getComputedStyle(shape).fill);
   assert.equal(await fill("netsplit-zoom li .epoch"), await fill(".scrubber .epoch"));
 });
+
+test("the form suggests the step's lie, so that its main button alone splits the replicas with a quorum of 2", async (t) => {
+  const page = await open(t);
+  for (const expected of ["holds", "violated"]) {
+    if (expected === "violated") await button(page, "Try again with a quorum of 2").click();
+    for (const subject of ["PRE-PREPARE", "COMMIT"]) await tell(page, subject, []);
+    await ended(page);
+    await page.getByText("Your proposals: A, A, B. Your COMMITs: A, A, B.").first().waitFor();
+    assert.equal(await sameOrder(page), expected);
+  }
+});

@@ -1,0 +1,52 @@
+// A lesson's second run, and a partition of the reader's in place of a planned one.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { hurry, main, playToNext } from "../support/course.mjs";
+import { laboratory } from "../support/harness.mjs";
+import { caption, settled } from "../support/reading.mjs";
+
+const lab = laboratory();
+
+/** Presses the main button until it starts the second run. */
+async function finishFirstRun(page) {
+  while (!(await page.locator("button.fix").isVisible())) {
+    await main(page).click();
+    await hurry(page);
+    await settled(page);
+  }
+}
+
+test("the second run says what changed, and starts shortly before that", async (t) => {
+  const { page } = await lab.visit(t, { path: "#raft/minority-partition", calm: true });
+  await finishFirstRun(page);
+  // The run stays where it would begin to play.
+  await page.evaluate(() => Object.assign(document.querySelector("netsplit-lab").app.time, { playUntilStep() {} }));
+  await page.locator("button.fix").click();
+  await page.locator(".caption-text", { hasText: "This time the partition heals" }).waitFor();
+  await page.locator("netsplit-story").getByText("This time the partition heals").waitFor();
+  assert.equal(await page.evaluate(() => document.querySelector("netsplit-lab").app.lab.cursor().at_us), 1_375_000);
+});
+
+test("a cure's chip has only its verdict, and Properties still lists the checks that fail", async (t) => {
+  const { page } = await lab.visit(t, { path: "#lock/pause-unfenced", calm: true });
+  await finishFirstRun(page);
+  assert.equal(await caption(page), "The run is complete. The storage must check tokens.");
+  await playToNext(page);
+  const chip = page.locator("netsplit-views .chip");
+  assert.doesNotMatch(await chip.innerText(), /checks failed/);
+  await chip.click();
+  await page.locator("netsplit-properties li.violated").waitFor();
+});
+
+test("the reader's own split replaces the one that the plan would add", async (t) => {
+  const { page } = await lab.visit(t, { path: "#raft/even-majority", calm: true });
+  await page.getByRole("button", { name: "Partition…" }).click();
+  for (const node of [1, 3]) await page.locator(`netsplit-cut-bar [data-key=side${node}]`).click();
+  await page.getByRole("button", { name: "Apply" }).click();
+  await settled(page);
+  await finishFirstRun(page);
+  const links = await page.evaluate(() => document.querySelector("netsplit-lab").app.lab.links());
+  const cut = links.filter(({ cut, from, to }) => cut && from < to).map(({ from, to }) => `S${from + 1} S${to + 1}`);
+  assert.deepEqual(cut.sort(), ["S1 S2", "S1 S3", "S2 S4", "S3 S4"]);
+  await page.getByText("Two halves share no server").waitFor();
+});
