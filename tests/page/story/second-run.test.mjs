@@ -44,7 +44,8 @@ test("the reader's own split replaces the one that the plan would add", async (t
   for (const node of [1, 3]) await page.locator(`netsplit-cut-bar [data-key=side${node}]`).click();
   await page.getByRole("button", { name: "Apply" }).click();
   await settled(page);
-  await finishFirstRun(page);
+  await page.getByRole("button", { name: "Play", exact: true }).click();
+  await settled(page);
   const links = await page.evaluate(() => document.querySelector("netsplit-lab").app.lab.links());
   const cut = links.filter(({ cut, from, to }) => cut && from < to).map(({ from, to }) => `S${from + 1} S${to + 1}`);
   assert.deepEqual(cut.sort(), ["S1 S2", "S1 S3", "S2 S4", "S3 S4"]);
