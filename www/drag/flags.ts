@@ -249,6 +249,8 @@ export class Flags extends Part {
     listen("pointerup", () => this.#endDrag(() => hand.keep()));
     listen("pointercancel", () => this.#endDrag(() => hand.cancel()));
     slider.setPointerCapture(down.pointerId);
+    // A touch gives no focus by itself.
+    slider.focus({ preventScroll: true });
     this.#changed();
   }
 

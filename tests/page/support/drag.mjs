@@ -1,5 +1,6 @@
 /** What the tests and the benchmark of moving an action share. */
 import { hurry, main } from "./course.mjs";
+import { isComplete } from "./lesson-layout.mjs";
 import { settled } from "./reading.mjs";
 
 export const flags = (page) => page.locator("netsplit-flags").getByRole("slider");
@@ -7,7 +8,8 @@ export const flags = (page) => page.locator("netsplit-flags").getByRole("slider"
 /** Takes the open lesson's steps until its ending. */
 export async function playToEnding(page) {
   await settled(page);
-  while (!(await page.evaluate(() => document.querySelector("netsplit-lab").app.presenter.isComplete))) {
+  for (let presses = 0; !(await isComplete(page)); presses++) {
+    if (presses > 30) throw new Error("the lesson does not end");
     if (await main(page).isVisible()) await main(page).click();
     else await page.keyboard.press("PageDown");
     await hurry(page);

@@ -193,20 +193,20 @@ test("a finger drags a flag on a phone, where the outcomes stand above the time 
 
 test("an embed offers only the flags of its actions, and keeps a move within its range", async (t) => {
   const size = { width: 640, height: 420 };
-  const { page } = await ending(t, `embed.html?story=1&actions=resume&to=13s${LESSON}`, { size });
+  const { page } = await ending(t, `embed.html?story=1&actions=resume&to=13500ms${LESSON}`, { size });
   assert.deepEqual(await flags(page).evaluateAll((all) => all.map((flag) => flag.ariaLabel)), ["Resume client 1"]);
   const planned = await times(page);
   await page.evaluate(async () => {
     const { lab, actions } = document.querySelector("netsplit-lab").app;
     const [pause, resume] = lab.movable();
     await actions.keepMove(pause, 5e6);
-    await actions.keepMove(resume, 13.5e6);
+    await actions.keepMove(resume, 13.7e6);
   });
   await drawn(page);
   assert.deepEqual([await times(page), await caption(page)], [planned, "This embed does not allow that action."]);
   await resume(page).focus();
   await press(page, "End", "Enter");
-  assert.deepEqual(await times(page), [planned[0], 13e6]);
+  assert.deepEqual(await times(page), [planned[0], 13.5e6]);
 });
 
 test("the free play of every system has flags that move", async (t) => {
