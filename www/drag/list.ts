@@ -14,7 +14,7 @@ const roomy = matchMedia("(width >= 960px) and (height >= 500px)");
 
 export class StretchList {
   #takeaway = h("p", { class: "takeaway" });
-  #title = h("h3", { id: "stretches-title" });
+  #title = h("p", { id: "stretches-title" });
   #items = h("ul");
   #missed = h("p", { class: "no-longer", role: "status" });
   #hint = h("p", { class: "muted hint" });
