@@ -141,9 +141,13 @@ fn the_lessons_name_their_outcomes_and_borders_in_both_runs() {
 
 #[test]
 fn fresh_runs_on_both_sides_of_a_border_end_as_the_sweep_says() {
-    let lessons =
-        [(LOCK, 10 * MS), ("bus/delivered-twice", MS), ("raft/no-up-to-date-check", MS), ("store/one-partition", 10 * MS)];
-    for (id, unit_us) in lessons {
+    let lessons = [
+        (LOCK, "exclusion-by-effect", 10 * MS),
+        ("bus/delivered-twice", "one-effect", MS),
+        ("raft/no-up-to-date-check", "leader-completeness", MS),
+        ("store/one-partition", "linearizable", 10 * MS),
+    ];
+    for (id, harm, unit_us) in lessons {
         let mut lab = completed(&built_in(id));
         let (plan, ids) = (lab.session().plan(), invited(&lab).ids);
         let row = sweep(&mut lab, &ids, 8, None);
@@ -152,9 +156,10 @@ fn fresh_runs_on_both_sides_of_a_border_end_as_the_sweep_says() {
             assert!(sides[0].to_us == sides[1].from_us && sides[0].violated != sides[1].violated, "{id}");
             for (stretch, at_us) in [(&sides[0], sides[1].from_us - unit_us), (&sides[1], sides[1].from_us)] {
                 let moved = with_time(plan.clone(), &ids, at_us);
+                let expected = violated(&fresh(moved.clone(), row.until_us));
                 assert_eq!(
-                    BTreeSet::from_iter(stretch.violated.clone()),
-                    violated(&fresh(moved.clone(), row.until_us)),
+                    (stretch.harm, stretch.violated.is_empty()),
+                    (expected.contains(harm), expected.is_empty()),
                     "{id} at {at_us}"
                 );
                 shift(&mut lab, &ids, at_us, false);

@@ -250,8 +250,8 @@ impl Sweep {
             (_, None) => "sweep.after",
             (_, Some(_)) => "sweep.between",
         };
-        // An action comes before the events at its time, so the round time of a border lies just before its first sample.
-        let round = |at_us: u64| at_us.saturating_sub(1) / self.unit_us() * self.unit_us();
+        // A moved action comes before the events at its time, so the round time of a border lies just before its first sample.
+        let round = |at_us: u64| at_us.saturating_sub(u64::from(at_us != self.press.at_us())) / self.unit_us() * self.unit_us();
         let [from, to] = [from_us, to_us].map(|at_us| render::exact_time(self.lang, round(at_us)));
         StretchRow {
             from_us,
