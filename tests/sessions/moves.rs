@@ -4,7 +4,7 @@ use netsplit::base::{NodeId, RunSide};
 use netsplit::contract::inspect::Status;
 use netsplit::lab::playback::{Goals, MovableRow, MovedRow, PauseOn, Playback, StretchRow, SweepOptions, SweepRow};
 use netsplit::scenario::verify::with_steps;
-use netsplit::scenario::{Compiled, library};
+use netsplit::scenario::{Compiled, library, predicate};
 use netsplit::share::Link;
 use netsplit::sim::plan::{Action, Cut, Plan};
 use netsplit::systems::{SYSTEMS, open};
@@ -142,10 +142,10 @@ fn the_lessons_name_their_outcomes_and_borders_in_both_runs() {
 #[test]
 fn fresh_runs_on_both_sides_of_a_border_end_as_the_sweep_says() {
     let lessons = [
-        (LOCK, "exclusion-by-effect", 10 * MS),
-        ("bus/delivered-twice", "one-effect", MS),
-        ("raft/no-up-to-date-check", "leader-completeness", MS),
-        ("store/one-partition", "linearizable", 10 * MS),
+        (LOCK, "verdict exclusion-by-effect = violated", 10 * MS),
+        ("bus/delivered-twice", "verdict one-effect = violated", MS),
+        ("raft/no-up-to-date-check", "verdict leader-completeness = violated", MS),
+        ("store/one-partition", "second c2.stale >= 1", 10 * MS),
     ];
     for (id, harm, unit_us) in lessons {
         let mut lab = completed(&built_in(id));
@@ -153,13 +153,14 @@ fn fresh_runs_on_both_sides_of_a_border_end_as_the_sweep_says() {
         let row = sweep(&mut lab, &ids, 8, None);
         assert!(row.done && row.stretches.len() > 1, "{id}");
         for sides in row.stretches.windows(2) {
-            assert!(sides[0].to_us == sides[1].from_us && sides[0].violated != sides[1].violated, "{id}");
+            assert_eq!(sides[0].to_us, sides[1].from_us, "{id}");
             for (stretch, at_us) in [(&sides[0], sides[1].from_us - unit_us), (&sides[1], sides[1].from_us)] {
                 let moved = with_time(plan.clone(), &ids, at_us);
-                let expected = violated(&fresh(moved.clone(), row.until_us));
+                let end = fresh(moved.clone(), row.until_us);
+                let is_harmed = end.holds(&predicate::parse_in(harm, end.whole()).expect("a condition"));
                 assert_eq!(
                     (stretch.harm, stretch.violated.is_empty()),
-                    (expected.contains(harm), expected.is_empty()),
+                    (is_harmed, violated(&end).is_empty()),
                     "{id} at {at_us}"
                 );
                 shift(&mut lab, &ids, at_us, false);
