@@ -47,6 +47,7 @@ export class Flags extends Part {
     this.on(["open"], () => this.#release());
     this.on(["open", "branches"], () => this.#read());
     this.on(["moment"], () => this.app.run.playing && this.#putDown());
+    this.onWindow("resize", () => this.#hand && this.#list.place());
     this.onDisconnect(() => this.#release());
     this.#read();
   }
@@ -165,6 +166,7 @@ export class Flags extends Part {
       this.#sliders.delete(key);
       slider.remove();
     }
+    const verdict = this.#hand || keys.size === 0 ? undefined : this.app.lab?.story()?.ending?.verdict;
     for (const { movable, handle, x, target } of this.#places) {
       const slider = this.#sliders.get(keyOf(movable)) ?? this.#add(keyOf(movable));
       const label = track.querySelector(`[data-flag="${keyOf(movable)}"]`);
@@ -175,19 +177,19 @@ export class Flags extends Part {
       slider.style.setProperty("--pole", `${x - left}px`);
       slider.classList.toggle("handle", handle !== null);
       setText(slider, handle ?? "");
-      this.#describe(slider, movable);
+      this.#describe(slider, movable, verdict);
     }
     this.#hand?.sampleVisible();
-    const invitation = document.querySelector("netsplit-invitation");
+    const invitation = !this.#hand && document.querySelector("netsplit-invitation");
     if (invitation) drawInvitation(invitation, this.#invited, (movable) => this.#accept(movable));
     this.#strip.draw(this.#hand, this.app.lab?.cursor().at_us ?? 0, timeScale(this.app, this.#width).x);
     if (this.#hand) this.#list.draw(this.#hand);
   }
 
-  #describe(slider: HTMLElement, movable: Movable) {
+  #describe(slider: HTMLElement, movable: Movable, verdict: string | undefined) {
     const { from, to } = rangeOf(this.app, movable);
     const hand = this.#hand && keyOf(this.#hand.movable) === keyOf(movable) ? this.#hand : null;
-    const outcome = hand?.stretch?.name ?? this.app.lab?.story()?.ending?.verdict;
+    const outcome = this.#hand ? hand?.stretch?.name : verdict;
     const values = {
       "aria-label": movable.name,
       "aria-valuemin": Math.min(from, movable.at_us),

@@ -3,7 +3,7 @@
 import type { App } from "../app/app.ts";
 import { currentBranchOf } from "../app/branches.ts";
 import type { Caption } from "../app/caption.ts";
-import type { Movable, Moved } from "../netsplit.js";
+import type { Movable } from "../netsplit.js";
 import { timeWindow } from "../time/window.ts";
 import { rangeOf } from "./axis.ts";
 import { Sampler } from "./sampler.ts";
@@ -105,16 +105,11 @@ export class Hand {
         const { at_us } = this;
         const moved = await this.app.actions.previewMove(this.movable, at_us, signal);
         shown = signal.aborted ? NaN : at_us;
-        if (!signal.aborted) this.#shown(moved);
+        if (moved) this.missed = moved.missed;
       }
     } finally {
       this.#isReplaying = false;
     }
-  }
-
-  #shown(moved: Moved | null) {
-    if (moved) this.missed = moved.missed;
-    this.changed();
   }
 
   /** Makes the move a branch. */

@@ -21,7 +21,11 @@ export function drawInvitation(place: Element, invited: Movable | null, accept: 
 /** A new ending asks the flags to draw. */
 class Invitation extends HTMLElement {
   connectedCallback() {
-    queueMicrotask(() => document.querySelector("netsplit-flags")?.dispatchEvent(new Event("flags", { bubbles: true })));
+    queueMicrotask(() =>
+      document
+        .querySelector("netsplit-time:not([data-moving]) netsplit-flags")
+        ?.dispatchEvent(new Event("flags", { bubbles: true })),
+    );
   }
 }
 customElements.define("netsplit-invitation", Invitation);

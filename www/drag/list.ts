@@ -57,13 +57,15 @@ export class StretchList {
     setText(this.#missed, unbroken(hand.missed.join(" ")));
     setText(this.#hint, hintFor(hand));
     setText(this.#sample, hand.problem ?? sampleNote(hand));
-    this.#place();
+    // Measuring the page in every frame would slow the drag.
+    if (!this.#element.isConnected) this.place();
     this.#hand = hand;
+    // Until the sample is complete, a border may be far from its true time.
     const isSheet = this.#element.hasAttribute("popover");
     const rows = stretches.map((each, n) => ({
       name: each.name,
       tone: toneOf(each),
-      when: isSheet && n > 0 ? since(each) : each.when,
+      when: !sweep?.done ? "…" : isSheet && n > 0 ? since(each) : each.when,
     }));
     redraw(this.#items, rows, () => rows.map((row, n) => item(row, n, () => this.#press(n))));
     for (const [n, button] of this.#items.querySelectorAll("button").entries()) {
@@ -82,7 +84,7 @@ export class StretchList {
   }
 
   /** Puts the list where the window has room for it. */
-  #place() {
+  place() {
     const element = this.#element;
     const story = document.querySelector("netsplit-story");
     const bar = document.querySelector(".embed-foot") ?? document.querySelector("netsplit-time");
@@ -124,6 +126,6 @@ function hintFor({ isMoving, was_us }: Hand) {
 }
 
 function sampleNote({ sweep }: Hand) {
-  if (!sweep?.done) return t("Sampling…");
+  if (!sweep?.done) return t("Sampling… {n} so far", { n: sweep?.samples ?? 0 });
   return t("Sampled at {n} {n|moment|moments}.", { n: sweep.samples });
 }

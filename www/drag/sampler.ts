@@ -7,6 +7,10 @@ import type { Sweep } from "../netsplit.js";
 import { t } from "../ui/language.ts";
 import { refusal } from "../ui/words.ts";
 
+/** A run with more events takes long to replay, and gets fewer samples. */
+const LONG_EVENTS = 5000;
+const SAMPLES = { short: 32, long: 12 };
+
 export class Sampler {
   sweep: Sweep | null = null;
   problem: string | null = null;
@@ -44,8 +48,15 @@ export class Sampler {
     const tools = wasm.tools ?? (await Promise.race([wasm.useFull(), wasm.download.failure()]).catch(() => null));
     const copy = tools && !signal.aborted && (await wasm.withTools(run.need()));
     if (!copy) return show(null, t("The lab could not be loaded. Check your connection."));
+    const samples = copy.lab.cursor().events > LONG_EVENTS ? SAMPLES.long : SAMPLES.short;
     try {
-      const swept = await copy.lab.sweep(this.ids, { from_us: from, to_us: to, signal, onProgress: (sweep) => show(sweep) });
+      const swept = await copy.lab.sweep(this.ids, {
+        from_us: from,
+        to_us: to,
+        samples,
+        signal,
+        onProgress: (sweep) => show(sweep),
+      });
       if (swept.ok) show(swept.value);
       else show(null, refusal(swept.error));
     } finally {
