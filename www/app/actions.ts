@@ -18,6 +18,8 @@ const isOnOneItem = (action: Action) => typeof action === "object" && ("choose" 
 export class Actions {
   /** Fork navigation, available while there are several branches. */
   forks: { here(): string; jump(way: 1 | -1): void } | null = null;
+  /** The number of previews and keeps begun so far. */
+  #moves = 0;
 
   constructor(
     private readonly settings: Settings,
@@ -230,8 +232,10 @@ export class Actions {
   async keepMove(movable: Movable, at_us: number) {
     const lab = this.run.need();
     if (!this.#beginMove(movable, at_us)) return null;
+    const move = this.#moves;
     const result = await lab.moveAction(movable.ids, at_us);
-    if (!result.ok && result.error.code === "replaced") return null;
+    // An interrupted move ends too, unless a newer one has taken its place.
+    if (move !== this.#moves || !this.run.lab) return null;
     const moved = lab === this.run.lab ? this.#showMove(result) : null;
     this.endMove();
     return moved;
@@ -249,9 +253,13 @@ export class Actions {
   /** Reports a move that an embed forbids in the caption. */
   #beginMove({ actions, at_us }: Movable, to_us: number) {
     const forbidden = this.#whyNotInEmbed(actions, at_us) ?? this.#whyNotInEmbed(actions, to_us);
-    if (forbidden) this.caption.say(forbidden);
-    else this.run.isPreview = true;
-    return forbidden === null;
+    if (forbidden) {
+      this.caption.say(forbidden);
+      return false;
+    }
+    this.#moves += 1;
+    this.run.isPreview = true;
+    return true;
   }
 
   #showMove(result: Result<Moved>) {

@@ -213,6 +213,7 @@ export class Navigation {
     await this.run.onceRunning(async () => {
       const run = this.run.n;
       if (left) this.run.hasSharedActions = left.hasSharedActions;
+      this.run.awaitsBranches = left !== null && left.branches.length > 1;
       await this.arrive();
       if (second && wanted()) await this.restore.comparison(`#${second}`, fromSecond !== undefined);
       // The URL has been rewritten by now.

@@ -19,16 +19,15 @@ export type StoredTree = { branches: Branches; branch: number; compared?: number
 /** A regrown tree. `ids` gives each stored branch's new id, unless the branch is lost. */
 type Grown = { lab: Lab; ids: Map<number, number> };
 
-/** Gives the run of `lab` the stored branches. The reader may act meanwhile, and then the tree grows again. */
+/** Gives the run of `lab` the stored branches once it is at rest. The reader may act meanwhile, and then the tree grows again. */
 export async function regrow(core: Basics, run: OpenRun, caption: Captions, lab: Lab, stored: StoredTree) {
   const isOpen = () => run.lab === lab;
   if (isOpen()) await lab.arrive();
   if (!isOpen()) return;
   const storedId = storedIds(lab, stored);
   for (;;) {
-    while (run.busy) await new Promise(requestFrame);
+    while (isOpen() && (run.busy || run.playing || run.isPreview)) await new Promise(requestFrame);
     if (!isOpen() || !run.kept) return;
-    lab.pause();
     run.keepPlan();
     const [before, cursor] = [stateOf(lab), lab.cursor()];
     const branches = joined(stored.branches, run.kept.branches, storedId);

@@ -49,6 +49,11 @@ export function keepForReload(app: App) {
       compared: lab.compared()?.branch,
       branches: [...kept.branches].map(([id, { name, link, place }]) => [id, name, link && textNow(link), place]),
     };
+    // The stored tree outlives a reload that comes before it is restored.
+    if (app.run.awaitsBranches && taken) {
+      const { event, at_us } = app.run.busy ? taken : left;
+      return sessionStorage.setItem(KEY, JSON.stringify({ ...taken, event, at_us }));
+    }
     const store = (recording?: Left["recording"]) => sessionStorage.setItem(KEY, JSON.stringify({ ...left, recording }));
     if (!recording || file === null) return store();
     // The first entry stays if the second is too large.

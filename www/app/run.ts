@@ -65,6 +65,8 @@ export class OpenRun {
   provenance: Provenance | null = null;
   /** True for a run from a link with actions. */
   hasSharedActions = false;
+  /** Whether the branches from before a reload have yet to be restored. */
+  awaitsBranches = false;
   /** Whether the plan has a second run. */
   isPair = false;
   /** Whether playback has asked the user for the turn at the cursor. */

@@ -190,7 +190,7 @@ export class Runs {
     this.run.scenario = scenario;
     this.run.system = lab.system();
     lab.pauseOn("violation", this.settings.values.stopAtViolation);
-    this.run.hasNoAddress = false;
+    this.run.hasNoAddress = this.run.isPreview = this.run.awaitsBranches = false;
     this.run.kept = { scenario: scenario.id, seed: lab.seed(), link: null, plan: null, event: 0, branch: 0, branches: new Map() };
     this.run.provenance = lab.provenance();
     this.run.hasSharedActions = this.run.provenance !== null && Boolean(currentBranchOf(lab)?.interventions.length);
@@ -306,10 +306,11 @@ export class Runs {
   /** Restores the open run's tree of branches. */
   regrow(stored: StoredTree) {
     return this.run.onceRunning(async () => {
-      const [{ lab }, { core }] = [this.run, this.wasm];
+      const [{ lab, n }, { core }] = [this.run, this.wasm];
       if (lab && core && stored.branches.size > 1)
         await withParts(async ({ regrow }) => {
           await tracked(regrow(core, this.run, this.caption, lab, stored));
+          if (n === this.run.n) this.run.awaitsBranches = false;
           this.run.lab?.pauseOn("violation", this.settings.values.stopAtViolation);
         });
     });

@@ -1,6 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { laboratory, sizes } from "../support/harness.mjs";
+import { drawn } from "../support/reading.mjs";
 
 const lab = laboratory();
 
@@ -34,6 +35,36 @@ test("a reload keeps the tree of branches: their names, forks and ends", async (
   await page.waitForFunction(() => document.querySelector("netsplit-lab").app.lab.branches().length === 3);
   await page.getByText("two are down").first().waitFor();
   assert.deepEqual(await run(page), before);
+});
+
+test("branches wait while the reader plays, and outlive a second reload meanwhile", async (t) => {
+  const visit = await lab.visit(t, { path: "#raft/leader-crash", calm: true });
+  const { page } = visit;
+  await page.evaluate(async () => {
+    const { app } = document.querySelector("netsplit-lab");
+    await app.time.seekTime(1_500_000);
+    await app.time.seekTime(1_200_000);
+    app.actions.act({ crash: 1 });
+  });
+  await page.waitForFunction(() => location.hash.startsWith("#v1."));
+  let sendParts;
+  const isPlaying = new Promise((done) => (sendParts = done));
+  await page.route(/on-demand-parts/, (route) => isPlaying.then(() => route.continue()));
+  await page.reload();
+  await page.locator("html[data-lab=ready]").waitFor();
+  await page.evaluate(() => {
+    const { time } = document.querySelector("netsplit-lab").app;
+    time.setSpeed(1);
+    time.play();
+  });
+  sendParts();
+  await page.waitForFunction(() => customElements.get("netsplit-branches"));
+  await drawn(page);
+  assert.ok(await page.evaluate(() => document.querySelector("netsplit-lab").app.run.playing));
+  assert.equal((await run(page)).branches.length, 1);
+  await page.reload();
+  await visit.started();
+  await page.waitForFunction(() => document.querySelector("netsplit-lab").app.lab.branches().length === 2);
 });
 
 test("branches that an earlier release stored without their places grow from the original", async (t) => {
