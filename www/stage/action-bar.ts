@@ -87,10 +87,7 @@ class Actions extends Part {
     const isFeatured = groups.length > 0 && featuresCommands(this.app);
     const hasMenu = groups.length > 0 && !isFeatured;
     const commands = isFeatured && featured.map((group) => ({ id: group.id, label: groupLabel(group) }));
-    this.#extras = () => [
-      ...(commands && boards.length === 0 ? this.#otherCommands(commands) : []),
-      ...(this.#isBasic ? this.#timeItems() : []),
-    ];
+    this.#extras = () => [...(commands && boards.length === 0 ? this.#otherCommands(commands) : []), ...this.#timeItems()];
     const lesson = [this.#isBasic, isQuiet(this.app), this.app.run.n];
     const isNew = redraw(
       this,
@@ -157,10 +154,11 @@ class Actions extends Part {
     openMenu(t("More actions"), this.#underMore(), this.#more);
   }
 
-  /** The items that the time bar leaves out in a lesson. */
+  /** The items that the time bar leaves out. */
   #timeItems(): Item[] {
     const { app } = this;
-    return [{ label: t("Fork"), offered: app.lab?.cursor().at_end === false, run: () => app.actions.fork() }, otherRunsItem(app)];
+    const offered = this.#isBasic && app.lab?.cursor().at_end === false;
+    return [{ label: t("Fork"), offered, run: () => app.actions.fork() }, otherRunsItem(app)];
   }
 
   /**

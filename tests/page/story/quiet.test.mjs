@@ -39,6 +39,19 @@ test("switches and passing checks come with the first ending, stay after Undo, a
   await opens(page, "rpc/reply-lost");
 });
 
+test("a challenge has the way back to a lesson's run under More", async (t) => {
+  const page = await open(t, "#rpc/reply-lost");
+  await settled(page);
+  await finish(page);
+  const { id } = await page.evaluate(() =>
+    document.querySelector("netsplit-lab").app.wasm.catalogue.find(({ kind }) => kind === "challenge"),
+  );
+  await go(page, `#${id}`);
+  await opens(page, id);
+  await pressUnderMore(page, "Back to…", /./);
+  await opens(page, "rpc/reply-lost");
+});
+
 test("More has the switches, the other faults and Fork, and a moved switch stays in view", async (t) => {
   const page = await open(t, "#rpc/metastable");
   await page.keyboard.press("Home");
