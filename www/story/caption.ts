@@ -47,9 +47,13 @@ class CaptionBar extends Part {
     clearTimeout(this.#waits);
   }
 
-  get #shown() {
+  get #spoken() {
     const { text, aside } = this.app.caption;
-    return unbroken(`${text} ${aside}`.trim());
+    return `${text} ${aside}`.trim();
+  }
+
+  get #shown() {
+    return unbroken(this.#spoken);
   }
 
   #drawText() {
@@ -105,7 +109,7 @@ class CaptionBar extends Part {
     ]);
     this.#fit();
     // Clear the alert in between, so that a repeated violation is announced again.
-    setText(this.#alert, verdict?.text ?? "");
+    setText(this.#alert, verdict ? this.#spoken : "");
     clearTimeout(this.#waits);
     this.#waits = 0;
     const wait = this.app.run.playing ? this.#spokenAt + SPOKEN_MS_MIN - performance.now() : 0;
@@ -121,7 +125,7 @@ class CaptionBar extends Part {
     // Autoplay does not interrupt a screen reader until the user has interacted with the page.
     if (this.app.run.playing && navigator.userActivation?.hasBeenActive === false) return;
     this.#spokenAt = performance.now();
-    setText(this.#status, this.app.caption.text);
+    setText(this.#status, this.#spoken);
   }
 }
 customElements.define("netsplit-caption", CaptionBar);
