@@ -11,7 +11,7 @@ import { silenceStopped } from "./core.ts";
 import { pressEarly } from "./early.ts";
 import { listenToKeys } from "./keys.ts";
 import { followWorker, keepOffline, onNewWorker } from "./offline.ts";
-import { loadParts } from "./on-demand.ts";
+import { loadFlags, loadParts } from "./on-demand.ts";
 import { followPointer } from "./pointing.ts";
 import { LabRoot } from "./root.ts";
 import { followRun } from "./run-address.ts";
@@ -54,7 +54,7 @@ if (root instanceof LabRoot) {
 async function loadRest({ wasm }: App) {
   await new Promise((done) => setTimeout(done, HEAD_START_MS));
   // A failure is reported when the reader needs the file.
-  await loadParts().catch(() => {});
+  await Promise.allSettled([loadParts(), loadFlags()]);
   if (!wasm.core) return;
   addEventListener("online", () => wasm.download.hasFailed && wasm.download.retry());
   // Without the full module, the lesson's own is still worth storing.

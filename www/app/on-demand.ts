@@ -3,6 +3,7 @@
 import { openDialog } from "../ui/dialog.ts";
 import { h } from "../ui/dom.ts";
 import { t } from "../ui/language.ts";
+import { loadStyles } from "./files.ts";
 import { tracked } from "./settled.ts";
 
 export type Parts = typeof import("./on-demand-parts.ts");
@@ -20,6 +21,13 @@ export async function withParts(use: (parts: Parts) => unknown) {
 export const loadDiagrams = async () =>
   customElements.get("netsplit-history") !== undefined ||
   tracked(import("../stage/diagrams.ts")).then(
+    () => true,
+    () => false,
+  );
+
+/** Loads the flags that move an action. Returns whether they are there. */
+export const loadFlags = () =>
+  tracked(Promise.all([import("../drag/flags.ts"), loadStyles("styles/drag.css")])).then(
     () => true,
     () => false,
   );

@@ -55,7 +55,8 @@ export class Flags extends Part {
   /** The action that the lesson's ending invites the reader to move. */
   get #invited() {
     const movable = this.#movables.find(({ invitation }) => invitation !== null);
-    return movable && !this.app.run.playing && this.app.lab?.story()?.ending ? movable : null;
+    const { playing, comparing } = this.app.run;
+    return movable && !playing && !comparing && this.app.lab?.story()?.ending ? movable : null;
   }
 
   #accept(invited: Movable) {
@@ -81,7 +82,10 @@ export class Flags extends Part {
     this.app.time.pause();
     const bar = this.closest("netsplit-time");
     bar?.setAttribute("data-moving", bar.querySelector("netsplit-branches") ? "" : "first");
-    this.#hand = new Hand(this.app, movable, () => this.#changed());
+    // An action's range grows as the run plays on.
+    this.#movables = this.app.actions.movable;
+    const current = this.#movables.find((each) => keyOf(each) === keyOf(movable)) ?? movable;
+    this.#hand = new Hand(this.app, current, () => this.#changed());
     return this.#hand;
   }
 
@@ -268,8 +272,9 @@ export class Flags extends Part {
     const { key, ctrlKey, metaKey, altKey } = event;
     const hand = this.#hand;
     if (/^(Shift|Control|Meta|Alt)$/.test(key)) return;
-    // Any other command applies to the run as it is shown.
-    if (ctrlKey || metaKey || altKey || !/^(Arrow|Page|Home|End|Enter|Escape)/.test(key)) return hand?.keep();
+    const isOwn = key.startsWith("Page") ? !this.app.presenter.takesPageKeys : /^(Arrow|Home|End|Enter|Escape)/.test(key);
+    // Any other command, such as a clicker's, applies to the run as it is shown.
+    if (ctrlKey || metaKey || altKey || !isOwn) return hand?.keep();
     if (key === "Escape" && !hand) return;
     event.preventDefault();
     if (key === "Escape") return hand?.isMoving || this.#drag ? this.#endDrag(() => hand?.cancel()) : this.#putDown();

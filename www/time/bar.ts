@@ -4,10 +4,8 @@
  */
 
 import { branchesOf } from "../app/branches.ts";
-import { loadStyles } from "../app/files.ts";
-import { withParts } from "../app/on-demand.ts";
+import { loadFlags, withParts } from "../app/on-demand.ts";
 import { singleKey } from "../app/preferences.ts";
-import { tracked } from "../app/settled.ts";
 import { isLesson } from "../story/quiet.ts";
 import { h, redraw, setText } from "../ui/dom.ts";
 import { itemFor } from "../ui/fit.ts";
@@ -97,8 +95,7 @@ class TimeBar extends Part {
 
   /** If their code cannot be loaded, the flags stay plain marks. */
   async #addFlags() {
-    const loaded = await tracked(Promise.all([import("../drag/flags.ts"), loadStyles("styles/drag.css")])).catch(() => null);
-    if (loaded && this.isConnected) this.#range.after(document.createElement("netsplit-flags"));
+    if ((await loadFlags()) && this.isConnected) this.#range.after(document.createElement("netsplit-flags"));
   }
 
   /** A press on a moment's label goes to that moment, not to the time below the pointer. */

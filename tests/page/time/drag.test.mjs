@@ -6,6 +6,7 @@ import { flags, grasp, playToEnding, xOf } from "../support/drag.mjs";
 import { laboratory, sizes } from "../support/harness.mjs";
 import { misplaced } from "../support/layout.mjs";
 import { caption, drawn, go, settled } from "../support/reading.mjs";
+import { openComparisons } from "../support/states.mjs";
 
 const lab = laboratory();
 
@@ -125,9 +126,11 @@ test("keys move a flag, Esc cancels and Enter keeps; a preview is not saved", as
 });
 
 test("an ending invites the move, a stretch can be pressed, and the second run loses no write", async (t) => {
-  const visit = await open(t, LESSON);
-  const { page } = visit;
-  assert.ok(!visit.requests.some((url) => /flags-|drag\.css/.test(url)), "nothing is loaded before the first action");
+  const { page } = await open(t, LESSON);
+  // The flags load before the first action, so that a tab has them after a new version or offline.
+  await page.waitForFunction(
+    () => customElements.get("netsplit-flags") && document.querySelector("link[href*='drag.css']")?.sheet,
+  );
   await playToEnding(page);
   const invite = () => page.getByRole("button", { name: /^What if it had happened/ }).click();
   await invite();
@@ -207,6 +210,48 @@ test("an embed offers only the flags of its actions, and keeps a move within its
   await resume(page).focus();
   await press(page, "End", "Enter");
   assert.deepEqual(await times(page), [planned[0], 13.5e6]);
+});
+
+test("in free play a flag moves into the time that was played after it appeared", async (t) => {
+  const { page } = await open(t, "#raft");
+  await act(page, [1e5, { crash: 0 }]);
+  await flags(page).waitFor();
+  const { end_us } = await read(page, "cursor");
+  await page.evaluate((us) => document.querySelector("netsplit-lab").app.time.seekTime(us), end_us + 5e6);
+  await settled(page);
+  await flags(page).focus();
+  await press(page, "End", "Enter");
+  assert.ok((await times(page))[0] > end_us + 4e6);
+});
+
+test("a run is saved again after an interrupted move", async (t) => {
+  // This lesson's replay takes several slices.
+  const { page } = await ending(t, "#rpc/metastable");
+  const [kept, saved, shown] = await page.evaluate(async () => {
+    const { lab, actions, run } = document.querySelector("netsplit-lab").app;
+    const last = lab.movable().at(-1);
+    const keeping = actions.keepMove(last, last.at_us - 1e5);
+    actions.undo();
+    return [await keeping, run.kept.plan, lab.plan()];
+  });
+  assert.deepEqual([kept, saved], [null, shown]);
+});
+
+test("a clicker leaves a focused flag in place, and a comparison has no invitation", async (t) => {
+  const { page } = await ending(t);
+  await resume(page).focus();
+  await press(page, "ArrowLeft", "Enter", "Escape");
+  const moved = await times(page);
+  const invitation = page.getByRole("button", { name: /^What if it had happened/ });
+  await invitation.waitFor();
+  await openComparisons(page);
+  await page.getByRole("menuitem", { name: "Compare with original" }).click();
+  await invitation.waitFor({ state: "detached" });
+  await press(page, "Escape");
+  await page.evaluate(() => document.querySelector("netsplit-lab").app.settings.set("present", true));
+  await resume(page).focus();
+  await press(page, "PageDown");
+  assert.deepEqual(await times(page), moved);
 });
 
 test("the free play of every system has flags that move", async (t) => {
