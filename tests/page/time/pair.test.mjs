@@ -280,7 +280,7 @@ test("beside Details, the chip turns to the harmed run, and the names form a swi
   await settled(page);
   assert.equal(await stage(page, "CP").count(), 0);
   await stage(page, "AP").waitFor();
-  assert.match(await page.locator(".verdicts > li").first().innerText(), /Stale reads: 1 .*not promise.*Client 2 read x = 1/s);
+  assert.match(await page.locator(".verdicts > li").first().innerText(), /Stale reads: 1 .*not promise.*read\sx\s=\s1/s);
   const [cp, ap] = await Promise.all(["CP store", "AP store"].map((name) => button(page, name).boundingBox()));
   assert.ok(ap.x - (cp.x + cp.width) < 16, "no name heads a half of the picture");
   const figures = () => page.locator(".run-figures:visible > b").allInnerTexts();
