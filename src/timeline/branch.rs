@@ -165,6 +165,12 @@ struct Judging {
     judge: Judge,
 }
 
+/// A branch outside the tree. It keeps its judge, because a new one must count all earlier events.
+pub(super) struct Detached {
+    pub(super) branch: Branch,
+    judging: Option<Judging>,
+}
+
 /// All branches of a session, and the caches that replay can rebuild.
 pub(super) struct Tree {
     pub(super) branches: Vec<Branch>,
@@ -261,18 +267,20 @@ impl Tree {
     }
 
     /// Takes the last branch out of the tree. It must have no children.
-    pub(super) fn pop(&mut self) -> Option<Branch> {
+    pub(super) fn pop(&mut self) -> Option<Detached> {
         let branch = self.branches.pop()?;
         self.checkpoint_bytes -= branch.checkpoint_bytes();
-        self.judging.retain(|judging| (judging.branch.0 as usize) < self.branches.len());
-        Some(branch)
+        let own = self.judging.iter().position(|judging| judging.branch.0 as usize == self.branches.len());
+        Some(Detached { branch, judging: own.map(|index| self.judging.remove(index)) })
     }
 
     /// Puts a branch back that [`pop`](Tree::pop) took out, possibly under another id.
-    pub(super) fn push(&mut self, branch: Branch) -> BranchId {
+    pub(super) fn push(&mut self, Detached { branch, judging }: Detached) -> BranchId {
+        let id = BranchId(self.branches.len() as u32);
         self.checkpoint_bytes += branch.checkpoint_bytes();
         self.branches.push(branch);
-        BranchId(self.branches.len() as u32 - 1)
+        self.judging.extend(judging.map(|judging| Judging { branch: id, ..judging }));
+        id
     }
 
     /// The branch that stores the events after a position: this one, or the ancestor from which it inherits them.

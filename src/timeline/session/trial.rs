@@ -3,13 +3,13 @@
 use super::{BranchCursor, Session, Target};
 use crate::sim::plan::{Intervention, Moment};
 use crate::sim::trace::NoTrace;
-use crate::timeline::branch::{Branch, BranchId, BranchName};
+use crate::timeline::branch::{Branch, BranchId, BranchName, Detached};
 use crate::timeline::player::Player;
 use std::mem::swap;
 
 /// A branch outside the tree, with a cursor of its own.
 pub(crate) struct Trial {
-    branch: Branch,
+    detached: Detached,
     place: Place,
 }
 
@@ -22,7 +22,7 @@ pub(crate) struct Place {
 impl Trial {
     /// The number of events that it shares with its source.
     pub(crate) fn shared(&self) -> u64 {
-        self.branch.from
+        self.detached.branch.from
     }
 }
 
@@ -51,12 +51,12 @@ impl Session {
         }
         player.advance_to(parting.at_us, &ours[..common]);
         let id = self.tree.add(source, &player, name, script);
-        Some(Trial { branch: self.tree.pop()?, place: Place { cursor: BranchCursor::new(id, player), furthest: None } })
+        Some(Trial { detached: self.tree.pop()?, place: Place { cursor: BranchCursor::new(id, player), furthest: None } })
     }
 
     /// Makes a trial the last and current branch. No branch may be added until it is left or kept.
-    pub(crate) fn visit_trial(&mut self, Trial { branch, mut place }: Trial) -> Place {
-        let id = self.tree.push(branch);
+    pub(crate) fn visit_trial(&mut self, Trial { detached, mut place }: Trial) -> Place {
+        let id = self.tree.push(detached);
         place.cursor.branch = id;
         place.furthest.iter_mut().for_each(|(branch, _)| *branch = id);
         self.change_place(&mut place);
@@ -66,7 +66,7 @@ impl Session {
     /// Takes the visited trial out of the tree again.
     pub(crate) fn leave(&mut self, mut place: Place) -> Option<Trial> {
         self.change_place(&mut place);
-        Some(Trial { branch: self.tree.pop()?, place })
+        Some(Trial { detached: self.tree.pop()?, place })
     }
 
     fn change_place(&mut self, place: &mut Place) {
