@@ -60,12 +60,12 @@ impl<D: Deployment> World<D> {
         self.hosts[node.index()].traitor.as_deref_mut()
     }
 
-    #[inline]
     /// The core of a traitor's second face.
     pub(crate) fn second_core(&self, node: NodeId) -> Option<&D::Node> {
         self.second_face(node).map(|face| &face.core)
     }
 
+    #[inline]
     fn second_face(&self, node: NodeId) -> Option<&SecondFace<D::Node>> {
         self.traitor(node)?.second.as_ref()
     }
