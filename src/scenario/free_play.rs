@@ -7,11 +7,13 @@ use crate::sim::plan::Plan;
 use crate::systems::{info, linked};
 use std::sync::LazyLock;
 
-/// The plan, view and pace of a system's free play.
-pub(crate) fn of_system(system: &str) -> Option<Compiled> {
+/// The plan, view and pace of a system's free play, followed by those of the earlier one in its folder `released`.
+pub(crate) fn of_system(system: &str) -> impl Iterator<Item = Compiled> {
     static ALL: LazyLock<Vec<Scenario>> =
         LazyLock::new(|| linked().iter().flat_map(|package| decoded(package.free_play)).collect());
-    compile(ALL.iter().find(|scenario| scenario.system == system)?, info(system)?).ok()
+    ALL.iter()
+        .filter(move |scenario| scenario.system == system)
+        .filter_map(|scenario| compile(scenario, info(&scenario.system)?).ok())
 }
 
 /// The free play that a plan started from. It is recognized by its scripted requests and actions, so links need no flag for it.
@@ -20,5 +22,5 @@ pub(crate) fn of_plan(plan: &Plan) -> Option<Compiled> {
     let script = |plan: &Plan| -> Vec<_> {
         plan.workload.operations.iter().map(|planned| (planned.at_us, planned.operation.clone())).collect()
     };
-    of_system(&plan.system).filter(|free| script(&free.plan) == script(plan) && plan.faults.starts_with(&free.plan.faults))
+    of_system(&plan.system).find(|free| script(&free.plan) == script(plan) && plan.faults.starts_with(&free.plan.faults))
 }

@@ -173,7 +173,7 @@ fn plan_of_system(read: Arguments, source: &JsValue) -> Fallible<Plan> {
     let choices: Vec<_> = systems::entries().map(|entry| (entry.id, entry.id)).collect();
     let system = (!is_absent(&system)).then(|| read.choice(&system, "source.system", &choices)).transpose()?;
     let is_free_play = read.flag_or_not(&read.property(source, "free_play", "source")?, "source.free_play")?;
-    let plan = |id| if is_free_play { free_play::of_system(id).map(|free| free.plan) } else { library::empty_cluster(id) };
+    let plan = |id| if is_free_play { free_play::of_system(id).next().map(|free| free.plan) } else { library::empty_cluster(id) };
     system.and_then(plan).ok_or_else(|| read.problem("bad-source", "source", &[]))
 }
 

@@ -41,6 +41,13 @@ fn free_play_starts_at_once_and_leaves_room_for_the_reader() {
 }
 
 #[test]
+fn the_clocks_released_free_play_is_still_recognized() {
+    let (_, released) = file::read("clock", &read("src/systems/clock/released/free-play.toml")).expect("it compiles");
+    assert_eq!(released.plan.workload.operations.len(), 4);
+    assert_eq!(lab(released.plan, 1).changes(), []);
+}
+
+#[test]
 fn an_empty_cluster_has_no_requests_and_no_changes() {
     for id in SYSTEMS.iter().map(|entry| entry.id) {
         let plan = library::empty_cluster(id).expect(id);
