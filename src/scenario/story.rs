@@ -102,9 +102,14 @@ impl Compiled {
 
     /// A session of a plan in which this many steps have been performed.
     pub(crate) fn performed(&self, plan: &Plan, steps: usize) -> Result<Session, OpenError> {
+        self.performed_within(plan, steps, u64::MAX)
+    }
+
+    /// Like [`performed`](Compiled::performed), but it gives up after this many events.
+    pub(crate) fn performed_within(&self, plan: &Plan, steps: usize, events: u64) -> Result<Session, OpenError> {
         let mut session = Session::open(Plan { interventions: Vec::new(), ..plan.clone() }, Default::default(), systems::open)?;
         session.set_steps(self.steps_of(plan));
-        session.perform_steps(steps);
+        session.perform_steps(steps, events);
         Ok(session)
     }
 }

@@ -2,7 +2,8 @@
 
 use crate::base::NodeId;
 use crate::base::ids::PlaceKind;
-use crate::sim::plan::{Action, DiskAct, Intervention, Moment};
+use crate::sim::plan::{Action, ClockAct, DiskAct, Intervention, Moment};
+use std::mem::{Discriminant, discriminant};
 use std::ops::{Range, RangeInclusive};
 
 /// Adjacent actions of a script that have the same time, and move together.
@@ -18,7 +19,8 @@ enum Subject {
     Process(NodeId),
     Pause(NodeId),
     Speed(NodeId),
-    DiskSpace(NodeId),
+    Clock(NodeId, Discriminant<ClockAct>),
+    Disk(NodeId, Discriminant<DiskAct>),
     /// The state behind a system's own actions at a node.
     System(NodeId),
     Traitor(NodeId),
@@ -94,7 +96,9 @@ fn subject(action: &Action) -> Option<Subject> {
         Action::Crash(node) | Action::Restart { node, .. } => Subject::Process(node),
         Action::Pause(node) | Action::Resume(node) => Subject::Pause(node),
         Action::Slow { node, .. } => Subject::Speed(node),
-        Action::Disk { node, act: DiskAct::Full(_) } => Subject::DiskSpace(node),
+        Action::Clock { node, ref act } => Subject::Clock(node, discriminant(act)),
+        Action::Disk { act: DiskAct::Corrupt(_) | DiskAct::Misdirect(_), .. } => return None,
+        Action::Disk { node, ref act } => Subject::Disk(node, discriminant(act)),
         Action::System { node, .. } => Subject::System(node),
         Action::Traitor { node, .. } => Subject::Traitor(node),
         Action::Cut(_) | Action::Heal(_) | Action::Hold(_) | Action::Release(_) => Subject::Links,

@@ -4,9 +4,9 @@ use netsplit::base::{NodeId, RunSide};
 use netsplit::contract::inspect::Status;
 use netsplit::lab::playback::{Goals, MovableRow, MovedRow, PauseOn, Playback, StretchRow, SweepOptions, SweepRow};
 use netsplit::scenario::verify::with_steps;
-use netsplit::scenario::{Compiled, library, predicate};
+use netsplit::scenario::{Compiled, file, library, predicate};
 use netsplit::share::Link;
-use netsplit::sim::plan::{Action, Cut, Plan};
+use netsplit::sim::plan::{Action, ClockAct, Cut, DiskAct, Plan};
 use netsplit::systems::{SYSTEMS, open};
 use netsplit::timeline::{Config, NextMove, Session};
 use netsplit::words::Lang;
@@ -240,6 +240,104 @@ fn an_action_keeps_a_preview_and_is_undone_before_the_move() {
     lab.cancel_move();
     lab.undo().expect("there is an action");
     assert_eq!(Vec::from_iter(lab.movable().iter().map(|row| row.at_us)), [100 * MS, 300 * MS]);
+    lab.undo().expect("there is a move");
+    assert_eq!(Vec::from_iter(lab.movable().iter().map(|row| row.at_us)), [150 * MS, 300 * MS]);
+
+    // An action before the branch's end makes a branch of its own.
+    shift(&mut lab, &[0], 100 * MS, true);
+    seek(&mut lab, 350 * MS);
+    assert!(lab.act(Action::Pause(NodeId(1))).expect("it applies").branched);
+    lab.undo().expect("there is an action");
+    lab.undo().expect("there is a move");
+    assert_eq!(Vec::from_iter(lab.movable().iter().map(|row| row.at_us)), [150 * MS, 300 * MS]);
+}
+
+/// A lesson in which the reader takes the steps' actions at these times.
+fn by_hand(scenario: &Compiled, times_us: &[u64]) -> Playback {
+    let mut lab = Playback::of_lesson(fresh(scenario.plan.clone(), 0), Lang::En, scenario.clone());
+    let acting = (0..scenario.lesson.steps.len()).filter(|step| scenario.lesson.steps[*step].action.is_some());
+    for (step, at_us) in acting.zip(times_us) {
+        seek(&mut lab, *at_us);
+        lab.act_all(scenario.lesson.actions(step, 0, lab.session().whole())).expect("the actions apply");
+    }
+    lab
+}
+
+fn reloaded(lab: &Playback, scenario: &Compiled) -> Playback {
+    let mut copy = Playback::of_lesson(fresh(lab.session().plan(), 0), Lang::En, scenario.clone());
+    copy.story();
+    seek(&mut copy, lab.cursor().at_us);
+    copy
+}
+
+#[test]
+fn a_canceled_move_and_a_reload_leave_the_story_as_it_was() {
+    let scenario = built_in(LOCK);
+    let mut lab = by_hand(&scenario, &[completed(&scenario).movable()[0].at_us, 9_500 * MS]);
+    seek(&mut lab, scenario.lesson.end_us);
+    let (story, ids) = (lab.story(), invited(&lab).ids);
+    assert_eq!(reloaded(&lab, &scenario).story(), story);
+    shift(&mut lab, &ids, 9_600 * MS, false);
+    lab.cancel_move();
+    assert_eq!(lab.story(), story);
+}
+
+#[test]
+fn a_late_crash_in_the_opening_keeps_its_caption_switches_and_undo_after_a_reload() {
+    let scenario = built_in("raft/write-at-risk");
+    let mut lab = by_hand(&scenario, &[scenario.lesson.start_us + 200 * MS]);
+    let mut copy = reloaded(&lab, &scenario);
+    // A seek to the crash's time passes the events that follow it then.
+    copy.seek_event(lab.cursor().event);
+    copy.work(&mut |_| false);
+    for lab in [&mut lab, &mut copy] {
+        assert!(lab.story().and_then(|story| story.caption).is_some_and(|caption| caption.starts_with("S1 has crashed")));
+        assert!(lab.switched(&scenario, 0, 0).is_some());
+        assert_eq!(Vec::from_iter(lab.movable().into_iter().map(|row| row.ids)), [[0, 1, 2]]);
+        lab.undo().expect("there is a crash");
+        assert_eq!(lab.session().plan().interventions, []);
+    }
+}
+
+#[test]
+fn an_invitations_outcomes_name_neither_other_flags_nor_runs_with_other_actions() {
+    let mut lab = completed(&built_in("clock/overtaken"));
+    let is_named = |lab: &mut Playback, ids: &[u32]| {
+        sweep(lab, ids, 2, None).stretches.iter().any(|stretch| stretch.name == "Answer before question")
+    };
+    assert_eq!([is_named(&mut lab, &[0]), is_named(&mut lab, &[1])], [false, true]);
+    lab.act(Action::Crash(NodeId(2))).expect("it applies");
+    assert_eq!([is_named(&mut lab, &[1]), is_named(&mut lab, &[2])], [false, false]);
+}
+
+#[test]
+fn a_move_does_not_wait_for_the_ending_of_a_very_long_lesson() {
+    let text = r#"
+        system = "raft"
+        question = "Does a day pass?"
+        goal = "time >= 1 s"
+        start_at = "10 ms"
+        steps = [{ text = "Crash S1", do = { crash = "S1" }, until = "after 86400 s" }]
+        plan = { cluster = { servers = 3 }, end = "90000 s" }
+    "#;
+    let (_, scenario) = file::read("long.toml", text).expect("it compiles");
+    let mut lab = Playback::of_lesson(fresh(scenario.plan.clone(), 10 * MS), Lang::En, scenario);
+    lab.act(Action::Crash(NodeId(0))).expect("it applies");
+    seek(&mut lab, 50 * MS);
+    assert!(shift(&mut lab, &[0], 20 * MS, true).branched);
+    assert_eq!(lab.story().map(|story| story.next), Some(NextMove::Play));
+}
+
+#[test]
+fn the_repair_of_a_clock_or_a_disk_does_not_pass_its_fault() {
+    let clock = |act| Action::Clock { node: NodeId(0), act };
+    let disk = |act| Action::Disk { node: NodeId(0), act };
+    let faults = [clock(ClockAct::Jump(5_000)), clock(ClockAct::Rate(100)), disk(DiskAct::Fsync(9_000, 9_000))];
+    let repairs = [clock(ClockAct::Jump(-5_000)), clock(ClockAct::Rate(0)), disk(DiskAct::Fsync(100, 100))];
+    let actions = Vec::from_iter((1..).map(|n| n * 10 * MS).zip(faults.into_iter().chain(repairs)));
+    let lab = played(built_in("raft/far-behind").plan, &actions, 100 * MS);
+    let ranges = Vec::from_iter(lab.movable().iter().map(|row| (row.from_us, row.to_us)));
+    assert_eq!(ranges, [(1, 39_999), (1, 49_999), (1, 59_999), (10_001, 100_000), (20_001, 100_000), (30_001, 100_000)]);
 }
 
 #[test]
@@ -289,5 +387,6 @@ fn a_challenge_keeps_its_start_and_its_time_limit() {
     let last = &rows[rows.len() - 1].ids;
     assert_eq!(shift(&mut lab, last, u64::MAX, false).at_us, end_us);
     assert_eq!(lab.challenge().map(|row| row.status), Some("missed"));
-    assert_eq!(sweep(&mut lab, last, 1, Some(2 * end_us)).stretches.pop().map(|stretch| stretch.to_us), Some(end_us));
+    let row = sweep(&mut lab, last, 1, Some(2 * end_us));
+    assert_eq!((row.stretches.last().map(|stretch| stretch.to_us), row.until_us), (Some(end_us), end_us));
 }

@@ -55,11 +55,12 @@ impl Playback {
         self.settle();
         self.catch_up()?;
         let parent = self.session.cursor().branch;
-        let undone = self.session.undo_extra_actions()?;
-        Ok(self.after_undo(parent, undone.branch))
+        self.session.undo_extra_actions()?;
+        Ok(self.after_undo(parent))
     }
 
     fn find_experiment(&mut self) -> Option<ExperimentRow> {
+        self.recognize_retiming();
         let (extras, after_ending) = self.session.extra_actions();
         let from_us = extras.first()?.at.at_us;
         let next = self.story()?.next;
@@ -67,7 +68,7 @@ impl Playback {
         let (context, lesson) = (self.row_context(), &self.scenario.as_deref()?.lesson);
         let (repair, is_stuck) = (self.repair(&actions), next == NextMove::Stuck);
         let measured = (is_stuck || after_ending).then(|| outcome(&Reading::here(&self.session, context.lang), lesson).measured);
-        let may_look_ahead = is_stuck && !self.playing && self.session.cursor().at_end;
+        let may_look_ahead = is_stuck && !self.playing && !self.is_previewing() && self.session.cursor().at_end;
         Some(ExperimentRow {
             text: extra_actions_sentence(context.lang, &actions, &context.names),
             actions,

@@ -52,6 +52,7 @@ impl Playback {
         let goals = Goals { plays_on: scenario.clone().lesson_of(&plan).plays_on, ..Goals::default() };
         let mut playback = Playback::new(session, lang, goals, scenario.lesson.pace_us_per_ms as f64);
         playback.session.set_steps(scenario.steps_of(&plan));
+        playback.group_by_steps(&scenario.lesson);
         playback.scenario = Some(Box::new(scenario));
         playback
     }

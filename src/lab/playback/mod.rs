@@ -537,7 +537,7 @@ impl Playback {
         if acted.branched {
             let script = self.session.plan().interventions;
             let inherited: Vec<Intervention> = script.into_iter().filter(|done| done.n != acted.n).collect();
-            self.groups.inherit(parent, acted.branch, &inherited);
+            self.inherit_from(parent, &inherited);
         }
         if let (Some(before), Some(client), Some(known)) = (&mut before, client, sent_before) {
             before.request = self.request_route(client, &known, acted.position);
@@ -583,7 +583,7 @@ impl Playback {
         let parent = self.session.cursor().branch;
         let branch = self.session.fork(name);
         self.branch_changed();
-        self.groups.inherit(parent, branch, &self.interventions);
+        self.inherit_from(parent, &self.interventions.clone());
         branch.0
     }
 
@@ -615,15 +615,15 @@ impl Playback {
         self.settle();
         self.catch_up()?;
         let parent = self.session.cursor().branch;
-        let undone = self.session.undo_among(self.groups.on(parent))?;
-        Ok(self.after_undo(parent, undone.branch))
+        self.session.undo_among(self.groups.on(parent))?;
+        Ok(self.after_undo(parent))
     }
 
     /// Follows the session to the branch that an undo has made, and starts the seek there.
-    fn after_undo(&mut self, parent: BranchId, branch: BranchId) -> JobId {
+    fn after_undo(&mut self, parent: BranchId) -> JobId {
         let before = std::mem::take(&mut self.interventions);
         self.branch_changed();
-        self.groups.inherit(parent, branch, &self.interventions);
+        self.inherit_from(parent, &self.interventions.clone());
         let left: Vec<u32> = self.interventions.iter().map(|done| done.n).collect();
         let gone: Vec<Intervention> = before.into_iter().filter(|done| !left.contains(&done.n)).collect();
         self.undo_on_compared(&gone);

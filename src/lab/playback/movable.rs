@@ -2,6 +2,7 @@
 
 use super::Playback;
 use crate::contract::program::unchangeable;
+use crate::scenario::Lesson;
 use crate::sim::plan::{Action, Intervention};
 use crate::timeline::BranchId;
 use crate::timeline::moving::{Press, is_movable, range_of};
@@ -48,24 +49,29 @@ impl Playback {
         rows
     }
 
-    /// The number of movable actions at the start of a script that one press took. A link records no presses, but a lesson's
-    /// steps show theirs.
+    /// The number of movable actions at the start of a script that one press took.
     fn press_length(&self, script: &[Intervention]) -> usize {
-        let is_together = |done: &&Intervention| done.at.at_us == script[0].at.at_us && is_movable(&done.action);
-        let together = &script[..script.iter().take_while(is_together).count()];
-        if together.len() < 2 {
-            return together.len();
+        let group = self.groups.on(self.move_source()).iter().find(|group| group.contains(&script[0].n));
+        let together = &script[..movable_together(script)];
+        together.iter().take_while(|done| group.map_or(done.n == script[0].n, |group| group.contains(&done.n))).count()
+    }
+
+    /// Groups the opened plan's actions as the lesson's steps do, since a plan records no presses.
+    pub(super) fn group_by_steps(&mut self, lesson: &Lesson) {
+        let (branch, run, mut rest) = (self.session.cursor().branch, self.session.whole(), &self.interventions[..]);
+        while !rest.is_empty() {
+            let is_single = |done: &&Intervention| self.groups.on(branch).iter().all(|group| !group.contains(&done.n));
+            let together = rest[..movable_together(rest)].iter().take_while(is_single).count();
+            // An action that names a role or a message cannot be resolved before the run has one.
+            let fits = |step, n: usize| {
+                lesson.nth_action(step, n, run).and_then(Result::ok).is_none_or(|own| own.number() == rest[n].action.number())
+            };
+            let mut counts = lesson.steps.iter().map(|step| step.action_count()).enumerate();
+            let taken = counts.find(|&(step, count)| (2..=together).contains(&count) && (0..count).all(|n| fits(step, n)));
+            let (press, later) = rest.split_at(taken.map_or(1, |(_, count)| count));
+            self.groups.add(branch, press.iter().map(|done| done.n).collect());
+            rest = later;
         }
-        if let Some(group) = self.groups.on(self.move_source()).iter().find(|group| group.contains(&together[0].n)) {
-            return together.iter().take_while(|done| group.contains(&done.n)).count();
-        }
-        let steps = 0..self.scenario.as_ref().map_or(0, |scenario| scenario.lesson.steps.len());
-        let mut of_steps = steps.filter_map(|step| Some(self.scenario.as_ref()?.lesson.actions(step, 0, self.session.whole())));
-        let is_taken = |own: &Vec<Action>| {
-            (2..=together.len()).contains(&own.len())
-                && own.iter().zip(together).all(|(own, done)| own.number() == done.action.number())
-        };
-        of_steps.find(is_taken).map_or(1, |own| own.len())
     }
 
     fn movable_row(&self, script: &[Intervention], indexes: Range<usize>) -> MovableRow {
@@ -126,4 +132,9 @@ impl Playback {
             _ => Ok(()),
         }
     }
+}
+
+/// The number of movable actions at the start of a script that have the same time.
+fn movable_together(script: &[Intervention]) -> usize {
+    script.iter().take_while(|done| done.at.at_us == script[0].at.at_us && is_movable(&done.action)).count()
 }

@@ -1,7 +1,7 @@
 //! Moving actions to another time: a preview that replaces the previous one, and the one branch that keeps it.
 
 use super::{Playback, SLICE, Spent};
-use crate::sim::plan::Moment;
+use crate::sim::plan::{Intervention, Moment};
 use crate::timeline::moving::{Press, range_of};
 use crate::timeline::session::{Place, Trial};
 use crate::timeline::{BranchId, BranchName};
@@ -9,6 +9,9 @@ use crate::view::problem::Problem;
 use crate::words;
 use serde::Serialize;
 use std::sync::Arc;
+
+/// The greatest number of events in a scripted run, which is played in one call. A longer lesson never counts as retimed.
+const SCRIPTED_EVENTS_MAX: u64 = 200_000;
 
 /// The result of a move or its preview.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
@@ -52,7 +55,8 @@ pub(super) struct Moves {
     ticket: Arc<()>,
     preview: Option<(Move, Place)>,
     kept: Vec<(BranchId, Move)>,
-    has_scripted_run: bool,
+    /// True once the scripted run has been played, even if it did not reach its ending.
+    has_tried_script: bool,
 }
 
 impl Playback {
@@ -170,6 +174,22 @@ impl Playback {
         self.moves.kept.push((branch, record));
         // The actions now meet other states.
         self.before.clear();
+        self.last_experiment = None;
+    }
+
+    /// Copies the parent's groups to the current branch, which is new, and its move as long as no action of that run is gone.
+    pub(super) fn inherit_from(&mut self, parent: BranchId, inherited: &[Intervention]) {
+        let branch = self.session.cursor().branch;
+        self.groups.inherit(parent, branch, inherited);
+        let Some(record) = self.kept_move(parent) else { return };
+        let mut moved_run = self.session.script_on(record.source).iter().take(record.actions);
+        if moved_run.all(|own| inherited.iter().any(|done| done.n == own.n)) {
+            self.moves.kept.push((branch, record));
+        }
+    }
+
+    fn kept_move(&self, branch: BranchId) -> Option<Move> {
+        self.moves.kept.iter().find(|(own, _)| *own == branch).map(|(_, record)| *record)
     }
 
     /// Returns to the source of the move that made this branch; false if there is no such move.
@@ -184,9 +204,8 @@ impl Playback {
 
     /// The previewed move, or the one that made the current branch if the reader has not acted since.
     pub(super) fn latest_move(&self) -> Option<Move> {
-        let kept = self.moves.kept.iter().find(|(branch, _)| *branch == self.session.cursor().branch);
-        let latest = self.moves.preview.as_ref().map(|(record, _)| record).or(kept.map(|(_, record)| record));
-        latest.copied().filter(|latest| latest.actions == self.interventions.len())
+        let previewed = self.moves.preview.as_ref().map(|(record, _)| *record);
+        previewed.or(self.kept_move(self.session.cursor().branch)).filter(|latest| latest.actions == self.interventions.len())
     }
 
     /// The branch that the preview replaces, or else the current one.
@@ -203,15 +222,22 @@ impl Playback {
         self.moves.preview.is_some()
     }
 
-    /// Lets the session recognize a retimed lesson. That costs a replay, so it waits until a run may be one.
+    /// Lets the session recognize a retimed lesson. That costs a replay, so it waits until the run may be one.
+    pub(super) fn recognize_retiming(&mut self) {
+        if !self.moves.has_tried_script && self.session.may_be_retimed() {
+            self.load_scripted_run();
+        }
+    }
+
+    /// Plays the scripted run once, as soon as this run has as many actions as the lesson's steps.
     pub(super) fn load_scripted_run(&mut self) {
-        let Some(scenario) = self.scenario.as_deref().filter(|_| !self.moves.has_scripted_run) else { return };
+        let Some(scenario) = self.scenario.as_deref().filter(|_| !self.moves.has_tried_script) else { return };
         let actions: usize = scenario.lesson.steps.iter().map(|step| step.action_count()).sum();
-        if (1..=self.interventions.len()).contains(&actions)
-            && let Ok(scripted) = scenario.performed(&self.session.plan(), usize::MAX)
+        self.moves.has_tried_script = (1..=self.interventions.len()).contains(&actions);
+        if self.moves.has_tried_script
+            && let Ok(scripted) = scenario.performed_within(&self.session.plan(), usize::MAX, SCRIPTED_EVENTS_MAX)
         {
             self.session.set_scripted_run(&scripted);
-            self.moves.has_scripted_run = true;
         }
     }
 }

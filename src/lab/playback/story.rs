@@ -36,11 +36,9 @@ impl Playback {
     /// The lesson's progress; `None` in a challenge, in an exercise and without a scenario.
     pub fn story(&mut self) -> Option<StoryRow> {
         self.scenario.as_ref().filter(|scenario| scenario.lesson.challenge.is_none() && self.exercise().is_none())?;
-        // A link or a saved run may come from a move.
-        if !self.plans[0].interventions.is_empty() && !(self.session.completed_at().is_some() && self.session.is_scripted()) {
-            self.load_scripted_run();
-        }
-        let (marks, next) = (self.session.step_marks(), self.session.next_move());
+        self.recognize_retiming();
+        let replaces = self.is_previewing().then(|| self.move_source());
+        let (marks, next) = (self.session.step_marks(), self.session.next_move(replaces));
         let caption = self.story_caption(marks.len(), next);
         Some(StoryRow { marks, next, waits: self.session.waits_for_step(), caption, ending: self.ending() })
     }
@@ -109,7 +107,7 @@ impl Playback {
     /// are no steps, or if the reader has taken other actions, which only a replay at their old times keeps.
     pub fn switched(&self, scenario: &Compiled, switch: usize, option: usize) -> Option<Session> {
         let (found, over) = (self.session.findings(), self.session.step_marks().len());
-        if scenario.lesson.steps.is_empty() || self.session.is_improvised() || self.session.is_retimed() {
+        if scenario.lesson.steps.is_empty() || self.session.is_improvised() || self.session.is_mistimed() {
             return None;
         }
         let plan = scenario.switched(self.session.plan(), switch, option)?;

@@ -75,6 +75,8 @@ pub struct Sweep {
     to_us: u64,
     until_us: u64,
     parts: u32,
+    /// Whether the lesson invites moving this press, and the run has exactly the steps' actions.
+    is_invited: bool,
     /// Whether the lesson's words for the borders are about this press in this run.
     has_border_words: bool,
     lang: Lang,
@@ -100,7 +102,8 @@ impl Default for SweepOptions {
 
 impl Playback {
     /// Begins a sweep of the actions with these numbers. Its runs are judged at the plan's end, but no earlier than a quarter of
-    /// their length after the latest action: effects that are cut off would show as false stretches.
+    /// their length after the latest action: effects that are cut off would show as false stretches. A challenge is judged at
+    /// its time limit.
     pub fn sweep_begin(&mut self, ids: &[u32], options: SweepOptions) -> Result<Sweep, Problem> {
         let source = self.move_source();
         let press = self.press(source, ids)?;
@@ -113,10 +116,14 @@ impl Playback {
             Some(scenario) => (scenario.lesson.start_us, scenario.lesson.end_us, latest_us),
             None => (0, 0, latest_us.max(self.horizon_us())),
         };
-        let until_us = end_us.max(latest_us.saturating_add(latest_us.saturating_sub(start_us) / 4));
+        let is_challenge = self.scenario.as_deref().is_some_and(|scenario| scenario.lesson.challenge.is_some());
+        let settled_us = latest_us.saturating_add(latest_us.saturating_sub(start_us) / 4);
+        let until_us = if is_challenge { end_us } else { end_us.max(settled_us) };
+        let is_invited = self.is_invited(press.actions()) && self.has_scripted_actions(&press);
         Ok(Sweep {
             playback: Arc::clone(&self.identity),
-            has_border_words: self.is_invited(press.actions()) && self.is_scripted_apart_from(&press),
+            is_invited,
+            has_border_words: is_invited && self.is_scripted_apart_from(&press),
             source,
             press,
             from_us,
@@ -129,14 +136,16 @@ impl Playback {
         })
     }
 
+    fn has_scripted_actions(&mut self, Press { script, .. }: &Press) -> bool {
+        self.load_scripted_run();
+        self.session.scripted_run().is_some_and(|scripted| scripted.has_actions_of(script))
+    }
+
     fn is_scripted_apart_from(&self, press: &Press) -> bool {
-        let plan = self.session.plan();
-        let scenario = self.scenario.as_deref().filter(|scenario| scenario.has_text_for(&plan));
-        let Some(scripted) = scenario.and_then(|scenario| scenario.performed(&plan, usize::MAX).ok()) else { return false };
-        let scripted = scripted.plan().interventions;
+        let has_text = self.scenario.as_deref().is_some_and(|scenario| scenario.has_text_for(&self.session.plan()));
+        let Some(scripted) = self.session.scripted_run().filter(|_| has_text) else { return false };
         let mut others = press.script[..press.indexes.start].iter().chain(&press.script[press.indexes.end..]);
-        scripted.len() == press.script.len()
-            && others.all(|done| scripted.iter().any(|own| own.action == done.action && own.at.at_us == done.at.at_us))
+        others.all(|done| scripted.actions.iter().any(|own| own.action == done.action && own.at.at_us == done.at.at_us))
     }
 
     /// Continues a sweep until the time budget is spent, and returns whether it is done.
@@ -154,7 +163,7 @@ impl Playback {
                 }
             };
             let place = self.session.visit_trial(trial);
-            let sample = self.play_to(sweep.until_us, spent).then(|| self.sample(at_us, sweep.lang));
+            let sample = self.play_to(sweep.until_us, spent).then(|| self.sample(at_us, sweep));
             let trial = self.session.leave(place);
             match sample {
                 Some(sample) => sweep.samples.insert(sweep.samples.partition_point(|known| known.at_us < at_us), sample),
@@ -179,18 +188,19 @@ impl Playback {
     }
 
     /// The outcome at the cursor.
-    fn sample(&self, at_us: u64, lang: Lang) -> Sample {
+    fn sample(&self, at_us: u64, &Sweep { lang, is_invited, .. }: &Sweep) -> Sample {
         let verdicts = RunSide::BOTH.into_iter().flat_map(|which| self.session.part(which).verdicts());
         let violated = distinct(verdicts.filter(|verdict| verdict.status == Status::Violated).map(|verdict| verdict.property));
-        let (name, harm, border) = self.written_outcome(lang).unwrap_or((String::new(), !violated.is_empty(), String::new()));
+        let (name, harm, border) =
+            self.written_outcome(lang, is_invited).unwrap_or((String::new(), !violated.is_empty(), String::new()));
         Sample { at_us, name: if name.is_empty() { checks_name(lang, &violated) } else { name }, harm, border, violated }
     }
 
     /// The name, the harm and the border of the lesson's first outcome that holds at the cursor.
-    fn written_outcome(&self, lang: Lang) -> Option<(String, bool, String)> {
+    fn written_outcome(&self, lang: Lang, is_invited: bool) -> Option<(String, bool, String)> {
         let (lesson, reading) = (&self.scenario.as_deref()?.lesson, Reading::here(&self.session, lang));
         let text = |key: String, own: &str| lesson_text(lang, lesson, &key, own).to_owned();
-        if let Some((index, own)) = lesson.what_if_outcome(&reading) {
+        if is_invited && let Some((index, own)) = lesson.what_if_outcome(&reading) {
             let key = format!("what_if.outcomes.{}", index + 1);
             return Some((text(format!("{key}.verdict"), &own.verdict), own.harm, text(format!("{key}.border"), &own.border)));
         }

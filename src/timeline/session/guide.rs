@@ -55,7 +55,7 @@ impl Session {
 
     /// Whether the reader has only taken the steps' actions, each when it was due.
     pub(crate) fn is_scripted(&self) -> bool {
-        !self.is_retimed() && !self.findings().is_improvised() && self.step_marks().iter().all(|mark| *mark == StepMark::Done)
+        !self.is_mistimed() && !self.findings().is_improvised() && self.step_marks().iter().all(|mark| *mark == StepMark::Done)
     }
 
     /// Whether this branch has any action but those of the steps, also after the ending.
@@ -75,7 +75,8 @@ impl Session {
         findings.lacking_action(&self.tree.steps).is_none().then_some(last)
     }
 
-    pub(crate) fn next_move(&mut self) -> NextMove {
+    /// The main button's move. The preview of a move does not look ahead: it keeps the outlook of the branch that it `replaces`.
+    pub(crate) fn next_move(&mut self, replaces: Option<BranchId>) -> NextMove {
         if self.completed_at().is_some() {
             return NextMove::End;
         }
@@ -85,7 +86,7 @@ impl Session {
             if !steps.is_strict && self.due_action().is_some_and(|action| after(run, &action).is_some()) {
                 return NextMove::Act;
             }
-            return if self.is_stuck(&found) { NextMove::Stuck } else { NextMove::Play };
+            return if self.is_stuck(&found, replaces) { NextMove::Stuck } else { NextMove::Play };
         };
         let Some(action) = found.next_action(steps, run).filter(|_| found.open(steps) == Some(step)) else {
             return NextMove::Back;
@@ -100,7 +101,7 @@ impl Session {
         }
     }
 
-    fn is_stuck(&mut self, found: &Findings) -> bool {
+    fn is_stuck(&mut self, found: &Findings, replaces: Option<BranchId>) -> bool {
         let branch = self.tree.branch(self.here.branch);
         if self.step_count() == 0 || self.has_actions_ahead() || branch.findings.latest() > found.latest() {
             return false;
@@ -108,21 +109,21 @@ impl Session {
         let is_idle = self.here.player.next_us(&branch.script).is_none() && !self.run().has_turn();
         self.point().at_us > found.patience_us(&self.tree.steps)
             || is_idle && self.tree.alarm_us(self.here.branch, &self.here.player).is_none()
-            || self.is_blocked(found)
+            || self.is_blocked(found, replaces)
     }
 
     /// Whether the reader has watched an extra action's effect for a while, and the open step will not come true.
-    fn is_blocked(&mut self, found: &Findings) -> bool {
+    fn is_blocked(&mut self, found: &Findings, replaces: Option<BranchId>) -> bool {
         let key = (self.here.branch, found.latest());
         let has_watched =
             key.1.is_some_and(|latest| self.point().at_us >= latest.at_us.saturating_add(self.tree.steps.glance_us));
         if !has_watched || self.extra_indexes().0.is_empty() {
             return false;
         }
-        if self.last_outlook.is_none_or(|(known, _)| known != key) {
+        if replaces.is_none() && self.last_outlook.is_none_or(|(known, _)| known != key) {
             self.last_outlook = Some((key, self.leads_on(None)));
         }
-        self.last_outlook.is_some_and(|(_, leads_on)| !leads_on)
+        self.last_outlook.is_some_and(|((branch, _), leads_on)| branch == replaces.unwrap_or(key.0) && !leads_on)
     }
 
     /// Whether the open step comes true if the reader only plays on, or first takes this action.
@@ -208,16 +209,19 @@ impl Session {
         false
     }
 
-    /// Follows the main button from the lesson's start until this many steps are over, or the lesson is complete or stuck.
-    pub(crate) fn perform_steps(&mut self, count: usize) {
+    /// Follows the main button from the lesson's start until this many steps are over, or the lesson is complete or stuck. It
+    /// gives up after this many events.
+    pub(crate) fn perform_steps(&mut self, count: usize, events: u64) {
         self.stop_when_due(true);
-        self.seek_time(self.tree.steps.start_us);
-        while self.step_marks().len() < count {
-            let goes_on = match self.next_move() {
+        self.seek_time_begin(self.tree.steps.start_us);
+        while self.point().position < events && self.slice(events).stop.is_none() {}
+        while self.step_marks().len() < count && self.point().position < events {
+            let goes_on = match self.next_move(None) {
                 NextMove::Act => self.due_action().is_some_and(|action| self.act(action).is_ok()),
                 NextMove::Play => {
                     let until_us = self.findings().patience_us(&self.tree.steps);
-                    matches!(self.play_slice(until_us, u64::MAX, false).stop, Some(Stop::Goal(_) | Stop::Violation))
+                    let budget = events - self.point().position;
+                    matches!(self.play_slice(until_us, budget, false).stop, Some(Stop::Goal(_) | Stop::Violation))
                         || self.findings().patience_us(&self.tree.steps) > until_us
                 }
                 NextMove::Back | NextMove::Stuck | NextMove::End => false,

@@ -14,6 +14,14 @@ pub(crate) struct ScriptedRun {
     pub(crate) end_us: u64,
 }
 
+impl ScriptedRun {
+    /// Whether a script has exactly this run's actions, at any times.
+    pub(crate) fn has_actions_of(&self, script: &[Intervention]) -> bool {
+        let count = |script: &[Intervention], done: &Intervention| script.iter().filter(|it| it.action == done.action).count();
+        script.len() == self.actions.len() && script.iter().all(|done| count(script, done) == count(&self.actions, done))
+    }
+}
+
 impl Session {
     /// The scripted run, if this session was given one to compare its branches with.
     pub(crate) fn scripted_run(&self) -> Option<&ScriptedRun> {
@@ -28,11 +36,10 @@ impl Session {
 
     /// The latest time of a branch's ending, microseconds; `None` unless it is retimed.
     pub(crate) fn retimed_end_us(&self, branch: BranchId) -> Option<u64> {
-        let ScriptedRun { actions, end_us } = self.scripted_run.as_ref()?;
+        let scripted @ ScriptedRun { actions, end_us } = self.scripted_run.as_ref()?;
         let (own, later) = self.script_on(branch).split_at_checked(actions.len())?;
         let end_us = own.last()?.at.at_us.saturating_add(end_us.saturating_sub(actions.last()?.at.at_us)).max(*end_us);
-        let count = |script: &[Intervention], done: &Intervention| script.iter().filter(|it| it.action == done.action).count();
-        let has_same_actions = own.iter().all(|done| count(own, done) == count(actions, done));
+        let has_same_actions = scripted.has_actions_of(own);
         let has_other_times = own.iter().zip(actions).any(|(ours, theirs)| ours.at.at_us != theirs.at.at_us);
         (has_same_actions && has_other_times && later.first().is_none_or(|next| next.at.at_us >= end_us)).then_some(end_us)
     }
@@ -40,6 +47,17 @@ impl Session {
     /// Whether the current branch is retimed.
     pub(crate) fn is_retimed(&self) -> bool {
         self.retimed_end_us(self.here.branch).is_some()
+    }
+
+    /// Whether the current branch is retimed in a lesson whose steps each have their moment.
+    pub(crate) fn is_mistimed(&self) -> bool {
+        !self.tree.steps.is_untimed && self.is_retimed()
+    }
+
+    /// False if the findings rule out that the current branch is retimed, without a scripted run to compare it with.
+    pub(crate) fn may_be_retimed(&self) -> bool {
+        let (found, steps) = (&self.tree.branch(self.here.branch).findings, &self.tree.steps);
+        found.is_improvised() || !(0..steps.list.len()).all(|step| found.is_on_time(steps, step))
     }
 
     /// The point at which the current branch ends because it is retimed. Steps that are right at any moment need no such end.

@@ -72,7 +72,6 @@ impl Session {
     fn change_place(&mut self, place: &mut Place) {
         swap(&mut self.here, &mut place.cursor);
         swap(&mut self.furthest, &mut place.furthest);
-        self.last_outlook.take_if(|((branch, _), _)| branch.0 as usize + 1 == self.tree.branches.len());
     }
 
     /// A branch's actions.

@@ -29,20 +29,24 @@ impl Findings {
 
     fn mark(&self, steps: &Steps, step: usize) -> Option<StepMark> {
         let (end, actions) = (self.end(step)?, steps.list[step].action_count);
-        let is_due_action = |(point, fact): &&(Point, Fact)| *fact == Fact::Due(step) && self.is_taken_at_once(step, *point);
-        let is_on_time = self.0.iter().filter(is_due_action).count() == actions;
         let lacks_premise = step > 0 && self.has(Fact::Missed(step - 1));
         let is_later_action = |(point, fact): &(Point, Fact)| *point < end.point && matches!(fact, Fact::Acted(n) if *n > step);
         let is_cut_short = steps.list[step].wait_us > 0 && self.0.iter().any(is_later_action);
         Some(if !end.met {
             StepMark::Missed
-        } else if !steps.is_strict || is_on_time && !lacks_premise && !is_cut_short {
+        } else if !steps.is_strict || self.is_on_time(steps, step) && !lacks_premise && !is_cut_short {
             StepMark::Done
         } else if actions == 0 || self.has(Fact::Due(step)) || self.has(Fact::Acted(step)) {
             StepMark::Different
         } else {
             StepMark::Impossible
         })
+    }
+
+    /// Whether the reader took all of a step's actions at the moment when they were due.
+    pub(crate) fn is_on_time(&self, steps: &Steps, step: usize) -> bool {
+        let is_due_action = |(point, fact): &&(Point, Fact)| *fact == Fact::Due(step) && self.is_taken_at_once(step, *point);
+        self.0.iter().filter(is_due_action).count() == steps.list[step].action_count
     }
 
     /// The first step that waits for its action, or that ended although the reader did nothing, and the point at which it was due.
