@@ -24,6 +24,8 @@ enum Subject {
     /// The state behind a system's own actions at a node.
     System(NodeId),
     Traitor(NodeId),
+    /// A key whose requests switch faults on and off, by its index among such keys.
+    Switched(usize),
     Links,
     Channels,
 }
@@ -70,12 +72,17 @@ impl Press {
 }
 
 /// The times within `bounds` to which some actions of a script may move: no repair passes its fault, and no fault its repair.
-/// Their own time is always one of them.
-pub(crate) fn range_of(script: &[Intervention], indexes: Range<usize>, bounds: RangeInclusive<u64>) -> RangeInclusive<u64> {
+/// Their own time is always one of them. Requests for the `switched` keys count as faults and repairs.
+pub(crate) fn range_of(
+    script: &[Intervention],
+    indexes: Range<usize>,
+    bounds: RangeInclusive<u64>,
+    switched: &[String],
+) -> RangeInclusive<u64> {
     let own = &script[indexes.clone()];
-    let is_related = |other: &&Intervention| {
-        subject(&other.action).is_some_and(|theirs| own.iter().any(|done| subject(&done.action) == Some(theirs)))
-    };
+    let subject = |done: &Intervention| subject(&done.action, switched);
+    let is_related =
+        |other: &&Intervention| subject(other).is_some_and(|theirs| own.iter().any(|done| subject(done) == Some(theirs)));
     // The nodes start at time 0, and nothing can happen to them before that.
     let from_us = script[..indexes.start].iter().rfind(is_related).map_or(0, |earlier| earlier.at.at_us).saturating_add(1);
     let to_us = script[indexes.end..].iter().find(is_related).map_or(u64::MAX, |later| later.at.at_us.saturating_sub(1));
@@ -91,7 +98,7 @@ pub(crate) fn is_movable(action: &Action) -> bool {
     }
 }
 
-fn subject(action: &Action) -> Option<Subject> {
+fn subject(action: &Action, switched: &[String]) -> Option<Subject> {
     Some(match *action {
         Action::Crash(node) | Action::Restart { node, .. } => Subject::Process(node),
         Action::Pause(node) | Action::Resume(node) => Subject::Pause(node),
@@ -101,6 +108,7 @@ fn subject(action: &Action) -> Option<Subject> {
         Action::Disk { node, ref act } => Subject::Disk(node, discriminant(act)),
         Action::System { node, .. } => Subject::System(node),
         Action::Traitor { node, .. } => Subject::Traitor(node),
+        Action::Request { ref operation, .. } => Subject::Switched(switched.iter().position(|key| *key == operation.key)?),
         Action::Cut(_) | Action::Heal(_) | Action::Hold(_) | Action::Release(_) => Subject::Links,
         Action::Clog { .. } | Action::SwizzleClog { .. } => Subject::Links,
         Action::Channel(_) | Action::ResetChannels => Subject::Channels,

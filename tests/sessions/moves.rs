@@ -6,7 +6,7 @@ use netsplit::lab::playback::{Goals, MovableRow, MovedRow, PauseOn, Playback, St
 use netsplit::scenario::verify::with_steps;
 use netsplit::scenario::{Compiled, file, library, predicate};
 use netsplit::share::Link;
-use netsplit::sim::plan::{Action, ClockAct, Cut, DiskAct, Plan};
+use netsplit::sim::plan::{Action, ClockAct, Cut, DiskAct, Operation, Plan};
 use netsplit::systems::{SYSTEMS, open};
 use netsplit::timeline::{Config, NextMove, Session};
 use netsplit::words::Lang;
@@ -338,6 +338,20 @@ fn the_repair_of_a_clock_or_a_disk_does_not_pass_its_fault() {
     let lab = played(built_in("raft/far-behind").plan, &actions, 100 * MS);
     let ranges = Vec::from_iter(lab.movable().iter().map(|row| (row.from_us, row.to_us)));
     assert_eq!(ranges, [(1, 39_999), (1, 49_999), (1, 59_999), (10_001, 100_000), (20_001, 100_000), (30_001, 100_000)]);
+}
+
+#[test]
+fn an_order_that_repairs_a_region_does_not_pass_the_one_that_broke_it() {
+    let plan = built_in("router/blind-check").plan;
+    let client = NodeId(plan.cluster.servers);
+    let fail = |key: &str, percent| Action::Request {
+        client,
+        operation: Operation { verb: "fail".into(), key: key.into(), args: vec![percent], target: None },
+    };
+    let actions = [(1_000 * MS, fail("eu-west-1", 100)), (3_000 * MS, fail("eu-west-1", 0))];
+    let lab = played(plan, &actions, 4_000 * MS);
+    let ranges = Vec::from_iter(lab.movable().iter().map(|row| (row.from_us, row.to_us)));
+    assert_eq!(ranges, [(1, 2_999_999), (1_000_001, 4_000_000)]);
 }
 
 #[test]

@@ -101,16 +101,20 @@ impl Playback {
 
     /// The action that turns off the switch of a system's board which this action has turned on.
     fn switch_off(&self, fault: &Action, plan: &Plan) -> Option<Action> {
-        let (run, lang) = (self.session.run(), self.row_context().lang);
-        let switches = |run: &dyn Run| -> Vec<Switch> {
-            let groups = self.controls().boards.iter().flat_map(|board| (board.groups)(run, plan, lang));
-            groups.flat_map(|group| group.switches).collect()
-        };
-        switches(run).into_iter().enumerate().find_map(|(n, switch)| {
+        let run = self.session.run();
+        self.board_switches(run, plan).into_iter().enumerate().find_map(|(n, switch)| {
             let Change::Action(off) = switch.change.filter(|_| switch.on)? else { return None };
-            let Change::Action(on) = switches(&*after(run, &off)?).into_iter().nth(n)?.change? else { return None };
+            let Change::Action(on) = self.board_switches(&*after(run, &off)?, plan).into_iter().nth(n)?.change? else {
+                return None;
+            };
             (on == *fault).then_some(off)
         })
+    }
+
+    /// The switches of all the system's boards.
+    pub(super) fn board_switches(&self, run: &dyn Run, plan: &Plan) -> Vec<Switch> {
+        let groups = self.controls().boards.iter().flat_map(|board| (board.groups)(run, plan, self.row_context().lang));
+        groups.flat_map(|group| group.switches).collect()
     }
 }
 

@@ -4,6 +4,7 @@ use super::Playback;
 use crate::contract::program::unchangeable;
 use crate::scenario::Lesson;
 use crate::sim::plan::{Action, Intervention};
+use crate::systems::controls::Change;
 use crate::timeline::BranchId;
 use crate::timeline::moving::{Press, is_movable, range_of};
 use crate::view::problem::Problem;
@@ -76,7 +77,7 @@ impl Playback {
 
     fn movable_row(&self, script: &[Intervention], indexes: Range<usize>) -> MovableRow {
         let (own, branch, lang) = (&script[indexes.clone()], self.session.cursor().branch, self.row_context().lang);
-        let range = range_of(script, indexes, self.move_bounds(self.horizon_us()));
+        let range = self.move_range(script, indexes, self.horizon_us());
         let inviting = self.scenario.as_ref().filter(|_| self.is_invited(own)).map(|scenario| &scenario.lesson);
         MovableRow {
             ids: own.iter().map(|done| done.n).collect(),
@@ -112,8 +113,25 @@ impl Playback {
         planned_us.max(self.session.end_us_on(self.move_source()))
     }
 
+    /// The times up to `to_us` to which some actions of a script may move.
+    pub(super) fn move_range(&self, script: &[Intervention], indexes: Range<usize>, to_us: u64) -> RangeInclusive<u64> {
+        let has_request = script[indexes.clone()].iter().any(|done| matches!(done.action, Action::Request { .. }));
+        let switched = if has_request { self.switched_keys() } else { Vec::new() };
+        range_of(script, indexes, self.move_bounds(to_us), &switched)
+    }
+
+    /// The keys of the requests that the switches of a system's boards send.
+    fn switched_keys(&self) -> Vec<String> {
+        let switches = self.board_switches(self.session.run(), &self.session.plan());
+        let keys = switches.into_iter().filter_map(|switch| match switch.change? {
+            Change::Action(Action::Request { operation, .. }) => Some(operation.key),
+            _ => None,
+        });
+        keys.collect()
+    }
+
     /// The times from the lesson's start up to `to_us` or a challenge's time limit.
-    pub(super) fn move_bounds(&self, to_us: u64) -> RangeInclusive<u64> {
+    fn move_bounds(&self, to_us: u64) -> RangeInclusive<u64> {
         let Some(lesson) = self.scenario.as_ref().map(|scenario| &scenario.lesson) else { return 0..=to_us };
         lesson.start_us..=if lesson.challenge.is_some() { lesson.end_us.min(to_us) } else { to_us }
     }

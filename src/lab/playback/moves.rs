@@ -2,7 +2,7 @@
 
 use super::{Playback, SLICE, Spent};
 use crate::sim::plan::{Intervention, Moment};
-use crate::timeline::moving::{Press, range_of};
+use crate::timeline::moving::Press;
 use crate::timeline::session::{Place, Trial};
 use crate::timeline::{BranchId, BranchName};
 use crate::view::problem::Problem;
@@ -70,7 +70,7 @@ impl Playback {
         self.playing = false;
         self.moves.ticket = Arc::default();
         self.load_scripted_run();
-        let range = range_of(&press.script, press.indexes.clone(), self.move_bounds(self.horizon_us()));
+        let range = self.move_range(&press.script, press.indexes.clone(), self.horizon_us());
         let at_us = at_us.clamp(*range.start(), *range.end());
         let record = Move { source, n: ids[0], was_us: press.at_us(), at_us, actions: press.script.len() };
         let is_shown = self.moves.preview.as_ref().is_some_and(|(shown, _)| *shown == record);

@@ -5,7 +5,7 @@ use crate::base::RunSide;
 use crate::contract::inspect::Status;
 use crate::scenario::measure::Reading;
 use crate::timeline::BranchId;
-use crate::timeline::moving::{Press, range_of};
+use crate::timeline::moving::Press;
 use crate::timeline::session::Trial;
 use crate::view::problem::Problem;
 use crate::view::rows::lesson_text;
@@ -107,8 +107,8 @@ impl Playback {
     pub fn sweep_begin(&mut self, ids: &[u32], options: SweepOptions) -> Result<Sweep, Problem> {
         let source = self.move_source();
         let press = self.press(source, ids)?;
-        let bounds = self.move_bounds(options.to_us.unwrap_or(self.horizon_us()));
-        let (first_us, last_us) = range_of(&press.script, press.indexes.clone(), bounds).into_inner();
+        let limit_us = options.to_us.unwrap_or(self.horizon_us());
+        let (first_us, last_us) = self.move_range(&press.script, press.indexes.clone(), limit_us).into_inner();
         let to_us = options.to_us.unwrap_or(last_us).clamp(first_us, last_us);
         let from_us = options.from_us.unwrap_or(first_us).clamp(first_us, to_us);
         let latest_us = press.script.last().map_or(0, |last| last.at.at_us).max(to_us);

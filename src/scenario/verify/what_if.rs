@@ -32,7 +32,7 @@ pub(super) fn checks(scenario: &Compiled) -> Result<Vec<Check>, OpenError> {
 
 fn why_untrue(scenario: &Compiled, press: &Press, at_us: u64, outcome: usize) -> Result<Option<String>, OpenError> {
     let (lesson, plan) = (&scenario.lesson, &scenario.plan);
-    if !range_of(&press.script, press.indexes.clone(), lesson.start_us..=lesson.end_us).contains(&at_us) {
+    if !range_of(&press.script, press.indexes.clone(), lesson.start_us..=lesson.end_us, &[]).contains(&at_us) {
         return Ok(Some("the action cannot move there".to_owned()));
     }
     let moved = Plan { interventions: press.moved(at_us, plan.runs().len()), ..plan.clone() };
