@@ -34,7 +34,7 @@ fn draw_log(labels: &mut Labels, frame: &Frame<'_>, LogEnd { server, faces }: &L
     let (pitch, gap) = ((height * 0.9).round(), if height >= 10.0 { 3.0 } else { 1.0 });
     // A traitor's two logs stand side by side, one cell apart.
     let (own, apart) = (pitch * count as f64 - gap, pitch * (count + 1) as f64);
-    let area = place(labels, frame, node, (own + apart * (faces.len() - 1) as f64, height));
+    let Some(area) = place(labels, frame, node, (own + apart * (faces.len() - 1) as f64, height)) else { return };
     faded(&mut labels.sheet, frame.strength(*server), |sheet| {
         for (cells, side) in faces.iter().zip(traitor::face_sides(frame, *server)) {
             let left = if side < 0.0 { area.left } else { area.right() - own };
@@ -48,16 +48,17 @@ fn draw_log(labels: &mut Labels, frame: &Frame<'_>, LogEnd { server, faces }: &L
     labels.logs.push((*server, area));
 }
 
-/// A free area below or above a server, away from its notes, or else the server's own edge.
-fn place(labels: &Labels, frame: &Frame<'_>, node: &NodeView, (width, height): (f64, f64)) -> Area {
+/// A free area at a server, away from its notes, or else the server's upper edge, unless a pill is there.
+fn place(labels: &Labels, frame: &Frame<'_>, node: &NodeView, (width, height): (f64, f64)) -> Option<Area> {
     let (Placement { center, radius }, own) = (frame.placements[node.id.index()], frame.area(node));
     let at = |y: f64| Area::around(Point::new(center.x, y), width / 2.0, height / 2.0);
     let has_pill = !frame.traitors.is_empty();
     let (below, above) = (own.bottom() + 1.0 + height / 2.0, own.top - if has_pill { 9.0 } else { 1.0 } - height / 2.0);
     let places = if matches!(frame.notes[node.id.index()], Notes::Below(1..)) { [above, below] } else { [below, above] };
     let is_free = |area: &Area| frame.panel(node.id).area.contains(*area) && labels.sheet.is_free(*area);
-    let free = places.into_iter().filter(|_| radius >= Placement::NAMED).map(at).find(is_free);
-    free.unwrap_or(at(if has_pill { center.y + radius } else { center.y - radius }))
+    let beside = [own.right() + 1.0, own.left - 1.0 - width].map(|left| Area { left, ..at(center.y) });
+    let free = places.into_iter().map(at).chain(beside).filter(|_| has_pill || radius >= Placement::NAMED).find(is_free);
+    free.or((!has_pill).then(|| at(center.y - radius)))
 }
 
 fn hue(cell: &EndCell) -> Role {

@@ -178,12 +178,14 @@ pub(crate) fn run_scene(input: &ClusterInput<'_>, run: Option<&dyn Run>, past: P
     }
     banner.iter().for_each(|banner| banner.draw(&mut labels, chips_height(input), options.width));
     facts.into_iter().for_each(|facts| program::cards::draw(&mut labels, &frame, facts));
-    if frame.majorities.is_none() {
+    // A followed write and the values of two faces get their places before the small logs.
+    let logs_first = frame.majorities.is_none() && faces.is_none();
+    if logs_first {
         log_ends::draw(&mut labels, &frame, &nodes);
     }
     let with_card = faces.as_ref().map(|faces| faces.draw(&mut sheet, &mut labels, &frame)).unwrap_or_default();
     notes::draw(&mut labels, &frame, &Vec::from_iter(nodes.iter().copied().filter(|node| !with_card.contains(&node.id))));
-    if frame.majorities.is_some() {
+    if !logs_first {
         log_ends::draw(&mut labels, &frame, &nodes);
     }
     logs::draw_losses(&mut sheet, &mut labels, &frame);
