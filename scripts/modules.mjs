@@ -32,8 +32,14 @@ export async function smallModules(root, profile, { lab, languages }, site) {
     const systems = words.filter((word) => existsSync(join(root, "src/systems", word)));
     for (const lang of languages.slice(1)) files.set(`modules/${name}.${lang}.json`, json(textsIn(root, lang, systems)));
   }
-  // The catalog loads the full module, which has the words for its search.
-  const brief = (/** @type {object} */ card) => ({ ...card, keywords: [], local_keywords: [], looks_for: "" });
+  // The catalog loads the full module, which has the words for its search and the variants' questions.
+  const brief = (/** @type {{ parent: string | null, question: string }} */ card) => ({
+    ...card,
+    question: card.parent ? "" : card.question,
+    keywords: [],
+    local_keywords: [],
+    looks_for: "",
+  });
   for (const lang of languages)
     files.set(`data/course/${lang}.json`, json({ cards: lab.scenarios(lang).map(brief), course: lab.course(lang) }));
 
