@@ -641,7 +641,7 @@ export interface Experiment {
   /** The actions, oldest first. */
   actions: Array<Action>;
   /** The time of the first action, microseconds. */
-  from_us: number;
+  from_us: Microseconds;
   /** True if the actions came after the lesson's ending. */
   after_ending: boolean;
   /** One sentence on the run at the cursor. It is empty unless the lesson is stuck, or the actions came after its ending. */
