@@ -272,7 +272,7 @@ export class Flags extends Part {
     const { key, ctrlKey, metaKey, altKey } = event;
     const hand = this.#hand;
     if (/^(Shift|Control|Meta|Alt)$/.test(key)) return;
-    const isOwn = key.startsWith("Page") ? !this.app.presenter.takesPageKeys : /^(Arrow|Home|End|Enter|Escape)/.test(key);
+    const isOwn = /^Page/.test(key) ? !this.app.presenter.takesPageKeys : /^(Arrow|Home|End|Enter|Escape)/.test(key);
     // Any other command, such as a clicker's, applies to the run as it is shown.
     if (ctrlKey || metaKey || altKey || !isOwn) return hand?.keep();
     if (key === "Escape" && !hand) return;

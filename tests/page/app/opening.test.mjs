@@ -14,10 +14,14 @@ test("the page opens playing, and what it shows moves", async (t) => {
 });
 
 test("with reduced motion it opens paused, and paused means still", async (t) => {
-  const { page } = await lab.visit(t, { path: "", calm: true, clock: true });
+  let fullModule;
+  const prepare = (page) => void (fullModule = page.waitForRequest(/\/netsplit_bg\.wasm/));
+  const { page } = await lab.visit(t, { path: "", calm: true, clock: true, prepare });
   await page.getByRole("button", { name: "Play", exact: true }).waitFor();
-  // Once nothing more comes: the address is looked at when the run has stood still for a while.
+  // Once nothing more comes: the address is looked at when the run has stood still for a while, and the full module loads last.
   await page.clock.runFor(2000);
+  await fullModule;
+  await page.clock.runFor(1000);
   await page.evaluate(() => {
     const ask = window.requestAnimationFrame;
     Reflect.set(window, "asked", 0);
