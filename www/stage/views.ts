@@ -137,11 +137,13 @@ class Views extends Part {
     // Passing checks would answer a lesson's question. An embed has no other way to Details.
     const distracts = (shown !== "violated" && isQuiet(this.app)) || (!own && violated > 0 && areIncidental(lab, verdicts));
     const isHidden = verdicts.length === 0 || (distracts && !this.closest("[data-embed]"));
-    const count = own && violated > 0 && shown === "violated" && h("small", null, " ", checks);
-    const isNew = redraw(this.#chip, [shown, own?.verdict, checks, isHidden], () => [
+    // A harmless outcome cannot name a red chip.
+    const verdict = shown === "violated" && !own?.harm ? undefined : own?.verdict;
+    const count = verdict && violated > 0 && shown === "violated" && h("small", null, " ", checks);
+    const isNew = redraw(this.#chip, [shown, verdict, checks, isHidden], () => [
       verdictIcon(shown),
       h("span", { class: "hidden" }, `${t("Properties")}: `),
-      h("span", { class: "chip-words" }, own?.verdict ?? checks, count),
+      h("span", { class: "chip-words" }, verdict ?? checks, count),
       // The short form for narrow screens.
       most > 0 && h("span", { class: "chip-count", "aria-hidden": "true" }, String(most)),
     ]);
