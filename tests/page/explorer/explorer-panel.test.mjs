@@ -77,7 +77,7 @@ test("a laptop shows the chart with the result, numbers the steps, and keeps eac
 test("a search with other bounds does not earn the fix's explanation", async (t) => {
   const { page } = await visitSearch(t, LESSON);
   await switchUnderMore(page, "Votes are saved", "yes");
-  await page.getByText("This time servers save their votes to disk.").waitFor();
+  await page.getByText("Your change: Votes are saved").waitFor();
   await field(page, "depth").selectOption("6");
   await button(page, "Start the search").click();
   await page.getByRole("heading", { name: "Complete up to depth 6" }).waitFor();
