@@ -7,14 +7,16 @@ import { Part } from "../ui/part.ts";
 class Predict extends Part {
   setUp() {
     this.append(h("button", { type: "button", class: "primary", onclick: () => this.#ask() }, t("Make a prediction")));
-    this.on(["open", "moment"], () => this.#draw(), { slow: true });
+    this.on(["open", "moment", "search"], () => this.#draw(), { slow: true });
     this.#draw();
   }
 
   /** The styles hide it while the story shows the prediction, or has none that is open. */
   #draw() {
-    const { lab, time, actions } = this.app;
-    this.hidden = lab?.story()?.marks.length !== 0 || time.watched !== null || actions.doneUntil(Infinity).length > 0;
+    const { lab, time, actions, searchLesson } = this.app;
+    const hasSearched = searchLesson.isSearching || searchLesson.ownsSearch;
+    this.hidden =
+      hasSearched || lab?.story()?.marks.length !== 0 || time.watched !== null || actions.doneUntil(Infinity).length > 0;
   }
 
   #ask() {
