@@ -212,11 +212,16 @@ class Settings extends TabPart {
     } else if (tried) this.#show({ key, reason: explain(tried.error, this.app.run.need().rules().settings) });
   }
 
-  /** Free play's own requests give way to settings that rule them out. */
+  /** Free play's own requests, and then its planned actions, give way to settings that rule them out. */
   #withoutRefusedRequests(plan: Plan) {
-    const tried = this.app.lab?.freePlay() && this.app.wasm.core?.open({ plan });
-    if (tried?.ok) tried.value.free();
-    return !tried || tried.ok ? plan : { ...plan, workload: { generator: null, operations: [] } };
+    if (!this.app.lab?.freePlay()) return plan;
+    const opens = (plan: Plan) => {
+      const tried = this.app.wasm.core?.open({ plan });
+      if (tried?.ok) tried.value.free();
+      return tried?.ok;
+    };
+    const idle = { ...plan, workload: { generator: null, operations: [] } };
+    return [plan, idle].find(opens) ?? { ...idle, faults: [] };
   }
 
   /** The plan without its parts about single nodes, if the servers follow from the settings and have changed. Otherwise null. */

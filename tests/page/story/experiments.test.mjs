@@ -35,7 +35,10 @@ test("an extra crash is named, and Undo leads back to the written ending", async
 
 test("a repair that leads on is the main button, also in an embed", async (t) => {
   const path = "embed.html?story=1#paxos/one-value";
-  const { page } = await lab.visit(t, { path, size: { width: 640, height: 420 }, calm: true });
+  const embed = await lab.visit(t, { path, size: { width: 640, height: 420 }, calm: true, started: false });
+  const { page } = embed;
+  await page.locator(".poster-play").click();
+  await embed.started();
   await act(page, { pause: 0 });
   await press(page);
   assert.match(await text(page, ".stuck"), /^You also paused A1\.\s+Resume A1$/);
