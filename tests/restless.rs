@@ -254,6 +254,12 @@ fn read_restlessly(written: &Scenario, scenario: &Compiled) {
         untrue.extend(reader.audit(&ending));
         let is_orderly = orderly.contains(&ending) || reader.is_untimed() && is_explained(&ending);
         assert!(meddles || is_orderly, "{id}, way {way}: {:?} after {:?}", reader.story(), reader.lab.branches().pop());
+        // Exactly the steps' actions at other times end like a moved run, whose main button leads on.
+        let (plan, steps) = (reader.lab.session().plan(), reader.story().marks);
+        let step_actions: usize = scenario.lesson.steps.iter().map(|step| step.action_count()).sum();
+        if plan.interventions.len() == step_actions && steps.iter().any(|mark| *mark != StepMark::Done) && !ending.off_path {
+            reader.reopen(&Plan { interventions: Vec::new(), ..plan });
+        }
         reader.press();
         assert!(is_explained(&reader.finish()), "{id}, way {way}: starting over leads to a written ending");
     }

@@ -321,7 +321,9 @@ export const states = [
   {
     name: "dragging",
     enter: async (page) => {
-      await page.getByRole("slider", { name: "Resume client 1" }).press("PageDown");
+      // In presentation mode the page keys belong to the clicker.
+      const key = page.url().includes("present=1") ? "ArrowLeft" : "PageDown";
+      await page.getByRole("slider", { name: "Resume client 1" }).press(key);
       await settled(page);
       await page.locator(".stretches [aria-current=true]").waitFor();
     },
