@@ -19,10 +19,13 @@ test("messages are delivered and dropped by hand above the table of ballots", as
   const { page } = visit;
   const step = page.locator("netsplit-story [data-key=step]");
   await page.getByLabel("Speed").selectOption({ label: "full speed" });
+  const labels = [];
   for (let steps = 0; steps < 4; steps += 1) {
     await step.click();
     await settled(page);
+    labels.push(...(await page.locator(".marks text").allTextContents()));
   }
+  assert.ok(labels.includes("Paris is chosen"), "the time bar says so until a flag needs the room");
   for (const [message, command] of /** @type {const} */ ([
     [/Accept from P2 to A4/, "Drop"],
     [/Accept from P2 to A5/, "Deliver now"],
@@ -40,7 +43,6 @@ test("messages are delivered and dropped by hand above the table of ballots", as
     texts.flatMap((text) => /^Accept from P2 to (A\d)/.exec(text)?.[1] ?? []),
     ["A3"],
   );
-  assert.ok((await page.locator(".marks text").allTextContents()).includes("Paris is chosen"));
   await visit.assertAccessible();
 });
 

@@ -84,7 +84,7 @@ test("a second mode runs beside the first, and only the run with one writer fail
   await toggle(page, "Tokyo", "Fail over").click();
   await page.keyboard.press("Escape");
   await seek(page, 40);
-  const writers = (run) => page.getByRole("listbox", { name: `${run}. ` }).getByRole("option", { name: /accepts all writes/ });
+  const writers = (run) => page.getByRole("listbox", { name: `${run}. ` }).getByRole("option", { name: /(?<!old )writer/ });
   assert.match(await writers("Single-writer").innerText(), /^Tokyo/);
   assert.equal(await writers("Quorum").count(), 0);
 });

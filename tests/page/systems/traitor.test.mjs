@@ -323,8 +323,9 @@ test("the lesson is played through the form, which lies on the picture's own pla
 
   const picture = () => page.locator("#stage > canvas").evaluate((canvas) => canvas.toDataURL());
   const before = await picture();
-  await choice(page, "R3", /^Another request/).check();
+  await choice(page, "R3", /^The truth/).check();
   await until(page, picture, (now) => now !== before);
+  await choice(page, "R3", /^Another request/).check();
   await sendUntil(page, "COMMIT");
   assert.equal(await page.locator(".steps li.done").count(), 1);
   await button(page, "Send and continue").click();
