@@ -59,7 +59,11 @@ test("an embed with question and steps gives every lesson 260 px, and its main b
   const fix = page.locator("netsplit-story [data-key=fix]").filter({ visible: true });
   const predict = page.locator("netsplit-predict button");
   const read = async (press) => {
-    if (await predict.isVisible()) await press(predict);
+    if (await predict.isVisible()) {
+      await press(predict);
+      // The step's own button folds the prediction, which covers a traitor's form.
+      await press(page.locator("netsplit-story [data-key=step]"));
+    }
     await finish(page, () => press(step));
     if (await page.evaluate(() => document.querySelector("netsplit-lab").app.lab.lessonParts().fix === null)) return;
     await follow(page, fix, press);
