@@ -1,4 +1,15 @@
 //! A small module links the compiled library once more, with fewer systems and no tools.
+//!
+//! `scripts/modules.mjs` links one for each file in `src/bin/`, which names its systems. The linker drops whatever these do not reach.
+//!
+//! - The library reads its systems, texts and tools from three tables (`base/linked.rs`). A small module defines the same symbols, and
+//!   the linker takes the first definition. So every other program gets everything, without a call or a feature.
+//! - Nothing that a Lab call reaches may name `SYSTEMS` or a system's code. A system adds to shared views through its `Hooks`.
+//! - `modules/link` leaves out the exports of the tools. A new tool goes into its list, and into `ToolCall` in `www/app/core.ts`.
+//! - A text that several systems use belongs to the common catalog, unless their modules name its system after `texts`.
+//!
+//! `tests/page/published/modules.test.mjs` compares each module's texts and pictures with the full one's, and `sizes.test.mjs` holds
+//! the budgets.
 
 #![cfg(target_arch = "wasm32")]
 

@@ -4,8 +4,18 @@
 //! turns roles into colors when a painter needs them. There are two painters: [`svg`] here, and the canvas painter of the page.
 //! Hit-testing is on the scene, never on pixels.
 //!
-//! A view draws on a `sheet`, with `value`s, `label`s, `chip`s, `card`s, `marks` and `actors`, and at most one `figure`, `tally` and
-//! `callout`. It draws the most important thing first. The sheet's `room` gives each later one a free place, or leaves it out.
+//! | Parts | Job |
+//! |---|---|
+//! | `sheet`, `room` | A scene under construction, and its free places. What is placed first gets the best place; what finds none is left out |
+//! | `label`, `text` | Lines of text. To fit, they shrink to 12 px, wrap or take a shorter wording. An ellipsis is the last resort |
+//! | `value`, `chip`, `card` | A stored value as a large box, a box with a word, and a box with a title and lines |
+//! | `figure`, `tally`, `callout` | The decisive number, two quorums as two rows, and a speech bubble. A picture has at most one of each |
+//! | `marks`, `curve`, `actors` | Arrows and signs; nodes, messages in flight and the outline of the selection |
+//! | `frame` | `ViewFrame`, which gives a view its words |
+//! | `lanes` | Lanes on a time axis. `paint` draws any `Chart` of bands, pins and arrows; a system only reads its run into one, with `systems::lanes` |
+//!
+//! `lab::playback` adds a caption's callout and a first run's result to the finished scene (`annotation`), and takes a lesson's time axis
+//! from its scripted run (`scale`). When `ViewOptions::is_short`, a view drops legends, codes and counters at zero.
 //!
 //! Floats are allowed only here and in the views, and only with operations that are bit-exact everywhere: `+ - * /`, `sqrt`,
 //! rounding. A picture is therefore identical natively and in wasm.

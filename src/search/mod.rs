@@ -3,7 +3,20 @@
 //! An [`Explorer`] answers a [`Query`] with the help of [`Searcher`]s: systematically, by the [`breadth`]-first search that also
 //! checks plain [`models`], or by guided random runs whose finding it shrinks.
 //!
-//! [`random`] and [`shrink`] are deprecated. They keep the results that they were released with.
+//! A search is a *coordinator*, which hands out tasks and merges reports in the order of the tasks, and *workers*. Tasks and reports
+//! are bytes, so threads, web workers and slices on the main thread run the same code.
+//!
+//! | Modules | Job |
+//! |---|---|
+//! | `query`, `goal`, `origin`, `finding` | The input, what is looked for, the moment at which the search begins, and the result: an ordinary plan |
+//! | `explorer`, `seeds`, `searcher`, `work` | The coordinator and the worker for real cores |
+//! | `breadth`, `models` | The breadth-first search over any `Model`, and two plain ones. It keeps fingerprints and paths; workers rebuild states from paths |
+//! | `systematic` | A run as a `Model`. Its choices are `Run::next_items`; symmetry is in `base::renaming`. `gaps` names what a plan can do beyond them |
+//! | `guided` | The runs of one seed. `assumptions` keeps faults within the property's `Tolerance` |
+//! | `minimize` | Shrinks a guided finding, which `view::sentences::finding` tells |
+//!
+//! [`random`], [`shrink`] and `sim::choices` are deprecated, and the explorer does not use them. They keep their released results for
+//! `Lab.searchFailure` and `Lab.shortest`.
 
 pub mod breadth;
 mod explorer;

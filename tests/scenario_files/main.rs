@@ -16,6 +16,7 @@ use serde_json::Value;
 use std::{fs, process::Command};
 
 const MANUAL: &str = include_str!("../../docs/scenario-format.md");
+const TUTORIAL: &str = include_str!("../../docs/first-lesson.md");
 
 const PLAN: &str = r#"system = "raft"
 [plan]
@@ -39,7 +40,7 @@ fn failures(text: &str) -> Vec<String> {
 }
 
 fn examples() -> impl Iterator<Item = &'static str> {
-    MANUAL.split("```toml\n").skip(1).filter_map(|rest| rest.split("```").next())
+    [MANUAL, TUTORIAL].into_iter().flat_map(|page| page.split("```toml\n").skip(1)).filter_map(|rest| rest.split("```").next())
 }
 
 #[test]

@@ -1,7 +1,24 @@
 /**
- * The state of one laboratory, made of parts. Each part's constructor names the parts it needs.
+ * The state of one laboratory, made of parts. Each part's constructor names the parts it needs, which are above it in this table.
  *
- * Elements read the Lab when notified of a change, and send their commands to a part. There is one cursor and one selection.
+ * Elements read `app.lab` when `app.on` tells them of a change, and send their commands to a part, as in `app.actions.act(action)`.
+ *
+ * | Part | Job |
+ * |---|---|
+ * | `settings` | The user's preferences |
+ * | `frames` | Change notifications; requests no frame while nothing changes |
+ * | `wasm` | The instances of the wasm, and the change from a small module to the full one |
+ * | `run` | The open run, and its backup outside the wasm |
+ * | `caption` | The sentence below the stage, including refusals |
+ * | `time` | Play, step and seek, with one cursor |
+ * | `actions` | The user's actions, undo and branches |
+ * | `presenter` | Performs a lesson's steps for Play and a clicker, where the story is hidden |
+ * | `look` | View, panel and the one selection |
+ * | `address` | Reads and writes the URL |
+ * | `runs` | Opens runs and saves previous ones |
+ * | `navigation` | Follows links and the browser's history |
+ * | `recovery` | Reopens the run after a trap |
+ * | `code` | The user's drafts, and the code that may run |
  */
 
 import { openedTrack } from "../course/own-track.ts";

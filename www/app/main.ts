@@ -1,4 +1,15 @@
-/** Entry point: defines the elements, loads the lab and opens the run in the URL. */
+/**
+ * Entry point: defines the elements, loads the lab and opens the run in the URL. The page loads in steps:
+ *
+ * 1. `index.html` contains the styles, the question, the steps and the opening picture, which the lab drew into `www/opening/`.
+ * 2. These modules load. From then on the catalog opens, and a pressed button acts as soon as the lab is ready.
+ * 3. The wasm module of the address (`modules.ts`) compiles while it downloads, and opens the run. `download.ts` reports stalls.
+ * 4. A second later the dialogs, tabs, diagrams and flags (`on-demand.ts`) and the full module follow. An embed waits until it needs them.
+ * 5. The service worker installs.
+ *
+ * After that the page loads only languages, the editor with its engine and, after a trap, a fresh instance. So an open tab survives a
+ * new version.
+ */
 
 // First, because every other element asks the root for the App.
 import "./root.ts";

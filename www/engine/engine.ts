@@ -3,6 +3,9 @@
  *
  * Each program has a wasm memory to itself, which starts as a copy of one image. So a start is cheap, nothing can leak, and a
  * program's answers depend only on its code and its inputs, even when it runs out of memory.
+ *
+ * `prelude/` has the API `node`, timers and clocks. It runs beside the user's code, so it is no security boundary. `standalone/` gives
+ * the downloaded program the same API under Node. Raise `REVISION` in `scripts/engine.mjs` when runs change.
  */
 
 import type { Engine, Program } from "../netsplit.js";

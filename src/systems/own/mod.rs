@@ -1,4 +1,17 @@
 //! The user's own nodes: servers that run a [program], under the workloads of Maelstrom.
+//!
+//! A program takes one JSON input and gives one JSON answer. `web` registers the page's or the package's `Engine`, and the tests one for
+//! Rust programs. If no engine accepts a plan's code, its run *waits* at its start.
+//!
+//! | Modules | Job |
+//! |---|---|
+//! | `tree` | All inputs and answers of a server. Its core is a position in this tree, so rewinding runs no code, and a fork replays only what it reaches |
+//! | `core`, `checks` | Clients, services and checks, which know no JavaScript. A check of progress is unknown until it is met, and fails only after a quiet time |
+//! | `core::policy` | All that differs between the page's clients and Maelstrom's. `setup` chooses it once |
+//! | `clients` | The generated operations and their turns |
+//! | `journal`, `facts` | Bodies, lines and logs for the views and for Inspect |
+//! | `listing` | The History view under a workload's check. It sorts all operations for each picture. Only `lin-kv` feeds the `Monitor` |
+//! | `driver`, `recording`, `maelstrom` | For `netsplit test`: servers that are processes, their stored messages, and the flags, result and history |
 
 #[allow(unreachable_pub)]
 mod checks;

@@ -1,4 +1,7 @@
 //! `netsplit test`: runs a program that speaks Maelstrom's protocol as the nodes of a cluster, and judges it.
+//!
+//! `live` connects the processes to the library's driver in real time, and `unix` makes sure that they end. `simulated` proves that
+//! wrong programs fail.
 
 mod arguments;
 mod clock;

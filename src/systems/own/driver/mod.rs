@@ -1,4 +1,10 @@
 //! Runs a plan whose servers are external programs, and records it. The caller owns the processes and the clock.
+//!
+//! - Each message goes onto its server's *tape* (`core::tape`), and the server sends it when a timer fires. A replay reads the same
+//!   tapes, so it has the same events and fingerprint. Only `init` and `topology` bypass the world.
+//! - The plan's requests and faults are delayed until all programs have answered `init` and `topology`.
+//! - A run has at most 100 programs. A recording holds 64 MB of messages and 16 MB of logs. A larger run forgets its tapes, and is
+//!   still judged.
 
 mod problem;
 mod protocol;

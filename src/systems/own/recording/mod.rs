@@ -1,7 +1,8 @@
 //! The messages and logs of external programs, as the value of the key `recording` in a design.
 //!
 //! The text is `END.LOG.TAPE.TAPE….CHECKSUM`, with the end in microseconds and a tape for each server. The log and the tapes are
-//! base64(deflate(postcard)). The checksum also covers the plan, because the recorded replies fit no other run.
+//! base64(deflate(postcard)). The checksum also covers the plan, because the recorded replies fit no other run. For
+//! the same reason the world refuses actions, and stops at the recording's end.
 
 pub(super) mod causes;
 pub(super) mod log;
