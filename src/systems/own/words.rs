@@ -48,6 +48,7 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("own.halted.destination.short", "unknown node"),
     ("own.halted.body.short", "no type"),
     ("own.halted.answer.short", "bad output"),
+    ("own.halted.await.short", "await missing?"),
     ("program.sends", "{from} sends {message} to {to}."),
     (
         "program.guessed-cause",
@@ -82,6 +83,7 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("own.halted.destination", "{node} halts. The code sent a message to a node that does not exist."),
     ("own.halted.body", "{node} halts. The code sent a message without a type."),
     ("own.halted.answer", "{node} halts. The lab cannot read the output of its code."),
+    ("own.halted.await", "{node} halts. Is an await missing? The code repeats without waiting, and exceeds a limit."),
     // Checks, clients and services.
     ("own.code-runs.holds", "The code has run without an error so far."),
     ("own.reply-shape.holds", "Every reply so far had the expected type and fields."),

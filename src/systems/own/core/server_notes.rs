@@ -37,4 +37,6 @@ note_kinds! {
     BODY = "own.halted.body", ["node": Node] { weighty: true };
     /// The engine's answer is malformed.
     ANSWER = "own.halted.answer", ["node": Node] { weighty: true };
+    /// A loop or a recursion exceeds a limit because it never waits.
+    AWAIT = "own.halted.await", ["node": Node] { weighty: true };
 }
