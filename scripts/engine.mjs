@@ -11,7 +11,7 @@ const PACKAGE = "@jitl/quickjs-wasmfile-release-sync";
  */
 const QUICKJS = "0.32.0";
 /** Increase this when a change in www/engine/ changes runs. Older links then say that the engine changed. */
-const REVISION = 1;
+const REVISION = 2;
 
 const pathOf = (/** @type {string} */ specifier) => fileURLToPath(import.meta.resolve(specifier));
 

@@ -9,10 +9,11 @@
  */
 
 import type { Engine, Program } from "../netsplit.js";
+import { explained } from "./explain.ts";
 import { CODE_FILE, type Failure, LIMITS } from "./limits.ts";
-import { type Image, Machine } from "./machine.ts";
+import { Abandoned, type Image, Machine } from "./machine.ts";
 import { Machines } from "./machines.ts";
-import { explained, scriptOf } from "./script.ts";
+import { scriptOf } from "./script.ts";
 
 /** From `scripts/engine.mjs`: the bundle of `prelude/main.ts`, and the engine's version. */
 declare const ENGINE_PRELUDE: string;
@@ -24,7 +25,7 @@ const ANSWER_LENGTH_MAX = 3 * LIMITS.stepLength;
 /** Handles of the functions that `prelude/main.ts` exports. */
 type Prelude = { load: number; begin: number; fail: number; finish: number };
 /** Code that is ready to start. */
-type Compiled = { script: string; image: Image };
+type Compiled = { code: string; script: string; image: Image };
 
 export class QuickJsEngine implements Engine {
   readonly version = ENGINE_VERSION;
@@ -57,7 +58,7 @@ export class QuickJsEngine implements Engine {
     return {
       answer: (input) => {
         if (halted) return halted;
-        const answer = this.#answer(this.#machines.acquire(guest), input, compiled.script);
+        const answer = this.#answer(this.#machines.acquire(guest), input, compiled);
         if (typeof answer === "string") return answer;
         this.#machines.release(guest);
         return (halted = JSON.stringify(answer));
@@ -74,7 +75,7 @@ export class QuickJsEngine implements Engine {
     try {
       machine.beginStep(() => 0);
       machine.call(this.#prelude.load, machine.evaluate(script, CODE_FILE));
-      return machine.exceeded ? failureOf(machine, null) : { script, image: machine.image() };
+      return machine.exceeded ? failureOf(machine, null) : { code, script, image: machine.image() };
     } catch (error) {
       return failureOf(machine, error);
     } finally {
@@ -83,13 +84,13 @@ export class QuickJsEngine implements Engine {
   }
 
   /** The answer as text, or as an object if the program halts. */
-  #answer(machine: Machine, input: string, script: string): string | { error: Failure } {
+  #answer(machine: Machine, input: string, { code, script }: Compiled): string | { error: Failure } {
     try {
       const answer = this.#step(machine, input);
       if (answer.length > ANSWER_LENGTH_MAX) return { error: { kind: "size" } };
       if (!answer.startsWith('{"error"')) return machine.exceeded ? { error: failureOf(machine, null) } : answer;
       const last = JSON.parse(answer);
-      return { ...last, error: explained(last.error, script) };
+      return { ...last, error: explained(last.error, code, script) };
     } catch (error) {
       return { error: failureOf(machine, error) };
     }
@@ -98,13 +99,20 @@ export class QuickJsEngine implements Engine {
   #step(machine: Machine, input: string) {
     const { begin, fail, finish } = this.#prelude;
     machine.beginStep(wallClockOf(input));
-    let result = machine.call(begin, input);
-    do {
-      if (typeof result === "number") machine.call(fail, result);
-      machine.runJobs();
-      result = machine.call(finish, machine.exceeded ?? "");
-    } while (typeof result === "number" || result === "");
-    return result;
+    try {
+      let result = machine.call(begin, input);
+      do {
+        if (typeof result === "number") machine.call(fail, result);
+        machine.runJobs();
+        result = machine.call(finish, machine.exceeded ?? "");
+      } while (typeof result === "number" || result === "");
+      return result;
+    } catch (error) {
+      // The abandoned calls are still on QuickJS's stack, so the prelude can name their lines.
+      const result = error instanceof Abandoned ? machine.call(finish, machine.exceeded ?? "time") : null;
+      if (typeof result === "string") return result;
+      throw error;
+    }
   }
 }
 

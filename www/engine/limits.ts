@@ -25,8 +25,28 @@ export const LIMITS = {
 /** The kinds of limit. Their failures have no message, because the lab explains them in the reader's language. */
 export type Limit = "time" | "memory" | "stack" | "messages" | "log" | "size";
 
-/** The reason why a node halts. `line` and `column` count from 1. */
-export type Failure = { kind: Limit | "syntax" | "thrown"; message?: string; line?: number; column?: number };
+/** The reason why a node halts. `line` counts from 1. */
+export type Failure = { kind: Limit | "await" | "syntax" | "thrown"; message?: string; line?: number };
+
+/** A failure as the prelude reports it, with the facts that `explain.ts` needs. */
+export type Halt = Failure & {
+  /** The column in the script, from 1. */
+  column?: number;
+  /** The code's lines on the stack, innermost first. */
+  lines?: number[];
+  /** Whether the step had too many messages, saves, timers or log lines. */
+  isFlood?: boolean;
+  /** The field that the code read from a promise. */
+  field?: string;
+};
 
 /** The file name of the user's code in stack traces. */
 export const CODE_FILE = "node.js";
+
+/** What `awaits.ts` tells the prelude about the code. */
+export type Hints = {
+  /** The fields that the code itself stores in promises, as in `promise.isDone = true`. */
+  ownFields: string[];
+  /** The first and last lines of endless loops, and of sleeps that nothing waits for. */
+  runaways: [number, number][];
+};

@@ -48,6 +48,9 @@ type Pointers = { runtime: number; context: number; cell: number; reserve: numbe
 /** The state of a machine between two calls. */
 export type Image = { statics: Uint8Array; heap: Uint8Array; pointers: Pointers };
 
+/** Ends a call whose code ignores the interrupt. */
+export class Abandoned extends Error {}
+
 export class Machine {
   /** The first limit that the current step has exceeded. */
   exceeded: Limit | null = null;
@@ -98,8 +101,9 @@ export class Machine {
   #poll() {
     if (++this.#polls <= LIMITS.polls) return false;
     this.exceeded ??= "time";
-    if (this.#polls > LIMITS.polls + GRACE_POLLS) throw new Error("the code ignores the interrupt");
-    return true;
+    if (this.#polls <= LIMITS.polls + GRACE_POLLS) return true;
+    this.#polls = LIMITS.polls;
+    throw new Abandoned();
   }
 
   #refuseMemory() {

@@ -6,11 +6,13 @@
  * `async (x) => BODY` becomes `(x) => watch((async (x) => BODY)(x))`.
  */
 
-import { type AnyNode, type Function as FunctionNode, getLineInfo, parse } from "acorn";
+import type { AnyNode, Function as FunctionNode } from "acorn";
+import { NO_MODULES } from "./advice.ts";
+import { Awaits } from "./awaits.ts";
 import type { Failure } from "./limits.ts";
+import { childrenOf, syntaxFailure, treeOf } from "./syntax.ts";
 
 const WATCH = "__watch";
-const NO_MODULES = "A node is one file, without import or export. `node` is already defined.";
 
 /** A text to insert at an offset, in place of `removes` characters. */
 type Edit = { at: number; text: string; removes?: number };
@@ -19,20 +21,12 @@ type Edit = { at: number; text: string; removes?: number };
 export function scriptOf(code: string): string | Failure {
   const edits: Edit[] = code.startsWith("#!") ? [{ at: 0, text: "//" }] : [];
   try {
-    collectEdits(parse(code, { ecmaVersion: 2025, sourceType: "module", preserveParens: true }), null, code, edits);
+    collectEdits(treeOf(code), null, code, edits);
+    const hints = JSON.stringify(new Awaits(code).hints());
+    return `(async function (${WATCH}) { "use strict"; ${WATCH}.hints = ${hints}; ${edited(code, edits)}\n})`;
   } catch (error) {
-    const { message, pos } = error as Error & { pos?: number };
-    // The place at which the stack overflows depends on the browser.
-    if (pos === undefined || message.startsWith("Not enough stack"))
-      return { kind: "syntax", message: "SyntaxError: stack overflow" };
-    const reason = pos === code.length ? "The code ends too early. Is a } or ) missing?" : message.replace(/ \(\d+:\d+\)$/, "");
-    return {
-      kind: "syntax",
-      message: `SyntaxError: ${reason}`,
-      line: getLineInfo(code, Math.min(pos, code.trimEnd().length)).line,
-    };
+    return syntaxFailure(code, error as Error);
   }
-  return `(async function (${WATCH}) { "use strict"; ${edited(code, edits)}\n})`;
 }
 
 function collectEdits(node: AnyNode, parent: AnyNode | null, code: string, edits: Edit[]) {
@@ -40,7 +34,7 @@ function collectEdits(node: AnyNode, parent: AnyNode | null, code: string, edits
   if (needsLine(node, parent)) edits.push({ at: node.start, text: `${WATCH};` });
   const [closing, ...opening] = editsOf(node, parent, code).reverse();
   edits.push(...opening);
-  for (const child of Object.values(node).flat()) if (child?.type) collectEdits(child, node, code, edits);
+  for (const child of childrenOf(node)) collectEdits(child, node, code, edits);
   if (closing) edits.push(closing);
 }
 
@@ -81,12 +75,4 @@ function edited(code: string, edits: Edit[]) {
     copied = at + removes;
   }
   return result + code.slice(copied);
-}
-
-/** Adds the callee's name to QuickJS's bare "not a function", and drops the column, which counts in the script. */
-export function explained({ column, ...failure }: Failure, script: string): Failure {
-  if (failure.message !== "TypeError: not a function" || !failure.line || !column) return failure;
-  const before = script.split("\n")[failure.line - 1]?.slice(0, column) ?? "";
-  const [, callee] = /([\w$][\w$.]{0,80})\($/.exec(before) ?? [];
-  return callee ? { ...failure, message: `TypeError: ${callee} is not a function` } : failure;
 }

@@ -5,7 +5,7 @@ import { test } from "node:test";
 import { fileURLToPath } from "node:url";
 import { build } from "esbuild";
 import { ENGINE_DEFINE, ENGINE_WASM } from "../../../scripts/engine.mjs";
-import { RUNAWAYS } from "../support/programs.mjs";
+import { FAMILIAR, RUNAWAYS } from "../support/programs.mjs";
 
 const entryPoints = [fileURLToPath(new URL("../../../www/engine/engine.ts", import.meta.url))];
 const { outputFiles } = await build({ entryPoints, bundle: true, globalName: "bundle", define: ENGINE_DEFINE, write: false });
@@ -109,6 +109,9 @@ function errorOf(line, prefix = "") {
 
 for (const [code, message, line = 2] of [
   ["let = 1 1", /^SyntaxError/],
+  ["  console.log(a b)", /Unexpected token 'b' in column 17$/],
+  ["if (a) else {}", /Unexpected token 'else' in column 8$/],
+  ['const a = "b', /Unterminated string constant in column 11$/],
   ["if (true) {", /^SyntaxError/, 3],
   ["await node.save(1)", /outside an async function/],
   ['import("fs")', /without import/],
@@ -131,6 +134,11 @@ for (const [code, message, line = 2] of [
   ['node.on("go", () => {})', /already has a handler, in line 1/],
   ["node.show(() => { a: 1 })", /returns an object/],
   ["return { value: node.sleep(1) }", /await missing/, 1],
+  ['const reply = node.call("n1", { type: "a" });\nif (reply.type) return;', /line 3 reads its "type". Is an await missing/],
+  ['const { value } = node.call("n1", { type: "a" });', /reads "value" of a promise. Is an await missing/],
+  ["const ask = async () => ({});\ntry { ask().granted } catch {}", /"granted" of a promise/, 3],
+  ["for (const reply of Promise.all([]));", /iterates over a promise/],
+  ["crypto.getRandomValues(16)", /needs a typed array/],
   ["return [1]", /must return an object/, 1],
   ['throw "up"', /Uncaught up/, 1],
   ["throw { get a() { throw 1 } }", /Error/, 1],
@@ -140,6 +148,79 @@ for (const [code, message, line = 2] of [
     assert.match(error.message ?? error.kind, message);
     assert.equal(error.line, line);
   });
+
+const CALL = 'node.call("n1", { type: "a" })';
+const SEND = 'node.send("n1", { type: "a" })';
+
+// The arrow marks the line to blame.
+for (const code of [
+  "while (true) {\nnode.sleep(9); // <-\n}",
+  `while (true) {\nfor (const peer of node.peers) ${SEND};\nnode.sleep(9); // <-\n}`,
+  "while (true) {\nconsole.log(1);\ntry { node.sleep(9) } catch {} // <-\n}",
+  "while (Date.now() < 9e9)\nnode.sleep(9); // <-",
+  `for (;;) {\ntry { ${CALL} } catch {} // <-\n}`,
+  `let reply;\ndo {\nreply = ${CALL}; // <-\n} while (reply);`,
+  "while (true) {\nnode.save(1); // <-\n}",
+  `while (true) {\n${SEND}; // <-\n}`,
+  `while (true) {\nawait ${SEND}; // <-\n}`,
+  "while (true) {\nsetTimeout(() => {}, 9); // <-\n}",
+  "const wait = (ms) => new Promise((done) => setTimeout(done, ms));\nwhile (true) {\nwait(9); // <-\ntick();\n}\nasync function tick() {}",
+  "async function tick() { await node.sleep(9) }\nwhile (node.id) {\ntick(); // <-\n}",
+  "async function pause() {\nnode.sleep(9); // <-\n}\nwhile (true) await pause();",
+  "async function again() {\nnode.sleep(9); // <-\nagain();\n}\nagain();",
+])
+  test(`the missing await in ${JSON.stringify(code)} is found`, () => {
+    const line = code.split("\n").findIndex((text) => text.includes("// <-")) + 1;
+    assert.deepEqual(start(code).first.error, { kind: "await", line });
+  });
+
+test("a loop without its await halts long before the limit of timers, even if it catches the error", () => {
+  const { log, error } = start("for (let n = 1; ; n++) try { node.sleep(9); if (n % 100 === 0) console.log(n) } catch {}").first;
+  assert.equal(error.kind, "await");
+  assert.ok(Number(log.at(-1).text) < 1000);
+});
+
+test("no await is blamed where the code waits, or where one value is too large", () => {
+  const kindOf = (code) => start(code).first.error.kind;
+  const tell = `async function tell() { await ${CALL} }`;
+  assert.equal(kindOf(`${tell} while (true) { for (let n = 0; n < 2000; n++) tell(); await node.sleep(9); }`), "messages");
+  assert.equal(kindOf(`${tell} node.peers.forEach(tell); node.save(1);\nwhile (node.id) {}`), "time");
+  assert.equal(kindOf('while (true) node.save("x".repeat(1e5));'), "size");
+});
+
+test("thousands of timers, calls in the background and a promise's own fields are no mistakes", () => {
+  const { first } = start(`Promise.all(Array.from({ length: 3000 }, () => node.sleep(9)));
+    for (let n = 0; ; n++) { if (n === 3000) break; setTimeout(() => {}, n); }
+    node.save(1); ${CALL};
+    const track = (promise) => (promise.then(() => (promise.isDone = true)), promise);
+    const tasks = [track(node.sleep(9))];
+    console.log(tasks[0].isDone, typeof tasks[0].then, String(tasks[0]), tasks[0] instanceof Object);`);
+  assert.deepEqual(printed(first), ["undefined function [object Promise] true"]);
+});
+
+test("crypto gives UUIDs and bytes that depend only on the seed", () => {
+  const print = (seed) =>
+    printed(
+      start(
+        "for (const _ of [1, 2]) console.log(crypto.randomUUID()); console.log(...crypto.getRandomValues(new Uint32Array(2)))",
+        {
+          seed,
+        },
+      ).first,
+    );
+  assert.deepEqual(print(1), print(1));
+  assert.equal(new Set([...print(1), ...print(2)]).size, 6);
+  assert.match(print(1)[0], /^[\da-f]{8}-[\da-f]{4}-4[\da-f]{3}-[89ab][\da-f]{3}-[\da-f]{12}$/);
+});
+
+for (const [code, advice] of FAMILIAR)
+  test(`${code} names its replacement`, () =>
+    assert.match(start(`node.on("go", (req) => { ${code} });`).receive(GO).error.message, advice));
+
+test("other errors get no advice", () => {
+  for (const code of ["req.entry.term", "const body = undefined; body.term", "node.log.length"])
+    assert.match(start(`node.on("go", (req) => { ${code} });`).receive(GO).error.message, /of undefined$/);
+});
 
 test("a message without a handler halts the node with advice", () => {
   assert.match(start("").receive(GO).error.message, /Add node\.on\("go"/);

@@ -1,5 +1,16 @@
 /** Code for the tests and benchmarks of the engine, and a way to run it. */
 
+import { fileURLToPath } from "node:url";
+import { build } from "esbuild";
+import { ENGINE_DEFINE } from "../../../scripts/engine.mjs";
+
+/** The file that the editor downloads for this code. */
+export async function programOf(code) {
+  const entryPoints = [fileURLToPath(new URL("../../../www/engine/program-file.ts", import.meta.url))];
+  const { outputFiles } = await build({ entryPoints, bundle: true, globalName: "bundle", define: ENGINE_DEFINE, write: false });
+  return new Function(`${outputFiles[0].text}; return bundle`)().programOf(code, "echo", ["a command"]);
+}
+
 /** Types a line into the editor, presses Run, and waits for its output. */
 export async function typeAndRun(page) {
   await page.locator(".cm-content").click();
@@ -21,7 +32,7 @@ export const RUNAWAYS = [
   ["memory", "let list; for (;;) list = { list, a: [1], b: {} };"],
   ["memory", "try { new ArrayBuffer(1e9); } catch {}"],
   ["memory", 'let text = "x"; for (;;) text += text;'],
-  ["memory", "for (;;) setTimeout(() => {}, 5);"],
+  ["memory", "for (let n = 0; n < 2e4; n++) setTimeout(() => {}, 5);"],
   ["stack", "const f = () => f() + 1; f();"],
   ["stack", "const f = async () => { await f(); }; f();"],
   ["stack", "const f = () => [1, 2].sort(f); f();"],
@@ -31,11 +42,25 @@ export const RUNAWAYS = [
   ["stack", 'JSON.parse("[".repeat(1e5));'],
   ["stack", 'eval("!".repeat(1e5));'],
   ["stack", 'new RegExp("(?:".repeat(1e5));'],
-  ["messages", 'for (;;) node.send("n1", { type: "flood" });'],
+  ["messages", 'for (let n = 0; n < 2000; n++) node.send("n1", { type: "flood" });'],
   ["messages", "for (let n = 0; n < 2000; n++) try { node.save(n); } catch {}"],
-  ["log", 'for (;;) console.log("flood");'],
+  ["log", 'for (let n = 0; n < 2000; n++) console.log("flood");'],
   ["size", 'node.save("x".repeat(1e5));'],
-  ["size", 'for (;;) node.send("n1", { type: "big", text: "x".repeat(6e4) });'],
+  ["size", 'for (let n = 0; n < 99; n++) node.send("n1", { type: "big", text: "x".repeat(6e4) });'],
+  ["await", "for (;;) node.sleep(5);"],
+];
+
+/** Statements of a handler `(req) => …` that use the names of Maelstrom or Node, each with the advice that it gets. */
+export const FAMILIAR = [
+  ['require("./node")', /`node` and `crypto` are already defined/],
+  ['node.reply(req, { type: "go_ok" })', /A handler returns its reply/],
+  ['node.rpc("n1", req)', /await node\.call/],
+  ["req.body.echo", /A handler gets the body and the sender/],
+  ["const { echo } = req.body", /A handler gets the body and the sender/],
+  ["node.send(req.src, req)", /A handler gets the body and the sender/],
+  ["node.nodeId()", /Use node\.id\./],
+  ["node.node_ids.map(String)", /Use node\.ids/],
+  ["node.main()", /starts by itself/],
 ];
 
 /** A broadcast that survives partitions and crashes. */

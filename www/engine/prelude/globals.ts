@@ -4,16 +4,17 @@ import { extendJson } from "./json.ts";
 import { addLog, step } from "./step.ts";
 import { TIMER_FUNCTIONS } from "./timers.ts";
 
-let [startUs, randomState] = [0, 0];
+let [startUs, randomSeed, randomState] = [0, 0, 0];
 
 export function startGlobals(seed: number) {
   startUs = step.nowUs;
-  randomState = seed;
+  randomSeed = randomState = seed;
 }
 
 export function defineGlobals() {
   Object.assign(globalThis, TIMER_FUNCTIONS, {
     console: { log: addLog, info: addLog, warn: addLog, error: addLog, debug: addLog, table: addLog, assert },
+    crypto: { getRandomValues, randomUUID },
     performance: { now: () => (step.nowUs - startUs) / 1000 },
     queueMicrotask: (callback: () => void) => void Promise.resolve().then(callback),
     structuredClone: (value: unknown) => clone(value),
@@ -33,6 +34,24 @@ function randomWord() {
   word = Math.imul(word ^ (word >>> 16), 0x85ebca6b);
   word = Math.imul(word ^ (word >>> 13), 0xc2b2ae35);
   return (word ^ (word >>> 16)) >>> 0;
+}
+
+function getRandomValues(array: ArrayBufferView) {
+  if (!ArrayBuffer.isView(array))
+    throw new TypeError("crypto.getRandomValues needs a typed array, as in crypto.getRandomValues(new Uint8Array(16)).");
+  const bytes = new Uint8Array(array.buffer, array.byteOffset, array.byteLength);
+  // All seeds lie on one cycle of the counter. With the seed mixed in, two nodes differ even where their parts of it overlap.
+  for (let n = 0; n < bytes.length; n++) bytes[n] = (randomWord() ^ randomSeed) >>> (8 * (n % 4));
+  return array;
+}
+
+/** A UUID of version 4. */
+function randomUUID() {
+  const bytes = getRandomValues(new Uint8Array(16)) as Uint8Array;
+  bytes[6] = ((bytes[6] as number) & 0x0f) | 0x40;
+  bytes[8] = ((bytes[8] as number) & 0x3f) | 0x80;
+  const hex = Array.from(bytes, (byte) => byte.toString(16).padStart(2, "0")).join("");
+  return hex.replace(/(.{8})(.{4})(.{4})(.{4})/, "$1-$2-$3-$4-");
 }
 
 /** A deep copy of data without cycles. */

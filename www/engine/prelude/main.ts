@@ -3,14 +3,15 @@
  * answers. It is no security boundary: code that tampers with it can only spoil its own answers.
  */
 
+import { readOfPromise } from "../advice.ts";
 import type { Limit } from "../limits.ts";
 import { DiskError, settleSave } from "./disk.ts";
 import { defineGlobals, startGlobals } from "./globals.ts";
 import { type Message, receive } from "./messages.ts";
 import { type Server, startNode } from "./node.ts";
-import { reportUnhandled, watch, watchBuiltIns } from "./promises.ts";
+import { guardFields, reportUnhandled, watch, watchBuiltIns } from "./promises.ts";
 import { changedFields } from "./show.ts";
-import { addLog, blame, fail, step, takeAnswer } from "./step.ts";
+import { addLog, blame, fail, halt, step, takeAnswer } from "./step.ts";
 import { nextWakeUs, runDueTimer } from "./timers.ts";
 
 type Start = Server & { seed: number };
@@ -23,6 +24,10 @@ let isWaking = false;
 
 defineGlobals();
 watchBuiltIns();
+guardFields((field) => {
+  const error = new TypeError(readOfPromise(field));
+  return halt(error, { kind: "thrown", message: String(error), field });
+});
 
 function load(compiled: Code) {
   code = compiled;

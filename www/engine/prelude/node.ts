@@ -3,7 +3,7 @@
 import { save } from "./disk.ts";
 import { call, connect, endStartup, LAB, on, receive, send } from "./messages.ts";
 import { show } from "./show.ts";
-import { currentLine, fail } from "./step.ts";
+import { fail } from "./step.ts";
 import { addTimer } from "./timers.ts";
 
 export type Server = { id: string; ids: string[]; neighbors: string[]; saved?: unknown };
@@ -12,7 +12,7 @@ export type Server = { id: string; ids: string[]; neighbors: string[]; saved?: u
 export function startNode({ id, ids, neighbors, saved }: Server, code: () => Promise<void>) {
   connect([...ids]);
   const peers = ids.filter((other) => other !== id);
-  const sleep = (ms: unknown) => new Promise<void>((resolve) => addTimer(resolve, ms, currentLine()));
+  const sleep = (ms: unknown) => new Promise<void>((resolve) => addTimer(resolve, ms));
   Object.assign(globalThis, { node: { id, ids, peers, neighbors, saved, on, send, call, save, show, sleep } });
   code().then(endStartup, fail);
   receive({ src: LAB, body: { type: "init", node_id: id, node_ids: ids } });

@@ -1,4 +1,9 @@
-/** Finds rejected promises that no code handles. `../script.ts` passes those of async functions to {@link watch}. */
+/**
+ * Finds rejected promises that no code handles, and promises that code mistakes for their results. `../script.ts` passes those of
+ * async functions to {@link watch}.
+ */
+
+import type { Hints } from "../limits.ts";
 
 const HANDLED = Symbol("handled");
 type Watched<T = unknown> = Promise<T> & { [HANDLED]?: boolean };
@@ -13,6 +18,21 @@ export function watch<T>(promise: Watched<T>): Promise<T> {
   then.call(promise, undefined, (reason) => rejections.push({ promise, reason }));
   promise[HANDLED] = false;
   return promise;
+}
+
+/** The script sets these before the code starts. */
+watch.hints = { ownFields: [], runaways: [] } as Hints;
+
+/** Calls `refuse` when code reads a field that a promise does not have, or iterates over a promise. */
+export function guardFields(refuse: (field: string) => never) {
+  const get = (base: object, key: string | symbol, promise: unknown) => {
+    if (key === Symbol.iterator) refuse("Symbol.iterator");
+    if (typeof key === "string" && !(key in base) && !watch.hints.ownFields.includes(key)) refuse(key);
+    return Reflect.get(base, key, promise);
+  };
+  // Every `await` reads this key, which should not reach the proxy.
+  Object.defineProperty(Promise.prototype, HANDLED, { writable: true });
+  Object.setPrototypeOf(Promise.prototype, new Proxy({}, { get }));
 }
 
 /** Reports the reason of each rejection in this step that is still unhandled. */

@@ -1,6 +1,6 @@
 /** The effects of the current step, and their limits. */
 
-import { CODE_FILE, type Failure, LIMITS, type Limit } from "../limits.ts";
+import { CODE_FILE, type Halt, LIMITS, type Limit } from "../limits.ts";
 import { textOf } from "./text.ts";
 
 export type Line = number | undefined;
@@ -10,12 +10,14 @@ export const step = {
   nowUs: 0,
   /** The line of the running handler, timer or call, for errors that have none of their own. */
   line: undefined as Line,
-  failure: null as Failure | null,
+  failure: null as Halt | null,
 };
 
 /** The elements of the answer's lists as JSON, each after a comma. */
 let [sends, saves, logs] = ["", "", ""];
 let [messages, logLines] = [0, 0];
+/** Whether `halt` has been called, so that no limit replaces the failure. */
+let isFinal = false;
 
 const FRAME = `${CODE_FILE}:`;
 
@@ -26,52 +28,73 @@ export function currentLine(): Line {
   return at < FRAME.length ? step.line : Number.parseInt(stack.slice(at, at + 7), 10) || step.line;
 }
 
+/** The line and column of each call of the user's code in a stack trace, innermost first. */
+const framesOf = (stack: unknown) =>
+  String(stack)
+    .split(FRAME)
+    .slice(1)
+    .map((frame) => frame.split(/\D/, 2).map(Number));
+
+/** The place at which an error was made. */
+export function placeOf(error: Error) {
+  const frames = framesOf(error.stack);
+  return { line: frames[0]?.[0] || step.line, column: frames[0]?.[1], lines: frames.map(([line = 0]) => line) };
+}
+
 /** Halts the node at the end of this step. The first failure counts. */
-export function fail(error: unknown, kind: Failure["kind"] = "thrown") {
+export function fail(error: unknown, kind: Halt["kind"] = "thrown") {
   if (step.failure) return;
   // Reading the error can run code that throws again.
   step.failure = { kind, message: "Error", line: step.line };
   const isError = error instanceof Error;
   const message = textOf(isError ? [error] : ["Uncaught", error]);
-  const [line, column] = (isError && String(error.stack).split(FRAME, 2)[1]?.split(/\D/, 2).map(Number)) || [];
-  step.failure = { kind, message, line: line || step.line, column };
+  step.failure = { kind, message, ...(isError ? placeOf(error) : { line: step.line }) };
   if (/^(Internal|Syntax)Error: stack overflow$/.test(message) && kind === "thrown") blame("stack");
   if (/^InternalError: (out of memory|string too long)/.test(message)) blame("memory");
 }
 
-/** Makes a limit the reason for halting, at the line of the error that it caused. */
+/** Makes a limit the reason for halting, at the place of the error that it caused. */
 export function blame(kind: Limit) {
-  if (step.failure && step.failure.kind !== "thrown") return;
-  step.failure = { kind, line: step.failure?.line ?? step.line };
+  if (isFinal || (step.failure && step.failure.kind !== "thrown")) return;
+  const { line, lines } = step.failure ?? placeOf(new Error());
+  step.failure = { kind, line, lines };
 }
 
-/** Halts the node, even if the code catches the error. */
-export function exceed(kind: Limit, line = currentLine()): never {
-  step.failure ??= { kind, line };
-  throw new RangeError(`limit exceeded: ${kind}`);
+/** Throws the error, and halts the node even if the code catches it. */
+export function halt(error: Error, failure: Halt): never {
+  // The code has gone on, and only the host's interrupt can stop it.
+  while (isFinal);
+  isFinal = true;
+  const place = placeOf(error);
+  step.failure ??= { ...place, ...failure, line: failure.line ?? place.line };
+  throw error;
 }
+
+/** Halts the node for too many effects in one step. */
+export const flood = (kind: Limit, line?: Line) => halt(new RangeError(`limit exceeded: ${kind}`), { kind, line, isFlood: true });
 
 /** A value that leaves the node, as JSON. */
 export function jsonOf(value: unknown, line?: Line) {
   const json = JSON.stringify(value) ?? "null";
-  if (json.length > LIMITS.valueLength || json.length + sends.length + saves.length > LIMITS.stepLength) exceed("size", line);
+  if (json.length > LIMITS.valueLength) halt(new RangeError("limit exceeded: size"), { kind: "size", line });
+  if (json.length + sends.length + saves.length > LIMITS.stepLength) flood("size", line);
   return json;
 }
 
 export function addSend(dest: string, body: object, line: Line) {
-  if (++messages > LIMITS.messages) exceed("messages", line);
+  if (++messages > LIMITS.messages) flood("messages", line);
   const json = jsonOf(body, line);
   sends += `,{"dest":"${dest}","body":${json}${line ? `,"line":${line}` : ""}}`;
 }
 
 export function addSave(value: unknown) {
-  if (++messages > LIMITS.messages) exceed("messages");
+  if (++messages > LIMITS.messages) flood("messages");
   const json = jsonOf(value);
   saves += `,${json}`;
 }
 
 export function addLog(...values: unknown[]) {
-  if (++logLines > LIMITS.logLines) exceed("log");
+  if (++logLines > LIMITS.logLines) flood("log");
   const json = JSON.stringify({ text: textOf(values), line: currentLine() });
   logs += `,${json}`;
 }

@@ -1,6 +1,12 @@
 /** Replaces the prelude's `step.ts` and `timers.ts` under Node, where effects are real and have no limits. */
 
+import { adviceFor } from "../advice.ts";
 import { settleSave } from "../prelude/disk.ts";
+
+declare global {
+  /** The user's code, which the file defines above the bundle. */
+  function program(): Promise<void>;
+}
 
 const DELAY_MS_MAX = 2 ** 31 - 1;
 const FILE = process.env.NETSPLIT_DATA && `${process.env.NETSPLIT_DATA}/saved.json`;
@@ -46,6 +52,9 @@ function writeSaves() {
   while (unsaved.pop()) settleSave(isOnDisk);
 }
 
+/** Node's own function, since `guards.mts` wraps the global one. */
+const { setTimeout } = globalThis;
+
 export const addTimer = (run: () => void, ms: unknown) => setTimeout(run, Math.min(Math.max(Number(ms) || 0, 1), DELAY_MS_MAX));
 export const clearTimer = clearTimeout;
 
@@ -54,5 +63,7 @@ export const currentLine = () => undefined;
 
 export function fail(error: unknown) {
   console.error(error);
+  const advice = error instanceof Error && adviceFor(error.message, String(program));
+  if (advice) console.error(advice);
   process.exit(1);
 }

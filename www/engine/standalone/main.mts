@@ -1,13 +1,13 @@
-/** Runs the user's code under Node as a Maelstrom program. `www/code/standalone.ts` puts both into one file. */
+/** Runs the user's code under Node as a Maelstrom program. `../program-file.ts` puts both into one file. */
 
 import { DiskError } from "../prelude/disk.ts";
 import { extendJson } from "../prelude/json.ts";
 import { type Message, receive } from "../prelude/messages.ts";
 import { type Server, startNode } from "../prelude/node.ts";
 import { addSend, fail, openServer } from "./effects.mts";
+import { beginTurn, guardAwaits } from "./guards.mts";
 
-/** The file defines these two above this bundle. */
-declare function program(): Promise<void>;
+/** The file defines this above the bundle. */
 declare const WAITS_FOR_TOPOLOGY: boolean;
 
 let server: Server | undefined;
@@ -22,6 +22,7 @@ async function main() {
   extendJson();
   const { createInterface } = await import("node:readline");
   for await (const line of createInterface({ input: process.stdin })) {
+    beginTurn();
     if (line.trim()) await handle(JSON.parse(line));
     // As in the lab, a message's promise jobs run before the next message.
     await new Promise((resolve) => process.nextTick(resolve));
@@ -61,7 +62,10 @@ function deliver(message: Message) {
 
 function start(server: Server) {
   if (!held) return;
-  startNode(server, program);
+  startNode(server, () => {
+    guardAwaits();
+    return program();
+  });
   held.forEach(receive);
   held = null;
 }
