@@ -33,6 +33,10 @@ export class Code {
     app.run.askForRun = () => this.reveal();
     app.on(["open"], () => this.#follow());
     app.on(["failed"], () => (this.#resumes ||= app.run.failure !== null));
+    addEventListener("storage", () => {
+      this.#drafts.follow();
+      app.changed("code");
+    });
   }
 
   get program() {
@@ -80,6 +84,7 @@ export class Code {
   /** Stores this code and lets the engine run it. Only the reader's *Run* or *Test* may call this. Returns false if refused. */
   async allow(code: string): Promise<boolean> {
     this.edit(code);
+    this.drafts.keep();
     const bytes = new Blob([JSON.stringify(code)]).size;
     if (bytes > BYTES_MAX && code !== this.program?.code)
       return this.#refuse(t("The code has {n} bytes, and the limit is {max}.", { n: count(bytes), max: count(BYTES_MAX) }));

@@ -15,20 +15,28 @@ export const texts = new Store("localStorage", `${PREFIX}code.`, { inEmbeds: tru
 const shown = new Store("sessionStorage", `${PREFIX}code.`, { inEmbeds: READER !== null });
 /** The last text of each document that was replaced as a whole. */
 export const replaced = new Store("localStorage", `${PREFIX}replaced-code.`, { inEmbeds: true });
+/** The time of the last change to the reader's code for each exercise, in ms since 1970. */
+export const edited = new Store("localStorage", `${PREFIX}code-edited.`, { inEmbeds: true });
 
 export class Drafts {
   version: Version = "mine";
   text = "";
+  /** The last text that came from another tab. */
+  followed: string | null = null;
+  /** The last stored text that an edit replaced although the editor did not show it. */
+  unseen: string | null = null;
 
   /**
    * @param key identifies the exercise
    * @param starting the code for a reader who has written none
    * @param shared the code of the link or file, if the run came from one
+   * @param continues the key of the previous stage, whose code takes the place of `starting`
    */
   constructor(
     readonly key: string,
     private readonly starting: string,
     private readonly shared: string | null,
+    readonly continues?: string | null,
   ) {}
 
   /** False if the browser has refused to store the text. */
@@ -50,14 +58,31 @@ export class Drafts {
     replaced.set(this.document, text);
   }
 
+  /** The reader's code for the previous stage. */
+  get previous() {
+    return this.continues ? texts.get(`mine ${this.continues}`) : null;
+  }
+
   textOf(version: Version) {
     return version === "shared" ? this.shared : texts.get(`${version} ${this.key}`);
   }
 
   show(version: Version) {
     this.version = version;
-    this.text = this.textOf(version) ?? this.starting;
+    this.text = this.textOf(version) ?? this.previous ?? this.starting;
     shown.set(this.key, version);
+  }
+
+  /** Shows the text that another tab has stored. Cleared storage leaves the editor alone. */
+  follow() {
+    const text = this.textOf(this.version) ?? this.previous ?? this.text;
+    if (text !== this.text) this.text = this.followed = text;
+  }
+
+  /** Makes the previous stage's code this stage's own, so that the next stage can continue it. */
+  keep() {
+    if (this.version === "mine" && this.text === this.previous) this.store("mine", this.text);
+    this.followed = this.unseen = null;
   }
 
   /** Shared code becomes the reader's own only if that replaces nothing. */
@@ -71,8 +96,9 @@ export class Drafts {
     const stored = this.textOf(version);
     const isUnseen = stored !== null && stored !== this.text && stored !== text;
     texts.set(`${version} ${this.key}`, text);
+    edited.set(this.key, `${Date.now()}`);
     this.show(version);
-    if (isUnseen) this.replaced = stored;
+    if (isUnseen) this.replaced = this.unseen = stored;
   }
 }
 

@@ -3,13 +3,15 @@
 import type { App } from "../app/app.ts";
 import { tracked } from "../app/settled.ts";
 import { importedCode, setImportedCode } from "../course/imported-code.ts";
+import { codeIn } from "../engine/program-file.ts";
 import { fileName, save, textIn } from "../share/run-file.ts";
 import { openDialog } from "../ui/dialog.ts";
 import { h } from "../ui/dom.ts";
 import { copyable } from "../ui/fields.ts";
 import { t } from "../ui/language.ts";
 import { openMenu } from "../ui/menu.ts";
-import { codeIn, downloadStandalone, runsStandalone } from "./standalone.ts";
+import { earlierDraft, labelOf, otherDrafts, previousTitle } from "./other-drafts.ts";
+import { downloadStandalone, runsStandalone } from "./standalone.ts";
 
 /** The largest file that the editor opens. *Run* has a lower limit, and says so. */
 const FILE_BYTES_MAX = 1 << 18;
@@ -32,13 +34,23 @@ export function openFileMenu(app: App, at: Element) {
     },
     { label: t("Open a file…"), run: () => chooseFile(app) },
     replacing(t("Back to the starting code"), app.lab?.exercise()?.code ?? null),
+    replacing(continueLabel(app), drafts.previous),
+    replacing(t("Open my earlier code"), earlierDraft(app)),
     replacing(t("Restore the replaced code"), drafts.replaced),
     ...importedCode(drafts.key).map((_, n) => ({
       label: t("Swap with other version {n}", { n: n + 1 }),
       run: () => swap(app, n),
     })),
+    { label: t("Copy from another exercise…"), offered: otherDrafts(app).length > 0, run: () => chooseDraft(app, at) },
   ];
   openMenu(t("Code"), items, at);
+}
+
+export const continueLabel = (app: App) => t('Continue my code from "{title}"', { title: previousTitle(app) });
+
+function chooseDraft(app: App, at: Element) {
+  const items = otherDrafts(app).map((draft) => ({ ...labelOf(app, draft), run: () => replace(app, draft.text) }));
+  openMenu(t("Copy from another exercise…"), items, at);
 }
 
 function saveCode(name: string, text: string) {
@@ -68,10 +80,11 @@ export async function openCodeFile(app: App, file: File) {
   app.changed("code");
 }
 
-function replace(app: App, text: string) {
+/** Replaces the editor's text, which stays restorable unless the File menu offers it anyway. */
+export function replace(app: App, text: string) {
   const before = app.code.text;
   app.code.edit(text);
-  if (before === text || before === app.lab?.exercise()?.code) return;
+  if (before === text || [app.lab?.exercise()?.code, app.code.drafts.previous].includes(before)) return;
   app.code.drafts.replaced = before;
   app.caption.say(t("The File menu can restore the code that was replaced."));
 }

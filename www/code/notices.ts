@@ -5,17 +5,52 @@ import type { App } from "../app/app.ts";
 import type { Version } from "../app/drafts.ts";
 import { t } from "../ui/language.ts";
 import { button } from "../ui/templates.ts";
-import { offerCopy } from "./file-menu.ts";
+import { continueLabel, offerCopy, replace } from "./file-menu.ts";
+import { earlierDraft, previousTitle } from "./other-drafts.ts";
 
 export function codeNotices(app: App) {
   const { drafts, refusal, program } = app.code;
   const notices = [refusal, program?.engine_change].filter(Boolean).map((text) => html`<p class="code-notice">${text}</p>`);
-  return html`${versions(app)}<div role="status">${notices}${drafts.isStored ? null : unstored(app)}</div>`;
+  return html`${versions(app) ?? beginning(app)}<div role="status">${otherTab(app)}${notices}${drafts.isStored ? null : unstored(app)}</div>`;
 }
 
 function unstored({ code }: App) {
   const warning = t("Your code is not stored here, so a reload loses it.");
   return html`<div class="code-notice"><p>${warning}</p>${button(t("Copy the code…"), () => offerCopy(code.text, warning))}</div>`;
+}
+
+/** A button that changes the editor's text. */
+const choiceIn = (app: App) => (label: string, change: () => void) =>
+  button(label, () => {
+    change();
+    app.changed("code");
+    // The pressed button disappears.
+    app.code.reveal();
+  });
+
+/** A sentence, and a button that puts another text into the editor. */
+const offer = (app: App, sentence: string, label: string, text: string) =>
+  html`<div class="code-notice"><p>${sentence}</p>${choiceIn(app)(label, () => replace(app, text))}</div>`;
+
+/** The other code that the reader could begin with. After the first edit, only the File menu offers it. */
+function beginning(app: App) {
+  const { text, previous, version } = app.code.drafts;
+  const starting = app.lab?.exercise()?.code;
+  if (starting === undefined || (text !== starting && (text !== previous || version !== "mine"))) return null;
+  const earlier = earlierDraft(app);
+  if (earlier !== null && earlier !== text)
+    return offer(app, t("You wrote code for another version of this exercise."), t("Open my earlier code"), earlier);
+  if (previous === null || previous === starting) return null;
+  return text === previous
+    ? offer(app, t('This is your code from "{title}".', { title: previousTitle(app) }), t("Use the starting code"), starting)
+    : offer(app, t("This is the starting code."), continueLabel(app), previous);
+}
+
+function otherTab(app: App) {
+  const { text, followed, unseen, replaced } = app.code.drafts;
+  if (unseen !== null && unseen === replaced)
+    return offer(app, t("This code has replaced other code of yours."), t("Restore the replaced code"), unseen);
+  return text === followed ? html`<p class="code-notice">${t("This code was changed in another tab.")}</p>` : null;
 }
 
 /** The way between the reader's own code and shared code, if there are both. */
@@ -24,13 +59,7 @@ function versions(app: App) {
   const [own, shared] = [drafts.textOf("mine"), drafts.textOf("shared")];
   if (own === null || shared === null) return null;
   if (drafts.version === "mine" && (shared === own || shared !== app.code.program?.code)) return null;
-  const choice = (label: string, change: () => void) =>
-    button(label, () => {
-      change();
-      app.changed("code");
-      // The pressed button disappears.
-      app.code.reveal();
-    });
+  const choice = choiceIn(app);
   const wayTo = (version: Version, label: string) =>
     (drafts.textOf(version) ?? drafts.text) === drafts.text ? null : choice(label, () => drafts.show(version));
   const parts = {

@@ -107,3 +107,6 @@ export const refusal = ({ message, hint }: { message: string; hint?: string }) =
 export const unchecked: () => Record<string, string> = () => ({
   liveness: t("No property is violated, but the cluster may stop making progress."),
 });
+
+/** A moment of real time, given in ms since 1970. */
+export const dateTime = (ms: number) => new Date(ms).toLocaleString(language(), { dateStyle: "medium", timeStyle: "short" });

@@ -165,14 +165,14 @@ test("opening, running and editing a link's code leave the reader's own alone", 
   assert.equal(await text(page), CODE);
 });
 
-test("code that another tab has stored can be restored after an edit in this one", async (t) => {
+test("code that another tab has stored unnoticed can be restored after an edit in this one", async (t) => {
   const { page } = await open(t, "#own/broadcast");
   await page.locator(".cm-content").waitFor();
   await page.evaluate(() => localStorage.setItem("netsplit.code.mine own/broadcast", "// another tab"));
   await type(page, "// this tab");
   await type(page, "// this tab again");
-  await press(page, "File");
-  await page.getByRole("menuitem", { name: "Restore the replaced code" }).click();
+  await page.getByText("This code has replaced other code of yours.").waitFor();
+  await press(page, "Restore the replaced code");
   await page.locator(".cm-content").getByText("// another tab").waitFor();
 });
 

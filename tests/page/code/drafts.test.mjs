@@ -1,0 +1,86 @@
+// The reader's code survives a revised exercise and a second tab, and goes on to the next stage.
+import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
+import { test } from "node:test";
+import { laboratory } from "../support/harness.mjs";
+import { settled } from "../support/reading.mjs";
+
+const lab = laboratory();
+
+const EXERCISE = readFileSync(new URL("../../released/1b2b049/exercise-own.toml", import.meta.url), "utf8");
+
+const shows = (page, text) => page.locator(".cm-content").getByText(text).first().waitFor();
+const notice = (page, text) => page.locator(".code-notice", { hasText: text }).waitFor();
+const code = (page) => page.evaluate(() => document.querySelector("netsplit-lab").app.code.text);
+
+async function press(page, name) {
+  await page.getByRole("button", { name }).click();
+  await settled(page);
+}
+
+async function choose(page, ...names) {
+  await page.getByRole("button", { name: "File", exact: true }).click();
+  for (const name of names) await page.getByRole("menuitem", { name }).first().click();
+  await settled(page);
+}
+
+async function type(page, text) {
+  await page.locator(".cm-content").press("Control+a");
+  await page.keyboard.insertText(text);
+  await settled(page);
+}
+
+/** Opens the exercise's file with another title and another first line of code. */
+async function drop(page, title, line) {
+  const text = EXERCISE.replace("A set that survives a crash", title).replace("const elements", `${line}\nconst elements`);
+  await page.evaluate((text) => {
+    const dataTransfer = new DataTransfer();
+    dataTransfer.items.add(new File([text], "exercise.toml"));
+    dispatchEvent(new DragEvent("drop", { dataTransfer }));
+  }, text);
+  await page.waitForFunction(
+    ([title, line]) => {
+      const { lab } = document.querySelector("netsplit-lab").app;
+      return lab?.scenario()?.title === title && lab.exercise().code.includes(line);
+    },
+    [title, line],
+  );
+  await shows(page, line);
+}
+
+test("a revised file offers the latest code for its other versions, and File reaches all", async (t) => {
+  const { page } = await lab.visit(t, { path: "#own/blank", calm: true });
+  await drop(page, "Week 1", "// first");
+  await type(page, "// my old work");
+  await drop(page, "Week 1", "// second");
+  await notice(page, "You wrote code for another version");
+  await press(page, "Open my earlier code");
+  await shows(page, "// my old work");
+  await type(page, "// my new work");
+
+  await drop(page, "Week 1", "// third");
+  await type(page, "// a slip");
+  await choose(page, "Open my earlier code");
+  await shows(page, "// my new work");
+
+  await drop(page, "Sets", "// fourth");
+  assert.equal(await page.locator(".code-notice").count(), 0);
+  await choose(page, "Copy from another exercise", "Week 1");
+  await shows(page, "// my new work");
+});
+
+test("a tab follows the edits of another one, but not a cleared storage", async (t) => {
+  const { page } = await lab.visit(t, { path: "#own/broadcast", calm: true });
+  await type(page, "// older");
+  const other = await page.context().newPage();
+  await other.goto(page.url());
+  await shows(other, "// older");
+  await type(other, "// newer");
+  await shows(page, "// newer");
+  await notice(page, "changed in another tab");
+
+  await page.evaluate(() => addEventListener("storage", ({ key }) => (window.isCleared ||= key === null)));
+  await other.evaluate(() => localStorage.clear());
+  await page.waitForFunction(() => window.isCleared);
+  assert.equal(await code(page), "// newer");
+});
