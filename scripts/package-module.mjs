@@ -1,4 +1,4 @@
-// Bundles the module of the npm package: npm/netsplit.js with a built site's wasm and the engine.
+// Bundles the module of the npm package: npm/netsplit.js with a built site's wasm and the engine. Also bundles its grader.
 
 import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -36,6 +36,29 @@ export async function writeModule(site, outfile, level) {
           onResolve({ filter: /\/language\.ts$/ }, () => ({ path: join(npm, "english.js") }));
           onLoad({ filter: /\.wasm$/ }, ({ path }) => ({ contents: gzipSync(readFileSync(path), { level }), loader: "binary" }));
         },
+      },
+    ],
+  });
+}
+
+/**
+ * Writes the command `netsplit-grade`, which needs the module beside it.
+ * @param {string} outfile
+ */
+export async function writeGrader(outfile) {
+  await build({
+    entryPoints: [join(npm, "grade/main.js")],
+    outfile: resolve(outfile),
+    bundle: true,
+    format: "esm",
+    platform: "node",
+    target: "node20",
+    logLevel: "warning",
+    plugins: [
+      {
+        name: "module",
+        setup: ({ onResolve }) =>
+          onResolve({ filter: /^\.\.\/netsplit\.js$/ }, () => ({ path: "./netsplit.js", external: true })),
       },
     ],
   });

@@ -1,0 +1,37 @@
+// The CSV, for spreadsheets: a row for each solution and each skipped file or folder.
+
+import { pointsOf, printable, reasonOf } from "./report.js";
+
+/** The characters that fit into a cell of Excel. */
+const CELL_MAX = 32_767;
+/** Texts that begin with a letter, and that a spreadsheet in English or German still converts. */
+const CONVERTED =
+  /^((true|false|wahr|falsch)\s*$|(jan|feb|m[aä]r|mrz|apr|ma[iy]|ju[nl]|aug|sep|o[ck]t|nov|de[cz])\p{L}*[\s.,:/-]*\d[\s\d.,:/-]*$)/iu;
+
+export function csvOf(exercise, entries, separator) {
+  const heading = ["Student", "File", "Result", "Points", "Out of", "Reason"];
+  for (const { name, seeds } of exercise.tests)
+    heading.push(`${name}: runs passed of ${seeds}`, `${name}: reason`, `${name}: link`);
+  const rows = [heading, ...entries.map(rowOf)];
+  const lines = rows.map((row) => heading.map((_, n) => cellOf(row[n])).join(separator));
+  // Without the byte order mark, Excel does not read UTF-8.
+  return `\ufeff${lines.join("\r\n")}\r\n`;
+}
+
+function rowOf({ student, file, result, reason, tests }) {
+  if (!tests) return [student, file, result, "", "", reason];
+  const reasons = tests.map(({ failure }) => (failure ? `Seed ${failure.seed}: ${reasonOf(failure)}` : ""));
+  const cells = tests.flatMap(({ passed, failure }, n) => [passed, reasons[n], linkIn(failure)]);
+  return [student, file, result, pointsOf(tests), tests.length, reasons.find(Boolean), ...cells];
+}
+
+const linkIn = (failure) =>
+  failure?.link?.length > CELL_MAX ? "Too long for a cell. The printed report has it." : failure?.link;
+
+/** An apostrophe keeps a text from becoming a formula, a number or a date. */
+function cellOf(value = "") {
+  if (typeof value === "number" || value === "") return value;
+  // A spreadsheet that expects the other separator begins a cell there.
+  const text = printable(value).replace(/([,;])(?="*[=+@-])/g, "$1'");
+  return `"${/^\p{L}/u.test(text) && !CONVERTED.test(text) ? "" : "'"}${text.replaceAll('"', '""')}"`;
+}

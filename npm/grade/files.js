@@ -1,0 +1,111 @@
+// Finds and reads the solutions in a folder. Every other file, and every folder without a solution, gets an entry with the reason.
+
+import { readdirSync, readFileSync, realpathSync, statSync } from "node:fs";
+import { sep } from "node:path";
+import { getSystemErrorMap } from "node:util";
+import { BEGIN, codeIn } from "../../www/engine/program-file.ts";
+
+/** Far more than the lab accepts, even in UTF-16 and with the API of a downloaded program. */
+const BYTES_MAX = 1 << 20;
+
+const UNSEARCHED = new Map([
+  ["node_modules", "Installed packages are not searched."],
+  [".git", "Git's data is not searched."],
+  ["__MACOSX", "The metadata of macOS is not searched."],
+]);
+
+/** The reason of a failed system call, without its code and path. */
+export const causeOf = ({ errno, message }) => getSystemErrorMap().get(errno)?.[1] ?? message;
+
+/** Text in UTF-8, UTF-16 or Windows-1252, with only line feeds between its lines. */
+export const decoded = (bytes) => textOf(bytes, utf16Of(bytes)).replace(/\r\n?/g, "\n");
+
+function utf16Of([first, second]) {
+  if ((first === 0xff && second === 0xfe) || (first > 0 && second === 0)) return "utf-16le";
+  return (first === 0xfe && second === 0xff) || (first === 0 && second > 0) ? "utf-16be" : undefined;
+}
+
+function textOf(bytes, encoding = "utf-8") {
+  try {
+    return new TextDecoder(encoding, { fatal: true }).decode(bytes);
+  } catch {
+    return new TextDecoder("windows-1252").decode(bytes);
+  }
+}
+
+/**
+ * The entries in the order of their paths. Each has its `file`, from the folder on, and its `student`. It also has either its `code`,
+ * or the `result` "skipped" or "not graded" with a `reason`.
+ */
+export function entriesOf(folder) {
+  try {
+    return withStudents(entriesIn(Buffer.from(folder), "", realpathSync(folder)));
+  } catch (error) {
+    throw new Error(`cannot read the folder ${folder}: ${causeOf(error)}`);
+  }
+}
+
+/** A student's name is the first part of the path, after the folders that an archive has put around all solutions. */
+function withStudents(entries) {
+  const files = entries.flatMap(({ file, result }) => (result === "skipped" ? [] : file));
+  let common = files.length > 1 ? files[0].replace(/[^/]*$/, "") : "";
+  while (!files.every((file) => file.startsWith(common))) common = common.replace(/[^/]*\/$/, "");
+  return entries.map((entry) => {
+    const [first, ...others] = entry.file.slice(entry.file.startsWith(common) ? common.length : 0).split("/");
+    return { ...entry, student: others.length > 0 ? first : first.replace(/(?<=.)\.\w+$/, "") };
+  });
+}
+
+const skipped = (file, reason) => ({ file, result: "skipped", reason });
+const notGraded = (file, reason) => ({ file, result: "not graded", reason });
+
+/** Paths are bytes, because the names from an archive may not be UTF-8. */
+function entriesIn(path, prefix, root) {
+  const children = readdirSync(path, { encoding: "buffer", withFileTypes: true }).map((child) => ({
+    path: Buffer.concat([path, Buffer.from(sep), child.name]),
+    name: textOf(child.name),
+    isLink: child.isSymbolicLink(),
+    isFolder: child.isDirectory(),
+  }));
+  children.sort((a, b) => a.name.localeCompare(b.name, "en", { numeric: true }));
+  return children.flatMap((child) => {
+    const file = prefix + child.name;
+    try {
+      return child.isFolder ? entriesOfFolder(child, `${file}/`, root) : entryOfFile(child, file, root);
+    } catch (error) {
+      const mayHaveCode = child.isFolder || isScript(child.name);
+      return (mayHaveCode ? notGraded : skipped)(child.isFolder ? `${file}/` : file, `It cannot be read: ${causeOf(error)}.`);
+    }
+  });
+}
+
+function entriesOfFolder({ path, name }, file, root) {
+  if (UNSEARCHED.has(name)) return skipped(file, UNSEARCHED.get(name));
+  const entries = entriesIn(path, file, root);
+  if (entries.some(({ result }) => result !== "skipped")) return entries;
+  return [skipped(file, entries.length === 0 ? "The folder is empty." : "The folder has no solution."), ...entries];
+}
+
+const isScript = (name) => /\.[mc]?js$/i.test(name);
+
+function entryOfFile({ path, name, isLink }, file, root) {
+  const stats = statSync(path);
+  if (isLink && stats.isDirectory()) {
+    const isInside = `${realpathSync.native(path)}${sep}`.startsWith(root + sep);
+    return skipped(file, `It links to a folder ${isInside ? "that is searched anyway" : "elsewhere, which is not searched"}.`);
+  }
+  if (name.startsWith("._")) return skipped(file, "It holds metadata of macOS.");
+  if (/\.(zip|tar|t?gz|7z|rar)$/i.test(name)) return skipped(file, "It is an archive. Unpack it, and grade again.");
+  if (!isScript(name)) return skipped(file, "Its name does not end in .js, .mjs or .cjs.");
+  if (!stats.isFile()) return notGraded(file, "It is not a regular file.");
+  if (stats.size > BYTES_MAX) return notGraded(file, `It is too large: ${stats.size.toLocaleString("en")} bytes.`);
+  const text = decoded(readFileSync(path));
+  if (text.includes("\0")) return notGraded(file, "It is not a text file.");
+  return text.trim() === "" ? notGraded(file, "It is empty.") : { file, code: codeOf(text) };
+}
+
+/** The code of a downloaded program keeps the line numbers that it has in the file. */
+function codeOf(text) {
+  const code = codeIn(text);
+  return code === text ? text : text.slice(0, text.indexOf(BEGIN) + BEGIN.length).replace(/[^\n]/g, "") + code;
+}

@@ -1,0 +1,120 @@
+#!/usr/bin/env node
+// The command `netsplit-grade`. scripts/package bundles this folder into `grade.js`, which is also the script of its workers.
+
+import { closeSync, existsSync, openSync, writeFileSync } from "node:fs";
+import { availableParallelism } from "node:os";
+import { parseArgs } from "node:util";
+import { isMainThread } from "node:worker_threads";
+import { csvOf } from "./csv.js";
+import { openExercise } from "./exercise.js";
+import { causeOf, entriesOf } from "./files.js";
+import { gradeAll } from "./pool.js";
+import { printable, reportOf } from "./report.js";
+import { serve } from "./worker.js";
+
+const USAGE = "Usage: netsplit-grade EXERCISE FOLDER [OPTIONS]";
+const HELP = `${USAGE}
+
+Runs an exercise's tests on every .js, .mjs and .cjs file in FOLDER and its subfolders.
+EXERCISE is a built-in id, such as own/broadcast, or a scenario file.
+A test gives one point if all its runs pass.
+
+  --first-seed N   the first seed of each test (default: 1, as in the page)
+  --csv FILE       write or replace this file (default: a new grades.csv, grades-2.csv, ...)
+  --separator S    between the CSV's cells: "," (default) or ";"
+  --base URL       the lab that the links open (default: that of netsplit-page serve)
+  --timeout S      the seconds after which one solution's tests are stopped (default: 120)
+  --jobs N         the solutions that are graded at a time (default: one per core, up to 4)
+
+Exit status: 0 if all solutions pass, 1 if one fails or is not graded, 2 if the command
+cannot do its work or finds no solution, 130 after Ctrl+C.`;
+
+const OPTIONS = {
+  "first-seed": { type: "string", default: "1" },
+  csv: { type: "string" },
+  separator: { type: "string", default: "," },
+  base: { type: "string", default: "http://127.0.0.1:8080/" },
+  timeout: { type: "string", default: "120" },
+  jobs: { type: "string", default: String(Math.min(availableParallelism(), 4)) },
+  help: { type: "boolean", short: "h" },
+};
+
+if (isMainThread) process.exitCode = await main().catch(refuse);
+else await serve();
+
+async function main() {
+  // A reader such as `head` may close its pipe early, and the CSV is still needed.
+  for (const stream of [process.stdout, process.stderr]) stream.on("error", () => {});
+  const { values, positionals } = parseArgs({ options: OPTIONS, allowPositionals: true });
+  if (values.help) {
+    console.log(HELP);
+    return 0;
+  }
+  if (positionals.length !== 2) throw new Error(`expected an exercise and a folder.\n${USAGE}`);
+  return grade(...positionals, settingsOf(values));
+}
+
+function settingsOf(values) {
+  const whole = (name, min, max) => {
+    const number = /^\d+$/.test(values[name]) ? Number(values[name]) : Number.NaN;
+    if (number >= min && number <= max) return number;
+    throw new Error(`--${name} must be a whole number from ${min} to ${max}, not "${values[name]}"`);
+  };
+  const { csv, separator, base } = values;
+  if (![",", ";"].includes(separator)) throw new Error(`--separator must be "," or ";", not "${separator}"`);
+  if (!URL.canParse(base)) throw new Error(`--base must be a URL, such as https://course.example/netsplit/, not "${base}"`);
+  const numbers = { firstSeed: whole("first-seed", 0, 1e15), seconds: whole("timeout", 1, 86_400), jobs: whole("jobs", 1, 64) };
+  return { ...numbers, csv, separator, base: new URL(base).href.split("#")[0] };
+}
+
+/** Returns the exit status. */
+async function grade(name, folder, settings) {
+  const entries = entriesOf(folder);
+  const exercise = await openExercise(name);
+  const solutions = entries.filter(({ result }) => result !== "skipped");
+  if (solutions.length === 0) {
+    console.log(reportOf(exercise, entries, settings));
+    throw new Error(`${folder} has no .js, .mjs or .cjs file to grade`);
+  }
+  const csv = settings.csv ?? unusedName();
+  // A file that cannot be written should not come to light after all the work.
+  writing(csv, () => closeSync(openSync(csv, "a")));
+
+  const interrupt = new AbortController();
+  process.once("SIGINT", () => interrupt.abort());
+  await gradeAll(exercise.source, solutions, { ...settings, signal: interrupt.signal, onGraded: progress(solutions.length) });
+
+  console.log(reportOf(exercise, entries, settings));
+  writing(csv, () => writeFileSync(csv, csvOf(exercise, entries, settings.separator)));
+  console.log(`Wrote ${printable(csv)}.`);
+  if (interrupt.signal.aborted) return 130;
+  return solutions.every(({ result }) => result === "passed") ? 0 : 1;
+}
+
+/** An earlier table may hold a lecturer's notes. */
+function unusedName() {
+  for (let n = 1; ; n++) {
+    const name = n === 1 ? "grades.csv" : `grades-${n}.csv`;
+    if (!existsSync(name)) return name;
+  }
+}
+
+function writing(file, write) {
+  try {
+    write();
+  } catch (error) {
+    throw new Error(`cannot write ${file}: ${causeOf(error)}`);
+  }
+}
+
+function progress(total) {
+  let done = 0;
+  console.error(`Grading ${total} ${total === 1 ? "solution" : "solutions"}. Ctrl+C stops, and keeps the results so far.`);
+  return ({ file, result }) => console.error(`[${++done}/${total}] ${printable(file)}: ${result}`);
+}
+
+function refuse({ code, message }) {
+  const text = code?.startsWith("ERR_PARSE_ARGS") ? `${message.split(/\.\s/)[0]}\n${USAGE}` : message;
+  console.error(`netsplit-grade: ${text.split("\n").map(printable).join("\n")}`);
+  return 2;
+}

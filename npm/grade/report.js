@@ -1,0 +1,56 @@
+// The report for the terminal. Links are long, so the table comes last.
+
+/** The widest name that other rows are aligned with. */
+const NAME_MAX = 60;
+
+/** A text with escapes for the characters that could steer a terminal, forge a line or reverse the text's direction. */
+export const printable = (text) =>
+  text.replace(/[\p{Cc}\p{Bidi_Control}\u2028\u2029]/gu, (letter) =>
+    letter === "\n" ? "\\n" : `\\u${letter.charCodeAt(0).toString(16).padStart(4, "0")}`,
+  );
+
+export const pointsOf = (tests) => tests.filter(({ failure, passed, seeds }) => !failure && passed === seeds).length;
+
+/** The reason of a test's failure, with the error's text and the line. */
+export function reasonOf({ reason, error, line, problem }) {
+  const detail = [line && `Line ${line}`, error && !reason.includes(error) && error].filter(Boolean).join(": ");
+  const sentences = [reason, detail.replace(/[^.?]$/, "$&."), problem && `The search for a link failed: ${problem}`];
+  return sentences.filter(Boolean).join(" ");
+}
+
+export function reportOf(exercise, entries, { firstSeed }) {
+  const having = (...results) => entries.filter(({ result }) => results.includes(result));
+  const [solutions, skipped] = [having("passed", "failed", "not graded"), having("skipped")];
+  const counts = ["passed", "failed", "not graded", "skipped"].map((result) => `${having(result).length} ${result}`);
+  const sections = [
+    ...having("failed", "not graded").map(details),
+    skipped.map(({ file, reason }) => `Skipped ${file}: ${reason}`),
+    solutions.length > 0 ? [`${exercise.title}, with seeds from ${firstSeed}`, ...table(exercise.tests, solutions)] : [],
+    [`${counts.join(", ")}.`],
+  ];
+  return sections.flatMap((lines) => lines.map(printable).join("\n") || []).join("\n\n");
+}
+
+function details({ file, result, reason, tests = [] }) {
+  const lines = tests.flatMap(({ name, passed, seeds, failure }) =>
+    failure ? [`${name}: ${passed} of ${seeds} runs passed. Seed ${failure.seed}: ${reasonOf(failure)}`, failure.link] : [],
+  );
+  return [`${file}: ${result}`, ...[reason, ...lines].filter(Boolean).map((line) => `  ${line}`)];
+}
+
+/** The tests have numbers in the heading, so that a row fits into a terminal. */
+function table(all, solutions) {
+  const rowOf = ({ file, result, tests }) => [
+    printable(file),
+    result,
+    ...(tests ? [`${pointsOf(tests)}/${tests.length}`, ...tests.map(({ passed, seeds }) => `${passed}/${seeds}`)] : []),
+  ];
+  const heading = ["Solution", "Result", "Points", ...all.map((_, n) => `T${n + 1}`)];
+  const rows = [heading, ...solutions.map(rowOf)];
+  const widths = heading.map((_, n) => Math.min(Math.max(...rows.map((row) => widthOf(row[n] ?? ""))), NAME_MAX));
+  const padded = (cell, n) => cell + " ".repeat(Math.max(widths[n] - widthOf(cell), 0));
+  return [...all.map(({ name }, n) => `  T${n + 1}: ${name}`), "", ...rows.map((row) => row.map(padded).join("  ").trimEnd())];
+}
+
+/** The columns of a text in a terminal. Accents take none, and East Asian letters two. */
+const widthOf = (text) => [...text.replace(/\p{M}/gu, "").replace(/[\u3040-\u9fff\uac00-\ud7a3]/g, "..")].length;

@@ -1,0 +1,157 @@
+// The package's command `netsplit-grade`, on folders as learning platforms and students leave them.
+import assert from "node:assert/strict";
+import { spawn, spawnSync } from "node:child_process";
+import { once } from "node:events";
+import { mkdirSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";
+import { dirname, join } from "node:path";
+import { test } from "node:test";
+import { ROOT } from "../support/harness.mjs";
+import { installedPackage } from "../support/package.mjs";
+import { programOf } from "../support/programs.mjs";
+
+const COMMAND = "node_modules/.bin/netsplit-grade";
+const EXERCISE = `system = "own"
+title = "Echo"
+[exercise]
+goal = "Reply."
+seeds = 2
+[[exercise.tests]]
+name = "Calm"
+[plan]
+cluster = { servers = 1, clients = 1 }
+end = "7 s"
+generator = { from = "100 ms", until = "1 s", every = "300 ms", keys = 1, mix = { echo = 1 } }
+[plan.design]
+workload = "echo"
+code = "// Your code."
+`;
+const RIGHT = '// Grüße\nnode.on("echo", ({ echo }) => ({ echo }));\n';
+const THROWS = 'node.on("echo", () => {\n  throw new Error("\\x1b[2J\\nforged;=1+1");\n});';
+/** Hours in a built-in function, where the engine counts no time. */
+const STALLS = "Array.prototype.indexOf.call({ length: 2 ** 50 }, 1);";
+
+const utf16 = (text) => Buffer.from(text, "utf16le");
+
+/** Writes the exercise and a folder with these files, and returns the project. */
+async function projectWith(folder, files) {
+  const project = await installedPackage();
+  writeFileSync(join(project, "echo.toml"), `\ufeff${EXERCISE.replaceAll("\n", "\r\n")}`);
+  for (const [file, content] of Object.entries(files)) {
+    mkdirSync(dirname(join(project, folder, file)), { recursive: true });
+    if (file.endsWith("/")) mkdirSync(join(project, folder, file));
+    else writeFileSync(join(project, folder, file), content);
+  }
+  return project;
+}
+
+const grade = (cwd, ...args) => spawnSync(process.execPath, [COMMAND, ...args], { cwd, encoding: "utf8" });
+
+/** The rows after the heading, by file. */
+function rowsOf(project, name) {
+  const text = readFileSync(join(project, name), "utf8");
+  assert.ok(text.startsWith('\ufeff"Student","File","Result","Points"'));
+  const cellsOf = (line) =>
+    [...`${line},`.matchAll(/(?:"((?:[^"]|"")*)"|(\d*)),/g)].map(([, text, n]) => text?.replaceAll('""', '"') ?? n);
+  const rows = text.trimEnd().split("\r\n").slice(1).map(cellsOf);
+  return Object.fromEntries(
+    rows.map(([student, file, result, points, , reason, , , link]) => [file, { student, result, points, reason, link }]),
+  );
+}
+
+test("every file and folder gets a row, every failure its reason and link, and every cell stays text", async () => {
+  const passing = {
+    "Zoë Müller_12_assignsubmission_file_/src/Echo.JS": `\ufeff${RIGHT.replaceAll("\n", "\r\n")}`,
+    "big-endian.cjs": utf16(RIGHT).swap16(),
+    "little-endian.mjs": utf16(`\ufeff${RIGHT}`),
+    "latin.js": Buffer.from(RIGHT, "latin1"),
+    "downloaded.mjs": await programOf(RIGHT),
+    'quote ", and\nline.js': RIGHT,
+  };
+  const others = {
+    "throws.js": [THROWS, "failed", /Line 2: Error: \\u001b\[2J\\nforged;'=1\+1/],
+    "downloaded-throws.mjs": [await programOf(THROWS), "failed", /Line 9: Error/],
+    "empty.js": [" \n", "not graded", /empty/],
+    "binary.js": ["PK\x03\x04\0", "not graded", /not a text file/],
+    "huge.js": ["x".repeat(2e6), "not graded", /too large/],
+    "long.js": [`//${"x".repeat(1e5)}`, "not graded", /bytes|KB/],
+    "Ann/": ["", "skipped", /empty/],
+    "Bob/echo.zip": ["", "skipped", /Unpack/],
+    "Bob/echo.js.txt": [RIGHT, "skipped", /does not end in \.js/],
+    "Cy/._echo.js": ["", "skipped", /macOS/],
+    "node_modules/": ["", "skipped", /not searched/],
+  };
+  const risky = ["=1+1", "007", "1-2", "March 3", "TRUE", "@a"];
+  const project = await projectWith("class", {
+    ...passing,
+    ...Object.fromEntries(Object.entries(others).map(([file, [content]]) => [file, content])),
+    ...Object.fromEntries(risky.map((name) => [`${name}/a.js`, RIGHT])),
+  });
+  symlinkSync("..", join(project, "class/Bob/up"));
+  symlinkSync("loop.js", join(project, "class/loop.js"));
+  writeFileSync(Buffer.from(join(project, "class/Jos\xe9.js"), "latin1"), RIGHT);
+  writeFileSync(join(project, "grades.csv"), "my notes");
+
+  const { status, stdout, stderr } = grade(project, "echo.toml", "class", "--first-seed", "500", "--jobs", "2");
+  assert.equal(status, 1, stderr);
+  assert.equal(readFileSync(join(project, "grades.csv"), "utf8"), "my notes");
+  assert.doesNotMatch(stdout + stderr, /[^\n\P{Cc}]|^forged|^line/mu);
+  assert.match(stdout, /^latin\.js +passed +1\/1 +2\/2$/m);
+  assert.match(stdout, /13 passed, 2 failed, 5 not graded, 8 skipped/);
+  assert.match(stderr, /\[20\/20\]/);
+
+  const rows = rowsOf(project, "grades-2.csv");
+  for (const file of [...Object.keys(passing), "José.js"]) assert.equal(rows[file.replace("\n", "\\n")].points, "1", file);
+  const found = {
+    "Bob/": ["", "skipped", /no solution/],
+    "Bob/up": ["", "skipped", /links to/],
+    "loop.js": ["", "not graded", /symbolic links/],
+  };
+  for (const [file, [, result, reason]] of Object.entries({ ...others, ...found })) {
+    assert.equal(rows[file].result, result, file);
+    assert.match(rows[file].reason, reason);
+    assert.ok(stdout.includes(file), file);
+  }
+  const students = Object.values(rows).map(({ student }) => student);
+  for (const name of [...risky.map((name) => `'${name}`), "Zoë Müller_12_assignsubmission_file_"])
+    assert.ok(students.includes(name), name);
+
+  const { loadEngine, openLink } = await import(join(project, "node_modules/netsplit/netsplit.js"));
+  await loadEngine();
+  const { value: lab } = await openLink(rows["throws.js"].link);
+  assert.deepEqual([Number(lab.plan().seed), lab.programErrors()[0].line], [500, 2]);
+});
+
+test("a solution that stalls stops only itself, and Ctrl+C keeps the results so far", async () => {
+  const project = await projectWith("stalls", { "all/a.js": STALLS, "all/b.js": RIGHT, "all/c.js": STALLS });
+  const args = [COMMAND, "echo.toml", "stalls", "--timeout", "8", "--jobs", "1", "--csv", "stalls.csv"];
+  const child = spawn(process.execPath, args, { cwd: project, stdio: ["ignore", "ignore", "pipe"] });
+  child.stderr.on("data", (text) => String(text).includes("[2/3]") && child.kill("SIGINT"));
+  assert.equal((await once(child, "exit"))[0], 130);
+  const rows = rowsOf(project, "stalls.csv");
+  assert.match(rows["all/a.js"].reason, /stopped after 8 s/);
+  assert.deepEqual([rows["all/b.js"].student, rows["all/b.js"].result], ["b", "passed"]);
+  assert.match(rows["all/c.js"].reason, /interrupted/);
+});
+
+test("a built-in exercise passes its solution, and a command that cannot work says why", async () => {
+  const project = await projectWith("few", {
+    "right/a.js": readFileSync(join(ROOT, "tests/solutions/echo.js")),
+    "none/a.pdf": "",
+  });
+  assert.equal(grade(project, "own/echo", "few/right", "--csv", "few.csv").status, 0);
+  assert.match(grade(project, "--help").stdout, /--first-seed/);
+  for (const [args, message] of [
+    [[], /Usage/],
+    [["own/echo", "few", "--seed"], /--seed/],
+    [["own/echo", "few", "--first-seed", "1.5"], /whole number/],
+    [["own/echo", "missing"], /cannot read the folder missing/],
+    [["own/echo", "few/none"], /has no \.js/],
+    [["own/ecko", "few"], /own\/ecko/],
+    [["raft/leader-crash", "few"], /not an exercise/],
+    [["own/echo", "few", "--csv", "missing/a.csv"], /cannot write/],
+  ]) {
+    const { status, stderr } = grade(project, ...args);
+    assert.equal(status, 2, stderr);
+    assert.match(stderr, message);
+  }
+});
