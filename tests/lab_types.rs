@@ -209,6 +209,7 @@ fn cards_and_texts_of_all_scenarios_fit_their_declared_types() {
         let info = netsplit::systems::info(&scenario.system).expect("the system exists");
         let compiled = netsplit::scenario::compile(scenario, info).expect("built-in scenarios compile");
         seen.check("ScenarioText", &netsplit::view::rows::ScenarioText::new(Lang::En, &compiled.lesson));
+        seen.check("Plan", &netsplit::share::SavedRun::new(compiled.plan.clone()));
         let session = Session::open(compiled.plan, timeline::Config::default(), open).expect("the plan is fine");
         let lab = Playback::new(session, Lang::En, Goals::default(), 33.0);
         seen.check("SystemText", &lab.system());

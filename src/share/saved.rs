@@ -39,6 +39,7 @@ const FIRST_RELEASE: [(&str, u32); 12] = [
 
 /// A plan with the version of its system's behavior.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct SavedRun {
     /// The version of the system's behavior that made the run.
     pub behaviour: u32,

@@ -17,41 +17,54 @@ pub(crate) const KEPT_BEHAVIOUR: &str = "behaviour";
 
 /// The whole input of a run.
 #[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct Plan {
     /// The system's name in the catalog, e.g. `raft`.
     pub system: String,
     /// The seed of every random draw. Human-readable formats write it as text if a JavaScript number cannot hold it.
     #[serde(with = "seed_text")]
+    #[cfg_attr(test, ts(type = "number | string"))]
     pub seed: u64,
     /// The numbers of servers and clients.
+    #[cfg_attr(test, ts(inline))]
     pub cluster: Cluster,
     /// The system's settings by name. An unlisted setting keeps its default.
     pub settings: Vec<Setting>,
     /// Ids of the enabled broken rules.
     pub mutants: Vec<String>,
     /// Link behavior in the absence of faults.
+    #[cfg_attr(test, ts(inline))]
     pub network: Network,
     /// The clocks with skew or drift. Unlisted nodes have perfect clocks.
+    #[cfg_attr(test, ts(inline))]
     pub clocks: Vec<ClockPlan>,
     /// Disk latency and behavior in a crash.
+    #[cfg_attr(test, ts(inline))]
     pub disk: DiskSettings,
     /// The clients' requests.
+    #[cfg_attr(test, ts(inline))]
     pub workload: Workload,
     /// Scheduled faults, in any order.
+    #[cfg_attr(test, ts(inline))]
     pub faults: Vec<PlannedAction>,
     /// The user's actions, in order.
+    #[cfg_attr(test, ts(inline))]
     pub interventions: Vec<Intervention>,
     /// Nodes that have a name or settings of their own.
     #[serde(default)]
+    #[cfg_attr(test, ts(inline))]
     pub nodes: Vec<NodePlan>,
     /// Pairs of nodes that have settings of their own.
     #[serde(default)]
+    #[cfg_attr(test, ts(inline))]
     pub pairs: Vec<PairPlan>,
     /// A second run beside this one, under the same faults, requests and user actions.
     #[serde(default)]
+    #[cfg_attr(test, ts(optional))]
     pub second: Option<SecondRun>,
     /// The structure of the system that settings cannot express: the JSON text of an object, which the system defines and validates.
     #[serde(default)]
+    #[cfg_attr(test, ts(optional))]
     pub design: Option<String>,
 }
 
@@ -194,6 +207,7 @@ mod seed_text {
 
 /// The nodes: servers first, then clients.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct Cluster {
     /// Number of servers: nodes 0 to servers - 1, named S1, S2, ...
     pub servers: u16,
@@ -238,6 +252,7 @@ impl Cluster {
 
 /// One of the system's settings.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct Setting {
     /// The setting's name, ending in its unit, e.g. `heartbeat_us`.
     pub name: String,
@@ -247,6 +262,7 @@ pub struct Setting {
 
 /// Overrides for one node.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 #[serde(default)]
 pub struct NodePlan {
     /// The node they apply to.
@@ -259,6 +275,7 @@ pub struct NodePlan {
 
 /// Overrides for one pair of nodes, in one direction.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 #[serde(default)]
 pub struct PairPlan {
     /// The sending node.
@@ -271,6 +288,7 @@ pub struct PairPlan {
 
 /// The behavior of a directed link for one class of messages. Probabilities are in parts per million and apply to each message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct Channel {
     /// Minimum delay, microseconds.
     pub delay_us_min: u64,
@@ -344,8 +362,10 @@ pub struct ChannelRule {
 
 /// The network's behavior before any fault.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct Network {
     /// Applies to every link unless a rule overrides it.
+    #[cfg_attr(test, ts(inline))]
     pub default: Channel,
     /// Exceptions, in order.
     pub rules: Vec<ChannelRule>,
@@ -353,6 +373,7 @@ pub struct Network {
 
 /// One node's clocks.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct ClockPlan {
     /// The node that owns the clocks.
     pub node: NodeId,
@@ -364,6 +385,7 @@ pub struct ClockPlan {
 
 /// Disk latency and behavior in a crash.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct DiskSettings {
     /// Minimum time until a write is on disk, microseconds.
     pub fsync_us_min: u64,
@@ -384,15 +406,19 @@ impl Default for DiskSettings {
 
 /// The clients' requests: scripted operations, and a generator for the rest.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct Workload {
     /// Operations at fixed times.
+    #[cfg_attr(test, ts(inline))]
     pub operations: Vec<PlannedOperation>,
     /// Random operations of every client.
+    #[cfg_attr(test, ts(inline))]
     pub generator: Option<Generator>,
 }
 
 /// An operation at a fixed time.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct PlannedOperation {
     /// Virtual time since the start of the run, microseconds.
     pub at_us: u64,
@@ -420,6 +446,7 @@ pub struct Operation {
 
 /// Generates random operations in an open loop: a client invokes the next one whether or not the last has returned.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct Generator {
     /// The earliest time of an invocation, microseconds.
     pub start_us: u64,
@@ -451,6 +478,7 @@ impl Generator {
 
 /// A point in a run: a time, and the number of events already executed at exactly that time.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct Moment {
     /// Virtual time, microseconds.
     pub at_us: u64,
@@ -460,6 +488,7 @@ pub struct Moment {
 
 /// An action at a scheduled time.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct PlannedAction {
     /// Virtual time since the start of the run, microseconds.
     pub at_us: u64,
@@ -469,8 +498,10 @@ pub struct PlannedAction {
 
 /// A user's action at a recorded moment.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct Intervention {
     /// The point in the run at which to replay it.
+    #[cfg_attr(test, ts(inline))]
     pub at: Moment,
     /// The intervention's number. It identifies the event and stays the same when another intervention is undone.
     pub n: u32,

@@ -1332,6 +1332,141 @@ export interface Phrase {
   hue: number | null;
 }
 
+/** The whole input of a run, as `Lab.plan` and the other calls return it. They declare it as `object`, so write `lab.plan() as Plan`. */
+export interface Plan {
+  /** The text of the lesson, unless it is built in. */
+  lesson?: string;
+  /** The version of the engine that ran the plan's code. */
+  engine?: string;
+  /** The version of the system's behavior that made the run. */
+  behaviour: number;
+  /** The system's name in the catalog, e.g. `raft`. */
+  system: string;
+  /** The seed of every random draw. Human-readable formats write it as text if a JavaScript number cannot hold it. */
+  seed: number | string;
+  /** The numbers of servers and clients. */
+  cluster: {
+    /** Number of servers: nodes 0 to servers - 1, named S1, S2, ... */
+    servers: number;
+    /** Number of clients: the nodes after them, named client 1, client 2, ... */
+    clients: number;
+  };
+  /** The system's settings by name. An unlisted setting keeps its default. */
+  settings: Array<Setting>;
+  /** Ids of the enabled broken rules. */
+  mutants: Array<string>;
+  /** Link behavior in the absence of faults. */
+  network: {
+    /** Applies to every link unless a rule overrides it. */
+    default: {
+      /** Minimum delay, microseconds. */
+      delay_us_min: number;
+      /** Maximum delay, microseconds. */
+      delay_us_max: number;
+      /** Probability that a message is lost. */
+      loss_ppm: number;
+      /** Probability that a message arrives twice. */
+      duplicate_ppm: number;
+      /** Probability that a message is reordered: it gets an extra delay of up to `reorder_us_max`, and later messages may overtake it. All other messages on a link arrive in the order in which they were sent. */
+      reorder_ppm: number;
+      /** Maximum extra delay of a reordered message, microseconds. */
+      reorder_us_max: number;
+    };
+    /** Exceptions, in order. */
+    rules: Array<ChannelRule>;
+  };
+  /** The clocks with skew or drift. Unlisted nodes have perfect clocks. */
+  clocks: Array<{
+    /** The node that owns the clocks. */
+    node: NodeId;
+    /** Wall clock minus true time at time zero, microseconds. */
+    wall_offset_us: Microseconds;
+    /** The drift of both clocks, parts per million; positive is fast. Must be above -1,000,000. */
+    rate_ppm: number;
+  }>;
+  /** Disk latency and behavior in a crash. */
+  disk: {
+    /** Minimum time until a write is on disk, microseconds. */
+    fsync_us_min: number;
+    /** Maximum time until a write is on disk, microseconds. */
+    fsync_us_max: number;
+    /** Probability that a crash loses an unsynced write. All writes after the first lost one are lost too. */
+    lose_unsynced_ppm: number;
+    /** Chance that the first lost write leaves a torn record behind. */
+    torn_tail_ppm: number;
+  };
+  /** The clients' requests. */
+  workload: {
+    /** Operations at fixed times. */
+    operations: Array<{
+      /** Virtual time since the start of the run, microseconds. */
+      at_us: Microseconds;
+      /** The client that invokes the operation. */
+      client: NodeId;
+      /** The operation to perform. */
+      operation: Operation;
+    }>;
+    /** Random operations of every client. */
+    generator: {
+      /** The earliest time of an invocation, microseconds. */
+      start_us: Microseconds;
+      /** The time at which invocations stop (exclusive), microseconds. */
+      end_us: Microseconds;
+      /** Minimum time between two invocations of one client, microseconds. */
+      every_us_min: number;
+      /** Maximum time between two invocations of one client, microseconds. */
+      every_us_max: number;
+      /** Number of keys. */
+      keys: number;
+      /** Verbs and their weights. */
+      mix: Array<[string, number]>;
+    } | null;
+  };
+  /** Scheduled faults, in any order. */
+  faults: Array<{
+    /** Virtual time since the start of the run, microseconds. */
+    at_us: Microseconds;
+    /** The fault or other action to apply. */
+    action: Action;
+  }>;
+  /** The user's actions, in order. */
+  interventions: Array<{
+    /** The point in the run at which to replay it. */
+    at: {
+      /** Virtual time, microseconds. */
+      at_us: Microseconds;
+      /** Number of events executed at exactly this time before the moment. */
+      executed: number;
+    };
+    /** The intervention's number. It identifies the event and stays the same when another intervention is undone. */
+    n: number;
+    /** The action that the user took. */
+    action: Action;
+  }>;
+  /** Nodes that have a name or settings of their own. */
+  nodes: Array<{
+    /** The node they apply to. */
+    node: NodeId;
+    /** A name to use instead of `S1` or `client 1`. */
+    name: string | null;
+    /** The settings that this node overrides. */
+    settings: Array<Setting>;
+  }>;
+  /** Pairs of nodes that have settings of their own. */
+  pairs: Array<{
+    /** The sending node. */
+    from: NodeId;
+    /** The receiving node. */
+    to: NodeId;
+    /** The settings that this pair overrides. */
+    settings: Array<Setting>;
+  }>;
+  /** A second run beside this one, under the same faults, requests and user actions. */
+  second?: SecondRun;
+  /** The structure of the system that settings cannot express: the JSON text of an object, which the system defines and validates. */
+  design?: string;
+}
+
 /** An error that halted one or more servers. */
 export interface ProgramError {
   /** Virtual time of its first occurrence, microseconds. */
@@ -1709,6 +1844,26 @@ export interface Searched {
   };
   /** The violation, once one is found. */
   found: Failure | null;
+}
+
+/** The system, settings and broken rules that replace the plan's in its second run. */
+export interface SecondRun {
+  /** The second run's settings. An unlisted setting has its default, whatever the first run uses. */
+  settings: Array<Setting>;
+  /** Ids of the enabled broken rules. */
+  mutants: Array<string>;
+  /** The second run's system, if it is not the plan's. The settings of single nodes and links then apply only to the first run. */
+  system?: string;
+  /** The version of that system's behavior that made the run. Only saved runs and links have it; opening them removes it. */
+  behaviour?: number;
+}
+
+/** One of the system's settings. */
+export interface Setting {
+  /** The setting's name, ending in its unit, e.g. `heartbeat_us`. */
+  name: string;
+  /** Its value; switches are 0 and 1. */
+  value: number;
 }
 
 /** A category of the catalog. */

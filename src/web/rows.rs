@@ -8,15 +8,19 @@ use crate::view::trace_diff::DifferenceRow;
 use crate::view::trace_report::FindingRow;
 use serde::Serialize;
 
-/// A saved run with the text of its lesson, unless that is built in.
+/// The whole input of a run, as `Lab.plan` and the other calls return it. They declare it as `object`, so write `lab.plan() as Plan`.
 #[derive(Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Plan"))]
 pub(super) struct RunWithLesson {
     #[serde(flatten)]
     pub(super) run: SavedRun,
+    /// The text of the lesson, unless it is built in.
     #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(test, ts(optional))]
     pub(super) lesson: Option<String>,
     /// The version of the engine that ran the plan's code.
     #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(test, ts(optional))]
     pub(super) engine: Option<String>,
 }
 

@@ -102,7 +102,7 @@ fn declarations() -> String {
         lab::playback { ExperimentRow, ProgramError, ProgramLog, ProgramMessage, ProgramNode }
         lab::playback { MovableRow, MovedRow, SweepRow }
         lab::playback { ProgramRow, ProvenanceRow, RequestForm, RouteRow, StoryRow, StoryStepRow, TickRow, TimeBarRow }
-        rows { Acted, Glance, Grafted, HistoryContents, ScenarioFile, StepState, TraceDifference, TraceOrigin }
+        rows { Acted, Glance, Grafted, HistoryContents, RunWithLesson, ScenarioFile, StepState, TraceDifference, TraceOrigin }
         rows { SpaceTimeBetween, SpaceTimeDiff, SpaceTimeEvent, SpaceTimeFound, SpaceTimeHit, SpaceTimeLane<'static> }
         rows { SpaceTimePainted, SpaceTimeRead, SpaceTimeSearch, SpaceTimeWhere }
     }

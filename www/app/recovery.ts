@@ -1,6 +1,6 @@
 /** Handles a trap or a wasm that the browser refuses, and reopens the run in a fresh instance of the wasm. */
 
-import type { PanicReport } from "../netsplit.js";
+import type { PanicReport, Plan } from "../netsplit.js";
 import type { AddressBar } from "./address-bar.ts";
 import type { Frames } from "./frames.ts";
 import type { Look } from "./look.ts";
@@ -72,7 +72,7 @@ export class Recovery {
       if (opened) await this.runs.regrow(kept);
     } else if (this.run.hasNoAddress && plan) {
       // Use the plan to keep the broken rules, which the URL does not include.
-      await this.runs.openWithoutAddress({ plan: { ...plan, interventions: [] }, scenario });
+      await this.runs.openWithoutAddress({ plan: { ...plan, interventions: [] } satisfies Plan, scenario });
     } else {
       await this.runs.open({ scenario, seed: kept.seed });
     }

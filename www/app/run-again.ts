@@ -1,6 +1,6 @@
 /** Restarts the scenario with other settings or rules, and saves the previous run. */
 
-import type { MutantRow } from "../netsplit.js";
+import type { MutantRow, Plan } from "../netsplit.js";
 import { variantOf, withVariant } from "../pair/plan.ts";
 import { t } from "../ui/language.ts";
 import type { App } from "./app.ts";
@@ -9,7 +9,7 @@ import type { App } from "./app.ts";
  * Opens a changed plan, or a saved run with that plan.
  * @param said a sentence describing the change
  */
-export function runAgain(app: App, plan: object, said: string) {
+export function runAgain(app: App, plan: Plan, said: string) {
   // A saved run with other actions would not show the effect of the change.
   const before = app.runs.saved.find(({ kept }) => JSON.stringify(kept.plan) === JSON.stringify(plan));
   if (before) app.runs.backTo(before);
@@ -17,7 +17,7 @@ export function runAgain(app: App, plan: object, said: string) {
 }
 
 /** Opens a changed plan at its start, and saves the previous run. */
-export function restart(app: App, plan: object, said: string): boolean {
+export function restart(app: App, plan: Plan, said: string): boolean {
   const { scenario } = app.run;
   const opened = app.runs.openBeside(scenario?.id ? { scenario: scenario.id, plan } : { plan });
   if (opened) app.caption.say(`${said} ${t("Your previous run is saved.")}`);
@@ -28,7 +28,7 @@ export function restart(app: App, plan: object, said: string): boolean {
  * Replays a changed plan up to the cursor, so that the scenario's steps stay done.
  * @returns false after reporting an error
  */
-export async function replayWith(app: App, plan: object, change: string) {
+export async function replayWith(app: App, plan: Plan, change: string) {
   const { at_us, playing } = app.run.need().cursor();
   const hasActed = app.actions.doneUntil(Infinity).length > 0;
   const said = hasActed ? t("{change}. Your actions were replayed with this setting.", { change }) : `${change}.`;
@@ -63,7 +63,7 @@ export async function moveSwitch(app: App, index: number, option: number, change
 }
 
 /** Like `restart`. Changing the setting back restores the previous run, so that is saved only for its other branches. */
-function replace(app: App, plan: object, said: string) {
+function replace(app: App, plan: Plan, said: string) {
   const hasBranches = app.run.need().branches().length > 1;
   const opened = restart(app, plan, said);
   if (opened && !hasBranches) app.runs.saved.pop()?.lab?.free();
@@ -124,10 +124,10 @@ export function startOver(app: App) {
     const settings = variantOf(current, run).settings.filter(({ name }) => name !== "behaviour");
     current = withVariant(current, run, { settings });
   }
-  const plan: { lesson?: string; interventions: never[] } = { ...current, interventions: [] };
+  const plan: Plan = { ...current, interventions: [] };
   const said = t("The challenge starts over.");
   if (!restart(app, plan, said) || app.lab?.challenge()?.status !== "forbidden") return;
   const own = plan.lesson === undefined ? null : app.wasm.tools?.readScenario("lesson", plan.lesson);
-  if (own?.ok && own.value.plan) restart(app, own.value.plan, said);
+  if (own?.ok && own.value.plan) restart(app, own.value.plan as Plan, said);
   else app.navigation.visit(app.run.scenario?.id ?? "");
 }

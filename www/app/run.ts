@@ -1,7 +1,7 @@
 /** The open run: its Lab, its texts, and a backup outside the wasm that survives a trap. */
 
 import type { Comparison } from "../compare/compare.ts";
-import type { Branch, Lab, ProgramRow, Provenance, ScenarioText, SystemText, VerdictRow, Which } from "../netsplit.js";
+import type { Branch, Lab, Plan, ProgramRow, Provenance, ScenarioText, SystemText, VerdictRow, Which } from "../netsplit.js";
 import { fill } from "../ui/language.ts";
 import { branchesOf } from "./branches.ts";
 import { Stopped } from "./core.ts";
@@ -16,7 +16,7 @@ export type Kept = {
   seed: string;
   link: Uint8Array | null;
   /** The fallback for the link. */
-  plan: object | null;
+  plan: Plan | null;
   event: number;
   branch: number;
   /** The last state of each branch, by id. */

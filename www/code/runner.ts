@@ -3,17 +3,9 @@
 import type { App } from "../app/app.ts";
 import type { Source } from "../app/core.ts";
 import { nameOf } from "../app/limits.ts";
-import type { Action, FailingRun } from "../netsplit.js";
+import type { FailingRun, Plan } from "../netsplit.js";
 import { t } from "../ui/language.ts";
 import { time } from "../ui/words.ts";
-
-/** The parts of a plan that are read or changed here. */
-type Plan = {
-  design: string;
-  faults: { at_us: number }[];
-  interventions: { at: { at_us: number }; action: Action }[];
-  workload: { generator: { end_us: number; mix: unknown[] } | null; operations: { at_us: number }[] };
-};
 
 /** The time that the checks need after the last fault or request. */
 const SETTLE_US = 6e6;
@@ -27,8 +19,8 @@ export async function runCode(app: App, code: string, workload: string): Promise
   const { program } = app.run;
   if (program?.waits && program.code === code && program.workload === workload) return wake(app);
   const lab = app.run.need();
-  const plan = lab.plan() as Plan;
-  const design = JSON.stringify({ ...JSON.parse(plan.design), code, workload });
+  const plan = lab.plan();
+  const design = JSON.stringify({ ...JSON.parse(plan.design ?? "{}"), code, workload });
   const changed = workload === program?.workload ? { ...plan, design } : withNewRequests(app, { ...plan, design });
   // The new run has only this branch, and only the link could bring back a shared run.
   const saves = lab.branches().length > 1 || app.run.hasSharedActions;
@@ -84,7 +76,7 @@ function withNewRequests(app: App, plan: Plan): Plan {
   const bare = { ...plan, workload: { generator: null, operations: [] }, interventions };
   const tried = app.wasm.core?.open({ plan: bare });
   if (!tried?.ok) return bare;
-  const mix = tried.value.asks().map(({ verb }) => [verb, 1]);
+  const mix = tried.value.asks().map(({ verb }): [string, number] => [verb, 1]);
   tried.value.free();
   const generator = { ...(plan.workload.generator ?? GENERATOR), mix };
   return mix.length > 0 ? { ...bare, workload: { generator, operations: [] } } : bare;
@@ -93,7 +85,7 @@ function withNewRequests(app: App, plan: Plan): Plan {
 /** Plays the whole run, and returns to its first violation if it has one. */
 async function showResult(app: App) {
   const lab = app.run.need();
-  const end_us = app.run.embedLimits.clamp(endOf(lab.plan() as Plan, lab.scenario()?.end_us));
+  const end_us = app.run.embedLimits.clamp(endOf(lab.plan(), lab.scenario()?.end_us));
   app.caption.say(t("The code is running."));
   if (!(await lab.seekTime(end_us)).ok || lab !== app.lab) return;
   const first = Math.min(...app.run.verdicts().map(({ witness }) => witness?.event_n ?? Infinity));

@@ -116,7 +116,7 @@ export class Tests {
 /** A text that changes with the exercise, its file or its language, each of which outdates a report. */
 function identityOf({ lab, run }: App) {
   const exercise = run.failure ? null : lab?.exercise();
-  return exercise ? JSON.stringify([exercise, (run.need().plan() as { lesson?: string }).lesson]) : "";
+  return exercise ? JSON.stringify([exercise, run.need().plan().lesson]) : "";
 }
 
 /** The tests that the Code tab and the story share. */

@@ -131,7 +131,7 @@ function planOf({ tools }: Wasm, lesson: string) {
 export function idOfRun({ lab, run }: App): string {
   if (!lab || run.scenario?.id || !openedTrack()) return run.scenario?.id ?? "";
   if (!runIds.has(lab)) {
-    const { lesson } = lab.plan() as { lesson?: string };
+    const { lesson } = lab.plan();
     runIds.set(lab, lesson ? idOf({ title: "", lesson }) : "");
   }
   const id = runIds.get(lab) ?? "";

@@ -162,12 +162,11 @@ function disks(app: App): Group {
     return [Math.round(fsyncMin.value * 1000), Math.round(fsyncMax.value * 1000)];
   };
   const healthy = () => {
-    const plan = app.lab?.plan() as { disk?: Record<string, number> } | undefined;
-    const disk = plan?.disk ?? {};
+    const disk = app.lab?.plan()?.disk;
     return each(
-      { fsync: [disk.fsync_us_min ?? FSYNC_US[0], disk.fsync_us_max ?? FSYNC_US[1]] },
-      { "lose-unsynced": disk.lose_unsynced_ppm ?? 100 * PPM },
-      { "torn-tail": disk.torn_tail_ppm ?? 0 },
+      { fsync: [disk?.fsync_us_min ?? FSYNC_US[0], disk?.fsync_us_max ?? FSYNC_US[1]] },
+      { "lose-unsynced": disk?.lose_unsynced_ppm ?? 100 * PPM },
+      { "torn-tail": disk?.torn_tail_ppm ?? 0 },
       { full: false },
     );
   };

@@ -140,9 +140,8 @@ function swizzle(app: App, step_us: number) {
  */
 function present(app: App): (from: number[], to: number[], kind: number) => number[][] {
   /** Links without faults use the plan's defaults. */
-  const plan = app.lab?.plan() as { network?: { default?: Record<string, number> } } | undefined;
-  const channel = plan?.network?.default ?? {};
-  const base = (name: string) => channel[name] ?? 0;
+  const channel = app.lab?.plan()?.network.default;
+  const base = (name: keyof NonNullable<typeof channel>) => channel?.[name] ?? 0;
   return (from, to, kind) => {
     const [starts, ends] = [new Set(from), new Set(to)];
     const rows = (app.lab?.links() ?? []).filter((row) => starts.has(row.from) && ends.has(row.to));

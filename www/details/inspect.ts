@@ -326,8 +326,8 @@ class Inspect extends TabPart {
   #reseed(scenario: string) {
     const { app } = this;
     const seed = app.wasm.core?.freshSeed();
-    if (app.run.program) restart(app, { ...app.run.need().plan(), seed, interventions: [] }, t("The scenario starts over."));
-    else app.navigation.visit(scenario, seed);
+    if (!app.run.program) app.navigation.visit(scenario, seed);
+    else if (seed) restart(app, { ...app.run.need().plan(), seed, interventions: [] }, t("The scenario starts over."));
   }
 
   /** @param of the state that the actions depend on */

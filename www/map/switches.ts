@@ -1,7 +1,7 @@
 /** The switches that a system declares: flipping one, and offering them in a node's menu. */
 
 import type { App } from "../app/app.ts";
-import type { Board, Lab, Switch, SwitchGroup } from "../netsplit.js";
+import type { Board, Lab, Plan, Switch, SwitchGroup } from "../netsplit.js";
 import { t } from "../ui/language.ts";
 import type { Item } from "../ui/menu.ts";
 
@@ -50,7 +50,7 @@ export async function flip(app: App, { change, command }: Switch) {
 async function replay(app: App, changes: object, change: string) {
   const before = app.run.need();
   const { at_us, playing } = before.cursor();
-  if (!app.runs.openBeside({ plan: { ...before.plan(), ...changes, lesson: undefined } })) return;
+  if (!app.runs.openBeside({ plan: { ...before.plan(), ...changes, lesson: undefined } satisfies Plan })) return;
   const lab = app.run.need();
   await app.time.seekTime(at_us);
   if (app.lab !== lab) return;

@@ -3,13 +3,13 @@
 import type { App } from "../app/app.ts";
 import { replayWith } from "../app/run-again.ts";
 import { tracked } from "../app/settled.ts";
-import type { Lab } from "../netsplit.js";
+import type { Lab, Plan, SecondRun } from "../netsplit.js";
 import { h } from "../ui/dom.ts";
 import { t } from "../ui/language.ts";
 import { openMenu } from "../ui/menu.ts";
 import { variantOf, withSetting } from "./plan.ts";
 
-type Offer = { label: string; plan: object; said: string };
+type Offer = { label: string; plan: Plan; said: string };
 
 export function pairingButton(app: App) {
   const onclick = () => void tracked(openPairing(app, button));
@@ -56,11 +56,11 @@ function otherValues(lab: Lab): Offer[] {
 const otherSystems = (lab: Lab): Offer[] =>
   lab.partners().map(({ title, second }) => ({
     label: title,
-    plan: { ...lab.plan(), second },
+    plan: { ...lab.plan(), second: second as SecondRun },
     said: t("A second run gets the same faults: {run}", { run: title }),
   }));
 
-function opens(app: App, plan: object) {
+function opens(app: App, plan: Plan) {
   const tried = app.wasm.core?.open({ plan });
   if (tried?.ok) tried.value.free();
   return tried?.ok;

@@ -2,23 +2,14 @@
 
 import type { App } from "../app/app.ts";
 import { replayWith, runAgain } from "../app/run-again.ts";
-import type { Lab, NoticeRow, RulesText, SystemText, Which } from "../netsplit.js";
+import type { Lab, NoticeRow, Plan, RulesText, SystemText, Which } from "../netsplit.js";
 import { pairingButton, unpairingButton } from "../pair/pairing.ts";
-import { type Setting, variantOf, withSetting } from "../pair/plan.ts";
+import { variantOf, withSetting } from "../pair/plan.ts";
 import { h, redraw } from "../ui/dom.ts";
 import { numbers, t } from "../ui/language.ts";
 import { TabPart } from "../ui/part.ts";
 import { explain } from "./refusal.ts";
 import { span, type Unit, unitOf } from "./unit.ts";
-
-/** The part of a plan that is set here. */
-interface Plan {
-  cluster: { servers: number; clients: number };
-  settings: Setting[];
-  design?: string;
-  nodes: { node: number; name: string | null; settings: Plan["settings"] }[];
-  workload: { generator: { every_us_min: number; every_us_max: number } | null };
-}
 
 /** A numeric field and its change handler. */
 interface Field {
@@ -50,7 +41,7 @@ export function settingsOf({ run }: App, node: number): string[][] {
   const lab = run.need();
   const names = lab.nodeSettings()[node] ?? [];
   if (names.length === 0) return [];
-  const plan = lab.plan() as Plan;
+  const plan = lab.plan();
   const own = lab.rules().settings.filter(({ name }) => names.includes(name));
   return own.map((setting) => {
     const field = settingField(plan, run.focus, setting, node);
@@ -80,7 +71,7 @@ class Settings extends TabPart {
     const { lab } = this.app;
     const { system } = this.app.run;
     if (!lab || !system) return;
-    const plan = lab.plan() as Plan;
+    const plan = lab.plan();
     const isFixed = this.app.run.limits.challenge !== null;
     redraw(this, [plan, isFixed, this.#node, this.#edits], () => {
       const own = lab.nodeSettings();
@@ -213,14 +204,14 @@ class Settings extends TabPart {
   }
 
   /** Free play's own requests, and then its planned actions, give way to settings that rule them out. */
-  #withoutRefusedRequests(plan: Plan) {
+  #withoutRefusedRequests(plan: Plan): Plan {
     if (!this.app.lab?.freePlay()) return plan;
     const opens = (plan: Plan) => {
       const tried = this.app.wasm.core?.open({ plan });
       if (tried?.ok) tried.value.free();
       return tried?.ok;
     };
-    const idle = { ...plan, workload: { generator: null, operations: [] } };
+    const idle: Plan = { ...plan, workload: { generator: null, operations: [] } };
     return [plan, idle].find(opens) ?? { ...idle, faults: [] };
   }
 
@@ -228,7 +219,15 @@ class Settings extends TabPart {
   #otherNodes(plan: Plan) {
     const lab = this.app.run.need();
     if (this.app.run.isPair || !hasDerivedServers(lab)) return null;
-    const bare = (of: object) => ({ ...of, nodes: [], clocks: [], pairs: [], faults: [], interventions: [], lesson: undefined });
+    const bare = (of: Plan): Plan => ({
+      ...of,
+      nodes: [],
+      clocks: [],
+      pairs: [],
+      faults: [],
+      interventions: [],
+      lesson: undefined,
+    });
     const [before, after] = [lab.plan(), plan].map((each) => {
       const tried = this.app.wasm.core?.open({ plan: bare(each) });
       if (!tried?.ok) return null;
@@ -241,7 +240,13 @@ class Settings extends TabPart {
 
   /** The plan without requests, faults and actions, if its mode has another request form than the open run. Otherwise null. */
   #otherMode(plan: Plan) {
-    const bare = { ...plan, workload: { ...plan.workload, operations: [] }, faults: [], interventions: [], lesson: undefined };
+    const bare: Plan = {
+      ...plan,
+      workload: { ...plan.workload, operations: [] },
+      faults: [],
+      interventions: [],
+      lesson: undefined,
+    };
     const tried = this.app.run.isPair ? null : this.app.wasm.core?.open({ plan: bare });
     if (!tried?.ok) return null;
     const differs = tried.value.term("request") !== this.app.run.need().term("request");
@@ -276,8 +281,8 @@ interface Choice {
 
 /** Whether the number of servers follows from the settings and the design. The lab then keeps it. */
 function hasDerivedServers(lab: Lab) {
-  const { servers, clients } = (lab.plan() as Plan).cluster;
-  return (lab.planFor(servers + 1, clients) as Plan | null)?.cluster.servers === servers;
+  const { servers, clients } = lab.plan().cluster;
+  return lab.planFor(servers + 1, clients)?.cluster.servers === servers;
 }
 
 /** Fields for the node counts and the request rate. */
@@ -293,7 +298,7 @@ function clusterFields(plan: Plan, lab: Lab): Field[] {
     unit: COUNT,
     set: (value) => {
       const { servers, clients } = part === "servers" ? { ...cluster, servers: value } : { ...cluster, clients: value };
-      return (lab.planFor(servers, clients) as Plan | null) ?? plan;
+      return lab.planFor(servers, clients) ?? plan;
     },
   });
   const servers = sized("servers", lab.term("servers") ?? t("Servers"), 1);

@@ -5,7 +5,7 @@ import type { App } from "../app/app.ts";
 import type { Source } from "../app/core.ts";
 import { packedOf, textOf } from "../app/link.ts";
 import { type EmbedOptions, openingOf } from "../embed/options.ts";
-import type { Lab } from "../netsplit.js";
+import type { Lab, Plan } from "../netsplit.js";
 
 type Look = { width: number; height: number; theme: "light" | "dark" };
 
@@ -15,10 +15,10 @@ const SVG_MAX = 24_000;
 /** The hash of the open run without the user's actions and code, at its scenario's opening. Empty if it does not fit in a link. */
 export async function addressOfStart(app: App): Promise<string> {
   if (app.run.scenario?.id) return formatAddress(app.run.scenario.id, app.run.need().seed());
-  const plan: { design?: string } = app.run.need().plan();
+  const plan: Plan = { ...app.run.need().plan(), interventions: [] };
   const code = app.run.need().exercise()?.code;
   if (plan.design && code !== undefined) plan.design = JSON.stringify({ ...JSON.parse(plan.design), code });
-  const link = await withCopy(app, { plan: { ...plan, interventions: [] } }, async (lab) => {
+  const link = await withCopy(app, { plan }, async (lab) => {
     await lab.seekTime(lab.scenario()?.start_us ?? 0);
     return lab.link();
   });

@@ -28,7 +28,7 @@ export async function openShare(app: App) {
   // Pause now, so that the link matches the cursor.
   const goOn = holdRun();
   // Packing a large recording would take long, and then fail.
-  const { design }: { design?: string } = app.run.kept?.plan ?? {};
+  const design = app.run.kept?.plan?.design;
   const link = design && design.length > PACKED_MAX ? null : lab.link();
   const text = link?.ok ? await textOf(link.value) : null;
   const name = fileName(app.run.scenario?.id ?? "");

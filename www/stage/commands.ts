@@ -3,7 +3,7 @@
 import type { App } from "../app/app.ts";
 import { withParts } from "../app/on-demand.ts";
 import { restart } from "../app/run-again.ts";
-import type { Action, Command, CommandGroup } from "../netsplit.js";
+import type { Action, Command, CommandGroup, Plan } from "../netsplit.js";
 import { t } from "../ui/language.ts";
 import { type Item, openMenu } from "../ui/menu.ts";
 
@@ -63,7 +63,7 @@ async function run(app: App, command: Command) {
 }
 
 /** Replays the run with the plan that a command needs, and takes the command there, where another node may handle it. */
-async function runWithPlan(app: App, { label, action }: Command, plan: object) {
+async function runWithPlan(app: App, { label, action }: Command, plan: Plan) {
   const { at_us, playing } = app.run.need().cursor();
   if (!restart(app, plan, `${label}.`)) return;
   const { lab } = app;

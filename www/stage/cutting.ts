@@ -110,7 +110,7 @@ function plannedRival(lab: Lab, isSevered: (from: number, to: number) => boolean
   if (typeof own !== "object" || !("cut" in own) || !("islands" in own.cut)) return;
   const [a = [], b = []] = own.cut.islands;
   if (a.every((from) => b.every((to) => isSevered(from, to)))) return;
-  const { faults } = lab.plan() as { faults: { at_us: number; action: Action }[] };
+  const { faults } = lab.plan();
   return faults.find(({ at_us, action }) => at_us > lab.cursor().at_us && JSON.stringify(action) === JSON.stringify(own))?.at_us;
 }
 

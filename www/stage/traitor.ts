@@ -109,7 +109,7 @@ export function openTraitor(app: App, server?: number) {
 /** Whether no request has been sent or planned, so that a traitor has nothing to lie about. */
 function isIdle(app: App) {
   const lab = app.run.need();
-  const { workload } = lab.plan() as { workload: { generator: object | null; operations: object[] } };
+  const { workload } = lab.plan();
   return !app.run.scenario?.id && !workload.generator && workload.operations.length + lab.operations(1).length === 0;
 }
 

@@ -3,14 +3,14 @@
 import type { App } from "../app/app.ts";
 import { restart } from "../app/run-again.ts";
 import { positionOf } from "../app/runs.ts";
-import type { Ending, LessonParts, ScenarioText } from "../netsplit.js";
+import type { Ending, LessonParts, Plan, ScenarioText } from "../netsplit.js";
 import { h } from "../ui/dom.ts";
 import { language, t } from "../ui/language.ts";
 
 export type Finished = { scenario: ScenarioText; parts: LessonParts; ending: Ending };
 
 /** `finished` is set by an ending that went as written, and `hasEnded` by any. */
-type FirstRun = { scenario: ScenarioText; parts: LessonParts; plan: object; hasEnded?: boolean; finished?: Finished };
+type FirstRun = { scenario: ScenarioText; parts: LessonParts; plan: Plan; hasEnded?: boolean; finished?: Finished };
 
 const firstRuns = new Map<string, FirstRun>();
 
@@ -21,7 +21,8 @@ const isOriginal = (app: App, parts: LessonParts) => !parts.is_fix && app.run.ne
 /** Remembers the open run, and its ending, if it is a lesson's first run. */
 export function noteRun(app: App, scenario: ScenarioText, parts: LessonParts, ending: Ending | null) {
   if (!isOriginal(app, parts)) return;
-  const first = { ...firstRuns.get(keyOf(scenario)), scenario, parts, plan: { ...app.run.need().plan(), interventions: [] } };
+  const plan: Plan = { ...app.run.need().plan(), interventions: [] };
+  const first = { ...firstRuns.get(keyOf(scenario)), scenario, parts, plan };
   if (ending) first.hasEnded = true;
   if (ending?.as_written) first.finished = { scenario, parts, ending };
   firstRuns.set(keyOf(scenario), first);

@@ -198,13 +198,18 @@ test("bad links and bad arguments give errors, never exceptions", async () => {
   assert.equal((await linkOf(sent)).error?.code, "freed");
 });
 
-test("the package's types accept its links and steps, and refuse a wrong argument", async () => {
-  const source = `import { Lab, linkOf, loadEngine, openLink } from "netsplit";
+test("the package's types accept its links, steps and plans, and refuse a wrong argument", async () => {
+  const source = `import { Lab, linkOf, loadEngine, openLink, type Plan } from "netsplit";
     await loadEngine();
     const opened = await openLink("#v1.", { lang: "de", signal: AbortSignal.abort() });
     const link = opened.ok ? await linkOf(opened.value) : opened;
     export const text: string = link.ok ? link.value : link.error.message;
     Lab.open({ scenario: "raft/leader-crash", steps: true });
+    if (opened.ok) {
+      let plan = opened.value.plan();
+      plan = { ...plan, behaviour: "latest", seed: (plan as Plan).cluster.servers };
+      Lab.open({ plan });
+    }
     // @ts-expect-error
     await linkOf(text);`;
   await writeFile(join(project, "typed.mts"), source);
