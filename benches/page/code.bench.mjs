@@ -34,7 +34,7 @@ try {
 async function open(exercise) {
   const page = await browser.newPage({ viewport: sizes.desktop, serviceWorkers: "block" });
   await page.goto(`${site.url}#own/${exercise}`);
-  await page.locator(".cm-content").waitFor({ timeout: 60_000 });
+  await page.locator(".exercise-goal").waitFor({ timeout: 60_000 });
   return page;
 }
 

@@ -20,7 +20,8 @@ export type Problem = { name: string; value?: string; known?: readonly string[] 
 
 export type LookQuery = {
   view: string | null;
-  tab: Tab | null;
+  /** `code` is a tab of the workbench. */
+  tab: Tab | "code" | null;
   level: Level | null;
   /** The event list's filter. */
   filter: string | null;

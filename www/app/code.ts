@@ -77,7 +77,7 @@ export class Code {
 
   /** Opens the code, with the focus on *Run*. */
   reveal() {
-    this.app.look.openPanel("code");
+    this.app.look.openCode("code");
     requestFrame(() => document.querySelector<HTMLElement>("netsplit-code [data-key=run]")?.focus());
   }
 

@@ -129,8 +129,6 @@ function leave(app: App) {
   else if (app.presenter.explains) app.presenter.explain(false);
   else if (app.look.sight.chosen.size > 0 || app.look.sight.choosing) app.look.chooseNone();
   else if (app.run.comparing) app.run.comparing.end();
-  // The editor is in use for longer than a selection.
-  else if (app.look.tab === "code" && app.look.selected) app.look.select(null);
   else if (app.look.tab) app.look.openPanel(null);
   else if (app.look.selected) app.look.select(null);
   else return false;

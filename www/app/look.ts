@@ -8,7 +8,8 @@ import type { OpenRun, Verdict } from "./run.ts";
 import { Sight } from "./sight.ts";
 import type { Time } from "./time.ts";
 
-export type Tab = "code" | "messages" | "inspect" | "events" | "properties" | "faults" | "rules" | "settings";
+export type CodeTab = "code" | "task" | "api" | "console";
+export type Tab = "messages" | "inspect" | "events" | "properties" | "faults" | "rules" | "settings";
 
 /** Whether a URL can select the item with this id. */
 export const isLinkable = (id: string) => /^(node|message|link|entry|cell|event|edge|pick|item):./.test(id);
@@ -53,8 +54,12 @@ export class Look {
   cut: CutMode | null = null;
   /** Whether the run opened as a challenge with delivery by hand. */
   #needsMessages = false;
-  /** The scenario of the previous run, if that had a program. */
+  /** False while an embed has put the workbench away. */
+  showsCode = true;
+  /** The scenario of the open run, if that has a program. */
   #programOf: string | null = null;
+  /** The workbench's tab in each scenario with a program. */
+  #codeTabs = new Map<string | null, CodeTab | undefined>();
 
   constructor(
     private readonly settings: Settings,
@@ -172,17 +177,33 @@ export class Look {
     this.#needsMessages = needs;
   }
 
-  /** Opens the code when the reader comes to a program, and closes it for a run without one. */
+  /** Leaves the panel's room to the code when the reader comes to a program. */
   followProgram() {
-    const scenario = this.run.program && (this.run.scenario?.id ?? "");
-    if (scenario === null) {
-      if (this.tab === "code") this.openPanel(null);
-      if (this.run.recording) this.lastTab = "inspect";
-    } else if (scenario !== this.#programOf) {
-      this.lastTab = "code";
-      this.openPanel(hasRoomForPanel() ? "code" : null, false);
-    }
+    const scenario = this.run.program && (this.run.scenario?.id || this.run.scenario?.title || "");
+    if (this.run.recording) this.lastTab = "inspect";
+    if (scenario !== null && scenario !== this.#programOf) this.openPanel(null);
     this.#programOf = scenario;
+  }
+
+  /** Undefined until the workbench has chosen its first tab. */
+  get codeTab() {
+    return this.#codeTabs.get(this.#programOf);
+  }
+
+  set codeTab(tab) {
+    this.#codeTabs.set(this.#programOf, tab);
+  }
+
+  /** Shows a tab of the workbench. Only a wide page has room for the panel too. */
+  openCode(tab: CodeTab | undefined = this.codeTab) {
+    [this.showsCode, this.codeTab] = [true, tab];
+    if (innerWidth < 1280 || !hasRoomForPanel()) this.tab = null;
+    this.frames.changed("panel");
+  }
+
+  closeCode() {
+    this.showsCode = false;
+    this.frames.changed("panel");
   }
 
   setLevel(level: Level) {

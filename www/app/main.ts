@@ -13,6 +13,7 @@
 
 // First, because every other element asks the root for the App.
 import "./root.ts";
+import { followProgram } from "../code/load.ts";
 import { listenToDrops } from "../share/drops.ts";
 import { offerSecondView } from "../stage/second-view.ts";
 import { prepareLongRuns } from "../time/zoom.ts";
@@ -55,6 +56,7 @@ if (root instanceof LabRoot) {
   listenToDrops(root.app);
   pressEarly(root.app);
   followRun(root.app);
+  followProgram(root);
   offerSecondView(root.app);
   prepareLongRuns(root.app);
   preparePrint(root.app);

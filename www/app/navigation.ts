@@ -78,7 +78,8 @@ export class Navigation {
     // The user may have navigated meanwhile. The view settings then apply to the run that opens there.
     await opened;
     // Do not move the focus on page load.
-    if (look.tab) this.look.openPanel(look.tab, false);
+    if (look.tab === "code") this.look.openCode("code");
+    else if (look.tab) this.look.openPanel(look.tab, false);
     await this.#lookAt(look, problems);
     this.address.lookRead = true;
     this.frames.changed("look");

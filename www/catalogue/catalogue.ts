@@ -167,7 +167,9 @@ class Catalogue implements Host {
   #open(id: string) {
     const stop = this.app.on(["open"], () => {
       stop();
-      document.querySelector<HTMLElement>("netsplit-story h2")?.focus();
+      document
+        .querySelector<HTMLElement>(this.app.run.program ? "#workbench [aria-selected=true]" : "netsplit-story h2")
+        ?.focus();
     });
     const address = formatAddress(id, null);
     if (address !== this.app.address.opened) return location.replace(address);

@@ -1,51 +1,94 @@
 /** The text editor: CodeMirror in a shadow root, the only place where the security policy allows its styles. */
 
+import { acceptCompletion, closeBrackets, closeBracketsKeymap, insertBracket } from "@codemirror/autocomplete";
 import { defaultKeymap, history, historyKeymap, indentLess, indentMore, isolateHistory } from "@codemirror/commands";
 import { javascriptLanguage } from "@codemirror/lang-javascript";
 import { bracketMatching, indentOnInput } from "@codemirror/language";
-import { Compartment, EditorState } from "@codemirror/state";
-import { Decoration, EditorView, highlightSpecialChars, keymap, lineNumbers, WidgetType } from "@codemirror/view";
+import { search, searchKeymap } from "@codemirror/search";
+import { Compartment, EditorState, RangeSet } from "@codemirror/state";
+import {
+  Decoration,
+  EditorView,
+  GutterMarker,
+  gutterLineClass,
+  highlightSpecialChars,
+  keymap,
+  lineNumbers,
+  WidgetType,
+} from "@codemirror/view";
 import { h } from "../ui/dom.ts";
-import { t } from "../ui/language.ts";
+import { language, t } from "../ui/language.ts";
+import { completion } from "./completion.ts";
 import type { Mark } from "./marks.ts";
 import { theme } from "./theme.ts";
 
-/** The room that stays around a line that is scrolled into view, for its note. */
-const MARGIN_PX = 64;
+/** The room that stays around a line that is scrolled into view, for its note and its context. */
+const MARGIN_PX = 120;
 
-/** The sentence below a marked line. */
+/** The words at the end of a marked line, or an error's sentence below it. */
 class Note extends WidgetType {
   constructor(readonly mark: Mark) {
     super();
   }
 
   eq({ mark }: Note) {
-    return mark.text === this.mark.text;
+    return mark.text === this.mark.text && mark.kind === this.mark.kind;
   }
 
   toDOM() {
-    return h("div", { class: `note ${this.mark.kind}` }, this.mark.text);
+    return h(this.mark.kind === "error" ? "div" : "span", { class: `note ${this.mark.kind}` }, this.mark.text);
+  }
+}
+
+class MarkedNumber extends GutterMarker {
+  constructor(override readonly elementClass: string) {
+    super();
   }
 }
 
 const marking = new Compartment();
+const wording = new Compartment();
 
 function marked(marks: Mark[]) {
-  return EditorView.decorations.compute(["doc"], ({ doc }) => {
-    const ranges = marks
-      .filter(({ line }) => line <= doc.lines)
-      .flatMap((mark) => [
-        Decoration.line({ class: mark.kind }).range(doc.line(mark.line).from),
-        Decoration.widget({ widget: new Note(mark), block: true, side: 1 }).range(doc.line(mark.line).to),
-      ]);
-    return Decoration.set(ranges, true);
-  });
+  const linesIn = ({ doc }: EditorState) =>
+    marks.filter(({ line }) => line <= doc.lines).map((mark) => ({ mark, line: doc.line(mark.line) }));
+  const decorations = (state: EditorState) =>
+    linesIn(state).flatMap(({ mark, line }) => [
+      Decoration.line({ class: mark.kind }).range(line.from),
+      Decoration.widget({ widget: new Note(mark), block: mark.kind === "error", side: 1 }).range(line.to),
+    ]);
+  const numbers = (state: EditorState) =>
+    linesIn(state).map(({ mark, line }) => new MarkedNumber(`marked ${mark.kind}`).range(line.from));
+  return [
+    EditorView.decorations.compute(["doc"], (state) => Decoration.set(decorations(state), true)),
+    gutterLineClass.compute(["doc"], (state) => RangeSet.of(numbers(state), true)),
+  ];
 }
+
+/** The texts of CodeMirror's search and completion. It replaces `$` with a number. */
+const phrases = () =>
+  EditorState.phrases.of({
+    Find: t("Find"),
+    Replace: t("Replace with"),
+    next: t("Next#match"),
+    previous: t("Previous#match"),
+    "match case": t("Match case"),
+    replace: t("Replace"),
+    "replace all": t("Replace all"),
+    close: t("Close the search"),
+    "current match": t("Current match"),
+    "on line": t("on line"),
+    "replaced match on line $": t("Replaced the match on line $"),
+    "replaced $ matches": t("Matches replaced: $"),
+    Completions: t("Completions"),
+  });
 
 /** Types over a selection. Chromium would keep the selection's color in a `style` attribute, which the security policy forbids. */
 function replaceSelection({ inputType, data }: InputEvent, view: EditorView) {
   if (inputType !== "insertText" || data === null || view.state.selection.main.empty) return false;
-  view.dispatch(view.state.replaceSelection(data), { userEvent: "input.type", scrollIntoView: true });
+  const brackets = data.length === 1 && insertBracket(view.state, data);
+  if (brackets) view.dispatch(brackets);
+  else view.dispatch(view.state.replaceSelection(data), { userEvent: "input.type", scrollIntoView: true });
   return true;
 }
 
@@ -57,6 +100,7 @@ export class Editor {
   #closed = new Map<string | null, EditorState>();
   /** The shown marks, as JSON. */
   #marks = "";
+  #language = "";
   #scroll = this.#view.scrollSnapshot();
   /** Whether the reader has clicked or typed since the focus came. Until then, Tab passes through the editor. */
   #takesTab = false;
@@ -79,10 +123,12 @@ export class Editor {
     if (this.#name === null || (name !== this.#name && !insert.eq(view.state.doc))) {
       this.#closed.set(this.#name, view.state);
       view.setState(this.#closed.get(name) ?? EditorState.create({ doc: text, extensions: this.#extensions() }));
-      this.#marks = "";
+      this.#marks = this.#language = "";
       view.scrollDOM.scrollTop = 0;
     }
     this.#name = name;
+    if (this.#language !== language()) view.dispatch({ effects: wording.reconfigure(phrases()) });
+    this.#language = language();
     if (insert.eq(view.state.doc)) return;
     const changes = { from: 0, to: view.state.doc.length, insert };
     view.dispatch({ changes, selection: { anchor: 0 }, scrollIntoView: true, annotations: isolateHistory.of("full") });
@@ -100,7 +146,9 @@ export class Editor {
   }
 
   scrollTo(line: number) {
-    this.#view.dispatch({ effects: EditorView.scrollIntoView(this.#endOf(line), { yMargin: MARGIN_PX }) });
+    this.#view.dispatch({
+      effects: EditorView.scrollIntoView(this.#endOf(line), { yMargin: Math.min(MARGIN_PX, this.element.clientHeight / 3) }),
+    });
   }
 
   /** Puts the caret at the end of a line. */
@@ -118,7 +166,11 @@ export class Editor {
   #extensions() {
     return [
       keymap.of([
+        { key: "Tab", run: acceptCompletion },
         { key: "Tab", run: (view) => this.#takesTab && indentMore(view), shift: (view) => this.#takesTab && indentLess(view) },
+        ...closeBracketsKeymap,
+        // The other keys of the search need several selections.
+        ...searchKeymap.filter(({ scope }) => scope),
         ...defaultKeymap,
         ...historyKeymap,
       ]),
@@ -128,6 +180,10 @@ export class Editor {
       javascriptLanguage,
       indentOnInput(),
       bracketMatching(),
+      closeBrackets(),
+      completion,
+      search({ top: true }),
+      wording.of([]),
       theme,
       marking.of([]),
       EditorView.lineWrapping,

@@ -1,4 +1,4 @@
-/** The File menu of the Code tab. Code that a file or the starting code replaces is kept, also across a reload. */
+/** The File menu of the workbench. Code that a file or the starting code replaces is kept, also across a reload. */
 
 import type { App } from "../app/app.ts";
 import { tracked } from "../app/settled.ts";

@@ -1,25 +1,29 @@
-/** Loads the parts of the page that only a run with a program needs. */
+/** Adds the workbench to the page for a run with a program. It loads on demand. */
 
 import { loadStyles } from "../app/files.ts";
 import { notLoaded } from "../app/on-demand.ts";
+import type { LabRoot } from "../app/root.ts";
 import { tracked } from "../app/settled.ts";
 import { t } from "../ui/language.ts";
 
-/** Returns null after reporting a failure in `place`. */
-async function withStyles<Module>(module: Promise<Module>, place: Element): Promise<Module | null> {
+export function followProgram(root: LabRoot) {
+  const { run, runs, look } = root.app;
+  root.app.on(["open", "panel"], () => {
+    const workbench = root.querySelector<HTMLElement>("netsplit-code");
+    if (!run.program || runs.trace) workbench?.remove();
+    else if (workbench) workbench.hidden = !look.showsCode;
+    else if (look.showsCode) void addWorkbench(root);
+  });
+}
+
+async function addWorkbench(root: LabRoot) {
+  const workbench = Object.assign(document.createElement("netsplit-code"), { id: "workbench", role: "region" });
+  workbench.append(t("Loading the editor…"));
+  root.querySelector("main")?.before(workbench);
   try {
-    return (await tracked(Promise.all([module, loadStyles("styles/code.css")])))[0];
+    const [{ defineWorkbench }] = await tracked(Promise.all([import("./workbench.ts"), loadStyles("styles/code.css")]));
+    defineWorkbench();
   } catch {
-    place.replaceChildren(notLoaded());
-    return null;
+    root.querySelector("netsplit-code")?.replaceChildren(notLoaded());
   }
 }
-
-/** Defines `<netsplit-code>`, of which `tab` is one. */
-export function loadCodeTab(tab: Element) {
-  if (tab.matches(":defined")) return;
-  tab.append(t("Loading the editor…"));
-  void withStyles(import("./tab.ts"), tab);
-}
-
-export const loadExerciseStory = (place: Element) => withStyles(import("./exercise-story.ts"), place);

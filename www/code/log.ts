@@ -8,8 +8,8 @@ import { button } from "../ui/templates.ts";
 import { time } from "../ui/words.ts";
 import { errorText, lineInEditor } from "./marks.ts";
 
-/** The log of the selected server, or else of all. */
-export function logSection(app: App) {
+/** The log of the selected server, or else of all: its number of lines, and the content of the Console tab. */
+export function consoleOf(app: App) {
   const lab = app.run.need();
   const { selectedNode } = app.look;
   const name = selectedNode === null ? undefined : lab.node(selectedNode)?.name;
@@ -19,14 +19,13 @@ export function logSection(app: App) {
   const about = server
     ? t("{n} {n|line|lines} from console.log on {node} so far", counts)
     : t("{n} {n|line|lines} from console.log so far", counts);
-  return html`
-    <details class="code-log" open>
-      <summary><b>${t("Log")}</b> <small>${about}</small></summary>
-      <div role="group" aria-label=${t("Log")} tabindex="0" ?hidden=${lines.length === 0}>
-        <ol>${lines.map(({ at_us, node, text }) => html`<li><small>${time(at_us)}</small> <b>${node}</b> <span>${text}</span></li>`)}</ol>
-        ${earlier > 0 ? html`<small>${t("Rewind to see earlier lines.")}</small>` : null}
-      </div>
-    </details>`;
+  const content = () => html`
+    <p class="code-log-about"><small>${about}</small> ${server ? button(t("Show all servers"), () => app.look.select(null), { class: "quiet" }) : null}</p>
+    <div class="code-log" role="group" aria-label=${t("Console")} tabindex="0">
+      <ol>${lines.map(({ at_us, node, text }) => html`<li><small>${time(at_us)}</small> <b>${node}</b> <span>${text}</span></li>`)}</ol>
+      ${earlier > 0 ? html`<small>${t("Rewind to see earlier lines.")}</small>` : null}
+    </div>`;
+  return { lines: counts.n, content };
 }
 
 /**

@@ -4,9 +4,10 @@ import type { App } from "../app/app.ts";
 import type { ProgramError, ProgramMessage } from "../netsplit.js";
 import { t } from "../ui/language.ts";
 import { list } from "../ui/words.ts";
+import type { Clue } from "./clues.ts";
 
 /** `line` counts from 1, in the editor's text. */
-export type Mark = { kind: "sent" | "error"; line: number; text: string };
+export type Mark = { kind: "clue" | "sent" | "error"; line: number; text: string };
 
 const linesOf = (text: string) => text.split(/\r\n?|\n/);
 
@@ -27,14 +28,14 @@ export const selectedMessage = ({ look, run }: App) => run.need().programMessage
 export const errorText = ({ nodes, text }: ProgramError) => `${list(nodes)}: ${text}`;
 
 /** The marks, the most important one first. An edit anywhere may have fixed an error, so edited code has none. */
-export function marksOf(app: App, message: ProgramMessage | null, errors: ProgramError[]): Mark[] {
+export function marksOf(app: App, clue: Clue | null, message: ProgramMessage | null, errors: ProgramError[]): Mark[] {
   const mark = (kind: Mark["kind"], ran: number | null, text: string) => {
     const line = lineInEditor(app, ran);
     return line === null ? [] : [{ kind, line, text }];
   };
   const firstOfLine = errors.filter((error) => error === errors.find(({ line }) => line === error.line));
   return [
-    ...mark("sent", message?.line ?? null, t("This line sent the selected message.")),
+    ...(clue ? mark("clue", clue.line, clue.label) : mark("sent", message?.line ?? null, t("sent the selected message"))),
     ...(isEdited(app) ? [] : firstOfLine.flatMap((error) => mark("error", error.line, errorText(error)))),
   ];
 }

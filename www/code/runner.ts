@@ -33,6 +33,8 @@ export async function openFailure(app: App, { plan, event, at_us, reason }: Fail
   const saves = app.run.need().branches().length > 1 || app.actions.doneUntil(Infinity).length > 0;
   if (!open(app, sourceOf(app, plan), saves)) return;
   const { lab } = app;
+  const view = app.run.views.find((each) => each === app.run.scenario?.view);
+  if (view && !app.look.viewFixed) app.look.setView(view);
   await app.time.seekEvent(event, at_us);
   if (lab !== app.lab) return;
   app.caption.say(reason);

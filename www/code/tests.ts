@@ -15,11 +15,13 @@ export class Tests {
   job: { control: AbortController; test: number | null } | null = null;
   /** The test whose shortest run was opened last, and that run's serial number. */
   opened: { test: number; run: number } | null = null;
-  /** Whether the reader has hidden the list to make room for the code. */
-  isFolded = false;
+  /** Whether the reader has opened all chips of a row that is too short for them. */
+  isExpanded = false;
   /** The code that the report is about. */
   #code = "";
   #exercise: string;
+  /** The reports of the exercises that the reader has left, each with its code. */
+  #left = new Map<string, [TestReport | null, string]>();
 
   constructor(private readonly app: App) {
     this.#exercise = identityOf(app);
@@ -41,7 +43,6 @@ export class Tests {
     const { text, isForeign } = code;
     const id = idOfRun(this.app);
     this.report = this.opened = null;
-    this.isFolded = false;
     this.#code = text;
     return this.#work(null, async (signal) => {
       // The picture should show the code that is tested.
@@ -59,7 +60,7 @@ export class Tests {
     return this.#work(test, async (signal) => {
       const failure = await this.#ask(signal, (lab) => lab.shortestFailure(this.#code, test, seed, { signal }));
       if (!failure) return;
-      // The shortest run may fail with other values or nodes, and the list must agree with the picture.
+      // The shortest run may fail with other values or nodes, and the chip must agree with the picture.
       const listed = this.report?.tests[test]?.failure;
       if (listed) listed.reason = failure.reason;
       await this.app.code.openFailure(failure);
@@ -68,7 +69,7 @@ export class Tests {
   }
 
   toggle() {
-    this.isFolded = !this.isFolded;
+    this.isExpanded = !this.isExpanded;
     this.app.changed("code");
   }
 
@@ -106,8 +107,10 @@ export class Tests {
   #follow() {
     const exercise = identityOf(this.app);
     if (exercise === this.#exercise) return;
+    this.#left.set(this.#exercise, [this.report, this.#code]);
     this.#exercise = exercise;
-    this.report = this.opened = null;
+    [this.report, this.#code] = this.#left.get(exercise) ?? [null, ""];
+    this.opened = null;
     this.refusal = "";
     this.stop();
   }
@@ -119,5 +122,5 @@ function identityOf({ lab, run }: App) {
   return exercise ? JSON.stringify([exercise, run.need().plan().lesson]) : "";
 }
 
-/** The tests that the Code tab and the story share. */
+/** The tests of the open exercise. */
 export const testsOf = (app: App) => (app.code.tests ??= new Tests(app));

@@ -22,7 +22,7 @@ const toCode = (app: App, label: string) => html`<p class="row">${button(label, 
 const logLines = (lines: ProgramLogLine[]) =>
   lines.length > 0 && fieldList(lines.map(({ at_us, text }) => [time(at_us), value(text)]));
 
-/** A recording has no Code tab, so Inspect shows all the lines that the lab gives. */
+/** A recording has no Console tab, so Inspect shows all the lines that the lab gives. */
 const recordedLog = ({ lines, earlier }: ProgramLog) => [
   section(t("Log, newest first"), logLines(lines.toReversed())),
   earlier > 0 ? html`<p class="muted">${t("Rewind to see earlier lines.")}</p>` : null,

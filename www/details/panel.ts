@@ -3,7 +3,6 @@
 import { html, render } from "lit-html";
 import type { Tab } from "../app/look.ts";
 import { withParts } from "../app/on-demand.ts";
-import { loadCodeTab } from "../code/load.ts";
 import { focusNear, h } from "../ui/dom.ts";
 import { icon } from "../ui/icons.ts";
 import { t } from "../ui/language.ts";
@@ -57,11 +56,10 @@ class Panel extends Part {
   #names(): [Tab, string][] {
     if (this.app.run.recording) return readingTabs();
     const byHand = this.app.lab?.byHand();
-    let tabs = commonTabs().filter(([id]) => id !== "faults" || hasFaultsTab(this.app));
-    if (this.app.run.program) {
-      // The code takes the place of a system's rules.
-      tabs = [["code", t("Code")], ...tabs.filter(([id]) => id !== "rules")];
-    }
+    // The code takes the place of a system's rules.
+    const tabs = commonTabs().filter(([id]) =>
+      id === "faults" ? hasFaultsTab(this.app) : id !== "rules" || !this.app.run.program,
+    );
     return byHand || (byHand === false && this.app.look.tab === "messages") ? [["messages", t("Messages")], ...tabs] : tabs;
   }
 
@@ -73,7 +71,6 @@ class Panel extends Part {
     if (opened) this.#back = document.activeElement;
     const hadFocus = this.contains(document.activeElement);
     this.hidden = tab === null;
-    this.toggleAttribute("data-code", this.app.run.program !== null && !this.app.runs.trace);
     if (tab === null) {
       this.#shown = null;
       this.#body.replaceChildren();
@@ -108,8 +105,7 @@ class Panel extends Part {
     this.#body.scrollTop = 0;
     const content = document.createElement(element);
     this.#body.replaceChildren(content);
-    if (element === "netsplit-code") loadCodeTab(content);
-    else if (!content.matches(":defined")) {
+    if (!content.matches(":defined")) {
       const note = h("p", { role: "status" }, t("Loading…"));
       this.#body.append(note);
       withParts(() => note.remove());

@@ -11,6 +11,7 @@ import { ACTION_NAMES, Limits } from "../app/limits.ts";
 import { onNewWorker } from "../app/offline.ts";
 import { LabRoot } from "../app/root.ts";
 import { offerNewVersion } from "../app/version.ts";
+import { followProgram } from "../code/load.ts";
 import { prepareLongRuns } from "../time/zoom.ts";
 import { h } from "../ui/dom.ts";
 import { t } from "../ui/language.ts";
@@ -61,6 +62,7 @@ export async function openLab(
   more.collect(options.views);
   arrange(root, options, more);
   app.on(["open"], () => arrange(root, options, more));
+  followProgram(root);
   app.look.viewFixed = !options.views;
   listenToKeys(app);
   onNewWorker(() => app.wasm.download.hasFailed && void offerNewVersion());
@@ -151,8 +153,9 @@ function arrange(root: LabRoot, options: EmbedOptions, more: More) {
   const isChallenge = Boolean(root.app.lab?.challenge());
   const isExercise = Boolean(root.app.lab?.exercise());
   const { story, actions } = partsOf(options, isChallenge || isExercise);
-  // The story of an exercise has a button of its own.
-  more.code.hidden = !root.app.run.program || (story && isExercise);
+  // The workbench covers the picture in a narrow frame, so there it opens only for a task.
+  if (more.code.hidden) root.app.look.showsCode = options.story ?? (isExercise || innerWidth >= 960);
+  more.code.hidden = !root.app.run.program;
   const show = (isShown: boolean, element: HTMLElement, before: string) => {
     const present = root.querySelector(element.localName);
     if (!isShown) present?.remove();

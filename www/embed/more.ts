@@ -1,7 +1,7 @@
 /** The parts of a small embed that open over the picture: the controls under More, the code, and the unfolded story. */
 
 import type { LabRoot } from "../app/root.ts";
-import { h } from "../ui/dom.ts";
+import { h, setText } from "../ui/dom.ts";
 import { icon } from "../ui/icons.ts";
 import { t } from "../ui/language.ts";
 
@@ -18,9 +18,10 @@ export class More {
     icon("more"),
     h("span", null, t("More")),
   );
-  readonly code = h("button", { type: "button", class: "embed-code", onclick: () => this.root.app.code.reveal() }, t("Code"));
+  readonly code = h("button", { type: "button", class: "embed-code", hidden: true, onclick: () => this.#toggleCode() });
 
   constructor(private readonly root: LabRoot) {
+    root.app.on(["open", "panel"], () => setText(this.code, root.app.look.showsCode ? t("Picture") : t("Code")));
     root.addEventListener("keydown", (event) => this.#escape(event));
     root.addEventListener("click", ({ target }) => this.#uncover(target as Element), { capture: true });
   }
@@ -44,6 +45,12 @@ export class More {
   get #fold() {
     const button = this.root.querySelector<HTMLElement>("[data-unfolded] .unfold");
     return button?.checkVisibility() ? button : null;
+  }
+
+  #toggleCode() {
+    const { look } = this.root.app;
+    if (look.showsCode) look.closeCode();
+    else look.openCode();
   }
 
   #toggle() {

@@ -314,8 +314,9 @@ export class Gestures {
     if (tab === null && (comparing || showsBoth || document.documentElement.hasAttribute("data-embed"))) return;
     // Delivery by hand needs its list, and the message's menu has the same actions as Inspect.
     if (tab === "messages" && this.#app.look.selectedMessage !== null) return;
-    // The Code tab shows the line that sent a message, and the log of a node.
-    if (tab !== "inspect" && tab !== "code") this.#app.look.openPanel("inspect", false);
+    // The workbench beside the picture shows the line that sent a message, and the log of a node.
+    if (tab === null && this.#app.run.program && innerWidth >= 768) return;
+    if (tab !== "inspect") this.#app.look.openPanel("inspect", false);
   }
 
   #release(event: PointerEvent) {

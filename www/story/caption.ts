@@ -79,7 +79,7 @@ class CaptionBar extends Part {
     const shorter =
       this.app.run.limits.isFree && !isFound && this.app.actions.doneUntil(verdict?.witness?.at_us ?? -1).length > 0;
     const { awaitsRun } = this.app.run;
-    const hidesCode = awaitsRun && this.app.look.tab !== "code";
+    const hidesCode = awaitsRun && !this.app.look.showsCode;
     const why = !awaitsRun && event !== null && hasReason(event) ? event : null;
     const from = this.app.time.lookedUpFrom;
     redraw(this.#more, [why, seen, shorter, from?.event, hidesCode], () => [

@@ -5,12 +5,11 @@
 
 import { HOME, isLink, parseAddress } from "../app/address.ts";
 import { startLessonOver } from "../app/run-again.ts";
-import { loadExerciseStory } from "../code/load.ts";
 import { whereNext } from "../course/next.ts";
 import { onProgress } from "../course/progress.ts";
 import type { FoundRun } from "../explorer/explorer.ts";
 import { drawFoundStory, foundHead } from "../explorer/story.ts";
-import type { Challenge, Ending, Exercise, LessonParts, ScenarioText, StepMark } from "../netsplit.js";
+import type { Challenge, Ending, LessonParts, ScenarioText, StepMark } from "../netsplit.js";
 import { drawChoices } from "../pair/featured.ts";
 import { h, redraw, setText } from "../ui/dom.ts";
 import { tighten } from "../ui/fit.ts";
@@ -42,9 +41,6 @@ class Story extends Part {
   /** The open run's texts, with the lesson's setup if the reader still needs it. */
   #scenario: ScenarioText | null = null;
   #challenge: ChallengeStory | null = null;
-  #exercise: Exercise | null = null;
-  /** The module that draws an exercise. Undefined until one is opened, and null until it has loaded. */
-  #exerciseStory: Awaited<ReturnType<typeof loadExerciseStory>> | undefined;
   #suggestions: string[] | undefined;
   #title = "";
   /** Tells screen readers that the goal is met, or that a step waits or is stuck. */
@@ -59,7 +55,6 @@ class Story extends Part {
     this.append(this.#head, this.#guess, this.#steps, this.#end, this.#said);
     this.on(["open"], () => this.#opened());
     this.on(["open", "moment", "search"], () => this.#draw(), { slow: true });
-    this.on(["code", "panel"], () => this.#exercise && this.#draw());
     this.onWindow("resize", () => this.#fit());
     this.onDisconnect(onProgress(() => this.app.changed("moment")));
   }
@@ -70,7 +65,6 @@ class Story extends Part {
     this.#parts = this.app.lab.lessonParts();
     if (this.#parts) noteRun(this.app, scenario, this.#parts, null);
     this.#scenario = this.#parts ? withSetup(this.app, scenario, this.#parts) : scenario;
-    this.#exercise = this.app.lab.exercise();
     this.#suggestions = this.app.run.limits.offersAll ? freePlayTexts(this.app.lab)?.suggestions : undefined;
     this.querySelector(".opening-story")?.remove();
     // After following a link in the previous story, focus the new story's heading.
@@ -119,7 +113,7 @@ class Story extends Part {
     if (open && this.hasAttribute("data-over")) scrollBy(0, this.getBoundingClientRect().top);
     if (!open || !document.activeElement?.matches(".told, body")) return;
     // The rules of a challenge stand above its hints, and may not fit with them.
-    if (this.#guess.querySelector(".challenge-rules, .exercise-goal")) this.querySelector<HTMLElement>(".unfold")?.focus();
+    if (this.#guess.querySelector(".challenge-rules")) this.querySelector<HTMLElement>(".unfold")?.focus();
     else this.#toEnd();
   }
 
@@ -133,14 +127,16 @@ class Story extends Part {
     if (!lab || !scenario) return;
     this.#drawHead(scenario);
     const { found } = this.app.explorer;
-    const ending = found ? null : currentEnding(this.app);
+    // The workbench has the task of a run with a program.
+    this.hidden = this.app.run.program !== null && !found && scenario.steps.length === 0 && !lab.challenge();
+    const ending = found || this.hidden ? null : currentEnding(this.app);
     this.toggleAttribute("data-over", ending !== null);
     // An ending takes the steps into a fold.
     if (!ending && this.#steps.parentNode !== this) this.#end.before(this.#steps);
     const challenge = lab.challenge();
     if (challenge) return this.#drawChallenge(scenario, { ...challenge, ...challenge.result });
-    if (this.#exercise && !found) return this.#drawExercise(scenario, this.#exercise);
     this.removeAttribute("data-challenge");
+    if (this.hidden) return void redraw(this.#end, null, () => []);
     if (found) return this.#drawFound(scenario, found);
     const focused = this.contains(document.activeElement);
     const pressed = document.activeElement?.matches("[data-key=step]");
@@ -221,22 +217,6 @@ class Story extends Part {
     if (isOver && wasPressed) this.#toEnd();
     // The button that starts over disappears, and the focus would land on the one that gives a hint away.
     if (wasRestarted && !this.#end.querySelector("[data-key=over]")) this.#steps.querySelector("button")?.focus();
-  }
-
-  /** An exercise has the layout of a challenge. */
-  #drawExercise(scenario: ScenarioText, exercise: Exercise) {
-    this.dataset.challenge = "exercise";
-    this.removeAttribute("data-asking");
-    setText(this.#said, "");
-    if (this.#exerciseStory)
-      return this.#exerciseStory.drawExercise(this.app, scenario, exercise, this.#places, () => this.#unfold());
-    for (const place of Object.values(this.#places)) redraw(place, null, () => []);
-    if (this.#exerciseStory === null) return;
-    this.#exerciseStory = null;
-    void loadExerciseStory(this.#guess).then((module) => {
-      this.#exerciseStory = module;
-      if (this.isConnected) this.#draw();
-    });
   }
 
   /** A long setup gets smaller type, so that the pinned step does not cover the answers. */

@@ -162,13 +162,13 @@ describe("in WebKit", { skip }, () => {
     const openEditor = async () => {
       await page.frame(0);
       await page.click(".poster-play");
-      await page.click("button", "Open the editor");
-      await page.shown(".code-bar");
+      await page.click("#code-tab-code");
+      await page.shown(".code-editor");
     };
     const hasTyped = () => document.querySelector("netsplit-lab").app.code.text.includes("typed here");
     await openCourse(embed("#own/echo"));
     await openEditor();
-    await page.click(".code-notices + *");
+    await page.click(".code-editor");
     await page.type("typed here");
     await page.until(hasTyped);
     await page.reload();
@@ -177,6 +177,6 @@ describe("in WebKit", { skip }, () => {
 
     await page.evaluate((code) => document.querySelector("netsplit-lab").app.code.edit(code), solution("echo"));
     await page.click("button", "Run the tests");
-    await page.until(() => document.querySelector(".exercise-goal.solved"));
+    await page.until(() => document.querySelector(".test-solved"));
   });
 });

@@ -1,10 +1,11 @@
-// The Code tab and the story of an exercise.
+// The workbench: its tabs, the editor, the row of tests and the links to a failure's lines.
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { test } from "node:test";
 import { finished, header } from "../support/course.mjs";
 import { laboratory, sizes } from "../support/harness.mjs";
 import { misplaced } from "../support/layout.mjs";
+import { showCode } from "../support/programs.mjs";
 import { cursor, go, opens, placeOf, settled } from "../support/reading.mjs";
 
 const lab = laboratory();
@@ -17,6 +18,9 @@ setInterval(() => node.peers.forEach((peer) => node.send(peer, { type: "all", va
 
 const button = (page, name) => page.getByRole("button", { name, exact: true });
 const editor = (page) => page.getByRole("textbox", { name: "The code of every server" });
+const tab = (page, name) => page.getByRole("tab", { name });
+const isOpen = async (page, name) => (await tab(page, name).getAttribute("aria-selected")) === "true";
+const failedTest = (page) => page.locator(".code-tests .failed button").last();
 const code = (page) => page.evaluate(() => document.querySelector("netsplit-lab").app.code.text);
 
 async function open(t, path = "#own/broadcast", options = {}) {
@@ -27,6 +31,7 @@ async function open(t, path = "#own/broadcast", options = {}) {
 
 /** @param key selects the place or the text to replace */
 async function write(page, key, text) {
+  await showCode(page);
   await editor(page).press(key);
   await page.keyboard.insertText(text);
   await settled(page);
@@ -48,13 +53,15 @@ test("a student finds the lost message and its line, repairs the code and solves
   const { page } = visit;
   await page.getByRole("button", { name: "Write it yourself" }).click();
   await page.locator('.card a[href$="#own/broadcast"]').click();
+  await page.locator(".exercise-goal").waitFor();
   await press(page, "Run the tests");
   assert.match(await header(page), /^Write it yourself, \d of \d \/ /);
   assert.ok((await page.locator("netsplit-stage").boundingBox()).height >= 400);
-  assert.ok(await page.locator(".panel-body").evaluate((body) => body.scrollHeight <= body.clientHeight), "all is in sight");
 
-  await page.locator(".code-tests li button").last().click();
+  await tab(page, "Space-time").click();
+  await failedTest(page).click();
   await settled(page);
+  assert.ok((await isOpen(page, "Code")) && (await isOpen(page, "Cluster")));
   const { x, y } = await placeOf(page, /\blost\b/i);
   await page.mouse.click(x, y);
   const sender = page.locator(".cm-line.sent", { hasText: "node.send" });
@@ -70,23 +77,38 @@ test("a student finds the lost message and its line, repairs the code and solves
   assert.deepEqual(await finished(page), []);
 
   await press(page, "Run the tests");
-  assert.match(await page.locator(".code-tests").innerText(), /All tests pass/);
+  assert.match(await page.locator(".code-tests").innerText(), /Solved/);
   assert.deepEqual(await finished(page), ["own/broadcast"]);
   await page.getByRole("link", { name: /^Next: / }).click();
-  await page.locator(".exercise-goal.solved, .code-tests li b").first().waitFor({ state: "detached" });
+  await opens(page, "own/counter");
+  await page.locator(".exercise-goal:not(.solved)").waitFor();
+  assert.equal(await page.locator(".test-solved").count(), 0);
 });
 
-test("the time bar leads to the loss, Esc keeps the editor open, and a run that passes says so", async (t) => {
+test("a failure's link and the time bar lead to the loss, and a run that passes says so", async (t) => {
   const { page } = await open(t);
   await press(page, "Run");
-  assert.doesNotMatch(await page.locator(".code-bar").innerText(), /passes/);
+  const failure = await cursor(page);
+  const [toLoss, toRead] = await page.getByRole("group", { name: "Steps to the failure" }).getByRole("button").all();
+  const [, line, at] = /^Go to line (\d+), at (.*)/.exec(await toLoss.innerText());
+  await toLoss.press("Enter");
+  await settled(page);
+  assert.equal(await page.locator("output.now").innerText(), at);
+  assert.equal(await page.locator(".cm-gutterElement.clue").innerText(), line);
+  assert.match(await page.locator(".cm-line.clue").innerText(), /node\.send.*n\d sent gossip$/s);
+  await page.getByRole("option", { name: `lost at ${at}`, selected: true }).waitFor({ state: "attached" });
+  await toRead.click();
+  await page.locator(".cm-line.clue", { hasText: 'node.on("read"' }).waitFor();
+  await page.evaluate((event) => document.querySelector("netsplit-lab").app.time.seekEvent(event), failure.event);
+  await settled(page);
+
   const labels = page.locator(".scrubber text");
   await labels.getByText("partition").waitFor();
   const { x, y } = await placeOf(page, /\blost\b/i);
   await page.mouse.click(x, y);
   await button(page, "Go to when it was lost").waitFor();
   await page.keyboard.press("Escape");
-  await page.locator(".code-tip").waitFor();
+  await button(page, "Go to when it was lost").waitFor({ state: "detached" });
 
   await labels.getByText("is lost").click({ force: true });
   await settled(page);
@@ -95,14 +117,15 @@ test("the time bar leads to the loss, Esc keeps the editor open, and a run that 
 
   await write(page, "Control+End", REPAIR);
   await press(page, "Run");
-  await page.getByText("This run passes.").waitFor();
+  await page.locator(".caption-text", { hasText: "all checks pass" }).waitFor();
+  assert.ok(await page.locator(".code-clues").isHidden());
 });
 
 test("a shortest run has its failure in History, and keeps its exercise in a file", async (t) => {
   const visit = await open(t);
   const { page } = visit;
   await press(page, "Run the tests");
-  await page.locator(".code-tests li button").last().click();
+  await failedTest(page).click();
   await settled(page);
   await page.getByRole("tab", { name: "History" }).click();
   await page.locator(".history-verdict", { hasText: /Every value everywhere: fails\. Value.\d+ is missing/ }).waitFor();
@@ -118,16 +141,105 @@ test("a shortest run has its failure in History, and keeps its exercise in a fil
   assert.equal((await cursor(other)).event, (await cursor(page)).event);
 });
 
-test("folded tests leave their room to the code, until they run", async (t) => {
+/** The whole lines and the columns of code that the editor shows, beside a scroll bar of 15 px. */
+const roomForCode = (page) =>
+  page.locator(".cm-scroller").evaluate((scroller) => {
+    const line = scroller.querySelector(".cm-line");
+    const character = new Range();
+    const text = document.createTreeWalker(line, NodeFilter.SHOW_TEXT).nextNode();
+    character.setStart(text, 0);
+    character.setEnd(text, 1);
+    const { left, width } = character.getBoundingClientRect();
+    const { right, height } = scroller.getBoundingClientRect();
+    return { lines: Math.floor(height / line.offsetHeight), columns: Math.floor((right - 15 - left) / width) };
+  });
+
+test("a laptop shows 26 lines of 80 columns beside the picture, also with failed tests, a log and a selected message", async (t) => {
   const { page } = await open(t);
-  const height = async () => (await page.locator(".code-editor").boundingBox()).height;
-  const before = await height();
-  await press(page, "Tests");
-  assert.ok((await height()) > before + 60);
+  await write(page, "Control+End", `console.log("started");\n${"// More code.\n".repeat(150)}`);
+  await press(page, "Run the tests");
+  await failedTest(page).click();
+  await settled(page);
+  const { x, y } = await placeOf(page, /\blost\b/i);
+  await page.mouse.click(x, y);
+  await button(page, "Go to when it was lost").waitFor();
+  assert.match(await tab(page, "Console").innerText(), /\d/);
+  for (const size of [sizes.laptop, { width: 1280, height: 720 }]) {
+    await page.setViewportSize(size);
+    await settled(page);
+    const { lines, columns } = await roomForCode(page);
+    assert.ok(lines >= 26 && columns >= 80, `${lines} lines of ${columns} columns`);
+    const [code, picture] = await Promise.all([".code-editor", "#stage"].map((part) => page.locator(part).boundingBox()));
+    assert.ok(picture.x >= code.x + code.width && picture.width >= 580 && picture.height >= 340, JSON.stringify(picture));
+  }
+});
+
+test("a first visit opens on the task and a draft on the code, and a visit to a lesson loses nothing", async (t) => {
+  const visit = await open(t);
+  const { page } = visit;
+  assert.ok(await isOpen(page, "Task"));
+  await write(page, "Control+End", "// Tested.");
+  await press(page, "Run the tests");
+  await write(page, "Control+End", " Edited.");
+  const [draft, results] = [await code(page), await page.locator(".code-tests").innerText()];
+  await tab(page, "Task").click();
+  await page.getByText("Background").click();
+  await page.getByText("The lesson on this topic:").getByRole("link").click();
+  await opens(page, "store/one-partition");
+  await page.goBack();
+  await page.locator(".exercise-goal").waitFor();
+  await settled(page);
+  assert.deepEqual([await code(page), await page.locator(".code-tests").innerText()], [draft, results]);
+
+  await page.goto("about:blank");
+  await page.goto(`${lab.url}#own/broadcast`);
+  await editor(page).getByText("Edited.").waitFor();
+});
+
+test("the editor closes brackets, searches and replaces, and completes the members of the real node object", async (t) => {
+  const visit = await open(t, "?lang=de#own/blank");
+  const { page } = visit;
+  await showCode(page);
+  for (const key of ["Control+a", "Delete"]) await page.locator(".cm-content").press(key);
+  await page.keyboard.type("console.log(Object.keys(self).sort().join(");
+  assert.equal(await code(page), "console.log(Object.keys(self).sort().join())");
+
+  await page.keyboard.press("Control+f");
+  await page.getByRole("textbox", { name: "Suchen" }).pressSequentially("self");
+  await page.getByRole("textbox", { name: "Ersetzen durch" }).pressSequentially("node");
+  await button(page, "Alle ersetzen").click();
+  await visit.assertAccessible();
+  await page.keyboard.press("Escape");
+  await page.locator(".cm-search").waitFor({ state: "detached" });
+
+  await page.keyboard.press("Control+End");
+  await page.keyboard.type(";node.");
+  await page.locator(".cm-completionInfo", { hasText: "Sendet eine Anfrage" }).waitFor();
+  const completed = await page.locator(".cm-completionLabel").allInnerTexts();
+  await page.getByRole("option", { name: "peers" }).click();
+  assert.match(await code(page), /;node\.peers$/);
+
+  await press(page, "Ausführen");
+  await tab(page, "Konsole").click();
+  const real = (await page.locator(".code-log li span").first().innerText()).split(",");
+  await tab(page, "API").click();
+  const listed = (await page.locator("#code-panel-api dt").allTextContents()).flatMap(
+    (term) => /node\.(\w+)/.exec(term)?.[1] ?? [],
+  );
+  assert.deepEqual([completed.sort(), listed.sort()], [real, real]);
+});
+
+test("tests that do not fit their row open below it, and a syntax error shows at its line", async (t) => {
+  const options = { size: sizes.phone, touch: true };
+  const { page } = await open(t, "#own/broadcast", options);
   await write(page, "Control+a", "let a = ;");
   await press(page, "Run the tests");
-  assert.ok(await page.locator(".code-tests ul").isVisible());
   assert.match(await page.locator(".note.error").innerText(), /has a syntax error: Unexpected/);
+  await page.getByRole("button", { name: /^0 of \d+ pass$/ }).click();
+  await settled(page);
+  const { x, width } = await failedTest(page).boundingBox();
+  assert.ok(x + width <= sizes.phone.width);
+  assert.deepEqual(await misplaced(page, options), []);
 });
 
 test("an error shows at its line until the next edit, and the log follows the cursor", async (t) => {
@@ -138,11 +250,13 @@ test("an error shows at its line until the next edit, and the log follows the cu
   await page.locator(".note.error", { hasText: "ReferenceError" }).waitFor();
   await settled(page);
   assert.match(await page.locator(".cm-line.error").innerText(), /nothing/);
-  assert.match(await page.locator(".code-log li").first().innerText(), /n0 <b>hello<\/b>/);
   await visit.assertAccessible();
   await write(page, "Control+Home", "const nothing = () => {};\n");
   assert.equal(await page.locator(".cm-line.error").count(), 0);
   await press(page, "Go to line 4");
+  await tab(page, "Console").click();
+  assert.match(await page.locator(".code-log li").first().innerText(), /n0 <b>hello<\/b>/);
+  await visit.assertAccessible();
   await page.locator(".scrubber input").press("Home");
   await page.getByText("0 lines from console.log so far").waitFor();
 });
@@ -153,22 +267,29 @@ test("keys in the editor only edit, Tab can leave it, and Undo survives runs, ta
   await press(page, "Run");
   const before = await cursor(page);
   const hasFocus = (target) => target.evaluate((each) => each.matches(":focus"));
-  for (const key of ["Shift+Tab", "Tab"]) await page.keyboard.press(key);
-  assert.ok(await hasFocus(button(page, "Run")), "Tab passes through");
+  await tab(page, "Task").click();
+  await tab(page, "Task").press("ArrowLeft");
+  assert.ok((await isOpen(page, "Code")) && (await hasFocus(tab(page, "Code"))));
+  for (let n = 0; n < 4; n++) await page.keyboard.press("Tab");
+  assert.ok(await hasFocus(button(page, "Run the tests")), "Tab passes through");
   await editor(page).press("Control+End");
   await page.keyboard.type("// kdf?");
   for (const key of ["ArrowLeft", "Tab", "Escape", "Tab"]) await page.keyboard.press(key);
   await settled(page);
-  assert.ok(await hasFocus(button(page, "Run")), "Esc, then Tab leaves");
+  assert.ok(await hasFocus(button(page, "Run the tests")), "Esc, then Tab leaves");
   assert.equal(await code(page), `${starting}  // kdf?`);
   assert.deepEqual(await cursor(page), before);
 
   await press(page, "Run");
-  await page.getByRole("tab", { name: "Events" }).click();
+  await press(page, "Details");
+  await tab(page, "Events").click();
+  assert.ok(await editor(page).isVisible());
   for (const id of ["own/blank", "raft/split-vote", "own/broadcast"]) {
     await go(page, `#${id}`);
     await opens(page, id);
-    assert.equal(await page.locator("netsplit-panel").isVisible(), id.startsWith("own/"));
+    await settled(page);
+    assert.equal(await page.locator("netsplit-code").isVisible(), id.startsWith("own/"));
+    assert.equal(await page.locator("netsplit-story").isVisible(), !id.startsWith("own/"));
   }
   for (let n = 0; n < 9; n++) await editor(page).press("Control+z");
   assert.equal(await code(page), starting);
@@ -177,6 +298,7 @@ test("keys in the editor only edit, Tab can leave it, and Undo survives runs, ta
 test("code is saved and opened as a file, and the starting code loses nothing", async (t) => {
   const { page } = await open(t);
   const starting = await code(page);
+  await showCode(page);
   const choose = async (text) => {
     const [chooser] = await Promise.all([page.waitForEvent("filechooser"), fromFileMenu(page, "Open a file…")]);
     await chooser.setFiles({ name: "mine.js", mimeType: "text/javascript", buffer: Buffer.from(text) });
@@ -197,7 +319,7 @@ test("tests can be stopped, and the blank exercise has a choice of workloads ins
   const { page } = await open(t);
   await write(page, "Control+End", "setInterval(() => {}, 20);");
   await button(page, "Run the tests").click();
-  await page.locator(".code-tests li b").first().waitFor();
+  await page.locator(".code-tests progress[value]").waitFor();
   await page.keyboard.press("Enter");
   await page.getByText(/^Stopped after run \d+ of/).waitFor();
 
@@ -208,17 +330,36 @@ test("tests can be stopped, and the blank exercise has a choice of workloads ins
   await page.locator(".caption-text", { hasText: "all checks pass" }).waitFor();
 });
 
-test("a phone and an embed show the task first, and can run the code", async (t) => {
+test("a phone and a small embed show the task first, and go between the code and the picture", async (t) => {
   for (const [path, options] of [
     ["", { size: sizes.phone, touch: true }],
     ["embed.html?from=0", { size: { width: 640, height: 420 } }],
   ]) {
-    const { page, requests } = await open(t, `${path}#own/broadcast`, options);
-    assert.ok(!requests.some((url) => url.includes("/lab/tab-")), "the editor loads on demand");
-    await press(page, "Open the editor");
-    await editor(page).waitFor();
+    const { page } = await open(t, `${path}#own/broadcast`, options);
+    const isInSight = async (part) => {
+      const box = await page.locator(part).boundingBox();
+      return box !== null && box.y >= 0 && box.y + box.height <= options.size.height;
+    };
+    await page.locator(".exercise-goal").waitFor();
     await press(page, "Run");
-    await page.locator(".chip.violated").waitFor();
+    await page.locator("netsplit-views .chip.violated").waitFor();
+    assert.ok(await isInSight("#stage"));
+    assert.deepEqual(await misplaced(page, options), []);
+    await page
+      .getByRole("button", { name: /^Go to line/ })
+      .first()
+      .click();
+    await settled(page);
+    assert.ok(await isInSight(".cm-line.clue"));
     assert.deepEqual(await misplaced(page, options), []);
   }
+});
+
+test("a lesson loads neither the workbench nor its styles", async (t) => {
+  const { page, requests } = await open(t, "#raft/split-vote");
+  const loaded = () => requests.filter((url) => /\/workbench-|\/code\.css/.test(url)).length;
+  assert.equal(loaded(), 0);
+  await go(page, "#own/echo");
+  await page.locator(".exercise-goal").waitFor();
+  assert.equal(loaded(), 2);
 });

@@ -4,6 +4,7 @@ import { execFileSync } from "node:child_process";
 import { test } from "node:test";
 import { BINARY, laboratory, ROOT } from "../support/harness.mjs";
 import { hostPage } from "../support/host-page.mjs";
+import { showCode } from "../support/programs.mjs";
 
 const lab = laboratory();
 
@@ -20,10 +21,9 @@ test("an author's exercise in a link keeps code across a reload; without downloa
       .then(() => editor.press("Delete"))
       .then(() => page.keyboard.insertText(text));
   const toCopy = () => embed.getByRole("dialog", { name: "Keep your code" }).getByRole("textbox").inputValue();
-  await press("Open the editor");
+  await showCode(embed);
   await write("// mine");
   await page.goto(page.url());
-  await press("Open the editor");
   await editor.getByText("// mine").waitFor();
 
   visit.expectComplaint(/allow-downloads/);

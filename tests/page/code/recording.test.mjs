@@ -7,6 +7,7 @@ import { dirname, join } from "node:path";
 import { after, test } from "node:test";
 import { BINARY, laboratory, sizes } from "../support/harness.mjs";
 import { misplaced } from "../support/layout.mjs";
+import { showCode } from "../support/programs.mjs";
 import { caption, cursor, go, opens, settled, twin } from "../support/reading.mjs";
 import { dropRun } from "../support/recordings.mjs";
 
@@ -41,6 +42,7 @@ const inApp = async (page, read, argument) =>
 async function download(t, code) {
   const visit = await lab.visit(t, { path: "#own/broadcast", calm: true });
   const { page } = visit;
+  await showCode(page);
   await inApp(page, (app, code) => app.code.edit(code), code);
   await button(page, "File").click();
   const [file] = await Promise.all([page.waitForEvent("download"), page.getByRole("menuitem", { name: "as a program" }).click()]);

@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { laboratory } from "../support/harness.mjs";
 import { ask, frame, hostPage } from "../support/host-page.mjs";
+import { showCode } from "../support/programs.mjs";
 import { caption, go, settled } from "../support/reading.mjs";
 
 const lab = laboratory();
@@ -45,6 +46,7 @@ async function reload(visit) {
 }
 
 async function type(page, text) {
+  await showCode(page);
   await page.locator(".cm-content").press("Control+a");
   await page.keyboard.insertText(text);
   await settled(page);
@@ -167,7 +169,7 @@ test("opening, running and editing a link's code leave the reader's own alone", 
 
 test("code that another tab has stored unnoticed can be restored after an edit in this one", async (t) => {
   const { page } = await open(t, "#own/broadcast");
-  await page.locator(".cm-content").waitFor();
+  await showCode(page);
   await page.evaluate(() => localStorage.setItem("netsplit.code.mine own/broadcast", "// another tab"));
   await type(page, "// this tab");
   await type(page, "// this tab again");
@@ -217,7 +219,7 @@ test("a saved run of another engine waits and says so, as does its link; Inspect
   await withApp(page, ({ look }, id) => look.select(`message:${id}`), plan.interventions[0].action.message.message);
   await inspect.locator("code", { hasText: `"note":"${MARKUP}"` }).waitFor();
   await press(page, "Show line 4, which sent it");
-  await page.locator(".cm-content").waitFor();
+  await page.locator(".cm-line.sent").waitFor();
 
   await withApp(page, ({ lab, time }) => time.seekEvent(lab.events(0, 99).find(({ kind }) => kind === "delivered").n + 1));
   await press(page, "Why?");
@@ -256,6 +258,7 @@ test("a comparison, a scenario file, an embed's snippet and another setting keep
   await withApp(page, ({ time }, event) => time.seekEvent(event), event);
   assertHas(await state(page), { fingerprint });
 
+  await press(page, "Details");
   await page.getByRole("tab", { name: "Settings" }).click();
   await page.locator("#setting-servers").fill("6");
   await page.keyboard.press("Enter");

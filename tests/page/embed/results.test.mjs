@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { laboratory } from "../support/harness.mjs";
 import { ask, frame, got, hostPage } from "../support/host-page.mjs";
+import { showCode } from "../support/programs.mjs";
 import { solution } from "../support/solutions.mjs";
 
 const lab = laboratory();
@@ -18,7 +19,7 @@ async function embedded(t, address) {
 test("an exercise is completed only while the editor's code has passed all tests", async (t) => {
   const { page, embed } = await embedded(t, "#own/echo");
   assert.equal((await ask(page, { type: "tests" })).tests, null);
-  await embed.getByRole("button", { name: "Open the editor" }).click();
+  await showCode(embed);
   await embed.getByRole("button", { name: "Run the tests" }).click();
   await page.waitForFunction(() => window.got.some(({ tests }) => tests?.passed === false));
   const { state } = await ask(page, { type: "seek", time_us: 60e6 });

@@ -7,6 +7,7 @@ import { dirname, join } from "node:path";
 import { test } from "node:test";
 import { inflateSync, strFromU8, unzipSync } from "fflate";
 import { laboratory, ROOT, serve } from "../support/harness.mjs";
+import { showCode } from "../support/programs.mjs";
 import { until } from "../support/reading.mjs";
 import { solution } from "../support/solutions.mjs";
 
@@ -65,7 +66,7 @@ test("wrong code does not score, right code does, a learner resumes, and long wo
   };
   await launch();
   await embed.getByRole("button", { name: "Play", exact: true }).click();
-  await embed.getByRole("button", { name: "Open the editor" }).click();
+  await showCode(embed);
   await write('node.on("echo", () => ({ echo: "my first try" }));', "Run the tests");
   await embed.locator(".code-tests li button").first().waitFor();
   await embed.locator(".scrubber input").press("End");
@@ -78,11 +79,11 @@ test("wrong code does not score, right code does, a learner resumes, and long wo
   await sco.getByRole("button", { name: "Discard your run" }).waitFor();
   await launch({ core: { student_id: "another learner" } }, { onSameComputer: true });
   await embed.getByRole("button", { name: "Play", exact: true }).click();
-  await embed.getByRole("button", { name: "Open the editor" }).click();
+  await showCode(embed);
   assert.doesNotMatch(await editor.innerText(), /my first try/);
 
   await launch(wrong);
-  await embed.getByRole("button", { name: "Open the editor" }).click();
+  await showCode(embed);
   await editor.getByText("my first try").waitFor();
   await write(solution("echo"), "Run the tests");
   await sco.getByText(/^Passed\./).waitFor();
@@ -90,7 +91,7 @@ test("wrong code does not score, right code does, a learner resumes, and long wo
   assert.deepEqual(right.core, { lesson_status: "passed", score: { raw: "100" } });
 
   await launch(right);
-  await embed.getByRole("button", { name: "Open the editor" }).click();
+  await showCode(embed);
   await write(`// ${randomBytes(4000).toString("base64")}`, "Run");
   await sco.getByText(/^Passed\. Your last run is not saved/).waitFor();
   assert.ok((await sco.getByRole("link", { name: "Link to your work" }).getAttribute("href")).length > 4096);

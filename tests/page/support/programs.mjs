@@ -11,13 +11,18 @@ export async function programOf(code) {
   return new Function(`${outputFiles[0].text}; return bundle`)().programOf(code, "echo", ["a command"]);
 }
 
+/** Opens the workbench's Code tab, in a page or a frame. A first visit opens on the task. */
+export const showCode = (page) => page.getByRole("tab", { name: "Code", exact: true }).click();
+
 /** Types a line into the editor, presses Run, and waits for its output. */
 export async function typeAndRun(page) {
+  await showCode(page);
   await page.locator(".cm-content").click();
   await page.keyboard.press("ControlOrMeta+End");
   await page.keyboard.insertText('\nconsole.log("answer", 6 * 7);');
   await page.locator("[data-key=run]").click();
-  await page.getByText("answer 42").first().waitFor();
+  await page.getByRole("tab", { name: "Console" }).click();
+  await page.locator(".code-log").getByText("answer 42").first().waitFor();
 }
 
 /** Statements that exceed a limit, each with the limit's kind. */

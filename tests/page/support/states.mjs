@@ -496,18 +496,29 @@ export const states = [
     },
   },
   {
-    name: "exercise",
+    name: "exercise task",
     enter: async (page) => {
       await page.evaluate(() => void (location.hash = "#own/broadcast"));
-      await page.locator(".exercise-goal").waitFor({ state: "attached" });
-      if (await page.locator("netsplit-panel").isHidden()) await page.getByRole("button", { name: "Open the editor" }).click();
-      await page.getByRole("button", { name: "Run", exact: true }).click();
+      await page.locator(".exercise-goal").waitFor();
+    },
+  },
+  {
+    name: "exercise",
+    enter: async (page) => {
+      await page.getByRole("button", { name: "Run the tests" }).click();
+      await settled(page);
+      await page.locator(".code-tests .failed button").first().click();
       await page.locator("netsplit-caption.violated").waitFor({ state: "attached" });
+      await settled(page);
     },
-    leave: async (page) => {
-      await page.getByRole("button", { name: "Close the details" }).click();
-      await page.locator("netsplit-panel").waitFor({ state: "hidden" });
-    },
+  },
+  {
+    name: "exercise API",
+    enter: (page) =>
+      page
+        .getByRole("tab", { name: "API" })
+        .click()
+        .then(() => settled(page)),
   },
 ];
 
