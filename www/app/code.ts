@@ -27,6 +27,8 @@ export class Code {
   #of: { lab: Lab; code: string } | null = null;
   /** Whether the next run continues one that a reload or a trap has ended. */
   #resumes = isReload();
+  /** The reader's own texts that have run in this tab. Back returns to the link of such a run. */
+  #ran = new Set<string>();
   #runner: typeof import("../code/runner.ts") | null = null;
 
   constructor(private readonly app: App) {
@@ -120,7 +122,9 @@ export class Code {
 
   /** Keeps the editor's text for the run that has just opened. */
   keepText() {
-    if (this.app.lab && this.program) this.#of = { lab: this.app.lab, code: this.program.code };
+    if (!this.app.lab || !this.program) return;
+    this.#of = { lab: this.app.lab, code: this.program.code };
+    if (this.#drafts.version === "mine") this.#ran.add(`${this.#drafts.key} ${this.program.code}`);
   }
 
   #count(jobs: number) {
@@ -155,7 +159,8 @@ export class Code {
     // Another setting or a search's result leaves the editor alone.
     if (!provenance && hasNoAddress && key === this.#drafts.key && code === this.#of?.code) return;
     // An author's own exercise reaches an embed as a link.
-    const isFresh = provenance ? isEmbed() && code === starting : !hasNoAddress || code === starting;
+    const isStart = provenance ? isEmbed() && code === starting : !hasNoAddress || code === starting;
+    const isFresh = isStart || this.#ran.has(`${key} ${code}`);
     // A learning platform reopens the link of the last run, which may be older than the last edit.
     const resumes = this.#resumes || (READER !== null && provenance !== null);
     const version = (resumes && lastShown(key)) || (isFresh ? "mine" : "shared");

@@ -22,9 +22,6 @@ import { completion } from "./completion.ts";
 import type { Mark } from "./marks.ts";
 import { theme } from "./theme.ts";
 
-/** The room that stays around a line that is scrolled into view, for its note and its context. */
-const MARGIN_PX = 120;
-
 /** The words at the end of a marked line, or an error's sentence below it. */
 class Note extends WidgetType {
   constructor(readonly mark: Mark) {
@@ -102,6 +99,8 @@ export class Editor {
   #marks = "";
   #language = "";
   #scroll = this.#view.scrollSnapshot();
+  /** The line to scroll to once the editor is visible. */
+  #wanted: number | null = null;
   /** Whether the reader has clicked or typed since the focus came. Until then, Tab passes through the editor. */
   #takesTab = false;
 
@@ -113,7 +112,9 @@ export class Editor {
     });
     this.element.addEventListener("click", () => (this.#takesTab = true));
     this.element.addEventListener("focusout", () => (this.#takesTab &&= !document.hasFocus()));
-    this.#view.scrollDOM.addEventListener("scroll", () => (this.#scroll = this.#view.scrollSnapshot()));
+    this.#view.scrollDOM.addEventListener("scroll", () => {
+      if (this.element.clientHeight > 0) this.#scroll = this.#view.scrollSnapshot();
+    });
   }
 
   /** Shows a document. If its text has changed elsewhere, Undo brings the previous text back. */
@@ -134,9 +135,10 @@ export class Editor {
     view.dispatch({ changes, selection: { anchor: 0 }, scrollIntoView: true, annotations: isolateHistory.of("full") });
   }
 
-  /** Restores the scroll position, which an element loses when it leaves the page. */
+  /** Restores the scroll position, which an element loses when it is hidden or leaves the page. */
   resume() {
-    this.#view.dispatch({ effects: this.#scroll });
+    if (this.#wanted !== null) this.scrollTo(this.#wanted);
+    else if (this.#view.scrollDOM.scrollTop === 0) this.#view.dispatch({ effects: this.#scroll });
   }
 
   mark(marks: Mark[]) {
@@ -145,10 +147,13 @@ export class Editor {
     this.#view.dispatch({ effects: marking.reconfigure(marked(marks)) });
   }
 
+  /** Centers a line that is not well within view. CodeMirror's own way would also scroll a phone's page away from the picture. */
   scrollTo(line: number) {
-    this.#view.dispatch({
-      effects: EditorView.scrollIntoView(this.#endOf(line), { yMargin: Math.min(MARGIN_PX, this.element.clientHeight / 3) }),
-    });
+    const { scrollDOM } = this.#view;
+    const { scrollTop, clientHeight } = scrollDOM;
+    this.#wanted = clientHeight === 0 ? line : null;
+    const { top } = this.#view.lineBlockAt(this.#endOf(line));
+    if (Math.abs(top - scrollTop - clientHeight / 2) > clientHeight / 3) scrollDOM.scrollTop = top - clientHeight / 2;
   }
 
   /** Puts the caret at the end of a line. */

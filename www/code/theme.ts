@@ -9,7 +9,7 @@ const tint = (token: string) => `color-mix(in srgb, var(${token}) 11%, var(--pap
 const strong = (token: string) => `color-mix(in srgb, var(${token}) 75%, var(--ink))`;
 
 const layout = EditorView.theme({
-  "&": { height: "100%", fontSize: "var(--size-code)" },
+  "&": { height: "100%", fontSize: "0.8125rem" },
   "&.cm-focused": { outline: "none" },
   ".cm-scroller": { overflow: "auto", fontFamily: "var(--mono)", lineHeight: "calc(17 / 13)" },
   ".cm-content": { padding: "2px 0", caretColor: "var(--ink)", textWrap: "wrap" },

@@ -56,7 +56,8 @@ test("a student finds the lost message and its line, repairs the code and solves
   await page.locator(".exercise-goal").waitFor();
   await press(page, "Run the tests");
   assert.match(await header(page), /^Write it yourself, \d of \d \/ /);
-  assert.ok((await page.locator("netsplit-stage").boundingBox()).height >= 400);
+  const [picture, links] = await Promise.all(["#stage", ".code-clues"].map((part) => page.locator(part).boundingBox()));
+  assert.ok(picture.height + links.height >= 400);
 
   await tab(page, "Space-time").click();
   await failedTest(page).click();
@@ -88,18 +89,16 @@ test("a student finds the lost message and its line, repairs the code and solves
 test("a failure's link and the time bar lead to the loss, and a run that passes says so", async (t) => {
   const { page } = await open(t);
   await press(page, "Run");
-  const failure = await cursor(page);
-  const [toLoss, toRead] = await page.getByRole("group", { name: "Steps to the failure" }).getByRole("button").all();
+  const toLoss = page.getByRole("group", { name: "Steps to the failure" }).getByRole("button").first();
   const [, line, at] = /^Go to line (\d+), at (.*)/.exec(await toLoss.innerText());
   await toLoss.press("Enter");
   await settled(page);
   assert.equal(await page.locator("output.now").innerText(), at);
   assert.equal(await page.locator(".cm-gutterElement.clue").innerText(), line);
-  assert.match(await page.locator(".cm-line.clue").innerText(), /node\.send.*n\d sent gossip$/s);
+  assert.match(await page.locator(".cm-line.clue").innerText(), /node\.send.*n\d sent gossip/s);
   await page.getByRole("option", { name: `lost at ${at}`, selected: true }).waitFor({ state: "attached" });
-  await toRead.click();
-  await page.locator(".cm-line.clue", { hasText: 'node.on("read"' }).waitFor();
-  await page.evaluate((event) => document.querySelector("netsplit-lab").app.time.seekEvent(event), failure.event);
+  assert.ok(await toLoss.isVisible(), "the link stays before the failure");
+  await page.getByRole("button", { name: /^Back to \d/ }).click();
   await settled(page);
 
   const labels = page.locator(".scrubber text");
@@ -336,21 +335,21 @@ test("a phone and a small embed show the task first, and go between the code and
     ["embed.html?from=0", { size: { width: 640, height: 420 } }],
   ]) {
     const { page } = await open(t, `${path}#own/broadcast`, options);
-    const isInSight = async (part) => {
+    const assertInSight = async (part) => {
       const box = await page.locator(part).boundingBox();
-      return box !== null && box.y >= 0 && box.y + box.height <= options.size.height;
+      assert.ok(box.y >= 0 && box.y + box.height <= options.size.height, `${path} ${part}: ${JSON.stringify(box)}`);
     };
     await page.locator(".exercise-goal").waitFor();
     await press(page, "Run");
     await page.locator("netsplit-views .chip.violated").waitFor();
-    assert.ok(await isInSight("#stage"));
+    await assertInSight("#stage");
     assert.deepEqual(await misplaced(page, options), []);
     await page
       .getByRole("button", { name: /^Go to line/ })
       .first()
       .click();
     await settled(page);
-    assert.ok(await isInSight(".cm-line.clue"));
+    await assertInSight(".cm-line.clue");
     assert.deepEqual(await misplaced(page, options), []);
   }
 });

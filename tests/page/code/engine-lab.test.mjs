@@ -57,7 +57,7 @@ test("Run works after a failed download of the engine, and after a trap", async 
   const { page } = opened;
   opened.expectComplaint(/quickjs|panicForTest/);
   assert.deepEqual(
-    opened.requests.filter((url) => /quickjs|engine|tab-/.test(url)),
+    opened.requests.filter((url) => /quickjs|engine|workbench-/.test(url)),
     [],
   );
   await page.route(/quickjs/, (route) => route.abort());
