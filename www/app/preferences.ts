@@ -70,7 +70,8 @@ export class Settings extends EventTarget {
   /** The scale factor for pictures. */
   get zoom() {
     if (this.values.present) return PRESENTED[this.#sizes.findIndex(({ matches }) => matches)]?.zoom ?? 1;
-    return "embed" in document.documentElement.dataset && this.#queries.slide.matches ? 4 / 3 : 1;
+    const isSlide = "embed" in document.documentElement.dataset && this.#queries.slide.matches;
+    return isSlide && !document.getElementById("workbench") ? 4 / 3 : 1;
   }
 
   set<K extends keyof Values>(name: K, value: Values[K]) {

@@ -47,10 +47,10 @@ export const members = (): Member[] => [
 export const usageOf = ({ name, parameters = "", isAsync }: Member) => `${isAsync ? "await " : ""}node.${name}${parameters}`;
 
 const globals = () => [
-  ["setTimeout, setInterval", t("Timers on the server's clock. `clearTimeout` and `clearInterval` cancel them.")],
-  ["Date.now(), performance.now()", t("The server's wall clock, and the monotonic time since its start.")],
-  ["Math.random()", t("Gives the same numbers in each run with the same seed.")],
-  ["console.log(...)", t("Adds a line to the Console tab.")],
+  ["`setTimeout`, `setInterval`", t("Timers on the server's clock. `clearTimeout` and `clearInterval` cancel them.")],
+  ["`Date.now()`, `performance.now()`", t("The server's wall clock, and the monotonic time since its start.")],
+  ["`Math.random()`", t("Gives the same numbers in each run with the same seed.")],
+  ["`console.log(...)`", t("Adds a line to the Console tab.")],
 ];
 
 const keys = () => [
@@ -60,12 +60,12 @@ const keys = () => [
 ];
 
 const definitions = (entries: string[][]) => html`
-  <dl>${entries.map(([term, text = ""]) => html`<dt><code>${term}</code></dt><dd>${formatted(text)}</dd>`)}</dl>`;
+  <dl>${entries.map(([term = "", text = ""]) => html`<dt>${formatted(term)}</dt><dd>${formatted(text)}</dd>`)}</dl>`;
 
 /** @param system names the page of the manual */
 export const apiTab = (system: string) => html`
-  <p>${formatted(t("Every server runs the same file, without imports. Messages and saved values become JSON."))}</p>
-  ${definitions(members().map((member) => [usageOf(member), `${member.help} ${member.more ?? ""}`]))}
+  <p>${t("Every server runs the same file, without imports. Messages and saved values become JSON.")}</p>
+  ${definitions(members().map((member) => [`\`${usageOf(member)}\``, `${member.help} ${member.more ?? ""}`]))}
   <h3>${t("Time, randomness and output")}</h3>
   ${definitions(globals())}
   <h3>${t("Keys#editor")}</h3>

@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { laboratory } from "../support/harness.mjs";
+import { showCode } from "../support/programs.mjs";
 import { settled } from "../support/reading.mjs";
 
 const lab = laboratory();
@@ -25,6 +26,7 @@ async function choose(page, ...names) {
 }
 
 async function type(page, text) {
+  await showCode(page);
   await page.locator(".cm-content").press("Control+a");
   await page.keyboard.insertText(text);
   await settled(page);
@@ -45,6 +47,7 @@ async function drop(page, title, line) {
     },
     [title, line],
   );
+  await showCode(page);
   await shows(page, line);
 }
 

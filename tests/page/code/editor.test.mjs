@@ -99,6 +99,7 @@ test("a failure's link and the time bar lead to the loss, and a run that passes 
   await page.getByRole("option", { name: `lost at ${at}`, selected: true }).waitFor({ state: "attached" });
   assert.ok(await toLoss.isVisible(), "the link stays before the failure");
   await page.getByRole("button", { name: /^Back to \d/ }).click();
+  await page.keyboard.press("Escape");
   await settled(page);
 
   const labels = page.locator(".scrubber text");
