@@ -72,6 +72,8 @@ pub struct ProgramInfo<'a> {
     pub servers: u16,
     /// The end of the run if it is a recording of external programs, microseconds.
     pub recorded_until_us: Option<u64>,
+    /// The time of the first final reads, if the workload has any, microseconds.
+    pub(crate) final_reads_us: Option<u64>,
 }
 
 /// The key of a recording in a design.

@@ -188,8 +188,11 @@ pub(crate) fn faults(scenario: &Scenario) -> Vec<&'static str> {
     let steps = scenario.steps.iter().filter_map(|step| step.action.as_ref()).flat_map(Action::parts);
     let mut found: Vec<&str> = plan.faults.iter().map(|fault| &fault.action).chain(steps).filter_map(fault_of).collect();
     for test in scenario.exercise.iter().flat_map(|exercise| &exercise.tests) {
-        found.extend(test.faults.iter().filter_map(|fault| fault_of(&fault.action)));
-        found.extend(test.random.iter().map(|random| match random.fault {
+        let scripted = test.faults.iter().chain(test.aimed.iter().flat_map(|aimed| &aimed.faults));
+        found.extend(scripted.filter_map(|fault| fault_of(&fault.action)));
+        found.extend(loses(&test.network).then_some("messages"));
+        let kinds = test.random.iter().map(|random| random.fault).chain(test.aimed.iter().filter_map(|aimed| aimed.fault));
+        found.extend(kinds.map(|kind| match kind {
             FaultKind::Loss | FaultKind::Duplicate | FaultKind::Reorder => "messages",
             FaultKind::Partition | FaultKind::Isolate => "cut",
             FaultKind::Crash | FaultKind::CrashAll => "crash",

@@ -127,6 +127,10 @@ pub struct Exercise {
     pub hints: Vec<String>,
     /// The id of the built-in lesson that explains the idea.
     pub follows: Option<String>,
+    /// The id of the exercise whose code the reader may go on with.
+    pub continues: Option<String>,
+    /// The rules that the code must follow.
+    pub rules: Vec<String>,
     /// The requests that the code must answer.
     pub messages: Vec<TaskMessage>,
     /// The number of runs of each test.
@@ -162,7 +166,9 @@ pub struct Test {
     pub name: String,
     /// The faults whose times and victims depend on the seed.
     pub random: Vec<RandomFault>,
-    /// The period of the random faults.
+    /// The faults that strike the server of an event.
+    pub aimed: Vec<AimedFault>,
+    /// The period of the random and the aimed faults.
     pub during: Option<Span>,
     /// The faults that are the same with every seed.
     pub faults: Vec<Fault>,
@@ -170,6 +176,58 @@ pub struct Test {
     pub seeds: Option<u32>,
     /// The least share of successful operations; the exercise's by default.
     pub success: Option<Chance>,
+    /// The length of its runs; the plan's by default.
+    pub end: Option<Time>,
+    /// Operations at fixed times. With these or a generator, the test has none of the plan's requests.
+    pub operations: Option<Vec<PlannedOperation>>,
+    /// Random operations.
+    pub generator: Option<Generator>,
+    /// The settings that differ from the plan's.
+    pub settings: BTreeMap<String, i64>,
+    /// The keys that differ from the plan's network.
+    pub network: Network,
+    /// The keys that differ from the plan's disks.
+    pub disk: Disk,
+}
+
+/// A fault, or other actions, that follow an event and are aimed at its server.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+#[non_exhaustive]
+pub struct AimedFault {
+    /// The kind of event.
+    pub on: Trigger,
+    /// The time from the event to the strike.
+    pub after: Option<Span>,
+    /// The kind of fault.
+    pub fault: Option<FaultKind>,
+    /// The time until its repair.
+    pub lasts: Option<Span>,
+    /// Further actions, with their times since the strike. They can name the servers `target`, `next` and `previous`.
+    #[serde(default)]
+    pub faults: Vec<Fault>,
+    /// The probability that it takes an event.
+    pub chance: Option<Chance>,
+    /// The greatest number of events that it takes.
+    pub times: Option<u32>,
+    /// The time after an event in which it takes no other.
+    pub gap: Option<Time>,
+    /// Whether it takes events only once the previous aim of the list has used up its `times`.
+    #[serde(default)]
+    pub waits: bool,
+}
+
+/// The kinds of event that set off an [`AimedFault`].
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+#[non_exhaustive]
+#[allow(missing_docs, reason = "the grammar describes each kind")]
+pub enum Trigger {
+    Campaigned,
+    Voted,
+    Elected,
+    Committed,
+    Saved,
 }
 
 /// A fault that strikes repeatedly, and is repaired each time.
@@ -185,6 +243,8 @@ pub struct RandomFault {
     pub gap: Option<Span>,
     /// The probability that a message is affected.
     pub chance: Option<Chance>,
+    /// The longest extra delay of a reordered message.
+    pub reorder_by: Option<Time>,
 }
 
 /// The kinds of [`RandomFault`].

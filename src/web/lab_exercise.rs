@@ -19,6 +19,9 @@ use serde::Serialize;
 use wasm_bindgen::prelude::wasm_bindgen;
 use wasm_bindgen::{JsCast, JsValue};
 
+/// The greatest first seed. All seeds of a test then stay exact in a JavaScript number.
+const FIRST_SEED_MAX: u64 = 1_000_000_000_000_000;
+
 /// One slice of a job, which returns the job's result once there is one.
 type Slice = Box<dyn FnMut(&mut dyn FnMut() -> bool) -> Result<Option<JsValue>, Untestable>>;
 
@@ -48,7 +51,10 @@ impl Lab {
     ) -> Promise {
         self.exercise_job(&options, &|opened, read| {
             let ((scenario, context), listener) = (exercise_of(opened)?, progress_listener(read, &options)?);
-            let mut grader = Grader::new(scenario, &read.text(&code, "code")?).map_err(|why| problem(read, why))?;
+            let first_seed = read.property(&options, "firstSeed", "options")?;
+            let first_seed = read.whole_or(&first_seed, "options.firstSeed", FIRST_SEED_MAX, 1)?;
+            let grader = Grader::new(scenario, &read.text(&code, "code")?).map_err(|why| problem(read, why))?;
+            let mut grader = grader.with_first_seed(first_seed);
             let lesson = scenario.lesson.clone();
             Ok(Box::new(move |spent| {
                 let report = grader.work(spent)?.then(|| row(&context.test_report(&lesson, grader.grade())));
@@ -61,7 +67,8 @@ impl Lab {
         })
     }
 
-    /// Shrinks the failing run of the test with this index, within a few seconds. Open the plan with the same scenario.
+    /// Shrinks the failing run of the test with this index and the seed that its report names, within a few seconds. Open the
+    /// plan with the same scenario.
     #[wasm_bindgen(js_name = shortestFailure, unchecked_return_type = "Promise<Result<FailingRun>>")]
     pub fn shortest_failure(
         &self,

@@ -626,6 +626,10 @@ export interface Exercise {
   messages: Array<TaskMessage>;
   /** The id of the built-in lesson that explains the idea. */
   follows: string | null;
+  /** The id of the exercise whose code the reader may go on with. */
+  continues: string | null;
+  /** The rules that the code must follow. `[text](#ID)` is a link to a built-in lesson. */
+  rules: Array<string>;
   /** The starting code. */
   code: string;
   /** The tests, before any run. */

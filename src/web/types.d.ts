@@ -47,8 +47,8 @@ export type LabSource =
 export type Lang = "en" | "de";
 export interface LabOptions { lang?: Lang }
 export interface JobOptions { signal?: AbortSignal }
-/** `onProgress` gets the results so far after each run. */
-export interface TestOptions extends JobOptions { onProgress?: (report: TestReport) => void }
+/** `onProgress` gets the results so far after each run. The seeds of each test begin with `firstSeed`, 1 by default. */
+export interface TestOptions extends JobOptions { onProgress?: (report: TestReport) => void; firstSeed?: number }
 /** The range is that of the `Movable` by default. `samples`, 32 by default, does not count those that find the borders. */
 export interface SweepOptions extends JobOptions {
   from_us?: Microseconds;

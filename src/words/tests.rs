@@ -203,8 +203,12 @@ fn every_language_tells_every_scenario_in_all_its_parts_and_nothing_else() {
             if let Some(exercise) = &scenario.exercise {
                 parts.retain(|part| part != "happened" || !scenario.happened.is_empty());
                 parts.push("exercise.goal".to_owned());
-                let lists =
-                    [("hints", exercise.hints.len()), ("messages", exercise.messages.len()), ("tests", exercise.tests.len())];
+                let lists = [
+                    ("hints", exercise.hints.len()),
+                    ("rules", exercise.rules.len()),
+                    ("messages", exercise.messages.len()),
+                    ("tests", exercise.tests.len()),
+                ];
                 parts
                     .extend(lists.into_iter().flat_map(|(list, count)| (1..=count).map(move |n| format!("exercise.{list}.{n}"))));
             }

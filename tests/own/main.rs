@@ -1,5 +1,6 @@
 //! The system that runs the user's code. Rust programs stand in for JavaScript; `tests/page/` tests the real engine.
 
+mod aiming;
 mod command;
 mod exercises;
 mod kit;

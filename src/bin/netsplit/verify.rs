@@ -2,6 +2,7 @@
 
 use super::output::counted;
 use super::{Done, Failure, json_line, load, programs, seconds};
+use netsplit::scenario::exercise::early_ends;
 use netsplit::scenario::{Compiled, Report, library, verify, verify_fix, verify_twin};
 use serde::Serialize;
 use std::io::{self, Write};
@@ -45,6 +46,10 @@ pub(super) fn run(arguments: &Arguments, out: &mut impl Write) -> Done {
             continue;
         }
         if programs::needs_engine(&scenario.plan) {
+            let errors = early_ends(&scenario);
+            if !errors.is_empty() {
+                return Err(Failure::Unusable(errors));
+            }
             skipped.push(scenario.lesson.id);
             continue;
         }

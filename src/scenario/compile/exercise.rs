@@ -1,16 +1,20 @@
 //! Compiles an exercise and its tests.
 
 use super::Compiler;
+use super::plan::disk;
+use crate::base::NodeId;
+use crate::contract::inspect::Scope;
 use crate::scenario::diagnostic::nearest;
-use crate::scenario::exercise::{Exercise, Test};
+use crate::scenario::exercise::{Aim, Exercise, Test};
 use crate::scenario::{library, schema as text};
 use crate::sim::plan::Plan;
 use crate::systems;
+use std::collections::BTreeMap;
 use std::ops::Range;
 
 /// The default number of runs of a test.
 const SEEDS: u32 = 5;
-/// The greatest number of tests, and of random faults in one test.
+/// The greatest number of tests, and of random or aimed faults in one test.
 const LIST_MAX: usize = 20;
 
 impl Compiler<'_> {
@@ -31,18 +35,68 @@ impl Compiler<'_> {
         let test = |(i, test): (usize, &text::Test)| {
             let path = format!("exercise.tests[{i}]");
             self.check_test(&path, test, servers);
-            Test {
+            let own = own_plan(&scenario.plan, test);
+            let has_requests = test.operations.is_some() || test.generator.is_some();
+            let aim = |(i, aimed)| self.aim(&format!("{path}.aimed[{i}]"), aimed, servers.unwrap_or(0), own.end);
+            let test = Test {
+                aims: test.aimed.iter().enumerate().map(aim).collect(),
                 name: test.name.clone(),
                 seeds: test.seeds.or(written.seeds).unwrap_or(SEEDS),
                 random: test.random.clone(),
-                during_us: self.fault_period(&path, test, &scenario.plan),
-                scripted: self.faults(&path, &test.faults, scenario.plan.end),
+                during_us: self.fault_period(&path, test, &own),
+                scripted: self.faults(&path, &test.faults, own.end),
                 success_ppm: test.success.or(written.success).unwrap_or_default().ppm,
-            }
+                end_us: own.end.us,
+                settings: self.settings(&path, Scope::All, &test.settings, &BTreeMap::new()),
+                workload: if has_requests { self.in_test(&path, |it| it.workload(&own)) } else { plan.workload.clone() },
+                network: self.in_test(&path, |it| it.network(&own.network)),
+                disk: disk(&own.disk),
+            };
+            self.check_opens(&path, &test, plan);
+            test
         };
         let tests = written.tests.iter().enumerate().map(test).collect();
-        let text::Exercise { goal, hints, follows, messages, messages_per_operation, .. } = written.clone();
-        Some(Exercise { goal, hints, follows, messages, messages_limit: messages_per_operation, tests })
+        let text::Exercise { goal, hints, follows, continues, rules, messages, messages_per_operation, .. } = written.clone();
+        Some(Exercise { goal, hints, follows, continues, rules, messages, messages_limit: messages_per_operation, tests })
+    }
+
+    /// Compiles a part of a plan that belongs to the test at `path`. Errors that the plan itself has are not repeated.
+    fn in_test<T>(&mut self, path: &str, compile: impl FnOnce(&mut Self) -> T) -> T {
+        let before = self.errors.len();
+        let compiled = compile(self);
+        for mut error in self.errors.split_off(before) {
+            if !self.errors.contains(&error) {
+                error.place.path = error.place.path.replacen("plan", path, 1);
+                self.errors.push(error);
+            }
+        }
+        compiled
+    }
+
+    /// Reports requests or settings of a test that the system refuses.
+    fn check_opens(&mut self, path: &str, test: &Test, plan: &Plan) {
+        if let (true, Err(error)) = (self.errors.is_empty() && systems::open(plan).is_ok(), systems::open(&test.plan(plan, 1))) {
+            self.error(path, error.message, error.hint);
+        }
+    }
+
+    /// Compiles an aimed fault for each of the `servers` as its target.
+    fn aim(&mut self, path: &str, written: &text::AimedFault, servers: u16, end: text::Time) -> Aim {
+        if written.lasts.is_some() && written.fault.is_none() {
+            self.error(format!("{path}.lasts"), "there is no fault to repair", "add `fault`, or remove `lasts`");
+        }
+        let actions = |target: u16| {
+            let roles = [("target", 0), ("next", 1), ("previous", servers - 1)];
+            let roles = roles.map(|(role, ahead)| (role, NodeId((target + ahead) % servers)));
+            let (action_verbs, lies) = (self.action_verbs, self.lies.clone());
+            let mut aimed = Compiler { roles: &roles, action_verbs, lies, ..Compiler::new(self.cluster, self.systems) };
+            let actions = aimed.faults(path, &written.faults, end);
+            if target == 0 && self.knows_names {
+                self.errors.append(&mut aimed.errors);
+            }
+            actions
+        };
+        Aim { actions: (0..servers).map(actions).collect(), written: written.clone() }
     }
 
     fn refuse_lesson_parts(&mut self, scenario: &text::Scenario) {
@@ -84,7 +138,21 @@ impl Compiler<'_> {
         if test.random.len() > LIST_MAX {
             self.error(format!("{path}.random"), "the test has too many random faults", format!("at most {LIST_MAX}"));
         }
+        if test.aimed.len() > LIST_MAX {
+            self.error(format!("{path}.aimed"), "the test has too many aimed faults", format!("at most {LIST_MAX}"));
+        }
+        if test.end.is_some_and(|end| end.us == 0) {
+            self.error(format!("{path}.end"), "the run must be longer than 0 s", "for example `10 s`");
+        }
+        for (i, aimed) in test.aimed.iter().enumerate() {
+            if aimed.waits && i.checked_sub(1).is_none_or(|above| test.aimed[above].times.is_none()) {
+                self.error(format!("{path}.aimed[{i}].waits"), "this fault would wait forever", "give the one above it `times`");
+            }
+        }
         for (i, random) in test.random.iter().enumerate() {
+            if random.reorder_by.is_some() && random.fault != text::FaultKind::Reorder {
+                self.error(format!("{path}.random[{i}].reorder_by"), "this fault delays no message", "only `reorder` does");
+            }
             if random.chance.is_some() && !random.fault.has_chance() {
                 let hint = "only `loss`, `duplicate` and `reorder` have one";
                 self.error(format!("{path}.random[{i}].chance"), "this fault takes no probability", hint);
@@ -111,4 +179,27 @@ impl Compiler<'_> {
         self.within(&path, max, plan.end);
         min.us..max.us
     }
+}
+
+/// The exercise's plan with the changes of a test.
+fn own_plan(plan: &text::Plan, test: &text::Test) -> text::Plan {
+    let (usual, own) = (&plan.network, &test.network);
+    let network = text::Network {
+        delay: own.delay.or(usual.delay),
+        loss: own.loss.or(usual.loss),
+        duplicate: own.duplicate.or(usual.duplicate),
+        reorder: own.reorder.or(usual.reorder),
+        reorder_by: own.reorder_by.or(usual.reorder_by),
+        rules: if own.rules.is_empty() { &usual.rules } else { &own.rules }.clone(),
+    };
+    let disk = text::Disk {
+        fsync: test.disk.fsync.or(plan.disk.fsync),
+        lose_unsynced: test.disk.lose_unsynced.or(plan.disk.lose_unsynced),
+        torn_tail: test.disk.torn_tail.or(plan.disk.torn_tail),
+    };
+    let (operations, generator) = match (&test.operations, &test.generator) {
+        (None, None) => (plan.operations.clone(), plan.generator.clone()),
+        (operations, generator) => (operations.clone().unwrap_or_default(), generator.clone()),
+    };
+    text::Plan { end: test.end.unwrap_or(plan.end), operations, generator, network, disk, ..plan.clone() }
 }

@@ -152,7 +152,7 @@ impl Compiler<'_> {
         }
     }
 
-    fn network(&mut self, network: &text::Network) -> Network {
+    pub(super) fn network(&mut self, network: &text::Network) -> Network {
         let mut default = Channel::default();
         if let Some(delay) = network.delay {
             (default.delay_us_min, default.delay_us_max) = (delay.min.us, delay.max.us);
@@ -217,7 +217,7 @@ impl Compiler<'_> {
         }
     }
 
-    fn workload(&mut self, plan: &text::Plan) -> Workload {
+    pub(super) fn workload(&mut self, plan: &text::Plan) -> Workload {
         if self.cluster.clients == 0 && (plan.generator.is_some() || !plan.operations.is_empty()) {
             let path = if plan.generator.is_some() { "plan.generator" } else { "plan.operations" };
             self.error(path, "there is no client to send the request", "set plan.cluster.clients");
@@ -303,7 +303,7 @@ impl Compiler<'_> {
     }
 }
 
-fn disk(disk: &text::Disk) -> DiskSettings {
+pub(super) fn disk(disk: &text::Disk) -> DiskSettings {
     let default = DiskSettings::default();
     let (fsync_us_min, fsync_us_max) =
         disk.fsync.map_or((default.fsync_us_min, default.fsync_us_max), |fsync| (fsync.min.us, fsync.max.us));

@@ -1,5 +1,6 @@
 //! One run of a test, and its verdict.
 
+use super::aiming::Aimer;
 use super::faults;
 use super::{Test, Untestable};
 use crate::base::{NodeId, sorted};
@@ -46,14 +47,17 @@ pub(super) struct Case {
     pub(super) episodes: Vec<Episode>,
     end_us: u64,
     success_ppm: u32,
+    /// The aims of a case whose run has not turned them into episodes yet.
+    aimer: Option<Aimer>,
 }
 
 impl Case {
     pub(super) fn new(scenario: &Compiled, code: &str, test: &Test, seed: u64) -> Result<Case, Untestable> {
-        let calm = Plan { seed, faults: Vec::new(), interventions: Vec::new(), ..with_code(&scenario.plan, code) };
-        let servers = open(&calm)?.program().map_or(0, |program| program.servers);
-        let episodes = faults::episodes(test, &calm, servers);
-        Ok(Case { calm, episodes, end_us: scenario.lesson.end_us, success_ppm: test.success_ppm })
+        let calm = test.plan(&with_code(&scenario.plan, code), seed);
+        let run = open(&calm)?;
+        let episodes = faults::episodes(test, &calm, run.program().map_or(0, |program| program.servers));
+        let aimer = (!test.aims.is_empty()).then(|| Aimer::new(&test.aims, test.during_us.clone(), &calm, &*run));
+        Ok(Case { calm, episodes, end_us: test.end_us, success_ppm: test.success_ppm, aimer })
     }
 
     pub(super) fn plan(&self) -> Plan {
@@ -81,9 +85,25 @@ pub(super) struct Playing {
 impl Playing {
     /// Plays to the first violation or the end. Returns false if `spent` interrupts it.
     pub(super) fn play(&mut self, spent: &mut dyn FnMut() -> bool) -> bool {
+        self.advance(spent) && (!self.replay_aimed() || self.advance(spent))
+    }
+
+    /// Begins a failed run again with its aimed faults in the plan, so that the verdict is that of the run that a link opens.
+    fn replay_aimed(&mut self) -> bool {
+        let Some(aimer) = self.case.aimer.take() else { return false };
+        self.case.episodes.splice(..0, aimer.episodes);
+        let Some(run) = self.flaw().and_then(|_| open(&self.case.plan()).ok()) else { return false };
+        self.run = run;
+        true
+    }
+
+    fn advance(&mut self, spent: &mut dyn FnMut() -> bool) -> bool {
         let Playing { case, run } = self;
         while run.fallen() == 0 && run.executed() < EVENTS_MAX && run.next_due_us().is_some_and(|us| us <= case.end_us) {
-            run.step(&mut NoTrace);
+            match &mut case.aimer {
+                Some(aimer) => aimer.step(&mut **run),
+                None => _ = run.step(&mut NoTrace),
+            }
             if spent() {
                 return false;
             }

@@ -6,13 +6,12 @@ use crate::base::random::{Purpose, Sequence};
 use crate::base::time::{MS, SECOND};
 use crate::scenario::schema::{FaultKind, RandomFault, Span};
 use crate::sim::fault::{Episode, Fault};
-use crate::sim::plan::{Action, Channel, ChannelPatch, ChannelRule, ClockAct, Plan, Selector};
+use crate::sim::plan::{Action, Channel, ChannelPatch, ChannelRule, ClockAct, Plan, PlannedAction, Selector};
 
 /// The defaults of a random fault.
 const LASTS_US: (u64, u64) = (500 * MS, 2 * SECOND);
 const GAP_US: (u64, u64) = (200 * MS, SECOND);
 const CHANCE_PPM: u32 = 300_000;
-/// The longest extra delay of a reordered message.
 const REORDER_US: u64 = 300 * MS;
 /// The greatest number of times that one random fault strikes in a run.
 const EPISODES_MAX: usize = 200;
@@ -33,7 +32,8 @@ impl FaultKind {
 pub(super) fn episodes(test: &Test, plan: &Plan, servers: u16) -> Vec<Episode> {
     let mut episodes = Vec::from_iter((!test.scripted.is_empty()).then(|| test.scripted.clone()));
     let channel_faults = test.random.iter().filter(|random| random.fault.has_chance()).count()
-        + test.scripted.iter().filter(|planned| matches!(planned.action, Action::Channel(_))).count();
+        + test.scripted.iter().filter(|planned| matches!(planned.action, Action::Channel(_))).count()
+        + test.aims.len();
     for (n, &random) in (0..).zip(&test.random) {
         let mut series = Series {
             random,
@@ -44,11 +44,17 @@ pub(super) fn episodes(test: &Test, plan: &Plan, servers: u16) -> Vec<Episode> {
         };
         episodes.extend(series.within(test.during_us.start, test.during_us.end));
     }
+    episodes.extend((!test.aims.is_empty()).then(|| vec![last_repair(test)]));
     episodes
 }
 
+/// The action that ends a test's period of faults. It tells the plan when aimed faults are over, before it has them.
+pub(super) fn last_repair(test: &Test) -> PlannedAction {
+    PlannedAction { at_us: test.during_us.end, action: Action::Heal(Vec::new()) }
+}
+
 /// The episodes of one random fault.
-struct Series {
+pub(super) struct Series {
     random: RandomFault,
     servers: Vec<NodeId>,
     /// The channel that a repair restores, if resetting all channels would also end another fault.
@@ -59,18 +65,35 @@ struct Series {
 }
 
 impl Series {
+    /// A series whose first episode strikes this server.
+    pub(super) fn aimed(random: RandomFault, plan: &Plan, servers: u16, id: u64, victim: NodeId) -> Series {
+        Series {
+            random,
+            servers: (0..servers).map(NodeId).collect(),
+            usual: Some(plan.network.default),
+            draws: Sequence::new(plan.seed, Purpose::Nemesis, id),
+            first_victim: Some(victim),
+        }
+    }
+
     fn within(&mut self, start_us: u64, end_us: u64) -> Vec<Episode> {
         let mut episodes = Vec::new();
         // A long gap must not leave a run without the fault.
         let mut at_us = start_us + self.duration_us(self.random.gap, GAP_US) % (end_us - start_us).max(1);
         while at_us < end_us && episodes.len() < EPISODES_MAX {
-            let lasts_us = self.duration_us(self.random.lasts, LASTS_US);
-            let fault = self.strike(lasts_us);
-            let until_us = if fault.repair.is_empty() { at_us } else { end_us.min(at_us + lasts_us) };
-            episodes.push(fault.during(at_us, until_us));
+            let (episode, until_us) = self.episode(at_us, end_us);
+            episodes.push(episode);
             at_us = until_us + self.duration_us(self.random.gap, GAP_US);
         }
         episodes
+    }
+
+    /// The next episode, and the time of its repair, which is `end_us` at the latest.
+    pub(super) fn episode(&mut self, at_us: u64, end_us: u64) -> (Episode, u64) {
+        let lasts_us = self.duration_us(self.random.lasts, LASTS_US);
+        let fault = self.strike(lasts_us);
+        let until_us = if fault.repair.is_empty() { at_us } else { end_us.min(at_us + lasts_us) };
+        (fault.during(at_us, until_us), until_us)
     }
 
     /// A duration in whole milliseconds, at least one.
@@ -88,7 +111,7 @@ impl Series {
                     loss_ppm: ppm,
                     duplicate_ppm: ppm,
                     reorder_ppm: ppm,
-                    reorder_us_max: REORDER_US,
+                    reorder_us_max: self.random.reorder_by.map_or(REORDER_US, |by| by.us),
                     ..Channel::default()
                 };
                 let repair = self.usual.map_or(Action::ResetChannels, |usual| self.channel(usual));

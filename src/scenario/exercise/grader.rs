@@ -50,6 +50,7 @@ impl Grade {
 pub struct Grader {
     scenario: Compiled,
     code: String,
+    first_seed: u64,
     grade: Grade,
     current: Option<Playing>,
 }
@@ -61,7 +62,12 @@ impl Grader {
         let exercise = exercise.ok_or(Untestable::NoTest)?;
         let tests = exercise.tests.iter().map(|test| TestGrade { seeds: test.seeds, ..TestGrade::default() }).collect();
         let grade = Grade { tests, messages_limit: exercise.messages_limit, ..Grade::default() };
-        Ok(Grader { scenario: scenario.clone(), code: code.to_owned(), grade, current: None })
+        Ok(Grader { scenario: scenario.clone(), code: code.to_owned(), first_seed: 1, grade, current: None })
+    }
+
+    /// Lets the seeds of each test begin with this one, instead of 1.
+    pub fn with_first_seed(self, first_seed: u64) -> Grader {
+        Grader { first_seed, ..self }
     }
 
     /// The results so far.
@@ -74,7 +80,7 @@ impl Grader {
         let tests = self.scenario.lesson.exercise.iter().flat_map(|exercise| &exercise.tests);
         let open = tests.zip(&mut self.grade.tests).find(|(_, result)| result.done < result.seeds);
         let Some((test, result)) = open else { return Ok(false) };
-        let seed = u64::from(result.done) + 1;
+        let seed = self.first_seed.wrapping_add(result.done.into());
         let mut playing = match self.current.take() {
             Some(playing) => playing,
             None => Case::new(&self.scenario, &self.code, test, seed)?.begin()?,

@@ -1,20 +1,24 @@
 //! An exercise: a task for the reader's code, and the tests that judge it.
 //!
-//! A test is a series of `case`s: the exercise's plan with other seeds and `faults`. The [`Grader`] plays them all, and the
-//! [`Shortener`] shrinks one that fails.
+//! A test is a series of `case`s: the exercise's plan with other seeds and `faults`, of which some follow the run's events
+//! (`aiming`). The [`Grader`] plays them all, and the [`Shortener`] shrinks one that fails.
 
+mod aiming;
 mod case;
+mod ends;
 mod faults;
 mod grader;
 mod shortener;
 
+pub(super) use aiming::Aim;
 pub use case::Flaw;
+pub use ends::early_ends;
 pub use grader::{Grade, Grader, TestGrade};
 pub use shortener::{FailingRun, Shortener};
 
 use super::schema::{RandomFault, TaskMessage};
 use crate::contract::validate::OpenError;
-use crate::sim::plan::PlannedAction;
+use crate::sim::plan::{DiskSettings, Network, Plan, PlannedAction, Setting, Workload};
 use serde::{Deserialize, Serialize};
 use std::ops::Range;
 
@@ -25,23 +29,50 @@ pub struct Exercise {
     pub(crate) hints: Vec<String>,
     /// The id of the built-in lesson that explains the idea.
     pub(crate) follows: Option<String>,
+    /// The id of the exercise whose code the reader may go on with.
+    pub(crate) continues: Option<String>,
+    pub(crate) rules: Vec<String>,
     pub(crate) messages: Vec<TaskMessage>,
     /// The number of messages per operation that the code must stay below.
     pub(crate) messages_limit: Option<u32>,
     pub(crate) tests: Vec<Test>,
 }
 
-/// A series of runs with the seeds from 1 to `seeds`.
+/// A series of runs with consecutive seeds.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct Test {
     pub(crate) name: String,
     pub(crate) seeds: u32,
     pub(super) random: Vec<RandomFault>,
-    /// The period of the random faults.
+    pub(super) aims: Vec<Aim>,
+    /// The period of the random and the aimed faults.
     pub(super) during_us: Range<u64>,
     pub(super) scripted: Vec<PlannedAction>,
     /// The least share of a run's operations that must succeed.
     pub(super) success_ppm: u32,
+    pub(super) end_us: u64,
+    /// The settings that differ from the plan's.
+    pub(super) settings: Vec<Setting>,
+    pub(super) workload: Workload,
+    pub(super) network: Network,
+    pub(super) disk: DiskSettings,
+}
+
+impl Test {
+    /// The plan of one of its runs, without faults.
+    pub(super) fn plan(&self, exercise: &Plan, seed: u64) -> Plan {
+        let kept = exercise.settings.iter().filter(|setting| self.settings.iter().all(|own| own.name != setting.name));
+        Plan {
+            seed,
+            settings: kept.chain(&self.settings).cloned().collect(),
+            workload: self.workload.clone(),
+            network: self.network.clone(),
+            disk: self.disk,
+            faults: Vec::new(),
+            interventions: Vec::new(),
+            ..exercise.clone()
+        }
+    }
 }
 
 /// The reason why code cannot be tested, or a run not be shortened.

@@ -297,6 +297,8 @@ const EXERCISE: Shape = Table(&[
     required("goal", &PROSE, "The task in one sentence."),
     key("hints", &List(&PROSE), "Hints, which the reader opens one by one."),
     key("follows", &Text("store/one-partition"), "The built-in lesson that explains the idea."),
+    key("continues", &Text("own/echo"), "The exercise whose code the reader may go on with."),
+    key("rules", &List(&PROSE), "The rules that the code must follow. `[text](#ID)` links to a built-in lesson."),
     key("messages", &List(&TASK_MESSAGE), "The requests that the code must answer."),
     key("tests", &List(&TEST), "The tests, usually one for each kind of fault."),
     key("seeds", &SEEDS, "The number of runs of each test, with the seeds 1, 2 and so on. Default: 5."),
@@ -317,17 +319,48 @@ const TASK_MESSAGE: Shape = Table(&[
 const TEST: Shape = Table(&[
     required("name", &Text("A partition"), "The name in the list of results."),
     key("random", &List(&RANDOM_FAULT), "Faults whose times and victims depend on the seed. Each repeats on its own."),
-    key("during", &SPAN, "The period of the random faults. Default: the generator's, or else the first half of the run."),
+    key("aimed", &List(&AIMED_FAULT), "Faults that strike the server of an event. Of those that apply, the first takes it."),
+    key("during", &SPAN, "The period of random and aimed faults. Default: the generator's, or else the first half of the run."),
     key("faults", &List(&FAULT), "Actions at fixed times. A test has none of the plan's faults."),
     key("seeds", &SEEDS, "Replaces the exercise's."),
     key("success", &CHANCE, "Replaces the exercise's."),
+    key("end", &TIME, REPLACES),
+    key("operations", &List(&OPERATION), "Replaces all requests of the plan. `[]` leaves none."),
+    key("generator", &GENERATOR, "Replaces all requests of the plan."),
+    key("settings", &Map("timeout_us", &Setting), "The settings that differ from the plan's."),
+    key("network", &NETWORK, "The keys that differ from the plan's."),
+    key("disk", &DISK, "The keys that differ from the plan's."),
 ]);
+
+const AIMED_FAULT: Shape = Table(&[
+    required("on", &TRIGGER, "The kind of event. Its server is the target."),
+    key("after", &SPAN, "The time from the event to the strike. Default: 1 us."),
+    key("fault", &FAULT_KIND, "The fault that strikes the target. Default: none."),
+    key("lasts", &SPAN, "The time until its repair. Default: 500 ms to 2 s."),
+    key("faults", &List(&FAULT), "Further actions, timed from the strike. They can name `target`, `next` and `previous`."),
+    key("chance", &CHANCE, "Probability that it takes an event. Default: 100 %."),
+    key("times", &Number(1, u32::MAX as i64), "The greatest number of events that it takes. Default: any."),
+    key("gap", &TIME, "The time after an event in which it takes no other. Default: 0 s."),
+    key("waits", &Switch, "Whether it waits until the one above it has used up its `times`. Default: false."),
+]);
+
+const TRIGGER: Shape = OneOf(
+    "event",
+    &[
+        key("elected", &Nothing, "A server shows the role `leader`."),
+        key("campaigned", &Nothing, "A server shows the role `candidate`, or a new term in that role."),
+        key("voted", &Nothing, "A server shows a `vote` for another one."),
+        key("committed", &Nothing, "A leader shows a higher `commit`."),
+        key("saved", &Nothing, "A server's write reaches its disk."),
+    ],
+);
 
 const RANDOM_FAULT: Shape = Table(&[
     required("fault", &FAULT_KIND, "The kind of fault. It spares clients and services."),
     key("lasts", &SPAN, "The time until its repair. Default: 500 ms to 2 s."),
     key("gap", &SPAN, "The time before each fault. Default: 200 ms to 1 s."),
     key("chance", &CHANCE, "Probability that a message is lost, duplicated or reordered. Default: 30 %."),
+    key("reorder_by", &TIME, "Longest extra delay of a reordered message. Default: 300 ms."),
 ]);
 
 const FAULT_KIND: Shape = OneOf(
@@ -337,7 +370,7 @@ const FAULT_KIND: Shape = OneOf(
         key("isolate", &Nothing, "One server is cut off from the others."),
         key("loss", &Nothing, "Messages between servers are lost."),
         key("duplicate", &Nothing, "Messages between servers arrive twice."),
-        key("reorder", &Nothing, "Messages between servers arrive up to 300 ms late."),
+        key("reorder", &Nothing, "Messages between servers arrive up to `reorder_by` late."),
         key("crash", &Nothing, "One server crashes, and restarts with its disk."),
         key("crash-all", &Nothing, "All servers crash, and restart with their disks."),
         key("pause", &Nothing, "One server is paused."),

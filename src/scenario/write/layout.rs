@@ -62,6 +62,8 @@ fn entries(table: &Value) -> impl Iterator<Item = (&String, &Value)> {
     table.as_object().into_iter().flatten().filter(|(key, value)| match value {
         Value::Null => false,
         Value::String(text) if *key == "text" && table.get("verb").is_some() => !text.is_empty(),
+        // A test's empty list replaces the plan's requests.
+        _ if *key == "operations" && table.get("name").is_some() => true,
         _ if ["challenge", "do", "heal", "second", "twin"].contains(&key.as_str()) => true,
         _ => !is_empty(value),
     })

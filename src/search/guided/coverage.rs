@@ -1,5 +1,6 @@
 //! What the runs of a campaign have met: how often each kind of event occurred, and which protocol states were reached.
 
+use crate::base::note::NoteKind;
 use crate::base::random::{Purpose, mix};
 use crate::base::{Level, Milestone, Note};
 use crate::contract::inspect::{NodeStatus, NodeView};
@@ -9,17 +10,17 @@ use crate::sim::trace::{Event, EventKind, Sink};
 use std::collections::BTreeMap;
 
 /// The sign of a write that has reached the disk.
-pub(super) const WRITE: u64 = 1;
+pub(crate) const WRITE: u64 = 1;
 /// The sign of a new leader.
-pub(super) const ELECTION: u64 = 2;
+pub(crate) const ELECTION: u64 = 2;
 /// The sign of a commit.
-pub(super) const COMMIT: u64 = 3;
+pub(crate) const COMMIT: u64 = 3;
 
 /// An event, apart from its node, time and numbers.
 #[derive(Default)]
-pub(super) struct EventSignature {
+pub(crate) struct EventSignature {
     /// Hashes of the event's own kind and of the kinds of its notes.
-    pub(super) signs: Vec<u64>,
+    pub(crate) signs: Vec<u64>,
     /// Whether one of its notes belongs to the run's story.
     pub(super) is_story: bool,
     /// Whether the figure of a message is a hash of its type, as in a run of the user's code.
@@ -33,6 +34,34 @@ impl EventSignature {
     }
 }
 
+impl Sink for EventSignature {
+    fn event(&mut self, event: &Event) {
+        self.signs.clear();
+        self.signs.push(if event.kind == EventKind::Persisted { WRITE } else { combine(event.kind as u64, event.sub.into()) });
+        if self.has_types && event.kind == EventKind::Delivered {
+            self.signs.push(combine(u64::MAX, event.detail.into()));
+        }
+        self.is_story = false;
+    }
+
+    fn note(&mut self, note: &Note) {
+        let sign = sign_of(note.kind);
+        if !self.signs.contains(&sign) {
+            self.signs.push(sign);
+        }
+        self.is_story |= note.kind.level == Level::Story;
+    }
+}
+
+/// The sign of an event with a note of this kind.
+pub(crate) fn sign_of(kind: &NoteKind) -> u64 {
+    match kind.mark {
+        Some(Milestone::Epoch) => ELECTION,
+        Some(Milestone::Commit) => COMMIT,
+        None => kind.key.bytes().fold(0u64, |hash, byte| hash.wrapping_mul(31).wrapping_add(byte.into())),
+    }
+}
+
 /// Records the latest event, and passes it on to the monitor.
 pub(super) struct Observer<'a> {
     pub(super) monitor: &'a mut GoalMonitor,
@@ -41,29 +70,12 @@ pub(super) struct Observer<'a> {
 
 impl Sink for Observer<'_> {
     fn event(&mut self, event: &Event) {
-        self.latest.signs.clear();
-        self.latest.signs.push(if event.kind == EventKind::Persisted {
-            WRITE
-        } else {
-            combine(event.kind as u64, event.sub.into())
-        });
-        if self.latest.has_types && event.kind == EventKind::Delivered {
-            self.latest.signs.push(combine(u64::MAX, event.detail.into()));
-        }
-        self.latest.is_story = false;
+        self.latest.event(event);
         self.monitor.event(event);
     }
 
     fn note(&mut self, note: &Note) {
-        let sign = match note.kind.mark {
-            Some(Milestone::Epoch) => ELECTION,
-            Some(Milestone::Commit) => COMMIT,
-            None => note.kind.key.bytes().fold(0u64, |hash, byte| hash.wrapping_mul(31).wrapping_add(byte.into())),
-        };
-        if !self.latest.signs.contains(&sign) {
-            self.latest.signs.push(sign);
-        }
-        self.latest.is_story |= note.kind.level == Level::Story;
+        self.latest.note(note);
         self.monitor.note(note);
     }
 }

@@ -17,6 +17,8 @@ mod trial;
 mod workload;
 
 pub(crate) use assumptions::is_promised;
+pub(crate) use coverage::{COMMIT, ELECTION, EventSignature, WRITE, sign_of};
+pub(crate) use nemesis::heals_all;
 
 use super::finding::Finding;
 use super::goal::{Goal, Reached};

@@ -38,7 +38,7 @@ mod tree;
 
 use self::checks::Checks;
 use self::clients::{final_turns, operations::Operations, turns};
-use self::core::client::{Client, Timing};
+use self::core::client::{Client, Timing, final_read};
 use self::core::design::{Design, Workload};
 use self::core::message::{Message, Timer};
 use self::core::node::Node;
@@ -251,6 +251,7 @@ impl System for Own {
             workloads: Workload::NAMES,
             waits: self.waits(),
             recorded_until_us: self.recorded_until_us(),
+            final_reads_us: (final_read(workload).is_some() || workload == Workload::Kafka).then_some(self.timing.final_reads_us),
             servers,
         })
     }

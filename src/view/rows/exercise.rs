@@ -22,6 +22,10 @@ pub(crate) struct ExerciseRow {
     messages: Vec<TaskMessage>,
     /// The id of the built-in lesson that explains the idea.
     follows: Option<String>,
+    /// The id of the exercise whose code the reader may go on with.
+    continues: Option<String>,
+    /// The rules that the code must follow. `[text](#ID)` is a link to a built-in lesson.
+    rules: Vec<String>,
     /// The starting code.
     code: String,
     /// The tests, before any run.
@@ -83,6 +87,8 @@ impl RowContext {
             hints: exercise.hints.iter().enumerate().map(|(n, own)| text(lang, lesson, "hints", n, own)).collect(),
             messages: exercise.messages.iter().enumerate().map(message).collect(),
             follows: exercise.follows.clone(),
+            continues: exercise.continues.clone(),
+            rules: exercise.rules.iter().enumerate().map(|(n, own)| text(lang, lesson, "rules", n, own)).collect(),
             code: code_of(plan).unwrap_or_default(),
             tests: self.test_results(lesson, &[]),
             messages_limit: exercise.messages_limit,

@@ -1,0 +1,156 @@
+//! Aims a test's faults at the server of an event, such as a new leader. Unlike the other faults, they depend on the code.
+//!
+//! As the explorer's tactics do, an aim waits for a sign, and a new partition replaces the previous one. Its actions come before
+//! all events of their microsecond, as a plan's do, so the recorded episodes replay the run.
+
+use super::faults::Series;
+use crate::base::random::{Purpose, Sequence};
+use crate::base::{NodeId, sorted};
+use crate::contract::run::Run;
+use crate::scenario::schema::{AimedFault, RandomFault, Trigger};
+use crate::search::{COMMIT, ELECTION, EventSignature, WRITE, heals_all, sign_of};
+use crate::sim::fault::Episode;
+use crate::sim::plan::{Action, Plan, PlannedAction};
+use crate::sim::trace::NoTrace;
+use serde::{Deserialize, Serialize};
+use std::ops::Range;
+
+/// The greatest number of times that aims strike in a run.
+const STRIKES_MAX: usize = 200;
+/// The amount by which the numbers of an aimed request grow with each strike, so that its values stay distinct.
+const NUMBER_STEP: u64 = 10;
+/// The id of the aims' draws, above those of the random faults.
+const DRAWS: u64 = 1 << 32;
+
+/// An aimed fault, ready to strike.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) struct Aim {
+    pub(in crate::scenario) written: AimedFault,
+    /// Its actions for each server as the target, with their times since the strike.
+    pub(in crate::scenario) actions: Vec<Vec<PlannedAction>>,
+}
+
+/// The aims of one run.
+#[derive(Clone)]
+pub(super) struct Aimer {
+    aims: Vec<AimState>,
+    during_us: Range<u64>,
+    plan: Plan,
+    draws: Sequence,
+    /// The strikes so far, with their repairs.
+    pub(super) episodes: Vec<Episode>,
+    /// The actions of the episodes that are still to come, the earliest last.
+    agenda: Vec<PlannedAction>,
+    done: u32,
+}
+
+#[derive(Clone)]
+struct AimState {
+    aim: Aim,
+    signs: Vec<u64>,
+    strikes_left: u32,
+    /// The end of the gap after its last strike.
+    ready_us: u64,
+}
+
+impl Aimer {
+    pub(super) fn new(aims: &[Aim], during_us: Range<u64>, plan: &Plan, run: &dyn Run) -> Aimer {
+        let state = |aim: &Aim| AimState {
+            aim: aim.clone(),
+            signs: signs(aim.written.on, run),
+            strikes_left: aim.written.times.unwrap_or(u32::MAX),
+            ready_us: during_us.start,
+        };
+        let (aims, draws) = (aims.iter().map(state).collect(), Sequence::new(plan.seed, Purpose::Nemesis, DRAWS));
+        Aimer { aims, during_us, plan: plan.clone(), draws, episodes: Vec::new(), agenda: Vec::new(), done: 0 }
+    }
+
+    /// Executes the action that is due, or else the run's next event, which may set off an aim.
+    pub(super) fn step(&mut self, run: &mut dyn Run) {
+        if let Some(PlannedAction { at_us, action }) =
+            self.agenda.pop_if(|next| run.next_due_us().is_none_or(|us| next.at_us <= us))
+        {
+            run.advance_to(at_us);
+            // A refused action, such as a second crash, has no effect in the replay either.
+            _ = run.act(self.done, &action, &mut NoTrace);
+            self.done += 1;
+            return;
+        }
+        let mut signature = EventSignature::default();
+        if let Some(node) = run.step(&mut signature).and_then(|event| event.node())
+            && let Some(aim) = self.choose(&signature.signs, node, run.now_us())
+        {
+            self.strike(&aim, node, run.now_us());
+        }
+    }
+
+    /// The first aim that takes an event.
+    fn choose(&mut self, signs: &[u64], node: NodeId, now_us: u64) -> Option<Aim> {
+        let mut is_previous_over = true;
+        for AimState { aim, signs: awaited, strikes_left, ready_us } in &mut self.aims {
+            let is_ready = *strikes_left > 0 && *ready_us <= now_us && (is_previous_over || !aim.written.waits);
+            let applies = node.index() < aim.actions.len() && awaited.iter().any(|sign| signs.contains(sign));
+            if is_ready && applies && aim.written.chance.is_none_or(|chance| self.draws.chance(chance.ppm)) {
+                (*strikes_left, *ready_us) = (*strikes_left - 1, now_us.saturating_add(aim.written.gap.unwrap_or_default().us));
+                return Some(aim.clone());
+            }
+            is_previous_over = *strikes_left == 0;
+        }
+        None
+    }
+
+    fn strike(&mut self, aim: &Aim, node: NodeId, now_us: u64) {
+        let after_us = aim.written.after.map_or(0, |after| self.draws.range(after.min.us, after.max.us));
+        let start_us = now_us.saturating_add(after_us.max(1));
+        if start_us >= self.during_us.end || self.episodes.len() >= STRIKES_MAX {
+            return;
+        }
+        let episode = self.episode(aim, node, start_us);
+        if let Some(cut) = episode.iter().find(|planned| is_cut(planned)) {
+            self.heal_by(cut.at_us);
+        }
+        self.episodes.extend(Some(episode).filter(|episode| !episode.is_empty()));
+        self.agenda = self.episodes.iter().flatten().filter(|planned| planned.at_us > now_us).cloned().collect();
+        sorted::sort_by_key(&mut self.agenda, |planned| planned.at_us);
+        self.agenda.reverse();
+    }
+
+    fn episode(&self, Aim { written, actions }: &Aim, node: NodeId, start_us: u64) -> Episode {
+        let (number, end_us) = (self.episodes.len() as u64, self.during_us.end);
+        let drawn = written.fault.map(|fault| {
+            let random = RandomFault { fault, lasts: written.lasts, gap: None, chance: None, reorder_by: None };
+            Series::aimed(random, &self.plan, actions.len() as u16, DRAWS + 1 + number, node).episode(start_us, end_us)
+        });
+        let scripted = actions[node.index()].iter().cloned().map(|PlannedAction { at_us, mut action }| {
+            if let Action::Request { operation, .. } = &mut action {
+                operation.args.iter_mut().for_each(|arg| *arg = arg.saturating_add(number * NUMBER_STEP));
+            }
+            PlannedAction { at_us: end_us.min(start_us.saturating_add(at_us)), action }
+        });
+        drawn.into_iter().flat_map(|(episode, _)| episode).chain(scripted).collect()
+    }
+
+    /// Ends the partitions that have begun before a new one. Their own repair would also heal the new one.
+    fn heal_by(&mut self, at_us: u64) {
+        let has_begun = |episode: &&mut Episode| episode.iter().filter(|planned| is_cut(planned)).all(|cut| cut.at_us <= at_us);
+        for planned in self.episodes.iter_mut().filter(has_begun).flatten().filter(|planned| heals_all(&planned.action)) {
+            planned.at_us = planned.at_us.min(at_us);
+        }
+    }
+}
+
+fn is_cut(planned: &PlannedAction) -> bool {
+    matches!(planned.action, Action::Cut(_))
+}
+
+/// The signs of the events that set off an aim.
+fn signs(trigger: Trigger, run: &dyn Run) -> Vec<u64> {
+    let notes = run.info().notes.iter();
+    match trigger {
+        Trigger::Campaigned => notes.filter(|kind| matches!(kind.role, Some(('C', _)))).map(|kind| sign_of(kind)).collect(),
+        Trigger::Voted => notes.filter(|kind| kind.key.ends_with(".votes")).map(|kind| sign_of(kind)).collect(),
+        Trigger::Elected => vec![ELECTION],
+        Trigger::Committed => vec![COMMIT],
+        Trigger::Saved => vec![WRITE],
+    }
+}
