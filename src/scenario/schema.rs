@@ -212,7 +212,7 @@ pub struct AimedFault {
     pub times: Option<u32>,
     /// The time after an event in which it takes no other.
     pub gap: Option<Time>,
-    /// Whether it takes events only once the previous aim of the list has used up its `times`.
+    /// Whether it takes events only once the previous aim of the list has struck all its `times`.
     #[serde(default)]
     pub waits: bool,
 }

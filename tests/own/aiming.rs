@@ -101,7 +101,8 @@ fn the_first_aim_that_applies_strikes_the_server_of_the_event() {
         aimed(&format!("{{ on = 'elected', times = 1 }}, {{ {crash}, times = 1 }}, {{ on = 'elected', faults = [{ASK}] }}")),
         ["2150 n2 restarts", "3015 n1 gets 11", "4015 n2 gets 21"]
     );
-    assert_eq!(aimed(&format!("{{ on = 'saved', times = 1 }}, {{ {crash}, waits = true }}")), [""; 0]);
+    let late = "{ on = 'elected', after = '2.5 s', times = 1 }";
+    assert_eq!(aimed(&format!("{late}, {{ {crash}, waits = true }}")), ["4150 n1 restarts"]);
     assert_eq!(aimed(&format!("{{ {crash}, chance = '0 %' }}")), [""; 0]);
     assert_eq!(aimed("{ on = 'elected', fault = 'crash', lasts = '9 s', times = 1 }"), ["4500 n1 restarts"]);
 }

@@ -51,6 +51,8 @@ struct AimState {
     strikes_left: u32,
     /// The end of the gap after its last strike.
     ready_us: u64,
+    /// The time of its last strike, which may be still to come.
+    strike_us: u64,
 }
 
 impl Aimer {
@@ -60,6 +62,7 @@ impl Aimer {
             signs: signs(aim.written.on, run),
             strikes_left: aim.written.times.unwrap_or(u32::MAX),
             ready_us: during_us.start,
+            strike_us: 0,
         };
         let (aims, draws) = (aims.iter().map(state).collect(), Sequence::new(plan.seed, Purpose::Nemesis, DRAWS));
         Aimer { aims, during_us, plan: plan.clone(), draws, episodes: Vec::new(), agenda: Vec::new(), done: 0 }
@@ -78,30 +81,30 @@ impl Aimer {
         }
         let mut signature = EventSignature::default();
         if let Some(node) = run.step(&mut signature).and_then(|event| event.node())
-            && let Some(aim) = self.choose(&signature.signs, node, run.now_us())
+            && let Some((aim, start_us)) = self.choose(&signature.signs, node, run.now_us())
         {
-            self.strike(&aim, node, run.now_us());
+            self.strike(&aim, node, start_us, run.now_us());
         }
     }
 
-    /// The first aim that takes an event.
-    fn choose(&mut self, signs: &[u64], node: NodeId, now_us: u64) -> Option<Aim> {
+    /// The first aim that takes an event, and the time of its strike.
+    fn choose(&mut self, signs: &[u64], node: NodeId, now_us: u64) -> Option<(Aim, u64)> {
         let mut is_previous_over = true;
-        for AimState { aim, signs: awaited, strikes_left, ready_us } in &mut self.aims {
+        for AimState { aim, signs: awaited, strikes_left, ready_us, strike_us } in &mut self.aims {
             let is_ready = *strikes_left > 0 && *ready_us <= now_us && (is_previous_over || !aim.written.waits);
             let applies = node.index() < aim.actions.len() && awaited.iter().any(|sign| signs.contains(sign));
             if is_ready && applies && aim.written.chance.is_none_or(|chance| self.draws.chance(chance.ppm)) {
                 (*strikes_left, *ready_us) = (*strikes_left - 1, now_us.saturating_add(aim.written.gap.unwrap_or_default().us));
-                return Some(aim.clone());
+                let after_us = aim.written.after.map_or(0, |after| self.draws.range(after.min.us, after.max.us));
+                *strike_us = now_us.saturating_add(after_us.max(1));
+                return Some((aim.clone(), *strike_us));
             }
-            is_previous_over = *strikes_left == 0;
+            is_previous_over = *strikes_left == 0 && *strike_us <= now_us;
         }
         None
     }
 
-    fn strike(&mut self, aim: &Aim, node: NodeId, now_us: u64) {
-        let after_us = aim.written.after.map_or(0, |after| self.draws.range(after.min.us, after.max.us));
-        let start_us = now_us.saturating_add(after_us.max(1));
+    fn strike(&mut self, aim: &Aim, node: NodeId, start_us: u64, now_us: u64) {
         if start_us >= self.during_us.end || self.episodes.len() >= STRIKES_MAX {
             return;
         }

@@ -341,7 +341,7 @@ const AIMED_FAULT: Shape = Table(&[
     key("chance", &CHANCE, "Probability that it takes an event. Default: 100 %."),
     key("times", &Number(1, u32::MAX as i64), "The greatest number of events that it takes. Default: any."),
     key("gap", &TIME, "The time after an event in which it takes no other. Default: 0 s."),
-    key("waits", &Switch, "Whether it waits until the one above it has used up its `times`. Default: false."),
+    key("waits", &Switch, "Whether it waits until the one above it has struck all its `times`. Default: false."),
 ]);
 
 const TRIGGER: Shape = OneOf(
