@@ -13,11 +13,12 @@ const LAYERS: [&str; 18] = [
 ];
 
 /// Systems that use another one. What is in `replicated` is for all of them.
-const SERVICES: [(&str, &str); 10] = [
+const SERVICES: [(&str, &str); 11] = [
     ("byzantine", "raft"),
     ("hotstuff", "byzantine"),
     ("hotstuff", "raft"),
     ("lock", "raft"),
+    ("own", "raft"),
     ("paxos", "raft"),
     ("pbft", "byzantine"),
     ("pbft", "raft"),

@@ -17,6 +17,11 @@ impl FirstViolation {
         self.0.is_some()
     }
 
+    /// The sentence and the evidence, if the property is violated.
+    pub(crate) fn get(&self) -> Option<&(Note, ViolationEvidence)> {
+        self.0.as_deref()
+    }
+
     /// Appends whether the property is violated and, if it is not, its checker's state.
     pub fn encode_with(&self, to: &mut Encoder, state: impl FnOnce(&mut Encoder)) {
         to.bool(self.has_happened());

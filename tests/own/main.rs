@@ -7,6 +7,7 @@ mod kit;
 #[cfg(feature = "cli")]
 mod maelstrom;
 mod picture;
+mod raft;
 mod recording;
 mod server;
 mod services;

@@ -1,3 +1,3 @@
 #![no_main]
 
-netsplit_modules::module!(systems: [own]);
+netsplit_modules::module!(systems: [own], texts: [raft]);

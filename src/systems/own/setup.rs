@@ -14,6 +14,7 @@ const SERVERS_MAX: u16 = 9;
 const KEYS: &[&str] = &[
     "workload",
     "code",
+    "raft",
     "services",
     "topology",
     "clients",
@@ -43,11 +44,17 @@ pub(super) fn read(plan: &Plan) -> Result<(Design, Isolation, String), OpenError
     let (options, levels) =
         options::read(&json).map_err(|(key, takes)| error(key, "invalid value", &format!("write {takes}")))?;
     let (servers, policy) = (servers(plan, services.len() as u16)?, policy(&json, plan)?);
-    Ok((
-        Design { workload, services, topology, servers, clients: plan.cluster.clients, seed: plan.seed, options, policy },
-        levels,
-        code.to_owned(),
-    ))
+    let (clients, seed, is_raft) = (plan.cluster.clients, plan.seed, is_raft(&json, workload)?);
+    Ok((Design { workload, services, topology, servers, clients, seed, is_raft, options, policy }, levels, code.to_owned()))
+}
+
+fn is_raft(design: &Value, workload: Workload) -> Result<bool, OpenError> {
+    match design.get("raft").map(Value::as_bool) {
+        None | Some(Some(false)) => Ok(false),
+        Some(None) => Err(error("raft", "invalid value", "write true or false")),
+        _ if matches!(workload, Workload::Election | Workload::LinKv) => Ok(true),
+        _ => Err(error("raft", "Raft's checks do not fit this workload", "use the workload election or lin-kv")),
+    }
 }
 
 /// Whether version 1 had other requests or answers in this plan.

@@ -11,6 +11,7 @@ pub(super) const PROMISES: Promises = Promises {
         ("values-spread", Premise::Defaults),
         ("counter-total", Premise::Defaults),
         ("leader-elected", Premise::Defaults),
+        ("log-progress", Premise::Defaults),
     ],
     recovery: None,
 };

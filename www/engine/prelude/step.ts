@@ -105,7 +105,7 @@ export function takeAnswer(shown: string, wakeUs: number | undefined) {
   if (step.failure) return `{"error":${JSON.stringify(step.failure)}${fields}}`;
   if (sends) fields += `,"send":[${sends.slice(1)}]`;
   if (saves) fields += `,"save":[${saves.slice(1)}]`;
-  if (shown) fields += `,"show":${shown}`;
+  if (shown) fields += `,"show":${shown}${step.line ? `,"line":${step.line}` : ""}`;
   if (wakeUs !== undefined) fields += `,"wake_us":${wakeUs}`;
   sends = saves = logs = "";
   messages = logLines = 0;

@@ -8,7 +8,7 @@ use crate::sim::kernel::Process;
 use crate::systems::own::core::answer::Role;
 
 /// The number of messages in a row that must fit into the quiet time. Split votes may take several rounds.
-const HOPS: u64 = 30;
+pub(super) const HOPS: u64 = 30;
 
 /// The first leader of a term.
 #[derive(Clone)]
@@ -83,7 +83,7 @@ fn leads(world: &World<Own>, node: NodeId) -> bool {
 }
 
 /// A majority of the servers that reach each other and all services, and that no other server can disturb.
-fn connected_majority(world: &World<Own>) -> Option<Vec<NodeId>> {
+pub(super) fn connected_majority(world: &World<Own>) -> Option<Vec<NodeId>> {
     let (all, coded) = (world.plan().cluster.servers, world.deployment().design.servers);
     let runs = |node: &NodeId| world.process(*node) == Process::Running;
     let reaches = |from, to| !world.kernel().links.is_cut((from, to));

@@ -11,6 +11,7 @@ pub(super) mod history;
 mod lock;
 pub(super) mod notes;
 mod quiet;
+pub(super) mod raft;
 mod replies;
 mod unseen;
 
@@ -48,6 +49,18 @@ properties! {
     TxnIsolation, "txn-isolation", WHOLE_OPEN, TXN_ISOLATION_UNKNOWN;
     EnoughSucceed, "enough-succeed", ENOUGH_SUCCEED_HOLDS, ENOUGH_SUCCEED_UNKNOWN;
     RequestsSucceed, "requests-succeed", REQUESTS_SUCCEED_HOLDS, REQUESTS_SUCCEED_UNKNOWN;
+    RaftState, "raft-state", RAFT_STATE_HOLDS, RAFT_STATE_UNKNOWN;
+    ElectionSafety, "election-safety", ELECTION_SAFETY_HOLDS, ELECTION_SAFETY_UNKNOWN;
+    ElectedByMajority, "elected-by-majority", ELECTED_BY_MAJORITY_HOLDS, ELECTED_BY_MAJORITY_UNKNOWN;
+    MonotonicTerm, "monotonic-term", MONOTONIC_TERM_HOLDS, MONOTONIC_TERM_UNKNOWN;
+    LeaderAppendOnly, "leader-append-only", LEADER_APPEND_ONLY_HOLDS, LEADER_APPEND_ONLY_UNKNOWN;
+    LogMatching, "log-matching", LOG_MATCHING_HOLDS, LOG_MATCHING_UNKNOWN;
+    LeaderCompleteness, "leader-completeness", LEADER_COMPLETENESS_HOLDS, LEADER_COMPLETENESS_UNKNOWN;
+    StateMachineSafety, "state-machine-safety", STATE_MACHINE_SAFETY_HOLDS, STATE_MACHINE_SAFETY_UNKNOWN;
+    ElectableComplete, "electable-complete", ELECTABLE_COMPLETE_HOLDS, ELECTABLE_COMPLETE_UNKNOWN;
+    CommittedKept, "committed-kept", COMMITTED_KEPT_HOLDS, COMMITTED_KEPT_UNKNOWN;
+    CommitBeforeReply, "commit-before-reply", COMMIT_BEFORE_REPLY_HOLDS, COMMIT_BEFORE_REPLY_UNKNOWN;
+    LogProgress, "log-progress", LOG_PROGRESS_HOLDS, LOG_PROGRESS_UNKNOWN;
 }
 
 /// The totals of a run, which conditions read as fields of the first server.
@@ -63,6 +76,8 @@ fn properties_of(world: &World<Own>) -> impl Iterator<Item = PropertyId> {
     use PropertyId::*;
     let design = &world.deployment().design;
     let own: &[PropertyId] = match design.workload {
+        Workload::Election if design.is_raft => raft::OF_ELECTION,
+        _ if design.is_raft => raft::OF_LOG,
         Workload::Echo => &[CodeRuns, ReplyShape, Echoed, RequestsSucceed],
         Workload::UniqueIds => &[CodeRuns, ReplyShape, DistinctIds, RequestsSucceed],
         Workload::Broadcast | Workload::GSet => &[CodeRuns, ReplyShape, ValuesSpread, RequestsSucceed],
@@ -147,6 +162,7 @@ pub(crate) struct Checks {
     pub(super) convergence: convergence::Convergence,
     election: election::Election,
     lock: lock::Lock,
+    pub(super) raft: raft::RaftChecks,
     history: history::HistoryCheck,
 }
 
@@ -173,6 +189,7 @@ impl Checks {
         match property {
             PropertyId::ValuesSpread | PropertyId::CounterTotal => self.convergence.open(world),
             PropertyId::LeaderElected => self.election.open(),
+            PropertyId::LogProgress | PropertyId::LeaderCompleteness => self.raft.open(property),
             PropertyId::RequestsSucceed => self.replies.open().or_else(|| unseen::open(world)),
             PropertyId::EnoughSucceed => history::availability_open(world),
             _ => None,
@@ -213,9 +230,13 @@ impl Checker<Own> for Checks {
         if self.returns < history.returns().len() || event.kind == EventKind::Missed {
             self.history.step(step, &self.quiet);
         }
+        if world.deployment().design.is_raft {
+            self.raft.step(step, &self.quiet, self.returns);
+        }
         self.returns = history.returns().len();
         match world.deployment().design.workload {
             Workload::Election => self.election.step(step, &self.quiet),
+            Workload::LinKv if world.deployment().design.is_raft => self.election.step(step, &self.quiet),
             Workload::Lock => self.lock.step(event),
             _ => self.convergence.step(step, &self.quiet),
         }
@@ -247,5 +268,8 @@ impl Checker<Own> for Checks {
             to.put(&calls::response(operation).filter(|_| world.deployment().design.workload.has_keys()));
         }
         to.put(&self.replies);
+        if world.deployment().design.is_raft {
+            self.raft.encode_state(to);
+        }
     }
 }

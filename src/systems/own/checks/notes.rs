@@ -1,5 +1,10 @@
 //! The notes of the verdicts.
 
+pub(super) use crate::systems::raft::checks::notes::{
+    ELECTION_SAFETY_HOLDS, LEADER_APPEND_ONLY_HOLDS, LEADER_COMPLETENESS_HOLDS, LOG_MATCHING_HOLDS, MONOTONIC_TERM_HOLDS,
+    STATE_MACHINE_SAFETY_HOLDS,
+};
+
 crate::base::note_kinds! {
     /// The code has not been run.
     WAITS = "own.waits", [];
@@ -113,4 +118,48 @@ crate::base::note_kinds! {
     REQUESTS_SUCCEED_NO_FINAL = "own.requests-succeed.no-final", [];
     /// No compare-and-set has had a result.
     REQUESTS_SUCCEED_NO_CAS = "own.requests-succeed.no-cas", [];
+    /// Every shown state was well-formed.
+    RAFT_STATE_HOLDS = "own.raft-state.holds", [];
+    /// A server shows nothing.
+    RAFT_STATE_NONE = "own.raft-state.none", ["node": Node];
+    /// The field `role` is not a string.
+    RAFT_STATE_ROLE = "own.raft-state.role", ["node": Node];
+    /// The field `term` is not a whole number.
+    RAFT_STATE_TERM = "own.raft-state.term", ["node": Node];
+    /// The field `vote` names no server.
+    RAFT_STATE_VOTE = "own.raft-state.vote", ["node": Node];
+    /// The field `commit` is not a whole number.
+    RAFT_STATE_COMMIT = "own.raft-state.commit", ["node": Node];
+    /// The field `log` is not an array.
+    RAFT_STATE_LOG = "own.raft-state.log", ["node": Node];
+    /// An entry has no term.
+    RAFT_STATE_ENTRY = "own.raft-state.entry", ["node": Node, "place": Int];
+    /// The log begins with a placeholder.
+    RAFT_STATE_DUMMY = "own.raft-state.dummy", ["node": Node];
+    /// The commit index lies beyond the log.
+    RAFT_STATE_BEYOND = "own.raft-state.beyond", ["node": Node, "commit": Int, "length": Int];
+    /// Every leader had a majority of votes.
+    ELECTED_BY_MAJORITY_HOLDS = "own.elected-by-majority.holds", [];
+    /// A leader has too few votes.
+    ELECTED_BY_MAJORITY_VIOLATED = "own.elected-by-majority.violated", ["node": Node, "term": Int, "votes": Int, "all": Int];
+    /// No server could have won without a committed entry.
+    ELECTABLE_COMPLETE_HOLDS = "own.electable-complete.holds", [];
+    /// A server could win without a committed entry.
+    ELECTABLE_COMPLETE_VIOLATED = "own.electable-complete.violated", ["node": Node, "index": Int, "voters": Nodes];
+    /// No server has deleted a committed entry.
+    COMMITTED_KEPT_HOLDS = "own.committed-kept.holds", [];
+    /// A server deletes a committed entry.
+    COMMITTED_KEPT_VIOLATED = "own.committed-kept.violated", ["node": Node, "index": Int, "earlier": TimeUs];
+    /// Every acknowledged write had a committed entry.
+    COMMIT_BEFORE_REPLY_HOLDS = "own.commit-before-reply.holds", [];
+    /// An acknowledged write has no committed entry.
+    COMMIT_BEFORE_REPLY_VIOLATED = "own.commit-before-reply.violated", ["node": Node, "value": Signed];
+    /// A write was acknowledged after the last fault.
+    LOG_PROGRESS_HOLDS = "own.log-progress.holds", [];
+    /// No write was acknowledged after the last fault.
+    LOG_PROGRESS_OPEN = "own.log-progress.open", [];
+    /// A connected server does not commit an entry.
+    LOG_PROGRESS_BEHIND = "own.log-progress.behind", ["node": Node, "index": Int, "leader": Node, "quiet": DurationUs];
+    /// A connected leader does not acknowledge a write.
+    LOG_PROGRESS_REFUSED = "own.log-progress.refused", ["node": Node, "since": TimeUs];
 }

@@ -11,6 +11,9 @@ use std::rc::Rc;
 /// The characters that are kept of an error's message.
 const MESSAGE_MAX: usize = 1_000;
 
+/// The names under which a server may show its vote.
+pub const VOTE_FIELDS: [&str; 2] = ["vote", "votedFor"];
+
 /// The effects of one input.
 #[derive(Debug, Default)]
 pub struct StepResult {
@@ -32,12 +35,15 @@ pub struct LogLine {
     pub line: Option<u32>,
 }
 
-/// The fields that a server shows, and the two that the lab understands.
+/// The fields that a server shows, and those that the lab understands in any run.
 #[derive(Clone, Debug)]
 pub struct Shown {
     pub json: Rc<str>,
     pub role: Role,
     pub term: Option<u64>,
+    pub vote: Option<NodeId>,
+    /// The line of the handler, call or timer that changed the fields.
+    pub line: Option<u32>,
 }
 
 /// The meaning of the shown field `role`.
@@ -92,7 +98,7 @@ impl StepResult {
         for line in well_formed(members.list("log"))? {
             self.log.push(well_formed(read_log_line(line))?);
         }
-        self.shown = members.get("show").map(|json| well_formed(read_shown(json))).transpose()?;
+        self.shown = members.get("show").map(|json| well_formed(read_shown(json, line_of(&members), design))).transpose()?;
         if let Some(error) = members.get("error") {
             return Err(well_formed(read_error(error))?);
         }
@@ -118,14 +124,15 @@ fn read_log_line(json: &str) -> Option<LogLine> {
     Some(LogLine { text: members.text("text")?.into(), line: line_of(&members) })
 }
 
-fn read_shown(json: &str) -> Option<Shown> {
+fn read_shown(json: &str, line: Option<u32>, design: &Design) -> Option<Shown> {
     let members = Members::of(json)?;
     let role = match members.text("role") {
         Some(role) if role.eq_ignore_ascii_case("leader") => Role::Leader,
         Some(role) if role.eq_ignore_ascii_case("candidate") => Role::Candidate,
         _ => Role::Other,
     };
-    Some(Shown { json: json.into(), role, term: members.number("term") })
+    let vote = VOTE_FIELDS.iter().find_map(|field| design.node(&members.text(field)?)).filter(|node| node.0 < design.servers);
+    Some(Shown { json: json.into(), role, term: members.number("term"), vote, line })
 }
 
 fn read_error(json: &str) -> Option<Failure> {

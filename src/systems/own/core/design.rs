@@ -82,6 +82,8 @@ pub struct Design {
     pub servers: u16,
     pub clients: u16,
     pub seed: u64,
+    /// True if the servers show the state of Raft, which its checks judge.
+    pub is_raft: bool,
     pub options: Options,
     pub policy: Policy,
 }

@@ -11,6 +11,7 @@ pub mod node;
 pub mod notes;
 pub mod options;
 pub mod policy;
+pub mod raft_state;
 pub mod raw;
 pub mod server;
 pub mod server_notes;

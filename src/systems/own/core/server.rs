@@ -2,10 +2,11 @@
 //! checkpoint copies no program.
 
 use super::answer::{Failure, LogLine, Role, Shown, StepResult};
-use super::design::Design;
+use super::design::{Design, Workload};
 use super::limits::Usage;
 use super::message::{Message, Record, Timer};
 use super::node::Node;
+use super::raft_state::RaftState;
 use super::raw::Members;
 use super::server_notes as notes;
 use super::step::{Step, Steps};
@@ -35,13 +36,14 @@ pub struct Server {
     /// The lead of the program's monotonic clock. When the user triggers a timer early, that clock skips to the timer's time.
     skipped_us: u64,
     shown: Option<Shown>,
+    raft: RaftState,
     failure: Option<Failure>,
     usage: Usage,
 }
 
 encode_fields!(Server {
     last => last.as_ref().map(|step| step.id.0), starts, loopback, skipped_us;
-    skip id, design, steps, playhead, wake_us, shown, failure, usage
+    skip id, design, steps, playhead, wake_us, shown, raft, failure, usage
 });
 
 /// The value that a starting server reads. A torn write leaves the value before it, and a corrupt one leaves none.
@@ -67,6 +69,7 @@ impl Server {
             wake_us: None,
             skipped_us: 0,
             shown: None,
+            raft: RaftState::default(),
             failure: None,
             usage,
         }
@@ -105,6 +108,19 @@ impl Server {
         self.shown.as_ref()?.term
     }
 
+    pub fn vote(&self) -> Option<NodeId> {
+        self.shown.as_ref()?.vote
+    }
+
+    pub fn raft(&self) -> &RaftState {
+        &self.raft
+    }
+
+    /// The last input with its answer.
+    pub fn last_step(&self) -> Option<&Step> {
+        self.last.as_deref()
+    }
+
     /// The lines that the code printed at its last input.
     pub fn log(&self) -> &[LogLine] {
         self.last.as_ref().map_or(&[], |step| &step.answer.log)
@@ -126,6 +142,9 @@ impl Server {
         if let Some(shown) = &step.answer.shown {
             self.show(shown, out);
         }
+        if let Some(Record(value)) = step.answer.saves.last() {
+            self.follow_saved_log(value);
+        }
         let excess = self.usage.count(now.monotonic_us, &step, self.design.servers);
         self.failure = step.answer.failure.clone().or(excess);
         match &self.failure {
@@ -143,6 +162,9 @@ impl Server {
                 self.usage = self.usage.counting_from(now.monotonic_us);
                 if saved(&disk).is_none() && disk.iter().any(|slot| matches!(slot, Slot::Corrupt)) {
                     out.note(Note::new(&notes::DAMAGED, []));
+                }
+                if let Some(Record(value)) = saved(&disk) {
+                    self.follow_saved_log(value);
                 }
                 Some(self.start_member(saved(&disk)))
             }
@@ -182,7 +204,30 @@ impl Server {
             };
             out.note(Note::new(kind, [shown.term.unwrap_or(0)]));
         }
-        self.shown = Some(shown.clone());
+        // The first state after a start has only what was saved.
+        let before = self.shown.replace(shown.clone());
+        if let Some(candidate) = shown.vote.filter(|vote| *vote != self.id)
+            && before.as_ref().is_some_and(|before| (before.term, before.vote) != (shown.term, shown.vote))
+        {
+            out.note(Note::new(&notes::VOTES, [candidate.0.into(), shown.term.unwrap_or(0)]));
+        }
+        let commit = self.raft.commit;
+        if self.design.is_raft || self.design.workload == Workload::LinKv {
+            self.raft.read_shown(shown, self.design.workload == Workload::LinKv);
+        }
+        if let Some(index) = self.raft.commit.filter(|index| *index > commit.unwrap_or(0))
+            && self.design.is_raft
+            && shown.role == Role::Leader
+        {
+            out.note(Note::new(&notes::COMMITS, [index]));
+        }
+    }
+
+    /// Outside Raft's checks, the pictures can also draw a log that the code only saves.
+    fn follow_saved_log(&mut self, value: &str) {
+        if !self.design.is_raft && self.design.workload == Workload::LinKv {
+            self.raft.read_saved(value);
+        }
     }
 
     fn carry_out(&mut self, now_us: u64, answer: &StepResult, out: &mut Effects<Node>) {

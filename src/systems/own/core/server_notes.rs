@@ -9,6 +9,10 @@ note_kinds! {
     CAMPAIGNS = "own.campaigns", ["term": Int] { role: Some(('C', Fill::Half)), elects: true };
     /// The code shows neither of these roles any more.
     STEPS_DOWN = "own.steps-down", Protocol, None, ["term": Int] { role: Some(('F', Fill::Outline)), elects: true };
+    /// The code shows a new vote for another server.
+    VOTES = "own.votes", Protocol, None, ["candidate": Node, "term": Int] { elects: true };
+    /// A leader of Raft shows a higher commit index.
+    COMMITS = "own.commits", ["index": Int] { mark: Some(Milestone::Commit) };
     /// The saved value is corrupt at a start.
     DAMAGED = "own.finds-damage", [];
     /// The code does not parse.

@@ -6,17 +6,17 @@
 //! Cost: one search through the past elections, sorted by term, each time a server becomes leader.
 
 use super::notes;
-use super::server_change::ServerChange;
+use super::server_change::{CheckedLog, ServerChange};
 use crate::base::{Chunked, Encoder, EventId, NodeId, Note, encode_fields};
 use crate::contract::violation::FirstViolation;
 use crate::systems::raft::core::Term;
 
 /// The checker of Election Safety.
 #[derive(Clone, Debug, Default)]
-pub(super) struct ElectionSafety {
+pub(crate) struct ElectionSafety {
     /// The first leader of each term, by term.
     leaders: Chunked<Elected>,
-    pub(super) violation: FirstViolation,
+    pub(crate) violation: FirstViolation,
 }
 
 #[derive(Clone, Copy, Debug)]
@@ -29,7 +29,7 @@ struct Elected {
 encode_fields!(Elected { term, node; skip event });
 
 impl ElectionSafety {
-    pub(super) fn step(&mut self, change: &ServerChange<'_>) {
+    pub(crate) fn step(&mut self, change: &ServerChange<'_, impl CheckedLog>) {
         if !change.is_elected() || self.violation.has_happened() {
             return;
         }
@@ -48,7 +48,7 @@ impl ElectionSafety {
     }
 
     /// Encodes the leader of each term.
-    pub(super) fn encode_state(&self, to: &mut Encoder) {
+    pub(crate) fn encode_state(&self, to: &mut Encoder) {
         let ElectionSafety { leaders, violation } = self;
         violation.encode_with(to, |to| to.put(leaders));
     }

@@ -7,18 +7,18 @@
 //! Cost: a comparison of prefix hashes when a leader's log has changed.
 
 use super::notes;
-use super::server_change::ServerChange;
+use super::server_change::{CheckedLog, ServerChange};
 use crate::base::{Encoder, Note};
 use crate::contract::violation::FirstViolation;
 
 /// The checker of Leader Append-Only.
 #[derive(Clone, Debug, Default)]
-pub(super) struct LeaderAppendOnly {
-    pub(super) violation: FirstViolation,
+pub(crate) struct LeaderAppendOnly {
+    pub(crate) violation: FirstViolation,
 }
 
 impl LeaderAppendOnly {
-    pub(super) fn step(&mut self, change: &ServerChange<'_>) {
+    pub(crate) fn step(&mut self, change: &ServerChange<'_, impl CheckedLog>) {
         let (Some(before), after) = (change.before, change.after) else { return };
         if !before.leads || !after.leads || before.term != after.term {
             return;
@@ -34,7 +34,7 @@ impl LeaderAppendOnly {
     }
 
     /// Encodes only whether the property is violated; the check needs no history beyond the server's previous state.
-    pub(super) fn encode_state(&self, to: &mut Encoder) {
+    pub(crate) fn encode_state(&self, to: &mut Encoder) {
         let LeaderAppendOnly { violation } = self;
         violation.encode_with(to, |_| ());
     }

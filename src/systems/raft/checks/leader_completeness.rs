@@ -19,8 +19,8 @@
 //! commitment, a comparison of prefix hashes for each leader concerned.
 
 use super::notes;
-use super::server_change::{ServerChange, differ, first_difference, recorded};
-use crate::base::{Chunked, Encoder, EventId, NodeId, Note, encode_fields};
+use super::server_change::{CheckedLog, ServerChange, differ, first_difference, recorded};
+use crate::base::{Chunked, Encode, Encoder, EventId, NodeId, Note, encode_fields};
 use crate::contract::violation::FirstViolation;
 use crate::sim::trace::Event;
 use crate::systems::raft::core::{Index, Log, Term};
@@ -31,17 +31,17 @@ const REMEMBERED: usize = 64;
 
 /// The checker of Leader Completeness.
 #[derive(Clone, Debug, Default)]
-pub(super) struct LeaderCompleteness {
+pub(crate) struct LeaderCompleteness<L = Log> {
     /// The first commit of each entry, starting at index 1.
     committed: Chunked<Committed, 256>,
-    elections: Arc<Vec<Election>>,
+    elections: Arc<Vec<Election<L>>>,
     /// The highest term with a leader.
     highest_term: Term,
     /// The highest term of an election that is forgotten.
     forgotten_term: Term,
     /// Set when a commit could not be checked because the relevant election is no longer remembered.
-    pub(super) lost: bool,
-    pub(super) violation: FirstViolation,
+    pub(crate) lost: bool,
+    pub(crate) violation: FirstViolation,
 }
 
 #[derive(Clone, Copy, Debug)]
@@ -57,17 +57,22 @@ encode_fields!(Committed { hash, term; skip event, node });
 
 /// An election, and the log with which it was won.
 #[derive(Clone, Debug)]
-struct Election {
+struct Election<L> {
     term: Term,
     node: NodeId,
     event: EventId,
-    log: Log,
+    log: L,
 }
 
-encode_fields!(Election { term, node, log; skip event });
+impl<L: Encode> Encode for Election<L> {
+    fn encode(&self, to: &mut Encoder) {
+        let Election { term, node, log, event: _ } = self;
+        to.put(&(term, node, log));
+    }
+}
 
-impl LeaderCompleteness {
-    pub(super) fn step(&mut self, change: &ServerChange<'_>) {
+impl<L: CheckedLog> LeaderCompleteness<L> {
+    pub(crate) fn step(&mut self, change: &ServerChange<'_, L>) {
         if self.violation.has_happened() {
             return;
         }
@@ -81,7 +86,7 @@ impl LeaderCompleteness {
     }
 
     /// Whether a log has everything that was committed.
-    pub(super) fn is_in(&self, log: &Log) -> bool {
+    pub(super) fn is_in(&self, log: &L) -> bool {
         let last = self.committed.len() as Index;
         self.has(log, last, self.committed_hash(last))
     }
@@ -96,7 +101,7 @@ impl LeaderCompleteness {
 
     /// Encodes the commits with their terms and the elections with their logs. The order of elections matters only when one is
     /// about to be evicted.
-    pub(super) fn encode_state(&self, to: &mut Encoder) {
+    pub(crate) fn encode_state(&self, to: &mut Encoder) {
         let Self { committed, elections, highest_term, forgotten_term, lost, violation } = self;
         violation.encode_with(to, |to| {
             to.put(committed);
@@ -114,7 +119,7 @@ impl LeaderCompleteness {
     }
 
     /// A new leader has everything that was committed in earlier terms.
-    fn check_leader(&mut self, change: &ServerChange<'_>) {
+    fn check_leader(&mut self, change: &ServerChange<'_, L>) {
         let term = change.after.term;
         let earlier = |index: &Index| self.committed(*index).is_some_and(|committed| committed.term < term);
         let Some(last) = (1..=self.committed.len() as Index).rev().find(earlier) else { return };
@@ -130,7 +135,7 @@ impl LeaderCompleteness {
         self.violation.at(change.event, note, &[committed.event], &[committed.node, change.node], &[index]);
     }
 
-    fn remember(&mut self, change: &ServerChange<'_>) {
+    fn remember(&mut self, change: &ServerChange<'_, L>) {
         let elections = Arc::make_mut(&mut self.elections);
         if elections.len() == REMEMBERED {
             self.forgotten_term = self.forgotten_term.max(elections.remove(0).term);
@@ -141,15 +146,15 @@ impl LeaderCompleteness {
     }
 
     /// Checks that leaders of later terms had the newly committed entries when they were elected.
-    fn check_commitment(&mut self, change: &ServerChange<'_>) {
+    fn check_commitment(&mut self, change: &ServerChange<'_, L>) {
         let (term, commit_index) = (change.after.term, change.after.commit_index.min(change.after.last_index));
         if term < self.highest_term {
             // Earlier commits from this term or before were already checked against leaders of later terms.
             let known = self.committed(commit_index).filter(|known| known.term <= term);
             let is_known = known.is_some_and(|known| self.hash_in(change.log, commit_index) == Some(known.hash));
             self.lost |= term < self.forgotten_term && !is_known;
-            let agree = |log: &Log, index| self.has(log, index, self.hash_in(change.log, index));
-            let lacks = |election: &&Election| election.term > term && !agree(&election.log, commit_index);
+            let agree = |log: &L, index| self.has(log, index, self.hash_in(change.log, index));
+            let lacks = |election: &&Election<L>| election.term > term && !agree(&election.log, commit_index);
             if let Some(leader) = self.elections.iter().find(lacks) {
                 let index = first_difference(commit_index, |index| agree(&leader.log, index));
                 let args = [change.event.at_us, leader.node.0 as u64, leader.term, index, term];
@@ -164,12 +169,12 @@ impl LeaderCompleteness {
     }
 
     /// Whether a log reaches an index, and has this prefix hash there as far as both are known.
-    fn has(&self, log: &Log, index: Index, hash: Option<u64>) -> bool {
+    fn has(&self, log: &L, index: Index, hash: Option<u64>) -> bool {
         index <= log.last_index() && !differ(self.hash_in(log, index), hash)
     }
 
     /// A log's prefix hash. Inside a snapshot of committed entries, it comes from the table of commits.
-    fn hash_in(&self, log: &Log, index: Index) -> Option<u64> {
+    fn hash_in(&self, log: &L, index: Index) -> Option<u64> {
         let end = log.snapshot_index();
         let is_covered = || index < end && self.committed_hash(end) == log.prefix_hash(end);
         log.prefix_hash(index).or_else(|| self.committed_hash(index).filter(|_| is_covered()))

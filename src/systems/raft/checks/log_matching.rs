@@ -11,19 +11,19 @@
 //! Cost: for each entry that is appended (or read from disk, at a start), a look into a table of the hashes first seen.
 
 use super::notes;
-use super::server_change::ServerChange;
+use super::server_change::{CheckedLog, ServerChange};
 use crate::base::{Chunked, Encoder, EventId, NodeId, Note};
 use crate::contract::violation::FirstViolation;
 use crate::systems::raft::core::{Index, Term};
 
 /// The checker of Log Matching.
 #[derive(Clone, Debug, Default)]
-pub(super) struct LogMatching {
+pub(crate) struct LogMatching {
     /// By index, from 1 on: the first entry seen there.
     first: Chunked<Seen, 256>,
     /// Entries of other terms at an index that has one already.
     others: Chunked<Seen>,
-    pub(super) violation: FirstViolation,
+    pub(crate) violation: FirstViolation,
 }
 
 /// The first occurrence of an entry.
@@ -38,22 +38,22 @@ struct Seen {
 }
 
 impl LogMatching {
-    pub(super) fn step(&mut self, change: &ServerChange<'_>) {
+    pub(crate) fn step(&mut self, change: &ServerChange<'_, impl CheckedLog>) {
         if change.has_new_snapshot()
-            && let Some(snapshot) = change.log.snapshot()
+            && let Some((index, term, hash)) = change.log.snapshot_end()
         {
-            self.check(change, snapshot.header.index, snapshot.header.term, snapshot.header.prefix_hash);
+            self.check(change, index, term, hash);
         }
         let Some(first) = change.first_changed() else { return };
         let first = first.max(change.log.first_index());
-        for (index, entry) in (first..).zip(change.log.iter_from(first)) {
-            self.check(change, index, entry.term, change.log.prefix_hash(index).unwrap_or(0));
+        for (index, term) in (first..).zip(change.log.terms_from(first)) {
+            self.check(change, index, term, change.log.prefix_hash(index).unwrap_or(0));
         }
     }
 
     /// Compares an entry with the first one of its index and term.
     #[inline]
-    fn check(&mut self, change: &ServerChange<'_>, index: Index, term: Term, hash: u64) {
+    fn check(&mut self, change: &ServerChange<'_, impl CheckedLog>, index: Index, term: Term, hash: u64) {
         if !self.violation.has_happened()
             && let Some(known) = self.look_up(index, Seen { term, hash, event: change.id(), node: change.node, next: 0 })
             && known.hash != hash
@@ -65,7 +65,7 @@ impl LogMatching {
     }
 
     /// Encodes the entries seen at each index. The order in which they appeared cannot affect the verdict.
-    pub(super) fn encode_state(&self, to: &mut Encoder) {
+    pub(crate) fn encode_state(&self, to: &mut Encoder) {
         self.violation.encode_with(to, |to| {
             to.len(self.first.len());
             for first in self.first.iter() {

@@ -7,6 +7,8 @@
 //!   Leader Completeness in `leader_completeness`, State Machine Safety in `state_machine_safety`;
 //! - terms and votes in `monotonic_term`, commit index and applied index in `monotonic_index`.
 //!
+//! The checkers of figure 3 read any [`server_change::CheckedLog`], so they also judge the state that the user's own Raft shows.
+//!
 //! A violated property keeps its first evidence forever. A server that reports a violation halts, and the related check fails.
 //! If any events go unchecked, every property that is not already violated becomes unknown.
 //!
@@ -15,16 +17,16 @@
 //! Traitors are not judged, and a violation that follows a second face names the traitor.
 
 pub(super) mod changes;
-mod election_safety;
+pub(crate) mod election_safety;
 pub(super) mod entries;
-mod leader_append_only;
-mod leader_completeness;
-mod log_matching;
+pub(crate) mod leader_append_only;
+pub(crate) mod leader_completeness;
+pub(crate) mod log_matching;
 mod monotonic_index;
-mod monotonic_term;
+pub(crate) mod monotonic_term;
 pub mod notes;
-mod server_change;
-mod state_machine_safety;
+pub(crate) mod server_change;
+pub(crate) mod state_machine_safety;
 #[cfg(test)]
 mod tests;
 

@@ -124,7 +124,14 @@ impl MonotonicTerm {
 }
 
 /// Checks that `after` neither lowers the term nor withdraws the vote of `before`.
-fn check(violation: &mut FirstViolation, event: &Event, node: NodeId, before: HardState, after: HardState, earlier: &[EventId]) {
+pub(crate) fn check(
+    violation: &mut FirstViolation,
+    event: &Event,
+    node: NodeId,
+    before: HardState,
+    after: HardState,
+    earlier: &[EventId],
+) {
     let (at, who, term): (u64, u64, Term) = (event.at_us, node.0 as u64, before.term);
     if after.term < term {
         let note = Note::new(&notes::MONOTONIC_TERM_VIOLATED, [at, who, term, after.term]);

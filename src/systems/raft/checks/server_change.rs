@@ -1,25 +1,81 @@
 //! The checkers' input: the state of one server before and after an event.
 
-use crate::base::{EventId, NodeId};
+use crate::base::{Encode, EventId, NodeId};
 use crate::sim::trace::Event;
 use crate::systems::raft::core::{Index, Log, Server, Term};
 use crate::systems::replicated::kv::Store;
 
+/// A log as the checkers read it. The methods mean the same as those of [`Log`].
+pub(crate) trait CheckedLog: Clone + Encode {
+    fn last_index(&self) -> Index;
+
+    fn prefix_hash(&self, index: Index) -> Option<u64>;
+
+    fn terms_from(&self, first: Index) -> impl Iterator<Item = Term>;
+
+    fn first_changed(&self) -> Option<Index>;
+
+    fn first_index(&self) -> Index {
+        1
+    }
+
+    fn snapshot_index(&self) -> Index {
+        0
+    }
+
+    /// The index, term and prefix hash that the snapshot claims for its last entry.
+    fn snapshot_end(&self) -> Option<(Index, Term, u64)> {
+        None
+    }
+}
+
+impl CheckedLog for Log {
+    #[inline]
+    fn last_index(&self) -> Index {
+        Log::last_index(self)
+    }
+
+    #[inline]
+    fn prefix_hash(&self, index: Index) -> Option<u64> {
+        Log::prefix_hash(self, index)
+    }
+
+    fn terms_from(&self, first: Index) -> impl Iterator<Item = Term> {
+        self.iter_from(first).map(|entry| entry.term)
+    }
+
+    fn first_changed(&self) -> Option<Index> {
+        Log::first_changed(self)
+    }
+
+    fn first_index(&self) -> Index {
+        Log::first_index(self)
+    }
+
+    fn snapshot_index(&self) -> Index {
+        Log::snapshot_index(self)
+    }
+
+    fn snapshot_end(&self) -> Option<(Index, Term, u64)> {
+        self.snapshot().map(|snapshot| (snapshot.header.index, snapshot.header.term, snapshot.header.prefix_hash))
+    }
+}
+
 /// The part of a server's state that the checkers keep from one event to the next.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) struct Digest {
-    pub(super) term: Term,
-    pub(super) voted_for: Option<NodeId>,
-    pub(super) leads: bool,
-    pub(super) commit_index: Index,
-    pub(super) last_applied: Index,
-    pub(super) last_index: Index,
+pub(crate) struct Digest {
+    pub(crate) term: Term,
+    pub(crate) voted_for: Option<NodeId>,
+    pub(crate) leads: bool,
+    pub(crate) commit_index: Index,
+    pub(crate) last_applied: Index,
+    pub(crate) last_index: Index,
     /// Index of the last entry in the snapshot; 0 without one.
-    pub(super) snapshot_index: Index,
+    pub(crate) snapshot_index: Index,
     /// The number of log truncations since the last start. With the last index, it shows whether the log has changed.
-    pub(super) truncations: u32,
+    pub(crate) truncations: u32,
     /// Prefix hash of the last entry.
-    pub(super) last_hash: u64,
+    pub(crate) last_hash: u64,
 }
 
 impl Digest {
@@ -54,17 +110,17 @@ impl Digest {
 }
 
 /// A running server that an event has changed.
-pub(super) struct ServerChange<'a> {
-    pub(super) event: &'a Event,
-    pub(super) node: NodeId,
+pub(crate) struct ServerChange<'a, L = Log> {
+    pub(crate) event: &'a Event,
+    pub(crate) node: NodeId,
     /// The state before the event; `None` if the server starts in this event.
-    pub(super) before: Option<Digest>,
-    pub(super) after: Digest,
-    pub(super) log: &'a Log,
-    pub(super) store: Option<&'a Store>,
+    pub(crate) before: Option<Digest>,
+    pub(crate) after: Digest,
+    pub(crate) log: &'a L,
+    pub(crate) store: Option<&'a Store>,
 }
 
-impl ServerChange<'_> {
+impl<L: CheckedLog> ServerChange<'_, L> {
     /// Whether the server becomes the leader of a term in this event.
     pub(super) fn is_elected(&self) -> bool {
         self.after.leads && !self.before.is_some_and(|before| before.leads && before.term == self.after.term)
@@ -102,7 +158,7 @@ pub(super) fn recorded(hash: u64) -> Option<u64> {
 
 /// The first index at which two logs differ, given that they differ at `last`. `agree` compares prefix hashes, so a binary
 /// search works.
-pub(super) fn first_difference(last: Index, agree: impl Fn(Index) -> bool) -> Index {
+pub(crate) fn first_difference(last: Index, agree: impl Fn(Index) -> bool) -> Index {
     let (mut low, mut high) = (0, last);
     while high - low > 1 {
         let middle = low + (high - low) / 2;

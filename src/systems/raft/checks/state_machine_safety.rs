@@ -15,7 +15,7 @@
 //! for the first time. With snapshots, a hash of the store for each snapshot.
 
 use super::notes;
-use super::server_change::{ServerChange, differ, first_difference, recorded};
+use super::server_change::{CheckedLog, ServerChange, differ, first_difference, recorded};
 use crate::base::{Chunked, Encoder, EventId, NodeId, Note, encode_fields};
 use crate::contract::violation::FirstViolation;
 use crate::sim::trace::Event;
@@ -24,12 +24,12 @@ use crate::systems::replicated::kv::Store;
 
 /// The checker of State Machine Safety.
 #[derive(Clone, Debug, Default)]
-pub(super) struct StateMachineSafety {
+pub(crate) struct StateMachineSafety {
     /// The first application of each entry, starting at index 1.
     applied: Chunked<Applied, 256>,
     /// The first store that was recorded after each entry, starting at index 1. Empty in a run without snapshots.
     stores: Chunked<Option<Applied>, 256>,
-    pub(super) violation: FirstViolation,
+    pub(crate) violation: FirstViolation,
 }
 
 /// The hash of a log's prefix or of a store, and where it first appeared.
@@ -44,7 +44,12 @@ encode_fields!(Applied { hash; skip event, node });
 
 impl StateMachineSafety {
     /// A snapshot is due after `snapshot_entries` applied entries, or never if that is 0.
-    pub(super) fn step(&mut self, change: &ServerChange<'_>, snapshot_entries: Index, has_traitor: impl Fn() -> bool) {
+    pub(crate) fn step(
+        &mut self,
+        change: &ServerChange<'_, impl CheckedLog>,
+        snapshot_entries: Index,
+        has_traitor: impl Fn() -> bool,
+    ) {
         if self.violation.has_happened() {
             return;
         }
@@ -64,7 +69,7 @@ impl StateMachineSafety {
     }
 
     /// A snapshot stands for the entries that were applied up to its index, and restores the store that they led to.
-    fn check_snapshot(&mut self, change: &ServerChange<'_>, has_traitor: impl Fn() -> bool) {
+    fn check_snapshot(&mut self, change: &ServerChange<'_, impl CheckedLog>, has_traitor: impl Fn() -> bool) {
         let index = change.after.last_applied;
         let entries = self.applied.get((index as usize).wrapping_sub(1)).copied();
         let store = self.stores.get((index as usize).wrapping_sub(1)).copied().flatten();
@@ -82,7 +87,7 @@ impl StateMachineSafety {
         }
     }
 
-    fn record_store(&mut self, change: &ServerChange<'_>) {
+    fn record_store(&mut self, change: &ServerChange<'_, impl CheckedLog>) {
         let index = change.after.last_applied as usize;
         (self.stores.len()..index).for_each(|_| self.stores.push(None));
         if matches!(self.stores.get(index.wrapping_sub(1)), Some(None))
@@ -92,7 +97,7 @@ impl StateMachineSafety {
         }
     }
 
-    fn check_entries(&mut self, change: &ServerChange<'_>) {
+    fn check_entries(&mut self, change: &ServerChange<'_, impl CheckedLog>) {
         let last_applied = change.after.last_applied;
         let known = (self.applied.len() as Index).min(last_applied);
         let agree = |index: Index| {
@@ -114,7 +119,7 @@ impl StateMachineSafety {
     }
 
     /// What was applied at each index. Prefix hashes are a chain, but entries are kept as each was first applied, one by one.
-    pub(super) fn encode_state(&self, to: &mut Encoder) {
+    pub(crate) fn encode_state(&self, to: &mut Encoder) {
         let StateMachineSafety { applied, stores, violation } = self;
         violation.encode_with(to, |to| {
             to.put(applied);

@@ -1,0 +1,103 @@
+//! The decisive steps of a violation, for the Log view and the editor. No verdict depends on them.
+
+use crate::base::{EventId, NodeId, Note, sorted};
+use crate::sim::trace::{Event, EventKind};
+use crate::systems::own::core::raft_state::ShownEntry;
+use crate::systems::own::core::server::Server;
+
+/// A step of a node.
+#[derive(Clone, Copy)]
+pub(crate) struct Moment {
+    pub(crate) node: NodeId,
+    pub(crate) at_us: u64,
+    pub(crate) event: EventId,
+    /// The line of the handler, call or timer that ran, or else the first line that sent a message.
+    pub(crate) line: Option<u32>,
+    /// The message that the step handled, with its sender.
+    pub(crate) handled: Option<(NodeId, EventId)>,
+}
+
+impl Moment {
+    pub(super) fn of(event: &Event, node: NodeId, server: &Server) -> Moment {
+        let answer = server.last_step().map(|step| &step.answer);
+        let line = answer.and_then(|it| it.shown.as_ref().and_then(|shown| shown.line).or_else(|| it.sends.first()?.1.line()));
+        Moment { line, ..Moment::without_line(event, node) }
+    }
+
+    pub(super) fn without_line(event: &Event, node: NodeId) -> Moment {
+        let handled = (event.kind == EventKind::Delivered).then_some((event.peer, event.item));
+        Moment { node, at_us: event.at_us, event: event.id, line: None, handled }
+    }
+
+    pub(super) fn sender(&self) -> Option<NodeId> {
+        self.handled.map(|(sender, _)| sender)
+    }
+}
+
+/// The end of a text's key, with the values of its placeholders `other` and `n`.
+#[derive(Clone, Copy)]
+pub(crate) struct Phrase {
+    pub(crate) key: &'static str,
+    pub(crate) other: NodeId,
+    pub(crate) n: u64,
+}
+
+impl Phrase {
+    pub(super) fn new(key: &'static str) -> Phrase {
+        Phrase { key, other: NodeId(0), n: 0 }
+    }
+
+    pub(super) fn other(self, other: NodeId) -> Phrase {
+        Phrase { other, ..self }
+    }
+
+    pub(super) fn n(self, n: u64) -> Phrase {
+        Phrase { n, ..self }
+    }
+}
+
+/// A violation as a short story.
+pub(crate) struct Failure {
+    pub(crate) property: &'static str,
+    /// The verdict's sentence, which serves where there is no title.
+    pub(crate) note: Option<Note>,
+    pub(crate) at_us: u64,
+    pub(crate) event: EventId,
+    /// The server that the title is about.
+    pub(crate) node: NodeId,
+    pub(crate) title: Option<Phrase>,
+    /// The entry that the story is about, with its index.
+    pub(crate) entry: Option<(u64, ShownEntry)>,
+    /// In order of time.
+    pub(crate) steps: Vec<(Phrase, Moment)>,
+}
+
+impl Failure {
+    pub(super) fn of(node: NodeId) -> Failure {
+        Failure { property: "", note: None, at_us: 0, event: EventId::NONE, node, title: None, entry: None, steps: Vec::new() }
+    }
+
+    pub(super) fn titled(self, title: Phrase) -> Failure {
+        Failure { title: Some(title), ..self }
+    }
+
+    pub(super) fn about(self, index: u64, entry: Option<&ShownEntry>) -> Failure {
+        Failure { entry: entry.map(|entry| (index, entry.clone())), ..self }
+    }
+
+    /// Adds a step, if it is known.
+    pub(super) fn step(mut self, phrase: Phrase, moment: impl Into<Option<Moment>>) -> Failure {
+        self.steps.extend(moment.into().map(|moment| (phrase, moment)));
+        self
+    }
+
+    pub(super) fn at(mut self, property: &'static str, note: Note, event: &Event) -> Failure {
+        sorted::sort_by_key(&mut self.steps, |(_, moment)| moment.at_us);
+        Failure { property, note: Some(note), at_us: event.at_us, event: event.id, ..self }
+    }
+
+    pub(super) fn is_about_entry_of(&self, other: &Failure) -> bool {
+        let hash = |failure: &Failure| failure.entry.as_ref().map(|(_, entry)| entry.prefix_hash);
+        hash(self) == hash(other)
+    }
+}

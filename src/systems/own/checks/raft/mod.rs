@@ -1,0 +1,154 @@
+//! The checks of a Raft in the user's code. They read the state that the servers show at the end of each step.
+//!
+//! The properties of the paper's figure 3 are judged by the checkers of the lab's own Raft, with `commit` as the applied index.
+//! That index may fall, which figure 2 allows when messages are reordered.
+
+mod commits;
+pub(crate) mod failure;
+mod figure3;
+mod observed;
+mod progress;
+mod votes;
+
+use self::commits::Commits;
+use self::failure::{Failure, Moment, Phrase};
+use self::figure3::Figure3;
+use self::observed::Observed;
+use self::progress::Progress;
+use super::PropertyId::{self, *};
+use super::quiet::Quiet;
+use super::{Step, notes};
+use crate::base::{Encoder, NodeId, Note};
+use crate::sim::trace::EventKind;
+use crate::systems::own::core::design::Workload;
+use crate::systems::own::core::raft_state::Malformed;
+use crate::systems::own::core::server::Server;
+use std::rc::Rc;
+
+pub(super) const OF_ELECTION: &[PropertyId] = OF_LOG.split_at(6).0;
+pub(super) const OF_LOG: &[PropertyId] = &[
+    CodeRuns,
+    RaftState,
+    ElectedByMajority,
+    ElectionSafety,
+    MonotonicTerm,
+    LeaderElected,
+    ReplyShape,
+    CommittedKept,
+    LeaderAppendOnly,
+    LogMatching,
+    LeaderCompleteness,
+    StateMachineSafety,
+    ElectableComplete,
+    CommitBeforeReply,
+    LogProgress,
+    RequestsSucceed,
+];
+
+#[derive(Clone, Default)]
+pub(crate) struct RaftChecks {
+    servers: Vec<Observed>,
+    figure3: Figure3,
+    commits: Commits,
+    progress: Progress,
+    failure: Option<Rc<Failure>>,
+}
+
+/// An event under inspection, with the failure that the pictures tell.
+struct Inspection<'a, 'b> {
+    step: &'a mut Step<'b>,
+    failure: &'a mut Option<Rc<Failure>>,
+}
+
+impl Inspection<'_, '_> {
+    fn has_failed(&self, property: PropertyId) -> bool {
+        self.step.violations.has(property)
+    }
+
+    /// Records a violation. The pictures tell the first one, until a server deletes the entry that it is about.
+    fn fail(&mut self, property: PropertyId, note: Note, nodes: &[NodeId], failure: Failure) {
+        if self.has_failed(property) {
+            return;
+        }
+        let failure = failure.at(super::PROPERTIES[property as usize], note, self.step.event);
+        let earlier = failure.steps.iter().map(|(_, moment)| moment.event).filter(|event| *event != self.step.event.id);
+        self.step.fail(property, note, &Vec::from_iter(earlier), nodes);
+        if self.failure.as_ref().is_none_or(|first| property == CommittedKept && first.is_about_entry_of(&failure)) {
+            *self.failure = Some(Rc::new(failure));
+        }
+    }
+}
+
+impl RaftChecks {
+    /// `returns` is the number of operations that had returned before this event.
+    pub(super) fn step(&mut self, step: &mut Step<'_>, quiet: &Quiet, returns: usize) {
+        let (event, world) = (step.event, step.world);
+        let design = &world.deployment().design;
+        self.servers.resize_with(design.servers.into(), Observed::default);
+        let inspection = &mut Inspection { step, failure: &mut self.failure };
+        let ran = event.node().filter(|_| event.kind.is_step() && event.kind != EventKind::Acted);
+        if let Some((node, server)) = ran.and_then(|node| Some((node, world.core(node).server()?)))
+            && server.failure().is_none()
+        {
+            let moment = Moment::of(event, node, server);
+            if event.kind == EventKind::Started {
+                self.servers[node.index()].restart(event.detail == 2);
+            }
+            if is_well_formed(inspection, server, moment) {
+                if let Some(change) = self.servers[node.index()].follow(server, moment) {
+                    votes::check(inspection, &mut self.servers, &change, server);
+                    self.commits.check_kept(inspection, &self.servers, &change);
+                    self.commits.follow(&self.servers, &change);
+                    self.figure3.step(inspection, &self.servers, &self.commits, &change);
+                    self.commits.check_electable(inspection, &self.servers, &change);
+                }
+                self.servers[node.index()].votes.follow_sends(event, server);
+            }
+        }
+        if design.workload == Workload::LinKv {
+            let history = world.history();
+            self.progress.step(inspection, &self.servers, quiet);
+            for operation in history.returns().iter_from(returns).map(|place| &history.operations()[*place as usize]) {
+                self.commits.check_reply(inspection, operation);
+                self.progress.returned(inspection, &self.servers, quiet, operation);
+            }
+        }
+    }
+
+    /// The failure that the pictures tell.
+    pub(crate) fn failure(&self) -> Option<&Failure> {
+        self.failure.as_deref()
+    }
+
+    /// The reason why a property that is not violated does not pass yet.
+    pub(super) fn open(&self, property: PropertyId) -> Option<Note> {
+        if property == LogProgress { self.progress.open() } else { self.figure3.open() }
+    }
+
+    pub(super) fn encode_state(&self, to: &mut Encoder) {
+        self.figure3.encode_state(to);
+        to.put(&(&self.servers, &self.commits, &self.progress));
+    }
+}
+
+/// Code may wait for a save before it calls `node.show`.
+fn is_well_formed(inspection: &mut Inspection<'_, '_>, server: &Server, moment: Moment) -> bool {
+    let (node, state) = (u64::from(moment.node.0), server.raft());
+    let note = match state.malformed {
+        None if server.shown().is_some() => return true,
+        None if inspection.step.world.hosts()[moment.node.index()].disk.pending().len() > 0 => return false,
+        None => Note::new(&notes::RAFT_STATE_NONE, [node]),
+        Some(Malformed::Role) => Note::new(&notes::RAFT_STATE_ROLE, [node]),
+        Some(Malformed::Term) => Note::new(&notes::RAFT_STATE_TERM, [node]),
+        Some(Malformed::Vote) => Note::new(&notes::RAFT_STATE_VOTE, [node]),
+        Some(Malformed::Commit) => Note::new(&notes::RAFT_STATE_COMMIT, [node]),
+        Some(Malformed::Log) => Note::new(&notes::RAFT_STATE_LOG, [node]),
+        Some(Malformed::Entry(place)) => Note::new(&notes::RAFT_STATE_ENTRY, [node, place]),
+        Some(Malformed::Dummy) => Note::new(&notes::RAFT_STATE_DUMMY, [node]),
+        Some(Malformed::CommitBeyondLog) => {
+            Note::new(&notes::RAFT_STATE_BEYOND, [node, state.commit.unwrap_or(0), state.log.last_index()])
+        }
+    };
+    inspection.fail(RaftState, note, &[moment.node], Failure::of(moment.node).step(Phrase::new("shows"), moment));
+    false
+}

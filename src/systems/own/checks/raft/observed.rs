@@ -1,0 +1,93 @@
+//! The checks' record of a server. It outlasts a crash, so a crashed server counts with the last state that it showed.
+
+use super::failure::Moment;
+use super::votes::Votes;
+use crate::base::{Chunked, encode_fields};
+use crate::systems::own::core::answer::Role;
+use crate::systems::own::core::raft_state::ShownLog;
+use crate::systems::own::core::server::Server;
+use crate::systems::raft::checks::server_change::{Digest, first_difference};
+
+#[derive(Clone, Default)]
+pub(super) struct Observed {
+    /// `None` from a start until the first shown state.
+    pub(super) state: Option<Digest>,
+    pub(super) log: ShownLog,
+    /// The step that added each entry.
+    appended: Chunked<Moment, 16>,
+    /// The highest commit index since the start.
+    pub(super) commit_max: u64,
+    /// The step in which it last became leader.
+    pub(super) elected: Option<Moment>,
+    pub(super) votes: Votes,
+}
+
+encode_fields!(Observed { log => log.prefix_hash(log.last_index()), commit_max, votes; skip state, appended, elected });
+
+/// A step in which a server's state changed.
+pub(super) struct Change {
+    pub(super) moment: Moment,
+    /// `None` after a start.
+    pub(super) before: Option<Digest>,
+    pub(super) after: Digest,
+    pub(super) old_log: ShownLog,
+    old_appended: Chunked<Moment, 16>,
+    /// The length of the prefix that the old log and the new one share.
+    pub(super) kept: u64,
+}
+
+impl Observed {
+    pub(super) fn restart(&mut self, has_lost_disk: bool) {
+        (self.state, self.commit_max) = (None, 0);
+        self.votes.restart(has_lost_disk);
+    }
+
+    /// Takes a server's well-formed state. `None` if it is the same as before.
+    pub(super) fn follow(&mut self, server: &Server, moment: Moment) -> Option<Change> {
+        let (before, log, commit) = (self.state, &server.raft().log, server.raft().commit.unwrap_or(0));
+        let kept = shared_prefix(&self.log, log);
+        let after = Digest {
+            term: server.term()?,
+            voted_for: server.vote(),
+            leads: server.role() == Role::Leader,
+            commit_index: commit,
+            last_applied: commit,
+            last_index: log.last_index(),
+            snapshot_index: 0,
+            truncations: before.map_or(0, |before| before.truncations + u32::from(kept < before.last_index)),
+            last_hash: log.prefix_hash(log.last_index())?,
+        };
+        if self.state.replace(after) == Some(after) {
+            return None;
+        }
+        let old_log = std::mem::replace(&mut self.log, log.clone());
+        let change = Change { moment, before, after, old_log, old_appended: self.appended.clone(), kept };
+        self.appended.truncate(kept as usize);
+        self.appended.extend((kept..after.last_index).map(|_| moment));
+        self.commit_max = self.commit_max.max(commit);
+        self.elected = Some(moment).filter(|_| change.is_elected()).or(self.elected);
+        Some(change)
+    }
+
+    /// The step that added the entry at an index.
+    pub(super) fn appended(&self, index: u64) -> Option<Moment> {
+        self.appended.get((index as usize).checked_sub(1)?).copied()
+    }
+}
+
+impl Change {
+    pub(super) fn is_elected(&self) -> bool {
+        self.after.leads && !self.before.is_some_and(|before| before.leads && before.term == self.after.term)
+    }
+
+    /// The step that had added the old log's entry at an index.
+    pub(super) fn old_appended(&self, index: u64) -> Option<Moment> {
+        self.old_appended.get((index as usize).checked_sub(1)?).copied()
+    }
+}
+
+/// The length of the prefix that two logs share.
+pub(super) fn shared_prefix(one: &ShownLog, other: &ShownLog) -> u64 {
+    let (last, agree) = (one.last_index().min(other.last_index()), |index| one.prefix_hash(index) == other.prefix_hash(index));
+    if agree(last) { last } else { first_difference(last, agree) - 1 }
+}
