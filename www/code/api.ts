@@ -64,6 +64,7 @@ const definitions = (entries: string[][]) => html`
 
 /** @param system names the page of the manual */
 export const apiTab = (system: string) => html`
+  <h2 class="hidden">API</h2>
   <p>${t("Every server runs the same file, without imports. Messages and saved values become JSON.")}</p>
   ${definitions(members().map((member) => [`\`${usageOf(member)}\``, `${member.help} ${member.more ?? ""}`]))}
   <h3>${t("Time, randomness and output")}</h3>

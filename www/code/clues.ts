@@ -2,6 +2,7 @@
 
 import { html, render } from "lit-html";
 import type { App } from "../app/app.ts";
+import { isEmbed } from "../course/storage.ts";
 import type { EventRow, Lab, VerdictRow } from "../netsplit.js";
 import { h } from "../ui/dom.ts";
 import { t } from "../ui/language.ts";
@@ -62,7 +63,7 @@ export class Clues {
 /** Turns to the code, also where it is not beside the picture. */
 function showLine({ look }: App) {
   look.openCode("code");
-  if (innerWidth < 768) document.getElementById("workbench")?.scrollIntoView();
+  if (!isEmbed()) document.getElementById("workbench")?.scrollIntoView();
 }
 
 /** The messages in the first violation's evidence that the code sent, and the lost one that the picture blames. */

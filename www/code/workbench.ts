@@ -261,7 +261,7 @@ function toLoss({ lab, time }: App, { id, lost_us }: ProgramMessage) {
 /** Turns to the picture where it is not beside the code. An error is to be read in the code. */
 function showPicture({ look, lab }: App) {
   if (lab?.programErrors().length !== 0) return look.openCode("code");
-  if (!isEmbed()) return void (innerWidth < 768 && document.querySelector("main")?.scrollIntoView());
+  if (!isEmbed()) return void document.querySelector("main")?.scrollIntoView();
   if (innerWidth >= 960) return;
   document.querySelector<HTMLElement>(".embed-code")?.focus();
   look.closeCode();

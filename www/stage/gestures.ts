@@ -315,7 +315,7 @@ export class Gestures {
     // Delivery by hand needs its list, and the message's menu has the same actions as Inspect.
     if (tab === "messages" && this.#app.look.selectedMessage !== null) return;
     // The workbench beside the picture shows the line that sent a message, and the log of a node.
-    if (tab === null && this.#app.run.program && innerWidth >= 768) return;
+    if (tab === null && this.#app.run.program && innerWidth >= 768 && innerHeight >= 500) return;
     if (tab !== "inspect") this.#app.look.openPanel("inspect", false);
   }
 

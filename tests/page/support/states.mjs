@@ -498,7 +498,7 @@ export const states = [
   {
     name: "exercise task",
     enter: async (page) => {
-      await page.evaluate(() => void (location.hash = "#own/broadcast"));
+      await page.evaluate(() => void (location.hash = "#own/echo"));
       await page.locator(".exercise-goal").waitFor();
     },
   },
