@@ -42,7 +42,7 @@ export class Captions {
   /** Gives an event other words, such as those of a step in a search's result. */
   retell = (event: EventRow) => event;
   #captionSince = 0;
-  #aside = { text: "", picture: "" };
+  #aside = { reason: "", firstResult: "", picture: "" };
   /** The newest story event waiting to be shown. */
   #waiting: EventRow | null = null;
   #violations = 0;
@@ -62,17 +62,23 @@ export class Captions {
     return this.run.waits && !this.showsResult ? `${t("The run waits for you.")} ${this.#sentence}`.trim() : this.#sentence;
   }
 
-  /** The text of a callout whose reason has no room on the picture, unless the caption already has it. */
+  /** The texts that have no room on the picture: a callout's, unless the caption already has it, and the first run's result. */
   get aside() {
-    return this.text.includes(this.#aside.text) ? "" : this.#aside.text;
+    const { reason, firstResult } = this.#aside;
+    return `${this.text.includes(reason) ? "" : reason} ${firstResult}`.trim();
+  }
+
+  get firstResult() {
+    return this.#aside.firstResult;
   }
 
   /** @param picture names the run, view and moment. A text stays with it, because a longer caption may resize the picture. */
-  setAside(text: string, picture: string) {
+  setAside(texts: { reason: string; firstResult: string }, picture: string) {
     const before = this.#aside;
-    if (text === "" && picture === before.picture) return;
-    this.#aside = { text, picture };
-    if (text !== before.text) this.frames.changed("caption");
+    const kept = picture === before.picture ? before : texts;
+    const [reason, firstResult] = [texts.reason || kept.reason, texts.firstResult || kept.firstResult];
+    this.#aside = { reason, firstResult, picture };
+    if (reason !== before.reason || firstResult !== before.firstResult) this.frames.changed("caption");
   }
 
   /** Whether the stage shows a violation or a finished lesson. A turn does not cover that until the user plays on. */

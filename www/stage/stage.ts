@@ -202,13 +202,14 @@ export class Stage extends Part {
     else this.#twin.removeAttribute("aria-activedescendant");
   }
 
-  /** Hands a callout that has no room for its reason to the caption. */
+  /** Hands to the caption what has no room on the picture: a callout's reason, or the first run's result. */
   #tellReason(targets: Target[]) {
     const { lab, run, caption } = this.app;
     if (this.#there || this.run !== run.focus || this.view !== this.app.look.view) return;
     const cursor = lab?.cursor();
     const picture = [run.n, run.focus, run.playing, this.view, cursor?.branch, cursor?.event, cursor?.at_us].join();
-    caption.setAside(targets.find(({ id }) => id === "callout-brief")?.label ?? "", picture);
+    const label = (wanted: string) => targets.find(({ id }) => id === wanted)?.label ?? "";
+    caption.setAside({ reason: label("callout-brief"), firstResult: label("first-run-aside") }, picture);
   }
 
   #twinId(id: string) {

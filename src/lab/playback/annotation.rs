@@ -20,6 +20,9 @@ const PLACE_STEP: f64 = 12.0;
 const PLACES_MAX: f64 = 120.0;
 /// The distance from the figure that a fuller wording is worth, pixels.
 const NEAR: f64 = 60.0;
+/// The id of the first run's result, and its id if it has no room. The page then adds the shape's label to the caption.
+const RESULT_ID: &str = "first-run";
+const UNPLACED_RESULT_ID: &str = "first-run-aside";
 
 /// Adds the callout, unless the picture has one, lacks the subject, or has no room even without its minor labels.
 pub(super) fn annotate(scene: &mut Scene, caption: &str, subject: &str) {
@@ -44,28 +47,43 @@ pub(super) fn annotate(scene: &mut Scene, caption: &str, subject: &str) {
 }
 
 /// Adds the first run's result as a pale outline, in the free place nearest to the present figure. It covers nothing.
-/// During playback it tries only the places right beside the figure.
-pub(super) fn recall(scene: &mut Scene, FirstResult { title, value, label }: &FirstResult, is_playing: bool) {
-    let Some(figure) = find(scene, "figure").or_else(|| largest_text(scene).filter(|_| !is_playing)) else { return };
+/// During playback it tries only the places right beside the figure. A still picture without a place leaves it to the caption.
+pub(super) fn recall(scene: &mut Scene, result: &FirstResult, is_playing: bool) {
+    let figure = find(scene, "figure").or_else(|| largest_text(scene).filter(|_| !is_playing));
+    let mut sheet = Sheet::new(&ViewOptions::sized(scene.width, scene.height));
+    match figure.and_then(|figure| place_result(scene, result, figure, is_playing)) {
+        Some((area, label)) => {
+            sheet.push(rounded(area, 8.0).filled(Role::Paper).stroked(Role::Line, 1.25, Dash::Dashed));
+            sheet.write(&label, area.middle(), Anchor::Middle);
+            sheet.describe(area, || RESULT_ID.to_owned(), || format!("{}: {}", result.title, result.text()));
+        }
+        None if is_playing => {}
+        None => {
+            let text = || format!("{}: {}.", result.title, result.text());
+            sheet.describe(Area::around(Point::default(), 0.0, 0.0), || UNPLACED_RESULT_ID.to_owned(), text);
+        }
+    }
+    scene.shapes.extend(sheet.finish(String::new()).shapes);
+}
+
+/// The best clear box for the first run's result, with the wording that fits it.
+fn place_result(scene: &Scene, result: &FirstResult, figure: Area, is_playing: bool) -> Option<(Area, Label)> {
+    let FirstResult { title, value, label } = result;
     let mut sheet = Sheet::new(&ViewOptions::sized(scene.width, scene.height));
     // Messages move, and the outline would jump to avoid them.
     let solids = scene.shapes.iter().filter(|shape| is_solid(shape, figure, scene) && !is_message(shape));
     let texts = scene.shapes.iter().filter(|shape| matches!(shape.form, Form::Text(_)));
     solids.chain(texts).map(Shape::area).chain([figure]).for_each(|area| sheet.reserve(area));
     scene.shapes.iter().for_each(|shape| avoid_lines(shape, &mut sheet.room.avoided));
-    let (whole, head) = (format!("{value} {label}"), Label::new(title, 12.0, Role::Muted));
+    let head = Label::new(title, 12.0, Role::Muted);
     let large = head.clone().line(value, 24.0, Role::Muted).bold().paragraph(label, 13.0, Role::Muted, value.is_empty(), 130.0);
-    let small = head.paragraph(whole.trim(), 12.0, Role::Muted, true, 130.0);
+    let small = head.paragraph(&result.text(), 12.0, Role::Muted, true, 130.0);
     let line = Label::new(format!("{title}: {}", if value.is_empty() { label } else { value }), 12.0, Role::Muted);
     let wordings = &[large, small, line][usize::from(scene.height < 300.0)..];
     let beside = wordings.iter().find_map(|label| Some((place_beside(&sheet, figure, label)?, label)));
     let places = wordings.iter().filter(|_| !is_playing).filter_map(|it| Some((nearest_place(&sheet, scene, figure, it)?, it)));
     let nearest = || places.min_by_key(|(area, _)| (gap(*area, figure) / NEAR) as u32);
-    let Some((area, label)) = beside.or_else(nearest) else { return };
-    sheet.push(rounded(area, 8.0).filled(Role::Paper).stroked(Role::Line, 1.25, Dash::Dashed));
-    sheet.write(label, area.middle(), Anchor::Middle);
-    sheet.describe(area, || "first-run".to_owned(), || format!("{title}: {}", whole.trim()));
-    scene.shapes.extend(sheet.finish(String::new()).shapes);
+    beside.or_else(nearest).map(|(area, label)| (area, label.clone()))
 }
 
 fn box_around(center: Point, label: &Label) -> Area {

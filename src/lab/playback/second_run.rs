@@ -32,6 +32,13 @@ pub(super) struct FirstResult {
     pub(super) label: String,
 }
 
+impl FirstResult {
+    /// The number with its words, or the verdict.
+    pub(super) fn text(&self) -> String {
+        format!("{} {}", self.value, self.label).trim().to_owned()
+    }
+}
+
 impl Playback {
     /// In a lesson's second run, the time from which it is worth watching, microseconds: shortly before the last action that
     /// precedes its first difference from the first run. `None` in other runs.
