@@ -4,14 +4,12 @@
 //! Its view has the id `lanes` and [`Axis::Ahead`](super::Axis::Ahead).
 
 use super::ViewInput;
+use super::fault_log::{Change, Skew};
 use super::past::{Fate, Flight, Past};
 use crate::base::{NodeId, sorted};
 use crate::drawing::frame::ViewFrame;
 use crate::drawing::lanes::chart::{Arrow, ArrowEnd, Bracket, Chart, Hatch, HatchPlace};
 use crate::drawing::scene::Role;
-use crate::sim::links::Links;
-use crate::sim::plan::{Action, ClockAct, ClockPlan, Network};
-use crate::sim::trace::Event;
 use crate::words::{self, Lang, render};
 use std::ops::RangeInclusive;
 
@@ -41,6 +39,11 @@ pub(crate) fn choose<T: Copy>(candidates: &[(T, Interest)], most: usize) -> (Vec
     let part =
         |is_chosen| (0..candidates.len()).filter(|index| order.contains(index) == is_chosen).map(|n| candidates[n].0).collect();
     (part(true), part(false))
+}
+
+/// Like [`choose`], for the candidates that have a reason to be shown: at least two, and at most `most`.
+pub(crate) fn choose_involved<T: Copy>(candidates: &[(T, Interest)], most: usize) -> (Vec<T>, Vec<T>) {
+    choose(candidates, candidates.iter().filter(|(_, interest)| *interest > Interest::None).count().clamp(2, most))
 }
 
 /// The hue of the client with this index.
@@ -73,8 +76,8 @@ pub(crate) fn bracket(words: &impl ViewFrame, key: &str, args: &[(&str, &str)], 
 /// Most hatches that ended before the span are left out. One stays, so an empty list means that the lanes have had no fault.
 pub(crate) fn add_faults(chart: &mut Chart, input: &ViewInput<'_>, past: Past<'_>) {
     let nodes: Vec<(usize, NodeId)> = chart.lanes.iter().enumerate().filter_map(|(n, lane)| Some((n, lane.node?))).collect();
-    let (lang, actions, clocks, first_us) = (input.options.lang, past.actions(), past.clocks(), chart.span_us.0);
-    for outage in past.outages() {
+    let (lang, span_us, first_us) = (input.options.lang, chart.span_us, chart.span_us.0);
+    for outage in past.outages_around(input.run, span_us) {
         if outage.to_us.is_some_and(|to_us| to_us < first_us) && !chart.hatches.is_empty() {
             continue;
         }
@@ -91,14 +94,24 @@ pub(crate) fn add_faults(chart: &mut Chart, input: &ViewInput<'_>, past: Past<'_
             });
         }
     }
-    chart
-        .hatches
-        .extend(nodes.iter().flat_map(|&(lane, node)| skews(input, &actions, clocks.as_deref(), (lane, node), first_us)));
-    chart.hatches.extend(partitions(input, &actions, &nodes, first_us));
+    past.read_faults(input.run, |log| {
+        for &(lane, node) in &nodes {
+            let along = |skew: &Skew| Vec::from_iter(skew_text(lang, *skew).map(|text| (HatchPlace::Along(lane), text)));
+            chart.hatches.extend(hatches(log.skews(node, span_us), first_us, &along));
+        }
+        chart.hatches.extend(hatches(log.cuts(span_us), first_us, &|cut| cuts(input, cut, &nodes)));
+    });
 }
 
 fn with_length(lang: Lang, key: &str, us: u64) -> String {
     words::format(lang, key, &[("length", &words::duration(lang, us))])
+}
+
+/// The hatches for a series of states, given the places and texts that each state calls for.
+fn hatches<T>(changes: &[Change<T>], first_us: u64, wanted: &dyn Fn(&T) -> Vec<(HatchPlace, String)>) -> Vec<Hatch> {
+    let mut hatches = Vec::new();
+    changes.iter().for_each(|change| update(&mut hatches, first_us, change.at_us, wanted(&change.state)));
+    hatches
 }
 
 /// Ends the open hatches that are not among the `present` ones, and begins the new ones.
@@ -116,56 +129,13 @@ fn update(hatches: &mut Vec<Hatch>, first_us: u64, at_us: u64, mut present: Vec<
     hatches.extend(present.into_iter().map(|(place, text)| Hatch { place, from_us: at_us, to_us: None, texts: vec![text] }));
 }
 
-/// The periods in which a node's wall clock is wrong.
-fn skews(
-    input: &ViewInput<'_>,
-    actions: &[(Event, Action)],
-    clocks: Option<&[ClockPlan]>,
-    (lane, node): (usize, NodeId),
-    first_us: u64,
-) -> Vec<Hatch> {
-    let own = actions.iter().filter_map(|(event, action)| match *action {
-        Action::Clock { node: owner, act } if owner == node => Some((event.at_us, act)),
-        _ => None,
-    });
-    // A clock can be wrong from the start. Without a recording, only its present state is known.
-    let start = match clocks {
-        Some(clocks) => clocks.iter().rfind(|clock| clock.node == node).map(|clock| (clock.wall_offset_us, clock.rate_ppm)),
-        None => input.run.node(node).map(|now| (now.wall_skew_us, now.rate_ppm)),
-    };
-    let first = start.into_iter().flat_map(|(offset_us, ppm)| [(0, ClockAct::Jump(offset_us)), (0, ClockAct::Rate(ppm))]);
-    let (lang, mut hatches, mut offset_us, mut drift_ppm, mut since_us) = (input.options.lang, Vec::new(), 0i64, 0i64, 0);
-    for (at_us, act) in first.chain(own) {
-        offset_us = offset_us.saturating_add(((at_us - since_us) as f64 * drift_ppm as f64 / 1e6) as i64);
-        since_us = at_us;
-        match act {
-            ClockAct::Jump(by_us) => offset_us = offset_us.saturating_add(by_us),
-            ClockAct::Rate(ppm) => drift_ppm = ppm,
-        }
-        let text = match (drift_ppm, offset_us) {
-            (0, 0) => None,
-            (0, _) => {
-                Some(with_length(lang, if offset_us > 0 { "lanes.ahead" } else { "lanes.behind" }, offset_us.unsigned_abs()))
-            }
-            _ => Some(words::format(lang, "lanes.drifts", &[])),
-        };
-        update(&mut hatches, first_us, at_us, text.map(|text| (HatchPlace::Along(lane), text)).into_iter().collect());
+/// The words for a wall clock that is wrong.
+fn skew_text(lang: Lang, Skew { offset_us, drift_ppm }: Skew) -> Option<String> {
+    match (drift_ppm, offset_us) {
+        (0, 0) => None,
+        (0, _) => Some(with_length(lang, if offset_us > 0 { "lanes.ahead" } else { "lanes.behind" }, offset_us.unsigned_abs())),
+        _ => Some(words::format(lang, "lanes.drifts", &[])),
     }
-    hatches
-}
-
-/// The periods in which links of the lanes' nodes are cut.
-fn partitions(input: &ViewInput<'_>, actions: &[(Event, Action)], nodes: &[(usize, NodeId)], first_us: u64) -> Vec<Hatch> {
-    let (mut hatches, mut links) = (Vec::new(), Links::new(input.names.cluster, &Network::default()));
-    for (event, action) in actions {
-        match action {
-            Action::Cut(cut) if links.cut(cut).is_ok() => {}
-            Action::Heal(healed) if links.heal(healed).is_ok() => {}
-            _ => continue,
-        }
-        update(&mut hatches, first_us, event.at_us, cuts(input, &links.all_cut().collect::<Vec<_>>(), nodes));
-    }
-    hatches
 }
 
 /// The hatches for these cut links: between neighboring lanes, or else along the first lane that has lost a server.

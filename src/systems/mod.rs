@@ -6,6 +6,7 @@ pub mod clock;
 pub mod commit;
 pub mod controls;
 pub mod corrections;
+pub(crate) mod fault_log;
 pub mod hotstuff;
 pub(crate) mod lanes;
 pub mod lock;

@@ -3,15 +3,21 @@
 //! Such a view is listed in [`Controls::draw_past`](super::controls::Controls::draw_past). Its cost grows with the events that it
 //! reads, so it reads the visible times only.
 
+use super::ViewInput;
+use super::fault_log::FaultLog;
 use crate::base::{EventId, NodeId, Note};
 use crate::contract::run::Run;
 use crate::sim::plan::{Action, ClockPlan};
 use crate::sim::trace::{Event, EventKind, Loss};
+use std::cell::RefCell;
 use std::fmt;
 use std::ops::{Range, RangeInclusive};
 
 /// The greatest number of events that one call reads. Of a longer range it reads the latest ones.
 const EVENTS_MAX: u64 = 20_000;
+
+/// A view's reading of the first and last time of the stretch that its axis compresses.
+pub(crate) type FindIdle = fn(&ViewInput<'_>, Past<'_>) -> Option<(u64, u64)>;
 
 /// The recorded events of one run up to the cursor. In a pair, their ids do not name the run.
 pub(crate) trait Trace {
@@ -21,8 +27,10 @@ pub(crate) trait Trace {
     fn visit(&self, positions: Range<u64>, visit: &mut dyn FnMut(&Event, &[Note]));
     /// The time of the event with this id, if it is still in memory.
     fn time_of(&self, id: EventId) -> Option<u64>;
-    /// The events of all faults, restarts and user actions.
-    fn faults(&self) -> Vec<Event>;
+    /// The events of the faults, restarts and user actions from a position onward, each with its position.
+    fn faults(&self, from: u64) -> Vec<(u64, Event)>;
+    /// The place of the branch's fault log. It is emptied when the branch changes.
+    fn fault_log(&self) -> &RefCell<Option<FaultLog>>;
     /// The notes that mark the time bar, each with its node, newest first.
     fn milestones(&self) -> Box<dyn Iterator<Item = (NodeId, &Note)> + '_>;
     /// The action that an event executed.
@@ -33,6 +41,8 @@ pub(crate) trait Trace {
     fn first_key(&self) -> Option<&str>;
     /// The first and last time of the open lesson's fixed axis.
     fn lesson_span(&self) -> Option<(u64, u64)>;
+    /// The idle stretch at the endings of the open lesson's scripted runs. Only the first call finds it.
+    fn lesson_idle_us(&self, find: FindIdle) -> Option<(u64, u64)>;
     /// The clocks that start with skew or drift.
     fn clocks(&self) -> Vec<ClockPlan>;
 }
@@ -154,7 +164,7 @@ impl<'a> Past<'a> {
     /// All faults and user actions since the start, oldest first. [`Event::by_hand`] tells them apart.
     pub(crate) fn actions(&self) -> Vec<(Event, Action)> {
         let Some(trace) = self.0 else { return Vec::new() };
-        trace.faults().into_iter().filter_map(|event| Some((event, trace.action(&event)?))).collect()
+        trace.faults(0).into_iter().filter_map(|(_, event)| Some((event, trace.action(&event)?))).collect()
     }
 
     /// The nodes that the open lesson chooses for the lane view.
@@ -172,9 +182,26 @@ impl<'a> Past<'a> {
         self.0?.lesson_span()
     }
 
-    /// The clocks that start with skew or drift; `None` for a run that was not recorded.
-    pub(crate) fn clocks(&self) -> Option<Vec<ClockPlan>> {
-        self.0.map(Trace::clocks)
+    /// The stretch that the open lesson's axis compresses from its start, so that the picture holds still while the run plays.
+    pub(crate) fn lesson_idle_us(&self, find: FindIdle) -> Option<(u64, u64)> {
+        self.0?.lesson_idle_us(find)
+    }
+
+    /// Brings the fault log up to the cursor, and reads it.
+    pub(super) fn read_faults<T>(&self, run: &dyn Run, read: impl FnOnce(&FaultLog) -> T) -> T {
+        let Some(trace) = self.0 else { return read(&FaultLog::new(run, None)) };
+        let mut place = trace.fault_log().borrow_mut();
+        let log = place.get_or_insert_with(|| FaultLog::new(run, Some(&trace.clocks())));
+        for (index, event) in trace.faults(log.end) {
+            log.add(index, &event, trace.action(&event));
+        }
+        log.cursor = trace.position_at(u64::MAX);
+        read(log)
+    }
+
+    /// The pauses and crashes in a span, and each node's last one before it, oldest first. Their cost does not grow with the run.
+    pub(crate) fn outages_around(&self, run: &dyn Run, span_us: (u64, u64)) -> Vec<Outage> {
+        self.read_faults(run, |log| log.outages(span_us))
     }
 
     /// All elections and commits since the start, each with its node, newest first.
@@ -185,7 +212,7 @@ impl<'a> Past<'a> {
     /// All pauses and crashes since the start, oldest first.
     pub(crate) fn outages(&self) -> Vec<Outage> {
         let mut outages: Vec<Outage> = Vec::new();
-        for event in self.0.map(Trace::faults).unwrap_or_default() {
+        for (_, event) in self.0.map(|trace| trace.faults(0)).unwrap_or_default() {
             let changes_status =
                 [EventKind::Paused, EventKind::Resumed, EventKind::Crashed, EventKind::Started].contains(&event.kind);
             let Some(node) = event.node().filter(|_| changes_status) else { continue };

@@ -648,11 +648,11 @@ impl Tree {
         marks.collect()
     }
 
-    /// The events of a branch's faults, restarts and user actions before a position, newest first.
-    pub(super) fn faults_backward(&self, id: BranchId, end: u64) -> impl Iterator<Item = &Event> {
+    /// The events of a branch's faults, restarts and user actions before a position, each with its own, newest first.
+    pub(super) fn faults_backward(&self, id: BranchId, end: u64) -> impl Iterator<Item = &(u64, Event)> {
         self.line(id).flat_map(move |(id, below)| {
             let faults = self.branch(id).trace.faults();
-            faults[..faults.partition_point(|(position, _)| *position < below.min(end))].iter().rev().map(|(_, event)| event)
+            faults[..faults.partition_point(|(position, _)| *position < below.min(end))].iter().rev()
         })
     }
 

@@ -55,6 +55,11 @@ impl TimeAxis {
         (self.from_us, self.to_us)
     }
 
+    /// The first and last time of the compressed stretch.
+    pub(super) fn idle_us(&self) -> Option<(u64, u64)> {
+        (self.idle_us.0 < self.idle_us.1).then_some((self.idle_us.0 as u64, self.idle_us.1 as u64))
+    }
+
     pub(crate) fn shows(&self, at_us: f64) -> bool {
         (self.from_us..=self.to_us).contains(&at_us)
     }

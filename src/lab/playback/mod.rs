@@ -49,12 +49,13 @@ use crate::contract::inspect::{NodeBefore, NodeStatus, RequestWay};
 use crate::scenario::challenge::LastReplay;
 use crate::scenario::{Compiled, Lesson};
 use crate::sim::plan::{Action, Intervention, Moment, Plan};
+use crate::systems::fault_log::FaultLog;
 use crate::timeline::steps::Steps;
 use crate::timeline::{Acted, BranchId, BranchInfo, BranchName, Predicate, Progress, Session, StepKind, Stop};
 use crate::view::rows::{EventRow, RowContext};
 use crate::words::{self, Names};
 use serde::Serialize;
-use std::cell::OnceCell;
+use std::cell::{OnceCell, RefCell};
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
@@ -122,6 +123,9 @@ pub struct Playback {
     last_experiment: experiment::LastExperiment,
     /// The length of the lesson's scripted runs, once a view has asked for it.
     scripted_us: OnceCell<Option<u64>>,
+    /// The stretch in which those runs are idle, likewise.
+    scripted_idle_us: OnceCell<Option<(u64, u64)>>,
+    fault_log: RefCell<Option<FaultLog>>,
     /// The lesson's first run, once this second one has asked for it.
     first_run: OnceCell<Option<second_run::FirstRun>>,
     last_result: Option<challenge::LastResult>,
@@ -213,6 +217,8 @@ impl Playback {
             last_ending: None,
             last_experiment: None,
             scripted_us: OnceCell::new(),
+            scripted_idle_us: OnceCell::new(),
+            fault_log: RefCell::default(),
             first_run: OnceCell::new(),
             last_result: None,
             playing: false,
@@ -665,6 +671,7 @@ impl Playback {
 
     pub(super) fn branch_changed(&mut self) {
         self.interventions = self.session.plan().interventions;
+        self.fault_log.take();
     }
 
     fn branch(&self, branch: &BranchInfo, name: String) -> BranchRow {

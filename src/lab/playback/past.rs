@@ -6,7 +6,9 @@ use crate::base::{EventId, NodeId, Note, RunSide};
 use crate::scenario::schema;
 use crate::sim::plan::{Action, ClockPlan};
 use crate::sim::trace::Event;
-use crate::systems::past::Trace;
+use crate::systems::fault_log::FaultLog;
+use crate::systems::past::{FindIdle, Trace};
+use std::cell::RefCell;
 use std::ops::Range;
 
 impl Playback {
@@ -33,11 +35,18 @@ impl Trace for Playback {
         Some(self.session.event(self.session.find(id.some()?.in_run(self.focus()))?)?.at_us)
     }
 
-    fn faults(&self) -> Vec<Event> {
+    fn faults(&self, from: u64) -> Vec<(u64, Event)> {
+        let latest = self.session.faults_backward().take_while(|(position, _)| *position >= from);
         // An action reaches both runs of a pair, and has its event in the first.
-        let mut faults = Vec::from_iter(self.session.faults_backward().filter(|it| it.id.which() == RunSide::First).copied());
+        let mut faults = Vec::from_iter(latest.filter(|(_, event)| event.id.which() == RunSide::First).copied());
+        #[cfg(test)]
+        crate::base::visits::add(faults.len());
         faults.reverse();
         faults
+    }
+
+    fn fault_log(&self) -> &RefCell<Option<FaultLog>> {
+        &self.fault_log
     }
 
     fn milestones(&self) -> Box<dyn Iterator<Item = (NodeId, &Note)> + '_> {
@@ -68,6 +77,10 @@ impl Trace for Playback {
 
     fn lesson_span(&self) -> Option<(u64, u64)> {
         self.scripted_span(0, LANES_LEAD_PERCENT)
+    }
+
+    fn lesson_idle_us(&self, find: FindIdle) -> Option<(u64, u64)> {
+        *self.scripted_idle_us.get_or_init(|| self.find_idle_us(find))
     }
 }
 
@@ -125,6 +138,50 @@ mod tests {
             });
             let is_bounded = early.iter().zip(late).all(|(early, late)| *early > 0 && late <= 2 * early);
             assert!(is_bounded, "{system}: {early:?}, then {late:?}");
+        }
+    }
+
+    /// A store without requests, in which a crash, a partition and a clock jump come and go in each of 600 seconds.
+    fn under_steady_faults() -> Playback {
+        let actions = [
+            "crash = 'R1'",
+            "restart = 'R1'",
+            "cut.islands = [['R1']]",
+            "heal = []",
+            "clock-jump = { node = 'R2', by = '2 s' }",
+            "clock-jump = { node = 'R2', by = '-2 s' }",
+        ];
+        let fault = |n: usize| format!("{{ at = '{} ms', do = {{ {} }} }}", n / 6 * 1_000 + n % 6 * 100 + 100, actions[n % 6]);
+        let faults = Vec::from_iter((0..600 * 6).map(fault)).join(", ");
+        open("store", &format!("cluster = {{ servers = 2, clients = 1 }}\nfaults = [{faults}]"), Config::default())
+    }
+
+    #[test]
+    fn a_frame_of_lanes_reads_no_more_faults_of_a_longer_run() {
+        let mut lab = under_steady_faults();
+        let [early, late] = [150, 600].map(|seconds| {
+            seek(&mut lab, seconds * SECOND);
+            // The first frame after a seek reads the faults that it has passed.
+            lab.scene("lanes", &ViewOptions::sized(1026.0, 434.0));
+            [0, seconds - 2].map(|from| {
+                let span = Some(((from * SECOND) as f64, (seconds * SECOND) as f64));
+                visits::during(|| drop(lab.scene("lanes", &ViewOptions { span, ..ViewOptions::sized(1026.0, 434.0) })))
+            })
+        });
+        assert!(early.iter().zip(late).all(|(early, late)| late <= 2 * early), "{early:?}, then {late:?}");
+    }
+
+    #[test]
+    fn the_lanes_have_the_same_faults_after_a_seek_back() {
+        let (mut rewound, options) = (under_steady_faults(), ViewOptions::sized(1026.0, 434.0));
+        seek(&mut rewound, 9 * SECOND);
+        rewound.scene("lanes", &options);
+        for at_us in [5_550_000, 5_350_000, 5_150_000] {
+            let [rewound, fresh] = [&mut rewound, &mut under_steady_faults()].map(|lab| {
+                seek(lab, at_us);
+                lab.scene("lanes", &options).expect("the view exists").label
+            });
+            assert!(rewound == fresh && rewound.contains("since 5."), "{rewound}\n{fresh}");
         }
     }
 

@@ -1,8 +1,10 @@
 //! A lesson's fixed time axis, from its scripted runs.
 
 use super::Playback;
+use crate::drawing::layout::ViewOptions;
 use crate::scenario::verify::ending_within;
 use crate::scenario::{Compiled, library};
+use crate::systems::past::{FindIdle, Past};
 use crate::systems::{Axis, entry};
 
 /// The greatest number of events that are played ahead, for each of a lesson's runs, to find its ending.
@@ -34,6 +36,25 @@ impl Playback {
         let length_us = usual_us.max(self.shown_end_us().saturating_sub(from_us) + planned_us / 50);
         (cursor.moment.at_us >= from_us && length_us / GROWTH_MAX <= usual_us).then_some((from_us, from_us + length_us))
     }
+
+    /// The stretch that a view compresses at the ending of this scripted run. It leaves out the times at which the lesson's other
+    /// run is busy, so that both have one axis.
+    pub(super) fn find_idle_us(&self, find: FindIdle) -> Option<(u64, u64)> {
+        let scenario = self.scenario.as_deref()?;
+        let script_us = (*self.scripted_us.get_or_init(|| scripted_us(scenario)))?;
+        let idle_us = |run: &Compiled| {
+            let session = run.performed_within(&run.plan, usize::MAX, EVENTS_MAX).ok()?;
+            let ended = Playback::of_lesson(session, self.row_context().lang, run.clone());
+            ended.scripted_us.get_or_init(|| Some(script_us));
+            let (from_us, to_us) = ended.scripted_span(0, LANES_LEAD_PERCENT)?;
+            let options = ViewOptions { span: Some((from_us as f64, to_us as f64)), ..ViewOptions::default() };
+            find(&ended.view_input(&options), Past::of(&ended))
+        };
+        let (own, first) = (idle_us(scenario)?, first_of(scenario));
+        let other = first.iter().flat_map(runs).find(|run| run.plan != scenario.plan).and_then(idle_us);
+        let shared = other.map(|other| (own.0.max(other.0), own.1.min(other.1)));
+        Some(shared.filter(|(from_us, to_us)| to_us.saturating_sub(*from_us) >= (own.1 - own.0) / 4 * 3).unwrap_or(own))
+    }
 }
 
 /// The first time of a late lesson's axis: shortly before its start or, if all its requests are already under way by then, the
@@ -52,15 +73,17 @@ fn scripted_us(scenario: &Compiled) -> Option<u64> {
     if lesson.challenge.is_some() || lesson.exercise.is_some() || lesson.search.is_some() {
         return None;
     }
-    // A second run does not know its first one, and a moved switch changes the steps.
-    let is_own = |first: &Compiled| runs(first).any(|run| run.plan == scenario.plan);
-    let built_in = library::compiled(&lesson.id).and_then(Result::ok).filter(is_own);
     let length = |run: &Compiled| ending_within(run, EVENTS_MAX)?.checked_sub(lesson.start_us).filter(|us| *us > 0);
-    match Vec::from_iter(runs(built_in.as_ref().unwrap_or(scenario)).map(length))[..] {
-        [Some(first), Some(second)] if first >= second / 2 && second >= first / 4 => Some(first.max(second)),
+    match Vec::from_iter(runs(first_of(scenario).as_ref().unwrap_or(scenario)).map(length))[..] {
+        [Some(first), Some(second)] if first >= second / 3 && second >= first / 4 => Some(first.max(second)),
         [_, second] if lesson.is_fix => second,
         ref lengths => *lengths.first()?,
     }
+}
+
+/// The built-in first run of a scenario's lesson, which a second run does not know. `None` if a moved switch has changed the steps.
+fn first_of(scenario: &Compiled) -> Option<Compiled> {
+    library::compiled(&scenario.lesson.id)?.ok().filter(|first| runs(first).any(|run| run.plan == scenario.plan))
 }
 
 /// A lesson's first run, and its second if it has one.

@@ -188,8 +188,8 @@ impl Session {
         self.tree.marks_backward(self.here.branch, self.cursor().position)
     }
 
-    /// The events of the faults, restarts and user actions before the cursor, newest first.
-    pub(crate) fn faults_backward(&self) -> impl Iterator<Item = &Event> {
+    /// The events of the faults, restarts and user actions before the cursor, each with its position, newest first.
+    pub(crate) fn faults_backward(&self) -> impl Iterator<Item = &(u64, Event)> {
         self.tree.faults_backward(self.here.branch, self.cursor().position)
     }
 

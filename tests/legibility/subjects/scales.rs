@@ -81,16 +81,12 @@ fn laptop(lab: &Playback, scenario: &Compiled) -> Scene {
 }
 
 #[test]
-fn views_that_cannot_be_panned_keep_their_ticks_through_both_runs() {
-    for id in ["bus/payment-fails", "raft/replace-a-server", "clock/no-commit-wait", "clock/hybrid-skew"] {
+fn views_keep_their_ticks_through_both_runs() {
+    for id in ["bus/payment-fails", "raft/replace-a-server", "clock/no-commit-wait", "clock/hybrid-skew", "region/strong-seat"] {
         let (scenario, mut first) = (lesson(id), None);
         walk(&scenario, |moment, lab| {
             let ticks = ticks(&laptop(lab, &scenario));
             assert!(ticks.len() > 3, "{id}, {moment}: {ticks:?}");
-            // With commit wait, the second run is three times as long as the first.
-            if (id, moment) == ("clock/no-commit-wait", "fix") {
-                return;
-            }
             assert_eq!(first.get_or_insert_with(|| ticks.clone()), &ticks, "{id}, {moment}");
         });
     }

@@ -36,12 +36,27 @@ impl Chart {
     /// Paints the chart at the cursor. The scene's summary tells its contents in the order of time.
     pub(crate) fn draw(&self, actors: Actors<'_>, run: &dyn Run) -> Scene {
         let layout = Layout::new(self, actors.options);
-        let axis = TimeAxis::new(layout.axis(), (self.span_us.0 as f64, self.span_us.1 as f64));
-        let axis = if self.compresses { axis.compressed_by(self.busy_times(), COMPRESSION_MAX) } else { axis };
+        let axis = self.axis(layout.axis());
         let painter = Painter { chart: self, actors, layout, axis, now_us: actors.now_us as u64 };
         let mut sheet = Sheet::new(actors.options);
         painter.draw(&mut sheet, run);
         sheet.finish(if actors.options.naming == Naming::None { String::new() } else { painter.story() })
+    }
+
+    /// The stretch that the axis compresses.
+    pub(crate) fn idle_us(&self) -> Option<(u64, u64)> {
+        self.axis(Area::around(Point::default(), 1.0, 1.0)).idle_us()
+    }
+
+    fn axis(&self, plot: Area) -> TimeAxis {
+        let is_idle = |(from_us, to_us): &(u64, u64)| !self.busy_times().iter().any(|at_us| from_us < at_us && at_us < to_us);
+        let is_shown = |(from_us, to_us): &(u64, u64)| self.span_us.0 <= *from_us && *to_us <= self.span_us.1;
+        let busy_us = match self.fixed_idle_us.filter(is_shown).filter(is_idle) {
+            Some((from_us, to_us)) => vec![from_us, to_us],
+            None if self.compresses => self.busy_times(),
+            None => Vec::new(),
+        };
+        TimeAxis::new(plot, (self.span_us.0 as f64, self.span_us.1 as f64)).compressed_by(busy_us, COMPRESSION_MAX)
     }
 
     /// The times at which something begins or ends, and the end of the span.

@@ -84,7 +84,8 @@ impl ViewFrame for Reader<'_> {
 
 impl<'a> Reader<'a> {
     fn new(frame: &'a Frame<'a>, past: Past<'_>) -> Reader<'a> {
-        let (span_us, mut outages) = (lanes::span(frame.input, 4 * SECOND), past.outages());
+        let span_us = lanes::span(frame.input, 4 * SECOND);
+        let mut outages = past.outages_around(frame.input.run, span_us);
         outages.retain(|outage| outage.to_us.is_none_or(|to_us| to_us >= span_us.0));
         let route = Route::new(frame, &past.lanes(), &outages);
         let mut reader = Reader { frame, span_us, now_us: frame.input.now_us as u64, outages, route, orders: Vec::new() };

@@ -25,7 +25,15 @@ use crate::systems::{Axis, View, ViewInput};
 pub(crate) const VIEW: View = View { id: "lanes", axis: Axis::Ahead, draw: |input| draw_past(input, Past::default()) };
 
 pub(crate) fn draw_past(input: &ViewInput<'_>, past: Past<'_>) -> Scene {
-    let Some(frame) = Frame::new(input) else { return Chart::default().draw(input.actors(), input.run) };
+    let mut chart = read(input, past);
+    if chart.lanes.iter().all(|lane| lane.backlog.is_none()) {
+        chart.fixed_idle_us = past.lesson_idle_us(|input, past| read(input, past).idle_us());
+    }
+    chart.draw(input.actors(), input.run)
+}
+
+fn read(input: &ViewInput<'_>, past: Past<'_>) -> Chart {
+    let Some(frame) = Frame::new(input) else { return Chart::default() };
     let is_steady = frame.config.has_steady_traffic;
     let span_us = lanes::span(input, if is_steady { 60 * SECOND } else { 5 * SECOND });
     let (key, requests) = (frame.key(past.first_key()), Request::latest(&frame));
@@ -48,7 +56,7 @@ pub(crate) fn draw_past(input: &ViewInput<'_>, past: Past<'_>) -> Scene {
         reader.add_values(&mut chart, past)
     }
     lanes::add_faults(&mut chart, input, past);
-    chart.draw(input.actors(), input.run)
+    chart
 }
 
 /// A run, with the choice of what its picture shows.
@@ -71,9 +79,7 @@ impl Reader<'_> {
         let has_user = |region| (0..routing.users.len()).any(|at| self.frame.nearest(routing.users(at)) == region);
         let is_used = |region| has_user(region) || self.frame.mode() == Mode::Strong;
         let all = self.frame.config.regions().iter().map(|region| (region, self.interest(region, is_used(region))));
-        let all: Vec<(u8, Interest)> = all.collect();
-        let wanted = all.iter().filter(|(_, interest)| *interest > Interest::None).count();
-        let mut regions = lanes::choose(&all, if self.is_crowded() { 2 } else { wanted.clamp(2, LANES_MAX) }).0;
+        let mut regions = lanes::choose_involved(&Vec::from_iter(all), if self.is_crowded() { 2 } else { LANES_MAX }).0;
         // A home region without users stands between the regions that forward to it.
         if self.frame.mode() == Mode::HomeRegion && matches!(regions[..], [_, _, last] if !has_user(last)) {
             regions.swap(1, 2);

@@ -86,7 +86,7 @@ impl Frame<'_> {
     }
 
     fn add_lanes(&mut self, chart: &mut Chart, past: Past<'_>) {
-        let faulty: Vec<NodeId> = past.outages().iter().map(|outage| outage.node).collect();
+        let faulty: Vec<NodeId> = past.outages_around(self.input.run, chart.span_us).iter().map(|outage| outage.node).collect();
         let chosen = past.lanes();
         let interest = |replica: NodeId| match self.interest(replica) {
             _ if chosen.contains(&replica) => Interest::Evidence,
@@ -94,8 +94,7 @@ impl Frame<'_> {
             own => own,
         };
         let candidates: Vec<(NodeId, Interest)> = (0..self.config().replicas).map(NodeId).map(|it| (it, interest(it))).collect();
-        let involved = candidates.iter().filter(|(_, interest)| *interest > Interest::None).count();
-        let (mut shown, left_out) = lanes::choose(&candidates, involved.clamp(2, LANES_MAX));
+        let (mut shown, left_out) = lanes::choose_involved(&candidates, LANES_MAX);
         let places = self.input.run.places();
         let place = |replica: NodeId| places.iter().position(|(_, nodes)| nodes.contains(&replica));
         // From west to east: Tokyo, Virginia, Ireland. Each region is then beside its nearest one.
