@@ -2,7 +2,7 @@
 
 use super::validate::OpenError;
 use crate::sim::plan::Plan;
-use serde_json::Value;
+use serde_json::{Value, json};
 use std::cell::RefCell;
 use std::rc::Rc;
 
@@ -102,6 +102,52 @@ pub fn with_code(plan: &Plan, code: &str) -> Plan {
     let mut design = design_of(plan).unwrap_or_default();
     design["code"] = code.into();
     Plan { design: Some(design.to_string()), ..plan.clone() }
+}
+
+/// The key of a test's terms in a design.
+pub(crate) const TEST: &str = "test";
+
+/// The number of events at which a test's run fails, so that a storm of messages cannot stall a class's grading.
+pub(crate) const EVENTS_MAX: u64 = 100_000;
+
+/// The demands of an exercise's test. They are a part of the plan, so the run fails wherever it is opened.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub(crate) struct TestTerms {
+    pub(crate) end_us: u64,
+    /// The ids of the optional checks.
+    pub(crate) checks: Vec<String>,
+    /// The least share of successful operations. `None` in a shortened run, which is not judged as a whole at its end.
+    pub(crate) success_ppm: Option<u32>,
+    /// The number of messages per operation that the code must stay below.
+    pub(crate) messages_limit: Option<u32>,
+}
+
+impl TestTerms {
+    /// The terms in a plan's design; `None` if it has none, or malformed ones.
+    pub(crate) fn of(plan: &Plan) -> Option<TestTerms> {
+        TestTerms::read(design_of(plan)?.get(TEST)?)
+    }
+
+    pub(crate) fn read(terms: &Value) -> Option<TestTerms> {
+        let number = |key| terms.get(key).map_or(Some(None), |value| value.as_u64()?.try_into().ok().map(Some));
+        let checks = terms.get("checks").map_or(Some(&[][..]), |checks| checks.as_array().map(Vec::as_slice))?;
+        Some(TestTerms {
+            end_us: terms["end_us"].as_u64()?,
+            checks: checks.iter().map(|check| check.as_str().map(str::to_owned)).collect::<Option<_>>()?,
+            success_ppm: number("success_ppm")?,
+            messages_limit: number("messages_per_operation")?,
+        })
+    }
+
+    /// The same plan with these terms.
+    pub(crate) fn imposed_on(&self, plan: &Plan) -> Plan {
+        let mut design = design_of(plan).unwrap_or_default();
+        design[TEST] = json!({"end_us": self.end_us, "checks": self.checks});
+        for (key, number) in [("success_ppm", self.success_ppm), ("messages_per_operation", self.messages_limit)] {
+            number.into_iter().for_each(|number| design[TEST][key] = number.into());
+        }
+        Plan { design: Some(design.to_string()), ..plan.clone() }
+    }
 }
 
 pub(crate) fn design_of(plan: &Plan) -> Option<Value> {

@@ -5,8 +5,10 @@ use super::compile::Compiled;
 use super::lesson::Lesson;
 use super::schema::{self, FixPlan, Scenario};
 use crate::base::NodeId;
+use crate::contract::program::TestTerms;
 use crate::sim::plan::{Cluster, Plan};
 use crate::sim::resize::resized;
+use crate::timeline::predicate::Predicate;
 use serde::{Deserialize, Serialize};
 
 /// The goal of a fix that ends with its steps.
@@ -117,8 +119,11 @@ impl Compiled {
 
     /// The scenario that describes a run of this plan. That is the fix's for the fix's plan, and also for other settings or sizes
     /// if the fix has nodes, operations or faults of its own. Otherwise it is this one, with the steps for the position
-    /// of its switches.
-    pub fn for_plan(self, plan: &Plan) -> Compiled {
+    /// of its switches, or with the length of the exercise's test.
+    pub fn for_plan(mut self, plan: &Plan) -> Compiled {
+        if let Some(TestTerms { end_us, .. }) = self.lesson.exercise.as_ref().and_then(|_| TestTerms::of(plan)) {
+            (self.lesson.end_us, self.lesson.goal) = (end_us, Predicate::Time { at_us: end_us });
+        }
         let only_fix = |fix: &Plan, matches: fn(&Plan, &Plan) -> bool| matches(fix, plan) && !matches(&self.plan, plan);
         let is_fixed =
             |fix: &Plan| is_same_plan(fix, plan) || only_fix(fix, has_same_script) || only_fix(fix, has_same_script_at_any_size);

@@ -139,6 +139,8 @@ pub struct Exercise {
     pub messages_per_operation: Option<u32>,
     /// The least share of a run's operations that must succeed.
     pub success: Option<Chance>,
+    /// The ids of the optional checks that all tests apply.
+    pub checks: Vec<String>,
     /// The tests, usually one for each kind of fault.
     pub tests: Vec<Test>,
 }

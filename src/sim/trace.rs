@@ -6,7 +6,7 @@
 use super::plan::Action;
 use super::traitor::TraitorAct;
 use crate::base::ids::PlaceKind;
-use crate::base::{EventId, Level, NodeId, Note, RunSide};
+use crate::base::{EventId, Level, NodeId, Note, Place, RunSide};
 
 /// The kind of event.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -121,6 +121,14 @@ impl Event {
         "world.lost",
         "world.missed",
     ];
+
+    /// The number of the plan's item that ends a test. It has no action.
+    pub(super) const TEST_END: u32 = u32::MAX;
+
+    /// Whether the event is the end of a test.
+    pub(crate) fn is_test_end(&self) -> bool {
+        self.item == EventId::new(Place::plan(), Event::TEST_END)
+    }
 
     /// True if the event is a user's action.
     pub fn by_hand(&self) -> bool {

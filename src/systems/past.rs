@@ -7,6 +7,7 @@ use super::ViewInput;
 use super::fault_log::FaultLog;
 use crate::base::{EventId, NodeId, Note};
 use crate::contract::run::Run;
+use crate::contract::verdict::Verdict;
 use crate::sim::plan::{Action, ClockPlan};
 use crate::sim::trace::{Event, EventKind, Loss};
 use std::cell::RefCell;
@@ -45,6 +46,8 @@ pub(crate) trait Trace {
     fn lesson_idle_us(&self, find: FindIdle) -> Option<(u64, u64)>;
     /// The clocks that start with skew or drift.
     fn clocks(&self) -> Vec<ClockPlan>;
+    /// The violation that stands before the cursor although a later event found it.
+    fn backdated(&self) -> Option<Verdict>;
 }
 
 /// A run's events up to the cursor. The default has none, for a run that was not recorded.
@@ -96,6 +99,11 @@ pub(crate) struct Outage {
 impl<'a> Past<'a> {
     pub(crate) fn of(trace: &'a dyn Trace) -> Past<'a> {
         Past(Some(trace))
+    }
+
+    /// See [`Trace::backdated`].
+    pub(crate) fn backdated(self) -> Option<Verdict> {
+        self.0?.backdated()
     }
 
     /// The positions of the events within these times, microseconds.

@@ -6,7 +6,7 @@ use crate::sim::trace::Event;
 use crate::words::Lang;
 
 // Only records: all code that reads the system's world is behind the trait.
-pub(crate) use super::own::facts::{Cause, Halt, Journal, Listed, Lost, Printed, Sent, ShownField};
+pub(crate) use super::own::facts::{Blame, Cause, Halt, Journal, Listed, Lost, Printed, Sent, ShownField};
 
 /// A run with a program, at its present.
 pub(crate) trait ProgramFacts {
@@ -41,6 +41,12 @@ pub(crate) trait ProgramFacts {
 
     /// The worst verdict, and among equals the first that is the workload's own.
     fn decisive(&self) -> Option<Verdict>;
+
+    /// The violation that was found at the end of a test and stands at an earlier event.
+    fn backdated(&self) -> Option<Verdict>;
+
+    /// The line and the error behind a violation.
+    fn blame(&self, verdict: &Verdict) -> Blame;
 
     /// The cause of a program's output, or of the fate of its reply. `None` if the trace's cause is right.
     fn cause(&self, event: &Event) -> Option<Cause>;

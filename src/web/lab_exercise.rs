@@ -32,6 +32,8 @@ struct FailingRunRow {
     event: u64,
     at_us: u64,
     reason: String,
+    line: Option<u32>,
+    error: Option<String>,
 }
 
 #[wasm_bindgen]
@@ -83,9 +85,9 @@ impl Lab {
             let mut shortener = Shortener::new(scenario, &code, test as usize, seed).map_err(|why| problem(read, why))?;
             let mut lesson = opened.own_text().map(str::to_owned);
             Ok(Box::new(move |spent| {
-                Ok(shortener.work(spent)?.map(|FailingRun { plan, event, at_us, flaw }| {
+                Ok(shortener.work(spent)?.map(|FailingRun { plan, event, at_us, flaw, blame }| {
                     let plan = RunWithLesson { engine: None, run: SavedRun::new(plan), lesson: lesson.take() };
-                    row(&FailingRunRow { plan, event, at_us, reason: context.flaw(&flaw) })
+                    row(&FailingRunRow { plan, event, at_us, reason: context.flaw(&flaw), line: blame.line, error: blame.error })
                 }))
             }))
         })

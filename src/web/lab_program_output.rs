@@ -14,6 +14,12 @@ impl Lab {
         self.get(empty_list(), |opened| opened.playback.program_errors())
     }
 
+    /// The line of the code that is closest to the first violation up to the cursor; null if there is none.
+    #[wasm_bindgen(js_name = failedLine, unchecked_return_type = "FailedLine | null")]
+    pub fn failed_line(&self) -> JsValue {
+        self.get(JsValue::NULL, |opened| opened.playback.failed_line())
+    }
+
     /// The last lines that the code printed up to the cursor: on all servers, or on one, such as `n0` or `node:0`.
     #[wasm_bindgen(js_name = programLog, unchecked_return_type = "ProgramLog")]
     pub fn program_log(&self, #[wasm_bindgen(unchecked_optional_param_type = "string")] node: JsValue) -> JsValue {

@@ -702,6 +702,14 @@ export interface Explored {
   end: SearchEnd | null;
 }
 
+/** The line of the code that is closest to a failed check. */
+export interface FailedLine {
+  /** The line of the code, from 1. */
+  line: number;
+  /** The check's sentence. */
+  text: string;
+}
+
 /** A property violation and its place in the session. */
 export interface Failure {
   /** The id of the branch with the violation. */
@@ -2177,9 +2185,13 @@ export interface TaskMessage {
 /** The first run of a test that failed. */
 export interface TestFailure {
   seed: number;
-  /** The id of the violated property; null if the run failed for another reason. */
+  /** The id of the violated property; null if a check is undecided. */
   property: string | null;
   reason: string;
+  /** The line of the code that is closest to the failure, from 1. */
+  line: number | null;
+  /** The engine's text for the error that halted a server. */
+  error: string | null;
 }
 
 /** The results of an exercise's tests so far. */

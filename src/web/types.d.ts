@@ -58,7 +58,7 @@ export interface SweepOptions extends JobOptions {
   onProgress?: (sweep: Sweep) => void;
 }
 /** A run that fails a test of an exercise, and the point at which it has failed. */
-export interface FailingRun { plan: object; event: number; at_us: Microseconds; reason: string }
+export interface FailingRun { plan: object; event: number; at_us: Microseconds; reason: string; line: number | null; error: string | null }
 export interface RunUntilOptions extends JobOptions { limit_us?: Microseconds }
 /** Limits on how many more timelines to try and how many more events to execute. With `property`, other violations are ignored. */
 export interface SearchOptions extends JobOptions { runs?: number; events?: number; property?: string }

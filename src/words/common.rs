@@ -358,8 +358,6 @@ pub(super) static TEXTS: &[(&str, &str)] = &[
     ("change.fixed", "\"{rule}\" corrected"),
     ("change.of", "{change} ({owner})"),
     ("exercise.cost", "Messages per operation: {n}. The goal is under {limit}."),
-    ("exercise.few-successes", "Too few operations succeeded: {n} of {all}. The test needs {needed}."),
-    ("exercise.too-long", "The run was stopped after {n} {n|event|events}. Send fewer messages."),
     ("error.no-exercise", "This scenario has no such test."),
     ("error.no-exercise.hint", "Open an exercise that has tests."),
     ("refused.recording", "A recording can only be replayed. To try a change, run netsplit test again."),

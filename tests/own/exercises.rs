@@ -2,7 +2,7 @@
 
 use super::kit::{self, reply};
 use netsplit::contract::program::with_code;
-use netsplit::scenario::exercise::{FailingRun, Flaw, Grade, Grader, Shortener, Untestable};
+use netsplit::scenario::exercise::{FailingRun, Grade, Grader, Shortener, Untestable};
 use netsplit::scenario::{Compiled, file, library, write};
 use netsplit::search::{Bounds, Coordinator, Explorer, Gap, Goal, Method, Query, Searcher, Seeds, Worker};
 use netsplit::sim::plan::{Action, Moment, Plan};
@@ -101,7 +101,7 @@ fn every_kind_of_fault_varies_with_the_seed_and_is_repaired() {
         let text = EXERCISE.replace("fault = \"partition\"", &format!("fault = \"{kind}\""));
         solution();
         assert!(grade(&text, false).passed(), "{kind}");
-        // This run ends before the final reads, so it fails without a violation and keeps all its faults.
+        // This run ends before the final reads, so it fails as a whole and keeps all its faults.
         let faults = |seed| shortest(&text.replace("9 s", "5 s"), seed).unwrap().plan.faults;
         assert!(!faults(1).is_empty() && faults(1) != faults(2), "{kind}");
         assert!(faults(1).iter().all(|fault| (500_000..=4_000_000).contains(&fault.at_us)), "{kind}");
@@ -111,12 +111,13 @@ fn every_kind_of_fault_varies_with_the_seed_and_is_repaired() {
 #[test]
 fn too_many_messages_too_few_successes_and_undecided_checks_do_not_pass() {
     solution();
+    let property = |grade: &Grade, test: usize| grade.tests[test].failure.as_ref()?.1.violated();
     let costly = grade(&EXERCISE.replace("operation = 20", "operation = 2"), false);
-    assert!(!costly.passed() && !costly.is_within_limit() && costly.tests.iter().all(|test| test.failure.is_none()));
+    assert!(!costly.passed() && !costly.is_within_limit() && property(&costly, 0) == Some("few-messages"));
     let unavailable = grade(&EXERCISE.replace("\"partition\" }]", "\"crash-all\" }]\nsuccess = \"90 %\""), false);
-    assert!(matches!(unavailable.tests[1].failure, Some((1, Flaw::FewSuccesses { .. }))), "{unavailable:?}");
+    assert_eq!(property(&unavailable, 1), Some("enough-succeed"));
     let undecided = grade(&EXERCISE.replace("9 s", "5 s"), false);
-    assert!(matches!(&undecided.tests[0].failure, Some((1, flaw @ Flaw::Check(_))) if flaw.violated().is_none()));
+    assert_eq!(property(&undecided, 0), Some("values-spread"));
     kit::engine(|_| |_: &Value| json!({}));
     assert!(grade(EXERCISE, false).tests.iter().all(|test| test.passed == 0));
     let mut waiting = Grader::new(&read(EXERCISE), kit::REFUSED).unwrap();

@@ -2,6 +2,7 @@
 
 mod aiming;
 mod command;
+mod demands;
 mod exercises;
 mod kit;
 #[cfg(feature = "cli")]

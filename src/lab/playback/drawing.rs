@@ -135,8 +135,9 @@ impl Playback {
         if self.provenance().is_some_and(|provenance| provenance.matches == Some(false)) {
             chips.push(Chip { text: words::format(lang, "chip.not-sent", &[]), violated: true });
         }
-        if !options.verdicts_elsewhere && self.session.run().fallen() > 0 {
-            let verdicts = self.session.run().verdicts();
+        let backdated = Past::of(self).backdated();
+        if !options.verdicts_elsewhere && (self.session.run().fallen() > 0 || backdated.is_some()) {
+            let verdicts = if backdated.is_some() { self.shown_verdicts() } else { self.session.run().verdicts() };
             let violated = verdicts.iter().filter(|verdict| verdict.status == Status::Violated);
             let properties: Vec<&str> = violated.map(|verdict| verdict.property).collect();
             chips.push(Chip { text: words::violated_properties(lang, &properties), violated: true });

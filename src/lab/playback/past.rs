@@ -3,6 +3,7 @@
 use super::Playback;
 use super::scale::LANES_LEAD_PERCENT;
 use crate::base::{EventId, NodeId, Note, RunSide};
+use crate::contract::verdict::Verdict;
 use crate::scenario::schema;
 use crate::sim::plan::{Action, ClockPlan};
 use crate::sim::trace::Event;
@@ -19,6 +20,10 @@ impl Playback {
 }
 
 impl Trace for Playback {
+    fn backdated(&self) -> Option<Verdict> {
+        self.backdated_violation().filter(|(event, _)| *event < self.session.cursor().position).map(|(_, verdict)| verdict)
+    }
+
     fn position_at(&self, at_us: u64) -> u64 {
         self.session.position_at(at_us).min(self.session.cursor().position)
     }

@@ -30,6 +30,16 @@ pub struct ProgramError {
     pub line: Option<u32>,
 }
 
+/// The line of the code that is closest to a failed check.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub(crate) struct FailedLine {
+    /// The line of the code, from 1.
+    line: u32,
+    /// The check's sentence.
+    text: String,
+}
+
 /// The end of the log.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
@@ -111,6 +121,14 @@ impl Playback {
             }
         }
         errors
+    }
+
+    /// The line of the first violation up to the cursor, if it has one.
+    pub(crate) fn failed_line(&self) -> Option<FailedLine> {
+        let (facts, RowContext { lang, names }) = (program_facts(self.session.furthest_run())?, self.row_context());
+        let violated = self.shown_verdicts().into_iter().filter_map(|verdict| Some((verdict.witness.as_ref()?.at_us, verdict)));
+        let (_, verdict) = violated.min_by_key(|(at_us, _)| *at_us)?;
+        Some(FailedLine { line: facts.blame(&verdict).line?, text: words::verdict_sentence(*lang, &verdict, names) })
     }
 
     /// The log up to the cursor: that of all servers, or of the one with this name or shape id.

@@ -3,14 +3,15 @@
 use super::{Census, LogPartRow, MarkRow, Playback, SLICE};
 use crate::base::ids::PlaceKind;
 use crate::base::{EventId, Level, NodeId, RunSide};
-use crate::contract::inspect::{NodeBefore, NodeStatus, SystemInfo};
+use crate::contract::inspect::{NodeBefore, NodeStatus, SystemInfo, Verdict};
 use crate::contract::mixed::Systems;
 use crate::contract::run::Run;
 use crate::drawing::layout::ViewOptions;
 use crate::sim::plan::{Action, Intervention, Operation};
 use crate::sim::trace::Event;
+use crate::systems::past::Trace;
 use crate::systems::replicated::log_grid::{log_rows, log_window};
-use crate::systems::{Number, entry, is_always_told, views_of};
+use crate::systems::{Number, entry, is_always_told, program_facts, views_of};
 use crate::timeline::{Before, Mark, MarkShape};
 use crate::view::help::HelpText;
 use crate::view::rows::{
@@ -138,6 +139,11 @@ impl Playback {
         let mut marks: Vec<MarkRow> = self.session.marks().iter().map(|mark| self.mark(mark)).collect();
         if self.is_recording() {
             self.move_violations_to_evidence(&mut marks);
+        } else if let Some((event, verdict)) = self.backdated_violation() {
+            let VerdictRow { text: label, witness, .. } = self.row_context().verdict(&verdict, &|_| None);
+            marks.retain(|mark| mark.label != label);
+            let (place, at_us) = (marks.partition_point(|mark| mark.event <= event), witness.map_or(0, |it| it.at_us));
+            marks.insert(place, MarkRow { at_us, event, shape: "violation", label });
         }
         if let Some(row) = self.session.difference().map(|difference| self.difference_row(difference)) {
             let place = marks.partition_point(|mark| mark.event <= row.event);
@@ -266,10 +272,23 @@ impl Playback {
         if self.is_recording() && furthest.fallen() > 0 { furthest } else { self.session.run() }
     }
 
+    /// A violation that the end of a test has found, after the index of the event at which it stands.
+    pub(super) fn backdated_violation(&self) -> Option<(u64, Verdict)> {
+        let verdict = program_facts(self.session.furthest_run())?.backdated()?;
+        Some((self.session.find(verdict.witness.as_ref()?.event?)?, verdict))
+    }
+
+    /// The verdicts of the judged run, with a backdated violation from its event onward.
+    pub(super) fn shown_verdicts(&self) -> Vec<Verdict> {
+        let mut backdated = self.backdated();
+        let verdicts = self.judged_run().verdicts().into_iter();
+        verdicts.map(|verdict| backdated.take_if(|it| it.property == verdict.property).unwrap_or(verdict)).collect()
+    }
+
     /// The verdict for every property.
     pub fn verdicts(&self) -> Vec<VerdictRow> {
         let index = |id: EventId| self.session.find(id.in_run(self.focus()));
-        self.judged_run().verdicts().iter().map(|verdict| self.row_context().verdict(verdict, &index)).collect()
+        self.shown_verdicts().iter().map(|verdict| self.row_context().verdict(verdict, &index)).collect()
     }
 
     /// The pending events that can be triggered now, ordered by due time and id.

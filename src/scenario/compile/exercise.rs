@@ -4,6 +4,7 @@ use super::Compiler;
 use super::plan::disk;
 use crate::base::NodeId;
 use crate::contract::inspect::Scope;
+use crate::contract::program::TestTerms;
 use crate::scenario::diagnostic::nearest;
 use crate::scenario::exercise::{Aim, Exercise, Test};
 use crate::scenario::{library, schema as text};
@@ -56,8 +57,9 @@ impl Compiler<'_> {
             test
         };
         let tests = written.tests.iter().enumerate().map(test).collect();
-        let text::Exercise { goal, hints, follows, continues, rules, messages, messages_per_operation, .. } = written.clone();
-        Some(Exercise { goal, hints, follows, continues, rules, messages, messages_limit: messages_per_operation, tests })
+        let text::Exercise { goal, hints, follows, continues, rules, messages, messages_per_operation, checks, .. } =
+            written.clone();
+        Some(Exercise { goal, hints, follows, continues, rules, messages, messages_limit: messages_per_operation, checks, tests })
     }
 
     /// Compiles a part of a plan that belongs to the test at `path`. Errors that the plan itself has are not repeated.
@@ -124,6 +126,12 @@ impl Compiler<'_> {
         }
         if written.messages_per_operation.is_some() && plan.workload == Default::default() {
             self.error("exercise.messages_per_operation", "the plan has no operations", "add `plan.generator`");
+        }
+        for (i, check) in written.checks.iter().enumerate() {
+            let terms = TestTerms { checks: vec![check.clone()], ..TestTerms::default() };
+            if let (Ok(_), Err(error)) = (systems::open(plan), systems::open(&terms.imposed_on(plan))) {
+                self.error(format!("exercise.checks[{i}]"), format!("`{check}` is no optional check"), error.hint);
+            }
         }
         if written.tests.len() > LIST_MAX {
             self.error("exercise.tests", "the exercise has too many tests", format!("at most {LIST_MAX}"));

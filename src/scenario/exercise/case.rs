@@ -5,27 +5,29 @@ use super::faults;
 use super::{Test, Untestable};
 use crate::base::{NodeId, sorted};
 use crate::contract::inspect::{FieldValue, Status, Verdict};
-use crate::contract::program::with_code;
+use crate::contract::program::{EVENTS_MAX, TestTerms, with_code};
 use crate::contract::run::Run;
 use crate::scenario::Compiled;
 use crate::sim::fault::Episode;
 use crate::sim::plan::Plan;
 use crate::sim::trace::NoTrace;
 use crate::systems;
+use crate::systems::programs::Blame;
+use std::cmp::Reverse;
 
-/// The number of events at which a run fails, so that a storm of messages cannot stall a class's grading.
-const EVENTS_MAX: u64 = 100_000;
+/// The property that limits the messages per operation.
+pub(crate) const TOO_COSTLY: &str = "few-messages";
 
 /// The reason why a run fails its test.
 #[derive(Clone, Debug, PartialEq)]
 #[non_exhaustive]
 pub enum Flaw {
-    /// A check is violated, or still undecided at the end.
+    /// A check is violated, or the judge of histories could not decide it.
     Check(Box<Verdict>),
-    /// Too few operations succeeded.
+    /// No longer reported: too few successes violate a check.
     #[allow(missing_docs, reason = "each field is a number of operations")]
     FewSuccesses { succeeded: u64, needed: u64, all: u64 },
-    /// The run was stopped after this many events.
+    /// No longer reported: too many events violate a check.
     TooLong(u64),
 }
 
@@ -45,8 +47,7 @@ pub(super) struct Case {
     /// The plan without its faults.
     pub(super) calm: Plan,
     pub(super) episodes: Vec<Episode>,
-    end_us: u64,
-    success_ppm: u32,
+    pub(super) terms: TestTerms,
     /// The aims of a case whose run has not turned them into episodes yet.
     aimer: Option<Aimer>,
 }
@@ -57,13 +58,20 @@ impl Case {
         let run = open(&calm)?;
         let episodes = faults::episodes(test, &calm, run.program().map_or(0, |program| program.servers));
         let aimer = (!test.aims.is_empty()).then(|| Aimer::new(&test.aims, test.during_us.clone(), &calm, &*run));
-        Ok(Case { calm, episodes, end_us: test.end_us, success_ppm: test.success_ppm, aimer })
+        let exercise = scenario.lesson.exercise.as_ref().ok_or(Untestable::NoTest)?;
+        let terms = TestTerms {
+            end_us: test.end_us,
+            checks: exercise.checks.clone(),
+            success_ppm: Some(test.success_ppm),
+            messages_limit: exercise.messages_limit,
+        };
+        Ok(Case { calm, episodes, terms, aimer })
     }
 
     pub(super) fn plan(&self) -> Plan {
         let mut faults = self.episodes.concat();
         sorted::sort_by_key(&mut faults, |planned| planned.at_us);
-        Plan { faults, ..self.calm.clone() }
+        Plan { faults, ..self.terms.imposed_on(&self.calm) }
     }
 
     pub(super) fn begin(self) -> Result<Playing, Untestable> {
@@ -99,7 +107,7 @@ impl Playing {
 
     fn advance(&mut self, spent: &mut dyn FnMut() -> bool) -> bool {
         let Playing { case, run } = self;
-        while run.fallen() == 0 && run.executed() < EVENTS_MAX && run.next_due_us().is_some_and(|us| us <= case.end_us) {
+        while run.fallen() == 0 && run.executed() < EVENTS_MAX && run.next_due_us().is_some_and(|us| us <= case.terms.end_us) {
             match &mut case.aimer {
                 Some(aimer) => aimer.step(&mut **run),
                 None => _ = run.step(&mut NoTrace),
@@ -117,15 +125,19 @@ impl Playing {
         if let FieldValue::Int(count) = field.value { count.try_into().ok() } else { None }
     }
 
-    /// The flaw of a finished run; `None` if it passes.
-    pub(super) fn flaw(&self) -> Option<Flaw> {
-        let verdicts = self.run.verdicts();
-        let check = |status| Some(Flaw::Check(Box::new(verdicts.iter().find(|verdict| verdict.status == status)?.clone())));
-        let (succeeded, all) = (self.run.operations_with("ok") as u64, self.run.operation_count() as u64);
-        let needed = (all * u64::from(self.case.success_ppm)).div_ceil(1_000_000);
-        check(Status::Violated)
-            .or((self.run.executed() >= EVENTS_MAX).then_some(Flaw::TooLong(EVENTS_MAX)))
-            .or((succeeded < needed).then_some(Flaw::FewSuccesses { succeeded, needed, all }))
-            .or_else(|| check(Status::Unknown))
+    /// Whether a finished run has failed only at the end of its test, or by its length.
+    pub(super) fn fails_as_a_whole(&self, flaw: &Flaw) -> bool {
+        flaw.violated().is_none() || self.run.now_us() >= self.case.terms.end_us || self.run.executed() >= EVENTS_MAX
+    }
+
+    /// The flaw of a finished run, with its place in the code; `None` if it passes.
+    pub(super) fn flaw(&self) -> Option<(Flaw, Blame)> {
+        let is_whole = self.case.terms.success_ppm.is_some();
+        let counts = |verdict: &Verdict| verdict.status == Status::Violated || (is_whole && verdict.status == Status::Unknown);
+        // Too many messages may yet be forgiven, and too few successes stand at an earlier event than the one that ended the run.
+        let rank = |verdict: &Verdict| (verdict.property == TOO_COSTLY, Reverse(verdict.witness.as_ref().map(|it| it.at_us)));
+        let verdict = self.run.verdicts().into_iter().filter(counts).min_by_key(rank)?;
+        let blame = systems::program_facts(&*self.run).map(|facts| facts.blame(&verdict)).unwrap_or_default();
+        Some((Flaw::Check(Box::new(verdict)), blame))
     }
 }

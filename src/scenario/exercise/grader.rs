@@ -1,8 +1,9 @@
 //! Plays all runs of an exercise's tests with one code.
 
 use super::case::{Case, Playing};
-use super::{Flaw, Untestable};
+use super::{Flaw, TOO_COSTLY, Untestable};
 use crate::scenario::Compiled;
+use crate::systems::programs::Blame;
 
 /// The results of the finished runs.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -27,6 +28,16 @@ pub struct TestGrade {
     pub passed: u32,
     /// The first seed whose run fails.
     pub failure: Option<(u64, Flaw)>,
+    /// The place of that failure in the code.
+    pub(crate) blame: Blame,
+}
+
+impl TestGrade {
+    fn fail(&mut self, seed: u64, (flaw, blame): (Flaw, Blame)) {
+        if self.failure.is_none() {
+            (self.failure, self.blame) = (Some((seed, flaw)), blame);
+        }
+    }
 }
 
 impl Grade {
@@ -53,6 +64,8 @@ pub struct Grader {
     first_seed: u64,
     grade: Grade,
     current: Option<Playing>,
+    /// The runs with too many messages, by test and seed. They fail only if the average of all runs is too high.
+    costly: Vec<(usize, u64, (Flaw, Blame))>,
 }
 
 impl Grader {
@@ -62,7 +75,7 @@ impl Grader {
         let exercise = exercise.ok_or(Untestable::NoTest)?;
         let tests = exercise.tests.iter().map(|test| TestGrade { seeds: test.seeds, ..TestGrade::default() }).collect();
         let grade = Grade { tests, messages_limit: exercise.messages_limit, ..Grade::default() };
-        Ok(Grader { scenario: scenario.clone(), code: code.to_owned(), first_seed: 1, grade, current: None })
+        Ok(Grader { scenario: scenario.clone(), code: code.to_owned(), first_seed: 1, grade, current: None, costly: Vec::new() })
     }
 
     /// Lets the seeds of each test begin with this one, instead of 1.
@@ -78,8 +91,8 @@ impl Grader {
     /// Plays until a run ends or `spent` returns true. Returns whether a run has ended.
     pub fn work(&mut self, spent: &mut dyn FnMut() -> bool) -> Result<bool, Untestable> {
         let tests = self.scenario.lesson.exercise.iter().flat_map(|exercise| &exercise.tests);
-        let open = tests.zip(&mut self.grade.tests).find(|(_, result)| result.done < result.seeds);
-        let Some((test, result)) = open else { return Ok(false) };
+        let open = tests.zip(&mut self.grade.tests).enumerate().find(|(_, (_, result))| result.done < result.seeds);
+        let Some((index, (test, result))) = open else { return Ok(false) };
         let seed = self.first_seed.wrapping_add(result.done.into());
         let mut playing = match self.current.take() {
             Some(playing) => playing,
@@ -91,11 +104,21 @@ impl Grader {
         }
         result.done += 1;
         match playing.flaw() {
-            Some(flaw) => _ = result.failure.get_or_insert((seed, flaw)),
+            Some(flaw) if flaw.0.violated() == Some(TOO_COSTLY) => {
+                result.passed += 1;
+                self.costly.push((index, seed, flaw));
+            }
+            Some(flaw) => result.fail(seed, flaw),
             None => result.passed += 1,
         }
         self.grade.messages += playing.server_messages().unwrap_or(0);
         self.grade.operations += playing.run.operation_count() as u64;
+        if self.grade.is_complete() && !self.grade.is_within_limit() {
+            for (index, seed, flaw) in self.costly.drain(..) {
+                self.grade.tests[index].passed -= 1;
+                self.grade.tests[index].fail(seed, flaw);
+            }
+        }
         Ok(true)
     }
 }

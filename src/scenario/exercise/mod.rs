@@ -12,6 +12,7 @@ mod shortener;
 
 pub(super) use aiming::Aim;
 pub use case::Flaw;
+pub(crate) use case::TOO_COSTLY;
 pub use ends::early_ends;
 pub use grader::{Grade, Grader, TestGrade};
 pub use shortener::{FailingRun, Shortener};
@@ -35,6 +36,8 @@ pub struct Exercise {
     pub(crate) messages: Vec<TaskMessage>,
     /// The number of messages per operation that the code must stay below.
     pub(crate) messages_limit: Option<u32>,
+    /// The ids of the optional checks.
+    pub(super) checks: Vec<String>,
     pub(crate) tests: Vec<Test>,
 }
 

@@ -1,13 +1,14 @@
 //! Shrinks a failing run of a test: removes operations and faults as long as the same property is violated.
 //!
 //! Unlike the explorer's minimizer, it keeps each fault's repair and at least one operation, because the reader goes on to run
-//! other code in the result. A run that fails without a violation stays as it is.
+//! other code in the result. A run that fails only as a whole, such as by too few successes, stays as it is.
 
 use super::case::{Case, Playing};
 use super::{Flaw, Untestable};
 use crate::scenario::Compiled;
 use crate::search::{Halving, generated};
 use crate::sim::plan::Plan;
+use crate::systems::programs::Blame;
 
 /// The work after which the shortest run so far is the result, in events: about three seconds of JavaScript.
 const EVENTS_MAX: u64 = 30_000;
@@ -34,6 +35,7 @@ pub struct FailingRun {
     pub at_us: u64,
     /// The reason why it fails.
     pub flaw: Flaw,
+    pub(crate) blame: Blame,
 }
 
 /// Shrinks one run in slices. The result does not depend on their sizes.
@@ -59,11 +61,17 @@ impl Shortener {
     /// Continues until `spent` returns true; `None` while there is more to do.
     pub fn work(&mut self, spent: &mut dyn FnMut() -> bool) -> Result<Option<FailingRun>, Untestable> {
         while self.current.play(spent) {
-            let scripted = self.best.is_none().then(|| self.scripted()).flatten();
+            let is_first = self.best.is_none();
             self.judge();
-            let found = self.best.as_ref().ok_or(Untestable::Passes)?.1.clone();
-            let goes_on = found.flaw.violated().is_some() && self.events < EVENTS_MAX;
-            match scripted.or_else(|| self.next_candidate()).filter(|_| goes_on) {
+            let (best, found) = self.best.as_mut().ok_or(Untestable::Passes)?;
+            // Correct code could miss the demands on a whole run in a part of it.
+            if is_first && self.current.fails_as_a_whole(&found.flaw) {
+                return Ok(Some(found.clone()));
+            }
+            (best.terms.success_ppm, best.terms.messages_limit) = (None, None);
+            let found = FailingRun { plan: best.plan(), ..found.clone() };
+            let scripted = is_first.then(|| self.scripted()).flatten();
+            match scripted.or_else(|| self.next_candidate()).filter(|_| self.events < EVENTS_MAX) {
                 Some(candidate) => self.current = candidate.begin()?,
                 None => return Ok(Some(found)),
             }
@@ -74,20 +82,22 @@ impl Shortener {
     /// Keeps the finished run if it fails as the first one did.
     fn judge(&mut self) {
         let Playing { case, run } = &self.current;
-        let is_same = |flaw: &Flaw| self.best.as_ref().is_none_or(|(_, best)| best.flaw.violated() == flaw.violated());
+        let is_same =
+            |(flaw, _): &(Flaw, Blame)| self.best.as_ref().is_none_or(|(_, best)| best.flaw.violated() == flaw.violated());
         let flaw = self.current.flaw().filter(is_same);
         self.events += run.executed() + START_EVENTS;
         if let Some(halving) = &mut self.halving {
             halving.record(flaw.is_some());
         }
-        if let Some(flaw) = flaw {
-            self.best = Some((case.clone(), FailingRun { plan: case.plan(), event: run.executed(), at_us: run.now_us(), flaw }));
+        if let Some((flaw, blame)) = flaw {
+            self.best =
+                Some((case.clone(), FailingRun { plan: case.plan(), event: run.executed(), at_us: run.now_us(), flaw, blame }));
         }
     }
 
     /// The finished run's case up to its failure. Scripted operations, which can be removed one by one, replace the generator.
     fn scripted(&self) -> Option<Case> {
-        let mut case = self.current.case.clone();
+        let mut case = self.best.as_ref()?.0.clone();
         let operations = generated(&case.plan(), &*self.current.run).filter(|operations| !operations.is_empty())?;
         case.episodes.retain(|episode| episode.iter().any(|planned| planned.at_us <= self.current.run.now_us()));
         case.calm.workload.generator = None;

@@ -308,6 +308,7 @@ const EXERCISE: Shape = Table(&[
         "The limit that the messages between servers must stay below, over all runs. Default: none.",
     ),
     key("success", &CHANCE, "The least share of each run's operations that must succeed. Default: 0 %."),
+    key("checks", &List(&Text("leader-stays")), "The optional checks that all tests apply. Default: none."),
 ]);
 
 const TASK_MESSAGE: Shape = Table(&[

@@ -277,6 +277,11 @@ impl Kernel {
         self.push(0, EventId::new(Place::of_node(PlaceKind::Node, node), 0), 0);
     }
 
+    /// Schedules the end of a test, as the plan's last possible item.
+    pub(super) fn schedule_test_end(&mut self, at_us: u64) {
+        self.push(at_us, EventId::new(Place::plan(), Event::TEST_END), 0);
+    }
+
     /// Schedules a write's completion.
     #[inline]
     pub fn schedule_write(&mut self, item: EventId, due_us: u64) {

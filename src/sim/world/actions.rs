@@ -29,7 +29,11 @@ impl<D: Deployment> World<D> {
     pub(super) fn planned(&mut self, n: u32, sink: &mut (impl Sink + ?Sized)) -> Event {
         let plan = self.plan.clone();
         let item = EventId::new(Place::plan(), n);
-        let Some(planned) = plan.faults.get(n as usize) else { return self.missed(item, sink) };
+        let Some(planned) = plan.faults.get(n as usize) else {
+            let event = self.missed(item, sink);
+            self.deployment.test_end().filter(|_| event.is_test_end()).inspect(|(_, note)| sink.note(note));
+            return event;
+        };
         if let Action::Choose(chosen) = planned.action {
             // One step is one event: the plan makes the item due now, and it runs next.
             return match self.kernel.hasten(chosen) {

@@ -64,6 +64,12 @@ pub trait Deployment: Clone {
         None
     }
 
+    /// The time of the event at which a test's run is judged as a whole, with that event's note.
+    #[doc(hidden)]
+    fn test_end(&self) -> Option<(u64, Note)> {
+        None
+    }
+
     /// A node's name in place of S1 or client 1, unless the plan gives one.
     fn node_name(&self, _node: NodeId) -> Option<String> {
         None
@@ -235,6 +241,7 @@ impl<D: Deployment> World<D> {
         world.deployment.distances().into_iter().for_each(|distances| world.kernel.links.set_distances(distances));
         world.kernel.has_exponential_delays = world.deployment.has_exponential_delays();
         ids().for_each(|node| world.kernel.schedule_start(node));
+        world.deployment.test_end().into_iter().for_each(|(at_us, _)| world.kernel.schedule_test_end(at_us));
         world.kernel.settle();
         world
     }

@@ -4,7 +4,7 @@ use super::core::node::Node;
 use super::core::server::{Server, saved};
 use super::excerpt::{lists, members};
 use super::recording::causes;
-use super::{Own, listing, show};
+use super::{Own, blame, listing, show};
 use crate::base::NodeId;
 use crate::contract::run::Run;
 use crate::contract::system::CheckedWorld;
@@ -14,6 +14,7 @@ use crate::sim::trace::Event;
 use crate::systems::programs::ProgramFacts;
 use crate::words::Lang;
 
+pub(crate) use super::blame::Blame;
 pub(crate) use super::excerpt::ShownField;
 pub(crate) use super::journal::{Halt, Journal, Lost, Printed, Sent};
 pub(crate) use super::listing::Listed;
@@ -93,6 +94,14 @@ impl ProgramFacts for CheckedWorld<Own> {
 
     fn decisive(&self) -> Option<Verdict> {
         listing::decisive(self.verdicts())
+    }
+
+    fn backdated(&self) -> Option<Verdict> {
+        self.checks().checks.backdated(self.world())
+    }
+
+    fn blame(&self, verdict: &Verdict) -> Blame {
+        blame::blame(self.world(), self.checks(), verdict)
     }
 
     fn cause(&self, event: &Event) -> Option<Cause> {

@@ -10,10 +10,12 @@ use super::listing::FinalReads;
 use crate::base::chunked::Chunked;
 use crate::base::ids::PlaceKind;
 use crate::base::{EventId, NodeId, Place};
+use crate::contract::checker::Checker;
 use crate::node::TimerName;
 use crate::sim::World;
 use crate::sim::trace::{Event, EventKind};
 use crate::words::{self, Lang};
+use litemap::LiteMap;
 use std::rc::Rc;
 
 /// The messages in a chunk. Each checkpoint copies one chunk of every busy link.
@@ -28,6 +30,8 @@ pub(crate) struct Journal {
     pub(super) log: Chunked<Printed>,
     pub(crate) halts: Vec<Rc<Halt>>,
     absence: Option<Rc<Absence>>,
+    /// The event of the first violation, with its message, timer or write.
+    pub(super) decisive: Option<(EventId, EventId)>,
     /// The time of the first final reads.
     pub(super) final_reads_us: Option<u64>,
     pub(super) final_reads: FinalReads,
@@ -126,6 +130,9 @@ impl Journal {
             sent.delivery = Some(event.id);
         }
         self.record_final_reads(event, world, checks);
+        if checks.fallen() > 0 {
+            self.decisive.get_or_insert((event.id, event.item));
+        }
         if self.absence.is_none()
             && let Some(missing) = checks.missing()
         {
@@ -195,6 +202,14 @@ impl Journal {
     pub(super) fn sent_before(&self, from: NodeId, to: NodeId, at_us: u64) -> impl Iterator<Item = &Sent> {
         let link = self.link(EventId::new(Place::of_link(PlaceKind::Link, from, to), 0)).map(|link| &self.links[link].1);
         link.into_iter().flat_map(move |sent| (0..count_while(sent, |sent| sent.at_us < at_us)).rev().map(|n| &sent[n]))
+    }
+
+    /// The line of the code that has sent the most messages.
+    pub(super) fn busiest_line(&self) -> Option<u32> {
+        let mut counts = LiteMap::<u32, u64>::default();
+        let lines = self.links.iter().flat_map(|(_, sent)| sent.iter()).filter_map(|sent| sent.message.line());
+        lines.for_each(|line| *counts.entry(line).or_default() += 1);
+        counts.iter().max_by_key(|(_, count)| **count).map(|(line, _)| *line)
     }
 
     /// The losses from a time onward, newest first.

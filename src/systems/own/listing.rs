@@ -1,7 +1,7 @@
 //! The operations of a run as the History view lists them, with the final reads and the check that judges them.
 
 use super::Own;
-use super::checks::{Operation, calls};
+use super::checks::{Operation, calls, notes};
 use super::core::client::{Client, final_read};
 use super::core::design::Design;
 use super::core::message::Message;
@@ -20,7 +20,7 @@ use crate::words::{self, Lang};
 /// The properties that all workloads have.
 const GENERAL: [&str; 3] = ["code-runs", "reply-shape", "requests-succeed"];
 /// The properties of a whole history. The reply at which one fails need not be a part of its evidence.
-const WHOLE: [&str; 3] = ["kafka-logs", "txn-isolation", "enough-succeed"];
+const WHOLE: [&str; 4] = ["kafka-logs", "txn-isolation", "enough-succeed", "requests-resume"];
 
 /// The latest round of final reads, or the one that failed. Each read has the cause of its outcome, or else its own event.
 #[derive(Clone, Default)]
@@ -106,5 +106,6 @@ fn set_text(values: &[i64], missing: Option<i64>) -> String {
 pub(super) fn decisive(verdicts: Vec<Verdict>) -> Option<Verdict> {
     verdicts
         .into_iter()
+        .filter(|it| it.note.kind.key != notes::TEST_OPEN.key)
         .min_by_key(|it| (it.status != Status::Violated, it.status == Status::Holds, GENERAL.contains(&it.property)))
 }

@@ -13,6 +13,7 @@
 //! | `listing` | The History view under a workload's check. It sorts all operations for each picture. Only `lin-kv` feeds the `Monitor` |
 //! | `driver`, `recording`, `maelstrom` | For `netsplit test`: servers that are processes, their stored messages, and the flags, result and history |
 
+mod blame;
 #[allow(unreachable_pub)]
 mod checks;
 mod clients;
@@ -50,12 +51,12 @@ use self::core::workload::{Request, Response};
 use self::observer::Observer;
 use self::recording::Recording;
 use self::tree::Tree;
-use crate::base::NodeId;
 use crate::base::random::Sequence;
+use crate::base::{NodeId, Note};
 use crate::contract::consistency::Meaning;
 use crate::contract::corrections::Correction;
 use crate::contract::inspect::{Field, SystemInfo};
-use crate::contract::program::{self, ProgramInfo};
+use crate::contract::program::{self, ProgramInfo, TestTerms};
 use crate::contract::requirements::{Requirement, Subject};
 use crate::contract::settings;
 use crate::contract::system::{Description, NodeDisplay, System};
@@ -100,6 +101,7 @@ pub struct Own {
     design: Rc<Design>,
     levels: Isolation,
     timing: Timing,
+    test: Option<Rc<TestTerms>>,
     operations: Rc<RefCell<Operations>>,
     code: Rc<str>,
     /// `None` if no engine accepted the code.
@@ -116,6 +118,7 @@ impl Own {
         let (design, code) = (Rc::new(design), Rc::<str>::from(code));
         Ok(Own {
             timing: requests::timing(plan, &design),
+            test: setup::test(plan)?.map(Rc::new),
             design,
             levels,
             operations: Rc::default(),
@@ -165,6 +168,11 @@ impl Deployment for Own {
 
     fn recorded_until_us(&self) -> Option<u64> {
         self.recording.as_ref()?.end_us
+    }
+
+    fn test_end(&self) -> Option<(u64, Note)> {
+        let terms = self.test.as_ref().filter(|terms| terms.success_ppm.is_some())?;
+        Some((terms.end_us, Note::new(&core::notes::TEST_ENDS, [])))
     }
 
     fn node_name(&self, node: NodeId) -> Option<String> {

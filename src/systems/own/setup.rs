@@ -2,8 +2,8 @@
 
 use super::core::design::{Design, ServiceKind, Topology, Workload};
 use super::core::policy::Policy;
-use super::{driver, options};
-use crate::contract::program::{RECORDING, design_of, is_recording};
+use super::{checks, driver, options};
+use crate::contract::program::{RECORDING, TEST, TestTerms, design_of, is_recording};
 use crate::contract::validate::OpenError;
 use crate::judge::Isolation;
 use crate::sim::plan::Plan;
@@ -24,6 +24,7 @@ const KEYS: &[&str] = &[
     "key_count",
     "max_txn_length",
     "max_writes_per_key",
+    TEST,
 ];
 
 /// The design of a plan, its isolation levels and its code. A plan without a design has the workload `echo` and empty code.
@@ -55,6 +56,18 @@ fn is_raft(design: &Value, workload: Workload) -> Result<bool, OpenError> {
         _ if matches!(workload, Workload::Election | Workload::LinKv) => Ok(true),
         _ => Err(error("raft", "Raft's checks do not fit this workload", "use the workload election or lin-kv")),
     }
+}
+
+/// The terms of the test to which a plan belongs, if any.
+pub(super) fn test(plan: &Plan) -> Result<Option<TestTerms>, OpenError> {
+    let design = design_of(plan).filter(|_| !is_recording(plan)).unwrap_or_default();
+    let Some(terms) = design.get(TEST) else { return Ok(None) };
+    let terms = TestTerms::read(terms).ok_or_else(|| error(TEST, "invalid value", "remove it; an exercise's test sets it"))?;
+    let optional = checks::optional();
+    for (n, check) in terms.checks.iter().enumerate() {
+        position(&format!("{TEST}.checks[{n}]"), &check.as_str().into(), &optional)?;
+    }
+    Ok(Some(terms))
 }
 
 /// Whether version 1 had other requests or answers in this plan.

@@ -12,6 +12,8 @@ pub(super) const PROMISES: Promises = Promises {
         ("counter-total", Premise::Defaults),
         ("leader-elected", Premise::Defaults),
         ("log-progress", Premise::Defaults),
+        ("leader-stays", Premise::Defaults),
+        ("requests-resume", Premise::Defaults),
     ],
     recovery: None,
 };

@@ -139,7 +139,7 @@ pub(crate) fn run_scene(input: &ClusterInput<'_>, run: Option<&dyn Run>, past: P
     // A program's mistake shows in the comparison of its servers, so none is dimmed.
     let facts = run.and_then(program_facts);
     evidence.take_if(|_| facts.is_some());
-    let (banner, is_playing) = (run.and_then(|run| Banner::of(input, run)), context.is_playing);
+    let (banner, is_playing) = (run.and_then(|run| Banner::of(input, run, past.backdated())), context.is_playing);
     let head = chips_height(input) + banner.as_ref().map_or(0.0, Banner::height);
     let input = &ClusterInput { witness: evidence.as_ref(), ..*input };
     let options = input.options;

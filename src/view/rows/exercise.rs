@@ -4,14 +4,17 @@ use super::RowContext;
 use super::lesson::lesson_text;
 use crate::contract::inspect::Status;
 use crate::contract::program::code_of;
-use crate::scenario::exercise::{Flaw, Grade, TestGrade};
+use crate::scenario::exercise::{Flaw, Grade, TOO_COSTLY, TestGrade};
 use crate::scenario::schema::TaskMessage;
 use crate::scenario::{Compiled, Lesson};
+use crate::systems::programs::Blame;
 use crate::words::{self, Lang};
 use serde::Serialize;
 
 /// The length in bytes below which a first sentence, such as "n0 halts", is no reason by itself.
 const REASON_MIN: usize = 20;
+/// The properties whose numbers are about a whole run, which is never shortened.
+const WHOLE_RUN: [&str; 2] = ["enough-succeed", TOO_COSTLY];
 
 /// A task for the reader's code. In its texts, backticks enclose code.
 #[derive(Clone, Debug, Serialize)]
@@ -67,9 +70,13 @@ struct TestResult {
 #[cfg_attr(test, derive(ts_rs::TS))]
 struct TestFailure {
     seed: u64,
-    /// The id of the violated property; `None` if the run failed for another reason.
+    /// The id of the violated property; `None` if a check is undecided.
     property: Option<&'static str>,
     reason: String,
+    /// The line of the code that is closest to the failure, from 1.
+    line: Option<u32>,
+    /// The engine's text for the error that halted a server.
+    error: Option<String>,
 }
 
 fn text(lang: Lang, lesson: &Lesson, list: &str, index: usize, own: &str) -> String {
@@ -115,26 +122,26 @@ impl RowContext {
     fn test_results(&self, lesson: &Lesson, grades: &[TestGrade]) -> Vec<TestResult> {
         let tests = lesson.exercise.iter().flat_map(|exercise| &exercise.tests).enumerate();
         let results = tests.map(|(n, test)| {
-            let TestGrade { done, passed, failure, .. } = grades.get(n).cloned().unwrap_or_default();
-            let failure = failure.map(|(seed, flaw)| TestFailure { seed, property: flaw.violated(), reason: self.flaw(&flaw) });
+            let TestGrade { done, passed, failure, blame: Blame { line, error }, .. } =
+                grades.get(n).cloned().unwrap_or_default();
+            let failure = failure.map(|(seed, flaw)| TestFailure {
+                seed,
+                property: flaw.violated(),
+                reason: self.flaw(&flaw),
+                line,
+                error,
+            });
             TestResult { name: text(self.lang, lesson, "tests", n, &test.name), seeds: test.seeds, done, passed, failure }
         });
         results.collect()
     }
 
-    /// The reason why a run fails. Of a violation it is only the first sentence, because the run shows the rest.
+    /// The reason why a run fails. A shorter run may differ in the details, so of most violations it is only the first sentence.
     pub(crate) fn flaw(&self, flaw: &Flaw) -> String {
-        match flaw {
-            Flaw::Check(verdict) => {
-                let text = words::verdict_sentence(self.lang, verdict, &self.names);
-                let end = text.match_indices(". ").find(|(end, _)| *end >= REASON_MIN && verdict.status == Status::Violated);
-                end.map_or(&*text, |(end, _)| &text[..=end]).to_owned()
-            }
-            Flaw::FewSuccesses { succeeded, needed, all } => {
-                let [n, needed, all] = [succeeded, needed, all].map(u64::to_string);
-                words::format(self.lang, "exercise.few-successes", &[("n", &n), ("needed", &needed), ("all", &all)])
-            }
-            Flaw::TooLong(events) => words::format(self.lang, "exercise.too-long", &[("n", &events.to_string())]),
-        }
+        let Flaw::Check(verdict) = flaw else { return String::new() };
+        let text = words::verdict_sentence(self.lang, verdict, &self.names);
+        let is_cut = verdict.status == Status::Violated && !WHOLE_RUN.contains(&verdict.property);
+        let end = text.match_indices(". ").find(|(end, _)| *end >= REASON_MIN && is_cut);
+        end.map_or(&*text, |(end, _)| &text[..=end]).to_owned()
     }
 }

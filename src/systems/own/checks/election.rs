@@ -47,9 +47,8 @@ impl Election {
             step.fail(PropertyId::LeaderElected, note, &[], &self.waiting);
         }
         if quiet.since_us == event.at_us {
-            let is_fast = !quiet.is_slow && hop_us(world) <= quiet_us / HOPS;
             (self.since_us, self.is_elected) = (event.at_us, false);
-            self.waiting = connected_majority(world).filter(|_| is_fast).unwrap_or_default();
+            self.waiting = prompt_majority(world, quiet);
         }
         let counts = |node: &NodeId| self.waiting.is_empty() || self.waiting.contains(node);
         if !self.is_elected && servers(world).filter(counts).filter(|node| leads(world, *node)).count() == 1 {
@@ -78,8 +77,14 @@ impl Election {
     }
 }
 
-fn leads(world: &World<Own>, node: NodeId) -> bool {
+pub(super) fn leads(world: &World<Own>, node: NodeId) -> bool {
     world.process(node) == Process::Running && world.core(node).server().is_some_and(|server| server.role() == Role::Leader)
+}
+
+/// The connected majority, if it is fast enough to hold elections within the quiet time; otherwise no server.
+pub(super) fn prompt_majority(world: &World<Own>, quiet: &Quiet) -> Vec<NodeId> {
+    let is_fast = !quiet.is_slow && hop_us(world) <= world.deployment().timing.quiet_us / HOPS;
+    connected_majority(world).filter(|_| is_fast).unwrap_or_default()
 }
 
 /// A majority of the servers that reach each other and all services, and that no other server can disturb.

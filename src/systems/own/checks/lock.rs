@@ -1,7 +1,8 @@
 //! The checks of a lock. A client holds it from the reply to `acquire` until it sends `release` or crashes.
 
-use super::{Operation, PropertyId, Step, notes};
+use super::{Operation, PropertyId, Step, calls, notes};
 use crate::base::{EventId, NodeId, Note, encode_fields};
+use crate::node::Outcome;
 use crate::sim::trace::{Event, EventKind};
 use crate::systems::own::core::workload::{Op, Response};
 
@@ -57,6 +58,9 @@ impl Lock {
             (Op::Release, Some(_)) if self.highest.is_some_and(|grant| grant.client == client && grant.at_us < asked_us) => {
                 self.released_us.get_or_insert(step.event.at_us);
             }
+            (Op::Acquire, None) if is_refused(operation) && step.checks(PropertyId::FreeLockGranted) => {
+                check_refusal(step, operation)
+            }
             _ => {}
         }
     }
@@ -88,5 +92,29 @@ impl Lock {
             let args = [step.sender(), grant.token as u64, highest.token as u64, highest.at_us];
             step.fail_reply(PropertyId::RisingTokens, Note::new(&notes::RISING_TOKENS_VIOLATED, args), &[highest.event]);
         }
+    }
+}
+
+fn is_refused(operation: &Operation) -> bool {
+    matches!(operation.returned, Some((.., Outcome::Fail)))
+}
+
+/// The lock was free if every `acquire` that may have taken it was followed by its client's `release`, acknowledged in time.
+fn check_refusal(step: &mut Step<'_>, refused: &Operation) {
+    let end =
+        |operation: &Operation| operation.returned.as_ref().map_or((u64::MAX, EventId::NONE), |(at_us, id, _)| (*at_us, *id));
+    let (mut claims, mut freed) = (Vec::<&Operation>::new(), (0, EventId::NONE));
+    for operation in step.world.history().operations().iter().filter(|operation| !is_refused(operation)) {
+        if operation.request.op == Op::Acquire {
+            claims.push(operation);
+        } else if calls::response(operation).is_some() && end(operation).0 < refused.invoked.0 {
+            let count = claims.len();
+            claims.retain(|claim| claim.op.client != operation.op.client || end(claim).0 >= operation.invoked.0);
+            freed = if claims.len() < count { freed.max(end(operation)) } else { freed };
+        }
+    }
+    if claims.is_empty() {
+        let note = Note::new(&notes::FREE_LOCK_GRANTED_VIOLATED, [step.sender(), refused.op.client.0.into(), freed.0]);
+        step.fail_reply(PropertyId::FreeLockGranted, note, freed.1.some().as_slice());
     }
 }

@@ -5,7 +5,9 @@
 pub(super) mod calls;
 mod clues;
 mod convergence;
+mod demands;
 mod election;
+mod exchanges;
 mod final_reads;
 pub(super) mod history;
 mod lock;
@@ -13,6 +15,7 @@ pub(super) mod notes;
 mod quiet;
 pub(super) mod raft;
 mod replies;
+mod steady;
 mod unseen;
 
 pub(crate) use final_reads::Missing;
@@ -28,6 +31,7 @@ use crate::base::note::NodesArg;
 use crate::base::{Encoder, EventId, NodeId, Note};
 use crate::contract::checker::{Checker, EventsSeen};
 use crate::contract::inspect::{Field, FieldKind, Verdict, field, int};
+use crate::contract::program::TestTerms;
 use crate::contract::verdict::Status;
 use crate::contract::violation::properties;
 use crate::sim::trace::{Event, EventKind};
@@ -61,6 +65,19 @@ properties! {
     CommittedKept, "committed-kept", COMMITTED_KEPT_HOLDS, COMMITTED_KEPT_UNKNOWN;
     CommitBeforeReply, "commit-before-reply", COMMIT_BEFORE_REPLY_HOLDS, COMMIT_BEFORE_REPLY_UNKNOWN;
     LogProgress, "log-progress", LOG_PROGRESS_HOLDS, LOG_PROGRESS_UNKNOWN;
+    LeaderStays, "leader-stays", LEADER_STAYS_HOLDS, LEADER_STAYS_UNKNOWN;
+    FreeLockGranted, "free-lock-granted", FREE_LOCK_GRANTED_HOLDS, FREE_LOCK_GRANTED_UNKNOWN;
+    RequestsResume, "requests-resume", REQUESTS_RESUME_HOLDS, REQUESTS_RESUME_UNKNOWN;
+    FewMessages, "few-messages", FEW_MESSAGES_HOLDS, FEW_MESSAGES_UNKNOWN;
+    TestFinishes, "test-finishes", TEST_FINISHES_HOLDS, TEST_FINISHES_UNKNOWN;
+}
+
+/// The properties that a run has only if its test lists them.
+const OPTIONAL: [PropertyId; 3] = [PropertyId::LeaderStays, PropertyId::FreeLockGranted, PropertyId::RequestsResume];
+
+/// The ids of [`OPTIONAL`].
+pub(super) fn optional() -> [&'static str; OPTIONAL.len()] {
+    OPTIONAL.map(|property| PROPERTIES[property as usize])
 }
 
 /// The totals of a run, which conditions read as fields of the first server.
@@ -88,7 +105,11 @@ fn properties_of(world: &World<Own>) -> impl Iterator<Item = PropertyId> {
         Workload::Election => &[CodeRuns, OneLeader, LeaderElected],
         Workload::Lock => &[CodeRuns, ReplyShape, OneHolder, RisingTokens, RequestsSucceed],
     };
-    own.iter().copied().chain(design.options.availability_ppm.map(|_| EnoughSucceed))
+    let test = world.deployment().test.as_deref();
+    let is_listed = move |it: &PropertyId| test.is_some_and(|terms| terms.checks.iter().any(|id| id == PROPERTIES[*it as usize]));
+    let availability = design.options.availability_ppm.map(|_| EnoughSucceed);
+    let demands = test.into_iter().flat_map(demands::properties).filter(move |it| Some(*it) != availability);
+    own.iter().copied().chain(OPTIONAL.into_iter().filter(is_listed)).chain(availability).chain(demands)
 }
 
 /// An event under inspection, and the record of violations.
@@ -100,9 +121,14 @@ struct Step<'a> {
 }
 
 impl<'a> Step<'a> {
+    /// Whether the run has a property.
+    fn checks(&self, property: PropertyId) -> bool {
+        properties_of(self.world).any(|own| own == property)
+    }
+
     /// Records a violation, if the workload has the property. `nodes` are the servers at fault, then the affected clients.
     fn fail(&mut self, property: PropertyId, note: Note, earlier: &[EventId], nodes: &[NodeId]) {
-        if properties_of(self.world).any(|own| own == property) {
+        if self.checks(property) {
             self.violations.at(property, self.event, note, earlier, nodes);
         }
     }
@@ -164,6 +190,11 @@ pub(crate) struct Checks {
     lock: lock::Lock,
     pub(super) raft: raft::RaftChecks,
     history: history::HistoryCheck,
+    steady: steady::Steady,
+    /// Empty outside a test.
+    pub(super) exchanges: exchanges::Exchanges,
+    /// Whether a test has reached its end with all other checks passed.
+    has_passed: bool,
 }
 
 impl Checks {
@@ -177,6 +208,29 @@ impl Checks {
         self.violations.has(PropertyId::ValuesSpread) || self.violations.has(PropertyId::CounterTotal)
     }
 
+    /// The violation that was found at the end of a test and stands at an earlier event.
+    pub(super) fn backdated(&self, world: &World<Own>) -> Option<Verdict> {
+        let property = PropertyId::EnoughSucceed;
+        let is_backdated = self.violations.has(property) && world.deployment().test.is_some();
+        is_backdated.then(|| TABLE[property as usize].verdict(self.violations.of(property), 0))
+    }
+
+    /// Judges a test's run as a whole. It stops at the first failure, of which the others may be mere consequences.
+    fn end_test(&mut self, event: &Event, world: &World<Own>, terms: &TestTerms) {
+        let is_demand = |property| demands::properties(terms).any(|demand| demand == property);
+        let mut others = properties_of(world).zip(self.verdicts(world)).filter(|(property, _)| !is_demand(*property));
+        let undecided = others.find(|(_, verdict)| verdict.status == Status::Unknown);
+        let step = &mut Step { event, world, clues: &self.clues, violations: &mut self.violations };
+        demands::check_successes(step, terms, &self.exchanges);
+        if let Some((property, verdict)) = undecided.filter(|_| step.violations.count() == 0) {
+            step.fail(property, verdict.note, &[], &[]);
+        }
+        self.has_passed = step.violations.count() == 0;
+        if self.has_passed {
+            demands::check_messages(step, terms, self.server_messages);
+        }
+    }
+
     /// The values of [`FIELDS`].
     pub(super) fn fields(&self, world: &World<Own>, node: NodeId) -> Vec<Field> {
         let operations = world.history().operations().len().max(1) as u64;
@@ -186,6 +240,10 @@ impl Checks {
 
     /// The reason why a property that is not violated does not pass yet.
     fn open(&self, property: PropertyId, world: &World<Own>) -> Option<Note> {
+        let waits = |terms: &&TestTerms| !self.has_passed && demands::properties(terms).any(|demand| demand == property);
+        if let Some(terms) = world.deployment().test.as_deref().filter(waits) {
+            return Some(Note::new(&notes::TEST_OPEN, [terms.end_us]));
+        }
         match property {
             PropertyId::ValuesSpread | PropertyId::CounterTotal => self.convergence.open(world),
             PropertyId::LeaderElected => self.election.open(),
@@ -221,8 +279,19 @@ impl Checker<Own> for Checks {
             self.convergence.invoked(operation);
             self.lock.invoked(operation);
         }
-        for operation in history.returns().iter_from(self.returns).map(|place| &history.operations()[*place as usize]) {
+        let test = world.deployment().test.as_deref();
+        if let Some(terms) = test {
+            self.exchanges.step(event, world);
+            self.steady.step(step, &self.quiet);
+            demands::check_length(step, terms);
+        }
+        for place in history.returns().iter_from(self.returns).map(|place| *place as usize) {
+            let operation = &history.operations()[place];
             let response = calls::response(operation);
+            self.exchanges.returned(world, place, operation);
+            if let Some(exchange) = self.exchanges.get(place) {
+                self.steady.returned(step, operation, exchange);
+            }
             self.replies.returned(step, operation, response);
             self.convergence.returned(step, operation, response);
             self.lock.returned(step, operation, response);
@@ -239,6 +308,9 @@ impl Checker<Own> for Checks {
             Workload::LinKv if world.deployment().design.is_raft => self.election.step(step, &self.quiet),
             Workload::Lock => self.lock.step(event),
             _ => self.convergence.step(step, &self.quiet),
+        }
+        if let Some(terms) = test.filter(|_| event.is_test_end() && self.violations.count() == 0) {
+            self.end_test(event, world, terms);
         }
     }
 
@@ -262,6 +334,7 @@ impl Checker<Own> for Checks {
     fn encode_state(&self, world: &World<Own>, to: &mut Encoder) {
         self.violations.encode(to);
         to.put(&(&self.quiet, &self.convergence, &self.election, &self.lock));
+        to.put(&self.steady);
         for operation in world.history().operations().iter() {
             to.put(&(operation.op, &operation.request, operation.invoked.0));
             to.put(&operation.returned.as_ref().map(|(at_us, _, outcome)| (*at_us, outcome.number())));

@@ -110,6 +110,38 @@ crate::base::note_kinds! {
     ENOUGH_SUCCEED_HOLDS = "own.enough-succeed.holds", [];
     /// Too few operations have succeeded.
     ENOUGH_SUCCEED_VIOLATED = "own.enough-succeed.violated", ["ok": Int, "all": Int, "share": Ppm];
+    /// Too few requests of a test succeed, and the first failed one has a late reply.
+    ENOUGH_SUCCEED_LATE = "own.enough-succeed.late", ["node": Node, "took": DurationUs, "ok": Int, "all": Int, "needed": Int];
+    /// The same with an error as the reply.
+    ENOUGH_SUCCEED_ERROR = "own.enough-succeed.error", ["node": Node, "code": Signed, "ok": Int, "all": Int, "needed": Int];
+    /// The same without a reply.
+    ENOUGH_SUCCEED_MISSING = "own.enough-succeed.missing", ["node": Node, "sent": TimeUs, "ok": Int, "all": Int, "needed": Int];
+    /// The same if a fault took the request or its reply.
+    ENOUGH_SUCCEED_LOST = "own.enough-succeed.lost", ["node": Node, "ok": Int, "all": Int, "needed": Int];
+    /// A demand waits for the end of its test.
+    TEST_OPEN = "own.test.open", ["end": TimeUs];
+    /// The test has reached its end.
+    TEST_FINISHES_HOLDS = "own.test-finishes.holds", [];
+    /// The run has too many events.
+    TEST_FINISHES_VIOLATED = "own.test-finishes.violated", ["events": Int, "end": TimeUs];
+    /// The servers stayed below the limit of messages.
+    FEW_MESSAGES_HOLDS = "own.few-messages.holds", [];
+    /// The servers reached the limit of messages.
+    FEW_MESSAGES_VIOLATED = "own.few-messages.violated", ["messages": Int, "limit": Int];
+    /// No leader was replaced without a fault.
+    LEADER_STAYS_HOLDS = "own.leader-stays.holds", [];
+    /// A leader steps down, changes its term or gets a rival without a fault.
+    LEADER_STAYS_VIOLATED = "own.leader-stays.violated", ["node": Node, "term": Int, "since": TimeUs];
+    /// No free lock was refused.
+    FREE_LOCK_GRANTED_HOLDS = "own.free-lock-granted.holds", [];
+    /// A free lock is refused.
+    FREE_LOCK_GRANTED_VIOLATED = "own.free-lock-granted.violated", ["node": Node, "client": Node, "since": TimeUs];
+    /// No connected majority was stuck.
+    REQUESTS_RESUME_HOLDS = "own.requests-resume.holds", [];
+    /// Each server of a connected majority has failed an update.
+    REQUESTS_RESUME_UPDATES = "own.requests-resume.updates", ["nodes": Nodes, "since": TimeUs];
+    /// Each server of a connected majority has failed a read.
+    REQUESTS_RESUME_READS = "own.requests-resume.reads", ["nodes": Nodes, "since": TimeUs];
     /// All commits of offsets have failed, or all requests for them.
     REQUESTS_SUCCEED_NO_COMMIT = "own.requests-succeed.no-commit", [];
     /// No request has reached a restarted server.

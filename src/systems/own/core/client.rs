@@ -216,6 +216,11 @@ pub(crate) fn final_read(workload: Workload) -> Option<Op> {
     }
 }
 
+/// The number of the operation whose request has this id; `None` for a final read.
+pub(crate) fn op_number(msg_id: u64) -> Option<u32> {
+    (1..FIRST_FINAL_ID).contains(&msg_id).then(|| msg_id as u32 - 1)
+}
+
 fn arm(timer: Timer, delay_us: u64, out: &mut Effects<Node>) {
     out.set_timer(timer, delay_us, delay_us);
 }

@@ -3,6 +3,7 @@
 use super::super::ClusterInput;
 use super::super::label::Labels;
 use crate::contract::run::Run;
+use crate::contract::verdict::Verdict;
 use crate::drawing::chip::Fill;
 use crate::drawing::geometry::{Area, Point};
 use crate::drawing::label::Label;
@@ -26,10 +27,12 @@ pub(in crate::view::cluster) struct Banner {
 
 impl Banner {
     /// `None` while no property is violated.
-    pub(in crate::view::cluster) fn of(input: &ClusterInput<'_>, run: &dyn Run) -> Option<Banner> {
-        let facts = program_facts(run).filter(|_| run.fallen() > 0)?;
+    pub(in crate::view::cluster) fn of(input: &ClusterInput<'_>, run: &dyn Run, backdated: Option<Verdict>) -> Option<Banner> {
+        let facts = program_facts(run).filter(|_| run.fallen() > 0 || backdated.is_some())?;
         let halt = facts.journal().halts.first();
-        let (headline, details) = halt.map(|halt| halted(input, facts, halt)).or_else(|| violated(input, run))?;
+        let (headline, details) = halt
+            .map(|halt| halted(input, facts, halt))
+            .or_else(|| violated(input, &backdated.map_or_else(|| run.verdicts(), |it| vec![it])))?;
         let (width, is_high) = (input.options.width - INDENT - 4.0 * MARGIN, input.options.height >= DETAILED_FROM);
         let mut label = Label::new(&headline, if is_high { 18.0 } else { 14.0 }, Role::Violated).bold().flowed(width);
         if is_high || halt.is_some() {
@@ -68,8 +71,8 @@ fn halted(input: &ClusterInput<'_>, facts: &dyn ProgramFacts, first: &Halt) -> (
 }
 
 /// The first sentence of the earliest violation, and the others. The judge of histories makes its point after a colon.
-fn violated(input: &ClusterInput<'_>, run: &dyn Run) -> Option<(String, String)> {
-    let (lang, verdicts) = (input.options.lang, run.verdicts());
+fn violated(input: &ClusterInput<'_>, verdicts: &[Verdict]) -> Option<(String, String)> {
+    let lang = input.options.lang;
     let (_, verdict) =
         verdicts.iter().filter_map(|each| Some((each.witness.as_ref()?.at_us, each))).min_by_key(|(at_us, _)| *at_us)?;
     let text = words::verdict_sentence(lang, verdict, &input.names);
