@@ -838,8 +838,6 @@ pub(super) static TEXTS: &[(&str, &str)] = &[
     ("error.stopped.hint", "Open it again from its link to restore the run."),
     ("error.unknown-scenario", "There is no scenario {scenario}."),
     ("error.unknown-scenario.hint", "The catalog lists the built-in scenarios."),
-    ("error.no-such-system", "There is no system {system}."),
-    ("error.no-such-system.hint", "The catalog lists the built-in systems."),
     // Properties
     ("monotonicity.name", "Monotonicity"),
     ("monotonicity.about", "A server's term, commit index and applied index never decrease."),

@@ -10,7 +10,7 @@ let jobs = 0;
 let frame = 0;
 
 /** Reports work for the next frame. The frame after that settles the page, unless more work is reported by then. */
-export function unsettle() {
+function unsettle() {
   document.documentElement.removeAttribute("data-settled");
   cancelAnimationFrame(frame);
   frame = requestAnimationFrame(() => {

@@ -48,7 +48,7 @@ export class Reading {
 }
 
 /** Whether all events so far are loaded and compared. */
-export const isWhole = ({ read, all, compared }: Read) => read >= all && compared >= COMPARED;
+const isWhole = ({ read, all, compared }: Read) => read >= all && compared >= COMPARED;
 
 /** The progress message, or empty when done. */
 export function busyWith({ read, all, compared }: Read): string {

@@ -30,7 +30,7 @@ type Read = { ok: true; id: MessageId; command: Command } | { ok: false; id: Mes
 /** The message protocol's version. */
 export const VERSION = 1;
 /** Maximum address length in characters, far above any link that the lab creates. */
-export const ADDRESS_MAX = 1 << 18;
+const ADDRESS_MAX = 1 << 18;
 /** Maximum length of a lesson file in characters. A link could not hold a longer one. */
 const LESSON_MAX = 1 << 18;
 const ID_MAX = 64;

@@ -88,7 +88,7 @@ export function listen(embed: Embed) {
 }
 
 /** The preferred height for these options, in CSS pixels. */
-export function heightOf(options: EmbedOptions, width: number, isTask: boolean): number {
+function heightOf(options: EmbedOptions, width: number, isTask: boolean): number {
   const { story, actions } = partsOf(options, isTask);
   const stage = Math.min(600, 120 + Math.round(width / 2));
   // Wide frames show the story beside the stage.

@@ -3,7 +3,7 @@
 import { strToU8, zipSync } from "fflate";
 
 /** `address` opens its start, and `scenario` is its id, which is empty for a lesson file. */
-export type Assignment = { title: string; address: string; scenario: string; language: string };
+type Assignment = { title: string; address: string; scenario: string; language: string };
 
 /** The site's files that a package needs, at the same paths. */
 export const PACKED = ["netsplit.html", "lab/scorm.js", "styles/scorm.css"];

@@ -243,7 +243,7 @@ const button = (text: string, label: string, onclick: () => void) =>
   h("button", { type: "button", class: "quiet", "aria-label": label, title: label, onclick }, text);
 
 /** Adds zoom controls to the time bar, and again after a rebuild. */
-export function offerZoom(app: App) {
+function offerZoom(app: App) {
   const offer = () => {
     const bar = document.querySelector("netsplit-time");
     if (bar && !bar.querySelector("netsplit-zoom")) bar.querySelector(".fork")?.after(document.createElement("netsplit-zoom"));
