@@ -7,6 +7,8 @@ const { dirname, join, relative } = posix;
 
 /** The tested pictures. The site gets only those that a page shows. */
 const PICTURES = "tests/golden/";
+/** The README's animation. The site shows its first frame instead, which keeps the offline copies small and the manual still. */
+const [ANIMATION, FIRST_FRAME] = ["docs/page.gif", "docs/page.png"];
 /** Pages that have moved. The old address links to each section of the new page, and `sections` are its published anchors. */
 const MOVED = [
   {
@@ -29,7 +31,7 @@ const MOVED = [
 export function writeManual(root, site) {
   const documents = readdirSync(join(root, "docs"), { recursive: true, encoding: "utf8" })
     .map((name) => `docs/${name}`)
-    .filter((path) => statSync(join(root, path)).isFile());
+    .filter((path) => path !== ANIMATION && statSync(join(root, path)).isFile());
   const paths = new Set(["README.md", "ARCHITECTURE.md", "CHANGELOG.md", "CONTRIBUTING.md", ...documents]);
   // The loop also visits the pictures that its pages add.
   for (const path of paths) {
@@ -78,7 +80,7 @@ function page(path, markdown, paths) {
       walkTokens(token) {
         if (token.type !== "link" && token.type !== "image") return;
         if (URL.canParse(token.href) || token.href.startsWith("#")) return;
-        const target = join(dirname(path), token.href);
+        const target = join(dirname(path), token.href).replace(ANIMATION, FIRST_FRAME);
         if (target.startsWith(PICTURES)) paths.add(target);
         token.href = linkTo(published(target));
       },
