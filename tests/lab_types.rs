@@ -46,8 +46,10 @@ fn fits(value: &Value, declared: &str, outer: &str, types: &Declarations) -> Res
     // A string in a field does not make the type itself a string.
     let is_string = |text: &str| text.lines().any(|line| has(line.split(':').next().unwrap_or_default(), "string"));
     let allows = |text: &str, word: &str| is_string(text) || text.contains(&format!("\"{word}\""));
+    // A union that begins with an object continues on later lines.
+    let is_later_variant = |word: &str| declared.ends_with('{') && outer.contains(&format!("| \"{word}\""));
     let is_fine = match value {
-        Value::String(word) => allows(declared, word) || named.is_some_and(|named| allows(named, word)),
+        Value::String(word) => allows(declared, word) || is_later_variant(word) || named.is_some_and(|named| allows(named, word)),
         Value::Null => has(declared, "null") || declared.ends_with('{'),
         Value::Array(items) => return items.iter().try_for_each(|item| fits(item, declared, outer, types)),
         Value::Object(fields) if !has(declared, "object") => {
