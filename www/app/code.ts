@@ -153,7 +153,7 @@ export class Code {
   /** Chooses the text for a run that was opened by other means than *Run*. */
   #choose(lab: Lab, { code, workload }: ProgramRow) {
     const { provenance, hasNoAddress } = this.app.run;
-    const starting = lab.exercise()?.code;
+    const { code: starting, continues } = lab.exercise() ?? {};
     // A scenario file has no id.
     const key = lab.scenario()?.id || (starting === undefined ? workload : `${lab.scenario()?.title} ${checksum(starting)}`);
     // Another setting or a search's result leaves the editor alone.
@@ -164,7 +164,7 @@ export class Code {
     // A learning platform reopens the link of the last run, which may be older than the last edit.
     const resumes = this.#resumes || (READER !== null && provenance !== null);
     const version = (resumes && lastShown(key)) || (isFresh ? "mine" : "shared");
-    this.#drafts = new Drafts(key, starting ?? code, version === "mine" ? null : code);
+    this.#drafts = new Drafts(key, starting ?? code, version === "mine" ? null : code, continues);
     this.#drafts.show(version === "shared" && this.#drafts.textOf("mine") === code ? "mine" : version);
   }
 }

@@ -4,7 +4,7 @@ import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { laboratory } from "../support/harness.mjs";
 import { showCode } from "../support/programs.mjs";
-import { settled } from "../support/reading.mjs";
+import { go, settled } from "../support/reading.mjs";
 
 const lab = laboratory();
 
@@ -86,4 +86,32 @@ test("a tab follows the edits of another one, but not a cleared storage", async 
   await other.evaluate(() => localStorage.clear());
   await page.waitForFunction(() => window.isCleared);
   assert.equal(await code(page), "// newer");
+});
+
+test("a stage begins with the previous one's code, and the way to its starting code and back loses nothing", async (t) => {
+  const { page } = await lab.visit(t, { path: "#own/raft-election", calm: true });
+  await type(page, "// my election");
+  await go(page, "#own/raft-log");
+  await showCode(page);
+  await notice(page, "This is your code from");
+  await shows(page, "// my election");
+
+  await type(page, "// my log");
+  await choose(page, "Continue my code from");
+  await press(page, "Use the starting code");
+  assert.equal(await code(page), await page.evaluate(() => document.querySelector("netsplit-lab").app.lab.exercise().code));
+  await press(page, "Continue my code from");
+  await shows(page, "// my election");
+  await choose(page, "Restore the replaced code");
+  await shows(page, "// my log");
+
+  // Code that was only run goes on too.
+  await go(page, "#own/raft-persistence");
+  await showCode(page);
+  await page.locator("[data-key=run]").click();
+  await settled(page);
+  await go(page, "#own/raft-store");
+  assert.equal(await code(page), "// my log");
+  await go(page, "#own/raft-election");
+  assert.equal(await code(page), "// my election");
 });
