@@ -308,6 +308,11 @@ test("on a phone, in German, the task, the main button and the switches are in r
 test("an incident tells its report with the source first, and the model's limits with the explanation", async (t) => {
   const visit = await lab.visit(t, { path: "#lock/jepsen-etcd" });
   const { page } = visit;
+  assert.equal(
+    await page.evaluate(() => document.querySelector("netsplit-lab").app.run.playing),
+    false,
+    "it waits for its reader",
+  );
   assert.match(await story(page).locator(".incident").innerText(), /test/);
   assert.match(await story(page).locator(".incident a").getAttribute("href"), /^https:\/\/jepsen\.io\//);
   await visit.assertAccessible();
@@ -328,9 +333,4 @@ test("on a phone, an incident shows its report until the first step", async (t) 
   await visit.assertAccessible();
   await filled(visit.page).tap();
   await report.waitFor({ state: "hidden" });
-});
-
-test("an incident waits for its first step while the reader reads the report", async (t) => {
-  const { page } = await lab.visit(t, { path: "#lock/jepsen-etcd" });
-  assert.equal(await page.evaluate(() => document.querySelector("netsplit-lab").app.run.playing), false);
 });

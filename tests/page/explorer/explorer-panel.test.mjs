@@ -112,17 +112,13 @@ test("each step moves the stage, and the caption says the same; the run is the o
   await chip(page, "after step 8 of 8").waitFor();
   const told = execFileSync(BINARY, ["run", LESSON, "--steps", "--json", "--until", `${until_us}us`], { encoding: "utf8" });
   assert.equal(await inLab(page, "fingerprint"), JSON.parse(told.trim().split("\n").at(-1)).fingerprint);
-});
 
-test("going through a result event by event never says that the user acted", async (t) => {
-  const { page } = await visitSearch(t, LESSON);
-  await find(page);
-  await button(page, "Open as a branch").click();
-  await chip(page, "step 8 of 8").waitFor();
+  await steps(page).last().click();
+  await chip(page, /: step 8 of 8/).waitFor();
   for (let { event } = await inLab(page, "cursor"); event > 1; event--) {
     await page.getByRole("button", { name: "One event back" }).click();
     await drawn(page);
-    assert.doesNotMatch(await caption(page), /\bYou\b/);
+    assert.doesNotMatch(await caption(page), /\bYou\b/, "no event is told as the user's action");
   }
 });
 

@@ -59,6 +59,7 @@ test("the manual is accessible and fits a phone", async (t) => {
 test("the manual's links within the site lead to existing files and headings, and its pictures load", async (t) => {
   const { page } = await lab.visit(t, { path: "docs/index.html", started: false });
   const pages = new Set([page.url()]);
+  const texts = new Map();
   for (const from of pages) {
     await page.goto(from);
     const broken = await page.evaluate(() => [...document.images].filter((image) => !image.naturalWidth).map(({ src }) => src));
@@ -68,12 +69,14 @@ test("the manual's links within the site lead to existing files and headings, an
     );
     for (const url of urls) {
       const [file = "", heading] = url.split("#");
-      const response = await fetch(file);
-      const html = await response.text();
-      assert.equal(response.status, 200, `${from}: ${url}`);
+      if (!texts.has(file)) {
+        const response = await fetch(file);
+        assert.equal(response.status, 200, `${from}: ${url}`);
+        texts.set(file, await response.text());
+      }
       if (!/\/docs\/.+\.html$/.test(file)) continue;
       pages.add(file);
-      if (heading) assert.ok(html.includes(`id="${heading}"`), `${from}: ${url}`);
+      if (heading) assert.ok(texts.get(file).includes(`id="${heading}"`), `${from}: ${url}`);
     }
   }
   assert.ok(pages.size >= 9 && pages.has(`${lab.url}docs/systems/store.html`));

@@ -17,19 +17,26 @@ async function start(name, texts) {
 const full = await start("netsplit", "data/words/de.json");
 const systems = [...new Set(full.scenarios().map(({ system }) => system))];
 
-/** All that the page reads about a run at its end. */
-async function told(glue, source, lang) {
-  const opened = glue.Lab.open(source, { lang });
+/** All that the page reads about a run at its end, in German and in English. */
+async function told(glue, source) {
+  const opened = glue.Lab.open(source, { lang: "de" });
   assert.ok(opened.ok, opened.error?.message);
   const lab = opened.value;
   await lab.seekTime(lab.scenario()?.end_us ?? 3_000_000);
+  const de = readAll(lab);
+  assert.ok(lab.setLanguage("en").ok);
+  const en = readAll(lab);
+  lab.free();
+  return { de, en };
+}
+
+function readAll(lab) {
   const calls =
     "scenario system help rules asks boards commands notices verdicts summaries story nodes faults explorable plan fixPlan";
   const rows = Object.fromEntries(calls.split(" ").map((call) => [call, lab[call]()]));
   const pictures = rows.system.view_texts.map(({ id }) => lab.svg(id, { width: 900, height: 500 }));
   const { event } = lab.cursor();
   const events = [...lab.events(0, Math.min(event, 150)), ...lab.recentEvents("story", 100)];
-  lab.free();
   return { ...rows, pictures, events };
 }
 
@@ -43,10 +50,5 @@ for (const system of systems)
       return { scenario: id, ...(performed.ok && { plan: performed.value.plan() }) };
     });
     for (const source of [{ system, free_play: true }, ...sources])
-      for (const lang of ["en", "de"])
-        assert.deepEqual(
-          await told(small, source, lang),
-          await told(full, source, lang),
-          `${source.scenario ?? system} in ${lang}`,
-        );
+      assert.deepEqual(await told(small, source), await told(full, source), source.scenario ?? system);
   });

@@ -35,7 +35,7 @@ function assertWithin(t, budget, files) {
     files.some((path) => path.endsWith(".wasm")),
     "the module is counted",
   );
-  assert.ok(size <= budget, `${size} bytes: ${files.map((path) => `${path} ${sizeOf(path)}`).join(", ")}`);
+  if (size > budget) assert.fail(`${size} bytes: ${files.map((path) => `${path} ${sizeOf(path)}`).join(", ")}`);
 }
 
 test("the opening takes at most 1.3 MB", async (t) => assertWithin(t, 1_300_000, await filesUntilReady(t, "")));

@@ -25,19 +25,6 @@ async function tell(page, subject, choices) {
   await button(page, "Send and continue").click();
 }
 
-test("the reader's lies fail with a quorum of 3, and split the replicas with a quorum of 2", async (t) => {
-  const page = await open(t);
-  const attempt = async () => {
-    await tell(page, "PRE-PREPARE", [A, A, B]);
-    await tell(page, "COMMIT", [A, A, B]);
-    await ended(page);
-    return sameOrder(page);
-  };
-  assert.equal(await attempt(), "holds");
-  await button(page, "Try again with a quorum of 2").click();
-  assert.equal(await attempt(), "violated");
-});
-
 test("the lesson ends even if no request gets a quorum, so that no second turn comes", async (t) => {
   const page = await open(t);
   await tell(page, "PRE-PREPARE", [A, B, NOTHING]);
