@@ -27,6 +27,7 @@ async function events(page) {
 test("the page becomes German by keyboard, with the run as it is, and English again", async (t) => {
   const visit = await lab.visit(t, { path: "", calm: true });
   const { page } = visit;
+  await visit.loaded();
   assert.deepEqual(
     visit.requests.filter((url) => url.includes("/data/words/")),
     [],

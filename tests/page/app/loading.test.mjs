@@ -73,14 +73,7 @@ for (const when of ["before the lab is there", "while the run plays"]) {
 test("a tab that was open before a new version was published says so, goes on, and loads it on request", async (t) => {
   const visit = await lab.visit(t, { path: "", calm: true });
   const { page } = visit;
-  // The full module is the last file that the page fetches by itself.
-  await page.waitForFunction((url) => performance.getEntriesByName(url).length > 0, `${lab.url}netsplit_bg.wasm`);
-  await page.evaluate(() =>
-    document
-      .querySelector("netsplit-lab")
-      .app.wasm.prefetch()
-      .then(() => {}),
-  );
+  await visit.loaded();
   assert.deepEqual(
     visit.requests.filter((url) => url.endsWith(".wasm")),
     [`${lab.url}modules/raft_bg.wasm`, `${lab.url}netsplit_bg.wasm`],

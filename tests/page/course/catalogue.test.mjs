@@ -212,6 +212,8 @@ test("addresses of shelves and filters list their scenarios without a notice", a
 
 test("every card gets its picture, without a request", async (t) => {
   const { page, visit } = await catalog(t, { path: "#scenarios?level=first" });
+  await visit.loaded();
+  assert.doesNotMatch(visit.requests.join(), /data\/pictures/);
   const requests = visit.requests.length;
   const pictures = layer(page).locator(".card img");
   assert.equal(await pictures.count(), await layer(page).locator(".card:not(.challenge-card)").count());

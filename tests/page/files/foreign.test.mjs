@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { test } from "node:test";
 import { laboratory, sizes } from "../support/harness.mjs";
-import { cursor } from "../support/reading.mjs";
+import { centerOf, cursor } from "../support/reading.mjs";
 
 const lab = laboratory();
 const calm = { calm: true };
@@ -387,18 +387,17 @@ test("it has the space-time diagram, which shares the selection with list and in
     .waitFor({ state: "attached" });
 
   const call = diagram.getByRole("option", { name: /Making a call/ });
-  const box = await call.boundingBox();
-  assert(box);
-  await page.mouse.move(box.x + box.width / 2, box.y + box.height / 2);
+  const { x, y } = await centerOf(call);
+  await page.mouse.move(x, y);
   await diagram.locator(".st-stamp").filter({ hasText: "client 2" }).waitFor();
   await page.keyboard.down("Shift");
-  await page.mouse.click(box.x + box.width / 2, box.y + box.height / 2);
+  await page.mouse.click(x, y);
   await page.keyboard.up("Shift");
   await diagram
     .getByRole("status")
     .filter({ hasText: "The shortest chain has 1 message and 2 events." })
     .waitFor({ state: "attached" });
-  await page.mouse.click(box.x + box.width / 2, box.y + box.height / 2);
+  await page.mouse.click(x, y);
   await page.locator("netsplit-foreign-events li[aria-current=true]", { hasText: "Making a call" }).waitFor();
 });
 

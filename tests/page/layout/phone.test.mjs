@@ -3,15 +3,11 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { laboratory, sizes } from "../support/harness.mjs";
 import { misplaced } from "../support/layout.mjs";
-import { drawn, go, holdAtStep, opens, pressInTimeBar, settled } from "../support/reading.mjs";
+import { boxOf, drawn, go, holdAtStep, opens, pressInTimeBar, settled } from "../support/reading.mjs";
 
 const lab = laboratory();
 
-const box = (page, selector) =>
-  page
-    .locator(selector)
-    .first()
-    .evaluate((element) => element.getBoundingClientRect().toJSON());
+const box = (page, selector) => boxOf(page.locator(selector).first());
 
 for (const locale of ["en-US", "de-DE"]) {
   test(`the smallest telephone has room for every view, the speed, tabs, actions and a verdict, in ${locale}`, async (t) => {

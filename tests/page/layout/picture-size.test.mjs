@@ -77,5 +77,5 @@ test("a traitor's form leaves the picture its height while Details is open", asy
   await page.getByRole("button", { name: "Details", exact: true }).click();
   await settled(page);
   assert.ok((await page.locator("#stage > canvas").boundingBox()).height >= 400);
-  assert.ok(await page.getByRole("button", { name: "Send and continue" }).evaluate(isInReach));
+  assert.ok(await isInReach(page.getByRole("button", { name: "Send and continue" })));
 });

@@ -2,13 +2,13 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { laboratory, sizes } from "../support/harness.mjs";
-import { settled, switchUnderMore } from "../support/reading.mjs";
+import { boxOf, settled, switchUnderMore } from "../support/reading.mjs";
 
 const lab = laboratory();
 
 const STORM = { path: "#rpc/metastable", calm: true };
 
-const box = (page, selector) => page.locator(selector).evaluate((element) => element.getBoundingClientRect().toJSON());
+const box = (page, selector) => boxOf(page.locator(selector));
 
 test("surplus actions go under More until there is room again", async (t) => {
   const { page } = await lab.visit(t, { path: "#raft", calm: true, size: { width: 768, height: 650 } });

@@ -4,14 +4,14 @@ import { test } from "node:test";
 import { follow, hurry, main } from "../support/course.mjs";
 import { laboratory, sizes } from "../support/harness.mjs";
 import { isComplete, isInReach } from "../support/lesson-layout.mjs";
-import { go, settled } from "../support/reading.mjs";
+import { boxOf, go, settled } from "../support/reading.mjs";
 
 const lab = laboratory();
 
 const LESSON = "#rpc/reply-lost";
 const SMALL_EMBED = { width: 640, height: 420 };
 
-const box = (page, selector) => page.locator(selector).evaluate((element) => element.getBoundingClientRect().toJSON());
+const box = (page, selector) => boxOf(page.locator(selector));
 
 async function openEmbed(t, query) {
   const visit = await lab.visit(t, { path: `embed.html${query}${LESSON}`, size: SMALL_EMBED, calm: true, started: false });
@@ -45,7 +45,7 @@ test("an embed asks for the prediction first, and explains its ending beside the
   await settled(page);
   assert.deepEqual(await main(page).allInnerTexts(), ["Make a prediction"]);
   await main(page).press("Enter");
-  assert.ok(await page.locator(".story-guess input:focus").evaluate(isInReach));
+  assert.ok(await isInReach(page.locator(".story-guess input:focus")));
   await page.keyboard.press("Space");
   await page.keyboard.press("Escape");
   assert.equal(await main(page).getAttribute("data-key"), "step");

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { laboratory } from "../support/harness.mjs";
-import { go, opens, selected, twin, until } from "../support/reading.mjs";
+import { centerOf, go, opens, selected, twin, until } from "../support/reading.mjs";
 
 const lab = laboratory();
 
@@ -28,8 +28,8 @@ const says = (page, wanted) =>
 test("two clicks compare two events, a third starts again, and the URL keeps the pair", async (t) => {
   const { visit, page, events } = await fourEvents(t);
   const click = async (n) => {
-    const { x, y, width, height } = await events.nth(n).boundingBox();
-    await page.mouse.click(x + width / 2, y + height / 2);
+    const { x, y } = await centerOf(events.nth(n));
+    await page.mouse.click(x, y);
   };
   await click(3);
   await says(page, /^A: S3 .*Select a second event/);

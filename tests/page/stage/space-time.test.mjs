@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { laboratory, sizes } from "../support/harness.mjs";
-import { cursor, cursorWhere, pause, until } from "../support/reading.mjs";
+import { centerOf, cursor, cursorWhere, pause, until } from "../support/reading.mjs";
 
 const lab = laboratory();
 const there = { calm: true, path: "?view=space-time#raft/leader-crash" };
@@ -67,9 +67,8 @@ test("a selected event dims what is concurrent with it; two have a chain between
   await events(page)
     .nth(5)
     .evaluate((option) => option.scrollIntoView());
-  const box = await events(page).nth(5).boundingBox();
-  assert.ok(box);
-  await page.mouse.click(box.x + box.width / 2, box.y + box.height / 2);
+  const { x, y } = await centerOf(events(page).nth(5));
+  await page.mouse.click(x, y);
   await diagram(page).getByRole("button", { name: "Before or after…" }).waitFor();
   const status = diagram(page).locator("p[role=status]");
   await status.filter({ hasText: /events before it, [\d,]+ after it/ }).waitFor({ state: "attached" });

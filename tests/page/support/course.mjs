@@ -1,6 +1,6 @@
 /** What the tests of the course share: pressing the main button, and reading the progress. */
 import assert from "node:assert/strict";
-import { drawn } from "./reading.mjs";
+import { drawn, settled } from "./reading.mjs";
 
 /** The visible filled buttons. A step's button loses its fill to a traitor's form. */
 const FILLED = ".primary:not(netsplit-lab:has(netsplit-turn form) .steps *)";
@@ -36,10 +36,13 @@ async function awaitsReader(page) {
   const found = await page.waitForFunction((filled) => {
     if (document.documentElement.hasAttribute("data-settled")) return "settled";
     const { run, time } = document.querySelector("netsplit-lab")?.app ?? {};
-    const isFree = run?.playing && !run.busy && time.watched === null;
-    return isFree && [...document.querySelectorAll(filled)].some((each) => each.checkVisibility()) && "playing";
+    if (!run?.playing || run.busy) return false;
+    if (time.watched !== null) return "step";
+    return [...document.querySelectorAll(filled)].some((each) => each.checkVisibility()) && "playing";
   }, FILLED);
-  if ((await found.jsonValue()) === "playing") await drawn(page);
+  const state = await found.jsonValue();
+  if (state === "step") await settled(page);
+  if (state === "playing") await drawn(page);
 }
 
 /** Chooses full speed as soon as a run plays to a step. A second run sets its own speed when it starts. */

@@ -1,7 +1,7 @@
 /** What the tests and the benchmark of moving an action share. */
 import { hurry, main } from "./course.mjs";
 import { isComplete } from "./lesson-layout.mjs";
-import { settled } from "./reading.mjs";
+import { boxOf, settled } from "./reading.mjs";
 
 export const flags = (page) => page.locator("netsplit-flags").getByRole("slider");
 
@@ -26,7 +26,7 @@ export const xOf = (page, at_us) =>
 
 /** Presses the mouse on a flag. Returns a function that moves it to a time. */
 export async function grasp(page, flag) {
-  const box = await flag.boundingBox();
+  const box = await boxOf(flag);
   const [x, y] = [box.x + Math.min(12, box.width / 2), box.y + box.height / 2];
   const offset = x - (await xOf(page, Number(await flag.getAttribute("aria-valuenow"))));
   await page.mouse.move(x, y);

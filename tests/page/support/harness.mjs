@@ -27,6 +27,7 @@ import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
 import { gzip } from "node:zlib";
 import { findBrowser } from "../../../scripts/browsers.mjs";
+import { limitFrameRate } from "./frame-rate.mjs";
 
 const require = createRequire(import.meta.url);
 // An `import` would first scan Playwright's bundles for exports, which takes half a second in every test file.
@@ -106,12 +107,18 @@ export async function serve(folder = DIST, base = BASE, caching = "no-store", { 
     url: `http://127.0.0.1:${port}${base}`,
     sent,
     missing,
-    stop: () =>
-      new Promise((stopped) => {
-        server.close(() => stopped());
-        server.closeAllConnections();
-      }),
+    stop: () => stopHost(server),
   };
+}
+
+/** The visits whose windows are open. */
+const visits = new Set();
+
+/** Stops an HTTP server. The windows that use it close first, because a page loads files in the background. */
+export async function stopHost(server) {
+  const port = String(server.address()?.port);
+  for (const visit of visits) if (visit.origins.some((origin) => origin.endsWith(`:${port}`))) await visit.close();
+  await new Promise((stopped) => server.close(stopped).closeAllConnections());
 }
 
 /**
@@ -162,7 +169,7 @@ function newLaboratory() {
   const free = new Map();
 
   before(async () => {
-    site = await serve(DIST, BASE, "no-store", { compresses: false });
+    site = await serve(DIST, BASE, "max-age=3600", { compresses: false });
     browser = await launch(["--process-per-site"]);
   });
   after(async () => {
@@ -223,6 +230,7 @@ function newLaboratory() {
         if (options.clock) await context.close();
         else unused.push(context);
       });
+      if (!options.clock) await page.addInitScript(limitFrameRate);
       await options.prepare?.(visit.page);
       await visit.page.goto(new URL(path, site.url).href);
       if (started) await visit.started();
@@ -234,21 +242,19 @@ function newLaboratory() {
 /** The bundle of dialogs and tabs, relative to the page. */
 const onDemandParts = () => `./lab/${readdirSync(join(DIST, "lab")).find((name) => /^on-demand-parts-\w+\.js$/.test(name))}`;
 
-/** A test's own host may stop while the page fetches one of these files in the background. */
-const HOST_STOPPED =
-  /^(?=.*(netsplit_bg\.wasm|on-demand-parts|\/lab\/(chunk|diagrams)-))(?=.*ERR_(INCOMPLETE_CHUNKED|CONNECTION_RE|EMPTY_RESPONSE))/;
-
 /** The page in one window, and everything that went wrong in it. */
 class Visit {
   /** Unexpected errors, one line each. */
   complaints = [];
   /** Requested URLs, in order. */
   requests = [];
-  #expected = [HOST_STOPPED];
+  #expected = [];
 
   /** @param origins origins that the page may request */
   constructor(page, origins) {
     this.page = page;
+    this.origins = origins;
+    visits.add(this);
     // Generous, so that a busy machine causes no timeouts. Shorten it while writing a test.
     page.setDefaultTimeout(Number(process.env.NETSPLIT_WAIT_MS ?? 60_000));
     page.on("console", (message) => {
@@ -290,6 +296,17 @@ class Visit {
     );
   }
 
+  /** Waits until the published page has all that it loads by itself. Call it before counting requests or taking files away. */
+  async loaded() {
+    await this.page.waitForFunction(
+      () =>
+        customElements.get("netsplit-flags") &&
+        document.querySelector("link[href*='drag.css']")?.sheet &&
+        performance.getEntriesByName(new URL("netsplit_bg.wasm", location.href).href).length > 0,
+    );
+    await this.page.evaluate(async () => void (await document.querySelector("netsplit-lab").app.wasm.prefetch()));
+  }
+
   /** Fails if axe finds an accessibility problem in the page as it is now. */
   async assertAccessible() {
     if (!(await this.page.evaluate(() => "axe" in window))) {
@@ -308,15 +325,21 @@ class Visit {
     assert.deepEqual(problems, [], "accessibility problems");
   }
 
+  /** Closes the window, and those that it has opened. */
+  async close() {
+    if (!visits.delete(this)) return;
+    // One more round trip flushes the page's pending messages.
+    await this.page.evaluate(() => {}).catch(() => {});
+    const [, ...opened] = this.page.context().pages();
+    for (const page of opened) await page.close();
+  }
+
   /**
    * Closes the window, and fails if anything went wrong in it. The harness calls this.
    * @param t the test that ends
    */
   async end(t) {
-    // One more round trip flushes the page's pending messages.
-    await this.page.evaluate(() => {}).catch(() => {});
-    const [, ...opened] = this.page.context().pages();
-    for (const page of opened) await page.close();
+    await this.close();
     // Log them too, because a failed test shows only its first error.
     for (const complaint of this.complaints) t.diagnostic(complaint.split("\n", 1)[0]);
     assert.deepEqual(this.complaints, [], "the page complained");

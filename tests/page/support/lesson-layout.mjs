@@ -1,4 +1,5 @@
 /** Watches the picture and the buttons of a lesson while a test plays it. */
+import { measure } from "./reading.mjs";
 
 /** Runs in the page. It records the visible height of the canvas whenever its size changes. */
 function recordHeights() {
@@ -12,12 +13,12 @@ function recordHeights() {
   recorder.observe(canvas);
 }
 
-/** Runs in the page. Whether an element can be clicked without scrolling, or null if the page has just replaced it. */
-export function isInReach(element) {
-  if (!element.isConnected) return null;
-  const { left, top, bottom, width } = element.getBoundingClientRect();
-  return [top + 2, bottom - 2].every((y) => element.contains(document.elementFromPoint(left + width / 2, y)));
-}
+/** Whether an element can be clicked without scrolling. */
+export const isInReach = (locator) =>
+  measure(locator, (element) => {
+    const { left, top, bottom, width } = element.getBoundingClientRect();
+    return [top + 2, bottom - 2].every((y) => element.contains(document.elementFromPoint(left + width / 2, y)));
+  });
 
 /** Runs in the page. Whether a prediction is shown without the setup above it. */
 function asksBeforeSetup() {
@@ -39,9 +40,7 @@ export async function layoutFaults(page, id, leastHeight, read) {
   await page.evaluate(recordHeights);
   if (await page.evaluate(asksBeforeSetup)) faults.push(`${id}: the prediction comes before the setup`);
   await read(async (button) => {
-    let isReached = null;
-    while (isReached === null) isReached = await button.evaluate(isInReach);
-    if (!isReached) faults.push(`${id}: "${await button.innerText()}" is out of reach`);
+    if (!(await isInReach(button))) faults.push(`${id}: "${await button.innerText()}" is out of reach`);
     await button.dispatchEvent("click");
   });
   const heights = await page.evaluate(() => [...window.heights]);

@@ -5,7 +5,7 @@ import { createServer, get } from "node:http";
 import { join } from "node:path";
 import { setTimeout } from "node:timers/promises";
 import { constants, createGzip } from "node:zlib";
-import { DIST } from "./harness.mjs";
+import { DIST, stopHost } from "./harness.mjs";
 
 /** Fast 3G as DevTools and Lighthouse define it: 1.6 Mbit/s and 150 ms, both with the factors by which a throttled browser differs from a network. */
 export const FAST_3G = {
@@ -57,7 +57,7 @@ export async function hostByHand(t, site) {
   });
   const requests = on(server, "wasm");
   await once(server.listen(0, "127.0.0.1"), "listening");
-  t.after(() => server.close().closeAllConnections());
+  t.after(() => stopHost(server));
   const url = Object.assign(new URL(site), { port: server.address().port });
   return {
     url: url.href,

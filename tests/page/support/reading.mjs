@@ -24,20 +24,24 @@ export async function settled(page) {
 }
 
 /**
- * Runs in the page, once per frame. During playback it moves the page's clock ahead, so that each frame covers 100 ms, the most
- * that the page accepts. The page then behaves as on a slow device, and draws a sixth of the frames.
+ * Runs in the page, once per frame. During playback it does the work of ten more frames without drawing them, and moves the page's
+ * clock ahead to match. Each covers 100 ms, the most that the page accepts.
  */
 function settleOrSkip() {
   if (document.documentElement.hasAttribute("data-settled")) return true;
-  if (!document.querySelector("netsplit-lab")?.app?.run.playing) return false;
+  const { run, presenter } = document.querySelector("netsplit-lab")?.app ?? {};
   if (!window.skipping) {
-    const [now, request] = [performance.now.bind(performance), requestAnimationFrame];
-    window.skipping = { aheadMs: 0, lastFrame: now() };
+    const now = performance.now.bind(performance);
+    window.skipping = { aheadMs: 0, playingRun: null };
     performance.now = () => now() + skipping.aheadMs;
-    window.requestAnimationFrame = (draw) => request((at) => draw(at + skipping.aheadMs));
   }
-  skipping.aheadMs += Math.max(0, skipping.lastFrame + 100 - performance.now());
-  skipping.lastFrame = performance.now();
+  // The page's elements set some of a new run's stops, so they get a frame first.
+  const wasPlaying = skipping.playingRun === run?.n;
+  skipping.playingRun = run?.playing ? run.n : null;
+  for (let n = 0; n < 10 && wasPlaying && run.playing && !run.busy; n++) {
+    skipping.aheadMs += 100;
+    presenter.advance(100);
+  }
   return false;
 }
 
@@ -77,11 +81,10 @@ export const twin = (page) => page.locator("netsplit-stage [role=option]").allIn
 /** @param page the option of the twin that is selected, or none */
 export const selected = (page) => page.locator("netsplit-stage [role=option][aria-selected=true]");
 
-/** @param name pauses, if it plays, and waits until the page says so */
-export async function pause(page, name = "Pause") {
-  const button = page.getByRole("button", { name, exact: true });
-  if (await button.isVisible()) await button.click();
-  await page.getByRole("button", { name: "Play", exact: true }).waitFor();
+/** Pauses, and waits until the page shows that. A click could miss the button, because a run may pause by itself. */
+export async function pause(page) {
+  await page.evaluate(() => document.querySelector("netsplit-lab").app.time.pause());
+  await drawn(page);
 }
 
 /** Presses a key where time waits for a step, and waits until the story says so. The next press goes on. */
@@ -91,20 +94,32 @@ export async function holdAtStep(page, key = "k") {
 }
 
 /**
+ * Like `locator.evaluate`, but never reads an element that the page has replaced since Playwright found it.
+ * @param read runs in the page, with the element
+ */
+export async function measure(locator, read) {
+  const readInPage = new Function("element", `return element.isConnected && { value: (${read})(element) }`);
+  for (;;) {
+    const found = await locator.evaluate(readInPage);
+    if (found) return found.value;
+  }
+}
+
+/** An element's rectangle in its window. */
+export const boxOf = (locator) => measure(locator, (element) => element.getBoundingClientRect().toJSON());
+
+/** The center of an element in its window, once it is laid out. */
+export async function centerOf(locator) {
+  const read = () => measure(locator, (element) => element.getClientRects()[0]?.toJSON() ?? null);
+  const { x, y, width, height } = await until(locator.page(), read, Boolean);
+  return { x: x + width / 2, y: y + height / 2 };
+}
+
+/**
  * @param what the twin says of it
  * @returns where it is drawn
  */
-export async function placeOf(page, what) {
-  const option = page.locator("netsplit-stage [role=option]", { hasText: what }).first();
-  let box = null;
-  // While the lab plays, an option may be replaced between two looks.
-  for (let look = 0; look < 20 && !box; look += 1) {
-    await option.waitFor({ state: "attached" });
-    box = await option.boundingBox();
-  }
-  if (!box) throw new Error(`${what} is nowhere on the stage`);
-  return { x: box.x + box.width / 2, y: box.y + box.height / 2 };
-}
+export const placeOf = (page, what) => centerOf(page.locator("netsplit-stage [role=option]", { hasText: what }).first());
 
 /**
  * @param what waits until it stands still, after the stage has changed its size

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { laboratory, sizes } from "../support/harness.mjs";
 import { misplaced } from "../support/layout.mjs";
-import { go, opens, twin, until } from "../support/reading.mjs";
+import { drawn, go, opens, twin } from "../support/reading.mjs";
 
 const lab = laboratory();
 
@@ -21,6 +21,19 @@ const SHOWN = [
   ["region/writer-fails", "lanes", [/^Virginia since .*\d+ writes/, /^Writes lost: 0/]],
 ];
 
+const isTold = (texts, patterns) => patterns.every((says) => texts.some((text) => says.test(text)));
+
+/** Lets a fifth of a second pass in the run, and waits until that is drawn. */
+async function advance(page) {
+  const at_us = await page.evaluate(async () => {
+    const { lab, time } = document.querySelector("netsplit-lab").app;
+    await time.seekTime(lab.cursor().at_us + 200_000);
+    return lab.cursor().at_us;
+  });
+  await drawn(page);
+  assert.ok(at_us < 100e6, "the stage tells it within 100 s");
+}
+
 test("what a system shows is told, too, and fits a telephone", async (t) => {
   const visit = await lab.visit(t, { size: sizes.phone, theme: "dark", touch: true, calm: true });
   const { page } = visit;
@@ -28,20 +41,7 @@ test("what a system shows is told, too, and fits a telephone", async (t) => {
     await go(page, `#${scenario}`);
     await opens(page, scenario);
     await page.locator(`#view-${view}[aria-selected=true]`).waitFor();
-    await page.getByLabel("Speed").selectOption({ label: "real time" });
-    await until(
-      page,
-      async () => {
-        // It pauses by itself where something is to be read.
-        await page.evaluate(() => {
-          const { app } = document.querySelector("netsplit-lab");
-          if (!app.run.playing) app.time.play();
-        });
-        return twin(page);
-      },
-      (texts) => told.every((says) => texts.some((text) => says.test(text))),
-    );
-    await page.evaluate(() => document.querySelector("netsplit-lab").app.time.pause());
+    while (!isTold(await twin(page), told)) await advance(page);
     assert.deepEqual(await misplaced(page, { touch: true }), [], scenario);
     await visit.assertAccessible();
   }

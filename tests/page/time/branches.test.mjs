@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { laboratory, sizes } from "../support/harness.mjs";
-import { cursor, cursorWhere, pressInTimeBar } from "../support/reading.mjs";
+import { boxOf, cursor, cursorWhere, pressInTimeBar } from "../support/reading.mjs";
 
 const lab = laboratory();
 
@@ -93,8 +93,8 @@ test("a finger finds forks: their marks are as large as all that is pressed", as
   await page.evaluate(() => document.querySelector("netsplit-lab").app.time.step("event"));
   await cursorWhere(page, (at) => at.event === event + 1);
   const mark = page.locator("netsplit-forks button");
-  const box = await mark.boundingBox();
-  assert.ok(box && box.width >= 44 && box.height >= 44, JSON.stringify(box));
+  const box = await boxOf(mark);
+  assert.ok(box.width >= 44 && box.height >= 44, JSON.stringify(box));
   await mark.tap();
   await page.locator(".caption-text", { hasText: / forks from this branch here/ }).waitFor();
 });
@@ -196,8 +196,8 @@ test("forks hang from the time with the letters of their branches; B and Shift+B
   await marks.click();
   await cursorWhere(page, (at) => at.event === earlier);
   await page.locator(".caption-text", { hasText: /^C ".*" forks from this branch here/ }).waitFor();
-  const box = await marks.boundingBox();
-  assert.ok(box && box.width >= 24 && box.height >= 24, JSON.stringify(box));
+  const box = await boxOf(marks);
+  assert.ok(box.width >= 24 && box.height >= 24, JSON.stringify(box));
   // Dragged it is the time.
   await page.mouse.move(box.x + 12, box.y + 12);
   await page.mouse.down();

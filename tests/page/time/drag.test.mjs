@@ -126,11 +126,10 @@ test("keys move a flag, Esc cancels and Enter keeps; a preview is not saved", as
 });
 
 test("an ending invites the move, a stretch can be pressed, and the second run loses no write", async (t) => {
-  const { page } = await open(t, LESSON);
+  const visit = await open(t, LESSON);
+  const { page } = visit;
   // The flags load before the first action, so that a tab has them after a new version or offline.
-  await page.waitForFunction(
-    () => customElements.get("netsplit-flags") && document.querySelector("link[href*='drag.css']")?.sheet,
-  );
+  await visit.loaded();
   await playToEnding(page);
   const invite = () => page.getByRole("button", { name: /^What if it had happened/ }).click();
   await invite();
