@@ -146,11 +146,11 @@ mod tests {
         }
     }
 
-    /// A store without requests, in which a crash, a partition and a clock jump come and go in each of 600 seconds.
+    /// A store without requests, in which a pause, a partition and a clock jump come and go in each of 600 seconds.
     fn under_steady_faults() -> Playback {
         let actions = [
-            "crash = 'R1'",
-            "restart = 'R1'",
+            "pause = 'R1'",
+            "resume = 'R1'",
             "cut.islands = [['R1']]",
             "heal = []",
             "clock-jump = { node = 'R2', by = '2 s' }",
@@ -158,7 +158,11 @@ mod tests {
         ];
         let fault = |n: usize| format!("{{ at = '{} ms', do = {{ {} }} }}", n / 6 * 1_000 + n % 6 * 100 + 100, actions[n % 6]);
         let faults = Vec::from_iter((0..600 * 6).map(fault)).join(", ");
-        open("store", &format!("cluster = {{ servers = 2, clients = 1 }}\nfaults = [{faults}]"), Config::default())
+        open(
+            "store",
+            &format!("cluster = {{ servers = 2, clients = 1 }}\nchoices.mode = 'cp'\nfaults = [{faults}]"),
+            Config::default(),
+        )
     }
 
     #[test]
@@ -173,7 +177,7 @@ mod tests {
                 visits::during(|| drop(lab.scene("lanes", &ViewOptions { span, ..ViewOptions::sized(1026.0, 434.0) })))
             })
         });
-        assert!(early.iter().zip(late).all(|(early, late)| late <= 2 * early), "{early:?}, then {late:?}");
+        assert!(early.iter().zip(late).all(|(early, late)| *early > 0 && late <= 2 * early), "{early:?}, then {late:?}");
     }
 
     #[test]

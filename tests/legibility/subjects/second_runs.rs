@@ -41,6 +41,14 @@ fn a_second_run_shows_the_result_of_the_first_but_gives_no_prediction_away() {
 }
 
 #[test]
+fn a_picture_without_room_for_the_first_result_hands_it_to_the_caption() {
+    let [_, second] = runs("bus/delivered-twice");
+    let [laptop, phone] = [0, 3].map(|n| pictures(&ended(&second), &second.lesson, &WINDOWS[n], Lang::En).remove(0));
+    assert!(laptop.find("first-run").is_some() && laptop.find("first-run-aside").is_none());
+    assert_eq!(phone.find("first-run-aside").and_then(|it| it.label.as_deref()), Some("First run: Charged twice."));
+}
+
+#[test]
 fn the_time_bar_leaves_out_violations_that_the_fix_is_not_about() {
     let marks = |lab: &Playback| lab.time_bar().marks.iter().filter(|mark| mark.shape == "violation").count();
     let incident = ended(&runs("rpc/dynamodb-2015")[0]);

@@ -104,11 +104,7 @@ impl Journal {
 
     /// The totals after all transactions up to and including this time.
     pub(crate) fn totals_at(&self, at_us: u64) -> Totals {
-        let (mut from, mut to) = (0, self.totals.len());
-        while from < to {
-            let middle = from.midpoint(to);
-            (from, to) = if self.totals[middle].at_us <= at_us { (middle + 1, to) } else { (from, middle) };
-        }
-        from.checked_sub(1).map(|last| self.totals[last]).unwrap_or_default()
+        let count = self.totals.partition_point(|totals| totals.at_us <= at_us);
+        count.checked_sub(1).map(|last| self.totals[last]).unwrap_or_default()
     }
 }

@@ -158,7 +158,7 @@ impl Reader<'_> {
             // The ripple of healthy replication stays low where it is dense.
             full: (2 * STRIPES_MAX).max((self.span_us.1 - self.span_us.0) / SECOND),
             stripes,
-            label: if size > 0 { label } else { String::new() },
+            label: if size > 0 || only_there == Some(0) { label } else { String::new() },
             probe: probe.filter(|(_, count)| *count > 0).map(|(at_us, count)| (at_us, frame.numbered("backlog.missing", count))),
         }
     }

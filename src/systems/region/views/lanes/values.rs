@@ -12,6 +12,7 @@ use crate::systems::region::checks::journal::KeyChange;
 use crate::systems::region::checks::ledger::Write;
 use crate::systems::region::core::config::{Mode, RESEND_US};
 use crate::systems::store::core::ap::{Conflicts, Object, Version};
+use crate::words;
 
 /// The most siblings that get a row each.
 const ROWS_MAX: usize = 3;
@@ -141,9 +142,8 @@ impl<'a> Reader<'a> {
     }
 
     pub(super) fn timestamp(&self, Version { stamp, .. }: &Version) -> String {
-        let sign = if stamp.wall_us < 0 { "-" } else { "" };
-        let count = if stamp.count > 0 { format!(" + {}", stamp.count) } else { String::new() };
-        self.frame.say("timestamp", &[("time", &format!("{sign}{}{count}", self.frame.time(stamp.wall_us.unsigned_abs())))])
+        let time = words::stage::timestamp(self.frame.lang(), (stamp.wall_us, stamp.count), words::time);
+        self.frame.say("timestamp", &[("time", &time)])
     }
 
     /// The bracket from the latest write that a fast clock stamped to its timestamp. A hybrid clock's own lead does not count.

@@ -138,7 +138,7 @@ impl Frame<'_> {
 
     /// Whether a write is only context: in a calm run every one but the last, and otherwise one that all lanes had at the start.
     pub(super) fn is_context(&self, write: OpId) -> bool {
-        let had = |replica: &NodeId| self.record.around(*replica, self.record.span_us.0)[1];
+        let had = |replica: &NodeId| self.record.around(*replica, self.start_us)[1];
         match self.last_write().filter(|_| self.is_calm) {
             Some(last) => last.id() != write,
             None => self.replicas.iter().all(|replica| writes(had(replica)).contains(&write)),

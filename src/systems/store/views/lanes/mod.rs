@@ -19,6 +19,7 @@ use crate::systems::lanes::{self, Interest, LANES_MAX};
 use crate::systems::past::Past;
 use crate::systems::store::Store;
 use crate::systems::store::core::config::{Config, Mode};
+use crate::systems::store::core::request::Op;
 use crate::systems::store::core::rules::Rules;
 use crate::systems::{Axis, View, ViewInput};
 use crate::words;
@@ -31,11 +32,16 @@ const USUAL_SPAN_US: u64 = 2_000_000;
 pub(crate) fn draw(input: &ViewInput<'_>, past: Past<'_>) -> Scene {
     let mut chart = Chart { span_us: lanes::span(input, USUAL_SPAN_US), ..Chart::default() };
     if let Some(live) = CheckedWorld::<Store>::of(input.run) {
-        let mut frame = Frame { input, live, record: Record::read(live, chart.span_us), replicas: Vec::new(), is_calm: true };
+        let record = Record::read(live, chart.span_us);
+        let mut frame = Frame { input, live, record, replicas: Vec::new(), is_calm: true, start_us: chart.span_us.0 };
         frame.add_lanes(&mut chart, past);
         lanes::add_faults(&mut chart, input, past);
         let is_faultless = chart.hatches.is_empty() && frame.config().rules == Rules::RIGHT;
         frame.is_calm = is_faultless && live.checks().conflicts() == 0;
+        // A cart keeps its earlier items, whose hues would mix with those of the writes during a fault.
+        if frame.record.requests.iter().any(|request| matches!(request.operation.request.op, Op::Insert(_))) {
+            frame.start_us = chart.hatches.iter().map(|hatch| hatch.from_us).min().unwrap_or(0).max(frame.start_us);
+        }
         for (lane, replica) in chart.lanes.iter_mut().zip(&frame.replicas) {
             lane.bands = frame.bands(*replica);
             lane.pins = frame.pins(*replica, &lane.bands);
@@ -53,6 +59,8 @@ struct Frame<'a> {
     replicas: Vec<NodeId>,
     /// True without faults, broken rules and conflicts. The picture is then about waiting times, and otherwise about values.
     is_calm: bool,
+    /// The time at which the picture's story begins. The writes that all lanes had by then are context.
+    start_us: u64,
 }
 
 impl ViewFrame for Frame<'_> {

@@ -27,7 +27,7 @@ impl Frame<'_> {
                 && self.is_prompt(request);
             let answered_us = if is_prompt { Some(request.at_us) } else { request.returned_us() };
             let kind = if request.is_lost { PinKind::Discarded(self.word("request-lost")) } else { pin.kind.clone() };
-            let is_context = request.is_write() && self.is_calm && self.is_context(request.id());
+            let is_context = request.is_write() && self.is_context(request.id());
             let pin =
                 if is_context { Pin::new(request.at_us, kind, CONTEXT, pin.short) } else { Pin { answered_us, kind, ..pin } };
             Pin { message: request.message, event: request.operation.invoked.1, ..pin }
