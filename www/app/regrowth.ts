@@ -6,15 +6,13 @@
 import type { Lab } from "../netsplit.js";
 import { t } from "../ui/language.ts";
 import { list } from "../ui/words.ts";
+import { joined, type StoredTree, storedIds } from "./branches.ts";
 import type { Captions } from "./caption.ts";
 import type { Basics } from "./core.ts";
 import type { Kept, KeptBranch, OpenRun } from "./run.ts";
 import { requestFrame } from "./settled.ts";
 
 type Branches = Kept["branches"];
-
-/** A stored tree, with the ids of its current and its compared branch. */
-export type StoredTree = { branches: Branches; branch: number; compared?: number | undefined };
 
 /** A regrown tree. `ids` gives each stored branch's new id, unless the branch is lost. */
 type Grown = { lab: Lab; ids: Map<number, number> };
@@ -24,7 +22,7 @@ export async function regrow(core: Basics, run: OpenRun, caption: Captions, lab:
   const isOpen = () => run.lab === lab;
   if (isOpen()) await lab.arrive();
   if (!isOpen()) return;
-  const storedId = storedIds(lab, stored);
+  const storedId = stored.storedId ?? storedIds(lab, stored);
   for (;;) {
     while (isOpen() && (run.busy || run.playing || run.isPreview)) await new Promise(requestFrame);
     if (!isOpen() || !run.kept) return;
@@ -45,28 +43,8 @@ export async function regrow(core: Basics, run: OpenRun, caption: Captions, lab:
   }
 }
 
-/** Maps the open Lab's branches to the stored ones. A branch that the reader adds comes after all of those. */
-function storedIds(lab: Lab, { branches, branch, compared }: StoredTree) {
-  const known = new Map([
-    [lab.compared()?.branch, compared],
-    [lab.cursor().branch, branch],
-  ]);
-  const unused = Math.max(...branches.keys()) + 1;
-  return (id: number) => known.get(id) ?? unused + id;
-}
-
 /** A key for all that the reader can change in a Lab. */
 const stateOf = (lab: Lab) => JSON.stringify([lab.cursor(), lab.branches(), lab.compared()?.branch]);
-
-/** The stored branches with the open Lab's actions and new branches, oldest first. */
-function joined(stored: Branches, open: Branches, storedId: (id: number) => number): Branches {
-  const all = new Map(stored);
-  for (const [id, { name, link, place }] of open) {
-    const own = place && { ...place, source: place.source === null ? null : storedId(place.source) };
-    all.set(storedId(id), { name, place: own, ...stored.get(storedId(id)), link });
-  }
-  return new Map([...all].sort(([a], [b]) => a - b));
-}
 
 /** A current branch that is too long for a link can only be the root. */
 async function growTree(

@@ -3,8 +3,10 @@
  * branch, or just the scenario if the user has not acted.
  */
 
+import { borrowedRun, restoreFirstRun, type StoredFirstRun } from "../story/first-run.ts";
 import { isLink } from "./address.ts";
 import type { App } from "./app.ts";
+import { joined, storedIds, type Tree } from "./branches.ts";
 import { packedOf, textNow } from "./link.ts";
 import type { BranchPlace, Kept } from "./run.ts";
 
@@ -21,12 +23,19 @@ export type Left = {
   branches: [number, string, string | null, (BranchPlace | undefined)?][];
   /** A recording from a file. It has no plan if the storage is too small. */
   recording?: { file: string; plan: object | null };
+  /** The lesson's first run, if the reader has skipped it. */
+  firstRun?: StoredFirstRun | undefined;
 };
 
 const KEY = "netsplit.left";
 
 /** The state that the open URL was given. */
 let taken: Left | null = null;
+/** Maps the reopened run's branches to those of `taken`. It is null until the run is back at its branch. */
+let storedId: ((id: number) => number) | null = null;
+
+const treeOf = ({ branches }: Left): Tree<string | null> =>
+  new Map(branches.map(([id, name, link, place]) => [id, { name, link, place }]));
 
 export const isReload = () => (performance.getEntriesByType("navigation") as PerformanceNavigationTiming[])[0]?.type === "reload";
 
@@ -48,11 +57,12 @@ export function keepForReload(app: App) {
       branch: kept.branch,
       compared: lab.compared()?.branch,
       branches: [...kept.branches].map(([id, { name, link, place }]) => [id, name, link && textNow(link), place]),
+      firstRun: borrowedRun(app),
     };
     // The stored tree outlives a reload that comes before it is restored.
     if (app.run.awaitsBranches && taken) {
       const { event, at_us } = app.run.busy ? taken : left;
-      return sessionStorage.setItem(KEY, JSON.stringify({ ...taken, event, at_us }));
+      return sessionStorage.setItem(KEY, JSON.stringify({ ...taken, ...withNewBranches(taken, left), event, at_us }));
     }
     const store = (recording?: Left["recording"]) => sessionStorage.setItem(KEY, JSON.stringify({ ...left, recording }));
     if (!recording || file === null) return store();
@@ -64,6 +74,17 @@ export function keepForReload(app: App) {
   }
 }
 
+/** The tree of `stored` with the actions and branches that the reader has added since the reload. */
+function withNewBranches(stored: Left, open: Left): Partial<Left> {
+  if (!storedId) return {};
+  const tree = joined(treeOf(stored), treeOf(open), storedId);
+  return {
+    branch: storedId(open.branch),
+    compared: open.compared === undefined ? undefined : storedId(open.compared),
+    branches: [...tree].map(([id, { name, link, place }]) => [id, name, link, place]),
+  };
+}
+
 /** Takes the state saved for this URL, if the page was reloaded. */
 export function leftAt(address: string): Left | null {
   try {
@@ -72,6 +93,8 @@ export function leftAt(address: string): Left | null {
     const left = text && isReload() ? JSON.parse(text) : null;
     // A reload ignores URL changes made during unload, so it sees the previous link.
     taken = left && (left.address === address || (isLink(left.address) && isLink(address))) ? left : null;
+    storedId = null;
+    if (taken?.firstRun) restoreFirstRun(taken.firstRun);
     return taken;
   } catch {
     return null;
@@ -79,13 +102,17 @@ export function leftAt(address: string): Left | null {
 }
 
 /** Restores the cursor and the tree of branches. */
-export async function regrowLeft(app: App, { event, at_us, branch, compared, branches }: Left) {
+export async function regrowLeft(app: App, left: Left) {
+  const [{ event, at_us, branch, compared }, branches] = [left, treeOf(left)];
+  // The reader may add a branch while the rest loads.
+  const ids = storedIds(app.run.need(), { branch, compared, branches });
+  storedId = ids;
   const read: Kept["branches"] = new Map();
-  for (const [id, name, text, place] of branches) {
+  for (const [id, { name, link: text, place }] of branches) {
     const packed = text === null ? null : await packedOf(text);
     read.set(id, { name, link: packed?.ok ? packed.value : null, place });
   }
   const cursor = app.lab?.cursor();
   if (cursor && (cursor.event !== event || cursor.at_us < at_us)) await app.time.seekEvent(event, at_us);
-  await app.runs.regrow({ branch, compared, branches: read });
+  await app.runs.regrow({ branch, compared, branches: read, storedId: ids });
 }

@@ -2,6 +2,7 @@
 
 import type { App } from "../app/app.ts";
 import { startLessonOver } from "../app/run-again.ts";
+import { positionOf } from "../app/runs.ts";
 import { misbehaviorProof } from "../details/traitor.ts";
 import type { LessonParts, ScenarioText } from "../netsplit.js";
 import { type Child, h } from "../ui/dom.ts";
@@ -84,7 +85,7 @@ function inShort(app: App, { scenario, parts, ending }: Finished) {
 
 /** The two runs' results, named by the button of the second run or by the switches in which they differ. */
 function comparison(first: Finished, now: Finished) {
-  const moved = (own: Finished, other: Finished) => movedSwitches(own.parts, other.parts).join(" · ");
+  const moved = (own: Finished, other: Finished) => movedSwitches(own.parts, positionOf(other.parts.switches)).join(" · ");
   const [before, after] = now.parts.is_fix ? [t("First run"), first.parts.fix ?? ""] : [moved(first, now), moved(now, first)];
   return comparisonCard({ ...first.ending, name: before }, { ...now.ending, name: after });
 }

@@ -9,8 +9,16 @@ import { language, t } from "../ui/language.ts";
 
 export type Finished = { scenario: ScenarioText; parts: LessonParts; ending: Ending };
 
-/** `finished` is set by an ending that went as written, and `hasEnded` by any. */
-type FirstRun = { scenario: ScenarioText; parts: LessonParts; plan: Plan; hasEnded?: boolean; finished?: Finished };
+/** `position` is that of the switches. `finished` is set by an ending that went as written, and `hasEnded` by any. */
+type FirstRun = Pick<ScenarioText, "sentences" | "prediction"> & {
+  position: string[];
+  plan: Plan;
+  hasEnded?: boolean;
+  finished?: Finished;
+};
+
+/** A first run with its lesson's key. */
+export type StoredFirstRun = [string, FirstRun];
 
 const firstRuns = new Map<string, FirstRun>();
 
@@ -21,8 +29,9 @@ const isOriginal = (app: App, parts: LessonParts) => !parts.is_fix && app.run.ne
 /** Remembers the open run, and its ending, if it is a lesson's first run. */
 export function noteRun(app: App, scenario: ScenarioText, parts: LessonParts, ending: Ending | null) {
   if (!isOriginal(app, parts)) return;
+  const { sentences, prediction } = scenario;
   const plan: Plan = { ...app.run.need().plan(), interventions: [] };
-  const first = { ...firstRuns.get(keyOf(scenario)), scenario, parts, plan };
+  const first = { ...firstRuns.get(keyOf(scenario)), sentences, prediction, position: positionOf(parts.switches), plan };
   if (ending) first.hasEnded = true;
   if (ending?.as_written) first.finished = { scenario, parts, ending };
   firstRuns.set(keyOf(scenario), first);
@@ -37,20 +46,29 @@ export const firstEnding = (app: App, { scenario, parts }: Finished) => firstRun
 /** The first run, if the reader has moved a switch before it ended, and the switches' positions that differ from it. */
 function skipped(app: App, scenario: ScenarioText, parts: LessonParts) {
   const first = parts.is_fix || parts.has_result ? firstRunOf(app, scenario, parts) : undefined;
-  const moved = first && !first.hasEnded ? movedSwitches(parts, first.parts) : [];
+  const moved = first && !first.hasEnded ? movedSwitches(parts, first.position) : [];
   return first && moved.length > 0 ? { ...first, moved } : null;
 }
 
 /** The positions of a run's switches that another run lacks. */
-export const movedSwitches = (own: LessonParts, other: LessonParts) =>
-  positionOf(own.switches).filter((option) => !positionOf(other.switches).includes(option));
+export const movedSwitches = (own: LessonParts, other: string[]) =>
+  positionOf(own.switches).filter((option) => !other.includes(option));
+
+/** The first run whose setup the open run has borrowed, to be kept over a reload. */
+export function borrowedRun(app: App): StoredFirstRun | undefined {
+  const [{ scenario }, parts] = [app.run, app.lab?.lessonParts()];
+  const first = scenario && parts && skipped(app, scenario, parts);
+  return first ? [keyOf(scenario), first] : undefined;
+}
+
+export const restoreFirstRun = ([key, first]: StoredFirstRun) => firstRuns.set(key, first);
 
 /** The open run's texts. A reader who has not finished the first run still needs its setup and prediction. */
 export function withSetup(app: App, scenario: ScenarioText, parts: LessonParts): ScenarioText {
   const first = skipped(app, scenario, parts);
   if (!first) return scenario;
   const change = t("Your change: {switches}.", { switches: first.moved.join(", ") });
-  return { ...scenario, prediction: first.scenario.prediction, sentences: `${first.scenario.sentences} ${change}` };
+  return { ...scenario, prediction: first.prediction, sentences: `${first.sentences} ${change}` };
 }
 
 /** The button that leads to a skipped first run. */

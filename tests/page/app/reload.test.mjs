@@ -67,6 +67,41 @@ test("branches wait while the reader plays, and outlive a second reload meanwhil
   await page.waitForFunction(() => document.querySelector("netsplit-lab").app.lab.branches().length === 2);
 });
 
+test("a branch that is made before the stored ones are back replaces none of them in a second reload", async (t) => {
+  const visit = await lab.visit(t, { path: "#raft/leader-crash", calm: true });
+  const { page } = visit;
+  const crashAt = (at_us, node) =>
+    page.evaluate(
+      async ([at_us, crash]) => {
+        const { app } = document.querySelector("netsplit-lab");
+        await app.time.seekTime(at_us + 100_000);
+        await app.time.seekTime(at_us);
+        app.actions.act({ crash });
+      },
+      [at_us, node],
+    );
+  await crashAt(1_400_000, 1);
+  await page.waitForFunction(() => location.hash.startsWith("#v1."));
+  let sendParts;
+  const hasReloaded = new Promise((done) => (sendParts = done));
+  await page.route(/on-demand-parts/, (route) => hasReloaded.then(() => route.continue()).catch(() => {}));
+  await page.reload();
+  await page.locator("html[data-lab=ready]").waitFor();
+  const hash = await page.evaluate(() => location.hash);
+  await crashAt(1_200_000, 2);
+  await page.waitForFunction((old) => location.hash !== old, hash);
+  await page.reload();
+  sendParts();
+  await visit.started();
+  await page.waitForFunction(() => !document.querySelector("netsplit-lab").app.run.awaitsBranches);
+  const actions = (await run(page)).branches.map(({ interventions, current }) => [interventions.map((it) => it.at_us), current]);
+  assert.deepEqual(actions, [
+    [[], false],
+    [[1_400_000], false],
+    [[1_200_000], true],
+  ]);
+});
+
 test("branches that an earlier release stored without their places grow from the original", async (t) => {
   const visit = await lab.visit(t, { path: "#raft/leader-crash", calm: true });
   const { page } = visit;
