@@ -54,7 +54,8 @@ class Results extends Part {
 
   /** Hangs the popover below the row of titles. */
   #place() {
-    const row = this.parentElement?.querySelector("netsplit-titles")?.getBoundingClientRect();
+    const titles = this.parentElement?.querySelector("netsplit-titles");
+    const row = (titles?.hasAttribute("data-stacked") ? titles.firstElementChild : titles)?.getBoundingClientRect();
     for (const side of ["bottom", "left", "width"] as const) this.style.setProperty(`--titles-${side}`, `${row?.[side]}px`);
   }
 

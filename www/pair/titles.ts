@@ -1,7 +1,7 @@
 /**
  * `<netsplit-titles>`: each run's name, description and featured settings, above its stage. It adds the second stage where both
  * fit. Elsewhere the names switch between the runs. A short window gets one row: the names, the decisive figures and a button
- * for the rest.
+ * for the rest. Where there is room, lanes stand one above the other, so that equal times line up.
  */
 
 import type { RunSummary } from "../netsplit.js";
@@ -19,6 +19,8 @@ import { runButton } from "./switch.ts";
 const BOTH_MIN = 700;
 /** The smallest window that has the full results below the stage, in logical pixels. */
 const FULL_MIN = { width: 768, height: 900 };
+/** The least height of a window for two stages one above the other, in logical pixels. */
+const STACK_MIN = 800;
 
 class Titles extends Part {
   /** The serial number of the run whose ending has moved the focus. */
@@ -51,9 +53,14 @@ class Titles extends Part {
   }
 
   #fold() {
-    const { look, settings } = this.app;
+    const { lab, look, settings } = this.app;
     const isSmall = innerWidth < FULL_MIN.width * settings.zoom || innerHeight < FULL_MIN.height * settings.zoom;
-    const folds = isSmall || this.closest("[data-embed], [data-present]") !== null;
+    const isBare = this.closest("[data-embed], [data-present]") !== null;
+    const hasRoom = look.showsBoth && !isBare && innerHeight >= STACK_MIN * settings.zoom;
+    // A stack folds the runs' settings away. A lesson's switches replace them anyway.
+    const stacks = hasRoom && look.viewText()?.axis === "ahead" && Boolean(lab?.lessonParts()?.switches.length);
+    this.toggleAttribute("data-stacked", stacks);
+    const folds = isSmall || isBare || stacks;
     if (folds === look.foldsResults) return;
     look.foldsResults = folds;
     this.toggleAttribute("data-brief", folds);

@@ -253,6 +253,19 @@ test("the full results leave the stages at least a laptop's height", async (t) =
   }
 });
 
+test("a high window has the lanes of one run above those of the other, each below its name", async (t) => {
+  const { page } = await lab.visit(t, { calm: true, path: "#store/latency" });
+  await settled(page);
+  const parts = ["netsplit-titles [data-key=first]", "#stage > canvas", "netsplit-titles [data-key=second]", "#stage-second"];
+  const boxes = await Promise.all(parts.map((part) => page.locator(part).boundingBox()));
+  assert.ok(
+    boxes.slice(1).every(({ y }, n) => Math.abs(y - boxes[n].y - boxes[n].height) < 2),
+    JSON.stringify(boxes),
+  );
+  assert.deepEqual([boxes[3].x, boxes[3].width], [boxes[1].x, boxes[1].width]);
+  assert.deepEqual(await misplaced(page), []);
+});
+
 test("a laptop opens the full results over the stages, and keeps the next step in view", async (t) => {
   const visit = await lab.visit(t, { ...pair, size: { width: 1366, height: 650 } });
   const { page } = visit;
