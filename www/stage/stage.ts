@@ -209,7 +209,10 @@ export class Stage extends Part {
     const cursor = lab?.cursor();
     const picture = [run.n, run.focus, run.playing, this.view, cursor?.branch, cursor?.event, cursor?.at_us].join();
     const label = (wanted: string) => targets.find(({ id }) => id === wanted)?.label ?? "";
-    caption.setAside({ reason: label("callout-brief"), firstResult: label("first-run-aside") }, picture);
+    // Before the ending there is no result to compare it with.
+    const firstResult = label("first-run-aside");
+    const isDue = firstResult !== "" && lab?.story()?.ending?.event === cursor?.event;
+    caption.setAside({ reason: label("callout-brief"), firstResult: isDue ? firstResult : "" }, picture);
   }
 
   #twinId(id: string) {

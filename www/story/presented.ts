@@ -34,12 +34,15 @@ function isAtEnding(app: App) {
 /** The takeaway of an embed whose story is folded. */
 class Takeaway extends Part {
   setUp() {
-    this.on(["open", "moment", "search"], () => setText(this, takeawayOf(currentEnding(this.app))), { slow: true });
+    const draw = () => setText(this, takeawayOf(this.app, currentEnding(this.app)));
+    this.on(["open", "moment", "search", "caption"], draw, { slow: true });
   }
 }
 customElements.define("netsplit-takeaway", Takeaway);
 
-const takeawayOf = (ending: Ending | null) => (ending ? unbroken(ending.takeaway || t("The run is complete.")) : "");
+/** It replaces the caption, so it takes over a first run's result that has no room on the picture. */
+const takeawayOf = ({ caption }: App, ending: Ending | null) =>
+  ending ? unbroken(`${ending.takeaway || t("The run is complete.")} ${caption.firstResult}`.trim()) : "";
 
 /** The step that is being performed, and at the end the takeaway. */
 class Step extends Part {
@@ -72,7 +75,7 @@ class Step extends Part {
     if (isTold) this.dataset.state = "experiment";
     if (experiment && isTold) this.#drawExperiment(experiment);
     else if (isOver) this.#drawEnd(run.scenario, parts, experiment);
-    else this.#drawStep(progress, isSearch ? this.app.searchLesson.steps : run.need().steps());
+    else this.#drawStep(progress, isSearch ? this.app.searchLesson.steps : run.need().steps(), experiment);
   }
 
   /** Lets the takeaway replace the caption, until that has a new message for the reader, such as a refusal. */
@@ -87,12 +90,15 @@ class Step extends Part {
     return this.app.settings.values.present ? t("Page Down:") : null;
   }
 
-  #drawStep({ step, state }: Progress, steps: { text: string }[]) {
+  #drawStep({ step, state }: Progress, steps: { text: string }[], experiment: Offered | null) {
     const text = unbroken(steps[step]?.text ?? t("Watch how it ends"));
     const place = { n: step + 1, all: steps.length };
     const label = state === "next" ? (this.#keyHint ?? t("Next:")) : step < steps.length && t("Step {n} of {all}:", place);
     const isTicked = state === "done" && (this.app.lab?.story()?.marks[step] ?? "done") === "done";
-    redraw(this.#line, [label, text, state], () => [
+    // A lecturer's own action needs no mention.
+    const extra = experiment && !this.app.settings.values.present && unbroken(experiment.text);
+    redraw(this.#line, [extra, label, text, state], () => [
+      extra && h("b", null, extra, " "),
       isTicked && icon("tick"),
       label && h("span", { class: "muted" }, label, " "),
       text,
@@ -115,7 +121,7 @@ class Step extends Part {
     if (!ending) return;
     const paragraphs = ending.as_written ? parts.paragraphs : ending.summary;
     const wayBack = ending.off_path ? experiment?.offers.find(({ key }) => key === "rewind") : undefined;
-    const text = experiment && ending.off_path ? unbroken(`${experiment.text} ${ending.measured}`) : takeawayOf(ending);
+    const text = experiment && ending.off_path ? unbroken(`${experiment.text} ${ending.measured}`) : takeawayOf(app, ending);
     redraw(this.#line, text, () => [text]);
     const { explains } = app.presenter;
     const toggle = () => app.presenter.explain(!explains);

@@ -39,6 +39,14 @@ async function assertTogether(page, selector, leastHeight) {
   assert.ok(picture.height >= leastHeight && picture.width >= 340 && picture.bottom <= time.top, sizes);
 }
 
+/** In the smallest frames the explanation stands above the picture, and the time bar makes way for it. */
+async function assertAboveInSmallest(page, selector) {
+  await page.setViewportSize({ width: 360, height: 320 });
+  await settled(page);
+  const [words, picture] = await Promise.all([selector, "#stage"].map((each) => box(page, each)));
+  assert.ok(words.height >= 90 && words.bottom <= picture.top + 1 && picture.height >= 130, JSON.stringify({ words, picture }));
+}
+
 test("an embed asks for the prediction first, and explains its ending beside the picture", async (t) => {
   const visit = await openEmbed(t, "?story=1");
   const { page } = visit;
@@ -55,6 +63,7 @@ test("an embed asks for the prediction first, and explains its ending beside the
   await visit.assertAccessible();
   await page.setViewportSize({ width: 360, height: 560 });
   await assertTogether(page, "netsplit-story", 220);
+  await assertAboveInSmallest(page, "netsplit-story");
 });
 
 test("an embed without a story also explains its ending beside the picture", async (t) => {
@@ -62,6 +71,7 @@ test("an embed without a story also explains its ending beside the picture", asy
   await finish(page, () => page.locator(".play").click());
   await page.getByRole("button", { name: "What happened" }).click();
   await assertTogether(page, ".step-explanation", 288);
+  await assertAboveInSmallest(page, ".step-explanation");
 });
 
 test("a phone keeps the picture below the explanation, and has the switch before the faults", async (t) => {

@@ -33,13 +33,22 @@ test("an extra crash is named, and Undo leads back to the written ending", async
   assert.match(await text(page, ".story-end"), /A value is chosen before any node knows it/);
 });
 
-test("a repair that leads on is the main button, also in an embed", async (t) => {
+test("a phone names an extra crash at once", async (t) => {
+  const { page } = await lab.visit(t, { size: { width: 360, height: 740 }, calm: true, path: "#paxos/one-value" });
+  await act(page, { crash: 0 });
+  await settled(page);
+  assert.match(await text(page, ".steps [aria-current]"), /You also crashed A1\.$/);
+});
+
+test("an embed names an extra fault at once, and a repair that leads on is its main button", async (t) => {
   const path = "embed.html?story=1#paxos/one-value";
   const embed = await lab.visit(t, { path, size: { width: 640, height: 420 }, calm: true, started: false });
   const { page } = embed;
   await page.locator(".poster-play").click();
   await embed.started();
   await act(page, { pause: 0 });
+  await settled(page);
+  assert.match(await text(page, ".steps [aria-current]"), /You also paused A1\.\s+Undo and rewind$/);
   await press(page);
   assert.match(await text(page, ".stuck"), /^You also paused A1\.\s+Resume A1$/);
   await press(page);
@@ -58,13 +67,18 @@ test("an action after the ending dates it, and the present outcome stands above 
   );
 });
 
-test("a switch moved before the first step keeps the setup, and leads to the first run", async (t) => {
-  const { page } = await lab.visit(t, { ...LAPTOP, path: "#rpc/reply-lost" });
+test("a switch moved before the first step keeps the setup, also over a reload, and leads to the first run", async (t) => {
+  const visit = await lab.visit(t, { ...LAPTOP, path: "#rpc/reply-lost" });
+  const { page } = visit;
   await settled(page);
   const [setup, prediction] = [await text(page, ".story-head > p"), await text(page, ".story-guess")];
   await page.locator("netsplit-actions [data-key=more]").click();
   await page.getByRole("menuitem", { name: /^Request id/ }).click();
   await page.getByRole("menuitem", { disabled: false }).first().click();
+  await page.locator(".story-head", { hasText: "Your change:" }).waitFor();
+  await page.waitForFunction(() => location.hash.startsWith("#v1."));
+  await page.reload();
+  await visit.started();
   await page.locator(".story-head", { hasText: "Your change:" }).waitFor();
   assert.ok((await text(page, ".story-head > p")).startsWith(setup));
   assert.equal(await text(page, ".story-guess"), prediction);

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { hurry, main, playToNext } from "../support/course.mjs";
-import { laboratory } from "../support/harness.mjs";
+import { laboratory, sizes } from "../support/harness.mjs";
 import { caption, settled } from "../support/reading.mjs";
 
 const lab = laboratory();
@@ -25,6 +25,15 @@ test("the second run says what changed, and starts shortly before that", async (
   await page.locator(".caption-text", { hasText: "This time the partition heals" }).waitFor();
   await page.locator("netsplit-story").getByText("This time the partition heals").waitFor();
   assert.equal(await page.evaluate(() => document.querySelector("netsplit-lab").app.lab.cursor().at_us), 1_375_000);
+});
+
+test("a phone's caption has the first run's result if the picture has no room for it", async (t) => {
+  const { page } = await lab.visit(t, { path: "#bus/delivered-twice", calm: true });
+  await finishFirstRun(page);
+  await playToNext(page);
+  assert.doesNotMatch(await caption(page), /First run/);
+  await page.setViewportSize({ ...sizes.phone, height: 600 });
+  await page.locator(".caption-text", { hasText: "First run: Charged twice." }).waitFor();
 });
 
 test("a cure's chip has only its verdict, and Properties still lists the checks that fail", async (t) => {
