@@ -3,10 +3,12 @@
 use crate::base::NodeId;
 use crate::contract::verdict::Verdict;
 use crate::sim::trace::Event;
-use crate::words::Lang;
+use crate::words::{Lang, Names};
 
 // Only records: all code that reads the system's world is behind the trait.
-pub(crate) use super::own::facts::{Blame, Cause, Halt, Journal, Listed, Lost, Printed, Sent, ShownField};
+pub(crate) use super::own::facts::{
+    Blame, Cause, CodePlace, Failure, Halt, Journal, Listed, Lost, Printed, Sent, ShownField, Story,
+};
 
 /// A run with a program, at its present.
 pub(crate) trait ProgramFacts {
@@ -30,7 +32,7 @@ pub(crate) trait ProgramFacts {
     /// The value that a server's final read lacked, unless the server shows it.
     fn lacks(&self, node: NodeId) -> Option<i64>;
 
-    /// The fields that stand beside each server and service. A role and a term are written on the node instead.
+    /// The fields that stand beside each server and service. A role, a term and a log are drawn at the node instead.
     fn fields(&self) -> Vec<Vec<ShownField>>;
 
     /// All operations, then the final reads.
@@ -47,6 +49,9 @@ pub(crate) trait ProgramFacts {
 
     /// The line and the error behind a violation.
     fn blame(&self, verdict: &Verdict) -> Blame;
+
+    /// The failed check whose decisive steps are known, with its story.
+    fn failure(&self, lang: Lang, names: &Names) -> Option<(&Failure, Story)>;
 
     /// The cause of a program's output, or of the fate of its reply. `None` if the trace's cause is right.
     fn cause(&self, event: &Event) -> Option<Cause>;

@@ -20,6 +20,12 @@ impl Lab {
         self.get(JsValue::NULL, |opened| opened.playback.failed_line())
     }
 
+    /// The failed check of the user's Raft at the cursor, with the moments and lines of its decisive steps; null if there is none.
+    #[wasm_bindgen(js_name = programFailure, unchecked_return_type = "ProgramFailure | null")]
+    pub fn program_failure(&self) -> JsValue {
+        self.get(JsValue::NULL, |opened| opened.playback.program_failure())
+    }
+
     /// The last lines that the code printed up to the cursor: on all servers, or on one, such as `n0` or `node:0`.
     #[wasm_bindgen(js_name = programLog, unchecked_return_type = "ProgramLog")]
     pub fn program_log(&self, #[wasm_bindgen(unchecked_optional_param_type = "string")] node: JsValue) -> JsValue {

@@ -1493,6 +1493,20 @@ export interface ProgramError {
   line: number | null;
 }
 
+/** A failed check of the user's Raft, with the steps that led to it. */
+export interface ProgramFailure {
+  /** The id of the violated property. */
+  property: string;
+  /** What went wrong. */
+  title: string;
+  /** Virtual time, microseconds. */
+  at_us: Microseconds;
+  /** The index of the event. */
+  event_n: number | null;
+  /** In order of time. */
+  steps: Array<ProgramStep>;
+}
+
 /** A field that a server shows. */
 export interface ProgramField {
   /** The name in the code. */
@@ -1571,6 +1585,38 @@ export interface ProgramRow {
   recorded_until_us: Microseconds | null;
   /** The numbers of the services that a recording never addresses. */
   unused: Array<number>;
+}
+
+/** The sending of the message that a step handled. */
+export interface ProgramSend {
+  /** What the server did. */
+  text: string;
+  /** The text of a link to the line and the time. */
+  link: string;
+  /** Virtual time, microseconds. */
+  at_us: Microseconds;
+  /** The index of the event. */
+  event_n: number | null;
+  /** The line of the code, from 1. */
+  line: number;
+}
+
+/** A decisive step of a server. */
+export interface ProgramStep {
+  /** What the server did. */
+  text: string;
+  /** A few words for the margin of the editor. */
+  label: string;
+  /** The text of a link to the line and the time. */
+  link: string;
+  /** Virtual time, microseconds. */
+  at_us: Microseconds;
+  /** The index of the event. */
+  event_n: number | null;
+  /** The line that sent the vote or the reply, or else that of the handler, call or timer that ran. */
+  line: number | null;
+  /** The message that the step handled, if the code sent it. */
+  sent: ProgramSend | null;
 }
 
 /** The comparison of a run with the link that it was opened from. */

@@ -99,7 +99,7 @@ fn declarations() -> String {
         lab::failure { SearchRow, ShortestRow }
         lab::pair { Partner, RunSummary }
         lab::playback { BoardRow, BranchRow, Census, ChangeRow, CursorRow, DifferenceRow, FaultRow, LogPartRow, MarkRow }
-        lab::playback { ExperimentRow, ProgramError, FailedLine, ProgramLog, ProgramMessage, ProgramNode }
+        lab::playback { ExperimentRow, ProgramError, FailedLine, ProgramFailure, ProgramLog, ProgramMessage, ProgramNode }
         lab::playback { MovableRow, MovedRow, SweepRow }
         lab::playback { ProgramRow, ProvenanceRow, RequestForm, RouteRow, StoryRow, StoryStepRow, TickRow, TimeBarRow }
         rows { Acted, Glance, Grafted, HistoryContents, RunWithLesson, ScenarioFile, StepState, TraceDifference, TraceOrigin }

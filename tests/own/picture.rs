@@ -64,7 +64,7 @@ fn starting(answer: impl Fn(&str) -> Value + 'static) {
     });
 }
 
-fn played(plan: &Plan, lang: Lang, ms: u64) -> Playback {
+pub(crate) fn played(plan: &Plan, lang: Lang, ms: u64) -> Playback {
     let mut lab = Playback::new(
         Session::open(plan.clone(), Default::default(), open).expect("the plan opens"),
         lang,
@@ -84,14 +84,18 @@ fn texts(scene: &Scene) -> Vec<&str> {
     scene.shapes.iter().filter_map(faults::text_of).map(|text| text.content.as_str()).collect()
 }
 
-/// Checks the Cluster view in all sizes and languages. Every English picture must have these parts of texts.
 fn assert_legible(name: &str, plan: &Plan, ms: u64, decisive: &[&str]) {
+    assert_view_legible("cluster", &SIZES, name, plan, ms, decisive);
+}
+
+/// Checks a view in these sizes and all languages. Every English picture must have these parts of texts.
+pub(crate) fn assert_view_legible(view: &str, sizes: &[(f64, f64)], name: &str, plan: &Plan, ms: u64, decisive: &[&str]) {
     let mut wrong = Vec::new();
     for (lang, theme) in [(Lang::En, Theme::Light), (Lang::De, Theme::Dark)] {
         let lab = played(plan, lang, ms);
-        for (width, height) in SIZES {
+        for &(width, height) in sizes {
             let options = ViewOptions { lang, verdicts_elsewhere: true, ..ViewOptions::sized(width, height) };
-            let (scene, name) = (lab.scene("cluster", &options).unwrap(), format!("own-{name}-{lang:?}-{width}"));
+            let (scene, name) = (lab.scene(view, &options).unwrap(), format!("own-{name}-{lang:?}-{width}"));
             if let Ok(folder) = std::env::var("NETSPLIT_SHEETS") {
                 std::fs::write(format!("{folder}/{name}.svg"), svg::to_svg(&scene, theme.palette())).unwrap();
             }

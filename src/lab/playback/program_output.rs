@@ -5,7 +5,7 @@ use crate::base::{EventId, Level, NodeId, RunSide};
 use crate::drawing::selectable::Selectable;
 use crate::sim::trace::{Event, EventKind};
 use crate::systems::program_facts;
-use crate::systems::programs::{Cause, Halt, ProgramFacts, Sent};
+use crate::systems::programs::{Cause, CodePlace, Halt, ProgramFacts, Sent};
 use crate::view::rows::{EventRow, NoteRow, RowContext};
 use crate::view::sentences::message_sentence;
 use crate::words;
@@ -108,7 +108,83 @@ pub struct ProgramField {
     pub value: String,
 }
 
+/// A failed check of the user's Raft, with the steps that led to it.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+#[non_exhaustive]
+pub struct ProgramFailure {
+    /// The id of the violated property.
+    pub property: &'static str,
+    /// What went wrong.
+    pub title: String,
+    /// Virtual time, microseconds.
+    pub at_us: u64,
+    /// The index of the event.
+    pub event_n: Option<u64>,
+    /// In order of time.
+    pub steps: Vec<ProgramStep>,
+}
+
+/// A decisive step of a server.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+#[non_exhaustive]
+pub struct ProgramStep {
+    /// What the server did.
+    pub text: String,
+    /// A few words for the margin of the editor.
+    pub label: String,
+    /// The text of a link to the line and the time.
+    pub link: String,
+    /// Virtual time, microseconds.
+    pub at_us: u64,
+    /// The index of the event.
+    pub event_n: Option<u64>,
+    /// The line that sent the vote or the reply, or else that of the handler, call or timer that ran.
+    pub line: Option<u32>,
+    /// The message that the step handled, if the code sent it.
+    pub sent: Option<ProgramSend>,
+}
+
+/// The sending of the message that a step handled.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+#[non_exhaustive]
+pub struct ProgramSend {
+    /// What the server did.
+    pub text: String,
+    /// The text of a link to the line and the time.
+    pub link: String,
+    /// Virtual time, microseconds.
+    pub at_us: u64,
+    /// The index of the event.
+    pub event_n: Option<u64>,
+    /// The line of the code, from 1.
+    pub line: u32,
+}
+
 impl Playback {
+    /// The failure that the Log view tells at the cursor.
+    pub fn program_failure(&self) -> Option<ProgramFailure> {
+        let RowContext { lang, names } = self.row_context();
+        let (failure, story) = program_facts(self.session.run())?.failure(*lang, names)?;
+        let find = |event: EventId| self.session.find(event.in_run(self.focus()));
+        let send = |(text, place): (String, CodePlace)| {
+            Some(ProgramSend { text, link: place.link, at_us: place.at_us, event_n: find(place.event), line: place.line? })
+        };
+        let steps = story.steps.into_iter().map(|step| ProgramStep {
+            text: step.text,
+            label: step.label,
+            link: step.place.link,
+            at_us: step.place.at_us,
+            event_n: find(step.place.event),
+            line: step.place.line,
+            sent: step.sent.and_then(send),
+        });
+        let (property, at_us, event_n) = (failure.property, failure.at_us, find(failure.event));
+        Some(ProgramFailure { property, title: story.title, at_us, event_n, steps: steps.collect() })
+    }
+
     /// The errors up to the cursor, oldest first. Equal errors of several servers are one.
     pub fn program_errors(&self) -> Vec<ProgramError> {
         let mut errors: Vec<ProgramError> = Vec::new();

@@ -28,7 +28,9 @@ pub(super) fn blame(world: &World<Own>, observer: &Observer, verdict: &Verdict) 
         _ => {
             let event = verdict.witness.as_ref().and_then(|witness| witness.event).unwrap_or(EventId::NONE);
             let ends_there = |it: &Operation| it.returned.as_ref().is_some_and(|(_, end, _)| *end == event);
-            first_handler(world, observer, &ends_there).or_else(|| decisive_line(journal, event))
+            let told = observer.checks.raft.failure().filter(|failure| failure.event == event);
+            let last_step = told.and_then(|failure| failure.steps.iter().rev().find_map(|(_, moment)| moment.line));
+            first_handler(world, observer, &ends_there).or(last_step).or_else(|| decisive_line(journal, event))
         }
     };
     Blame { line, error: None }

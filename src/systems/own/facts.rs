@@ -4,7 +4,7 @@ use super::core::node::Node;
 use super::core::server::{Server, saved};
 use super::excerpt::{lists, members};
 use super::recording::causes;
-use super::{Own, blame, listing, show};
+use super::{Own, blame, listing, logs, show};
 use crate::base::NodeId;
 use crate::contract::run::Run;
 use crate::contract::system::CheckedWorld;
@@ -12,12 +12,14 @@ use crate::contract::verdict::Verdict;
 use crate::sim::World;
 use crate::sim::trace::Event;
 use crate::systems::programs::ProgramFacts;
-use crate::words::Lang;
+use crate::words::{Lang, Names};
 
 pub(crate) use super::blame::Blame;
+pub(crate) use super::checks::raft::failure::Failure;
 pub(crate) use super::excerpt::ShownField;
 pub(crate) use super::journal::{Halt, Journal, Lost, Printed, Sent};
 pub(crate) use super::listing::Listed;
+pub(crate) use super::logs::story::{CodePlace, Story};
 pub(crate) use super::recording::causes::Cause;
 
 /// The most fields of a node in a picture or its description. Inspect has all.
@@ -72,10 +74,14 @@ impl ProgramFacts for CheckedWorld<Own> {
             let around = gap.filter(|(list, _)| *list == name).and_then(|(_, value)| ShownField::around(name, json, value));
             around.unwrap_or_else(|| ShownField::new(name, json))
         };
+        let has_logs = logs::are_expected(self.world().deployment());
         let of_node = |node: NodeId| match self.world().core(node) {
-            Node::Server(server) => {
-                shown[node.index()].iter().filter(|(name, _)| !is_on_node(server, name)).take(FIELDS_MAX).map(field).collect()
-            }
+            Node::Server(server) => shown[node.index()]
+                .iter()
+                .filter(|(name, _)| !is_on_node(server, name, has_logs))
+                .take(FIELDS_MAX)
+                .map(field)
+                .collect(),
             Node::Service(service) => {
                 service.entries().take(FIELDS_MAX).map(|(key, value)| field(&(key.trim_matches('"'), value))).collect()
             }
@@ -104,6 +110,10 @@ impl ProgramFacts for CheckedWorld<Own> {
         blame::blame(self.world(), self.checks(), verdict)
     }
 
+    fn failure(&self, lang: Lang, names: &Names) -> Option<(&Failure, Story)> {
+        self.checks().checks.raft.failure().zip(logs::story::of_failure(self, lang, names))
+    }
+
     fn cause(&self, event: &Event) -> Option<Cause> {
         causes::cause(self.world().deployment(), self.journal(), event)
     }
@@ -113,6 +123,8 @@ fn server(world: &World<Own>, node: NodeId) -> Option<&Server> {
     world.hosts().get(node.index())?.core.server()
 }
 
-fn is_on_node(server: &Server, field: &str) -> bool {
-    (field == "term" && server.term().is_some()) || (field == "role" && show::role(server) != show::SERVER)
+fn is_on_node(server: &Server, field: &str, has_logs: bool) -> bool {
+    (field == "log" && has_logs && server.raft().is_log_shown)
+        || (field == "term" && server.term().is_some())
+        || (field == "role" && show::role(server) != show::SERVER)
 }

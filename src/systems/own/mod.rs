@@ -25,6 +25,7 @@ mod excerpt;
 pub(super) mod facts;
 mod journal;
 mod listing;
+mod logs;
 #[cfg(feature = "cli")]
 #[doc(hidden)]
 pub mod maelstrom;
@@ -55,7 +56,7 @@ use crate::base::random::Sequence;
 use crate::base::{NodeId, Note};
 use crate::contract::consistency::Meaning;
 use crate::contract::corrections::Correction;
-use crate::contract::inspect::{Field, SystemInfo};
+use crate::contract::inspect::{EntryView, Field, SystemInfo};
 use crate::contract::program::{self, ProgramInfo, TestTerms};
 use crate::contract::requirements::{Requirement, Subject};
 use crate::contract::settings;
@@ -75,7 +76,7 @@ use std::sync::OnceLock;
 
 pub(super) const ID: &str = "own";
 
-pub(super) const HOOKS: Hooks = Hooks { program_facts: facts::of, ..Hooks::NONE };
+pub(super) const HOOKS: Hooks = Hooks { program_facts: facts::of, log_ends: logs::ends, ..Hooks::NONE };
 
 /// This system's registry entry.
 pub static ENTRY: Entry = Entry {
@@ -89,6 +90,7 @@ pub static ENTRY: Entry = Entry {
     says: checks::notes::ALL,
     words: crate::words::index::own::TEXTS,
     numbers: requests::NUMBERS,
+    views: &[logs::VIEW],
     controls: Controls { overlay: show::overlay, prefill: requests::prefill, mode: requests::mode, ..Controls::NONE },
     shelf: Category { id: "code", broken_rules: false },
     template: "own/broadcast",
@@ -104,6 +106,8 @@ pub struct Own {
     test: Option<Rc<TestTerms>>,
     operations: Rc<RefCell<Operations>>,
     code: Rc<str>,
+    /// True if the code may keep a log of Raft's kind.
+    mentions_log: bool,
     /// `None` if no engine accepted the code.
     steps: Option<Rc<dyn Steps>>,
     /// Replaces the code if the servers are external programs.
@@ -119,6 +123,7 @@ impl Own {
         Ok(Own {
             timing: requests::timing(plan, &design),
             test: setup::test(plan)?.map(Rc::new),
+            mentions_log: logs::are_mentioned(&code),
             design,
             levels,
             operations: Rc::default(),
@@ -268,6 +273,10 @@ impl System for Own {
         show::display(world, node)
     }
 
+    fn entries(world: &World<Own>, node: NodeId, first: u64, last: u64) -> Vec<EntryView> {
+        logs::entries(world, node, first, last)
+    }
+
     fn describe(message: &Message) -> Description {
         show::describe(message)
     }
@@ -292,7 +301,7 @@ fn info() -> &'static SystemInfo {
         settings: settings::catalog(requests::SETTINGS),
         promises: tolerance::PROMISES,
         verbs: requests::VERBS,
-        views: &["cluster", "space-time", "history"],
+        views: &["cluster", "log", "space-time", "history"],
         notes: [core::server_notes::ALL, core::notes::ALL].concat().leak(),
         roles: show::ROLES,
         fields: [show::FIELDS, &checks::FIELDS].concat().leak(),

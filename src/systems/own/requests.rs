@@ -1,11 +1,11 @@
 //! The clients' operations as plans, the request form and the judge see them.
 
-use super::Own;
 use super::core::client::Timing;
 use super::core::design::{Design, Workload};
 use super::core::kafka;
 use super::core::txn::{self, TxnStep};
 use super::core::workload::{Op, Request, Response};
+use super::{Own, logs};
 use crate::base::NodeId;
 use crate::base::random::Sequence;
 use crate::base::time::{MS, SECOND};
@@ -79,10 +79,14 @@ pub(super) fn verbs(workload: Workload) -> &'static [&'static str] {
     }
 }
 
-/// The mode of an election, which has no requests and so no History view.
+/// An election has no requests and so no History view. Only a run with logs has all views.
 pub(super) fn mode(run: &dyn Run) -> Option<&'static Mode> {
     static ELECTION: Mode = Mode { id: "own", views: &["cluster", "space-time"], client_keys: &[] };
-    (workload_of(run)? == Workload::Election).then_some(&ELECTION)
+    static WITHOUT_LOGS: Mode = Mode { id: "own", views: &["cluster", "space-time", "history"], client_keys: &[] };
+    match CheckedWorld::<Own>::of(run)?.world().deployment() {
+        own if own.design.workload == Workload::Election => Some(&ELECTION),
+        own => (!logs::are_expected(own)).then_some(&WITHOUT_LOGS),
+    }
 }
 
 fn workload_of(run: &dyn Run) -> Option<Workload> {

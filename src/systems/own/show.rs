@@ -6,7 +6,7 @@ use super::core::message::{Message, Timer};
 use super::core::node::Node;
 use super::core::server::Server;
 use super::excerpt::type_name;
-use super::facts;
+use super::{facts, logs};
 use crate::base::NodeId;
 use crate::contract::inspect::{FieldKind, FieldValue, Fill, RoleView, field};
 use crate::contract::run::Run;
@@ -43,7 +43,7 @@ pub(super) fn display(world: &World<Own>, node: NodeId) -> NodeDisplay {
         Node::Service(_) => (SERVICE, None),
         Node::Client(_) => (CLIENT, None),
     };
-    NodeDisplay { epoch, ..NodeDisplay::plain(role, Vec::new(), None::<Timer>) }
+    NodeDisplay { epoch, log: logs::summary(world, node), ..NodeDisplay::plain(role, Vec::new(), None::<Timer>) }
 }
 
 pub(super) fn describe(message: &Message) -> Description {

@@ -96,6 +96,9 @@ pub(crate) struct Cell {
     pub(crate) large: Option<String>,
 }
 
+/// The number of positions in a [`LogEnd`].
+pub(crate) const END_POSITIONS: u64 = 4;
+
 /// The last positions of a server's log.
 #[derive(Debug)]
 pub(crate) struct LogEnd {

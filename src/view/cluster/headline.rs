@@ -38,7 +38,7 @@ pub(super) fn of(frame: &Frame<'_>, run: &dyn Run, context: Context<'_>) -> Opti
         let n = is_partly_cut.then(|| run.operations_with("unknown") as u64).filter(|n| *n > 0 || context.is_compared)?;
         Some(counted(frame, "headline.unanswered", n, ""))
     };
-    let has_own = frame.nodes.len() <= super::DETAILED && super::has_log(run);
+    let has_own = frame.nodes.len() <= super::DETAILED && super::has_log(run) && frame.program.is_none();
     let own = has_own.then(|| leaders(frame, is_split).or_else(given_up)).flatten();
     context.cost.or(own).filter(|(number, _)| !number.is_empty())
 }

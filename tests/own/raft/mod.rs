@@ -1,5 +1,6 @@
 //! Raft's checks on a shown state: right designs pass them, and each bug fails the one that names it.
 
+mod pictures;
 mod program;
 mod puppets;
 

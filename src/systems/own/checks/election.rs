@@ -8,7 +8,7 @@ use crate::sim::kernel::Process;
 use crate::systems::own::core::answer::Role;
 
 /// The number of messages in a row that must fit into the quiet time. Split votes may take several rounds.
-pub(super) const HOPS: u64 = 30;
+const HOPS: u64 = 30;
 
 /// The first leader of a term.
 #[derive(Clone)]

@@ -15,7 +15,7 @@ pub struct RaftState {
     /// The log before it last lost entries.
     pub before_deletion: ShownLog,
     /// True once the code has shown a log. Until then, a saved one stands in.
-    is_log_shown: bool,
+    pub is_log_shown: bool,
     /// The first flaw of the last shown state.
     pub malformed: Option<Malformed>,
 }

@@ -6,10 +6,7 @@ use crate::contract::system::CheckedWorld;
 use crate::drawing::value::ValueState;
 use crate::systems::raft::Raft;
 use crate::systems::raft::core::Server;
-use crate::systems::replicated::majorities::{EndCell, LogEnd};
-
-/// The number of positions that are shown.
-const POSITIONS: u64 = 4;
+use crate::systems::replicated::majorities::{END_POSITIONS, EndCell, LogEnd};
 
 /// The logs of these servers at the last positions that any server has; empty if the run is not Raft's.
 pub(in crate::systems::raft) fn of(run: &dyn Run, shown: &[NodeId]) -> Vec<LogEnd> {
@@ -38,7 +35,7 @@ pub(in crate::systems::raft) fn of(run: &dyn Run, shown: &[NodeId]) -> Vec<LogEn
         let committed = if stands_out { ValueState::Followed } else { ValueState::Context };
         EndCell { epoch: Some(entry.term), face, look: if is_committed { committed } else { ValueState::Uncommitted } }
     };
-    let cells = |server: &Server| (last.saturating_sub(POSITIONS) + 1..=last).map(|index| cell(server, index)).collect();
+    let cells = |server: &Server| (last.saturating_sub(END_POSITIONS) + 1..=last).map(|index| cell(server, index)).collect();
     let end =
         |id: &NodeId| Some(LogEnd { server: *id, faces: all.get(id.index())?.iter().flatten().map(|it| cells(it)).collect() });
     shown.iter().filter_map(end).collect()

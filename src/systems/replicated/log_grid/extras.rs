@@ -22,6 +22,8 @@ pub(crate) struct Extras {
     pub(crate) snapshot_data: String,
     /// True if the row leaves out the leader's match index, next index and entries in flight.
     pub(crate) hides_progress: bool,
+    /// True if the node does not say which entries it has applied.
+    pub(crate) hides_applied: bool,
     pub(crate) installation: Option<Installation>,
     /// The configuration entries in view.
     pub(crate) configurations: Vec<Configuration>,

@@ -180,7 +180,7 @@ fn grid(input: &LogGridInput<'_>, kind: Kind, extras_of: ExtrasOf<'_>, served: u
         slots::draw_head(&mut scene, input, &metrics);
     }
     let leader = leader(input.nodes);
-    let (mut flights, mut reads, mut has_progress) = (Vec::new(), Vec::new(), false);
+    let (mut flights, mut reads, mut has_progress, mut has_applied) = (Vec::new(), Vec::new(), false, true);
     for (i, (node, entries)) in rows.iter().enumerate() {
         let top = metrics.top + metrics.row * i as f64;
         if i > 0 {
@@ -189,6 +189,7 @@ fn grid(input: &LogGridInput<'_>, kind: Kind, extras_of: ExtrasOf<'_>, served: u
             );
         }
         let row = Row { input, metrics: &metrics, node, extras: &extras_of(node.id, input.window), top };
+        has_applied &= !row.extras.hides_applied;
         draw_name(&mut scene, &row);
         draw_marks(&mut scene, input.window, node, &metrics, top);
         row.draw_snapshot(&mut scene);
@@ -222,7 +223,8 @@ fn grid(input: &LogGridInput<'_>, kind: Kind, extras_of: ExtrasOf<'_>, served: u
         scene.shapes.extend(label.shapes(Point::new(metrics.name.2, options.height - 13.0), Anchor::Start));
     }
     let differs = rows.iter().any(|(_, entries)| entries.iter().any(|entry| entry.conflict));
-    let unseen = [(DIFFERS, differs), (MATCH, has_progress), (NEXT, has_progress)].into_iter().filter(|(_, is_seen)| !is_seen);
+    let unseen = [(DIFFERS, differs), (MATCH, has_progress), (NEXT, has_progress), (APPLIED, has_applied)];
+    let unseen = unseen.into_iter().filter(|(_, is_seen)| !is_seen);
     let legend = if kind == Kind::Slots { slots::legend(options) } else { legend(options) };
     let read = (!reads.is_empty()).then(|| extras::read_item(options.lang));
     let flight = (!flights.is_empty()).then(|| extras::flight_item(options.lang));
@@ -396,6 +398,7 @@ fn name_triangles(scene: &mut Scene, options: &ViewOptions, mut right: f64) -> f
     right
 }
 
+const APPLIED: &str = "log.legend.applied";
 const MATCH: &str = "log.legend.match";
 const NEXT: &str = "log.legend.next";
 const DIFFERS: &str = "log.legend.differs";
@@ -407,7 +410,7 @@ fn legend(options: &ViewOptions) -> Legend {
     let items = [
         (vec![square().filled(Role::Muted)], "log.legend.committed"),
         (vec![square().stroked(Role::Muted, 1.5, Dash::Dashed)], "log.legend.appended"),
-        (vec![Shape::line(Point::new(0.0, 3.0), Point::new(12.0, 3.0)).outlined(Role::Line, 2.0)], "log.legend.applied"),
+        (vec![Shape::line(Point::new(0.0, 3.0), Point::new(12.0, 3.0)).outlined(Role::Line, 2.0)], APPLIED),
         (vec![triangle().filled(Role::Ink)], MATCH),
         (vec![triangle().outlined(Role::Ink, 1.2)], NEXT),
         (unequal(Point::new(6.0, 0.0)).into(), DIFFERS),

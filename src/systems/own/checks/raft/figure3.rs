@@ -144,7 +144,9 @@ fn logs_differ(&Case { servers, change, evidence, index, .. }: &Case<'_>) -> Fai
 fn leader_lacks(&Case { servers, commits, note, evidence, index, .. }: &Case<'_>) -> Failure {
     let (leader, term) = (evidence.nodes[1], note.args[2]);
     let Some(commit) = commits.get(index) else { return Failure::of(leader) };
-    let mut holders = servers.iter().filter(|server| server.log.has(index, &commit.entry));
+    // The vote that completed the majority comes first.
+    let last = servers[leader.index()].elected.and_then(|elected| servers.get(elected.sender()?.index()));
+    let mut holders = last.into_iter().chain(servers).filter(|server| server.log.has(index, &commit.entry));
     let vote = holders.find_map(|server| server.votes.cast_for(leader, term));
     // A vote from before the entry arrived is not at fault.
     let vote = vote.filter(|vote| servers[vote.node.index()].appended(index).is_some_and(|it| it.at_us <= vote.at_us));

@@ -21,7 +21,7 @@ use super::{Step, notes};
 use crate::base::{Encoder, NodeId, Note};
 use crate::sim::trace::EventKind;
 use crate::systems::own::core::design::Workload;
-use crate::systems::own::core::raft_state::Malformed;
+use crate::systems::own::core::raft_state::{Malformed, ShownEntry};
 use crate::systems::own::core::server::Server;
 use std::rc::Rc;
 
@@ -118,6 +118,11 @@ impl RaftChecks {
     /// The failure that the pictures tell.
     pub(crate) fn failure(&self) -> Option<&Failure> {
         self.failure.as_deref()
+    }
+
+    /// Whether this entry was the first to be shown as committed at its index.
+    pub(crate) fn is_committed(&self, index: u64, entry: &ShownEntry) -> bool {
+        self.commits.get(index).is_some_and(|commit| commit.entry.prefix_hash == entry.prefix_hash)
     }
 
     /// The reason why a property that is not violated does not pass yet.

@@ -1,7 +1,7 @@
 //! The check that the log grows again after the last fault. It demands neither a no-op entry nor that followers forward requests.
 
-use super::super::election::{HOPS, connected_majority};
-use super::super::quiet::{Quiet, hop_us};
+use super::super::election::prompt_majority;
+use super::super::quiet::Quiet;
 use super::super::{Operation, calls};
 use super::failure::{Failure, Phrase};
 use super::observed::Observed;
@@ -26,8 +26,7 @@ impl Progress {
         let quiet_us = world.deployment().timing.quiet_us;
         self.has_written &= !is_fault_or_repair(event);
         if quiet.since_us == event.at_us {
-            let is_fast = !quiet.is_slow && hop_us(world) <= quiet_us / HOPS;
-            self.majority = connected_majority(world).filter(|_| is_fast).unwrap_or_default();
+            self.majority = prompt_majority(world, quiet);
         }
         let Some(since_us) = event.at_us.checked_sub(quiet_us).filter(|since_us| quiet.since_us < *since_us) else { return };
         let Some((leader, term)) = self.leader(servers) else { return };

@@ -123,12 +123,12 @@ fn check_monotonic(inspection: &mut Inspection<'_, '_>, votes: &Votes, change: &
     let earlier =
         if change.before.is_some() { votes.cast.last().filter(|vote| vote.hard == before) } else { votes.promise.as_ref() };
     let candidate = before.voted_for.unwrap_or(node);
-    let (title, first) = match (after.term < before.term, candidate == node) {
-        (true, true) => ("term-lost", "voted.itself"),
-        (true, false) => ("term-lost", "voted"),
-        (false, true) => ("vote-lost.itself", "voted.itself"),
-        (false, false) => ("vote-lost", "voted"),
+    let (title, first) = match change.before {
+        _ if candidate != node => ("vote-lost", "voted"),
+        Some(_) => ("vote-lost.itself", "voted.itself"),
+        None => ("vote-lost.itself", "elected"),
     };
+    let title = if after.term < before.term { "term-lost" } else { title };
     let then = match (change.before, after.term < before.term, after.voted_for) {
         (None, true, _) => Phrase::new("restarted.term").n(after.term),
         (None, false, _) => Phrase::new("restarted.vote"),

@@ -29,6 +29,7 @@ fn extras(look: &ViewInput<'_>, world: &World<Raft>, node: NodeId, window: Windo
         snapshot: server.log().snapshot().map(|snapshot| snapshot.last_index()),
         snapshot_data: server.log().snapshot().map(|snapshot| store_text(&snapshot.state().0)).unwrap_or_default(),
         hides_progress: !shows_progress(look, world, server),
+        hides_applied: false,
         installation: features::installation(world, server),
         configurations: (window.first..=window.last).filter_map(|index| configuration(look, server, index)).collect(),
         send_window: Some(server.config().max_inflight.into()),

@@ -1,0 +1,135 @@
+//! A failure in words, with the moments and lines of its decisive steps.
+
+use super::{label, states};
+use crate::base::{EventId, NodeId};
+use crate::contract::keys;
+use crate::contract::system::CheckedWorld;
+use crate::systems::own::Own;
+use crate::systems::own::checks::calls;
+use crate::systems::own::checks::raft::failure::{Moment, Phrase};
+use crate::systems::own::core::raft_state::ShownEntry;
+use crate::systems::own::core::workload::Op;
+use crate::systems::replicated::text::spaced;
+use crate::words::{self, Lang, Names, render};
+
+pub(crate) struct Story {
+    pub(crate) title: String,
+    pub(crate) steps: Vec<StoryStep>,
+    /// The server that the title is about.
+    pub(super) node: NodeId,
+    /// The entry that the story is about, with its index.
+    pub(super) entry: Option<(u64, ShownEntry)>,
+    /// Whether a server has ever shown that entry as committed.
+    pub(super) is_committed: bool,
+    /// The server that has lost the entry.
+    pub(super) loser: Option<NodeId>,
+    /// Whether a vote or an election has led to the failure.
+    pub(super) has_election: bool,
+}
+
+impl Story {
+    pub(super) fn is_about_votes(&self) -> bool {
+        self.entry.is_none() && self.has_election
+    }
+}
+
+pub(crate) struct StoryStep {
+    pub(crate) text: String,
+    /// A few words for the margin of the editor.
+    pub(crate) label: String,
+    pub(crate) place: CodePlace,
+    /// The sending of the message that the step handled, with a few words about it.
+    pub(crate) sent: Option<(String, CodePlace)>,
+}
+
+/// An event, with a line of the code that ran in it.
+pub(crate) struct CodePlace {
+    pub(crate) at_us: u64,
+    pub(crate) event: EventId,
+    pub(crate) line: Option<u32>,
+    /// The text of a link to both.
+    pub(crate) link: String,
+}
+
+impl CodePlace {
+    fn new(lang: Lang, at_us: u64, event: EventId, line: Option<u32>) -> CodePlace {
+        let key = if line.is_some() { "own.failure.go-to-line" } else { "own.failure.go-to-time" };
+        let link = words::format(lang, key, &[("line", &line.unwrap_or(0).to_string()), ("at", &render::time(lang, at_us))]);
+        CodePlace { at_us, event, line, link }
+    }
+}
+
+/// The story of a failed check of Raft.
+pub(in crate::systems::own) fn of_failure(run: &CheckedWorld<Own>, lang: Lang, names: &Names) -> Option<Story> {
+    let (failure, journal) = (run.checks().checks.raft.failure()?, &run.checks().journal);
+    let name = |node: NodeId| words::node_name(lang, node, names.nodes);
+    let entry = failure.entry.as_ref().map(|(index, entry)| entry_name(lang, *index, entry)).unwrap_or_default();
+    let say = |key: String, node: NodeId, Phrase { other, n, .. }: Phrase| {
+        words::format(lang, &key, &[("node", &name(node)), ("other", &name(other)), ("n", &n.to_string()), ("entry", &entry)])
+    };
+    let sending = |moment: &Moment| {
+        let (sender, sent) = moment.handled.and_then(|(sender, id)| Some((sender, journal.sent(id)?)))?;
+        Some((sender, sent.name(), CodePlace::new(lang, sent.at_us, sent.cause, sent.message.line())))
+    };
+    let step = |&(phrase, moment): &(Phrase, Moment)| {
+        let own = CodePlace::new(lang, moment.at_us, moment.event, moment.line);
+        // A client runs no code, so its step stands for the server's reply.
+        let (node, place, sent) = match sending(&moment) {
+            Some((server, _, place)) if names.cluster.is_client(moment.node) => (server, place, None),
+            sent => (moment.node, own, sent.filter(|(.., place)| place.line.is_some())),
+        };
+        let sent = sent.map(|(sender, message, place)| {
+            (words::format(lang, "own.step.sent", &[("node", &name(sender)), ("message", &message)]), place)
+        });
+        let label = say(format!("own.step.{}.label", phrase.key.split('.').next().unwrap_or_default()), node, phrase);
+        StoryStep { text: say(format!("own.step.{}", phrase.key), node, phrase), label, place, sent }
+    };
+    let find =
+        |starts: &[&str]| failure.steps.iter().find(|(phrase, _)| starts.iter().any(|start| phrase.key.starts_with(start)));
+    let title = failure.title.map(|title| say(format!("own.failure.{}", title.key), failure.node, title));
+    Some(Story {
+        title: title.or_else(|| Some(words::sentence(lang, failure.note.as_ref()?, Some(failure.node), names)))?,
+        steps: failure.steps.iter().map(step).collect(),
+        node: failure.node,
+        entry: failure.entry.clone(),
+        is_committed: failure.entry.as_ref().is_some_and(|(index, entry)| run.checks().checks.raft.is_committed(*index, entry)),
+        loser: find(&["deleted", "restarted.entry"]).map(|(_, moment)| moment.node),
+        has_election: failure.title.and(find(&["voted", "elected"])).is_some(),
+    })
+}
+
+/// The story of an acknowledged write that a server has deleted, in a failed run without Raft's checks.
+pub(super) fn of_lost_write(run: &CheckedWorld<Own>, lang: Lang, names: &Names) -> Option<Story> {
+    let acknowledged = run.world().history().operations().iter().filter(|operation| calls::response(operation).is_some());
+    let mut writes =
+        acknowledged.filter_map(|it| if let Op::Write { key, value } = it.request.op { Some((key, value)) } else { None });
+    writes.find_map(|(key, value)| {
+        let write = format!("{}={value}", keys::name(key));
+        let is_it = |entry: &ShownEntry| entry.contains(value) && [write.clone(), value.to_string()].contains(&label::of(entry));
+        states(run.world()).find_map(|(node, state)| {
+            let [before, now] =
+                [&state.before_deletion, &state.log].map(|log| (1..=log.last_index()).find(|n| log.get(*n).is_some_and(is_it)));
+            let index = before.filter(|_| now.is_none())?;
+            let args = [("node", &*words::node_name(lang, node, names.nodes)), ("write", &spaced(&write))];
+            let (title, entry) =
+                (words::format(lang, "own.failure.write-lost", &args), state.before_deletion.get(index)?.clone());
+            Some(Story {
+                title,
+                steps: Vec::new(),
+                node,
+                entry: Some((index, entry)),
+                is_committed: false,
+                loser: Some(node),
+                has_election: false,
+            })
+        })
+    })
+}
+
+/// An entry in a sentence: a write by its label, and any other by its index.
+fn entry_name(lang: Lang, index: u64, entry: &ShownEntry) -> String {
+    match label::of(entry) {
+        write if write.contains('=') => words::format(lang, "own.failure.write", &[("write", &spaced(&write))]),
+        _ => words::format(lang, "own.failure.entry", &[("n", &index.to_string())]),
+    }
+}
