@@ -5,8 +5,10 @@ import { sep } from "node:path";
 import { getSystemErrorMap } from "node:util";
 import { BEGIN, codeIn } from "../../www/engine/program-file.ts";
 
-/** Far more than the lab accepts, even in UTF-16 and with the API of a downloaded program. */
-const BYTES_MAX = 1 << 20;
+/** The editor's limit, in bytes of JSON. */
+const CODE_MAX = 65_000;
+/** Far more than that, even in UTF-16 and with the API of a downloaded program. */
+const FILE_MAX = 1 << 20;
 
 const UNSEARCHED = new Map([
   ["node_modules", "Installed packages are not searched."],
@@ -98,11 +100,17 @@ function entryOfFile({ path, name, isLink }, file, root) {
   if (/\.(zip|tar|t?gz|7z|rar)$/i.test(name)) return skipped(file, "It is an archive. Unpack it, and grade again.");
   if (!isScript(name)) return skipped(file, "Its name does not end in .js, .mjs or .cjs.");
   if (!stats.isFile()) return notGraded(file, "It is not a regular file.");
-  if (stats.size > BYTES_MAX) return notGraded(file, `It is too large: ${stats.size.toLocaleString("en")} bytes.`);
+  if (stats.size > FILE_MAX) return tooLarge(file, stats.size);
   const text = decoded(readFileSync(path));
   if (text.includes("\0")) return notGraded(file, "It is not a text file.");
-  return text.trim() === "" ? notGraded(file, "It is empty.") : { file, code: codeOf(text) };
+  const code = codeOf(text);
+  const bytes = Buffer.byteLength(JSON.stringify(code));
+  if (bytes > CODE_MAX) return tooLarge(file, bytes);
+  return code.trim() === "" ? notGraded(file, "It is empty.") : { file, code };
 }
+
+const tooLarge = (file, bytes) =>
+  notGraded(file, `It is too large: ${bytes.toLocaleString("en")} bytes, and the limit is ${CODE_MAX.toLocaleString("en")}.`);
 
 /** The code of a downloaded program keeps the line numbers that it has in the file. */
 function codeOf(text) {

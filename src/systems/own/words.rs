@@ -48,7 +48,7 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("own.halted.destination.short", "unknown node"),
     ("own.halted.body.short", "no type"),
     ("own.halted.answer.short", "bad output"),
-    ("own.halted.await.short", "await missing?"),
+    ("own.halted.await.short", "never waits"),
     ("program.sends", "{from} sends {message} to {to}."),
     (
         "program.guessed-cause",

@@ -73,7 +73,7 @@ test("every file and folder gets a row, every failure its reason and link, and e
     "empty.js": [" \n", "not graded", /empty/],
     "binary.js": ["PK\x03\x04\0", "not graded", /not a text file/],
     "huge.js": ["x".repeat(2e6), "not graded", /too large/],
-    "long.js": [`//${"x".repeat(1e5)}`, "not graded", /bytes|KB/],
+    "long.js": [`//${"x".repeat(1e5)}`, "not graded", /the limit is 65,000/],
     "Ann/": ["", "skipped", /empty/],
     "Bob/echo.zip": ["", "skipped", /Unpack/],
     "Bob/echo.js.txt": [RIGHT, "skipped", /does not end in \.js/],
