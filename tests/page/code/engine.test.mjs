@@ -40,6 +40,24 @@ test("sends and replies carry their lines, and shown fields come only when they 
   assert.deepEqual(node.receive({ type: "go" }), { send: [forwarded] });
 });
 
+test("a shown log is read again only when it or another field changes, and a change carries its handler's line", () => {
+  const node = start(
+    `let [reads, commit] = [0, 0];
+    const log = [{ term: 1, get value() { return ++reads; } }];
+    node.on("idle", () => {});
+    node.on("append", () => void log.push({ term: 1 }));
+    node.on("replace", () => void (log[1] = { term: 2 }));
+    node.on("commit", () => void commit++);
+    node.show(() => ({ commit, log }));`,
+  );
+  const after = (type) => node.receive({ type });
+  const shown = (commit, value, term, line) => ({ show: { commit, log: [{ term: 1, value }, { term }] }, line });
+  assert.deepEqual(after("idle"), {});
+  assert.deepEqual(after("append"), shown(0, 2, 1, 4));
+  assert.deepEqual(after("replace"), shown(0, 3, 2, 5));
+  assert.deepEqual(after("commit"), shown(1, 4, 2, 6));
+});
+
 test("a call ends once, with its reply or a timeout, and never with a reply from before a crash", () => {
   const code = 'node.on("go", (body) => node.call("n1", body, 50));';
   const node = start(code);
