@@ -115,6 +115,7 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("own.step.committed.another", "{node} committed its own entry {n}, which differs."),
     ("own.step.committed.label", "{node} commits"),
     ("own.step.deleted", "Then {node} deleted the entry."),
+    ("own.step.deleted.edited", "{node} changed its content. An entry must stay as it was appended."),
     ("own.step.deleted.message", "{node} deleted the entry after a message from {other}."),
     ("own.step.deleted.took", "Then it took {other}'s entries."),
     ("own.step.deleted.label", "{node} deletes the entry"),

@@ -81,6 +81,14 @@ fn every_scripted_violation_has_a_legible_story_with_a_line() {
 }
 
 #[test]
+fn an_entry_that_is_edited_in_place_is_told_apart_from_a_replaced_one() {
+    for (state, words) in [("n1 follower 1 n0 0 1b", "n1 changed its content."), ("n1 follower 2 - 0 2b", "Then n1 deleted")] {
+        perform(after_commit(&[state]));
+        assert!(spoken(&raft_plan("lin-kv", 3), 500, "step:1").starts_with(words), "{state}");
+    }
+}
+
+#[test]
 fn five_servers_are_grouped_by_the_sides_of_a_partition() {
     perform(script(
         [

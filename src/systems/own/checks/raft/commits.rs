@@ -63,7 +63,9 @@ impl Commits {
             Some((leader, vote)) => failure
                 .step(Phrase::new("voted.lacking").other(leader), vote)
                 .step(Phrase::new("deleted.took").other(leader), moment),
-            None => failure.step(Phrase::new("committed").n(commit.term), commit.moment).step(deletion(moment), moment),
+            None => failure
+                .step(Phrase::new("committed").n(commit.term), commit.moment)
+                .step(deletion(servers, change, index), moment),
         };
         let note = Note::new(&notes::COMMITTED_KEPT_VIOLATED, [node.0.into(), index, commit.moment.at_us]);
         inspection.fail(PropertyId::CommittedKept, note, &[node], failure);
@@ -84,7 +86,7 @@ impl Commits {
         let failure = Failure::of(node).titled(Phrase::new("electable")).about(index, Some(&commit.entry));
         let committed = |key, n: u64| (Phrase::new(key).n(n), Some(commit.moment));
         let steps = if change.kept < index && change.old_log.has(index, &commit.entry) {
-            let loss = if change.before.is_none() { Phrase::new("restarted.entry") } else { deletion(moment) };
+            let loss = if change.before.is_none() { Phrase::new("restarted.entry") } else { deletion(servers, change, index) };
             vec![(Phrase::new("appended"), change.old_appended(index)), committed("committed", commit.term), (loss, Some(moment))]
         } else if 2 * copies <= servers.len() {
             vec![committed("committed.copies", copies as u64)]
@@ -114,7 +116,14 @@ impl Commits {
     }
 }
 
-/// The words for a step that deletes the entry.
-pub(super) fn deletion(moment: Moment) -> Phrase {
-    moment.sender().map_or(Phrase::new("deleted"), |sender| Phrase::new("deleted.message").other(sender))
+/// The words for a step that deletes the entry at an index. If the entry there still has its term, the code has edited it.
+pub(super) fn deletion(servers: &[Observed], change: &Change, index: u64) -> Phrase {
+    let term = |log: &ShownLog| log.get(index).map(|entry| entry.term);
+    match change.moment.sender() {
+        _ if change.kept + 1 == index && term(&change.old_log) == term(&servers[change.moment.node.index()].log) => {
+            Phrase::new("deleted.edited")
+        }
+        Some(sender) => Phrase::new("deleted.message").other(sender),
+        None => Phrase::new("deleted"),
+    }
 }

@@ -123,7 +123,9 @@ fn two_leaders(&Case { servers, change, evidence, .. }: &Case<'_>) -> Failure {
 fn leader_deletes(&Case { servers, change, index, .. }: &Case<'_>) -> Failure {
     let Change { moment, after, old_log, .. } = change;
     let failure = Failure::of(moment.node).titled(Phrase::new("leader-deleted")).about(index, old_log.get(index));
-    failure.step(Phrase::new("elected").n(after.term), servers[moment.node.index()].elected).step(deletion(*moment), *moment)
+    failure
+        .step(Phrase::new("elected").n(after.term), servers[moment.node.index()].elected)
+        .step(deletion(servers, change, index), *moment)
 }
 
 fn logs_differ(&Case { servers, change, evidence, index, .. }: &Case<'_>) -> Failure {
