@@ -1,61 +1,109 @@
-/** The steps that led to a failure, as links to their moments and lines. They stay while the reader goes back in time. */
+/**
+ * The steps that led to a failure, as links to their moments and lines. They lie over the picture's callout where that tells the
+ * steps. Otherwise they stand below the picture, and stay there while the reader goes back in time.
+ */
 
 import { html, render } from "lit-html";
 import type { App } from "../app/app.ts";
 import { isEmbed } from "../course/storage.ts";
-import type { EventRow, Lab, VerdictRow } from "../netsplit.js";
+import type { EventRow, Lab, ProgramStep, VerdictRow } from "../netsplit.js";
+import type { Stage } from "../stage/stage.ts";
 import { h } from "../ui/dom.ts";
 import { t } from "../ui/language.ts";
+import { button } from "../ui/templates.ts";
 import { time } from "../ui/words.ts";
 
-/** `label` is for the editor's margin. `line` counts in the code of the run. */
-export type Clue = { text: string; label: string; link: string; at_us: number; event_n: number | null; line: number | null };
+/** A line of the run's code at a moment, with a few words for the editor's margin. */
+export type Clue = Pick<ProgramStep, "label" | "at_us" | "event_n" | "line">;
 
-const CLUES_MAX = 3;
+const STEPS_MAX = 3;
 /** The picture in which a lost message is looked for, whatever the stage shows. */
 const PICTURE = { width: 800, height: 600 };
 const TARGETS_MAX = 300;
 
 export class Clues {
   readonly element = h("div", { class: "code-clues", role: "group", "aria-label": t("Steps to the failure"), hidden: true });
-  #clues: Clue[] = [];
-  /** The run and the branch that the clues belong to. */
+  /** The step to show in the editor: the followed one while the cursor is there, and at the failure the first one. */
+  #step: ProgramStep | null = null;
+  #steps: ProgramStep[] = [];
+  /** The run and the branch that the steps belong to. */
   #of = "";
-  /** The index of the clue that the reader has followed, with the cursor and the selection that it led to. */
-  #followed: { n: number; event: number; selected: string | null } | null = null;
+  /** The link that the reader has followed, with the cursor and the selection that it led to. */
+  #followed: { step: ProgramStep; clue: Clue; place: string } | null = null;
 
   constructor(private readonly app: App) {
-    document.getElementById("stage")?.after(this.element);
+    this.#stage?.after(this.element);
   }
 
-  /** Returns the clue to mark: the followed one while the cursor is there, and at the failure the first one. */
+  get #stage() {
+    return document.querySelector<Stage>("#stage");
+  }
+
+  get #place() {
+    return `${this.app.lab?.cursor().event} ${this.app.look.selected}`;
+  }
+
+  /** Returns the clue to mark in the editor. */
   draw(): Clue | null {
     const { run, look } = this.app;
     const lab = run.need();
-    const { branch, event } = lab.cursor();
-    if (this.#of !== `${run.n} ${branch}`) [this.#of, this.#clues, this.#followed] = [`${run.n} ${branch}`, [], null];
+    const of = `${run.n} ${lab.cursor().branch}`;
+    if (this.#of !== of) [this.#of, this.#steps, this.#followed] = [of, [], null];
     const verdicts = run.verdicts();
-    if (this.#clues.length === 0) this.#clues = cluesOf(lab, verdicts);
-    const current = this.#followed?.event === event && this.#followed.selected === look.selected ? this.#followed.n : -1;
-    const row = ({ text, link }: Clue, n: number) => html`
-      <li><span id="clue-${n}">${text}</span><button type="button" class="quiet" aria-current=${n === current}
-        aria-describedby="clue-${n}" @click=${() => this.#follow(n)}>${link}</button></li>`;
-    this.element.hidden = this.#clues.length === 0 || Boolean(run.comparing);
-    render(html`<ol>${this.#clues.map(row)}</ol>`, this.element);
-    const isAtFailure = verdicts.some(({ witness }) => witness);
-    return this.#clues[current] ?? (isAtFailure && !look.selectedMessage ? this.#clues[0] : null) ?? null;
+    const hasFailed = verdicts.some(({ witness }) => witness);
+    // The callout may move on to a later failure.
+    const told = hasFailed ? lab.programFailure()?.steps : undefined;
+    if (told && JSON.stringify(told) !== JSON.stringify(this.#steps)) this.#steps = told;
+    if (hasFailed && this.#steps.length === 0) this.#steps = stepsInEvidence(lab, verdicts);
+    const followed = this.#followed?.place === this.#place ? this.#followed : null;
+    this.#step = followed?.step ?? (hasFailed && !look.selectedMessage ? this.#steps.find(({ line }) => line) : null) ?? null;
+    const row = (step: ProgramStep, n: number) => html`
+      <li><span id="clue-${n}">${step.text}</span><button type="button" class="quiet" aria-current=${step === followed?.step}
+        aria-describedby="clue-${n}" @click=${() => this.#follow(step, step)}><span>${step.link}</span></button></li>`;
+    this.element.hidden = this.#steps.length === 0 || Boolean(run.comparing);
+    render(html`<ol>${this.#steps.map(row)}</ol>`, this.element);
+    this.#coverCallout(told !== undefined);
+    return followed?.clue ?? this.#step;
   }
 
-  async #follow(n: number) {
+  /** The link to the line that sent the message which the marked step handled. */
+  toSender() {
+    const step = this.#step;
+    if (!step?.sent) return null;
+    const { text, link, ...place } = step.sent;
+    return html`${button(link, () => this.#follow(step, { ...place, label: text }), { class: "quiet" })}<p>${text}</p>`;
+  }
+
+  /** Lays each link over its row of the callout, if the picture has them all. */
+  #coverCallout(mayBeDrawn: boolean) {
+    const stage = this.#stage;
+    const targets = mayBeDrawn && stage && !stage.isDiagram ? stage.targets() : [];
+    const rows = this.#steps.flatMap((_, n) => targets.find(({ id }) => id === `step:${n}`) ?? []);
+    const isDrawn = rows.length > 0 && rows.length === this.#steps.length;
+    this.element.classList.toggle("drawn", isDrawn);
+    if (!isDrawn || !stage) return;
+    const { zoom } = this.app.settings;
+    for (const [n, { x, y, width, height }] of rows.entries()) {
+      const box = {
+        left: stage.offsetLeft + x * zoom,
+        top: stage.offsetTop + y * zoom,
+        width: width * zoom,
+        height: height * zoom,
+      };
+      for (const [side, size] of Object.entries(box))
+        this.element.querySelectorAll("li")[n]?.style.setProperty(`--${side}`, `${size}px`);
+    }
+  }
+
+  async #follow(step: ProgramStep, clue: Clue) {
     const { app } = this;
-    const { lab } = app;
-    const clue = this.#clues[n];
-    if (!clue) return;
-    await (clue.event_n === null ? app.time.seekTime(clue.at_us) : app.time.lookUp(clue.event_n + 1));
-    if (!lab || lab !== app.lab) return;
-    if (clue.event_n === null || !app.look.selectMessageOf(clue.event_n)) app.look.select(null);
-    this.#followed = { n, event: lab.cursor().event, selected: app.look.selected };
-    if (clue.line !== null) showLine(app);
+    const { lab, look } = app;
+    const { event_n, at_us, line } = clue;
+    await (event_n === null ? app.time.seekTime(at_us) : app.time.lookUp(event_n + 1));
+    if (lab !== app.lab) return;
+    if (event_n === null || !look.selectMessageOf(event_n)) look.select(null);
+    this.#followed = { step, clue, place: this.#place };
+    if (line !== null) showLine(app);
     app.changed("code");
   }
 }
@@ -67,7 +115,7 @@ function showLine({ look }: App) {
 }
 
 /** The messages in the first violation's evidence that the code sent, and the lost one that the picture blames. */
-function cluesOf(lab: Lab, verdicts: VerdictRow[]): Clue[] {
+function stepsInEvidence(lab: Lab, verdicts: VerdictRow[]): ProgramStep[] {
   const [witness] = verdicts.flatMap(({ witness }) => witness ?? []).sort((a, b) => a.at_us - b.at_us);
   if (!witness) return [];
   const names = witness.nodes.map((node) => lab.node(node)?.name);
@@ -76,15 +124,15 @@ function cluesOf(lab: Lab, verdicts: VerdictRow[]): Clue[] {
     .flatMap(({ id }) => lab.programMessage(id) ?? [])
     .find(({ lost_us, to }) => lost_us !== null && names.includes(to));
   const events = [...witness.events.flatMap((n) => lab.events(n, n + 1)), loss && lab.fate(loss.id)?.event];
-  const clueOf = ({ n, at_us, text }: EventRow) => {
+  const stepOf = ({ n, at_us, text }: EventRow) => {
     const message = lab.programMessage(`event:${n}`);
     if (!message?.line || !names.some((name) => name === message.from || name === message.to)) return [];
     const { from, type, line } = message;
     const link = t("Go to line {n}, at {time}", { n: line, time: time(at_us) });
-    return { text, label: t("{node} sent {type}", { node: from, type }), link, at_us, event_n: n, line };
+    return { text, label: t("{node} sent {type}", { node: from, type }), link, at_us, event_n: n, line, sent: null };
   };
   return events
-    .flatMap((event) => (event ? clueOf(event) : []))
+    .flatMap((event) => (event ? stepOf(event) : []))
     .sort((a, b) => a.at_us - b.at_us)
-    .slice(-CLUES_MAX);
+    .slice(-STEPS_MAX);
 }

@@ -47,7 +47,7 @@ function exerciseParts(app: App, scenario: ScenarioText, exercise: Exercise, sol
   ];
 }
 
-function rules({ rules = [] }: Exercise, format: Format) {
+function rules({ rules }: Exercise, format: Format) {
   const items = rules.map((rule) => h("li", null, format(rule)));
   return items.length > 0 ? [h("h3", null, t("Rules")), h("ol", { class: "exercise-rules" }, items)] : [];
 }

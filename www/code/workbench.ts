@@ -148,7 +148,7 @@ class Workbench extends TabPart {
     const lineOf = (kind: Mark["kind"]) => marks.find((mark) => mark.kind === kind)?.line;
     const isAboutMessage = message !== null && lineOf("clue") === undefined;
     return html`
-      <div class="code-message" role="status">${isAboutMessage ? [toLoss(app, message), messageLine(message, lineOf("sent"))] : null}</div>
+      <div class="code-message" role="status">${isAboutMessage ? [toLoss(app, message), messageLine(message, lineOf("sent"))] : this.#clues?.toSender()}</div>
       <div class="code-error ${lineOf("error") ? "marked" : ""}" role="status">${error && errorLine(app, error, (line) => editorOf(app).goTo(line))}</div>`;
   }
 
