@@ -23,7 +23,7 @@ const TARGETS_MAX = 300;
 
 export class Clues {
   readonly element = h("div", { class: "code-clues", role: "group", "aria-label": t("Steps to the failure"), hidden: true });
-  /** The step to show in the editor: the followed one while the cursor is there, and at the failure the first one. */
+  /** The step to show in the editor: the followed one while the cursor is there, and at the failure the likeliest cause. */
   #step: ProgramStep | null = null;
   #steps: ProgramStep[] = [];
   /** The run and the branch that the steps belong to. */
@@ -56,7 +56,9 @@ export class Clues {
     if (told && JSON.stringify(told) !== JSON.stringify(this.#steps)) this.#steps = told;
     if (hasFailed && this.#steps.length === 0) this.#steps = stepsInEvidence(lab, verdicts);
     const followed = this.#followed?.place === this.#place ? this.#followed : null;
-    this.#step = followed?.step ?? (hasFailed && !look.selectedMessage ? this.#steps.find(({ line }) => line) : null) ?? null;
+    // A callout ends with the mistake, whereas evidence ends with its symptom.
+    const withLine = this.#steps.filter(({ line }) => line);
+    this.#step = followed?.step ?? (hasFailed && !look.selectedMessage ? (told ? withLine.at(-1) : withLine[0]) : null) ?? null;
     const row = (step: ProgramStep, n: number) => html`
       <li><span id="clue-${n}">${step.text}</span><button type="button" class="quiet" aria-current=${step === followed?.step}
         aria-describedby="clue-${n}" @click=${() => this.#follow(step, step)}><span>${step.link}</span></button></li>`;

@@ -1,4 +1,4 @@
-/** An exercise's tests as one row of chips. Where they do not fit, a summary stands for all but the failed ones. */
+/** An exercise's tests as one row of chips. Where they do not fit, the failed ones stay, and a summary opens all. */
 
 import { html, nothing } from "lit-html";
 import { guard } from "lit-html/directives/guard.js";
@@ -30,7 +30,7 @@ export function testRow(app: App, exercise: Exercise, onOpened: () => void) {
   };
   const chips = html`
     <button type="button" class="quiet test-summary" aria-expanded=${tests.isExpanded} @click=${() => tests.toggle()}>${summaryOf(results)}</button>
-    <ul aria-label=${t("Tests")} tabindex="-1">${results.map(chip)}</ul>`;
+    <ul aria-label=${t("Tests")}>${results.map(chip)}</ul>`;
   return html`
     <div class="code-tests ${tests.isStale ? "stale" : ""}">
       ${button(job ? t("Stop") : t("Run the tests"), () => (job ? tests.stop() : tests.start()), { key: "test" })}
