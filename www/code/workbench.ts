@@ -5,6 +5,7 @@ import { guard } from "lit-html/directives/guard.js";
 import { live } from "lit-html/directives/live.js";
 import type { App } from "../app/app.ts";
 import type { CodeTab } from "../app/look.ts";
+import { requestFrame } from "../app/settled.ts";
 import { isEmbed } from "../course/storage.ts";
 import type { Exercise, ProgramError, ProgramMessage, ProgramRow } from "../netsplit.js";
 import { h } from "../ui/dom.ts";
@@ -261,7 +262,8 @@ function toLoss({ lab, time }: App, { id, lost_us }: ProgramMessage) {
 /** Turns to the picture where it is not beside the code. An error is to be read in the code. */
 function showPicture({ look, lab }: App) {
   if (lab?.programErrors().length !== 0) return look.openCode("code");
-  if (!isEmbed()) return void document.querySelector("main")?.scrollIntoView();
+  // The next frame draws the result, which may lengthen the page.
+  if (!isEmbed()) return void requestFrame(() => document.querySelector("main")?.scrollIntoView());
   if (innerWidth >= 960) return;
   document.querySelector<HTMLElement>(".embed-code")?.focus();
   look.closeCode();

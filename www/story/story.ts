@@ -127,8 +127,8 @@ class Story extends Part {
     if (!lab || !scenario) return;
     this.#drawHead(scenario);
     const { found } = this.app.explorer;
-    // The workbench has the task of a run with a program.
-    this.hidden = this.app.run.program !== null && !found && scenario.steps.length === 0 && !lab.challenge();
+    // The workbench has the task of a run with a program, and needs the room.
+    this.hidden = this.app.run.program !== null && scenario.steps.length === 0 && !lab.challenge();
     const ending = found || this.hidden ? null : currentEnding(this.app);
     this.toggleAttribute("data-over", ending !== null);
     // An ending takes the steps into a fold.

@@ -121,6 +121,25 @@ test("a failure's link and the time bar lead to the loss, and a run that passes 
   assert.ok(await page.locator(".code-clues").isHidden());
 });
 
+test("a Raft stage links its rules to lessons, and the callout in the Log view leads to the line", async (t) => {
+  const visit = await open(t, "#own/raft-log");
+  const { page } = visit;
+  await page.locator('.exercise-rules a[href*="#raft/"]').first().waitFor();
+  assert.doesNotMatch(await page.locator(".exercise-rules").innerText(), /`|\]\(#/);
+  await press(page, "Run");
+  assert.ok((await isOpen(page, "Code")) && (await isOpen(page, "Log")));
+  await visit.assertAccessible();
+
+  const link = page.locator(".code-clues.drawn button").first();
+  const [text, line, at] = /^Go to line (\d+), at (.*)/.exec(await link.textContent());
+  const { x, y } = await placeOf(page, new RegExp(`^(?!.*Go to.*Go to).*${text}`));
+  await page.mouse.click(x, y);
+  await page.locator(".code-clues [aria-current=true]", { hasText: text }).waitFor();
+  await settled(page);
+  assert.equal(await page.locator("output.now").innerText(), at);
+  assert.equal(await page.locator(".cm-gutterElement.clue").innerText(), line);
+});
+
 test("a shortest run has its failure in History, and keeps its exercise in a file", async (t) => {
   const visit = await open(t);
   const { page } = visit;
