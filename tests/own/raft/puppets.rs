@@ -97,6 +97,12 @@ fn each_scripted_violation_fails_with_its_last_state_and_not_before() {
 }
 
 #[test]
+fn a_deletion_below_the_commit_index_is_reported_as_that_deletion() {
+    let said = violations(&raft_plan("lin-kv", 3), after_commit(&["n1 follower 1 n0 1 -"]));
+    assert!(said.starts_with("committed-kept: "), "{said}");
+}
+
+#[test]
 fn an_older_leader_may_overwrite_a_copy_of_an_entry_that_a_later_one_has_committed() {
     let states = [
         ["n1 follower 1 n0 0 -", "n2 follower 1 n0 0 -", "n0 leader 1 n0 0 1a", "n3 follower 1 - 0 1a"],

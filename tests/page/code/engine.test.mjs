@@ -58,6 +58,18 @@ test("a shown log is read again only when it or another field changes, and a cha
   assert.deepEqual(after("commit"), shown(1, 4, 2, 6));
 });
 
+test("a change carries the line of the call whose reply caused it, although the step also answers a client", () => {
+  const node = start(
+    `let done = false;
+    node.on("go", async () => {
+      await node.call("n1", { type: "get" });
+      done = true;
+    });
+    node.show(() => ({ done }));`,
+  );
+  assert.equal(node.receive({ type: "get_ok", in_reply_to: node.receive(GO).send[0].body.msg_id }, "n1").line, 3);
+});
+
 test("a call ends once, with its reply or a timeout, and never with a reply from before a crash", () => {
   const code = 'node.on("go", (body) => node.call("n1", body, 50));';
   const node = start(code);

@@ -43,6 +43,7 @@ function begin(json: string) {
   else if (isWaking) runDueTimer();
   else if (input.start) start(input.start);
   else settleSave(input.persisted === true);
+  step.firstLine = step.line;
 }
 
 function start(server: Start) {

@@ -17,12 +17,10 @@ export function show(fields: () => unknown) {
 /** The shown fields as JSON, or an empty text if they have not changed. */
 export function changedFields() {
   if (!shown) return "";
-  const line = step.line;
   step.line = shown.line;
   const fields = shown.fields();
   const json = hasSameLogAndFields(fields) ? previous : jsonOf(fields);
   if (json[0] !== "{") throw new TypeError(USAGE);
-  step.line = line;
   return json === previous ? "" : (previous = json);
 }
 

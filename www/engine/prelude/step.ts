@@ -10,6 +10,8 @@ export const step = {
   nowUs: 0,
   /** The line of the running handler, timer or call, for errors that have none of their own. */
   line: undefined as Line,
+  /** The line of the handler, timer or call that the step's input started. */
+  firstLine: undefined as Line,
   failure: null as Halt | null,
 };
 
@@ -105,7 +107,7 @@ export function takeAnswer(shown: string, wakeUs: number | undefined) {
   if (step.failure) return `{"error":${JSON.stringify(step.failure)}${fields}}`;
   if (sends) fields += `,"send":[${sends.slice(1)}]`;
   if (saves) fields += `,"save":[${saves.slice(1)}]`;
-  if (shown) fields += `,"show":${shown}${step.line ? `,"line":${step.line}` : ""}`;
+  if (shown) fields += `,"show":${shown}${step.firstLine ? `,"line":${step.firstLine}` : ""}`;
   if (wakeUs !== undefined) fields += `,"wake_us":${wakeUs}`;
   sends = saves = logs = "";
   messages = logLines = 0;

@@ -94,7 +94,8 @@ impl RaftChecks {
             if event.kind == EventKind::Started {
                 self.servers[node.index()].restart(event.detail == 2);
             }
-            if is_well_formed(inspection, server, moment) {
+            // A commit index beyond the log is often the result of a deletion, which the other checks explain better.
+            if server.shown().is_some() && matches!(server.raft().malformed, None | Some(Malformed::CommitBeyondLog)) {
                 if let Some(change) = self.servers[node.index()].follow(server, moment) {
                     votes::check(inspection, &mut self.servers, &change, server);
                     self.commits.check_kept(inspection, &self.servers, &change);
@@ -104,6 +105,7 @@ impl RaftChecks {
                 }
                 self.servers[node.index()].votes.follow_sends(event, server);
             }
+            check_form(inspection, server, moment);
         }
         if design.workload == Workload::LinKv {
             let history = world.history();
@@ -137,11 +139,11 @@ impl RaftChecks {
 }
 
 /// Code may wait for a save before it calls `node.show`.
-fn is_well_formed(inspection: &mut Inspection<'_, '_>, server: &Server, moment: Moment) -> bool {
+fn check_form(inspection: &mut Inspection<'_, '_>, server: &Server, moment: Moment) {
     let (node, state) = (u64::from(moment.node.0), server.raft());
     let note = match state.malformed {
-        None if server.shown().is_some() => return true,
-        None if inspection.step.world.hosts()[moment.node.index()].disk.pending().len() > 0 => return false,
+        None if server.shown().is_some() => return,
+        None if inspection.step.world.hosts()[moment.node.index()].disk.pending().len() > 0 => return,
         None => Note::new(&notes::RAFT_STATE_NONE, [node]),
         Some(Malformed::Role) => Note::new(&notes::RAFT_STATE_ROLE, [node]),
         Some(Malformed::Term) => Note::new(&notes::RAFT_STATE_TERM, [node]),
@@ -150,10 +152,10 @@ fn is_well_formed(inspection: &mut Inspection<'_, '_>, server: &Server, moment: 
         Some(Malformed::Log) => Note::new(&notes::RAFT_STATE_LOG, [node]),
         Some(Malformed::Entry(place)) => Note::new(&notes::RAFT_STATE_ENTRY, [node, place]),
         Some(Malformed::Dummy) => Note::new(&notes::RAFT_STATE_DUMMY, [node]),
+        Some(Malformed::CommitBeyondLog) if inspection.has_failed(CommittedKept) => return,
         Some(Malformed::CommitBeyondLog) => {
             Note::new(&notes::RAFT_STATE_BEYOND, [node, state.commit.unwrap_or(0), state.log.last_index()])
         }
     };
     inspection.fail(RaftState, note, &[moment.node], Failure::of(moment.node).step(Phrase::new("shows"), moment));
-    false
 }

@@ -42,9 +42,10 @@ impl Observed {
         self.votes.restart(has_lost_disk);
     }
 
-    /// Takes a server's well-formed state. `None` if it is the same as before.
+    /// Takes a server's state. `None` if it is the same as before.
     pub(super) fn follow(&mut self, server: &Server, moment: Moment) -> Option<Change> {
-        let (before, log, commit) = (self.state, &server.raft().log, server.raft().commit.unwrap_or(0));
+        let (before, log) = (self.state, &server.raft().log);
+        let commit = server.raft().commit.unwrap_or(0).min(log.last_index());
         let kept = shared_prefix(&self.log, log);
         let after = Digest {
             term: server.term()?,
