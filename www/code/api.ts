@@ -49,7 +49,7 @@ export const usageOf = ({ name, parameters = "", isAsync }: Member) => `${isAsyn
 const globals = () => [
   ["`setTimeout`, `setInterval`", t("Timers on the server's clock. `clearTimeout` and `clearInterval` cancel them.")],
   ["`Date.now()`, `performance.now()`", t("The server's wall clock, and the monotonic time since its start.")],
-  ["`Math.random()`", t("Gives the same numbers in each run with the same seed.")],
+  ["`Math.random()`, `crypto.randomUUID()`", t("Gives the same numbers in each run with the same seed.")],
   ["`console.log(...)`", t("Adds a line to the Console tab.")],
 ];
 
