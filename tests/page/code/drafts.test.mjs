@@ -32,14 +32,17 @@ async function type(page, text) {
   await settled(page);
 }
 
-/** Opens the exercise's file with another title and another first line of code. */
-async function drop(page, title, line) {
-  const text = EXERCISE.replace("A set that survives a crash", title).replace("const elements", `${line}\nconst elements`);
-  await page.evaluate((text) => {
+const dropText = (page, text) =>
+  page.evaluate((text) => {
     const dataTransfer = new DataTransfer();
     dataTransfer.items.add(new File([text], "exercise.toml"));
     dispatchEvent(new DragEvent("drop", { dataTransfer }));
   }, text);
+
+/** Opens the exercise's file with another title and another first line of code. */
+async function drop(page, title, line) {
+  const text = EXERCISE.replace("A set that survives a crash", title).replace("const elements", `${line}\nconst elements`);
+  await dropText(page, text);
   await page.waitForFunction(
     ([title, line]) => {
       const { lab } = document.querySelector("netsplit-lab").app;
@@ -89,29 +92,27 @@ test("a tab follows the edits of another one, but not a cleared storage", async 
 });
 
 test("a stage begins with the previous one's code, and the way to its starting code and back loses nothing", async (t) => {
-  const { page } = await lab.visit(t, { path: "#own/raft-election", calm: true });
-  await type(page, "// my election");
-  await go(page, "#own/raft-log");
+  const { page } = await lab.visit(t, { path: "#own/echo", calm: true });
+  await type(page, "// my echo");
+  await dropText(page, EXERCISE.replace("[exercise]\n", '[exercise]\ncontinues = "own/echo"\n'));
+  await notice(page, 'This is your code from "Echo"');
   await showCode(page);
-  await notice(page, "This is your code from");
-  await shows(page, "// my election");
+  await shows(page, "// my echo");
 
-  await type(page, "// my log");
+  // Code that was only run is stored too, for the next stage.
+  await page.locator("[data-key=run]").click();
+  await page.waitForFunction(() => document.querySelector("netsplit-lab").app.code.drafts.textOf("mine") === "// my echo");
+  await settled(page);
+
+  await type(page, "// my set");
   await choose(page, "Continue my code from");
   await press(page, "Use the starting code");
-  assert.equal(await code(page), await page.evaluate(() => document.querySelector("netsplit-lab").app.lab.exercise().code));
+  await shows(page, "const elements");
   await press(page, "Continue my code from");
-  await shows(page, "// my election");
+  await shows(page, "// my echo");
   await choose(page, "Restore the replaced code");
-  await shows(page, "// my log");
-
-  // Code that was only run goes on too.
-  await go(page, "#own/raft-persistence");
+  await shows(page, "// my set");
+  await go(page, "#own/echo");
   await showCode(page);
-  await page.locator("[data-key=run]").click();
-  await settled(page);
-  await go(page, "#own/raft-store");
-  assert.equal(await code(page), "// my log");
-  await go(page, "#own/raft-election");
-  assert.equal(await code(page), "// my election");
+  await shows(page, "// my echo");
 });
