@@ -2,7 +2,7 @@
 
 use super::program::{APPEND_HANDLER, APPEND_SENT, VOTE_SENT, Variant, raft};
 use super::puppets::{CASES, after_commit, perform, script};
-use super::{at, busy, isolations, raft_plan, reboots};
+use super::{at, busy, isolations, raft_plan, reboot, reboots};
 use crate::kit::{engine, plan, play, reply};
 use crate::picture::{assert_view_legible, played};
 use netsplit::base::NodeId;
@@ -68,6 +68,26 @@ fn a_forgotten_vote_and_an_early_reply_are_told() {
     let (plan, ms) = failing(Variant::RepliesBeforeCommit, "commit-before-reply", |seed| busy(seed, []));
     assert_log("early", &plan, ms, &["not committed."]);
     assert!(spoken(&plan, ms, "step:0").contains("that the write was done. Go to line 70"));
+}
+
+#[test]
+fn an_entry_that_a_crash_has_lost_is_told() {
+    let (plan, ms) =
+        failing(Variant::NeverSavesLog, "electable-complete", |seed| busy(seed, (0..3).flat_map(|n| reboot(2_000, n))));
+    assert_log("unsaved", &plan, ms, &["lost the committed", "restarted without it."]);
+}
+
+#[test]
+fn the_ends_of_the_logs_stay_in_view_beside_an_entry_far_beyond_them() {
+    perform(after_commit(&[
+        "n1 follower 1 n0 0 1a,1b,1c,1d,1e,1f,1g,1h",
+        "n0 leader 1 n0 1 1a,1b,1c,1d,1e,1f,1g,1h",
+        "n0 leader 1 n0 1 1a,1b,1c,1d,1e,1f,1g",
+        "n0 leader 1 n0 1 1a",
+        "n1 follower 1 n0 0 1a",
+    ]));
+    assert_log("far", &raft_plan("lin-kv", 3), 500, &["n0 deleted x = 8 while it was leader."]);
+    assert!(spoken(&raft_plan("lin-kv", 3), 500, "entry:0:1").contains("x=1"));
 }
 
 #[test]

@@ -145,31 +145,35 @@ impl<'a> Frame<'a> {
             .is_some_and(|(index, entry, _)| self.entry(row, index).is_some_and(|own| own.prefix_hash == entry.prefix_hash))
     }
 
+    fn has_lost(&self, row: &Row) -> bool {
+        let had =
+            |(index, entry, _)| state_of(self.world, row.node.id).is_some_and(|state| state.before_deletion.has(index, entry));
+        self.story.loser == Some(row.node.id) || (self.story.loser.is_some() && self.focus().is_some_and(had))
+    }
+
     /// Whether a server's lack of the story's entry is what went wrong.
     fn is_faulty(&self, row: &Row) -> bool {
-        !self.has_focus(row) && (self.story.node == row.node.id || self.story.loser == Some(row.node.id))
+        !self.has_focus(row) && (self.story.node == row.node.id || self.has_lost(row))
     }
 }
 
-/// The columns around the focus, or else those of the newest entries. Two earlier entries matter more than later ones.
+/// The columns around the focus, or else those of the newest entries. Two earlier entries matter more than later ones, and indexes
+/// that no log reaches are skipped.
 fn columns(body: Area, focus: Option<u64>, newest: u64, narrow: f64) -> Vec<(u64, Area)> {
     let wide = focus.map_or(0.0, |_| body.width.min((body.width * 0.5).clamp(150.0, 270.0)));
     let count = ((body.width - wide) / narrow) as u64;
     let wide = (body.width - narrow * count as f64).floor().min(290.0);
-    let (first, last) = match focus {
-        Some(focus) => {
-            let after = newest.saturating_sub(focus).min(count.saturating_sub((focus - 1).min(2)));
-            (focus.saturating_sub(count - after).max(1), focus + after)
-        }
-        None => ((newest + 1).saturating_sub(count).max(1), newest),
-    };
+    let before = focus.map_or(newest, |focus| newest.min(focus - 1));
+    let after = focus.map_or(0, |focus| newest.saturating_sub(focus).min(count.saturating_sub(before.min(2))));
+    let indexes =
+        (before.saturating_sub(count - after) + 1..=before).chain(focus.into_iter().flat_map(|focus| focus..=focus + after));
     let mut rest = body;
     let place = |index| {
         let (column, right) = rest.split_left(if Some(index) == focus { wide } else { narrow });
         rest = right;
         (index, column)
     };
-    (first..=last).map(place).collect()
+    indexes.map(place).collect()
 }
 
 fn cell(row: &Row, column: Area) -> Area {
@@ -267,8 +271,11 @@ impl Frame<'_> {
         }
         if !voters.is_empty() {
             sheet.arrow(Point::new(bend + 6.0, to), Point::new(edge, to), hue, 2.0, Head::Filled);
-            let below = self.rows.last().map_or(0.0, |row| row.area.bottom()) + GAP / 2.0 - 2.0;
-            sheet.write(&Label::new(self.word("votes"), 12.0, hue).bold(), Point::new(4.0, below), Anchor::Start);
+            let [top, bottom] = [0, self.rows.len() - 1].map(|n| self.rows[n].area);
+            let is_low =
+                voters.iter().chain([&to]).any(|y| *y > bottom.top) || voters.iter().chain([&to]).all(|y| *y > top.bottom());
+            let at = Point::new(4.0, if is_low { bottom.bottom() + GAP / 2.0 - 2.0 } else { top.top - 9.0 });
+            sheet.write(&Label::new(self.word("votes"), 12.0, hue).bold(), at, Anchor::Start);
         }
     }
 }
@@ -312,7 +319,7 @@ impl Frame<'_> {
                 (area, if is_committed { ValueState::Context } else { ValueState::Uncommitted })
             }
         };
-        if focus.is_some() && !self.has_focus(row) && self.story.loser == Some(row.node.id) {
+        if focus.is_some() && !self.has_focus(row) && self.has_lost(row) {
             sheet.arrow(
                 own.middle().by(own.width / 2.0 + 3.0, 0.0),
                 other.middle().by(-other.width / 2.0 - 2.0, 0.0),
@@ -355,7 +362,7 @@ impl Frame<'_> {
 
     /// Draws the story's entry where it is missing: struck through if the server has had it. Id: `gap:0`.
     fn draw_gap(&self, sheet: &mut Sheet, row: &Row, entry: &ShownEntry, area: Area) {
-        let is_lost = self.story.loser == Some(row.node.id);
+        let is_lost = self.has_lost(row);
         let red = |text: &str| Label::new(text, (area.height * 0.5).min(20.0).floor(), Role::Violated);
         let label = if is_lost { self.text(entry, red, area) } else { red(&self.word("missing")).within(area.width - 8.0) };
         sheet.panel(area, Fill::Tinted(Role::Violated));

@@ -83,9 +83,11 @@ impl Commits {
         let Some(commit) = self.get(index) else { return };
         let (moment, rival) = (change.moment, &servers[node.index()]);
         let copies = servers.iter().filter(|server| server.log.has(index, &commit.entry)).count();
-        let failure = Failure::of(node).titled(Phrase::new("electable")).about(index, Some(&commit.entry));
+        let is_lost = change.kept < index && change.old_log.has(index, &commit.entry);
+        let (subject, title) = if is_lost && change.before.is_none() { (moment.node, "restart") } else { (node, "electable") };
+        let failure = Failure::of(subject).titled(Phrase::new(title)).about(index, Some(&commit.entry));
         let committed = |key, n: u64| (Phrase::new(key).n(n), Some(commit.moment));
-        let steps = if change.kept < index && change.old_log.has(index, &commit.entry) {
+        let steps = if is_lost {
             let loss = if change.before.is_none() { Phrase::new("restarted.entry") } else { deletion(servers, change, index) };
             vec![(Phrase::new("appended"), change.old_appended(index)), committed("committed", commit.term), (loss, Some(moment))]
         } else if 2 * copies <= servers.len() {
