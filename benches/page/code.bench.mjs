@@ -1,11 +1,10 @@
 /** The reader's own code in the page: the time from Run to its result, and the time of each exercise's tests. */
 import assert from "node:assert/strict";
-import { readdirSync, readFileSync } from "node:fs";
 import { launch, serve, sizes } from "../../tests/page/support/harness.mjs";
 import { GOSSIP } from "../../tests/page/support/programs.mjs";
+import { EXERCISES, solution } from "../../tests/page/support/solutions.mjs";
 import { figure } from "./measure.mjs";
 
-const SOLUTIONS = new URL("../../tests/solutions/", import.meta.url);
 const median = (values) => values.toSorted((a, b) => a - b)[values.length >> 1];
 
 const site = await serve();
@@ -23,8 +22,7 @@ try {
   figure("page: own code, later run", median(later), "ms");
 
   const tests = [];
-  for (const file of readdirSync(SOLUTIONS).filter((file) => /^[\w-]+\.js$/.test(file)))
-    tests.push(await test(file.slice(0, -3)));
+  for (const exercise of Object.keys(EXERCISES)) tests.push(await test(exercise, solution(exercise)));
   figure("page: own code, slowest tests", Math.max(...tests), "ms");
 } finally {
   await browser.close();
@@ -63,9 +61,8 @@ async function run(page, code) {
 }
 
 /** Tests an exercise's solution in a new tab. @returns milliseconds taken */
-async function test(exercise) {
+async function test(exercise, code) {
   const page = await open(exercise);
-  const code = readFileSync(new URL(`${exercise}.js`, SOLUTIONS), "utf8");
   const { ms, report } = await page.evaluate(async (code) => {
     const { app } = document.querySelector("netsplit-lab");
     const begin = performance.now();

@@ -114,17 +114,16 @@ fn the_lab_shows_too_few_successes_from_the_failed_request_onward_and_never_a_pa
     let (at_us, sentence) = verdict(&all).unwrap();
     let session = Session::open(failure(&all).unwrap().plan, Default::default(), open).unwrap();
     let mut lab = Playback::new(session, Lang::En, Default::default(), 1.0);
-    let worst = |lab: &Playback| lab.verdicts().iter().map(|it| it.status).max();
-    lab.seek_time(at_us);
-    assert_eq!(worst(&lab), Some("unknown"));
-    lab.seek_time(9 * SECOND);
-    lab.seek_time(at_us);
-    assert_eq!(worst(&lab), Some("violated"));
+    let worst_at = |lab: &mut Playback, at_us| {
+        lab.seek_time(at_us);
+        lab.work(&mut |_| false);
+        lab.verdicts().iter().map(|it| it.status).max().unwrap()
+    };
+    assert_eq!([at_us, 9 * SECOND, at_us].map(|us| worst_at(&mut lab, us)), ["unknown", "violated", "violated"]);
     assert!(format!("{:?}", lab.scene("cluster", &ViewOptions::default())).contains("n0 replies too late"));
     let marks = lab.marks().into_iter().filter(|mark| mark.shape == "violation");
     assert_eq!(Vec::from_iter(marks.map(|mark| (mark.at_us, mark.label))), [(at_us, sentence)]);
-    lab.seek_time(at_us - 1);
-    assert_eq!(worst(&lab), Some("unknown"));
+    assert_eq!(worst_at(&mut lab, at_us - 1), "unknown");
 }
 
 /// Echoes, and sends each peer `count` messages every 10 ms.
@@ -194,6 +193,17 @@ fn an_undisturbed_leader_stays_once_the_first_elections_are_over() {
         terms(starts_ms);
         assert_eq!(verdict(&election("")), None);
     }
+}
+
+#[test]
+fn a_store_has_one_leader_per_term_if_the_exercise_says_so() {
+    engine(|_| {
+        |input: &Value| {
+            if input["message"].is_null() { json!({"show": {"role": "leader", "term": 1}}) } else { reply(input, json!({})) }
+        }
+    });
+    assert_eq!(verdict(&exercise("lin-kv", 2, "write", "", "")), None);
+    fails(&exercise("lin-kv", 2, "write", "checks = ['one-leader']", ""), "Term 1 has two leaders.");
 }
 
 /// A lock that saves each grant, and each release if it is careful.

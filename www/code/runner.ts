@@ -36,6 +36,7 @@ export async function openFailure(app: App, { plan, event, at_us, reason }: Fail
   const view = app.run.views.find((each) => each === app.run.scenario?.view);
   if (view && !app.look.viewFixed) app.look.setView(view);
   await app.time.seekEvent(event, at_us);
+  if (lab === app.lab) await seekFirstViolation(app);
   if (lab !== app.lab) return;
   app.caption.say(reason);
   app.caption.tellViolation();
@@ -54,8 +55,22 @@ async function wake(app: App) {
   if (lab !== app.lab || app.run.comparing || app.run.provenance?.text) return true;
   // A link to the very start names no moment to look at.
   if (lab.cursor().at_us <= opening_us) await showResult(app);
-  else app.caption.tellViolation();
+  else await judgeHere(app);
   return true;
+}
+
+/** Tells the violation at the cursor. A test finds too few successes only at its end, and then shows them at the failed request. */
+async function judgeHere(app: App) {
+  const lab = app.run.need();
+  const { event, at_us } = lab.cursor();
+  const { test } = JSON.parse(lab.plan().design ?? "{}");
+  if (test?.success_ppm && (await lab.seekTime(test.end_us)).ok && lab === app.lab) await app.time.seekEvent(event, at_us);
+  if (lab === app.lab) app.caption.tellViolation();
+}
+
+async function seekFirstViolation({ run, time }: App) {
+  const first = Math.min(...run.verdicts().map(({ witness }) => witness?.event_n ?? Infinity));
+  if (first < Infinity) await time.seekEvent(first + 1);
 }
 
 const sourceOf = ({ run: { scenario } }: App, plan: object) => (scenario?.id ? { scenario: scenario.id, plan } : { plan });
@@ -90,8 +105,7 @@ async function showResult(app: App) {
   const end_us = app.run.embedLimits.clamp(endOf(lab.plan(), lab.scenario()?.end_us));
   app.caption.say(t("The code is running."));
   if (!(await lab.seekTime(end_us)).ok || lab !== app.lab) return;
-  const first = Math.min(...app.run.verdicts().map(({ witness }) => witness?.event_n ?? Infinity));
-  if (first < Infinity) await app.time.seekEvent(first + 1);
+  await seekFirstViolation(app);
   if (lab !== app.lab) return;
   const open = app.run.verdicts().find(({ status }) => status === "unknown");
   app.caption.say(open?.text ?? t("The code has run for {time}, and all checks pass.", { time: time(end_us) }));

@@ -35,10 +35,9 @@ pub use lesson::{ChangeRow, EndRow};
 pub use movable::MovableRow;
 pub use moves::{MovedRow, PendingMove};
 pub use pair::{DifferenceRow, FigureRow, PairRow, RunRow};
-#[cfg(test)]
-pub(crate) use program_output::FailedLine;
 pub use program_output::{
-    ProgramError, ProgramFailure, ProgramField, ProgramLog, ProgramLogLine, ProgramMessage, ProgramNode, ProgramSend, ProgramStep,
+    FailedLine, ProgramError, ProgramFailure, ProgramField, ProgramLog, ProgramLogLine, ProgramMessage, ProgramNode, ProgramSend,
+    ProgramStep,
 };
 pub use requests::{RequestForm, RouteRow};
 pub use rows::{BranchRow, Census, CursorRow, InterventionRow, LogPartRow, MarkRow, ProvenanceRow, StoryStepRow, TickRow};

@@ -33,11 +33,12 @@ pub struct ProgramError {
 /// The line of the code that is closest to a failed check.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
-pub(crate) struct FailedLine {
+#[non_exhaustive]
+pub struct FailedLine {
     /// The line of the code, from 1.
-    line: u32,
+    pub line: u32,
     /// The check's sentence.
-    text: String,
+    pub text: String,
 }
 
 /// The end of the log.
@@ -200,7 +201,7 @@ impl Playback {
     }
 
     /// The line of the first violation up to the cursor, if it has one.
-    pub(crate) fn failed_line(&self) -> Option<FailedLine> {
+    pub fn failed_line(&self) -> Option<FailedLine> {
         let (facts, RowContext { lang, names }) = (program_facts(self.session.furthest_run())?, self.row_context());
         let violated = self.shown_verdicts().into_iter().filter_map(|verdict| Some((verdict.witness.as_ref()?.at_us, verdict)));
         let (_, verdict) = violated.min_by_key(|(at_us, _)| *at_us)?;

@@ -33,19 +33,21 @@ pub(super) fn blame(world: &World<Own>, observer: &Observer, verdict: &Verdict) 
             first_handler(world, observer, &ends_there).or(last_step).or_else(|| decisive_line(journal, event))
         }
     };
-    Blame { line, error: None }
+    // A missing or needless election has no message to point at.
+    let is_of_leaders = matches!(verdict.property, "leader-elected" | "leader-stays");
+    Blame { line: line.or_else(|| first_quote(&world.deployment().code, "leader").filter(|_| is_of_leaders)), error: None }
 }
 
 /// The handler of the first operation that passes a test. A reply names its handler's line.
 fn first_handler(world: &World<Own>, observer: &Observer, is_meant: &dyn Fn(&Operation) -> bool) -> Option<u32> {
     let (place, operation) = world.history().operations().iter().enumerate().find(|(_, operation)| is_meant(operation))?;
     let reply = observer.checks.exchanges.get(place).and_then(|exchange| exchange.reply.as_ref()?.1.line());
-    reply.or_else(|| registration(&world.deployment().code, operation.request.op.type_name()))
+    reply.or_else(|| first_quote(&world.deployment().code, operation.request.op.type_name()))
 }
 
-/// The first line that quotes a message type, preferably in a call of `on`.
-fn registration(code: &str, type_name: &str) -> Option<u32> {
-    let quoting = code.lines().zip(1..).filter(|(line, _)| line.split(['"', '\'', '`']).any(|part| part == type_name));
+/// The first line that quotes a word, such as a message type, preferably in a call of `on`.
+fn first_quote(code: &str, word: &str) -> Option<u32> {
+    let quoting = code.lines().zip(1..).filter(|(line, _)| line.split(['"', '\'', '`']).any(|part| part == word));
     quoting.min_by_key(|(line, _)| !line.contains(".on(")).map(|(_, number)| number)
 }
 

@@ -45,7 +45,7 @@ export function mutantsOf(code) {
 
 /** A syntax tree's nodes, parents first. */
 function nodesOf(node) {
-  const children = Object.values(node).flatMap((member) => member);
+  const children = Object.values(node).flat();
   return [node, ...children.filter((child) => child?.type).flatMap(nodesOf)];
 }
 

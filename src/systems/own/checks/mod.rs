@@ -72,8 +72,9 @@ properties! {
     TestFinishes, "test-finishes", TEST_FINISHES_HOLDS, TEST_FINISHES_UNKNOWN;
 }
 
-/// The properties that a run has only if its test lists them.
-const OPTIONAL: [PropertyId; 3] = [PropertyId::LeaderStays, PropertyId::FreeLockGranted, PropertyId::RequestsResume];
+/// The properties that a test can add to those of its workload.
+const OPTIONAL: [PropertyId; 4] =
+    [PropertyId::OneLeader, PropertyId::LeaderStays, PropertyId::FreeLockGranted, PropertyId::RequestsResume];
 
 /// The ids of [`OPTIONAL`].
 pub(super) fn optional() -> [&'static str; OPTIONAL.len()] {
@@ -109,7 +110,11 @@ fn properties_of(world: &World<Own>) -> impl Iterator<Item = PropertyId> {
     let is_listed = move |it: &PropertyId| test.is_some_and(|terms| terms.checks.iter().any(|id| id == PROPERTIES[*it as usize]));
     let availability = design.options.availability_ppm.map(|_| EnoughSucceed);
     let demands = test.into_iter().flat_map(demands::properties).filter(move |it| Some(*it) != availability);
-    own.iter().copied().chain(OPTIONAL.into_iter().filter(is_listed)).chain(availability).chain(demands)
+    own.iter()
+        .copied()
+        .chain(OPTIONAL.into_iter().filter(move |it| is_listed(it) && !own.contains(it)))
+        .chain(availability)
+        .chain(demands)
 }
 
 /// An event under inspection, and the record of violations.
@@ -305,7 +310,7 @@ impl Checker<Own> for Checks {
         self.returns = history.returns().len();
         match world.deployment().design.workload {
             Workload::Election => self.election.step(step, &self.quiet),
-            Workload::LinKv if world.deployment().design.is_raft => self.election.step(step, &self.quiet),
+            Workload::LinKv if world.deployment().design.is_raft || test.is_some() => self.election.step(step, &self.quiet),
             Workload::Lock => self.lock.step(event),
             _ => self.convergence.step(step, &self.quiet),
         }
