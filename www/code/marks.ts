@@ -35,7 +35,7 @@ export function marksOf(app: App, clue: Clue | null, message: ProgramMessage | n
   };
   const firstOfLine = errors.filter((error) => error === errors.find(({ line }) => line === error.line));
   // A missing reply, for example, leaves no message to point at.
-  const failed = clue || errors.length > 0 ? null : app.run.need().failedLine();
+  const failed = clue || message || errors.length > 0 ? null : app.run.need().failedLine();
   return [
     ...(clue ? mark("clue", clue.line, clue.label) : mark("sent", message?.line ?? null, t("sent the selected message"))),
     ...(failed ? mark("clue", failed.line, failed.text.replace(/\. .*/, "")) : []),

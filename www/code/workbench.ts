@@ -79,7 +79,8 @@ class Workbench extends TabPart {
     const { lab, program, scenario, failure } = app.run;
     if (!lab || !program || !scenario || failure) return;
     const [editor, exercise, message, errors] = [editorOf(app), lab.exercise(), selectedMessage(app), lab.programErrors()];
-    const marks = marksOf(app, this.#clues?.draw() ?? null, message, errors);
+    const clue = this.#clues?.draw() ?? null;
+    const marks = marksOf(app, clue, message, errors);
     const subject = JSON.stringify([app.run.n, marks[0]?.text, message?.id, errors[0]?.line]);
     const toFollow = subject === this.#followed ? undefined : marks[0];
     this.#followed = subject;
@@ -87,7 +88,7 @@ class Workbench extends TabPart {
     const hadFocus = this.contains(document.activeElement);
     const log = consoleOf(app);
     const contents = {
-      code: html`${editor.element}${this.#remarks(message, errors[0], marks)}`,
+      code: html`${editor.element}${this.#remarks(clue ? null : message, errors[0], marks)}`,
       task: this.#task,
       api: guard([], () => html`<div class="code-text" tabindex="0">${apiTab(app.run.system?.id ?? "")}</div>`),
       console: tab === "console" ? log.content() : null,
@@ -143,13 +144,12 @@ class Workbench extends TabPart {
       </div>`;
   }
 
-  /** The lines below the editor, about the selected message and the first error. */
+  /** The lines below the editor, about the selected or the handled message, and the first error. */
   #remarks(message: ProgramMessage | null, error: ProgramError | undefined, marks: Mark[]) {
     const { app } = this;
     const lineOf = (kind: Mark["kind"]) => marks.find((mark) => mark.kind === kind)?.line;
-    const isAboutMessage = message !== null && lineOf("clue") === undefined;
     return html`
-      <div class="code-message" role="status">${isAboutMessage ? [toLoss(app, message), messageLine(message, lineOf("sent"))] : this.#clues?.toSender()}</div>
+      <div class="code-message" role="status">${message ? [toLoss(app, message), messageLine(message, lineOf("sent"))] : this.#clues?.toSender()}</div>
       <div class="code-error ${lineOf("error") ? "marked" : ""}" role="status">${error && errorLine(app, error, (line) => editorOf(app).goTo(line))}</div>`;
   }
 

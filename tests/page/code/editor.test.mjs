@@ -132,8 +132,8 @@ test("a Raft stage links its rules to lessons, and the callout in the Log view l
 
   const link = page.locator(".code-clues.drawn button").first();
   const [text, line, at] = /^Go to line (\d+), at (.*)/.exec(await link.textContent());
-  const { x, y } = await placeOf(page, new RegExp(`^(?!.*Go to.*Go to).*${text}`));
-  await page.mouse.click(x, y);
+  const { x, y, width, height } = await page.locator("#stage-step_0").boundingBox();
+  await page.mouse.click(x + width / 2, y + height / 2);
   await page.locator(".code-clues [aria-current=true]", { hasText: text }).waitFor();
   await settled(page);
   assert.equal(await page.locator("output.now").innerText(), at);
