@@ -21,6 +21,30 @@ function nameOf(node: AnyNode | null | undefined): string | undefined {
   return node && "name" in node ? node.name : undefined;
 }
 
+/** The same, or the name of the list in `list[n]`. */
+const variableOf = (node: AnyNode | null | undefined) =>
+  nameOf(node?.type === "MemberExpression" && node.computed ? node.object : node);
+
+const isFlag = (node: AnyNode) => node.type === "Literal" && typeof node.value === "boolean";
+
+/** The expression that is a function's whole body, without its `return` or `await`. */
+function soleExpression(owner: AnyNode | undefined): AnyNode | undefined {
+  let node = owner && "params" in owner ? (owner.body as AnyNode) : undefined;
+  if (node?.type === "BlockStatement" && node.body.length === 1) node = node.body[0];
+  if (node?.type === "ExpressionStatement") node = node.expression;
+  if (node?.type === "ReturnStatement") node = node.argument ?? undefined;
+  return node?.type === "AwaitExpression" ? node.argument : node;
+}
+
+/** Whether a promise's executor only sets a timer that resolves it. */
+function onlyResolvesLater(executor: AnyNode | undefined) {
+  const timer = soleExpression(executor);
+  if (!executor || !("params" in executor) || timer?.type !== "CallExpression") return false;
+  const call = soleExpression(timer.arguments[0]);
+  const callback = call?.type === "CallExpression" ? call.callee : timer.arguments[0];
+  return nameOf(timer.callee) === "setTimeout" && nameOf(callback) === (nameOf(executor.params[0]) ?? "");
+}
+
 /** Whether a node waits. `node.send` and the timers' functions return no promise to wait for. */
 function waits(node: AnyNode) {
   if (node.type !== "AwaitExpression") return node.type === "YieldExpression" || (node.type === "ForOfStatement" && node.await);
@@ -72,18 +96,26 @@ export class Awaits {
     };
   }
 
+  /** A wrong halt is worse than a missed one, so a flag or a function counts whichever object it is stored in. */
   #ownFields() {
     const variables = new Set<string | undefined>();
     for (const { node, above } of this.#places) {
-      if (this.#isPromise(node)) variables.add(nameOf(targetOf(above[0], node)));
+      if (this.#isPromise(node)) variables.add(variableOf(targetOf(above[0], node)));
       if (node.type === "MemberExpression" && /^(then|catch|finally)$/.test(nameOf(node) ?? ""))
-        variables.add(nameOf(node.object));
+        variables.add(variableOf(node.object));
     }
     variables.delete(undefined);
-    const targets = this.#places.flatMap(({ node }) => (node.type === "AssignmentExpression" ? [node.left] : []));
-    return targets.flatMap(
-      (left) => (left.type === "MemberExpression" && variables.has(nameOf(left.object)) && nameOf(left)) || [],
-    );
+    const holdsPromise = (node?: AnyNode) => node && (this.#isPromise(node) || variables.has(variableOf(node)));
+    const fieldsOf = (node: AnyNode): AnyNode[] => {
+      if (node.type === "AssignmentExpression" && node.left.type === "MemberExpression")
+        return holdsPromise(node.left.object) || isFlag(node.right) || isFunction(node.right) ? [node.left] : [];
+      if (node.type !== "CallExpression") return [];
+      if (node.optional) return [node.callee];
+      const [target, ...sources] = node.arguments;
+      if (nameOf(node.callee) !== "assign" || !holdsPromise(target)) return [];
+      return sources.flatMap(childrenOf).flatMap((member) => (member.type === "Property" ? member.key : []));
+    };
+    return this.#places.flatMap(({ node }) => fieldsOf(node)).flatMap((field) => nameOf(field) ?? []);
   }
 
   /** The failure of code that has read a field of a promise, moved to the call that made the promise. */
@@ -139,9 +171,8 @@ export class Awaits {
     if (name === undefined) return;
     const isReturned = parent?.type === "ReturnStatement" || owner.body === node;
     if ((owner.async && !owner.generator) || (isReturned && this.#isPromise(node))) this.#promising.add(name);
-    const isAll = owner.body.type !== "BlockStatement" || owner.body.body.length === 1;
-    const isResult = isReturned || (parent?.type === "AwaitExpression" && !above.slice(0, at).some(isLoop));
-    if (isAll && isResult && this.#isSleep(node)) this.#sleeping.add(name);
+    const isResult = isReturned || parent?.type === "AwaitExpression";
+    if (isResult && soleExpression(owner) === node && this.#isSleep(node)) this.#sleeping.add(name);
   }
 
   #isPromise(node: AnyNode) {
@@ -155,7 +186,7 @@ export class Awaits {
   #isSleep(node: AnyNode): boolean {
     if (!this.#isPromise(node)) return false;
     if (node.type === "CallExpression") return nameOf(node.callee) === "sleep" || this.#sleeping.has(nameOf(node.callee));
-    return this.#places.some((inner) => nameOf(inner.node) === "setTimeout" && inner.above.includes(node));
+    return node.type === "NewExpression" && onlyResolvesLater(node.arguments[0]);
   }
 
   /** Whether this is a promise that is a statement by itself, or is only put into a variable. A stored sleep is a timeout. */

@@ -48,14 +48,20 @@ test("a shown log is read again only when it or another field changes, and a cha
     node.on("append", () => void log.push({ term: 1 }));
     node.on("replace", () => void (log[1] = { term: 2 }));
     node.on("commit", () => void commit++);
-    node.show(() => ({ commit, log }));`,
+    node.show(() => ({ role: "leader", commit, log }));`,
   );
   const after = (type) => node.receive({ type });
-  const shown = (commit, value, term, line) => ({ show: { commit, log: [{ term: 1, value }, { term }] }, line });
+  const shown = (commit, value, term, line) => ({ show: { role: "leader", commit, log: [{ term: 1, value }, { term }] }, line });
   assert.deepEqual(after("idle"), {});
   assert.deepEqual(after("append"), shown(0, 2, 1, 4));
   assert.deepEqual(after("replace"), shown(0, 3, 2, 5));
   assert.deepEqual(after("commit"), shown(1, 4, 2, 6));
+});
+
+test("outside Raft's state, a change inside an entry of a shown log appears at once", () => {
+  const node = start('const log = [{ term: 1 }]; node.on("go", () => void (log[0].acks = 2)); node.show(() => ({ log }));');
+  assert.deepEqual(node.receive(GO).show, { log: [{ term: 1, acks: 2 }] });
+  assert.match(start("node.show(async () => ({}))").first.error.message, /A promise cannot be sent, saved or shown/);
 });
 
 test("a change carries the line of the call whose reply caused it, although the step also answers a client", () => {
@@ -227,6 +233,22 @@ test("thousands of timers, calls in the background and a promise's own fields ar
     console.log(tasks[0].isDone, typeof tasks[0].then, String(tasks[0]), tasks[0] instanceof Object);`);
   assert.deepEqual(printed(first), ["undefined function [object Promise] true"]);
 });
+
+for (const tell of [
+  `async function tell() { try { await ${CALL} } catch { await node.sleep(9); tell() } }`,
+  `async function tell() { if (node.id) { await node.sleep(9); ${SEND} } }`,
+  `const tell = () => new Promise((done) => { const again = () => { ${SEND}; setTimeout(again, 9) }; again() })`,
+])
+  test(`${tell} is no sleep, and may run in the background hundreds of times`, () =>
+    assert.equal(start(`${tell}\nfor (let n = 0; n < 600; n++) tell();`).first.error, undefined));
+
+for (const code of [
+  `const calls = [1].map(() => ${CALL}); calls[0].then((reply) => (calls[0].own = reply)); calls.map((call) => call.own)`,
+  `const call = ${CALL}; call.then(() => Object.assign(call, { own: 1 })); call.own`,
+  `const mark = (task) => (task.own = true); const call = ${CALL}; call.finally(() => mark(call)); call.own`,
+  "node.sleep(9).cancel?.()",
+])
+  test(`${code} reads a promise's own field`, () => assert.equal(start(code).first.error, undefined));
 
 test("crypto gives UUIDs and bytes that depend only on the seed", () => {
   const print = (seed) =>

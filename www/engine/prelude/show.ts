@@ -29,7 +29,8 @@ export function changedFields() {
  * appears only with the next other change.
  */
 function hasSameLogAndFields(fields: unknown) {
-  const log = (fields as { log?: { term?: unknown }[] } | undefined)?.log;
+  const isRaft = fields instanceof Object && "role" in fields && "commit" in fields;
+  const log = isRaft && (fields as { log?: { term?: unknown }[] }).log;
   if (!Array.isArray(log) || typeof log[0]?.term !== "number") {
     known.others = "";
     return false;
