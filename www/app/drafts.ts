@@ -15,6 +15,8 @@ export const texts = new Store("localStorage", `${PREFIX}code.`, { inEmbeds: tru
 const shown = new Store("sessionStorage", `${PREFIX}code.`, { inEmbeds: READER !== null });
 /** The last text of each document that was replaced as a whole. */
 export const replaced = new Store("localStorage", `${PREFIX}replaced-code.`, { inEmbeds: true });
+/** The texts that were replaced before that one, by exercise: a JSON list, newest first. */
+export const older = new Store("localStorage", `${PREFIX}older-code.`, { inEmbeds: true });
 /** The time of the last change to the reader's code for each exercise, in ms since 1970. */
 export const edited = new Store("localStorage", `${PREFIX}code-edited.`, { inEmbeds: true });
 
@@ -55,7 +57,16 @@ export class Drafts {
   }
 
   set replaced(text) {
-    replaced.set(this.document, text);
+    const before = this.replaced;
+    const kept = new Set([before, ...older.list(this.key)].filter((each) => each !== null && each !== text));
+    if (before !== null) older.set(this.key, JSON.stringify([...kept]));
+    // If the storage is full, the previous text stays there in place of the new one.
+    replaced.set(this.document, text, !older.isUnsaved(this.key));
+  }
+
+  /** False if a reload would lose the replaced text. */
+  get isReplacedStored() {
+    return !replaced.isUnsaved(this.document);
   }
 
   /** The reader's code for the previous stage. */
@@ -104,3 +115,9 @@ export class Drafts {
 
 /** The version of an exercise that this tab showed last, even before a reload. */
 export const lastShown = (key: string) => shown.get(key) as Version | null;
+
+/** All different texts that the reader has written for an exercise, with the editor's first. */
+export function allTexts(key: string) {
+  const drafts = [texts.get(`mine ${key}`), texts.get(`copy ${key}`), replaced.get(`mine.${key}`), replaced.get(`shared.${key}`)];
+  return [...new Set([...drafts.filter((text) => text !== null), ...older.list(key)])];
+}

@@ -1,6 +1,7 @@
 /** The File menu of the workbench. Code that a file or the starting code replaces is kept, also across a reload. */
 
 import type { App } from "../app/app.ts";
+import { allTexts } from "../app/drafts.ts";
 import { tracked } from "../app/settled.ts";
 import { importedCode, setImportedCode } from "../course/imported-code.ts";
 import { codeIn } from "../engine/program-file.ts";
@@ -15,6 +16,8 @@ import { downloadStandalone, runsStandalone } from "./standalone.ts";
 
 /** The largest file that the editor opens. *Run* has a lower limit, and says so. */
 const FILE_BYTES_MAX = 1 << 18;
+/** The characters of code that a menu item quotes. */
+const NOTE_MAX = 40;
 
 export function openFileMenu(app: App, at: Element) {
   const { text, program, drafts } = app.code;
@@ -37,6 +40,7 @@ export function openFileMenu(app: App, at: Element) {
     replacing(continueLabel(app), drafts.previous),
     replacing(t("Open my earlier code"), earlierDraft(app)),
     replacing(t("Restore the replaced code"), drafts.replaced),
+    { label: t("Restore older code…"), offered: olderTexts(app).length > 0, run: () => chooseOlder(app, at) },
     ...importedCode(drafts.key).map((_, n) => ({
       label: t("Swap with other version {n}", { n: n + 1 }),
       run: () => swap(app, n),
@@ -51,6 +55,23 @@ export const continueLabel = (app: App) => t('Continue my code from "{title}"', 
 function chooseDraft(app: App, at: Element) {
   const items = otherDrafts(app).map((draft) => ({ ...labelOf(app, draft), run: () => replace(app, draft.text) }));
   openMenu(t("Copy from another exercise…"), items, at);
+}
+
+const olderTexts = ({ code: { drafts } }: App) =>
+  allTexts(drafts.key).filter((text) => text !== drafts.text && text !== drafts.replaced);
+
+/** A text is named by its first line that the editor's text lacks. */
+function chooseOlder(app: App, at: Element) {
+  const linesOf = (text: string) => text.split("\n").map((line) => line.trim());
+  const shown = new Set(["", ...linesOf(app.code.text)]);
+  const items = olderTexts(app).map((text) => ({
+    label: t("{n} {n|line|lines}", { n: linesOf(text.trimEnd()).length }),
+    note: linesOf(text)
+      .find((line) => !shown.has(line))
+      ?.slice(0, NOTE_MAX),
+    run: () => replace(app, text),
+  }));
+  openMenu(t("Restore older code…"), items, at);
 }
 
 function saveCode(name: string, text: string) {
@@ -86,6 +107,7 @@ export function replace(app: App, text: string) {
   app.code.edit(text);
   if (before === text || [app.lab?.exercise()?.code, app.code.drafts.previous].includes(before)) return;
   app.code.drafts.replaced = before;
+  app.changed("code");
   app.caption.say(t("The File menu can restore the code that was replaced."));
 }
 

@@ -9,14 +9,19 @@ import { continueLabel, offerCopy, replace } from "./file-menu.ts";
 import { earlierDraft, previousTitle } from "./other-drafts.ts";
 
 export function codeNotices(app: App) {
-  const { drafts, refusal, program } = app.code;
+  const { refusal, program } = app.code;
   const notices = [refusal, program?.engine_change].filter(Boolean).map((text) => html`<p class="code-notice">${text}</p>`);
-  return html`${versions(app) ?? beginning(app)}<div role="status">${otherTab(app)}${notices}${drafts.isStored ? null : unstored(app)}</div>`;
+  return html`${versions(app) ?? beginning(app)}<div role="status">${otherTab(app)}${notices}${unstored(app)}</div>`;
 }
 
 function unstored({ code }: App) {
-  const warning = t("Your code is not stored here, so a reload loses it.");
-  return html`<div class="code-notice"><p>${warning}</p>${button(t("Copy the code…"), () => offerCopy(code.text, warning))}</div>`;
+  const { isStored, isReplacedStored, replaced } = code.drafts;
+  if (isStored && isReplacedStored) return null;
+  const warning = isStored
+    ? t("The code that was replaced is not stored here, so a reload loses it.")
+    : t("Your code is not stored here, so a reload loses it.");
+  const copy = () => offerCopy((isStored && replaced) || code.text, warning);
+  return html`<div class="code-notice"><p>${warning}</p>${button(t("Copy the code…"), copy)}</div>`;
 }
 
 /** A button that changes the editor's text. */

@@ -5,13 +5,7 @@ import { Store } from "./storage.ts";
 /** A JSON list of texts for each exercise. */
 export const imported = new Store("localStorage", "netsplit.imported-code.", { inEmbeds: true });
 
-export function importedCode(key: string): string[] {
-  try {
-    return JSON.parse(imported.get(key) ?? "[]").filter((text: unknown) => typeof text === "string");
-  } catch {
-    return [];
-  }
-}
+export const importedCode = (key: string) => imported.list(key);
 
 export const setImportedCode = (key: string, texts: string[]) =>
   imported.set(key, texts.length > 0 ? JSON.stringify(texts) : null);

@@ -1,6 +1,6 @@
 /** The file with the reader's progress and code. docs/course.md describes its format. */
 
-import { replaced, texts } from "../app/drafts.ts";
+import { allTexts, replaced, texts } from "../app/drafts.ts";
 import { t } from "../ui/language.ts";
 import { count } from "../ui/words.ts";
 import { imported, importedCode, setImportedCode } from "./imported-code.ts";
@@ -18,10 +18,7 @@ const TEXTS_MAX = 1000;
 export const isProgress = (head: string) => /^\s*\{/.test(head) && head.includes(`"${MARK}"`);
 
 /** All different texts that this browser has for an exercise. */
-function codeOf(key: string) {
-  const drafts = [texts.get(`mine ${key}`), texts.get(`copy ${key}`), replaced.get(`mine.${key}`), replaced.get(`shared.${key}`)];
-  return [...new Set([...drafts.filter((text) => text !== null), ...importedCode(key)])];
-}
+const codeOf = (key: string) => [...new Set([...allTexts(key), ...importedCode(key)])];
 
 export function progressText() {
   const drafted = [...texts.keys(), ...replaced.keys()].map((key) => key.replace(/^\w+[ .]/, ""));

@@ -26,14 +26,28 @@ export class Store {
     }
   }
 
-  /** @param value null removes the key */
-  set(key: string, value: string | null) {
+  /** The texts of a value that is a JSON list. */
+  list(key: string): string[] {
+    try {
+      return JSON.parse(this.get(key) ?? "[]").filter((text: unknown) => typeof text === "string");
+    } catch {
+      return [];
+    }
+  }
+
+  /**
+   * @param value null removes the key
+   * @param mayStore if false, the stored value stays, and the new one is only in memory
+   */
+  set(key: string, value: string | null, mayStore = true) {
+    this.#unsaved.set(key, value);
+    if (!mayStore) return;
     try {
       if (value === null) this.#storage.removeItem(this.prefix + key);
       else this.#storage.setItem(this.prefix + key, value);
       this.#unsaved.delete(key);
     } catch {
-      this.#unsaved.set(key, value);
+      // The value stays in memory.
     }
   }
 

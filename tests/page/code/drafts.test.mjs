@@ -75,6 +75,32 @@ test("a revised file offers the latest code for its other versions, and File rea
   await shows(page, "// my new work");
 });
 
+test("every replaced text can be restored after a reload, and a full storage gets a warning", async (t) => {
+  const { page } = await lab.visit(t, { path: "#own/echo", calm: true });
+  for (const text of ["// first", "// second"]) {
+    await type(page, text);
+    await choose(page, "Back to the starting code");
+  }
+  await page.reload();
+  await showCode(page);
+  await choose(page, "Restore older code", "// first");
+  await shows(page, "// first");
+
+  await page.evaluate(() => {
+    const { setItem } = Storage.prototype;
+    Storage.prototype.setItem = function (key, value) {
+      if (key.includes("older-code")) throw new DOMException("full", "QuotaExceededError");
+      setItem.call(this, key, value);
+    };
+  });
+  await type(page, "// third");
+  await choose(page, "Back to the starting code");
+  await notice(page, "The code that was replaced is not stored");
+  await press(page, "Copy the code");
+  assert.equal(await page.getByRole("dialog").locator("textarea").inputValue(), "// third");
+  assert.ok(await page.evaluate(() => Object.values(localStorage).includes("// second")));
+});
+
 test("a tab follows the edits of another one, but not a cleared storage", async (t) => {
   const { page } = await lab.visit(t, { path: "#own/broadcast", calm: true });
   await type(page, "// older");
