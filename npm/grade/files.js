@@ -3,7 +3,7 @@
 import { readdirSync, readFileSync, realpathSync, statSync } from "node:fs";
 import { sep } from "node:path";
 import { getSystemErrorMap } from "node:util";
-import { BEGIN, codeIn } from "../../www/engine/program-file.ts";
+import { partsOf } from "../../www/engine/program-file.ts";
 
 /** The editor's limit, in bytes of JSON. */
 const CODE_MAX = 65_000;
@@ -114,6 +114,6 @@ const tooLarge = (file, bytes) =>
 
 /** The code of a downloaded program keeps the line numbers that it has in the file. */
 function codeOf(text) {
-  const code = codeIn(text);
-  return code === text ? text : text.slice(0, text.indexOf(BEGIN) + BEGIN.length).replace(/[^\n]/g, "") + code;
+  const { before, code } = partsOf(text);
+  return before.replace(/[^\n]/g, "") + code;
 }

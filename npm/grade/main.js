@@ -62,7 +62,8 @@ function settingsOf(values) {
   };
   const { csv, separator, base } = values;
   if (![",", ";"].includes(separator)) throw new Error(`--separator must be "," or ";", not "${separator}"`);
-  if (!URL.canParse(base)) throw new Error(`--base must be a URL, such as https://course.example/netsplit/, not "${base}"`);
+  if (!URL.canParse(base) || !/^(https?|file):/i.test(base))
+    throw new Error(`--base must be a URL, such as https://course.example/netsplit/, not "${base}"`);
   const numbers = { firstSeed: whole("first-seed", 0, 1e15), seconds: whole("timeout", 1, 86_400), jobs: whole("jobs", 1, 64) };
   return { ...numbers, csv, separator, base: new URL(base).href.split("#")[0] };
 }

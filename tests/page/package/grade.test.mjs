@@ -65,6 +65,7 @@ test("every file and folder gets a row, every failure its reason and link, and e
     "little-endian.mjs": utf16(`\ufeff${RIGHT}`),
     "latin.js": Buffer.from(RIGHT, "latin1"),
     "downloaded.mjs": await programOf(RIGHT),
+    "formatted.js": (await programOf(RIGHT)).replace("{ // Your code begins", "{\n  // Your code begins"),
     'quote ", and\nline.js': RIGHT,
   };
   const others = {
@@ -96,8 +97,8 @@ test("every file and folder gets a row, every failure its reason and link, and e
   assert.equal(readFileSync(join(project, "grades.csv"), "utf8"), "my notes");
   assert.doesNotMatch(stdout + stderr, /[^\n\P{Cc}]|^forged|^line/mu);
   assert.match(stdout, /^latin\.js +passed +1\/1 +2\/2$/m);
-  assert.match(stdout, /13 passed, 2 failed, 5 not graded, 8 skipped/);
-  assert.match(stderr, /\[20\/20\]/);
+  assert.match(stdout, /14 passed, 2 failed, 5 not graded, 8 skipped/);
+  assert.match(stderr, /\[21\/21\]/);
 
   const rows = rowsOf(project, "grades-2.csv");
   for (const file of [...Object.keys(passing), "José.js"]) assert.equal(rows[file.replace("\n", "\\n")].points, "1", file);
@@ -144,6 +145,7 @@ test("a built-in exercise passes its solution, and a command that cannot work sa
     [[], /Usage/],
     [["own/echo", "few", "--seed"], /--seed/],
     [["own/echo", "few", "--first-seed", "1.5"], /whole number/],
+    [["own/echo", "few", "--base", "localhost:8080"], /must be a URL/],
     [["own/echo", "missing"], /cannot read the folder missing/],
     [["own/echo", "few/none"], /has no \.js/],
     [["own/ecko", "few"], /own\/ecko/],
