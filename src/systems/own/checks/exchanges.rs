@@ -71,8 +71,10 @@ impl Exchanges {
     fn record_sends(&mut self, world: &World<Own>) {
         for &slot in world.launched() {
             let Some((flight, message)) = world.kernel().flight(slot).zip(world.payload(slot)) else { continue };
-            let (from, to) = (flight.envelope.from, flight.envelope.to);
-            if let Some(operation) = world.history().operations().get(self.0.len()).filter(|it| it.op.client == from) {
+            let to = flight.envelope.to;
+            // After an action, the list still has the messages of the previous step.
+            let is_request = |operation: &&Operation| operation.invoked.1 == flight.cause;
+            if let Some(operation) = world.history().operations().get(self.0.len()).filter(is_request) {
                 let (op, request) = (operation.op, flight.id);
                 let (reply, arrived_us) = (None, None);
                 self.0.push(Exchange { op, server: to, request, reply, arrived_us, is_disturbed: false, is_excused: false });
