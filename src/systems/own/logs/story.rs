@@ -3,6 +3,7 @@
 use super::{label, states};
 use crate::base::{EventId, NodeId};
 use crate::contract::keys;
+use crate::contract::run::Run;
 use crate::contract::system::CheckedWorld;
 use crate::systems::own::Own;
 use crate::systems::own::checks::calls;
@@ -124,6 +125,17 @@ pub(super) fn of_lost_write(run: &CheckedWorld<Own>, lang: Lang, names: &Names) 
             })
         })
     })
+}
+
+/// The sentence of the first violation, for a check beside Raft's own, such as linearizability.
+pub(super) fn of_verdict(run: &CheckedWorld<Own>, lang: Lang, names: &Names) -> Option<Story> {
+    let verdicts = run.world().deployment().design.is_raft.then(|| run.verdicts())?;
+    let violated = verdicts.iter().filter_map(|verdict| Some((verdict, verdict.witness.as_ref()?)));
+    let (verdict, evidence) = violated.min_by_key(|(_, evidence)| evidence.at_us)?;
+    // The judge of histories names only clients, and then no server's row is marked.
+    let node = evidence.nodes.first().copied().unwrap_or(names.cluster.client(0));
+    let title = words::verdict_sentence(lang, verdict, names);
+    Some(Story { title, steps: Vec::new(), node, entry: None, is_committed: false, loser: None, has_election: false })
 }
 
 /// An entry in a sentence: a write by its label, and any other by its index.
