@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { test } from "node:test";
 import { headless } from "../support/headless.mjs";
+import { BUGS } from "../support/raft-bugs.mjs";
 import { EXERCISES, solution } from "../support/solutions.mjs";
 
 const { Lab, course } = await headless();
@@ -56,8 +57,8 @@ function drawnText(lab) {
   return Array.from(svg.matchAll(/<text[^>]*>([^<]*)/g), ([, text]) => text).join(" ");
 }
 
-test("every exercise of the track is tested", () => {
-  const ids = Object.keys(EXERCISES).map((name) => `own/${name}`);
+test("every exercise of the track is tested, here or as a stage of Raft", () => {
+  const ids = [...Object.keys(EXERCISES), ...Object.keys(BUGS).map((stage) => `raft-${stage}`)].map((name) => `own/${name}`);
   assert.deepEqual(course().tracks.find(({ id }) => id === "code").lessons, ids);
 });
 

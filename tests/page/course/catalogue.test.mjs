@@ -41,7 +41,7 @@ test("the course lists its tracks, and unfolds the open scenario's track, one at
     ["Tour of the main ideas", ...course.tracks.map(({ name }, n) => `${n + 1} ${name}`)],
   );
   const lessons = course.tracks.flatMap((track) => (track.id === "code" ? [] : track.lessons));
-  assert.equal(await status(page).innerText(), `${lessons.length} lessons and 8 coding exercises.`);
+  assert.equal(await status(page).innerText(), `${lessons.length} lessons and 12 coding exercises.`);
   const shows = async ({ lessons, challenge }) =>
     assert.deepEqual(await idsOf(cards(page).getByRole("link")), challenge ? [...lessons, challenge] : lessons);
   await shows(course.tracks.find(({ id }) => id === "rpc"));
