@@ -5,6 +5,7 @@ import { GOSSIP } from "../../tests/page/support/programs.mjs";
 import { EXERCISES, solution } from "../../tests/page/support/solutions.mjs";
 import { figure } from "./measure.mjs";
 
+const STAGES = ["raft-election", "raft-log", "raft-persistence", "raft-store"];
 const median = (values) => values.toSorted((a, b) => a - b)[values.length >> 1];
 
 const site = await serve();
@@ -24,6 +25,10 @@ try {
   const tests = [];
   for (const exercise of Object.keys(EXERCISES)) tests.push(await test(exercise, solution(exercise)));
   figure("page: own code, slowest tests", Math.max(...tests), "ms");
+
+  const stages = [];
+  for (const stage of STAGES) stages.push(await test(stage, solution("raft/calls")));
+  figure("page: own code, slowest tests of Raft", Math.max(...stages), "ms");
 } finally {
   await browser.close();
   await site.stop();

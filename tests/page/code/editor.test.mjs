@@ -6,7 +6,7 @@ import { finished, header } from "../support/course.mjs";
 import { laboratory, sizes } from "../support/harness.mjs";
 import { misplaced } from "../support/layout.mjs";
 import { showCode } from "../support/programs.mjs";
-import { cursor, go, opens, placeOf, settled } from "../support/reading.mjs";
+import { caption, cursor, go, opens, placeOf, settled } from "../support/reading.mjs";
 
 const lab = laboratory();
 
@@ -138,6 +138,30 @@ test("a Raft stage links its rules to lessons, and the callout in the Log view l
   await settled(page);
   assert.equal(await page.locator("output.now").innerText(), at);
   assert.equal(await page.locator(".cm-gutterElement.clue").innerText(), line);
+});
+
+test("a test with late replies opens at the first one, also after Run and as a link in another tab", async (t) => {
+  const { page } = await open(t, "#own/echo");
+  const late = 'node.on("echo", async ({ echo }) => {\n  if (echo === 3) await node.sleep(1500);\n  return { echo };\n});';
+  await write(page, "Control+a", `// One reply is late.\n${late}`);
+  await press(page, "Run the tests");
+  await failedTest(page).click();
+  await settled(page);
+  const { event } = await cursor(page);
+  const assertFailure = async (page) => {
+    assert.match(await caption(page), /n\d replies too late, after 1\.\d s\. Only \d+ of \d+ requests succeed/);
+    assert.match(await page.locator(".cm-line.clue").innerText(), /node\.on\("echo"/);
+    assert.equal((await cursor(page)).event, event);
+  };
+  await assertFailure(page);
+  assert.ok(event < (await cursor(page)).events);
+  await press(page, "Run");
+  await assertFailure(page);
+
+  const link = await page.evaluate(() => document.querySelector("netsplit-lab").app.lab.link().value);
+  const { page: other } = await open(t, `#${link}`);
+  await press(other, "Run");
+  await assertFailure(other);
 });
 
 test("a shortest run has its failure in History, and keeps its exercise in a file", async (t) => {

@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { test } from "node:test";
 import { headless } from "../support/headless.mjs";
+import { assertMutantsFail, judge } from "../support/mutants.mjs";
 import { BUGS } from "../support/raft-bugs.mjs";
 import { EXERCISES, solution } from "../support/solutions.mjs";
 
@@ -31,21 +32,6 @@ function open(t, options) {
   return lab;
 }
 
-/** Tests code up to its first failure. The result's `text` is "passed" if there is none. */
-async function judge(lab, code) {
-  const stop = new AbortController();
-  let first;
-  const onProgress = ({ tests }) => {
-    const index = tests.findIndex(({ failure }) => failure);
-    if (index < 0) return;
-    const { property, reason, seed } = tests[index].failure;
-    first = { index, seed, property, text: `${tests[index].name}: ${property ?? reason}` };
-    stop.abort();
-  };
-  const result = await lab.testCode(code, { signal: stop.signal, onProgress });
-  return first ?? { text: need(result).passed ? "passed" : result.value.cost };
-}
-
 /** The properties with a status at the end of the run. */
 async function atEnd(lab, status) {
   await lab.seekTime(lab.scenario().end_us);
@@ -68,7 +54,7 @@ test("the README's node passes the exercise that it names", async (t) => {
   assert.equal((await judge(open(t, { scenario }), code)).text, "passed");
 });
 
-for (const [name, { drawn, start, empty = /^No faults: code-runs/, wrong, others = [] }] of Object.entries(EXERCISES)) {
+for (const [name, { drawn, start, empty = /^No faults: code-runs/, wrong, others = [], harmless }] of Object.entries(EXERCISES)) {
   const scenario = `own/${name}`;
   const solved = (t, plan) =>
     open(t, { scenario, plan: { ...plan, design: JSON.stringify({ ...JSON.parse(plan.design), code: solution(name) }) } });
@@ -93,9 +79,38 @@ for (const [name, { drawn, start, empty = /^No faults: code-runs/, wrong, others
     assert.deepEqual(await atEnd(solved(t, plan), "violated"), []);
   });
 
-  test(`${scenario}: correct code passes, and empty or wrong code fails for the intended reason`, async (t) => {
+  test(`${scenario}: correct code passes, also with other seeds`, async (t) => {
     const lab = open(t, { scenario });
-    const correct = [solution(name), ...others].map((code) => [code, /^passed$/]);
-    for (const [code, result] of [...correct, ["", empty], ...wrong]) assert.match((await judge(lab, code)).text, result);
+    for (const code of [solution(name), ...others])
+      for (const firstSeed of [1, 100]) assert.equal((await judge(lab, code, { firstSeed })).text, "passed", code);
   });
+
+  test(`${scenario}: empty or wrong code fails for the intended reason, and wrong code at a line`, async (t) => {
+    const lab = open(t, { scenario });
+    assert.match((await judge(lab, "")).text, empty);
+    for (const [code, expected] of wrong) {
+      const { text, line } = await judge(lab, code);
+      assert.deepEqual([text, line > 0], [expected, true], code);
+    }
+  });
+
+  test(`${scenario}: the solution fails without any one await or save`, (t) =>
+    assertMutantsFail(open(t, { scenario }), solution(name), harmless));
 }
+
+test("a failure has its error's text and line, and a missing reply the line of its handler", async (t) => {
+  const lab = open(t, { scenario: "own/echo" });
+  const thrown = await judge(lab, 'node.on("echo", () => {\n  throw new Error("no echo");\n});');
+  assert.deepEqual([thrown.property, thrown.error, thrown.line], ["code-runs", "Error: no echo", 2]);
+  const silent = await judge(lab, '// It answers "echo".\n\nnode.on("echo", () => new Promise(() => {}));');
+  assert.deepEqual([silent.property, silent.error, silent.line], ["enough-succeed", null, 3]);
+  assert.match(silent.reason, /^n\d never replies/);
+});
+
+test("a mutant that passes must be listed, and a listed one must exist and pass", async (t) => {
+  const [lab, code] = [open(t, { scenario: "own/echo" }), `await 0;\n${solution("echo")}`];
+  const harmless = { "no await: await 0;": "Nothing depends on it." };
+  await assertMutantsFail(lab, code, harmless);
+  await assert.rejects(assertMutantsFail(lab, code));
+  await assert.rejects(assertMutantsFail(lab, solution("echo"), harmless));
+});
