@@ -123,6 +123,7 @@ fn the_lab_shows_too_few_successes_from_the_failed_request_onward_and_never_a_pa
     assert!(format!("{:?}", lab.scene("cluster", &ViewOptions::default())).contains("n0 replies too late"));
     let marks = lab.marks().into_iter().filter(|mark| mark.shape == "violation");
     assert_eq!(Vec::from_iter(marks.map(|mark| (mark.at_us, mark.label))), [(at_us, sentence)]);
+    assert_eq!(Vec::from_iter(lab.time_bar().marks.iter().map(|mark| mark.at_us)), [at_us]);
     assert_eq!(worst_at(&mut lab, at_us - 1), "unknown");
 }
 

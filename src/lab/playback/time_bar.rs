@@ -2,6 +2,7 @@
 
 use super::Playback;
 use crate::base::RunSide;
+use crate::contract::verdict::Verdict;
 use crate::sim::plan::Action;
 use crate::systems::controls::Overlay;
 use crate::timeline::spans::{Condition, Span};
@@ -80,6 +81,12 @@ impl Playback {
                     ShortMarkRow { at_us, shape: "violation", label },
                 );
             }
+        }
+        if let Some((_, Verdict { property, witness: Some(witness), .. })) = self.backdated_violation() {
+            let (at_us, label) = (witness.at_us, words::violated_properties(self.row_context().lang, &[property]));
+            labeled.retain(|mark| mark.label != label);
+            labeled
+                .insert(labeled.partition_point(|mark| mark.at_us <= at_us), ShortMarkRow { at_us, shape: "violation", label });
         }
         if let Some(at_us) = self.session.difference().map(|difference| difference.at_us) {
             let label = words::word(self.row_context().lang, "pair.first-difference").to_owned();

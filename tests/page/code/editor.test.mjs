@@ -158,8 +158,8 @@ test("a test with late replies opens at the first one, also after Run and as a l
   await press(page, "Run");
   await assertFailure(page);
 
-  const link = await page.evaluate(() => document.querySelector("netsplit-lab").app.lab.link().value);
-  const { page: other } = await open(t, `#${link}`);
+  await press(page, "Share");
+  const { page: other } = await open(t, new URL(await page.getByRole("textbox", { name: "Link" }).inputValue()).hash);
   await press(other, "Run");
   await assertFailure(other);
 });
