@@ -52,7 +52,8 @@ export class Clues {
     const verdicts = run.verdicts();
     const hasFailed = verdicts.some(({ witness }) => witness);
     // The callout may move on to a later failure.
-    const told = hasFailed ? lab.programFailure()?.steps : undefined;
+    const failure = hasFailed ? lab.programFailure() : null;
+    const told = failure?.steps.length ? failure.steps : undefined;
     if (told && JSON.stringify(told) !== JSON.stringify(this.#steps)) this.#steps = told;
     if (hasFailed && this.#steps.length === 0) this.#steps = stepsInEvidence(lab, verdicts);
     const followed = this.#followed?.place === this.#place ? this.#followed : null;
