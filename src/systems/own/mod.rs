@@ -7,6 +7,7 @@
 //! |---|---|
 //! | `tree` | All inputs and answers of a server. Its core is a position in this tree, so rewinding runs no code, and a fork replays only what it reaches |
 //! | `core`, `checks` | Clients, services and checks, which know no JavaScript. A check of progress is unknown until it is met, and fails only after a quiet time |
+//! | `checks::raft`, `logs` | The state that a Raft shows, fed to Raft's own checkers through `CheckedLog`, and its pictures |
 //! | `core::policy` | All that differs between the page's clients and Maelstrom's. `setup` chooses it once |
 //! | `clients` | The generated operations and their turns |
 //! | `journal`, `facts` | Bodies, lines and logs for the views and for Inspect |
