@@ -127,6 +127,28 @@ fn a_crash_may_take_back_a_vote_only_until_it_is_sent() {
 }
 
 #[test]
+fn a_message_at_the_end_of_an_earlier_save_is_not_the_vote() {
+    let mut plan = Plan { faults: reboot(50, 1).into(), ..raft_plan("election", 3) };
+    (plan.disk.fsync_us_min, plan.disk.fsync_us_max) = (20 * MS, 20 * MS);
+    // n1 votes at 10 ms, and sends a message to the candidate when its only save ends.
+    for (save_us, is_violated) in [(0, false), (10 * MS, true)] {
+        engine(move |start| {
+            let is_voter = start["id"] == "n1";
+            move |input: &Value| {
+                let mut answer = shows(if input["start"].is_object() { "follower 0 - 0 -" } else { "follower 1 n0 0 -" });
+                answer["wake_us"] = (is_voter && input["now_us"] == 0).then_some(10 * MS).into();
+                answer["save"] = (is_voter && input["now_us"] == save_us).then_some([1]).into();
+                answer["send"] = (input["persisted"] == true).then(|| json!([{"dest": "n0", "body": {"type": "any"}}])).into();
+                answer
+            }
+        });
+        let mut run = open(&plan).unwrap();
+        play(&mut run, SECOND);
+        assert_eq!(verdicts(&*run, Status::Violated).contains("n1 goes back from term 1 to 0."), is_violated, "{save_us}");
+    }
+}
+
+#[test]
 fn a_crash_may_take_back_a_leaders_entry_and_commit_index_but_not_its_term() {
     let plan = Plan { faults: reboot(60, 0).into(), ..raft_plan("lin-kv", 3) };
     let restarted = |state| violations(&plan, [after_commit(&["n0 leader 1 n0 1 1a,1b"]), vec![(61, 0, shows(state))]].concat());

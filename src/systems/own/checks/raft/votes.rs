@@ -21,9 +21,9 @@ use std::rc::Rc;
 /// The votes of one server.
 #[derive(Clone, Default)]
 pub(super) struct Votes {
-    /// All that it has shown, oldest first.
+    /// The votes that it has shown, oldest first.
     cast: Chunked<Vote, 16>,
-    /// The last one, until it is sent.
+    /// The last vote, until it is sent.
     unsent: Option<Unsent>,
     /// The term and vote that a restart must keep.
     promise: Option<Vote>,
@@ -44,8 +44,8 @@ encode_fields!(Vote { hard; skip moment });
 struct Unsent {
     /// The `msg_id` of the candidate's request, as JSON.
     request: Option<Rc<str>>,
-    /// The number of the first write after the step of the vote.
-    next_write: u32,
+    /// The number of the write that can hold the vote: the last one of the vote's step, or else the next one.
+    write: u32,
 }
 
 impl Votes {
@@ -70,7 +70,7 @@ impl Votes {
         let (Some(unsent), Some(step)) = (&self.unsent, server.last_step()) else { return };
         let Some(vote) = self.cast.get_mut(self.cast.len() - 1) else { return };
         let is_first = vote.moment.event == event.id;
-        let is_saved = event.kind == EventKind::Persisted && event.item.n() + 1 >= unsent.next_write;
+        let is_saved = event.kind == EventKind::Persisted && event.item.n() >= unsent.write;
         let tells = |message: &Message| match (Members::of(message.text()).and_then(|it| it.get("in_reply_to")), &unsent.request)
         {
             (Some(id), Some(request)) => *id == **request && (is_first || event.kind != EventKind::Delivered),
@@ -91,10 +91,10 @@ pub(super) fn check(inspection: &mut Inspection<'_, '_>, servers: &mut [Observed
         votes.unsent = None;
         if after.voted_for.is_some() && (change.before.is_some() || votes.cast.last().is_none_or(|last| last.hard != after)) {
             votes.cast.push(Vote { hard: after, moment });
-            let next_write = inspection.step.world.hosts()[moment.node.index()].disk.next_write();
+            let saves = server.last_step().is_some_and(|step| !step.answer.saves.is_empty());
+            let write = inspection.step.world.hosts()[moment.node.index()].disk.next_write().saturating_sub(saves.into());
             let request = request_id(server).filter(|_| moment.sender() == after.voted_for);
-            votes.unsent =
-                (change.before.is_some() && after.voted_for != Some(moment.node)).then(|| Unsent { request, next_write });
+            votes.unsent = (change.before.is_some() && after.voted_for != Some(moment.node)).then_some(Unsent { request, write });
         }
     }
     if change.is_elected() {
