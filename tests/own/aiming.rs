@@ -141,6 +141,8 @@ fn a_test_is_written_back_and_its_mistakes_are_reported_at_its_lines() {
         ("aimed = [{ on = 'elected', lasts = '1 s' }]", 7, "no fault to repair"),
         ("aimed = [{ on = 'elected', waits = true }]", 7, "forever"),
         ("aimed = [{ on = 'elcted' }]", 7, "unknown event"),
+        (&format!("aimed = [{{ on = 'voted', faults = [{}] }}]", [ASK; 101].join(", ")), 7, "too many actions"),
+        (&format!("aimed = [{{ on = 'voted', faults = [{}] }}]", ASK.replace("echo", "write")), 5, "write"),
         ("network = { reorder = '5 %' }", 7, "extra delay"),
         ("settings = { patience = 1 }", 7, "no setting"),
         ("operations = [{ at = '9 s', client = 'client 1', ask = 'echo x 1' }]", 7, "beyond the end"),

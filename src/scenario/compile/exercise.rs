@@ -8,7 +8,7 @@ use crate::contract::program::TestTerms;
 use crate::scenario::diagnostic::nearest;
 use crate::scenario::exercise::{Aim, Exercise, Test};
 use crate::scenario::{library, schema as text};
-use crate::sim::plan::Plan;
+use crate::sim::plan::{Action, Plan, PlannedOperation};
 use crate::systems;
 use std::collections::BTreeMap;
 use std::ops::Range;
@@ -17,6 +17,8 @@ use std::ops::Range;
 const SEEDS: u32 = 5;
 /// The greatest number of tests, and of random or aimed faults in one test.
 const LIST_MAX: usize = 20;
+/// The greatest number of actions of one aimed fault. Each strike repeats them.
+const AIMED_ACTIONS_MAX: usize = 100;
 
 impl Compiler<'_> {
     pub(super) fn exercise(&mut self, scenario: &text::Scenario, plan: &Plan) -> Option<Exercise> {
@@ -75,9 +77,22 @@ impl Compiler<'_> {
         compiled
     }
 
-    /// Reports requests or settings of a test that the system refuses.
+    /// Reports requests, settings or aimed actions of a test that the system refuses.
     fn check_opens(&mut self, path: &str, test: &Test, plan: &Plan) {
-        if let (true, Err(error)) = (self.errors.is_empty() && systems::open(plan).is_ok(), systems::open(&test.plan(plan, 1))) {
+        let mut own = test.plan(plan, 1);
+        for planned in test.aims.iter().filter_map(|aim| aim.actions.first()).flatten().cloned() {
+            match planned.action {
+                // As an action, a request of the wrong kind would be skipped in silence.
+                Action::Request { client, operation } => {
+                    own.workload.operations.push(PlannedOperation { at_us: planned.at_us, client, operation })
+                }
+                _ => own.faults.push(planned),
+            }
+        }
+        if self.errors.is_empty()
+            && let Err(error) = systems::open(&own)
+            && systems::open(plan).is_ok()
+        {
             self.error(path, error.message, error.hint);
         }
     }
@@ -86,6 +101,9 @@ impl Compiler<'_> {
     fn aim(&mut self, path: &str, written: &text::AimedFault, servers: u16, end: text::Time) -> Aim {
         if written.lasts.is_some() && written.fault.is_none() {
             self.error(format!("{path}.lasts"), "there is no fault to repair", "add `fault`, or remove `lasts`");
+        }
+        if written.faults.len() > AIMED_ACTIONS_MAX {
+            self.error(format!("{path}.faults"), "the aimed fault has too many actions", format!("at most {AIMED_ACTIONS_MAX}"));
         }
         let actions = |target: u16| {
             let roles = [("target", 0), ("next", 1), ("previous", servers - 1)];

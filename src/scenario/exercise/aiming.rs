@@ -109,10 +109,13 @@ impl Aimer {
             return;
         }
         let episode = self.episode(aim, node, start_us);
+        if episode.is_empty() {
+            return;
+        }
         if let Some(cut) = episode.iter().find(|planned| is_cut(planned)) {
             self.heal_by(cut.at_us);
         }
-        self.episodes.extend(Some(episode).filter(|episode| !episode.is_empty()));
+        self.episodes.push(episode);
         self.agenda = self.episodes.iter().flatten().filter(|planned| planned.at_us > now_us).cloned().collect();
         sorted::sort_by_key(&mut self.agenda, |planned| planned.at_us);
         self.agenda.reverse();

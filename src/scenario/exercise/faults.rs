@@ -83,7 +83,7 @@ impl Series {
         while at_us < end_us && episodes.len() < EPISODES_MAX {
             let (episode, until_us) = self.episode(at_us, end_us);
             episodes.push(episode);
-            at_us = until_us + self.duration_us(self.random.gap, GAP_US);
+            at_us = until_us.saturating_add(self.duration_us(self.random.gap, GAP_US));
         }
         episodes
     }
@@ -92,7 +92,7 @@ impl Series {
     pub(super) fn episode(&mut self, at_us: u64, end_us: u64) -> (Episode, u64) {
         let lasts_us = self.duration_us(self.random.lasts, LASTS_US);
         let fault = self.strike(lasts_us);
-        let until_us = if fault.repair.is_empty() { at_us } else { end_us.min(at_us + lasts_us) };
+        let until_us = if fault.repair.is_empty() { at_us } else { end_us.min(at_us.saturating_add(lasts_us)) };
         (fault.during(at_us, until_us), until_us)
     }
 
