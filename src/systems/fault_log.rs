@@ -35,7 +35,7 @@ pub(crate) struct FaultLog {
     pub(super) cursor: u64,
     /// By node, the kinds of the events that stopped or started it.
     statuses: Vec<Vec<Change<EventKind>>>,
-    /// By node.
+    /// By node, the errors of its clock.
     skews: Vec<Vec<Change<Skew>>>,
     cuts: Vec<Change<Vec<(NodeId, NodeId)>>>,
     links: Links,

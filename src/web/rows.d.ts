@@ -1497,13 +1497,13 @@ export interface ProgramError {
 export interface ProgramFailure {
   /** The id of the violated property. */
   property: string;
-  /** What went wrong. */
+  /** The failure in a sentence or two. */
   title: string;
   /** Virtual time, microseconds. */
   at_us: Microseconds;
   /** The index of the event. */
   event_n: number | null;
-  /** In order of time. */
+  /** The decisive steps, in order of time. */
   steps: Array<ProgramStep>;
 }
 
@@ -1589,7 +1589,7 @@ export interface ProgramRow {
 
 /** The sending of the message that a step handled. */
 export interface ProgramSend {
-  /** What the server did. */
+  /** The server's action in words. */
   text: string;
   /** The text of a link to the line and the time. */
   link: string;
@@ -1603,7 +1603,7 @@ export interface ProgramSend {
 
 /** A decisive step of a server. */
 export interface ProgramStep {
-  /** What the server did. */
+  /** The server's action in words. */
   text: string;
   /** A few words for the margin of the editor. */
   label: string;

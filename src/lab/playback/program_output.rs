@@ -116,13 +116,13 @@ pub struct ProgramField {
 pub struct ProgramFailure {
     /// The id of the violated property.
     pub property: &'static str,
-    /// What went wrong.
+    /// The failure in a sentence or two.
     pub title: String,
     /// Virtual time, microseconds.
     pub at_us: u64,
     /// The index of the event.
     pub event_n: Option<u64>,
-    /// In order of time.
+    /// The decisive steps, in order of time.
     pub steps: Vec<ProgramStep>,
 }
 
@@ -131,7 +131,7 @@ pub struct ProgramFailure {
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[non_exhaustive]
 pub struct ProgramStep {
-    /// What the server did.
+    /// The server's action in words.
     pub text: String,
     /// A few words for the margin of the editor.
     pub label: String,
@@ -152,7 +152,7 @@ pub struct ProgramStep {
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[non_exhaustive]
 pub struct ProgramSend {
-    /// What the server did.
+    /// The server's action in words.
     pub text: String,
     /// The text of a link to the line and the time.
     pub link: String,

@@ -186,7 +186,7 @@ crate::base::note_kinds! {
     COMMIT_BEFORE_REPLY_HOLDS = "own.commit-before-reply.holds", [];
     /// An acknowledged write has no committed entry.
     COMMIT_BEFORE_REPLY_VIOLATED = "own.commit-before-reply.violated", ["node": Node, "value": Signed];
-    /// A write was acknowledged after the last fault.
+    /// An update was completed after the last fault.
     LOG_PROGRESS_HOLDS = "own.log-progress.holds", [];
     /// No write was acknowledged after the last fault.
     LOG_PROGRESS_OPEN = "own.log-progress.open", [];

@@ -12,7 +12,7 @@ use crate::systems::raft::checks::server_change::first_difference;
 
 #[derive(Clone, Default)]
 pub(super) struct Commits {
-    /// By index, from 1.
+    /// The commits by index, from 1.
     all: Chunked<Commit, 16>,
 }
 

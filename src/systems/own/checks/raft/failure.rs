@@ -68,7 +68,7 @@ pub(crate) struct Failure {
     pub(crate) title: Option<Phrase>,
     /// The entry that the story is about, with its index.
     pub(crate) entry: Option<(u64, ShownEntry)>,
-    /// In order of time.
+    /// The decisive steps, in order of time.
     pub(crate) steps: Vec<(Phrase, Moment)>,
 }
 

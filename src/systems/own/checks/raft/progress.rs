@@ -14,7 +14,7 @@ use crate::sim::trace::{Event, EventKind};
 pub(super) struct Progress {
     /// The majority that has been connected since the last fault or loss; empty if there is none, or if it is slow.
     majority: Vec<NodeId>,
-    /// Whether a write has been acknowledged since the last fault or repair.
+    /// Whether a write or a compare-and-set has had a result since the last fault or repair.
     has_written: bool,
 }
 
