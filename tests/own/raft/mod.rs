@@ -77,7 +77,8 @@ fn right_designs_pass_every_check() {
 
 #[test]
 fn each_bug_fails_its_check() {
-    let bugs: [(Variant, fn(u64) -> Plan, &str); 10] = [
+    type PlanOfSeed = fn(u64) -> Plan;
+    let bugs: [(Variant, PlanOfSeed, &str); 10] = [
         (Variant::VotesForAnyLog, |seed| busy(seed, isolations()), "leader-completeness: Leader Completeness is violated at"),
         (Variant::AlwaysTruncates, reordered, "committed-kept: "),
         (Variant::RepliesBeforeCommit, |seed| busy(seed, []), "commit-before-reply: "),
