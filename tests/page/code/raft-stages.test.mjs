@@ -26,7 +26,7 @@ function open(t, stage, plan) {
 
 const withCode = (plan, code) => ({ ...plan, design: JSON.stringify({ ...JSON.parse(plan.design), code }) });
 
-/** The properties that do not pass at the end of the run, each with its status. */
+/** The verdicts that do not pass at the end of the run. */
 async function notPassed(lab) {
   await lab.seekTime(lab.scenario().end_us);
   return lab.verdicts().filter(({ status }) => status !== "holds");
@@ -75,13 +75,17 @@ test("an empty or an invented state fails", async (t) => {
   const shown = (fields) => solution("raft/calls", ["role, term, vote, commit, log }", `role, term, vote, ${fields} }`]);
   for (const [stage, code, property] of [
     ["election", "", "raft-state"],
-    ["election", 'node.show(() => ({ role: node.id === "n0" ? "leader" : "follower", term: 1, vote: "n0" }));', "leader-elected"],
+    [
+      "election",
+      'node.show(() => ({ role: node.id === "n0" ? "leader" : "follower", term: 1, vote: "n0" }));',
+      "elected-by-majority",
+    ],
     ["log", shown("commit: 0, log: []"), "commit-before-reply"],
     ["log", shown("commit, log: log.map(({ term }) => ({ term }))"), "commit-before-reply"],
     ["log", shown("commit, log: log.slice(0, commit)"), "electable-complete"],
-    ["store", shown("commit: 1, log: [{ term: 1, values: Array.from({ length: 999 }, (_, n) => n) }]"), "commit-before-reply"],
+    ["store", shown("commit: 1, log: [{ term: 1, values: Array.from({ length: 999 }, (_, n) => n) }]"), "electable-complete"],
   ])
-    assert.match((await judge(open(t, stage), code)).text, new RegExp(`: (${property})$`), code.slice(-120));
+    assert.equal((await judge(open(t, stage), code)).property, property, code.slice(-120));
 });
 
 test("without any one await or save, the solution fails the stage with restarts", (t) =>
