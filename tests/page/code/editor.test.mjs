@@ -55,7 +55,7 @@ test("a student finds the lost message and its line, repairs the code and solves
   await page.locator('.card a[href$="#own/broadcast"]').click();
   await page.locator(".exercise-goal").waitFor();
   await press(page, "Run the tests");
-  assert.match(await header(page), /^Write it yourself, \d of \d \/ /);
+  assert.match(await header(page), /^Write it yourself, \d of \d+ \/ /);
   const [picture, links] = await Promise.all(["#stage", ".code-clues"].map((part) => page.locator(part).boundingBox()));
   assert.ok(picture.height + links.height >= 400);
 
