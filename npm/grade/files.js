@@ -10,6 +10,8 @@ const CODE_MAX = 65_000;
 /** Far more than that, even in UTF-16 and with the API of a downloaded program. */
 const FILE_MAX = 1 << 20;
 
+const ARCHIVE = /\.(zip|tar|tar\.gz|t?gz|7z|rar)$/i;
+
 const UNSEARCHED = new Map([
   ["node_modules", "Installed packages are not searched."],
   [".git", "Git's data is not searched."],
@@ -41,7 +43,7 @@ function textOf(bytes, encoding = "utf-8") {
  */
 export function entriesOf(folder) {
   try {
-    return withStudents(entriesIn(Buffer.from(folder), "", realpathSync(folder)));
+    return withMissingWork(withStudents(entriesIn(Buffer.from(folder), "", realpathSync(folder))));
   } catch (error) {
     throw new Error(`cannot read the folder ${folder}: ${causeOf(error)}`);
   }
@@ -55,6 +57,19 @@ function withStudents(entries) {
   return entries.map((entry) => {
     const [first, ...others] = entry.file.slice(entry.file.startsWith(common) ? common.length : 0).split("/");
     return { ...entry, student: others.length > 0 ? first : first.replace(/(?<=.)\.\w+$/, "") };
+  });
+}
+
+/** Among others with solutions, a student with only a folder or an archive counts as not graded. */
+function withMissingWork(entries) {
+  const solutions = entries.filter(({ result }) => result !== "skipped");
+  if (solutions.length === 0) return entries;
+  const listed = new Set(solutions.map(({ student }) => student));
+  const isUnpacked = (archive) => solutions.some(({ file }) => file.startsWith(archive.replace(ARCHIVE, "/")));
+  return entries.map((entry) => {
+    if (!entry.mayBeWork || listed.has(entry.student) || isUnpacked(entry.file)) return entry;
+    listed.add(entry.student);
+    return { ...entry, result: "not graded" };
   });
 }
 
@@ -85,7 +100,8 @@ function entriesOfFolder({ path, name }, file, root) {
   if (UNSEARCHED.has(name)) return skipped(file, UNSEARCHED.get(name));
   const entries = entriesIn(path, file, root);
   if (entries.some(({ result }) => result !== "skipped")) return entries;
-  return [skipped(file, entries.length === 0 ? "The folder is empty." : "The folder has no solution."), ...entries];
+  const reason = entries.length === 0 ? "The folder is empty." : "The folder has no solution.";
+  return [{ ...skipped(file, reason), mayBeWork: !/(^|\/)\./.test(file) }, ...entries];
 }
 
 const isScript = (name) => /\.[mc]?js$/i.test(name);
@@ -97,7 +113,7 @@ function entryOfFile({ path, name, isLink }, file, root) {
     return skipped(file, `It links to a folder ${isInside ? "that is searched anyway" : "elsewhere, which is not searched"}.`);
   }
   if (name.startsWith("._")) return skipped(file, "It holds metadata of macOS.");
-  if (/\.(zip|tar|t?gz|7z|rar)$/i.test(name)) return skipped(file, "It is an archive. Unpack it, and grade again.");
+  if (ARCHIVE.test(name)) return { ...skipped(file, "It is an archive. Unpack it, and grade again."), mayBeWork: true };
   if (!isScript(name)) return skipped(file, "Its name does not end in .js, .mjs or .cjs.");
   if (!stats.isFile()) return notGraded(file, "It is not a regular file.");
   if (stats.size > FILE_MAX) return tooLarge(file, stats.size);

@@ -26,8 +26,9 @@ A test gives one point if all its runs pass.
   --timeout S      the seconds after which one solution's tests are stopped (default: 120)
   --jobs N         the solutions that are graded at a time (default: one per core, up to 4)
 
-Exit status: 0 if all solutions pass, 1 if one fails or is not graded, 2 if the command
-cannot do its work or finds no solution, 130 after Ctrl+C.`;
+Exit status: 0 if all solutions pass, 1 if one fails or is not graded or a student's
+folder or archive has none, 2 if the command cannot do its work or finds no solution,
+130 after Ctrl+C.`;
 
 const OPTIONS = {
   "first-seed": { type: "string", default: "1" },

@@ -75,7 +75,7 @@ test("every file and folder gets a row, every failure its reason and link, and e
     "binary.js": ["PK\x03\x04\0", "not graded", /not a text file/],
     "huge.js": ["x".repeat(2e6), "not graded", /too large/],
     "long.js": [`//${"x".repeat(1e5)}`, "not graded", /the limit is 65,000/],
-    "Ann/": ["", "skipped", /empty/],
+    "Ann/": ["", "not graded", /empty/],
     "Bob/echo.zip": ["", "skipped", /Unpack/],
     "Bob/echo.js.txt": [RIGHT, "skipped", /does not end in \.js/],
     "Cy/._echo.js": ["", "skipped", /macOS/],
@@ -97,13 +97,13 @@ test("every file and folder gets a row, every failure its reason and link, and e
   assert.equal(readFileSync(join(project, "grades.csv"), "utf8"), "my notes");
   assert.doesNotMatch(stdout + stderr, /[^\n\P{Cc}]|^forged|^line/mu);
   assert.match(stdout, /^latin\.js +passed +1\/1 +2\/2$/m);
-  assert.match(stdout, /14 passed, 2 failed, 5 not graded, 8 skipped/);
-  assert.match(stderr, /\[21\/21\]/);
+  assert.match(stdout, /14 passed, 2 failed, 8 not graded, 5 skipped/);
+  assert.match(stderr, /\[24\/24\]/);
 
   const rows = rowsOf(project, "grades-2.csv");
   for (const file of [...Object.keys(passing), "José.js"]) assert.equal(rows[file.replace("\n", "\\n")].points, "1", file);
   const found = {
-    "Bob/": ["", "skipped", /no solution/],
+    "Bob/": ["", "not graded", /no solution/],
     "Bob/up": ["", "skipped", /links to/],
     "loop.js": ["", "not graded", /symbolic links/],
   };
@@ -120,6 +120,16 @@ test("every file and folder gets a row, every failure its reason and link, and e
   await loadEngine();
   const { value: lab } = await openLink(rows["throws.js"].link);
   assert.deepEqual([Number(lab.plan().seed), lab.programErrors()[0].line], [500, 2]);
+});
+
+test("a student with only an archive is in the table and fails the command, unlike leftovers beside a solution", async () => {
+  const files = { "Ann/a.js": RIGHT, "Ann/old.zip": "", "Ann/notes/": "", "Ann.zip": "", "Di.js": RIGHT, ".idea/": "" };
+  const project = await projectWith("zipped", files);
+  assert.equal(grade(project, "echo.toml", "zipped", "--csv", "zipped.csv").status, 0);
+  await projectWith("zipped", { "Bob/echo.zip": "", "Cy.tar.gz": "" });
+  const { status, stdout } = grade(project, "echo.toml", "zipped", "--csv", "zipped.csv");
+  assert.equal(status, 1);
+  assert.match(stdout, /^Bob\/ +not graded\nCy\.tar\.gz +not graded$/m);
 });
 
 test("a solution that stalls stops only itself, and Ctrl+C keeps the results so far", async () => {
