@@ -86,7 +86,7 @@ export class Awaits {
     for (const _ of [1, 2]) for (const place of this.#places) this.#learn(place);
   }
 
-  hints(): Hints {
+  hints(): Omit<Hints, "quoted"> {
     const runaways = this.#places.filter(
       (place) => this.#isEndless(place.node) || (this.#isIgnored(place) && this.#isSleep(place.node)),
     );

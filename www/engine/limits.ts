@@ -49,4 +49,6 @@ export type Hints = {
   ownFields: string[];
   /** The first and last lines of endless loops, and of sleeps that nothing waits for. */
   runaways: [number, number][];
+  /** The lines of each word in quotes. A key begins with a quote, so that none is inherited. */
+  quoted: Record<string, number[]>;
 };

@@ -9,7 +9,7 @@
 import type { AnyNode, Function as FunctionNode } from "acorn";
 import { NO_MODULES } from "./advice.ts";
 import { Awaits } from "./awaits.ts";
-import type { Failure } from "./limits.ts";
+import type { Failure, Hints } from "./limits.ts";
 import { childrenOf, syntaxFailure, treeOf } from "./syntax.ts";
 
 const WATCH = "__watch";
@@ -22,11 +22,18 @@ export function scriptOf(code: string): string | Failure {
   const edits: Edit[] = code.startsWith("#!") ? [{ at: 0, text: "//" }] : [];
   try {
     collectEdits(treeOf(code), null, code, edits);
-    const hints = JSON.stringify(new Awaits(code).hints());
+    const hints = JSON.stringify({ ...new Awaits(code).hints(), quoted: quotedWords(code) });
     return `(async function (${WATCH}) { "use strict"; ${WATCH}.hints = ${hints}; ${edited(code, edits)}\n})`;
   } catch (error) {
     return syntaxFailure(code, error as Error);
   }
+}
+
+function quotedWords(code: string): Hints["quoted"] {
+  const lines: Hints["quoted"] = {};
+  for (const [n, text] of code.split("\n").entries())
+    for (const [, , word] of text.matchAll(/(["'`])([\w.:-]+)\1/g)) (lines[`"${word}`] ??= []).push(n + 1);
+  return lines;
 }
 
 function collectEdits(node: AnyNode, parent: AnyNode | null, code: string, edits: Edit[]) {

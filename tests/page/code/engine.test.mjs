@@ -40,6 +40,25 @@ test("sends and replies carry their lines, and shown fields come only when they 
   assert.deepEqual(node.receive({ type: "go" }), { send: [forwarded] });
 });
 
+test("a wrapper's caller gets the line if it names the message's type", () => {
+  const node = start(
+    `const tell = (type) => node.send("n1", { type });
+    const ask = (type) => node.call("n1", { type });
+    const handle = (type, handler) => node.on(type, handler);
+    const direct = () => node.send("n1", { type: "a" });
+    handle("go", () => {
+      tell("a");
+      ask('b');
+      direct("a");
+      tell("constructor");
+      tell(["c", "d"].join(""));
+      return {};
+    });`,
+  );
+  const lines = node.receive(GO).send.map(({ line }) => line);
+  assert.deepEqual(lines, [6, 7, 4, 9, 1, 5]);
+});
+
 test("a shown log is read again only when it or another field changes, and a change carries its handler's line", () => {
   const node = start(
     `let [reads, commit] = [0, 0];

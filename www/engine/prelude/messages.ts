@@ -1,7 +1,7 @@
 /** `node.on`, `node.send` and `node.call`. */
 
 import { DiskError } from "./disk.ts";
-import { then } from "./promises.ts";
+import { then, watch } from "./promises.ts";
 import { addSend, currentLine, fail, type Line, step } from "./step.ts";
 import { textOf } from "./text.ts";
 import { addTimer, clearTimer } from "./timers.ts";
@@ -29,12 +29,15 @@ export function connect(ids: string[]) {
   lastId = step.nowUs;
 }
 
+/** The line that names a message's type says more than that of a wrapper, which all types share. */
+const lineOf = (type: string) => currentLine(watch.hints.quoted[`"${type}`]);
+
 export function on(type: unknown, handler: unknown) {
   if (typeof type !== "string" || typeof handler !== "function")
     throw new TypeError('node.on needs a type and a function, as in node.on("read", () => ({ value })).');
   const known = handlers.get(type);
   if (known) throw new Error(`"${type}" already has a handler${known.line ? `, in line ${known.line}` : ""}.`);
-  handlers.set(type, { handler: handler as Handler, line: currentLine() });
+  handlers.set(type, { handler: handler as Handler, line: lineOf(type) });
   if (early?.length) queueMicrotask(() => early?.splice(0).forEach(receive));
 }
 
@@ -47,7 +50,7 @@ export function endStartup() {
 
 export function send(dest: string, body: Body) {
   check("send", dest, body);
-  addSend(dest, body.msg_id === undefined ? body : { ...body, msg_id: undefined }, currentLine());
+  addSend(dest, body.msg_id === undefined ? body : { ...body, msg_id: undefined }, lineOf(body.type));
 }
 
 export function call(dest: string, body: Body, ms: unknown = TIMEOUT_MS) {
@@ -55,7 +58,7 @@ export function call(dest: string, body: Body, ms: unknown = TIMEOUT_MS) {
   if (typeof ms !== "number")
     throw new TypeError("The third argument of node.call is a timeout in ms. Use await to get the reply.");
   const id = ++lastId;
-  const line = currentLine();
+  const line = lineOf(body.type);
   addSend(dest, { ...body, msg_id: id, in_reply_to: undefined }, line);
   const timer = addTimer(() => endCall(id, { type: "error", code: TIMEOUT, text: "timeout" }), ms, line);
   return new Promise<Body>((resolve) => calls.set(id, { resolve, timer, line }));

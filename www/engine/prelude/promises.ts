@@ -21,7 +21,7 @@ export function watch<T>(promise: Watched<T>): Promise<T> {
 }
 
 /** The script sets these before the code starts. */
-watch.hints = { ownFields: [], runaways: [] } as Hints;
+watch.hints = { ownFields: [], runaways: [], quoted: {} } as Hints;
 
 /** Calls `refuse` when code reads a field that a promise does not have, or iterates over a promise. */
 export function guardFields(refuse: (field: string) => never) {

@@ -23,11 +23,17 @@ let isFinal = false;
 
 const FRAME = `${CODE_FILE}:`;
 
-/** The innermost line of the user's code on the stack. */
-export function currentLine(): Line {
+/** The innermost line of the user's code on the stack. Any of the `preferred` lines comes before the others. */
+export function currentLine(preferred?: number[]): Line {
   const stack = new Error().stack ?? "";
-  const at = stack.indexOf(FRAME) + FRAME.length;
-  return at < FRAME.length ? step.line : Number.parseInt(stack.slice(at, at + 7), 10) || step.line;
+  let innermost = 0;
+  for (let at = stack.indexOf(FRAME); at >= 0; at = stack.indexOf(FRAME, at)) {
+    at += FRAME.length;
+    const line = Number.parseInt(stack.slice(at, at + 7), 10);
+    if (!preferred || preferred.includes(line)) return line || step.line;
+    innermost ||= line;
+  }
+  return innermost || step.line;
 }
 
 /** The line and column of each call of the user's code in a stack trace, innermost first. */
