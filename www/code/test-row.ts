@@ -32,7 +32,7 @@ export function testRow(app: App, exercise: Exercise, onOpened: () => void) {
     <button type="button" class="quiet test-summary" aria-expanded=${tests.isExpanded} @click=${() => tests.toggle()}>${summaryOf(results)}</button>
     <ul aria-label=${t("Tests")}>${results.map(chip)}</ul>`;
   return html`
-    <div class="code-tests ${tests.isStale ? "stale" : ""}">
+    <div class="code-tests ${tests.isStale ? "stale" : ""}" ?data-shortening=${job !== null && job.test !== null}>
       ${button(job ? t("Stop") : t("Run the tests"), () => (job ? tests.stop() : tests.start()), { key: "test" })}
       <p role="status" class="hidden">${statusOf(tests)}</p>
       ${noteOn(tests)}

@@ -5,6 +5,7 @@ import { tracked } from "../app/settled.ts";
 import { idOfRun } from "../course/own-track.ts";
 import { finish } from "../course/progress.ts";
 import type { Lab, Result, TestReport } from "../netsplit.js";
+import { t } from "../ui/language.ts";
 import { refusal } from "../ui/words.ts";
 
 export class Tests {
@@ -38,28 +39,46 @@ export class Tests {
   }
 
   /** Tests the editor's code. Another person's solution does not count as the reader's progress. */
-  start() {
+  async start() {
     const { code } = this.app;
     const { text, isForeign } = code;
     const id = idOfRun(this.app);
     this.report = this.opened = null;
     this.#code = text;
-    return this.#work(null, async (signal) => {
+    let untouched = "";
+    let failed: TestReport | null = null;
+    await this.#work(null, async (signal) => {
       // The picture should show the code that is tested.
       const isAllowed = await (code.waits || text !== code.program?.code ? code.run(text) : code.allow(text));
       if (!isAllowed || signal.aborted) return;
+      untouched = placeOf(this.app);
       const onProgress = (report: TestReport) => void (signal.aborted || this.#show(report));
       const report = await this.#ask(signal, (lab) => lab.testCode(text, { signal, onProgress }));
       if (report) this.#show(report);
       if (report?.passed && id !== "" && !isForeign) finish(id);
+      else failed = report;
     });
+    if (failed) await this.#replacePassingRun(failed, () => placeOf(this.app) === untouched);
   }
 
-  /** Opens the shortest run in which the tested code fails a test. */
-  openFailure(test: number, seed: number) {
+  /** A picture that passes would seem to contradict a failed test. A reader who has moved on keeps the run, and gets a hint. */
+  async #replacePassingRun({ tests }: TestReport, isUntouched: () => boolean) {
+    const { caption } = this.app;
+    const test = tests.findIndex(({ failure }) => failure);
+    const failure = tests[test]?.failure;
+    if (!failure || caption.violatedCount > 0) return;
+    caption.say(t("A test has failed in another run. Select it to see that run."));
+    if (isUntouched()) await this.openFailure(test, failure.seed, isUntouched);
+  }
+
+  /**
+   * Opens the shortest run in which the tested code fails a test.
+   * @param isWanted is asked when that run has been found
+   */
+  openFailure(test: number, seed: number, isWanted = () => true) {
     return this.#work(test, async (signal) => {
       const failure = await this.#ask(signal, (lab) => lab.shortestFailure(this.#code, test, seed, { signal }));
-      if (!failure) return;
+      if (!failure || !isWanted()) return;
       // The shortest run may fail with other values or nodes, and the chip must agree with the picture.
       const listed = this.report?.tests[test]?.failure;
       if (listed) listed.reason = failure.reason;
@@ -121,6 +140,10 @@ function identityOf({ lab, run }: App) {
   const exercise = run.failure ? null : lab?.exercise();
   return exercise ? JSON.stringify([exercise, run.need().plan().lesson]) : "";
 }
+
+/** A text that changes when the reader edits the code, moves in time, acts, or looks at something else. */
+const placeOf = ({ lab, run, code, look }: App) =>
+  JSON.stringify([run.n, lab?.cursor(), code.text, look.codeTab, look.view, look.selected]);
 
 /** The tests of the open exercise. */
 export const testsOf = (app: App) => (app.code.tests ??= new Tests(app));

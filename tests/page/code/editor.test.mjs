@@ -16,6 +16,9 @@ node.on("all", ({ values }) => values.forEach((value) => seen.add(value)));
 setInterval(() => node.peers.forEach((peer) => node.send(peer, { type: "all", values: [...seen] })), 1500);
 `;
 
+/** It passes the echo exercise's own run, which has no test's demand for successes. */
+const LATE = 'node.on("echo", async ({ echo }) => {\n  if (echo === 3) await node.sleep(1500);\n  return { echo };\n});';
+
 const button = (page, name) => page.getByRole("button", { name, exact: true });
 const editor = (page) => page.getByRole("textbox", { name: "The code of every server" });
 const tab = (page, name) => page.getByRole("tab", { name });
@@ -142,8 +145,7 @@ test("a Raft stage links its rules to lessons, and the callout in the Log view l
 
 test("a test with late replies opens at the first one, also after Run and as a link in another tab", async (t) => {
   const { page } = await open(t, "#own/echo");
-  const late = 'node.on("echo", async ({ echo }) => {\n  if (echo === 3) await node.sleep(1500);\n  return { echo };\n});';
-  await write(page, "Control+a", `// One reply is late.\n${late}`);
+  await write(page, "Control+a", `// One reply is late.\n${LATE}`);
   await press(page, "Run the tests");
   await failedTest(page).click();
   await settled(page);
@@ -162,6 +164,38 @@ test("a test with late replies opens at the first one, also after Run and as a l
   const { page: other } = await open(t, new URL(await page.getByRole("textbox", { name: "Link" }).inputValue()).hash);
   await press(other, "Run");
   await assertFailure(other);
+});
+
+test("a failed test replaces a run that passes, unless the reader has moved on", async (t) => {
+  const { page } = await open(t, "#own/echo");
+  await write(page, "Control+a", LATE);
+  // The reader turns to the API with the first report, and stays there.
+  await page.evaluate(() => {
+    const { app } = document.querySelector("netsplit-lab");
+    const changed = app.changed.bind(app);
+    app.changed = (...topics) => {
+      if (app.code.tests.report) app.look.codeTab = "api";
+      changed(...topics);
+    };
+  });
+  await press(page, "Run the tests");
+  assert.match(await caption(page), /A test has failed in another run/);
+  assert.equal(await page.locator(".code-tests [aria-current=true]").count(), 0);
+  await press(page, "Run the tests");
+  assert.match(await caption(page), /replies too late/);
+  assert.equal(await page.locator(".code-tests .failed button").first().getAttribute("aria-current"), "true");
+});
+
+test("a German phone shows a failed test's whole chip, which leads to the picture", async (t) => {
+  const { page } = await open(t, "?lang=de#own/broadcast", { size: sizes.phone, touch: true });
+  await press(page, "Tests starten");
+  const chip = page.locator(".code-tests .failed button").first();
+  const { x, width } = await chip.boundingBox();
+  assert.ok(x + width <= sizes.phone.width - 16, "it ends before the faded edge");
+  await chip.tap();
+  await settled(page);
+  const { y, height } = await page.locator("#stage").boundingBox();
+  assert.ok(y >= 0 && y + height <= sizes.phone.height, `${y}, ${height}`);
 });
 
 test("a shortest run has its failure in History, and keeps its exercise in a file", async (t) => {
