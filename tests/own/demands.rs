@@ -1,12 +1,14 @@
 //! A test's demands are checks of its run: they fail wrong programs at the right moment, and pass right ones.
 
 use crate::kit::{engine, play, reply};
+use netsplit::base::NodeId;
 use netsplit::base::time::{MS, SECOND};
 use netsplit::contract::inspect::Status;
 use netsplit::drawing::layout::ViewOptions;
 use netsplit::lab::playback::Playback;
 use netsplit::scenario::exercise::{FailingRun, Grader, Shortener, Untestable};
 use netsplit::scenario::{Compiled, file};
+use netsplit::sim::plan::{Action, PlannedAction};
 use netsplit::systems::open;
 use netsplit::timeline::Session;
 use netsplit::words::{Lang, Names, verdict_sentence};
@@ -273,6 +275,25 @@ fn some_server_of_a_majority_serves_requests_after_the_quiet_time() {
     primary(2_000..9_000);
     assert_eq!(failure(&crashed(&[2])).and_then(|it| it.flaw.violated()), Some("requests-resume"));
     assert_eq!(verdict(&crashed(&[1, 2])), None);
+}
+
+#[test]
+fn a_tests_states_differ_if_a_fault_has_excused_an_open_request_in_only_one() {
+    engine(|_| |_: &Value| json!({}));
+    let state = |design: &Value, pause_ms: u64| {
+        let mut plan = exercise("lin-kv", 1, "write", "", "").plan;
+        let faults =
+            [(pause_ms, Action::Pause(NodeId(0))), (pause_ms + 10, Action::Resume(NodeId(0))), (600, Action::Heal(Vec::new()))];
+        plan.faults = faults.map(|(ms, action)| PlannedAction { at_us: ms * MS, action }).into();
+        plan.design = Some(design.to_string());
+        let mut run = open(&plan).unwrap();
+        play(&mut run, 650 * MS);
+        run.state_fingerprint()
+    };
+    let mut design = json!({"workload": "lin-kv", "code": ""});
+    assert_eq!(state(&design, 100), state(&design, 550));
+    design["test"] = json!({"end_us": 9 * SECOND, "checks": ["requests-resume"]});
+    assert_ne!(state(&design, 100), state(&design, 550));
 }
 
 #[test]

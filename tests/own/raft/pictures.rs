@@ -41,6 +41,7 @@ fn spoken(plan: &Plan, ms: u64, id: &str) -> String {
 #[test]
 fn a_shown_log_is_drawn_in_the_grid_and_the_cluster() {
     engine(|start| raft(Variant::NoOp, start));
+    assert_log("empty", &busy(1, isolations()), 0, &["No log entries yet"]);
     assert_log("grid", &busy(1, isolations()), 1_650, &["leader", "term"]);
     assert_view_legible("cluster", &SIZES, "strips", &busy(1, isolations()), 1_650, &["commit"]);
 }
@@ -68,6 +69,13 @@ fn a_forgotten_vote_and_an_early_reply_are_told() {
     let (plan, ms) = failing(Variant::RepliesBeforeCommit, "commit-before-reply", |seed| busy(seed, []));
     assert_log("early", &plan, ms, &["not committed."]);
     assert!(spoken(&plan, ms, "step:0").contains("that the write was done. Go to line 70"));
+}
+
+#[test]
+fn a_state_that_is_malformed_from_the_start_has_no_step() {
+    engine(|_| |_: &Value| json!({"show": {"role": "follower", "term": 0, "commit": 0}, "line": 3}));
+    assert_log("no-log", &raft_plan("lin-kv", 3), 1, &["shows no log.", "node.show"]);
+    assert_eq!(played(&raft_plan("lin-kv", 3), Lang::En, 1).program_failure().unwrap().steps, []);
 }
 
 #[test]

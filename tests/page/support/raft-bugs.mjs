@@ -76,6 +76,14 @@ export const BUGS = {
       calls: [["let index = body.prevIndex;", "$& log = log.slice(0, index);"]],
       ticks: [[/const known = .*/, "const known = 0;"]],
     },
+    // A call with the default timeout drops such replies, and a leader's no-op entry prevents the test's course of events.
+    "it accepts replies from an earlier term": {
+      fails: /earlier term: (electable-complete|leader-completeness)/,
+      calls: [
+        [/(commit };\s+const reply = await node.call\(peer, request)/, "$1, 5000"],
+        ['role !== "leader" || term !== request.term', 'role !== "leader"'],
+      ],
+    },
     "it takes its own length as the match": {
       fails: /electable-complete/,
       calls: [["stored(peer, prevIndex + entries.length)", "stored(peer, log.length)"]],

@@ -2,7 +2,7 @@
 
 use super::election::connected_majority;
 use super::{Operation, Own, calls};
-use crate::base::{Chunked, EventId, NodeId, OpId};
+use crate::base::{Chunked, Encoder, EventId, NodeId, OpId};
 use crate::sim::World;
 use crate::sim::trace::{Event, EventKind};
 use crate::systems::own::core::client::op_number;
@@ -66,6 +66,13 @@ impl Exchanges {
 
     pub(crate) fn get(&self, place: usize) -> Option<&Exchange> {
         self.0.get(place)
+    }
+
+    /// Encodes what decides `requests-resume`. The other fields only choose the sentence and the moment of a violation.
+    pub(super) fn encode_state(&self, to: &mut Encoder) {
+        for exchange in self.0.iter() {
+            to.put(&(exchange.server, exchange.reply.is_some(), exchange.is_disturbed));
+        }
     }
 
     fn record_sends(&mut self, world: &World<Own>) {

@@ -346,6 +346,10 @@ impl Checker<Own> for Checks {
             to.put(&calls::response(operation).filter(|_| world.deployment().design.workload.has_keys()));
         }
         to.put(&self.replies);
+        if let Some(terms) = world.deployment().test.as_deref() {
+            self.exchanges.encode_state(to);
+            to.put(&terms.messages_limit.map(|_| self.server_messages));
+        }
         if world.deployment().design.is_raft {
             self.raft.encode_state(to);
         }

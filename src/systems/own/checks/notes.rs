@@ -174,6 +174,12 @@ crate::base::note_kinds! {
     ELECTED_BY_MAJORITY_HOLDS = "own.elected-by-majority.holds", [];
     /// A leader has too few votes.
     ELECTED_BY_MAJORITY_VIOLATED = "own.elected-by-majority.violated", ["node": Node, "term": Int, "votes": Int, "all": Int];
+    /// A server no longer has its vote for another one.
+    VOTE_FORGOTTEN = "own.monotonic-term.forgotten", ["node": Node, "term": Int, "candidate": Node];
+    /// A server no longer has its vote for itself.
+    OWN_VOTE_FORGOTTEN = "own.monotonic-term.forgotten-own", ["node": Node, "term": Int];
+    /// A server has replaced its vote within a term.
+    VOTE_CHANGED = "own.monotonic-term.changed", ["node": Node, "term": Int, "candidate": Node, "other": Node];
     /// No server could have won without a committed entry.
     ELECTABLE_COMPLETE_HOLDS = "own.electable-complete.holds", [];
     /// A server could win without a committed entry.

@@ -25,7 +25,8 @@ pub(super) const VIEW: View = View { draw, ..log_grid::VIEW };
 /// A failure replaces the grid, unless the reader has scrolled away from the newest entries.
 fn draw(look: &ViewInput<'_>) -> Scene {
     let failure = look.options.log.first.is_none().then(|| rows::draw(look)).flatten();
-    failure.unwrap_or_else(|| log_grid::draw_with(look, &|_, _| Extras { hides_applied: true, ..Extras::default() }))
+    let extras = |_, _| Extras { hides_applied: true, placeholder: Some("own.log.empty"), ..Extras::default() };
+    failure.unwrap_or_else(|| log_grid::draw_with(look, &extras))
 }
 
 /// Whether a run has the Log view. That must be known before the code runs, so outside Raft's checks its words decide.

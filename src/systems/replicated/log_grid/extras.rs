@@ -24,6 +24,8 @@ pub(crate) struct Extras {
     pub(crate) hides_progress: bool,
     /// True if the node does not say which entries it has applied.
     pub(crate) hides_applied: bool,
+    /// The key of a text that stands in the row, and replaces the column numbers, while no node has an entry.
+    pub(crate) placeholder: Option<&'static str>,
     pub(crate) installation: Option<Installation>,
     /// The configuration entries in view.
     pub(crate) configurations: Vec<Configuration>,

@@ -175,7 +175,11 @@ fn grid(input: &LogGridInput<'_>, kind: Kind, extras_of: ExtrasOf<'_>, served: u
         Kind::Slots => slots::label(input, rows.len()),
     };
     let mut scene = Scene::new(options.width, options.height, label);
-    draw_head(&mut scene, input, &metrics);
+    let first = rows.first().filter(|_| newest(input.nodes) == 0);
+    let placeholder = first.and_then(|(node, _)| extras_of(node.id, input.window).placeholder);
+    if placeholder.is_none() {
+        draw_head(&mut scene, input, &metrics);
+    }
     if kind == Kind::Slots {
         slots::draw_head(&mut scene, input, &metrics);
     }
@@ -191,6 +195,10 @@ fn grid(input: &LogGridInput<'_>, kind: Kind, extras_of: ExtrasOf<'_>, served: u
         let row = Row { input, metrics: &metrics, node, extras: &extras_of(node.id, input.window), top };
         has_applied &= !row.extras.hides_applied;
         draw_name(&mut scene, &row);
+        if let Some(key) = placeholder {
+            let label = Label::new(words::word(options.lang, key), 13.0, Role::Muted);
+            scene.shapes.extend(label.shapes(Point::new(metrics.left + 8.0, top + metrics.row / 2.0), Anchor::Start));
+        }
         draw_marks(&mut scene, input.window, node, &metrics, top);
         row.draw_snapshot(&mut scene);
         let at = |position: u64| Point::new(metrics.left + (position - input.window.first) as f64 * metrics.column, top);

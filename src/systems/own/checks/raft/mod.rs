@@ -157,5 +157,7 @@ fn check_form(inspection: &mut Inspection<'_, '_>, server: &Server, moment: Mome
             Note::new(&notes::RAFT_STATE_BEYOND, [node, state.commit.unwrap_or(0), state.log.last_index()])
         }
     };
-    inspection.fail(RaftState, note, &[moment.node], Failure::of(moment.node).step(Phrase::new("shows"), moment));
+    // A state that is malformed from the start has no step to blame.
+    let cause = moment.line.filter(|_| inspection.step.event.kind != EventKind::Started).map(|_| moment);
+    inspection.fail(RaftState, note, &[moment.node], Failure::of(moment.node).step(Phrase::new("shows"), cause));
 }

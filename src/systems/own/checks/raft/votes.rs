@@ -138,7 +138,14 @@ fn check_monotonic(inspection: &mut Inspection<'_, '_>, votes: &Votes, change: &
     };
     let phrase = |key| Phrase::new(key).other(candidate).n(before.term);
     let failure = Failure::of(node).titled(phrase(title)).step(phrase(first), earlier.map(|vote| vote.moment));
-    inspection.fail(PropertyId::MonotonicTerm, *note, &evidence.nodes, failure.step(then, change.moment));
+    let [who, first_choice] = [node, candidate].map(|it| u64::from(it.0));
+    let note = match after.voted_for {
+        _ if after.term < before.term => *note,
+        Some(other) => Note::new(&notes::VOTE_CHANGED, [who, before.term, first_choice, other.0.into()]),
+        None if candidate == node => Note::new(&notes::OWN_VOTE_FORGOTTEN, [who, before.term]),
+        None => Note::new(&notes::VOTE_FORGOTTEN, [who, before.term, first_choice]),
+    };
+    inspection.fail(PropertyId::MonotonicTerm, note, &evidence.nodes, failure.step(then, change.moment));
 }
 
 /// A leader has its own vote, unless it shows one for another server.

@@ -26,6 +26,7 @@ fn extras(look: &ViewInput<'_>, world: &World<Raft>, node: NodeId, window: Windo
     let server = world.core(node).as_server()?;
     let reads = server.waiting_reads().filter(|_| members::is_up(world, server));
     Some(Extras {
+        placeholder: None,
         snapshot: server.log().snapshot().map(|snapshot| snapshot.last_index()),
         snapshot_data: server.log().snapshot().map(|snapshot| store_text(&snapshot.state().0)).unwrap_or_default(),
         hides_progress: !shows_progress(look, world, server),
