@@ -234,6 +234,8 @@ test("in an embed, only the reader can start code", async (t) => {
   for (const command of [{ type: "play" }, { type: "step" }, { type: "seek", event: 9 }, { type: "act", action: { crash: 0 } }])
     assert.equal((await ask(page, command)).code, "refused");
   const embed = page.frames()[1];
+  // In a small frame the workbench covers the picture and its caption.
+  await press(embed, "Picture");
   await assertWaits(embed);
   await press(embed, "Play");
   await press(embed, "Run");
