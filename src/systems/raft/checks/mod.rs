@@ -7,7 +7,7 @@
 //!   Leader Completeness in `leader_completeness`, State Machine Safety in `state_machine_safety`;
 //! - terms and votes in `monotonic_term`, commit index and applied index in `monotonic_index`.
 //!
-//! The checkers of figure 3 read any [`server_change::CheckedLog`], so they also judge the state that the user's own Raft shows.
+//! The checkers of figure 3 read any `CheckedLog`, so they also judge the state that the user's own Raft shows.
 //!
 //! A violated property keeps its first evidence forever. A server that reports a violation halts, and the related check fails.
 //! If any events go unchecked, every property that is not already violated becomes unknown.
