@@ -79,6 +79,7 @@ test("a newcomer answers 'CP or AP?' from the opening page", async (t) => {
   await page.getByRole("link", { name: /^What consistency costs/ }).click();
   await page.getByRole("heading", { name: /^Nothing fails/ }).waitFor();
   await steps(page, 3);
+  await button(page, "All results").click();
   const [cp, ap] = await Promise.all(
     ["CP", "AP"].map(async (run) => parseFloat(await figure(page, run, "median").textContent())),
   );
