@@ -137,7 +137,7 @@ pub(crate) enum PinKind {
     Write,
     /// Points away from the lane.
     Read,
-    /// A write that the lane drops. It ends in a cross, with this reason beside it.
+    /// A write that the lane drops. It ends in a cross, with this reason beside it, or only its part after the last comma.
     Discarded(String),
 }
 
@@ -230,7 +230,7 @@ pub(crate) struct Backlog {
 pub(crate) struct Bracket {
     /// The start, and the lane down to which its guide line runs.
     pub(crate) from: (usize, u64),
-    /// The end, likewise. An end after the cursor is marked on the axis instead.
+    /// The end, likewise. An end after the cursor is marked on the axis instead, and one beyond the axis is an arrow.
     pub(crate) to: (usize, u64),
     /// The wordings, longest first: `Ann's copy takes 533 ms`, `533 ms`.
     pub(crate) texts: Vec<String>,

@@ -2,6 +2,8 @@
 
 use super::Playback;
 use crate::drawing::layout::ViewOptions;
+use crate::scenario::lesson::Lesson;
+use crate::scenario::schema::Action;
 use crate::scenario::verify::ending_within;
 use crate::scenario::{Compiled, library};
 use crate::systems::past::{FindIdle, Past};
@@ -74,11 +76,22 @@ fn scripted_us(scenario: &Compiled) -> Option<u64> {
         return None;
     }
     let length = |run: &Compiled| ending_within(run, EVENTS_MAX)?.checked_sub(lesson.start_us).filter(|us| *us > 0);
+    let length = |run: &Compiled| length(run).map(|us| with_timestamps(&run.lesson, us));
     match Vec::from_iter(runs(first_of(scenario).as_ref().unwrap_or(scenario)).map(length))[..] {
         [Some(first), Some(second)] if first >= second / 3 && second >= first / 4 => Some(first.max(second)),
         [_, second] if lesson.is_fix => second,
         ref lengths => *lengths.first()?,
     }
+}
+
+/// A script's length, extended to the timestamps of a clock that a step sets ahead, because lanes mark them on the axis. A lead of
+/// more than twice the length is ignored.
+fn with_timestamps(lesson: &Lesson, script_us: u64) -> u64 {
+    let leads_us = lesson.steps.iter().filter_map(|step| match step.action {
+        Some(Action::ClockJump { by, .. }) if lesson.view == "lanes" => u64::try_from(by.us).ok(),
+        _ => None,
+    });
+    leads_us.filter(|us| us / 2 <= script_us).fold(script_us, u64::max)
 }
 
 /// The built-in first run of a scenario's lesson, which a second run does not know. `None` if a moved switch has changed the steps.

@@ -2,10 +2,10 @@
 
 use super::Painter;
 use crate::contract::run::Run;
-
 use crate::drawing::frame::ViewFrame;
 use crate::drawing::geometry::{Area, Point};
 use crate::drawing::label::Label;
+use crate::drawing::marks::Head;
 use crate::drawing::scene::{Anchor, Dash, Role, Shape};
 use crate::drawing::selectable::Selectable;
 use crate::drawing::sheet::Sheet;
@@ -90,6 +90,9 @@ impl Painter<'_> {
             if lane.is_none() {
                 sheet.push(Shape::circle(foot, 3.5).filled(Role::Paper).outlined(Role::Ink, 1.5));
             }
+        }
+        if !self.shows(bracket.to.1) {
+            sheet.arrow(right, right.by(10.0, 0.0), Role::Ink, 2.0, Head::Filled);
         }
         sheet.push(Shape::hatch(lines).outlined(Role::Ink, 2.0));
         let room = plot.right() - 6.0;

@@ -37,7 +37,8 @@ impl Painter<'_> {
             let area = if visible.len() - index <= BOXES_MAX { self.draw_box(sheet, &visible, index, stems) } else { None };
             self.actors.select_box(sheet, area.unwrap_or(stem), id, || self.tell_pin(lane, pin));
             if let PinKind::Discarded(reason) = &pin.kind {
-                self.label_beside(sheet, &self.words(reason, Role::Ink).bold(), self.pin_cross(pin, stems));
+                let mut wordings = [reason.as_str()].into_iter().chain(reason.rsplit_once(", ").map(|(_, last)| last));
+                wordings.any(|text| self.label_beside(sheet, &self.words(text, Role::Ink).bold(), self.pin_cross(pin, stems)));
             }
         }
     }
