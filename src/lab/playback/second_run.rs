@@ -1,6 +1,7 @@
 //! What a built-in lesson's second run takes from its first: the result to compare with, and the moment from which they differ.
 
 use super::Playback;
+use super::sweep::checks_name;
 use crate::base::RunSide;
 use crate::scenario::library;
 use crate::scenario::measure::Reading;
@@ -74,8 +75,13 @@ impl Playback {
                 let ending =
                     EndingRow::new(&Reading::at(&mut session, end, lang)?, &first.lesson, end, Some(Explanation::Lesson), false);
                 let (value, label, side) = ending.in_brief();
+                // If the second run breaks a rule, the two numbers are not comparable, so the verdict stands in.
+                let breaks_rule = first.plan.mutants.is_empty() && !second.plan.mutants.is_empty() && !ending.verdict.is_empty();
+                let (value, label) = if breaks_rule { ("", ending.verdict.as_str()) } else { (value, label) };
                 let title = words::word(lang, "first-run").to_owned();
-                results.push((lang, FirstResult { title, value: value.to_owned(), label: label.to_owned() }));
+                let violated = first.lesson.violates().filter(|_| value.is_empty() && label.is_empty());
+                let label = violated.map_or_else(|| label.to_owned(), |property| checks_name(lang, &[property]));
+                results.push((lang, FirstResult { title, value: value.to_owned(), label }));
                 run = side;
             }
             Some(FirstRun { session, results, run })

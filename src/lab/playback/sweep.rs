@@ -281,7 +281,8 @@ impl Sample {
     }
 }
 
-fn checks_name(lang: Lang, violated: &[&'static str]) -> String {
+/// The name of an outcome for which a lesson has no words.
+pub(super) fn checks_name(lang: Lang, violated: &[&str]) -> String {
     let names: Vec<&str> = violated.iter().map(|property| words::property_name(lang, property)).collect();
     let key = if names.is_empty() { "sweep.no-violation" } else { "chip.violated" };
     words::format(lang, key, &[("property", &names.join(", "))])

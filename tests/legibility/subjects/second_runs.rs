@@ -55,3 +55,16 @@ fn the_time_bar_leaves_out_violations_that_the_fix_is_not_about() {
     assert_eq!((marks(&incident), incident.session().run().fallen()), (0, 2));
     assert!(marks(&ended(&runs("rpc/reply-lost")[0])) > 0);
 }
+
+#[test]
+fn a_first_run_without_a_written_verdict_is_recalled_by_its_violation() {
+    let [_, second] = runs("raft/lease-slow-clock");
+    let scene = picture(&ended(&second), &second, Lang::En);
+    assert!(scene.find("first-run").and_then(|it| it.label.as_deref()).is_some_and(|text| text.contains("Linearizability")));
+}
+
+#[test]
+fn a_second_run_that_breaks_a_rule_recalls_the_first_verdict() {
+    let [_, second] = runs("lock/first-lock");
+    assert!(shows(&picture(&ended(&second), &second, Lang::En), "Lock held for 6.5 s", false));
+}
