@@ -18,11 +18,14 @@ export function spread<T extends Item>(items: T[], width: number, target: number
   const plain = items.filter((item) => item.width === null).sort((a, b) => a.x - b.x);
   const handle = items.find((item) => item.width !== null);
   if (!handle?.width) return inRoom(plain, { left: 0, right: width }, target);
-  const left = Math.max(0, Math.min(handle.x - handle.width / 2, width - handle.width));
+  const earlier = plain.filter(({ x }) => x <= handle.x).length;
+  // The handle leaves room for the flags on each side, as long as it still covers its own time.
+  const first = earlier > 0 && handle.x > APART ? APART + 1 : 0;
+  const last = earlier < plain.length && handle.x < width - APART ? width - APART - 1 : width;
+  const left = Math.max(0, Math.min(Math.max(first, handle.x - handle.width / 2), last - handle.width));
   const own = { left, right: left + handle.width };
   const placed = { ...handle, ...own, target: own };
   if (!avoidsHandle) return [placed, ...inRoom(plain, { left: 0, right: width }, target)];
-  const earlier = plain.filter(({ x }) => x <= handle.x).length;
   // At an end of the track, the flags under the handle stand on its other side.
   const split = left < APART ? 0 : width - own.right < APART ? plain.length : earlier;
   return [

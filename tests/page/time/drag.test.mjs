@@ -4,6 +4,7 @@ import { test } from "node:test";
 import { hurry, main } from "../support/course.mjs";
 import { flags, grasp, playToEnding, xOf } from "../support/drag.mjs";
 import { laboratory, sizes } from "../support/harness.mjs";
+import { importFromPage } from "../support/in-node.mjs";
 import { misplaced } from "../support/layout.mjs";
 import { caption, drawn, go, settled } from "../support/reading.mjs";
 import { openComparisons } from "../support/states.mjs";
@@ -267,4 +268,20 @@ test("the free play of every system has flags that move", async (t) => {
     await press(page, "ArrowRight", "Enter", "Escape");
     assert.ok((await times(page))[0] > planned, system);
   }
+});
+
+test("near an end of the track, a wide handle keeps its place in the order of the flags", async () => {
+  const { spread } = await importFromPage(["drag/spread.ts"]);
+  const placed = (x, other) =>
+    spread(
+      [
+        { x, width: 200 },
+        { x: other, width: null },
+      ],
+      800,
+      24,
+      true,
+    );
+  const [[pause, resume], [restart, crash]] = [placed(700, 701), placed(60, 50)];
+  assert.ok(pause.right <= resume.left && crash.right <= restart.left);
 });
