@@ -38,7 +38,7 @@ mod work;
 pub use explorer::{Explorer, Progress};
 pub use finding::Finding;
 pub use goal::Goal;
-pub(crate) use guided::{COMMIT, ELECTION, EventSignature, WRITE, heals_all, sign_of};
+pub(crate) use guided::{COMMIT, ELECTION, EventSignature, Tactic, WRITE, heals_all, sign_of};
 pub(crate) use halving::Halving;
 pub(crate) use minimize::generated;
 pub use query::{Method, Query, Seeds, first_plan};

@@ -1,6 +1,6 @@
 //! Aims a test's faults at the server of an event, such as a new leader. Unlike the other faults, they depend on the code.
 //!
-//! As the explorer's tactics do, an aim waits for a sign, and a new partition replaces the previous one. Its actions come before
+//! An aim is one of the explorer's tactics, with limits. A new partition replaces the previous one. An aim's actions come before
 //! all events of their microsecond, as a plan's do, so the recorded episodes replay the run.
 
 use super::faults::Series;
@@ -8,7 +8,7 @@ use crate::base::random::{Purpose, Sequence};
 use crate::base::{NodeId, sorted};
 use crate::contract::run::Run;
 use crate::scenario::schema::{AimedFault, RandomFault, Trigger};
-use crate::search::{COMMIT, ELECTION, EventSignature, WRITE, heals_all, sign_of};
+use crate::search::{COMMIT, ELECTION, EventSignature, Tactic, WRITE, heals_all, sign_of};
 use crate::sim::fault::Episode;
 use crate::sim::plan::{Action, Plan, PlannedAction};
 use crate::sim::trace::NoTrace;
@@ -34,6 +34,8 @@ pub(crate) struct Aim {
 #[derive(Clone)]
 pub(super) struct Aimer {
     aims: Vec<AimState>,
+    /// The number of nodes that run the code. Only they are targets.
+    servers: u16,
     during_us: Range<u64>,
     plan: Plan,
     draws: Sequence,
@@ -46,8 +48,9 @@ pub(super) struct Aimer {
 
 #[derive(Clone)]
 struct AimState {
-    aim: Aim,
-    signs: Vec<u64>,
+    tactic: Tactic<Aim>,
+    /// Whether the previous aim must have made all its strikes.
+    waits: bool,
     strikes_left: u32,
     /// The end of the gap after its last strike.
     ready_us: u64,
@@ -57,15 +60,14 @@ struct AimState {
 
 impl Aimer {
     pub(super) fn new(aims: &[Aim], during_us: Range<u64>, plan: &Plan, run: &dyn Run) -> Aimer {
-        let state = |aim: &Aim| AimState {
-            aim: aim.clone(),
-            signs: signs(aim.written.on, run),
-            strikes_left: aim.written.times.unwrap_or(u32::MAX),
-            ready_us: during_us.start,
-            strike_us: 0,
+        let state = |aim: &Aim| {
+            let AimedFault { on, chance, times, waits, .. } = aim.written;
+            let tactic = Tactic::fixed(sign(on, run)?, chance.map(|chance| chance.ppm), aim.clone());
+            Some(AimState { tactic, waits, strikes_left: times.unwrap_or(u32::MAX), ready_us: during_us.start, strike_us: 0 })
         };
-        let (aims, draws) = (aims.iter().map(state).collect(), Sequence::new(plan.seed, Purpose::Nemesis, DRAWS));
-        Aimer { aims, during_us, plan: plan.clone(), draws, episodes: Vec::new(), agenda: Vec::new(), done: 0 }
+        let (aims, draws) = (aims.iter().filter_map(state).collect(), Sequence::new(plan.seed, Purpose::Nemesis, DRAWS));
+        let servers = run.program().map_or(0, |program| program.servers);
+        Aimer { aims, servers, during_us, plan: plan.clone(), draws, episodes: Vec::new(), agenda: Vec::new(), done: 0 }
     }
 
     /// Executes the action that is due, or else the run's next event, which may set off an aim.
@@ -81,19 +83,19 @@ impl Aimer {
         }
         let mut signature = EventSignature::default();
         if let Some(node) = run.step(&mut signature).and_then(|event| event.node())
-            && let Some((aim, start_us)) = self.choose(&signature.signs, node, run.now_us())
+            && node.0 < self.servers
+            && let Some((aim, start_us)) = self.choose(&signature.signs, run.now_us())
         {
             self.strike(&aim, node, start_us, run.now_us());
         }
     }
 
     /// The first aim that takes an event, and the time of its strike.
-    fn choose(&mut self, signs: &[u64], node: NodeId, now_us: u64) -> Option<(Aim, u64)> {
+    fn choose(&mut self, signs: &[u64], now_us: u64) -> Option<(Aim, u64)> {
         let mut is_previous_over = true;
-        for AimState { aim, signs: awaited, strikes_left, ready_us, strike_us } in &mut self.aims {
-            let is_ready = *strikes_left > 0 && *ready_us <= now_us && (is_previous_over || !aim.written.waits);
-            let applies = node.index() < aim.actions.len() && awaited.iter().any(|sign| signs.contains(sign));
-            if is_ready && applies && aim.written.chance.is_none_or(|chance| self.draws.chance(chance.ppm)) {
+        for AimState { tactic, waits, strikes_left, ready_us, strike_us } in &mut self.aims {
+            let is_ready = *strikes_left > 0 && *ready_us <= now_us && (is_previous_over || !*waits);
+            if is_ready && let Some(aim) = tactic.answer(signs, 0, &mut self.draws) {
                 (*strikes_left, *ready_us) = (*strikes_left - 1, now_us.saturating_add(aim.written.gap.unwrap_or_default().us));
                 let after_us = aim.written.after.map_or(0, |after| self.draws.range(after.min.us, after.max.us));
                 *strike_us = now_us.saturating_add(after_us.max(1));
@@ -125,7 +127,7 @@ impl Aimer {
         let (number, end_us) = (self.episodes.len() as u64, self.during_us.end);
         let drawn = written.fault.map(|fault| {
             let random = RandomFault { fault, lasts: written.lasts, gap: None, chance: None, reorder_by: None };
-            Series::aimed(random, &self.plan, actions.len() as u16, DRAWS + 1 + number, node).episode(start_us, end_us)
+            Series::aimed(random, &self.plan, self.servers, DRAWS + 1 + number, node).episode(start_us, end_us)
         });
         let scripted = actions[node.index()].iter().cloned().map(|PlannedAction { at_us, mut action }| {
             if let Action::Request { operation, .. } = &mut action {
@@ -149,14 +151,14 @@ fn is_cut(planned: &PlannedAction) -> bool {
     matches!(planned.action, Action::Cut(_))
 }
 
-/// The signs of the events that set off an aim.
-fn signs(trigger: Trigger, run: &dyn Run) -> Vec<u64> {
-    let notes = run.info().notes.iter();
+/// The sign of the events that set off an aim.
+fn sign(trigger: Trigger, run: &dyn Run) -> Option<u64> {
+    let mut notes = run.info().notes.iter();
     match trigger {
-        Trigger::Campaigned => notes.filter(|kind| matches!(kind.role, Some(('C', _)))).map(|kind| sign_of(kind)).collect(),
-        Trigger::Voted => notes.filter(|kind| kind.key.ends_with(".votes")).map(|kind| sign_of(kind)).collect(),
-        Trigger::Elected => vec![ELECTION],
-        Trigger::Committed => vec![COMMIT],
-        Trigger::Saved => vec![WRITE],
+        Trigger::Campaigned => notes.find(|kind| matches!(kind.role, Some(('C', _)))).map(|kind| sign_of(kind)),
+        Trigger::Voted => notes.find(|kind| kind.key.ends_with(".votes")).map(|kind| sign_of(kind)),
+        Trigger::Elected => Some(ELECTION),
+        Trigger::Committed => Some(COMMIT),
+        Trigger::Saved => Some(WRITE),
     }
 }

@@ -19,6 +19,7 @@ mod workload;
 pub(crate) use assumptions::is_promised;
 pub(crate) use coverage::{COMMIT, ELECTION, EventSignature, WRITE, sign_of};
 pub(crate) use nemesis::heals_all;
+pub(crate) use tactics::Tactic;
 
 use super::finding::Finding;
 use super::goal::{Goal, Reached};

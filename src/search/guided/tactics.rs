@@ -23,37 +23,61 @@ pub(super) enum Reaction {
 
 /// A habit of a run, such as "crash a node after a rare event" or "cut off each new leader".
 #[derive(Clone, Copy)]
-pub(super) struct Tactic {
+pub(crate) struct Tactic<A> {
     /// The sign of the events that it answers; `None` for all events.
     sign: Option<u64>,
-    /// The chance that it answers an event of average weight, in thousandths. It may exceed 1,000, for events that weigh less.
-    rate: u64,
-    answer: Reaction,
+    odds: Odds,
+    answer: A,
 }
 
-impl Tactic {
-    /// The answer to an event with these signs. The more the event weighs, the more likely it gets one.
-    pub(super) fn answer(&self, signs: &[u64], weight_ppm: u64, draws: &mut Sequence) -> Option<Reaction> {
-        let applies = self.sign.is_none_or(|sign| signs.contains(&sign));
+/// The chance that a tactic answers an event with its sign.
+#[derive(Clone, Copy)]
+enum Odds {
+    Certain,
+    /// In parts per million, whatever the event weighs.
+    Fixed(u32),
+    /// In thousandths, for an event of average weight. It may exceed 1,000, for events that weigh less.
+    Weighted(u64),
+}
+
+impl<A> Tactic<A> {
+    /// A tactic that ignores the weights of events, as a test needs. Without a chance it answers each event with the sign.
+    pub(crate) fn fixed(sign: u64, chance_ppm: Option<u32>, answer: A) -> Tactic<A> {
+        Tactic { sign: Some(sign), odds: chance_ppm.map_or(Odds::Certain, Odds::Fixed), answer }
+    }
+
+    /// A tactic that prefers the events that weigh more.
+    fn weighted(sign: Option<u64>, rate: u64, answer: A) -> Tactic<A> {
+        Tactic { sign, odds: Odds::Weighted(rate), answer }
+    }
+
+    /// The answer to an event with these signs, if it gets one.
+    pub(crate) fn answer(&self, signs: &[u64], weight_ppm: u64, draws: &mut Sequence) -> Option<&A> {
         let most_ppm = if self.sign.is_some() { 800_000 } else { 200_000 };
-        (applies && draws.chance((weight_ppm * self.rate / 1_000).min(most_ppm) as u32)).then_some(self.answer)
+        let answers = self.sign.is_none_or(|sign| signs.contains(&sign))
+            && match self.odds {
+                Odds::Certain => true,
+                Odds::Fixed(ppm) => draws.chance(ppm),
+                Odds::Weighted(rate) => draws.chance((weight_ppm * rate / 1_000).min(most_ppm) as u32),
+            };
+        answers.then_some(&self.answer)
     }
 }
 
 /// The tactics of a run. Some answer any event, and others wait for one of the known signs.
-pub(super) fn draw(known_signs: &[u64], is_tight: bool, draws: &mut Sequence) -> Vec<Tactic> {
+pub(super) fn draw(known_signs: &[u64], is_tight: bool, draws: &mut Sequence) -> Vec<Tactic<Reaction>> {
     let (kinds, rate) = (draws.one_of([0, 1, 1, 2, 3, 5, 8]), draws.magnitude(8, 250));
-    let mut tactics = vec![Tactic { sign: None, rate: draws.magnitude(2, 125), answer: Reaction::Requests }];
-    tactics.extend((0..kinds).map(|_| Tactic { sign: None, rate: rate / kinds, answer: Reaction::Fault(draws.one_of(FAULTS)) }));
+    let mut tactics = vec![Tactic::weighted(None, draws.magnitude(2, 125), Reaction::Requests)];
+    tactics.extend((0..kinds).map(|_| Tactic::weighted(None, rate / kinds, Reaction::Fault(draws.one_of(FAULTS)))));
     for (sign, answer) in USUAL {
         if draws.one_in(if is_tight { 2 } else { 4 }) {
-            tactics.push(Tactic { sign: Some(sign), rate: draws.one_of([500, 4_000, 4_000]), answer });
+            tactics.push(Tactic::weighted(Some(sign), draws.one_of([500, 4_000, 4_000]), answer));
         }
     }
     for _ in 0..draws.range(0, 3) {
         let Some(&sign) = draws.pick(known_signs) else { break };
         let answer = if draws.one_in(4) { Reaction::Requests } else { Reaction::Fault(draws.one_of(FAULTS)) };
-        tactics.push(Tactic { sign: Some(sign), rate: draws.one_of([125, 500, 1_000]), answer });
+        tactics.push(Tactic::weighted(Some(sign), draws.one_of([125, 500, 1_000]), answer));
     }
     tactics
 }

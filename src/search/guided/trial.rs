@@ -49,7 +49,7 @@ pub(super) struct Trial {
     wiped: Vec<NodeId>,
     /// Future actions with their times, the earliest last.
     agenda: Vec<(u64, Action)>,
-    tactics: Vec<Tactic>,
+    tactics: Vec<Tactic<Reaction>>,
     nemesis: Nemesis,
     workload: Workload,
     /// The kind of each node's last event.
@@ -200,7 +200,7 @@ impl Trial {
     fn react(&mut self, node: NodeId, signs: &[u64], weight_ppm: u64, draws: &mut Sequence) -> u64 {
         let mut faults = 0;
         for at in 0..self.tactics.len() {
-            match self.tactics[at].answer(signs, weight_ppm, draws) {
+            match self.tactics[at].answer(signs, weight_ppm, draws).copied() {
                 Some(Reaction::Fault(fault)) if self.steps_left > self.calm_steps => {
                     faults += u64::from(self.strike(fault, node, draws))
                 }
