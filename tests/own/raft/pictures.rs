@@ -20,6 +20,11 @@ fn assert_log(name: &str, plan: &Plan, ms: u64, decisive: &[&str]) {
     assert_view_legible("log", &SIZES, name, plan, ms, decisive);
 }
 
+/// A phone's picture leaves the steps to the page's list of links.
+fn assert_steps(name: &str, plan: &Plan, ms: u64, steps: &[&str]) {
+    assert_view_legible("log", &SIZES[..3], name, plan, ms, steps);
+}
+
 /// The first plan in which a property is violated, with the millisecond after that.
 fn failing(variant: Variant, property: &str, plan: impl Fn(u64) -> Plan) -> (Plan, u64) {
     engine(move |start| raft(variant, start));
@@ -49,7 +54,8 @@ fn a_shown_log_is_drawn_in_the_grid_and_the_cluster() {
 #[test]
 fn an_overwritten_entry_is_told_with_the_lines_of_the_vote_and_of_the_handler() {
     let (plan, ms) = failing(Variant::VotesForAnyLog, "committed-kept", |seed| busy(seed, isolations()));
-    assert_log("overwritten", &plan, ms, &["the committed", "which lacked that entry.", "Then it took"]);
+    assert_log("overwritten", &plan, ms, &["the committed"]);
+    assert_steps("overwritten", &plan, ms, &["which lacked that entry.", "Then it took"]);
     for (id, line) in [("step:0", VOTE_SENT), ("step:1", APPEND_HANDLER)] {
         assert!(spoken(&plan, ms, id).contains(&format!("Go to line {line}, at ")), "{}", spoken(&plan, ms, id));
     }
@@ -59,13 +65,15 @@ fn an_overwritten_entry_is_told_with_the_lines_of_the_vote_and_of_the_handler() 
     assert!(sent.event_n.is_some() && sent.event_n < took.event_n && sent.text.ends_with(" sent append"), "{failure:?}");
     assert_eq!(played(&plan, Lang::En, 100).program_failure(), None);
     let (plan, ms) = failing(Variant::VotesForAnyLog, "leader-completeness", |seed| busy(seed, isolations()));
-    assert_log("lacking", &plan, ms, &["leads without the committed", "had that entry, but voted for", "missing"]);
+    assert_log("lacking", &plan, ms, &["leads without the committed", "missing"]);
+    assert_steps("lacking", &plan, ms, &["had that entry, but voted for"]);
 }
 
 #[test]
 fn a_forgotten_vote_and_an_early_reply_are_told() {
     let (plan, ms) = failing(Variant::NeverSavesVote, "monotonic-term", |seed| busy(seed, reboots()));
-    assert_log("forgotten", &plan, ms, &["forgot", "restarted without that vote.", "no vote"]);
+    assert_log("forgotten", &plan, ms, &["forgot", "no vote"]);
+    assert_steps("forgotten", &plan, ms, &["restarted without that vote."]);
     let (plan, ms) = failing(Variant::RepliesBeforeCommit, "commit-before-reply", |seed| busy(seed, []));
     assert_log("early", &plan, ms, &["not committed."]);
     assert!(spoken(&plan, ms, "step:0").contains("that the write was done. Go to line 70"));
@@ -82,7 +90,8 @@ fn a_state_that_is_malformed_from_the_start_has_no_step() {
 fn an_entry_that_a_crash_has_lost_is_told() {
     let (plan, ms) =
         failing(Variant::NeverSavesLog, "electable-complete", |seed| busy(seed, (0..3).flat_map(|n| reboot(2_000, n))));
-    assert_log("unsaved", &plan, ms, &["lost the committed", "restarted without it."]);
+    assert_log("unsaved", &plan, ms, &["lost the committed"]);
+    assert_steps("unsaved", &plan, ms, &["restarted without it."]);
 }
 
 #[test]

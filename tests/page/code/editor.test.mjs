@@ -143,6 +143,13 @@ test("a Raft stage links its rules to lessons, and the callout in the Log view l
   assert.equal(await page.locator(".cm-gutterElement.clue").innerText(), line);
 });
 
+test("a phone lists the steps of a Raft failure below the picture, and the caption repeats nothing", async (t) => {
+  const { page } = await lab.visit(t, { path: "#own/raft-log", size: sizes.phone, calm: true });
+  await press(page, "Run");
+  assert.match(await page.locator(".code-clues:not(.drawn)").innerText(), /that the write was done\.\s+Go to line 14/);
+  assert.match(await caption(page), /^n\d acknowledges a write that is not committed\. [^.]+\.$/);
+});
+
 test("a test with late replies opens at the first one, also after Run and as a link in another tab", async (t) => {
   const { page } = await open(t, "#own/echo");
   await write(page, "Control+a", `// One reply is late.\n${LATE}`);

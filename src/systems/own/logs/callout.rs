@@ -1,4 +1,5 @@
-//! The callout below the rows of a failure: its title, and a line for each decisive step.
+//! The callout below the rows of a failure: its title, and a line for each decisive step. Where their links have no room, the page lists
+//! the steps below the picture instead.
 
 use super::story::Story;
 use crate::drawing::callout::{BRIEF_ID, ID};
@@ -21,7 +22,8 @@ pub(super) enum Form {
 }
 
 pub(super) struct StoryCallout {
-    form: Form,
+    /// The whole title if a part of it is left out, for the caption.
+    uncut: Option<String>,
     padding: f64,
     title: Label,
     lines: Vec<Line>,
@@ -31,14 +33,13 @@ pub(super) struct StoryCallout {
 
 struct Line {
     text: Label,
-    /// Empty on a narrow stage.
     link: Label,
     spoken: String,
 }
 
 impl Line {
     fn height(&self) -> f64 {
-        if self.link.width() > 0.0 { (self.text.height() + 4.0).max(LINK_ROW) } else { self.text.height() + 2.0 }
+        (self.text.height() + 4.0).max(LINK_ROW)
     }
 }
 
@@ -47,18 +48,18 @@ impl StoryCallout {
         let (padding, title_size, size) = if form == Form::Large { (10.0, 17.0, 14.0) } else { (5.0, 13.0, 12.0) };
         let room = width - 3.0 * padding;
         let (title, details) = story.title.split_at(story.title.find(". ").map_or(story.title.len(), |end| end + 1));
-        let details = if form == Form::TitleOnly { "" } else { details.trim() };
+        let uncut = (form == Form::TitleOnly && !details.is_empty()).then(|| story.title.clone());
+        let details = if uncut.is_some() { "" } else { details.trim() };
         let title = Label::default().paragraph(title, title_size, Role::Violated, true, room);
         let link = |n: usize| Label::new(&story.steps[n].place.link, size - 1.0, Role::Ink);
         let beside = room - (0..story.steps.len()).map(|n| link(n).width() + padding).fold(0.0, f64::max);
-        let lines = story.steps.iter().enumerate().filter(|_| form != Form::TitleOnly).map(|(n, step)| {
-            let (link, room) = if beside >= TEXT_MIN { (link(n), beside) } else { (Label::default(), room) };
+        let lines = story.steps.iter().enumerate().filter(|_| form != Form::TitleOnly && beside >= TEXT_MIN).map(|(n, step)| {
             let spoken = format!("{} {}", step.text, step.place.link);
-            Line { text: Label::default().paragraph(&step.text, size, Role::Ink, false, room), link, spoken }
+            Line { text: Label::default().paragraph(&step.text, size, Role::Ink, false, beside), link: link(n), spoken }
         });
         let sentences = story.steps.iter().fold(story.title.clone(), |all, step| format!("{all} {}", step.text));
         StoryCallout {
-            form,
+            uncut,
             padding,
             title: title.paragraph(details, size, Role::Ink, false, room),
             lines: lines.collect(),
@@ -73,24 +74,23 @@ impl StoryCallout {
     /// Ids: `step:0` for the link of the first step.
     pub(super) fn draw(&self, sheet: &mut Sheet, area: Area) {
         sheet.push(rounded(area, 8.0).filled(Role::Paper).outlined(Role::Violated, 2.0));
-        sheet.describe(area, || if self.form == Form::TitleOnly { BRIEF_ID } else { ID }.to_owned(), || self.sentences.clone());
+        let (id, text) = self.uncut.as_ref().map_or((ID, &self.sentences), |title| (BRIEF_ID, title));
+        sheet.describe(area, || id.to_owned(), || text.clone());
         let (left, right) = (area.left + 1.5 * self.padding, area.right() - 1.5 * self.padding);
         let mut top = area.top + self.padding + self.title.height();
         sheet.write(&self.title, Point::new(left, top - self.title.height() / 2.0), Anchor::Start);
         for (n, line) in self.lines.iter().enumerate() {
             let end = Point::new(right, top + line.height() / 2.0 + 2.0);
             sheet.write(&line.text, Point::new(left, end.y), Anchor::Start);
-            if line.link.width() > 0.0 {
-                let link = line.link.area(end, Anchor::End);
-                sheet.write(&line.link, end, Anchor::End);
-                let under = Point::new(link.left, link.bottom());
-                sheet.push(Shape::line(under, under.by(link.width, 0.0)).outlined(Role::Muted, 1.0));
-                sheet.describe(
-                    Area::around(link.middle(), link.width / 2.0, LINK_ROW / 2.0),
-                    || format!("step:{n}"),
-                    || line.spoken.clone(),
-                );
-            }
+            let link = line.link.area(end, Anchor::End);
+            sheet.write(&line.link, end, Anchor::End);
+            let under = Point::new(link.left, link.bottom());
+            sheet.push(Shape::line(under, under.by(link.width, 0.0)).outlined(Role::Muted, 1.0));
+            sheet.describe(
+                Area::around(link.middle(), link.width / 2.0, LINK_ROW / 2.0),
+                || format!("step:{n}"),
+                || line.spoken.clone(),
+            );
             top += line.height();
         }
     }
