@@ -121,7 +121,9 @@ export class Editor {
   show(name: string, text: string) {
     const view = this.#view;
     const insert = view.state.toText(text);
-    if (this.#name === null || (name !== this.#name && !insert.eq(view.state.doc))) {
+    // Shared code keeps its history when it becomes the reader's own. A stage does not inherit that of the previous one.
+    const exerciseOf = (document: string | null) => document?.replace(/^\w+\./, "");
+    if (exerciseOf(name) !== exerciseOf(this.#name) || (name !== this.#name && !insert.eq(view.state.doc))) {
       this.#closed.set(this.#name, view.state);
       view.setState(this.#closed.get(name) ?? EditorState.create({ doc: text, extensions: this.#extensions() }));
       this.#marks = this.#language = "";

@@ -3,7 +3,7 @@
 import type { App } from "../app/app.ts";
 import { allTexts } from "../app/drafts.ts";
 import { tracked } from "../app/settled.ts";
-import { importedCode, setImportedCode } from "../course/imported-code.ts";
+import { imported, importedCode, setImportedCode } from "../course/imported-code.ts";
 import { codeIn } from "../engine/program-file.ts";
 import { fileName, save, textIn } from "../share/run-file.ts";
 import { openDialog } from "../ui/dialog.ts";
@@ -105,6 +105,7 @@ export async function openCodeFile(app: App, file: File) {
 export function replace(app: App, text: string) {
   const before = app.code.text;
   app.code.edit(text);
+  app.look.openCode("code");
   if (before === text || [app.lab?.exercise()?.code, app.code.drafts.previous].includes(before)) return;
   app.code.drafts.replaced = before;
   app.changed("code");
@@ -112,9 +113,13 @@ export function replace(app: App, text: string) {
 }
 
 /** The editor's text takes the place of the imported one, so that the reader can look at all versions and lose none. */
-function swap({ code }: App, n: number) {
-  const versions = importedCode(code.drafts.key);
-  const [other = code.text] = versions.splice(n, 1, code.text);
+function swap({ code, look }: App, n: number) {
+  const { drafts, text } = code;
+  const versions = importedCode(drafts.key);
+  const [other = text] = versions.splice(n, 1, text);
   code.edit(other);
-  setImportedCode(code.drafts.key, versions);
+  look.openCode("code");
+  // A full storage keeps the imported text. The editor's text is then stored as replaced code, or a warning appears.
+  setImportedCode(drafts.key, versions, drafts.isStored);
+  if (imported.isUnsaved(drafts.key)) drafts.replaced = text;
 }

@@ -2,7 +2,7 @@
 
 import { html } from "lit-html";
 import type { App } from "../app/app.ts";
-import type { Version } from "../app/drafts.ts";
+import { edited, type Version } from "../app/drafts.ts";
 import { t } from "../ui/language.ts";
 import { button } from "../ui/templates.ts";
 import { continueLabel, offerCopy, replace } from "./file-menu.ts";
@@ -11,7 +11,7 @@ import { earlierDraft, previousTitle } from "./other-drafts.ts";
 export function codeNotices(app: App) {
   const { refusal, program } = app.code;
   const notices = [refusal, program?.engine_change].filter(Boolean).map((text) => html`<p class="code-notice">${text}</p>`);
-  return html`${versions(app) ?? beginning(app)}<div role="status">${otherTab(app)}${notices}${unstored(app)}</div>`;
+  return html`${versions(app) ?? beginning(app) ?? newerStage(app)}<div role="status">${otherTab(app)}${notices}${unstored(app)}</div>`;
 }
 
 function unstored({ code }: App) {
@@ -49,6 +49,14 @@ function beginning(app: App) {
   return text === previous
     ? offer(app, t('This is your code from "{title}".', { title: previousTitle(app) }), t("Use the starting code"), starting)
     : offer(app, t("This is the starting code."), continueLabel(app), previous);
+}
+
+/** The previous stage's code, if the reader has changed it since this stage's. */
+function newerStage(app: App) {
+  const { key, continues, text, previous, version } = app.code.drafts;
+  if (!continues || previous === null || previous === text || version !== "mine") return null;
+  const isNewer = Number(edited.get(continues)) > Number(edited.get(key) ?? Infinity);
+  return isNewer ? offer(app, t("Your code of the previous stage is newer."), continueLabel(app), previous) : null;
 }
 
 function otherTab(app: App) {

@@ -7,5 +7,5 @@ export const imported = new Store("localStorage", "netsplit.imported-code.", { i
 
 export const importedCode = (key: string) => imported.list(key);
 
-export const setImportedCode = (key: string, texts: string[]) =>
-  imported.set(key, texts.length > 0 ? JSON.stringify(texts) : null);
+export const setImportedCode = (key: string, texts: string[], mayStore = true) =>
+  imported.set(key, texts.length > 0 ? JSON.stringify(texts) : null, mayStore);

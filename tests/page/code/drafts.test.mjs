@@ -4,7 +4,7 @@ import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { laboratory } from "../support/harness.mjs";
 import { showCode } from "../support/programs.mjs";
-import { go, settled } from "../support/reading.mjs";
+import { go, opens, settled } from "../support/reading.mjs";
 
 const lab = laboratory();
 
@@ -101,6 +101,28 @@ test("every replaced text can be restored after a reload, and a full storage get
   assert.ok(await page.evaluate(() => Object.values(localStorage).includes("// second")));
 });
 
+test("a swap with an imported version loses no text to a full storage without a warning", async (t) => {
+  const { page } = await lab.visit(t, { path: "#own/echo", calm: true });
+  await type(page, "// mine");
+  await page.evaluate(() => {
+    localStorage.setItem("netsplit.imported-code.own/echo", '["// imported"]');
+    const { setItem } = Storage.prototype;
+    Storage.prototype.setItem = function (key, value) {
+      if (value.includes(window.tooLong)) throw new DOMException("full", "QuotaExceededError");
+      setItem.call(this, key, value);
+    };
+    window.tooLong = "// mine";
+  });
+  await choose(page, "Swap with other version 1");
+  await notice(page, "The code that was replaced is not stored");
+  await page.evaluate(() => (window.tooLong = "// imported"));
+  await choose(page, "Swap with other version 1");
+  await choose(page, "Swap with other version 1");
+  await notice(page, "Your code is not stored");
+  const stored = await page.evaluate(() => Object.values(localStorage).join());
+  assert.ok(stored.includes("// mine") && stored.includes("// imported"), stored);
+});
+
 test("a tab follows the edits of another one, but not a cleared storage", async (t) => {
   const { page } = await lab.visit(t, { path: "#own/broadcast", calm: true });
   await type(page, "// older");
@@ -141,4 +163,25 @@ test("a stage begins with the previous one's code, and the way to its starting c
   await go(page, "#own/echo");
   await showCode(page);
   await shows(page, "// my echo");
+});
+
+test("a stage has an undo history of its own, and offers the previous stage's newer code", async (t) => {
+  const { page } = await lab.visit(t, { path: "#own/raft-election", calm: true });
+  const stage = async (name) => {
+    await go(page, `#own/raft-${name}`);
+    await opens(page, `own/raft-${name}`);
+    await showCode(page);
+  };
+  await type(page, "// unfinished");
+  await stage("log");
+  await notice(page, "This is your code from");
+  await page.locator(".cm-content").press("Control+z");
+  assert.equal(await code(page), "// unfinished");
+  await press(page, /^Run$/);
+  await stage("election");
+  await type(page, "// finished");
+  await stage("log");
+  await notice(page, "previous stage is newer");
+  await press(page, "Continue my code");
+  await shows(page, "// finished");
 });
