@@ -178,6 +178,8 @@ pub struct Test {
     pub seeds: Option<u32>,
     /// The least share of successful operations; the exercise's by default.
     pub success: Option<Chance>,
+    /// The number of servers, including services; the plan's by default.
+    pub servers: Option<u16>,
     /// The length of its runs; the plan's by default.
     pub end: Option<Time>,
     /// Operations at fixed times. With these or a generator, the test has none of the plan's requests.

@@ -143,6 +143,18 @@ fn a_failure_shrinks_to_one_request_and_one_healed_partition_which_a_solution_su
 }
 
 #[test]
+fn a_test_with_more_servers_keeps_the_requests_at_the_client() {
+    let text = EXERCISE.replace("name = \"Faults\"", "name = \"Faults\"\nservers = 5");
+    let text = text.replace("[plan.design]", "operations = [{ at = '1 s', client = 'client 1', ask = 'read x' }]\n[plan.design]");
+    solution();
+    assert!(grade(&text, false).passed());
+    // This run ends before the final reads, so it fails as a whole and keeps its requests.
+    let plan = shortest(&text.replace("9 s", "5 s"), 1).unwrap().plan;
+    assert_eq!((plan.cluster.servers, plan.workload.operations[0].client.index()), (5, 5));
+    assert_eq!(read(&text).plan.cluster.servers, 3);
+}
+
+#[test]
 fn mistakes_are_reported_at_their_lines() {
     for (right, wrong, line, message) in [
         ("one-partition", "one-partiton", 4, "no built-in scenario"),
@@ -151,6 +163,8 @@ fn mistakes_are_reported_at_their_lines() {
         ("\"partition\"", "\"partiton\"", 12, "unknown kind of fault"),
         ("\"partition\"", "\"crash\", chance = \"5 %\"", 12, "takes no probability"),
         ("servers = 3", "servers = 1", 12, "needs links"),
+        ("during = \"500 ms to 4 s\"", "servers = 1", 12, "needs links"),
+        ("during = \"500 ms to 4 s\"", "servers = 10", 13, "servers"),
         ("500 ms to 4 s", "1 s to 40 s", 13, "beyond the end"),
         ("during = \"500 ms to 4 s\"", "faults = [{ at = \"1 s\", do = { crash = \"n7\" } }]", 13, "n7"),
         ("[exercise]", "steps = [{ text = \"Wait\", until = \"after 1 s\" }]\n[exercise]", 2, "has no `steps`"),

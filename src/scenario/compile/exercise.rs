@@ -8,7 +8,7 @@ use crate::contract::program::TestTerms;
 use crate::scenario::diagnostic::nearest;
 use crate::scenario::exercise::{Aim, Exercise, Test};
 use crate::scenario::{library, schema as text};
-use crate::sim::plan::{Action, Plan, PlannedOperation};
+use crate::sim::plan::{Action, Cluster, Plan, PlannedOperation};
 use crate::systems;
 use std::collections::BTreeMap;
 use std::ops::Range;
@@ -34,34 +34,61 @@ impl Compiler<'_> {
         }
         self.refuse_lesson_parts(scenario);
         self.check_task(written, plan);
-        let servers = systems::open(plan).ok().and_then(|run| run.program().map(|program| program.servers));
         let test = |(i, test): (usize, &text::Test)| {
-            let path = format!("exercise.tests[{i}]");
-            self.check_test(&path, test, servers);
-            let own = own_plan(&scenario.plan, test);
-            let has_requests = test.operations.is_some() || test.generator.is_some();
-            let aim = |(i, aimed)| self.aim(&format!("{path}.aimed[{i}]"), aimed, servers.unwrap_or(0), own.end);
-            let test = Test {
-                aims: test.aimed.iter().enumerate().map(aim).collect(),
-                name: test.name.clone(),
-                seeds: test.seeds.or(written.seeds).unwrap_or(SEEDS),
-                random: test.random.clone(),
-                during_us: self.fault_period(&path, test, &own),
-                scripted: self.faults(&path, &test.faults, own.end),
-                success_ppm: test.success.or(written.success).unwrap_or_default().ppm,
-                end_us: own.end.us,
-                settings: self.settings(&path, Scope::All, &test.settings, &BTreeMap::new()),
-                workload: if has_requests { self.in_test(&path, |it| it.workload(&own)) } else { plan.workload.clone() },
-                network: self.in_test(&path, |it| it.network(&own.network)),
-                disk: disk(&own.disk),
-            };
-            self.check_opens(&path, &test, plan);
+            let (path, names) = (format!("exercise.tests[{i}]"), self.cluster);
+            let resized = test.servers.and_then(|servers| self.resize(&path, plan, servers));
+            let test = self.test(&path, test, written, &own_plan(&scenario.plan, test), resized.as_ref().unwrap_or(plan));
+            self.cluster = names;
             test
         };
         let tests = written.tests.iter().enumerate().map(test).collect();
         let text::Exercise { goal, hints, follows, continues, rules, messages, messages_per_operation, checks, .. } =
             written.clone();
         Some(Exercise { goal, hints, follows, continues, rules, messages, messages_limit: messages_per_operation, checks, tests })
+    }
+
+    /// The plan with a test's number of servers. From here on, names refer to its nodes.
+    fn resize(&mut self, path: &str, plan: &Plan, servers: u16) -> Option<Plan> {
+        let (path, resized) = (format!("{path}.servers"), Plan { cluster: Cluster { servers, ..plan.cluster }, ..plan.clone() });
+        if !(plan.nodes.is_empty() && plan.pairs.is_empty() && plan.clocks.is_empty()) {
+            self.error(
+                path,
+                "the plan has settings for individual nodes or links",
+                "remove `servers`, or the plan's `nodes`, `pairs` and `clocks`",
+            );
+            return None;
+        }
+        // These parts have the old numbers of the nodes, and the test replaces them.
+        let resized = Plan { workload: Default::default(), network: Default::default(), faults: Vec::new(), ..resized };
+        systems::open(plan).ok()?;
+        systems::open(&resized).map_err(|error| self.error(path, error.message, error.hint)).ok()?;
+        self.cluster = systems::naming(&resized).0;
+        Some(resized)
+    }
+
+    /// Compiles a test. `own` is the written plan with the test's changes, and `plan` the compiled one with its servers.
+    fn test(&mut self, path: &str, test: &text::Test, exercise: &text::Exercise, own: &text::Plan, plan: &Plan) -> Test {
+        let servers = systems::open(plan).ok().and_then(|run| run.program().map(|program| program.servers));
+        self.check_test(path, test, servers);
+        let keeps_requests = test.operations.is_none() && test.generator.is_none() && test.servers.is_none();
+        let aim = |(i, aimed)| self.aim(&format!("{path}.aimed[{i}]"), aimed, servers.unwrap_or(0), own.end);
+        let test = Test {
+            aims: test.aimed.iter().enumerate().map(aim).collect(),
+            name: test.name.clone(),
+            seeds: test.seeds.or(exercise.seeds).unwrap_or(SEEDS),
+            random: test.random.clone(),
+            during_us: self.fault_period(path, test, own),
+            scripted: self.faults(path, &test.faults, own.end),
+            success_ppm: test.success.or(exercise.success).unwrap_or_default().ppm,
+            end_us: own.end.us,
+            cluster: plan.cluster,
+            settings: self.settings(path, Scope::All, &test.settings, &BTreeMap::new()),
+            workload: if keeps_requests { plan.workload.clone() } else { self.in_test(path, |it| it.workload(own)) },
+            network: self.in_test(path, |it| it.network(&own.network)),
+            disk: disk(&own.disk),
+        };
+        self.check_opens(path, &test, plan);
+        test
     }
 
     /// Compiles a part of a plan that belongs to the test at `path`. Errors that the plan itself has are not repeated.

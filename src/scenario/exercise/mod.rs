@@ -19,7 +19,7 @@ pub use shortener::{FailingRun, Shortener};
 
 use super::schema::{RandomFault, TaskMessage};
 use crate::contract::validate::OpenError;
-use crate::sim::plan::{DiskSettings, Network, Plan, PlannedAction, Setting, Workload};
+use crate::sim::plan::{Cluster, DiskSettings, Network, Plan, PlannedAction, Setting, Workload};
 use serde::{Deserialize, Serialize};
 use std::ops::Range;
 
@@ -54,6 +54,7 @@ pub(crate) struct Test {
     /// The least share of a run's operations that must succeed.
     pub(super) success_ppm: u32,
     pub(super) end_us: u64,
+    pub(super) cluster: Cluster,
     /// The settings that differ from the plan's.
     pub(super) settings: Vec<Setting>,
     pub(super) workload: Workload,
@@ -67,6 +68,7 @@ impl Test {
         let kept = exercise.settings.iter().filter(|setting| self.settings.iter().all(|own| own.name != setting.name));
         Plan {
             seed,
+            cluster: self.cluster,
             settings: kept.chain(&self.settings).cloned().collect(),
             workload: self.workload.clone(),
             network: self.network.clone(),

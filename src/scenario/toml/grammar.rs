@@ -325,6 +325,7 @@ const TEST: Shape = Table(&[
     key("faults", &List(&FAULT), "Actions at fixed times. A test has none of the plan's faults."),
     key("seeds", &SEEDS, "Replaces the exercise's."),
     key("success", &CHANCE, "Replaces the exercise's."),
+    key("servers", &Number(1, u16::MAX as i64), "Replaces the plan's `cluster.servers`."),
     key("end", &TIME, REPLACES),
     key("operations", &List(&OPERATION), "Replaces all requests of the plan. `[]` leaves none."),
     key("generator", &GENERATOR, "Replaces all requests of the plan."),

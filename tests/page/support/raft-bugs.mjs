@@ -84,6 +84,15 @@ export const BUGS = {
         ['role !== "leader" || term !== request.term', 'role !== "leader"'],
       ],
     },
+    "it commits at the first follower's reply": {
+      fails: /five servers: electable-complete/,
+      calls: [["copies >= majority", "copies >= 2"]],
+      ticks: [["isMajority(copies) && ", ""]],
+    },
+    "it counts replies instead of followers": {
+      fails: /five servers: electable-complete/,
+      calls: [[/const copies = .*/, "const copies = (match[index] = (match[index] ?? 0) + 1);"]],
+    },
     "it takes its own length as the match": {
       fails: /electable-complete/,
       calls: [["stored(peer, prevIndex + entries.length)", "stored(peer, log.length)"]],
