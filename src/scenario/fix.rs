@@ -110,7 +110,11 @@ pub(super) fn is_same_plan(a: &Plan, b: &Plan) -> bool {
 
 impl Compiled {
     /// Whether the lesson can be told over a plan. An older link may have no clients, or none of the requests that the texts name.
+    /// An exercise fits the runs of its tests, which have requests of their own.
     pub fn fits(&self, plan: &Plan) -> bool {
+        if self.lesson.exercise.is_some() && TestTerms::of(plan).is_some() {
+            return true;
+        }
         let own = self.clone().for_plan(plan).plan;
         let (ours, theirs) = (&own.workload.operations, &plan.workload.operations);
         let shares_one = ours.iter().any(|our| theirs.iter().any(|their| our.operation == their.operation));

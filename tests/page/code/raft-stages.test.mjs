@@ -103,3 +103,17 @@ test("an aimed failure shrinks to a run that the Log view tells, with lines, and
   const solved = await notPassed(open(t, "log", withCode(plan, solution("raft/calls"))));
   assert.ok(solved.every(({ status }) => status !== "violated"));
 });
+
+test("the link of a failure opens in its exercise, although the test has requests or servers of its own", async (t) => {
+  for (const [stage, code] of [
+    ["store", open(t, "store").exercise().code],
+    ["log", solution("raft/calls", ...BUGS.log["it commits at the first follower's reply"].calls)],
+  ]) {
+    const lab = open(t, stage);
+    const { index, seed } = await judge(lab, code);
+    const { plan } = (await lab.shortestFailure(code, index, seed)).value;
+    const linked = Lab.open({ link: open(t, stage, plan).link().value }).value;
+    t.after(() => linked.free());
+    assert.equal(linked.scenario()?.id, `own/raft-${stage}`);
+  }
+});
