@@ -3,9 +3,10 @@
 use super::{Cluster, KEY, Tuning, checksum};
 use netsplit::base::{LocalTime, NodeId, WriteId};
 use netsplit::node::{Core, Effect, Effects, Input, TimerName};
-use netsplit::systems::raft::core::{Command, Config, Message, Node, NodeSet, Record, Server, Timer, notes};
+use netsplit::systems::raft::core::{Command, Config, Message, Node, Record, Server, Timer, notes};
 use netsplit::systems::replicated::kv;
 use netsplit::systems::replicated::machine::{Machine, Op};
+use netsplit::systems::replicated::quorum::NodeSet;
 use std::collections::VecDeque;
 use std::sync::Arc;
 

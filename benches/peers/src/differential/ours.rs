@@ -5,8 +5,9 @@ use super::schedule::{Change, SERVERS, Set, Settings};
 use netsplit::base::{LocalTime, NodeId, OpId, WriteId};
 use netsplit::node::{self, Core, Effect, Effects, Slot};
 use netsplit::systems::raft::core::{
-    self, Admin, Command, Config, Message, Node, NodeSet, Objection, Record, Request, Role, Rules, Server, Timer, notes,
+    self, Admin, Command, Config, Message, Node, Objection, Record, Request, Role, Rules, Server, Timer, notes,
 };
+use netsplit::systems::replicated::quorum::NodeSet;
 use netsplit::systems::replicated::{kv, machine};
 use std::sync::Arc;
 
