@@ -11,13 +11,13 @@ use crate::drawing::scene::Role;
 use crate::drawing::value::Value;
 use crate::systems::replicated::majorities::{EndCell, LogEnd};
 
-/// The least radius of a server with a log. In a crowd, logs come with the letters.
+/// The least radius of a server with a log. In a crowd, logs come with the badges: hundreds of them would halve the frame rate.
 const RADIUS_MIN: f64 = 5.0;
 
 /// Draws the logs of those servers that have none yet.
 pub(super) fn draw(labels: &mut Labels, frame: &Frame<'_>, nodes: &[&NodeView]) {
     let Some(run) = frame.run else { return };
-    let least = if frame.is_crowd() { Placement::LETTERED } else { RADIUS_MIN };
+    let least = if frame.is_crowd() { Placement::NAMED } else { RADIUS_MIN };
     let lacks_log = |node: &&&NodeView| {
         !node.client && frame.placements[node.id.index()].radius >= least && labels.logs.iter().all(|(id, _)| *id != node.id)
     };

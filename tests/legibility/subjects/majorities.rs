@@ -215,6 +215,14 @@ fn every_server_has_its_log_at_any_size_and_in_any_layout() {
 }
 
 #[test]
+fn a_crowd_has_logs_only_where_its_servers_are_large() {
+    let mut lab = opened(61, 152);
+    seek(&mut lab, 2_000_000);
+    let logs = |size| small_logs(&picture(&lab, size, Lang::En), 2);
+    assert_eq!([logs((600.0, 400.0)), logs((2000.0, 1400.0))], [0, 61]);
+}
+
+#[test]
 fn logs_are_drawn_in_pairs_and_for_both_faces_of_a_traitor() {
     let compiled = |id| library::compiled(id).expect("it is built in").expect("it compiles");
     let (two_faced, rivals) = (ended(&compiled("raft/two-faced-server")), ended(&compiled("paxos/fill-a-hole")));
