@@ -5,7 +5,7 @@ use crate::moments::ended;
 use crate::{WINDOWS, faults, write_sheet};
 use netsplit::base::{NodeId, RunSide};
 use netsplit::contract::inspect::{FieldValue, NodeStatus, field};
-use netsplit::drawing::layout::{LayoutKind, ViewOptions};
+use netsplit::drawing::layout::{Camera, LayoutKind, ViewOptions};
 use netsplit::drawing::scene::{Form, Scene, Shape, Text};
 use netsplit::lab::playback::{Goals, Playback};
 use netsplit::scenario::library;
@@ -215,11 +215,12 @@ fn every_server_has_its_log_at_any_size_and_in_any_layout() {
 }
 
 #[test]
-fn a_crowd_has_logs_only_where_its_servers_are_large() {
+fn a_crowd_has_logs_only_after_zooming_in() {
     let mut lab = opened(61, 152);
     seek(&mut lab, 2_000_000);
-    let logs = |size| small_logs(&picture(&lab, size, Lang::En), 2);
-    assert_eq!([logs((600.0, 400.0)), logs((2000.0, 1400.0))], [0, 61]);
+    let options = |zoom| ViewOptions { camera: Camera::new(zoom, 0.5, 0.5), ..ViewOptions::sized(600.0, 400.0) };
+    let [whole, near] = [1.0, 2.0].map(|zoom| small_logs(&lab.scene("cluster", &options(zoom)).expect("the view exists"), 2));
+    assert!(whole == 0 && near > 0, "{whole} and {near} logs");
 }
 
 #[test]
