@@ -11,7 +11,7 @@ use crate::drawing::scene::Role;
 use crate::drawing::value::Value;
 use crate::systems::replicated::majorities::{EndCell, LogEnd};
 
-/// The least radius of a server with a log. In a crowd, logs come with the badges: hundreds of them would halve the frame rate.
+/// The least radius of a server with a log. A crowd shows logs only when zoomed in, which saves painting hundreds of cells.
 const RADIUS_MIN: f64 = 5.0;
 
 /// Draws the logs of those servers that have none yet.
