@@ -7,7 +7,8 @@ import { DIST, ROOT } from "./harness.mjs";
 /** As much of a browser as the modules ask for when they load. It fetches the built site's files from the disk. */
 const browser = (lang) => `import { readFile } from "node:fs/promises";
   const location = new URL("http://localhost/"), navigator = { languages: ["${lang}"] }, addEventListener = () => {};
-  const document = { documentElement: { dataset: {} }, querySelector: () => null }, fetch = async (url) => new Response(await readFile(url));`;
+  const document = { documentElement: { dataset: {} }, querySelector: () => null, createElement: () => ({ getContext: () => null }) };
+  const fetch = async (url) => new Response(await readFile(url));`;
 
 /**
  * The exports of some modules, all in one object.
