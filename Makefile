@@ -14,7 +14,7 @@ test:         ## test every part: natively with fewer seeds, as wasm, and the pa
 	@scripts/test build native wasm page
 
 test-slow:    ## the rest: all seeds, the whole published page, Firefox, WebKit, the npm package and the examples
-	@scripts/test publish seeds site package
+	@scripts/test publish site+seeds package
 
 lint:         ## formatting, Biome, clippy (natively, for wasm32, of fuzz/) and the API docs
 	@scripts/lint

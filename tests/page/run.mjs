@@ -22,6 +22,7 @@ const QUICK = [
   "details/rules",
   "explorer/explorer-lab",
   "files/links",
+  "layout/styles",
   "released/calls",
   "released/pinned",
   "released/stored",
@@ -32,6 +33,9 @@ const QUICK = [
   "systems/systems",
   "time/time",
 ];
+
+/** The folders that take longest. They start first, so that no core is idle at the end. */
+const LONG = ["layout", "code", "course", "embed", "time", "story"];
 
 const ALL = readdirSync(new URL(".", import.meta.url), { recursive: true })
   .filter((path) => path.endsWith(".test.mjs"))
@@ -60,7 +64,8 @@ const names = process.argv.slice(2);
 const files = names.length > 0 ? [...new Set(names.flatMap(filesOf))] : ALL;
 const scratch = mkdtempSync(join(tmpdir(), "netsplit-"));
 const modules = [...new Set(files.map(dirname))].map((folder) => {
-  const path = join(scratch, `${folder}.mjs`);
+  // Node starts the modules in the order of their names.
+  const path = join(scratch, `${LONG.includes(folder) ? LONG.indexOf(folder) : ""}${folder}.mjs`);
   writeFileSync(
     path,
     moduleOf(
