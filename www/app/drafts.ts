@@ -107,7 +107,7 @@ export class Drafts {
     const stored = this.textOf(version);
     const isUnseen = stored !== null && stored !== this.text && stored !== text;
     texts.set(`${version} ${this.key}`, text);
-    edited.set(this.key, `${Date.now()}`);
+    if (version === "mine") edited.set(this.key, `${Date.now()}`);
     this.show(version);
     if (isUnseen) this.replaced = this.unseen = stored;
   }

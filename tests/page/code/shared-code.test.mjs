@@ -154,10 +154,13 @@ test("opening, running and editing a link's code leave the reader's own alone", 
   const visit = await open(t, "#own/broadcast");
   const { page } = visit;
   await type(page, "// mine");
+  const editedAt = () => page.evaluate(() => Number(localStorage.getItem("netsplit.code-edited.own/broadcast") ?? Number.NaN));
+  const before = await editedAt();
   await go(page, link);
   await page.getByText("This code came with a link or file.").waitFor();
   await press(page, "Run");
   await type(page, "// a copy");
+  assert.ok((await editedAt()) === before, "the next stage must not call the reader's code newer");
   await reload(visit);
   assert.equal(await text(page), "// a copy");
   await press(page, "Back to my code");
