@@ -1,18 +1,19 @@
-// The license notices that copies of the wasm and the bundles must carry.
+// The license notices that copies of the wasm, the command and the bundles must carry.
 
 import { execFileSync } from "node:child_process";
 import { readdirSync, readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 
 /**
- * The license files of the crates that the wasm depends on, as one text. A file that several crates share stands once.
+ * The license files of the crates that a build depends on, as one text. A file that several crates share stands once.
  * @param {string} root the folder of Cargo.toml
+ * @param {{ target?: string, features?: string }} build by default, that of the wasm
  * @returns {string}
  */
-export function crateLicenses(root) {
-  const target = "wasm32-unknown-unknown";
+export function crateLicenses(root, { target = "wasm32-unknown-unknown", features = "" } = {}) {
+  const options = ["--locked", `--features=${features}`];
   const cargo = (/** @type {string} */ line) =>
-    execFileSync("cargo", [...line.split(" "), "--locked"], { cwd: root, encoding: "utf8", maxBuffer: 1 << 26 });
+    execFileSync("cargo", [...line.split(" "), ...options], { cwd: root, encoding: "utf8", maxBuffer: 1 << 26 });
   const used = cargo(`tree --target ${target} --edges normal,no-proc-macro --prefix none`).split("\n");
   const { packages } = JSON.parse(cargo(`metadata --format-version 1 --filter-platform ${target}`));
   const crates = packages.filter(({ name, version }) => used.includes(`${name} v${version}`));

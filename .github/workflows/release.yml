@@ -1,5 +1,4 @@
-# The files become artifacts of the run. Nothing is published.
-name: Build a release
+name: Publish a release
 
 on:
   push:
@@ -12,18 +11,18 @@ jobs:
   site:
     runs-on: ubuntu-latest
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-node@v4
+      - uses: actions/checkout@v6
+      - uses: actions/setup-node@v6
         with:
           node-version: 22
-      - uses: actions/cache@v4
+      - uses: actions/cache@v5
         with:
           path: ~/.cache/netsplit
           key: tools-${{ hashFiles('scripts/env', 'Cargo.lock') }}
       - run: make release
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         with:
-          name: netsplit-${{ github.ref_name }}-site
+          name: site
           path: target/release-files
           if-no-files-found: error
 
@@ -31,13 +30,44 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        os: [ubuntu-latest, macos-latest, windows-latest]
+        include:
+          # Built on Ubuntu itself, the command would need a newer glibc than Debian 12 has.
+          - os: ubuntu-latest
+            container: rust:1.95-bookworm
+          - os: macos-latest
+          - os: windows-latest
     runs-on: ${{ matrix.os }}
+    container: ${{ matrix.container }}
     steps:
-      - uses: actions/checkout@v4
-      - run: cargo install --locked --path . --features cli --root target/command
-      - uses: actions/upload-artifact@v4
+      - uses: actions/checkout@v6
+      - uses: actions/setup-node@v6
         with:
-          name: netsplit-${{ github.ref_name }}-${{ runner.os }}-${{ runner.arch }}
-          path: target/command/bin
+          node-version: 22
+      - run: scripts/release command
+        shell: bash
+      - uses: actions/upload-artifact@v7
+        with:
+          name: command-${{ runner.os }}
+          path: target/release-files
           if-no-files-found: error
+
+  publish:
+    needs: [site, command]
+    runs-on: ubuntu-latest
+    permissions:
+      contents: write
+    env:
+      GH_TOKEN: ${{ github.token }}
+      GH_REPO: ${{ github.repository }}
+    steps:
+      - uses: actions/download-artifact@v7
+        with:
+          path: files
+          merge-multiple: true
+      # The release already exists if its tag was made on the Releases page.
+      - run: |
+          if gh release view "$GITHUB_REF_NAME"; then
+            gh release upload "$GITHUB_REF_NAME" files/* --clobber
+          else
+            gh release create "$GITHUB_REF_NAME" files/* --verify-tag --generate-notes
+          fi

@@ -25,14 +25,26 @@ jobs:
       NETSPLIT_PROFILE: page
       NETSPLIT_TOOLS: /opt/netsplit
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-node@v4
+      - uses: actions/checkout@v6
+      - uses: actions/setup-node@v6
         with:
           node-version: 22
-      - uses: actions/cache@v4
+      - uses: actions/cache@v5
         with:
           path: /opt/netsplit
           key: debian-tools-${{ hashFiles('scripts/env', 'Cargo.lock') }}
-      - run: make test
-      - run: make lint
-      - run: make test-slow
+      # The container runs as root, and Firefox refuses to start in GitHub's home folder, which belongs to another user.
+      - run: HOME=/root make test
+      - run: HOME=/root make lint
+      - run: HOME=/root make test-slow
+
+  # The command has code for each operating system, which must compile before a release needs it.
+  check:
+    strategy:
+      fail-fast: false
+      matrix:
+        os: [macos-latest, windows-latest]
+    runs-on: ${{ matrix.os }}
+    steps:
+      - uses: actions/checkout@v6
+      - run: cargo check --locked --features cli
