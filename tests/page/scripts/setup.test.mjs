@@ -61,3 +61,15 @@ test("the set-up names the missing program and the command before it calls sudo"
   const { stdout } = setUpFirefox(t, { node: '[ "$1" = --version ] && echo v22.0.0' });
   assert.match(stdout, /^setup: Firefox is missing.*sudo apt-get install .*firefox-esr\n.*\nSUDO apt-get update/);
 });
+
+test("without a recent Node.js, the set-up installs nothing and says where to get one", (t) => {
+  for (const [node, cause] of [
+    ["exit 127", /Node\.js is missing/],
+    ["echo v18.19.0", /Node\.js v18\.19\.0 is too old/],
+  ]) {
+    const { status, stdout, stderr } = setUpFirefox(t, { node });
+    assert.deepEqual([status, stdout], [1, ""]);
+    assert.match(stderr, cause);
+    assert.match(stderr, /20\.12 or later.*nodejs\.org/);
+  }
+});
