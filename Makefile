@@ -10,11 +10,11 @@ run:          ## build the page and serve it (PORT=8080)
 check:        ## the quick checks, for after a change
 	@scripts/check
 
-test:         ## test every part: natively with fewer seeds, as wasm, and the page's main paths
+test:         ## test every part: natively (cargo test), as wasm, and the page's main paths
 	@scripts/test build native wasm page
 
-test-slow:    ## the rest: all seeds, the whole published page, Firefox, WebKit, the npm package and the examples
-	@scripts/test publish site+seeds package
+test-slow:    ## the rest: all cases of the native tests, the whole published page, Firefox, WebKit, the npm package and the examples
+	@scripts/test publish cases example site package
 
 lint:         ## formatting, Biome, clippy (natively, for wasm32, of fuzz/) and the API docs
 	@scripts/lint

@@ -34,6 +34,9 @@
 //! [`systems`], [`timeline`], [`search`], [`scenario`], [`share`], [`view`], [`lab`], and `web`, the only one that uses the browser.
 //! ARCHITECTURE.md has the map and the invariants.
 
+// The unit tests are native: they need `proptest` and `ts_rs`, and the wasm runner does not run `#[test]`.
+#![cfg(not(all(test, target_arch = "wasm32")))]
+
 #[cfg(doctest)]
 #[doc = include_str!("../docs/adding-a-system.md")]
 mod adding_a_system {}
@@ -63,5 +66,11 @@ pub mod words;
 #[cfg(test)]
 #[path = "web/tests.rs"]
 mod web_tests;
+
+/// How much a slow unit test tries: a sample, unless `NETSPLIT_ALL_CASES` is set.
+#[cfg(test)]
+fn sample_or_all<T>(sample: T, all: T) -> T {
+    if std::env::var_os("NETSPLIT_ALL_CASES").is_some() { all } else { sample }
+}
 
 released_names!(root);

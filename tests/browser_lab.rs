@@ -194,7 +194,7 @@ async fn seeks_and_runs_are_promises() {
 }
 
 #[wasm_bindgen_test]
-async fn long_work_is_called_off_by_its_signal_or_replaced_by_a_later_call() {
+async fn long_work_is_aborted_by_its_signal_or_replaced_by_a_later_call() {
     let lab = Handle::default();
     let aborted = lab.wait("seekTime", "[9000000, {signal: AbortSignal.abort()}]").await;
     assert_eq!(code(&aborted), "aborted");
@@ -214,7 +214,7 @@ async fn long_work_is_called_off_by_its_signal_or_replaced_by_a_later_call() {
 }
 
 #[wasm_bindgen_test]
-async fn acting_in_the_past_branches_and_undo_brings_the_old_future_back() {
+async fn acting_in_the_past_forks_and_undo_restores_the_original_branch() {
     let lab = Handle::default();
     ok(lab.wait("seekTime", "[4000000]").await);
     let original = lab.fingerprint();
@@ -390,7 +390,7 @@ async fn no_bad_value_throws_or_changes_anything() {
 }
 
 #[wasm_bindgen_test]
-fn locks_and_calls_refuse_what_makes_no_sense_to_them() {
+fn locks_and_calls_refuse_invalid_input() {
     for (scenario, client, operations, settings) in [
         (
             "lock/first-lock",

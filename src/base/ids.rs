@@ -379,7 +379,7 @@ mod tests {
             #![proptest_config(proptest::prelude::ProptestConfig { failure_persistence: None, ..Default::default() })]
 
             #[test]
-    fn every_id_is_had_again_from_its_text(kind in 0usize..10, from in 0u16..16_384, to in 0u16..16_384, n in 0..u32::MAX) {
+    fn every_id_round_trips_as_text(kind in 0usize..10, from in 0u16..16_384, to in 0u16..16_384, n in 0..u32::MAX) {
                 let kinds: Vec<PlaceKind> = PlaceKind::OF_NODE.into_iter().chain(PlaceKind::OF_LINK).collect();
                 let place = match kinds.get(kind) {
                     Some(kind) => Place::of_link(*kind, NodeId(from), NodeId(to)),

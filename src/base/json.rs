@@ -327,7 +327,7 @@ mod tests {
 
     proptest! {
         #[test]
-        fn what_is_written_is_json_and_reads_back(row in rows()) {
+        fn output_is_valid_json_and_round_trips(row in rows()) {
             let json: Value = serde_json::from_str(&to_json(&row)).unwrap();
             prop_assert_eq!(decode::<Row>(&json), Ok(row.clone()));
             // Numbers that JavaScript holds are what serde_json makes of them.

@@ -69,7 +69,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn seats_keep_their_names() {
+    fn seat_numbers_round_trip() {
         let again = |written| seat(written).map(name);
         assert_eq!(["0A", "14a", "99Z"].map(again), ["0A", "14A", "99Z"].map(|name| Some(name.to_owned())));
         assert_eq!(["100A", "A", "14", "14ä", "x", ""].map(seat), [None; 6]);

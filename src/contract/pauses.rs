@@ -47,7 +47,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn what_was_due_in_a_pause_may_be_late_until_the_node_goes_on() {
+    fn a_pause_excuses_lateness_until_the_node_resumes() {
         let (mut pauses, node) = (Pauses::default(), NodeId(3));
         let mut happens = |kind, now_us| pauses.event(kind, node, || now_us);
         happens(EventKind::Paused, 100_000);

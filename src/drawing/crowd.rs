@@ -195,7 +195,7 @@ mod tests {
     }
 
     #[test]
-    fn halves_by_number_are_halves_of_the_picture() {
+    fn each_half_of_the_nodes_fills_one_half_of_the_picture() {
         let area = Area { left: 0.0, top: 0.0, width: 1100.0, height: 580.0 };
         let right = rings(200, area).places.iter().take(100).filter(|p| p.x >= 550.0).count();
         assert!(right >= 97, "{right} of the first hundred are on the right");

@@ -239,7 +239,7 @@ mod tests {
     }
 
     #[test]
-    fn five_nodes_keep_their_names_on_the_stage_of_a_telephone_also_when_it_is_lower() {
+    fn five_nodes_keep_their_names_on_the_stage_of_a_phone_also_when_it_is_lower() {
         for height in [240.0, 247.0, 260.0, 280.0] {
             let radius = placements(5, 1, 360.0, height, LayoutKind::Ring)[0].radius;
             assert!(radius >= Placement::NAMED, "{height} high: {radius}");
@@ -247,7 +247,7 @@ mod tests {
     }
 
     #[test]
-    fn five_nodes_keep_their_letters_on_the_low_stages_of_embeds_and_of_telephones_on_their_side() {
+    fn five_nodes_keep_their_letters_on_the_low_stages_of_embeds_and_of_phones_on_their_side() {
         for (width, height) in [(320.0, 140.0), (320.0, 150.0), (420.0, 176.0), (480.0, 190.0), (740.0, 150.0)] {
             let placements = placements(5, 1, width, height, LayoutKind::Ring);
             for (i, placement) in placements.iter().enumerate() {

@@ -30,7 +30,7 @@ mod tests {
     }
 
     #[test]
-    fn no_mark_of_the_axis_says_what_the_next_one_says() {
+    fn adjacent_ticks_have_different_labels() {
         for step in [1_000.0, 2_000.0, 50_000.0, 100_000.0, 500_000.0, 1e6, 5e6] {
             for from in [0.0_f64, 950_000.0, 1e7, 99e6, 3e8] {
                 let marks =

@@ -546,7 +546,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_read_comes_in_order_and_around_what_is_selected() {
+    fn screen_reader_targets_are_ordered_and_surround_the_selection() {
         let mut scene = Scene::new(100.0, 100.0, "test");
         for id in ["message:a", "node:1", "link:0:1", "node:2", "message:b", "node:3"] {
             scene.push(Shape::circle(Point::default(), 9.0).named(id, id));

@@ -250,7 +250,7 @@ mod tests {
     }
 
     #[test]
-    fn texts_cannot_break_out() {
+    fn texts_are_escaped() {
         let mut scene = Scene::new(10.0, 10.0, "a & b");
         scene.push(Shape::text(Point::new(1.0, 1.0), "</text><script>", 12.0));
         scene.push(Shape::circle(Point::new(1.0, 1.0), 1.0).filled(Role::Ink).named("\"x\"", "<b>"));

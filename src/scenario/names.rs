@@ -168,7 +168,7 @@ mod tests {
     }
 
     #[test]
-    fn what_a_system_does_not_have_is_refused_where_it_stands() {
+    fn an_unknown_name_is_refused_with_its_position() {
         for (system, text, column, message, hint) in [
             ("raft", "no event raft.comits at S1", 10, "unknown event `raft.comits`", "did you mean `raft.commits`?"),
             ("raft", "3 x event becomes-leader", 11, "`becomes-leader`", "did you mean `raft.becomes-leader`?"),
@@ -193,7 +193,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_rare_is_taken() {
+    fn rarely_used_names_are_accepted() {
         for (system, text) in [
             ("raft", "event raft.disk-contradicts or event world.redrawn or event world.missed at S1"),
             ("raft", "S1.role = Leader and S1.role = raft.role.leader and S1.status = not-started"),

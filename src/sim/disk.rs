@@ -292,7 +292,7 @@ mod tests {
     }
 
     #[test]
-    fn a_lucky_crash_keeps_it() {
+    fn a_crash_may_keep_unsynced_writes() {
         let mut disk = disk(0, 0);
         disk.crash(Some(1), &mut FaultCounts::default());
         assert_eq!(disk.read().len(), 4);

@@ -553,13 +553,13 @@ mod tests {
     }
 
     #[test]
-    fn a_ring_leaves_neighbours_and_strangers() {
+    fn a_ring_partition_connects_only_neighbors_and_unlisted_nodes() {
         let pairs = cut_pairs(Cut::Ring(nodes(&[0, 1, 2, 3])));
         assert_eq!(pairs, [(0, 2), (1, 3), (2, 0), (3, 1)]);
     }
 
     #[test]
-    fn one_way_is_one_way() {
+    fn a_one_way_partition_blocks_only_one_direction() {
         assert_eq!(cut_pairs(Cut::OneWay { from: nodes(&[0]), to: nodes(&[1, 2]) }), [(0, 1), (0, 2)]);
     }
 

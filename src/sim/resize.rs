@@ -137,7 +137,7 @@ mod tests {
     use crate::sim::plan::{Operation, PlannedAction, PlannedOperation};
 
     #[test]
-    fn clients_stay_clients_and_what_is_gone_is_left_out() {
+    fn resizing_renumbers_clients_and_drops_removed_nodes() {
         let mut plan = Plan { cluster: Cluster { servers: 5, clients: 2 }, ..Plan::new("raft", 5, 1) };
         let operation = Operation { verb: "get".into(), key: "x".into(), args: Vec::new(), target: Some(NodeId(4)) };
         plan.workload.operations = vec![PlannedOperation { at_us: 1, client: NodeId(6), operation }];

@@ -327,7 +327,7 @@ mod tests {
     }
 
     #[test]
-    fn what_differs_outside_the_cone_is_found() {
+    fn a_difference_outside_the_causal_cone_is_found() {
         let cluster = Cluster { servers: 3, clients: 0 };
         let crash = |node| Intervention { at: Default::default(), n: 0, action: Action::Crash(NodeId(node)) };
         let original = [event(0, 0, 1, None), event(1, 0, 2, Some((0, 0))), event(2, 0, 3, None)];

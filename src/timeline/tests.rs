@@ -239,7 +239,7 @@ fn undo_forks_without_the_intervention_and_keeps_later_ones() {
 }
 
 #[test]
-fn what_was_done_as_one_is_undone_as_one_and_what_came_before_and_after_stays() {
+fn grouped_actions_are_undone_together_and_others_stay() {
     let mut session = session(8);
     session.seek(200);
     let before = (session.cursor().position, session.fingerprint());

@@ -552,7 +552,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn numbers_of_every_size_come_back_from_their_groups() {
+    fn variable_length_integers_round_trip() {
         let mut bytes = Vec::new();
         let values = [0, 1, 127, 128, 300, u32::MAX as u64, u64::MAX - 1, u64::MAX, 1 << 63];
         values.iter().for_each(|value| put(&mut bytes, *value));

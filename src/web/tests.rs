@@ -1,7 +1,7 @@
 //! Generates `rows.d.ts` from the Rust types. `NETSPLIT_REWRITE=1 cargo test --lib web_tests` writes it.
 //!
 //! A row derives `ts_rs::TS` in tests and is listed in `declarations`, unless a listed row contains it. A string field names its
-//! values with `ts(type = "'a' | 'b'")`, and `tests/lab_types.rs` compares those with real rows.
+//! values with `ts(type = "'a' | 'b'")`, and `tests/sources/lab_types.rs` compares those with real rows.
 
 #[allow(dead_code)]
 mod rows;

@@ -219,7 +219,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn places_are_filled_and_words_follow_numbers() {
+    fn placeholders_are_filled_and_plurals_follow_numbers() {
         let args = [("n", Arg::Number(1)), ("m", Arg::Number(3)), ("who", Arg::from("S1"))];
         assert_eq!(
             fill("{who} takes {n} {n|entry|entries}, then {m} {m|entry|entries}.", &args),

@@ -79,7 +79,7 @@ fn check_sentence(lang: Lang, key: &str, sentence: &str) {
 }
 
 #[test]
-fn many_nodes_are_told_by_three_names_and_their_number() {
+fn many_nodes_are_described_by_three_names_and_their_number() {
     let names = |count: u16| {
         let ids: Vec<NodeId> = (0..count).map(NodeId).collect();
         render::nodes(Lang::En, &ids, Cluster { servers: 1_000, clients: 0 }.into())
@@ -91,7 +91,7 @@ fn many_nodes_are_told_by_three_names_and_their_number() {
 }
 
 #[test]
-fn sources_are_told_in_the_language_and_titles_left_alone() {
+fn sources_are_described_in_the_language_and_titles_left_alone() {
     let told = |written| source(Lang::De, written);
     assert_eq!(
         told("Ongaro and Ousterhout 2014, section 5.3 and figure 2"),
@@ -112,14 +112,14 @@ fn sources_are_told_in_the_language_and_titles_left_alone() {
 }
 
 #[test]
-fn no_key_stands_twice_in_the_table() {
+fn text_keys_are_unique() {
     let mut seen = BTreeSet::new();
     let twice = texts().find(|(key, _)| !seen.insert(*key));
     assert_eq!(twice, None);
 }
 
 #[test]
-fn every_language_has_every_key_with_the_same_places() {
+fn every_language_has_every_key_with_the_same_placeholders() {
     for lang in Lang::ALL.into_iter().filter(|lang| *lang != Lang::En) {
         for (key, english) in texts() {
             let text = lang::text(lang, key).unwrap_or_else(|| panic!("{} has no {key}", lang.code()));
@@ -335,7 +335,7 @@ fn a_count_of_servers_is_given_only_where_all_of_them_form_one_majority() {
 }
 
 #[test]
-fn one_entry_is_not_told_as_a_range() {
+fn one_entry_is_not_described_as_a_range() {
     let accepts = |first, last| sentence(Lang::En, &Note::new(&notes::ACCEPTS, [0, first, last]), Some(NodeId(1)), &names());
     assert_eq!(accepts(5, 5), "S2 appends entry 5 from S1 to its log.");
     assert_eq!(accepts(5, 7), "S2 appends entries 5 to 7 from S1 to its log.");
@@ -429,7 +429,7 @@ fn actions() -> Vec<Action> {
 }
 
 #[test]
-fn every_action_is_told_in_the_second_and_in_the_third_person() {
+fn every_action_is_described_in_the_second_and_in_the_third_person() {
     for (lang, action) in Lang::ALL.into_iter().flat_map(|lang| actions().into_iter().map(move |action| (lang, action))) {
         let you = if lang == Lang::De { "Sie " } else { "You " };
         let told = |by_hand| action_sentence(lang, &action, by_hand, None, &names());
@@ -496,7 +496,7 @@ fn every_event_of_the_world_has_a_key_a_level_and_a_sentence() {
 }
 
 #[test]
-fn what_happens_most_has_a_sentence_for_each_kind() {
+fn frequent_events_have_a_sentence_for_each_kind() {
     let at_node = Place::of_node(PlaceKind::Node, NodeId(0));
     let lost = Place::of_link(PlaceKind::Loss, NodeId(0), NodeId(2));
     for (lang, info) in Lang::ALL.into_iter().flat_map(|lang| crate::systems::systems().into_iter().map(move |info| (lang, info)))
@@ -551,7 +551,7 @@ fn user_actions_are_described_in_the_second_person() {
 }
 
 #[test]
-fn the_weightiest_note_is_the_sentence_for_everybody() {
+fn the_most_important_note_gives_an_events_sentence() {
     let delivered = event(Place::of_node(PlaceKind::Node, NodeId(2)), EventKind::Delivered, EventId::NONE);
     let counts = Note::new(&notes::COUNTS_VOTE, [4, 0b11100, 3, 3]);
     let leads = Note::new(&notes::BECOMES_LEADER, [4, 0b11100, 3, 5]);
@@ -573,7 +573,7 @@ fn a_system_names_epochs_like_the_system_it_is_built_on() {
 }
 
 #[test]
-fn what_a_system_declares_has_words() {
+fn every_name_that_a_system_declares_has_a_text() {
     for entry in SYSTEMS {
         let views = (entry.info)().views.iter().map(|view| format!("view.{view}.name"));
         for key in views.chain([format!("system.{}", entry.id), format!("shelf.{}", entry.shelf.id)]) {

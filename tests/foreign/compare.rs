@@ -1,6 +1,6 @@
 //! Two executions compared: what is in both, what in one only, what heard otherwise, and which difference comes first.
 
-use crate::shiviz;
+use crate::foreign::shiviz;
 use netsplit::import::traces::compare::{Comparison, Mark, Side};
 use netsplit::import::traces::{Imported, Trace};
 use netsplit::timeline::causal_graph::Axis;
@@ -42,7 +42,7 @@ fn the_same_executions_have_no_difference_in_whatever_order_the_hosts_come() {
 }
 
 #[test]
-fn an_event_more_is_found_and_what_follows_stays_the_same() {
+fn an_extra_event_is_found_and_later_events_still_match() {
     let one = [r#"a {"a":1} x"#, r#"a {"a":2} y"#, r#"a {"a":3} z"#];
     let other = [r#"a {"a":1} x"#, r#"a {"a":2} once more"#, r#"a {"a":3} y"#, r#"a {"a":4} z"#];
     assert_eq!(told(&two(&one, &other)), ["at a, only B has \u{201c}once more\u{201d} (event 2)."]);
@@ -50,7 +50,7 @@ fn an_event_more_is_found_and_what_follows_stays_the_same() {
 }
 
 #[test]
-fn what_comes_first_is_what_nothing_that_differs_came_before() {
+fn the_first_difference_has_no_differing_causal_predecessor() {
     // In the file, c stands first; but what differs there follows from what differs at b.
     let one = [r#"c {"c":1, "b":1, "a":1} hears yes"#, r#"b {"b":1, "a":1} says yes"#, r#"a {"a":1} asks"#];
     let other = [r#"c {"c":1, "b":1, "a":1} hears no"#, r#"b {"b":1, "a":1} says no"#, r#"a {"a":1} asks"#];
@@ -60,7 +60,7 @@ fn what_comes_first_is_what_nothing_that_differs_came_before() {
 }
 
 #[test]
-fn who_has_heard_of_somebody_else_differs_with_the_same_text() {
+fn events_with_equal_texts_and_different_senders_differ() {
     let one = [r#"a {"a":1} asks"#, r#"b {"b":1} asks"#, r#"c {"c":1, "a":1} grants"#];
     let other = [r#"a {"a":1} asks"#, r#"b {"b":1} asks"#, r#"c {"c":1, "b":1} grants"#];
     let imported = two(&one, &other);
@@ -71,7 +71,7 @@ fn who_has_heard_of_somebody_else_differs_with_the_same_text() {
 }
 
 #[test]
-fn what_follows_from_a_difference_does_not_differ_by_itself() {
+fn consequences_of_a_difference_are_not_reported_again() {
     // The server hears of the client's third event in place of its second: the same event, one place on.
     let one = [r#"a {"a":1} x"#, r#"a {"a":2} sends"#, r#"b {"b":1, "a":2} hears"#];
     let other = [r#"a {"a":1} x"#, r#"a {"a":2} waits"#, r#"a {"a":3} sends"#, r#"b {"b":1, "a":3} hears"#];
@@ -86,7 +86,7 @@ fn a_host_that_only_one_has_is_named() {
 }
 
 #[test]
-fn what_is_in_both_stands_in_one_column() {
+fn common_events_share_a_column() {
     let one = [r#"a {"a":1} x"#, r#"a {"a":2} y"#, r#"b {"b":1, "a":2} hears"#];
     let other = [r#"a {"a":1} x"#, r#"a {"a":2} once more"#, r#"a {"a":3} y"#, r#"b {"b":1, "a":3} hears"#];
     let imported = two(&one, &other);

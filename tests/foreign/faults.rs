@@ -1,6 +1,6 @@
 //! What is wrong with a file is told with line and column, what was expected, in both languages; and the rest is read.
 
-use crate::{found, jsonl, read, shiviz};
+use crate::foreign::{found, jsonl, read, shiviz};
 use netsplit::import::traces::{Format, Imported, Importer, Options};
 use netsplit::view::findings;
 use netsplit::words::Lang;
@@ -32,7 +32,7 @@ fn events(imported: &Imported) -> usize {
 }
 
 #[test]
-fn clocks_that_cannot_be_read_are_told_and_the_rest_is_kept() {
+fn clocks_that_cannot_be_read_are_reported_and_the_rest_is_kept() {
     let imported =
         go(&[r#"a {"a":1}"#, r#"a {"a":2, b:1}"#, r#"a {"a":2, "b":1.5}"#, r#"a {"b":1}"#, r#"a {"a":-2}"#, r#"a {"a":2}"#]);
     check(&imported, &[("clock-json", 5, 11), ("clock-json", 7, 16), ("clock-own", 9, 3), ("clock-json", 11, 8)]);
@@ -41,7 +41,7 @@ fn clocks_that_cannot_be_read_are_told_and_the_rest_is_kept() {
 }
 
 #[test]
-fn counts_that_skip_start_late_or_stand_twice_are_told() {
+fn skipped_late_and_duplicate_counters_are_reported() {
     let imported = go(&[r#"a {"a":2}"#, r#"a {"a":4}"#, r#"a {"a":4}"#, r#"b {"b":1}"#]);
     check(&imported, &[("clock-start", 3, 4), ("clock-gap", 5, 4), ("clock-twice", 7, 4)]);
     assert_eq!((events(&imported), imported.traces[0].left_out), (3, 1));
@@ -57,7 +57,7 @@ fn the_order_of_the_file_does_not_matter() {
 }
 
 #[test]
-fn references_that_lead_nowhere_are_told() {
+fn dangling_references_are_reported() {
     let imported =
         go(&[r#"a {"a":1, "c":1}"#, r#"a {"a":2, "b":7}"#, r#"b {"b":1}"#, r#"b {"b":3}"#, r#"a {"a":3, "b":7, "c":1}"#]);
     check(
@@ -69,7 +69,7 @@ fn references_that_lead_nowhere_are_told() {
 }
 
 #[test]
-fn vectors_that_contradict_each_other_are_told_with_both_lines() {
+fn vectors_that_contradict_each_other_are_reported_with_both_lines() {
     // b knows a's second event, and a's second knows c; b does not know c.
     let imported = go(&[r#"c {"c":1}"#, r#"a {"a":1}"#, r#"a {"a":2, "c":1}"#, r#"b {"b":1, "a":2}"#]);
     check(&imported, &[("clock-merge", 9, 3)]);
@@ -84,14 +84,14 @@ fn vectors_that_contradict_each_other_are_told_with_both_lines() {
 }
 
 #[test]
-fn events_that_know_each_other_are_told_and_still_have_an_order() {
+fn a_causal_cycle_is_reported_and_its_events_are_still_ordered() {
     let imported = go(&[r#"a {"a":1, "b":1}"#, r#"b {"b":1, "a":1}"#, r#"c {"c":1, "a":1, "b":1}"#]);
     check(&imported, &[("clock-cycle", 3, 11)]);
     assert_eq!(events(&imported), 3);
 }
 
 #[test]
-fn a_parent_is_what_no_other_parent_knew() {
+fn parents_are_the_transitive_reduction() {
     let imported = go(&[r#"a {"a":1}"#, r#"b {"b":1, "a":1}"#, r#"c {"c":1, "a":1, "b":1}"#]);
     check(&imported, &[]);
     let trace = &imported.traces[0];
@@ -101,7 +101,7 @@ fn a_parent_is_what_no_other_parent_knew() {
 }
 
 #[test]
-fn patterns_are_refused_with_their_place() {
+fn patterns_are_refused_with_their_position() {
     let wrong = |pattern: &str| {
         let imported = shiviz(&format!("{pattern}\n\na {{\"a\":1}}\nx\n"));
         check(&imported, &found(&imported));
@@ -136,7 +136,7 @@ fn patterns_are_refused_with_their_place() {
 }
 
 #[test]
-fn a_log_that_the_parser_does_not_match_is_told_with_its_first_line() {
+fn a_log_that_the_parser_does_not_match_is_reported_with_its_first_line() {
     let imported = shiviz(&format!("{GO}2026-11-26 hello\n"));
     check(&imported, &[("no-events", 3, 1), ("passed-over", 3, 1)]);
     assert!(imported.traces.is_empty() && imported.partial());
@@ -154,7 +154,7 @@ fn lines_that_match_nothing_are_counted_and_do_not_matter() {
 }
 
 #[test]
-fn executions_are_parted_named_and_told_if_two_have_one_name() {
+fn executions_are_split_and_named_and_duplicate_names_are_reported() {
     let parser = r"(?<host>\S*) (?<clock>{.*})\n(?<event>.*)";
     let log = format!(
         "{parser}\n^=== (?<trace>.*) ===$\na {{\"a\":1}}\nx\n=== one ===\na {{\"a\":1}}\nx\na {{\"a\":2}}\nx\n=== two ===\n\n=== one ===\na {{\"a\":1}}\ny\n"
@@ -173,7 +173,7 @@ fn traces_of_tla_with_escaped_quotes_are_read() {
 }
 
 #[test]
-fn files_from_elsewhere_are_read_and_told() {
+fn files_from_elsewhere_are_read_and_reported() {
     let text = format!("{GO}a {{\"a\":1}}\nx ä\nb {{\"b\":1, \"a\":1}}\ny\n");
     let wide: Vec<u8> = format!("\u{feff}{text}").encode_utf16().flat_map(u16::to_le_bytes).collect();
     let imported = read(Format::Shiviz, &wide);
@@ -228,7 +228,7 @@ fn json_lines_without_vectors_get_them() {
 }
 
 #[test]
-fn lines_that_are_no_events_are_told() {
+fn lines_that_are_no_events_are_reported() {
     let imported = jsonl(concat!(
         "{\"host\":\"a\",\"clock\":{\"a\":1},\"event\":\"x\"}\n",
         "{\"host\":\"a\" \"clock\":{}}\n",

@@ -1,6 +1,6 @@
 //! Files that mean harm: no panic, no work beyond what their size allows, always a reason.
 
-use crate::{found, read, shiviz};
+use crate::foreign::{found, read, shiviz};
 use netsplit::import::traces::{Format, Imported, Importer, Options, Progress};
 use proptest::prelude::*;
 
@@ -67,7 +67,7 @@ fn hostile_patterns_take_work_that_grows_with_the_size() {
 }
 
 #[test]
-fn a_pattern_that_takes_too_long_is_told_and_what_was_read_is_kept() {
+fn a_pattern_that_takes_too_long_is_reported_and_what_was_read_is_kept() {
     // Each way through the optional parts is another one; each line is tried from its beginning.
     let log = format!(
         "(?<host>a)(?<clock>{{.*}})?(?<event>(b?(a|b)?){{300}}c)|(?<x>y)\n\n{}",
@@ -173,7 +173,7 @@ fn brute(events: &[(usize, [u32; 4])]) -> (bool, Vec<Vec<(usize, u32)>>) {
 }
 
 #[test]
-fn what_is_read_in_slices_is_the_same() {
+fn a_sliced_import_equals_an_unsliced_one() {
     let parser = "(?<host>\\S*) (?<clock>{.*})\\n(?<event>.*)\n^=== (?<trace>.*) ===$\n";
     let mut log = parser.to_owned();
     for execution in 0..3 {
@@ -208,7 +208,7 @@ proptest! {
     #![proptest_config(ProptestConfig { failure_persistence: None, cases: 600, ..Default::default() })]
 
     #[test]
-    fn any_bytes_are_a_trace_or_a_reason(bytes in prop::collection::vec(any::<u8>(), 0..300)) {
+    fn any_bytes_give_a_trace_or_a_diagnostic(bytes in prop::collection::vec(any::<u8>(), 0..300)) {
         for (_, format) in Format::ALL {
             let imported = bounded(format, &bytes);
             prop_assert!(!imported.traces.is_empty() || imported.findings.errors > 0);
@@ -216,7 +216,7 @@ proptest! {
     }
 
     #[test]
-    fn logs_that_are_nearly_right_are_a_trace_or_a_reason(
+    fn slightly_damaged_logs_give_a_trace_or_a_diagnostic(
         lines in prop::collection::vec("[abc] \\{(\"[abc]\":[0-4],? ?){0,3}\\}|[a-c =]{0,6}|=== [ab] ===|\\{\"host\":\"[ab]\",\"(clock|after)\":\\{\"[ab]\":[0-3]\\}\\}", 0..60),
     ) {
         let log = lines.join("\n");
@@ -267,7 +267,7 @@ proptest! {
     #![proptest_config(ProptestConfig { failure_persistence: None, cases: 100, ..Default::default() })]
 
     #[test]
-    fn patterns_and_texts_of_strangers_take_work_that_grows_with_the_size(
+    fn random_patterns_and_texts_take_linear_work(
         pattern in "(\\(?[ab.\\[\\]^*+?{}|0-9,)]){0,24}", piece in "[ab\\n {}\":1]{1,40}",
     ) {
         let log = format!("(?<host>[ab]*)(?<clock>{pattern})(?<event>.*)\n\n{}", piece.repeat(LARGE / piece.len()));

@@ -1,6 +1,6 @@
 //! JSON Lines: what a line may say besides its event, and what happens to one that cannot be used.
 
-use crate::{found, jsonl};
+use crate::foreign::{found, jsonl};
 use netsplit::import::traces::trace::FIELDS_MAX;
 use netsplit::import::traces::{Format, Imported, Importer, Options, Trace};
 use netsplit::view::findings;
@@ -29,7 +29,7 @@ fn sentence(imported: &Imported) -> String {
 }
 
 #[test]
-fn times_that_not_every_event_has_are_kept_and_told() {
+fn times_that_not_every_event_has_are_kept_and_reported() {
     let imported = jsonl(concat!(
         "{\"host\":\"b\",\"event\":\"late\",\"at_us\":90}\n",
         "{\"host\":\"a\",\"event\":\"early\",\"at_us\":10}\n",
@@ -44,7 +44,7 @@ fn times_that_not_every_event_has_are_kept_and_told() {
 }
 
 #[test]
-fn times_that_contradict_the_order_are_kept_and_told_with_both_lines() {
+fn times_that_contradict_the_order_are_kept_and_reported_with_both_lines() {
     let imported = jsonl(concat!(
         "{\"host\":\"a\",\"event\":\"sends\",\"at_us\":50}\n",
         "{\"host\":\"b\",\"event\":\"receives\",\"at_us\":40,\"after\":{\"a\":1}}\n",
@@ -93,7 +93,7 @@ fn a_line_that_is_left_out_keeps_its_place_among_those_of_its_host() {
 }
 
 #[test]
-fn a_time_that_is_none_is_a_field_and_the_event_stays() {
+fn an_invalid_time_becomes_a_field_of_its_event() {
     for written in ["-3", "\"noon\"", "true", "99999999999999999999"] {
         let imported = jsonl(&format!("{{\"host\":\"a\",\"event\":\"e\",\"at_us\":{written},\"size\":1}}\n"));
         assert_eq!((found(&imported), imported.partial()), (vec![("json-time", 1, 33)], false), "{written}");
@@ -106,7 +106,7 @@ fn a_time_that_is_none_is_a_field_and_the_event_stays() {
 }
 
 #[test]
-fn a_field_may_be_as_deep_as_it_likes() {
+fn deeply_nested_fields_are_read() {
     for depth in [65, 100_000] {
         let deep = format!("{}{}{}", "[{\"k\":".repeat(depth), "null", "}]".repeat(depth));
         let imported = jsonl(&format!("{{\"host\":\"a\",\"event\":\"e\",\"deep\":{deep}}}\n"));
@@ -120,7 +120,7 @@ fn a_field_may_be_as_deep_as_it_likes() {
 }
 
 #[test]
-fn half_a_pair_is_told_and_takes_nothing_with_it() {
+fn a_lone_surrogate_is_reported_and_loses_no_other_text() {
     let line = |host: &str| format!("{{\"host\":\"{host}\",\"event\":\"e\"}}\n");
     let imported = jsonl(&(line("\\ud83d\\u0041") + &line("\\ud83d\\u0042") + &line("\\ud83d\\ude00") + &line("\\ude00x")));
     let surrogates = [("json-surrogate", 1, 10), ("json-surrogate", 2, 10), ("json-surrogate", 4, 10)];
@@ -140,7 +140,7 @@ fn half_a_pair_is_told_and_takes_nothing_with_it() {
 }
 
 #[test]
-fn what_a_line_says_of_a_field_last_counts() {
+fn the_last_duplicate_of_a_field_wins() {
     let imported = jsonl("{\"host\":\"a\",\"x\":1,\"y\":2,\"x\":3}\n{\"host\":\"a\",\"x\":4}\n");
     let trace = only(&imported);
     let details: Vec<Vec<_>> = trace.events.iter().map(|event| trace.details(event).collect()).collect();
@@ -148,7 +148,7 @@ fn what_a_line_says_of_a_field_last_counts() {
 }
 
 #[test]
-fn more_names_of_fields_than_anybody_reads_are_left_out_and_told_once() {
+fn excess_field_names_are_dropped_and_reported_once() {
     let line = |from: usize| {
         let fields: String = (from..from + FIELDS_MAX).map(|n| format!("\"k{n}\":{n},")).collect();
         format!("{{{fields}\"host\":\"a\",\"event\":\"e\"}}\n")
@@ -162,7 +162,7 @@ fn more_names_of_fields_than_anybody_reads_are_left_out_and_told_once() {
 }
 
 #[test]
-fn a_file_says_what_it_is_written_in_whatever_its_encoding() {
+fn the_format_is_detected_in_any_encoding() {
     let told = |bytes: &[u8], parser: Option<&str>| {
         Importer::read(Options { format: None, parser: parser.map(str::to_owned), delimiter: None }, bytes)
     };
@@ -179,6 +179,6 @@ fn a_file_says_what_it_is_written_in_whatever_its_encoding() {
         assert_eq!((found(&imported), only(&imported).events.len()), (vec![], 1));
         assert_eq!(imported.traces[0].message(&imported.traces[0].events[0]), "e");
     }
-    let go = crate::read(Format::Shiviz, b"(?<host>\\S*) (?<clock>{.*})\\n(?<event>.*)\n\na {\"a\":1}\nx\n");
+    let go = crate::foreign::read(Format::Shiviz, b"(?<host>\\S*) (?<clock>{.*})\\n(?<event>.*)\n\na {\"a\":1}\nx\n");
     assert_eq!(only(&go).events.len(), 1);
 }

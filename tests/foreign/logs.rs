@@ -1,6 +1,6 @@
 //! Whole logs in the layouts that real systems write. The executions are drawn at random, so every event and clock is known.
 
-use crate::{found, jsonl, read, shiviz};
+use crate::foreign::{found, jsonl, read, shiviz};
 use netsplit::base::random::{Purpose, Sequence};
 use netsplit::import::traces::shiviz::{DELIMITER, PARSER, PARSER_GO};
 use netsplit::import::traces::{Format, Imported, Importer, Options, Trace, write};
@@ -255,7 +255,7 @@ fn an_edited_counter_is_reported_with_its_line() {
 }
 
 #[test]
-fn what_the_vectors_say_is_what_the_edges_say() {
+fn vector_clocks_and_edges_give_the_same_order() {
     for log in &LOGS {
         for trace in &log.import().traces {
             // Everything that reaches an event by the two edges, against its vector.

@@ -1,15 +1,14 @@
 //! Runs of the lab as traces: what is written is read again as the same, with the run's own happens-before.
 
-use crate::{jsonl, shiviz};
+use crate::foreign::{jsonl, shiviz};
+use crate::support::generated::assert_current;
+use crate::support::lab::{lab_at, seek};
+use crate::support::scenarios::built_in;
 use netsplit::base::ids::PlaceKind;
 use netsplit::base::{EventId, NodeId};
 use netsplit::import::traces::{Imported, Trace, write};
-use netsplit::lab::playback::{Goals, Playback};
+use netsplit::lab::playback::Playback;
 use netsplit::lab::recorder::Recorder;
-use netsplit::scenario::{compile, library};
-use netsplit::systems;
-use netsplit::timeline::Session;
-use netsplit::words::Lang;
 use std::collections::BTreeMap;
 
 type Writer = fn(&[&Trace], &mut dyn std::io::Write) -> std::io::Result<()>;
@@ -17,13 +16,8 @@ type Writer = fn(&[&Trace], &mut dyn std::io::Write) -> std::io::Result<()>;
 const SCENARIOS: [&str; 3] = ["raft/leader-crash", "raft/figure-8", "raft/minority-partition"];
 
 fn played(id: &str) -> Playback {
-    let scenario = library::find(id).expect("a scenario");
-    let compiled = compile(scenario, systems::info(&scenario.system).expect("a system")).expect("it compiles");
-    let session = Session::open(compiled.plan, Default::default(), systems::open).expect("it opens");
-    let mut playback = Playback::new(session, Lang::En, Goals::default(), 1.0);
-    playback.seek_time(compiled.lesson.end_us);
-    playback.work(&mut |_| false);
-    playback
+    let compiled = built_in(id);
+    lab_at(compiled.plan, compiled.lesson.end_us)
 }
 
 fn recorded(playback: &mut Playback) -> Recorder {
@@ -60,7 +54,7 @@ fn vectors(playback: &Playback) -> Vec<(NodeId, Vec<u32>)> {
 
 #[track_caller]
 fn check_same(imported: &Imported, expected: &[(NodeId, Vec<u32>)], names: &[String]) {
-    assert!(!imported.partial(), "{:?}", crate::found(imported));
+    assert!(!imported.partial(), "{:?}", crate::foreign::found(imported));
     let trace = &imported.traces[0];
     assert_eq!(trace.events.len(), expected.len());
     let number = |name: &str| names.iter().position(|known| known == name).expect("a node's name");
@@ -76,7 +70,7 @@ fn check_same(imported: &Imported, expected: &[(NodeId, Vec<u32>)], names: &[Str
 }
 
 #[test]
-fn what_is_written_has_the_happens_before_of_the_run() {
+fn an_exported_trace_keeps_the_happens_before_relation() {
     for id in SCENARIOS {
         let mut playback = played(id);
         let recorder = recorded(&mut playback);
@@ -118,29 +112,21 @@ fn the_layout_is_that_of_govector_with_time_stamps() {
 #[test]
 fn the_shipped_traces_are_runs_of_the_lab() {
     let mut playback = played("raft/leader-crash");
-    playback.seek_time(500_000);
-    playback.work(&mut |_| false);
+    seek(&mut playback, 500_000);
     let recorder = recorded(&mut playback);
     let files: [(&str, Writer); 2] = [("log", write::shiviz), ("jsonl", write::jsonl)];
     for (ending, write) in files {
         let mut bytes = Vec::new();
         write(&[recorder.trace().unwrap()], &mut bytes).unwrap();
-        let path =
-            std::path::Path::new(env!("CARGO_MANIFEST_DIR")).join("examples/traces/raft-leader-crash").with_extension(ending);
-        if std::env::var_os("NETSPLIT_REWRITE").is_some() {
-            std::fs::write(&path, &bytes).unwrap();
-        }
-        let shipped =
-            std::fs::read(&path).unwrap_or_else(|error| panic!("{}: {error}; NETSPLIT_REWRITE=1 writes it", path.display()));
-        assert!(shipped == bytes, "{} is another run; NETSPLIT_REWRITE=1 writes it anew", path.display());
+        assert_current(&format!("examples/traces/raft-leader-crash.{ending}"), &String::from_utf8(bytes).unwrap());
     }
 }
 
 #[test]
 fn the_example_writes_a_trace_that_opens() {
-    let written = String::from_utf8(crate::trace_writer::ping_pong().unwrap()).unwrap();
+    let written = String::from_utf8(crate::foreign::trace_writer::ping_pong().unwrap()).unwrap();
     let imported = jsonl(&written);
-    assert!(!imported.partial(), "{:?}", crate::found(&imported));
+    assert!(!imported.partial(), "{:?}", crate::foreign::found(&imported));
     let trace = &imported.traces[0];
     assert_eq!((trace.events.len(), trace.hosts.len()), (12, 2));
     let last = trace.events.last().unwrap();

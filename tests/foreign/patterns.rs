@@ -163,7 +163,7 @@ proptest! {
     }
 
     #[test]
-    fn any_pattern_is_one_or_is_refused_with_its_place(pattern in "\\PC{0,40}|[()\\[\\]{}?*+|\\\\<>=!:.^$,a1kdwux-]{0,40}", text in "\\PC{0,60}|[a1\\n{}-]{0,60}") {
+    fn any_pattern_compiles_or_is_refused_with_its_position(pattern in "\\PC{0,40}|[()\\[\\]{}?*+|\\\\<>=!:.^$,a1kdwux-]{0,40}", text in "\\PC{0,60}|[a1\\n{}-]{0,60}") {
         match Program::lines(&pattern) {
             Err(error) => prop_assert!(error.column as usize <= pattern.chars().count() + 1),
             Ok(program) => {

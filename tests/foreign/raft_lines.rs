@@ -20,7 +20,7 @@ fn import(files: &[&str], expects_raft: bool) -> Imported {
 
 fn open(files: &[&str]) -> Trace {
     let mut imported = import(files, false);
-    assert!(imported.traces.len() == 1 && !imported.partial(), "{files:?}: {:?}", crate::found(&imported));
+    assert!(imported.traces.len() == 1 && !imported.partial(), "{files:?}: {:?}", crate::foreign::found(&imported));
     imported.traces.remove(0)
 }
 
@@ -132,10 +132,10 @@ fn the_order_of_files_without_times_decides_nothing() {
 #[test]
 fn other_text_without_times_is_a_raft_log_only_if_the_user_says_so() {
     for text in ["1 cup of flour\n2 eggs", "Node 1 becomes leader\nNode 2 becomes follower", "S1 starts\nS2 starts"] {
-        assert_eq!(crate::found(&import(&[text], false)), [("unknown-form", 1, 1)], "{text}");
+        assert_eq!(crate::foreign::found(&import(&[text], false)), [("unknown-form", 1, 1)], "{text}");
         assert_eq!(import(&[text], true).traces[0].events.len(), 2, "{text}");
     }
-    assert_eq!(crate::found(&import(&["hello"], true)), [("raft-no-lines", 0, 0)]);
+    assert_eq!(crate::foreign::found(&import(&["hello"], true)), [("raft-no-lines", 0, 0)]);
 }
 
 #[test]
@@ -233,7 +233,7 @@ fn other_lines_of_etcd_belong_to_the_only_member_of_their_file() {
     let trace = open(&[&format!("{}{a}", other.repeat(600)), &b]);
     assert_eq!(Vec::from_iter(trace.hosts.iter().map(|host| host.events.len())), [605, 13]);
     let mixed = import(&[&format!("{a}{b}{other}")], false);
-    assert_eq!((mixed.traces[0].events.len(), crate::found(&mixed)[1]), (18, ("raft-no-server", 19, 1)));
+    assert_eq!((mixed.traces[0].events.len(), crate::foreign::found(&mixed)[1]), (18, ("raft-no-server", 19, 1)));
 }
 
 #[test]

@@ -1,6 +1,6 @@
 //! Logs of the crate `raft` and of TiKV. All lines are invented.
 
-use crate::forms::{open, open_all};
+use crate::foreign::forms::{open, open_all};
 use netsplit::import::traces::{Imported, Trace};
 use netsplit::view::trace_checks::{Meaning, Wording, verdict};
 use netsplit::words::Lang;

@@ -1,6 +1,6 @@
 //! What is read is written, and read again as the same: JSON Lines as the layout of GoVector, and back.
 
-use crate::{found, jsonl, shiviz};
+use crate::foreign::{found, jsonl, shiviz};
 use netsplit::import::traces::{Event, Format, Imported, Importer, Options, Trace, write};
 use proptest::prelude::*;
 use std::collections::{BTreeMap, BTreeSet};
@@ -101,7 +101,7 @@ fn more_fields_than_a_parser_has_room_for_stand_in_one() {
 }
 
 #[test]
-fn messages_and_hosts_that_look_like_the_layout_do_not_part_it() {
+fn messages_and_hosts_that_resemble_delimiters_round_trip() {
     let imported = jsonl(concat!(
         "{\"execution\":\"r\",\"host\":\"\u{feff}a\",\"event\":\"=== boom ===\"}\n",
         "{\"execution\":\"r\",\"host\":\"\u{feff}a\",\"event\":\"===  ===\"}\n",
@@ -277,11 +277,11 @@ proptest! {
 }
 
 #[test]
-fn a_log_is_told_from_lines_by_its_first_line() {
+fn the_first_line_distinguishes_a_log_from_json_lines() {
     let imported = jsonl("{\"host\":\"a\",\"event\":\"e\"}\n");
     for text in [written(&imported, write::jsonl), written(&imported, write::shiviz)] {
         let told = Importer::read(Options { format: None, parser: None, delimiter: None }, text.as_bytes());
-        let all: [Imported; 2] = Format::ALL.map(|(_, format)| crate::read(format, text.as_bytes()));
+        let all: [Imported; 2] = Format::ALL.map(|(_, format)| crate::foreign::read(format, text.as_bytes()));
         assert!(events(&told) == [1] && all.iter().filter(|imported| events(imported) == [1]).count() == 1);
     }
 }

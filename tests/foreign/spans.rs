@@ -1,6 +1,6 @@
 //! Spans of Jaeger, Zipkin and OpenTelemetry.
 
-use crate::forms::{check, open, open_all, times};
+use crate::foreign::forms::{check, open, open_all, times};
 use netsplit::import::histories::looks_like_history;
 use netsplit::import::traces::{Imported, write};
 use serde_json::{Value, json};
@@ -330,5 +330,5 @@ fn a_span_that_would_lose_its_arrow_time_or_service_is_refused() {
         assert_eq!((finding.line, &*finding.args[0].1), (2, cause));
     }
     let unnamed = open(&lines(&CALL.map(|row| with(flat(row), json!({ "serviceName": null })))));
-    assert_eq!(crate::found(&unnamed), [("spans", 0, 0), ("span-no-service", 0, 0)]);
+    assert_eq!(crate::foreign::found(&unnamed), [("spans", 0, 0), ("span-no-service", 0, 0)]);
 }

@@ -1,6 +1,6 @@
 //! Malformed files: each error has a position and a hint, and everything readable is still read.
 
-use crate::{found, read, shiviz};
+use crate::foreign::{found, read, shiviz};
 use netsplit::import::traces::{Format, Imported, Importer, Options};
 use netsplit::view::findings;
 use netsplit::words::Lang;
@@ -38,7 +38,7 @@ fn told(imported: &Imported, expected: &[(&str, u32, u32)], count: usize) {
 }
 
 #[test]
-fn clocks_that_are_none() {
+fn invalid_vector_clocks_are_reported() {
     let wrong = |column: u32| [("clock-json", 3, column)];
     for (clock, column) in [
         ("{\"a\":99999999999999999999}", 8),
@@ -61,7 +61,7 @@ fn clocks_that_are_none() {
 }
 
 #[test]
-fn clocks_that_contradict() {
+fn contradictory_vector_clocks_are_reported() {
     log("a {\"a\":1, \"a\":2}\nx\na {\"a\":1}\nw\n", &[("clock-key-twice", 3, 3)], 2);
     log("a {\"a\":1}\nx\na {\"a\":1}\ny\n", &[("clock-twice", 5, 4)], 1);
     log("a {\"a\":1, \"b\":1}\nx\nb {\"b\":1, \"a\":1}\ny\n", &[("clock-cycle", 3, 11)], 2);
@@ -70,7 +70,7 @@ fn clocks_that_contradict() {
 }
 
 #[test]
-fn names_that_are_strange() {
+fn unusual_host_names_are_read_or_reported() {
     log("__proto__ {\"__proto__\":1}\nx\nconstructor {\"constructor\":1}\ny\n", &[], 2);
     log(&format!(" {{\"\":1}}\nx\n{WHOLE}"), &[], 3);
     log(&format!("a\0b {{\"a\0b\":1}}\nx\n{WHOLE}"), &[("clock-json", 3, 8)], 2);
@@ -78,7 +78,7 @@ fn names_that_are_strange() {
 }
 
 #[test]
-fn patterns_that_are_none() {
+fn invalid_patterns_are_reported() {
     head("(?<clock>{.*})\\n(?<event>.*)", "", &[("missing-group", 1, 1)], 0);
     head("(?<host>\\S*) (?<host>{.*})(?<clock>)(?<event>)", "", &[("pattern-name-twice", 1, 14)], 0);
     head("(?<host>\\p{L}+) (?<clock>{.*})\\n(?<event>.*)", "", &[("pattern-unicode-class", 1, 9)], 0);
@@ -92,7 +92,7 @@ fn patterns_that_are_none() {
 }
 
 #[test]
-fn delimiters_that_match_everything() {
+fn delimiters_that_match_everything_are_handled() {
     head(PARSER, ".*", &[("no-events", 3, 1), ("delimiter", 3, 1)], 0);
     let imported = shiviz(&format!("{PARSER}\n[^]*?\n{WHOLE}"));
     let codes: Vec<&str> = found(&imported).iter().map(|(code, ..)| *code).collect();
@@ -126,7 +126,7 @@ fn delimiters_match_whole_lines() {
 }
 
 #[test]
-fn parsers_that_name_the_return_read_files_from_windows() {
+fn parsers_with_a_carriage_return_read_crlf_files() {
     let windows = |parser: &str, delimiter: &str| {
         let lines = format!("{parser}\n{delimiter}\n{}--- r ---\n{WHOLE}", "a {\"a\":1}\nx\n").replace('\n', "\r\n");
         read(Format::Shiviz, lines.as_bytes())
@@ -140,7 +140,7 @@ fn parsers_that_name_the_return_read_files_from_windows() {
 }
 
 #[test]
-fn encodings_and_ends_of_lines() {
+fn encodings_and_line_endings_are_read_or_reported() {
     let file = format!("{PARSER}\n\n{WHOLE}");
     let utf16: Vec<u8> = file.encode_utf16().flat_map(u16::to_le_bytes).collect();
     told(&read(Format::Shiviz, &utf16), &[("utf-16", 0, 0)], 2);

@@ -1,17 +1,17 @@
 //! The table of ballots: its pictures, what it says at the end of lessons, and its legibility in any run.
 
 use super::leases::last_picture;
-use super::legible::{assert_legible, texts};
 use super::pictures::golden;
+use crate::support::lab::{lab_of, seek};
+use crate::support::legibility::assert_legible;
+use crate::support::scenarios::built_in;
+use crate::support::scenes::texts;
 use netsplit::drawing::layout::ViewOptions;
 use netsplit::drawing::palette::Theme;
 use netsplit::drawing::scene::{Role, Scene};
-use netsplit::lab::playback::{Goals, Playback};
 use netsplit::scenario::library;
 use netsplit::scenario::verify::{ends_us, with_steps};
 use netsplit::sim::plan::{Cluster, Generator, Plan};
-use netsplit::systems::open;
-use netsplit::timeline::{Config, Session};
 use netsplit::words::Lang;
 
 const SIZES: [(f64, f64); 6] = [(1100.0, 600.0), (940.0, 440.0), (640.0, 300.0), (360.0, 280.0), (320.0, 220.0), (288.0, 180.0)];
@@ -21,7 +21,7 @@ fn wide(id: &str) -> Scene {
 }
 
 fn says(scene: &Scene, text: &str) -> bool {
-    texts(scene).iter().any(|(content, _)| *content == text)
+    texts(scene).contains(&text)
 }
 
 /// The sentence about an acceptor in an attempt, both counted from 0.
@@ -31,11 +31,9 @@ fn cell(scene: &Scene, attempt: usize, acceptor: usize) -> &str {
 
 /// Checks the pictures of a run at some moments, in every size and language.
 fn assert_always_legible(plan: Plan, until_us: u64, what: &str) {
-    let session = Session::open(plan, Config::default(), open).expect("it opens");
-    let mut lab = Playback::new(session, Lang::En, Goals::default(), 33.0);
+    let mut lab = lab_of(plan);
     for at_us in (0..=8).map(|part| until_us * part / 8) {
-        lab.seek_time(at_us);
-        lab.work(&mut |_| false);
+        seek(&mut lab, at_us);
         for ((width, height), lang) in SIZES.into_iter().flat_map(|size| [(size, Lang::En), (size, Lang::De)]) {
             let options = ViewOptions { lang, verdicts_elsewhere: true, ..ViewOptions::sized(width, height) };
             let scene = lab.scene("ballots", &options).expect("Paxos has this view");
@@ -97,7 +95,7 @@ fn the_table_shows_what_a_broken_rule_did() {
 #[test]
 fn every_moment_of_every_scenario_is_legible() {
     let ids = library::all().iter().map(|scenario| scenario.id.as_str()).filter(|id| id.starts_with("paxos/"));
-    let all = ids.map(|id| (id, library::compiled(id).expect("it exists").expect("it compiles")));
+    let all = ids.map(|id| (id, built_in(id)));
     let scenarios: Vec<_> = all.filter(|(_, scenario)| scenario.lesson.view == "ballots").collect();
     assert!(!scenarios.is_empty());
     for (id, scenario) in scenarios {

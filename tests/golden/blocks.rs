@@ -1,21 +1,21 @@
 //! The tree of blocks: its pictures, what it says at the end of lessons, and its agreement with any run.
 
 use super::leases::last_picture;
-use super::legible::{assert_legible, texts};
 use super::pictures::golden;
+use crate::support::lab::{lab_of, seek};
+use crate::support::legibility::assert_legible;
+use crate::support::scenarios::built_in;
+use crate::support::scenes::{label_of, texts};
 use netsplit::base::NodeId;
 use netsplit::contract::inspect::{FieldValue, Status};
 use netsplit::contract::run::Run;
 use netsplit::drawing::layout::ViewOptions;
 use netsplit::drawing::palette::Theme;
 use netsplit::drawing::scene::{Role, Scene};
-use netsplit::lab::playback::{Goals, Playback};
 use netsplit::scenario::library;
 use netsplit::scenario::verify::{ends_us, with_steps};
 use netsplit::sim::plan::{Action, Generator, Plan, PlannedAction};
 use netsplit::sim::traitor::TraitorAct;
-use netsplit::systems::open;
-use netsplit::timeline::{Config, Session};
 use netsplit::words::Lang;
 
 const SIZES: [(f64, f64); 6] = [(1100.0, 600.0), (940.0, 440.0), (550.0, 440.0), (640.0, 300.0), (360.0, 280.0), (288.0, 180.0)];
@@ -24,16 +24,12 @@ fn wide(id: &str) -> Scene {
     last_picture(id, "blocks", &ViewOptions::sized(1100.0, 600.0))
 }
 
-fn label<'a>(scene: &'a Scene, id: &str) -> &'a str {
-    scene.find(id).and_then(|shape| shape.label.as_deref()).unwrap_or_else(|| panic!("{id} is missing"))
-}
-
 /// Compares the pins of each replica with the views in its fields, and the conflict with the verdict.
 fn assert_agrees(scene: &Scene, run: &dyn Run, what: &str) {
     let pins =
         [("committed-view", "up to"), ("locked", "locked on"), ("certified", "certificate for"), ("last-voted", "vote for")];
     for node in run.nodes().into_iter().filter(|node| !node.client) {
-        let sentence = label(scene, &format!("node:{}", node.id.0));
+        let sentence = label_of(scene, &format!("node:{}", node.id.0));
         for (field, pin) in pins {
             let field = node.fields.iter().find(|known| known.key.ends_with(field));
             let digits = sentence
@@ -52,11 +48,9 @@ fn assert_agrees(scene: &Scene, run: &dyn Run, what: &str) {
 
 /// Checks the pictures of a run at some moments, in every size and language.
 fn assert_always_right(plan: Plan, until_us: u64, what: &str) {
-    let session = Session::open(plan, Config::default(), open).expect("it opens");
-    let mut lab = Playback::new(session, Lang::En, Goals::default(), 33.0);
+    let mut lab = lab_of(plan);
     for at_us in (0..=12).map(|part| until_us * part / 12) {
-        lab.seek_time(at_us);
-        lab.work(&mut |_| false);
+        seek(&mut lab, at_us);
         for ((width, height), lang) in SIZES.into_iter().flat_map(|size| [(size, Lang::En), (size, Lang::De)]) {
             let options = ViewOptions { lang, verdicts_elsewhere: true, ..ViewOptions::sized(width, height) };
             let (scene, what) = (lab.scene("blocks", &options).expect("HotStuff has this view"), format!("{what} at {at_us} us"));
@@ -79,7 +73,7 @@ fn three_blocks_commit_the_first() {
 fn two_chains_grow_in_the_gaps_of_each_other() {
     let scene = wide("hotstuff/any-three-blocks");
     assert!(scene.label.contains("R0 has committed block 1 (A), but R1 has committed block 5 (B)"), "{}", scene.label);
-    assert!(label(&scene, "block:1").starts_with("Block 1 (A) from R0, on top of block 0: committed by R0, in conflict"));
+    assert!(label_of(&scene, "block:1").starts_with("Block 1 (A) from R0, on top of block 0: committed by R0, in conflict"));
     assert!(scene.label.contains("although the three views are not consecutive"), "{}", scene.label);
     golden("blocks-gaps", &scene, Theme::Light);
 }
@@ -87,7 +81,7 @@ fn two_chains_grow_in_the_gaps_of_each_other() {
 #[test]
 fn each_face_votes_on_its_own_branch() {
     let scene = wide("hotstuff/short-quorum");
-    let [first, second] = ["node:0", "face:0"].map(|id| label(&scene, id).split_once("last vote").expect("it has voted").1);
+    let [first, second] = ["node:0", "face:0"].map(|id| label_of(&scene, id).split_once("last vote").expect("it has voted").1);
     assert!(first.ends_with('a') && second.ends_with('b'), "{first}, {second}");
 }
 
@@ -95,7 +89,7 @@ fn each_face_votes_on_its_own_branch() {
 fn a_conflict_on_a_phone() {
     let options = ViewOptions { lang: Lang::De, ..ViewOptions::sized(360.0, 310.0) };
     let scene = last_picture("hotstuff/short-quorum", "blocks", &options);
-    assert!(texts(&scene).iter().any(|(text, _)| text.starts_with("Konflikt")));
+    assert!(texts(&scene).iter().any(|text| text.starts_with("Konflikt")));
     golden("blocks-conflict-dark-360", &scene, Theme::Dark);
 }
 
@@ -104,7 +98,7 @@ fn every_moment_of_every_scenario_is_legible_and_true() {
     let ids: Vec<&str> = library::all().iter().map(|it| it.id.as_str()).filter(|id| id.starts_with("hotstuff/")).collect();
     assert!(!ids.is_empty());
     for id in ids {
-        let scenario = library::compiled(id).expect("it exists").expect("it compiles");
+        let scenario = built_in(id);
         assert_always_right(with_steps(&scenario).expect("it runs"), ends_us(&scenario).expect("it runs"), id);
     }
 }

@@ -1,32 +1,24 @@
 //! The Clocks view: its verdicts, the reader's choice of two events, and its layout.
 
-use super::legible::{assert_legible, texts};
 use super::pictures::golden;
+use crate::support::lab::lab_at;
+use crate::support::legibility::assert_legible;
+use crate::support::scenarios::{built_in, from_toml};
+use crate::support::scenes::texts;
 use netsplit::base::{Level, NodeId};
 use netsplit::drawing::layout::ViewOptions;
 use netsplit::drawing::palette::Theme;
 use netsplit::drawing::scene::Scene;
-use netsplit::lab::playback::{Goals, Playback};
+use netsplit::lab::playback::Playback;
+use netsplit::scenario::library;
 use netsplit::scenario::verify::{ends_us, with_steps};
-use netsplit::scenario::{Compiled, file, library};
 use netsplit::sim::plan::{Action, Plan, PlannedAction};
-use netsplit::timeline::Session;
 use netsplit::words::Lang;
-
-fn at(plan: Plan, at_us: u64) -> Playback {
-    let mut session = Session::open(plan, Default::default(), netsplit::systems::open).expect("it opens");
-    session.seek_time(at_us);
-    Playback::new(session, Lang::En, Goals::default(), 1.0)
-}
-
-fn scenario(id: &str) -> Compiled {
-    library::compiled(id).expect("the scenario exists").expect("it compiles")
-}
 
 /// A scenario after its last step.
 fn ended(id: &str) -> Playback {
-    let scenario = scenario(id);
-    at(with_steps(&scenario).expect("its steps work"), ends_us(&scenario).expect("it ends"))
+    let scenario = built_in(id);
+    lab_at(with_steps(&scenario).expect("its steps work"), ends_us(&scenario).expect("it ends"))
 }
 
 /// Servers that act on their own over a lossy network.
@@ -36,7 +28,7 @@ fn busy(servers: u16, clock: &str) -> Plan {
          settings = {{ {clock} = 1, every_us_min = 50000, every_us_max = 300000 }}\n\
          network = {{ delay = '20 ms to 200 ms', loss = '20 %' }}"
     );
-    file::read("busy.toml", &text).expect("it compiles").1.plan
+    from_toml(&text).plan
 }
 
 fn draw(run: &Playback, options: &ViewOptions) -> Scene {
@@ -106,7 +98,7 @@ fn the_reader_picks_any_two_events() {
 #[test]
 fn correct_clocks_agree_with_the_true_order_of_every_pair() {
     for clock in ["vector", "itc", "broadcast"] {
-        let run = at(busy(3, clock), 50_000_000);
+        let run = lab_at(busy(3, clock), 50_000_000);
         let ids = events(&draw(&run, &ViewOptions::sized(2400.0, 600.0)));
         let pairs = ids.iter().enumerate().flat_map(|(n, a)| ids[..n].iter().map(move |b| [&**b, &**a]));
         let labels: Vec<String> = pairs.map(|pair| picked(&run, &pair)).collect();
@@ -118,7 +110,7 @@ fn correct_clocks_agree_with_the_true_order_of_every_pair() {
 }
 
 #[test]
-fn a_command_is_told_in_the_words_of_the_lesson() {
+fn a_command_is_described_in_the_words_of_the_lesson() {
     let told: Vec<String> = ended("clock/vectors-tell").recent(Level::Story, 100).into_iter().map(|event| event.text).collect();
     for wanted in ["You added a local event at S3.", "You told S1 to send a message to S3."] {
         assert_says(&told.join(" "), wanted);
@@ -132,7 +124,7 @@ fn a_crash_is_drawn_until_its_planned_restart() {
     plan.faults = [(1_000_000, Action::Crash(NodeId(1))), (2_000_000, restart)]
         .map(|(at_us, action)| PlannedAction { at_us, action })
         .into();
-    let shows_crash = |at_us| texts(&draw(&at(plan.clone(), at_us), &desktop())).iter().any(|(text, _)| *text == "crashed");
+    let shows_crash = |at_us| texts(&draw(&lab_at(plan.clone(), at_us), &desktop())).contains(&"crashed");
     assert_eq!([1_900_000, 20_000_000].map(shows_crash), [true, false]);
 }
 
@@ -140,7 +132,7 @@ fn a_crash_is_drawn_until_its_planned_restart() {
 fn texts_stay_in_the_picture_and_apart() {
     let ids = library::all().iter().filter(|scenario| scenario.view == "clocks").map(|scenario| &*scenario.id);
     let crowds = [(5, "vector"), (24, "vector"), (4, "broadcast"), (4, "hybrid")];
-    let crowds = crowds.map(|(servers, clock)| (clock, at(busy(servers, clock), 20_000_000)));
+    let crowds = crowds.map(|(servers, clock)| (clock, lab_at(busy(servers, clock), 20_000_000)));
     for (name, run) in ids.map(|id| (id, ended(id))).chain(crowds) {
         for ((width, height), lang) in [(360.0, 225.0), (360.0, 330.0), (740.0, 440.0), (1100.0, 600.0)]
             .into_iter()
@@ -148,7 +140,7 @@ fn texts_stay_in_the_picture_and_apart() {
         {
             let scene = draw(&run, &ViewOptions { lang, ..ViewOptions::sized(width, height) });
             assert_legible(&scene, &format!("{name}, {lang:?}"));
-            for (text, _) in texts(&scene) {
+            for text in texts(&scene) {
                 assert!(text.chars().count() == 1 || !text.ends_with('…'), "{name} at {width}, {lang:?}: {text}");
             }
         }

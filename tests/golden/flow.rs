@@ -1,17 +1,13 @@
 //! The lanes and the Flow, Saga and Ledger views of the event bus.
 
 use super::leases::last_picture;
-use super::legible::{assert_legible, texts};
 use super::pictures::golden;
+use crate::support::lab::lab_at;
+use crate::support::legibility::assert_legible;
+use crate::support::scenarios::{plan_of, plan_with_steps};
+use crate::support::scenes::assert_shows;
 use netsplit::drawing::layout::ViewOptions;
 use netsplit::drawing::palette::Theme;
-use netsplit::drawing::scene::Scene;
-use netsplit::lab::playback::{Goals, Playback};
-use netsplit::scenario::library;
-use netsplit::scenario::verify::with_steps;
-use netsplit::sim::plan::Plan;
-use netsplit::systems::open;
-use netsplit::timeline::{Config, Session};
 use netsplit::words::Lang;
 
 const SECOND: u64 = 1_000_000;
@@ -22,27 +18,6 @@ fn wide() -> ViewOptions {
 
 fn phone() -> ViewOptions {
     ViewOptions::sized(360.0, 280.0)
-}
-
-/// The plan of a lesson with its steps.
-fn plan_of(id: &str) -> Plan {
-    with_steps(&library::compiled(id).expect("it exists").expect("it compiles")).expect("it runs")
-}
-
-fn lab_at(plan: Plan, at_us: u64) -> Playback {
-    let mut lab =
-        Playback::new(Session::open(plan, Config::default(), open).expect("it opens"), Lang::En, Goals::default(), 33.0);
-    lab.seek_time(at_us);
-    lab.work(&mut |_| false);
-    lab
-}
-
-#[track_caller]
-fn assert_shows(scene: &Scene, expected: &[&str]) {
-    let shown: Vec<&str> = texts(scene).into_iter().map(|(text, _)| text).collect();
-    for text in expected {
-        assert!(shown.contains(text), "{} x {}: {text} is not among {shown:?}", scene.width, scene.height);
-    }
 }
 
 #[test]
@@ -98,14 +73,14 @@ fn a_selected_order_is_followed() {
 
 #[test]
 fn deliveries_to_a_crashed_queue_are_pending_and_then_dead_letters() {
-    let flow = |at_us| lab_at(plan_of("bus/target-down"), at_us).scene("flow", &wide()).expect("it has the view");
+    let flow = |at_us| lab_at(plan_with_steps("bus/target-down"), at_us).scene("flow", &wide()).expect("it has the view");
     assert_shows(&flow(120 * SECOND), &["crashed", "pending"]);
     assert_shows(&flow(25 * 3_600 * SECOND), &["100 for Billing queue", "dead letter"]);
 }
 
 #[test]
 fn an_order_stays_followed_while_it_is_on_its_way() {
-    let scene = lab_at(plan_of("bus/target-down"), 10 * SECOND).scene("flow", &wide()).expect("it has the view");
+    let scene = lab_at(plan_with_steps("bus/target-down"), 10 * SECOND).scene("flow", &wide()).expect("it has the view");
     assert_shows(&scene, &["#1 saved"]);
 }
 
@@ -130,7 +105,7 @@ faults = [
 
 #[test]
 fn the_ledger_scrolls_to_the_oldest_order() {
-    let (lab, mut options) = (lab_at(plan_of("bus/target-down"), 120 * SECOND), wide());
+    let (lab, mut options) = (lab_at(plan_with_steps("bus/target-down"), 120 * SECOND), wide());
     let has = |options: &ViewOptions, id| lab.scene("ledger", options).expect("it has the view").find(id).is_some();
     assert_eq!((has(&options, "item:100"), has(&options, "item:1"), lab.log_part(&options).of), (true, false, 100));
     options.log.row = 1_000;
@@ -158,7 +133,7 @@ fn design(rules: usize, queues: usize, consumers: usize) -> String {
 #[test]
 fn any_design_is_legible_at_any_size() {
     for (rules, queues, consumers) in [(0, 1, 0), (32, 1, 1), (1, 16, 3), (32, 16, 16)] {
-        let mut plan = library::compiled("bus/target-down").expect("it exists").expect("it compiles").plan.clone();
+        let mut plan = plan_of("bus/target-down").clone();
         (plan.design, plan.cluster.servers) = (Some(design(rules, queues, consumers)), (3 + queues + consumers) as u16);
         for at_us in [0, 30 * SECOND + 30_000, 30 * SECOND + 900_000] {
             let lab = lab_at(plan.clone(), at_us);

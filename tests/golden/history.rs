@@ -2,9 +2,9 @@
 
 use super::pictures::golden;
 use super::stage::run;
+use crate::support::scenes::texts;
 use netsplit::drawing::layout::ViewOptions;
 use netsplit::drawing::palette::Theme;
-use netsplit::drawing::scene::{Form, Scene};
 use netsplit::judge::Model::Linearizable;
 use netsplit::judge::{Budget, Call, History, Labels, Model, Operation, Outcome, Value, judge};
 use netsplit::view::history::{Judged, Position};
@@ -44,10 +44,6 @@ fn judged(history: History, model: Model) -> Judged {
     let keys = if history.operations.iter().any(|each| each.key > 0) { vec!["x".into(), "y".into()] } else { Vec::new() };
     let judgment = judge(&history, model, Budget::default());
     Judged::new(history, Labels { keys, ..Labels::default() }, model, judgment)
-}
-
-fn texts(scene: &Scene) -> Vec<&str> {
-    scene.shapes.iter().filter_map(|shape| if let Form::Text(text) = &shape.form { Some(&*text.content) } else { None }).collect()
 }
 
 /// Each case is a model and a history, followed by its sentence.

@@ -1,23 +1,23 @@
 //! The Intervals view: its figures are those of the run, and no text covers another.
 
-use super::legible::{assert_legible, texts};
 use super::pictures::golden;
+use crate::support::lab::lab_at;
+use crate::support::legibility::assert_legible;
+use crate::support::scenarios::plan_with_steps;
+use crate::support::scenes::texts;
 use netsplit::base::NodeId;
 use netsplit::base::time::MS;
 use netsplit::drawing::layout::ViewOptions;
 use netsplit::drawing::palette::Theme;
 use netsplit::drawing::scene::{Role, Scene};
-use netsplit::lab::playback::{Goals, Playback};
-use netsplit::scenario::library;
-use netsplit::scenario::verify::with_steps;
+use netsplit::lab::playback::Playback;
 use netsplit::sim::plan::{Action, ClockAct, ClockPlan, Generator, Plan, PlannedAction, Setting};
 use netsplit::sim::trace::NoTrace;
-use netsplit::timeline::Session;
 use netsplit::words::Lang;
 
 /// A scenario's plan, with its steps performed.
 fn performed(name: &str) -> Plan {
-    with_steps(&library::compiled(&format!("clock/{name}")).expect("it exists").expect("it compiles")).expect("it runs")
+    plan_with_steps(&format!("clock/{name}"))
 }
 
 fn set(mut plan: Plan, name: &str, value: i64) -> Plan {
@@ -42,9 +42,7 @@ fn crowd(mode: &str, verb: &str) -> Plan {
 }
 
 fn at(plan: &Plan, at_us: u64) -> Playback {
-    let mut session = Session::open(plan.clone(), Default::default(), netsplit::systems::open).expect("it opens");
-    session.seek_time(at_us);
-    Playback::new(session, Lang::En, Goals::default(), 1.0)
+    lab_at(plan.clone(), at_us)
 }
 
 fn draw(run: &Playback, options: &ViewOptions) -> Scene {
@@ -61,7 +59,7 @@ fn is_red(scene: &Scene) -> bool {
 
 #[track_caller]
 fn assert_shows(scene: &Scene, wanted: &[&str]) {
-    let all: Vec<&str> = texts(scene).into_iter().map(|(text, _)| text).collect();
+    let all: Vec<&str> = texts(scene);
     for wanted in wanted {
         assert!(all.iter().any(|text| text.starts_with(wanted)), "{wanted} is not in {all:?}");
     }

@@ -1,22 +1,19 @@
 //! The Leases view at the end of two lessons.
 
 use super::pictures::golden;
+use crate::support::lab::{seek, session_of};
+use crate::support::scenarios::built_in;
 use netsplit::drawing::layout::ViewOptions;
 use netsplit::drawing::palette::Theme;
 use netsplit::drawing::scene::Scene;
 use netsplit::lab::playback::{Goals, Playback};
-use netsplit::scenario::library;
 use netsplit::scenario::verify::{ends_us, with_steps};
-use netsplit::systems::open;
-use netsplit::timeline::{Config, Session};
 use netsplit::words::Lang;
 
 pub(super) fn last_picture(id: &str, view: &str, options: &ViewOptions) -> Scene {
-    let lesson = library::compiled(id).expect("it exists").expect("it compiles");
-    let session = Session::open(with_steps(&lesson).expect("it runs"), Config::default(), open).expect("it opens");
-    let mut lab = Playback::new(session, options.lang, Goals::default(), 33.0);
-    lab.seek_time(ends_us(&lesson).expect("it runs"));
-    lab.work(&mut |_| false);
+    let lesson = built_in(id);
+    let mut lab = Playback::new(session_of(with_steps(&lesson).expect("it runs")), options.lang, Goals::default(), 33.0);
+    seek(&mut lab, ends_us(&lesson).expect("it runs"));
     lab.scene(view, options).expect("the system has this view")
 }
 

@@ -1,18 +1,20 @@
 //! PBFT's replicas and sequence numbers: the pictures, what they say about a run, and their legibility in any run.
 
 use super::leases::last_picture;
-use super::legible::{assert_legible, texts};
 use super::pictures::golden;
+use crate::support::lab::{lab_of, seek};
+use crate::support::legibility::assert_legible;
+use crate::support::scenarios::built_in;
+use crate::support::scenes::{assert_shows, label_of};
 use netsplit::base::NodeId;
 use netsplit::drawing::layout::ViewOptions;
 use netsplit::drawing::palette::Theme;
 use netsplit::drawing::scene::{Role, Scene};
-use netsplit::lab::playback::{Goals, Playback};
+use netsplit::lab::playback::Playback;
 use netsplit::scenario::verify::{ends_us, with_steps};
 use netsplit::scenario::{compile, library, toml};
 use netsplit::sim::plan::Plan;
-use netsplit::systems::{entry, open};
-use netsplit::timeline::{Config, Session};
+use netsplit::systems::entry;
 use netsplit::words::Lang;
 
 const SIZES: [(f64, f64); 7] =
@@ -44,26 +46,14 @@ fn plan(servers: u16, clients: u16, lines: &[&str], faults: &[(u64, &str)]) -> P
     with_steps(&compile(&scenario, (entry("pbft").expect("it exists").info)()).expect("it compiles")).expect("it runs")
 }
 
-fn lab_at(plan: Plan, ms: u64) -> Playback {
-    let mut lab =
-        Playback::new(Session::open(plan, Config::default(), open).expect("it opens"), Lang::En, Goals::default(), 33.0);
-    lab.seek_time(ms * 1_000);
-    lab.work(&mut |_| false);
+fn lab_at_ms(plan: Plan, ms: u64) -> Playback {
+    let mut lab = lab_of(plan);
+    seek(&mut lab, ms * 1_000);
     lab
 }
 
 fn wide(lab: &Playback, view: &str) -> Scene {
     lab.scene(view, &ViewOptions::sized(1100.0, 590.0)).expect("PBFT has this view")
-}
-
-#[track_caller]
-fn assert_says(scene: &Scene, wanted: &[&str]) {
-    let all: Vec<&str> = texts(scene).into_iter().map(|(text, _)| text).collect();
-    wanted.iter().for_each(|text| assert!(all.contains(text), "{text} is not among {all:?}"));
-}
-
-fn label<'a>(scene: &'a Scene, id: &str) -> &'a str {
-    scene.find(id).and_then(|shape| shape.label.as_deref()).unwrap_or_else(|| panic!("{id} has no label"))
 }
 
 /// R0 writes by hand, and proposes A to R1 and R2 and B to R3.
@@ -87,31 +77,31 @@ fn silent_primary() -> Plan {
 
 #[test]
 fn a_turn_previews_its_choices_beside_the_votes() {
-    let lab = lab_at(split_proposal(), 110);
+    let lab = lab_at_ms(split_proposal(), 110);
     let choices = vec![(NodeId(2), "silent".to_owned()), (NodeId(3), "equivocate".to_owned())];
     let scene = lab.scene("replicas", &ViewOptions { choices, ..ViewOptions::sized(1100.0, 590.0) }).expect("it exists");
-    assert_says(
+    assert_shows(
         &scene,
         &["You", "traitor", "R1 needs 1 more COMMIT to execute A.", "R1 and R2 vote for A, not B.", "not prepared"],
     );
-    let arrows = [1, 2, 3].map(|to| label(&scene, &format!("link:0:{to}")));
+    let arrows = [1, 2, 3].map(|to| label_of(&scene, &format!("link:0:{to}")));
     assert_eq!(arrows, ["R0 tells R1: A", "R0 tells R2: nothing", "R0 tells R3: B"]);
-    assert!(label(&scene, "node:2").contains("COMMIT: has 2, needs 3 (R1 and R2)"), "{}", label(&scene, "node:2"));
+    assert!(label_of(&scene, "node:2").contains("COMMIT: has 2, needs 3 (R1 and R2)"), "{}", label_of(&scene, "node:2"));
     golden("pbft-turn", &scene, Theme::Light);
 }
 
 #[test]
 fn the_form_has_a_place_only_during_a_turn_on_a_wide_stage() {
     let has_form = |ms, width| {
-        lab_at(split_proposal(), ms).scene("replicas", &ViewOptions::sized(width, 590.0)).unwrap().find("turn").is_some()
+        lab_at_ms(split_proposal(), ms).scene("replicas", &ViewOptions::sized(width, 590.0)).unwrap().find("turn").is_some()
     };
     assert_eq!([has_form(25, 1100.0), has_form(25, 360.0), has_form(45, 1100.0)], [true, false, false]);
 }
 
 #[test]
 fn a_dispute_shows_both_quorums() {
-    let lab = lab_at(two_faces(TWO_REQUESTS), 150);
-    assert_says(
+    let lab = lab_at_ms(two_faces(TWO_REQUESTS), 150);
+    assert_shows(
         &wide(&lab, "replicas"),
         &["The quorums share only the traitor R0.", "R1 executed A.", "R4 executed B.", "face 2"],
     );
@@ -122,12 +112,12 @@ fn a_dispute_shows_both_quorums() {
 
 #[test]
 fn a_dispute_outlasts_checkpoints() {
-    let lab = lab_at(two_faces(LOAD), 2_000);
-    assert!(!label(&wide(&lab, "numbers"), "node:1").contains("stable checkpoint 0"), "R1 has cut its log");
-    assert_says(&wide(&lab, "replicas"), &["Sequence number 1", "R1 and R2 executed A on these COMMITs", "executed B"]);
+    let lab = lab_at_ms(two_faces(LOAD), 2_000);
+    assert!(!label_of(&wide(&lab, "numbers"), "node:1").contains("stable checkpoint 0"), "R1 has cut its log");
+    assert_shows(&wide(&lab, "replicas"), &["Sequence number 1", "R1 and R2 executed A on these COMMITs", "executed B"]);
     let numbers = wide(&lab, "numbers");
     assert_eq!(
-        [label(&numbers, "cell:1:1"), label(&numbers, "cell:1:3")],
+        [label_of(&numbers, "cell:1:1"), label_of(&numbers, "cell:1:3")],
         ["R1, number 1: executed A", "R3, number 1: executed B"]
     );
     golden("pbft-numbers", &lab.scene("numbers", &ViewOptions::sized(720.0, 300.0)).expect("it exists"), Theme::Light);
@@ -135,7 +125,7 @@ fn a_dispute_outlasts_checkpoints() {
 
 #[test]
 fn a_view_change_carries_a_certificate_over() {
-    let lab = lab_at(silent_primary(), 1_200);
+    let lab = lab_at_ms(silent_primary(), 1_200);
     let scene = wide(&lab, "replicas");
     for text in
         ["Report of R2: A as number 1, view 0", "Report of R3: nothing prepared", "The NEW-VIEW proposes A as number 1, view 1"]
@@ -147,17 +137,16 @@ fn a_view_change_carries_a_certificate_over() {
 
 #[test]
 fn a_replica_that_is_cut_off_does_not_hold_the_picture_back() {
-    let scene = wide(&lab_at(plan(4, 2, &[LOAD], &[(100, r#"cut = { islands = [["R3"]] }"#)]), 1_500), "replicas");
+    let scene = wide(&lab_at_ms(plan(4, 2, &[LOAD], &[(100, r#"cut = { islands = [["R3"]] }"#)]), 1_500), "replicas");
     let number: u64 = scene.label.split([' ', ',']).nth(2).and_then(|n| n.parse().ok()).expect("it starts with the number");
     assert!(number > 10, "{}", scene.label);
 }
 
 /// Checks all views of a run at some moments, in every size and language.
 fn assert_always_legible(plan: Plan, until_us: u64, what: &str) {
-    let mut lab = lab_at(plan, 0);
+    let mut lab = lab_at_ms(plan, 0);
     for at_us in (0..=7).map(|part| until_us * part / 7) {
-        lab.seek_time(at_us);
-        lab.work(&mut |_| false);
+        seek(&mut lab, at_us);
         for ((width, height), lang) in SIZES.into_iter().flat_map(|size| [(size, Lang::En), (size, Lang::De)]) {
             let options = ViewOptions { lang, verdicts_elsewhere: true, ..ViewOptions::sized(width, height) };
             for view in ["replicas", "phases", "numbers"] {
@@ -177,7 +166,7 @@ fn assert_always_legible(plan: Plan, until_us: u64, what: &str) {
 #[test]
 fn every_scenario_is_legible() {
     for id in library::all().iter().map(|scenario| scenario.id.as_str()).filter(|id| id.starts_with("pbft/")) {
-        let scenario = library::compiled(id).expect("it exists").expect("it compiles");
+        let scenario = built_in(id);
         assert_always_legible(with_steps(&scenario).expect("it runs"), ends_us(&scenario).expect("it runs"), id);
     }
 }

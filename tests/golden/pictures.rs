@@ -1,5 +1,7 @@
 //! Pictures as text: what the cluster view and the log grid draw, to the byte, and what the page shows before the lab is there.
 
+use crate::support::generated::assert_current;
+use crate::support::lab::{lab_at, session_of};
 use netsplit::base::ids::PlaceKind;
 use netsplit::base::{EventId, NodeId, Place};
 use netsplit::contract::inspect::{
@@ -19,10 +21,8 @@ use netsplit::sim::plan::{Action, Cluster, Cut, PlannedAction};
 use netsplit::systems::replicated::log_grid::{LogGridInput, log_rows, log_scene, log_window};
 use netsplit::systems::rpc::requests::LoadSecond;
 use netsplit::systems::rpc::views::plot::{PlotInput, plot_scene};
-use netsplit::timeline::Session;
 use netsplit::view::{Chip, ClusterInput, cluster_scene};
 use netsplit::words::{Lang, Names};
-use std::path::PathBuf;
 
 static KINDS: &[MessageKind] = &[
     MessageKind { name: "RequestVote", class: Class::Request, shape: Glyph::Election },
@@ -309,25 +309,12 @@ fn region_down(view: &str, options: &ViewOptions) -> Scene {
     let scenario = library::find("router/region-down").expect("it is there");
     let mut plan = compile(scenario, netsplit::systems::info("router").expect("it is there")).expect("it compiles").plan;
     plan.faults = vec![PlannedAction { at_us: 60_000_000, action: Action::Crash(NodeId(2)) }];
-    let mut session = Session::open(plan, Default::default(), netsplit::systems::open).expect("it opens");
-    session.seek_time(110_000_000);
-    Playback::new(session, Lang::En, Goals::default(), 1.0).scene(view, options).expect("there is such a view")
+    lab_at(plan, 110_000_000).scene(view, options).expect("there is such a view")
 }
 
 /// Compares with the file in `tests/golden`, or writes it.
 pub(super) fn golden(name: &str, scene: &Scene, theme: Theme) {
-    compare(&format!("tests/golden/{name}.svg"), to_svg(scene, theme.palette()));
-}
-
-fn compare(path: &str, svg: String) {
-    let path = PathBuf::from(env!("CARGO_MANIFEST_DIR")).join(path);
-    if std::env::var_os("NETSPLIT_REWRITE").is_some() {
-        std::fs::write(&path, &svg).unwrap_or_else(|error| panic!("{}: {error}", path.display()));
-        return;
-    }
-    let expected = std::fs::read_to_string(&path).unwrap_or_else(|error| panic!("{}: {error}", path.display()));
-    let line = svg.lines().zip(expected.lines()).position(|(new, old)| new != old);
-    assert!(svg == expected, "{} differs from line {:?}; NETSPLIT_REWRITE=1 writes it anew", path.display(), line.map(|n| n + 1));
+    assert_current(&format!("tests/golden/{name}.svg"), &to_svg(scene, theme.palette()));
 }
 
 #[test]
@@ -370,13 +357,13 @@ fn a_cut_that_is_being_drawn() {
 }
 
 #[test]
-fn nodes_that_are_not_well() {
+fn node_faults_are_drawn() {
     golden("cluster-ill", &ill().picture(&ViewOptions::sized(1140.0, 600.0)), Theme::Light);
     golden("cluster-ill-360", &ill().picture(&ViewOptions::sized(360.0, 280.0)), Theme::Dark);
 }
 
 #[test]
-fn links_that_are_not_well() {
+fn link_faults_are_drawn() {
     let (moment, options) = faulty_links();
     golden("cluster-links", &moment.picture(&options), Theme::Light);
 }
@@ -490,14 +477,14 @@ fn opening() -> &'static Scenario {
 fn the_page_holds_a_picture_of_its_opening_moment() {
     let scenario = opening();
     let compiled = compile(scenario, netsplit::systems::info(&scenario.system).expect("it is there")).expect("it compiles");
-    let mut session = Session::open(compiled.plan, Default::default(), netsplit::systems::open).expect("it opens");
+    let mut session = session_of(compiled.plan);
     session.seek_time(compiled.lesson.start_us);
     let playback = Playback::new(session, Lang::En, Goals::default(), compiled.lesson.pace_us_per_ms as f64);
     for (name, width, height) in [("wide", 1100.0, 622.0), ("low", 1026.0, 434.0), ("narrow", 360.0, 302.0)] {
         let scene = playback.scene(&compiled.lesson.view, &ViewOptions::sized(width, height)).expect("the view exists");
         let svg = to_inline_svg(&scene);
         assert!(!svg.contains('#') && !svg.contains("style="), "colours come from the page's style sheet");
-        compare(&format!("www/opening/{name}.svg"), svg);
+        assert_current(&format!("www/opening/{name}.svg"), &svg);
     }
 }
 
@@ -523,7 +510,7 @@ fn the_page_holds_the_beginning_of_its_story() {
 </div>
 "#
     );
-    compare("www/opening/story.html", html);
+    assert_current("www/opening/story.html", &html);
 }
 
 #[test]
@@ -613,7 +600,7 @@ fn a_cluster_that_has_not_started() {
 
 /// Ten thousand entries on two hundred servers: as many shapes as of any log.
 #[test]
-fn a_long_log_costs_what_is_seen_of_it() {
+fn a_long_log_draws_only_its_visible_entries() {
     let mut moment = Moment::new(200, 0);
     (0..200).for_each(|node| moment.log(node, 10_000 - u64::from(node), 9_000));
     let part = |first: Option<u64>, row: usize| {
@@ -662,7 +649,7 @@ fn the_state_of_a_node_ends_before_its_log() {
 }
 
 #[test]
-fn everything_that_can_be_pointed_at_is_said_in_words() {
+fn every_target_has_an_accessible_label() {
     for scene in [calm(), cut(), ill()].map(|moment| moment.picture(&ViewOptions::sized(1140.0, 600.0))) {
         for target in scene.targets() {
             assert!(target.label.len() > 3 && !target.label.contains('{'), "{target:?}");
@@ -708,7 +695,7 @@ fn a_plot_shows_the_window_of_time_that_is_looked_at() {
 }
 
 #[test]
-fn goodput_and_how_long_calls_took() {
+fn goodput_and_latency_are_plotted() {
     let seconds = half_a_minute();
     let picture = |width: f64, height: f64, lang: Lang| {
         let options = ViewOptions { lang, ..ViewOptions::sized(width, height) };

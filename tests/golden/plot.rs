@@ -1,19 +1,19 @@
 //! The last pictures of the lessons on retry storms.
 
 use super::pictures::golden;
+use crate::support::lab::session_of;
+use crate::support::scenarios::built_in;
 use netsplit::drawing::layout::ViewOptions;
 use netsplit::drawing::palette::Theme;
 use netsplit::drawing::scene::Scene;
 use netsplit::lab::playback::{Goals, Playback};
-use netsplit::scenario::library;
 use netsplit::scenario::verify::{ends_us, with_steps};
-use netsplit::timeline::Session;
 use netsplit::words::Lang;
 
 fn last_picture(id: &str, lang: Lang, (width, height): (f64, f64)) -> Scene {
-    let lesson = library::compiled(id).expect("it exists").expect("it compiles");
+    let lesson = built_in(id);
     let plan = with_steps(&lesson).expect("it runs");
-    let mut session = Session::open(plan, Default::default(), netsplit::systems::open).expect("it opens");
+    let mut session = session_of(plan);
     session.seek_time(ends_us(&lesson).expect("it ends"));
     let options = ViewOptions { lang, verdicts_elsewhere: true, ..ViewOptions::sized(width, height) };
     Playback::new(session, lang, Goals::default(), 1.0).scene("plot", &options).expect("there is such a view")

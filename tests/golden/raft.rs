@@ -1,26 +1,26 @@
 //! Raft's snapshots, members, pipelines and reads, on the stage and in the log grid.
 
-use super::legible::{assert_legible, texts};
 use super::pictures::golden;
+use crate::support::lab::session_of;
+use crate::support::legibility::assert_legible;
+use crate::support::scenarios::built_in;
+use crate::support::scenes::texts;
 use netsplit::drawing::layout::ViewOptions;
 use netsplit::drawing::palette::Theme;
 use netsplit::drawing::scene::Scene;
 use netsplit::lab::playback::{Goals, Playback};
-use netsplit::scenario::library;
 use netsplit::scenario::verify::{ends_us, with_steps};
-use netsplit::systems::open;
-use netsplit::timeline::{Config, Session};
 use netsplit::words::Lang;
 
 const STEP_US: usize = 10_000;
 
 /// A scenario's pictures, from its start until its steps are done.
 fn pictures(id: &str, view: &'static str, options: ViewOptions) -> impl Iterator<Item = Scene> {
-    let lesson = library::compiled(id).expect("it exists").expect("it compiles");
+    let lesson = built_in(id);
     let plan = with_steps(&lesson).expect("it runs");
     let end_us = ends_us(&lesson).expect("it ends");
     (lesson.lesson.start_us..end_us).step_by(STEP_US).chain([end_us]).map(move |at_us| {
-        let mut session = Session::open(plan.clone(), Config::default(), open).expect("it opens");
+        let mut session = session_of(plan.clone());
         session.seek_time(at_us);
         Playback::new(session, options.lang, Goals::default(), 33.0).scene(view, &options).expect("Raft has this view")
     })
@@ -29,7 +29,7 @@ fn pictures(id: &str, view: &'static str, options: ViewOptions) -> impl Iterator
 /// The first picture with a text that starts with these words.
 #[track_caller]
 fn first_with(words: &str, id: &str, view: &'static str, options: ViewOptions) -> Scene {
-    let found = pictures(id, view, options).find(|scene| texts(scene).iter().any(|(text, _)| text.starts_with(words)));
+    let found = pictures(id, view, options).find(|scene| texts(scene).iter().any(|text| text.starts_with(words)));
     found.unwrap_or_else(|| panic!("{id} never shows \"{words}\""))
 }
 
@@ -89,7 +89,7 @@ fn no_text_of_the_grid_covers_another() {
 fn each_side_counts_the_voters_of_its_own_configuration() {
     let last = pictures("raft/joint-as-union", "cluster", wide()).last().expect("it has pictures");
     for words in ["old 1 of 3, new 3 of 3: no majority", "2 of 3 voters: a majority", "2 of 3"] {
-        assert!(last.label.contains(words) || texts(&last).iter().any(|(text, _)| *text == words), "{words}: {}", last.label);
+        assert!(last.label.contains(words) || texts(&last).contains(&words), "{words}: {}", last.label);
     }
 }
 

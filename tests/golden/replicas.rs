@@ -1,30 +1,28 @@
 //! The Replicas view of both stores.
 
-use super::legible::assert_legible;
 use super::pictures::golden;
 use super::stage::run;
+use crate::support::lab::lab_at;
+use crate::support::legibility::assert_legible;
+use crate::support::scenarios::built_in;
 use netsplit::base::NodeId;
 use netsplit::drawing::layout::{LogPart, ViewOptions};
 use netsplit::drawing::palette::Theme;
 use netsplit::drawing::scene::Scene;
-use netsplit::lab::playback::{Goals, Playback};
-use netsplit::scenario::library;
+use netsplit::lab::playback::Playback;
 use netsplit::sim::plan::{Action, PlannedAction};
-use netsplit::timeline::Session;
 use netsplit::words::Lang;
 
 /// A scenario's first run at a time, after the actions of its first steps, one per second.
 fn after(id: &str, steps: usize, at_ms: u64) -> Playback {
-    let compiled = library::compiled(id).expect("the scenario exists").expect("it compiles");
+    let compiled = built_in(id);
     let (mut plan, lesson) = (compiled.plan.alone(netsplit::base::RunSide::First), compiled.lesson);
     let run = netsplit::systems::open(&plan).expect("it opens");
     for step in 0..steps {
         let action = lesson.action(step, &*run).expect("an action").expect("it compiles");
         plan.faults.push(PlannedAction { at_us: lesson.start_us + step as u64 * 1_000_000, action });
     }
-    let mut session = Session::open(plan, Default::default(), netsplit::systems::open).expect("it opens");
-    session.seek_time(at_ms * 1_000);
-    Playback::new(session, Lang::En, Goals::default(), 1.0)
+    lab_at(plan, at_ms * 1_000)
 }
 
 fn table(run: &Playback, options: &ViewOptions) -> Scene {

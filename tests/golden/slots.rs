@@ -2,20 +2,19 @@
 
 use super::leases::last_picture;
 use super::pictures::golden;
+use crate::support::lab::session_of;
+use crate::support::scenarios::built_in;
 use netsplit::drawing::layout::ViewOptions;
 use netsplit::drawing::palette::Theme;
 use netsplit::drawing::scene::Scene;
 use netsplit::lab::playback::{Goals, Playback};
-use netsplit::scenario::library;
 use netsplit::scenario::verify::with_steps;
-use netsplit::systems::open;
-use netsplit::timeline::{Config, Session};
 use netsplit::words::Lang;
 
 /// Slot 3 is chosen, and only the leader has slot 2.
 fn hole(options: &ViewOptions) -> Scene {
-    let lesson = library::compiled("paxos/fill-a-hole").expect("it exists").expect("it compiles");
-    let mut session = Session::open(with_steps(&lesson).expect("it runs"), Config::default(), open).expect("it opens");
+    let lesson = built_in("paxos/fill-a-hole");
+    let mut session = session_of(with_steps(&lesson).expect("it runs"));
     session.seek_time(285_000);
     Playback::new(session, options.lang, Goals::default(), 33.0).scene("log", options).expect("the mode has this view")
 }

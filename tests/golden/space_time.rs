@@ -1,27 +1,23 @@
 //! The space-time diagram as text, to the byte: a run as it is played, its cones and a chain, its lanes by order, two branches,
 //! and a trace of another program.
 
+use crate::support::generated::assert_current;
+use crate::support::lab::lab_at;
+use crate::support::scenarios::built_in;
 use netsplit::base::{Level, NodeId};
 use netsplit::drawing::palette::Theme;
 use netsplit::drawing::svg::to_svg;
 use netsplit::import::traces::{Format, Importer, Options};
-use netsplit::lab::playback::{Goals, JobState, Playback};
-use netsplit::scenario::{compile, library};
+use netsplit::lab::playback::{JobState, Playback};
 use netsplit::sim::plan::{Action, Operation};
-use netsplit::systems;
-use netsplit::timeline::Session;
 use netsplit::timeline::causal_graph::diff::Side;
 use netsplit::timeline::causal_graph::{Axis, Kind};
 use netsplit::view::space_time::{Detail, DiagramOptions, Hit, beside, foreign};
 use netsplit::words::Lang;
-use std::path::PathBuf;
 
 fn playback(id: &str, until_us: u64) -> Playback {
-    let scenario = library::find(id).expect("the library holds it");
-    let compiled = compile(scenario, systems::info(&scenario.system).expect("a system")).expect("it compiles");
-    let mut session = Session::open(compiled.plan, Default::default(), systems::open).expect("it opens");
-    session.seek_time(until_us);
-    Playback::new(session, Lang::En, Goals::default(), 1.0)
+    let compiled = built_in(id);
+    lab_at(compiled.plan, until_us)
 }
 
 fn look(width: f64, height: f64) -> DiagramOptions {
@@ -37,13 +33,7 @@ fn picture(playback: &mut Playback, look: &DiagramOptions, theme: Theme) -> Stri
 }
 
 fn golden(name: &str, svg: &str) {
-    let path = PathBuf::from(env!("CARGO_MANIFEST_DIR")).join(format!("tests/golden/{name}.svg"));
-    if std::env::var_os("NETSPLIT_REWRITE").is_some() {
-        std::fs::write(&path, svg).unwrap_or_else(|error| panic!("{}: {error}", path.display()));
-        return;
-    }
-    let expected = std::fs::read_to_string(&path).unwrap_or_else(|error| panic!("{}: {error}", path.display()));
-    assert!(svg == expected, "{} differs; NETSPLIT_REWRITE=1 writes it anew", path.display());
+    assert_current(&format!("tests/golden/{name}.svg"), svg);
 }
 
 #[test]
@@ -225,7 +215,7 @@ fn a_trace_of_another_program_is_drawn_and_says_so() {
 }
 
 #[test]
-fn the_axis_has_figures_only_where_something_can_be() {
+fn the_axis_has_ticks_only_where_events_can_be() {
     let mut playback = playback("raft/leader-crash", 500_000);
     let early = DiagramOptions { window: (-300_000.0, 400_000.0), ..look(900.0, 480.0) };
     let late = DiagramOptions { window: (300_000.0, 2_000_000.0), ..look(900.0, 480.0) };
@@ -238,7 +228,7 @@ fn the_axis_has_figures_only_where_something_can_be() {
 }
 
 #[test]
-fn what_is_drawn_is_found_where_it_is_drawn() {
+fn hit_testing_finds_shapes_where_they_are_drawn() {
     let mut playback = playback("raft/leader-crash", 500_000);
     playback.space_time_follow(u32::MAX);
     let look = look(1_400.0, 600.0);

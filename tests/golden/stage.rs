@@ -1,15 +1,17 @@
 //! The cluster view of real runs: data, results, sides and groups, and that no text covers another.
 
-use super::legible::{assert_legible, texts};
 use super::pictures::golden;
+use crate::support::lab::{lab_at, seek};
+use crate::support::legibility::assert_legible;
+use crate::support::scenarios::built_in;
+use crate::support::scenes::texts;
 use netsplit::base::NodeId;
 use netsplit::drawing::layout::ViewOptions;
 use netsplit::drawing::palette::Theme;
 use netsplit::drawing::scene::Scene;
-use netsplit::lab::playback::{Goals, Playback};
+use netsplit::lab::playback::Playback;
 use netsplit::scenario::{compile, library};
 use netsplit::sim::plan::{Action, Cut, Operation, PlannedAction};
-use netsplit::timeline::Session;
 use netsplit::words::Lang;
 
 const PARTITION: &str = "raft/minority-partition";
@@ -27,9 +29,7 @@ pub(super) fn run(id: &str, at_ms: u64, faults: &[Action]) -> Playback {
         (plan.seed, plan.workload) = (11, busy.plan.workload);
     }
     plan.faults.extend(faults.iter().map(|action| PlannedAction { at_us: 600_000, action: action.clone() }));
-    let mut session = Session::open(plan, Default::default(), netsplit::systems::open).expect("it opens");
-    session.seek_time(at_ms * 1_000);
-    Playback::new(session, Lang::En, Goals::default(), 1.0)
+    lab_at(plan, at_ms * 1_000)
 }
 
 fn minority() -> Action {
@@ -46,7 +46,7 @@ fn cluster(run: &Playback, options: &ViewOptions) -> Scene {
 
 #[track_caller]
 pub(super) fn assert_shows(scene: &Scene, wanted: &str) {
-    let all: Vec<&str> = texts(scene).into_iter().map(|(text, _)| text).collect();
+    let all: Vec<&str> = texts(scene);
     assert!(all.contains(&wanted), "{wanted} is not in {all:?}");
 }
 
@@ -74,7 +74,7 @@ fn a_leader_without_a_majority_keeps_its_write_pending() {
 fn two_leaders_show_which_one_has_the_acknowledged_write() {
     let run = run(PARTITION, 1_400, &[minority()]);
     let scene = cluster(&run, &desktop());
-    let count = |wanted: &str| texts(&scene).iter().filter(|(text, _)| text.starts_with(wanted)).count();
+    let count = |wanted: &str| texts(&scene).into_iter().filter(|text| text.starts_with(wanted)).count();
     assert_eq!([count("Leader"), count("lost"), count("y = 4"), count("✓ y = 4")], [2, 1, 3, 1]);
     assert_says(&scene, "node:0", "lacks the acknowledged y = 4");
     assert_says(&scene, "node:3", "has the acknowledged y = 4");
@@ -85,10 +85,9 @@ fn without_steady_traffic_a_message_shows_its_write() {
     let mut run = run("raft/no-up-to-date-check", 250, &[]);
     let put = Operation { verb: "put".into(), key: "x".into(), args: vec![7], target: Some(NodeId(0)) };
     run.act(Action::Request { client: NodeId(3), operation: put }).expect("the client is idle");
-    run.seek_time(280_000);
-    run.work(&mut |_| false);
+    seek(&mut run, 280_000);
     // One is in the leader's log, and two are on their way.
-    assert_eq!(texts(&cluster(&run, &ViewOptions::sized(1026.0, 434.0))).iter().filter(|(text, _)| *text == "x = 7").count(), 3);
+    assert_eq!(texts(&cluster(&run, &ViewOptions::sized(1026.0, 434.0))).into_iter().filter(|text| *text == "x = 7").count(), 3);
 }
 
 #[test]
@@ -96,7 +95,7 @@ fn the_evidence_of_two_leaders_includes_their_voters() {
     let scene = cluster(&run("raft/even-majority", 200, &[]), &desktop());
     golden("stage-votes", &scene, Theme::Light);
     assert!(scene.label.ends_with("Votes for S1: S1 and S2. Votes for S3: S3 and S4."), "{}", scene.label);
-    let count = |wanted: &str| texts(&scene).iter().filter(|(text, _)| *text == wanted).count();
+    let count = |wanted: &str| texts(&scene).into_iter().filter(|text| *text == wanted).count();
     assert_eq!([count("vote"), count("2 of 4")], [2, 2]);
     assert_eq!(["node:1", "node:3"].map(|voter| scene.find(voter).map(|shape| shape.opacity)), [Some(1.0); 2]);
 }
@@ -106,7 +105,7 @@ fn on_a_phone_every_server_shows_a_write_or_its_gap_and_the_leader_is_named() {
     for at_ms in (700..1_400).step_by(25) {
         let scene = cluster(&run(PARTITION, at_ms, &[minority()]), &ViewOptions::sized(360.0, 300.0));
         let is_entry = |text: &str| text.starts_with("x = ") || text.starts_with("y = ") || text == "missing";
-        assert!(texts(&scene).iter().filter(|(text, _)| is_entry(text)).count() >= 5, "at {at_ms} ms");
+        assert!(texts(&scene).into_iter().filter(|text| is_entry(text)).count() >= 5, "at {at_ms} ms");
         assert_shows(&scene, "Leader");
     }
 }
@@ -124,8 +123,7 @@ fn a_majority_counts_a_bridge_but_no_crashed_server() {
 #[test]
 fn a_failover_shows_both_majorities() {
     let mut run = run("raft/write-at-risk", 2_760, &[]);
-    let lesson =
-        netsplit::scenario::library::compiled("raft/write-at-risk").expect("it is built in").expect("it compiles").lesson;
+    let lesson = built_in("raft/write-at-risk").lesson;
     run.act_all(lesson.actions(0, 0, run.session().run())).expect("the leader runs");
     while run.session().run().nodes().iter().all(|node| node.role.name() != "leader" || node.epoch == Some(1)) {
         run.step().expect("a new leader is elected");
@@ -167,7 +165,7 @@ fn no_text_overlaps_another_or_leaves_the_stage() {
             for lang in Lang::ALL {
                 let scene = cluster(&run, &ViewOptions { lang, ..ViewOptions::sized(width, height) });
                 let what = format!("{id} at {at_ms} ms");
-                assert!(texts(&scene).iter().any(|(text, _)| *text == "S1"), "{what}, {width} x {height}: nodes have no names");
+                assert!(texts(&scene).contains(&"S1"), "{what}, {width} x {height}: nodes have no names");
                 assert_legible(&scene, &what);
             }
         }

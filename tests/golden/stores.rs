@@ -1,18 +1,20 @@
 //! The last pictures of the stores' lessons: outcomes, lost writes, places, and the histories of a pair.
 
-use super::legible::{assert_legible, texts};
 use super::pictures::golden;
 use super::stage::{assert_says, assert_shows};
+use crate::support::lab::lab_at;
+use crate::support::legibility::assert_legible;
+use crate::support::scenarios::{built_in, plan_with_steps};
+use crate::support::scenes::{text_of, texts};
 use netsplit::base::RunSide;
 use netsplit::drawing::layout::ViewOptions;
 use netsplit::drawing::palette::Theme;
 use netsplit::drawing::scene::{Form, Scene};
 use netsplit::judge::Model;
-use netsplit::lab::playback::{Goals, Playback};
+use netsplit::lab::playback::Playback;
+use netsplit::scenario::file;
 use netsplit::scenario::verify::with_steps;
-use netsplit::scenario::{file, library};
 use netsplit::sim::plan::{Plan, Setting};
-use netsplit::timeline::Session;
 use netsplit::view::history::Position;
 use netsplit::words::Lang;
 
@@ -20,13 +22,11 @@ const LESSONS: [&str; 5] = ["one-partition", "latency", "sloppy-quorum", "confli
 
 /// A scenario's plan with the actions of its steps.
 fn plan(name: &str) -> Plan {
-    with_steps(&library::compiled(&format!("store/{name}")).expect("it exists").expect("it compiles")).expect("it opens")
+    plan_with_steps(&format!("store/{name}"))
 }
 
 fn played(plan: Plan) -> Playback {
-    let mut session = Session::open(plan, Default::default(), netsplit::systems::open).expect("it opens");
-    session.seek_time(6_000_000);
-    Playback::new(session, Lang::En, Goals::default(), 1.0)
+    lab_at(plan, 6_000_000)
 }
 
 fn stage(lab: &Playback, run: RunSide, options: &ViewOptions) -> Scene {
@@ -69,7 +69,8 @@ fn distant_replicas_have_places_and_their_clients_show_the_wait() {
     let lab = played(plan("latency"));
     let [cp, ap] = RunSide::BOTH.map(|run| stage(&lab, run, &ViewOptions::sized(520.0, 340.0)));
     let middle = |wanted: &str| {
-        let (_, (left, _, right, _)) = texts(&cp).into_iter().find(|(text, _)| *text == wanted).expect(wanted);
+        let shape = cp.shapes.iter().find(|shape| text_of(shape).is_some_and(|text| text.content == wanted));
+        let (left, _, right, _) = shape.expect(wanted).bounds();
         left.midpoint(right)
     };
     for [place, below @ ..] in [["Virginia", "R1", "client 1"], ["Tokyo", "R3", "client 3"]] {
@@ -98,7 +99,7 @@ fn a_write_that_a_merge_drops_is_counted_and_marked_at_its_client() {
 #[test]
 fn the_last_pictures_show_what_a_conflict_has_kept() {
     let run = |name: &str, is_fix: bool| {
-        let lesson = library::compiled(&format!("store/{name}")).expect("it exists").expect("it compiles");
+        let lesson = built_in(&format!("store/{name}"));
         let scenario = if is_fix { &lesson.lesson.fix.as_ref().expect("a fix").scenario } else { &lesson };
         played(with_steps(scenario).expect("it opens"))
     };

@@ -1,6 +1,6 @@
 //! Isolation levels and Kafka's logs: their forms in files, and the sentences about them.
 
-use crate::{read, script};
+use crate::histories::{read, script};
 use netsplit::import::histories::Loaded;
 use netsplit::judge::{Budget, Isolation, Model};
 use netsplit::view::history::{Judged, Report};
@@ -76,12 +76,13 @@ fn a_poll_continues_where_its_client_left_off() {
 fn kafka_is_read_from_json_and_log_lines() {
     let json = r#"{"process": 0, "f": "send", "input": [["send", 3, 7]], "output": [["send", 3, [0, 7]]], "call": 1, "return": 2}
         {"process": 0, "f": "poll", "input": [["poll"]], "output": [["poll", {"3": [[0, 7]]}]], "call": 3, "return": 4}"#;
-    let log =
-        crate::log(r#"assign ["3"] | send [[:send "3" 7]] > [[:send "3" [0 7]]] | poll [[:poll]] > [[:poll {"3" [[0 7]]}]]"#);
+    let log = crate::histories::log(
+        r#"assign ["3"] | send [[:send "3" 7]] > [[:send "3" [0 7]]] | poll [[:poll]] > [[:poll {"3" [[0 7]]}]]"#,
+    );
     assert_eq!([report(json, "kafka").status, report(&log, "kafka").status], ["passes"; 2]);
     for wrong in ["send 7", "send [[:send k 7]] > [[:send k [0 8]]]", "poll [[:poll]] > [[:poll {k [7]}]]", "poll [[:poll]] > []"]
     {
-        assert_eq!(read(crate::log(wrong)).unwrap_err().code, "history-value", "{wrong}");
+        assert_eq!(read(crate::histories::log(wrong)).unwrap_err().code, "history-value", "{wrong}");
     }
 }
 
@@ -90,7 +91,7 @@ fn a_history_without_a_success_is_unknown() {
     for call in ["write 1", "add 1", "enqueue 1", "broadcast 1", "acquire nil", "txn [[:w x 1] [:r y nil]]", "send [[:send k 1]]"]
     {
         let text = script(&format!("a {call} ! | b {call} ?"));
-        let by_model = Model::ALL.map(Some).into_iter().chain([None]).map(|model| crate::report(&text, model));
+        let by_model = Model::ALL.map(Some).into_iter().chain([None]).map(|model| crate::histories::report(&text, model));
         for found in by_model.chain(Isolation::names().chain(["kafka"]).map(|model| report(&text, model))) {
             assert!(found.status == "unknown" && found.sentence.starts_with("No operation succeeded"), "{call}: {found:?}");
         }

@@ -1,14 +1,11 @@
-use crate::log;
-use std::io::Write;
-use std::process::{Command, Stdio};
+use crate::histories::log;
+use crate::support::command::{netsplit_command, output_for};
 
 /// Exit status, standard output and standard error.
 fn check(arguments: &str, input: &str) -> (i32, String, String) {
-    let mut command = Command::new(env!("CARGO_BIN_EXE_netsplit"));
+    let mut command = netsplit_command();
     command.current_dir("examples/histories").arg("check").args(arguments.split(' '));
-    let mut child = command.stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped()).spawn().unwrap();
-    child.stdin.take().unwrap().write_all(input.as_bytes()).unwrap();
-    let output = child.wait_with_output().unwrap();
+    let output = output_for(&mut command, input);
     (output.status.code().unwrap(), String::from_utf8(output.stdout).unwrap(), String::from_utf8(output.stderr).unwrap())
 }
 
@@ -92,10 +89,7 @@ fn a_picture_replaces_only_a_picture() {
     let file = concat!(env!("CARGO_TARGET_TMPDIR"), "/history-picture");
     for (content, status) in [("{:process 0}", 2), ("<svg/>", 1)] {
         std::fs::write(file, content).unwrap();
-        let output = Command::new(env!("CARGO_BIN_EXE_netsplit"))
-            .args(["check", "--svg", file, "examples/histories/stale-read.edn"])
-            .output()
-            .unwrap();
+        let output = netsplit_command().args(["check", "--svg", file, "examples/histories/stale-read.edn"]).output().unwrap();
         assert_eq!((output.status.code(), std::fs::read_to_string(file).unwrap() == content), (Some(status), status == 2));
     }
 }

@@ -1,4 +1,4 @@
-use crate::{log, read};
+use crate::histories::{log, read};
 use netsplit::import::histories::{Limits, Options, Reader};
 
 const CALL: &str = "{:process 0 :type :invoke :f :read}\n";

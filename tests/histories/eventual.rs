@@ -1,6 +1,6 @@
 //! Maelstrom's workloads and the model `eventual`.
 
-use crate::{read, report, script};
+use crate::histories::{read, report, script};
 use netsplit::base::random::{Purpose, Sequence};
 use netsplit::judge::{DataType, Model};
 

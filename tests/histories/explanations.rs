@@ -1,6 +1,6 @@
 //! The numbers, sources and likely causes in a report.
 
-use crate::{read, report, script};
+use crate::histories::{read, report, script};
 use netsplit::judge::Model::{Linearizable, ReadYourWrites, Sequential};
 
 #[test]

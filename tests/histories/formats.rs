@@ -1,4 +1,4 @@
-use crate::{log, read};
+use crate::histories::{log, read};
 use netsplit::import::histories::looks_like_history;
 use netsplit::judge::{Call, Operation, Outcome, Value};
 

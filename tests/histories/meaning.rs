@@ -1,4 +1,4 @@
-use crate::{log, read, read_with};
+use crate::histories::{log, read, read_with};
 use netsplit::import::histories::{Options, Question};
 use netsplit::judge::{Budget, DataType, Judgment, Model, judge};
 

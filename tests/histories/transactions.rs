@@ -1,6 +1,6 @@
 //! Transactions: their forms in files, and the sentences about them.
 
-use crate::{log, read};
+use crate::histories::{log, read};
 use netsplit::import::histories::{Loaded, Question};
 use netsplit::judge::{Budget, Model, judge};
 use netsplit::view::history::{Judged, Report};

@@ -1,14 +1,15 @@
-//! Generated histories. `NETSPLIT_HISTORIES=200000` tries more small ones.
+//! Generated histories. `NETSPLIT_ALL_CASES=70` tries more small ones.
 
-use crate::brute_force::{explains, has_order, passes};
-use crate::generator::{KINDS, Kind, Random, Shape, generate};
+use crate::judge::brute_force::{explains, has_order, passes};
+use crate::judge::generator::{KINDS, Kind, Random, Shape, generate};
+use crate::support::cases::case_count;
 use netsplit::judge::{
     Budget, Call, History, Judgment, Model, ModelStatus, Monitor, Operation, Outcome, Search, Value, judge, search_only,
 };
 
 /// Runs `check` on small histories. It returns whether one passes; both verdicts must be common enough to mean something.
 fn on_small_histories(kind: Kind, most: usize, check: impl Fn(&History) -> bool) {
-    let count = std::env::var("NETSPLIT_HISTORIES").map_or(3_000, |count| count.parse().unwrap());
+    let count = case_count(300, 3_000);
     let mut passed = 0;
     for seed in 0..count {
         let random = &mut Random(seed);

@@ -1,6 +1,6 @@
 //! Seeded histories of a store that is correct, except that it sometimes works on an earlier state.
 
-use crate::brute_force::execute;
+use crate::judge::brute_force::execute;
 use netsplit::judge::{Call, History, Operation, Outcome, Value};
 
 #[derive(Clone, Copy, Debug, PartialEq)]

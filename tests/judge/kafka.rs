@@ -1,6 +1,6 @@
 //! The check of Kafka's logs against a search through all logs.
 
-use crate::generator::Random;
+use crate::judge::generator::Random;
 use netsplit::judge::{Batch, Call, History, Labels, Operation, Outcome, Value};
 use netsplit::view::history::Judged;
 use netsplit::words::Lang;

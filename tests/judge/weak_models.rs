@@ -1,8 +1,9 @@
 //! Causal consistency and the session guarantees beyond plain registers. There the judge may answer *unknown*, but each violation
 //! that it reports must be one.
 
-use crate::brute_force::{execute, has_order, passes};
-use crate::generator::{KINDS, Kind, Random, Shape, generate};
+use crate::judge::brute_force::{execute, has_order, passes};
+use crate::judge::generator::{KINDS, Kind, Random, Shape, generate};
+use crate::support::cases::case_count;
 use netsplit::judge::{Budget, Call, History, Judgment, Model, Operation, Outcome, Value, judge};
 
 fn is_ok(operation: &Operation) -> bool {
@@ -76,7 +77,7 @@ fn allows(history: &History, client: u32, model: Model) -> bool {
 
 #[test]
 fn every_violation_on_any_data_type_is_one_by_brute_force() {
-    let count = std::env::var("NETSPLIT_HISTORIES").map_or(1_500, |count| count.parse().unwrap());
+    let count = case_count(300, 1_500);
     for kind in KINDS.into_iter().filter(|kind| *kind != Kind::Register) {
         let mut violations = [0; 5];
         for seed in 0..count {

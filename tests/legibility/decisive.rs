@@ -2,7 +2,7 @@
 //!
 //! A line there is `scenario | moment | English | German`. Texts are separated by `;`, and the moment `all` stands for every one.
 
-use super::faults::text_of;
+use crate::support::scenes::text_of;
 use netsplit::base::RunSide;
 use netsplit::drawing::scene::Scene;
 use netsplit::lab::playback::Playback;

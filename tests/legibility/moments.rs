@@ -1,12 +1,12 @@
 //! The key moments of a scenario: its opening, the middle and the end of each step, its ending, the ending of its fix, and each
 //! caption that has a subject.
 
+use crate::support::lab::{seek, session_of};
 use netsplit::lab::playback::{PauseOn, Playback};
 use netsplit::scenario::verify::{ends_us, with_steps};
 use netsplit::scenario::{Compiled, library};
 use netsplit::sim::plan::Plan;
-use netsplit::systems::open;
-use netsplit::timeline::{NextMove, Session};
+use netsplit::timeline::NextMove;
 use netsplit::words::Lang;
 
 /// Calls `visit` with each moment's name and the lab at that moment.
@@ -58,7 +58,7 @@ pub(super) fn follow(lab: &mut Playback, steps: usize) {
 }
 
 pub(super) fn opened(scenario: &Compiled, plan: Plan) -> Playback {
-    Playback::of_lesson(Session::open(plan, Default::default(), open).expect("the plan opens"), Lang::En, scenario.clone())
+    Playback::of_lesson(session_of(plan), Lang::En, scenario.clone())
 }
 
 /// The lab where the page stops after the last step.
@@ -69,11 +69,6 @@ pub(super) fn ended(scenario: &Compiled) -> Playback {
         seek_point(&mut lab, ending.event, ending.at_us);
     }
     lab
-}
-
-pub(super) fn seek(lab: &mut Playback, at_us: u64) {
-    lab.seek_time(at_us);
-    lab.work(&mut |_| false);
 }
 
 fn seek_point(lab: &mut Playback, event: u64, at_us: u64) {

@@ -86,7 +86,7 @@ fn names_change_no_event() {
 }
 
 #[test]
-fn saved_runs_and_links_keep_them() {
+fn saved_runs_and_links_keep_node_names() {
     let plan = plan();
     let saved = to_json(&SavedRun::new(plan.clone()));
     assert_eq!(SavedRun::from_json(&saved).expect("a saved run").plan, plan);
@@ -97,7 +97,7 @@ fn saved_runs_and_links_keep_them() {
 }
 
 #[test]
-fn what_cannot_be_is_refused_with_its_place() {
+fn invalid_node_names_and_settings_are_refused_with_their_position() {
     let wrong = |from: &str, to: &str| {
         let wrong = compile(&scenario(&NODES.replace(from, to)), &info()).err().unwrap_or_else(|| panic!("{to} is accepted"));
         wrong.iter().map(|wrong| format!("{wrong}")).collect::<Vec<_>>().join("\n")

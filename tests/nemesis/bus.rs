@@ -3,14 +3,14 @@
 mod recount;
 
 use self::recount::Recount;
-use crate::seeds::failing;
-use crate::{SEEDS, chosen_systems, swarm, variable};
+use crate::nemesis::seeds::failing;
+use crate::nemesis::{SEEDS, chosen_systems, seed_count, swarm};
+use crate::support::runs::violated;
 use netsplit::base::NodeId;
 use netsplit::base::random::{Purpose, Sequence};
 use netsplit::base::time::{MS, SECOND};
 use netsplit::contract::inspect::{FieldValue, SystemInfo};
 use netsplit::contract::run::Run;
-use netsplit::contract::verdict::Status;
 use netsplit::sim::plan::{
     Action, Channel, ChannelPatch, ChannelRule, Cut, DiskSettings, Generator, Plan, PlannedAction, Selector, Setting,
 };
@@ -113,10 +113,6 @@ fn run_into(plan: &Plan, sink: &mut dyn Sink) -> Box<dyn Run> {
     run
 }
 
-fn violated(run: &dyn Run) -> Vec<&'static str> {
-    run.verdicts().iter().filter(|verdict| verdict.status == Status::Violated).map(|verdict| verdict.property).collect()
-}
-
 /// The sum of these fields over the nodes with this name, or over all.
 fn sum(run: &dyn Run, of: Option<&str>, names: &[&str]) -> i64 {
     let nodes = run.nodes().into_iter().filter(|node| of.is_none_or(|name| run.naming().name(node.id) == name));
@@ -126,7 +122,7 @@ fn sum(run: &dyn Run, of: Option<&str>, names: &[&str]) -> i64 {
 
 #[test]
 fn every_event_takes_effect_once_and_every_saga_ends_after_the_faults() {
-    let (Some(_), seeds) = (bus(), variable("NETSPLIT_NEMESIS_SEEDS", SEEDS)) else { return };
+    let (Some(_), seeds) = (bus(), seed_count()) else { return };
     let (skipped, shipped, events) = (AtomicU64::new(0), AtomicU64::new(0), AtomicU64::new(0));
     swarm(0..seeds, |seed| {
         let run = run(&stormy(seed));
@@ -181,13 +177,13 @@ fn miscounted(plan: &Plan, mut recount: Recount) -> BTreeSet<&'static str> {
 
 #[test]
 fn the_ledger_equals_a_recount_from_the_events() {
-    let (Some(_), seeds) = (bus(), variable("NETSPLIT_NEMESIS_SEEDS", SEEDS)) else { return };
+    let (Some(_), seeds) = (bus(), seed_count()) else { return };
     swarm(0..seeds, |seed| assert_eq!(miscounted(&recountable(seed), Recount::default()), BTreeSet::new(), "seed {seed}"));
 }
 
 #[test]
 fn a_saved_order_takes_effect_although_its_client_has_given_up() {
-    let (Some(_), seeds) = (bus(), variable("NETSPLIT_NEMESIS_SEEDS", SEEDS)) else { return };
+    let (Some(_), seeds) = (bus(), seed_count()) else { return };
     let (unconfirmed, dropped) = (AtomicU64::new(0), AtomicU64::new(0));
     swarm(0..seeds, |seed| {
         let (plan, mut recount) = (recountable(seed), Recount::default());

@@ -1,6 +1,6 @@
 //! Expected violations: those that follow a strain beyond the property's tolerance.
 
-use crate::raft::outruns_lease;
+use crate::nemesis::raft::outruns_lease;
 use netsplit::base::NodeId;
 use netsplit::contract::run::Run;
 use netsplit::contract::tolerance::Strain;

@@ -1,14 +1,14 @@
 //! Two more swarms for Paxos. In the general one, a single value is usually chosen before the first fault, and the recovery of
 //! Multi-Paxos is not tested, because that mode is not the default.
 
-use crate::seeds::failing;
-use crate::{EVENTS_MAX, SEEDS, Tally, chosen_systems, swarm, usual, variable};
+use crate::nemesis::seeds::failing;
+use crate::nemesis::{EVENTS_MAX, Tally, chosen_systems, seed_count, swarm, usual};
+use crate::support::runs::violated;
 use netsplit::base::NodeId;
 use netsplit::base::random::{Purpose, Sequence};
 use netsplit::base::time::MS;
 use netsplit::contract::inspect::{Mutant, SystemInfo};
 use netsplit::contract::run::Run;
-use netsplit::contract::verdict::Status;
 use netsplit::sim::plan::{Action, Channel, Cut, DiskSettings, Generator, Plan, PlannedAction, Setting};
 use netsplit::sim::trace::NoTrace;
 use netsplit::systems::{info, open};
@@ -75,13 +75,9 @@ fn run(plan: &Plan) -> Box<dyn Run> {
     run
 }
 
-fn violated(run: &dyn Run) -> Vec<&'static str> {
-    run.verdicts().iter().filter(|verdict| verdict.status == Status::Violated).map(|verdict| verdict.property).collect()
-}
-
 #[test]
 fn competing_ballots_violate_nothing_in_either_mode() {
-    let (Some(_), seeds) = (paxos(), variable("NETSPLIT_NEMESIS_SEEDS", SEEDS)) else { return };
+    let (Some(_), seeds) = (paxos(), seed_count()) else { return };
     for is_multi in [false, true] {
         let decided = AtomicU64::new(0);
         swarm(0..seeds, |seed| {
@@ -113,7 +109,7 @@ fn multi_paxos_recovers_from_the_faults_that_raft_recovers_from() {
     let (Some(paxos), Some(raft)) = (paxos(), info("raft")) else { return };
     let with_recovery: &'static SystemInfo = Box::leak(Box::new(SystemInfo { promises: raft.promises, ..*paxos }));
     let tally = Mutex::new(Tally::new(with_recovery));
-    swarm(0..variable("NETSPLIT_NEMESIS_SEEDS", SEEDS), |n| {
+    swarm(0..seed_count(), |n| {
         let mut drawn = usual(raft, 3 * n, EVENTS_MAX);
         (drawn.plan.system, drawn.plan.settings) = (paxos.id.to_owned(), vec![setting("mode", 1)]);
         // Only Raft has an operator's actions.

@@ -1,8 +1,8 @@
 //! Draws a plan from a seed. Seeds take turns: default settings with everything healed in the end; other settings; other
 //! settings and disks that lose data.
 
-use crate::settings::{self, Edge};
-use crate::traitors::traitor_acts;
+use crate::nemesis::settings::{self, Edge};
+use crate::nemesis::traitors::traitor_acts;
 use netsplit::base::NodeId;
 use netsplit::base::random::{Purpose, Sequence};
 use netsplit::base::time::{MS, SECOND};

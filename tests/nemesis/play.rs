@@ -1,8 +1,8 @@
 //! Plays one plan: what happened to its nodes and messages, and what is wrong with the run.
 
-use crate::expected::{Fault, FaultKind, is_expected};
-use crate::plans::{Drawn, promised_recovery};
-use crate::raft;
+use crate::nemesis::expected::{Fault, FaultKind, is_expected};
+use crate::nemesis::plans::{Drawn, promised_recovery};
+use crate::nemesis::raft;
 use netsplit::base::ids::PlaceKind;
 use netsplit::base::time::SECOND;
 use netsplit::base::{EventId, NodeId, Note};

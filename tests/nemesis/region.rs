@@ -9,7 +9,7 @@ mod stalls;
 
 use self::copies::Copies;
 use self::stalls::Stalls;
-use crate::{SEEDS, chosen_systems, swarm, variable};
+use crate::nemesis::{SEEDS, chosen_systems, first_seed, seed_count, swarm};
 use netsplit::base::random::{Purpose, Sequence};
 use netsplit::base::time::{MS, SECOND};
 use netsplit::base::{NodeId, Note};
@@ -207,8 +207,8 @@ fn is_chosen() -> bool {
 
 #[test]
 fn lost_writes_rpo_and_rto_follow_from_the_events() {
-    let first = variable("NETSPLIT_NEMESIS_FIRST", 0);
-    let seeds = if is_chosen() { variable("NETSPLIT_NEMESIS_SEEDS", SEEDS) } else { 0 };
+    let first = first_seed();
+    let seeds = if is_chosen() { seed_count() } else { 0 };
     let results = Mutex::new(Vec::new());
     swarm(first..first + seeds, |seed| {
         let compared = compare(&Case::draw(seed), |event| event);

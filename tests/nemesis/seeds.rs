@@ -1,6 +1,6 @@
 //! The search for a seed under which a run fails. `seeds.txt` has the results of earlier searches, which are tried first.
 
-use crate::swarm;
+use crate::nemesis::swarm;
 use std::sync::atomic::{AtomicU64, Ordering};
 
 /// A seed below `limit` that `fails`. If the stored one no longer does, the search prints the line to store instead.

@@ -1,10 +1,10 @@
 //! Healing, then silence: no new request wakes the cluster up, and whatever waits must still complete. Clients that repeat their
 //! requests never give up here, so a deadline cannot end a stall.
 
-use crate::plans::{FAULTS_END_US, draw};
-use crate::play::unsettled;
-use crate::settings::Edge;
-use crate::{EVENTS_MAX, SEEDS, chosen_systems, link, swarm, variable};
+use crate::nemesis::plans::{FAULTS_END_US, draw};
+use crate::nemesis::play::unsettled;
+use crate::nemesis::settings::Edge;
+use crate::nemesis::{EVENTS_MAX, SEEDS, chosen_systems, first_seed, link, seed_count, swarm};
 use netsplit::base::NodeId;
 use netsplit::base::random::{Purpose, Sequence};
 use netsplit::base::time::{MS, SECOND};
@@ -103,8 +103,8 @@ fn play(plan: &Plan) -> Result<usize, (u64, String)> {
 }
 
 #[test]
-fn whatever_waits_completes_after_healing_without_new_requests() {
-    let (first, runs) = (variable("NETSPLIT_NEMESIS_FIRST", 0), variable("NETSPLIT_NEMESIS_SEEDS", SEEDS).div_ceil(8));
+fn pending_requests_complete_after_healing_without_new_requests() {
+    let (first, runs) = (first_seed(), seed_count().div_ceil(8));
     let mut wrong = Vec::new();
     for info in chosen_systems() {
         let (stalls, waited) = (Mutex::new(Vec::new()), AtomicUsize::new(0));

@@ -1,7 +1,7 @@
 //! The swarm of PBFT and HotStuff with traitors of all three kinds: with a behavior, with two faces, and writing each message.
 
-use crate::seeds::failing;
-use crate::{SEEDS, chosen_systems, swarm, variable};
+use crate::nemesis::seeds::failing;
+use crate::nemesis::{chosen_systems, seed_count, swarm};
 use netsplit::base::random::{Purpose, Sequence};
 use netsplit::base::time::{MS, SECOND};
 use netsplit::base::{NodeId, Note};
@@ -270,7 +270,7 @@ impl Game {
 
 #[test]
 fn up_to_f_traitors_violate_nothing_and_every_waiting_request_completes() {
-    let seeds = variable("NETSPLIT_NEMESIS_SEEDS", SEEDS);
+    let seeds = seed_count();
     for info in systems() {
         let [events, served, turns, proofs] = [0; 4].map(AtomicU64::new);
         swarm(0..seeds, |seed| {

@@ -1,8 +1,9 @@
 //! The parts that a test of an exercise sets for itself: its length, requests and delays, and its aimed faults.
 
 use super::kit::{self, reply};
+use crate::support::scenarios::from_toml;
 use netsplit::scenario::exercise::{Grade, Grader, Shortener, early_ends};
-use netsplit::scenario::{Compiled, file, write};
+use netsplit::scenario::{file, write};
 use netsplit::sim::plan::Action;
 use netsplit::systems;
 use serde_json::{Value, json};
@@ -28,10 +29,6 @@ workload = "echo"
 code = ""
 "#
     )
-}
-
-fn read(text: &str) -> Compiled {
-    file::read("exercise.toml", text).unwrap_or_else(|errors| panic!("{errors:#?}")).1
 }
 
 /// Echo servers that become leader in turn, one at each full second. Returns their restarts and requests, with milliseconds.
@@ -64,7 +61,7 @@ fn leaders(fragile: &'static str) -> Rc<RefCell<Vec<String>>> {
 }
 
 fn grade(test: &str, first_seed: u64) -> Grade {
-    let mut grader = Grader::new(&read(&text(test)), "").unwrap().with_first_seed(first_seed);
+    let mut grader = Grader::new(&from_toml(&text(test)), "").unwrap().with_first_seed(first_seed);
     while !grader.grade().is_complete() {
         grader.work(&mut || true).unwrap();
     }
@@ -112,7 +109,7 @@ fn an_aimed_failure_shrinks_to_one_strike_with_its_repair_and_replays() {
     leaders("n0");
     let test = "during = '0 s to 4.5 s'\naimed = [{ on = 'elected', fault = 'crash', lasts = '50 ms' }]";
     assert!(matches!(grade(test, 77).tests[0].failure, Some((77, _))));
-    let found = Shortener::new(&read(&text(test)), "", 0, 77).unwrap().work(&mut || false).unwrap().unwrap();
+    let found = Shortener::new(&from_toml(&text(test)), "", 0, 77).unwrap().work(&mut || false).unwrap().unwrap();
     let faults = Vec::from_iter(found.plan.faults.iter().map(|fault| (fault.at_us, &fault.action)));
     assert!(matches!(faults[..], [(3_000_001, Action::Crash(_)), (3_050_001, Action::Restart { .. })]), "{faults:?}");
     let mut run = systems::open(&found.plan).unwrap();
@@ -125,7 +122,7 @@ fn a_new_partition_heals_the_previous_one_and_is_not_healed_by_it() {
     // No request succeeds, so the run fails without a violation and keeps all its faults.
     leaders("");
     let test = "operations = []\nduring = '0 s to 2.9 s'\naimed = [{ on = 'elected', fault = 'isolate', lasts = '1.5 s' }]";
-    let found = Shortener::new(&read(&text(test)), "", 0, 1).unwrap().work(&mut || false).unwrap().unwrap();
+    let found = Shortener::new(&from_toml(&text(test)), "", 0, 1).unwrap().work(&mut || false).unwrap().unwrap();
     let faults =
         Vec::from_iter(found.plan.faults.iter().map(|fault| (fault.at_us / 1_000, matches!(fault.action, Action::Cut(_)))));
     assert_eq!(faults, [(1_000, true), (2_000, false), (2_000, true), (2_900, false), (2_900, false)]);
@@ -156,11 +153,11 @@ fn a_test_is_written_back_and_its_mistakes_are_reported_at_its_lines() {
 #[test]
 fn an_end_before_the_final_reads_is_found() {
     let paths = |test: &str, end: &str| {
-        let errors = early_ends(&read(&text(test).replace("echo", "broadcast").replace("\"5 s\"", end)));
+        let errors = early_ends(&from_toml(&text(test).replace("echo", "broadcast").replace("\"5 s\"", end)));
         Vec::from_iter(errors.into_iter().map(|error| error.place.path))
     };
     assert_eq!(paths("", "'3.72 s'"), [""; 0]);
     assert_eq!(paths("end = '4 s'", "'3.7 s'"), ["plan.end"]);
     assert_eq!(paths("end = '6 s'\nduring = '0 s to 3 s'\nrandom = [{ fault = 'loss' }]", "'5 s'"), ["exercise.tests[0].end"]);
-    assert_eq!(early_ends(&read(&text("end = '1 s'"))), []);
+    assert_eq!(early_ends(&from_toml(&text("end = '1 s'"))), []);
 }

@@ -1,15 +1,15 @@
-//! `netsplit test` with real processes: the example nodes, broken programs, and what the command leaves behind.
+//! `netsplit test` with real processes: working nodes, broken programs, and what the command leaves behind.
 //!
 //! These runs mostly wait, so each test starts all of its runs before it looks at one.
 
-#![cfg(all(feature = "cli", unix))]
+#![cfg(unix)]
 
 use serde_json::Value;
 use std::fs;
 use std::io::{BufRead, BufReader};
 use std::os::unix::fs::PermissionsExt;
 use std::os::unix::process::ExitStatusExt;
-use std::path::{Path, PathBuf};
+use std::path::Path;
 use std::process::{Child, Command, Stdio};
 use std::time::{Duration, Instant};
 use tempfile::TempDir;
@@ -37,18 +37,6 @@ fn ends(child: Child, status: i32, parts: &[&str]) -> String {
     text
 }
 
-/// The Rust example, which `cargo test --test` does not build.
-fn unique_ids() -> PathBuf {
-    let program = Path::new(NETSPLIT).with_file_name("examples/unique_ids");
-    let modified = |file: &Path| file.metadata().and_then(|file| file.modified()).ok();
-    if modified(&program) < modified("examples/nodes/unique_ids.rs".as_ref()) {
-        let profile = if cfg!(self_checks) { "test" } else { "release" };
-        let build = ["build", "--locked", "--features", "cli", "--example", "unique_ids", "--profile", profile];
-        assert!(Command::new(env!("CARGO")).args(build).status().unwrap().success());
-    }
-    program
-}
-
 #[test]
 fn the_python_node_survives_a_partition_only_with_retries() {
     let out = TempDir::new().unwrap();
@@ -67,11 +55,11 @@ fn the_python_node_survives_a_partition_only_with_retries() {
 }
 
 #[test]
-fn the_rust_node_survives_a_kill_only_with_its_folder() {
+fn a_node_survives_a_kill_only_with_its_folder() {
     // A request to a killed node blocks its client for 5 s. With this many, others are left.
-    let flags = "-w unique-ids --bin {} --node-count 1 --concurrency 200 --time-limit 4 --rate 40 --nemesis kill --log-stderr";
-    let program = unique_ids();
-    let [right, wrong] = ["", " -- --no-disk"].map(|bug| start(&format!("{flags}{bug}"), &[&program]));
+    let flags =
+        "-w unique-ids --bin python3 --node-count 1 --concurrency 200 --time-limit 4 --rate 40 --nemesis kill --log-stderr";
+    let [right, wrong] = ["", " --no-disk"].map(|bug| start(&format!("{flags} -- tests/own/ids.py{bug}"), &[]));
     ends(right, 0, &["n0 logs: start 2"]);
     ends(wrong, 1, &["n0-1-"]);
 }

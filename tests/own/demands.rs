@@ -1,6 +1,7 @@
 //! A test's demands are checks of its run: they fail wrong programs at the right moment, and pass right ones.
 
-use crate::kit::{engine, play, reply};
+use crate::own::kit::{engine, play, reply};
+use crate::support::lab::{lab_of, seek};
 use netsplit::base::NodeId;
 use netsplit::base::time::{MS, SECOND};
 use netsplit::contract::inspect::Status;
@@ -10,7 +11,6 @@ use netsplit::scenario::exercise::{FailingRun, Grader, Shortener, Untestable};
 use netsplit::scenario::{Compiled, file};
 use netsplit::sim::plan::{Action, PlannedAction};
 use netsplit::systems::open;
-use netsplit::timeline::Session;
 use netsplit::words::{Lang, Names, verdict_sentence};
 use serde_json::{Value, json};
 
@@ -114,11 +114,9 @@ fn the_lab_shows_too_few_successes_from_the_failed_request_onward_and_never_a_pa
     late_echo();
     let all = exercise("echo", 1, "echo", "success = '100 %'", "");
     let (at_us, sentence) = verdict(&all).unwrap();
-    let session = Session::open(failure(&all).unwrap().plan, Default::default(), open).unwrap();
-    let mut lab = Playback::new(session, Lang::En, Default::default(), 1.0);
+    let mut lab = lab_of(failure(&all).unwrap().plan);
     let worst_at = |lab: &mut Playback, at_us| {
-        lab.seek_time(at_us);
-        lab.work(&mut |_| false);
+        seek(lab, at_us);
         lab.verdicts().iter().map(|it| it.status).max().unwrap()
     };
     assert_eq!([at_us, 9 * SECOND, at_us].map(|us| worst_at(&mut lab, us)), ["unknown", "violated", "violated"]);

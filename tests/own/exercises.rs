@@ -1,9 +1,11 @@
 //! Exercises: their format, their judge, shrinking, the explorer and the command line.
 
 use super::kit::{self, reply};
+use crate::support::command::netsplit_command;
+use crate::support::scenarios::from_toml;
 use netsplit::contract::program::with_code;
 use netsplit::scenario::exercise::{FailingRun, Grade, Grader, Shortener, Untestable};
-use netsplit::scenario::{Compiled, file, library, write};
+use netsplit::scenario::{file, library, write};
 use netsplit::search::{Bounds, Coordinator, Explorer, Gap, Goal, Method, Query, Searcher, Seeds, Worker};
 use netsplit::sim::plan::{Action, Moment, Plan};
 use netsplit::systems;
@@ -31,10 +33,6 @@ generator = { from = "500 ms", until = "4 s", every = "200 ms", keys = 1, mix = 
 workload = "broadcast"
 code = ""
 "#;
-
-fn read(text: &str) -> Compiled {
-    file::read("exercise.toml", text).unwrap_or_else(|errors| panic!("{errors:#?}")).1
-}
 
 /// Broadcast that saves a value before it replies. Without an interval, it passes each value on once.
 fn broadcast(interval_us: Option<u64>) {
@@ -74,7 +72,7 @@ fn solution() {
 }
 
 fn grade(text: &str, is_sliced: bool) -> Grade {
-    let mut grader = Grader::new(&read(text), "").unwrap();
+    let mut grader = Grader::new(&from_toml(text), "").unwrap();
     while !grader.grade().is_complete() {
         assert!(!grader.grade().passed());
         grader.work(&mut || is_sliced).unwrap();
@@ -83,7 +81,7 @@ fn grade(text: &str, is_sliced: bool) -> Grade {
 }
 
 fn shortest(text: &str, seed: u64) -> Result<FailingRun, Untestable> {
-    Ok(Shortener::new(&read(text), "", 1, seed)?.work(&mut || false)?.expect("nothing interrupts it"))
+    Ok(Shortener::new(&from_toml(text), "", 1, seed)?.work(&mut || false)?.expect("nothing interrupts it"))
 }
 
 #[test]
@@ -120,7 +118,7 @@ fn too_many_messages_too_few_successes_and_undecided_checks_do_not_pass() {
     assert_eq!(property(&undecided, 0), Some("values-spread"));
     kit::engine(|_| |_: &Value| json!({}));
     assert!(grade(EXERCISE, false).tests.iter().all(|test| test.passed == 0));
-    let mut waiting = Grader::new(&read(EXERCISE), kit::REFUSED).unwrap();
+    let mut waiting = Grader::new(&from_toml(EXERCISE), kit::REFUSED).unwrap();
     assert!(matches!(waiting.work(&mut || false), Err(Untestable::Waits)));
 }
 
@@ -151,7 +149,7 @@ fn a_test_with_more_servers_keeps_the_requests_at_the_client() {
     // This run ends before the final reads, so it fails as a whole and keeps its requests.
     let plan = shortest(&text.replace("9 s", "5 s"), 1).unwrap().plan;
     assert_eq!((plan.cluster.servers, plan.workload.operations[0].client.index()), (5, 5));
-    assert_eq!(read(&text).plan.cluster.servers, 3);
+    assert_eq!(from_toml(&text).plan.cluster.servers, 3);
 }
 
 #[test]
@@ -184,13 +182,13 @@ fn an_exercise_is_written_back_also_with_other_code() {
     let (scenario, compiled) = file::read("exercise.toml", EXERCISE).unwrap();
     for code in ["\n// \\n \"a\"\n\tb\n", "a\n'''\n", "a\r\nb", "a\n'b'"] {
         let plan = Plan { seed: 9, ..with_code(&compiled.plan, code) };
-        let saved = read(&write::run(&plan, Some(&scenario), 0).unwrap());
+        let saved = from_toml(&write::run(&plan, Some(&scenario), 0).unwrap());
         assert_eq!((saved.plan, &saved.lesson.exercise), (plan, &compiled.lesson.exercise));
     }
 }
 
 fn query(method: Method) -> Query {
-    Query { plan: read(EXERCISE).plan, from: Moment::default(), goal: Goal::AnyViolation, method }
+    Query { plan: from_toml(EXERCISE).plan, from: Moment::default(), goal: Goal::AnyViolation, method }
 }
 
 fn guided(varies: bool) -> Query {
@@ -217,23 +215,22 @@ fn the_guided_search_breaks_the_starter_and_not_a_solution() {
         solution();
         assert_eq!(explore(&guided(varies)).finding(), None);
     }
-    let waiting = Query { plan: with_code(&read(EXERCISE).plan, kit::REFUSED), ..guided(false) };
+    let waiting = Query { plan: with_code(&from_toml(EXERCISE).plan, kit::REFUSED), ..guided(false) };
     assert_eq!(Explorer::new(&waiting).err().map(|error| error.code), Some("code-waits"));
 }
 
 #[test]
 fn the_systematic_search_finds_a_repeated_id_and_does_not_claim_to_be_complete() {
     kit::engine(|_| |input: &Value| if input["message"].is_null() { json!({}) } else { reply(input, json!({"id": 1})) });
-    let plan = read(&EXERCISE.replace("broadcast = 3, read = 1", "generate = 1").replace("broadcast", "unique-ids")).plan;
+    let plan = from_toml(&EXERCISE.replace("broadcast = 3, read = 1", "generate = 1").replace("broadcast", "unique-ids")).plan;
     let explorer = explore(&Query { plan, ..query(Method::Systematic(Bounds { depth: 8, crashes: 0, ..Bounds::default() })) });
     assert_eq!(explorer.finding().and_then(|found| found.property.as_deref()), Some("distinct-ids"));
     assert!(explorer.progress().gaps.contains(&Gap::Clocks));
 }
 
-#[cfg(feature = "cli")]
 #[test]
 fn the_command_line_skips_or_refuses_code_and_says_what_to_use() {
-    let netsplit = |words: &[&str]| std::process::Command::new(env!("CARGO_BIN_EXE_netsplit")).args(words).output().unwrap();
+    let netsplit = |words: &[&str]| netsplit_command().args(words).output().unwrap();
     let (template, folder) = ("src/systems/own/template.toml", concat!(env!("CARGO_TARGET_TMPDIR"), "/exercise-pictures"));
     let link = String::from_utf8(netsplit(&["link", template]).stdout).unwrap();
     for (words, status) in [

@@ -1,6 +1,7 @@
 //! Maelstrom's clients, with right and wrong programs: the requests, the verdicts, the figures and the history file.
 
-use crate::kit::{self, engine, play, reply};
+use crate::own::kit::{self, engine, play, reply};
+use crate::support::command::{netsplit_command, output_for};
 use netsplit::base::time::{MS, SECOND};
 use netsplit::contract::run::Run;
 use netsplit::contract::verdict::Status::{self, Holds, Unknown, Violated};
@@ -9,8 +10,6 @@ use netsplit::systems::own::maelstrom::{Causes, Load, Summary, is_over, write_hi
 use serde_json::{Value, json};
 use std::cell::RefCell;
 use std::collections::BTreeMap;
-use std::io::Write;
-use std::process::{Command, Stdio};
 use std::rc::Rc;
 
 type Lists = BTreeMap<String, Vec<Value>>;
@@ -57,16 +56,7 @@ fn records(plan: &Plan) -> Vec<Value> {
 #[track_caller]
 fn expect_twice(plan: &Plan, model: &str, status: Status, words: &str) {
     expect(plan, status, words);
-    let mut command = Command::new(env!("CARGO_BIN_EXE_netsplit"));
-    let mut check = command
-        .args(["check", "--model", model, "-"])
-        .stdin(Stdio::piped())
-        .stdout(Stdio::piped())
-        .stderr(Stdio::piped())
-        .spawn()
-        .unwrap();
-    check.stdin.take().unwrap().write_all(history(plan).as_bytes()).unwrap();
-    let output = check.wait_with_output().unwrap();
+    let output = output_for(netsplit_command().args(["check", "--model", model, "-"]), &history(plan));
     assert_eq!(output.status.code(), Some([0, 1, 3][status as usize]), "{model}: {output:?}");
 }
 

@@ -1,28 +1,24 @@
 //! The pictures, sentences and rows of a run with a program. `NETSPLIT_SHEETS=FOLDER` writes the pictures.
 
-#[path = "../legibility/faults.rs"]
-mod faults;
-
-use crate::kit::{engine, plan, reply};
+use crate::own::kit::{engine, plan, reply};
+use crate::support::generated::assert_current;
+use crate::support::lab::{seek, session_of};
+use crate::support::legibility::text_faults;
+use crate::support::runs::at;
+use crate::support::scenes::texts;
 use netsplit::base::NodeId;
 use netsplit::drawing::layout::ViewOptions;
 use netsplit::drawing::palette::Theme;
-use netsplit::drawing::scene::Scene;
 use netsplit::drawing::svg;
 use netsplit::lab::playback::Playback;
-use netsplit::sim::plan::{Action, Cut, MessageAct, Operation, Plan, PlannedAction};
+use netsplit::sim::plan::{Action, Cut, MessageAct, Operation, Plan};
 use netsplit::systems::open;
-use netsplit::timeline::Session;
 use netsplit::view::sentences::action_title;
 use netsplit::words::{Lang, Names};
 use serde_json::{Value, json};
 
 const SIZES: [(f64, f64); 4] = [(540.0, 434.0), (1026.0, 434.0), (640.0, 288.0), (360.0, 280.0)];
 const END_MS: u64 = 12_000;
-
-fn at(ms: u64, action: Action) -> PlannedAction {
-    PlannedAction { at_us: ms * 1_000, action }
-}
 
 /// Servers that pass each value on once, in line 6. Value 7 comes at 1.4 s, while n2 and n3 are cut off.
 fn broadcast(servers: u16) -> Plan {
@@ -65,23 +61,9 @@ fn starting(answer: impl Fn(&str) -> Value + 'static) {
 }
 
 pub(crate) fn played(plan: &Plan, lang: Lang, ms: u64) -> Playback {
-    let mut lab = Playback::new(
-        Session::open(plan.clone(), Default::default(), open).expect("the plan opens"),
-        lang,
-        Default::default(),
-        1_000.0,
-    );
+    let mut lab = Playback::new(session_of(plan.clone()), lang, Default::default(), 1_000.0);
     seek(&mut lab, ms * 1_000);
     lab
-}
-
-fn seek(lab: &mut Playback, at_us: u64) {
-    lab.seek_time(at_us);
-    lab.work(&mut |_| false);
-}
-
-fn texts(scene: &Scene) -> Vec<&str> {
-    scene.shapes.iter().filter_map(faults::text_of).map(|text| text.content.as_str()).collect()
 }
 
 fn assert_legible(name: &str, plan: &Plan, ms: u64, decisive: &[&str]) {
@@ -101,7 +83,7 @@ pub(crate) fn assert_view_legible(view: &str, sizes: &[(f64, f64)], name: &str, 
             }
             let absent = decisive.iter().filter(|text| lang == Lang::En && !texts(&scene).join(" ").contains(**text));
             // A program's data may be of any length.
-            let faults = faults::of(&scene).into_iter().filter(|fault| !fault.ends_with("is shortened"));
+            let faults = text_faults(&scene).into_iter().filter(|fault| !fault.ends_with("is shortened"));
             wrong.extend(faults.chain(absent.map(|text| format!("`{text}` is absent"))).map(|fault| format!("{name}: {fault}")));
         }
     }
@@ -116,11 +98,7 @@ fn a_missing_value_is_shown_with_its_lost_message() {
 #[test]
 fn the_picture_of_the_manual_is_current() {
     let scene = played(&broadcast(5), Lang::En, END_MS).scene("cluster", &ViewOptions::sized(900.0, 480.0)).unwrap();
-    let (path, drawn) = ("tests/golden/own-missing.svg", svg::to_svg(&scene, Theme::Light.palette()));
-    if std::env::var_os("NETSPLIT_REWRITE").is_some() {
-        std::fs::write(path, &drawn).unwrap();
-    }
-    assert!(std::fs::read_to_string(path).unwrap() == drawn, "{path} is outdated: run this test with NETSPLIT_REWRITE=1");
+    assert_current("tests/golden/own-missing.svg", &svg::to_svg(&scene, Theme::Light.palette()));
 }
 
 #[test]
@@ -253,7 +231,7 @@ fn any_shown_data_stays_within_its_card() {
 }
 
 #[test]
-fn links_are_told_as_a_partition_only_if_they_separate_two_sides() {
+fn links_are_described_as_a_partition_only_if_they_separate_two_sides() {
     let title = |servers, links: [(u16, u16); 4]| {
         let names = Names::of(&*open(&broadcast(servers)).unwrap());
         action_title(Lang::En, &Action::Cut(Cut::Links(links.map(|(a, b)| (NodeId(a), NodeId(b))).into())), &names)

@@ -1,19 +1,19 @@
 //! Runs of external programs, and their recordings. Functions stand in for the processes.
 
-use crate::kit;
+use crate::own::kit;
+use crate::support::command::netsplit_command;
+use crate::support::lab::{lab_at, seek};
 use netsplit::base::time::{MS, SECOND};
 use netsplit::base::{NodeId, digest};
 use netsplit::contract::inspect::Status;
 use netsplit::contract::program::with_code;
 use netsplit::contract::run::Run;
-use netsplit::lab::playback::{Goals, Playback};
+use netsplit::lab::playback::Playback;
 use netsplit::share::SavedRun;
 use netsplit::sim::plan::{Action, Cut, Generator, Intervention, Moment, Plan, PlannedAction};
 use netsplit::sim::trace::NoTrace;
 use netsplit::systems::open;
 use netsplit::systems::own::driver::{Command, Driver, Problem, ProblemKind, SERVERS_MAX, TooLarge};
-use netsplit::timeline::Session;
-use netsplit::words::Lang;
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
 
@@ -112,11 +112,7 @@ fn assert_all_succeed(driver: &Driver) {
 }
 
 fn playback(driver: &Driver, at_us: u64) -> Playback {
-    let session = Session::open(driver.recorded().unwrap(), Default::default(), open).unwrap();
-    let mut playback = Playback::new(session, Lang::En, Goals::default(), 1.0);
-    playback.seek_time(at_us);
-    playback.work(&mut |_| false);
-    playback
+    lab_at(driver.recorded().unwrap(), at_us)
 }
 
 fn large_message() -> String {
@@ -225,8 +221,7 @@ fn a_violation_stands_at_its_evidence_and_stays_while_one_rewinds() {
     let verdicts = playback.verdicts();
     let evidence = verdicts.iter().find_map(|verdict| verdict.witness.as_ref()).unwrap();
     assert!(evidence.at_us < SECOND && evidence.events.len() == 4, "{evidence:?}");
-    playback.seek_time(0);
-    playback.work(&mut |_| false);
+    seek(&mut playback, 0);
     assert_eq!((playback.time_bar().marks[0].at_us, &playback.verdicts()), (evidence.at_us, &verdicts));
     assert_eq!(playback.marks().iter().find(|mark| mark.shape == "violation").unwrap().at_us, evidence.at_us);
 }
@@ -340,7 +335,6 @@ fn a_damaged_recording_is_refused() {
     }
 }
 
-#[cfg(feature = "cli")]
 #[test]
 fn the_command_line_replays_a_recording() {
     let driver = drive(&plan("broadcast", 3), broadcast, MS, 6 * SECOND);
@@ -360,7 +354,7 @@ fn the_command_line_replays_a_recording() {
         (&["explore", &path], 2, "can only be replayed"),
         (&["explore", "--link", &link], 2, "can only be replayed"),
     ] {
-        let output = std::process::Command::new(env!("CARGO_BIN_EXE_netsplit")).args(arguments).output().unwrap();
+        let output = netsplit_command().args(arguments).output().unwrap();
         let text = String::from_utf8([output.stdout, output.stderr].concat()).unwrap();
         assert!(output.status.code() == Some(status) && text.contains(expected), "{arguments:?}: {text:.2000}");
     }

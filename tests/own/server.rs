@@ -1,6 +1,7 @@
 //! The server: its steps, timers, clocks, disk and limits.
 
-use crate::kit::{REFUSED, engine, plan, play, text_engine};
+use crate::own::kit::{REFUSED, engine, plan, play, text_engine};
+use crate::support::lab::session_at;
 use netsplit::base::time::{MS, SECOND};
 use netsplit::base::{Fingerprint, NodeId};
 use netsplit::contract::inspect::{NodeStatus, Status};
@@ -10,7 +11,6 @@ use netsplit::sim::nemesis::{self, Spec};
 use netsplit::sim::plan::{Action, ClockAct, DiskAct, Plan, PlannedAction};
 use netsplit::sim::trace::NoTrace;
 use netsplit::systems::open;
-use netsplit::timeline::{Config, Session};
 use serde_json::{Value, json};
 use std::cell::RefCell;
 use std::collections::BTreeSet;
@@ -60,12 +60,6 @@ fn played(plan: &Plan, until_us: u64) -> Box<dyn Run> {
     run
 }
 
-fn session(plan: Plan, until_us: u64) -> Session {
-    let mut session = Session::open(plan, Config::default(), open).expect("it opens");
-    session.seek_time(until_us);
-    session
-}
-
 /// The reason for the first halt, such as `thrown`.
 fn halt(run: &dyn Run) -> Option<&'static str> {
     run.verdicts()
@@ -90,7 +84,7 @@ fn equal_plans_give_equal_runs_under_every_fault() {
 #[test]
 fn rewinding_runs_no_code() {
     let inputs = watched(chatter);
-    let mut session = session(with_faults(3, &[(1_000, Action::Crash(N0)), (1_500, RESTART)]), 5 * SECOND);
+    let mut session = session_at(with_faults(3, &[(1_000, Action::Crash(N0)), (1_500, RESTART)]), 5 * SECOND);
     let (end, _) = (session.fingerprint(), inputs.take());
     for at_us in [0, 3 * SECOND, SECOND, 5 * SECOND] {
         session.seek_time(at_us);
@@ -101,13 +95,13 @@ fn rewinding_runs_no_code() {
 #[test]
 fn a_fork_replays_only_the_servers_that_it_reaches_and_equals_a_fresh_run() {
     let inputs = watched(chatter);
-    let mut forked = session(plan("echo", 4, 0), 2 * SECOND);
+    let mut forked = session_at(plan("echo", 4, 0), 2 * SECOND);
     forked.seek_time(SECOND);
     inputs.take();
     forked.act(Action::Crash(NodeId(1))).expect("it runs");
     forked.seek_time(3 * SECOND);
     assert_eq!(values(&inputs, "/start/id"), json!(["n0"]));
-    assert_eq!(forked.fingerprint(), session(forked.plan(), 3 * SECOND).fingerprint());
+    assert_eq!(forked.fingerprint(), session_at(forked.plan(), 3 * SECOND).fingerprint());
 }
 
 #[test]

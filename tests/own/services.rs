@@ -1,6 +1,6 @@
 //! The services, as a program sees them.
 
-use crate::kit::{engine, plan, play};
+use crate::own::kit::{engine, plan, play};
 use netsplit::base::NodeId;
 use netsplit::base::time::MS;
 use netsplit::sim::plan::{Action, PlannedAction};

@@ -1,6 +1,6 @@
 //! Each check passes a right program and fails a wrong one.
 
-use crate::kit::{engine, plan, play, reply};
+use crate::own::kit::{engine, plan, play, reply};
 use netsplit::base::NodeId;
 use netsplit::base::time::{MS, SECOND};
 use netsplit::contract::inspect::{FieldValue, Status};

@@ -1,9 +1,9 @@
 //! `netsplit match`.
 
+use crate::support::command::netsplit_command;
 use serde_json::{Value, json};
 use std::fs;
 use std::path::Path;
-use std::process::Command;
 
 const PATTERN: &str = "{\n  \"city\": [\"Köln\"]\n}";
 
@@ -13,7 +13,7 @@ fn run(folder: &str, pattern: &[u8], event: &[u8], arguments: &str) -> (i32, Str
     fs::create_dir_all(&folder).unwrap();
     fs::write(folder.join("p.json"), pattern).unwrap();
     fs::write(folder.join("e.json"), event).unwrap();
-    let mut command = Command::new(env!("CARGO_BIN_EXE_netsplit"));
+    let mut command = netsplit_command();
     command.arg("match").args(arguments.split(' ')).stdin(fs::File::open(folder.join("e.json")).unwrap());
     let output = command.current_dir(folder).output().unwrap();
     (output.status.code().unwrap(), String::from_utf8(output.stdout).unwrap(), String::from_utf8(output.stderr).unwrap())

@@ -42,7 +42,7 @@ fn a_miss_ends_with_its_likely_cause_or_with_none() {
 }
 
 #[test]
-fn a_text_that_is_no_json_has_its_slip_or_its_language_named() {
+fn invalid_json_has_its_mistake_or_its_actual_format_named() {
     let table = r#"
         {¶~"a": [1]} | Line 2, column 1: Invalid JSON. Here is a no-break space (U+00A0)
         {"a": [1~]} | no-break space

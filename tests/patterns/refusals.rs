@@ -54,7 +54,7 @@ fn bad_tests_are_refused_at_their_field() {
 }
 
 #[test]
-fn bad_structure_and_bad_json_are_refused_with_their_place() {
+fn bad_structure_and_bad_json_are_refused_with_their_position() {
     let table = r#"
         [{"a": [1]}] | no-object | -
         {} | empty-object | -

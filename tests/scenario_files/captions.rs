@@ -1,11 +1,10 @@
 //! Captions that name their subject.
 
+use crate::support::lab::{seek, session_of};
 use netsplit::drawing::layout::{Naming, ViewOptions};
 use netsplit::drawing::scene::{Form, Scene};
 use netsplit::lab::playback::Playback;
 use netsplit::scenario::{file, write};
-use netsplit::systems::open;
-use netsplit::timeline::Session;
 use netsplit::words::Lang;
 
 fn lesson(captions: &str) -> String {
@@ -22,12 +21,10 @@ fn bold_texts(scene: &Scene) -> Vec<&str> {
 fn a_caption_stands_at_its_subject_while_playback_pauses_at_its_moment() {
     let text = lesson("[{ text = 'One of {3} leads. It won the election.', about = 'leader' }]");
     let (_, scenario) = file::read("lesson.toml", &text).unwrap();
-    let mut lab =
-        Playback::of_lesson(Session::open(scenario.plan.clone(), Default::default(), open).unwrap(), Lang::En, scenario);
+    let mut lab = Playback::of_lesson(session_of(scenario.plan.clone()), Lang::En, scenario);
     let scene =
         |lab: &Playback, naming| lab.scene("cluster", &ViewOptions { naming, ..ViewOptions::sized(1000.0, 500.0) }).unwrap();
-    lab.seek_time(1_000_000);
-    lab.work(&mut |_| false);
+    seek(&mut lab, 1_000_000);
     let full = scene(&lab, Naming::Full);
     let callout = full.find("callout").expect("a callout");
     assert_eq!(callout.label.as_deref(), Some("One of 3 leads. It won the election."));

@@ -1,8 +1,7 @@
 //! Designs and regions under their deployed names, and what a run of them tells.
 
-use crate::{errors, failures, read};
-use std::io::Write;
-use std::process::{Command, Stdio};
+use crate::scenario_files::{errors, failures, read};
+use crate::support::command::{netsplit_command, output_for};
 
 /// A design with one rule, queue and consumer. `plan` has further lines of the plan, and the orders come at once.
 fn design(queue: &str, asks: &[&str], plan: &str) -> String {
@@ -22,10 +21,7 @@ const RECORDED: &str = "actions = [{ at = '19 s', do.pause = 'c1' }]";
 
 /// Standard output and standard error of the command line.
 fn netsplit(args: &[&str], input: &str) -> String {
-    let mut command = Command::new(env!("CARGO_BIN_EXE_netsplit"));
-    let mut child = command.args(args).stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped()).spawn().unwrap();
-    child.stdin.take().unwrap().write_all(input.as_bytes()).unwrap();
-    let output = child.wait_with_output().unwrap();
+    let output = output_for(netsplit_command().args(args), input);
     String::from_utf8([output.stdout, output.stderr].concat()).unwrap()
 }
 
@@ -34,7 +30,7 @@ fn run(text: &str) -> String {
 }
 
 #[test]
-fn every_move_to_a_dead_letter_queue_is_told_and_counted() {
+fn every_move_to_a_dead_letter_queue_is_described_and_counted() {
     const SHORT: &str = "settings = { max_receives = 1, visibility_timeout_us = '2 s', retries = 0 }";
     for (faults, moves, summary) in [
         ("", 1, "4 dead-lettered, 0 redriven"),

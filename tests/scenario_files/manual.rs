@@ -6,7 +6,7 @@ use netsplit::systems;
 use std::{env, fs};
 
 /// The line that separates a page's prose from its generated part.
-const MARKER: &str = "<!-- The rest is generated: NETSPLIT_REWRITE=1 cargo test --features cli --test scenario_files -->";
+const MARKER: &str = "<!-- The rest is generated: NETSPLIT_REWRITE=1 cargo test scenario_files -->";
 
 /// The hand-written part of a page. A new page needs no marker: rewriting adds it.
 fn prose(path: &str) -> String {
@@ -55,7 +55,6 @@ fn every_system_has_a_page_with_its_checks_its_limits_and_existing_scenarios() {
 }
 
 #[test]
-#[cfg(feature = "cli")]
 fn the_commands_that_the_readme_gives_to_learners_and_teachers_succeed() {
     let readme = fs::read_to_string("README.md").unwrap();
     let folder = tempfile::TempDir::new().unwrap();

@@ -1,12 +1,11 @@
 //! One mistake gives no false further errors, and a part of a file that can have no effect says so.
 
-use crate::{errors, read};
+use crate::scenario_files::{errors, read};
+use crate::support::command::{netsplit_command, output_for};
 use netsplit::scenario::file;
 use netsplit::view::notices::notices;
 use netsplit::words::Lang;
 use regex_lite::Regex;
-use std::io::Write;
-use std::process::{Command, Stdio};
 
 const STORE: &str = r#"system = "store"
 goal = "R1.status = crashed and second R2.status = running"
@@ -147,11 +146,7 @@ fn the_command_line_says_where_a_part_has_no_effect_and_which_fault_is_skipped()
     let text = "system = 'raft'\n[plan]\ncluster = { servers = 3 }\nend = '1 s'\nclocks = [{ node = 'S2', ahead = '1 s' }]\n\
                 faults = [{ at = '500 ms', do = { restart = 'S1' } }]\n\
                 [[steps]]\ntext = 'Skew'\ndo.clock-jump = { node = 'S3', by = '1 s' }\nuntil = 'event world.clock'\n";
-    let mut command = Command::new(env!("CARGO_BIN_EXE_netsplit"));
-    let mut child =
-        command.args(["run", "-"]).stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped()).spawn().unwrap();
-    child.stdin.take().unwrap().write_all(text.as_bytes()).unwrap();
-    let output = child.wait_with_output().unwrap();
+    let output = output_for(netsplit_command().args(["run", "-"]), text);
     let [out, notices] = [&output.stdout, &output.stderr].map(|bytes| String::from_utf8_lossy(bytes));
     assert!(output.status.success() && notices.contains("-:5:11: notice: A clock skew at S2 has no effect"), "{notices}");
     assert!(notices.contains("notice: A clock skew at S3"), "{notices}");

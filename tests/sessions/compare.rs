@@ -1,11 +1,11 @@
 //! Two branches beside each other: one time for both cursors, one intervention for both worlds, and the first difference in words.
 
+use crate::support::lab::{lab_of, seek, session_of};
 use netsplit::base::{Fingerprint, NodeId};
 use netsplit::drawing::layout::ViewOptions;
-use netsplit::lab::playback::{Goals, Playback, TickRow};
+use netsplit::lab::playback::{Playback, TickRow};
 use netsplit::sim::plan::{Action, Cluster, Generator, Intervention, Moment, Operation, Plan};
-use netsplit::systems::open;
-use netsplit::timeline::{self, BranchId, Session, Stop};
+use netsplit::timeline::{self, BranchId, Stop};
 use netsplit::words::Lang;
 
 /// Five servers and a client that writes.
@@ -23,16 +23,6 @@ fn plan(seed: u64) -> Plan {
     plan
 }
 
-fn lab(plan: Plan) -> Playback {
-    let session = Session::open(plan, timeline::Config::default(), open).expect("the plan is fine");
-    Playback::new(session, Lang::En, Goals::default(), 33.0)
-}
-
-fn seek(lab: &mut Playback, at_us: u64) {
-    lab.seek_time(at_us);
-    settle(lab);
-}
-
 /// Ticks without playing until nothing is under way any more.
 fn settle(lab: &mut Playback) {
     (0..10_000).find(|_| {
@@ -44,7 +34,7 @@ fn settle(lab: &mut Playback) {
 
 /// A run of two seconds, and a branch from its middle in which S1 is down. The first one has the cursor.
 fn two_branches() -> Playback {
-    let mut lab = lab(plan(7));
+    let mut lab = lab_of(plan(7));
     seek(&mut lab, 2_000_000);
     seek(&mut lab, 1_000_000);
     lab.act(Action::Crash(NodeId(0))).expect("it runs");
@@ -70,7 +60,7 @@ fn alone(lab: &mut Playback, branch: u32, at_us: u64) -> Fingerprint {
 }
 
 #[test]
-fn the_second_cursor_is_at_the_time_of_the_first_wherever_that_goes() {
+fn the_second_cursor_follows_the_time_of_the_first() {
     let mut lab = two_branches();
     let expected: Vec<(u64, Fingerprint)> =
         [1_500_000, 300_000, 2_600_000, 1_000_001, 0].map(|at_us| (at_us, alone(&mut lab, 1, at_us))).into();
@@ -83,7 +73,7 @@ fn the_second_cursor_is_at_the_time_of_the_first_wherever_that_goes() {
 }
 
 #[test]
-fn playing_and_stepping_take_both_along_and_events_are_the_same_as_alone() {
+fn playing_and_stepping_advance_both_branches_without_changing_their_events() {
     let mut lab = two_branches();
     lab.compare(Some(1)).expect("it exists");
     seek(&mut lab, 1_100_000);
@@ -118,7 +108,7 @@ fn in_the_common_past_both_are_the_same_world_event_by_event() {
 }
 
 #[test]
-fn an_intervention_goes_into_both_and_makes_branches_where_it_is_in_the_past() {
+fn an_action_applies_to_both_branches_and_forks_in_the_past() {
     let mut lab = two_branches();
     lab.compare(Some(1)).expect("it exists");
     seek(&mut lab, 1_500_000);
@@ -140,7 +130,7 @@ fn an_intervention_goes_into_both_and_makes_branches_where_it_is_in_the_past() {
 
 /// The original at 600 s, and a branch from its second second beside it that has not been played any further.
 fn one_far_behind() -> Playback {
-    let mut lab = lab(plan(7));
+    let mut lab = lab_of(plan(7));
     seek(&mut lab, 2_000_000);
     let fork = lab.fork(None);
     lab.switch_branch(0).expect("it exists");
@@ -169,7 +159,7 @@ fn actions_are_refused_until_the_other_branch_has_caught_up_in_slices() {
 }
 
 #[test]
-fn an_undo_beside_a_comparison_takes_back_on_both_at_the_same_time() {
+fn undo_in_a_comparison_applies_to_both_branches() {
     let mut lab = two_branches();
     lab.compare(Some(1)).expect("it exists");
     seek(&mut lab, 1_500_000);
@@ -190,10 +180,10 @@ fn an_undo_beside_a_comparison_takes_back_on_both_at_the_same_time() {
 }
 
 #[test]
-fn what_was_done_as_one_is_taken_back_as_one_on_each_branch_and_on_branches_of_these() {
+fn grouped_actions_are_undone_together_on_each_branch_and_its_forks() {
     let crash = |n| Action::Crash(NodeId(n));
     let down = |lab: &mut Playback| lab.census().down;
-    let mut lab = lab(plan(7));
+    let mut lab = lab_of(plan(7));
     seek(&mut lab, 1_000_000);
     lab.act_all(vec![crash(0), crash(1)]).expect("they run");
     // Another branch from before it, with interventions of the same numbers, each by itself.
@@ -219,7 +209,7 @@ fn what_was_done_as_one_is_taken_back_as_one_on_each_branch_and_on_branches_of_t
 }
 
 #[test]
-fn what_is_refused_on_one_branch_is_done_on_the_other() {
+fn an_action_refused_on_one_branch_still_applies_to_the_other() {
     let mut lab = two_branches();
     lab.compare(Some(1)).expect("it exists");
     seek(&mut lab, 1_500_000);
@@ -234,7 +224,7 @@ fn what_is_refused_on_one_branch_is_done_on_the_other() {
 }
 
 #[test]
-fn an_undo_of_what_was_done_on_one_alone_leaves_the_other() {
+fn undoing_an_action_of_one_branch_leaves_the_other_unchanged() {
     let mut lab = two_branches();
     lab.switch_branch(1).expect("it exists");
     lab.compare(Some(0)).expect("it exists");
@@ -247,7 +237,7 @@ fn an_undo_of_what_was_done_on_one_alone_leaves_the_other() {
 }
 
 #[test]
-fn the_first_difference_is_what_was_done_and_on_which_branch() {
+fn the_first_difference_names_its_action_and_branch() {
     let mut lab = two_branches();
     let found = lab.divergence(0, 1).expect("both exist").expect("they differ");
     let (here, there) = (found.event_a.expect("played"), found.event_b.expect("played"));
@@ -264,7 +254,7 @@ fn the_first_difference_is_what_was_done_and_on_which_branch() {
 
 #[test]
 fn a_branch_that_was_played_past_an_event_without_it_differs_there() {
-    let mut lab = lab(plan(7));
+    let mut lab = lab_of(plan(7));
     seek(&mut lab, 1_000_000);
     let fork = lab.fork(None);
     lab.act(Action::Crash(NodeId(0))).expect("it runs");
@@ -280,7 +270,7 @@ fn a_branch_that_was_played_past_an_event_without_it_differs_there() {
 
 #[test]
 fn an_action_beyond_the_end_of_the_other_branch_is_the_first_difference() {
-    let mut lab = lab(plan(7));
+    let mut lab = lab_of(plan(7));
     seek(&mut lab, 1_500_000);
     seek(&mut lab, 1_000_000);
     let fork = lab.fork(None);
@@ -298,7 +288,7 @@ fn an_action_beyond_the_end_of_the_other_branch_is_the_first_difference() {
 
 #[test]
 fn the_first_difference_fits_into_a_sentence_whatever_caused_it() {
-    let mut lab = lab(plan(7));
+    let mut lab = lab_of(plan(7));
     seek(&mut lab, 1_000_000);
     let branches = [1, 2].map(|number| {
         lab.switch_branch(0).expect("it exists");
@@ -336,13 +326,13 @@ fn a_glance_shows_the_end_of_a_branch_and_leaves_everything_as_it_was() {
 }
 
 #[test]
-fn a_branch_from_a_link_is_the_same_as_the_one_that_it_was() {
+fn a_branch_round_trips_through_a_link() {
     let mut source = two_branches();
     source.switch_branch(1).expect("it exists");
     seek(&mut source, 1_700_000);
     let (script, expected) = (source.session().plan().interventions, source.session().fingerprint());
     for played_us in [0, 2_000_000] {
-        let mut lab = lab(plan(7));
+        let mut lab = lab_of(plan(7));
         seek(&mut lab, played_us);
         let before = lab.session().fingerprint();
         let branch = lab.graft(script.clone(), Some("sent".to_owned())).expect("the same run");
@@ -358,7 +348,7 @@ fn a_branch_from_a_link_is_the_same_as_the_one_that_it_was() {
 
 #[test]
 fn a_branch_from_a_link_shares_the_actions_common_to_both() {
-    let mut source = lab(plan(7));
+    let mut source = lab_of(plan(7));
     seek(&mut source, 600_000);
     source.act(Action::Crash(NodeId(2))).expect("it runs");
     seek(&mut source, 900_000);
@@ -366,7 +356,7 @@ fn a_branch_from_a_link_shares_the_actions_common_to_both() {
     source.act(Action::Crash(NodeId(0))).expect("it runs");
     seek(&mut source, 1_700_000);
     let (script, expected) = (source.session().plan().interventions, source.session().fingerprint());
-    let mut lab = lab(ours);
+    let mut lab = lab_of(ours);
     seek(&mut lab, 1_700_000);
     let branch = lab.graft(script, None).expect("the same run");
     let row = lab.branches().pop().expect("it is there");
@@ -377,7 +367,7 @@ fn a_branch_from_a_link_shares_the_actions_common_to_both() {
 }
 
 #[test]
-fn what_a_fork_shares_belongs_to_the_branch_that_it_left() {
+fn the_shared_prefix_of_a_fork_belongs_to_its_parent() {
     let mut lab = two_branches();
     lab.switch_branch(1).expect("it exists");
     let from = lab.branches()[1].from_event;
@@ -394,13 +384,13 @@ fn what_a_fork_shares_belongs_to_the_branch_that_it_left() {
 
 #[test]
 fn a_graft_in_slices_is_the_same_whatever_is_done_meanwhile() {
-    let mut source = lab(plan(7));
+    let mut source = lab_of(plan(7));
     seek(&mut source, 1_500_000);
     source.act(Action::Crash(NodeId(2))).expect("it runs");
     seek(&mut source, 1_700_000);
     let (script, expected) = (source.session().plan().interventions, source.session().fingerprint());
     for meanwhile in [None, Some(400_000)] {
-        let mut lab = lab(plan(7));
+        let mut lab = lab_of(plan(7));
         let mut graft = lab.graft_begin(script.clone(), None).expect("the same run");
         let mut slices = 0;
         let branch = loop {
@@ -424,8 +414,8 @@ fn a_graft_in_slices_is_the_same_whatever_is_done_meanwhile() {
 }
 
 #[test]
-fn a_branch_that_parts_beyond_all_bounds_is_refused() {
-    let mut lab = lab(plan(7));
+fn a_branch_that_forks_out_of_bounds_is_refused() {
+    let mut lab = lab_of(plan(7));
     let before = (lab.cursor().event, lab.session().fingerprint());
     let at = Moment { at_us: 1 << 53, ..Default::default() };
     let far = Intervention { at, n: 0, action: Action::Crash(NodeId(0)) };
@@ -436,7 +426,7 @@ fn a_branch_that_parts_beyond_all_bounds_is_refused() {
 
 #[test]
 fn calls_in_any_order_are_total() {
-    let mut lab = lab(plan(3));
+    let mut lab = lab_of(plan(3));
     assert!(lab.compare(Some(4)).is_err() && lab.compared().is_none());
     assert!(lab.on_other(|_| ()).is_none());
     lab.compare(Some(0)).expect("a branch with itself");
@@ -452,7 +442,7 @@ fn calls_in_any_order_are_total() {
     lab.undo().expect("the request");
     settle(&mut lab);
     assert_eq!(lab.graft(vec![], None), Ok(lab.branches().len() as u32 - 1));
-    let mut session = Session::open(plan(3), timeline::Config::default(), open).expect("the plan is fine");
+    let mut session = session_of(plan(3));
     assert_eq!(session.follow(1).stop, Some(Stop::Reached));
     assert!(!session.change_places() && session.follows());
     assert_eq!(lab.tick(0.0, &mut |_| true), TickRow::default());
@@ -478,13 +468,13 @@ fn branches_with_the_same_name_are_told_apart() {
 }
 
 #[test]
-fn branches_from_links_are_called_as_they_were() {
+fn branches_from_links_keep_their_names() {
     let mut source = two_branches();
     let original = source.link(None);
     source.switch_branch(1).expect("it exists");
     let acted = source.link(None);
     assert_eq!([&original.branch, &acted.branch], [&None, &Some("Crash S1 at 1.000 s".to_owned())]);
-    let mut lab = lab(acted.plan.clone());
+    let mut lab = lab_of(acted.plan.clone());
     lab.follow(&acted);
     settle(&mut lab);
     lab.graft(original.plan.interventions, original.branch).expect("the same run");

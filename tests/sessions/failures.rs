@@ -2,17 +2,17 @@
 
 #![allow(deprecated, reason = "the older searches keep their results")]
 
+use crate::support::lab::{lab_at, lab_of, seek, session_of};
+use crate::support::scenarios::plan_of;
 use netsplit::base::NodeId;
 use netsplit::contract::inspect::Status;
 use netsplit::lab::failure::FailureRow;
-use netsplit::lab::playback::{Goals, Playback};
-use netsplit::scenario::{compile, library};
+use netsplit::lab::playback::Playback;
+use netsplit::scenario::library;
 use netsplit::search::{Failure, Limits, Outcome};
 use netsplit::share::Link;
 use netsplit::sim::plan::{Action, ClockAct, Intervention, Operation, Plan};
-use netsplit::systems::{info, open};
-use netsplit::timeline::{self, Session, Stop};
-use netsplit::words::Lang;
+use netsplit::timeline::Stop;
 
 const SCENARIO: &str = "raft/leader-crash";
 const START_US: u64 = 1_204_000;
@@ -20,17 +20,12 @@ const START_US: u64 = 1_204_000;
 const BROKEN: &str = "no_self_vote";
 
 fn plan(mutants: &[&str]) -> Plan {
-    let scenario = library::find(SCENARIO).expect("a built-in scenario");
-    let plan = compile(scenario, info(&scenario.system).expect("its system")).expect("it compiles").plan;
+    let plan = plan_of(SCENARIO);
     Plan { mutants: mutants.iter().map(|id| (*id).to_owned()).collect(), ..plan }
 }
 
 fn lab(plan: Plan) -> Playback {
-    let session = Session::open(plan, timeline::Config::default(), open).expect("the plan opens");
-    let mut lab = Playback::new(session, Lang::En, Goals::default(), 33.0);
-    lab.seek_time(START_US);
-    lab.work(&mut |_| false);
-    lab
+    lab_at(plan, START_US)
 }
 
 fn search(lab: &Playback, budget: u64) -> (Outcome, u64, u64) {
@@ -68,7 +63,7 @@ fn shorten(lab: &mut Playback, property: &str, budget: u64) -> netsplit::search:
 /// Whether the property is violated in a run of its own no later than at a time.
 fn violates(plan: Plan, script: Vec<Intervention>, property: &str, at_us: u64) -> bool {
     let plan = Plan { interventions: script, ..plan };
-    let mut session = Session::open(plan, timeline::Config::default(), open).expect("the plan opens");
+    let mut session = session_of(plan);
     session.seek_time(at_us);
     session.run().verdicts().iter().any(|verdict| verdict.property == property && verdict.status == Status::Violated)
 }
@@ -108,8 +103,7 @@ fn a_search_yields_a_branch_with_the_violation() {
 
     // A link carries it.
     let link = Link::unpack(&lab.link(Some(SCENARIO)).pack().expect("short enough")).expect("it opens");
-    let session = Session::open(link.plan.clone(), timeline::Config::default(), open).expect("the plan opens");
-    let mut sent = Playback::new(session, Lang::En, Goals::default(), 33.0);
+    let mut sent = lab_of(link.plan.clone());
     sent.follow(&link);
     sent.work(&mut |_| false);
     assert_eq!(sent.provenance().expect("a link").matches, Some(true));
@@ -121,7 +115,7 @@ fn a_search_yields_a_branch_with_the_violation() {
 }
 
 #[test]
-fn right_rules_hold_and_a_search_that_found_nothing_goes_on() {
+fn correct_rules_pass_and_an_unsuccessful_search_can_continue() {
     let lab = lab(plan(&[]));
     let mut futures = lab.random_search();
     let mut limits = Limits { runs: 40, events: u64::MAX };
@@ -159,7 +153,7 @@ fn a_search_leaves_clocks_alone() {
 }
 
 #[test]
-fn the_shortest_run_needs_all_that_is_left_in_it() {
+fn a_shrunk_run_is_minimal() {
     let mut lab = lab(plan(&[BROKEN]));
     // What has nothing to do with it.
     for node in [0, 1, 2] {
@@ -207,8 +201,8 @@ fn the_shortest_run_needs_all_that_is_left_in_it() {
 #[test]
 fn a_search_for_one_property_goes_past_other_violations() {
     let scenario = library::of_mutant("raft", "no_persist_vote").expect("it has a scenario");
-    let plan = library::compiled(&scenario.id).expect("it exists").expect("it compiles").plan;
-    let session = Session::open(plan, timeline::Config::default(), open).expect("the plan opens");
+    let plan = plan_of(&scenario.id);
+    let session = session_of(plan);
     let first = |mut futures: netsplit::search::RandomSearch| match futures.slice(Limits { runs: 1, events: u64::MAX }, u64::MAX)
     {
         Some(Outcome::Failure(failure)) => Some(failure.property),
@@ -233,13 +227,12 @@ fn a_search_in_any_empty_cluster_counts_the_faults_it_tried() {
 }
 
 #[test]
-fn futures_keep_the_requests_that_the_user_makes_later() {
+fn searched_branches_keep_the_users_later_requests() {
     let mut lab = lab(library::empty_cluster("raft").expect("a system"));
     let operation = Operation { verb: "put".into(), key: "x".into(), args: vec![1], target: None };
     let request = Action::Request { client: NodeId(5), operation };
     lab.act(request.clone()).expect("it runs");
-    lab.seek_time(0);
-    lab.work(&mut |_| false);
+    seek(&mut lab, 0);
     let mut futures = lab.random_search();
     while futures.runs() < 4 || futures.script().is_empty() {
         futures.slice(Limits { runs: 5, events: u64::MAX }, 1);

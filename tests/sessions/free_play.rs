@@ -1,10 +1,10 @@
 //! Every system's free play has something to watch and three things to try.
 
+use crate::support::lab::session_of;
 use netsplit::lab::playback::{Goals, Playback};
 use netsplit::scenario::{Compiled, file, library};
 use netsplit::sim::plan::{Plan, Workload};
-use netsplit::systems::{SYSTEMS, open};
-use netsplit::timeline::{Config, Session};
+use netsplit::systems::SYSTEMS;
 use netsplit::words::{self, Lang};
 
 fn read(path: &str) -> String {
@@ -12,7 +12,7 @@ fn read(path: &str) -> String {
 }
 
 fn lab(plan: Plan, pace: u64) -> Playback {
-    Playback::new(Session::open(plan, Config::default(), open).expect("the plan opens"), Lang::En, Goals::default(), pace as f64)
+    Playback::new(session_of(plan), Lang::En, Goals::default(), pace as f64)
 }
 
 /// Plays for some seconds on screen, and returns the number of events.

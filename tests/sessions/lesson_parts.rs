@@ -1,11 +1,11 @@
 //! Waits, lists of actions, fixes and switches behave alike in `verify` and in the page's playback.
 
+use crate::support::lab::{seek, session_of};
+use crate::support::scenarios::from_toml;
 use netsplit::lab::playback::Playback;
 use netsplit::scenario::verify::{ends_us, with_steps};
 use netsplit::scenario::{Compiled, file, verify, verify_fix, write};
 use netsplit::sim::plan::Plan;
-use netsplit::systems::open;
-use netsplit::timeline::{Config, Session};
 use netsplit::view::rows::{LessonParts, ScenarioText};
 use netsplit::words::Lang;
 use serde_json::json;
@@ -39,25 +39,16 @@ plan = { settings = { heartbeat_us = 20000 }, mutants = [] }
 expect = [{ that = "4 servers with status = running" }]
 "#;
 
-fn read(text: &str) -> Compiled {
-    file::read("lesson.toml", text).unwrap_or_else(|wrong| panic!("{wrong:#?}")).1
-}
-
 fn opened(scenario: &Compiled, plan: Plan) -> Playback {
     let scenario = scenario.clone().for_plan(&plan);
-    let mut lab = Playback::of_lesson(Session::open(plan, Config::default(), open).unwrap(), Lang::En, scenario);
+    let mut lab = Playback::of_lesson(session_of(plan), Lang::En, scenario);
     seek(&mut lab, 1_000_000);
     lab
 }
 
-fn seek(lab: &mut Playback, at_us: u64) {
-    lab.seek_time(at_us);
-    lab.work(&mut |_| false);
-}
-
 #[test]
 fn a_list_crashes_two_followers_and_waits_count_from_their_step() {
-    let scenario = read(LESSON);
+    let scenario = from_toml(LESSON);
     let report = verify(&scenario).unwrap();
     assert!(report.passed(), "{report:#?}");
     let times: Vec<_> = report.checks.iter().take(3).map(|check| check.at_us).collect();
@@ -83,14 +74,14 @@ fn a_list_crashes_two_followers_and_waits_count_from_their_step() {
 
 #[test]
 fn the_fix_is_verified_and_can_fail() {
-    let passes = |text: &str| verify_fix(&read(text)).unwrap().expect("a fix").passed();
+    let passes = |text: &str| verify_fix(&from_toml(text)).unwrap().expect("a fix").passed();
     assert!(passes(LESSON));
     assert!(!passes(&LESSON.replace("4 servers with status", "5 servers with status")));
 }
 
 #[test]
 fn a_switch_that_gives_the_plan_of_the_fix_gives_its_explanation() {
-    let scenario = read(LESSON);
+    let scenario = from_toml(LESSON);
     let switched = |switch: usize, option, plan| scenario.lesson.switches[switch].switched(option, plan).unwrap();
     let parts = |plan: &Plan| json!(LessonParts::new(Lang::En, &scenario.clone().for_plan(plan).lesson, plan));
     let own = parts(&scenario.plan);
@@ -139,7 +130,7 @@ fn a_switch_of_sizes_renumbers_the_clients_and_keeps_the_steps_of_the_fix() {
 
 #[test]
 fn a_wait_beyond_the_end_is_named() {
-    let report = verify(&read(&LESSON.replace("after 250 ms", "after 250 s"))).unwrap();
+    let report = verify(&from_toml(&LESSON.replace("after 250 ms", "after 250 s"))).unwrap();
     assert_eq!(report.checks[1].failure.as_deref(), Some("its wait lasts beyond `plan.end`"));
 }
 
@@ -151,7 +142,7 @@ fn a_link_carries_every_part_of_the_lesson() {
 }
 
 #[test]
-fn mistakes_name_their_place() {
+fn mistakes_name_their_position() {
     for (right, wrong, path, message) in [
         ("after 250 ms", "after 250", "steps[1].until", "not a duration"),
         ("after 250 ms", "time >= 1 s after 250 ms", "steps[1].until", "must come before"),

@@ -1,19 +1,16 @@
 //! Lessons as the page plays them: the same steps as in `verify`, and an end also with other settings.
 
+use crate::support::lab::{seek, session_of};
+use crate::support::scenarios::{built_in, plan_of};
 use netsplit::base::{NodeId, RunSide};
 use netsplit::lab::playback::{PauseOn, Playback};
 use netsplit::scenario::verify::with_steps;
 use netsplit::scenario::{Compiled, file, library, verify, write};
 use netsplit::sim::plan::{Action, NodePlan, Operation, Plan, Setting};
+use netsplit::systems::SYSTEMS;
 use netsplit::systems::corrections::as_of;
-use netsplit::systems::{SYSTEMS, open};
-use netsplit::timeline::{self, Session};
 use netsplit::view::problem::Problem;
 use netsplit::words::Lang;
-
-fn built_in(id: &str) -> Compiled {
-    library::compiled(id).expect("a built-in scenario").expect("it compiles")
-}
 
 /// A lesson on three Raft servers and a client.
 fn raft_lesson(head: &str) -> Compiled {
@@ -22,18 +19,12 @@ fn raft_lesson(head: &str) -> Compiled {
 }
 
 fn opened(scenario: &Compiled, plan: &Plan) -> Playback {
-    let session = Session::open(plan.clone(), timeline::Config::default(), open).expect("the plan opens");
-    let mut lab = Playback::of_lesson(session, Lang::En, scenario.clone());
+    let mut lab = Playback::of_lesson(session_of(plan.clone()), Lang::En, scenario.clone());
     lab.set_pause_on(PauseOn { violation: false, step: true, goal: true });
     // A scenario that covers a day needs its own pace.
     lab.set_speed(f64::max(7_777.0, scenario.lesson.pace_us_per_ms as f64));
     seek(&mut lab, scenario.lesson.start_us);
     lab
-}
-
-fn seek(lab: &mut Playback, at_us: u64) {
-    lab.seek_time(at_us);
-    lab.work(&mut |_| false);
 }
 
 /// Presses the story's button until the lesson is finished.
@@ -246,7 +237,7 @@ fn a_step_whose_action_was_replayed_before_its_turn_is_given_up_in_time() {
 }
 
 #[test]
-fn what_comes_later_than_the_scenarios_end_is_still_measured() {
+fn events_after_the_scenarios_end_are_still_measured() {
     let scenario = built_in("router/region-down");
     let mut plan = scenario.plan.clone();
     plan.settings.push(setting("ttl_us", 180_000_000));
@@ -297,7 +288,7 @@ fn every_kind_of_changed_setting_is_named() {
 }
 
 #[test]
-fn what_an_old_run_keeps_is_no_change_and_its_lesson_ends() {
+fn old_defaults_count_as_no_change_and_the_lesson_ends() {
     for entry in SYSTEMS.iter().filter(|entry| !entry.runs_programs()) {
         let scenario = built_in(entry.template);
         let mut lab = opened(&scenario, &as_of(scenario.plan.clone(), 1));
@@ -316,7 +307,7 @@ fn a_reader_who_sets_one_old_default_has_changed_a_setting() {
 
 #[test]
 fn a_file_of_a_run_with_other_settings_lacks_the_scenarios_texts() {
-    let (story, mut plan) = (library::find("rpc/metastable"), built_in("rpc/metastable").plan);
+    let (story, mut plan) = (library::find("rpc/metastable"), plan_of("rpc/metastable"));
     assert!(write::run(&plan, story, 0).expect("it can be saved").contains("metastable failure:"));
     plan.cluster.clients = 1;
     assert!(!write::run(&plan, story, 0).expect("it can be saved").contains("metastable failure:"));

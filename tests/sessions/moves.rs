@@ -1,33 +1,26 @@
 //! Moving an action to another time, and sweeping its times. Both are compared with fresh runs of the same plans.
 
+use crate::support::lab::{seek, session_of};
+use crate::support::scenarios::{built_in, plan_of};
 use netsplit::base::{NodeId, RunSide};
 use netsplit::contract::inspect::Status;
 use netsplit::lab::playback::{Goals, MovableRow, MovedRow, PauseOn, Playback, StretchRow, SweepOptions, SweepRow};
 use netsplit::scenario::verify::with_steps;
-use netsplit::scenario::{Compiled, file, library, predicate};
+use netsplit::scenario::{Compiled, file, predicate};
 use netsplit::share::Link;
 use netsplit::sim::plan::{Action, ClockAct, Cut, DiskAct, Operation, Plan};
-use netsplit::systems::{SYSTEMS, open};
-use netsplit::timeline::{Config, NextMove, Session};
+use netsplit::systems::SYSTEMS;
+use netsplit::timeline::{NextMove, Session};
 use netsplit::words::Lang;
 use std::collections::BTreeSet;
 
 const MS: u64 = 1_000;
 const LOCK: &str = "lock/pause-unfenced";
 
-fn built_in(id: &str) -> Compiled {
-    library::compiled(id).expect("a built-in scenario").expect("it compiles")
-}
-
 fn fresh(plan: Plan, at_us: u64) -> Session {
-    let mut session = Session::open(plan, Config::default(), open).expect("the plan opens");
+    let mut session = session_of(plan);
     session.seek_time(at_us);
     session
-}
-
-fn seek(lab: &mut Playback, at_us: u64) {
-    lab.seek_time(at_us);
-    lab.work(&mut |_| false);
 }
 
 /// A lesson at its ending, after a reader has followed its steps.
@@ -102,7 +95,7 @@ fn violated(session: &Session) -> BTreeSet<&'static str> {
 #[test]
 fn moved_runs_and_the_borders_of_a_sweep_equal_fresh_runs_in_every_system() {
     for entry in SYSTEMS.iter().filter(|entry| entry.id != "own") {
-        let plan = Plan { interventions: Vec::new(), ..built_in(entry.template).plan };
+        let plan = Plan { interventions: Vec::new(), ..plan_of(entry.template) };
         let mut lab = played(plan, &crash_and_restart(150 * MS, 300 * MS), 400 * MS);
         let original = lab.session().plan();
         for (n, at_us) in [(0, 31 * MS), (0, 250 * MS), (1, 170 * MS), (1, 390 * MS)] {
@@ -173,7 +166,7 @@ fn fresh_runs_on_both_sides_of_a_border_end_as_the_sweep_says() {
 
 #[test]
 fn nothing_moves_while_code_waits() {
-    let mut lab = played(built_in("own/broadcast").plan, &crash_and_restart(150 * MS, 300 * MS), 400 * MS);
+    let mut lab = played(plan_of("own/broadcast"), &crash_and_restart(150 * MS, 300 * MS), 400 * MS);
     assert_eq!(lab.movable(), []);
     assert_eq!(lab.move_begin(&[0], MS, true).err().map(|problem| problem.code), Some("code-waits"));
     assert_eq!(lab.sweep_begin(&[0], SweepOptions::default()).err().map(|problem| problem.code), Some("code-waits"));
@@ -234,7 +227,7 @@ fn a_kept_move_is_one_branch_with_a_true_ending_a_link_and_an_undo() {
 
 #[test]
 fn an_action_keeps_a_preview_and_is_undone_before_the_move() {
-    let mut lab = played(built_in("raft/far-behind").plan, &crash_and_restart(150 * MS, 300 * MS), 400 * MS);
+    let mut lab = played(plan_of("raft/far-behind"), &crash_and_restart(150 * MS, 300 * MS), 400 * MS);
     shift(&mut lab, &[0], 100 * MS, false);
     lab.act(Action::Pause(NodeId(1))).expect("it applies");
     lab.cancel_move();
@@ -335,14 +328,14 @@ fn the_repair_of_a_clock_or_a_disk_does_not_pass_its_fault() {
     let faults = [clock(ClockAct::Jump(5_000)), clock(ClockAct::Rate(100)), disk(DiskAct::Fsync(9_000, 9_000))];
     let repairs = [clock(ClockAct::Jump(-5_000)), clock(ClockAct::Rate(0)), disk(DiskAct::Fsync(100, 100))];
     let actions = Vec::from_iter((1..).map(|n| n * 10 * MS).zip(faults.into_iter().chain(repairs)));
-    let lab = played(built_in("raft/far-behind").plan, &actions, 100 * MS);
+    let lab = played(plan_of("raft/far-behind"), &actions, 100 * MS);
     let ranges = Vec::from_iter(lab.movable().iter().map(|row| (row.from_us, row.to_us)));
     assert_eq!(ranges, [(1, 39_999), (1, 49_999), (1, 59_999), (10_001, 100_000), (20_001, 100_000), (30_001, 100_000)]);
 }
 
 #[test]
 fn an_order_that_repairs_a_region_does_not_pass_the_one_that_broke_it() {
-    let plan = built_in("router/blind-check").plan;
+    let plan = plan_of("router/blind-check");
     let client = NodeId(plan.cluster.servers);
     let fail = |key: &str, percent| Action::Request {
         client,
@@ -358,7 +351,7 @@ fn an_order_that_repairs_a_region_does_not_pass_the_one_that_broke_it() {
 fn a_fault_and_its_repair_keep_their_order_and_pass_other_actions() {
     let [crash, restart] = crash_and_restart(150 * MS, 300 * MS);
     let actions = [crash, (200 * MS, Action::Cut(Cut::Isolate(NodeId(1)))), restart, (350 * MS, Action::Heal(Vec::new()))];
-    let mut lab = played(built_in("raft/far-behind").plan, &actions, 400 * MS);
+    let mut lab = played(plan_of("raft/far-behind"), &actions, 400 * MS);
     let ranges = Vec::from_iter(lab.movable().iter().map(|row| (row.from_us, row.to_us)));
     assert_eq!(ranges, [(1, 299_999), (1, 349_999), (150_001, 400_000), (200_001, 400_000)]);
     assert_eq!(shift(&mut lab, &[0], 390 * MS, false).at_us, 299_999);

@@ -1,5 +1,6 @@
 //! Two runs with one cursor.
 
+use crate::support::lab::seek;
 use netsplit::base::{Level, NodeId, RunSide};
 use netsplit::drawing::layout::ViewOptions;
 use netsplit::lab::playback::{Goals, PausedBy, Playback};
@@ -27,11 +28,6 @@ fn plan() -> Plan {
 fn open(plan: Plan) -> Playback {
     let session = Session::open(plan, Config { checkpoint_gap: 16, ..Config::default() }, systems::open).unwrap();
     Playback::new(session, Lang::default(), Goals::default(), 1_000.0)
-}
-
-fn seek(lab: &mut Playback, at_us: u64) {
-    lab.seek_time(at_us);
-    lab.work(&mut |_| false);
 }
 
 fn put() -> Action {
@@ -112,7 +108,7 @@ fn an_action_follows_a_simultaneous_fault_in_both_runs() {
 }
 
 #[test]
-fn the_first_difference_is_told_and_marked() {
+fn the_first_difference_is_described_and_marked() {
     let mut lab = played();
     let pair = lab.pair().unwrap();
     let difference = pair.difference.unwrap();

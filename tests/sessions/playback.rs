@@ -1,5 +1,7 @@
 //! Interactive playback of a session: the Lab handle without its JavaScript.
 
+use crate::support::lab::session_of;
+use crate::support::scenarios::built_in;
 use netsplit::base::{Level, NodeId};
 use netsplit::contract::inspect::EntryState;
 use netsplit::drawing::layout::ViewOptions;
@@ -7,9 +9,9 @@ use netsplit::drawing::scene::{Form, Shape};
 use netsplit::lab::playback::{Goals, JobState, PausedBy, Playback};
 use netsplit::scenario::{When, compile, library};
 use netsplit::sim::plan::{Action, Cluster, Cut, Generator, Operation, Plan};
-use netsplit::systems::{info, open};
+use netsplit::systems::info;
 use netsplit::timeline::predicate::{Compare, Count, Operand, Test};
-use netsplit::timeline::{self, Predicate, Session, StepKind, Stop};
+use netsplit::timeline::{self, Predicate, StepKind, Stop};
 use netsplit::words::Lang;
 use std::collections::BTreeSet;
 
@@ -29,8 +31,7 @@ fn plan(seed: u64) -> Plan {
 }
 
 fn watched(plan: Plan, goals: Goals) -> Playback {
-    let session = Session::open(plan, timeline::Config::default(), open).expect("the plan is fine");
-    Playback::new(session, Lang::En, goals, 33.0)
+    Playback::new(session_of(plan), Lang::En, goals, 33.0)
 }
 
 fn lab() -> Playback {
@@ -57,7 +58,7 @@ fn leader(lab: &Playback) -> NodeId {
 }
 
 #[test]
-fn of_a_leader_that_crashes_it_is_told_who_has_its_last_write() {
+fn a_leader_crash_reports_which_servers_have_its_last_write() {
     let mut lab = lab();
     lab.run_until(somebody_leads(), 500_000);
     finish(&mut lab);
@@ -97,7 +98,7 @@ fn of_a_leader_that_crashes_it_is_told_who_has_its_last_write() {
 /// However late the leader crashes: a story says that no acknowledged write is lost when the new leader has committed all of them.
 #[test]
 fn the_answer_about_acknowledged_writes_waits_until_the_new_leader_has_committed_them() {
-    let scenario = library::compiled("raft/leader-crash").expect("the library holds it").expect("it compiles");
+    let scenario = built_in("raft/leader-crash");
     for crash_us in (900_000..2_500_000).step_by(230_000) {
         let mut lab = watched(scenario.plan.clone(), Goals::from(&scenario.lesson));
         lab.seek_time(crash_us);
@@ -123,7 +124,7 @@ fn the_answer_about_acknowledged_writes_waits_until_the_new_leader_has_committed
 }
 
 #[test]
-fn of_a_request_it_is_told_whom_it_goes_to_and_what_keeps_it() {
+fn a_request_reports_its_target_and_its_obstacle() {
     let ask = |lab: &mut Playback| {
         let operation = Operation { verb: "put".into(), key: "x".into(), args: vec![1_001], target: Some(NodeId(0)) };
         lab.act(Action::Request { client: NodeId(5), operation }).expect("a client");
@@ -189,7 +190,7 @@ fn event_by_event_each_stays_long_enough_to_be_read() {
 }
 
 #[test]
-fn a_tick_that_makes_no_sense_moves_nothing() {
+fn an_invalid_tick_moves_nothing() {
     let mut lab = lab();
     lab.set_playing(true);
     for elapsed_ms in [0.0, -5.0, f64::NAN, f64::NEG_INFINITY] {
@@ -213,7 +214,7 @@ fn a_tick_ends_when_its_time_is_spent_and_the_next_one_goes_on() {
 }
 
 #[test]
-fn the_story_is_told_once() {
+fn the_story_is_described_once() {
     let mut lab = lab();
     lab.set_speed(1_000.0);
     lab.set_playing(true);
@@ -240,7 +241,7 @@ fn steps_and_goal_are_ticked_as_they_happen_and_with_the_cursor() {
 }
 
 #[test]
-fn where_nothing_more_happens_one_can_still_wait_for_a_time_and_no_longer() {
+fn an_idle_run_advances_to_an_awaited_time_and_no_further() {
     for by_event in [false, true] {
         let goals = Goals { steps: vec![Predicate::Time { at_us: 500_000 }], ..Goals::default() };
         let mut lab = watched(Plan::new("lock", 6, 1), goals);
@@ -254,7 +255,7 @@ fn where_nothing_more_happens_one_can_still_wait_for_a_time_and_no_longer() {
 }
 
 #[test]
-fn what_comes_true_before_its_turn_is_ticked_in_its_turn() {
+fn a_step_that_is_met_early_is_ticked_in_its_turn() {
     let late = Predicate::Time { at_us: 1_500_000 };
     let goals =
         Goals { steps: vec![late, somebody_leads()], goal: Some(Predicate::Time { at_us: 1_000_000 }), ..Goals::default() };
@@ -304,7 +305,7 @@ fn a_step_pauses_if_asked_to_and_its_predicate_can_be_run_to() {
 }
 
 #[test]
-fn the_past_played_again_pauses_at_the_step_that_was_done_there() {
+fn a_replay_pauses_at_a_completed_step() {
     let mut lab = watched(plan(7), Goals { steps: vec![somebody_leads()], ..Goals::default() });
     lab.set_speed(1_000.0);
     frames(&mut lab, 100);
@@ -341,7 +342,7 @@ fn a_message_becomes_its_delivery_or_its_loss() {
 }
 
 #[test]
-fn what_differs_between_logs_is_found_where_it_begins() {
+fn the_first_index_at_which_logs_differ_is_found() {
     let scenario = netsplit::scenario::library::find("raft/figure-7").expect("it is built in");
     let info = netsplit::systems::info("raft").expect("it is there");
     let plan = netsplit::scenario::compile(scenario, info).expect("it compiles").plan;
@@ -471,7 +472,7 @@ fn a_tick_goes_on_with_a_job_even_when_paused() {
 }
 
 #[test]
-fn acting_in_the_past_branches_and_undo_brings_the_old_future_back() {
+fn acting_in_the_past_forks_and_undo_restores_the_original_branch() {
     let mut lab = lab();
     lab.seek_time(2_000_000);
     finish(&mut lab);
@@ -500,7 +501,7 @@ fn acting_in_the_past_branches_and_undo_brings_the_old_future_back() {
 }
 
 #[test]
-fn one_thing_done_to_several_nodes_is_one_thing_to_undo() {
+fn an_action_on_several_nodes_is_one_undo_step() {
     let mut lab = lab();
     lab.seek_time(1_000_000);
     finish(&mut lab);
@@ -663,7 +664,7 @@ fn two_quick_undos_keep_the_place_in_time() {
 }
 
 #[test]
-fn what_is_called_next_begins_where_the_last_call_meant_to_stand() {
+fn a_call_starts_at_the_target_of_the_previous_call() {
     let crash_far_away = |waits: bool| {
         let mut lab = lab();
         lab.seek_time(400_000_000);

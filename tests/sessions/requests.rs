@@ -1,13 +1,12 @@
 //! A request of the user: when it goes, from where, and what is told of its way.
 
+use crate::support::lab::{seek, session_of};
+use crate::support::scenarios::plan_of;
 use netsplit::base::NodeId;
 use netsplit::drawing::layout::ViewOptions;
 use netsplit::lab::playback::{Goals, Playback};
-use netsplit::scenario::{compile, library};
 use netsplit::sim::plan::{Action, Cut, Intervention, Operation, Plan};
 use netsplit::systems::corrections::as_of;
-use netsplit::systems::{info, open};
-use netsplit::timeline::{self, Session};
 use netsplit::words::Lang;
 
 const S1: NodeId = NodeId(0);
@@ -15,20 +14,13 @@ const S4: NodeId = NodeId(3);
 const CLIENT: NodeId = NodeId(5);
 
 fn opened(plan: Plan, at_us: u64) -> Playback {
-    let session = Session::open(plan, timeline::Config::default(), open).expect("the plan is fine");
-    let mut lab = Playback::new(session, Lang::En, Goals::default(), 100.0);
+    let mut lab = Playback::new(session_of(plan), Lang::En, Goals::default(), 100.0);
     seek(&mut lab, at_us);
     lab
 }
 
 fn scenario(id: &str, at_us: u64) -> Playback {
-    let scenario = library::find(id).expect("it is built in");
-    opened(compile(scenario, info(&scenario.system).expect("its system")).expect("it compiles").plan, at_us)
-}
-
-fn seek(lab: &mut Playback, at_us: u64) {
-    lab.seek_time(at_us);
-    lab.work(&mut |_| false);
+    opened(plan_of(id), at_us)
 }
 
 /// The opening run with S1 and S2 cut off from the others and the only client, which has built up a backlog.
@@ -65,7 +57,7 @@ fn label(lab: &Playback, node: NodeId) -> String {
 }
 
 #[test]
-fn a_request_to_an_unreachable_server_goes_at_once_and_every_change_of_server_is_told() {
+fn a_request_to_an_unreachable_server_goes_at_once_and_every_change_of_server_is_described() {
     let mut lab = partitioned();
     let backlog = lab.session().run().operations_with("pending");
     let warning = lab.route(CLIENT, S1).expect("a route").warning.expect("S1 is cut off");
@@ -155,7 +147,7 @@ fn a_command_that_gets_no_response_has_no_caption_about_its_result() {
 }
 
 #[test]
-fn a_request_is_told_in_the_nouns_of_its_system() {
+fn a_request_is_described_in_the_nouns_of_its_system() {
     for (id, verb, args, words) in [
         ("rpc/three-tiers", "read", &[5_000][..], "read account x"),
         ("region/same-seat", "book", &[1], "book seat x"),

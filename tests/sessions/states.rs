@@ -3,6 +3,7 @@
 
 #![allow(deprecated, reason = "the older searches keep their results")]
 
+use crate::support::cases::case_count;
 use netsplit::base::random::{Purpose, Sequence};
 use netsplit::base::time::MS;
 use netsplit::base::{Fingerprint, NodeId};
@@ -94,9 +95,12 @@ fn explore<S: System>(
     let mut start = CheckedWorld::<S>::open(&plan(system, servers, settings, operations)).expect("the plan opens");
     start.begin_search(Budgets { losses: 2, duplicates: 2, crashes: 2, torn_tails: 1 });
     let mut seen = Seen { states: BTreeMap::new(), compared: 0 };
-    let result = (0..WALKS).try_for_each(|walk| seen.walk(start.clone(), &mut Sequence::new(walk, Purpose::Search, 0)));
+    let walks = case_count(1, WALKS);
+    let result = (0..walks).try_for_each(|walk| seen.walk(start.clone(), &mut Sequence::new(walk, Purpose::Search, 0)));
     let result = result.and_then(|()| match seen.compared {
-        0..50 => Err(format!("only {} pairs of equal states were compared", seen.compared)),
+        compared if compared as u64 * WALKS < 50 * walks => {
+            Err(format!("only {} pairs of equal states were compared", seen.compared))
+        }
         _ => Ok(()),
     });
     (system, result.map_err(|wrong| format!("{system} {settings:?}: {wrong}")))

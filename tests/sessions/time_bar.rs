@@ -1,27 +1,16 @@
 //! The periods and marks of the time bar.
 
+use crate::support::lab::{lab_of, seek};
+use crate::support::scenarios::plan_of;
 use netsplit::base::{Fill, NodeId};
 use netsplit::contract::inspect::NodeStatus;
-use netsplit::lab::playback::{Goals, Playback};
 use netsplit::scenario::library;
-use netsplit::sim::plan::{Action, Cut, Plan};
-use netsplit::systems::open;
+use netsplit::sim::plan::{Action, Cut};
 use netsplit::timeline::spans::Condition;
-use netsplit::timeline::{Config, Session};
-use netsplit::words::Lang;
-
-fn lab(plan: Plan) -> Playback {
-    Playback::new(Session::open(plan, Config::default(), open).expect("the plan opens"), Lang::En, Goals::default(), 33.0)
-}
-
-fn seek(lab: &mut Playback, at_us: u64) {
-    lab.seek_time(at_us);
-    lab.work(&mut |_| false);
-}
 
 #[test]
 fn a_fork_inherits_only_the_past_of_leaders_and_partitions() {
-    let mut lab = lab(library::empty_cluster("raft").expect("a system"));
+    let mut lab = lab_of(library::empty_cluster("raft").expect("a system"));
     seek(&mut lab, 1_000_000);
     let leader = lab.nodes().into_iter().find(|node| node.role.name == "leader").expect("a leader");
     lab.act(Action::Cut(Cut::Isolate(leader.id))).expect("it runs");
@@ -43,7 +32,7 @@ fn a_fork_inherits_only_the_past_of_leaders_and_partitions() {
 #[test]
 fn the_open_spans_are_the_leaders_and_holders_on_the_stage() {
     for scenario in library::all().iter().filter(|scenario| ["raft", "lock"].contains(&&*scenario.system)) {
-        let mut lab = lab(library::compiled(&scenario.id).expect("it exists").expect("it compiles").plan);
+        let mut lab = lab_of(plan_of(&scenario.id));
         for _ in 0..300 {
             let event = lab.step();
             let nodes = lab.session().run().node_sketches();

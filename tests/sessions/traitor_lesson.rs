@@ -1,13 +1,15 @@
 //! The lesson in which the reader is a lying primary: its turns, and an ending that describes the reader's own lie.
 
+use crate::support::cases::one_in;
+use crate::support::lab::{seek, session_of};
+use crate::support::scenarios::built_in;
 use netsplit::base::NodeId;
 use netsplit::lab::playback::{PauseOn, Playback};
-use netsplit::scenario::{Compiled, file, library, verify};
+use netsplit::scenario::{Compiled, file, verify};
 use netsplit::sim::plan::Action;
 use netsplit::sim::traitor::TraitorAct;
 use netsplit::systems::corrections::as_of;
-use netsplit::systems::open;
-use netsplit::timeline::{Config, NextMove, Session, StepMark};
+use netsplit::timeline::{NextMove, StepMark};
 use netsplit::words::Lang;
 
 /// The choices of a turn, in the form's order and in the ending's words.
@@ -21,19 +23,17 @@ const NOTHING: usize = 4;
 type Lie = [usize; 3];
 
 fn lesson(quorum: usize) -> Compiled {
-    let own = library::compiled("pbft/you-are-the-traitor").expect("it is built in").expect("it compiles");
+    let own = built_in("pbft/you-are-the-traitor");
     let plan = own.lesson.switches[0].switched(3 - quorum, own.plan.clone()).expect("the switch has this quorum");
     own.for_plan(&plan)
 }
 
 fn opened(scenario: &Compiled) -> Playback {
-    let session = Session::open(scenario.plan.clone(), Config::default(), open).expect("it opens");
-    let mut lab = Playback::of_lesson(session, Lang::En, scenario.clone());
+    let mut lab = Playback::of_lesson(session_of(scenario.plan.clone()), Lang::En, scenario.clone());
     lab.set_pause_on(PauseOn { violation: false, step: true, goal: true });
     lab.pause_when_due(true);
     lab.set_speed(1_000.0);
-    lab.seek_time(scenario.lesson.start_us);
-    lab.work(&mut |_| false);
+    seek(&mut lab, scenario.lesson.start_us);
     lab
 }
 
@@ -152,10 +152,10 @@ fn the_ending_describes_every_lie_with_both_quorums() {
     let lies = || (0..125).map(|n| [n / 25, n / 5 % 5, n % 5]);
     for quorum in [2, 3] {
         let scenario = lesson(quorum);
-        for proposals in lies() {
+        for proposals in one_in(7, lies()) {
             // The backups are alike, so one order of them is enough, except for a lie that is repeated.
             let is_in_order = |commits: &Lie| proposals.iter().zip(commits).is_sorted();
-            for commits in lies().filter(|commits| is_in_order(commits) || *commits == proposals) {
+            for commits in one_in(7, lies().filter(|commits| is_in_order(commits) || *commits == proposals)) {
                 assert_described(&scenario, quorum, proposals, commits);
             }
         }

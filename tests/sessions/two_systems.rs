@@ -1,5 +1,6 @@
 //! A pair of two different systems.
 
+use crate::support::lab::seek;
 use netsplit::base::{Level, NodeId, RunSide};
 use netsplit::drawing::layout::ViewOptions;
 use netsplit::lab::playback::{Goals, Playback};
@@ -48,11 +49,6 @@ fn played(plan: Plan, until_us: u64) -> Playback {
     let mut lab = Playback::new(session, Lang::default(), Goals::default(), 1_000.0);
     seek(&mut lab, until_us);
     lab
-}
-
-fn seek(lab: &mut Playback, at_us: u64) {
-    lab.seek_time(at_us);
-    lab.work(&mut |_| false);
 }
 
 fn figure(lab: &Playback, run: RunSide, id: &str) -> Option<u64> {

@@ -1,12 +1,12 @@
 //! The event bus: the behavior of bus, queues and sagas, declared designs, and the checks. Messages take 2 ms.
 
-use crate::common::{Planned, assert_unknown_after_a_gap, at, field, others, quiet, run, workload};
+use crate::support::runs::{Planned, assert_unknown_after_a_gap, at, field, others, quiet, run, workload};
+use crate::support::scenarios::built_in;
 use netsplit::base::NodeId;
 use netsplit::base::time::{MS, SECOND};
 use netsplit::contract::inspect::FieldValue;
 use netsplit::contract::run::Run;
 use netsplit::contract::verdict::Status;
-use netsplit::scenario::library;
 use netsplit::scenario::verify::ends_us;
 use netsplit::sim::plan::{Action, Cluster, Cut, NodePlan, Plan, Setting};
 use netsplit::sim::trace::NoTrace;
@@ -532,7 +532,7 @@ fn events_that_no_checker_saw_leave_the_verdicts_open() {
 }
 
 #[test]
-fn a_wrong_design_is_refused_at_its_place() {
+fn a_wrong_design_is_refused_at_its_position() {
     let changed = |pointer: &str, value: Value| {
         let mut design = line(&json!({ "queue": "Work", "retries": 1 }), &json!({ "job": "charge" }));
         *design.pointer_mut(pointer).expect("the place exists") = value;
@@ -575,7 +575,7 @@ fn a_setting_of_a_single_node_applies_there_and_is_refused_elsewhere() {
 
 #[test]
 fn the_lesson_on_duplicates_ends_on_time_when_edited_rules_skip_its_order() {
-    let mut lesson = library::compiled("bus/delivered-twice").expect("it exists").expect("it compiles");
+    let mut lesson = built_in("bus/delivered-twice");
     let usual_us = ends_us(&lesson).expect("it runs");
     let expensive = r#"{"detail": {"total": [{"numeric": [">", 100]}]}}"#;
     for rule in [1, 2] {

@@ -1,6 +1,6 @@
 //! PBFT and HotStuff: message counts, quorums of every size, catching up, progress, forgeries and proofs of misbehavior.
 
-use crate::common::{assert_unknown_after_a_gap, at, field, others, quiet, run, workload};
+use crate::support::runs::{assert_unknown_after_a_gap, at, field, others, quiet, run, workload};
 use netsplit::base::time::{MS, SECOND};
 use netsplit::base::{NodeId, Note};
 use netsplit::contract::inspect::FieldValue;

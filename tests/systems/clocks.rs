@@ -1,6 +1,6 @@
 //! Every mutant violates its property, and the correct rules violate none, even under faults.
 
-use crate::common::{assert_unknown_after_a_gap, assert_violates, at, damage, field, others, quiet, rough, run, trouble};
+use crate::support::runs::{assert_unknown_after_a_gap, assert_violates, at, damage, field, others, quiet, rough, run, trouble};
 use netsplit::base::NodeId;
 use netsplit::base::time::{MS, SECOND};
 use netsplit::contract::inspect::FieldValue;
@@ -272,7 +272,7 @@ fn every_mutant_violates_its_property_with_evidence() {
 }
 
 #[test]
-fn events_that_go_by_unchecked_leave_it_unknown() {
+fn unchecked_events_leave_the_verdicts_unknown() {
     for settings in RUNS {
         assert_unknown_after_a_gap(&plan(settings, 1));
     }

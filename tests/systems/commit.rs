@@ -1,7 +1,10 @@
 //! Two-phase commit: its costs, its recovery, its checks and its picture. Messages take 2 ms and writes 1 ms.
 
-use crate::common::{Planned, assert_fits, assert_unknown_after_a_gap, at, field, others, quiet, rough, run, trouble, workload};
-use crate::legible::texts;
+use crate::support::legibility::assert_fits;
+use crate::support::runs::{
+    Planned, assert_unknown_after_a_gap, at, field, others, quiet, restart, rough, run, trouble, workload,
+};
+use crate::support::scenes::texts;
 use netsplit::base::time::{MS, SECOND};
 use netsplit::base::{NodeId, Note};
 use netsplit::contract::inspect::FieldValue;
@@ -26,18 +29,14 @@ const CLIENT: NodeId = NodeId(4);
 /// The request leaves at 10 ms. Prepare arrives at 15 ms, the votes at 18 ms, and Commit at 21 ms.
 const PUT: Planned<'static> = (10, CLIENT, "put", &[7]);
 
-fn plan_of(participants: u16, operations: &[Planned<'_>]) -> Plan {
+fn plan_with(participants: u16, operations: &[Planned<'_>]) -> Plan {
     let mut plan = quiet("commit", Cluster { servers: participants + 1, clients: 1 }, &[], operations);
     (plan.disk.fsync_us_min, plan.disk.fsync_us_max) = (MS, MS);
     plan
 }
 
 fn with_faults(operations: &[Planned<'_>], faults: impl IntoIterator<Item = (u64, Action)>) -> Plan {
-    Plan { faults: faults.into_iter().map(|(at_ms, action)| at(at_ms, action)).collect(), ..plan_of(3, operations) }
-}
-
-fn restart(node: NodeId) -> Action {
-    Action::Restart { node, empty: false }
+    Plan { faults: faults.into_iter().map(|(at_ms, action)| at(at_ms, action)).collect(), ..plan_with(3, operations) }
 }
 
 fn kind(name: &str) -> u8 {
@@ -82,7 +81,7 @@ fn deliveries(plan: &Plan) -> (Box<dyn Run>, Vec<Event>) {
 fn a_commit_takes_three_messages_per_participant_four_with_acknowledgments_and_four_delays() {
     for (n, with_acks) in [(1, 4), (4, 16), (7, 28)] {
         let client = NodeId(n + 1);
-        let mut plan = plan_of(n, &[(10, client, "put", &[7])]);
+        let mut plan = plan_with(n, &[(10, client, "put", &[7])]);
         (plan.disk.fsync_us_min, plan.disk.fsync_us_max) = (0, 0);
         let (run, mut messages) = deliveries(&plan);
         messages.retain(|event| event.peer != client && event.node() != Some(client));
@@ -95,7 +94,7 @@ fn a_commit_takes_three_messages_per_participant_four_with_acknowledgments_and_f
 
 #[test]
 fn an_abort_is_neither_saved_by_the_coordinator_nor_acknowledged() {
-    let (run, messages) = deliveries(&plan_of(3, &[(10, CLIENT, "veto", &[2])]));
+    let (run, messages) = deliveries(&plan_with(3, &[(10, CLIENT, "veto", &[2])]));
     assert_eq!((decisions(&*run), run.operations_with("fail")), (["abort"; 3], 1));
     assert!(messages.iter().all(|event| event.sub != kind("Ack")));
     // The first record of every disk, and the start of the transaction.
@@ -198,7 +197,7 @@ fn busy(plan: &Plan) -> Workload {
 
 #[test]
 fn events_that_were_not_checked_leave_every_verdict_open() {
-    let plan = plan_of(3, &[]);
+    let plan = plan_with(3, &[]);
     assert_unknown_after_a_gap(&Plan { workload: busy(&plan), ..plan });
 }
 
@@ -207,7 +206,7 @@ fn impossible_clusters_and_requests_are_refused() {
     let opens = |servers| open(&Plan::new("commit", servers, 1)).map(drop).map_err(|error| error.place);
     assert_eq!([1, 2, 13, 14].map(|servers| opens(servers).is_ok()), [false, true, true, false]);
     assert_eq!(opens(1), Err("cluster.servers".to_owned()));
-    let run = open(&plan_of(3, &[])).expect("it opens");
+    let run = open(&plan_with(3, &[])).expect("it opens");
     let understands = |verb: &str, args: &[u64], target| {
         run.understands(&Operation { verb: verb.to_owned(), key: "x".to_owned(), args: args.to_vec(), target })
     };
@@ -238,7 +237,7 @@ fn the_picture_stays_with_the_transaction_in_doubt_and_names_the_latest_that_its
 #[test]
 fn the_picture_of_any_run_fits_every_stage() {
     for (seed, participants) in [1, 2, 3, 3, 5, 12].into_iter().enumerate() {
-        let mut plan = Plan { seed: seed as u64, ..plan_of(participants, &[]) };
+        let mut plan = Plan { seed: seed as u64, ..plan_with(participants, &[]) };
         plan.workload.generator = Some(workload(100 * MS, 300 * MS, &[("put", 4), ("veto", 1)]));
         plan.network.default = rough(50_000);
         plan.faults = trouble(&plan, 10 * SECOND);
@@ -258,7 +257,7 @@ fn the_picture_of_any_run_fits_every_stage() {
 #[test]
 fn the_picture_names_the_sides_of_a_partition_that_is_being_drawn() {
     let options = ViewOptions { draft: Some(vec![vec![C, P1, CLIENT], vec![P2, P3]]), ..ViewOptions::sized(1100.0, 600.0) };
-    let scene = picture(&*run(&plan_of(3, &[]), MS), &options);
-    let count = |side| texts(&scene).iter().filter(|(text, _)| *text == side_letter(Lang::En, side)).count();
+    let scene = picture(&*run(&plan_with(3, &[]), MS), &options);
+    let count = |side| texts(&scene).into_iter().filter(|text| *text == side_letter(Lang::En, side)).count();
     assert_eq!([0, 1].map(count), [2, 2]);
 }

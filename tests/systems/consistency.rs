@@ -1,16 +1,16 @@
 //! Consistency as a live property: every model has a broken rule that violates it, and only promised models are properties.
 
-use crate::common::{at, others, quiet, rough, run, trouble, workload};
+use crate::support::runs::{at, others, quiet, rough, run, trouble, workload};
+use crate::support::scenarios::plan_of;
 use netsplit::base::NodeId;
 use netsplit::base::time::{MS, SECOND};
 use netsplit::contract::run::Run;
 use netsplit::contract::verdict::{Status, Verdict};
 use netsplit::judge::Model;
 use netsplit::node::TimerName;
-use netsplit::scenario::{compile, library};
 use netsplit::sim::kernel::timer_item;
 use netsplit::sim::plan::{Action, Cluster, Cut, Operation, Plan, PlannedOperation};
-use netsplit::systems::{info, raft};
+use netsplit::systems::raft;
 use netsplit::words::{Lang, Names, verdict_sentence};
 
 const S1: NodeId = NodeId(0);
@@ -60,11 +60,6 @@ fn retried(requests: &[&str]) -> Plan {
     Plan { mutants: vec!["no_session_dedup".into()], ..plan }
 }
 
-fn scenario(id: &str) -> Plan {
-    let scenario = library::find(id).unwrap();
-    compile(scenario, info(&scenario.system).unwrap()).unwrap().plan
-}
-
 fn models_with(run: &dyn Run, status: Status) -> Vec<Model> {
     Model::ALL.into_iter().filter(|model| run.consistency().unwrap().status(*model) == status).collect()
 }
@@ -90,7 +85,7 @@ fn every_model_is_violated_by_a_broken_rule_and_passes_without_it() {
         ("counter", retried(&["add x 1", "add x 5", "sum x"]), Model::ALL.to_vec()),
         ("queue", retried(&["enqueue x 1", "dequeue x"]), two.clone()),
         ("set", stale(&[(2, "insert y 2", S2), (1, "members y", S1)]), one),
-        ("lock", scenario("lock/half-quorum"), two.clone()),
+        ("lock", plan_of("lock/half-quorum"), two.clone()),
         ("sequential", stale(&[(1, "put y 2", S2), (2, "put z 3", S2), (1, "get z", S1), (2, "get y", S1)]), two),
         (
             "causal",
@@ -133,14 +128,14 @@ fn every_model_is_violated_by_a_broken_rule_and_passes_without_it() {
 
 #[test]
 fn a_violation_names_its_operations() {
-    let (verdict, sentence) = linearizability(&scenario("raft/local-leader-read"));
+    let (verdict, sentence) = linearizability(&plan_of("raft/local-leader-read"));
     assert_eq!(sentence, "Linearizability is violated at 0.600 s: client 1 reads x = 1 after client 2 wrote 2.");
     let witness = verdict.witness.unwrap();
     assert_eq!(witness.nodes, [NodeId(3), NodeId(4)]);
     assert_eq!((witness.operations.len(), witness.events.len()), (3, 6));
     assert_eq!(witness.events.last().copied(), witness.event);
     for (plan, part) in [
-        (scenario("raft/no-session-dedup"), "client 1 finds 7 repeated in x"),
+        (plan_of("raft/no-session-dedup"), "client 1 finds 7 repeated in x"),
         (stale(&[(2, "put y 2", S2), (3, "get y", S1)]), "client 3 finds y empty after client 2 wrote 2"),
         (retried(&["add x 1", "add x 5", "sum x"]), "client 1 gets 11 from x"),
         (retried(&["put x 1", "cas x 1 2"]), "on x explains the answer to client 1"),

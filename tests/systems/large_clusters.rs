@@ -1,5 +1,6 @@
 //! Clusters of hundreds of servers: they elect and replicate, and what painters are told of them is what panels are told.
 
+use crate::support::runs::run_until;
 use netsplit::base::time::SECOND;
 use netsplit::base::{NodeId, NodesArg, Note};
 use netsplit::contract::inspect::{MessageView, NodeStatus, NodeView};
@@ -28,12 +29,6 @@ fn plan(servers: u16, clients: u16) -> Plan {
         });
     }
     plan
-}
-
-fn run_until(run: &mut dyn Run, at_us: u64, sink: &mut dyn Sink) {
-    while run.next_due_us().is_some_and(|due| due <= at_us) {
-        run.step(sink);
-    }
 }
 
 #[derive(Default)]
@@ -101,7 +96,7 @@ fn sketch(node: NodeView) -> NodeView {
 }
 
 #[test]
-fn painters_are_told_what_panels_are_told() {
+fn sketches_agree_with_the_full_node_views() {
     let mut conflicts = 0;
     for seed in 0..6 {
         let mut plan = Plan::new("raft", 5, seed);
@@ -139,7 +134,7 @@ fn painters_are_told_what_panels_are_told() {
 }
 
 #[test]
-fn a_node_has_not_started_before_it_has_and_is_crashed_only_after() {
+fn a_node_is_unstarted_before_its_boot_and_crashed_only_afterward() {
     let mut run = open(&plan(3, 1)).unwrap();
     let status = |run: &dyn Run| run.nodes().iter().map(|node| node.status).collect::<Vec<_>>();
     assert_eq!(status(run.as_ref()), [NodeStatus::NotStarted; 4]);

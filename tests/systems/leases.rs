@@ -1,6 +1,10 @@
 //! The Leases view matches the run at every size and is deterministic.
 
-use crate::common::{Planned, assert_fits, quiet};
+use crate::support::lab::{seek, session_of};
+use crate::support::legibility::assert_fits;
+use crate::support::runs::{Planned, quiet};
+use crate::support::scenarios::{built_in, plan_with_steps};
+use crate::support::scenes::{assert_shows, texts};
 use netsplit::base::NodeId;
 use netsplit::base::time::{MS, SECOND};
 use netsplit::drawing::layout::ViewOptions;
@@ -8,27 +12,20 @@ use netsplit::drawing::scene::Scene;
 use netsplit::drawing::scene::{Dash, Form, Role, Shape};
 use netsplit::lab::playback::{Goals, Playback};
 use netsplit::scenario::library;
-use netsplit::scenario::verify::{ends_us, with_steps};
+use netsplit::scenario::verify::ends_us;
 use netsplit::sim::plan::{Action, Cluster, Cut, NodePlan, Plan};
 use netsplit::systems::lock::leases::leases_of;
 use netsplit::systems::lock::views::leases::{LeasesInput, leases_scene};
 use netsplit::systems::open;
-use netsplit::timeline::{self, Session};
 use netsplit::words::{Lang, Names};
 
 /// A scenario with the actions of its steps.
 fn watched(id: &str, lang: Lang) -> Playback {
-    playing(with_steps(&library::compiled(id).expect("a scenario").expect("it compiles")).expect("it runs"), lang)
+    playing(plan_with_steps(id), lang)
 }
 
 fn playing(plan: Plan, lang: Lang) -> Playback {
-    let session = Session::open(plan, timeline::Config::default(), open).expect("the plan is fine");
-    Playback::new(session, lang, Goals::default(), 33.0)
-}
-
-fn at(lab: &mut Playback, at_us: u64) {
-    lab.seek_time(at_us);
-    lab.work(&mut |_| false);
+    Playback::new(session_of(plan), lang, Goals::default(), 33.0)
 }
 
 fn label(scene: &Scene, id: &str) -> String {
@@ -36,19 +33,8 @@ fn label(scene: &Scene, id: &str) -> String {
 }
 
 fn scene_at(lab: &mut Playback, at_ms: u64) -> Scene {
-    at(lab, at_ms * MS);
+    seek(lab, at_ms * MS);
     lab.scene("leases", &ViewOptions::sized(1_100.0, 600.0)).expect("there is such a view")
-}
-
-fn texts(scene: &Scene) -> Vec<&str> {
-    scene.shapes.iter().filter_map(|shape| if let Form::Text(text) = &shape.form { Some(&*text.content) } else { None }).collect()
-}
-
-#[track_caller]
-fn assert_shows(scene: &Scene, wanted: &[&str]) {
-    for text in wanted {
-        assert!(texts(scene).contains(text), "{text}: {:?}", texts(scene));
-    }
 }
 
 fn has_red_bar(scene: &Scene) -> bool {
@@ -58,7 +44,7 @@ fn has_red_bar(scene: &Scene) -> bool {
 }
 
 #[test]
-fn it_says_who_believes_what_and_until_when_on_whose_clock() {
+fn the_view_shows_each_holder_and_its_expiry_on_its_own_clock() {
     let mut lab = watched("lock/clock-jump-unfenced", Lang::En);
     let scene = scene_at(&mut lab, 3_500);
     assert!(scene.label.contains("Client 1 believes it holds x until 9."), "{}", scene.label);
@@ -96,7 +82,7 @@ fn the_large_figure_answers_each_lesson() {
         ("lock/clock-jump", "Lock holders: 2. Client 1 and client 2."),
         ("lock/raft-leader-crash", "Time without a leader: 193 ms. Client 1 still holds the lock."),
     ] {
-        let lesson = library::compiled(id).expect("a scenario").expect("it compiles");
+        let lesson = built_in(id);
         let mut lab = watched(id, Lang::En);
         let opening = scene_at(&mut lab, lesson.lesson.start_us / MS);
         assert!(
@@ -112,10 +98,10 @@ fn a_partition_is_drawn_until_its_last_link_heals() {
     let (s4, s5, client) = (NodeId(3), NodeId(4), NodeId(6));
     let mut plan = quiet("lock", Cluster { servers: 6, clients: 2 }, &[], &[(100, client, "acquire", &[])]);
     plan.faults = vec![
-        crate::common::at(1_000, Action::Cut(Cut::Islands(vec![vec![s4, s5]]))),
-        crate::common::at(3_000, Action::Heal(Vec::new())),
-        crate::common::at(4_000, Action::Cut(Cut::Links(vec![(client, s4), (client, s5)]))),
-        crate::common::at(5_000, Action::Heal(vec![(client, s4)])),
+        crate::support::runs::at(1_000, Action::Cut(Cut::Islands(vec![vec![s4, s5]]))),
+        crate::support::runs::at(3_000, Action::Heal(Vec::new())),
+        crate::support::runs::at(4_000, Action::Cut(Cut::Links(vec![(client, s4), (client, s5)]))),
+        crate::support::runs::at(5_000, Action::Heal(vec![(client, s4)])),
     ];
     let mut lab = playing(plan, Lang::En);
     assert!(scene_at(&mut lab, 900).find("network").is_none());
@@ -157,7 +143,7 @@ fn renewals_delays_and_restarts_are_drawn() {
 #[test]
 fn a_pause_right_after_a_grant_starts_no_second_belief() {
     let mut lab = watched("lock/raft-pause-unfenced", Lang::En);
-    at(&mut lab, 2 * SECOND);
+    seek(&mut lab, 2 * SECOND);
     let leases = leases_of(lab.session().run()).expect("locks have leases");
     assert_eq!(leases.rows.iter().find(|row| row.node == NodeId(6)).expect("client 1").leases.len(), 1);
 }
@@ -172,7 +158,7 @@ fn fifty_clients_fold_into_a_few_lanes() {
 #[test]
 fn the_released_entry_draws_the_same_view() {
     let mut lab = watched("lock/clock-jump-unfenced", Lang::En);
-    at(&mut lab, 4_500 * MS);
+    seek(&mut lab, 4_500 * MS);
     let (run, options) = (lab.session().run(), &ViewOptions::sized(1_100.0, 600.0));
     let leases = &leases_of(run).expect("locks have leases");
     let scene = leases_scene(&LeasesInput { leases, nodes: &run.nodes(), names: Names::of(run), now_us: 4.5e6, options });
@@ -187,31 +173,31 @@ fn a_belief_ends_by_the_holders_own_clock_unless_it_writes_later() {
         let leases = leases_of(lab.session().run()).expect("locks have leases");
         leases.rows.iter().find(|row| row.node == NodeId(client)).expect("a client").leases[0]
     };
-    at(&mut lab, 12 * SECOND);
+    seek(&mut lab, 12 * SECOND);
     assert!((9_900 * MS..10 * SECOND).contains(&first(&lab, 6).until_us), "{:?}", first(&lab, 6));
     // It writes as the holder: the verdict counts that as a belief, and so does the picture.
-    at(&mut lab, 13 * SECOND);
+    seek(&mut lab, 13 * SECOND);
     let (old, new) = (first(&lab, 6), first(&lab, 7));
     let verdicts = lab.session().run().verdicts();
     let verdict = verdicts.iter().find(|verdict| verdict.property == "exclusion-by-belief").expect("it is checked");
     let fell_us = verdict.witness.as_ref().expect("two believe to hold x").at_us;
     assert!(new.from_us < fell_us && (old.from_us..old.until_us).contains(&fell_us), "{fell_us}: {old:?} {new:?}");
-    at(&mut lab, fell_us);
+    seek(&mut lab, fell_us);
     let scene = lab.scene("leases", &ViewOptions::sized(800.0, 500.0)).expect("there is such a view");
     assert!(scene.label.contains("Client 1 acts as the holder of x."), "{}", scene.label);
     assert!(has_red_bar(&scene));
-    at(&mut lab, 13 * SECOND);
+    seek(&mut lab, 13 * SECOND);
     let leases = leases_of(lab.session().run()).expect("locks have leases");
     let values: Vec<(u64, bool)> = leases.writes.iter().map(|write| (write.value, write.accepted)).collect();
     assert_eq!(values, [(34, true), (33, true)]);
 }
 
 #[test]
-fn a_write_that_is_asked_about_is_told_and_drawn_as_that() {
+fn a_write_under_validation_is_described_and_drawn() {
     let mut lab = watched("lock/raft-beyond-the-delay", Lang::En);
     let options = ViewOptions::sized(800.0, 500.0);
     let told = |lab: &mut Playback, at_ms: u64| {
-        at(lab, at_ms * MS);
+        seek(lab, at_ms * MS);
         let told = label(&lab.scene("leases", &options).expect("there is such a view"), "node:5");
         told.split(['.', ':']).nth(1).expect("a state").trim().to_owned()
     };
@@ -220,7 +206,7 @@ fn a_write_that_is_asked_about_is_told_and_drawn_as_that() {
     let asked =
         |lab: &Playback| leases_of(lab.session().run()).expect("locks have leases").writes.iter().any(|w| w.ruled_us.is_none());
     let open = (1_500..1_520).find(|at_ms| {
-        at(&mut lab, at_ms * MS);
+        seek(&mut lab, at_ms * MS);
         asked(&lab)
     });
     let open = open.expect("the resource asks");
@@ -230,7 +216,7 @@ fn a_write_that_is_asked_about_is_told_and_drawn_as_that() {
 
 /// A crashed node keeps nothing in memory, and the highest fencing token is that of any key, also of one that is free.
 #[test]
-fn a_node_is_told_as_it_is() {
+fn a_nodes_label_matches_its_state() {
     let client = NodeId(6);
     let operations: [Planned<'_>; 2] = [(100, client, "use", &[100, 33]), (1_000, client, "use", &[100, 34])];
     let mut plan = quiet("lock", Cluster { servers: 6, clients: 2 }, &[], &operations);
@@ -239,16 +225,16 @@ fn a_node_is_told_as_it_is() {
     (holds.at_us, holds.operation.verb, holds.operation.args) = (2 * SECOND, "acquire".to_owned(), Vec::new());
     holds.operation.key = "x".to_owned();
     plan.workload.operations.push(holds);
-    plan.faults = vec![crate::common::at(3_000, Action::Crash(NodeId(0)))];
+    plan.faults = vec![crate::support::runs::at(3_000, Action::Crash(NodeId(0)))];
     let mut lab = playing(plan, Lang::En);
     let row = |lab: &Playback, node: u16| {
         let leases = leases_of(lab.session().run()).expect("locks have leases");
         let row = leases.rows.into_iter().find(|row| row.node == NodeId(node)).expect("a node");
         (row.fence, row.leases.len())
     };
-    at(&mut lab, 1_900 * MS);
+    seek(&mut lab, 1_900 * MS);
     assert_eq!(row(&lab, 0), (Some(2), 0), "y is free, and its fence is known");
-    at(&mut lab, 3_500 * MS);
+    seek(&mut lab, 3_500 * MS);
     assert_eq!((row(&lab, 0), row(&lab, 1)), ((None, 1), (Some(2), 1)), "what it has lost is seen");
     let scene = lab.scene("leases", &ViewOptions::sized(800.0, 500.0)).expect("there is such a view");
     assert!(label(&scene, "node:0").starts_with("Lock node S1: Crashed."), "{}", label(&scene, "node:0"));
@@ -262,12 +248,12 @@ fn a_key_that_a_crash_took_leaves_a_mark_unless_it_was_on_disk() {
         let holds: [Planned<'_>; 1] = [(100, NodeId(6), "acquire", &[])];
         let mut plan = quiet("lock", Cluster { servers: 6, clients: 1 }, &[("persist", persist)], &holds);
         plan.faults = vec![
-            crate::common::at(1_000, Action::Crash(NodeId(2))),
-            crate::common::at(1_200, Action::Restart { node: NodeId(2), empty: false }),
+            crate::support::runs::at(1_000, Action::Crash(NodeId(2))),
+            crate::support::runs::at(1_200, Action::Restart { node: NodeId(2), empty: false }),
         ];
         let mut lab = playing(plan, Lang::En);
         let mut marks = |at_ms: u64| {
-            at(&mut lab, at_ms * MS);
+            seek(&mut lab, at_ms * MS);
             let leases = leases_of(lab.session().run()).expect("locks have leases");
             let row = leases.rows.into_iter().find(|row| row.node == NodeId(2)).expect("S3");
             let ends: Vec<u64> = row.leases.iter().filter(|lease| lease.lost).map(|lease| lease.until_us).collect();
@@ -287,9 +273,9 @@ fn a_key_that_a_crash_took_leaves_a_mark_unless_it_was_on_disk() {
 
 /// Its lock had expired at the tenth second, and a renewal that came late brought it back: two times, not one.
 #[test]
-fn a_belief_that_was_over_and_comes_back_is_drawn_as_two() {
+fn a_lease_belief_that_ends_and_resumes_is_drawn_as_two_spans() {
     let mut lab = watched("lock/extend-after-expiry", Lang::En);
-    at(&mut lab, 11 * SECOND);
+    seek(&mut lab, 11 * SECOND);
     let leases = leases_of(lab.session().run()).expect("locks have leases");
     let own = leases.rows.into_iter().find(|row| row.node == NodeId(6)).expect("client 1").leases;
     let times: Vec<(u64, u64)> = own.iter().map(|lease| (lease.from_us / (100 * MS), lease.until_us / (100 * MS))).collect();
@@ -298,9 +284,9 @@ fn a_belief_that_was_over_and_comes_back_is_drawn_as_two() {
 
 /// The view shows 3 s to 5 s, with the cursor only in the middle.
 #[test]
-fn a_window_of_time_is_what_is_shown() {
+fn only_the_time_window_is_drawn() {
     let mut lab = watched("lock/clock-jump", Lang::En);
-    at(&mut lab, 4 * SECOND);
+    seek(&mut lab, 4 * SECOND);
     let cursor = |span| {
         let options = ViewOptions { span, ..ViewOptions::sized(800.0, 500.0) };
         let scene = lab.scene("leases", &options).expect("there is such a view");
@@ -319,7 +305,7 @@ fn a_window_of_time_is_what_is_shown() {
 
 /// Three clients hold two permits. All are counted, even if one has no lane.
 #[test]
-fn a_holder_too_many_is_counted_although_it_has_no_lane() {
+fn an_excess_holder_is_counted_although_it_has_no_lane() {
     let mut lab = watched("lock/raft-one-permit-more", Lang::En);
     assert!(has_red_bar(&scene_at(&mut lab, 2_000)));
     let low = lab.scene("leases", &ViewOptions::sized(800.0, 200.0)).expect("there is such a view");
@@ -330,10 +316,10 @@ fn a_holder_too_many_is_counted_although_it_has_no_lane() {
 #[test]
 fn everything_stays_within_every_size_and_no_texts_overlap() {
     for scenario in library::all().iter().filter(|scenario| scenario.system == "lock") {
-        let end_us = ends_us(&library::compiled(&scenario.id).expect("a scenario").expect("it compiles")).expect("it runs");
+        let end_us = ends_us(&built_in(&scenario.id)).expect("it runs");
         for lang in Lang::ALL {
             let mut lab = watched(&scenario.id, lang);
-            at(&mut lab, end_us);
+            seek(&mut lab, end_us);
             for (width, height) in [(360.0, 300.0), (360.0, 640.0), (740.0, 430.0), (1200.0, 700.0)] {
                 let options = ViewOptions { lang, ..ViewOptions::sized(width, height) };
                 let scene = lab.scene("leases", &options).expect("there is such a view");
@@ -346,7 +332,7 @@ fn everything_stays_within_every_size_and_no_texts_overlap() {
 #[test]
 fn the_tags_of_two_writes_keep_their_distance() {
     let mut lab = watched("lock/pause-unfenced", Lang::En);
-    at(&mut lab, 13 * SECOND);
+    seek(&mut lab, 13 * SECOND);
     for width in (860..1_000).step_by(4) {
         let scene = lab.scene("leases", &ViewOptions::sized(f64::from(width), 375.0)).expect("there is such a view");
         let has_rim = |shape: &Shape| shape.stroke.is_some_and(|it| matches!(it.role, Role::Epoch(_)) && it.dash == Dash::Solid);
@@ -362,10 +348,10 @@ fn the_tags_of_two_writes_keep_their_distance() {
 fn the_same_moment_looks_the_same_however_one_came_there() {
     let options = ViewOptions::sized(700.0, 500.0);
     let mut lab = watched("lock/restart-unfenced", Lang::En);
-    at(&mut lab, 3_500 * MS);
+    seek(&mut lab, 3_500 * MS);
     let forth = lab.scene("leases", &options);
-    at(&mut lab, 5 * SECOND);
+    seek(&mut lab, 5 * SECOND);
     assert_ne!(lab.scene("leases", &options), forth);
-    at(&mut lab, 3_500 * MS);
+    seek(&mut lab, 3_500 * MS);
     assert_eq!(lab.scene("leases", &options), forth);
 }

@@ -1,8 +1,10 @@
 //! Every lock mutant violates its property, and the correct rules violate none, even under faults.
 
-use crate::common::{
-    Planned, assert_unknown_after_a_gap, assert_violates, at, drifting, field, others, rough, run, trouble, workload,
+use crate::support::cases::case_count;
+use crate::support::runs::{
+    self, Planned, assert_unknown_after_a_gap, assert_violates, at, drifting, field, others, rough, run, trouble, workload,
 };
+use crate::support::scenarios::plan_of;
 use netsplit::base::time::{MS, SECOND};
 use netsplit::base::{NodeId, Note};
 use netsplit::contract::inspect::{FieldValue, NodeStatus};
@@ -20,7 +22,7 @@ const C2: NodeId = NodeId(7);
 
 /// Five lock nodes, a resource and two clients.
 fn quiet(settings: &[(&str, i64)], operations: &[Planned<'_>]) -> Plan {
-    crate::common::quiet("lock", Cluster { servers: 6, clients: 2 }, settings, operations)
+    runs::quiet("lock", Cluster { servers: 6, clients: 2 }, settings, operations)
 }
 
 fn cut(nodes: &[u16]) -> Action {
@@ -60,7 +62,7 @@ fn without_a_mutant_no_property_is_violated() {
 #[test]
 fn crashes_pauses_partitions_and_jumps_violate_no_property() {
     for settings in RUNS {
-        for seed in 0..12 {
+        for seed in 0..case_count(1, 12) {
             let mut plan = busy(settings, seed);
             plan.faults = trouble(&plan, 25 * SECOND);
             plan.faults.retain(|fault| !matches!(fault.action, Action::Clock { act: ClockAct::Rate(_), .. }));
@@ -224,7 +226,7 @@ fn run_of(mutant: &str) -> (Plan, u64) {
 
 #[test]
 fn every_mutant_violates_its_property_with_evidence() {
-    // Mutants of the consensus variant are caught by their scenarios, in tests/scenarios.rs.
+    // Mutants of the consensus variant are caught by their scenarios, in tests/lessons/scenarios.rs.
     let elsewhere = |id: &str| library::of_mutant("lock", id).is_some_and(|scenario| scenario.id.starts_with("lock/raft-"));
     for mutant in MUTANTS.iter().filter(|mutant| !elsewhere(mutant.id)) {
         assert_violates(mutant, run_of(mutant.id), &[]);
@@ -232,7 +234,7 @@ fn every_mutant_violates_its_property_with_evidence() {
 }
 
 #[test]
-fn events_that_go_by_unchecked_leave_it_unknown() {
+fn unchecked_events_leave_the_verdicts_unknown() {
     assert_unknown_after_a_gap(&busy(RUNS[0], 1));
 }
 
@@ -299,7 +301,7 @@ fn late(from: Vec<NodeId>, to: Vec<NodeId>, kind: u8, delay_us: u64) -> ChannelR
 
 /// How a node loses what it has promised: its disk, what was not yet on it, or a part of it.
 #[test]
-fn a_node_that_may_have_forgotten_gives_nothing_away() {
+fn a_node_that_may_have_lost_its_keys_grants_no_lock() {
     let restart = |empty| Action::Restart { node: S3, empty };
     let operations: [Planned<'_>; 3] = [(100, C1, "acquire", &[]), (2_000, C2, "acquire", &[]), (12_000, C2, "acquire", &[])];
     for settings in [&[][..], &[("fencing", 0)], &[("persist", 1)], &[("persist", 1), ("fencing", 0)]] {
@@ -363,7 +365,7 @@ fn a_write_that_a_crash_takes_with_it_has_had_no_effect() {
 
 /// Every message comes twice, and the copies' answers may come first.
 #[test]
-fn doubled_questions_are_answered_as_the_first_was() {
+fn duplicate_requests_get_the_original_reply() {
     for persist in [0, 1] {
         for seed in 0..20 {
             let mut plan = quiet(&[("attempts", 1), ("persist", persist)], &[(100, C1, "acquire", &[])]);
@@ -396,7 +398,7 @@ impl Sink for Asked {
 }
 
 #[test]
-fn each_lock_waits_for_a_time_of_its_own_before_it_is_tried_again() {
+fn each_lock_has_its_own_retry_delay() {
     let operations: [Planned<'_>; 4] =
         [(50, C2, "acquire", &[]), (100, C1, "acquire", &[1]), (150, C1, "acquire", &[2]), (200, C1, "acquire", &[3])];
     let mut run = open(&quiet(&[("retry_us_max", 1_000_000), ("attempts", 2)], &operations)).expect("a plan");
@@ -413,7 +415,7 @@ fn each_lock_waits_for_a_time_of_its_own_before_it_is_tried_again() {
 
 #[test]
 fn a_livelock_does_not_pass_because_the_clients_give_up() {
-    let mut plan = library::compiled("lock/split-vote").expect("built in").expect("it compiles").plan;
+    let mut plan = plan_of("lock/split-vote");
     plan.settings.iter_mut().filter(|setting| setting.name == "attempts").for_each(|attempts| attempts.value = 3);
     let mut alone = plan.workload.operations[0].clone();
     alone.at_us = 4 * SECOND;

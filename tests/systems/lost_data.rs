@@ -1,12 +1,12 @@
 //! Empty disks, damaged records and duplicated requests in Raft, clocks, locks and RPC. No checker forgets what a node forgets,
 //! no node serves from a damaged disk, and no client is told that a request failed while its duplicate takes effect.
 
-use crate::common::{Planned, at, others, quiet, run};
+use crate::support::runs::{Planned, at, others, quiet, run, verdict_of};
 use netsplit::base::NodeId;
 use netsplit::base::time::MS;
 use netsplit::contract::inspect::NodeStatus;
 use netsplit::contract::run::Run;
-use netsplit::contract::verdict::{Status, Verdict};
+use netsplit::contract::verdict::Status;
 use netsplit::sim::plan::{
     Action, ChannelPatch, ChannelRule, ClockPlan, Cluster, Cut, DiskAct, MessageAct, Plan, PlannedAction, Selector,
 };
@@ -16,10 +16,6 @@ use netsplit::systems::open;
 
 const S1: NodeId = NodeId(0);
 const S2: NodeId = NodeId(1);
-
-fn verdict(run: &dyn Run, property: &str) -> Verdict {
-    run.verdicts().into_iter().find(|verdict| verdict.property == property).expect("it is checked")
-}
 
 /// The node crashes, and is back 10 ms later.
 fn restart(at_ms: u64, node: NodeId, empty: bool) -> Vec<PlannedAction> {
@@ -49,7 +45,7 @@ fn a_raft_server_that_loses_its_term_with_its_disk_does_not_pass() {
     for (empty, status) in [(false, Status::Holds), (true, Status::Unknown)] {
         let mut plan = quiet("raft", Cluster { servers: 3, clients: 0 }, &[], &[]);
         plan.faults = restart(2_000, S2, empty);
-        assert_eq!(verdict(&*run(&plan, 3_000 * MS), "monotonic-term").status, status);
+        assert_eq!(verdict_of(&*run(&plan, 3_000 * MS), "monotonic-term").status, status);
     }
 }
 
@@ -58,7 +54,7 @@ fn the_order_of_timestamps_passes_after_a_restart_only_with_a_condition() {
     let mut plan = quiet("clock", Cluster { servers: 2, clients: 1 }, &[], &[(100, NodeId(2), "event", &[])]);
     plan.faults = restart(200, S1, false);
     for property in ["exact-order", "clock-condition"] {
-        let keys = [150, 300].map(|until_ms| verdict(&*run(&plan, until_ms * MS), property).note.kind.key);
+        let keys = [150, 300].map(|until_ms| verdict_of(&*run(&plan, until_ms * MS), property).note.kind.key);
         assert_eq!(keys, [format!("clock.{property}.holds"), format!("clock.{property}.holds-restarted")]);
     }
 }
@@ -69,7 +65,7 @@ fn a_process_whose_name_is_damaged_takes_no_old_one() {
     let mut plan = quiet("clock", Cluster { servers: 1, clients: 1 }, &[], &[event(150), event(350)]);
     plan.faults = [restart(100, S1, false), restart(200, S1, true), damage(300, S1)].concat();
     assert_eq!(others(&*run(&plan, 500 * MS), Status::Holds), Vec::<String>::new());
-    assert_eq!(verdict(&*run(&as_of(plan, 3), 500 * MS), "unique-dots").status, Status::Violated);
+    assert_eq!(verdict_of(&*run(&as_of(plan, 3), 500 * MS), "unique-dots").status, Status::Violated);
 }
 
 #[test]
@@ -77,8 +73,8 @@ fn a_replica_with_a_damaged_record_stays_down() {
     let mut plan = quiet("clock", Cluster { servers: 1, clients: 1 }, &[("versions", 1)], &[(100, NodeId(1), "put", &[7])]);
     plan.faults = damage(200, S1);
     let now = run(&plan, 300 * MS);
-    assert_eq!((now.status(S1), verdict(&*now, "siblings").status), (Some(NodeStatus::Crashed), Status::Holds));
-    assert_eq!(verdict(&*run(&as_of(plan, 3), 300 * MS), "siblings").status, Status::Unknown, "version 3 lost the value");
+    assert_eq!((now.status(S1), verdict_of(&*now, "siblings").status), (Some(NodeStatus::Crashed), Status::Holds));
+    assert_eq!(verdict_of(&*run(&as_of(plan, 3), 300 * MS), "siblings").status, Status::Unknown, "version 3 lost the value");
 }
 
 const RESOURCE: NodeId = NodeId(3);
@@ -101,7 +97,7 @@ fn late_write(faults: Vec<PlannedAction>) -> Plan {
 fn an_old_write_that_an_emptied_resource_accepts_is_a_violation() {
     for (empty, status) in [(false, Status::Holds), (true, Status::Violated)] {
         let run = run(&late_write(restart(1_800, RESOURCE, empty)), 3_000 * MS);
-        assert_eq!(verdict(&*run, "exclusion-by-effect").status, status);
+        assert_eq!(verdict_of(&*run, "exclusion-by-effect").status, status);
     }
 }
 
@@ -112,7 +108,7 @@ fn an_old_write_that_reaches_the_disk_during_a_crash_is_a_violation() {
         plan.mutants = vec!["unfenced".to_owned()];
         plan.faults.push(at(2_000, Action::Disk { node: RESOURCE, act: DiskAct::Fsync(50 * MS, 50 * MS) }));
         plan.disk.lose_unsynced_ppm = lose_unsynced_ppm;
-        assert_eq!(verdict(&*run(&plan, 3_000 * MS), "exclusion-by-effect").status, status);
+        assert_eq!(verdict_of(&*run(&plan, 3_000 * MS), "exclusion-by-effect").status, status);
     }
 }
 
@@ -121,7 +117,7 @@ fn a_resource_with_a_damaged_record_stays_down() {
     let plan = late_write(damage(1_800, RESOURCE));
     let now = run(&plan, 3_000 * MS);
     assert_eq!((now.status(RESOURCE), now.fallen()), (Some(NodeStatus::Crashed), 0));
-    assert_eq!(verdict(&*run(&as_of(plan, 3), 3_000 * MS), "exclusion-by-effect").status, Status::Violated);
+    assert_eq!(verdict_of(&*run(&as_of(plan, 3), 3_000 * MS), "exclusion-by-effect").status, Status::Violated);
 }
 
 #[test]
@@ -140,9 +136,9 @@ fn a_write_that_took_effect_does_not_fail_because_of_its_duplicate() {
 #[test]
 fn a_lease_that_is_too_long_is_a_violation_before_its_first_renewal() {
     let mut plan = quiet("lock", Cluster { servers: 4, clients: 1 }, &[("raft", 1)], &[(1_000, OLD, "acquire", &[])]);
-    assert_eq!(verdict(&*run(&plan, 1_500 * MS), "valid-grant").note.kind.key, "lock.valid-grant.holds-lease");
+    assert_eq!(verdict_of(&*run(&plan, 1_500 * MS), "valid-grant").note.kind.key, "lock.valid-grant.holds-lease");
     plan.mutants = vec!["no_elapsed".to_owned()];
-    assert_eq!(verdict(&*run(&plan, 1_500 * MS), "valid-grant").status, Status::Violated);
+    assert_eq!(verdict_of(&*run(&plan, 1_500 * MS), "valid-grant").status, Status::Violated);
 }
 
 const CALLER: NodeId = NodeId(1);
@@ -154,7 +150,7 @@ fn one_server(operations: &[Planned<'_>], faults: Vec<PlannedAction>) -> Plan {
 #[test]
 fn a_read_that_misses_a_charge_lost_with_the_disk_is_a_violation() {
     let plan = one_server(&[(100, CALLER, "charge", &[5]), (400, CALLER, "read", &[])], restart(200, S1, true));
-    let statuses = [150, 300, 500].map(|until_ms| verdict(&*run(&plan, until_ms * MS), "reads-own-writes").status);
+    let statuses = [150, 300, 500].map(|until_ms| verdict_of(&*run(&plan, until_ms * MS), "reads-own-writes").status);
     assert_eq!(statuses, [Status::Holds, Status::Unknown, Status::Violated]);
 }
 
@@ -169,7 +165,7 @@ fn a_server_with_a_damaged_record_does_not_charge_again() {
     let plan = retried_charge(damage(200, S1));
     let now = run(&plan, 3_000 * MS);
     assert_eq!((now.status(S1), now.fallen()), (Some(NodeStatus::Crashed), 0));
-    assert_eq!(verdict(&*run(&as_of(plan, 4), 3_000 * MS), "effect-once").status, Status::Violated);
+    assert_eq!(verdict_of(&*run(&as_of(plan, 4), 3_000 * MS), "effect-once").status, Status::Violated);
 }
 
 #[test]
@@ -177,7 +173,7 @@ fn a_second_charge_counts_if_it_reaches_an_emptied_disk_during_a_crash() {
     let slow_disk = at(300, Action::Disk { node: S1, act: DiskAct::Fsync(10_000 * MS, 10_000 * MS) });
     let mut plan = retried_charge([restart(200, S1, true), vec![slow_disk], restart(8_000, S1, false)].concat());
     plan.disk.lose_unsynced_ppm = 0;
-    let statuses = [7_000, 9_000].map(|until_ms| verdict(&*run(&plan, until_ms * MS), "effect-once").status);
+    let statuses = [7_000, 9_000].map(|until_ms| verdict_of(&*run(&plan, until_ms * MS), "effect-once").status);
     assert_eq!(statuses, [Status::Holds, Status::Violated]);
 }
 
@@ -195,7 +191,7 @@ fn two_tiers(settings: &[(&str, i64)], operations: &[Planned<'_>]) -> Plan {
 }
 
 fn assert_only_version_4_fails_a_charged_call(plan: Plan) {
-    let status = |plan: &Plan| verdict(&*run(plan, 5_000 * MS), "fail-means-none").status;
+    let status = |plan: &Plan| verdict_of(&*run(plan, 5_000 * MS), "fail-means-none").status;
     assert_eq!((status(&plan), status(&as_of(plan.clone(), 4))), (Status::Holds, Status::Violated));
 }
 
@@ -230,7 +226,7 @@ fn a_tier_forwards_no_duplicate_of_a_call_that_is_still_on_its_way() {
 fn the_attempt_limit_at_the_last_tier_is_the_setting_even_if_its_rule_is_broken() {
     let mut plan = two_tiers(&[("timeout_us", 300_000), ("backoff", 0)], &[(100, BEHIND_TIERS, "faulty", &[5])]);
     plan.mutants = ["retries_for_attempts", "retry_everything"].map(str::to_owned).to_vec();
-    let verdict = verdict(&*run(&plan, 3_000 * MS), "bounded-work");
+    let verdict = verdict_of(&*run(&plan, 3_000 * MS), "bounded-work");
     assert_eq!((verdict.status, &verdict.note.args[3..]), (Status::Violated, &[2, 1][..]));
 }
 

@@ -2,6 +2,7 @@
 //! times as long. With at most k attempts, the system is vulnerable if load x k exceeds capacity. Backoff and jitter do not help;
 //! a retry budget, dropping expired requests or serving the newest first does.
 
+use crate::support::cases::one_in;
 use netsplit::base::time::SECOND;
 use netsplit::contract::run::Run;
 use netsplit::contract::system::CheckedWorld;
@@ -85,12 +86,13 @@ fn assert_near(name: &str, is: Figures, [before, soon, long, offered]: [f64; 4])
 #[test]
 fn retries_keep_an_overloaded_server_down_whatever_their_delays() {
     assert_near("no retry", figures(80, &[NO_BUDGET, ("attempts", 1)], CARELESS), [80.0, 68.0, 80.0, 80.0]);
-    for delays in [
+    let backoffs = [
         &[("backoff", 0)][..],
         &[("backoff", 1)],
         &[("backoff", 3)],
         &[("backoff", 3), ("backoff_base_us", 1_000_000), ("backoff_cap_us", 20_000_000)],
-    ] {
+    ];
+    for delays in one_in(4, backoffs) {
         let settings: Vec<_> = [NO_BUDGET].into_iter().chain(delays.iter().copied()).collect();
         assert_near(&format!("{delays:?}"), figures(80, &settings, CARELESS), [80.0, 0.0, 0.0, 320.0]);
     }
@@ -105,7 +107,7 @@ fn load_times_attempts_above_the_capacity_is_the_boundary() {
 }
 
 #[test]
-fn budgets_dropping_and_the_newest_first_are_ways_out() {
+fn retry_budgets_load_shedding_and_lifo_end_the_overload() {
     let percent = [
         ("budget_capacity_mtok", 10_000),
         ("budget_timeout_mtok", 1_000),

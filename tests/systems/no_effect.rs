@@ -1,5 +1,6 @@
 //! A setting, broken rule or fault that is said to have no effect has none: the run is the same with and without it.
 
+use crate::support::scenarios::plan_of;
 use netsplit::base::{EventId, NodeId, Note};
 use netsplit::scenario::library;
 use netsplit::sim::plan::{Action, ChannelPatch, ChannelRule, ClockPlan, DiskAct, Plan, PlannedAction, Selector, Setting};
@@ -79,10 +80,10 @@ fn with_all_idle_parts(mut plan: Plan) -> Plan {
 }
 
 #[test]
-fn whatever_gets_a_notice_changes_no_scenario() {
+fn a_part_reported_as_ineffective_changes_no_scenario() {
     let mut differing = Vec::new();
     for scenario in library::all().iter().filter(|scenario| !netsplit::systems::runs_programs(&scenario.system)) {
-        let both = library::compiled(&scenario.id).expect("built in").expect("it compiles").plan;
+        let both = plan_of(&scenario.id);
         for plan in both.runs().iter().map(|which| both.alone(*which)).filter(|plan| plan.cluster.nodes() < 50) {
             let changed = with_all_idle_parts(plan.clone());
             assert_ne!(changed, plan, "{}: every system ignores something", scenario.id);
@@ -97,7 +98,7 @@ fn whatever_gets_a_notice_changes_no_scenario() {
 fn no_scenario_has_a_setting_or_broken_rule_without_effect() {
     let mut found = Vec::new();
     for scenario in library::all() {
-        let plan = library::compiled(&scenario.id).expect("built in").expect("it compiles").plan;
+        let plan = plan_of(&scenario.id);
         found.extend(
             notices(&plan, Lang::En).into_iter().filter(|notice| notice.name.is_some()).map(|it| (&scenario.id, it.text)),
         );

@@ -1,6 +1,6 @@
 //! Paxos in both modes: message counts, quorum sizes, lost disks, the log, and the check of progress.
 
-use crate::common::{at, others, quiet, run, workload};
+use crate::support::runs::{at, others, quiet, run, workload};
 use netsplit::base::time::{MS, SECOND};
 use netsplit::base::{NodeId, Note};
 use netsplit::contract::inspect::{EntryState, FieldValue};

@@ -1,10 +1,12 @@
 //! Raft's properties: a correct cluster keeps them under any faults, and a broken rule causes a violation with evidence. The
 //! same run without the broken rule passes.
 
+use crate::support::lab::session_of;
+use crate::support::runs::{verdict_of, violated};
 use netsplit::base::{NodeId, Note, time::SECOND};
 use netsplit::contract::run::Run;
 use netsplit::contract::system::CheckedWorld;
-use netsplit::contract::verdict::{Status, Verdict, ViolationEvidence};
+use netsplit::contract::verdict::{Status, ViolationEvidence};
 use netsplit::node::TimerName;
 use netsplit::sim::kernel::timer_item;
 use netsplit::sim::nemesis::{Spec, generate};
@@ -14,7 +16,7 @@ use netsplit::systems::open;
 use netsplit::systems::raft::Raft;
 use netsplit::systems::raft::checks::PROPERTIES;
 use netsplit::systems::raft::core::{Server, Timer};
-use netsplit::timeline::{Config, MarkShape, Session, Stop};
+use netsplit::timeline::{MarkShape, Stop};
 
 // ---- a laboratory in which elections happen only on demand
 
@@ -126,21 +128,13 @@ impl Story {
     }
 
     fn violation(&self, property: &str) -> (Note, ViolationEvidence) {
-        let verdict = verdict(&self.run, property);
+        let verdict = verdict_of(&self.run, property);
         assert_eq!(verdict.status, Status::Violated, "{:?}", self.run.verdicts());
         let witness = verdict.witness.unwrap();
         assert_eq!(witness.event, witness.events.last().copied());
         assert_eq!(verdict.note.args[0], witness.at_us);
         (verdict.note, witness)
     }
-}
-
-fn verdict(run: &dyn Run, property: &str) -> Verdict {
-    run.verdicts().into_iter().find(|verdict| verdict.property == property).unwrap()
-}
-
-fn violated(run: &dyn Run) -> Vec<&'static str> {
-    run.verdicts().iter().filter(|verdict| verdict.status == Status::Violated).map(|verdict| verdict.property).collect()
 }
 
 #[track_caller]
@@ -177,7 +171,7 @@ fn run(plan: &Plan, until_us: u64) -> CheckedWorld<Raft> {
 #[test]
 fn election_safety_even_majority_elects_a_leader_on_both_sides_of_two_and_two() {
     let broken = run(&two_and_two(&["even_majority"]), 3 * SECOND);
-    let verdict = verdict(&broken, "election-safety");
+    let verdict = verdict_of(&broken, "election-safety");
     assert_eq!((verdict.status, verdict.note.kind.key), (Status::Violated, "raft.election-safety.violated"));
     let witness = verdict.witness.unwrap();
     let [a, b] = witness.nodes[..] else { panic!("{witness:?}") };
@@ -189,12 +183,12 @@ fn election_safety_even_majority_elects_a_leader_on_both_sides_of_two_and_two() 
 
 #[test]
 fn playing_stops_right_after_a_violation_and_the_count_matches_the_verdicts() {
-    let mut session = Session::open(two_and_two(&["even_majority"]), Config::default(), open).unwrap();
+    let mut session = session_of(two_and_two(&["even_majority"]));
     session.play_begin(3 * SECOND);
     assert_eq!(session.finish(), Stop::Violation);
     let cursor = session.cursor();
     assert_eq!(cursor.events, cursor.position, "nothing is played beyond the violation");
-    let witness = verdict(session.run(), "election-safety").witness.unwrap();
+    let witness = verdict_of(session.run(), "election-safety").witness.unwrap();
     assert_eq!(session.event(cursor.position - 1).map(|event| event.id), witness.event);
     let marks = session.marks();
     let marked: Vec<u64> = marks.iter().filter(|mark| mark.shape == MarkShape::Violation).map(|mark| mark.position + 1).collect();
@@ -404,7 +398,7 @@ fn monotonic_commit_is_violated_when_followers_believe_an_older_commit_index() {
     let broken = (0..20).map(|seed| (seed, run(&harmed(seed, &["commit_regress"]), 16 * SECOND)));
     let (seed, broken) = broken.into_iter().find(|(_, run)| !violated(run).is_empty()).expect("one of twenty seeds");
     assert_eq!(violated(&broken), ["monotonic-commit"]);
-    let verdict = verdict(&broken, "monotonic-commit");
+    let verdict = verdict_of(&broken, "monotonic-commit");
     let witness = verdict.witness.unwrap();
     let [before, after] = witness.indexes[..] else { panic!("{witness:?}") };
     assert!(after < before);
@@ -413,12 +407,12 @@ fn monotonic_commit_is_violated_when_followers_believe_an_older_commit_index() {
 }
 
 #[test]
-fn a_server_that_stops_itself_takes_its_property_along() {
+fn a_server_that_halts_violates_the_matching_property() {
     for (mutant, property, key) in [
         ("ae_always_truncates", "leader-completeness", "raft.leader-completeness.violated-by-removal"),
         ("heartbeat_commit_unclipped", "state-machine-safety", "raft.state-machine-safety.violated-by-gap"),
     ] {
-        let verdicts = (0..20).map(|seed| verdict(&run(&harmed(seed, &[mutant]), 16 * SECOND), property));
+        let verdicts = (0..20).map(|seed| verdict_of(&run(&harmed(seed, &[mutant]), 16 * SECOND), property));
         let verdict = verdicts.into_iter().find(|verdict| verdict.status == Status::Violated).expect("one of twenty seeds");
         assert_eq!(verdict.note.kind.key, key);
         assert!(!verdict.witness.unwrap().indexes.is_empty());
@@ -463,15 +457,15 @@ fn a_violated_property_keeps_its_first_evidence() {
     while run.next_due_us().is_some_and(|due| due <= 16 * SECOND) {
         run.step_with(&mut NoTrace);
         if first.is_none() && run.executed().is_multiple_of(50) && !violated(&run).is_empty() {
-            first = violated(&run).first().map(|property| verdict(&run, property));
+            first = violated(&run).first().map(|property| verdict_of(&run, property));
         }
     }
     let first = first.unwrap();
-    assert_eq!(verdict(&run, first.property), first);
+    assert_eq!(verdict_of(&run, first.property), first);
 }
 
 #[test]
-fn what_was_not_checked_is_unknown() {
+fn unchecked_events_leave_the_verdicts_unknown() {
     let mut run = CheckedWorld::<Raft>::open(&harmed(2, &[])).unwrap();
     let step = |run: &mut CheckedWorld<Raft>, until_us| {
         while run.next_due_us().is_some_and(|due| due <= until_us) {
@@ -507,6 +501,6 @@ fn a_lone_server_that_acknowledges_before_its_disk_loses_the_write() {
         story.pass(1_000);
         story.time_out(S1);
         story.pass(SECOND);
-        assert_eq!(verdict(&story.run, "leader-completeness").status, status);
+        assert_eq!(verdict_of(&story.run, "leader-completeness").status, status);
     }
 }

@@ -1,6 +1,7 @@
 //! Locks on a replicated log: the correct rules violate no property under faults, and clients get the lock in turn.
 
-use crate::common::{Planned, at, drifting, field, others, rough, run, trouble, workload};
+use crate::support::cases::case_count;
+use crate::support::runs::{self, Planned, at, drifting, field, others, rough, run, trouble, workload};
 use netsplit::base::NodeId;
 use netsplit::base::time::{MS, SECOND};
 use netsplit::contract::inspect::FieldValue;
@@ -15,7 +16,7 @@ const C3: NodeId = NodeId(8);
 
 /// Five servers, a resource and four clients.
 fn quiet(settings: &[(&str, i64)], operations: &[Planned<'_>]) -> Plan {
-    crate::common::quiet("lock", Cluster { servers: 6, clients: 4 }, settings, operations)
+    runs::quiet("lock", Cluster { servers: 6, clients: 4 }, settings, operations)
 }
 
 /// A busy run: four clients compete for two locks, messages are lost, delayed and duplicated, clocks run up to 1 % apart.
@@ -57,7 +58,7 @@ fn without_a_mutant_no_property_is_violated() {
 #[test]
 fn crashes_pauses_partitions_and_jumps_violate_no_property() {
     for settings in RUNS {
-        for seed in 0..6 {
+        for seed in 0..case_count(1, 6) {
             let mut plan = busy(settings, seed);
             plan.faults = trouble(&plan, 25 * SECOND);
             plan.faults.retain(|fault| !matches!(fault.action, Action::Clock { act: ClockAct::Rate(_), .. }));
@@ -112,7 +113,7 @@ fn leader(plan: &Plan) -> NodeId {
 /// A client that reaches the front after its lease may have expired revokes the lease, so that it blocks no one. Here C1 learns
 /// of its entry only after a pause, during which a new leader restarted its lease.
 #[test]
-fn who_comes_first_too_late_is_in_nobodys_way() {
+fn a_waiter_that_is_granted_the_lock_too_late_blocks_nobody() {
     let mut plan = quiet(&[("raft", 1)], &[(1_000, C1, "acquire", &[]), (13_000, C2, "acquire", &[])]);
     plan.faults = vec![at(1_012, Action::Pause(C1)), at(12_500, Action::Resume(C1))];
     plan.faults.push(at(9_000, Action::Crash(leader(&plan))));
@@ -124,7 +125,7 @@ fn who_comes_first_too_late_is_in_nobodys_way() {
 /// A duplicated release frees nothing and wakes no second client. Followers receive both copies together, so both apply in one
 /// step.
 #[test]
-fn a_release_that_comes_twice_wakes_one() {
+fn a_duplicated_release_wakes_one_waiter() {
     let operations: [Planned<'_>; 4] =
         [(1_000, C1, "acquire", &[]), (1_100, C2, "acquire", &[]), (1_200, C3, "acquire", &[]), (3_000, C1, "release", &[])];
     let mut plan = quiet(&[("raft", 1)], &operations);
@@ -143,7 +144,7 @@ fn a_release_that_comes_twice_wakes_one() {
 
 /// The queue order check catches a third holder of a semaphore with two permits.
 #[test]
-fn one_permit_more_breaks_the_order_of_the_queue() {
+fn an_extra_permit_violates_the_queue_order() {
     let operations: [Planned<'_>; 3] = [(1_000, C1, "acquire", &[]), (1_100, C2, "acquire", &[]), (1_200, C3, "acquire", &[])];
     let mut plan = quiet(&[("raft", 1), ("permits", 2), ("fencing", 0)], &operations);
     let right = run(&plan, 3 * SECOND);

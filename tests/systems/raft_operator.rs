@@ -1,7 +1,8 @@
 //! Raft in operation: snapshots on disks that fail, refused requests, removed servers, and the operator's actions in links, saved
 //! runs and forks.
 
-use crate::common::{at, others, quiet, run, workload};
+use crate::support::lab::session_at;
+use crate::support::runs::{at, others, quiet, run, workload};
 use netsplit::base::time::{MS, SECOND};
 use netsplit::base::{NodeId, Note};
 use netsplit::contract::inspect::NodeStatus;
@@ -17,8 +18,8 @@ use netsplit::sim::trace::{Event, Sink};
 use netsplit::systems::open;
 use netsplit::systems::raft::Raft;
 use netsplit::systems::raft::core::Server;
+use netsplit::timeline::Session;
 use netsplit::timeline::cone::Change;
-use netsplit::timeline::{Config, Session};
 use netsplit::view::notices::notices;
 use netsplit::words::Lang;
 
@@ -317,12 +318,6 @@ fn the_rule_that_protects_a_leader_has_an_effect_with_pre_vote() {
 
 const END_US: u64 = 5 * SECOND;
 
-fn session(plan: Plan, at_us: u64) -> Session {
-    let mut session = Session::open(plan, Config::default(), open).expect("it opens");
-    session.seek_time(at_us);
-    session
-}
-
 fn with_all_features() -> Plan {
     let snapshots = [("snapshot_entries", 8), ("snapshot_chunk_items", 2)];
     let rest = [("spare_servers", 2), ("joint_consensus", 1), ("reads", 2), ("follower_reads", 1), ("lease_percent", 70)];
@@ -347,7 +342,7 @@ fn requests(run: &dyn Run) -> Vec<Action> {
 
 #[test]
 fn links_and_saved_runs_replay_every_action() {
-    let mut session = session(with_all_features(), 2 * SECOND);
+    let mut session = session_at(with_all_features(), 2 * SECOND);
     for (nth, action) in (1..).zip(requests(session.run())) {
         session.act(action).expect("it is allowed");
         session.seek_time(2 * SECOND + nth * 400 * MS);
@@ -359,7 +354,7 @@ fn links_and_saved_runs_replay_every_action() {
     let link = link_text::write(&Playback::new(session, Lang::En, Goals::default(), 1.0).link(None)).expect("it is short");
     let saved = SavedRun::from_json(&netsplit::base::json::to_json(&SavedRun::new(plan))).expect("it was just written");
     for plan in [link_text::read(&link).expect("it was just written").plan, saved.today().expect("it is of this version")] {
-        assert_eq!(self::session(plan, END_US).run().run_fingerprint(), fingerprint);
+        assert_eq!(session_at(plan, END_US).run().run_fingerprint(), fingerprint);
     }
 }
 
@@ -369,7 +364,7 @@ fn a_fork_at_an_action_changes_only_its_cone() {
         session.events(from..session.event_count()).into_iter().map(|(_, event)| event).collect()
     };
     for action in requests(&*run(&with_all_features(), 2 * SECOND)) {
-        let mut session = session(with_all_features(), 3 * SECOND);
+        let mut session = session_at(with_all_features(), 3 * SECOND);
         session.seek_time(2 * SECOND);
         let from = session.cursor().position;
         let original = events(&session, from);

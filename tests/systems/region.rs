@@ -1,6 +1,6 @@
 //! Data in many regions: what each mode promises and costs, what a failover loses, and which plans are refused.
 
-use crate::common::{at, field, others, run, trouble};
+use crate::support::runs::{at, field, others, restart, run, trouble};
 use netsplit::base::NodeId;
 use netsplit::base::random::{Purpose, Sequence};
 use netsplit::base::time::{MS, SECOND};
@@ -55,10 +55,6 @@ pub(crate) fn keep_busy(plan: &mut Plan, until_s: u64, mix: &[&str]) {
 
 pub(crate) fn order(verb: &str, node: NodeId) -> Action {
     Action::System { verb: verb.to_owned(), node, args: Vec::new(), text: String::new() }
-}
-
-pub(crate) fn restart(node: NodeId) -> Action {
-    Action::Restart { node, empty: false }
 }
 
 pub(crate) fn cut_off(plan: &Plan, region: NodeId) -> Action {

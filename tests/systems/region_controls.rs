@@ -1,20 +1,21 @@
 //! The switches of regions do what they say, and a failover survives every form in which a run is kept.
 
-use crate::common::{Planned, field, quiet};
+use crate::support::lab::{lab_of, seek};
+use crate::support::runs::{Planned, field, quiet};
+use crate::support::scenarios::from_toml;
 use netsplit::base::NodeId;
 use netsplit::base::time::SECOND;
 use netsplit::contract::inspect::FieldValue;
 use netsplit::drawing::layout::ViewOptions;
 use netsplit::import::traces::write::jsonl;
 use netsplit::import::traces::{Format, Importer, Options};
-use netsplit::lab::playback::{Goals, Playback};
+use netsplit::lab::playback::Playback;
 use netsplit::lab::recorder::Recorder;
-use netsplit::scenario::{file, write};
+use netsplit::scenario::write;
 use netsplit::sim::pair::SecondRun;
 use netsplit::sim::plan::{Action, Cluster, Operation, Plan, Setting};
 use netsplit::systems::controls::{Change, Switch};
-use netsplit::systems::{self, region};
-use netsplit::timeline::Session;
+use netsplit::systems::region;
 use netsplit::words::Lang;
 
 const CONTROLLER: NodeId = NodeId(1);
@@ -33,15 +34,13 @@ fn plan(settings: &[(&str, i64)], operations: &[Planned<'_>]) -> Plan {
 
 /// A run, one second after its start.
 fn opened(plan: Plan) -> Playback {
-    let session = Session::open(plan, Default::default(), systems::open).expect("it opens");
-    let mut playback = Playback::new(session, Lang::En, Goals::default(), 1.0);
-    seek(&mut playback, 1);
+    let mut playback = lab_of(plan);
+    seek_seconds(&mut playback, 1);
     playback
 }
 
-fn seek(playback: &mut Playback, seconds: u64) {
-    playback.seek_time(seconds * SECOND);
-    playback.work(&mut |_| false);
+fn seek_seconds(playback: &mut Playback, seconds: u64) {
+    seek(playback, seconds * SECOND);
 }
 
 fn switches(playback: &Playback) -> Vec<Switch> {
@@ -90,7 +89,7 @@ fn a_region_is_cut_off_with_its_users_and_reconnected_alone() {
     assert!(cut.iter().all(|(from, to)| side.contains(from) != side.contains(to)), "{cut:?}");
     assert_eq!(cut.len(), 2 * 2 * 7);
     book(&mut playback, 2);
-    seek(&mut playback, 3);
+    seek_seconds(&mut playback, 3);
     assert_eq!(playback.session().run().operations_with("ok"), 1, "a region that is cut off still serves its users");
 }
 
@@ -101,14 +100,14 @@ fn the_replicas_view_marks_lone_and_lost_writes() {
     let mut playback = opened(plan(&[], &[]));
     click(&mut playback, "Cut Tokyo off with its users");
     book(&mut playback, 2);
-    seek(&mut playback, 2);
+    seek_seconds(&mut playback, 2);
     book(&mut playback, 0);
-    seek(&mut playback, 4);
+    seek_seconds(&mut playback, 4);
     for text in ["15C: the copies differ", "Tokyo: 15C = user in Tokyo (only here", "Ireland: 15C = user in Virginia (stale"] {
         assert!(said(&playback).contains(text), "{text}");
     }
     click(&mut playback, "Reconnect Tokyo");
-    seek(&mut playback, 8);
+    seek_seconds(&mut playback, 8);
     assert!(["15C: all copies agree", "15C = user in Tokyo (lost, from Tokyo"].iter().all(|text| said(&playback).contains(text)));
 }
 
@@ -139,11 +138,11 @@ fn users_keep_their_places_when_a_region_is_added_or_removed() {
 fn the_phases_of_a_failover_add_up_to_the_rto() {
     let writes: Vec<Planned<'_>> = (1..200).map(|second| (second * 1_000 + 500, USERS[0], "put", &[1_u64][..])).collect();
     let mut playback = opened(plan(ONE_WRITER, &writes));
-    seek(&mut playback, 2);
+    seek_seconds(&mut playback, 2);
     click(&mut playback, "Take Virginia down");
-    seek(&mut playback, 4);
+    seek_seconds(&mut playback, 4);
     click(&mut playback, "Fail over to Ireland");
-    seek(&mut playback, 210);
+    seek_seconds(&mut playback, 210);
     let run = playback.session().run();
     let overlay = (region::ENTRY.controls.overlay)(run, Lang::En).expect("an overlay");
     let [decision, promotion, retries] = &overlay.phases[..] else { panic!("{:?}", overlay.phases) };
@@ -169,7 +168,7 @@ fn with_failover() -> Playback {
     let plan = plan(&settings, &[(5_000, USERS[0], "put", &[1]), (7_000, USERS[0], "put", &[2]), (7_200, USERS[0], "get", &[])]);
     let mut playback = opened(Plan { mutants: vec!["ignores_token".into()], ..plan });
     ["Take Tokyo down", "Fail over to Ireland", "Bring Tokyo back"].into_iter().for_each(|command| click(&mut playback, command));
-    seek(&mut playback, 9);
+    seek_seconds(&mut playback, 9);
     assert_eq!(writer(&playback), Some(FieldValue::Node(Some(IRELAND))));
     playback
 }
@@ -178,8 +177,8 @@ fn with_failover() -> Playback {
 fn a_scenario_file_keeps_a_failover() {
     let before = with_failover();
     let text = write::run(&before.session().plan(), None, 9 * SECOND).expect("it can be written");
-    let mut again = opened(file::read("failover.toml", &text).expect("it can be read").1.plan);
-    seek(&mut again, 9);
+    let mut again = opened(from_toml(&text).plan);
+    seek_seconds(&mut again, 9);
     assert_eq!((writer(&again), again.session().run().fallen()), (writer(&before), before.session().run().fallen()));
 }
 

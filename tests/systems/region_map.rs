@@ -1,12 +1,14 @@
 //! The map of regions and the figures of the lane view: they agree with the run, and the map's labels stay apart.
 
-use crate::common::{at, run, trouble};
-use crate::region::{CONTROLLER, IRELAND, MODES, TOKYO, VIRGINIA, ask, cut_off, figure, keep_busy, order, plan, restart};
+use crate::support::legibility::assert_legible;
+use crate::support::runs::{at, restart, run, trouble};
+use crate::support::scenes::texts;
+use crate::systems::region::{CONTROLLER, IRELAND, MODES, TOKYO, VIRGINIA, ask, cut_off, figure, keep_busy, order, plan};
 use netsplit::base::NodeId;
 use netsplit::base::time::{MS, SECOND};
 use netsplit::contract::run::Run;
 use netsplit::drawing::layout::ViewOptions;
-use netsplit::drawing::scene::{Form, Scene, Shape};
+use netsplit::drawing::scene::Scene;
 use netsplit::sim::plan::{Action, ClockPlan, Cut, Plan};
 use netsplit::systems::{ViewInput, entry};
 use netsplit::words::{self, Lang, Names};
@@ -41,10 +43,6 @@ fn state(scene: &Scene, region: NodeId) -> String {
     says(scene, &format!("node:{}", region.0))
 }
 
-fn texts(scene: &Scene) -> impl Iterator<Item = (&str, &Shape)> {
-    scene.shapes.iter().filter_map(|shape| if let Form::Text(text) = &shape.form { Some((&*text.content, shape)) } else { None })
-}
-
 #[track_caller]
 fn assert_has(text: &str, parts: &[&str]) {
     assert!(parts.iter().all(|part| text.contains(part)), "{text:?} lacks one of {parts:?}");
@@ -65,7 +63,7 @@ fn the_map_shows_a_cut_and_its_lag() {
     let scene = picture(&plan, 9_000);
     assert_eq!([VIRGINIA, TOKYO].map(|region| state(&scene, region)), ["Virginia, Side A", "Tokyo, cut off, Side B"]);
     assert_has(&says(&scene, "link:2:4"), &["Lag 5.9 s, growing"]);
-    assert!(texts(&scene).any(|(text, _)| text == "Side B"));
+    assert!(texts(&scene).contains(&"Side B"));
 }
 
 #[test]
@@ -223,7 +221,7 @@ fn every_region_can_be_selected_and_then_has_its_name() {
         assert_eq!(scene.hit((left + right) / 2.0, (top + bottom) / 2.0), Some(&*id));
         let selected = draw(&*run, &ViewOptions { selected: Some(id), ..ViewOptions::sized(360.0, 330.0) });
         let name = state(&selected, NodeId(region));
-        assert!(texts(&selected).any(|(text, _)| text == name), "{name}");
+        assert!(texts(&selected).contains(&name.as_str()), "{name}");
     }
 }
 
@@ -247,11 +245,8 @@ fn labels_stay_apart_and_inside_under_random_faults() {
 }
 
 fn assert_tidy(scene: &Scene, what: &str) {
-    let all: Vec<_> = texts(scene).map(|(text, shape)| (text, shape.bounds())).collect();
-    for (at, (text, a)) in all.iter().enumerate() {
+    assert_legible(scene, what);
+    for text in texts(scene) {
         assert!(!text.contains("region.") && !text.contains('{'), "{what}: {text}");
-        assert!(a.0 >= 0.0 && a.1 >= 0.0 && a.2 <= scene.width && a.3 <= scene.height, "{what}: {text} is outside");
-        let covered = all[..at].iter().find(|(_, b)| a.0 < b.2 && b.0 < a.2 && a.1 < b.3 && b.1 < a.3);
-        assert_eq!(covered, None, "{what}: {text} at {a:?}");
     }
 }

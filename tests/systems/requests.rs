@@ -1,27 +1,21 @@
 //! The requests view and the goodput plot match the run at every size.
 
-use crate::common::assert_fits;
+use crate::support::lab::{seek, session_of};
+use crate::support::legibility::assert_fits;
 use netsplit::base::time::{MS, SECOND};
 use netsplit::drawing::layout::ViewOptions;
 use netsplit::drawing::scene::Scene;
 use netsplit::drawing::scene::{Form, Shape};
 use netsplit::lab::playback::{Goals, Playback};
 use netsplit::scenario::{compile, library};
+use netsplit::systems::info;
 use netsplit::systems::rpc::requests::requests_of;
-use netsplit::systems::{info, open};
-use netsplit::timeline::{self, Session};
 use netsplit::words::Lang;
 
 fn watched(id: &str, lang: Lang) -> Playback {
     let scenario = library::all().iter().find(|scenario| scenario.id == id).expect("a scenario");
     let plan = compile(scenario, info("rpc").expect("the system")).expect("it compiles").plan;
-    let session = Session::open(plan, timeline::Config::default(), open).expect("the plan is fine");
-    Playback::new(session, lang, Goals::default(), 33.0)
-}
-
-fn at(lab: &mut Playback, at_us: u64) {
-    lab.seek_time(at_us);
-    lab.work(&mut |_| false);
+    Playback::new(session_of(plan), lang, Goals::default(), 33.0)
 }
 
 fn drawn(lab: &Playback, view: &str) -> Scene {
@@ -31,7 +25,7 @@ fn drawn(lab: &Playback, view: &str) -> Scene {
 #[test]
 fn an_open_breaker_is_seen_at_every_size() {
     let mut lab = watched("rpc/never-half-opens", Lang::En);
-    at(&mut lab, 13 * SECOND);
+    seek(&mut lab, 13 * SECOND);
     for (width, height) in [(360.0, 240.0), (1200.0, 700.0)] {
         let scene = lab.scene("requests", &ViewOptions::sized(width, height)).expect("there is such a view");
         let open = |shape: &Shape| matches!(&shape.form, Form::Text(text) if text.content == "breaker open");
@@ -40,9 +34,9 @@ fn an_open_breaker_is_seen_at_every_size() {
 }
 
 #[test]
-fn what_waits_for_nobody_is_told() {
+fn abandoned_work_is_described() {
     let mut lab = watched("rpc/token-budget", Lang::En);
-    at(&mut lab, 20 * SECOND);
+    seek(&mut lab, 20 * SECOND);
     let requests = requests_of(lab.session().run()).expect("there are requests");
     let (waiting, late) = requests.server.as_ref().expect("a server").waiting;
     assert!(waiting > 500 && late > waiting / 2, "{waiting} {late}");
@@ -54,7 +48,7 @@ fn everything_stays_within_every_size_in_every_language() {
     for (id, at_us) in [("rpc/token-budget", 14 * SECOND), ("rpc/slow-server", 350 * MS), ("rpc/first-call", 50 * MS)] {
         for lang in Lang::ALL {
             let mut lab = watched(id, lang);
-            at(&mut lab, at_us);
+            seek(&mut lab, at_us);
             for (width, height) in [(360.0, 300.0), (360.0, 640.0), (1200.0, 700.0)] {
                 for view in ["requests", "plot"] {
                     let scene = lab.scene(view, &ViewOptions::sized(width, height)).expect("there is such a view");

@@ -1,39 +1,32 @@
 //! The Requests view tells what happened in the run, for a few calls and for many.
 
-use crate::common::assert_fits;
+use crate::support::lab::{seek, session_of};
+use crate::support::legibility::assert_fits;
+use crate::support::scenarios::{from_toml, plan_with_steps};
+use crate::support::scenes::{assert_shows, label_of, texts};
 use netsplit::base::time::{MS, SECOND};
 use netsplit::drawing::layout::ViewOptions;
 use netsplit::drawing::scene::{Form, Role, Scene};
 use netsplit::lab::playback::{Goals, Playback};
-use netsplit::scenario::verify::with_steps;
-use netsplit::scenario::{file, library};
+use netsplit::scenario::library;
 use netsplit::sim::plan::Plan;
-use netsplit::systems::open;
 use netsplit::systems::rpc::requests::requests_of;
 use netsplit::systems::rpc::views::requests::{RequestsInput, requests_scene};
-use netsplit::timeline::{self, Session};
 use netsplit::words::{Lang, Names};
 
-/// A scenario's plan with the reader's actions.
-fn performed(id: &str) -> Plan {
-    with_steps(&library::compiled(id).expect("it is built in").expect("it compiles")).expect("its steps can be performed")
-}
-
 fn repaired(id: &str) -> Plan {
-    Plan { mutants: Vec::new(), ..performed(id) }
+    Plan { mutants: Vec::new(), ..plan_with_steps(id) }
 }
 
 /// A plan of one client and one server, from the other keys of its table.
 fn written(keys: &str) -> Plan {
     let text = format!("system = \"rpc\"\n[plan]\ncluster = {{ servers = 1, clients = 1 }}\nend = \"9 s\"\n{keys}");
-    file::read("test.toml", &text).expect("a scenario").1.plan
+    from_toml(&text).plan
 }
 
 fn played(plan: Plan, at_us: u64, lang: Lang) -> Playback {
-    let session = Session::open(plan, timeline::Config::default(), open).expect("the plan is fine");
-    let mut lab = Playback::new(session, lang, Goals::default(), 1.0);
-    lab.seek_time(at_us);
-    lab.work(&mut |_| false);
+    let mut lab = Playback::new(session_of(plan), lang, Goals::default(), 1.0);
+    seek(&mut lab, at_us);
     lab
 }
 
@@ -41,56 +34,40 @@ fn drawn(plan: Plan, at_us: u64) -> Scene {
     played(plan, at_us, Lang::En).scene("requests", &ViewOptions::sized(1100.0, 600.0)).expect("there is such a view")
 }
 
-fn texts(scene: &Scene) -> Vec<&str> {
-    scene.shapes.iter().filter_map(|shape| if let Form::Text(text) = &shape.form { Some(&*text.content) } else { None }).collect()
-}
-
-#[track_caller]
-fn assert_shows(scene: &Scene, wanted: &[&str]) {
-    let texts = texts(scene);
-    wanted.iter().for_each(|text| assert!(texts.contains(text), "{text}: {texts:?}"));
-}
-
-#[track_caller]
-fn label<'a>(scene: &'a Scene, id: &str) -> &'a str {
-    scene.find(id).and_then(|shape| shape.label.as_deref()).expect("a named shape")
-}
-
 #[test]
 fn a_lost_reply_shows_the_loss_the_timeout_the_backoff_and_both_charges() {
-    let scene = drawn(performed("rpc/reply-lost"), 2 * SECOND);
+    let scene = drawn(plan_with_steps("rpc/reply-lost"), 2 * SECOND);
     assert_shows(&scene, &["Reply lost", "you dropped it", "No reply: timeout after 1 s", "Backoff 400 ms"]);
     assert_shows(&scene, &["no request id, so it looks new", "First charge", "Second charge", "0", "5", "10"]);
-    assert_eq!(label(&scene, "figure"), "Balance of x: 10. 2 charges for one call. It should be 5.");
+    assert_eq!(label_of(&scene, "figure"), "Balance of x: 10. 2 charges for one call. It should be 5.");
     let call = "Client 1. One call: charge 5 to account x, returns 10. No reply: timeout after 1 s. Backoff 400 ms. Attempt 2.";
-    assert_eq!(label(&scene, "call:1:1"), call);
-    assert!(label(&scene, "node:0").contains("0 in progress and 0 done; 1 took effect more than once"));
+    assert_eq!(label_of(&scene, "call:1:1"), call);
+    assert!(label_of(&scene, "node:0").contains("0 in progress and 0 done; 1 took effect more than once"));
 }
 
 #[test]
 fn the_view_shows_nothing_ahead_of_the_cursor() {
-    let mut lab = played(performed("rpc/reply-lost"), 2 * SECOND, Lang::En);
-    lab.seek_time(400 * MS);
-    lab.work(&mut |_| false);
+    let mut lab = played(plan_with_steps("rpc/reply-lost"), 2 * SECOND, Lang::En);
+    seek(&mut lab, 400 * MS);
     let scene = lab.scene("requests", &ViewOptions::sized(1100.0, 600.0)).expect("there is such a view");
-    assert_eq!((label(&scene, "figure"), label(&scene, "node:1")), ("Balance of x: 5.", "Client 1 has 1 open call."));
+    assert_eq!((label_of(&scene, "figure"), label_of(&scene, "node:1")), ("Balance of x: 5.", "Client 1 has 1 open call."));
     assert!(!texts(&scene).contains(&"Reply lost"));
-    assert_eq!(label(&scene, "message:n0>n1#0"), "result 5, from S1 to client 1");
+    assert_eq!(label_of(&scene, "message:n0>n1#0"), "result 5, from S1 to client 1");
 }
 
 #[test]
 fn a_recognized_retry_is_charged_once_and_nothing_is_red() {
     let scene = drawn(repaired("rpc/reply-lost"), 2 * SECOND);
     assert_shows(&scene, &["known id: not run again", "saved: 5"]);
-    assert_eq!(label(&scene, "figure"), "Balance of x: 5. 1 charge for one call.");
+    assert_eq!(label_of(&scene, "figure"), "Balance of x: 5. 1 charge for one call.");
     assert!(scene.shapes.iter().all(|shape| shape.fill != Some(Role::Violated)));
 }
 
 #[test]
 fn two_calls_on_one_account_are_no_double_charge() {
-    assert_eq!(label(&drawn(performed("rpc/another-result"), 2 * SECOND), "figure"), "Balance of x: 11.");
-    let scene = drawn(performed("rpc/slow-server"), SECOND);
-    assert_eq!(label(&scene, "figure"), "Balance of x: 15. 3 charges for one call. It should be 5.");
+    assert_eq!(label_of(&drawn(plan_with_steps("rpc/another-result"), 2 * SECOND), "figure"), "Balance of x: 11.");
+    let scene = drawn(plan_with_steps("rpc/slow-server"), SECOND);
+    assert_eq!(label_of(&scene, "figure"), "Balance of x: 15. 3 charges for one call. It should be 5.");
 }
 
 #[test]
@@ -100,34 +77,34 @@ fn a_charge_that_a_crash_loses_does_not_count() {
         operations = [{ at = "100 ms", client = "client 1", ask = "charge x 5" }]
         faults = [{ at = "200 ms", do = { crash = "S1" } }, { at = "900 ms", do = { restart = "S1" } }]"#,
     );
-    assert_eq!(label(&drawn(plan.clone(), SECOND), "figure"), "Balance of x: 0.");
+    assert_eq!(label_of(&drawn(plan.clone(), SECOND), "figure"), "Balance of x: 0.");
     let scene = drawn(plan, 2 * SECOND);
     assert_shows(&scene, &["Lost in the crash", "crashed"]);
-    assert_eq!(label(&scene, "figure"), "Balance of x: 5. 1 charge for one call.");
+    assert_eq!(label_of(&scene, "figure"), "Balance of x: 5. 1 charge for one call.");
 }
 
 #[test]
 fn each_tier_counts_the_attempts_of_one_call_in_the_hues_of_the_client() {
-    let scene = drawn(performed("rpc/three-tiers"), 500 * MS);
-    assert_eq!(label(&scene, "figure"), "Attempts: 64. Sent to S3 for 1 call.");
+    let scene = drawn(plan_with_steps("rpc/three-tiers"), 500 * MS);
+    assert_eq!(label_of(&scene, "figure"), "Attempts: 64. Sent to S3 for 1 call.");
     assert!(scene.label.contains("4 attempts (to S1). 16 attempts (to S2)."), "{}", scene.label);
     for attempt in 1..=4 {
         let heads = scene.shapes.iter().filter(|shape| matches!(shape.form, Form::Polygon { .. }));
         assert_eq!(heads.filter(|shape| shape.fill == Some(Role::epoch(attempt))).count(), 1 + 4 + 16);
     }
-    assert_eq!(label(&drawn(repaired("rpc/three-tiers"), 200 * MS), "figure"), "Attempts: 4. Sent to S3 for 1 call.");
+    assert_eq!(label_of(&drawn(repaired("rpc/three-tiers"), 200 * MS), "figure"), "Attempts: 4. Sent to S3 for 1 call.");
 }
 
 #[test]
 fn a_copy_made_by_the_network_is_no_attempt() {
-    assert!(drawn(performed("rpc/late-copy"), 2 * SECOND).label.contains("3 attempts (to S1)"));
+    assert!(drawn(plan_with_steps("rpc/late-copy"), 2 * SECOND).label.contains("3 attempts (to S1)"));
 }
 
 #[test]
 fn a_herd_folds_into_waves_that_jitter_breaks_up() {
-    let scene = drawn(performed("rpc/no-jitter"), SECOND);
+    let scene = drawn(plan_with_steps("rpc/no-jitter"), SECOND);
     assert_shows(&scene, &["100 at once", "80 at once", "60 at once", "80 rejected", "paused"]);
-    assert_eq!(label(&scene, "figure"), "Failed: 40. Out of 100 calls. 240 attempts at S1.");
+    assert_eq!(label_of(&scene, "figure"), "Failed: 40. Out of 100 calls. 240 attempts at S1.");
     for text in ["40", "failed"] {
         let mut red = scene.shapes.iter().filter(|shape| shape.fill == Some(Role::Violated));
         assert!(red.any(|shape| matches!(&shape.form, Form::Text(shown) if shown.content == text)), "{text}");
@@ -139,12 +116,12 @@ fn a_herd_folds_into_waves_that_jitter_breaks_up() {
 
 #[test]
 fn lost_attempts_are_counted_in_the_summary() {
-    assert!(drawn(performed("rpc/budget-per-call"), 3 * SECOND).label.contains("30 attempts (30 lost)"));
+    assert!(drawn(plan_with_steps("rpc/budget-per-call"), 3 * SECOND).label.contains("30 attempts (30 lost)"));
 }
 
 #[test]
 fn a_state_without_a_trace_still_says_what_is_open() {
-    let lab = played(performed("rpc/reply-lost"), SECOND, Lang::En);
+    let lab = played(plan_with_steps("rpc/reply-lost"), SECOND, Lang::En);
     let (run, options) = (lab.session().run(), ViewOptions::sized(900.0, 500.0));
     let requests = requests_of(run).expect("there are requests");
     let scene =
@@ -155,7 +132,7 @@ fn a_state_without_a_trace_still_says_what_is_open() {
 #[test]
 fn in_every_scenario_texts_stay_apart_and_all_shapes_stay_on_the_stage() {
     for scenario in library::all().iter().filter(|scenario| scenario.view == "requests" || scenario.id == "rpc/breaker") {
-        let plan = performed(&scenario.id);
+        let plan = plan_with_steps(&scenario.id);
         for (lang, at_us) in [(Lang::En, 105 * MS), (Lang::De, 450 * MS), (Lang::En, 1_200 * MS), (Lang::De, 12 * SECOND)] {
             let lab = played(plan.clone(), at_us, lang);
             for (width, height) in [(360.0, 280.0), (700.0, 400.0), (1100.0, 600.0)] {

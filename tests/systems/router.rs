@@ -1,7 +1,7 @@
 //! Global routing as figures: how long users need to leave a region, that a crowd and single users see the same, and what comes of
 //! plans in which nothing can work.
 
-use crate::common::{at, field, others, run};
+use crate::support::runs::{at, field, others, run};
 use netsplit::base::NodeId;
 use netsplit::base::time::SECOND;
 use netsplit::contract::inspect::FieldValue;
@@ -152,7 +152,7 @@ fn an_hour_without_a_healthy_region_ends_like_any_other() {
 }
 
 #[test]
-fn what_cannot_work_is_told_with_its_place_and_a_hint() {
+fn invalid_plans_are_reported_with_a_position_and_a_hint() {
     let refused = |plan: &Plan| open(plan).err().unwrap_or_else(|| panic!("{plan:?} cannot work"));
     let too_few = plan(3, 0, 1, &[]);
     assert_eq!(refused(&too_few).place, "cluster.servers");

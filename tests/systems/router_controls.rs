@@ -1,6 +1,6 @@
 //! The map's switches do what they say, and a second click undoes the first.
 
-use crate::common::{at, run};
+use crate::support::runs::{at, run};
 use netsplit::base::NodeId;
 use netsplit::base::time::SECOND;
 use netsplit::contract::run::Run;

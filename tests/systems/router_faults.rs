@@ -1,7 +1,7 @@
 //! The router under faults of its own parts: checkers, DNS, the payment service and the network. Most stories also run with version 1
 //! of the behavior, which got them wrong. That shows that the story, and the property that guards it, can fail.
 
-use crate::common::{field, others};
+use crate::support::runs::{field, others};
 use netsplit::base::time::{MS, SECOND};
 use netsplit::base::{NodeId, Note};
 use netsplit::contract::inspect::{FieldValue, NodeStatus};

@@ -1,5 +1,6 @@
 //! The router's map and its plots: everything on the map can be pointed at and has a sentence, and nothing that is written covers anything else.
 
+use crate::support::legibility::assert_legible;
 use netsplit::base::NodeId;
 use netsplit::base::time::SECOND;
 use netsplit::contract::run::Run;
@@ -37,23 +38,8 @@ fn draw(view: &str, run: &dyn Run, options: &ViewOptions) -> Scene {
     (view.draw)(&ViewInput { run, names: Names::of(run), now_us: run.now_us() as f64, options })
 }
 
-/// Everything that is written is in the picture, and nothing lies on anything else.
-fn assert_legible(scene: &Scene) {
-    let size = (scene.width, scene.height);
-    let texts: Vec<&Shape> = scene.shapes.iter().filter(|shape| matches!(&shape.form, Form::Text(_))).collect();
-    for (n, text) in texts.iter().enumerate() {
-        let (left, top, right, bottom) = text.bounds();
-        assert!(left >= 0.0 && right <= scene.width, "{:?} is beyond {size:?}", text.form);
-        for other in &texts[..n] {
-            let (l, t, r, b) = other.bounds();
-            let apart = right <= l || r <= left || bottom <= t || b <= top;
-            assert!(apart, "{:?} lies on {:?} at {size:?}", text.form, other.form);
-        }
-    }
-}
-
 #[test]
-fn every_node_is_a_target_with_a_sentence_and_no_words_lie_on_others() {
+fn every_node_has_an_accessible_label_and_all_texts_are_legible() {
     let virginia = NodeId(2);
     let runs = [
         run(4, 12, 0, &[Action::Crash(virginia)]),
@@ -75,15 +61,18 @@ fn every_node_is_a_target_with_a_sentence_and_no_words_lie_on_others() {
                         "{label} is beyond {width} x {height}"
                     );
                 }
-                assert_legible(&scene);
-                assert_legible(&draw("regions", &**run, &ViewOptions { lang, ..ViewOptions::sized(width, height) }));
+                assert_legible(&scene, "the router");
+                assert_legible(
+                    &draw("regions", &**run, &ViewOptions { lang, ..ViewOptions::sized(width, height) }),
+                    "the router",
+                );
             }
         }
     }
 }
 
 #[test]
-fn what_a_region_says_follows_what_happens_to_it() {
+fn a_regions_label_follows_its_state() {
     let label = |done: &[Action], id: &str| {
         let scene = map(&*run(3, 6, 0, done), &ViewOptions::sized(1140.0, 600.0));
         scene.find(id).and_then(|shape| shape.label.clone()).unwrap_or_default()
@@ -99,7 +88,7 @@ fn what_a_region_says_follows_what_happens_to_it() {
 }
 
 #[test]
-fn what_is_pointed_at_has_its_card_also_on_a_telephone() {
+fn a_hovered_node_has_its_card_on_a_phone_too() {
     let run = run(21, 21, 0, &[]);
     for node in 2..run.cluster().nodes() {
         let options = ViewOptions { focus: Some(format!("node:{node}")), ..ViewOptions::sized(360.0, 280.0) };
@@ -112,7 +101,7 @@ fn what_is_pointed_at_has_its_card_also_on_a_telephone() {
 }
 
 #[test]
-fn a_closer_look_moves_the_map_and_leaves_the_foot() {
+fn zooming_moves_the_map_but_not_its_footer() {
     let run = run(4, 12, 0, &[]);
     let look = |zoom: f64| {
         let (camera, selected) = (Camera::new(zoom, 0.45, 0.28), Some("node:5".to_owned()));
@@ -128,7 +117,7 @@ fn a_closer_look_moves_the_map_and_leaves_the_foot() {
 }
 
 #[test]
-fn plots_show_the_window_of_time_that_is_looked_at_and_say_who_gets_how_much() {
+fn plots_show_the_time_window_and_each_regions_share() {
     let run = run(3, 6, 0, &[Action::Crash(NodeId(2))]);
     let scene = |span| draw("regions", &*run, &ViewOptions { span, ..ViewOptions::sized(1140.0, 600.0) });
     let shares = |scene: &Scene| {
@@ -170,7 +159,7 @@ fn requests_without_an_address_count_as_errors() {
     plan.cluster.clients = 1;
     let settings = [("regions", 1), ("policy", 1), ("default_record", 0), ("ttl_us", 86_400_000_000)];
     plan.settings = settings.map(|(name, value)| Setting { name: name.to_owned(), value }).into();
-    let (run, options) = (crate::common::run(&plan, 10 * SECOND), ViewOptions::sized(1140.0, 600.0));
+    let (run, options) = (crate::support::runs::run(&plan, 10 * SECOND), ViewOptions::sized(1140.0, 600.0));
     assert!(map(&*run, &options).label.contains("100 requests fail per second. Failures per second: 100. DNS gives no address."));
     assert!(draw("regions", &*run, &options).label.ends_with("and 100 fail."));
 }

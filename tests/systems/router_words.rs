@@ -1,19 +1,22 @@
 //! What the page says about a router run agrees with the run, in English and in German.
 
-use crate::common::{at, run};
+use crate::support::lab::session_of;
+use crate::support::runs::{at, run};
+use crate::support::scenarios::built_in;
+use crate::support::scenes::texts;
 use netsplit::base::NodeId;
 use netsplit::base::time::SECOND;
 use netsplit::contract::run::Run;
 use netsplit::drawing::layout::ViewOptions;
-use netsplit::drawing::scene::{Form, Scene};
+use netsplit::drawing::scene::Scene;
 use netsplit::lab::playback::{Goals, Playback};
-use netsplit::scenario::{Compiled, library};
+use netsplit::scenario::Compiled;
 use netsplit::sim::plan::{Action, Cut, NodePlan, Operation, Plan, Setting};
 use netsplit::sim::trace::NoTrace;
+use netsplit::systems::ViewInput;
 use netsplit::systems::controls::Change;
 use netsplit::systems::router::ENTRY;
 use netsplit::systems::router::traffic::traffic_of;
-use netsplit::systems::{ViewInput, open};
 use netsplit::timeline::Session;
 use netsplit::view::sentences::{action_sentence, action_title};
 use netsplit::words::{Lang, Names, node_name};
@@ -51,7 +54,7 @@ fn switched(mut plan: Plan, commands: &[&str]) -> Plan {
 }
 
 fn playback(plan: &Plan, until_s: u64, lang: Lang) -> Playback {
-    let mut session = Session::open(plan.clone(), Default::default(), open).expect("it opens");
+    let mut session = session_of(plan.clone());
     session.seek_time(until_s * SECOND);
     Playback::new(session, lang, Goals::default(), 1.0)
 }
@@ -60,10 +63,6 @@ fn view(id: &str, run: &dyn Run, lang: Lang) -> Scene {
     let view = ENTRY.views.iter().find(|view| view.id == id).expect("a view");
     let options = ViewOptions { lang, ..ViewOptions::sized(1140.0, 600.0) };
     (view.draw)(&ViewInput { run, names: Names::of(run), now_us: run.now_us() as f64, options: &options })
-}
-
-fn texts(scene: &Scene) -> Vec<&str> {
-    scene.shapes.iter().filter_map(|shape| if let Form::Text(text) = &shape.form { Some(&*text.content) } else { None }).collect()
 }
 
 #[test]
@@ -89,8 +88,8 @@ fn no_flow_has_more_failures_than_requests_and_the_last_user_has_left_only_when_
 
 /// A scenario at the end of its last step.
 fn after_steps(id: &str) -> Session {
-    let Compiled { plan, lesson } = library::compiled(&format!("router/{id}")).expect("it is built in").expect("it compiles");
-    let mut session = Session::open(plan, Default::default(), open).expect("it opens");
+    let Compiled { plan, lesson } = built_in(&format!("router/{id}"));
+    let mut session = session_of(plan);
     session.seek_time(lesson.start_us);
     for (n, step) in lesson.steps.iter().enumerate() {
         if let Some(action) = lesson.action(n, session.run()) {
@@ -147,7 +146,7 @@ fn a_failing_or_slow_region_has_its_failover_timed() {
 }
 
 #[test]
-fn a_request_that_breaks_a_region_is_told_as_that() {
+fn a_request_that_breaks_a_region_is_described_as_that() {
     let names = Names::of(&*run(&world(&[]), 0));
     let title = |action: Action| action_title(Lang::En, &action, &names);
     assert_eq!(title(order("fail", "eu-west-1", &[100])), "Ireland starts failing");
@@ -288,7 +287,7 @@ fn the_time_bar_shows_an_outage_as_the_map_measures_it_also_after_seeking_back()
     let mut plan = world(&[]);
     plan.faults = vec![at(60_000, Action::Crash(VIRGINIA)), at(240_000, Action::Restart { node: VIRGINIA, empty: false })];
     let wait = traffic_of(&*run(&plan, 230 * SECOND)).and_then(|traffic| traffic.failover).expect("a failover").elapsed;
-    let mut session = Session::open(plan, Default::default(), open).expect("it opens");
+    let mut session = session_of(plan);
     for second in [400, 100, 10] {
         session.seek_time(second * SECOND);
     }

@@ -1,6 +1,9 @@
 //! Every RPC mutant violates its property, and the correct rules pass all checks under faults.
 
-use crate::common::{Planned, assert_unknown_after_a_gap, assert_violates, at, others, rough, run, trouble, workload};
+use crate::support::cases::case_count;
+use crate::support::runs::{
+    self, Planned, assert_unknown_after_a_gap, assert_violates, at, others, rough, run, trouble, workload,
+};
 use netsplit::base::NodeId;
 use netsplit::base::time::{MS, SECOND};
 use netsplit::contract::inspect::FieldValue;
@@ -19,7 +22,7 @@ const C2: NodeId = NodeId(2);
 
 /// One server and two clients on a quiet network with a delay of 2 ms.
 fn quiet(settings: &[(&str, i64)], operations: &[Planned<'_>]) -> Plan {
-    crate::common::quiet("rpc", Cluster { servers: 1, clients: 2 }, settings, operations)
+    runs::quiet("rpc", Cluster { servers: 1, clients: 2 }, settings, operations)
 }
 
 fn lose_replies() -> Action {
@@ -119,7 +122,7 @@ fn without_a_mutant_no_property_is_violated() {
 }
 
 #[test]
-fn recovery_is_not_due_while_something_is_wrong() {
+fn recovery_is_not_required_during_a_fault() {
     let mut plan = busy(RUNS[0], 1);
     plan.faults = vec![PlannedAction { at_us: 2 * SECOND, action: Action::Pause(NodeId(0)) }];
     let told = |until_us| {
@@ -132,7 +135,7 @@ fn recovery_is_not_due_while_something_is_wrong() {
 }
 
 #[test]
-fn a_silence_of_centuries_takes_no_time_and_no_room() {
+fn a_very_long_idle_period_costs_no_time_or_memory() {
     let late_ms = 9_000_000_000_000;
     let run = run(&quiet(&[], &[(100, C1, "charge", &[1]), (late_ms, C1, "charge", &[1])]), late_ms * MS + SECOND);
     assert_eq!((run.operations_with("ok"), others(&*run, Status::Holds)), (2, Vec::<String>::new()));
@@ -141,7 +144,7 @@ fn a_silence_of_centuries_takes_no_time_and_no_room() {
 #[test]
 fn crashes_pauses_partitions_and_late_messages_violate_no_property() {
     for settings in RUNS {
-        for seed in 0..12 {
+        for seed in 0..case_count(1, 12) {
             let mut plan = busy(settings, seed);
             plan.faults = trouble(&plan, 25 * SECOND);
             let run = run(&plan, 40 * SECOND);
@@ -152,7 +155,7 @@ fn crashes_pauses_partitions_and_late_messages_violate_no_property() {
 
 /// A duplicate of a rejected attempt arrives once the queue has room, after the call was reported as failed.
 #[test]
-fn a_late_copy_of_what_was_turned_away_is_not_done_after_all() {
+fn a_late_duplicate_of_a_rejected_request_has_no_effect() {
     let mut turned_away = 0;
     for seed in 0..8 {
         let mut plan = quiet(&[("attempts", 1), ("queue_capacity", 1), ("work_us", 30_000)], &[]);
@@ -192,20 +195,20 @@ fn seed_with_a_late_copy() -> u64 {
         let mut plan = doubled(*seed);
         plan.mutants = vec!["takes_late_copies".to_owned()];
         let run = run(&plan, 2 * SECOND);
-        run.operations_with("fail") == 1 && crate::common::field(&*run, S1, "charges") == Some(FieldValue::Int(1))
+        run.operations_with("fail") == 1 && runs::field(&*run, S1, "charges") == Some(FieldValue::Int(1))
     };
     (0..100).find(is_late).expect("a late copy")
 }
 
 /// Rejections live in memory, so a duplicate that outlives a crash is executed. That breaks no rule, and the verdict is unknown.
 #[test]
-fn a_copy_that_outlives_a_crash_leaves_it_unknown_whether_fail_means_none() {
+fn a_duplicate_that_outlives_a_crash_leaves_the_effect_of_a_failure_unknown() {
     let mut done_after_all = 0;
     for seed in 0..20 {
         let mut plan = doubled(seed);
         plan.faults.extend([at(600, Action::Crash(S1)), at(610, Action::Restart { node: S1, empty: false })]);
         let run = run(&plan, 2 * SECOND);
-        let charged = crate::common::field(&*run, S1, "charges") == Some(FieldValue::Int(1));
+        let charged = runs::field(&*run, S1, "charges") == Some(FieldValue::Int(1));
         let done = charged && run.operations_with("fail") == 2;
         let verdicts = run.verdicts().into_iter().filter(|verdict| verdict.status != Status::Holds);
         let open: Vec<&str> = verdicts.map(|verdict| verdict.property).collect();
@@ -230,7 +233,7 @@ fn seconds_of_the_trigger_are_those_of_the_servers_clock() {
 
 /// A second without calls does not interrupt a streak of bad seconds.
 #[test]
-fn seconds_without_demand_do_not_make_a_dead_server_well() {
+fn idle_seconds_do_not_count_as_recovery() {
     let calls: Vec<(u64, NodeId, &str, &[u64])> = (0..12).map(|n| (100 + 2_000 * n, C1, "read", &[][..])).collect();
     let mut plan = quiet(&[("recovery_us", 5_000_000), ("attempts", 1), ("work_us", 2_000_000)], &calls);
     plan.mutants = vec!["ignores_deadline".to_owned(), "no_cancel".to_owned()];
@@ -242,7 +245,7 @@ fn seconds_without_demand_do_not_make_a_dead_server_well() {
 /// A failing request blocks others only up to the delivery limit. It survives a crash and runs exactly once when redriven after
 /// the bug fix.
 #[test]
-fn what_is_set_aside_lets_others_pass_and_may_be_done_later() {
+fn a_dead_letter_unblocks_the_queue_and_can_be_redriven() {
     let calls: [Planned<'_>; 5] = [
         (100, C1, "faulty", &[5]),
         (101, C2, "charge", &[1]),
@@ -251,23 +254,20 @@ fn what_is_set_aside_lets_others_pass_and_may_be_done_later() {
         (2_600, C2, "redrive", &[]),
     ];
     let mut plan = quiet(&[("max_receives", 4), ("mended_at_us", 2_000_000), ("attempts", 1), ("work_us", 20_000)], &calls);
-    let fails = |run: &dyn Run| crate::common::field(run, S1, "failed");
+    let fails = |run: &dyn Run| runs::field(run, S1, "failed");
     let early = run(&plan, 500 * MS);
     assert_eq!((early.operations_with("ok"), early.operations_with("unknown")), (1, 1), "the other one waited for 4 deliveries");
-    assert_eq!(
-        (fails(&*early), crate::common::field(&*early, S1, "set-aside")),
-        (Some(FieldValue::Int(4)), Some(FieldValue::Int(1)))
-    );
+    assert_eq!((fails(&*early), runs::field(&*early, S1, "set-aside")), (Some(FieldValue::Int(4)), Some(FieldValue::Int(1))));
     plan.faults = vec![at(1_500, Action::Crash(S1)), at(1_600, Action::Restart { node: S1, empty: false })];
     let late = run(&plan, 4 * SECOND);
     assert_eq!(others(&*late, Status::Holds), Vec::<String>::new());
-    assert_eq!(crate::common::field(&*late, S1, "value"), Some(FieldValue::Int(6)), "charged once after the bug fix");
-    assert_eq!(crate::common::field(&*late, S1, "set-aside"), None);
+    assert_eq!(runs::field(&*late, S1, "value"), Some(FieldValue::Int(6)), "charged once after the bug fix");
+    assert_eq!(runs::field(&*late, S1, "set-aside"), None);
 }
 
 /// A redriven request that is pushed out of the queue returns to the dead-letter queue.
 #[test]
-fn what_was_redriven_is_not_lost_when_there_is_no_room() {
+fn a_redriven_request_survives_a_full_queue() {
     let calls: [Planned<'_>; 5] = [
         (100, C1, "faulty", &[5]),
         (1_000, C2, "read", &[800]),
@@ -285,10 +285,10 @@ fn what_was_redriven_is_not_lost_when_there_is_no_room() {
     ];
     let plan = quiet(&settings, &calls);
     let between = run(&plan, 2_900 * MS);
-    assert_eq!(crate::common::field(&*between, S1, "set-aside"), Some(FieldValue::Int(1)));
+    assert_eq!(runs::field(&*between, S1, "set-aside"), Some(FieldValue::Int(1)));
     let late = run(&plan, 5 * SECOND);
     assert_eq!(others(&*late, Status::Holds), Vec::<String>::new());
-    assert_eq!(crate::common::field(&*late, S1, "value"), Some(FieldValue::Int(5)));
+    assert_eq!(runs::field(&*late, S1, "value"), Some(FieldValue::Int(5)));
 }
 
 /// A chain of tiers of which the last one is full when a client charges, without a retry budget.
@@ -299,7 +299,7 @@ fn crowded_tiers(tiers: i64, settings: &[(&str, i64)]) -> Plan {
     let servers = tiers as u16;
     let (c1, c2) = (NodeId(servers), NodeId(servers + 1));
     let calls: [Planned<'_>; 3] = [(100, c1, "read", &[5_000]), (200, c1, "read", &[5_000]), (300, c2, "charge", &[5])];
-    crate::common::quiet("rpc", Cluster { servers, clients: 2 }, &[&own, settings, no_budget].concat(), &calls)
+    runs::quiet("rpc", Cluster { servers, clients: 2 }, &[&own, settings, no_budget].concat(), &calls)
 }
 
 /// Attempts at the last tier multiply with each tier that retries; not if only the caller does, and hardly with a budget.
@@ -310,7 +310,7 @@ fn retries_at_every_tier_multiply() {
         plan.mutants = mutants.iter().map(|id| (*id).to_owned()).collect();
         let run = run(&plan, 4 * SECOND);
         assert_eq!(run.operations_with("fail"), 1, "it is certain that nothing was done");
-        match crate::common::field(&*run, NodeId(tiers as u16 - 1), "arrived") {
+        match runs::field(&*run, NodeId(tiers as u16 - 1), "arrived") {
             Some(FieldValue::Int(came)) => came - 2,
             other => panic!("{other:?}"),
         }
@@ -339,7 +339,7 @@ fn a_charge_behind_tiers_is_done_once() {
 
 /// A late duplicate effect is detected no matter how many calls came in between.
 #[test]
-fn an_effect_too_many_is_seen_however_many_calls_came_between() {
+fn a_duplicate_effect_is_detected_after_any_number_of_calls() {
     let mut plan = quiet(&[("work_us", 10), ("timeout_us", 100_000), ("attempts", 2), ("backoff", 0)], &[]);
     plan.mutants = vec!["no_key".to_owned()];
     let (mix, every_us) = (vec![("charge".into(), 1)], 500);
@@ -467,7 +467,7 @@ fn run_of(mutant: &str) -> (Plan, u64) {
             ];
             // The first attempt is lost, the second waits behind a read, and nobody hears that its caller has given up.
             let calls: [Planned<'_>; 2] = [(100, C2, "charge", &[5]), (690, NodeId(3), "read", &[500])];
-            let mut plan = crate::common::quiet("rpc", Cluster { servers: 2, clients: 2 }, &settings, &calls);
+            let mut plan = runs::quiet("rpc", Cluster { servers: 2, clients: 2 }, &settings, &calls);
             plan.faults = vec![
                 at(50, Action::Cut(Cut::Links(vec![(S1, C1)]))),
                 at(650, Action::Heal(Vec::new())),
@@ -477,7 +477,7 @@ fn run_of(mutant: &str) -> (Plan, u64) {
         }
         "starts_counted" => {
             let calls: [Planned<'_>; 2] = [(100, C2, "charge", &[5]), (200, NodeId(3), "charge", &[7])];
-            let mut plan = crate::common::quiet("rpc", Cluster { servers: 2, clients: 2 }, &[("tiers", 2)], &calls);
+            let mut plan = runs::quiet("rpc", Cluster { servers: 2, clients: 2 }, &[("tiers", 2)], &calls);
             let late = ChannelPatch { delay_us: Some((300 * MS, 300 * MS)), ..ChannelPatch::default() };
             let replies = Selector { from: vec![C1], to: vec![S1], ..Selector::default() };
             plan.faults = vec![
@@ -503,7 +503,7 @@ fn every_mutant_violates_its_property_with_evidence() {
 }
 
 #[test]
-fn events_that_go_by_unchecked_leave_it_unknown() {
+fn unchecked_events_leave_the_verdicts_unknown() {
     assert_unknown_after_a_gap(&busy(RUNS[0], 1));
 }
 

@@ -1,7 +1,7 @@
 //! Measures hedging against tail latency, circuit breakers against overload, and how the adaptive rate limit finds the server's
 //! capacity. Also tests that the checkers detect violations independently.
 
-use crate::common::{Planned, at, field, others, run, workload};
+use crate::support::runs::{self, Planned, at, field, others, run, workload};
 use netsplit::base::NodeId;
 use netsplit::base::time::{MS, SECOND};
 use netsplit::contract::inspect::FieldValue;
@@ -13,7 +13,7 @@ const S1: NodeId = NodeId(0);
 const C1: NodeId = NodeId(1);
 
 fn quiet(settings: &[(&str, i64)], operations: &[Planned<'_>]) -> Plan {
-    crate::common::quiet("rpc", Cluster { servers: 1, clients: 1 }, settings, operations)
+    runs::quiet("rpc", Cluster { servers: 1, clients: 1 }, settings, operations)
 }
 
 fn number(run: &dyn Run, node: NodeId, name: &str) -> u64 {
@@ -37,7 +37,7 @@ fn tailed(settings: &[(&str, i64)]) -> Box<dyn Run> {
 }
 
 #[test]
-fn copies_bring_the_tail_down_for_a_few_per_cent_more_load() {
+fn hedging_cuts_tail_latency_for_a_few_percent_more_load() {
     let plain = tailed(&[]);
     let hedged = tailed(&[("hedge_us", 20_000), ("hedge_percentile", 95)]);
     assert!(number(&*plain, C1, "p99") > 150 * MS, "{}", number(&*plain, C1, "p99"));
@@ -50,7 +50,7 @@ fn copies_bring_the_tail_down_for_a_few_per_cent_more_load() {
 }
 
 #[test]
-fn a_copy_of_a_charge_has_one_effect() {
+fn a_hedged_charge_has_one_effect() {
     let plan = quiet(&[("hedge_us", 50_000)], &[(100, C1, "charge", &[5, 200])]);
     let run = run(&plan, SECOND);
     assert_eq!((number(&*run, C1, "attempts"), number(&*run, S1, "charges")), (3, 1));
@@ -58,7 +58,7 @@ fn a_copy_of_a_charge_has_one_effect() {
 }
 
 #[test]
-fn a_call_that_nothing_ends_is_overdue_all_the_same_and_a_pause_forgives_only_itself() {
+fn an_endless_call_is_overdue_and_a_pause_excuses_only_its_own_duration() {
     let settings = [("deadline_us", 1_500_000), ("attempts", 1_000), ("backoff", 0), ("budget_capacity_mtok", 0)];
     let mut plan = quiet(&settings, &[(100, C1, "charge", &[5])]);
     plan.faults = vec![at(50, Action::Crash(S1)), at(200, Action::Pause(C1)), at(300, Action::Resume(C1))];
@@ -99,7 +99,7 @@ fn throttled(adaptive: i64) -> Box<dyn Run> {
 }
 
 #[test]
-fn a_limit_on_the_rate_finds_what_the_server_can_do() {
+fn an_adaptive_rate_limit_finds_the_servers_capacity() {
     let (plain, limited) = (throttled(0), throttled(1));
     let share = |run: &dyn Run| number(run, S1, "turned-away") * 100 / number(run, S1, "arrived");
     assert!(share(&*plain) > 40, "{}", share(&*plain));
@@ -128,7 +128,7 @@ fn retries_in_us(settings: &[(&str, i64)], crashes: bool, at_ms: u64) -> u64 {
 
 /// AWS SDKs since November 2026: short backoff after a timeout, long after throttling, and a bounded Retry-After.
 #[test]
-fn delays_go_by_the_kind_of_failure_and_by_what_the_server_asks_for() {
+fn backoff_depends_on_the_kind_of_failure_and_on_retry_after() {
     assert_eq!(retries_in_us(&[], true, 1_100), 50 * MS);
     assert_eq!(retries_in_us(&[("retry_after_us", 3_000_000)], true, 1_100), 50 * MS, "nobody has asked for anything");
     let throttled = |asked_us| retries_in_us(&[("retry_after_us", asked_us)], false, 204);
@@ -148,7 +148,7 @@ fn a_retry_costs_more_after_a_timeout_than_after_throttling() {
 
 /// gRFC A6: INVALID_ARGUMENT does not count as a failure, so invalid requests do not throttle retries.
 #[test]
-fn a_request_that_makes_no_sense_drains_no_throttle() {
+fn an_invalid_request_costs_no_retry_tokens() {
     let nonsense = (0..8).map(|n| (100 + 50 * n, C1, "poison", &[][..]));
     let calls: Vec<Planned<'_>> = nonsense.chain([(1_000, C1, "read", &[][..])]).collect();
     let done = |all| {
@@ -163,7 +163,7 @@ fn a_request_that_makes_no_sense_drains_no_throttle() {
 
 /// The id of an earlier call, with its payload and with another one, soon and late, and after a crash.
 #[test]
-fn an_id_stands_for_one_request() {
+fn an_idempotency_key_identifies_one_request() {
     let again: &[Planned<'_>] = &[(100, C1, "charge", &[5]), (300, C1, "reuse", &[5, 1])];
     let other: &[Planned<'_>] = &[(100, C1, "charge", &[5]), (300, C1, "reuse", &[7, 1])];
     for restarts in [false, true] {
@@ -186,18 +186,17 @@ fn an_id_stands_for_one_request() {
 
 /// Each optimistic update takes effect once, despite loss, delay, duplicates and crashes.
 #[test]
-fn updates_that_look_before_they_write_are_done_once_each() {
+fn optimistic_updates_take_effect_once_each() {
     let settings = [("timeout_us", 300_000), ("deadline_us", 60_000_000), ("attempts", 1_000), ("backoff", 3), ("work_us", 0)];
     let more = [("backoff_base_us", 10_000), ("backoff_cap_us", 2_000_000), ("budget_capacity_mtok", 0)];
     let breaker = [("breaker_percent", 60), ("breaker_least", 10), ("breaker_rest_us", 200_000), ("hedge_us", 100_000)];
     let (mut ok, mut changed) = (0, 0);
     for (seed, extra) in (0..3).flat_map(|seed| [(seed, &[][..]), (seed, &breaker[..])]) {
-        let mut plan =
-            crate::common::quiet("rpc", Cluster { servers: 1, clients: 8 }, &[&settings[..], &more, extra].concat(), &[]);
+        let mut plan = runs::quiet("rpc", Cluster { servers: 1, clients: 8 }, &[&settings[..], &more, extra].concat(), &[]);
         plan.seed = seed;
-        plan.network.default = crate::common::rough(100_000);
+        plan.network.default = runs::rough(100_000);
         plan.workload.generator = Some(workload(200 * MS, 3 * SECOND, &[("update", 3), ("read", 1)]));
-        plan.faults = crate::common::trouble(&plan, 25 * SECOND);
+        plan.faults = runs::trouble(&plan, 25 * SECOND);
         let run = run(&plan, 60 * SECOND);
         assert_eq!(others(&*run, Status::Holds), Vec::<String>::new(), "seed {seed}, {extra:?}");
         ok += run.operations_with("ok");
@@ -209,14 +208,13 @@ fn updates_that_look_before_they_write_are_done_once_each() {
 
 /// An update that finds the row as it saw it adds one; one that comes too late looks again.
 #[test]
-fn who_comes_too_late_looks_again() {
+fn a_conflicting_update_reads_again() {
     let calls: &[Planned<'_>] = &[(100, C1, "update", &[]), (100, C1, "update", &[]), (300, C1, "read", &[])];
     let run = run(&quiet(&[("backoff", 0)], calls), SECOND);
     assert_eq!((number(&*run, S1, "value"), number(&*run, S1, "updates"), number(&*run, S1, "changed")), (2, 3, 1));
     assert_eq!((number(&*run, C1, "attempts"), run.operations_with("ok")), (7, 3));
     assert_eq!(others(&*run, Status::Holds), Vec::<String>::new());
-    let mut behind =
-        crate::common::quiet("rpc", Cluster { servers: 2, clients: 1 }, &[("tiers", 2)], &[(100, NodeId(2), "update", &[])]);
+    let mut behind = runs::quiet("rpc", Cluster { servers: 2, clients: 1 }, &[("tiers", 2)], &[(100, NodeId(2), "update", &[])]);
     let Err(wrong) = netsplit::systems::open(&behind) else { panic!("tiers between pass on one message at a time") };
     assert_eq!(wrong.place, "workload.operations[0]");
     behind.workload.operations.clear();

@@ -1,6 +1,8 @@
 //! The Plot view agrees with the run, and its labels fit every size.
 
-use crate::legible::assert_legible;
+use crate::support::lab::{seek, session_of};
+use crate::support::legibility::assert_legible;
+use crate::support::scenarios::plan_of;
 use netsplit::base::NodeId;
 use netsplit::base::time::{MS, SECOND};
 use netsplit::drawing::layout::ViewOptions;
@@ -8,16 +10,10 @@ use netsplit::drawing::scene::{Dash, Form, Role, Scene, Shape};
 use netsplit::lab::playback::{Goals, Playback};
 use netsplit::scenario::library;
 use netsplit::sim::plan::{Action, Plan, PlannedAction, Setting};
-use netsplit::systems::open;
 use netsplit::systems::rpc::requests::{load_of, requests_of};
-use netsplit::timeline::{self, Session};
 use netsplit::words::Lang;
 
 const S1: NodeId = NodeId(0);
-
-fn plan_of(id: &str) -> Plan {
-    library::compiled(id).expect("a scenario").expect("it compiles").plan
-}
 
 /// 80 calls per second for a capacity of 100, with up to four attempts each. The server is paused from 10 s to 13 s.
 fn storm(settings: &[(&str, i64)]) -> Plan {
@@ -30,10 +26,8 @@ fn storm(settings: &[(&str, i64)]) -> Plan {
 }
 
 fn played(plan: Plan, lang: Lang, at_us: u64) -> Playback {
-    let session = Session::open(plan, timeline::Config::default(), open).expect("the plan opens");
-    let mut lab = Playback::new(session, lang, Goals::default(), 33.0);
-    lab.seek_time(at_us);
-    lab.work(&mut |_| false);
+    let mut lab = Playback::new(session_of(plan), lang, Goals::default(), 33.0);
+    seek(&mut lab, at_us);
     lab
 }
 

@@ -1,6 +1,6 @@
 //! Middle tiers forward deadlines, ids and rejections so that a chain behaves like one server. Also covers rejected hedges.
 
-use crate::common::{Planned, at, field, others, rough, run, trouble, workload};
+use crate::support::runs::{self, Planned, at, field, others, rough, run, trouble, workload};
 use netsplit::base::NodeId;
 use netsplit::base::time::{MS, SECOND};
 use netsplit::contract::inspect::FieldValue;
@@ -17,7 +17,7 @@ fn quiet(tiers: u16, settings: &[(&str, i64)], operations: &[(u64, u16, &str, &[
     let all = [&[("tiers", i64::from(tiers))], settings].concat();
     let operations: Vec<Planned<'_>> =
         operations.iter().map(|(at_ms, client, verb, args)| (*at_ms, client_of(tiers, *client), *verb, *args)).collect();
-    crate::common::quiet("rpc", Cluster { servers: tiers, clients: 2 }, &all, &operations)
+    runs::quiet("rpc", Cluster { servers: tiers, clients: 2 }, &all, &operations)
 }
 
 fn client_of(tiers: u16, n: u16) -> NodeId {
@@ -40,7 +40,7 @@ fn assert_holds(run: &dyn Run) {
 
 /// The last tier remembers a result while the caller may retry, and not only while the tier before it may.
 #[test]
-fn what_was_done_behind_a_tier_is_known_while_its_caller_may_ask() {
+fn a_tier_remembers_a_result_while_its_caller_may_retry() {
     let settings = [("timeout_us", 500_000), ("backoff", 1), ("backoff_base_us", 2_000_000), ("dedup_window_us", 0)];
     for tiers in [1, 2, 4] {
         let mut plan = quiet(tiers, &settings, &[(100, 1, "charge", &[5])]);
@@ -70,7 +70,7 @@ fn cancellation_reaches_every_tier() {
 
 /// A tier reports an unreachable next tier before the caller times out, and the caller's breaker counts it.
 #[test]
-fn a_tier_says_in_time_that_nobody_answers_it() {
+fn a_tier_reports_a_downstream_timeout_before_the_deadline() {
     let settings =
         [("timeout_us", 500_000), ("deadline_us", 2_000_000), ("breaker_percent", 50), ("breaker_least", 2), ("attempts", 1)];
     let charge: &[u64] = &[5, 2_000];
@@ -85,7 +85,7 @@ fn a_tier_says_in_time_that_nobody_answers_it() {
 
 /// A read that times out downstream is not reported as overload.
 #[test]
-fn silence_behind_a_tier_is_no_throttling() {
+fn a_downstream_timeout_is_not_throttling() {
     let mut plan = quiet(2, &[("timeout_us", 500_000), ("adaptive", 1), ("attempts", 2)], &[(100, 1, "read", &[])]);
     plan.faults = vec![at(50, Action::Crash(S2))];
     let run = run(&plan, 5 * SECOND);
@@ -94,7 +94,7 @@ fn silence_behind_a_tier_is_no_throttling() {
 
 /// The last tier's Retry-After reaches the client.
 #[test]
-fn what_the_last_tier_asks_for_is_passed_on() {
+fn retry_after_propagates_from_the_last_tier() {
     let settings = [("retry_after_us", 2_000_000), ("queue_capacity", 1), ("backoff", 1), ("attempts", 2)];
     let calls: [(u64, u16, &str, &[u64]); 3] = [(100, 2, "read", &[900]), (150, 2, "read", &[900]), (200, 1, "charge", &[5])];
     let run = run(&quiet(2, &settings, &calls), 208 * MS);
@@ -141,7 +141,7 @@ fn a_tier_uses_no_id_twice() {
 
 /// An unreachable tier counts as a transient error rather than throttling (AWS SDKs since November 2026).
 #[test]
-fn silence_behind_a_tier_costs_what_silence_does() {
+fn a_downstream_timeout_costs_the_retry_tokens_of_a_timeout() {
     let tokens = |settings: &[(&str, i64)]| {
         let mut plan = quiet(2, &[&[("timeout_us", 500_000)], settings].concat(), &[(100, 1, "read", &[])]);
         plan.faults = vec![at(50, Action::Crash(S2))];
@@ -155,7 +155,7 @@ fn silence_behind_a_tier_costs_what_silence_does() {
 
 /// A tier does not forward a duplicate of an attempt it rejected, even once the next tier has room.
 #[test]
-fn what_was_turned_away_further_on_is_not_done_after_all() {
+fn a_request_rejected_downstream_has_no_later_effect() {
     let mut turned_away = 0;
     for seed in 0..8 {
         let mut plan = quiet(2, &[("attempts", 1), ("queue_capacity", 1), ("work_us", 30_000)], &[]);
@@ -198,7 +198,7 @@ fn callers_of_every_kind_are_served_through_tiers() {
 
 /// A rejected hedge says nothing about the first attempt, which is still running.
 #[test]
-fn a_copy_that_is_refused_ends_nothing_while_the_first_is_under_way() {
+fn a_rejected_hedge_does_not_end_the_original_attempt() {
     for attempts in [2, 3] {
         let settings = [("hedge_us", 50_000), ("attempts", attempts), ("queue_capacity", 1), ("backoff", 0)];
         let plan = quiet(1, &settings, &[(100, 2, "read", &[300]), (110, 1, "read", &[10])]);

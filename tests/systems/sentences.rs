@@ -1,35 +1,27 @@
 //! The sentences of built-in scenarios say what happens in their runs, also where a broken rule makes the usual one untrue.
 
-use crate::common::{at, quiet};
-use crate::legible::texts;
+use crate::support::lab::{lab_of, seek};
+use crate::support::runs::{at, quiet};
+use crate::support::scenarios::built_in;
+use crate::support::scenes::texts;
 use netsplit::base::{Level, NodeId};
 use netsplit::drawing::layout::ViewOptions;
-use netsplit::lab::playback::{Goals, Playback};
+use netsplit::lab::playback::Playback;
+use netsplit::scenario::library;
 use netsplit::scenario::verify::with_steps;
-use netsplit::scenario::{compile, library};
-use netsplit::sim::plan::{Action, Cluster, Cut, Plan};
-use netsplit::systems::{info, open};
-use netsplit::timeline::{self, Session};
-use netsplit::words::Lang;
+use netsplit::sim::plan::{Action, Cluster, Cut};
 
 /// A scenario at its start, with its steps planned, and the time of its end in microseconds.
 fn performed(id: &str) -> (Playback, u64) {
-    let scenario = library::find(id).expect("it is built in");
-    let compiled = compile(scenario, info(&scenario.system).expect("its system")).expect("it compiles");
+    let compiled = built_in(id);
     let plan = with_steps(&compiled).expect("its steps can be performed");
-    (playback(plan), compiled.lesson.end_us)
-}
-
-fn playback(plan: Plan) -> Playback {
-    let session = Session::open(plan, timeline::Config::default(), open).expect("the plan is fine");
-    Playback::new(session, Lang::En, Goals::default(), 1.0)
+    (lab_of(plan), compiled.lesson.end_us)
 }
 
 /// The key events and the verdicts of a scenario, with its steps performed.
 fn told(id: &str) -> Vec<String> {
     let (mut lab, end_us) = performed(id);
-    lab.seek_time(end_us);
-    lab.work(&mut |_| false);
+    seek(&mut lab, end_us);
     let events = lab.recent(Level::Story, 1_000).into_iter().map(|event| event.text);
     events.chain(lab.verdicts().into_iter().map(|verdict| verdict.text)).collect()
 }
@@ -79,7 +71,7 @@ fn an_event_under_a_broken_rule_does_not_claim_what_the_correct_rule_ensures() {
 }
 
 #[test]
-fn a_change_of_members_is_told_in_voters_and_not_in_servers() {
+fn a_change_of_members_is_described_in_voters_and_not_in_servers() {
     assert_told(&[
         ("raft/replace-a-server", "You ask S1 to replace S1 with S4."),
         ("raft/replace-a-server", "S1 commits entry 10, counting copies on 2 of 3 voters"),
@@ -116,9 +108,8 @@ fn no_timer_says_what_the_next_line_denies() {
 #[test]
 fn a_server_that_was_down_restarts_without_a_role() {
     for (system, settings) in [("paxos", &[("mode", 1)][..]), ("raft", &[])] {
-        let mut lab = playback(quiet(system, Cluster { servers: 3, clients: 1 }, settings, &[]));
-        lab.seek_time(1_000_000);
-        lab.work(&mut |_| false);
+        let mut lab = lab_of(quiet(system, Cluster { servers: 3, clients: 1 }, settings, &[]));
+        seek(&mut lab, 1_000_000);
         let servers = || (0..3).map(NodeId);
         for action in servers().map(Action::Crash).chain(servers().map(|node| Action::Restart { node, empty: false })) {
             lab.act(action).expect("the action is possible");
@@ -142,15 +133,13 @@ fn a_side_does_not_count_a_server_that_runs_without_taking_part() {
         let (node, side) = (NodeId(0), vec![NodeId(0), NodeId(1)]);
         let faults = [Action::Crash(node), Action::Restart { node, empty: true }, Action::Cut(Cut::Islands(vec![side]))];
         plan.faults = faults.into_iter().zip(10..).map(|(fault, at_ms)| at(at_ms, fault)).collect();
-        let mut lab = playback(plan);
-        lab.seek_time(50_000);
-        lab.work(&mut |_| false);
+        let mut lab = lab_of(plan);
+        seek(&mut lab, 50_000);
         // In this layout the stores have the shared view, too.
         let options =
             ViewOptions { layout: netsplit::drawing::layout::LayoutKind::TwoSites, ..ViewOptions::sized(1140.0, 600.0) };
         let scene = lab.scene("cluster", &options).expect("every system has this view");
-        let shares: Vec<&str> =
-            texts(&scene).into_iter().map(|(text, _)| text).filter(|text| text.ends_with("majority")).collect();
+        let shares: Vec<&str> = texts(&scene).into_iter().filter(|text| text.ends_with("majority")).collect();
         assert_eq!(shares, ["1 of 3 taking part: no majority", &format!("{other_side}: no majority")], "{system}");
     }
 }

@@ -1,6 +1,6 @@
 //! The AP store: convergence and session guarantees under random faults, and each mechanism alone.
 
-use crate::common::{Planned, assert_unknown_after_a_gap, at, field, others, quiet, rough, run, trouble, workload};
+use crate::support::runs::{Planned, assert_unknown_after_a_gap, at, field, others, quiet, rough, run, trouble, workload};
 use netsplit::base::NodeId;
 use netsplit::base::random::{Purpose, Sequence};
 use netsplit::base::time::{MS, SECOND};

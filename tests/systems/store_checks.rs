@@ -1,6 +1,6 @@
 //! The stores' checks rely neither on the cores' decisions nor on their memory, and do not contradict the judge.
 
-use crate::common::{Planned, at, quiet, run};
+use crate::support::runs::{Planned, at, quiet, run};
 use netsplit::base::NodeId;
 use netsplit::base::random::Sequence;
 use netsplit::base::time::SECOND;

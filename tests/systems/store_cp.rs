@@ -1,6 +1,6 @@
 //! The CP store, and what both stores share: settings, requests and the count of stale reads.
 
-use crate::common::{Planned, assert_unknown_after_a_gap, at, others, quiet, rough, run, workload};
+use crate::support::runs::{Planned, assert_unknown_after_a_gap, at, others, quiet, rough, run, workload};
 use netsplit::base::time::{MS, SECOND};
 use netsplit::base::{EventId, NodeId};
 use netsplit::contract::verdict::Status;

@@ -1,6 +1,6 @@
 //! An AP store with more than N replicas: forwarded writes and stand-ins.
 
-use crate::common::{Planned, at, field, others, quiet, rough, run, trouble};
+use crate::support::runs::{Planned, at, field, others, quiet, restart, rough, run, trouble};
 use netsplit::base::NodeId;
 use netsplit::base::time::SECOND;
 use netsplit::contract::inspect::FieldValue;
@@ -34,10 +34,6 @@ fn results(plan: &Plan) -> Vec<String> {
 /// The last result, in version 1 and today.
 fn then_and_now(plan: &Plan) -> [String; 2] {
     [&as_of(plan.clone(), 1), plan].map(|plan| results(plan).pop().expect("a request"))
-}
-
-fn restart(node: NodeId) -> Action {
-    Action::Restart { node, empty: false }
 }
 
 #[test]

@@ -1,5 +1,6 @@
 //! The world with real Raft nodes in it: determinism, faults, chosen steps.
 
+use crate::support::runs::run_until;
 use netsplit::base::{Chunked, EventId, NodeId, Note, time::SECOND};
 use netsplit::contract::inspect::NodeStatus;
 use netsplit::contract::run::Run;
@@ -36,12 +37,6 @@ impl Sink for Collect {
     }
 }
 
-fn run_until(run: &mut dyn Run, at_us: u64, sink: &mut dyn Sink) {
-    while run.next_due_us().is_some_and(|due| due <= at_us) {
-        run.step(sink);
-    }
-}
-
 fn leaders(run: &dyn Run) -> Vec<NodeId> {
     let leads = |node: &netsplit::contract::inspect::NodeView| node.role.name() == "leader" && node.status == NodeStatus::Running;
     run.nodes().iter().filter(|node| leads(node)).map(|node| node.id).collect()
@@ -72,7 +67,7 @@ fn the_same_plan_gives_the_same_run_and_another_seed_another() {
 }
 
 #[test]
-fn a_clone_goes_its_own_way_and_the_original_does_not_notice() {
+fn a_clone_is_independent_of_its_original() {
     let mut original = open(&plan(3)).unwrap();
     run_until(original.as_mut(), 2 * SECOND, &mut NoTrace);
     let mut clone = original.boxed_clone();
@@ -145,7 +140,7 @@ fn any_enabled_item_can_be_chosen_and_time_never_goes_back() {
 }
 
 #[test]
-fn what_is_refused_changes_nothing() {
+fn a_refused_action_changes_nothing() {
     let mut run = open(&plan(9)).unwrap();
     run_until(run.as_mut(), SECOND, &mut NoTrace);
     let before = (run.run_fingerprint(), run.state_fingerprint(), run.executed());

@@ -32,7 +32,7 @@ fn predicates_read_as_they_are_written() {
 }
 
 #[test]
-fn there_are_several_ways_to_say_the_same() {
+fn equivalent_spellings_parse_equally() {
     for (text, same) in [
         ("any node with role=leader", "1 server with role = leader"),
         ("no event raft.becomes-leader", "exactly 0 x event raft.becomes-leader"),
@@ -54,7 +54,7 @@ fn check(text: &str, column: u32, hint: &str) {
 }
 
 #[test]
-fn what_is_wrong_has_a_column_and_a_hint() {
+fn a_parse_error_has_a_column_and_a_hint() {
     check("", 1, "for example");
     check("S9.role = leader", 1, "S1 to S5; clients are client 1 to client 2");
     check("S1.role leader", 9, "compare the field");
@@ -109,7 +109,7 @@ fn predicates() -> impl Strategy<Value = Predicate> {
 
 proptest! {
     #[test]
-    fn the_text_of_a_predicate_gives_it_back(predicate in predicates()) {
+    fn a_predicate_round_trips_as_text(predicate in predicates()) {
         let text = Shown { predicate: &predicate, cluster: &CLUSTER }.to_string();
         prop_assert_eq!(parse(&text, CLUSTER), Ok(predicate), "{}", text);
     }

@@ -353,7 +353,7 @@ mod tests {
     }
 
     #[test]
-    fn kinds_exclude_each_other_and_say_where() {
+    fn conflicting_clock_kinds_are_refused_with_their_position() {
         let mode = |settings: &[(&str, i64)]| mode(&plan(settings));
         assert_eq!(mode(&[("sync", 1)]).unwrap(), Mode::Sync);
         assert!(matches!(mode(&[("hybrid", 1), ("itc", 1)]), Ok(Mode::Processes(Carried { vector: false, itc: true, .. }))));
@@ -363,7 +363,7 @@ mod tests {
     }
 
     #[test]
-    fn bad_settings_are_told_with_their_place_and_a_hint() {
+    fn bad_settings_are_reported_with_their_position_and_a_hint() {
         let refused = |settings: &[(&str, i64)]| config(&plan(settings)).unwrap_err();
         assert_eq!(refused(&[("every_us_min", 5), ("every_us_max", 4)]).place, "settings.every_us_min");
         assert_eq!(refused(&[("members", 4), ("itc", 1)]).place, "settings.members");

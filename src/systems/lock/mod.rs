@@ -346,7 +346,7 @@ mod tests {
     }
 
     #[test]
-    fn bad_settings_are_told_with_their_place_and_a_hint() {
+    fn bad_settings_are_reported_with_their_position_and_a_hint() {
         let refused =
             |settings: &[(&str, i64)]| super::super::open(&plan(settings)).err().expect("these settings cannot work together");
         for (settings, place) in [
@@ -380,7 +380,7 @@ mod tests {
     }
 
     #[test]
-    fn operations_say_what_they_take() {
+    fn operations_validate_their_arguments() {
         let locks = Locks::deploy(&plan(&[])).unwrap();
         let parse = |verb: &str, args: &[u64]| {
             locks.parse(&Operation { verb: verb.into(), key: "x".into(), args: args.to_vec(), target: None })

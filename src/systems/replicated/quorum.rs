@@ -224,7 +224,7 @@ mod tests {
     }
 
     #[test]
-    fn what_no_set_can_hold_is_not_taken_in() {
+    fn an_out_of_range_member_is_not_inserted() {
         let mut set = NodeSet::new();
         assert!(!set.insert(NodeId(NodeSet::MAX_NODES)) && !set.insert(NodeId(u16::MAX)));
         assert!(set.is_empty() && !set.contains(NodeId(u16::MAX)) && set.without(NodeId(u16::MAX)).is_empty());

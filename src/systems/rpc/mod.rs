@@ -363,7 +363,7 @@ mod tests {
     }
 
     #[test]
-    fn bad_settings_are_told_with_their_place_and_a_hint() {
+    fn bad_settings_are_reported_with_their_position_and_a_hint() {
         let refused = |settings: &[(&str, i64)]| super::super::open(&plan(settings)).err().expect("it cannot work");
         for (settings, place) in [
             (&[("attempts", 0)][..], "settings.attempts"),
@@ -413,7 +413,7 @@ mod tests {
     }
 
     #[test]
-    fn operations_say_what_they_take() {
+    fn operations_validate_their_arguments() {
         let calls = Calls::deploy(&plan(&[])).unwrap();
         let parse = |verb: &str, args: &[u64]| {
             calls.parse(&Operation { verb: verb.into(), key: "x".into(), args: args.to_vec(), target: None })

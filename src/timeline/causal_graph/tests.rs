@@ -179,7 +179,7 @@ proptest! {
     }
 
     #[test]
-    fn a_chain_is_a_way_and_no_way_is_shorter((lanes, events) in traces()) {
+    fn a_causal_chain_is_a_shortest_path((lanes, events) in traces()) {
         let events = &events[..events.len().min(18)];
         let graph = graph_of(lanes, events);
         for (from, to) in (0..graph.len()).flat_map(|from| (0..graph.len()).map(move |to| (from, to))) {
@@ -250,7 +250,7 @@ proptest! {
     }
 
     #[test]
-    fn patterns_are_found_where_trying_everything_finds_them((lanes, events) in traces(), which in 0usize..9) {
+    fn pattern_search_agrees_with_brute_force((lanes, events) in traces(), which in 0usize..9) {
         let events = &events[..events.len().min(16)];
         let graph = graph_of(lanes, events);
         let (of, messages): (Vec<u16>, Vec<(usize, usize)>) = [
@@ -298,7 +298,7 @@ proptest! {
     }
 
     #[test]
-    fn slices_build_what_one_piece_builds((lanes, events) in given(), budget in 1u32..40) {
+    fn a_sliced_build_equals_an_unsliced_one((lanes, events) in given(), budget in 1u32..40) {
         let whole = imported_of(lanes, &events).finish();
         let mut building = imported_of(lanes, &events).build();
         let (mut read, mut drawn) = (0, 0);
@@ -392,7 +392,7 @@ fn long_messages_are_found_across_blocks() {
 }
 
 #[test]
-fn a_circle_is_refused_and_names_an_event_in_it() {
+fn a_cycle_is_refused_and_one_of_its_events_is_named() {
     let mut imported = Foreign::new();
     let lanes = [imported.lane("A").unwrap(), imported.lane("B").unwrap()];
     imported.event(lanes[0], &[3], None, 0).unwrap();
@@ -438,7 +438,7 @@ fn a_million_events_stay_far_below_a_hundred_megabytes() {
 }
 
 #[test]
-fn drawings_that_are_no_pattern_are_refused() {
+fn invalid_patterns_are_refused() {
     assert_eq!(Motif::new(vec![], vec![]), Err(NoMotif::Empty));
     assert_eq!(Motif::new(vec![0; 13], vec![]), Err(NoMotif::TooLarge));
     assert_eq!(Motif::new(vec![0, 1], vec![]), Err(NoMotif::Apart));

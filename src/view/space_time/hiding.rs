@@ -103,7 +103,7 @@ mod tests {
     }
 
     #[test]
-    fn what_comes_while_it_is_looked_for_is_found_too() {
+    fn events_added_during_a_search_are_found() {
         let hidden = [false, true, false];
         let (early, whole) = (late(700), late(1_001));
         let mut hiding = Hiding::default();
@@ -114,7 +114,7 @@ mod tests {
     }
 
     #[test]
-    fn slices_find_what_is_found_in_one_piece_and_end() {
+    fn a_sliced_search_terminates_and_equals_an_unsliced_one() {
         let (graph, hidden) = (ring(20_000), [false, true, false]);
         let expected = through(&graph, &hidden);
         assert!(expected.len() > 6_000);

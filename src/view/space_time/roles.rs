@@ -17,7 +17,7 @@ mod tests {
     use crate::systems::rpc::core as rpc;
 
     #[test]
-    fn only_who_waits_for_a_leader_stands_for_election() {
+    fn only_a_server_that_awaits_a_leader_is_shown_as_a_candidate() {
         let role = |kind| role_of(&Note { kind, args: [7; Note::MAX_ARGS] });
         assert_eq!(role(&raft::notes::TIMES_OUT), Some(('C', Fill::Half, 7)));
         assert_eq!(role(&rpc::notes::TIMES_OUT), None);

@@ -1,6 +1,6 @@
 //! Seeded histories of a transactional database that is correct, except for the faults asked for.
 
-use crate::generator::Random;
+use crate::judge::generator::Random;
 use netsplit::judge::{Call, History, Operation, Outcome, Value};
 use std::collections::BTreeMap;
 

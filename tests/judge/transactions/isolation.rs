@@ -2,7 +2,7 @@
 
 use super::database::{Workload, generate};
 use super::{long, steps};
-use crate::generator::Random;
+use crate::judge::generator::Random;
 use netsplit::judge::{Budget, Call, History, Isolation, Judgment, Labels, Model, Operation, Outcome, Value, judge};
 use netsplit::view::history::{Judged, Report};
 use netsplit::words::Lang;

@@ -3,7 +3,7 @@
 mod database;
 mod isolation;
 
-use crate::generator::Random;
+use crate::judge::generator::Random;
 use database::{FAULTS, Fault, Shape, Workload, generate};
 use netsplit::judge::{Budget, Call, History, Judgment, Model, ModelStatus, Monitor, Operation, Outcome, Reason, Value, judge};
 use std::collections::BTreeMap;

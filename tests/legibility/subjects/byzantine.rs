@@ -1,18 +1,18 @@
 //! A leader's two faces, the phases of PBFT's first request, and the cost of a decision.
 
-use crate::decisive::shows;
-use crate::{WINDOWS, faults};
+use crate::legibility::WINDOWS;
+use crate::legibility::decisive::shows;
+use crate::support::lab::{seek, session_of};
+use crate::support::legibility::text_faults;
 use netsplit::base::RunSide;
 use netsplit::drawing::layout::ViewOptions;
 use netsplit::drawing::scene::{Form, Scene};
 use netsplit::lab::playback::Playback;
 use netsplit::scenario::file;
-use netsplit::systems::open;
-use netsplit::timeline::Session;
 use netsplit::words::Lang;
 
 /// A run at a moment. A message takes 20 ms.
-fn lab_at(system: &str, servers: u16, plan: &str, ms: u64) -> Playback {
+fn lab_from(system: &str, servers: u16, plan: &str, ms: u64) -> Playback {
     let text = format!(
         r#"id = "{system}/test"
         system = "{system}"
@@ -26,10 +26,8 @@ fn lab_at(system: &str, servers: u16, plan: &str, ms: u64) -> Playback {
         {plan}"#
     );
     let (_, scenario) = file::read("test.toml", &text).expect("it compiles");
-    let session = Session::open(scenario.plan.clone(), Default::default(), open).expect("it opens");
-    let mut lab = Playback::of_lesson(session, Lang::En, scenario);
-    lab.seek_time(ms * 1_000);
-    lab.work(&mut |_| false);
+    let mut lab = Playback::of_lesson(session_of(scenario.plan.clone()), Lang::En, scenario);
+    seek(&mut lab, ms * 1_000);
     lab
 }
 
@@ -42,7 +40,7 @@ fn legible(lab: &Playback, view: &str) -> Scene {
     });
     let mut scenes = Vec::from_iter(scenes);
     for scene in &scenes {
-        assert_eq!(faults::of(scene), [""; 0], "{} wide: {}", scene.width, scene.label);
+        assert_eq!(text_faults(scene), [""; 0], "{} wide: {}", scene.width, scene.label);
     }
     scenes.swap_remove(0)
 }
@@ -66,7 +64,7 @@ fn honest_servers_disagree_only_if_both_faces_have_a_majority() {
                 {{ at = "310 ms", client = "client 2", ask = "put y 8", of = "S1" }},
             ]"#
         );
-        let [sent, ended, crashed] = [360, 500, 520].map(|ms| legible(&lab_at("raft", servers, &plan, ms), "cluster"));
+        let [sent, ended, crashed] = [360, 500, 520].map(|ms| legible(&lab_from("raft", servers, &plan, ms), "cluster"));
         assert!(shows(&sent, &format!("Face 2 tells {told}"), false) && !shows(&sent, "≠", false), "{second}");
         assert_eq!(shows(&ended, "≠", false), is_split, "{second}");
         assert!(!shows(&crashed, "tells", false), "{second}");
@@ -78,7 +76,7 @@ const PAYMENT: &str = r#"operations = [{ at = "10 ms", client = "client 2", ask 
 #[test]
 fn each_phase_keeps_an_arrow_for_every_message_that_has_arrived() {
     let arrows = |plan: &str, ms| {
-        let scene = legible(&lab_at("pbft", 7, plan, ms), "phases");
+        let scene = legible(&lab_from("pbft", 7, plan, ms), "phases");
         let [first, second, third] = [0, 1, 2].map(|n| scene.find(&format!("phase:{n}")).expect("a phase").bounds());
         let heads = || scene.shapes.iter().filter(|it| matches!(&it.form, Form::Polygon { points } if points.len() == 3));
         let counts = [first, second, third].map(|it| heads().filter(|head| (it.0..it.2).contains(&head.bounds().2)).count());
@@ -92,7 +90,7 @@ fn each_phase_keeps_an_arrow_for_every_message_that_has_arrived() {
 
 #[test]
 fn blocks_have_pins_only_where_replicas_can_differ_and_count_the_first_requests_blocks() {
-    let scene = |plan: &str, ms| legible(&lab_at("hotstuff", 4, &format!("{PAYMENT}\n{plan}"), ms), "blocks");
+    let scene = |plan: &str, ms| legible(&lab_from("hotstuff", 4, &format!("{PAYMENT}\n{plan}"), ms), "blocks");
     let [early, late] = [120, 280].map(|ms| scene("", ms));
     assert!(!shows(&early, "took", false) && shows(&late, "B took four blocks", true) && !shows(&late, "lock", false));
     assert!(shows(&scene(r#"faults = [{ at = "1 ms", do = { cut = { isolate = "R3" } } }]"#, 280), "lock", false));
@@ -101,7 +99,7 @@ fn blocks_have_pins_only_where_replicas_can_differ_and_count_the_first_requests_
 #[test]
 fn the_messages_of_a_decision_follow_each_protocols_formula() {
     for n in [4, 9, 31] {
-        let lab = lab_at("hotstuff", n, &format!("{PAYMENT}\nsecond = {{ system = \"pbft\" }}"), 280);
+        let lab = lab_from("hotstuff", n, &format!("{PAYMENT}\nsecond = {{ system = \"pbft\" }}"), 280);
         let [hotstuff, pbft] = RunSide::BOTH.map(|run| lab.with_focus(run, |lab| legible(lab, "cluster")));
         assert!(shows(&hotstuff, &format!("{} messages per decision", 8 * (n - 1)), false), "{n}");
         assert!(shows(&hotstuff, &format!("{0} × Proposal {0} × Vote", 4 * (n - 1)), false), "{n}");

@@ -1,6 +1,7 @@
 //! The illustrations on the course's cards are simple and distinct, and agree with their lessons.
 
-use crate::faults;
+use crate::support::legibility::text_faults;
+use crate::support::scenarios::{built_in, plan_with_steps};
 use netsplit::drawing::scene::Scene;
 use netsplit::lab::pictures::{Kind, Still};
 use netsplit::scenario::library;
@@ -10,7 +11,7 @@ use std::collections::BTreeSet;
 
 /// A scenario's illustration at its size in the course.
 fn drawn(id: &str) -> Scene {
-    let scenario = library::compiled(id).unwrap().unwrap();
+    let scenario = built_in(id);
     let scene = Still::of(&scenario, Kind::Teaser).unwrap().scene(Kind::Teaser, Lang::En, (160, 100));
     scene.unwrap_or_else(|| panic!("{id}: an item in cards.txt is malformed"))
 }
@@ -49,7 +50,7 @@ fn every_card_fills_its_picture_and_can_be_read() {
         {
             found.push(format!("{id}: covers {left} {top} to {right} {bottom}"));
         }
-        found.extend(faults::of(&scene).iter().map(|fault| format!("{id}: {fault}")));
+        found.extend(text_faults(&scene).iter().map(|fault| format!("{id}: {fault}")));
     }
     assert!(found.is_empty(), "{found:#?}");
 }
@@ -59,7 +60,7 @@ fn a_card_shows_all_servers_or_none_and_only_its_lessons_faults() {
     let signs =
         [("crash", "Crash"), ("pause", "Pause"), ("cut", "Cut"), ("lost", "Drop"), ("skew", "Clock"), ("traitor", "Traitor")];
     for (Scenario { id, system, .. }, items) in entries() {
-        let plan = netsplit::scenario::verify::with_steps(&library::compiled(id).unwrap().unwrap()).unwrap();
+        let plan = plan_with_steps(id);
         // The last server of a lock's plan is the storage.
         let servers = usize::from(plan.cluster.servers) - usize::from(system == "lock");
         let in_all_runs = servers * (1 + usize::from(plan.second.is_some()));

@@ -1,16 +1,16 @@
 //! The clocks off their lessons' paths: the lines of hybrid clocks, and free play with taps, partitions and crashes.
 
-use crate::{WINDOWS, decisive, faults, write_sheet};
+use crate::legibility::{WINDOWS, decisive, write_sheet};
+use crate::support::lab::{lab_of, seek};
+use crate::support::legibility::text_faults;
+use crate::support::scenarios::{from_toml, plan_with_steps};
 use netsplit::base::NodeId;
 use netsplit::drawing::geometry::Point;
 use netsplit::drawing::layout::ViewOptions;
 use netsplit::drawing::scene::{Form, Scene};
-use netsplit::lab::playback::{Goals, Playback};
-use netsplit::scenario::verify::with_steps;
-use netsplit::scenario::{file, library};
+use netsplit::lab::playback::Playback;
+use netsplit::scenario::file;
 use netsplit::sim::plan::{Action, Cut, Plan};
-use netsplit::systems::open;
-use netsplit::timeline::Session;
 use netsplit::words::Lang;
 
 /// Drifting and jumping clocks, a crash and a partition.
@@ -30,22 +30,13 @@ faults = [
     { at = "1500 ms", do = { cut = { isolate = "S1" } } },
 ]"#;
 
-pub(super) fn opened(plan: Plan) -> Playback {
-    Playback::new(Session::open(plan, Default::default(), open).expect("it opens"), Lang::En, Goals::default(), 1.0)
-}
-
-pub(super) fn performed(id: &str) -> Plan {
-    with_steps(&library::compiled(id).expect("it exists").expect("it compiles")).expect("it runs")
-}
-
 pub(super) fn free_play(system: &str) -> Playback {
     let text = std::fs::read_to_string(format!("{}/src/systems/{system}/free-play.toml", env!("CARGO_MANIFEST_DIR")));
-    opened(file::read(system, &text.expect("it has one")).expect("it compiles").1.plan)
+    lab_of(file::read(system, &text.expect("it has one")).expect("it compiles").1.plan)
 }
 
-pub(super) fn seek(lab: &mut Playback, at_ms: u64) {
-    lab.seek_time(at_ms * 1_000);
-    lab.work(&mut |_| false);
+pub(super) fn seek_ms(lab: &mut Playback, at_ms: u64) {
+    seek(lab, at_ms * 1_000);
 }
 
 /// The English pictures in all windows. No text in either language may have a fault.
@@ -55,7 +46,7 @@ pub(super) fn legible(lab: &Playback, view: &str, name: &str) -> [Scene; 4] {
         let options = |(width, height)| ViewOptions { lang, verdicts_elsewhere: true, ..ViewOptions::sized(width, height) };
         let scenes = WINDOWS.map(|window| lab.scene(view, &options(window.whole)).expect("the view exists"));
         write_sheet(&format!("{name}.{lang:?}"), &scenes);
-        assert_eq!(scenes.iter().flat_map(faults::of).collect::<Vec<_>>(), [""; 0], "{name}");
+        assert_eq!(scenes.iter().flat_map(text_faults).collect::<Vec<_>>(), [""; 0], "{name}");
         scenes
     });
     english
@@ -68,13 +59,13 @@ fn tap(verb: &str, node: u16, args: &[u64]) -> Action {
 #[test]
 fn a_server_that_is_cut_off_takes_an_event_and_loses_its_message() {
     let mut lab = free_play("clock");
-    seek(&mut lab, 600);
+    seek_ms(&mut lab, 600);
     lab.act(Action::Cut(Cut::Isolate(NodeId(0)))).expect("it is allowed");
     assert!(legible(&lab, "clocks", "taps.cut").iter().all(|scene| decisive::shows(scene, "S1 cut off", true)));
     lab.act(tap("event", 0, &[])).expect("it needs no client");
-    seek(&mut lab, 650);
+    seek_ms(&mut lab, 650);
     lab.act(tap("send", 0, &[2])).expect("it needs no client");
-    seek(&mut lab, 800);
+    seek_ms(&mut lab, 800);
     lab.act(Action::Crash(NodeId(2))).expect("it is allowed");
     for scene in legible(&lab, "clocks", "taps.crash") {
         assert!(decisive::shows(&scene, "S1 cut off", true) && decisive::shows(&scene, "crashed", true), "{}", scene.width);
@@ -100,10 +91,10 @@ fn thick_lines(scene: &Scene) -> Vec<(Point, Point)> {
 /// The line comes from the replayed clocks, and the events from the cores.
 #[test]
 fn every_event_of_the_selected_server_lies_on_its_line() {
-    let mut lab = opened(file::read("rough.toml", ROUGH).expect("it compiles").1.plan);
+    let mut lab = lab_of(from_toml(ROUGH).plan);
     let mut checked = 0;
     for (at_ms, node) in (400..2_400).step_by(200).flat_map(|at_ms| [0, 1, 2].map(|node| (at_ms, node))) {
-        seek(&mut lab, at_ms);
+        seek_ms(&mut lab, at_ms);
         let options = ViewOptions { selected: Some(format!("node:{node}")), ..ViewOptions::sized(1026.0, 434.0) };
         let scene = lab.scene("intervals", &ViewOptions { verdicts_elsewhere: true, ..options }).expect("the view exists");
         let is_own = |label: &str| label.starts_with(&format!("S{}'s clock reads", node + 1)) && !label.contains("rejects");
@@ -118,10 +109,10 @@ fn every_event_of_the_selected_server_lies_on_its_line() {
 
 #[test]
 fn hybrid_clocks_can_be_read_in_any_run() {
-    let rough = file::read("rough.toml", ROUGH).expect("it compiles").1.plan;
-    let mut lab = opened(rough.clone());
+    let rough = from_toml(ROUGH).plan;
+    let mut lab = lab_of(rough.clone());
     for (at_ms, wanted) in [(700, "S1's clock"), (1_200, "S2 crashed"), (1_800, "S1 cut off")] {
-        seek(&mut lab, at_ms);
+        seek_ms(&mut lab, at_ms);
         assert!(
             legible(&lab, "intervals", &format!("hybrid.{at_ms}")).iter().all(|it| decisive::shows(it, wanted, true)),
             "{wanted}"
@@ -129,12 +120,12 @@ fn hybrid_clocks_can_be_read_in_any_run() {
     }
     let mut nine = Plan { faults: Vec::new(), ..rough };
     nine.cluster.servers = 9;
-    let mut lab = opened(nine);
-    seek(&mut lab, 900);
+    let mut lab = lab_of(nine);
+    seek_ms(&mut lab, 900);
     assert!(legible(&lab, "intervals", "hybrid.nine").iter().all(|it| (0..9).all(|n| it.find(&format!("node:{n}")).is_some())));
     for (id, wanted) in [("hybrid-unbounded", "S3 adopts S1's time"), ("hybrid-without-time", "S2 ignores its clock")] {
-        let mut lab = opened(performed(&format!("clock/{id}")));
-        seek(&mut lab, 530);
+        let mut lab = lab_of(plan_with_steps(&format!("clock/{id}")));
+        seek_ms(&mut lab, 530);
         assert!(legible(&lab, "intervals", id).iter().all(|scene| decisive::shows(scene, wanted, true)), "{wanted}");
     }
 }

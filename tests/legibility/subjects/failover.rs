@@ -1,7 +1,9 @@
 //! The Leases view under the reader's own faults: a lock on Raft, and free play.
 
-use super::clocks::{free_play, legible, opened, performed, seek};
-use crate::decisive::shows;
+use super::clocks::{free_play, legible, seek_ms};
+use crate::legibility::decisive::shows;
+use crate::support::lab::lab_of;
+use crate::support::scenarios::plan_with_steps;
 use netsplit::base::NodeId;
 use netsplit::drawing::layout::ViewOptions;
 use netsplit::drawing::scene::{Form, Role, Scene};
@@ -9,7 +11,7 @@ use netsplit::sim::plan::{Action, Cut, Plan};
 use netsplit::systems::lock::leases::{LeaseKind, leases_of};
 
 fn lesson(ttl_us: i64) -> Plan {
-    let mut plan = performed("lock/raft-leader-crash");
+    let mut plan = plan_with_steps("lock/raft-leader-crash");
     plan.settings.iter_mut().filter(|setting| setting.name == "ttl_us").for_each(|setting| setting.value = ttl_us);
     plan
 }
@@ -27,10 +29,10 @@ fn slivers(scene: &Scene, node: u16) -> usize {
 
 #[test]
 fn the_time_left_is_that_of_the_leaders_timer() {
-    let mut lab = opened(lesson(1_000_000));
+    let mut lab = lab_of(lesson(1_000_000));
     let mut gaps = 0;
     for at_ms in (2_700..3_700).step_by(70) {
-        seek(&mut lab, at_ms);
+        seek_ms(&mut lab, at_ms);
         let rows = leases_of(lab.session().run()).expect("locks have leases").rows;
         let timer = rows.iter().filter(|row| row.kind == LeaseKind::Node).find_map(|row| row.leases.first());
         let scene = lab.scene("leases", &ViewOptions::sized(1026.0, 434.0)).expect("the view exists");
@@ -39,19 +41,19 @@ fn the_time_left_is_that_of_the_leaders_timer() {
         gaps += usize::from(timer.is_none());
     }
     assert!(gaps > 0);
-    seek(&mut lab, 5_700);
+    seek_ms(&mut lab, 5_700);
     assert!(legible(&lab, "leases", "failover.one-second").iter().all(|scene| shows(scene, "Only the timer is lost", true)));
 }
 
 #[test]
 fn a_server_that_is_cut_off_misses_renewals_and_keeps_the_old_holder() {
-    let mut lab = opened(lesson(4_000_000));
-    seek(&mut lab, 3_500);
+    let mut lab = lab_of(lesson(4_000_000));
+    seek_ms(&mut lab, 3_500);
     lab.act(Action::Cut(Cut::Isolate(NodeId(4)))).expect("it is allowed");
-    seek(&mut lab, 6_000);
+    seek_ms(&mut lab, 6_000);
     let [scene, ..] = legible(&lab, "leases", "failover.cut");
     assert_eq!([0, 2, 4].map(|node| slivers(&scene, node)), [3, 1, 1]);
-    seek(&mut lab, 10_000);
+    seek_ms(&mut lab, 10_000);
     let [scene, ..] = legible(&lab, "leases", "failover.handover");
     assert_eq!(["node:0", "node:4"].map(|id| spoken(&scene, id).contains("lock: client 2")), [true, false]);
 }
@@ -59,15 +61,15 @@ fn a_server_that_is_cut_off_misses_renewals_and_keeps_the_old_holder() {
 #[test]
 fn the_variants_and_nine_servers_can_be_read() {
     for id in ["raft-keep-alive-alone", "raft-keep-alive-ignored", "raft-follower-expires", "raft-no-guid"] {
-        let mut lab = opened(performed(&format!("lock/{id}")));
-        seek(&mut lab, 8_000);
+        let mut lab = lab_of(plan_with_steps(&format!("lock/{id}")));
+        seek_ms(&mut lab, 8_000);
         legible(&lab, "leases", &format!("failover.{id}"));
     }
     let text = "system = 'lock'\n[plan]\ncluster = { servers = 10, clients = 2 }\nend = '9 s'\nsettings = { raft = 1, ttl_us = 2000000 }\n\
                 operations = [{ at = '1 s', client = 'client 1', ask = 'acquire x' }]\n\
                 faults = [{ at = '2 s', do = { crash = 'client 1' } }]";
-    let mut lab = opened(netsplit::scenario::file::read("nine.toml", text).expect("it compiles").1.plan);
-    seek(&mut lab, 4_500);
+    let mut lab = lab_of(netsplit::scenario::file::read("nine.toml", text).expect("it compiles").1.plan);
+    seek_ms(&mut lab, 4_500);
     let [scene, ..] = legible(&lab, "leases", "failover.nine");
     assert!(spoken(&scene, "node:8").contains("lock: client 1") && shows(&scene, "Lease expires", true));
 }
@@ -75,13 +77,13 @@ fn the_variants_and_nine_servers_can_be_read() {
 #[test]
 fn free_play_shows_a_partition_and_a_crash_at_once() {
     let mut lab = free_play("lock");
-    seek(&mut lab, 1_500);
+    seek_ms(&mut lab, 1_500);
     lab.act(Action::Cut(Cut::Islands(vec![vec![NodeId(0), NodeId(1)]]))).expect("it is allowed");
     let cut = legible(&lab, "leases", "lock-free.cut");
-    seek(&mut lab, 2_000);
+    seek_ms(&mut lab, 2_000);
     lab.act(Action::Crash(NodeId(2))).expect("it is allowed");
     let crashed = legible(&lab, "leases", "lock-free.crash");
-    seek(&mut lab, 5_000);
+    seek_ms(&mut lab, 5_000);
     let later = legible(&lab, "leases", "lock-free.later");
     assert!(cut.iter().all(|scene| shows(scene, "S1 and S2 cut off", true)));
     for scene in crashed.iter().chain(&later) {

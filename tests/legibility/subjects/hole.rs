@@ -1,14 +1,14 @@
 //! The slots of Multi-Paxos, and Raft beside them, with more servers, lost messages and a crashed leader.
 
-use crate::{WINDOWS, decisive, faults, write_sheet};
+use crate::legibility::{WINDOWS, decisive, write_sheet};
+use crate::support::lab::{lab_of, seek};
+use crate::support::legibility::text_faults;
+use crate::support::scenarios::from_toml;
 use netsplit::base::{NodeId, RunSide};
 use netsplit::contract::inspect::EntryState;
 use netsplit::drawing::layout::ViewOptions;
 use netsplit::drawing::scene::Scene;
-use netsplit::lab::playback::{Goals, Playback};
-use netsplit::scenario::file;
-use netsplit::systems::open;
-use netsplit::timeline::Session;
+use netsplit::lab::playback::Playback;
 use netsplit::words::Lang;
 
 const STORM: &str = r#"
@@ -40,8 +40,8 @@ fn opened(servers: u16, seed: u64, rest: &str) -> Playback {
         "system = 'paxos'\n[plan]\nseed = {seed}\ncluster = {{ servers = {servers}, clients = 3 }}\nend = '2 s'\n\
          choices = {{ mode = 'multi' }}\nsecond = {{ system = 'raft' }}{rest}"
     );
-    let plan = file::read("hole.toml", &text).expect("it compiles").1.plan;
-    Playback::new(Session::open(plan, Default::default(), open).expect("it opens"), Lang::En, Goals::default(), 1.0)
+    let plan = from_toml(&text).plan;
+    lab_of(plan)
 }
 
 fn picture(lab: &Playback, run: RunSide, (width, height): (f64, f64), lang: Lang) -> Scene {
@@ -50,8 +50,7 @@ fn picture(lab: &Playback, run: RunSide, (width, height): (f64, f64), lang: Lang
 }
 
 fn slots_at(lab: &mut Playback, at_ms: u64) -> Scene {
-    lab.seek_time(at_ms * 1_000);
-    lab.work(&mut |_| false);
+    seek(lab, at_ms * 1_000);
     picture(lab, RunSide::First, (1026.0, 434.0), Lang::En)
 }
 
@@ -95,7 +94,7 @@ fn both_runs_can_be_read_with_any_number_of_servers() {
         for (at_ms, lang) in [0, 240, 600, 1400].into_iter().flat_map(|at_ms| [(at_ms, Lang::En), (at_ms, Lang::De)]) {
             slots_at(&mut lab, at_ms);
             let scenes = WINDOWS.map(|window| RunSide::BOTH.map(|run| picture(&lab, run, window.of_pair, lang))).concat();
-            found.extend(scenes.iter().flat_map(faults::of).map(|fault| format!("{servers} servers: {fault}")));
+            found.extend(scenes.iter().flat_map(text_faults).map(|fault| format!("{servers} servers: {fault}")));
             assert!(servers > 9 || scenes[..4].iter().all(|scene| scene.find(&format!("node:{}", servers - 1)).is_some()));
             write_sheet(&format!("slots.{servers}.{at_ms}.{lang:?}"), &scenes);
         }

@@ -1,14 +1,17 @@
 //! The lane views under random requests and faults: each band shows what its node stored at that time.
 
-use crate::decisive::shows;
-use crate::{WINDOWS, faults, moments, pictures, write_sheet};
+use crate::legibility::decisive::shows;
+use crate::legibility::{WINDOWS, moments, pictures, write_sheet};
+use crate::support::lab::seek;
+use crate::support::legibility::text_faults;
+use crate::support::scenarios::{built_in, from_toml};
 use netsplit::base::{EventId, NodeId};
 use netsplit::contract::inspect::{FieldValue, NodeStatus};
 use netsplit::contract::run::Run;
 use netsplit::drawing::layout::ViewOptions;
 use netsplit::drawing::scene::Scene;
 use netsplit::lab::playback::{Goals, Playback};
-use netsplit::scenario::{file, library};
+use netsplit::scenario::library;
 use netsplit::sim::fault_counts::FaultKind;
 use netsplit::timeline::Session;
 use netsplit::words::Lang;
@@ -65,8 +68,7 @@ fn random_faults(servers: &[&str], draws: &mut Draws) -> String {
 
 fn open(system: &str, plan: &str) -> Playback {
     let text = format!("system = '{system}'\n[plan]\nend = '60 s'\n{plan}");
-    let session =
-        Session::open(file::read("lanes.toml", &text).expect("it compiles").1.plan, Default::default(), netsplit::systems::open);
+    let session = Session::open(from_toml(&text).plan, Default::default(), netsplit::systems::open);
     Playback::new(session.expect("it opens"), Lang::En, Goals::default(), 1.0)
 }
 
@@ -76,11 +78,6 @@ fn picture(system: &str, plan: &str, from_ms: u64, to_ms: u64) -> Scene {
     seek(&mut lab, to_ms * 1_000);
     let (span, (width, height)) = (Some((from_ms as f64 * 1e3, to_ms as f64 * 1e3)), WINDOWS[0].whole);
     lab.scene("lanes", &ViewOptions { span, ..ViewOptions::sized(width, height) }).expect("the view exists")
-}
-
-fn seek(lab: &mut Playback, at_us: u64) {
-    lab.seek_time(at_us);
-    lab.work(&mut |_| false);
 }
 
 /// The words of a node's bands that began by this time; `None` if the node has no lane.
@@ -132,7 +129,7 @@ fn assert_bands_agree(system: &str, plan: &str, servers: &[&str], seed: u64, com
         let options = |(width, height)| ViewOptions { span, verdicts_elsewhere: true, ..ViewOptions::sized(width, height) };
         let scenes = WINDOWS.each_ref().map(|window| lab.scene("lanes", &options(window.whole)).expect("the view exists"));
         write_sheet(&format!("lanes.{system}.{seed}.{n}"), &scenes);
-        assert_eq!(Vec::from_iter(scenes.iter().flat_map(faults::of)), [""; 0], "seed {seed}, moment {n}");
+        assert_eq!(Vec::from_iter(scenes.iter().flat_map(text_faults)), [""; 0], "seed {seed}, moment {n}");
         with_events += assert_bands_name_their_events(&lab, &scenes[0]);
         for node in (0..run.cluster().nodes() as u16).map(NodeId).filter(|node| run.status(*node) == Some(NodeStatus::Running)) {
             let Some(bands) = bands_of(&scenes[0], node, at_us) else { continue };
@@ -203,7 +200,7 @@ fn the_bands_of_a_store_show_what_its_replicas_stored() {
 
 #[test]
 fn a_store_names_the_replicas_that_have_no_lane() {
-    let scenario = library::compiled("store/conflict-rule").expect("it is built in").expect("it compiles");
+    let scenario = built_in("store/conflict-rule");
     moments::walk(&scenario, |moment, lab| {
         for scene in WINDOWS.iter().flat_map(|window| pictures(lab, &scenario.lesson, window, Lang::En)) {
             assert_eq!(scene.find("node:2").is_none(), shows(&scene, "Not shown: R3", false), "{moment}");
@@ -215,7 +212,7 @@ fn a_store_names_the_replicas_that_have_no_lane() {
 fn variants_that_open_in_lanes_can_be_read() {
     let mut found = Vec::new();
     for variant in library::all().iter().filter(|it| it.parent.is_some()) {
-        let scenario = library::compiled(&variant.id).expect("it is built in").expect("it compiles");
+        let scenario = built_in(&variant.id);
         if scenario.lesson.view != "lanes" {
             continue;
         }
@@ -224,7 +221,7 @@ fn variants_that_open_in_lanes_can_be_read() {
             lab.set_lang(lang);
             let scenes = Vec::from_iter(WINDOWS.iter().flat_map(|window| pictures(&lab, &scenario.lesson, window, lang)));
             write_sheet(&format!("{}.ending.{code}", variant.id.replace('/', ".")), &scenes);
-            found.extend(scenes.iter().flat_map(faults::of).map(|fault| format!("{}: {fault}", variant.id)));
+            found.extend(scenes.iter().flat_map(text_faults).map(|fault| format!("{}: {fault}", variant.id)));
         }
     }
     assert_eq!(found, [""; 0]);
@@ -380,7 +377,7 @@ fn a_long_duel_leaves_no_lane_blank() {
 #[test]
 fn a_lesson_shows_its_key_before_the_first_request() {
     for (id, text) in [("region/same-seat", "free"), ("region/strong-seat", "free"), ("region/fast-clock", "no value")] {
-        let scenario = library::compiled(id).expect("it is built in").expect("it compiles");
+        let scenario = built_in(id);
         let mut lab = moments::opened(&scenario, scenario.plan.clone());
         seek(&mut lab, scenario.lesson.start_us);
         let scene = &pictures(&lab, &scenario.lesson, &WINDOWS[0], Lang::En)[0];

@@ -1,32 +1,19 @@
 //! The rows of Raft's Log view, compared with the servers' logs.
 
-use crate::decisive::shows;
-use crate::{WINDOWS, faults, write_sheet};
+use crate::legibility::decisive::shows;
+use crate::legibility::{WINDOWS, write_sheet};
+use crate::support::lab::{lab_of, seek};
+use crate::support::legibility::text_faults;
+use crate::support::scenarios::{built_in, plan_of};
 use netsplit::base::NodeId;
 use netsplit::contract::inspect::EntryState;
 use netsplit::drawing::layout::ViewOptions;
 use netsplit::drawing::scene::{Dash, Form, Scene, Shape};
-use netsplit::lab::playback::{Goals, Playback};
+use netsplit::lab::playback::Playback;
 use netsplit::scenario::verify::{ends_us, with_steps};
-use netsplit::scenario::{Compiled, library};
 use netsplit::sim::plan::{Action, Cut, Plan};
-use netsplit::systems::open;
-use netsplit::timeline::Session;
 use netsplit::words::Lang;
 use std::collections::BTreeSet;
-
-fn scenario(id: &str) -> Compiled {
-    library::compiled(id).expect("it is built in").expect("it compiles")
-}
-
-fn opened(plan: Plan) -> Playback {
-    Playback::new(Session::open(plan, Default::default(), open).expect("it opens"), Lang::En, Goals::default(), 33.0)
-}
-
-fn seek(lab: &mut Playback, at_us: u64) {
-    lab.seek_time(at_us);
-    lab.work(&mut |_| false);
-}
 
 fn picture(lab: &Playback) -> Scene {
     lab.scene("log", &ViewOptions::sized(1026.0, 434.0)).expect("Raft has logs")
@@ -43,13 +30,13 @@ fn assert_legible(lab: &Playback, name: &str) {
         let sized = |(width, height)| ViewOptions { lang, verdicts_elsewhere: true, ..ViewOptions::sized(width, height) };
         let scenes = WINDOWS.map(|window| lab.scene("log", &sized(window.whole)).expect("Raft has logs"));
         write_sheet(&format!("logs.{name}"), &scenes);
-        assert_eq!(Vec::from_iter(scenes.iter().flat_map(faults::of)), [""; 0], "{name} at {}", lab.cursor().at_us);
+        assert_eq!(Vec::from_iter(scenes.iter().flat_map(text_faults)), [""; 0], "{name} at {}", lab.cursor().at_us);
     }
 }
 
 /// Compares the rows with the logs after every change of a log. Returns the number of entries that end up struck through.
 fn compare(plan: Plan, end_us: u64, name: &str) -> usize {
-    let (servers, mut lab) = (plan.cluster.servers, opened(plan));
+    let (servers, mut lab) = (plan.cluster.servers, lab_of(plan));
     let (mut held, mut committed, mut before, mut struck) = (BTreeSet::new(), BTreeSet::new(), Vec::new(), 0);
     while lab.step().is_some() && lab.cursor().at_us <= end_us {
         let log =
@@ -85,7 +72,7 @@ fn compare(plan: Plan, end_us: u64, name: &str) -> usize {
 fn the_rows_show_each_entry_its_commit_and_its_deletion() {
     let variants = ["figure-8", "fig8", "index-before-term", "no-session-dedup", "no-prev-term-check", "local-leader-read"];
     let struck = variants.map(|name| {
-        let scenario = scenario(&format!("raft/{name}"));
+        let scenario = built_in(&format!("raft/{name}"));
         compare(with_steps(&scenario).expect("it runs"), ends_us(&scenario).expect("it ends"), name)
     });
     assert!(struck[0] > 0 && struck[3] == 0, "{struck:?}");
@@ -93,9 +80,9 @@ fn the_rows_show_each_entry_its_commit_and_its_deletion() {
 
 #[test]
 fn nine_servers_and_sides_that_are_no_neighbors_stay_legible() {
-    let mut plan = scenario("raft/minority-partition").plan;
+    let mut plan = plan_of("raft/minority-partition");
     plan.cluster.servers = 9;
-    let mut lab = opened(plan);
+    let mut lab = lab_of(plan);
     seek(&mut lab, 600_000);
     let sides = [vec![0, 4, 9], vec![1, 2, 3, 5, 6, 7, 8], vec![10]].map(|side| side.into_iter().map(NodeId).collect());
     lab.act(Action::Cut(Cut::Islands(sides.into()))).expect("it is connected");
@@ -109,8 +96,8 @@ fn nine_servers_and_sides_that_are_no_neighbors_stay_legible() {
 
 #[test]
 fn a_voter_that_compares_logs_refuses() {
-    let fix = scenario("raft/no-up-to-date-check").lesson.fix.expect("it has a second run");
-    let mut lab = opened(with_steps(&fix.scenario).expect("it runs"));
+    let fix = built_in("raft/no-up-to-date-check").lesson.fix.expect("it has a second run");
+    let mut lab = lab_of(with_steps(&fix.scenario).expect("it runs"));
     while !picture(&lab).label.contains("S2 has x = 7, so it refuses S3.") {
         lab.step().expect("S2 refuses");
     }
@@ -120,7 +107,7 @@ fn a_voter_that_compares_logs_refuses() {
 
 #[test]
 fn a_log_that_grows_long_moves_to_the_grid() {
-    let mut lab = opened(scenario("raft/leader-crash").plan);
+    let mut lab = lab_of(plan_of("raft/leader-crash"));
     let longest = |lab: &Playback| lab.session().run().node_sketches().iter().filter_map(|node| Some(node.log?.last)).max();
     for (length, is_short) in [(8, true), (9, false)] {
         while longest(&lab) < Some(length) {

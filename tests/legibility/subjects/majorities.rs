@@ -1,28 +1,24 @@
 //! The tally and the logs in Raft's cluster view, compared with the servers' logs and votes.
 
-use crate::decisive::shows;
-use crate::moments::ended;
-use crate::{WINDOWS, faults, write_sheet};
+use crate::legibility::decisive::shows;
+use crate::legibility::moments::ended;
+use crate::legibility::{WINDOWS, write_sheet};
+use crate::support::lab::{lab_of, seek, session_of};
+use crate::support::legibility::text_faults;
+use crate::support::scenarios::{built_in, plan_of};
+use crate::support::scenes::text_of;
 use netsplit::base::{NodeId, RunSide};
 use netsplit::contract::inspect::{FieldValue, NodeStatus, field};
 use netsplit::drawing::layout::{Camera, LayoutKind, ViewOptions};
 use netsplit::drawing::scene::{Form, Scene, Shape, Text};
 use netsplit::lab::playback::{Goals, Playback};
-use netsplit::scenario::library;
 use netsplit::sim::plan::{Action, Cut};
-use netsplit::timeline::Session;
 use netsplit::words::Lang;
 
 fn opened(servers: u16, seed: u64) -> Playback {
-    let mut plan = library::compiled("raft/leader-crash").expect("it is built in").expect("it compiles").plan;
+    let mut plan = plan_of("raft/leader-crash");
     (plan.cluster.servers, plan.seed) = (servers, seed);
-    let session = Session::open(plan, Default::default(), netsplit::systems::open).expect("it opens");
-    Playback::new(session, Lang::En, Goals::default(), 1.0)
-}
-
-fn seek(lab: &mut Playback, at_us: u64) {
-    lab.seek_time(at_us);
-    lab.work(&mut |_| false);
+    lab_of(plan)
 }
 
 /// Plays until a leader runs, and returns it with its term.
@@ -87,7 +83,7 @@ fn both_rows_agree_with_the_run_after_each_of_two_crashes() {
                 let scene = picture(&lab, window.whole, lang);
                 sheet.extend((lang == Lang::En).then(|| scene.clone()));
                 assert!(scene.find("tally").is_some());
-                assert_eq!(faults::of(&scene), [""; 0], "{servers} servers, {}", window.name);
+                assert_eq!(text_faults(&scene), [""; 0], "{servers} servers, {}", window.name);
             }
         }
         write_sheet(&format!("majorities.{seed}"), &sheet);
@@ -108,8 +104,8 @@ fn the_second_row_appears_with_a_failover_and_survives_a_partition() {
     let scenes = WINDOWS.map(|window| picture(&lab, window.whole, Lang::En));
     write_sheet("majorities.partition", &scenes);
     for scene in &scenes {
-        let values = scene.shapes.iter().filter_map(faults::text_of).filter(|text| text.content == "x = 1");
-        assert_eq!((values.count(), faults::of(scene)), (5, Vec::new()), "each server has its log at {}", scene.width);
+        let values = scene.shapes.iter().filter_map(text_of).filter(|text| text.content == "x = 1");
+        assert_eq!((values.count(), text_faults(scene)), (5, Vec::new()), "each server has its log at {}", scene.width);
     }
     assert_eq!(shown(&lab), [true, true]);
 }
@@ -128,9 +124,8 @@ fn a_phone_explains_the_pre_vote() {
 
 /// The opening, with its step performed at a time, either by its button or as a plain crash by hand.
 fn crashed_opening(at_us: u64, by_button: bool) -> Playback {
-    let scenario = library::compiled("raft/write-at-risk").expect("it is built in").expect("it compiles");
-    let session = Session::open(scenario.plan.clone(), Default::default(), netsplit::systems::open).expect("it opens");
-    let mut lab = Playback::of_lesson(session, Lang::En, scenario);
+    let scenario = built_in("raft/write-at-risk");
+    let mut lab = Playback::of_lesson(session_of(scenario.plan.clone()), Lang::En, scenario);
     seek(&mut lab, at_us);
     for action in if by_button { lab.due_actions() } else { vec![Action::Crash(NodeId(0))] } {
         lab.act(action).expect("it applies");
@@ -206,7 +201,7 @@ fn every_server_has_its_log_at_any_size_and_in_any_layout() {
             let options = ViewOptions { layout, ..ViewOptions::sized(window.whole.0, window.whole.1) };
             let scene = lab.scene("cluster", &options).expect("the view exists");
             let is_large = |text: &&Text| servers <= 15 && [&*write, "missing"].contains(&&*text.content);
-            let logs = scene.shapes.iter().filter_map(faults::text_of).filter(is_large).count() + small_logs(&scene, 2);
+            let logs = scene.shapes.iter().filter_map(text_of).filter(is_large).count() + small_logs(&scene, 2);
             sheet.push(scene);
             write_sheet(&format!("logs.{servers}"), &sheet);
             assert!(logs >= usize::from(servers), "{logs} of {servers} in {} as {layout:?}", window.name);
@@ -225,11 +220,11 @@ fn a_crowd_has_logs_only_after_zooming_in() {
 
 #[test]
 fn logs_are_drawn_in_pairs_and_for_both_faces_of_a_traitor() {
-    let compiled = |id| library::compiled(id).expect("it is built in").expect("it compiles");
+    let compiled = |id| built_in(id);
     let (two_faced, rivals) = (ended(&compiled("raft/two-faced-server")), ended(&compiled("paxos/fill-a-hole")));
     let mut plan = compiled("raft/leader-crash").plan;
     plan.second = compiled("paxos/fill-a-hole").plan.second;
-    let session = Session::open(plan, Default::default(), netsplit::systems::open).expect("it opens");
+    let session = session_of(plan);
     let (mut twins, mut sheet) = (Playback::new(session, Lang::En, Goals::default(), 1.0), Vec::new());
     seek(&mut twins, 2_000_000);
     for window in &WINDOWS {
@@ -240,8 +235,8 @@ fn logs_are_drawn_in_pairs_and_for_both_faces_of_a_traitor() {
     for scenes in sheet.chunks(3) {
         assert_eq!(small_logs(&scenes[0], 2), 4, "three servers and a second face, at {}", scenes[0].width);
         for (scene, write, servers) in [(&scenes[1], "z = 3", 3), (&scenes[2], "y = 10", 5)] {
-            let logs = scene.shapes.iter().filter_map(faults::text_of).filter(|text| text.content == write && text.bold);
-            assert_eq!((logs.count(), faults::of(scene)), (servers, Vec::new()), "{}", scene.label);
+            let logs = scene.shapes.iter().filter_map(text_of).filter(|text| text.content == write && text.bold);
+            assert_eq!((logs.count(), text_faults(scene)), (servers, Vec::new()), "{}", scene.label);
         }
     }
 }

@@ -1,34 +1,26 @@
 //! Raft's Members view, and the runs that offer it.
 
-use crate::decisive::shows;
-use crate::{WINDOWS, faults, write_sheet};
+use crate::legibility::decisive::shows;
+use crate::legibility::{WINDOWS, write_sheet};
+use crate::support::lab::lab_of;
+use crate::support::legibility::text_faults;
+use crate::support::scenarios::{built_in, plan_of};
 use netsplit::base::NodeId;
 use netsplit::drawing::layout::ViewOptions;
 use netsplit::drawing::scene::Scene;
-use netsplit::lab::playback::{Goals, Playback};
-use netsplit::scenario::library;
+use netsplit::lab::playback::Playback;
 use netsplit::scenario::verify::{ends_us, with_steps};
 use netsplit::sim::plan::{Action, Plan, Setting};
-use netsplit::systems::open;
-use netsplit::timeline::Session;
 use netsplit::words::{self, Lang};
-
-fn plan(id: &str) -> Plan {
-    library::compiled(id).expect("it is built in").expect("it compiles").plan
-}
-
-fn opened(plan: Plan) -> Playback {
-    Playback::new(Session::open(plan, Default::default(), open).expect("it opens"), Lang::En, Goals::default(), 33.0)
-}
 
 /// A cluster that S1 leads, at 800 ms.
 fn cluster(servers: u16, spares: i64, joint: bool, seed: u64) -> Playback {
-    let mut plan = Plan { seed, ..plan("raft/replace-a-server") };
+    let mut plan = Plan { seed, ..plan_of("raft/replace-a-server") };
     plan.cluster.servers = servers;
     plan.settings.retain(|setting| setting.name != "spare_servers");
     let settings = [("spare_servers", spares), ("joint_consensus", joint.into())];
     plan.settings.extend(settings.map(|(name, value)| Setting { name: name.into(), value }));
-    let mut lab = opened(plan);
+    let mut lab = lab_of(plan);
     wait(&mut lab, 800);
     lab
 }
@@ -62,7 +54,7 @@ fn assert_legible(lab: &Playback, name: &str) {
             sizes.map(|(width, height)| ViewOptions { lang, verdicts_elsewhere: true, ..ViewOptions::sized(width, height) });
         let scenes = Vec::from_iter(options.map(|options| lab.scene("members", &options).expect("the run has the view")));
         write_sheet(&format!("members.{name}"), &scenes);
-        assert_eq!(Vec::from_iter(scenes.iter().flat_map(faults::of)), [""; 0], "{name} at {}", lab.cursor().at_us);
+        assert_eq!(Vec::from_iter(scenes.iter().flat_map(text_faults)), [""; 0], "{name} at {}", lab.cursor().at_us);
     }
 }
 
@@ -74,7 +66,7 @@ fn assert_says(lab: &Playback, name: &str, status: &str) {
 
 #[test]
 fn only_the_runs_that_use_a_feature_have_its_tab() {
-    let tabs = |id| opened(plan(id)).system().views.join(" ");
+    let tabs = |id| lab_of(plan_of(id)).system().views.join(" ");
     assert_eq!(tabs("raft/leader-crash"), "cluster log space-time history");
     assert_eq!(tabs("raft/replace-a-server"), "cluster members log space-time history");
     assert_eq!(tabs("raft/far-behind"), "cluster snapshot log space-time history");
@@ -148,8 +140,8 @@ fn a_stuck_change_says_what_it_waits_for_and_the_next_change_replaces_it() {
 
 #[test]
 fn a_partition_and_a_broken_rule_leave_the_picture_legible() {
-    let scenario = library::compiled("raft/joint-as-union").expect("it is built in").expect("it compiles");
-    let (mut lab, end_us) = (opened(with_steps(&scenario).expect("it runs")), ends_us(&scenario).expect("it ends"));
+    let scenario = built_in("raft/joint-as-union");
+    let (mut lab, end_us) = (lab_of(with_steps(&scenario).expect("it runs")), ends_us(&scenario).expect("it ends"));
     while lab.cursor().at_us < end_us {
         wait(&mut lab, 50);
         assert_legible(&lab, "union");

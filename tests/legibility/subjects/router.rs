@@ -1,15 +1,15 @@
 //! The router's tanks, its opened region, and cuts on its map.
 
-use crate::decisive::shows;
-use crate::{WINDOWS, faults, write_sheet};
+use crate::legibility::decisive::shows;
+use crate::legibility::{WINDOWS, write_sheet};
+use crate::support::lab::session_of;
+use crate::support::legibility::text_faults;
 use netsplit::drawing::geometry::Point;
 use netsplit::drawing::layout::ViewOptions;
 use netsplit::drawing::scene::{Dash, Form, Role, Scene, Shape};
 use netsplit::lab::playback::Playback;
 use netsplit::scenario::file;
-use netsplit::systems::open;
 use netsplit::systems::router::traffic::{Traffic, traffic_of};
-use netsplit::timeline::Session;
 use netsplit::words::Lang;
 
 /// Checks and caches so short that a failover ends within 20 s.
@@ -32,7 +32,7 @@ fn lab(regions: u16, users: u16, settings: &str, actions: &[&str]) -> (Playback,
         regions + 6
     );
     let (_, scenario) = file::read("test.toml", &text).expect("it compiles");
-    let mut session = Session::open(scenario.plan.clone(), Default::default(), open).expect("it opens");
+    let mut session = session_of(scenario.plan.clone());
     session.seek_time(22_000_000);
     let traffic = traffic_of(session.run()).expect("a router");
     (Playback::of_lesson(session, Lang::En, scenario), traffic)
@@ -49,7 +49,7 @@ fn legible(lab: &Playback, view: &str, name: &str) -> Vec<Scene> {
         Vec::from_iter(WINDOWS.iter().map(|window| lab.scene(view, &options(window.whole)).expect("the view exists")))
     });
     write_sheet(&format!("router.{view}.{name}"), &[&english[..1], &german[1..]].concat());
-    assert_eq!(Vec::from_iter(english.iter().chain(&german).flat_map(faults::of)), [""; 0], "{name}");
+    assert_eq!(Vec::from_iter(english.iter().chain(&german).flat_map(text_faults)), [""; 0], "{name}");
     english
 }
 

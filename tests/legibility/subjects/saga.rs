@@ -1,13 +1,13 @@
 //! The Saga view of the event bus.
 
-use crate::{WINDOWS, decisive, faults, write_sheet};
+use crate::legibility::{WINDOWS, decisive, write_sheet};
+use crate::support::lab::{lab_of, seek};
+use crate::support::legibility::text_faults;
+use crate::support::scenarios::{built_in, from_toml};
 use netsplit::contract::inspect::FieldValue;
 use netsplit::drawing::layout::ViewOptions;
 use netsplit::drawing::scene::Scene;
-use netsplit::lab::playback::{Goals, Playback};
-use netsplit::scenario::{file, library};
-use netsplit::systems::open;
-use netsplit::timeline::Session;
+use netsplit::lab::playback::Playback;
 use netsplit::words::Lang;
 
 /// A run in which each event takes 560 ms. From 200 ms onward, an order with each price is placed every 700 ms.
@@ -26,8 +26,8 @@ disk = {{ fsync = "20 ms" }}
 operations = [{orders}]
 {more}"#
     );
-    let plan = file::read("saga.toml", &text).expect("it compiles").1.plan;
-    Playback::new(Session::open(plan, Default::default(), open).expect("it opens"), Lang::En, Goals::default(), 33.0)
+    let plan = from_toml(&text).plan;
+    lab_of(plan)
 }
 
 /// The picture on a laptop, after a check of all windows and languages.
@@ -37,14 +37,13 @@ fn legible(lab: &Playback, name: &str) -> Scene {
     let mut scenes = Vec::from_iter(options.map(|options| lab.scene("saga", &options).expect("it has the view")));
     write_sheet(&format!("saga.{name}"), &[0, 6, 7].map(|at| scenes[at].clone()));
     for scene in &scenes {
-        assert_eq!(faults::of(scene), [""; 0], "{name} at {} µs, {} wide", lab.cursor().at_us, scene.width);
+        assert_eq!(text_faults(scene), [""; 0], "{name} at {} µs, {} wide", lab.cursor().at_us, scene.width);
     }
     scenes.swap_remove(0)
 }
 
 fn at(lab: &mut Playback, ms: u64, name: &str) -> Scene {
-    lab.seek_time(ms * 1_000);
-    lab.work(&mut |_| false);
+    seek(lab, ms * 1_000);
     legible(lab, name)
 }
 
@@ -121,8 +120,8 @@ fn the_variants_end_on_their_answers() {
         ("blind-compensation", &["declined", "Wrongly undone", "−$640"]),
     ];
     for (name, answer) in answers {
-        let scenario = library::compiled(&format!("bus/{name}")).expect("it is built in").expect("it compiles");
-        crate::moments::walk(&scenario, |moment, lab| {
+        let scenario = built_in(&format!("bus/{name}"));
+        crate::legibility::moments::walk(&scenario, |moment, lab| {
             assert_shows(&legible(lab, &format!("{name}.{moment}")), if moment == "ending" { answer } else { &[] });
         });
     }

@@ -1,12 +1,14 @@
 //! A lesson's fixed time axis.
 
-use crate::faults::text_of;
-use crate::moments::{follow, opened, seek, walk};
-use crate::{WINDOWS, pictures};
+use crate::legibility::moments::{follow, opened, walk};
+use crate::legibility::{WINDOWS, pictures};
+use crate::support::lab::seek;
+use crate::support::scenarios::built_in;
+use crate::support::scenes::text_of;
 use netsplit::drawing::layout::ViewOptions;
 use netsplit::drawing::scene::Scene;
 use netsplit::lab::playback::Playback;
-use netsplit::scenario::{Compiled, library};
+use netsplit::scenario::Compiled;
 use netsplit::words::Lang;
 use std::collections::BTreeMap;
 
@@ -16,13 +18,9 @@ fn at_start(scenario: &Compiled) -> Playback {
     lab
 }
 
-fn lesson(id: &str) -> Compiled {
-    library::compiled(id).expect("it is built in").expect("it compiles")
-}
-
 #[test]
 fn a_lesson_keeps_one_axis_in_both_runs_and_it_grows_with_a_longer_run() {
-    let scenario = lesson("lock/pause-unfenced");
+    let scenario = built_in("lock/pause-unfenced");
     let mut lab = at_start(&scenario);
     let (from_us, to_us) = lab.lesson_span("leases").expect("a span");
     assert_eq!(lab.lesson_span("cluster"), None);
@@ -43,7 +41,7 @@ fn a_lesson_keeps_one_axis_in_both_runs_and_it_grows_with_a_longer_run() {
 
 #[test]
 fn the_shorter_run_has_the_axis_of_the_longer_one() {
-    let scenario = lesson("lock/first-lock");
+    let scenario = built_in("lock/first-lock");
     let mut first = at_start(&scenario);
     follow(&mut first, scenario.lesson.steps.len());
     let (_, to_us) = first.lesson_span("leases").expect("a span");
@@ -53,7 +51,7 @@ fn the_shorter_run_has_the_axis_of_the_longer_one() {
 
 #[test]
 fn a_late_lesson_begins_with_its_requests_or_shortly_before_its_start() {
-    let mut scenario = lesson("lock/raft-leader-crash");
+    let mut scenario = built_in("lock/raft-leader-crash");
     assert_eq!(at_start(&scenario).lesson_span("leases").map(|span| span.0), Some(1_000_000), "client 1 asks for the lock");
     scenario.plan.workload.operations[0].at_us = 500_000;
     let start_us = scenario.lesson.start_us;
@@ -62,7 +60,7 @@ fn a_late_lesson_begins_with_its_requests_or_shortly_before_its_start() {
     assert!((1..=(to_us - from_us) / 8).contains(&(start_us - from_us)) && from_us > 0);
     seek(&mut lab, from_us - 1);
     assert_eq!(lab.lesson_span("leases"), None);
-    scenario = lesson("lock/challenge-two-holders");
+    scenario = built_in("lock/challenge-two-holders");
     assert_eq!(at_start(&scenario).lesson_span("leases"), None, "an axis would give the solution's length away");
 }
 
@@ -83,7 +81,7 @@ fn laptop(lab: &Playback, scenario: &Compiled) -> Scene {
 #[test]
 fn views_keep_their_ticks_through_both_runs() {
     for id in ["bus/payment-fails", "raft/replace-a-server", "clock/no-commit-wait", "clock/hybrid-skew", "region/strong-seat"] {
-        let (scenario, mut first) = (lesson(id), None);
+        let (scenario, mut first) = (built_in(id), None);
         walk(&scenario, |moment, lab| {
             let ticks = ticks(&laptop(lab, &scenario));
             assert!(ticks.len() > 3, "{id}, {moment}: {ticks:?}");
@@ -95,7 +93,7 @@ fn views_keep_their_ticks_through_both_runs() {
 #[test]
 fn the_events_of_logical_clocks_keep_their_places() {
     for id in ["clock/lamport-concurrent", "clock/vectors-tell", "clock/overtaken"] {
-        let (scenario, mut places) = (lesson(id), BTreeMap::new());
+        let (scenario, mut places) = (built_in(id), BTreeMap::new());
         walk(&scenario, |moment, lab| {
             let events = laptop(lab, &scenario).targets().into_iter().filter(|it| it.id.starts_with("pick:") && moment != "fix");
             for (event, x) in events.map(|it| (it.id, it.x + it.width / 2.0)) {
@@ -108,7 +106,7 @@ fn the_events_of_logical_clocks_keep_their_places() {
 
 #[test]
 fn the_axis_reaches_a_timestamp_in_the_near_future() {
-    let end_us = |id| at_start(&lesson(id)).lesson_span("lanes").expect("a span").1;
+    let end_us = |id| at_start(&built_in(id)).lesson_span("lanes").expect("a span").1;
     assert!((6_210_000..7_000_000).contains(&end_us("region/fast-clock")), "Bob writes at 1.2 s, with a clock 5 s ahead");
     assert!(end_us("store/conflict-rule") < 2_000_000, "a lead of 60 s would leave no room for the run");
 }

@@ -1,15 +1,17 @@
 //! A lesson's second run: where it starts, and the first run's result in its picture.
 
-use crate::decisive::shows;
-use crate::moments::{ended, opened, seek};
-use crate::{WINDOWS, pictures};
+use crate::legibility::decisive::shows;
+use crate::legibility::moments::{ended, opened};
+use crate::legibility::{WINDOWS, pictures};
+use crate::support::lab::seek;
+use crate::support::scenarios::built_in;
 use netsplit::drawing::scene::Scene;
 use netsplit::lab::playback::Playback;
-use netsplit::scenario::{Compiled, library};
+use netsplit::scenario::Compiled;
 use netsplit::words::Lang;
 
 fn runs(id: &str) -> [Compiled; 2] {
-    let first = library::compiled(id).expect("it is built in").expect("it compiles");
+    let first = built_in(id);
     let second = first.clone().for_plan(&first.lesson.fix.as_ref().expect("a fix").scenario.plan);
     [first, second]
 }

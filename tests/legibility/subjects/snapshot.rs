@@ -1,16 +1,16 @@
 //! Raft's Snapshot view, and the details of its Log view.
 
-use crate::decisive::shows;
-use crate::{WINDOWS, faults, write_sheet};
+use crate::legibility::decisive::shows;
+use crate::legibility::{WINDOWS, write_sheet};
+use crate::support::lab::{lab_of, seek};
+use crate::support::legibility::text_faults;
+use crate::support::scenarios::built_in;
 use netsplit::base::NodeId;
 use netsplit::drawing::layout::ViewOptions;
 use netsplit::drawing::scene::Scene;
-use netsplit::lab::playback::{Goals, Playback};
-use netsplit::scenario::library;
+use netsplit::lab::playback::Playback;
 use netsplit::scenario::verify::{ends_us, with_steps};
 use netsplit::sim::plan::Plan;
-use netsplit::systems::open;
-use netsplit::timeline::Session;
 use netsplit::words::Lang;
 
 /// A run in which S2 misses entries, and the leader crashes later.
@@ -38,11 +38,9 @@ fn plan(seed: u64, servers: u16, keys: u32, every: u32) -> Plan {
 
 /// Calls `visit` at moments up to `end_us`.
 fn play(plan: Plan, end_us: u64, step_us: usize, mut visit: impl FnMut(&Playback)) {
-    let mut lab =
-        Playback::new(Session::open(plan, Default::default(), open).expect("it opens"), Lang::En, Goals::default(), 1.0);
+    let mut lab = lab_of(plan);
     for at_us in (0..=end_us).step_by(step_us) {
-        lab.seek_time(at_us);
-        lab.work(&mut |_| false);
+        seek(&mut lab, at_us);
         visit(&lab);
     }
 }
@@ -100,7 +98,7 @@ fn the_texts_can_be_read_in_other_runs() {
             let scenes = Vec::from_iter(options.map(|options| lab.scene("snapshot", &options).expect("a view")));
             let name = format!("raft.snapshot-{n}.{}", lab.cursor().at_us / 1_000);
             write_sheet(&name, &scenes);
-            let found = Vec::from_iter(scenes.iter().flat_map(faults::of));
+            let found = Vec::from_iter(scenes.iter().flat_map(text_faults));
             assert!(found.is_empty(), "{name}: {found:?}");
         });
     }
@@ -108,7 +106,7 @@ fn the_texts_can_be_read_in_other_runs() {
 
 /// A scenario's plan with its steps, and the time of its ending.
 fn scripted(name: &str) -> (Plan, u64) {
-    let scenario = library::compiled(&format!("raft/{name}")).expect("it exists").expect("it compiles");
+    let scenario = built_in(&format!("raft/{name}"));
     (with_steps(&scenario).expect("it runs"), ends_us(&scenario).expect("it ends"))
 }
 

@@ -2,9 +2,11 @@
 //!
 //! A line of `stops.txt` is `scenario | steps that are over | words of the caption | texts of the picture`, with `;` between texts.
 
-use crate::decisive::shows;
-use crate::moments::{follow, opened, seek};
-use crate::{WINDOWS, pictures};
+use crate::legibility::decisive::shows;
+use crate::legibility::moments::{follow, opened};
+use crate::legibility::{WINDOWS, pictures};
+use crate::support::lab::seek;
+use crate::support::scenarios::built_in;
 use netsplit::lab::playback::SPEED_MAX;
 use netsplit::scenario::library;
 use netsplit::words::Lang;
@@ -14,7 +16,7 @@ fn each_stop_shows_what_its_caption_says() {
     let mut lines = Vec::from_iter(include_str!("stops.txt").lines().map(|line| Vec::from_iter(line.split(" | "))));
     let mut faults = Vec::new();
     for written in library::all().iter().filter(|it| it.lesson.is_some() || it.incident.is_some()) {
-        let scenario = library::compiled(&written.id).expect("it is built in").expect("it compiles");
+        let scenario = built_in(&written.id);
         let mut lab = opened(&scenario, scenario.plan.clone());
         lab.set_speed(SPEED_MAX);
         seek(&mut lab, scenario.lesson.start_us);
@@ -39,7 +41,7 @@ fn each_stop_shows_what_its_caption_says() {
 
 #[test]
 fn a_missed_read_of_the_quorum_challenge_explains_why_all_replicas_end_with_the_write() {
-    let scenario = library::compiled("store/challenge-quorums").expect("it is built in").expect("it compiles");
+    let scenario = built_in("store/challenge-quorums");
     for (w, r) in (1..5).flat_map(|w| (0..3).map(move |r| (w, r))) {
         let switches = &scenario.lesson.switches;
         let plan = switches[0].switched(w, scenario.plan.clone()).and_then(|plan| switches[1].switched(r, plan));

@@ -1,23 +1,23 @@
 //! The stores' cluster view in any run: its values, quorums and sides agree with the run.
 
-use crate::decisive::shows;
-use crate::faults::{self, text_of};
-use crate::{WINDOWS, write_sheet};
+use crate::legibility::decisive::shows;
+use crate::legibility::{WINDOWS, write_sheet};
+use crate::support::lab::lab_at;
+use crate::support::legibility::text_faults;
+use crate::support::scenarios::{built_in, from_toml};
+use crate::support::scenes::text_of;
 use netsplit::base::NodeId;
 use netsplit::contract::inspect::FieldValue;
 use netsplit::drawing::layout::{Camera, ViewOptions};
 use netsplit::drawing::scene::{Role, Scene};
-use netsplit::lab::playback::{Goals, Playback};
+use netsplit::lab::playback::Playback;
+use netsplit::scenario::library;
 use netsplit::scenario::verify::with_steps;
-use netsplit::scenario::{file, library};
 use netsplit::sim::plan::Plan;
-use netsplit::timeline::Session;
 use netsplit::words::Lang;
 
 fn played(plan: Plan, ms: u64) -> Playback {
-    let mut session = Session::open(plan, Default::default(), netsplit::systems::open).expect("it opens");
-    session.seek_time(ms * 1_000);
-    Playback::new(session, Lang::En, Goals::default(), 1.0)
+    lab_at(plan, ms * 1_000)
 }
 
 /// A store with two clients. Client 1 writes x = 1 at once and x = 2 at 1 s, and client 2 reads at 2.5 s.
@@ -30,7 +30,7 @@ fn plan(servers: u16, more: &str, faults: &[(u64, &str)]) -> Plan {
         "system = 'store'\n[plan]\nseed = 1\nend = '9 s'\ncluster = {{ servers = {servers}, clients = 2 }}\n\
          network.delay = '20 ms to 60 ms'\n{more}\noperations = [{asks}]\nfaults = [{faults}]"
     );
-    file::read("store.toml", &text).expect("it compiles").1.plan
+    from_toml(&text).plan
 }
 
 fn laptop() -> ViewOptions {
@@ -131,7 +131,7 @@ fn nodes_follow_a_draft_the_pointer_and_the_camera() {
 #[test]
 fn every_variant_and_odd_run_is_legible() {
     let variants = library::all().iter().filter(|it| it.id.starts_with("store/"));
-    let variants = variants.map(|it| library::compiled(&it.id).expect("it is built in").expect("it compiles"));
+    let variants = variants.map(|it| built_in(&it.id));
     let mut plans =
         Vec::from_iter(variants.filter(|it| it.lesson.view == "cluster").map(|it| with_steps(&it).expect("it opens")));
     let bridge = "cut.bridge = { bridge = 'R3', left = ['R1', 'R2', 'client 1'], right = ['R4', 'R5', 'client 2'] }";
@@ -146,7 +146,7 @@ fn every_variant_and_odd_run_is_legible() {
         let lab = played(plan, 4_000);
         for (lang, (width, height)) in [(Lang::En, WINDOWS[2].whole), (Lang::De, WINDOWS[3].whole)] {
             let scene = picture(&lab, &ViewOptions { lang, width, height, ..laptop() });
-            found.extend(faults::of(&scene).into_iter().map(|fault| format!("run {n}, {width} wide: {fault}")));
+            found.extend(text_faults(&scene).into_iter().map(|fault| format!("run {n}, {width} wide: {fault}")));
             sheet.push(scene);
         }
     }

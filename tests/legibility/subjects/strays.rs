@@ -1,13 +1,14 @@
 //! Pictures after a reader's own faults, and lessons over the plans of older links.
 
-use crate::decisive::shows;
-use crate::{WINDOWS, faults, write_sheet};
+use crate::legibility::decisive::shows;
+use crate::legibility::{WINDOWS, write_sheet};
+use crate::support::lab::lab_at;
+use crate::support::legibility::text_faults;
+use crate::support::scenarios::{built_in, from_toml};
 use netsplit::drawing::layout::ViewOptions;
 use netsplit::drawing::scene::Scene;
-use netsplit::lab::playback::{Goals, Playback};
-use netsplit::scenario::{file, library};
+use netsplit::lab::playback::Playback;
 use netsplit::share::link_text;
-use netsplit::timeline::Session;
 use netsplit::words::Lang;
 
 const PUT: &str = "request = { client = 'client 1', ask = 'put x 1', of = 'S1' }";
@@ -18,12 +19,8 @@ fn played(system: &str, plan: &str, actions: &[(u64, &str)], ms: u64) -> Playbac
     let faults =
         Vec::from_iter(actions.iter().map(|(ms, action)| format!("{{ at = '{ms} ms', do = {{ {action} }} }}"))).join(", ");
     let text = format!("system = '{system}'\n[plan]\nseed = 1\nend = '60 s'\n{plan}\nfaults = [{faults}]");
-    let plan = file::read("stray.toml", &text).expect("it compiles").1.plan;
-    let session = Session::open(plan, Default::default(), netsplit::systems::open).expect("it opens");
-    let mut lab = Playback::new(session, Lang::En, Goals::default(), 1.0);
-    lab.seek_time(ms * 1_000);
-    lab.work(&mut |_| false);
-    lab
+    let plan = from_toml(&text).plan;
+    lab_at(plan, ms * 1_000)
 }
 
 /// A Raft cluster with two clients, in which S1 leads first.
@@ -39,7 +36,7 @@ fn legible(lab: &Playback, view: &str, name: &str) -> [Scene; 2] {
         [WINDOWS[0].whole, (360.0, 330.0)].map(|size| lab.scene(view, &options(size)).expect("the view exists"))
     });
     write_sheet(&format!("strays.{name}"), &english);
-    assert_eq!(Vec::from_iter(english.iter().chain(&german).flat_map(faults::of)), [""; 0], "{name}");
+    assert_eq!(Vec::from_iter(english.iter().chain(&german).flat_map(text_faults)), [""; 0], "{name}");
     english
 }
 
@@ -121,7 +118,7 @@ fn a_released_link_loses_its_lesson_only_if_its_requests_do_not_fit() {
     let rows = include_str!("../../released/b5056cd/links.txt").lines().filter(|line| !line.starts_with('#'));
     let mut unfit = Vec::from_iter(rows.filter_map(|row| {
         let link = link_text::read(row.rsplit_once(' ')?.1).expect("a link");
-        link.scenario.filter(|id| !library::compiled(id).expect("it is built in").expect("it compiles").fits(&link.plan))
+        link.scenario.filter(|id| !built_in(id).fits(&link.plan))
     }));
     unfit.sort();
     unfit.dedup();

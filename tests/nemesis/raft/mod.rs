@@ -9,10 +9,10 @@ mod trial;
 pub(crate) use plan::outruns_lease;
 pub(crate) use progress::{is_blocked_by_damage, unsettled};
 
-use crate::expected::is_expected;
-use crate::play::Complaint;
-use crate::seeds::failing;
-use crate::{SEEDS, link, session, settings, swarm, variable};
+use crate::nemesis::expected::is_expected;
+use crate::nemesis::play::Complaint;
+use crate::nemesis::seeds::failing;
+use crate::nemesis::{SEEDS, first_seed, link, seed_count, session, settings, swarm};
 use netsplit::contract::run::Run;
 use netsplit::contract::verdict::Status;
 use netsplit::sim::plan::Plan;
@@ -50,7 +50,7 @@ const SEARCH_SEEDS: u64 = 3_000;
 
 #[test]
 fn all_features_are_safe_and_make_progress() {
-    let (first, seeds) = (variable("NETSPLIT_NEMESIS_FIRST", 0), variable("NETSPLIT_NEMESIS_SEEDS", SEEDS));
+    let (first, seeds) = (first_seed(), seed_count());
     let tally = Mutex::new(Tally::default());
     swarm(first..first + seeds, |seed| {
         let outcome = play(plan::draw(seed, &[]));

@@ -1,6 +1,6 @@
 //! Draws the settings, the workload and the planned faults of a run.
 
-use crate::plans::roughen;
+use crate::nemesis::plans::roughen;
 use netsplit::base::random::{Purpose, Sequence};
 use netsplit::base::time::{MS, SECOND};
 use netsplit::sim::nemesis::{Spec, generate, system_actions};

@@ -5,7 +5,8 @@ mod program;
 mod puppets;
 
 use self::program::{Variant, raft};
-use crate::kit::{engine, plan};
+use crate::own::kit::{engine, plan};
+use crate::support::runs::at;
 use netsplit::base::NodeId;
 use netsplit::base::time::{MS, SECOND};
 use netsplit::contract::inspect::Status;
@@ -19,10 +20,6 @@ use serde_json::json;
 fn raft_plan(workload: &str, servers: u16) -> Plan {
     let design = json!({"workload": workload, "code": "", "raft": true}).to_string();
     Plan { design: Some(design), ..plan(workload, servers, u16::from(workload == "lin-kv")) }
-}
-
-fn at(at_ms: u64, action: Action) -> PlannedAction {
-    PlannedAction { at_us: at_ms * MS, action }
 }
 
 fn reboot(at_ms: u64, node: u16) -> [PlannedAction; 2] {

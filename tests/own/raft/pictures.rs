@@ -3,8 +3,8 @@
 use super::program::{APPEND_HANDLER, APPEND_SENT, VOTE_SENT, Variant, raft};
 use super::puppets::{CASES, after_commit, perform, script};
 use super::{at, busy, isolations, raft_plan, reboot, reboots};
-use crate::kit::{engine, plan, play, reply};
-use crate::picture::{assert_view_legible, played};
+use crate::own::kit::{engine, plan, play, reply};
+use crate::own::picture::{assert_view_legible, played};
 use netsplit::base::NodeId;
 use netsplit::base::time::{MS, SECOND};
 use netsplit::drawing::layout::ViewOptions;
@@ -52,7 +52,7 @@ fn a_shown_log_is_drawn_in_the_grid_and_the_cluster() {
 }
 
 #[test]
-fn an_overwritten_entry_is_told_with_the_lines_of_the_vote_and_of_the_handler() {
+fn an_overwritten_entry_is_described_with_the_lines_of_the_vote_and_of_the_handler() {
     let (plan, ms) = failing(Variant::VotesForAnyLog, "committed-kept", |seed| busy(seed, isolations()));
     assert_log("overwritten", &plan, ms, &["the committed"]);
     assert_steps("overwritten", &plan, ms, &["which lacked that entry.", "Then it took"]);
@@ -70,7 +70,7 @@ fn an_overwritten_entry_is_told_with_the_lines_of_the_vote_and_of_the_handler() 
 }
 
 #[test]
-fn a_forgotten_vote_and_an_early_reply_are_told() {
+fn a_forgotten_vote_and_an_early_reply_are_described() {
     let (plan, ms) = failing(Variant::NeverSavesVote, "monotonic-term", |seed| busy(seed, reboots()));
     assert_log("forgotten", &plan, ms, &["forgot", "no vote"]);
     assert_steps("forgotten", &plan, ms, &["restarted without that vote."]);
@@ -87,7 +87,7 @@ fn a_state_that_is_malformed_from_the_start_has_no_step() {
 }
 
 #[test]
-fn an_entry_that_a_crash_has_lost_is_told() {
+fn an_entry_that_a_crash_has_lost_is_described() {
     let (plan, ms) =
         failing(Variant::NeverSavesLog, "electable-complete", |seed| busy(seed, (0..3).flat_map(|n| reboot(2_000, n))));
     assert_log("unsaved", &plan, ms, &["lost the committed"]);

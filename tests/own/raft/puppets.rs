@@ -1,7 +1,7 @@
 //! Servers that show scripted states, for the cases that random faults rarely reach.
 
 use super::{played, raft_plan, reboot, verdicts};
-use crate::kit::{engine, play};
+use crate::own::kit::{engine, play};
 use netsplit::base::time::{MS, SECOND};
 use netsplit::base::{Milestone, Note};
 use netsplit::contract::inspect::Status;
@@ -180,7 +180,7 @@ fn a_malformed_state_is_named() {
 
 #[test]
 fn the_order_of_an_entrys_keys_does_not_matter() {
-    crate::kit::text_engine(|| {
+    crate::own::kit::text_engine(|| {
         |input: &str| {
             let entry = if input.contains(r#""id":"n0""#) { r#"{"term":1,"x":2}"# } else { r#"{"x":2,"term":1}"# };
             format!(r#"{{"show":{{"role":"follower","term":1,"commit":0,"log":[{entry}]}}}}"#)

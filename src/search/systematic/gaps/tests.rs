@@ -222,7 +222,8 @@ fn first_violation(plan: &Plan, until_us: u64) -> Option<&'static str> {
 fn the_run_of_each_scenario_is_retraced_or_a_gap_is_named() {
     let (mut all, mut retraced, mut without_gaps, mut violations) = (0, 0, 0, 0);
     let mut named = BTreeMap::new();
-    for scenario in library::all().iter().filter(|scenario| !systems::runs_programs(&scenario.system)) {
+    let scenarios = library::all().iter().filter(|scenario| !systems::runs_programs(&scenario.system));
+    for scenario in scenarios.step_by(crate::sample_or_all(20, 1)) {
         let compiled = library::compiled(&scenario.id).unwrap().unwrap();
         for plan in compiled.plan.runs().iter().map(|which| systems::alone(&compiled.plan, *which)) {
             let origin = Origin::new(&plan, Moment::default(), &Goal::AnyViolation).unwrap();
@@ -246,5 +247,5 @@ fn the_run_of_each_scenario_is_retraced_or_a_gap_is_named() {
     }
     println!("{all} runs: {retraced} retraced, {without_gaps} without gaps, {violations} of those violate; {named:?}");
     // Naming a gap for every plan would pass the checks above.
-    assert!(2 * retraced > all && 5 * without_gaps > all && violations >= 10);
+    assert!(2 * retraced > all && 5 * without_gaps > all && violations >= crate::sample_or_all(1, 10));
 }

@@ -320,7 +320,7 @@ mod tests {
     }
 
     #[test]
-    fn who_comes_back_without_what_it_had_told_is_believed_to_have_more_than_it_has() {
+    fn losing_announced_messages_in_a_restart_is_a_violation_unless_the_disk_was_damaged() {
         for spoiled in [false, true] {
             let mut two = Two::new();
             let first = two.broadcast(1);
@@ -334,7 +334,7 @@ mod tests {
     }
 
     #[test]
-    fn what_came_before_a_forgotten_message_is_not_known() {
+    fn the_causal_past_of_a_pruned_message_is_unknown() {
         for full in [false, true] {
             let mut two = Two::new();
             if full {

@@ -254,7 +254,7 @@ mod tests {
     proptest! {
         /// Against sets of events, with restarts: the neighbours are those that they should be.
         #[test]
-        fn neighbours_are_the_true_ones(steps in proptest::collection::vec((0..3u16, 0..4u8, any::<prop::sample::Index>()), 1..200)) {
+        fn neighbors_match_the_true_causal_order(steps in proptest::collection::vec((0..3u16, 0..4u8, any::<prop::sample::Index>()), 1..200)) {
             let mut order = HappensBefore::new(3);
             (0..3).for_each(|node| order.begin(NodeId(node), id(node, 0)));
             let (mut counts, mut incarnations) = ([0u32; 3], [0u32; 3]);
@@ -299,7 +299,7 @@ mod tests {
     }
 
     #[test]
-    fn what_everybody_knows_is_forgotten() {
+    fn events_known_to_all_processes_are_pruned() {
         let mut order = HappensBefore::new(2);
         (0..2).for_each(|node| order.begin(NodeId(node), id(node, 0)));
         for n in 0..10_000 {
@@ -337,7 +337,7 @@ mod tests {
     }
 
     #[test]
-    fn a_message_of_long_ago_is_compared_with_nothing() {
+    fn a_pruned_message_is_not_compared() {
         let mut order = HappensBefore::new(3);
         (0..3).for_each(|node| order.begin(NodeId(node), id(node, 0)));
         // S2 knows of S1, and S3 soon knows of both.

@@ -290,7 +290,7 @@ mod tests {
     }
 
     #[test]
-    fn the_first_parts_are_disjoint_and_the_whole() {
+    fn initial_ids_partition_the_interval() {
         assert!(!is_violated(&[2, 2]) && !is_violated(&[2, 2, 2]) && !is_violated(&[1, 1]), "the others join later");
         assert!(is_violated(&[1, 2]), "the second one's half is the first one's, too");
         assert!(is_violated(&[4, 4]), "nobody has the other half");

@@ -262,7 +262,7 @@ mod tests {
     }
 
     #[test]
-    fn a_version_vector_of_servers_cannot_say_it() {
+    fn a_version_vector_of_servers_cannot_express_concurrent_client_writes() {
         // v2's vector would have to be {A:2}: it contains {A:1}, and v1 is lost.
         assert_eq!(context(&[('A', 1)]).compare(&context(&[('A', 2)])), Order::Before);
         let dotted = |n| Dotted { dot: Dot { server: 'A', n }, context: context(&[]) };
@@ -373,7 +373,7 @@ mod tests {
         }
 
         #[test]
-        fn stored_sets_become_the_same_in_whatever_order_they_meet(steps in steps()) {
+        fn stored_sets_converge_in_any_merge_order(steps in steps()) {
             let [a, b, c] = stored::<3>(steps);
             prop_assert_eq!(a.sync(&b).sync(&c), a.sync(&b.sync(&c)));
             prop_assert_eq!(a.sync(&b).sync(&a), a.sync(&b), "what is known already changes nothing");
@@ -391,7 +391,7 @@ mod tests {
     }
 
     #[test]
-    fn of_values_without_a_dot_in_two_sets_the_order_decides() {
+    fn causal_order_decides_between_values_without_a_dot() {
         let (old, new) = (Set::with(&context(&[('A', 1)]), vec!["a"]), Set::with(&context(&[('A', 2)]), vec![]));
         let beside = Set::with(&context(&[('B', 1)]), vec!["c"]);
         assert_eq!(old.sync(&new).sync(&beside).values(), ["c"], "a is obsolete");

@@ -377,7 +377,7 @@ mod tests {
     }
 
     #[test]
-    fn who_owns_nothing_has_no_events() {
+    fn an_anonymous_stamp_records_no_events() {
         assert_eq!(Stamp::seed().peek().event(), None);
     }
 

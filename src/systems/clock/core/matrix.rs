@@ -63,7 +63,7 @@ mod tests {
     use proptest::prelude::*;
 
     #[test]
-    fn the_least_of_a_column_is_what_everybody_has_seen() {
+    fn a_column_minimum_is_known_to_all_processes() {
         let mut mine = Matrix::new(3);
         mine.see(0, 0, 5);
         mine.see(1, 0, 4);
@@ -78,7 +78,7 @@ mod tests {
     proptest! {
         /// Processes see each other's events, and tell each other what they know; knowledge never exceeds the truth.
         #[test]
-        fn nobody_believes_more_than_is_true(steps in proptest::collection::vec((0..3usize, 0..3usize, 0..2u8), 1..60)) {
+        fn no_process_overestimates_what_another_has_seen(steps in proptest::collection::vec((0..3usize, 0..3usize, 0..2u8), 1..60)) {
             let mut matrices = vec![Matrix::new(3); 3];
             for (a, b, what) in steps {
                 if what == 0 {

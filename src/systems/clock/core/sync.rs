@@ -78,7 +78,7 @@ mod tests {
     use proptest::prelude::*;
 
     #[test]
-    fn equal_ways_give_the_true_offset_and_unequal_ones_half_the_difference() {
+    fn symmetric_delays_give_the_true_offset_and_asymmetric_ones_err_by_half_the_difference() {
         // The server is 5,000 ahead; 10 there, 10 back.
         assert_eq!(Sample::of(0, 5_010, 5_012, 22).offset_us, 5_000);
         // Delays of 90 and 10 give an error of 40 and a bound of 50.

@@ -70,7 +70,7 @@ mod tests {
     proptest! {
         /// A commits with commit wait; then B begins, on a clock with another error: B's timestamp is the later one.
         #[test]
-        fn what_begins_after_a_commit_gets_a_later_timestamp(
+        fn a_transaction_that_starts_after_a_commit_gets_a_later_timestamp(
             begin in 0..1_000_000i64, epsilon in 0..10_000u64, a in -10_000..=10_000i64, b in -10_000..=10_000i64, later in 0..5i64
         ) {
             let bound = epsilon as i64;

@@ -158,7 +158,7 @@ pub(super) mod tests {
     }
 
     #[test]
-    fn four_answers() {
+    fn vectors_are_equal_before_after_or_concurrent() {
         let (a, b) = (vector(&[('p', 2), ('q', 1)]), vector(&[('p', 1), ('q', 2)]));
         assert_eq!(a.compare(&b), Order::Concurrent);
         assert_eq!(a.compare(&a.merged(&b)), Order::Before);

@@ -116,7 +116,7 @@ mod tests {
 
     /// Clients 1 and 2 have had locks, and then client 3 had thousands.
     #[test]
-    fn who_is_older_is_unknown_only_of_two_grants_that_are_forgotten() {
+    fn the_order_of_two_grants_is_unknown_only_if_both_were_pruned() {
         let token = |client, op| Token { client: NodeId(client), op, attempt: 1 };
         let id = EventId::new(Place::of_node(PlaceKind::Node, NodeId(5)), 1);
         let (cause, item) = (EventId::NONE, EventId::NONE);

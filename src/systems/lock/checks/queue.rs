@@ -212,14 +212,14 @@ mod tests {
     use crate::systems::replicated::locks::command::Lease;
 
     #[test]
-    fn what_has_gone_is_known_however_long_the_log_is() {
+    fn removed_waiters_are_tracked_in_a_log_of_any_length() {
         let mut queues = Queues::default();
         (1..5_000).for_each(|created| set(&mut queues.gone, created, (created, EventId::NONE)));
         assert_eq!((queues.gone(1), queues.gone(5_000)), (Some((1, EventId::NONE)), None));
     }
 
     #[test]
-    fn who_came_and_went_between_two_looks_is_known_to_be_gone() {
+    fn a_waiter_added_and_removed_between_two_checks_counts_as_removed() {
         let lease = |op| Lease { client: NodeId(7), op };
         let enqueue = |op| Command::Enqueue { name: 1, lease: lease(op), number: 0, mode: Mode::Exclusive };
         let commands = [enqueue(1), Command::End(lease(1)), enqueue(2), enqueue(2)];

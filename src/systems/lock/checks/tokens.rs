@@ -119,7 +119,7 @@ mod tests {
 
     /// A clock that was set back may give a token of long ago once more.
     #[test]
-    fn a_token_that_may_be_one_of_the_forgotten_leaves_it_unknown() {
+    fn a_possibly_pruned_token_leaves_the_verdict_unknown() {
         let client = NodeId(6);
         let id = EventId::new(Place::of_node(PlaceKind::Node, client), 1);
         let (cause, item) = (EventId::NONE, EventId::NONE);

@@ -207,7 +207,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_drift_is_what_libraries_take() {
+    fn the_drift_allowance_matches_redlock_libraries() {
         let config = Config::default();
         let drift_ms = |ttl_ms: u64| Config { ttl_us: ttl_ms * MS, ..config.clone() }.drift() / MS;
         assert_eq!((drift_ms(10_000), drift_ms(30_000), drift_ms(1_000), drift_ms(50)), (102, 302, 12, 2));

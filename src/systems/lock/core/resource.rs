@@ -389,7 +389,7 @@ mod tests {
     }
 
     #[test]
-    fn an_answer_to_what_was_asked_before_a_crash_is_none() {
+    fn a_reply_to_a_request_from_before_a_crash_is_ignored() {
         let shown = Sequencer { name: 0, mode: Mode::Exclusive, generation: 7 };
         let token = Token { client: CLIENT, op: 0, attempt: 1 };
         let write = |seq| Input::Message {

@@ -3,7 +3,7 @@
 //! A mutant replaces exactly one rule, here and nowhere else. Many are common bugs in lock managers: cleanup that releases by
 //! resource name, a timer that is never canceled or reset, an expired key that is never removed, a timestamp as lock value.
 //!
-//! The page shows these functions verbatim, with correct and broken lines side by side, and `tests/rules.rs` checks their shape:
+//! The page shows these functions verbatim, with correct and broken lines side by side, and `tests/sources/rules.rs` checks their shape:
 //! each mutant is a separate `if` that returns, followed by the correct rule. Each doc comment ends with the rule's source:
 //! `(see Kleppmann 2016)`.
 
@@ -383,7 +383,7 @@ mod tests {
     }
 
     #[test]
-    fn a_key_lives_by_the_nodes_own_measure() {
+    fn a_key_expires_by_its_nodes_clock() {
         let token = Token { client: NodeId(6), op: 0, attempt: 1 };
         let since = LocalTime { monotonic_us: 1_000, wall_us: 5_000 };
         let entry = Entry { token, since, ttl_us: 300, until_wall_us: 5_100 };
@@ -397,7 +397,7 @@ mod tests {
     }
 
     #[test]
-    fn mutants_stand_in_their_order_and_have_names_of_their_own() {
+    fn mutants_are_ordered_and_have_unique_names() {
         for (n, info) in MUTANTS.iter().enumerate() {
             assert_eq!(info.mutant as usize, n, "{}", info.id);
             assert_eq!(Mutant::from_id(info.id), Some(info.mutant));

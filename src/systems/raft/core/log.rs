@@ -243,7 +243,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_log_that_forgets_keeps_its_indexes_and_hashes() {
+    fn a_compacted_log_keeps_its_indexes_and_hashes() {
         let mut whole = Log::new();
         (0..200).for_each(|n| whole.push(Entry { term: 1 + n / 50, command: Command::Noop }));
         let mut short = whole.clone();

@@ -314,7 +314,7 @@ mod tests {
     }
 
     #[test]
-    fn who_waited_and_lost_its_lease_holds_nothing_when_it_looks_again() {
+    fn a_waiter_whose_lease_expired_does_not_get_the_lock() {
         let mut table = queue_of(2);
         expire(&mut table, 3, 2);
         table.apply(4, Command::End(lease(1)));
@@ -322,7 +322,7 @@ mod tests {
     }
 
     #[test]
-    fn a_lease_that_lived_on_does_not_run_out() {
+    fn a_renewed_lease_does_not_expire() {
         let mut table = queue_of(1);
         let sign = Command::KeepAlive { lease: lease(1), nth: 1, until_wall_us: 0 };
         assert_eq!(table.apply(2, sign), CommandResult::Lives { lease: lease(1), nth: 1, lives: true });
@@ -350,7 +350,7 @@ mod tests {
 
     /// The record of ended leases stays small, because clients report which ones they will no longer request.
     #[test]
-    fn what_a_client_will_not_ask_for_needs_no_memory() {
+    fn results_that_a_client_cannot_request_again_are_dropped() {
         let mut table = queue_of(3);
         (1..=3).for_each(|op| _ = table.apply(4, Command::End(lease(op))));
         let next = |op, older| Command::Grant { lease: lease(op), older, nth: 0, until_wall_us: 0 };
@@ -366,7 +366,7 @@ mod tests {
     }
 
     #[test]
-    fn what_frees_nothing_is_no_reason_to_wake_anybody() {
+    fn a_command_that_frees_no_lock_wakes_no_waiter() {
         let mut table = queue_of(2);
         table.apply(3, grant(8));
         for (revision, command, freed) in [
@@ -430,7 +430,7 @@ mod tests {
 
     /// Lock waiters watch the previous entry, semaphore waiters wake when they get a permit, and readers wait for writers.
     #[test]
-    fn who_stands_in_the_way() {
+    fn a_waiter_is_blocked_by_earlier_conflicting_entries() {
         let table = queue_of(3);
         assert_eq!([1, 2, 3].map(|created| place(&table, created).1), [None, Some(1), Some(2)]);
         let mut two = Table::new(2, false);

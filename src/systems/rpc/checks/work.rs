@@ -121,7 +121,7 @@ mod tests {
 
     /// The checker does not rely on the server's own count.
     #[test]
-    fn deliveries_are_counted_by_those_who_watch() {
+    fn the_checker_counts_deliveries_itself() {
         let (mut work, mut violations) = (Work::default(), Violations::default());
         fails(&mut work, 3, &mut violations);
         assert!(!violations.has(PropertyId::BoundedDeliveries));

@@ -76,7 +76,7 @@ mod tests {
     }
 
     #[test]
-    fn what_a_server_asks_for_is_heeded_within_bounds() {
+    fn retry_after_is_honored_within_bounds() {
         let heeded = [0, 1, 70, 5_000_050, 9_000_000].map(|asked| heeded_us(50, asked));
         assert_eq!(heeded, [50, 50, 70, 5_000_050, 5_000_050]);
     }

@@ -208,7 +208,7 @@ mod tests {
     }
 
     #[test]
-    fn it_opens_at_half_of_twenty_and_not_before() {
+    fn the_breaker_opens_when_half_of_twenty_calls_fail() {
         let mut breaker = breaker();
         (0..10).for_each(|n| assert_eq!(breaker.hears(true, None, n * SECOND / 10), None));
         (0..9).for_each(|_| assert_eq!(breaker.hears(false, None, SECOND), None, "fewer than twenty"));
@@ -218,7 +218,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_older_than_the_window_does_not_count() {
+    fn calls_older_than_the_window_do_not_count() {
         let mut breaker = breaker();
         (0..19).for_each(|_| assert_eq!(breaker.hears(false, None, SECOND / 2), None));
         assert_eq!(breaker.hears(false, None, 10 * SECOND), None, "ten slices later the first is gone");
@@ -233,7 +233,7 @@ mod tests {
     }
 
     #[test]
-    fn one_trial_decides() {
+    fn one_trial_call_closes_or_reopens_the_breaker() {
         let mut breaker = breaker_with_nineteen();
         breaker.hears(false, None, SECOND);
         assert_eq!(breaker.admits(6 * SECOND, Rules::RIGHT), (true, Some(Change::HalfOpens)));
@@ -268,7 +268,7 @@ mod tests {
     }
 
     #[test]
-    fn without_settings_there_is_none() {
+    fn the_breaker_is_off_without_settings() {
         let mut none = Breaker::new(Settings::NONE);
         (0..100).for_each(|_| assert_eq!(none.hears(false, None, 1), None));
         assert_eq!(none.admits(1, Rules::RIGHT), (true, None));

@@ -148,7 +148,7 @@ mod tests {
     }
 
     #[test]
-    fn full_buckets_buy_what_their_authors_say() {
+    fn full_retry_budgets_allow_the_documented_number_of_retries() {
         let of = |budget| [THROTTLED, TRANSIENT, Failure::Silence].map(|failure| buys(budget, failure));
         assert_eq!(of(Budget::AWS_UPDATED), [100, 35, 35]);
         assert_eq!(of(Budget::AWS_STANDARD), [100, 100, 50]);
@@ -156,7 +156,7 @@ mod tests {
     }
 
     #[test]
-    fn requests_that_make_no_sense_take_nothing_from_grpcs_throttle() {
+    fn invalid_requests_cost_no_tokens_of_grpcs_throttle() {
         let left = |budget| {
             let mut bucket = Bucket::new(budget);
             (0..8).for_each(|_| bucket.fail(NONSENSE));
@@ -167,7 +167,7 @@ mod tests {
     }
 
     #[test]
-    fn a_success_gives_back() {
+    fn a_success_refills_the_retry_budget() {
         let mut bucket = Bucket::new(Budget::AWS_UPDATED);
         bucket.spend(14_000);
         bucket.succeed(Some(14_000));

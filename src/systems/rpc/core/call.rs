@@ -202,7 +202,7 @@ mod tests {
     use crate::systems::rpc::core::config::Config;
 
     #[test]
-    fn a_refusal_that_comes_twice_is_one() {
+    fn a_duplicated_rejection_counts_once() {
         let mut call = Call {
             op: OpId { client: crate::base::NodeId(1), n: 0 },
             request: Request::new(crate::systems::rpc::core::message::Ask::Read { account: 0 }, 0),

@@ -135,7 +135,7 @@ mod tests {
     }
 
     #[test]
-    fn shedding_ends_with_the_wait_and_soon_after_goes_on_where_it_was() {
+    fn shedding_stops_with_the_delay_and_resumes_at_its_previous_rate() {
         let mut codel = Codel::default();
         let before = shed(&mut codel, 0, 2_000, 60_000).len();
         assert!(before > 20 && codel.is_shedding());

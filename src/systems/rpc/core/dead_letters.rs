@@ -78,7 +78,7 @@ mod tests {
     use crate::systems::rpc::core::message::Ask;
 
     #[test]
-    fn clones_share_what_was_set_aside_until_one_changes() {
+    fn clones_share_dead_letters_until_one_changes() {
         let letter = |seq| {
             let id = CallId { client: NodeId(1), seq };
             let ask = Ask::Faulty { account: 0, amount: 1 };

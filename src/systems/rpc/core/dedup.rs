@@ -124,7 +124,7 @@ mod tests {
     use crate::systems::rpc::core::message::CallId;
 
     #[test]
-    fn what_is_done_is_forgotten_in_its_time_and_what_is_not_is_kept() {
+    fn completed_requests_expire_and_pending_ones_are_kept() {
         let key = |seq| Key { call: CallId { client: NodeId(1), seq }, attempt: 0 };
         let (mut table, ask) = (Dedup::default(), Ask::Charge { account: 0, amount: 1 });
         (0..4).for_each(|seq| table.begin(key(seq), ask));

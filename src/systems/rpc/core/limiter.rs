@@ -203,7 +203,7 @@ mod tests {
     }
 
     #[test]
-    fn a_silence_of_centuries_and_the_end_of_time_run_over_nothing() {
+    fn extreme_times_cause_no_overflow() {
         let mut limiter = Limiter::new(0);
         limiter.hears(true, 1);
         limiter.hears(false, u64::MAX);

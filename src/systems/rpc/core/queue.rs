@@ -197,7 +197,7 @@ mod tests {
 
     /// The indices agree with a linear scan of the queue.
     #[test]
-    fn it_is_a_line_in_which_keys_and_calls_are_found() {
+    fn the_queue_keeps_its_order_and_finds_keys_and_calls() {
         for order in [Order::Fifo, Order::Lifo] {
             let (mut queue, mut line) = (Queue::default(), VecDeque::new());
             let mut draws = Sequence::new(1, Purpose::Workload, order as u64);

@@ -77,7 +77,7 @@ mod tests {
     }
 
     #[test]
-    fn a_copy_is_known_and_a_later_attempt_is_not() {
+    fn a_duplicate_of_a_rejected_attempt_is_recognized_but_a_retry_is_not() {
         let mut turned_away = TurnedAway::default();
         turned_away.add(&attempt(1, 7, 2));
         turned_away.add(&attempt(1, 7, 1));
@@ -88,7 +88,7 @@ mod tests {
     }
 
     #[test]
-    fn however_many_there_are_none_is_taken_in_later_and_the_memory_stays_small() {
+    fn rejected_attempts_stay_rejected_in_bounded_memory() {
         let mut turned_away = TurnedAway::default();
         let all = || (0..3 * MOST as u32).flat_map(|seq| [attempt(1, seq, 1), attempt(2, seq, 1)]);
         all().for_each(|attempt| turned_away.add(&attempt));

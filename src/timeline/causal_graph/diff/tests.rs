@@ -42,7 +42,7 @@ fn branches() -> impl Strategy<Value = (usize, [Vec<Content>; 2], Vec<[usize; 2]
 
 proptest! {
     #[test]
-    fn slices_find_what_is_found_in_one_piece((shared, lines, rounds) in branches(), budget in 1u32..9) {
+    fn a_sliced_diff_equals_an_unsliced_one((shared, lines, rounds) in branches(), budget in 1u32..9) {
         let mut differences = Differences::new(shared as u32);
         let mut read = lines.each_ref().map(|line| shared.min(line.len()));
         let rest = [usize::MAX; 2];

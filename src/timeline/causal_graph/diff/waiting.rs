@@ -72,7 +72,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn what_comes_first_goes_first_over_many_pieces() {
+    fn the_queue_keeps_its_order_across_chunks() {
         let mut waiting = Waiting::default();
         let (mut next, mut out) = (0, 0);
         for round in 0..40 {

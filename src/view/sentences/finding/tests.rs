@@ -154,7 +154,7 @@ fn a_guided_finding_tells_its_faults_in_the_third_person_and_ends_with_the_viola
 }
 
 #[test]
-fn a_chosen_timeout_is_told_once_even_if_it_is_no_cause_of_the_result() {
+fn a_chosen_timeout_is_described_once_even_if_it_is_no_cause_of_the_result() {
     let action = Action::Choose(crate::sim::kernel::timer_item(NodeId(2), 0));
     let planned = Plan { faults: vec![PlannedAction { at_us: MS, action: action.clone() }], ..raft("no_self_vote") };
     let done = Intervention { at: Moment { at_us: MS, executed: 0 }, n: 0, action };

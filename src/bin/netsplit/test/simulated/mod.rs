@@ -65,16 +65,18 @@ fn test(flags: &str, seed: u64, design: Design) -> Driver {
 }
 
 /// Each right program passes for all of 10 seeds, and each wrong one violates its property for at least 9.
+/// Without `NETSPLIT_ALL_CASES`, only the first seed runs, and each wrong program must fail with it.
 #[track_caller]
 fn separates(flags: &str, right: &[Design], wrong: &[(Design, &str)]) {
-    let checks = |design| (1..=10).map(move |seed| Summary::of(test(flags, seed, design).run()).unwrap().checks.remove(0));
+    let seeds: usize = if std::env::var_os("NETSPLIT_ALL_CASES").is_some() { 10 } else { 1 };
+    let checks = |design| (1..=seeds as u64).map(move |seed| Summary::of(test(flags, seed, design).run()).unwrap().checks.remove(0));
     for &design in right {
         checks(design).for_each(|check| assert_eq!(check.status, Status::Holds, "{design:?} with {flags}: {check:?}"));
     }
     for &(design, property) in wrong {
         let lucky = Vec::from_iter(checks(design).filter(|check| (check.property, check.status) != (property, Status::Violated)));
-        println!("{design:?} with {flags}: {} of 10 fail", 10 - lucky.len());
-        assert!(lucky.len() <= 1, "{design:?} with {flags}: {lucky:#?}");
+        println!("{design:?} with {flags}: {} of {seeds} fail", seeds - lucky.len());
+        assert!(lucky.len() <= seeds / 10, "{design:?} with {flags}: {lucky:#?}");
     }
 }
 

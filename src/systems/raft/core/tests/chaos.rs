@@ -179,18 +179,19 @@ fn run_with(seed: u64, rules: Rules) -> Result<u64, &'static str> {
 #[test]
 fn the_properties_hold_in_random_schedules() {
     let mut committed = 0;
-    for seed in 0..SEEDS {
+    let seeds = crate::sample_or_all(60, SEEDS);
+    for seed in 0..seeds {
         match run_with(seed, Rules::RIGHT) {
             Ok(entries) => committed += entries,
             Err(violation) => panic!("seed {seed}: {violation}"),
         }
     }
-    assert!(committed > 5 * SEEDS, "only {committed} entries were committed: the schedules are too hard");
+    assert!(committed > 5 * seeds, "only {committed} entries were committed: the schedules are too hard");
 }
 
 /// The schedules are harsh enough to catch the mutants that are easy to find.
 #[test]
-fn random_schedules_bring_mutants_down() {
+fn random_schedules_detect_mutants() {
     for mutant in [Mutant::EvenMajority, Mutant::NoUpToDateCheck, Mutant::AeAlwaysTruncates, Mutant::BriefCommitIndex] {
         assert!((0..SEEDS).any(|seed| run_with(seed, Rules::RIGHT.with(mutant)).is_err()), "{mutant:?}");
     }
@@ -279,17 +280,18 @@ fn the_properties_hold_with_all_features() {
         &notes::APPENDS_BATCH,
     ]
     .map(|kind| (kind, 0));
-    for seed in 0..FEATURED_SEEDS {
+    let seeds = crate::sample_or_all(30, FEATURED_SEEDS);
+    for seed in 0..seeds {
         let cluster = run_featured(seed, Rules::RIGHT).unwrap_or_else(|violation| panic!("seed {seed}: {violation}"));
         for (kind, count) in &mut counts {
             *count += cluster.server_ids().map(|id| cluster.noted(id, kind)).sum::<usize>();
         }
     }
-    counts.iter().for_each(|(kind, count)| assert!(*count >= 30, "only {count} times {}", kind.key));
+    counts.iter().for_each(|(kind, count)| assert!(*count as u64 >= seeds / 10, "only {count} times {}", kind.key));
 }
 
 #[test]
-fn random_schedules_bring_the_features_mutants_down() {
+fn random_schedules_detect_the_mutants_of_each_feature() {
     for mutant in [Mutant::SnapshotOffByOne, Mutant::SnapshotWithoutSessions, Mutant::SnapshotKeepsMembers] {
         assert!((0..FEATURED_SEEDS).any(|seed| run_featured(seed, Rules::RIGHT.with(mutant)).is_err()), "{mutant:?}");
     }
@@ -299,7 +301,7 @@ fn random_schedules_bring_the_features_mutants_down() {
 
 #[test]
 fn no_mix_of_broken_rules_makes_a_server_panic() {
-    for seed in 0..FEATURED_SEEDS {
+    for seed in 0..crate::sample_or_all(30, FEATURED_SEEDS) {
         let mut draw = Sequence::new(seed, Purpose::Nemesis, 0);
         let rules = MUTANTS.iter().filter(|_| draw.range(0, 4) == 0).map(|info| info.mutant).collect();
         let (mut cluster, mut floors) = (featured(&mut draw, rules), Vec::new());

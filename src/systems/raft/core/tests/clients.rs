@@ -83,7 +83,7 @@ fn a_repeated_request_takes_effect_once() {
 }
 
 #[test]
-fn a_request_that_stands_twice_in_the_log_is_applied_once() {
+fn a_request_that_is_logged_twice_is_applied_once() {
     let mut cluster = Cluster::new(3, paper());
     cluster.elect(S0);
     // Accepted by S0 alone, then by S1 in a later term; then S0's copy never comes back, but S1's is repeated.
@@ -122,7 +122,7 @@ fn a_new_leader_knows_the_requests_it_inherited() {
 }
 
 #[test]
-fn a_request_that_its_client_has_left_behind_has_no_effect() {
+fn a_superseded_request_has_no_effect() {
     let mut cluster = Cluster::new(3, paper());
     cluster.elect(S0);
     cluster.hand(NodeId(3), S0, Message::ClientRequest { seq: 4, op: kv::Op::Put(X, 4).into() });
@@ -161,7 +161,7 @@ fn at_the_deadline_an_operation_is_unknown_and_the_next_one_begins() {
 }
 
 #[test]
-fn a_restarted_client_is_not_taken_for_its_former_self() {
+fn a_restarted_client_is_not_confused_with_its_previous_incarnation() {
     let mut cluster = Cluster::new(3, Config::default());
     cluster.elect(S0);
     cluster.ask(0, kv::Op::Append(X, 1), S0);
@@ -174,7 +174,7 @@ fn a_restarted_client_is_not_taken_for_its_former_self() {
 }
 
 #[test]
-fn inputs_that_are_not_theirs_leave_nodes_as_they_are() {
+fn nodes_ignore_inputs_for_other_roles() {
     let mut cluster = Cluster::new(1, Config::default());
     let op = OpId { client: S0, n: 0 };
     cluster.input(S0, Input::Request { op, request: Request::new(kv::Op::Get(X)) });

@@ -45,7 +45,7 @@ fn a_leader_counts_copies_of_its_own_terms_entries_only() {
 }
 
 #[test]
-fn what_comes_before_a_committed_entry_is_applied_with_it_in_order() {
+fn committing_an_entry_applies_all_earlier_entries_in_order() {
     let mut cluster = Cluster::with_disks(paper(), vec![disk_with(2, &[1, 1, 2]), vec![], vec![]]);
     cluster.elect(S0);
     assert_eq!((cluster.server(S0).commit_index(), cluster.server(S0).last_applied()), (4, 4));
@@ -74,7 +74,7 @@ fn a_commit_index_never_goes_back() {
 }
 
 #[test]
-fn followers_apply_the_same_in_the_same_order() {
+fn followers_apply_the_same_entries_in_the_same_order() {
     let mut cluster = Cluster::new(5, Config::default());
     cluster.elect(S2);
     for n in 1..=20 {

@@ -45,7 +45,7 @@ fn all_servers_lose_power_and_nothing_committed_is_lost() {
 }
 
 #[test]
-fn what_was_not_on_disk_is_gone_after_a_crash_and_was_not_acknowledged() {
+fn unsynced_entries_are_lost_in_a_crash_and_were_never_acknowledged() {
     let mut cluster = Cluster::new(3, paper());
     cluster.host(S0).holds_writes = true;
     cluster.hand(S1, S0, append(1, (0, 0), &[entry(1, 1)], 0));
@@ -55,7 +55,7 @@ fn what_was_not_on_disk_is_gone_after_a_crash_and_was_not_acknowledged() {
 }
 
 #[test]
-fn torn_records_are_passed_over() {
+fn torn_records_are_skipped() {
     let disk = [hard(1, Some(S1)), append_record(1, &[1, 1]), Slot::Torn];
     let state = replay(&disk).unwrap();
     assert_eq!((state.hard.term, terms(&state.log), state.torn), (1, vec![1, 1], 1));
@@ -78,7 +78,7 @@ fn a_server_starts_from_a_torn_disk_and_not_from_a_corrupt_one() {
 }
 
 #[test]
-fn records_that_contradict_each_other_name_their_place() {
+fn records_that_contradict_each_other_name_their_position() {
     let gap = [append_record(1, &[1]), append_record(3, &[1])];
     assert_eq!(replay(&gap), Err(ReplayError::Contradiction(1)));
     let zero = [append_record(0, &[1])];

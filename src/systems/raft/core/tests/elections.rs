@@ -189,7 +189,7 @@ fn a_vote_of_an_earlier_term_does_not_count() {
 }
 
 #[test]
-fn a_leader_beats_and_steps_down_for_a_later_term_in_a_response() {
+fn a_leader_sends_heartbeats_and_steps_down_for_a_higher_term_in_a_response() {
     let mut cluster = Cluster::new(3, paper());
     cluster.elect(S0);
     cluster.fire(S0, Timer::Heartbeat);
@@ -220,7 +220,7 @@ fn a_refused_vote_and_an_old_leader_do_not_reset_the_election_timer() {
 }
 
 #[test]
-fn strangers_and_itself_are_ignored() {
+fn messages_from_unknown_servers_and_from_oneself_are_ignored() {
     let mut cluster = Cluster::new(3, paper());
     for from in [S0, NodeId(40), NodeId(900)] {
         cluster.hand(from, S0, append(9, (0, 0), &[], 0));
@@ -231,7 +231,7 @@ fn strangers_and_itself_are_ignored() {
 }
 
 #[test]
-fn a_leader_that_hears_of_another_in_its_term_remarks_it_and_goes_on() {
+fn a_leader_reports_a_second_leader_of_its_term_and_continues() {
     let mut cluster = Cluster::new(3, paper());
     cluster.elect(S0);
     cluster.hand(S1, S0, append(1, (0, 0), &[], 0));

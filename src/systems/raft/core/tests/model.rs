@@ -107,7 +107,7 @@ proptest! {
 
     /// Arbitrary messages never make a server panic, and its invariants hold.
     #[test]
-    fn no_message_is_too_strange(
+    fn no_message_causes_a_panic(
         messages in prop::collection::vec((0..4u16, 0..6u8, 0..6u64, 0..12u64, 0..6u64, 0..12u64, 0..4u64), 0..120),
         mutants in prop::collection::vec(0..MUTANTS.len(), 0..4),
         elect in any::<bool>(),
@@ -148,7 +148,7 @@ proptest! {
 
     /// The same with snapshots, configurations, reads and transfers, and with restarts from whatever that left on the disk.
     #[test]
-    fn no_input_to_the_features_is_too_strange(
+    fn no_input_to_the_optional_features_causes_a_panic(
         inputs in prop::collection::vec((1..4u16, 0..20u8, 0..3u64, 0..8u64, 0..4u64, any::<[u8; 4]>()), 0..150),
         mutants in prop::collection::vec(0..MUTANTS.len(), 0..6),
         (joint_consensus, batch_commands, snapshot_entries) in (any::<bool>(), any::<bool>(), 0..3u32),

@@ -19,7 +19,7 @@ fn request(cluster: &mut Cluster, at: NodeId, seq: u32) {
 }
 
 #[test]
-fn no_persist_vote() {
+fn no_persist_vote_violates_its_property() {
     both(Mutant::NoPersistVote, |config| {
         // S2 votes for S0, restarts before it hears more, and is asked by S1.
         let mut cluster = Cluster::new(3, config);
@@ -37,7 +37,7 @@ fn no_persist_vote() {
 }
 
 #[test]
-fn clear_vote_same_term() {
+fn clear_vote_same_term_violates_its_property() {
     both(Mutant::ClearVoteSameTerm, |config| {
         // S0 and S4 stand in term 1, S4's requests are slow; S0 loses to S1 in between.
         let mut cluster = Cluster::new(5, config);
@@ -62,7 +62,7 @@ fn clear_vote_same_term() {
 }
 
 #[test]
-fn no_self_vote() {
+fn no_self_vote_violates_its_property() {
     both(Mutant::NoSelfVote, |config| {
         // S0 has the votes of S1 and S2 on their way when S4 asks it.
         let mut cluster = Cluster::new(5, config);
@@ -82,7 +82,7 @@ fn no_self_vote() {
 }
 
 #[test]
-fn count_dup_votes() {
+fn count_dup_votes_violates_its_property() {
     both(Mutant::CountDupVotes, |config| {
         let mut cluster = Cluster::new(5, config);
         cluster.fire(S0, Timer::Election);
@@ -94,7 +94,7 @@ fn count_dup_votes() {
 }
 
 #[test]
-fn stale_vote_resp() {
+fn stale_vote_resp_violates_its_property() {
     both(Mutant::StaleVoteResp, |config| {
         let mut cluster = Cluster::new(3, config);
         cluster.fire(S0, Timer::Election);
@@ -115,7 +115,7 @@ fn stale_vote_resp() {
 }
 
 #[test]
-fn even_majority() {
+fn even_majority_violates_its_property() {
     both(Mutant::EvenMajority, |config| {
         let mut cluster = Cluster::new(4, config);
         for (a, b) in [(S0, S2), (S0, S3), (S1, S2), (S1, S3)] {
@@ -138,17 +138,17 @@ fn survives_election_of(config: Config, disks: [&[Term]; 3]) -> bool {
 }
 
 #[test]
-fn no_up_to_date_check() {
+fn no_up_to_date_check_violates_its_property() {
     both(Mutant::NoUpToDateCheck, |config| survives_election_of(config, [&[3], &[3], &[]]));
 }
 
 #[test]
-fn index_before_term() {
+fn index_before_term_violates_its_property() {
     both(Mutant::IndexBeforeTerm, |config| survives_election_of(config, [&[1, 3], &[1, 3], &[1, 2, 2]]));
 }
 
 #[test]
-fn leader_ignores_higher_term() {
+fn leader_ignores_higher_term_violates_its_property() {
     both(Mutant::LeaderIgnoresHigherTerm, |config| {
         let mut cluster = Cluster::new(3, config);
         cluster.elect(S0);
@@ -163,7 +163,7 @@ fn leader_ignores_higher_term() {
 
 /// Figure 8, from (c) on: S0 leads term 4 and brings its entry of term 2 to a majority; S4 has one of term 3.
 #[test]
-fn fig8() {
+fn fig8_violates_its_property() {
     both(Mutant::Fig8, |config| {
         let config = Config { max_entries_per_append: 1, ..config };
         let logs: [&[Term]; 5] = [&[1, 2], &[1, 2], &[1], &[1], &[1, 3]];
@@ -192,7 +192,7 @@ fn fig8() {
 }
 
 #[test]
-fn ae_always_truncates() {
+fn ae_always_truncates_violates_its_property() {
     both(Mutant::AeAlwaysTruncates, |config| {
         let mut cluster = Cluster::new(3, config);
         cluster.elect(S0);
@@ -208,7 +208,7 @@ fn ae_always_truncates() {
 }
 
 #[test]
-fn no_prev_term_check() {
+fn no_prev_term_check_violates_its_property() {
     both(Mutant::NoPrevTermCheck, |config| {
         let mut cluster = Cluster::with_disks(config, vec![disk_with(3, &[1, 3, 3]), disk_with(3, &[1, 2, 2]), vec![]]);
         cluster.elect(S0);
@@ -219,7 +219,7 @@ fn no_prev_term_check() {
 }
 
 #[test]
-fn brief_commit_index() {
+fn brief_commit_index_violates_its_property() {
     both(Mutant::BriefCommitIndex, |config| {
         let mut cluster = Cluster::new(3, config);
         cluster.elect(S0);
@@ -231,7 +231,7 @@ fn brief_commit_index() {
 }
 
 #[test]
-fn commit_to_last_index() {
+fn commit_to_last_index_violates_its_property() {
     both(Mutant::CommitToLastIndex, |config| {
         let mut cluster = Cluster::with_disks(config, vec![disk_with(1, &[1, 1]), vec![], vec![]]);
         // The new leader's log is [1, 2]: only the first entry is verified.
@@ -241,7 +241,7 @@ fn commit_to_last_index() {
 }
 
 #[test]
-fn heartbeat_commit_unclipped() {
+fn heartbeat_commit_unclipped_violates_its_property() {
     both(Mutant::HeartbeatCommitUnclipped, |config| {
         let mut cluster = Cluster::with_disks(config, vec![disk_with(1, &[1, 1]), vec![], vec![]]);
         cluster.hand(S1, S0, append(2, (1, 1), &[], 3));
@@ -250,7 +250,7 @@ fn heartbeat_commit_unclipped() {
 }
 
 #[test]
-fn commit_regress() {
+fn commit_regress_violates_its_property() {
     both(Mutant::CommitRegress, |config| {
         let mut cluster = Cluster::with_disks(config, vec![disk_with(1, &[1, 1]), vec![], vec![]]);
         cluster.hand(S1, S0, append(1, (2, 1), &[], 2));
@@ -260,7 +260,7 @@ fn commit_regress() {
 }
 
 #[test]
-fn ack_last_index() {
+fn ack_last_index_violates_its_property() {
     both(Mutant::AckLastIndex, |config| {
         // S1 has a tail of a dead leader; the new leader's second entry never reaches it.
         let mut cluster = Cluster::with_disks(config, vec![disk_with(2, &[1, 2]), disk_with(2, &[1, 1, 1, 1]), vec![]]);
@@ -271,7 +271,7 @@ fn ack_last_index() {
 }
 
 #[test]
-fn stale_ack_other_leadership() {
+fn stale_ack_other_leadership_violates_its_property() {
     both(Mutant::StaleAckOtherLeadership, |config| {
         // S1 acknowledges index 2 to the leader of term 1, slowly; S2's entries of term 2 then take its place everywhere.
         let mut cluster = Cluster::new(3, config);
@@ -298,7 +298,7 @@ fn stale_ack_other_leadership() {
 }
 
 #[test]
-fn ack_before_fsync() {
+fn ack_before_fsync_violates_its_property() {
     both(Mutant::AckBeforeFsync, |config| {
         let mut cluster = Cluster::new(3, config);
         cluster.host(S0).holds_writes = true;
@@ -308,7 +308,7 @@ fn ack_before_fsync() {
 }
 
 #[test]
-fn no_session_dedup() {
+fn no_session_dedup_violates_its_property() {
     both(Mutant::NoSessionDedup, |config| {
         let mut cluster = Cluster::new(3, config);
         cluster.elect(S0);
@@ -320,7 +320,7 @@ fn no_session_dedup() {
 }
 
 #[test]
-fn local_leader_read() {
+fn local_leader_read_violates_its_property() {
     both(Mutant::LocalLeaderRead, |config| {
         let mut cluster = Cluster::new(3, config);
         cluster.elect(S0);
@@ -334,7 +334,7 @@ fn local_leader_read() {
 }
 
 #[test]
-fn fixed_timeout() {
+fn fixed_timeout_violates_its_property() {
     both(Mutant::FixedTimeout, |config| {
         let cluster = Cluster::new(3, config);
         cluster.hosts[0].timers[0].is_some_and(|(least, greatest)| least < greatest)
@@ -342,7 +342,7 @@ fn fixed_timeout() {
 }
 
 #[test]
-fn dead_leader_bars() {
+fn dead_leader_bars_violates_its_property() {
     let story = |rules| {
         let mut cluster = Cluster::new(3, Config { rules, ..Config::default() });
         cluster.elect(S0);

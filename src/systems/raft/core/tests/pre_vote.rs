@@ -42,7 +42,7 @@ fn a_server_that_was_cut_off_comes_back_without_disturbing_its_leader() {
 }
 
 #[test]
-fn without_pre_vote_it_deposes_its_leader() {
+fn without_pre_vote_a_rejoining_server_deposes_the_leader() {
     let mut cluster = Cluster::new(3, paper());
     cluster.elect(S0);
     cluster.isolate(S2);
@@ -82,7 +82,7 @@ fn without_check_quorum_a_leader_bars_no_election() {
 }
 
 #[test]
-fn the_lost_leader_itself_may_stand_again() {
+fn leader_stickiness_lets_the_previous_leader_campaign_again() {
     let mut cluster = Cluster::new(3, Config::default());
     cluster.elect(S0);
     cluster.restart(S0);

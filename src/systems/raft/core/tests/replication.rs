@@ -190,7 +190,7 @@ fn lost_entries_are_sent_again_after_two_heartbeats() {
 }
 
 #[test]
-fn heartbeats_of_the_past_remove_nothing() {
+fn stale_heartbeats_delete_no_entries() {
     let mut cluster = Cluster::with_disks(paper(), vec![disk_with(1, &[1, 1, 1]), vec![], vec![]]);
     cluster.hand(S1, S0, append(1, (1, 1), &[], 1));
     cluster.hand(S1, S0, append(1, (0, 0), &[entry(1, 1)], 0));
@@ -199,7 +199,7 @@ fn heartbeats_of_the_past_remove_nothing() {
 }
 
 #[test]
-fn a_late_refusal_does_not_move_the_leader_back() {
+fn a_stale_rejection_does_not_lower_the_next_index() {
     let mut cluster = Cluster::with_disks(paper(), vec![disk_with(1, &[1, 1, 1]), disk_with(1, &[1]), vec![]]);
     cluster.elect(S0);
     let before = *cluster.server(S0).progress(S1).unwrap();

@@ -143,7 +143,7 @@ fn commit_indexes_are_bounded_by_what_is_verified_and_by_a_majority() {
 }
 
 #[test]
-fn requests_are_known_again_and_reads_go_through_the_log() {
+fn requests_are_deduplicated_and_reads_go_through_the_log() {
     assert!(RIGHT.is_duplicate(Some(4), 4) && RIGHT.is_duplicate(Some(4), 3));
     assert!(!RIGHT.is_duplicate(Some(4), 5) && !RIGHT.is_duplicate(None, 0));
     assert!(!wrong(Mutant::NoSessionDedup).is_duplicate(Some(4), 4));

@@ -1,0 +1,5 @@
+//! The command line, run as a process.
+
+mod cli;
+mod explore;
+mod shell;

@@ -1,0 +1,10 @@
+//! What a reader sees: lessons, sessions and pictures.
+
+#![cfg(not(target_arch = "wasm32"))]
+
+mod golden;
+mod legibility;
+mod lessons;
+mod scenario_files;
+mod sessions;
+mod support;

@@ -1,0 +1,73 @@
+//! Histories from files: formats, meaning, errors, and `netsplit check`.
+
+mod anomalies;
+mod command;
+mod errors;
+mod eventual;
+mod explanations;
+mod formats;
+mod meaning;
+mod transactions;
+
+use netsplit::import::histories::{Loaded, Options, Reader};
+use netsplit::import::traces::Finding;
+use netsplit::judge::{Budget, Model};
+use netsplit::view::findings;
+use netsplit::view::history::{Judged, Report};
+use netsplit::words::Lang;
+
+/// Reads a file at once and byte by byte, and checks what every result must satisfy.
+#[track_caller]
+fn read_with(options: Options, bytes: impl AsRef<[u8]>) -> Result<Loaded, Finding> {
+    let (bytes, mut reader) = (bytes.as_ref(), Reader::new(options.clone()));
+    let whole = Reader::read(options, bytes);
+    let pieces = bytes.chunks(1).try_for_each(|piece| reader.push(piece)).and_then(|()| reader.finish());
+    assert_eq!(pieces, whole, "{}", String::from_utf8_lossy(bytes));
+    for finding in whole.as_ref().map_or_else(std::slice::from_ref, |loaded| &loaded.notices) {
+        let (message, hint) = findings::finding(Lang::En, finding);
+        assert!(!message.is_empty() && !hint.is_empty() && !message.contains(char::is_control), "{finding:?}");
+    }
+    whole
+}
+
+#[track_caller]
+fn read(bytes: impl AsRef<[u8]>) -> Result<Loaded, Finding> {
+    read_with(Options::default(), bytes)
+}
+
+/// The history of several clients, from `a write 1 | b read nil > 1`. A trailing `?` is no answer, `!` a refusal, and `.` a final read.
+fn script(operations: &str) -> String {
+    let lines = |operation: &str| {
+        let outcome =
+            [("?", "info"), ("!", "fail")].iter().find(|(mark, _)| operation.ends_with(mark)).map_or("ok", |(_, name)| name);
+        let mark = if operation.ends_with('.') { " :final? true" } else { "" };
+        let (client, rest) = operation.trim_end_matches(['?', '!', '.', ' ']).split_once(' ').unwrap();
+        let (function, values) = rest.split_once(' ').unwrap();
+        let (call, answer) = values.split_once(" > ").unwrap_or((values, values));
+        let line = |phase, value| format!("{{:process {client} :type :{phase} :f :{function} :value {value}{mark}}}\n");
+        line("invoke", call) + &line(outcome, answer)
+    };
+    operations.split(" | ").map(lines).collect()
+}
+
+/// The report on a history under a model, or without one under eventual consistency.
+fn report(history: &str, model: Option<Model>) -> Report {
+    let mut reader = Reader::new(Options::default());
+    reader.push(history.as_bytes()).unwrap();
+    let (Loaded { history, labels, .. }, finals) = reader.finish_with_final_reads().unwrap();
+    let judged = match model {
+        Some(model) => Judged::by_model(history, labels, &finals, model, Budget::default()),
+        None => Judged::eventual(history, labels, &finals, Budget::default()),
+    };
+    judged.report(Lang::En)
+}
+
+/// The log of one client, from `write 1 | read nil > 1`. Without `>`, the answer repeats the call's value.
+fn log(operations: &str) -> String {
+    let lines = |operation: &str| {
+        let (function, values) = operation.split_once(' ').unwrap_or((operation, "nil"));
+        let (call, answer) = values.split_once(" > ").unwrap_or((values, values));
+        format!("0 :invoke :{function} {call}\n0 :ok :{function} {answer}\n")
+    };
+    operations.split(" | ").map(lines).collect()
+}

@@ -1,0 +1,6 @@
+//! The built-in scenarios, lessons and challenges.
+
+mod challenges;
+mod lesson_files;
+mod restless;
+mod scenarios;

@@ -1,0 +1,10 @@
+//! The simulator and the systems that run in it.
+
+#![cfg(not(target_arch = "wasm32"))]
+
+mod nemesis;
+mod own;
+mod simulator;
+mod stories;
+mod support;
+mod systems;

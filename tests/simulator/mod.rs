@@ -1,0 +1,6 @@
+//! The simulator: faults, traitors, a system's own actions, and pinned fingerprints.
+
+mod determinism;
+mod faults;
+mod system_actions;
+mod traitor;

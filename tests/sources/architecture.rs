@@ -1,0 +1,426 @@
+//! The layers of the crate: which module may use which.
+
+use netsplit::systems::SYSTEMS;
+use regex_lite::Regex;
+use std::collections::BTreeSet;
+use std::fs;
+use std::path::{Path, PathBuf};
+
+/// The top-level modules, lowest first. Each may use itself and those before it.
+const LAYERS: [&str; 18] = [
+    "base", "judge", "node", "import", "pattern", "sim", "contract", "words", "drawing", "systems", "timeline", "search",
+    "scenario", "share", "view", "lab", "web", "released",
+];
+
+/// Systems that use another one. What is in `replicated` is for all of them.
+const SERVICES: [(&str, &str); 11] = [
+    ("byzantine", "raft"),
+    ("hotstuff", "byzantine"),
+    ("hotstuff", "raft"),
+    ("lock", "raft"),
+    ("own", "raft"),
+    ("paxos", "raft"),
+    ("pbft", "byzantine"),
+    ("pbft", "raft"),
+    ("region", "raft"),
+    ("region", "router"),
+    ("region", "store"),
+];
+
+/// The modules that each part of a system may use.
+const PARTS: [(&str, &[&str]); 2] = [
+    ("core", &["base", "node", "pattern", "systems::*::core", "systems::replicated"]),
+    (
+        "checks",
+        &["base", "judge", "node", "pattern", "contract", "sim", "systems::*::core", "systems::*::checks", "systems::replicated"],
+    ),
+];
+
+/// Words that a module must not contain, and why. A star stands for any system.
+const FORBIDDEN: [(&str, &[&str], &str); 12] = [
+    ("systems::*::core", CORES, "cores have no clock, no randomness, no I/O, no floats, no unstable order"),
+    ("systems::replicated::locks", CORES, "what a log carries is the same everywhere"),
+    ("systems::replicated::kv", CORES, "what a log carries is the same everywhere"),
+    ("systems::replicated::command", CORES, "what a log carries is the same everywhere"),
+    ("systems::replicated::machine", CORES, "what a log carries is the same everywhere"),
+    ("systems::replicated::quorum", CORES, "cores use it"),
+    ("systems::*::checks", &["std::time", "HashMap", "HashSet", "f64", "f32"], "verdicts are the same everywhere"),
+    (
+        "sim",
+        &["std::time", "std::thread", "std::fs", "std::net", "std::io", "HashMap", "HashSet", "f64", "f32"],
+        "the world decides the same bits everywhere",
+    ),
+    ("node", CORES, "cores are the same everywhere"),
+    ("search", &["std::time", "std::thread", "HashMap", "HashSet"], "a search gives the same result everywhere"),
+    ("contract", &["std::time", "HashMap", "HashSet", "f64", "f32"], "verdicts are the same everywhere"),
+    ("timeline", &["std::time", "std::thread", "HashMap", "HashSet"], "the timeline runs in wasm too"),
+];
+const CORES: &[&str] =
+    &["std::time", "std::thread", "std::fs", "std::net", "std::io", "HashMap", "HashSet", "f64", "f32", "rand::"];
+
+/// Exceptions to `FORBIDDEN`. `on_threads` starts a search's threads and polls them; no result depends on either.
+const ALLOWED: [(&str, &str); 2] = [("search::work", "std::thread"), ("search::work", "std::time")];
+
+fn sources(folder: &Path) -> Vec<PathBuf> {
+    let mut files = Vec::new();
+    for entry in fs::read_dir(folder).expect("a folder of sources") {
+        let path = entry.expect("an entry").path();
+        if path.is_dir() {
+            files.extend(sources(&path));
+        } else if path.extension().is_some_and(|ending| ending == "rs") {
+            files.push(path);
+        }
+    }
+    files.sort();
+    files
+}
+
+/// The code of a source without comments: what the compiler acts on.
+fn code(source: &str) -> String {
+    source.lines().map(|line| line.split("//").next().unwrap_or("")).collect::<Vec<_>>().join("\n")
+}
+
+/// The paths that a piece of code names after `crate::`, alone or in groups.
+fn named(code: &str) -> Vec<String> {
+    code.match_indices("crate::").flat_map(|(at, crate_)| paths(&code[at + crate_.len()..]).0).collect()
+}
+
+/// The paths with which a text begins, and how long they are: `a::{b, c::d}` are two.
+fn paths(text: &str) -> (Vec<String>, usize) {
+    let is_path = |letter: char| letter.is_alphanumeric() || letter == '_' || letter == ':';
+    let stem = text.len() - text.trim_start_matches(is_path).len();
+    if !text[stem..].starts_with('{') {
+        return (vec![text[..stem].trim_end_matches(':').to_owned()], stem);
+    }
+    let (mut found, mut at) = (Vec::new(), stem + 1);
+    while let Some(next) = text[at..].chars().next().filter(|next| *next != '}') {
+        if !is_path(next) {
+            at += next.len_utf8();
+            continue;
+        }
+        let (inner, length) = paths(&text[at..]);
+        found.extend(inner.into_iter().map(|inner| format!("{}{inner}", &text[..stem])));
+        at += length;
+    }
+    (found, (at + 1).min(text.len()))
+}
+
+/// Whether a path is this module or in it; a star in it stands for any name.
+fn is_in(path: &str, module: &str) -> bool {
+    let mut names = path.split("::");
+    module.split("::").all(|wanted| names.next().is_some_and(|name| wanted == "*" || name == wanted))
+}
+
+fn layer(path: &str) -> Option<usize> {
+    LAYERS.iter().position(|layer| is_in(path, layer))
+}
+
+/// The imports and words in a source that its module may not have.
+fn forbidden_uses(module: &str, source: &str) -> Vec<String> {
+    let code = code(source);
+    let mut found = Vec::new();
+    for used in named(&code) {
+        if layer(&used) > layer(module) {
+            found.push(format!("uses {used}, which is in a higher layer"));
+        }
+        found.extend(between_systems(module, &used));
+    }
+    for (_, words, why) in FORBIDDEN.iter().filter(|(place, ..)| is_in(module, place)) {
+        let said = words.iter().filter(|word| code.contains(*word) && !ALLOWED.contains(&(module, **word)));
+        found.extend(said.map(|word| format!("says {word}: {why}")));
+    }
+    let web_only = ["wasm_bindgen", "web_sys", "js_sys", "getrandom", "target_arch"];
+    if !is_in(module, "web") {
+        found.extend(web_only.iter().filter(|word| code.contains(*word)).map(|word| format!("says {word}: only web may")));
+    }
+    found
+}
+
+/// A complaint if a system uses another one that is not listed, or a module that is closed to this part of it.
+fn between_systems(module: &str, used: &str) -> Option<String> {
+    let mut names = module.split("::").skip_while(|name| *name != "systems").skip(1);
+    let (system, part) = (names.next()?, names.next().unwrap_or(""));
+    if let Some(other) = used.strip_prefix("systems::").and_then(|rest| rest.split("::").next()) {
+        let is_system = Path::new(env!("CARGO_MANIFEST_DIR")).join("src/systems").join(other).is_dir() && other != "replicated";
+        let listed = other == system || SERVICES.contains(&(system, other));
+        if is_system && !listed {
+            return Some(format!("uses {other}, which is another system"));
+        }
+    }
+    let (_, may) = PARTS.iter().find(|(name, _)| *name == part)?;
+    (!may.iter().any(|allowed| is_in(used, allowed))).then(|| format!("uses {used}, which a system's {part} may not"))
+}
+
+/// The path of a source's module.
+fn module(root: &Path, file: &Path) -> String {
+    let path = file.strip_prefix(root).expect("a source").with_extension("");
+    let names: Vec<&str> = path.iter().filter_map(|name| name.to_str()).filter(|name| *name != "mod").collect();
+    names.join("::")
+}
+
+#[test]
+fn modules_use_only_what_they_may() {
+    let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("src");
+    let mut complaints = Vec::new();
+    for file in sources(&root) {
+        let module = module(&root, &file);
+        // Tests may look at everything.
+        if module == "lib" || is_in(&module, "bin") || module.ends_with("::tests") {
+            continue;
+        }
+        assert!(layer(&module).is_some(), "{module} is in no layer");
+        let source = fs::read_to_string(&file).expect("a readable source");
+        complaints.extend(forbidden_uses(&module, &source).into_iter().map(|what| format!("{module} {what}")));
+    }
+    assert!(complaints.is_empty(), "{}", complaints.join("\n"));
+}
+
+#[test]
+fn the_test_profile_keeps_the_crates_own_assertions() {
+    let is_test_profile = std::env::current_exe()
+        .expect("a program")
+        .parent()
+        .is_some_and(|it| it.ends_with("debug/deps") || it.ends_with("edit/deps"));
+    let kind = netsplit::systems::systems()[0].notes.iter().find(|kind| !kind.args.is_empty()).expect("a note with arguments");
+    assert_eq!(std::panic::catch_unwind(|| netsplit::base::Note::new(kind, [])).is_err(), is_test_profile);
+}
+
+#[test]
+fn a_forbidden_use_is_noticed() {
+    let noticed = |module, source| !forbidden_uses(module, source).is_empty();
+    assert!(noticed("node", "use crate::sim::World;"));
+    assert!(noticed("base", "use crate::{\n    base::NodeId,\n    view::{cluster, report},\n};"));
+    assert!(noticed("sim::world", "fn f() { crate::contract::checker::verdict(); }"));
+    assert!(noticed("systems::raft::core::log", "use std::collections::HashMap;"));
+    assert!(noticed("systems::raft::core::log", "use crate::sim::World;"));
+    assert!(noticed("systems::raft::core::log", "use crate::systems::lock::core::rules;"));
+    assert!(noticed("systems::raft::core::log", "use crate::systems::raft::show::CLIENT;"));
+    assert!(noticed("systems::clock::checks", "use crate::drawing::{scene::Scene, svg};"));
+    assert!(noticed("words::index", "use crate::systems::SYSTEMS;"));
+    assert!(noticed("search::breadth", "use std::thread;"));
+    assert!(noticed("search::work", "use std::collections::HashMap;"));
+    assert!(noticed("view", "pub use crate::released::view::*;"));
+    assert!(noticed("view::cluster", "#[cfg(target_arch = \"wasm32\")]"));
+    assert!(!noticed("sim::world", "// crate::view is not known here\nuse crate::{base::NodeId, node::Core};"));
+    assert!(!noticed("systems::lock::core::message", "use crate::systems::raft::core::Message;"));
+    assert!(!noticed("web::lab", "use crate::timeline::Session; use wasm_bindgen::prelude::*;"));
+}
+
+/// The modules above `systems` that may name a system.
+const NAME_SYSTEMS: [&str; 10] = [
+    // A command of one system.
+    "bin::netsplit::test",
+    // Released paths and formats.
+    "released",
+    "share::saved",
+    "share::link::phrases",
+    // Examples and defaults.
+    "scenario::toml::grammar",
+    "bin::netsplit::mutants",
+    "bin::netsplit::new",
+    // The names for `--model`.
+    "bin::netsplit::check",
+    "bin::netsplit::explore::model",
+    "search::models",
+];
+
+/// Words that only look like the name of a system, each with its module: a kind of fault, of label and of mark, and a placeholder.
+const NAMESAKES: [(&str, &str); 5] = [
+    ("scenario::library", "clock"),
+    ("lab::cards", "clock"),
+    ("view::cluster::conflict", "clock"),
+    ("lab::playback::reading", "commit"),
+    ("view::history::transactions", "own"),
+];
+
+/// The systems that a source names before its tests: by a path, or by a string that is an id or begins with one.
+fn systems_in(source: &str) -> Vec<&'static str> {
+    let code = code(source.split("#[cfg(test)]\nmod tests {").next().unwrap_or(""));
+    let paths = named(&code.replace("netsplit::", "crate::"));
+    let is_named = |id: &&str| {
+        paths.iter().any(|path| is_in(path, &format!("systems::{id}")))
+            || ['"', '/', '.'].iter().any(|end| code.contains(&format!("\"{id}{end}")))
+    };
+    SYSTEMS.iter().map(|entry| entry.id).filter(is_named).collect()
+}
+
+#[test]
+fn nothing_above_the_systems_names_one() {
+    let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("src");
+    let mut complaints = Vec::new();
+    for file in sources(&root) {
+        let module = module(&root, &file);
+        let is_above = layer(&module) > layer("systems") || is_in(&module, "bin");
+        if is_above && !module.ends_with("tests") && !NAME_SYSTEMS.iter().any(|free| is_in(&module, free)) {
+            let named = systems_in(&fs::read_to_string(&file).expect("a readable source"));
+            let named = named.into_iter().filter(|id| !NAMESAKES.contains(&(&module, id)));
+            complaints.extend(named.map(|id| format!("{module} names {id}")));
+        }
+    }
+    assert!(complaints.is_empty(), "the system or the registry must tell:\n{}", complaints.join("\n"));
+}
+
+#[test]
+fn a_system_that_a_source_names_is_noticed() {
+    assert_eq!(systems_in(r#"match info.id { "rpc" => 1, "store" => 2 }"#), ["rpc", "store"]);
+    assert_eq!(systems_in(r#"open("lock/fencing"); say("raft.votes");"#), ["raft", "lock"]);
+    assert_eq!(systems_in("use netsplit::systems::{SYSTEMS, paxos::core};"), ["paxos"]);
+    assert!(systems_in("// \"raft\"\nlet locked = \"locked\";\n#[cfg(test)]\nmod tests { \"raft\" }").is_empty());
+}
+
+/// The names of the methods in the trait or implementation that begins with `heading`, including those listed in a macro.
+fn methods<'a>(source: &'a str, heading: &str) -> BTreeSet<&'a str> {
+    let (block, _) = source.split_once(heading).and_then(|(_, rest)| rest.split_once("\n}\n")).expect(heading);
+    let method = Regex::new(r"(?m)^ +(?:fn (\w+)|(\w+)\(.*\) -> .*;$)").expect("a pattern");
+    method.captures_iter(block).filter_map(|found| Some(found.get(1).or(found.get(2))?.as_str())).collect()
+}
+
+/// The compiler does not notice a forgotten method that has a default.
+#[test]
+fn a_pair_forwards_every_method_of_a_run() {
+    // A pair is never searched systematically, and the other defaults call methods that it forwards.
+    let of_search = ["next_items", "certain_losses", "can_lose_writes", "reads_clocks", "is_stepped", "interchangeable"];
+    let derived = ["fingerprint_up_to", "node_sketches", "node_before", "message_sketches", "cut_links"];
+    let declared = methods(include_str!("../../src/contract/run.rs"), "pub trait Run {");
+    let forwarded = methods(include_str!("../../src/contract/pair.rs"), "impl Run for Pair {");
+    assert_eq!(&declared - &forwarded, of_search.into_iter().chain(derived).collect::<BTreeSet<_>>());
+}
+
+/// A namespace of the W3C or of SCORM, or a host under `.example`, which is reserved for documentation and never resolves (RFC 2606).
+fn is_no_site(address: &str) -> bool {
+    let host = address.split("//").nth(1).unwrap_or("");
+    let host = host.split(|next: char| !next.is_ascii_alphanumeric() && next != '.' && next != '-').next().unwrap_or("");
+    let namespaces = ["http://www.w3.org/", "http://www.imsproject.org/xsd/", "http://www.adlnet.org/xsd/"];
+    namespaces.iter().any(|start| address.starts_with(start)) || host.ends_with(".example")
+}
+
+#[test]
+fn an_external_url_is_detected_and_a_placeholder_is_not() {
+    assert!(is_no_site("https://course.example\", autocomplete"));
+    assert!(is_no_site("http://www.w3.org/2000/svg"));
+    for site in ["https://course.example.com/", "https://fonts.test/a.example", "http://example/", "https://"] {
+        assert!(!is_no_site(site), "{site}");
+    }
+}
+
+#[test]
+fn pages_fetch_no_external_url_and_use_no_eval() {
+    let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("www");
+    let mut folders = vec![root];
+    while let Some(folder) = folders.pop() {
+        for entry in fs::read_dir(folder).expect("a folder of the page") {
+            let path = entry.expect("an entry").path();
+            if path.is_dir() {
+                folders.push(path);
+                continue;
+            }
+            let text = fs::read_to_string(&path).unwrap_or_default();
+            let evaluates = ["eval(", "new Function", "innerHTML", "outerHTML", "insertAdjacentHTML", "document.write"];
+            if path.extension().is_some_and(|ending| ending == "ts") {
+                for word in evaluates {
+                    assert!(!text.contains(word), "{}: {word}", path.display());
+                }
+            }
+            let elsewhere = text.match_indices("https://").chain(text.match_indices("http://"));
+            for (at, _) in elsewhere.filter(|_| path.extension().is_some_and(|ending| ending == "ts" || ending == "css")) {
+                let line = text[..at].lines().last().unwrap_or("");
+                assert!(
+                    is_no_site(&text[at..]) || line.trim_start().starts_with(['*', '/']),
+                    "{}: names another site",
+                    path.display()
+                );
+            }
+        }
+    }
+}
+
+/// Roles of some system that are words of the page, too.
+const EVERYDAY: [&str; 6] = ["away", "client", "full", "node", "primary", "server"];
+
+/// What belongs to a system: its id, its own views, the roles of its nodes, and its events, as far as their names are no single word.
+fn names_of_systems() -> BTreeSet<&'static str> {
+    let last = |key: &'static str| key.rsplit('.').next().unwrap_or(key);
+    let of = |entry: &'static netsplit::systems::Entry| {
+        let info = (entry.info)();
+        let events = info.notes.iter().map(|kind| last(kind.key)).filter(|name| name.contains('-'));
+        let roles = info.roles.iter().map(|role| last(role.key)).filter(|name| !EVERYDAY.contains(name));
+        events.chain(roles).chain(entry.views.iter().map(|view| view.id)).chain([entry.id]).collect::<Vec<_>>()
+    };
+    SYSTEMS.iter().flat_map(|entry| of(entry)).collect()
+}
+
+/// What a module of the page names of a system, in a string or a pattern. Comments are free, and so is what `t` says.
+fn systems_named(module: &str) -> Vec<String> {
+    let regex = |pattern| Regex::new(pattern).expect("a pattern");
+    let code = regex(r"(?s:/\*.*?\*/)|(?m:^\s*//.*$)").replace_all(module, "");
+    let names = names_of_systems();
+    // The whole string, or what it begins with: `raft`, `raft/leader-crash`, `raft.becomes-leader`.
+    let strings = regex(r#"(\bt\(\s*)?"((?:[^"\\\n]|\\.)*)"|`([\w-]+[/.])"#);
+    let strings = strings.captures_iter(&code).filter(|found| found.get(1).is_none());
+    let strings = strings.filter_map(|found| Some(found.get(2).or(found.get(3))?.as_str()));
+    let begins = |text: &str| {
+        names.contains(text)
+            || SYSTEMS.iter().any(|entry| text.strip_prefix(entry.id).is_some_and(|rest| rest.starts_with(['/', '.'])))
+    };
+    let mut found: Vec<String> = strings.filter(|text| begins(text)).map(str::to_owned).collect();
+    let patterns = regex(r"[(=:,!&|?]\s*/((?:[^/\\\n\[]|\\.|\[(?:[^\]\\\n]|\\.)*\])+)/");
+    for pattern in patterns.captures_iter(&code) {
+        let words = pattern[1].split(|letter: char| !letter.is_alphanumeric() && letter != '-');
+        found.extend(words.filter(|word| names.contains(word)).map(str::to_owned));
+    }
+    found
+}
+
+#[test]
+fn the_page_names_no_system() {
+    let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("www");
+    let within = |folder: &Path| fs::read_dir(folder).into_iter().flatten().map(|entry| entry.expect("an entry").path());
+    let is_module = |path: &PathBuf| path.extension().is_some_and(|ending| ending == "ts");
+    let modules: Vec<PathBuf> = within(&root).flat_map(|folder| within(&folder)).filter(is_module).collect();
+    assert!(modules.len() > 100, "the page's modules are found");
+    let mut complaints = Vec::new();
+    for path in modules {
+        // The ARIA role `region` and the time bar's mark `commit` have the names of systems.
+        let source = fs::read_to_string(&path).expect("a readable module");
+        let source = source.replace(r#"["commit", run.term("#, "[run.term(").replace(r#"class: "commit""#, "");
+        // So has a lecturer's own track. A limit of the engine, a DOM event and a setting have the names of views.
+        let namesakes = [
+            ("course/own-track.ts", "own"),
+            ("course/own-track-row.ts", "own"),
+            ("engine/limits.ts", "log"),
+            ("host/theme.ts", "load"),
+            ("settings/settings.ts", "load"),
+        ];
+        let here = namesakes.iter().filter(|(module, _)| path.ends_with(module));
+        let source = here.fold(source, |source, (_, word)| source.replace(&format!("{word:?}"), ""));
+        let named = systems_named(&source.replace(r#"role: "region""#, "").replace(r#", "region", t("#, ", t("));
+        complaints.extend(named.into_iter().map(|name| format!("{}: \"{name}\"", path.display())));
+    }
+    assert!(complaints.is_empty(), "the lab must tell the page:\n{}", complaints.join("\n"));
+}
+
+#[test]
+fn a_system_that_the_page_names_is_noticed() {
+    for code in [
+        r#"const HOME = "raft/leader-crash";"#,
+        r#"if (system.id === "rpc") return;"#,
+        "// @ts-check\nstage.view === \"log\"",
+        r#"nodes.filter(({ role }) => role.key === "raft.role.leader")"#,
+        r#"role.key.endsWith("leader")"#,
+        r#"row.key.endsWith("becomes-leader")"#,
+        "const scenario = `lock/${name}`;",
+        r"const ELECTION = /^raft\.(vote|leads)/;",
+        r"if (/(leader|votes)$/.test(key)) return;",
+    ] {
+        assert!(!systems_named(code).is_empty(), "{code}");
+    }
+    for code in [
+        r#"t("leader")"#,
+        r#"// "raft""#,
+        r#"/** Like "raft". */ const clock = { clock: "jump" };"#,
+        r#"stage.view === "cluster""#,
+        "const id = `node:${lock}`;",
+    ] {
+        assert_eq!(systems_named(code), Vec::<String>::new(), "{code}");
+    }
+}

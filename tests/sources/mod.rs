@@ -1,0 +1,6 @@
+//! Checks of the source text: its layers, its wording, the excerpts of rules, and the declared types.
+
+mod architecture;
+mod lab_types;
+mod rules;
+mod wording;

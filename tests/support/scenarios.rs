@@ -1,0 +1,32 @@
+//! Scenarios, built in or written in a test.
+
+use netsplit::scenario::compile::Compiled;
+use netsplit::scenario::verify::with_steps;
+use netsplit::scenario::{file, library};
+use netsplit::sim::plan::Plan;
+
+#[track_caller]
+pub(crate) fn built_in(id: &str) -> Compiled {
+    library::compiled(id).expect(id).expect(id)
+}
+
+/// The plan of a built-in scenario, before the reader acts.
+#[track_caller]
+pub(crate) fn plan_of(id: &str) -> Plan {
+    built_in(id).plan
+}
+
+/// The plan of a built-in scenario, with the actions of its steps.
+#[track_caller]
+pub(crate) fn plan_with_steps(id: &str) -> Plan {
+    with_steps(&built_in(id)).expect(id)
+}
+
+/// Compiles the text of a scenario file.
+#[track_caller]
+pub(crate) fn from_toml(text: &str) -> Compiled {
+    match file::read("test.toml", text) {
+        Ok((_, scenario)) => scenario,
+        Err(errors) => panic!("{text}\n{errors:#?}"),
+    }
+}
