@@ -11,12 +11,16 @@ mod members;
 mod api;
 #[path = "1b2b049/api.rs"]
 mod api_1b2b049;
+#[path = "4c4cfcd/api.rs"]
+mod api_4c4cfcd;
 #[path = "b5056cd/api.rs"]
 mod api_b5056cd;
 #[path = "c7c1986/api.rs"]
 mod api_c7c1986;
 #[path = "1b2b049/members.rs"]
 mod members_1b2b049;
+#[path = "4c4cfcd/members.rs"]
+mod members_4c4cfcd;
 #[path = "b5056cd/members.rs"]
 mod members_b5056cd;
 #[path = "c7c1986/members.rs"]
@@ -32,7 +36,7 @@ use regex_lite::Regex;
 use std::collections::BTreeSet;
 
 /// The releases after the first, whose folders have files of the same names and formats.
-const RELEASES: [&str; 3] = ["c7c1986", "b5056cd", "1b2b049"];
+const RELEASES: [&str; 4] = ["c7c1986", "b5056cd", "1b2b049", "4c4cfcd"];
 
 fn read(release: &str, name: &str) -> String {
     let path = format!("{}/tests/released/{release}/{name}", env!("CARGO_MANIFEST_DIR"));
@@ -121,7 +125,7 @@ fn every_name_that_was_released_is_still_there() {
         let (own_types, _) = declarations.split_once("export class").expect("classes");
         pairs.extend([(lists(&read(release, "systems.txt")), &systems), (types(own_types), &lab)]);
     }
-    assert_eq!(pairs.iter().map(|(released, _)| released.len()).collect::<Vec<_>>(), [42, 81, 62, 107, 139, 140, 26, 37]);
+    assert_eq!(pairs.iter().map(|(released, _)| released.len()).collect::<Vec<_>>(), [42, 81, 62, 107, 139, 140, 26, 37, 10, 18]);
     for (released, now) in pairs {
         for (name, words) in released {
             let (_, known) =

@@ -46,7 +46,7 @@ fn link(name: &str, text: &str) -> Link {
 
 #[test]
 fn the_link_of_every_scenario_gives_its_run_and_its_story() {
-    for (release, count) in [("c7c1986", 218), ("b5056cd", 359), ("1b2b049", 161)] {
+    for (release, count) in [("c7c1986", 218), ("b5056cd", 359), ("1b2b049", 161), ("4c4cfcd", 1)] {
         for [scenario, fingerprint, events, text] in rows(release, "links.txt", count) {
             let name = &format!("{release}/links.txt {scenario}");
             let link = link(name, &text);
@@ -58,6 +58,20 @@ fn the_link_of_every_scenario_gives_its_run_and_its_story() {
             assert_eq!(link.scenario.as_ref(), Some(&scenario));
             let story = library::compiled(&scenario).unwrap_or_else(|| panic!("{name}: if it has another id now, see RENAMED"));
             assert!(!story.expect("it compiles").lesson_of(&link.plan).other_rules, "{name}: nobody changed a rule");
+        }
+    }
+}
+
+#[test]
+fn links_from_free_play_and_with_a_moved_action_give_their_runs() {
+    for (table, count) in [("free-play-links.txt", 13), ("moved-links.txt", 2)] {
+        for [subject, _times_us, text] in rows("4c4cfcd", table, count) {
+            // Its code needs the JavaScript engine, so only the page's tests replay it.
+            if subject == "own" {
+                continue;
+            }
+            let name = &format!("4c4cfcd/{table} {subject}");
+            follow(name, &link(name, &text));
         }
     }
 }
@@ -79,7 +93,9 @@ fn links_of_rough_runs_give_their_runs_also_when_shared_again_or_saved() {
 
 #[test]
 fn a_lesson_file_still_passes_and_its_link_gives_its_run_and_its_lesson() {
-    for (release, files, count) in [("c7c1986", "c7c1986", 6), ("b5056cd", "b5056cd", 12), ("1b2b049", "b5056cd", 6)] {
+    for (release, files, count) in
+        [("c7c1986", "c7c1986", 6), ("b5056cd", "b5056cd", 12), ("1b2b049", "b5056cd", 6), ("4c4cfcd", "4c4cfcd", 1)]
+    {
         for [file, fingerprint, text] in rows(release, "lessons.txt", count) {
             let (name, row) = (&format!("{release}/{file}"), &format!("{release}/lessons.txt {file}"));
             let (scenario, compiled) = file::read(name, &read(files, &file)).unwrap_or_else(|wrong| panic!("{name}: {wrong:#?}"));

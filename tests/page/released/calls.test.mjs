@@ -5,14 +5,15 @@ import { join, resolve } from "node:path";
 import { test } from "node:test";
 import { DIST, ROOT } from "../support/harness.mjs";
 import { importFromPage } from "../support/in-node.mjs";
+import { released } from "./files.mjs";
 
 const { readCommand } = await importFromPage(["embed/commands.ts"]);
 
 const read = (path) => readFile(resolve(ROOT, path), "utf8");
-const released = JSON.parse(await read("tests/released/96ed6b2/embed.json"));
+const COMMANDS = ["96ed6b2", "4c4cfcd"].flatMap((release) => JSON.parse(released(`${release}/embed.json`)).commands);
 
 test("every message of version 1 is still understood", () => {
-  for (const command of released.commands) {
+  for (const command of COMMANDS) {
     assert.ok(readCommand({ netsplit: 1, ...command }).ok, JSON.stringify(command));
   }
 });
@@ -38,6 +39,7 @@ const KNOWN = {
   c7c1986: ["Lab.static open", "HistoryFile.judge", "TraceFile.push", ".readScenario"],
   b5056cd: ["Lab.static open", "HistoryFile.judge", "TraceFile.push", ".readScenario"],
   "1b2b049": ["Lab.testCode", ".setEngine"],
+  "4c4cfcd": ["Lab.moveAction", "Lab.sweep"],
 };
 
 for (const [release, known] of Object.entries(KNOWN)) {

@@ -1,4 +1,4 @@
-// The wasm computes every pinned run bit for bit as the native build does, which `tests/determinism.rs` checks.
+// The wasm computes every pinned run bit for bit as the native build does, which `tests/simulator/determinism.rs` checks.
 // It also gives every released link its run, unless `tests/released/corrected.txt` lists the link.
 import assert from "node:assert/strict";
 import { execFile } from "node:child_process";
@@ -9,6 +9,7 @@ import { test } from "node:test";
 import { promisify } from "node:util";
 import { BINARY, laboratory } from "../support/harness.mjs";
 import { caption, until } from "../support/reading.mjs";
+import { linesOf, rowsOf } from "./files.mjs";
 
 const lab = laboratory();
 
@@ -82,16 +83,16 @@ test("every pinned run has its native fingerprint, in the module that opens it",
   t.diagnostic(`${rows.length} runs`);
 });
 
-/** The lines of a file in `tests/released/`, without comments. */
-async function released(path) {
-  const text = await readFile(new URL(`../../released/${path}`, import.meta.url), "utf8");
-  return text.split("\n").filter((line) => line !== "" && !line.startsWith("#"));
-}
-
-const CORRECTED = await released("corrected.txt");
+const CORRECTED = linesOf("corrected.txt");
 const LINKS = [];
-for (const table of ["c7c1986/links.txt", "c7c1986/rough-links.txt", "b5056cd/links.txt", "1b2b049/links.txt"]) {
-  for (const row of (await released(table)).map((line) => line.split(" "))) {
+for (const table of [
+  "c7c1986/links.txt",
+  "c7c1986/rough-links.txt",
+  "b5056cd/links.txt",
+  "1b2b049/links.txt",
+  "4c4cfcd/links.txt",
+]) {
+  for (const row of rowsOf(table)) {
     LINKS.push({ name: `${table} ${row[0]}`, link: row.at(-1) });
   }
 }

@@ -1,0 +1,55 @@
+// Free play and moved actions are as in 4c4cfcd.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { headless } from "../support/headless.mjs";
+import { linesOf, rowsOf } from "./files.mjs";
+
+/**
+ * Replays a link, and checks its fingerprint and that all its actions take effect at their released times.
+ * @param {string} table
+ * @param {string[]} row
+ */
+async function replay(table, [name, times_us, link]) {
+  const { openLink } = await headless();
+  const { value: lab, error } = await openLink(link);
+  assert.ok(lab, `${name}: ${error?.message}`);
+  const isCorrected = linesOf("corrected.txt").includes(`${table} ${name}`);
+  assert.equal(lab.provenance().matches, !isCorrected, name);
+  const taken = lab.branches()[0].interventions.filter(({ missed }) => !missed);
+  assert.equal(taken.map(({ at_us }) => at_us).join(), times_us, name);
+  return lab;
+}
+
+test("each system's free play keeps its fingerprint", async () => {
+  const { Lab } = await headless();
+  const rows = rowsOf("4c4cfcd/free-play.txt");
+  assert.equal(rows.length, 13);
+  for (const [system, at_us, fingerprint] of rows) {
+    const { value: lab } = Lab.open({ system, free_play: true });
+    await lab.seekTime(Number(at_us));
+    assert.equal(lab.fingerprint(), fingerprint, system);
+    lab.free();
+  }
+});
+
+test("a link from free play opens as free play, with all its actions", async () => {
+  const table = "4c4cfcd/free-play-links.txt";
+  const rows = rowsOf(table);
+  assert.equal(rows.length, 13);
+  for (const row of rows) {
+    const lab = await replay(table, row);
+    assert.ok(lab.freePlay(), row[0]);
+    lab.free();
+  }
+});
+
+test("a link with a moved action opens its lesson, with the action at its new time", async () => {
+  const table = "4c4cfcd/moved-links.txt";
+  const rows = rowsOf(table);
+  assert.equal(rows.length, 2);
+  for (const row of rows) {
+    const lab = await replay(table, row);
+    assert.equal(lab.scenario().id, row[0]);
+    lab.free();
+  }
+});
