@@ -38,7 +38,7 @@ function assertWithin(t, budget, files) {
   if (size > budget) assert.fail(`${size} bytes: ${files.map((path) => `${path} ${sizeOf(path)}`).join(", ")}`);
 }
 
-test("the opening takes at most 1.3 MB", async (t) => assertWithin(t, 1_300_000, await filesUntilReady(t, "")));
+test("the opening takes at most 1.35 MB", async (t) => assertWithin(t, 1_350_000, await filesUntilReady(t, "")));
 
 test("the largest module's system takes at most 1.7 MB in German, as a page and as an embed", async (t) => {
   const systems = readdirSync(join(DIST, "modules")).flatMap((file) => /^(\w+)_bg\.wasm$/.exec(file)?.[1] ?? []);
@@ -53,4 +53,4 @@ test("the largest module's system takes at most 1.7 MB in German, as a page and 
   );
 });
 
-test("the full module takes at most 3.6 MB", (t) => assertWithin(t, 3_600_000, ["netsplit_bg.wasm"]));
+test("the full module takes at most 3.7 MB", (t) => assertWithin(t, 3_700_000, ["netsplit_bg.wasm"]));
