@@ -8,30 +8,20 @@ import { mkdtempSync, readdirSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 
-/** The files of the page's main paths. */
+/** The page's main paths. They need only Trunk's build: nothing from `scripts/publish.mjs`, and no command line. */
 const QUICK = [
-  "access/keyboard",
-  "app/modules",
-  "app/opening",
+  "access/by-ear",
   "app/settled",
-  "app/words",
-  "code/editor",
-  "code/engine",
-  "course/ranking",
-  "details/inspect",
-  "details/rules",
-  "explorer/explorer-lab",
-  "files/links",
-  "layout/styles",
-  "released/calls",
-  "released/pinned",
-  "released/stored",
-  "stage/stage",
+  "details/settings",
+  "released/code",
   "story/lesson-parts",
   "story/newcomer",
-  "story/violation",
   "systems/systems",
   "time/time",
+  // These need no browser.
+  "app/words",
+  "layout/styles",
+  "released/calls",
 ];
 
 /** The folders that take longest. They start first, so that no core is idle at the end. */

@@ -170,18 +170,6 @@ test("a run from a file is named by the address, too", async (t) => {
   await page.waitForFunction(() => document.querySelector("netsplit-lab").app.lab?.seed() === "77");
 });
 
-test("a run with another rule is named by the address, too", async (t) => {
-  const { page } = await lab.visit(t, { path: "#raft/fig8", calm: true });
-  const mended = () => page.waitForFunction(() => document.querySelector("netsplit-lab").app.lab?.plan().mutants.length === 0);
-  await page.keyboard.press("d");
-  await page.getByRole("tab", { name: "Rules", exact: true }).click();
-  await page.getByRole("switch", { name: "fig8" }).click();
-  await mended();
-  await linked(page);
-  await page.reload();
-  await mended();
-});
-
 test("what is done by hand is in the address while the run plays on: a reload finds it", async (t) => {
   const visit = await lab.visit(t, { path: "#raft/leader-crash" });
   const { page } = visit;

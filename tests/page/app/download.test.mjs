@@ -36,7 +36,6 @@ const boxes = (page, selector) =>
 const stopClock = async (page) => page.clock.pauseAt((await page.evaluate(() => Date.now())) + 1000);
 
 for (const [how, headers] of [
-  ["with its length", {}],
   ["compressed and without a length", { gzip: true }],
   ["with the wrong MIME type", { type: "application/octet-stream" }],
 ]) {

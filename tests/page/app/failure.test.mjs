@@ -60,7 +60,7 @@ test("a panic outside of any call of the page's shows the error screen, and keys
   await panic(page);
   const screen = page.locator("netsplit-failure");
   await screen.waitFor();
-  for (const key of ["ArrowRight", "k", "End", "Control+z", "d"]) await page.keyboard.press(key);
+  for (const key of ["ArrowRight", "k", "End", "ControlOrMeta+z", "d"]) await page.keyboard.press(key);
   await screen.locator("dl").waitFor();
   const text = await screen.innerText();
   assert.match(text, new RegExp(`The lab stopped at event ${event.toLocaleString("en")}`));

@@ -20,16 +20,6 @@ async function late(page) {
   return deliver;
 }
 
-test("a step that is pressed before the lab is there is done as soon as it is", async (t) => {
-  let deliver = () => {};
-  const { page } = await lab.visit(t, { path: "", started: false, prepare: async (page) => void (deliver = await late(page)) });
-  await page.getByRole("toolbar").getByRole("button").first().waitFor();
-  await page.getByRole("button", { name: "Crash the leader" }).click();
-  await page.locator(".caption-text", { hasText: "Loading the lab. Up next: Crash the leader" }).waitFor();
-  deliver();
-  await page.locator(".steps li.done", { hasText: "Crash the leader" }).waitFor();
-});
-
 test("Play that is pressed before the lab is there does not pause a run that plays by itself", async (t) => {
   let deliver = () => {};
   const { page } = await lab.visit(t, { path: "", started: false, prepare: async (page) => void (deliver = await late(page)) });

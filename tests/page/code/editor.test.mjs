@@ -73,9 +73,9 @@ test("a student finds the lost message and its line, repairs the code and solves
   await visit.assertAccessible();
 
   // The mark moves with its line, and goes when it is no longer certain.
-  await write(page, "Control+Home", "// Mine.\n");
+  await write(page, "ControlOrMeta+Home", "// Mine.\n");
   await sender.waitFor();
-  await write(page, "Control+End", REPAIR);
+  await write(page, "ControlOrMeta+End", REPAIR);
   assert.equal(await page.locator(".cm-line.sent").count(), 0);
   await page.getByText("These results are for earlier code.").waitFor();
   assert.deepEqual(await finished(page), []);
@@ -118,7 +118,7 @@ test("a failure's link and the time bar lead to the loss, and a run that passes 
   const now = await page.locator("output.now").innerText();
   assert.ok(await page.getByRole("option", { name: `lost at ${now}` }).count(), `no message is lost at ${now}`);
 
-  await write(page, "Control+End", REPAIR);
+  await write(page, "ControlOrMeta+End", REPAIR);
   await press(page, "Run");
   await page.locator(".caption-text", { hasText: "all checks pass" }).waitFor();
   assert.ok(await page.locator(".code-clues").isHidden());
@@ -152,7 +152,7 @@ test("a phone lists the steps of a Raft failure below the picture, and the capti
 
 test("a test with late replies opens at the first one, also after Run and as a link in another tab", async (t) => {
   const { page } = await open(t, "#own/echo");
-  await write(page, "Control+a", `// One reply is late.\n${LATE}`);
+  await write(page, "ControlOrMeta+a", `// One reply is late.\n${LATE}`);
   await press(page, "Run the tests");
   await failedTest(page).click();
   await settled(page);
@@ -175,7 +175,7 @@ test("a test with late replies opens at the first one, also after Run and as a l
 
 test("a failed test replaces a run that passes, unless the reader has moved on", async (t) => {
   const { page } = await open(t, "#own/echo");
-  await write(page, "Control+a", LATE);
+  await write(page, "ControlOrMeta+a", LATE);
   // The reader turns to the API with the first report, and stays there.
   await page.evaluate(() => {
     const { app } = document.querySelector("netsplit-lab");
@@ -240,7 +240,7 @@ const roomForCode = (page) =>
 
 test("a laptop shows 26 lines of 80 columns beside the picture, also with failed tests, a log and a selected message", async (t) => {
   const { page } = await open(t);
-  await write(page, "Control+End", `console.log("started");\n${"// More code.\n".repeat(150)}`);
+  await write(page, "ControlOrMeta+End", `console.log("started");\n${"// More code.\n".repeat(150)}`);
   await press(page, "Run the tests");
   await failedTest(page).click();
   await settled(page);
@@ -262,9 +262,9 @@ test("a first visit opens on the task and a draft on the code, and a visit to a 
   const visit = await open(t);
   const { page } = visit;
   assert.ok(await isOpen(page, "Task"));
-  await write(page, "Control+End", "// Tested.");
+  await write(page, "ControlOrMeta+End", "// Tested.");
   await press(page, "Run the tests");
-  await write(page, "Control+End", " Edited.");
+  await write(page, "ControlOrMeta+End", " Edited.");
   const [draft, results] = [await code(page), await page.locator(".code-tests").innerText()];
   await tab(page, "Task").click();
   await page.getByText("Background").click();
@@ -284,11 +284,11 @@ test("the editor closes brackets, searches and replaces, and completes the membe
   const visit = await open(t, "?lang=de#own/blank");
   const { page } = visit;
   await showCode(page);
-  for (const key of ["Control+a", "Delete"]) await page.locator(".cm-content").press(key);
+  for (const key of ["ControlOrMeta+a", "Delete"]) await page.locator(".cm-content").press(key);
   await page.keyboard.type("console.log(Object.keys(self).sort().join(");
   assert.equal(await code(page), "console.log(Object.keys(self).sort().join())");
 
-  await page.keyboard.press("Control+f");
+  await page.keyboard.press("ControlOrMeta+f");
   await page.getByRole("textbox", { name: "Suchen" }).pressSequentially("self");
   await page.getByRole("textbox", { name: "Ersetzen durch" }).pressSequentially("node");
   await button(page, "Alle ersetzen").click();
@@ -296,7 +296,7 @@ test("the editor closes brackets, searches and replaces, and completes the membe
   await page.keyboard.press("Escape");
   await page.locator(".cm-search").waitFor({ state: "detached" });
 
-  await page.keyboard.press("Control+End");
+  await page.keyboard.press("ControlOrMeta+End");
   await page.keyboard.type(";node.");
   await page.locator(".cm-completionInfo", { hasText: "Sendet eine Anfrage" }).waitFor();
   const completed = await page.locator(".cm-completionLabel").allInnerTexts();
@@ -316,7 +316,7 @@ test("the editor closes brackets, searches and replaces, and completes the membe
 test("tests that do not fit their row open below it, and a syntax error shows at its line", async (t) => {
   const options = { size: sizes.phone, touch: true };
   const { page } = await open(t, "#own/broadcast", options);
-  await write(page, "Control+a", "let a = ;");
+  await write(page, "ControlOrMeta+a", "let a = ;");
   await press(page, "Run the tests");
   assert.match(await page.locator(".note.error").innerText(), /has a syntax error: Unexpected/);
   await page.getByRole("button", { name: /^0 of \d+ pass$/ }).click();
@@ -329,13 +329,13 @@ test("tests that do not fit their row open below it, and a syntax error shows at
 test("an error shows at its line until the next edit, and the log follows the cursor", async (t) => {
   const visit = await open(t, "#own/broadcast", { theme: "dark" });
   const { page } = visit;
-  await write(page, "Control+a", 'console.log("<b>hello</b>");\nsetTimeout(() => {\n  nothing();\n}, 1);');
-  await page.keyboard.press("Control+Enter");
+  await write(page, "ControlOrMeta+a", 'console.log("<b>hello</b>");\nsetTimeout(() => {\n  nothing();\n}, 1);');
+  await page.keyboard.press("ControlOrMeta+Enter");
   await page.locator(".note.error", { hasText: "ReferenceError" }).waitFor();
   await settled(page);
   assert.match(await page.locator(".cm-line.error").innerText(), /nothing/);
   await visit.assertAccessible();
-  await write(page, "Control+Home", "const nothing = () => {};\n");
+  await write(page, "ControlOrMeta+Home", "const nothing = () => {};\n");
   assert.equal(await page.locator(".cm-line.error").count(), 0);
   await press(page, "Go to line 4");
   await tab(page, "Console").click();
@@ -356,7 +356,7 @@ test("keys in the editor only edit, Tab can leave it, and Undo survives runs, ta
   assert.ok((await isOpen(page, "Code")) && (await hasFocus(tab(page, "Code"))));
   for (let n = 0; n < 4; n++) await page.keyboard.press("Tab");
   assert.ok(await hasFocus(button(page, "Run the tests")), "Tab passes through");
-  await editor(page).press("Control+End");
+  await editor(page).press("ControlOrMeta+End");
   await page.keyboard.type("// kdf?");
   for (const key of ["ArrowLeft", "Tab", "Escape", "Tab"]) await page.keyboard.press(key);
   await settled(page);
@@ -375,7 +375,7 @@ test("keys in the editor only edit, Tab can leave it, and Undo survives runs, ta
     assert.equal(await page.locator("netsplit-code").isVisible(), id.startsWith("own/"));
     assert.equal(await page.locator("netsplit-story").isVisible(), !id.startsWith("own/"));
   }
-  for (let n = 0; n < 9; n++) await editor(page).press("Control+z");
+  for (let n = 0; n < 9; n++) await editor(page).press("ControlOrMeta+z");
   assert.equal(await code(page), starting);
 });
 
@@ -401,7 +401,7 @@ test("code is saved and opened as a file, and the starting code loses nothing", 
 
 test("tests can be stopped, and the blank exercise has a choice of workloads instead", async (t) => {
   const { page } = await open(t);
-  await write(page, "Control+End", "setInterval(() => {}, 20);");
+  await write(page, "ControlOrMeta+End", "setInterval(() => {}, 20);");
   await button(page, "Run the tests").click();
   await page.locator(".code-tests progress[value]").waitFor();
   await page.keyboard.press("Enter");
@@ -409,7 +409,7 @@ test("tests can be stopped, and the blank exercise has a choice of workloads ins
 
   await go(page, "#own/blank");
   await page.getByLabel("Workload").selectOption("unique-ids");
-  await write(page, "Control+a", 'node.on("generate", () => ({ id: node.id + Math.random() }));');
+  await write(page, "ControlOrMeta+a", 'node.on("generate", () => ({ id: node.id + Math.random() }));');
   await press(page, "Run");
   await page.locator(".caption-text", { hasText: "all checks pass" }).waitFor();
 });

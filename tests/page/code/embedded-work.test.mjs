@@ -17,7 +17,7 @@ test("an author's exercise in a link keeps code across a reload; without downloa
   const editor = embed.getByRole("textbox", { name: "The code of every server" });
   const write = (text) =>
     editor
-      .press("Control+a")
+      .press("ControlOrMeta+a")
       .then(() => editor.press("Delete"))
       .then(() => page.keyboard.insertText(text));
   const toCopy = () => embed.getByRole("dialog", { name: "Keep your code" }).getByRole("textbox").inputValue();

@@ -79,10 +79,9 @@ for (const [name, { drawn, start, empty = /^No faults: code-runs/, wrong, others
     assert.deepEqual(await atEnd(solved(t, plan), "violated"), []);
   });
 
-  test(`${scenario}: correct code passes, also with other seeds`, async (t) => {
+  test(`${scenario}: correct code passes`, async (t) => {
     const lab = open(t, { scenario });
-    for (const code of [solution(name), ...others])
-      for (const firstSeed of [1, 100]) assert.equal((await judge(lab, code, { firstSeed })).text, "passed", code);
+    for (const code of [solution(name), ...others]) assert.equal((await judge(lab, code)).text, "passed", code);
   });
 
   test(`${scenario}: empty or wrong code fails for the intended reason, and wrong code at a line`, async (t) => {

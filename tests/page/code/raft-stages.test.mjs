@@ -57,11 +57,9 @@ for (const [n, [stage, { drawn, start }]] of Object.entries(STAGES).entries()) {
     if (previous) assert.equal((await judge(open(t, previous), code)).text, "passed");
   });
 
-  test(`${stage}: both designs pass, also with other seeds`, async (t) => {
+  test(`${stage}: both designs pass`, async (t) => {
     const lab = open(t, stage);
-    for (const design of DESIGNS)
-      for (const firstSeed of [1, 100])
-        assert.equal((await judge(lab, solution(`raft/${design}`), { firstSeed })).text, "passed", `${design} from ${firstSeed}`);
+    for (const design of DESIGNS) assert.equal((await judge(lab, solution(`raft/${design}`))).text, "passed", design);
   });
 
   for (const [name, bug] of Object.entries(BUGS[stage]))

@@ -47,7 +47,7 @@ async function reload(visit) {
 
 async function type(page, text) {
   await showCode(page);
-  await page.locator(".cm-content").press("Control+a");
+  await page.locator(".cm-content").press("ControlOrMeta+a");
   await page.keyboard.insertText(text);
   await settled(page);
 }
@@ -164,7 +164,7 @@ test("opening, running and editing a link's code leave the reader's own alone", 
   await reload(visit);
   assert.equal(await text(page), "// a copy");
   await press(page, "Back to my code");
-  await page.locator(".cm-content").press("Control+z");
+  await page.locator(".cm-content").press("ControlOrMeta+z");
   assert.equal(await text(page), "// mine");
   await press(page, "Show the shared code");
   assert.equal(await text(page), CODE);

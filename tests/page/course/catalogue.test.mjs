@@ -185,6 +185,22 @@ test("All scenarios lists each scenario once, variants after their lesson, and m
     await idsOf(links.filter({ hasText: /Finished\s*(·|$)/ })).then((ids) => ids.sort()),
     [...finished, "raft/write-at-risk"].sort(),
   );
+
+  // No text can break inside a quantity, a numbered name or an equation.
+  const texts = (await layer(page).locator(".card-text, .card strong, .variant-list strong").allTextContents()).join("\n");
+  for (const pattern of [/\d\sm?s\b/g, /client\s\d/gi, /\s=\s/g]) {
+    const found = texts.match(pattern) ?? [];
+    assert.ok(found.length > 0 && !found.join("").includes(" "), `${pattern}: ${found}`);
+  }
+
+  // The filter sorts each system's properties by name.
+  const options = page.locator("optgroup[label=Raft] option");
+  await options.nth(2).waitFor({ state: "attached" });
+  const names = await options.allTextContents();
+  assert.deepEqual(
+    names,
+    [...names].sort((a, b) => a.localeCompare(b)),
+  );
 });
 
 test("addresses of shelves and filters list their scenarios without a notice", async (t) => {
@@ -223,15 +239,6 @@ test("every card gets its picture, without a request", async (t) => {
     return !empty;
   });
   assert.deepEqual(visit.requests.slice(requests), []);
-});
-
-test("no card's text can break inside a quantity, a numbered name or an equation", async (t) => {
-  const { page } = await catalog(t, { path: "#scenarios?section=all" });
-  const texts = (await layer(page).locator(".card-text, .card strong, .variant-list strong").allTextContents()).join("\n");
-  for (const pattern of [/\d\sm?s\b/g, /client\s\d/gi, /\s=\s/g]) {
-    const found = texts.match(pattern) ?? [];
-    assert.ok(found.length > 0 && !found.join("").includes(" "), `${pattern}: ${found}`);
-  }
 });
 
 test("only a finished card names the violated property, and it keeps its illustration", async (t) => {

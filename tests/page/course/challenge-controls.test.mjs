@@ -29,7 +29,7 @@ async function press(page, name) {
 }
 
 async function undo(page) {
-  await page.keyboard.press("Control+z");
+  await page.keyboard.press("ControlOrMeta+z");
   await settled(page);
 }
 

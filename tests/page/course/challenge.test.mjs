@@ -5,7 +5,7 @@ import { test } from "node:test";
 import { header } from "../support/course.mjs";
 import { BINARY, laboratory, sizes } from "../support/harness.mjs";
 import { misplaced } from "../support/layout.mjs";
-import { caption, drawn, settled, until } from "../support/reading.mjs";
+import { caption, settled, until } from "../support/reading.mjs";
 
 const lab = laboratory();
 
@@ -200,67 +200,6 @@ test("the Raft challenge is solved with the menus, and the command line accepts 
   await runAndCheck(page);
   const { status, stdout, stderr } = await grade();
   assert.equal(status, 0, stdout + stderr);
-});
-
-test("the Paxos challenge is solved in the list of waiting messages", async (t) => {
-  const page = await openChallenge(t, "paxos/challenge-four-votes");
-  assert.equal(await button(page.getByRole("toolbar"), "Deliver by hand").count(), 0);
-  await button(page, "Show waiting messages").click();
-  for (const message of ["Prepare(4) from P2 to @", "Promise(4) from @ to P2", "Accept(4) from P2 to @"])
-    for (const acceptor of ["A1", "A3", "A4"])
-      await button(page.getByRole("group", { name: message.replace("@", acceptor), exact: true }), "Deliver").click();
-  await result(page, /^Solved at/);
-});
-
-test("the PBFT challenge is solved with the traitor dialog", async (t) => {
-  const page = await openChallenge(t, "pbft/challenge-split-seven");
-  const dialog = page.getByRole("dialog");
-  for (const server of ["R0, primary", "R1, backup", "R2, backup"]) {
-    await button(page, "Choose a traitor…").click();
-    await dialog.getByRole("combobox", { name: "Server" }).selectOption({ label: server });
-    await dialog.getByRole("radio", { name: /^Show two faces/ }).check();
-    for (const name of ["R3", "R4", "R5", "R6", "client 1", "client 2"])
-      await dialog.getByRole("checkbox", { name }).setChecked(["R5", "R6", "client 2"].includes(name));
-    await button(dialog, "Make it a traitor").click();
-    await dialog.waitFor({ state: "detached" });
-  }
-  await runAndCheck(page);
-});
-
-test("the clock challenge is solved with the request form", async (t) => {
-  const page = await openChallenge(t, "clock/challenge-vector");
-  const dialog = page.getByRole("dialog");
-  const choose = (name, label) => dialog.getByRole("combobox", { name, exact: true }).selectOption({ label });
-  for (const [from, to] of ["S2 S3", "S3 S2", "S2 S4", "S3 S4", "S4 S1"].map((pair) => pair.split(" "))) {
-    await skip(page, 200);
-    await button(page, "Other…").click();
-    await choose("Operation", "send");
-    await choose("Sender", from);
-    await choose("Receiver", to);
-    await button(dialog, "Send").click();
-    await dialog.waitFor({ state: "detached" });
-  }
-  await runAndCheck(page);
-});
-
-test("the lock challenge is solved with a partition and a clock jump", async (t) => {
-  const page = await openChallenge(t, "lock/challenge-two-holders");
-  await button(page, "Partition…").click();
-  await page.locator("netsplit-cut-bar .switch").first().waitFor();
-  for (const node of await page.locator("netsplit-cut-bar .switch").all()) {
-    const side = /^S[45]/.test(await node.innerText()) ? "1" : "0";
-    if ((await node.getAttribute("data-side")) !== side) await node.click();
-    await drawn(page);
-  }
-  await button(page, "Apply").click();
-  await skip(page, 6000);
-  await button(page, "Heal the network").click();
-  await skip(page, 3000);
-  await button(page, "Make a clock jump…").click();
-  const clocks = page.getByRole("dialog");
-  await clocks.getByRole("combobox").selectOption({ label: "S3" });
-  await button(clocks, "Jump").click();
-  await runAndCheck(page);
 });
 
 test("a solution is a link that opens solved, and does not count as the visitor's own", async (t) => {

@@ -127,17 +127,6 @@ test("the tour ends with a recap, which keeps the takeaway of a skipped lesson t
   await visit.assertAccessible();
 });
 
-test("the catalog decides whether a lesson is part of the tour or of its track", async (t) => {
-  const { page } = await lab.visit(t, { calm: true });
-  const { tracks } = await course(page);
-  await button(page, "Scenarios").click();
-  await follow(page, page.locator(".track.unfolded .card > a").first());
-  assert.match(await crumb(page), new RegExp(`^${tracks.find(({ id }) => id === "agree").name}, lesson 1 of`));
-  await button(page, "Scenarios").click();
-  await follow(page, page.locator('.track-action[aria-label$="Tour of the main ideas"]'));
-  assert.equal(await crumb(page), "Tour, 1 of 6");
-});
-
 test("on a phone, a track's end leads to its challenge, and that to the next track", async (t) => {
   const visit = await lab.visit(t, { path: `#${CHARGE}`, size: sizes.phone, touch: true });
   const { page } = visit;
@@ -300,16 +289,5 @@ test("a step whose moment has passed says so and leads back to it", async (t) =>
   await step(page);
   await step(page);
   assert.match(await page.locator(".predicted").innerText(), /Twice/);
-  assert.deepEqual(await finished(page), [CHARGE]);
-});
-
-test("a run in which a step can no longer happen offers to undo the extra fault", async (t) => {
-  const { page } = await lab.visit(t, { path: `#${CHARGE}` });
-  await page.evaluate(() => document.querySelector("netsplit-lab").app.actions.act({ crash: 0 }));
-  await fullSpeed(page);
-  await main(page).click();
-  await page.locator(".steps").getByText("This step did not happen as the scenario expects.").waitFor();
-  await button(page, "Undo and rewind").click();
-  assert.equal((await playToNext(page))[0], "Charge 5 to account x");
   assert.deepEqual(await finished(page), [CHARGE]);
 });

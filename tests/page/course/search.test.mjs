@@ -48,12 +48,23 @@ test("a word with one typo finds what the right word finds, and the heading name
   await layer(page).getByText("The lab does not cover sharding.").waitFor();
 });
 
-test("the words of an interview question find it, with its answer", async (t) => {
+test("a search finds an interview question by its words, and all of them by their topic", async (t) => {
   const page = await openCatalog(t);
   await search(page, "DynamoDB table");
   await layer(page).getByText("and 1 interview question").waitFor();
   await layer(page).getByText("write to one DynamoDB table").click();
   await layer(page).getByRole("heading", { name: "A strong answer" }).waitFor();
+
+  const link = layer(page).getByRole("link", { name: "Practice with the interview questions" });
+  assert.equal(await link.count(), 0);
+  for (const query of ["system design", "interview questions"]) {
+    await search(page, query);
+    await link.waitFor();
+    assert.equal(await layer(page).getByText("does not cover").count(), 0, query);
+  }
+  await link.click();
+  await layer(page).getByRole("heading", { name: "Red flags" }).waitFor();
+  assert.match(page.url(), /#scenarios\?section=interview$/);
 });
 
 test("a topic that the lab lacks is named, even if some scenario has its words", async (t) => {
@@ -70,20 +81,6 @@ test("a topic that the lab lacks is named, even if some scenario has its words",
     assert.deepEqual(await search(page, query), [], query);
     await layer(page).getByText(sentence).waitFor();
   }
-});
-
-test("a search for interviews leads to the interview questions", async (t) => {
-  const page = await openCatalog(t);
-  const link = layer(page).getByRole("link", { name: "Practice with the interview questions" });
-  assert.equal(await link.count(), 0);
-  for (const query of ["system design", "interview questions"]) {
-    await search(page, query);
-    await link.waitFor();
-    assert.equal(await layer(page).getByText("does not cover").count(), 0, query);
-  }
-  await link.click();
-  await layer(page).getByRole("heading", { name: "Red flags" }).waitFor();
-  assert.match(page.url(), /#scenarios\?section=interview$/);
 });
 
 test("searching for the label of a filter finds at least what that filter finds", async (t) => {

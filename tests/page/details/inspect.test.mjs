@@ -88,7 +88,7 @@ test("of several nodes Inspect says who they are and how they differ; what is do
   await inspect.getByRole("button", { name: "Restart (3)" }).waitFor();
   assert.equal(await field("state"), "crashed");
   assert.match(await caption(page), /S4.* Also applied to S1 and S2\. /);
-  await page.keyboard.press("Control+z");
+  await page.keyboard.press("ControlOrMeta+z");
   await inspect.getByRole("button", { name: "Crash (3)" }).waitFor();
   await cursorWhere(page, ({ event }) => event === before.event);
 

@@ -30,8 +30,20 @@ async function visitElection(t) {
   return page;
 }
 
-test("Why? tells the reason, the rule in words, its source and its code, and leads to the cause", async (t) => {
+test("Why? opens from Events, Inspect and the caption, tells the rule with its source and code, and leads to the cause", async (t) => {
   const page = await visitElection(t);
+  await openTab(page, "Events");
+  await page.locator("netsplit-events").getByRole("button", { name: "Why?" }).click();
+  await page.getByRole("dialog", { name: "Why?" }).getByText("rules.rs, line").first().waitFor();
+  await page.keyboard.press("Escape");
+  await page.getByRole("tab", { name: "Inspect", exact: true }).click();
+  const { x, y } = await placeOf(page, /leader/);
+  await page.mouse.click(x, y);
+  await page.locator("netsplit-inspect .latest").getByRole("button", { name: "Why?" }).click();
+  await page.getByRole("dialog", { name: "Why?" }).getByRole("heading", { name: "The rule" }).first().waitFor();
+  await page.keyboard.press("Escape");
+  await page.locator("dialog").waitFor({ state: "detached" });
+
   const sentence = await caption(page);
   assert.match(sentence, /becomes leader/);
   await page.locator("netsplit-caption").getByRole("button", { name: "Why?" }).click();
@@ -61,19 +73,6 @@ test("Why? shows the wrong lines of a broken rule, marked, and the right ones af
   assert.equal((await broken.locator("mark").allInnerTexts()).join("").trim(), "return (voters - 1) / 2 + 1;");
   assert.match(await card.innerText(), /This rule is broken in this run\./);
   assert.match(await card.getByRole("region", { name: "Code of majority", exact: true }).innerText(), /voters \/ 2 \+ 1/);
-});
-
-test("Why? is asked from the list of events and from Inspect, too", async (t) => {
-  const page = await visitElection(t);
-  await openTab(page, "Events");
-  await page.locator("netsplit-events").getByRole("button", { name: "Why?" }).click();
-  await page.getByRole("dialog", { name: "Why?" }).getByText("rules.rs, line").first().waitFor();
-  await page.keyboard.press("Escape");
-  await page.getByRole("tab", { name: "Inspect", exact: true }).click();
-  const { x, y } = await placeOf(page, /leader/);
-  await page.mouse.click(x, y);
-  await page.locator("netsplit-inspect .latest").getByRole("button", { name: "Why?" }).click();
-  await page.getByRole("dialog", { name: "Why?" }).getByRole("heading", { name: "The rule" }).first().waitFor();
 });
 
 test("Rules shows every rule with its source, right and wrong lines beside each other, on a telephone, too", async (t) => {

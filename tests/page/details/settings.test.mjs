@@ -6,12 +6,14 @@ const lab = laboratory();
 
 const plan = (page) => page.evaluate(() => document.querySelector("netsplit-lab").app.lab.plan());
 
-test("a setting runs the scenario again, with the same seed; the run before can be had back", async (t) => {
+test("a setting runs the scenario again with the actions taken so far, and a bad value is refused", async (t) => {
   const { page } = await lab.visit(t, { calm: true });
   await page.getByRole("button", { name: /^Details/ }).click();
   await page.getByRole("tab", { name: "Settings" }).click();
   const heartbeat = page.getByLabel("Heartbeat interval");
   assert.equal(await heartbeat.inputValue(), "50", "in milliseconds");
+  await page.evaluate(() => document.querySelector("netsplit-lab").app.actions.act({ crash: 0 }));
+  await page.getByRole("button", { name: "Undo", disabled: false }).waitFor();
   await heartbeat.fill("80");
   await heartbeat.press("Enter");
   await page.waitForFunction(() =>
@@ -21,6 +23,10 @@ test("a setting runs the scenario again, with the same seed; the run before can 
       .settings.some((each) => each.name === "heartbeat_us"),
   );
   assert.equal((await plan(page)).settings.find((each) => each.name === "heartbeat_us")?.value, 80_000);
+  assert.deepEqual(
+    (await plan(page)).interventions.map(({ action }) => action),
+    [{ crash: 0 }],
+  );
 
   // Clients stay clients when there are fewer servers.
   await page.getByLabel("Servers", { exact: true }).fill("3");
@@ -32,21 +38,4 @@ test("a setting runs the scenario again, with the same seed; the run before can 
   await heartbeat.press("Enter");
   await page.getByText("Heartbeat interval must be").first().waitFor();
   assert.equal(await heartbeat.inputValue(), "80");
-});
-
-test("a setting keeps the actions taken while its form was open", async (t) => {
-  const { page } = await lab.visit(t, { calm: true });
-  await page.getByRole("button", { name: /^Details/ }).click();
-  await page.getByRole("tab", { name: "Settings" }).click();
-  const heartbeat = page.getByLabel("Heartbeat interval");
-  await heartbeat.waitFor();
-  await page.evaluate(() => document.querySelector("netsplit-lab").app.actions.act({ crash: 0 }));
-  await page.getByRole("button", { name: "Undo", exact: true, disabled: false }).waitFor();
-  await heartbeat.fill("80");
-  await heartbeat.press("Enter");
-  await page.waitForFunction(() => document.querySelector("netsplit-lab").app.runs.saved.length > 0);
-  assert.deepEqual(
-    (await plan(page)).interventions.map(({ action }) => action),
-    [{ crash: 0 }],
-  );
 });

@@ -90,7 +90,7 @@ test("the author's action before the range cannot be undone, and a misspelled ac
   const { link } = await ask(author.page, { type: "link" });
   const { page, embed, state } = await embedded(t, "from=2&actions=crash,crsh", new URL(link).hash);
   await embed.locator("netsplit-notice", { hasText: "invalid value for actions" }).waitFor();
-  await embed.locator(".play").press("Control+z");
+  await embed.locator(".play").press("ControlOrMeta+z");
   await embed.locator(".caption-text", { hasText: "does not allow" }).waitFor();
   assert.equal((await stateOf(page)).fingerprint, state.fingerprint);
 });

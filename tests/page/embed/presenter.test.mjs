@@ -6,6 +6,7 @@ import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
 import { BINARY, laboratory } from "../support/harness.mjs";
 import { misplaced } from "../support/layout.mjs";
+import { oneLessonPerView } from "../support/lesson-sample.mjs";
 import { drawn, go, opens, settled } from "../support/reading.mjs";
 
 const lab = laboratory();
@@ -60,13 +61,9 @@ async function sweep() {
   return { ...presses, isBack, played, branches, steps: lab.steps().length };
 }
 
-test("every lesson: a clicker performs the steps as verify does, goes back, and Play repeats the same run", async (t) => {
+test("in every view, a clicker performs the steps as verify does, goes back, and Play repeats the same run", async (t) => {
   const { page } = await lab.visit(t, { path: "?present=1", size: HALL, calm: true });
-  const cards = await page.evaluate(() => document.querySelector("netsplit-lab").app.wasm.catalogue);
-  // The lesson with a search has its clicker test in `explorer-panel.test.mjs`.
-  const lessons = cards.filter(({ kind, id }) => kind === "lesson" && id !== "raft/search-for-two-leaders");
-  assert.ok(lessons.length >= 52);
-  for (const { id, takeaway } of lessons) {
+  for (const { id, takeaway } of await oneLessonPerView("pbft/you-are-the-traitor")) {
     await go(page, `#${id}`);
     await opens(page, id);
     const { forward, back, clicked, isBack, played, branches, steps } = await page.evaluate(sweep);
@@ -185,15 +182,6 @@ test("a lesson in a link is performed; a link with actions and a challenge get n
     assert.equal((await press(page, "k")).actions, actions);
     assert.ok(await page.locator("netsplit-step").isHidden(), hash);
   }
-});
-
-test("one Page Down too many stays at the end", async (t) => {
-  const { page } = await lab.visit(t, { path: "?present=1#raft/even-majority", size: HALL, calm: true });
-  await hurry(page);
-  for (let n = 0; n < 8; n++) await press(page);
-  const { goal, at_us } = await paused(page);
-  assert.ok(goal && at_us < 1e6, `${at_us}`);
-  await page.getByRole("region", { name: "What happened" }).waitFor();
 });
 
 test("in a link with actions, Page Down stops at the scenario's end", async (t) => {

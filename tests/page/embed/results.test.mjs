@@ -28,7 +28,7 @@ test("an exercise is completed only while the editor's code has passed all tests
   assert.ok(first.name && first.reason && first.passed < first.seeds, JSON.stringify(first));
 
   const editor = embed.getByRole("textbox", { name: "The code of every server" });
-  await editor.press("Control+a");
+  await editor.press("ControlOrMeta+a");
   await page.keyboard.insertText(solution("echo"));
   await embed.getByRole("button", { name: "Run the tests" }).click();
   await page.waitForFunction(() => window.got.some(({ type }) => type === "completed"));

@@ -60,7 +60,7 @@ test("wrong code does not score, right code does, a learner resumes, and long wo
   const { page, launch, record, sco, embed } = await upload(t, await lab.visit(t, { path: "#own/echo", calm: true }));
   const editor = embed.getByRole("textbox", { name: "The code of every server" });
   const write = async (code, button) => {
-    await editor.press("Control+a");
+    await editor.press("ControlOrMeta+a");
     await page.keyboard.insertText(code);
     await embed.getByRole("button", { name: button, exact: true }).click();
   };

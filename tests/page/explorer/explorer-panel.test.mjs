@@ -59,7 +59,7 @@ test("the lesson finds two leaders, and finds nothing with the fix", async (t) =
   assert.equal(await chip(page, "step").isVisible(), false);
 });
 
-test("a laptop shows the chart with the result, numbers the steps, and keeps each bar in one row", async (t) => {
+test("a laptop shows the chart with the result and its numbered steps, and a link ends at the violation", async (t) => {
   const { page } = await lab.visit(t, { path: `#${LESSON}`, size: { width: 1280, height: 720 }, calm: true });
   const top = async (selector) => (await page.locator(selector).first().boundingBox()).y;
   await main(page).getByText("Search every order of events").click();
@@ -72,6 +72,16 @@ test("a laptop shows the chart with the result, numbers the steps, and keeps eac
   assert.ok((await top("netsplit-views > :last-child")) < (await top("#view-cluster")) + 16, "Details is beside the tabs");
   await page.getByRole("button", { name: "Step 3", exact: true }).click();
   await chip(page, "step 3 of 8").waitFor();
+
+  await button(page, "Share…").click();
+  await page
+    .getByRole("button", { name: /scenario/i })
+    .and(page.locator("dialog *"))
+    .waitFor();
+  const link = await page.getByRole("dialog").getByLabel("Link", { exact: true }).inputValue();
+  const other = await lab.visit(t, { path: new URL(link).hash, calm: true });
+  await other.page.locator(".chip.violated").waitFor();
+  await other.page.locator(".takeaway", { hasText: "the rare order" }).waitFor();
 });
 
 test("a search with other bounds does not earn the fix's explanation", async (t) => {
@@ -135,20 +145,6 @@ test("a result outlives the panel, and vanishes with other choices or rules", as
   await switchUnderMore(page, "Votes are saved", "yes");
   await page.locator(".search-result").waitFor({ state: "detached" });
   assert.equal(await status(page).textContent(), "");
-});
-
-test("a result is shared as a link that ends at the violation", async (t) => {
-  const { page } = await visitSearch(t, LESSON);
-  await find(page);
-  await button(page, "Share…").click();
-  await page
-    .getByRole("button", { name: /scenario/i })
-    .and(page.locator("dialog *"))
-    .waitFor();
-  const link = await page.getByRole("dialog").getByLabel("Link", { exact: true }).inputValue();
-  const other = await lab.visit(t, { path: new URL(link).hash, calm: true });
-  await other.page.locator(".chip.violated").waitFor();
-  await other.page.locator(".takeaway", { hasText: "the rare order" }).waitFor();
 });
 
 test("a condition is searched from the cursor, and a wrong one is explained", async (t) => {

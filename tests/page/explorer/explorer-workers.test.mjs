@@ -53,6 +53,9 @@ test("a search uses a worker for each CPU, loads no second wasm, and ends its wo
   await workersAre(page, 0);
   assert.ok(started.length > 0 && started.every((url) => url.startsWith(`${lab.url}lab/explorer-worker-`)), started.join());
   assert.equal(requests.filter((url) => /netsplit(\.js|_bg\.wasm)/.test(url)).length, 2);
+
+  // This search is over at its start.
+  assert.deepEqual((await search(page, { ...SMALL, depth: 1 })).covered.levels, [1]);
 });
 
 test("where workers cannot start, slices give the same results", async (t) => {
@@ -81,11 +84,6 @@ test("the panel says when a search has no workers", async (t) => {
   await page.evaluate(() => Reflect.deleteProperty(window, "Worker"));
   await start(page, ENDLESS);
   await remark.waitFor();
-});
-
-test("a search that is over at its start ends", async (t) => {
-  const { page } = await visit(t);
-  assert.deepEqual((await search(page, { ...SMALL, depth: 1 })).covered.levels, [1]);
 });
 
 test("stopping ends the workers at once, and so does another run", async (t) => {

@@ -97,15 +97,6 @@ test("its events are listed, searched and inspected", async (t) => {
   assert.match(await page.locator("netsplit-foreign-none").innerText(), /no simulation to play/);
 });
 
-test("what contradicts itself is opened and marked partial, with lines and what was expected", async (t) => {
-  const { page } = await lab.visit(t, calm);
-  await drop(page, "bad.log", FILE.replace('"client":2, "server":2', '"client":7, "server":2'));
-  await stage(page).waitFor();
-  const told = await stage(page).innerText();
-  assert.match(told, /Partial/);
-  assert.match(told, /Line 9, column 9:\s+The clock refers to event 7 of client, which only has events 1 to 2\./);
-});
-
 test("a file that cannot be read is refused with its place, and can be read with another parser", async (t) => {
   const visit = await lab.visit(t, calm);
   const { page } = visit;
@@ -143,10 +134,13 @@ test("a pasted log with several executions: one is chosen", async (t) => {
   assert.ok(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth), "nothing scrolls sideways");
 });
 
-test("on a telephone it has all of the window, and the panel leaves the diagram in view", async (t) => {
+test("a contradictory trace is marked partial with its lines, fills a phone, and stays in view beside the panel", async (t) => {
   const { page } = await lab.visit(t, { ...calm, size: sizes.phone, touch: true });
   await drop(page, "bad.log", FILE.replace('"client":2, "server":2', '"client":7, "server":2'));
   await stage(page).locator("netsplit-space-time[data-ready]").waitFor();
+  const told = await stage(page).innerText();
+  assert.match(told, /Partial/);
+  assert.match(told, /Line 9, column 9:\s+The clock refers to event 7 of client, which only has events 1 to 2\./);
   const bottom = () => stage(page).evaluate((element) => element.getBoundingClientRect().bottom);
   assert.ok(Math.abs((await bottom()) - sizes.phone.height) < 3, `it ends at ${await bottom()}`);
   const last = stage(page).getByRole("cell").last();

@@ -22,7 +22,7 @@ const verdict = (page, hasText) => page.locator(".history-verdict", { hasText })
 const operations = (page) => page.locator("netsplit-lanes").getByRole("option");
 const shows = (page, hasText) => operations(page).filter({ hasText }).first().waitFor();
 
-test("the evidence of a stale read leads to the History view", async (t) => {
+test("the evidence of a stale read leads to the History view, which Share saves with the chosen model", async (t) => {
   const visit = await lab.visit(t, { ...calm, path: "#raft/local-leader-read" });
   const { page } = visit;
   await page.evaluate(() => document.querySelector("netsplit-lab").app.time.seekTime(4_000_000));
@@ -33,6 +33,9 @@ test("the evidence of a stale read leads to the History view", async (t) => {
   await visit.assertAccessible();
   await page.getByRole("button", { name: "Monotonic writes" }).click();
   await verdict(page, "Monotonic writes: passes.");
+
+  await page.getByRole("button", { name: "Share" }).click();
+  assert.match((await savePicture(page)).svg, />Monotonic writes: passes/);
 });
 
 test("a file is judged again with another initial value or model", async (t) => {
@@ -65,21 +68,6 @@ test("a late read fails linearizability with its likely cause, and passes eventu
   await page.getByLabel("Consistency model").selectOption("eventual");
   await verdict(page, "Eventually consistent. The only final read holds every acknowledged update.");
   await cause.waitFor({ state: "detached" });
-});
-
-test("files are judged as Kafka logs, by an isolation level, and as unknown without a success", async (t) => {
-  const { page } = await lab.visit(t, calm);
-  const example = (name) => readFile(new URL(`../../../examples/histories/${name}.edn`, import.meta.url), "utf8");
-  await drop(page, await example("lost-message"));
-  await verdict(page, /^Inconsistent logs\. Message.2 is lost/);
-  await page.keyboard.press("Escape");
-  await drop(page, await example("write-skew"));
-  await verdict(page, /^Not strictly serializable/);
-  await page.getByLabel("Consistency model").selectOption("read-committed");
-  await verdict(page, /^Read committed: passes/);
-  await page.keyboard.press("Escape");
-  await drop(page, line(1, "invoke", "write", 1) + line(1, "fail", "write", 1));
-  await verdict(page, /unknown\. No operation succeeded/);
 });
 
 test("a long history opens at its evidence, and keys move through it", async (t) => {
@@ -143,14 +131,4 @@ test("the picture of a file has the verdict and the operations on screen", async
   assert.deepEqual(writesIn(svg), writesIn((await operations(page).allTextContents()).join()));
   await page.evaluate(() => document.querySelector("netsplit-lab").app.settings.set("theme", "dark"));
   assert.notEqual((await savePicture(page)).svg, svg);
-});
-
-test("Share saves the History view of a run with the chosen model", async (t) => {
-  const { page } = await lab.visit(t, { ...calm, path: "#raft/local-leader-read" });
-  await page.evaluate(() => document.querySelector("netsplit-lab").app.time.seekTime(4_000_000));
-  await page.getByRole("tab", { name: "History" }).click();
-  await page.getByRole("button", { name: "Monotonic writes" }).click();
-  await verdict(page, "Monotonic writes: passes.");
-  await page.getByRole("button", { name: "Share" }).click();
-  assert.match((await savePicture(page)).svg, />Monotonic writes: passes/);
 });

@@ -56,7 +56,7 @@ const says = (page, what) =>
     (text) => what.test(text),
   );
 
-test("a link opens the run that was sent: its interventions, its moment, its fingerprint", async (t) => {
+test("a link opens the run that was sent, in the page and on the command line", async (t) => {
   const { page } = await lab.visit(t, { calm: true });
   await crashed(page);
   for (let n = 0; n < 3; n++) await page.keyboard.press("ArrowRight");
@@ -71,6 +71,13 @@ test("a link opens the run that was sent: its interventions, its moment, its fin
   await reader.locator(".steps li.done").first().waitFor();
   assert.doesNotMatch(await caption(reader), /differs from the shared run/i);
   assert.equal(hashOf(await shared(reader)), hashOf(url), "the same run has the same link");
+
+  const { event } = await cursor(page);
+  const command = await shared(page, "Command");
+  const [, link = ""] = /^netsplit run --link '(#v1\.[\w-]+)'$/.exec(command) ?? [];
+  assert.ok(link, command);
+  const told = execFileSync(BINARY, ["run", "--json", "--link", link], { encoding: "utf8" }).trim().split("\n");
+  assert.equal(JSON.parse(told.at(-1) ?? "").events, event, "and it did not end with a complaint");
 });
 
 test("an unlike run says so on the stage, and why", async (t) => {
@@ -91,17 +98,6 @@ test("an unlike run says so on the stage, and why", async (t) => {
   await page.waitForFunction(
     () => !document.querySelector("netsplit-views [role=status]")?.textContent?.includes("differs from the shared run"),
   );
-});
-
-test("the native command gives the same fingerprint", async (t) => {
-  const { page } = await lab.visit(t, { calm: true });
-  await crashed(page);
-  const { event } = await cursor(page);
-  const command = await shared(page, "Command");
-  const [, link = ""] = /^netsplit run --link '(#v1\.[\w-]+)'$/.exec(command) ?? [];
-  assert.ok(link, command);
-  const told = execFileSync(BINARY, ["run", "--json", "--link", link], { encoding: "utf8" }).trim().split("\n");
-  assert.equal(JSON.parse(told.at(-1) ?? "").events, event, "and it did not end with a complaint");
 });
 
 test("a bad link says where it is wrong; the lab stays as it was", async (t) => {

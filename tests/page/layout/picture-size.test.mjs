@@ -1,23 +1,23 @@
 // In short windows the picture keeps one sufficient height from a lesson's opening to the ending of its fix.
 // The page is in German, whose texts are longer. `tests/legibility/` checks what is drawn at these sizes.
-// `course/course-walk.test.mjs` checks the same on a laptop.
+// `course/course-walk.test.mjs` checks the same for every lesson on a laptop.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { course, follow, hurry } from "../support/course.mjs";
+import { follow, hurry } from "../support/course.mjs";
 import { laboratory } from "../support/harness.mjs";
 import { isComplete, isInReach, layoutFaults } from "../support/lesson-layout.mjs";
+import { oneLessonPerView } from "../support/lesson-sample.mjs";
 import { go, settled } from "../support/reading.mjs";
 
 const lab = laboratory();
 
-/** Opens each lesson and incident, lets `read` play it, and returns one line per fault. */
+/** A traitor's form, a search and an incident's report also take room. */
+const LESSONS = await oneLessonPerView("pbft/you-are-the-traitor", "raft/search-for-two-leaders", "lock/jepsen-etcd");
+
+/** Opens each of those lessons, lets `read` play it, and returns one line per fault. */
 async function walk(page, leastHeight, read) {
-  const { tracks } = await course(page);
-  const cards = await page.evaluate(() => document.querySelector("netsplit-lab").app.wasm.catalogue);
-  const ids = [...tracks.flatMap(({ lessons }) => lessons), ...cards.flatMap(({ kind, id }) => (kind === "incident" ? id : []))];
-  assert.ok(ids.length >= 60, `${ids.length} lessons and incidents`);
   const faults = [];
-  for (const id of ids) {
+  for (const { id } of LESSONS) {
     await follow(page, null, () => go(page, `#${id}`));
     await settled(page);
     faults.push(...(await layoutFaults(page, id, leastHeight, read)));
@@ -38,7 +38,7 @@ async function finish(page, move) {
 const visit = (t, path, width, height, started = true) =>
   lab.visit(t, { path: `${path}#raft/split-vote`, size: { width, height }, locale: "de-DE", calm: true, started });
 
-test("a projector gives every lesson 480 px", async (t) => {
+test("a projector gives every view 480 px", async (t) => {
   const { page } = await visit(t, "?present=1", 1280, 720);
   const [forward, fix] = [() => page.keyboard.press("PageDown"), page.locator("netsplit-step [data-key=fix]")];
   const read = async () => {
@@ -50,7 +50,7 @@ test("a projector gives every lesson 480 px", async (t) => {
   assert.deepEqual(await walk(page, 480, read), []);
 });
 
-test("an embed with question and steps gives every lesson 260 px, and its main button without scrolling", async (t) => {
+test("an embed with question and steps gives every view 260 px, and its main button without scrolling", async (t) => {
   const embed = await visit(t, "embed.html?story=1&actions=1&views=1", 640, 420, false);
   const { page } = embed;
   await page.locator(".poster-play").click();

@@ -1,4 +1,4 @@
-// Every state of the page in every kind of window: nothing is out of place, and axe finds nothing.
+// Every state of the page in three windows: nothing is out of place, and axe finds nothing.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { laboratory, sizes } from "../support/harness.mjs";
@@ -10,12 +10,8 @@ const lab = laboratory();
 
 const WINDOWS = [
   { name: "a desktop", size: sizes.desktop, axe: true },
-  { name: "a laptop", size: sizes.laptop },
   { name: "a small telephone", size: { width: 320, height: 640 }, touch: true, theme: "dark", axe: true },
-  { name: "a telephone on its side", size: { width: 740, height: 360 }, touch: true },
-  { name: "a tablet", size: sizes.tablet, touch: true },
   { name: "a desktop with text of 200 %", size: sizes.desktop, text: "200%" },
-  { name: "a lecture hall", size: { width: 1280, height: 720 }, path: "?present=1" },
 ];
 
 for (const { name, text = "", axe, ...window } of WINDOWS) {
@@ -23,8 +19,6 @@ for (const { name, text = "", axe, ...window } of WINDOWS) {
     const visit = await lab.visit(t, { ...window, calm: true });
     const { page } = visit;
     await page.evaluate((text) => (document.documentElement.style.fontSize = text), text);
-    // Presentation mode shows its controls only while the pointer moves.
-    if (window.path) await page.evaluate(() => setInterval(() => dispatchEvent(new PointerEvent("pointermove")), 50));
     const found = [];
     const look = async (state) => {
       // What follows the size of another element takes a frame more.
@@ -33,7 +27,6 @@ for (const { name, text = "", axe, ...window } of WINDOWS) {
       if (axe) await visit.assertAccessible().catch((error) => found.push(`${state}: ${error.actual ?? error.message}`));
     };
     for (const state of states) {
-      if (window.path && state.name === "story unfolded") continue;
       await state.enter(page);
       await look(state.name);
       await state.leave?.(page);

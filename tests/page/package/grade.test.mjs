@@ -89,7 +89,9 @@ test("every file and folder gets a row, every failure its reason and link, and e
   });
   symlinkSync("..", join(project, "class/Bob/up"));
   symlinkSync("loop.js", join(project, "class/loop.js"));
-  writeFileSync(Buffer.from(join(project, "class/Jos\xe9.js"), "latin1"), RIGHT);
+  // macOS refuses a file name that is not UTF-8.
+  const name = Buffer.from("José.js", process.platform === "darwin" ? "utf8" : "latin1");
+  writeFileSync(Buffer.concat([Buffer.from(join(project, "class/")), name]), RIGHT);
   writeFileSync(join(project, "grades.csv"), "my notes");
 
   const { status, stdout, stderr } = grade(project, "echo.toml", "class", "--first-seed", "500", "--jobs", "2");

@@ -5,11 +5,12 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, test } from "node:test";
 import { pathToFileURL } from "node:url";
+import { follow } from "../support/course.mjs";
 import { SMALL, search } from "../support/explorer.mjs";
 import { DIST, laboratory, serve, sizes } from "../support/harness.mjs";
 import { headless } from "../support/headless.mjs";
 import { typeAndRun } from "../support/programs.mjs";
-import { cursor, cursorWhere, drawn, pressAction, until } from "../support/reading.mjs";
+import { cursor, cursorWhere, drawn, go, pressAction, until } from "../support/reading.mjs";
 
 const lab = laboratory();
 
@@ -52,13 +53,11 @@ test("from a disk, the file plays a lesson, shows the course's pictures and spea
   assert.deepEqual(new Set(visit.requests.map((url) => url.split(/[?#]/)[0])), new Set([FILE]));
 });
 
-test("the file has the editor and the engine", async (t) => {
+test("the file has the editor and the engine, and searches in slices", async (t) => {
   const { page } = await fromDisk(t, `${FILE}#own/broadcast`);
   await typeAndRun(page);
-});
 
-test("the file searches in slices", async (t) => {
-  const { page } = await fromDisk(t, `${FILE}#raft`);
+  await follow(page, null, () => go(page, "#raft"));
   const { state, workers, covered } = await search(page, SMALL);
   assert.deepEqual([state, workers, covered.complete_depth], ["ended", 0, SMALL.depth]);
 });

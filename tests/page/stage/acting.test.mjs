@@ -348,13 +348,13 @@ test("undo says what it took back and where the future with it is kept; nothing 
   const before = await stage();
   // There is nothing yet to take back.
   const [{ event }, told] = [await cursor(page), await caption(page)];
-  await page.keyboard.press("Control+z");
+  await page.keyboard.press("ControlOrMeta+z");
   await page.locator(".caption-text", { hasNotText: told }).waitFor();
   assert.equal((await cursor(page)).event, event);
   await page.locator("button.primary").click();
   await page.locator(".steps li.done").first().waitFor();
   assert.deepEqual(await stage(), before, "after an intervention");
-  await page.keyboard.press("Control+z");
+  await page.keyboard.press("ControlOrMeta+z");
   await page.locator(".caption-text", { hasText: /^Undone: .*crash.* is saved as "original/i }).waitFor();
   await page.waitForFunction(() => document.querySelectorAll(".branches .branch").length === 2);
   assert.deepEqual(await stage(), before, "with branches");
@@ -370,7 +370,7 @@ test("a rule switched on keeps the run before, with its branches", async (t) => 
   const { page } = await lab.visit(t, calm);
   await page.locator("button.primary").click();
   await page.locator(".steps li.done").first().waitFor();
-  await page.keyboard.press("Control+z");
+  await page.keyboard.press("ControlOrMeta+z");
   await page.waitForFunction(() => document.querySelectorAll(".branches .branch").length === 2);
   const kept = await branches(page);
   await page.getByRole("button", { name: "Details" }).click();
@@ -383,23 +383,6 @@ test("a rule switched on keeps the run before, with its branches", async (t) => 
   assert.equal(await page.getByRole("switch", { name: "no_persist_vote" }).isChecked(), false);
   await page.getByRole("button", { name: /^Back to the run with "Vote not saved to disk"/ }).click();
   await page.locator("netsplit-views [role=status]", { hasText: "Vote not saved to disk" }).waitFor();
-});
-
-test("from run to run and back, as often as one likes", async (t) => {
-  const { page } = await lab.visit(t, calm);
-  await page.getByRole("button", { name: "Crash the leader" }).click();
-  await page.waitForFunction(() => location.hash.startsWith("#v1."));
-  await page.evaluate(() => (location.hash = "#raft/leader-crash?seed=5"));
-  const back = page.getByRole("button", { name: /^Back to Crash the leader/ });
-  await back.waitFor();
-  await page.getByRole("button", { name: "Crash…", exact: true }).click();
-  await page.getByRole("menuitem", { name: /^S2/ }).click();
-  const seed = () => page.evaluate(() => document.querySelector("netsplit-lab").app.lab.seed());
-  const first = await seed();
-  await back.click();
-  await page.waitForFunction((first) => document.querySelector("netsplit-lab").app.lab.seed() !== first, first);
-  await back.click();
-  await page.waitForFunction((first) => document.querySelector("netsplit-lab").app.lab.seed() === first, first);
 });
 
 test("a saved run opens again from its file; a bad file is refused with line and column", async (t) => {

@@ -36,7 +36,7 @@ test("several nodes are selected with Shift and done to as one, and Undo takes b
   await becomes(page, async () => (await twin(page)).filter((text) => /crashed/.test(text)).length, 3);
   assert.match(await caption(page), /You crash S4.* Also applied to S1 and S2\. Undo reverts them all\./);
   const crashed = await cursor(page);
-  await page.keyboard.press("Control+z");
+  await page.keyboard.press("ControlOrMeta+z");
   await cursorWhere(page, (at) => at.event === crashed.event - 3);
   await becomes(page, async () => (await twin(page)).filter((text) => /crashed/.test(text)).length, 0);
   await becomes(page, async () => (await branches(page)).length, 2);

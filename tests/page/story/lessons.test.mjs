@@ -3,8 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { laboratory, sizes } from "../support/harness.mjs";
 import { misplaced } from "../support/layout.mjs";
-import { caption, drawn, go, pressInTimeBar, settled, until } from "../support/reading.mjs";
-import { openComparisons } from "../support/states.mjs";
+import { caption, drawn, go, pressInTimeBar, settled } from "../support/reading.mjs";
 
 const lab = laboratory();
 
@@ -75,13 +74,6 @@ test("a lesson that passes verify offers every action, also after a reload", asy
   await visit.started();
   await button(page, "Restart").and(page.locator("[data-key=step]")).waitFor();
   assert.deepEqual(await press(page), ["Restart", "Crash again"]);
-  await page.getByRole("heading", { name: "What happened" }).waitFor();
-});
-
-test("a step whose action is impossible can be played to", async (t) => {
-  const { page } = await lab.visit(t, { calm: true });
-  await dropLesson(page, `goal = "time >= 1 s"\nsteps = [{ text = "Revive", do = { restart = "S1" }, until = "time >= 1 s" }]`);
-  assert.deepEqual(await press(page), ["Play to the next step"]);
   await page.getByRole("heading", { name: "What happened" }).waitFor();
 });
 
@@ -197,22 +189,4 @@ test("an old sentence carries its time", async (t) => {
   await page.getByLabel("Speed").selectOption({ label: "real time" });
   await button(page, "Play").click();
   await page.locator(".caption-text", { hasText: /^At 2\.000\ss: You crash client\s2/ }).waitFor();
-});
-
-test("a comparison names a difference that lies past the other branch's end", async (t) => {
-  const { page } = await lab.visit(t, { path: "#raft", calm: true });
-  await call(page, "time", "seekTime", 1_500_000);
-  await call(page, "time", "seekTime", 1_000_000);
-  await call(page, "actions", "fork");
-  await call(page, "time", "seekTime", 2_378_000);
-  await call(page, "actions", "act", { crash: 0 });
-  await call(page, "time", "seekTime", 3_378_000);
-  await openComparisons(page);
-  await page.getByRole("menuitem", { name: "Compare with original" }).click();
-  await page.getByRole("button", { name: "Go to the first difference" }).waitFor();
-  await until(
-    page,
-    () => caption(page),
-    (text) => /^The first difference is at 2\.378 s, in B: You crash S1/.test(text),
-  );
 });

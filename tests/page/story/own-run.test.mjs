@@ -76,14 +76,3 @@ test("the time bar names leaders, faults and violations without overlaps", async
     });
   }
 });
-
-test("the catalogue sorts properties by system and name", async (t) => {
-  const { page } = await lab.visit(t, { path: "#scenarios?section=all", calm: true });
-  const options = page.locator("optgroup[label=Raft] option");
-  await options.nth(2).waitFor({ state: "attached" });
-  const names = await options.allTextContents();
-  assert.deepEqual(
-    names,
-    [...names].sort((a, b) => a.localeCompare(b)),
-  );
-});

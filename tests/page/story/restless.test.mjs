@@ -7,19 +7,8 @@ import { drawn, settled } from "../support/reading.mjs";
 const lab = laboratory();
 
 const LAPTOP = { width: 1366, height: 650 };
-/** One lesson of each track. */
-const LESSONS = [
-  "store/one-partition",
-  "raft/minority-partition",
-  "paxos/one-value",
-  "pbft/silent-primary",
-  "clock/overtaken",
-  "lock/pause-unfenced",
-  "rpc/reply-lost",
-  "router/region-down",
-  "region/same-seat",
-  "bus/delivered-twice",
-];
+/** A pair of runs, and a single run. The native tests read every lesson in this way. */
+const LESSONS = ["store/one-partition", "raft/minority-partition"];
 
 const cursor = (page) => page.evaluate(() => document.querySelector("netsplit-lab").app.lab.cursor());
 const step = (page) => page.locator(".steps [aria-current]");

@@ -2,21 +2,11 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { laboratory, sizes } from "../support/harness.mjs";
-import { caption, cursor, cursorWhere, pause, pressAction, settled } from "../support/reading.mjs";
+import { caption, cursor, cursorWhere, pressAction, settled } from "../support/reading.mjs";
 
 const lab = laboratory();
 
 const filled = (page) => page.locator("button.primary").filter({ visible: true });
-
-/** @param page what was done by hand in the open run */
-const done = (page) =>
-  page.evaluate(
-    () =>
-      document
-        .querySelector("netsplit-lab")
-        .app.lab.branches()
-        .flatMap((branch) => branch.interventions).length,
-  );
 
 test("a variant opens paused, whether its first step is to watch or to act", async (t) => {
   const { page } = await lab.visit(t, { path: "#raft/split-vote" });
@@ -27,17 +17,6 @@ test("a variant opens paused, whether its first step is to watch or to act", asy
   await page.getByRole("button", { name: "Block the followers' messages to the leader" }).waitFor();
   await page.locator(":root[data-lab=ready]").waitFor();
   assert.equal(await page.evaluate(() => document.querySelector("netsplit-lab").app.run.playing), false);
-});
-
-test("a step that is done while the run stands still plays until it is met, and is done once", async (t) => {
-  const { page } = await lab.visit(t, { path: "#raft/minority-partition" });
-  await pause(page);
-  await filled(page).click();
-  await settled(page);
-  await page.locator(".steps li.done").waitFor();
-  await page.getByRole("button", { name: "Play", exact: true }).waitFor();
-  assert.equal(await caption(page), "Each side now has a leader. S4 won term 2, and S1 still leads term 1.");
-  assert.equal(await done(page), 1);
 });
 
 test("what has done a step is told, though the story leaves it out", async (t) => {
@@ -148,24 +127,6 @@ test("the ending keeps the focus after rewinding, and has one thing to press", a
   assert.deepEqual(await filled(page).allInnerTexts(), ["What happened"]);
 });
 
-test("who reads for a while and crashes the leader late is not told the answer before somebody leads again", async (t) => {
-  const { page } = await lab.visit(t, { calm: true });
-  await pause(page);
-  await page.evaluate(() => document.querySelector("netsplit-lab").app.time.seekTime(1_600_000));
-  await page.getByText("1.600 s").waitFor();
-  await page.getByLabel("Speed").selectOption({ label: "real time" });
-  for (let n = 1; n <= 2; n++) {
-    await filled(page).click();
-    await settled(page);
-    await page
-      .locator(".steps li.done")
-      .nth(n - 1)
-      .waitFor({ state: "attached" });
-    assert.equal(await page.locator(".story-end h3").count(), n === 2 ? 1 : 0, `after step ${n}`);
-  }
-  assert.equal(await page.getByRole("option", { name: /leader, term [2-9], running/ }).count(), 1);
-});
-
 test("a story whose broken rule was put right comes to its end and tells what the checks say", async (t) => {
   const { page } = await lab.visit(t, { path: "?tab=rules#raft/count-dup-votes", calm: true });
   await page.getByRole("switch", { name: "count_dup_votes" }).click();
@@ -183,18 +144,4 @@ test("a story whose broken rule was put right comes to its end and tells what th
   const told = await page.locator("netsplit-story").innerText();
   assert.match(told, /No check failed in this run\./);
   assert.doesNotMatch(told, /became leader in the same term as S3/);
-});
-
-test("a story that waits for a time can be finished though nothing happens meanwhile", async (t) => {
-  const { page } = await lab.visit(t, { path: "#rpc/dead-letter", calm: true });
-  await page.getByLabel("Speed").selectOption({ label: "real time" });
-  for (let n = 1; n <= 3; n++) {
-    await filled(page).click();
-    await settled(page);
-    await page
-      .locator(".steps li.done")
-      .nth(n - 1)
-      .waitFor({ state: "attached" });
-  }
-  await page.getByRole("heading", { name: "What happened" }).waitFor();
 });

@@ -4,10 +4,9 @@ import { parse } from "acorn";
 
 /**
  * Tests code up to its first failure.
- * @param options those of `testCode`, such as `firstSeed`
  * @returns the failure with its test's `index`. Its `text` is the test's name with the property, or "passed".
  */
-export async function judge(lab, code, options = {}) {
+export async function judge(lab, code) {
   const stop = new AbortController();
   let first;
   const onProgress = ({ tests }) => {
@@ -17,7 +16,7 @@ export async function judge(lab, code, options = {}) {
     first = { ...failure, index, text: `${name}: ${failure.property}` };
     stop.abort();
   };
-  const { value, error } = await lab.testCode(code, { ...options, signal: stop.signal, onProgress });
+  const { value, error } = await lab.testCode(code, { signal: stop.signal, onProgress });
   assert.ok(first || value?.passed, error?.message);
   return first ?? { text: "passed" };
 }

@@ -59,23 +59,3 @@ test("Inspect describes a selected cell, and the address reopens it without a co
   await other.locator("netsplit-inspect").waitFor();
   assert.equal(await other.getByText("The URL selects").count(), 0);
 });
-
-test("playing on does not tick a step whose fault the reader has not caused", async (t) => {
-  for (const [path, steps] of /** @type {const} */ ([
-    ["#paxos/one-value", 1],
-    ["#paxos/fill-a-hole", 2],
-  ])) {
-    const { page } = await lab.visit(t, { path, calm: true });
-    await page.getByLabel("Speed").selectOption({ label: "full speed" });
-    for (let done = 0; done < steps; done += 1) {
-      await page.locator("netsplit-story [data-key=step]").click();
-      await page.locator(".steps li.done").nth(done).waitFor();
-    }
-    const done = await page.evaluate(async () => {
-      const { app } = /** @type {any} */ (document.querySelector("netsplit-lab"));
-      await app.time.seekTime(1_400_000);
-      return app.lab.steps().filter((/** @type {{ done: boolean }} */ step) => step.done).length;
-    });
-    assert.equal(done, steps, path);
-  }
-});

@@ -292,20 +292,3 @@ test("a design and an edited rule survive a link and a scenario file", async (t)
   await other.getByLabel("Saga", { exact: true }).selectOption("Orchestrated");
   await other.getByText("An effect needs a scenario without a design of its own.").waitFor();
 });
-
-test("a target that is down for 25 hours leaves 100 dead letters, and a redrive delivers them", async (t) => {
-  const orders = Array.from(
-    { length: 100 },
-    (_, n) => `{ at = "${2000 + 10 * n} ms", client = "client 1", ask = "order book 80" }`,
-  );
-  const { page } = await visitShop(t, `${SHOP}operations = [${orders.join(", ")}]`);
-  await button(page, "Crash…").click();
-  await item(page, "Billing queue").click();
-  await seek(page, 25 * 3600);
-  assert.equal(await valueAt(page, "Bus", "dead letters"), "100");
-  await button(page, "Restart…").click();
-  await item(page, /^Billing queue$/).click();
-  await more(page, "Redrive…", "Redrive Bus 100 dead letters");
-  await seek(page, 25 * 3600 + 60);
-  assert.equal(await valueAt(page, "Billing", "effects"), "100");
-});

@@ -19,16 +19,13 @@ const read = (page, call, ...args) =>
   page.evaluate(([call, args]) => document.querySelector("netsplit-lab").app.lab[call](...args), [call, args]);
 
 /** Opens three acceptors and three proposers, whose timers run, and switches to delivery by hand. */
-async function byHand(t, { mutants = [], fsync_us = 2_000 } = {}) {
+async function byHand(t, { fsync_us = 2_000 } = {}) {
   const visit = await lab.visit(t, { path: "#paxos/one-value", calm: true });
-  await visit.page.evaluate(
-    ([mutants, us]) => {
-      const { app } = document.querySelector("netsplit-lab");
-      const plan = app.lab.planFor(3, 3);
-      app.runs.openBeside({ plan: { ...plan, mutants, disk: { ...plan.disk, fsync_us_min: us, fsync_us_max: us } } });
-    },
-    [mutants, fsync_us],
-  );
+  await visit.page.evaluate((us) => {
+    const { app } = document.querySelector("netsplit-lab");
+    const plan = app.lab.planFor(3, 3);
+    app.runs.openBeside({ plan: { ...plan, disk: { ...plan.disk, fsync_us_min: us, fsync_us_max: us } } });
+  }, fsync_us);
   await pressAction(visit.page, "Deliver by hand");
   return visit;
 }
@@ -66,10 +63,16 @@ async function lateAccept(page) {
   return [...learned.slice(-2), agreement.status];
 }
 
-test("a vote that is no promise lets the reader get two values chosen, and a link replays that", async (t) => {
-  const { page } = await byHand(t, { mutants: ["vote_keeps_promise"] });
-  assert.deepEqual(await lateAccept(page), ["Oslo", "Paris", "violated"]);
-  await page.locator(".chip.violated").waitFor();
+test("a late Accept leaves Oslo chosen even if disks are slower than the timeout, and a link keeps the waiting messages", async (t) => {
+  const { page } = await byHand(t, { fsync_us: 900_000 });
+  assert.deepEqual(await lateAccept(page), ["Oslo", "Oslo", "holds"]);
+
+  // A write that was completed early is undone together with its delivery.
+  const before = await waiting(page);
+  await press(page, "Deliver", "Accept(3) from P3 to A2");
+  assert.equal((await waiting(page)).at(-1), "Accepted(3) from A2 to P3");
+  await page.keyboard.press("ControlOrMeta+z");
+  assert.deepEqual(await waiting(page), before);
 
   const [left, fingerprint] = [await waiting(page), await read(page, "fingerprint")];
   await button(page, "Share").click();
@@ -86,18 +89,6 @@ test("a vote that is no promise lets the reader get two values chosen, and a lin
   assert.deepEqual(await waiting(other), left);
 });
 
-test("with the correct rule the same deliveries keep Oslo, even if disks are slower than the timeout", async (t) => {
-  const { page } = await byHand(t, { fsync_us: 900_000 });
-  assert.deepEqual(await lateAccept(page), ["Oslo", "Oslo", "holds"]);
-
-  // A write that was completed early is undone together with its delivery.
-  const before = await waiting(page);
-  await press(page, "Deliver", "Accept(3) from P3 to A2");
-  assert.equal((await waiting(page)).at(-1), "Accepted(3) from A2 to P3");
-  await page.keyboard.press("Control+z");
-  assert.deepEqual(await waiting(page), before);
-});
-
 test("messages are dropped, duplicated and delivered with the keyboard, and undo and rewinding bring them back", async (t) => {
   const visit = await byHand(t);
   const { page } = visit;
@@ -111,7 +102,7 @@ test("messages are dropped, duplicated and delivered with the keyboard, and undo
   assert.deepEqual(await waiting(page), [first, third]);
   for (const key of ["Tab", "Enter"]) await page.keyboard.press(key);
   assert.deepEqual(await waiting(page), [first, third, third]);
-  await page.keyboard.press("Control+z");
+  await page.keyboard.press("ControlOrMeta+z");
   assert.deepEqual(await waiting(page), [first, third]);
 
   await press(page, "Deliver", first);

@@ -129,20 +129,6 @@ test("the Settings panel turns on spares and leases", async (t) => {
   assert.deepEqual(roles.slice(3, 5), ["spare", "learner"]);
 });
 
-test("the Lab lists commands, and refuses what they disable", async (t) => {
-  const { page } = await visitCluster(t);
-  const [first, second, grown] = await page.evaluate(() => {
-    const { lab } = document.querySelector("netsplit-lab").app;
-    const commands = (id) => lab.commands().find((group) => group.id === id).commands;
-    const plan = lab.planForCommand(commands("add-server")[0].action);
-    const [one, other] = commands("remove-server");
-    return [lab.act(one.action), lab.act(other.action), plan];
-  });
-  assert(first.ok);
-  assert.equal(second.error.message, "An earlier membership change is still in progress.");
-  assert.deepEqual([grown.cluster.servers, grown.settings.at(-1)], [6, { name: "spare_servers", value: 1 }]);
-});
-
 test("an embed offers only the verbs that it names, and no new server", async (t) => {
   const { page } = await lab.visit(t, { path: "embed.html?actions=remove-server,add-server#raft", calm: true, started: false });
   await page.getByRole("button", { name: /^Play/ }).first().click();

@@ -66,7 +66,7 @@ test("a failover from a region's menu survives a link, and can be undone", async
   const linked = await lab.visit(t, { calm: true, path: new URL(page.url()).hash });
   await seek(linked.page, 40);
   await stageSays(linked.page, /^Ireland at .*Failover, takes 30/);
-  await page.keyboard.press("Control+z");
+  await page.keyboard.press("ControlOrMeta+z");
   await seek(page, 41);
   await stageSays(page, /^Virginia since .*\d{3} writes/);
 });

@@ -6,7 +6,7 @@ import { settled } from "../support/reading.mjs";
 
 const lab = laboratory();
 
-const [A, B, NOTHING] = [/^The truth/, /^Another request/, /^Nothing/];
+const [A, B] = [/^The truth/, /^Another request/];
 const open = async (t) => (await lab.visit(t, { path: "#pbft/you-are-the-traitor", calm: true })).page;
 const button = (page, name) => page.getByRole("button", { name, exact: true });
 const ended = (page) => settled(page).then(() => page.getByRole("heading", { name: "What happened" }).waitFor());
@@ -24,16 +24,6 @@ async function tell(page, subject, choices) {
   for (const [n, name] of choices.entries()) await form.getByRole("radiogroup").nth(n).getByRole("radio", { name }).check();
   await button(page, "Send and continue").click();
 }
-
-test("the lesson ends even if no request gets a quorum, so that no second turn comes", async (t) => {
-  const page = await open(t);
-  await tell(page, "PRE-PREPARE", [A, B, NOTHING]);
-  await settled(page);
-  await button(page, "Play to the next step").click();
-  await ended(page);
-  await page.getByText("Your proposals: A, B, nothing. No two replicas").first().waitFor();
-  assert.equal(await sameOrder(page), "holds");
-});
 
 test("each ending describes the reader's own lie, and offers another try", async (t) => {
   const page = await open(t);

@@ -62,7 +62,7 @@ async function sendUntil(page, subject) {
   await form(page).getByText(subject).waitFor();
 }
 
-test("the primary tells two stories, and its two signed messages convict it", async (t) => {
+test("the primary tells two stories, a link opens at that turn, and its two signed messages convict it", async (t) => {
   const visit = await firstTurn(t);
   const { page } = visit;
   assert.match(await caption(page), /^The run waits for you\./);
@@ -75,6 +75,20 @@ test("the primary tells two stories, and its two signed messages convict it", as
   await sendUntil(page, "COMMIT");
   assert.deepEqual((await told(page)).flat(2), [1, "truth", 2, "truth", 3, "equivocate"]);
   assert.ok(await choice(page, "R3", /^The truth/).isChecked(), "each turn starts with the truth");
+
+  await button(page, "Share").click();
+  const field = page.getByRole("dialog").getByRole("textbox").first();
+  const link = await until(
+    page,
+    () => field.inputValue(),
+    (text) => text.includes("#v1."),
+  );
+
+  const other = (await lab.visit(t, { path: link, calm: true })).page;
+  await form(other).getByText("COMMIT").waitFor();
+  assert.equal(await read(other, "fingerprint"), await read(page, "fingerprint"));
+  await button(other, "Proof that R0 lied").waitFor();
+  await page.keyboard.press("Escape");
 
   await button(page, "Proof that R0 lied").click();
   const cards = page.locator("netsplit-inspect .signed-messages button");
@@ -111,7 +125,7 @@ test("playback stops at the same event at any speed, and undo returns to it", as
   await sendUntil(page, "COMMIT");
   const second = await read(page, "cursor");
 
-  await page.keyboard.press("Control+z");
+  await page.keyboard.press("ControlOrMeta+z");
   await form(page).getByText("PRE-PREPARE").waitFor();
   const undone = await read(page, "cursor");
   assert.deepEqual([undone.event, undone.at_us], [first.event, first.at_us]);
@@ -139,24 +153,6 @@ test("a replay passes answered turns, and another answer starts a branch", async
   await choice(page, "R3", "Nothing").check();
   await sendUntil(page, "COMMIT");
   assert.equal((await branches(page)).length, 2);
-});
-
-test("a link opens at the turn at which it was made", async (t) => {
-  const { page } = await firstTurn(t);
-  await choice(page, "R3", /^Another request/).check();
-  await sendUntil(page, "COMMIT");
-  await button(page, "Share").click();
-  const field = page.getByRole("dialog").getByRole("textbox").first();
-  const link = await until(
-    page,
-    () => field.inputValue(),
-    (text) => text.includes("#v1."),
-  );
-
-  const other = (await lab.visit(t, { path: link, calm: true })).page;
-  await form(other).getByText("COMMIT").waitFor();
-  assert.equal(await read(other, "fingerprint"), await read(page, "fingerprint"));
-  await button(other, "Proof that R0 lied").waitFor();
 });
 
 test("forgeries are hidden at first, and the caption reports the refusal", async (t) => {

@@ -159,7 +159,7 @@ test("playing takes both along; another scenario ends the comparison", async (t)
   await page.waitForFunction(() => !location.hash.includes("*"));
 });
 
-test("the space-time diagram draws both, and the comparison is still there on the way back", async (t) => {
+test("a comparison survives the space-time diagram, which draws both, and another language", async (t) => {
   const { page } = await lab.visit(t, { calm: true });
   await compare(page);
   await page.getByRole("tab", { name: "Space-time" }).click();
@@ -176,6 +176,18 @@ test("the space-time diagram draws both, and the comparison is still there on th
   await thereIs(page, /^S1.*(leader|follower)/);
   await page.getByRole("tab", { name: "Log" }).click();
   await page.locator("[data-there] > canvas").waitFor();
+
+  await page.evaluate(async () => {
+    const root = document.querySelector("netsplit-lab");
+    await root.app.speak("de");
+    root.rebuild();
+  });
+  await page.locator("netsplit-compare").getByRole("button", { name: "Vergleich beenden" }).waitFor();
+  assert.equal(await page.locator("netsplit-compare").count(), 1);
+  await page.locator("[data-there] > canvas").waitFor();
+  await page.locator("netsplit-compare").getByRole("button", { name: "Vergleich beenden" }).click();
+  await page.locator("netsplit-compare").waitFor({ state: "detached" });
+  assert.equal(await page.locator("#stage").getAttribute("data-split"), null);
 });
 
 test("on a telephone one branch is seen at a time", async (t) => {
@@ -271,20 +283,4 @@ test("acting while the other branch is far behind waits until it has come, says 
     "the focus stays in the bar",
   );
   await page.evaluate(() => delete document.querySelector("netsplit-lab").app.lab.tick);
-});
-
-test("another language changes the words of a comparison and nothing else", async (t) => {
-  const { page } = await lab.visit(t, { calm: true });
-  await compare(page);
-  await page.evaluate(async () => {
-    const root = document.querySelector("netsplit-lab");
-    await root.app.speak("de");
-    root.rebuild();
-  });
-  await page.locator("netsplit-compare").getByRole("button", { name: "Vergleich beenden" }).waitFor();
-  assert.equal(await page.locator("netsplit-compare").count(), 1);
-  await page.locator("[data-there] > canvas").waitFor();
-  await page.locator("netsplit-compare").getByRole("button", { name: "Vergleich beenden" }).click();
-  await page.locator("netsplit-compare").waitFor({ state: "detached" });
-  assert.equal(await page.locator("#stage").getAttribute("data-split"), null);
 });

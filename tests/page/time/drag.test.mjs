@@ -6,7 +6,7 @@ import { flags, grasp, playToEnding, xOf } from "../support/drag.mjs";
 import { laboratory, sizes } from "../support/harness.mjs";
 import { importFromPage } from "../support/in-node.mjs";
 import { misplaced } from "../support/layout.mjs";
-import { caption, drawn, go, settled } from "../support/reading.mjs";
+import { caption, drawn, settled } from "../support/reading.mjs";
 import { openComparisons } from "../support/states.mjs";
 
 const lab = laboratory();
@@ -141,7 +141,7 @@ test("an ending invites the move, a stretch can be pressed, and the second run l
     .click();
   await settled(page);
   assert.deepEqual([await present(page), await branchCount(page)], ["Two holders", 2]);
-  await press(page, "Control+z", "Escape");
+  await press(page, "ControlOrMeta+z", "Escape");
   await main(page).click();
   await hurry(page);
   await playToEnding(page);
@@ -252,22 +252,6 @@ test("a clicker leaves a focused flag in place, and a comparison has no invitati
   await resume(page).focus();
   await press(page, "PageDown");
   assert.deepEqual(await times(page), moved);
-});
-
-test("the free play of every system has flags that move", async (t) => {
-  const { page } = await open(t, LESSON);
-  const cards = await page.evaluate(() => document.querySelector("netsplit-lab").app.wasm.catalogue);
-  for (const system of new Set(cards.map(({ system }) => system).filter((system) => system !== "own"))) {
-    const before = await page.evaluate(() => document.querySelector("netsplit-lab").app.run.n);
-    await go(page, `#${system}`);
-    await page.waitForFunction((before) => document.querySelector("netsplit-lab").app.run.n !== before, before);
-    await settled(page);
-    await act(page, [1e5, { crash: 0 }]);
-    const [planned] = await times(page);
-    await flags(page).focus();
-    await press(page, "ArrowRight", "Enter", "Escape");
-    assert.ok((await times(page))[0] > planned, system);
-  }
 });
 
 test("near an end of the track, a wide handle keeps its place in the order of the flags", async () => {

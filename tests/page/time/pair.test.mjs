@@ -186,13 +186,6 @@ test("the caption gives both results of each request", async (t) => {
   await says(page, 'Client 2 sent "get x": CP answers "1", and AP answers "1" (stale).');
 });
 
-test("a request from the form leaves out the quorum that was not chosen", async (t) => {
-  const { page } = await lab.visit(t, pair);
-  await pressAction(page, "Send a request…");
-  await button(page, "Send").click();
-  await says(page, 'You sent "put x 1001" from');
-});
-
 test("a counter is not refused by CP, and is not an empty register in AP", async (t) => {
   const { page } = await lab.visit(t, pair);
   const send = async (verb) => {
@@ -210,10 +203,11 @@ test("a counter is not refused by CP, and is not an empty register in AP", async
   await says(page, 'CP answers "1", but AP finds another data type under that key.');
 });
 
-test("an extra write does not tick the step that reads", async (t) => {
+test("an extra write is told without a quorum, and does not tick the step that reads", async (t) => {
   const { page } = await lab.visit(t, pair);
   await pressAction(page, "Send a request…");
   await button(page, "Send").click();
+  await says(page, 'You sent "put x 1001" from');
   await seek(page, 2_000_000);
   await steps(page, 2);
   assert.equal(await page.locator(".steps li.done").count(), 2);
