@@ -28,8 +28,8 @@ const SYSTEMS: &str = "src/systems";
 const WORDS: &str = "words.rs";
 /// The lesson that `netsplit new` prints for a system.
 const TEMPLATE: &str = "template.toml";
-/// The run that the page opens for a system without a lesson.
-const FREE_PLAY: &str = "free-play.toml";
+/// A system's runs without a lesson: its free play and its playground.
+const FREE_PLAY: [&str; 2] = ["free-play.toml", "play.toml"];
 
 fn main() {
     // Cargo reruns the script by itself when one of the modules above changes.
@@ -43,7 +43,7 @@ fn main() {
     for folder in system_folders() {
         let (mut scenarios, mut free_play) = (Vec::new(), Vec::new());
         for file in files(&folder, "toml").into_iter().filter(|file| !file.ends_with(TEMPLATE)) {
-            let list = if file.ends_with(FREE_PLAY) { &mut free_play } else { &mut scenarios };
+            let list = if FREE_PLAY.iter().any(|name| file.ends_with(name)) { &mut free_play } else { &mut scenarios };
             match scenario(&file) {
                 Some(scenario) => list.push(scenario),
                 None => broken += 1,

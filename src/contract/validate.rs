@@ -6,7 +6,7 @@ use super::run::Run;
 use crate::base::{NodeId, RunSide};
 use crate::sim::action::{check_verb, known_verbs};
 use crate::sim::naming::NodeNames;
-use crate::sim::plan::{Action, KEPT_BEHAVIOUR, Operation, Plan, Setting};
+use crate::sim::plan::{Action, COMMON_SWITCHES, KEPT_BEHAVIOUR, Operation, Plan, Setting};
 use std::fmt;
 
 /// The reason why a plan cannot run, with the field at fault.
@@ -155,6 +155,12 @@ pub(crate) fn check_system_actions(plan: &Plan, run: &dyn Run) -> Result<(), Ope
 fn check_settings(settings: &[Setting], path: &str, of: Scope, info: &SystemInfo) -> Result<(), OpenError> {
     for setting in settings.iter().filter(|setting| of != Scope::All || setting.name != KEPT_BEHAVIOUR) {
         let place = format!("{path}.{}", setting.name);
+        if of == Scope::All && COMMON_SWITCHES.contains(&setting.name.as_str()) {
+            if !matches!(setting.value, 0 | 1) {
+                return Err(OpenError::new(place, "bad-value", "out of range", "from 0 to 1"));
+            }
+            continue;
+        }
         let Some(known) = info.settings.iter().find(|known| known.name == setting.name) else {
             let names: Vec<&str> = info.settings.iter().map(|known| known.name).collect();
             return Err(OpenError::new(place, "unknown-setting", "no such setting", format!("known: {}", names.join(", "))));

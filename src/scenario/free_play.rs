@@ -1,23 +1,42 @@
-//! Free play: a cluster with a few requests to watch and no lesson. Each system describes it in its `free-play.toml`.
+//! Free play: a cluster with a few requests to watch and no lesson. Each system describes it in its `free-play.toml`, and
+//! its playground, which has steady traffic, in `play.toml`.
 
 use super::compile::{Compiled, compile};
-use super::library::decoded;
+use super::library::{self, decoded};
 use super::schema::Scenario;
 use crate::sim::plan::Plan;
 use crate::systems::{info, linked};
 use std::sync::LazyLock;
 
-/// The plan, view and pace of a system's free play, followed by those of the earlier one in its folder `released`.
-pub(crate) fn of_system(system: &str) -> impl Iterator<Item = Compiled> {
+/// The free plays and playgrounds of all linked systems.
+pub(super) fn all() -> &'static [Scenario] {
     static ALL: LazyLock<Vec<Scenario>> =
         LazyLock::new(|| linked().iter().flat_map(|package| decoded(package.free_play)).collect());
-    ALL.iter()
-        .filter(move |scenario| scenario.system == system)
+    &ALL
+}
+
+pub(super) fn is_playground(scenario: &Scenario) -> bool {
+    scenario.id.ends_with("/play")
+}
+
+/// A system's scenario `SYSTEM/play`.
+pub(crate) fn playground(system: &str) -> Option<Compiled> {
+    library::compiled(&format!("{system}/play"))?.ok()
+}
+
+/// The plan, view and pace of a system's free play, followed by those of the earlier one in its folder `released`.
+pub(crate) fn of_system(system: &str) -> impl Iterator<Item = Compiled> {
+    all()
+        .iter()
+        .filter(move |scenario| scenario.system == system && !is_playground(scenario))
         .filter_map(|scenario| compile(scenario, info(&scenario.system)?).ok())
 }
 
-/// The free play that a plan started from. It is recognized by its scripted requests and actions, so links need no flag for it.
+/// The playground or free play that a plan started from. Free play is recognized by its scripted requests and actions.
 pub(crate) fn of_plan(plan: &Plan) -> Option<Compiled> {
+    if plan.is_playground() {
+        return playground(&plan.system);
+    }
     // Clients have other numbers in a cluster of another size.
     let script = |plan: &Plan| -> Vec<_> {
         plan.workload.operations.iter().map(|planned| (planned.at_us, planned.operation.clone())).collect()

@@ -11,7 +11,7 @@ use crate::sim::plan::{Cluster, Plan, Workload};
 use crate::systems::{entry, info, is_left_out, linked};
 use std::sync::LazyLock;
 
-/// All scenarios in display order: correct rules before broken ones, then by level.
+/// All scenarios but the [playgrounds], in display order: correct rules before broken ones, then by level.
 pub fn all() -> &'static [Scenario] {
     static ALL: LazyLock<Vec<Scenario>> = LazyLock::new(|| {
         let mut all: Vec<Scenario> = linked().iter().flat_map(|package| decoded(package.scenarios)).collect();
@@ -20,6 +20,11 @@ pub fn all() -> &'static [Scenario] {
         all
     });
     &ALL
+}
+
+/// The scenario `SYSTEM/play` of each system that has one. They are not part of the course.
+pub fn playgrounds() -> impl Iterator<Item = &'static Scenario> {
+    super::free_play::all().iter().filter(|scenario| super::free_play::is_playground(scenario))
 }
 
 /// The scenarios in a blob. This crate's own build wrote it with the same types, so it cannot fail to decode.
@@ -38,7 +43,7 @@ fn present<'a>(id: &'a str, renamed: &[(&str, &'a str)]) -> &'a str {
 /// The scenario with this id, e.g. `raft/leader-crash`, or that was released with it.
 pub fn find(id: &str) -> Option<&'static Scenario> {
     let id = present(id, RENAMED);
-    all().iter().find(|scenario| scenario.id == id)
+    all().iter().chain(playgrounds()).find(|scenario| scenario.id == id)
 }
 
 /// Whether no scenario has this id. A small module cannot tell for the systems that it lacks, and takes their ids on trust.

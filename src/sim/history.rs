@@ -103,6 +103,11 @@ impl<Q: Clone, A: Clone> History<Q, A> {
         }
     }
 
+    /// Whether a node is a client without an open operation.
+    pub(super) fn is_idle(&self, node: NodeId) -> bool {
+        self.clients.get(node.0.wrapping_sub(self.first_client) as usize).is_some_and(|client| client.open.is_empty())
+    }
+
     /// The operation of a client that returned last, then its oldest open one.
     pub(crate) fn latest(&self, client: NodeId) -> impl Iterator<Item = &Operation<Q, A>> {
         let entry = self.clients.get(client.0.wrapping_sub(self.first_client) as usize);

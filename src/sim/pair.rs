@@ -1,6 +1,6 @@
 //! The second run of a plan: other settings, broken rules or another system, with everything else in common.
 
-use super::plan::{Action, MessageAct, Plan, Setting};
+use super::plan::{Action, COMMON_SWITCHES, MessageAct, Plan, Setting};
 use crate::base::RunSide;
 use serde::ser::SerializeStruct;
 use serde::{Deserialize, Serialize, Serializer};
@@ -59,6 +59,11 @@ impl Plan {
         let Some(second) = plan.second.take() else { return plan };
         if which == RunSide::Second {
             (plan.settings, plan.mutants) = (second.settings, second.mutants);
+            for name in COMMON_SWITCHES {
+                if let (Some(value), None) = (self.setting(name), plan.setting(name)) {
+                    plan.settings.push(Setting { name: name.to_owned(), value });
+                }
+            }
             if let Some(system) = self.other_system() {
                 plan.system = system.to_owned();
                 plan.nodes.iter_mut().for_each(|own| own.settings.clear());

@@ -14,6 +14,12 @@ use serde::{Deserialize, Serialize, Serializer};
 /// The setting that makes a plan run as an earlier version of its system did. No system lists it: old links and saved runs get it
 /// when they are opened, and keep it when they are saved again.
 pub(crate) const KEPT_BEHAVIOUR: &str = "behaviour";
+/// The setting that makes the generator wait for each client's open requests.
+pub(crate) const CLOSED_LOOP: &str = "closed_loop";
+/// The setting that marks a playground, so that saved runs and links need no scenario to be one.
+pub(crate) const PLAYGROUND: &str = "playground";
+/// The switches that every system takes and none lists. A second run inherits them.
+pub(crate) const COMMON_SWITCHES: [&str; 2] = [CLOSED_LOOP, PLAYGROUND];
 
 /// The whole input of a run.
 #[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
@@ -142,6 +148,16 @@ impl Plan {
     /// The value of a setting, if the plan names it. The last mention wins.
     pub fn setting(&self, name: &str) -> Option<i64> {
         value_in(&self.settings, name)
+    }
+
+    /// Whether a generator waits for each client's open requests.
+    pub(crate) fn is_closed_loop(&self) -> bool {
+        self.workload.generator.is_some() && self.setting(CLOSED_LOOP) == Some(1)
+    }
+
+    /// Whether the plan has the setting [`PLAYGROUND`]. The plans of free play are older than it.
+    pub(crate) fn is_playground(&self) -> bool {
+        self.setting(PLAYGROUND) == Some(1)
     }
 
     /// Whether the plan keeps a version of its system's behavior that is older than `version`.
@@ -444,7 +460,8 @@ pub struct Operation {
     pub target: Option<NodeId>,
 }
 
-/// Generates random operations in an open loop: a client invokes the next one whether or not the last has returned.
+/// Generates random operations in an open loop: a client invokes the next one whether or not the last has returned. With the
+/// plan's setting `closed_loop = 1`, a client waits until it has no open request, and then pauses for the time between invocations.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct Generator {

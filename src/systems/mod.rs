@@ -1,5 +1,7 @@
 //! The systems of the lab, a folder each. `register!` has the only list of them.
 
+pub(crate) mod attention;
+pub(crate) mod board;
 pub mod bus;
 mod byzantine;
 pub mod clock;
@@ -16,6 +18,7 @@ pub(crate) mod partitions;
 pub mod past;
 pub mod paxos;
 pub mod pbft;
+pub(crate) mod playground;
 pub(crate) mod programs;
 pub mod raft;
 pub mod region;
@@ -23,6 +26,7 @@ mod registry;
 pub mod replicated;
 pub mod router;
 pub mod rpc;
+pub(crate) mod service;
 pub(crate) mod size;
 pub mod store;
 #[cfg(test)]
@@ -30,7 +34,8 @@ pub(crate) mod toy;
 
 pub use registry::listed_choice;
 pub(crate) use registry::{
-    design_notices, entries, explanations, is_always_told, log_ends, majorities, own_cluster, program_facts,
+    board_spec, design_notices, entries, explanations, is_always_told, log_ends, majorities, own_cluster, playground_setup,
+    program_facts, service_at,
 };
 pub use size::sized;
 pub(crate) use size::sized_by_name;
@@ -57,16 +62,16 @@ use std::fmt;
 
 registry::register! {
     raft with HOOKS,
-    clock,
-    lock,
-    rpc,
+    clock with HOOKS,
+    lock with HOOKS,
+    rpc with HOOKS,
     router with HOOKS,
     store with HOOKS,
     region with HOOKS,
-    paxos,
-    commit,
-    pbft,
-    hotstuff,
+    paxos with HOOKS,
+    commit with HOOKS,
+    pbft with HOOKS,
+    hotstuff with HOOKS,
     bus with HOOKS,
     own with HOOKS,
 }
@@ -74,6 +79,9 @@ registry::register! {
 /// The catalog's sections in the order of the course. A section that is not listed comes after them.
 pub(crate) const TEACHING_ORDER: [&str; 10] =
     ["stores", "agree", "paxos", "byzantine", "order", "lock", "rpc", "router", "region", "bus"];
+
+/// The systems whose playgrounds are offered first, in that order.
+pub(crate) const FEATURED: [&str; 4] = ["raft", "lock", "clock", "router"];
 
 /// The scenarios in another catalog section than their system's: pairs of a scenario's id and that section's id.
 const CATEGORY_OVERRIDES: &[(&str, &str)] = &[("raft/two-faced-server", "byzantine")];

@@ -1,8 +1,11 @@
 //! The only way from the layers above to a system's code and data. A small module of the page links only some systems.
 
+use super::board::BoardSpec;
 use super::past::Past;
+use super::playground::Setup;
 use super::programs::ProgramFacts;
 use super::replicated::majorities::{LogEnd, Majorities};
+use super::service::Service;
 use super::{Entry, ViewInput};
 use crate::base::{Level, NodeId};
 use crate::contract::inspect::ViolationEvidence;
@@ -18,7 +21,7 @@ pub struct Package {
     pub(crate) entry: &'static Entry,
     /// Its scenarios, as `build.rs` encoded them.
     pub(crate) scenarios: &'static [u8],
-    /// Its free play, in the same form.
+    /// Its free play and its playground, in the same form.
     pub(crate) free_play: &'static [u8],
     pub(super) hooks: Hooks,
 }
@@ -27,17 +30,20 @@ pub struct Package {
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Hooks {
     pub(super) majorities: fn(&dyn Run, Past<'_>) -> Option<Majorities>,
+    pub(super) board: fn(&dyn Run, Lang) -> Option<BoardSpec<'_>>,
     pub(super) log_ends: fn(&dyn Run, &[NodeId]) -> Vec<LogEnd>,
     pub(super) cluster: fn(&ViewInput<'_>) -> Option<DrawCluster>,
     pub(super) program_facts: fn(&dyn Run) -> Option<&dyn ProgramFacts>,
     pub(super) explanations: fn(&dyn Run, &Event, Lang) -> Vec<Explanation>,
     pub(super) is_always_told: fn(&str) -> bool,
     pub(super) design_notices: fn(&Plan, Lang) -> Vec<(String, String)>,
+    pub(super) playground: Option<&'static Setup>,
+    pub(super) service: fn(&dyn Run, u64) -> Option<Service>,
     pub(super) listed_choice: fn(&str) -> Option<&'static str>,
 }
 
 /// Draws a system's own cluster view, with the evidence that is shown.
-pub(crate) type DrawCluster = fn(&ViewInput<'_>, Option<&ViolationEvidence>) -> Scene;
+pub(crate) type DrawCluster = fn(&ViewInput<'_>, Past<'_>, Option<&ViolationEvidence>) -> Scene;
 
 /// The key, level and sentence of a further note on an event.
 type Explanation = (&'static str, Level, String);
@@ -45,12 +51,15 @@ type Explanation = (&'static str, Level, String);
 impl Hooks {
     pub(super) const NONE: Hooks = Hooks {
         majorities: |_, _| None,
+        board: |_, _| None,
         log_ends: |_, _| Vec::new(),
         cluster: |_| None,
         program_facts: |_| None,
         explanations: |_, _, _| Vec::new(),
         is_always_told: |_| false,
         design_notices: |_, _| Vec::new(),
+        playground: None,
+        service: |_, _| None,
         listed_choice: |_| None,
     };
 }
@@ -100,6 +109,11 @@ pub(crate) fn majorities(run: &dyn Run, past: Past<'_>) -> Option<Majorities> {
     hooks().find_map(|hooks| (hooks.majorities)(run, past))
 }
 
+/// A single run's state and its system's choices for the board of faults.
+pub(crate) fn board_spec(run: &dyn Run, lang: Lang) -> Option<BoardSpec<'_>> {
+    hooks().find_map(|hooks| (hooks.board)(run, lang))
+}
+
 /// The ends of these servers' logs, if the run's system reports them.
 pub(crate) fn log_ends(run: &dyn Run, servers: &[NodeId]) -> Vec<LogEnd> {
     hooks().flat_map(|hooks| (hooks.log_ends)(run, servers)).collect()
@@ -128,6 +142,16 @@ pub(crate) fn is_always_told(key: &str) -> bool {
 /// The notices about a plan's design, each with its path in a scenario file.
 pub(crate) fn design_notices(plan: &Plan, lang: Lang) -> Vec<(String, String)> {
     hooks().flat_map(|hooks| (hooks.design_notices)(plan, lang)).collect()
+}
+
+/// The controls of a system's playground, if it has one.
+pub(crate) fn playground_setup(system: &str) -> Option<&'static Setup> {
+    hooks().filter_map(|hooks| hooks.playground).find(|setup| setup.system == system)
+}
+
+/// What a run's clients get at a time between its last event and its next one.
+pub(crate) fn service_at(run: &dyn Run, at_us: u64) -> Option<Service> {
+    hooks().find_map(|hooks| (hooks.service)(run, at_us))
 }
 
 /// A setting's value as its list of choices spells it: `Virginia` for `us-east-1`. Any other word stays as it is.

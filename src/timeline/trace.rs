@@ -196,6 +196,8 @@ pub(super) struct Segment {
     last_us: u64,
     /// The level of each event.
     levels: Vec<u8>,
+    /// No event has a more important level. It is exact once the next segment has begun, so a search can skip a quiet hour.
+    top_level: u8,
     /// For each place, the least and the greatest number of its events here; made when the segment is full.
     places: Vec<(Place, u32, u32)>,
     /// Made when the body is dropped.
@@ -309,6 +311,9 @@ impl Trace {
 
     fn push(&mut self, event: &Event) {
         if self.segments.last().is_none_or(Segment::full) {
+            if let Some(full) = self.segments.last_mut() {
+                full.top_level = full.levels.iter().copied().min().unwrap_or(0);
+            }
             self.segments.push(Segment { first: self.end(), body: Some(Body::default()), ..Segment::default() });
         }
         (self.noted_role, self.is_second_face) = (None, false);
@@ -395,7 +400,9 @@ impl Trace {
             let segment = self.segment(below - 1)?;
             let upto = (below - segment.first) as usize;
             let levels = segment.levels.get(..upto).unwrap_or(&segment.levels);
-            if let Some(index) = levels.iter().rposition(|have| *have <= level as u8) {
+            if segment.top_level <= level as u8
+                && let Some(index) = levels.iter().rposition(|have| *have <= level as u8)
+            {
                 return Some(segment.first + index as u64);
             }
             below = segment.first;

@@ -26,19 +26,27 @@ struct FreePlay {
 
 #[wasm_bindgen]
 impl Lab {
-    /// The first view, the introduction and the things to try of a run that began as free play; otherwise null.
+    /// The first view, the introduction and the things to try of a run that began as free play or a playground; otherwise null.
     #[wasm_bindgen(js_name = freePlay, unchecked_return_type = "{ view: ViewName; about: string; suggestions: string[] } | null")]
     pub fn free_play(&self) -> JsValue {
         self.get(JsValue::NULL, |opened| {
-            let free = opened.lesson.is_none().then(|| free_play::of_plan(&opened.playback.session().plan()))??;
+            let playground = opened.playback.playground();
+            if opened.lesson.is_some() && playground.is_none() {
+                return None;
+            }
+            let free = free_play::of_plan(&opened.playback.session().plan())?;
             // Other settings may rule out the script.
             free.plan.faults.iter().try_for_each(|planned| opened.playback.session().run().accepts(&planned.action)).ok()?;
             let (lang, prefix) = (opened.read().lang, format!("{}.free-play", free.plan.system));
-            Some(FreePlay {
-                view: free.lesson.view,
-                about: words::format(lang, &format!("{prefix}.about"), &[]),
-                suggestions: words::with_prefix(lang, &format!("{prefix}.try.")).into_iter().map(|(_, text)| text).collect(),
-            })
+            let about = match &playground {
+                Some(playground) if free.plan.is_playground() => playground.about.clone(),
+                _ => words::format(lang, &format!("{prefix}.about"), &[]),
+            };
+            let suggestions = match playground {
+                Some(playground) => playground.suggestions,
+                None => words::with_prefix(lang, &format!("{prefix}.try.")).into_iter().map(|(_, text)| text).collect(),
+            };
+            Some(FreePlay { view: free.lesson.view, about, suggestions })
         })
     }
 

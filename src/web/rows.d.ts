@@ -409,6 +409,20 @@ export interface Course {
   tour: Array<string>;
   /** The tracks, in teaching order. */
   tracks: Array<Track>;
+  /** The systems' playgrounds, the featured ones first. */
+  playgrounds: Array<PlaygroundEntry>;
+}
+
+/** A playground in a list. */
+export interface PlaygroundEntry {
+  /** The id of its scenario. */
+  id: string;
+  /** The id of its system. */
+  system: string;
+  /** Its name among the other playgrounds. */
+  name: string;
+  /** Whether a short list shows it. */
+  featured: boolean;
 }
 
 /** The cursor's position. */
@@ -1477,6 +1491,25 @@ export interface Plan {
   second?: SecondRun;
   /** The structure of the system that settings cannot express: the JSON text of an object, which the system defines and validates. */
   design?: string;
+}
+
+/** A playground's texts, and the controls that start a new run. */
+export interface Playground {
+  system: string;
+  title: string;
+  about: string;
+  suggestions: Array<string>;
+  controls: Array<SetupControl>;
+}
+
+/** A control that starts a new run. */
+export interface SetupControl {
+  id: string;
+  label: string;
+  kind: 'stepper' | 'choice' | 'slider';
+  options: Array<string>;
+  chosen: number | null;
+  value: string;
 }
 
 /** An error that halted one or more servers. */
@@ -2563,3 +2596,113 @@ export interface ViewText {
 
 /** One of the two runs of a plan. A plan's only run is the first. */
 export type Which = "first" | "second";
+
+/** What one press of a control does. */
+export interface Press {
+  /** The actions for `actAll`; empty if the control cannot be used at the cursor. */
+  actions: Array<Action>;
+  /** What the actions do, or why there are none. It is empty if the last action's own sentence says enough. */
+  caption: string;
+}
+
+/** The faults at the cursor, and the controls that start and end them. */
+export interface FaultBoard {
+  /** The switches. */
+  rows: Array<FaultSwitchRow>;
+  /** Whether each row is a node. Otherwise each row is a kind of fault. */
+  by_node: boolean;
+  /** Whether the cluster is so large that only one node has switches. */
+  is_partial: boolean;
+  /** The delay and the loss of all links, where they matter. */
+  sliders: Array<FaultSlider>;
+  /** The first 20 active faults. */
+  faults: Array<ActiveFault>;
+  /** The number of further active faults. */
+  unlisted: number;
+}
+
+/** The switches of one node, or of one kind of fault. */
+export interface FaultSwitchRow {
+  /** The row's heading. */
+  name: string;
+  /** The switches, in display order. */
+  switches: Array<FaultSwitch>;
+}
+
+/** One fault of one node. */
+export interface FaultSwitch {
+  /** `down`, `paused`, `cut-off`, `skewed`, or a name that the system gives. */
+  kind: string;
+  /** The node that has the fault. */
+  node: number;
+  /** Its name within the row: `S1` or `Down`. */
+  label: string;
+  /** Its whole name: `S1: Down`. */
+  spoken: string;
+  /** Whether the fault is active. */
+  on: boolean;
+  /** The action that turns it on, as scenario files name it. */
+  needs: string;
+  /** Flips it. */
+  press: Press;
+}
+
+/** A quantity of all links. */
+export interface FaultSlider {
+  /** Its name: `Delay`. */
+  label: string;
+  /** Its values in ascending order, including the present one. */
+  stops: Array<SliderStop>;
+  /** The index of the present value. */
+  chosen: number;
+}
+
+/** One value of a slider. */
+export interface SliderStop {
+  /** The value with its unit. */
+  label: string;
+  /** Sets it. */
+  press: Press;
+}
+
+/** A fault at the cursor. */
+export interface ActiveFault {
+  /** The sentence about it. */
+  text: string;
+  /** Whether the switches and sliders already show it. */
+  has_control: boolean;
+  /** Ends it. */
+  repair: Press;
+}
+
+/** A button of the playground's toolbar. */
+export interface QuickAction {
+  /** The argument for `quickPress`. */
+  id: "fault" | "request" | "demonstration" | "repair";
+  /** Its text, which stays the same throughout a run. */
+  label: string;
+  /** The actions that it takes, as scenario files name them. Those of a repair depend on the faults, and are not listed. */
+  needs: Array<string>;
+  /** Why it cannot be used at the cursor. */
+  obstacle: string | null;
+}
+
+/** A period in which the service is `partial` or `down`. */
+export interface Outage {
+  from_us: Microseconds;
+  to_us: Microseconds | null;
+  state: ServiceState;
+  harm: boolean;
+  labels: Array<string>;
+}
+
+/** What the clients of one run get at the cursor. */
+export interface Service {
+  state: ServiceState;
+  headline: string;
+  reason: string;
+  harm: boolean;
+}
+
+/** Whether a service works. */
+export type ServiceState = "up" | "partial" | "down" | "idle";

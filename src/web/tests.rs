@@ -100,8 +100,10 @@ fn declarations() -> String {
         lab::pair { Partner, RunSummary }
         lab::playback { BoardRow, BranchRow, Census, ChangeRow, CursorRow, DifferenceRow, FaultRow, LogPartRow, MarkRow }
         lab::playback { ExperimentRow, ProgramError, FailedLine, ProgramFailure, ProgramLog, ProgramMessage, ProgramNode }
-        lab::playback { MovableRow, MovedRow, SweepRow }
+        lab::playback { FaultBoard, QuickAction }
+        lab::playback { MovableRow, MovedRow, PlaygroundRow, SetupControlRow, SweepRow }
         lab::playback { ProgramRow, ProvenanceRow, RequestForm, RouteRow, StoryRow, StoryStepRow, TickRow, TimeBarRow }
+        lab::playback { OutageRow, ServiceRow }
         rows { Acted, Glance, Grafted, HistoryContents, RunWithLesson, ScenarioFile, StepState, TraceDifference, TraceOrigin }
         rows { SpaceTimeBetween, SpaceTimeDiff, SpaceTimeEvent, SpaceTimeFound, SpaceTimeHit, SpaceTimeLane<'static> }
         rows { SpaceTimePainted, SpaceTimeRead, SpaceTimeSearch, SpaceTimeWhere }

@@ -221,6 +221,12 @@ fn every_language_tells_every_scenario_in_all_its_parts_and_nothing_else() {
                 known.insert(format!("{}.{part}", scenario.id));
             }
         }
+        for scenario in crate::scenario::library::playgrounds() {
+            for part in ["title", "about"] {
+                assert!(scenario_text(lang, &scenario.id, part).is_some(), "{} has no {}.{part}", lang.code(), scenario.id);
+                known.insert(format!("{}.{part}", scenario.id));
+            }
+        }
         for key in crate::scenario::interview::translation_keys() {
             assert!(lang::text(lang, &key).is_some_and(|text| !text.is_empty()), "{} has no {key}", lang.code());
             known.insert(key);

@@ -58,12 +58,17 @@ fn of_table(keys: &[Key], required: fn(&&Key) -> bool, definitions: &mut Map<Str
 }
 
 fn of_system(info: &SystemInfo) -> Value {
-    let settings = closed(info.settings.iter().map(|it| {
+    let mut settings = closed(info.settings.iter().map(|it| {
         (
             it.name,
             json!({ "minimum": it.min, "maximum": it.max, "default": it.default, "description": about_setting(info, it.name) }),
         )
     }));
+    if !systems::runs_programs(info.id) {
+        for name in ["closed_loop", "playground"] {
+            settings["properties"][name] = json!({ "minimum": 0, "maximum": 1, "default": 0 });
+        }
+    }
     let choices = closed(info.choices.iter().map(|(name, words)| (*name, json!({ "enum": words }))));
     let mutants: Value = info.mutants.iter().map(|mutant| mutant.id).collect();
     json!({

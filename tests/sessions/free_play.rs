@@ -1,4 +1,4 @@
-//! Every system's free play has something to watch and three things to try.
+//! Every system's free play has something to watch and things to try.
 
 use crate::support::lab::session_of;
 use netsplit::lab::playback::{Goals, Playback};
@@ -64,9 +64,8 @@ fn suggestions_quote_only_labels_that_exist() {
     labels.extend(SYSTEMS.iter().map(|entry| read(&format!("src/systems/{}/words.de.json", entry.id))));
     let labels = labels.replace('…', "");
     for (entry, lang) in SYSTEMS.iter().flat_map(|entry| Lang::ALL.map(|lang| (entry, lang))) {
-        for part in ["about", "try.1", "try.2", "try.3"] {
-            let key = format!("{}.free-play.{part}", entry.id);
-            for name in words::text(lang, &key).expect(&key).split(['"', '„', '“']).skip(1).step_by(2) {
+        for (key, _) in entry.words.iter().filter(|(key, _)| key.contains("play.try.")) {
+            for name in words::text(lang, key).expect(key).split(['"', '„', '“']).skip(1).step_by(2) {
                 assert!(labels.contains(&format!("\"{name}\"")) || (entry.info)().verbs.contains(&name), "{key}: {name}");
             }
         }

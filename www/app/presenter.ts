@@ -240,7 +240,7 @@ export class Presenter {
     const lab = this.run.need();
     const { at_us } = lab.cursor();
     if (lab.goal() && !this.#recorded.some((done) => done.at_us > at_us)) return false;
-    const end_us = this.run.scenario?.end_us ?? 0;
+    const end_us = this.run.playground ? 0 : (this.run.scenario?.end_us ?? 0);
     if (end_us > 0 && at_us === end_us && !this.#recorded.some((done) => done.at_us >= at_us)) return false;
     void this.time.step("story", { limit_us: end_us > at_us ? end_us : Infinity });
     return true;

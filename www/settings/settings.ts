@@ -1,7 +1,7 @@
 /** `<netsplit-settings>`: cluster size, load and the system's own settings. A change restarts the run. */
 
 import type { App } from "../app/app.ts";
-import { replayWith, runAgain } from "../app/run-again.ts";
+import { replayWith, restart, runAgain } from "../app/run-again.ts";
 import type { Lab, NoticeRow, Plan, RulesText, SystemText, Which } from "../netsplit.js";
 import { pairingButton, unpairingButton } from "../pair/pairing.ts";
 import { variantOf, withSetting } from "../pair/plan.ts";
@@ -79,13 +79,7 @@ class Settings extends TabPart {
       const node = nodes.find(({ id }) => id === this.#node);
       const settings = lab.rules().settings.filter(({ name }) => !node || own[node.id]?.includes(name));
       return [
-        h(
-          "p",
-          null,
-          isFixed
-            ? t("In a challenge, only its own switches change rules and settings.")
-            : t("Changing a setting restarts the scenario with the same seed and replays your actions."),
-        ),
+        h("p", null, this.#effectOfChange),
         !isFixed &&
           !this.app.run.program &&
           h("p", { class: "pairing-row" }, this.app.run.isPair ? unpairingButton(this.app) : pairingButton(this.app)),
@@ -101,6 +95,13 @@ class Settings extends TabPart {
     });
     if (isFixed)
       for (const control of this.querySelectorAll("section :is(input, select, button)")) control.setAttribute("disabled", "");
+  }
+
+  get #effectOfChange() {
+    const { limits, playground } = this.app.run;
+    if (limits.challenge) return t("In a challenge, only its own switches change rules and settings.");
+    if (playground) return t("Changing a setting starts a new run without your actions.");
+    return t("Changing a setting restarts the scenario with the same seed and replays your actions.");
   }
 
   /** Chooses between the settings of all nodes and those of one. */
@@ -184,6 +185,7 @@ class Settings extends TabPart {
   }
 
   #run(changed: Plan, { key, label }: Field | Choice, value: string) {
+    if (this.app.run.playground) return this.#startCleanRun(changed, key, { setting: label, value });
     const plan = this.#withoutRefusedRequests(changed);
     const otherNodes = this.#otherNodes(plan);
     const bare = otherNodes ?? this.#otherMode(plan);
@@ -203,9 +205,22 @@ class Settings extends TabPart {
     } else if (tried) this.#show({ key, reason: explain(tried.error, this.app.run.need().rules().settings) });
   }
 
+  /** A playground does not replay the reader's faults, which would hit other nodes in a cluster of another size. */
+  #startCleanRun(changed: Plan, key: string, change: { setting: string; value: string }) {
+    const plan = this.#withoutRefusedRequests({ ...changed, interventions: [] });
+    const tried = this.app.wasm.core?.open({ plan });
+    if (!tried) return;
+    if (!tried.ok) return this.#show({ key, reason: explain(tried.error, this.app.run.need().rules().settings) });
+    // Free play is recognized by its script, which this change may have ruled out.
+    if (!tried.value.playground()) plan.settings = [...plan.settings, { name: "playground", value: 1 }];
+    tried.value.free();
+    restart(this.app, plan, t("A new run starts. {setting}: {value}.", change));
+    this.#show(null);
+  }
+
   /** Free play's own requests, and then its planned actions, give way to settings that rule them out. */
   #withoutRefusedRequests(plan: Plan): Plan {
-    if (!this.app.lab?.freePlay()) return plan;
+    if (!this.app.run.playground && !this.app.lab?.freePlay()) return plan;
     const opens = (plan: Plan) => {
       const tried = this.app.wasm.core?.open({ plan });
       if (tried?.ok) tried.value.free();

@@ -256,7 +256,7 @@ fn load_changed(path: &Path, change: impl FnOnce(&mut schema::Scenario)) -> Resu
         return load_changed(Path::new(id), change);
     }
     if !is_file {
-        let ids = library::all().iter().map(|scenario| scenario.id.as_str());
+        let ids = library::all().iter().chain(library::playgrounds()).map(|scenario| scenario.id.as_str());
         let hint = match scenario::diagnostic::nearest(name, ids) {
             Some(near) => format!("did you mean `{near}`?"),
             None => "run `netsplit scenarios` for a list, or give a file name ending in .toml".to_owned(),

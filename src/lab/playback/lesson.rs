@@ -51,9 +51,14 @@ impl Playback {
         let plan = session.plan();
         let goals = Goals { plays_on: scenario.clone().lesson_of(&plan).plays_on, ..Goals::default() };
         let mut playback = Playback::new(session, lang, goals, scenario.lesson.pace_us_per_ms as f64);
+        if super::playground::is_only_playground(&scenario) {
+            playback.playground_texts = Some(Box::new(scenario.lesson));
+            return playback;
+        }
         playback.session.set_steps(scenario.steps_of(&plan));
         playback.group_by_steps(&scenario.lesson);
         playback.scenario = Some(Box::new(scenario));
+        playback.session.record_service(playback.is_playground());
         playback
     }
 

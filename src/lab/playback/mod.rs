@@ -4,6 +4,7 @@
 //! whatever its arguments and whatever came before.
 
 mod annotation;
+mod board;
 mod by_hand;
 mod challenge;
 mod code;
@@ -16,18 +17,23 @@ mod movable;
 mod moves;
 mod pair;
 mod past;
+mod playground;
 mod program_output;
 mod reading;
 mod requests;
 mod rows;
 mod scale;
 mod second_run;
+mod service;
 mod story;
+mod subject;
 mod sweep;
 mod tally;
 mod time_bar;
 mod traitors;
 
+pub use crate::systems::service::ServiceState;
+pub use board::{ActiveFault, FaultBoard, FaultSlider, FaultSwitch, FaultSwitchRow, Press, QuickAction, SliderStop};
 pub use code::ProgramRow;
 pub use controls::{BoardRow, FaultRow};
 pub use experiment::ExperimentRow;
@@ -35,12 +41,14 @@ pub use lesson::{ChangeRow, EndRow};
 pub use movable::MovableRow;
 pub use moves::{MovedRow, PendingMove};
 pub use pair::{DifferenceRow, FigureRow, PairRow, RunRow};
+pub use playground::{PlaygroundRow, SetupControlRow};
 pub use program_output::{
     FailedLine, ProgramError, ProgramFailure, ProgramField, ProgramLog, ProgramLogLine, ProgramMessage, ProgramNode, ProgramSend,
     ProgramStep,
 };
 pub use requests::{RequestForm, RouteRow};
 pub use rows::{BranchRow, Census, CursorRow, InterventionRow, LogPartRow, MarkRow, ProvenanceRow, StoryStepRow, TickRow};
+pub use service::{OutageRow, ServiceRow};
 pub use story::StoryRow;
 pub use sweep::{StretchRow, Sweep, SweepOptions, SweepRow};
 pub use time_bar::{RoleSpanRow, ShortMarkRow, TimeBarRow};
@@ -121,6 +129,10 @@ pub struct Playback {
     row_contexts: [RowContext; 2],
     /// The scenario whose lesson is played, with its own plan.
     scenario: Option<Box<Compiled>>,
+    /// Whether the plan is that of a playground, once a caller has asked.
+    has_playground_plan: OnceCell<bool>,
+    /// The texts of the playground's scenario, which may be a user's file.
+    playground_texts: Option<Box<Lesson>>,
     last_replay: LastReplay,
     last_ending: story::LastEnding,
     last_experiment: experiment::LastExperiment,
@@ -150,6 +162,8 @@ pub struct Playback {
     pub(super) interventions: Vec<Intervention>,
     /// The user's actions on the compared branch.
     pub(super) compared_interventions: Vec<Intervention>,
+    /// The action that a playground's caption is about.
+    subject: Option<subject::Subject>,
     /// Snapshots of nodes just before a user action affected them.
     before: Vec<(EventId, NodeBefore)>,
     /// Actions that are undone together.
@@ -216,6 +230,8 @@ impl Playback {
             space_time: None,
             row_contexts,
             scenario: None,
+            has_playground_plan: OnceCell::new(),
+            playground_texts: None,
             last_replay: LastReplay::default(),
             last_ending: None,
             last_experiment: None,
@@ -229,6 +245,7 @@ impl Playback {
             by_event: false,
             waited_ms: 0.0,
             compared_interventions: Vec::new(),
+            subject: None,
             pause_on: PauseOn::default(),
             job: None,
             begun: None,
@@ -242,6 +259,7 @@ impl Playback {
             original_engine: None,
         };
         playback.set_pause_on(PauseOn::default());
+        playback.session.record_service(playback.is_playground());
         playback
     }
 
@@ -334,12 +352,14 @@ impl Playback {
             TickRow::default()
         };
         self.advance_compared(&mut row, spent);
-        row.story = self
-            .unreported_story()
-            .map(|newest| if row.events > 0 { self.outcome_since(position).unwrap_or(newest) } else { newest });
+        let newest = self.unreported_story();
+        let mut update = None;
         if row.events > 0 {
-            row.story = self.request_update(position, from_us).or(row.story.take());
+            update =
+                self.request_update(position, from_us).or_else(|| newest.as_ref().and_then(|_| self.outcome_since(position)));
         }
+        let follows_action = (self.playing || row.events > 0) && self.is_playground();
+        row.story = if follows_action { self.story_on_subject(position, update, newest) } else { update.or(newest) };
         row
     }
 
@@ -381,8 +401,8 @@ impl Playback {
                     row.paused_by = Some(PausedBy::Violation);
                     self.focus_on_latest();
                 }
-                Some(Stop::Quiet) => row.paused_by = Some(PausedBy::Quiet),
-                Some(Stop::Reached) => self.session.set_fraction((advance_us.fract() * 1e6) as u32),
+                Some(Stop::Quiet) if self.by_event || !self.is_endless() => row.paused_by = Some(PausedBy::Quiet),
+                Some(Stop::Reached | Stop::Quiet) => self.session.set_fraction((advance_us.fract() * 1e6) as u32),
                 Some(Stop::Limit) => row.paused_by = Some(PausedBy::Turn),
                 Some(Stop::Dropped) => {}
             }

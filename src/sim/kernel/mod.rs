@@ -288,6 +288,16 @@ impl Kernel {
         self.push(due_us, item, 0);
     }
 
+    /// The number of a client's next generated operation.
+    pub(super) fn next_generated(&self, client: NodeId) -> u32 {
+        self.nodes[client.index()].generated
+    }
+
+    /// Skips a client's next generated operation, whether or not it is scheduled.
+    pub(super) fn skip_generated(&mut self, client: NodeId) {
+        self.nodes[client.index()].generated += 1;
+    }
+
     /// Schedules a client's next generated operation.
     pub fn schedule_generated(&mut self, client: NodeId, n: u32, due_us: u64) {
         self.nodes[client.index()].generated = n;

@@ -96,6 +96,7 @@ impl<D: Deployment> World<D> {
                 self.expect(*client, |p| p != Process::Paused, "client-paused")?;
                 self.expect(*client, |p| p == Process::Running, "client-down")?;
                 let request = self.deployment.parse_action(operation).map_err(Refusal::BadOperation)?;
+                self.cancel_pause(*client);
                 return Ok(self.invoke(*client, request, item, item, sink));
             }
             Action::System { verb, node, args, text } => {
@@ -202,6 +203,7 @@ impl<D: Deployment> World<D> {
         host.traitor.iter_mut().for_each(|traitor| traitor.drafts.clear());
         let next_write = host.disk.next_write();
         self.kernel.stop(node, process, next_write);
+        self.cancel_pause(node);
     }
 
     pub(in crate::sim) fn tear(&mut self, node: NodeId) {

@@ -5,6 +5,7 @@
 
 mod actions;
 mod byzantine;
+mod closed_loop;
 mod next_items;
 mod state;
 mod step;
@@ -194,6 +195,7 @@ pub struct World<D: Deployment> {
     /// The remaining fault budgets; `None` outside a search.
     budgets: Option<Budgets>,
     has_had_system_actions: bool,
+    is_closed_loop: bool,
     scratch: Scratch<D::Node>,
 }
 
@@ -233,6 +235,7 @@ impl<D: Deployment> World<D> {
             violations: Vec::new(),
             budgets: None,
             has_had_system_actions: false,
+            is_closed_loop: plan.is_closed_loop(),
             scratch: Scratch { effects: Effects::default(), bytes: Encoder::new(), launched: Vec::new() },
             naming: NodeNames::of(&plan, |node| deployment.node_name(node)).with_aliases(D::ALIASES),
             deployment: Arc::new(deployment),

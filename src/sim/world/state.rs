@@ -59,7 +59,7 @@ impl<D: Deployment> World<D> {
 
     /// Whether the workload has requests that no client has made yet.
     pub(crate) fn has_requests_to_come(&self) -> bool {
-        self.kernel.scheduled().iter().any(|(item, _)| item.place().kind() == PlaceKind::Workload)
+        self.is_looping() || self.kernel.scheduled().iter().any(|(item, _)| item.place().kind() == PlaceKind::Workload)
     }
 
     /// Whether a node has handled one of the system's own actions.
@@ -157,8 +157,14 @@ impl<D: Deployment> World<D> {
                 _ => {}
             }
         }
+        if self.is_looping() {
+            for n in 0..self.plan.cluster.clients {
+                to.u32(self.kernel.next_generated(self.plan.cluster.client(n)));
+            }
+        }
+        let has_more = !scheduled.is_empty() || self.is_looping();
         // A generator's end decides how many requests follow the next one.
-        if let Some(generator) = self.plan.workload.generator.as_ref().filter(|_| timed && !scheduled.is_empty()) {
+        if let Some(generator) = self.plan.workload.generator.as_ref().filter(|_| timed && has_more) {
             to.u64(generator.end_us.saturating_sub(now_us));
         }
     }

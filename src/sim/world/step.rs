@@ -6,7 +6,7 @@ use crate::base::{Encode, EventId, NodeId, Place};
 use crate::node::{Core, Effect, Input, Message, TimerName};
 use crate::sim::disk::{Disk, Pending};
 use crate::sim::kernel::{self, Envelope, EventPlace, Item, Process};
-use crate::sim::plan::Refusal;
+use crate::sim::plan::{Generator, Refusal};
 use crate::sim::trace::{Event, EventKind, Loss, Sink};
 use crate::sim::traitor::{Behavior, Face};
 
@@ -136,6 +136,8 @@ impl<D: Deployment> World<D> {
         self.report(&event, &how, sink);
         if how == 0 {
             self.schedule_first_operation(node);
+        } else {
+            self.restart_loop(node, &event);
         }
         self.start_second_face(node, &disk, event.id);
         self.handle(node, Input::Started { disk }, event.id, sink);
@@ -164,7 +166,9 @@ impl<D: Deployment> World<D> {
         let Some(generator) = &plan.workload.generator else { return self.missed(item, sink) };
         let mut draws = Sequence::new(plan.seed, Purpose::Workload, item.0);
         let due_us = self.kernel.now_us().saturating_add(draws.range(generator.every_us_min, generator.every_us_max));
-        if let Some(due_us) = (due_us < generator.end_us).then_some(due_us).or_else(|| D::late_turn_us(self, client, due_us)) {
+        if !self.is_closed_loop
+            && let Some(due_us) = (due_us < generator.end_us).then_some(due_us).or_else(|| D::late_turn_us(self, client, due_us))
+        {
             self.kernel.schedule_generated(client, n + 1, due_us);
         }
         if self.process(client) != Process::Running {
@@ -174,6 +178,24 @@ impl<D: Deployment> World<D> {
             return self.missed(item, sink);
         };
         self.invoke(client, request, item, EventId::NONE, sink)
+    }
+
+    /// A generated request, for a system that uses `client` and `n` only to number its values. A playground numbers them as if the
+    /// clients took strict turns, so that a later request has a greater value.
+    pub(crate) fn generate_rising(
+        &self,
+        generator: &Generator,
+        client: NodeId,
+        n: u32,
+        draws: &mut Sequence,
+    ) -> <D::Node as Core>::Request {
+        if !self.plan.is_playground() {
+            return self.deployment.generate(generator, client, n, draws);
+        }
+        let earlier = self.history.operations().len();
+        let clients = usize::from(self.plan.cluster.clients);
+        let in_turn = self.plan.cluster.client((earlier % clients) as u16);
+        self.deployment.generate(generator, in_turn, (earlier / clients) as u32, draws)
     }
 
     fn schedule_first_operation(&mut self, client: NodeId) {
@@ -193,6 +215,7 @@ impl<D: Deployment> World<D> {
         let parsed = plan.workload.operations.get(n as usize).map(|planned| self.deployment.parse(&planned.operation));
         match parsed {
             Some(Ok(request)) if self.process(client) == Process::Running => {
+                self.cancel_pause(client);
                 self.invoke(client, request, item, EventId::NONE, sink)
             }
             _ => self.missed(item, sink),
@@ -272,7 +295,11 @@ impl<D: Deployment> World<D> {
                     let due_us = self.hosts[node.index()].disk.write(seed, now_us, write, record, event);
                     self.kernel.schedule_write(Disk::<RecordOf<D>>::item(node, write), due_us);
                 }
-                Effect::Reply { op, outcome } => _ = self.history.complete(op, outcome, now_us, event),
+                Effect::Reply { op, outcome } => {
+                    if self.history.complete(op, outcome, now_us, event) {
+                        self.begin_pause(op.client);
+                    }
+                }
                 Effect::Note(note) => sink.note(&note),
                 Effect::Violation(note) => {
                     sink.note(&note);

@@ -1,5 +1,6 @@
 //! An event bus: services publish through an outbox, rules route to queues, and consumers cope with duplicates and failures.
 
+mod board;
 #[allow(unreachable_pub)]
 mod checks;
 mod controls;
@@ -7,7 +8,9 @@ mod controls;
 mod core;
 mod design;
 mod explain;
+mod playground;
 mod requests;
+mod service;
 mod setup;
 mod show;
 mod tolerance;
@@ -35,6 +38,7 @@ use crate::sim::plan::{Cluster, Generator, KEPT_BEHAVIOUR, Operation, Plan};
 use crate::sim::{Deployment, World};
 use crate::systems::controls::Controls;
 use crate::systems::registry::Hooks;
+use crate::systems::service::Probe;
 use crate::systems::{DefaultValue, Entry, Number, live};
 use std::sync::{Arc, OnceLock};
 
@@ -44,6 +48,9 @@ pub(super) const HOOKS: Hooks = Hooks {
     explanations: explain::explanations,
     is_always_told: explain::is_always_told,
     design_notices: explain::design_notices,
+    playground: Some(&playground::SETUP),
+    board: board::spec,
+    service: |run, at_us| Probe::judge(run, at_us, service::judge),
     ..Hooks::NONE
 };
 

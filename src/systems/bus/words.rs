@@ -783,7 +783,18 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("bus.view.mark.lost.short", "lost"),
     // Free play
     ("bus.free-play.about", "A shop takes an order now and then. Rules route each order's event to the queues."),
-    ("bus.free-play.try.1", "Use \"Place an order\" with a total of $600. Which queues get the event?"),
-    ("bus.free-play.try.2", "Use \"Crash\" on Billing and place an order. Is it charged after a \"Restart\"?"),
-    ("bus.free-play.try.3", "Use \"Send a poison message\". Fraud check cannot read it. Where does it end up?"),
+    ("bus.play.size", "Clients"),
+    ("bus.play.queue_type", "Queues"),
+    ("bus.play.queue_type.0", "standard"),
+    ("bus.play.queue_type.1", "FIFO"),
+    ("bus.play.inbox", "Skip duplicates"),
+    ("bus.play.try.billing", "Keep Billing \"Down\" for a few orders. Are they charged afterward?"),
+    ("bus.play.try.loss", "Raise \"Loss\". Is an order ever charged twice, or not at all?"),
+    ("bus.play.try.poison", "\"Send a poison message\". Where does it end up?"),
+    // What clients get
+    ("bus.service.up", "Orders are accepted"),
+    ("bus.service.down", "No order is confirmed"),
+    ("bus.service.stuck", "Events cannot get through"),
+    ("bus.service.still-accepted", "Orders are still accepted."),
+    ("bus.service.outage.stuck", "events held up"),
 ];

@@ -4,9 +4,12 @@
 //! `versions`, `truetime`, `sync` let the nodes do something else, one at a time. With none, processes carry Lamport's clock and
 //! a vector.
 
+mod board;
 pub mod checks;
 pub mod core;
+mod playground;
 mod requirements;
+mod service;
 mod show;
 mod tolerance;
 mod views;
@@ -36,8 +39,17 @@ use crate::systems::clock::core::stamp::Carried;
 use crate::systems::clock::show::{FIELDS, ROLES, describe, describe_node, request_text, response_text};
 use crate::systems::controls::Controls;
 use crate::systems::past::Past;
+use crate::systems::registry::Hooks;
+use crate::systems::service::Probe;
 use crate::systems::{Axis, Category, Entry, VALUE, View, live};
 use std::sync::{Arc, OnceLock};
+
+pub(super) const HOOKS: Hooks = Hooks {
+    playground: Some(&playground::SETUP),
+    board: board::spec,
+    service: |run, at_us| Probe::judge(run, at_us, service::judge),
+    ..Hooks::NONE
+};
 
 /// The system's registry entry.
 pub static ENTRY: Entry = Entry {

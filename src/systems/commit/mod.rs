@@ -1,10 +1,13 @@
 //! Two-phase commit: all participants commit or none does, and a crash of the coordinator can block them.
 
+mod board;
 #[allow(unreachable_pub)]
 mod checks;
 #[allow(private_interfaces, unreachable_pub)] // The traits expose its node and message types, which stay opaque.
 mod core;
+mod playground;
 mod requests;
+mod service;
 mod show;
 mod views;
 
@@ -27,8 +30,17 @@ use crate::node::{Message as _, TimerName};
 use crate::sim::plan::{Cluster, Generator, Operation, Plan};
 use crate::sim::{Deployment, World};
 use crate::systems::controls::Controls;
+use crate::systems::registry::Hooks;
+use crate::systems::service::Probe;
 use crate::systems::{Category, DefaultValue, Entry, Number, VALUE, live};
 use std::sync::OnceLock;
+
+pub(super) const HOOKS: Hooks = Hooks {
+    playground: Some(&playground::SETUP),
+    board: board::spec,
+    service: |run, at_us| Probe::judge(run, at_us, service::judge),
+    ..Hooks::NONE
+};
 
 /// This system's registry entry.
 pub static ENTRY: Entry = Entry {
@@ -36,7 +48,12 @@ pub static ENTRY: Entry = Entry {
     rules: include_str!("core/rules.rs"),
     says: checks::notes::ALL,
     words: crate::words::index::commit::TEXTS,
-    controls: Controls { faults: show::faults, overlay: show::overlay, ..Controls::NONE },
+    controls: Controls {
+        faults: show::faults,
+        overlay: show::overlay,
+        draw_past: &[("votes", views::votes::draw)],
+        ..Controls::NONE
+    },
     views: &[views::votes::VIEW],
     shelf: Category { id: "paxos", broken_rules: true },
     template: "commit/no-vote",
@@ -62,6 +79,7 @@ const SETTINGS: &[SettingOf<Config>] = &[
 #[derive(Clone, Debug)]
 pub struct TwoPhaseCommit {
     config: Config,
+    values: requests::Values,
 }
 
 impl Deployment for TwoPhaseCommit {
@@ -80,7 +98,17 @@ impl Deployment for TwoPhaseCommit {
     }
 
     fn generate(&self, generator: &Generator, client: NodeId, n: u32, draws: &mut Sequence) -> Request {
-        requests::generate(&self.config, generator, client, n, draws)
+        requests::generate(&self.config, self.values, generator, client, n, draws)
+    }
+
+    fn take_turn(
+        world: &World<Self>,
+        generator: &Generator,
+        client: NodeId,
+        n: u32,
+        draws: &mut Sequence,
+    ) -> Option<(NodeId, Request)> {
+        Some((client, world.generate_rising(generator, client, n, draws)))
     }
 
     fn parse(&self, operation: &Operation) -> Result<Request, String> {
@@ -110,7 +138,7 @@ impl System for TwoPhaseCommit {
         }
         let config = Config { participants, rules: Rules::named(&plan.mutants), ..settings::config(SETTINGS, plan) };
         check_operations(plan, requests::VERBS, |operation| requests::parse(&config, operation))?;
-        Ok(TwoPhaseCommit { config })
+        Ok(TwoPhaseCommit { config, values: requests::Values::of(plan) })
     }
 
     fn checks(&self, cluster: Cluster) -> Checks {

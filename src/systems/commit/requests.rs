@@ -5,7 +5,7 @@ use super::core::message::Request;
 use crate::base::NodeId;
 use crate::base::random::Sequence;
 use crate::contract::keys;
-use crate::sim::plan::{Generator, Operation, Workload};
+use crate::sim::plan::{Generator, Operation, Plan, Workload};
 
 pub(super) const VERBS: &[&str] = &["put", "veto"];
 
@@ -23,12 +23,37 @@ pub(super) fn parse(config: &Config, operation: &Operation) -> Result<Request, S
     }
 }
 
-/// Written values are unique, and above the small ones that readers type.
-pub(super) fn generate(config: &Config, generator: &Generator, client: NodeId, n: u32, draws: &mut Sequence) -> Request {
+/// The values that the first client writes. Each further client adds one, so all are unique.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Values {
+    first: u64,
+    step: u64,
+}
+
+impl Values {
+    /// Outside a playground they are above the small ones that readers type.
+    pub(super) fn of(plan: &Plan) -> Values {
+        if plan.is_playground() {
+            Values { first: 1, step: plan.cluster.clients.into() }
+        } else {
+            Values { first: 1_001, step: 1_000 }
+        }
+    }
+}
+
+pub(super) fn generate(
+    config: &Config,
+    values: Values,
+    generator: &Generator,
+    client: NodeId,
+    n: u32,
+    draws: &mut Sequence,
+) -> Request {
     let key = draws.range(0, generator.keys.saturating_sub(1).into()) as u32;
+    let earlier_clients = u64::from(client.0 - config.participants - 1);
     match generator.verb(draws) {
         Some("veto") => veto(key, draws.range(1, config.participants.into())),
-        _ => Request { key, value: (u64::from(n) + 1) * 1_000 + u64::from(client.0 - config.participants), veto: None },
+        _ => Request { key, value: values.first + u64::from(n) * values.step + earlier_clients, veto: None },
     }
 }
 

@@ -205,10 +205,12 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("commit.votes.row.lock.about", "taken with the vote"),
     // Free play
     ("commit.free-play.about", "A coordinator and three participants commit one transaction."),
-    ("commit.free-play.try.1", "Under \"Send a request\", pick \"veto\". What does a single no do to the others?"),
-    ("commit.free-play.try.2", "Use \"Crash\" on P3, then send a request. What does the coordinator decide without its vote?"),
-    (
-        "commit.free-play.try.3",
-        "Send a request, press \"Pause\" at the yes votes and crash the coordinator. What happens to the locks?",
-    ),
+    ("commit.play.size", "Participants"),
+    ("commit.play.ask_peers", "Ask peers if in doubt"),
+    ("commit.play.vote_timeout_us", "Timeout"),
+    ("commit.play.try.participant", "Set P2 to \"Down\". Can a transaction commit without its vote?"),
+    ("commit.play.try.coordinator", "Set the coordinator to \"Down\" during the votes. Who frees the locks?"),
+    ("commit.play.try.loss", "Raise \"Loss\". Do the participants ever decide differently?"),
+    // What clients get
+    ("commit.service.down", "No transaction commits"),
 ];

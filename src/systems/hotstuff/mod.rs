@@ -1,7 +1,10 @@
 //! Chained HotStuff: Byzantine agreement on a chain of blocks, with a linear number of messages per block.
 
+mod board;
 #[allow(unreachable_pub, private_interfaces, private_bounds)] // The traits expose its types, which stay opaque.
 mod core;
+mod playground;
+mod service;
 mod views;
 
 use self::core::config::{Config, Settings};
@@ -24,9 +27,18 @@ use crate::systems::byzantine::core::notes as shared_notes;
 use crate::systems::byzantine::core::signature::Statement;
 use crate::systems::byzantine::deployment::{self, ProtocolAdapter, Replicas};
 use crate::systems::byzantine::{checks, show};
+use crate::systems::registry::Hooks;
 use crate::systems::replicated::requests;
+use crate::systems::service::Probe;
 use crate::systems::{Category, Entry, live, raft};
 use std::sync::OnceLock;
+
+pub(super) const HOOKS: Hooks = Hooks {
+    playground: Some(&playground::SETUP),
+    board: board::spec,
+    service: |run, at_us| Probe::judge(run, at_us, service::judge),
+    ..Hooks::NONE
+};
 
 /// This system's registry entry.
 pub static ENTRY: Entry = Entry {

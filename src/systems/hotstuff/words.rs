@@ -232,10 +232,14 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ),
     // Free play
     ("hotstuff.free-play.about", "Four replicas put requests into a chain of blocks. The clients send one now and then."),
-    ("hotstuff.free-play.try.1", "Use \"Send a request\". How many blocks follow yours before it is executed?"),
-    ("hotstuff.free-play.try.2", "Use \"Crash\" on the leader and send a request. Which replica continues the chain?"),
-    (
-        "hotstuff.free-play.try.3",
-        "Under \"Choose a traitor\", pick \"Write the messages\" and send a request. Can you fork the chain?",
-    ),
+    ("hotstuff.play.size", "Replicas"),
+    ("hotstuff.play.view_timeout_us", "Timeout"),
+    ("hotstuff.play.views_per_leader", "Views per leader"),
+    ("hotstuff.play.try.leader", "Set the leader to \"Down\". Which replica adds the next request?"),
+    ("hotstuff.play.try.half", "\"Cut off\" half of the replicas. Can either side execute a request?"),
+    ("hotstuff.play.try.traitor", "\"Choose a traitor\". Can you make it fork the chain?"),
+    // What clients get
+    ("hotstuff.service.none-running", "No replica is running."),
+    ("hotstuff.service.few-running", "Only {n} of {all} {all|replica|replicas} {n|is|are} running. A quorum needs {needed}."),
+    ("hotstuff.service.few-reached", "{client} reaches {n} of {all} {all|replica|replicas}. A quorum needs {needed}."),
 ];

@@ -1,10 +1,13 @@
 //! Locks as the catalog offers them: lock nodes, or servers of a replicated log, a resource (the last server), and the clients
 //! that compete for it. The setting `raft` chooses the variant.
 
+mod board;
 pub mod checks;
 pub mod core;
 pub mod leases;
+mod playground;
 mod requirements;
+mod service;
 mod show;
 mod tolerance;
 pub mod views;
@@ -36,14 +39,23 @@ use crate::systems::lock::core::role::Role;
 use crate::systems::lock::core::rules::{MUTANTS, Rules};
 use crate::systems::lock::show::{FIELDS, ROLES, describe, describe_node, request_text, response_text};
 use crate::systems::raft::core as raft;
+use crate::systems::registry::Hooks;
 use crate::systems::replicated::locks::command::Mode;
 use crate::systems::replicated::log_grid;
+use crate::systems::service::Probe;
 use crate::systems::{DefaultValue, Entry, Number, VALUE, live};
 use std::sync::{Arc, OnceLock};
 
 /// The name of the resource.
 const STORAGE: &str = "Storage";
 const WORK_MS: Number = Number { key: "lock.ask.work", usual: DefaultValue::Is(100) };
+
+pub(super) const HOOKS: Hooks = Hooks {
+    playground: Some(&playground::SETUP),
+    board: board::spec,
+    service: |run, at_us| Probe::judge(run, at_us, service::judge),
+    ..Hooks::NONE
+};
 
 /// This system's registry entry.
 pub static ENTRY: Entry = Entry {
@@ -76,6 +88,8 @@ pub struct Locks {
     config: Arc<Config>,
     /// False if the plan has given the name [`STORAGE`] to a node.
     names_storage: bool,
+    /// True in a playground, where a holder works long enough for a reader to pause it.
+    works_long: bool,
 }
 
 impl Locks {
@@ -99,7 +113,8 @@ impl Deployment for Locks {
     fn generate(&self, generator: &Generator, client: NodeId, n: u32, draws: &mut Sequence) -> Request {
         let verb = generator.verb(draws);
         let key = draws.range(0, u64::from(generator.keys).saturating_sub(1)) as u32;
-        let work_us = draws.range(0, self.config.ttl_us / 4);
+        let ttl_us = self.config.ttl_us;
+        let work_us = if self.works_long { ttl_us / 2 } else { draws.range(0, ttl_us / 4) };
         // Unique among all generated operations.
         let value = u64::from(n) * u64::from(self.cluster.clients) + u64::from(client.0 - self.cluster.servers) + 1;
         let ask = match verb.unwrap_or("use") {
@@ -111,6 +126,16 @@ impl Deployment for Locks {
             _ => Ask::Use { work_us, value },
         };
         Request { ask, key, owner: 1, mode: mode(verb.unwrap_or("")) }
+    }
+
+    fn take_turn(
+        world: &World<Self>,
+        generator: &Generator,
+        client: NodeId,
+        n: u32,
+        draws: &mut Sequence,
+    ) -> Option<(NodeId, Request)> {
+        Some((client, world.generate_rising(generator, client, n, draws)))
     }
 
     fn parse(&self, operation: &Operation) -> Result<Request, String> {
@@ -179,7 +204,8 @@ impl System for Locks {
             return Err(OpenError::new("cluster.servers", "bad-value", "too many servers for locks", "at most 64"));
         }
         let names_storage = NodeNames::of(plan, |_| None).node(STORAGE).is_none();
-        let locks = Locks { cluster: plan.cluster, config: Arc::new(config(plan)?), names_storage };
+        let locks =
+            Locks { cluster: plan.cluster, config: Arc::new(config(plan)?), names_storage, works_long: plan.is_playground() };
         check_operations(plan, verbs(&locks.config), |operation| locks.parse(operation))?;
         Ok(locks)
     }
@@ -329,6 +355,9 @@ fn config(plan: &Plan) -> Result<Config, OpenError> {
     if plan.setting("dead_leader_bars") == Some(1) {
         let rules = raft::Rules::RIGHT.with(raft::Mutant::DeadLeaderBars);
         config.consensus.raft = Arc::new(raft::Config { rules, ..raft::Config::default() });
+    }
+    if plan.is_playground() {
+        playground::slow_down(Arc::make_mut(&mut config.consensus.raft), plan);
     }
     config.validate().map_err(refuse)?;
     Ok(config)

@@ -15,6 +15,7 @@
 //! | `driver`, `recording`, `maelstrom` | For `netsplit test`: servers that are processes, their stored messages, and the flags, result and history |
 
 mod blame;
+mod board;
 #[allow(unreachable_pub)]
 mod checks;
 mod clients;
@@ -34,6 +35,7 @@ mod observer;
 mod options;
 mod recording;
 mod requests;
+mod service;
 mod setup;
 mod show;
 mod tolerance;
@@ -70,6 +72,7 @@ use crate::sim::plan::{Cluster, Generator, KEPT_BEHAVIOUR, Operation, Plan};
 use crate::sim::{Deployment, World};
 use crate::systems::controls::Controls;
 use crate::systems::registry::Hooks;
+use crate::systems::service::Probe;
 use crate::systems::{Category, Entry, live};
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -77,7 +80,13 @@ use std::sync::OnceLock;
 
 pub(super) const ID: &str = "own";
 
-pub(super) const HOOKS: Hooks = Hooks { program_facts: facts::of, log_ends: logs::ends, ..Hooks::NONE };
+pub(super) const HOOKS: Hooks = Hooks {
+    program_facts: facts::of,
+    log_ends: logs::ends,
+    board: board::spec,
+    service: |run, at_us| Probe::judge(run, at_us, service::judge),
+    ..Hooks::NONE
+};
 
 /// This system's registry entry.
 pub static ENTRY: Entry = Entry {
@@ -224,6 +233,10 @@ impl System for Own {
     }
 
     fn deploy(plan: &Plan) -> Result<Own, OpenError> {
+        if plan.is_closed_loop() {
+            let message = "the workloads for your own code keep their own schedule";
+            return Err(OpenError::new("settings.closed_loop", "bad-value", message, "remove this setting"));
+        }
         let mut own = Own::idle(plan)?;
         if program::is_recording(plan) {
             own.recording = Some(Rc::new(Recording::read(plan, &own.design)?));

@@ -1,13 +1,16 @@
 //! Paxos: agreement on one value, and Multi-Paxos with Raft's clients and key-value store.
 
+mod board;
 #[allow(unreachable_pub)]
 mod checks;
 mod controls;
 #[allow(private_interfaces)] // The traits expose its node and message types, which stay opaque.
 mod core;
 mod log;
+mod playground;
 mod requests;
 mod requirements;
+mod service;
 mod setup;
 mod show;
 mod views;
@@ -31,9 +34,18 @@ use crate::node::{Message as _, TimerName};
 use crate::sim::plan::{Cluster, Generator, Operation, Plan};
 use crate::sim::{Deployment, World};
 use crate::systems::raft::{self, Raft};
+use crate::systems::registry::Hooks;
 use crate::systems::replicated::log_grid;
+use crate::systems::service::Probe;
 use crate::systems::{Category, Entry, live};
 use std::sync::{Arc, OnceLock};
+
+pub(super) const HOOKS: Hooks = Hooks {
+    playground: Some(&playground::SETUP),
+    board: board::spec,
+    service: |run, at_us| Probe::judge(run, at_us, service::judge),
+    ..Hooks::NONE
+};
 
 /// This system's registry entry.
 pub static ENTRY: Entry = Entry {
@@ -92,6 +104,19 @@ impl Deployment for Paxos {
 
     fn generate(&self, generator: &Generator, client: NodeId, n: u32, draws: &mut Sequence) -> Request {
         requests::generate(&self.config, generator, client, n, draws)
+    }
+
+    fn take_turn(
+        world: &World<Self>,
+        generator: &Generator,
+        client: NodeId,
+        n: u32,
+        draws: &mut Sequence,
+    ) -> Option<(NodeId, Request)> {
+        if world.deployment().config.is_single() {
+            return Some((client, world.deployment().generate(generator, client, n, draws)));
+        }
+        Some((client, world.generate_rising(generator, client, n, draws)))
     }
 
     fn parse(&self, operation: &Operation) -> Result<Request, String> {

@@ -554,10 +554,14 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ),
     // Free play
     ("paxos.free-play.about", "Three acceptors choose one value. P1 begins by proposing Paris."),
-    ("paxos.free-play.try.1", "Use \"Propose a value\" for P2. Can it replace Paris?"),
-    ("paxos.free-play.try.2", "Use \"Crash\" on two acceptors and propose again. What changes after a \"Restart\" of one?"),
-    (
-        "paxos.free-play.try.3",
-        "Drag the time bar back to 0, turn on \"Deliver by hand\" and propose a value for P2. Can you get it chosen?",
-    ),
+    ("paxos.play.votes", "Votes needed"),
+    ("paxos.play.votes.0", "majority"),
+    ("paxos.play.votes.2", "two"),
+    ("paxos.play.mode", "Agree on"),
+    ("paxos.play.mode.0", "one value"),
+    ("paxos.play.mode.1", "a log"),
+    ("paxos.play.try.leader", "Set the leader to \"Down\". Which server starts the next ballot?"),
+    ("paxos.play.try.minority", "\"Cut off\" the leader and client 1. Which client can still write?"),
+    ("paxos.play.try.replace", "Let P2 propose a value. Can it replace one that is already chosen?"),
+    ("paxos.play.try.majority", "Set most servers to \"Down\". Can a ballot still succeed?"),
 ];

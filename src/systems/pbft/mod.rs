@@ -1,7 +1,10 @@
 //! PBFT: a key-value store whose replicas agree although some of them lie.
 
+mod board;
 #[allow(unreachable_pub, private_interfaces, private_bounds)] // The traits expose its types, which stay opaque.
 pub(crate) mod core;
+mod playground;
+mod service;
 mod views;
 mod written;
 
@@ -27,9 +30,18 @@ use crate::systems::byzantine::core::signature::Statement;
 use crate::systems::byzantine::deployment::{self, ProtocolAdapter, Replicas};
 use crate::systems::byzantine::{checks, show};
 use crate::systems::controls::Controls;
+use crate::systems::registry::Hooks;
 use crate::systems::replicated::requests;
+use crate::systems::service::Probe;
 use crate::systems::{Category, Entry, live, raft};
 use std::sync::OnceLock;
+
+pub(super) const HOOKS: Hooks = Hooks {
+    playground: Some(&playground::SETUP),
+    board: board::spec,
+    service: |run, at_us| Probe::judge(run, at_us, service::judge),
+    ..Hooks::NONE
+};
 
 /// This system's registry entry.
 pub static ENTRY: Entry = Entry {

@@ -452,10 +452,14 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ),
     // Free play
     ("pbft.free-play.about", "Four replicas agree on the order of requests. The clients send one now and then."),
-    ("pbft.free-play.try.1", "Use \"Crash\" on the primary, then \"Send a request\". Which replica takes over?"),
-    ("pbft.free-play.try.2", "Split the replicas in half with \"Partition\" and send a request. Can either side execute it?"),
-    (
-        "pbft.free-play.try.3",
-        "Under \"Choose a traitor\", pick \"Write the messages\" and send a request. Can you make the others disagree?",
-    ),
+    ("pbft.play.size", "Replicas"),
+    ("pbft.play.view_timeout_us", "Timeout"),
+    ("pbft.play.checkpoint_period", "Checkpoint every"),
+    ("pbft.play.try.primary", "Set the primary to \"Down\". Which replica orders the next request?"),
+    ("pbft.play.try.half", "\"Cut off\" half of the replicas. Can either side execute a request?"),
+    ("pbft.play.try.traitor", "\"Choose a traitor\". Can you make the other replicas disagree?"),
+    // What clients get
+    ("pbft.service.none-running", "No replica is running."),
+    ("pbft.service.few-running", "Only {n} of {all} {all|replica|replicas} {n|is|are} running. A quorum needs {needed}."),
+    ("pbft.service.few-reached", "{client} reaches {n} of {all} {all|replica|replicas}. A quorum needs {needed}."),
 ];

@@ -1,15 +1,19 @@
 //! Raft with its replicated key-value store, as the catalog offers it.
 
 mod actions;
+mod board;
 pub mod checks;
 mod controls;
 pub mod core;
 mod features;
 mod majorities;
 mod members;
+mod playground;
 mod remarks;
 mod requirements;
+pub(super) mod service;
 pub(super) mod show;
+mod split_vote;
 pub(super) mod stored;
 pub(super) mod tolerance;
 mod views;
@@ -43,10 +47,18 @@ use crate::systems::replicated::machine::{self, ApplyResult};
 use crate::systems::replicated::quorum::NodeSet;
 use crate::systems::replicated::requests::{self, VERBS};
 use crate::systems::replicated::text::{answer_text, op_text};
+use crate::systems::service::Probe;
 use crate::systems::{Category, Entry, live};
 use std::sync::{Arc, OnceLock};
 
-pub(super) const HOOKS: Hooks = Hooks { majorities: majorities::of, log_ends: majorities::log_ends::of, ..Hooks::NONE };
+pub(super) const HOOKS: Hooks = Hooks {
+    majorities: majorities::of,
+    log_ends: majorities::log_ends::of,
+    playground: Some(&playground::SETUP),
+    board: board::spec,
+    service: |run, at_us| Probe::judge(run, at_us, service::judge),
+    ..Hooks::NONE
+};
 
 /// Raft's entry in the list of systems.
 pub static ENTRY: Entry = Entry {
@@ -110,6 +122,16 @@ impl Deployment for Raft {
 
     fn generate(&self, generator: &Generator, client: NodeId, n: u32, draws: &mut Sequence) -> Request {
         Request::new(requests::generate(self.cluster, generator, client, n, draws))
+    }
+
+    fn take_turn(
+        world: &World<Self>,
+        generator: &Generator,
+        client: NodeId,
+        n: u32,
+        draws: &mut Sequence,
+    ) -> Option<(NodeId, Request)> {
+        Some((client, world.generate_rising(generator, client, n, draws)))
     }
 
     fn parse(&self, operation: &Operation) -> Result<Request, String> {

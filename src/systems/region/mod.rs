@@ -5,8 +5,10 @@ mod checks;
 mod controls;
 #[allow(private_interfaces)] // The traits expose its node and message types, which stay opaque.
 mod core;
+mod playground;
 mod requests;
 mod requirements;
+mod service;
 mod setup;
 mod show;
 #[cfg(test)]
@@ -34,15 +36,22 @@ use crate::node::{Message as _, TimerName};
 use crate::sim::links::Distances;
 use crate::sim::plan::{Cluster, Generator, Operation, Plan};
 use crate::sim::{Deployment, World};
+use crate::systems::registry::Hooks;
 use crate::systems::replicated::kv::KvResult;
 use crate::systems::replicated::text::answer_text;
 use crate::systems::router::core::config::Config as Routing;
 use crate::systems::router::core::message::Record as RoutingRecord;
+use crate::systems::service::Probe;
 use crate::systems::{DefaultValue, Entry, Number, VALUE, live, raft, router};
 use std::sync::{Arc, OnceLock};
 
 // Its settings name the router's places.
-pub(super) use crate::systems::router::HOOKS;
+pub(super) const HOOKS: Hooks = Hooks {
+    playground: Some(&playground::SETUP),
+    board: controls::board::spec,
+    service: |run, at_us| Probe::judge(run, at_us, service::judge),
+    ..crate::systems::router::HOOKS
+};
 
 /// This system's registry entry.
 pub static ENTRY: Entry = Entry {
@@ -69,6 +78,8 @@ const BEHAVIOUR: u32 = 2;
 #[derive(Clone, Debug)]
 pub struct GlobalTable {
     config: Arc<Config>,
+    /// The least generated value. Outside a playground it is above the small values that readers type.
+    first_value: u64,
 }
 
 impl Deployment for GlobalTable {
@@ -99,7 +110,17 @@ impl Deployment for GlobalTable {
     }
 
     fn generate(&self, generator: &Generator, client: NodeId, n: u32, draws: &mut Sequence) -> Request {
-        requests::generate(&self.config, generator, client, n, draws)
+        requests::generate(&self.config, self.first_value, generator, client, n, draws)
+    }
+
+    fn take_turn(
+        world: &World<Self>,
+        generator: &Generator,
+        client: NodeId,
+        n: u32,
+        draws: &mut Sequence,
+    ) -> Option<(NodeId, Request)> {
+        Some((client, world.generate_rising(generator, client, n, draws)))
     }
 
     fn parse(&self, operation: &Operation) -> Result<Request, String> {
@@ -122,7 +143,8 @@ impl System for GlobalTable {
     }
 
     fn deploy(plan: &Plan) -> Result<GlobalTable, OpenError> {
-        let table = GlobalTable { config: Arc::new(setup::config(plan)?) };
+        let first_value = if plan.is_playground() { 1 } else { 101 };
+        let table = GlobalTable { config: Arc::new(setup::config(plan)?), first_value };
         check_operations(plan, requests::VERBS, |operation| table.parse(operation))?;
         Ok(table)
     }

@@ -76,15 +76,21 @@ fn name(config: &Config, region: u8) -> &'static str {
 }
 
 /// Written values are unique, and counters have keys of their own if registers are in the mix.
-pub(super) fn generate(config: &Config, generator: &Generator, client: NodeId, n: u32, draws: &mut Sequence) -> Request {
+pub(super) fn generate(
+    config: &Config,
+    first_value: u64,
+    generator: &Generator,
+    client: NodeId,
+    n: u32,
+    draws: &mut Sequence,
+) -> Request {
     let is_counter = |verb: &str| matches!(verb, "add" | "sum");
     let verb = generator.verb(draws).unwrap_or("get");
     let has_registers = generator.mix.iter().any(|(verb, _)| !is_counter(verb));
     let first_key = if is_counter(verb) && has_registers { generator.keys } else { 0 };
     let key = Key(first_key.saturating_add(draws.range(0, generator.keys.saturating_sub(1).into()) as u32));
     let (users, at) = (config.routing.users.len() as u64, config.routing.users_at(client).unwrap_or(0) as u64);
-    // Above the small values that readers type.
-    let value = |n: u32| 101 + u64::from(n) * users + at;
+    let value = |n: u32| first_value + u64::from(n) * users + at;
     let args = match verb {
         "put" | "book" => vec![value(n)],
         "cas" => vec![n.checked_sub(1).map_or(ABSENT, value), value(n)],

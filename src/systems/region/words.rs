@@ -511,10 +511,19 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("region.view.card.latency", "A write takes {time}"),
     // Free play
     ("region.free-play.about", "All three regions accept writes. Ann writes x in Virginia, and Bob reads it in Ireland."),
-    ("region.free-play.try.1", "Write x with \"Send a request\". Is it acknowledged before Tokyo has it?"),
-    (
-        "region.free-play.try.2",
-        "Under \"Fail a region\", set Ireland to \"Cut off\". Let Ann and Bob \"book\" 14A. Who keeps it after \"Heal the network\"?",
-    ),
-    ("region.free-play.try.3", "With \"Skew a clock\", put Virginia 5 s ahead. Write x as Ann, then as Bob. Which write wins?"),
+    ("region.play.size", "Users"),
+    ("region.play.mode", "Write in"),
+    ("region.play.mode.0", "any"),
+    ("region.play.mode.1", "2 of 3"),
+    ("region.play.mode.2", "one"),
+    ("region.play.sessions", "Session guarantees"),
+    ("region.play.try.cut", "Set Ireland to \"Cut off\". Can Bob still write?"),
+    ("region.play.try.down", "Set Virginia to \"Down\". Where do Ann's requests go, and when?"),
+    ("region.play.try.heal", "\"Cut off\" a region, wait, then \"Repair everything\". Which write wins?"),
+    // What clients get
+    ("region.service.none-running", "No region is running."),
+    ("region.service.few-running", "Only {n} of {all} {all|region|regions} {n|is|are} running. A request needs {needed}."),
+    ("region.service.few-reached", "{client} reaches {n} of {all} {all|region|regions}. A request needs {needed}."),
+    ("region.service.stranded", "DNS has sent {client} to {region}, which cannot answer."),
+    ("region.service.read-only", "{region} accepts no writes while the writer changes."),
 ];

@@ -6,7 +6,9 @@ mod conditions;
 pub(crate) mod controls;
 pub mod core;
 pub mod failover;
+mod playground;
 mod requirements;
+mod service;
 pub(crate) mod setup;
 pub(crate) mod show;
 mod tolerance;
@@ -37,11 +39,15 @@ use crate::systems::router::core::places::{self, PLACES};
 use crate::systems::router::core::role::Role;
 use crate::systems::router::core::rules::MUTANTS;
 use crate::systems::router::show::{FIELDS, ROLES, checked, describe, describe_node, request_text, response_text};
+use crate::systems::service::Probe;
 use crate::systems::{DefaultValue, Entry, Number, live};
 use std::sync::{Arc, OnceLock};
 
 pub(super) const HOOKS: Hooks = Hooks {
     listed_choice: |word| Some(self::core::places::PLACES[usize::from(self::core::places::named(word)?)].name),
+    playground: Some(&playground::SETUP),
+    board: controls::board::spec,
+    service: |run, at_us| Probe::judge(run, at_us, service::judge),
     ..Hooks::NONE
 };
 

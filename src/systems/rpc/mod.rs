@@ -1,9 +1,12 @@
 //! The RPC system: clients that call one server, or a chain of tiers whose last server does the work.
 
+mod board;
 pub mod checks;
 pub mod core;
+mod playground;
 pub mod requests;
 mod requirements;
+mod service;
 mod show;
 mod tolerance;
 pub mod views;
@@ -23,6 +26,7 @@ use crate::node::{Message as _, TimerName};
 use crate::sim::plan::{Cluster, Generator, KEPT_BEHAVIOUR, Operation, Plan};
 use crate::sim::{Deployment, World};
 use crate::systems::controls::Controls;
+use crate::systems::registry::Hooks;
 use crate::systems::rpc::checks::{PROPERTIES, RpcChecks};
 use crate::systems::rpc::core::backoff::Backoff;
 use crate::systems::rpc::core::config::{Config, ConfigError, Work};
@@ -32,11 +36,19 @@ use crate::systems::rpc::core::queue::Order;
 use crate::systems::rpc::core::role::Role;
 use crate::systems::rpc::core::rules::{MUTANTS, Rules};
 use crate::systems::rpc::show::{FIELDS, ROLES, describe, describe_node, request_text, response_text};
+use crate::systems::service::Probe;
 use crate::systems::{DefaultValue, Entry, Number, live};
 use std::sync::{Arc, OnceLock};
 
 const AMOUNT: Number = Number { key: "rpc.ask.amount", usual: DefaultValue::Is(5) };
 const CALL: Number = Number { key: "rpc.ask.call", usual: DefaultValue::Is(1) };
+
+pub(super) const HOOKS: Hooks = Hooks {
+    playground: Some(&playground::SETUP),
+    board: board::spec,
+    service: |run, at_us| Probe::judge(run, at_us, service::judge),
+    ..Hooks::NONE
+};
 
 /// This system's registry entry.
 pub static ENTRY: Entry = Entry {

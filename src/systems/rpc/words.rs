@@ -37,6 +37,7 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("glossary.rpc.percentile", "p50, p95, p99: The latency that 50%, 95% or 99% of calls do not exceed."),
     // Roles and fields
     ("system.rpc", "RPC"),
+    ("system.rpc.playground", "Retries"),
     ("shelf.rpc", "Requests and retries"),
     ("shelf.rpc.question", "When does trying again make things worse?"),
     ("view.requests.name", "Requests"),
@@ -829,10 +830,12 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ),
     // Free play
     ("rpc.free-play.about", "A client charges an account twice. It retries a call that gets no reply."),
-    ("rpc.free-play.try.1", "Charge the account with \"Send a request\". Does the balance change before the client has a reply?"),
-    (
-        "rpc.free-play.try.2",
-        "Under \"Partition\", pick \"One-way\" to lose the replies of S1. Send a charge. How many times is it charged?",
-    ),
-    ("rpc.free-play.try.3", "Use \"Crash\" on S1, send a charge, then use \"Restart\". Does a retry get through?"),
+    ("rpc.play.size", "Clients"),
+    ("rpc.play.attempts", "Attempts"),
+    ("rpc.play.timeout_us", "Timeout"),
+    ("rpc.play.try.loss", "Raise \"Loss\". Does a lost reply ever cause a second charge?"),
+    ("rpc.play.try.down", "Set S1 to \"Down\" during a call. When does the client give up?"),
+    ("rpc.play.try.pause", "Keep S1 \"Paused\" until a call times out. Is the account still charged?"),
+    // What clients get
+    ("rpc.service.sample", "{n} of the last {all} {all|call|calls} succeeded."),
 ];

@@ -1,11 +1,14 @@
 //! Replicated key-value stores. The setting `mode` chooses a CP or an AP store; both have the same replicas, clients and requests.
 
+mod board;
 pub mod checks;
 mod continents;
 pub mod core;
 pub mod label;
+mod playground;
 mod requests;
 mod requirements;
+mod service;
 mod setup;
 mod show;
 mod tolerance;
@@ -38,6 +41,7 @@ use crate::sim::plan::{Cluster, Generator, KEPT_BEHAVIOUR, Operation, Plan};
 use crate::sim::{Deployment, World};
 use crate::systems::controls::Controls;
 use crate::systems::registry::Hooks;
+use crate::systems::service::Probe;
 use crate::systems::{Category, DefaultValue, Entry, Number, VALUE, live};
 use std::sync::{Arc, OnceLock};
 
@@ -76,7 +80,13 @@ pub static ENTRY: Entry = Entry {
     ..Entry::new("store", info, live::<Store>)
 };
 
-pub(super) const HOOKS: Hooks = Hooks { cluster: views::cluster::of, ..Hooks::NONE };
+pub(super) const HOOKS: Hooks = Hooks {
+    cluster: views::cluster::of,
+    playground: Some(&playground::SETUP),
+    board: board::spec,
+    service: |run, at_us| Probe::judge(run, at_us, service::judge),
+    ..Hooks::NONE
+};
 
 const QUORUM: Number = Number { key: "store.ask.quorum", usual: DefaultValue::Is(0) };
 const AMOUNT: Number = Number { key: "store.ask.amount", usual: DefaultValue::Is(1) };
@@ -90,6 +100,8 @@ pub const BEHAVIOUR: u32 = 2;
 pub struct Store {
     config: Arc<Config>,
     continents: bool,
+    /// The least generated value. Outside a playground it is above the small values that readers type.
+    first_value: u64,
 }
 
 impl Store {
@@ -131,7 +143,17 @@ impl Deployment for Store {
     }
 
     fn generate(&self, generator: &Generator, client: NodeId, n: u32, draws: &mut Sequence) -> Request {
-        requests::generate(&self.config, generator, client, n, draws)
+        requests::generate(&self.config, self.first_value, generator, client, n, draws)
+    }
+
+    fn take_turn(
+        world: &World<Self>,
+        generator: &Generator,
+        client: NodeId,
+        n: u32,
+        draws: &mut Sequence,
+    ) -> Option<(NodeId, Request)> {
+        Some((client, world.generate_rising(generator, client, n, draws)))
     }
 
     fn parse(&self, operation: &Operation) -> Result<Request, String> {
@@ -152,7 +174,9 @@ impl System for Store {
     }
 
     fn deploy(plan: &Plan) -> Result<Store, OpenError> {
-        let store = Store { config: Arc::new(setup::config(plan)?), continents: plan.setting("continents") == Some(1) };
+        let first_value = if plan.is_playground() { 1 } else { 101 };
+        let store =
+            Store { config: Arc::new(setup::config(plan)?), continents: plan.setting("continents") == Some(1), first_value };
         check_operations(plan, Op::VERBS, |operation| store.parse(operation))?;
         Ok(store)
     }

@@ -40,13 +40,19 @@ pub(super) fn parse(config: &Config, operation: &Operation) -> Result<Request, S
 }
 
 /// Written values are unique, and each data type in the mix has keys of its own.
-pub(super) fn generate(config: &Config, generator: &Generator, client: NodeId, n: u32, draws: &mut Sequence) -> Request {
+pub(super) fn generate(
+    config: &Config,
+    first_value: u64,
+    generator: &Generator,
+    client: NodeId,
+    n: u32,
+    draws: &mut Sequence,
+) -> Request {
     let verb = generator.verb(draws).unwrap_or("get");
     let in_mix = |kind: &u8| generator.mix.iter().any(|(verb, _)| data_type(verb) == *kind);
     let first_key = generator.keys.saturating_mul((0..data_type(verb)).filter(in_mix).count() as u32);
     let key = first_key.saturating_add(draws.range(0, generator.keys.saturating_sub(1).into()) as u32);
-    // Above the small values that readers type.
-    let unique = 101 + u64::from(n) * u64::from(config.clients) + u64::from(client.0.saturating_sub(config.replicas));
+    let unique = first_value + u64::from(n) * u64::from(config.clients) + u64::from(client.0.saturating_sub(config.replicas));
     let first = if data_type(verb) == 0 { unique } else { draws.range(1, SMALL_MAX) };
     Request { key, op: Op::new(verb, [first, unique]).unwrap_or(Op::Get), quorum: None, target: None }
 }

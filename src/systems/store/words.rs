@@ -504,10 +504,18 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("glossary.store.tombstone", "Tombstone: The marker that a delete leaves, so that old copies do not come back."),
     // Free play
     ("store.free-play.about", "Two stores get the same requests and faults. Client 1 writes x, and client 2 reads it."),
-    ("store.free-play.try.1", "Write x with \"Send a request\". Which store acknowledges it first?"),
-    (
-        "store.free-play.try.2",
-        "Cut off R1 with \"Partition\". Write x at R1, then at R2. Which value remains after \"Heal the network\"?",
-    ),
-    ("store.free-play.try.3", "Use \"Crash\" on R2 and R3, then write x again. Which store still accepts it?"),
+    ("store.play.size", "Replicas"),
+    ("store.play.w", "AP write quorum"),
+    ("store.play.conflicts", "AP keeps"),
+    ("store.play.conflicts.1", "the latest"),
+    ("store.play.conflicts.0", "siblings"),
+    ("store.play.try.cut", "\"Cut off\" R1 and client 1. Does either store accept its writes?"),
+    ("store.play.try.heal", "After a partition, \"Repair everything\". Which value remains?"),
+    ("store.play.try.down", "Set all replicas but R1 to \"Down\". Can either store still answer?"),
+    ("store.play.try.skew", "Set R1 to \"Skewed\". Does the newest write still win in AP?"),
+    // What clients get
+    ("store.service.none-running", "No replica is running."),
+    ("store.service.few-running", "Only {n} of {all} {all|replica|replicas} {n|is|are} running. A quorum needs {needed}."),
+    ("store.service.few-reached", "{client} reaches {n} of {all} {all|replica|replicas}. A quorum needs {needed}."),
+    ("store.service.no-reads", "Reads fail"),
 ];

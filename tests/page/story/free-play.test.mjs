@@ -11,7 +11,7 @@ const read = (page, member) => page.evaluate((member) => document.querySelector(
 
 async function propose(page) {
   await pressAction(page, "Propose a value…");
-  await button(page, "Propose").click();
+  await button(page.getByRole("dialog"), "Propose").click();
   await settled(page);
 }
 
@@ -24,7 +24,7 @@ test("free play starts by itself, plays after an action, and keeps its suggestio
   assert.match(await caption(page), /^P2 .* Paris is chosen\./);
   await page.waitForURL(/#v\d/);
   await page.reload();
-  await page.locator(".suggestions li").nth(2).waitFor();
+  await page.locator("netsplit-suggestion").waitFor();
   await visit.assertAccessible();
 });
 
@@ -68,12 +68,11 @@ test("the time bar of a long run keeps the reader's action in view", async (t) =
   assert.equal(await page.locator(".scrubber input").getAttribute("min"), "0");
 });
 
-test("a setting that rules out the opening requests drops them, and the suggestions", async (t) => {
+test("a setting that rules out the opening requests drops them", async (t) => {
   const { page } = await lab.visit(t, { path: "?tab=settings#clock", calm: true });
-  await page.locator(".suggestions").waitFor();
   await page.getByRole("spinbutton", { name: "Servers" }).fill("2");
   await page.keyboard.press("Enter");
-  await page.locator(".suggestions").waitFor({ state: "detached" });
+  await settled(page);
   assert.equal((await read(page, "plan")).cluster.servers, 2);
 });
 

@@ -116,7 +116,8 @@ impl Source<'_> {
     /// start, so that the picture keeps its form.
     fn episode_start_us(self) -> Option<u64> {
         let plan = self.world.plan();
-        if plan.cluster.clients > CLIENTS_MAX || plan.workload.generator.is_some() || plan.workload.operations.len() > CALLS_MAX {
+        let is_open_loop = plan.workload.generator.is_some() && !plan.is_closed_loop();
+        if plan.cluster.clients > CLIENTS_MAX || is_open_loop || plan.workload.operations.len() > CALLS_MAX {
             return None;
         }
         let operations = self.world.history().operations();

@@ -1,0 +1,189 @@
+//! The playground: a live cluster without a lesson, with the controls that start a new run.
+
+use super::Playback;
+use crate::scenario::{Compiled, free_play};
+use crate::sim::plan::{Cluster, KEPT_BEHAVIOUR, Plan};
+use crate::sim::resize::resized;
+use crate::systems::playground::{Control, Options, Setup, TRAFFIC, setting_value};
+use crate::systems::{self, playground_setup};
+use crate::timeline::Predicate;
+use crate::words::{self, Lang};
+use serde::Serialize;
+
+/// A playground's texts, and the controls that start a new run.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Playground"))]
+#[non_exhaustive]
+pub struct PlaygroundRow {
+    /// The system's id.
+    pub system: String,
+    /// The heading.
+    pub title: String,
+    /// A description that is true under all settings.
+    pub about: String,
+    /// The things to try under the present settings. The names of controls stand in quotation marks.
+    pub suggestions: Vec<&'static str>,
+    /// Size, traffic and settings.
+    pub controls: Vec<SetupControlRow>,
+}
+
+/// A control that starts a new run.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "SetupControl"))]
+#[non_exhaustive]
+pub struct SetupControlRow {
+    /// `size`, `traffic`, or one of the system's own.
+    pub id: &'static str,
+    /// Its name.
+    pub label: String,
+    /// The form that suits its options.
+    #[cfg_attr(test, ts(type = "'stepper' | 'choice' | 'slider'"))]
+    pub kind: &'static str,
+    /// The labels of its options, in order.
+    pub options: Vec<String>,
+    /// The index of the run's option, unless the run has another value.
+    pub chosen: Option<usize>,
+    /// The run's value in words.
+    pub value: String,
+}
+
+impl Playback {
+    /// Whether the run is a playground. The free play of a system with a playground counts as one.
+    pub(crate) fn is_playground(&self) -> bool {
+        self.scenario.is_none() && *self.has_playground_plan.get_or_init(|| is_playground_plan(&self.plans[0]))
+    }
+
+    /// Whether time goes on while no event is pending. Free play pauses then, and programs may wait for that.
+    pub(super) fn is_endless(&self) -> bool {
+        self.is_playground() && self.plans[0].is_playground()
+    }
+
+    /// The playground's texts and controls; `None` if the run is no playground.
+    pub fn playground(&self) -> Option<PlaygroundRow> {
+        let setup = self.playground_controls()?;
+        let plan = self.session.plan();
+        let lang = self.row_context().lang;
+        let built_in = free_play::playground(&plan.system)?.lesson;
+        let lesson = self.playground_texts.as_deref().unwrap_or(&built_in);
+        Some(PlaygroundRow {
+            title: words::scenario_text(lang, &lesson.id, "title").unwrap_or(&lesson.title).to_owned(),
+            about: words::scenario_text(lang, &lesson.id, "about").unwrap_or(&lesson.about).to_owned(),
+            suggestions: suggestions(lang, setup, &plan),
+            controls: setup.controls.iter().map(|control| control_row(lang, control, &plan)).collect(),
+            system: plan.system,
+        })
+    }
+
+    /// The playground's plan without the user's actions, in today's version; `None` if the run is no playground.
+    pub fn playground_plan(&self) -> Option<Plan> {
+        if !self.is_playground() {
+            return None;
+        }
+        let mut plan = Plan { interventions: Vec::new(), ..self.session.plan() };
+        plan.settings.retain(|setting| setting.name != KEPT_BEHAVIOUR);
+        if let Some(second) = &mut plan.second {
+            second.settings.retain(|setting| setting.name != KEPT_BEHAVIOUR);
+        }
+        Some(plan)
+    }
+
+    /// Like [`playground_plan`](Playback::playground_plan), with an option of one control; `None` if there is no such option.
+    pub fn playground_plan_with(&self, control: &str, option: usize) -> Option<Plan> {
+        let setup = self.playground_controls()?;
+        let control = setup.controls.iter().find(|known| known.id == control)?;
+        let value = *control.options.values().get(option)?;
+        let plan = self.playground_plan()?;
+        let usual = free_play::playground(&plan.system)?.plan;
+        let changed = setup.changed(plan.clone(), control, value, &usual);
+        let keeps_script = control.id != TRAFFIC.id && free_play::of_plan(&changed).is_some();
+        if plan.is_playground() || keeps_script {
+            return Some(changed);
+        }
+        Some(setup.changed(from_free_play(setup, &plan, &usual)?, control, value, &usual))
+    }
+
+    fn playground_controls(&self) -> Option<&'static Setup> {
+        if self.is_playground() { playground_setup(&self.plans[0].system) } else { None }
+    }
+}
+
+fn is_playground_plan(plan: &Plan) -> bool {
+    if playground_setup(&plan.system).is_none() {
+        return false;
+    }
+    // A free play without a script matches every plan without requests, even one with a schedule of faults.
+    plan.is_playground() || free_play::of_plan(plan).is_some_and(|free| free.plan.faults == plan.faults)
+}
+
+/// Whether a scenario is a playground to which no author has added a task.
+pub(super) fn is_only_playground(Compiled { plan, lesson }: &Compiled) -> bool {
+    let has_goal = lesson.goal != Predicate::Time { at_us: lesson.end_us };
+    plan.is_playground() && lesson.steps.is_empty() && lesson.challenge.is_none() && lesson.exercise.is_none() && !has_goal
+}
+
+/// The playground's `usual` plan, with the controls of a free play and the seed, settings and rules that the user has changed there.
+fn from_free_play(setup: &Setup, free: &Plan, usual: &Plan) -> Option<Plan> {
+    let original = free_play::of_plan(free)?.plan;
+    let mut plan = Plan { mutants: free.mutants.clone(), ..usual.clone() };
+    if free.seed != original.seed {
+        plan.seed = free.seed;
+    }
+    if free.cluster.clients != original.cluster.clients {
+        plan = resized(&plan, Cluster { clients: free.cluster.clients, ..plan.cluster });
+    }
+    for control in setup.controls {
+        plan = setup.changed(plan, control, control.value(free), usual);
+    }
+    for setting in &free.settings {
+        if setting.value != setting_value(&original, &setting.name) {
+            systems::playground::set(&mut plan, &setting.name, setting.value);
+        }
+    }
+    if free.second != original.second {
+        plan.second = free.second.clone();
+    }
+    Some(systems::sized(plan))
+}
+
+fn suggestions(lang: Lang, setup: &Setup, plan: &Plan) -> Vec<&'static str> {
+    let is_met = |(id, value): &(&str, i64)| setup.value(id, plan) == Some(*value);
+    let mut texts = Vec::new();
+    for (name, conditions) in setup.suggestions {
+        if conditions.iter().all(is_met) {
+            texts.extend(words::text(lang, &format!("{}.play.try.{name}", plan.system)));
+        }
+    }
+    if setup.value(TRAFFIC.id, plan).is_some_and(|traffic| traffic != 1) {
+        texts.extend(words::text(lang, "play.try.traffic"));
+    }
+    texts
+}
+
+fn control_row(lang: Lang, control: &Control, plan: &Plan) -> SetupControlRow {
+    let key = words::own_key(&plan.system, &format!("play.{}", control.id));
+    let values = control.options.values();
+    let value = control.value(plan);
+    SetupControlRow {
+        id: control.id,
+        label: words::word(lang, &key).to_owned(),
+        kind: match control.options {
+            Options::Counts(_) => "stepper",
+            Options::Durations(_) => "slider",
+            Options::Named(_) | Options::OffOn => "choice",
+        },
+        options: values.iter().map(|value| option_label(lang, &key, control.options, *value)).collect(),
+        chosen: values.iter().position(|known| *known == value),
+        value: option_label(lang, &key, control.options, value),
+    }
+}
+
+fn option_label(lang: Lang, control_key: &str, options: Options, value: i64) -> String {
+    let key = match options {
+        Options::Counts(_) => return value.to_string(),
+        Options::Durations(_) => return words::duration(lang, value.unsigned_abs()),
+        Options::OffOn => format!("play.switch.{value}"),
+        Options::Named(values) if values.contains(&value) => format!("{control_key}.{value}"),
+        Options::Named(_) => "play.other".to_owned(),
+    };
+    words::word(lang, &key).to_owned()
+}

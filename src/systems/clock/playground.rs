@@ -1,0 +1,50 @@
+//! The playground's controls and things to try.
+
+use crate::sim::plan::Plan;
+use crate::systems::playground::{Control, OTHER, Options, STEADY, Setup, TRAFFIC, Target, set, setting_value};
+
+pub(super) static SETUP: Setup = Setup {
+    system: "clock",
+    controls: &[
+        Control::size(&[2, 3, 4, 5, 6], Target::Servers { others: 0 }),
+        Control { target: Target::Custom { read: traffic, write: set_traffic }, ..TRAFFIC },
+        Control { id: "clock", options: Options::Named(&[0, 1, 2]), target: Target::Custom { read: clock, write: set_clock } },
+    ],
+    suggestions: &[
+        ("cut", &[STEADY]),
+        ("order", &[]),
+        ("send", &[("clock", 1)]),
+        ("pause", &[STEADY]),
+        ("skew", &[STEADY, ("clock", 2)]),
+    ],
+    adjust: |_| {},
+};
+
+/// The settings of the control's options.
+const CLOCKS: [&str; 3] = ["lamport", "vector", "hybrid"];
+/// The settings that replace those clocks.
+const OTHER_MODES: [&str; 5] = ["itc", "broadcast", "versions", "truetime", "sync"];
+
+/// There are no clients, so steady traffic means that the processes act by themselves.
+fn traffic(plan: &Plan) -> i64 {
+    i64::from(setting_value(plan, "every_us_max") > 0)
+}
+
+fn set_traffic(plan: &mut Plan, steady: i64) {
+    set(plan, "every_us_min", steady * 100_000);
+    set(plan, "every_us_max", steady * 400_000);
+}
+
+/// Of several clocks, the last one counts.
+fn clock(plan: &Plan) -> i64 {
+    CLOCKS.iter().rposition(|name| setting_value(plan, name) == 1).map_or(OTHER, |index| index as i64)
+}
+
+fn set_clock(plan: &mut Plan, chosen: i64) {
+    for (index, name) in (0..).zip(CLOCKS) {
+        set(plan, name, i64::from(index == chosen));
+    }
+    for name in OTHER_MODES {
+        set(plan, name, 0);
+    }
+}

@@ -1,0 +1,15 @@
+//! The playground's controls and things to try.
+
+use crate::systems::playground::{Control, Options, STEADY, Setup, TRAFFIC, Target};
+
+pub(super) static SETUP: Setup = Setup {
+    system: "commit",
+    controls: &[
+        Control::size(&[2, 3, 4, 5], Target::Servers { others: 1 }),
+        TRAFFIC,
+        Control::setting("ask_peers", Options::OffOn),
+        Control::setting("vote_timeout_us", Options::Durations(&[500_000, 1_000_000, 1_500_000, 2_000_000])),
+    ],
+    suggestions: &[("participant", &[]), ("coordinator", &[]), ("loss", &[STEADY])],
+    adjust: |_| {},
+};

@@ -1,0 +1,15 @@
+//! The playground's controls and things to try.
+
+use crate::systems::playground::{Control, Options, Setup, TRAFFIC, Target};
+
+pub(super) static SETUP: Setup = Setup {
+    system: "hotstuff",
+    controls: &[
+        Control::size(&[4, 5, 6, 7], Target::Servers { others: 0 }),
+        TRAFFIC,
+        Control::setting("view_timeout_us", Options::Durations(&[200_000, 300_000, 400_000, 600_000, 800_000])),
+        Control::setting("views_per_leader", Options::Counts(&[4, 6, 10, 20])),
+    ],
+    suggestions: &[("leader", &[]), ("half", &[]), ("traitor", &[])],
+    adjust: |_| {},
+};

@@ -1,0 +1,15 @@
+//! The playground's controls and things to try.
+
+use crate::systems::playground::{Control, Options, Setup, TRAFFIC, Target};
+
+pub(super) static SETUP: Setup = Setup {
+    system: "pbft",
+    controls: &[
+        Control::size(&[4, 5, 6, 7], Target::Servers { others: 0 }),
+        TRAFFIC,
+        Control::setting("view_timeout_us", Options::Durations(&[200_000, 300_000, 400_000, 600_000, 800_000])),
+        Control::setting("checkpoint_period", Options::Counts(&[2, 4, 8, 16])),
+    ],
+    suggestions: &[("primary", &[]), ("half", &[]), ("traitor", &[])],
+    adjust: |_| {},
+};

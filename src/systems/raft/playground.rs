@@ -1,0 +1,15 @@
+//! The playground's controls and things to try.
+
+use crate::systems::playground::{Control, Options, STEADY, Setup, TRAFFIC, Target};
+
+pub(super) static SETUP: Setup = Setup {
+    system: "raft",
+    controls: &[
+        Control::size(&[3, 4, 5, 6, 7, 8, 9], Target::Servers { others: 0 }),
+        TRAFFIC,
+        Control::setting("pre_vote", Options::OffOn),
+        Control::setting("check_quorum", Options::OffOn),
+    ],
+    suggestions: &[("leader", &[]), ("minority", &[STEADY]), ("majority", &[STEADY]), ("rejoin", &[]), ("loss", &[])],
+    adjust: |_| {},
+};

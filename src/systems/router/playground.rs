@@ -1,0 +1,31 @@
+//! The playground's controls and things to try.
+
+use crate::sim::plan::{Cluster, Plan};
+use crate::sim::resize::resized;
+use crate::systems::playground::{Control, Options, Setup, Target, set, setting_value};
+
+pub(super) static SETUP: Setup = Setup {
+    system: "router",
+    controls: &[
+        Control::size(&[2, 3, 4, 5, 6], Target::Custom { read: regions, write: set_regions }),
+        Control::setting(
+            "ttl_us",
+            Options::Durations(&[5_000_000, 10_000_000, 30_000_000, 60_000_000, 120_000_000, 300_000_000]),
+        ),
+        Control::setting("check_interval_us", Options::Named(&[10_000_000, 30_000_000])),
+        Control::setting("policy", Options::Named(&[0, 2, 3])),
+    ],
+    suggestions: &[("down", &[]), ("ttl", &[]), ("overload", &[]), ("back", &[])],
+    adjust: |_| {},
+};
+
+fn regions(plan: &Plan) -> i64 {
+    setting_value(plan, "regions")
+}
+
+/// Each region is a server, so the number of health checkers stays.
+fn set_regions(plan: &mut Plan, count: i64) {
+    let servers = (i64::from(plan.cluster.servers) - regions(plan) + count) as u16;
+    *plan = resized(plan, Cluster { servers, ..plan.cluster });
+    set(plan, "regions", count);
+}

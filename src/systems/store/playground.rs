@@ -1,0 +1,42 @@
+//! The playground's controls and things to try.
+
+use crate::base::RunSide;
+use crate::sim::plan::Plan;
+use crate::systems::playground::{Control, Options, STEADY, Setup, TRAFFIC, Target, set_in, setting_value};
+
+pub(super) static SETUP: Setup = Setup {
+    system: "store",
+    controls: &[
+        Control::size(&[3, 4, 5], Target::Servers { others: 0 }),
+        TRAFFIC,
+        Control {
+            id: "conflicts",
+            options: Options::Named(&[1, 0]),
+            target: Target::Custom {
+                read: |plan| of_ap(plan, "conflicts"),
+                write: |plan, rule| set_for_ap(plan, "conflicts", rule),
+            },
+        },
+        Control {
+            id: "w",
+            options: Options::Counts(&[1, 2, 3]),
+            target: Target::Custom { read: |plan| of_ap(plan, "w"), write: |plan, copies| set_for_ap(plan, "w", copies) },
+        },
+    ],
+    suggestions: &[("cut", &[]), ("heal", &[STEADY]), ("down", &[]), ("skew", &[STEADY, ("conflicts", 1)])],
+    adjust: |_| {},
+};
+
+/// Of two stores, the second is the AP store.
+fn of_ap(plan: &Plan, name: &str) -> i64 {
+    let run = if plan.other_system().is_none() { RunSide::Second } else { RunSide::First };
+    setting_value(&plan.alone(run), name)
+}
+
+fn set_for_ap(plan: &mut Plan, name: &str, value: i64) {
+    let is_one_system = plan.other_system().is_none();
+    match &mut plan.second {
+        Some(second) if is_one_system => set_in(&mut second.settings, name, value),
+        _ => set_in(&mut plan.settings, name, value),
+    }
+}

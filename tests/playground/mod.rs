@@ -1,0 +1,6 @@
+//! The playground: its traffic, its card, its board and its pictures.
+
+mod board;
+mod pictures;
+mod service;
+mod traffic;

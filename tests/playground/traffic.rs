@@ -1,0 +1,323 @@
+//! The playgrounds: their closed-loop traffic, their controls, and long play.
+
+use crate::support::cases::one_in;
+use netsplit::base::NodeId;
+use netsplit::base::time::{MS, SECOND};
+use netsplit::contract::inspect::OperationView;
+use netsplit::lab::playback::{Goals, Playback};
+use netsplit::scenario::{Compiled, file, library, verify, write};
+use netsplit::share::Link;
+use netsplit::sim::pair::SecondRun;
+use netsplit::sim::plan::{Action, Operation, Plan, Setting};
+use netsplit::systems::{SYSTEMS, open};
+use netsplit::timeline::{Config, Session};
+use netsplit::words::Lang;
+
+/// Client 1 of Raft's playground.
+const CLIENT: NodeId = NodeId(5);
+
+fn systems() -> impl Iterator<Item = &'static str> {
+    SYSTEMS.iter().filter(|entry| !entry.runs_programs()).map(|entry| entry.id)
+}
+
+fn scenario(system: &str) -> Compiled {
+    library::compiled(&format!("{system}/play")).expect(system).expect(system)
+}
+
+fn session(plan: Plan) -> Session {
+    Session::open(plan, Config::default(), open).expect("the plan opens")
+}
+
+fn playground(system: &str) -> Playback {
+    let scenario = scenario(system);
+    Playback::of_lesson(session(scenario.plan.clone()), Lang::En, scenario)
+}
+
+/// A plan without its scenario, as a saved run opens.
+fn opened(plan: Plan) -> Playback {
+    let pace = scenario(&plan.system).lesson.pace_us_per_ms;
+    Playback::new(session(plan), Lang::En, Goals::default(), pace as f64)
+}
+
+fn free_play(system: &str) -> Plan {
+    let text = std::fs::read_to_string(format!("{}/src/systems/{system}/free-play.toml", env!("CARGO_MANIFEST_DIR")));
+    file::read(system, &text.expect(system)).expect(system).1.plan
+}
+
+fn changed(lab: &Playback, control: &str, option: usize) -> Playback {
+    opened(lab.playground_plan_with(control, option).expect(control))
+}
+
+fn chosen(lab: &Playback) -> Vec<Option<usize>> {
+    lab.playground().expect("a playground").controls.iter().map(|control| control.chosen).collect()
+}
+
+fn wait(lab: &mut Playback, for_us: u64) {
+    lab.seek_time(lab.cursor().at_us + for_us);
+    lab.work(&mut |_| false);
+}
+
+/// Moves on by some seconds on screen.
+fn watch(lab: &mut Playback, seconds: u64) {
+    wait(lab, seconds * 1_000 * lab.cursor().speed as u64);
+}
+
+fn requests(lab: &Playback, client: NodeId) -> Vec<OperationView> {
+    lab.session().run().operations(usize::MAX).into_iter().filter(|operation| operation.client == client).collect()
+}
+
+fn restart(node: NodeId) -> Action {
+    Action::Restart { node, empty: false }
+}
+
+/// Each generated request of Raft's client comes a whole pause after all earlier ones have ended.
+fn assert_pauses(requests: &[OperationView]) {
+    let mut idle_since_us = 0;
+    for request in requests {
+        if request.request.starts_with("put") {
+            assert!(request.invoked_us.saturating_sub(idle_since_us) >= 300 * MS, "{request:?}");
+        }
+        idle_since_us = idle_since_us.max(request.returned_us.unwrap_or(u64::MAX));
+    }
+}
+
+#[test]
+fn every_system_has_a_playground_outside_the_course() {
+    assert_eq!(library::playgrounds().count(), systems().count());
+    for system in systems() {
+        let scenario = scenario(system);
+        assert!(verify(&scenario).expect(system).passed(), "{system}");
+        assert!(library::cards().iter().all(|card| card.id != scenario.lesson.id), "{system}");
+        let mut lab = playground(system);
+        assert_eq!((lab.story(), lab.changes()), (None, Vec::new()), "{system}");
+        assert!(chosen(&lab).len() <= 4 && !chosen(&lab).contains(&None), "{system}");
+    }
+}
+
+#[test]
+fn raft_opens_with_a_leader_and_the_lock_with_a_holder() {
+    for system in ["raft", "lock"] {
+        let mut lab = playground(system);
+        wait(&mut lab, scenario(system).lesson.start_us);
+        assert!(lab.time_bar().roles.iter().any(|role| role.to_us.is_none()), "{system}");
+    }
+}
+
+#[test]
+fn the_lock_is_held_most_of_the_time_in_both_designs() {
+    for design in 0..2 {
+        let mut lab = changed(&playground("lock"), "raft", design);
+        let end_us = 120 * SECOND;
+        wait(&mut lab, end_us);
+        let holders = lab.time_bar().roles.into_iter().filter(|role| role.labels[0].starts_with("client"));
+        let held_us: u64 = holders.map(|role| role.to_us.unwrap_or(end_us) - role.from_us).sum();
+        assert!(held_us > end_us / 10 * 6, "design {design}: {held_us}");
+    }
+}
+
+#[test]
+fn requests_do_not_pile_up_in_either_run_of_a_pair() {
+    let mut lab = opened(Plan { second: Some(SecondRun::default()), ..scenario("raft").plan });
+    wait(&mut lab, SECOND);
+    lab.act_all((0..5).map(NodeId).map(Action::Crash).collect()).expect("they crash");
+    wait(&mut lab, 5 * SECOND);
+    lab.act_all((0..5).map(NodeId).map(restart).collect()).expect("they restart");
+    wait(&mut lab, 3 * SECOND);
+    for run in lab.session().plan().runs() {
+        lab.session().set_focus(*run);
+        let requests = requests(&lab, CLIENT);
+        assert_pauses(&requests);
+        assert!(requests.iter().any(|request| request.invoked_us > 6 * SECOND && request.outcome == "ok"));
+    }
+}
+
+#[test]
+fn a_client_goes_on_after_a_crash_a_pause_and_the_readers_requests() {
+    let operation = Operation { verb: "get".into(), key: "x".into(), args: Vec::new(), target: None };
+    let read = Action::Request { client: CLIENT, operation };
+    let disturbances =
+        [[Action::Crash(CLIENT), restart(CLIENT)], [Action::Pause(CLIENT), Action::Resume(CLIENT)], [read.clone(), read]];
+    for [first, second] in disturbances {
+        // These times cover a whole cycle of request and pause.
+        for at_ms in (1_000..1_600).step_by(100) {
+            for between_us in [10 * MS, SECOND] {
+                let mut lab = playground("raft");
+                wait(&mut lab, at_ms * MS);
+                lab.act(first.clone()).expect("the first action");
+                wait(&mut lab, between_us);
+                lab.act(second.clone()).expect("the second action");
+                let before = requests(&lab, CLIENT).len();
+                wait(&mut lab, 2 * SECOND);
+                assert!(requests(&lab, CLIENT).len() >= before + 2, "{first:?} at {at_ms} ms");
+                assert_pauses(&requests(&lab, CLIENT));
+            }
+        }
+    }
+}
+
+#[test]
+fn undoing_a_clients_crash_gives_the_original_run() {
+    let mut lab = playground("raft");
+    wait(&mut lab, 3 * SECOND);
+    let original = lab.session().fingerprint();
+    lab.seek_time(SECOND);
+    lab.work(&mut |_| false);
+    assert!(lab.act(Action::Crash(CLIENT)).expect("it crashes").branched);
+    wait(&mut lab, 2 * SECOND);
+    lab.undo().expect("an action");
+    lab.work(&mut |_| false);
+    assert_eq!(lab.session().fingerprint(), original);
+}
+
+#[test]
+fn a_link_and_a_scenario_file_replay_a_changed_playground() {
+    let mut lab = changed(&playground("raft"), "size", 0);
+    wait(&mut lab, SECOND);
+    lab.act(Action::Crash(NodeId(0))).expect("it crashes");
+    wait(&mut lab, SECOND);
+    let link = Link::unpack(&lab.link(Some("raft/play")).pack().expect("it packs")).expect("it unpacks");
+    assert_eq!(link.scenario.as_deref(), Some("raft/play"));
+    let text = write::run(&link.plan, library::find("raft/play"), 2 * SECOND).expect("it can be written");
+    for plan in [link.plan, file::read("run.toml", &text).expect("it compiles").1.plan] {
+        let mut again = opened(plan);
+        wait(&mut again, 2 * SECOND);
+        assert_eq!(again.session().fingerprint(), lab.session().fingerprint());
+        assert_eq!(again.playground(), lab.playground());
+        assert_eq!(again.playground_plan().expect("a playground").interventions, []);
+    }
+}
+
+#[test]
+fn a_common_switch_is_0_or_1() {
+    let mut plan = scenario("raft").plan;
+    plan.settings.push(Setting { name: "closed_loop".into(), value: 2 });
+    assert_eq!(open(&plan).err().expect("a refusal").place, "settings.closed_loop");
+}
+
+#[test]
+fn written_values_count_the_requests_even_if_a_client_falls_behind() {
+    for system in ["raft", "lock", "store", "region", "commit", "paxos", "pbft"] {
+        let mut lab = playground(system);
+        let client = lab.session().run().cluster().client(0);
+        for action in [Action::Pause(client), Action::Resume(client)] {
+            watch(&mut lab, 20);
+            lab.act(action).expect(system);
+        }
+        watch(&mut lab, 40);
+        let operations = lab.session().run().operations(usize::MAX);
+        assert!(operations.len() > 3, "{system}");
+        for (number, OperationView { request, .. }) in (1..).zip(operations) {
+            assert!(request == "get x" || request.ends_with(&format!(" {number}")), "{system}, {number}: {request}");
+        }
+    }
+}
+
+#[test]
+fn a_file_with_the_setting_is_a_playground_with_its_own_title() {
+    let text = "system = 'raft'\ntitle = 'Week 3'\n[plan]\ncluster.servers = 3\nend = '1 s'\nsettings.playground = 1";
+    let (_, scenario) = file::read("week.toml", text).expect("it compiles");
+    let lab = Playback::of_lesson(session(scenario.plan.clone()), Lang::En, scenario);
+    assert_eq!(lab.playground().expect("a playground").title, "Week 3");
+}
+
+#[test]
+fn time_goes_on_while_every_node_is_down() {
+    for system in systems() {
+        let mut lab = playground(system);
+        watch(&mut lab, 1);
+        let nodes = lab.session().run().cluster().nodes() as u16;
+        lab.act_all((0..nodes).map(NodeId).map(Action::Crash).collect()).expect(system);
+        // This plays beyond the scenario's end.
+        lab.set_speed(1e6);
+        lab.set_playing(true);
+        for _ in 0..3 {
+            assert_eq!(lab.tick(100.0, &mut |_| false).paused_by, None, "{system}");
+        }
+        assert!(lab.cursor().at_us > 300 * SECOND, "{system}");
+    }
+}
+
+/// The combinations of all options of each choice with both ends of each stepper and slider.
+fn combinations(system: &str) -> Vec<Playback> {
+    let mut labs = vec![playground(system)];
+    for (index, control) in labs[0].playground().expect(system).controls.iter().enumerate() {
+        let last = control.options.len() - 1;
+        let options: Vec<usize> = if control.kind == "choice" { (0..=last).collect() } else { vec![0, last] };
+        for lab in std::mem::take(&mut labs) {
+            for &option in &options {
+                let next = changed(&lab, control.id, option);
+                let mut expected = chosen(&lab);
+                expected[index] = Some(option);
+                assert_eq!(chosen(&next), expected, "{system}");
+                labs.push(next);
+            }
+        }
+    }
+    labs
+}
+
+#[test]
+fn every_combination_of_controls_serves_its_clients() {
+    for system in systems() {
+        for mut lab in one_in(3, combinations(system)) {
+            let name = format!("{system} {:?}", chosen(&lab));
+            assert!(lab.playground().expect(&name).suggestions.len() >= 2, "{name}");
+            let has_generator = lab.session().plan().workload.generator.is_some();
+            watch(&mut lab, if has_generator { 60 } else { 5 });
+            assert!(lab.session().violated().is_empty(), "{name}");
+            let [ok, failed, unknown] = ["ok", "fail", "unknown"].map(|outcome| lab.session().run().operations_with(outcome));
+            assert_eq!(failed + unknown, 0, "{name}");
+            assert!(if has_generator { ok >= 3 } else { ok == 0 }, "{name}: {ok} requests succeeded");
+        }
+    }
+}
+
+#[test]
+fn free_play_keeps_its_plan_and_takes_every_option() {
+    for system in systems() {
+        let lab = opened(free_play(system));
+        assert_eq!(lab.playground_plan(), Some(free_play(system)));
+        for (index, control) in lab.playground().expect(system).controls.iter().enumerate() {
+            for option in 0..control.options.len() {
+                let mut expected = chosen(&lab);
+                expected[index] = Some(option);
+                assert_eq!(chosen(&changed(&lab, control.id, option)), expected, "{system}");
+            }
+        }
+    }
+}
+
+#[test]
+fn steady_traffic_in_free_play_keeps_the_readers_rules_and_settings() {
+    let mut plan = Plan { mutants: vec!["no_persist_vote".into()], ..free_play("raft") };
+    plan.settings.push(Setting { name: "heartbeat_us".into(), value: 40_000 });
+    let mut lab = changed(&opened(plan), "traffic", 1);
+    wait(&mut lab, 4 * SECOND);
+    assert!(requests(&lab, CLIENT).len() >= 4);
+    assert_eq!(lab.session().plan().mutants, ["no_persist_vote"]);
+    assert_eq!(lab.session().plan().setting("heartbeat_us"), Some(40_000));
+}
+
+#[test]
+fn a_lesson_is_no_playground_even_with_its_plan() {
+    let lesson = library::compiled("raft/leader-crash").expect("it exists").expect("it compiles").lesson;
+    let plan = scenario("raft").plan;
+    let mut lab = Playback::of_lesson(session(plan.clone()), Lang::En, Compiled { plan, lesson });
+    assert!(lab.story().is_some());
+    assert_eq!((lab.playground(), lab.playground_plan()), (None, None));
+}
+
+/// The router's hour has millions of events, so only the benchmark plays it.
+#[test]
+fn a_playground_is_still_busy_and_small_after_an_hour() {
+    for system in one_in(3, ["raft", "lock", "clock"]) {
+        let mut lab = playground(system);
+        watch(&mut lab, 3_600);
+        let before = (lab.cursor().event, lab.session().run().operations_with("ok"));
+        watch(&mut lab, 30);
+        assert!(lab.cursor().event > before.0 && lab.session().violated().is_empty(), "{system}");
+        assert!(system == "clock" || lab.session().run().operations_with("ok") > before.1, "{system}");
+        let memory = lab.session().memory();
+        assert!(memory.trace + memory.checkpoints < 25 << 20, "{system}: {memory:?}");
+    }
+}
