@@ -1,5 +1,6 @@
 //! The tree of branches.
 
+use super::outages::ServiceLog;
 use super::player::{Player, Stepped};
 use super::spans::Spans;
 use super::steps::{Findings, Judge, Point, StepAction, Steps};
@@ -122,6 +123,8 @@ pub(super) struct Branch {
     pub(super) trace: Trace,
     /// By run.
     pub(super) spans: [Spans; 2],
+    /// By run.
+    pub(super) service: [ServiceLog; 2],
     checkpoints: Vec<Checkpoint>,
     /// The fingerprint at each multiple of [`FINGERPRINT_GAP`] after `from`.
     fingerprints: Vec<Fingerprint>,
@@ -176,6 +179,7 @@ pub(super) struct Tree {
     pub(super) branches: Vec<Branch>,
     pub(super) kinds: Kinds,
     pub(super) reading: Reading,
+    pub(super) records_service: bool,
     pub(super) gap: u64,
     checkpoint_budget: usize,
     checkpoint_bytes: usize,
@@ -194,6 +198,7 @@ impl Tree {
             branches: Vec::new(),
             kinds: Kinds::default(),
             reading,
+            records_service: false,
             gap: gap.clamp(1, 1 << 40).next_power_of_two(),
             checkpoint_budget,
             checkpoint_bytes: 0,
@@ -212,6 +217,7 @@ impl Tree {
             missed: Vec::new(),
             trace: Trace::new(base),
             spans: Default::default(),
+            service: Default::default(),
             checkpoints: Vec::new(),
             fingerprints: Vec::new(),
             end_us: start.moment().at_us,
@@ -254,6 +260,7 @@ impl Tree {
             script,
             trace: Trace::new(from),
             spans: old.spans.each_ref().map(|spans| spans.before(from)),
+            service: old.service.each_ref().map(|log| log.before(from)),
             checkpoints: Vec::new(),
             fingerprints: Vec::new(),
             end_us: player.moment().at_us,
@@ -410,11 +417,21 @@ impl Tree {
                 branch.trace.promote();
             }
             self.record_violations(id, player, event);
+            if self.records_service {
+                self.record_service(id, player, event);
+            }
         }
         if let Some(judging) = self.judging.iter_mut().find(|judging| judging.branch == id) {
             judging.position = position;
         }
         self.judge_steps(id, player);
+    }
+
+    fn record_service(&mut self, id: BranchId, player: &Player, event: &Event) {
+        let branch = self.branch_mut(id);
+        let which = event.id.which();
+        let role_changes = branch.spans[which.index()].edge_count();
+        branch.service[which.index()].record(part(player.run(), which), event, player.position() - 1, role_changes);
     }
 
     /// Marks the event just executed if properties were violated in it.

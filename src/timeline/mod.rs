@@ -19,6 +19,7 @@ pub mod causal_graph;
 pub mod compare;
 pub mod cone;
 pub(crate) mod moving;
+pub(crate) mod outages;
 pub mod player;
 pub mod predicate;
 pub mod replay;

@@ -71,6 +71,11 @@ impl Spans {
         &self.all
     }
 
+    /// The number of starts and ends so far.
+    pub(super) fn edge_count(&self) -> usize {
+        2 * self.all.len() - self.open.len()
+    }
+
     /// The spans of a fork that shares the first `position` events.
     pub(super) fn before(&self, position: u64) -> Spans {
         let shared = self.all.iter().take_while(|span| span.from.position < position);

@@ -58,7 +58,7 @@ impl Lab {
 }
 
 impl OpenLab {
-    fn which(&self, read: Arguments, name: &JsValue, place: &str) -> Fallible<RunSide> {
+    pub(super) fn which(&self, read: Arguments, name: &JsValue, place: &str) -> Fallible<RunSide> {
         let choices = [("first", RunSide::First), ("second", RunSide::Second)];
         read.choice(name, place, &choices[..=usize::from(self.playback.is_pair())])
     }

@@ -171,6 +171,7 @@ fn every_row_of_an_eventful_run_fits_its_declared_type() {
     seen.all("Fate", &fates);
     seen.all("EntryRow", &lab.log(NodeId(0), 0, u64::MAX));
     seen.all("EventRow", &lab.events(0..u64::MAX));
+    seen.check("Service", &lab.service(lab.focus()));
     seen.check("TimeBar", &lab.time_bar());
     seen.check("Searched", &netsplit::lab::failure::SearchRow::default());
     seen.all("Mark", &lab.marks());

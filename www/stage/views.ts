@@ -10,13 +10,10 @@ import { verdictIcon } from "../ui/icons.ts";
 import { t } from "../ui/language.ts";
 import { Part } from "../ui/part.ts";
 
-/** The text of the properties chip. */
+/** The text of the properties chip. A dead cluster violates no check either, so the words do not say that all is well. */
 function summary(failed: number, passed: number, unknown: number) {
   if (failed > 0) return t("{n} of {all} {all|check|checks} failed", { n: failed, all: failed + passed + unknown });
-  if (unknown === 0 && passed > 1) return t("All {n} checks pass", { n: passed });
-  return [passed > 0 && t("{n} {n|check passes|checks pass}", { n: passed }), unknown > 0 && t("{n} unknown", { n: unknown })]
-    .filter(Boolean)
-    .join(", ");
+  return [passed > 0 && t("No check violated"), unknown > 0 && t("{n} unknown", { n: unknown })].filter(Boolean).join(", ");
 }
 
 const runWith = (runs: RunSummary[], figure: string) =>
@@ -38,7 +35,7 @@ function areIncidental(lab: Lab, verdicts: VerdictRow[]) {
   return verdicts.every(({ property, status }) => status !== "violated" || incidental.includes(property));
 }
 
-/** Replaces "All checks pass" above stale reads, which a run may have without breaking its promise. */
+/** Replaces "No check violated" above stale reads, which a run may have without breaking its promise. */
 function promise(runs: RunSummary[]) {
   const harmed = runWith(runs, "stale-reads");
   if (!harmed) return null;
@@ -130,7 +127,7 @@ class Views extends Part {
     const [violated, unknown, holds] = [many("violated"), many("unknown"), many("holds")];
     const runs = violated === 0 && holds > 0 ? lab.summaries() : [];
     const own = outcome(lab, runs);
-    const checks = promise(runs) ?? summary(violated, holds, unknown);
+    const checks = (!this.app.run.playground && promise(runs)) || summary(violated, holds, unknown);
     const worst = violated > 0 ? "violated" : holds > 0 ? "holds" : "unknown";
     const shown = own?.harm ? "violated" : own?.isExplained ? "holds" : worst;
     const most = { violated, holds, unknown }[shown];
@@ -140,12 +137,14 @@ class Views extends Part {
     // A harmless outcome cannot name a red chip.
     const verdict = shown === "violated" && !own?.harm ? undefined : own?.verdict;
     const count = verdict && violated > 0 && shown === "violated" && h("small", null, " ", checks);
-    const isNew = redraw(this.#chip, [shown, verdict, checks, isHidden], () => [
-      verdictIcon(shown),
+    // In a playground, a tick would seem to say that the service works.
+    const isPlain = shown === "holds" && Boolean(this.app.run.playground);
+    const isNew = redraw(this.#chip, [shown, verdict, checks, isHidden, isPlain, most], () => [
+      !isPlain && verdictIcon(shown),
       h("span", { class: "hidden" }, `${t("Properties")}: `),
       h("span", { class: "chip-words" }, verdict ?? checks, count),
       // The short form for narrow screens.
-      most > 0 && h("span", { class: "chip-count", "aria-hidden": "true" }, String(most)),
+      most > 0 && h("span", { class: "chip-count", "aria-hidden": "true" }, isPlain ? t("Checks") : String(most)),
     ]);
     this.#chip.classList.toggle("violated", shown === "violated");
     this.#chip.hidden = isHidden;

@@ -22,7 +22,7 @@ type Piece = Extent & { lane: number; lanes: number };
 /** A vertical range in pixels. */
 type Strip = { top: number; height: number };
 /** The visible time range in microseconds, and the position of a time. */
-type Scale = { from: number; to: number; x: (us: number) => number };
+export type Scale = { from: number; to: number; x: (us: number) => number };
 
 const TOP = 18;
 const HEIGHT = 14;

@@ -11,6 +11,7 @@ import { h, redraw, s, setText } from "../ui/dom.ts";
 import { t } from "../ui/language.ts";
 import { Part } from "../ui/part.ts";
 import { time } from "../ui/words.ts";
+import { drawOutages } from "./outages.ts";
 import { shape, timeMarks, track } from "./track.ts";
 import { timeScale, timeWindow } from "./window.ts";
 
@@ -162,7 +163,11 @@ class Zoom extends Part {
     const hasCurve = Boolean(bar.overlay?.curve_label);
     this.#scrubber.classList.toggle("with-curve", hasCurve);
     const lift = hasCurve ? Number.parseFloat(getComputedStyle(this.#scrubber).getPropertyValue("--lift")) || 0 : 0;
-    redraw(this.#marks, [width, to, scale, bar, lift, flags], () => track(bar, scale, width, lift, flags));
+    const outages = lab.outages(Math.max(0, Math.floor(from)), Math.ceil(scale.to));
+    redraw(this.#marks, [width, to, scale, bar, lift, flags, outages], () => [
+      track(bar, scale, width, lift, flags),
+      drawOutages(outages, scale, width),
+    ]);
     sliders?.draw(this.#marks);
     // Each shape has the hue of its first mark on the track.
     const met = timeMarks(this.app.run).flatMap(([name, label]) => {

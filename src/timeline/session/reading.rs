@@ -7,6 +7,7 @@ use crate::contract::run::Run;
 use crate::sim::plan::Intervention;
 use crate::sim::trace::{Event, NoTrace};
 use crate::timeline::branch::BranchId;
+use crate::timeline::outages::ServiceChange;
 use crate::timeline::player::{Player, Stepped};
 use crate::timeline::spans::Span;
 use crate::timeline::steps::Point;
@@ -205,6 +206,16 @@ impl Session {
 
     pub(crate) fn spans_of(&self, which: RunSide) -> &[Span] {
         self.tree.branch(self.here.branch).spans[which.index()].all()
+    }
+
+    /// Sets whether new events record the state of the service, which takes time.
+    pub(crate) fn record_service(&mut self, on: bool) {
+        self.tree.records_service = on;
+    }
+
+    /// The recorded states of a run's service on the current branch. The last ones may lie after the played time.
+    pub(crate) fn service_changes(&self, which: RunSide) -> &[ServiceChange] {
+        self.tree.branch(self.here.branch).service[which.index()].changes()
     }
 
     /// The properties violated on the current branch, each with the index of the violating event.

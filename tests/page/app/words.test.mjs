@@ -64,7 +64,6 @@ for (const file of await readdir(WORDS)) {
 test("a count that can be one has a singular", async () => {
   const neverOne = [
     "None of the {all} checks failed.",
-    "All {n} checks pass",
     "The shortest chain has {messages} {messages|message|messages} and {events} events.",
     "{n} so far, {read} of {all} events",
   ];

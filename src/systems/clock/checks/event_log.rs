@@ -33,6 +33,17 @@ pub(crate) struct LogEntry {
     pub(crate) previous: Option<usize>,
     /// The index of the entry that sent the message which this entry is about.
     pub(crate) source: Option<usize>,
+    /// By process, the events in this one's causal past. Only the events of processes have it.
+    heard: Arc<[Heard]>,
+}
+
+/// The events of one process that lie in a causal past.
+#[derive(Clone, Copy, Debug, Default)]
+pub(crate) struct Heard {
+    /// Their number, counted across restarts.
+    pub(crate) events: u64,
+    /// The time of the latest one.
+    pub(crate) at_us: u64,
 }
 
 /// The kind of an entry.
@@ -68,6 +79,10 @@ pub(crate) enum Subject {
 struct Server {
     started: Option<EventId>,
     last: Option<usize>,
+    /// The causal past of a process's latest event.
+    heard: Arc<[Heard]>,
+    /// A process's own events, which a restart does not undo.
+    own: Heard,
     /// The number of its events, deliveries or changes of objects.
     count: u64,
     waiting: usize,
@@ -101,6 +116,12 @@ impl EventLog {
     /// The entries from an index onward, with their indexes.
     pub(crate) fn since(&self, first: usize) -> impl DoubleEndedIterator<Item = (usize, &LogEntry)> {
         (first.max(self.first)..self.indexes().end).filter_map(|index| Some((index, self.get(index)?)))
+    }
+
+    /// The events of `source` that a process knows of.
+    pub(crate) fn heard(&self, node: NodeId, source: NodeId) -> Heard {
+        let server = &self.servers[node.index()];
+        if node == source { server.own } else { server.heard.get(source.index()).copied().unwrap_or_default() }
     }
 
     /// The index of the latest entry that meets a condition.
@@ -146,7 +167,8 @@ impl EventLog {
         }
         let index = self.indexes().end;
         let previous = self.servers[node.index()].last.replace(index);
-        self.newer.push(LogEntry { event: event.id, at_us: event.at_us, node, activity, subject, previous, source });
+        let heard = self.servers[node.index()].heard.clone();
+        self.newer.push(LogEntry { event: event.id, at_us: event.at_us, node, activity, subject, previous, source, heard });
     }
 
     fn is_from_server(&self, event: &Event) -> bool {
@@ -156,7 +178,7 @@ impl EventLog {
     fn process(&mut self, event: &Event, node: NodeId, process: &Process) {
         let server = &mut self.servers[node.index()];
         if event.kind == EventKind::Started {
-            *server = Server { started: Some(event.id), ..Server::default() };
+            *server = Server { started: Some(event.id), own: server.own, ..Server::default() };
         }
         if std::mem::replace(&mut server.count, process.events()) == process.events() {
             return;
@@ -166,7 +188,21 @@ impl EventLog {
             false => (if process.is_last_event_local() { Activity::Local } else { Activity::Send }, None),
         };
         let subject = Subject::Event { actor: process.actor(), n: process.events(), stamp: process.last_stamp() };
+        self.learn(event, node, source);
         self.push(event, node, activity, subject, source);
+    }
+
+    /// Adds an event to its process's causal past, with the past of the entry whose message it receives.
+    fn learn(&mut self, event: &Event, node: NodeId, source: Option<usize>) {
+        let own = &mut self.servers[node.index()].own;
+        *own = Heard { events: own.events + 1, at_us: event.at_us };
+        let told = source.and_then(|index| self.get(index)).map_or(&[][..], |entry| &entry.heard[..]);
+        let newest = |peer: usize| {
+            let known = self.heard(node, NodeId(peer as u16));
+            told.get(peer).copied().filter(|told| told.events > known.events).unwrap_or(known)
+        };
+        let heard = (0..self.servers.len()).map(newest).collect();
+        self.servers[node.index()].heard = heard;
     }
 
     /// The sender's last event before a message left. Sending a join request is not an event itself.

@@ -1,0 +1,93 @@
+//! What clients get at the cursor, and the outages of a playground, in words.
+
+use super::Playback;
+use crate::base::RunSide;
+use crate::systems;
+use crate::systems::service::ServiceState;
+use crate::timeline::outages::ServiceChange;
+use crate::view::rows::RowContext;
+use crate::words;
+use serde::Serialize;
+
+/// The most outages that one call returns. A time bar has no room for more.
+const OUTAGES_MAX: usize = 300;
+
+/// What the clients of one run get at the cursor.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Service"))]
+#[non_exhaustive]
+pub struct ServiceRow {
+    /// Whether the service works.
+    pub state: ServiceState,
+    /// One line that stands alone. In a pair, it starts with the run's name.
+    pub headline: String,
+    /// The cause, in full sentences.
+    pub reason: String,
+    /// Whether this is an outage of a system that has users.
+    pub harm: bool,
+}
+
+/// A period in which the service is `partial` or `down`.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Outage"))]
+#[non_exhaustive]
+pub struct OutageRow {
+    /// Virtual time of the start.
+    pub from_us: u64,
+    /// Virtual time of the end; `None` if the outage lasts at the end of the branch.
+    pub to_us: Option<u64>,
+    /// The state throughout the period.
+    pub state: ServiceState,
+    /// Whether the system has users.
+    pub harm: bool,
+    /// Alternative labels with the outage's length, longest first.
+    pub labels: Vec<String>,
+}
+
+impl Playback {
+    /// What the clients of a run get at the cursor; `None` for a system that is not built in.
+    pub fn service(&self, which: RunSide) -> Option<ServiceRow> {
+        let RowContext { lang, names } = self.context_of(which);
+        let service = systems::service_at(self.session.part(which), self.session.cursor().moment.at_us)?;
+        let sentences: Vec<String> = service.reason.iter().map(|sentence| sentence.text(*lang, names)).collect();
+        Some(ServiceRow {
+            state: service.state,
+            headline: self.with_run_name(which, service.headline.text(*lang, names)),
+            reason: sentences.join(" "),
+            harm: service.has_users && service.state.is_outage(),
+        })
+    }
+
+    /// The latest outages of a run on this branch that overlap these times, oldest first. Only a playground records them.
+    pub fn outages(&self, which: RunSide, from_us: u64, to_us: u64) -> Vec<OutageRow> {
+        let cursor = self.session.cursor();
+        let end_us = cursor.end_us.max(cursor.moment.at_us);
+        let changes = self.session.service_changes(which);
+        let begun = changes.partition_point(|change| change.at_us <= to_us.min(end_us));
+        let mut outages = Vec::new();
+        for (n, change) in changes[..begun].iter().enumerate().rev() {
+            let until_us = changes.get(n + 1).map(|next| next.at_us).filter(|at_us| *at_us <= end_us);
+            if outages.len() == OUTAGES_MAX || until_us.is_some_and(|until_us| until_us <= from_us) {
+                break;
+            }
+            if change.state.is_outage() && until_us != Some(change.at_us) {
+                outages.push(self.outage_row(which, change, until_us, end_us));
+            }
+        }
+        outages.reverse();
+        outages
+    }
+
+    fn outage_row(&self, which: RunSide, start: &ServiceChange, to_us: Option<u64>, end_us: u64) -> OutageRow {
+        let RowContext { lang, names } = *self.context_of(which);
+        let time = words::duration(lang, to_us.unwrap_or(end_us) - start.at_us);
+        let what = words::format(lang, &words::own_key(names.system, start.label), &[]);
+        let key = if to_us.is_some() { "service.outage.ended" } else { "service.outage.lasting" };
+        let label = self.with_run_name(which, words::format(lang, key, &[("what", &what), ("time", &time)]));
+        OutageRow { from_us: start.at_us, to_us, state: start.state, harm: start.has_users, labels: vec![label, time] }
+    }
+
+    fn with_run_name(&self, which: RunSide, text: String) -> String {
+        if self.is_pair() { format!("{}: {text}", self.run_name(which)) } else { text }
+    }
+}

@@ -1,0 +1,231 @@
+//! Who holds the lock, and whether the others can get it. Waiting for a rightful holder is no outage, even if that one is paused.
+
+use super::Locks;
+use super::checks::leases::Belief;
+use super::core::config::Variant;
+use super::core::consensus::replica::Replica;
+use super::core::message::{Message, Token};
+use super::core::node::LockNode;
+use super::core::role::Role;
+use super::core::session::{Phase, Session};
+use crate::base::{NodeId, sorted};
+use crate::contract::system::CheckedWorld;
+use crate::sim::World;
+use crate::systems::raft::service::Leadership;
+use crate::systems::service::{Expectation, Phrase, Probe, Quorum, Route, Service, ServiceState};
+
+pub(super) fn judge(probe: &Probe<'_>, live: &CheckedWorld<Locks>) -> Service {
+    let locking = Locking::of(probe, live);
+    if let Some(service) = locking.double_hold() {
+        return service;
+    }
+    let config = live.world().deployment().config();
+    let held_until_us = live.checks().leases().beliefs().map(|belief| belief.until_us).max();
+    let expectation = Expectation {
+        excused_until_us: held_until_us.unwrap_or(0),
+        ..Expectation::within(probe, 16, 3 * config.retry_us_max + config.consensus.lock_delay_us)
+    };
+    let mut service = expectation.judge(probe, locking.shortage(), &|client| locking.obstacle(client));
+    // The keys of the lock nodes count too.
+    service.watched = 0..usize::MAX;
+    if service.state == ServiceState::Down && !probe.runs(config.resource()) {
+        service.headline = Phrase::new("lock.service.no-storage");
+        service.label = "lock.service.outage.no-storage";
+    }
+    match locking.holds.first() {
+        Some(hold) if service.state.is_outage() => {
+            if service.state == ServiceState::Partial && probe.runs(hold.client) && locking.obstacle(hold.client).is_some() {
+                service.headline = Phrase::new("lock.service.holder-cut-off");
+            }
+            service.reason.push(Phrase::new("lock.service.still-held").node("client", hold.client));
+        }
+        Some(hold) => return locking.held(hold),
+        None if service.state.is_outage() => {}
+        None => {
+            service.headline = Phrase::new("lock.service.free");
+            if let Some(interest) = locking.interest() {
+                service.reason = vec![interest];
+                service.reason.extend(probe.stoppage(&probe.clients()));
+            }
+        }
+    }
+    service
+}
+
+/// The locks of a run at one moment.
+struct Locking<'a> {
+    probe: &'a Probe<'a>,
+    world: &'a World<Locks>,
+    /// The locks that clients believe they hold, oldest first.
+    holds: Vec<&'a Belief>,
+    quorum: Quorum,
+    /// `None` for Redlock.
+    leadership: Option<Leadership<'a>>,
+}
+
+impl<'a> Locking<'a> {
+    fn of(probe: &'a Probe<'a>, live: &'a CheckedWorld<Locks>) -> Locking<'a> {
+        let world = live.world();
+        let config = world.deployment().config();
+        let members: Vec<NodeId> = (0..config.nodes()).map(NodeId).collect();
+        let servers = members.iter().filter_map(|node| replica(world, *node)).map(Replica::raft).collect();
+        Locking {
+            probe,
+            world,
+            holds: live.checks().leases().beliefs().filter(|belief| !probe.has_passed(belief.until_us)).collect(),
+            quorum: Quorum { members, needed: config.rules.quorum(config.nodes()) as usize, route: Route::Direct },
+            leadership: (config.variant == Variant::Raft).then(|| Leadership::of(probe, servers)),
+        }
+    }
+
+    fn sessions(&self, client: NodeId) -> &[Session] {
+        match self.world.core(client).holder() {
+            Some(holder) if !self.probe.is_down(client) => holder.sessions,
+            _ => &[],
+        }
+    }
+
+    fn holders_of(&self, key: u32) -> Vec<NodeId> {
+        let mut holders: Vec<NodeId> = self.holds.iter().filter(|hold| hold.key == key).map(|hold| hold.client).collect();
+        sorted::sort_by(&mut holders, Ord::cmp);
+        holders
+    }
+
+    fn double_hold(&self) -> Option<Service> {
+        let permits = self.world.deployment().config().consensus.permits as usize;
+        let exclusive = self.holds.iter().filter(|hold| !hold.shared);
+        let holders = exclusive.map(|hold| self.holders_of(hold.key)).find(|holders| holders.len() > permits)?;
+        let headline = Phrase::new("lock.service.holders").nodes(&holders);
+        let reason = Phrase::new("lock.service.double").nodes(&holders).number("permits", permits as u64);
+        Some(Service { label: "lock.service.outage.double", ..Service::new(ServiceState::Down, headline, reason) })
+    }
+
+    fn held(&self, hold: &Belief) -> Service {
+        let holders = self.holders_of(hold.key);
+        if holders.len() > 1 {
+            let headline = Phrase::new("lock.service.holders").nodes(&holders);
+            return Service::new(ServiceState::Up, headline, Phrase::new("lock.service.shared").nodes(&holders));
+        }
+        let reason = if self.probe.is_paused(hold.client) {
+            Phrase::new("lock.service.holder-paused")
+        } else if self.leadership.is_some() {
+            Phrase::new("lock.service.lease")
+        } else {
+            let keys = self.quorum.members.iter().filter(|node| self.has_key(**node, hold)).count();
+            let key = if keys < self.quorum.needed { "lock.service.few-keys" } else { "lock.service.keys" };
+            Phrase::new(key).share(keys, self.quorum.members.len())
+        };
+        let headline = Phrase::new("lock.service.holder").node("client", hold.client);
+        Service::new(ServiceState::Up, headline, reason.time(hold.until_us - self.probe.now_us))
+    }
+
+    fn lock_node(&self, node: NodeId) -> Option<&LockNode> {
+        match self.world.core(node) {
+            Role::Node(lock) if !self.probe.is_down(node) => Some(lock),
+            _ => None,
+        }
+    }
+
+    fn has_key(&self, node: NodeId, hold: &Belief) -> bool {
+        let entry = self.lock_node(node).and_then(|lock| lock.entry(hold.key, self.probe.local_time(node)));
+        entry.is_some_and(|entry| entry.token == hold.token)
+    }
+
+    /// Names the clients that ask for a free lock, or else one that has lost it during a pause.
+    fn interest(&self) -> Option<Phrase> {
+        let mut asking = self.probe.running(&self.probe.clients());
+        asking.retain(|client| self.sessions(*client).iter().any(is_asking));
+        if !asking.is_empty() {
+            return Some(Phrase::new("lock.service.asking").nodes(&asking));
+        }
+        let mut stopped = self.probe.stopped(&self.probe.clients()).into_iter();
+        let unaware = stopped.find(|client| self.sessions(*client).iter().any(|session| session.phase == Phase::Held))?;
+        Some(Phrase::new("lock.service.expired").node("client", unaware))
+    }
+
+    fn shortage(&self) -> Option<Phrase> {
+        match &self.leadership {
+            Some(leadership) => leadership.shortage(self.probe),
+            None => self.quorum.shortage(self.probe),
+        }
+    }
+
+    fn obstacle(&self, client: NodeId) -> Option<Phrase> {
+        let at_lock = match &self.leadership {
+            Some(leadership) => leadership.obstacle(self.probe, client).or_else(|| self.orphaned_lease(leadership.leader?.id())),
+            None => self
+                .quorum
+                .obstacle(self.probe, client)
+                .or_else(|| self.slow_links(client))
+                .or_else(|| self.orphaned_keys(client)),
+        };
+        at_lock.or_else(|| self.probe.obstacle(client, self.world.deployment().config().resource()))
+    }
+
+    /// A Redlock attempt ignores the nodes that answer after its timeout.
+    fn slow_links(&self, client: NodeId) -> Option<Phrase> {
+        let config = self.world.deployment().config();
+        let timeout_us = self.probe.true_us(client, config.rules.wait_us(config.node_timeout_us)?);
+        let mut timely = self.probe.reached(client, &self.quorum.members);
+        timely.retain(|node| self.probe.round_trip_us(client, *node) <= timeout_us);
+        (timely.len() < self.quorum.needed).then(|| Phrase::new("lock.service.slow").node("client", client).time(timeout_us))
+    }
+
+    /// On Raft, a lock stays with a crashed holder until the leader revokes its lease.
+    fn orphaned_lease(&self, leader: NodeId) -> Option<Phrase> {
+        let replica = replica(self.world, leader).filter(|_| self.holds.is_empty())?;
+        let table = replica.table()?;
+        let mut holders = table.names().flat_map(|name| table.queue(name).iter().take(table.holders(name)));
+        let lease = holders.find(|holder| self.probe.is_down(holder.lease.client))?.lease;
+        let left_us = replica.left_us(lease, self.probe.local_time(leader)).unwrap_or(0);
+        Some(Phrase::new("lock.service.orphaned-lease").node("client", lease.client).time(self.probe.true_us(leader, left_us)))
+    }
+
+    /// In Redlock, keys that nobody will delete can deny a client its majority until enough of them expire.
+    fn orphaned_keys(&self, client: NodeId) -> Option<Phrase> {
+        if !self.holds.is_empty() {
+            return None;
+        }
+        let mut usable = self.probe.reached(client, &self.quorum.members);
+        usable.retain(|node| !self.probe.run.abstains(*node));
+        let mut orphans: Vec<(u64, NodeId)> = usable.iter().filter_map(|node| self.orphan_at(*node)).collect();
+        sorted::sort_by(&mut orphans, Ord::cmp);
+        let spare = usable.len().checked_sub(self.quorum.needed)?;
+        let (left_us, owner) = orphans.into_iter().nth_back(spare)?;
+        Some(Phrase::new("lock.service.orphaned-keys").node("client", owner).time(left_us))
+    }
+
+    /// The remaining time and the owner of a key whose client has forgotten it.
+    fn orphan_at(&self, node: NodeId) -> Option<(u64, NodeId)> {
+        let lock = self.lock_node(node)?;
+        // The keys of every lease outlast it by this much.
+        let margin_us = self.world.deployment().config().drift().saturating_add(self.probe.hop_us());
+        for (_, entry) in lock.keys() {
+            let left_us = self.probe.true_us(node, lock.left_us(entry, self.probe.local_time(node)));
+            let matters_until_us = self.probe.now_us.saturating_add(left_us).saturating_sub(margin_us);
+            if !self.probe.has_passed(matters_until_us) && self.is_forgotten(entry.token) {
+                return Some((left_us, entry.token.client));
+            }
+        }
+        None
+    }
+
+    fn is_forgotten(&self, token: Token) -> bool {
+        if self.sessions(token.client).iter().any(|session| session.token == token && session.phase != Phase::Backoff) {
+            return false;
+        }
+        let mut in_flight = self.world.kernel().flights().filter_map(|(slot, _)| self.world.payload(slot));
+        !in_flight.any(|message| matches!(message, Message::Delete { token: deleted, .. } if *deleted == token))
+    }
+}
+
+fn replica(world: &World<Locks>, node: NodeId) -> Option<&Replica> {
+    match world.core(node) {
+        Role::Replica(replica) => Some(replica),
+        _ => None,
+    }
+}
+
+fn is_asking(session: &Session) -> bool {
+    !matches!(session.phase, Phase::Held | Phase::Releasing(_) | Phase::Leaving)
+}

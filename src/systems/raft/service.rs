@@ -1,0 +1,127 @@
+//! Whether clients can write: they must reach a leader that a majority follows.
+
+use super::core::{Client, Server};
+use super::{Raft, members};
+use crate::base::NodeId;
+use crate::contract::system::CheckedWorld;
+use crate::systems::replicated::quorum::NodeSet;
+use crate::systems::service::{Expectation, Phrase, Probe, Quorum, Route, Service};
+
+/// The number of election timeouts for which a new cluster is not yet expected to have a leader.
+const FIRST_ELECTION_TIMEOUTS: u64 = 5;
+
+pub(super) fn judge(probe: &Probe<'_>, live: &CheckedWorld<Raft>) -> Service {
+    let world = live.world();
+    let leadership = Leadership::of(probe, members::servers(world).collect());
+    let obstacle =
+        |client| leadership.obstacle(probe, client).or_else(|| leadership.search(probe, world.core(client).as_client()?));
+    let mut service = Expectation::within(probe, 12, 0).judge(probe, leadership.shortage(probe), &obstacle);
+    if !service.state.is_outage() {
+        service.reason = vec![leadership.summary(probe)];
+    }
+    service
+}
+
+/// The leader of a group of Raft servers, as an onlooker sees it.
+pub(in crate::systems) struct Leadership<'a> {
+    /// By node.
+    servers: Vec<&'a Server>,
+    /// The running leader of the highest term that reaches a majority.
+    pub(in crate::systems) leader: Option<&'a Server>,
+    quorum: Quorum,
+}
+
+impl<'a> Leadership<'a> {
+    pub(in crate::systems) fn of(probe: &Probe<'_>, servers: Vec<&'a Server>) -> Leadership<'a> {
+        let leader = servers.iter().copied().filter(|server| can_commit(probe, server)).max_by_key(|server| server.term());
+        let informed = servers.iter().copied().max_by_key(|server| (server.log().last_term(), server.log().last_index()));
+        let voters = leader.or(informed).map(|server| server.voters().iter().collect());
+        Leadership { servers, leader, quorum: Quorum::majority(voters.unwrap_or_default(), Route::Relayed) }
+    }
+
+    pub(in crate::systems) fn shortage(&self, probe: &Probe<'_>) -> Option<Phrase> {
+        self.quorum.shortage(probe)
+    }
+
+    /// Why a client's command cannot be committed now.
+    pub(in crate::systems) fn obstacle(&self, probe: &Probe<'_>, client: NodeId) -> Option<Phrase> {
+        if self.leader.is_some_and(|leader| probe.reaches(client, leader.id())) {
+            return None;
+        }
+        if let Some(obstacle) = self.quorum.obstacle(probe, client) {
+            return Some(obstacle);
+        }
+        match self.leader {
+            Some(leader) => {
+                Some(Phrase::new("raft.service.leader-unreachable").node("client", client).node("leader", leader.id()))
+            }
+            None if self.is_starting(probe) => None,
+            None => Some(self.summary(probe)),
+        }
+    }
+
+    /// A new leader does not end a client's outage while the client still turns to a server that cannot answer.
+    fn search(&self, probe: &Probe<'_>, client: &Client) -> Option<Phrase> {
+        let leader = self.leader?.id();
+        let asked = match client.outstanding() {
+            Some(request) => [Some(request.server), request.silent],
+            None => [probe.pause_us().map(|_| client.leader_guess()), None],
+        };
+        let is_astray = asked.into_iter().flatten().any(|server| !probe.reaches(client.id(), server));
+        is_astray.then(|| Phrase::new("raft.service.searches").node("client", client.id()).node("leader", leader))
+    }
+
+    fn is_starting(&self, probe: &Probe<'_>) -> bool {
+        let timeout_us = self.servers.first().map_or(0, |server| server.config().election_timeout_us_max);
+        self.servers.iter().all(|server| server.log().last_index() == 0)
+            && !probe.has_passed(FIRST_ELECTION_TIMEOUTS * timeout_us)
+    }
+
+    /// Says what an election needs, or that the links are too slow for the server of the highest term to win one.
+    fn election(&self, probe: &Probe<'_>) -> Phrase {
+        let Quorum { members, needed, .. } = &self.quorum;
+        if let Some(candidate) = self.servers.iter().max_by_key(|server| server.term()) {
+            let timeout_us = candidate.config().election_timeout_us_max;
+            let mut timely = members.clone();
+            timely.retain(|voter| *voter == candidate.id() || probe.round_trip_us(candidate.id(), *voter) < timeout_us);
+            if timely.len() < *needed {
+                return Phrase::new("raft.service.slow-votes").time(timeout_us);
+            }
+        }
+        Phrase::new("raft.service.election").share(*needed, members.len())
+    }
+
+    /// Names the leader, or says why there is none.
+    fn summary(&self, probe: &Probe<'_>) -> Phrase {
+        let Quorum { members, needed, .. } = &self.quorum;
+        let term = self.servers.iter().map(|server| server.term()).max();
+        let former = self.servers.iter().copied().find(|server| server.is_leader() && Some(server.term()) == term);
+        let Some(leader) = self.leader.or(former).map(Server::id) else {
+            return self.election(probe);
+        };
+        let key = if self.leader.is_some() {
+            "raft.service.leads"
+        } else if probe.is_down(leader) {
+            "raft.service.leader-down"
+        } else if probe.is_paused(leader) {
+            "raft.service.leader-paused"
+        } else {
+            "raft.service.leader-cut-off"
+        };
+        let reached = probe.reached(leader, members).len();
+        Phrase::new(key).node("leader", leader).share(reached, members.len()).number("needed", *needed as u64)
+    }
+}
+
+fn can_commit(probe: &Probe<'_>, server: &Server) -> bool {
+    if !server.is_leader() || !probe.runs(server.id()) {
+        return false;
+    }
+    let outgoing = server.membership().outgoing();
+    reaches_majority(probe, server.id(), server.voters())
+        && (outgoing.is_empty() || reaches_majority(probe, server.id(), outgoing))
+}
+
+fn reaches_majority(probe: &Probe<'_>, leader: NodeId, voters: &NodeSet) -> bool {
+    2 * voters.iter().filter(|voter| probe.reaches(leader, *voter)).count() > voters.len()
+}

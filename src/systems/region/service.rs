@@ -1,0 +1,50 @@
+//! Whether users are served: each needs the region that DNS gave it, and writes may need other regions too.
+
+use super::GlobalTable;
+use super::core::config::{Config, Mode, RESEND_US};
+use super::core::node::Node;
+use crate::base::NodeId;
+use crate::contract::system::CheckedWorld;
+use crate::sim::World;
+use crate::systems::service::{Expectation, Phrase, Probe, Quorum, Route, Service};
+
+pub(super) fn judge(probe: &Probe<'_>, live: &CheckedWorld<GlobalTable>) -> Service {
+    let world = live.world();
+    let config = &world.deployment().config;
+    let mut quorum = Quorum::majority(config.regions().iter().map(|region| config.node(region)).collect(), Route::Relayed);
+    if config.settings.mode != Mode::Strong {
+        quorum.needed = 1;
+    }
+    let obstacle = |user: NodeId| {
+        let region = region_of(world, user)?;
+        if !probe.reaches(user, region) {
+            return Some(Phrase::new("region.service.stranded").node("client", user).node("region", region));
+        }
+        quorum.obstacle(probe, region)
+    };
+    let users = probe.running(&probe.clients());
+    let can_read = users.iter().all(|user| obstacle(*user).is_none());
+    if can_read && let Some(reason) = users.iter().find_map(|user| writer_obstacle(probe, world, *user)) {
+        return Service::impaired("service.no-writes", "service.outage.partial", reason);
+    }
+    Expectation::within(probe, 8, 2 * RESEND_US).judge(probe, quorum.shortage(probe), &obstacle)
+}
+
+fn region_of(world: &World<GlobalTable>, user: NodeId) -> Option<NodeId> {
+    match world.core(user) {
+        Node::User(user) => user.region(),
+        _ => None,
+    }
+}
+
+/// Why a user's region cannot forward writes to the only writer.
+fn writer_obstacle(probe: &Probe<'_>, world: &World<GlobalTable>, user: NodeId) -> Option<Phrase> {
+    let config: &Config = &world.deployment().config;
+    if config.settings.mode != Mode::OneWriter {
+        return None;
+    }
+    let region = region_of(world, user)?;
+    let writer = config.node(world.core(region).region()?.assignment().writer);
+    let is_ready = world.core(writer).region()?.accepts_writes();
+    probe.obstacle(region, writer).or_else(|| (!is_ready).then(|| Phrase::new("region.service.read-only").node("region", writer)))
+}

@@ -1,0 +1,104 @@
+//! The share of the users' requests that fail, and what DNS and the caches have to do with it.
+
+use super::Router;
+use super::traffic::{RegionTraffic, Traffic, traffic_of};
+use crate::base::NodeId;
+use crate::base::time::SECOND;
+use crate::contract::system::CheckedWorld;
+use crate::systems::service::{Phrase, Probe, Service, ServiceState};
+
+pub(super) fn judge(probe: &Probe<'_>, _: &CheckedWorld<Router>) -> Service {
+    // The figures change with the first event of each second.
+    probe.judge_again_at((probe.run.now_us() / SECOND + 1) * SECOND);
+    let service = match traffic_of(probe.run) {
+        Some(traffic) => of_traffic(probe, &traffic),
+        None => idle(Phrase::new("service.all-running")),
+    };
+    Service { watched: 0..0, ..service }
+}
+
+/// The requests of the last full second.
+#[derive(Default)]
+struct Requests {
+    all: u64,
+    /// Those that got no address.
+    unresolved: u64,
+    /// By region, those that fail. Requests to a region that cannot answer count at once, before they time out.
+    failing: Vec<u64>,
+}
+
+impl Requests {
+    fn of(probe: &Probe<'_>, traffic: &Traffic) -> Requests {
+        let mut requests = Requests { failing: vec![0; traffic.regions.len()], ..Requests::default() };
+        for users in &traffic.users {
+            requests.all += u64::from(users.rate().requests);
+            requests.unresolved += u64::from(users.unresolved);
+            for (region, rate) in &users.flows {
+                let region = usize::from(*region);
+                let is_reached = probe.reaches(users.node, traffic.regions[region].node);
+                requests.failing[region] += u64::from(if is_reached { rate.errors } else { rate.requests });
+            }
+        }
+        requests
+    }
+}
+
+fn of_traffic(probe: &Probe<'_>, traffic: &Traffic) -> Service {
+    if traffic.regions.iter().all(|region| !probe.runs(region.node)) {
+        return Service::new(ServiceState::Down, Phrase::new("service.rate.down"), Phrase::new("router.service.no-region"));
+    }
+    let requests = Requests::of(probe, traffic);
+    if requests.all == 0 {
+        return idle(answers(probe, traffic));
+    }
+    let failed = requests.unresolved + requests.failing.iter().sum::<u64>();
+    let reason = match traffic.regions.iter().zip(&requests.failing).max_by_key(|(_, failing)| **failing) {
+        Some((region, failing)) if *failing > requests.unresolved => cause(probe, traffic, region),
+        _ if failed > 0 => Phrase::new("router.service.unresolved"),
+        _ => answers(probe, traffic),
+    };
+    Service::of_rate(failed, requests.all, reason)
+}
+
+fn idle(reason: Phrase) -> Service {
+    Service::new(ServiceState::Idle, Phrase::new("service.waiting"), reason)
+}
+
+/// The regions that DNS offers.
+fn answers(probe: &Probe<'_>, traffic: &Traffic) -> Phrase {
+    if !probe.runs(traffic.dns) {
+        return Phrase::new("router.service.no-dns");
+    }
+    let dropped: Vec<NodeId> = traffic.regions.iter().filter(|region| is_dropped(region)).map(|region| region.node).collect();
+    match dropped.len() {
+        0 => Phrase::new("router.service.all-healthy"),
+        count if count == traffic.regions.len() => Phrase::new("router.service.none-healthy"),
+        _ => Phrase::new("router.service.dropped").nodes(&dropped),
+    }
+}
+
+/// Why requests to this region fail.
+fn cause(probe: &Probe<'_>, traffic: &Traffic, region: &RegionTraffic) -> Phrase {
+    let key = if traffic.regions.iter().all(is_dropped) {
+        "router.service.none-healthy"
+    } else if is_dropped(region) {
+        "router.service.cached"
+    } else if !region.runs {
+        "router.service.unnoticed"
+    } else if traffic.users.iter().any(|users| !probe.reaches(users.node, region.node)) {
+        "router.service.unreachable"
+    } else if region.fails_percent > 0 {
+        "router.service.errors"
+    } else if region.is_overloaded() {
+        "router.service.overloaded"
+    } else if region.slower_us > 0 {
+        "router.service.slow"
+    } else {
+        "router.service.failing"
+    };
+    Phrase::new(key).node("region", region.node).number("load", region.load_percent())
+}
+
+fn is_dropped(region: &RegionTraffic) -> bool {
+    !region.is_healthy || region.is_drained
+}

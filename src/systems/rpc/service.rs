@@ -1,0 +1,48 @@
+//! Whether calls succeed. They pass through every tier, and under load the share of failures counts instead of the last call.
+
+use super::Calls;
+use crate::base::NodeId;
+use crate::base::time::SECOND;
+use crate::contract::system::CheckedWorld;
+use crate::node::Outcome;
+use crate::sim::World;
+use crate::systems::service::{Expectation, Phrase, Probe, Service};
+
+/// Clients that pause no longer than this between calls model a rate.
+const RATE_PAUSE_US: u64 = SECOND / 4;
+/// The number of calls over which the share of failures is taken.
+const SAMPLE: usize = 40;
+
+pub(super) fn judge(probe: &Probe<'_>, live: &CheckedWorld<Calls>) -> Service {
+    let config = live.world().deployment().config();
+    let broken_tier = (1..config.tiers).find_map(|tier| probe.obstacle(NodeId(tier - 1), NodeId(tier)));
+    let obstacle = |client| probe.obstacle(client, config.asks);
+    let hops = 4 * u64::from(config.tiers);
+    // An open circuit breaker fails a call at once.
+    let expectation = Expectation { refusal_us: 0, ..Expectation::within(probe, hops, config.work_us.saturating_mul(10)) };
+    let is_blocked = broken_tier.is_some() || probe.clients().into_iter().any(|client| obstacle(client).is_some());
+    if !is_blocked && let Some(service) = by_rate(probe, live.world(), &expectation) {
+        return service;
+    }
+    expectation.judge(probe, probe.stoppage(&[config.asks]).or(broken_tier), &obstacle)
+}
+
+/// `None` without load, or if calls have stopped returning.
+fn by_rate(probe: &Probe<'_>, world: &World<Calls>, expectation: &Expectation) -> Option<Service> {
+    if probe.pause_us()? > RATE_PAUSE_US {
+        return None;
+    }
+    let history = world.history();
+    let results: Vec<_> = history
+        .returns()
+        .latest(SAMPLE)
+        .filter_map(|place| history.operations().get(*place as usize)?.returned.as_ref())
+        .collect();
+    let (latest_us, ..) = results.last()?;
+    if probe.has_passed(latest_us.saturating_add(expectation.patience_us.max(SECOND))) {
+        return None;
+    }
+    let failed = results.iter().filter(|(.., outcome)| !matches!(outcome, Outcome::Ok(_))).count();
+    let reason = Phrase::new("rpc.service.sample").share(results.len() - failed, results.len());
+    Some(Service::of_rate(failed as u64, results.len() as u64, reason))
+}

@@ -1,0 +1,80 @@
+//! What the clients of a run get at one moment, and why.
+//!
+//! A [`Service`] depends only on the run's state and the time, so it is the same however the cursor came there. `clients` judges the
+//! clients' operations for all systems. A system's own `service.rs` reads the network through a [`Probe`], names the obstacles that
+//! no request could overcome, such as a missing [`Quorum`], and explains the result.
+
+mod clients;
+mod phrase;
+mod probe;
+mod quorum;
+
+pub(crate) use clients::Expectation;
+pub(crate) use phrase::Phrase;
+pub(crate) use probe::Probe;
+pub(crate) use quorum::{Quorum, Route};
+
+use serde::Serialize;
+use std::ops::Range;
+
+/// Whether a service works.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+#[serde(rename_all = "lowercase")]
+#[non_exhaustive]
+pub enum ServiceState {
+    /// Requests succeed.
+    Up,
+    /// Some clients or requests are not served.
+    Partial,
+    /// No client is served.
+    Down,
+    /// There is no recent result, and no known obstacle.
+    Idle,
+}
+
+impl ServiceState {
+    pub(crate) fn is_outage(self) -> bool {
+        matches!(self, ServiceState::Partial | ServiceState::Down)
+    }
+}
+
+/// The state of a service, with its words.
+pub(crate) struct Service {
+    pub(crate) state: ServiceState,
+    pub(crate) headline: Phrase,
+    /// Full sentences.
+    pub(crate) reason: Vec<Phrase>,
+    /// The key of the time bar's name for this state, if it is an outage.
+    pub(crate) label: &'static str,
+    /// False for processes that only talk to each other.
+    pub(crate) has_users: bool,
+    /// The nodes whose events can change the state. Faults and changes of leader always can.
+    pub(crate) watched: Range<usize>,
+    /// The next time at which the state can change without such an event.
+    pub(crate) alarm_us: u64,
+}
+
+impl Service {
+    pub(crate) fn new(state: ServiceState, headline: Phrase, reason: Phrase) -> Service {
+        let label = if state == ServiceState::Down { "service.outage.down" } else { "service.outage.partial" };
+        Service { state, headline, reason: vec![reason], label, has_users: true, watched: 0..usize::MAX, alarm_us: u64::MAX }
+    }
+
+    /// The service of a system that models a rate of requests. There must be at least one.
+    pub(crate) fn of_rate(failed: u64, requests: u64, reason: Phrase) -> Service {
+        if failed == 0 {
+            return Service::new(ServiceState::Up, Phrase::new("service.rate.up"), reason);
+        }
+        if failed >= requests {
+            return Service::new(ServiceState::Down, Phrase::new("service.rate.down"), reason);
+        }
+        let percent = ((failed * 100 + requests / 2) / requests).clamp(1, 99);
+        Service::new(ServiceState::Partial, Phrase::new("service.rate.partial").number("percent", percent), reason)
+    }
+
+    /// A service that answers its clients, but cannot do a part of its work.
+    pub(crate) fn impaired(headline: &'static str, label: &'static str, reason: Phrase) -> Service {
+        Service { label, ..Service::new(ServiceState::Partial, Phrase::new(headline), reason) }
+    }
+}

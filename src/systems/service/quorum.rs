@@ -1,0 +1,72 @@
+//! The servers that a request needs. Without them a service is down, even if no client asks.
+
+use super::{Expectation, Phrase, Probe, Service};
+use crate::base::NodeId;
+
+pub(crate) struct Quorum {
+    pub(crate) members: Vec<NodeId>,
+    pub(crate) needed: usize,
+    pub(crate) route: Route,
+}
+
+/// How a request gets to the members of a quorum.
+#[derive(Clone, Copy)]
+pub(crate) enum Route {
+    /// The client asks each of them.
+    Direct,
+    /// They pass it on to each other.
+    Relayed,
+}
+
+impl Quorum {
+    pub(crate) fn majority(members: Vec<NodeId>, route: Route) -> Quorum {
+        Quorum { needed: members.len() / 2 + 1, members, route }
+    }
+
+    /// Any `needed` of the run's servers.
+    pub(crate) fn of_servers(probe: &Probe<'_>, needed: usize) -> Quorum {
+        Quorum { members: probe.servers(), needed, route: Route::Relayed }
+    }
+
+    /// The service of a system that needs nothing but this quorum.
+    pub(crate) fn service(&self, probe: &Probe<'_>, expectation: &Expectation) -> Service {
+        expectation.judge(probe, self.shortage(probe), &|client| self.obstacle(probe, client))
+    }
+
+    /// Why no client can get a quorum, wherever it is.
+    pub(crate) fn shortage(&self, probe: &Probe<'_>) -> Option<Phrase> {
+        let running = probe.running(&self.members);
+        if running.is_empty() {
+            return Some(Phrase::new("service.none-running"));
+        }
+        self.lack("service.few-running", running.len()).or_else(|| self.lack("service.few-voting", voting(probe, &running)))
+    }
+
+    /// Why this client cannot get a quorum.
+    pub(crate) fn obstacle(&self, probe: &Probe<'_>, client: NodeId) -> Option<Phrase> {
+        let mut reached = probe.reached(client, &self.members);
+        let direct = voting(probe, &reached);
+        if let Route::Direct = self.route {
+            return Some(self.lack("service.few-reached", direct)?.node("client", client));
+        }
+        // A client passes nothing on, so it does not join the sides that it reaches.
+        let mut largest = 0;
+        while largest < self.needed
+            && let Some(entry) = reached.pop()
+        {
+            let side = probe.side_of(entry, &self.members);
+            largest = largest.max(voting(probe, &side));
+            reached.retain(|node| !probe.reaches(entry, *node));
+        }
+        let key = if direct > largest { "service.few-connected" } else { "service.few-reached" };
+        Some(self.lack(key, largest)?.node("client", client))
+    }
+
+    fn lack(&self, key: &'static str, count: usize) -> Option<Phrase> {
+        (count < self.needed).then(|| Phrase::new(key).share(count, self.members.len()).number("needed", self.needed as u64))
+    }
+}
+
+fn voting(probe: &Probe<'_>, nodes: &[NodeId]) -> usize {
+    nodes.iter().filter(|node| !probe.run.abstains(**node)).count()
+}

@@ -1,0 +1,259 @@
+//! The card that says whether the service works, compared with what the clients of the run really get.
+
+use crate::support::cases::case_count;
+use crate::support::lab::{lab_of, seek};
+use netsplit::base::random::{Purpose, Sequence};
+use netsplit::base::{NodeId, RunSide};
+use netsplit::contract::inspect::{Fill, NodeStatus};
+use netsplit::lab::playback::ServiceState::{Down, Idle, Partial, Up};
+use netsplit::lab::playback::{PauseOn, Playback, ServiceRow, ServiceState};
+use netsplit::scenario::library;
+use netsplit::sim::plan::{Action, ClockAct, Cut, Plan, Setting};
+
+const SECOND: u64 = 1_000_000;
+
+fn plan(id: &str) -> Plan {
+    library::compiled(id).expect(id).expect("it compiles").plan
+}
+
+fn with(mut plan: Plan, name: &str, value: i64) -> Plan {
+    plan.settings.retain(|setting| setting.name != name);
+    plan.settings.push(Setting { name: name.to_owned(), value });
+    plan
+}
+
+fn wait(lab: &mut Playback, for_us: u64) {
+    seek(lab, lab.cursor().at_us + for_us);
+}
+
+fn card(lab: &Playback) -> ServiceRow {
+    lab.service(RunSide::First).expect("the system is built in")
+}
+
+fn says(lab: &Playback) -> String {
+    let card = card(lab);
+    format!("{}. {}", card.headline, card.reason)
+}
+
+fn crash(lab: &mut Playback, nodes: std::ops::Range<u16>) {
+    lab.act_all(nodes.map(|node| Action::Crash(NodeId(node))).collect()).expect("they run");
+}
+
+/// Plays until a node leads or holds the lock.
+fn await_solid(lab: &mut Playback) -> NodeId {
+    for _ in 0..100 {
+        wait(lab, SECOND / 2);
+        if let Some(node) = lab.session().run().nodes().iter().find(|node| node.role.fill == Fill::Solid) {
+            return node.id;
+        }
+    }
+    panic!("nobody leads or holds the lock");
+}
+
+/// A time in which every client of a healthy playground gets several answers.
+fn period_us(system: &str) -> u64 {
+    match system {
+        "lock" => 40 * SECOND,
+        "raft" | "paxos" | "pbft" | "hotstuff" | "clock" => 2 * SECOND,
+        _ => 6 * SECOND,
+    }
+}
+
+fn random_action(lab: &Playback, draws: &mut Sequence) -> Action {
+    let run = lab.session().run();
+    let nodes: Vec<NodeId> = (0..run.cluster().nodes() as u16).map(NodeId).collect();
+    let node = *draws.pick(&nodes).expect("there are nodes");
+    match (run.status(node), draws.range(0, 3)) {
+        (Some(NodeStatus::Crashed), _) => Action::Restart { node, empty: false },
+        (Some(NodeStatus::Paused), _) => Action::Resume(node),
+        (_, 0) => Action::Crash(node),
+        (_, 1) => Action::Pause(node),
+        _ if !run.cuts().is_empty() => Action::Heal(Vec::new()),
+        _ => Action::Cut(Cut::Islands(vec![nodes.into_iter().filter(|other| *other == node || draws.chance(300_000)).collect()])),
+    }
+}
+
+/// Plays one period, and returns the card at some of its times.
+fn sample(lab: &mut Playback, period_us: u64) -> Vec<(u64, ServiceRow)> {
+    let mut samples = Vec::new();
+    for _ in 0..20 {
+        wait(lab, period_us / 20);
+        samples.push((lab.cursor().at_us, card(lab)));
+    }
+    // The next action must not share the time of a sample.
+    wait(lab, 1);
+    samples
+}
+
+/// The state that the history alone gives for the time since `from_us`; `None` if no client runs.
+fn state_by_history(lab: &Playback, from_us: u64) -> Option<ServiceState> {
+    let run = lab.session().run();
+    let mut successes = run.operations(200);
+    successes.retain(|operation| operation.invoked_us >= from_us && operation.outcome == "ok");
+    let mut clients = run.nodes();
+    clients.retain(|node| node.client && node.status == NodeStatus::Running);
+    match clients.iter().filter(|client| successes.iter().any(|operation| operation.client == client.id)).count() {
+        _ if clients.is_empty() => None,
+        0 => Some(Down),
+        served if served == clients.len() => Some(Up),
+        _ => Some(Partial),
+    }
+}
+
+fn assert_same_on_return(lab: &mut Playback, samples: &[(u64, ServiceRow)], case: &str) {
+    for (at_us, card) in samples {
+        let on_bar = lab.outages(RunSide::First, *at_us, *at_us).first().map(|outage| outage.state);
+        let expected = matches!(card.state, Partial | Down).then_some(card.state);
+        assert_eq!(on_bar, expected, "{case} at {at_us}: {card:?}");
+        assert!(card.reason.ends_with('.') && !format!("{}{}", card.headline, card.reason).contains('{'), "{case}: {card:?}");
+    }
+    for (at_us, first_time) in samples.iter().rev().step_by(45) {
+        seek(lab, *at_us);
+        assert_eq!(card(lab), *first_time, "{case} at {at_us}");
+    }
+}
+
+#[test]
+fn under_random_faults_the_card_agrees_with_the_history_and_the_time_bar() {
+    let mut compared = Vec::new();
+    for (n, scenario) in (0..).zip(library::playgrounds()) {
+        for seed in 0..case_count(2, 20) {
+            let plan = Plan { seed, ..plan(&scenario.id) };
+            let system = plan.system.clone();
+            let case = format!("{system}, seed {seed}");
+            let mut draws = Sequence::new(seed, Purpose::Nemesis, n);
+            let mut lab = lab_of(plan);
+            lab.set_pause_on(PauseOn { violation: false, ..lab.pause_on() });
+            let mut samples = sample(&mut lab, period_us(&system));
+            assert_eq!(lab.outages(RunSide::First, 0, u64::MAX), [], "{case} is healthy");
+            assert_eq!(card(&lab).state, Up, "{case}");
+            for _ in 0..5 {
+                let from_us = lab.cursor().at_us;
+                if lab.act(random_action(&lab, &mut draws)).is_ok() && draws.chance(200_000) {
+                    wait(&mut lab, SECOND);
+                    lab.undo().expect("there is an action");
+                    lab.work(&mut |_| false);
+                }
+                samples.extend(sample(&mut lab, period_us(&system)));
+                let state = card(&lab).state;
+                let outages = lab.outages(RunSide::First, from_us, u64::MAX);
+                let is_steady = outages.iter().all(|outage| outage.from_us <= from_us && outage.to_us.is_none());
+                // The history has neither the router's rates nor the events behind an order.
+                let is_in_history = system != "router" && (system != "bus" || state != Partial);
+                if let Some(expected) = state_by_history(&lab, from_us).filter(|_| is_steady && is_in_history) {
+                    assert_eq!(state, expected, "{case} from {from_us}: {}", says(&lab));
+                    compared.push(state);
+                }
+            }
+            assert_same_on_return(&mut lab, &samples, &case);
+        }
+    }
+    for state in [Up, Partial, Down] {
+        assert!(compared.contains(&state), "{state:?} in {compared:?}");
+    }
+}
+
+#[test]
+fn a_dead_cluster_is_down_without_any_traffic() {
+    for scenario in library::playgrounds() {
+        let mut plan = plan(&scenario.id);
+        plan.workload.generator = None;
+        let servers = plan.cluster.servers;
+        let mut lab = lab_of(plan);
+        wait(&mut lab, 2 * SECOND);
+        assert!(matches!(card(&lab).state, Up | Idle), "{}", says(&lab));
+        crash(&mut lab, 0..servers);
+        assert_eq!(card(&lab).state, Down, "{}: {}", scenario.id, says(&lab));
+    }
+}
+
+#[test]
+fn each_run_of_a_pair_has_its_own_card() {
+    let mut lab = lab_of(plan("store/play"));
+    wait(&mut lab, 3 * SECOND);
+    crash(&mut lab, 0..2);
+    wait(&mut lab, 6 * SECOND);
+    assert_eq!(says(&lab), "CP: No client is served. Only 1 of 3 replicas is running. A quorum needs 2.");
+    assert_eq!(lab.service(RunSide::Second).expect("it exists").headline, "AP: Clients get answers");
+    assert_eq!(lab.outages(RunSide::First, 0, u64::MAX)[0].labels, ["CP: no service for 6 s so far", "6 s"]);
+}
+
+#[test]
+fn raft_names_the_client_on_the_minority_side() {
+    let mut lab = lab_of(plan("raft/play"));
+    let leader = await_solid(&mut lab);
+    lab.act(Action::Cut(Cut::Islands(vec![vec![leader, NodeId((leader.0 + 1) % 5), NodeId(5)]]))).expect("a partition");
+    assert_eq!(card(&lab).state, Down);
+    wait(&mut lab, 4 * SECOND);
+    assert_eq!(says(&lab), "Only client 2 can write. Client 1 reaches 2 of 5 servers. A write needs 3.");
+}
+
+#[test]
+fn raft_blames_a_network_that_is_slower_than_its_elections() {
+    let mut plan = plan("raft/play");
+    plan.network.default.delay_us_min = SECOND;
+    plan.network.default.delay_us_max = SECOND;
+    let mut lab = lab_of(plan);
+    wait(&mut lab, 3 * SECOND);
+    assert_eq!(says(&lab), "No client can write. There is no leader. Votes take longer than the election timeout of 300 ms.");
+}
+
+#[test]
+fn a_paused_holder_is_no_outage_but_a_crashed_one_is() {
+    let mut lab = lab_of(plan("lock/play"));
+    let holder = await_solid(&mut lab);
+    lab.act(Action::Pause(holder)).expect("it runs");
+    wait(&mut lab, 3 * SECOND);
+    assert!(says(&lab).starts_with(&format!("Client {} holds the lock. It is paused", holder.0 - 5)), "{}", says(&lab));
+    lab.act(Action::Crash(holder)).expect("it is up");
+    assert!(card(&lab).harm && says(&lab).contains("has left keys behind"), "{}", says(&lab));
+    wait(&mut lab, 15 * SECOND);
+    assert_eq!(card(&lab).state, Up);
+}
+
+#[test]
+fn two_holders_are_an_outage() {
+    let mut lab = lab_of(plan("lock/play"));
+    lab.set_pause_on(PauseOn { violation: false, ..lab.pause_on() });
+    let holder = await_solid(&mut lab);
+    lab.act(Action::Pause(holder)).expect("it runs");
+    let fast_clocks = (0..5).map(|node| Action::Clock { node: NodeId(node), act: ClockAct::Rate(4_000_000) });
+    lab.act_all(fast_clocks.collect()).expect("the keys expire early");
+    let samples = sample(&mut lab, 8 * SECOND);
+    assert!(samples.iter().any(|(_, card)| card.state == Down && card.headline == "2 clients hold the lock"), "{samples:?}");
+    assert!(!lab.session().violated().is_empty());
+}
+
+#[test]
+fn every_kind_of_clock_counts_the_events_that_a_process_has_missed() {
+    for kind in ["lamport", "vector", "hybrid", "itc"] {
+        let by_hand = with(with(plan("clock/play"), "every_us_min", 0), "every_us_max", 0);
+        let mut lab = lab_of(with(with(by_hand, "vector", 0), kind, 1));
+        // S3 hears of S1's first event and S2's first two. Nobody hears of its own receive.
+        for (from, to) in [(0, 2), (1, 3), (0, 2)] {
+            wait(&mut lab, SECOND);
+            let send = Action::System { verb: "send".to_owned(), node: NodeId(from), args: vec![to], text: String::new() };
+            lab.act(send).expect("it can send");
+        }
+        wait(&mut lab, SECOND);
+        lab.act(Action::Cut(Cut::Islands(vec![vec![NodeId(2)]]))).expect("a partition");
+        assert_eq!(says(&lab), "The two sides diverge. S3 has missed 2 events. S1 and S2 have missed 1.", "{kind}");
+        assert!(!card(&lab).harm);
+    }
+}
+
+#[test]
+fn the_router_explains_each_phase_of_a_failover() {
+    let mut lab = lab_of(plan("router/play"));
+    wait(&mut lab, 40 * SECOND);
+    let virginia = lab.session().run().naming().node("Virginia").expect("a region");
+    lab.act(Action::Crash(virginia)).expect("it runs");
+    let mut phases: Vec<_> = sample(&mut lab, 200 * SECOND).into_iter().map(|(_, card)| (card.state, card.reason)).collect();
+    phases.dedup();
+    let expected = [
+        (Partial, "Virginia is not running, but DNS still finds it healthy."),
+        (Partial, "DNS has dropped Virginia, but some users still have it cached."),
+        (Up, "DNS has dropped Virginia, and sends users elsewhere."),
+    ];
+    assert_eq!(phases, expected.map(|(state, reason)| (state, reason.to_owned())));
+}

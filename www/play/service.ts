@@ -1,0 +1,71 @@
+/** `<netsplit-service>`: what clients get at the cursor, and why. A pair has a card for each run. */
+
+import type { Service } from "../netsplit.js";
+import { h, redraw, setText } from "../ui/dom.ts";
+import { t } from "../ui/language.ts";
+import { Part } from "../ui/part.ts";
+
+/** A state is announced once it has lasted this long, so that fast playback does not flood a screen reader. */
+const ANNOUNCE_MS = 800;
+
+class ServiceCard extends Part {
+  #cards = h("div", { class: "service-cards", role: "group", "aria-label": t("What clients get now") });
+  /** The cards count seconds and events, so only this element is a live region. */
+  #status = h("p", { role: "status", class: "hidden" });
+  #services: Service[] = [];
+  #hesitates = false;
+  #announced = "";
+  #timer: ReturnType<typeof setTimeout> | undefined;
+
+  setUp() {
+    this.append(this.#cards, this.#status);
+    this.on(["open"], () => this.#draw());
+    this.on(["moment"], () => this.#draw(this.app.run.playing), { slow: true });
+    this.onDisconnect(() => clearTimeout(this.#timer));
+    this.#draw();
+    this.#announced = this.#outages;
+  }
+
+  get #outages() {
+    return outagesOf(this.#services);
+  }
+
+  #draw(isPlaying = false) {
+    const { lab } = this.app;
+    if (!lab) return;
+    const before = this.#outages;
+    const runs = this.app.run.isPair ? (["first", "second"] as const) : (["first"] as const);
+    const services = runs.flatMap((run) => lab.service(run) ?? []);
+    // During playback a new state waits for one more drawing, so that an answer that is barely late causes no flash.
+    this.#hesitates = isPlaying && !this.#hesitates && outagesOf(services) !== before;
+    if (this.#hesitates) return;
+    this.#services = services;
+    redraw(this.#cards, this.#services.length, () => this.#services.map(emptyCard));
+    for (const [n, service] of this.#services.entries()) fill(this.#cards.children[n] as HTMLElement, service);
+    if (this.#outages === before) return;
+    clearTimeout(this.#timer);
+    this.#timer = setTimeout(() => this.#announce(), ANNOUNCE_MS);
+  }
+
+  #announce() {
+    if (this.#outages === this.#announced) return;
+    this.#announced = this.#outages;
+    setText(this.#status, this.#services.map(({ headline, reason }) => `${headline}. ${reason}`).join(" "));
+  }
+}
+
+/** A key for the states. Whether a working service is in use is no news. */
+const outagesOf = (services: Service[]) => services.map(({ state }) => (state === "partial" || state === "down" ? state : "up")).join();
+
+const emptyCard = () =>
+  h("div", { class: "service" }, h("p", { class: "service-headline" }), h("p", { class: "service-reason" }));
+
+/** Keeps the card's elements, and so a screen reader's position in them. */
+function fill(card: HTMLElement, { state, harm, headline, reason }: Service) {
+  card.dataset.state = state;
+  card.toggleAttribute("data-harm", harm);
+  setText(card.firstElementChild as Element, headline);
+  setText(card.lastElementChild as Element, reason);
+}
+
+customElements.define("netsplit-service", ServiceCard);
