@@ -104,8 +104,13 @@ impl<R: Clone + Encode> Disk<R> {
         self.pending.back().map_or(0, |last| last.due_us.saturating_sub(now_us)).max(self.settings.fsync_us_max)
     }
 
+    /// Whether new writes fail.
+    pub(crate) fn is_full(&self) -> bool {
+        self.full
+    }
+
     /// Its latency and its behavior in a crash.
-    pub(super) fn settings(&self) -> DiskSettings {
+    pub(crate) fn settings(&self) -> DiskSettings {
         self.settings
     }
 

@@ -285,6 +285,27 @@ impl Links {
         self.cut_links.iter()
     }
 
+    /// Links that hold their messages, in order.
+    pub(crate) fn all_held(&self) -> impl Iterator<Item = Link> + '_ {
+        self.held.iter()
+    }
+
+    /// The number of links with a stall that has not ended, even if it has yet to begin.
+    pub(crate) fn stalled_count(&self, now_us: u64) -> usize {
+        let by_link = self.clogs.chunk_by(|a, b| a.link == b.link);
+        by_link.filter(|clogs| clogs.iter().any(|clog| clog.end_us > now_us)).count()
+    }
+
+    /// The plan's rules, followed by those that actions have added.
+    pub(crate) fn rules(&self) -> &[ChannelRule] {
+        &self.rules
+    }
+
+    /// Whether the nodes' locations decide the delays.
+    pub(crate) fn has_distances(&self) -> bool {
+        self.distances.is_some()
+    }
+
     /// Links with a cut, a clog, a hold or a rule that is not the plan's.
     pub fn troubled(&self, now_us: u64) -> Sorted<Link> {
         self.troubled_beside(now_us, |_| false)

@@ -9,8 +9,12 @@ use crate::timeline::BranchId;
 use crate::timeline::moving::{Press, is_movable, range_of};
 use crate::view::problem::Problem;
 use crate::view::rows::lesson_text;
+use crate::words;
 use serde::Serialize;
 use std::ops::{Range, RangeInclusive};
+
+/// A press of more actions, such as the repair of everything, is named after its first one.
+const NAMED_MAX: usize = 5;
 
 /// The actions of one press, which move together.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
@@ -97,7 +101,11 @@ impl Playback {
     fn press_name(&self, own: &[Intervention]) -> String {
         // The messages that are lost with a fault do not lengthen its name.
         let named = own.iter().filter(|done| done.n == own[0].n || done.action.emptied_link().is_none());
-        let titles: Vec<String> = named.map(|done| self.action_title(&done.action)).collect();
+        let mut titles: Vec<String> = named.map(|done| self.action_title(&done.action)).collect();
+        if titles.len() > NAMED_MAX {
+            let more = titles.split_off(1).len().to_string();
+            titles.push(words::format(self.row_context().lang, "board.more-actions", &[("n", &more)]));
+        }
         titles.join(", ")
     }
 

@@ -16,6 +16,12 @@ pub(super) fn sentences(lang: Lang, region: &RegionTraffic, name: &str) -> Vec<S
     conditions(region).map(|name| words::format_sentence(lang, &format!("router.fault.{name}"), &args)).collect()
 }
 
+/// The sentence about one condition, if the region is in it.
+pub(super) fn sentence(lang: Lang, region: &RegionTraffic, name: &str, condition: &str) -> Option<String> {
+    let index = conditions(region).position(|active| active == condition)?;
+    Some(sentences(lang, region, name).swap_remove(index))
+}
+
 /// A checker's vote, by its place among the checkers: `finds 2 of 3 healthy`.
 pub(super) fn vote(lang: Lang, traffic: &Traffic, checker: usize) -> String {
     let healthy = traffic.regions.iter().filter(|region| region.health[checker]).count();

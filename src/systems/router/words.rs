@@ -249,6 +249,7 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("router.headline.error-rate", "Error rate"),
     ("router.headline.errors-in", "{region} fails requests"),
     ("router.headline.none-healthy", "No region is healthy"),
+    ("router.headline.lossy", "Messages are lost"),
     ("router.headline.unresolved", "DNS gives no address"),
     ("router.headline.failover", "Failover time"),
     ("router.headline.failover.so-far", "Failover time so far"),

@@ -1,5 +1,6 @@
 //! The toolbar's switches, the names of active faults, and the system's part of the time bar.
 
+pub(super) mod board;
 mod clocks;
 mod outages;
 mod overlay;
@@ -43,10 +44,7 @@ fn uses_setting(_: &dyn Run, node: NodeId, _: &str) -> bool {
 
 /// The regions with a skewed clock or without their disk.
 fn faults(run: &dyn Run, lang: Lang) -> Vec<Fault> {
-    let texts = regions(run, lang).flat_map(|region| {
-        let has_lost_disk = region.world.core(region.node).region().is_some_and(|core| core.has_lost_disk());
-        has_lost_disk.then(|| region.sentence("region.fault.lost-disk")).into_iter().chain(clocks::fault(&region))
-    });
+    let texts = regions(run, lang).flat_map(|region| region.lost_disk().into_iter().chain(clocks::fault(&region)));
     texts.map(|text| Fault { text, links: Vec::new() }).collect()
 }
 
@@ -85,6 +83,11 @@ fn regions(run: &dyn Run, lang: Lang) -> impl Iterator<Item = RegionAt<'_>> {
 impl RegionAt<'_> {
     fn config(&self) -> &Config {
         &self.world.deployment().config
+    }
+
+    /// The sentence about a region that has lost its disk.
+    fn lost_disk(&self) -> Option<String> {
+        self.world.core(self.node).region()?.has_lost_disk().then(|| self.sentence("region.fault.lost-disk"))
     }
 
     /// Fills a template that takes only the region's name.

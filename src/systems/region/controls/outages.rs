@@ -27,7 +27,7 @@ pub(super) fn switches(run: &dyn Run, _: &Plan, lang: Lang) -> Vec<SwitchGroup> 
 }
 
 /// The region, and then the users who live at its place.
-fn side(region: &RegionAt<'_>) -> Vec<NodeId> {
+pub(super) fn side(region: &RegionAt<'_>) -> Vec<NodeId> {
     let routing = &region.config().routing;
     let users = (0..routing.users.len()).map(|at| routing.users(at));
     [region.node].into_iter().chain(users.filter(|user| routing.place(*user) == routing.place(region.node))).collect()

@@ -4,6 +4,7 @@ use super::{command, config_of, nodes_at, place_name};
 use crate::base::NodeId;
 use crate::contract::inspect::NodeStatus;
 use crate::contract::run::Run;
+use crate::sim::history::PENDING;
 use crate::sim::plan::{Action, Cut, Operation, Plan};
 use crate::systems::controls::{Change, Switch, SwitchGroup};
 use crate::systems::router::conditions;
@@ -25,17 +26,32 @@ pub(super) fn regions(run: &dyn Run, _: &Plan, lang: Lang) -> Vec<SwitchGroup> {
         let is_down = matches!(run.status(node), Some(NodeStatus::Crashed | NodeStatus::Halted));
         let action = if is_down { Action::Restart { node, empty: false } } else { Action::Crash(node) };
         let mut switches = vec![switch(lang, "down", (node, name), is_down, Some(action))];
-        switches.extend(orders(run, &traffic, region, lang));
+        switches.extend(order_switches(run, &traffic, region, lang));
         SwitchGroup { name: name.to_owned(), status: status(region, lang), switches }
     };
     traffic.regions.iter().map(group).collect()
 }
 
 /// The switches that work through an operator's request, which the first running client sends.
-fn orders(run: &dyn Run, traffic: &Traffic, region: &RegionTraffic, lang: Lang) -> [Switch; 3] {
-    let place = &PLACES[usize::from(region.place)];
+fn order_switches(run: &dyn Run, traffic: &Traffic, region: &RegionTraffic, lang: Lang) -> [Switch; 3] {
     let runs = |node: NodeId| run.status(node) == Some(NodeStatus::Running);
     let client = traffic.users.iter().map(|users| users.node).find(|node| runs(*node));
+    orders(run, traffic, region).map(|Order { kind, receiver, is_on, flip }| {
+        let action = client.filter(|_| runs(receiver)).map(|client| Action::Request { client, operation: flip });
+        switch(lang, kind, (region.node, place_name(lang, region.place)), is_on, action)
+    })
+}
+
+/// A condition of a region that an operator's request turns on and off.
+pub(super) struct Order {
+    pub(super) kind: &'static str,
+    pub(super) receiver: NodeId,
+    pub(super) is_on: bool,
+    pub(super) flip: Operation,
+}
+
+pub(super) fn orders(run: &dyn Run, traffic: &Traffic, region: &RegionTraffic) -> [Order; 3] {
+    let place = &PLACES[usize::from(region.place)];
     let order =
         |verb: &str, args: &[u64]| Operation { verb: verb.into(), key: place.code.into(), args: args.into(), target: None };
     [
@@ -45,14 +61,15 @@ fn orders(run: &dyn Run, traffic: &Traffic, region: &RegionTraffic, lang: Lang) 
     ]
     .map(|(kind, receiver, is_on, on, off)| {
         let is_on = ordered(run, &on, &off).unwrap_or(is_on);
-        let operation = if is_on { off } else { on };
-        let action = client.filter(|_| runs(receiver)).map(|client| Action::Request { client, operation });
-        switch(lang, kind, (region.node, place_name(lang, region.place)), is_on, action)
+        Order { kind, receiver, is_on, flip: if is_on { off } else { on } }
     })
 }
 
 /// The state that an order in flight asks for. Without it, a switch would not move while the run is paused.
 fn ordered(run: &dyn Run, on: &Operation, off: &Operation) -> Option<bool> {
+    if run.operations_with(PENDING) == 0 {
+        return None;
+    }
     let text =
         |order: &Operation| order.args.iter().fold(format!("{} {}", order.verb, order.key), |text, n| format!("{text} {n}"));
     let (on, off) = (text(on), text(off));

@@ -1,6 +1,7 @@
 //! The views' switches, and which settings belong to which kind of node.
 
 mod active;
+pub(super) mod board;
 mod faults;
 mod orders;
 mod overlay;

@@ -1,0 +1,157 @@
+//! The playground's buttons, which choose their own targets and values.
+
+use super::{Board, Playback, Press, QuickAction};
+use crate::base::NodeId;
+use crate::contract::inspect::{NodeStatus, NodeView};
+use crate::sim::plan::{Action, Operation};
+use crate::systems::DefaultValue;
+use crate::systems::board::{MainFault, QuickRequest};
+
+/// The reader's values start after a multiple of this, so that they stand out from the workload's.
+const ROUND_VALUE: u64 = 1_000;
+
+impl Playback {
+    /// The system's main fault, its usual request, its demonstration and the repair of everything, as far as it has them.
+    pub fn quick_actions(&self) -> Vec<QuickAction> {
+        let Some(board) = Board::new(self, self.focus()) else { return Vec::new() };
+        let mut buttons = Vec::new();
+        let mut add = |id: &'static str, label: &str, needs: &[&'static str], obstacle: Option<String>| {
+            buttons.push(QuickAction { id, label: board.word(label), needs: needs.to_vec(), obstacle });
+        };
+        if let Some(fault) = &board.spec.main_fault {
+            add("fault", fault.label, &[if fault.pauses { "pause" } else { "crash" }], obstacle(board.main_fault(fault)));
+        }
+        let (verb, needs) = match board.spec.request {
+            QuickRequest::Operation(verb) => (verb, "request"),
+            QuickRequest::BetweenServers(verb) => (verb, verb),
+        };
+        let no_sender = board.senders().is_empty().then(|| board.word("quick.request.none"));
+        add("request", &format!("quick.request.{verb}"), &[needs], no_sender);
+        if let Some(shown) = &board.spec.demonstration {
+            add("demonstration", shown.label, shown.needs, shown.obstacle.map(|key| board.word(key)));
+        }
+        add("repair", "quick.repair", &[], obstacle(self.repair_everything()));
+        buttons
+    }
+
+    /// What one of the [`quick_actions`](Playback::quick_actions) does at the cursor; `None` if there is none with this id. A
+    /// request comes from `selected`, if that node can send one.
+    pub fn quick_press(&self, id: &str, selected: Option<NodeId>) -> Option<Press> {
+        let board = Board::new(self, self.focus())?;
+        match id {
+            "fault" => Some(board.main_fault(board.spec.main_fault.as_ref()?)),
+            "request" => {
+                Some(board.request(selected).map_or_else(|| Press::refused(board.word("quick.request.none")), Press::of))
+            }
+            "demonstration" => board.demonstration(),
+            "repair" => Some(self.repair_everything()),
+            _ => None,
+        }
+    }
+}
+
+fn obstacle(press: Press) -> Option<String> {
+    press.actions.is_empty().then_some(press.caption)
+}
+
+impl Board<'_> {
+    fn main_fault(&self, fault: &MainFault) -> Press {
+        let mut nodes = self.spec.run.node_sketches();
+        nodes.retain(|node| node.status == NodeStatus::Running || (node.status == NodeStatus::Paused && !fault.pauses));
+        match target(&nodes, fault.roles) {
+            Some(node) if fault.pauses => Press::of(Action::Pause(node)),
+            Some(node) => Press::of(Action::Crash(node)),
+            None => Press::refused(self.word(&format!("{}.none", fault.label))),
+        }
+    }
+
+    fn demonstration(&self) -> Option<Press> {
+        let shown = self.spec.demonstration.as_ref()?;
+        if let Some(key) = shown.obstacle {
+            return Some(Press::refused(self.word(key)));
+        }
+        let (actions, key) = (shown.find)(self.spec.run);
+        Some(Press { actions, caption: self.word(key) })
+    }
+
+    fn senders(&self) -> Vec<NodeId> {
+        let run = self.spec.run;
+        let needs_client = matches!(self.spec.request, QuickRequest::Operation(_));
+        let running = self.all_nodes().filter(|node| run.status(*node) == Some(NodeStatus::Running));
+        running.filter(|node| run.cluster().is_client(*node) == needs_client).collect()
+    }
+
+    /// The senders take turns, and one that still waits for an answer lets the others go first.
+    fn next_sender(&self, selected: Option<NodeId>) -> Option<NodeId> {
+        let mut senders = self.senders();
+        if selected.is_some_and(|node| senders.contains(&node)) {
+            return selected;
+        }
+        let sent =
+            self.lab.interventions.iter().filter(|done| matches!(done.action, Action::Request { .. } | Action::System { .. }));
+        let turn = sent.count().checked_rem(senders.len())?;
+        senders.rotate_left(turn);
+        senders.into_iter().min_by_key(|node| self.is_waiting(*node))
+    }
+
+    fn is_waiting(&self, node: NodeId) -> bool {
+        let run = self.spec.run;
+        run.cluster().is_client(node) && run.latest_operations(node).iter().any(|operation| operation.returned_us.is_none())
+    }
+
+    fn request(&self, selected: Option<NodeId>) -> Option<Action> {
+        let node = self.next_sender(selected)?;
+        Some(match self.spec.request {
+            QuickRequest::Operation(verb) => Action::Request { client: node, operation: self.operation(verb, node)? },
+            QuickRequest::BetweenServers(verb) => {
+                let receiver = (node.0 + 1) % self.spec.run.cluster().servers;
+                Action::System { verb: verb.to_owned(), node, args: vec![u64::from(receiver) + 1], text: String::new() }
+            }
+        })
+    }
+
+    /// The operation that the request form starts with for this verb, or for its first verb if the settings rule this one out.
+    fn operation(&self, verb: &str, client: NodeId) -> Option<Operation> {
+        let asks = self.lab.asks();
+        let ask = asks.iter().find(|ask| ask.verb == verb).or(asks.first())?;
+        let form = self.lab.form_for(ask.verb)?;
+        let mut args = Vec::from_iter(self.spec.first_number);
+        for number in ask.numbers.iter().skip(args.len()) {
+            match number.usual {
+                DefaultValue::Is(0) if args.len() >= ask.least => break,
+                DefaultValue::Is(value) => args.push(value.into()),
+                DefaultValue::New | DefaultValue::Last => args.push(self.new_value()),
+            }
+        }
+        let own_key = form.client_keys.iter().cycle().nth(usize::from(client.0 - self.spec.run.cluster().servers));
+        let key = own_key.map_or(form.key, |key| (*key).to_owned());
+        Some(Operation { verb: ask.verb.to_owned(), key, args, target: None })
+    }
+
+    /// A value above all that the reader has written, and well ahead of the workload, which counts its requests.
+    fn new_value(&self) -> u64 {
+        let generated = 2 * self.spec.run.operation_count() as u64;
+        let mut value = (generated + 1).next_multiple_of(ROUND_VALUE) + 1;
+        for done in &self.lab.interventions {
+            if let Action::Request { operation, .. } = &done.action
+                && let Some(written) = operation.args.last()
+            {
+                value = value.max(written.saturating_add(1));
+            }
+        }
+        value
+    }
+}
+
+/// The first node with the best role. Of two leaders, it is the one with the later epoch.
+fn target(nodes: &[NodeView], roles: &[&str]) -> Option<NodeId> {
+    if roles.is_empty() {
+        return nodes.iter().find(|node| !node.client).map(|node| node.id);
+    }
+    for role in roles {
+        if let Some(node) = nodes.iter().rev().filter(|node| node.role.name() == *role).max_by_key(|node| node.epoch) {
+            return Some(node.id);
+        }
+    }
+    None
+}

@@ -1,0 +1,14 @@
+//! This system's part of the board of faults and of the playground's buttons.
+
+use super::EventBus;
+use crate::contract::run::Run;
+use crate::systems::board::{BoardSpec, MainFault, QuickRequest};
+use crate::words::Lang;
+
+pub(super) fn spec(run: &dyn Run, _: Lang) -> Option<BoardSpec<'_>> {
+    let mut spec = BoardSpec::usual::<EventBus>(run)?;
+    spec.nodes.truncate(run.cluster().servers.into());
+    spec.main_fault = Some(MainFault::crash("quick.crash-consumer", &["consumer"]));
+    spec.request = QuickRequest::Operation("order");
+    Some(spec)
+}

@@ -1,0 +1,12 @@
+//! This system's part of the board of faults and of the playground's buttons.
+
+use super::HotStuff;
+use crate::contract::run::Run;
+use crate::systems::board::{BoardSpec, MainFault};
+use crate::words::Lang;
+
+pub(super) fn spec(run: &dyn Run, _: Lang) -> Option<BoardSpec<'_>> {
+    let mut spec = BoardSpec::usual::<HotStuff>(run)?;
+    spec.main_fault = Some(MainFault::LEADER);
+    Some(spec)
+}

@@ -1,0 +1,19 @@
+//! This system's part of the board of faults and of the playground's buttons.
+
+use super::Paxos;
+use crate::contract::run::Run;
+use crate::systems::board::{BoardSpec, MainFault, QuickRequest};
+use crate::systems::mode_of;
+use crate::words::Lang;
+
+pub(super) fn spec(run: &dyn Run, _: Lang) -> Option<BoardSpec<'_>> {
+    let mut spec = BoardSpec::usual::<Paxos>(run)?;
+    if mode_of(run)?.id == "paxos.multi" {
+        spec.offers_drift = true;
+        spec.main_fault = Some(MainFault::LEADER);
+    } else {
+        spec.main_fault = Some(MainFault::crash("quick.crash-acceptor", &["acceptor"]));
+        spec.request = QuickRequest::Operation("propose");
+    }
+    Some(spec)
+}

@@ -1,0 +1,21 @@
+//! The board of faults: a row for each region, which is cut off together with its users.
+
+use super::{outages, regions};
+use crate::contract::run::Run;
+use crate::systems::board::{BoardSpec, MainFault, OwnFault};
+use crate::systems::region::GlobalTable;
+use crate::words::Lang;
+
+pub(in crate::systems::region) fn spec(run: &dyn Run, lang: Lang) -> Option<BoardSpec<'_>> {
+    let mut spec = BoardSpec::usual::<GlobalTable>(run)?;
+    spec.nodes.clear();
+    for region in regions(run, lang) {
+        let node = region.node;
+        spec.nodes.push(node);
+        spec.companions.extend(outages::side(&region)[1..].iter().map(|user| (node, *user)));
+        spec.own_faults.push(OwnFault { node, label: None, active: region.lost_disk(), flip: None, is_blocked: false });
+    }
+    spec.clock_jump_us = Some(5_000_000);
+    spec.main_fault = Some(MainFault::crash("quick.crash-region", &["writer", "leader", "replica", "follower"]));
+    Some(spec)
+}

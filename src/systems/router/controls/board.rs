@@ -1,0 +1,49 @@
+//! The board of faults: a row for each region.
+
+use super::faults::{Order, orders};
+use super::place_name;
+use crate::base::NodeId;
+use crate::contract::inspect::NodeStatus;
+use crate::contract::run::Run;
+use crate::sim::plan::Action;
+use crate::systems::board::{BoardSpec, MainFault, OwnFault, QuickRequest};
+use crate::systems::router::traffic::{RegionTraffic, Traffic, traffic_of};
+use crate::systems::router::{Router, conditions};
+use crate::words::{self, Lang};
+
+pub(in crate::systems::router) fn spec(run: &dyn Run, lang: Lang) -> Option<BoardSpec<'_>> {
+    let mut spec = BoardSpec::usual::<Router>(run)?;
+    let traffic = traffic_of(run)?;
+    for region in &traffic.regions {
+        for order in orders(run, &traffic, region) {
+            spec.own_faults.push(fault(&spec, &traffic, region, order, lang));
+        }
+    }
+    spec.nodes = traffic.regions.iter().map(|region| region.node).collect();
+    spec.offers_pause = false;
+    spec.offers_sliders = false;
+    spec.main_fault = Some(MainFault::crash("quick.crash-region", &["full", "serving"]));
+    spec.request = QuickRequest::Operation("pay");
+    Some(spec)
+}
+
+fn fault(spec: &BoardSpec<'_>, traffic: &Traffic, region: &RegionTraffic, order: Order, lang: Lang) -> OwnFault {
+    let (label, condition) = match order.kind {
+        "failing" => (Some("router.switch.failing"), "erring"),
+        "slow" => (Some("router.switch.slow"), "slow"),
+        other => (None, other),
+    };
+    let name = place_name(lang, region.place);
+    let sentence = conditions::sentence(lang, region, name, condition)
+        .unwrap_or_else(|| words::format_sentence(lang, "router.fault.ordered", &[("region", name)]));
+    let runs = |node: NodeId| spec.run.status(node) == Some(NodeStatus::Running);
+    let mut clients = traffic.users.iter().map(|users| users.node);
+    let sender = clients.clone().find(|client| runs(*client) && !spec.kernel.links.is_cut((*client, order.receiver)));
+    OwnFault {
+        node: region.node,
+        label,
+        active: order.is_on.then_some(sentence),
+        is_blocked: sender.is_none() || !runs(order.receiver),
+        flip: sender.or(clients.next()).map(|client| Action::Request { client, operation: order.flip }),
+    }
+}

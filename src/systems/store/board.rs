@@ -1,0 +1,13 @@
+//! This system's part of the board of faults and of the playground's buttons.
+
+use super::Store;
+use crate::contract::run::Run;
+use crate::systems::board::{BoardSpec, MainFault};
+use crate::words::Lang;
+
+pub(super) fn spec(run: &dyn Run, _: Lang) -> Option<BoardSpec<'_>> {
+    let mut spec = BoardSpec::usual::<Store>(run)?;
+    spec.clock_jump_us = Some(5_000_000);
+    spec.main_fault = Some(MainFault::crash("quick.crash-replica", &[]));
+    Some(spec)
+}

@@ -1,0 +1,44 @@
+//! Lab calls for the board of faults and the playground's buttons.
+
+use super::answers::{Fallible, row};
+use super::arguments::{Arguments, is_absent};
+use super::lab::{Lab, empty_list};
+use crate::base::NodeId;
+use wasm_bindgen::JsValue;
+use wasm_bindgen::prelude::wasm_bindgen;
+
+#[wasm_bindgen]
+impl Lab {
+    /// The faults at the cursor, with the switches and sliders that change them. A large cluster has switches only for `selected`.
+    #[wasm_bindgen(js_name = faultBoard, unchecked_return_type = "FaultBoard | null")]
+    pub fn fault_board(&self, #[wasm_bindgen(unchecked_param_type = "number | null")] selected: JsValue) -> JsValue {
+        self.with(|opened, read| Ok(row(&opened.playback.fault_board(selected_node(read, &selected)?)))).unwrap_or(JsValue::NULL)
+    }
+
+    /// The playground's buttons: the system's main fault, its usual request, its demonstration, and the repair of everything.
+    #[wasm_bindgen(js_name = quickActions, unchecked_return_type = "QuickAction[]")]
+    pub fn quick_actions(&self) -> JsValue {
+        self.get(empty_list(), |opened| opened.playback.quick_actions())
+    }
+
+    /// What one of `quickActions()` does at the cursor; null for an unknown id. A request comes from `selected`, if it can.
+    #[wasm_bindgen(js_name = quickPress, unchecked_return_type = "Press | null")]
+    pub fn quick_press(
+        &self,
+        #[wasm_bindgen(unchecked_param_type = "string")] id: JsValue,
+        #[wasm_bindgen(unchecked_param_type = "number | null")] selected: JsValue,
+    ) -> JsValue {
+        let press = self.with(|opened, read| {
+            let id = read.text(&id, "id")?;
+            Ok(row(&opened.playback.quick_press(&id, selected_node(read, &selected)?)))
+        });
+        press.unwrap_or(JsValue::NULL)
+    }
+}
+
+fn selected_node(read: Arguments, value: &JsValue) -> Fallible<Option<NodeId>> {
+    if is_absent(value) {
+        return Ok(None);
+    }
+    Ok(Some(NodeId(read.whole(value, "selected", u16::MAX.into())? as u16)))
+}
