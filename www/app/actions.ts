@@ -1,6 +1,6 @@
 /** User actions on the run, and its branches. */
 
-import type { Acted, Action, Experiment, Movable, Moved, Operation, Result } from "../netsplit.js";
+import type { Acted, Action, Experiment, Movable, Moved, Operation, Press, Result } from "../netsplit.js";
 import { t } from "../ui/language.ts";
 import { refusal, sentence, time as timeText } from "../ui/words.ts";
 import { currentBranchOf } from "./branches.ts";
@@ -143,14 +143,22 @@ export class Actions {
     return this.#admits(actions) && this.#actAll(actions, told);
   }
 
-  #actAll(actions: Action[], told?: string): boolean {
+  /** Applies the actions of a switch or a button as one undo step, or says why it has none. */
+  press({ actions, caption }: Press) {
+    if (actions.length === 0) this.caption.refuse(caption);
+    else if (this.#admits(actions)) this.#actAll(actions, undefined, caption);
+  }
+
+  /** @param summary replaces the sentence of the last action, if all succeed */
+  #actAll(actions: Action[], told?: string, summary?: string): boolean {
     const lab = this.run.need();
     const [parent, wasFree] = [currentBranchOf(lab)?.name, this.#isFree];
-    const acted = this.caption.accept(lab.actAll(actions), () => this.#actAll(actions, told));
+    const acted = this.caption.accept(lab.actAll(actions), () => this.#actAll(actions, told, summary));
     if (!acted) return true;
+    const { done, event } = acted.value;
+    if (summary && event && done === actions.length) event.text = summary;
     this.#acted(acted.value, parent);
     if (wasFree) this.#playEffect();
-    const { done } = acted.value;
     if (done < actions.length)
       this.#add(t("Applied {done} of {n} actions. The rest were rejected.", { done, n: actions.length }));
     else if (told) this.#add(told);
@@ -200,10 +208,11 @@ export class Actions {
     this.run.keepPlan();
   }
 
-  /** Whether no step is left to follow: the run has no scenario, or its cursor has reached the lesson's ending. */
+  /** Whether no step is left to follow: the run has no lesson, or its cursor has reached the lesson's ending. */
   get #isFree() {
     const lab = this.run.need();
-    return lab.scenario() === null || lab.cursor().event >= (lab.story()?.ending?.event ?? Infinity);
+    if (lab.scenario() === null || this.run.playground) return true;
+    return lab.cursor().event >= (lab.story()?.ending?.event ?? Infinity);
   }
 
   /** Plays on, to show what an action does. */
@@ -352,9 +361,10 @@ export class Actions {
     const gone = before?.interventions.filter((each) => !left.has(each.n)) ?? [];
     const undone = gone.find(({ action }) => nameOf(action) === named) ?? gone[0];
     if (before && after && undone) {
-      this.caption.say(
-        t('Undone: {what} That timeline is saved as "{branch}".', { what: sentence(undone.text), branch: before.name }),
-      );
+      // A playground's buttons take many actions, for which no single one stands.
+      const isBatch = this.run.playground !== null && gone.length > 1 && nameOf(undone.action) !== named;
+      const what = isBatch ? t("your last {n} actions.", { n: gone.length }) : sentence(undone.text);
+      this.caption.say(t('Undone: {what} That timeline is saved as "{branch}".', { what, branch: before.name }));
     }
   }
 

@@ -3,6 +3,7 @@
  * Single-key shortcuts can be turned off under Display.
  */
 
+import { quickButtons } from "../stage/quick.ts";
 import { openRequest } from "../stage/request.ts";
 import { cancelSending } from "../stage/sending.ts";
 import { t } from "../ui/language.ts";
@@ -15,8 +16,9 @@ export function listenToKeys(app: App) {
     if (event.defaultPrevented || !app.lab || app.run.failure) return;
     if (isClicker(app, event)) return click(app, event);
     const fields = "dialog, [popover], textarea, select, [contenteditable], input:not([type=range], [type=checkbox])";
-    // The form of a turn takes the focus by itself, so it leaves all keys but its own to the lab.
-    if (target.matches("netsplit-turn input") ? /^(Arrow| )/.test(event.key) : target.closest(fields)) return;
+    // The form of a turn takes the focus by itself, and a playground's choice keeps it. They leave all keys but their own to the lab.
+    const sharesKeys = target.matches("netsplit-turn input, netsplit-setup [type=radio]");
+    if (sharesKeys ? /^(Arrow| )/.test(event.key) : target.closest(fields)) return;
     const done = event.key === "Escape" ? leave(app) : holdsOn(app, event) || shortcut(app, event, target);
     if (done) event.preventDefault();
   });
@@ -76,6 +78,7 @@ function shortcut(app: App, event: KeyboardEvent, target: HTMLElement) {
       return true;
   }
   if (!app.settings.values.shortcuts) return false;
+  if (pressesQuickButton(app, event)) return true;
   switch (event.key.toLowerCase()) {
     case " ":
       if (target.closest("button, a, summary, [type=checkbox], [role=option]")) return false;
@@ -113,6 +116,15 @@ function shortcut(app: App, event: KeyboardEvent, target: HTMLElement) {
       return true;
   }
   return false;
+}
+
+/** A key that is held down acts only once. Shift + C is left to the request form. */
+function pressesQuickButton(app: App, { key, shiftKey, repeat }: KeyboardEvent) {
+  // An embed without a toolbar has none of its keys.
+  if (shiftKey || app.look.cut || !document.querySelector("netsplit-actions")) return false;
+  const button = quickButtons(app).find(({ shortcut }) => shortcut === key.toLowerCase());
+  if (!repeat) button?.run();
+  return button !== undefined;
 }
 
 /** Shows the evidence of a violation, wherever the focus is. */

@@ -101,7 +101,10 @@ const TRAITOR_ACTS = new Map([
 /** The actions that make a server a traitor. */
 export const BETRAYALS = ["traitor", "two-faces", "write-by-hand"];
 
-/** The names of the actions that are not a system's own, by the group of the Faults tab that has them. */
+/** The actions that can end a fault. */
+export const REPAIRS = ["restart", "resume", "heal", "release", "reset-channels", "clock-jump", "clock-rate", "slow", "disk"];
+
+/** The names of the actions that are not a system's own, by what they act on. */
 export const ACTION_NAMES = {
   nodes: ["crash", "restart", "restart-empty", "pause", "resume", "slow"],
   messages: ["deliver", "drop", "duplicate", "delay", "swap"],

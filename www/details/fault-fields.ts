@@ -13,7 +13,7 @@ export type Group = {
   draw?: () => void;
 };
 
-export type Blank = { label: HTMLElement; value: number | null; present: number[]; refuse: (why: string) => never };
+export type Blank = { label: HTMLElement; readonly value: number | null; present: number[]; refuse: (why: string) => never };
 
 /** Parts per million in one per cent. */
 export const PPM = 10_000;
@@ -135,23 +135,19 @@ function figure(
     if (badInput || rangeUnderflow || rangeOverflow) refuse();
     return input.value === "" ? null : input.valueAsNumber;
   };
-  return { input, label, forgive, refuse, read };
+  return { input, label, refuse, read };
 }
 let figures = 0;
 
 /** An optional number field that shows the current value. Blank means no change. */
 export function blank(text: string, range: { min?: number; max?: number } = {}): Blank {
-  const { input, label, forgive, refuse, read } = figure(text, { ...range, step: "any" });
+  const { input, label, refuse, read } = figure(text, { ...range, step: "any" });
   let now: number[] = [];
   return {
     label,
     refuse,
     get value() {
       return read();
-    },
-    set value(value) {
-      input.value = value === null ? "" : String(value);
-      forgive();
     },
     get present() {
       return now;

@@ -1,15 +1,9 @@
-/**
- * The groups of the Faults tab: nodes, messages, partitions, clocks, disks and pending events. Links are in `fault-links.ts`.
- */
+/** The forms of the Faults tab: slow nodes, clocks, disks and pending events. Links are in `fault-links.ts`. */
 
 import type { App } from "../app/app.ts";
-import type { CutKind } from "../app/look.ts";
 import type { Action, NodeRow } from "../netsplit.js";
-import { preset, shapeHints, startCut } from "../stage/cutting.ts";
-import { groupActions, messageActions, nodeActions } from "../stage/node-actions.ts";
-import { h, redraw, setText } from "../ui/dom.ts";
+import { h, setText } from "../ui/dom.ts";
 import { t } from "../ui/language.ts";
-import { itemButton } from "../ui/menu.ts";
 import { duration, list } from "../ui/words.ts";
 import { button, checkRange, fields, type Group, nodeChoice, number, PPM, passing, row } from "./fault-fields.ts";
 import { links } from "./fault-links.ts";
@@ -21,65 +15,20 @@ const OFFERED = 60;
 /** The default fsync latency, typical of a quiet data center. */
 const FSYNC_US = [500, 1000] as const;
 
-function nodes(app: App): Group {
+function slowNodes(app: App): Group {
   const node = nodeChoice(app, { label: t("Node") });
-  const actions = h("div", { class: "row" });
   const service = number(t("Time per message (ms)"), 20, { min: 0 });
   const queue = number(t("Queue limit (messages)"), 10, { min: 1 });
-  const draw = () => {
-    const { rows } = node;
-    const items = rows.length === 1 && rows[0] ? nodeActions(app, rows[0]) : groupActions(app, rows);
-    redraw(actions, [items, rows.map((each) => [each.id, each.status, each.timers.map((timer) => timer.item)])], () =>
-      items.map(itemButton),
-    );
-  };
-  node.control.addEventListener("change", draw);
   const slow = (ms: number): Action[] =>
     node.ids.map((id) => ({ slow: { node: id, service_us: Math.round(ms * 1000), queue: queue.value } }));
   return {
     content: [
       node.label,
-      actions,
-      ...(app.run.limits.offers("slow") ? [fields(service, queue)] : []),
+      fields(service, queue),
       row(
         button(app, "slow", t("Slow down"), () => slow(service.value)),
         button(app, "slow", t("Restore speed"), () => slow(0)),
       ),
-    ],
-    draw,
-  };
-}
-
-function messages(app: App): Group {
-  const choice = passing(t("Message"), OFFERED);
-  const none = h("p", { class: "muted" });
-  const actions = h("div", { class: "row" });
-  const draw = () => {
-    const rows = app.lab?.messages() ?? [];
-    choice.offer(rows.map(({ id, spoken }) => ({ id, text: spoken })));
-    setText(none, rows.length === 0 ? t("No message is in flight.") : "");
-    const message = rows.find(({ id }) => id === choice.control.value);
-    const items = message ? messageActions(app, message) : [];
-    redraw(actions, [message?.id, items], () => items.map(itemButton));
-  };
-  choice.control.addEventListener("change", draw);
-  return { content: [choice.label, none, actions], draw };
-}
-
-function partitions(app: App): Group {
-  const servers = app.run.system?.nodes.filter((node) => !node.client).map((node) => node.id) ?? [];
-  const kind: (label: string, kind: CutKind) => HTMLElement = (label, kind) =>
-    h("button", { type: "button", key: kind, title: shapeHints()[kind], onclick: () => preset(app, kind) }, label);
-  const ring = button(app, "cut", t("Ring"), () => ({ cut: { ring: servers } }));
-  ring.title = shapeHints().ring;
-  const cuts = [
-    row(h("button", { type: "button", key: "cut", onclick: () => startCut(app) }, t("Partition…"))),
-    row(kind(t("Isolate"), "isolate"), kind(t("Bridge"), "bridge"), kind(t("One-way"), "one-way"), ring),
-  ];
-  return {
-    content: [
-      ...(app.run.limits.offers("cut") ? cuts : []),
-      row(button(app, "heal", t("Heal the network"), () => ({ heal: [] }))),
     ],
   };
 }
@@ -223,4 +172,4 @@ function order(app: App): Group {
   return { content: [choice.label, row(button(app, "choose", t("Trigger now"), next))], draw };
 }
 
-export const groups = { nodes, messages, links, partitions, clocks, disks, order };
+export const groups = { links, slowNodes, clocks, disks, order };

@@ -9,26 +9,10 @@ import { type Blank, blank, button, checkRange, fields, type Group, nodeChoice, 
 const CLASSES = ["request", "reply", "oneway"] as const;
 const KIND = "kind:";
 
-/** Preset values: loss, duplication and reordering in percent, then reordering time and delays in milliseconds. */
-const presets: () => [string, (number | null)[]][] = () => [
-  [t("Healthy: 1 to 5 ms"), [0, 0, 0, null, 1, 5]],
-  [t("Lossy: 30% lost"), [30, null, null, null, null, null]],
-  [t("Slow: 100 to 300 ms"), [null, null, null, null, 100, 300]],
-  [t("Far away: 80 to 90 ms"), [null, null, null, null, 80, 90]],
-  [t("Reordered and duplicated"), [null, 20, 30, 200, null, null]],
-  [t("All faults at once"), [20, 10, 20, 200, 20, 200]],
-];
-
 export function links(app: App): Group {
   const from = nodeChoice(app, { label: t("From"), all: true });
   const to = nodeChoice(app, { label: t("To"), all: true });
   const kind = messageChoice(app);
-  const usual = h(
-    "select",
-    null,
-    h("option", { value: "" }, t("Custom")),
-    presets().map(([name], n) => h("option", { value: n }, name)),
-  );
   const [loss, duplicate, reorder] = [
     blank(t("Lost (%)"), { max: 100 }),
     blank(t("Duplicated (%)"), { max: 100 }),
@@ -52,10 +36,6 @@ export function links(app: App): Group {
     for (const [n, each] of all.entries()) each.present = values[n] ?? [];
   };
   for (const { control } of [from, to, kind]) control.addEventListener("change", draw);
-  usual.addEventListener("change", () => {
-    const values = presets()[Number(usual.value)]?.[1];
-    if (usual.value !== "") for (const [n, each] of all.entries()) each.value = values?.[n] ?? null;
-  });
   const change = () => {
     const set = {
       ...delay(delayMin, delayMax),
@@ -71,7 +51,6 @@ export function links(app: App): Group {
     content: [
       fields(from, to),
       kind.label,
-      field(t("Preset"), usual),
       fields(...all),
       row(
         button(app, "channel", t("Change these links"), change),
@@ -135,7 +114,7 @@ function swizzle(app: App, step_us: number) {
 }
 
 /**
- * The links' distinct current values, with the order and units of `presets`.
+ * The links' distinct current values: loss, duplication and reordering in percent, then reordering time and delays in milliseconds.
  * @returns a lookup whose `kind` is a class index, or -1 for all
  */
 function present(app: App): (from: number[], to: number[], kind: number) => number[][] {

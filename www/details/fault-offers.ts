@@ -3,16 +3,15 @@
 import type { App } from "../app/app.ts";
 import { ACTION_NAMES } from "../app/limits.ts";
 
-const { nodes, messages, links, partitions, clocks, disks, order } = ACTION_NAMES;
+const { nodes, links, partitions, clocks, disks, order } = ACTION_NAMES;
 
-export const offersGroup = (app: App, group: keyof typeof ACTION_NAMES) => app.run.limits.offers(...ACTION_NAMES[group]);
+/** The actions of each form. */
+const FORMS = { links, slowNodes: ["slow"], clocks, disks, order };
 
-export const hasFaultsTab = (app: App) =>
-  app.run.limits.offers(...nodes, ...messages, ...links, ...partitions, ...clocks, ...disks, ...order);
+export const offersGroup = (app: App, group: keyof typeof FORMS) => app.run.limits.offers(...FORMS[group]);
 
-/** Whether an action is on offer that has no button of its own in the toolbar. */
-export function needsFaultsTab({ lab, run: { limits } }: App) {
-  // The list of waiting messages has the others.
-  const onMessages = limits.challenge && lab?.byHand() ? ["delay", "swap"] : messages;
-  return limits.offers("pause", "resume", "slow", ...onMessages, ...links, "clock-rate", ...disks, ...order);
-}
+export const hasFaultsTab = (app: App) => app.run.limits.offers(...nodes, ...links, ...partitions, ...clocks, ...disks, ...order);
+
+/** Whether the tab offers an action that has no button of its own in the toolbar. */
+export const needsFaultsTab = (app: App) =>
+  app.run.limits.offers("pause", "resume", "slow", ...links, "clock-rate", ...disks, ...order);

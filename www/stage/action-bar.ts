@@ -1,6 +1,6 @@
 /**
  * `<netsplit-actions>`: the toolbar for injecting and repairing faults. Buttons that do not fit its box go under More. In a lesson,
- * so do all but the basic faults and the repairs.
+ * so do all but the basic faults and the repairs. A playground has its quick buttons in view, and they stay put whatever happens.
  */
 
 import { BETRAYALS } from "../app/limits.ts";
@@ -25,8 +25,9 @@ import { commandItems, featuresCommands, groupLabel, groupsAt, runGroup } from "
 import { openCrash, openRestart } from "./crash-menu.ts";
 import { startCut } from "./cutting.ts";
 import { openActions } from "./node-actions.ts";
+import { type QuickButton, quickButtons } from "./quick.ts";
 import { openRequest, requestLabel } from "./request.ts";
-import { nextPick, pickToSend, sendingServers } from "./sending.ts";
+import { nextPick, openSend, pickToSend, sendingServers } from "./sending.ts";
 import { hasOwnLies, openTraitor } from "./traitor.ts";
 
 /** The greatest number of command groups that get a button. */
@@ -35,8 +36,28 @@ const FEATURED_MAX = 2;
 const URGENT = "[data-key=heal], [data-key=restart], [data-key=proof], [data-key=by-hand]:not([aria-pressed=false])";
 /** The buttons that a lesson keeps in view. A view with boards has its basic faults on the first one. */
 const BASIC = `[data-key=crash], [data-key=cut], .first-board, ${URGENT}`;
+/** The buttons that a playground has under More at any width, because its board and its quick buttons do their work. */
+const COVERED = `.first-board, ${["crash", "restart", "heal", "request", "faults", "commands"].map((key) => `[data-key=${key}]`).join()}`;
+/** The quick buttons, in the order in which they go under More. */
+const QUICK_ORDER = ["quick-demonstration", "quick-over", "quick-request", "quick-repair", "quick-fault"];
+/** Narrower windows may have the playground's board out of sight, in pixels. */
+const BOARD_WIDTH_MIN = 1280;
 /** More senders than this are picked only in the picture. */
 const SENDERS_MAX = 6;
+
+/** Buttons of a lower rank go under More earlier. More faults goes first, so that it never stands beside More. */
+function rank(button: HTMLElement) {
+  const key = button.dataset.key ?? "";
+  if (key === "faults") return -1;
+  if (QUICK_ORDER.includes(key)) return 2 + QUICK_ORDER.indexOf(key);
+  return Number(button.matches(URGENT));
+}
+
+function foldedItem(button: HTMLButtonElement): Item {
+  if (!QUICK_ORDER.includes(button.dataset.key ?? "")) return itemFor(button);
+  const disabled = button.ariaDisabled === "true";
+  return { label: button.textContent ?? "", disabled, note: disabled ? button.title : "", run: () => button.click() };
+}
 
 class Actions extends Part {
   /** The toolbar's single tab stop. Arrow keys reach the other buttons. */
@@ -53,7 +74,8 @@ class Actions extends Part {
   setUp() {
     this.addEventListener("focusin", ({ target }) => this.#stopAt(target as HTMLElement));
     this.addEventListener("keydown", (event) => this.#key(event));
-    this.on(["open", "moment", "mode", "look", "search"], () => this.#draw(), { slow: true });
+    this.on(["open", "moment", "mode", "look", "search", "settings"], () => this.#draw(), { slow: true });
+    this.on(["panel", "settings"], () => this.#fit(this.contains(document.activeElement)));
     this.onResize(() => this.#fit(this.contains(document.activeElement)));
     this.#draw();
   }
@@ -64,8 +86,12 @@ class Actions extends Part {
     this.hidden = this.app.run.recording !== null;
     this.classList.toggle("away", cut !== null);
     // Until the lab loads, show the buttons for a healthy cluster; see `app/early.ts`.
-    const { cut: hurt, down: nodesDown } = lab?.census() ?? { cut: false, down: 0 };
-    const down = nodesDown > 0;
+    const census = lab?.census() ?? { cut: false, down: 0 };
+    // A playground always has both repairs, so that a fault does not rebuild its toolbar.
+    const isPlayground = this.app.run.playground !== null;
+    const hurt = isPlayground || census.cut;
+    const down = isPlayground || census.down > 0;
+    const quick = quickButtons(this.app);
     const focused = this.contains(document.activeElement);
     this.title = this.app.run.isPair ? t("Each action reaches both runs") : "";
     const boards = boardsOf(this.app);
@@ -104,10 +130,12 @@ class Actions extends Part {
         proof,
         offers,
         lesson,
+        quick.map(({ label, shortcut }) => [label, singleKey(shortcut)]),
       ],
       () => [
         isSpent && h("p", { class: "muted" }, t("You have used all your actions. Undo takes one back.")),
-        this.#senders(),
+        quick.filter(({ id }) => id !== "over").map((each) => this.#quick(each)),
+        isPlayground ? this.#send() : this.#senders(),
         featuresJump(this.app) && this.#button("jump", `${t("Make a clock jump")}…`, () => openJump(this.app)),
         boards.length > 0 ? this.#own(boards) : commands ? this.#commands(commands) : this.#common(hasMenu),
         byHand !== null && (isChallenge ? this.#waiting() : this.#offers(byHand ? "release" : "hold") && this.#byHand(byHand)),
@@ -118,9 +146,29 @@ class Actions extends Part {
           this.#button("restart", t("Restart…"), (at) => openRestart(this.app, at)),
         proof !== "" && this.#button("proof", proof, () => showProof(this.app)),
         this.#more,
+        quick.filter(({ id }) => id === "over").map((each) => this.#quick(each)),
       ],
     );
+    this.#byKey("heal")?.toggleAttribute("disabled", !census.cut);
+    this.#byKey("restart")?.toggleAttribute("disabled", census.down === 0);
+    for (const each of quick) this.#showObstacle(each);
     if (isNew) this.#fit(focused);
+  }
+
+  #byKey(key: string) {
+    return this.querySelector<HTMLButtonElement>(`[data-key=${key}]`);
+  }
+
+  #quick({ id, label, run, shortcut }: QuickButton) {
+    return this.#button(`quick-${id}`, label, run, shortcut);
+  }
+
+  /** A quick button that cannot be used keeps its place and the focus. Its tooltip has the reason, or else its key. */
+  #showObstacle({ id, obstacle, shortcut }: QuickButton) {
+    const button = this.#byKey(`quick-${id}`);
+    if (!button) return;
+    button.ariaDisabled = String(obstacle !== null);
+    button.title = obstacle ?? (singleKey(shortcut) ? t("Key: {key}", { key: shortcut.toUpperCase() }) : "");
   }
 
   /** Whether only the basic buttons are in view. An embed that names its actions shows them all. */
@@ -128,12 +176,17 @@ class Actions extends Part {
     return isLesson(this.app) && this.app.run.limits.offersAll;
   }
 
+  #isAlwaysFolded(button: HTMLButtonElement) {
+    const { run, look, settings } = this.app;
+    if (!run.playground) return this.#isBasic && !button.matches(BASIC);
+    if (button.dataset.key !== "quick-repair") return button.matches(COVERED);
+    return innerWidth >= BOARD_WIDTH_MIN && !look.tab && !settings.values.present && !this.closest("[data-embed]");
+  }
+
   /** Hides buttons, from the end, until the rest fit. */
   #fit(focused: boolean) {
-    // More faults goes first, so that it never stands beside More.
-    const rank = (button: HTMLElement) => (button.dataset.key === "faults" ? -1 : Number(button.matches(URGENT)));
     const buttons = this.#foldable.reverse().sort((a, b) => rank(a) - rank(b));
-    for (const button of buttons) button.hidden = this.#isBasic && !button.matches(BASIC);
+    for (const button of buttons) button.hidden = this.#isAlwaysFolded(button);
     this.#more.hidden = !this.#underMore().some(isOffered);
     for (const button of buttons) {
       if (!overflows(this)) break;
@@ -147,7 +200,7 @@ class Actions extends Part {
 
   #underMore(): Item[] {
     const folded = this.#foldable.filter((button) => button.hidden);
-    return [...switchMenus(this.app), ...folded.map(itemFor), ...this.#extras()];
+    return [...switchMenus(this.app), ...folded.map(foldedItem), ...this.#extras()];
   }
 
   #openMore() {
@@ -174,7 +227,7 @@ class Actions extends Part {
       hasOwnLies(this.app) &&
         this.#offers(...BETRAYALS) &&
         this.#button("traitor", t("Choose a traitor…"), () => openTraitor(this.app)),
-      needsFaultsTab(this.app) && this.#button("faults", t("More faults"), () => this.app.look.openPanel("faults")),
+      this.#moreFaults(),
       hasMenu && this.#button("commands", `${title}…`, (at) => openMenu(title, commandItems(this.app), at)),
     ];
   }
@@ -199,11 +252,16 @@ class Actions extends Part {
   #own(boards: Board[]) {
     const own = boards.map((board) => this.#button(board.id, `${board.title}…`, () => openBoard(this.app, board)));
     own[0]?.classList.add("first-board");
+    if (this.app.run.playground) return [this.#request(), ...own, this.#cut(), this.#moreFaults()];
     return this.app.run.system?.views.includes("history") ? [this.#request(), ...own] : own;
   }
 
   #offers(...names: string[]) {
     return this.app.run.limits.offers(...names);
+  }
+
+  #moreFaults() {
+    return needsFaultsTab(this.app) && this.#button("faults", t("More faults"), () => this.app.look.openPanel("faults"));
   }
 
   #crash() {
@@ -212,6 +270,10 @@ class Actions extends Part {
 
   #cut() {
     return this.#offers("cut") && this.#button("cut", t("Partition…"), () => startCut(this.app));
+  }
+
+  #send() {
+    return sendingServers(this.app).length > 0 && this.#button("send", t("Send from…"), (at) => openSend(this.app, at));
   }
 
   /** A button for each server, which acts like a tap on it in the picture. */
@@ -237,7 +299,8 @@ class Actions extends Part {
     const isPicked = sendingServers(this.app).length > 0;
     if (isPicked && !this.app.run.system?.nodes.some(({ client }) => client)) return false;
     const label = isPicked ? t("Other…#request") : requestLabel(this.app);
-    return this.#offers("request") && this.#button("request", label, () => openRequest(this.app), "c");
+    const shortcut = this.app.run.playground ? "Shift+C" : "c";
+    return this.#offers("request") && this.#button("request", label, () => openRequest(this.app), shortcut);
   }
 
   #byHand(isOn: boolean) {

@@ -10,6 +10,11 @@ import { t } from "../ui/language.ts";
 /** The user's values start high, so that they differ from those the workload writes. */
 let nextValue = 1001;
 
+/** Keeps the form from offering the value of a request that was sent without it. */
+export function skipValues(args: number[]) {
+  nextValue = Math.max(nextValue, (args.at(-1) ?? 0) + 1);
+}
+
 const numberFor = (usual: AskedNumber["usual"]) => (usual === "new" ? nextValue : usual === "last" ? nextValue - 1 : usual);
 
 /** The first client, unless each has a key of its own. Then it is the next running one after the client of the latest request. */

@@ -1,9 +1,9 @@
 /** Sending a message in a challenge or in free play: the reader picks the sender, then the receiver. */
 
 import type { App } from "../app/app.ts";
-import type { Operation } from "../netsplit.js";
+import type { Action, Operation } from "../netsplit.js";
 import { t } from "../ui/language.ts";
-import type { Item } from "../ui/menu.ts";
+import { type Item, openMenu } from "../ui/menu.ts";
 import { actionItem } from "./action-item.ts";
 
 /** The verb for which the system names a sender, if the reader may send it now. */
@@ -51,9 +51,27 @@ export function pickToSend(app: App, node: number | null): boolean {
         : t("Choose the receiver of {node}'s message, or {node} again for its menu.", { node: server.name }),
     );
   else if (isChallenge) askToSend(app, { verb, key: server.key, args: [], target: sender }, server.id);
-  // The system's own actions need no client, so they also reach a server that is cut off. They count servers from 1.
-  else app.actions.act({ system: { verb, node: sender, args: [server.id + 1] } });
+  else app.actions.act(sendAction(verb, sender, server.id));
   return true;
+}
+
+/** The system's own actions need no client, so they also reach a server that is cut off. They count servers from 1. */
+const sendAction = (verb: string, sender: number, receiver: number): Action => ({
+  system: { verb, node: sender, args: [receiver + 1] },
+});
+
+/** Asks for the sender in one menu, and for the receiver in a second one. */
+export function openSend(app: App, at: Element) {
+  const verb = sendVerb(app);
+  if (!verb) return;
+  const senders = sendingServers(app).map(({ id, name }) => ({ label: name, run: () => openReceivers(app, verb, id, at) }));
+  openMenu(app.run.term(`request.sender.${verb}`) ?? "", senders, at);
+}
+
+function openReceivers(app: App, verb: string, sender: number, at: Element) {
+  const others = sendingServers(app).filter(({ id }) => id !== sender);
+  const receivers = others.map(({ id, name }) => actionItem(app, name, sendAction(verb, sender, id)));
+  openMenu(app.run.term(`request.receiver.${verb}`) ?? "", [...receivers, ...localEventItem(app, sender)], at);
 }
 
 /** The menu item for an event that involves no other server, in free play. */

@@ -1,6 +1,7 @@
 /** The Help dialog: legend, glossary, links to the manual, and keyboard shortcuts. */
 
 import type { App } from "../app/app.ts";
+import { quickButtons } from "../stage/quick.ts";
 import { manualLink, openDialog } from "./dialog.ts";
 import { h } from "./dom.ts";
 import { t } from "./language.ts";
@@ -22,7 +23,16 @@ const manual = () => [
   manualLink("adding-a-system", t("Adding a system")),
 ];
 
-const keys: () => [string[], string][] = () => [
+/** Alternative keys, and what they do. */
+type Shortcut = [string[], string];
+
+function actionKeys(app: App): Shortcut[] {
+  const shortcuts = quickButtons(app).map(({ shortcut, label }): Shortcut => [[shortcut.toUpperCase()], label]);
+  if (app.run.limits.offers("request")) shortcuts.push([[app.run.playground ? t("Shift + C") : "C"], t("Send a request")]);
+  return shortcuts;
+}
+
+const keys = (app: App): Shortcut[] => [
   [[t("Space"), "K"], t("Play or pause")],
   [[t("Left"), t("Right")], t("One event back or forward")],
   [[t("Shift + Left"), t("Shift + Right")], t("Previous or next key event")],
@@ -32,7 +42,7 @@ const keys: () => [string[], string][] = () => [
   [["F"], t("Fork: start a new branch here")],
   [["B", t("Shift + B")], t("Next or previous fork")],
   [[t("Ctrl + Z")], t("Undo your last action")],
-  [["C"], t("Send a request")],
+  ...actionKeys(app),
   [["D"], t("Details")],
   [["W"], t("Show evidence of a violation")],
   [[t("Up"), t("Down")], t("In the cluster: move through nodes, then messages")],
@@ -77,16 +87,14 @@ export function openHelp(app: App) {
     h(
       "dl",
       { class: "keys" },
-      keys()
-        .filter(([[key]]) => key !== "C" || app.run.limits.offers("request"))
-        .flatMap(([names, does]) => [
-          h(
-            "dt",
-            null,
-            names.flatMap((key, n) => [n > 0 ? " " : null, h("kbd", null, key)]),
-          ),
-          h("dd", null, does),
-        ]),
+      keys(app).flatMap(([names, does]) => [
+        h(
+          "dt",
+          null,
+          names.flatMap((key, n) => [n > 0 ? " " : null, h("kbd", null, key)]),
+        ),
+        h("dd", null, does),
+      ]),
     ),
     h(
       "p",

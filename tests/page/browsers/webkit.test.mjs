@@ -83,7 +83,7 @@ describe("in WebKit", { skip }, () => {
     await page.drag({ x, y: top + 5 }, { x, y: (top + bottom) / 2 }, { x, y: bottom - 5 });
     await page.shown("netsplit-cut-bar p", "Side B");
     await page.click("netsplit-cut-bar button", "Apply");
-    await page.shown("button", "Heal the network");
+    await page.until(() => document.querySelector("netsplit-board [aria-pressed=true]") !== null);
   });
 
   test("the catalog opens from its address, which catches up after more changes than WebKit allows", async () => {

@@ -4,7 +4,7 @@ import { spawnSync } from "node:child_process";
 import { test } from "node:test";
 import { BINARY, laboratory, sizes } from "../support/harness.mjs";
 import { misplaced } from "../support/layout.mjs";
-import { caption, drawn, go, opens, placeOf, settled } from "../support/reading.mjs";
+import { caption, drawn, go, opens, placeOf, pressAction, settled } from "../support/reading.mjs";
 
 const lab = laboratory();
 
@@ -35,7 +35,7 @@ async function undo(page) {
 
 /** Applies a partition with these nodes on side A. */
 async function partition(page, ...nodes) {
-  await press(page, "Partition…");
+  await pressAction(page, "Partition…");
   for (const [n, node] of (await page.locator("netsplit-cut-bar .switch").all()).entries()) {
     if (((await node.getAttribute("data-side")) === "0") !== nodes.includes(n)) await node.click();
     await drawn(page);

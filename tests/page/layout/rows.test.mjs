@@ -16,13 +16,15 @@ test("surplus actions go under More until there is room again", async (t) => {
   const more = page.getByRole("button", { name: "More", exact: true });
   await settled(page);
   const before = await box(page, "#stage");
+  const split = page.getByRole("button", { name: "Force a split vote" });
+  assert.ok(await split.isHidden());
   await more.press("Enter");
   await page.getByRole("menuitem", { name: "Servers…" }).press("Enter");
   await page.keyboard.press("Escape");
   await page.locator("netsplit-actions :focus").waitFor();
   assert.deepEqual(await box(page, "#stage"), before);
   await page.setViewportSize(sizes.wide);
-  await more.waitFor({ state: "hidden" });
+  await split.waitFor();
 });
 
 test("wide switches become selects until there is room again", async (t) => {

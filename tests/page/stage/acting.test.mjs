@@ -169,7 +169,7 @@ test("the form picks the client on the side of the chosen server", async (t) => 
   await form.getByText("Client 1 cannot reach S4 because of the partition.").waitFor();
 });
 
-/** @param title opens a group of faults, whose contents are loaded with the first */
+/** @param title opens a group of faults */
 async function openFaults(page, title) {
   const details = page.locator("netsplit-faults details", { has: page.locator("summary", { hasText: title }) });
   await details.locator("summary").click();
@@ -180,7 +180,7 @@ async function openFaults(page, title) {
 test("every fault of the panel is taken by the lab", async (t) => {
   const { page } = await lab.visit(t, calm);
   await pressAction(page, "More faults");
-  for (const group of ["Links", "Clocks", "Disks"]) {
+  for (const group of ["Links", "Slow nodes", "Clocks", "Disks"]) {
     const details = await openFaults(page, group);
     if (group === "Links") await details.getByLabel("Lost (%)").fill("30");
     for (const name of await details.locator("button").allInnerTexts()) {
@@ -200,7 +200,7 @@ test("faults and cuts are of the nodes of the open run, and it is said if some w
   await page.locator(".caption-text", { hasText: /S3\b.* Applied 2 of 3 actions\. The rest were rejected\.$/ }).waitFor();
   const names = () => page.evaluate(() => document.querySelector("netsplit-lab").app.run.system.nodes.map(({ name }) => name));
   await pressAction(page, "More faults");
-  const choice = (await openFaults(page, "Nodes")).locator("select").first();
+  const choice = (await openFaults(page, "Slow nodes")).locator("select").first();
   const offered = async () => (await choice.locator("option").allInnerTexts()).filter((text) => !text.startsWith("All"));
   assert.deepEqual(await offered(), await names());
   const cut = async () => {
@@ -234,14 +234,13 @@ const done = (page) =>
       .interventions.map(({ action }) => action),
   );
 
-test("faults are for one kind of message, for all servers, for one message, and for what comes next", async (t) => {
+test("faults are for one kind of message, for all servers, and for what comes next", async (t) => {
   const { page } = await lab.visit(t, calm);
   await pressAction(page, "More faults");
   const links = await openFaults(page, "Links");
   await links.locator("select").first().selectOption({ label: "All servers" });
   await links.getByLabel("Applies to").selectOption({ label: "AppendEntriesResponse" });
-  await links.getByLabel("Preset").selectOption({ label: "Lossy: 30% lost" });
-  assert.equal(await links.getByLabel("Lost (%)").inputValue(), "30");
+  await links.getByLabel("Lost (%)").fill("30");
   await links.getByRole("button", { name: "Change these links" }).click();
   await page.waitForFunction(() => document.querySelector("netsplit-lab").app.lab.plan().interventions.length === 1);
   const kind = await page.evaluate(() =>
@@ -260,27 +259,14 @@ test("faults are for one kind of message, for all servers, for one message, and 
   await clocks.getByRole("button", { name: "Reset clocks" }).click();
   await clocks.getByText("The clocks are accurate.").waitFor();
 
-  const messages = await openFaults(page, "Messages");
   const before = (await done(page)).length;
-  await messages.getByRole("button", { name: "Drop" }).click();
+  const order = await openFaults(page, "Pending events");
+  await order.getByRole("button", { name: "Trigger now" }).click();
   await page.waitForFunction(
     (before) => document.querySelector("netsplit-lab").app.lab.plan().interventions.length > before,
     before,
   );
-  assert.equal((await done(page)).at(-1).message.act, "drop");
-
-  const order = await openFaults(page, "Pending events");
-  await order.getByRole("button", { name: "Trigger now" }).click();
-  await page.waitForFunction(
-    (before) => document.querySelector("netsplit-lab").app.lab.plan().interventions.length > before + 1,
-    before,
-  );
   assert.ok((await done(page)).at(-1).choose);
-
-  const nodes = await openFaults(page, "Nodes");
-  await nodes.getByLabel("Node").selectOption({ label: "All servers" });
-  await nodes.getByRole("button", { name: "Pause (5)" }).click();
-  await nodes.getByRole("button", { name: "Resume (5)" }).waitFor();
 });
 
 test("what is left blank about links stays as it is, and the fields show what is the case", async (t) => {
@@ -480,7 +466,7 @@ test("the panel tells a cut once, whatever links it takes; a link that has other
     });
     app.look.openPanel("faults");
   });
-  const now = page.locator("netsplit-faults li");
+  const now = page.locator("netsplit-faults li > span");
   await now.first().waitFor();
   assert.deepEqual(await now.allInnerTexts(), ["The network is partitioned: S1 and S2 versus S3, S4, S5 and client 1."]);
   const links = await openFaults(page, "Links");

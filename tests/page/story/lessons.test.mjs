@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { laboratory, sizes } from "../support/harness.mjs";
 import { misplaced } from "../support/layout.mjs";
-import { caption, drawn, go, pressInTimeBar, settled } from "../support/reading.mjs";
+import { caption, drawn, go, pressAction, pressInTimeBar, settled } from "../support/reading.mjs";
 
 const lab = laboratory();
 
@@ -163,14 +163,14 @@ test("free play opens with its nodes started, also after a change of settings", 
     assert.ok(running > 0 && not_started === 0, system);
   }
   await call(page, "time", "seekEvent", 0);
-  await button(page, "Crash…").click();
+  await pressAction(page, "Crash…");
   await page.locator(".caption-text", { hasText: "No node has started yet. Play" }).waitFor();
 });
 
 test("a refused request stays in its form, with the reason", async (t) => {
   const { page } = await lab.visit(t, { path: "#raft", calm: true });
   await call(page, "actions", "act", { crash: 5 });
-  await button(page, "Send a request…").click();
+  await pressAction(page, "Send a request…");
   const form = page.getByRole("dialog");
   await form.getByLabel("Key").fill("y");
   await button(form, "Send").click();

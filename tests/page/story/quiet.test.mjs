@@ -82,7 +82,7 @@ test("a repair and a violation show before the ending, and free play shows every
   await page.locator(".chip.violated").waitFor();
 
   await follow(page, null, () => go(page, "#raft"));
-  assert.deepEqual((await toolbar(page)).slice(0, 4), ["Crash…", "Partition…", "Send a request…", "More faults"]);
+  assert.deepEqual((await toolbar(page)).slice(0, 4), ["Crash the leader", "Write", "Force a split vote", "Partition…"]);
   for (const part of [".chip", ".fork"]) assert.ok(await page.locator(part).isVisible(), part);
 });
 

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { test } from "node:test";
 import { laboratory, sizes } from "../support/harness.mjs";
-import { drawn, until } from "../support/reading.mjs";
+import { drawn, pressAction, until } from "../support/reading.mjs";
 
 const lab = laboratory();
 
@@ -62,7 +62,7 @@ async function visitShop(t, text = SHOP, options = {}) {
 }
 
 async function order(page, fill = async () => {}) {
-  await button(page, "Place an order…").click();
+  await pressAction(page, "Place an order…");
   await fill(page.getByRole("dialog"));
   await button(page, "Send").click();
   await page.locator("dialog").waitFor({ state: "detached" });
@@ -80,14 +80,20 @@ async function editRule(page, pattern) {
   await says(page, "You change the pattern of rule 1.");
 }
 
-test("free play from the catalog takes an order, and has the same toolbar in its views", async (t) => {
-  const { page } = await lab.visit(t, { path: "#scenarios?section=all", calm: true });
-  await page.getByRole("link", { name: "Free play: Event bus" }).click();
-  await button(page, "Place an order…").waitFor();
+test("free play takes an order, and has the same toolbar in its views", async (t) => {
+  const { page } = await lab.visit(t, { path: "#bus", calm: true });
+  await button(page, "Order").waitFor();
   for (const view of ["Cluster", "Ledger", "Lanes", "Flow"]) {
     await page.getByRole("tab", { name: view, exact: true }).click();
     await page.getByRole("tab", { name: view, selected: true }).waitFor();
-    assert.deepEqual(await toolbar(page), ["Place an order…", "Crash…", "Edit a rule…", "Send a poison message", "More"]);
+    assert.deepEqual(await toolbar(page), [
+      "Crash a consumer",
+      "Order",
+      "Edit a rule…",
+      "Send a poison message",
+      "More",
+      "Start over",
+    ]);
   }
   await seek(page, 1);
   assert.equal(await valueAt(page, "Shipping", "effects"), "1");

@@ -45,8 +45,6 @@ async function openMenuOf(page, { id }) {
 
 test("two clicks add a server to a cluster without a spare, and a link reopens the run", async (t) => {
   const { page } = await visitCluster(t);
-  const toolbar = await page.locator("netsplit-actions button:not([data-key=more][hidden])").allInnerTexts();
-  assert.deepEqual(toolbar, ["Crash…", "Partition…", "Send a request…", "More faults", "Servers…"]);
   await servers(page, "Add a new server");
   await says(page, "to add S6 as a voter");
   await button(page, "Back to previous run").waitFor();
@@ -69,7 +67,7 @@ test("the menu of a crashed server replaces it, also on a phone", async (t) => {
   const dead = await followerOf(page);
   await openMenuOf(page, dead);
   await item(page, /^Crash$/).click();
-  await button(page, "Restart…").waitFor();
+  await says(page, `You crash ${dead.name}`);
   await openMenuOf(page, dead);
   await item(page, `Replace ${dead.name} with a new server`).click();
   await says(page, `to replace ${dead.name} with S6`);
@@ -118,7 +116,7 @@ test("the Settings panel turns on spares and leases", async (t) => {
   await page.locator(".setting-refused[role=alert]").waitFor();
   await page.locator("#setting-spare_servers").fill("2");
   await page.keyboard.press("Enter");
-  await says(page, "The scenario restarts.");
+  await says(page, "A new run starts.");
   await page.locator("#setting-reads").selectOption("2");
   await advance(page, 1);
   assert.deepEqual(await voters(page), ["S1", "S2", "S3"]);

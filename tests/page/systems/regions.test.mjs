@@ -32,7 +32,7 @@ test("a region that is cut off from the toolbar sells a seat again, and healing 
   const visit = await lab.visit(t, { ...freePlay, size: sizes.phone });
   const { page } = visit;
   await seek(page, 1);
-  await button(page, "Fail a region…").press("Enter");
+  await pressAction(page, "Fail a region…");
   await toggle(page, "Ireland", "Cut off").press("Space");
   assert.equal(await page.locator("[aria-pressed=true]:focus").innerText(), "Cut off");
   await visit.assertAccessible();
@@ -43,7 +43,7 @@ test("a region that is cut off from the toolbar sells a seat again, and healing 
   await seek(page, 6);
   await stageSays(page, /^Ireland since .*Bob/);
   await page.locator("netsplit-time .curve").waitFor();
-  await button(page, "Heal the network").click();
+  await pressAction(page, "Repair everything");
   await seek(page, 10);
   await stageSays(page, /^Seat 14A: Ann.*Sold twice/);
   await page.getByRole("tab", { name: "Map" }).click();

@@ -80,9 +80,9 @@ test("each fault is listed by name, and the time bar names a failing region", as
   await page.evaluate(() => document.querySelector("netsplit-lab").app.time.seekTime(80e6));
   await page.getByRole("button", { name: "Details" }).click();
   await page.getByRole("tab", { name: "Faults" }).click();
-  await page.getByText("Ireland is failing").first().waitFor({ state: "attached" });
-  assert.deepEqual(await page.locator("netsplit-faults > div li").allInnerTexts(), [
-    "Oregon is crashed.",
+  await page.locator("netsplit-faults").getByText("Ireland is failing").waitFor();
+  assert.deepEqual(await page.locator("netsplit-faults li > span").allInnerTexts(), [
+    "Oregon is down.",
     "Ireland is failing 100 % of its requests.",
     "The link between Virginia and Tokyo is broken.",
   ]);

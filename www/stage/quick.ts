@@ -1,0 +1,83 @@
+/** The playground's buttons and their keys. Each acts at once, on a target that the lab chooses. */
+
+import type { App } from "../app/app.ts";
+import { REPAIRS } from "../app/limits.ts";
+import { startPlaygroundOver } from "../app/run-again.ts";
+import type { Press, QuickAction } from "../netsplit.js";
+import { t } from "../ui/language.ts";
+import { skipValues } from "./request.ts";
+
+export type QuickButton = {
+  id: string;
+  label: string;
+  shortcut: string;
+  /** Why it cannot be used at the cursor. A press then says so. */
+  obstacle: string | null;
+  run: () => void;
+};
+
+const SHORTCUTS = { fault: "x", request: "c", demonstration: "v", repair: "r" };
+
+/** The buttons that the limits leave. Only a playground has any. */
+export function quickButtons(app: App): QuickButton[] {
+  const { lab, run } = app;
+  if (!lab || !run.playground) return [];
+  const isOffered = ({ id, needs }: QuickAction) =>
+    id === "repair" ? run.limits.offers(...REPAIRS) : needs.every((name) => run.limits.offers(name));
+  const buttons: QuickButton[] = lab
+    .quickActions()
+    .filter(isOffered)
+    .map((action) => buttonFor(app, action));
+  if (run.limits.actions?.length !== 0)
+    buttons.push({ id: "over", label: t("Start over"), obstacle: null, shortcut: "s", run: () => startPlaygroundOver(app) });
+  return buttons;
+}
+
+function buttonFor(app: App, { id, label, needs, obstacle }: QuickAction): QuickButton {
+  // The role to pause comes and goes within seconds, so a press during playback waits for it instead of missing it.
+  const waits = needs.includes("pause");
+  const run = () => (waits ? pressWhenPossible(app, id) : pressQuick(app, id));
+  return { id, label, shortcut: SHORTCUTS[id], obstacle: waits && app.run.playing ? null : obstacle, run };
+}
+
+let stopWaiting = () => {};
+
+/** Any other action, another run or the end of playback cancels the wait. */
+function pressWhenPossible(app: App, id: QuickAction["id"]) {
+  stopWaiting();
+  const obstacle = () => app.lab?.quickActions().find((action) => action.id === id)?.obstacle;
+  if (!app.run.playing || !obstacle()) return pressQuick(app, id);
+  app.caption.say(`${obstacle()} ${t("The next one will be paused.")}`);
+  const stopCanceling = app.on(["open", "branches"], () => stopWaiting());
+  const stopWatching = app.on(["moment"], () => {
+    if (app.run.playing && obstacle()) return;
+    stopWaiting();
+    if (app.run.playing) pressQuick(app, id);
+  });
+  stopWaiting = () => {
+    stopCanceling();
+    stopWatching();
+  };
+}
+
+export function pressQuick(app: App, id: QuickAction["id"]) {
+  const press = app.run.need().quickPress(id, app.look.selectedNode);
+  if (!press) return;
+  if (id === "repair") return repairEverything(app, press);
+  app.actions.press(press);
+  const [action] = press.actions;
+  if (typeof action === "object" && "request" in action) skipValues(action.request.operation.args);
+}
+
+function repairEverything(app: App, press: Press) {
+  app.actions.press(allowedRepairs(app, press));
+  const lasting = app.lab?.faultBoard(null)?.faults.find(({ repair }) => repair.actions.length === 0);
+  if (lasting) app.caption.say(t("This fault cannot be repaired: {fault}", { fault: lasting.text }));
+}
+
+/** An embed may have planned faults that its reader is not allowed to repair. */
+function allowedRepairs({ run }: App, press: Press): Press {
+  const actions = press.actions.filter((action) => run.embedLimits.allows(action));
+  if (actions.length === 0 || actions.length === press.actions.length) return press;
+  return { actions, caption: t("You repair the faults that this embed lets you repair.") };
+}
