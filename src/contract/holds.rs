@@ -2,6 +2,7 @@
 
 use super::inspect::LinkView;
 use super::run::Run;
+use super::shared_fault::is_faulty;
 
 /// Whether every link holds its messages.
 pub(crate) fn holds_all(run: &dyn Run) -> bool {
@@ -14,10 +15,7 @@ pub(crate) fn faulty_links(run: &dyn Run) -> Vec<LinkView> {
     let mut links = run.links();
     if holds_all(run) {
         links.iter_mut().for_each(|link| link.held = false);
-        links.retain(|link| {
-            let chances = (link.loss_ppm, link.duplicate_ppm, link.reorder_ppm);
-            link.cut || link.clogged_until_us.is_some() || link.delay_us.is_some() || chances != ([0; 3], 0, 0)
-        });
+        links.retain(is_faulty);
     }
     links
 }

@@ -21,6 +21,7 @@ pub mod promises;
 pub mod requirements;
 pub mod run;
 pub mod settings;
+pub(crate) mod shared_fault;
 pub mod stored;
 pub mod system;
 pub mod tally;

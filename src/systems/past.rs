@@ -4,6 +4,7 @@
 //! reads, so it reads the visible times only.
 
 use super::ViewInput;
+use super::attention::Attention;
 use super::fault_log::FaultLog;
 use crate::base::{EventId, NodeId, Note};
 use crate::contract::run::Run;
@@ -48,6 +49,8 @@ pub(crate) trait Trace {
     fn clocks(&self) -> Vec<ClockPlan>;
     /// The violation that stands before the cursor although a later event found it.
     fn backdated(&self) -> Option<Verdict>;
+    /// The reader's latest actions.
+    fn attention(&self) -> Attention;
 }
 
 /// A run's events up to the cursor. The default has none, for a run that was not recorded.
@@ -99,6 +102,11 @@ pub(crate) struct Outage {
 impl<'a> Past<'a> {
     pub(crate) fn of(trace: &'a dyn Trace) -> Past<'a> {
         Past(Some(trace))
+    }
+
+    /// See [`Trace::attention`].
+    pub(crate) fn attention(self) -> Attention {
+        self.0.map(Trace::attention).unwrap_or_default()
     }
 
     /// See [`Trace::backdated`].

@@ -107,6 +107,17 @@ pub(crate) fn bare_outcome(lang: Lang, run: &dyn Run, operation: &OperationView)
     if run.is_lost(operation) { format(lang, "result.lost", &[("result", &outcome)]) } else { outcome }
 }
 
+/// A duration that grows during playback, in steps that can be read.
+pub(crate) fn running_time(lang: Lang, us: u64) -> String {
+    let step_us = if us < 100_000 { 10_000 } else { 100_000 };
+    duration(lang, us / step_us * step_us)
+}
+
+/// The age of a result: `1.2 s ago`.
+pub(crate) fn ago(lang: Lang, at_us: u64, now_us: u64) -> String {
+    format(lang, "result.ago", &[("time", &running_time(lang, now_us.saturating_sub(at_us)))])
+}
+
 /// A request and its result, with and without its duration: `put x 7: done after 21 ms`, `put x 7: done`.
 pub(crate) fn result(lang: Lang, run: &dyn Run, operation: &OperationView, now_us: u64) -> [String; 2] {
     let short = format!("{}: {}", operations::request(lang, run.info().id, &operation.request), outcome(lang, run, operation));

@@ -124,13 +124,14 @@ export class Captions {
    */
   tellSoon(event: EventRow | null, now: boolean) {
     if (event) {
-      // If a frame has several events, use the newest.
-      const missed = now
-        ? []
-        : this.run
-            .need()
-            .recentEvents("story", FRAME_EVENTS_MAX)
-            .filter(({ n }) => n > Math.min(this.#played, event.n - 1));
+      // If a frame has several events, use the newest. In a playground, the lab has already chosen.
+      const missed =
+        now || this.run.playground
+          ? []
+          : this.run
+              .need()
+              .recentEvents("story", FRAME_EVENTS_MAX)
+              .filter(({ n }) => n > Math.min(this.#played, event.n - 1));
       const next = [...missed, event].findLast((each) => this.#weighs(each)) ?? event;
       if (now || !this.#weighs(this.#waiting) || this.#weighs(next)) this.#waiting = next;
     }

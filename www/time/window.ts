@@ -86,7 +86,15 @@ export class TimeWindow extends Window {
 
   /** Whether the run is too long to show in full by default. */
   get isLong() {
-    return this.end > LONG * this.#watched && !this.#fixed;
+    return this.end > (this.#app.run.playground ? this.#recent : LONG * this.#watched) && !this.#fixed;
+  }
+
+  /** The length of a long run's window. A playground's time bar keeps its outages for longer, unless a view shares its range. */
+  get #recent() {
+    const { run, look } = this.#app;
+    if (!run.playground) return this.#watched;
+    const isShared = look.diagram !== null || look.viewText()?.axis === "time";
+    return isShared ? Math.max(this.#watched, this.#least) : LONG * this.#watched;
   }
 
   /** Whether part of the played time is out of view. */
@@ -179,7 +187,7 @@ export class TimeWindow extends Window {
   /** Computes the window's length. */
   #fit() {
     const { playing, by_event, speed } = this.#app.run.need().cursor();
-    const wanted = this.#chosen ?? this.#fitting ?? (this.isLong && !this.#staysWhole ? this.#watched : Infinity);
+    const wanted = this.#chosen ?? this.#fitting ?? (this.isLong && !this.#staysWhole ? this.#recent : Infinity);
     const length = playing && !by_event ? Math.max(wanted, speed * FOLLOWED_MS) : wanted;
     return length < this.whole.to - this.whole.from ? length : Infinity;
   }

@@ -251,7 +251,9 @@ impl<S: System> CheckedWorld<S> {
         })
     }
 
-    fn operation_view(operation: &history::Operation<<S::Node as Core>::Request, <S::Node as Core>::Response>) -> OperationView {
+    pub(crate) fn operation_view(
+        operation: &history::Operation<<S::Node as Core>::Request, <S::Node as Core>::Response>,
+    ) -> OperationView {
         OperationView {
             client: operation.op.client,
             n: operation.op.n,

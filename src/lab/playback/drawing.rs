@@ -5,12 +5,14 @@ use super::annotation::{annotate, recall};
 use crate::base::{Level, NodeId, RunSide};
 use crate::contract::holds::faulty_links;
 use crate::contract::inspect::{LinkView, Status};
+use crate::contract::shared_fault;
 use crate::drawing::geometry::Point;
 use crate::drawing::layout::{LayoutKind, Naming, STRIP, ViewOptions};
 use crate::drawing::scene::{Role, Scene, Shape};
 use crate::drawing::sides::sides_of;
 use crate::drawing::text::shortened;
 use crate::judge::Model;
+use crate::sim::plan::Action;
 use crate::systems::past::Past;
 use crate::systems::{ViewInput, entry, own_cluster, views_of};
 use crate::view::cluster::{Chip, ClusterInput, Context, draw_chips, run_scene};
@@ -49,6 +51,14 @@ impl Playback {
     pub(crate) fn bare_scene(&self, view: &str, options: &ViewOptions) -> Option<Scene> {
         let span = options.span.or_else(|| self.lesson_span(view).map(|(from_us, to_us)| (from_us as f64, to_us as f64)));
         let options = &ViewOptions { span, ..options.clone() };
+        let mut scene = self.view_scene(view, options)?;
+        if options.naming == Naming::Full {
+            scene.label.extend(self.shared_fault_text().map(|text| format!(" {text}.")));
+        }
+        Some(scene)
+    }
+
+    fn view_scene(&self, view: &str, options: &ViewOptions) -> Option<Scene> {
         match view {
             _ if self.lacks_view(view) => self.borrowed_view(view, options).or_else(|| Some(self.missing_view(view, options))),
             "cluster" => Some(self.cluster(options)),
@@ -108,7 +118,7 @@ impl Playback {
     /// Draws a view below the strip of chips.
     fn beneath_chips(&self, options: &ViewOptions, draw: impl FnOnce(&ViewOptions) -> Scene) -> Scene {
         let chips = self.stage_chips(options);
-        let lower = self.strip_above(options);
+        let lower = if chips.is_empty() { 0.0 } else { STRIP };
         let mut scene = draw(&ViewOptions { height: options.height - lower, ..options.clone() });
         scene.lower(lower);
         draw_chips(&mut scene.shapes, &chips, Point::new(12.0, STRIP / 2.0), options.width);
@@ -122,14 +132,39 @@ impl Playback {
 
     /// The left and right x, in pixels, of the chips for broken rules on a stage of this width without verdict chips.
     pub fn broken_rule_chips(&self, width: f64) -> Option<(f64, f64)> {
-        let chips = self.stage_chips(&ViewOptions { verdicts_elsewhere: true, ..ViewOptions::default() });
+        let chips = self.run_chips(&ViewOptions { verdicts_elsewhere: true, ..ViewOptions::default() });
         let first = chips.iter().position(|chip| !chip.violated)?;
         let end = |chips: &[Chip]| draw_chips(&mut Vec::new(), chips, Point::new(12.0, 0.0), width);
         Some((end(&chips[..first]), end(&chips).min(width)))
     }
 
-    /// The status chips shown in every view: a mismatch with the opened link, violations and broken rules.
+    /// The status chips shown in every view.
     pub(in crate::lab) fn stage_chips(&self, options: &ViewOptions) -> Vec<Chip> {
+        let mut chips = self.run_chips(options);
+        chips.extend(self.shared_fault_text().map(|text| Chip { text, violated: false }));
+        chips
+    }
+
+    /// Whether a fault on all links gets a chip. A chip moves the picture, so the brief planned faults of a program's tests,
+    /// and those between only two nodes, get none.
+    fn names_shared_fault(&self) -> bool {
+        let is_readers = || self.interventions.iter().any(|done| matches!(done.action, Action::Channel(_)));
+        let run = self.session.run();
+        !self.is_recording() && (run.program().is_none() && run.cluster().nodes() > 2 || is_readers())
+    }
+
+    /// `All links: 30 % lost`.
+    fn shared_fault_text(&self) -> Option<String> {
+        if !self.names_shared_fault() {
+            return None;
+        }
+        let RowContext { lang, names } = *self.row_context();
+        let fault = words::link_fault(lang, &shared_fault::of(self.session.run())?, &names);
+        Some(words::format(lang, "chip.all-links", &[("fault", &fault)]))
+    }
+
+    /// The chips for a mismatch with the opened link, violations and broken rules.
+    fn run_chips(&self, options: &ViewOptions) -> Vec<Chip> {
         let RowContext { lang, names } = *self.row_context();
         let mut chips = Vec::new();
         if self.provenance().is_some_and(|provenance| provenance.matches == Some(false)) {
@@ -164,24 +199,25 @@ impl Playback {
         let witnesses = verdicts.iter().filter_map(|verdict| Some((verdict.witness.as_ref()?, position(verdict.property))));
         let evidence = witnesses.max_by_key(|(evidence, position)| (evidence.at_us, *position)).map(|(evidence, _)| evidence);
         if let Some(draw) = own_cluster(&self.view_input(options)) {
-            return self.beneath_chips(options, |options| draw(&self.view_input(options), evidence));
+            return self.beneath_chips(options, |options| draw(&self.view_input(options), Past::of(self), evidence));
         }
         // In a large cluster, a partition has too many links to process in one frame. That of a program has no other form.
         let cuts = run.cuts();
         let large = run.cluster().nodes() > LISTED_LINKS && run.program().is_none();
         let sides = large.then(|| sides_of(run.cluster().nodes(), &run.cut_links(), &cuts));
+        let links = match large {
+            true => run.links_beside_cuts(),
+            // The latency of a recording is no fault.
+            false if self.is_recording() => {
+                run.links().into_iter().filter(|link| link.cut).map(|link| LinkView { delay_us: None, ..link }).collect()
+            }
+            false if self.controls().delivers_by_hand || run.is_stepped() => faulty_links(run),
+            false => run.links(),
+        };
         let input = ClusterInput {
             nodes: &run.node_sketches(),
             messages: &if run.cluster().nodes() <= LABELED_NODES { run.messages() } else { run.message_sketches() },
-            links: &match large {
-                true => run.links_beside_cuts(),
-                // The latency of a recording is no fault.
-                false if self.is_recording() => {
-                    run.links().into_iter().filter(|link| link.cut).map(|link| LinkView { delay_us: None, ..link }).collect()
-                }
-                false if self.controls().delivers_by_hand || run.is_stepped() => faulty_links(run),
-                false => run.links(),
-            },
+            links: &if self.names_shared_fault() { shared_fault::remove(run, links) } else { links },
             cuts: &cuts,
             islands: sides.as_deref(),
             names: self.row_context().names,

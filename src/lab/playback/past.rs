@@ -7,6 +7,7 @@ use crate::contract::verdict::Verdict;
 use crate::scenario::schema;
 use crate::sim::plan::{Action, ClockPlan};
 use crate::sim::trace::Event;
+use crate::systems::attention::Attention;
 use crate::systems::fault_log::FaultLog;
 use crate::systems::past::{FindIdle, Trace};
 use std::cell::RefCell;
@@ -22,6 +23,19 @@ impl Playback {
 impl Trace for Playback {
     fn backdated(&self) -> Option<Verdict> {
         self.backdated_violation().filter(|(event, _)| *event < self.session.cursor().position).map(|(_, verdict)| verdict)
+    }
+
+    fn attention(&self) -> Attention {
+        let now_us = self.session.cursor().moment.at_us;
+        let unread_from_us = now_us.saturating_sub(self.reading_us());
+        let mut attention = Attention { is_playground: self.is_playground(), unread_from_us, ..Attention::default() };
+        for done in self.interventions.iter().take_while(|done| done.at.at_us <= now_us) {
+            match done.action {
+                Action::Request { client, .. } => attention.request = Some((client, done.at.at_us)),
+                _ => attention.fault_us = Some(done.at.at_us),
+            }
+        }
+        attention
     }
 
     fn position_at(&self, at_us: u64) -> u64 {

@@ -118,14 +118,18 @@ impl Playback {
     }
 
     /// The newest event from index `from` onward that ended a user's request that named its server or was answered by another one.
+    /// Amid a playground's traffic, every request of the user counts.
     fn result_since(&self, from: u64, from_us: u64) -> Option<EventRow> {
         let (run, lang) = (self.session.run(), self.row_context().lang);
         let returned = run.operation_count() - run.operations_with(crate::sim::history::PENDING);
+        let is_busy = || self.is_playground() && self.session.plan().workload.generator.is_some();
         let newest = (0..returned).rev().filter_map(|n| run.returned(n));
         let ended = newest.take_while(|operation| operation.returned_us >= Some(from_us)).find(|operation| {
             // A command that is only sent has no result.
             operation.response.as_deref() != Some("sent")
-                && self.sent_by_user(operation).is_some_and(|sent| sent.target.is_some() || run.detour(operation).is_some())
+                && self
+                    .sent_by_user(operation)
+                    .is_some_and(|sent| sent.target.is_some() || run.detour(operation).is_some() || is_busy())
         })?;
         let is_end = |n: &u64| {
             self.session

@@ -166,6 +166,7 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("commit.setting.client_timeout_us", "Client's timeout"),
     ("commit.setting.client_timeout_us.about", "How long a client waits before it reports the outcome as unknown."),
     // The Votes view
+    ("commit.votes.unstarted", "Not started"),
     ("commit.votes.idle", "No transaction yet"),
     ("commit.votes.is-in-doubt", "T{n} in doubt for"),
     ("commit.votes.was-in-doubt", "T{n} was in doubt for"),

@@ -393,7 +393,6 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("leases.write-rejected", "{value} was rejected"),
     ("leases.held", "held the lock"),
     ("leases.held-key", "held {key}"),
-    ("leases.present-holder", "lock holder"),
     ("leases.no-holder", "nobody"),
     ("leases.value-stored", "stored: {value}"),
     ("leases.holders", "lock holders"),

@@ -55,7 +55,7 @@ pub(super) fn config(plan: &Plan) -> Result<Config, OpenError> {
         settings.conflicts = Conflicts::HybridClock;
     }
     let routing = routing(plan, regions(plan, &settings)?)?;
-    let has_steady_traffic = plan.workload.generator.is_some();
+    let has_steady_traffic = plan.workload.generator.is_some() && !plan.is_playground();
     Ok(Config { settings, routing: Arc::new(routing), rules: Rules::named(&plan.mutants), has_steady_traffic })
 }
 

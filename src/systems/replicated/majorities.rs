@@ -1,6 +1,7 @@
 //! One write in a replicated log and one election: the facts, their tally, and the callout that explains it.
 
 use crate::base::{EventId, NodeId};
+use crate::contract::inspect::OperationView;
 use crate::drawing::actors::Actors;
 use crate::drawing::callout::Callout;
 use crate::drawing::frame::ViewFrame;
@@ -26,6 +27,26 @@ pub(crate) struct Majorities {
     pub(crate) fact: Option<(NodeId, Fact)>,
     /// True if further requests are planned.
     pub(crate) is_busy: bool,
+    /// In a playground, a request of each client. In a lesson, only the reader's, while it waits.
+    pub(crate) requests: Vec<Request>,
+    /// The running voters of a playground, if they are no majority.
+    pub(crate) too_few: Option<Vec<NodeId>>,
+}
+
+/// The time from which an open request is overdue, microseconds.
+pub(crate) const OVERDUE_US: u64 = 300_000;
+
+/// The request that stands beside a client.
+#[derive(Debug)]
+pub(crate) struct Request {
+    pub(crate) operation: OperationView,
+    /// `x = 7`; `None` for a read.
+    pub(crate) write: Option<String>,
+    /// The epoch of its entry, if a log has one.
+    pub(crate) epoch: Option<u64>,
+    pub(crate) is_readers: bool,
+    /// True if a fault or a repair has followed its result.
+    pub(crate) is_outdated: bool,
 }
 
 /// The write that the picture follows: the last acknowledged one, or a newer one in a run without steady traffic.
@@ -142,10 +163,15 @@ impl Majorities {
     /// The write's holders above the group, or two leaders' voters. `None` before the first election.
     pub(crate) fn tally(&self, actors: Actors<'_>) -> Option<Tally> {
         let words = Words(actors);
+        let names = (0..self.logs.len() as u16).map(|server| words.name(NodeId(server))).collect();
+        if let Some(running) = &self.too_few {
+            let upper = self.row(words.word("running"), words.share(running.len(), self.voters.len()), 0, running, &[]);
+            let remark = words.numbered("too-few", self.voters.len() as u64 / 2 + 1);
+            return Some(Tally { names, upper: Quorum { hue: Role::Ink, ..upper }, lower: None, remark });
+        }
         let first = self.rival.as_ref().map(|rival| self.counted(&words, rival));
         let first = first.or_else(|| self.write.as_ref().map(|write| self.holders(&words, write)));
         let mut rows = first.into_iter().chain(self.group.iter().map(|group| self.counted(&words, group)));
-        let names = (0..self.logs.len() as u16).map(|server| words.name(NodeId(server))).collect();
         Some(Tally { names, upper: rows.next()?, lower: rows.next(), remark: self.remark(&words) })
     }
 

@@ -13,6 +13,7 @@ use crate::drawing::frame::ViewFrame;
 use crate::drawing::geometry::Area;
 use crate::drawing::layout::Placement;
 use crate::drawing::selectable::Selectable;
+use crate::systems::attention::Attention;
 use crate::systems::program_facts;
 use crate::systems::programs::{ProgramFacts, ShownField};
 use crate::systems::replicated::majorities::{Majorities, Stage};
@@ -31,6 +32,7 @@ pub(super) struct Frame<'a> {
     pub(super) subject: Subject,
     pub(super) is_playing: bool,
     pub(super) is_ending: bool,
+    pub(super) attention: Attention,
     /// Asked for the data of only those nodes that show it.
     pub(super) run: Option<&'a dyn Run>,
     pub(super) elections: Vec<Election>,
@@ -82,6 +84,7 @@ impl<'a> Frame<'a> {
             subject: Subject::Servers,
             is_playing: false,
             is_ending: false,
+            attention: Attention::default(),
             run,
             elections,
             traitors: run.map(Run::traitors).unwrap_or_default(),

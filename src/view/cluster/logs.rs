@@ -2,7 +2,7 @@
 
 use super::frame::Frame;
 use super::label::Labels;
-use super::{faded, item, link};
+use super::{DIMMED, faded, item, link};
 use crate::base::NodeId;
 use crate::contract::inspect::{Fill, NodeView};
 use crate::contract::stored::AcknowledgedWrite;
@@ -59,7 +59,8 @@ pub(super) fn draw_log(labels: &mut Labels, frame: &Frame<'_>, node: &NodeView) 
     };
     let (area, cells) = shortened(cells).find_map(|cells| Some((place(cells)?, cells)))?;
     let missing = frame.word("majorities.missing");
-    faded(&mut labels.sheet, frame.strength(node.id), |sheet| {
+    let is_out = frame.majorities.as_ref()?.too_few.as_ref().is_some_and(|running| !running.contains(&node.id));
+    faded(&mut labels.sheet, if is_out { DIMMED } else { frame.strength(node.id) }, |sheet| {
         let mut left = area.left;
         for cell in cells {
             let text = if cell.look == ValueState::Missing { cell.large.as_ref().map(|_| &missing) } else { cell.large.as_ref() };
@@ -88,10 +89,22 @@ pub(super) fn draw_acknowledged(
     let followed = frame.majorities.as_ref()?.write.as_ref().filter(|it| it.is_acknowledged && it.client == node.id);
     let say = |value| words::field_value(frame.lang(), value, &frame.names);
     let text = format!("{}{} = {}", item::TICK, say(&write.item.key), say(write.item.values.first()?));
-    let (own, hue) = (frame.area(node), followed.map_or(Role::Ink, |write| Role::epoch(write.epoch)));
+    let hue = followed.map_or(Role::Ink, |write| Role::epoch(write.epoch));
+    draw_at_client(labels, frame, node, (&text, hue), (&frame.word("majorities.acknowledged"), Role::Muted))
+}
+
+/// Writes a large text above a small one, each in its color, beside or below a client. `None` if they have no room.
+pub(super) fn draw_at_client(
+    labels: &mut Labels,
+    frame: &Frame<'_>,
+    node: &NodeView,
+    (text, hue): (&str, Role),
+    (state, role): (&str, Role),
+) -> Option<Area> {
+    let own = frame.area(node);
     let largest = (frame.placements[0].radius * 0.6).floor().max(14.0);
     [largest, 14.0, 12.0].into_iter().find_map(|size| {
-        let label = Label::new(&text, size, hue).bold().line(frame.word("majorities.acknowledged"), size * 0.62, Role::Muted);
+        let label = Label::new(text, size, hue).bold().line(state, size * 0.62, role);
         let (at, anchor) = match frame.notes[node.id.index()] {
             Notes::Below(_) => (Point::new(own.middle().x, own.bottom() + 2.0 + label.height() / 2.0), Anchor::Middle),
             _ => (Point::new(own.right() + size / 2.0, own.middle().y), Anchor::Start),

@@ -59,7 +59,8 @@ pub(super) fn draw_beneath(scene: &mut Scene, input: &Frame<'_>, all: &[Placed<'
         if message.delayed {
             scene.push(Shape::line(from, at).stroked(hue(message), 2.0, Dash::Dotted).faded(strength));
         }
-        if input.options.reduced_motion && !message.waiting && !dot {
+        let ends_at_cut = message.lost && input.panel(message.from).side != input.panel(message.to).side;
+        if input.options.reduced_motion && !message.waiting && !dot && !ends_at_cut {
             let way = from.direction(to);
             let head = |side: f64| to.along(way, -8.0).along(way.right(), side * 4.0);
             scene.push(Shape::line(from, to).outlined(hue(message), 1.0).faded(0.7 * strength));

@@ -22,6 +22,7 @@ mod node;
 mod notes;
 mod program;
 mod remarks;
+mod requests;
 mod sides;
 mod traitor;
 mod travel;
@@ -148,7 +149,8 @@ pub(crate) fn run_scene(input: &ClusterInput<'_>, run: Option<&dyn Run>, past: P
     let sides = run.filter(|_| sides.is_empty()).and_then(|run| program::sides(input, run)).unwrap_or(sides);
     let draft: Option<Vec<_>> =
         options.draft.as_ref().map(|draft| draft.iter().filter(|side| !side.is_empty()).cloned().collect());
-    let frame = arrange(input, run, (elections, majorities), &context, head, draft.as_ref().unwrap_or(&sides));
+    let mut frame = arrange(input, run, (elections, majorities), &context, head, draft.as_ref().unwrap_or(&sides));
+    frame.attention = past.attention();
     let (faces, costs) = (faces::Faces::of(&frame), context.rival_costs);
     let headline = run.and_then(|run| headline::of(&frame, run, context));
     let mut summary = String::new();
@@ -158,6 +160,7 @@ pub(crate) fn run_scene(input: &ClusterInput<'_>, run: Option<&dyn Run>, past: P
         summary.extend(headline.iter().map(|(number, words)| format!(" {number} {words}.")));
         summary += &sides::sentences(&frame);
         summary += &logs::sentences(&frame);
+        summary += &requests::sentences(&frame);
         summary.extend(faces.iter().map(|faces| faces.sentences(&frame)));
         summary += &votes::sentences(&frame);
     }

@@ -4,7 +4,7 @@ use super::faces::Faces;
 use super::frame::Frame;
 use super::label::{Labels, two_lines};
 use super::remarks::{self, Remark};
-use super::{inscription, item, logs};
+use super::{inscription, item, logs, requests};
 use crate::contract::inspect::{FieldValue, NodeStatus, NodeView};
 use crate::contract::stored::{Item, Stored};
 use crate::drawing::arrangement::{Notes, log_size};
@@ -139,11 +139,12 @@ impl<'a> Column<'a> {
         }
     }
 
-    /// Draws a server's log, or a client's last acknowledged write.
+    /// Draws a server's log, or a client's request or last acknowledged write.
     fn draw_log(&mut self, labels: &mut Labels) {
-        let area = match self.stored.acknowledged.as_ref().filter(|_| self.node.client) {
-            Some(write) => logs::draw_acknowledged(labels, self.frame, self.node, write),
-            None => logs::draw_log(labels, self.frame, self.node),
+        let area = match (requests::of(self.frame, self.node.id), &self.stored.acknowledged) {
+            (Some(request), _) => requests::draw(labels, self.frame, self.node, request),
+            (None, Some(write)) if self.node.client => logs::draw_acknowledged(labels, self.frame, self.node, write),
+            _ => logs::draw_log(labels, self.frame, self.node),
         };
         let Some(area) = area else { return };
         labels.logs.push((self.node.id, area));

@@ -1,18 +1,15 @@
 //! The texts in a node's column: a client's results, a leader's votes and last acknowledged write, and remarks on a node's state.
 
 use super::frame::Frame;
-use super::{inscription, item};
+use super::{inscription, item, requests};
 use crate::contract::inspect::{FieldValue, NodeStatus, NodeView, OperationView};
 use crate::contract::run::Run;
 use crate::contract::stored::Stored;
 use crate::drawing::frame::ViewFrame;
 use crate::drawing::layout::Placement;
 use crate::drawing::scene::Role;
-use crate::systems::replicated::majorities::Stage;
+use crate::systems::replicated::majorities::{OVERDUE_US, Stage};
 use crate::words;
-
-/// A request that has been open for this long is overdue, microseconds.
-const OVERDUE_US: u64 = 300_000;
 
 /// One text.
 pub(super) struct Remark {
@@ -83,7 +80,11 @@ fn acknowledged_write(frame: &Frame<'_>, node: &NodeView, stored: &Stored) -> Op
     let is_down = |node: &NodeView| !node.client && node.status == NodeStatus::Crashed;
     let write = stored.acknowledged.as_ref().filter(|write| {
         let is_stored = stored.items.iter().any(|item| item.key == write.item.key && item.values == write.item.values);
-        !is_down(node) && frame.majorities.is_none() && (write.missing || (is_stored && frame.nodes.iter().any(is_down)))
+        // A write that followed the crash has survived nothing.
+        let has_survived = !frame.attention.is_playground || frame.attention.fault_us >= write.operation.returned_us;
+        !is_down(node)
+            && frame.majorities.is_none()
+            && (write.missing || (is_stored && has_survived && frame.nodes.iter().any(is_down)))
     })?;
     let is_evidence = write.missing && frame.witness.is_some_and(|evidence| evidence.nodes.contains(&node.id));
     let wordings = words::stage::acknowledged(frame.options.lang, write, &frame.names).into();
@@ -92,6 +93,10 @@ fn acknowledged_write(frame: &Frame<'_>, node: &NodeView, stored: &Stored) -> Op
 
 /// A client's last acknowledged write, its last result and its open request.
 fn results(frame: &Frame<'_>, run: &dyn Run, client: &NodeView, stored: &Stored, shows_write: bool) -> Vec<Remark> {
+    let has_request = requests::of(frame, client.id).is_some();
+    if has_request && shows_write {
+        return Vec::new();
+    }
     let now_us = frame.now_us as u64;
     let remark = |operation: &OperationView, role, bold| {
         let mut wordings = Vec::from(words::stage::result(frame.lang(), run, operation, now_us));
@@ -101,12 +106,15 @@ fn results(frame: &Frame<'_>, run: &dyn Run, client: &NodeView, stored: &Stored,
         );
         Remark { role, bold, wordings }
     };
-    let operations = run.latest_operations(client.id);
+    let mut operations = run.latest_operations(client.id);
+    let is_outdated = |operation: &OperationView| operation.returned_us.is_some_and(|at_us| frame.attention.is_outdated(at_us));
+    operations.retain(|operation| !is_outdated(operation));
     // A banner is about results, which an open request would hide.
     let open = operations.iter().find(|operation| operation.returned_us.is_none() && !frame.has_banner());
     let is_overdue = open.is_some_and(|open| now_us.saturating_sub(open.invoked_us) >= OVERDUE_US);
     let is_small = frame.placements[client.id.index()].radius < Placement::WIDE_CLIENT;
-    let write = stored.acknowledged.as_ref().map(|write| &write.operation);
+    let is_superseded = has_request || frame.attention.is_playground && open.is_some();
+    let write = stored.acknowledged.as_ref().map(|write| &write.operation).filter(|write| !is_superseded && !is_outdated(write));
     // An earlier result would distract from an overdue request, and beside a small client it would leave no room.
     let yields = is_overdue || (is_small && open.is_some());
     let last =

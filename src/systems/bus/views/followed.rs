@@ -68,10 +68,15 @@ fn of_story(world: &World<EventBus>, ledger: &Ledger) -> Option<u32> {
     };
     // Of dead letters that move together, the first is the one that has failed.
     let dead_letter = dead().min_by_key(|letter| Reverse(letter.at_us)).map(|letter| (letter.at_us, letter.order));
+    // A playground has no end, so it returns to its traffic.
+    let is_current = |order: &u32| {
+        let is_unfinished = ledger.traces_of(*order).next().is_some_and(|trace| trace.is_on_its_way());
+        !world.plan().is_playground() || is_recent(order) && is_unfinished || ledger.known.latest(2).any(|own| own == order)
+    };
     (incidents(ledger).rev().find(is_failing).map(|failure| failure.order))
         .or_else(|| recent().find(is_poison))
-        .or_else(|| dead_letter.max(readers_request(world, ledger)).map(|(_, order)| order))
-        .or_else(|| incidents(ledger).next_back().map(|incident| incident.order).filter(is_recent))
+        .or_else(|| dead_letter.max(readers_request(world, ledger)).map(|(_, order)| order).filter(is_current))
+        .or_else(|| incidents(ledger).next_back().map(|incident| incident.order).filter(is_recent).filter(is_current))
         .or(ledger.featured)
 }
 

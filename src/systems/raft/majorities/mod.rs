@@ -2,19 +2,22 @@
 
 mod elections;
 pub(super) mod log_ends;
+mod requests;
 mod write;
 
 use super::core::Server;
 use super::{Raft, members};
 use crate::base::NodeId;
+use crate::contract::inspect::NodeStatus;
 use crate::contract::run::Run;
 use crate::contract::system::CheckedWorld;
 use crate::sim::World;
 use crate::sim::fault_counts::FaultKind;
 use crate::sim::kernel::Process;
 use crate::sim::plan::Action;
+use crate::systems::attention::Attention;
 use crate::systems::past::Past;
-use crate::systems::replicated::majorities::{Fact, Group, Majorities, Stage, Write};
+use crate::systems::replicated::majorities::{Fact, Group, Majorities, Request, Stage, Write};
 
 /// The largest cluster in which a write is followed. A larger one has no room beside its servers, and shows only [`log_ends`].
 const SERVERS_MAX: u16 = 15;
@@ -25,13 +28,16 @@ struct Cluster<'a> {
     servers: Vec<&'a Server>,
     past: Past<'a>,
     now_us: u64,
+    attention: Attention,
+    requests: Vec<Request>,
 }
 
 /// The facts of a run; `None` if it is not Raft's, or too large.
 pub(super) fn of(run: &dyn Run, past: Past<'_>) -> Option<Majorities> {
     let world = CheckedWorld::<Raft>::of(run).map(CheckedWorld::world).filter(|_| run.cluster().servers <= SERVERS_MAX)?;
     let servers = world.hosts().iter().filter_map(|host| host.core.as_server()).collect();
-    let cluster = Cluster { world, servers, past, now_us: run.now_us() };
+    let mut cluster = Cluster { world, servers, past, now_us: run.now_us(), attention: past.attention(), requests: Vec::new() };
+    cluster.requests = cluster.find_requests(run);
     let followed = cluster.followed();
     let write = followed.as_ref().map(|followed| cluster.write(followed));
     let (election, rival) = cluster.elections(write.as_ref().map_or(0, |write| write.epoch), run.fallen() > 0);
@@ -46,12 +52,21 @@ pub(super) fn of(run: &dyn Run, past: Past<'_>) -> Option<Majorities> {
         logs: cluster.servers.iter().map(|server| cluster.cells(server, followed.as_ref())).collect(),
         emptied: cluster.emptied(),
         fact: None,
+        requests: Vec::new(),
+        too_few: None,
         is_busy: world.has_requests_to_come(),
         write,
         group,
         rival,
     };
     facts.fact = cluster.fact(&facts, run.fallen() > 0);
+    if cluster.attention.is_playground && run.fallen() == 0 {
+        let running =
+            Vec::from_iter(facts.voters.iter().copied().filter(|voter| run.status(*voter) == Some(NodeStatus::Running)));
+        let has_started = cluster.now_us > 0 && !facts.voters.is_empty();
+        facts.too_few = (has_started && 2 * running.len() <= facts.voters.len()).then_some(running);
+    }
+    facts.requests = cluster.requests;
     Some(facts)
 }
 
@@ -110,6 +125,8 @@ impl Cluster<'_> {
                 Some((*refuser?, Fact::Refused))
             }
             _ if self.has_wiped_a_disk() => None,
+            // Some server lags for a moment after every write.
+            _ if self.attention.is_playground && facts.is_busy => None,
             // Across a partition, the picture shows the reason.
             _ if is_violated || members::leader(self.world).is_none() || !self.world.kernel().links.cuts().is_empty() => None,
             _ => Some((*behind.first()?, Fact::Lags(behind))),

@@ -1,7 +1,7 @@
 //! The followed write, and each server's log around it.
 
 use super::{Cluster, voters_of};
-use crate::base::{Milestone, NodeId};
+use crate::base::{Milestone, NodeId, OpId};
 use crate::drawing::value::ValueState;
 use crate::node::Outcome;
 use crate::systems::raft::core::{Entry, Message, Server};
@@ -24,21 +24,46 @@ pub(super) struct Followed {
 
 impl Cluster<'_> {
     /// The last acknowledged write. Without steady traffic, a newer write in the leader's log takes its place.
+    /// An awaited write that the leader has accepted outranks both.
     pub(super) fn followed(&self) -> Option<Followed> {
+        if let Some(leader) = members::leader(self.world)
+            && let Some(awaited) = self.awaited_in(leader)
+            && awaited.entry.term == leader.term()
+        {
+            return Some(awaited);
+        }
         let acknowledged = self.acknowledged();
         let newest = self.leader().and_then(|leader| writes(leader).next()).filter(|_| !self.world.has_requests_to_come());
         let is_newer = |(index, _): &(u64, Entry)| acknowledged.as_ref().is_none_or(|write| write.index < *index);
         newest.filter(is_newer).map(|(index, entry)| Followed { index, entry, is_acknowledged: false }).or(acknowledged)
     }
 
+    /// The reader's write in a server's log, or else its newest overdue write that no later one has overtaken.
+    fn awaited_in(&self, server: &Server) -> Option<Followed> {
+        if self.requests.is_empty() {
+            return None;
+        }
+        let mut overdue = None;
+        for (index, entry) in writes(server).take(RESULTS) {
+            let Some(request) = self.awaited(&entry) else { continue };
+            let write = Followed { index, entry, is_acknowledged: request.operation.outcome == "ok" };
+            if request.is_readers {
+                return Some(write);
+            }
+            if overdue.is_none() && self.acknowledged().is_none_or(|last| last.index < index) {
+                overdue = Some(write);
+            }
+        }
+        overdue
+    }
+
     fn acknowledged(&self) -> Option<Followed> {
         let (operations, returns) = (self.world.history().operations(), self.world.history().returns());
         let mut latest = (0..returns.len()).rev().take(RESULTS).filter_map(|n| operations.get(returns[n] as usize));
         let write = latest.find(|it| matches!(it.returned, Some((.., Outcome::Ok(_)))) && !it.request.op.is_read())?.op;
-        let is_it = |entry: &Entry| entry.command.asked().is_some_and(|(client, n, _)| (client, n) == (write.client, write.n));
         // After a retry, the request may stand in several entries. One that a server knows to be committed counts first.
         let copies = self.servers.iter().filter_map(|server| {
-            let (index, entry) = writes(server).find(|(_, entry)| is_it(entry))?;
+            let (index, entry) = writes(server).find(|(_, entry)| is_entry_of(entry, write))?;
             Some((index <= server.commit_index(), entry.term, index, entry))
         });
         let (.., index, entry) = copies.max_by_key(|(is_committed, term, ..)| (*is_committed, *term))?;
@@ -65,10 +90,10 @@ impl Cluster<'_> {
     }
 
     /// The copies that committed the write or, until then, those that its leader knows of. Under steady traffic they would
-    /// change with every write, so they are left out.
+    /// change with every write, so only an awaited write has them.
     pub(super) fn confirmations(&self, followed: &Followed) -> Option<Group> {
-        let leader =
-            members::leader(self.world).filter(|it| it.term() == followed.entry.term && !self.world.has_requests_to_come())?;
+        let is_subject = !self.world.has_requests_to_come() || self.awaited(&followed.entry).is_some();
+        let leader = members::leader(self.world).filter(|it| it.term() == followed.entry.term && is_subject)?;
         if leader.commit_index() >= followed.index {
             let since =
                 self.decisions(Milestone::Commit).take_while(|(by, note)| *by == leader.id() && note.args[0] >= followed.index);
@@ -102,9 +127,16 @@ impl Cluster<'_> {
         before.chain([large]).chain(((index + 1).max(first)..=last.min(index + NEARBY)).map(small)).collect()
     }
 
-    /// The followed write if the server has it; or else a write of its own that the leader lacks; or else the gap.
+    /// An awaited write that the leader lacks; or else the followed write if the server has it; or else
+    /// a write of its own that the leader lacks; or else the gap.
     fn large(&self, server: &Server, followed: Option<&Followed>) -> Option<(u64, Cell)> {
         let cell = |entry: &Entry, look| Cell { epoch: entry.term, look, large: Some(text_of(entry)) };
+        if let Some(awaited) = self.awaited_in(server)
+            && !self.is_followed_committed(&awaited)
+            && members::leader(self.world).is_none_or(|leader| !self.has(leader, &awaited))
+        {
+            return Some((awaited.index, cell(&awaited.entry, ValueState::Uncommitted)));
+        }
         if let Some(followed) = followed.filter(|followed| self.has(server, followed)) {
             let look = if self.is_followed_committed(followed) { ValueState::Followed } else { ValueState::Uncommitted };
             return Some((followed.index, cell(&followed.entry, look)));
@@ -143,9 +175,13 @@ impl Cluster<'_> {
 }
 
 /// A server's latest entries that write, newest first, each with its index.
-fn writes(server: &Server) -> impl Iterator<Item = (u64, Entry)> {
+pub(super) fn writes(server: &Server) -> impl Iterator<Item = (u64, Entry)> {
     let latest = (1..=server.log().last_index()).rev().take(SEARCHED as usize);
     latest.filter_map(|index| Some((index, *server.log().get(index)?))).filter(|(_, entry)| entry.command.writes())
+}
+
+pub(super) fn is_entry_of(entry: &Entry, request: OpId) -> bool {
+    entry.command.asked().is_some_and(|(client, n, _)| OpId { client, n } == request)
 }
 
 fn text_of(entry: &Entry) -> String {

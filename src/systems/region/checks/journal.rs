@@ -176,7 +176,8 @@ impl Checks {
     pub(super) fn record_user(&mut self, user: &User, event: &Event, world: &World<impl AnyRegions>) {
         let (routing, journal, operations) = (&self.config.routing, &mut self.journal, world.history().operations());
         if let Some(operation) = operations.last().filter(|it| event.kind == EventKind::Invoked && it.invoked.1 == event.id)
-            && let Order::Data { target, is_generated: false, .. } = operation.request
+            && let Order::Data { target, is_generated, .. } = operation.request
+            && !(is_generated && self.config.has_steady_traffic)
         {
             let (index, region) = (operations.len() - 1, target.or(user.region()).and_then(|node| routing.region_at(node)));
             journal.requests.push(Request { id: operation.op, index, region, write: None, object: None, is_stale: false });

@@ -71,7 +71,7 @@ pub(crate) struct Config {
     /// The nodes and their places, and the settings of DNS and the health checkers.
     pub(crate) routing: Arc<Routing>,
     pub(crate) rules: Rules,
-    /// Whether the plan generates requests. Only the views depend on it.
+    /// Whether the plan generates more requests than can be shown one by one. Only the views depend on it.
     pub(crate) has_steady_traffic: bool,
 }
 

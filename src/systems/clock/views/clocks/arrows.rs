@@ -46,6 +46,11 @@ pub(super) fn arrows(frame: &Frame<'_>, past: Past<'_>, diagram: &Diagram<'_>) -
         if is_background && source.is_none() && target.is_none() {
             return None;
         }
+        // Steady traffic piles up at a paused process, and would hide all other messages.
+        let is_overdue = flight.fate == Fate::InFlight && flight.end_us as f64 <= now_us;
+        if is_overdue && flight.sent_us <= start_us && frame.run.world().plan().is_playground() {
+            return None;
+        }
         let (from_y, to_y) = (diagram.y(flight.from), diagram.y(flight.to));
         let part = |at_us: f64| (at_us - flight.sent_us as f64) / (flight.end_us.saturating_sub(flight.sent_us).max(1)) as f64;
         let on_the_way =
@@ -53,7 +58,9 @@ pub(super) fn arrows(frame: &Frame<'_>, past: Past<'_>, diagram: &Diagram<'_>) -
         let from = source.unwrap_or(on_the_way(flight.sent_us as f64, part(start_us as f64)));
         let end_x = diagram.axis.x(flight.end_us as f64).max(from.x);
         let to = match flight.fate {
-            Fate::InFlight => on_the_way(now_us, if flight.end_us as f64 > now_us { part(now_us) } else { 0.5 }),
+            Fate::InFlight if flight.end_us as f64 > now_us => on_the_way(now_us, part(now_us)),
+            // An overdue message waits beside its receiver.
+            Fate::InFlight => Point::new(diagram.axis.x(now_us), to_y - (to_y - from_y).signum() * diagram.pitch / 5.0),
             Fate::Delivered(_) => target.map_or(Point::new(end_x, to_y), |target| diagram.marks[target].at),
             // Half a lane before the receiver, so that the cross is not on a lane.
             Fate::Lost(_) => Point::new(end_x, to_y - (to_y - from_y).signum() * diagram.pitch / 2.0),

@@ -67,7 +67,7 @@ struct Frame<'a> {
 pub(crate) fn draw(input: &ViewInput<'_>, past: Past<'_>) -> Scene {
     let mut sheet = Sheet::new(input.options);
     let stage = Area { left: 0.0, top: 0.0, width: input.options.width, height: input.options.height };
-    let Some(frame) = Frame::new(input) else {
+    let Some(frame) = Frame::new(input, past) else {
         let text = words::word(input.options.lang, "clocks.none");
         let label = Label::new("", 12.0, Role::Muted).wrapped(text, 16.0, Role::Muted, stage.width - 24.0, 3);
         sheet.label(&label, &[(stage.middle(), Anchor::Middle)]);
@@ -103,7 +103,7 @@ impl ViewFrame for Frame<'_> {
 
 impl<'a> Frame<'a> {
     /// The frame of a run with logical clocks; `None` for any other run.
-    fn new(input: &'a ViewInput<'a>) -> Option<Frame<'a>> {
+    fn new(input: &'a ViewInput<'a>, past: Past<'_>) -> Option<Frame<'a>> {
         let run = CheckedWorld::<Clocks>::of(input.run)?;
         if matches!(run.world().deployment().mode(), Mode::TrueTime | Mode::Sync) {
             return None;
@@ -111,7 +111,8 @@ impl<'a> Frame<'a> {
         let log = run.checks().event_log();
         let verdicts = if input.run.fallen() > 0 { input.run.verdicts() } else { Vec::new() };
         let evidence: Vec<_> = verdicts.iter().filter_map(|verdict| verdict.witness.as_ref()).collect();
-        let compared = selection::compared(log, input.options.selected.as_deref(), &evidence);
+        let action_us = past.attention().latest_us().filter(|_| run.world().plan().is_playground() && evidence.is_empty());
+        let compared = selection::compared(log, input.options.selected.as_deref(), action_us, &evidence);
         let mut entries = Vector::new();
         (0..input.run.cluster().servers).for_each(|node| entries.set(Actor { node: NodeId(node), incarnation: 0 }, 1));
         for (_, entry) in log.since(log.indexes().end.saturating_sub(EVENTS_MAX)).chain(compared.iter().copied()) {

@@ -41,11 +41,19 @@ pub(super) fn is_version(entry: &LogEntry, of: u32, wanted: &Dotted<NodeId>) -> 
     matches!(&entry.subject, Subject::Version { key, version, .. } if *key == of && version == wanted)
 }
 
-/// The entries at which A and B first appear.
-pub(super) fn compared<'a>(log: &'a EventLog, selected: Option<&str>, evidence: &[&ViolationEvidence]) -> Vec<Indexed<'a>> {
+/// The entries at which A and B first appear. `action_us` is the time of the reader's latest action amid steady traffic.
+pub(super) fn compared<'a>(
+    log: &'a EventLog,
+    selected: Option<&str>,
+    action_us: Option<u64>,
+    evidence: &[&ViolationEvidence],
+) -> Vec<Indexed<'a>> {
     let picked = origins(log, selected.into_iter().flat_map(|ids| ids.split(',')).filter_map(|id| find(log, id)));
     if !picked.is_empty() {
         return picked;
+    }
+    if let Some(pair) = action_us.and_then(|at_us| of_action(log, at_us)) {
+        return pair;
     }
     let recent = log.indexes().end.saturating_sub(RECENT);
     let entries = |evidence: &&ViolationEvidence| -> Vec<Indexed<'a>> {
@@ -66,6 +74,15 @@ pub(super) fn compared<'a>(log: &'a EventLog, selected: Option<&str>, evidence: 
     let mut pair = origins(log, first.into_iter().chain([last]));
     sorted::sort_by_key(&mut pair, |(index, _)| *index);
     pair
+}
+
+/// The event that the reader has caused, while it is near. It is compared with its receipt, or else with an earlier event.
+fn of_action(log: &EventLog, at_us: u64) -> Option<Vec<Indexed<'_>>> {
+    let near = log.indexes().end.saturating_sub(NEAR);
+    let own = log.since(near).rfind(|(_, entry)| entry.at_us == at_us && entry.source.is_none())?;
+    let receipt = log.since(near).find(|(_, entry)| entry.source == Some(own.0) && entry.activity == Activity::Receive);
+    let pair = if receipt.is_some() { [Some(own), receipt] } else { [partner(log, own), Some(own)] };
+    Some(origins(log, pair.into_iter().flatten()))
 }
 
 /// The first entries of the last two different subjects.

@@ -1,5 +1,6 @@
 //! The Votes view: one transaction, with the coordinator's saved decision above and each participant's vote, decision and lock
-//! below. It shows the transaction that violated a property, or else the oldest one in doubt, or else the latest.
+//! below. It shows the transaction that violated a property, or else the reader's in a playground, or else the oldest one in
+//! doubt, or else the latest.
 
 mod layout;
 mod network;
@@ -12,14 +13,15 @@ use crate::drawing::geometry::Area;
 use crate::drawing::label::Label;
 use crate::drawing::scene::{Anchor, Role, Scene};
 use crate::drawing::sheet::Sheet;
+use crate::systems::past::Past;
 use crate::systems::{Axis, View, ViewInput};
 
 /// The view.
-pub(crate) const VIEW: View = View { id: "votes", axis: Axis::None, draw };
+pub(crate) const VIEW: View = View { id: "votes", axis: Axis::None, draw: |input| draw(input, Past::default()) };
 
-fn draw(input: &ViewInput<'_>) -> Scene {
+pub(crate) fn draw(input: &ViewInput<'_>, past: Past<'_>) -> Scene {
     let mut sheet = Sheet::new(input.options);
-    let Some(frame) = Frame::new(input) else { return sheet.finish(String::new()) };
+    let Some(frame) = Frame::new(input, past.attention()) else { return sheet.finish(String::new()) };
     let layout = Layout::new(input.options, frame.participants().count());
     network::draw_links(&mut sheet, &frame, &layout);
     let figure = frame.figure();

@@ -96,7 +96,8 @@ fn draw_server(sheet: &mut Sheet, frame: &Frame<'_>, view: &NodeView, center: Po
 
 /// The transaction's client, with the outcome that it has heard.
 fn draw_client(sheet: &mut Sheet, frame: &Frame<'_>, client: NodeId, area: Area) {
-    let told = frame.entry.map_or_else(String::new, |entry| match entry.told.map(|told| told.value) {
+    let unstarted = frame.unanswered.map_or_else(String::new, |_| frame.text("not-told", &[]));
+    let told = frame.entry.map_or(unstarted, |entry| match entry.told.map(|told| told.value) {
         Some(Decision::Commit) => frame.text("told-committed", &[]),
         Some(Decision::Abort) => frame.text("told-aborted", &[]),
         None => frame.text("not-told", &[]),

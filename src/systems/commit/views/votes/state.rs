@@ -11,6 +11,7 @@ use crate::drawing::scene::Role;
 use crate::sim::World;
 use crate::sim::kernel::Process;
 use crate::systems::ViewInput;
+use crate::systems::attention::Attention;
 use crate::systems::commit::TwoPhaseCommit;
 use crate::systems::commit::checks::ledger::{Entry, Part};
 use crate::systems::commit::core::config::COORDINATOR;
@@ -18,6 +19,9 @@ use crate::systems::commit::core::message::{Decision, Record};
 use crate::systems::commit::core::node::Role as NodeRole;
 use crate::systems::commit::show::decision_word;
 use crate::words;
+
+/// The number of latest transactions among which the reader's is searched.
+const RECENT: usize = 16;
 
 /// The look of a fact's card.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -71,6 +75,8 @@ pub(super) struct Frame<'a> {
     pub(super) world: &'a World<TwoPhaseCommit>,
     /// `None` until the coordinator has saved the start of a transaction.
     pub(super) entry: Option<&'a Entry>,
+    /// The client of a playground's newest request, if no transaction has started for it. An earlier one would look like its result.
+    pub(super) unanswered: Option<NodeId>,
 }
 
 impl ViewFrame for Frame<'_> {
@@ -82,14 +88,25 @@ impl ViewFrame for Frame<'_> {
 }
 
 impl<'a> Frame<'a> {
-    pub(super) fn new(input: &'a ViewInput<'a>) -> Option<Frame<'a>> {
+    pub(super) fn new(input: &'a ViewInput<'a>, attention: Attention) -> Option<Frame<'a>> {
         let live = CheckedWorld::<TwoPhaseCommit>::of(input.run)?;
         let ledger = &live.checks().ledger;
-        let number = ledger.violator.or(ledger.doubts.first().map(|(number, _)| *number));
+        let request = attention.request_in(live.world().history()).filter(|_| live.world().plan().is_playground());
+        let mut recent = ledger.entries.iter_from(ledger.entries.len().saturating_sub(RECENT));
+        let readers = request.and_then(|request| recent.find(|entry| entry.transaction.op == request.op));
+        let number = ledger
+            .violator
+            .or(readers.map(|entry| entry.transaction.number))
+            .or(ledger.doubts.first().map(|(number, _)| *number));
+        let entry = number.and_then(|number| ledger.entry(number)).or(ledger.entries.last());
+        let newest = live.world().history().operations().last().filter(|_| attention.is_playground && number.is_none());
+        let mut recent = ledger.entries.iter_from(ledger.entries.len().saturating_sub(RECENT));
+        let unstarted = newest.map(|request| request.op).filter(|op| recent.all(|entry| entry.transaction.op != *op));
         Some(Frame {
             input,
             world: live.world(),
-            entry: number.and_then(|number| ledger.entry(number)).or(ledger.entries.last()),
+            entry: entry.filter(|_| unstarted.is_none()),
+            unanswered: unstarted.map(|op| op.client),
         })
     }
 
@@ -100,7 +117,10 @@ impl<'a> Frame<'a> {
     /// The transaction's client, or the first client.
     pub(super) fn client(&self) -> Option<NodeId> {
         let cluster = self.world.plan().cluster;
-        self.entry.map(|entry| entry.transaction.op.client).or((cluster.clients > 0).then(|| cluster.client(0)))
+        self.entry
+            .map(|entry| entry.transaction.op.client)
+            .or(self.unanswered)
+            .or((cluster.clients > 0).then(|| cluster.client(0)))
     }
 
     pub(super) fn hue(&self) -> Role {
@@ -119,7 +139,8 @@ impl<'a> Frame<'a> {
 
     /// The time for which a participant has been, or was, in doubt.
     pub(super) fn figure(&self) -> Fact {
-        let Some(entry) = self.entry else { return Fact { above: self.text("idle", &[]), ..Fact::default() } };
+        let idle = if self.unanswered.is_some() { "unstarted" } else { "idle" };
+        let Some(entry) = self.entry else { return Fact { above: self.text(idle, &[]), ..Fact::default() } };
         let (from_us, to_us) = entry.doubt_us().unwrap_or((0, Some(0)));
         let in_doubt = entry.parts.iter().filter(|part| matches!(part.doubt_us(), Some((_, None)))).count();
         let (count, all) = (in_doubt.to_string(), self.participants().count().to_string());

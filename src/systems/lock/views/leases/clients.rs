@@ -62,6 +62,7 @@ fn bars(chart: &Chart, hold: &Hold) -> Vec<Bar> {
         Hold { is_shared: true, .. } => (hue, &["shares"]),
         _ if chart.has_many_keys() => (hue, &["holds-key"]),
         _ if chart.permits > 1 => (hue, &["holds-permit"]),
+        _ if chart.is_playground && hold.until_us <= chart.now_us => (hue, &["held", "held-key"]),
         _ => (hue, &["holds", "holds-key"]),
     };
     let split_us = hold.backed_until_us.clamp(hold.from_us, hold.until_us.max(hold.from_us));

@@ -2,6 +2,7 @@
 
 use super::LeasesInput;
 use super::chart::{Chart, Hold, Outcome, Write};
+use super::layout::sliding_us;
 use crate::base::{NodeId, sorted};
 use crate::contract::inspect::NodeStatus;
 use crate::contract::run::Run;
@@ -34,6 +35,8 @@ fn empty(lang: Lang, names: Names, now_us: f64, config: &Config) -> Chart {
         keys_survive_crashes: config.persist,
         expired_keys_block: !config.rules.may_set(Some(0)),
         expects_writes: false,
+        is_playground: false,
+        link_fault: None,
         holds: Vec::new(),
         waits: Vec::new(),
         keys: Vec::new(),
@@ -63,6 +66,8 @@ pub(super) fn of_run(input: &ViewInput<'_>, past: Past<'_>) -> Option<Chart> {
     let mut chart = Chart {
         complete_from_us: complete_from_us(checks),
         expects_writes: !history.sent.is_empty() || plans_writes(live.world().plan()),
+        is_playground: past.attention().is_playground,
+        link_fault: link_fault(input.run),
         waits: history.waits.all(),
         leaders: history.service.leaders.all(),
         countdowns: failover.countdowns.all(),
@@ -83,7 +88,38 @@ pub(super) fn of_run(input: &ViewInput<'_>, past: Past<'_>) -> Option<Chart> {
     }
     chart.holds = checks.leases().beliefs().map(|belief| hold(&chart, belief)).collect();
     chart.writes = writes(&chart, checks, input.run);
+    if chart.is_playground
+        && chart.expects_writes
+        && input.options.span.is_none()
+        && input.run.fallen() == 0
+        && !chart.expired_keys_block
+    {
+        let from_us = chart.now_us.saturating_sub(sliding_us(&chart, input.options.width) as u64 + chart.ttl_us);
+        forget_before(&mut chart, from_us);
+    }
     Some(chart)
+}
+
+/// Drops the records that have left a playground's axis, except each client's last hold.
+fn forget_before(chart: &mut Chart, from_us: u64) {
+    let last = Vec::from_iter(chart.clients().filter_map(|client| chart.holds_of(client).next_back().map(|hold| hold.token)));
+    chart.holds.retain(|hold| hold.until_us >= from_us || last.contains(&hold.token));
+    chart.leases.retain(|lease| lease.until_us >= from_us || last.contains(&lease.token));
+    chart.keys.retain(|key| key.until_us >= from_us);
+    chart.waits.retain(|wait| wait.until_us >= from_us);
+    chart.writes.retain(|write| write.until_us >= from_us);
+    chart.values.retain(|value| value.until_us >= from_us);
+}
+
+fn link_fault(run: &dyn Run) -> Option<&'static str> {
+    let links = run.links_beside_cuts();
+    if links.iter().any(|link| link.loss_ppm != [0; 3]) {
+        Some("lossy")
+    } else if links.iter().any(|link| link.delay_us.is_some()) {
+        Some("delay-changed")
+    } else {
+        (!links.is_empty()).then_some("faulty-links")
+    }
 }
 
 fn complete_from_us(checks: &LockChecks) -> u64 {

@@ -1,6 +1,7 @@
-//! Chooses the large figure: the stored value or, in a run without writes, the quantity that matters most at the cursor.
+//! Chooses the large figure: a playground's holder, the stored value or, in a run without writes, the quantity that matters most.
 
 use super::chart::{Chart, Hold, Outcome};
+use super::state;
 use crate::base::NodeId;
 use crate::drawing::figure::Figure;
 use crate::systems::lock::checks::history::OPEN;
@@ -8,7 +9,8 @@ use crate::words::{self, render};
 
 /// The figure for the cursor's moment. Violations come first.
 pub(super) fn of(chart: &Chart) -> Figure {
-    let in_order = [lost_write, too_many_holders, stored_value, time_without_leader, time_blocked, refusal, time_held];
+    let in_order =
+        [lost_write, too_many_holders, present_holder, stored_value, time_without_leader, time_blocked, refusal, time_held];
     in_order.iter().find_map(|figure| figure(chart)).unwrap_or_else(|| holders(chart, &chart.holds_now().collect::<Vec<_>>()))
 }
 
@@ -19,6 +21,31 @@ fn lost_write(chart: &Chart) -> Option<Figure> {
     let tokens = [("old", &*chart.token(old.fence)), ("new", &*chart.token(new.fence))];
     let remark = if (1..new.fence).contains(&old.fence) { chart.title("older", &tokens) } else { String::new() };
     Some(Figure { struck: new.value.to_string(), finding, remark, is_violated: true, ..stored_value(chart)? })
+}
+
+/// The client that holds a playground's lock now.
+fn present_holder(chart: &Chart) -> Option<Figure> {
+    if !chart.is_playground {
+        return None;
+    }
+    let holds = Vec::from_iter(chart.holds_now());
+    let (value, finding) = match holds[..] {
+        [] => (chart.title("no-holder", &[]), String::new()),
+        [hold] => {
+            (chart.name(hold.token.client), state::outage(chart, hold.token.client).unwrap_or_else(|| chart.token(hold.fence)))
+        }
+        _ => return Some(holders(chart, &holds)),
+    };
+    Some(Figure {
+        title: chart.text("holds", &[]),
+        is_value_first: true,
+        value: render::capital(value),
+        finding: render::capital(finding),
+        remark: chart
+            .stored()
+            .map_or_else(String::new, |stored| chart.title("value-stored", &[("value", &chart.value(stored.write))])),
+        ..Figure::default()
+    })
 }
 
 fn stored_value(chart: &Chart) -> Option<Figure> {

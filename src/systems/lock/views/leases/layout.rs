@@ -16,6 +16,8 @@ const CLIENTS_MAX: usize = 6;
 const CLIENTS_MAX_NARROW: usize = 4;
 /// The width that one hold gets on average before older ones leave the picture, pixels.
 const HOLD_WIDTH: f64 = 72.0;
+/// The width of a whole lease in a playground, pixels.
+const LEASE_WIDTH: f64 = 220.0;
 /// The width of the lanes' names on a narrow stage, pixels.
 const NAMES_NARROW: f64 = 58.0;
 /// The distance between the figure and the bars above and below it, pixels.
@@ -164,7 +166,12 @@ fn figure_area(lanes: &[Lane], columns: &Columns) -> Area {
     Area { top: top.min(side.bottom() - height), height, ..side }
 }
 
-/// The viewer's time window, or else the latest holds up to the cursor.
+/// The length of a playground's axis of this width, microseconds.
+pub(super) fn sliding_us(chart: &Chart, width: f64) -> f64 {
+    chart.ttl_us as f64 * (width / LEASE_WIDTH).max(1.5)
+}
+
+/// The viewer's time window, or else the latest holds up to the cursor. A playground's axis slides at a fixed scale.
 fn axis(chart: &Chart, options: &ViewOptions, plot: Area) -> TimeAxis {
     if let Some(span) = options.span {
         // The first lease is known from its grant on, so the axis stays still while it makes room for the writes that follow.
@@ -175,6 +182,11 @@ fn axis(chart: &Chart, options: &ViewOptions, plot: Area) -> TimeAxis {
         let margin_us = chart.ttl_us / 25;
         let idle_us = first.into_iter().flat_map(|lease| [margin_us, chart.ttl_us - margin_us].map(|us| lease.from_us + us));
         return TimeAxis::new(plot, span).compressed(idle_us);
+    }
+    if chart.is_playground {
+        let length_us = sliding_us(chart, plot.width);
+        let from_us = (chart.now_us as f64 - length_us).max(chart.complete_from_us as f64);
+        return TimeAxis::new(plot, (from_us, from_us + length_us));
     }
     let hidden = chart.holds.iter().rev().nth(((plot.width / HOLD_WIDTH) as usize).max(4));
     let from_us = hidden.map_or(0, |hold| hold.from_us).max(chart.complete_from_us);

@@ -86,7 +86,7 @@ fn state(chart: &Chart, layout: &Layout, subject: Subject) -> Caption {
         }),
         Subject::Network => {
             let is_cut = chart.partitions.last().is_some_and(|partition| partition.until_us == OPEN);
-            plain(chart.title(if is_cut { "partition" } else { "healed" }, &[]))
+            plain(chart.title(if is_cut { "partition" } else { chart.link_fault.unwrap_or("healed") }, &[]))
         }
         Subject::Storage => {
             let count = |outcome| chart.writes.iter().filter(|write| write.outcome == outcome).count().to_string();
@@ -99,7 +99,7 @@ fn state(chart: &Chart, layout: &Layout, subject: Subject) -> Caption {
 }
 
 /// `Paused` or `Crashed`; `None` if the node runs.
-fn outage(chart: &Chart, node: NodeId) -> Option<String> {
+pub(super) fn outage(chart: &Chart, node: NodeId) -> Option<String> {
     chart.outage_at(node, chart.now_us).map(|outage| chart.title(if outage.is_pause { "paused" } else { "crashed" }, &[]))
 }
 

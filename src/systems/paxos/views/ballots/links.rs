@@ -6,6 +6,7 @@ use super::{FEW, Frame, runs};
 use crate::base::NodeId;
 use crate::contract::holds::faulty_links;
 use crate::contract::inspect::LinkView;
+use crate::contract::shared_fault;
 use crate::drawing::frame::ViewFrame;
 use crate::drawing::geometry::{Area, Point};
 use crate::drawing::label::Label;
@@ -30,7 +31,8 @@ impl Network {
     pub(super) fn new(frame: &Frame<'_>) -> Network {
         let mut network = Network { sides: frame.actors().sides(frame.run), faults: Vec::new() };
         let is_proposer = |node: NodeId| node.0 >= frame.config.servers();
-        let mut faults = if frame.nodes.len() <= FEW { faulty_links(frame.run) } else { frame.run.links_beside_cuts() };
+        let links = if frame.nodes.len() <= FEW { faulty_links(frame.run) } else { frame.run.links_beside_cuts() };
+        let mut faults = shared_fault::remove(frame.run, links);
         faults.retain(|link| {
             is_proposer(link.from) != is_proposer(link.to) && !(link.cut && network.separates(link.from, link.to))
         });

@@ -59,7 +59,10 @@ fn drafted_number(frame: &Frame<'_>, speaker: NodeId) -> Option<u64> {
 
 /// The first unfinished number for which honest replicas hold different requests, else the oldest unfinished one, else the last.
 fn open_number(frame: &Frame<'_>) -> u64 {
-    let front = frame.honest().map(Replica::executed).max().unwrap_or(0);
+    let Some(front) = frame.honest().map(Replica::executed).max() else {
+        // All are down, so the picture shows the number at which they stopped.
+        return frame.config.group.ids().filter_map(|id| frame.replica(id)).map(Replica::executed).max().unwrap_or(0) + 1;
+    };
     // A replica that is far behind must not hold the picture in the past.
     let is_near = |executed: &u64| executed + frame.config.in_flight >= front;
     let finished = frame.honest().map(Replica::executed).filter(is_near).min().unwrap_or(0);

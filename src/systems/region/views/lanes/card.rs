@@ -79,10 +79,16 @@ impl<'a> Reader<'a> {
         match (sold, self.frame.checks.ledger.lost.len()) {
             (2, _) => (self.frame.word("card.sold-twice"), true),
             (3.., _) => (self.frame.numbered("card.sold", sold as u64), true),
-            (_, lost @ 1..) => (self.frame.numbered("card.some-lost", lost as u64), true),
+            (_, lost @ 1..) => (self.frame.numbered("card.some-lost", lost as u64), self.is_loss_current()),
             (1, _) => (self.frame.word("card.sold-once"), false),
             _ => (self.frame.word("card.none-lost"), false),
         }
+    }
+
+    /// A playground has no end, so a loss marks its card only while it is in view.
+    fn is_loss_current(&self) -> bool {
+        !self.frame.world.plan().is_playground()
+            || self.frame.latest_lost().next().is_some_and(|write| write.fate_us >= self.span_us.0)
     }
 
     /// Copies that differ although they reflect the same writes, or will get no more. Only a broken rule causes them.

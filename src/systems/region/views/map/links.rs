@@ -3,6 +3,7 @@
 use super::{DATA, FEW, Frame, Stage, regions};
 use crate::base::sorted;
 use crate::contract::inspect::LinkView;
+use crate::contract::shared_fault;
 use crate::drawing::chip::{Chip, Fill};
 use crate::drawing::frame::ViewFrame;
 use crate::drawing::geometry::{Area, Point};
@@ -40,7 +41,7 @@ struct Link {
 }
 
 pub(super) fn draw(sheet: &mut Sheet, frame: &Frame<'_>, stage: &Stage) {
-    let faults = frame.run.links_beside_cuts();
+    let faults = shared_fault::remove(frame.run, frame.run.links_beside_cuts());
     let mut links: Vec<Link> = pairs(frame).into_iter().map(|pair| Link::new(frame, stage, pair, &faults)).collect();
     sorted::sort_by_key(&mut links, |link| (!link.is_blocked, link.fault.is_none()));
     let is_crowded = links.len() > 3;

@@ -4,8 +4,9 @@ use super::stage::Stage;
 use super::{MapInput, TRAFFIC, says, sum};
 use crate::base::NodeId;
 use crate::base::time::SECOND;
-use crate::contract::inspect::Status;
+use crate::contract::inspect::{NodeStatus, Status};
 use crate::contract::run::Run;
+use crate::contract::shared_fault;
 use crate::contract::system::CheckedWorld;
 use crate::drawing::actors::Actors;
 use crate::drawing::figure::Figure;
@@ -56,6 +57,7 @@ impl Headline {
     pub(super) fn of(input: &MapInput<'_>, run: Option<&dyn Run>) -> Headline {
         let writer = Writer { input };
         (run.and_then(|run| writer.double_charge(run)))
+            .or_else(|| writer.losses(run?))
             .or_else(|| writer.failover())
             .or_else(|| writer.failures())
             .or_else(|| writer.votes())
@@ -139,8 +141,28 @@ impl Writer<'_> {
         Some(Headline { figure: Figure { is_violated: true, ..figure }, ..Headline::default() })
     }
 
+    /// The failures on a network that loses messages everywhere. While all regions work, none of them is to blame.
+    fn losses(&self, run: &dyn Run) -> Option<Headline> {
+        let traffic = self.input.traffic;
+        let errors = sum(traffic.users.iter().map(UsersTraffic::rate)).errors;
+        let has_other_fault = self.input.links.iter().any(|link| link.cut)
+            || self.input.statuses.iter().any(|status| *status != NodeStatus::Running)
+            || traffic.regions.iter().any(|region| region.fails_percent > 0 || region.slower_us > 0);
+        if errors == 0 || has_other_fault || shared_fault::of(run)?.loss_ppm == [0; 3] {
+            return None;
+        }
+        Some(Headline {
+            figure: self.figure("failures", self.count(errors), self.word("lossy"), String::new()),
+            ..self.traffic()
+        })
+    }
+
+    /// The latest failover, unless it is over and requests fail for another reason.
     fn failover(&self) -> Option<Headline> {
         let failover = self.input.traffic.failover?;
+        if failover.is_over && self.input.traffic.users.iter().any(|users| users.rate().errors > 0) {
+            return None;
+        }
         let (title, finding) = if failover.is_over { ("failover", "moved") } else { ("failover.so-far", "moving") };
         let finding = self.say(finding, &[("region", &self.name(failover.region))]);
         let limit = self.say("limit", &[("n", &self.count(failover.limit.total_s()))]);

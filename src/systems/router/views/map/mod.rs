@@ -19,6 +19,7 @@ pub(crate) mod way;
 use crate::base::NodeId;
 use crate::contract::inspect::{LinkView, NodeStatus};
 use crate::contract::run::Run;
+use crate::contract::shared_fault;
 use crate::drawing::actors::Actors;
 use crate::drawing::frame::ViewFrame;
 use crate::drawing::layout::{Naming, Placement, ViewOptions};
@@ -46,7 +47,8 @@ pub(super) fn with_input(look: &ViewInput<'_>, draw: impl FnOnce(&MapInput<'_>) 
     let &ViewInput { run, names, now_us, options } = look;
     let nodes = 0..names.cluster.nodes() as u16;
     let statuses: Vec<NodeStatus> = nodes.filter_map(|node| run.status(NodeId(node))).collect();
-    let draw = |traffic| draw(&MapInput { traffic: &traffic, statuses: &statuses, links: &run.links(), names, now_us, options });
+    let links = &shared_fault::remove(run, run.links());
+    let draw = |traffic| draw(&MapInput { traffic: &traffic, statuses: &statuses, links, names, now_us, options });
     traffic_of(run).and_then(draw).unwrap_or_else(|| Scene::new(options.width, options.height, ""))
 }
 

@@ -40,6 +40,8 @@ pub(crate) const VIEW: View = View { id: "requests", axis: Axis::Ahead, draw: |i
 const CLIENTS_MAX: u16 = 4;
 /// The most calls that are shown one by one.
 const CALLS_MAX: usize = 8;
+/// The width of the picture for each call of a playground's client, pixels.
+const CALL_WIDTH: f64 = 240.0;
 /// The most events that those calls may have.
 const EVENTS_MAX: u64 = 1_000;
 
@@ -93,7 +95,7 @@ pub(crate) fn draw(input: &ViewInput<'_>, past: Past<'_>) -> Scene {
     let Some(checked) = CheckedWorld::<Calls>::of(run) else { return requests_scene(&input) };
     let source = Source { run, world: checked.world(), past, now_us: (now_us as u64).max(run.now_us()) };
     let stage = Stage::new(&input, source.circumstances());
-    match source.episode_start_us() {
+    match source.episode_start_us(options.width) {
         Some(from_us) => diagram::draw(stage, &reader::read(source, from_us)),
         None => summary::draw(stage, &Tally::read(source)),
     }
@@ -114,14 +116,16 @@ impl Source<'_> {
 
     /// The start of the latest calls, or `None` if the run is too busy to show them one by one. A busy plan is folded from its
     /// start, so that the picture keeps its form.
-    fn episode_start_us(self) -> Option<u64> {
+    fn episode_start_us(self, width: f64) -> Option<u64> {
         let plan = self.world.plan();
         let is_open_loop = plan.workload.generator.is_some() && !plan.is_closed_loop();
         if plan.cluster.clients > CLIENTS_MAX || is_open_loop || plan.workload.operations.len() > CALLS_MAX {
             return None;
         }
         let operations = self.world.history().operations();
-        let from_us = operations.get(operations.len().saturating_sub(CALLS_MAX)).map_or(self.now_us, |first| first.invoked.0);
+        let fitting = ((width / CALL_WIDTH) as usize).max(2) * usize::from(plan.cluster.clients);
+        let shown = if plan.is_playground() { fitting.min(CALLS_MAX) } else { CALLS_MAX };
+        let from_us = operations.get(operations.len().saturating_sub(shown)).map_or(self.now_us, |first| first.invoked.0);
         (self.past.count(from_us..=self.now_us) <= EVENTS_MAX).then_some(from_us)
     }
 }

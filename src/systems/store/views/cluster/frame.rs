@@ -10,6 +10,7 @@ use crate::drawing::value::ValueState;
 use crate::node::Outcome;
 use crate::sim::history::Operation;
 use crate::systems::ViewInput;
+use crate::systems::attention::Attention;
 use crate::systems::store::Store;
 use crate::systems::store::core::ap::{self, Content, Object, Ring};
 use crate::systems::store::core::config::{Config, Mode};
@@ -38,6 +39,8 @@ pub(super) struct Request<'a> {
     /// The replicas whose replies counted, ascending.
     pub(super) replied: Vec<NodeId>,
     pub(super) needs: usize,
+    /// The time of its result, microseconds, if a fault or a repair has followed.
+    pub(super) outdated_us: Option<u64>,
 }
 
 /// A value that a replica stores or a read returned.
@@ -65,20 +68,24 @@ impl Request<'_> {
 }
 
 impl<'a> Frame<'a> {
-    pub(super) fn new(look: &'a ViewInput<'a>) -> Option<Frame<'a>> {
+    pub(super) fn new(look: &'a ViewInput<'a>, attention: Attention) -> Option<Frame<'a>> {
         let run = CheckedWorld::<Store>::of(look.run)?;
         let (history, quorums, cluster) = (run.world().history(), run.checks().quorums(), look.run.cluster());
+        let readers = attention.request_in(history).filter(|_| attention.is_playground);
         let last = |client: NodeId| {
-            let operation = history.latest(client).max_by_key(|operation| operation.op.n)?;
+            let own = readers.filter(|operation| operation.op.client == client);
+            let operation = own.or_else(|| history.latest(client).max_by_key(|operation| operation.op.n))?;
+            let outdated_us = operation.returned.as_ref().map(|(at_us, ..)| *at_us).filter(|at_us| attention.is_outdated(*at_us));
             let count = quorums.count(operation.op);
             let replied = count.iter().flat_map(|count| count.replied()).collect();
-            Some(Request { operation, client, replied, needs: count.map_or(0, |count| count.needs) })
+            Some(Request { operation, client, replied, needs: count.map_or(0, |count| count.needs), outdated_us })
         };
         let requests = (0..cluster.clients).filter_map(|n| last(cluster.client(n))).collect();
         let all = history.operations();
         let recent = (0..all.len()).rev().take(REMEMBERED).map(|place| &all[place]).filter(|it| !it.request.op.is_read());
         let writes = recent.zip((1..=quorums.writes()).rev()).map(|(it, n)| (it.op, it.request, Role::epoch(n))).collect();
-        let key = all.last().filter(|_| run.world().plan().workload.generator.is_none()).map_or(0, |newest| newest.request.key);
+        let newest = all.last().filter(|_| run.world().plan().workload.generator.is_none());
+        let key = readers.or(newest).map_or(0, |operation| operation.request.key);
         let frame = Frame { look, run, nodes: look.run.node_sketches(), key, requests, writes };
         let is_about_copies = look.run.fallen() > 0 && run.checks().reads().stale_count() == 0;
         let disputed = [key, 0, 1, 2].into_iter().find(|key| is_about_copies && frame.is_disputed(*key));

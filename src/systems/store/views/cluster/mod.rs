@@ -19,6 +19,7 @@ use crate::drawing::layout::{LayoutKind, Naming, ViewOptions};
 use crate::drawing::scene::{Anchor, Scene};
 use crate::drawing::sheet::Sheet;
 use crate::systems::ViewInput;
+use crate::systems::past::Past;
 use crate::systems::registry::DrawCluster;
 use crate::systems::store::Store;
 use crate::words;
@@ -33,11 +34,11 @@ pub(crate) fn of(look: &ViewInput<'_>) -> Option<DrawCluster> {
 }
 
 /// A zoomed picture is a part of that on a larger stage.
-fn draw_zoomed(look: &ViewInput<'_>, evidence: Option<&ViolationEvidence>) -> Scene {
+fn draw_zoomed(look: &ViewInput<'_>, past: Past<'_>, evidence: Option<&ViolationEvidence>) -> Scene {
     let ViewOptions { width, height, camera, .. } = *look.options;
     let options = &ViewOptions { width: width * camera.zoom(), height: height * camera.zoom(), ..look.options.clone() };
     let look = ViewInput { options, ..*look };
-    let Some(frame) = Frame::new(&look) else { return Scene::new(width, height, "") };
+    let Some(frame) = Frame::new(&look, past.attention()) else { return Scene::new(width, height, "") };
     let (scene, corner) = (draw(&frame, evidence), camera.look(Point::default(), width, height));
     Scene { width, height, shapes: scene.shapes.into_iter().map(|it| it.moved(corner.x, corner.y)).collect(), label: scene.label }
 }

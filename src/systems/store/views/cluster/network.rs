@@ -5,6 +5,7 @@ use super::layout::{Group, Layout};
 use super::put;
 use crate::base::NodeId;
 use crate::contract::inspect::{LinkView, MessageView};
+use crate::contract::shared_fault;
 use crate::drawing::actors::Caption;
 use crate::drawing::frame::ViewFrame;
 use crate::drawing::geometry::Point;
@@ -67,7 +68,7 @@ fn along(frame: &Frame<'_>, layout: &Layout, (from, to): (NodeId, NodeId), part:
 /// Draws the faults of links that the sides do not show, and names each kind of fault once.
 pub(super) fn draw_faulty_links(sheet: &mut Sheet, frame: &Frame<'_>, layout: &Layout) {
     let (lang, names, options) = (frame.lang(), &frame.look.names, frame.look.options);
-    let mut links = frame.look.run.links();
+    let mut links = shared_fault::remove(frame.look.run, frame.look.run.links());
     links.retain(|link| !(link.cut && (options.draft.is_some() || layout.cut_between(link.from, link.to).is_some())));
     let mut faults: Vec<(String, &LinkView, usize)> = Vec::new();
     for link in &links {

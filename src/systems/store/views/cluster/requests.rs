@@ -27,6 +27,10 @@ fn wordings(frame: &Frame<'_>, request: &Request<'_>) -> Vec<String> {
         }
         _ => words::operations::request(frame.lang(), frame.look.names.system, &typed),
     };
+    if let Some(at_us) = request.outdated_us {
+        let ago = words::stage::ago(frame.lang(), at_us, frame.look.now_us as u64);
+        return vec![format!("{long}, {ago}"), ago, typed];
+    }
     // Between continents, the wait is the point.
     let waited_us = request.operation.returned.as_ref().map(|(at_us, ..)| at_us - request.operation.invoked.0);
     let timed = waited_us.filter(|_| frame.run.world().deployment().continents).map(|us| frame.duration(us));
@@ -63,10 +67,16 @@ pub(super) fn draw_outcome(sheet: &mut Sheet, frame: &Frame<'_>, layout: &Layout
     let asked =
         Label::first_within(wordings(frame, request).into_iter().map(|text| Label::new(text, size, Role::Muted)), room.width);
     sheet.write(&asked, head.middle().by(0.0, 1.0), Anchor::Middle);
-    let (values, height) = (frame.result(request), (rest.height - 4.0).min(58.0));
+    let mut values = frame.result(request);
+    let mut height = (rest.height - 4.0).min(58.0);
+    if request.outdated_us.is_some() {
+        height = height.min(22.0);
+        values.iter_mut().for_each(|value| value.hue = Role::Muted);
+    }
     let harm = harm(frame, request).map(|text| Label::new(text, size + 1.0, Role::Violated).bold());
     let role = match &request.operation.returned {
         None => Role::Muted,
+        Some(_) if request.outdated_us.is_some() => Role::Muted,
         Some((.., Outcome::Ok(Response::Done))) => frame.hue(request),
         Some(_) => Role::Ink,
     };
@@ -95,7 +105,10 @@ pub(super) fn draw_outcome(sheet: &mut Sheet, frame: &Frame<'_>, layout: &Layout
 pub(super) fn draw_arrows(sheet: &mut Sheet, frame: &Frame<'_>, layout: &Layout, request: &Request<'_>) {
     let waited_us = (frame.look.now_us as u64).saturating_sub(request.operation.invoked.0);
     let is_young = request.operation.returned.is_none() && waited_us < frame.config().timeout_us / 3;
-    if is_young || request.replied.iter().any(|replica| layout.cut_between(request.client, *replica).is_some()) {
+    if is_young
+        || request.outdated_us.is_some()
+        || request.replied.iter().any(|replica| layout.cut_between(request.client, *replica).is_some())
+    {
         return;
     }
     let client = layout.area(request.client);

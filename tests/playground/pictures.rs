@@ -1,0 +1,277 @@
+//! A playground's pictures and captions are about the present, and about what the reader has just done.
+
+use netsplit::base::NodeId;
+use netsplit::base::time::MS;
+use netsplit::contract::inspect::Fill;
+use netsplit::drawing::layout::ViewOptions;
+use netsplit::drawing::scene::{Dash, Form, Scene};
+use netsplit::lab::playback::{Goals, Playback};
+use netsplit::scenario::{Compiled, file, library};
+use netsplit::sim::plan::{Action, ChannelPatch, ChannelRule, Cut, Operation, Selector};
+use netsplit::timeline::{Config, Session};
+use netsplit::words::Lang;
+
+const LAPTOP: (f64, f64) = (1066.0, 434.0);
+const PHONE: (f64, f64) = (360.0, 280.0);
+
+struct Player {
+    lab: Playback,
+    view: String,
+}
+
+impl Player {
+    fn new(Compiled { plan, lesson }: Compiled) -> Player {
+        let session = Session::open(plan, Config::default(), netsplit::systems::open).expect("the plan opens");
+        let lab = Playback::new(session, Lang::En, Goals::default(), lesson.pace_us_per_ms as f64);
+        let mut player = Player { lab, view: lesson.view };
+        player.wait_ms(lesson.start_us / MS);
+        player
+    }
+
+    fn of(id: &str) -> Player {
+        Player::new(library::compiled(id).expect(id).expect(id))
+    }
+
+    /// The released free play, which has little or no traffic.
+    fn free(system: &str) -> Player {
+        let path = format!("{}/src/systems/{system}/free-play.toml", env!("CARGO_MANIFEST_DIR"));
+        Player::new(file::read(system, &std::fs::read_to_string(path).expect(system)).expect(system).1)
+    }
+
+    fn wait_ms(&mut self, ms: u64) {
+        self.lab.seek_time(self.lab.cursor().at_us + ms * MS);
+        self.lab.work(&mut |_| false);
+    }
+
+    fn act(&mut self, action: Action) {
+        self.lab.act(action).expect("the action is possible");
+    }
+
+    fn change_all_links(&mut self, set: ChannelPatch) {
+        self.act(Action::Channel(ChannelRule { select: Selector::default(), set }));
+    }
+
+    fn client(&self) -> NodeId {
+        self.lab.session().run().cluster().client(0)
+    }
+
+    fn leader(&self) -> NodeId {
+        self.lab.session().run().node_sketches().iter().find(|node| node.role.fill == Fill::Solid).expect("a leader").id
+    }
+
+    fn write_777(&mut self, target: Option<NodeId>) {
+        let operation = Operation { verb: "put".into(), key: "x".into(), args: vec![777], target };
+        self.act(Action::Request { client: self.client(), operation });
+    }
+
+    fn send_from_s1_to_s3(&mut self) {
+        let text = "system = 'clock'\n[plan]\nend = '1 s'\ncluster = { servers = 3, clients = 0 }\n\
+            faults = [{ at = '0 s', do.system = { verb = 'send', node = 'S1', args = [3] } }]";
+        self.act(file::read("send.toml", text).expect("it compiles").1.plan.faults.remove(0).action);
+    }
+
+    fn scene(&self, (width, height): (f64, f64)) -> Scene {
+        self.lab.scene(&self.view, &ViewOptions::sized(width, height)).expect("the view exists")
+    }
+
+    /// All texts of the picture, each followed by a bar.
+    fn texts(&self, size: (f64, f64)) -> String {
+        let mut texts = String::new();
+        for shape in self.scene(size).shapes {
+            if let Form::Text(text) = shape.form {
+                texts += &(text.content + "|");
+            }
+        }
+        texts
+    }
+
+    #[track_caller]
+    fn assert_shows(&self, wanted: &[&str], unwanted: &[&str]) {
+        for texts in [LAPTOP, PHONE].map(|size| self.texts(size)) {
+            assert!(wanted.iter().all(|text| texts.contains(text)), "{wanted:?} in {texts}");
+            assert!(!unwanted.iter().any(|text| texts.contains(text)), "no {unwanted:?} in {texts}");
+        }
+    }
+
+    /// The captions of some seconds on screen.
+    fn watch(&mut self, seconds: u32) -> Vec<String> {
+        self.lab.set_playing(true);
+        (0..seconds * 20).filter_map(|_| self.lab.tick(50.0, &mut |_| false).story).map(|row| row.text).collect()
+    }
+}
+
+#[test]
+fn a_write_to_the_minority_is_shown_waiting() {
+    for mut player in [Player::free("raft"), Player::of("raft/play"), Player::of("raft/leader-crash")] {
+        player.wait_ms(1_000);
+        let leader = player.leader();
+        player.act(Action::Cut(Cut::Islands(vec![vec![leader, NodeId((leader.0 + 1) % 5), player.client()]])));
+        player.write_777(Some(leader));
+        player.wait_ms(800);
+        player.assert_shows(&["x = 777|", "waiting"], &["✓ y = 1", "✓ x = 777"]);
+    }
+}
+
+#[test]
+fn a_dead_cluster_does_not_look_well() {
+    let mut raft = Player::free("raft");
+    raft.wait_ms(2_000);
+    raft.assert_shows(&["✓ y = 1", "5 of 5"], &[]);
+    (0..3).for_each(|server| raft.act(Action::Crash(NodeId(server))));
+    raft.wait_ms(2_000);
+    raft.assert_shows(&["Running", "2 of 5", "No majority", " ago"], &["✓ y = 1", "5 of 5"]);
+
+    let mut store = Player::free("store");
+    store.wait_ms(2_000);
+    store.assert_shows(&["Done"], &[" ago"]);
+    (1..3).for_each(|replica| store.act(Action::Crash(NodeId(replica))));
+    store.assert_shows(&[" ago"], &[]);
+}
+
+#[test]
+fn an_earlier_success_gives_way_to_an_unanswered_request() {
+    for (id, success, now) in [("paxos/play", "acknowledged", "waiting"), ("commit/play", "committed", "Not started")] {
+        let mut player = Player::of(id);
+        let has_succeeded = (0..200).any(|_| {
+            player.wait_ms(20);
+            player.texts(PHONE).contains(success)
+        });
+        assert!(has_succeeded, "{id}");
+        (0..player.client().0).for_each(|server| player.act(Action::Crash(NodeId(server))));
+        player.wait_ms(1_500);
+        player.assert_shows(&[now], &[success]);
+    }
+}
+
+#[test]
+fn a_slower_link_stands_out_on_a_slow_network() {
+    let mut player = Player::of("raft/play");
+    let delay = |ms| ChannelPatch { delay_us: Some((ms * MS, ms * MS)), ..ChannelPatch::default() };
+    player.change_all_links(delay(100));
+    let select = Selector { from: vec![NodeId(0)], to: vec![NodeId(1)], ..Selector::default() };
+    player.act(Action::Channel(ChannelRule { select, set: delay(5_000) }));
+    let texts = player.texts(LAPTOP);
+    assert!(texts.contains("All links: 100 ms delay") && texts.contains("5 s delay"), "{texts}");
+}
+
+#[test]
+fn the_regions_show_single_requests() {
+    let mut player = Player::of("region/play");
+    player.wait_ms(10_000);
+    let texts = player.texts(LAPTOP);
+    assert!(texts.contains(" writes x = ") && !texts.contains("Backlog"), "{texts}");
+}
+
+#[test]
+fn no_region_is_blamed_for_a_lossy_network() {
+    let mut player = Player::of("router/play");
+    player.change_all_links(ChannelPatch { loss_ppm: Some(300_000), ..ChannelPatch::default() });
+    player.wait_ms(20_000);
+    player.assert_shows(&["Messages are lost"], &[]);
+}
+
+#[test]
+fn a_picture_over_time_does_not_fill_up() {
+    for (id, paused, step_ms) in [("lock/play", None, 60_000), ("clock/play", Some(NodeId(1)), 4_000)] {
+        let mut player = Player::of(id);
+        paused.into_iter().for_each(|node| player.act(Action::Pause(node)));
+        let [early, late] = [1, 10].map(|steps| {
+            player.wait_ms(steps * step_ms);
+            player.scene(LAPTOP).shapes.len()
+        });
+        assert!(2 * late < 3 * early, "{id}: {early} shapes, then {late}");
+    }
+}
+
+#[test]
+fn a_fault_on_all_links_is_one_label_in_every_view() {
+    let dashed =
+        |scene: Scene| scene.shapes.iter().filter(|it| it.stroke.as_ref().is_some_and(|it| it.dash == Dash::Dashed)).count();
+    for system in ["raft", "lock", "clock", "router", "store", "region", "paxos", "rpc"] {
+        let [mut healthy, mut lossy] = [system; 2].map(Player::free);
+        lossy.change_all_links(ChannelPatch { loss_ppm: Some(300_000), ..ChannelPatch::default() });
+        for view in healthy.lab.views() {
+            healthy.view = view.to_string();
+            lossy.view = view.to_string();
+            let texts = lossy.texts(LAPTOP);
+            assert_eq!(texts.matches("All links: 30 % lost").count(), 1, "{system}, {view}: {texts}");
+            if lossy.view != "space-time" {
+                assert!(dashed(lossy.scene(LAPTOP)) <= dashed(healthy.scene(LAPTOP)), "{system}, {view}");
+            }
+        }
+    }
+}
+
+#[test]
+fn the_locks_network_is_not_healed_while_it_is_slow() {
+    let mut player = Player::of("lock/play");
+    player.act(Action::Cut(Cut::Isolate(NodeId(0))));
+    player.wait_ms(1_000);
+    player.act(Action::Heal(Vec::new()));
+    assert!(player.texts(LAPTOP).contains("Healed"));
+    player.change_all_links(ChannelPatch { delay_us: Some((900 * MS, 900 * MS)), ..ChannelPatch::default() });
+    let texts = player.texts(LAPTOP);
+    assert!(texts.contains("Delay changed") && !texts.contains("Healed"), "{texts}");
+}
+
+#[test]
+fn the_locks_figure_names_the_present_holder() {
+    let mut player = Player::free("lock");
+    player.wait_ms(5_000);
+    let label = player.scene(PHONE).label;
+    assert!(label.contains("Client 2 holds the lock."), "{label}");
+}
+
+#[test]
+fn a_message_to_a_paused_process_waits_beside_it() {
+    let mut player = Player::free("clock");
+    player.wait_ms(700);
+    player.act(Action::Pause(NodeId(2)));
+    player.send_from_s1_to_s3();
+    player.wait_ms(200);
+    let scene = player.scene(LAPTOP);
+    let [tip, second, third] = ["message:", "node:1", "node:2"].map(|prefix| {
+        let shape = scene.shapes.iter().find(|shape| shape.id.as_ref().is_some_and(|id| id.starts_with(prefix)));
+        let (_, top, _, bottom) = shape.expect(prefix).bounds();
+        top.midpoint(bottom)
+    });
+    assert!(second.midpoint(third) < tip && tip < third, "{tip} between {second} and {third}");
+}
+
+#[test]
+fn present_failures_outrank_a_finished_failover() {
+    let mut player = Player::of("router/play");
+    let [virginia, ireland] = [NodeId(2), NodeId(3)];
+    player.act(Action::Crash(virginia));
+    player.wait_ms(200_000);
+    assert!(player.scene(LAPTOP).label.contains("Users have left Virginia"));
+    player.act(Action::Cut(Cut::Isolate(ireland)));
+    player.wait_ms(30_000);
+    assert!(!player.scene(LAPTOP).label.contains("Users have left Virginia"));
+}
+
+#[test]
+fn steady_traffic_waits_until_the_readers_fault_has_been_read() {
+    let [mut untouched, mut player] = ["raft/play"; 2].map(Player::of);
+    untouched.watch(20);
+    player.watch(20);
+    player.act(Action::Crash(NodeId((player.leader().0 + 1) % 5)));
+    assert!(!untouched.watch(3).is_empty());
+    assert_eq!(player.watch(3), [""; 0]);
+    assert!(!player.watch(2).is_empty());
+    player.act(Action::Crash(player.leader()));
+    let captions = player.watch(15);
+    assert!(captions.iter().any(|text| text.contains("leader")), "{captions:?}");
+}
+
+#[test]
+fn the_readers_request_is_the_subject_until_its_result_has_been_read() {
+    let mut player = Player::of("raft/play");
+    player.watch(20);
+    player.write_777(None);
+    assert!((0..8).any(|_| player.watch(1).iter().any(|text| text.contains("the result of your request"))));
+    assert_eq!(player.watch(2), [""; 0]);
+    player.assert_shows(&["✓ x = 777", "Has x = 777"], &[]);
+    assert!(!player.watch(15).is_empty());
+    player.assert_shows(&[], &["777"]);
+}
