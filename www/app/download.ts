@@ -31,7 +31,10 @@ export const STALL_MS = 10_000;
 export class Download extends EventTarget {
   /** Null while there is nothing to show. */
   progress: Progress | null = null;
-  #retry = () => {};
+  /** Ends the present attempt. */
+  #interrupt = () => {};
+  /** Resolves when the download that goes first has ended. */
+  #first: Promise<void> | null = null;
 
   get hasFailed() {
     const problem = this.progress?.problem ?? null;
@@ -52,13 +55,14 @@ export class Download extends EventTarget {
 
   /** Replaces a failed or stalled attempt with a new one. */
   retry() {
-    if (this.progress?.problem) this.#retry();
+    if (this.progress?.problem) this.#interrupt();
   }
 
   /** Calls `load`, and again after each {@link retry}. A {@link DownloadError} is shown and does not reject. */
   async run<T>(load: (attempt: Attempt) => Promise<T>): Promise<T> {
     try {
       for (let isRetry = false; ; isRetry = true) {
+        while (this.#first) await this.#first;
         const loaded = await this.#attempt(load, isRetry);
         if (loaded) return loaded.value;
         this.#show({ percent: 0, problem: null });
@@ -68,9 +72,35 @@ export class Download extends EventTarget {
     }
   }
 
-  /** @returns null when a retry is asked for */
+  /**
+   * Like {@link run}, but has the connection to itself. The download that it interrupts starts again afterward.
+   * @returns null once `signal` aborts
+   */
+  async runFirst<T>(load: (attempt: Attempt) => Promise<T>, signal: AbortSignal): Promise<T | null> {
+    while (this.#first) await this.#first;
+    let end = () => {};
+    this.#first = new Promise((ended) => (end = ended));
+    const interrupt = () => this.#interrupt();
+    signal.addEventListener("abort", interrupt);
+    interrupt();
+    try {
+      for (let isRetry = false; !signal.aborted; isRetry = true) {
+        this.#show({ percent: 0, problem: null });
+        const loaded = await this.#attempt(load, isRetry);
+        if (loaded) return loaded.value;
+      }
+      return null;
+    } finally {
+      signal.removeEventListener("abort", interrupt);
+      this.#show(null);
+      this.#first = null;
+      end();
+    }
+  }
+
+  /** @returns null when it is interrupted */
   async #attempt<T>(load: (attempt: Attempt) => Promise<T>, isRetry: boolean) {
-    const retried = new Promise<null>((done) => (this.#retry = () => done(null)));
+    const retried = new Promise<null>((done) => (this.#interrupt = () => done(null)));
     const controller = new AbortController();
     const { signal } = controller;
     let percent = 0;

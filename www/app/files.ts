@@ -33,15 +33,16 @@ export function loadStyles(path: string): Promise<unknown> {
 
 /** The code of the full module's current instance, which its workers share. */
 let compiled: WebAssembly.Module | null = null;
-let fullBytes = 0;
+/** The size of each module when it last arrived. */
+const arrivedBytes: Map<Module, number> = new Map();
 
 /** From `scripts/bundle.mjs`: the size of the full module. `Content-Length` may be missing, or count compressed bytes. */
 declare const WASM_BYTES: number;
 
-const bytesOf = (module: Module) => (module === null ? WASM_BYTES : (SMALL_BYTES[module] ?? 0));
+export const bytesOf = (module: Module) => (module === null ? WASM_BYTES : (SMALL_BYTES[module] ?? 0));
 
-/** Whether the full module that arrived last has the size of this page's version. */
-export const hasFullSize = () => fullBytes === WASM_BYTES;
+/** Whether a module has arrived with the size of this page's version. */
+export const hasOwnSize = (module: Module) => arrivedBytes.get(module) === bytesOf(module);
 
 /** Starts a module. `again` is 0 for its first instance. Importing the glue under a new URL creates a fresh one. */
 export async function loadWasm(module: Module, again: number, attempt: Attempt): Promise<Glue> {
@@ -53,7 +54,8 @@ export async function loadWasm(module: Module, again: number, attempt: Attempt):
   try {
     const code = await compiling;
     await glue.default({ module_or_path: code });
-    if (module === null) [compiled, fullBytes] = [code, bytes];
+    arrivedBytes.set(module, bytes);
+    if (module === null) compiled = code;
   } catch (error) {
     throw bytes === bytesOf(module) ? error : new DownloadError("damaged");
   }

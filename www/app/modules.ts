@@ -1,5 +1,5 @@
 /**
- * Chooses the wasm module that the page starts with. A published site has a small one for each system besides the full one.
+ * Chooses the wasm module for an address. A published site has a small one for each system besides the full one.
  * A module is named after its system, and null stands for the full one.
  */
 
@@ -19,11 +19,19 @@ export function filesOf(module: Module) {
 /** The path of the glue of a module's instance, counted from 0. */
 export const gluePath = (module: Module, again: number) => filesOf(module).glue + (again === 0 ? "" : `?again=${again}`);
 
-/** The small module that opens an address. Only those of scenarios and systems have one. The catalog lies over the opening. */
+/** The small module that opens an address, if there is one. */
 export function moduleOf(hash: string): Module {
+  const name = moduleNamedBy(hash);
+  return Object.hasOwn(SMALL_BYTES, name) ? name : null;
+}
+
+function moduleNamedBy(hash: string): string {
+  // A link may need any system or tool, unless its history entry says which module made its run.
+  if (/^#v\d+\./.test(hash)) return (hash === location.hash && history.state?.module) || "";
+  // The catalog lies over the opening.
   const isHome = /^#?(scenarios)?(\?|$)/.test(hash);
   const [system = ""] = (isHome ? (document.documentElement.dataset.home ?? "") : hash.slice(1)).split(/[/?]/, 1);
-  return Object.hasOwn(SMALL_BYTES, system) ? system : null;
+  return system;
 }
 
 let first: Promise<Module> | null = null;
@@ -34,7 +42,7 @@ export function firstModule() {
   return (first ??= module === null ? Promise.resolve(null) : isFullStored().then((isStored) => (isStored ? null : module)));
 }
 
-async function isFullStored() {
+export async function isFullStored() {
   try {
     return Boolean(navigator.serviceWorker.controller && (await caches.match(filesOf(null).wasm)));
   } catch {

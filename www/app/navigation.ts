@@ -24,6 +24,7 @@ import type { Captions } from "./caption.ts";
 import type { Frames } from "./frames.ts";
 import { packedOf } from "./link.ts";
 import type { Look } from "./look.ts";
+import { type Module, moduleOf } from "./modules.ts";
 import type { Settings } from "./preferences.ts";
 import { type Left, leftAt } from "./reload.ts";
 import type { OpenRun } from "./run.ts";
@@ -94,6 +95,7 @@ export class Navigation {
     const { hash } = location;
     const address = this.address.opened;
     if (isCatalogue(hash) || hash === address) return;
+    this.wasm.stopWaiting();
     // If the entry belongs to the open run or a saved one, reuse that run to keep later actions.
     const n = this.run.lab && state?.since === performance.timeOrigin ? state.run : null;
     const kept = this.runs.saved.find((run) => run.n === n);
@@ -148,13 +150,14 @@ export class Navigation {
     // The URL is read again once the wasm has loaded.
     if (!this.wasm.core) return;
     const hash = this.address.opened;
-    if (!this.wasm.opens(hash) && !(await this.wasm.loadTools())) return this.#forget(hash);
+    const module = moduleOf(hash);
+    if (!this.wasm.coreFor(module) && !(await this.wasm.loadFor(module))) return this.#forget(hash);
     if (hash !== this.address.opened || this.run.failure) return;
     this.address.problems = [];
     const stored = leftAt(hash);
     if (stored?.recording && (await this.restore.recording(stored))) return;
     const left = stored?.recording ? null : stored;
-    if (isLink(hash)) return this.#openLink(hash, left);
+    if (isLink(hash)) return this.#openLink(hash, module, left);
     if (isTrackLink(hash)) return this.#openTrack(hash);
     const address = parseAddress(hash);
     const scenario = address.scenario ?? HOME;
@@ -162,7 +165,8 @@ export class Navigation {
     const isSystem = this.wasm.catalogue.some(({ system }) => system === scenario);
     const named = isSystem ? { system: scenario, free_play: this.opensFreePlay } : { scenario };
     const source = { ...named, ...(address.seed === null ? {} : { seed: address.seed }) };
-    if (!(await this.runs.open(source, left ? { event: left.event, at_us: left.at_us } : {}))) await this.#openHome();
+    const cursor = left && { event: left.event, at_us: left.at_us };
+    if (!(await this.runs.open(source, { ...cursor, core: this.wasm.coreFor(module) }))) await this.#openHome();
     else if (left?.playing && !this.run.awaitsRun) this.time.play();
     void this.address.report(address.problems);
   }
@@ -190,9 +194,9 @@ export class Navigation {
   async #openHome() {
     if (this.run.lab !== null || this.run.failure) return;
     const { text } = this.caption.current;
-    if (!this.wasm.opens("")) await this.wasm.loadTools();
-    if (this.run.lab !== null) return;
-    await this.runs.open({ scenario: HOME });
+    const module = moduleOf("");
+    if (!(await this.wasm.loadFor(module)) || this.run.lab !== null) return;
+    await this.runs.open({ scenario: HOME }, { core: this.wasm.coreFor(module) });
     void this.address.report([{ name: "", value: text }]);
   }
 
@@ -200,13 +204,14 @@ export class Navigation {
    * Opens a link's run at its cursor. An invalid link leaves the lab unchanged.
    * @param left state saved before a reload
    */
-  async #openLink(hash: string, left: Left | null) {
+  async #openLink(hash: string, module: Module, left: Left | null) {
     const [first = "", second, fromSecond] = hash.split(BETWEEN);
     const wanted = () => hash === this.address.opened && !this.run.failure;
     const packed = await packedOf(first);
     if (!wanted()) return;
     if (!packed.ok) this.caption.say(refusal(packed.error));
-    if (!packed.ok || !(await this.runs.open({ link: packed.value }, { play: false }))) {
+    if (!packed.ok || !(await this.#openPacked(packed.value, module, wanted))) {
+      if (!wanted()) return;
       await this.#openHome();
       this.#forget(hash);
       return void (packed.scenario && this.address.report([{ name: "scenario", value: packed.scenario }]));
@@ -220,6 +225,13 @@ export class Navigation {
       // The URL has been rewritten by now.
       if (left && run === this.run.n) await this.restore.branches(left);
     });
+  }
+
+  /** After an update of the site, a small module may refuse the link that it made. Only the full one reads older formats. */
+  async #openPacked(link: Uint8Array, module: Module, wanted: () => boolean) {
+    if (await this.runs.open({ link }, { play: false, core: this.wasm.coreFor(module) })) return true;
+    if (this.wasm.tools || !(await this.wasm.loadTools()) || !wanted()) return false;
+    return this.runs.open({ link }, { play: false });
   }
 
   /** Opens a lecturer's track at its first unfinished item, below the catalog that lists the track. */

@@ -1,12 +1,13 @@
 /** The open run: its Lab, its texts, and a backup outside the wasm that survives a trap. */
 
 import type { Comparison } from "../compare/compare.ts";
-import type { Branch, Lab, Plan, ProgramRow, Provenance, ScenarioText, SystemText, VerdictRow, Which } from "../netsplit.js";
+import type { Branch, Lab, Plan, Playground, ProgramRow, Provenance, ScenarioText, SystemText, VerdictRow, Which } from "../netsplit.js";
 import { fill } from "../ui/language.ts";
 import { branchesOf } from "./branches.ts";
 import { Stopped } from "./core.ts";
 import type { Frames } from "./frames.ts";
 import { Limits } from "./limits.ts";
+import type { Module } from "./modules.ts";
 import { isRecorded, type Recording } from "./recording.ts";
 import type { Again } from "./recovery.ts";
 
@@ -47,6 +48,8 @@ const KEEP_MS = 2000;
 
 export class OpenRun {
   lab: Lab | null = null;
+  /** The wasm module that opened it. */
+  module: Module = null;
   failure: Failure | null = null;
   /** The active branch comparison. */
   comparing: Comparison | null = null;
@@ -54,6 +57,8 @@ export class OpenRun {
   kept: Kept | null = null;
   /** The scenario's texts. */
   scenario: ScenarioText | null = null;
+  /** The texts and the setup controls of a playground. Null for any other run. */
+  playground: Playground | null = null;
   #keptAt = 0;
   /** The run's serial number. Distinguishes runs with the same name. */
   n = 0;

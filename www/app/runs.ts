@@ -12,6 +12,7 @@ import type { Captions } from "./caption.ts";
 import type { Basics, Source } from "./core.ts";
 import type { Frames } from "./frames.ts";
 import type { Look } from "./look.ts";
+import type { Module } from "./modules.ts";
 import { withParts } from "./on-demand.ts";
 import type { Settings } from "./preferences.ts";
 import { recordingTexts } from "./recording.ts";
@@ -42,6 +43,7 @@ export type Run = {
   /** The run's serial number. */
   n: number;
   lab: Lab | null;
+  module: Module;
   kept: Kept;
   scenario: ScenarioText;
   hash: string;
@@ -90,11 +92,12 @@ export class Runs {
     {
       event,
       at_us,
+      core = this.wasm.core,
       play = this.opensPlaying && !this.settings.reducedMotion && !this.settings.values.present,
-    }: { event?: number; at_us?: number; play?: boolean } = {},
+    }: { event?: number; at_us?: number; core?: Basics | null; play?: boolean } = {},
   ): Promise<boolean> {
-    if (!this.wasm.core) return false;
-    const opened = this.wasm.core.open(source);
+    if (!core) return false;
+    const opened = core.open(source);
     if (!opened.ok) {
       this.caption.say(refusal(opened.error));
       return false;
@@ -181,6 +184,7 @@ export class Runs {
   #adopt(lab: Lab, scenario: ScenarioText, n = ++this.#runs) {
     this.trace = null;
     this.run.lab = lab;
+    this.run.module = this.wasm.follow(lab);
     this.run.readProgram();
     this.run.file = null;
     this.isOpen();
@@ -188,6 +192,7 @@ export class Runs {
     this.look.forgetNodes(scenario.id);
     this.run.scenario = scenario;
     this.run.system = lab.system();
+    this.run.playground = lab.playground();
     lab.pauseOn("violation", this.settings.values.stopAtViolation);
     this.run.hasNoAddress = this.run.isPreview = this.run.awaitsBranches = false;
     this.run.kept = { scenario: scenario.id, seed: lab.seed(), link: null, plan: null, event: 0, branch: 0, branches: new Map() };
@@ -225,9 +230,7 @@ export class Runs {
     // The time bar also offers the saved run, so the lesson's own caption comes first.
     const { event, text } = this.caption.current;
     if (event || text === "" || text === t("Your previous run is saved.")) this.caption.tellPicture();
-    // Free play starts by itself, and so does a lesson whose first action is right at any time.
-    const story = this.run.lab?.story();
-    if (this.#plays && (story ? story.next === "act" && !story.waits : this.run.lab?.freePlay())) this.time.play();
+    if (this.#plays && startsByItself(this.run.need())) this.time.play();
     document.documentElement.dataset.lab = "ready";
   }
 
@@ -250,8 +253,8 @@ export class Runs {
     }
     // A saved run reopens without its comparison.
     const hash = alone(this.address.hash);
-    this.saved.push({ n: this.run.n, lab, kept, scenario, hash, ...describe(lab, scenario) });
-    if (this.saved.length > RUNS_MAX) this.saved.shift()?.lab?.free();
+    this.saved.push({ n: this.run.n, lab, module: this.run.module, kept, scenario, hash, ...describe(lab, scenario) });
+    if (this.saved.length > RUNS_MAX) this.#dropSaved();
     for (const run of this.saved.filter((run) => run.lab && run.kept.link).slice(0, -LABS_MAX)) {
       run.lab?.free();
       run.lab = null;
@@ -259,10 +262,18 @@ export class Runs {
     return true;
   }
 
+  /** Drops the oldest saved run without actions, or else the oldest of all. The one that was just saved stays. */
+  #dropSaved() {
+    const older = this.saved.slice(0, -1);
+    const untouched = older.findIndex(({ kept }) => kept.plan?.interventions.length === 0 && kept.branches.size < 2);
+    const [dropped] = this.saved.splice(Math.max(untouched, 0), 1);
+    dropped?.lab?.free();
+  }
+
   /** Renames the saved runs in the page's language. */
   translate() {
     for (const run of this.saved) {
-      const lab = run.lab ?? this.#made(run.kept);
+      const lab = run.lab ?? this.#made(run);
       if (!lab) continue;
       lab.setLanguage(language());
       run.scenario = toldOf(lab);
@@ -278,7 +289,7 @@ export class Runs {
   backTo(run: Run, hash: string | null = null) {
     if (!this.saved.includes(run)) return;
     const { kept } = run;
-    const lab = run.lab ?? this.#made(kept);
+    const lab = run.lab ?? this.#made(run);
     if (!lab) return;
     this.saved = this.saved.filter((each) => each !== run);
     this.#leave(hash === null);
@@ -292,10 +303,10 @@ export class Runs {
   }
 
   /** Rebuilds a saved run at its cursor. Returns null after reporting an error. */
-  #made({ scenario, link, plan }: Kept): Lab | null {
+  #made({ module, kept: { scenario, link, plan } }: Run): Lab | null {
     const sources = [link && { link }, plan && { plan, ...(scenario && { scenario }) }].filter((source) => source !== null);
     for (const [n, source] of sources.entries()) {
-      const opened = this.wasm.core?.open(source);
+      const opened = this.wasm.coreFor(module)?.open(source);
       if (opened?.ok) return opened.value;
       if (opened && n === sources.length - 1) this.caption.say(refusal(opened.error));
     }
@@ -316,6 +327,13 @@ export class Runs {
   }
 }
 
+/** A playground and free play do, and so does a lesson whose first action is right at any time. */
+function startsByItself(lab: Lab) {
+  if (lab.playground() || lab.freePlay()) return true;
+  const story = lab.story();
+  return story?.next === "act" && !story.waits;
+}
+
 /** The name and the last action of a run that is being saved. */
 function describe(lab: Lab, { title }: ScenarioText) {
   const changes = lab.changes().map(({ text }) => text);
@@ -327,7 +345,11 @@ function describe(lab: Lab, { title }: ScenarioText) {
 }
 
 /** The scenario's texts, or generic ones. */
-export const toldOf = (lab: Lab): ScenarioText => lessonOf(lab) ?? untold(lab);
+export function toldOf(lab: Lab): ScenarioText {
+  const playground = lab.playground();
+  if (!playground) return lessonOf(lab) ?? untold(lab);
+  return { ...(lab.scenario() ?? untold(lab)), title: playground.title, sentences: playground.about };
+}
 
 /** The scenario's texts, without those that describe other settings or rules. A file may have no question or introduction. */
 function lessonOf(lab: Lab): ScenarioText | null {
@@ -341,8 +363,8 @@ function lessonOf(lab: Lab): ScenarioText | null {
     sentences: lesson.sentences || (lab.lessonParts()?.is_fix ? t("This is the lesson's second run.") : invitation),
   };
   const changes = lab.changes();
-  // A challenge or an exercise asks for changes.
-  if (changes.length === 0 || lab.challenge() || lab.exercise()) return texts;
+  // A challenge, an exercise or a playground asks for changes.
+  if (changes.length === 0 || lab.challenge() || lab.exercise() || lab.playground()) return texts;
   // The switches show their own positions, and the question stays.
   const position = lab.lessonParts()?.has_result && lab.lessonParts()?.switches;
   if (position) return { ...texts, prediction: null, sentences: `${positionOf(position).join(". ")}.` };

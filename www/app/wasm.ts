@@ -1,17 +1,17 @@
 /**
  * Loads the wasm and reads its static data. Also loads the engine for the reader's code, on demand.
  *
- * The page may start with the small module of one system. This is the only place that changes to the full one, when another system
- * or a tool is asked for. A run stays in the instance that opened it, so the change cannot disturb it.
+ * The page may start with the small module of one system. This is the only place that loads further modules: another system's
+ * while the full one is far off, and the full one for a tool. A run stays in the instance that opened it, so no change disturbs it.
  */
 
 import type { QuickJsEngine } from "../engine/engine.ts";
 import type { Course, Lab, ScenarioCard } from "../netsplit.js";
-import { completeTexts, language } from "../ui/language.ts";
+import { addTexts, language } from "../ui/language.ts";
 import { type Basics, Core, type OnTrap, type Tools } from "./core.ts";
 import { type Attempt, Download, DownloadError } from "./download.ts";
-import { fetchFile, hasFullSize } from "./files.ts";
-import { firstModule, type Module, moduleOf } from "./modules.ts";
+import { bytesOf, fetchFile, hasOwnSize } from "./files.ts";
+import { firstModule, isFullStored, type Module } from "./modules.ts";
 import { tracked } from "./settled.ts";
 
 /** From `scripts/engine.mjs`: the path of QuickJS's wasm. */
@@ -22,18 +22,23 @@ type Catalogue = { cards: ScenarioCard[]; course: Course };
 /** Shows that the reader waits for a job. Resolves to null if the reader gives up. */
 type Wait = <T>(job: Promise<T>) => Promise<T | null>;
 
+/** The module that the reader waits for. */
+type Waiting = { module: Module; isLoaded: Promise<boolean>; controller: AbortController };
+
 export class Wasm {
   readonly download = new Download();
   /** The number of attempts to start each module. */
   readonly #attempts: Map<Module, number> = new Map();
   #loading: Promise<void> | null = null;
-  /** The instance that opens runs. Null until the wasm has loaded. */
+  /** The full instance after the change to it, and before that the open run's. Null until the wasm has loaded. */
   #core: Core | null = null;
-  /** The instance of the small module, whose runs go on after the change. */
-  #small: Core | null = null;
+  /** The instances of small modules, whose runs go on after the change. */
+  readonly #small: Map<Module, Core> = new Map();
   /** The latest instance of the full module, from the start of its download. */
   #full: Promise<Core> | null = null;
-  #waiting: Promise<Tools | null> | null = null;
+  /** The part of the full module that has arrived, from 0 to 1. */
+  #fullPart = 0;
+  #waiting: Waiting | null = null;
   /** Null before first use. */
   #catalogue: Catalogue | null = null;
   /** Null until the engine has loaded. It outlives a trap. */
@@ -61,9 +66,9 @@ export class Wasm {
     return this.#readCatalogue()?.cards ?? [];
   }
 
-  /** The tour and the tracks. Empty while the wasm loads. */
+  /** The tour, the tracks and the playgrounds. Empty while the wasm loads. */
   get course(): Course {
-    return this.#readCatalogue()?.course ?? { tour: [], tracks: [] };
+    return this.#readCatalogue()?.course ?? { tour: [], tracks: [], playgrounds: [] };
   }
 
   #readCatalogue() {
@@ -75,11 +80,11 @@ export class Wasm {
   async learn() {
     for (const core of this.#instances) core.learn();
     if (this.tools) this.#catalogue = null;
-    else if (this.#small) this.#catalogue = await fetchCatalogue().catch(() => this.#catalogue);
+    else if (this.#small.size > 0) this.#catalogue = await fetchCatalogue().catch(() => this.#catalogue);
   }
 
   get #instances() {
-    return [...new Set([this.#core, this.#small])].filter((core): core is Core => Boolean(core?.isAlive));
+    return [...new Set([this.#core, ...this.#small.values()])].filter((core): core is Core => Boolean(core?.isAlive));
   }
 
   /**
@@ -92,20 +97,67 @@ export class Wasm {
   }
 
   async #load(needsTools: boolean) {
-    const module = needsTools || this.#full ? null : await firstModule();
+    // After a trap, one instance must open the saved runs of all systems.
+    const module = needsTools || this.#full || this.#small.size > 1 ? null : await firstModule();
     if (this.tools) this.#full = null;
-    this.#small = null;
+    this.#small.clear();
     if (module === null) return this.#use(await this.#fetchFull());
     const lang = language();
     const loadBoth = (attempt: Attempt) => Promise.all([this.#instantiate(module, attempt), fetchCatalogue()]);
-    [this.#small, this.#catalogue] = await this.download.run(loadBoth);
+    const [small, catalogue] = await this.download.run(loadBoth);
+    this.#small.set(module, small);
+    this.#catalogue = catalogue;
     if (lang !== language()) await this.learn();
-    this.#use(this.#small);
+    this.#use(small);
   }
 
-  /** Whether the present instance opens an address. */
-  opens(hash: string) {
-    return this.tools !== null || moduleOf(hash) === this.#core?.module;
+  /** The instance that opens a module's runs, if one has loaded. */
+  coreFor(module: Module): Basics | null {
+    return this.tools ? this.#core : (this.#small.get(module) ?? null);
+  }
+
+  /** Lets {@link core} open further runs like this lab's. Returns the lab's module. */
+  follow(lab: Lab): Module {
+    const owner = this.#smallOwnerOf(lab);
+    if (owner && !this.tools) this.#core = owner;
+    return owner?.module ?? null;
+  }
+
+  /** Loads an instance for a module's runs. Resolves to false if the reader gives up, or asks for another module. */
+  async loadFor(module: Module, wait = this.wait): Promise<boolean> {
+    if (this.coreFor(module)) return true;
+    if (this.#waiting?.module === module) return this.#waiting.isLoaded;
+    this.stopWaiting();
+    const controller = new AbortController();
+    const stopped = new Promise<null>((done) => controller.signal.addEventListener("abort", () => done(null)));
+    const job = Promise.race([this.#fetchFor(module, controller.signal), stopped]);
+    const isLoaded = tracked(wait(job)).then(Boolean);
+    this.#waiting = { module, isLoaded, controller };
+    try {
+      return await isLoaded;
+    } finally {
+      if (this.#waiting?.controller === controller) this.stopWaiting();
+    }
+  }
+
+  /** Gives up the wait for a module. Only the full one goes on loading. */
+  stopWaiting() {
+    this.#waiting?.controller.abort();
+    this.#waiting = null;
+  }
+
+  async #fetchFor(module: Module, signal: AbortSignal) {
+    if (module === null || (await isFullStored()) || this.#isFullNearerThan(module)) return this.useFull();
+    const small = await this.download.runFirst((attempt) => this.#instantiateWithTexts(module, attempt), signal);
+    if (!small) return null;
+    this.#small.set(module, small);
+    this.#equip(small);
+    return small;
+  }
+
+  #isFullNearerThan(module: Module) {
+    const missingBytes = (1 - this.#fullPart) * bytesOf(null);
+    return !this.download.progress?.problem && missingBytes < bytesOf(module);
   }
 
   /** Downloads the full module without changing to it. */
@@ -132,12 +184,16 @@ export class Wasm {
 
   /** Like `useFull`, for a reader who waits for it. Resolves to null if the reader gives up. */
   async loadTools() {
-    return this.tools ?? (this.#waiting ??= tracked(this.wait(this.useFull())).finally(() => (this.#waiting = null)));
+    return (await this.loadFor(null)) ? this.tools : null;
   }
 
-  /** Whether a lab lives in the small module. */
+  /** Whether a lab lives in a small module. */
   lacksTools(lab: Lab) {
-    return this.#small?.owns(lab) ?? false;
+    return this.#smallOwnerOf(lab) !== undefined;
+  }
+
+  #smallOwnerOf(lab: Lab) {
+    return [...this.#small.values()].find((core) => core.owns(lab));
   }
 
   /** A lab with tools at the same place of the same branch: the given one, or a copy. Call `release` when done with it. */
@@ -156,6 +212,10 @@ export class Wasm {
   #use(core: Core) {
     this.#core = core;
     if (this.tools) this.#catalogue = null;
+    this.#equip(core);
+  }
+
+  #equip(core: Core) {
     core.learn();
     if (this.engine) core.setEngine(this.engine);
   }
@@ -165,17 +225,26 @@ export class Wasm {
     this.#attempts.set(module, again + 1);
     const core: Core = await Core.load(module, again, attempt, (error, report) => {
       // An abandoned instance can still trap when its memory is collected.
-      if (core === this.#core || core === this.#small) this.onTrap(error, report);
+      if (core === this.#core || core === this.#small.get(module)) this.onTrap(error, report);
     });
     return core;
   }
 
-  async #instantiateFull(attempt: Attempt) {
-    const loading = Promise.all([this.#instantiate(null, attempt), completeTexts()]).then(([core]) => core);
-    if (!this.#small) return loading;
+  #instantiateFull(attempt: Attempt) {
+    attempt.signal.addEventListener("abort", () => (this.#fullPart = 0));
+    const report = (part: number) => {
+      if (!attempt.signal.aborted) this.#fullPart = part;
+      attempt.report(part);
+    };
+    return this.#instantiateWithTexts(null, { ...attempt, report });
+  }
+
+  async #instantiateWithTexts(module: Module, attempt: Attempt) {
+    const loading = Promise.all([this.#instantiate(module, attempt), addTexts(module)]).then(([core]) => core);
+    if (this.#small.size === 0) return loading;
     // The open run goes on whatever fails now. Another size means that the host has a newer version, which does not fit this page.
     const core = await loading.catch((error) => (error instanceof DownloadError ? Promise.reject(error) : null));
-    if (core && hasFullSize()) return core;
+    if (core && hasOwnSize(module)) return core;
     throw new DownloadError("damaged");
   }
 

@@ -114,7 +114,7 @@ export class Embed {
   /** Replaces the run in the loaded lab. Returns false if the address is refused. */
   async open(app: App, address: string) {
     const { loadForHost, toOpening } = await import("./lab.ts");
-    const isOpen = (app.wasm.opens(address) || (await loadForHost(app))) && (await app.navigation.replace(address));
+    const isOpen = (await loadForHost(app, address)) && (await app.navigation.replace(address));
     if (isOpen) await toOpening(app, this.options);
     return isOpen;
   }

@@ -8,10 +8,12 @@ import type { Download } from "../app/download.ts";
 import { loadStyles } from "../app/files.ts";
 import { listenToKeys } from "../app/keys.ts";
 import { ACTION_NAMES, Limits } from "../app/limits.ts";
+import { moduleOf } from "../app/modules.ts";
 import { onNewWorker } from "../app/offline.ts";
 import { LabRoot } from "../app/root.ts";
 import { offerNewVersion } from "../app/version.ts";
 import { followProgram } from "../code/load.ts";
+import { followPlayground } from "../play/load.ts";
 import { prepareLongRuns } from "../time/zoom.ts";
 import { h } from "../ui/dom.ts";
 import { t } from "../ui/language.ts";
@@ -63,6 +65,7 @@ export async function openLab(
   arrange(root, options, more);
   app.on(["open"], () => arrange(root, options, more));
   followProgram(root);
+  followPlayground(root);
   app.look.viewFixed = !options.views;
   listenToKeys(app);
   onNewWorker(() => app.wasm.download.hasFailed && void offerNewVersion());
@@ -86,14 +89,21 @@ export async function openLab(
   return app;
 }
 
-/** Loads the full module for the host, without a dialog that would take its focus. Returns false after reporting a failure. */
-export async function loadForHost({ wasm, caption }: App) {
+/** Loads an address's module for the host, without a dialog that would take its focus. Returns false after reporting a failure. */
+export async function loadForHost({ wasm, caption }: App, address: string) {
+  const module = moduleOf(address);
+  if (wasm.coreFor(module)) return true;
   const progress = document.createElement("netsplit-download");
   document.querySelector(".caption-line")?.append(progress);
-  const tools = await Promise.race([wasm.useFull(), wasm.download.failure()]);
+  const untilFailure = async <T>(job: Promise<T>) => {
+    const loaded = await Promise.race([job, wasm.download.failure()]);
+    // A later request of the host also ends the wait.
+    if (!loaded && wasm.download.hasFailed) caption.say(t("The lab could not be loaded. Check your connection."));
+    return loaded;
+  };
+  const isLoaded = await wasm.loadFor(module, untilFailure);
   progress.remove();
-  if (!tools) caption.say(t("The lab could not be loaded. Check your connection."));
-  return tools !== null;
+  return isLoaded;
 }
 
 /** Moves a newly opened run to where the embed opens. */
@@ -152,7 +162,8 @@ function regions(more: More) {
 function arrange(root: LabRoot, options: EmbedOptions, more: More) {
   const isChallenge = Boolean(root.app.lab?.challenge());
   const isExercise = Boolean(root.app.lab?.exercise());
-  const { story, actions } = partsOf(options, isChallenge || isExercise);
+  const isPlayground = root.app.run.playground !== null;
+  const { story, actions } = partsOf(options, root.app.lab);
   // The workbench covers the picture in a narrow frame, so there it opens only for a task.
   if (more.code.hidden) root.app.look.showsCode = options.story ?? (isExercise || innerWidth >= 960);
   more.code.hidden = !root.app.run.program;
@@ -169,7 +180,9 @@ function arrange(root: LabRoot, options: EmbedOptions, more: More) {
   root.app.presenter.hidesStory = !story;
   show(story, region("netsplit-story", "region", t("Story")), "main");
   show(story, part("netsplit-predict"), "main");
-  show(!story, part("netsplit-question"), "netsplit-titles");
-  show(actions, region("netsplit-actions", "toolbar", t("Actions")), "netsplit-found-steps");
+  show(!story && !isPlayground, part("netsplit-question"), "netsplit-titles");
+  // A playground has its buttons in view, and any other run has them under More.
+  root.querySelector(isPlayground ? ".embed-tools > netsplit-actions" : "main > netsplit-actions")?.remove();
+  show(actions, region("netsplit-actions", "toolbar", t("Actions")), isPlayground ? ".embed-tray" : "netsplit-found-steps");
   show(story && (actions || isChallenge), part("netsplit-switches"), "netsplit-found-steps");
 }

@@ -28,7 +28,10 @@ export const loadStyles: typeof Site.loadStyles = (path) => {
   return sheet;
 };
 
-export const hasFullSize: typeof Site.hasFullSize = () => true;
+/** Nothing is downloaded. */
+export const bytesOf: typeof Site.bytesOf = () => 0;
+
+export const hasOwnSize: typeof Site.hasOwnSize = () => true;
 
 let current: ReturnType<typeof createGlue> | null = null;
 

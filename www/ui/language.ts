@@ -41,14 +41,14 @@ async function textsIn(wanted: Lang, module: Module): Promise<Texts> {
   return { ...(await response.json()), isPart: module !== null };
 }
 
-/** Adds the texts of the other systems, if the page started with those of a small module. */
-export async function completeTexts() {
-  const part = texts;
-  if (!part.isPart) return;
-  const all = await textsIn(code, null).catch((error) => {
+/** Adds the texts of a further module, if the page started with those of a small one. */
+export async function addTexts(module: Module) {
+  if (!texts.isPart) return;
+  const more = await textsIn(code, module).catch((error) => {
     throw error instanceof DownloadError ? error : new DownloadError("network");
   });
-  if (texts === part) texts = all;
+  // A change of language may have loaded all texts meanwhile.
+  if (texts.isPart) texts = { ...more, lab: { ...texts.lab, ...more.lab }, rules: { ...texts.rules, ...more.rules } };
 }
 
 /**

@@ -1,4 +1,4 @@
-/** The dialog that shows the download of the full module while a scenario or a tool waits for it. */
+/** The dialog that shows the download of a module while a scenario or a tool waits for it. */
 
 import { type Download, QUIET_MS } from "../app/download.ts";
 import { keepOffline } from "../app/offline.ts";

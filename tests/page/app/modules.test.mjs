@@ -1,8 +1,9 @@
-// The change from the opening's small module to the full one.
+// The change from the opening's small module to the full one. Here the other systems have no modules of their own.
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
+import { join } from "node:path";
 import { test } from "node:test";
-import { laboratory } from "../support/harness.mjs";
+import { DIST, laboratory } from "../support/harness.mjs";
 import { headless } from "../support/headless.mjs";
 import { ask, frame, hostPage } from "../support/host-page.mjs";
 import { hostByHand } from "../support/network.mjs";
@@ -15,7 +16,7 @@ const waiting = (page) => page.getByRole("dialog", { name: "Loading the lab" });
 
 /** Opens the first lesson. The test answers the requests for the full module. */
 async function open(t, path = "") {
-  const host = await hostByHand(t, lab.url);
+  const host = await hostByHand(t, lab.url, { only: "raft" });
   const visit = await lab.visit(t, { calm: true, started: false, path: host.url + path, sites: [host.origin] });
   visit.expectComplaint(/request failed|Failed to load/);
   (await host.next()).begin().finish();
@@ -91,6 +92,24 @@ test("if the full module fails, the lesson goes on, and another system opens aft
   await page.locator(".steps li.done", { hasText: "Crash the leader" }).waitFor();
 });
 
+test("Back ends the wait for a module, and a reload opens the run's link with the module that made it", async (t) => {
+  const { host, visit, page } = await open(t);
+  await host.next();
+  await button(page, "Crash the leader").click();
+  await page.waitForURL(/#v1\./);
+  await go(page, "#lock/pause-unfenced");
+  await waiting(page).waitFor();
+  await page.goBack();
+  await waiting(page).waitFor({ state: "detached" });
+
+  // The full module never comes.
+  await page.route("**/raft_bg.wasm", (route) => route.fulfill({ path: join(DIST, "modules/raft_bg.wasm") }));
+  await page.reload();
+  await visit.started();
+  await page.locator(".steps li.done", { hasText: "Crash the leader" }).waitFor({ state: "attached" });
+  assert.match(page.url(), /#v1\./);
+});
+
 test("a full module of another version is refused", async (t) => {
   const { host, page } = await open(t);
   // A custom section without a name leaves the module valid.
@@ -121,7 +140,7 @@ test("without the full module, the catalog shows the course and opens the system
 });
 
 test("an embed fetches the full module only for a host that opens another system, and changes nothing if that fails", async (t) => {
-  const host = await hostByHand(t, lab.url);
+  const host = await hostByHand(t, lab.url, { only: "raft" });
   const site = { url: host.url, visit: (t, o) => lab.visit(t, { ...o, sites: [...o.sites, host.origin] }) };
   const { page, visit } = await hostPage(site, t, (at) => frame(`${at.lab}embed.html?parent=${at.host}`));
   visit.expectComplaint(/request failed|Failed to load/);

@@ -46,11 +46,14 @@ export async function slow(page) {
  * A host in front of `site` on which the test answers each request for the wasm. It sends what the browser may cache.
  * @param t the test; the host stops with it
  * @param {string} site the URL of the built page
+ * @param {{ only?: string }} [options] `only` names the one small module that the pages know of
  * @returns the page's URL on this host, and `next`, which waits for a request for the wasm and returns its {@link Reply}
  */
-export async function hostByHand(t, site) {
+export async function hostByHand(t, site, { only } = {}) {
   const server = createServer((request, response) => {
     if (request.url.endsWith(".wasm")) return void server.emit("wasm", new Reply(request, response));
+    const page = only && /\/(embed\.html)?(\?|$)/.exec(request.url);
+    if (page) return void response.writeHead(200, { "content-type": "text/html" }).end(withModule(page[1] ?? "index.html", only));
     get(new URL(request.url, site), (file) => file.pipe(response.writeHead(file.statusCode, file.headers))).on("error", () =>
       response.destroy(),
     );
@@ -64,6 +67,12 @@ export async function hostByHand(t, site) {
     origin: url.origin,
     next: async () => (await inTime(requests.next(), "a request for the wasm")).value[0],
   };
+}
+
+/** @param {string} page @param {string} name @returns {string} the page's HTML, which lists only this small module */
+function withModule(page, name) {
+  const html = readFileSync(join(DIST, page), "utf8");
+  return html.replace(/(?<=name="modules" content=')[^']+/, (sizes) => JSON.stringify(JSON.parse(sizes), [name]));
 }
 
 /** Fails a wait that would otherwise never end. */
