@@ -1,20 +1,36 @@
 // Draws what an embed shows before it loads the wasm. www/embed/poster.ts reads these files.
 
 /**
- * One file for each scenario, with its title, its question and its opening picture in every language and theme.
+ * One file for each scenario and playground, with its title, its question and its opening picture in every language and theme.
  * @param {import("./site-lab.mjs").SiteLab} full the full module
  * @returns {Map<string, Buffer>} the new files, by path
  */
 export function posters({ lab, languages }) {
   const byId = new Map();
   for (const lang of languages)
-    for (const card of lab.scenarios(lang)) byId.set(card.id, { ...byId.get(card.id), [lang]: poster(lab, card, lang) });
+    for (const card of [...lab.scenarios(lang), ...playgroundCards(lab, lang)])
+      byId.set(card.id, { ...byId.get(card.id), [lang]: poster(lab, card, lang) });
   return new Map(
     [...byId].map(([id, all]) => [`data/pictures/${id.replaceAll("/", "-")}.json`, Buffer.from(JSON.stringify(all))]),
   );
 }
 
 /** @typedef {typeof import("../dist/netsplit.js")} Glue */
+
+/**
+ * A playground has no card in the catalog, so its texts come from its run.
+ * @param {Glue} lab
+ * @param {string} lang
+ */
+function playgroundCards(lab, lang) {
+  return lab.course(lang).playgrounds.map(({ id }) => {
+    const opened = lab.Lab.open({ scenario: id }, { lang });
+    if (!opened.ok) throw new Error(`${id}: ${opened.error.message}`);
+    const { title, about } = opened.value.playground();
+    opened.value.free();
+    return { id, title, question: about };
+  });
+}
 
 /**
  * @param {Glue} lab

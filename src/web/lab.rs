@@ -44,7 +44,7 @@ pub fn shelves(#[wasm_bindgen(unchecked_optional_param_type = "Lang")] lang: JsV
     row(&rows::shelves(lang))
 }
 
-/// The course: a short tour, and the tracks with their lessons and challenges.
+/// The course: a short tour, the tracks with their lessons and challenges, and the playgrounds.
 #[wasm_bindgen(unchecked_return_type = "Course")]
 pub fn course(#[wasm_bindgen(unchecked_optional_param_type = "Lang")] lang: JsValue) -> JsValue {
     let lang = Arguments { lang: Lang::En }.lang(&lang, "lang").unwrap_or_default();

@@ -5,7 +5,7 @@ import type { App } from "./app.ts";
 
 /** Regions in which every button needs the lab. Other buttons are marked individually. */
 const NEEDS_LAB = ["netsplit-story", "netsplit-actions", "netsplit-time"].map((part) => `${part} button`).join();
-const MARKED = "button[data-key=share]";
+const MARKED = "button[data-key=share], button[data-key=playgrounds]";
 
 /** Only the last press counts. After a failed download, a press also tries again. */
 export function pressEarly(app: App) {

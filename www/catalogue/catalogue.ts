@@ -8,7 +8,7 @@
 import { html, render } from "lit-html";
 import { CATALOGUE, formatAddress, isCatalogue } from "../app/address.ts";
 import type { App } from "../app/app.ts";
-import { withParts } from "../app/on-demand.ts";
+import { loadPlayground, withParts } from "../app/on-demand.ts";
 import { pushEntry, replaceEntry, updateEntry } from "../app/session-history.ts";
 import { tracked } from "../app/settled.ts";
 import { onProgress } from "../course/progress.ts";
@@ -167,9 +167,7 @@ class Catalogue implements Host {
   #open(id: string) {
     const stop = this.app.on(["open"], () => {
       stop();
-      document
-        .querySelector<HTMLElement>(this.app.run.program ? "#workbench [aria-selected=true]" : "netsplit-story h2")
-        ?.focus();
+      void focusOpenRun(this.app);
     });
     const address = formatAddress(id, null);
     if (address !== this.app.address.opened) return location.replace(address);
@@ -186,6 +184,13 @@ class Catalogue implements Host {
     setText(this.#status, status);
     render(content, this.#place);
   }
+}
+
+async function focusOpenRun({ run }: App) {
+  const focus = (selector: string) => document.querySelector<HTMLElement>(selector)?.focus();
+  if (!run.playground) return focus(run.program ? "#workbench [aria-selected=true]" : "netsplit-story h2");
+  await loadPlayground();
+  focus("#play-heading");
 }
 
 /** Replaces the `shelf` parameter of older URLs with the filter that lists the same scenarios. */

@@ -1,4 +1,4 @@
-/** What the catalog shows below its search field: the course, a section, or the results of a search. */
+/** What the catalog shows below its search field: the playgrounds and the course, a section, or the results of a search. */
 
 import { html } from "lit-html";
 import { CATALOGUE } from "../app/address.ts";
@@ -9,6 +9,7 @@ import { Course } from "./course.ts";
 import { Entrances, sections } from "./entrances.ts";
 import { Filters } from "./filters.ts";
 import { listing } from "./listing.ts";
+import { playgroundLinks } from "./playgrounds.ts";
 
 export class Content {
   #course;
@@ -45,7 +46,8 @@ export class Content {
   view(query: URLSearchParams) {
     const { host } = this;
     const filters = this.#loadedFilters;
-    const front = (course: unknown) => html`<div class="course">${course}</div>${this.#entrances.template()}`;
+    const front = (course: unknown) =>
+      html`${playgroundLinks(host)}<div class="course">${course}</div>${this.#entrances.template()}`;
     if (!filters) return { status: t("Loading the lab"), content: front(null) };
     const section = query.get("section") ?? "";
     const back = html`<a class="to-course" href=${location.pathname + location.search + CATALOGUE} @click=${this.backToCourse}>${t("Back to the course")}</a>`;

@@ -43,7 +43,7 @@ export const sections = (): Record<string, Section> => ({
   },
   all: {
     name: t("All scenarios"),
-    hint: t("Filters and free play"),
+    hint: t("With variants and filters"),
     icon: "M3 3h7v7H3ZM14 3h7v7h-7ZM3 14h7v7H3ZM14 14h7v7h-7Z",
   },
   own: {

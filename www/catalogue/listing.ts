@@ -1,14 +1,15 @@
 /** *All scenarios*, and the results of a search or a filter. */
 
 import { html } from "lit-html";
-import { linkTo, linkToSection } from "../app/address.ts";
+import { linkToSection } from "../app/address.ts";
 import type { ScenarioCard as Card } from "../netsplit.js";
 import { t } from "../ui/language.ts";
 import { button } from "../ui/templates.ts";
 import { list } from "../ui/words.ts";
 import { cardGrid, cardsOf, fullCard, type Host, variantList } from "./cards.ts";
-import { type Filters, inTeachingOrder, systemsOf } from "./filters.ts";
+import { type Filters, inTeachingOrder } from "./filters.ts";
 import { questionList } from "./interview.ts";
+import { playgroundLinks, searchPlaygrounds } from "./playgrounds.ts";
 import { notCovered, search, seeksInterview } from "./search.ts";
 
 /** What the URL's search and filters select, and a status that counts it. */
@@ -22,14 +23,15 @@ export function listing(host: Host, filters: Filters, query: URLSearchParams) {
   const result = among(all.filter((card) => chosen.every(({ matches }) => matches(card))));
   const found = result.cards;
   // The filters describe only scenarios.
+  const playgrounds = chosen.length > 0 ? [] : searchPlaygrounds(app, text);
   const questions = chosen.length > 0 ? [] : result.questions;
   const isCorrected = result.query !== text && found.length + questions.length > 0;
   const sought = [...(text ? [t('"{text}"', { text })] : []), ...chosen.map(({ word }) => word)];
 
   const results = () => {
-    if (sought.length === 0) return html`${freePlay(host)}${byTrack(host, found)}`;
+    if (sought.length === 0) return html`${playgroundLinks(host)}${byTrack(host, found)}`;
     if (found.length > 0) return cardGrid(host, found);
-    if (questions.length > 0 || seeksInterview(text)) return null;
+    if (playgrounds.length + questions.length > 0 || seeksInterview(text)) return null;
     const isCovered = chosen.length > 0 && among(app.wasm.catalogue).cards.length > 0;
     return html`
       <div class="nothing-found">
@@ -41,11 +43,13 @@ export function listing(host: Host, filters: Filters, query: URLSearchParams) {
     <section class="scenario-list" ?data-searched=${text !== ""}>
       <h3>${isCorrected ? t('Results for "{text}"', { text: result.query }) : text ? t("Search results") : t("All scenarios")}</h3>
       ${filters.template(query)}
+      ${playgroundLinks(host, playgrounds)}
       ${seeksInterview(text) ? interviewLink(host) : null}
       ${results()}
       ${questions.length > 0 ? html`<section class="interview"><h4>${t("Interview questions")}</h4>${questionList(host, questions)}</section>` : null}
     </section>`;
   const counts = [t("{n} {n|scenario|scenarios}", { n: found.length })];
+  if (playgrounds.length > 0) counts.push(t("{n} {n|playground|playgrounds}", { n: playgrounds.length }));
   if (questions.length > 0) counts.push(t("{n} interview {n|question|questions}", { n: questions.length }));
   return { status: list(counts), content };
 }
@@ -53,13 +57,6 @@ export function listing(host: Host, filters: Filters, query: URLSearchParams) {
 function interviewLink(host: Host) {
   return html`<p><a href=${linkToSection("interview")} @click=${(event: MouseEvent) => host.enter(event, "interview")}
     >${t("Practice with the interview questions")}</a></p>`;
-}
-
-function freePlay(host: Host) {
-  const link = ([id, name]: [string, string]) =>
-    html`<li><a href=${linkTo(id)} aria-label=${t("Free play: {name}", { name })}
-      @click=${(event: MouseEvent) => host.choose(event, id)}>${name}</a></li>`;
-  return html`<section><h4>${t("Free play")}</h4><ul class="free-play">${systemsOf(host.app).map(link)}</ul></section>`;
 }
 
 /** Each lesson beside its variants. The track's challenge and incidents follow. */

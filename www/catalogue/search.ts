@@ -5,6 +5,7 @@ import type { ScenarioCard as Card, InterviewQuestion } from "../netsplit.js";
 import { t } from "../ui/language.ts";
 import { kinds, trackName } from "./cards.ts";
 import { matchOf, NO_MATCH, termsOf, WHOLE_TEXT, WHOLE_WORDS, WORD_STARTS, withoutTypos } from "./matching.ts";
+import { searchPlaygrounds } from "./playgrounds.ts";
 
 /** Topics that people seek and the lab lacks: a name, and the English phrases that mean it. */
 const gaps = (): [string, string][] => [
@@ -139,6 +140,7 @@ export function search(app: App, cards: Card[], typed: string, labelsOf: (card: 
   const corrected = withoutTypos(typed, [...texts, ...questions.map(({ question }) => question), ...gaps().flat()]);
   const whole = corrected === typed ? found : find(corrected);
   if (!isEmpty(whole) || gapIn(corrected) || seeksInterview(corrected)) return whole;
+  if (searchPlaygrounds(app, typed).length > 0) return found;
   // A filter may hide the cards that have every word.
   if (searchCards(app, app.wasm.catalogue, corrected, labelsOf).length > 0) return whole;
   return find(withoutOneWord(corrected, catalog));

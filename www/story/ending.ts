@@ -14,7 +14,7 @@ import { type Offer, offerButton } from "./experiment.ts";
 import { type Finished, firstEnding, firstRunButton, movedSwitches, noteRun } from "./first-run.ts";
 import { fold, foot } from "./folds.ts";
 import { incidentReport, leftOut } from "./incident.ts";
-import { nextLink, recap, related } from "./onward.ts";
+import { nextLink, playgroundLink, recap, related } from "./onward.ts";
 import { explanation, paragraph, runAgainButton, takeawayLine, unexplained } from "./outcome.ts";
 
 /** The parts of an ending that the story draws or chooses. */
@@ -50,6 +50,7 @@ export function endingOf(app: App, now: Finished, { above, steps, choices, wayBa
     h(
       "div",
       { class: "folds" },
+      playgroundLink(app, scenario),
       inFull.some(Boolean) && fold("in-full", t("What happened, in full"), inFull),
       first &&
         fold(
@@ -73,7 +74,7 @@ export function endingOf(app: App, now: Finished, { above, steps, choices, wayBa
 
 /** The texts of a file that puts no condition on them, for a reader who has not finished its steps. */
 export function earlyExplanation(app: App, scenario: ScenarioText, parts: LessonParts) {
-  const onward = [runAgainButton(app, parts), nextLink(app, scenario), related(app, scenario)];
+  const onward = [runAgainButton(app, parts), nextLink(app, scenario), playgroundLink(app, scenario), related(app, scenario)];
   return fold("early", t("Show the explanation"), explanation(app, scenario, parts), onward);
 }
 

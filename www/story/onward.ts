@@ -1,4 +1,4 @@
-/** The ways on from the end of a story: Next, related scenarios with the sources, and the recap of the tour. */
+/** The ways on from the end of a story: Next, the playground, related scenarios with the sources, and the recap of the tour. */
 
 import { linkTo, linkToSection } from "../app/address.ts";
 import type { App } from "../app/app.ts";
@@ -20,6 +20,14 @@ export function nextLink(app: App, scenario: ScenarioText, label = t("Next:")): 
   if (!next) return way && to(linkToSection("interview"), t("Interview questions"));
   const title = titleOf(app.wasm, itemOf(next));
   return to(linkTo(next), isChallenge(app.wasm, next) ? t("{title} (challenge)", { title }) : title);
+}
+
+/** The link to the playground of the scenario's system. Like Next, it would leave an embed's limits behind. */
+export function playgroundLink(app: App, scenario: ScenarioText): HTMLElement | null {
+  const playground = app.wasm.course.playgrounds.find(({ system }) => system === scenario.system);
+  if (!playground || !app.run.limits.isFree) return null;
+  const label = t("Open the playground: {name}", { name: playground.name });
+  return h("a", { class: "to-playground", key: "playground", href: linkTo(playground.id) }, label);
 }
 
 /** The reader's place in the track, the scenarios that Next does not lead to, and the sources. */

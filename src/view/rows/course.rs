@@ -1,6 +1,8 @@
-//! Rows for the course: its tour and its tracks.
+//! Rows for the course: its tour, its tracks and the playgrounds.
 
-use crate::scenario::course;
+use super::system::system_name;
+use crate::scenario::{course, library};
+use crate::systems::{FEATURED, entries};
 use crate::words::{self, Lang};
 use serde::Serialize;
 
@@ -13,6 +15,23 @@ pub struct CourseRow {
     pub tour: Vec<&'static str>,
     /// The tracks, in teaching order.
     pub tracks: Vec<TrackRow>,
+    /// The systems' playgrounds, the featured ones first.
+    pub playgrounds: Vec<PlaygroundEntry>,
+}
+
+/// A playground in a list.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+#[non_exhaustive]
+pub struct PlaygroundEntry {
+    /// The id of its scenario.
+    pub id: &'static str,
+    /// The id of its system.
+    pub system: &'static str,
+    /// Its name among the other playgrounds.
+    pub name: &'static str,
+    /// Whether a short list shows it.
+    pub featured: bool,
 }
 
 /// A few lessons on one subject, and a challenge.
@@ -41,5 +60,25 @@ pub fn course(lang: Lang) -> CourseRow {
         lessons: course::lessons(id),
         challenge: course::challenge(id),
     };
-    CourseRow { tour: course::tour(), tracks: course::tracks().into_iter().map(track).collect() }
+    CourseRow { tour: course::tour(), tracks: course::tracks().into_iter().map(track).collect(), playgrounds: playgrounds(lang) }
+}
+
+fn playgrounds(lang: Lang) -> Vec<PlaygroundEntry> {
+    let mut systems = FEATURED.to_vec();
+    for entry in entries() {
+        if !systems.contains(&entry.id) {
+            systems.push(entry.id);
+        }
+    }
+    systems.into_iter().filter_map(|system| playground_of(lang, system)).collect()
+}
+
+fn playground_of(lang: Lang, system: &'static str) -> Option<PlaygroundEntry> {
+    let scenario = library::find(&format!("{system}/play"))?;
+    Some(PlaygroundEntry {
+        id: &scenario.id,
+        system,
+        name: words::name(lang, &format!("system.{system}.playground"), system_name(lang, system)),
+        featured: FEATURED.contains(&system),
+    })
 }

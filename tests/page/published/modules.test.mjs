@@ -32,7 +32,7 @@ async function told(glue, source) {
 
 function readAll(lab) {
   const calls =
-    "scenario system help rules asks boards commands notices verdicts summaries story nodes faults explorable plan fixPlan";
+    "scenario system help rules asks boards commands notices verdicts summaries story nodes faults explorable plan fixPlan playground service faultBoard";
   const rows = Object.fromEntries(calls.split(" ").map((call) => [call, lab[call]()]));
   const pictures = rows.system.view_texts.map(({ id }) => lab.svg(id, { width: 900, height: 500 }));
   const { event } = lab.cursor();
@@ -41,7 +41,7 @@ function readAll(lab) {
 }
 
 for (const system of systems)
-  test(`the module of ${system} has the texts and pictures of its lessons and its free play, in both languages`, async () => {
+  test(`the module of ${system} has the texts and pictures of its lessons, playground and free play, in both languages`, async () => {
     const small = await start(`modules/${system}`, `modules/${system}.de.json`);
     assert.equal(small.Lab.prototype.explore, undefined, "it has no tools");
     const cards = full.scenarios().filter((card) => card.system === system && card.kind !== "variant");
@@ -49,6 +49,7 @@ for (const system of systems)
       const performed = full.Lab.open({ scenario: id, steps: true });
       return { scenario: id, ...(performed.ok && { plan: performed.value.plan() }) };
     });
-    for (const source of [{ system, free_play: true }, ...sources])
+    const playgrounds = full.course().playgrounds.flatMap((each) => (each.system === system ? { scenario: each.id } : []));
+    for (const source of [{ system, free_play: true }, ...playgrounds, ...sources])
       assert.deepEqual(await told(small, source), await told(full, source), source.scenario ?? system);
   });

@@ -13,8 +13,9 @@ const lab = laboratory();
 
 const POSTERS = join(DIST, "data/pictures");
 
-test("every scenario has a poster, and the site has fewer than 1,000 files", async () => {
-  const names = (await headless()).scenarios().map(({ id }) => `${id.replace("/", "-")}.json`);
+test("every scenario and playground has a poster, and the site has fewer than 1,000 files", async () => {
+  const { scenarios, course } = await headless();
+  const names = [...scenarios(), ...course().playgrounds].map(({ id }) => `${id.replace("/", "-")}.json`);
   assert.deepEqual(readdirSync(POSTERS).sort(), names.sort());
   const files = readdirSync(DIST, { recursive: true, withFileTypes: true }).filter((entry) => entry.isFile());
   assert.ok(files.length < 1000, `${files.length} files`);

@@ -8,10 +8,7 @@ const lab = laboratory();
 const planOf = (page) => page.evaluate(() => document.querySelector("netsplit-lab").app.lab.plan());
 
 test("break a rule in free play, find a failure, and run the same faults with the correct rule", async (t) => {
-  const { page } = await lab.visit(t, { path: "?tab=rules#scenarios?section=all", calm: true });
-  await page.getByRole("link", { name: "Free play: Raft" }).click();
-  await page.locator(".crumb", { hasText: "Free play" }).waitFor();
-  assert.match(page.url(), /#raft$/);
+  const { page } = await lab.visit(t, { path: "?tab=rules#raft", calm: true });
   await page.getByRole("switch", { name: "no_self_vote" }).click();
   await page.locator(".broken-rules [role=switch]:checked:focus").waitFor();
   await page.waitForURL(/#v\d/);
