@@ -164,6 +164,7 @@ fn every_row_of_an_eventful_run_fits_its_declared_type() {
         seen.check("Action", &action);
         let _ = lab.act(action);
         seen.check("Cursor", &lab.cursor());
+        seen.all("QuickAction", &lab.quick_actions());
         seen.check("Census", &lab.census());
         seen.check("LogPart", &lab.log_part(&ViewOptions::sized(720.0, 460.0)));
     }

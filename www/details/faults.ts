@@ -3,7 +3,7 @@
 import { html } from "lit-html";
 import { BETRAYALS } from "../app/limits.ts";
 import { loadPlayground, notLoaded } from "../app/on-demand.ts";
-import type { SystemText } from "../netsplit.js";
+import type { Lab, SystemText } from "../netsplit.js";
 import { startCut } from "../stage/cutting.ts";
 import { openTraitor } from "../stage/traitor.ts";
 import { h, redraw } from "../ui/dom.ts";
@@ -35,6 +35,7 @@ class Faults extends TabPart {
   #system: SystemText | null = null;
   /** The actions that a challenge offered then. */
   #offered: string | undefined;
+  #hasBoard = true;
 
   setUp() {
     this.append(this.#notices, this.#forms);
@@ -79,6 +80,11 @@ class Faults extends TabPart {
     this.#groups.get(place)?.();
   }
 
+  /** The traitors that tell the truth, and so need no repair. For a system without a board, all faults. */
+  #besideBoard(lab: Lab) {
+    return this.#hasBoard ? lab.traitors().filter(({ lie }) => lie === "truth") : lab.faults();
+  }
+
   #draw() {
     const { lab } = this.app;
     const { system } = this.app.run;
@@ -87,17 +93,14 @@ class Faults extends TabPart {
     if (system !== this.#system || offered !== this.#offered) {
       this.#offered = offered;
       this.#system = system;
+      this.#hasBoard = lab.faultBoard(null) !== null;
       this.#make();
     }
     for (const [place, draw] of this.#groups) if (place.open) draw?.();
     const idle = [...new Set(lab.notices().flatMap(({ name, text }) => (name === null ? text : [])))].slice(-IDLE_LISTED);
-    // The board has nothing to repair in a traitor that tells the truth.
-    const lyingLow = lab
-      .traitors()
-      .filter(({ lie }) => lie === "truth")
-      .map(({ spoken }) => spoken);
-    redraw(this.#notices, [lyingLow, idle], () => [
-      lyingLow.map((text) => h("p", { class: "muted" }, text)),
+    const others = this.#besideBoard(lab).map(({ spoken }) => spoken);
+    redraw(this.#notices, [others, idle], () => [
+      others.map((text) => h("p", { class: "muted" }, text)),
       idle.map((text) => h("p", { class: "setting-refused", role: "status" }, text)),
     ]);
   }
