@@ -1,6 +1,6 @@
 /** Restarts the scenario with other settings or rules, and saves the previous run. */
 
-import type { MutantRow, Plan } from "../netsplit.js";
+import type { MutantRow, Plan, Result, SetupControl } from "../netsplit.js";
 import { variantOf, withVariant } from "../pair/plan.ts";
 import { t } from "../ui/language.ts";
 import type { App } from "./app.ts";
@@ -114,6 +114,25 @@ export async function runWithFix(app: App) {
 export function startLessonOver(app: App) {
   app.time.pause();
   restart(app, { ...app.run.need().plan(), interventions: [] }, t("The scenario starts over."));
+}
+
+/** Restarts a playground with its present settings, and without the reader's actions. */
+export function startPlaygroundOver(app: App) {
+  playClean(app, app.run.need().playgroundPlan(), t("The playground starts over."));
+}
+
+/** Starts a clean run of a playground, with another option of one setup control. */
+export function changePlayground(app: App, { id, label, options }: SetupControl, option: number) {
+  const said = t("A new run starts. {setting}: {value}.", { setting: label, value: options[option] ?? "" });
+  playClean(app, app.run.need().playgroundPlan(id, option), said);
+}
+
+function playClean(app: App, plan: Result<Plan>, said: string) {
+  const accepted = app.caption.accept(plan);
+  if (!accepted || !restart(app, accepted.value, said)) return;
+  const { from_us } = app.run.limits;
+  if (from_us > 0) void app.time.seekTime(from_us);
+  else if (!app.settings.reducedMotion && !app.run.playing) app.time.play();
 }
 
 /** Restarts a challenge without the reader's actions or an old version. The switches stay, unless the plan breaks the rules. */

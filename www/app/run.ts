@@ -1,7 +1,18 @@
 /** The open run: its Lab, its texts, and a backup outside the wasm that survives a trap. */
 
 import type { Comparison } from "../compare/compare.ts";
-import type { Branch, Lab, Plan, Playground, ProgramRow, Provenance, ScenarioText, SystemText, VerdictRow, Which } from "../netsplit.js";
+import type {
+  Branch,
+  Lab,
+  Plan,
+  Playground,
+  ProgramRow,
+  Provenance,
+  ScenarioText,
+  SystemText,
+  VerdictRow,
+  Which,
+} from "../netsplit.js";
 import { fill } from "../ui/language.ts";
 import { branchesOf } from "./branches.ts";
 import { Stopped } from "./core.ts";

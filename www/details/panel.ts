@@ -30,6 +30,7 @@ class Panel extends Part {
   #shown: string | null = null;
   /** The element that had the focus before the panel opened. */
   #back: Element | null = null;
+  #windowWidth = innerWidth;
 
   setUp() {
     this.hidden = true;
@@ -47,9 +48,17 @@ class Panel extends Part {
       this,
     );
     this.on(["open", "panel"], () => this.#draw());
+    this.onWindow("resize", () => this.#followRotation());
     this.on(["moment"], () => !this.hidden && this.#names().length !== this.#tabs.childElementCount && this.#draw(), {
       slow: true,
     });
+  }
+
+  /** A rotation resets the page's scroll position. A change of the height alone comes from a keyboard or the browser's bars. */
+  #followRotation() {
+    if (this.#windowWidth === innerWidth) return;
+    this.#windowWidth = innerWidth;
+    if (!this.hidden && !this.closest("[data-embed]")) showStageAbove(this);
   }
 
   /** The Messages tab exists during delivery by hand, and stays while it is open. */

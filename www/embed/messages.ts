@@ -11,6 +11,7 @@
 import type { App } from "../app/app.ts";
 import { textOf } from "../app/link.ts";
 import type { Verdict } from "../app/run.ts";
+import type { Lab } from "../netsplit.js";
 import { t } from "../ui/language.ts";
 import { refusal } from "../ui/words.ts";
 import { type Command, type MessageId, readCommand, VERSION } from "./commands.ts";
@@ -73,7 +74,7 @@ export function listen(embed: Embed) {
   let told = "";
   const measure = () => {
     // Ignore height-only changes, which the host page controls.
-    const height = heightOf(embed.options, innerWidth, Boolean(embed.app?.lab?.challenge() || embed.app?.lab?.exercise()));
+    const height = heightOf(embed.options, innerWidth, embed.app?.lab ?? null);
     if (told === `${innerWidth} ${height}` || innerWidth === 0) return;
     told = `${innerWidth} ${height}`;
     tell("resize", { height });
@@ -88,8 +89,8 @@ export function listen(embed: Embed) {
 }
 
 /** The preferred height for these options, in CSS pixels. */
-function heightOf(options: EmbedOptions, width: number, isTask: boolean): number {
-  const { story, actions } = partsOf(options, isTask);
+function heightOf(options: EmbedOptions, width: number, lab: Lab | null): number {
+  const { story, actions } = partsOf(options, lab);
   const stage = Math.min(600, 120 + Math.round(width / 2));
   // Wide frames show the story beside the stage.
   return stage + (story && width < 960 ? 100 : 0) + (actions ? 50 : 0);

@@ -73,11 +73,18 @@ export function readOptions(search: string, hash: string): EmbedOptions {
   };
 }
 
-/** Which optional parts an embed shows. A challenge or an exercise is a task, and has both unless they are turned off. */
-export const partsOf = ({ story, actions }: EmbedOptions, isTask: boolean) => ({
-  story: story ?? isTask,
-  actions: actions ?? isTask,
-});
+/**
+ * Which optional parts an embed shows, unless they are turned off. A challenge or an exercise has both. A playground has the actions,
+ * and its card takes the story's place.
+ */
+export function partsOf({ story, actions }: EmbedOptions, lab: Lab | null) {
+  if (lab?.playground()) return { story: false, actions: actions ?? hasButtonsByDefault(lab) };
+  const isTask = Boolean(lab?.challenge() || lab?.exercise());
+  return { story: story ?? isTask, actions: actions ?? isTask };
+}
+
+/** Free play has no scenario. Its published embeds leave `actions` out to mean no buttons. */
+export const hasButtonsByDefault = (lab: Lab) => lab.playground() !== null && lab.scenario() !== null;
 
 /** The time at which an embed opens this run, or null for its cursor. A link to the very start would show no running node. */
 export function openingOf(lab: Lab, { from_us, to_us }: Pick<EmbedOptions, "from_us" | "to_us">): number | null {

@@ -47,6 +47,7 @@ export function embedOptions(app: App, link: string): HTMLElement {
   );
   const [story, views] = [check("story", t("Question and steps")), check("views", t("View tabs"))];
   story.input.checked = isTask;
+  story.label.hidden = app.run.playground !== null;
   const clicker = h("p", { class: "muted", hidden: isTask || !scenario?.steps.length });
   const limits = limitFields(app, isTask);
   const source = sourceField();

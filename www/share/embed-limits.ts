@@ -2,15 +2,15 @@
 
 import type { App } from "../app/app.ts";
 import { ACTION_NAMES, BETRAYALS, nameOf } from "../app/limits.ts";
-import { TIME_MAX_US } from "../embed/options.ts";
+import { hasButtonsByDefault, TIME_MAX_US } from "../embed/options.ts";
 import { h } from "../ui/dom.ts";
 import { check, field, select } from "../ui/fields.ts";
 import { t } from "../ui/language.ts";
 import { count } from "../ui/words.ts";
 
-/** @param isTask a challenge or an exercise has the buttons unless its address turns them off */
+/** @param isTask a challenge or an exercise has the buttons unless its address turns them off, as a playground does */
 export function limitFields(app: App, isTask: boolean) {
-  const usual = isTask ? "1" : "0";
+  const usual = isTask || hasButtonsByDefault(app.run.need()) ? "1" : "0";
   const actions = select(
     "actions",
     [

@@ -14,9 +14,15 @@ import { currentEnding, explanation, runAgainButton, unexplained } from "./outco
 
 class Question extends Part {
   setUp() {
-    this.on(["open"], () => setText(this, this.app.runs.trace?.name ?? unbroken(this.app.run.scenario?.question ?? "")));
+    this.on(["open"], () => setText(this, this.#text));
     this.on(["open", "settings"], () => this.#fit());
     this.onWindow("resize", () => this.#fit());
+  }
+
+  get #text() {
+    const { run, runs } = this.app;
+    if (runs.trace) return runs.trace.name;
+    return run.playground?.title ?? unbroken(run.scenario?.question ?? "");
   }
 
   #fit() {

@@ -24,7 +24,6 @@ import { incidentReport } from "./incident.ts";
 import { currentEnding } from "./outcome.ts";
 import { answerTo, predictionForm, saveAnswer } from "./prediction.ts";
 import { type Move, noteOn, stepItems } from "./steps.ts";
-import { freePlayTexts, suggestionList } from "./suggestions.ts";
 
 /** The space above and below the current step together, in pixels. */
 const STEP_MARGINS = 16;
@@ -41,7 +40,6 @@ class Story extends Part {
   /** The open run's texts, with the lesson's setup if the reader still needs it. */
   #scenario: ScenarioText | null = null;
   #challenge: ChallengeStory | null = null;
-  #suggestions: string[] | undefined;
   #title = "";
   /** Tells screen readers that the goal is met, or that a step waits or is stuck. */
   #said = h("p", { role: "status", class: "hidden" });
@@ -65,7 +63,6 @@ class Story extends Part {
     this.#parts = this.app.lab.lessonParts();
     if (this.#parts) noteRun(this.app, scenario, this.#parts, null);
     this.#scenario = this.#parts ? withSetup(this.app, scenario, this.#parts) : scenario;
-    this.#suggestions = this.app.run.limits.offersAll ? freePlayTexts(this.app.lab)?.suggestions : undefined;
     this.querySelector(".opening-story")?.remove();
     // After following a link in the previous story, focus the new story's heading.
     const focused = this.contains(document.activeElement);
@@ -82,8 +79,7 @@ class Story extends Part {
 
   #drawHead(scenario: ScenarioText) {
     const { found } = this.app.explorer;
-    const own = this.#suggestions ? { ...scenario, question: t("Three things to try") } : scenario;
-    const { question, sentences } = found ? foundHead(found) : own;
+    const { question, sentences } = found ? foundHead(found) : scenario;
     const incident = !found && !this.#parts?.is_fix && this.#parts?.incident;
     const isUnfolded = String(this.hasAttribute("data-unfolded"));
     if (this.#head.dataset.question !== question) this.#head.dataset.question = question;
@@ -101,7 +97,6 @@ class Story extends Part {
       ),
       incident && incidentReport(incident),
       h("p", null, unbroken(sentences)),
-      !found && this.#suggestions && suggestionList(this.#suggestions),
     ]);
   }
 
@@ -128,7 +123,9 @@ class Story extends Part {
     this.#drawHead(scenario);
     const { found } = this.app.explorer;
     // The workbench has the task of a run with a program, and needs the room.
-    this.hidden = this.app.run.program !== null && scenario.steps.length === 0 && !lab.challenge();
+    const isInWorkbench = this.app.run.program !== null && scenario.steps.length === 0 && !lab.challenge();
+    const isInPlayground = this.app.run.playground !== null && !found;
+    this.hidden = isInWorkbench || isInPlayground;
     const ending = found || this.hidden ? null : currentEnding(this.app);
     this.toggleAttribute("data-over", ending !== null);
     // An ending takes the steps into a fold.

@@ -20,4 +20,4 @@ export function suggestionList(suggestions: string[]) {
 }
 
 /** The names of controls stand in quotation marks. */
-const withBoldNames = (text: string) => text.split(/["„“]/).map((part, n) => (n % 2 ? h("b", null, part) : part));
+export const withBoldNames = (text: string) => text.split(/["„“]/).map((part, n) => (n % 2 ? h("b", null, part) : part));

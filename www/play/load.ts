@@ -1,0 +1,22 @@
+/** Puts the playground in the story's place while a playground is open. Its code and styles load on demand. */
+
+import { loadPlayground, notLoaded } from "../app/on-demand.ts";
+import type { LabRoot } from "../app/root.ts";
+
+export function followPlayground(root: LabRoot) {
+  const { run, runs, explorer } = root.app;
+  root.app.on(["open", "search"], () => {
+    // The story tells the steps of a search's result.
+    const isShown = run.playground !== null && !runs.trace && !explorer.found;
+    const element = root.querySelector("netsplit-playground");
+    root.toggleAttribute("data-playground", isShown);
+    if (!isShown) element?.remove();
+    else if (!element) void addPlayground(root);
+  });
+}
+
+async function addPlayground(root: LabRoot) {
+  const element = Object.assign(document.createElement("netsplit-playground"), { role: "region" });
+  root.querySelector("main")?.before(element);
+  if (!(await loadPlayground())) element.replaceChildren(notLoaded());
+}

@@ -1,0 +1,86 @@
+/**
+ * `<netsplit-playground>`: what clients get, the board of faults, the setup of a new run and a thing to try. Where the window has no
+ * room for a column, it shows only the first of them, and a button unfolds the rest.
+ */
+
+import { h, setText } from "../ui/dom.ts";
+import { t } from "../ui/language.ts";
+import { Part } from "../ui/part.ts";
+import "./board.ts";
+import "./service.ts";
+import "./setup.ts";
+import "./suggestion.ts";
+
+/** The windows in which the story, too, is a strip above the stage. A phone in landscape has a column. */
+const NARROW = "(width < 560px), (width < 960px) and (height >= 500px)";
+
+class Playground extends Part {
+  #heading = h("h2", { class: "hidden", id: "play-heading", tabindex: -1 });
+  #toggle = h(
+    "button",
+    { type: "button", class: "play-toggle", "aria-controls": "play-controls", onclick: () => this.#unfold(!this.#isUnfolded) },
+    t("Faults"),
+  );
+  #controls = h(
+    "div",
+    { class: "play-controls", id: "play-controls" },
+    document.createElement("netsplit-board"),
+    document.createElement("netsplit-setup"),
+    document.createElement("netsplit-suggestion"),
+  );
+
+  setUp() {
+    this.setAttribute("aria-labelledby", this.#heading.id);
+    const head = h("div", { class: "play-head" }, document.createElement("netsplit-service"), this.#toggle);
+    this.append(this.#heading, head, this.#controls);
+    this.#unfold(false);
+    this.addEventListener("keydown", (event) => this.#foldOnEscape(event));
+    this.on(["open"], () => this.#opened());
+    this.on(["panel", "mode"], () => this.#makeRoom());
+    this.on(["settings"], () => this.#chooseLayout());
+    this.onWindow("resize", () => this.#chooseLayout());
+    this.#opened();
+    this.#chooseLayout();
+  }
+
+  #chooseLayout() {
+    const isEmbedded = this.closest("[data-embed]") !== null;
+    const isStrip = isEmbedded || this.app.settings.values.present || matchMedia(NARROW).matches;
+    this.toggleAttribute("data-strip", isStrip);
+    if (!isStrip) this.#unfold(false);
+  }
+
+  #opened() {
+    setText(this.#heading, t("Playground: {system}", { system: this.app.run.system?.name ?? "" }));
+    // An embed without actions has no toolbar, and so no board either.
+    const hasActions = document.querySelector("netsplit-actions") !== null;
+    this.#toggle.hidden = !hasActions;
+    this.#controls.hidden = !hasActions;
+  }
+
+  get #isUnfolded() {
+    return this.hasAttribute("data-open");
+  }
+
+  #unfold(isUnfolded: boolean) {
+    const { look } = this.app;
+    if (isUnfolded && look.tab) look.openPanel(null);
+    if (isUnfolded && look.cut) look.endCut();
+    this.toggleAttribute("data-open", isUnfolded);
+    this.#toggle.setAttribute("aria-expanded", String(isUnfolded));
+  }
+
+  /** The Details panel and the partition editor need the same room as the unfolded controls. */
+  #makeRoom() {
+    const { look } = this.app;
+    if (look.tab || look.cut) this.#unfold(false);
+  }
+
+  #foldOnEscape(event: KeyboardEvent) {
+    if (event.key !== "Escape" || !this.#isUnfolded) return;
+    event.preventDefault();
+    this.#unfold(false);
+    this.#toggle.focus();
+  }
+}
+customElements.define("netsplit-playground", Playground);

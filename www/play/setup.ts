@@ -1,0 +1,109 @@
+/** `<netsplit-setup>`: the playground's size, traffic and main settings. A change starts a clean run. */
+
+import { html, render } from "lit-html";
+import { live } from "lit-html/directives/live.js";
+import { changePlayground } from "../app/run-again.ts";
+import type { SetupControl } from "../netsplit.js";
+import { t } from "../ui/language.ts";
+import { Part } from "../ui/part.ts";
+
+class Setup extends Part {
+  /** The slider that is being dragged, and the option under its thumb. */
+  #dragged: { id: string; option: number } | null = null;
+
+  setUp() {
+    this.on(["open"], () => this.#draw());
+    this.#draw();
+  }
+
+  #draw() {
+    const { playground, limits } = this.app.run;
+    const controls = playground?.controls ?? [];
+    this.hidden = !limits.isFree || controls.length === 0;
+    const rows = controls.map((control) => this.#row(control));
+    render(html`<h3>${t("Changes here start a new run")}</h3>${rows}`, this);
+  }
+
+  #row(control: SetupControl) {
+    const role = control.kind === "choice" ? "radiogroup" : "group";
+    return html`
+      <div class="setup-row" role=${role} aria-label=${control.label}>
+        <span aria-hidden="true">${control.label}</span>
+        ${this.#input(control)}
+      </div>`;
+  }
+
+  #input(control: SetupControl) {
+    // Under Details, the reader may have set a value that is not among the options. No step leads on from there.
+    if (control.chosen === null && control.kind !== "choice") return this.#list(control);
+    if (control.kind === "stepper") return this.#stepper(control);
+    if (control.kind === "slider") return this.#slider(control);
+    return html`<div class="setup-choice">${control.options.map((_, option) => this.#radio(control, option))}</div>`;
+  }
+
+  #radio(control: SetupControl, option: number) {
+    return html`
+      <label>
+        <input type="radio" name="setup-${control.id}" .checked=${live(option === control.chosen)}
+          @change=${() => this.#choose(control, option)} />
+        <span>${control.options[option]}</span>
+      </label>`;
+  }
+
+  #stepper(control: SetupControl) {
+    const chosen = control.chosen ?? 0;
+    return html`
+      <div class="setup-stepper">
+        ${this.#step(control, chosen - 1, "−", t("Decrease"))}
+        <b>${control.value}</b>
+        ${this.#step(control, chosen + 1, "+", t("Increase"))}
+      </div>`;
+  }
+
+  /** At the end of the range the button keeps the focus, which a disabled one would lose. */
+  #step(control: SetupControl, option: number, sign: string, name: string) {
+    const isBeyond = control.options[option] === undefined;
+    return html`
+      <button type="button" aria-label=${name} aria-disabled=${isBeyond} @click=${() => this.#choose(control, option)}>${sign}</button>`;
+  }
+
+  #slider(control: SetupControl) {
+    const option = this.#dragged?.id === control.id ? this.#dragged.option : (control.chosen ?? 0);
+    const value = control.options[option];
+    return html`
+      <input type="range" min="0" max=${control.options.length - 1} .value=${live(String(option))}
+        aria-label=${control.label} aria-valuetext=${value}
+        @keydown=${keepSliderKeys}
+        @input=${(event: Event) => this.#drag(control, optionOf(event))}
+        @change=${(event: Event) => this.#choose(control, optionOf(event))} />
+      <span class="setup-value" aria-hidden="true">${value}</span>`;
+  }
+
+  #list(control: SetupControl) {
+    const options = control.options.map((label, option) => html`<option value=${option}>${label}</option>`);
+    return html`
+      <select aria-label=${control.label} @change=${(event: Event) => this.#choose(control, optionOf(event))}>
+        <option value="-1">${control.value}</option>
+        ${options}
+      </select>`;
+  }
+
+  #drag({ id, chosen }: SetupControl, option: number) {
+    this.#dragged = option === chosen ? null : { id, option };
+    this.#draw();
+  }
+
+  #choose(control: SetupControl, option: number) {
+    this.#dragged = null;
+    if (control.options[option] !== undefined) changePlayground(this.app, control, option);
+    this.#draw();
+  }
+}
+customElements.define("netsplit-setup", Setup);
+
+const optionOf = ({ target }: Event) => Number((target as HTMLInputElement).value);
+
+/** Elsewhere on the page, these keys move the cursor in time. */
+function keepSliderKeys(event: KeyboardEvent) {
+  if (/^(Arrow|Home|End)/.test(event.key)) event.stopPropagation();
+}
