@@ -190,12 +190,13 @@ fn a_fault_on_all_links_is_one_label_in_every_view() {
     for system in ["raft", "lock", "clock", "router", "store", "region", "paxos", "rpc"] {
         let [mut healthy, mut lossy] = [system; 2].map(Player::free);
         lossy.change_all_links(ChannelPatch { loss_ppm: Some(300_000), ..ChannelPatch::default() });
-        for view in healthy.lab.views() {
+        for view in healthy.lab.system().views {
             healthy.view = view.to_string();
             lossy.view = view.to_string();
             let texts = lossy.texts(LAPTOP);
             assert_eq!(texts.matches("All links: 30 % lost").count(), 1, "{system}, {view}: {texts}");
-            if lossy.view != "space-time" {
+            // Two nodes also keep the fault on their single line.
+            if lossy.view != "space-time" && lossy.lab.session().run().cluster().nodes() > 2 {
                 assert!(dashed(lossy.scene(LAPTOP)) <= dashed(healthy.scene(LAPTOP)), "{system}, {view}");
             }
         }

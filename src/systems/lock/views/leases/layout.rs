@@ -93,7 +93,8 @@ impl Layout {
         let axis = axis(chart, options, plot);
         let from_us = (axis.span().0 as u64).max(chart.complete_from_us);
         // While the reader draws a partition, each node needs a lane to be picked by.
-        let nodes_agree = chart.is_on_raft || (options.draft.is_none() && chart.nodes_agree(from_us));
+        // A playground keeps those lanes, because they would come and go with each race between its clients.
+        let nodes_agree = chart.is_on_raft || (options.draft.is_none() && !chart.is_playground && chart.nodes_agree(from_us));
         let has_partition = chart.partitions.iter().any(|partition| partition.until_us > from_us);
         let lanes = stack(&choose(chart, nodes_agree, has_partition, &columns, options.is_short()), columns.plot);
         let figure = figure_area(&lanes, &columns);

@@ -28,7 +28,8 @@ impl Reader<'_> {
             for write in self.writes().take(WRITES_MAX).filter(is_sent) {
                 let Some(source) = self.lane_of(write.region) else { continue };
                 let dot = write.version.dot;
-                let arrival = changes.iter().find(|change| change.after.seen.covers(dot) && !change.before.seen.covers(dot));
+                let later = &changes[changes.partition_point(|change| change.at_us < write.written_us)..];
+                let arrival = later.iter().find(|change| change.after.seen.covers(dot) && !change.before.seen.covers(dot));
                 let ends = [write.region, region].map(|region| self.frame.config.node(region));
                 let mut batches = flights.iter().filter(|it| [it.from, it.to] == ends && it.sent_us >= write.written_us);
                 let first = batches.clone().find(|it| is_kind(it, "Replicate"));
