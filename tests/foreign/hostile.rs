@@ -1,6 +1,7 @@
 //! Files that mean harm: no panic, no work beyond what their size allows, always a reason.
 
 use crate::foreign::{found, read, shiviz};
+use crate::support::cases::case_count;
 use netsplit::import::traces::{Format, Imported, Importer, Options, Progress};
 use proptest::prelude::*;
 
@@ -205,7 +206,7 @@ fn a_sliced_import_equals_an_unsliced_one() {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig { failure_persistence: None, cases: 600, ..Default::default() })]
+    #![proptest_config(ProptestConfig { failure_persistence: None, cases: case_count(60, 600) as u32, ..Default::default() })]
 
     #[test]
     fn any_bytes_give_a_trace_or_a_diagnostic(bytes in prop::collection::vec(any::<u8>(), 0..300)) {
@@ -264,7 +265,7 @@ proptest! {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig { failure_persistence: None, cases: 100, ..Default::default() })]
+    #![proptest_config(ProptestConfig { failure_persistence: None, cases: case_count(10, 100) as u32, ..Default::default() })]
 
     #[test]
     fn random_patterns_and_texts_take_linear_work(

@@ -1,5 +1,6 @@
 //! The dialect, and that the matches are those of a crate.
 
+use crate::support::cases::case_count;
 use netsplit::import::regex::{Outcome, Program, Search};
 use proptest::prelude::*;
 
@@ -124,7 +125,7 @@ fn pattern() -> impl Strategy<Value = String> {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig { failure_persistence: None, cases: 3_000, ..Default::default() })]
+    #![proptest_config(ProptestConfig { failure_persistence: None, cases: case_count(300, 3_000) as u32, ..Default::default() })]
 
     /// In texts that end no lines in another way than `\n`.
     #[test]

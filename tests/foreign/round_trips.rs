@@ -1,6 +1,7 @@
 //! What is read is written, and read again as the same: JSON Lines as the layout of GoVector, and back.
 
 use crate::foreign::{found, jsonl, shiviz};
+use crate::support::cases::case_count;
 use netsplit::import::traces::{Event, Format, Imported, Importer, Options, Trace, write};
 use proptest::prelude::*;
 use std::collections::{BTreeMap, BTreeSet};
@@ -237,7 +238,7 @@ fn named(imported: &Imported) -> bool {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig { failure_persistence: None, cases: 1_500, ..Default::default() })]
+    #![proptest_config(ProptestConfig { failure_persistence: None, cases: case_count(150, 1_500) as u32, ..Default::default() })]
 
     #[test]
     fn json_lines_as_a_log_and_back_are_the_same(executions in prop::collection::vec(execution(), 1..4)) {

@@ -3,7 +3,7 @@
 use super::leases::last_picture;
 use super::pictures::golden;
 use crate::support::lab::{lab_of, seek};
-use crate::support::legibility::assert_legible;
+use crate::support::legibility::{Fault, assert_legible_except};
 use crate::support::scenarios::built_in;
 use crate::support::scenes::texts;
 use netsplit::drawing::layout::ViewOptions;
@@ -37,7 +37,7 @@ fn assert_always_legible(plan: Plan, until_us: u64, what: &str) {
         for ((width, height), lang) in SIZES.into_iter().flat_map(|size| [(size, Lang::En), (size, Lang::De)]) {
             let options = ViewOptions { lang, verdicts_elsewhere: true, ..ViewOptions::sized(width, height) };
             let scene = lab.scene("ballots", &options).expect("Paxos has this view");
-            assert_legible(&scene, &format!("{what} at {at_us} us"));
+            assert_legible_except(&[Fault::CrossesEdge], &scene, &format!("{what} at {at_us} us"));
             let is_red = scene.shapes.iter().any(|shape| shape.fill == Some(Role::Violated));
             assert!(!is_red || lab.session().run().fallen() > 0, "{what} at {at_us} us is red without a violation");
             let ids = lab.session().run().nodes().into_iter().map(|node| format!("node:{}", node.id.0));

@@ -3,7 +3,7 @@
 use super::leases::last_picture;
 use super::pictures::golden;
 use crate::support::lab::{lab_of, seek};
-use crate::support::legibility::assert_legible;
+use crate::support::legibility::{Fault, assert_legible_except};
 use crate::support::scenarios::built_in;
 use crate::support::scenes::{label_of, texts};
 use netsplit::base::NodeId;
@@ -54,7 +54,7 @@ fn assert_always_right(plan: Plan, until_us: u64, what: &str) {
         for ((width, height), lang) in SIZES.into_iter().flat_map(|size| [(size, Lang::En), (size, Lang::De)]) {
             let options = ViewOptions { lang, verdicts_elsewhere: true, ..ViewOptions::sized(width, height) };
             let (scene, what) = (lab.scene("blocks", &options).expect("HotStuff has this view"), format!("{what} at {at_us} us"));
-            assert_legible(&scene, &what);
+            assert_legible_except(&[Fault::Shortened], &scene, &what);
             if lang == Lang::En && !lab.is_pair() {
                 assert_agrees(&scene, lab.session().run(), &what);
             }

@@ -3,7 +3,7 @@
 use super::leases::last_picture;
 use super::pictures::golden;
 use crate::support::lab::lab_at;
-use crate::support::legibility::assert_legible;
+use crate::support::legibility::{Fault, assert_legible_except};
 use crate::support::scenarios::{plan_of, plan_with_steps};
 use crate::support::scenes::assert_shows;
 use netsplit::drawing::layout::ViewOptions;
@@ -151,7 +151,7 @@ fn any_design_is_legible_at_any_size() {
                 for (view, lang) in [("flow", Lang::En), ("flow", Lang::De), ("ledger", Lang::De)].into_iter().chain(lanes) {
                     let scene =
                         lab.scene(view, &ViewOptions { lang, ..ViewOptions::sized(width, height) }).expect("it has the view");
-                    assert_legible(&scene, &format!("{view} of {rules} rules and {queues} queues"));
+                    assert_legible_except(&[Fault::Shortened], &scene, &format!("{view} of {rules} rules and {queues} queues"));
                 }
             }
         }

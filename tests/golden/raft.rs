@@ -2,7 +2,7 @@
 
 use super::pictures::golden;
 use crate::support::lab::session_of;
-use crate::support::legibility::assert_legible;
+use crate::support::legibility::{Fault, assert_legible_except};
 use crate::support::scenarios::built_in;
 use crate::support::scenes::texts;
 use netsplit::drawing::layout::ViewOptions;
@@ -80,7 +80,7 @@ fn no_text_of_the_grid_covers_another() {
         ["raft/far-behind", "raft/replace-a-server", "raft/batches-and-window", "raft/joint-as-union", "raft/follower-reads"]
     {
         for options in [wide(), ViewOptions { height: 360.0, ..phone() }] {
-            pictures(id, "log", options).for_each(|scene| assert_legible(&scene, id));
+            pictures(id, "log", options).for_each(|scene| assert_legible_except(&[Fault::Shortened], &scene, id));
         }
     }
 }

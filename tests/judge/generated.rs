@@ -9,7 +9,7 @@ use netsplit::judge::{
 
 /// Runs `check` on small histories. It returns whether one passes; both verdicts must be common enough to mean something.
 fn on_small_histories(kind: Kind, most: usize, check: impl Fn(&History) -> bool) {
-    let count = case_count(300, 3_000);
+    let count = case_count(100, 3_000);
     let mut passed = 0;
     for seed in 0..count {
         let random = &mut Random(seed);
@@ -142,7 +142,7 @@ fn follow(history: &History, mut answered: impl FnMut(&Monitor)) -> Monitor {
 fn the_monitor_agrees_with_the_judge_after_every_answer() {
     for kind in KINDS {
         let models = if kind == Kind::Register { &Model::ALL[..] } else { &Model::ALL[..1] };
-        for seed in 0..150 {
+        for seed in 0..case_count(12, 150) as usize {
             let shape = Shape { operations: 20, clients: 3, keys: 1 + seed % 2, values: seed % 3 * 2, ..long(kind) };
             let history = generate(Shape { unknown_percent: 15, stale_percent: 10, ..shape }, &mut Random(seed as u64));
             let mut violated = [false; 7];

@@ -65,7 +65,7 @@ fn every_event_of_every_scenario_is_a_sentence_that_says_what_it_means() {
     let fallback =
         regex_lite::Regex::new(r" (receives|empfängt) [^:,;]+ (from|von) [^:,;]+\.$| timer fires\.|Der Timer „").unwrap();
     let plans = native().flat_map(|scenario| by_system(compiled(scenario).plan).into_iter().map(move |plan| (scenario, plan)));
-    for (scenario, plan) in plans {
+    for (scenario, plan) in one_in(20, plans) {
         let mut run = systems::open(&plan).expect("it opens");
         let names = words::Names::new(run.info(), run.cluster());
         let mut teller = Teller { row_context: RowContext { lang: Lang::En, names }, told: Vec::new() };

@@ -3,6 +3,7 @@
 mod encodings;
 mod naming;
 
+use crate::support::cases::one_in;
 use crate::support::lab::{lab_of, seek};
 use crate::support::scenarios::{built_in, plan_of};
 use netsplit::base::NodeId;
@@ -178,7 +179,7 @@ fn a_link_that_could_not_be_opened_is_not_written() {
     let mut length = |count| with(count).0.expect("short enough").len();
     let most = (PACKED_MAX * 1_000 / (length(2_000) - length(1_000))) as u32;
     let (mut opened, mut refused) = (0, 0);
-    for count in (most - 200..most + 200).step_by(25) {
+    for count in one_in(15, (most - 200..most + 200).step_by(25)) {
         let (packed, link) = with(count);
         match packed {
             Ok(packed) => {

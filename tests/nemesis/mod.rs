@@ -41,7 +41,7 @@ use std::sync::Mutex;
 use std::sync::atomic::{AtomicU64, Ordering};
 
 /// The number of seeds of each system in a sample.
-const SAMPLED_SEEDS: u64 = 12;
+const SAMPLED_SEEDS: u64 = 9;
 /// The same with all cases. From this number onward the coverage must be complete.
 const SEEDS: u64 = 400;
 /// The greatest number of further runs of a system whose coverage is not complete.

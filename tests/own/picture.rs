@@ -3,7 +3,7 @@
 use crate::own::kit::{engine, plan, reply};
 use crate::support::generated::assert_current;
 use crate::support::lab::{seek, session_of};
-use crate::support::legibility::text_faults;
+use crate::support::legibility::{Fault, text_faults_except};
 use crate::support::runs::at;
 use crate::support::scenes::texts;
 use netsplit::base::NodeId;
@@ -83,7 +83,7 @@ pub(crate) fn assert_view_legible(view: &str, sizes: &[(f64, f64)], name: &str, 
             }
             let absent = decisive.iter().filter(|text| lang == Lang::En && !texts(&scene).join(" ").contains(**text));
             // A program's data may be of any length.
-            let faults = text_faults(&scene).into_iter().filter(|fault| !fault.ends_with("is shortened"));
+            let faults = text_faults_except(&[Fault::Shortened], &scene).into_iter();
             wrong.extend(faults.chain(absent.map(|text| format!("`{text}` is absent"))).map(|fault| format!("{name}: {fault}")));
         }
     }

@@ -1,6 +1,7 @@
 //! Random patterns and events against a naive matcher, which flattens the event and tries every choice of array elements.
 
 use super::{decide, list};
+use crate::support::cases::case_count;
 use netsplit::pattern::Json;
 use proptest::prelude::RngExt;
 use proptest::test_runner::{RngAlgorithm, TestRng};
@@ -124,7 +125,8 @@ fn object(random: &mut TestRng, depth: usize) -> String {
 fn the_matcher_agrees_with_trying_every_choice() {
     let random = &mut TestRng::from_seed(RngAlgorithm::ChaCha, &[7; 32]);
     let mut reasons = BTreeMap::<String, usize>::new();
-    for _ in 0..20_000 {
+    let cases = case_count(2_000, 20_000) as usize;
+    for _ in 0..cases {
         let pattern = format!(r#"{{"a":{}}}"#, pattern(random, 1));
         let event = format!(r#"{{{}}}"#, list(random.random_range(1..=2), |_| format!(r#""a":{}"#, array(random, 3))));
         let mut flat = Flat::default();
@@ -138,5 +140,5 @@ fn the_matcher_agrees_with_trying_every_choice() {
         assert_eq!(decision.matches, expected, "{pattern} on {event}");
         *reasons.entry(format!("{:?}", decision.reason).split(' ').take(1).collect()).or_default() += 1;
     }
-    assert!(reasons.len() == 7 && reasons.values().all(|count| *count >= 50), "every reason occurs often: {reasons:?}");
+    assert!(reasons.len() == 7 && reasons.values().all(|count| *count >= cases / 400), "every reason occurs often: {reasons:?}");
 }

@@ -1,6 +1,6 @@
 //! Two branches beside each other: one time for both cursors, one intervention for both worlds, and the first difference in words.
 
-use crate::support::lab::{lab_of, seek, session_of};
+use crate::support::lab::{lab_of, session_of};
 use netsplit::base::{Fingerprint, NodeId};
 use netsplit::drawing::layout::ViewOptions;
 use netsplit::lab::playback::{Playback, TickRow};
@@ -32,13 +32,18 @@ fn settle(lab: &mut Playback) {
     assert!(!lab.cursor().busy, "it comes to rest");
 }
 
+fn seek_both(lab: &mut Playback, at_us: u64) {
+    lab.seek_time(at_us);
+    settle(lab);
+}
+
 /// A run of two seconds, and a branch from its middle in which S1 is down. The first one has the cursor.
 fn two_branches() -> Playback {
     let mut lab = lab_of(plan(7));
-    seek(&mut lab, 2_000_000);
-    seek(&mut lab, 1_000_000);
+    seek_both(&mut lab, 2_000_000);
+    seek_both(&mut lab, 1_000_000);
     lab.act(Action::Crash(NodeId(0))).expect("it runs");
-    seek(&mut lab, 1_800_000);
+    seek_both(&mut lab, 1_800_000);
     lab.switch_branch(0).expect("it exists");
     lab
 }
@@ -53,7 +58,7 @@ fn alone(lab: &mut Playback, branch: u32, at_us: u64) -> Fingerprint {
     lab.compare(None).expect("always possible");
     let before = lab.cursor().branch;
     lab.switch_branch(branch).expect("it exists");
-    seek(lab, at_us);
+    seek_both(lab, at_us);
     let fingerprint = lab.session().fingerprint();
     lab.switch_branch(before).expect("it exists");
     fingerprint
@@ -66,7 +71,7 @@ fn the_second_cursor_follows_the_time_of_the_first() {
         [1_500_000, 300_000, 2_600_000, 1_000_001, 0].map(|at_us| (at_us, alone(&mut lab, 1, at_us))).into();
     lab.compare(Some(1)).expect("it exists");
     for (at_us, fingerprint) in expected {
-        seek(&mut lab, at_us);
+        seek_both(&mut lab, at_us);
         assert_eq!(there(&mut lab), (fingerprint, at_us));
         assert_eq!(lab.cursor().branch, 0, "the cursor stays on its branch");
     }
@@ -76,7 +81,7 @@ fn the_second_cursor_follows_the_time_of_the_first() {
 fn playing_and_stepping_advance_both_branches_without_changing_their_events() {
     let mut lab = two_branches();
     lab.compare(Some(1)).expect("it exists");
-    seek(&mut lab, 1_100_000);
+    seek_both(&mut lab, 1_100_000);
     lab.set_playing(true);
     for _ in 0..400 {
         lab.tick(16.0, &mut |_| false);
@@ -111,7 +116,7 @@ fn in_the_common_past_both_are_the_same_world_event_by_event() {
 fn an_action_applies_to_both_branches_and_forks_in_the_past() {
     let mut lab = two_branches();
     lab.compare(Some(1)).expect("it exists");
-    seek(&mut lab, 1_500_000);
+    seek_both(&mut lab, 1_500_000);
     let acted = lab.act_in_both(vec![Action::Crash(NodeId(1))]).expect("it is near");
     assert!(acted.here.is_ok_and(|done| done[0].branched) && acted.there.is_ok_and(|done| done[0].branched));
     assert_eq!(lab.branches().len(), 4, "both old futures are kept");
@@ -131,10 +136,10 @@ fn an_action_applies_to_both_branches_and_forks_in_the_past() {
 /// The original at 600 s, and a branch from its second second beside it that has not been played any further.
 fn one_far_behind() -> Playback {
     let mut lab = lab_of(plan(7));
-    seek(&mut lab, 2_000_000);
+    seek_both(&mut lab, 2_000_000);
     let fork = lab.fork(None);
     lab.switch_branch(0).expect("it exists");
-    seek(&mut lab, 600_000_000);
+    seek_both(&mut lab, 600_000_000);
     lab.compare(Some(fork)).expect("it exists");
     lab
 }
@@ -162,7 +167,7 @@ fn actions_are_refused_until_the_other_branch_has_caught_up_in_slices() {
 fn undo_in_a_comparison_applies_to_both_branches() {
     let mut lab = two_branches();
     lab.compare(Some(1)).expect("it exists");
-    seek(&mut lab, 1_500_000);
+    seek_both(&mut lab, 1_500_000);
     lab.act_in_both(vec![Action::Crash(NodeId(1))]).expect("it is near");
     // The cursor moves on, and the other one has not followed yet.
     lab.step_story(u64::MAX);
@@ -184,10 +189,10 @@ fn grouped_actions_are_undone_together_on_each_branch_and_its_forks() {
     let crash = |n| Action::Crash(NodeId(n));
     let down = |lab: &mut Playback| lab.census().down;
     let mut lab = lab_of(plan(7));
-    seek(&mut lab, 1_000_000);
+    seek_both(&mut lab, 1_000_000);
     lab.act_all(vec![crash(0), crash(1)]).expect("they run");
     // Another branch from before it, with interventions of the same numbers, each by itself.
-    seek(&mut lab, 900_000);
+    seek_both(&mut lab, 900_000);
     let other = lab.act(crash(2)).expect("it runs").branch;
     lab.act(crash(3)).expect("it runs");
     lab.undo().expect("the second");
@@ -196,11 +201,11 @@ fn grouped_actions_are_undone_together_on_each_branch_and_its_forks() {
     lab.switch_branch(other.0).expect("it exists");
     // That the numbers came again there changes nothing of the first branch.
     lab.switch_branch(0).expect("it exists");
-    seek(&mut lab, 1_100_000);
+    seek_both(&mut lab, 1_100_000);
     let fork = lab.fork(None);
     for branch in [0, fork] {
         lab.switch_branch(branch).expect("it exists");
-        seek(&mut lab, 1_100_000);
+        seek_both(&mut lab, 1_100_000);
         assert_eq!(down(&mut lab), 2);
         lab.undo().expect("both");
         settle(&mut lab);
@@ -212,7 +217,7 @@ fn grouped_actions_are_undone_together_on_each_branch_and_its_forks() {
 fn an_action_refused_on_one_branch_still_applies_to_the_other() {
     let mut lab = two_branches();
     lab.compare(Some(1)).expect("it exists");
-    seek(&mut lab, 1_500_000);
+    seek_both(&mut lab, 1_500_000);
     let acted = lab.act_in_both(vec![Action::Crash(NodeId(0))]).expect("it is near");
     assert!(acted.here.is_ok() && acted.there.is_err(), "there it is down");
     let acted = lab.act_in_both(vec![Action::Crash(NodeId(0))]).expect("it is near");
@@ -228,7 +233,7 @@ fn undoing_an_action_of_one_branch_leaves_the_other_unchanged() {
     let mut lab = two_branches();
     lab.switch_branch(1).expect("it exists");
     lab.compare(Some(0)).expect("it exists");
-    seek(&mut lab, 1_500_000);
+    seek_both(&mut lab, 1_500_000);
     let (original, _) = there(&mut lab);
     lab.undo().expect("the crash");
     settle(&mut lab);
@@ -255,7 +260,7 @@ fn the_first_difference_names_its_action_and_branch() {
 #[test]
 fn a_branch_that_was_played_past_an_event_without_it_differs_there() {
     let mut lab = lab_of(plan(7));
-    seek(&mut lab, 1_000_000);
+    seek_both(&mut lab, 1_000_000);
     let fork = lab.fork(None);
     lab.act(Action::Crash(NodeId(0))).expect("it runs");
     assert_eq!(lab.cursor().branch, fork);
@@ -271,13 +276,13 @@ fn a_branch_that_was_played_past_an_event_without_it_differs_there() {
 #[test]
 fn an_action_beyond_the_end_of_the_other_branch_is_the_first_difference() {
     let mut lab = lab_of(plan(7));
-    seek(&mut lab, 1_500_000);
-    seek(&mut lab, 1_000_000);
+    seek_both(&mut lab, 1_500_000);
+    seek_both(&mut lab, 1_000_000);
     let fork = lab.fork(None);
-    seek(&mut lab, 2_378_000);
+    seek_both(&mut lab, 2_378_000);
     assert_eq!(lab.divergence(0, fork).expect("both exist"), None, "a longer branch is not a different one");
     lab.act(Action::Crash(NodeId(0))).expect("it runs");
-    seek(&mut lab, 3_378_000);
+    seek_both(&mut lab, 3_378_000);
     let early = lab.divergence(0, fork).expect("both exist").expect("only one has the crash");
     assert_eq!(early.text, "The first difference is at 2.378 s, in B: ".to_owned() + &early.event_b.expect("played").text);
     lab.compare(Some(0)).expect("it exists");
@@ -289,14 +294,14 @@ fn an_action_beyond_the_end_of_the_other_branch_is_the_first_difference() {
 #[test]
 fn the_first_difference_fits_into_a_sentence_whatever_caused_it() {
     let mut lab = lab_of(plan(7));
-    seek(&mut lab, 1_000_000);
+    seek_both(&mut lab, 1_000_000);
     let branches = [1, 2].map(|number| {
         lab.switch_branch(0).expect("it exists");
-        seek(&mut lab, 1_000_000);
+        seek_both(&mut lab, 1_000_000);
         lab.fork(None);
         lab.act(Action::Redraw(number)).expect("chance decides anew");
         let branch = lab.cursor().branch;
-        seek(&mut lab, 1_500_000);
+        seek_both(&mut lab, 1_500_000);
         branch
     });
     for lang in Lang::ALL {
@@ -311,7 +316,7 @@ fn the_first_difference_fits_into_a_sentence_whatever_caused_it() {
 #[test]
 fn a_glance_shows_the_end_of_a_branch_and_leaves_everything_as_it_was() {
     let mut lab = two_branches();
-    seek(&mut lab, 1_234_567);
+    seek_both(&mut lab, 1_234_567);
     lab.compare(Some(1)).expect("it exists");
     settle(&mut lab);
     let before = (lab.cursor(), lab.session().fingerprint(), there(&mut lab), lab.branches());
@@ -329,17 +334,17 @@ fn a_glance_shows_the_end_of_a_branch_and_leaves_everything_as_it_was() {
 fn a_branch_round_trips_through_a_link() {
     let mut source = two_branches();
     source.switch_branch(1).expect("it exists");
-    seek(&mut source, 1_700_000);
+    seek_both(&mut source, 1_700_000);
     let (script, expected) = (source.session().plan().interventions, source.session().fingerprint());
     for played_us in [0, 2_000_000] {
         let mut lab = lab_of(plan(7));
-        seek(&mut lab, played_us);
+        seek_both(&mut lab, played_us);
         let before = lab.session().fingerprint();
         let branch = lab.graft(script.clone(), Some("sent".to_owned())).expect("the same run");
         assert_eq!(lab.session().fingerprint(), before, "the cursor stays");
         assert_eq!(lab.branches()[1].name, "sent");
         lab.compare(Some(branch)).expect("it exists");
-        seek(&mut lab, 1_700_000);
+        seek_both(&mut lab, 1_700_000);
         assert_eq!(there(&mut lab).0, expected);
         let shared = lab.session().shared(BranchId(0), BranchId(branch));
         assert_eq!(lab.divergence(0, branch).expect("both exist").map(|found| found.position), Some(shared));
@@ -349,15 +354,15 @@ fn a_branch_round_trips_through_a_link() {
 #[test]
 fn a_branch_from_a_link_shares_the_actions_common_to_both() {
     let mut source = lab_of(plan(7));
-    seek(&mut source, 600_000);
+    seek_both(&mut source, 600_000);
     source.act(Action::Crash(NodeId(2))).expect("it runs");
-    seek(&mut source, 900_000);
+    seek_both(&mut source, 900_000);
     let ours = source.session().plan();
     source.act(Action::Crash(NodeId(0))).expect("it runs");
-    seek(&mut source, 1_700_000);
+    seek_both(&mut source, 1_700_000);
     let (script, expected) = (source.session().plan().interventions, source.session().fingerprint());
     let mut lab = lab_of(ours);
-    seek(&mut lab, 1_700_000);
+    seek_both(&mut lab, 1_700_000);
     let branch = lab.graft(script, None).expect("the same run");
     let row = lab.branches().pop().expect("it is there");
     assert_eq!((row.id, row.from_us, row.interventions.len()), (branch, 900_000, 2), "they part where the second was done");
@@ -376,7 +381,7 @@ fn the_shared_prefix_of_a_fork_belongs_to_its_parent() {
     assert_eq!(owners, [BranchId(0), BranchId(0), BranchId(0), BranchId(1)]);
     let marks = lab.link(None).marks;
     lab.switch_branch(0).expect("it exists");
-    seek(&mut lab, 1_700_000);
+    seek_both(&mut lab, 1_700_000);
     let (there, here) = (lab.link(None).marks, marks);
     let shared = |marks: &netsplit::share::Marks| marks.placed().filter(|(place, _)| *place <= from).collect::<Vec<_>>();
     assert_eq!(shared(&there), shared(&here));
@@ -385,9 +390,9 @@ fn the_shared_prefix_of_a_fork_belongs_to_its_parent() {
 #[test]
 fn a_graft_in_slices_is_the_same_whatever_is_done_meanwhile() {
     let mut source = lab_of(plan(7));
-    seek(&mut source, 1_500_000);
+    seek_both(&mut source, 1_500_000);
     source.act(Action::Crash(NodeId(2))).expect("it runs");
-    seek(&mut source, 1_700_000);
+    seek_both(&mut source, 1_700_000);
     let (script, expected) = (source.session().plan().interventions, source.session().fingerprint());
     for meanwhile in [None, Some(400_000)] {
         let mut lab = lab_of(plan(7));
@@ -401,13 +406,13 @@ fn a_graft_in_slices_is_the_same_whatever_is_done_meanwhile() {
             }
             assert_eq!(lab.session().fingerprint(), before, "the cursor stays");
             if let Some(at_us) = meanwhile.filter(|_| slices == 2) {
-                seek(&mut lab, at_us);
+                seek_both(&mut lab, at_us);
                 lab.act(Action::Crash(NodeId(1))).expect("it runs");
             }
         };
         assert!(slices > 4, "{slices}");
         lab.switch_branch(branch).expect("it exists");
-        seek(&mut lab, 1_700_000);
+        seek_both(&mut lab, 1_700_000);
         assert_eq!(lab.session().fingerprint(), expected);
         assert_eq!(lab.session().plan().interventions, script);
     }
@@ -431,7 +436,7 @@ fn calls_in_any_order_are_total() {
     assert!(lab.on_other(|_| ()).is_none());
     lab.compare(Some(0)).expect("a branch with itself");
     lab.tick(16.0, &mut |_| true);
-    seek(&mut lab, 700_000);
+    seek_both(&mut lab, 700_000);
     assert_eq!(there(&mut lab).0, lab.session().fingerprint());
     lab.act_in_both(vec![Action::Request {
         client: NodeId(5),
@@ -452,7 +457,7 @@ fn calls_in_any_order_are_total() {
 fn branches_with_the_same_name_are_told_apart() {
     let mut lab = two_branches();
     lab.switch_branch(1).expect("it exists");
-    seek(&mut lab, 1_500_000);
+    seek_both(&mut lab, 1_500_000);
     let fork = lab.fork(None);
     lab.compare(Some(1)).expect("it exists");
     settle(&mut lab);

@@ -1,5 +1,6 @@
 //! A fork changes only what was changed, on the real systems: over seeds, plans, and kinds of intervention.
 
+use crate::support::cases::{all_cases, case_count};
 use netsplit::base::{EventId, NodeId, Note};
 use netsplit::scenario::{compile, library};
 use netsplit::sim::nemesis::{self, Spec};
@@ -163,7 +164,12 @@ fn future(session: &Session, from: u64) -> (Vec<Event>, Vec<Vec<Note>>) {
 /// Every event outside the intervention's causal cone is identical in id, time and content; and every kind was really done.
 #[test]
 fn an_intervention_changes_nothing_outside_its_cone() {
-    let config = ProptestConfig { cases: 900, rng_seed: SEED, failure_persistence: None, ..ProptestConfig::default() };
+    let config = ProptestConfig {
+        cases: case_count(90, 900) as u32,
+        rng_seed: SEED,
+        failure_persistence: None,
+        ..ProptestConfig::default()
+    };
     let done = std::cell::RefCell::new([0; KINDS as usize]);
     let cases = (plans(), 1_000u64..2_500_000, 0..KINDS, any::<u64>());
     let outcome = TestRunner::new(config).run(&cases, |(mut plan, at_us, kind, draw)| {
@@ -180,7 +186,7 @@ fn an_intervention_changes_nothing_outside_its_cone() {
     outcome.unwrap_or_else(|failure| panic!("{failure}"));
     let done = done.into_inner();
     println!("interventions done, by kind: {done:?}");
-    assert!(done.iter().all(|count| *count > 0), "a kind of intervention was never done: {done:?}");
+    assert!(!all_cases() || done.iter().all(|count| *count > 0), "a kind of intervention was never done: {done:?}");
 }
 
 /// False if the intervention was impossible or refused.
@@ -208,7 +214,7 @@ fn change_stays_in_its_cone(plan: &Plan, at_us: u64, kind: u8, draw: u64) -> Res
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig { cases: 600, rng_seed: SEED, failure_persistence: None, ..ProptestConfig::default() })]
+    #![proptest_config(ProptestConfig { cases: case_count(60, 600) as u32, rng_seed: SEED, failure_persistence: None, ..ProptestConfig::default() })]
 
     /// A fork without an intervention has the original's fingerprints at every later event, wherever it is made.
     #[test]

@@ -1,5 +1,6 @@
 //! Moving an action to another time, and sweeping its times. Both are compared with fresh runs of the same plans.
 
+use crate::support::cases::one_in;
 use crate::support::lab::{seek, session_of};
 use crate::support::scenarios::{built_in, plan_of};
 use netsplit::base::{NodeId, RunSide};
@@ -94,7 +95,7 @@ fn violated(session: &Session) -> BTreeSet<&'static str> {
 
 #[test]
 fn moved_runs_and_the_borders_of_a_sweep_equal_fresh_runs_in_every_system() {
-    for entry in SYSTEMS.iter().filter(|entry| entry.id != "own") {
+    for entry in one_in(3, SYSTEMS.iter().filter(|entry| entry.id != "own")) {
         let plan = Plan { interventions: Vec::new(), ..plan_of(entry.template) };
         let mut lab = played(plan, &crash_and_restart(150 * MS, 300 * MS), 400 * MS);
         let original = lab.session().plan();
@@ -140,7 +141,7 @@ fn fresh_runs_on_both_sides_of_a_border_end_as_the_sweep_says() {
         ("raft/no-up-to-date-check", "verdict leader-completeness = violated", MS),
         ("store/one-partition", "second c2.stale >= 1", 10 * MS),
     ];
-    for (id, harm, unit_us) in lessons {
+    for (id, harm, unit_us) in one_in(4, lessons) {
         let mut lab = completed(&built_in(id));
         let (plan, ids) = (lab.session().plan(), invited(&lab).ids);
         let row = sweep(&mut lab, &ids, 8, None);

@@ -1,5 +1,6 @@
 //! Interactive playback of a session: the Lab handle without its JavaScript.
 
+use crate::support::cases::one_in;
 use crate::support::lab::session_of;
 use crate::support::scenarios::built_in;
 use netsplit::base::{Level, NodeId};
@@ -634,7 +635,7 @@ fn every_view_has_a_picture_at_every_width() {
         lab.seek_time(until_us);
         finish(&mut lab);
         for view in lab.system().views {
-            for width in (1..=200).step_by(3) {
+            for width in one_in(8, (1..=200).step_by(3)) {
                 for span in [None, Some((0.0, 1.0)), Some((500_000.0, 500_020.0))] {
                     let options = ViewOptions { span, ..ViewOptions::sized(f64::from(width), 64.0) };
                     assert!(lab.scene(view, &options).is_some(), "{view} of {scenario}");

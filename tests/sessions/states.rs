@@ -3,7 +3,7 @@
 
 #![allow(deprecated, reason = "the older searches keep their results")]
 
-use crate::support::cases::case_count;
+use crate::support::cases::{all_cases, case_count};
 use netsplit::base::random::{Purpose, Sequence};
 use netsplit::base::time::MS;
 use netsplit::base::{Fingerprint, NodeId};
@@ -97,10 +97,9 @@ fn explore<S: System>(
     let mut seen = Seen { states: BTreeMap::new(), compared: 0 };
     let walks = case_count(1, WALKS);
     let result = (0..walks).try_for_each(|walk| seen.walk(start.clone(), &mut Sequence::new(walk, Purpose::Search, 0)));
+    let least = if all_cases() { 50 } else { 1 };
     let result = result.and_then(|()| match seen.compared {
-        compared if compared as u64 * WALKS < 50 * walks => {
-            Err(format!("only {} pairs of equal states were compared", seen.compared))
-        }
+        compared if compared < least => Err(format!("only {} pairs of equal states were compared", seen.compared)),
         _ => Ok(()),
     });
     (system, result.map_err(|wrong| format!("{system} {settings:?}: {wrong}")))
@@ -116,7 +115,8 @@ impl<S: System> Seen<S> {
     fn walk(&mut self, mut state: CheckedWorld<S>, draws: &mut Sequence) -> Result<(), String> {
         let mut path = Vec::new();
         self.meet(&state, &path)?;
-        for _ in 0..STEPS {
+        let steps = if all_cases() { STEPS } else { STEPS / 4 };
+        for _ in 0..steps {
             let mut choices = state.world().choices();
             draws.shuffle(&mut choices);
             let Some(any) = choices.first().copied() else { break };

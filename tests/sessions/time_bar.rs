@@ -1,5 +1,6 @@
 //! The periods and marks of the time bar.
 
+use crate::support::cases::one_in;
 use crate::support::lab::{lab_of, seek};
 use crate::support::scenarios::plan_of;
 use netsplit::base::{Fill, NodeId};
@@ -31,7 +32,7 @@ fn a_fork_inherits_only_the_past_of_leaders_and_partitions() {
 
 #[test]
 fn the_open_spans_are_the_leaders_and_holders_on_the_stage() {
-    for scenario in library::all().iter().filter(|scenario| ["raft", "lock"].contains(&&*scenario.system)) {
+    for scenario in one_in(8, library::all().iter().filter(|scenario| ["raft", "lock"].contains(&&*scenario.system))) {
         let mut lab = lab_of(plan_of(&scenario.id));
         for _ in 0..300 {
             let event = lab.step();

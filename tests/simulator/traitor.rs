@@ -1,5 +1,6 @@
 //! Traitors: each act and its refusals, and that runs with traitors rewind, fork and travel like any other.
 
+use crate::support::cases::case_count;
 use crate::support::lab::session_of;
 use netsplit::base::random::{Purpose, Sequence};
 use netsplit::base::{NodeId, RunSide};
@@ -487,8 +488,9 @@ fn random_run(seed: u64, has_two_faces: bool) -> u32 {
 
 #[test]
 fn raft_survives_random_silence_and_delay_but_not_random_second_faces() {
-    assert_eq!((0..60).find(|seed| random_run(*seed, false) > 0), None);
-    assert!((0..120).filter(|seed| random_run(*seed, true) > 0).count() >= 10);
+    assert_eq!((0..case_count(6, 60)).find(|seed| random_run(*seed, false) > 0), None);
+    let seeds = case_count(12, 120);
+    assert!((0..seeds).filter(|seed| random_run(*seed, true) > 0).count() as u64 >= seeds / 12);
 }
 
 // ---- a system's own lies

@@ -165,7 +165,7 @@ fn modules_use_only_what_they_may() {
     for file in sources(&root) {
         let module = module(&root, &file);
         // Tests may look at everything.
-        if module == "lib" || is_in(&module, "bin") || module.ends_with("::tests") {
+        if module == "lib" || is_in(&module, "bin") || module.split("::").any(|name| name == "tests") {
             continue;
         }
         assert!(layer(&module).is_some(), "{module} is in no layer");

@@ -1,6 +1,7 @@
 //! Checks the rows of real runs against `rows.d.ts`. The compiler does not check the parts of it that attributes spell out: the
 //! values of string fields, and whether such a field can be null.
 
+use crate::support::cases::{all_cases, one_in};
 use crate::support::lab::{lab_of, seek};
 use netsplit::base::NodeId;
 use netsplit::drawing::layout::ViewOptions;
@@ -144,8 +145,11 @@ fn every_row_of_an_eventful_run_fits_its_declared_type() {
     lab.set_playing(true);
     lab.set_speed(500.0);
     for mut action in [vec![Action::Heal(vec![])], interventions()].concat() {
-        for _ in 0..40 {
+        for tick in 0..40 {
             seen.check("TickResult", &lab.tick(16.0, &mut |_| false));
+            if tick > 0 && !all_cases() {
+                continue;
+            }
             seen.all("NodeRow", &lab.nodes());
             seen.all("MessageRow", &lab.messages());
             seen.all("LinkRow", &lab.links());
@@ -168,9 +172,9 @@ fn every_row_of_an_eventful_run_fits_its_declared_type() {
         seen.check("LogPart", &lab.log_part(&ViewOptions::sized(720.0, 460.0)));
     }
     let fates: Vec<_> = lab.events(0..u64::MAX).iter().filter_map(|row| lab.fate(row.item?)).collect();
-    seen.all("Fate", &fates);
+    seen.all("Fate", &Vec::from_iter(one_in(23, fates)));
     seen.all("EntryRow", &lab.log(NodeId(0), 0, u64::MAX));
-    seen.all("EventRow", &lab.events(0..u64::MAX));
+    seen.all("EventRow", &Vec::from_iter(one_in(23, lab.events(0..u64::MAX))));
     seen.check("TimeBar", &lab.time_bar());
     seen.check("Searched", &netsplit::lab::failure::SearchRow::default());
     seen.all("Mark", &lab.marks());
@@ -205,7 +209,7 @@ fn cards_and_texts_of_all_scenarios_fit_their_declared_types() {
     seen.all("ScenarioCard", &netsplit::view::rows::cards(Lang::En));
     seen.all("Shelf", &netsplit::view::rows::shelves(Lang::En));
     seen.check("Course", &netsplit::view::rows::course(Lang::En));
-    for scenario in netsplit::scenario::library::all() {
+    for scenario in one_in(15, netsplit::scenario::library::all()) {
         let info = netsplit::systems::info(&scenario.system).expect("the system exists");
         let compiled = netsplit::scenario::compile(scenario, info).expect("built-in scenarios compile");
         seen.check("ScenarioText", &netsplit::view::rows::ScenarioText::new(Lang::En, &compiled.lesson));

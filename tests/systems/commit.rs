@@ -1,6 +1,6 @@
 //! Two-phase commit: its costs, its recovery, its checks and its picture. Messages take 2 ms and writes 1 ms.
 
-use crate::support::legibility::assert_fits;
+use crate::support::legibility::{Fault, assert_fits, assert_legible_except};
 use crate::support::runs::{
     Planned, assert_unknown_after_a_gap, at, field, others, quiet, restart, rough, run, trouble, workload,
 };
@@ -246,7 +246,10 @@ fn the_picture_of_any_run_fits_every_stage() {
         for frame in 0..40 {
             for (width, height) in [(320.0, 150.0), (360.0, 250.0), (640.0, 300.0), (940.0, 480.0), (1600.0, 900.0)] {
                 let options = ViewOptions { lang: Lang::ALL[frame % 2], ..ViewOptions::sized(width, height) };
-                assert_fits(&picture(&*run, &options), &format!("seed {seed}, event {}", run.executed()));
+                let scene = picture(&*run, &options);
+                let what = format!("seed {seed}, event {}", run.executed());
+                assert_fits(&scene, &what);
+                assert_legible_except(&[Fault::Shortened, Fault::CrossesEdge], &scene, &what);
             }
             while run.now_us() < frame as u64 * 300 * MS && run.step(&mut NoTrace).is_some() {}
             (0..frame % 7).for_each(|_| _ = run.step(&mut NoTrace));

@@ -1,7 +1,7 @@
 //! The Leases view matches the run at every size and is deterministic.
 
 use crate::support::lab::{seek, session_of};
-use crate::support::legibility::assert_fits;
+use crate::support::legibility::{Fault, assert_fits, assert_legible_except};
 use crate::support::runs::{Planned, quiet};
 use crate::support::scenarios::{built_in, plan_with_steps};
 use crate::support::scenes::{assert_shows, texts};
@@ -324,6 +324,7 @@ fn everything_stays_within_every_size_and_no_texts_overlap() {
                 let options = ViewOptions { lang, ..ViewOptions::sized(width, height) };
                 let scene = lab.scene("leases", &options).expect("there is such a view");
                 assert_fits(&scene, &scenario.id);
+                assert_legible_except(&[Fault::Shortened], &scene, &scenario.id);
             }
         }
     }

@@ -5,7 +5,6 @@ use crate::support::runs::{Planned, at, others, quiet, run, verdict_of};
 use netsplit::base::NodeId;
 use netsplit::base::time::MS;
 use netsplit::contract::inspect::NodeStatus;
-use netsplit::contract::run::Run;
 use netsplit::contract::verdict::Status;
 use netsplit::sim::plan::{
     Action, ChannelPatch, ChannelRule, ClockPlan, Cluster, Cut, DiskAct, MessageAct, Plan, PlannedAction, Selector,

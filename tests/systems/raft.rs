@@ -1,6 +1,7 @@
 //! Raft's properties: a correct cluster keeps them under any faults, and a broken rule causes a violation with evidence. The
 //! same run without the broken rule passes.
 
+use crate::support::cases::case_count;
 use crate::support::lab::session_of;
 use crate::support::runs::{verdict_of, violated};
 use netsplit::base::{NodeId, Note, time::SECOND};
@@ -380,9 +381,10 @@ impl Sink for Tally {
 }
 
 #[test]
-fn everything_holds_in_an_unharmed_cluster_under_a_hundred_seeds_of_faults() {
+fn correct_rules_violate_no_property_under_random_faults() {
     let mut tally = Tally::default();
-    for seed in 0..100 {
+    let seeds = case_count(10, 100);
+    for seed in 0..seeds {
         let mut run = CheckedWorld::<Raft>::open(&harmed(seed, &[])).unwrap();
         while run.next_due_us().is_some_and(|due| due <= 16 * SECOND) {
             run.step_with(&mut tally);
@@ -390,7 +392,7 @@ fn everything_holds_in_an_unharmed_cluster_under_a_hundred_seeds_of_faults() {
         assert_eq!(violated(&run), [""; 0], "seed {seed}: {:?}", run.verdicts());
         all_hold(&run);
     }
-    assert!(tally.elections > 300 && tally.restarts > 300, "{} elections, {} restarts", tally.elections, tally.restarts);
+    assert!(tally.elections.min(tally.restarts) as u64 > 3 * seeds, "{} elections, {} restarts", tally.elections, tally.restarts);
 }
 
 #[test]

@@ -1,6 +1,6 @@
 //! Locks on a replicated log: the correct rules violate no property under faults, and clients get the lock in turn.
 
-use crate::support::cases::case_count;
+use crate::support::cases::{case_count, one_in};
 use crate::support::runs::{self, Planned, at, drifting, field, others, rough, run, trouble, workload};
 use netsplit::base::NodeId;
 use netsplit::base::time::{MS, SECOND};
@@ -43,21 +43,22 @@ const RUNS: [&[(&str, i64)]; 5] = [
 
 #[test]
 fn without_a_mutant_no_property_is_violated() {
-    for settings in RUNS {
+    for settings in one_in(4, RUNS) {
         let mut granted = 0;
-        for seed in 0..4 {
+        let seeds = case_count(1, 4);
+        for seed in 0..seeds {
             let run = run(&busy(settings, seed), 40 * SECOND);
             assert_eq!(others(&*run, Status::Holds), Vec::<String>::new(), "{settings:?}, seed {seed}");
             granted += run.operations_with("ok");
         }
-        assert!(granted > 150, "{settings:?}: {granted}");
+        assert!(granted as u64 > 150 * seeds / 4, "{settings:?}: {granted}");
     }
 }
 
 /// Crashes, pauses, partitions, delays and wall clock jumps violate no property while drift stays within the allowance.
 #[test]
 fn crashes_pauses_partitions_and_jumps_violate_no_property() {
-    for settings in RUNS {
+    for settings in one_in(4, RUNS) {
         for seed in 0..case_count(1, 6) {
             let mut plan = busy(settings, seed);
             plan.faults = trouble(&plan, 25 * SECOND);

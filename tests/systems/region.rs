@@ -1,5 +1,6 @@
 //! Data in many regions: what each mode promises and costs, what a failover loses, and which plans are refused.
 
+use crate::support::cases::one_in;
 use crate::support::runs::{at, field, others, restart, run, trouble};
 use netsplit::base::NodeId;
 use netsplit::base::random::{Purpose, Sequence};
@@ -179,7 +180,7 @@ fn a_fast_clock_wins_as_often_as_theory_says() {
         (1_000, 29.4, 1.9, 4.7),
         (5_000, 49.6, 0.0, 4.7),
     ];
-    for (skew_ms, never_readable, by_wall_clock, by_others) in table {
+    for (skew_ms, never_readable, by_wall_clock, by_others) in one_in(3, table) {
         for (conflicts, mutants, expected) in [
             ("wall_clock", &[][..], [never_readable, by_wall_clock]),
             ("wall_clock", &["local_write_wins"], [0.0, by_others]),
@@ -530,7 +531,7 @@ fn a_session_token_makes_another_region_wait_for_the_own_write() {
 
 #[test]
 fn every_mode_settles_after_random_faults() {
-    for seed in 0..24 {
+    for seed in one_in(7, 0..24) {
         let (mode, conflicts) = (MODES[seed % 4], ["siblings", "wall_clock", "hybrid_clock", "crdt"][seed / 4 % 4]);
         let mut plan = Plan {
             seed: seed as u64,

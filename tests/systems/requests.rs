@@ -1,7 +1,7 @@
 //! The requests view and the goodput plot match the run at every size.
 
 use crate::support::lab::{seek, session_of};
-use crate::support::legibility::assert_fits;
+use crate::support::legibility::{Fault, assert_fits, assert_legible_except};
 use netsplit::base::time::{MS, SECOND};
 use netsplit::drawing::layout::ViewOptions;
 use netsplit::drawing::scene::Scene;
@@ -52,7 +52,9 @@ fn everything_stays_within_every_size_in_every_language() {
             for (width, height) in [(360.0, 300.0), (360.0, 640.0), (1200.0, 700.0)] {
                 for view in ["requests", "plot"] {
                     let scene = lab.scene(view, &ViewOptions::sized(width, height)).expect("there is such a view");
-                    assert_fits(&scene, &format!("{id}, {view}"));
+                    let what = format!("{id}, {view}");
+                    assert_fits(&scene, &what);
+                    assert_legible_except(&[Fault::CrossesEdge], &scene, &what);
                 }
             }
         }

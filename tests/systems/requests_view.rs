@@ -1,7 +1,7 @@
 //! The Requests view tells what happened in the run, for a few calls and for many.
 
 use crate::support::lab::{seek, session_of};
-use crate::support::legibility::assert_fits;
+use crate::support::legibility::{Fault, assert_fits, assert_legible_except};
 use crate::support::scenarios::{from_toml, plan_with_steps};
 use crate::support::scenes::{assert_shows, label_of, texts};
 use netsplit::base::time::{MS, SECOND};
@@ -138,7 +138,9 @@ fn in_every_scenario_texts_stay_apart_and_all_shapes_stay_on_the_stage() {
             for (width, height) in [(360.0, 280.0), (700.0, 400.0), (1100.0, 600.0)] {
                 let options = ViewOptions { lang, ..ViewOptions::sized(width, height) };
                 let scene = lab.scene("requests", &options).expect("there is such a view");
-                assert_fits(&scene, &format!("{} at {at_us} us", scenario.id));
+                let what = format!("{} at {at_us} us", scenario.id);
+                assert_fits(&scene, &what);
+                assert_legible_except(&[Fault::Shortened, Fault::CrossesEdge], &scene, &what);
             }
         }
     }

@@ -112,12 +112,13 @@ fn not_holding(run: &dyn Run) -> Vec<String> {
 fn without_a_mutant_no_property_is_violated() {
     for settings in RUNS {
         let mut done = 0;
-        for seed in 0..8 {
+        let seeds = case_count(1, 8);
+        for seed in 0..seeds {
             let run = run(&busy(settings, seed), 40 * SECOND);
             assert_eq!(not_holding(&*run), Vec::<String>::new(), "{settings:?}, seed {seed}");
             done += run.operations_with("ok");
         }
-        assert!(done > 1_500, "{settings:?}: {done}");
+        assert!(done as u64 > 1_500 * seeds / 8, "{settings:?}: {done}");
     }
 }
 

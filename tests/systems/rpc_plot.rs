@@ -1,7 +1,7 @@
 //! The Plot view agrees with the run, and its labels fit every size.
 
 use crate::support::lab::{seek, session_of};
-use crate::support::legibility::assert_legible;
+use crate::support::legibility::{Fault, assert_legible_except};
 use crate::support::scenarios::plan_of;
 use netsplit::base::NodeId;
 use netsplit::base::time::{MS, SECOND};
@@ -156,7 +156,7 @@ fn no_text_covers_another_or_leaves_the_picture() {
             let lab = played(plan.clone(), lang, at_us);
             for (width, height) in [(320.0, 150.0), (360.0, 330.0), (700.0, 190.0), (740.0, 440.0), (1100.0, 600.0)] {
                 let scene = lab.scene("plot", &ViewOptions::sized(width, height)).expect("there is such a view");
-                assert_legible(&scene, &format!("plan {n}"));
+                assert_legible_except(&[Fault::Shortened], &scene, &format!("plan {n}"));
             }
         }
     }

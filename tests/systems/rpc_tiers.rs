@@ -1,5 +1,6 @@
 //! Middle tiers forward deadlines, ids and rejections so that a chain behaves like one server. Also covers rejected hedges.
 
+use crate::support::cases::case_count;
 use crate::support::runs::{self, Planned, at, field, others, rough, run, trouble, workload};
 use netsplit::base::NodeId;
 use netsplit::base::time::{MS, SECOND};
@@ -183,7 +184,7 @@ fn callers_of_every_kind_are_served_through_tiers() {
         &[("timeout_us", 200_000), ("queue", 1), ("queue_capacity", 2), ("work_us", 30_000), ("tier_margin_us", 0)],
     ];
     for settings in kinds {
-        for seed in 0..8 {
+        for seed in 0..case_count(1, 8) {
             let mut plan = quiet(3, &[settings, &[("work", 2), ("max_receives", 3)]].concat(), &[]);
             (plan.seed, plan.cluster.clients, plan.network.default) = (seed, 4, rough(50_000));
             let mix = [("charge", 12), ("read", 6), ("poison", 2), ("faulty", 1)];

@@ -1,5 +1,6 @@
 //! The AP store: convergence and session guarantees under random faults, and each mechanism alone.
 
+use crate::support::cases::{all_cases, case_count, one_in};
 use crate::support::runs::{Planned, assert_unknown_after_a_gap, at, field, others, quiet, rough, run, trouble, workload};
 use netsplit::base::NodeId;
 use netsplit::base::random::{Purpose, Sequence};
@@ -77,25 +78,27 @@ fn roaming(seed: u64, sessions: bool) -> Plan {
 #[test]
 fn every_conflict_rule_converges_after_random_faults() {
     let mut conflicts = [0; 4];
-    for seed in 0..192 {
+    for seed in one_in(9, 0..192) {
         let run = run(&stormy(seed, seed % 7 == 0, if seed < 96 { Op::VERBS } else { &Op::VERBS[..4] }), 14 * SECOND);
         assert_eq!(others(&*run, Status::Holds), Vec::<String>::new(), "seed {seed}");
         conflicts[seed as usize % 4] += run.tally().anomalies.expect("stores count them").conflicts;
     }
-    assert!(conflicts.iter().all(|count| *count > 50), "{conflicts:?}");
+    let least = if all_cases() { 50 } else { 0 };
+    assert!(conflicts.iter().all(|count| *count > least), "{conflicts:?}");
 }
 
 #[test]
 fn the_judge_finds_session_anomalies_only_without_the_guarantees() {
     let violated = |run: &dyn Run| GUARANTEES.map(|model| run.consistency().expect("judged").status(model) == Status::Violated);
     let mut without = Vec::new();
-    for seed in 0..64 {
+    for seed in 0..case_count(8, 64) {
         let [off, on] = [false, true].map(|sessions| run(&roaming(seed, sessions), 6 * SECOND));
         assert_eq!((violated(&*on), on.fallen()), ([false; 4], 0), "seed {seed}");
         without.push(violated(&*off));
     }
     let counts = [0, 1, 2, 3].map(|model| without.iter().filter(|violated| violated[model]).count());
-    assert!(!counts.contains(&0), "{counts:?}");
+    assert_ne!(counts, [0; 4]);
+    assert!(!all_cases() || !counts.contains(&0), "{counts:?}");
 }
 
 #[test]

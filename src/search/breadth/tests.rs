@@ -130,7 +130,7 @@ fn random_case(seed: u64) -> (Graph, u32, u64) {
 #[test]
 fn any_schedule_gives_the_result_of_a_naive_search() {
     let mut ends = Vec::new();
-    for (graph, depth_max, states_max) in (0..300).map(random_case) {
+    for (graph, depth_max, states_max) in (0..crate::sample_or_all(60, 300)).map(random_case) {
         let mut frontier = Frontier::new(&graph, depth_max, states_max);
         search_shuffled(graph, &mut frontier);
         let (shuffled, mut expected) = (summary(&frontier), naive(graph, depth_max, states_max));
@@ -148,7 +148,10 @@ fn any_schedule_gives_the_result_of_a_naive_search() {
         ends.push(expected.end);
     }
     for end in [End::Found, End::Exhausted, End::Depth, End::Memory] {
-        assert!(ends.iter().filter(|&&other| other == end).count() >= 20, "too few cases end with {end:?}");
+        assert!(
+            ends.iter().filter(|&&other| other == end).count() >= crate::sample_or_all(1, 20),
+            "too few cases end with {end:?}"
+        );
     }
 }
 

@@ -46,14 +46,16 @@ fn any_slicing_gives_the_same_result() {
 }
 
 #[test]
-fn it_finds_rules_that_need_a_setting_a_clock_an_empty_disk_or_a_traitor() {
-    for (system, servers, mutant, property) in [
+fn the_search_finds_rules_that_need_a_setting_a_clock_an_empty_disk_or_a_traitor() {
+    let cases = [
         ("raft", 3, "even_majority", "election-safety"),
         ("clock", 3, "no_commit_wait", "external-consistency"),
         ("store", 3, "rejoins_empty", "write-on-majority"),
         ("rpc", 1, "fixed_window", "effect-once"),
         ("pbft", 4, "first_reply", "true-replies"),
-    ] {
+    ]
+    .into_iter();
+    for (system, servers, mutant, property) in cases.step_by(crate::sample_or_all(5, 1)) {
         let finding = find(&origin(&bare(system, servers, mutant), 0, &violation(property)), true);
         assert_eq!(finding.property.as_deref(), Some(property));
         assert!(is_promised(&finding.plan, property), "{mutant}");
@@ -94,7 +96,8 @@ fn a_search_from_the_cursor_only_adds_interventions() {
 
 #[test]
 fn correct_cores_survive_a_campaign() {
-    for info in systems::systems().into_iter().filter(|info| !systems::runs_programs(info.id)) {
+    let cases = systems::systems().into_iter().filter(|info| !systems::runs_programs(info.id));
+    for info in cases.step_by(crate::sample_or_all(12, 1)) {
         let plan = library::empty_cluster(info.id).expect("a system");
         let ended = campaign(&origin(&plan, 0, &Goal::AnyViolation), true, 1);
         assert_eq!(ended.finding, None, "{}", info.id);

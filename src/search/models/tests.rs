@@ -54,7 +54,8 @@ impl<M: Model> Model for Broken<M> {
 #[test]
 fn two_phase_commit_has_the_known_counts() {
     // TLC publishes the first row, and stateright the 8,832. "Generated" includes the start.
-    for (size, states, generated, depth) in [(3, 288, 1_146, 11), (5, 8_832, 58_146, 17), (7, 296_448, 2_744_706, 23)] {
+    let cases = [(3, 288, 1_146, 11), (5, 8_832, 58_146, 17), (7, 296_448, 2_744_706, 23)].into_iter();
+    for (size, states, generated, depth) in cases.take(crate::sample_or_all(2, 3)) {
         let frontier = search(TwoPhaseCommit::new(size, false).unwrap());
         assert_eq!(frontier.end(), Some(End::Exhausted));
         assert_eq!((frontier.states(), frontier.steps() + 1, frontier.complete_depth()), (states, generated, depth));

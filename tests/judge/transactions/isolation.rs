@@ -3,6 +3,7 @@
 use super::database::{Workload, generate};
 use super::{long, steps};
 use crate::judge::generator::Random;
+use crate::support::cases::{all_cases, case_count};
 use netsplit::judge::{Budget, Call, History, Isolation, Judgment, Labels, Model, Operation, Outcome, Value, judge};
 use netsplit::view::history::{Judged, Report};
 use netsplit::words::Lang;
@@ -120,7 +121,8 @@ fn weak_levels_agree_with_brute_force() {
     let mut sentences = BTreeSet::new();
     for (level, lists) in ["read-uncommitted", "read-committed"].into_iter().flat_map(|level| [(level, false), (level, true)]) {
         let mut passed = 0;
-        for seed in 0..3_000 {
+        let seeds = case_count(300, 3_000);
+        for seed in 0..seeds {
             let history = interleaved(seed, lists);
             let transactions = history.operations.iter().map(|each| (each.outcome, steps(each))).collect();
             let passes = Search { transactions, committed: level == "read-committed" }.explains(&[]);
@@ -130,12 +132,14 @@ fn weak_levels_agree_with_brute_force() {
                 passes || matches!(judge(&history, Model::Linearizable, Budget::default()), Judgment::Violated(_)),
                 "{level}, {seed}"
             );
-            passed += u32::from(passes);
+            passed += u64::from(passes);
             sentences.insert(found.sentence.replace(char::is_numeric, ""));
         }
-        assert!((300..2_700).contains(&passed), "{level}: {passed}");
+        assert!((seeds / 10..seeds * 9 / 10).contains(&passed), "{level}: {passed}");
     }
-    assert_eq!(sentences.len(), 11, "two passes and nine anomalies: {sentences:#?}");
+    if all_cases() {
+        assert_eq!(sentences.len(), 11, "two passes and nine anomalies: {sentences:#?}");
+    }
 }
 
 #[test]

@@ -4,6 +4,7 @@ mod database;
 mod isolation;
 
 use crate::judge::generator::Random;
+use crate::support::cases::case_count;
 use database::{FAULTS, Fault, Shape, Workload, generate};
 use netsplit::judge::{Budget, Call, History, Judgment, Model, ModelStatus, Monitor, Operation, Outcome, Reason, Value, judge};
 use std::collections::BTreeMap;
@@ -119,7 +120,8 @@ fn small(seed: u64) -> History {
 #[test]
 fn small_histories_agree_with_brute_force() {
     let (mut passed, mut violated) = (0, 0);
-    for seed in 0..12_000 {
+    let seeds = case_count(1_200, 12_000);
+    for seed in 0..seeds {
         let history = small(seed);
         match judge(&history, Model::Linearizable, Budget::default()) {
             Judgment::Passes { order } => {
@@ -146,7 +148,7 @@ fn small_histories_agree_with_brute_force() {
             Judgment::Unknown(reason) => panic!("seed {seed}: {reason:?}"),
         }
     }
-    assert!(passed > 3_000 && violated > 2_000, "{passed} passed, {violated} violated");
+    assert!(passed > seeds / 4 && violated > seeds / 6, "{passed} passed, {violated} violated");
 }
 
 fn long(workload: Workload, transactions: usize, clients: usize, unknown_percent: usize) -> Shape {

@@ -247,5 +247,6 @@ fn the_run_of_each_scenario_is_retraced_or_a_gap_is_named() {
     }
     println!("{all} runs: {retraced} retraced, {without_gaps} without gaps, {violations} of those violate; {named:?}");
     // Naming a gap for every plan would pass the checks above.
-    assert!(2 * retraced > all && 5 * without_gaps > all && violations >= crate::sample_or_all(1, 10));
+    let covers_the_course = 2 * retraced > all && 5 * without_gaps > all && violations >= 10;
+    assert!(crate::sample_or_all(violations > 0, covers_the_course));
 }

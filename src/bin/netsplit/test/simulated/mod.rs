@@ -69,7 +69,8 @@ fn test(flags: &str, seed: u64, design: Design) -> Driver {
 #[track_caller]
 fn separates(flags: &str, right: &[Design], wrong: &[(Design, &str)]) {
     let seeds: usize = if std::env::var_os("NETSPLIT_ALL_CASES").is_some() { 10 } else { 1 };
-    let checks = |design| (1..=seeds as u64).map(move |seed| Summary::of(test(flags, seed, design).run()).unwrap().checks.remove(0));
+    let checks =
+        |design| (1..=seeds as u64).map(move |seed| Summary::of(test(flags, seed, design).run()).unwrap().checks.remove(0));
     for &design in right {
         checks(design).for_each(|check| assert_eq!(check.status, Status::Holds, "{design:?} with {flags}: {check:?}"));
     }
