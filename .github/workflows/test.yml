@@ -21,8 +21,6 @@ jobs:
       options: --init --shm-size 2g
     timeout-minutes: 150
     env:
-      # The slow tests need the published wasm, so the quick ones use it too.
-      NETSPLIT_PROFILE: page
       NETSPLIT_TOOLS: /opt/netsplit
     steps:
       - uses: actions/checkout@v6
@@ -34,9 +32,7 @@ jobs:
           path: /opt/netsplit
           key: debian-tools-${{ hashFiles('scripts/env', 'Cargo.lock') }}
       # The container runs as root, and Firefox refuses to start in GitHub's home folder, which belongs to another user.
-      - run: HOME=/root make test
-      - run: HOME=/root make lint
-      - run: HOME=/root make test-slow
+      - run: HOME=/root .ci/run
 
   # The command has code for each operating system, which must compile before a release needs it.
   check:
