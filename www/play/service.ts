@@ -55,7 +55,8 @@ class ServiceCard extends Part {
 }
 
 /** A key for the states. Whether a working service is in use is no news. */
-const outagesOf = (services: Service[]) => services.map(({ state }) => (state === "partial" || state === "down" ? state : "up")).join();
+const outagesOf = (services: Service[]) =>
+  services.map(({ state }) => (state === "partial" || state === "down" ? state : "up")).join();
 
 const emptyCard = () =>
   h("div", { class: "service" }, h("p", { class: "service-headline" }), h("p", { class: "service-reason" }));
