@@ -86,8 +86,8 @@ fn without_steady_traffic_a_message_shows_its_write() {
     let put = Operation { verb: "put".into(), key: "x".into(), args: vec![7], target: Some(NodeId(0)) };
     run.act(Action::Request { client: NodeId(3), operation: put }).expect("the client is idle");
     seek(&mut run, 280_000);
-    // One is in the leader's log, and two are on their way.
-    assert_eq!(texts(&cluster(&run, &ViewOptions::sized(1026.0, 434.0))).into_iter().filter(|text| *text == "x = 7").count(), 3);
+    // One is beside its client, one is in the leader's log, and two are on their way.
+    assert_eq!(texts(&cluster(&run, &ViewOptions::sized(1026.0, 434.0))).into_iter().filter(|text| *text == "x = 7").count(), 4);
 }
 
 #[test]
