@@ -5,6 +5,7 @@
 mod golden;
 mod legibility;
 mod lessons;
+mod playground;
 mod scenario_files;
 mod sessions;
 mod support;

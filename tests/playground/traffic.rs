@@ -195,21 +195,13 @@ fn a_common_switch_is_0_or_1() {
 }
 
 #[test]
-fn written_values_count_the_requests_even_if_a_client_falls_behind() {
-    for system in ["raft", "lock", "store", "region", "commit", "paxos", "pbft"] {
-        let mut lab = playground(system);
-        let client = lab.session().run().cluster().client(0);
-        for action in [Action::Pause(client), Action::Resume(client)] {
-            watch(&mut lab, 20);
-            lab.act(action).expect(system);
-        }
-        watch(&mut lab, 40);
-        let operations = lab.session().run().operations(usize::MAX);
-        assert!(operations.len() > 3, "{system}");
-        for (number, OperationView { request, .. }) in (1..).zip(operations) {
-            assert!(request == "get x" || request.ends_with(&format!(" {number}")), "{system}, {number}: {request}");
-        }
-    }
+fn a_clients_values_do_not_depend_on_another_client() {
+    let mut lab = playground("raft");
+    let cluster = lab.session().run().cluster();
+    lab.act(Action::Pause(cluster.client(0))).expect("the client is running");
+    watch(&mut lab, 40);
+    let writes: Vec<_> = requests(&lab, cluster.client(1)).into_iter().map(|write| write.request).collect();
+    assert_eq!(writes[..4], ["put x 2", "put x 4", "put x 6", "put x 8"]);
 }
 
 #[test]

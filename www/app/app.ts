@@ -155,6 +155,7 @@ export class App {
     this.lab.setLanguage(code);
     this.run.scenario = toldOf(this.lab);
     this.run.system = this.lab.system();
+    this.run.playground = this.lab.playground();
     this.run.readProgram();
     this.runs.translate();
     this.runs.title();

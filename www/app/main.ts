@@ -4,7 +4,7 @@
  * 1. `index.html` contains the styles, the question, the steps and the opening picture, which the lab drew into `www/opening/`.
  * 2. These modules load. From then on the catalog opens, and a pressed button acts as soon as the lab is ready.
  * 3. The wasm module of the address (`modules.ts`) compiles while it downloads, and opens the run. `download.ts` reports stalls.
- * 4. A second later the dialogs, tabs, diagrams and flags (`on-demand.ts`) and the full module follow. An embed waits until it needs them.
+ * 4. A second later the dialogs, tabs, diagrams, flags and playground (`on-demand.ts`) and the full module follow. An embed waits until it needs them.
  * 5. The service worker installs.
  *
  * After that the page loads only languages, the editor with its engine and, after a trap, a fresh instance. So an open tab survives a
@@ -14,6 +14,7 @@
 // First, because every other element asks the root for the App.
 import "./root.ts";
 import { followProgram } from "../code/load.ts";
+import { followPlayground } from "../play/load.ts";
 import { listenToDrops } from "../share/drops.ts";
 import { offerSecondView } from "../stage/second-view.ts";
 import { prepareLongRuns } from "../time/zoom.ts";
@@ -23,7 +24,7 @@ import { silenceStopped } from "./core.ts";
 import { pressEarly } from "./early.ts";
 import { listenToKeys } from "./keys.ts";
 import { followWorker, keepOffline, onNewWorker } from "./offline.ts";
-import { loadFlags, loadParts } from "./on-demand.ts";
+import { loadFlags, loadParts, loadPlayground } from "./on-demand.ts";
 import { followPointer } from "./pointing.ts";
 import { LabRoot } from "./root.ts";
 import { followRun } from "./run-address.ts";
@@ -57,6 +58,7 @@ if (root instanceof LabRoot) {
   pressEarly(root.app);
   followRun(root.app);
   followProgram(root);
+  followPlayground(root);
   offerSecondView(root.app);
   prepareLongRuns(root.app);
   preparePrint(root.app);
@@ -67,7 +69,7 @@ if (root instanceof LabRoot) {
 async function loadRest({ wasm }: App) {
   await new Promise((done) => setTimeout(done, HEAD_START_MS));
   // A failure is reported when the reader needs the file.
-  await Promise.allSettled([loadParts(), loadFlags()]);
+  await Promise.allSettled([loadParts(), loadFlags(), loadPlayground()]);
   if (!wasm.core) return;
   addEventListener("online", () => wasm.download.hasFailed && wasm.download.retry());
   // Without the full module, the lesson's own is still worth storing.

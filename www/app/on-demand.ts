@@ -32,6 +32,13 @@ export const loadFlags = () =>
     () => false,
   );
 
+/** Loads the playground's card, board and setup. Returns whether they are there. */
+export const loadPlayground = () =>
+  tracked(Promise.all([import("../play/playground.ts"), loadStyles("styles/play.css")])).then(
+    () => true,
+    () => false,
+  );
+
 const reportFailure = () => openDialog(t("Loading the lab"), () => [notLoaded()]);
 
 /** The notice of a failed import. A browser remembers the failure, so only a reload can try again. */

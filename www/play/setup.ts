@@ -1,6 +1,7 @@
 /** `<netsplit-setup>`: the playground's size, traffic and main settings. A change starts a clean run. */
 
 import { html, render } from "lit-html";
+import { keyed } from "lit-html/directives/keyed.js";
 import { live } from "lit-html/directives/live.js";
 import { changePlayground } from "../app/run-again.ts";
 import type { SetupControl } from "../netsplit.js";
@@ -20,7 +21,8 @@ class Setup extends Part {
     const { playground, limits } = this.app.run;
     const controls = playground?.controls ?? [];
     this.hidden = !limits.isFree || controls.length === 0;
-    const rows = controls.map((control) => this.#row(control));
+    // A checked radio button that is reused under another name would uncheck the right one.
+    const rows = controls.map((control) => keyed(control.id, this.#row(control)));
     render(html`<h3>${t("Changes here start a new run")}</h3>${rows}`, this);
   }
 

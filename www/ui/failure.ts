@@ -25,7 +25,8 @@ class FailureScreen extends Part {
     if (failure === null) lab?.removeAttribute("data-failed");
     else lab?.setAttribute("data-failed", failure.loading ? "loading" : "stopped");
     // Disable the regions behind the error, but keep them visible.
-    const behind = "netsplit-story, netsplit-code, netsplit-time, netsplit-panel, main > :not(netsplit-failure)";
+    const behind =
+      "netsplit-story, netsplit-playground, netsplit-code, netsplit-time, netsplit-panel, main > :not(netsplit-failure)";
     for (const region of lab?.querySelectorAll(behind) ?? []) {
       region.toggleAttribute("inert", failure !== null);
     }

@@ -6,7 +6,7 @@ use crate::base::{Encode, EventId, NodeId, Place};
 use crate::node::{Core, Effect, Input, Message, TimerName};
 use crate::sim::disk::{Disk, Pending};
 use crate::sim::kernel::{self, Envelope, EventPlace, Item, Process};
-use crate::sim::plan::{Generator, Refusal};
+use crate::sim::plan::Refusal;
 use crate::sim::trace::{Event, EventKind, Loss, Sink};
 use crate::sim::traitor::{Behavior, Face};
 
@@ -178,24 +178,6 @@ impl<D: Deployment> World<D> {
             return self.missed(item, sink);
         };
         self.invoke(client, request, item, EventId::NONE, sink)
-    }
-
-    /// A generated request, for a system that uses `client` and `n` only to number its values. A playground numbers them as if the
-    /// clients took strict turns, so that a later request has a greater value.
-    pub(crate) fn generate_rising(
-        &self,
-        generator: &Generator,
-        client: NodeId,
-        n: u32,
-        draws: &mut Sequence,
-    ) -> <D::Node as Core>::Request {
-        if !self.plan.is_playground() {
-            return self.deployment.generate(generator, client, n, draws);
-        }
-        let earlier = self.history.operations().len();
-        let clients = usize::from(self.plan.cluster.clients);
-        let in_turn = self.plan.cluster.client((earlier % clients) as u16);
-        self.deployment.generate(generator, in_turn, (earlier / clients) as u32, draws)
     }
 
     fn schedule_first_operation(&mut self, client: NodeId) {

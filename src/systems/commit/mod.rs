@@ -101,16 +101,6 @@ impl Deployment for TwoPhaseCommit {
         requests::generate(&self.config, self.values, generator, client, n, draws)
     }
 
-    fn take_turn(
-        world: &World<Self>,
-        generator: &Generator,
-        client: NodeId,
-        n: u32,
-        draws: &mut Sequence,
-    ) -> Option<(NodeId, Request)> {
-        Some((client, world.generate_rising(generator, client, n, draws)))
-    }
-
     fn parse(&self, operation: &Operation) -> Result<Request, String> {
         requests::parse(&self.config, operation)
     }

@@ -128,16 +128,6 @@ impl Deployment for Locks {
         Request { ask, key, owner: 1, mode: mode(verb.unwrap_or("")) }
     }
 
-    fn take_turn(
-        world: &World<Self>,
-        generator: &Generator,
-        client: NodeId,
-        n: u32,
-        draws: &mut Sequence,
-    ) -> Option<(NodeId, Request)> {
-        Some((client, world.generate_rising(generator, client, n, draws)))
-    }
-
     fn parse(&self, operation: &Operation) -> Result<Request, String> {
         let (verb, args) = (operation.verb.as_str(), &operation.args);
         let key = keys::number(&operation.key, "key")?;

@@ -106,19 +106,6 @@ impl Deployment for Paxos {
         requests::generate(&self.config, generator, client, n, draws)
     }
 
-    fn take_turn(
-        world: &World<Self>,
-        generator: &Generator,
-        client: NodeId,
-        n: u32,
-        draws: &mut Sequence,
-    ) -> Option<(NodeId, Request)> {
-        if world.deployment().config.is_single() {
-            return Some((client, world.deployment().generate(generator, client, n, draws)));
-        }
-        Some((client, world.generate_rising(generator, client, n, draws)))
-    }
-
     fn parse(&self, operation: &Operation) -> Result<Request, String> {
         requests::parse(&self.config, operation)
     }

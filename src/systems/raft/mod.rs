@@ -124,16 +124,6 @@ impl Deployment for Raft {
         Request::new(requests::generate(self.cluster, generator, client, n, draws))
     }
 
-    fn take_turn(
-        world: &World<Self>,
-        generator: &Generator,
-        client: NodeId,
-        n: u32,
-        draws: &mut Sequence,
-    ) -> Option<(NodeId, Request)> {
-        Some((client, world.generate_rising(generator, client, n, draws)))
-    }
-
     fn parse(&self, operation: &Operation) -> Result<Request, String> {
         Ok(Request::with_target(requests::parse(self.cluster, operation)?, operation.target))
     }
