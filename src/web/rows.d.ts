@@ -149,6 +149,16 @@ export type Action = {
   };
 } | "stop-drawing";
 
+/** A fault at the cursor. */
+export interface ActiveFault {
+  /** The sentence about it. */
+  text: string;
+  /** Whether the switches and sliders already show it. */
+  has_control: boolean;
+  /** Ends it. */
+  repair: Press;
+}
+
 /** A kind of request that clients accept. */
 export interface Ask {
   /** The operation, such as `put`. */
@@ -411,18 +421,6 @@ export interface Course {
   tracks: Array<Track>;
   /** The systems' playgrounds, the featured ones first. */
   playgrounds: Array<PlaygroundEntry>;
-}
-
-/** A playground in a list. */
-export interface PlaygroundEntry {
-  /** The id of its scenario. */
-  id: string;
-  /** The id of its system. */
-  system: string;
-  /** Its name among the other playgrounds. */
-  name: string;
-  /** Whether a short list shows it. */
-  featured: boolean;
 }
 
 /** The cursor's position. */
@@ -746,12 +744,64 @@ export interface Fate {
   event: EventRow;
 }
 
+/** The faults at the cursor, and the controls that start and end them. */
+export interface FaultBoard {
+  /** The switches. */
+  rows: Array<FaultSwitchRow>;
+  /** Whether each row is a node. Otherwise each row is a kind of fault. */
+  by_node: boolean;
+  /** Whether the cluster is so large that only one node has switches. */
+  is_partial: boolean;
+  /** The delay and the loss of all links, where they matter. */
+  sliders: Array<FaultSlider>;
+  /** The first 20 active faults. */
+  faults: Array<ActiveFault>;
+  /** The number of further active faults. */
+  unlisted: number;
+}
+
 /** An active fault. */
 export interface FaultRow {
   /** A sentence that describes the fault. */
   spoken: string;
   /** True if healing all links ends the fault. */
   cut: boolean;
+}
+
+/** A quantity of all links. */
+export interface FaultSlider {
+  /** Its name: `Delay`. */
+  label: string;
+  /** Its values in ascending order, including the present one. */
+  stops: Array<SliderStop>;
+  /** The index of the present value. */
+  chosen: number;
+}
+
+/** One fault of one node. */
+export interface FaultSwitch {
+  /** `down`, `paused`, `cut-off`, `skewed`, or a name that the system gives. */
+  kind: string;
+  /** The node that has the fault. */
+  node: NodeId;
+  /** Its name within the row: `S1` or `Down`. */
+  label: string;
+  /** Its whole name: `S1: Down`. */
+  spoken: string;
+  /** Whether the fault is active. */
+  on: boolean;
+  /** The action that turns it on, as scenario files name it. */
+  needs: string;
+  /** Flips it. */
+  press: Press;
+}
+
+/** The switches of one node, or of one kind of fault. */
+export interface FaultSwitchRow {
+  /** The row's heading. */
+  name: string;
+  /** The switches, in display order. */
+  switches: Array<FaultSwitch>;
 }
 
 /** A setting with named values that the system offers beside the run's name. */
@@ -1321,6 +1371,20 @@ export interface OperationRow {
   response: string | null;
 }
 
+/** A period in which the service is `partial` or `down`. */
+export interface Outage {
+  /** Virtual time of the start. */
+  from_us: Microseconds;
+  /** Virtual time of the end; null if the outage lasts at the end of the branch. */
+  to_us: Microseconds | null;
+  /** The state throughout the period. */
+  state: ServiceState;
+  /** Whether the system has users. */
+  harm: boolean;
+  /** Alternative labels with the outage's length, longest first. */
+  labels: Array<string>;
+}
+
 /** A second run of another system that the page can offer. */
 export interface Partner {
   /** The heading that the run would have, such as `Multi-Paxos`. */
@@ -1495,21 +1559,36 @@ export interface Plan {
 
 /** A playground's texts, and the controls that start a new run. */
 export interface Playground {
+  /** The system's id. */
   system: string;
+  /** The heading. */
   title: string;
+  /** A description that is true under all settings. */
   about: string;
+  /** The things to try under the present settings. The names of controls stand in quotation marks. */
   suggestions: Array<string>;
+  /** Size, traffic and settings. */
   controls: Array<SetupControl>;
 }
 
-/** A control that starts a new run. */
-export interface SetupControl {
+/** A playground in a list. */
+export interface PlaygroundEntry {
+  /** The id of its scenario. */
   id: string;
-  label: string;
-  kind: 'stepper' | 'choice' | 'slider';
-  options: Array<string>;
-  chosen: number | null;
-  value: string;
+  /** The id of its system. */
+  system: string;
+  /** Its name among the other playgrounds. */
+  name: string;
+  /** Whether a short list shows it. */
+  featured: boolean;
+}
+
+/** What one press of a control does. */
+export interface Press {
+  /** The actions for `actAll`; empty if the control cannot be used at the cursor. */
+  actions: Array<Action>;
+  /** What the actions do, or why there are none. It is empty if the last action's own sentence says enough. */
+  caption: string;
 }
 
 /** An error that halted one or more servers. */
@@ -1672,6 +1751,18 @@ export interface Provenance {
   text: string | null;
   /** A sentence that lists the rules corrected since the link was made, which this run keeps in their old form; null if there are none. */
   keeps: string | null;
+}
+
+/** A button of the playground's toolbar. */
+export interface QuickAction {
+  /** The argument for `quickPress`. */
+  id: "fault" | "request" | "demonstration" | "repair";
+  /** Its text, which stays the same throughout a run. */
+  label: string;
+  /** The actions that it takes, as scenario files name them. Those of a repair depend on the faults, and are not listed. */
+  needs: Array<string>;
+  /** Why it cannot be used at the cursor. */
+  obstacle: string | null;
 }
 
 /** The request form's contents for one operation. */
@@ -1949,12 +2040,43 @@ export interface SecondRun {
   behaviour?: number;
 }
 
+/** What the clients of one run get at the cursor. */
+export interface Service {
+  /** Whether the service works. */
+  state: ServiceState;
+  /** One line that stands alone. In a pair, it starts with the run's name. */
+  headline: string;
+  /** The cause, in full sentences. */
+  reason: string;
+  /** Whether this is an outage of a system that has users. */
+  harm: boolean;
+}
+
+/** Whether a service works. */
+export type ServiceState = "up" | "partial" | "down" | "idle";
+
 /** One of the system's settings. */
 export interface Setting {
   /** The setting's name, ending in its unit, e.g. `heartbeat_us`. */
   name: string;
   /** Its value; switches are 0 and 1. */
   value: number;
+}
+
+/** A control that starts a new run. */
+export interface SetupControl {
+  /** `size`, `traffic`, or one of the system's own. */
+  id: string;
+  /** Its name. */
+  label: string;
+  /** The form that suits its options. */
+  kind: "stepper" | "choice" | "slider";
+  /** The labels of its options, in order. */
+  options: Array<string>;
+  /** The index of the run's option, unless the run has another value. */
+  chosen: number | null;
+  /** The run's value in words. */
+  value: string;
 }
 
 /** A category of the catalog. */
@@ -1979,6 +2101,14 @@ export interface Shortest {
   runs: number;
   /** The number of events executed in all trials. */
   events: number;
+}
+
+/** One value of a slider. */
+export interface SliderStop {
+  /** The value with its unit. */
+  label: string;
+  /** Sets it. */
+  press: Press;
 }
 
 /** The causal relation of one event to another. */
@@ -2596,113 +2726,3 @@ export interface ViewText {
 
 /** One of the two runs of a plan. A plan's only run is the first. */
 export type Which = "first" | "second";
-
-/** What one press of a control does. */
-export interface Press {
-  /** The actions for `actAll`; empty if the control cannot be used at the cursor. */
-  actions: Array<Action>;
-  /** What the actions do, or why there are none. It is empty if the last action's own sentence says enough. */
-  caption: string;
-}
-
-/** The faults at the cursor, and the controls that start and end them. */
-export interface FaultBoard {
-  /** The switches. */
-  rows: Array<FaultSwitchRow>;
-  /** Whether each row is a node. Otherwise each row is a kind of fault. */
-  by_node: boolean;
-  /** Whether the cluster is so large that only one node has switches. */
-  is_partial: boolean;
-  /** The delay and the loss of all links, where they matter. */
-  sliders: Array<FaultSlider>;
-  /** The first 20 active faults. */
-  faults: Array<ActiveFault>;
-  /** The number of further active faults. */
-  unlisted: number;
-}
-
-/** The switches of one node, or of one kind of fault. */
-export interface FaultSwitchRow {
-  /** The row's heading. */
-  name: string;
-  /** The switches, in display order. */
-  switches: Array<FaultSwitch>;
-}
-
-/** One fault of one node. */
-export interface FaultSwitch {
-  /** `down`, `paused`, `cut-off`, `skewed`, or a name that the system gives. */
-  kind: string;
-  /** The node that has the fault. */
-  node: number;
-  /** Its name within the row: `S1` or `Down`. */
-  label: string;
-  /** Its whole name: `S1: Down`. */
-  spoken: string;
-  /** Whether the fault is active. */
-  on: boolean;
-  /** The action that turns it on, as scenario files name it. */
-  needs: string;
-  /** Flips it. */
-  press: Press;
-}
-
-/** A quantity of all links. */
-export interface FaultSlider {
-  /** Its name: `Delay`. */
-  label: string;
-  /** Its values in ascending order, including the present one. */
-  stops: Array<SliderStop>;
-  /** The index of the present value. */
-  chosen: number;
-}
-
-/** One value of a slider. */
-export interface SliderStop {
-  /** The value with its unit. */
-  label: string;
-  /** Sets it. */
-  press: Press;
-}
-
-/** A fault at the cursor. */
-export interface ActiveFault {
-  /** The sentence about it. */
-  text: string;
-  /** Whether the switches and sliders already show it. */
-  has_control: boolean;
-  /** Ends it. */
-  repair: Press;
-}
-
-/** A button of the playground's toolbar. */
-export interface QuickAction {
-  /** The argument for `quickPress`. */
-  id: "fault" | "request" | "demonstration" | "repair";
-  /** Its text, which stays the same throughout a run. */
-  label: string;
-  /** The actions that it takes, as scenario files name them. Those of a repair depend on the faults, and are not listed. */
-  needs: Array<string>;
-  /** Why it cannot be used at the cursor. */
-  obstacle: string | null;
-}
-
-/** A period in which the service is `partial` or `down`. */
-export interface Outage {
-  from_us: Microseconds;
-  to_us: Microseconds | null;
-  state: ServiceState;
-  harm: boolean;
-  labels: Array<string>;
-}
-
-/** What the clients of one run get at the cursor. */
-export interface Service {
-  state: ServiceState;
-  headline: string;
-  reason: string;
-  harm: boolean;
-}
-
-/** Whether a service works. */
-export type ServiceState = "up" | "partial" | "down" | "idle";

@@ -257,3 +257,27 @@ fn the_router_explains_each_phase_of_a_failover() {
     ];
     assert_eq!(phases, expected.map(|(state, reason)| (state, reason.to_owned())));
 }
+
+#[test]
+fn changing_a_partition_does_not_interrupt_an_outage() {
+    let mut lab = lab_of(plan("raft/play"));
+    let leader = await_solid(&mut lab);
+    let cut_us = lab.cursor().at_us;
+    lab.act(Action::Cut(Cut::Isolate(leader))).expect("the leader is connected");
+    wait(&mut lab, SECOND / 50);
+    let side = vec![leader, NodeId((leader.0 + 1) % 5)];
+    lab.act_all(vec![Action::Heal(Vec::new()), Action::Cut(Cut::Islands(vec![side]))]).expect("there is a partition");
+    wait(&mut lab, SECOND / 50);
+    let periods: Vec<_> = lab.outages(RunSide::First, 0, u64::MAX).iter().map(|outage| (outage.from_us, outage.to_us)).collect();
+    assert_eq!(periods, [(cut_us, None)]);
+}
+
+#[test]
+fn multi_paxos_is_down_from_its_leaders_crash_until_another_server_leads() {
+    let mut lab = lab_of(plan("paxos/play"));
+    let leader = await_solid(&mut lab);
+    lab.act(Action::Crash(leader)).expect("the leader runs");
+    assert_eq!(card(&lab).state, Down);
+    wait(&mut lab, 3 * SECOND);
+    assert_eq!(card(&lab).state, Up);
+}

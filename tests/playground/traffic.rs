@@ -198,6 +198,7 @@ fn a_common_switch_is_0_or_1() {
 fn a_clients_values_do_not_depend_on_another_client() {
     let mut lab = playground("raft");
     let cluster = lab.session().run().cluster();
+    watch(&mut lab, 1);
     lab.act(Action::Pause(cluster.client(0))).expect("the client is running");
     watch(&mut lab, 40);
     let writes: Vec<_> = requests(&lab, cluster.client(1)).into_iter().map(|write| write.request).collect();

@@ -33,7 +33,7 @@ function slowNodes(app: App): Group {
   };
 }
 
-function clocks(app: App): Group {
+function clockErrors(app: App): Group {
   const node = nodeChoice(app, { label: t("Node") });
   const now = h("p", { class: "muted" });
   const jump = number(t("Wall clock jump (ms)"), 400, { min: -1e9 });
@@ -172,4 +172,4 @@ function order(app: App): Group {
   return { content: [choice.label, row(button(app, "choose", t("Trigger now"), next))], draw };
 }
 
-export const groups = { links, slowNodes, clocks, disks, order };
+export const groups = { links, slowNodes, clockErrors, disks, order };

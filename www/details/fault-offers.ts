@@ -6,7 +6,7 @@ import { ACTION_NAMES } from "../app/limits.ts";
 const { nodes, links, partitions, clocks, disks, order } = ACTION_NAMES;
 
 /** The actions of each form. */
-const FORMS = { links, slowNodes: ["slow"], clocks, disks, order };
+const FORMS = { links, slowNodes: ["slow"], clockErrors: clocks, disks, order };
 
 export const offersGroup = (app: App, group: keyof typeof FORMS) => app.run.limits.offers(...FORMS[group]);
 

@@ -21,7 +21,7 @@ const IDLE_LISTED = 3;
 const titles = (): [GroupName, string][] => [
   ["links", t("Links")],
   ["slowNodes", t("Slow nodes")],
-  ["clocks", t("Clocks")],
+  ["clockErrors", t("Clocks")],
   ["disks", t("Disks")],
   ["order", t("Pending events")],
 ];

@@ -59,7 +59,7 @@ const outagesOf = (services: Service[]) =>
   services.map(({ state }) => (state === "partial" || state === "down" ? state : "up")).join();
 
 const emptyCard = () =>
-  h("div", { class: "service" }, h("p", { class: "service-headline" }), h("p", { class: "service-reason" }));
+  h("div", { class: "service-card" }, h("p", { class: "service-headline" }), h("p", { class: "service-reason" }));
 
 /** Keeps the card's elements, and so a screen reader's position in them. */
 function fill(card: HTMLElement, { state, harm, headline, reason }: Service) {

@@ -62,7 +62,7 @@ impl Playback {
     pub fn outages(&self, which: RunSide, from_us: u64, to_us: u64) -> Vec<OutageRow> {
         let cursor = self.session.cursor();
         let end_us = cursor.end_us.max(cursor.moment.at_us);
-        let changes = self.session.service_changes(which);
+        let changes = lasting(self.session.service_changes(which));
         let begun = changes.partition_point(|change| change.at_us <= to_us.min(end_us));
         let mut outages = Vec::new();
         for (n, change) in changes[..begun].iter().enumerate().rev() {
@@ -70,7 +70,7 @@ impl Playback {
             if outages.len() == OUTAGES_MAX || until_us.is_some_and(|until_us| until_us <= from_us) {
                 break;
             }
-            if change.state.is_outage() && until_us != Some(change.at_us) {
+            if change.state.is_outage() {
                 outages.push(self.outage_row(which, change, until_us, end_us));
             }
         }
@@ -90,4 +90,16 @@ impl Playback {
     fn with_run_name(&self, which: RunSide, text: String) -> String {
         if self.is_pair() { format!("{}: {text}", self.run_name(which)) } else { text }
     }
+}
+
+/// Leaves out the states that last no time. To change a partition, the board heals it and cuts again, and that must not end an outage.
+fn lasting(changes: &[ServiceChange]) -> Vec<ServiceChange> {
+    let mut kept: Vec<ServiceChange> = Vec::new();
+    for change in changes {
+        kept.pop_if(|last| last.at_us == change.at_us);
+        if kept.last().is_none_or(|last| last.state != change.state || last.label != change.label) {
+            kept.push(*change);
+        }
+    }
+    kept
 }

@@ -563,5 +563,6 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("paxos.play.try.leader", "Set the leader to \"Down\". Which server starts the next ballot?"),
     ("paxos.play.try.minority", "\"Cut off\" the leader and client 1. Which client can still write?"),
     ("paxos.play.try.replace", "Let P2 propose a value. Can it replace one that is already chosen?"),
+    ("paxos.service.no-leader", "No running leader reaches a quorum. Another server must win a ballot."),
     ("paxos.play.try.majority", "Set most servers to \"Down\". Can a ballot still succeed?"),
 ];

@@ -16,7 +16,7 @@ async function toggleDown(page, ...names) {
 test("a cluster without a majority looks and sounds dead, also without traffic", async (t) => {
   const visit = await lab.visit(t, { calm: true, path: "#raft" });
   const { page } = visit;
-  await page.locator(".service:not([data-harm])").waitFor();
+  await page.locator(".service-card:not([data-harm])").waitFor();
   const board = await page.locator("netsplit-board").boundingBox();
   await toggleDown(page, "S1", "S2", "S3");
   await page.locator("[data-harm] > .service-headline", { hasText: "No client can write" }).waitFor();
@@ -39,5 +39,5 @@ test("each run of a pair has a card with its name", async (t) => {
   const { page } = await lab.visit(t, { calm: true, path: "#store" });
   await toggleDown(page, "R1", "R2");
   await page.locator("[data-harm] > .service-headline", { hasText: "CP: No client is served" }).waitFor();
-  await page.locator(".service:not([data-harm])", { hasText: /^AP: .*R1 and R2 are down/ }).waitFor();
+  await page.locator(".service-card:not([data-harm])", { hasText: /^AP: .*R1 and R2 are down/ }).waitFor();
 });

@@ -156,7 +156,7 @@ fn islands(cut: &Cut) -> Vec<&[NodeId]> {
     }
 }
 
-/// Separates an island from each side. It lists no links, because a thousand nodes have a million.
+/// Separates a group of nodes from each side. It lists no links, because a thousand nodes have a million.
 fn divide(sides: Vec<Vec<NodeId>>, island: &[NodeId], count: usize) -> Vec<Vec<NodeId>> {
     let mut is_inside = vec![false; count];
     for node in island {
