@@ -30,9 +30,10 @@ fn present_holder(chart: &Chart) -> Option<Figure> {
     }
     let holds = Vec::from_iter(chart.holds_now());
     let (value, finding) = match holds[..] {
-        [] => (chart.title("no-holder", &[]), String::new()),
+        [] => (chart.title("no-holder", &[]), present_partition(chart).unwrap_or_default()),
         [hold] => {
-            (chart.name(hold.token.client), state::outage(chart, hold.token.client).unwrap_or_else(|| chart.token(hold.fence)))
+            let fault = state::outage(chart, hold.token.client).or_else(|| present_partition(chart));
+            (chart.name(hold.token.client), fault.unwrap_or_else(|| chart.token(hold.fence)))
         }
         _ => return Some(holders(chart, &holds)),
     };
@@ -46,6 +47,12 @@ fn present_holder(chart: &Chart) -> Option<Figure> {
             .map_or_else(String::new, |stored| chart.title("value-stored", &[("value", &chart.value(stored.write))])),
         ..Figure::default()
     })
+}
+
+/// The figure names a playground's partition, because steady traffic leaves its label no room among the lanes.
+fn present_partition(chart: &Chart) -> Option<String> {
+    let partition = chart.partitions.last()?;
+    if partition.until_us == OPEN { Some(partition.text.clone()) } else { None }
 }
 
 fn stored_value(chart: &Chart) -> Option<Figure> {
