@@ -5,7 +5,7 @@
  */
 
 import { h } from "../ui/dom.ts";
-import { STALL_MS } from "./download.ts";
+import { STALL_MS } from "./attempt.ts";
 import { isPublished } from "./published.ts";
 import { isSandboxed } from "./sandboxed.ts";
 import { isTooOld } from "./too-old.ts";

@@ -19,7 +19,7 @@ import type {
   TraceOptions,
 } from "../netsplit.js";
 import { labTexts, language } from "../ui/language.ts";
-import type { Attempt } from "./download.ts";
+import type { Attempt } from "./attempt.ts";
 import { type Glue, loadWasm } from "./files.ts";
 import { gluePath, type Module } from "./modules.ts";
 import { tracked } from "./settled.ts";

@@ -1,31 +1,11 @@
 /** Follows the download of the wasm: how much has arrived, whether it has stalled or failed, and further attempts. */
 
-/** `network`: no connection, or a broken one. `damaged`: the host sent something else, or only a part. A number is an HTTP status. */
-export type Fault = "network" | "damaged" | number;
-
-/** A fault of the network or the host. Any other error of a load is the browser's. */
-export class DownloadError extends Error {
-  constructor(readonly fault: Fault) {
-    super(`the download failed: ${fault}`);
-  }
-}
+import { type Attempt, DownloadError, type Fault, STALL_MS } from "./attempt.ts";
 
 export type Progress = { percent: number; problem: Fault | "stalled" | null };
 
-/** One attempt to download. */
-export type Attempt = {
-  /** Aborts when the attempt has failed or was replaced. */
-  signal: AbortSignal;
-  /** Whether an earlier attempt has failed or stalled. */
-  isRetry: boolean;
-  /** Reports the part that has arrived: 0 at the start, more with each chunk, and 1 when nothing is missing. */
-  report(part: number): void;
-};
-
 /** A download that ends sooner is never shown. */
 export const QUIET_MS = 400;
-/** The time without a byte after which a download counts as stalled. */
-export const STALL_MS = 10_000;
 
 /** Sends `change` when its progress changes. */
 export class Download extends EventTarget {

@@ -4,7 +4,7 @@
  */
 
 import { h } from "../ui/dom.ts";
-import { type Attempt, DownloadError } from "./download.ts";
+import { type Attempt, DownloadError } from "./attempt.ts";
 import { filesOf, gluePath, type Module, SMALL_BYTES } from "./modules.ts";
 
 export type Glue = typeof import("../netsplit.js");

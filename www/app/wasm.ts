@@ -8,8 +8,9 @@
 import type { QuickJsEngine } from "../engine/engine.ts";
 import type { Course, Lab, ScenarioCard } from "../netsplit.js";
 import { addTexts, language } from "../ui/language.ts";
+import { type Attempt, DownloadError } from "./attempt.ts";
 import { type Basics, Core, type OnTrap, type Tools } from "./core.ts";
-import { type Attempt, Download, DownloadError } from "./download.ts";
+import { Download } from "./download.ts";
 import { bytesOf, fetchFile, hasOwnSize } from "./files.ts";
 import { firstModule, isFullStored, type Module } from "./modules.ts";
 import { tracked } from "./settled.ts";

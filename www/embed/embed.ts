@@ -4,7 +4,8 @@
  */
 
 import type { App } from "../app/app.ts";
-import { type Download, STALL_MS } from "../app/download.ts";
+import { STALL_MS } from "../app/attempt.ts";
+import type { Download } from "../app/download.ts";
 import { followWorker, keepOffline } from "../app/offline.ts";
 import { isOutdated, reload } from "../app/version.ts";
 import { readOptions, type Theme } from "./options.ts";

@@ -9,7 +9,7 @@
  * Importing modules run only after the initial language has loaded.
  */
 
-import { DownloadError, STALL_MS } from "../app/download.ts";
+import { DownloadError, STALL_MS } from "../app/attempt.ts";
 import { fetchFile } from "../app/files.ts";
 import { firstModule, type Module } from "../app/modules.ts";
 import { stored } from "../app/preferences.ts";

@@ -257,9 +257,13 @@ test("a comparison, a scenario file, an embed's snippet and another setting keep
   await press(page, "Run");
   await page.locator("netsplit-compare").waitFor();
 
-  await withApp(page, ({ lab, wasm, runs }) =>
-    runs.openPlan(wasm.core.readScenario("a", lab.scenarioFile().value).value.plan, "a"),
-  );
+  // The reload used the small module, so the file comes from a copy in the full one, as it does for Share.
+  await withApp(page, async ({ lab, wasm, runs }) => {
+    const full = await wasm.withTools(lab);
+    const { plan } = full.tools.readScenario("a", full.lab.scenarioFile().value).value;
+    full.release();
+    await runs.openPlan(plan, "a");
+  });
   await withApp(page, ({ time }, event) => time.seekEvent(event), event);
   assertHas(await state(page), { fingerprint });
 
