@@ -38,10 +38,9 @@ export function drawSavedRuns(app: App, element: HTMLElement) {
     if (!newest) return [];
     const button = { type: "button", class: "quiet", key: "runs" };
     const name = shortened(newest.label, NAME_MAX[narrow.matches ? "narrow" : "wide"]);
-    // All runs without a scenario have the same name.
-    const label = [t("Custom run"), t("Free play")].includes(name)
-      ? t("Back to previous run")
-      : t("Back to {run}", { run: name });
+    // All runs without a scenario have the same name, and so have those of one playground.
+    const isNamesake = [t("Custom run"), t("Free play"), app.run.playground?.title].includes(name);
+    const label = isNamesake ? t("Back to previous run") : t("Back to {run}", { run: name });
     if (items.length === 1 && name === newest.label) return [h("button", { ...button, onclick: newest.run }, label)];
     const open = () => openMenu(t("Back to…"), items, element);
     return [h("button", { ...button, "aria-haspopup": "menu", onclick: open }, `${label}…`)];
