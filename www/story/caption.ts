@@ -25,6 +25,8 @@ class CaptionBar extends Part {
   #spokenAt = 0;
   /** The timer of the pending announcement, or 0. */
   #waits = 0;
+  /** A priority sentence that waits for its turn. It is announced even if an ending replaces the caption first. */
+  #owed = "";
 
   setUp() {
     const download = document.createElement("netsplit-download");
@@ -113,6 +115,8 @@ class CaptionBar extends Part {
     clearTimeout(this.#waits);
     this.#waits = 0;
     const wait = this.app.run.playing ? this.#spokenAt + SPOKEN_MS_MIN - performance.now() : 0;
+    if (verdict) this.#owed = "";
+    else if (wait > 0 && event?.weighty) this.#owed = text;
     // The alert supersedes the previous status.
     if (verdict) setText(this.#status, "");
     else if (wait > 0) this.#waits = setTimeout(() => this.#speak(), wait);
@@ -122,10 +126,12 @@ class CaptionBar extends Part {
   #speak() {
     clearTimeout(this.#waits);
     this.#waits = 0;
+    const owed = this.#spoken.includes(this.#owed) ? "" : this.#owed;
+    this.#owed = "";
     // Autoplay does not interrupt a screen reader until the user has interacted with the page.
     if (this.app.run.playing && navigator.userActivation?.hasBeenActive === false) return;
     this.#spokenAt = performance.now();
-    setText(this.#status, this.#spoken);
+    setText(this.#status, `${owed} ${this.#spoken}`.trim());
   }
 }
 customElements.define("netsplit-caption", CaptionBar);
