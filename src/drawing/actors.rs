@@ -17,11 +17,15 @@ use crate::contract::run::Run;
 use crate::node::Class;
 use crate::words::{self, Names};
 
+/// Opacity of everything that is not part of the evidence.
+pub(crate) const DIMMED: f64 = 0.35;
 /// The part of its way at which a message starts. Nearer to the sender, a broadcast's messages would cover each other.
 const START: f64 = 0.25;
 /// The part of its time after which a lost message is shown as lost, and the part of its way that it has then covered.
 const VANISHES: f64 = 0.85;
 const LOST_AT: f64 = 0.75;
+/// The distance between two messages that wait on one link.
+const QUEUE_PITCH: f64 = 20.0;
 
 /// The moment and the viewer's options, on which the looks of nodes and messages depend.
 #[derive(Clone, Copy)]
@@ -178,6 +182,26 @@ impl Actors<'_> {
             part if message.lost => START + (LOST_AT - START) * (part / VANISHES).min(1.0),
             part => START + (0.95 - START) * part,
         }
+    }
+
+    /// The part of a link of this length that lies behind a message in a cluster view. A lost one gets as far as `lost_at`.
+    pub(crate) fn progress(
+        &self,
+        message: &MessageView,
+        receiver: Option<&NodeView>,
+        length: f64,
+        waiting_before: usize,
+        lost_at: f64,
+    ) -> f64 {
+        if message.waiting || message.due_us.is_none() {
+            // A message queued at a paused or slow node waits next to that node; others wait in the middle of the link.
+            let at_door = receiver.is_some_and(|node| node.status == NodeStatus::Paused || node.queue.is_some());
+            let back = waiting_before as f64 * QUEUE_PITCH / length.max(1.0);
+            let way = if at_door { 1.0 - 12.0 / length.max(12.0) - back } else { 0.5 - back };
+            return way.max(0.05);
+        }
+        let part = self.part(message);
+        if message.lost { part.min(VANISHES) / VANISHES * lost_at } else { part }
     }
 
     pub(crate) fn is_vanishing(&self, message: &MessageView) -> bool {

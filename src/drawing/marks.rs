@@ -87,8 +87,6 @@ impl Sheet {
 
 /// A crashed node's hatching, and the small cross on its edge, which lies `wider` pixels further right. A tiny node is crossed out.
 pub(crate) fn crash_marks(Placement { center, radius }: Placement, wider: f64) -> Vec<Shape> {
-    let cross =
-        |at: Point, arm: f64| Shape::hatch(vec![(at.by(-arm, -arm), at.by(arm, arm)), (at.by(-arm, arm), at.by(arm, -arm))]);
     if radius < Placement::LETTERED {
         return vec![cross(center, radius * 0.86).outlined(Role::Ink, 1.5)];
     }
@@ -99,9 +97,43 @@ pub(crate) fn crash_marks(Placement { center, radius }: Placement, wider: f64) -
         (middle.along(along, -half), middle.along(along, half))
     };
     let (at, size) = (center.by(wider, 0.0).along(along, radius.max(15.0) + 1.0), (radius * 0.27).clamp(6.0, 10.0));
+    let mut shapes = vec![Shape::hatch((-3..=3).map(chord).collect()).outlined(Role::Line, 1.0).faded(0.4)];
+    shapes.extend(crash_badge(at, size));
+    shapes
+}
+
+fn cross(at: Point, arm: f64) -> Shape {
+    Shape::hatch(vec![(at.by(-arm, -arm), at.by(arm, arm)), (at.by(-arm, arm), at.by(arm, -arm))])
+}
+
+/// A dark disc with a cross.
+pub(crate) fn crash_badge(at: Point, radius: f64) -> Vec<Shape> {
     vec![
-        Shape::hatch((-3..=3).map(chord).collect()).outlined(Role::Line, 1.0).faded(0.4),
-        Shape::circle(at, size).filled(Role::Ink).outlined(Role::Paper, 1.5),
-        cross(at, size * 0.38).outlined(Role::Paper, 2.0),
+        Shape::circle(at, radius).filled(Role::Ink).outlined(Role::Paper, 1.5),
+        cross(at, radius * 0.38).outlined(Role::Paper, 2.0),
     ]
+}
+
+/// A dark disc with two bars.
+pub(crate) fn pause_badge(at: Point, radius: f64) -> Vec<Shape> {
+    let mut shapes = vec![Shape::circle(at, radius).filled(Role::Ink)];
+    draw_pause(&mut shapes, at, (radius - 0.5) / 2.0, Role::Paper);
+    shapes
+}
+
+/// A dial whose hand is ahead of twelve or behind it.
+pub(crate) fn skew_badge(at: Point, radius: f64, skew_us: i64) -> Vec<Shape> {
+    let hand = radius - 2.5;
+    vec![
+        Shape::circle(at, radius).filled(Role::Paper).outlined(Role::Ink, 1.5),
+        Shape::line(at, at.by(0.0, -hand)).outlined(Role::Line, 1.5),
+        Shape::line(at, at.along(direction_at(if skew_us > 0 { 0.17 } else { 0.83 }), hand)).outlined(Role::Ink, 2.0),
+    ]
+}
+
+/// Two bars, each as high as twice `half`.
+pub(crate) fn draw_pause(shapes: &mut Vec<Shape>, at: Point, half: f64, role: Role) {
+    for side in [-half, half / 3.0] {
+        shapes.push(Shape::rect(at.by(side, -half), half / 1.5, half * 2.0, 0.0).filled(role));
+    }
 }

@@ -11,6 +11,7 @@
 //! | `value`, `chip`, `card` | A stored value as a large box, a box with a word, and a box with a title and lines |
 //! | `figure`, `tally`, `callout` | The decisive number, two quorums as two rows, and a speech bubble. A picture has at most one of each |
 //! | `marks`, `curve`, `actors` | Arrows and signs; nodes, messages in flight and the outline of the selection |
+//! | `labels`, `links`, `side_panel` | The parts that all cluster views share: their top layer, faulty links, and the sides of a partition |
 //! | `frame` | `ViewFrame`, which gives a view its words |
 //! | `lanes` | Lanes on a time axis. `paint` draws any `Chart` of bands, pins and arrows; a system only reads its run into one, with `systems::lanes` |
 //!
@@ -33,9 +34,11 @@ pub mod geometry;
 pub(crate) mod glyph;
 pub(crate) mod illustration;
 pub(crate) mod label;
+pub(crate) mod labels;
 pub(crate) mod lanes;
 pub mod layout;
 pub mod legend;
+pub(crate) mod links;
 pub(crate) mod marks;
 pub mod palette;
 pub(crate) mod room;
@@ -43,6 +46,7 @@ pub(crate) mod scale;
 pub mod scene;
 pub(crate) mod selectable;
 pub(crate) mod sheet;
+pub(crate) mod side_panel;
 pub(crate) mod sides;
 pub mod svg;
 pub(crate) mod tally;

@@ -77,9 +77,29 @@ impl Sheet {
         self.reserve(label.area(at, anchor));
     }
 
+    /// Whether one of the labels lies on an area.
+    pub(crate) fn has_text_on(&self, area: Area) -> bool {
+        self.texts.iter().any(|text| text.area().overlaps(area))
+    }
+
+    /// Draws shapes and labels with less opacity.
+    pub(crate) fn faded(&mut self, strength: f64, draw: &mut dyn FnMut(&mut Sheet)) {
+        let first_shape = self.scene.shapes.len();
+        let first_text = self.texts.len();
+        draw(self);
+        for shape in self.scene.shapes[first_shape..].iter_mut().chain(&mut self.texts[first_text..]) {
+            shape.opacity *= strength;
+        }
+    }
+
+    /// Makes the labels so far ordinary shapes, which later shapes may cover.
+    pub(crate) fn settle(&mut self) {
+        self.scene.shapes.append(&mut self.texts);
+    }
+
     /// The finished scene. `summary` says what the whole picture shows.
     pub(crate) fn finish(mut self, summary: String) -> Scene {
-        self.scene.shapes.append(&mut self.texts);
+        self.settle();
         Scene { label: summary, ..self.scene }
     }
 }

@@ -8,6 +8,7 @@ pub mod clock;
 pub mod commit;
 pub mod controls;
 pub mod corrections;
+pub(crate) mod diagram;
 pub(crate) mod fault_log;
 pub mod hotstuff;
 pub(crate) mod lanes;
@@ -29,13 +30,14 @@ pub mod rpc;
 pub(crate) mod service;
 pub(crate) mod size;
 pub mod store;
+pub(crate) mod topology;
 #[cfg(test)]
 pub(crate) mod toy;
 
 pub use registry::listed_choice;
 pub(crate) use registry::{
     board_spec, design_notices, entries, explanations, is_always_told, log_ends, majorities, own_cluster, playground_setup,
-    program_facts, service_at,
+    program_facts, service_at, topology_of,
 };
 pub use size::sized;
 pub(crate) use size::sized_by_name;

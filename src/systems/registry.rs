@@ -1,14 +1,15 @@
 //! The only way from the layers above to a system's code and data. A small module of the page links only some systems.
 
 use super::board::BoardSpec;
+use super::diagram::DiagramInput;
 use super::past::Past;
 use super::playground::Setup;
 use super::programs::ProgramFacts;
 use super::replicated::majorities::{LogEnd, Majorities};
 use super::service::Service;
+use super::topology::Topology;
 use super::{Entry, ViewInput};
 use crate::base::{Level, NodeId};
-use crate::contract::inspect::ViolationEvidence;
 use crate::contract::run::Run;
 use crate::drawing::scene::Scene;
 use crate::sim::plan::Plan;
@@ -32,6 +33,7 @@ pub(super) struct Hooks {
     pub(super) majorities: fn(&dyn Run, Past<'_>) -> Option<Majorities>,
     pub(super) board: fn(&dyn Run, Lang) -> Option<BoardSpec<'_>>,
     pub(super) log_ends: fn(&dyn Run, &[NodeId]) -> Vec<LogEnd>,
+    pub(super) topology: fn(&dyn Run) -> Option<Topology>,
     pub(super) cluster: fn(&ViewInput<'_>) -> Option<DrawCluster>,
     pub(super) program_facts: fn(&dyn Run) -> Option<&dyn ProgramFacts>,
     pub(super) explanations: fn(&dyn Run, &Event, Lang) -> Vec<Explanation>,
@@ -42,8 +44,8 @@ pub(super) struct Hooks {
     pub(super) listed_choice: fn(&str) -> Option<&'static str>,
 }
 
-/// Draws a system's own cluster view, with the evidence that is shown.
-pub(crate) type DrawCluster = fn(&ViewInput<'_>, Past<'_>, Option<&ViolationEvidence>) -> Scene;
+/// Draws a system's own cluster view, usually with [`super::diagram::draw`].
+pub(crate) type DrawCluster = fn(&DiagramInput<'_>) -> Scene;
 
 /// The key, level and sentence of a further note on an event.
 type Explanation = (&'static str, Level, String);
@@ -53,6 +55,7 @@ impl Hooks {
         majorities: |_, _| None,
         board: |_, _| None,
         log_ends: |_, _| Vec::new(),
+        topology: |_| None,
         cluster: |_| None,
         program_facts: |_| None,
         explanations: |_, _, _| Vec::new(),
@@ -117,6 +120,11 @@ pub(crate) fn board_spec(run: &dyn Run, lang: Lang) -> Option<BoardSpec<'_>> {
 /// The ends of these servers' logs, if the run's system reports them.
 pub(crate) fn log_ends(run: &dyn Run, servers: &[NodeId]) -> Vec<LogEnd> {
     hooks().flat_map(|hooks| (hooks.log_ends)(run, servers)).collect()
+}
+
+/// The groups of a single run's nodes, and which nodes talk.
+pub(crate) fn topology_of(run: &dyn Run) -> Topology {
+    hooks().find_map(|hooks| (hooks.topology)(run)).unwrap_or_else(|| Topology::peers(run.cluster()))
 }
 
 /// The view that replaces the shared cluster view for this run on this stage, if its system has one.

@@ -232,6 +232,8 @@ pub(super) static TEXTS: &[(&str, &str)] = &[
     ("result.ago", "{time} ago"),
     ("result.for", "{result} for {time}"),
     ("group.clients", "{n} {n|client|clients}"),
+    ("group.name.clients", "Clients"),
+    ("group.name.servers", "Servers"),
     ("node.queue", "queue: {waiting} of {most}"),
     ("node.fast", "clock {rate} fast"),
     ("node.slow", "clock {rate} slow"),

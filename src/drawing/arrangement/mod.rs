@@ -44,6 +44,8 @@ pub(crate) struct Panel {
     pub(crate) clients: Vec<NodeId>,
     /// The clients share one placement.
     pub(crate) grouped: bool,
+    /// It runs across the tiers of a diagram, and has one small line for its label.
+    pub(crate) is_band: bool,
 }
 
 /// Where everything is. `placements`, `notes` and `panel_of` are indexed by node number.
@@ -66,6 +68,7 @@ impl Panel {
     pub(crate) fn header(&self) -> f64 {
         match self.area {
             _ if self.side.is_none() => 0.0,
+            _ if self.is_band => 20.0,
             Area { height: 360.0.., .. } => 44.0,
             Area { height: 200.0.., width: ..300.0, .. } => 36.0,
             Area { height: 70.0.., .. } => 22.0,
@@ -189,7 +192,7 @@ fn panels(
     let panel = |side: Option<usize>, nodes: Vec<NodeId>| {
         let (clients, servers): (Vec<NodeId>, _) = nodes.into_iter().partition(|node| cluster.is_client(*node));
         let open = options.draft.is_some() || matches!(selected, Some(Selectable::Node(node)) if clients.contains(&node));
-        let panel = Panel { area: stage, side, servers, clients, grouped: false };
+        let panel = Panel { area: stage, side, servers, clients, grouped: false, is_band: false };
         Panel { grouped: panel.has_many_clients() && !open, ..panel }
     };
     let mut free = Vec::from_iter((0..cluster.nodes() as u16).map(|node| !hidden.contains(&NodeId(node))));

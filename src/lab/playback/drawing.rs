@@ -7,12 +7,13 @@ use crate::contract::holds::faulty_links;
 use crate::contract::inspect::{LinkView, Status};
 use crate::contract::shared_fault;
 use crate::drawing::geometry::Point;
-use crate::drawing::layout::{LayoutKind, Naming, STRIP, ViewOptions};
+use crate::drawing::layout::{Camera, LayoutKind, Naming, STRIP, ViewOptions};
 use crate::drawing::scene::{Role, Scene, Shape};
 use crate::drawing::sides::sides_of;
 use crate::drawing::text::shortened;
 use crate::judge::Model;
 use crate::sim::plan::Action;
+use crate::systems::diagram::DiagramInput;
 use crate::systems::past::Past;
 use crate::systems::{ViewInput, entry, own_cluster, views_of};
 use crate::view::cluster::{Chip, ClusterInput, Context, draw_chips, run_scene};
@@ -198,9 +199,6 @@ impl Playback {
         let position = |property: &str| self.session.violated().iter().find(|(id, _)| *id == property).map(|(_, n)| *n);
         let witnesses = verdicts.iter().filter_map(|verdict| Some((verdict.witness.as_ref()?, position(verdict.property))));
         let evidence = witnesses.max_by_key(|(evidence, position)| (evidence.at_us, *position)).map(|(evidence, _)| evidence);
-        if let Some(draw) = own_cluster(&self.view_input(options)) {
-            return self.beneath_chips(options, |options| draw(&self.view_input(options), Past::of(self), evidence));
-        }
         // In a large cluster, a partition has too many links to process in one frame. That of a program has no other form.
         let cuts = run.cuts();
         let large = run.cluster().nodes() > LISTED_LINKS && run.program().is_none();
@@ -214,10 +212,16 @@ impl Playback {
             false if self.controls().delivers_by_hand || run.is_stepped() => faulty_links(run),
             false => run.links(),
         };
+        let links = &if self.names_shared_fault() { shared_fault::remove(run, links) } else { links };
+        if let Some(draw) = own_cluster(&self.view_input(options)) {
+            let past = Past::of(self);
+            let whole = |options: &ViewOptions| draw(&DiagramInput { look: self.view_input(options), past, evidence, links });
+            return self.beneath_chips(options, |options| zoomed(options, &whole));
+        }
         let input = ClusterInput {
             nodes: &run.node_sketches(),
             messages: &if run.cluster().nodes() <= LABELED_NODES { run.messages() } else { run.message_sketches() },
-            links: &if self.names_shared_fault() { shared_fault::remove(run, links) } else { links },
+            links,
             cuts: &cuts,
             islands: sides.as_deref(),
             names: self.row_context().names,
@@ -264,4 +268,14 @@ impl Playback {
         };
         self.session.recent(Level::Story, MOST).into_iter().rev().filter_map(pulse).collect()
     }
+}
+
+/// A system's own cluster view zooms by drawing on a larger stage, of which the camera shows a part.
+fn zoomed(options: &ViewOptions, draw: &dyn Fn(&ViewOptions) -> Scene) -> Scene {
+    let ViewOptions { width, height, camera, .. } = *options;
+    let zoom = camera.zoom();
+    let whole = draw(&ViewOptions { width: width * zoom, height: height * zoom, camera: Camera::default(), ..options.clone() });
+    let corner = camera.look(Point::default(), width, height);
+    let shapes = whole.shapes.into_iter().map(|shape| shape.moved(corner.x, corner.y)).collect();
+    Scene { width, height, shapes, label: whole.label }
 }

@@ -1,13 +1,13 @@
 //! The cost of a decision beside a rival protocol: the number of messages, their kinds, and the links that carried them.
 
 use super::frame::Frame;
-use super::label::Labels;
 use crate::base::NodeId;
 use crate::contract::cost::Cost;
 use crate::drawing::chip::Fill;
 use crate::drawing::frame::ViewFrame;
 use crate::drawing::geometry::{Area, Point};
 use crate::drawing::label::Label;
+use crate::drawing::labels::Labels;
 use crate::drawing::layout::ViewOptions;
 use crate::drawing::scene::{Anchor, Role, Shape};
 use crate::drawing::sheet::{Sheet, rounded};

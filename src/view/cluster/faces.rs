@@ -1,7 +1,6 @@
 //! A leader with two faces: the value that each face tells its side, and the values that the honest servers store.
 
 use super::frame::Frame;
-use super::label::Labels;
 use super::{link, node, traitor};
 use crate::base::NodeId;
 use crate::contract::inspect::{Fill as RoleFill, NodeStatus};
@@ -12,6 +11,7 @@ use crate::drawing::chip::{Chip, Fill};
 use crate::drawing::frame::ViewFrame;
 use crate::drawing::geometry::{Area, Point};
 use crate::drawing::label::Label;
+use crate::drawing::labels::Labels;
 use crate::drawing::marks::Head;
 use crate::drawing::scene::{Anchor, Role, Shape};
 use crate::drawing::sheet::Sheet;

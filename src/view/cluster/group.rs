@@ -4,11 +4,11 @@
 //! the first member, and the group is open while a member is selected.
 
 use super::frame::Frame;
-use super::label::Labels;
 use super::{inscription, node};
 use crate::base::NodeId;
 use crate::drawing::arrangement::Notes;
 use crate::drawing::frame::ViewFrame;
+use crate::drawing::labels::Labels;
 use crate::drawing::layout::Naming;
 use crate::drawing::scene::{Anchor, Role, Scene, Shape};
 use crate::drawing::selectable::Selectable;

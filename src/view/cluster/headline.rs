@@ -1,7 +1,6 @@
 //! The number that sums up a run, on a card in a free corner.
 
 use super::frame::Frame;
-use super::label::Labels;
 use crate::contract::cost::Cost;
 use crate::contract::inspect::Fill as RoleFill;
 use crate::contract::run::Run;
@@ -9,6 +8,7 @@ use crate::drawing::chip::Fill;
 use crate::drawing::frame::ViewFrame;
 use crate::drawing::geometry::{Area, Point};
 use crate::drawing::label::Label;
+use crate::drawing::labels::Labels;
 use crate::drawing::scene::{Anchor, Role};
 use crate::words;
 

@@ -1,11 +1,11 @@
 //! The text on a node: name, role and epoch, written out if the node is large enough.
 
 use super::frame::Frame;
-use super::label::two_lines;
 use super::node::{hue, is_down, role_ink};
 use crate::contract::inspect::{Fill, NodeStatus, NodeView};
 use crate::drawing::frame::ViewFrame;
 use crate::drawing::geometry::Area;
+use crate::drawing::labels::two_lines;
 use crate::drawing::layout::Placement;
 use crate::drawing::scene::{Role, Shape, Text};
 use crate::drawing::sheet::Sheet;

@@ -1,11 +1,11 @@
 //! The small form of a log: its last entries as a row of cells at the server. It stands in wherever the full form has no room.
 
 use super::frame::Frame;
-use super::label::Labels;
 use super::{faded, traitor};
 use crate::contract::inspect::NodeView;
 use crate::drawing::arrangement::Notes;
 use crate::drawing::geometry::{Area, Point};
+use crate::drawing::labels::Labels;
 use crate::drawing::layout::Placement;
 use crate::drawing::scene::Role;
 use crate::drawing::value::Value;

@@ -1,7 +1,6 @@
 //! The picture of a replicated log: each server's entries with one write large, its client, the tally and the callout.
 
 use super::frame::Frame;
-use super::label::Labels;
 use super::{DIMMED, faded, item, link};
 use crate::base::NodeId;
 use crate::contract::inspect::{Fill, NodeView};
@@ -10,6 +9,7 @@ use crate::drawing::arrangement::{self, Notes};
 use crate::drawing::frame::ViewFrame;
 use crate::drawing::geometry::{Area, Point};
 use crate::drawing::label::Label;
+use crate::drawing::labels::Labels;
 use crate::drawing::layout::Placement;
 use crate::drawing::scene::{Anchor, Role};
 use crate::drawing::sheet::Sheet;

@@ -4,13 +4,13 @@
 //! a band whose width grows with their number.
 
 use super::frame::Frame;
-use super::label::Labels;
 use super::travel::{BAND_FROM, HALF, Placed};
 use super::{DIMMED, faded};
 use crate::contract::inspect::MessageView;
 use crate::drawing::frame::ViewFrame;
 use crate::drawing::geometry::{Area, Point};
 use crate::drawing::glyph::glyph;
+use crate::drawing::labels::Labels;
 use crate::drawing::layout::{NARROW, Placement};
 use crate::drawing::room::beside;
 use crate::drawing::scene::{Anchor, Dash, Role, Scene, Shape, Text};

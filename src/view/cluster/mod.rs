@@ -13,7 +13,6 @@ mod group;
 mod headline;
 mod inscription;
 mod item;
-mod label;
 mod link;
 mod log_ends;
 mod logs;
@@ -31,9 +30,11 @@ mod votes;
 use crate::base::{NodeId, sorted};
 use crate::contract::inspect::{LinkView, MessageView, NodeView, ViolationEvidence};
 use crate::contract::run::Run;
+use crate::drawing::actors::DIMMED;
 use crate::drawing::arrangement::{Arrangement, Subject};
 use crate::drawing::geometry::{Area, Point};
 use crate::drawing::label::Label;
+use crate::drawing::labels::{Labels, remove_halos};
 use crate::drawing::layout::{self, Naming, Placement, ViewOptions};
 use crate::drawing::legend::Legend;
 use crate::drawing::scene::{Anchor, Form, Role, Scene, Shape, Text};
@@ -49,15 +50,12 @@ use crate::systems::replicated::majorities::Majorities;
 use crate::words::{self, Names};
 use frame::Frame;
 pub(crate) use headline::Context;
-use label::Labels;
 use program::banner::Banner;
 
 /// In larger clusters names come on focus and with the zoom, and routine traffic is dots.
 const FEW: usize = 60;
 /// Up to this many nodes, their state gives a headline, and messages fade on the texts of nodes.
 const DETAILED: usize = 24;
-/// Opacity of everything that is not part of the evidence.
-const DIMMED: f64 = 0.35;
 
 /// A badge on the stage for a broken rule (which cannot be hidden) or for violated properties. At most three are drawn.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -267,15 +265,6 @@ fn draw_nodes(scene: &mut Scene, labels: &mut Labels, frame: &Frame<'_>, nodes: 
     } else if nodes.len() <= DETAILED {
         let texts = scene.shapes[first..].iter().filter(|shape| matches!(shape.form, Form::Text(_)));
         texts.for_each(|text| labels.protect(text.area()));
-    }
-}
-
-/// A halo has the color of the paper, so it would show on a tint.
-fn remove_halos(shapes: &mut [Shape]) {
-    for shape in shapes {
-        if let Form::Text(text) = &mut shape.form {
-            text.rim = false;
-        }
     }
 }
 

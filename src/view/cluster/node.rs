@@ -4,9 +4,9 @@ use super::frame::Frame;
 use super::{inscription, program, traitor};
 use crate::contract::inspect::{Fill, NodeStatus, NodeView, RoleView};
 use crate::drawing::frame::ViewFrame;
-use crate::drawing::geometry::{Point, direction_at, octagon};
+use crate::drawing::geometry::{direction_at, octagon};
 use crate::drawing::layout::Placement;
-use crate::drawing::marks::crash_marks;
+use crate::drawing::marks::{crash_marks, draw_pause, pause_badge, skew_badge};
 use crate::drawing::scene::{Dash, Role, Scene, Shape};
 use crate::drawing::selectable::Selectable;
 use crate::words;
@@ -204,8 +204,7 @@ fn draw_badges(shapes: &mut Vec<Shape>, node: &NodeView, placement: Placement) {
     let half_width = if node.client { placement.client_half_width() } else { placement.radius };
     if node.status == NodeStatus::Paused {
         let at = c.by(placement.radius - half_width, 0.0).along(direction_at(ELEVEN_O_CLOCK), placement.radius + 2.0);
-        shapes.push(Shape::circle(at, 9.5).filled(Role::Ink));
-        draw_pause(shapes, at, 4.5, Role::Paper);
+        shapes.extend(pause_badge(at, 9.5));
     }
     if let Some((waiting, most)) = node.queue {
         let (width, height) = (8.0, placement.radius * 1.3);
@@ -216,17 +215,7 @@ fn draw_badges(shapes: &mut Vec<Shape>, node: &NodeView, placement: Placement) {
     }
     if node.wall_skew_us.unsigned_abs() >= 1_000 && node.status != NodeStatus::Crashed {
         let at = c.by(half_width - placement.radius, 0.0).along(direction_at(1.0 / 12.0), placement.radius + 2.0);
-        let ahead = node.wall_skew_us > 0;
-        shapes.push(Shape::circle(at, 8.5).filled(Role::Paper).outlined(Role::Ink, 1.5));
-        shapes.push(Shape::line(at, at.by(0.0, -6.0)).outlined(Role::Line, 1.5));
-        shapes.push(Shape::line(at, at.along(direction_at(if ahead { 0.17 } else { 0.83 }), 6.0)).outlined(Role::Ink, 2.0));
-    }
-}
-
-/// Two bars, each as high as twice `half`.
-fn draw_pause(shapes: &mut Vec<Shape>, at: Point, half: f64, role: Role) {
-    for side in [-half, half / 3.0] {
-        shapes.push(Shape::rect(at.by(side, -half), half / 1.5, half * 2.0, 0.0).filled(role));
+        shapes.extend(skew_badge(at, 8.5, node.wall_skew_us));
     }
 }
 

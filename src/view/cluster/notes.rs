@@ -2,13 +2,13 @@
 
 use super::faces::Faces;
 use super::frame::Frame;
-use super::label::{Labels, two_lines};
 use super::remarks::{self, Remark};
 use super::{inscription, item, logs, requests};
 use crate::contract::inspect::{FieldValue, NodeStatus, NodeView};
 use crate::contract::stored::{Item, Stored};
 use crate::drawing::arrangement::{Notes, log_size};
 use crate::drawing::geometry::{Area, Point};
+use crate::drawing::labels::{Labels, two_lines};
 use crate::drawing::layout::Placement;
 use crate::drawing::scene::{Anchor, Role, Shape};
 use crate::drawing::selectable::Selectable;

@@ -1,12 +1,12 @@
 //! The request beside a client of a replicated log: its value, and below it the wait or the result.
 
 use super::frame::Frame;
-use super::label::Labels;
 use super::{item, logs};
 use crate::base::NodeId;
 use crate::contract::inspect::NodeView;
 use crate::drawing::frame::ViewFrame;
 use crate::drawing::geometry::Area;
+use crate::drawing::labels::Labels;
 use crate::drawing::scene::Role;
 use crate::systems::replicated::majorities::{OVERDUE_US, Request};
 use crate::words::{self, render};

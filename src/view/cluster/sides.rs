@@ -2,13 +2,14 @@
 
 use super::FEW;
 use super::frame::Frame;
-use super::label::Labels;
 use crate::base::NodeId;
 use crate::contract::inspect::{Fill, NodeStatus};
 use crate::drawing::arrangement::Panel;
-use crate::drawing::geometry::{Area, Point};
+use crate::drawing::geometry::Point;
+use crate::drawing::labels::Labels;
 use crate::drawing::scene::{Anchor, Dash, Role, Scene, Shape};
 use crate::drawing::sheet::Sheet;
+use crate::drawing::side_panel;
 use crate::sim::trace::{EventKind, Loss};
 use crate::systems::past::Past;
 use crate::words;
@@ -16,22 +17,11 @@ use crate::words;
 /// The time for which a loss at the cut stays marked, microseconds. It spans several heartbeats, so the mark does not blink.
 const LOSS_SHOWN_US: u64 = 300_000;
 
-/// Draws all sides. Those of a partition that is not applied yet have a dashed outline.
 pub(super) fn draw(scene: &mut Scene, labels: &mut Labels, frame: &Frame<'_>) {
     let voters = voters(frame);
-    for panel in &frame.panels {
-        let Some(side) = panel.side else { continue };
-        let area = panel.area;
-        let ground = Shape::rect(area.corner(), area.width, area.height, (area.width.min(area.height) / 8.0).min(14.0));
-        scene.push(ground.clone().filled(Role::Raised));
-        if frame.options.draft.is_some() {
-            scene.push(ground.stroked(Role::Muted, 1.5, Dash::Dashed));
-        } else if frame.options.hueless {
-            scene.push(ground.outlined(Role::Line, 1.0));
-        }
-        if panel.header() > 0.0 {
-            label(labels, panel, words::side_letter(frame.options.lang, side), shares(frame, panel, &voters));
-        }
+    for panel in frame.panels.iter().filter(|panel| panel.side.is_some()) {
+        let shares = if panel.header() > 0.0 { shares(frame, panel, &voters) } else { Vec::new() };
+        side_panel::draw(scene, labels, frame.options, panel, &shares);
     }
 }
 
@@ -85,21 +75,6 @@ pub(super) fn sentences(frame: &Frame<'_>) -> String {
         Some(shares(frame, panel, &voters).first().map_or_else(|| format!(" {side}."), |share| format!(" {side} ({share}).")))
     };
     frame.panels.iter().filter_map(sentence).collect()
-}
-
-fn label(labels: &mut Labels, panel: &Panel, name: String, shares: Vec<String>) {
-    let (indent, down, size) = if panel.header() > 40.0 { (18.0, 22.0, 16.0) } else { (9.0, 12.0, 13.0) };
-    let at = panel.area.corner().by(indent, down);
-    let name = Shape::text(at, name, size).anchored(Anchor::Start).bold();
-    let places = [at.by(name.area().width + 10.0, 1.0), at.by(0.0, size + 2.0)];
-    let header = Area { height: panel.header() + 6.0, ..panel.area }.inset(2.0);
-    labels.put_within(header, vec![name]);
-    for (share, at) in shares.iter().flat_map(|share| places.map(|at| (share, at))) {
-        let text = Shape::text(at, share, f64::max(size - 3.0, 12.0)).filled(Role::Muted).anchored(Anchor::Start);
-        if labels.put_within(header, vec![text]) {
-            return;
-        }
-    }
 }
 
 fn voters(frame: &Frame<'_>) -> Vec<NodeId> {

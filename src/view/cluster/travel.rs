@@ -3,7 +3,7 @@
 use super::frame::Frame;
 use super::{Placement, link, logs};
 use crate::base::NodeId;
-use crate::contract::inspect::{MessageView, NodeStatus};
+use crate::contract::inspect::MessageView;
 use crate::drawing::arrangement::gap;
 use crate::drawing::frame::ViewFrame;
 use crate::drawing::geometry::Point;
@@ -75,7 +75,8 @@ pub(super) fn place<'a>(input: &Frame<'a>) -> Vec<Placed<'a>> {
         let length = start.distance(end);
         let crowd = run_end - run;
         let waiting_before = ahead.clone().filter(|other| other.message.waiting).count();
-        let way = progress(input, message, (start, end), waiting_before);
+        let last = if message.lost { lost_at(input, message.from, start, end) } else { 1.0 };
+        let way = input.actors().progress(message, input.nodes.get(message.to.index()), length, waiting_before, last);
         // Two at the same place on one lane: the later one steps aside.
         let near = |other: &&Placed<'_>| other.at.distance(start.towards(end, way)) < HALF * 1.6 && !message.waiting;
         let beside = if crowd > BAND_FROM { 0 } else { ahead.filter(near).count() };
@@ -123,19 +124,4 @@ pub(super) fn lost_at(input: &Frame<'_>, sender: NodeId, from: Point, to: Point)
     let own = input.panel(sender).area.inset(-gap(input.options.width) / 2.0);
     let edge = own.nearest(to).x;
     if edge == to.x || from.x == to.x { LOST_AT } else { ((edge - from.x) / (to.x - from.x)).clamp(0.0, 1.0) }
-}
-
-/// The part of its way that lies behind a message.
-fn progress(input: &Frame<'_>, message: &MessageView, (from, to): (Point, Point), waiting_before: usize) -> f64 {
-    let length = from.distance(to);
-    let receiver = input.nodes.get(message.to.index());
-    if message.waiting || message.due_us.is_none() {
-        // A message queued at a paused or slow node waits next to that node; others wait in the middle of the link.
-        let at_door = receiver.is_some_and(|node| node.status == NodeStatus::Paused || node.queue.is_some());
-        let back = waiting_before as f64 * (2.0 * HALF + 6.0) / length.max(1.0);
-        let way = if at_door { 1.0 - 12.0 / length.max(12.0) - back } else { 0.5 - back };
-        return way.max(0.05);
-    }
-    let part = input.actors().part(message);
-    if message.lost { part.min(0.85) / 0.85 * lost_at(input, message.from, from, to) } else { part }
 }

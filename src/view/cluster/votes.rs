@@ -1,12 +1,13 @@
 //! Votes, as arrows from voters to a candidate, or to a leader whose election is fresh or the evidence of a violation.
 
 use super::frame::Frame;
-use super::label::Labels;
 use super::{ClusterInput, faded, link, node};
 use crate::base::{ArgType, Milestone, NodeId, NodesArg, Note};
 use crate::contract::inspect::{Fill, NodeStatus, NodeView, ViolationEvidence};
 use crate::drawing::frame::ViewFrame;
 use crate::drawing::geometry::{Area, Point};
+use crate::drawing::labels::Labels;
+use crate::drawing::links::label_places;
 use crate::drawing::marks::Head;
 use crate::drawing::scene::Role;
 use crate::drawing::sheet::Sheet;
@@ -109,7 +110,7 @@ pub(super) fn draw(sheet: &mut Sheet, labels: &mut Labels, frame: &Frame<'_>) {
             faded(sheet, frame.strength_between(*voter, *node), |sheet| sheet.arrow(from, to, hue, 2.5, Head::Filled));
             labels.sheet.reserve(Area::around(to.along(to.direction(from), HEAD), 4.0, 4.0));
             let word = frame.word(&words::own_key(frame.names.system, "node.vote"));
-            is_labeled = is_labeled || labels.put(&link::label_places(from, to, middle), &word);
+            is_labeled = is_labeled || labels.put(&label_places(from, to, middle), &word);
         }
     }
 }

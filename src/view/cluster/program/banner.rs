@@ -1,12 +1,12 @@
 //! The first violation, across the top of the picture.
 
 use super::super::ClusterInput;
-use super::super::label::Labels;
 use crate::contract::run::Run;
 use crate::contract::verdict::Verdict;
 use crate::drawing::chip::Fill;
 use crate::drawing::geometry::{Area, Point};
 use crate::drawing::label::Label;
+use crate::drawing::labels::Labels;
 use crate::drawing::scene::{Anchor, Role, Text};
 use crate::drawing::text::abridged;
 use crate::systems::program_facts;

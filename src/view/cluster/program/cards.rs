@@ -1,13 +1,13 @@
 //! A card beside each server, with its shown fields and what is wrong with it. All cards have one size, so that they compare.
 
 use super::super::frame::Frame;
-use super::super::label::Labels;
 use super::super::{faded, inscription};
 use crate::contract::inspect::{NodeStatus, NodeView};
 use crate::drawing::chip::Fill;
 use crate::drawing::frame::ViewFrame;
 use crate::drawing::geometry::{Area, Point};
 use crate::drawing::label::Label;
+use crate::drawing::labels::Labels;
 use crate::drawing::layout::Naming;
 use crate::drawing::scene::{Anchor, Role, Text};
 use crate::drawing::selectable::Selectable;

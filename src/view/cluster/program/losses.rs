@@ -1,11 +1,11 @@
 //! Lost messages that stay in the picture, so that the reader can select them: those that held a missing value, or the latest.
 
 use super::super::frame::Frame;
-use super::super::label::Labels;
 use super::super::{link, travel};
 use crate::drawing::frame::ViewFrame;
 use crate::drawing::geometry::{Area, Point};
 use crate::drawing::label::Label;
+use crate::drawing::labels::Labels;
 use crate::drawing::scene::{Anchor, Dash, Role, Shape};
 use crate::drawing::selectable::Selectable;
 use crate::drawing::sheet::{Sheet, rounded};

@@ -15,11 +15,11 @@ use crate::contract::system::CheckedWorld;
 use crate::drawing::frame::ViewFrame;
 use crate::drawing::geometry::{Area, Point};
 use crate::drawing::label::Label;
-use crate::drawing::layout::{LayoutKind, Naming, ViewOptions};
+use crate::drawing::layout::{LayoutKind, Naming};
 use crate::drawing::scene::{Anchor, Scene};
 use crate::drawing::sheet::Sheet;
 use crate::systems::ViewInput;
-use crate::systems::past::Past;
+use crate::systems::diagram::DiagramInput;
 use crate::systems::registry::DrawCluster;
 use crate::systems::store::Store;
 use crate::words;
@@ -30,17 +30,14 @@ use quorums::Quorums;
 /// The view, if the run is a store's and its nodes fit into a row.
 pub(crate) fn of(look: &ViewInput<'_>) -> Option<DrawCluster> {
     CheckedWorld::<Store>::of(look.run)?;
-    (look.options.layout != LayoutKind::TwoSites && Layout::fits(look)).then_some(draw_zoomed as DrawCluster)
+    (look.options.layout != LayoutKind::TwoSites && Layout::fits(look)).then_some(scene as DrawCluster)
 }
 
-/// A zoomed picture is a part of that on a larger stage.
-fn draw_zoomed(look: &ViewInput<'_>, past: Past<'_>, evidence: Option<&ViolationEvidence>) -> Scene {
-    let ViewOptions { width, height, camera, .. } = *look.options;
-    let options = &ViewOptions { width: width * camera.zoom(), height: height * camera.zoom(), ..look.options.clone() };
-    let look = ViewInput { options, ..*look };
-    let Some(frame) = Frame::new(&look, past.attention()) else { return Scene::new(width, height, "") };
-    let (scene, corner) = (draw(&frame, evidence), camera.look(Point::default(), width, height));
-    Scene { width, height, shapes: scene.shapes.into_iter().map(|it| it.moved(corner.x, corner.y)).collect(), label: scene.label }
+fn scene(input: &DiagramInput<'_>) -> Scene {
+    match Frame::new(&input.look, input.past.attention()) {
+        Some(frame) => draw(&frame, input.evidence),
+        None => Scene::new(input.look.options.width, input.look.options.height, ""),
+    }
 }
 
 fn draw(frame: &Frame<'_>, evidence: Option<&ViolationEvidence>) -> Scene {

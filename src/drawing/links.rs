@@ -1,0 +1,179 @@
+//! The routes of links, and their faults as dashes, bars and words.
+
+use super::actors::Actors;
+use super::geometry::Point;
+use super::labels::Labels;
+use super::layout::NARROW;
+use super::scene::{Anchor, Dash, Role, Scene, Shape};
+use super::selectable::Selectable;
+use crate::base::NodeId;
+use crate::contract::inspect::LinkView;
+use crate::words;
+
+/// Words stand at faulty links while there are no more than this many remarks; on a narrow stage no more than one has room.
+const WORDS_UP_TO: usize = 4;
+/// Faults of the two directions are drawn this far from the middle of the link, each to the right of its way.
+const LANE: f64 = 4.0;
+
+/// A picture with links.
+pub(crate) trait LinkFrame {
+    /// The way from one node to another, `lane` pixels to the right of their line.
+    fn route(&self, from: NodeId, to: NodeId, lane: f64) -> Route;
+    /// Whether the selection, the pointer or the keyboard's focus is on an object.
+    fn is_pointed_at(&self, object: Selectable) -> bool;
+    /// A link's opacity.
+    fn link_strength(&self, from: NodeId, to: NodeId) -> f64;
+}
+
+/// A straight line or a parabola.
+#[derive(Clone, Copy, Debug, Default)]
+pub(crate) struct Route {
+    pub(crate) from: Point,
+    pub(crate) to: Point,
+    /// The offset of its middle from that of the straight line.
+    pub(crate) bulge: Point,
+}
+
+impl Route {
+    pub(crate) fn straight(from: Point, to: Point) -> Route {
+        Route { from, to, bulge: Point::default() }
+    }
+
+    /// The point at `part` (0 to 1) of the way.
+    pub(crate) fn at(self, part: f64) -> Point {
+        self.from.towards(self.to, part).along(self.bulge, 4.0 * part * (1.0 - part))
+    }
+
+    /// Its first part.
+    pub(crate) fn until(self, part: f64) -> Route {
+        Route { to: self.at(part), bulge: Point::default().along(self.bulge, part * part), ..self }
+    }
+
+    /// Shifted to the right of its direction.
+    pub(crate) fn lane(self, by: f64) -> Route {
+        let right = self.from.direction(self.to).right();
+        Route { from: self.from.along(right, by), to: self.to.along(right, by), ..self }
+    }
+
+    /// Shorter by about this many pixels at each end.
+    pub(crate) fn shortened(self, by: f64) -> Route {
+        let part = (by / self.from.distance(self.to)).min(0.4);
+        Route { from: self.at(part), to: self.at(1.0 - part), bulge: self.until(1.0 - 2.0 * part).bulge }
+    }
+
+    pub(crate) fn shape(self) -> Shape {
+        if self.bulge == Point::default() {
+            return Shape::line(self.from, self.to);
+        }
+        Shape::polyline((0..=16).map(|n| self.at(f64::from(n) / 16.0)).collect())
+    }
+}
+
+/// Draws faulty links with their words. Of more than `drawn_max`, only words tell how many there are.
+pub(crate) fn draw_faults(
+    scene: &mut Scene,
+    labels: &mut Labels,
+    actors: Actors<'_>,
+    frame: &dyn LinkFrame,
+    faults: &[&LinkView],
+    drawn_max: usize,
+) {
+    let lang = actors.options.lang;
+    let all_drawn = faults.len() <= drawn_max;
+    let mut remarks: Vec<(String, Vec<&LinkView>)> = Vec::new();
+    for &link in faults {
+        let object = Selectable::Link(link.from, link.to);
+        let pointed = frame.is_pointed_at(object);
+        if all_drawn || pointed {
+            draw_fault(scene, actors, frame, link, pointed);
+        }
+        // Thousands of links may share a fault, so its label is built only once.
+        match remarks.iter_mut().find(|(_, links)| same_fault(links[0], link)) {
+            Some((_, links)) => links.push(link),
+            None => {
+                let fault = words::link_fault(lang, link, &actors.names);
+                match remarks.iter_mut().find(|(text, _)| *text == fault) {
+                    Some((_, links)) => links.push(link),
+                    None => remarks.push((fault, vec![link])),
+                }
+            }
+        }
+    }
+    let most = if actors.options.width < NARROW { 1 } else { WORDS_UP_TO };
+    let few = remarks.iter().map(|(_, links)| links.len()).sum::<usize>() <= most;
+    let corners = corner_places(actors.options.width, actors.options.height);
+    for (fault, links) in &remarks {
+        // Two links from one sender share one label between them.
+        if links.len() == 2
+            && links[0].from == links[1].from
+            && !links.iter().any(|it| frame.is_pointed_at(Selectable::Link(it.from, it.to)))
+        {
+            let [a, b] = [0, 1].map(|n| frame.route(links[n].from, links[n].to, LANE));
+            let between = |part| (a.at(part).towards(b.at(part), 0.5), Anchor::Middle);
+            if labels.put(&[0.75, 0.9, 0.6, 0.4].map(between), fault) {
+                continue;
+            }
+        }
+        for link in links.iter().filter(|link| few || frame.is_pointed_at(Selectable::Link(link.from, link.to))) {
+            let Route { from, to, .. } = frame.route(link.from, link.to, LANE);
+            let places = label_places(from, to, Point::new(actors.options.width / 2.0, actors.options.height / 2.0));
+            let text = words::link_words(lang, fault, link.from, link.to, &actors.names);
+            if frame.is_pointed_at(Selectable::Link(link.from, link.to)) {
+                labels.insist(&places, &text);
+            } else {
+                labels.put(&[&places[..], &corners].concat(), &text);
+            }
+        }
+        if !few {
+            labels.put(&corners, &words::links_summary(lang, fault, links.len()));
+        }
+    }
+}
+
+/// Places in the corners of the stage, from the bottom right.
+fn corner_places(width: f64, height: f64) -> Vec<(Point, Anchor)> {
+    let rows = [height - 14.0, height - 30.0, 12.0, 28.0, 44.0, height - 46.0, height - 62.0];
+    rows.iter().flat_map(|&y| [(Point::new(width - 12.0, y), Anchor::End), (Point::new(12.0, y), Anchor::Start)]).collect()
+}
+
+/// A dashed line; with a bar on the blocked side if nothing passes.
+fn draw_fault(scene: &mut Scene, actors: Actors<'_>, frame: &dyn LinkFrame, link: &LinkView, pointed: bool) {
+    let strength = frame.link_strength(link.from, link.to);
+    let route = frame.route(link.from, link.to, LANE);
+    let (role, width) = if pointed { (Role::Ink, 3.0) } else { (Role::Muted, 1.5) };
+    let label = || words::link_label(actors.options.lang, link, &actors.names);
+    let line = route.shape().stroked(role, width, Dash::Dashed);
+    scene.push(actors.named(line, Selectable::Link(link.from, link.to), label).faded(strength));
+    if link.cut {
+        // The bar is drawn just in front of the unreachable node.
+        let way = route.at(0.9).direction(route.to);
+        let at = route.to.along(way, -6.0);
+        scene.push(Shape::line(at.along(way.right(), -9.0), at.along(way.right(), 9.0)).outlined(Role::Ink, 3.0).faded(strength));
+    }
+}
+
+/// Whether two links have the same faults.
+fn same_fault(a: &LinkView, b: &LinkView) -> bool {
+    let ends = |link: &LinkView| LinkView { from: a.from, to: a.to, ..link.clone() };
+    ends(a) == ends(b)
+}
+
+/// Beside a line, first on the side that faces away from the middle of the stage.
+pub(crate) fn label_places(from: Point, to: Point, middle: Point) -> Vec<(Point, Anchor)> {
+    let right = from.direction(to).right();
+    let half = from.towards(to, 0.5);
+    let outwards = (half.x - middle.x) * right.x + (half.y - middle.y) * right.y >= 0.0;
+    let sides = if outwards { [1.0, -1.0] } else { [-1.0, 1.0] };
+    let place = |sign: f64, part: f64| {
+        let x = right.x * sign;
+        let anchor = if x > 0.3 {
+            Anchor::Start
+        } else if x < -0.3 {
+            Anchor::End
+        } else {
+            Anchor::Middle
+        };
+        (from.towards(to, part).along(right, sign * 13.0), anchor)
+    };
+    sides.iter().flat_map(|&sign| [0.5, 0.35, 0.65, 0.22, 0.78].map(|part| place(sign, part))).collect()
+}

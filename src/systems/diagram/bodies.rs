@@ -1,0 +1,81 @@
+//! The bodies with their ids, their status and the outline of the selection.
+
+use super::{Body, Content, Diagram};
+use crate::contract::inspect::{NodeStatus, NodeView};
+use crate::drawing::frame::ViewFrame;
+use crate::drawing::geometry::{Area, Point};
+use crate::drawing::layout::{Naming, Placement};
+use crate::drawing::marks::{crash_badge, crash_marks, pause_badge, skew_badge};
+use crate::drawing::scene::{Role, Shape};
+use crate::drawing::selectable::Selectable;
+use crate::drawing::sheet::Sheet;
+use crate::drawing::text::joined;
+use crate::words;
+
+pub(super) fn draw(sheet: &mut Sheet, diagram: &Diagram<'_>, content: &dyn Content) {
+    for body in &diagram.layout.bodies {
+        draw_highlight(sheet, diagram, body);
+        // Lines must not show through a dimmed body.
+        sheet.push(body.shape(0.0).filled(Role::Paper));
+        sheet.faded(diagram.strength(body), &mut |sheet| {
+            content.draw_body(sheet, diagram, body);
+            draw_status(sheet, diagram, body);
+        });
+        if diagram.actors().options.naming != Naming::None {
+            name(sheet, diagram, body, content);
+        }
+    }
+}
+
+fn draw_highlight(sheet: &mut Sheet, diagram: &Diagram<'_>, body: &Body) {
+    let Some((role, width)) = body.nodes.iter().find_map(|node| diagram.actors().node_highlight(*node)) else { return };
+    let has_ring = body.is_round && body.placement().radius >= Placement::NAMED;
+    sheet.push(body.shape(if has_ring { 9.5 } else { 4.5 }).outlined(role, width));
+}
+
+/// Every node keeps its id at its body's place, so that keys and partition lines reach it. A click hits the first one.
+fn name(sheet: &mut Sheet, diagram: &Diagram<'_>, body: &Body, content: &dyn Content) {
+    let actors = diagram.actors();
+    let topmost = (body.nodes.len() > 1).then(|| body.node());
+    for id in body.nodes.iter().copied().chain(topmost) {
+        let node = &diagram.nodes[id.index()];
+        let label = || joined([words::node_label(diagram.lang(), node, &actors.names), content.describe(id)], ", ");
+        sheet.push(actors.named(body.shape(0.0), Selectable::Node(id), label));
+    }
+}
+
+/// A body of several nodes has a badge if any of them has, and a hatching if all are down.
+fn draw_status(sheet: &mut Sheet, diagram: &Diagram<'_>, body: &Body) {
+    let nodes: Vec<&NodeView> = body.nodes.iter().map(|node| &diagram.nodes[node.index()]).collect();
+    let has = |status: NodeStatus| nodes.iter().any(|node| node.status == status);
+    let size = (body.placement().radius * 0.45).clamp(6.0, 9.5);
+    if has(NodeStatus::Paused) {
+        draw_badge(sheet, pause_badge(corner(body, -1.0, -1.0), size));
+    }
+    let right = corner(body, 1.0, -1.0);
+    if has(NodeStatus::Halted) {
+        sheet.push(body.shape(0.0).outlined(Role::Violated, 4.0));
+        sheet.violation_sign(right);
+    } else if has(NodeStatus::Crashed) && body.is_round {
+        sheet.scene().shapes.extend(crash_marks(body.placement(), 0.0));
+    } else if has(NodeStatus::Crashed) {
+        if diagram.is_down(body) {
+            sheet.hatch(body.area.inset(3.0));
+        }
+        draw_badge(sheet, crash_badge(right, size));
+    } else if let Some(node) = nodes.iter().find(|node| node.wall_skew_us.unsigned_abs() >= 1_000) {
+        draw_badge(sheet, skew_badge(right, size - 1.0, node.wall_skew_us));
+    }
+}
+
+fn draw_badge(sheet: &mut Sheet, shapes: Vec<Shape>) {
+    sheet.reserve(shapes[0].area());
+    sheet.scene().shapes.extend(shapes);
+}
+
+/// The place of a badge. `right` and `down` are 1 or -1.
+pub(super) fn corner(body: &Body, right: f64, down: f64) -> Point {
+    let Area { width, height, .. } = body.area;
+    let reach = if body.is_round { 0.39 } else { 0.49 };
+    body.area.middle().by(right * width * reach, down * height * reach)
+}

@@ -1,0 +1,180 @@
+//! Tiers as columns with headings. On a narrow stage they may be rows.
+//!
+//! The sides of a partition are bands across all tiers, so that each node stays in its tier. If the bands would leave the nodes too
+//! little room, the nodes stay in place.
+
+use super::layout::Heading;
+use super::{DiagramInput, Layout};
+use crate::base::NodeId;
+use crate::drawing::arrangement::Panel;
+use crate::drawing::geometry::{Area, Point};
+use crate::drawing::label::Label;
+use crate::drawing::layout::NARROW;
+use crate::drawing::scene::{Anchor, Role};
+
+/// The height of a heading.
+const HEADING: f64 = 20.0;
+/// The distance between two bands.
+const GAP: f64 = 12.0;
+
+/// One tier.
+#[derive(Clone, Debug)]
+pub(crate) struct Column {
+    /// The wordings of its heading, longest first.
+    pub(crate) headings: Vec<String>,
+    pub(crate) nodes: Vec<NodeId>,
+    /// Its share of the stage, relative to the other tiers.
+    pub(crate) weight: f64,
+    /// The least width and height that a node's cell needs.
+    pub(crate) least: (f64, f64),
+    /// Whether the nodes on one side share a cell.
+    pub(crate) is_stacked: bool,
+}
+
+/// The room for a body, for what stands beside it, and for the lines to the next tier. Cells touch each other.
+#[derive(Clone, Debug)]
+pub(crate) struct Cell {
+    /// One node, unless the column is stacked.
+    pub(crate) nodes: Vec<NodeId>,
+    /// The place of its column among those that were given.
+    pub(crate) column: usize,
+    pub(crate) area: Area,
+}
+
+/// The cells of all nodes. The system adds a body for each to the layout, which has the headings and panels.
+pub(crate) struct Grid {
+    pub(crate) cells: Vec<Cell>,
+    pub(crate) layout: Layout,
+    /// Whether the tiers are rows, from the top.
+    pub(crate) has_rows: bool,
+}
+
+/// The nodes of one side, of a bridge, or of the whole cluster.
+struct Band {
+    side: Option<usize>,
+    nodes: Vec<NodeId>,
+}
+
+/// The best grid whose cells are large enough, or else the one that comes closest.
+pub(crate) fn grid(input: &DiagramInput<'_>, columns: &[Column]) -> Grid {
+    let all: Vec<NodeId> = columns.iter().flat_map(|column| column.nodes.iter().copied()).collect();
+    let whole = [Band { side: None, nodes: all.clone() }];
+    let mut best = Grid::new(input, columns, &whole, false);
+    if input.look.options.width < NARROW || best.fit(columns) < 1.0 {
+        let rows = Grid::new(input, columns, &whole, true);
+        if rows.fit(columns) > best.fit(columns) {
+            best = rows;
+        }
+    }
+    let sides = input.sides();
+    if sides.is_empty() {
+        return best;
+    }
+    let split = Grid::new(input, columns, &bands(all, sides), best.has_rows);
+    if split.fit(columns) >= 1.0 { split } else { best }
+}
+
+/// A bridge stands between the sides that it connects.
+fn bands(mut rest: Vec<NodeId>, sides: Vec<Vec<NodeId>>) -> Vec<Band> {
+    let mut bands = Vec::new();
+    for (n, mut nodes) in sides.into_iter().enumerate() {
+        nodes.retain(|node| rest.contains(node));
+        rest.retain(|node| !nodes.contains(node));
+        bands.push(Band { side: Some(n), nodes });
+    }
+    if !rest.is_empty() {
+        bands.insert(1, Band { side: None, nodes: rest });
+    }
+    bands
+}
+
+impl Column {
+    /// The nodes of each of its cells in a band.
+    fn cells_in(&self, band: &Band) -> Vec<Vec<NodeId>> {
+        let nodes: Vec<NodeId> = self.nodes.iter().copied().filter(|node| band.nodes.contains(node)).collect();
+        let per_cell = if self.is_stacked { nodes.len().max(1) } else { 1 };
+        nodes.chunks(per_cell).map(<[NodeId]>::to_vec).collect()
+    }
+}
+
+impl Grid {
+    fn new(input: &DiagramInput<'_>, columns: &[Column], bands: &[Band], has_rows: bool) -> Grid {
+        let options = input.look.options;
+        let stage = Area { left: 0.0, top: 0.0, width: options.width, height: options.height };
+        let stage = stage.inset(if options.width < NARROW { 3.0 } else { 8.0 });
+        let mut grid = Grid { cells: Vec::new(), layout: Layout::default(), has_rows };
+        let is_split = bands[0].side.is_some();
+        // Rows have their headings within them, where the sides have their names.
+        if !(has_rows && is_split) {
+            grid.add_headings(columns, stage);
+        }
+        let stage = if has_rows { stage } else { stage.split_top(HEADING + 2.0).1 };
+        let needs: Vec<f64> = bands.iter().map(|band| grid.need(columns, band)).collect();
+        for (band, area) in bands.iter().zip(divide(stage, &needs, GAP, has_rows)) {
+            let (clients, servers) = band.nodes.iter().copied().partition(|node| input.look.run.cluster().is_client(*node));
+            let panel = Panel { area, side: band.side, servers, clients, grouped: false, is_band: true };
+            let header = if is_split && (has_rows || band.side.is_some()) { HEADING } else { 0.0 };
+            grid.add_cells(columns, band, area.split_top(header).1);
+            if is_split {
+                grid.layout.panels.push(panel);
+            }
+        }
+        grid
+    }
+
+    /// The size of the tightest cell, as a multiple of the size that it needs.
+    pub(crate) fn fit(&self, columns: &[Column]) -> f64 {
+        let mut fit = f64::MAX;
+        for cell in &self.cells {
+            let (width, height) = columns[cell.column].least;
+            fit = fit.min(cell.area.width / width).min(cell.area.height / height);
+        }
+        fit
+    }
+
+    /// The least extent of a band.
+    fn need(&self, columns: &[Column], band: &Band) -> f64 {
+        let mut need = 1.0_f64;
+        for column in columns {
+            let extent = if self.has_rows { column.least.0 } else { column.least.1 };
+            need = need.max(extent * column.cells_in(band).len() as f64);
+        }
+        if self.has_rows { need } else { need + HEADING }
+    }
+
+    fn tiers(&self, columns: &[Column], area: Area) -> Vec<Area> {
+        let weights: Vec<f64> = columns.iter().map(|column| column.weight).collect();
+        divide(area, &weights, 0.0, !self.has_rows)
+    }
+
+    fn add_headings(&mut self, columns: &[Column], stage: Area) {
+        for (column, tier) in columns.iter().zip(self.tiers(columns, stage)) {
+            let wordings = column.headings.iter().map(|text| Label::new(text, 13.0, Role::Muted));
+            let label = Label::first_within(wordings, tier.width - 6.0);
+            let (x, anchor) = if self.has_rows { (tier.left + 4.0, Anchor::Start) } else { (tier.middle().x, Anchor::Middle) };
+            self.layout.headings.push(Heading { label, at: Point::new(x, tier.top + HEADING / 2.0), anchor });
+        }
+    }
+
+    fn add_cells(&mut self, columns: &[Column], band: &Band, area: Area) {
+        let heading = if self.has_rows && !self.layout.headings.is_empty() { HEADING } else { 0.0 };
+        for (column, tier) in self.tiers(columns, area).into_iter().enumerate() {
+            let cells = columns[column].cells_in(band);
+            let areas = divide(tier.split_top(heading).1, &vec![1.0; cells.len()], 0.0, self.has_rows);
+            self.cells.extend(cells.into_iter().zip(areas).map(|(nodes, area)| Cell { nodes, column, area }));
+        }
+    }
+}
+
+/// Divides an area by weights, from the left or from the top.
+fn divide(mut rest: Area, weights: &[f64], gap: f64, from_left: bool) -> Vec<Area> {
+    let split = if from_left { Area::split_left } else { Area::split_top };
+    let extent = if from_left { rest.width } else { rest.height };
+    let unit = (extent + gap - gap * weights.len() as f64) / weights.iter().sum::<f64>();
+    let mut parts = Vec::new();
+    for weight in weights {
+        parts.push(split(rest, unit * weight).0);
+        rest = split(rest, unit * weight + gap).1;
+    }
+    parts
+}

@@ -1,0 +1,146 @@
+//! The facts that all parts of a diagram share.
+
+use super::{Body, DiagramInput, Layout};
+use crate::base::NodeId;
+use crate::contract::inspect::{MessageView, NodeView};
+use crate::drawing::actors::{Actors, DIMMED};
+use crate::drawing::frame::ViewFrame;
+use crate::drawing::geometry::{Area, Point};
+use crate::drawing::links::{LinkFrame, Route};
+use crate::drawing::selectable::Selectable;
+use crate::systems::topology::Topology;
+use crate::systems::topology_of;
+
+/// A diagram at one moment, with the bodies where the user has put them.
+pub(crate) struct Diagram<'a> {
+    pub(crate) input: DiagramInput<'a>,
+    pub(crate) layout: Layout,
+    /// The sketches of all nodes, by number.
+    pub(crate) nodes: Vec<NodeView>,
+    pub(crate) sides: Vec<Vec<NodeId>>,
+    pub(super) messages: Vec<MessageView>,
+    pub(super) topology: Topology,
+    /// The place of each node's body in the layout.
+    body_of: Vec<Option<usize>>,
+    /// For each node, the nodes that it cannot reach.
+    unreachable: Vec<Vec<NodeId>>,
+    /// The objects of the selection, the pointer and the keyboard's focus.
+    highlighted: [Option<Selectable>; 3],
+}
+
+impl<'a> Diagram<'a> {
+    pub(super) fn new(input: DiagramInput<'a>, mut layout: Layout) -> Diagram<'a> {
+        let run = input.look.run;
+        let options = input.look.options;
+        layout.apply_moves(options);
+        let mut body_of = vec![None; run.cluster().nodes()];
+        for (n, body) in layout.bodies.iter().enumerate() {
+            for node in &body.nodes {
+                body_of[node.index()] = Some(n);
+            }
+        }
+        let mut unreachable = vec![Vec::new(); body_of.len()];
+        for (from, to) in run.cut_links() {
+            unreachable[from.index()].push(to);
+        }
+        Diagram {
+            input,
+            layout,
+            nodes: run.node_sketches(),
+            sides: input.sides(),
+            messages: run.messages(),
+            topology: topology_of(run),
+            body_of,
+            unreachable,
+            highlighted: [&options.selected, &options.hover, &options.focus].map(|id| id.as_deref().and_then(Selectable::parse)),
+        }
+    }
+
+    pub(crate) fn body(&self, node: NodeId) -> Option<&Body> {
+        let place = (*self.body_of.get(node.index())?)?;
+        Some(&self.layout.bodies[place])
+    }
+
+    /// Whether all nodes of a body are crashed, halted or not yet started.
+    pub(crate) fn is_down(&self, body: &Body) -> bool {
+        body.nodes.iter().all(|node| self.actors().is_down(&self.nodes[node.index()]))
+    }
+
+    /// Whether a partition stops the messages in this direction.
+    pub(crate) fn is_cut(&self, from: NodeId, to: NodeId) -> bool {
+        self.unreachable[from.index()].contains(&to)
+    }
+
+    /// A body's opacity: below 1 if evidence is shown that involves none of its nodes.
+    pub(crate) fn strength(&self, body: &Body) -> f64 {
+        match self.input.evidence {
+            Some(evidence) if !body.nodes.iter().any(|node| evidence.nodes.contains(node)) => DIMMED,
+            _ => 1.0,
+        }
+    }
+
+    pub(super) fn side_of(&self, node: NodeId) -> Option<usize> {
+        self.sides.iter().position(|side| side.contains(&node))
+    }
+
+    /// Whether two nodes are on different sides. A bridge is apart from nobody.
+    pub(super) fn are_apart(&self, a: NodeId, b: NodeId) -> bool {
+        matches!((self.side_of(a), self.side_of(b)), (Some(here), Some(there)) if here != there)
+    }
+
+    /// The bodies at both ends of a link, if they are two.
+    pub(super) fn ends(&self, from: NodeId, to: NodeId) -> Option<(&Body, &Body)> {
+        let ends = (self.body(from)?, self.body(to)?);
+        (ends.0.node() != ends.1.node()).then_some(ends)
+    }
+
+    /// A number for the line that a link's messages take, below the square of the number of bodies.
+    pub(super) fn line_number(&self, from: NodeId, to: NodeId) -> Option<usize> {
+        self.ends(from, to)?;
+        Some(self.body_of[from.index()]? * self.layout.bodies.len() + self.body_of[to.index()]?)
+    }
+
+    /// The way from one body to another. It bends around the bodies that stand in line between them.
+    pub(crate) fn route_between(&self, from: &Body, to: &Body) -> Route {
+        let (start, end) = (from.area.middle(), to.area.middle());
+        let Some(outward) = self.detour(from, to) else { return Route::straight(from.edge(end), to.edge(start)) };
+        let start = from.edge(start.along(outward, 1.0));
+        let end = to.edge(end.along(outward, 1.0));
+        let depth = (start.distance(end) * 0.16).min(40.0);
+        Route { from: start, to: end, bulge: Point::default().along(outward, depth) }
+    }
+
+    /// The direction in which a line leaves the column or row of its ends, if another body is in its way.
+    fn detour(&self, from: &Body, to: &Body) -> Option<Point> {
+        let line = Area::around(from.area.middle(), 0.5, 0.5).union(Area::around(to.area.middle(), 0.5, 0.5));
+        let outward = match line {
+            Area { width: ..2.0, .. } => Point::new(1.0, 0.0),
+            Area { height: ..2.0, .. } => Point::new(0.0, 1.0),
+            _ => return None,
+        };
+        let touched = self.layout.bodies.iter().filter(|body| body.area.overlaps(line)).count();
+        (touched > 2).then_some(outward)
+    }
+}
+
+impl ViewFrame for Diagram<'_> {
+    const WORDS: &'static str = "";
+
+    fn actors(&self) -> Actors<'_> {
+        self.input.look.actors()
+    }
+}
+
+impl LinkFrame for Diagram<'_> {
+    fn route(&self, from: NodeId, to: NodeId, lane: f64) -> Route {
+        self.ends(from, to).map(|(from, to)| self.route_between(from, to).lane(lane)).unwrap_or_default()
+    }
+
+    fn is_pointed_at(&self, object: Selectable) -> bool {
+        self.highlighted.contains(&Some(object))
+    }
+
+    fn link_strength(&self, from: NodeId, to: NodeId) -> f64 {
+        self.ends(from, to).map_or(1.0, |(from, to)| self.strength(from).min(self.strength(to)))
+    }
+}

@@ -1,0 +1,104 @@
+//! The places of a diagram's nodes, headings and sides.
+
+use super::DiagramInput;
+use crate::base::NodeId;
+use crate::drawing::arrangement::{Arrangement, Panel};
+use crate::drawing::geometry::{Area, Point};
+use crate::drawing::label::Label;
+use crate::drawing::layout::{Placement, ViewOptions};
+use crate::drawing::scene::{Anchor, Shape};
+use crate::drawing::sheet::{Sheet, rounded};
+
+/// Where everything is. A node without a body is not drawn, and neither are its lines and messages.
+#[derive(Default)]
+pub(crate) struct Layout {
+    pub(crate) bodies: Vec<Body>,
+    pub(crate) headings: Vec<Heading>,
+    /// The sides' areas, if the layout moves the sides apart. The top of each is for its name: see [`Panel::header`].
+    pub(crate) panels: Vec<Panel>,
+}
+
+/// The circle or box of a node, or of several nodes that are drawn as one. Lines end at it, and a click on it selects its first node.
+#[derive(Clone, Debug)]
+pub(crate) struct Body {
+    /// Never empty.
+    pub(crate) nodes: Vec<NodeId>,
+    pub(crate) area: Area,
+    pub(crate) is_round: bool,
+}
+
+/// The name of a column or a row.
+pub(crate) struct Heading {
+    pub(crate) label: Label,
+    pub(crate) at: Point,
+    pub(crate) anchor: Anchor,
+}
+
+impl Layout {
+    /// A layout without bodies, and with the panels that a ring would have. Without a partition, one panel has all nodes.
+    pub(crate) fn side_by_side(input: &DiagramInput<'_>) -> Layout {
+        let panels = Arrangement::new(input.look.run.cluster(), input.look.options, 0.0, &input.sides()).panels;
+        Layout { panels, ..Layout::default() }
+    }
+
+    pub(super) fn panel_of(&self, node: NodeId) -> Option<&Panel> {
+        self.panels.iter().find(|panel| panel.servers.contains(&node) || panel.clients.contains(&node))
+    }
+
+    /// A body that the user moved stays on its side.
+    pub(super) fn apply_moves(&mut self, options: &ViewOptions) {
+        let stage = Area { left: 0.0, top: 0.0, width: options.width, height: options.height };
+        for &(node, x, y) in &options.moved {
+            let limits = self.panel_of(node).map_or(stage, |panel| panel.area);
+            let Some(body) = self.bodies.iter_mut().find(|body| body.nodes.contains(&node)) else { continue };
+            let wanted = Anchor::Middle.area(Point::new(x * stage.width, y * stage.height), body.area.width, body.area.height);
+            let shift = limits.pull(wanted);
+            body.area = Area { left: wanted.left + shift.x, top: wanted.top + shift.y, ..wanted };
+        }
+    }
+
+    pub(super) fn draw_headings(&self, sheet: &mut Sheet) {
+        for heading in &self.headings {
+            sheet.label(&heading.label, &[(heading.at, heading.anchor)]);
+        }
+    }
+}
+
+impl Body {
+    pub(crate) fn circle(node: NodeId, center: Point, radius: f64) -> Body {
+        Body { nodes: vec![node], area: Area::around(center, radius, radius), is_round: true }
+    }
+
+    pub(crate) fn card(nodes: &[NodeId], area: Area) -> Body {
+        Body { nodes: nodes.to_vec(), area, is_round: false }
+    }
+
+    /// Its first node.
+    pub(crate) fn node(&self) -> NodeId {
+        self.nodes[0]
+    }
+
+    /// The largest circle in it.
+    pub(crate) fn placement(&self) -> Placement {
+        Placement { center: self.area.middle(), radius: self.area.width.min(self.area.height) / 2.0 }
+    }
+
+    /// Its form without fill and outline, larger by `margin` on every side.
+    pub(crate) fn shape(&self, margin: f64) -> Shape {
+        let Placement { center, radius } = self.placement();
+        if self.is_round {
+            return Shape::circle(center, radius + margin);
+        }
+        rounded(self.area.inset(-margin), (radius * 0.42).min(12.0) + margin)
+    }
+
+    /// The point at which a line from its middle to `toward` leaves it.
+    pub(crate) fn edge(&self, toward: Point) -> Point {
+        let Placement { center, radius } = self.placement();
+        let way = center.direction(toward);
+        if self.is_round {
+            return center.along(way, radius);
+        }
+        center.along(way, 0.5 / f64::max(way.x.abs() / self.area.width, way.y.abs() / self.area.height))
+    }
+}

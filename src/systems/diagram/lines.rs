@@ -1,0 +1,92 @@
+//! The lines between the bodies that talk, and the faults of their links.
+
+use super::{Body, Content, Diagram, LineLook};
+use crate::base::NodeId;
+use crate::contract::inspect::LinkView;
+use crate::drawing::frame::ViewFrame;
+use crate::drawing::labels::Labels;
+use crate::drawing::links::{self, LinkFrame};
+use crate::drawing::scene::{Dash, Role, Scene};
+use crate::drawing::selectable::Selectable;
+use crate::drawing::sheet::Sheet;
+use crate::words;
+
+/// Of more lines than this, the hairlines are left out.
+const HAIRLINES_UP_TO: usize = 90;
+/// Of more lines than this, the hairlines are fainter.
+const FEW: usize = 12;
+
+/// A line between two bodies, which stands for the link between two of their nodes.
+struct Line {
+    a: NodeId,
+    b: NodeId,
+    look: LineLook,
+    /// No message passes in either direction.
+    is_cut: bool,
+}
+
+pub(super) fn draw(scene: &mut Scene, sheet: &mut Sheet, diagram: &Diagram<'_>, content: &dyn Content) {
+    let bodies = &diagram.layout.bodies;
+    let mut lines = Vec::new();
+    for (n, first) in bodies.iter().enumerate() {
+        lines.extend(bodies[n + 1..].iter().filter_map(|second| line_between(diagram, first, second, content)));
+    }
+    for line in &lines {
+        if line.look == LineLook::Hairline && lines.len() > HAIRLINES_UP_TO {
+            continue;
+        }
+        if !line.is_cut {
+            draw_open(scene, diagram, line, if lines.len() > FEW { 0.35 } else { 0.6 });
+        } else if diagram.layout.panels.is_empty() && diagram.are_apart(line.a, line.b) {
+            let route = diagram.route(line.a, line.b, 0.0);
+            scene.push(route.shape().stroked(Role::Line, 1.0, Dash::Dashed).faded(0.6));
+            sheet.cross(route.at(0.5), 4.0);
+        }
+    }
+}
+
+/// Prefers a link that is open, because a group is cut off only if all its nodes are.
+fn line_between(diagram: &Diagram<'_>, first: &Body, second: &Body, content: &dyn Content) -> Option<Line> {
+    let look = content.line(first, second);
+    if look == LineLook::Own {
+        return None;
+    }
+    let mut line = None;
+    for &a in &first.nodes {
+        for &b in second.nodes.iter().filter(|b| diagram.topology.talks(a, **b)) {
+            let is_cut = diagram.is_cut(a, b) && diagram.is_cut(b, a);
+            line = Some(Line { a: a.min(b), b: a.max(b), look, is_cut });
+            if !is_cut {
+                return line;
+            }
+        }
+    }
+    line
+}
+
+fn draw_open(scene: &mut Scene, diagram: &Diagram<'_>, &Line { a, b, look, .. }: &Line, hairline_strength: f64) {
+    let actors = diagram.actors();
+    let object = Selectable::Link(a, b);
+    let shape = diagram.route(a, b, 0.0).shape();
+    let shape = match look {
+        _ if diagram.is_pointed_at(object) => shape.outlined(Role::Ink, 3.0),
+        LineLook::Strong(hue, width) => shape.outlined(hue, width),
+        _ => shape.outlined(Role::Line, 1.0).faded(hairline_strength),
+    };
+    let label = || words::healthy_link(diagram.lang(), a, b, &actors.names);
+    scene.push(actors.named(shape, object, label).faded(diagram.link_strength(a, b)));
+}
+
+/// Draws the faults that neither the sides nor the system show.
+pub(super) fn draw_faults(scene: &mut Scene, labels: &mut Labels, diagram: &Diagram<'_>, content: &dyn Content) {
+    let mut faults: Vec<&LinkView> = Vec::new();
+    for link in diagram.input.links {
+        let Some((from, to)) = diagram.ends(link.from, link.to) else { continue };
+        let is_between_sides = diagram.is_cut(link.to, link.from) && diagram.are_apart(link.from, link.to);
+        let is_shown = link.cut && (is_between_sides || content.line(from, to) == LineLook::Own);
+        if !is_shown && diagram.topology.talks(link.from, link.to) {
+            faults.push(link);
+        }
+    }
+    links::draw_faults(scene, labels, diagram.actors(), diagram, &faults, HAIRLINES_UP_TO);
+}

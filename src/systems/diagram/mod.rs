@@ -1,0 +1,146 @@
+//! The cluster view of a system that is more than a ring of equal circles.
+//!
+//! The system's `cluster` hook gathers its facts, makes a [`Layout`], and calls [`draw`] with its [`Content`]. It lays out with
+//! [`columns::grid`], within [`Layout::side_by_side`], or on its own. This module adds what is the same everywhere: sides, lines,
+//! faulty links, crashes, pauses, skew, selection, moved nodes, messages, evidence and ids. The caller of the hook adds chips and
+//! zoom, so the whole stage of the options is free.
+//!
+//! The sides of a partition are gray panels if the layout has some. Otherwise the nodes stay in place and carry their side's letter.
+
+mod bodies;
+pub(crate) mod columns;
+mod frame;
+mod layout;
+mod lines;
+mod messages;
+mod sides;
+
+pub(crate) use frame::Diagram;
+pub(crate) use layout::{Body, Layout};
+
+use super::ViewInput;
+use super::past::Past;
+use crate::base::NodeId;
+use crate::contract::inspect::{LinkView, MessageView, ViolationEvidence};
+use crate::drawing::geometry::Area;
+use crate::drawing::labels::{Labels, remove_halos};
+use crate::drawing::layout::Naming;
+use crate::drawing::scene::{Role, Scene};
+use crate::drawing::sheet::Sheet;
+use crate::words;
+
+/// What a system's own cluster view is drawn from.
+#[derive(Clone, Copy)]
+pub(crate) struct DiagramInput<'a> {
+    pub(crate) look: ViewInput<'a>,
+    pub(crate) past: Past<'a>,
+    /// The evidence that is shown. Other nodes are dimmed.
+    pub(crate) evidence: Option<&'a ViolationEvidence>,
+    /// The faulty links, without a fault that all links share.
+    pub(crate) links: &'a [LinkView],
+}
+
+impl DiagramInput<'_> {
+    /// The sides of the partition, or of the one that the user is drawing. A bridge is on none of them.
+    pub(crate) fn sides(&self) -> Vec<Vec<NodeId>> {
+        let mut sides = self.look.actors().sides(self.look.run);
+        sides.retain(|side| !side.is_empty());
+        sides
+    }
+}
+
+/// The look of the line between two bodies that talk.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub(crate) enum LineLook {
+    Hairline,
+    /// A color and a width in pixels.
+    Strong(Role, f64),
+    /// The system shows this connection and its cuts in [`Content::draw_beneath`].
+    Own,
+}
+
+/// The look of a message in flight.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) enum MessageLook {
+    /// Steady traffic that the system shows in another way. It still appears while it is held or selected.
+    Hidden,
+    /// The usual glyph in this color, labeled with its kind while there are few.
+    Glyph(Role),
+    /// The glyph without a label.
+    Quiet(Role),
+    /// [`Content::draw_payload`] fills a box of this size. Where the box has no room, the message is a glyph.
+    Payload { hue: Role, width: f64, height: f64 },
+}
+
+/// A system's part of its diagram, in the order of drawing. The user may move a body, so take positions from [`Diagram`].
+pub(crate) trait Content {
+    fn line(&self, _a: &Body, _b: &Body) -> LineLook {
+        LineLook::Hairline
+    }
+
+    /// Draws bands and other shapes that lie beneath the bodies.
+    fn draw_beneath(&self, _sheet: &mut Sheet, _diagram: &Diagram<'_>) {}
+
+    /// Draws a body, its name, and what stands beside it. A body that is down should be hollow, because it gets a hatching.
+    fn draw_body(&self, sheet: &mut Sheet, diagram: &Diagram<'_>, body: &Body);
+
+    /// Draws the callout and other labels that look for a free place. They are never dimmed.
+    fn draw_above(&self, _sheet: &mut Sheet, _diagram: &Diagram<'_>) {}
+
+    fn message(&self, _message: &MessageView) -> MessageLook {
+        MessageLook::Glyph(Role::Muted)
+    }
+
+    /// Draws what a message carries, such as a stamp or `x = 6`.
+    fn draw_payload(&self, _sheet: &mut Sheet, _message: &MessageView, _area: Area) {}
+
+    /// The words after a side's name, such as `2 of 5 lock nodes`, longest wording first.
+    fn side_notes(&self, _side: &[NodeId]) -> Vec<String> {
+        Vec::new()
+    }
+
+    /// What a screen reader says about a node after its name, role and status. May be empty.
+    fn describe(&self, node: NodeId) -> String;
+
+    /// The sentences for screen readers about the whole picture. They follow those about the cluster and its sides.
+    fn sentences(&self) -> Vec<String> {
+        Vec::new()
+    }
+}
+
+/// Draws a system's diagram.
+pub(crate) fn draw(input: &DiagramInput<'_>, layout: Layout, content: &dyn Content) -> Scene {
+    let options = input.look.options;
+    let diagram = &Diagram::new(*input, layout);
+    let mut scene = Scene::new(options.width, options.height, "");
+    let mut labels = Labels::new(options);
+    for body in &diagram.layout.bodies {
+        labels.sheet.reserve(body.area);
+    }
+    sides::draw_grounds(&mut scene, &mut labels, diagram, content);
+    lines::draw(&mut scene, &mut labels.sheet, diagram, content);
+    content.draw_beneath(&mut labels.sheet, diagram);
+    bodies::draw(&mut labels.sheet, diagram, content);
+    sides::draw_letters(&mut labels.sheet, diagram);
+    diagram.layout.draw_headings(&mut labels.sheet);
+    content.draw_above(&mut labels.sheet, diagram);
+    labels.protect_texts();
+    lines::draw_faults(&mut scene, &mut labels, diagram, content);
+    messages::draw(&mut scene, &mut labels, diagram, content);
+    scene.shapes.extend(labels.sheet.finish(String::new()).shapes);
+    if !diagram.sides.is_empty() {
+        remove_halos(&mut scene.shapes);
+    }
+    if options.naming == Naming::Full {
+        scene.label = summary(diagram, content);
+    }
+    scene
+}
+
+fn summary(diagram: &Diagram<'_>, content: &dyn Content) -> String {
+    let ViewInput { names, now_us, options, .. } = diagram.input.look;
+    let mut sentences = vec![words::cluster_label(options.lang, &diagram.nodes, diagram.messages.len(), now_us as u64, &names)];
+    sentences.extend(sides::sentences(diagram, content));
+    sentences.extend(content.sentences());
+    sentences.join(" ")
+}

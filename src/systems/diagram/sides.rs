@@ -1,0 +1,84 @@
+//! The sides of a partition in a diagram: panels with a cut between them, or else a letter on each body.
+
+use super::{Body, Content, Diagram, bodies};
+use crate::drawing::chip::{Chip, Fill};
+use crate::drawing::frame::ViewFrame;
+use crate::drawing::geometry::{Area, Point};
+use crate::drawing::labels::Labels;
+use crate::drawing::scene::{Anchor, Dash, Role, Scene, Shape};
+use crate::drawing::sheet::Sheet;
+use crate::drawing::side_panel;
+use crate::words;
+
+pub(super) fn draw_grounds(scene: &mut Scene, labels: &mut Labels, diagram: &Diagram<'_>, content: &dyn Content) {
+    let panels = &diagram.layout.panels;
+    for panel in panels {
+        let Some(side) = panel.side.and_then(|side| diagram.sides.get(side)) else { continue };
+        side_panel::draw(scene, labels, diagram.actors().options, panel, &content.side_notes(side));
+    }
+    for pair in panels.windows(2).filter(|pair| pair.iter().all(|panel| panel.side.is_some())) {
+        scene.shapes.extend(cut_between(pair[0].area, pair[1].area).map(|line| line.stroked(Role::Ink, 2.0, Dash::Dashed)));
+    }
+}
+
+/// The line in the gap between two neighboring panels.
+fn cut_between(first: Area, second: Area) -> Option<Shape> {
+    if first.top == second.top {
+        let x = first.right().midpoint(second.left);
+        return Some(Shape::line(Point::new(x, first.top), Point::new(x, first.bottom())));
+    }
+    let y = first.bottom().midpoint(second.top);
+    (first.left == second.left).then(|| Shape::line(Point::new(first.left, y), Point::new(first.right(), y)))
+}
+
+/// Without panels, each body carries the letters of its nodes' sides. Those outside the largest side stand out.
+pub(super) fn draw_letters(sheet: &mut Sheet, diagram: &Diagram<'_>) {
+    if !diagram.layout.panels.is_empty() {
+        return;
+    }
+    let all: Vec<Vec<usize>> = diagram.layout.bodies.iter().map(|body| sides_of(diagram, body)).collect();
+    let size = |side: &usize| all.iter().filter(|sides| sides.contains(side)).count();
+    let Some(largest) = (0..diagram.sides.len()).max_by_key(size) else { return };
+    for (body, sides) in diagram.layout.bodies.iter().zip(&all) {
+        let text = match sides[..] {
+            [] => continue,
+            [side] => letter(diagram, side),
+            [first, second] => format!("{}+{}", letter(diagram, first), letter(diagram, second)),
+            [first, ..] => format!("{}+", letter(diagram, first)),
+        };
+        let is_cut_off = sides[..] != [largest];
+        if is_cut_off {
+            sheet.push(body.shape(3.5).stroked(Role::Ink, 1.5, Dash::Dashed));
+        }
+        let chip = Chip::new(text, if is_cut_off { Fill::Solid(Role::Ink) } else { Fill::Hollow(Role::Line) }, 16.0);
+        let places = [(-1.0, 1.0), (1.0, 1.0), (-1.0, -1.0), (1.0, -1.0)].map(|(right, down)| {
+            let at = bodies::corner(body, right, down).by(right * 3.0, 0.0);
+            sheet.room.pulled_in(chip.area(at, Anchor::Middle))
+        });
+        if let Some(area) = places.into_iter().find(|area| !sheet.has_text_on(area.inset(2.0))) {
+            chip.draw(sheet, area.middle(), Anchor::Middle);
+        }
+    }
+}
+
+fn sides_of(diagram: &Diagram<'_>, body: &Body) -> Vec<usize> {
+    (0..diagram.sides.len()).filter(|side| body.nodes.iter().any(|node| diagram.sides[*side].contains(node))).collect()
+}
+
+/// The last word of a side's name.
+fn letter(diagram: &Diagram<'_>, side: usize) -> String {
+    words::side_letter(diagram.lang(), side).rsplit(' ').next().unwrap_or_default().to_owned()
+}
+
+/// A sentence for screen readers about each side.
+pub(super) fn sentences(diagram: &Diagram<'_>, content: &dyn Content) -> Vec<String> {
+    let mut sentences = Vec::new();
+    for (n, nodes) in diagram.sides.iter().enumerate() {
+        let side = words::side(diagram.lang(), n, nodes, &diagram.actors().names);
+        sentences.push(match content.side_notes(nodes).first() {
+            Some(note) => format!("{side} ({note})."),
+            None => format!("{side}."),
+        });
+    }
+    sentences
+}

@@ -1,0 +1,70 @@
+//! The groups of a system's nodes, and which nodes talk to each other.
+//!
+//! The cluster view draws a line only between nodes that talk, and the partition editor offers each group as a whole.
+
+use crate::base::NodeId;
+use crate::sim::plan::Cluster;
+
+/// Nodes with the same job.
+#[derive(Clone, Debug)]
+pub(crate) struct Group {
+    /// The key of its heading, such as `group.name.clients`.
+    pub(crate) key: &'static str,
+    pub(crate) nodes: Vec<NodeId>,
+}
+
+/// A run's groups and connections. It depends on the plan, and never on the cursor. Every node is in exactly one group.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Topology {
+    /// In the order of the columns.
+    pub(crate) groups: Vec<Group>,
+    /// Each node of the first list talks to each node of the second.
+    connections: Vec<[Vec<NodeId>; 2]>,
+}
+
+impl Topology {
+    pub(crate) const CLIENTS: &'static str = "group.name.clients";
+    pub(crate) const SERVERS: &'static str = "group.name.servers";
+
+    /// Servers that all talk to each other, and clients that talk to every server. A system that declares nothing has these.
+    pub(crate) fn peers(cluster: Cluster) -> Topology {
+        let servers = servers(cluster);
+        let clients = clients(cluster);
+        Topology::default()
+            .group(Topology::SERVERS, &servers)
+            .group(Topology::CLIENTS, &clients)
+            .connect(&servers, &servers)
+            .connect(&clients, &servers)
+    }
+
+    /// Adds a group, unless it is empty.
+    pub(crate) fn group(mut self, key: &'static str, nodes: &[NodeId]) -> Topology {
+        if !nodes.is_empty() {
+            self.groups.push(Group { key, nodes: nodes.to_vec() });
+        }
+        self
+    }
+
+    /// Declares that each of these nodes talks to each of the others, in either direction.
+    pub(crate) fn connect(mut self, nodes: &[NodeId], others: &[NodeId]) -> Topology {
+        self.connections.push([nodes.to_vec(), others.to_vec()]);
+        self
+    }
+
+    /// Whether one of two nodes may send a message to the other.
+    pub(crate) fn talks(&self, a: NodeId, b: NodeId) -> bool {
+        a != b && (self.lists(a, b) || self.lists(b, a))
+    }
+
+    fn lists(&self, a: NodeId, b: NodeId) -> bool {
+        self.connections.iter().any(|[nodes, others]| nodes.contains(&a) && others.contains(&b))
+    }
+}
+
+pub(crate) fn servers(cluster: Cluster) -> Vec<NodeId> {
+    (0..cluster.servers).map(NodeId).collect()
+}
+
+pub(crate) fn clients(cluster: Cluster) -> Vec<NodeId> {
+    (cluster.servers..cluster.nodes() as u16).map(NodeId).collect()
+}
