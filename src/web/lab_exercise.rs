@@ -85,10 +85,12 @@ impl Lab {
             let mut shortener = Shortener::new(scenario, &code, test as usize, seed).map_err(|why| problem(read, why))?;
             let mut lesson = opened.own_text().map(str::to_owned);
             Ok(Box::new(move |spent| {
-                Ok(shortener.work(spent)?.map(|FailingRun { plan, event, at_us, flaw, blame }| {
-                    let plan = RunWithLesson { engine: None, run: SavedRun::new(plan), lesson: lesson.take() };
-                    row(&FailingRunRow { plan, event, at_us, reason: context.flaw(&flaw), line: blame.line, error: blame.error })
-                }))
+                let Some(FailingRun { plan, event, at_us, flaw, blame }) = shortener.work(spent)? else { return Ok(None) };
+                // A test may have more servers than its exercise.
+                let names = Names::of(&*systems::open(&plan).map_err(Untestable::Plan)?);
+                let reason = RowContext { names, ..context }.flaw(&flaw);
+                let plan = RunWithLesson { engine: None, run: SavedRun::new(plan), lesson: lesson.take() };
+                Ok(Some(row(&FailingRunRow { plan, event, at_us, reason, line: blame.line, error: blame.error })))
             }))
         })
     }

@@ -3,6 +3,8 @@
 use super::case::{Case, Playing};
 use super::{Flaw, TOO_COSTLY, Untestable};
 use crate::scenario::Compiled;
+use crate::sim::naming::NodeNames;
+use crate::sim::plan::Cluster;
 use crate::systems::programs::Blame;
 
 /// The results of the finished runs.
@@ -30,6 +32,8 @@ pub struct TestGrade {
     pub failure: Option<(u64, Flaw)>,
     /// The place of that failure in the code.
     pub(crate) blame: Blame,
+    /// The nodes of its runs, which may differ from the exercise's; `None` before the first run has ended.
+    pub(crate) nodes: Option<(Cluster, NodeNames)>,
 }
 
 impl TestGrade {
@@ -103,6 +107,7 @@ impl Grader {
             return Ok(false);
         }
         result.done += 1;
+        result.nodes = Some((playing.run.cluster(), playing.run.naming()));
         match playing.flaw() {
             Some(flaw) if flaw.0.violated() == Some(TOO_COSTLY) => {
                 result.passed += 1;

@@ -8,7 +8,7 @@ use crate::scenario::exercise::{Flaw, Grade, TOO_COSTLY, TestGrade};
 use crate::scenario::schema::TaskMessage;
 use crate::scenario::{Compiled, Lesson};
 use crate::systems::programs::Blame;
-use crate::words::{self, Lang};
+use crate::words::{self, Lang, Names};
 use serde::Serialize;
 
 /// The length in bytes below which a first sentence, such as "n0 halts", is no reason by itself.
@@ -122,12 +122,14 @@ impl RowContext {
     fn test_results(&self, lesson: &Lesson, grades: &[TestGrade]) -> Vec<TestResult> {
         let tests = lesson.exercise.iter().flat_map(|exercise| &exercise.tests).enumerate();
         let results = tests.map(|(n, test)| {
-            let TestGrade { done, passed, failure, blame: Blame { line, error }, .. } =
+            let TestGrade { done, passed, failure, blame: Blame { line, error }, nodes, .. } =
                 grades.get(n).cloned().unwrap_or_default();
+            let names = nodes.map_or(self.names, |(cluster, nodes)| Names { cluster, nodes, ..self.names });
+            let context = RowContext { names, ..*self };
             let failure = failure.map(|(seed, flaw)| TestFailure {
                 seed,
                 property: flaw.violated(),
-                reason: self.flaw(&flaw),
+                reason: context.flaw(&flaw),
                 line,
                 error,
             });
