@@ -2,6 +2,7 @@
 
 use super::geometry::{Area, Point};
 use super::label::Label;
+use super::lanes::marks;
 use super::layout::{Naming, ViewOptions};
 use super::room::Room;
 use super::scene::{Anchor, Scene, Shape};
@@ -11,6 +12,7 @@ use super::scene::{Anchor, Scene, Shape};
 pub(crate) struct Sheet {
     scene: Scene,
     naming: Naming,
+    pub(super) marks_times: bool,
     pub(crate) room: Room,
     /// The texts, which are painted above all other shapes.
     texts: Vec<Shape>,
@@ -21,6 +23,7 @@ impl Sheet {
         Sheet {
             scene: Scene::new(options.width, options.height, ""),
             naming: options.naming,
+            marks_times: options.focus.as_deref() == Some(marks::FOCUS),
             room: Room::new(Area { left: 0.0, top: 0.0, width: options.width, height: options.height }),
             texts: Vec::new(),
         }

@@ -240,6 +240,7 @@ impl Lesson {
             limit_us: None,
             is_automatic: self.is_fix,
             length_us: self.end_us.saturating_sub(self.start_us),
+            retimed_end_us: self.what_if_end_us(),
             glance_us: self.pace_us_per_ms.saturating_mul(GLANCE_MS),
             is_untimed: self.story.written.any_time,
             is_strict: self.has_condition() && !self.story.written.any_time,

@@ -306,8 +306,10 @@ pub struct WhatIf {
     pub step: u32,
     /// The words before the list of outcomes.
     pub lead: String,
-    /// The ways in which the run can end. The first one that holds at the plan's end counts.
+    /// The ways in which the run can end. The first one that holds at the moved run's ending counts.
     pub outcomes: Vec<WhatIfOutcome>,
+    /// The earliest ending of a moved run whose steps do not come true. The time axis reaches it.
+    pub end: Option<Time>,
 }
 
 /// One way in which a run with a moved action can end.

@@ -12,6 +12,16 @@ impl Lesson {
         self.action((self.story.written.what_if.as_ref()?.step as usize).checked_sub(1)?, run)?.ok()
     }
 
+    /// The invitation's `end` in microseconds, or 0.
+    pub(crate) fn what_if_end_us(&self) -> u64 {
+        self.story.written.what_if.as_ref().and_then(|what_if| what_if.end).map_or(0, |end| end.us)
+    }
+
+    /// The earliest time to which an action can move. Steps that are right at any moment may come before the lesson's start.
+    pub(crate) fn first_move_us(&self) -> u64 {
+        if self.story.written.any_time && self.challenge.is_none() { 0 } else { self.start_us }
+    }
+
     /// The first outcome of a move that holds, with its index.
     pub(crate) fn what_if_outcome(&self, reading: &Reading<'_>) -> Option<(usize, &WhatIfOutcome)> {
         self.story.written.what_if.as_ref()?.outcomes.iter().enumerate().find(|(_, own)| reading.holds(&own.condition))

@@ -45,6 +45,8 @@ pub(crate) trait Trace {
     fn lesson_span(&self) -> Option<(u64, u64)>;
     /// The idle stretch at the endings of the open lesson's scripted runs. Only the first call finds it.
     fn lesson_idle_us(&self, find: FindIdle) -> Option<(u64, u64)>;
+    /// Whether the run comes from moving an action.
+    fn is_moved(&self) -> bool;
     /// The clocks that start with skew or drift.
     fn clocks(&self) -> Vec<ClockPlan>;
     /// The violation that stands before the cursor although a later event found it.
@@ -201,6 +203,11 @@ impl<'a> Past<'a> {
     /// The stretch that the open lesson's axis compresses from its start, so that the picture holds still while the run plays.
     pub(crate) fn lesson_idle_us(&self, find: FindIdle) -> Option<(u64, u64)> {
         self.0?.lesson_idle_us(find)
+    }
+
+    /// Whether the run comes from moving an action. An axis must then stay as it was.
+    pub(crate) fn is_moved(&self) -> bool {
+        self.0.is_some_and(|trace| trace.is_moved())
     }
 
     /// Brings the fault log up to the cursor, and reads it.

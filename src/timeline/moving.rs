@@ -10,11 +10,16 @@ use crate::sim::plan::{Action, ClockAct, DiskAct, Intervention, Moment};
 use std::mem::{Discriminant, discriminant};
 use std::ops::{Range, RangeInclusive};
 
+/// A fault that pushes its repair keeps one of this many parts of its length.
+const LENGTH_PARTS: u64 = 4;
+
 /// Adjacent actions of a script that have the same time, and move together.
 #[derive(Clone, Debug)]
 pub(crate) struct Press {
     pub(crate) script: Vec<Intervention>,
     pub(crate) indexes: Range<usize>,
+    /// The keys whose requests count as faults and repairs.
+    pub(crate) switched: Vec<String>,
 }
 
 /// What a fault and its repair both change.
@@ -41,7 +46,7 @@ impl Press {
         let own = script.get(start..start + numbers.len())?;
         let fits =
             |(done, n): (&Intervention, &u32)| done.n == *n && done.at.at_us == own[0].at.at_us && is_movable(&done.action);
-        own.iter().zip(numbers).all(fits).then(|| Press { indexes: start..start + numbers.len(), script })
+        own.iter().zip(numbers).all(fits).then(|| Press { indexes: start..start + numbers.len(), script, switched: Vec::new() })
     }
 
     pub(crate) fn actions(&self) -> &[Intervention] {
@@ -52,30 +57,73 @@ impl Press {
         self.actions()[0].at.at_us
     }
 
-    /// The script with the actions at another time: before the events that are due then, but after its other actions. Each action
-    /// is an event in each of the plan's `runs`.
+    /// The script with the actions at another time. A fault pushes its repair along, and all that follows on the same subject.
+    /// Each action is an event in each of the plan's `runs`.
     pub(crate) fn moved(&self, at_us: u64, runs: usize) -> Vec<Intervention> {
-        let (mut script, was) = (self.script.clone(), self.actions()[0].at);
-        if at_us == was.at_us {
+        let mut script = self.script.clone();
+        if at_us == self.at_us() {
             return script;
         }
-        script.drain(self.indexes.clone());
-        let events = (self.indexes.len() * runs) as u32;
-        for later in script[self.indexes.start..].iter_mut().filter(|later| later.at.at_us == was.at_us) {
-            later.at.executed = later.at.executed.saturating_sub(events).max(was.executed);
+        let followers = self.followers();
+        if let Some(repair) = followers.first() {
+            let repair_us = script[repair.start].at.at_us;
+            let least_us = (repair_us.saturating_sub(self.at_us()) / LENGTH_PARTS).max(1);
+            let push_us = at_us.saturating_add(least_us).saturating_sub(repair_us);
+            // The last one moves first, so that the others keep their indexes.
+            for indexes in followers.iter().rev() {
+                let pushed_us = script[indexes.start].at.at_us.saturating_add(push_us);
+                retime(&mut script, indexes.clone(), pushed_us, runs);
+            }
         }
-        let index = script.partition_point(|done| done.at.at_us <= at_us);
-        let previous = script[..index].last().filter(|done| done.at.at_us == at_us);
-        let first = previous.map_or(0, |done| done.at.executed.saturating_add(runs as u32));
-        for (offset, done) in self.actions().iter().enumerate() {
-            let executed = first.saturating_add(done.at.executed.saturating_sub(was.executed));
-            script.insert(index + offset, Intervention { at: Moment { at_us, executed }, ..done.clone() });
-        }
+        retime(&mut script, self.indexes.clone(), at_us, runs);
         script
+    }
+
+    /// The later groups of simultaneous actions that must stay behind these.
+    fn followers(&self) -> Vec<Range<usize>> {
+        let mut moving = self.actions().to_vec();
+        let mut followers = Vec::new();
+        let mut start = self.indexes.end;
+        for group in self.script[start..].chunk_by(|a, b| a.at.at_us == b.at.at_us) {
+            if let Some(first) = group.iter().position(|done| shares_subject(&moving, done, &self.switched)) {
+                // An unrelated action at the fault's own time is not part of the repair.
+                let skipped = if group[0].at.at_us == self.at_us() { first } else { 0 };
+                moving.extend_from_slice(&group[skipped..]);
+                followers.push(start + skipped..start + group.len());
+            }
+            start += group.len();
+        }
+        followers
     }
 }
 
-/// The times within `bounds` to which some actions of a script may move: no repair passes its fault, and no fault its repair.
+/// Moves simultaneous actions to another time: before the events that are due then, but after its other actions.
+fn retime(script: &mut Vec<Intervention>, indexes: Range<usize>, at_us: u64, runs: usize) {
+    let was = script[indexes.start].at;
+    if at_us == was.at_us {
+        return;
+    }
+    let own = script[indexes.clone()].to_vec();
+    script.drain(indexes.clone());
+    let events = (own.len() * runs) as u32;
+    for later in script[indexes.start..].iter_mut().filter(|later| later.at.at_us == was.at_us) {
+        later.at.executed = later.at.executed.saturating_sub(events).max(was.executed);
+    }
+    let index = script.partition_point(|done| done.at.at_us <= at_us);
+    let previous = script[..index].last().filter(|done| done.at.at_us == at_us);
+    let first = previous.map_or(0, |done| done.at.executed.saturating_add(runs as u32));
+    for (offset, done) in own.into_iter().enumerate() {
+        let executed = first.saturating_add(done.at.executed.saturating_sub(was.executed));
+        script.insert(index + offset, Intervention { at: Moment { at_us, executed }, ..done });
+    }
+}
+
+fn shares_subject(own: &[Intervention], other: &Intervention, switched: &[String]) -> bool {
+    let theirs = subject(&other.action, switched);
+    theirs.is_some() && own.iter().any(|done| subject(&done.action, switched) == theirs)
+}
+
+/// The times within `bounds` to which some actions of a script may move: no repair passes its fault.
 /// Their own time is always one of them. Requests for the `switched` keys count as faults and repairs.
 pub(crate) fn range_of(
     script: &[Intervention],
@@ -84,13 +132,10 @@ pub(crate) fn range_of(
     switched: &[String],
 ) -> RangeInclusive<u64> {
     let own = &script[indexes.clone()];
-    let subject = |done: &Intervention| subject(&done.action, switched);
-    let is_related =
-        |other: &&Intervention| subject(other).is_some_and(|theirs| own.iter().any(|done| subject(done) == Some(theirs)));
+    let is_related = |other: &&Intervention| shares_subject(own, other, switched);
     // The nodes start at time 0, and nothing can happen to them before that.
     let from_us = script[..indexes.start].iter().rfind(is_related).map_or(0, |earlier| earlier.at.at_us).saturating_add(1);
-    let to_us = script[indexes.end..].iter().find(is_related).map_or(u64::MAX, |later| later.at.at_us.saturating_sub(1));
-    from_us.max(*bounds.start()).min(own[0].at.at_us)..=to_us.min(*bounds.end()).max(own[0].at.at_us)
+    from_us.max(*bounds.start()).min(own[0].at.at_us)..=(*bounds.end()).max(own[0].at.at_us)
 }
 
 /// Whether an action is a fault, a repair, a request or a timeout, and no mere choice of the next event or draw.

@@ -25,14 +25,14 @@ impl Lab {
     }
 
     /// Pauses, and shows the run in which the actions of a `movable` row happen at the allowed time nearest to `at_us`. The cursor
-    /// keeps its time, and reads show the previous run until the promise resolves. Each preview replaces the last one. `cancelMove`
+    /// keeps its time unless `until_us` is given. Reads show the previous run until the promise resolves. Each preview replaces the last one. `cancelMove`
     /// ends it, and `moveAction` or any other change of the run keeps it.
     #[wasm_bindgen(js_name = previewMove, unchecked_return_type = "Promise<Result<Moved>>")]
     pub fn preview_move(
         &self,
         #[wasm_bindgen(unchecked_param_type = "number[]")] ids: JsValue,
         #[wasm_bindgen(unchecked_param_type = "number")] at_us: JsValue,
-        #[wasm_bindgen(unchecked_optional_param_type = "JobOptions")] options: JsValue,
+        #[wasm_bindgen(unchecked_optional_param_type = "MoveOptions")] options: JsValue,
     ) -> Promise {
         self.move_job(&ids, &at_us, &options, false)
     }
@@ -43,7 +43,7 @@ impl Lab {
         &self,
         #[wasm_bindgen(unchecked_param_type = "number[]")] ids: JsValue,
         #[wasm_bindgen(unchecked_param_type = "number")] at_us: JsValue,
-        #[wasm_bindgen(unchecked_optional_param_type = "JobOptions")] options: JsValue,
+        #[wasm_bindgen(unchecked_optional_param_type = "MoveOptions")] options: JsValue,
     ) -> Promise {
         self.move_job(&ids, &at_us, &options, true)
     }
@@ -88,7 +88,8 @@ impl Lab {
     fn move_job(&self, ids: &JsValue, at_us: &JsValue, options: &JsValue, is_kept: bool) -> Promise {
         let begun = self.with(|opened, read| {
             let (signal, at_us) = (read.signal(options)?, read.whole(at_us, "at_us", SAFE_INTEGER_MAX)?);
-            Ok((opened.playback.move_begin(&numbers(read, ids)?, at_us, is_kept)?, signal))
+            let until_us = option(read, options, "until_us", SAFE_INTEGER_MAX)?;
+            Ok((opened.playback.move_until_begin(&numbers(read, ids)?, at_us, is_kept, until_us)?, signal))
         });
         let opened = Rc::clone(&self.opened);
         sliced(begun, move |(pending, signal), spent| {
@@ -107,14 +108,17 @@ fn numbers(read: Arguments, ids: &JsValue) -> Fallible<Vec<u32>> {
     read.data(ids, "ids")
 }
 
+fn option(read: Arguments, options: &JsValue, name: &str, max: u64) -> Fallible<Option<u64>> {
+    let value = read.property(options, name, "options")?;
+    (!is_absent(&value)).then(|| read.whole(&value, &format!("options.{name}"), max)).transpose()
+}
+
 fn sweep_options(read: Arguments, options: &JsValue) -> Fallible<SweepOptions> {
-    let number = |name: &str, max: u64| {
-        let value = read.property(options, name, "options")?;
-        (!is_absent(&value)).then(|| read.whole(&value, &format!("options.{name}"), max)).transpose()
-    };
+    let number = |name: &str, max: u64| option(read, options, name, max);
     Ok(SweepOptions {
         from_us: number("from_us", SAFE_INTEGER_MAX)?,
         to_us: number("to_us", SAFE_INTEGER_MAX)?,
+        until_us: number("until_us", SAFE_INTEGER_MAX)?,
         samples: number("samples", SAMPLES_MAX)?.map_or(SweepOptions::default().samples, |samples| samples as u32),
     })
 }

@@ -545,6 +545,10 @@ export interface Ending {
   /** One sentence on what was measured. */
   measured: string;
   figure: EndingFigure | null;
+  /** A sentence on the action that came at another time than in the lesson; empty if none did. */
+  moved: string;
+  /** True if such a run does no harm, but fails a check that matters. */
+  warning: boolean;
 }
 
 /** A part of a lesson's decisive number. */
@@ -1216,6 +1220,8 @@ export interface Moved {
   branched: boolean;
   /** A sentence for each action that no longer applies. */
   missed: Array<string>;
+  /** The outcome at the cursor, if that has gone to the ending of a moved run. */
+  sample: Sample | null;
 }
 
 /** A broken rule (mutant). */
@@ -1881,6 +1887,24 @@ export interface RunSummary {
   }>;
 }
 
+/** How the run ends for one time of an action. */
+export interface Sample {
+  /** The action's time. */
+  at_us: Microseconds;
+  /** The outcome in the lesson's words, or else the violated checks. */
+  name: string;
+  /** True if the name is one of the lesson's outcomes. */
+  written: boolean;
+  /** True for a bad outcome of the lesson or, without its words, a violation. */
+  harm: boolean;
+  /** True if there is no harm, but a check fails that the outcome names or the lesson does not expect. */
+  warning: boolean;
+  /** The first quantity in the name: a count, or microseconds. */
+  amount: number | null;
+  /** The ids of the violated properties. */
+  violated: Array<string>;
+}
+
 /** A scenario's entry in the catalog. */
 export interface ScenarioCard {
   /** The scenario's id, e.g. `raft/leader-crash`. */
@@ -2271,12 +2295,14 @@ export interface Stretch {
   name: string;
   /** True for a bad outcome of the lesson or, without its words, a violation. */
   harm: boolean;
-  /** True if there is no harm, but a check fails here that passes at another time. */
+  /** True if there is no harm, but a check fails that the outcome names or the lesson does not expect. */
   warning: boolean;
   /** The ids of the properties that any of the samples violates. */
   violated: Array<string>;
   /** The times in words, such as `before 10.2 s`. */
   when: string;
+  /** True if the name is one of the lesson's outcomes. */
+  written: boolean;
 }
 
 /** How a run ends for each time of an action, as far as that was sampled. */
@@ -2285,10 +2311,14 @@ export interface Sweep {
   stretches: Array<Stretch>;
   /** The number of runs so far. */
   samples: number;
-  /** The time at which each run is judged. */
+  /** The time at which a run is judged, unless it has its lesson's ending. */
   until_us: Microseconds;
   /** False for a partial result. */
   done: boolean;
+  /** The runs, in the order of the action's times. */
+  points: Array<Sample>;
+  /** True if the outcome is a quantity or keeps alternating. Only the points then name outcomes, and there is one stretch. */
+  varies: boolean;
 }
 
 /** A toggle that one click turns on or off. */

@@ -399,6 +399,10 @@ pub(super) static TEXTS: &[(&str, &str)] = &[
     // Branches
     ("move.missed", "“{action}” at {at} no longer applies."),
     ("sweep.no-violation", "No check violated"),
+    ("move.ending", "“{action}” came at {at} instead of {was}."),
+    ("move.border", "{lead} {border}: {verdict}."),
+    ("sweep.other", "Another outcome"),
+    ("sweep.varies", "The outcome varies"),
     ("sweep.always", "at any sampled time"),
     ("sweep.before", "before {to}"),
     ("sweep.between", "from {from} to {to}"),
@@ -492,7 +496,6 @@ pub(super) static TEXTS: &[(&str, &str)] = &[
     ("extra.message.drop", "dropped a message from {from} to {to}"),
     ("extra.other", "chose “{title}”"),
     ("extra.more", "took {n} more actions"),
-    ("first-run", "First run"),
     ("measured.no-failure", "No check failed in this run."),
     ("measured.requests", "No check failed. Successful requests: {ok} of {all}."),
     ("measured.node", "{node} now: {fields}."),

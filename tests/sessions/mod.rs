@@ -12,6 +12,7 @@ mod playback;
 mod requests;
 mod search;
 mod states;
+mod strips;
 mod time_bar;
 mod traitor_lesson;
 mod two_systems;

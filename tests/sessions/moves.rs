@@ -7,7 +7,7 @@ use netsplit::base::{NodeId, RunSide};
 use netsplit::contract::inspect::Status;
 use netsplit::lab::playback::{Goals, MovableRow, MovedRow, PauseOn, Playback, StretchRow, SweepOptions, SweepRow};
 use netsplit::scenario::verify::with_steps;
-use netsplit::scenario::{Compiled, file, predicate};
+use netsplit::scenario::{Compiled, file};
 use netsplit::share::Link;
 use netsplit::sim::plan::{Action, ClockAct, Cut, DiskAct, Operation, Plan};
 use netsplit::systems::SYSTEMS;
@@ -18,14 +18,14 @@ use std::collections::BTreeSet;
 const MS: u64 = 1_000;
 const LOCK: &str = "lock/pause-unfenced";
 
-fn fresh(plan: Plan, at_us: u64) -> Session {
+pub(super) fn fresh(plan: Plan, at_us: u64) -> Session {
     let mut session = session_of(plan);
     session.seek_time(at_us);
     session
 }
 
 /// A lesson at its ending, after a reader has followed its steps.
-fn completed(scenario: &Compiled) -> Playback {
+pub(super) fn completed(scenario: &Compiled) -> Playback {
     let mut lab = Playback::of_lesson(fresh(scenario.plan.clone(), 0), Lang::En, scenario.clone());
     seek(&mut lab, scenario.lesson.start_us);
     lab.pause_when_due(true);
@@ -69,7 +69,7 @@ fn shift(lab: &mut Playback, ids: &[u32], at_us: u64, is_kept: bool) -> MovedRow
     std::iter::repeat_with(|| lab.move_work(&mut pending, &mut |_| true).expect("no other move")).flatten().next().expect("a row")
 }
 
-fn sweep(lab: &mut Playback, ids: &[u32], samples: u32, to_us: Option<u64>) -> SweepRow {
+pub(super) fn sweep(lab: &mut Playback, ids: &[u32], samples: u32, to_us: Option<u64>) -> SweepRow {
     let mut options = SweepOptions::default();
     (options.samples, options.to_us) = (samples, to_us);
     let mut sweep = lab.sweep_begin(ids, options).expect("the actions can move");
@@ -105,7 +105,7 @@ fn moved_runs_and_the_borders_of_a_sweep_equal_fresh_runs_in_every_system() {
             assert_eq!(lab.session().plan(), expected.plan(), "{}", entry.id);
             assert_eq!(lab.session().fingerprint(), expected.fingerprint(), "{} at {at_us}", entry.id);
         }
-        let row = sweep(&mut lab, &[0], 2, None);
+        let row = sweep(&mut lab, &[0], 2, Some(250 * MS));
         assert_eq!(row.stretches[0].from_us, 1);
         for stretch in &row.stretches {
             let expected = fresh(with_time(original.clone(), &[0], stretch.from_us), row.until_us);
@@ -131,38 +131,6 @@ fn the_lessons_name_their_outcomes_and_borders_in_both_runs() {
         found += &format!("{id}\n  {}\n  {}\n", strip(&first), strip(&second));
     }
     assert!(found == include_str!("strips.txt"), "the strips are now:\n{found}");
-}
-
-#[test]
-fn fresh_runs_on_both_sides_of_a_border_end_as_the_sweep_says() {
-    let lessons = [
-        (LOCK, "verdict exclusion-by-effect = violated", 10 * MS),
-        ("bus/delivered-twice", "verdict one-effect = violated", MS),
-        ("raft/no-up-to-date-check", "verdict leader-completeness = violated", MS),
-        ("store/one-partition", "second c2.stale >= 1", 10 * MS),
-    ];
-    for (id, harm, unit_us) in one_in(4, lessons) {
-        let mut lab = completed(&built_in(id));
-        let (plan, ids) = (lab.session().plan(), invited(&lab).ids);
-        let row = sweep(&mut lab, &ids, 8, None);
-        assert!(row.done && row.stretches.len() > 1, "{id}");
-        for sides in row.stretches.windows(2) {
-            assert_eq!(sides[0].to_us, sides[1].from_us, "{id}");
-            for (stretch, at_us) in [(&sides[0], sides[1].from_us - unit_us), (&sides[1], sides[1].from_us)] {
-                let moved = with_time(plan.clone(), &ids, at_us);
-                let end = fresh(moved.clone(), row.until_us);
-                let is_harmed = end.holds(&predicate::parse_in(harm, end.whole()).expect("a condition"));
-                assert_eq!(
-                    (stretch.harm, stretch.violated.is_empty()),
-                    (is_harmed, violated(&end).is_empty()),
-                    "{id} at {at_us}"
-                );
-                shift(&mut lab, &ids, at_us, false);
-                assert_eq!(lab.session().fingerprint(), fresh(moved, lab.cursor().at_us).fingerprint(), "{id} at {at_us}");
-                assert_eq!(lab.story().map(|story| story.next), Some(NextMove::End), "{id} at {at_us}");
-            }
-        }
-    }
 }
 
 #[test]
@@ -331,7 +299,7 @@ fn the_repair_of_a_clock_or_a_disk_does_not_pass_its_fault() {
     let actions = Vec::from_iter((1..).map(|n| n * 10 * MS).zip(faults.into_iter().chain(repairs)));
     let lab = played(plan_of("raft/far-behind"), &actions, 100 * MS);
     let ranges = Vec::from_iter(lab.movable().iter().map(|row| (row.from_us, row.to_us)));
-    assert_eq!(ranges, [(1, 39_999), (1, 49_999), (1, 59_999), (10_001, 100_000), (20_001, 100_000), (30_001, 100_000)]);
+    assert_eq!(ranges, [(1, 100_000), (1, 100_000), (1, 100_000), (10_001, 100_000), (20_001, 100_000), (30_001, 100_000)]);
 }
 
 #[test]
@@ -345,7 +313,7 @@ fn an_order_that_repairs_a_region_does_not_pass_the_one_that_broke_it() {
     let actions = [(1_000 * MS, fail("eu-west-1", 100)), (3_000 * MS, fail("eu-west-1", 0))];
     let lab = played(plan, &actions, 4_000 * MS);
     let ranges = Vec::from_iter(lab.movable().iter().map(|row| (row.from_us, row.to_us)));
-    assert_eq!(ranges, [(1, 2_999_999), (1_000_001, 4_000_000)]);
+    assert_eq!(ranges, [(1, 4_000_000), (1_000_001, 4_000_000)]);
 }
 
 #[test]
@@ -354,8 +322,10 @@ fn a_fault_and_its_repair_keep_their_order_and_pass_other_actions() {
     let actions = [crash, (200 * MS, Action::Cut(Cut::Isolate(NodeId(1)))), restart, (350 * MS, Action::Heal(Vec::new()))];
     let mut lab = played(plan_of("raft/far-behind"), &actions, 400 * MS);
     let ranges = Vec::from_iter(lab.movable().iter().map(|row| (row.from_us, row.to_us)));
-    assert_eq!(ranges, [(1, 299_999), (1, 349_999), (150_001, 400_000), (200_001, 400_000)]);
-    assert_eq!(shift(&mut lab, &[0], 390 * MS, false).at_us, 299_999);
+    assert_eq!(ranges, [(1, 400_000), (1, 400_000), (150_001, 400_000), (200_001, 400_000)]);
+    shift(&mut lab, &[0], 390 * MS, false);
+    let times = Vec::from_iter(lab.movable().iter().map(|row| (row.ids[0], row.at_us)));
+    assert_eq!(times, [(1, 200_000), (3, 350_000), (0, 390_000), (2, 427_500)], "the crash pushes only its restart");
     assert_eq!(shift(&mut lab, &[2], 0, true).at_us, 150_001);
     assert_eq!(Vec::from_iter(lab.movable().iter().map(|row| row.ids[0])), [0, 2, 1, 3]);
     for ids in [&[][..], &[9], &[0, 2], &[0, 0]] {

@@ -98,6 +98,9 @@ impl TimeAxis {
         sheet.push(Shape::line(at(self.plot.left, 0.0), at(self.plot.right(), 0.0)).outlined(Role::Line, 1.0));
         let step_us = nice_step(self.length(self.to_us) * TICK_GAP / self.plot.width);
         let (idle_from, idle_to) = self.idle_us;
+        for at_us in [self.from_us, idle_from, idle_to, self.to_us] {
+            sheet.mark_time(at_us, self.x(at_us), self.plot);
+        }
         if idle_from < idle_to {
             self.draw_idle(sheet, lang);
         }

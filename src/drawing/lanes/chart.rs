@@ -19,6 +19,8 @@ pub(crate) struct Chart {
     pub(crate) compresses: bool,
     /// The stretch that the axis compresses instead, as long as nothing begins or ends in it.
     pub(crate) fixed_idle_us: Option<(u64, u64)>,
+    /// Whether the axis compresses exactly that stretch, whatever happens in the run.
+    pub(crate) is_axis_fixed: bool,
     /// From top to bottom, the source first. A small stage has room for four.
     pub(crate) lanes: Vec<Lane>,
     /// The names of the nodes that have no lane. The picture lists them.

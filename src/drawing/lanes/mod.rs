@@ -8,6 +8,7 @@
 
 mod axis;
 pub(crate) mod chart;
+pub(super) mod marks;
 mod paint;
 
 pub(crate) use axis::TimeAxis;

@@ -1,12 +1,10 @@
-//! Adds to a finished picture of any view: a lesson's caption as a callout at its subject, and the result of its first run.
+//! Adds a lesson's caption to a finished picture of any view, as a callout at its subject.
 
-use super::second_run::FirstResult;
 use crate::drawing::callout::{self, Callout};
 use crate::drawing::geometry::{Area, Point, edges};
-use crate::drawing::label::Label;
 use crate::drawing::layout::ViewOptions;
-use crate::drawing::scene::{Anchor, Dash, Form, Role, Scene, Shape};
-use crate::drawing::sheet::{Sheet, rounded};
+use crate::drawing::scene::{Form, Scene, Shape};
+use crate::drawing::sheet::Sheet;
 
 /// The font size from which a label is never removed.
 const MAJOR_SIZE: f64 = 15.0;
@@ -14,15 +12,6 @@ const MAJOR_SIZE: f64 = 15.0;
 const LINE_STEP: f64 = 12.0;
 /// The number of such points that a minor label counts for.
 const MINOR_WEIGHT: usize = 8;
-/// The distance between the places that the first run's result tries, pixels.
-const PLACE_STEP: f64 = 12.0;
-/// The number of places that it tries at most along each edge of the picture.
-const PLACES_MAX: f64 = 120.0;
-/// The distance from the figure that a fuller wording is worth, pixels.
-const NEAR: f64 = 60.0;
-/// The id of the first run's result, and its id if it has no room. The page then adds the shape's label to the caption.
-const RESULT_ID: &str = "first-run";
-const UNPLACED_RESULT_ID: &str = "first-run-aside";
 
 /// Adds the callout, unless the picture has one, lacks the subject, or has no room even without its minor labels.
 pub(super) fn annotate(scene: &mut Scene, caption: &str, subject: &str) {
@@ -44,86 +33,6 @@ pub(super) fn annotate(scene: &mut Scene, caption: &str, subject: &str) {
             return scene.shapes.extend(added);
         }
     }
-}
-
-/// Adds the first run's result as a pale outline, in the free place nearest to the present figure. It covers nothing.
-/// During playback it tries only the places right beside the figure. A still picture without a place leaves it to the caption.
-pub(super) fn recall(scene: &mut Scene, result: &FirstResult, is_playing: bool) {
-    let figure = find(scene, "figure").or_else(|| largest_text(scene).filter(|_| !is_playing));
-    let mut sheet = Sheet::new(&ViewOptions::sized(scene.width, scene.height));
-    match figure.and_then(|figure| place_result(scene, result, figure, is_playing)) {
-        Some((area, label)) => {
-            sheet.push(rounded(area, 8.0).filled(Role::Paper).stroked(Role::Line, 1.25, Dash::Dashed));
-            sheet.write(&label, area.middle(), Anchor::Middle);
-            sheet.describe(area, || RESULT_ID.to_owned(), || format!("{}: {}", result.title, result.text()));
-        }
-        None if is_playing => {}
-        None => {
-            let text = || format!("{}: {}.", result.title, result.text());
-            sheet.describe(Area::around(Point::default(), 0.0, 0.0), || UNPLACED_RESULT_ID.to_owned(), text);
-        }
-    }
-    scene.shapes.extend(sheet.finish(String::new()).shapes);
-}
-
-/// The best clear box for the first run's result, with the wording that fits it.
-fn place_result(scene: &Scene, result: &FirstResult, figure: Area, is_playing: bool) -> Option<(Area, Label)> {
-    let FirstResult { title, value, label } = result;
-    let mut sheet = Sheet::new(&ViewOptions::sized(scene.width, scene.height));
-    // Messages move, and the outline would jump to avoid them.
-    let solids = scene.shapes.iter().filter(|shape| is_solid(shape, figure, scene) && !is_message(shape));
-    let texts = scene.shapes.iter().filter(|shape| matches!(shape.form, Form::Text(_)));
-    solids.chain(texts).map(Shape::area).chain([figure]).for_each(|area| sheet.reserve(area));
-    scene.shapes.iter().for_each(|shape| avoid_lines(shape, &mut sheet.room.avoided));
-    let head = Label::new(title, 12.0, Role::Muted);
-    let large = head.clone().line(value, 24.0, Role::Muted).bold().paragraph(label, 13.0, Role::Muted, value.is_empty(), 130.0);
-    let small = head.paragraph(&result.text(), 12.0, Role::Muted, true, 130.0);
-    let line = Label::new(format!("{title}: {}", if value.is_empty() { label } else { value }), 12.0, Role::Muted);
-    let wordings = &[large, small, line][usize::from(scene.height < 300.0)..];
-    let beside = wordings.iter().find_map(|label| Some((place_beside(&sheet, figure, label)?, label)));
-    let places = wordings.iter().filter(|_| !is_playing).filter_map(|it| Some((nearest_place(&sheet, scene, figure, it)?, it)));
-    let nearest = || places.min_by_key(|(area, _)| (gap(*area, figure) / NEAR) as u32);
-    beside.or_else(nearest).map(|(area, label)| (area, label.clone()))
-}
-
-fn box_around(center: Point, label: &Label) -> Area {
-    Area::around(center, label.width() / 2.0 + 8.0, label.height() / 2.0 + 4.0)
-}
-
-fn is_clear(sheet: &Sheet, area: Area) -> bool {
-    sheet.is_free(area.inset(-3.0)) && sheet.room.covered(area) == 0
-}
-
-/// A clear box for a label below the figure, above it or at one of its sides.
-fn place_beside(sheet: &Sheet, figure: Area, label: &Label) -> Option<Area> {
-    let size = box_around(figure.middle(), label);
-    let (right, down) = ((figure.width + size.width) / 2.0 + 8.0, (figure.height + size.height) / 2.0 + 8.0);
-    let offsets = [(0.0, down), (0.0, -down), (right, 0.0), (-right, 0.0)];
-    offsets.into_iter().map(|(x, y)| box_around(figure.middle().by(x, y), label)).find(|area| is_clear(sheet, *area))
-}
-
-/// The clear box for a label that lies nearest to the figure.
-fn nearest_place(sheet: &Sheet, scene: &Scene, figure: Area, label: &Label) -> Option<Area> {
-    let along = |length: f64| (0..(length / PLACE_STEP).min(PLACES_MAX) as u8).map(|n| f64::from(n) * PLACE_STEP);
-    let mut best: Option<(f64, Area)> = None;
-    for center in along(scene.width).flat_map(|x| along(scene.height).map(move |y| Point::new(x, y))) {
-        let area = box_around(center, label);
-        let distance = gap(area, figure) + center.distance(figure.middle()) / 4.0;
-        if best.is_none_or(|(least, _)| distance < least) && is_clear(sheet, area) {
-            best = Some((distance, area));
-        }
-    }
-    best.map(|(_, area)| area)
-}
-
-fn gap(a: Area, b: Area) -> f64 {
-    let near = b.nearest(a.middle());
-    a.nearest(near).distance(near)
-}
-
-fn largest_text(scene: &Scene) -> Option<Area> {
-    let size = |shape: &&Shape| if let Form::Text(text) = &shape.form { text.size as u32 } else { 0 };
-    scene.shapes.iter().rev().max_by_key(size).map(Shape::area)
 }
 
 fn is_message(shape: &Shape) -> bool {

@@ -1,7 +1,7 @@
 //! The pictures at the cursor.
 
 use super::Playback;
-use super::annotation::{annotate, recall};
+use super::annotation::annotate;
 use crate::base::{Level, NodeId, RunSide};
 use crate::contract::holds::faulty_links;
 use crate::contract::inspect::{LinkView, Status};
@@ -32,19 +32,13 @@ const LABELED_NODES: usize = 12;
 impl Playback {
     /// The picture of a view at the cursor; `None` if no run has such a view.
     pub fn scene(&self, view: &str, options: &ViewOptions) -> Option<Scene> {
-        let (caption, earlier) = (self.caption_on_picture(), self.first_result(view, options.lang));
-        if options.draft.is_some() || caption.is_none() && earlier.is_none() {
+        let Some((caption, subject)) = self.caption_on_picture().filter(|_| options.draft.is_none()) else {
             return self.bare_scene(view, options);
-        }
+        };
         // The subject, and a callout of the view's own, are found by their ids.
         let naming = if options.naming == Naming::None { Naming::Ids } else { options.naming };
         let mut scene = self.bare_scene(view, &ViewOptions { naming, ..options.clone() })?;
-        if let Some((caption, subject)) = caption {
-            annotate(&mut scene, &caption, &subject);
-        }
-        if let Some(earlier) = earlier {
-            recall(&mut scene, earlier, self.playing);
-        }
+        annotate(&mut scene, &caption, &subject);
         Some(scene)
     }
 

@@ -14,6 +14,7 @@ mod experiment;
 mod lesson;
 mod links;
 mod movable;
+mod moved_ending;
 mod moves;
 mod pair;
 mod past;
@@ -39,6 +40,7 @@ pub use controls::{BoardRow, FaultRow};
 pub use experiment::ExperimentRow;
 pub use lesson::{ChangeRow, EndRow};
 pub use movable::MovableRow;
+pub use moved_ending::SampleRow;
 pub use moves::{MovedRow, PendingMove};
 pub use pair::{DifferenceRow, FigureRow, PairRow, RunRow};
 pub use playground::{PlaygroundRow, SetupControlRow};
@@ -141,8 +143,6 @@ pub struct Playback {
     /// The stretch in which those runs are idle, likewise.
     scripted_idle_us: OnceCell<Option<(u64, u64)>>,
     fault_log: RefCell<Option<FaultLog>>,
-    /// The lesson's first run, once this second one has asked for it.
-    first_run: OnceCell<Option<second_run::FirstRun>>,
     last_result: Option<challenge::LastResult>,
     pub(super) playing: bool,
     speed: f64,
@@ -238,7 +238,6 @@ impl Playback {
             scripted_us: OnceCell::new(),
             scripted_idle_us: OnceCell::new(),
             fault_log: RefCell::default(),
-            first_run: OnceCell::new(),
             last_result: None,
             playing: false,
             speed: speed.clamp(SPEED_MIN, SPEED_MAX),

@@ -82,7 +82,7 @@ impl Playback {
     fn movable_row(&self, script: &[Intervention], indexes: Range<usize>) -> MovableRow {
         let (own, branch, lang) = (&script[indexes.clone()], self.session.cursor().branch, self.row_context().lang);
         let range = self.move_range(script, indexes, self.horizon_us());
-        let inviting = self.scenario.as_ref().filter(|_| self.is_invited(own)).map(|scenario| &scenario.lesson);
+        let inviting = self.scenario.as_ref().filter(|_| self.is_invited(&own[0])).map(|scenario| &scenario.lesson);
         MovableRow {
             ids: own.iter().map(|done| done.n).collect(),
             name: self.press_name(own),
@@ -109,10 +109,10 @@ impl Playback {
         titles.join(", ")
     }
 
-    /// Whether the lesson's ending invites the reader to move these actions.
-    pub(super) fn is_invited(&self, own: &[Intervention]) -> bool {
+    /// Whether the lesson's ending invites the reader to move the press that begins with this action.
+    pub(super) fn is_invited(&self, first: &Intervention) -> bool {
         let invited = self.scenario.as_ref().and_then(|scenario| scenario.lesson.invited_action(self.session.whole()));
-        invited.is_some_and(|invited| own[0].action == invited)
+        invited.is_some_and(|invited| first.action == invited)
     }
 
     /// The plan's end, or the end of what was played if that is later.
@@ -123,13 +123,15 @@ impl Playback {
 
     /// The times up to `to_us` to which some actions of a script may move.
     pub(super) fn move_range(&self, script: &[Intervention], indexes: Range<usize>, to_us: u64) -> RangeInclusive<u64> {
-        let has_request = script[indexes.clone()].iter().any(|done| matches!(done.action, Action::Request { .. }));
-        let switched = if has_request { self.switched_keys() } else { Vec::new() };
+        let switched = self.switched_keys(&script[indexes.clone()]);
         range_of(script, indexes, self.move_bounds(to_us), &switched)
     }
 
-    /// The keys of the requests that the switches of a system's boards send.
-    fn switched_keys(&self) -> Vec<String> {
+    /// The keys of the requests that the switches of a system's boards send. They matter only if these actions have a request.
+    fn switched_keys(&self, own: &[Intervention]) -> Vec<String> {
+        if !own.iter().any(|done| matches!(done.action, Action::Request { .. })) {
+            return Vec::new();
+        }
         let switches = self.board_switches(self.session.run(), &self.session.plan());
         let keys = switches.into_iter().filter_map(|switch| match switch.change? {
             Change::Action(Action::Request { operation, .. }) => Some(operation.key),
@@ -138,17 +140,18 @@ impl Playback {
         keys.collect()
     }
 
-    /// The times from the lesson's start up to `to_us` or a challenge's time limit.
+    /// The times that the lesson allows, up to `to_us` or a challenge's time limit.
     fn move_bounds(&self, to_us: u64) -> RangeInclusive<u64> {
         let Some(lesson) = self.scenario.as_ref().map(|scenario| &scenario.lesson) else { return 0..=to_us };
-        lesson.start_us..=if lesson.challenge.is_some() { lesson.end_us.min(to_us) } else { to_us }
+        lesson.first_move_us()..=if lesson.challenge.is_some() { lesson.end_us.min(to_us) } else { to_us }
     }
 
     /// The actions with these numbers on a branch, if they can move.
     pub(super) fn press(&self, branch: BranchId, ids: &[u32]) -> Result<Press, Problem> {
         self.check_can_move()?;
         let press = Press::find(self.session.script_on(branch).to_vec(), ids);
-        press.ok_or_else(|| Problem::new(self.row_context().lang, "not-movable", "ids", &[]))
+        let press = press.ok_or_else(|| Problem::new(self.row_context().lang, "not-movable", "ids", &[]))?;
+        Ok(Press { switched: self.switched_keys(press.actions()), ..press })
     }
 
     fn check_can_move(&self) -> Result<(), Problem> {

@@ -1,6 +1,7 @@
 //! Moving actions to another time: a preview that replaces the previous one, and the one branch that keeps it.
 
-use super::{Playback, SLICE, Spent};
+use super::moved_ending::is_on_time;
+use super::{Playback, SLICE, SampleRow, Spent};
 use crate::sim::plan::{Intervention, Moment};
 use crate::timeline::moving::Press;
 use crate::timeline::session::{Place, Trial};
@@ -24,6 +25,8 @@ pub struct MovedRow {
     pub branched: bool,
     /// A sentence for each action that no longer applies.
     pub missed: Vec<String>,
+    /// The outcome at the cursor, if that has gone to the ending of a moved run.
+    pub sample: Option<SampleRow>,
 }
 
 /// A preview that is being played. The playback shows the previous run until it is complete.
@@ -46,6 +49,10 @@ pub(super) struct Move {
     at_us: u64,
     /// The number of the source's actions.
     actions: usize,
+    /// The cursor on the source.
+    cursor: Moment,
+    /// Set if the cursor goes to the ending: the time that stands in where the run has none.
+    until_us: Option<u64>,
 }
 
 /// A playback's previewed and kept moves.
@@ -63,6 +70,18 @@ impl Playback {
     /// Pauses, and begins the run in which the actions with these numbers happen at the allowed time nearest to `at_us`.
     /// [`move_work`](Playback::move_work) then shows it as a preview or, with `is_kept`, as a new branch.
     pub fn move_begin(&mut self, ids: &[u32], at_us: u64, is_kept: bool) -> Result<PendingMove, Problem> {
+        self.move_until_begin(ids, at_us, is_kept, None)
+    }
+
+    /// Like [`move_begin`](Playback::move_begin). With `until_us`, the cursor goes to where a sweep judges the moved run: to its
+    /// lesson's ending or, unless it has exactly the steps' actions, to that time.
+    pub fn move_until_begin(
+        &mut self,
+        ids: &[u32],
+        at_us: u64,
+        is_kept: bool,
+        until_us: Option<u64>,
+    ) -> Result<PendingMove, Problem> {
         let source = self.move_source();
         let press = self.press(source, ids)?;
         self.settle();
@@ -72,10 +91,10 @@ impl Playback {
         self.load_scripted_run();
         let range = self.move_range(&press.script, press.indexes.clone(), self.horizon_us());
         let at_us = at_us.clamp(*range.start(), *range.end());
-        let record = Move { source, n: ids[0], was_us: press.at_us(), at_us, actions: press.script.len() };
+        let cursor = self.moves.preview.as_ref().map_or(self.session.cursor().moment, |(_, place)| place.moment());
+        let record = Move { source, n: ids[0], was_us: press.at_us(), at_us, actions: press.script.len(), cursor, until_us };
         let is_shown = self.moves.preview.as_ref().is_some_and(|(shown, _)| *shown == record);
         let trial = if is_shown || at_us == record.was_us { None } else { self.trial_of(source, &press, at_us) };
-        let cursor = self.moves.preview.as_ref().map_or(self.session.cursor().moment, |(_, place)| place.moment());
         let cursor = if cursor.at_us < at_us.min(record.was_us) { cursor } else { all_of(cursor.at_us) };
         let seeks = vec![cursor, all_of(self.session.end_us_on(source))];
         Ok(PendingMove { ticket: Arc::clone(&self.moves.ticket), record, trial, seeks, is_kept })
@@ -84,19 +103,34 @@ impl Playback {
     /// The trial in which a press of a branch happens at another time.
     pub(super) fn trial_of(&mut self, source: BranchId, press: &Press, at_us: u64) -> Option<Trial> {
         let name = BranchName::Acted { action: press.actions()[0].action.clone(), at_us };
-        self.session.trial(source, press.moved(at_us, self.plans.len()), name)
+        let mut script = press.moved(at_us, self.plans.len());
+        // Back at the steps' times, the actions also return to their places among the events of those times.
+        if let Some(scripted) = self.session.scripted_run()
+            && scripted.has_actions_of(&script)
+            && at_us != press.at_us()
+            && script.iter().all(|done| is_on_time(done, &scripted.actions))
+            && script.iter().zip(&scripted.actions).all(|(done, own)| done.action == own.action)
+        {
+            for (done, own) in script.iter_mut().zip(&scripted.actions) {
+                done.at = own.at;
+            }
+        }
+        self.session.trial(source, script, name)
     }
 
     /// Continues a move until the time budget is spent. Returns its row once the playback shows it. Fails with `replaced` after
     /// a later move, a cancellation, or another change of the run.
     pub fn move_work(&mut self, pending: &mut PendingMove, spent: Spent<'_>) -> Result<Option<MovedRow>, Problem> {
-        let Move { source, at_us, was_us, .. } = pending.record;
+        let Move { source, n, at_us, was_us, until_us, .. } = pending.record;
         if !Arc::ptr_eq(&pending.ticket, &self.moves.ticket) {
             return Err(Problem::new(self.row_context().lang, "replaced", "", &[]));
         }
         if let Some(trial) = pending.trial.take() {
             let place = self.session.visit_trial(trial);
-            let is_complete = self.play_trial(source, &mut pending.seeks, spent);
+            let is_complete = match until_us {
+                Some(until_us) => self.play_to_ending(until_us, spent),
+                None => self.play_trial(source, &mut pending.seeks, spent),
+            };
             pending.trial = self.session.leave(place);
             if !is_complete {
                 return Ok(None);
@@ -110,11 +144,22 @@ impl Playback {
         } else if at_us == was_us {
             self.leave_preview(0);
         }
-        let row = MovedRow { at_us, branched: pending.is_kept && at_us != was_us, missed: self.newly_missed(source) };
+        let sample = (until_us.is_some() && at_us != was_us).then(|| self.sample(n, self.row_context().lang));
+        let row = MovedRow { at_us, branched: pending.is_kept && at_us != was_us, missed: self.newly_missed(source), sample };
         if pending.is_kept {
             self.keep_move();
         }
         Ok(Some(row))
+    }
+
+    /// Plays the visited trial to its ending, or else to `until_us`. Returns false if the time budget is spent first.
+    pub(super) fn play_to_ending(&mut self, until_us: u64, spent: Spent<'_>) -> bool {
+        while !self.session.approach_ending(until_us, SLICE) {
+            if spent(self.session.cursor().position) {
+                return false;
+            }
+        }
+        true
     }
 
     /// Plays the visited trial as far as its source and to the lesson's ending, and returns to the cursor's time.
@@ -195,10 +240,10 @@ impl Playback {
     /// Returns to the source of the move that made this branch; false if there is no such move.
     pub(super) fn undo_move(&mut self) -> bool {
         self.keep_move();
-        let Some(Move { source, .. }) = self.latest_move() else { return false };
-        let at_us = self.session.cursor().moment.at_us;
+        let Some(Move { source, cursor, until_us, .. }) = self.latest_move() else { return false };
+        let moment = if until_us.is_some() { cursor } else { all_of(self.session.cursor().moment.at_us) };
         let is_undone = self.switch_branch(source.0).is_ok();
-        self.session.seek_time_begin(at_us);
+        self.session.seek_moment_begin(moment);
         is_undone
     }
 

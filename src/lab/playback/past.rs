@@ -98,6 +98,10 @@ impl Trace for Playback {
         self.scripted_span(0, LANES_LEAD_PERCENT)
     }
 
+    fn is_moved(&self) -> bool {
+        self.latest_move().is_some()
+    }
+
     fn lesson_idle_us(&self, find: FindIdle) -> Option<(u64, u64)> {
         *self.scripted_idle_us.get_or_init(|| self.find_idle_us(find))
     }

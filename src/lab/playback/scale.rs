@@ -75,8 +75,9 @@ fn scripted_us(scenario: &Compiled) -> Option<u64> {
     if lesson.challenge.is_some() || lesson.exercise.is_some() || lesson.search.is_some() {
         return None;
     }
+    let invited_us = lesson.what_if_end_us().saturating_sub(lesson.start_us);
     let length = |run: &Compiled| ending_within(run, EVENTS_MAX)?.checked_sub(lesson.start_us).filter(|us| *us > 0);
-    let length = |run: &Compiled| length(run).map(|us| with_timestamps(&run.lesson, us));
+    let length = |run: &Compiled| length(run).map(|us| with_timestamps(&run.lesson, us).max(invited_us));
     match Vec::from_iter(runs(first_of(scenario).as_ref().unwrap_or(scenario)).map(length))[..] {
         [Some(first), Some(second)] if first >= second / 3 && second >= first / 4 => Some(first.max(second)),
         [_, second] if lesson.is_fix => second,

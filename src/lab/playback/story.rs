@@ -55,8 +55,13 @@ impl Playback {
             let explanation = scenario.explanation(&mut self.session).or(is_kept.then_some(Explanation::Lesson));
             let has_strayed =
                 scenario.has_text_for(&self.session.plan()) && !self.session.is_scripted() && !self.session.is_retimed();
+            let retiming = self.retiming();
             let reading = Reading::at(&mut self.session, end, lang)?;
-            self.last_ending = Some((key, EndingRow::new(&reading, &scenario.lesson, end, explanation, has_strayed)));
+            let mut ending = EndingRow::new(&reading, &scenario.lesson, end, explanation, has_strayed);
+            if let Some(retiming) = retiming {
+                retiming.retell(&mut ending, &reading, &scenario.lesson);
+            }
+            self.last_ending = Some((key, ending));
         }
         self.last_ending.as_ref().map(|(_, ending)| ending.clone())
     }

@@ -1,22 +1,23 @@
 //! A sweep: how the run ends for each time of an action. It samples the times, and then bisects the borders between outcomes.
+//!
+//! A quantity has no borders, and neither have outcomes that keep alternating. Then only the samples say anything.
 
-use super::{Playback, SLICE, Spent};
-use crate::base::RunSide;
-use crate::contract::inspect::Status;
-use crate::scenario::measure::Reading;
+use super::moved_ending::is_on_time;
+use super::{Playback, SampleRow, Spent};
 use crate::timeline::BranchId;
 use crate::timeline::moving::Press;
 use crate::timeline::session::Trial;
 use crate::view::problem::Problem;
-use crate::view::rows::lesson_text;
 use crate::words::{self, Lang, render};
 use serde::Serialize;
 use std::sync::Arc;
 
 /// Borders are found to a power of ten that is at most this part of the range.
 const RESOLUTION: u64 = 500;
-/// The greatest number of samples that bisect borders, in case outcomes alternate.
-const BISECTIONS_MAX: usize = 128;
+/// With more stretches, further ones probably lie between the samples.
+const STRETCHES_MAX: usize = 5;
+/// The greatest number of other actions beside which a sweep looks for narrow stretches.
+const NEIGHBORS_MAX: usize = 6;
 
 /// The times that a sweep tries.
 #[derive(Clone, Copy, Debug)]
@@ -28,6 +29,8 @@ pub struct SweepOptions {
     pub to_us: Option<u64>,
     /// The least number of parts into which the samples divide the range.
     pub samples: u32,
+    /// The time at which a run without a lesson's ending is judged, microseconds.
+    pub until_us: Option<u64>,
 }
 
 /// How a run ends for each time of an action, as far as that was sampled.
@@ -39,10 +42,14 @@ pub struct SweepRow {
     pub stretches: Vec<StretchRow>,
     /// The number of runs so far.
     pub samples: usize,
-    /// The time at which each run is judged.
+    /// The time at which a run is judged, unless it has its lesson's ending.
     pub until_us: u64,
     /// False for a partial result.
     pub done: bool,
+    /// The runs, in the order of the action's times.
+    pub points: Vec<SampleRow>,
+    /// True if the outcome is a quantity or keeps alternating. Only the points then name outcomes, and there is one stretch.
+    pub varies: bool,
 }
 
 /// Adjacent times whose samples have the same outcome.
@@ -58,12 +65,14 @@ pub struct StretchRow {
     pub name: String,
     /// True for a bad outcome of the lesson or, without its words, a violation.
     pub harm: bool,
-    /// True if there is no harm, but a check fails here that passes at another time.
+    /// True if there is no harm, but a check fails that the outcome names or the lesson does not expect.
     pub warning: bool,
     /// The ids of the properties that any of the samples violates.
     pub violated: Vec<&'static str>,
     /// The times in words, such as `before 10.2 s`.
     pub when: String,
+    /// True if the name is one of the lesson's outcomes.
+    pub written: bool,
 }
 
 /// A sweep in progress. It only reads its playback.
@@ -75,35 +84,24 @@ pub struct Sweep {
     to_us: u64,
     until_us: u64,
     parts: u32,
-    /// Whether the lesson invites moving this press, and the run has exactly the steps' actions.
-    is_invited: bool,
     /// Whether the lesson's words for the borders are about this press in this run.
     has_border_words: bool,
     lang: Lang,
     /// In time order.
-    samples: Vec<Sample>,
+    samples: Vec<SampleRow>,
     playing: Option<(u64, Trial)>,
-}
-
-struct Sample {
-    at_us: u64,
-    name: String,
-    harm: bool,
-    /// The lesson's words for the time at which this outcome begins; may be empty.
-    border: String,
-    violated: Vec<&'static str>,
 }
 
 impl Default for SweepOptions {
     fn default() -> SweepOptions {
-        SweepOptions { from_us: None, to_us: None, samples: 32 }
+        SweepOptions { from_us: None, to_us: None, samples: 32, until_us: None }
     }
 }
 
 impl Playback {
-    /// Begins a sweep of the actions with these numbers. Its runs are judged at the plan's end, but no earlier than a quarter of
-    /// their length after the latest action: effects that are cut off would show as false stretches. A challenge is judged at
-    /// its time limit.
+    /// Begins a sweep of the actions with these numbers. A run with exactly a lesson's actions is judged at its ending. By default,
+    /// others are judged at the plan's end, but no earlier than a quarter of their length after the latest action: effects that are
+    /// cut off would show as false stretches. A challenge is judged at its time limit.
     pub fn sweep_begin(&mut self, ids: &[u32], options: SweepOptions) -> Result<Sweep, Problem> {
         let source = self.move_source();
         let press = self.press(source, ids)?;
@@ -118,11 +116,10 @@ impl Playback {
         };
         let is_challenge = self.scenario.as_deref().is_some_and(|scenario| scenario.lesson.challenge.is_some());
         let settled_us = latest_us.saturating_add(latest_us.saturating_sub(start_us) / 4);
-        let until_us = if is_challenge { end_us } else { end_us.max(settled_us) };
-        let is_invited = self.is_invited(press.actions()) && self.has_scripted_actions(&press);
+        let until_us = options.until_us.unwrap_or(if is_challenge { end_us } else { end_us.max(settled_us) });
+        let is_invited = self.has_scripted_actions(&press) && self.is_invited(&press.actions()[0]);
         Ok(Sweep {
             playback: Arc::clone(&self.identity),
-            is_invited,
             has_border_words: is_invited && self.is_scripted_apart_from(&press),
             source,
             press,
@@ -145,7 +142,7 @@ impl Playback {
         let has_text = self.scenario.as_deref().is_some_and(|scenario| scenario.has_text_for(&self.session.plan()));
         let Some(scripted) = self.session.scripted_run().filter(|_| has_text) else { return false };
         let mut others = press.script[..press.indexes.start].iter().chain(&press.script[press.indexes.end..]);
-        others.all(|done| scripted.actions.iter().any(|own| own.action == done.action && own.at.at_us == done.at.at_us))
+        others.all(|done| is_on_time(done, &scripted.actions))
     }
 
     /// Continues a sweep until the time budget is spent, and returns whether it is done.
@@ -163,7 +160,7 @@ impl Playback {
                 }
             };
             let place = self.session.visit_trial(trial);
-            let sample = self.play_to(sweep.until_us, spent).then(|| self.sample(at_us, sweep));
+            let sample = self.play_to_ending(sweep.until_us, spent).then(|| self.sample(sweep.press.actions()[0].n, sweep.lang));
             let trial = self.session.leave(place);
             match sample {
                 Some(sample) => sweep.samples.insert(sweep.samples.partition_point(|known| known.at_us < at_us), sample),
@@ -174,59 +171,45 @@ impl Playback {
             }
         }
     }
-
-    fn play_to(&mut self, until_us: u64, spent: Spent<'_>) -> bool {
-        if !self.session.busy() {
-            self.session.seek_time_begin(until_us);
-        }
-        while self.session.slice(SLICE).stop.is_none() {
-            if spent(self.session.cursor().position) {
-                return false;
-            }
-        }
-        true
-    }
-
-    /// The outcome at the cursor.
-    fn sample(&self, at_us: u64, &Sweep { lang, is_invited, .. }: &Sweep) -> Sample {
-        let verdicts = RunSide::BOTH.into_iter().flat_map(|which| self.session.part(which).verdicts());
-        let violated = distinct(verdicts.filter(|verdict| verdict.status == Status::Violated).map(|verdict| verdict.property));
-        let (name, harm, border) =
-            self.written_outcome(lang, is_invited).unwrap_or((String::new(), !violated.is_empty(), String::new()));
-        Sample { at_us, name: if name.is_empty() { checks_name(lang, &violated) } else { name }, harm, border, violated }
-    }
-
-    /// The name, the harm and the border of the lesson's first outcome that holds at the cursor.
-    fn written_outcome(&self, lang: Lang, is_invited: bool) -> Option<(String, bool, String)> {
-        let (lesson, reading) = (&self.scenario.as_deref()?.lesson, Reading::here(&self.session, lang));
-        let text = |key: String, own: &str| lesson_text(lang, lesson, &key, own).to_owned();
-        if is_invited && let Some((index, own)) = lesson.what_if_outcome(&reading) {
-            let key = format!("what_if.outcomes.{}", index + 1);
-            return Some((text(format!("{key}.verdict"), &own.verdict), own.harm, text(format!("{key}.border"), &own.border)));
-        }
-        let (n, own) = (1..).zip(&lesson.story.written.outcomes).find(|(_, own)| reading.holds(&own.condition))?;
-        let verdict = text(format!("outcomes.{n}.verdict"), &own.verdict);
-        // A harmless count would make a stripe of each of its values.
-        let name = reading.fill(&verdict).filter(|_| own.harm || !verdict.contains('{'));
-        Some((name.unwrap_or_default(), own.harm, String::new()))
-    }
 }
 
 impl Sweep {
-    /// The next time to try: the action's own, both ends, the middle of the widest gap, and last the middle of a border.
+    /// The next time to try: a landmark, then one within the widest gap, and last the middle of a border.
     fn next_us(&self) -> Option<u64> {
         let is_new = |at_us: &u64| self.samples.iter().all(|known| known.at_us != *at_us);
-        let first = [self.press.at_us().clamp(self.from_us, self.to_us), self.from_us, self.to_us].into_iter().find(is_new);
-        let length_us = self.to_us - self.from_us;
+        if let Some(at_us) = self.landmarks_us().into_iter().find(is_new) {
+            return Some(at_us);
+        }
         let unit_us = self.unit_us();
-        let may_bisect = self.samples.len() < 2 * self.parts as usize + BISECTIONS_MAX;
-        let splits = self.samples.windows(2).filter_map(|pair| {
+        let widest_us = (self.to_us - self.from_us) / u64::from(self.parts) + unit_us;
+        let has_borders = !self.varies();
+        let mut next: Option<(u64, u64)> = None;
+        for pair in self.samples.windows(2) {
             let (low, high) = (pair[0].at_us, pair[1].at_us);
-            let middle = (low.midpoint(high) / unit_us).max(low / unit_us + 1) * unit_us;
-            let is_wide = high - low > length_us / u64::from(self.parts) + unit_us;
-            (middle < high && (is_wide || may_bisect && !pair[0].ends_like(&pair[1]))).then_some((high - low, middle))
-        });
-        first.or_else(|| splits.max().map(|(_, middle)| middle))
+            // Even steps could hit the same phase of a periodic outcome every time.
+            let split = ((low + (high - low) / 15 * 7) / unit_us).max(low / unit_us + 1) * unit_us;
+            let is_border = has_borders && !pair[0].ends_like(&pair[1]);
+            if split < high && (high - low > widest_us || is_border) {
+                next = next.max(Some((high - low, split)));
+            }
+        }
+        next.map(|(_, split)| split)
+    }
+
+    /// The action's own time, both ends, and the times just after other actions, where narrow stretches tend to begin.
+    fn landmarks_us(&self) -> Vec<u64> {
+        let mut times = vec![self.press.at_us().clamp(self.from_us, self.to_us), self.from_us, self.to_us];
+        let others = self.press.script.iter().map(|done| done.at.at_us).filter(|at_us| *at_us != self.press.at_us());
+        let after = others.map(|at_us| (at_us / self.unit_us() + 1) * self.unit_us());
+        times.extend(after.filter(|at_us| (self.from_us..self.to_us).contains(at_us)).take(NEIGHBORS_MAX));
+        times
+    }
+
+    /// Whether the samples say nothing about the times between them.
+    fn varies(&self) -> bool {
+        let mut amounts = self.samples.iter().filter_map(|sample| sample.amount);
+        let first = amounts.next();
+        amounts.any(|amount| Some(amount) != first) || self.samples.chunk_by(SampleRow::ends_like).count() > STRETCHES_MAX
     }
 
     /// The precision of borders.
@@ -241,17 +224,24 @@ impl Sweep {
 
     /// The result so far.
     pub fn row(&self) -> SweepRow {
-        let groups: Vec<&[Sample]> = self.samples.chunk_by(Sample::ends_like).collect();
-        let stretches = (0..groups.len()).map(|index| self.stretch(&groups, index)).collect();
-        SweepRow { stretches, samples: self.samples.len(), until_us: self.until_us, done: self.next_us().is_none() }
+        let varies = self.varies();
+        let groups: Vec<&[SampleRow]> = self.samples.chunk_by(|a, b| varies || a.ends_like(b)).collect();
+        let mut stretches: Vec<StretchRow> = (0..groups.len()).map(|index| self.stretch(&groups, index)).collect();
+        if varies {
+            let whole = &mut stretches[0];
+            whole.name = words::format(self.lang, "sweep.varies", &[]);
+            whole.harm = self.samples.iter().any(|sample| sample.harm);
+            (whole.warning, whole.written) = (false, false);
+        }
+        let points = self.samples.clone();
+        SweepRow { stretches, samples: points.len(), until_us: self.until_us, done: self.next_us().is_none(), points, varies }
     }
 
-    fn stretch(&self, groups: &[&[Sample]], index: usize) -> StretchRow {
+    fn stretch(&self, groups: &[&[SampleRow]], index: usize) -> StretchRow {
         let (first, next) = (&groups[index][0], groups.get(index + 1));
         let from_us = if index == 0 { self.from_us } else { first.at_us };
         let to_us = next.map_or(self.to_us, |next| next[0].at_us);
         let violated = distinct(groups[index].iter().flat_map(|sample| sample.violated.iter().copied()));
-        let passes_elsewhere = |property| self.samples.iter().any(|sample| !sample.violated.contains(property));
         let is_first_of_its_kind = groups[..index].iter().all(|earlier| earlier[0].border != first.border);
         let key = match (index, next) {
             (0, None) => "sweep.always",
@@ -268,24 +258,18 @@ impl Sweep {
             to_us,
             name: first.name.clone(),
             harm: first.harm,
-            warning: !first.harm && violated.iter().any(passes_elsewhere),
+            warning: first.warning,
+            written: first.written,
             when: words::format(self.lang, key, &[("from", &from), ("to", &to), ("border", &first.border)]),
             violated,
         }
     }
 }
 
-impl Sample {
-    fn ends_like(&self, other: &Sample) -> bool {
-        self.name == other.name && self.harm == other.harm
+impl SampleRow {
+    fn ends_like(&self, other: &SampleRow) -> bool {
+        self.name == other.name && self.harm == other.harm && self.warning == other.warning
     }
-}
-
-/// The name of an outcome for which a lesson has no words.
-pub(super) fn checks_name(lang: Lang, violated: &[&str]) -> String {
-    let names: Vec<&str> = violated.iter().map(|property| words::property_name(lang, property)).collect();
-    let key = if names.is_empty() { "sweep.no-violation" } else { "chip.violated" };
-    words::format(lang, key, &[("property", &names.join(", "))])
 }
 
 fn distinct(properties: impl Iterator<Item = &'static str>) -> Vec<&'static str> {

@@ -234,7 +234,8 @@ const OUTCOME: Shape = Table(&[
 const WHAT_IF: Shape = Table(&[
     required("step", &COUNT, "The number of the step with that action, from 1."),
     required("lead", &PROSE, "The words before the list of outcomes."),
-    key("outcomes", &List(&WHAT_IF_OUTCOME), "The first one that holds at the plan's end counts. Default: the story's."),
+    key("outcomes", &List(&WHAT_IF_OUTCOME), "The first one that holds at the moved run's ending counts. Default: the story's."),
+    key("end", &TIME, "The earliest ending of a moved run whose steps do not come true. The time axis reaches it."),
 ]);
 
 const WHAT_IF_OUTCOME: Shape = Table(&[

@@ -2,8 +2,8 @@
 
 use super::Check;
 use crate::contract::validate::OpenError;
-use crate::scenario::Compiled;
 use crate::scenario::measure::Reading;
+use crate::scenario::{Compiled, Lesson};
 use crate::sim::plan::Plan;
 use crate::systems;
 use crate::timeline::Session;
@@ -14,33 +14,55 @@ use crate::words::Lang;
 pub(super) fn checks(scenario: &Compiled) -> Result<Vec<Check>, OpenError> {
     let lesson = &scenario.lesson;
     let Some(what_if) = lesson.story.written.what_if.as_ref().filter(|_| !lesson.is_fix) else { return Ok(Vec::new()) };
-    let script = scenario.performed(&scenario.plan, usize::MAX)?.plan().interventions;
+    let scripted = scenario.performed(&scenario.plan, usize::MAX)?;
+    let script = scripted.plan().interventions;
     let counts: Vec<usize> = lesson.steps.iter().take(what_if.step as usize).map(|step| step.action_count()).collect();
     let own = script.iter().take(counts.iter().sum()).skip(counts.iter().rev().skip(1).sum());
     let press = Press::find(script.clone(), &own.map(|done| done.n).collect::<Vec<u32>>());
     let mut checks = Vec::new();
     for (index, outcome) in what_if.outcomes.iter().enumerate() {
         let Some(example) = outcome.example else { continue };
+        let mut what = format!("a move leads to: {}", outcome.verdict);
         let failure = match &press {
-            Some(press) => why_untrue(scenario, press, example.us, index)?,
             None => Some(format!("the action of step {} cannot move", what_if.step)),
+            Some(press) if !can_move(lesson, press, example.us) => Some("the action cannot move there".to_owned()),
+            Some(press) => {
+                let mut session = moved_to_ending(scenario, &scripted, press, example.us)?;
+                let failure = why_untrue(lesson, &session, index);
+                // Older files were written for the plan's end, and still pass.
+                let is_late = failure.is_some() && {
+                    session.seek_time(lesson.end_us);
+                    why_untrue(lesson, &session, index).is_none()
+                };
+                if is_late {
+                    what.push_str(", but only after the ending that the page shows; set `story.what_if.end`");
+                }
+                if is_late { None } else { failure }
+            }
         };
-        checks.push(Check { what: format!("a move leads to: {}", outcome.verdict), at_us: Some(example.us), failure });
+        checks.push(Check { what, at_us: Some(example.us), failure });
     }
     Ok(checks)
 }
 
-fn why_untrue(scenario: &Compiled, press: &Press, at_us: u64, outcome: usize) -> Result<Option<String>, OpenError> {
-    let (lesson, plan) = (&scenario.lesson, &scenario.plan);
-    if !range_of(&press.script, press.indexes.clone(), lesson.start_us..=lesson.end_us, &[]).contains(&at_us) {
-        return Ok(Some("the action cannot move there".to_owned()));
-    }
+fn can_move(lesson: &Lesson, press: &Press, at_us: u64) -> bool {
+    range_of(&press.script, press.indexes.clone(), lesson.first_move_us()..=lesson.end_us, &[]).contains(&at_us)
+}
+
+fn moved_to_ending(scenario: &Compiled, scripted: &Session, press: &Press, at_us: u64) -> Result<Session, OpenError> {
+    let plan = &scenario.plan;
     let moved = Plan { interventions: press.moved(at_us, plan.runs().len()), ..plan.clone() };
     let mut session = Session::open(moved, Default::default(), systems::open)?;
-    session.seek_time(lesson.end_us);
-    Ok(match lesson.what_if_outcome(&Reading::here(&session, Lang::En)) {
+    session.set_steps(scenario.steps_of(plan));
+    session.set_scripted_run(scripted);
+    while !session.approach_ending(scenario.lesson.end_us, u64::MAX) {}
+    Ok(session)
+}
+
+fn why_untrue(lesson: &Lesson, session: &Session, outcome: usize) -> Option<String> {
+    match lesson.what_if_outcome(&Reading::here(session, Lang::En)) {
         Some((index, _)) if index == outcome => None,
         Some((_, other)) => Some(format!("the outcome is: {}", other.verdict)),
         None => Some("no outcome holds".to_owned()),
-    })
+    }
 }

@@ -65,7 +65,7 @@ impl Session {
 
     /// The point of this branch at which all steps and the goal were over, wherever the cursor is.
     pub(crate) fn completed_at(&self) -> Option<Point> {
-        self.steps_completed_at().or_else(|| self.retimed_end())
+        self.steps_completed_at().filter(|end| !self.has_moved_action_after(*end)).or_else(|| self.retimed_end())
     }
 
     fn steps_completed_at(&self) -> Option<Point> {

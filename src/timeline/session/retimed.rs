@@ -1,9 +1,9 @@
 //! The ending of a retimed lesson: one that has exactly its steps' actions, but at other times.
 //!
 //! A step's result may never come in such a run. So it ends as long after its last action as the scripted run does, and no
-//! earlier than that run.
+//! earlier than that run or the `end` of the invitation. Steps that are right at any moment get the whole length of the lesson.
 
-use super::Session;
+use super::{Session, Stop};
 use crate::sim::plan::Intervention;
 use crate::timeline::branch::BranchId;
 use crate::timeline::steps::Point;
@@ -15,6 +15,12 @@ pub(crate) struct ScriptedRun {
 }
 
 impl ScriptedRun {
+    /// The time as long after a script's last action as this run ends after its own, and not before this run's end.
+    fn end_us_of(&self, script: &[Intervention]) -> Option<u64> {
+        let delay_us = script.last()?.at.at_us.saturating_sub(self.actions.last()?.at.at_us);
+        Some(self.end_us.saturating_add(delay_us))
+    }
+
     /// Whether a script has exactly this run's actions, at any times.
     pub(crate) fn has_actions_of(&self, script: &[Intervention]) -> bool {
         let count = |script: &[Intervention], done: &Intervention| script.iter().filter(|it| it.action == done.action).count();
@@ -36,9 +42,9 @@ impl Session {
 
     /// The latest time of a branch's ending, microseconds; `None` unless it is retimed.
     pub(crate) fn retimed_end_us(&self, branch: BranchId) -> Option<u64> {
-        let scripted @ ScriptedRun { actions, end_us } = self.scripted_run.as_ref()?;
+        let scripted @ ScriptedRun { actions, .. } = self.scripted_run.as_ref()?;
         let (own, later) = self.script_on(branch).split_at_checked(actions.len())?;
-        let end_us = own.last()?.at.at_us.saturating_add(end_us.saturating_sub(actions.last()?.at.at_us)).max(*end_us);
+        let end_us = scripted.end_us_of(own)?.max(self.tree.steps.retimed_end_us);
         let has_same_actions = scripted.has_actions_of(own);
         let has_other_times = own.iter().zip(actions).any(|(ours, theirs)| ours.at.at_us != theirs.at.at_us);
         (has_same_actions && has_other_times && later.first().is_none_or(|next| next.at.at_us >= end_us)).then_some(end_us)
@@ -60,10 +66,55 @@ impl Session {
         found.is_improvised() || !(0..steps.list.len()).all(|step| found.is_on_time(steps, step))
     }
 
-    /// The point at which the current branch ends because it is retimed. Steps that are right at any moment need no such end.
+    /// The time by which the current branch ends, if it has exactly the steps' actions.
+    fn ending_due_us(&self) -> Option<u64> {
+        let (script, steps) = (self.script_on(self.here.branch), &self.tree.steps);
+        let scripted = self.scripted_run.as_ref().filter(|scripted| scripted.has_actions_of(script))?;
+        let patience_us = if steps.is_strict { 0 } else { script.last()?.at.at_us.saturating_add(steps.length_us) };
+        Some(scripted.end_us_of(script)?.max(steps.retimed_end_us).max(patience_us))
+    }
+
+    /// Moves the cursor toward the lesson's ending by about this many events, and returns whether it has arrived. A branch that
+    /// does not have exactly the steps' actions goes to `otherwise_us` instead.
+    pub(crate) fn approach_ending(&mut self, otherwise_us: u64, events: u64) -> bool {
+        let Some(due_us) = self.ending_due_us() else {
+            if !self.busy() {
+                self.seek_time_begin(otherwise_us);
+            }
+            return self.slice(events).stop.is_some();
+        };
+        let is_over = self.completed_at().is_some()
+            || matches!(self.play_slice(due_us, events, false).stop, Some(Stop::Reached | Stop::Quiet));
+        let Some(end) = self.completed_at() else { return is_over };
+        if end != self.point() {
+            self.seek(end.position);
+            self.let_time_pass(end.at_us);
+        }
+        true
+    }
+
+    /// Whether a retimed branch has one of the steps' actions after this point. Its steps then came true without that action.
+    pub(super) fn has_moved_action_after(&self, point: Point) -> bool {
+        let count = self.scripted_run.as_ref().map_or(0, |scripted| scripted.actions.len());
+        let is_later = self.script_on(self.here.branch).iter().take(count).any(|done| done.at.at_us > point.at_us);
+        is_later && self.tree.steps.is_strict && self.is_retimed()
+    }
+
+    /// The point at which the current branch ends because it is retimed. Steps that are right at any moment need such an end only
+    /// if an action has moved before the lesson's start.
     pub(super) fn retimed_end(&self) -> Option<Point> {
-        let branch = self.tree.branch(self.here.branch);
-        let at_us = self.retimed_end_us(self.here.branch).filter(|at_us| self.tree.steps.is_strict && *at_us <= branch.end_us)?;
+        let (branch, steps) = (self.tree.branch(self.here.branch), &self.tree.steps);
+        let usual_us = self.retimed_end_us(self.here.branch)?;
+        let at_us = if steps.is_strict {
+            usual_us
+        } else if steps.is_untimed && branch.script.first()?.at.at_us < steps.start_us {
+            self.ending_due_us()?
+        } else {
+            return None;
+        };
+        if at_us > branch.end_us {
+            return None;
+        }
         let later_action = branch.done.get(self.scripted_run.as_ref()?.actions.len()).copied().unwrap_or(u64::MAX);
         Some(Point { position: self.position_at(at_us).min(later_action), at_us })
     }

@@ -58,6 +58,8 @@ pub(crate) struct Steps {
     pub(crate) is_automatic: bool,
     /// The length of the scenario after its start, microseconds.
     pub(crate) length_us: u64,
+    /// The earliest ending of a retimed run whose steps do not come true, microseconds.
+    pub(crate) retimed_end_us: u64,
     /// How long a reader watches the effect of an extra action before a step that cannot come true is given up, microseconds.
     pub(crate) glance_us: u64,
     /// True if the actions are right at any moment of their turn.

@@ -38,6 +38,10 @@ pub struct EndingRow {
     /// One sentence on what was measured.
     pub measured: String,
     figure: Option<EndingFigure>,
+    /// A sentence on the action that came at another time than in the lesson; empty if none did.
+    pub moved: String,
+    /// True if such a run does no harm, but fails a check that matters.
+    pub warning: bool,
 }
 
 /// A lesson's decisive number.
@@ -73,13 +77,6 @@ pub(crate) struct Outcome {
 }
 
 impl EndingRow {
-    /// The decisive number with its label, and the run of a pair that it is about. The verdict stands in for a number that
-    /// measures no harm and that it does not quote.
-    pub(crate) fn in_brief(&self) -> (&str, &str, RunSide) {
-        let figure = self.figure.as_ref().filter(|figure| self.harm || !figure.bars.is_empty());
-        figure.map_or(("", &self.verdict, RunSide::Second), |it| (&it.text, &it.label, it.run))
-    }
-
     pub(crate) fn new(
         reading: &Reading<'_>,
         lesson: &Lesson,
@@ -111,6 +108,8 @@ impl EndingRow {
             measured,
             // The number's label is a fixed text too.
             figure: explanation.and_then(|_| figure(reading, lesson, !ignores_figure)),
+            moved: String::new(),
+            warning: false,
         }
     }
 }

@@ -19,6 +19,9 @@ impl<'a> Painter<'a> {
             sheet.hatch(area);
             sheet.push(rounded(area, 5.0).outlined(Role::Line, 1.0));
             self.actors.select_box(sheet, area, || format!("item:fault-{index}"), || self.tell_hatch(hatch));
+            if let Some(to_us) = hatch.to_us {
+                sheet.mark_repair(to_us, area);
+            }
             drawn.push((hatch, area));
         }
         drawn

@@ -51,9 +51,9 @@ impl Chart {
     fn axis(&self, plot: Area) -> TimeAxis {
         let is_idle = |(from_us, to_us): &(u64, u64)| !self.busy_times().iter().any(|at_us| from_us < at_us && at_us < to_us);
         let is_shown = |(from_us, to_us): &(u64, u64)| self.span_us.0 <= *from_us && *to_us <= self.span_us.1;
-        let busy_us = match self.fixed_idle_us.filter(is_shown).filter(is_idle) {
+        let busy_us = match self.fixed_idle_us.filter(is_shown).filter(|idle| self.is_axis_fixed || is_idle(idle)) {
             Some((from_us, to_us)) => vec![from_us, to_us],
-            None if self.compresses => self.busy_times(),
+            None if self.compresses && !self.is_axis_fixed => self.busy_times(),
             None => Vec::new(),
         };
         TimeAxis::new(plot, (self.span_us.0 as f64, self.span_us.1 as f64)).compressed_by(busy_us, COMPRESSION_MAX)

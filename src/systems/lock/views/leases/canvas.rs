@@ -153,6 +153,8 @@ impl<'a> Canvas<'a> {
             let texts = keys.iter().map(|key| chart.title(key, &[("length", &length)])).collect();
             self.bar(lane, strip, Bar { from_us, until_us, style: Fill::Hatched, texts });
             if self.shows(until_us) {
+                let end_line = Area { left: self.x(until_us), width: 0.0, ..strip };
+                self.sheet.mark_repair(until_us, end_line);
                 let at = Point::new(self.x(until_us) + 7.0, strip.middle().y);
                 self.label(vec![Label::new(chart.text(end, &[]), self.font(), Role::Ink)], vec![(at, Anchor::Start)]);
             }

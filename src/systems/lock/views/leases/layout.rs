@@ -176,10 +176,12 @@ pub(super) fn sliding_us(chart: &Chart, width: f64) -> f64 {
 fn axis(chart: &Chart, options: &ViewOptions, plot: Area) -> TimeAxis {
     if let Some(span) = options.span {
         // The first lease is known from its grant on, so the axis stays still while it makes room for the writes that follow.
-        let first = chart
-            .leases
-            .first()
-            .filter(|_| chart.expects_writes && chart.permits == 1 && span.0 == 0.0 && span.1 >= chart.now_us as f64);
+        let first = chart.leases.first().filter(|_| {
+            chart.expects_writes
+                && chart.permits == 1
+                && span.0 == 0.0
+                && span.1 >= chart.now_us.min(chart.ttl_us + chart.ttl_us / 4) as f64
+        });
         let margin_us = chart.ttl_us / 25;
         let idle_us = first.into_iter().flat_map(|lease| [margin_us, chart.ttl_us - margin_us].map(|us| lease.from_us + us));
         return TimeAxis::new(plot, span).compressed(idle_us);

@@ -28,6 +28,7 @@ pub(crate) fn draw_past(input: &ViewInput<'_>, past: Past<'_>) -> Scene {
     let mut chart = read(input, past);
     if chart.lanes.iter().all(|lane| lane.backlog.is_none()) {
         chart.fixed_idle_us = past.lesson_idle_us(|input, past| read(input, past).idle_us());
+        chart.is_axis_fixed = past.is_moved();
     }
     chart.draw(input.actors(), input.run)
 }

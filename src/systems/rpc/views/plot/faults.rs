@@ -45,6 +45,11 @@ pub(super) fn draw_bands(sheet: &mut Sheet, plot: &Plot<'_>) -> Vec<Band> {
             || if about.is_empty() { title.clone() } else { format!("{title}: {about}") },
         );
     }
+    for span in chart.faults.iter().map(|fault| chart.span_of(fault)) {
+        if let Some(bar) = plot.axis.bar(span, whole.middle().y, whole.height) {
+            sheet.mark_repair(span.1 as u64, bar);
+        }
+    }
     bands
 }
 

@@ -127,6 +127,7 @@ impl<'a> Stage<'a> {
         let slow = slowdown.map(|slow| (slow.at_us, slow.at_us.saturating_add(slow.for_us).min(now_us), "requests.slow"));
         for (from_us, to_us, key) in outages.chain(slow).collect::<Vec<_>>() {
             let Some(bar) = axis.bar((from_us as f64, to_us as f64), strip.middle().y, strip.height) else { continue };
+            self.sheet.mark_repair(to_us, bar);
             // A high strip is the background of bars, and has no outline.
             if bar.height > 60.0 {
                 self.sheet.hatch(bar)

@@ -1,0 +1,105 @@
+//! The strip of every lesson's flags, against fresh runs at times that it did not sample.
+
+use super::moves::{completed, fresh, sweep};
+use crate::support::cases::one_in;
+use crate::support::scenarios::built_in;
+use netsplit::lab::playback::{MovableRow, Playback, SampleRow, SweepRow};
+use netsplit::scenario::{Compiled, library};
+use netsplit::view::rows::EndingRow;
+use netsplit::words::Lang;
+
+const MS: u64 = 1_000;
+
+/// The sweep of a flag over the time bar of a lesson at its ending.
+fn strip(lab: &mut Playback, scenario: &Compiled, flag: &MovableRow, samples: u32) -> SweepRow {
+    let to_us = lab.lesson_span(&scenario.lesson.view).map_or(lab.cursor().end_us, |(_, to_us)| to_us);
+    sweep(lab, &flag.ids, samples, Some(to_us))
+}
+
+/// Drags a flag. Returns the move's own outcome, and the ending of a fresh run that is opened from its link.
+fn drag(lab: &mut Playback, scenario: &Compiled, flag: &MovableRow, at_us: u64) -> (SampleRow, EndingRow) {
+    let case = format!("{}, {} at {at_us}", scenario.lesson.id, flag.name);
+    let mut pending = lab.move_until_begin(&flag.ids, at_us, false, Some(0)).expect("it can move");
+    let moved = lab.move_work(&mut pending, &mut |_| false).expect("no other move").expect("a row");
+    let link = lab.link(None);
+    let mut copy = Playback::of_lesson(fresh(link.plan.clone(), 0), Lang::En, scenario.clone());
+    copy.follow(&link);
+    copy.work(&mut |_| false);
+    let ending = copy.story().and_then(|story| story.ending).unwrap_or_else(|| panic!("{case}: the link has no ending"));
+    assert_eq!(copy.session().fingerprint(), lab.session().fingerprint(), "{case}");
+    assert_eq!((ending.event, ending.at_us), (lab.cursor().event, lab.cursor().at_us), "{case}: the picture's moment");
+    assert_eq!(lab.story().and_then(|story| story.ending).as_ref(), Some(&ending), "{case}");
+    lab.cancel_move();
+    (moved.sample.expect("an outcome"), ending)
+}
+
+/// A time in the widest unsampled gap of each stretch.
+fn unsampled_us(row: &SweepRow) -> Vec<u64> {
+    let mut times = Vec::new();
+    for group in row.points.chunk_by(|a, b| row.varies || (&a.name, a.harm) == (&b.name, b.harm)) {
+        let gaps = group.windows(2).map(|pair| (pair[1].at_us - pair[0].at_us, pair[0].at_us));
+        if let Some((length_us @ 3.., from_us)) = gaps.max() {
+            times.push(from_us + length_us / 3);
+        }
+    }
+    times
+}
+
+fn check_flags(scenario: &Compiled) {
+    let mut lab = completed(scenario);
+    for flag in lab.movable() {
+        let row = strip(&mut lab, scenario, &flag, 12);
+        for at_us in unsampled_us(&row) {
+            let case = format!("{}, {} at {at_us}", scenario.lesson.id, flag.name);
+            let (sample, ending) = drag(&mut lab, scenario, &flag, at_us);
+            let stretch = row.stretches.iter().rfind(|stretch| stretch.from_us <= at_us).expect("a stretch");
+            if stretch.written {
+                assert_eq!((&stretch.name, stretch.harm), (&ending.verdict, ending.harm), "{case}");
+            }
+            if !row.varies {
+                assert_eq!(stretch.name, sample.name, "{case}");
+            }
+        }
+    }
+}
+
+#[test]
+fn every_flags_strip_agrees_with_fresh_runs_between_its_samples() {
+    let lessons = library::all().iter().filter(|scenario| scenario.lesson.is_some());
+    for lesson in one_in(9, lessons) {
+        let scenario = built_in(&lesson.id);
+        if scenario.lesson.search.is_none() {
+            check_flags(&scenario);
+        }
+    }
+}
+
+#[test]
+fn a_moved_run_is_told_at_its_own_ending() {
+    let cases = [
+        ("store/shopping-cart", 4, 750, "A change was lost"),
+        ("clock/lamport-concurrent", 2, 250, "A and B are concurrent"),
+        ("paxos/proposer-crashes", 1, 50, "Oslo is chosen"),
+        ("commit/coordinator-crashes", 1, 200, "Committed everywhere"),
+        ("bus/saved-not-published", 1, 3_300, "Order shipped"),
+        ("raft/write-at-risk", 0, 1_500, "No write lost"),
+    ];
+    for (id, index, at_ms, verdict) in cases {
+        let scenario = built_in(id);
+        let mut lab = completed(&scenario);
+        let flag = lab.movable().remove(index);
+        let (sample, ending) = drag(&mut lab, &scenario, &flag, at_ms * MS);
+        assert_eq!((sample.at_us, &*sample.name, &*ending.verdict), (at_ms * MS, verdict, verdict), "{id}");
+        assert!(!ending.moved.is_empty() && !ending.off_path, "{id}");
+    }
+}
+
+#[test]
+fn a_quantity_has_heights_and_no_borders() {
+    let scenario = built_in("lock/holder-crash");
+    let mut lab = completed(&scenario);
+    let flag = lab.movable().remove(0);
+    let row = sweep(&mut lab, &flag.ids, 4, Some(9_000 * MS));
+    assert!(row.varies && row.samples < 10 && !row.stretches[0].written);
+    assert!(row.points.windows(2).all(|pair| pair[0].amount > pair[1].amount), "{row:?}");
+}
