@@ -44,6 +44,10 @@ fn template(lang: Lang, note: &Note, me: Option<NodeId>, names: &Names) -> Optio
         ("joint", arg("voters").or_else(|| arg("needed")) == Some(0)),
         ("some-vote", arg("voters").is_some_and(|voters| voters < u64::from(names.cluster.servers))),
         ("broken", arg("broken") == Some(1)),
+        ("expired", arg("expired") == Some(1) || arg("left") == Some(0)),
+        ("busy", arg("busy") == Some(1)),
+        ("timeout", arg("silent") > Some(0)),
+        ("late", arg("refusals") == Some(0)),
         ("own", me.is_some_and(|me| nodes().any(|node| node == u64::from(me.0)))),
         ("same", nodes().enumerate().any(|(n, node)| nodes().take(n).any(|earlier| earlier == node))),
     ];

@@ -74,8 +74,8 @@ pub static ENTRY: Entry = Entry {
 };
 
 /// Version of the behavior: bumped whenever a pinned fingerprint changes.
-pub const BEHAVIOUR: u32 = 4;
-/// Changes in behavior since earlier versions.
+pub const BEHAVIOUR: u32 = 5;
+/// The old rules that links keep. Version 5 keeps none: a holder that never checks its lock also writes after the expiry.
 pub(super) const CORRECTIONS: &[Correction] = &[
     Correction { since: 3, mutant: None, settings: &[("dead_leader_bars", 1)], concerns: |plan| plan.setting("raft") == Some(1) },
     Correction { since: 4, mutant: None, settings: &[(KEPT_BEHAVIOUR, 3)], concerns: Correction::all },
@@ -130,7 +130,7 @@ impl Deployment for Locks {
 
     fn parse(&self, operation: &Operation) -> Result<Request, String> {
         let (verb, args) = (operation.verb.as_str(), &operation.args);
-        let key = keys::number(&operation.key, "key")?;
+        let key = keys::number(&operation.key, "lock")?;
         let (own, what) = match verb {
             "acquire" | "share" | "release" | "extend" => (0, "an optional owner number"),
             "write" => (1, "a value and an optional owner number"),

@@ -126,6 +126,14 @@ impl Leases {
         };
         // A pause or a crash is no step, so the client's observations are still those of an earlier event.
         let deeds = if event.kind.is_step() { client.deeds } else { &[] };
+        for observation in deeds {
+            // A write under an expired lock shows that the client still relied on it.
+            if let SessionEvent::Wrote(_, token) = observation
+                && let Some(belief) = self.beliefs.iter_mut().rfind(|belief| belief.token == *token)
+            {
+                belief.open = true;
+            }
+        }
         let mut again = Vec::new();
         for belief in self.beliefs.iter_mut().filter(|belief| belief.open && belief.client == node) {
             let session = client.sessions.iter().find(|s| s.token == belief.token && s.phase == Phase::Held);

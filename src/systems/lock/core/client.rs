@@ -7,12 +7,14 @@ mod acquire;
 mod hold;
 
 use super::config::Config;
+use super::expired::{Expired, writes_late};
 use super::message::{Ask, Message, Request, Timer, Token};
 use super::notes;
 use super::role::Role;
-use super::session::{Alarm, Phase, Round, Session, SessionEvent, held_by, refuse};
+use super::session::{Alarm, Phase, Round, Session, SessionEvent, held_by};
 use super::timers;
 use super::writes::{Write, Writes};
+use crate::base::encode::when;
 use crate::base::{LocalTime, NodeId, Note, OpId, encode_fields};
 use crate::node::{Effects, Input, Outcome};
 use std::sync::Arc;
@@ -28,6 +30,7 @@ pub struct Client {
     sessions: Vec<Session>,
     alarms: Vec<Alarm>,
     pub(super) writes: Writes,
+    pub(super) expired: Expired,
     /// How many attempts it has begun.
     begun: u32,
     /// The timer deadlines: validity, reply, work, retry.
@@ -35,7 +38,11 @@ pub struct Client {
     observations: Vec<SessionEvent>,
 }
 
-encode_fields!(Client { sessions, alarms, writes, begun; skip id, config, armed, observations });
+encode_fields!(Client {
+    sessions, alarms, writes, begun,
+    expired => when(writes_late(config), expired);
+    skip id, config, armed, observations
+});
 
 /// Accessors.
 impl Client {
@@ -47,6 +54,7 @@ impl Client {
             sessions: Vec::new(),
             alarms: Vec::new(),
             writes: Writes::default(),
+            expired: Expired::default(),
             begun: 0,
             armed: [None; 4],
             observations: Vec::new(),
@@ -100,9 +108,13 @@ impl Client {
             Ask::Extend => self.extend(op, request, now, out),
             Ask::Write(value) => match held_by(&self.sessions, request) {
                 Some(at) => self.write(at, Write { op, value, then_release: false }, now, out),
-                None => refuse(op, request.key, out),
+                None => self.ask_without_lock(op, request, now, out),
             },
         }
+    }
+
+    fn ask_without_lock(&mut self, op: OpId, request: Request, now: LocalTime, out: &mut Effects<Role>) {
+        self.observations.extend(self.expired.ask(&self.config, &mut self.writes, op, request, now, out));
     }
 
     fn hear(&mut self, from: NodeId, message: Message, now: LocalTime, out: &mut Effects<Role>) {
@@ -151,7 +163,14 @@ impl Client {
         self.nodes().for_each(|node| out.send(node, Message::Delete { key, token }));
     }
 
-    /// Ends a session, whatever the reason.
+    /// Ends a session whose lock has expired and is not being renewed.
+    fn expire(&mut self, at: usize, out: &mut Effects<Role>) {
+        let session = self.sessions.remove(at);
+        self.alarms = self.config.rules.alarms_left(&self.alarms, session.token);
+        self.expired.add(&self.config, session, out);
+    }
+
+    /// Ends a session that was released or never granted.
     fn end(&mut self, at: usize, out: &mut Effects<Role>) {
         let session = self.sessions.remove(at);
         self.alarms = self.config.rules.alarms_left(&self.alarms, session.token);
@@ -170,7 +189,8 @@ impl Client {
             if let Some((round, _)) = &self.sessions[at].extending
                 && due(round)
             {
-                self.not_extended(at, now, out);
+                let silent = round.unanswered();
+                self.not_extended(at, silent, now, out);
                 continue;
             }
             match &self.sessions[at].phase {
@@ -220,7 +240,7 @@ impl Client {
 
     /// Sets each timer to the next moment at which it is needed.
     fn arm(&mut self, now: LocalTime, out: &mut Effects<Role>) {
-        let work = self.sessions.iter().filter_map(|session| session.work_until_us).min();
+        let work = self.sessions.iter().chain(self.expired.sessions()).filter_map(|session| session.work_until_us).min();
         let retry = self.sessions.iter().filter_map(|session| session.retry_at_us).min();
         let next = [self.alarms.iter().map(|alarm| alarm.at_us).min(), self.next_reply_us(), work, retry];
         let timers = [Timer::Validity, Timer::Reply, Timer::Work, Timer::Retry];

@@ -62,17 +62,17 @@ note_kinds! {
     /// Has a majority too late.
     TOO_LATE = "lock.too-late", Story, Some("validity_us"), ["key": Key, "elapsed": DurationUs, "ttl": DurationUs];
     /// An attempt fails.
-    FAILS = "lock.fails", Story, Some("token_to_release"), ["key": Key, "yes": Int, "nodes": Int];
+    FAILS = "lock.fails", Story, Some("token_to_release"), ["key": Key, "yes": Int, "nodes": Int, "refusals": Int, "silent": Int];
     /// The last attempt has failed.
     GIVES_UP = "lock.gives-up", Story, None, ["key": Key];
     /// Asks for a renewal.
     ASKS_TO_EXTEND = "lock.asks-to-extend", Story, Some("may_extend"), ["key": Key];
     /// May not renew: the limit is reached or the lock has expired.
-    MAY_NOT_EXTEND = "lock.may-not-extend", Story, Some("may_extend"), ["key": Key, "done": Int];
+    MAY_NOT_EXTEND = "lock.may-not-extend", Story, Some("may_extend"), ["key": Key, "done": Int, "expired": Int, "busy": Int];
     /// Has renewed its lock.
     EXTENDED = "lock.extended", Story, Some("extension_counts"), ["key": Key, "for": DurationUs, "nth": Int];
     /// Fails to renew: too few nodes agreed.
-    NOT_EXTENDED = "lock.not-extended", Story, Some("extension_counts"), ["key": Key, "yes": Int, "nodes": Int, "left": DurationUs];
+    NOT_EXTENDED = "lock.not-extended", Story, Some("extension_counts"), ["key": Key, "yes": Int, "nodes": Int, "left": DurationUs, "silent": Int];
     /// A lock's timer runs out.
     IS_OVER = "lock.is-over", Story, Some("alarms_left"), ["key": Key] { role: CLIENT };
     /// Writes as holder.
@@ -115,5 +115,13 @@ note_kinds! {
     WAKES = "lock.wakes", Story, Some("wakes"), ["client": Node, "key": Key];
 
     /// Rejects a request from an owner that holds no lock.
-    HOLDS_NOTHING = "lock.holds-nothing", Protocol, Some("may_release"), ["key": Key] { role: CLIENT };
+    HOLDS_NOTHING = "lock.holds-nothing", Story, Some("may_release"), ["key": Key, "expired": Int] { role: CLIENT };
+    /// Rejects a write under a shared lock.
+    ONLY_SHARES = "lock.only-shares", Story, None, ["key": Key];
+    /// Rejects a request for one lock too many.
+    HAS_TOO_MANY = "lock.has-too-many", Story, None, ["key": Key, "most": Int];
+    /// Stops a job whose lock has expired.
+    CANCELS_JOB = "lock.cancels-job", Story, Some("may_write"), ["key": Key];
+    /// Continues a job whose lock has expired.
+    WORKS_ON = "lock.works-on", Story, Some("may_write"), ["key": Key];
 }

@@ -75,6 +75,15 @@ impl Role {
         }
     }
 
+    /// A client's locks that expired before their release. A job may still run under one.
+    pub(crate) fn expired(&self) -> &[Session] {
+        match self {
+            Role::Client(client) => client.expired.sessions(),
+            Role::Contender(client) => client.expired.sessions(),
+            Role::Node(_) | Role::Resource(_) | Role::Replica(_) => &[],
+        }
+    }
+
     /// The node's client state, if it is a client.
     pub fn holder(&self) -> Option<Holder<'_>> {
         match self {

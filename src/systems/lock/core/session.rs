@@ -42,6 +42,16 @@ impl Round {
         Round { since_us, began_us, until_us: None, asked: 0, yes: Vec::new(), no: Vec::new(), silent: 0 }
     }
 
+    /// How many nodes have replied with no.
+    pub(super) fn refusals(&self) -> u64 {
+        (self.no.len() as u64).saturating_sub(self.silent.into())
+    }
+
+    /// How many of the nodes that were asked have not replied.
+    pub(super) fn unanswered(&self) -> u64 {
+        u64::from(self.asked).saturating_sub(self.yes.len() as u64 + self.refusals())
+    }
+
     /// Records a reply; false if that node has already replied.
     pub(super) fn hear(&mut self, from: NodeId, ok: bool) -> bool {
         let new = !self.yes.contains(&from) && !self.no.contains(&from);
@@ -158,6 +168,11 @@ impl Session {
         }
     }
 
+    /// Whether it has a request's key and owner.
+    pub(super) fn is_for(&self, request: Request) -> bool {
+        self.key == request.key && self.owner == request.owner
+    }
+
     /// Once the lock is held, replies to the waiting operation or starts its work.
     pub(super) fn begin(&mut self, for_us: u64, now: LocalTime, out: &mut Effects<Role>) {
         let Some(job) = self.job else { return };
@@ -180,13 +195,13 @@ impl Session {
 
 /// Finds the lock held by the requesting owner.
 pub(super) fn held_by(sessions: &[Session], request: Request) -> Option<usize> {
-    let held = |s: &Session| s.key == request.key && s.owner == request.owner && s.phase == Phase::Held;
+    let held = |s: &Session| s.is_for(request) && s.phase == Phase::Held;
     sessions.iter().position(held)
 }
 
 /// Rejects a request from an owner that holds no lock.
 pub(super) fn refuse(op: OpId, key: u32, out: &mut Effects<Role>) {
-    out.note(Note::new(&notes::HOLDS_NOTHING, [u64::from(key)]));
+    out.note(Note::new(&notes::HOLDS_NOTHING, [u64::from(key), 0]));
     out.reply(op, Outcome::Fail);
 }
 

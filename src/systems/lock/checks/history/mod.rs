@@ -158,7 +158,7 @@ impl History {
         };
         for (back, (key, token)) in client.deeds.iter().rev().filter_map(written).enumerate() {
             let Some(value) = core.pending_value(back) else { continue };
-            let session = client.sessions.iter().find(|session| session.token == token);
+            let session = client.sessions.iter().chain(core.expired()).find(|session| session.token == token);
             let sequencer = session.and_then(|session| session.place.as_ref()).filter(|_| client.config.consensus.sequencers);
             let fence = sequencer.map(|place| place.created).or(session.map(|session| session.fence)).unwrap_or(0);
             self.sent.push_back(Sent { write: Accepted { key, token, fence, value }, at_us: event.at_us });

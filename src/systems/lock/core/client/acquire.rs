@@ -18,8 +18,10 @@ impl Client {
         out: &mut Effects<Role>,
     ) {
         if self.sessions.len() >= SESSIONS_MAX {
+            out.note(Note::new(&notes::HAS_TOO_MANY, [request.key.into(), SESSIONS_MAX as u64]));
             return out.reply(op, Outcome::Fail);
         }
+        self.expired.supersede(request);
         let token = Token { client: self.id, op: op.n, attempt: 0 };
         let new = Session::new(request, token, Phase::Backoff, Job { op, work });
         self.sessions.push(Session { attempts: self.config.attempts, ..new });
@@ -133,13 +135,18 @@ impl Client {
     /// Cleans up after a failed attempt on every node, even those that never said yes.
     fn has_no_majority(&mut self, at: usize, now: LocalTime, out: &mut Effects<Role>) {
         let (key, token) = (self.sessions[at].key, self.sessions[at].token);
-        let (yes, refused) = match &self.sessions[at].phase {
-            Phase::Asking(round) => (round.yes.len(), round.silent == 0),
-            Phase::Raising(round) => (round.yes.len(), false),
-            _ => return,
-        };
-        self.observations.push(SessionEvent::Failed(key, token, yes, refused));
-        out.note(Note::new(&notes::FAILS, [u64::from(key), yes as u64, u64::from(self.config.nodes())]));
+        let phase = &self.sessions[at].phase;
+        let (Phase::Asking(round) | Phase::Raising(round)) = phase else { return };
+        let has_timed_out = round.silent > 0;
+        let was_refused = matches!(phase, Phase::Asking(_)) && !has_timed_out;
+        let yes = round.yes.len();
+        self.observations.push(SessionEvent::Failed(key, token, yes, was_refused));
+        let nodes = self.config.nodes();
+        // With a majority, the attempt fails only because it took too long.
+        let is_outvoted = (yes as u32) < self.config.rules.quorum(nodes);
+        let refused = if is_outvoted { round.refusals() } else { 0 };
+        let silent = if is_outvoted && has_timed_out { round.unanswered() } else { 0 };
+        out.note(Note::new(&notes::FAILS, [key.into(), yes as u64, nodes.into(), refused, silent]));
         let held = self.sessions.iter().find(|session| session.key == key && session.phase == Phase::Held);
         if let Some(token) = self.config.rules.token_to_release(token, held.map(|session| session.token)) {
             self.delete_everywhere(key, token, out);

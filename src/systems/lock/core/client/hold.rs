@@ -3,7 +3,7 @@
 use super::super::message::{LockResponse, Message, Request};
 use super::super::notes;
 use super::super::role::Role;
-use super::super::session::{Alarm, Job, Phase, Round, Session, SessionEvent, held_by, refuse};
+use super::super::session::{Alarm, Job, Phase, Round, Session, SessionEvent, held_by};
 use super::super::writes::{Open, Write};
 use super::Client;
 use crate::base::{LocalTime, NodeId, Note, OpId};
@@ -11,11 +11,13 @@ use crate::node::{Effects, Outcome};
 
 impl Client {
     pub(super) fn extend(&mut self, op: OpId, request: Request, now: LocalTime, out: &mut Effects<Role>) {
-        let Some(at) = held_by(&self.sessions, request) else { return refuse(op, request.key, out) };
+        let Some(at) = held_by(&self.sessions, request) else { return self.ask_without_lock(op, request, now, out) };
         let (config, session) = (&self.config, &mut self.sessions[at]);
         let valid_for_us = session.valid_for_us(now.monotonic_us);
         if session.extending.is_some() || !config.rules.may_extend(valid_for_us, session.extensions, config.extensions) {
-            out.note(Note::new(&notes::MAY_NOT_EXTEND, [u64::from(session.key), u64::from(session.extensions)]));
+            let is_busy = session.extending.is_some();
+            let args = [session.key.into(), session.extensions.into(), (valid_for_us == 0).into(), is_busy.into()];
+            out.note(Note::new(&notes::MAY_NOT_EXTEND, args));
             return out.reply(op, Outcome::Fail);
         }
         let mut round = Round::new(now.monotonic_us, now.monotonic_us);
@@ -48,7 +50,7 @@ impl Client {
         if self.config.rules.extension_counts(yes, quorum, valid_for_us) {
             self.extended(at, now, out);
         } else if yes >= quorum || no + quorum > nodes {
-            self.not_extended(at, now, out);
+            self.not_extended(at, 0, now, out);
         }
     }
 
@@ -72,15 +74,15 @@ impl Client {
         out.reply(op, Outcome::Ok(LockResponse::Extended(validity_us)));
     }
 
-    /// Handles a failed renewal: the original expiry time still applies.
-    pub(super) fn not_extended(&mut self, at: usize, now: LocalTime, out: &mut Effects<Role>) {
+    /// Handles a failed renewal: the original expiry time still applies. `silent` nodes have missed the timeout.
+    pub(super) fn not_extended(&mut self, at: usize, silent: u64, now: LocalTime, out: &mut Effects<Role>) {
         let session = &mut self.sessions[at];
         let Some((round, op)) = session.extending.take() else { return };
         let (key, left_us) = (u64::from(session.key), session.valid_for_us(now.monotonic_us));
-        out.note(Note::new(&notes::NOT_EXTENDED, [key, round.yes.len() as u64, u64::from(self.config.nodes()), left_us]));
+        out.note(Note::new(&notes::NOT_EXTENDED, [key, round.yes.len() as u64, u64::from(self.config.nodes()), left_us, silent]));
         out.reply(op, Outcome::Fail);
         if left_us == 0 {
-            self.end(at, out);
+            self.expire(at, out);
         }
     }
 
@@ -101,13 +103,14 @@ impl Client {
             self.delete_everywhere(key, token, out);
             // If the timer was stale or belonged to another lock, the owner still relies on its lock.
             if over && !extending {
-                self.end(at, out);
+                self.expire(at, out);
             }
         }
     }
 
     pub(super) fn finish_work(&mut self, now: LocalTime, out: &mut Effects<Role>) {
         self.armed[2] = None;
+        self.observations.extend(self.expired.finish_work(&self.config, &mut self.writes, now, out));
         for at in (0..self.sessions.len()).rev() {
             if let Some((op, value)) = self.sessions[at].take_done(now.monotonic_us) {
                 self.write(at, Write { op, value, then_release: true }, now, out);
@@ -126,9 +129,11 @@ impl Client {
     }
 
     pub(super) fn release_after(&mut self, write: Open, out: &mut Effects<Role>) {
-        if write.then_release
-            && let Some(at) = self.find(write.token, |phase| *phase == Phase::Held)
-        {
+        if !write.then_release {
+            return;
+        }
+        self.expired.forget(write.token);
+        if let Some(at) = self.find(write.token, |phase| *phase == Phase::Held) {
             let (key, owner) = (self.sessions[at].key, self.sessions[at].owner);
             self.observations.push(SessionEvent::Released(owner, owner));
             out.note(Note::new(&notes::RELEASES, [u64::from(key)]));
@@ -141,7 +146,7 @@ impl Client {
         let rules = self.config.rules;
         let may = |s: &Session| s.key == request.key && s.phase == Phase::Held && rules.may_release(request.owner, s.owner);
         let Some(at) = held_by(&self.sessions, request).or_else(|| self.sessions.iter().position(may)) else {
-            return refuse(op, request.key, out);
+            return self.ask_without_lock(op, request, now, out);
         };
         let session = &mut self.sessions[at];
         let (key, token, owner) = (session.key, session.token, session.owner);

@@ -7,9 +7,11 @@
 use super::finder::LeaderFinder;
 use super::queueing::{Queueing, Step};
 use super::watches::Watch;
+use crate::base::encode::when;
 use crate::base::{LocalTime, NodeId, Note, OpId, encode_fields};
 use crate::node::{Effects, Input, Outcome};
 use crate::systems::lock::core::config::Config;
+use crate::systems::lock::core::expired::{Expired, writes_late};
 use crate::systems::lock::core::message::{Ask, LockResponse, Message, Request, Timer, Token};
 use crate::systems::lock::core::notes;
 use crate::systems::lock::core::role::Role;
@@ -32,13 +34,18 @@ pub struct Contender {
     config: Arc<Config>,
     sessions: Vec<Session>,
     pub(in crate::systems::lock::core) writes: Writes,
+    pub(in crate::systems::lock::core) expired: Expired,
     finder: LeaderFinder,
     /// The timer deadlines: validity, reply, work, keep-alive.
     armed: [Option<u64>; 4],
     observations: Vec<SessionEvent>,
 }
 
-encode_fields!(Contender { sessions, writes, finder; skip id, config, armed, observations });
+encode_fields!(Contender {
+    sessions, writes, finder,
+    expired => when(writes_late(config), expired);
+    skip id, config, armed, observations
+});
 
 /// Accessors.
 impl Contender {
@@ -50,6 +57,7 @@ impl Contender {
             config,
             sessions: Vec::new(),
             writes: Writes::default(),
+            expired: Expired::default(),
             finder,
             armed: [None; 4],
             observations: Vec::new(),
@@ -104,18 +112,25 @@ impl Contender {
         match request.ask {
             Ask::Acquire => self.acquire(op, request, None, now, out),
             Ask::Use { work_us, value } => self.acquire(op, request, Some((work_us, value)), now, out),
-            // A shared lock allows only reading.
-            Ask::Write(value) => match held_by(&self.sessions, request).filter(|at| !self.sessions[*at].is_shared()) {
+            Ask::Write(value) => match held_by(&self.sessions, request) {
+                Some(at) if self.sessions[at].is_shared() => {
+                    refuse(op, request.key, out);
+                    out.note(Note::new(&notes::ONLY_SHARES, [request.key.into()]));
+                }
                 Some(at) => self.write(at, Write { op, value, then_release: false }, now, out),
-                None => refuse(op, request.key, out),
+                None => self.ask_without_lock(op, request, now, out),
             },
             Ask::Release => match held_by(&self.sessions, request) {
                 Some(at) => self.release(at, Some(op), now, out),
-                None => refuse(op, request.key, out),
+                None => self.ask_without_lock(op, request, now, out),
             },
             // Leases are renewed automatically.
             Ask::Extend => refuse(op, request.key, out),
         }
+    }
+
+    fn ask_without_lock(&mut self, op: OpId, request: Request, now: LocalTime, out: &mut Effects<Role>) {
+        self.observations.extend(self.expired.ask(&self.config, &mut self.writes, op, request, now, out));
     }
 
     fn hear(&mut self, from: NodeId, message: Message, now: LocalTime, out: &mut Effects<Role>) {
@@ -200,8 +215,10 @@ impl Contender {
 impl Contender {
     fn acquire(&mut self, op: OpId, request: Request, work: Option<(u64, u64)>, now: LocalTime, out: &mut Effects<Role>) {
         if self.sessions.len() >= SESSIONS_MAX {
+            out.note(Note::new(&notes::HAS_TOO_MANY, [request.key.into(), SESSIONS_MAX as u64]));
             return out.reply(op, Outcome::Fail);
         }
+        self.expired.supersede(request);
         let lease = Lease { client: self.id, op: op.n };
         let token = Token { client: self.id, op: op.n, attempt: 1 };
         let place = Some(Queueing::new(lease, request.mode));
@@ -310,8 +327,12 @@ impl Contender {
     }
 
     fn end(&mut self, at: usize, out: &mut Effects<Role>) {
-        let job = self.sessions.remove(at).job;
-        job.iter().for_each(|job| out.reply(job.op, Outcome::Fail));
+        let session = self.sessions.remove(at);
+        if session.phase == Phase::Held {
+            self.expired.add(&self.config, session, out);
+        } else if let Some(job) = session.job {
+            out.reply(job.op, Outcome::Fail);
+        }
     }
 }
 
@@ -394,6 +415,7 @@ impl Contender {
 impl Contender {
     fn finish_work(&mut self, now: LocalTime, out: &mut Effects<Role>) {
         self.armed[2] = None;
+        self.observations.extend(self.expired.finish_work(&self.config, &mut self.writes, now, out));
         for at in (0..self.sessions.len()).rev() {
             match self.sessions[at].take_done(now.monotonic_us) {
                 Some((op, _)) if self.sessions[at].is_shared() => {
@@ -411,8 +433,12 @@ impl Contender {
     }
 
     fn release_after(&mut self, write: Open, now: LocalTime, out: &mut Effects<Role>) {
+        if !write.then_release {
+            return;
+        }
+        self.expired.forget(write.token);
         let held = |session: &Session| session.token == write.token && session.phase == Phase::Held;
-        if let Some(at) = self.sessions.iter().position(held).filter(|_| write.then_release) {
+        if let Some(at) = self.sessions.iter().position(held) {
             self.release(at, None, now, out);
         }
     }
@@ -470,7 +496,7 @@ impl Contender {
         let validity = held.map(|session| session.valid_until_us).min();
         let places = || self.sessions.iter().filter_map(|session| session.place.as_ref());
         let reply = places().filter_map(|place| place.again_us).chain(self.writes.next_us()).min();
-        let work = self.sessions.iter().filter_map(|session| session.work_until_us).min();
+        let work = self.sessions.iter().chain(self.expired.sessions()).filter_map(|session| session.work_until_us).min();
         let sign = places().filter_map(|place| place.sign_us).min();
         let timers = [(Timer::Validity, validity), (Timer::Reply, reply), (Timer::Work, work), (Timer::KeepAlive, sign)];
         for ((timer, at_us), armed) in timers.into_iter().zip(&mut self.armed) {
