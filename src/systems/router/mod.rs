@@ -72,9 +72,10 @@ const PERCENT: Number = Number { key: "router.ask.percent", usual: DefaultValue:
 const DELAY: Number = Number { key: "router.ask.delay", usual: DefaultValue::Is(500) };
 
 /// Version of the behavior: bumped whenever a pinned fingerprint changes.
-pub const BEHAVIOUR: u32 = 2;
+pub const BEHAVIOUR: u32 = 3;
 
 /// Version 1 gave a health check one limit of 6 s. Its other faults are behind [`Config::is_version_1`].
+/// Version 3 keeps no old rule: users leave a dead address of a multivalue answer.
 const CORRECTIONS: &[Correction] = &[Correction {
     since: 2,
     mutant: None,

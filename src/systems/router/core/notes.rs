@@ -10,6 +10,12 @@ note_kinds! {
     LEAVE = "router.leave", Story, None, ["from": Node, "region": Node];
     /// Requests get no reply.
     GET_NO_REPLY = "router.get-no-reply", Protocol, None, ["region": Node, "count": Int];
+    /// They prefer the other addresses of their answers.
+    AVOID = "router.avoid", Story, None, ["region": Node, "for": DurationUs];
+    /// A payment has no address to go to.
+    PAYMENT_HAS_NO_ADDRESS = "router.payment-has-no-address", Protocol, None, ["n": Int];
+    /// An operator's change is not confirmed in time.
+    CHANGE_UNKNOWN = "router.change-unknown", Story, None, [];
     /// Requests have no address to go to.
     HAVE_NO_ADDRESS = "router.have-no-address", Protocol, Some("unmatched"), ["count": Int];
     /// A payment is sent.

@@ -182,12 +182,18 @@ impl Users {
         }
         let lost: Vec<OpId> = self.buyer.changes.iter().filter(|change| is_late(change.1)).map(|change| change.0).collect();
         self.buyer.changes.retain(|change| !is_late(change.1));
-        lost.into_iter().for_each(|op| out.reply(op, Outcome::Unknown));
+        for op in lost {
+            out.note(Note::new(&notes::CHANGE_UNKNOWN, []));
+            out.reply(op, Outcome::Unknown);
+        }
     }
 
     fn end_payment(&mut self, at: usize, out: &mut Effects<Role>) {
-        let Purchase { op, unsure, .. } = self.buyer.purchases.remove(at);
+        let Purchase { op, unsure, tried, .. } = self.buyer.purchases.remove(at);
         let n = u64::from(op.n) + 1;
+        if tried.is_empty() {
+            out.note(Note::new(&notes::PAYMENT_HAS_NO_ADDRESS, [n]));
+        }
         if unsure {
             out.note(Note::new(&notes::PAYMENT_UNKNOWN, [n]));
             out.reply(op, Outcome::Unknown);

@@ -20,6 +20,9 @@ use buyer::Buyer;
 use resolver::{Reach, Resolver};
 use std::sync::Arc;
 
+/// For how long users prefer the other addresses of a multivalue answer after a timeout.
+const AVOID_US: u64 = 60 * SECOND;
+
 /// The users of a place.
 #[derive(Clone, Debug)]
 pub struct Users {
@@ -33,12 +36,14 @@ pub struct Users {
     next: u32,
     /// How many seconds have passed.
     second: u64,
+    /// The regions that did not reply, each with the time from which it is tried again.
+    avoided: Vec<(u8, u64)>,
     buyer: Buyer,
     counts: Counts,
     steps: Vec<Step>,
 }
 
-encode_fields!(Users { resolvers => items(resolvers), sent, next, second, buyer; skip config, at, counts, steps });
+encode_fields!(Users { resolvers => items(resolvers), sent, next, second, avoided, buyer; skip config, at, counts, steps });
 
 #[derive(Clone, Copy, Debug)]
 struct Sent {
@@ -126,6 +131,7 @@ impl Users {
             sent: Vec::new(),
             next: 0,
             second: 0,
+            avoided: Vec::new(),
             buyer: Buyer::default(),
             counts: Counts::default(),
             steps: Vec::new(),
@@ -188,6 +194,7 @@ impl Users {
 
     fn begin_second(&mut self, now_us: u64, out: &mut Effects<Role>) {
         self.counts.failing = std::mem::take(&mut self.counts.now);
+        self.avoided.retain(|(_, until_us)| now_us < *until_us);
         self.give_up(now_us, out);
         let before: Vec<Option<u8>> = self.resolvers.iter().map(Resolver::reached).collect();
         let mut counts = vec![0; self.config.regions.len()];
@@ -224,7 +231,8 @@ impl Users {
         let turn = self.second + resolver as u64;
         let connection_us = self.config().connection_us;
         let is_connected = self.resolvers[resolver].connection(now_us).is_some();
-        let reach = self.resolvers[resolver].reach(now_us, turn, connection_us);
+        let avoided = self.avoided.iter().fold(Regions::default(), |regions, (region, _)| regions.set(*region, true));
+        let reach = self.resolvers[resolver].reach(now_us, turn, connection_us, avoided);
         match reach {
             Reach::Asks => {
                 self.steps.push(Step::Asks { resolver: resolver as u32 });
@@ -291,6 +299,7 @@ impl Users {
     fn get(&mut self, now_us: u64, n: u32, served: u32, failed: u32, out: &mut Effects<Role>) {
         let Some(at) = self.sent.iter().position(|sent| sent.n == n) else { return };
         let sent = self.sent.remove(at);
+        self.avoided.retain(|(region, _)| *region != sent.region);
         self.fail(failed);
         self.blame(sent.region, failed, out);
         let after_us = now_us.saturating_sub(sent.since_us);
@@ -309,6 +318,17 @@ impl Users {
             self.resolvers.iter_mut().for_each(|resolver| resolver.disconnect(region));
             self.steps.push(Step::Misses { region, count });
             out.note(Note::new(&notes::GET_NO_REPLY, [self.config.region(region).0.into(), count.into()]));
+            self.avoid(now_us, region, out);
+        }
+    }
+
+    /// Users who know several addresses leave one that does not reply.
+    fn avoid(&mut self, now_us: u64, region: u8, out: &mut Effects<Role>) {
+        let has_choice = |resolver: &Resolver| resolver.cached().has(region) && resolver.cached().len() > 1;
+        let is_avoided = self.avoided.iter().any(|(avoided, _)| *avoided == region);
+        if !is_avoided && self.resolvers.iter().any(has_choice) {
+            self.avoided.push((region, now_us.saturating_add(AVOID_US)));
+            out.note(Note::new(&notes::AVOID, [self.config.region(region).0.into(), AVOID_US]));
         }
     }
 

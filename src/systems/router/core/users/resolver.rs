@@ -80,12 +80,14 @@ impl Resolver {
         self.connection.filter(|connection| now_us < connection.until_us).map(|connection| connection.region)
     }
 
-    /// Where its users get to now. Of several regions they take turns.
-    pub(super) fn reach(&mut self, now_us: u64, turn: u64, connection_us: u64) -> Reach {
+    /// Where its users get to now. Of several regions they take turns, and use the `avoided` ones only as a last resort.
+    pub(super) fn reach(&mut self, now_us: u64, turn: u64, connection_us: u64, avoided: Regions) -> Reach {
         if let Some(region) = self.connection(now_us) {
             return Reach::Region(region);
         }
         let Some(regions) = self.usable(now_us) else { return Reach::Asks };
+        let preferred = regions.without(avoided);
+        let regions = if preferred.is_empty() { regions } else { preferred };
         let turn = turn.checked_rem(u64::from(regions.len())).unwrap_or(0);
         let Some(region) = regions.iter().nth(turn as usize) else { return Reach::Nowhere };
         self.connection = Some(Connection { region, until_us: now_us.saturating_add(connection_us) });
