@@ -8,7 +8,7 @@
 //!
 //! The checker tracks each send and delivery itself, across restarts, and does not trust a process's own counts. A peer may
 //! still rightly believe that a process has a message that its disk has since lost. Cost: linear in the processes per delivery,
-//! and linear in the copies when some are dropped.
+//! and logarithmic in the copies.
 
 use super::notes;
 use super::{PropertyId, Violations};
@@ -99,7 +99,7 @@ impl Broadcasts {
         if starts || event.kind == EventKind::Persisted {
             self.known[node.index()].told = process.matrix().row(node.index()).to_vec();
         }
-        if process.kept().len() != copies + new.len() {
+        if process.kept().len() != copies + new.len() && !self.keeps_all_needed(node, process) {
             self.check_copies(event, node, process, violations);
         }
         self.known[node.index()].copies = process.kept().len();
@@ -188,6 +188,17 @@ impl Broadcasts {
         }
     }
 
+    /// Whether a process has a copy of each message that it has delivered and another one lacks.
+    fn keeps_all_needed(&self, node: NodeId, process: &Broadcaster) -> bool {
+        for (of, &delivered) in self.known[node.index()].delivered.iter().enumerate() {
+            let by_all = self.known.iter().map(|other| other.ever(of)).fold(delivered, u64::min);
+            if process.kept_up_to(of, delivered) - process.kept_up_to(of, by_all) != delivered - by_all {
+                return false;
+            }
+        }
+        true
+    }
+
     /// Checks the copies actually kept, not the count that the process reports as dropped.
     fn check_copies(&mut self, event: &Event, node: NodeId, process: &Broadcaster, violations: &mut Violations) {
         let mut dropped = self.known[node.index()].delivered.clone();
@@ -218,11 +229,8 @@ impl Broadcasts {
 
     fn check_waiting(&mut self, event: &Event, node: NodeId, process: &Broadcaster, violations: &mut Violations) {
         let known = &self.known[node.index()];
-        for message in process.waiting() {
-            let Some(has) = known.delivered.get(message.origin) else { continue };
-            if message.n != has + 1 {
-                continue;
-            }
+        for (origin, has) in known.delivered.iter().enumerate() {
+            let Some(message) = process.held_back(origin, has + 1) else { continue };
             let Some((before, sent)) = self.sent.get(&(message.origin as u16, message.n)) else {
                 self.lost = true;
                 continue;

@@ -7,6 +7,7 @@
 //! copies were already dropped, they wait forever. A process that cannot tell how many messages it has broadcast stops
 //! broadcasting.
 
+use super::backlog::BacklogIndex;
 use super::causal::{Broadcast, Delivery};
 use super::config::Config;
 use super::matrix::Matrix;
@@ -14,7 +15,7 @@ use super::message::{Act, Message, Record, Timer};
 use super::node::Node;
 use super::notes;
 use crate::base::encode::list;
-use crate::base::{Chunked, NodeId, Note, WriteId, encode_fields};
+use crate::base::{Chunked, NodeId, Note, WriteId, encode_fields, sorted};
 use crate::node::{Effects, Input, Slot};
 use std::collections::{BTreeSet, VecDeque};
 use std::sync::Arc;
@@ -42,6 +43,7 @@ pub struct Broadcaster {
     matrix: Matrix,
     /// Delivered messages that a peer may still lack, in delivery order.
     kept: VecDeque<Arc<Broadcast<u64>>>,
+    kept_index: BacklogIndex,
     /// Everything delivered, in order.
     log: Chunked<Delivered>,
     /// How many messages it may have broadcast, as far as its disk could be read: it gives no number up to this.
@@ -59,7 +61,7 @@ encode_fields!(Broadcaster {
     spoken => delivery.delivered()[id.index()].max(*spoken),
     pending => list(pending.iter().map(|(_, origin, n)| (origin, n))),
     turn;
-    skip id, config, log
+    skip id, config, log, kept_index
 });
 
 /// Accessors.
@@ -72,6 +74,7 @@ impl Broadcaster {
             delivery: Delivery::new(n),
             matrix: Matrix::new(n),
             kept: VecDeque::new(),
+            kept_index: BacklogIndex::new(n),
             log: Chunked::new(),
             spoken: 0,
             collected: vec![0; n],
@@ -99,6 +102,16 @@ impl Broadcaster {
     /// The copies that it keeps, in the order of delivery.
     pub fn kept(&self) -> impl DoubleEndedIterator<Item = &Broadcast<u64>> + ExactSizeIterator {
         self.kept.iter().map(|message| &**message)
+    }
+
+    /// How many copies it keeps of an origin's messages up to number `n`.
+    pub(crate) fn kept_up_to(&self, origin: usize, n: u64) -> u64 {
+        self.kept_index.count_up_to(origin, n) as u64
+    }
+
+    /// An origin's message with number `n`, if it is held back.
+    pub(crate) fn held_back(&self, origin: usize, n: u64) -> Option<&Broadcast<u64>> {
+        self.waiting().get(self.delivery.position_of(origin, n)?)
     }
 
     /// How far it has dropped copies, by origin.
@@ -138,7 +151,7 @@ impl Broadcaster {
             _ => None,
         };
         for message in disk.iter().filter_map(intact) {
-            for next in self.delivery.take((*message).clone(), Delivery::is_next) {
+            for next in self.delivery.take_in_order((*message).clone()) {
                 self.matrix.see(self.id.index(), next.origin, next.n);
                 self.keep(Arc::new(next));
             }
@@ -195,9 +208,13 @@ impl Broadcaster {
         if self.delivery.knows(&message) {
             return;
         }
-        let rules = self.config.rules;
         let (origin, n) = (message.origin as u64, message.n);
-        let ready = self.delivery.take((*message).clone(), |delivery, next| rules.may_deliver(delivery.is_next(next)));
+        let ignores_order = self.config.rules.may_deliver(false);
+        let ready = if ignores_order {
+            self.delivery.take((*message).clone(), |_, _| true)
+        } else {
+            self.delivery.take_in_order((*message).clone())
+        };
         if ready.is_empty() {
             return out.note(Note::new(&notes::HOLDS_BACK, [origin, n]));
         }
@@ -219,6 +236,7 @@ impl Broadcaster {
     fn keep(&mut self, message: Arc<Broadcast<u64>>) {
         self.delivery.deliver(&message);
         self.log.push(Delivered { origin: NodeId(message.origin as u16), n: message.n, value: message.value });
+        self.kept_index.push(message.origin, message.n);
         self.kept.push_back(message);
     }
 
@@ -246,16 +264,26 @@ impl Broadcaster {
     fn hear(&mut self, from: NodeId, matrix: &Matrix, out: &mut Effects<Node>) {
         self.matrix.merge(matrix, self.id.index());
         // Use the peer's current report, since it may have lost messages it reported earlier.
-        let lacks = |message: &&Arc<Broadcast<u64>>| message.n > matrix.get(from.index(), message.origin);
-        let again: Vec<Arc<Broadcast<u64>>> = self.kept.iter().filter(lacks).take(AGAIN_MAX).cloned().collect();
+        let mut lacking = Vec::new();
+        for origin in 0..self.collected.len() {
+            let positions = self.kept_index.after(origin, matrix.get(from.index(), origin));
+            lacking.extend(positions.take(AGAIN_MAX).map(|at| at as u64));
+        }
+        sorted::sort(&mut lacking);
+        let oldest = lacking.iter().take(AGAIN_MAX).map(|at| self.kept[*at as usize].clone());
         // Unsaved messages are not resent; the original sender's copy is still in flight.
         let durable = |message: &Arc<Broadcast<u64>>| message.n <= self.matrix.get(self.id.index(), message.origin);
-        let again: Vec<_> = again.into_iter().filter(durable).collect();
+        let again: Vec<_> = oldest.filter(durable).collect();
         if !again.is_empty() {
             out.note(Note::new(&notes::SENDS_AGAIN, [again.len() as u64, u64::from(from.0)]));
         }
         again.into_iter().for_each(|message| out.send(from, Message::Broadcast(message)));
         self.collect(out);
+    }
+
+    /// The position of an origin's oldest copy, if it is no longer needed.
+    fn first_collected(&self, origin: usize) -> Option<usize> {
+        self.kept_index.after(origin, 0).next().filter(|at| self.kept[*at].n <= self.collected[origin])
     }
 
     fn collect(&mut self, out: &mut Effects<Node>) {
@@ -265,8 +293,12 @@ impl Broadcaster {
             self.collected[of] = self.collected[of].max(upto);
         }
         let before = self.kept.len();
-        let collected = &self.collected;
-        self.kept.retain(|message| message.n > collected[message.origin]);
+        for origin in 0..self.collected.len() {
+            while let Some(at) = self.first_collected(origin) {
+                self.kept_index.remove(at, origin, self.kept[at].n);
+                self.kept.remove(at);
+            }
+        }
         let dropped = before - self.kept.len();
         if dropped > 0 {
             out.note(Note::new(&notes::COLLECTS, [dropped as u64, self.kept.len() as u64]));

@@ -2,6 +2,7 @@
 //!
 //! A message carries its sender's delivery count for each process. A message that arrives too early is held back.
 
+use super::backlog::BacklogIndex;
 use crate::base::encode_fields;
 
 /// A broadcast message, numbered from 1 by its sender.
@@ -24,14 +25,15 @@ encode_fields!(Broadcast<V> { origin, n, after, value });
 pub struct Delivery<V> {
     delivered: Vec<u64>,
     waiting: Vec<Broadcast<V>>,
+    index: BacklogIndex,
 }
 
-encode_fields!(Delivery<V> { delivered, waiting });
+encode_fields!(Delivery<V> { delivered, waiting; skip index });
 
 impl<V: Clone> Delivery<V> {
     /// The initial state for `n` processes.
     pub fn new(n: usize) -> Delivery<V> {
-        Delivery { delivered: vec![0; n], waiting: Vec::new() }
+        Delivery { delivered: vec![0; n], waiting: Vec::new(), index: BacklogIndex::new(n) }
     }
 
     /// How many messages of each process are delivered.
@@ -54,18 +56,39 @@ impl<V: Clone> Delivery<V> {
     /// Whether it is delivered or waits already.
     pub fn knows(&self, message: &Broadcast<V>) -> bool {
         self.delivered.get(message.origin).is_none_or(|count| message.n <= *count)
-            || self.waiting.iter().any(|known| (known.origin, known.n) == (message.origin, message.n))
+            || self.position_of(message.origin, message.n).is_some()
+    }
+
+    /// A message's position among the waiting ones.
+    pub(super) fn position_of(&self, origin: usize, n: u64) -> Option<usize> {
+        self.index.after(origin, n.checked_sub(1)?).next().filter(|at| self.waiting[*at].n == n)
     }
 
     /// Receives a message and returns those delivered as a result, in order. `ready` decides which are deliverable.
     pub fn take(&mut self, message: Broadcast<V>, ready: impl Fn(&Delivery<V>, &Broadcast<V>) -> bool) -> Vec<Broadcast<V>> {
+        self.receive(message, &|delivery| delivery.waiting.iter().position(|next| ready(delivery, next)))
+    }
+
+    /// Like [`Delivery::take`] with [`Delivery::is_next`], but it looks only at the next message of each origin.
+    pub(super) fn take_in_order(&mut self, message: Broadcast<V>) -> Vec<Broadcast<V>> {
+        self.receive(message, &Delivery::first_deliverable)
+    }
+
+    fn first_deliverable(&self) -> Option<usize> {
+        let next = (0..self.delivered.len()).filter_map(|origin| self.index.after(origin, self.delivered[origin]).next());
+        next.filter(|at| self.is_next(&self.waiting[*at])).min()
+    }
+
+    fn receive(&mut self, message: Broadcast<V>, find_ready: &dyn Fn(&Self) -> Option<usize>) -> Vec<Broadcast<V>> {
         let mut out = Vec::new();
         if self.knows(&message) {
             return out;
         }
+        self.index.push(message.origin, message.n);
         self.waiting.push(message);
-        while let Some(at) = (0..self.waiting.len()).find(|at| ready(self, &self.waiting[*at])) {
+        while let Some(at) = find_ready(self) {
             let next = self.waiting.remove(at);
+            self.index.remove(at, next.origin, next.n);
             self.deliver(&next);
             out.push(next);
         }

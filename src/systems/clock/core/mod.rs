@@ -10,6 +10,7 @@
 //! siblings, [`truetime_server`] commits, [`time_node`] serves or requests the time, and [`client`] drives them. The rules from
 //! the papers are in [`rules`], with their broken versions.
 
+mod backlog;
 pub mod broadcaster;
 pub mod causal;
 pub mod client;
