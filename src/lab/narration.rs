@@ -2,10 +2,12 @@
 
 use super::playback::Playback;
 use crate::base::NodeId;
-use crate::contract::inspect::{FieldValue, OperationView};
+use crate::contract::inspect::{FieldValue, NodeStatus, OperationView};
 use crate::contract::run::Run;
+use crate::contract::stored::Item;
 use crate::scenario::Compiled;
 use crate::sim::history::PENDING;
+use crate::systems;
 use crate::timeline::Session;
 use crate::view::rows::{RowContext, lesson_text, plain_prose};
 use crate::words::{self, Lang, Names};
@@ -13,12 +15,17 @@ use crate::words::{self, Lang, Names};
 /// The names of the fields that hold clocks.
 const CLOCKS: [&str; 7] = ["lamport", "vector", "hybrid", "tree", "delivered-of", "versions", "interval"];
 
+/// The most keys whose last values are told.
+const KEYS_MAX: usize = 4;
+/// The most different states of servers that are told.
+const STATES_MAX: usize = 3;
+
 /// A label for the margin, and a sentence.
 pub type Labeled = (&'static str, String);
 
 /// The result of an operation, unless it is a command.
 pub fn result(lang: Lang, run: &dyn Run, operation: &OperationView) -> Option<String> {
-    (operation.response.as_deref() != Some("sent") && traffic(run, operation.client).is_none()).then(|| {
+    (operation.response.as_deref() != Some("sent") && !has_traffic(run)).then(|| {
         let client = words::node_name(lang, operation.client, run.naming());
         let [result, _] = words::stage::result(lang, run, operation, run.now_us());
         words::format_sentence(lang, "narration.result", &[("client", &client), ("result", &result)])
@@ -42,15 +49,9 @@ fn field_name(key: &str) -> &str {
     key.split_once(".field.").map_or(key, |(_, name)| name)
 }
 
-/// The requests and errors of a client that stands for many users. Its own operations only steer the run.
-fn traffic(run: &dyn Run, client: NodeId) -> Option<[u64; 2]> {
-    run.info().fields.iter().find(|(key, _)| field_name(key) == "errors")?;
-    let fields = run.node(client)?.fields;
-    let count = |name| match fields.iter().find(|field| field_name(field.key) == name)?.value {
-        FieldValue::Int(n) => Some(n as u64),
-        _ => None,
-    };
-    Some([count("requests")?, count("errors")?])
+/// Whether a client stands for many users. The events then tell the results of its own operations.
+fn has_traffic(run: &dyn Run) -> bool {
+    run.info().fields.iter().any(|(key, _)| field_name(key) == "errors")
 }
 
 /// The results of all requests, and the number of failed checks.
@@ -59,20 +60,76 @@ pub fn outcome(lang: Lang, run: &dyn Run) -> String {
         let texts = Vec::from_iter(numbers.iter().map(|(name, n)| (*name, words::render::count(lang, *n))));
         words::format(lang, key, &Vec::from_iter(texts.iter().map(|(name, text)| (*name, text.as_str()))))
     };
-    let users = (run.cluster().servers..run.cluster().nodes() as u16).filter_map(|client| traffic(run, NodeId(client)));
-    let [all, errors] = users.fold([0; 2], |[all, errors], [requests, failed]| [all + requests, errors + failed]);
     let counts = ["ok", "fail", "unknown", PENDING].map(|outcome| (outcome, run.operations_with(outcome) as u64));
     let parts = counts
         .iter()
         .filter(|(_, n)| *n > 0)
         .map(|(outcome, n)| words::format(lang, &format!("narration.{outcome}"), &[("n", &words::render::count(lang, *n))]));
-    let requests = match parts.reduce(|list, part| list + ", " + &part) {
-        _ if all > 0 => Some(say("narration.traffic", &[("n", errors), ("all", all)])),
-        list => list.map(|list| words::format(lang, "narration.requests", &[("list", &list)])),
+    let list = parts.reduce(|list, part| list + ", " + &part);
+    let requests = match (systems::summary(run, lang), list) {
+        (Some(own), Some(list)) if own.omits_operations => {
+            Some(own.requests + " " + &words::format(lang, "narration.operations", &[("list", &list)]))
+        }
+        (Some(own), _) => Some(own.requests),
+        (None, list) => list.map(|list| words::format(lang, "narration.requests", &[("list", &list)])),
     };
     let key = if run.fallen() == 0 { "narration.no-violation" } else { "narration.violations" };
     let checks = say(key, &[("n", run.fallen().into()), ("all", run.verdicts().len() as u64)]);
     requests.map(|requests| requests + " ").unwrap_or_default() + &checks
+}
+
+/// The answers that no single event gives: where requests went, and what the servers store in the end.
+#[doc(hidden)]
+pub fn details(lang: Lang, run: &dyn Run) -> Vec<String> {
+    let mut lines = systems::summary(run, lang).map(|own| own.details).unwrap_or_default();
+    lines.extend(last_values(lang, run));
+    lines
+}
+
+/// A sentence for each group of servers that are up and store the same data.
+fn last_values(lang: Lang, run: &dyn Run) -> Vec<String> {
+    let mut groups: Vec<(Vec<String>, Vec<NodeId>)> = Vec::new();
+    for server in (0..run.cluster().servers).map(NodeId) {
+        let values = Vec::from_iter(run.stored(server).items.iter().filter_map(|item| value_text(lang, run, item)));
+        if values.is_empty() || !matches!(run.status(server), Some(NodeStatus::Running | NodeStatus::Paused)) {
+            continue;
+        }
+        match groups.iter_mut().find(|(known, _)| *known == values) {
+            Some((_, servers)) => servers.push(server),
+            None => groups.push((values, vec![server])),
+        }
+    }
+    if groups.len() > STATES_MAX {
+        return vec![words::format(lang, "narration.states", &[("n", &groups.len().to_string())])];
+    }
+    let mut lines = Vec::new();
+    for (mut values, servers) in groups {
+        if values.len() > KEYS_MAX {
+            values.truncate(KEYS_MAX);
+            values.push(words::word(lang, "narration.more-keys").to_owned());
+        }
+        let names = words::render::nodes(lang, &servers, run.naming());
+        let args = [("servers", &*names), ("n", &servers.len().to_string()), ("values", &words::render::listed(lang, &values))];
+        lines.push(words::format(lang, "narration.stores", &args));
+    }
+    lines
+}
+
+/// A committed value with its key: `x = 7`, or `x = 7 | 8` for siblings.
+fn value_text(lang: Lang, run: &dyn Run, item: &Item) -> Option<String> {
+    let FieldValue::Data(key) = &item.key else { return None };
+    if item.pending || item.deleted || item.values.is_empty() {
+        return None;
+    }
+    let mut values = Vec::new();
+    for value in &item.values {
+        values.push(match value {
+            FieldValue::Int(number) => number.to_string(),
+            FieldValue::Data(text) => words::operations::named_sets(lang, run.info().id, text),
+            _ => return None,
+        });
+    }
+    Some(format!("{key} = {}", values.join(" | ")))
 }
 
 /// The question of a lesson.

@@ -39,6 +39,7 @@ pub(crate) use registry::{
     board_spec, design_notices, entries, explanations, is_always_told, log_ends, majorities, own_cluster, playground_setup,
     program_facts, service_at, topology_of,
 };
+pub(crate) use registry::{is_failure, summary};
 pub use size::sized;
 pub(crate) use size::sized_by_name;
 

@@ -38,6 +38,9 @@ pub(super) struct Hooks {
     pub(super) program_facts: fn(&dyn Run) -> Option<&dyn ProgramFacts>,
     pub(super) explanations: fn(&dyn Run, &Event, Lang) -> Vec<Explanation>,
     pub(super) is_always_told: fn(&str) -> bool,
+    /// The keys of the notes that report a failure whose reason is in the earlier notes of the same event.
+    pub(super) failures: &'static [&'static str],
+    pub(super) summary: fn(&dyn Run, Lang) -> Option<Summary>,
     pub(super) design_notices: fn(&Plan, Lang) -> Vec<(String, String)>,
     pub(super) playground: Option<&'static Setup>,
     pub(super) service: fn(&dyn Run, u64) -> Option<Service>,
@@ -46,6 +49,16 @@ pub(super) struct Hooks {
 
 /// Draws a system's own cluster view, usually with [`super::diagram::draw`].
 pub(crate) type DrawCluster = fn(&DiagramInput<'_>) -> Scene;
+
+/// The results of a run whose history does not tell them.
+pub(crate) struct Summary {
+    /// The sentence on all requests.
+    pub(crate) requests: String,
+    /// Whether the operations of the history are further requests, which that sentence omits.
+    pub(crate) omits_operations: bool,
+    /// Sentences on parts of the requests.
+    pub(crate) details: Vec<String>,
+}
 
 /// The key, level and sentence of a further note on an event.
 type Explanation = (&'static str, Level, String);
@@ -60,6 +73,8 @@ impl Hooks {
         program_facts: |_| None,
         explanations: |_, _, _| Vec::new(),
         is_always_told: |_| false,
+        failures: &[],
+        summary: |_, _| None,
         design_notices: |_, _| Vec::new(),
         playground: None,
         service: |_, _| None,
@@ -145,6 +160,16 @@ pub(crate) fn explanations(run: &dyn Run, step: &Event, lang: Lang) -> Vec<Expla
 /// Whether a note with this key gets a line even if another note gives its step the main sentence.
 pub(crate) fn is_always_told(key: &str) -> bool {
     hooks().any(|hooks| (hooks.is_always_told)(key))
+}
+
+/// Whether a note with this key reports a failure that the earlier notes of its event explain.
+pub(crate) fn is_failure(key: &str) -> bool {
+    hooks().any(|hooks| hooks.failures.contains(&key))
+}
+
+/// The system's own account of a run's requests, if it has one.
+pub(crate) fn summary(run: &dyn Run, lang: Lang) -> Option<Summary> {
+    hooks().find_map(|hooks| (hooks.summary)(run, lang))
 }
 
 /// The notices about a plan's design, each with its path in a scenario file.

@@ -11,7 +11,7 @@ use crate::sim::plan::{Action, Intervention, Operation};
 use crate::sim::trace::Event;
 use crate::systems::past::Trace;
 use crate::systems::replicated::log_grid::{log_rows, log_window};
-use crate::systems::{Number, entry, is_always_told, program_facts, views_of};
+use crate::systems::{Number, entry, program_facts, views_of};
 use crate::timeline::{Before, Mark, MarkShape};
 use crate::view::help::HelpText;
 use crate::view::rows::{
@@ -38,8 +38,11 @@ impl Playback {
         self.correct_cause(&event, &mut row);
         // A note with a line of its own must say which run of a pair it is about.
         let main = row.notes.iter().rposition(|note| note.key == row.key);
-        for (_, note) in row.notes.iter_mut().enumerate().filter(|(at, note)| Some(*at) != main && is_always_told(note.key)) {
-            note.text = self.attributed(&event, note.key, std::mem::take(&mut note.text));
+        for at in 0..row.notes.len() {
+            if Some(at) != main && row.has_own_line(at, Level::Everything) {
+                let note = &mut row.notes[at];
+                note.text = self.attributed(&event, note.key, std::mem::take(&mut note.text));
+            }
         }
         Some(match self.session.difference().filter(|difference| difference.position == n) {
             Some(difference) => EventRow {

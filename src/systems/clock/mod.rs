@@ -11,6 +11,7 @@ mod playground;
 mod requirements;
 mod service;
 mod show;
+mod summary;
 mod tolerance;
 mod views;
 
@@ -48,6 +49,7 @@ pub(super) const HOOKS: Hooks = Hooks {
     playground: Some(&playground::SETUP),
     board: board::spec,
     service: |run, at_us| Probe::judge(run, at_us, service::judge),
+    summary: summary::of,
     ..Hooks::NONE
 };
 

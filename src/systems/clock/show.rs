@@ -284,7 +284,7 @@ fn describe_client(client: &Client) -> NodeDisplay {
     if let Some((_, answer)) = client.done() {
         fields.push(field("clock.field.answer", FieldValue::Data(response_text(answer))));
     }
-    for (key, read) in (0..keys::LETTERS).filter_map(|key| Some((key, client.read(key)?))) {
+    for (key, read) in client.reads().take(keys::LETTERS as usize) {
         let text = format!("{}: {}", keys::name(key), context_text(&read.context));
         fields.push(field("clock.field.has-read", FieldValue::Data(text)));
     }

@@ -217,6 +217,14 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("clock.operation.commit", "commit"),
     ("clock.client-asks", "{me} sends its request to {server}."),
     ("clock.client-queues", "{me} queues a request; {waiting} {waiting|is|are} now waiting."),
+    ("clock.client-queue-full", "{me} drops a request without sending it: its queue is full ({waiting} waiting)."),
+    ("clock.summary.arrived", "{n} arrived"),
+    ("clock.summary.lost", "{n} lost"),
+    ("clock.summary.on-the-way", "{n} still on the way"),
+    (
+        "clock.summary.lost-command",
+        "The command \"{command}\" from {client} at {at} was lost before it reached a running process.",
+    ),
     ("clock.client-done", "{me} receives the reply from {server}; its request is complete."),
     ("clock.client-gives-up", "{me} gives up waiting for {server}. The request may or may not take effect."),
     // Routine events

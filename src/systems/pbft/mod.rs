@@ -40,6 +40,7 @@ pub(super) const HOOKS: Hooks = Hooks {
     playground: Some(&playground::SETUP),
     board: board::spec,
     service: |run, at_us| Probe::judge(run, at_us, service::judge),
+    failures: &["pbft.client-abandons", "pbft.client-gives-up"],
     ..Hooks::NONE
 };
 

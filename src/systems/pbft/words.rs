@@ -230,6 +230,7 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("pbft.client-retries", "{me} has too few replies to {request} and sends it to all replicas."),
     ("pbft.client-gives-up", "{me} gives up on request {request}. It may still be executed."),
     ("pbft.client-queue-full", "{me} refuses the request: {count} others are waiting."),
+    ("pbft.client-abandons", "{me} gives up on {n} earlier {n|request|requests} to send a new one at once."),
     ("pbft.client-counts", "{me} gets {from}'s reply to {request}: {count} of {needed} equal replies."),
     (
         "pbft.client-sees-conflict",

@@ -11,6 +11,7 @@ mod requirements;
 mod service;
 pub(crate) mod setup;
 pub(crate) mod show;
+mod summary;
 mod tolerance;
 pub mod traffic;
 pub mod views;
@@ -48,6 +49,8 @@ pub(super) const HOOKS: Hooks = Hooks {
     playground: Some(&playground::SETUP),
     board: controls::board::spec,
     service: |run, at_us| Probe::judge(run, at_us, service::judge),
+    failures: &["router.payment-fails", "router.payment-unknown", "router.change-unknown"],
+    summary: summary::of,
     ..Hooks::NONE
 };
 

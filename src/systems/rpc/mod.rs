@@ -47,6 +47,7 @@ pub(super) const HOOKS: Hooks = Hooks {
     playground: Some(&playground::SETUP),
     board: board::spec,
     service: |run, at_us| Probe::judge(run, at_us, service::judge),
+    failures: &["rpc.fails", "rpc.gives-up"],
     ..Hooks::NONE
 };
 

@@ -193,11 +193,18 @@ impl EventRow {
         for (at, note) in self.notes.iter().enumerate() {
             if Some(at) == main {
                 lines.push(&self.text);
-            } else if note.level <= level && systems::is_always_told(note.key) {
+            } else if self.has_own_line(at, level) {
                 lines.push(&note.text);
             }
         }
         lines
+    }
+
+    /// Whether a note is told beside the row's text. A failure and its reasons are told at every level.
+    pub(crate) fn has_own_line(&self, at: usize, level: Level) -> bool {
+        let note = &self.notes[at];
+        let leads_to_failure = self.notes[at..].iter().any(|later| systems::is_failure(later.key));
+        (leads_to_failure && note.level <= Level::Protocol) || (note.level <= level && systems::is_always_told(note.key))
     }
 }
 

@@ -422,6 +422,7 @@ fn session(plan: Plan) -> Result<Session, Failure> {
 pub(super) fn write_results(verdicts: &[VerdictRow], run: &dyn Run, lang: Lang, out: &mut impl Write) -> std::io::Result<()> {
     verdicts.iter().try_for_each(|row| write_labeled(row.status, &row.text, out))?;
     write_measured(run, lang, out)?;
+    narration::details(lang, run).iter().try_for_each(|line| write_labeled("result", line, out))?;
     write_labeled("outcome", &narration::outcome(lang, run), out)
 }
 

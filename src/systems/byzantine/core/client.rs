@@ -61,6 +61,9 @@ impl Client {
     fn enqueue<P: Protocol>(&mut self, n: u32, request: Request, out: &mut Output<'_, P>) {
         let client = self.key.owner();
         if request.urgent {
+            if self.open.is_some() {
+                out.say(&notes::CLIENT_ABANDONS, [self.queue.len() as u64 + 1]);
+            }
             self.finish(Outcome::Unknown, out);
             self.queue.drain(..).for_each(|(n, _)| out.effects.reply(OpId { client, n }, Outcome::Fail));
         }

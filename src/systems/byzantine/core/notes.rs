@@ -12,7 +12,9 @@ note_kinds! {
     /// A client's deadline has passed.
     CLIENT_GIVES_UP = "pbft.client-gives-up", Story, None, ["request": Key];
     /// A client refuses a request because too many wait.
-    CLIENT_QUEUE_FULL = "pbft.client-queue-full", Protocol, None, ["count": Int];
+    CLIENT_QUEUE_FULL = "pbft.client-queue-full", Story, None, ["count": Int];
+    /// A client drops its earlier requests for an urgent one.
+    CLIENT_ABANDONS = "pbft.client-abandons", Story, None, ["n": Int];
     /// A client counts a reply.
     CLIENT_COUNTS = "pbft.client-counts", Protocol, Some("replies_needed"), ["from": Node, "request": Key, "count": Int, "needed": Int];
     /// A client counts a reply that differs from an earlier one.

@@ -19,7 +19,7 @@ pub(crate) mod readings;
 mod truetime;
 mod versions;
 
-use crate::base::{Encoder, LocalTime, NodeId, Note, encode_fields};
+use crate::base::{Chunked, Encoder, EventId, LocalTime, NodeId, Note, encode_fields};
 use crate::contract::checker::{Checker, EventsSeen};
 use crate::contract::verdict::{Status, Verdict};
 use crate::contract::violation::properties;
@@ -80,6 +80,8 @@ pub struct ClockChecks {
     memory: Memory,
     readings: Readings,
     event_log: EventLog,
+    /// The events whose messages from a client have reached a server. No verdict rests on them.
+    pub(super) arrived: Chunked<EventId>,
 }
 
 impl ClockChecks {
@@ -99,6 +101,7 @@ impl ClockChecks {
             memory,
             readings: Readings::new(mode),
             event_log: EventLog::new(servers),
+            arrived: Chunked::new(),
         }
     }
 
@@ -201,6 +204,9 @@ impl<D: Deployment<Node = Node>> Checker<D> for ClockChecks {
             return;
         }
         self.readings.record(event, world);
+        if event.kind == EventKind::Delivered && world.plan().cluster.is_client(event.peer) {
+            self.arrived.push(event.cause);
+        }
         if let Memory::Sync(memory) = &mut self.memory
             && matches!(event.kind, EventKind::Acted | EventKind::Started)
             && let Some(Node::Time(server)) = world.hosts().first().map(|host| &host.core)

@@ -66,6 +66,11 @@ impl Client {
         self.read.get(&key)
     }
 
+    /// The last read of each object.
+    pub(crate) fn reads(&self) -> impl Iterator<Item = (u32, &Read)> {
+        self.read.iter().map(|(key, read)| (*key, read))
+    }
+
     /// Number of requests that wait.
     pub fn queue_len(&self) -> usize {
         self.queue.len()
@@ -94,6 +99,7 @@ impl Client {
         }
         if self.open.is_some() {
             if self.queue.len() >= QUEUE_MAX {
+                out.note(Note::new(&notes::CLIENT_QUEUE_FULL, [QUEUE_MAX as u64]));
                 return out.reply(op, Outcome::Fail);
             }
             self.queue.push_back((op, request));

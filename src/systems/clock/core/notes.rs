@@ -21,9 +21,9 @@ note_kinds! {
     /// Ignores a message because its new process id is not saved yet.
     NOT_READY = "clock.not-ready", Everything, None, ["from": Node];
     /// Cannot have events: it owns no part of the interval.
-    OWNS_NOTHING = "clock.owns-nothing", Protocol, None, [];
+    OWNS_NOTHING = "clock.owns-nothing", Story, None, [];
     /// Does not know whom to send to.
-    NO_SUCH_PROCESS = "clock.no-such-process", Protocol, None, [];
+    NO_SUCH_PROCESS = "clock.no-such-process", Story, None, [];
     /// Ignores a message that is not for it, or not of this kind.
     IGNORES_FOREIGN = "clock.ignores-foreign", Everything, None, ["from": Node];
 
@@ -95,6 +95,8 @@ note_kinds! {
     CLIENT_ASKS = "clock.client-asks", Protocol, None, ["server": Node];
     /// A client queues a request while the previous one is pending.
     CLIENT_QUEUES = "clock.client-queues", Everything, None, ["waiting": Int];
+    /// A client drops a request.
+    CLIENT_QUEUE_FULL = "clock.client-queue-full", Story, None, ["waiting": Int];
     /// A client has its answer.
     CLIENT_DONE = "clock.client-done", Protocol, None, ["server": Node];
     /// A client gives up.

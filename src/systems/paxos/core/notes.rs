@@ -13,7 +13,7 @@ note_kinds! {
     /// A request comes while a ballot is under way. It will get that ballot's result.
     JOINS = "paxos.joins", Story, None, ["value": Key, "wanted": Key];
     /// A proposer refuses a request, because too many are waiting.
-    TOO_MANY = "paxos.too-many", Protocol, None, ["waiting": Int];
+    TOO_MANY = "paxos.too-many", Story, None, ["waiting": Int];
     /// A proposer refuses a request, because it has lost the record of its ballots.
     CANNOT_PROPOSE = "paxos.cannot-propose", Story, Some("last_used_ballot"), [];
     /// A proposer counts a promise, and needs more.

@@ -162,7 +162,7 @@ note_kinds! {
     /// A client has no answer yet, and asks again.
     CLIENT_RETRIES = "raft.client-retries", Protocol, None, ["server": Node, "seq": Int, "attempt": Int, "previous": Node];
     /// The client gives up on its outstanding and queued requests to send an urgent one.
-    CLIENT_ABANDONS = "raft.client-abandons", Protocol, None, ["n": Int];
+    CLIENT_ABANDONS = "raft.client-abandons", Story, None, ["n": Int];
     /// A client gives up: the operation may or may not take effect.
     CLIENT_GIVES_UP = "raft.client-gives-up", Story, None, ["seq": Int, "after": DurationUs];
     /// A client takes no more requests: too many wait. This one was never sent.

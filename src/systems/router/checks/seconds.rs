@@ -152,6 +152,16 @@ impl Seconds {
         })
     }
 
+    /// A region's traffic in each second, including the current one.
+    pub(crate) fn of_region(&self, region: u8) -> impl Iterator<Item = Rate> {
+        self.regions.iter().chain(&self.rates).skip(region.into()).step_by(self.rates.len()).copied()
+    }
+
+    /// The traffic of each place in each second, including the current one.
+    pub(crate) fn of_places(&self) -> impl Iterator<Item = Rate> {
+        self.by_place.iter().map(|second| second.rate).chain(self.place_rates.iter().copied())
+    }
+
     /// A place's statistics for the last complete second.
     pub fn last(&self, place: u8) -> Option<&PlaceSecond> {
         let column = self.places.iter().position(|known| *known == place)?;
