@@ -1,5 +1,26 @@
 //! Names of keys, as operations and descriptions write them: x, y, z, k3, k4, ... The highest numbers are seats such as 14A,
 //! and two below them are the accounts of Ann and Bob. Numbers beyond 32 bits hold short words, such as the values of Paxos.
+//!
+//! Any other name, such as `balance`, stands for a hash of its text. So its number depends on nothing else in the plan, and an
+//! action that brings a new name changes no other event. Plans keep the text, and parsing it records the way back for [`name`].
+
+use crate::base::encode::digest;
+use crate::sim::plan::Plan;
+use std::ops::Range;
+use std::sync::{Mutex, PoisonError};
+
+/// The most characters of a name.
+const NAME_MAX: usize = 24;
+
+/// The end of the error for a malformed name.
+pub(crate) const NAME_RULE: &str =
+    "use up to 24 letters and digits, starting with a letter; _ - . : and / may stand between them";
+
+/// The numbers of names.
+const NAMED: Range<u32> = 1 << 30..1 << 31;
+
+/// The names that this program has parsed, sorted by number.
+static NAMES: Mutex<Vec<(u32, String)>> = Mutex::new(Vec::new());
 
 const FIRST: [&str; 3] = ["x", "y", "z"];
 
@@ -24,7 +45,30 @@ pub fn name(key: impl Into<u64>) -> String {
     if let Some((name, _)) = PAYEES.into_iter().find(|(_, number)| u64::from(*number) == key) {
         return name.to_owned();
     }
+    if let Some(name) = u32::try_from(key).ok().and_then(given_name) {
+        return name;
+    }
     FIRST.get(usize::try_from(key).unwrap_or(usize::MAX)).map_or_else(|| format!("k{key}"), |name| (*name).to_owned())
+}
+
+/// The name that a plan or an action has given to a key.
+pub(crate) fn given_name(key: u32) -> Option<String> {
+    if !NAMED.contains(&key) {
+        return None;
+    }
+    let names = NAMES.lock().unwrap_or_else(PoisonError::into_inner);
+    let at = names.binary_search_by_key(&key, |(number, _)| *number).ok()?;
+    Some(names[at].1.clone())
+}
+
+/// The number of a name such as `balance`; `None` for x, k3 and other text.
+pub(crate) fn named(name: &str) -> Option<u32> {
+    number(name, "key").ok().filter(|key| NAMED.contains(key))
+}
+
+/// The key that a picture shows before the first request: the first planned one if it has a name, otherwise x.
+pub(crate) fn first_of(plan: &Plan) -> u32 {
+    plan.workload.operations.first().and_then(|planned| named(&planned.operation.key)).unwrap_or(0)
 }
 
 /// Packs a word of letters and digits into a number, whose [`name`] is the word again.
@@ -60,8 +104,29 @@ pub(crate) fn number(name: &str, noun: &str) -> Result<u32, String> {
         return Ok(known as u32);
     }
     let number = name.strip_prefix('k').and_then(|digits| digits.parse::<u32>().ok());
-    let number = number.filter(|number| *number >= LETTERS);
-    number.ok_or_else(|| format!("\"{name}\" is not a valid {noun}; use x, y, z, k3, k4, ..."))
+    if let Some(number) = number.filter(|number| *number >= LETTERS).or_else(|| payee(name)) {
+        return Ok(number);
+    }
+    if !is_well_formed(name) {
+        return Err(format!("\"{}\" is not a valid {noun}; {NAME_RULE}", name.replace(char::is_control, "?")));
+    }
+    let key = NAMED.start + digest(name.as_bytes()) % (NAMED.end - NAMED.start);
+    let mut names = NAMES.lock().unwrap_or_else(PoisonError::into_inner);
+    match names.binary_search_by_key(&key, |(number, _)| *number) {
+        Ok(at) if names[at].1 != name => {
+            return Err(format!("\"{name}\" has the same hash as \"{}\"; rename one of them", names[at].1));
+        }
+        Ok(_) => {}
+        Err(at) => names.insert(at, (key, name.to_owned())),
+    }
+    Ok(key)
+}
+
+/// No character of a name has a meaning in markup, in a template or in a terminal.
+fn is_well_formed(name: &str) -> bool {
+    let is_allowed = |letter: char| letter.is_alphanumeric() || matches!(letter, '_' | '-' | '.' | ':' | '/');
+    let has_plain_ends = name.starts_with(char::is_alphabetic) && name.ends_with(char::is_alphanumeric);
+    has_plain_ends && name.chars().count() <= NAME_MAX && name.chars().all(is_allowed)
 }
 
 #[cfg(test)]
@@ -88,6 +153,8 @@ mod tests {
         for key in 0..10_u32 {
             assert_eq!(number(&name(key), "key"), Ok(key));
         }
-        assert!(number("k2", "key").is_err() && number("", "key").is_err() && number("cart", "key").is_err());
+        for text in ["k2", "X", "cart", "Ann", "user:42"] {
+            assert_eq!(number(text, "key").map(name).as_deref(), Ok(text));
+        }
     }
 }

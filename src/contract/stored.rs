@@ -19,6 +19,23 @@ pub struct Stored {
     pub(crate) remarks: Vec<Remark>,
 }
 
+impl Stored {
+    /// The committed values of a key. Text that spells a number counts as that number.
+    pub(crate) fn values_of(self, key: &str) -> impl Iterator<Item = FieldValue> + use<> {
+        let key = FieldValue::Data(key.to_owned());
+        let items = self.items.into_iter().filter(move |item| item.key == key && !item.pending && !item.deleted);
+        items.flat_map(|item| item.values).map(|value| match value {
+            FieldValue::Data(text) => text.parse().map_or(FieldValue::Data(text), FieldValue::Int),
+            other => other,
+        })
+    }
+}
+
+/// The key that a condition's field such as `stored.balance` names.
+pub(crate) fn key_in(field: &str) -> Option<&str> {
+    field.strip_prefix("stored.")
+}
+
 /// A few words beside a node, such as the time that is left of its lease.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Remark {

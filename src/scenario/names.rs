@@ -7,6 +7,7 @@ use crate::contract::inspect::{FieldKind, NodeStatus, SystemInfo};
 use crate::contract::mixed::Systems;
 use crate::contract::pair::systems_of;
 use crate::contract::run::Run;
+use crate::contract::{keys, stored};
 use crate::judge::Model;
 use crate::sim::naming::NodeNames;
 use crate::sim::plan::Action;
@@ -40,7 +41,7 @@ fn check_with(predicate: &Predicate, cluster: &NodeNames, systems: Systems<'_>) 
         Predicate::Not(part) => check_with(part, cluster, systems),
         Predicate::Nodes { of, tests, .. } => {
             of.iter().try_for_each(exists)?;
-            tests.iter().try_for_each(|test| field(&test.field, info).and_then(|()| value(test, cluster, info)))
+            tests.iter().try_for_each(|test| tested_field(&test.field, info).and_then(|()| value(test, cluster, info)))
         }
         Predicate::Event { key, node, .. } => node.iter().try_for_each(exists).and_then(|()| event(key, info)),
         Predicate::Verdict { property: id, status } => property(id, info).and_then(|()| one_of("verdict", status, &STATUSES)),
@@ -89,15 +90,32 @@ pub(super) fn field(name: &str, info: &SystemInfo) -> Known {
     Err(Diagnostic::at("", format!("nodes of {} have no field `{name}`", info.id), did_you_mean(name, known)))
 }
 
+/// Checks the field of a condition, which may also name a stored key.
+pub(super) fn tested_field(name: &str, info: &SystemInfo) -> Known {
+    let Some(key) = stored::key_in(name) else { return field(name, info) };
+    if keys::seat(key).is_some() {
+        return Ok(());
+    }
+    keys::number(key, "key").map(drop).map_err(|why| Diagnostic::at("", why, "for example `S1.stored.x = 7`"))
+}
+
 /// Whether a field can be compared with nodes.
 pub(super) fn holds_nodes(field: &str, info: &SystemInfo) -> bool {
     let nodes = |kind: &FieldKind| matches!(kind, FieldKind::Node | FieldKind::Nodes);
-    info.fields.iter().any(|(key, kind)| last_part(key) == field && nodes(kind))
+    stored::key_in(field).is_some() || info.fields.iter().any(|(key, kind)| last_part(key) == field && nodes(kind))
 }
 
 /// Checks that a field can have the value that it is compared with.
 pub(super) fn value(test: &Test, cluster: &NodeNames, info: &SystemInfo) -> Known {
     let field = test.field.as_str();
+    if stored::key_in(field).is_some() {
+        let Operand::Name(found) = &test.with else { return Ok(()) };
+        return Err(Diagnostic::at(
+            "",
+            format!("`{field}` is never `{found}`"),
+            "compare it with a number, or a lock with a client",
+        ));
+    }
     let named = info.fields.iter().filter(|(key, _)| last_part(key) == field);
     let kinds: Vec<FieldKind> =
         named.map(|(_, kind)| *kind).chain(byzantine::is_field(field).then_some(FieldKind::Bool)).collect();

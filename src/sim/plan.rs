@@ -450,7 +450,7 @@ pub struct PlannedOperation {
 pub struct Operation {
     /// The kind of operation: `get`, `put`, `delete`, `cas`, `append`, ...
     pub verb: String,
-    /// The key's name. `x` is key number 0, `y` is 1, `z` is 2, `k3` is 3, and so on.
+    /// The key's name, such as `x` or `balance`, of at most 24 characters.
     pub key: String,
     /// Numeric arguments, such as the value to put, or the expected and new values.
     pub args: Vec<u64>,

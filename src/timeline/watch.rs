@@ -9,6 +9,7 @@ use crate::contract::consistency;
 use crate::contract::inspect::{Field, FieldValue, NodeView, Status};
 use crate::contract::pair;
 use crate::contract::run::Run;
+use crate::contract::stored;
 use crate::judge::Model;
 use crate::sim::trace::{Event, EventKind};
 use std::borrow::Cow;
@@ -271,11 +272,14 @@ pub(crate) fn passes(run: &dyn Run, id: NodeId, tests: &[Test]) -> bool {
     let is_of_status = |test: &&Test| test.field == "status";
     let mut others = tests.iter().filter(|test| !is_of_status(test)).peekable();
     tests.iter().filter(is_of_status).all(|test| satisfies(&FieldValue::Word(status.name()), test))
-        && (others.peek().is_none() || run.node(id).is_some_and(|node| others.all(|test| compares(&node, test))))
+        && (others.peek().is_none() || run.node(id).is_some_and(|node| others.all(|test| compares(run, &node, test))))
 }
 
 /// A field that the node does not have passes no test, not even "is not".
-fn compares(node: &NodeView, test: &Test) -> bool {
+fn compares(run: &dyn Run, node: &NodeView, test: &Test) -> bool {
+    if let Some(key) = stored::key_in(&test.field) {
+        return run.stored(node.id).values_of(key).any(|value| satisfies(&value, test));
+    }
     field_of(node, &test.field).is_some_and(|value| satisfies(&value, test))
 }
 

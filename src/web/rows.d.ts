@@ -1347,7 +1347,7 @@ export interface NoticeRow {
 export interface Operation {
   /** The kind of operation: `get`, `put`, `delete`, `cas`, `append`, ... */
   verb: string;
-  /** The key's name. `x` is key number 0, `y` is 1, `z` is 2, `k3` is 3, and so on. */
+  /** The key's name, such as `x` or `balance`, of at most 24 characters. */
   key: string;
   /** Numeric arguments, such as the value to put, or the expected and new values. */
   args: Array<number>;

@@ -866,6 +866,8 @@ pub(super) static TEXTS: &[(&str, &str)] = &[
     ("error.bad-value.hint", "The run is unchanged."),
     ("error.bad-operation", "The system cannot do this: {why}."),
     ("error.bad-operation.hint", "Use an operation or action that it supports with these settings."),
+    ("error.bad-key", "A name has up to 24 letters and digits, and starts with a letter."),
+    ("error.bad-key.hint", "The signs _ - . : and / may stand between them, as in user:42."),
     ("error.bad-number", "This must be a whole number from {min} to {max}."),
     ("error.bad-number.hint", "Pass numbers above 9007199254740991 as strings."),
     ("error.bad-text", "This must be a string of at most {max} characters."),

@@ -4,6 +4,7 @@ use super::render::{self, Arg, capital, fill};
 use super::{Lang, Names, text, word};
 use crate::base::ids::PlaceKind;
 use crate::base::{EventId, NodeId};
+use crate::contract::keys;
 use crate::sim::plan::Refusal;
 
 /// The message and the hint for a refused action.
@@ -29,6 +30,7 @@ pub fn refusal(lang: Lang, refusal: &Refusal, names: &Names) -> (String, String)
             ("nothing-to-do", vec![("why", why.replace('-', " ").into())])
         }
         Refusal::BadValue(field, range) => ("bad-value", vec![("field", (*field).into()), ("range", (*range).into())]),
+        Refusal::BadOperation(why) if why.ends_with(keys::NAME_RULE) => ("bad-key", Vec::new()),
         Refusal::BadOperation(why) => ("bad-operation", vec![("why", why.as_str().into())]),
     };
     both(lang, &format!("error.{code}"), &args)

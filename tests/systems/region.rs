@@ -574,7 +574,7 @@ fn impossible_plans_are_refused_with_the_reason() {
         (with(&[("mode", "strong"), ("witness", "1")], "get x", Some(TOKYO)), "Tokyo is the witness"),
         (with(&[], "get x", Some(CONTROLLER)), "the regions are Virginia, Ireland, Tokyo"),
         (with(&[], "put x 0", None), "values start at 1"),
-        (with(&[], "put cart 1", None), "a seat such as 14A"),
+        (with(&[], "put 140A 1", None), "a seat such as 14A"),
         (failing_over("one_writer", CONTROLLER), "not a region"),
         (failing_over("strong", IRELAND), "only the mode one_writer"),
     ] {

@@ -171,7 +171,7 @@ fn invalid_plans_are_reported_with_a_position_and_a_hint() {
         (("fail", "eu-west-1", &[101]), "from 0 to 100"),
         (("slow", "eu-west-1", &[u64::MAX]), "up to one hour"),
         (("pay", "x", &[0]), "charges nothing"),
-        (("pay", "cart", &[1]), "not a valid account"),
+        (("pay", "cart?", &[1]), "not a valid account"),
         (("put", "x", &[1]), "known: pay"),
     ] {
         let (verb, key, args) = ask;

@@ -59,9 +59,7 @@ export function openRequest(app: App, client?: number) {
         ),
     ),
   );
-  // A word that is cut off would be a different word, so a mode that explains its refusal gets the whole input.
-  const maxlength = term("request.bad-operation") ? null : 8;
-  const key = h("input", { name: "key", autocomplete: "off", spellcheck: "false", required: true, maxlength });
+  const key = h("input", { name: "key", autocomplete: "off", autocapitalize: "off", spellcheck: "false", required: true });
   const offerKey = () => {
     const form = app.run.need().formFor(verb.value);
     if (!form || form.fixed_key || isKeyChosen || chosen().names_server) return;

@@ -59,13 +59,28 @@ impl Playback {
             _ => None,
         });
         let Prefill { fixed_key, numbers } = (self.controls().prefill)(self.session.run(), verb);
-        let key = fixed_key.map(str::to_owned).or(seat.flatten()).unwrap_or_else(|| text(".key").unwrap_or("x").to_owned());
+        let usual = text(".key").map(str::to_owned).or_else(|| self.named_key());
+        let key = fixed_key.map(str::to_owned).or(seat.flatten()).or(usual).unwrap_or_else(|| "x".to_owned());
         let operation = Operation { verb: verb.into(), key: key.clone(), args: vec![1; ask.least], target: None };
         // If the key names a server, the possible targets depend on it.
         let any = (0..self.session.run().cluster().servers).map(NodeId).filter(|_| ask.target);
         let targets = if ask.names_server { any.collect() } else { self.targets(&operation).collect() };
         let client_keys = mode_of(self.session.run()).map_or(&[][..], |mode| mode.client_keys);
         Some(RequestForm { about: text("").unwrap_or(""), key, client_keys, targets, fixed_key: fixed_key.is_some(), numbers })
+    }
+
+    /// The key of the user's last request, or else of the first planned one, if it has a name such as `balance`.
+    fn named_key(&self) -> Option<String> {
+        let plan = self.session.plan();
+        let by_user = plan.interventions.iter().rev().find_map(|done| match &done.action {
+            Action::Request { operation, .. } => Some(operation),
+            _ => None,
+        });
+        let operation = by_user.or(plan.workload.operations.first().map(|planned| &planned.operation))?;
+        keys::named(&operation.key)?;
+        // A verb that takes a server or a word refuses this name.
+        let takes_keys = self.session.run().understands(&Operation { key: "any:key".to_owned(), ..operation.clone() });
+        takes_keys.then(|| operation.key.clone())
     }
 
     /// The servers that an operation may name as its target.

@@ -138,7 +138,8 @@ impl Parser<'_> {
     /// `S1.role = leader`
     fn dotted(&mut self) -> Option<Parsed<Predicate>> {
         let Some(Token { kind: Kind::Word(word), column }) = self.peek().cloned() else { return None };
-        let splits = [word.rsplit_once('.')?, word.split_once('.')?];
+        let last_dot = word.find(".stored.").or(word.rfind('.'))?;
+        let splits = [(&word[..last_dot], &word[last_dot + 1..]), word.split_once('.')?];
         let (name, field) = splits.into_iter().find(|(name, _)| self.cluster.node(name).is_some()).unwrap_or(splits[0]);
         self.at += 1;
         let Some(node) = self.cluster.node(name) else {
@@ -222,7 +223,7 @@ impl Parser<'_> {
 
     /// The rest of a test whose field stands at this column.
     fn comparison(&mut self, field: String, column: u32) -> Parsed<Test> {
-        let exists = self.known(column, |info| names::field(&field, info));
+        let exists = self.known(column, |info| names::tested_field(&field, info));
         let compare = COMPARISONS.iter().find(|(_, sign)| self.take(sign)).map(|(compare, _)| *compare);
         let Some(compare) = compare else {
             return Err(self.unexpected("=, !=, <, <=, > or >=", "compare the field with a value"));

@@ -31,7 +31,7 @@ const SIGNS: [&str; 11] = [">=", "<=", "!=", "=", "<", ">", "(", ")", ",", ":", 
 
 pub(super) fn tokens(text: &str, is_node: impl Fn(&str) -> bool) -> Result<Vec<Token>, Diagnostic> {
     let chars: Vec<char> = text.chars().collect();
-    let mut tokens = Vec::new();
+    let mut tokens: Vec<Token> = Vec::new();
     let mut at = 0;
     while at < chars.len() {
         let (first, column) = (chars[at], at as u32 + 1);
@@ -47,7 +47,9 @@ pub(super) fn tokens(text: &str, is_node: impl Fn(&str) -> bool) -> Result<Vec<T
             continue;
         } else if first.is_alphabetic() || (first.is_numeric() || first == '_') && starts_name() {
             let word = run(is_in_word);
-            Kind::Word(word.trim_end_matches(['.', '-']).to_owned())
+            let is_value = tokens.last().is_some_and(|sign| sign.text().ends_with('='));
+            let word = if is_value || word.contains("stored.") { run(is_in_key) } else { word };
+            Kind::Word(word.trim_end_matches(['.', '-', ':']).to_owned())
         } else if first.is_ascii_digit() {
             Kind::Number(run(|c| c.is_ascii_digit() || c == '.').trim_end_matches('.').to_owned())
         } else {
@@ -69,4 +71,8 @@ pub(super) fn tokens(text: &str, is_node: impl Fn(&str) -> bool) -> Result<Vec<T
 
 fn is_in_word(c: char) -> bool {
     c.is_alphanumeric() || matches!(c, '_' | '-' | '.')
+}
+
+fn is_in_key(c: char) -> bool {
+    is_in_word(c) || matches!(c, ':' | '/')
 }

@@ -20,8 +20,7 @@ const NUMBER_MAX: u64 = 1_000_000_000;
 
 pub(super) fn parse(config: &Config, operation: &Operation) -> Result<Request, String> {
     let Operation { verb, key, args, target } = operation;
-    let key =
-        keys::seat(key).map_or_else(|| keys::number(key, "key").map_err(|why| format!("{why}, or a seat such as 14A")), Ok)?;
+    let key = keys::seat(key).map_or_else(|| keys::number(key, "key or a seat such as 14A"), Ok)?;
     if args.iter().any(|number| *number > NUMBER_MAX) {
         return Err(format!("{verb} takes numbers up to {NUMBER_MAX}"));
     }

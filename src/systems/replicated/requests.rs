@@ -48,7 +48,7 @@ pub(in crate::systems) fn generate(cluster: Cluster, generator: &Generator, clie
 }
 
 pub(in crate::systems) fn parse(cluster: Cluster, operation: &Operation) -> Result<Op, String> {
-    let key = keys::payee(&operation.key).map_or_else(|| keys::number(&operation.key, "key"), Ok).map(Key)?;
+    let key = keys::number(&operation.key, "key").map(Key)?;
     let numbers = |count: usize, words: &str| match operation.args.len() == count {
         true => Ok(()),
         false => Err(format!("{} takes {words}, found {}", operation.verb, operation.args.len())),

@@ -133,7 +133,10 @@ impl<'a> Frame<'a> {
 
     /// A text of this view, which may name the transaction as `{n}` and its key as `{key}`.
     pub(super) fn text(&self, name: &str, args: &[(&str, &str)]) -> String {
-        let (number, key) = (self.number().to_string(), keys::name(self.entry.map_or(0, |entry| entry.transaction.request.key)));
+        let (number, key) = (
+            self.number().to_string(),
+            keys::name(self.entry.map_or(keys::first_of(self.world.plan()), |entry| entry.transaction.request.key)),
+        );
         self.say(name, &[args, &[("n", &number), ("key", &key)]].concat())
     }
 

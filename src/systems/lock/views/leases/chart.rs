@@ -75,6 +75,8 @@ pub(super) struct Chart {
     pub(super) expired_keys_block: bool,
     /// True if the plan or the past has writes, so that the layout stays when the first one comes.
     pub(super) expects_writes: bool,
+    /// The key that is named before any lock is held.
+    pub(super) first_key: u32,
     /// In the order of their starts.
     pub(super) holds: Vec<Hold>,
     pub(super) waits: Vec<Wait>,

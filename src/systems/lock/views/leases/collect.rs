@@ -35,6 +35,7 @@ fn empty(lang: Lang, names: Names, now_us: f64, config: &Config) -> Chart {
         keys_survive_crashes: config.persist,
         expired_keys_block: !config.rules.may_set(Some(0)),
         expects_writes: false,
+        first_key: 0,
         is_playground: false,
         link_fault: None,
         holds: Vec::new(),
@@ -66,6 +67,7 @@ pub(super) fn of_run(input: &ViewInput<'_>, past: Past<'_>) -> Option<Chart> {
     let mut chart = Chart {
         complete_from_us: complete_from_us(checks),
         expects_writes: !history.sent.is_empty() || plans_writes(live.world().plan()),
+        first_key: crate::contract::keys::first_of(live.world().plan()),
         is_playground: past.attention().is_playground,
         link_fault: link_fault(input.run),
         waits: history.waits.all(),

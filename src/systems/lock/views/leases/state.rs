@@ -59,7 +59,7 @@ fn name(chart: &Chart, layout: &Layout, subject: Subject, is_short: bool) -> Cap
         Subject::Leader => (chart.title("leader", &[]), Role::Ink, String::new()),
         Subject::Network => (chart.title("network", &[]), Role::Ink, String::new()),
         Subject::Storage => {
-            let key = words::key_name(chart.holds.first().map_or(0, |hold| hold.key).into());
+            let key = words::key_name(chart.holds.first().map_or(chart.first_key, |hold| hold.key).into());
             let about = if chart.has_many_keys() { "values" } else { "value-of" };
             (chart.title("storage", &[]), Role::Ink, chart.text(about, &[("key", &key)]))
         }

@@ -2,6 +2,7 @@
 
 use crate::base::{NodeId, OpId};
 use crate::contract::inspect::NodeView;
+use crate::contract::keys;
 use crate::contract::system::CheckedWorld;
 use crate::drawing::actors::Actors;
 use crate::drawing::frame::ViewFrame;
@@ -85,10 +86,13 @@ impl<'a> Frame<'a> {
         let recent = (0..all.len()).rev().take(REMEMBERED).map(|place| &all[place]).filter(|it| !it.request.op.is_read());
         let writes = recent.zip((1..=quorums.writes()).rev()).map(|(it, n)| (it.op, it.request, Role::epoch(n))).collect();
         let newest = all.last().filter(|_| run.world().plan().workload.generator.is_none());
-        let key = readers.or(newest).map_or(0, |operation| operation.request.key);
+        let key = readers.or(newest).map_or(keys::first_of(run.world().plan()), |operation| operation.request.key);
         let frame = Frame { look, run, nodes: look.run.node_sketches(), key, requests, writes };
         let is_about_copies = look.run.fallen() > 0 && run.checks().reads().stale_count() == 0;
-        let disputed = [key, 0, 1, 2].into_iter().find(|key| is_about_copies && frame.is_disputed(*key));
+        let disputed = [key, 0, 1, 2]
+            .into_iter()
+            .chain(frame.writes.iter().map(|(_, request, _)| request.key))
+            .find(|key| is_about_copies && frame.is_disputed(*key));
         Some(Frame { key: disputed.unwrap_or(key), ..frame })
     }
 

@@ -1,6 +1,7 @@
 //! The past of one key: what each replica held, the messages about it, and the requests for it.
 
 use crate::base::{EventId, NodeId, OpId};
+use crate::contract::keys;
 use crate::contract::system::CheckedWorld;
 use crate::node::Outcome;
 use crate::sim::history::Operation;
@@ -110,7 +111,10 @@ impl<'a> Record<'a> {
     pub(super) fn read(live: &'a CheckedWorld<Store>, span_us: (u64, u64)) -> Record<'a> {
         let (history, complete_from_us) = (live.world().history(), live.checks().journal.complete_from_us);
         let end = history.invoked_before(span_us.1.saturating_add(1));
-        let key = history.operations().get(end.saturating_sub(1)).map_or(0, |operation| operation.request.key);
+        let key = history
+            .operations()
+            .get(end.saturating_sub(1))
+            .map_or(keys::first_of(live.world().plan()), |operation| operation.request.key);
         let mut record = Record { key, span_us, copies: Vec::new(), transfers: Vec::new(), requests: Vec::new() };
         record.read_journal(live);
         let recent = (end.saturating_sub(REQUESTS_MAX)..end).map(|index| &history.operations()[index]);
