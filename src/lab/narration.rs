@@ -25,7 +25,7 @@ pub type Labeled = (&'static str, String);
 
 /// The result of an operation, unless it is a command.
 pub fn result(lang: Lang, run: &dyn Run, operation: &OperationView) -> Option<String> {
-    (operation.response.as_deref() != Some("sent") && !has_traffic(run)).then(|| {
+    (operation.response.as_deref() != Some("sent") && traffic(run, operation.client).is_none()).then(|| {
         let client = words::node_name(lang, operation.client, run.naming());
         let [result, _] = words::stage::result(lang, run, operation, run.now_us());
         words::format_sentence(lang, "narration.result", &[("client", &client), ("result", &result)])
@@ -49,9 +49,15 @@ fn field_name(key: &str) -> &str {
     key.split_once(".field.").map_or(key, |(_, name)| name)
 }
 
-/// Whether a client stands for many users. The events then tell the results of its own operations.
-fn has_traffic(run: &dyn Run) -> bool {
-    run.info().fields.iter().any(|(key, _)| field_name(key) == "errors")
+/// The requests and errors of a client that stands for many users. Its own operations only steer the run.
+fn traffic(run: &dyn Run, client: NodeId) -> Option<[u64; 2]> {
+    run.info().fields.iter().find(|(key, _)| field_name(key) == "errors")?;
+    let fields = run.node(client)?.fields;
+    let count = |name| match fields.iter().find(|field| field_name(field.key) == name)?.value {
+        FieldValue::Int(n) => Some(n as u64),
+        _ => None,
+    };
+    Some([count("requests")?, count("errors")?])
 }
 
 /// The results of all requests, and the number of failed checks.

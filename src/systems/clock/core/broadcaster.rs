@@ -209,11 +209,12 @@ impl Broadcaster {
             return;
         }
         let (origin, n) = (message.origin as u64, message.n);
-        let ignores_order = self.config.rules.may_deliver(false);
-        let ready = if ignores_order {
-            self.delivery.take((*message).clone(), |_, _| true)
-        } else {
+        let rules = self.config.rules;
+        let delivers_in_order = rules.may_deliver(true) && !rules.may_deliver(false);
+        let ready = if delivers_in_order {
             self.delivery.take_in_order((*message).clone())
+        } else {
+            self.delivery.take((*message).clone(), |delivery, next| rules.may_deliver(delivery.is_next(next)))
         };
         if ready.is_empty() {
             return out.note(Note::new(&notes::HOLDS_BACK, [origin, n]));
