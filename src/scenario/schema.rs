@@ -129,6 +129,10 @@ pub struct Exercise {
     pub follows: Option<String>,
     /// The id of the exercise whose code the reader may go on with.
     pub continues: Option<String>,
+    /// Whether the code must also pass all tests of that exercise.
+    pub earlier_tests: bool,
+    /// The requests that each server gets shortly before the end of each test.
+    pub final_requests: Vec<String>,
     /// The rules that the code must follow.
     pub rules: Vec<String>,
     /// The requests that the code must answer.

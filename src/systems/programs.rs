@@ -4,6 +4,7 @@ use crate::base::NodeId;
 use crate::contract::verdict::Verdict;
 use crate::sim::trace::Event;
 use crate::words::{Lang, Names};
+use std::rc::Rc;
 
 // Only records: all code that reads the system's world is behind the trait.
 pub(crate) use super::own::facts::{
@@ -51,7 +52,7 @@ pub(crate) trait ProgramFacts {
     fn blame(&self, verdict: &Verdict) -> Blame;
 
     /// The failed check whose decisive steps are known, with its story.
-    fn failure(&self, lang: Lang, names: &Names) -> Option<(&Failure, Story)>;
+    fn failure(&self, lang: Lang, names: &Names) -> Option<(Rc<Failure>, Story)>;
 
     /// The cause of a program's output, or of the fate of its reply. `None` if the trace's cause is right.
     fn cause(&self, event: &Event) -> Option<Cause>;

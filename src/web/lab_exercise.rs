@@ -88,7 +88,7 @@ impl Lab {
                 let Some(FailingRun { plan, event, at_us, flaw, blame }) = shortener.work(spent)? else { return Ok(None) };
                 // A test may have more servers than its exercise.
                 let names = Names::of(&*systems::open(&plan).map_err(Untestable::Plan)?);
-                let reason = RowContext { names, ..context }.flaw(&flaw);
+                let reason = RowContext { names, ..context }.flaw(&flaw, &blame);
                 let plan = RunWithLesson { engine: None, run: SavedRun::new(plan), lesson: lesson.take() };
                 Ok(Some(row(&FailingRunRow { plan, event, at_us, reason, line: blame.line, error: blame.error })))
             }))

@@ -433,6 +433,7 @@ pub(super) static TEXTS: &[(&str, &str)] = &[
     ("change.broken", "\"{rule}\""),
     ("change.fixed", "\"{rule}\" corrected"),
     ("change.of", "{change} ({owner})"),
+    ("exercise.earlier-test", "Stage {n}: {name}"),
     ("exercise.cost", "Messages per operation: {n}. The goal is under {limit}."),
     ("error.no-exercise", "This scenario has no such test."),
     ("error.no-exercise.hint", "Open an exercise that has tests."),

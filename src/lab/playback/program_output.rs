@@ -205,7 +205,12 @@ impl Playback {
         let (facts, RowContext { lang, names }) = (program_facts(self.session.furthest_run())?, self.row_context());
         let violated = self.shown_verdicts().into_iter().filter_map(|verdict| Some((verdict.witness.as_ref()?.at_us, verdict)));
         let (_, verdict) = violated.min_by_key(|(at_us, _)| *at_us)?;
-        Some(FailedLine { line: facts.blame(&verdict).line?, text: words::verdict_sentence(*lang, &verdict, names) })
+        let blame = facts.blame(&verdict);
+        let text = match &blame.cause {
+            Some(cause) => words::sentence(*lang, cause, None, names),
+            None => words::verdict_sentence(*lang, &verdict, names),
+        };
+        Some(FailedLine { line: blame.line?, text })
     }
 
     /// The log up to the cursor: that of all servers, or of the one with this name or shape id.

@@ -3,10 +3,11 @@
 use super::Compiler;
 use super::plan::disk;
 use crate::base::NodeId;
+use crate::base::time::MS;
 use crate::contract::inspect::Scope;
-use crate::contract::program::TestTerms;
+use crate::contract::program::{TestTerms, with_code};
 use crate::scenario::diagnostic::nearest;
-use crate::scenario::exercise::{Aim, Exercise, Test};
+use crate::scenario::exercise::{Aim, Exercise, Origin, Test};
 use crate::scenario::{library, schema as text};
 use crate::sim::plan::{Action, Cluster, Plan, PlannedOperation};
 use crate::systems;
@@ -19,6 +20,8 @@ const SEEDS: u32 = 5;
 const LIST_MAX: usize = 20;
 /// The greatest number of actions of one aimed fault. Each strike repeats them.
 const AIMED_ACTIONS_MAX: usize = 100;
+/// The time that the final requests have until the end of their test.
+const FINAL_US: u64 = 500 * MS;
 
 impl Compiler<'_> {
     pub(super) fn exercise(&mut self, scenario: &text::Scenario, plan: &Plan) -> Option<Exercise> {
@@ -37,11 +40,20 @@ impl Compiler<'_> {
         let test = |(i, test): (usize, &text::Test)| {
             let (path, names) = (format!("exercise.tests[{i}]"), self.cluster);
             let resized = test.servers.and_then(|servers| self.resize(&path, plan, servers));
-            let test = self.test(&path, test, written, &own_plan(&scenario.plan, test), resized.as_ref().unwrap_or(plan));
+            let test =
+                self.test(&path, test, written, &own_plan(&scenario.plan, written, test), resized.as_ref().unwrap_or(plan));
             self.cluster = names;
             test
         };
-        let tests = written.tests.iter().enumerate().map(test).collect();
+        let mut tests: Vec<Test> = written.tests.iter().enumerate().map(test).collect();
+        if written.earlier_tests {
+            match written.continues.as_deref().and_then(tests_of_stage) {
+                Some(earlier) => tests.extend(earlier),
+                None => {
+                    self.error("exercise.earlier_tests", "there is no earlier stage", "name a built-in exercise in `continues`")
+                }
+            }
+        }
         let text::Exercise { goal, hints, follows, continues, rules, messages, messages_per_operation, checks, .. } =
             written.clone();
         Some(Exercise { goal, hints, follows, continues, rules, messages, messages_limit: messages_per_operation, checks, tests })
@@ -70,9 +82,10 @@ impl Compiler<'_> {
     fn test(&mut self, path: &str, test: &text::Test, exercise: &text::Exercise, own: &text::Plan, plan: &Plan) -> Test {
         let servers = systems::open(plan).ok().and_then(|run| run.program().map(|program| program.servers));
         self.check_test(path, test, servers);
-        let keeps_requests = test.operations.is_none() && test.generator.is_none() && test.servers.is_none();
+        let keeps_requests =
+            test.operations.is_none() && test.generator.is_none() && test.servers.is_none() && exercise.final_requests.is_empty();
         let aim = |(i, aimed)| self.aim(&format!("{path}.aimed[{i}]"), aimed, servers.unwrap_or(0), own.end);
-        let test = Test {
+        let mut test = Test {
             aims: test.aimed.iter().enumerate().map(aim).collect(),
             name: test.name.clone(),
             seeds: test.seeds.or(exercise.seeds).unwrap_or(SEEDS),
@@ -86,9 +99,26 @@ impl Compiler<'_> {
             workload: if keeps_requests { plan.workload.clone() } else { self.in_test(path, |it| it.workload(own)) },
             network: self.in_test(path, |it| it.network(&own.network)),
             disk: disk(&own.disk),
+            origin: None,
         };
+        self.add_final_requests(&mut test, &exercise.final_requests, servers.unwrap_or(0));
         self.check_opens(path, &test, plan);
         test
+    }
+
+    /// The clients take turns with the requests. Their numbers grow by 1 from server to server, so that values stay distinct.
+    fn add_final_requests(&self, test: &mut Test, requests: &[String], servers: u16) {
+        let at_us = test.end_us.saturating_sub(FINAL_US);
+        for (ask, client) in requests.iter().zip((0..self.cluster.clients).cycle()) {
+            for server in 0..servers {
+                // `check_task` reports a malformed request once for all tests.
+                let Ok(mut operation) = super::operation(ask, Some(NodeId(server)), self.info) else { break };
+                for number in &mut operation.args {
+                    *number = number.saturating_add(server.into());
+                }
+                test.workload.operations.push(PlannedOperation { at_us, client: self.cluster.client(client), operation });
+            }
+        }
     }
 
     /// Compiles a part of a plan that belongs to the test at `path`. Errors that the plan itself has are not repeated.
@@ -172,10 +202,18 @@ impl Compiler<'_> {
         if written.messages_per_operation.is_some() && plan.workload == Default::default() {
             self.error("exercise.messages_per_operation", "the plan has no operations", "add `plan.generator`");
         }
+        if !written.final_requests.is_empty() && plan.cluster.clients == 0 {
+            self.error("exercise.final_requests", "there is no client to send the request", "set plan.cluster.clients");
+        }
+        for (i, ask) in written.final_requests.iter().enumerate() {
+            if let Err(error) = super::operation(ask, None, self.info) {
+                self.error(format!("exercise.final_requests[{i}]"), error.message, error.hint);
+            }
+        }
         for (i, check) in written.checks.iter().enumerate() {
             let terms = TestTerms { checks: vec![check.clone()], ..TestTerms::default() };
             if let (Ok(_), Err(error)) = (systems::open(plan), systems::open(&terms.imposed_on(plan))) {
-                self.error(format!("exercise.checks[{i}]"), format!("`{check}` is no optional check"), error.hint);
+                self.error(format!("exercise.checks[{i}]"), format!("`{check}` is no optional check of this plan"), error.hint);
             }
         }
         if written.tests.len() > LIST_MAX {
@@ -234,8 +272,23 @@ impl Compiler<'_> {
     }
 }
 
+/// All tests of a built-in exercise for a later stage, those of the first stage first.
+fn tests_of_stage(id: &str) -> Option<Vec<Test>> {
+    let scenario = library::compiled(id)?.ok()?;
+    let plan = with_code(&scenario.plan, "");
+    let Exercise { tests: mut own, checks, .. } = scenario.lesson.exercise?;
+    let own_count = own.iter().filter(|test| test.origin.is_none()).count();
+    let mut tests = own.split_off(own_count);
+    let stage = tests.last().and_then(|test| test.origin.as_ref()).map_or(1, |origin| origin.stage + 1);
+    for (index, test) in own.into_iter().enumerate() {
+        let origin = Origin { id: id.to_owned(), stage, index, plan: plan.clone(), checks: checks.clone() };
+        tests.push(Test { origin: Some(origin), ..test });
+    }
+    Some(tests)
+}
+
 /// The exercise's plan with the changes of a test.
-fn own_plan(plan: &text::Plan, test: &text::Test) -> text::Plan {
+fn own_plan(plan: &text::Plan, exercise: &text::Exercise, test: &text::Test) -> text::Plan {
     let (usual, own) = (&plan.network, &test.network);
     let network = text::Network {
         delay: own.delay.or(usual.delay),
@@ -251,7 +304,7 @@ fn own_plan(plan: &text::Plan, test: &text::Test) -> text::Plan {
         torn_tail: test.disk.torn_tail.or(plan.disk.torn_tail),
     };
     let (operations, generator) = match (&test.operations, &test.generator) {
-        (None, None) => (plan.operations.clone(), plan.generator.clone()),
+        (None, None) if exercise.final_requests.is_empty() => (plan.operations.clone(), plan.generator.clone()),
         (operations, generator) => (operations.clone().unwrap_or_default(), generator.clone()),
     };
     text::Plan { end: test.end.unwrap_or(plan.end), operations, generator, network, disk, ..plan.clone() }

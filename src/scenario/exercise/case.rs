@@ -61,7 +61,7 @@ impl Case {
         let exercise = scenario.lesson.exercise.as_ref().ok_or(Untestable::NoTest)?;
         let terms = TestTerms {
             end_us: test.end_us,
-            checks: exercise.checks.clone(),
+            checks: test.origin.as_ref().map_or(&exercise.checks, |origin| &origin.checks).clone(),
             success_ppm: Some(test.success_ppm),
             messages_limit: exercise.messages_limit,
         };

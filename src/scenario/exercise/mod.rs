@@ -18,6 +18,7 @@ pub use grader::{Grade, Grader, TestGrade};
 pub use shortener::{FailingRun, Shortener};
 
 use super::schema::{RandomFault, TaskMessage};
+use crate::contract::program::{code_of, with_code};
 use crate::contract::validate::OpenError;
 use crate::sim::plan::{Cluster, DiskSettings, Network, Plan, PlannedAction, Setting, Workload};
 use serde::{Deserialize, Serialize};
@@ -60,11 +61,30 @@ pub(crate) struct Test {
     pub(super) workload: Workload,
     pub(super) network: Network,
     pub(super) disk: DiskSettings,
+    /// `None` for one of the exercise's own tests.
+    #[serde(default)]
+    pub(crate) origin: Option<Origin>,
+}
+
+/// The earlier stage from which a test comes. The test runs exactly as it does there.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) struct Origin {
+    /// The id of the built-in exercise.
+    pub(crate) id: String,
+    /// Its position among the stages, from 1.
+    pub(crate) stage: u32,
+    /// The test's index there.
+    pub(crate) index: usize,
+    /// Its plan, without code.
+    pub(super) plan: Plan,
+    pub(super) checks: Vec<String>,
 }
 
 impl Test {
     /// The plan of one of its runs, without faults.
     pub(super) fn plan(&self, exercise: &Plan, seed: u64) -> Plan {
+        let earlier = self.origin.as_ref().map(|origin| with_code(&origin.plan, &code_of(exercise).unwrap_or_default()));
+        let exercise = earlier.as_ref().unwrap_or(exercise);
         let kept = exercise.settings.iter().filter(|setting| self.settings.iter().all(|own| own.name != setting.name));
         Plan {
             seed,

@@ -299,6 +299,12 @@ const EXERCISE: Shape = Table(&[
     key("hints", &List(&PROSE), "Hints, which the reader opens one by one."),
     key("follows", &Text("store/one-partition"), "The built-in lesson that explains the idea."),
     key("continues", &Text("own/echo"), "The exercise whose code the reader may go on with."),
+    key("earlier_tests", &Switch, "Whether the tests of that exercise, a built-in one, follow this one's. Default: false."),
+    key(
+        "final_requests",
+        &List(&Text("write x 901")),
+        "Requests that each server gets 500 ms before the end of each test. The tests then have none of the plan's requests.",
+    ),
     key("rules", &List(&PROSE), "The rules that the code must follow. `[text](#ID)` links to a built-in lesson."),
     key("messages", &List(&TASK_MESSAGE), "The requests that the code must answer."),
     key("tests", &List(&TEST), "The tests, usually one for each kind of fault."),

@@ -1,54 +1,87 @@
-//! The line of the user's code that is closest to a failed check.
+//! The line of the user's code that is known to be involved in a failed check, and the rule that it breaks.
 
 use super::Own;
-use super::checks::{Operation, calls};
+use super::checks::raft::failure::{Failure, Moment};
+use super::checks::{Operation, calls, has_numbered_rules};
 use super::journal::Journal;
 use super::observer::Observer;
-use crate::base::EventId;
+use crate::base::{EventId, Note};
 use crate::contract::verdict::Verdict;
+use crate::judge::Model;
 use crate::sim::World;
+use std::rc::Rc;
 
 /// The place in the code at which to start looking for a failure's cause.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) struct Blame {
     pub(crate) line: Option<u32>,
     /// The engine's text for the error that halted a server.
     pub(crate) error: Option<String>,
+    /// A sentence that says more than the verdict's, and replaces it.
+    pub(crate) cause: Option<Note>,
+    /// The sentence that names the task's rule.
+    pub(crate) rule: Option<Note>,
 }
 
 pub(super) fn blame(world: &World<Own>, observer: &Observer, verdict: &Verdict) -> Blame {
     let journal = &observer.journal;
+    if verdict.property == "code-runs" {
+        let Some(halt) = journal.halts.first() else { return Blame::default() };
+        let error = Some(halt.failure.message.clone()).filter(|text| !text.is_empty());
+        return Blame { line: halt.failure.line, error, ..Blame::default() };
+    }
+    if let Some(failure) = failure_of(world, observer, verdict) {
+        let line = failure.steps.iter().rev().find_map(|(_, moment)| line_of(world, journal, moment));
+        return Blame { line, error: None, cause: failure.cause, rule: rule_of(world, &failure) };
+    }
     let line = match verdict.property {
-        "code-runs" => {
-            let Some(halt) = journal.halts.first() else { return Blame::default() };
-            return Blame { line: halt.failure.line, error: Some(halt.failure.message.clone()).filter(|text| !text.is_empty()) };
-        }
+        // The event at which a deadline passes is innocent.
+        "leader-elected" | "leader-stays" | "log-progress" => None,
         "few-messages" | "test-finishes" => journal.busiest_line(),
         "requests-succeed" => first_handler(world, observer, &|it| calls::response(it).is_none()),
         _ => {
             let event = verdict.witness.as_ref().and_then(|witness| witness.event).unwrap_or(EventId::NONE);
             let ends_there = |it: &Operation| it.returned.as_ref().is_some_and(|(_, end, _)| *end == event);
-            let told = observer.checks.raft.failure().filter(|failure| failure.event == event);
-            let last_step = told.and_then(|failure| failure.steps.iter().rev().find_map(|(_, moment)| moment.line));
-            first_handler(world, observer, &ends_there).or(last_step).or_else(|| decisive_line(journal, event))
+            first_handler(world, observer, &ends_there).or_else(|| decisive_line(journal, event))
         }
     };
-    // A missing or needless election has no message to point at.
-    let is_of_leaders = matches!(verdict.property, "leader-elected" | "leader-stays");
-    Blame { line: line.or_else(|| first_quote(&world.deployment().code, "leader").filter(|_| is_of_leaders)), error: None }
+    Blame { line, ..Blame::default() }
+}
+
+/// The story of a violation by a Raft.
+pub(super) fn failure_of(world: &World<Own>, observer: &Observer, verdict: &Verdict) -> Option<Rc<Failure>> {
+    let raft = &observer.checks.raft;
+    let event = verdict.witness.as_ref()?.event?;
+    match raft.failure() {
+        Some(failure) if failure.event == event => Some(failure.clone()),
+        _ if world.deployment().design.is_raft && verdict.property == Model::Linearizable.name() => {
+            raft.explain_history(world, verdict)
+        }
+        _ => None,
+    }
+}
+
+/// The sentence that names a failure's rule. Another exercise has other numbers, and gets none.
+pub(super) fn rule_of(world: &World<Own>, failure: &Failure) -> Option<Note> {
+    if has_numbered_rules(world) { failure.rule.map(|rule| rule.note()) } else { None }
+}
+
+/// A client runs no code, so its step stands for the server's reply.
+fn line_of(world: &World<Own>, journal: &Journal, moment: &Moment) -> Option<u32> {
+    if world.plan().cluster.is_client(moment.node) { journal.sent(moment.handled?.1)?.message.line() } else { moment.line }
 }
 
 /// The handler of the first operation that passes a test. A reply names its handler's line.
 fn first_handler(world: &World<Own>, observer: &Observer, is_meant: &dyn Fn(&Operation) -> bool) -> Option<u32> {
     let (place, operation) = world.history().operations().iter().enumerate().find(|(_, operation)| is_meant(operation))?;
     let reply = observer.checks.exchanges.get(place).and_then(|exchange| exchange.reply.as_ref()?.1.line());
-    reply.or_else(|| first_quote(&world.deployment().code, operation.request.op.type_name()))
+    reply.or_else(|| registration(&world.deployment().code, operation.request.op.type_name()))
 }
 
-/// The first line that quotes a word, such as a message type, preferably in a call of `on`.
-fn first_quote(code: &str, word: &str) -> Option<u32> {
-    let quoting = code.lines().zip(1..).filter(|(line, _)| line.split(['"', '\'', '`']).any(|part| part == word));
-    quoting.min_by_key(|(line, _)| !line.contains(".on(")).map(|(_, number)| number)
+/// The line that begins with `node.on("TYPE"`.
+fn registration(code: &str, type_name: &str) -> Option<u32> {
+    let registers = |line: &str| line.trim_start().split(['"', '\'', '`']).take(2).eq(["node.on(", type_name]);
+    code.lines().position(registers).map(|index| index as u32 + 1)
 }
 
 /// The line that sent a missing value for the last time, or else the message with which the check failed.

@@ -13,6 +13,7 @@ use crate::sim::World;
 use crate::sim::trace::Event;
 use crate::systems::programs::ProgramFacts;
 use crate::words::{Lang, Names};
+use std::rc::Rc;
 
 pub(crate) use super::blame::Blame;
 pub(crate) use super::checks::raft::failure::Failure;
@@ -110,8 +111,8 @@ impl ProgramFacts for CheckedWorld<Own> {
         blame::blame(self.world(), self.checks(), verdict)
     }
 
-    fn failure(&self, lang: Lang, names: &Names) -> Option<(&Failure, Story)> {
-        self.checks().checks.raft.failure().zip(logs::story::of_failure(self, lang, names))
+    fn failure(&self, lang: Lang, names: &Names) -> Option<(Rc<Failure>, Story)> {
+        logs::story::told(self).zip(logs::story::of_failure(self, lang, names))
     }
 
     fn cause(&self, event: &Event) -> Option<Cause> {

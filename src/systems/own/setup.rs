@@ -66,6 +66,13 @@ pub(super) fn test(plan: &Plan) -> Result<Option<TestTerms>, OpenError> {
     let optional = checks::optional();
     for (n, check) in terms.checks.iter().enumerate() {
         position(&format!("{TEST}.checks[{n}]"), &check.as_str().into(), &optional)?;
+        if checks::needs_raft(check) && design["raft"].as_bool() != Some(true) {
+            return Err(error(
+                &format!("{TEST}.checks[{n}]"),
+                "this check reads the state of Raft",
+                "it needs `raft = true` in the design",
+            ));
+        }
     }
     Ok(Some(terms))
 }

@@ -4,7 +4,7 @@ use super::RowContext;
 use super::lesson::lesson_text;
 use crate::contract::inspect::Status;
 use crate::contract::program::code_of;
-use crate::scenario::exercise::{Flaw, Grade, TOO_COSTLY, TestGrade};
+use crate::scenario::exercise::{Flaw, Grade, TOO_COSTLY, Test, TestGrade};
 use crate::scenario::schema::TaskMessage;
 use crate::scenario::{Compiled, Lesson};
 use crate::systems::programs::Blame;
@@ -83,6 +83,13 @@ fn text(lang: Lang, lesson: &Lesson, list: &str, index: usize, own: &str) -> Str
     lesson_text(lang, lesson, &format!("exercise.{list}.{}", index + 1), own).to_owned()
 }
 
+/// A test of an earlier stage is named with that stage.
+fn test_name(lang: Lang, lesson: &Lesson, index: usize, test: &Test) -> String {
+    let Some(origin) = &test.origin else { return text(lang, lesson, "tests", index, &test.name) };
+    let translated = words::scenario_text(lang, &origin.id, &format!("exercise.tests.{}", origin.index + 1));
+    words::format(lang, "exercise.earlier-test", &[("n", &origin.stage.to_string()), ("name", translated.unwrap_or(&test.name))])
+}
+
 impl RowContext {
     /// A scenario's exercise, if it has one.
     pub(crate) fn exercise(&self, Compiled { plan, lesson }: &Compiled) -> Option<ExerciseRow> {
@@ -122,28 +129,34 @@ impl RowContext {
     fn test_results(&self, lesson: &Lesson, grades: &[TestGrade]) -> Vec<TestResult> {
         let tests = lesson.exercise.iter().flat_map(|exercise| &exercise.tests).enumerate();
         let results = tests.map(|(n, test)| {
-            let TestGrade { done, passed, failure, blame: Blame { line, error }, nodes, .. } =
-                grades.get(n).cloned().unwrap_or_default();
+            let TestGrade { done, passed, failure, blame, nodes, .. } = grades.get(n).cloned().unwrap_or_default();
             let names = nodes.map_or(self.names, |(cluster, nodes)| Names { cluster, nodes, ..self.names });
             let context = RowContext { names, ..*self };
             let failure = failure.map(|(seed, flaw)| TestFailure {
                 seed,
                 property: flaw.violated(),
-                reason: context.flaw(&flaw),
-                line,
-                error,
+                reason: context.flaw(&flaw, &blame),
+                line: blame.line,
+                error: blame.error,
             });
-            TestResult { name: text(self.lang, lesson, "tests", n, &test.name), seeds: test.seeds, done, passed, failure }
+            TestResult { name: test_name(self.lang, lesson, n, test), seeds: test.seeds, done, passed, failure }
         });
         results.collect()
     }
 
     /// The reason why a run fails. A shorter run may differ in the details, so of most violations it is only the first sentence.
-    pub(crate) fn flaw(&self, flaw: &Flaw) -> String {
+    pub(crate) fn flaw(&self, flaw: &Flaw, blame: &Blame) -> String {
         let Flaw::Check(verdict) = flaw else { return String::new() };
-        let text = words::verdict_sentence(self.lang, verdict, &self.names);
+        let text = match &blame.cause {
+            Some(cause) => words::sentence(self.lang, cause, None, &self.names),
+            None => words::verdict_sentence(self.lang, verdict, &self.names),
+        };
         let is_cut = verdict.status == Status::Violated && !WHOLE_RUN.contains(&verdict.property);
         let end = text.match_indices(". ").find(|(end, _)| *end >= REASON_MIN && is_cut);
-        end.map_or(&*text, |(end, _)| &text[..=end]).to_owned()
+        let reason = end.map_or(&*text, |(end, _)| &text[..=end]);
+        match &blame.rule {
+            Some(rule) => format!("{reason} {}", words::sentence(self.lang, rule, None, &self.names)),
+            None => reason.to_owned(),
+        }
     }
 }

@@ -24,36 +24,53 @@ encode_fields!(Leader { term, node; skip at_us, event });
 #[derive(Clone, Default)]
 pub(super) struct Election {
     leaders: Chunked<Leader>,
-    /// The time of the last fault or repair, as of the previous event.
-    since_us: u64,
-    /// The connected majority that has not had a single leader since then; empty if there is none.
-    waiting: Vec<NodeId>,
-    /// Whether the cluster has had a single leader since then, or a connected majority has.
+    /// The time of the last fault or repair.
+    pub(super) since_us: u64,
+    /// The majority that has been connected since then; empty if there is none, or if it is slow.
+    pub(super) majority: Vec<NodeId>,
+    /// The time from which that majority must have a leader.
+    deadline_us: u64,
+    /// Whether it has one now. Without a majority: whether the cluster has had one since the last fault or repair.
     is_elected: bool,
 }
 
-encode_fields!(Election { leaders, since_us, waiting, is_elected });
+encode_fields!(Election { leaders, since_us, majority, deadline_us, is_elected });
 
 impl Election {
+    /// Judges the time before an event. Idle code has no event between a fault and its repair, so this precedes [`Self::step`].
+    pub(super) fn check_deadline(&self, step: &mut Step<'_>) {
+        if !self.majority.is_empty() && !self.is_elected && step.event.at_us > self.deadline_us {
+            let note = Note::new(&notes::LEADER_ELECTED_VIOLATED, [node_set(step.world, &self.majority), self.since_us]);
+            step.fail(PropertyId::LeaderElected, note, &[], &self.majority);
+        }
+    }
+
     pub(super) fn step(&mut self, step: &mut Step<'_>, quiet: &Quiet) {
         let (event, world) = (step.event, step.world);
         if let Some(node) = event.node().filter(|node| leads(world, *node)) {
             self.check_term(step, node);
         }
-        // Idle code has no event between a fault and its repair, so the deadline is checked before the repair counts.
         let quiet_us = world.deployment().timing.quiet_us;
-        if !self.waiting.is_empty() && event.at_us - self.since_us > quiet_us {
-            let note = Note::new(&notes::LEADER_ELECTED_VIOLATED, [node_set(step.world, &self.waiting), self.since_us]);
-            step.fail(PropertyId::LeaderElected, note, &[], &self.waiting);
-        }
         if quiet.since_us == event.at_us {
-            (self.since_us, self.is_elected) = (event.at_us, false);
-            self.waiting = prompt_majority(world, quiet);
+            self.since_us = event.at_us;
+            self.majority = prompt_majority(world, quiet);
+            self.deadline_us = event.at_us + quiet_us;
+            self.is_elected = false;
         }
-        let counts = |node: &NodeId| self.waiting.is_empty() || self.waiting.contains(node);
-        if !self.is_elected && servers(world).filter(counts).filter(|node| leads(world, *node)).count() == 1 {
-            (self.waiting, self.is_elected) = (Vec::new(), true);
+        if self.majority.is_empty() {
+            self.is_elected |= servers(world).filter(|node| leads(world, *node)).count() == 1;
+            return;
         }
+        // A leader from before the repair soon steps down. The loss of a later one is a matter for `leader-stays`.
+        if self.is_elected && event.at_us - self.since_us > quiet_us / 2 {
+            self.deadline_us = event.at_us + quiet_us;
+        }
+        self.is_elected = single_leader(world, &self.majority).is_some_and(|(_, term)| !self.is_outdated(world, term));
+    }
+
+    /// Whether a server of a Raft's majority has left a term behind.
+    fn is_outdated(&self, world: &World<Own>, term: u64) -> bool {
+        world.deployment().design.is_raft && self.majority.iter().any(|node| term_of(world, *node) > term)
     }
 
     /// The reason why `leader-elected` does not pass yet.
@@ -77,7 +94,18 @@ impl Election {
     }
 }
 
-pub(super) fn leads(world: &World<Own>, node: NodeId) -> bool {
+/// The only leader among some servers, with its term.
+pub(super) fn single_leader(world: &World<Own>, nodes: &[NodeId]) -> Option<(NodeId, u64)> {
+    let mut leaders = nodes.iter().copied().filter(|node| leads(world, *node));
+    let leader = leaders.next()?;
+    leaders.next().is_none().then(|| (leader, term_of(world, leader)))
+}
+
+fn term_of(world: &World<Own>, node: NodeId) -> u64 {
+    world.core(node).server().and_then(|server| server.term()).unwrap_or(0)
+}
+
+fn leads(world: &World<Own>, node: NodeId) -> bool {
     world.process(node) == Process::Running && world.core(node).server().is_some_and(|server| server.role() == Role::Leader)
 }
 

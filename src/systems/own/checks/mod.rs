@@ -70,15 +70,33 @@ properties! {
     RequestsResume, "requests-resume", REQUESTS_RESUME_HOLDS, REQUESTS_RESUME_UNKNOWN;
     FewMessages, "few-messages", FEW_MESSAGES_HOLDS, FEW_MESSAGES_UNKNOWN;
     TestFinishes, "test-finishes", TEST_FINISHES_HOLDS, TEST_FINISHES_UNKNOWN;
+    RaftRules, "raft-rules", RAFT_RULES_HOLDS, RAFT_RULES_UNKNOWN;
+    RefusalsHold, "refusals-hold", REFUSALS_HOLD_HOLDS, REFUSALS_HOLD_UNKNOWN;
 }
 
 /// The properties that a test can add to those of its workload.
-const OPTIONAL: [PropertyId; 4] =
-    [PropertyId::OneLeader, PropertyId::LeaderStays, PropertyId::FreeLockGranted, PropertyId::RequestsResume];
+const OPTIONAL: [PropertyId; 6] = [
+    PropertyId::OneLeader,
+    PropertyId::LeaderStays,
+    PropertyId::FreeLockGranted,
+    PropertyId::RequestsResume,
+    PropertyId::RaftRules,
+    PropertyId::RefusalsHold,
+];
 
 /// The ids of [`OPTIONAL`].
 pub(super) fn optional() -> [&'static str; OPTIONAL.len()] {
     OPTIONAL.map(|property| PROPERTIES[property as usize])
+}
+
+/// Whether an optional check reads the state of Raft.
+pub(super) fn needs_raft(id: &str) -> bool {
+    [PropertyId::RaftRules, PropertyId::RefusalsHold].iter().any(|property| PROPERTIES[*property as usize] == id)
+}
+
+/// Whether a run is judged by the numbered rules of Raft's four stages.
+pub(super) fn has_numbered_rules(world: &World<Own>) -> bool {
+    properties_of(world).any(|property| property == PropertyId::RaftRules)
 }
 
 /// The totals of a run, which conditions read as fields of the first server.
@@ -229,6 +247,9 @@ impl Checks {
         demands::check_successes(step, terms, &self.exchanges);
         if let Some((property, verdict)) = undecided.filter(|_| step.violations.count() == 0) {
             step.fail(property, verdict.note, &[], &[]);
+            if world.deployment().design.is_raft {
+                self.raft.explain_stall(step, &self.election.majority, self.election.since_us);
+            }
         }
         self.has_passed = step.violations.count() == 0;
         if self.has_passed {
@@ -304,8 +325,10 @@ impl Checker<Own> for Checks {
         if self.returns < history.returns().len() || event.kind == EventKind::Missed {
             self.history.step(step, &self.quiet);
         }
+        self.election.check_deadline(step);
         if world.deployment().design.is_raft {
             self.raft.step(step, &self.quiet, self.returns);
+            self.raft.explain_stall(step, &self.election.majority, self.election.since_us);
         }
         self.returns = history.returns().len();
         match world.deployment().design.workload {
@@ -325,6 +348,9 @@ impl Checker<Own> for Checks {
             if matches!(property, PropertyId::KafkaLogs | PropertyId::TxnIsolation) && verdict.status == Status::Holds {
                 let (note, passes) = self.history.assessment(world);
                 return Verdict { note, status: if passes { Status::Holds } else { Status::Unknown }, ..verdict };
+            }
+            if let Some(failure) = self.raft.failure().filter(|failure| failure.property == verdict.property) {
+                return Verdict { note: failure.cause.unwrap_or(verdict.note), ..verdict };
             }
             verdict.open_because(self.open(property, world))
         };

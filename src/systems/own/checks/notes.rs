@@ -200,4 +200,64 @@ crate::base::note_kinds! {
     LOG_PROGRESS_BEHIND = "own.log-progress.behind", ["node": Node, "index": Int, "leader": Node, "quiet": DurationUs];
     /// A connected leader does not acknowledge a write.
     LOG_PROGRESS_REFUSED = "own.log-progress.refused", ["node": Node, "since": TimeUs];
+    /// A reference to a task's rule.
+    SEE_RULE = "own.see-rule", ["stage": Int, "n": Int];
+    /// A reference to two rules.
+    SEE_RULES = "own.see-rules", ["stage": Int, "n": Int, "m": Int];
+    /// No step was seen to break a rule.
+    RAFT_RULES_HOLDS = "own.raft-rules.holds", [];
+    /// A server leads without an election after its start.
+    RULES_STARTS_LEADING = "own.raft-rules.starts-leading", ["node": Node, "term": Int];
+    /// A follower has not saved an entry.
+    RULES_ENTRY_LOST = "own.raft-rules.entry-lost", ["node": Node, "index": Int];
+    /// A vote belongs to another term.
+    RULES_VOTE_UNASKED = "own.raft-rules.vote-unasked", ["node": Node, "candidate": Node, "term": Int];
+    /// A candidate has not voted for itself.
+    RULES_VOTE_RIVAL = "own.raft-rules.vote-rival", ["node": Node, "candidate": Node, "term": Int];
+    /// A vote ignores the election restriction.
+    RULES_VOTE_BEHIND = "own.raft-rules.vote-behind", ["node": Node, "candidate": Node];
+    /// A vote has not restarted the election timer.
+    RULES_TIMER = "own.raft-rules.timer", ["node": Node, "waited": DurationUs];
+    /// A request of a lower term takes effect.
+    RULES_OLD_LEADER = "own.raft-rules.old-leader", ["node": Node, "term": Int, "leader": Node, "old": Int];
+    /// A follower deletes an entry without a conflict.
+    RULES_NO_CONFLICT = "own.raft-rules.no-conflict", ["node": Node, "index": Int, "leader": Node];
+    /// A leader counts the copies of an old entry.
+    RULES_OLD_TERM = "own.raft-rules.old-term", ["node": Node, "index": Int, "old": Int, "term": Int];
+    /// A candidate does not use its majority.
+    STALL_VOTES_UNUSED = "own.stall.votes-unused", ["node": Node, "votes": Int, "all": Int, "term": Int, "since": TimeUs];
+    /// The last election has failed.
+    STALL_FEW_VOTES = "own.stall.few-votes", ["node": Node, "votes": Int, "all": Int, "term": Int, "since": TimeUs];
+    /// A server withholds its vote.
+    STALL_NO_VOTE = "own.stall.no-vote", ["node": Node, "candidate": Node, "term": Int, "since": TimeUs];
+    /// The same between servers with logs.
+    STALL_NO_VOTE_FOR_LOG = "own.stall.no-vote-for-log", ["node": Node, "candidate": Node, "term": Int, "since": TimeUs];
+    /// The servers that could win do not try.
+    STALL_NO_CAMPAIGN = "own.stall.no-campaign", ["node": Node, "since": TimeUs];
+    /// A leader does not step down.
+    STALL_OLD_LEADER = "own.stall.old-leader", ["node": Node, "old": Int, "other": Node, "term": Int, "since": TimeUs];
+    /// A write has no entry.
+    STALL_NOT_APPENDED = "own.stall.not-appended", ["node": Node, "key": Key, "value": Signed];
+    /// A follower does not catch up.
+    STALL_NOT_COPIED = "own.stall.not-copied", ["node": Node, "index": Int, "leader": Node, "first": Int];
+    /// A leader does not commit what a majority has.
+    STALL_NOT_COMMITTED = "own.stall.not-committed", ["node": Node, "index": Int, "copies": Int, "all": Int];
+    /// A follower does not learn of a commit.
+    STALL_COMMIT_UNKNOWN = "own.stall.commit-unknown", ["node": Node, "index": Int, "leader": Node];
+    /// A committed write gets no reply.
+    STALL_NO_REPLY = "own.stall.no-reply", ["node": Node, "key": Key, "value": Signed];
+    /// No refused write was found among the commits.
+    REFUSALS_HOLD_HOLDS = "own.refusals-hold.holds", [];
+    /// A refused write is committed.
+    REFUSALS_HOLD_VIOLATED = "own.refusals-hold.violated", ["node": Node, "key": Key, "value": Signed];
+    /// A read misses a key.
+    STORE_NO_VALUE = "own.store.no-value", ["node": Node, "key": Key, "value": Signed];
+    /// A read contradicts the log.
+    STORE_OTHER_VALUE = "own.store.other-value", ["node": Node, "key": Key, "got": Signed, "value": Signed];
+    /// A read shows that a duplicate was applied.
+    STORE_TWICE = "own.store.twice", ["node": Node, "key": Key, "value": Signed, "first": Int, "again": Int];
+    /// A compare-and-set fails on the expected value.
+    STORE_CAS_FAILED = "own.store.cas-failed", ["node": Node, "key": Key, "expected": Signed, "value": Signed];
+    /// A compare-and-set succeeds on another value.
+    STORE_CAS_DONE = "own.store.cas-done", ["node": Node, "key": Key, "expected": Signed, "value": Signed];
 }

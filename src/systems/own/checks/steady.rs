@@ -1,6 +1,6 @@
 //! The checks of a connected majority that has had no fault for the quiet time: its leader stays, and it serves requests.
 
-use super::election::{leads, prompt_majority};
+use super::election::{prompt_majority, single_leader};
 use super::exchanges::Exchange;
 use super::quiet::{Quiet, hop_us};
 use super::{Operation, PropertyId, Step, calls, node_set, notes};
@@ -34,12 +34,14 @@ impl Steady {
         if quiet.since_us == event.at_us {
             *self = Steady { since_us: event.at_us, majority: prompt_majority(world, quiet), ..Steady::default() };
         }
-        let term = |node| world.core(node).server().and_then(|server| server.term()).unwrap_or(0);
-        let mut leaders = self.majority.iter().filter(|node| leads(world, **node)).map(|node| (*node, term(*node)));
-        let leader = leaders.next().filter(|_| leaders.next().is_none());
+        let leader = single_leader(world, &self.majority);
         if let Some((node, term)) = self.leader.filter(|_| leader != self.leader && self.is_settled(step)) {
             let note = Note::new(&notes::LEADER_STAYS_VIOLATED, [node.0.into(), term, self.since_us]);
             step.fail(PropertyId::LeaderStays, note, event.cause.some().as_slice(), &[node]);
+        }
+        // A leader from before the repair may still step down.
+        if leader.is_none() && event.at_us - self.since_us <= world.deployment().timing.quiet_us / 2 {
+            self.elected_us = None;
         }
         self.leader = leader;
         self.elected_us = self.elected_us.or(leader.map(|_| event.at_us));

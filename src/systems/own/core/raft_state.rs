@@ -4,6 +4,7 @@ use super::answer::{Shown, VOTE_FIELDS};
 use super::raw::{Members, parts};
 use super::table::canonical;
 use crate::base::Chunked;
+use serde_json::Value;
 use std::rc::Rc;
 use xxhash_rust::xxh3::xxh3_64_with_seed;
 
@@ -126,7 +127,24 @@ impl ShownLog {
     }
 }
 
+/// Collects the updates in a value and in all values inside it.
+fn collect_updates(json: &Value, updates: &mut Vec<(u32, i64)>) {
+    let key = json["key"].as_u64().and_then(|key| u32::try_from(key).ok());
+    updates.extend(key.zip(json["to"].as_i64().or(json["value"].as_i64())));
+    let members = json.as_object().into_iter().flat_map(|members| members.values());
+    for inner in members.chain(json.as_array().into_iter().flatten()) {
+        collect_updates(inner, updates);
+    }
+}
+
 impl ShownEntry {
+    /// The key and the new value of each request in the entry that has kept the names of its fields.
+    pub fn updates(&self) -> Vec<(u32, i64)> {
+        let mut updates = Vec::new();
+        collect_updates(&serde_json::from_str::<Value>(&self.json).unwrap_or_default(), &mut updates);
+        updates
+    }
+
     /// Whether a number occurs in the entry, also inside a string. The entry's own term does not count.
     pub fn contains(&self, value: i64) -> bool {
         let (digits, parts) = (value.unsigned_abs().to_string(), parts(&self.json));

@@ -5,13 +5,14 @@ use crate::base::{EventId, NodeId};
 use crate::contract::keys;
 use crate::contract::run::Run;
 use crate::contract::system::CheckedWorld;
-use crate::systems::own::Own;
 use crate::systems::own::checks::calls;
-use crate::systems::own::checks::raft::failure::{Moment, Phrase};
+use crate::systems::own::checks::raft::failure::{Failure, Moment, Phrase};
 use crate::systems::own::core::raft_state::ShownEntry;
 use crate::systems::own::core::workload::Op;
+use crate::systems::own::{Own, blame};
 use crate::systems::replicated::text::spaced;
 use crate::words::{self, Lang, Names, render};
+use std::rc::Rc;
 
 pub(crate) struct Story {
     pub(crate) title: String,
@@ -60,9 +61,17 @@ impl CodePlace {
     }
 }
 
+/// The failure of a Raft that the pictures tell.
+pub(in crate::systems::own) fn told(run: &CheckedWorld<Own>) -> Option<Rc<Failure>> {
+    if let Some(failure) = run.checks().checks.raft.failure() {
+        return Some(failure.clone());
+    }
+    run.verdicts().iter().find_map(|verdict| blame::failure_of(run.world(), run.checks(), verdict))
+}
+
 /// The story of a failed check of Raft.
 pub(in crate::systems::own) fn of_failure(run: &CheckedWorld<Own>, lang: Lang, names: &Names) -> Option<Story> {
-    let (failure, journal) = (run.checks().checks.raft.failure()?, &run.checks().journal);
+    let (failure, journal) = (told(run)?, &run.checks().journal);
     let name = |node: NodeId| words::node_name(lang, node, names.nodes);
     let entry = failure.entry.as_ref().map(|(index, entry)| entry_name(lang, *index, entry)).unwrap_or_default();
     let say = |key: String, node: NodeId, Phrase { other, n, .. }: Phrase| {
@@ -88,9 +97,20 @@ pub(in crate::systems::own) fn of_failure(run: &CheckedWorld<Own>, lang: Lang, n
     let find =
         |starts: &[&str]| failure.steps.iter().find(|(phrase, _)| starts.iter().any(|start| phrase.key.starts_with(start)));
     let title = failure.title.map(|title| say(format!("own.failure.{}", title.key), failure.node, title));
+    let mut title = title.or_else(|| Some(words::sentence(lang, failure.note.as_ref()?, Some(failure.node), names)))?;
+    let mut steps: Vec<StoryStep> = failure.steps.iter().map(step).collect();
+    if let Some(rule) = blame::rule_of(run.world(), &failure) {
+        // Only the Log view shows the title.
+        let text = match steps.last_mut() {
+            Some(last) if !super::are_expected(run.world().deployment()) => &mut last.text,
+            _ => &mut title,
+        };
+        text.push(' ');
+        text.push_str(&words::sentence(lang, &rule, None, names));
+    }
     Some(Story {
-        title: title.or_else(|| Some(words::sentence(lang, failure.note.as_ref()?, Some(failure.node), names)))?,
-        steps: failure.steps.iter().map(step).collect(),
+        title,
+        steps,
         node: failure.node,
         entry: failure.entry.clone(),
         is_committed: failure.entry.as_ref().is_some_and(|(index, entry)| run.checks().checks.raft.is_committed(*index, entry)),

@@ -4,11 +4,13 @@
 use super::super::{Operation, calls, node_set};
 use super::failure::{Failure, Moment, Phrase};
 use super::observed::{Change, Observed};
+use super::rule::{self, Rule};
 use super::{Inspection, PropertyId, notes};
 use crate::base::{Chunked, NodeId, Note, encode_fields};
 use crate::systems::own::core::raft_state::{ShownEntry, ShownLog};
 use crate::systems::own::core::workload::{Op, Response};
 use crate::systems::raft::checks::server_change::first_difference;
+use std::rc::Rc;
 
 #[derive(Clone, Default)]
 pub(super) struct Commits {
@@ -22,16 +24,22 @@ encode_fields!(Commits { all });
 #[derive(Clone)]
 pub(super) struct Commit {
     pub(super) entry: ShownEntry,
+    /// The keys and values that the entry is known to store.
+    pub(super) updates: Rc<[(u32, i64)]>,
     /// The term of the server that committed it.
     pub(super) term: u64,
     pub(super) moment: Moment,
 }
 
-encode_fields!(Commit { entry => entry.prefix_hash, term; skip moment });
+encode_fields!(Commit { entry => entry.prefix_hash, term; skip updates, moment });
 
 impl Commits {
     pub(super) fn get(&self, index: u64) -> Option<&Commit> {
         self.all.get((index as usize).checked_sub(1)?)
+    }
+
+    pub(super) fn last_index(&self) -> u64 {
+        self.all.len() as u64
     }
 
     /// The index of the first committed entry that a log lacks.
@@ -45,7 +53,7 @@ impl Commits {
         let (log, term, moment) = (&servers[change.moment.node.index()].log, change.after.term, change.moment);
         if self.first_missing(log).is_none() {
             let entries = (self.all.len() as u64 + 1..=change.after.commit_index).filter_map(|index| log.get(index));
-            self.all.extend(entries.map(|entry| Commit { entry: entry.clone(), term, moment }));
+            self.all.extend(entries.map(|entry| Commit { entry: entry.clone(), updates: entry.updates().into(), term, moment }));
         }
     }
 
@@ -61,9 +69,11 @@ impl Commits {
         let vote = moment.sender().filter(lacks).and_then(|it| Some((it, servers[node.index()].votes.cast_for(it, term)?)));
         let failure = match vote {
             Some((leader, vote)) => failure
+                .rule(rule::UP_TO_DATE)
                 .step(Phrase::new("voted.lacking").other(leader), vote)
                 .step(Phrase::new("deleted.took").other(leader), moment),
             None => failure
+                .rule(rule_of_deletion(servers, change))
                 .step(Phrase::new("committed").n(commit.term), commit.moment)
                 .step(deletion(servers, change, index), moment),
         };
@@ -82,10 +92,18 @@ impl Commits {
         let Some((node, index, voters)) = electable else { return };
         let Some(commit) = self.get(index) else { return };
         let (moment, rival) = (change.moment, &servers[node.index()]);
-        let copies = servers.iter().filter(|server| server.log.has(index, &commit.entry)).count();
+        let copies = copies(servers, index, &commit.entry);
         let is_lost = change.kept < index && change.old_log.has(index, &commit.entry);
         let (subject, title) = if is_lost && change.before.is_none() { (moment.node, "restart") } else { (node, "electable") };
-        let failure = Failure::of(subject).titled(Phrase::new(title)).about(index, Some(&commit.entry));
+        let rule = match change.before {
+            None if is_lost && commit.moment.node == moment.node => rule::RESTORE.or(rule::LEADER_SAVES),
+            None if is_lost => rule::RESTORE.or(rule::FOLLOWER_SAVES),
+            _ if is_lost => rule_of_deletion(servers, change),
+            _ if commit.moment.event != moment.event => rule::LEADER_COMMITS,
+            _ if change.after.leads && 2 * copies <= servers.len() => rule::MATCH.or(rule::LEADER_COMMITS),
+            _ => rule_of_commit(change),
+        };
+        let failure = Failure::of(subject).rule(rule).titled(Phrase::new(title)).about(index, Some(&commit.entry));
         let committed = |key, n: u64| (Phrase::new(key).n(n), Some(commit.moment));
         let steps = if is_lost {
             let loss = if change.before.is_none() { Phrase::new("restarted.entry") } else { deletion(servers, change, index) };
@@ -113,9 +131,32 @@ impl Commits {
         let (event, client) = (inspection.step.event, operation.op.client);
         let note = Note::new(&notes::COMMIT_BEFORE_REPLY_VIOLATED, [event.peer.0.into(), value as u64]);
         let reply = Phrase::new("replied").other(client).n(value as u64);
-        let failure = Failure::of(event.peer).step(reply, Moment::without_line(event, client));
+        let failure = Failure::of(event.peer).rule(rule::ACKNOWLEDGE).step(reply, Moment::without_line(event, client));
         inspection.fail(PropertyId::CommitBeforeReply, note, &[event.peer, client], failure);
     }
+}
+
+/// The number of servers that have an entry.
+pub(super) fn copies(servers: &[Observed], index: u64, entry: &ShownEntry) -> usize {
+    servers.iter().filter(|server| server.log.has(index, entry)).count()
+}
+
+/// The rule that a step has broken by raising its commit index.
+pub(super) fn rule_of_commit(change: &Change) -> Rule {
+    match change.before {
+        None => rule::RESTORE,
+        Some(_) if change.after.leads => rule::LEADER_COMMITS,
+        Some(_) => rule::PREVIOUS_ENTRY.or(rule::FOLLOWER_COMMITS),
+    }
+}
+
+/// The rule that a step has broken by deleting an entry.
+fn rule_of_deletion(servers: &[Observed], change: &Change) -> Rule {
+    if change.after.leads {
+        return rule::LEADER_APPENDS;
+    }
+    let sender = change.moment.sender().and_then(|sender| servers.get(sender.index())?.state);
+    if sender.is_some_and(|sender| sender.term < change.after.term) { rule::TERMS } else { rule::CONFLICT }
 }
 
 /// The words for a step that deletes the entry at an index. If the entry there still has its term, the code has edited it.

@@ -1,5 +1,6 @@
 //! The decisive steps of a violation, for the Log view and the editor. No verdict depends on them.
 
+use super::rule::Rule;
 use crate::base::{EventId, NodeId, Note, sorted};
 use crate::sim::trace::{Event, EventKind};
 use crate::systems::own::core::raft_state::ShownEntry;
@@ -27,6 +28,11 @@ impl Moment {
     pub(super) fn without_line(event: &Event, node: NodeId) -> Moment {
         let handled = (event.kind == EventKind::Delivered).then_some((event.peer, event.item));
         Moment { node, at_us: event.at_us, event: event.id, line: None, handled }
+    }
+
+    /// The same step, for a story in which its code is not at fault.
+    pub(super) fn time_only(self) -> Moment {
+        Moment { line: None, handled: None, ..self }
     }
 
     pub(super) fn sender(&self) -> Option<NodeId> {
@@ -61,6 +67,9 @@ pub(crate) struct Failure {
     pub(crate) property: &'static str,
     /// The verdict's sentence, which serves where there is no title.
     pub(crate) note: Option<Note>,
+    /// A sentence that says more than the verdict's, and replaces it.
+    pub(crate) cause: Option<Note>,
+    pub(crate) rule: Option<Rule>,
     pub(crate) at_us: u64,
     pub(crate) event: EventId,
     /// The server that the title is about.
@@ -74,11 +83,30 @@ pub(crate) struct Failure {
 
 impl Failure {
     pub(super) fn of(node: NodeId) -> Failure {
-        Failure { property: "", note: None, at_us: 0, event: EventId::NONE, node, title: None, entry: None, steps: Vec::new() }
+        Failure {
+            property: "",
+            note: None,
+            cause: None,
+            rule: None,
+            at_us: 0,
+            event: EventId::NONE,
+            node,
+            title: None,
+            entry: None,
+            steps: Vec::new(),
+        }
     }
 
     pub(super) fn titled(self, title: Phrase) -> Failure {
         Failure { title: Some(title), ..self }
+    }
+
+    pub(super) fn because(self, cause: Note) -> Failure {
+        Failure { cause: Some(cause), ..self }
+    }
+
+    pub(super) fn rule(self, rule: impl Into<Option<Rule>>) -> Failure {
+        Failure { rule: rule.into(), ..self }
     }
 
     pub(super) fn about(self, index: u64, entry: Option<&ShownEntry>) -> Failure {
@@ -91,9 +119,9 @@ impl Failure {
         self
     }
 
-    pub(super) fn at(mut self, property: &'static str, note: Note, event: &Event) -> Failure {
+    pub(super) fn at(mut self, property: &'static str, note: Note, at_us: u64, event: EventId) -> Failure {
         sorted::sort_by_key(&mut self.steps, |(_, moment)| moment.at_us);
-        Failure { property, note: Some(note), at_us: event.at_us, event: event.id, ..self }
+        Failure { property, note: self.cause.or(Some(note)), at_us, event, ..self }
     }
 
     pub(super) fn is_about_entry_of(&self, other: &Failure) -> bool {

@@ -1,9 +1,9 @@
 //! Feeds the checkers of the lab's own Raft with shown states, and finds the decisive steps of their violations.
 
-use super::commits::{Commits, deletion};
+use super::commits::{Commits, deletion, rule_of_commit};
 use super::failure::{Failure, Phrase};
 use super::observed::{Change, Observed, shared_prefix};
-use super::{Inspection, PropertyId};
+use super::{Inspection, PropertyId, rule};
 use crate::base::{Encode, Encoder, Note};
 use crate::contract::verdict::ViolationEvidence;
 use crate::contract::violation::FirstViolation;
@@ -117,12 +117,15 @@ fn two_leaders(&Case { servers, change, evidence, .. }: &Case<'_>) -> Failure {
     let (first, elected) = (evidence.nodes[0], Phrase::new("elected").n(change.after.term));
     let earlier = servers[first.index()].elected.filter(|moment| moment.event == evidence.events[0]);
     let title = Phrase::new("two-leaders").other(first).n(change.after.term);
-    Failure::of(change.moment.node).titled(title).step(elected, earlier).step(elected, change.moment)
+    Failure::of(change.moment.node).titled(title).rule(rule::COUNT_VOTES).step(elected, earlier).step(elected, change.moment)
 }
 
 fn leader_deletes(&Case { servers, change, index, .. }: &Case<'_>) -> Failure {
     let Change { moment, after, old_log, .. } = change;
-    let failure = Failure::of(moment.node).titled(Phrase::new("leader-deleted")).about(index, old_log.get(index));
+    let failure = Failure::of(moment.node)
+        .titled(Phrase::new("leader-deleted"))
+        .rule(rule::LEADER_APPENDS)
+        .about(index, old_log.get(index));
     failure
         .step(Phrase::new("elected").n(after.term), servers[moment.node.index()].elected)
         .step(deletion(servers, change, index), *moment)
@@ -136,7 +139,9 @@ fn logs_differ(&Case { servers, change, evidence, index, .. }: &Case<'_>) -> Fai
     };
     let differing = shared_prefix(&theirs.log, log) + 1;
     let key = if differing < index { "appended.after" } else { "appended.unlike" };
+    let rule = if differing < index { rule::PREVIOUS_ENTRY } else { rule::SAME_ENTRY };
     Failure::of(node)
+        .rule(rule.or(rule::CONFLICT))
         .titled(Phrase::new("logs-differ").other(first).n(differing))
         .about(differing, theirs.log.get(differing))
         .step(Phrase::new("appended.index").n(index), earlier)
@@ -154,6 +159,7 @@ fn leader_lacks(&Case { servers, commits, note, evidence, index, .. }: &Case<'_>
     let vote = vote.filter(|vote| servers[vote.node.index()].appended(index).is_some_and(|it| it.at_us <= vote.at_us));
     Failure::of(leader)
         .titled(Phrase::new("leader-lacks"))
+        .rule(if vote.is_some() { rule::UP_TO_DATE } else { rule::LEADER_COMMITS.or(rule::UP_TO_DATE) })
         .about(index, Some(&commit.entry))
         .step(Phrase::new("committed").n(commit.term), commit.moment)
         .step(Phrase::new("voted.holding").other(leader), vote)
@@ -161,7 +167,8 @@ fn leader_lacks(&Case { servers, commits, note, evidence, index, .. }: &Case<'_>
 }
 
 fn commits_differ(&Case { commits, change, index, .. }: &Case<'_>) -> Failure {
-    let (failure, last) = (Failure::of(change.moment.node), Phrase::new("committed.another").n(index));
+    let (failure, last) =
+        (Failure::of(change.moment.node).rule(rule_of_commit(change)), Phrase::new("committed.another").n(index));
     let Some(commit) = commits.get(index) else { return failure.step(last, change.moment) };
     let failure = failure.titled(Phrase::new("commits-differ")).about(index, Some(&commit.entry));
     failure.step(Phrase::new("committed").n(commit.term), commit.moment).step(last, change.moment)

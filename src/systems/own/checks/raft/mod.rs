@@ -4,21 +4,31 @@
 //! That index may fall, which figure 2 allows when messages are reordered.
 
 mod commits;
+mod conduct;
 pub(crate) mod failure;
 mod figure3;
 mod observed;
 mod progress;
+mod receipt;
+mod rule;
+mod stalls;
+mod store;
 mod votes;
 
-use self::commits::Commits;
+use self::commits::{Commits, rule_of_commit};
 use self::failure::{Failure, Moment, Phrase};
 use self::figure3::Figure3;
 use self::observed::Observed;
 use self::progress::Progress;
+use self::rule::Rule;
+use self::stalls::Stall;
+use self::store::{Reply, Store};
 use super::PropertyId::{self, *};
 use super::quiet::Quiet;
-use super::{Step, notes};
-use crate::base::{Encoder, NodeId, Note};
+use super::{Own, Step, notes};
+use crate::base::{Chunked, Encoder, NodeId, Note};
+use crate::contract::verdict::Verdict;
+use crate::sim::World;
 use crate::sim::trace::EventKind;
 use crate::systems::own::core::design::Workload;
 use crate::systems::own::core::raft_state::{Malformed, ShownEntry};
@@ -51,6 +61,7 @@ pub(crate) struct RaftChecks {
     figure3: Figure3,
     commits: Commits,
     progress: Progress,
+    replies: Chunked<Reply, 16>,
     failure: Option<Rc<Failure>>,
 }
 
@@ -67,10 +78,10 @@ impl Inspection<'_, '_> {
 
     /// Records a violation. The pictures tell the first one, until a server deletes the entry that it is about.
     fn fail(&mut self, property: PropertyId, note: Note, nodes: &[NodeId], failure: Failure) {
-        if self.has_failed(property) {
+        if self.has_failed(property) || !self.step.checks(property) {
             return;
         }
-        let failure = failure.at(super::PROPERTIES[property as usize], note, self.step.event);
+        let failure = failure.at(super::PROPERTIES[property as usize], note, self.step.event.at_us, self.step.event.id);
         let earlier = failure.steps.iter().map(|(_, moment)| moment.event).filter(|event| *event != self.step.event.id);
         self.step.fail(property, note, &Vec::from_iter(earlier), nodes);
         if self.failure.as_ref().is_none_or(|first| property == CommittedKept && first.is_about_entry_of(&failure)) {
@@ -86,6 +97,7 @@ impl RaftChecks {
         let design = &world.deployment().design;
         self.servers.resize_with(design.servers.into(), Observed::default);
         let inspection = &mut Inspection { step, failure: &mut self.failure };
+        let committed = self.commits.last_index();
         let ran = event.node().filter(|_| event.kind.is_step() && event.kind != EventKind::Acted);
         if let Some((node, server)) = ran.and_then(|node| Some((node, world.core(node).server()?)))
             && server.failure().is_none()
@@ -94,18 +106,24 @@ impl RaftChecks {
             if event.kind == EventKind::Started {
                 self.servers[node.index()].restart(event.detail == 2);
             }
+            let mut commit_rule = None;
             // A commit index beyond the log is often the result of a deletion, which the other checks explain better.
             if server.shown().is_some() && matches!(server.raft().malformed, None | Some(Malformed::CommitBeyondLog)) {
-                if let Some(change) = self.servers[node.index()].follow(server, moment) {
+                if let Some(change) = self.servers[node.index()].follow(event, server, moment) {
                     votes::check(inspection, &mut self.servers, &change, server);
                     self.commits.check_kept(inspection, &self.servers, &change);
                     self.commits.follow(&self.servers, &change);
                     self.figure3.step(inspection, &self.servers, &self.commits, &change);
                     self.commits.check_electable(inspection, &self.servers, &change);
+                    conduct::check(inspection, &self.servers, &self.commits, &change);
+                    self.servers[node.index()].receipt.follow_log(&change);
+                    commit_rule = Some(rule_of_commit(&change));
                 }
                 self.servers[node.index()].votes.follow_sends(event, server);
+                let is_saving = world.hosts()[node.index()].disk.pending().len() > 0;
+                self.servers[node.index()].receipt.follow_step(event, server, is_saving);
             }
-            check_form(inspection, server, moment);
+            check_form(inspection, server, moment, commit_rule);
         }
         if design.workload == Workload::LinKv {
             let history = world.history();
@@ -113,13 +131,48 @@ impl RaftChecks {
             for operation in history.returns().iter_from(returns).map(|place| &history.operations()[*place as usize]) {
                 self.commits.check_reply(inspection, operation);
                 self.progress.returned(inspection, &self.servers, quiet, operation);
+                let moment = Moment::without_line(event, operation.op.client);
+                if let Some(server) = moment.sender() {
+                    let commit = self.servers.get(server.index()).map_or(0, |it| it.commit_max);
+                    self.replies.push(Reply { moment, server, commit });
+                }
+            }
+            if committed < self.commits.last_index() || returns < history.returns().len() {
+                check_refusals(inspection, &Store { world, commits: &self.commits, replies: &self.replies });
             }
         }
     }
 
+    /// Finds the story of a check of progress that has failed in this event. `majority` has been connected since `since_us`.
+    pub(super) fn explain_stall(&mut self, step: &Step<'_>, majority: &[NodeId], since_us: u64) {
+        let stall = Stall { world: step.world, servers: &self.servers, majority, since_us };
+        for property in [LeaderElected, LogProgress, LeaderStays, RequestsResume] {
+            let Some((note, evidence)) = step.violations.of(property).get() else { continue };
+            if self.failure.is_some() || evidence.event != Some(step.event.id) {
+                continue;
+            }
+            let failure = match property {
+                LeaderElected => stall.of_election(),
+                LeaderStays => stall.of_lost_leader(evidence.nodes[0]),
+                _ => stall.of_write(),
+            };
+            let id = super::PROPERTIES[property as usize];
+            self.failure = failure.map(|failure| Rc::new(failure.at(id, *note, step.event.at_us, step.event.id)));
+        }
+    }
+
+    /// The story of a violation of linearizability.
+    pub(crate) fn explain_history(&self, world: &World<Own>, verdict: &Verdict) -> Option<Rc<Failure>> {
+        let evidence = verdict.witness.as_ref()?;
+        let event = evidence.event?;
+        let store = Store { world, commits: &self.commits, replies: &self.replies };
+        let failure = store.contradiction(event).or_else(|| store.false_refusal())?;
+        Some(Rc::new(failure.at(verdict.property, verdict.note, evidence.at_us, event)))
+    }
+
     /// The failure that the pictures tell.
-    pub(crate) fn failure(&self) -> Option<&Failure> {
-        self.failure.as_deref()
+    pub(crate) fn failure(&self) -> Option<&Rc<Failure>> {
+        self.failure.as_ref()
     }
 
     /// Whether this entry was the first to be shown as committed at its index.
@@ -138,8 +191,18 @@ impl RaftChecks {
     }
 }
 
-/// Code may wait for a save before it calls `node.show`.
-fn check_form(inspection: &mut Inspection<'_, '_>, server: &Server, moment: Moment) {
+fn check_refusals(inspection: &mut Inspection<'_, '_>, store: &Store<'_>) {
+    if inspection.step.checks(RefusalsHold)
+        && let Some(failure) = store.false_refusal()
+        && let Some(note) = failure.cause
+    {
+        let server = failure.node;
+        inspection.fail(RefusalsHold, note, &[server], failure);
+    }
+}
+
+/// Code may wait for a save before it calls `node.show`. `commit_rule` is the rule that limits this step's commit index.
+fn check_form(inspection: &mut Inspection<'_, '_>, server: &Server, moment: Moment, commit_rule: Option<Rule>) {
     let (node, state) = (u64::from(moment.node.0), server.raft());
     let note = match state.malformed {
         None if server.shown().is_some() => return,
@@ -159,5 +222,10 @@ fn check_form(inspection: &mut Inspection<'_, '_>, server: &Server, moment: Mome
     };
     // A state that is malformed from the start has no step to blame.
     let cause = moment.line.filter(|_| inspection.step.event.kind != EventKind::Started).map(|_| moment);
-    inspection.fail(RaftState, note, &[moment.node], Failure::of(moment.node).step(Phrase::new("shows"), cause));
+    inspection.fail(
+        RaftState,
+        note,
+        &[moment.node],
+        Failure::of(moment.node).rule(commit_rule).step(Phrase::new("shows"), cause),
+    );
 }

@@ -1,8 +1,10 @@
 //! The checks' record of a server. It outlasts a crash, so a crashed server counts with the last state that it showed.
 
 use super::failure::Moment;
+use super::receipt::Receipt;
 use super::votes::Votes;
-use crate::base::{Chunked, encode_fields};
+use crate::base::{Chunked, NodeId, encode_fields};
+use crate::sim::trace::{Event, EventKind};
 use crate::systems::own::core::answer::Role;
 use crate::systems::own::core::raft_state::ShownLog;
 use crate::systems::own::core::server::Server;
@@ -19,10 +21,30 @@ pub(super) struct Observed {
     pub(super) commit_max: u64,
     /// The step in which it last became leader.
     pub(super) elected: Option<Moment>,
+    /// The last term that it has led, or 0.
+    pub(super) led_term: u64,
+    pub(super) is_candidate: bool,
+    /// The start of each term that it has shown, and of each life.
+    pub(super) terms: Chunked<TermStart, 16>,
     pub(super) votes: Votes,
+    pub(super) receipt: Receipt,
 }
 
-encode_fields!(Observed { log => log.prefix_hash(log.last_index()), commit_max, votes; skip state, appended, elected });
+encode_fields!(Observed {
+    log => log.prefix_hash(log.last_index()), commit_max, led_term, terms, votes, receipt; skip state, appended, elected, is_candidate
+});
+
+/// The step in which a server first showed a term.
+#[derive(Clone, Copy)]
+pub(super) struct TermStart {
+    pub(super) term: u64,
+    pub(super) moment: Moment,
+    pub(super) is_candidate: bool,
+    /// Whether one of its own timers caused the step.
+    pub(super) is_timeout: bool,
+}
+
+encode_fields!(TermStart { term, is_candidate, is_timeout; skip moment });
 
 /// A step in which a server's state changed.
 pub(super) struct Change {
@@ -40,10 +62,11 @@ impl Observed {
     pub(super) fn restart(&mut self, has_lost_disk: bool) {
         (self.state, self.commit_max) = (None, 0);
         self.votes.restart(has_lost_disk);
+        self.receipt.is_given &= !has_lost_disk;
     }
 
     /// Takes a server's state. `None` if it is the same as before.
-    pub(super) fn follow(&mut self, server: &Server, moment: Moment) -> Option<Change> {
+    pub(super) fn follow(&mut self, event: &Event, server: &Server, moment: Moment) -> Option<Change> {
         let (before, log) = (self.state, &server.raft().log);
         let commit = server.raft().commit.unwrap_or(0).min(log.last_index());
         let kept = shared_prefix(&self.log, log);
@@ -58,6 +81,7 @@ impl Observed {
             truncations: before.map_or(0, |before| before.truncations + u32::from(kept < before.last_index)),
             last_hash: log.prefix_hash(log.last_index())?,
         };
+        self.is_candidate = server.role() == Role::Candidate;
         if self.state.replace(after) == Some(after) {
             return None;
         }
@@ -66,8 +90,25 @@ impl Observed {
         self.appended.truncate(kept as usize);
         self.appended.extend((kept..after.last_index).map(|_| moment));
         self.commit_max = self.commit_max.max(commit);
-        self.elected = Some(moment).filter(|_| change.is_elected()).or(self.elected);
+        if change.is_elected() {
+            self.elected = Some(moment);
+            self.led_term = after.term;
+        }
+        if before.is_none_or(|before| before.term != after.term) {
+            let is_timeout = event.kind == EventKind::TimerFired;
+            self.terms.push(TermStart { term: after.term, moment, is_candidate: self.is_candidate, is_timeout });
+        }
         Some(change)
+    }
+
+    pub(super) fn start_of(&self, term: u64) -> Option<&TermStart> {
+        self.terms.iter().find(|start| start.term == term)
+    }
+
+    /// The step in which this server, whose id is `node`, ran for leader in a term.
+    pub(super) fn campaign(&self, node: NodeId, term: u64) -> Option<Moment> {
+        let start = self.terms.iter().find(|start| start.term == term && start.is_candidate);
+        self.votes.cast_for(node, term).or(start.map(|start| start.moment))
     }
 
     /// The step that added the entry at an index.

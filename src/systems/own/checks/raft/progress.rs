@@ -3,8 +3,9 @@
 use super::super::election::prompt_majority;
 use super::super::quiet::Quiet;
 use super::super::{Operation, calls};
-use super::failure::{Failure, Phrase};
+use super::failure::Failure;
 use super::observed::Observed;
+use super::stalls::Stall;
 use super::{Inspection, PropertyId, notes};
 use crate::base::{NodeId, Note, encode_fields};
 use crate::sim::plan::Action;
@@ -35,9 +36,10 @@ impl Progress {
             (&servers[leader.index()], self.majority.iter().copied().fold(leader, |a, b| std::cmp::min_by_key(a, b, commit)));
         let entries = (commit(&last) + 1..).map_while(|index| Some((index, own.log.get(index)?, own.appended(index)?)));
         let mut overdue = entries.take_while(|(.., appended)| appended.at_us < since_us);
-        if let Some((index, entry, appended)) = overdue.find(|(_, entry, _)| entry.term == term) {
+        if let Some((index, ..)) = overdue.find(|(_, entry, _)| entry.term == term) {
             let note = Note::new(&notes::LOG_PROGRESS_BEHIND, [last.0.into(), index, leader.0.into(), quiet_us]);
-            let failure = Failure::of(last).about(index, Some(entry)).step(Phrase::new("appended"), appended);
+            let stall = Stall { world, servers, majority: &self.majority, since_us: quiet.since_us };
+            let failure = stall.of_entry(index).unwrap_or(Failure::of(last));
             inspection.fail(PropertyId::LogProgress, note, &[last], failure);
         }
     }
@@ -58,14 +60,13 @@ impl Progress {
             return;
         }
         let (timing, invoked_us) = (inspection.step.world.deployment().timing, write.invoked.0);
-        let Some((leader, term)) = self.leader(servers).filter(|(leader, _)| write.request.target == Some(*leader)) else {
+        let Some((leader, _)) = self.leader(servers).filter(|(leader, _)| write.request.target == Some(*leader)) else {
             return;
         };
         let Some(elected) = servers[leader.index()].elected else { return };
         if (quiet.since_us + timing.quiet_us).max(elected.at_us + timing.timeout_us).max(quiet.client_loss_us) < invoked_us {
             let note = Note::new(&notes::LOG_PROGRESS_REFUSED, [leader.0.into(), quiet.since_us]);
-            let failure = Failure::of(leader).step(Phrase::new("elected").n(term), elected);
-            inspection.fail(PropertyId::LogProgress, note, &[leader, write.op.client], failure);
+            inspection.step.fail(PropertyId::LogProgress, note, &[elected.event], &[leader, write.op.client]);
         }
     }
 

@@ -6,7 +6,7 @@
 
 use super::failure::{Failure, Moment, Phrase};
 use super::observed::{Change, Observed};
-use super::{Inspection, PropertyId, notes};
+use super::{Inspection, PropertyId, notes, rule};
 use crate::base::{Chunked, NodeId, Note, encode_fields};
 use crate::contract::violation::FirstViolation;
 use crate::sim::trace::{Event, EventKind};
@@ -36,9 +36,10 @@ pub(super) struct Vote {
     pub(super) hard: HardState,
     /// The step that sent it, or else the one that showed it.
     pub(super) moment: Moment,
+    pub(super) shown_us: u64,
 }
 
-encode_fields!(Vote { hard; skip moment });
+encode_fields!(Vote { hard, shown_us; skip moment });
 
 #[derive(Clone)]
 struct Unsent {
@@ -63,6 +64,15 @@ impl Votes {
     /// The step of the vote for a candidate in exactly this term.
     pub(super) fn cast_for(&self, candidate: NodeId, term: u64) -> Option<Moment> {
         self.latest_for(candidate, term).filter(|vote| vote.hard.term == term).map(|vote| vote.moment)
+    }
+
+    pub(super) fn has_voted_in(&self, term: u64) -> bool {
+        self.cast.iter().any(|vote| vote.hard.term == term)
+    }
+
+    /// The last vote that was sent, if it is of this term.
+    pub(super) fn promised(&self, term: u64) -> Option<Vote> {
+        self.promise.filter(|vote| vote.hard.term == term)
     }
 
     /// Makes the last vote a promise if a step sends it.
@@ -90,7 +100,7 @@ pub(super) fn check(inspection: &mut Inspection<'_, '_>, servers: &mut [Observed
     if change.before.map(hard) != Some(after) {
         votes.unsent = None;
         if after.voted_for.is_some() && (change.before.is_some() || votes.cast.last().is_none_or(|last| last.hard != after)) {
-            votes.cast.push(Vote { hard: after, moment });
+            votes.cast.push(Vote { hard: after, moment, shown_us: moment.at_us });
             let saves = server.last_step().is_some_and(|step| !step.answer.saves.is_empty());
             let write = inspection.step.world.hosts()[moment.node.index()].disk.next_write().saturating_sub(saves.into());
             let request = request_id(server).filter(|_| moment.sender() == after.voted_for);
@@ -98,7 +108,7 @@ pub(super) fn check(inspection: &mut Inspection<'_, '_>, servers: &mut [Observed
         }
     }
     if change.is_elected() {
-        votes.promise = Some(Vote { hard: after, moment });
+        votes.promise = Some(Vote { hard: after, moment, shown_us: moment.at_us });
         check_majority(inspection, servers, change);
     }
 }
@@ -145,7 +155,13 @@ fn check_monotonic(inspection: &mut Inspection<'_, '_>, votes: &Votes, change: &
         None if candidate == node => Note::new(&notes::OWN_VOTE_FORGOTTEN, [who, before.term]),
         None => Note::new(&notes::VOTE_FORGOTTEN, [who, before.term, first_choice]),
     };
-    inspection.fail(PropertyId::MonotonicTerm, note, &evidence.nodes, failure.step(then, change.moment));
+    let rule = match change.before {
+        None => rule::RESTORE.or(rule::SAVE_VOTE),
+        Some(_) if after.term < before.term || after.voted_for.is_none() => rule::TERMS,
+        Some(_) if after.voted_for == Some(node) => rule::CAMPAIGN,
+        Some(_) => rule::VOTE,
+    };
+    inspection.fail(PropertyId::MonotonicTerm, note, &evidence.nodes, failure.rule(rule).step(then, change.moment));
 }
 
 /// A leader has its own vote, unless it shows one for another server.
@@ -159,7 +175,10 @@ fn check_majority(inspection: &mut Inspection<'_, '_>, servers: &[Observed], cha
     if 2 * votes > all {
         return;
     }
-    let mut failure = Failure::of(leader).titled(Phrase::new("no-majority").n(term));
+    let has_kept_role = change.before.is_some_and(|before| before.leads);
+    let mut failure = Failure::of(leader)
+        .rule(if has_kept_role { rule::TERMS } else { rule::COUNT_VOTES })
+        .titled(Phrase::new("no-majority").n(term));
     let counted = change.moment.sender().and_then(|sender| servers.get(sender.index())?.votes.latest_for(leader, term));
     if let Some(vote) = counted.filter(|vote| vote.hard.term < term) {
         failure = failure.step(Phrase::new("voted.earlier").other(leader).n(vote.hard.term), vote.moment);

@@ -1,0 +1,164 @@
+//! Compares the replies to clients with the committed entries. That decides `refusals-hold`, and explains most histories that are
+//! not linearizable. An entry whose request cannot be recognized gives neither a verdict nor a story.
+
+use super::super::{Operation, calls};
+use super::commits::{Commit, Commits};
+use super::failure::{Failure, Moment, Phrase};
+use super::{notes, rule};
+use crate::base::{Chunked, EventId, NodeId, Note};
+use crate::node::Outcome;
+use crate::sim::World;
+use crate::systems::own::Own;
+use crate::systems::own::core::workload::{Op, Response};
+
+/// The arrival of a server's reply at a client.
+#[derive(Clone, Copy)]
+pub(super) struct Reply {
+    pub(super) moment: Moment,
+    pub(super) server: NodeId,
+    /// The server's commit index at that time.
+    pub(super) commit: u64,
+}
+
+pub(super) struct Store<'a> {
+    pub(super) world: &'a World<Own>,
+    pub(super) commits: &'a Commits,
+    pub(super) replies: &'a Chunked<Reply, 16>,
+}
+
+/// A value that the committed entries give a key.
+struct Version<'a> {
+    index: u64,
+    commit: &'a Commit,
+    value: i64,
+    update: &'a Operation,
+}
+
+impl Store<'_> {
+    /// The first write that was refused and is committed.
+    pub(super) fn false_refusal(&self) -> Option<Failure> {
+        self.operations().find_map(|operation| self.refused(operation))
+    }
+
+    /// The story of the reply that arrived in this event, if it contradicts the log.
+    pub(super) fn contradiction(&self, event: EventId) -> Option<Failure> {
+        let operation = self.operations().find(|it| it.returned.as_ref().is_some_and(|(_, end, _)| *end == event))?;
+        let (Op::Read { key } | Op::Cas { key, .. }) = operation.request.op else { return None };
+        let versions = self.versions(key)?;
+        let current = versions.iter().rposition(|version| version.commit.moment.at_us < operation.invoked.0)?;
+        // The values that the key had while the request was open.
+        let end_us = self.reply(operation)?.moment.at_us;
+        let possible = &versions[current..versions.partition_point(|version| version.commit.moment.at_us <= end_us)];
+        match operation.request.op {
+            Op::Cas { from, .. } => self.wrong_cas(operation, key, from, possible),
+            _ => self.wrong_read(operation, key, &versions[..current], possible),
+        }
+    }
+
+    fn refused(&self, write: &Operation) -> Option<Failure> {
+        let Op::Write { key, value } = write.request.op else { return None };
+        if !matches!(write.returned, Some((.., Outcome::Fail))) {
+            return None;
+        }
+        let index = self.indexes_of(write).next()?;
+        if !self.is_unique(write) {
+            return None;
+        }
+        let reply = self.reply(write)?;
+        let note = Note::new(&notes::REFUSALS_HOLD_VIOLATED, [reply.server.0.into(), key.into(), value as u64]);
+        Some(story(reply, "refused", index, self.commits.get(index)?).rule(rule::REFUSAL).because(note))
+    }
+
+    fn wrong_read(&self, read: &Operation, key: u32, earlier: &[Version<'_>], possible: &[Version<'_>]) -> Option<Failure> {
+        let reply = self.reply(read)?;
+        let current = possible.first()?;
+        let [server, key] = [u64::from(reply.server.0), u64::from(key)];
+        let rule = if reply.commit < current.index { rule::READ } else { rule::APPLY.or(rule::RESULT) };
+        let failure = story(reply, "answered", current.index, current.commit).rule(rule);
+        let &Response::Number(value) = calls::response(read)? else {
+            return Some(failure.because(Note::new(&notes::STORE_NO_VALUE, [server, key, current.value as u64])));
+        };
+        if possible.iter().any(|version| version.value == value) {
+            return None;
+        }
+        if let Some(first) = earlier.iter().find(|version| version.value == value)
+            && let Some(again) = self.indexes_of(first.update).find(|index| (current.index..=reply.commit).contains(index))
+        {
+            let note = Note::new(&notes::STORE_TWICE, [server, key, value as u64, first.index, again]);
+            return Some(story(reply, "answered", again, self.commits.get(again)?).rule(rule::APPLY_ONCE).because(note));
+        }
+        Some(failure.because(Note::new(&notes::STORE_OTHER_VALUE, [server, key, value as u64, current.value as u64])))
+    }
+
+    fn wrong_cas(&self, cas: &Operation, key: u32, from: i64, possible: &[Version<'_>]) -> Option<Failure> {
+        let reply = self.reply(cas)?;
+        let version = match self.indexes_of(cas).next() {
+            Some(index) => possible.iter().rfind(|version| version.index < index)?,
+            None => possible.first()?,
+        };
+        let kind = match calls::response(cas)? {
+            Response::NotSwapped if version.value == from => &notes::STORE_CAS_FAILED,
+            Response::Done if version.value != from => &notes::STORE_CAS_DONE,
+            _ => return None,
+        };
+        let note = Note::new(kind, [reply.server.0.into(), key.into(), from as u64, version.value as u64]);
+        Some(story(reply, "answered", version.index, version.commit).rule(rule::RESULT).because(note))
+    }
+
+    /// Applies the first entry of each update of a key. `None` if the order of the updates is not certain.
+    fn versions(&self, key: u32) -> Option<Vec<Version<'_>>> {
+        let mut by_index: Vec<Option<&Operation>> = vec![None; self.commits.last_index() as usize + 1];
+        for update in self.operations().filter(|it| written(it).is_some_and(|(other, _)| other == key)) {
+            match self.indexes_of(update).next() {
+                Some(index) if by_index[index as usize].is_none() => by_index[index as usize] = Some(update),
+                None if calls::response(update) != Some(&Response::Done) => {}
+                _ => return None,
+            }
+        }
+        let mut versions: Vec<Version<'_>> = Vec::new();
+        for (index, update) in (0..).zip(by_index) {
+            let Some(update) = update else { continue };
+            let last = versions.last().map(|version| version.value);
+            if !matches!(update.request.op, Op::Cas { from, .. } if last != Some(from)) {
+                versions.push(Version { index, commit: self.commits.get(index)?, value: written(update)?.1, update });
+            }
+        }
+        Some(versions)
+    }
+
+    /// The indexes of an update's committed entries.
+    fn indexes_of(&self, update: &Operation) -> impl Iterator<Item = u64> {
+        (1..=self.commits.last_index()).filter(move |index| self.commits.get(*index).is_some_and(|it| is_entry_of(it, update)))
+    }
+
+    fn is_unique(&self, update: &Operation) -> bool {
+        self.operations().filter(|other| written(other) == written(update)).count() == 1
+    }
+
+    fn reply(&self, operation: &Operation) -> Option<Reply> {
+        let (_, event, _) = operation.returned.as_ref()?;
+        self.replies.iter().find(|reply| reply.moment.event == *event).copied()
+    }
+
+    fn operations(&self) -> impl Iterator<Item = &Operation> {
+        self.world.history().operations().iter()
+    }
+}
+
+/// The key and the value that an update would store.
+fn written(operation: &Operation) -> Option<(u32, i64)> {
+    let (Op::Write { key, value } | Op::Cas { key, to: value, .. }) = operation.request.op else { return None };
+    Some((key, value))
+}
+
+fn is_entry_of(commit: &Commit, update: &Operation) -> bool {
+    commit.moment.at_us >= update.invoked.0 && written(update).is_some_and(|written| commit.updates.contains(&written))
+}
+
+/// The commit is right, so only the reply has a line.
+fn story(reply: Reply, verb: &'static str, index: u64, commit: &Commit) -> Failure {
+    Failure::of(reply.server)
+        .about(index, Some(&commit.entry))
+        .step(Phrase::new("committed").n(commit.term), commit.moment.time_only())
+        .step(Phrase::new(verb).other(reply.moment.node), reply.moment)
+}
