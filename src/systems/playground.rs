@@ -9,6 +9,8 @@ use crate::sim::resize::resized;
 #[derive(Debug)]
 pub(crate) struct Setup {
     pub(crate) system: &'static str,
+    /// The views that have a tab, in order. The others are under a menu. If it is empty, all have a tab.
+    pub(crate) tabs: &'static [&'static str],
     pub(crate) controls: &'static [Control],
     /// The names of the texts `SYSTEM.play.try.NAME`, each with the conditions under which it makes sense.
     pub(crate) suggestions: &'static [(&'static str, &'static [Condition])],

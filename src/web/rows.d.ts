@@ -1575,6 +1575,8 @@ export interface Playground {
   suggestions: Array<string>;
   /** Size, traffic and settings. */
   controls: Array<SetupControl>;
+  /** The views that have a tab, in order. The others are under a menu. If it is empty, all have a tab. */
+  tabs: ViewName[];
 }
 
 /** A playground in a list. */

@@ -94,7 +94,9 @@ class Actions extends Part {
     const quick = quickButtons(this.app);
     const focused = this.contains(document.activeElement);
     this.title = this.app.run.isPair ? t("Each action reaches both runs") : "";
-    const boards = boardsOf(this.app);
+    // Outside a playground, the cluster view has the same buttons in every system. Its nodes' menus have the switches.
+    const isCluster = this.app.look.view === "cluster";
+    const boards = isCluster && !isPlayground ? [] : boardsOf(this.app);
     this.classList.toggle("with-boards", boards.length > 0);
     const byHand = lab?.byHand() ?? null;
     const { challenge, left } = this.app.run.limits;
@@ -141,7 +143,7 @@ class Actions extends Part {
         byHand !== null && (isChallenge ? this.#waiting() : this.#offers(byHand ? "release" : "hold") && this.#byHand(byHand)),
         hurt && this.#offers("heal") && this.#button("heal", t("Heal the network"), () => heal(this.app)),
         down &&
-          boards.length === 0 &&
+          (isCluster || boards.length === 0) &&
           this.#offers("restart", "restart-empty") &&
           this.#button("restart", t("Restart…"), (at) => openRestart(this.app, at)),
         proof !== "" && this.#button("proof", proof, () => showProof(this.app)),
@@ -252,7 +254,8 @@ class Actions extends Part {
   #own(boards: Board[]) {
     const own = boards.map((board) => this.#button(board.id, `${board.title}…`, () => openBoard(this.app, board)));
     own[0]?.classList.add("first-board");
-    if (this.app.run.playground) return [this.#request(), ...own, this.#cut(), this.#moreFaults()];
+    const crash = this.app.look.view === "cluster" && this.#crash();
+    if (this.app.run.playground) return [this.#request(), ...own, crash, this.#cut(), this.#moreFaults()];
     return this.app.run.system?.views.includes("history") ? [this.#request(), ...own] : own;
   }
 

@@ -15,8 +15,7 @@ import { addStage } from "./split.ts";
 const WIDE = matchMedia("(width >= 1600px)");
 const NAME = "beside";
 
-/** The label of a view's tab. */
-const nameOf = (view: ViewName) => document.getElementById(`view-${view}`)?.textContent ?? view;
+const nameOf = ({ run }: App, view: string) => run.system?.view_texts.find(({ id }) => id === view)?.name ?? view;
 
 /** The second view requested in the URL. */
 const asked = () => new URLSearchParams(location.search).get(NAME);
@@ -51,7 +50,7 @@ class SecondView extends Part {
     const second = views.find((each) => each === asked() && each !== view) ?? "";
     redraw(this.#select, [views, view, second], () =>
       ["", ...views.filter((each) => each !== view)].map((id) =>
-        h("option", { value: id, selected: id === second }, id ? nameOf(id as ViewName) : t("none")),
+        h("option", { value: id, selected: id === second }, id ? nameOf(this.app, id) : t("none")),
       ),
     );
     this.#show(this.hidden ? "" : second);
@@ -71,7 +70,7 @@ class SecondView extends Part {
       stage.querySelector(":scope > [data-beside]")
     )
       return;
-    addStage(stage, "beside", t("Second view: {view}", { view: nameOf(view) }), view);
+    addStage(stage, "beside", t("Second view: {view}", { view: nameOf(this.app, view) }), view);
     this.app.changed("look");
   }
 
@@ -90,7 +89,7 @@ customElements.define("netsplit-second-view", SecondView);
 export function offerSecondView(app: App) {
   const offer = () => {
     if (!WIDE.matches) return;
-    const views = document.querySelector("netsplit-views [role=tablist]");
+    const views = document.querySelector("netsplit-views .more-views");
     if (!document.querySelector("netsplit-second-view")) views?.after(document.createElement("netsplit-second-view"));
   };
   app.on(["open"], offer);

@@ -6,8 +6,9 @@ import type { Lab, RunSummary, VerdictRow } from "../netsplit.js";
 import { isQuiet } from "../story/quiet.ts";
 import { h, redraw, setText } from "../ui/dom.ts";
 import { tighten } from "../ui/fit.ts";
-import { verdictIcon } from "../ui/icons.ts";
+import { icon, verdictIcon } from "../ui/icons.ts";
 import { t } from "../ui/language.ts";
+import { openMenu } from "../ui/menu.ts";
 import { Part } from "../ui/part.ts";
 
 /** The text of the properties chip. A dead cluster violates no check either, so the words do not say that all is well. */
@@ -44,6 +45,12 @@ function promise(runs: RunSummary[]) {
 
 class Views extends Part {
   #tabs = h("div", { role: "tablist", "aria-label": t("View"), onkeydown: (event: KeyboardEvent) => this.#key(event) });
+  #more = h(
+    "button",
+    { type: "button", class: "quiet more-views", hidden: true, "aria-haspopup": "menu", "aria-label": t("More views"), onclick: () => this.#openMore() },
+    h("span", null, t("More")),
+    icon("down"),
+  );
   #chip = h("button", { type: "button", class: "chip", onclick: () => this.#openChecks() });
   /** Announces the broken rules, which are otherwise only on the canvas. */
   #broken = h("p", { role: "status", class: "hidden" });
@@ -56,7 +63,7 @@ class Views extends Part {
   );
 
   setUp() {
-    this.append(this.#tabs, h("span", { class: "space" }), this.#broken, this.#convicted, this.#chip, this.#details);
+    this.append(this.#tabs, this.#more, h("span", { class: "space" }), this.#broken, this.#convicted, this.#chip, this.#details);
     this.on(["open", "look"], () => this.#drawTabs());
     this.on(["open", "moment", "search"], () => this.#drawChips(), { slow: true });
     this.on(["open", "moment"], () => setText(this.#convicted, proofLabel(this.app)), { slow: true });
@@ -80,13 +87,29 @@ class Views extends Part {
     this.app.look.openPanel("properties");
   }
 
+  /** The views with a tab. A playground may keep some under More, but the open one always has a tab. */
+  get #tabbed() {
+    const { run, look } = this.app;
+    const tabs = run.playground?.tabs ?? [];
+    if (tabs.length === 0 || this.closest("[data-embed]")) return run.views;
+    return tabs.includes(look.view) ? tabs : [...tabs, look.view];
+  }
+
+  #openMore() {
+    const { run, look } = this.app;
+    const others = run.system?.view_texts.filter(({ id }) => !run.playground?.tabs.includes(id)) ?? [];
+    const items = others.map(({ id, name }) => ({ label: name, run: () => look.setView(id) }));
+    openMenu(t("More views"), items, this.#more);
+  }
+
   #drawTabs() {
     const { system } = this.app.run;
     const { view } = this.app.look;
     if (!system) return;
-    const { view_texts } = system;
-    const isNew = redraw(this.#tabs, [view_texts, view], () =>
-      view_texts.map(({ id, name }) =>
+    const tabs = this.#tabbed.flatMap((tab) => system.view_texts.filter(({ id }) => id === tab));
+    this.#more.hidden = tabs.length === system.view_texts.length;
+    const isNew = redraw(this.#tabs, [tabs, view], () =>
+      tabs.map(({ id, name }) =>
         h(
           "button",
           {
@@ -107,7 +130,7 @@ class Views extends Part {
   }
 
   #key(event: KeyboardEvent) {
-    const { views } = this.app.run;
+    const views = this.#tabbed;
     const way = { ArrowRight: 1, ArrowLeft: -1 }[event.key];
     if (!way) return;
     const to = views.at((views.indexOf(this.app.look.view) + way) % views.length);

@@ -25,6 +25,9 @@ pub struct PlaygroundRow {
     pub suggestions: Vec<&'static str>,
     /// Size, traffic and settings.
     pub controls: Vec<SetupControlRow>,
+    /// The views that have a tab, in order. The others are under a menu. If it is empty, all have a tab.
+    #[cfg_attr(test, ts(type = "ViewName[]"))]
+    pub tabs: &'static [&'static str],
 }
 
 /// A control that starts a new run.
@@ -70,6 +73,7 @@ impl Playback {
             about: words::scenario_text(lang, &lesson.id, "about").unwrap_or(&lesson.about).to_owned(),
             suggestions: suggestions(lang, setup, &plan),
             controls: setup.controls.iter().map(|control| control_row(lang, control, &plan)).collect(),
+            tabs: setup.tabs,
             system: plan.system,
         })
     }

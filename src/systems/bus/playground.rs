@@ -4,6 +4,7 @@ use crate::systems::playground::{Control, Options, STEADY, Setup, TRAFFIC, Targe
 
 pub(super) static SETUP: Setup = Setup {
     system: "bus",
+    tabs: &[],
     controls: &[
         Control::size(&[1, 2, 3], Target::Clients),
         TRAFFIC,

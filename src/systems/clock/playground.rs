@@ -5,6 +5,7 @@ use crate::systems::playground::{Control, OTHER, Options, STEADY, Setup, TRAFFIC
 
 pub(super) static SETUP: Setup = Setup {
     system: "clock",
+    tabs: &[],
     controls: &[
         Control::size(&[2, 3, 4, 5, 6], Target::Servers { others: 0 }),
         Control { target: Target::Custom { read: traffic, write: set_traffic }, ..TRAFFIC },

@@ -4,6 +4,7 @@ use crate::systems::playground::{Control, Options, STEADY, Setup, TRAFFIC, Targe
 
 pub(super) static SETUP: Setup = Setup {
     system: "raft",
+    tabs: &[],
     controls: &[
         Control::size(&[3, 4, 5, 6, 7, 8, 9], Target::Servers { others: 0 }),
         TRAFFIC,

@@ -4,6 +4,7 @@ use crate::systems::playground::{Control, Options, STEADY, Setup, TRAFFIC, Targe
 
 pub(super) static SETUP: Setup = Setup {
     system: "region",
+    tabs: &[],
     controls: &[
         Control::size(&[2, 3, 4], Target::Clients),
         TRAFFIC,

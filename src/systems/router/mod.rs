@@ -13,6 +13,7 @@ pub(crate) mod setup;
 pub(crate) mod show;
 mod summary;
 mod tolerance;
+mod topology;
 pub mod traffic;
 pub mod views;
 
@@ -47,6 +48,8 @@ use std::sync::{Arc, OnceLock};
 pub(super) const HOOKS: Hooks = Hooks {
     listed_choice: |word| Some(self::core::places::PLACES[usize::from(self::core::places::named(word)?)].name),
     playground: Some(&playground::SETUP),
+    topology: topology::of,
+    cluster: views::cluster::of,
     board: controls::board::spec,
     service: |run, at_us| Probe::judge(run, at_us, service::judge),
     failures: &["router.payment-fails", "router.payment-unknown", "router.change-unknown"],

@@ -6,6 +6,7 @@ use crate::systems::playground::{Control, Options, Setup, Target, set, setting_v
 
 pub(super) static SETUP: Setup = Setup {
     system: "router",
+    tabs: &["cluster", "map", "load", "space-time"],
     controls: &[
         Control::size(&[2, 3, 4, 5, 6], Target::Custom { read: regions, write: set_regions }),
         Control::setting(
@@ -15,7 +16,7 @@ pub(super) static SETUP: Setup = Setup {
         Control::setting("check_interval_us", Options::Named(&[10_000_000, 30_000_000])),
         Control::setting("policy", Options::Named(&[0, 2, 3])),
     ],
-    suggestions: &[("down", &[]), ("ttl", &[]), ("overload", &[]), ("back", &[])],
+    suggestions: &[("down", &[]), ("ttl", &[]), ("overload", &[]), ("back", &[]), ("checkers", &[])],
     adjust: |_| {},
 };
 

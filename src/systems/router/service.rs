@@ -10,34 +10,44 @@ use crate::systems::service::{Phrase, Probe, Service, ServiceState};
 pub(super) fn judge(probe: &Probe<'_>, _: &CheckedWorld<Router>) -> Service {
     // The figures change with the first event of each second.
     probe.judge_again_at((probe.run.now_us() / SECOND + 1) * SECOND);
-    let service = match traffic_of(probe.run) {
+    let service = match traffic(probe) {
         Some(traffic) => of_traffic(probe, &traffic),
         None => idle(Phrase::new("service.all-running")),
     };
     Service { watched: 0..0, ..service }
 }
 
+/// The traffic of the last full second. Requests to a region that cannot answer count as failed at once, before they time out.
+pub(super) fn traffic(probe: &Probe<'_>) -> Option<Traffic> {
+    let mut traffic = traffic_of(probe.run)?;
+    for users in &mut traffic.users {
+        for (region, rate) in &mut users.flows {
+            let region = &mut traffic.regions[usize::from(*region)];
+            if !probe.reaches(users.node, region.node) {
+                region.rate.errors = region.rate.errors.saturating_add(rate.requests.saturating_sub(rate.errors));
+                rate.errors = rate.requests;
+            }
+        }
+    }
+    Some(traffic)
+}
+
 /// The requests of the last full second.
 #[derive(Default)]
 struct Requests {
     all: u64,
+    failed: u64,
     /// Those that got no address.
     unresolved: u64,
-    /// By region, those that fail. Requests to a region that cannot answer count at once, before they time out.
-    failing: Vec<u64>,
 }
 
 impl Requests {
-    fn of(probe: &Probe<'_>, traffic: &Traffic) -> Requests {
-        let mut requests = Requests { failing: vec![0; traffic.regions.len()], ..Requests::default() };
+    fn of(traffic: &Traffic) -> Requests {
+        let mut requests = Requests::default();
         for users in &traffic.users {
             requests.all += u64::from(users.rate().requests);
+            requests.failed += u64::from(users.rate().errors);
             requests.unresolved += u64::from(users.unresolved);
-            for (region, rate) in &users.flows {
-                let region = usize::from(*region);
-                let is_reached = probe.reaches(users.node, traffic.regions[region].node);
-                requests.failing[region] += u64::from(if is_reached { rate.errors } else { rate.requests });
-            }
         }
         requests
     }
@@ -47,17 +57,16 @@ fn of_traffic(probe: &Probe<'_>, traffic: &Traffic) -> Service {
     if traffic.regions.iter().all(|region| !probe.runs(region.node)) {
         return Service::new(ServiceState::Down, Phrase::new("service.rate.down"), Phrase::new("router.service.no-region"));
     }
-    let requests = Requests::of(probe, traffic);
+    let requests = Requests::of(traffic);
     if requests.all == 0 {
         return idle(answers(probe, traffic));
     }
-    let failed = requests.unresolved + requests.failing.iter().sum::<u64>();
-    let reason = match traffic.regions.iter().zip(&requests.failing).max_by_key(|(_, failing)| **failing) {
-        Some((region, failing)) if *failing > requests.unresolved => cause(probe, traffic, region),
-        _ if failed > 0 => Phrase::new("router.service.unresolved"),
+    let reason = match traffic.regions.iter().max_by_key(|region| region.rate.errors) {
+        Some(region) if u64::from(region.rate.errors) > requests.unresolved => cause(probe, traffic, region),
+        _ if requests.failed > 0 => Phrase::new("router.service.unresolved"),
         _ => answers(probe, traffic),
     };
-    Service::of_rate(failed, requests.all, reason)
+    Service::of_rate(requests.failed, requests.all, reason)
 }
 
 fn idle(reason: Phrase) -> Service {

@@ -25,6 +25,11 @@ pub(crate) struct Probe<'a> {
 }
 
 impl Probe<'_> {
+    pub(crate) fn new<'a, S: System>(run: &'a dyn Run, live: &'a CheckedWorld<S>, now_us: u64) -> Probe<'a> {
+        let world = live.world();
+        Probe { run, plan: world.plan(), now_us, kernel: world.kernel(), alarm_us: Cell::new(u64::MAX) }
+    }
+
     /// Lets a system judge a run; `None` if the run is of another system.
     pub(crate) fn judge<S: System>(
         run: &dyn Run,
@@ -32,8 +37,7 @@ impl Probe<'_> {
         judge: fn(&Probe<'_>, &CheckedWorld<S>) -> Service,
     ) -> Option<Service> {
         let live = CheckedWorld::<S>::of(run)?;
-        let world = live.world();
-        let probe = Probe { run, plan: world.plan(), now_us, kernel: world.kernel(), alarm_us: Cell::new(u64::MAX) };
+        let probe = Probe::new(run, live, now_us);
         let service = judge(&probe, live);
         Some(Service { alarm_us: probe.alarm_us.get(), ..service })
     }

@@ -6,6 +6,7 @@ use crate::systems::playground::{Control, Options, STEADY, Setup, TRAFFIC, Targe
 
 pub(super) static SETUP: Setup = Setup {
     system: "store",
+    tabs: &[],
     controls: &[
         Control::size(&[3, 4, 5], Target::Servers { others: 0 }),
         TRAFFIC,

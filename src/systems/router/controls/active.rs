@@ -1,6 +1,6 @@
 //! The faults that are on, by the names that the map's switches give them.
 
-use super::faults::{between, is_cut, linked_places, probes};
+use super::faults::{between, is_cut, linked_places, probes, probes_of};
 use super::{config_of, place_name};
 use crate::contract::run::Run;
 use crate::systems::controls::Fault;
@@ -8,7 +8,7 @@ use crate::systems::router::conditions;
 use crate::systems::router::traffic::traffic_of;
 use crate::words::{self, Lang};
 
-/// The conditions of regions, then broken links, then blind checkers.
+/// The conditions of regions, then broken links, then blind checkers, then regions that no checker reaches.
 pub(super) fn faults(run: &dyn Run, lang: Lang) -> Vec<Fault> {
     let (Some(config), Some(traffic)) = (config_of(run), traffic_of(run)) else { return Vec::new() };
     let name = |node| words::node_name(lang, node, run.naming());
@@ -33,6 +33,13 @@ pub(super) fn faults(run: &dyn Run, lang: Lang) -> Vec<Fault> {
     }
     for checker in &traffic.checkers {
         add(probes(&traffic.regions, checker.node), "router.fault.blind", &[("checker", &name(checker.node))]);
+    }
+    let unchecked = traffic.regions.iter().filter(|region| is_cut(&cut, &probes_of(&traffic.checkers, region.node)));
+    // If they reach no region, all checkers have been listed as blind.
+    if unchecked.clone().count() < traffic.regions.len() {
+        for region in unchecked {
+            add(probes_of(&traffic.checkers, region.node), "router.fault.unchecked", &[("region", &name(region.node))]);
+        }
     }
     faults
 }

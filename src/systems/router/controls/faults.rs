@@ -137,6 +137,25 @@ pub(super) fn checkers(run: &dyn Run, _: &Plan, lang: Lang) -> Vec<SwitchGroup> 
     traffic.checkers.iter().enumerate().map(group).collect()
 }
 
+/// For each region: cut off from all checkers, while its users still reach it.
+pub(super) fn checked_regions(run: &dyn Run, _: &Plan, lang: Lang) -> Vec<SwitchGroup> {
+    let Some(traffic) = traffic_of(run) else { return Vec::new() };
+    let cut = run.cut_links();
+    let mut groups = Vec::new();
+    for region in &traffic.regions {
+        let name = place_name(lang, region.place);
+        let (is_cut_off, action) = cut_or_heal(&cut, probes_of(&traffic.checkers, region.node));
+        let switches = vec![switch(lang, "unchecked", (region.node, name), is_cut_off, Some(action))];
+        groups.push(SwitchGroup { name: name.to_owned(), status: status(region, lang), switches });
+    }
+    groups
+}
+
+/// The links from all checkers to a region.
+pub(super) fn probes_of(checkers: &[CheckerTraffic], region: NodeId) -> Vec<Link> {
+    checkers.iter().map(|checker| (checker.node, region)).collect()
+}
+
 /// The links from a checker to all regions.
 pub(super) fn probes(regions: &[RegionTraffic], checker: NodeId) -> Vec<Link> {
     regions.iter().map(|region| (checker, region.node)).collect()

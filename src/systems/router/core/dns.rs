@@ -158,7 +158,7 @@ impl Dns {
         }
     }
 
-    fn records(&self) -> Records<'_> {
+    pub(crate) fn records(&self) -> Records<'_> {
         Records { listed: self.listed(), healthy: self.healthy, weights: &self.weights }
     }
 

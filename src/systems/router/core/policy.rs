@@ -63,6 +63,20 @@ pub fn answer(config: &Config, records: &Records<'_>, place: u8, draw: u64) -> R
     }
 }
 
+/// The regions that an answer to a resolver at `place` can name, whatever the draw.
+pub(crate) fn candidates(config: &Config, records: &Records<'_>, place: u8) -> Regions {
+    let eligible = config.rules.eligible(records.listed.and(records.healthy), records.listed);
+    match config.policy {
+        Policy::Multivalue => eligible,
+        Policy::Weighted => {
+            let weight = |region: u8| records.weights[usize::from(region)];
+            let sum = eligible.iter().map(weight).sum();
+            eligible.filter(|region| config.rules.share(weight(region), sum) > 0)
+        }
+        _ => answer(config, records, place, 0),
+    }
+}
+
 /// Where a payment may be retried: the answer that the policy gives if the regions that were tried count as unhealthy, without
 /// those. Real DNS has no such query. It stands for a client that knows which regions may serve it.
 pub(super) fn other(config: &Config, records: &Records<'_>, place: u8, tried: Regions, draw: u64) -> Regions {

@@ -1,0 +1,125 @@
+//! The cards of users, regions and services.
+
+use super::Picture;
+use super::texts::Line;
+use crate::drawing::frame::ViewFrame;
+use crate::drawing::geometry::{Area, Point};
+use crate::drawing::label::Label;
+use crate::drawing::scene::{Anchor, Dash, Role};
+use crate::drawing::sheet::{Sheet, rounded};
+use crate::systems::diagram::{Body, Diagram};
+use crate::systems::router::conditions;
+use crate::systems::router::traffic::RegionTraffic;
+use crate::systems::router::views::map::TRAFFIC;
+
+/// The least height of two lines of text.
+const TWO_LINES: f64 = 30.0;
+
+/// Outlines the regions as a group, and joins those that share a row.
+pub(super) fn draw_trays(sheet: &mut Sheet, picture: &Picture<'_>, diagram: &Diagram<'_>) {
+    let grid = &picture.grid;
+    sheet.push(rounded(grid.regions_frame(diagram), grid.gutter * 0.7).outlined(Role::Line, 1.0).faded(0.4));
+    if grid.has_shared_rows() {
+        for row in &grid.rows {
+            let area = grid.row_of(diagram, row[0]);
+            sheet.push(rounded(area, 3.0).filled(Role::Raised));
+            sheet.push(rounded(Area { width: 3.0, ..area }, 0.0).filled(Role::Muted));
+        }
+    }
+}
+
+pub(super) fn draw_users(sheet: &mut Sheet, picture: &Picture<'_>, body: &Body) {
+    sheet.push(body.shape(0.0).outlined(Role::Ink, 1.5));
+    let area = padded(body.area);
+    let font = font_in(picture, area);
+    let name = picture.users_name(&body.nodes).bold(font, area.width);
+    write_lines(sheet, area, &[name, picture.users_state(&body.nodes).plain(font - 2.0, area.width)]);
+}
+
+pub(super) fn draw_dns(sheet: &mut Sheet, picture: &Picture<'_>, body: &Body) {
+    sheet.push(body.shape(0.0).outlined(Role::Ink, 1.5));
+    let area = padded(body.area);
+    let font = picture.grid.font;
+    let [title, answer, remark] = picture.dns_lines();
+    write_lines(sheet, area, &[title.bold(font, area.width), answer.bold(font, area.width), remark.plain(font - 2.0, area.width)]);
+}
+
+pub(super) fn draw_payments(sheet: &mut Sheet, picture: &Picture<'_>, body: &Body) {
+    sheet.push(body.shape(0.0).outlined(Role::Line, 1.0));
+    let name = Line::new(Role::Muted, vec![picture.map.word("payments")]);
+    sheet.write(&name.plain(picture.grid.font - 3.0, body.area.width - 4.0), body.area.middle(), Anchor::Middle);
+}
+
+pub(super) fn draw_checkers(sheet: &mut Sheet, picture: &Picture<'_>, body: &Body) {
+    let card = body.shape(0.0).filled(Role::Paper);
+    for behind in (1..body.nodes.len().min(3)).rev() {
+        let by = 3.0 * behind as f64;
+        sheet.push(card.clone().outlined(Role::Line, 1.0).moved(by, -by));
+    }
+    sheet.push(card.outlined(Role::Ink, 1.5));
+    sheet.write(&picture.checkers_name().bold(picture.grid.font, padded(body.area).width), body.area.middle(), Anchor::Middle);
+}
+
+/// The outline is dashed if DNS does not answer with the region.
+pub(super) fn draw_region(sheet: &mut Sheet, picture: &Picture<'_>, body: &Body, at: usize) {
+    let region = &picture.facts.traffic.regions[at];
+    let is_offered = picture.facts.offered.has(at as u8);
+    let hue = if is_offered && picture.facts.probe.runs(region.node) { TRAFFIC } else { Role::Muted };
+    sheet.push(if is_offered { body.shape(0.0).outlined(hue, 2.0) } else { body.shape(0.0).stroked(hue, 1.5, Dash::Dashed) });
+    let inner = padded(body.area);
+    let gauge_width = if inner.width < 140.0 { 6.0 } else { inner.height * 0.36 };
+    draw_gauge(sheet, Anchor::Start.area(Point::new(inner.left, inner.middle().y), gauge_width, inner.height * 0.68), region);
+    write_region(sheet, picture, inner.split_left(gauge_width * 1.6).1, region, hue);
+}
+
+/// A vessel that is as full as the region's load is of its capacity.
+fn draw_gauge(sheet: &mut Sheet, area: Area, region: &RegionTraffic) {
+    sheet.push(rounded(area, 2.0).outlined(Role::Line, 1.0));
+    if region.runs && region.rate.requests > 0 {
+        let load = (region.load_percent() as f64 / 100.0).clamp(0.03, 1.0);
+        let hue = if region.rate.errors > 0 { Role::Violated } else { TRAFFIC };
+        sheet.push(rounded(area.split_top(area.height * (1.0 - load)).1, 2.0).filled(hue));
+    }
+}
+
+/// Where the rate and the tag do not both fit, failures come first, and then faults.
+fn write_region(sheet: &mut Sheet, picture: &Picture<'_>, area: Area, region: &RegionTraffic, hue: Role) {
+    let font = font_in(picture, area);
+    let name = picture.place(region.place).bold(font - 1.0, area.width);
+    let beside_name = area.width - name.width() - 6.0;
+    let rate = picture.rate(region.rate, hue);
+    let tag = picture.region_tag(region);
+    let most_urgent = if region.rate.errors == 0 && conditions::faults(region) > 0 { &tag } else { &rate };
+    let right = Point::new(area.right(), area.middle().y);
+    if area.height < TWO_LINES {
+        sheet.write(&most_urgent.bold(font, beside_name), right, Anchor::End);
+        return write_lines(sheet, area, &[name]);
+    }
+    let small_tag = tag.plain(font - 3.0, beside_name);
+    let value = if small_tag.width() > 0.0 { &rate } else { most_urgent };
+    let value = value.bold((font * 1.2).min(area.height * 0.38).floor(), area.width);
+    sheet.write(&small_tag, right.by(0.0, -value.height() / 2.0), Anchor::End);
+    write_lines(sheet, area, &[name, value]);
+}
+
+/// Writes as many of the lines as fit, vertically centered.
+pub(super) fn write_lines(sheet: &mut Sheet, area: Area, mut lines: &[Label]) {
+    let height = |lines: &[Label]| lines.iter().map(Label::height).sum::<f64>();
+    while !lines.is_empty() && height(lines) > area.height {
+        lines = &lines[..lines.len() - 1];
+    }
+    let mut top = area.middle().y - height(lines) / 2.0;
+    for line in lines {
+        sheet.write(line, Point::new(area.left, top + line.height() / 2.0), Anchor::Start);
+        top += line.height();
+    }
+}
+
+fn padded(card: Area) -> Area {
+    let padding = if card.width < 150.0 { 5.0 } else { (card.height * 0.22).min(16.0) };
+    Area { left: card.left + padding, width: card.width - 2.0 * padding, ..card }
+}
+
+fn font_in(picture: &Picture<'_>, card: Area) -> f64 {
+    picture.grid.font.min(card.height * 0.34).floor()
+}

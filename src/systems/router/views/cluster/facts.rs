@@ -1,0 +1,200 @@
+//! The state of checks, DNS and caches at the cursor. Nothing here reads the run's history.
+
+use crate::base::NodeId;
+use crate::base::time::SECOND;
+use crate::contract::run::Run;
+use crate::contract::system::CheckedWorld;
+use crate::sim::World;
+use crate::systems::router::core::config::{Config, REGIONS_MAX, Regions};
+use crate::systems::router::core::policy;
+use crate::systems::router::core::role::Role;
+use crate::systems::router::traffic::{Rate, Traffic, UsersTraffic};
+use crate::systems::router::{Router, service};
+use crate::systems::service::Probe;
+
+pub(super) struct Facts<'a> {
+    pub(super) config: &'a Config,
+    pub(super) probe: Probe<'a>,
+    /// Its failures are those that the playground's card counts.
+    pub(super) traffic: Traffic,
+    /// The regions that DNS would name to a resolver somewhere.
+    pub(super) offered: Regions,
+    /// By region and checker.
+    pub(super) votes: Vec<Vec<Vote>>,
+    hears_checkers: bool,
+    /// See [`Demand::old_answer_s`], for each node of users.
+    old_answers_s: Vec<Option<u64>>,
+    /// Sorted.
+    cut_links: Vec<(NodeId, NodeId)>,
+}
+
+/// A checker's opinion of a region. A change has the part of the threshold that its results have reached.
+#[derive(Clone, Copy, PartialEq)]
+pub(super) enum Vote {
+    Healthy,
+    Failing(f64),
+    Recovering(f64),
+    Unhealthy,
+    Absent,
+}
+
+/// The most important thing to know about the answers of DNS.
+#[derive(Clone, Copy)]
+pub(super) enum DnsNews {
+    HearsNoChecker,
+    NoneHealthy,
+    /// The region is down or its checks fail, but it still counts as healthy.
+    Unnoticed(NodeId),
+    /// The region is unhealthy, but the policy has no other for some users.
+    FailsOpen(NodeId),
+    Removed { region: NodeId, ago_s: u64 },
+    Drained(NodeId),
+}
+
+/// The requests of some users in the last full second.
+#[derive(Default)]
+pub(super) struct Demand {
+    pub(super) rate: Rate,
+    pub(super) unresolved: u32,
+    /// The seconds until the last cached answer expires that DNS would no longer give.
+    pub(super) old_answer_s: Option<u64>,
+}
+
+/// The links between two groups.
+#[derive(Clone, Copy)]
+pub(super) struct Links {
+    pub(super) all: usize,
+    /// Those that are cut in at least one direction.
+    pub(super) cut: usize,
+    /// The link that stands for all: a cut one, if there is one.
+    pub(super) example: (NodeId, NodeId),
+}
+
+impl<'a> Facts<'a> {
+    pub(super) fn of(run: &'a dyn Run, now_us: u64) -> Option<Facts<'a>> {
+        let live = CheckedWorld::<Router>::of(run)?;
+        let world = live.world();
+        let config = world.deployment().config();
+        let Role::Dns(dns) = world.core(Config::DNS) else { return None };
+        let probe = Probe::new(run, live, now_us);
+        let traffic = service::traffic(&probe)?;
+        let answers: Vec<Regions> = (0..REGIONS_MAX).map(|place| policy::candidates(config, &dns.records(), place)).collect();
+        let mut old_answers_s = Vec::new();
+        for users in &traffic.users {
+            let current = answers[usize::from(users.place)];
+            old_answers_s.push(if probe.runs(users.node) { old_answer_s(world, users.node, current) } else { None });
+        }
+        Some(Facts {
+            config,
+            offered: Regions(answers.iter().fold(0, |all, answer| all | answer.0)),
+            votes: (0..traffic.regions.len()).map(|region| votes_on(world, &traffic, region)).collect(),
+            hears_checkers: (0..traffic.checkers.len()).any(|checker| dns.counted_report(checker).is_some()),
+            old_answers_s,
+            cut_links: run.cut_links(),
+            probe,
+            traffic,
+        })
+    }
+
+    pub(super) fn users(&self, node: NodeId) -> &UsersTraffic {
+        &self.traffic.users[self.config.users_at(node).unwrap_or(0)]
+    }
+
+    pub(super) fn demand(&self, nodes: &[NodeId]) -> Demand {
+        let mut demand = Demand::default();
+        for at in nodes.iter().filter_map(|node| self.config.users_at(*node)) {
+            let users = &self.traffic.users[at];
+            demand.rate = demand.rate.and(users.rate());
+            demand.unresolved = demand.unresolved.saturating_add(users.unresolved);
+            demand.old_answer_s = demand.old_answer_s.max(self.old_answers_s[at]);
+        }
+        demand
+    }
+
+    /// The number of checkers that still vote for a region although its last check failed.
+    pub(super) fn failing(&self, region: usize) -> usize {
+        self.votes[region].iter().filter(|vote| matches!(vote, Vote::Failing(_))).count()
+    }
+
+    /// The number of checkers that still vote against a region although its last check passed.
+    pub(super) fn recovering(&self, region: usize) -> usize {
+        self.votes[region].iter().filter(|vote| matches!(vote, Vote::Recovering(_))).count()
+    }
+
+    /// Whether some checkers are about to change their votes on a region.
+    pub(super) fn is_changing(&self, region: usize) -> bool {
+        self.failing(region) + self.recovering(region) > 0
+    }
+
+    pub(super) fn dns_news(&self) -> Option<DnsNews> {
+        let regions = &self.traffic.regions;
+        if !self.hears_checkers {
+            return Some(DnsNews::HearsNoChecker);
+        }
+        if regions.iter().all(|region| !region.is_healthy) {
+            return Some(DnsNews::NoneHealthy);
+        }
+        for at in self.offered.iter().map(usize::from) {
+            let region = &regions[at];
+            if !region.is_healthy {
+                return Some(DnsNews::FailsOpen(region.node));
+            }
+            let passing = region.votes() - self.failing(at) + self.recovering(at);
+            if !self.probe.runs(region.node) || 2 * passing < region.voters {
+                return Some(DnsNews::Unnoticed(region.node));
+            }
+        }
+        let latest = regions.iter().max_by_key(|region| region.trouble.out_since_us)?;
+        if let Some(since_us) = latest.trouble.out_since_us {
+            return Some(DnsNews::Removed { region: latest.node, ago_s: self.probe.now_us.saturating_sub(since_us) / SECOND });
+        }
+        regions.iter().find(|region| region.is_drained).map(|region| DnsNews::Drained(region.node))
+    }
+
+    /// Neither group may be empty.
+    pub(super) fn links(&self, nodes: &[NodeId], others: &[NodeId]) -> Links {
+        let mut links = Links { all: nodes.len() * others.len(), cut: 0, example: (nodes[0], others[0]) };
+        for &a in nodes {
+            for &b in others {
+                if let Some(link) = [(a, b), (b, a)].into_iter().find(|link| self.cut_links.binary_search(link).is_ok()) {
+                    links.cut += 1;
+                    links.example = link;
+                }
+            }
+        }
+        links
+    }
+}
+
+fn votes_on(world: &World<Router>, traffic: &Traffic, region: usize) -> Vec<Vote> {
+    let mut votes = Vec::new();
+    for (checker, &is_healthy) in traffic.checkers.iter().zip(&traffic.regions[region].health) {
+        let Role::Checker(core) = world.core(checker.node) else { continue };
+        let view = core.views()[region];
+        // After a restart, DNS still counts an earlier report, which may differ from the checker's view.
+        let is_changing = view.against > 0 && view.is_healthy == is_healthy;
+        let part = (f64::from(view.against) / f64::from(core.config().threshold)).min(1.0);
+        votes.push(match (is_healthy, is_changing) {
+            _ if !checker.has_vote => Vote::Absent,
+            (true, false) => Vote::Healthy,
+            (true, true) => Vote::Failing(part),
+            (false, true) => Vote::Recovering(part),
+            (false, false) => Vote::Unhealthy,
+        });
+    }
+    votes
+}
+
+/// `current` has the regions that DNS may name to these users now.
+fn old_answer_s(world: &World<Router>, node: NodeId, current: Regions) -> Option<u64> {
+    let Role::Users(users) = world.core(node) else { return None };
+    let now_us = world.local_time(node).monotonic_us;
+    let mut left_us = 0;
+    for resolver in users.resolvers() {
+        let cached = resolver.cached();
+        if !cached.without(current).is_empty() || cached.is_empty() != current.is_empty() {
+            left_us = left_us.max(resolver.known_until_us().unwrap_or(0).saturating_sub(now_us));
+        }
+    }
+    (left_us > 0).then(|| left_us.div_ceil(SECOND))
+}

@@ -1,0 +1,189 @@
+//! The places of the cards. They depend on the plan and the stage, so no fault moves them.
+//!
+//! Users and regions are ordered from west to east, so that few bands cross. Many users share a card for each part of the world.
+//! Regions that have no room in one column share rows, and the bands end at those.
+
+use crate::base::{NodeId, sorted};
+use crate::drawing::geometry::{Area, Point};
+use crate::drawing::layout::ViewOptions;
+use crate::drawing::scene::Anchor;
+use crate::systems::diagram::{Body, Diagram, Layout};
+use crate::systems::router::traffic::{Continent, PLACES, Traffic};
+
+/// The least height of a row with one line of text, and with two.
+const ONE_LINE: f64 = 21.0;
+const TWO_LINES: f64 = 36.0;
+/// Up to this many nodes of users have a card each.
+const SINGLE_USERS_MAX: usize = 6;
+/// A narrower stage has no room for a dot per checker.
+const WIDE: f64 = 560.0;
+/// A lower stage has no room for captions on the lines.
+const HIGH: f64 = 340.0;
+
+pub(super) struct Grid {
+    /// The size of a card's name.
+    pub(super) font: f64,
+    /// The distance between a column and the line that runs along it.
+    pub(super) gutter: f64,
+    /// The nodes of each card of users, and of each row of regions, from the top.
+    pub(super) users: Vec<Vec<NodeId>>,
+    pub(super) rows: Vec<Vec<NodeId>>,
+    pub(super) checkers: Vec<NodeId>,
+    /// The strip of DNS, the checkers and the payment service.
+    head: Area,
+    users_column: Area,
+    regions_column: Area,
+    votes_width: f64,
+}
+
+impl Grid {
+    pub(super) fn new(traffic: &Traffic, options: &ViewOptions) -> Grid {
+        let &ViewOptions { width, height, .. } = options;
+        let font = (width / 56.0).min(height / 26.0).floor().clamp(12.0, 22.0);
+        let gutter = if width < WIDE { 12.0 } else { font * 1.4 };
+        let margin = if width < WIDE { 4.0 } else { font * 0.8 };
+        let stage = Area { left: margin + gutter, top: 9.0, width: width - 2.0 * margin - gutter, height: height - 15.0 };
+        let (head, rest) = stage.split_top(if height < HIGH { 50.0 } else { font * 5.0 });
+        let rest = rest.split_top(if height < HIGH { 8.0 } else { font * 1.2 }).1;
+
+        let rows = region_rows(traffic, rest.height, width);
+        let per_row = rows[0].len() as f64;
+        let (votes_width, regions_width, beyond) = if per_row > 1.0 {
+            let regions_width = (stage.width * 0.6).min(per_row * font * 14.0);
+            (if regions_width / per_row < 150.0 { 10.0 } else { 42.0 }, regions_width, gutter + 12.0)
+        } else {
+            let votes_width = if width < WIDE { 42.0 } else { (stage.width * 0.22).min(font * 13.0) };
+            (votes_width, (stage.width * 0.33).min(font * 12.5), votes_width + gutter * 1.5)
+        };
+        let users_width = (stage.width * if per_row > 1.0 { 0.24 } else { 0.31 }).min(font * 11.5);
+        Grid {
+            font,
+            gutter,
+            users: user_groups(traffic, rest.height),
+            rows,
+            checkers: traffic.checkers.iter().map(|checker| checker.node).collect(),
+            head,
+            users_column: Area { width: users_width, ..rest },
+            regions_column: Area { left: stage.right() - beyond - regions_width, width: regions_width, ..rest },
+            votes_width,
+        }
+    }
+
+    pub(super) fn has_shared_rows(&self) -> bool {
+        self.rows[0].len() > 1
+    }
+
+    pub(super) fn layout(&self, traffic: &Traffic) -> Layout {
+        let mut bodies = self.head_cards(traffic);
+        for (n, nodes) in self.users.iter().enumerate() {
+            bodies.push(Body::card(nodes, self.slot(self.users_column, n, self.users.len())));
+        }
+        for (n, nodes) in self.rows.iter().enumerate() {
+            let row = self.slot(self.regions_column, n, self.rows.len());
+            let pitch = row.width / self.rows[0].len() as f64;
+            let width = if self.has_shared_rows() { (pitch - self.votes_width - 10.0).max(1.0) } else { pitch };
+            for (column, node) in nodes.iter().enumerate() {
+                bodies.push(Body::card(&[*node], Area { left: row.left + pitch * column as f64, width, ..row }));
+            }
+        }
+        Layout { bodies, ..Layout::default() }
+    }
+
+    /// The payment service stands below the line from the checkers to DNS.
+    fn head_cards(&self, traffic: &Traffic) -> Vec<Body> {
+        let Grid { head, font, .. } = *self;
+        let width = (head.width * 0.29).min(font * 13.0 + self.gutter * 1.5 - 6.0);
+        let checkers = Area { left: head.right() - width - 5.0, top: head.top + 2.0, width, height: head.height * 0.46 };
+        let height = (head.height * 0.3).max(18.0);
+        let corner = Point::new(self.regions_column.right(), head.bottom() - height / 2.0);
+        let payments = Anchor::End.area(corner, font * 6.3, height);
+        let right = payments.left.min(checkers.left - 20.0) - 8.0;
+        let width = (right - head.left).clamp(1.0, font * 21.0);
+        let centered = self.users_column.right().midpoint(self.regions_column.left) - width / 2.0;
+        let dns = Area { left: centered.min(right - width).max(head.left), width, ..head };
+        vec![Body::card(&[traffic.dns], dns), Body::card(&self.checkers, checkers), Body::card(&[traffic.payments], payments)]
+    }
+
+    /// The area of the `n`th of `count` cards in a column.
+    fn slot(&self, column: Area, n: usize, count: usize) -> Area {
+        let pitch = column.height / count as f64;
+        let gap = if pitch < TWO_LINES + 4.0 { 4.0 } else { pitch * 0.18 };
+        let height = (pitch - gap).clamp(1.0, self.font * 3.7);
+        Area { top: column.top + pitch * (n as f64 + 0.5) - height / 2.0, height, ..column }
+    }
+
+    pub(super) fn votes_beside(&self, card: Area) -> Area {
+        let gap = if self.has_shared_rows() { 5.0 } else { self.gutter * 1.5 };
+        Area { left: card.right() + gap, width: self.votes_width, ..card }
+    }
+
+    /// The row that a region is in. A shared row includes its votes.
+    pub(super) fn row_of(&self, diagram: &Diagram<'_>, region: NodeId) -> Area {
+        let mut area = area_of(diagram, region);
+        if self.has_shared_rows() {
+            for node in self.rows.iter().filter(|row| row.contains(&region)).flatten() {
+                let card = area_of(diagram, *node);
+                area = area.union(Area { left: card.left - 8.0, width: card.width + self.votes_width + 16.0, ..card });
+            }
+        }
+        area
+    }
+
+    /// The outline around all regions.
+    pub(super) fn regions_frame(&self, diagram: &Diagram<'_>) -> Area {
+        let rows = self.rows.iter().map(|row| self.row_of(diagram, row[0]));
+        rows.reduce(Area::union).unwrap_or(self.regions_column).inset(-self.gutter * 0.3)
+    }
+
+    /// The x of the line from the checkers along the regions.
+    pub(super) fn checks_x(&self) -> f64 {
+        self.regions_column.right() + self.gutter
+    }
+
+    /// The x of the line from DNS along the users.
+    pub(super) fn queries_x(&self) -> f64 {
+        self.users_column.left - self.gutter
+    }
+}
+
+/// A node's card, which the user may have moved.
+pub(super) fn area_of(diagram: &Diagram<'_>, node: NodeId) -> Area {
+    diagram.body(node).unwrap_or(&diagram.layout.bodies[0]).area
+}
+
+fn region_rows(traffic: &Traffic, height: f64, width: f64) -> Vec<Vec<NodeId>> {
+    let regions = eastward(traffic.regions.iter().map(|region| (region.node, region.place)).collect());
+    let is_roomy_grid = regions.len() as f64 * ONE_LINE > height && width > 1.6 * WIDE;
+    let rows_max = (height / if is_roomy_grid { TWO_LINES } else { ONE_LINE }).max(1.0) as usize;
+    regions.chunks(regions.len().div_ceil(rows_max)).map(nodes_of).collect()
+}
+
+fn user_groups(traffic: &Traffic, height: f64) -> Vec<Vec<NodeId>> {
+    let users = eastward(traffic.users.iter().map(|users| (users.node, users.place)).collect());
+    if users.len() <= SINGLE_USERS_MAX && users.len() as f64 * TWO_LINES <= height {
+        return users.chunks(1).map(nodes_of).collect();
+    }
+    users.chunk_by(|a, b| world_part(a.1) == world_part(b.1)).map(nodes_of).collect()
+}
+
+/// A node and its place.
+type Located = (NodeId, u8);
+
+fn eastward(mut nodes: Vec<Located>) -> Vec<Located> {
+    let rank = |&(node, place): &Located| (world_part(place), PLACES[usize::from(place)].longitude, node);
+    sorted::sort_few(&mut nodes, |a, b| rank(a) < rank(b));
+    nodes
+}
+
+fn nodes_of(located: &[Located]) -> Vec<NodeId> {
+    located.iter().map(|(node, _)| *node).collect()
+}
+
+fn world_part(place: u8) -> u8 {
+    match PLACES[usize::from(place)].continent {
+        Continent::NorthAmerica => 0,
+        Continent::SouthAmerica => 1,
+        Continent::Europe | Continent::Africa => 2,
+        Continent::Asia | Continent::Oceania => 3,
+    }
+}

@@ -1,0 +1,148 @@
+//! The router's cluster diagram. Users stand on the left and regions on the right, with their traffic as bands between them. DNS
+//! and the health checkers stand above.
+//!
+//! A failover travels around it: the votes beside a region fade, DNS drops the region, and the users' old answers expire. Checks and
+//! caches have the hues that they have on the time bar.
+//!
+//! `facts` reads the run, `layout` places the cards, and `texts` has the wordings. The other files draw.
+
+mod bands;
+mod cards;
+mod facts;
+mod layout;
+mod texts;
+mod votes;
+mod wires;
+
+use super::map::MapInput;
+use crate::base::NodeId;
+use crate::contract::inspect::MessageView;
+use crate::contract::system::CheckedWorld;
+use crate::drawing::actors::Actors;
+use crate::drawing::frame::ViewFrame;
+use crate::drawing::links::Route;
+use crate::drawing::scene::{Role, Scene};
+use crate::drawing::sheet::Sheet;
+use crate::systems::ViewInput;
+use crate::systems::diagram::{self, Body, Content, Diagram, DiagramInput, LineLook, MessageLook};
+use crate::systems::registry::DrawCluster;
+use crate::systems::router::Router;
+use crate::systems::router::core::config::Config;
+use crate::systems::router::failover::{CACHES_HUE, CHECKS_HUE};
+use facts::Facts;
+use layout::Grid;
+
+const CHECKS: Role = Role::Epoch(CHECKS_HUE - 1);
+const CACHES: Role = Role::Epoch(CACHES_HUE - 1);
+
+/// One picture.
+struct Picture<'a> {
+    facts: &'a Facts<'a>,
+    grid: Grid,
+    /// The same traffic, for the words that the map has too.
+    map: MapInput<'a>,
+    /// Playback is so fast that routine messages would only flicker.
+    is_fast: bool,
+}
+
+/// What a card stands for.
+#[derive(Clone, Copy, PartialEq)]
+enum Card {
+    Users,
+    Dns,
+    Region(usize),
+    Payments,
+    Checkers,
+}
+
+pub(in crate::systems::router) fn of(look: &ViewInput<'_>) -> Option<DrawCluster> {
+    CheckedWorld::<Router>::of(look.run)?;
+    Some(draw)
+}
+
+fn draw(input: &DiagramInput<'_>) -> Scene {
+    let ViewInput { run, names, now_us, options } = input.look;
+    let Some(facts) = Facts::of(run, now_us as u64) else { return Scene::new(options.width, options.height, "") };
+    let picture = Picture {
+        facts: &facts,
+        grid: Grid::new(&facts.traffic, options),
+        map: MapInput { traffic: &facts.traffic, statuses: &[], links: input.links, names, now_us, options },
+        is_fast: false,
+    };
+    diagram::draw(input, picture.grid.layout(&facts.traffic), &picture)
+}
+
+impl Picture<'_> {
+    fn card(&self, node: NodeId) -> Card {
+        let config = self.facts.config;
+        if let Some(region) = config.region_at(node) {
+            return Card::Region(usize::from(region));
+        }
+        match node {
+            Config::DNS => Card::Dns,
+            Config::PAYMENTS => Card::Payments,
+            _ if config.checker_at(node).is_some() => Card::Checkers,
+            _ => Card::Users,
+        }
+    }
+}
+
+impl ViewFrame for Picture<'_> {
+    const WORDS: &'static str = "router.cluster.";
+
+    fn actors(&self) -> Actors<'_> {
+        self.map.actors()
+    }
+}
+
+impl Content for Picture<'_> {
+    fn line(&self, _: &Body, _: &Body) -> LineLook {
+        LineLook::Own
+    }
+
+    fn route(&self, diagram: &Diagram<'_>, from: &Body, to: &Body) -> Option<Route> {
+        if let Some(back) = wires::route(self, diagram, to, from) {
+            return Some(Route::straight(back.to, back.from));
+        }
+        wires::route(self, diagram, from, to)
+    }
+
+    fn draw_beneath(&self, sheet: &mut Sheet, diagram: &Diagram<'_>) {
+        bands::draw(sheet, self, diagram);
+        cards::draw_trays(sheet, self, diagram);
+        wires::draw(sheet, self, diagram);
+    }
+
+    fn draw_body(&self, sheet: &mut Sheet, _: &Diagram<'_>, body: &Body) {
+        match self.card(body.node()) {
+            Card::Users => cards::draw_users(sheet, self, body),
+            Card::Dns => cards::draw_dns(sheet, self, body),
+            Card::Payments => cards::draw_payments(sheet, self, body),
+            Card::Checkers => cards::draw_checkers(sheet, self, body),
+            Card::Region(region) => {
+                cards::draw_region(sheet, self, body, region);
+                votes::draw(sheet, self, self.grid.votes_beside(body.area), region);
+            }
+        }
+    }
+
+    fn draw_above(&self, sheet: &mut Sheet, diagram: &Diagram<'_>) {
+        wires::draw_labels(sheet, self, diagram);
+    }
+
+    fn message(&self, message: &MessageView) -> MessageLook {
+        match self.map.names.messages[usize::from(message.kind)].name {
+            "Pay" | "Paid" | "Charge" | "Charged" | "Change" | "Changed" => MessageLook::Glyph(Role::Ink),
+            _ if self.is_fast => MessageLook::Hidden,
+            _ => MessageLook::Quiet(Role::Muted),
+        }
+    }
+
+    fn describe(&self, node: NodeId) -> String {
+        self.spoken_node(node)
+    }
+
+    fn sentences(&self) -> Vec<String> {
+        self.spoken_summary()
+    }
+}

@@ -1,0 +1,248 @@
+//! The wordings on the cards, and the same facts for screen readers.
+
+use super::facts::{DnsNews, Links};
+use super::{CACHES, CHECKS, Card, Picture};
+use crate::base::NodeId;
+use crate::contract::inspect::NodeStatus;
+use crate::drawing::frame::ViewFrame;
+use crate::drawing::label::Label;
+use crate::drawing::scene::Role;
+use crate::drawing::text::joined;
+use crate::systems::router::conditions;
+use crate::systems::router::core::config::Config;
+use crate::systems::router::traffic::{Continent, PLACES, Rate, RegionTraffic, place_name};
+use crate::systems::router::views::map::{TRAFFIC, says};
+use crate::words::{self, render};
+
+/// A line of text in several wordings, longest first.
+pub(super) struct Line {
+    wordings: Vec<String>,
+    role: Role,
+}
+
+impl Line {
+    pub(super) fn new(role: Role, wordings: Vec<String>) -> Line {
+        Line { wordings, role }
+    }
+
+    pub(super) fn plain(&self, size: f64, width: f64) -> Label {
+        let labels: Vec<Label> = self.wordings.iter().map(|text| Label::new(text, size, self.role)).collect();
+        Label::first_within(labels, width)
+    }
+
+    /// A wording loses its weight before it gives way to a shorter one.
+    pub(super) fn bold(&self, size: f64, width: f64) -> Label {
+        let mut labels = Vec::new();
+        for text in &self.wordings {
+            let label = Label::new(text, size, self.role);
+            labels.extend([label.clone().bold(), label]);
+        }
+        Label::first_within(labels, width)
+    }
+
+    fn longest(&self) -> &str {
+        self.wordings.first().map_or("", String::as_str)
+    }
+}
+
+impl Picture<'_> {
+    /// The line with this key and its shorter forms.
+    fn worded(&self, role: Role, key: &str, args: &[(&str, &str)]) -> Line {
+        let mut wordings = Vec::new();
+        for form in ["", ".short", ".shortest"] {
+            let key = [Self::WORDS, key, form].concat();
+            if words::text(self.lang(), &key).is_some() {
+                wordings.push(words::format(self.lang(), &key, args));
+            }
+        }
+        Line { wordings, role }
+    }
+
+    fn counted(&self, role: Role, key: &str, n: u64) -> Line {
+        self.worded(role, key, &[("n", &render::count(self.lang(), n))])
+    }
+
+    pub(super) fn rate(&self, rate: Rate, role: Role) -> Line {
+        if rate.errors == 0 {
+            return self.counted(role, "rate", rate.requests.into());
+        }
+        self.counted(Role::Violated, "failing", rate.errors.into())
+    }
+
+    pub(super) fn users_name(&self, nodes: &[NodeId]) -> Line {
+        if self.grid.users.iter().all(|group| group.len() == 1) {
+            let mut line = self.place(self.facts.users(nodes[0]).place);
+            line.wordings.insert(0, self.name(nodes[0]));
+            return line;
+        }
+        let mut keys = Vec::new();
+        for node in nodes {
+            let key = continent_key(self.facts.users(*node).place);
+            if !keys.contains(&key) {
+                keys.push(key);
+            }
+        }
+        let list = |form: &str| joined(keys.iter().map(|key| self.word(&[*key, form].concat())), ", ");
+        Line::new(Role::Ink, vec![list(""), list(".short")])
+    }
+
+    /// The first three letters tell all places apart.
+    pub(super) fn place(&self, place: u8) -> Line {
+        let name = place_name(self.lang(), place);
+        Line::new(Role::Ink, vec![name.to_owned(), name.chars().take(3).collect()])
+    }
+
+    pub(super) fn users_state(&self, nodes: &[NodeId]) -> Line {
+        let demand = self.facts.demand(nodes);
+        if demand.unresolved > 0 {
+            return self.counted(Role::Violated, "unresolved", demand.unresolved.into());
+        }
+        match demand.old_answer_s {
+            Some(left_s) => self.counted(if demand.rate.errors > 0 { Role::Violated } else { CACHES }, "old-answer", left_s),
+            None => self.rate(demand.rate, Role::Muted),
+        }
+    }
+
+    /// A region's faults, or else its weight if that counts.
+    pub(super) fn region_tag(&self, region: &RegionTraffic) -> Line {
+        let conditions = conditions::labels(self.lang(), region);
+        match conditions.first() {
+            Some(first) => Line::new(Role::Ink, vec![conditions.join(", "), first.clone()]),
+            None if region.expected_ppm.is_some() => self.counted(Role::Muted, "weight", region.weight.into()),
+            None => Line::new(Role::Muted, Vec::new()),
+        }
+    }
+
+    pub(super) fn vote_count(&self, region: &RegionTraffic) -> Line {
+        let role = if region.votes() < region.voters { Role::Ink } else { Role::Muted };
+        self.worded(role, "votes", &[("n", &region.votes().to_string()), ("all", &region.voters.to_string())])
+    }
+
+    pub(super) fn vote_trend(&self, region: usize) -> Line {
+        let cut = self.facts.links(&self.grid.checkers, &[self.facts.traffic.regions[region].node]).cut;
+        match (self.facts.failing(region), self.facts.recovering(region)) {
+            (0, 0) if cut > 0 => self.counted(Role::Ink, "checkers-cut", cut as u64),
+            (0, 0) => Line::new(CHECKS, Vec::new()),
+            (failing, recovering) if failing >= recovering => self.counted(CHECKS, "checks-fail", failing as u64),
+            (_, recovering) => self.counted(CHECKS, "checks-pass", recovering as u64),
+        }
+    }
+
+    pub(super) fn checkers_name(&self) -> Line {
+        let all = self.grid.checkers.len();
+        let running = self.grid.checkers.iter().filter(|node| self.facts.probe.runs(**node)).count();
+        let key = if running < all { "checkers-running" } else { "checkers" };
+        self.worded(Role::Ink, key, &[("n", &running.to_string()), ("all", &all.to_string())])
+    }
+
+    /// The title, the answer and a remark.
+    pub(super) fn dns_lines(&self) -> [Line; 3] {
+        if !self.facts.probe.runs(Config::DNS) {
+            let nothing = Line::new(Role::Muted, Vec::new());
+            return [self.worded(Role::Ink, "dns.silent", &[]), nothing, self.worded(Role::Muted, "dns.caches-only", &[])];
+        }
+        [self.worded(Role::Ink, "dns.answers", &[]), self.dns_answer(), self.dns_remark()]
+    }
+
+    fn dns_answer(&self) -> Line {
+        let Picture { facts, grid, .. } = self;
+        if facts.offered.is_empty() {
+            return self.worded(Role::Violated, "dns.nothing", &[]);
+        }
+        let mut names = Vec::new();
+        for &node in grid.rows.iter().flatten() {
+            if facts.config.region_at(node).is_some_and(|region| facts.offered.has(region)) {
+                names.push(self.name(node));
+            }
+        }
+        let count = self.say("dns.some", &[("n", &names.len().to_string()), ("all", &facts.traffic.regions.len().to_string())]);
+        Line::new(TRAFFIC, vec![names.join(", "), count])
+    }
+
+    fn dns_remark(&self) -> Line {
+        let traffic = &self.facts.traffic;
+        let about = |role: Role, key: &str, region: NodeId| self.worded(role, key, &[("region", &self.name(region))]);
+        match self.facts.dns_news() {
+            Some(DnsNews::HearsNoChecker) => self.worded(Role::Ink, "dns.no-reports", &[]),
+            Some(DnsNews::NoneHealthy) => self.worded(Role::Ink, "dns.none-healthy", &[]),
+            Some(DnsNews::Unnoticed(region)) => about(CHECKS, "dns.unnoticed", region),
+            Some(DnsNews::FailsOpen(region)) => about(Role::Ink, "dns.fails-open", region),
+            Some(DnsNews::Drained(region)) => about(Role::Ink, "dns.drained", region),
+            Some(DnsNews::Removed { region, ago_s }) => {
+                self.worded(Role::Ink, "dns.removed", &[("region", &self.name(region)), ("n", &render::count(self.lang(), ago_s))])
+            }
+            None => {
+                let policy = words::word(self.lang(), traffic.policy);
+                self.worded(Role::Muted, "dns.policy", &[("policy", policy), ("ttl", &self.duration(traffic.ttl_us))])
+            }
+        }
+    }
+
+    pub(super) fn cut_count(&self, links: Links) -> String {
+        self.say("cut", &[("n", &links.cut.to_string()), ("all", &links.all.to_string())])
+    }
+}
+
+/// For screen readers.
+impl Picture<'_> {
+    pub(super) fn spoken_node(&self, node: NodeId) -> String {
+        // The diagram has already told the node's status.
+        let status = NodeStatus::Running;
+        match self.card(node) {
+            Card::Dns => self.spoken_dns(),
+            Card::Payments => says::service(&self.map, node, status),
+            Card::Checkers => says::checker(&self.map, self.facts.config.checker_at(node).unwrap_or(0), status),
+            Card::Users => {
+                format!("{}. {}", self.users_state(&[node]).longest(), says::users(&self.map, self.facts.users(node), status))
+            }
+            Card::Region(at) => {
+                let region = says::region(&self.map, &self.facts.traffic.regions[at], status);
+                joined([self.vote_trend(at).longest(), &region], ". ")
+            }
+        }
+    }
+
+    pub(super) fn spoken_summary(&self) -> Vec<String> {
+        let mut sentences = vec![self.spoken_dns(), format!("{}.", self.checkers_name().longest())];
+        for (at, region) in self.facts.traffic.regions.iter().enumerate() {
+            let lines = [self.rate(region.rate, TRAFFIC), self.region_tag(region), self.vote_count(region), self.vote_trend(at)];
+            sentences.push(format!("{}: {}.", self.name(region.node), joined(lines.iter().map(Line::longest), ", ")));
+        }
+        for nodes in &self.grid.users {
+            sentences.push(format!("{}: {}.", self.users_name(nodes).longest(), self.users_state(nodes).longest()));
+        }
+        sentences
+    }
+
+    fn spoken_dns(&self) -> String {
+        let [title, answer, remark] = self.dns_lines();
+        format!("{} ({}).", joined([title.longest(), answer.longest()], " "), remark.longest())
+    }
+
+    /// A line or a band between two cards, or between a card and several regions.
+    pub(super) fn spoken_link(&self, ends: [&[NodeId]; 2], traffic: Option<&Line>) -> String {
+        let [from, to] = ends.map(|nodes| self.group_name(nodes));
+        let links = self.facts.links(ends[0], ends[1]);
+        let cut = if links.cut > 0 { self.cut_count(links) } else { String::new() };
+        joined([self.say("link", &[("from", &from), ("to", &to)]).as_str(), traffic.map_or("", Line::longest), &cut], ", ")
+    }
+
+    fn group_name(&self, nodes: &[NodeId]) -> String {
+        match self.card(nodes[0]) {
+            Card::Users => self.users_name(nodes).longest().to_owned(),
+            Card::Checkers => words::word(self.lang(), "router.group.checkers").to_owned(),
+            _ => joined(nodes.iter().map(|node| self.name(*node)), ", "),
+        }
+    }
+}
+
+fn continent_key(place: u8) -> &'static str {
+    match PLACES[usize::from(place)].continent {
+        Continent::Africa => "africa",
+        Continent::Asia => "asia",
+        Continent::Europe => "europe",
+        Continent::NorthAmerica => "north-america",
+        Continent::Oceania => "oceania",
+        Continent::SouthAmerica => "south-america",
+    }
+}
