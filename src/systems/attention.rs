@@ -13,6 +13,8 @@ pub(crate) struct Attention {
     pub(crate) fault_us: Option<u64>,
     /// A result from before this time has been shown long enough to read.
     pub(crate) unread_from_us: u64,
+    /// The time that passes in a millisecond on screen; 0 while playback is paused.
+    pub(crate) speed: f64,
 }
 
 impl Attention {

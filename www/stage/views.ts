@@ -47,7 +47,14 @@ class Views extends Part {
   #tabs = h("div", { role: "tablist", "aria-label": t("View"), onkeydown: (event: KeyboardEvent) => this.#key(event) });
   #more = h(
     "button",
-    { type: "button", class: "quiet more-views", hidden: true, "aria-haspopup": "menu", "aria-label": t("More views"), onclick: () => this.#openMore() },
+    {
+      type: "button",
+      class: "quiet more-views",
+      hidden: true,
+      "aria-haspopup": "menu",
+      "aria-label": t("More views"),
+      onclick: () => this.#openMore(),
+    },
     h("span", null, t("More")),
     icon("down"),
   );

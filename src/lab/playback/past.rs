@@ -28,7 +28,8 @@ impl Trace for Playback {
     fn attention(&self) -> Attention {
         let now_us = self.session.cursor().moment.at_us;
         let unread_from_us = now_us.saturating_sub(self.reading_us());
-        let mut attention = Attention { is_playground: self.is_playground(), unread_from_us, ..Attention::default() };
+        let speed = if self.playing { self.speed } else { 0.0 };
+        let mut attention = Attention { is_playground: self.is_playground(), unread_from_us, speed, ..Attention::default() };
         for done in self.interventions.iter().take_while(|done| done.at.at_us <= now_us) {
             match done.action {
                 Action::Request { client, .. } => attention.request = Some((client, done.at.at_us)),

@@ -1,6 +1,6 @@
 //! The facts that all parts of a diagram share.
 
-use super::{Body, DiagramInput, Layout};
+use super::{Body, Content, DiagramInput, Layout};
 use crate::base::NodeId;
 use crate::contract::inspect::{MessageView, NodeView};
 use crate::drawing::actors::{Actors, DIMMED};
@@ -20,6 +20,7 @@ pub(crate) struct Diagram<'a> {
     pub(crate) sides: Vec<Vec<NodeId>>,
     pub(super) messages: Vec<MessageView>,
     pub(super) topology: Topology,
+    content: &'a dyn Content,
     /// The place of each node's body in the layout.
     body_of: Vec<Option<usize>>,
     /// For each node, the nodes that it cannot reach.
@@ -29,7 +30,7 @@ pub(crate) struct Diagram<'a> {
 }
 
 impl<'a> Diagram<'a> {
-    pub(super) fn new(input: DiagramInput<'a>, mut layout: Layout) -> Diagram<'a> {
+    pub(super) fn new(input: DiagramInput<'a>, mut layout: Layout, content: &'a dyn Content) -> Diagram<'a> {
         let run = input.look.run;
         let options = input.look.options;
         layout.apply_moves(options);
@@ -50,6 +51,7 @@ impl<'a> Diagram<'a> {
             sides: input.sides(),
             messages: run.messages(),
             topology: topology_of(run),
+            content,
             body_of,
             unreachable,
             highlighted: [&options.selected, &options.hover, &options.focus].map(|id| id.as_deref().and_then(Selectable::parse)),
@@ -102,6 +104,9 @@ impl<'a> Diagram<'a> {
 
     /// The way from one body to another. It bends around the bodies that stand in line between them.
     pub(crate) fn route_between(&self, from: &Body, to: &Body) -> Route {
+        if let Some(route) = self.content.route(self, from, to) {
+            return route;
+        }
         let (start, end) = (from.area.middle(), to.area.middle());
         let Some(outward) = self.detour(from, to) else { return Route::straight(from.edge(end), to.edge(start)) };
         let start = from.edge(start.along(outward, 1.0));

@@ -25,6 +25,7 @@ use crate::contract::inspect::{LinkView, MessageView, ViolationEvidence};
 use crate::drawing::geometry::Area;
 use crate::drawing::labels::{Labels, remove_halos};
 use crate::drawing::layout::Naming;
+use crate::drawing::links::Route;
 use crate::drawing::scene::{Role, Scene};
 use crate::drawing::sheet::Sheet;
 use crate::words;
@@ -78,6 +79,11 @@ pub(crate) trait Content {
         LineLook::Hairline
     }
 
+    /// The way of messages and faulty links along a line that the system draws itself.
+    fn route(&self, _diagram: &Diagram<'_>, _from: &Body, _to: &Body) -> Option<Route> {
+        None
+    }
+
     /// Draws bands and other shapes that lie beneath the bodies.
     fn draw_beneath(&self, _sheet: &mut Sheet, _diagram: &Diagram<'_>) {}
 
@@ -111,7 +117,7 @@ pub(crate) trait Content {
 /// Draws a system's diagram.
 pub(crate) fn draw(input: &DiagramInput<'_>, layout: Layout, content: &dyn Content) -> Scene {
     let options = input.look.options;
-    let diagram = &Diagram::new(*input, layout);
+    let diagram = &Diagram::new(*input, layout, content);
     let mut scene = Scene::new(options.width, options.height, "");
     let mut labels = Labels::new(options);
     for body in &diagram.layout.bodies {

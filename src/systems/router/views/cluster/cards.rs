@@ -41,7 +41,11 @@ pub(super) fn draw_dns(sheet: &mut Sheet, picture: &Picture<'_>, body: &Body) {
     let area = padded(body.area);
     let font = picture.grid.font;
     let [title, answer, remark] = picture.dns_lines();
-    write_lines(sheet, area, &[title.bold(font, area.width), answer.bold(font, area.width), remark.plain(font - 2.0, area.width)]);
+    write_lines(
+        sheet,
+        area,
+        &[title.bold(font, area.width), answer.bold(font, area.width), remark.plain(font - 2.0, area.width)],
+    );
 }
 
 pub(super) fn draw_payments(sheet: &mut Sheet, picture: &Picture<'_>, body: &Body) {

@@ -47,7 +47,10 @@ pub(super) enum DnsNews {
     Unnoticed(NodeId),
     /// The region is unhealthy, but the policy has no other for some users.
     FailsOpen(NodeId),
-    Removed { region: NodeId, ago_s: u64 },
+    Removed {
+        region: NodeId,
+        ago_s: u64,
+    },
     Drained(NodeId),
 }
 

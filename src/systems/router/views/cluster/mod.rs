@@ -34,6 +34,8 @@ use layout::Grid;
 
 const CHECKS: Role = Role::Epoch(CHECKS_HUE - 1);
 const CACHES: Role = Role::Epoch(CACHES_HUE - 1);
+/// The speed of real time, in microseconds per millisecond.
+const REAL_TIME: f64 = 1_000.0;
 
 /// One picture.
 struct Picture<'a> {
@@ -67,7 +69,7 @@ fn draw(input: &DiagramInput<'_>) -> Scene {
         facts: &facts,
         grid: Grid::new(&facts.traffic, options),
         map: MapInput { traffic: &facts.traffic, statuses: &[], links: input.links, names, now_us, options },
-        is_fast: false,
+        is_fast: input.past.attention().speed >= REAL_TIME,
     };
     diagram::draw(input, picture.grid.layout(&facts.traffic), &picture)
 }

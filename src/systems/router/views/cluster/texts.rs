@@ -168,9 +168,11 @@ impl Picture<'_> {
             Some(DnsNews::Unnoticed(region)) => about(CHECKS, "dns.unnoticed", region),
             Some(DnsNews::FailsOpen(region)) => about(Role::Ink, "dns.fails-open", region),
             Some(DnsNews::Drained(region)) => about(Role::Ink, "dns.drained", region),
-            Some(DnsNews::Removed { region, ago_s }) => {
-                self.worded(Role::Ink, "dns.removed", &[("region", &self.name(region)), ("n", &render::count(self.lang(), ago_s))])
-            }
+            Some(DnsNews::Removed { region, ago_s }) => self.worded(
+                Role::Ink,
+                "dns.removed",
+                &[("region", &self.name(region)), ("n", &render::count(self.lang(), ago_s))],
+            ),
             None => {
                 let policy = words::word(self.lang(), traffic.policy);
                 self.worded(Role::Muted, "dns.policy", &[("policy", policy), ("ttl", &self.duration(traffic.ttl_us))])

@@ -55,7 +55,9 @@ fn draw_dot(sheet: &mut Sheet, center: Point, radius: f64, vote: Vote) {
     let fullness = match vote {
         Vote::Healthy => return sheet.push(dot.filled(Role::Muted).outlined(Role::Muted, 1.0)),
         Vote::Unhealthy => return sheet.push(dot.outlined(Role::Muted, 1.0)),
-        Vote::Absent => return sheet.push(Shape::line(center.by(-radius, 0.0), center.by(radius, 0.0)).outlined(Role::Line, 1.0)),
+        Vote::Absent => {
+            return sheet.push(Shape::line(center.by(-radius, 0.0), center.by(radius, 0.0)).outlined(Role::Line, 1.0));
+        }
         Vote::Failing(part) => 1.0 - part,
         Vote::Recovering(part) => part,
     };

@@ -78,7 +78,13 @@ fn charges(picture: &Picture<'_>, diagram: &Diagram<'_>) -> Wire {
     let payments = area_of(diagram, Config::PAYMENTS);
     let to = picture.grid.regions_frame(diagram).nearest(payments.middle());
     let branch = Route::straight(payments.nearest(to), to);
-    Wire { ends: [vec![Config::PAYMENTS], picture.grid.rows.concat()], trunk: Vec::new(), branch, sign: branch.at(0.6), hue: None }
+    Wire {
+        ends: [vec![Config::PAYMENTS], picture.grid.rows.concat()],
+        trunk: Vec::new(),
+        branch,
+        sign: branch.at(0.6),
+        hue: None,
+    }
 }
 
 fn queries(picture: &Picture<'_>, diagram: &Diagram<'_>, users: &[NodeId]) -> Wire {
