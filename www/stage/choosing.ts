@@ -38,6 +38,13 @@ export class Choosing {
     });
   }
 
+  /** A node, or all nodes of the stack in which the cluster view draws it. */
+  drawnWith(node: number) {
+    const all = this.#stage.view === "cluster" ? this.centres() : [];
+    const own = all.find((each) => each.node === node);
+    return own ? all.filter(({ x, y }) => x === own.x && y === own.y).map((each) => each.node) : [node];
+  }
+
   /** Adds a node to the selection or removes it. */
   toggle(node: number) {
     const { chosen } = this.#sight;

@@ -1,13 +1,14 @@
 /**
- * `<netsplit-cut-bar>`: replaces the toolbar while the user edits a partition. Clicking a node, here or on the canvas,
+ * `<netsplit-cut-bar>`: replaces the toolbar while the user edits a partition. Clicking a node or a group, here or on the canvas,
  * moves it to the other side.
  */
 
-import type { CutKind } from "../app/look.ts";
+import type { CutKind, CutMode } from "../app/look.ts";
 import { h, redraw } from "../ui/dom.ts";
 import { t } from "../ui/language.ts";
 import { Part } from "../ui/part.ts";
 import { list } from "../ui/words.ts";
+import { cutGroups } from "./cut-groups.ts";
 import { applyCut, nodesOn, preset, shapeHints, sideNames, switchSide } from "./cutting.ts";
 
 const presets: () => [CutKind, string][] = () => [
@@ -26,6 +27,8 @@ const NAMED = 9;
 class CutBar extends Part {
   /** Overlays the toolbar and caption, so that the stage does not move while the user picks nodes. */
   #sheet = h("div", { class: "cut-sheet" });
+  /** Whether the members of large groups have switches too. */
+  #showsAll = false;
 
   setUp() {
     this.hidden = true;
@@ -42,28 +45,9 @@ class CutBar extends Part {
     if (left) this.#leave();
     if (!system || !cut) return;
     const { nodes } = system;
-    redraw(this.#sheet, [cut.kind, [...cut.sides], nodes], () => [
+    redraw(this.#sheet, [cut.kind, [...cut.sides], nodes, this.#showsAll], () => [
       h("p", { role: "status" }, `${shapeHints()[cut.kind]} ${this.#sentence()}`.trim()),
-      cut.kind !== "ring" &&
-        nodes.length <= CROWD &&
-        h(
-          "div",
-          { role: "group", "aria-label": t("Which side is each node on?"), class: "switches" },
-          nodes.map(({ id, name }) =>
-            h(
-              "button",
-              {
-                type: "button",
-                key: `side${id}`,
-                class: "switch",
-                "data-side": cut.sides.get(id) ?? 1,
-                onclick: () => switchSide(this.app, id),
-              },
-              h("span", null, name),
-              h("small", null, sideNames()[cut.sides.get(id) ?? 1]),
-            ),
-          ),
-        ),
+      cut.kind !== "ring" && this.#switches(cut),
       h(
         "div",
         { class: "row" },
@@ -92,6 +76,56 @@ class CutBar extends Part {
     if (opened) (this.querySelector("[data-key=islands]") as HTMLElement | null)?.focus({ preventScroll: true });
   }
 
+  #switches(cut: CutMode) {
+    const nodes = this.app.run.system?.nodes ?? [];
+    const groups = cutGroups(this.app);
+    const canShowAll = nodes.length <= CROWD;
+    const buttons = [];
+    for (const group of groups) {
+      if (group.hasSwitch) buttons.push(this.#switch(cut, `${group.name} (${group.nodes.length})`, group.nodes));
+      const isListed = group.isFolded ? this.#showsAll && canShowAll : group.nodes.length <= CROWD;
+      if (isListed) buttons.push(...group.nodes.map((id) => this.#switch(cut, nodes[id]?.name ?? "", [id])));
+    }
+    if (canShowAll && groups.some((group) => group.isFolded)) {
+      const onclick = () => {
+        this.#showsAll = !this.#showsAll;
+        this.#draw();
+      };
+      buttons.push(h("button", { type: "button", key: "all", "aria-pressed": String(this.#showsAll), onclick }, t("Each node")));
+    }
+    return (
+      buttons.length > 0 &&
+      h("div", { role: "group", "aria-label": t("Which side is each node on?"), class: "switches" }, buttons)
+    );
+  }
+
+  /** The switch of a node or of a group. */
+  #switch(cut: CutMode, name: string, nodes: number[]) {
+    const [side = 1, other] = new Set(nodes.map((id) => cut.sides.get(id) ?? 1));
+    const isSplit = other !== undefined;
+    const isGroup = nodes.length > 1;
+    return h(
+      "button",
+      {
+        type: "button",
+        key: `${isGroup ? "group" : "side"}${nodes[0]}`,
+        class: "switch",
+        "data-side": isSplit ? 2 : side,
+        onclick: () => switchSide(this.app, nodes),
+      },
+      h(isGroup ? "b" : "span", null, name),
+      h("small", null, isSplit ? t("both sides") : sideNames()[side]),
+    );
+  }
+
+  /** The names on one side. A large group that is all there counts as one. */
+  #namesOn(cut: CutMode, side: number) {
+    const whole = cutGroups(this.app).filter((group) => group.isFolded && group.nodes.every((id) => cut.sides.get(id) === side));
+    const single = nodesOn(cut, side).filter((id) => !whole.some((group) => group.nodes.includes(id)));
+    const groups = whole.map((group) => `${group.name} (${group.nodes.length})`);
+    return [...groups, ...single.sort((a, b) => a - b).map((id) => this.app.run.system?.nodes[id]?.name ?? "")];
+  }
+
   /** Shows the toolbar again and returns the focus to the button that opened this bar. */
   #leave() {
     const actions = document.querySelector("netsplit-actions");
@@ -107,7 +141,7 @@ class CutBar extends Part {
     if (!system || !cut) return "";
     const { nodes } = system;
     const names = (side: number) => {
-      const all = nodesOn(cut, side).map((id) => nodes.find((node) => node.id === id)?.name ?? "");
+      const all = this.#namesOn(cut, side);
       return all.length <= NAMED
         ? list(all)
         : t("{names} and {n} others", { names: all.slice(0, 3).join(", "), n: all.length - 3 });

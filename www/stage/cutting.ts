@@ -4,6 +4,7 @@ import type { App } from "../app/app.ts";
 import type { CutKind, CutMode } from "../app/look.ts";
 import type { Action, Lab, Link, LinkRow } from "../netsplit.js";
 import { t } from "../ui/language.ts";
+import { cutGroups } from "./cut-groups.ts";
 
 /** Indexed by side. A bridge node belongs to neither A nor B. */
 export const sideNames = () => [t("side A"), t("side B"), t("bridge")];
@@ -29,7 +30,10 @@ export function preset(app: App, kind: CutKind) {
   const nodes = app.run.system?.nodes ?? [];
   const servers = nodes.filter((node) => !node.client).map((node) => node.id);
   const chosen = app.look.selectedNode !== null && servers.includes(app.look.selectedNode) ? app.look.selectedNode : servers[0];
-  const half = Math.floor(servers.length / 2);
+  // A group with one switch stays together.
+  const folded = cutGroups(app).flatMap((group) => (group.isFolded ? group.nodes : []));
+  const single = servers.filter((id) => !folded.includes(id));
+  const half = single.slice(0, Math.max(1, single.length / 2));
   const others = servers.filter((id) => id !== chosen);
   const side = (id: number): number => {
     // An isolation lists no sides, so the picture will begin with that of the first node.
@@ -37,23 +41,19 @@ export function preset(app: App, kind: CutKind) {
     if (kind === "one-way") return id === chosen ? A : B;
     if (kind === "bridge")
       return id === chosen ? BRIDGE : others.indexOf(id) >= 0 && others.indexOf(id) < others.length / 2 ? A : B;
-    return servers.indexOf(id) >= 0 && servers.indexOf(id) < half ? A : B;
+    return half.includes(id) ? A : B;
   };
   app.look.setCut({ kind, sides: new Map(nodes.map(({ id }) => [id, side(id)])) });
 }
 
-/** Moves it to the next side; an isolation becomes a plain two-sided partition. */
-export function switchSide(app: App, node: number) {
+/** Moves nodes together to the other side. A bridge stays, and an isolation becomes a plain two-sided partition. */
+export function switchSide(app: App, nodes: number[]) {
   const { cut } = app.look;
   if (!cut || cut.kind === "ring") return;
   const sides = new Map(cut.sides);
-  const side = sides.get(node);
-  if (cut.kind === "bridge") {
-    if (side === BRIDGE) return;
-    sides.set(node, side === A ? B : A);
-  } else {
-    sides.set(node, side === A ? B : A);
-  }
+  const moving = nodes.filter((node) => sides.get(node) !== BRIDGE);
+  const target = moving.every((node) => sides.get(node) === A) ? B : A;
+  for (const node of moving) sides.set(node, target);
   app.look.setCut({ kind: cut.kind === "isolate" ? "islands" : cut.kind, sides });
 }
 
@@ -67,8 +67,9 @@ export function cutAlong(
   a: { x: number; y: number },
   b: { x: number; y: number },
 ): boolean {
-  // Side A is the left one, whichever way the line was drawn.
-  const way = b.y < a.y ? -1 : 1;
+  // Side A is the left or the upper one, whichever way the line was drawn.
+  const isLevel = Math.abs(b.x - a.x) > 2 * Math.abs(b.y - a.y);
+  const way = (isLevel ? b.x > a.x : b.y < a.y) ? -1 : 1;
   const side = (p: { x: number; y: number }) => (way * ((b.x - a.x) * (p.y - a.y) - (b.y - a.y) * (p.x - a.x)) > 0 ? A : B);
   const sides = new Map(centres.map((centre) => [centre.node, side(centre)]));
   if (new Set(sides.values()).size < 2) return false;

@@ -160,7 +160,7 @@ export class Gestures {
     const press = this.#press;
     if (press?.what !== "press" || !press.id || this.#app.look.cut) return;
     press.what = "menu";
-    this.#app.look.select(press.id);
+    this.#select(press.id);
   }
 
   /** Handles a right click. */
@@ -170,10 +170,18 @@ export class Gestures {
     if (event.pointerType === "touch" || event.pointerType === "" || this.#app.look.cut) return;
     const id = this.#hit(this.#at(event));
     if (!id) return;
-    const node = nodeOf(id);
-    if (node === null || !this.#sight.chosen.has(node)) this.#choosing.choose([]);
-    this.#app.look.select(id);
+    this.#select(id);
     this.#menu(id);
+  }
+
+  /** A node among several selected ones keeps that selection, and a stack selects all its nodes. */
+  #select(id: string | null) {
+    const node = nodeOf(id);
+    const isChosen = node !== null && this.#sight.chosen.has(node);
+    if (!isChosen) this.#choosing.choose([]);
+    this.#app.look.select(id);
+    const stack = node === null || isChosen ? [] : this.#choosing.drawnWith(node);
+    if (stack.length > 1) this.#choosing.choose(stack);
   }
 
   // ---- pointer move
@@ -292,7 +300,7 @@ export class Gestures {
     if (click.menu && click.id) return this.#menu(click.id);
     const node = nodeOf(click.id);
     if (this.#app.look.cut) {
-      if (node !== null) switchSide(this.#app, node);
+      if (node !== null) switchSide(this.#app, this.#choosing.drawnWith(node));
       return;
     }
     if (isPickable(click.id)) return this.#app.look.pick(click.id);
@@ -300,8 +308,7 @@ export class Gestures {
     if (pickToSend(this.#app, node)) return;
     const again = click.id !== null && click.id === this.#app.look.selected;
     if (again) return this.#menu(click.id as string);
-    if (node === null || !this.#sight.chosen.has(node)) this.#choosing.choose([]);
-    this.#app.look.select(click.id);
+    this.#select(click.id);
     if (!isInspected(click.id)) return;
     if (click.touch) this.#sheet = window.setTimeout(() => this.#app.look.selected === click.id && this.#inspect(), SHEET_MS);
     else this.#inspect();
