@@ -473,7 +473,7 @@ async fn a_freed_lab_answers_and_reads_as_empty() {
         assert_eq!(code(&lab.with(method, "[]")), "freed", "{method}");
     }
     assert_eq!(code(&lab.wait("seekTime", "[1]").await), "freed");
-    for method in ["nodes", "messages", "links", "cuts", "branches", "marks", "verdicts", "steps", "enabled"] {
+    for method in ["nodes", "groups", "messages", "links", "cuts", "branches", "marks", "verdicts", "steps", "enabled"] {
         assert_eq!(lab.list(method, "[]").len(), 0, "{method}");
     }
     for method in ["scenario", "system", "plan", "cursor"] {

@@ -1,11 +1,14 @@
-//! One side of a partition: a gray panel with its name.
+//! One side of a partition: a gray panel with its name and its share of the voters.
 
 use super::arrangement::Panel;
 use super::geometry::Area;
 use super::labels::Labels;
 use super::layout::ViewOptions;
 use super::scene::{Anchor, Dash, Role, Scene, Shape};
-use crate::words;
+use crate::base::NodeId;
+use crate::contract::inspect::{NodeStatus, NodeView};
+use crate::contract::run::Run;
+use crate::words::{self, Lang};
 
 /// Draws a side with the first of the `shares` that fits. While the partition is not applied yet, its outline is dashed.
 pub(crate) fn draw(scene: &mut Scene, labels: &mut Labels, options: &ViewOptions, panel: &Panel, shares: &[String]) {
@@ -35,5 +38,56 @@ fn label(labels: &mut Labels, panel: &Panel, name: String, shares: &[String]) {
         if labels.put_within(header, vec![text]) {
             return;
         }
+    }
+}
+
+pub(crate) fn voters(run: &dyn Run) -> Vec<NodeId> {
+    (0..run.cluster().nodes() as u16).map(NodeId).filter(|node| run.is_voter(*node)).collect()
+}
+
+/// The nodes of which a side needs a majority.
+pub(crate) struct Quorum<'a> {
+    pub(crate) run: &'a dyn Run,
+    pub(crate) nodes: &'a [NodeView],
+    pub(crate) voters: &'a [NodeId],
+}
+
+impl Quorum<'_> {
+    /// Whether a side has a majority, longest wording first. Empty if the system needs no majority. A bridge counts for both sides.
+    pub(crate) fn shares(&self, lang: Lang, side: &[NodeId], bridge: &[NodeId]) -> Vec<String> {
+        let Quorum { run, nodes, voters } = *self;
+        let servers = [side, bridge].concat();
+        let members = run.members(&servers);
+        let (voters, old_voters) = members.as_ref().map_or((voters, &[][..]), |members| (&members.voters, &members.old_voters));
+        if voters.len() < 2 && members.is_none() {
+            return Vec::new();
+        }
+        let down = [NodeStatus::Crashed, NodeStatus::Halted, NodeStatus::Paused];
+        let is_up = |node: &NodeId| nodes.get(node.index()).is_some_and(|node| !down.contains(&node.status));
+        let among = |voters: &[NodeId]| -> Vec<NodeId> {
+            servers.iter().copied().filter(|node| voters.binary_search(node).is_ok()).collect()
+        };
+        let abstains = |node: &NodeId| is_up(node) && run.abstains(*node);
+        let [up, old_up] =
+            [voters, old_voters].map(|voters| among(voters).iter().filter(|node| is_up(node) && !abstains(node)).count());
+        let has_majority = 2 * up > voters.len() && (old_voters.is_empty() || 2 * old_up > old_voters.len());
+        let verdict = words::word(lang, if has_majority { "side.majority" } else { "side.minority" });
+        let [n, all, old, all_old] = [up, voters.len(), old_up, old_voters.len()].map(|count| count.to_string());
+        let args = [("n", &*n), ("all", &*all), ("old", &*old), ("all_old", &*all_old), ("verdict", verdict)];
+        if !old_voters.is_empty() {
+            return vec![words::format(lang, "side.share.joint", &args), verdict.to_owned()];
+        }
+        let long = match (bridge, up == among(voters).len(), members.is_some()) {
+            ([], ..) if among(voters).iter().any(abstains) => "side.share.taking-part",
+            ([], true, false) => "side.share",
+            ([], false, false) => "side.share.up",
+            ([], true, true) => "side.share.voters",
+            ([], false, true) => "side.share.voters.up",
+            _ => "side.share.bridge",
+        };
+        // Voters with a role of their own, such as acceptors, come with their own wording.
+        let first = nodes.iter().find(|node| !run.abstains(node.id));
+        let long = words::own_key(first.map_or("", |node| node.role.key), long);
+        vec![words::format(lang, &long, &args), words::format(lang, "side.share.short", &args), verdict.to_owned()]
     }
 }

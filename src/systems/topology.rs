@@ -18,8 +18,8 @@ pub(crate) struct Group {
 pub(crate) struct Topology {
     /// In the order of the columns.
     pub(crate) groups: Vec<Group>,
-    /// Each node of the first list talks to each node of the second.
-    connections: Vec<[Vec<NodeId>; 2]>,
+    /// Each node of the first set talks to each node of the second.
+    connections: Vec<[NodeSet; 2]>,
 }
 
 impl Topology {
@@ -47,7 +47,7 @@ impl Topology {
 
     /// Declares that each of these nodes talks to each of the others, in either direction.
     pub(crate) fn connect(mut self, nodes: &[NodeId], others: &[NodeId]) -> Topology {
-        self.connections.push([nodes.to_vec(), others.to_vec()]);
+        self.connections.push([NodeSet::of(nodes), NodeSet::of(others)]);
         self
     }
 
@@ -57,7 +57,30 @@ impl Topology {
     }
 
     fn lists(&self, a: NodeId, b: NodeId) -> bool {
-        self.connections.iter().any(|[nodes, others]| nodes.contains(&a) && others.contains(&b))
+        self.connections.iter().any(|[nodes, others]| nodes.contains(a) && others.contains(b))
+    }
+}
+
+/// A set whose lookups take the same time in a cluster of any size.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct NodeSet(Vec<bool>);
+
+impl NodeSet {
+    fn of(nodes: &[NodeId]) -> NodeSet {
+        let mut set = NodeSet::default();
+        for node in nodes {
+            set.insert(*node);
+        }
+        set
+    }
+
+    pub(crate) fn insert(&mut self, node: NodeId) {
+        self.0.resize(self.0.len().max(node.index() + 1), false);
+        self.0[node.index()] = true;
+    }
+
+    pub(crate) fn contains(&self, node: NodeId) -> bool {
+        self.0.get(node.index()) == Some(&true)
     }
 }
 

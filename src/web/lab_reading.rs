@@ -53,6 +53,12 @@ impl Lab {
         self.get(empty_list(), |opened| opened.playback.messages())
     }
 
+    /// The groups of nodes with the same job, such as clients or regions. Every node is in one of them.
+    #[wasm_bindgen(unchecked_return_type = "GroupRow[]")]
+    pub fn groups(&self) -> JsValue {
+        self.get(empty_list(), |opened| opened.playback.groups())
+    }
+
     /// Links that currently have a fault.
     #[wasm_bindgen(unchecked_return_type = "LinkRow[]")]
     pub fn links(&self) -> JsValue {

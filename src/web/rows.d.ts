@@ -883,6 +883,14 @@ export interface Grafted {
   event: number;
 }
 
+/** Nodes with the same job. */
+export interface GroupRow {
+  /** The display name, such as `Clients`. */
+  name: string;
+  /** Its members. */
+  nodes: Array<NodeId>;
+}
+
 /** What Help explains about a system. */
 export interface HelpText {
   /** The symbols of all views except the cluster, whose legend depends on the run. */

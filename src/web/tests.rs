@@ -83,7 +83,7 @@ fn declarations() -> String {
         view::notices { NoticeRow }
         view::pattern_match { PatternMatch }
         view::problem { Problem }
-        view::rows { AskRow, CutRow, EnabledRow, EntryRow, FateRow, LinkRow, MessageRow, NodeRow, OperationRow }
+        view::rows { AskRow, CutRow, EnabledRow, EntryRow, FateRow, GroupRow, LinkRow, MessageRow, NodeRow, OperationRow }
         view::rows { LessonParts, RulesText, ScenarioText, CategoryRow, SystemText, VerdictRow }
         view::rows { ChallengeRow, CourseRow }
         view::rows { LieRow, TraitorRow, TurnRow }

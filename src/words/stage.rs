@@ -17,7 +17,8 @@ pub(crate) fn stored(lang: Lang, stored: &Stored, names: &Names) -> Option<Strin
     (!items.is_empty()).then(|| format(lang, "stored.label", &[("items", &render::listed(lang, &items))]))
 }
 
-fn item(lang: Lang, item: &Item, names: &Names) -> String {
+/// An item with its state: `x = 2 (pending)`.
+pub(crate) fn item(lang: Lang, item: &Item, names: &Names) -> String {
     let mut text = field_value(lang, &item.key, names);
     let values: Vec<String> = item.values.iter().map(|value| field_value(lang, value, names)).collect();
     if !values.is_empty() {

@@ -152,6 +152,7 @@ fn every_row_of_an_eventful_run_fits_its_declared_type() {
             }
             seen.all("NodeRow", &lab.nodes());
             seen.all("MessageRow", &lab.messages());
+            seen.all("GroupRow", &lab.groups());
             seen.all("LinkRow", &lab.links());
             seen.all("CutRow", &lab.cuts());
             seen.all("FaultRow", &lab.faults());

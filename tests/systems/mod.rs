@@ -36,4 +36,5 @@ mod store_ap;
 mod store_checks;
 mod store_cp;
 mod store_ring;
+mod topology;
 mod world;

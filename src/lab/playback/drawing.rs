@@ -185,8 +185,6 @@ impl Playback {
 
     fn cluster(&self, options: &ViewOptions) -> Scene {
         let run = self.session.run();
-        let layout = if run.is_chain() && options.layout == LayoutKind::Ring { LayoutKind::Row } else { options.layout };
-        let options = &ViewOptions { layout, ..options.clone() };
         let verdicts = if run.fallen() > 0 && !self.playing { run.verdicts() } else { Vec::new() };
         let chips = self.stage_chips(options);
         // Show the most recent violation, as the caption does. In a search's result, several may share one instant.
@@ -212,6 +210,8 @@ impl Playback {
             let whole = |options: &ViewOptions| draw(&DiagramInput { look: self.view_input(options), past, evidence, links });
             return self.beneath_chips(options, |options| zoomed(options, &whole));
         }
+        let layout = if run.is_chain() && options.layout == LayoutKind::Ring { LayoutKind::Row } else { options.layout };
+        let options = &ViewOptions { layout, ..options.clone() };
         let input = ClusterInput {
             nodes: &run.node_sketches(),
             messages: &if run.cluster().nodes() <= LABELED_NODES { run.messages() } else { run.message_sketches() },

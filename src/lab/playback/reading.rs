@@ -11,12 +11,12 @@ use crate::sim::plan::{Action, Intervention, Operation};
 use crate::sim::trace::Event;
 use crate::systems::past::Trace;
 use crate::systems::replicated::log_grid::{log_rows, log_window};
-use crate::systems::{Number, entry, program_facts, views_of};
+use crate::systems::{Number, entry, program_facts, topology_of, views_of};
 use crate::timeline::{Before, Mark, MarkShape};
 use crate::view::help::HelpText;
 use crate::view::rows::{
-    About, AskRow, CutRow, EnabledRow, EntryRow, EventRow, FateRow, LinkRow, MessageRow, NodeRow, NumberRow, OperationRow,
-    RowContext, RulesText, SystemText, VerdictRow, is_action,
+    About, AskRow, CutRow, EnabledRow, EntryRow, EventRow, FateRow, GroupRow, LinkRow, MessageRow, NodeRow, NumberRow,
+    OperationRow, RowContext, RulesText, SystemText, VerdictRow, is_action,
 };
 use crate::view::sentences;
 use crate::words;
@@ -245,6 +245,18 @@ impl Playback {
     /// Messages in flight.
     pub fn messages(&self) -> Vec<MessageRow> {
         self.session.run().messages().iter().map(|message| self.row_context().message(message)).collect()
+    }
+
+    /// The groups of nodes with the same job. Every node is in one of them.
+    pub fn groups(&self) -> Vec<GroupRow> {
+        let groups = topology_of(self.session.run()).groups.into_iter();
+        groups.map(|group| GroupRow { name: words::word(self.row_context().lang, group.key), nodes: group.nodes }).collect()
+    }
+
+    /// Whether the system declares that one of two nodes may send a message to the other.
+    #[doc(hidden)]
+    pub fn talk(&self, a: NodeId, b: NodeId) -> bool {
+        topology_of(self.session.run()).talks(a, b)
     }
 
     /// The links with an active fault.

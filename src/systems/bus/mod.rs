@@ -45,6 +45,8 @@ use std::sync::{Arc, OnceLock};
 const TOTAL: Number = Number { key: "bus.ask.total", usual: DefaultValue::Is(80) };
 
 pub(super) const HOOKS: Hooks = Hooks {
+    topology: views::cluster::topology,
+    cluster: views::cluster::of,
     explanations: explain::explanations,
     is_always_told: explain::is_always_told,
     design_notices: explain::design_notices,

@@ -797,4 +797,18 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("bus.service.stuck", "Events cannot get through"),
     ("bus.service.still-accepted", "Orders are still accepted."),
     ("bus.service.outage.stuck", "events held up"),
+    // The cluster view
+    ("bus.group.publisher", "Publisher"),
+    ("bus.group.bus", "Event bus"),
+    ("bus.group.queues", "Queues"),
+    ("bus.group.consumers", "Consumers"),
+    ("bus.cluster.unsent", "{n} unsent"),
+    ("bus.cluster.pending", "{n} pending"),
+    ("bus.cluster.dead", "{n} dead {n|letter|letters}"),
+    ("bus.cluster.archived", "{n} archived"),
+    ("bus.cluster.waiting", "{n} waiting"),
+    ("bus.cluster.in-flight", "{n} in flight"),
+    ("bus.cluster.effects", "{n} {n|effect|effects}"),
+    ("bus.cluster.failed", "{n} failed"),
+    ("bus.cluster.skipped", "{n} skipped"),
 ];

@@ -36,6 +36,8 @@ use crate::systems::{Category, DefaultValue, Entry, Number, VALUE, live};
 use std::sync::OnceLock;
 
 pub(super) const HOOKS: Hooks = Hooks {
+    topology: views::cluster::topology,
+    cluster: views::cluster::of,
     playground: Some(&playground::SETUP),
     board: board::spec,
     service: |run, at_us| Probe::judge(run, at_us, service::judge),

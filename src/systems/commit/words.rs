@@ -214,4 +214,11 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("commit.play.try.loss", "Raise \"Loss\". Do the participants ever decide differently?"),
     // What clients get
     ("commit.service.down", "No transaction commits"),
+    // The cluster view
+    ("commit.group.coordinator", "Coordinator"),
+    ("commit.group.participants", "Participants"),
+    ("commit.cluster.state", "T{n}: {state}"),
+    ("commit.cluster.undecided", "undecided"),
+    ("commit.cluster.open", "{n} open {n|transaction|transactions}"),
+    ("commit.cluster.log-lost", "log lost"),
 ];

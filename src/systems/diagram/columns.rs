@@ -14,6 +14,8 @@ use crate::drawing::scene::{Anchor, Role};
 
 /// The height of a heading.
 const HEADING: f64 = 20.0;
+/// Lower rows have no headings.
+const HEADED_ROW_MIN: f64 = 76.0;
 /// The distance between two bands.
 const GAP: f64 = 12.0;
 
@@ -105,7 +107,7 @@ impl Grid {
         let mut grid = Grid { cells: Vec::new(), layout: Layout::default(), has_rows };
         let is_split = bands[0].side.is_some();
         // Rows have their headings within them, where the sides have their names.
-        if !(has_rows && is_split) {
+        if !has_rows || (!is_split && stage.height / columns.len() as f64 >= HEADED_ROW_MIN) {
             grid.add_headings(columns, stage);
         }
         let stage = if has_rows { stage } else { stage.split_top(HEADING + 2.0).1 };

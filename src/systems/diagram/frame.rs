@@ -1,15 +1,16 @@
 //! The facts that all parts of a diagram share.
 
-use super::{Body, Content, DiagramInput, Layout};
+use super::{Body, Content, DiagramInput, Layout, routes};
 use crate::base::NodeId;
 use crate::contract::inspect::{MessageView, NodeView};
 use crate::drawing::actors::{Actors, DIMMED};
 use crate::drawing::frame::ViewFrame;
-use crate::drawing::geometry::{Area, Point};
+use crate::drawing::geometry::Area;
 use crate::drawing::links::{LinkFrame, Route};
 use crate::drawing::selectable::Selectable;
-use crate::systems::topology::Topology;
+use crate::systems::topology::{NodeSet, Topology};
 use crate::systems::topology_of;
+use std::cell::OnceCell;
 
 /// A diagram at one moment, with the bodies where the user has put them.
 pub(crate) struct Diagram<'a> {
@@ -23,8 +24,10 @@ pub(crate) struct Diagram<'a> {
     content: &'a dyn Content,
     /// The place of each node's body in the layout.
     body_of: Vec<Option<usize>>,
+    /// The routes that were needed so far, by line number.
+    routes: Vec<OnceCell<Route>>,
     /// For each node, the nodes that it cannot reach.
-    unreachable: Vec<Vec<NodeId>>,
+    unreachable: Vec<NodeSet>,
     /// The objects of the selection, the pointer and the keyboard's focus.
     highlighted: [Option<Selectable>; 3],
 }
@@ -40,12 +43,13 @@ impl<'a> Diagram<'a> {
                 body_of[node.index()] = Some(n);
             }
         }
-        let mut unreachable = vec![Vec::new(); body_of.len()];
+        let mut unreachable = vec![NodeSet::default(); body_of.len()];
         for (from, to) in run.cut_links() {
-            unreachable[from.index()].push(to);
+            unreachable[from.index()].insert(to);
         }
         Diagram {
             input,
+            routes: vec![OnceCell::new(); layout.bodies.len().pow(2)],
             layout,
             nodes: run.node_sketches(),
             sides: input.sides(),
@@ -70,7 +74,7 @@ impl<'a> Diagram<'a> {
 
     /// Whether a partition stops the messages in this direction.
     pub(crate) fn is_cut(&self, from: NodeId, to: NodeId) -> bool {
-        self.unreachable[from.index()].contains(&to)
+        self.unreachable[from.index()].contains(to)
     }
 
     /// A body's opacity: below 1 if evidence is shown that involves none of its nodes.
@@ -102,29 +106,19 @@ impl<'a> Diagram<'a> {
         Some(self.body_of[from.index()]? * self.layout.bodies.len() + self.body_of[to.index()]?)
     }
 
-    /// The way from one body to another. It bends around the bodies that stand in line between them.
+    /// The way from one body to another, around the other bodies.
     pub(crate) fn route_between(&self, from: &Body, to: &Body) -> Route {
         if let Some(route) = self.content.route(self, from, to) {
             return route;
         }
-        let (start, end) = (from.area.middle(), to.area.middle());
-        let Some(outward) = self.detour(from, to) else { return Route::straight(from.edge(end), to.edge(start)) };
-        let start = from.edge(start.along(outward, 1.0));
-        let end = to.edge(end.along(outward, 1.0));
-        let depth = (start.distance(end) * 0.16).min(40.0);
-        Route { from: start, to: end, bulge: Point::default().along(outward, depth) }
-    }
-
-    /// The direction in which a line leaves the column or row of its ends, if another body is in its way.
-    fn detour(&self, from: &Body, to: &Body) -> Option<Point> {
-        let line = Area::around(from.area.middle(), 0.5, 0.5).union(Area::around(to.area.middle(), 0.5, 0.5));
-        let outward = match line {
-            Area { width: ..2.0, .. } => Point::new(1.0, 0.0),
-            Area { height: ..2.0, .. } => Point::new(0.0, 1.0),
-            _ => return None,
-        };
-        let touched = self.layout.bodies.iter().filter(|body| body.area.overlaps(line)).count();
-        (touched > 2).then_some(outward)
+        if from.node() > to.node() {
+            let back = self.route_between(to, from);
+            return Route { from: back.to, to: back.from, ..back };
+        }
+        let Some(line) = self.line_number(from.node(), to.node()) else { return Route::default() };
+        let options = self.input.look.options;
+        let stage = Area { left: 0.0, top: 0.0, width: options.width, height: options.height };
+        *self.routes[line].get_or_init(|| routes::between(from, to, &self.layout.bodies, stage))
     }
 }
 

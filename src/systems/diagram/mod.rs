@@ -8,11 +8,13 @@
 //! The sides of a partition are gray panels if the layout has some. Otherwise the nodes stay in place and carry their side's letter.
 
 mod bodies;
+pub(crate) mod cards;
 pub(crate) mod columns;
 mod frame;
 mod layout;
 mod lines;
 mod messages;
+mod routes;
 mod sides;
 
 pub(crate) use frame::Diagram;

@@ -41,6 +41,8 @@ use crate::systems::{Category, Entry, live};
 use std::sync::{Arc, OnceLock};
 
 pub(super) const HOOKS: Hooks = Hooks {
+    topology: views::cluster::topology,
+    cluster: views::cluster::of,
     playground: Some(&playground::SETUP),
     board: board::spec,
     service: |run, at_us| Probe::judge(run, at_us, service::judge),

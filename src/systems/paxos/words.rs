@@ -565,4 +565,8 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("paxos.play.try.replace", "Let P2 propose a value. Can it replace one that is already chosen?"),
     ("paxos.service.no-leader", "No running leader reaches a quorum. Another server must win a ballot."),
     ("paxos.play.try.majority", "Set most servers to \"Down\". Can a ballot still succeed?"),
+    // The cluster view
+    ("paxos.group.learners", "Learners"),
+    ("paxos.group.proposers", "Proposers"),
+    ("paxos.group.acceptors", "Acceptors"),
 ];

@@ -47,6 +47,8 @@ use std::sync::{Arc, OnceLock};
 
 // Its settings name the router's places.
 pub(super) const HOOKS: Hooks = Hooks {
+    topology: views::cluster::topology,
+    cluster: views::cluster::of,
     playground: Some(&playground::SETUP),
     board: controls::board::spec,
     service: |run, at_us| Probe::judge(run, at_us, service::judge),

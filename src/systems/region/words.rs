@@ -526,4 +526,18 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("region.service.few-reached", "{client} reaches {n} of {all} {all|region|regions}. A request needs {needed}."),
     ("region.service.stranded", "DNS has sent {client} to {region}, which cannot answer."),
     ("region.service.read-only", "{region} accepts no writes while the writer changes."),
+    // The cluster view
+    ("region.group.users", "Users"),
+    ("region.group.dns", "DNS"),
+    ("region.group.regions", "Regions"),
+    ("region.group.checkers", "Health checkers"),
+    ("region.group.controller", "Controller"),
+    ("region.cluster.serving", "DNS and regions"),
+    ("region.cluster.watching", "Monitoring"),
+    ("region.cluster.uses", "routed to {name}"),
+    ("region.cluster.writer", "writer: {name}"),
+    ("region.cluster.unused", "not used in this mode"),
+    ("region.cluster.witness", "witness"),
+    ("region.cluster.backlog", "backlog: {n}"),
+    ("region.cluster.healthy", "{n} of {all} healthy"),
 ];

@@ -44,6 +44,8 @@ const AMOUNT: Number = Number { key: "rpc.ask.amount", usual: DefaultValue::Is(5
 const CALL: Number = Number { key: "rpc.ask.call", usual: DefaultValue::Is(1) };
 
 pub(super) const HOOKS: Hooks = Hooks {
+    topology: views::cluster::topology,
+    cluster: views::cluster::of,
     playground: Some(&playground::SETUP),
     board: board::spec,
     service: |run, at_us| Probe::judge(run, at_us, service::judge),

@@ -838,4 +838,16 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("rpc.play.try.pause", "Keep S1 \"Paused\" until a call times out. Is the account still charged?"),
     // What clients get
     ("rpc.service.sample", "{n} of the last {all} {all|call|calls} succeeded."),
+    // The cluster view
+    ("rpc.cluster.server", "Server"),
+    ("rpc.cluster.tier", "Tier {n}"),
+    ("rpc.cluster.full", "queue full ({n})"),
+    ("rpc.cluster.queued", "{n} queued"),
+    ("rpc.cluster.works", "works for {name}"),
+    ("rpc.cluster.idle", "idle"),
+    ("rpc.cluster.dead", "{n} dead {n|letter|letters}"),
+    ("rpc.cluster.breaker-open", "breaker open"),
+    ("rpc.cluster.breaker-half-open", "breaker half-open"),
+    ("rpc.cluster.open", "{n} open {n|call|calls}"),
+    ("rpc.cluster.attempt", "attempt {n}"),
 ];

@@ -81,6 +81,7 @@ pub static ENTRY: Entry = Entry {
 };
 
 pub(super) const HOOKS: Hooks = Hooks {
+    topology: views::cluster::topology,
     cluster: views::cluster::of,
     playground: Some(&playground::SETUP),
     board: board::spec,

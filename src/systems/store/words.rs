@@ -518,4 +518,5 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("store.service.few-running", "Only {n} of {all} {all|replica|replicas} {n|is|are} running. A quorum needs {needed}."),
     ("store.service.few-reached", "{client} reaches {n} of {all} {all|replica|replicas}. A quorum needs {needed}."),
     ("store.service.no-reads", "Reads fail"),
+    ("store.group.replicas", "Replicas"),
 ];

@@ -25,6 +25,7 @@ const DRAWN_PROGRAM_FAULTS: usize = 100;
 /// Draws healthy links, then faulty ones.
 pub(super) fn draw(scene: &mut Scene, labels: &mut Labels, input: &Frame<'_>, sides: &[Vec<NodeId>]) {
     let placements = &input.placements[..];
+    let topology = input.run.map_or_else(|| Topology::peers(input.cluster()), topology_of);
     let key = |from: NodeId, to: NodeId| u64::from(from.0) << 16 | u64::from(to.0);
     let mut cuts = Vec::from_iter(input.links.iter().filter(|link| link.cut).map(|link| key(link.from, link.to)));
     sorted::sort(&mut cuts);
@@ -32,7 +33,6 @@ pub(super) fn draw(scene: &mut Scene, labels: &mut Labels, input: &Frame<'_>, si
     let is_shown = |node: &u16| placements[usize::from(*node)].radius > 0.0;
     let side_of = |node: NodeId| sides.iter().position(|side| side.contains(&node));
     if (0..input.cluster().servers).filter(is_shown).count() <= DRAWN_UP_TO {
-        let topology = input.run.map_or_else(|| Topology::peers(input.cluster()), topology_of);
         let drawn = if input.cluster().clients <= 4 { placements.len() as u16 } else { input.cluster().servers };
         for a in (0..drawn).filter(is_shown) {
             for b in (a + 1..drawn).filter(is_shown) {
@@ -59,7 +59,7 @@ pub(super) fn draw(scene: &mut Scene, labels: &mut Labels, input: &Frame<'_>, si
     let is_drawn = |link: &&LinkView| {
         let is_between_sides = cut(link.from, link.to) && cut(link.to, link.from) && side_of(link.from) != side_of(link.to);
         let is_hidden = is_between_sides || (!link.cut && logs::is_dead(input, link.from, link.to));
-        !is_hidden && link.from.index() < placements.len() && link.to.index() < placements.len()
+        !is_hidden && topology.talks(link.from, link.to)
     };
     let faults: Vec<&LinkView> = input.links.iter().filter(is_drawn).collect();
     let drawn_max = if input.program.is_some() { DRAWN_PROGRAM_FAULTS } else { DRAWN_FAULTS };

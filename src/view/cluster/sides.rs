@@ -3,7 +3,7 @@
 use super::FEW;
 use super::frame::Frame;
 use crate::base::NodeId;
-use crate::contract::inspect::{Fill, NodeStatus};
+use crate::contract::inspect::Fill;
 use crate::drawing::arrangement::Panel;
 use crate::drawing::geometry::Point;
 use crate::drawing::labels::Labels;
@@ -78,44 +78,11 @@ pub(super) fn sentences(frame: &Frame<'_>) -> String {
 }
 
 fn voters(frame: &Frame<'_>) -> Vec<NodeId> {
-    frame.nodes.iter().map(|node| node.id).filter(|node| frame.run.is_some_and(|run| run.is_voter(*node))).collect()
+    frame.run.map(side_panel::voters).unwrap_or_default()
 }
 
-/// Whether a side has a majority, longest wording first. Empty if the system needs no majority. A bridge counts for both sides.
 fn shares(frame: &Frame<'_>, panel: &Panel, voters: &[NodeId]) -> Vec<String> {
+    let Some(run) = frame.run else { return Vec::new() };
     let bridge = frame.panels.get(1).filter(|panel| panel.side.is_none()).map_or(&[][..], |panel| &panel.servers);
-    let servers = [&panel.servers[..], bridge].concat();
-    let members = frame.run.and_then(|run| run.members(&servers));
-    let (voters, old_voters) = members.as_ref().map_or((voters, &[][..]), |members| (&members.voters, &members.old_voters));
-    if voters.len() < 2 && members.is_none() {
-        return Vec::new();
-    }
-    let down = [NodeStatus::Crashed, NodeStatus::Halted, NodeStatus::Paused];
-    let is_up = |node: &NodeId| frame.nodes.get(node.index()).is_some_and(|node| !down.contains(&node.status));
-    let among = |voters: &[NodeId]| -> Vec<NodeId> {
-        servers.iter().copied().filter(|node| voters.binary_search(node).is_ok()).collect()
-    };
-    let abstains = |node: &NodeId| is_up(node) && frame.run.is_some_and(|run| run.abstains(*node));
-    let [up, old_up] =
-        [voters, old_voters].map(|voters| among(voters).iter().filter(|node| is_up(node) && !abstains(node)).count());
-    let has_majority = 2 * up > voters.len() && (old_voters.is_empty() || 2 * old_up > old_voters.len());
-    let lang = frame.options.lang;
-    let verdict = words::word(lang, if has_majority { "side.majority" } else { "side.minority" });
-    let [n, all, old, all_old] = [up, voters.len(), old_up, old_voters.len()].map(|count| count.to_string());
-    let args = [("n", &*n), ("all", &*all), ("old", &*old), ("all_old", &*all_old), ("verdict", verdict)];
-    if !old_voters.is_empty() {
-        return vec![words::format(lang, "side.share.joint", &args), verdict.to_owned()];
-    }
-    let long = match (bridge, up == among(voters).len(), members.is_some()) {
-        ([], ..) if among(voters).iter().any(abstains) => "side.share.taking-part",
-        ([], true, false) => "side.share",
-        ([], false, false) => "side.share.up",
-        ([], true, true) => "side.share.voters",
-        ([], false, true) => "side.share.voters.up",
-        _ => "side.share.bridge",
-    };
-    // Voters with a role of their own, such as acceptors, come with their own wording.
-    let first = frame.nodes.iter().find(|node| frame.run.is_some_and(|run| !run.abstains(node.id)));
-    let long = words::own_key(first.map_or("", |node| node.role.key), long);
-    vec![words::format(lang, &long, &args), words::format(lang, "side.share.short", &args), verdict.to_owned()]
+    side_panel::Quorum { run, nodes: frame.nodes, voters }.shares(frame.options.lang, &panel.servers, bridge)
 }

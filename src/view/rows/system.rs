@@ -179,6 +179,17 @@ pub struct NumberRow {
     pub usual: DefaultValue,
 }
 
+/// Nodes with the same job.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+#[non_exhaustive]
+pub struct GroupRow {
+    /// The display name, such as `Clients`.
+    pub name: &'static str,
+    /// Its members.
+    pub nodes: Vec<NodeId>,
+}
+
 /// A node's name.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]

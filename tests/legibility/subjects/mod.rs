@@ -17,3 +17,4 @@ mod snapshot;
 mod stops;
 mod stores;
 mod strays;
+mod tiers;

@@ -1,6 +1,7 @@
 //! The bus's own pictures. They read the cores, the checker's ledger and the messages in flight.
 
 mod canvas;
+pub(super) mod cluster;
 pub(super) mod flow;
 mod followed;
 mod frame;

@@ -1,3 +1,4 @@
 //! The system's own views.
 
+pub(super) mod cluster;
 pub(crate) mod votes;

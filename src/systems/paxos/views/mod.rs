@@ -1,6 +1,7 @@
 //! The pictures of Paxos: the single mode's ballots as a table, in lanes and on the time bar, and the multi mode's slots.
 
 mod ballots;
+pub(super) mod cluster;
 pub(super) mod lanes;
 mod slots;
 mod time_bar;

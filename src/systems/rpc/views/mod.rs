@@ -1,4 +1,5 @@
 //! How calls are drawn.
 
+pub(super) mod cluster;
 pub mod plot;
 pub mod requests;

@@ -11,6 +11,7 @@ mod requests;
 
 use crate::base::sorted;
 use crate::contract::inspect::ViolationEvidence;
+use crate::contract::run::Run;
 use crate::contract::system::CheckedWorld;
 use crate::drawing::frame::ViewFrame;
 use crate::drawing::geometry::{Area, Point};
@@ -22,10 +23,24 @@ use crate::systems::ViewInput;
 use crate::systems::diagram::DiagramInput;
 use crate::systems::registry::DrawCluster;
 use crate::systems::store::Store;
+use crate::systems::store::core::config::Mode;
+use crate::systems::topology::{Topology, clients, servers};
 use crate::words;
 use frame::Frame;
 use layout::Layout;
 use quorums::Quorums;
+
+/// The clients of the CP store gather their quorums themselves, so its replicas never talk to each other.
+pub(crate) fn topology(run: &dyn Run) -> Option<Topology> {
+    let mode = CheckedWorld::<Store>::of(run)?.world().deployment().config().mode;
+    let replicas = servers(run.cluster());
+    let clients = clients(run.cluster());
+    let topology = Topology::default()
+        .group("store.group.replicas", &replicas)
+        .group(Topology::CLIENTS, &clients)
+        .connect(&clients, &replicas);
+    Some(if mode == Mode::Cp { topology } else { topology.connect(&replicas, &replicas) })
+}
 
 /// The view, if the run is a store's and its nodes fit into a row.
 pub(crate) fn of(look: &ViewInput<'_>) -> Option<DrawCluster> {

@@ -13,6 +13,7 @@ use crate::drawing::label::Label;
 use crate::drawing::scene::{Anchor, Dash, Role, Shape};
 use crate::drawing::selectable::Selectable;
 use crate::drawing::sheet::{Sheet, rounded};
+use crate::systems::topology_of;
 use crate::words;
 
 /// The greatest number of messages that are drawn, and that are labeled.
@@ -70,6 +71,8 @@ pub(super) fn draw_faulty_links(sheet: &mut Sheet, frame: &Frame<'_>, layout: &L
     let (lang, names, options) = (frame.lang(), &frame.look.names, frame.look.options);
     let mut links = shared_fault::remove(frame.look.run, frame.look.run.links());
     links.retain(|link| !(link.cut && (options.draft.is_some() || layout.cut_between(link.from, link.to).is_some())));
+    let topology = topology_of(frame.look.run);
+    links.retain(|link| topology.talks(link.from, link.to));
     let mut faults: Vec<(String, &LinkView, usize)> = Vec::new();
     for link in &links {
         let fault = words::link_fault(lang, link, names);

@@ -1,0 +1,90 @@
+//! The cluster view of the bus: the nodes in the order in which an event passes them.
+
+use crate::base::NodeId;
+use crate::contract::inspect::NodeView;
+use crate::contract::run::Run;
+use crate::contract::system::CheckedWorld;
+use crate::drawing::scene::{Role, Scene};
+use crate::drawing::value::ValueState;
+use crate::systems::bus::EventBus;
+use crate::systems::bus::core::config::{BUS, ORDERS, RELAY};
+use crate::systems::bus::core::jobs::Job;
+use crate::systems::bus::core::node::Role as Core;
+use crate::systems::bus::core::rules::Publishing;
+use crate::systems::diagram::DiagramInput;
+use crate::systems::diagram::cards::{self, CardValue, NodeCard, Tier};
+use crate::systems::registry::DrawCluster;
+use crate::systems::topology::{Topology, clients};
+use crate::systems::{ViewInput, topology_of};
+use crate::words;
+
+/// Without an outbox, the order service publishes by itself. So does every consumer that has events of its own.
+pub(crate) fn topology(run: &dyn Run) -> Option<Topology> {
+    let world = CheckedWorld::<EventBus>::of(run)?.world();
+    let design = &world.deployment().design;
+    let clients = clients(run.cluster());
+    let queues: Vec<NodeId> = (0..design.queues.len()).map(|queue| design.queue_node(queue)).collect();
+    let targets: Vec<NodeId> = design.targets.iter().map(|target| queues[target.queue]).collect();
+    let consumers: Vec<NodeId> = (0..design.consumers.len()).map(|consumer| design.consumer_node(consumer)).collect();
+    let has_outbox = matches!(&world.core(ORDERS).0, Core::Orders(orders) if orders.publishing == Publishing::Outbox);
+    let mut topology = Topology::default()
+        .group(Topology::CLIENTS, &clients)
+        .group("bus.group.publisher", &[ORDERS, RELAY])
+        .group("bus.group.bus", &[BUS])
+        .group("bus.group.queues", &queues)
+        .group("bus.group.consumers", &consumers)
+        .connect(&clients, &[ORDERS])
+        .connect(&[ORDERS], &[RELAY])
+        .connect(&[if has_outbox { RELAY } else { ORDERS }], &[BUS])
+        .connect(&[BUS], &targets);
+    for (consumer, node) in design.consumers.iter().zip(consumers) {
+        topology = topology.connect(&[queues[consumer.queue]], &[node]);
+        if consumer.publishes.is_some() || consumer.job.step().is_some() || consumer.job == Job::Orchestrate {
+            topology = topology.connect(&[node], &[BUS]);
+        }
+    }
+    Some(topology)
+}
+
+pub(crate) fn of(look: &ViewInput<'_>) -> Option<DrawCluster> {
+    CheckedWorld::<EventBus>::of(look.run)?;
+    cards::are_wanted(look).then_some(draw as DrawCluster)
+}
+
+fn draw(input: &DiagramInput<'_>) -> Scene {
+    let groups = topology_of(input.look.run).groups;
+    let tiers: Vec<Tier> = groups.into_iter().map(|group| Tier::of(input.look.options.lang, group)).collect();
+    cards::draw(input, &tiers, complete)
+}
+
+fn complete(look: &ViewInput<'_>, node: &NodeView, card: &mut NodeCard) {
+    let Some(run) = CheckedWorld::<EventBus>::of(look.run) else { return };
+    match &run.world().core(node.id).0 {
+        Core::Orders(orders) => show_backlog(look, card, "bus.cluster.unsent", orders.outbox.rows.len()),
+        Core::Relay(relay) => show_backlog(look, card, "bus.cluster.pending", relay.waiting.len() + relay.published.len()),
+        Core::Bus(bus) => {
+            show_backlog(look, card, "bus.cluster.pending", bus.pending.len());
+            card.say_count(look, "bus.cluster.dead", bus.dead.len() as i64);
+            card.say_count(look, "bus.cluster.archived", bus.archive.len() as i64);
+        }
+        Core::Queue(queue) => {
+            show_backlog(look, card, "bus.cluster.waiting", queue.waiting.len());
+            card.say_count(look, "bus.cluster.dead", queue.dead.len() as i64);
+            card.say_count(look, "bus.cluster.in-flight", queue.in_flight.len() as i64);
+        }
+        Core::Consumer(_) => {
+            let totals = run.checks().ledger.totals[node.id.index()];
+            let effects = words::format(look.options.lang, "bus.cluster.effects", &[("n", &totals.effects.to_string())]);
+            card.values.push(CardValue::new(effects, Role::Epoch(2), ValueState::Context));
+            card.say_count(look, "bus.cluster.failed", totals.failed.into());
+            card.say_count(look, "bus.cluster.skipped", totals.skipped.into());
+        }
+        Core::Client(_) => {}
+    }
+}
+
+/// The events that wait at a node. The box is solid while there are any.
+fn show_backlog(look: &ViewInput<'_>, card: &mut NodeCard, key: &str, n: usize) {
+    let text = words::format(look.options.lang, key, &[("n", &n.to_string())]);
+    card.values.push(CardValue::new(text, Role::Epoch(0), if n > 0 { ValueState::Followed } else { ValueState::Missing }));
+}

@@ -1,0 +1,148 @@
+//! What a card says about a node, or about a stack of nodes.
+
+use super::Complete;
+use crate::base::NodeId;
+use crate::contract::inspect::{FieldValue, Fill, NodeStatus, NodeView};
+use crate::contract::stored::Item;
+use crate::drawing::scene::Role;
+use crate::drawing::text::joined;
+use crate::drawing::value::ValueState;
+use crate::systems::ViewInput;
+use crate::systems::diagram::DiagramInput;
+use crate::systems::topology::Group;
+use crate::words;
+
+/// The contents of a card. Without room, the last values and lines are left out.
+#[derive(Default)]
+pub(crate) struct NodeCard {
+    pub(super) name: String,
+    pub(crate) values: Vec<CardValue>,
+    /// The node's status, speed and clock, unless they are as usual.
+    pub(super) faults: Vec<Line>,
+    pub(super) lines: Vec<Line>,
+    /// The color of a heavy outline, for a node that leads or is busy.
+    pub(crate) accent: Option<Role>,
+    /// The node that it sends its requests to. Their line is heavy.
+    pub(crate) uses: Option<NodeId>,
+}
+
+/// A large value on a card.
+pub(crate) struct CardValue {
+    pub(crate) text: String,
+    pub(crate) hue: Role,
+    pub(crate) state: ValueState,
+    /// Its text with its state, for screen readers.
+    spoken: String,
+}
+
+pub(super) struct Line {
+    /// Longest first.
+    pub(super) wordings: Vec<String>,
+    pub(super) role: Role,
+}
+
+impl CardValue {
+    pub(crate) fn new(text: String, hue: Role, state: ValueState) -> CardValue {
+        CardValue { spoken: text.clone(), text, hue, state }
+    }
+
+    fn of_item(look: &ViewInput<'_>, item: &Item, hue: Role) -> CardValue {
+        let lang = look.options.lang;
+        let key = words::field_value(lang, &item.key, &look.names);
+        let values = joined(item.values.iter().map(|value| words::field_value(lang, value, &look.names)), " | ");
+        let text = joined([key, values], if matches!(item.key, FieldValue::Word(_)) { " " } else { " = " });
+        let state = match item {
+            Item { deleted: true, .. } => ValueState::Replaced,
+            Item { pending: true, .. } => ValueState::Uncommitted,
+            _ => ValueState::Followed,
+        };
+        CardValue { text, hue, state, spoken: words::stage::item(lang, item, &look.names) }
+    }
+}
+
+impl NodeCard {
+    pub(super) fn of_node(input: &DiagramInput<'_>, node: &NodeView, complete: Complete) -> NodeCard {
+        let look = &input.look;
+        let mut card = NodeCard { name: words::node_name(look.options.lang, node.id, look.names.nodes), ..NodeCard::default() };
+        let plain = NodeView { status: look.actors().status(node), fields: Vec::new(), votes: Vec::new(), ..node.clone() };
+        for remark in words::node_remarks(look.options.lang, &plain, &look.names) {
+            card.faults.push(Line { wordings: vec![remark], role: Role::Ink });
+        }
+        if node.client {
+            card.add_request(look, node.id);
+        }
+        complete(look, node, &mut card);
+        // A crashed process does nothing, and only its data remains.
+        if node.status == NodeStatus::Crashed {
+            card = NodeCard { lines: Vec::new(), accent: None, uses: None, ..card };
+        }
+        card
+    }
+
+    /// Counts the members, and those of them that are down, paused or busy.
+    pub(super) fn of_stack(look: &ViewInput<'_>, group: &Group, members: &[&NodeView]) -> NodeCard {
+        let lang = look.options.lang;
+        let mut card = NodeCard { name: format!("{} ({})", words::word(lang, group.key), members.len()), ..NodeCard::default() };
+        let mut states = Vec::new();
+        for node in members {
+            match look.actors().status(node) {
+                NodeStatus::Running if matches!(node.role.fill, Fill::Outline | Fill::Diamond) => {}
+                NodeStatus::Running => states.push(words::word(lang, node.role.key)),
+                status => states.insert(0, words::status(lang, status)),
+            }
+        }
+        while let Some(&state) = states.first() {
+            let before = states.len();
+            states.retain(|other| *other != state);
+            card.say(Role::Ink, format!("{state}: {}", before - states.len()));
+        }
+        card
+    }
+
+    pub(crate) fn say(&mut self, role: Role, text: String) {
+        self.lines.push(Line { wordings: vec![text], role });
+    }
+
+    /// Adds a line with a number, unless that is zero.
+    pub(crate) fn say_count(&mut self, look: &ViewInput<'_>, key: &str, n: i64) {
+        if n != 0 {
+            self.say(Role::Ink, words::format(look.options.lang, key, &[("n", &n.to_string())]));
+        }
+    }
+
+    pub(crate) fn show_items(&mut self, look: &ViewInput<'_>, items: &[Item], hue: Role) {
+        self.values.extend(items.iter().map(|item| CardValue::of_item(look, item, hue)));
+    }
+
+    /// A client's open request, or else its last one with the result.
+    fn add_request(&mut self, look: &ViewInput<'_>, client: NodeId) {
+        let lang = look.options.lang;
+        let operations = look.run.latest_operations(client);
+        let open = operations.iter().find(|operation| operation.returned_us.is_none());
+        let Some(operation) = open.or(operations.last()) else { return };
+        self.say(Role::Ink, words::operations::request(lang, look.names.system, &operation.request));
+        let outcome = words::stage::bare_outcome(lang, look.run, operation);
+        let mut wordings = Vec::new();
+        let waited_us = (look.now_us as u64).saturating_sub(operation.invoked_us);
+        if open.is_some() && waited_us >= 100_000 {
+            let time = words::stage::running_time(lang, waited_us);
+            wordings.push(words::format(lang, "result.for", &[("result", &outcome), ("time", &time)]));
+        }
+        wordings.push(outcome);
+        self.lines.push(Line { wordings, role: Role::Muted });
+    }
+
+    /// The values and lines for screen readers. The node's own label has its faults.
+    pub(super) fn spoken(&self) -> String {
+        let values = self.values.iter().map(|value| &value.spoken);
+        joined(values.chain(self.lines.iter().map(|line| &line.wordings[0])), ", ")
+    }
+}
+
+/// The number in one of a node's fields, or 0 if it has no such field.
+pub(crate) fn count(node: &NodeView, key: &str) -> i64 {
+    match node.fields.iter().find(|field| field.key == key).map(|field| &field.value) {
+        Some(FieldValue::Int(n)) => *n,
+        _ => 0,
+    }
+}

@@ -1,0 +1,54 @@
+//! The cluster view of a single decree: the proposers between the learners and the acceptors. The servers of Multi-Paxos are peers.
+
+use crate::base::NodeId;
+use crate::contract::inspect::NodeView;
+use crate::contract::run::Run;
+use crate::contract::system::CheckedWorld;
+use crate::drawing::scene::{Role, Scene};
+use crate::systems::diagram::DiagramInput;
+use crate::systems::diagram::cards::{self, NodeCard, Tier};
+use crate::systems::paxos::Paxos;
+use crate::systems::registry::DrawCluster;
+use crate::systems::topology::{Topology, clients};
+use crate::systems::{ViewInput, topology_of};
+use crate::words;
+
+/// Only proposers talk to the other nodes.
+pub(crate) fn topology(run: &dyn Run) -> Option<Topology> {
+    let config = &CheckedWorld::<Paxos>::of(run)?.world().deployment().config;
+    if !config.is_single() {
+        return None;
+    }
+    let learners: Vec<NodeId> = config.learner_ids().collect();
+    let proposers = clients(run.cluster());
+    let acceptors: Vec<NodeId> = config.acceptor_ids().collect();
+    let topology = Topology::default()
+        .group("paxos.group.learners", &learners)
+        .group("paxos.group.proposers", &proposers)
+        .group("paxos.group.acceptors", &acceptors);
+    Some(topology.connect(&proposers, &acceptors).connect(&proposers, &learners))
+}
+
+pub(crate) fn of(look: &ViewInput<'_>) -> Option<DrawCluster> {
+    let config = &CheckedWorld::<Paxos>::of(look.run)?.world().deployment().config;
+    (config.is_single() && cards::are_wanted(look)).then_some(draw as DrawCluster)
+}
+
+fn draw(input: &DiagramInput<'_>) -> Scene {
+    let groups = topology_of(input.look.run).groups;
+    let tiers: Vec<Tier> = groups.into_iter().map(|group| Tier::of(input.look.options.lang, group)).collect();
+    cards::draw(input, &tiers, complete)
+}
+
+/// A hue stands for a ballot. A vote may be older than its acceptor's promise, so values have none.
+fn complete(look: &ViewInput<'_>, node: &NodeView, card: &mut NodeCard) {
+    let lang = look.options.lang;
+    card.show_items(look, &look.run.stored(node.id).items, Role::Muted);
+    if look.run.abstains(node.id) {
+        card.say(Role::Ink, words::word(lang, node.role.key).to_owned());
+    }
+    if let Some(ballot) = node.epoch.filter(|ballot| *ballot > 0) {
+        card.say(Role::epoch(ballot), words::node_epoch(lang, look.names.system, node).unwrap_or_default());
+        card.accent = Some(Role::epoch(ballot));
+    }
+}

@@ -1,0 +1,108 @@
+//! The cluster view of regions: the users, the nodes that they ask, and the nodes that watch those.
+
+use crate::base::NodeId;
+use crate::contract::inspect::{Fill, NodeView};
+use crate::contract::run::Run;
+use crate::contract::system::CheckedWorld;
+use crate::drawing::scene::{Role, Scene};
+use crate::systems::diagram::DiagramInput;
+use crate::systems::diagram::cards::{self, NodeCard, Tier, count};
+use crate::systems::region::GlobalTable;
+use crate::systems::region::core::config::{Config, Mode};
+use crate::systems::region::core::node::Node;
+use crate::systems::registry::DrawCluster;
+use crate::systems::router::core::config::{Config as Routing, Regions};
+use crate::systems::router::core::role::Role as RoutingRole;
+use crate::systems::topology::{Topology, clients};
+use crate::systems::{ViewInput, topology_of};
+use crate::words;
+
+const USERS: &str = "region.group.users";
+const DNS: &str = "region.group.dns";
+const REGIONS: &str = "region.group.regions";
+const CHECKERS: &str = "region.group.checkers";
+const CONTROLLER: &str = "region.group.controller";
+
+/// A witness serves no users, and only a single writer needs the controller.
+pub(crate) fn topology(run: &dyn Run) -> Option<Topology> {
+    let config = &CheckedWorld::<GlobalTable>::of(run)?.world().deployment().config;
+    let users = clients(run.cluster());
+    let regions: Vec<NodeId> = config.regions().iter().map(|region| config.node(region)).collect();
+    let mut serving = regions.clone();
+    serving.retain(|node| Some(*node) != config.witness().map(|witness| config.node(witness)));
+    let checkers: Vec<NodeId> = (0..config.routing.checkers.len()).map(|n| config.routing.checker(n)).collect();
+    let topology = Topology::default()
+        .group(USERS, &users)
+        .group(DNS, &[Routing::DNS])
+        .group(REGIONS, &regions)
+        .group(CHECKERS, &checkers)
+        .group(CONTROLLER, &[Config::CONTROLLER])
+        .connect(&users, &[Routing::DNS])
+        .connect(&users, &serving)
+        .connect(&regions, &regions)
+        .connect(&checkers, &regions)
+        .connect(&checkers, &[Routing::DNS]);
+    if config.settings.mode != Mode::OneWriter {
+        return Some(topology);
+    }
+    Some(topology.connect(&[Config::CONTROLLER], &regions).connect(&[Config::CONTROLLER], &[Routing::DNS]))
+}
+
+pub(crate) fn of(look: &ViewInput<'_>) -> Option<DrawCluster> {
+    CheckedWorld::<GlobalTable>::of(look.run)?;
+    cards::are_wanted(look).then_some(draw as DrawCluster)
+}
+
+fn draw(input: &DiagramInput<'_>) -> Scene {
+    let topology = topology_of(input.look.run);
+    let tier = |heading, groups: &[&str]| Tier::joining(input.look.options.lang, heading, &topology, groups);
+    let tiers = [
+        tier(USERS, &[USERS]),
+        tier("region.cluster.serving", &[DNS, REGIONS]),
+        Tier { stacked: Some(CHECKERS), ..tier("region.cluster.watching", &[CHECKERS, CONTROLLER]) },
+    ];
+    cards::draw(input, &tiers, complete)
+}
+
+fn complete(look: &ViewInput<'_>, node: &NodeView, card: &mut NodeCard) {
+    let Some(world) = CheckedWorld::<GlobalTable>::of(look.run).map(CheckedWorld::world) else { return };
+    let config = &world.deployment().config;
+    let lang = look.options.lang;
+    let name = |node| words::node_name(lang, node, look.names.nodes);
+    match world.core(node.id) {
+        Node::Region(_) => add_region(look, config, node, card),
+        Node::User(user) => {
+            card.uses = user.region();
+            if let Some(region) = user.region() {
+                card.say(Role::Muted, words::format(lang, "region.cluster.uses", &[("name", &name(region))]));
+            }
+        }
+        Node::Controller(controller) if config.settings.mode == Mode::OneWriter => {
+            let writer = name(config.node(controller.assignment().writer));
+            card.say(Role::Ink, words::format(lang, "region.cluster.writer", &[("name", &writer)]));
+        }
+        Node::Controller(_) => card.say(Role::Muted, words::word(lang, "region.cluster.unused").to_owned()),
+        Node::Routing(RoutingRole::Checker(checker), _) => add_health(look, config, checker.healthy(), card),
+        Node::Routing(RoutingRole::Dns(dns), _) => add_health(look, config, dns.healthy(), card),
+        Node::Routing(..) => {}
+    }
+}
+
+fn add_region(look: &ViewInput<'_>, config: &Config, node: &NodeView, card: &mut NodeCard) {
+    let lang = look.options.lang;
+    let hue = Role::epoch(node.epoch.unwrap_or(1).max(1));
+    card.show_items(look, &look.run.stored(node.id).items, hue);
+    if let Some(epoch) = node.epoch {
+        let is_witness = config.witness().is_some_and(|witness| config.node(witness) == node.id);
+        let role = words::word(lang, if is_witness { "region.cluster.witness" } else { node.role.key });
+        card.accent = (node.role.fill == Fill::Solid).then_some(hue);
+        card.say(card.accent.unwrap_or(Role::Muted), format!("{role}, {}", words::epoch(lang, look.names.system, epoch)));
+    }
+    card.say_count(look, "region.cluster.backlog", count(node, "region.field.backlog"));
+}
+
+fn add_health(look: &ViewInput<'_>, config: &Config, healthy: Regions, card: &mut NodeCard) {
+    let counts = [healthy, config.regions()].map(|regions| regions.len().to_string());
+    let text = words::format(look.options.lang, "region.cluster.healthy", &[("n", &counts[0]), ("all", &counts[1])]);
+    card.say(if healthy == config.regions() { Role::Muted } else { Role::Ink }, text);
+}

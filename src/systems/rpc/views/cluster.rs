@@ -1,0 +1,106 @@
+//! The cluster view of calls: the clients, and then each tier in the order in which a call passes them.
+
+use crate::base::NodeId;
+use crate::contract::inspect::{FieldValue, NodeView};
+use crate::contract::run::Run;
+use crate::contract::system::CheckedWorld;
+use crate::drawing::scene::{Role, Scene};
+use crate::systems::diagram::DiagramInput;
+use crate::systems::diagram::cards::{self, NodeCard, Tier};
+use crate::systems::registry::DrawCluster;
+use crate::systems::rpc::Calls;
+use crate::systems::rpc::core::breaker::State;
+use crate::systems::rpc::core::call::Phase;
+use crate::systems::rpc::core::client::Client;
+use crate::systems::rpc::core::role::Role as Core;
+use crate::systems::rpc::core::server::Server;
+use crate::systems::topology::{Group, servers};
+use crate::systems::topology::{Topology, clients};
+use crate::systems::{ViewInput, topology_of};
+use crate::words;
+
+/// Clients call the first tier, and each tier calls the next one.
+pub(crate) fn topology(run: &dyn Run) -> Option<Topology> {
+    CheckedWorld::<Calls>::of(run)?;
+    let clients = clients(run.cluster());
+    let servers = servers(run.cluster());
+    let mut topology = Topology::default().group(Topology::CLIENTS, &clients).group(Topology::SERVERS, &servers);
+    for pair in servers.windows(2) {
+        topology = topology.connect(&pair[..1], &pair[1..]);
+    }
+    Some(topology.connect(&clients, &servers[..1]))
+}
+
+pub(crate) fn of(look: &ViewInput<'_>) -> Option<DrawCluster> {
+    CheckedWorld::<Calls>::of(look.run)?;
+    cards::are_wanted(look).then_some(draw as DrawCluster)
+}
+
+fn draw(input: &DiagramInput<'_>) -> Scene {
+    let lang = input.look.options.lang;
+    let mut tiers = Vec::new();
+    for group in topology_of(input.look.run).groups {
+        if group.key == Topology::CLIENTS {
+            tiers.push(Tier::of(lang, group));
+            continue;
+        }
+        for node in &group.nodes {
+            let key = if group.nodes.len() == 1 { "rpc.cluster.server" } else { "rpc.cluster.tier" };
+            let heading = words::format(lang, key, &[("n", &(node.0 + 1).to_string())]);
+            tiers.push(Tier { heading, ..Tier::of(lang, Group { key: group.key, nodes: vec![*node] }) });
+        }
+    }
+    cards::draw(input, &tiers, complete)
+}
+
+fn complete(look: &ViewInput<'_>, node: &NodeView, card: &mut NodeCard) {
+    let Some(run) = CheckedWorld::<Calls>::of(look.run) else { return };
+    match run.world().core(node.id) {
+        Core::Server(server) => add_server(look, node.id, server, card),
+        Core::Relay(relay) => {
+            card.say(Role::Muted, words::word(look.options.lang, node.role.key).to_owned());
+            add_calls(look, relay.client(), card);
+        }
+        Core::Client(client) => add_calls(look, client, card),
+    }
+}
+
+fn add_server(look: &ViewInput<'_>, node: NodeId, server: &Server, card: &mut NodeCard) {
+    let lang = look.options.lang;
+    let mut balances = look.run.stored(node).items;
+    balances.retain(|item| !item.pending && matches!(item.key, FieldValue::Data(_)));
+    card.show_items(look, &balances, Role::Epoch(0));
+    let waiting = server.queue().len();
+    let is_full = waiting >= server.config().capacity as usize;
+    card.say_count(look, if is_full { "rpc.cluster.full" } else { "rpc.cluster.queued" }, waiting as i64);
+    match server.working() {
+        Some(job) => {
+            let caller = words::node_name(lang, job.from, look.names.nodes);
+            card.say(Role::Muted, words::format(lang, "rpc.cluster.works", &[("name", &caller)]));
+            card.accent = Some(Role::Ink);
+        }
+        None => card.say(Role::Muted, words::word(lang, "rpc.cluster.idle").to_owned()),
+    }
+    card.say_count(look, "rpc.cluster.dead", server.dead_letters().len() as i64);
+}
+
+/// The state of a caller's circuit breaker and of its calls.
+fn add_calls(look: &ViewInput<'_>, client: &Client, card: &mut NodeCard) {
+    let lang = look.options.lang;
+    match client.breaker().state() {
+        State::Closed => {}
+        State::Open(_) => card.say(Role::Ink, words::word(lang, "rpc.cluster.breaker-open").to_owned()),
+        State::HalfOpen { .. } => card.say(Role::Ink, words::word(lang, "rpc.cluster.breaker-half-open").to_owned()),
+    }
+    let Some((_, call)) = client.calls().next() else { return };
+    if client.calls().len() > 1 {
+        card.say_count(look, "rpc.cluster.open", client.calls().len() as i64);
+    } else if matches!(call.phase, Phase::Backoff(_)) {
+        card.say(Role::Ink, words::word(lang, "rpc.role.backing-off").to_owned());
+    } else if call.made > 1 {
+        card.say_count(look, "rpc.cluster.attempt", call.made.into());
+    }
+    if client.calls().any(|(_, call)| matches!(call.phase, Phase::Waits(_))) {
+        card.uses = Some(client.config().server());
+    }
+}

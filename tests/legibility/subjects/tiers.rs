@@ -1,0 +1,94 @@
+//! The cluster diagrams with cards, and Raft's ring, under the faults of a playground.
+
+use crate::legibility::write_sheet;
+use crate::support::lab::{lab_at, seek};
+use crate::support::legibility::text_faults;
+use crate::support::scenarios::{built_in, plan_of};
+use crate::support::scenes::{assert_shows, label_of, texts};
+use netsplit::base::NodeId;
+use netsplit::base::time::{MS, SECOND};
+use netsplit::drawing::layout::ViewOptions;
+use netsplit::drawing::scene::Scene;
+use netsplit::lab::playback::Playback;
+use netsplit::sim::plan::{Action, Cut};
+use netsplit::words::Lang;
+
+const LAPTOP: (f64, f64) = (1066.0, 434.0);
+/// A laptop, half of a pair, an embed and a phone.
+const SIZES: [(f64, f64); 4] = [LAPTOP, (530.0, 400.0), (640.0, 288.0), (360.0, 280.0)];
+const RUNS: [&str; 7] =
+    ["rpc/play", "rpc/three-tiers", "commit/play", "region/play", "bus/play", "paxos/learner", "bus/choreography"];
+
+fn scene(lab: &Playback, lang: Lang, (width, height): (f64, f64)) -> Scene {
+    lab.scene("cluster", &ViewOptions { lang, ..ViewOptions::sized(width, height) }).expect("every system has this view")
+}
+
+fn act_and_wait(lab: &mut Playback, action: Action, us: u64) {
+    lab.act(action).expect("the action is possible");
+    seek(lab, lab.cursor().at_us + us);
+}
+
+#[test]
+fn cards_are_legible_under_faults_in_every_window() {
+    let mut faults = Vec::new();
+    for id in RUNS {
+        let scenario = built_in(id);
+        let cluster = scenario.plan.cluster;
+        let mut lab = lab_at(scenario.plan, scenario.lesson.start_us + 100 * MS);
+        let actions = [
+            Action::Crash(NodeId(cluster.servers - 1)),
+            Action::Cut(Cut::Islands(vec![vec![NodeId(cluster.servers / 3), cluster.client(0)]])),
+            Action::Cut(Cut::Islands((0..cluster.servers).map(|node| vec![NodeId(node)]).collect())),
+        ];
+        for (n, action) in actions.into_iter().enumerate() {
+            // A cluster of two nodes has no side with both.
+            if n == 1 && cluster.nodes() == 2 {
+                continue;
+            }
+            act_and_wait(&mut lab, action, 130 * MS);
+            let scenes = Lang::ALL.map(|lang| SIZES.map(|size| scene(&lab, lang, size))).concat();
+            write_sheet(&format!("tiers.{}.{n}", id.replace('/', ".")), &scenes[..SIZES.len()]);
+            for scene in &scenes {
+                faults.extend(text_faults(scene).into_iter().map(|fault| format!("{id}, {n}, {}: {fault}", scene.width)));
+                assert!((0..cluster.nodes()).all(|node| scene.find(&format!("node:{node}")).is_some()), "{id}");
+            }
+        }
+    }
+    assert!(faults.is_empty(), "{faults:#?}");
+}
+
+#[test]
+fn a_crowd_of_clients_is_a_stack_on_each_side() {
+    let mut plan = plan_of("rpc/play");
+    plan.cluster.clients = 200;
+    let mut lab = lab_at(plan, MS);
+    assert_shows(&scene(&lab, Lang::En, LAPTOP), &["Clients (200)"]);
+    act_and_wait(&mut lab, Action::Crash(NodeId(100)), MS);
+    act_and_wait(&mut lab, Action::Cut(Cut::Islands(vec![(10..60).map(NodeId).collect()])), MS);
+    let split = scene(&lab, Lang::En, LAPTOP);
+    assert_shows(&split, &["Clients (50)", "Clients (150)", "crashed: 1", "Side A", "Side B"]);
+    assert!(label_of(&split, "node:100").contains("crashed"));
+}
+
+#[test]
+fn a_split_raft_cluster_shows_both_terms_and_the_waiting_client() {
+    for servers in 3..=9 {
+        let mut plan = plan_of("raft/play");
+        plan.cluster.servers = servers;
+        let client = plan.cluster.client(0);
+        let mut lab = lab_at(plan, 2 * SECOND);
+        let nodes = lab.session().run().node_sketches();
+        let leader = nodes.iter().find(|node| node.role.name() == "leader").expect("a leader");
+        let minority = (0..(servers - 1) / 2).map(|n| NodeId((leader.id.0 + n) % servers));
+        act_and_wait(&mut lab, Action::Cut(Cut::Islands(vec![minority.chain([client]).collect()])), 1_500 * MS);
+        let scenes = SIZES.map(|size| scene(&lab, Lang::En, size));
+        write_sheet(&format!("tiers.raft.{servers}"), &scenes);
+        let nodes = lab.session().run().node_sketches();
+        let terms = [nodes[leader.id.index()].epoch, nodes.iter().filter_map(|node| node.epoch).max()];
+        assert_ne!(terms[0], terms[1], "{servers} servers");
+        let shown = texts(&scenes[0]).join("; ");
+        for wanted in terms.iter().flatten().map(|term| format!("term {term}")).chain(["waiting".to_owned()]) {
+            assert!(shown.contains(&wanted), "{servers} servers: no {wanted} in {shown}");
+        }
+    }
+}
