@@ -5,8 +5,8 @@
 
 use super::{common, judge};
 use crate::base::linked::replaceable;
-use crate::base::sorted;
 use crate::pattern;
+use rustc_hash::FxHashMap;
 use std::sync::LazyLock;
 
 /// A table of keys and texts.
@@ -16,13 +16,14 @@ include!(concat!(env!("OUT_DIR"), "/english.rs"));
 
 /// The text with this key.
 pub(super) fn text(key: &str) -> Option<&'static str> {
-    /// All texts, sorted by key.
-    static INDEX: LazyLock<Vec<(&'static str, &'static str)>> = LazyLock::new(|| {
-        let mut texts: Vec<_> = all().collect();
-        sorted::sort_by(&mut texts, Ord::cmp);
+    // Sorting all keys would take longer than judging a small history.
+    static INDEX: LazyLock<FxHashMap<&'static str, &'static str>> = LazyLock::new(|| {
+        let mut texts = FxHashMap::default();
+        texts.reserve(all().count());
+        texts.extend(all());
         texts
     });
-    INDEX.binary_search_by_key(&key, |(each, _)| each).ok().map(|n| INDEX[n].1)
+    INDEX.get(key).copied()
 }
 
 /// The common texts, followed by each system's and those of event patterns.
