@@ -73,22 +73,51 @@ impl Moments {
 
 /// Nanoseconds since 1970 for `2024-01-31T12:00:00.5+01:00`. Without a zone, the time is UTC.
 fn date_ns(text: &str) -> Option<u64> {
-    let numbers =
-        |text: &str, mark: char| text.split(mark).map(|part| part.parse::<u16>().ok().map(i64::from)).collect::<Option<Vec<_>>>();
-    let (date, clock) = text.split_once(['T', ' '])?;
-    let (clock, zone) = clock.split_at(clock.find(['Z', '+', '-']).unwrap_or(clock.len()));
-    let (clock, fraction) = clock.split_once('.').unwrap_or((clock, ""));
-    let [year, month @ 1..=12, day @ 1..=31] = numbers(date, '-')?[..] else { return None };
-    let [hour @ 0..=23, minute @ 0..=59, second @ 0..=60] = numbers(clock, ':')?[..] else { return None };
-    let ahead = if matches!(zone, "" | "Z") {
-        0
-    } else {
-        let [hours, minutes] = numbers(zone.strip_prefix(['+', '-'])?, ':')?[..] else { return None };
-        (hours * 60 + minutes) * if zone.starts_with('-') { -1 } else { 1 }
+    let (date, clock) = text.trim().split_once(['T', 't', ' ', '_'])?;
+    let clock = clock.trim_start();
+    let (clock, zone) = clock.split_at(clock.find(|sign| !matches!(sign, '0'..='9' | ':' | '.' | ',')).unwrap_or(clock.len()));
+    let (clock, fraction) = clock.split_once(['.', ',']).unwrap_or((clock, ""));
+    let [year, month @ 1..=12, day @ 1..=31] = fields(date, &['-', '/'], 4)?[..] else { return None };
+    let (hour, minute, second) = match fields(clock, &[':'], 2)?[..] {
+        [hour @ 0..=23, minute @ 0..=59, second @ 0..=60] => (hour, minute, second),
+        // Java leaves out seconds that are zero.
+        [hour @ 0..=23, minute @ 0..=59] if fraction.is_empty() => (hour, minute, 0),
+        _ => return None,
     };
+    let ahead = minutes_ahead(zone)?;
     // Years start in March here, so a leap day comes last.
     let (year, month) = (year - i64::from(month < 3), (month + 9) % 12);
     let days = year * 365 + year / 4 - year / 100 + year / 400 + (153 * month + 2) / 5 + day - 719_469;
     let seconds = u64::try_from(((days * 24 + hour) * 60 + minute - ahead) * 60 + second).ok()?;
     seconds.checked_mul(SECOND_NS)?.checked_add(format!("{fraction:0<9.9}").parse().ok()?)
+}
+
+/// The numbers between marks. Without a mark, the first number has `first` digits and each other has two.
+fn fields(text: &str, marks: &[char], first: usize) -> Option<Vec<i64>> {
+    let number = |digits: &str| digits.parse::<u16>().ok().map(i64::from);
+    if text.contains(marks) || text.len() <= first {
+        return text.split(marks).map(number).collect();
+    }
+    let mut numbers = vec![number(text.get(..first)?)?];
+    for at in (first..text.len()).step_by(2) {
+        numbers.push(number(text.get(at..at + 2)?)?);
+    }
+    Some(numbers)
+}
+
+/// Reads `Z`, `UTC`, `+01:00`, `+0100`, `+01` or `GMT+1`. A name such as `CST` is ambiguous, so it needs an offset before it.
+fn minutes_ahead(zone: &str) -> Option<i64> {
+    let zone = zone.trim_start();
+    let zone = ["Z", "z", "UTC", "GMT"].iter().find_map(|utc| zone.strip_prefix(utc)).unwrap_or(zone).trim_start();
+    if matches!(zone, "" | "[UTC]" | "[Etc/UTC]") {
+        return Some(0);
+    }
+    // Go and Java write the zone's name after its offset.
+    let offset = zone.strip_prefix(['+', '-'])?.split([' ', '[']).next()?;
+    let minutes = match fields(offset, &[':'], 2)?[..] {
+        [hours @ 0..=23] => hours * 60,
+        [hours @ 0..=23, minutes @ 0..=59] | [hours @ 0..=23, minutes @ 0..=59, 0] => hours * 60 + minutes,
+        _ => return None,
+    };
+    Some(if zone.starts_with('-') { -minutes } else { minutes })
 }
