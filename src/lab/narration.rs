@@ -50,7 +50,8 @@ fn field_name(key: &str) -> &str {
 }
 
 /// The requests and errors of a client that stands for many users. Its own operations only steer the run.
-fn traffic(run: &dyn Run, client: NodeId) -> Option<[u64; 2]> {
+#[doc(hidden)] // Public only for the command line.
+pub fn traffic(run: &dyn Run, client: NodeId) -> Option<[u64; 2]> {
     run.info().fields.iter().find(|(key, _)| field_name(key) == "errors")?;
     let fields = run.node(client)?.fields;
     let count = |name| match fields.iter().find(|field| field_name(field.key) == name)?.value {

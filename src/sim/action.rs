@@ -163,6 +163,18 @@ impl Action {
         (self.in_run(RunSide::First) == Action::drop_all(place.node(), place.to())).then(|| (place.node(), place.to()))
     }
 
+    /// The node that must have started before the action can happen. A system may hand its own action to another node.
+    pub(crate) fn needs_start_of(&self) -> Option<NodeId> {
+        match self {
+            Action::Crash(node) | Action::Pause(node) | Action::Resume(node) => Some(*node),
+            Action::Request { client: node, .. } | Action::System { node, .. } => Some(*node),
+            Action::Choose(item) if matches!(item.place().kind(), PlaceKind::Timer | PlaceKind::Disk) => {
+                Some(item.place().node())
+            }
+            _ => None,
+        }
+    }
+
     /// The traitor whose draft the action sends, if it sends one.
     pub(crate) fn teller(&self) -> Option<NodeId> {
         if let Action::Traitor { node, act: TraitorAct::Tell(_) } = self { Some(*node) } else { None }
@@ -343,7 +355,48 @@ pub enum Refusal {
     BadOperation(String),
 }
 
+/// The reasons for which the plan's actions and requests are skipped. Each has the text `error.nothing-to-do.<key>`.
+const SKIP_REASONS: [&str; 21] = [
+    "not-accepted",
+    "not-in-flight",
+    "not-pending",
+    "not-started",
+    "already-crashed",
+    "not-crashed",
+    "not-running",
+    "only-paused",
+    "already-paused",
+    "not-paused",
+    "not-a-client",
+    "client-paused",
+    "client-down",
+    "handler-paused",
+    "handler-down",
+    "no-such-record",
+    "no-draft",
+    "not-a-receiver",
+    "lie-does-not-apply",
+    "empty-cut",
+    "nothing-held",
+];
+
 impl Refusal {
+    /// The reason as the `sub` of a skipped item's event, from 1. It loses the details, such as a message's id.
+    pub(crate) fn number(&self) -> u8 {
+        let key = match self {
+            Refusal::NothingToDo(why) => *why,
+            Refusal::NoSuchMessage(_) => "not-in-flight",
+            Refusal::NotEnabled(_) => "not-pending",
+            Refusal::NoSuchNode(_) | Refusal::BadValue(..) | Refusal::BadOperation(_) => "not-accepted",
+        };
+        SKIP_REASONS.iter().position(|known| *known == key).unwrap_or(0) as u8 + 1
+    }
+
+    /// The reason with this [number](Refusal::number).
+    pub(crate) fn from_number(number: u8) -> Option<Refusal> {
+        SKIP_REASONS.get(usize::from(number).checked_sub(1)?).copied().map(Refusal::NothingToDo)
+    }
+
     /// Whether a node objects to one of its system's own actions. Only such keys start with a system's name and a dot.
     pub(crate) fn is_objection(&self) -> bool {
         matches!(self, Refusal::NothingToDo(why) if why.contains('.'))

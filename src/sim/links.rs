@@ -517,7 +517,7 @@ fn patch(channel: &mut Channel, set: &ChannelPatch) {
     channel.reorder_us_max = set.reorder_us_max.unwrap_or(channel.reorder_us_max);
 }
 
-fn merge(old: &mut ChannelPatch, new: &ChannelPatch) {
+pub(crate) fn merge(old: &mut ChannelPatch, new: &ChannelPatch) {
     old.delay_us = new.delay_us.or(old.delay_us);
     old.loss_ppm = new.loss_ppm.or(old.loss_ppm);
     old.duplicate_ppm = new.duplicate_ppm.or(old.duplicate_ppm);

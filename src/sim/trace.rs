@@ -38,7 +38,7 @@ pub enum EventKind {
     /// number, see [`Action::KEYS`](super::plan::Action::KEYS)). A system's own action happens at the node that handles it, and
     /// a traitor's act (`sub`: its number) at the traitor, once that has started.
     Acted = 10,
-    /// At the plan: an action whose target is missing: a reported no-op.
+    /// At the plan: an action or a request that is skipped (`sub`: the reason's number, or 0).
     Missed = 11,
 }
 
@@ -103,7 +103,7 @@ pub struct EventClass {
 }
 
 impl Event {
-    /// The `detail` of a planned fault that was skipped. Skipped requests and choices have 0.
+    /// The `detail` of a planned fault or request that was skipped. Generated requests and choices have 0.
     pub(crate) const MISSED_FAULT: u32 = 1;
 
     /// Keys of what happens in a world, apart from actions: theirs are [`Action::KEYS`].

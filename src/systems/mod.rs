@@ -36,8 +36,8 @@ pub(crate) mod toy;
 
 pub use registry::listed_choice;
 pub(crate) use registry::{
-    board_spec, design_notices, entries, explanations, is_always_told, log_ends, majorities, own_cluster, playground_setup,
-    program_facts, service_at, topology_of,
+    board_spec, design_notices, entries, explanations, is_always_told, is_refusal, log_ends, majorities, own_cluster,
+    playground_setup, program_facts, service_at, topology_of,
 };
 pub(crate) use registry::{is_failure, summary};
 pub use size::sized;

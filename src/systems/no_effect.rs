@@ -5,7 +5,7 @@ use crate::base::{NodeId, RunSide};
 use crate::contract::pair::{part, systems_of};
 use crate::contract::requirements::{Condition, Subject};
 use crate::contract::run::Run;
-use crate::sim::plan::{Action, ChannelRule, ClockAct, DiskSettings, Plan};
+use crate::sim::plan::{Action, CLOSED_LOOP, Channel, ChannelRule, ClockAct, DiskAct, DiskSettings, Plan};
 
 /// A part of a plan that its system ignores.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -30,6 +30,18 @@ pub(crate) enum Part {
     Disk(NodeId),
     /// The settings of all disks.
     Disks,
+    /// The network's default delay, where the nodes have places.
+    Delay,
+    /// An extra delay without any reordering.
+    ReorderDelay,
+    /// A network rule from a node to itself.
+    OwnLink(NodeId),
+    /// A clock that the plan lists again.
+    ReplacedClock(NodeId),
+    /// A chance of torn writes, where no write is lost.
+    TornTail,
+    /// The setting `closed_loop` without a generator.
+    ClosedLoop,
 }
 
 /// The parts without effect in any run of the plan that has them, by run. `run` is the plan's.
@@ -58,7 +70,51 @@ pub(crate) fn in_plan(plan: &Plan, run: &dyn Run) -> [Vec<NoEffect>; 2] {
 /// The parts without effect in the plan of a single run.
 pub(crate) fn in_run(plan: &Plan, run: &dyn Run) -> Vec<NoEffect> {
     let without_effect = |(path, part)| Some(NoEffect { part, path, needs: missing_for(part, plan, run)? });
-    rules_and_settings(plan, run).into_iter().chain(faults(plan, run)).filter_map(without_effect).collect()
+    rules_and_settings(plan, run)
+        .into_iter()
+        .chain(faults(plan, run))
+        .filter_map(without_effect)
+        .chain(overruled(plan, run))
+        .collect()
+}
+
+/// The parts that the rest of the plan leaves without effect, whatever the system's requirements.
+fn overruled(plan: &Plan, run: &dyn Run) -> Vec<NoEffect> {
+    let mut found = Vec::new();
+    let mut add = |part, path: &str| found.push(NoEffect { part, path: path.to_owned(), needs: &[] });
+    let (channel, usual) = (plan.network.default, Channel::default());
+    let sets_delay = (channel.delay_us_min, channel.delay_us_max) != (usual.delay_us_min, usual.delay_us_max);
+    if sets_delay && run.round_trip_us(NodeId(0), NodeId(0)).is_some() {
+        add(Part::Delay, "network.delay");
+    }
+    let mut reorders = channel.reorder_ppm > 0;
+    let mut loses_writes = plan.disk.lose_unsynced_ppm > 0;
+    for (i, ChannelRule { select, set }) in plan.network.rules.iter().enumerate() {
+        reorders |= set.reorder_ppm > Some(0);
+        if select.from.len() == 1 && select.from == select.to && run.program().is_none() {
+            add(Part::OwnLink(select.from[0]), &format!("network.rules[{i}]"));
+        }
+    }
+    for action in plan.faults.iter().map(|fault| &fault.action).chain(plan.interventions.iter().map(|done| &done.action)) {
+        reorders |= matches!(action, Action::Channel(rule) if rule.set.reorder_ppm > Some(0));
+        loses_writes |= matches!(action, Action::Disk { act: DiskAct::LoseUnsynced(1..), .. });
+    }
+    if channel.reorder_us_max > 0 && !reorders {
+        add(Part::ReorderDelay, "network.reorder_by");
+    }
+    if plan.disk.torn_tail_ppm > 0 && !loses_writes {
+        add(Part::TornTail, "disk.torn_tail");
+    }
+    for (i, clock) in plan.clocks.iter().enumerate() {
+        if plan.clocks[i + 1..].iter().any(|later| later.node == clock.node) {
+            add(Part::ReplacedClock(clock.node), &format!("clocks[{i}]"));
+        }
+    }
+    // A playground keeps the setting while its traffic is off.
+    if plan.setting(CLOSED_LOOP) == Some(1) && plan.workload.generator.is_none() && !plan.is_playground() {
+        add(Part::ClosedLoop, "settings.closed_loop");
+    }
+    found
 }
 
 /// The conditions of the first requirement that a part does not meet in a single run; `None` if it can have an effect.

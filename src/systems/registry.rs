@@ -41,6 +41,7 @@ pub(super) struct Hooks {
     /// The keys of the notes that report a failure whose reason is in the earlier notes of the same event.
     pub(super) failures: &'static [&'static str],
     pub(super) summary: fn(&dyn Run, Lang) -> Option<Summary>,
+    pub(super) is_refusal: fn(&str) -> bool,
     pub(super) design_notices: fn(&Plan, Lang) -> Vec<(String, String)>,
     pub(super) playground: Option<&'static Setup>,
     pub(super) service: fn(&dyn Run, u64) -> Option<Service>,
@@ -75,6 +76,7 @@ impl Hooks {
         is_always_told: |_| false,
         failures: &[],
         summary: |_, _| None,
+        is_refusal: |_| false,
         design_notices: |_, _| Vec::new(),
         playground: None,
         service: |_, _| None,
@@ -170,6 +172,11 @@ pub(crate) fn is_failure(key: &str) -> bool {
 /// The system's own account of a run's requests, if it has one.
 pub(crate) fn summary(run: &dyn Run, lang: Lang) -> Option<Summary> {
     hooks().find_map(|hooks| (hooks.summary)(run, lang))
+}
+
+/// Whether a note with this key, on an action or a client's command, says that the node does not carry it out.
+pub(crate) fn is_refusal(key: &str) -> bool {
+    hooks().any(|hooks| (hooks.is_refusal)(key))
 }
 
 /// The notices about a plan's design, each with its path in a scenario file.

@@ -323,6 +323,11 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("trace.check-keys", "{n} {n|key|keys}"),
     ("trace.check-unlisted", "{n} earlier {n|operation is|operations are} not listed."),
     ("trace.check-not-minimal", "Fewer operations may be enough; a larger --budget can shorten the evidence."),
+    ("trace.check-echo-passes", "Every reply repeats its request."),
+    ("trace.check-echo-violated", "The reply on line {line} is {value}, but its request on line {other} is {sent}."),
+    ("trace.check-unique-ids-passes", "No id was given out twice."),
+    ("trace.check-unique-ids-violated", "The id {value} is given out on line {other}, and again on line {line}."),
+    ("trace.check-no-reply", "No operation succeeded."),
     ("trace.check-exhausted", "A --budget above {steps} may decide it."),
     // The order of two events
     // Raft logs

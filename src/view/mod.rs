@@ -12,6 +12,8 @@ pub mod pattern_match;
 pub mod problem;
 pub mod rows;
 pub mod sentences;
+#[doc(hidden)] // Public only for the command line.
+pub mod skipped;
 pub mod space_time;
 pub mod trace_checks;
 pub mod trace_diff;

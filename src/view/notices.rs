@@ -71,9 +71,20 @@ impl RowContext {
             Part::WallClock(at) => ("no-effect.clock", None, String::new(), node(at)),
             Part::Disk(at) => ("no-effect.disk", None, String::new(), node(at)),
             Part::Disks => ("no-effect.disks", None, String::new(), String::new()),
+            Part::Delay => ("no-effect.delay", None, String::new(), String::new()),
+            Part::ReorderDelay => ("no-effect.reorder-by", None, String::new(), String::new()),
+            Part::OwnLink(at) => ("no-effect.own-link", None, String::new(), node(at)),
+            Part::ReplacedClock(at) => ("no-effect.replaced-clock", None, String::new(), node(at)),
+            Part::TornTail => ("no-effect.torn-tail", None, String::new(), String::new()),
+            Part::ClosedLoop => ("no-effect.closed-loop", None, String::new(), String::new()),
         };
         let mut text = words::format_sentence(lang, key, &[("name", &what), ("node", &at)]);
-        let mut hint = String::new();
+        let mut hint = String::from(match found.part {
+            Part::Delay => "move `delay` into a rule: `rules = [{ delay = … }]`",
+            Part::ReorderDelay => "set `reorder`",
+            Part::ReplacedClock(_) => "join the two entries",
+            _ => "",
+        });
         if !found.needs.is_empty() {
             let needs: Vec<String> = found.needs.iter().map(|condition| self.condition(*condition, info)).collect();
             let needs = needs.join(&format!(" {} ", words::word(lang, "no-effect.or")));

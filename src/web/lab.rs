@@ -18,7 +18,6 @@ use crate::sim::plan::{Cluster, Plan};
 use crate::sim::resize::resized;
 use crate::systems;
 use crate::timeline::{self, Session};
-use crate::view::notices::notices;
 use crate::view::problem::Problem;
 use crate::view::rows::{self, ScenarioText};
 use crate::words;
@@ -412,10 +411,11 @@ impl Lab {
     }
 
     /// The settings, broken rules and faults that have no effect. In a pair: in the focused run, or with `both` in all that have them.
+    /// `both` also plays a copy of the run, and adds the actions and requests that it skips.
     #[wasm_bindgen(unchecked_return_type = "NoticeRow[]")]
     pub fn notices(&self, #[wasm_bindgen(unchecked_optional_param_type = "boolean")] both: JsValue) -> JsValue {
         self.get(empty_list(), |opened| match both.is_truthy() {
-            true => notices(&opened.playback.session().plan(), opened.playback.row_context().lang),
+            true => opened.playback.all_notices(),
             false => opened.playback.notices(),
         })
     }

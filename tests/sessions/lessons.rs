@@ -338,7 +338,6 @@ fn a_refusal_names_the_state_of_the_node_and_what_helps() {
     assert_eq!(refusal(&mut lab, request()), "The client is down. Restart it first.");
     lab.seek_event(0);
     lab.work(&mut |_| false);
-    for action in [Action::Crash(server), Action::Pause(server), Action::Resume(server), request()] {
-        assert_eq!(refusal(&mut lab, action), "The node has not started yet. Play the run for a moment first.");
-    }
+    assert_eq!(refusal(&mut lab, Action::Resume(server)), "The node is not paused. Pause it first.");
+    assert_eq!(lab.cursor().event, 0, "a refusal starts no node");
 }

@@ -1,5 +1,6 @@
 //! `netsplit check`: judges a history from a file.
 
+use super::check_replies::{self, Workload};
 use super::input::{self, Kind, is_dash};
 use super::output::{one_line, warn};
 use super::{Done, Failure, Language, json_line};
@@ -70,6 +71,13 @@ enum Model {
     Raft,
 }
 
+/// The content of a file.
+enum Content {
+    /// With the indexes of its final reads.
+    History(Box<Loaded>, Vec<u32>),
+    Replies(Workload, Vec<u8>),
+}
+
 #[derive(serde::Serialize)]
 struct Summary {
     #[serde(flatten)]
@@ -99,7 +107,10 @@ pub(super) fn run(arguments: &Arguments, out: &mut impl Write) -> Done {
         return Err(Diagnostic::at(input::name(file), "a history is one file", "check each history separately").into());
     }
     arguments.check_outputs()?;
-    let (judged, summary) = arguments.judge()?;
+    let (judged, summary) = match arguments.read()? {
+        Content::History(loaded, final_reads) => arguments.judge(*loaded, &final_reads),
+        Content::Replies(workload, bytes) => return arguments.judge_replies(workload, &bytes, out),
+    };
     summary.notices.iter().for_each(|notice| warn(format_args!("notice: {notice}")));
     let status = match summary.report.status {
         "passes" => Ok(()),
@@ -155,25 +166,34 @@ impl Arguments {
         Err(Diagnostic::at("--svg", message, "give it a file of its own: --svg history.svg"))
     }
 
-    fn judge(&self) -> Result<(Judged, Summary), Diagnostic> {
-        let (loaded, final_reads) = self.read()?;
+    fn judge_replies(&self, workload: Workload, bytes: &[u8], out: &mut impl Write) -> Done {
+        let file = input::name(self.file());
+        let shapes_history = self.initial.is_some() || self.keyed || self.by_time;
+        if shapes_history || self.model.is_some() || self.consistency_models.is_some() || self.svg.is_some() {
+            let message = format!("a history of {} has one check, and no picture", workload.name());
+            return Err(Diagnostic::at(file, message, "use only --json and --lang").into());
+        }
+        check_replies::run(workload, &file, &String::from_utf8_lossy(bytes), self.json, self.lang.lang, out)
+    }
+
+    fn judge(&self, loaded: Loaded, final_reads: &[u32]) -> (Judged, Summary) {
         let data_type = loaded.type_name();
         let Loaded { history, labels, notices, .. } = loaded;
         let (clients, keys, budget) = (labels.clients.len(), labels.keys.len().max(1), Budget { steps: self.budget });
         let judged = match self.consistency_models.map(Model::Isolation).or(self.model) {
-            Some(Model::History(question)) => Judged::by_model(history, labels, &final_reads, question.model, budget),
-            Some(Model::Eventual(_)) => Judged::eventual(history, labels, &final_reads, budget),
+            Some(Model::History(question)) => Judged::by_model(history, labels, final_reads, question.model, budget),
+            Some(Model::Eventual(_)) => Judged::eventual(history, labels, final_reads, budget),
             Some(Model::Isolation(levels)) => Judged::isolated(history, labels, levels, budget),
             Some(Model::Kafka) => Judged::kafka(history, labels),
-            _ => Judged::by_default(history, labels, &final_reads, budget),
+            _ => Judged::by_default(history, labels, final_reads, budget),
         };
         let report = judged.report(self.lang.lang);
         let causes = report.causes.iter().map(|cause| self.located(cause.clone()));
         let notices = notices.iter().map(|notice| self.diagnostic(notice)).chain(causes).collect();
-        Ok((judged, Summary { report, data_type, clients, keys, notices }))
+        (judged, Summary { report, data_type, clients, keys, notices })
     }
 
-    fn read(&self) -> Result<(Loaded, Vec<u32>), Diagnostic> {
+    fn read(&self) -> Result<Content, Diagnostic> {
         let (data_type, keyed) = match self.model {
             Some(Model::History(question)) => (question.data_type, question.keyed || self.keyed),
             Some(Model::Eventual(data_type)) => (data_type, self.keyed),
@@ -181,8 +201,20 @@ impl Arguments {
         };
         let options = Options { data_type, keyed, initial: self.initial.clone(), by_time: self.by_time, ..Options::default() };
         let mut reader = Reader::new(options);
-        input::stream(self.file(), Kind::History, |piece| reader.push(piece).map_err(|finding| self.diagnostic(&finding)))?;
-        reader.finish_with_final_reads().map_err(|finding| self.diagnostic(&finding))
+        // The first piece decides which reader gets the file.
+        let (mut workload, mut replies) = (None, Vec::new());
+        input::stream(self.file(), Kind::History, |piece| {
+            if workload.get_or_insert_with(|| Workload::of(piece)).is_none() {
+                return reader.push(piece).map_err(|finding| self.diagnostic(&finding));
+            }
+            replies.extend_from_slice(piece);
+            Ok(())
+        })?;
+        if let Some(workload) = workload.flatten() {
+            return Ok(Content::Replies(workload, replies));
+        }
+        let (loaded, final_reads) = reader.finish_with_final_reads().map_err(|finding| self.diagnostic(&finding))?;
+        Ok(Content::History(Box::new(loaded), final_reads))
     }
 
     fn diagnostic(&self, finding: &Finding) -> Diagnostic {

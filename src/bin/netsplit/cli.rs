@@ -6,6 +6,7 @@
 mod challenge;
 mod check;
 mod check_raft;
+mod check_replies;
 mod completions;
 mod convert;
 mod diff;
@@ -16,7 +17,9 @@ mod match_event;
 mod memory;
 mod mutants;
 mod new;
+mod notices;
 mod output;
+mod overrides;
 mod pair;
 mod pictures;
 mod programs;
@@ -33,19 +36,31 @@ use clap::{Args, Parser, Subcommand};
 use netsplit::contract::validate::OpenError;
 use netsplit::scenario::{self, Compiled, Diagnostic, library, schema};
 use netsplit::share::{Link, LinkError};
-use netsplit::sim::plan::{Plan, PlannedAction};
 use netsplit::systems;
-use netsplit::view::notices::notices;
 use netsplit::words::Lang;
+use notices::{Origin, without_effect};
 use output::{Escaping, json_line, warn};
-use std::collections::BTreeSet;
 use std::io::{self, Write};
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 
+const EXAMPLES: &str = "\
+Examples:
+  netsplit scenarios raft                   List the lessons on a subject
+  netsplit run raft/write-at-risk --steps   Play a lesson, with its reader's actions
+  netsplit new raft > mine.toml             Start a scenario of your own
+  netsplit run mine.toml --runs 100         Count its outcomes over 100 seeds
+  netsplit check history.edn                Judge the history of a real system
+
+The npm package has two more programs:
+  npx netsplit-page serve                   Serve the lab and its manual
+  npx netsplit-grade EXERCISE FOLDER        Grade a class
+
+The manual is in docs/, in the source and on the served site. Start with its page command-line.";
+
 /// A distributed-systems laboratory: real protocol cores in a deterministic world.
 #[derive(Parser)]
-#[command(name = "netsplit", version, about)]
+#[command(name = "netsplit", version, about, after_help = EXAMPLES)]
 struct Cli {
     #[command(subcommand)]
     command: Command,
@@ -204,19 +219,17 @@ pub(crate) fn main() -> ExitCode {
 }
 
 impl Source {
-    /// The scenario, with the seed that was asked for.
-    fn load(&self) -> Result<Compiled, Failure> {
-        self.load_changed(|_| ())
-    }
-
-    /// Like `load`, but applies `change` to the scenario before compiling it.
-    fn load_changed(&self, change: impl FnOnce(&mut schema::Scenario)) -> Result<Compiled, Failure> {
+    /// The scenario, with the seed that was asked for. Applies `change` to it before compiling it.
+    fn load_changed(&self, change: impl FnOnce(&mut schema::Scenario)) -> Result<(Compiled, Origin), Failure> {
         let path = self.scenario.clone().unwrap_or_default();
-        let mut compiled =
-            if test::recording::is_in(&path) { test::recording::load(&path, change) } else { load_changed(&path, change) }?;
+        let (mut compiled, origin) = if test::recording::is_in(&path) {
+            (test::recording::load(&path, change)?, Origin::Other)
+        } else {
+            load_changed(&path, change)?
+        };
         programs::refuse(&compiled.plan)?;
         compiled.plan.seed = self.seed.unwrap_or(compiled.plan.seed);
-        Ok(compiled)
+        Ok((compiled, origin))
     }
 
     /// The link, if one was given, and the lesson that it carries.
@@ -230,21 +243,21 @@ impl Source {
 
 /// A built-in scenario by its id, or one from a file.
 fn load(path: &Path) -> Result<Compiled, Failure> {
-    load_changed(path, |_| ())
+    Ok(load_changed(path, |_| ())?.0)
 }
 
 /// Like `load`, but applies `change` to the scenario before compiling it.
-fn load_changed(path: &Path, change: impl FnOnce(&mut schema::Scenario)) -> Result<Compiled, Failure> {
+fn load_changed(path: &Path, change: impl FnOnce(&mut schema::Scenario)) -> Result<(Compiled, Origin), Failure> {
     let name: &str = &input::name(path);
     if let Some(built_in) = library::find(name) {
         let mut scenario = built_in.clone();
         change(&mut scenario);
         let compiled = compile(&scenario).map_err(Failure::Unusable)?;
-        // A built-in scenario may show on purpose that a fault does nothing.
-        if scenario != *built_in {
-            without_effect(&compiled).iter().for_each(warn);
+        if scenario == *built_in {
+            return Ok((compiled, Origin::BuiltIn));
         }
-        return Ok(compiled);
+        Origin::Other.print(without_effect(&compiled));
+        return Ok((compiled, Origin::Other));
     }
     let is_file = name.ends_with(".toml") || input::is_dash(path) || path.exists();
     if !is_file && link::is_link(name) {
@@ -256,40 +269,16 @@ fn load_changed(path: &Path, change: impl FnOnce(&mut schema::Scenario)) -> Resu
         return load_changed(Path::new(id), change);
     }
     if !is_file {
-        let ids = library::all().iter().chain(library::playgrounds()).map(|scenario| scenario.id.as_str());
-        let hint = match scenario::diagnostic::nearest(name, ids) {
-            Some(near) => format!("did you mean `{near}`?"),
-            None => "run `netsplit scenarios` for a list, or give a file name ending in .toml".to_owned(),
-        };
-        return Err(Diagnostic::at("", format!("unknown scenario `{name}`"), hint).into());
+        return Err(Diagnostic::at("", format!("unknown scenario `{name}`"), scenarios::hint(name)).into());
     }
     if test::recording::is_in(path) {
         return Err(test::recording::refusal(path).into());
     }
     let text = input::text(path, input::Kind::Scenario)?;
-    let (_, compiled) = scenario::file::read_changed(name, &text, change).map_err(Failure::Unusable)?;
-    let mut notices = without_effect(&compiled);
-    scenario::toml::locate(name, &text, &mut notices);
-    notices.sort_by_key(|notice| (notice.place.line, notice.place.column));
-    notices.iter().for_each(warn);
-    Ok(compiled)
-}
-
-/// A notice for each setting, broken rule and fault that has no effect; for equal ones, only the first.
-fn without_effect(scenario: &Compiled) -> Vec<Diagnostic> {
-    let plan = &scenario.plan;
-    let (names, info) = (systems::naming(plan).0, systems::info(&plan.system));
-    // A step's action is looked at as if it were the plan's only fault. One that names a role is left out.
-    let of_steps = scenario.lesson.steps.iter().enumerate().filter_map(|(i, step)| {
-        let action = scenario::compile::action(step.action.as_ref()?, names, info?, &[]).ok()?;
-        let alone = Plan { faults: vec![PlannedAction { at_us: 0, action }], ..plan.clone() };
-        let row = notices(&alone, Lang::En).into_iter().find(|row| row.path == "plan.faults[0]")?;
-        Some((format!("steps[{i}].do"), row))
-    });
-    let mut seen = BTreeSet::new();
-    let rows = notices(plan, Lang::En).into_iter().map(|row| (row.path.clone(), row)).chain(of_steps);
-    let rows = rows.filter(|(_, row)| seen.insert(row.text.clone()));
-    rows.map(|(path, row)| Diagnostic::at(path, format!("notice: {}", row.text), row.hint)).collect()
+    let (written, compiled) = scenario::file::read_changed(name, &text, change).map_err(Failure::Unusable)?;
+    let origin = Origin::File { name: name.to_owned(), text, written: Box::new(written) };
+    origin.print(without_effect(&compiled));
+    Ok((compiled, origin))
 }
 
 /// The scenario of a lesson's fix.
@@ -305,7 +294,10 @@ fn compile(text: &schema::Scenario) -> Result<Compiled, Vec<Diagnostic>> {
 fn system_named(name: &str) -> Result<&'static netsplit::contract::inspect::SystemInfo, Diagnostic> {
     systems::info(name).ok_or_else(|| {
         let known: Vec<&str> = systems::systems().iter().map(|info| info.id).collect();
-        let hint = scenario::diagnostic::did_you_mean(name, known.iter().copied());
+        let hint = match scenarios::system_about(name) {
+            Some(id) => format!("did you mean `{id}`?"),
+            None => scenario::diagnostic::did_you_mean(name, known.iter().copied()),
+        };
         Diagnostic::at("system", format!("unknown system `{name}`"), hint)
     })
 }

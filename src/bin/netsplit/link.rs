@@ -28,7 +28,7 @@ pub(super) struct Arguments {
 
 pub(super) fn run(arguments: &Arguments, out: &mut impl Write) -> Done {
     let mut story = Scenario::default();
-    let scenario = load_changed(&arguments.scenario, |text| story = text.clone())?;
+    let (scenario, _) = load_changed(&arguments.scenario, |text| story = text.clone())?;
     let (plan, opens_us) = if arguments.solution {
         let missing = || Diagnostic::at("--solution", "this scenario has no solution", "add `[challenge.solution]`");
         let solution = scenario.solution().ok_or_else(missing)?;

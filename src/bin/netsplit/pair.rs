@@ -1,6 +1,6 @@
 //! `netsplit run` for a plan with a second run: the verdicts of each, their tallies and their first difference.
 
-use super::run::{standings, write_results};
+use super::run::{Arguments, standings, write_results};
 use super::{json_line, seconds};
 use netsplit::base::RunSide;
 use netsplit::lab::playback::{FigureRow, PairRow, Playback, RunRow};
@@ -40,15 +40,10 @@ pub(super) fn write_json(playback: &Playback, pair: &PairRow, out: &mut impl Wri
     Ok(())
 }
 
-pub(super) fn write_text(playback: &Playback, pair: &PairRow, out: &mut impl Write) -> io::Result<()> {
+pub(super) fn write_text(playback: &Playback, pair: &PairRow, arguments: &Arguments, out: &mut impl Write) -> io::Result<()> {
     for (which, run) in RunSide::BOTH.into_iter().zip(&pair.runs) {
         writeln!(out, "\n{}", format!("{}: {}", run.name, run.about).trim_end())?;
-        write_results(
-            &playback.with_focus(which, Playback::verdicts),
-            playback.session().part(which),
-            playback.row_context().lang,
-            out,
-        )?;
+        write_results(&playback.with_focus(which, Playback::verdicts), playback.session().part(which), arguments, out)?;
     }
     write_table(pair, |figure| !figure.is_cost(), out)?;
     write_table(pair, FigureRow::is_cost, out)?;

@@ -51,11 +51,12 @@ pub(super) fn run(arguments: &Arguments, out: &mut impl Write) -> Done {
             (link.plan, Err(link.cursor), lesson.map(|own| own.view).filter(|view| !view.is_empty()), None)
         }
         None => {
-            let scenario = arguments.source.load()?;
+            let (scenario, _) = arguments.source.load_changed(|_| ())?;
             let scenario = if arguments.fix { super::fix_of(scenario)? } else { scenario };
             let (plan, at_us) = if arguments.steps || arguments.fix {
                 (with_steps(&scenario)?, ends_us(&scenario)?)
             } else {
+                super::notices::mention_steps(&scenario);
                 (scenario.plan.clone(), scenario.lesson.start_us)
             };
             (plan, Ok(at_us), Some(scenario.lesson.view.clone()), Some(scenario))

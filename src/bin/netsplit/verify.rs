@@ -1,7 +1,8 @@
 //! `netsplit verify`: checks that scenarios behave as expected.
 
+use super::notices::{Origin, at_fix, without_effect};
 use super::output::counted;
-use super::{Done, Failure, json_line, load, programs, seconds};
+use super::{Done, Failure, json_line, load_changed, programs, seconds};
 use netsplit::scenario::exercise::early_ends;
 use netsplit::scenario::{Compiled, Report, library, verify, verify_fix, verify_twin};
 use serde::Serialize;
@@ -41,7 +42,7 @@ pub(super) fn run(arguments: &Arguments, out: &mut impl Write) -> Done {
     }
     let (mut passed, mut skipped) = (true, Vec::new());
     for name in names {
-        let scenario = load(&name)?;
+        let (scenario, origin) = load_changed(&name, |_| ())?;
         if arguments.mutants && scenario.plan.all_mutants().is_empty() {
             continue;
         }
@@ -62,9 +63,23 @@ pub(super) fn run(arguments: &Arguments, out: &mut impl Write) -> Done {
             passed &= tell(&fix.scenario, id, false, &report, arguments, out)?;
         }
         out.flush()?;
+        print_skipped(&scenario, &origin);
     }
     programs::notice("checked the form and skipped the runs of", &skipped);
     if passed { Ok(()) } else { Err(Failure::Failed) }
+}
+
+/// Names the actions and requests that the lesson skips, and the further parts that do nothing in its fix.
+fn print_skipped(scenario: &Compiled, origin: &Origin) {
+    let mut rows = origin.skipped_in_lesson(scenario, scenario.lesson.end_us);
+    if let Some(fix) = scenario.lesson.fix.as_ref().filter(|_| !matches!(origin, Origin::BuiltIn)) {
+        let known = without_effect(scenario);
+        let mut own = without_effect(&fix.scenario);
+        own.extend(origin.skipped_in_lesson(&fix.scenario, fix.scenario.lesson.end_us));
+        own.retain(|row| rows.iter().chain(&known).all(|other| other.text != row.text));
+        rows.extend(at_fix(own));
+    }
+    origin.print(rows);
 }
 
 fn tell(

@@ -6,9 +6,13 @@ use crate::contract::inspect::{NodeStatus, Scope};
 use crate::sim::plan::{Action, Cut, Plan};
 use crate::systems::controls::{Board, CommandGroup, Controls, SwitchGroup};
 use crate::systems::{entry, mode_of};
-use crate::view::notices::NoticeRow;
+use crate::view::notices::{NoticeRow, notices};
+use crate::view::skipped::{self, Extent};
 use crate::words;
 use serde::Serialize;
+
+/// The most events that are played ahead for the notices about a plan. The page waits for them.
+const REHEARSED_EVENTS: u64 = 100_000;
 
 /// A panel of switches that a toolbar button opens.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
@@ -126,6 +130,21 @@ impl Playback {
     /// The settings, broken rules and faults, including the user's, that have no effect in the focused run.
     pub fn notices(&self) -> Vec<NoticeRow> {
         self.row_context().notices(&self.session.systems().plan_alone(&self.session.plan(), self.focus()), self.session.run())
+    }
+
+    /// The parts without effect in all runs, with the actions and requests that a copy of the run skips.
+    #[doc(hidden)]
+    pub fn all_notices(&self) -> Vec<NoticeRow> {
+        let (plan, lang) = (self.session.plan(), self.row_context().lang);
+        let mut rows = notices(&plan, lang);
+        let endless = Extent { until_us: u64::MAX, is_end: false, events: REHEARSED_EVENTS };
+        rows.extend(match self.scenario.as_deref().filter(|scenario| scenario.plan == plan) {
+            Some(scenario) => {
+                skipped::in_lesson(scenario, Extent { until_us: scenario.lesson.end_us, is_end: true, ..endless }, lang)
+            }
+            None => skipped::in_plan(&plan, endless, lang),
+        });
+        rows
     }
 
     pub(super) fn controls(&self) -> &'static Controls {

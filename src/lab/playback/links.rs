@@ -126,12 +126,17 @@ impl Playback {
         })
     }
 
-    /// Whether the run differs from its link, and a later version of its system keeps no old rule.
+    /// Whether the run differs from its link, and a later correction keeps no old rule.
     pub fn differs_by_correction(&self) -> bool {
         let kept = entry(self.session.part(RunSide::First).info().id).map_or(&[][..], |entry| entry.corrections);
         let keeps_none = |version| kept.iter().all(|correction| correction.since != version + 1);
-        self.provenance()
-            .is_some_and(|found| found.matches == Some(false) && (found.behaviour..found.behaviour_here).any(keeps_none))
+        let Some(found) = self.provenance().filter(|found| found.matches == Some(false)) else { return false };
+        (found.behaviour..found.behaviour_here).any(keeps_none) || self.acts_on_a_node_at_zero()
+    }
+
+    /// Whether the plan has an action that earlier labs skipped in every system, because its node had not started.
+    fn acts_on_a_node_at_zero(&self) -> bool {
+        self.session.plan().faults.iter().any(|fault| fault.at_us == 0 && fault.action.needs_start_of().is_some())
     }
 
     /// A sentence that lists the rules and settings corrected since this behavior version, which the run keeps in their old form.
@@ -166,6 +171,7 @@ impl Playback {
         let key = match opened.behaviour.cmp(&here) {
             Ordering::Less => "link.corrected",
             Ordering::Greater => "link.behaviour",
+            Ordering::Equal if self.acts_on_a_node_at_zero() => "link.corrected-start",
             // An opened link no longer has the version of a second system.
             Ordering::Equal if self.session.plan().other_system().is_some() => "link.corrected-second",
             Ordering::Equal => "link.changed",

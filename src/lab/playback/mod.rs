@@ -557,6 +557,7 @@ impl Playback {
                 self.session.step();
             }
         }
+        self.session.start_nodes_for(&action)?;
         let mut before = target(&action).and_then(|node| self.session.part(RunSide::First).node_before(node));
         let client = if let Action::Request { client, .. } = &action { Some(*client) } else { None };
         let sent_before = client.map(|client| self.sent_by(client));

@@ -39,6 +39,13 @@ pub fn parse_action(text: &str) -> Result<Action, Diagnostic> {
     }
 }
 
+/// Reads a value of `plan.settings`, such as `1_000`, `false` or `10s`. A time needs no quotes.
+#[doc(hidden)] // Public only for the command line.
+pub fn parse_setting(name: &str, text: &str) -> Option<i64> {
+    let value = text.parse::<toml_edit::Value>().unwrap_or_else(|_| text.into());
+    text.parse().ok().or_else(|| reader::setting(name, &toml_edit::Item::Value(value)))
+}
+
 /// Gives diagnostics of a scenario's values (which know only their paths) file, line and column.
 pub fn locate(file: &str, text: &str, diagnostics: &mut [Diagnostic]) {
     let (_, source) = draft(file, text);

@@ -56,10 +56,7 @@ impl Reader<'_> {
                 Some(digits) => digits.parse().ok()?,
                 None => item.as_integer()?.try_into().ok()?,
             }),
-            Shape::Setting => Value::Number(match item.as_str() {
-                Some(time) if last_key(path).split('_').any(|word| word == "us") => time.parse::<Shift>().ok()?.us,
-                _ => item.as_integer().or(item.as_bool().map(i64::from))?,
-            }),
+            Shape::Setting => Value::Number(setting(last_key(path), item)?),
             Shape::Text(_) => Value::Text(item.as_str()?.to_owned()),
             Shape::Quantity(quantity) => match (quantity.problem)(item.as_str()?) {
                 None => Value::Text(item.as_str()?.to_owned()),
@@ -168,6 +165,14 @@ impl Reader<'_> {
     fn placeholder(&mut self, shape: &Shape, path: &str) -> Value {
         self.source.damaged.push(path.to_owned());
         any_value(shape)
+    }
+}
+
+/// The number that a setting's value stands for: a whole number, a switch, or a time if the name has the unit `us`.
+pub(super) fn setting(name: &str, item: &Item) -> Option<i64> {
+    match item.as_str() {
+        Some(time) if name.split('_').any(|word| word == "us") => Some(time.parse::<Shift>().ok()?.us),
+        _ => item.as_integer().or(item.as_bool().map(i64::from)),
     }
 }
 

@@ -12,6 +12,7 @@
 //! A saved finding of the explorer demands only its expectations. Its run ends where the search stopped, whatever else fails by then.
 
 mod parts;
+mod skipped;
 mod story;
 mod what_if;
 
@@ -32,6 +33,8 @@ use crate::systems::{self, open};
 use crate::timeline::steps::{Findings, Judge, Point, Steps};
 use crate::timeline::{Predicate, Watch};
 use crate::words::{self, Lang, Names};
+
+pub(crate) use skipped::skipped_steps;
 
 /// The beginning of a saved finding's id.
 pub const FINDING_PREFIX: &str = "finding/";
@@ -305,6 +308,8 @@ struct Reader<'a> {
     /// The points at which the reader took an action.
     acted_at: Vec<Point>,
     refused: Option<String>,
+    /// `None` unless the caller asks for the actions that the steps leave out.
+    review: Option<skipped::Review>,
     interventions: Vec<Intervention>,
     /// The moment after the latest event.
     latest: Moment,
@@ -342,6 +347,7 @@ impl<'a> Reader<'a> {
             tried: None,
             acted_at: Vec::new(),
             refused: None,
+            review: None,
             interventions: Vec::new(),
             latest: Moment::default(),
             expectations: expect.iter().map(watched).collect(),
@@ -396,6 +402,7 @@ impl<'a> Reader<'a> {
         while !std::mem::replace(&mut self.judged, true) {
             let point = self.point();
             self.judge.evaluate(&self.steps, &mut self.findings, &*self.run, point);
+            self.review_steps();
             self.act();
         }
     }

@@ -34,6 +34,11 @@ impl Kernel {
         self.heap.peek().map(|Reverse(entry)| *entry)
     }
 
+    /// The id of the item that [`Kernel::pop`] would take.
+    pub(in crate::sim) fn next_item(&self) -> Option<EventId> {
+        self.head().map(|head| head.id)
+    }
+
     /// When the next item is due. True after [`Kernel::settle`].
     pub fn next_due_us(&self) -> Option<u64> {
         self.head().map(|head| head.due_us.max(self.now_us))

@@ -26,6 +26,18 @@ impl<D: Deployment> World<D> {
         Ok(event)
     }
 
+    /// The node whose first start must precede an item, if that is a planned action.
+    pub(super) fn awaited_start(&self, item: EventId) -> Option<NodeId> {
+        if item.place() != Place::plan() {
+            return None;
+        }
+        let node = match &self.plan.faults.get(item.n() as usize)?.action {
+            Action::System { verb, node, args, text } => self.translate(verb, *node, args, text).ok()?.0,
+            action => action.needs_start_of()?,
+        };
+        (self.node(node).is_ok() && !self.has_started(node)).then_some(node)
+    }
+
     pub(super) fn planned(&mut self, n: u32, sink: &mut (impl Sink + ?Sized)) -> Event {
         let plan = self.plan.clone();
         let item = EventId::new(Place::plan(), n);
@@ -38,12 +50,12 @@ impl<D: Deployment> World<D> {
             // One step is one event: the plan makes the item due now, and it runs next.
             return match self.kernel.hasten(chosen) {
                 Ok(()) => self.acted(item, &planned.action, sink),
-                Err(_) => self.missed(item, sink),
+                Err(why) => self.missed_as(0, why.number(), item, sink),
             };
         }
         match self.perform(item, &planned.action, sink) {
             Ok(event) => event,
-            Err(_) => self.missed_as(Event::MISSED_FAULT, item, sink),
+            Err(why) => self.missed_as(Event::MISSED_FAULT, why.number(), item, sink),
         }
     }
 

@@ -18,13 +18,22 @@ impl<D: Deployment> World<D> {
 
     /// Executes the earliest due item. `None` if nothing will ever happen again.
     pub fn step(&mut self, sink: &mut (impl Sink + ?Sized)) -> Option<Event> {
-        let item = self.kernel.pop()?;
+        let item = self.early_start().or_else(|| self.kernel.pop())?;
         let event = self.execute(item, sink);
         self.kernel.settle();
         if self.deployment.recorded_until_us().is_some_and(|end_us| self.kernel.next_due_us() > Some(end_us)) {
             self.kernel.clear_queue();
         }
         Some(event)
+    }
+
+    /// The plan's actions precede all other items of their microsecond. At time zero, one that needs a node lets it start first.
+    #[inline]
+    fn early_start(&self) -> Option<Item> {
+        if self.kernel.now_us() > 0 {
+            return None;
+        }
+        self.awaited_start(self.kernel.next_item()?).map(Item::Start)
     }
 
     /// Arms a timer of a node with a perfect clock from outside, unless it is armed.
@@ -200,6 +209,7 @@ impl<D: Deployment> World<D> {
                 self.cancel_pause(client);
                 self.invoke(client, request, item, EventId::NONE, sink)
             }
+            Some(Ok(_)) => self.missed_as(Event::MISSED_FAULT, Refusal::NothingToDo("client-down").number(), item, sink),
             _ => self.missed(item, sink),
         }
     }
@@ -223,11 +233,11 @@ impl<D: Deployment> World<D> {
     }
 
     pub(super) fn missed(&mut self, item: EventId, sink: &mut (impl Sink + ?Sized)) -> Event {
-        self.missed_as(0, item, sink)
+        self.missed_as(0, 0, item, sink)
     }
 
-    pub(super) fn missed_as(&mut self, detail: u32, item: EventId, sink: &mut (impl Sink + ?Sized)) -> Event {
-        let event = Event { detail, ..self.kernel.event(EventKind::Missed, EventPlace::Item, item, EventId::NONE) };
+    pub(super) fn missed_as(&mut self, detail: u32, reason: u8, item: EventId, sink: &mut (impl Sink + ?Sized)) -> Event {
+        let event = Event { detail, sub: reason, ..self.kernel.event(EventKind::Missed, EventPlace::Item, item, EventId::NONE) };
         self.report(&event, &0u8, sink);
         event
     }

@@ -46,6 +46,12 @@ use crate::systems::{Axis, Category, Entry, VALUE, View, live};
 use std::sync::{Arc, OnceLock};
 
 pub(super) const HOOKS: Hooks = Hooks {
+    is_refusal: |key| {
+        matches!(
+            key,
+            "clock.not-ready" | "clock.owns-nothing" | "clock.has-share" | "clock.no-such-process" | "clock.keeps-silent"
+        )
+    },
     playground: Some(&playground::SETUP),
     board: board::spec,
     service: |run, at_us| Probe::judge(run, at_us, service::judge),
@@ -77,7 +83,7 @@ pub static ENTRY: Entry = Entry {
 };
 
 /// Version of the behaviour: bumped whenever a pinned fingerprint changes.
-pub const BEHAVIOUR: u32 = 4;
+pub const BEHAVIOUR: u32 = 5;
 /// Behavior that differs from earlier versions.
 pub(super) const CORRECTIONS: &[Correction] = &[
     Correction {

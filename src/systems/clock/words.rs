@@ -159,6 +159,8 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("clock.acts", "{me} performs a local event, which no other process sees (its event {n})."),
     ("clock.sends", "{me} sends a message to {to} (its event {n})."),
     ("clock.receives", "{me} receives a message from {from} (event {theirs} at {from}, event {n} at {me})."),
+    ("clock.defers", "{me} will act as soon as it has saved its process id."),
+    ("clock.has-share", "{me} does not ask to join: it already owns a share of the interval."),
     ("clock.not-ready", "{me} has not saved its process id yet, so it ignores a message from {from}."),
     ("clock.owns-nothing", "{me} cannot record an event because it owns no share of the interval."),
     ("clock.no-such-process", "{me} ignores a command that is unsupported or names an unknown process."),

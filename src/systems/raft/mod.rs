@@ -52,6 +52,7 @@ use crate::systems::{Category, Entry, live};
 use std::sync::{Arc, OnceLock};
 
 pub(super) const HOOKS: Hooks = Hooks {
+    is_refusal: |key| key.starts_with("raft.refuses-"),
     majorities: majorities::of,
     log_ends: majorities::log_ends::of,
     playground: Some(&playground::SETUP),

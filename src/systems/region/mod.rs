@@ -49,6 +49,7 @@ use std::sync::{Arc, OnceLock};
 pub(super) const HOOKS: Hooks = Hooks {
     topology: views::cluster::topology,
     cluster: views::cluster::of,
+    is_refusal: |key| matches!(key, "region.is-writer" | "region.has-lost-disk"),
     playground: Some(&playground::SETUP),
     board: controls::board::spec,
     service: |run, at_us| Probe::judge(run, at_us, service::judge),

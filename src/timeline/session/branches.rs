@@ -2,6 +2,8 @@
 
 use super::{Acted, BranchCursor, Error, Job, Session, Target, Undone};
 use crate::base::NodeId;
+use crate::contract::inspect::NodeStatus;
+use crate::contract::pair::part;
 use crate::sim::plan::{Action, Intervention, Moment};
 use crate::sim::trace::NoTrace;
 use crate::timeline::branch::{Branch, BranchId, BranchInfo, BranchName, Divergence};
@@ -30,6 +32,30 @@ impl Session {
         self.enter(branch);
         let event = self.tree.act(branch, &mut self.here.player, intervention).map_err(Error::Refused)?;
         Ok(Acted { branched: true, branch, event, position, n })
+    }
+
+    /// Plays the nodes' first starts, if an action at the cursor needs them. If it would then be refused, nothing changes.
+    pub(crate) fn start_nodes_for(&mut self, action: &Action) -> Result<(), Error> {
+        if self.here.player.moment().at_us > 0 || action.needs_start_of().is_none() {
+            return Ok(());
+        }
+        let mut trial = self.here.player.clone();
+        let script = &self.tree.branch(self.here.branch).script;
+        for &which in self.plan.runs() {
+            for node in (0..self.plan.cluster.nodes() as u16).map(NodeId) {
+                while part(trial.run(), which).status(node) == Some(NodeStatus::NotStarted) && trial.next_us(script) == Some(0) {
+                    trial.step(script, &mut NoTrace);
+                }
+            }
+        }
+        let n = self.next_number();
+        let attempt = |player: &Player| player.run().boxed_clone().act(n, action, &mut NoTrace);
+        if trial.position() == self.here.player.position() || attempt(&self.here.player).is_ok() {
+            return Ok(());
+        }
+        attempt(&trial).map_err(Error::Refused)?;
+        self.seek(trial.position());
+        Ok(())
     }
 
     /// Forks at the cursor without an intervention. The branch is named `name` or [`BranchName::Forked`], and runs like its

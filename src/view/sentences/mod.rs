@@ -6,10 +6,11 @@ mod world;
 
 use crate::base::{Level, NodeId, Note, NoteKind};
 use crate::contract::inspect::NodeBefore;
+use crate::contract::run::Run;
 use crate::sim::plan::Action;
 use crate::sim::trace::{Event, EventClass, EventKind};
 use crate::sim::traitor::notes::{is_second_face, is_tells};
-use crate::systems::entry;
+use crate::systems::{entry, explanations, is_always_told};
 use crate::words::{Lang, Names, fill_note, format, sentence, text};
 
 pub use finding::{FindingRow, FindingStep, finding_rows};
@@ -74,6 +75,15 @@ pub fn headline(lang: Lang, event: &Event, context: Context<'_>, notes: &[Note],
     let text = sentence(lang, note, event.node(), names);
     let NoteKind { key, level, rule, weighty, .. } = *note.kind;
     Headline { key, level, rule, weighty, text }
+}
+
+/// The key of a routine event's [`headline`], if that is a note and the event's only line in the story. It words nothing.
+#[doc(hidden)] // Public only for the command line.
+pub fn only_story_key(run: &dyn Run, event: &Event, notes: &[Note]) -> Option<&'static str> {
+    let main = notes.iter().rfind(|note| note.kind.level == Level::Story)?;
+    let is_routine = matches!(event.kind, EventKind::Delivered | EventKind::TimerFired | EventKind::Persisted);
+    let has_more = notes.iter().any(|note| is_second_face(note) || is_always_told(note.kind.key));
+    (is_routine && !has_more && explanations(run, event, Lang::En).is_empty()).then_some(main.kind.key)
 }
 
 /// Looks up a key in the system, then in the system it is built on, then in the common texts: `raft.epoch.name`, `epoch.name`.

@@ -9,7 +9,7 @@ use crate::base::ids::PlaceKind;
 use crate::base::{EventId, NodeId, RunSide};
 use crate::contract::inspect::{Fill, NodeBefore, NodeStatus, NodeView, RequestWay};
 use crate::node::Class;
-use crate::sim::plan::{Action, ChannelRule, ClockAct, Cut, DiskAct, MessageAct, Operation};
+use crate::sim::plan::{Action, ChannelRule, ClockAct, Cut, DiskAct, MessageAct, Operation, Refusal};
 use crate::sim::trace::{Event, EventKind};
 use crate::sim::traitor::{SILENT, TRUTH, TraitorAct};
 use crate::systems::entry;
@@ -30,8 +30,10 @@ pub fn event_sentence(lang: Lang, event: &Event, context: Context<'_>, names: &N
     {
         return action_sentence(lang, action, event.by_hand(), context.before, names);
     }
-    if let (EventKind::Missed, Event::MISSED_FAULT, Some(action)) = (event.kind, event.detail, context.action) {
-        return words::format_sentence(lang, "world.missed.fault", &[("action", &action_title(lang, action, names))]);
+    if event.kind == EventKind::Missed
+        && let Some(sentence) = skip_sentence(lang, event, context.action, names)
+    {
+        return sentence;
     }
     let you = event.by_hand();
     let before = context.before.map(|before| &before.node);
@@ -60,6 +62,17 @@ pub fn event_sentence(lang: Lang, event: &Event, context: Context<'_>, names: &N
         args.push(("me", node(lang, names.nodes, me).into()));
     }
     capital_unless_name(fill(text(lang, key).unwrap_or(key), &args), names)
+}
+
+/// Says that an action or a request of the plan is skipped, and why.
+fn skip_sentence(lang: Lang, event: &Event, action: Option<&Action>, names: &Names) -> Option<String> {
+    let (reason, _) = words::refusal(lang, &Refusal::from_number(event.sub)?, names);
+    let place = event.item.place();
+    if place.kind() == PlaceKind::Workload {
+        let client = node(lang, names.nodes, place.node());
+        return Some(words::format(lang, "world.missed.request", &[("client", &client), ("reason", &reason)]));
+    }
+    Some(words::format(lang, "world.missed.fault", &[("action", &action_title(lang, action?, names)), ("reason", &reason)]))
 }
 
 /// A node's name, with its role (`S1, the leader of term 3`) if it is a leader or candidate. A node that is down has none.

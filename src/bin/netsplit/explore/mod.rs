@@ -7,7 +7,8 @@ mod monitor;
 mod query;
 mod values;
 
-use super::run::{setting, which};
+use super::overrides::setting;
+use super::run::which;
 use super::{Done, Failure, Language, memory};
 use coverage::{Coverage, Summary};
 use monitor::Monitor;
@@ -58,7 +59,7 @@ pub(super) struct Arguments {
     /// Number of clients
     #[arg(long, value_name = "N", value_parser = clap::value_parser!(u16).range(0..=1000), help_heading = "The run")]
     clients: Option<u16>,
-    /// Override a setting, such as `backoff=4` or `mode=ap`; can be repeated
+    /// Override a setting, such as `ttl_us=10s`, `pre_vote=false` or `mode=ap`; can be repeated
     #[arg(long, value_name = "NAME=VALUE", value_parser = setting, help_heading = "The run")]
     set: Vec<(String, String)>,
 

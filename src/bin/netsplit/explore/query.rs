@@ -1,10 +1,12 @@
 //! Turns the arguments of `netsplit explore` into a query, or says what is wrong with them.
 
 use super::{Arguments, values};
+use crate::cli::overrides::number_hint;
 use crate::cli::{Failure, input, link, load, programs, system_named};
 use netsplit::contract::inspect::SystemInfo;
 use netsplit::contract::run::Run;
 use netsplit::scenario::diagnostic::did_you_mean;
+use netsplit::scenario::toml::parse_setting;
 use netsplit::scenario::{Diagnostic, predicate};
 use netsplit::search::{Bounds, Goal, Method, Query, Seeds, first_plan};
 use netsplit::sim::plan::{Cluster, Moment, Plan, Setting};
@@ -118,8 +120,8 @@ fn setting(info: &SystemInfo, name: &str, value: &str) -> Result<Setting, Diagno
     let words = info.choices(name);
     let choice =
         (0..).zip(words).find(|(_, word)| is_same_name(word, netsplit::systems::listed_choice(value))).map(|(number, _)| number);
-    let Some(number) = choice.or(value.parse().ok()) else {
-        let hint = if words.is_empty() { "give a whole number".to_owned() } else { did_you_mean(value, words.iter().copied()) };
+    let Some(number) = choice.or(parse_setting(name, value)) else {
+        let hint = if words.is_empty() { number_hint(name).to_owned() } else { did_you_mean(value, words.iter().copied()) };
         return Err(Diagnostic::at("--set", format!("{name} cannot be `{value}`"), hint));
     };
     Ok(Setting { name: name.to_owned(), value: number })

@@ -50,6 +50,11 @@ impl Folding {
         (self.count, group.count, group.last_us) = (self.count + 1, group.count + 1, at_us);
     }
 
+    /// Whether further sentences of a kind are only counted.
+    pub(super) fn is_full(&self, kind: &Kind) -> bool {
+        self.groups.get(kind).is_some_and(|group| group.count >= LINES_MAX)
+    }
+
     /// The number of all lines.
     pub(super) fn count(&self) -> usize {
         self.count

@@ -1,6 +1,7 @@
 //! `netsplit run`: what happened, the verdicts, the fingerprint.
 
 mod folding;
+pub(super) mod measured;
 mod narrator;
 mod teller;
 
@@ -8,7 +9,9 @@ use self::narrator::Narrator;
 use self::teller::Teller;
 use super::convert::To;
 use super::memory::{self, Gauge};
+use super::notices::{Origin, at_fix, mention_steps};
 use super::output::counted;
+use super::overrides::{self, setting};
 use super::{Done, Failure, Language, Source, duration, json_line, pair, runs, seconds, warn};
 use netsplit::base::{EventId, Level, RunSide};
 use netsplit::contract::program::is_recording;
@@ -17,15 +20,16 @@ use netsplit::judge::Model;
 use netsplit::lab::narration;
 use netsplit::lab::playback::{DifferenceRow, Goals, Playback};
 use netsplit::lab::recorder::Recorder;
-use netsplit::scenario::schema::{Scenario, Second};
+use netsplit::scenario::schema::Scenario;
 use netsplit::scenario::verify::with_steps;
 use netsplit::scenario::{Compiled, Diagnostic, library, write};
 use netsplit::share::Link;
 use netsplit::sim::plan::Plan;
 use netsplit::timeline::Session;
 use netsplit::view::history::{HistoryView, StandingRow};
-use netsplit::view::notices::old_version;
+use netsplit::view::notices::{notices, old_version};
 use netsplit::view::rows::VerdictRow;
+use netsplit::view::skipped::{self, Extent};
 use netsplit::words::Lang;
 use serde::Serialize;
 use std::io::Write;
@@ -47,28 +51,28 @@ pub(super) struct Arguments {
     /// Level of detail: story, protocol or everything (default: story, or everything with --json)
     #[arg(long, value_parser = level)]
     level: Option<Level>,
-    /// Print every sentence. Without this flag or --level, similar sentences are folded to fit 100 lines
+    /// Print every sentence and every consistency model. Without this flag or --level, similar sentences are folded to fit 100 lines
     #[arg(long)]
     all: bool,
     /// Number of clients (default: the scenario's)
     #[arg(long, value_name = "N", conflicts_with = "link")]
     clients: Option<u16>,
-    /// Override a setting, such as `backoff=4` or `mode=ap`; can be repeated. `second.backoff=4` sets it in a second run beside the first, and `second.system=paxos` gives that run another system
+    /// Override a setting, such as `ttl_us=10s`, `pre_vote=false` or `mode=ap`; can be repeated. `second.backoff=4` sets it in a second run beside the first, and `second.system=paxos` gives that run another system
     #[arg(long, value_name = "NAME=VALUE", value_parser = setting, conflicts_with = "link")]
     set: Vec<(String, String)>,
     /// Run the scenario's twin: the same run with the broken rule fixed
     #[arg(long, conflicts_with = "link")]
     twin: bool,
     /// Run the lesson's fix, with its steps
-    #[arg(long, conflicts_with_all = ["twin", "link", "seed", "set", "clients", "runs"])]
+    #[arg(long, conflicts_with_all = ["twin", "link", "set", "clients"])]
     fix: bool,
     /// Perform the actions of the lesson's steps, or a challenge's solution, as `verify` does
-    #[arg(long, conflicts_with_all = ["link", "runs"])]
+    #[arg(long, conflicts_with = "link")]
     steps: bool,
     /// Of two runs, play only this one: first or second
     #[arg(long, value_name = "RUN", value_parser = which, conflicts_with = "link")]
     only: Option<RunSide>,
-    /// Run N times with consecutive seeds and print the mean results
+    /// Run N times with consecutive seeds, print the mean results, and count the runs that violate each property
     #[arg(long, value_name = "N", value_parser = clap::value_parser!(u32).range(1..=10_000), conflicts_with_all = ["link", "json", "to", "level"])]
     runs: Option<u32>,
     /// Also save the run, with its actions, as a scenario file
@@ -90,6 +94,18 @@ impl Arguments {
         self.level.unwrap_or(if self.json { Level::Everything } else { Level::Story })
     }
 
+    fn folds(&self) -> bool {
+        !self.all && self.level.is_none()
+    }
+
+    fn performs_steps(&self) -> bool {
+        self.steps || self.fix
+    }
+
+    fn end_us(&self, scenario: &Compiled) -> u64 {
+        self.until.unwrap_or(scenario.lesson.end_us)
+    }
+
     /// Prints a lesson's question, and returns the narrator, unless the output is JSON.
     fn begin(&self, plan: &Plan, lesson: Option<&Compiled>, out: &mut impl Write) -> std::io::Result<Option<Narrator>> {
         if let Some((label, question)) =
@@ -97,13 +113,17 @@ impl Arguments {
         {
             write_labeled(label, &question, out)?;
         }
-        Ok((!self.json).then(|| Narrator::new(self.lang.lang, plan, !self.all && self.level.is_none())))
+        Ok((!self.json).then(|| Narrator::new(self.lang.lang, plan, self.folds())))
     }
 
     /// Opens a link and begins to seek to `--until` or the link's moment. From the start of a lesson file it goes on to the end.
     fn open_link(&self, link: &Link, lesson: Option<&Scenario>) -> Result<Playback, Failure> {
         let mut playback = self.open(link.plan.clone())?;
         self.save(&link.plan, lesson.or_else(|| library::find(link.scenario.as_deref()?)), link.cursor.at_us)?;
+        if link.scenario.is_none() {
+            let idle = notices(&link.plan, Lang::En).into_iter().filter(|row| row.name != Some("behaviour"));
+            Origin::Other.print(idle.collect());
+        }
         if let Some(until_us) = self.until {
             old_version(&link.plan, self.lang.lang).iter().for_each(|notice| warn(&notice.text));
             playback.seek_time(until_us);
@@ -141,39 +161,20 @@ impl Arguments {
         if self.fix { super::fix_of(lesson).ok() } else { Some(lesson) }
     }
 
-    /// Loads the scenario, applies the command-line overrides, and saves the result if asked to. Also returns its lesson.
-    fn load(&self) -> Result<(Compiled, Option<Compiled>), Failure> {
-        let mut story = None;
-        let mut scenario = self.source.load_changed(|text| {
+    /// Loads the scenario, and applies the command-line overrides.
+    fn load(&self) -> Result<Loaded, Failure> {
+        let (mut story, mut applied) = (None, Ok(()));
+        let loaded = self.source.load_changed(|text| {
             story = Some(text.clone());
             if !self.set.is_empty() || self.clients.is_some() {
                 // They are written for the lesson's own plan.
                 (text.fix, text.challenge, text.story, text.switches) = (None, None, None, Vec::new());
             }
             text.plan.cluster.clients = self.clients.unwrap_or(text.plan.cluster.clients);
-            let (systems, settings): (Vec<_>, Vec<_>) = self.set.iter().partition(|(name, _)| name == "second.system");
-            if let Some((_, system)) = systems.last() {
-                // The settings and broken rules of the scenario's second run belong to its system.
-                let is_same = |second: &Second| second.system.as_ref().unwrap_or(&text.system).eq_ignore_ascii_case(system);
-                let second = text.plan.second.take().filter(is_same).unwrap_or_default();
-                text.plan.second = Some(Second { system: Some(system.clone()), ..second });
-            }
-            for (name, value) in settings {
-                let (name, numbers, choices) = match name.strip_prefix("second.") {
-                    Some(name) => {
-                        let second = text.plan.second.get_or_insert_default();
-                        (name, &mut second.settings, &mut second.choices)
-                    }
-                    None => (name.as_str(), &mut text.plan.settings, &mut text.plan.choices),
-                };
-                if let Ok(number) = value.parse() {
-                    numbers.insert(name.to_owned(), number);
-                } else {
-                    numbers.remove(name);
-                    choices.insert(name.to_owned(), value.clone());
-                }
-            }
-        })?;
+            applied = overrides::apply(&self.set, text);
+        });
+        applied?;
+        let (mut scenario, origin) = loaded?;
         if self.twin {
             let hint = "remove --twin: it needs a scenario with a broken rule";
             let twin = scenario.lesson.twin.as_ref();
@@ -182,30 +183,56 @@ impl Arguments {
         }
         if self.fix {
             scenario = super::fix_of(scenario)?;
+            scenario.plan.seed = self.source.seed.unwrap_or(scenario.plan.seed);
         }
-        let actions: usize = scenario.lesson.steps.iter().map(|step| step.action_count()).sum();
-        if self.steps || self.fix {
-            scenario.plan = with_steps(&scenario)?;
-            let done = scenario.plan.interventions.len();
+        if self.only.is_some_and(|which| !scenario.plan.runs().contains(&which)) {
+            return Err(Diagnostic::at("only", "this scenario has no second run", "remove --only").into());
+        }
+        if !self.performs_steps() && !self.json && self.to.is_none() {
+            mention_steps(&scenario);
+        }
+        Ok(Loaded { scenario, origin, story })
+    }
+
+    /// The plan of a single command's run, with the steps' actions if they are asked for. Saves it if that is asked for.
+    fn plan(&self, Loaded { scenario, story, .. }: &Loaded) -> Result<Plan, Failure> {
+        let mut plan = scenario.plan.clone();
+        if self.performs_steps() {
+            plan = with_steps(scenario)?;
+            let actions: usize = scenario.lesson.steps.iter().map(|step| step.action_count()).sum();
+            let done = plan.interventions.len();
             if done < actions {
                 warn(format_args!(
                     "notice: only {done} of the lesson's {} became possible in this run",
                     counted(actions, "action")
                 ));
             }
-        } else if actions > 0 && scenario.plan.interventions.is_empty() && !self.json && self.to.is_none() && self.runs.is_none()
-        {
-            warn("notice: this lesson asks the reader to act; add --steps to perform its steps");
         }
         if let Some(which) = self.only {
-            if !scenario.plan.runs().contains(&which) {
-                return Err(Diagnostic::at("only", "this scenario has no second run", "remove --only").into());
-            }
-            scenario.plan = netsplit::systems::alone(&scenario.plan, which);
+            plan = netsplit::systems::alone(&plan, which);
         }
-        self.save(&scenario.plan, story.as_ref(), scenario.lesson.end_us)?;
-        Ok((scenario, self.lesson(story.as_ref())))
+        self.save(&plan, story.as_ref(), scenario.lesson.end_us)?;
+        Ok(plan)
     }
+
+    /// Names the actions and requests that did nothing. It plays the run again, which by now is known to fit in memory.
+    fn print_skipped(&self, Loaded { scenario, origin, .. }: &Loaded) {
+        let end_us = self.end_us(scenario);
+        let rows = if self.performs_steps() {
+            origin.skipped_in_lesson(scenario, end_us)
+        } else {
+            origin.skipped_in_plan(&scenario.plan, end_us)
+        };
+        origin.print(if self.fix { at_fix(rows) } else { rows });
+    }
+}
+
+/// A scenario with the command line's overrides.
+struct Loaded {
+    scenario: Compiled,
+    origin: Origin,
+    /// The scenario as it is written.
+    story: Option<Scenario>,
 }
 
 /// The last line: which run it was.
@@ -233,22 +260,35 @@ pub(super) fn run(arguments: &Arguments, out: &mut impl Write) -> Done {
             None => follow(&link, lesson.as_ref(), arguments, out),
         };
     }
-    let (scenario, lesson) = arguments.load()?;
-    let end_us = arguments.until.unwrap_or(scenario.lesson.end_us);
-    if let Some(runs) = arguments.runs {
-        if !scenario.plan.interventions.is_empty() {
-            return Err(
-                Diagnostic::at("plan.actions", "recorded actions belong to one seed", "move them to `plan.faults`").into()
-            );
-        }
-        for &which in scenario.plan.runs() {
-            if scenario.plan.second.is_some() {
-                writeln!(out, "{}", ["first:", "second:"][which.index()])?;
-            }
-            runs::run(netsplit::systems::alone(&scenario.plan, which), runs, end_us, arguments.lang.lang, out)?;
-        }
-        return Ok(());
+    let loaded = arguments.load()?;
+    match arguments.runs {
+        Some(count) => run_many(&loaded.scenario, count, arguments, out)?,
+        None => run_once(&loaded, arguments, out)?,
     }
+    out.flush()?;
+    arguments.print_skipped(&loaded);
+    Ok(())
+}
+
+fn run_many(scenario: &Compiled, count: u32, arguments: &Arguments, out: &mut impl Write) -> Done {
+    if !scenario.plan.interventions.is_empty() {
+        return Err(Diagnostic::at("plan.actions", "recorded actions belong to one seed", "move them to `plan.faults`").into());
+    }
+    let series = runs::Series {
+        count,
+        end_us: arguments.end_us(scenario),
+        performs_steps: arguments.performs_steps(),
+        only: arguments.only,
+        lang: arguments.lang.lang,
+    };
+    runs::run(scenario.clone(), &series, out)
+}
+
+fn run_once(loaded: &Loaded, arguments: &Arguments, out: &mut impl Write) -> Done {
+    let mut scenario = loaded.scenario.clone();
+    scenario.plan = arguments.plan(loaded)?;
+    let lesson = arguments.lesson(loaded.story.as_ref());
+    let end_us = arguments.end_us(&scenario);
     if scenario.plan.second.is_some() || !scenario.plan.interventions.is_empty() || is_recording(&scenario.plan) {
         let mut playback = arguments.open(scenario.plan)?;
         playback.seek_time(end_us);
@@ -278,23 +318,24 @@ fn play(scenario: &Compiled, lesson: Option<&Compiled>, end_us: u64, arguments: 
         return Ok(json_line(out, "summary", &summary)?);
     };
     let mut ending = Vec::new();
-    write_results(&verdicts, &*run, lang, &mut ending)?;
+    write_results(&verdicts, &*run, arguments, &mut ending)?;
     write_conclusion(lesson, &scenario.plan, &summary, lang, &mut ending)?;
     Ok(narrator.finish(&[&*run], end_us, &ending, out)?)
 }
 
 /// Plays a run up to its end, its moment or `--until`, and writes its events as a trace.
 fn trace(to: To, arguments: &Arguments, out: &mut impl Write) -> Done {
-    let mut playback = match arguments.source.link()? {
-        Some((link, lesson)) => arguments.open_link(&link, lesson.as_ref())?,
+    let recorder = match arguments.source.link()? {
+        Some((link, lesson)) => record(&mut arguments.open_link(&link, lesson.as_ref())?)?,
         None => {
-            let (scenario, _) = arguments.load()?;
-            let mut playback = arguments.open(scenario.plan)?;
-            playback.seek_time(arguments.until.unwrap_or(scenario.lesson.end_us));
-            playback
+            let loaded = arguments.load()?;
+            let mut playback = arguments.open(arguments.plan(&loaded)?)?;
+            playback.seek_time(arguments.end_us(&loaded.scenario));
+            let recorder = record(&mut playback)?;
+            arguments.print_skipped(&loaded);
+            recorder
         }
     };
-    let recorder = record(&mut playback)?;
     to.write(&Vec::from_iter(recorder.trace()), out)
 }
 
@@ -316,6 +357,11 @@ fn follow(link: &Link, lesson: Option<&Scenario>, arguments: &Arguments, out: &m
     let id = link.scenario.as_deref().or(lesson.map(|lesson| lesson.id.as_str()));
     let lesson = arguments.lesson(lesson.or_else(|| library::find(id?)));
     report(&mut playback, id.unwrap_or_default(), lesson.map(|lesson| lesson.for_plan(&link.plan)).as_ref(), arguments, out)?;
+    if link.scenario.is_none() {
+        let cursor = playback.cursor();
+        let played = Extent { until_us: cursor.at_us, is_end: false, events: cursor.event + 1 };
+        Origin::Other.print(skipped::in_plan(&link.plan, played, Lang::En));
+    }
     let provenance = playback.provenance();
     if let Some(keeps) = provenance.as_ref().and_then(|found| found.keeps.as_ref()) {
         warn(keeps);
@@ -369,8 +415,8 @@ fn report(
     };
     let mut ending = Vec::new();
     match &both {
-        Some(both) => pair::write_text(playback, both, &mut ending)?,
-        None => write_results(&playback.verdicts(), playback.session().run(), lang, &mut ending)?,
+        Some(both) => pair::write_text(playback, both, arguments, &mut ending)?,
+        None => write_results(&playback.verdicts(), playback.session().run(), arguments, &mut ending)?,
     }
     write_conclusion(lesson, &plan, &summary, lang, &mut ending)?;
     Ok(narrator.finish(&parts(playback, &plan), cursor.at_us, &ending, out)?)
@@ -387,10 +433,13 @@ fn write_events(
     // The trace has no clocks, so a second session follows the events.
     let has_clocks = parts(playback, plan).into_iter().any(narration::has_clocks);
     let mut follower = has_clocks.then(|| session(plan.clone())).transpose()?;
-    let (mut from, end) = (0, playback.cursor().event);
-    while let rows @ [_, ..] = &playback.events(from..end)[..] {
-        from += rows.len() as u64;
-        for row in rows.iter().filter(|row| row.level <= level) {
+    for n in 0..playback.cursor().event {
+        if let Some(narrator) = narrator.as_deref_mut()
+            && needs_no_words(playback, plan, n, narrator, out)?
+        {
+            continue;
+        }
+        for row in playback.events(n..n + 1).iter().filter(|row| row.level <= level) {
             let Some(narrator) = narrator.as_deref_mut() else {
                 json_line(out, "event", row)?;
                 continue;
@@ -410,6 +459,20 @@ fn write_events(
     Ok(())
 }
 
+/// Lets the narrator count an event whose sentence would be folded away. False if the event must be told.
+fn needs_no_words(
+    playback: &Playback,
+    plan: &Plan,
+    n: u64,
+    narrator: &mut Narrator,
+    out: &mut impl Write,
+) -> std::io::Result<bool> {
+    let session = playback.session();
+    let is_difference = session.difference().is_some_and(|difference| difference.position == n);
+    let Some(event) = session.event(n).filter(|_| !is_difference) else { return Ok(false) };
+    narrator.only_counts(&parts(playback, plan), &event, &session.notes(n), out)
+}
+
 fn parts<'a>(playback: &'a Playback, plan: &Plan) -> Vec<&'a dyn Run> {
     plan.runs().iter().map(|which| playback.session().part(*which)).collect()
 }
@@ -419,9 +482,16 @@ fn session(plan: Plan) -> Result<Session, Failure> {
 }
 
 /// The verdicts of one run, and its outcome.
-pub(super) fn write_results(verdicts: &[VerdictRow], run: &dyn Run, lang: Lang, out: &mut impl Write) -> std::io::Result<()> {
+pub(super) fn write_results(
+    verdicts: &[VerdictRow],
+    run: &dyn Run,
+    arguments: &Arguments,
+    out: &mut impl Write,
+) -> std::io::Result<()> {
+    let lang = arguments.lang.lang;
     verdicts.iter().try_for_each(|row| write_labeled(row.status, &row.text, out))?;
-    write_measured(run, lang, out)?;
+    let lines = if arguments.all { measured::all(run, lang) } else { measured::folded(run, lang) };
+    lines.iter().try_for_each(|line| write_labeled("measured", line, out))?;
     narration::details(lang, run).iter().try_for_each(|line| write_labeled("result", line, out))?;
     write_labeled("outcome", &narration::outcome(lang, run), out)
 }
@@ -460,16 +530,6 @@ pub(super) fn standings(run: &dyn Run, lang: Lang) -> Vec<StandingRow> {
     Model::ALL.into_iter().filter(|_| judged).map(|model| HistoryView::of_run(run, model, false, lang).standing()).collect()
 }
 
-/// The models that have no verdict of their own.
-fn write_measured(run: &dyn Run, lang: Lang, out: &mut impl Write) -> std::io::Result<()> {
-    let verdicts = run.verdicts();
-    for row in standings(run, lang).iter().filter(|row| verdicts.iter().all(|verdict| verdict.property != row.model)) {
-        let reason = if row.status == "passes" { String::new() } else { format!(". {}", row.sentence) };
-        writeln!(out, "{:>9}  {}{reason}", "measured", row.verdict)?;
-    }
-    Ok(())
-}
-
 fn summary<'a>(scenario: &'a Compiled, run: &dyn Run, end_us: u64, lang: Lang) -> Summary<'a> {
     Summary {
         scenario: &scenario.lesson.id,
@@ -482,11 +542,6 @@ fn summary<'a>(scenario: &'a Compiled, run: &dyn Run, end_us: u64, lang: Lang) -
         consistency: standings(run, lang),
         difference: None,
     }
-}
-
-pub(super) fn setting(text: &str) -> Result<(String, String), String> {
-    let (name, value) = text.split_once('=').ok_or_else(|| format!("`{text}` is not a setting: write NAME=VALUE"))?;
-    Ok((name.trim().to_owned(), value.trim().to_owned()))
 }
 
 pub(super) fn which(text: &str) -> Result<RunSide, String> {

@@ -3,11 +3,13 @@
 use super::folding::{Folding, Kind, LINES_MAX};
 use super::write_labeled;
 use crate::cli::{seconds, warn};
-use netsplit::base::NodeId;
+use netsplit::base::{NodeId, Note};
 use netsplit::contract::run::Run;
 use netsplit::lab::narration;
 use netsplit::sim::plan::{Action, Plan};
+use netsplit::sim::trace::Event;
 use netsplit::view::rows::EventRow;
+use netsplit::view::sentences::only_story_key;
 use netsplit::words::Lang;
 use std::collections::{BTreeMap, BTreeSet};
 use std::io::{self, Write};
@@ -71,6 +73,26 @@ impl Narrator {
             self.line(Kind { run, key: note.map_or(row.key, |note| note.key).to_owned(), is_planned }, row.at_us, sentence, out)?;
         }
         Ok(())
+    }
+
+    /// Counts an event whose sentence would be folded away, because wording it costs ten times its simulation. False for others.
+    pub(super) fn only_counts(
+        &mut self,
+        runs: &[&dyn Run],
+        event: &Event,
+        notes: &[Note],
+        out: &mut impl Write,
+    ) -> io::Result<bool> {
+        let Some(folding) = &self.folding else { return Ok(false) };
+        let run = event.id.which().index();
+        let Some(key) = only_story_key(runs[run], event, notes) else { return Ok(false) };
+        let kind = Kind { run, key: key.to_owned(), is_planned: false };
+        if !folding.is_full(&kind) {
+            return Ok(false);
+        }
+        self.results_before(runs, event.at_us, out)?;
+        self.line(kind, event.at_us, String::new(), out)?;
+        Ok(true)
     }
 
     /// Tells the operations of one or two runs that have returned before a time.

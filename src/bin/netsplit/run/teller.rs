@@ -58,7 +58,7 @@ impl Teller {
         &mut self,
         run: &dyn Run,
         level: Level,
-        narrator: Option<&mut Narrator>,
+        mut narrator: Option<&mut Narrator>,
         out: &mut impl Write,
     ) -> std::io::Result<()> {
         let Some(event) = self.event else { return Ok(()) };
@@ -68,6 +68,11 @@ impl Teller {
             self.indexes.insert(event.id, n);
         }
         if event.class().level > level && self.notes.iter().all(|note| note.kind.level > level) {
+            return Ok(());
+        }
+        if let Some(narrator) = narrator.as_deref_mut()
+            && narrator.only_counts(&[run], &event, &self.notes, out)?
+        {
             return Ok(());
         }
         let action = if is_action(&event) { run.planned_action(event.item.n()) } else { None };

@@ -18,6 +18,10 @@ note_kinds! {
     SENDS = "clock.sends", Story, Some("vector_of_send"), ["n": Int, "to": Node];
     /// Receives one: the sender's event number `theirs`.
     RECEIVES = "clock.receives", Story, Some("vector_of_receive"), ["n": Int, "from": Node, "theirs": Int];
+    /// Puts off an action until its new process id is saved.
+    DEFERS = "clock.defers", Story, None, [];
+    /// Is told to join, but is a member.
+    HAS_SHARE = "clock.has-share", Protocol, None, [];
     /// Ignores a message because its new process id is not saved yet.
     NOT_READY = "clock.not-ready", Everything, None, ["from": Node];
     /// Cannot have events: it owns no part of the interval.

@@ -26,6 +26,8 @@ pub struct Process {
     /// The write that it waits for before its first event.
     starting: Option<WriteId>,
     ready: bool,
+    /// The actions that came before it was ready, oldest first. Each gets a step of its own.
+    deferred: Vec<Act>,
     /// Number of its events since it started.
     events: u64,
     /// The number of its latest local event, for display.
@@ -42,7 +44,7 @@ pub struct Process {
     taken: Vec<(Actor, u64)>,
 }
 
-encode_fields!(Process { actor, ready, events, stamp, turn, names, left, taken; skip id, carried, config, starting, last_local });
+encode_fields!(Process { actor, ready, deferred, events, stamp, turn, names, left, taken; skip id, carried, config, starting, last_local });
 
 /// Accessors.
 impl Process {
@@ -57,6 +59,7 @@ impl Process {
             actor,
             starting: None,
             ready: false,
+            deferred: Vec::new(),
             events: 0,
             last_local: 0,
             stamp: Stamp::default(),
@@ -136,7 +139,8 @@ impl Process {
             Input::Message { from, .. } if !self.ready => out.note(Note::new(&notes::NOT_READY, [u64::from(from.0)])),
             Input::Message { message: Message::Command(act), .. } => self.act(act, now, out),
             Input::Message { from, message } => self.receive(from, message, now, out),
-            Input::Request { request: Request { ask: Ask::Act(act), .. }, .. } if self.ready => self.act(act, now, out),
+            Input::Request { request: Request { ask: Ask::Act(act), .. }, .. } => self.act_or_defer(act, now, out),
+            Input::Timer(Timer::Act) if !self.deferred.is_empty() => self.act_deferred(now, out),
             Input::Timer(Timer::Act) => self.by_itself(now, out),
             Input::WriteFailed(_) => out.exit(Note::new(&notes::CANNOT_WRITE, [])),
             Input::Timer(_) | Input::Request { .. } | Input::Persisted(_) => {}
@@ -187,9 +191,25 @@ impl Process {
     }
 
     fn arm(&self, out: &mut Effects<Node>) {
-        if self.config.every_us_max > 0 {
+        if !self.deferred.is_empty() {
+            out.set_timer(Timer::Act, 0, 0);
+        } else if self.config.every_us_max > 0 {
             out.set_timer(Timer::Act, self.config.every_us_min, self.config.every_us_max);
         }
+    }
+
+    fn act_or_defer(&mut self, act: Act, now: LocalTime, out: &mut Effects<Node>) {
+        if self.ready && self.deferred.is_empty() {
+            return self.act(act, now, out);
+        }
+        self.deferred.push(act);
+        out.note(Note::new(&notes::DEFERS, []));
+    }
+
+    fn act_deferred(&mut self, now: LocalTime, out: &mut Effects<Node>) {
+        let act = self.deferred.remove(0);
+        self.arm(out);
+        self.act(act, now, out);
     }
 
     /// A local event, then a message to each of the others in turn.
@@ -323,6 +343,8 @@ impl Process {
             let stamp = Stamp { itc: Some(self.left.clone()), ..self.stamp.clone() };
             out.send(of, Message::Join { actor: self.actor, stamp });
             out.note(Note::new(&notes::ASKS_TO_JOIN, [u64::from(of.0)]));
+        } else {
+            out.note(Note::new(&notes::HAS_SHARE, []));
         }
     }
 

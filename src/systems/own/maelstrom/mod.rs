@@ -8,6 +8,7 @@ mod latency;
 mod load;
 mod summary;
 
+pub use super::core::table::canonical;
 pub use causes::{Causes, ErrorCount};
 pub use evidence::Exchange;
 pub use faults::FaultSpan;
