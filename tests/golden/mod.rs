@@ -20,4 +20,5 @@ mod slots;
 mod space_time;
 mod stage;
 mod stores;
+mod tiers;
 mod votes;
