@@ -11,6 +11,10 @@ const CODE_MAX = 65_000;
 const FILE_MAX = 1 << 20;
 
 const ARCHIVE = /\.(zip|tar|tar\.gz|t?gz|7z|rar)$/i;
+/** A script that an editor or a mail program has renamed, such as `ids.js.txt`. */
+const MISNAMED = /(?<=.)\.[mc]?js\.\w+$/i;
+/** The part of a name in Moodle's export that follows the student's name and number. */
+const SUBMISSION = /_assignsubmission_.*/s;
 
 const UNSEARCHED = new Map([
   ["node_modules", "Installed packages are not searched."],
@@ -56,22 +60,25 @@ function withStudents(entries) {
   while (!files.every((file) => file.startsWith(common))) common = common.replace(/[^/]*\/$/, "");
   return entries.map((entry) => {
     const [first, ...others] = entry.file.slice(entry.file.startsWith(common) ? common.length : 0).split("/");
-    return { ...entry, student: others.length > 0 ? first : first.replace(/(?<=.)\.\w+$/, "") };
+    return { ...entry, student: others.length > 0 ? first : first.replace(/(?<=.)(\.[mc]?js)?\.\w+$/i, "") };
   });
 }
 
-/** Among others with solutions, a student with only a folder or an archive counts as not graded. */
+/** Among others with solutions, a student with only a folder, an archive or a file of the wrong type counts as not graded. */
 function withMissingWork(entries) {
   const solutions = entries.filter(({ result }) => result !== "skipped");
   if (solutions.length === 0) return entries;
-  const listed = new Set(solutions.map(({ student }) => student));
+  const listed = new Set(solutions.map(ownerOf));
   const isUnpacked = (archive) => solutions.some(({ file }) => file.startsWith(archive.replace(ARCHIVE, "/")));
   return entries.map((entry) => {
-    if (!entry.mayBeWork || listed.has(entry.student) || isUnpacked(entry.file)) return entry;
-    listed.add(entry.student);
+    if (!entry.mayBeWork || listed.has(ownerOf(entry)) || isUnpacked(entry.file)) return entry;
+    listed.add(ownerOf(entry));
     return { ...entry, result: "not graded" };
   });
 }
+
+/** In a flat export, one student may have several files. */
+const ownerOf = ({ student }) => student.replace(SUBMISSION, "");
 
 const skipped = (file, reason) => ({ file, result: "skipped", reason });
 const notGraded = (file, reason) => ({ file, result: "not graded", reason });
@@ -101,9 +108,10 @@ function entriesOfFolder({ path, name }, file, root) {
   const entries = entriesIn(path, file, root);
   if (entries.some(({ result }) => result !== "skipped")) return entries;
   const reason = entries.length === 0 ? "The folder is empty." : "The folder has no solution.";
-  return [{ ...skipped(file, reason), mayBeWork: !/(^|\/)\./.test(file) }, ...entries];
+  return [{ ...skipped(file, reason), mayBeWork: !isHidden(file) }, ...entries];
 }
 
+const isHidden = (file) => /(^|\/)\./.test(file);
 const isScript = (name) => /\.[mc]?js$/i.test(name);
 
 function entryOfFile({ path, name, isLink }, file, root) {
@@ -114,7 +122,10 @@ function entryOfFile({ path, name, isLink }, file, root) {
   }
   if (name.startsWith("._")) return skipped(file, "It holds metadata of macOS.");
   if (ARCHIVE.test(name)) return { ...skipped(file, "It is an archive. Unpack it, and grade again."), mayBeWork: true };
-  if (!isScript(name)) return skipped(file, "Its name does not end in .js, .mjs or .cjs.");
+  if (!isScript(name)) {
+    const mayBeWork = !isHidden(file) && (MISNAMED.test(name) || SUBMISSION.test(name));
+    return { ...skipped(file, "Its name does not end in .js, .mjs or .cjs."), mayBeWork };
+  }
   if (!stats.isFile()) return notGraded(file, "It is not a regular file.");
   if (stats.size > FILE_MAX) return tooLarge(file, stats.size);
   const text = decoded(readFileSync(path));

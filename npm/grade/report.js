@@ -32,10 +32,21 @@ export function reportOf(exercise, entries, { firstSeed }) {
 }
 
 function details({ file, result, reason, tests = [] }) {
-  const lines = tests.flatMap(({ name, passed, seeds, failure }) =>
+  return [`${file}: ${result}`, ...[reason, ...failureLines(tests)].filter(Boolean).map((line) => `  ${line}`)];
+}
+
+function failureLines(tests) {
+  if (hasOneError(tests)) return [`All ${tests.length} tests fail. ${reasonOf(tests[0].failure)}`, tests[0].failure.link];
+  return tests.flatMap(({ name, passed, seeds, failure }) =>
     failure ? [`${name}: ${passed} of ${seeds} runs passed. Seed ${failure.seed}: ${reasonOf(failure)}`, failure.link] : [],
   );
-  return [`${file}: ${result}`, ...[reason, ...lines].filter(Boolean).map((line) => `  ${line}`)];
+}
+
+/** Whether one error in the code, such as a syntax error, is the reason of every test. */
+function hasOneError(tests) {
+  const first = tests[0]?.failure;
+  if (tests.length < 2 || !first?.error) return false;
+  return tests.every(({ failure }) => failure?.error === first.error && failure.line === first.line);
 }
 
 /** The tests have numbers in the heading, so that a row fits into a terminal. */

@@ -134,6 +134,24 @@ test("a student with only an archive is in the table and fails the command, unli
   assert.match(stdout, /^Bob\/ +not graded\nCy\.tar\.gz +not graded$/m);
 });
 
+test("a flat export lists a student with only a misnamed file, says a syntax error once, and names a test's own nodes", async () => {
+  const project = await projectWith("flat", {
+    "Ann.js.txt": RIGHT,
+    "Bob_2_assignsubmission_file_echo.js": "let x = ;",
+    "Bob_2_assignsubmission_file_notes.pdf": "",
+    "Cy_3_assignsubmission_file_echo.pdf": "",
+    "Di.js": `${RIGHT}if (node.id === "n1") throw new Error();`,
+    "README.txt": "",
+  });
+  const second = '[[exercise.tests]]\nname = "Two servers"\ncluster = { servers = 2, clients = 1 }\n';
+  writeFileSync(join(project, "two.toml"), EXERCISE.replace("[plan]", `${second}[plan]`));
+  const { stdout, stderr } = grade(project, "two.toml", "flat", "--csv", "flat.csv");
+  assert.match(stdout, /0 passed, 2 failed, 2 not graded, 2 skipped/, stderr);
+  assert.match(stdout, /^Ann\.js\.txt +not graded$/m);
+  assert.equal(stdout.match(/SyntaxError/g).length, 1);
+  assert.match(stdout, /Two servers: .*n1 halts/);
+});
+
 test("a solution that stalls stops only itself, and Ctrl+C keeps the results so far", async () => {
   const project = await projectWith("stalls", { "all/a.js": STALLS, "all/b.js": RIGHT, "all/c.js": STALLS });
   const args = [COMMAND, "echo.toml", "stalls", "--timeout", "8", "--jobs", "1", "--csv", "stalls.csv"];
