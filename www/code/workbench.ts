@@ -8,7 +8,6 @@ import type { CodeTab } from "../app/look.ts";
 import { requestFrame } from "../app/settled.ts";
 import { isEmbed } from "../course/storage.ts";
 import type { Exercise, ProgramError, ProgramMessage, ProgramRow } from "../netsplit.js";
-import { h } from "../ui/dom.ts";
 import { tighten } from "../ui/fit.ts";
 import { t } from "../ui/language.ts";
 import { TabPart } from "../ui/part.ts";
@@ -22,24 +21,19 @@ import { consoleOf, errorLine } from "./log.ts";
 import { isEdited, type Mark, marksOf, selectedMessage } from "./marks.ts";
 import { codeNotices } from "./notices.ts";
 import { drawTask } from "./task.ts";
+import { TaskPane } from "./task-pane.ts";
 import { testRow } from "./test-row.ts";
 import { testsOf } from "./tests.ts";
 
 const TABS: CodeTab[] = ["code", "task", "api", "console"];
 
 let editor: Editor | null = null;
-/** The scroll position in each task, for the return from a lesson. */
-const taskPositions = new Map<string, number>();
 
 /** The page's one editor. It outlives the workbench, and so does its undo history. */
 const editorOf = (app: App) => (editor ??= new Editor((text) => app.code.edit(text)));
 
 class Workbench extends TabPart {
-  #task = h("div", {
-    class: "code-text",
-    tabindex: 0,
-    onscroll: () => taskPositions.set(this.app.code.drafts.key, this.#task.scrollTop),
-  });
+  #task: TaskPane | null = null;
   #clues: Clues | null = null;
   /** The editor's document at the last drawing. */
   #document = "";
@@ -61,9 +55,12 @@ class Workbench extends TabPart {
     this.addEventListener("drop", (event) => this.#drop(event), true);
     this.#clues = new Clues(app);
     this.onDisconnect(() => this.#clues?.element.remove());
+    this.#task = new TaskPane(app, () => this.#draw());
+    this.onDisconnect(() => this.#task?.remove());
     this.keep(["look"], () => this.#draw());
     this.on(["code", "panel"], () => this.#draw());
     this.onResize(() => {
+      if (this.#task?.isBeside) this.#draw();
       this.#fitTests();
       editorOf(app).resume();
     });
@@ -77,7 +74,10 @@ class Workbench extends TabPart {
   #draw() {
     const { app } = this;
     const { lab, program, scenario, failure } = app.run;
-    if (!lab || !program || !scenario || failure) return;
+    const task = this.#task;
+    // The task must not cover the report of a crash.
+    if (failure) task?.remove();
+    if (!lab || !program || !scenario || !task || failure) return;
     const [editor, exercise, message, errors] = [editorOf(app), lab.exercise(), selectedMessage(app), lab.programErrors()];
     const clue = this.#clues?.draw() ?? null;
     const marks = marksOf(app, clue, message, errors);
@@ -85,11 +85,12 @@ class Workbench extends TabPart {
     const toFollow = subject === this.#followed ? undefined : marks[0];
     this.#followed = subject;
     const tab = this.#chooseTab(toFollow);
-    const hadFocus = this.contains(document.activeElement);
+    const hadFocus = this.contains(document.activeElement) || task.text.contains(document.activeElement);
+    task.place();
     const log = consoleOf(app);
     const contents = {
       code: html`${editor.element}${this.#remarks(clue ? null : message, errors[0], marks)}`,
-      task: this.#task,
+      task: task.inTab,
       api: guard([], () => html`<div class="code-text" tabindex="0">${apiTab(app.run.system?.id ?? "")}</div>`),
       console: tab === "console" ? log.content() : null,
     };
@@ -101,11 +102,11 @@ class Workbench extends TabPart {
       html`
         ${this.#bar(tab, log.lines)}
         <div class="code-notices">${codeNotices(app)}</div>
-        <div class="code-panels">${TABS.map(panel)}</div>
+        <div class="code-panels">${task.besideEditor}${TABS.map(panel)}</div>
         ${this.#foot(program, exercise)}`,
       this,
     );
-    if (drawTask(app, this.#task, scenario, exercise)) this.#task.scrollTop = taskPositions.get(app.code.drafts.key) ?? 0;
+    if (drawTask(app, task.text, scenario, exercise)) task.restorePosition();
     editor.show(app.code.drafts.document, app.code.text);
     editor.mark(marks);
     if (toFollow) editor.scrollTo(toFollow.line);
@@ -132,7 +133,7 @@ class Workbench extends TabPart {
     const names = { code: t("Code"), task: t("Task"), api: "API", console: html`${t("Console")} ${logged}` };
     const tab = (id: CodeTab) => html`
       <button type="button" role="tab" id="code-tab-${id}" aria-selected=${id === selected} aria-controls="code-panel-${id}"
-        tabindex=${id === selected ? 0 : -1} @click=${() => app.look.openCode(id)}>${names[id]}</button>`;
+        tabindex=${id === selected ? 0 : -1} ?hidden=${!this.#tabs.includes(id)} @click=${() => this.#open(id)}>${names[id]}</button>`;
     return html`
       <div class="code-bar">
         <div role="tablist" aria-label=${t("Workbench")} @keydown=${(event: KeyboardEvent) => this.#tabKey(event, selected)}>${TABS.map(tab)}</div>
@@ -142,6 +143,16 @@ class Workbench extends TabPart {
         <button type="button" aria-haspopup="menu"
           @click=${(event: Event) => openFileMenu(app, event.currentTarget as Element)}>${t("File")}</button>
       </div>`;
+  }
+
+  /** A task that stands beside the code has no tab. */
+  get #tabs() {
+    return this.#task?.isBeside ? TABS.filter((id) => id !== "task") : TABS;
+  }
+
+  #open(tab: CodeTab) {
+    if (tab === "task" && this.#task?.prefersBeside) this.#task.openBeside();
+    else this.app.look.openCode(tab);
   }
 
   /** The lines below the editor, about the selected or the handled message, and the first error. */
@@ -206,9 +217,10 @@ class Workbench extends TabPart {
   }
 
   #tabKey(event: KeyboardEvent, selected: CodeTab) {
-    const at = TABS.indexOf(selected);
+    const tabs = this.#tabs;
+    const at = tabs.indexOf(selected);
     const to = { ArrowRight: at + 1, ArrowLeft: at - 1, Home: 0, End: -1 }[event.key];
-    const next = to === undefined ? undefined : TABS.at(to % TABS.length);
+    const next = to === undefined ? undefined : tabs.at(to % tabs.length);
     if (!next) return;
     this.app.look.openCode(next);
     this.#draw();

@@ -258,6 +258,28 @@ test("a laptop shows 26 lines of 80 columns beside the picture, also with failed
   }
 });
 
+test("the task stands beside the code, makes way for a run, and stands above the code on a phone", async (t) => {
+  const { page } = await open(t);
+  const boxOf = (selector) => page.locator(selector).boundingBox();
+  await press(page, "Show with the code");
+  await page.locator(".cm-content").click();
+  await page.keyboard.insertText(" ");
+  await settled(page);
+  const wide = await boxOf(".code-editor");
+  assert.ok((await boxOf(".task-pane")).x >= wide.x + wide.width);
+  await press(page, "Run");
+  assert.deepEqual([await page.locator(".task-pane").isVisible(), await page.locator("#stage").isVisible()], [false, true]);
+
+  await tab(page, "Task").click();
+  await page.locator("main .exercise-goal").waitFor();
+  await page.setViewportSize({ width: 360, height: 740 });
+  await page.locator("#workbench .exercise-goal").waitFor();
+  const task = await boxOf(".task-pane");
+  assert.ok(task.y + task.height <= (await boxOf(".code-editor")).y);
+  await press(page, "Close the task");
+  assert.equal(await page.evaluate(() => document.activeElement.id), "code-tab-code");
+});
+
 test("a first visit opens on the task and a draft on the code, and a visit to a lesson loses nothing", async (t) => {
   const visit = await open(t);
   const { page } = visit;
