@@ -9,6 +9,7 @@ import type { FailingRun, Lab, ProgramRow } from "../netsplit.js";
 import { t } from "../ui/language.ts";
 import { count } from "../ui/words.ts";
 import type { App } from "./app.ts";
+import { checksum } from "./checksum.ts";
 import { Drafts, lastShown, READER } from "./drafts.ts";
 import { isReload } from "./reload.ts";
 import { requestFrame, tracked } from "./settled.ts";
@@ -161,12 +162,10 @@ export class Code {
     // An author's own exercise reaches an embed as a link.
     const isStart = provenance ? isEmbed() && code === starting : !hasNoAddress || code === starting;
     const isFresh = isStart || this.#ran.has(`${key} ${code}`);
-    // A learning platform reopens the link of the last run, which may be older than the last edit.
+    // A host that names its reader may reopen the link of the last run, which may be older than the last edit.
     const resumes = this.#resumes || (READER !== null && provenance !== null);
     const version = (resumes && lastShown(key)) || (isFresh ? "mine" : "shared");
     this.#drafts = new Drafts(key, starting ?? code, version === "mine" ? null : code, continues);
     this.#drafts.show(version === "shared" && this.#drafts.textOf("mine") === code ? "mine" : version);
   }
 }
-
-const checksum = (text: string) => [...text].reduce((sum, letter) => (sum * 31 + letter.charCodeAt(0)) >>> 0, 0);

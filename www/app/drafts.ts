@@ -7,7 +7,7 @@ export type Version = "mine" | "shared" | "copy";
 
 /** The name under which an embed stores code, if its host tells readers apart. */
 export const READER = (isEmbed() && new URLSearchParams(location.search).get("reader")) || null;
-const PREFIX = READER === null ? "netsplit." : `netsplit.reader.${encodeURIComponent(READER)} `;
+export const PREFIX = READER === null ? "netsplit." : `netsplit.reader.${encodeURIComponent(READER)} `;
 
 /** By version and exercise, as in `mine KEY`. */
 export const texts = new Store("localStorage", `${PREFIX}code.`, { inEmbeds: true });

@@ -91,6 +91,8 @@ export class OpenRun {
   focus: Which = "first";
   /** An embed's limits. They apply to every run that it opens. */
   embedLimits = new Limits();
+  /** False in an embed that keeps the reader in its scenario. */
+  allowsLinks = true;
   #limits: Limits | null = null;
   /** The code that the servers run, if the system takes any. */
   program: ProgramRow | null = null;
@@ -118,6 +120,11 @@ export class OpenRun {
     if (!this.lab || this.failure) return this.embedLimits;
     if (this.recording) return new Limits(this.embedLimits.from_us, this.embedLimits.to_us, []);
     return (this.#limits ??= this.embedLimits.within(this.lab.challenge()));
+  }
+
+  /** Whether to offer links to other scenarios. An embed's limits were chosen for its own. */
+  get offersLinks() {
+    return this.allowsLinks && this.limits.isFree;
   }
 
   get playing() {

@@ -34,7 +34,7 @@ export function drawTask(app: App, place: HTMLElement, scenario: ScenarioText, e
 }
 
 function exerciseParts(app: App, scenario: ScenarioText, exercise: Exercise, solved: string | false) {
-  const format: Format = (text) => formatted(text, app.run.limits.isFree);
+  const format: Format = (text) => formatted(text, app.run.offersLinks);
   const heading = h("h3", null, solved ? [verdictIcon("holds"), solved] : t("Your goal"));
   const toCode = h("button", { type: "button", key: "code", onclick: () => app.code.reveal() }, t("Show the code"));
   return [
@@ -42,7 +42,13 @@ function exerciseParts(app: App, scenario: ScenarioText, exercise: Exercise, sol
     solved && takeawayLine(app.lab?.lessonParts()?.takeaway ?? ""),
     ...rules(exercise, format),
     ...messages(exercise, format),
-    h("div", { class: "folds" }, hintList(exercise.hints, format), background(app, scenario, exercise)),
+    h(
+      "div",
+      { class: "folds" },
+      hintList(exercise.hints, format),
+      earlierRules(app, exercise, format),
+      background(app, scenario, exercise),
+    ),
     h("div", { class: "row" }, toCode, exercise.tests.length > 0 && nextLink(app, scenario, solved ? t("Next:") : t("Skip to:"))),
   ];
 }
@@ -50,6 +56,18 @@ function exerciseParts(app: App, scenario: ScenarioText, exercise: Exercise, sol
 function rules({ rules }: Exercise, format: Format) {
   const items = rules.map((rule) => h("li", null, format(rule)));
   return items.length > 0 ? [h("h3", null, t("Rules")), h("ol", { class: "exercise-rules" }, items)] : [];
+}
+
+/** The rules of the earlier stages still apply. An embed without links has no other way to them. */
+function earlierRules(app: App, { continues }: Exercise, format: Format): HTMLElement[] {
+  if (!continues || app.run.offersLinks) return [];
+  const opened = app.wasm.core?.open({ scenario: continues });
+  if (!opened?.ok) return [];
+  const earlier = opened.value.exercise();
+  opened.value.free();
+  if (!earlier) return [];
+  const content = [...rules(earlier, format), ...messages(earlier, format)];
+  return [...earlierRules(app, earlier, format), fold(continues, titleOf(app.wasm, continues), content)];
 }
 
 function messages({ messages }: Exercise, format: Format) {
@@ -61,7 +79,7 @@ function messages({ messages }: Exercise, format: Format) {
 }
 
 function background(app: App, scenario: ScenarioText, { follows }: Exercise) {
-  const lesson = follows && app.run.limits.isFree && h("a", { href: linkTo(follows) }, titleOf(app.wasm, follows));
+  const lesson = follows && app.run.offersLinks && h("a", { href: linkTo(follows) }, titleOf(app.wasm, follows));
   const more = related(app, scenario);
   if (lesson) more.prepend(h("p", null, t("The lesson on this topic:"), " ", lesson));
   return more.querySelector("a, li") && fold("background", t("Background"), more);

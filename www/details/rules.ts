@@ -109,7 +109,7 @@ class Rules extends TabPart {
       disabled: this.app.run.limits.challenge !== null,
       onchange: () => this.#switch(mutant, input),
     });
-    const card = this.#card(mutant);
+    const card = this.app.run.allowsLinks && this.#card(mutant);
     const wrong = rule.wrong.find((each) => each.mutant === mutant.id);
     return h(
       "div",

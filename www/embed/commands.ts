@@ -21,6 +21,7 @@ export type Command =
   | { type: "step"; kind: "event" | "story"; way: 1 | -1 }
   | { type: "open"; address: string }
   | { type: "lesson"; text: string }
+  | { type: "assign"; work: string }
   | { type: "theme"; theme: Theme };
 
 type Wrong = "malformed" | "version" | "unknown-type" | "too-long";
@@ -33,6 +34,8 @@ export const VERSION = 1;
 const ADDRESS_MAX = 1 << 18;
 /** Maximum length of a lesson file in characters. A link could not hold a longer one. */
 const LESSON_MAX = 1 << 18;
+/** Maximum length of saved work in characters. It has room for the largest file that the editor opens. */
+const WORK_MAX = 1 << 22;
 const ID_MAX = 64;
 const KEYS_MAX = 8;
 /** An action's greatest size, counting its values and the characters of its names and texts. */
@@ -53,6 +56,7 @@ const FIELDS: Record<Command["type"], string[]> = {
   step: ["kind", "way"],
   open: ["address"],
   lesson: ["text"],
+  assign: ["work"],
   theme: ["theme"],
 };
 
@@ -97,6 +101,11 @@ function fieldsOf(type: Command["type"], message: Record<string, unknown>, id: M
       const { text } = message;
       if (typeof text !== "string") return refuse(id, "malformed", "text");
       return text.length > LESSON_MAX ? refuse(id, "too-long", "text") : { ok: true, id, command: { type, text } };
+    }
+    case "assign": {
+      const { work = "" } = message;
+      if (typeof work !== "string") return refuse(id, "malformed", "work");
+      return work.length > WORK_MAX ? refuse(id, "too-long", "work") : { ok: true, id, command: { type, work } };
     }
     case "theme": {
       const { theme } = message;

@@ -57,9 +57,10 @@ export async function openLab(
   app.navigation.opensFreePlay = false;
   app.presenter.mayPerform = options.performs;
   app.run.embedLimits = new Limits(options.from_us ?? 0, options.to_us, options.allowed);
+  app.run.allowsLinks = options.links;
   app.address.readElsewhere = [...NAMES, "embed"];
   const more = new More(root);
-  root.append(...regions(more));
+  root.append(...regions(more, options));
   document.body.append(root);
   more.collect(options.views);
   arrange(root, options, more);
@@ -127,7 +128,7 @@ function region(name: string, role: string, label: string) {
 }
 
 /** The parts that every embed has. */
-function regions(more: More) {
+function regions(more: More, { links }: EmbedOptions) {
   more.tools.append(part("netsplit-found-steps"));
   return [
     h(
@@ -153,7 +154,7 @@ function regions(more: More) {
       more.code,
       more.button,
       part("netsplit-views"),
-      part("netsplit-full"),
+      links && part("netsplit-full"),
     ),
   ];
 }

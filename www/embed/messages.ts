@@ -33,6 +33,8 @@ const AHEAD_EVENTS_MAX = 100_000;
 /** How long the next command waits for a run to reach its link's cursor. */
 const ARRIVES_MS = 10_000;
 
+type Tell = (type: string, content: object) => void;
+
 export function listen(embed: Embed) {
   const { parent } = window;
   const origin = embed.options.parent;
@@ -61,7 +63,7 @@ export function listen(embed: Embed) {
     // The theme does not wait for a download.
     if (read.command.type === "theme") embed.setTheme(read.command.theme);
     const step = async () => {
-      const outcome = await obey(embed, read.command);
+      const outcome = await obey(embed, read.command, tell);
       if ("code" in outcome) return tell("error", { id: read.id, ...outcome });
       tell("done", { id: read.id, state: stateOf(embed.app), ...outcome.answer });
     };
@@ -108,7 +110,7 @@ async function turn(embed: Embed, comes: boolean) {
 /** A command's error, or what its reply carries besides the state. */
 type Outcome = { code: string; message: string } | { answer?: object };
 
-async function obey(embed: Embed, command: Command): Promise<Outcome> {
+async function obey(embed: Embed, command: Command, tell: Tell): Promise<Outcome> {
   if (command.type === "state" || command.type === "theme" || (command.type === "pause" && !embed.app)) return {};
   // Out of view nothing is loaded, and nothing plays.
   if ((command.type === "play" || !embed.app) && !(await embed.visible())) {
@@ -141,6 +143,10 @@ async function obey(embed: Embed, command: Command): Promise<Outcome> {
       return link.ok
         ? { answer: { link: addressOf(await textOf(link.value)) } }
         : { code: "refused", message: refusal(link.error) };
+    }
+    case "assign": {
+      const { assign } = await import("./assignment.ts");
+      return { answer: { resumed: await assign(app, command.work, (progress) => tell("progress", { progress })) } };
     }
     case "act": {
       const message = app.actions.actForHost(command.action);
@@ -207,7 +213,7 @@ const verdictOf = ({ property, name, status, text, witness, run }: Verdict) => (
 });
 
 /** Starts notifying the host page of changes. */
-function notice(app: App, tell: (type: string, content: object) => void) {
+function notice(app: App, tell: Tell) {
   let told = "";
   const toldResults = new Map<string, string>();
   let due = 0;
@@ -252,7 +258,7 @@ function notice(app: App, tell: (type: string, content: object) => void) {
   app.on(["open", "moment", "branches", "caption", "failed", "code"], lookSoon);
   // A prediction changes nothing in the app.
   addEventListener("change", lookSoon);
-  if (Object.values(RESULTS).some((resultOf) => resultOf(app))) lookSoon();
+  if (isComplete(app) || Object.values(RESULTS).some((resultOf) => resultOf(app))) lookSoon();
 }
 
 /** The status of each property. */

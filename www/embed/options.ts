@@ -29,6 +29,8 @@ export type EmbedOptions = {
   slides: boolean;
   /** Let Play and a clicker perform the lesson's steps. */
   performs: boolean;
+  /** Offer links to the full lab and to other scenarios. */
+  links: boolean;
   /** The scenario shown on the poster, or `none` for an empty poster. With null, the lab loads as soon as it is in view. */
   picture: string | null;
   /** `light`, `dark`, or null for the system theme. */
@@ -38,7 +40,7 @@ export type EmbedOptions = {
 };
 
 /** Parameters that only the embed reads. */
-export const NAMES = ["story", "actions", "from", "to", "views", "parent", "slides", "perform", "picture", "reader"];
+export const NAMES = ["story", "actions", "from", "to", "views", "parent", "slides", "perform", "picture", "reader", "links"];
 
 export function readOptions(search: string, hash: string): EmbedOptions {
   const query = new URLSearchParams(search);
@@ -67,6 +69,7 @@ export function readOptions(search: string, hash: string): EmbedOptions {
     parent: read("parent", isOrigin),
     slides: flag("slides"),
     performs: read("perform", isFlag) !== "0",
+    links: read("links", isFlag) !== "0",
     picture: IS_ONE_FILE || isPublished() || picture === "none" ? picture : null,
     theme: theme === "light" || theme === "dark" ? theme : null,
     wrong,

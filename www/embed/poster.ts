@@ -25,7 +25,7 @@ export function drawPoster(options: EmbedOptions, { play, retry }: { play(): voi
   const waiting = h("div", { class: "poster-waiting" }, status, download);
   const picture = h("div", { class: "poster-picture" });
   place.append(
-    h("div", { class: "poster-head" }, title, h("a", fullLab(location.hash), t("Open in the full lab"))),
+    h("div", { class: "poster-head" }, title, options.links && h("a", fullLab(location.hash), t("Open in the full lab"))),
     picture,
     h("div", { class: "poster-foot" }, button, beside),
   );

@@ -14,8 +14,11 @@ export const fetchFile: typeof Site.fetchFile = async (path) => {
 
 export const pageUrl: typeof Site.pageUrl = (path) => {
   const url = new URL(location.href);
+  const hasLinks = url.searchParams.get("links") !== "0";
   url.hash = "";
   url.search = path === "embed.html" ? "embed=1" : path.startsWith("docs/") ? `manual=${path.slice("docs/".length)}` : "";
+  // The manual of an embed without links must not lead to the lab either.
+  if (!hasLinks && path.startsWith("docs/")) url.searchParams.set("links", "0");
   return url;
 };
 

@@ -10,7 +10,7 @@ void start(new URLSearchParams(location.search));
 
 async function start(query: URLSearchParams) {
   const manual = query.get("manual");
-  if (manual !== null) return showManual(`docs/${manual}`);
+  if (manual !== null) return showManual(`docs/${manual}`, query.get("links") !== "0");
   if (isTooOld()) return sayTooOld();
   const isEmbed = query.get("embed") === "1";
   const release = holdMessages();
@@ -58,14 +58,15 @@ function show(page: Document) {
 }
 
 /** Shows a page of the manual, with its links and images pointing into this file. */
-async function showManual(path: string) {
+async function showManual(path: string, leadsToLab: boolean) {
   const page = await parse(path);
   const resolve = (relative: string | null) => new URL(relative ?? "", `site:/${path}`);
   for (const link of page.querySelectorAll("a")) {
     const { protocol, pathname, hash } = resolve(link.getAttribute("href"));
     if (protocol !== "site:") continue;
     const target = pathname.slice(1);
-    if (target.endsWith(".html")) link.href = pageUrl(target).href + hash;
+    if (target === "index.html" && !leadsToLab) link.remove();
+    else if (target.endsWith(".html")) link.href = pageUrl(target).href + hash;
     else Object.assign(link, { href: await blobUrl(target), download: target.split("/").at(-1) });
   }
   for (const image of page.querySelectorAll("img"))

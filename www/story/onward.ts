@@ -13,7 +13,7 @@ import { unbroken } from "../ui/words.ts";
 
 /** The link of class `next`. An embed with limits has none, because they were chosen for this scenario. */
 export function nextLink(app: App, scenario: ScenarioText, label = t("Next:")): HTMLElement | null {
-  if (!app.run.limits.isFree) return null;
+  if (!app.run.offersLinks) return null;
   const { way, next } = successors(app, scenario);
   const onclick = () => way?.track && followTrack(way.track.id);
   const to = (href: string, title: string) => h("a", { class: "next", key: "next", href, onclick }, label, " ", unbroken(title));
@@ -25,7 +25,7 @@ export function nextLink(app: App, scenario: ScenarioText, label = t("Next:")): 
 /** The link to the playground of the scenario's system. Like Next, it would leave an embed's limits behind. */
 export function playgroundLink(app: App, scenario: ScenarioText): HTMLElement | null {
   const playground = app.wasm.course.playgrounds.find(({ system }) => system === scenario.system);
-  if (!playground || !app.run.limits.isFree) return null;
+  if (!playground || !app.run.offersLinks) return null;
   const label = t("Open the playground: {name}", { name: playground.name });
   return h("a", { class: "to-playground", key: "playground", href: linkTo(playground.id) }, label);
 }
@@ -35,7 +35,7 @@ export function related(app: App, scenario: ScenarioText): HTMLElement {
   return h(
     "div",
     { class: "related" },
-    app.run.limits.isFree && otherWays(app, scenario),
+    app.run.offersLinks && otherWays(app, scenario),
     titledList("sources", t("Sources"), scenario.sources),
   );
 }
@@ -43,7 +43,7 @@ export function related(app: App, scenario: ScenarioText): HTMLElement {
 /** At the end of the tour, the takeaway of each lesson. A skipped lesson shows its question, to keep its prediction open. */
 export function recap(app: App): HTMLElement | null {
   const tour = currentTrack(app);
-  if (!app.run.limits.isFree || tour?.id !== TOUR || !tour.lessons.includes(idOfRun(app))) return null;
+  if (!app.run.offersLinks || tour?.id !== TOUR || !tour.lessons.includes(idOfRun(app))) return null;
   const { track, finished } = whereNext(app);
   if (track?.id === TOUR) return null;
   const items = tour.lessons

@@ -1,5 +1,6 @@
 /** The reader's prediction: the form before the steps. Answers are kept in the browser. */
 
+import { PREFIX } from "../app/drafts.ts";
 import type { ScenarioText } from "../netsplit.js";
 import { h } from "../ui/dom.ts";
 import { t } from "../ui/language.ts";
@@ -7,7 +8,7 @@ import { unbroken } from "../ui/words.ts";
 
 type Prediction = NonNullable<ScenarioText["prediction"]>;
 
-const PLACE = "netsplit.predictions";
+const PLACE = `${PREFIX}predictions`;
 
 /** The index of the chosen answer, by scenario. It also serves a browser without storage. */
 const answers: Map<string, number> = new Map();
