@@ -3,15 +3,13 @@
 import { textIn } from "../share/run-file.ts";
 import { h } from "../ui/dom.ts";
 import { type Fence, linesOf, type Mistake, placesOf, readFence } from "./fence-text.ts";
-import { connect, type Message } from "./frame.ts";
+import { ASK_MS, connect, type Message } from "./frame.ts";
 import { followTheme, themeAround } from "./theme.ts";
 import { language, t } from "./words.ts";
 
 const SCRIPT = (document.currentScript as HTMLScriptElement).src;
 /** What MkDocs, its SuperFences, reveal.js and Sphinx make of a code fence. */
 const FENCES = "pre > code.language-netsplit, pre.netsplit, pre > code.netsplit, div.highlight-netsplit, div.language-netsplit";
-/** How often an embed is asked whether it has come into view. */
-const ASK_MS = 300;
 
 function replaceFences() {
   for (const found of document.querySelectorAll(FENCES)) {

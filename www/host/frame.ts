@@ -1,17 +1,22 @@
 /** The host page's side of an embed: its frame, and the messages to and from it. */
 
+import type { Progress } from "../embed/assignment.ts";
 import { h } from "../ui/dom.ts";
 
 /** The lab needs scripts, its own origin (to load modules from a static host), forms, downloads, and popups for the full lab. */
 export const SANDBOX = "allow-scripts allow-same-origin allow-forms allow-downloads allow-popups allow-popups-to-escape-sandbox";
 
+/** How often an embed is asked whether it has come into view. */
+export const ASK_MS = 300;
+
 /** The fields of the embed's messages that these scripts read. */
 export type Message = {
   type: string;
   id?: string | null;
-  state?: { loaded: boolean; playing: boolean; scenario?: string };
+  state?: { loaded: boolean };
   height?: number;
-  link?: string;
+  progress?: Progress | null;
+  resumed?: boolean;
   code?: string;
   message?: string;
   mistakes?: { line: number; column: number; message: string; hint: string }[];

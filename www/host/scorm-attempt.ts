@@ -1,72 +1,201 @@
-/** A learner's attempt, as a SCORM 1.2 platform records it. */
+/** A learner's visit to an assignment. It joins the platform's record with the browser's copy, and keeps both up to date. */
 
-type Api = Record<"LMSInitialize" | "LMSGetValue" | "LMSSetValue" | "LMSCommit" | "LMSFinish", (...args: string[]) => unknown>;
+import type { Progress } from "../embed/assignment.ts";
+import { LocalCopy } from "./scorm-copy.ts";
+import { detailFields, gradeFields, plainField, RECORD, resultOf, SCORE, STATUS } from "./scorm-fields.ts";
+import type { Platform } from "./scorm-platform.ts";
+import { bestOf, checksum, type Result, readRecord, respelled, type Work, writeRecord } from "./scorm-record.ts";
 
-/** The length of `cmi.suspend_data`. Some platforms cut a longer text without an error. */
-export const WORK_MAX = 4096;
+export type Surroundings = {
+  activity: string;
+  storage(): Pick<Storage, "getItem" | "setItem">;
+  isReachable(): Promise<boolean>;
+  nowMs(): number;
+};
+
+/** The length of a record that every platform must store. Many store more. */
+const ROOM_MIN = 4096;
 
 export class Attempt {
-  /** The link that the platform has saved, from its `#`. Empty if there is none. */
-  work: string;
-  /** Whether the platform has saved a pass. */
-  hasPassed: boolean;
-
-  /** Null if no platform answers. */
-  static begin() {
-    const api = apiAbove(window) ?? apiAbove(window.top?.opener);
-    return api && String(api.LMSInitialize("")) === "true" ? new Attempt(api) : null;
-  }
-
-  private constructor(private readonly api: Api) {
-    const work = String(api.LMSGetValue("cmi.suspend_data"));
-    this.work = /^#v\d+\./.test(work) ? work : "";
-    this.hasPassed = String(api.LMSGetValue("cmi.core.lesson_status")) === "passed";
-    // Without a status, a platform counts the visit itself as completion.
-    this.#store({ "cmi.core.exit": "suspend", ...(!this.hasPassed && { "cmi.core.lesson_status": "incomplete" }) });
-  }
-
+  /** A preview reports nothing. A review does, because Moodle calls each visit after a pass or a failure one, and stores it. */
+  readonly mode: "normal" | "review" | "preview";
   /** A short name for the learner, which does not reveal the platform's id. */
-  get reader() {
-    const id = String(this.api.LMSGetValue("cmi.core.student_id"));
-    return [...id].reduce((hash, letter) => Math.imul(hash ^ letter.charCodeAt(0), 0x01000193) >>> 0, 0x811c9dc5).toString(36);
+  readonly reader: string;
+  readonly copy: LocalCopy;
+  /** Whether the platform has damaged the latest work, and this browser does not have it. */
+  readonly hasLostWork: boolean;
+  /** Whether the platform had the full score before this visit. */
+  readonly hadFullScore: boolean;
+  result: Result;
+  work: Work | null;
+  /** Whether the last report failed, so that another must follow. */
+  hasFailed: boolean;
+  /** Whether the platform had no room for the work of the last report. */
+  isTooLong = false;
+  /** The works in the platform's record. */
+  #stored: Work[];
+  /** The longest record to offer. */
+  #room: number;
+  /** The result and the work of the last report that arrived. */
+  #received: { result: Result | null; work: Work | null };
+  /** Until the embed has resumed the work, the platform's record stays as it is. */
+  #hasResumed = false;
+  #isFinished = false;
+  #reporting = Promise.resolve();
+  readonly #startMs: number;
+
+  constructor(
+    private readonly platform: Platform,
+    private readonly around: Surroundings,
+  ) {
+    this.#startMs = around.nowMs();
+    this.mode = modeOf(platform);
+    this.hasFailed = this.mode !== "preview" && platform.unconfirmed.size > 0;
+    const status = platform.load(STATUS);
+    const graded = resultOf(status, platform.load(SCORE));
+    this.hadFullScore = graded.score === 100;
+    const text = platform.load(RECORD);
+    const remote = readRecord(text);
+
+    const id = platform.get("cmi.core.student_id");
+    const isNamed = id.trim() !== "";
+    const learner = isNamed ? id : (remote.result?.alias ?? crypto.getRandomValues(new Uint32Array(2)).join("-"));
+    this.reader = checksum(learner);
+    this.copy = new LocalCopy(around.storage, learner, around.activity);
+    const local = this.copy.read();
+
+    const recorded = remote.result ? bestOf(remote.result, local.result) : local.result;
+    this.result = recorded ? bestOf(recorded, graded) : graded;
+    if (!isNamed) this.result.alias = learner;
+    if (remote.isDamaged && text.length >= ROOM_MIN) this.result.room = text.length;
+    this.#room = this.result.room ?? Infinity;
+
+    this.#stored = remote.works;
+    const stored = remote.works.at(-1) ?? null;
+    this.work = newerOf(stored, local.works.at(-1) ?? null);
+    this.hasLostWork = remote.isDamaged && this.work === stored;
+    this.#received = this.hasFailed ? { result: null, work: null } : { result: graded, work: stored };
+
+    // Without a status, a platform counts the visit itself as completion.
+    if (["", "not attempted", "browsed"].includes(status))
+      platform.set(plainField(STATUS, this.mode === "preview" ? "browsed" : "incomplete"));
   }
 
-  pass() {
-    this.hasPassed ||= this.#store({
-      "cmi.core.score.min": "0",
-      "cmi.core.score.max": "100",
-      "cmi.core.score.raw": "100",
-      "cmi.core.lesson_status": "passed",
-    });
+  get isGradeReceived() {
+    const { score = null, hasPassed = false } = this.#received.result ?? {};
+    return score === this.result.score && hasPassed === this.result.hasPassed;
   }
 
-  /** Work that is too long leaves the earlier work in place. */
-  save(work: string): "saved" | "too-long" | "refused" {
-    if (work.length > WORK_MAX) return "too-long";
-    if (work !== this.work && !this.#store({ "cmi.suspend_data": work })) return "refused";
-    this.work = work;
-    return "saved";
+  get isWorkReceived() {
+    return this.#received.work?.text === this.work?.text;
   }
 
-  finish() {
-    this.api.LMSFinish("");
-  }
-
-  #store(values: Record<string, string>) {
-    const answers = Object.entries(values).map(([name, value]) => this.api.LMSSetValue(name, value));
-    return [...answers, this.api.LMSCommit("")].every((answer) => String(answer) === "true");
-  }
-}
-
-/** The platform's object in this window or one around it. */
-function apiAbove(start: Window | null | undefined): Api | null {
-  for (let place = start; place; place = place.parent === place ? null : place.parent) {
-    try {
-      const api = Reflect.get(place, "API");
-      if (api) return api;
-    } catch {
-      // This window has another origin.
+  /** Keeps the learner's progress in the browser. The next report takes it to the platform. */
+  record({ score, prediction, work: text }: Progress) {
+    if (this.mode === "preview") return;
+    this.result = bestOf(this.result, { score, hasPassed: score === 100, prediction });
+    if (text !== this.work?.text) {
+      const beforeMs = this.work?.savedMs ?? 0;
+      // Opening old work must not make it newer than the work in another browser. That browser's clock may be ahead.
+      const savedMs = this.#hasResumed ? Math.max(this.around.nowMs(), beforeMs + 1) : beforeMs;
+      this.work = { text, savedMs };
     }
+    this.#hasResumed = true;
+    this.#syncCopy();
   }
-  return null;
+
+  /** Sends the result and the work, after any report that is under way. */
+  report() {
+    this.#reporting = this.#reporting.then(() => this.#report());
+    return this.#reporting;
+  }
+
+  /** Ends the visit. A closing page cannot wait for an answer. */
+  finish() {
+    if (this.#isFinished) return;
+    this.#isFinished = true;
+    if (this.mode !== "preview") this.#send(this.hasFailed && !(this.isGradeReceived && this.isWorkReceived));
+    this.platform.finish();
+  }
+
+  async #report() {
+    if (this.mode === "preview") return;
+    const mayRepeat = this.hasFailed && (await this.around.isReachable());
+    if (this.#isFinished) return;
+    const isAccepted = this.#send(mayRepeat) || (mayRepeat && this.#repeatShort());
+    // Only a repeat makes up for an earlier failure.
+    if (this.hasFailed && !mayRepeat) return;
+    const sent = { result: this.result, work: this.#stored.at(-1) ?? null };
+    this.hasFailed = !isAccepted || !(await this.around.isReachable());
+    if (this.hasFailed || this.#isFinished) return;
+    this.platform.confirm();
+    this.#received = sent;
+  }
+
+  /** Returns whether the platform claims to have stored the grade. */
+  #send(isRepeat: boolean) {
+    const { platform } = this;
+    this.#syncCopy();
+    for (const field of detailFields(this.result, this.around.nowMs() - this.#startMs)) platform.set(field);
+    const answers = gradeFields(this.result).map((field) => platform.set(field));
+    this.#setRecord();
+    answers.push(isRepeat ? platform.recommit() : platform.commit());
+    return answers.every(Boolean);
+  }
+
+  /** A server may refuse a whole commit for its long record, which must not hold back the grade. */
+  #repeatShort() {
+    if (this.platform.get(RECORD).length <= ROOM_MIN) return false;
+    const before = { room: this.#room, stored: this.#stored };
+    this.#room = ROOM_MIN;
+    const isShortAccepted = this.#send(true);
+    this.#room = before.room;
+    this.#stored = before.stored;
+    // An outage may have ended just now.
+    if (this.#send(true)) return true;
+    if (!isShortAccepted) return false;
+    this.#room = ROOM_MIN;
+    return this.#send(true);
+  }
+
+  /** Sets the record with the newest work that the platform takes whole. */
+  #setRecord() {
+    const { work } = this;
+    if (!work || !this.#hasResumed) return void this.#offerText(this.platform.get(RECORD));
+    // A cut may show only at the next visit, so long work follows the last work that is sure to fit.
+    const short = this.#stored.slice(0, 1).filter((each) => this.#isShort(each));
+    const wanted = this.#isShort(work) ? [work] : [...short, work];
+    for (const works of [wanted, this.#stored, short, []]) {
+      if (!this.#offerText(writeRecord(this.result, works))) continue;
+      this.#stored = works;
+      break;
+    }
+    this.isTooLong = this.#stored !== wanted;
+  }
+
+  #isShort(work: Work) {
+    return writeRecord(this.result, [work]).length <= ROOM_MIN;
+  }
+
+  #offerText(text: string) {
+    if (text.length > this.#room) return false;
+    return this.platform.set({ name: RECORD, value: text, detour: respelled(text) }) && this.platform.get(RECORD) === text;
+  }
+
+  /** Another tab may have earned a better result or saved newer work. */
+  #syncCopy() {
+    const { result, works } = this.copy.read();
+    if (result) this.result = bestOf(result, this.result);
+    this.work = newerOf(this.work, works.at(-1) ?? null);
+    this.copy.write(this.result, this.work);
+  }
 }
+
+function modeOf(platform: Platform) {
+  const mode = platform.get("cmi.core.lesson_mode");
+  if (mode === "browse") return "preview";
+  return mode === "review" || platform.get("cmi.core.credit") === "no-credit" ? "review" : "normal";
+}
+
+/** The first, unless the second is newer. */
+const newerOf = (first: Work | null, second: Work | null) => ((second?.savedMs ?? -1) > (first?.savedMs ?? -1) ? second : first);

@@ -1,38 +1,119 @@
 /** The page of a SCORM package, which `share/scorm.ts` writes. It frames the one-file copy, and reports to the platform. */
 
+import type { Progress } from "../embed/assignment.ts";
 import { h, setText } from "../ui/dom.ts";
-import { connect, type Message } from "./frame.ts";
-import { Attempt, WORK_MAX } from "./scorm-attempt.ts";
+import { ASK_MS, connect, type Message } from "./frame.ts";
+import { Attempt } from "./scorm-attempt.ts";
+import { activityOf } from "./scorm-copy.ts";
+import { findApi, isReachable, Platform } from "./scorm-platform.ts";
+import { gradeStatus, savingStatus, workWarning } from "./scorm-status.ts";
 import { language, t } from "./words.ts";
 
-/** The wait before work is saved. A platform may make a blocking request for it. */
-const SAVE_MS = { paused: 300, playing: 10_000 };
+/** A platform blocks the page while it saves. So work waits for a pause of this length, but no longer than the maximum. */
+const REST_MS = 1500;
+const UNSAVED_MS_MAX = 15_000;
+/** The wait after a failed report doubles from the first to the second. */
+const RETRY_MS_MIN = 2000;
+const RETRY_MS_MAX = 30_000;
 
 /** The start of the assignment, and its scenario's id. That of a lesson file is empty. */
 const { address = "", scenario = "" } = document.body.dataset;
-const attempt = Attempt.begin();
+const attempt = beginAttempt();
+/** A problem with the saved work. It stays until the learner has saved other work. */
+let loss = attempt?.hasLostWork
+  ? t("The platform cut off your latest work. The browser in which you did it may still have it.")
+  : "";
+const resumedMs = attempt?.work?.savedMs ?? 0;
+/** False while the learner is in a run that has left the scenario, as after a change of the cluster's size. */
 let isAssigned = true;
-let isSolved = false;
-/** Whether the next press of the button discards the saved work. */
+/** Whether the embed has failed to start, and offers to try again. */
+let awaitsRetry = false;
+/** Whether the next press of the button discards the run. */
 let isConfirming = false;
-let saved: ReturnType<Attempt["save"]> | null = null;
-let due: { timer: number; isPlaying: boolean } | null = null;
+let timer = 0;
+let unsavedSinceMs: number | null = null;
+let retryMs = RETRY_MS_MIN;
 
-const url = new URL(`netsplit.html?embed=1&story=1&lang=${language}${attempt?.work || address}`, location.href);
+const url = new URL(`netsplit.html?embed=1&story=1&links=0&picture=none&lang=${language}${address}`, location.href);
 if (attempt) url.searchParams.set("reader", attempt.reader);
 const { frame, send } = connect(url, document.title, receive);
 const status = h("span", { role: "status" });
-const keep = h("a", { target: "_blank", hidden: true }, t("Link to your work"));
-const again = h("button", { type: "button", onclick: press, onblur: () => confirming(false) });
-document.body.append(h("main", null, frame), h("footer", null, h("p", null, status, " ", keep), again));
+const saving = h("span");
+const again = h("button", { type: "button", onclick: startOver, onblur: () => confirming(false) });
+// An iPhone has no full screen for elements.
+const fullScreen = h("button", { type: "button", hidden: !document.fullscreenEnabled, onclick: toggleFullScreen });
+// The lower edge of a platform's frame is often out of view.
+document.body.append(h("header", null, h("p", null, status, " ", saving), again, fullScreen), h("main", null, frame));
 show();
-addEventListener("pagehide", () => attempt?.finish());
+void report();
 
-/** Returns to the assignment, or starts it over. A platform may block `confirm`, so saved work goes only at a second press. */
-function press() {
-  if (!isAssigned) send({ type: "open", id: "back", address: attempt?.work || address });
-  else if (isConfirming || !attempt?.work) send({ type: "open", address });
-  confirming(isAssigned && !isConfirming && Boolean(attempt?.work));
+document.addEventListener("fullscreenchange", show);
+// A phone may discard a hidden page without another event.
+document.addEventListener("visibilitychange", () => document.hidden && unsavedSinceMs !== null && void report());
+addEventListener("online", report);
+addEventListener("pagehide", () => attempt?.finish());
+// A page that returns from the browser's cache has already ended its visit.
+addEventListener("pageshow", ({ persisted }) => persisted && location.reload());
+
+function beginAttempt() {
+  const api = findApi();
+  const platform = api && Platform.connect(api);
+  if (!platform) return null;
+  const activity = activityOf(location.pathname, scenario || document.title);
+  return new Attempt(platform, { activity, storage: () => localStorage, isReachable, nowMs: Date.now });
+}
+
+function receive({ type, id, code, state, progress, resumed }: Message) {
+  if (type === "ready" || (awaitsRetry && state?.loaded)) assign();
+  if (id === "assign" && code === "out-of-view") setTimeout(assign, ASK_MS);
+  if (id === "assign" && code === "stopped") awaitsRetry = true;
+  if (resumed === false) loss ||= t("Your saved run does not open in this version of the assignment.");
+  if (type === "progress") isAssigned = progress !== null;
+  if (progress && attempt) record(attempt, progress);
+  show();
+}
+
+function assign() {
+  awaitsRetry = false;
+  send({ type: "assign", id: "assign", work: attempt?.work?.text ?? "" });
+}
+
+function record(attempt: Attempt, progress: Progress) {
+  const before = attempt.result.score;
+  attempt.record(progress);
+  if (attempt.work && attempt.work.savedMs > resumedMs) loss = "";
+  if (attempt.result.score !== before) return void report();
+  // The retry that is due takes this work along.
+  if (attempt.hasFailed) return;
+  unsavedSinceMs ??= performance.now();
+  reportIn(Math.min(REST_MS, unsavedSinceMs + UNSAVED_MS_MAX - performance.now()));
+}
+
+function reportIn(ms: number) {
+  clearTimeout(timer);
+  timer = window.setTimeout(report, ms);
+}
+
+async function report() {
+  if (!attempt) return;
+  clearTimeout(timer);
+  unsavedSinceMs = null;
+  await attempt.report();
+  show();
+  if (attempt.hasFailed) {
+    reportIn(retryMs);
+    retryMs = Math.min(2 * retryMs, RETRY_MS_MAX);
+    return;
+  }
+  // The learner may have worked on while a retry was under way.
+  if (retryMs > RETRY_MS_MIN && !attempt.isWorkReceived) reportIn(REST_MS);
+  retryMs = RETRY_MS_MIN;
+}
+
+/** A platform may block `confirm`, so the run goes only at a second press. The result and the code stay. */
+function startOver() {
+  if (isConfirming) send({ type: "open", address });
+  confirming(!isConfirming);
 }
 
 function confirming(is: boolean) {
@@ -40,47 +121,17 @@ function confirming(is: boolean) {
   show();
 }
 
-function receive({ type, id, state, link }: Message) {
-  // The saved work is damaged.
-  if (type === "error" && id === "back") send({ type: "open", address });
-  if (!attempt || !state?.loaded) return;
-  // The reader can follow links to other scenarios.
-  isAssigned = state.scenario === scenario;
-  if (isAssigned && (isSolved ||= type === "completed")) attempt.pass();
-  if (isAssigned && id === "work" && link) {
-    saved = attempt.save(new URL(link).hash);
-    keep.href = link;
-  } else if (isAssigned) saveSoon(state.playing && type !== "completed");
-  show();
-}
-
-function saveSoon(isPlaying: boolean) {
-  if (due && (isPlaying || !due.isPlaying)) return;
-  clearTimeout(due?.timer);
-  const save = () => {
-    due = null;
-    send({ type: "link", id: "work" });
-  };
-  due = { timer: window.setTimeout(save, isPlaying ? SAVE_MS.playing : SAVE_MS.paused), isPlaying };
+async function toggleFullScreen() {
+  if (document.fullscreenElement) return document.exitFullscreen();
+  await document.documentElement.requestFullscreen();
+  frame.focus();
 }
 
 function show() {
-  keep.hidden = !isAssigned || saved === null || saved === "saved";
-  setText(
-    again,
-    !isAssigned ? t("Back to your assignment") : isConfirming ? t("Discard your run and start over") : t("Start over"),
-  );
-  setText(status, sentences().join(" "));
-}
-
-function sentences() {
-  if (!attempt) return [t("No learning platform was found, so neither your result nor your work is saved.")];
-  if (!isAssigned) return [t("This scenario is not your assignment.")];
-  const unpassed = isSolved ? t("Solved, but the platform did not save the result.") : t("Not passed yet.");
-  const work = {
-    saved: t("Your last run is saved."),
-    "too-long": t("Your last run is not saved: it exceeds the platform's {max} characters. Keep its link.", { max: WORK_MAX }),
-    refused: t("The platform did not save your last run. Keep its link."),
-  };
-  return [attempt.hasPassed ? t("Passed.") : unpassed, ...(saved ? [work[saved]] : [])];
+  const sentences = [gradeStatus(attempt), loss, attempt && workWarning(attempt)];
+  if (!isAssigned) sentences.push(t("This run is not your assignment. Start over to return to it."));
+  setText(status, sentences.filter(Boolean).join(" "));
+  setText(saving, attempt && isAssigned && !loss ? savingStatus(attempt) : "");
+  setText(again, isConfirming ? t("Discard your run and start over") : t("Start over"));
+  setText(fullScreen, document.fullscreenElement ? t("Exit full screen") : t("Full screen"));
 }

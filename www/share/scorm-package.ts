@@ -9,11 +9,20 @@ type Assignment = { title: string; address: string; scenario: string; language: 
 export const PACKED = ["netsplit.html", "lab/scorm.js", "styles/scorm.css"];
 /** The limit of the manifest's schema. */
 const TITLE_MAX = 200;
+/** The characters of a title that go into a file name. */
+const NAME_MAX = 60;
 
 export function scormPackage(assignment: Assignment, files: Record<string, Uint8Array>) {
   const own = { "imsmanifest.xml": strToU8(manifestOf(assignment)), "index.html": strToU8(pageOf(assignment)) };
   // The one-file copy is base64, from which higher levels gain nothing.
   return zipSync({ ...own, ...files }, { level: 1 });
+}
+
+/** The file name, from the scenario's id or else its title. */
+export function packageName({ scenario, title }: Assignment) {
+  const name = [...(scenario || title)].slice(0, NAME_MAX).join("");
+  const words = name.toLowerCase().match(/[\p{L}\p{M}\p{N}]+/gu) ?? ["netsplit"];
+  return `${words.join("-")}-scorm.zip`;
 }
 
 function manifestOf({ title }: Assignment) {

@@ -12,7 +12,7 @@ import { addressOfStart } from "./embed-opening.ts";
 import { save } from "./run-file.ts";
 
 /** Empty for a run without a goal to grade. */
-export function scormPart(app: App, name: string) {
+export function scormPart(app: App) {
   const { lab, run } = app;
   const exercise = lab?.exercise();
   if (!lab?.scenario() || !(exercise ? exercise.tests.length : lab.challenge() || run.scenario?.steps.length)) return "";
@@ -22,7 +22,7 @@ export function scormPart(app: App, name: string) {
   const said = h("span", { role: "status" });
   const onPress = async () => {
     said.textContent = t("Packing the lab…");
-    said.textContent = await tracked(savePackage(app, name)).then(
+    said.textContent = await tracked(savePackage(app)).then(
       () => "",
       () => t("The package could not be made. Check the connection and try again."),
     );
@@ -32,9 +32,9 @@ export function scormPart(app: App, name: string) {
     <div class="row">${button(t("Save a SCORM package (ZIP)"), onPress)}${said}</div>`;
 }
 
-async function savePackage(app: App, name: string) {
+async function savePackage(app: App) {
   const { id = "", title = "" } = app.run.scenario ?? {};
-  const [address, { PACKED, scormPackage }] = await Promise.all([addressOfStart(app), import("./scorm-package.ts")]);
+  const [address, { PACKED, packageName, scormPackage }] = await Promise.all([addressOfStart(app), import("./scorm-package.ts")]);
   if (address === "") throw new Error("the scenario does not fit in a link");
   const files = await Promise.all(
     PACKED.map(async (path) => {
@@ -44,5 +44,5 @@ async function savePackage(app: App, name: string) {
     }),
   );
   const assignment = { title: title || "Netsplit", address, scenario: id, language: language() };
-  save(`${name}-scorm.zip`, "application/zip", scormPackage(assignment, Object.fromEntries(files)));
+  save(packageName(assignment), "application/zip", scormPackage(assignment, Object.fromEntries(files)));
 }

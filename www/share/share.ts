@@ -46,7 +46,7 @@ export async function openShare(app: App) {
         ${traces(app, lab, name)}
       </div>
       ${isSandboxed() ? html`<p>${t("This frame may block downloads. If nothing is saved, open the link in a tab of its own.")}</p>` : ""}
-      ${scormPart(app, name)}
+      ${scormPart(app)}
       ${offlineCopy()}`,
   );
   dialog.addEventListener("close", goOn);

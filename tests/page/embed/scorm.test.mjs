@@ -1,106 +1,83 @@
-// SCORM packages from Share, in a platform that is made of the npm package scorm-again.
+// SCORM packages in a browser. `scorm-attempt.test.mjs` has the platform's outages and limits.
 import assert from "node:assert/strict";
-import { randomBytes } from "node:crypto";
-import { mkdir, mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
-import { tmpdir } from "node:os";
-import { dirname, join } from "node:path";
+import { readFile } from "node:fs/promises";
+import { join } from "node:path";
 import { test } from "node:test";
-import { inflateSync, strFromU8, unzipSync } from "fflate";
-import { laboratory, ROOT, serve } from "../support/harness.mjs";
+import { strFromU8, unzipSync } from "fflate";
+import { laboratory, ROOT } from "../support/harness.mjs";
+import { openPlatform, packageOf, SCORE, STATUS, STUDENT } from "../support/platform.mjs";
 import { showCode } from "../support/programs.mjs";
 import { until } from "../support/reading.mjs";
 import { solution } from "../support/solutions.mjs";
 
 const lab = laboratory();
 
-/** Saves the package of the open scenario and uploads it. `launch` starts a session with a learner's record. */
-async function upload(t, visit) {
-  const { page } = visit;
-  await page.getByRole("button", { name: "Share", exact: true }).click();
-  const [download] = await Promise.all([page.waitForEvent("download"), page.getByRole("button", { name: "SCORM" }).click()]);
-  const files = unzipSync(await readFile(await download.path()));
-  const folder = await mkdtemp(join(tmpdir(), "platform-"));
-  const platform = {
-    "api.js": await readFile(join(ROOT, "node_modules/scorm-again/dist/scorm12.min.js")),
-    "platform.html": '<!doctype html><link rel="icon" href="data:,"><script src="api.js"></script><body>',
-  };
-  for (const [path, content] of Object.entries({ ...files, ...platform })) {
-    await mkdir(dirname(join(folder, path)), { recursive: true });
-    await writeFile(join(folder, path), content);
-  }
-  const site = await serve(folder, "/", "no-store", { compresses: false });
-  t.after(() => site.stop().then(() => rm(folder, { recursive: true })));
-  const learner = await lab.visit(t, { path: `${site.url}platform.html`, started: false, sites: [new URL(site.url).origin] });
-  const launch = (record = {}, { onSameComputer = false } = {}) =>
-    learner.page.evaluate(
-      ([record, onSameComputer]) => {
-        document.querySelector("iframe")?.remove();
-        if (!onSameComputer) for (const storage of [localStorage, sessionStorage]) storage.clear();
-        window.API = new Scorm12API({ logLevel: 5 });
-        API.loadFromJSON(record);
-        document.body.innerHTML = '<iframe src="index.html" width="990" height="700"></iframe>';
-      },
-      [record, onSameComputer],
-    );
-  const record = () =>
-    learner.page.evaluate(() => {
-      const { suspend_data, core } = API.cmi;
-      return { suspend_data, core: { lesson_status: core.lesson_status, score: { raw: core.score.raw } } };
-    });
-  const sco = learner.page.frameLocator("iframe");
-  return { files, page: learner.page, launch, record, sco, embed: sco.frameLocator("iframe") };
-}
+const OTHER_THAN_MANUAL = 'a[href]:not([href*="?manual="])';
 
-/** Whether a learner's saved link has this text. */
-const hasCode = (text) => (record) =>
-  record.suspend_data !== "" &&
-  strFromU8(inflateSync(Buffer.from(record.suspend_data.slice("#v1.".length), "base64url"))).includes(text);
+/** @param {Record<string, string>} values */
+const gradeIn = (values) => [values[STATUS], values[SCORE]];
 
-test("wrong code does not score, right code does, a learner resumes, and long work is refused aloud", async (t) => {
-  const { page, launch, record, sco, embed } = await upload(t, await lab.visit(t, { path: "#own/echo", calm: true }));
+test("an exercise starts at once without links, scores its share of tests, resumes, and reports an offline pass", async (t) => {
+  const { page, launch, values, sco, embed } = await openPlatform(lab, t, await packageOf({ scenario: "own/unique-ids" }));
   const editor = embed.getByRole("textbox", { name: "The code of every server" });
-  const write = async (code, button) => {
+  const tryOut = async (code) => {
+    await showCode(embed);
     await editor.press("ControlOrMeta+a");
     await page.keyboard.insertText(code);
-    await embed.getByRole("button", { name: button, exact: true }).click();
+    await embed.getByRole("button", { name: "Run the tests" }).click();
   };
-  await launch();
-  await embed.getByRole("button", { name: "Play", exact: true }).click();
-  await showCode(embed);
-  await write('node.on("echo", () => ({ echo: "my first try" }));', "Run the tests");
-  await embed.locator(".code-tests li button").first().waitFor();
-  await embed.locator(".scrubber input").press("End");
-  await embed.locator(":root[data-settled]").waitFor({ state: "attached" });
-  const wrong = await until(page, record, hasCode("my first try"));
-  await sco.getByText("Not passed yet. Your last run is saved.").waitFor();
-  assert.deepEqual(wrong.core, { lesson_status: "incomplete", score: { raw: "" } });
+  await launch({ [STUDENT]: "ann" }, { width: 714 });
+  await embed.getByText("Your goal").waitFor();
+  assert.equal(await embed.locator(OTHER_THAN_MANUAL).count(), 0);
+  await sco.getByRole("button", { name: "Full screen" }).click();
+  await sco.getByRole("button", { name: "Exit full screen" }).click();
+  await tryOut('let firstTry = 0; node.on("generate", () => ({ id: node.id + "-" + firstTry++ }));');
+  await sco.getByText(/^Not passed yet\. Best score.*Your work is saved/).waitFor();
+  const partial = await values();
+  const all = await embed.locator(".code-tests li").count();
+  const failed = await embed.locator(".code-tests li.failed").count();
+  assert.ok(failed > 0 && failed < all);
+  assert.deepEqual(gradeIn(partial), ["incomplete", String(Math.round((100 * (all - failed)) / all))]);
 
-  await sco.getByRole("button", { name: "Start over" }).click();
-  await sco.getByRole("button", { name: "Discard your run" }).waitFor();
-  await launch({ core: { student_id: "another learner" } }, { onSameComputer: true });
-  await embed.getByRole("button", { name: "Play", exact: true }).click();
+  await launch({ [STUDENT]: "bob" }, { storage: null });
   await showCode(embed);
-  assert.doesNotMatch(await editor.innerText(), /my first try/);
+  assert.doesNotMatch(await editor.innerText(), /firstTry/);
 
-  await launch(wrong);
-  await showCode(embed);
-  await editor.getByText("my first try").waitFor();
-  await write(solution("echo"), "Run the tests");
-  await sco.getByText(/^Passed\./).waitFor();
-  const right = await until(page, record, (each) => !hasCode("my first try")(each));
-  assert.deepEqual(right.core, { lesson_status: "passed", score: { raw: "100" } });
-
-  await launch(right);
-  await showCode(embed);
-  await write(`// ${randomBytes(4000).toString("base64")}`, "Run");
-  await sco.getByText(/^Passed\. Your last run is not saved/).waitFor();
-  assert.ok((await sco.getByRole("link", { name: "Link to your work" }).getAttribute("href")).length > 4096);
-  const long = await record();
-  assert.deepEqual(long.core, right.core);
-  assert.ok(long.suspend_data.length > 100 && long.suspend_data.length < 2000, long.suspend_data);
+  await launch(partial);
+  await editor.getByText("firstTry").first().waitFor();
+  await page.context().setOffline(true);
+  await tryOut(solution("unique-ids"));
+  await sco.getByText("Solved. The platform does not have this result yet.").waitFor();
+  assert.deepEqual(gradeIn(await values()), gradeIn(partial));
+  await page.context().setOffline(false);
+  await sco.getByText("Passed. Your work is saved.").waitFor();
+  assert.deepEqual(gradeIn(await values()), ["passed", "100"]);
+  assert.equal(await embed.locator(OTHER_THAN_MANUAL).count(), 0);
 });
 
-test("a lesson file keeps its title as text, and only that lesson scores", async (t) => {
+test("a later stage has the earlier stages' rules, and its manual does not lead to the lab", async (t) => {
+  const { page, launch, embed } = await openPlatform(lab, t, await packageOf({ scenario: "own/raft-persistence" }));
+  await launch({});
+  await embed.locator("summary", { hasText: "Build Raft 1" }).waitFor();
+  assert.equal(await embed.locator(".fold .exercise-rules").count(), 2);
+  await page.goto(await embed.locator("a[href]").getAttribute("href"));
+  await page.getByRole("link", { name: "Manual", exact: true }).waitFor();
+  assert.equal(await page.getByRole("link", { name: "Open the lab" }).count(), 0);
+});
+
+test("a prediction is reported and resumes, but not for another learner", async (t) => {
+  const { page, launch, values, embed } = await openPlatform(lab, t, await packageOf({ scenario: "raft/leader-crash" }));
+  const answer = embed.locator("input[name=guess]").nth(1);
+  await launch({ [STUDENT]: "ann" });
+  await answer.check();
+  const predicted = await until(page, values, (each) => each["cmi.interactions.0.student_response"] === "b");
+  await launch({ [STUDENT]: "bob" }, { storage: null });
+  assert.equal(await answer.isChecked(), false);
+  await launch(predicted);
+  await answer.and(embed.locator(":checked")).waitFor();
+});
+
+test("a lesson file keeps its title as text, only that lesson scores, and its correction reaches a learner who has begun", async (t) => {
   const title = `</title><b a="1">&amp; $& ü`;
   const lesson = await readFile(join(ROOT, "examples/mkdocs/docs/raft/two-crashes.toml"), "utf8");
   const visit = await lab.visit(t, { calm: true });
@@ -113,7 +90,14 @@ test("a lesson file keeps its title as text, and only that lesson scores", async
     lesson.replace('"Two crashes"', () => `'${title}'`),
   );
   await visit.page.getByRole("button", { name: "Crash S2 and S3" }).waitFor();
-  const { files, page, launch, record, sco, embed } = await upload(t, visit);
+  await visit.page.getByRole("button", { name: "Share", exact: true }).click();
+  const [download] = await Promise.all([
+    visit.page.waitForEvent("download"),
+    visit.page.getByRole("button", { name: "SCORM" }).click(),
+  ]);
+  assert.equal(download.suggestedFilename(), "title-b-a-1-amp-ü-scorm.zip");
+  const files = unzipSync(await readFile(await download.path()));
+  const { page, launch, upload, values, sco, embed } = await openPlatform(lab, t, files);
   const manifest = await page.evaluate((xml) => {
     const all = (name) => [...new DOMParser().parseFromString(xml, "text/xml").querySelectorAll(name)];
     return { titles: all("title").map((each) => each.textContent), files: all("file").map((each) => each.getAttribute("href")) };
@@ -121,19 +105,28 @@ test("a lesson file keeps its title as text, and only that lesson scores", async
   assert.deepEqual(manifest.titles, [title, title]);
   assert.deepEqual(["imsmanifest.xml", ...manifest.files], Object.keys(files));
 
-  // Damaged work opens the default lesson.
-  await launch({ suspend_data: "#v1.AAAA" });
-  await embed.locator(".scrubber input").waitFor();
+  await launch({ "cmi.suspend_data": "#v1.AAAA" });
+  await sco.getByText("Your saved run does not open").waitFor();
   assert.equal(await page.frames()[1].title(), title);
-  const completed = { netsplit: 1, type: "completed", state: { loaded: true, scenario: "raft/leader-crash" } };
-  await page.frames()[2].evaluate((message) => parent.postMessage(message, "*"), completed);
-  await sco.getByText("This scenario is not your assignment.").waitFor();
-  assert.equal((await record()).core.lesson_status, "incomplete");
-  await sco.getByRole("button", { name: "Back to your assignment" }).click();
+  await embed.locator("netsplit-lab").evaluate(async ({ app }) => {
+    await app.runs.open({ scenario: "raft/leader-crash", steps: true });
+    await app.time.seekTime(app.run.scenario.end_us);
+  });
+  await sco.getByText("This run is not your assignment.").waitFor();
+  await sco.getByRole("button", { name: "Start over" }).click();
+  await sco.getByRole("button", { name: "Discard your run" }).click();
   await embed.getByRole("button", { name: "Crash S2 and S3" }).click();
-  await embed.getByRole("button", { name: "Write x = 7" }).click();
+  await embed.getByRole("button", { name: "Write x = 7" }).waitFor();
+  await page.evaluate(() => document.querySelector("iframe").remove());
+  const begun = await values();
+  assert.deepEqual(gradeIn(begun), ["incomplete", undefined]);
+
+  await upload(await packageOf({ lesson: lesson.replace("Write x = 7", "Write x = 8").replace("put x 7", "put x 8") }));
+  await launch(begun);
+  await embed.getByRole("button", { name: "Write x = 8" }).click();
   await embed.locator(":root[data-settled]").waitFor({ state: "attached" });
+  await page.evaluate(() => (window.server.replies = [503]));
   await embed.getByRole("button", { name: "Play to the next step" }).click();
-  await sco.getByText(/^Passed\./).waitFor();
-  assert.equal((await record()).core.score.raw, "100");
+  await sco.getByText("Passed.", { exact: true }).waitFor();
+  assert.deepEqual(gradeIn(await values()), ["passed", "100"]);
 });
