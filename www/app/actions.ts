@@ -229,24 +229,33 @@ export class Actions {
     return all.filter(({ actions, at_us }) => this.#whyNotInEmbed(actions, at_us) === null);
   }
 
-  /** Shows the run with an action at another time, until the move is kept or canceled. */
-  async previewMove(movable: Movable, at_us: number, signal: AbortSignal) {
+  /** The time at which a moved run ends if it has no lesson's ending: the furthest one played, or a finished challenge's limit. */
+  get movedEndUs() {
+    const lab = this.run.need();
+    const challenge = lab.challenge();
+    return this.run.embedLimits.clamp(challenge && challenge.status !== "open" ? challenge.end_us : lab.cursor().end_us);
+  }
+
+  /** Shows the ending of the run with an action at another time, until the move is kept or canceled. */
+  async previewMove(movable: Movable, at_us: number, until_us: number, signal: AbortSignal) {
     const lab = this.run.need();
     if (!this.#beginMove(movable, at_us)) return null;
-    const result = await lab.previewMove(movable.ids, at_us, { signal });
+    const result = await lab.previewMove(movable.ids, at_us, { signal, until_us });
     return lab === this.run.lab && !signal.aborted ? this.#showMove(result) : null;
   }
 
   /** Makes a branch with an action at another time. */
-  async keepMove(movable: Movable, at_us: number) {
+  async keepMove(movable: Movable, at_us: number, until_us = this.movedEndUs) {
     const lab = this.run.need();
     if (!this.#beginMove(movable, at_us)) return null;
     const move = this.#moves;
-    const result = await lab.moveAction(movable.ids, at_us);
+    const result = await lab.moveAction(movable.ids, at_us, { until_us });
     // An interrupted move ends too, unless a newer one has taken its place.
     if (move !== this.#moves || !this.run.lab) return null;
     const moved = lab === this.run.lab ? this.#showMove(result) : null;
     this.endMove();
+    const { to_us } = this.run.embedLimits;
+    if (this.run.lab.cursor().at_us > to_us) await this.time.seekTime(to_us);
     return moved;
   }
 
@@ -277,16 +286,15 @@ export class Actions {
     this.run.previews += 1;
     this.run.moved();
     this.#tellOutcome();
-    if (moved.missed.length > 0) this.caption.say(moved.missed.join(" "));
+    if (moved.missed.length > 0) this.#add(moved.missed.join(" "));
     return moved;
   }
 
   /** Says what a moved action has led to at the cursor. */
   #tellOutcome() {
-    const { ending } = this.run.need().story() ?? {};
     this.caption.tellLatest();
     if (this.caption.violatedCount > 0) this.caption.tellViolation();
-    else if (ending?.measured && ending.at_us <= this.run.need().cursor().at_us) this.caption.say(ending.measured);
+    this.caption.tellPicture();
   }
 
   /** The action whose move made this branch. Undo takes that move back. */

@@ -76,7 +76,7 @@ export class App {
   readonly caption = new Captions(this.frames, this.run);
   readonly time = new Time(this.frames, this.run, this.caption);
   readonly actions = new Actions(this.settings, this.frames, this.run, this.caption, this.time);
-  readonly presenter = new Presenter(this.settings, this.frames, this.run, this.caption, this.time, this.actions);
+  readonly presenter = new Presenter(this.settings, this.frames, this.run, this.time, this.actions);
   readonly look = new Look(this.settings, this.frames, this.run, this.caption, this.time);
   readonly address: AddressBar = new AddressBar(this.settings, this.run, this.look, (look) => showNotice(this, look));
   readonly runs = new Runs(this.settings, this.frames, this.run, this.caption, this.time, this.look, this.address, this.wasm);

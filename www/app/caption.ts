@@ -37,12 +37,10 @@ const FRAME_EVENTS_MAX = 8;
 
 export class Captions {
   current: Caption = { text: "", event: null, verdict: null };
-  /** False while a lesson's progress and takeaway have a line of their own. */
-  tellsLesson = true;
   /** Gives an event other words, such as those of a step in a search's result. */
   retell = (event: EventRow) => event;
   #captionSince = 0;
-  #aside = { reason: "", firstResult: "", picture: "" };
+  #aside = { reason: "", picture: "" };
   /** The newest story event waiting to be shown. */
   #waiting: EventRow | null = null;
   #violations = 0;
@@ -62,23 +60,18 @@ export class Captions {
     return this.run.waits && !this.showsResult ? `${t("The run waits for you.")} ${this.#sentence}`.trim() : this.#sentence;
   }
 
-  /** The texts that have no room on the picture: a callout's, unless the caption already has it, and the first run's result. */
+  /** The text of a callout that has no room on the picture, unless the caption already has it. */
   get aside() {
-    const { reason, firstResult } = this.#aside;
-    return `${this.text.includes(reason) ? "" : reason} ${firstResult}`.trim();
-  }
-
-  get firstResult() {
-    return this.#aside.firstResult;
+    const { reason } = this.#aside;
+    return this.text.includes(reason) ? "" : reason;
   }
 
   /** @param picture names the run, view and moment. A text stays with it, because a longer caption may resize the picture. */
-  setAside(texts: { reason: string; firstResult: string }, picture: string) {
+  setAside(text: string, picture: string) {
     const before = this.#aside;
-    const kept = picture === before.picture ? before : texts;
-    const [reason, firstResult] = [texts.reason || kept.reason, texts.firstResult || kept.firstResult];
-    this.#aside = { reason, firstResult, picture };
-    if (reason !== before.reason || firstResult !== before.firstResult) this.frames.changed("caption");
+    const reason = text || (picture === before.picture ? before.reason : "");
+    this.#aside = { reason, picture };
+    if (reason !== before.reason) this.frames.changed("caption");
   }
 
   /** Whether the stage shows a violation or a finished lesson. A turn does not cover that until the user plays on. */
@@ -185,8 +178,8 @@ export class Captions {
   }
 
   /**
-   * Shows the lesson's own sentence on the stopped picture, if it has one. A finished lesson closes with what was measured or with
-   * its takeaway. That replaces a checker's sentence, but keeps the way to the evidence.
+   * Shows the lesson's own sentence on the stopped picture, if it has one. A finished lesson closes with what was measured.
+   * That replaces a checker's sentence, but keeps the way to the evidence.
    */
   tellPicture() {
     const lab = this.run.need();
@@ -195,14 +188,9 @@ export class Captions {
     const isOver = challenge ? challenge.status === "solved" : ending?.event === lab.cursor().event;
     const subject = isOver && lab.lessonParts()?.violates;
     const violated = this.run.verdicts().find(({ property, status }) => property === subject && status === "violated");
-    const takeaway = isOver && this.tellsLesson && ending?.takeaway;
-    const text = takeaway && t("The run is complete. {takeaway}", { takeaway });
-    // A new leader or the results of two runs are themselves the answer.
-    const isAnswer = this.current.event?.weighty || this.current.event?.key === "pair.results";
-    if (violated) this.tellViolation(violated.property, text || undefined);
+    if (violated) this.tellViolation(violated.property, caption ?? undefined);
     else if (challenge) this.say(challenge.sentence);
     else if (caption) this.show({ text: caption, event: null, verdict: null, at_us: lab.cursor().at_us });
-    else if (text && !isAnswer) this.say(text);
   }
 
   /**

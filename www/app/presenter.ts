@@ -7,7 +7,6 @@ import type { SearchLesson } from "../explorer/lesson.ts";
 import type { Lab } from "../netsplit.js";
 import type { Actions } from "./actions.ts";
 import { currentBranchOf } from "./branches.ts";
-import type { Captions } from "./caption.ts";
 import type { Frames } from "./frames.ts";
 import type { Settings } from "./preferences.ts";
 import type { OpenRun } from "./run.ts";
@@ -46,13 +45,11 @@ export class Presenter {
     private readonly settings: Settings,
     private readonly frames: Frames,
     private readonly run: OpenRun,
-    caption: Captions,
     private readonly time: Time,
     private readonly actions: Actions,
   ) {
     time.waitsOnlyIf.push(() => this.mayPerform && (!this.isOn || this.hasSteps));
     frames.on(["open", "moment", "settings"], () => {
-      caption.tellsLesson = !this.isOn;
       if (!run.playing && !run.busy) this.#playing = null;
       this.explains &&= this.isComplete;
     });

@@ -5,7 +5,7 @@
 
 import type { Movable, TimeBar } from "../netsplit.js";
 import { type Flag, widthOf } from "../time/track.ts";
-import { timeScale } from "../time/window.ts";
+import { timeScale, timeWindow } from "../time/window.ts";
 import { h, setText } from "../ui/dom.ts";
 import { t } from "../ui/language.ts";
 import { Part } from "../ui/part.ts";
@@ -14,6 +14,7 @@ import { grainOf, rangeOf, roundTo, timeAfterKey } from "./axis.ts";
 import { Hand } from "./hand.ts";
 import { drawInvitation } from "./invitation.ts";
 import { StretchList } from "./list.ts";
+import { Picture } from "./picture.ts";
 import { type Place, spread } from "./spread.ts";
 import { Strip } from "./strip.ts";
 
@@ -36,6 +37,7 @@ export class Flags extends Part {
   #sliders = new Map<number, HTMLElement>();
   #places: (Place & { movable: Movable; handle: string | null })[] = [];
   #strip = new Strip();
+  #picture = new Picture((key, event) => this.#grasp(key, event, this.#picture.stretch));
   #list = new StretchList(() => this.#putDown());
   /** The track's width in pixels. */
   #width = 0;
@@ -60,9 +62,18 @@ export class Flags extends Part {
   }
 
   #accept(invited: Movable) {
-    this.#take(invited).reveal();
+    const window = timeWindow(this.app);
+    if (invited.at_us < window.shown.from || invited.at_us > window.shown.to) window.all();
+    this.#take(invited);
     this.#changed();
     this.#sliders.get(keyOf(invited))?.focus();
+  }
+
+  /** The cluster does not show when things happen, so an invited move leaves it for a view that does. */
+  #showTime() {
+    const { look, run } = this.app;
+    const overTime = run.system?.view_texts.find(({ axis }) => axis === "ahead");
+    if (overTime && look.view === "cluster" && !look.viewFixed) look.setView(overTime.id);
   }
 
   #read() {
@@ -80,6 +91,7 @@ export class Flags extends Part {
     if (this.#hand && keyOf(this.#hand.movable) === keyOf(movable)) return this.#hand;
     this.#putDown();
     this.app.time.pause();
+    if (movable.invitation !== null) this.#showTime();
     const bar = this.closest("netsplit-time");
     bar?.setAttribute("data-moving", bar.querySelector("netsplit-branches") ? "" : "first");
     // An action's range grows as the run plays on.
@@ -109,10 +121,17 @@ export class Flags extends Part {
 
   // ---- drawing
 
+  followPicture(width: number) {
+    this.#picture.share(this.app, this, width);
+  }
+
   /** Places the flags, and returns them with what else the track shows. The strip replaces the run's bands and marks. */
   place(bar: TimeBar, width: number): { bar: TimeBar; flags: Flag[] } {
     this.#width = width;
     const hand = this.#hand;
+    // A fault may have pushed its repair.
+    if (hand?.isMoving) this.#movables = this.app.actions.movable;
+    this.closest("netsplit-time")?.toggleAttribute("data-inviting", this.#invited !== null);
     const { from, to, x } = timeScale(this.app, width);
     const shown = this.#shown().filter(({ at_us }) => from <= at_us && at_us <= to);
     const focused = shown.find((each) => this.#sliders.get(keyOf(each))?.matches(":focus-visible"));
@@ -143,7 +162,7 @@ export class Flags extends Part {
     const hand = this.#hand;
     return this.#movables.flatMap((movable) => {
       if (hand && keyOf(hand.movable) === keyOf(movable)) return [{ ...movable, at_us: hand.at_us }];
-      return movable.at_us <= end_us || movable.was_us !== null ? [movable] : [];
+      return hand || movable.at_us <= end_us || movable.was_us !== null ? [movable] : [];
     });
   }
 
@@ -183,6 +202,7 @@ export class Flags extends Part {
       setText(slider, handle ?? "");
       this.#describe(slider, movable, verdict);
     }
+    this.#picture.drawGrips(this.#movables);
     this.#hand?.sampleVisible();
     const invitation = !this.#hand && document.querySelector("netsplit-invitation");
     if (invitation) drawInvitation(invitation, this.#invited, (movable) => this.#accept(movable));
@@ -193,7 +213,7 @@ export class Flags extends Part {
   #describe(slider: HTMLElement, movable: Movable, verdict: string | undefined) {
     const { from, to } = rangeOf(this.app, movable);
     const hand = this.#hand && keyOf(this.#hand.movable) === keyOf(movable) ? this.#hand : null;
-    const outcome = this.#hand ? hand?.stretch?.name : verdict;
+    const outcome = this.#hand ? hand?.outcome?.name : verdict;
     const values = {
       "aria-label": movable.name,
       "aria-valuemin": Math.min(from, movable.at_us),
@@ -208,15 +228,11 @@ export class Flags extends Part {
 
   /** Sliders stay in the order in which the actions were taken, because moving an element would take its focus. */
   #add(key: number) {
-    const withMovable = (use: (movable: Movable) => void) => {
-      const movable = this.#movables.find((each) => keyOf(each) === key);
-      if (movable) use(movable);
-    };
     const slider = h("div", {
       role: "slider",
       tabindex: 0,
-      onpointerdown: (event: PointerEvent) => withMovable((movable) => this.#grasp(movable, event)),
-      onkeydown: (event: KeyboardEvent) => withMovable((movable) => this.#press(movable, event)),
+      onpointerdown: (event: PointerEvent) => this.#grasp(key, event, this.getBoundingClientRect().width / this.#width),
+      onkeydown: (event: KeyboardEvent) => this.#press(this.#find(key), event),
       onfocus: () => queueMicrotask(() => this.#changed()),
       onblur: () => queueMicrotask(() => this.#left(key)),
     });
@@ -235,13 +251,16 @@ export class Flags extends Part {
     this.#changed();
   }
 
-  #grasp(movable: Movable, down: PointerEvent) {
-    if (down.button !== 0 || this.#drag) return;
-    const slider = down.currentTarget as HTMLElement;
+  #find(key: number) {
+    return this.#movables.find((each) => keyOf(each) === key);
+  }
+
+  /** @param zoom the pointer's pixels for each one on the track */
+  #grasp(key: number, down: PointerEvent, zoom: number) {
+    const [movable, slider] = [this.#find(key), this.#sliders.get(key)];
+    if (!movable || !slider || down.button !== 0 || this.#drag) return;
     const hand = this.#take(movable);
     const start_us = hand.at_us;
-    // Presentation mode enlarges the track.
-    const zoom = this.getBoundingClientRect().width / this.#width;
     let isDragged = false;
     this.#drag = new AbortController();
     const listen = (type: "pointermove" | "pointerup" | "pointercancel", run: (event: PointerEvent) => void) =>
@@ -268,7 +287,8 @@ export class Flags extends Part {
     this.#changed();
   }
 
-  #press(movable: Movable, event: KeyboardEvent) {
+  #press(movable: Movable | undefined, event: KeyboardEvent) {
+    if (!movable) return;
     const { key, ctrlKey, metaKey, altKey } = event;
     const hand = this.#hand;
     if (/^(Shift|Control|Meta|Alt)$/.test(key)) return;

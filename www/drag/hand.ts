@@ -3,7 +3,7 @@
 import type { App } from "../app/app.ts";
 import { currentBranchOf } from "../app/branches.ts";
 import type { Caption } from "../app/caption.ts";
-import type { Movable } from "../netsplit.js";
+import type { Movable, Moved, Sample } from "../netsplit.js";
 import { timeWindow } from "../time/window.ts";
 import { rangeOf } from "./axis.ts";
 import { Sampler } from "./sampler.ts";
@@ -19,8 +19,12 @@ export class Hand {
   #open: { stop: AbortController; caption: Caption; missed: string[] } | null = null;
   /** The number of moves that are being kept. */
   #keeping = 0;
-  /** The run without this action. The flag is put down when that changes. */
-  readonly #others: string;
+  /** The other actions. The flag is put down when they change, and sampled again when it has pushed one. */
+  #others: { numbers: string; times: string };
+  /** The time at which a run without a lesson's ending is shown and judged. */
+  readonly #until_us: number;
+  /** The outcome of the run that the picture shows, once the flag has moved. */
+  #shown: Sample | null = null;
   readonly #sampler: Sampler;
   #isReplaying = false;
 
@@ -32,7 +36,9 @@ export class Hand {
     this.at_us = movable.at_us;
     this.takeaway = app.lab?.story()?.ending?.takeaway ?? "";
     this.#others = this.#readOthers();
-    this.#sampler = new Sampler(app, movable.ids, changed);
+    this.#until_us = app.actions.movedEndUs;
+    this.#sampler = new Sampler(app, movable.ids, this.#until_us, changed);
+    timeWindow(app).freeze();
   }
 
   get isMoving() {
@@ -55,15 +61,25 @@ export class Hand {
 
   /** The stretch in which the flag stands. */
   get stretch() {
+    if (this.sweep?.varies) return null;
     return this.sweep?.stretches.findLast(({ from_us, to_us }) => from_us <= this.at_us && this.at_us <= to_us) ?? null;
+  }
+
+  /** The measured outcome of the run that the picture shows. */
+  get outcome() {
+    return this.#shown ?? this.sweep?.points.find(({ at_us }) => at_us === this.movable.at_us) ?? null;
   }
 
   /** Follows a change of branch. Returns false if the action is gone or others have changed. */
   follow(movables: Movable[]) {
     const movable = movables.find(({ ids }) => ids[0] === this.movable.ids[0]);
-    if (!movable || this.app.run.comparing || this.#readOthers() !== this.#others) return false;
+    const others = this.#readOthers();
+    if (!movable || this.app.run.comparing || others.numbers !== this.#others.numbers) return false;
     if (this.#open || this.#keeping > 0) return true;
     if (movable.at_us !== this.at_us) this.missed = [];
+    if (movable.at_us !== this.#shown?.at_us) this.#shown = null;
+    if (others.times !== this.#others.times) this.#sampler.stop();
+    this.#others = others;
     this.movable = movable;
     this.at_us = movable.at_us;
     return true;
@@ -72,13 +88,13 @@ export class Hand {
   #readOthers() {
     const all = currentBranchOf(this.app.run.need())?.interventions ?? [];
     const others = all.filter(({ n }) => !this.movable.ids.includes(n));
-    return JSON.stringify(others.map(({ n, at_us }) => [n, at_us]));
-  }
-
-  /** Brings the flag into view. */
-  reveal() {
-    const window = timeWindow(this.app);
-    if (this.at_us < window.shown.from || this.at_us > window.shown.to) window.all();
+    return {
+      numbers: others
+        .map(({ n }) => n)
+        .sort()
+        .join(),
+      times: others.map(({ at_us }) => at_us).join(),
+    };
   }
 
   sampleVisible() {
@@ -103,13 +119,20 @@ export class Hand {
       for (let shown = NaN; this.#open && shown !== this.at_us; ) {
         const { signal } = this.#open.stop;
         const { at_us } = this;
-        const moved = await this.app.actions.previewMove(this.movable, at_us, signal);
+        const moved = await this.app.actions.previewMove(this.movable, at_us, this.#until_us, signal);
         shown = signal.aborted ? NaN : at_us;
-        if (moved) this.missed = moved.missed;
+        if (moved) this.#note(moved);
       }
     } finally {
       this.#isReplaying = false;
     }
+  }
+
+  #note({ missed, sample }: Moved) {
+    this.missed = missed;
+    this.#shown = sample;
+    if (sample) this.#sampler.check(sample);
+    this.changed();
   }
 
   /** Makes the move a branch. */
@@ -117,9 +140,10 @@ export class Hand {
     if (!this.#open) return;
     this.#open = null;
     this.#keeping += 1;
-    void this.app.actions.keepMove(this.movable, this.at_us).then((moved) => {
+    void this.app.actions.keepMove(this.movable, this.at_us, this.#until_us).then((moved) => {
       this.#keeping -= 1;
-      if (moved) this.missed = moved.missed;
+      if (moved) this.#note(moved);
+      if (moved?.sample) this.#sampler.add(moved.sample);
     });
   }
 
@@ -130,6 +154,7 @@ export class Hand {
     stop.abort();
     this.at_us = this.movable.at_us;
     this.missed = missed;
+    this.#shown = null;
     if (this.app.run.failure) return;
     this.app.actions.endMove();
     this.app.caption.show(caption);
@@ -138,5 +163,6 @@ export class Hand {
   end() {
     this.#sampler.stop();
     this.cancel();
+    timeWindow(this.app).unfreeze();
   }
 }

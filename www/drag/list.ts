@@ -1,16 +1,19 @@
-/** The stretches of the strip as buttons. They stand in the story's column or, without one, in a sheet above the time bar. */
+/** The strip's stretches or main runs as buttons, in the story's column or, without one, in a sheet above the time bar. */
 
-import type { Stretch } from "../netsplit.js";
+import type { Sample, Stretch } from "../netsplit.js";
 import { h, redraw, setText } from "../ui/dom.ts";
 import { icon, verdictIcon } from "../ui/icons.ts";
 import { t } from "../ui/language.ts";
-import { exactTime, unbroken } from "../ui/words.ts";
+import { exactTime, time, unbroken } from "../ui/words.ts";
 import { middleOf, roundStep } from "./axis.ts";
 import type { Hand } from "./hand.ts";
 import { toneOf } from "./strip.ts";
 
 /** The windows in which the story is a column with room for the list. */
 const roomy = matchMedia("(width >= 960px) and (height >= 500px)");
+
+/** `at_us` is the time to which a press moves the flag. */
+type Row = { name: string; tone: string; when: string; at_us: number };
 
 export class StretchList {
   #takeaway = h("p", { class: "takeaway" });
@@ -50,8 +53,7 @@ export class StretchList {
   }
 
   draw(hand: Hand) {
-    const { movable, sweep, stretch } = hand;
-    const stretches = sweep?.stretches ?? [];
+    const { movable } = hand;
     setText(this.#takeaway, unbroken(hand.takeaway));
     setText(this.#title, unbroken(movable.invitation ?? t('If "{action}" happens…', { action: movable.name })));
     setText(this.#missed, unbroken(hand.missed.join(" ")));
@@ -60,26 +62,25 @@ export class StretchList {
     // Measuring the page in every frame would slow the drag.
     if (!this.#element.isConnected) this.place();
     this.#hand = hand;
-    // Until the sample is complete, a border may be far from its true time.
-    const isSheet = this.#element.hasAttribute("popover");
-    const rows = stretches.map((each, n) => ({
-      name: each.name,
-      tone: toneOf(each),
-      when: !sweep?.done ? "…" : isSheet && n > 0 ? since(each) : each.when,
-    }));
-    redraw(this.#items, rows, () => rows.map((row, n) => item(row, n, () => this.#press(n))));
+    const { rows, current } = this.#rowsOf(hand);
+    redraw(this.#items, rows, () => rows.map((row, n) => item(row, n, (event) => this.#press(row, event))));
     for (const [n, button] of this.#items.querySelectorAll("button").entries()) {
-      const isCurrent = stretches[n] === stretch;
+      const isCurrent = n === current;
       if (isCurrent && button.ariaCurrent !== "true") button.scrollIntoView({ block: "nearest", inline: "nearest" });
       button.ariaCurrent = String(isCurrent);
     }
   }
 
-  #press(n: number) {
+  #rowsOf({ sweep, stretch, outcome }: Hand) {
+    if (!sweep?.done || sweep.varies) return { rows: runRows(outcome, sweep?.points ?? []), current: outcome ? 0 : -1 };
+    const rows = stretchRows(sweep.stretches, this.#element.hasAttribute("popover"));
+    return { rows, current: stretch ? sweep.stretches.indexOf(stretch) : -1 };
+  }
+
+  #press({ at_us }: Row, { currentTarget }: Event) {
     const hand = this.#hand;
-    const stretch = hand?.sweep?.stretches[n];
-    if (!hand || !stretch || stretch === hand.stretch) return;
-    hand.moveTo(middleOf(stretch));
+    if (!hand || (currentTarget as HTMLElement).ariaCurrent === "true") return;
+    hand.moveTo(at_us);
     hand.keep();
   }
 
@@ -108,12 +109,31 @@ export class StretchList {
   }
 }
 
+function stretchRows(stretches: Stretch[], isSheet: boolean): Row[] {
+  return stretches.map((each, n) => {
+    const when = isSheet && n > 0 ? since(each) : each.when;
+    return { name: each.name, tone: toneOf(each), when, at_us: middleOf(each) };
+  });
+}
+
+/** The run in hand, then the least and the greatest quantity and the first run of each other outcome. */
+function runRows(own: Sample | null, points: Sample[]): Row[] {
+  const counted = points.filter(({ amount }) => amount !== null).sort((a, b) => Number(a.amount) - Number(b.amount));
+  const isFirst = (point: Sample) => points.find(({ name }) => name === point.name) === point;
+  const main = points.filter((point) =>
+    point.amount === null ? isFirst(point) : point === counted[0] || point === counted.at(-1),
+  );
+  const row = (point: Sample, when: string) => ({ name: point.name, tone: toneOf(point), when, at_us: point.at_us });
+  const others = main.map((point) => row(point, t("at {time}", { time: time(point.at_us) })));
+  return own ? [row(own, t("now, at {time}", { time: time(own.at_us) })), ...others] : others;
+}
+
 /** A stretch's start in few words, for the sheet. */
 const since = ({ from_us }: Stretch) =>
   t("from {time}", { time: exactTime(from_us - (from_us % Math.max(1000, roundStep(from_us / 100)))) });
 
-function item({ name, tone, when }: { name: string; tone: string; when: string }, n: number, press: () => void) {
-  const outcome = h("span", null, verdictIcon(tone === "fine" ? "holds" : "violated"), name);
+function item({ name, tone, when }: Row, n: number, press: (event: Event) => void) {
+  const outcome = h("span", null, tone !== "plain" && verdictIcon(tone === "fine" ? "holds" : "violated"), name);
   const times = h("small", null, unbroken(when));
   return h("li", null, h("button", { type: "button", class: tone, key: n, onclick: press }, times, " ", outcome));
 }
@@ -127,5 +147,6 @@ function hintFor({ isMoving, was_us }: Hand) {
 
 function sampleNote({ sweep }: Hand) {
   if (!sweep?.done) return t("Sampling… {n} so far", { n: sweep?.samples ?? 0 });
+  if (sweep.varies) return t("Each bar is one run. Between them, the outcome may differ.");
   return t("Sampled at {n} {n|moment|moments}.", { n: sweep.samples });
 }

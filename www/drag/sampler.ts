@@ -3,7 +3,7 @@
 import type { App } from "../app/app.ts";
 import { tracked } from "../app/settled.ts";
 import type { Range } from "../diagram/window.ts";
-import type { Sweep } from "../netsplit.js";
+import type { Sample, Sweep } from "../netsplit.js";
 import { t } from "../ui/language.ts";
 import { refusal } from "../ui/words.ts";
 
@@ -12,16 +12,36 @@ const LONG_EVENTS = 5000;
 const SAMPLES = { short: 32, long: 12 };
 
 export class Sampler {
-  sweep: Sweep | null = null;
   problem: string | null = null;
+  #swept: Sweep | null = null;
+  /** The reader's own runs that were kept, or that the sweep did not foresee. */
+  #own: Sample[] = [];
   #range: Range | null = null;
   #job = new AbortController();
 
   constructor(
     private readonly app: App,
     private readonly ids: number[],
+    private readonly until_us: number,
     private readonly changed: () => void,
   ) {}
+
+  /** The sweep with the reader's own runs. If one of them refutes a stretch, only the single runs are left. */
+  get sweep(): Sweep | null {
+    const swept = this.#swept;
+    if (!swept) return null;
+    const points = [...swept.points, ...this.#own].sort((a, b) => a.at_us - b.at_us);
+    return { ...swept, points, varies: swept.varies || this.#own.some((sample) => refutes(sample, swept)) };
+  }
+
+  add(sample: Sample) {
+    this.#own.push(sample);
+  }
+
+  /** Keeps a run that the reader only passes if it refutes a stretch. */
+  check(sample: Sample) {
+    if (this.#swept && refutes(sample, this.#swept)) this.add(sample);
+  }
 
   /** Starts again if the range is a new one. */
   cover(range: Range) {
@@ -29,19 +49,21 @@ export class Sampler {
     this.stop();
     this.#range = range;
     this.#job = new AbortController();
-    this.sweep = this.problem = null;
+    this.#swept = this.problem = null;
+    this.#own = [];
     void tracked(this.#sample(range, this.#job.signal));
   }
 
   stop() {
     this.#job.abort();
+    this.#range = null;
   }
 
   async #sample({ from, to }: Range, signal: AbortSignal) {
     const { wasm, run } = this.app;
     const show = (sweep: Sweep | null, problem: string | null = null) => {
       if (signal.aborted) return;
-      [this.sweep, this.problem] = [sweep, problem];
+      [this.#swept, this.problem] = [sweep, problem];
       // The Lab reports its progress from within a call, where the page must not read it.
       queueMicrotask(this.changed);
     };
@@ -54,6 +76,7 @@ export class Sampler {
         from_us: from,
         to_us: to,
         samples,
+        until_us: this.until_us,
         signal,
         onProgress: (sweep) => show(sweep),
       });
@@ -63,4 +86,10 @@ export class Sampler {
       copy.release();
     }
   }
+}
+
+/** Whether a run ends like neither of the samples around it. */
+function refutes({ at_us, name }: Sample, { points, done, varies }: Sweep) {
+  const around = [points.findLast((point) => point.at_us <= at_us), points.find((point) => point.at_us >= at_us)];
+  return done && !varies && around.every((point) => point?.name !== name);
 }

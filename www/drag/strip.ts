@@ -1,6 +1,6 @@
 /** The strip that replaces the track while a flag is in hand: how the run ends for each of the flag's times. */
 
-import type { Stretch } from "../netsplit.js";
+import type { Sample, Stretch } from "../netsplit.js";
 import { widthOf } from "../time/track.ts";
 import { h, redraw } from "../ui/dom.ts";
 import { t } from "../ui/language.ts";
@@ -12,37 +12,63 @@ const PADDING = 12;
 const SIGN_MIN = 12;
 /** From this width in pixels, a label that is too long is cut off. */
 const CUT_MIN = 90;
+/** The size of a run's bar in pixels. */
+const BAR = { width: 4, lowest: 2, highest: 17 };
+const SIGNS = { harm: "!", warning: "!", fine: "✓", plain: "" };
 
-export const toneOf = ({ harm, warning }: Stretch) => (harm ? "harm" : warning ? "warning" : "fine");
+type Piece = { left: number; width: number; height?: number; text: string; look: string };
+type Place = (us: number) => number;
+
+/** Only an outcome that the lesson has words for is known to be fine. */
+export function toneOf({ harm, warning, written }: Stretch | Sample) {
+  if (harm) return "harm";
+  if (warning) return "warning";
+  return written ? "fine" : "plain";
+}
 
 export class Strip {
   /** Screen readers get the list of stretches instead. */
   readonly element = h("div", { class: "outcome-strip", "aria-hidden": "true", hidden: true });
 
-  draw(hand: Hand | null, cursor_us: number, x: (us: number) => number) {
+  draw(hand: Hand | null, cursor_us: number, x: Place) {
     this.element.hidden = hand === null;
     if (!hand) return;
+    const { sweep } = hand;
     const poles = [x(hand.at_us), x(cursor_us)];
-    const parts = (hand.sweep?.stretches ?? []).map((stretch) => {
-      const left = Math.round(x(stretch.from_us));
-      const width = Math.round(x(stretch.to_us)) - left;
-      const needed = widthOf(stretch.name, true) + PADDING;
-      const sign = toneOf(stretch) === "fine" ? "✓" : "!";
-      const text = Math.min(needed, CUT_MIN) <= width ? stretch.name : width >= SIGN_MIN ? sign : "";
-      // A label gives way to the flag's pole and the cursor.
-      const isFree = (start: number) => poles.every((pole) => pole < start || pole > start + needed);
-      const isAtEnd = needed <= width && !isFree(left) && isFree(left + width - needed);
-      return { left, width, text, look: `${toneOf(stretch)} ${text === sign ? "sign" : isAtEnd ? "end" : ""}` };
-    });
-    this.element.classList.toggle("sampling", !hand.sweep?.done);
-    redraw(this.element, parts, () => [
-      h("small", null, t("How the run ends")),
-      parts.map(({ left, width, text, look }) => {
-        const part = h("span", { class: look }, text);
-        part.style.left = `${left}px`;
-        part.style.width = `${width + 1}px`;
-        return part;
-      }),
-    ]);
+    // Until all samples are in, nothing is known about the times between them.
+    const hasStretches = sweep?.done && !sweep.varies;
+    const pieces = hasStretches ? sweep.stretches.map((each) => band(each, poles, x)) : bars(sweep?.points ?? [], x);
+    this.element.classList.toggle("sampling", !sweep?.done);
+    redraw(this.element, pieces, () => [h("small", null, t("How the run ends")), pieces.map(drawPiece)]);
   }
+}
+
+function band(stretch: Stretch, poles: number[], x: Place): Piece {
+  const left = Math.round(x(stretch.from_us));
+  const width = Math.round(x(stretch.to_us)) - left;
+  const needed = widthOf(stretch.name, true) + PADDING;
+  const sign = SIGNS[toneOf(stretch)];
+  const text = Math.min(needed, CUT_MIN) <= width ? stretch.name : width >= SIGN_MIN ? sign : "";
+  // A label gives way to the flag's pole and the cursor.
+  const isFree = (start: number) => poles.every((pole) => pole < start || pole > start + needed);
+  const isAtEnd = needed <= width && !isFree(left) && isFree(left + width - needed);
+  return { left, width: width + 1, text, look: `${toneOf(stretch)} ${text === sign ? "sign" : isAtEnd ? "end" : ""}` };
+}
+
+/** A bar for each run, as high as its quantity. Without one, harm has the full height. */
+function bars(points: Sample[], x: Place): Piece[] {
+  const most = Math.max(1, ...points.map(({ amount }) => amount ?? 0));
+  return points.map((point) => {
+    const share = point.amount === null ? Number(point.harm) : point.amount / most;
+    const height = BAR.lowest + share * (BAR.highest - BAR.lowest);
+    return { left: Math.round(x(point.at_us) - BAR.width / 2), width: BAR.width, height, text: "", look: `run ${toneOf(point)}` };
+  });
+}
+
+function drawPiece({ left, width, height, text, look }: Piece) {
+  const piece = h("span", { class: look }, text);
+  piece.style.left = `${left}px`;
+  piece.style.width = `${width}px`;
+  if (height) piece.style.height = `${height}px`;
+  return piece;
 }

@@ -32,7 +32,7 @@ class Titles extends Part {
     this.ariaLabel = t("Runs");
     this.on(["open", "look"], () => this.#split());
     this.on(["open", "look", "settings"], () => this.#fold());
-    this.on(["open", "moment"], () => this.#draw(), { slow: true });
+    this.on(["open", "moment", "look"], () => this.#draw(), { slow: true });
     this.on(["moment"], () => this.#followEnding(), { slow: true });
   }
 
@@ -81,7 +81,8 @@ class Titles extends Part {
     const { focus, n } = this.app.run;
     const { foldsResults } = this.app.look;
     const rows = this.app.lab?.summaries() ?? [];
-    this.hidden = rows.length === 0;
+    // The lanes of a single run have its figures on their card.
+    this.hidden = rows.length === 0 || (rows.length === 1 && foldsResults && this.app.look.view === "lanes");
     redraw(this, [n, focus, foldsResults, rows.map(({ name, about, violated }) => [name, about, violated])], () => [
       rows.map((row) => this.#title(row)),
       foldsResults && resultsButton(),

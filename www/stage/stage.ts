@@ -202,17 +202,13 @@ export class Stage extends Part {
     else this.#twin.removeAttribute("aria-activedescendant");
   }
 
-  /** Hands to the caption what has no room on the picture: a callout's reason, or the first run's result. */
+  /** Hands to the caption a callout's reason that has no room on the picture. */
   #tellReason(targets: Target[]) {
     const { lab, run, caption } = this.app;
     if (this.#there || this.run !== run.focus || this.view !== this.app.look.view) return;
     const cursor = lab?.cursor();
     const picture = [run.n, run.focus, run.playing, this.view, cursor?.branch, cursor?.event, cursor?.at_us].join();
-    const label = (wanted: string) => targets.find(({ id }) => id === wanted)?.label ?? "";
-    // Before the ending there is no result to compare it with.
-    const firstResult = label("first-run-aside");
-    const isDue = firstResult !== "" && lab?.story()?.ending?.event === cursor?.event;
-    caption.setAside({ reason: label("callout-brief"), firstResult: isDue ? firstResult : "" }, picture);
+    caption.setAside(targets.find(({ id }) => id === "callout-brief")?.label ?? "", picture);
   }
 
   #twinId(id: string) {

@@ -24,8 +24,11 @@ const runWith = (runs: RunSummary[], figure: string) =>
 function outcome(lab: Lab, runs: RunSummary[]) {
   const ending = lab.story()?.ending;
   const { event, at_us } = lab.cursor();
-  if (ending?.verdict && ending.event === event && ending.at_us === at_us)
-    return { ...ending, isExplained: ending.as_written || ending.result !== null };
+  if (ending?.verdict && ending.event === event && ending.at_us === at_us) {
+    const isWritten = ending.as_written || ending.result !== null;
+    const harm = ending.harm || (ending.warning && !isWritten);
+    return { verdict: ending.verdict, harm, isExplained: isWritten || ending.moved !== "" };
+  }
   if (lab.goal() && lab.challenge()?.status === "missed") return { verdict: t("Not solved"), harm: true, isExplained: true };
   return runWith(runs, "lost") ? { verdict: t("Data lost, but no check fails"), harm: true, isExplained: false } : null;
 }

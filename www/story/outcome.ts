@@ -28,6 +28,8 @@ export function currentEnding({ lab, searchLesson }: App): Ending | null {
     harm: false,
     measured,
     figure: null,
+    moved: "",
+    warning: false,
   };
 }
 
@@ -57,7 +59,8 @@ export function explanation(
 }
 
 /** What was measured, in a run that no written text describes. */
-export function unexplained(app: App, { happened }: ScenarioText, { measured }: Ending) {
+export function unexplained(app: App, { happened }: ScenarioText, { measured, moved }: Ending) {
+  if (moved) return h("div", { class: "story-measured" }, h("b", null, unbroken(moved)), h("p", null, unbroken(measured)));
   const why = happened !== "" && h("p", { class: "muted" }, whyUnexplained(app.run.need()));
   return h("div", { class: "story-measured" }, h("p", null, unbroken(measured)), why);
 }

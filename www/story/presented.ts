@@ -40,15 +40,13 @@ function isAtEnding(app: App) {
 /** The takeaway of an embed whose story is folded. */
 class Takeaway extends Part {
   setUp() {
-    const draw = () => setText(this, takeawayOf(this.app, currentEnding(this.app)));
-    this.on(["open", "moment", "search", "caption"], draw, { slow: true });
+    const draw = () => setText(this, takeawayOf(currentEnding(this.app)));
+    this.on(["open", "moment", "search"], draw, { slow: true });
   }
 }
 customElements.define("netsplit-takeaway", Takeaway);
 
-/** It replaces the caption, so it takes over a first run's result that has no room on the picture. */
-const takeawayOf = ({ caption }: App, ending: Ending | null) =>
-  ending ? unbroken(`${ending.takeaway || t("The run is complete.")} ${caption.firstResult}`.trim()) : "";
+const takeawayOf = (ending: Ending | null) => (ending ? unbroken(ending.takeaway || ending.measured) : "");
 
 /** The step that is being performed, and at the end the takeaway. */
 class Step extends Part {

@@ -15,6 +15,7 @@ import { openMenu } from "../ui/menu.ts";
 import { Part } from "../ui/part.ts";
 import { count, speed, speeds, time } from "../ui/words.ts";
 import { drawSavedRuns } from "./saved-runs.ts";
+import { timeWindow } from "./window.ts";
 
 /** The speed option for stepping event by event. */
 const BY_EVENT = "event";
@@ -34,7 +35,7 @@ class TimeBar extends Part {
     type: "range",
     step: 1,
     "aria-label": t("Time played so far"),
-    oninput: () => void this.app.time.seekTime(Number(this.#range.value)),
+    oninput: () => void this.app.time.seekTime(timeWindow(this.app).timeOfValue(Number(this.#range.value))),
     onkeydown: (event: KeyboardEvent) => this.#key(event),
   });
   #fork = h(

@@ -1,6 +1,6 @@
 /**
  * The way back to saved runs: a button that names the newest. It opens a menu if there are more, or if the name is cut. A scenario
- * has that button only for its own runs.
+ * has that button only for its own runs, and a lesson's second run has none.
  */
 
 import type { App } from "../app/app.ts";
@@ -14,8 +14,9 @@ const NAME_MAX = { narrow: 20, wide: 45 };
 
 const narrow = matchMedia("(width < 768px), (height < 800px)");
 
-/** Whether a run was saved outside the open scenario. */
-function isFromElsewhere({ run: { scenario } }: App, saved: Run) {
+/** Whether the way back to a run is under More. */
+function isUnderMore({ lab, run: { scenario } }: App, saved: Run) {
+  if (lab?.lessonParts()?.is_fix) return true;
   if (!scenario || (scenario.id === "" && scenario.steps.length === 0)) return false;
   return scenario.id ? saved.scenario.id !== scenario.id : saved.scenario.title !== scenario.title;
 }
@@ -26,12 +27,12 @@ const itemsFor = (app: App, runs: Run[]) =>
 
 /** The menu of the runs that the button leaves out. */
 export function otherRunsItem(app: App): Item {
-  const runs = app.runs.saved.filter((run) => isFromElsewhere(app, run));
+  const runs = app.runs.saved.filter((run) => isUnderMore(app, run));
   return { label: t("Back to…"), offered: runs.length > 0, run: (at) => openMenu(t("Back to…"), itemsFor(app, runs), at) };
 }
 
 export function drawSavedRuns(app: App, element: HTMLElement) {
-  const runs = app.runs.saved.filter((run) => !isFromElsewhere(app, run));
+  const runs = app.runs.saved.filter((run) => !isUnderMore(app, run));
   const items = itemsFor(app, runs);
   redraw(element, [runs.map(({ n }) => n), items, narrow.matches], () => {
     const [newest] = items;

@@ -19,6 +19,9 @@ const FOLLOWED_MS = 3000;
 /** The fraction of the window before the cursor after repositioning. */
 const BEFORE = 0.85;
 
+/** A time at which an axis begins, ends or changes its scale, and its place. */
+export type Knot = { us: number; x: number };
+
 const windows: WeakMap<App, TimeWindow> = new WeakMap();
 
 /** The app's shared window. */
@@ -27,6 +30,9 @@ export function timeWindow(app: App): TimeWindow {
   windows.set(app, known);
   return known;
 }
+
+/** Whether the open view is one of a system's own views over time. */
+export const isOverTime = ({ look }: App) => ["time", "ahead"].includes(look.viewText()?.axis ?? "");
 
 export class TimeWindow extends Window {
   #app;
@@ -39,6 +45,12 @@ export class TimeWindow extends Window {
   /** The cursor's last time. */
   #at_us = NaN;
   #run = -1;
+  /** The run's extent when a flag was taken, or null. */
+  #frozen: { whole: Range; end: number } | null = null;
+  /** The axis of the picture, in the track's pixels. Null while the track has its own. */
+  knots: Knot[] | null = null;
+  /** Converts a value of the scrubber, which is linear on any axis. */
+  timeOfValue = (value: number) => value;
 
   constructor(app: App) {
     super();
@@ -53,15 +65,29 @@ export class TimeWindow extends Window {
     const { from, to } = super.range ?? {};
     const { sight } = this.#app.look;
     super.range = range;
-    // A view that shows time ahead keeps its span until the user picks another.
-    const span = range && (this.#app.look.viewText()?.axis !== "ahead" || this.#chosen !== null) ? range : null;
+    // A view that shows time ahead keeps its span until the user picks another, or takes a flag.
+    const isImposed = this.#chosen !== null || (this.#frozen !== null && !this.#app.run.playground);
+    const span = range && (this.#app.look.viewText()?.axis !== "ahead" || isImposed) ? range : null;
     if (from === range?.from && to === range?.to && span?.from === sight.span?.[0]) return;
     sight.span = span && [span.from, span.to];
     this.#app.changed("moment");
   }
 
+  /** Holds the axis still, however long the runs are that a moved action leads to. */
+  freeze() {
+    this.follow();
+    this.#frozen = { whole: this.whole, end: this.end };
+    this.range = this.shown;
+  }
+
+  unfreeze() {
+    this.#frozen = null;
+    this.#app.changed("moment");
+  }
+
   /** The furthest moment played, microseconds. */
-  get end() {
+  get end(): number {
+    if (this.#frozen) return this.#frozen.end;
     return Math.max(1, this.#app.run.limits.clamp(this.#app.lab?.cursor().end_us ?? 1));
   }
 
@@ -77,7 +103,8 @@ export class TimeWindow extends Window {
     return span ? { from: span[0], to: span[1] } : null;
   }
 
-  get whole() {
+  get whole(): Range {
+    if (this.#frozen) return this.#frozen.whole;
     const { from_us, to_us } = this.#app.run.limits;
     return (
       this.#fixed ?? { from: from_us, to: to_us < Infinity ? to_us : Math.max(this.end, from_us + Math.max(1, this.#least)) }
@@ -152,7 +179,7 @@ export class TimeWindow extends Window {
     const { lab } = this.#app;
     if (!lab) return;
     this.#renew();
-    if (this.held) return;
+    if (this.held || this.#frozen) return;
     const { at_us, end_us } = lab.cursor();
     const length = this.#fit();
     const { from, to } = this.shown;
@@ -181,7 +208,7 @@ export class TimeWindow extends Window {
   /** Without a lesson, the user's few actions may be the bar's only marks, so only a view over time narrows it. */
   get #staysWhole() {
     const { run, look } = this.#app;
-    return !run.scenario?.id && look.diagram === null && !["time", "ahead"].includes(look.viewText()?.axis ?? "");
+    return !run.scenario?.id && look.diagram === null && !isOverTime(this.#app);
   }
 
   /** Computes the window's length. */
@@ -212,13 +239,24 @@ const THUMB = 8;
 
 /** Converts between times and positions on a track `width` pixels wide. */
 export function timeScale(app: App, width: number) {
-  const { from, to } = timeWindow(app).shown;
-  const room = Math.max(1, width - 2 * THUMB);
+  const { shown, knots: shared } = timeWindow(app);
+  const { from, to } = shown;
+  const own = [
+    { us: from, x: THUMB },
+    { us: to, x: Math.max(THUMB + 1, width - THUMB) },
+  ];
+  const knots = shared ?? own;
   return {
     from,
     to,
     thumb: THUMB,
-    x: (us: number) => THUMB + ((us - from) / (to - from)) * room,
-    at: (x: number) => from + ((x - THUMB) / room) * (to - from),
+    x: (us: number) => interpolate(knots, "us", "x", us),
+    at: (x: number) => interpolate(knots, "x", "us", x),
   };
+}
+
+function interpolate(knots: Knot[], given: keyof Knot, wanted: keyof Knot, value: number) {
+  const passed = knots.slice(1, -1).filter((knot) => knot[given] <= value).length;
+  const [a, b] = knots.slice(passed) as [Knot, Knot];
+  return a[wanted] + ((value - a[given]) / (b[given] - a[given])) * (b[wanted] - a[wanted]);
 }

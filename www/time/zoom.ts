@@ -7,13 +7,14 @@
 
 import type { App } from "../app/app.ts";
 import type { Flags } from "../drag/flags.ts";
+import type { Lab, TimeBar } from "../netsplit.js";
 import { h, redraw, s, setText } from "../ui/dom.ts";
 import { t } from "../ui/language.ts";
 import { Part } from "../ui/part.ts";
 import { time } from "../ui/words.ts";
 import { drawOutages } from "./outages.ts";
 import { shape, timeMarks, track } from "./track.ts";
-import { timeScale, timeWindow } from "./window.ts";
+import { isOverTime, timeScale, timeWindow } from "./window.ts";
 
 class Zoom extends Part {
   #marks = s("svg", { class: "marks", "aria-hidden": "true" });
@@ -58,7 +59,7 @@ class Zoom extends Part {
     this.#whole.addEventListener("pointermove", (event) => this.#whole.hasPointerCapture(event.pointerId) && this.#moveTo(event));
     this.on(["open", "moment", "look"], () => this.#draw());
     this.on(["open", "moment", "look"], () => this.#align(), { slow: true });
-    this.on(["open", "moment", "search"], () => this.#drawMarks(), { slow: true });
+    this.on(["open", "moment", "search", "look"], () => this.#drawMarks(), { slow: true });
     this.onResize(() => this.#resized(), this.#marks);
   }
 
@@ -98,7 +99,7 @@ class Zoom extends Part {
     this.#buttons.hidden = idle;
     this.#whole.hidden = elsewhere || !isPart;
     this.#switch.setAttribute("aria-pressed", String(window.isAll));
-    this.#drawRange(at_us, end);
+    this.#drawRange(at_us, Math.max(end, this.app.run.limits.clamp(at_us)));
     if (this.#whole.hidden) return;
     const { from, to } = window.shown;
     const share = (us: number) => Math.min(1, Math.max(0, us / end));
@@ -110,12 +111,15 @@ class Zoom extends Part {
   /** Limits the scrubber to the played time. */
   #drawRange(at_us: number, end: number) {
     const range = this.#scrubber.querySelector("input") as HTMLInputElement;
-    const { from, to, x, thumb } = timeScale(this.app, this.#width);
+    const { from, to, x, at, thumb } = timeScale(this.app, this.#width);
     const [first, last] = [Math.max(this.app.run.limits.from_us, Math.round(from)), Math.round(Math.min(to, end))];
     range.min = String(first);
     range.max = String(last);
-    range.value = String(at_us);
-    const whole = from >= 0 && to <= end;
+    const { knots } = this.#window;
+    const usPerPixel = (last - first) / (x(last) - x(first)) || 1;
+    range.value = String(knots ? first + (x(at_us) - x(first)) * usPerPixel : at_us);
+    this.#window.timeOfValue = (value) => (knots ? Math.round(at(x(first) + (value - first) / usPerPixel)) : value);
+    const whole = from >= 0 && to <= end && !knots;
     range.style.marginLeft = whole ? "" : `${x(first) - thumb}px`;
     const width = x(last) - x(first) + 2 * thumb;
     range.style.width = whole ? "" : `${width}px`;
@@ -150,21 +154,28 @@ class Zoom extends Part {
       : null;
   }
 
+  /** A view over time already shows what the bands and curves would. */
+  #timeBar(lab: Lab): TimeBar {
+    const bar = lab.timeBar();
+    return isOverTime(this.app) ? { ...bar, roles: [], partitions: [], commits_us: [], overlay: null } : bar;
+  }
+
   #drawMarks() {
     const { lab } = this.app;
     const width = this.#width;
     if (!lab || width === 0) return;
-    const { from, to, x } = timeScale(this.app, width);
-    const whole = lab.timeBar();
-    const marked = { ...whole, marks: this.app.explorer.marked(whole.marks) };
     const sliders = this.#scrubber.querySelector<Flags>("netsplit-flags");
+    sliders?.followPicture(width);
+    const { from, to, x } = timeScale(this.app, width);
+    const whole = this.#timeBar(lab);
+    const marked = { ...whole, marks: this.app.explorer.marked(whole.marks) };
     const { bar, flags } = sliders?.place(marked, width) ?? { bar: marked, flags: [] };
     const scale = { from, to: Math.min(to, this.#window.end), x };
     const hasCurve = Boolean(bar.overlay?.curve_label);
     this.#scrubber.classList.toggle("with-curve", hasCurve);
     const lift = hasCurve ? Number.parseFloat(getComputedStyle(this.#scrubber).getPropertyValue("--lift")) || 0 : 0;
     const outages = lab.outages(Math.max(0, Math.floor(from)), Math.ceil(scale.to));
-    redraw(this.#marks, [width, to, scale, bar, lift, flags, outages], () => [
+    redraw(this.#marks, [width, to, scale, this.#window.knots, bar, lift, flags, outages], () => [
       track(bar, scale, width, lift, flags),
       drawOutages(outages, scale, width),
     ]);

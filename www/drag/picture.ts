@@ -1,0 +1,117 @@
+/** Ties the flags to a picture over time: the track takes the picture's axis, and the end of a fault's bar gets a grip. */
+
+import type { App } from "../app/app.ts";
+import type { Movable, Target } from "../netsplit.js";
+import type { Stage } from "../stage/stage.ts";
+import { isOverTime, type Knot, timeWindow } from "../time/window.ts";
+import { h } from "../ui/dom.ts";
+import { t } from "../ui/language.ts";
+
+/** The pixels by which the axis may overhang the track. */
+const OVERHANG = 4;
+/** The distance of a squeezed axis from the track's ends, in pixels. */
+const INSET = 8;
+
+/** A time that the picture has marked, in pixels of the stage. */
+type Mark = Knot & { y: number };
+
+export class Picture {
+  /** The pixels in the picture for each one on the track. */
+  stretch = 1;
+  #times: Mark[] = [];
+  #repairs: Mark[] = [];
+  /** What the marks were read for. */
+  #read = "";
+  #grips = new Map<number, HTMLElement>();
+
+  constructor(private readonly grasp: (id: number, event: PointerEvent) => void) {}
+
+  get #stage() {
+    return document.querySelector<Stage>("#stage");
+  }
+
+  /** Gives the track the picture's axis. It lies right below that one if there is room, and is squeezed otherwise. */
+  share(app: App, track: HTMLElement, width: number) {
+    this.#readMarks(app);
+    const window = timeWindow(app);
+    const knots = this.#knotsOn(track, width);
+    if (JSON.stringify(knots) === JSON.stringify(window.knots)) return;
+    window.knots = knots;
+    app.changed("moment");
+  }
+
+  #readMarks(app: App) {
+    const { lab, look, run, settings } = app;
+    const stage = this.#stage;
+    // A playground's axis slides, and reading it would cost frames.
+    if (!lab || !stage || !isOverTime(app) || run.comparing || run.playground) return this.#forget();
+    const { from, to } = timeWindow(app).shown;
+    const options = { ...stage.options(), focus: "time-axis", hover: null };
+    const key = JSON.stringify([run.n, look.view, from, to, options, run.playing || [lab.cursor(), run.previews]]);
+    if (key === this.#read) return;
+    this.#read = key;
+    const targets = options.span || lab.lessonSpan(look.view) ? lab.targets(look.view, options) : [];
+    const times = marksOf(targets, "axis-time", settings.zoom);
+    const isSameRange = Math.abs((times[0]?.us ?? NaN) - from) <= 1 && Math.abs((times.at(-1)?.us ?? NaN) - to) <= 1;
+    this.#times = isSameRange ? times : [];
+    this.#repairs = isSameRange && !run.playing ? marksOf(targets, "axis-repair", settings.zoom) : [];
+  }
+
+  #forget() {
+    this.#times = this.#repairs = [];
+    this.#read = "";
+  }
+
+  #knotsOn(track: HTMLElement, width: number): Knot[] | null {
+    const [first, last] = [this.#times[0], this.#times.at(-1)];
+    if (!first || !last || last.x <= first.x) return null;
+    const box = track.getBoundingClientRect();
+    const offset = (this.#stage?.getBoundingClientRect().left ?? 0) - box.left;
+    const fits = first.x + offset >= -OVERHANG && last.x + offset <= box.width + OVERHANG;
+    // Presentation mode enlarges the track.
+    this.stretch = fits ? box.width / width : (last.x - first.x) / (width - 2 * INSET);
+    const left = fits ? (first.x + offset) / this.stretch : INSET;
+    return this.#times.map(({ us, x }) => ({ us, x: left + (x - first.x) / this.stretch }));
+  }
+
+  /** Keyboards and screen readers have the flag instead. */
+  drawGrips(movables: Movable[]) {
+    const unused = new Map(this.#grips);
+    for (const { us, x, y } of this.#repairs) {
+      const movable = movables.find(({ at_us }) => at_us === us);
+      const id = movable?.ids[0];
+      if (!movable || id === undefined || us > (this.#times.at(-1)?.us ?? 0)) continue;
+      const grip = this.#grips.get(id) ?? this.#addGrip(id);
+      grip.title = t("Drag to move: {action}", { action: movable.name });
+      grip.style.translate = `${x}px ${y}px`;
+      unused.delete(id);
+    }
+    for (const [id, grip] of unused) {
+      grip.remove();
+      this.#grips.delete(id);
+    }
+  }
+
+  #addGrip(id: number) {
+    const onpointerdown = (event: PointerEvent) => {
+      // The stage would pan, and take the focus from the flag.
+      event.stopPropagation();
+      event.preventDefault();
+      this.grasp(id, event);
+    };
+    const grip = h("div", { class: "repair-grip", "aria-hidden": "true", onpointerdown });
+    this.#stage?.append(grip);
+    this.#grips.set(id, grip);
+    return grip;
+  }
+}
+
+/** The marks of one kind, from `drawing/lanes/marks.rs`. */
+function marksOf(targets: Target[], kind: string, zoom: number): Mark[] {
+  const own = targets.filter(({ id }) => id.startsWith(`${kind}:`));
+  return own.map(({ id, x, y, width, height }) => ({
+    us: Number(id.slice(kind.length + 1)),
+    x: (x + width / 2) * zoom,
+    y: (y + height / 2) * zoom,
+  }));
+}
