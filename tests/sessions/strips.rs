@@ -1,14 +1,17 @@
 //! The strip of every lesson's flags, against fresh runs at times that it did not sample.
 
 use super::moves::{completed, fresh, sweep};
-use crate::support::cases::one_in;
+use crate::support::cases::all_cases;
 use crate::support::scenarios::built_in;
 use netsplit::lab::playback::{MovableRow, Playback, SampleRow, SweepRow};
 use netsplit::scenario::{Compiled, library};
 use netsplit::view::rows::EndingRow;
 use netsplit::words::Lang;
+use std::panic::{AssertUnwindSafe, catch_unwind};
 
 const MS: u64 = 1_000;
+/// A lesson with more events gets fewer samples, and is tried only with all cases.
+const LONG_EVENTS: u64 = 3_000;
 
 /// The sweep of a flag over the time bar of a lesson at its ending.
 fn strip(lab: &mut Playback, scenario: &Compiled, flag: &MovableRow, samples: u32) -> SweepRow {
@@ -47,8 +50,12 @@ fn unsampled_us(row: &SweepRow) -> Vec<u64> {
 
 fn check_flags(scenario: &Compiled) {
     let mut lab = completed(scenario);
+    let is_long = lab.cursor().events > LONG_EVENTS;
+    if is_long && !all_cases() {
+        return;
+    }
     for flag in lab.movable() {
-        let row = strip(&mut lab, scenario, &flag, 12);
+        let row = strip(&mut lab, scenario, &flag, if is_long { 4 } else { 12 });
         for at_us in unsampled_us(&row) {
             let case = format!("{}, {} at {at_us}", scenario.lesson.id, flag.name);
             let (sample, ending) = drag(&mut lab, scenario, &flag, at_us);
@@ -65,13 +72,16 @@ fn check_flags(scenario: &Compiled) {
 
 #[test]
 fn every_flags_strip_agrees_with_fresh_runs_between_its_samples() {
-    let lessons = library::all().iter().filter(|scenario| scenario.lesson.is_some());
-    for lesson in one_in(9, lessons) {
-        let scenario = built_in(&lesson.id);
-        if scenario.lesson.search.is_none() {
-            check_flags(&scenario);
+    let course = library::all().iter().filter(|scenario| scenario.lesson.is_some()).map(|scenario| built_in(&scenario.id));
+    let lessons = course
+        .filter(|Compiled { lesson, .. }| lesson.challenge.is_none() && lesson.exercise.is_none() && lesson.search.is_none());
+    let mut failed = Vec::new();
+    for scenario in lessons {
+        if catch_unwind(AssertUnwindSafe(|| check_flags(&scenario))).is_err() {
+            failed.push(scenario.lesson.id);
         }
     }
+    assert!(failed.is_empty(), "{failed:?}");
 }
 
 #[test]

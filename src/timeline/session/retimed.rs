@@ -15,9 +15,11 @@ pub(crate) struct ScriptedRun {
 }
 
 impl ScriptedRun {
-    /// The time as long after a script's last action as this run ends after its own, and not before this run's end.
+    /// The time as long after a script's last action as this run ends after the same action, and not before this run's end.
     fn end_us_of(&self, script: &[Intervention]) -> Option<u64> {
-        let delay_us = script.last()?.at.at_us.saturating_sub(self.actions.last()?.at.at_us);
+        let last = script.last()?;
+        let own = self.actions.iter().rfind(|own| own.action == last.action)?;
+        let delay_us = last.at.at_us.saturating_sub(own.at.at_us);
         Some(self.end_us.saturating_add(delay_us))
     }
 
