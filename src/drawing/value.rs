@@ -2,7 +2,7 @@
 
 use super::geometry::Area;
 use super::label::Label;
-use super::scene::{Anchor, Dash, Role, Shape};
+use super::scene::{Anchor, Dash, Role, Shape, Text};
 use super::sheet::{Sheet, rounded};
 
 /// From this height on, a key is small and its value large.
@@ -37,6 +37,11 @@ pub(crate) struct Value<'a> {
 impl<'a> Value<'a> {
     pub(crate) fn new(text: &'a str, hue: Role, look: ValueState) -> Value<'a> {
         Value { text, note: "", hue, look }
+    }
+
+    /// The width of a box in which a text is sure to fit.
+    pub(crate) fn least_width(text: &str) -> f64 {
+        Text::width_of(text, Text::LEAST * Text::BOLD) * 8.0 / 7.0 + 1.0
     }
 
     /// Draws the box and keeps labels off it. A text that does not fit loses its key, and is then left out.

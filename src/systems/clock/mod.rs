@@ -54,6 +54,8 @@ pub(super) const HOOKS: Hooks = Hooks {
     },
     playground: Some(&playground::SETUP),
     board: board::spec,
+    topology: views::cluster::topology,
+    cluster: views::cluster::view,
     service: |run, at_us| Probe::judge(run, at_us, service::judge),
     summary: summary::of,
     ..Hooks::NONE

@@ -68,6 +68,18 @@ pub(crate) fn grid(input: &DiagramInput<'_>, columns: &[Column]) -> Grid {
             best = rows;
         }
     }
+    with_sides(input, columns, all, best)
+}
+
+/// A grid whose tiers are columns on any stage.
+pub(crate) fn upright_grid(input: &DiagramInput<'_>, columns: &[Column]) -> Grid {
+    let all: Vec<NodeId> = columns.iter().flat_map(|column| column.nodes.iter().copied()).collect();
+    let whole = Grid::new(input, columns, &[Band { side: None, nodes: all.clone() }], false);
+    with_sides(input, columns, all, whole)
+}
+
+/// Splits a grid into the bands of a partition, if they have room.
+fn with_sides(input: &DiagramInput<'_>, columns: &[Column], all: Vec<NodeId>, best: Grid) -> Grid {
     let sides = input.sides();
     if sides.is_empty() {
         return best;

@@ -8,6 +8,7 @@ use crate::drawing::frame::ViewFrame;
 use crate::drawing::geometry::Area;
 use crate::drawing::links::{LinkFrame, Route};
 use crate::drawing::selectable::Selectable;
+use crate::drawing::sheet::Sheet;
 use crate::systems::topology::{NodeSet, Topology};
 use crate::systems::topology_of;
 use std::cell::OnceCell;
@@ -82,6 +83,17 @@ impl<'a> Diagram<'a> {
         match self.input.evidence {
             Some(evidence) if !body.nodes.iter().any(|node| evidence.nodes.contains(node)) => DIMMED,
             _ => 1.0,
+        }
+    }
+
+    /// Makes a later callout prefer a place that covers no line.
+    pub(crate) fn avoid_lines(&self, sheet: &mut Sheet) {
+        for (n, first) in self.layout.bodies.iter().enumerate() {
+            for second in &self.layout.bodies[..n] {
+                if self.topology.talks(first.node(), second.node()) && !self.is_cut(first.node(), second.node()) {
+                    sheet.room.arrows.push((first.area.middle(), second.area.middle()));
+                }
+            }
         }
     }
 

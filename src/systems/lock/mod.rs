@@ -53,6 +53,8 @@ const WORK_MS: Number = Number { key: "lock.ask.work", usual: DefaultValue::Is(1
 pub(super) const HOOKS: Hooks = Hooks {
     playground: Some(&playground::SETUP),
     board: board::spec,
+    topology: views::cluster::topology,
+    cluster: views::cluster::view,
     service: |run, at_us| Probe::judge(run, at_us, service::judge),
     failures: &["lock.fails", "lock.gives-up", "lock.not-extended", "lock.cancels-job", "lock.works-on", "lock.write-unknown"],
     ..Hooks::NONE

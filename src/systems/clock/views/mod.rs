@@ -1,4 +1,5 @@
 //! The views that only the clock system has.
 
 pub(super) mod clocks;
+pub(super) mod cluster;
 pub(super) mod intervals;

@@ -1,3 +1,4 @@
 //! How locks are drawn.
 
+pub(super) mod cluster;
 pub mod leases;

@@ -44,16 +44,16 @@ pub(super) struct Cells {
 }
 
 /// A part of the interval from 0 to 1 on which some event trees are flat: the `index`-th of 2^`depth` equal parts.
-pub(super) struct Part {
-    pub(super) index: u64,
-    pub(super) depth: u32,
+pub(crate) struct Part {
+    pub(crate) index: u64,
+    pub(crate) depth: u32,
     /// The count of each tree.
-    pub(super) counts: Vec<u64>,
-    is_owned: bool,
+    pub(crate) counts: Vec<u64>,
+    pub(crate) is_owned: bool,
 }
 
 /// Splits the interval until each tree is flat and the share is all or nothing.
-pub(super) fn parts(trees: &[&itc::Event], share: &itc::Id) -> Vec<Part> {
+pub(crate) fn parts(trees: &[&itc::Event], share: &itc::Id) -> Vec<Part> {
     let mut parts = Vec::new();
     split(&trees.iter().map(|tree| (0, *tree)).collect::<Vec<_>>(), share, (0, 0), &mut parts);
     parts

@@ -5,7 +5,7 @@
 
 mod arrows;
 mod card;
-mod chips;
+pub(super) mod chips;
 mod comparison;
 mod diagram;
 mod order_axis;

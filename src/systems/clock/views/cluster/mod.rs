@@ -1,0 +1,170 @@
+//! The Cluster view of clocks: each server with its clock as a row of large cells, and each message with its stamp.
+//!
+//! `logical` and `other_modes` read a run into a `Reading` per server and message. `layout` gives each server a seat, `cells` draws
+//! a reading, and `insight` is the callout. Each server has a hue.
+
+mod cells;
+mod insight;
+mod layout;
+mod logical;
+mod other_modes;
+mod reading;
+
+use self::insight::Insight;
+use self::layout::Seat;
+use self::reading::{Cell, Reader, Reading, hue};
+use crate::base::{EventId, NodeId};
+use crate::contract::inspect::{LinkView, MessageView};
+use crate::contract::run::Run;
+use crate::contract::system::CheckedWorld;
+use crate::drawing::frame::ViewFrame;
+use crate::drawing::geometry::{Area, Point};
+use crate::drawing::label::Label;
+use crate::drawing::layout::{LayoutKind, NARROW};
+use crate::drawing::scene::{Anchor, Role, Scene};
+use crate::drawing::sheet::Sheet;
+use crate::systems::ViewInput;
+use crate::systems::clock::Clocks;
+use crate::systems::clock::core::config::Mode;
+use crate::systems::clock::core::time_node::TIME_SERVER;
+use crate::systems::diagram::{self, Body, Content, Diagram, DiagramInput, LineLook, MessageLook};
+use crate::systems::registry::DrawCluster;
+use crate::systems::topology::{self, Topology};
+use crate::words;
+
+/// TrueTime's servers talk only to clients, and servers that synchronize talk only to the time server. All others are peers.
+pub(crate) fn topology(run: &dyn Run) -> Option<Topology> {
+    let mode = CheckedWorld::<Clocks>::of(run)?.world().deployment().mode();
+    let servers = topology::servers(run.cluster());
+    let clients = topology::clients(run.cluster());
+    let tiers = Topology::default().group(Topology::CLIENTS, &clients);
+    Some(match mode {
+        Mode::TrueTime => tiers.group(Topology::SERVERS, &servers).connect(&clients, &servers),
+        Mode::Sync => tiers
+            .group("clock.cluster.time-server", &[TIME_SERVER])
+            .group(Topology::SERVERS, &servers[1..])
+            .connect(&[TIME_SERVER], &servers[1..]),
+        Mode::Processes(_) | Mode::Broadcast | Mode::Versions => Topology::peers(run.cluster()),
+    })
+}
+
+/// This view, if the run has clocks and they have room. The shared view draws a row and two sites.
+pub(crate) fn view(look: &ViewInput<'_>) -> Option<DrawCluster> {
+    CheckedWorld::<Clocks>::of(look.run)?;
+    (look.options.layout == LayoutKind::Ring && layout::fits(look)).then_some(scene as DrawCluster)
+}
+
+fn scene(input: &DiagramInput<'_>) -> Scene {
+    let look = input.look;
+    let Some(reader) = Reader::of(look) else { return Scene::new(look.options.width, look.options.height, "") };
+    let mode = reader.config.mode;
+    let (layout, seats) = layout::of(input, mode);
+    let picture = Picture {
+        look,
+        is_ring: layout::is_ring(mode),
+        faulty_links: input.links,
+        readings: topology::servers(look.run.cluster()).into_iter().map(|server| reader.server(server)).collect(),
+        stamps: reader.stamps_in_flight(),
+        insight: insight::of(&reader, &input.sides()),
+        seats,
+    };
+    diagram::draw(input, layout, &picture)
+}
+
+/// What all parts of the picture are drawn from.
+struct Picture<'a> {
+    look: ViewInput<'a>,
+    is_ring: bool,
+    faulty_links: &'a [LinkView],
+    /// By server.
+    readings: Vec<Reading>,
+    stamps: Vec<(EventId, Vec<Cell>)>,
+    insight: Option<Insight>,
+    seats: Vec<Seat>,
+}
+
+impl Picture<'_> {
+    fn stamp(&self, message: &MessageView) -> Option<&[Cell]> {
+        self.stamps.iter().find(|(id, _)| *id == message.id).map(|(_, cells)| &cells[..])
+    }
+
+    /// The wordings of the result of a client's latest request, longest first.
+    fn result(&self, client: NodeId) -> Option<[String; 2]> {
+        let run = self.look.run;
+        let operation = run.latest_operations(client).pop()?;
+        Some(words::stage::result(self.look.options.lang, run, &operation, self.look.now_us as u64))
+    }
+
+    fn draw_result(&self, sheet: &mut Sheet, client: &Body) {
+        let area = client.area;
+        let beside = (Point::new(area.right() + 8.0, area.middle().y), Anchor::Start);
+        let below = (Point::new(area.middle().x, area.bottom() + 12.0), Anchor::Middle);
+        let place = if self.is_ring { beside } else { below };
+        for text in self.result(client.node()).into_iter().flatten() {
+            if sheet.label(&Label::new(text, 12.0, Role::Muted), &[place]).is_some() {
+                return;
+            }
+        }
+    }
+}
+
+impl Content for Picture<'_> {
+    /// A client's lines would cross the ring, so only a faulty one is drawn.
+    fn line(&self, a: &Body, b: &Body) -> LineLook {
+        let ends = [a.node(), b.node()];
+        let has_client = !(a.is_round && b.is_round);
+        let is_faulty = self.faulty_links.iter().any(|link| ends.contains(&link.from) && ends.contains(&link.to));
+        if self.is_ring && has_client && !is_faulty { LineLook::Own } else { LineLook::Hairline }
+    }
+
+    fn draw_body(&self, sheet: &mut Sheet, diagram: &Diagram<'_>, body: &Body) {
+        let id = body.node();
+        let seat = self.seats.iter().find(|seat| seat.node == id);
+        let (outline, ink) = match seat {
+            _ if diagram.is_down(body) => (Role::Line, Role::Muted),
+            Some(_) => (hue(id), Role::Ink),
+            None => (Role::Muted, Role::Ink),
+        };
+        sheet.push(body.shape(0.0).outlined(outline, 2.0));
+        let short = match id.0.checked_sub(self.look.names.cluster.servers) {
+            Some(client) => format!("c{}", client + 1),
+            None => (id.0 + 1).to_string(),
+        };
+        let names = [diagram.name(id), short].map(|name| Label::new(name, (body.area.height * 0.33).floor(), ink).bold());
+        sheet.write(&Label::first_within(names, body.area.width - 2.0), body.area.middle(), Anchor::Middle);
+        if let Some(seat) = seat {
+            cells::draw_reading(sheet, &self.readings[id.index()], seat, seat.plate(body));
+        }
+    }
+
+    fn draw_above(&self, sheet: &mut Sheet, diagram: &Diagram<'_>) {
+        for client in diagram.layout.bodies.iter().filter(|body| !body.is_round) {
+            self.draw_result(sheet, client);
+        }
+        let Some(Insight { subject, callout }) = &self.insight else { return };
+        diagram.avoid_lines(sheet);
+        callout.draw(sheet, diagram.body(*subject).map(|body| body.area).as_slice());
+    }
+
+    fn message(&self, message: &MessageView) -> MessageLook {
+        let hue = if self.look.names.cluster.is_client(message.from) { Role::Muted } else { hue(message.from) };
+        let Some(stamp) = self.stamp(message) else { return MessageLook::Glyph(hue) };
+        let height = if self.look.options.width < NARROW || stamp.len() > 5 { 18.0 } else { 27.0 };
+        MessageLook::Payload { hue, width: cells::stamp_width(stamp, height), height }
+    }
+
+    fn draw_payload(&self, sheet: &mut Sheet, message: &MessageView, area: Area) {
+        cells::draw_stamp(sheet, self.stamp(message).unwrap_or_default(), area);
+    }
+
+    fn describe(&self, node: NodeId) -> String {
+        match self.readings.get(node.index()) {
+            Some(reading) => reading.spoken(),
+            None => self.result(node).map(|[_, short]| short).unwrap_or_default(),
+        }
+    }
+
+    fn sentences(&self) -> Vec<String> {
+        self.insight.iter().map(|insight| insight.callout.text()).collect()
+    }
+}

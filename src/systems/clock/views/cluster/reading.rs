@@ -1,0 +1,166 @@
+//! A clock as a row of cells, and the run that it is read from.
+
+use super::{logical, other_modes};
+use crate::base::{EventId, LocalTime, NodeId};
+use crate::contract::inspect::NodeStatus;
+use crate::contract::system::CheckedWorld;
+use crate::drawing::actors::Actors;
+use crate::drawing::frame::ViewFrame;
+use crate::drawing::scene::Role;
+use crate::drawing::text::joined;
+use crate::sim::World;
+use crate::systems::ViewInput;
+use crate::systems::clock::Clocks;
+use crate::systems::clock::checks::event_log::EventLog;
+use crate::systems::clock::core::config::Config;
+use crate::systems::clock::core::message::Message;
+use crate::systems::clock::core::node::Node;
+
+/// The most messages that show their stamps. More would hide each other.
+const STAMPS_MAX: usize = 24;
+
+/// A server's clock at the cursor. It is empty while the server is down.
+#[derive(Default)]
+pub(super) struct Reading {
+    pub(super) cells: Vec<Cell>,
+    /// Further facts, the most important one first.
+    pub(super) remarks: Vec<String>,
+    /// What a screen reader says before the cells. May be empty.
+    pub(super) summary: String,
+}
+
+/// One number of a clock or a stamp.
+#[derive(Clone)]
+pub(super) struct Cell {
+    pub(super) text: String,
+    pub(super) hue: Role,
+    /// Whether the server counts here itself.
+    pub(super) is_own: bool,
+    /// Whether a message has just raised it.
+    pub(super) is_raised: bool,
+    /// What it counts, such as `S2` or `counter`. It stands below a cell that has no note.
+    pub(super) name: String,
+    /// The wordings of the words below it, longest first.
+    pub(super) notes: Vec<String>,
+}
+
+/// A run at the cursor.
+pub(super) struct Reader<'a> {
+    pub(super) look: ViewInput<'a>,
+    pub(super) world: &'a World<Clocks>,
+    pub(super) config: &'a Config,
+    pub(super) log: &'a EventLog,
+    pub(super) now_us: u64,
+}
+
+pub(super) fn hue(server: NodeId) -> Role {
+    Role::epoch(u64::from(server.0) + 1)
+}
+
+impl Reading {
+    pub(super) fn of(cells: Vec<Cell>) -> Reading {
+        Reading { cells, ..Reading::default() }
+    }
+
+    pub(super) fn spoken(&self) -> String {
+        let mut parts = vec![self.summary.clone()];
+        for cell in &self.cells {
+            let value = joined([&cell.name, &cell.text], ": ");
+            parts.push(match cell.notes.first() {
+                Some(note) => format!("{value} ({note})"),
+                None => value,
+            });
+        }
+        joined(parts.iter().chain(&self.remarks), ", ")
+    }
+}
+
+impl Cell {
+    /// A pale cell in a server's hue.
+    pub(super) fn new(name: String, text: String, server: NodeId) -> Cell {
+        Cell { text, hue: hue(server), is_own: false, is_raised: false, name, notes: Vec::new() }
+    }
+
+    /// A solid cell.
+    pub(super) fn own(name: String, text: String, server: NodeId) -> Cell {
+        Cell { is_own: true, ..Cell::new(name, text, server) }
+    }
+}
+
+impl ViewFrame for Reader<'_> {
+    const WORDS: &'static str = "clock.cluster.";
+
+    fn actors(&self) -> Actors<'_> {
+        self.look.actors()
+    }
+}
+
+impl<'a> Reader<'a> {
+    pub(super) fn of(look: ViewInput<'a>) -> Option<Reader<'a>> {
+        let live = CheckedWorld::<Clocks>::of(look.run)?;
+        let world = live.world();
+        let now_us = look.run.now_us().max(look.now_us as u64);
+        Some(Reader { look, world, config: &world.deployment().config, log: live.checks().event_log(), now_us })
+    }
+
+    pub(super) fn servers(&self) -> impl Iterator<Item = NodeId> + use<> {
+        (0..self.config.servers).map(NodeId)
+    }
+
+    pub(super) fn is_up(&self, node: NodeId) -> bool {
+        !matches!(self.look.run.status(node), Some(NodeStatus::Crashed | NodeStatus::NotStarted))
+    }
+
+    pub(super) fn local_time(&self, node: NodeId) -> LocalTime {
+        self.world.kernel().node(node).map_or(LocalTime::default(), |state| state.clock.read(self.now_us))
+    }
+
+    pub(super) fn server(&self, id: NodeId) -> Reading {
+        match self.world.core(id) {
+            _ if !self.is_up(id) => Reading::default(),
+            Node::Process(process) => logical::process(self, id, process),
+            Node::Broadcaster(process) => other_modes::broadcaster(self, id, process),
+            Node::Replica(replica) => other_modes::replica(self, id, replica),
+            Node::TrueTime(server) => other_modes::truetime(self, id, server),
+            Node::Time(server) => other_modes::synchronized(self, id, server),
+            Node::Client(_) => Reading::default(),
+        }
+    }
+
+    pub(super) fn stamps_in_flight(&self) -> Vec<(EventId, Vec<Cell>)> {
+        let mut stamps = Vec::new();
+        let moving = self.world.kernel().flights().filter(|(_, flight)| flight.due_us >= self.now_us && !flight.held);
+        for (slot, flight) in moving.take(STAMPS_MAX) {
+            let sender = flight.id.place().node();
+            let cells = match self.world.payload(slot) {
+                Some(Message::Event { stamp, .. } | Message::Share { stamp, .. } | Message::Leave { stamp, .. }) => {
+                    logical::cells(self, sender, stamp)
+                }
+                Some(message) => other_modes::stamp(self, sender, message),
+                None => Vec::new(),
+            };
+            if !cells.is_empty() {
+                stamps.push((flight.id, cells));
+            }
+        }
+        stamps
+    }
+
+    /// The entry for `source` in a vector of `owner`.
+    pub(super) fn entry(&self, owner: NodeId, source: NodeId, text: String) -> Cell {
+        let cell = Cell::new(self.name(source), text, source);
+        if source == owner { Cell { is_own: true, notes: vec![self.word("own")], ..cell } } else { cell }
+    }
+
+    /// Notes by how much an entry is behind its source's own.
+    pub(super) fn note_missed(&self, cell: &mut Cell, missed: u64) {
+        if missed > 0 {
+            cell.notes = vec![self.numbered("misses", missed), format!("−{missed}")];
+        }
+    }
+
+    pub(super) fn mark_raised(&self, cell: &mut Cell, before: &str) {
+        cell.is_raised = true;
+        cell.notes = ["raised", "raised.short"].map(|key| self.say(key, &[("before", before)])).into();
+    }
+}

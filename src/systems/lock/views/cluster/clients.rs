@@ -1,0 +1,139 @@
+//! A client: what it does, how many nodes back it, and its fencing token. A holder is solid.
+
+use super::Picture;
+use super::facts::{Claim, Client, Stage, Support};
+use crate::contract::keys;
+use crate::drawing::chip::{Chip, Fill};
+use crate::drawing::frame::ViewFrame;
+use crate::drawing::geometry::{Area, Point};
+use crate::drawing::label::Label;
+use crate::drawing::scene::{Anchor, Dash, Role};
+use crate::drawing::sheet::Sheet;
+use crate::drawing::text::joined;
+use crate::systems::diagram::Body;
+
+/// The heights from which a box has two lines of text, and three.
+const TWO_LINES: f64 = 32.0;
+const THREE_LINES: f64 = 47.0;
+
+pub(super) fn draw(sheet: &mut Sheet, picture: &Picture<'_>, client: &Client, body: &Body) {
+    let claim = main_claim(picture, client);
+    let hue = picture.hue(client.id);
+    let shape = body.shape(0.0);
+    let (shape, ink) = match claim {
+        _ if client.is_down => (shape.outlined(Role::Line, 1.5), Role::Muted),
+        Some(claim) if claim.is_held() => (shape.filled(hue), Role::OnEpoch),
+        Some(Claim { stage: Stage::Expired, .. }) => (shape.stroked(hue, 2.0, Dash::Dashed), Role::Ink),
+        _ => (shape.outlined(hue, 2.0), Role::Ink),
+    };
+    sheet.push(shape);
+    if picture.facts.is_in_conflict(client.id) {
+        sheet.push(body.shape(3.5).outlined(Role::Violated, 3.5));
+        sheet.violation_sign(Point::new(body.area.left - 7.0, body.area.middle().y));
+    }
+    let lines = lines(picture, client, body.area, ink);
+    let lift = if picture.sizes.has_tall_clients { 3.0 } else { 0.0 };
+    let mut at = body.area.middle().by(0.0, -lines.iter().map(Label::height).sum::<f64>() / 2.0 - lift);
+    for line in &lines {
+        sheet.write(line, at.by(0.0, line.height() / 2.0), Anchor::Middle);
+        at.y += line.height();
+    }
+    if let Some(claim) = claim.filter(|_| picture.sizes.has_tall_clients) {
+        draw_backing(sheet, picture, claim, body.area, hue);
+    }
+}
+
+pub(super) fn describe(picture: &Picture<'_>, client: &Client) -> String {
+    let mut parts = Vec::new();
+    for claim in &client.claims {
+        let [support, _] = support(picture, claim);
+        parts.push(joined([named_activity(picture, claim), support, token(picture, claim)], ", "));
+    }
+    parts.join("; ")
+}
+
+/// The claim on the callout's lock, or else the most important one.
+fn main_claim<'a>(picture: &Picture<'_>, client: &'a Client) -> Option<&'a Claim> {
+    let subject = picture.facts.incident.as_ref().map(|incident| incident.key());
+    client.claims.iter().find(|claim| Some(claim.key) == subject).or(client.claims.first())
+}
+
+/// The lines in a client's box, from the top.
+fn lines(picture: &Picture<'_>, client: &Client, area: Area, ink: Role) -> Vec<Label> {
+    let width = area.width - 8.0;
+    let line =
+        |wordings: &[String], size: f64| Label::first_within(wordings.iter().map(|text| Label::new(text, size, ink)), width);
+    let [name, short_name] = picture.titles(client.id);
+    let activity = activity(picture, client);
+    if area.height < TWO_LINES {
+        let brief = activity.last().map_or("", String::as_str);
+        return vec![line(&[format!("{name} {brief}"), format!("{short_name} {brief}"), short_name], 12.0)];
+    }
+    let names = [name, short_name].map(|text| Label::new(text, (area.height * 0.27).floor(), ink).bold());
+    let mut lines = vec![Label::first_within(names, width), line(&activity, (area.height * 0.19).floor())];
+    let has_third_line = area.height >= THREE_LINES && !picture.sizes.has_tall_clients;
+    if let Some(claim) = main_claim(picture, client).filter(|_| has_third_line) {
+        let [long, short] = support(picture, claim);
+        let token = token(picture, claim);
+        lines.push(line(&[joined([&long, &token], ", "), joined([&short, &token], ", "), token], 12.0));
+    }
+    lines
+}
+
+/// Writes the majority above a client, and its token on its lower edge.
+fn draw_backing(sheet: &mut Sheet, picture: &Picture<'_>, claim: &Claim, area: Area, hue: Role) {
+    let size = (area.height * 0.22).floor();
+    let wordings = support(picture, claim).map(|text| Label::new(text, size, hue).bold());
+    let x = area.middle().x;
+    sheet.write(&Label::first_within(wordings, area.width + 8.0), Point::new(x, area.top - 15.0), Anchor::Middle);
+    if claim.token.is_some() {
+        Chip::new(token(picture, claim), Fill::Hollow(hue), 20.0).draw(sheet, Point::new(x, area.bottom() + 3.0), Anchor::Middle);
+    }
+}
+
+/// The wordings of what a client does, longest first.
+fn activity(picture: &Picture<'_>, client: &Client) -> Vec<String> {
+    let Some(claim) = main_claim(picture, client) else {
+        return vec![picture.word(if client.is_down { "down" } else { "idle" })];
+    };
+    let stage = stage_key(picture, claim);
+    let short = picture.word(&format!("{stage}.short"));
+    if picture.facts.keys.len() == 1 {
+        return vec![picture.word(stage), short];
+    }
+    let all = joined(client.claims.iter().map(|claim| named_activity(picture, claim)), ", ");
+    vec![all, named_activity(picture, claim), short]
+}
+
+fn named_activity(picture: &Picture<'_>, claim: &Claim) -> String {
+    picture.say(&format!("{}.named", stage_key(picture, claim)), &[("key", &keys::name(claim.key))])
+}
+
+fn stage_key(picture: &Picture<'_>, claim: &Claim) -> &'static str {
+    match claim.stage {
+        Stage::Holds if picture.facts.permits > 1 => "permit",
+        Stage::Holds => "holds",
+        Stage::Shares => "shares",
+        Stage::Expired => "expired",
+        Stage::GetsToken => "gets-token",
+        Stage::Asks => "asks",
+        Stage::Waits => "waits",
+        Stage::BacksOff => "backs-off",
+        Stage::Releases => "releases",
+    }
+}
+
+/// The long and the short wording of a claim's keys or place.
+fn support(picture: &Picture<'_>, claim: &Claim) -> [String; 2] {
+    let (wordings, n) = match claim.support {
+        Support::Keys(n) => (["keys", "keys.short"], n),
+        Support::Place(n) => (["place", "place.short"], n),
+        Support::NotQueued => (["not-queued", "not-queued.short"], 0),
+    };
+    wordings.map(|key| picture.say(key, &[("n", &n.to_string()), ("all", &picture.facts.nodes.len().to_string())]))
+}
+
+/// Empty if the claim has no token.
+fn token(picture: &Picture<'_>, claim: &Claim) -> String {
+    claim.token.map(|token| picture.numbered("token", token)).unwrap_or_default()
+}

@@ -1,0 +1,53 @@
+//! The callout: too many holders, a stale write, or a lease that expired during a pause.
+
+use super::Picture;
+use super::facts::Incident;
+use crate::contract::keys;
+use crate::drawing::callout::Callout;
+use crate::drawing::frame::ViewFrame;
+use crate::drawing::geometry::Area;
+use crate::drawing::sheet::Sheet;
+use crate::systems::diagram::Diagram;
+use crate::systems::lock::core::message::Accepted;
+
+pub(super) fn draw(sheet: &mut Sheet, picture: &Picture<'_>, diagram: &Diagram<'_>) {
+    let Some(callout) = callout(picture) else { return };
+    let subjects = match &picture.facts.incident {
+        Some(Incident::TooManyHolders { holders, .. }) => holders.clone(),
+        Some(Incident::ExpiredInPause { client, .. }) => vec![*client],
+        _ => vec![picture.facts.storage],
+    };
+    let areas: Vec<Area> = subjects.into_iter().filter_map(|node| diagram.body(node)).map(|body| body.area).collect();
+    diagram.avoid_lines(sheet);
+    callout.draw(sheet, &areas);
+}
+
+pub(super) fn callout(picture: &Picture<'_>) -> Option<Callout> {
+    Some(match picture.facts.incident.as_ref()? {
+        Incident::TooManyHolders { key, holders } => Callout {
+            title: picture.say("holders", &[("n", &holders.len().to_string()), ("key", &keys::name(*key))]),
+            reason: picture.numbered("holders.why", picture.facts.permits.into()),
+            is_violated: true,
+        },
+        Incident::Overwritten { stale, lost } => Callout {
+            title: picture.say("overwritten", &[("value", &lost.value.to_string())]),
+            reason: picture.say("overwritten.why", &[("client", &picture.title(stale.token.client))]),
+            is_violated: true,
+        },
+        Incident::Rejected(write) => {
+            Callout::new(picture.say("rejected", &[("value", &write.value.to_string())]), why_rejected(picture, write))
+        }
+        Incident::ExpiredInPause { client, .. } => {
+            Callout::new(picture.word("unaware"), picture.say("unaware.why", &[("client", &picture.title(*client))]))
+        }
+    })
+}
+
+/// Empty unless the fencing token explains the rejection.
+fn why_rejected(picture: &Picture<'_>, write: &Accepted) -> String {
+    let highest = picture.facts.value(write.key).map_or(0, |value| value.highest_token);
+    if write.fence >= highest {
+        return String::new();
+    }
+    picture.say("rejected.why", &[("token", &write.fence.to_string()), ("highest", &highest.to_string())])
+}

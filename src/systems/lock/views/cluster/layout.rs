@@ -1,0 +1,197 @@
+//! The places of the nodes. They depend on the cluster, its sides and the stage, and never on who holds a lock.
+
+use super::facts::Facts;
+use crate::base::sorted;
+use crate::contract::keys;
+use crate::drawing::geometry::{Area, Point};
+use crate::drawing::layout::{NARROW, ViewOptions};
+use crate::drawing::scene::{Anchor, Text};
+use crate::drawing::selectable::Selectable;
+use crate::systems::ViewInput;
+use crate::systems::diagram::columns::{self, Cell, Column};
+use crate::systems::diagram::{Body, DiagramInput, Layout};
+use crate::systems::topology::Topology;
+use crate::words;
+
+const STORAGE: usize = 0;
+const CLIENTS: usize = 1;
+const NODES: usize = 2;
+/// The least height of a node's row.
+const ROW_MIN: f64 = 20.0;
+/// The height that headings, margins and the chips of broken rules may take.
+const HEAD: f64 = 72.0;
+/// The height of a row from which a client has its majority above it and its token below it.
+const TALL_ROW: f64 = 92.0;
+/// The most locks that are shown side by side.
+const KEYS_MAX: usize = 3;
+
+/// The measures of what stands beside the nodes.
+pub(super) struct Sizes {
+    /// The locks that have room, in ascending order.
+    pub(super) keys: Vec<u32>,
+    /// The distance from a lock node to its entries.
+    pub(super) gap: f64,
+    /// The room for all entries of a lock node.
+    pub(super) entries_width: f64,
+    pub(super) entry_height: f64,
+    /// Whether there is room above and below each client.
+    pub(super) has_tall_clients: bool,
+}
+
+/// Whether each node gets a row of its own.
+pub(super) fn fits(look: &ViewInput<'_>) -> bool {
+    let cluster = look.run.cluster();
+    let rows = cluster.clients.max(cluster.servers - 1);
+    look.options.width >= 280.0 && look.options.height >= HEAD + ROW_MIN * f64::from(rows.max(3))
+}
+
+pub(super) fn of(input: &DiagramInput<'_>, facts: &Facts) -> (Layout, Sizes) {
+    let options = input.look.options;
+    let widths = Widths::of(options, facts);
+    let keys = shown_keys(options, facts, widths.entries);
+    let grid = columns::upright_grid(input, &tiers(options, facts, &widths, &keys));
+    let client_row = lowest(&grid.cells, CLIENTS);
+    let node_row = lowest(&grid.cells, NODES);
+    let radius = (node_row * 0.36).max(9.5).min(widths.radius);
+    let mut layout = grid.layout;
+    for cell in &grid.cells {
+        let body = match cell.column {
+            STORAGE => Body::card(&cell.nodes, storage_area(cell.area, options)),
+            CLIENTS => Body::card(&cell.nodes, client_area(cell.area, client_row)),
+            _ => {
+                let x = cell.area.left + widths.lead + widths.bow * bulge(&layout, facts, cell) + widths.radius;
+                Body::circle(cell.nodes[0], Point::new(x, cell.area.middle().y), radius)
+            }
+        };
+        layout.bodies.push(body);
+    }
+    let sizes = Sizes {
+        keys,
+        gap: widths.gap,
+        entries_width: widths.entries,
+        entry_height: (radius * 1.45).max(17.0),
+        has_tall_clients: client_row >= TALL_ROW,
+    };
+    (layout, sizes)
+}
+
+/// The division of the stage from left to right.
+struct Widths {
+    /// The share of each column.
+    shares: [f64; 3],
+    /// The room for lines before the lock nodes.
+    lead: f64,
+    /// Raft's servers stand on a bow of this depth, so that the lines between them show.
+    bow: f64,
+    /// The largest radius of a lock node.
+    radius: f64,
+    gap: f64,
+    entries: f64,
+}
+
+impl Widths {
+    fn of(options: &ViewOptions, facts: &Facts) -> Widths {
+        let (shares, lead, bow) = match (options.width < NARROW, facts.is_raft) {
+            (false, false) => ([0.2, 0.36, 0.44], 0.08, 0.0),
+            (false, true) => ([0.18, 0.28, 0.54], 0.04, 0.14),
+            (true, false) => ([0.22, 0.34, 0.44], 0.07, 0.0),
+            (true, true) => ([0.21, 0.31, 0.48], 0.02, 0.11),
+        };
+        let radius = (options.width * 0.035).clamp(14.0, 29.0);
+        let gap = radius * 0.55;
+        let entries = options.width * (shares[NODES] - lead - bow - 0.015) - 2.0 * radius - gap;
+        Widths { shares, lead: lead * options.width, bow: bow * options.width, radius, gap, entries }
+    }
+}
+
+/// The locks that have room. That of the callout comes first, then those of the selected client, then those in use.
+fn shown_keys(options: &ViewOptions, facts: &Facts, width: f64) -> Vec<u32> {
+    let longest = facts.keys.iter().map(|key| Text::width_of(&keys::name(*key), 15.0)).fold(0.0, f64::max);
+    let needed = longest + if facts.is_raft { 76.0 } else { 44.0 };
+    let selected = match options.selected.as_deref().and_then(Selectable::parse) {
+        Some(Selectable::Node(node)) => facts.client(node),
+        _ => None,
+    };
+    let mut best = facts.keys.clone();
+    sorted::sort_by_key(&mut best, |&key| {
+        let is_subject = facts.incident.as_ref().is_some_and(|incident| incident.key() == key);
+        let is_selected = selected.is_some_and(|client| client.wants(key));
+        let is_in_use = facts.clients.iter().any(|client| client.wants(key));
+        (!is_subject, !is_selected, !is_in_use)
+    });
+    best.truncate(((width / needed) as usize).clamp(1, KEYS_MAX));
+    facts.keys.iter().copied().filter(|key| best.contains(key)).collect()
+}
+
+fn tiers(options: &ViewOptions, facts: &Facts, widths: &Widths, shown: &[u32]) -> [Column; 3] {
+    let word = |key: &str| words::word(options.lang, key).to_owned();
+    let is_spacious = options.height >= 380.0 && facts.clients.len() <= 2 && facts.nodes.len() <= 7;
+    let storage = Column {
+        headings: vec![word("lock.cluster.storage"), word("lock.cluster.storage.short")],
+        nodes: vec![facts.storage],
+        weight: widths.shares[STORAGE],
+        least: (1.0, 66.0),
+        is_stacked: false,
+    };
+    let clients = Column {
+        headings: vec![word(Topology::CLIENTS)],
+        nodes: facts.clients.iter().map(|client| client.id).collect(),
+        weight: widths.shares[CLIENTS],
+        least: (1.0, if is_spacious { 72.0 } else { 54.0 }),
+        is_stacked: false,
+    };
+    let nodes = Column {
+        headings: node_headings(options, facts, shown),
+        nodes: facts.nodes.iter().map(|node| node.id).collect(),
+        weight: widths.shares[NODES],
+        least: (1.0, if is_spacious { 34.0 } else { 26.0 }),
+        is_stacked: false,
+    };
+    [storage, clients, nodes]
+}
+
+fn node_headings(options: &ViewOptions, facts: &Facts, shown: &[u32]) -> Vec<String> {
+    let wordings: &[&str] = if shown.len() < facts.keys.len() {
+        &["lock.cluster.some-locks", "lock.cluster.some-locks.short"]
+    } else if facts.is_raft {
+        &["lock.cluster.raft", "lock.cluster.raft.short"]
+    } else {
+        &["lock.cluster.redlock", "lock.cluster.nodes"]
+    };
+    let names = Vec::from_iter(shown.iter().map(|key| keys::name(*key))).join(", ");
+    let [n, all] = [shown.len(), facts.keys.len()].map(|count| count.to_string());
+    wordings.iter().map(|key| words::format(options.lang, key, &[("keys", &names), ("n", &n), ("all", &all)])).collect()
+}
+
+/// The height of a column's lowest cell, which all its nodes adopt.
+fn lowest(cells: &[Cell], column: usize) -> f64 {
+    cells.iter().filter(|cell| cell.column == column).map(|cell| cell.area.height).fold(f64::MAX, f64::min)
+}
+
+fn storage_area(cell: Area, options: &ViewOptions) -> Area {
+    let height = (options.width * 0.2).clamp(84.0, 124.0).min(cell.height - 6.0);
+    let width = (cell.width - 6.0).min(cell.width * 0.5 + 48.0).min(170.0);
+    Anchor::Middle.area(cell.middle(), width, height)
+}
+
+fn client_area(cell: Area, row: f64) -> Area {
+    let width = (cell.width * 0.3 + 54.0).min(170.0).min(cell.width - 12.0);
+    if row >= TALL_ROW {
+        return Anchor::Middle.area(cell.middle().by(0.0, 4.0), width, (row - 40.0).min(width * 0.25 + 36.0));
+    }
+    Anchor::Middle.area(cell.middle(), width, (row * 0.92).min(62.0))
+}
+
+/// How far a lock node stands out on its side's bow: 0 at both ends, and 1 in the middle.
+fn bulge(layout: &Layout, facts: &Facts, cell: &Cell) -> f64 {
+    let id = cell.nodes[0];
+    let panel = layout.panels.iter().find(|panel| panel.servers.contains(&id));
+    let peers = facts.nodes.iter().filter(|node| panel.is_none_or(|panel| panel.servers.contains(&node.id)));
+    let place = peers.clone().filter(|node| node.id < id).count() as f64;
+    let count = peers.count();
+    if count <= 2 {
+        return place;
+    }
+    let from_middle = 2.0 * place / (count - 1) as f64 - 1.0;
+    1.0 - from_middle * from_middle
+}

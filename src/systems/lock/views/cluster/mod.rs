@@ -1,0 +1,192 @@
+//! The Cluster view of locks: the storage, the clients and the lock nodes in three columns. Each client has a hue.
+//!
+//! `gather` reads a run into `Facts`, and `layout` places the nodes. `storage`, `clients` and `nodes` each draw and describe one
+//! column, and `incident` is the callout.
+
+mod clients;
+mod facts;
+mod gather;
+mod incident;
+mod layout;
+mod nodes;
+mod storage;
+
+use self::facts::Facts;
+use self::layout::Sizes;
+use crate::base::NodeId;
+use crate::contract::inspect::MessageView;
+use crate::contract::keys;
+use crate::contract::run::Run;
+use crate::contract::system::CheckedWorld;
+use crate::drawing::actors::Actors;
+use crate::drawing::frame::ViewFrame;
+use crate::drawing::geometry::Area;
+use crate::drawing::layout::NARROW;
+use crate::drawing::scene::{Role, Scene, Text};
+use crate::drawing::sheet::Sheet;
+use crate::drawing::value::{Value, ValueState};
+use crate::node::Class;
+use crate::systems::ViewInput;
+use crate::systems::diagram::{self, Body, Content, Diagram, DiagramInput, LineLook, MessageLook};
+use crate::systems::lock::Locks;
+use crate::systems::lock::core::config::Variant;
+use crate::systems::registry::DrawCluster;
+use crate::systems::topology::{self, Topology};
+use crate::words;
+
+/// The most characters of a write whose message also names the key.
+const WRITE_LETTERS_MAX: usize = 14;
+
+/// Redlock nodes talk only to clients. On Raft they also talk to each other, and to a storage that verifies sequencers.
+pub(crate) fn topology(run: &dyn Run) -> Option<Topology> {
+    let config = CheckedWorld::<Locks>::of(run)?.world().deployment().config();
+    let storage = [config.resource()];
+    let clients = topology::clients(run.cluster());
+    let nodes: Vec<NodeId> = (0..config.nodes()).map(NodeId).collect();
+    let mut topology = Topology::default()
+        .group("lock.cluster.storage", &storage)
+        .group(Topology::CLIENTS, &clients)
+        .group("lock.cluster.nodes", &nodes)
+        .connect(&clients, &storage)
+        .connect(&clients, &nodes);
+    if config.variant == Variant::Raft {
+        topology = topology.connect(&nodes, &nodes);
+    }
+    if config.consensus.sequencers {
+        topology = topology.connect(&storage, &nodes);
+    }
+    Some(topology)
+}
+
+/// This view, if the run has locks and its nodes have room.
+pub(crate) fn view(look: &ViewInput<'_>) -> Option<DrawCluster> {
+    CheckedWorld::<Locks>::of(look.run)?;
+    layout::fits(look).then_some(scene as DrawCluster)
+}
+
+fn scene(input: &DiagramInput<'_>) -> Scene {
+    let look = input.look;
+    let Some(live) = CheckedWorld::<Locks>::of(look.run) else { return Scene::new(look.options.width, look.options.height, "") };
+    let facts = gather::facts(&look, live);
+    let (layout, sizes) = layout::of(input, &facts);
+    diagram::draw(input, layout, &Picture { look, facts, sizes })
+}
+
+/// What all parts of the picture are drawn from.
+struct Picture<'a> {
+    look: ViewInput<'a>,
+    facts: Facts,
+    sizes: Sizes,
+}
+
+impl ViewFrame for Picture<'_> {
+    const WORDS: &'static str = "lock.cluster.";
+
+    fn actors(&self) -> Actors<'_> {
+        self.look.actors()
+    }
+}
+
+impl Picture<'_> {
+    /// A client's hue, as in the Leases view and on the time bar.
+    fn hue(&self, client: NodeId) -> Role {
+        Role::epoch(self.number(client))
+    }
+
+    fn number(&self, client: NodeId) -> u64 {
+        u64::from(client.0.saturating_sub(self.look.names.cluster.servers)) + 1
+    }
+
+    fn title(&self, node: NodeId) -> String {
+        words::render::capital_unless_name(self.name(node), &self.look.names)
+    }
+
+    /// A client's names, longest first: `Client 1` and `c1`.
+    fn titles(&self, client: NodeId) -> [String; 2] {
+        [self.title(client), format!("c{}", self.number(client))]
+    }
+
+    fn is_narrow(&self) -> bool {
+        self.look.options.width < NARROW
+    }
+
+    /// The text on a message that writes to the storage.
+    fn write_text(&self, message: &MessageView) -> Option<String> {
+        let (_, write) = self.facts.writes_in_flight.iter().find(|(id, _)| *id == message.id)?;
+        let whole = format!("{} = {}", keys::name(write.key), write.value);
+        Some(if self.is_narrow() || whole.len() > WRITE_LETTERS_MAX { write.value.to_string() } else { whole })
+    }
+}
+
+impl Content for Picture<'_> {
+    fn line(&self, a: &Body, b: &Body) -> LineLook {
+        let other = a.node().max(b.node());
+        let Some(node) = self.facts.node(a.node().min(b.node())) else { return LineLook::Hairline };
+        if self.facts.node(other).is_some_and(|peer| node.leads(peer) || peer.leads(node)) {
+            return LineLook::Strong(Role::Line, 1.5);
+        }
+        let mut grants = node.entries.iter().filter(|entry| entry.client == other && entry.is_relied_on);
+        if node.decides() && grants.any(|entry| self.sizes.keys.contains(&entry.key)) {
+            return LineLook::Strong(self.hue(other), if self.is_narrow() { 2.0 } else { 3.0 });
+        }
+        LineLook::Hairline
+    }
+
+    fn draw_body(&self, sheet: &mut Sheet, diagram: &Diagram<'_>, body: &Body) {
+        if let Some(node) = self.facts.node(body.node()) {
+            nodes::draw(sheet, self, node, body);
+        } else if let Some(client) = self.facts.client(body.node()) {
+            clients::draw(sheet, self, client, body);
+        } else {
+            storage::draw(sheet, self, diagram, body);
+        }
+    }
+
+    fn draw_above(&self, sheet: &mut Sheet, diagram: &Diagram<'_>) {
+        incident::draw(sheet, self, diagram);
+    }
+
+    fn message(&self, message: &MessageView) -> MessageLook {
+        let Some(client) = self.facts.client(message.from.max(message.to)) else { return MessageLook::Quiet(Role::Muted) };
+        let hue = self.hue(client.id);
+        if let Some(text) = self.write_text(message) {
+            let height = if self.is_narrow() { 18.0 } else { 26.0 };
+            return MessageLook::Payload { hue, width: Text::width_of(&text, height * 0.7) + 8.0, height };
+        }
+        // A reply's sign says enough.
+        let is_reply = self.look.names.messages[usize::from(message.kind)].class == Class::Reply;
+        if is_reply || self.is_narrow() { MessageLook::Quiet(hue) } else { MessageLook::Glyph(hue) }
+    }
+
+    fn draw_payload(&self, sheet: &mut Sheet, message: &MessageView, area: Area) {
+        let text = self.write_text(message).unwrap_or_default();
+        Value::new(&text, self.hue(message.from), ValueState::Followed).draw(sheet, area);
+    }
+
+    fn side_notes(&self, side: &[NodeId]) -> Vec<String> {
+        let voters = self.facts.voters_reached_from(side);
+        let all = self.facts.nodes.len();
+        let verdict = words::word(self.lang(), if 2 * voters > all { "side.majority" } else { "side.minority" });
+        let long = self.say("side", &[("n", &voters.to_string()), ("all", &all.to_string()), ("verdict", verdict)]);
+        vec![long, verdict.to_owned()]
+    }
+
+    fn describe(&self, id: NodeId) -> String {
+        if let Some(node) = self.facts.node(id) {
+            return nodes::describe(self, node);
+        }
+        match self.facts.client(id) {
+            Some(client) => clients::describe(self, client),
+            None => storage::describe(self),
+        }
+    }
+
+    fn sentences(&self) -> Vec<String> {
+        let mut sentences = Vec::new();
+        for client in self.facts.clients.iter().filter(|client| !client.claims.is_empty()) {
+            sentences.push(format!("{}: {}.", self.title(client.id), clients::describe(self, client)));
+        }
+        sentences.extend(incident::callout(self).map(|callout| callout.text()));
+        sentences
+    }
+}

@@ -1,0 +1,183 @@
+//! A lock node with the time left as a ring, and beside it whose key it has or, on Raft, its queue.
+
+use super::Picture;
+use super::facts::{Duty, Entry, Node};
+use crate::contract::keys;
+use crate::drawing::chip::Fill;
+use crate::drawing::frame::ViewFrame;
+use crate::drawing::geometry::{Area, Point};
+use crate::drawing::label::{Label, fitting};
+use crate::drawing::layout::Placement;
+use crate::drawing::scene::{Anchor, Role, Shape, Text};
+use crate::drawing::sheet::Sheet;
+use crate::drawing::value::{Value, ValueState};
+use crate::systems::diagram::Body;
+use crate::words;
+
+/// The distance between two boxes.
+const GAP: f64 = 4.0;
+/// The least width of a box, which has room for `c1` or `+3`.
+const BOX_MIN: f64 = 25.0;
+/// The width of a time without words.
+const TIME: f64 = 48.0;
+/// The steps in which a ring runs out with reduced motion.
+const RING_STEPS: f64 = 4.0;
+
+pub(super) fn draw(sheet: &mut Sheet, picture: &Picture<'_>, node: &Node, body: &Body) {
+    draw_ring(sheet, picture, node, body.placement());
+    draw_disc(sheet, picture, node, body);
+    let sizes = &picture.sizes;
+    let start = Point::new(body.area.right() + sizes.gap, body.area.middle().y);
+    let mut rest = Anchor::Start.area(start, sizes.entries_width, sizes.entry_height);
+    match node.duty {
+        Duty::Down => {}
+        Duty::Abstaining => write(sheet, &[picture.word("abstains"), picture.word("abstains.short")], rest),
+        _ if sizes.keys.is_empty() => draw_vacancy(sheet, picture, node, None, rest),
+        _ => {
+            let width = (rest.width + GAP) / sizes.keys.len() as f64;
+            for &key in &sizes.keys {
+                draw_lock(sheet, picture, node, key, rest.split_left(width - GAP).0);
+                rest = rest.split_left(width).1;
+            }
+        }
+    }
+}
+
+pub(super) fn describe(picture: &Picture<'_>, node: &Node) -> String {
+    let mut parts = Vec::new();
+    for entry in &node.entries {
+        let wording = if entry.is_granted { "granted" } else { "queued" };
+        parts.push(picture.say(wording, &[("key", &keys::name(entry.key)), ("client", &picture.name(entry.client))]));
+        parts.extend(time_left(picture, entry).into_iter().next());
+    }
+    parts.extend(node.delayed.iter().map(|key| format!("{}: {}", keys::name(*key), picture.word("delay"))));
+    match node.duty {
+        Duty::Down => String::new(),
+        Duty::Abstaining => picture.word("abstains"),
+        _ if parts.is_empty() => picture.word("free"),
+        _ => parts.join(", "),
+    }
+}
+
+/// The leader is ink, because a hue means a client here.
+fn draw_disc(sheet: &mut Sheet, picture: &Picture<'_>, node: &Node, body: &Body) {
+    let Placement { center, radius } = body.placement();
+    let (disc, ink) = match node.duty {
+        Duty::Leader => (body.shape(0.0).filled(Role::Ink), Role::Paper),
+        Duty::Down | Duty::Abstaining => (body.shape(0.0).outlined(Role::Line, 1.5), Role::Muted),
+        Duty::Independent | Duty::Follower => (body.shape(0.0).outlined(Role::Ink, 1.5), Role::Ink),
+    };
+    sheet.push(disc);
+    let name = |text: String| Label::new(text, (radius * 0.58).floor(), ink).bold();
+    let mut wordings = vec![name(picture.name(node.id)), name(format!("S{}", node.id.0 + 1)), name((node.id.0 + 1).to_string())];
+    if node.duty == Duty::Leader && radius >= 25.0 {
+        wordings.insert(0, name(picture.name(node.id)).line(picture.word("leader"), 12.0, ink));
+    }
+    sheet.write(&Label::first_within(wordings, 2.0 * radius - 2.0), center, Anchor::Middle);
+}
+
+/// The ring shows the lease of the first lock that the node has granted.
+fn draw_ring(sheet: &mut Sheet, picture: &Picture<'_>, node: &Node, Placement { center, radius }: Placement) {
+    let grant = node.entries.iter().find(|entry| entry.is_granted && picture.sizes.keys.contains(&entry.key));
+    let Some(&Entry { client, left_us: Some(left_us @ 1..), .. }) = grant else { return };
+    let mut left = left_us as f64 / picture.facts.ttl_us as f64;
+    if picture.look.options.reduced_motion {
+        left = (left * RING_STEPS).ceil() / RING_STEPS;
+    }
+    sheet
+        .push(Shape::arc(center, radius * 1.2, 1.0 - left.clamp(0.004, 0.996), 1.0).outlined(picture.hue(client), radius * 0.14));
+}
+
+/// Draws the first entry of a lock, the queue behind it, and the time left.
+fn draw_lock(sheet: &mut Sheet, picture: &Picture<'_>, node: &Node, key: u32, area: Area) {
+    let entries: Vec<&Entry> = node.entries.iter().filter(|entry| entry.key == key).collect();
+    let rest = area.split_left(first_box(picture, Some(key), area).width + GAP).1;
+    let Some(first) = entries.first().filter(|entry| entry.is_granted) else {
+        draw_vacancy(sheet, picture, node, Some(key), area);
+        draw_queue(sheet, picture, node, &entries, rest);
+        return;
+    };
+    let texts = picture.titles(first.client).map(|name| prefix(picture, Some(key)) + &name);
+    draw_box(sheet, &texts, picture.hue(first.client), look(picture, node, first), first_box(picture, Some(key), area));
+    let rest = draw_queue(sheet, picture, node, &entries[1..], rest);
+    write(sheet, &time_left(picture, first), rest);
+}
+
+/// The place of a lock's holder. It leaves room for the time or the queue if it can.
+fn first_box(picture: &Picture<'_>, key: Option<u32>, area: Area) -> Area {
+    let prefix = Text::width_of(&prefix(picture, key), 15.0);
+    let wanted = (area.width * 0.4).min(area.height * 3.0) + prefix;
+    area.split_left(wanted.min(area.width - TIME - GAP).max(30.0 + prefix).min(area.width)).0
+}
+
+/// Names a lock if several are shown.
+fn prefix(picture: &Picture<'_>, key: Option<u32>) -> String {
+    match key {
+        Some(key) if picture.sizes.keys.len() > 1 => format!("{}: ", keys::name(key)),
+        _ => String::new(),
+    }
+}
+
+fn draw_vacancy(sheet: &mut Sheet, picture: &Picture<'_>, node: &Node, key: Option<u32>, area: Area) {
+    let place = first_box(picture, key, area);
+    let prefix = prefix(picture, key);
+    if key.is_some_and(|key| node.delayed.contains(&key)) {
+        sheet.span(place, Fill::Hatched, &[&format!("{prefix}{}", picture.word("delay")), &prefix]);
+        return;
+    }
+    Value::new(&(prefix + &picture.word("free")), Role::Line, ValueState::Missing).draw(sheet, place);
+}
+
+/// Draws as many entries as have room, and counts the others. Returns the room that is left.
+fn draw_queue(sheet: &mut Sheet, picture: &Picture<'_>, node: &Node, entries: &[&Entry], mut rest: Area) -> Area {
+    let width = ((rest.width - TIME) / entries.len().max(1) as f64 - GAP).clamp(BOX_MIN, 80.0);
+    let room = ((rest.width + GAP) / (width + GAP)) as usize;
+    for (n, entry) in entries.iter().enumerate().take(room) {
+        let place = Anchor::Middle.area(rest.split_left(width).0.middle(), width, (rest.height * 0.72).max(17.0));
+        if n + 1 == room && entries.len() > room {
+            draw_box(sheet, &[format!("+{}", entries.len() - n)], Role::Muted, ValueState::Uncommitted, place);
+        } else {
+            draw_box(sheet, &picture.titles(entry.client), picture.hue(entry.client), look(picture, node, entry), place);
+        }
+        rest = rest.split_left(width + GAP).1;
+    }
+    rest
+}
+
+/// A holder's grant is solid, and a follower's copy of it is pale. An entry that gives no lock is dashed.
+fn look(picture: &Picture<'_>, node: &Node, entry: &Entry) -> ValueState {
+    let gives_lock = if picture.facts.is_raft { entry.is_granted } else { entry.is_relied_on };
+    if !gives_lock {
+        ValueState::Uncommitted
+    } else if node.decides() {
+        ValueState::Followed
+    } else {
+        ValueState::Context
+    }
+}
+
+fn draw_box(sheet: &mut Sheet, wordings: &[String], hue: Role, look: ValueState, area: Area) {
+    let text = wordings.iter().find(|text| Value::least_width(text) <= area.width);
+    Value::new(text.map_or("", String::as_str), hue, look).draw(sheet, area);
+}
+
+/// The wordings of a grant's remaining time, longest first.
+fn time_left(picture: &Picture<'_>, entry: &Entry) -> Vec<String> {
+    match entry.left_us {
+        Some(0) if entry.is_granted => vec![picture.word("expired.short"), picture.duration(0)],
+        Some(left_us) if entry.is_granted => {
+            let time = words::stage::running_time(picture.lang(), left_us);
+            vec![picture.say("left", &[("time", &time)]), time]
+        }
+        _ => Vec::new(),
+    }
+}
+
+fn write(sheet: &mut Sheet, wordings: &[String], area: Area) {
+    // In little room, a long wording would come and go with the number of digits.
+    let (size, indent, skipped) = if area.width >= 96.0 { (14.0, 6.0, 0) } else { (12.0, 0.0, 1) };
+    let labels = wordings.iter().skip(skipped).map(|text| Label::new(text, size, Role::Muted));
+    if let Some(label) = fitting(labels, area.width - indent, f64::MAX) {
+        sheet.write(&label, Point::new(area.left + indent, area.middle().y), Anchor::Start);
+    }
+}
