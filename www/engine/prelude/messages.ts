@@ -1,5 +1,6 @@
 /** `node.on`, `node.send` and `node.call`. */
 
+import { CODE_FILE } from "../limits.ts";
 import { DiskError } from "./disk.ts";
 import { then, watch } from "./promises.ts";
 import { addSend, currentLine, fail, type Line, step } from "./step.ts";
@@ -32,12 +33,17 @@ export function connect(ids: string[]) {
 /** The line that names a message's type says more than that of a wrapper, which all types share. */
 const lineOf = (type: string) => currentLine(watch.hints.quoted[`"${type}`]);
 
+/** The line at which a named function of the code begins. One without a name stands at its `node.on`, or is a wrapper. */
+function definitionOf({ name, fileName, lineNumber }: { name: string; fileName?: string; lineNumber?: number }): Line {
+  return name && fileName === CODE_FILE ? lineNumber : undefined;
+}
+
 export function on(type: unknown, handler: unknown) {
   if (typeof type !== "string" || typeof handler !== "function")
     throw new TypeError('node.on needs a type and a function, as in node.on("read", () => ({ value })).');
   const known = handlers.get(type);
   if (known) throw new Error(`"${type}" already has a handler${known.line ? `, in line ${known.line}` : ""}.`);
-  handlers.set(type, { handler: handler as Handler, line: lineOf(type) });
+  handlers.set(type, { handler: handler as Handler, line: definitionOf(handler) ?? lineOf(type) });
   if (early?.length) queueMicrotask(() => early?.splice(0).forEach(receive));
 }
 
