@@ -1,5 +1,6 @@
 //! Moving an action to another time, and sweeping its times. Both are compared with fresh runs of the same plans.
 
+use super::strips::visible_sweep;
 use crate::support::cases::one_in;
 use crate::support::lab::{seek, session_of};
 use crate::support::scenarios::{built_in, plan_of};
@@ -18,7 +19,7 @@ use std::collections::BTreeSet;
 const MS: u64 = 1_000;
 const LOCK: &str = "lock/pause-unfenced";
 
-pub(super) fn fresh(plan: Plan, at_us: u64) -> Session {
+fn fresh(plan: Plan, at_us: u64) -> Session {
     let mut session = session_of(plan);
     session.seek_time(at_us);
     session
@@ -117,9 +118,9 @@ fn moved_runs_and_the_borders_of_a_sweep_equal_fresh_runs_in_every_system() {
 /// The strip of a lesson's invitation, with `!` after a harmful outcome.
 fn strip(scenario: &Compiled) -> String {
     let mut lab = completed(scenario);
-    let ids = invited(&lab).ids;
+    let flag = invited(&lab);
     let told = |stretch: &StretchRow| format!("{}: {}{}", stretch.when, stretch.name, if stretch.harm { "!" } else { "" });
-    Vec::from_iter(sweep(&mut lab, &ids, 8, None).stretches.iter().map(told)).join(" | ")
+    Vec::from_iter(visible_sweep(&mut lab, scenario, &flag, 8).stretches.iter().map(told)).join(" | ")
 }
 
 #[test]

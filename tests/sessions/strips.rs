@@ -1,7 +1,8 @@
 //! The strip of every lesson's flags, against fresh runs at times that it did not sample.
 
-use super::moves::{completed, fresh, sweep};
+use super::moves::{completed, sweep};
 use crate::support::cases::all_cases;
+use crate::support::lab::session_of;
 use crate::support::scenarios::built_in;
 use netsplit::lab::playback::{MovableRow, Playback, SampleRow, SweepRow};
 use netsplit::scenario::{Compiled, library};
@@ -14,7 +15,7 @@ const MS: u64 = 1_000;
 const LONG_EVENTS: u64 = 3_000;
 
 /// The sweep of a flag over the time bar of a lesson at its ending.
-fn strip(lab: &mut Playback, scenario: &Compiled, flag: &MovableRow, samples: u32) -> SweepRow {
+pub(super) fn visible_sweep(lab: &mut Playback, scenario: &Compiled, flag: &MovableRow, samples: u32) -> SweepRow {
     let to_us = lab.lesson_span(&scenario.lesson.view).map_or(lab.cursor().end_us, |(_, to_us)| to_us);
     sweep(lab, &flag.ids, samples, Some(to_us))
 }
@@ -25,7 +26,7 @@ fn drag(lab: &mut Playback, scenario: &Compiled, flag: &MovableRow, at_us: u64) 
     let mut pending = lab.move_until_begin(&flag.ids, at_us, false, Some(0)).expect("it can move");
     let moved = lab.move_work(&mut pending, &mut |_| false).expect("no other move").expect("a row");
     let link = lab.link(None);
-    let mut copy = Playback::of_lesson(fresh(link.plan.clone(), 0), Lang::En, scenario.clone());
+    let mut copy = Playback::of_lesson(session_of(link.plan.clone()), Lang::En, scenario.clone());
     copy.follow(&link);
     copy.work(&mut |_| false);
     let ending = copy.story().and_then(|story| story.ending).unwrap_or_else(|| panic!("{case}: the link has no ending"));
@@ -55,7 +56,7 @@ fn check_flags(scenario: &Compiled) {
         return;
     }
     for flag in lab.movable() {
-        let row = strip(&mut lab, scenario, &flag, if is_long { 4 } else { 12 });
+        let row = visible_sweep(&mut lab, scenario, &flag, if is_long { 4 } else { 12 });
         for at_us in unsampled_us(&row) {
             let case = format!("{}, {} at {at_us}", scenario.lesson.id, flag.name);
             let (sample, ending) = drag(&mut lab, scenario, &flag, at_us);

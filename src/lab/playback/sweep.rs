@@ -196,12 +196,16 @@ impl Sweep {
         next.map(|(_, split)| split)
     }
 
-    /// The action's own time, both ends, and the times just after other actions, where narrow stretches tend to begin.
+    /// The action's own time, both ends, and the times halfway to other actions and just after them, where narrow stretches tend to lie.
     fn landmarks_us(&self) -> Vec<u64> {
         let mut times = vec![self.press.at_us().clamp(self.from_us, self.to_us), self.from_us, self.to_us];
-        let others = self.press.script.iter().map(|done| done.at.at_us).filter(|at_us| *at_us != self.press.at_us());
-        let after = others.map(|at_us| (at_us / self.unit_us() + 1) * self.unit_us());
-        times.extend(after.filter(|at_us| (self.from_us..self.to_us).contains(at_us)).take(NEIGHBORS_MAX));
+        let (own_us, unit_us) = (times[0], self.unit_us());
+        let others = self.press.script.iter().map(|done| done.at.at_us);
+        for at_us in others.filter(|at_us| *at_us != own_us && (self.from_us..self.to_us).contains(at_us)).take(NEIGHBORS_MAX) {
+            for near_us in [own_us.midpoint(at_us), at_us] {
+                times.push(self.to_us.min((near_us / unit_us + 1) * unit_us));
+            }
+        }
         times
     }
 

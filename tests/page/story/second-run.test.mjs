@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { hurry, main, playToNext } from "../support/course.mjs";
+import { playToEnding } from "../support/drag.mjs";
 import { laboratory, sizes } from "../support/harness.mjs";
 import { caption, settled } from "../support/reading.mjs";
 
@@ -27,20 +28,21 @@ test("the second run says what changed, and starts shortly before that", async (
   assert.equal(await page.evaluate(() => document.querySelector("netsplit-lab").app.lab.cursor().at_us), 1_375_000);
 });
 
-test("a phone's caption has the first run's result if the picture has no room for it", async (t) => {
-  const { page } = await lab.visit(t, { path: "#bus/delivered-twice", calm: true });
-  await finishFirstRun(page);
-  await playToNext(page);
-  assert.doesNotMatch(await caption(page), /First run/);
-  await page.setViewportSize({ ...sizes.phone, height: 600 });
-  await page.locator(".caption-text", { hasText: "First run: Charged twice." }).waitFor();
+test("a phone's explanation keeps the way on in sight", async (t) => {
+  const { page } = await lab.visit(t, { path: "#lock/pause-unfenced", calm: true, size: sizes.phone });
+  await playToEnding(page);
+  await page.getByRole("button", { name: "What happened" }).click();
+  const [story, button] = [await page.locator("netsplit-story").boundingBox(), await page.locator("button.fix").boundingBox()];
+  assert.ok(button.y > 0 && button.y + button.height <= story.y + story.height);
 });
 
 test("a cure's chip has only its verdict, and Properties still lists the checks that fail", async (t) => {
   const { page } = await lab.visit(t, { path: "#lock/pause-unfenced", calm: true });
   await finishFirstRun(page);
-  assert.equal(await caption(page), "The run is complete. The storage must check tokens.");
+  const measured = await page.evaluate(() => document.querySelector("netsplit-lab").app.lab.story().ending.measured);
+  assert.equal(await caption(page), measured);
   await playToNext(page);
+  assert.equal(await page.locator(".kept button").count(), 0);
   const chip = page.locator("netsplit-views .chip");
   assert.doesNotMatch(await chip.innerText(), /checks failed/);
   await chip.click();

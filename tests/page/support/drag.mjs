@@ -17,9 +17,15 @@ export async function playToEnding(page) {
   }
 }
 
-/** The place of a time on the time bar, in the window. */
+/** The place of a time in the window: on the picture's axis if it has one, and otherwise on the time bar. */
 export const xOf = (page, at_us) =>
   page.locator(".scrubber input").evaluate((input, at_us) => {
+    const stage = /** @type {any} */ (document.querySelector("#stage"));
+    const targets = stage.app.lab.targets(stage.view, { ...stage.options(), focus: "time-axis" });
+    const marks = targets.filter(({ id }) => id.startsWith("axis-time:"));
+    const knots = marks.map(({ id, x, width }) => ({ us: Number(id.split(":")[1]), x: x + width / 2 }));
+    const [a, b] = [knots.findLast(({ us }) => us <= at_us), knots.find(({ us }) => us > at_us)];
+    if (a && b) return stage.getBoundingClientRect().left + a.x + ((at_us - a.us) / (b.us - a.us)) * (b.x - a.x);
     const { left, width } = input.getBoundingClientRect();
     return left + 8 + ((at_us - input.min) / (input.max - input.min)) * (width - 16);
   }, at_us);

@@ -61,10 +61,10 @@ async function act(page, ...actions) {
   await settled(page);
 }
 
-test("a dragged flag changes the ending while axis and cursor hold still, and letting go makes one branch", async (t) => {
+test("a dragged flag changes the ending while the axis holds still, and letting go makes one branch", async (t) => {
   const { page } = await ending(t);
   const still = async () => [
-    await page.locator(".scrubber input").evaluate(({ min, max, value }) => [min, max, value]),
+    await xOf(page, 11e6),
     await page.locator(".scrubber").boundingBox(),
     await page.locator("#stage").boundingBox(),
   ];
@@ -93,10 +93,40 @@ test("a dragged flag changes the ending while axis and cursor hold still, and le
   await page.waitForFunction((link) => location.hash !== link, link);
   const { page: other } = await open(t, await page.evaluate(() => location.hash));
   assert.deepEqual(await times(other), moved);
+  for (const each of [page, other]) assert.match(await each.locator(".chip").innerText(), /One holder at a time/);
+  assert.equal(await caption(other), await caption(page));
   await page.getByRole("button", { name: "Undo", exact: true }).click();
   await settled(page);
   assert.deepEqual([await times(page), await timeOf(resume(page))], [planned, planned[1]]);
   assert.match(await caption(page), /^Undone: "Resume client 1" is back at 12/);
+});
+
+test("the end of a pause is grasped in the picture, right above its flag, and a fault pushes its repair", async (t) => {
+  const { page } = await ending(t);
+  await page.locator(".repair-grip").hover();
+  await page.mouse.down();
+  const x = await xOf(page, 10_600_000);
+  await page.mouse.move(x, 200, { steps: 2 });
+  await page.mouse.up();
+  await settled(page);
+  assert.equal(await present(page), "Two holders");
+  for (const part of [page.locator(".repair-grip"), resume(page)]) {
+    const box = await part.boundingBox();
+    assert.ok(Math.abs(box.x + box.width / 2 - x) < 3);
+  }
+  await flags(page).first().focus();
+  await press(page, "End", "Enter");
+  const [pause, repair] = await times(page);
+  assert.ok(pause > 12e6 && repair > pause);
+});
+
+test("a quantity has a bar for each run, and the list begins with the run in hand", async (t) => {
+  const { page } = await ending(t, "#lock/holder-crash");
+  await flags(page).focus();
+  await press(page, "PageUp");
+  assert.ok((await page.locator(".chip").innerText()).includes(await present(page)));
+  const heights = await page.locator(".outcome-strip > .run").evaluateAll((all) => all.map((bar) => bar.offsetHeight));
+  assert.ok(heights[0] > heights[15] && (await outcomes(page)).length <= 5);
 });
 
 test("keys move a flag, Esc cancels and Enter keeps; a preview is not saved", async (t) => {
@@ -180,7 +210,7 @@ test("a finger drags a flag on a phone, where the outcomes stand above the time 
       touchPoints: by === null ? [] : [{ x: x + width / 2 + by, y: y + height / 2 }],
     });
   await touch("touchStart", 0);
-  for (const by of [-20, -40, -60]) await touch("touchMove", by);
+  for (const by of [-40, -80, -140]) await touch("touchMove", by);
   await touch("touchEnd", null);
   await page.waitForFunction(() =>
     document
