@@ -232,6 +232,8 @@ pub(super) static TEXTS: &[(&str, &str)] = &[
     ("result.ago", "{time} ago"),
     ("result.for", "{result} for {time}"),
     ("group.clients", "{n} {n|client|clients}"),
+    ("card.no-request", "no request yet"),
+    ("card.no-value", "no value"),
     ("group.name.clients", "Clients"),
     ("group.name.servers", "Servers"),
     ("node.queue", "queue: {waiting} of {most}"),

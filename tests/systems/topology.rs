@@ -63,9 +63,10 @@ fn plans(system: &str, plan_of: fn(&str) -> Plan) -> Vec<(String, Plan)> {
     plans
 }
 
-/// Finding the actions of a lesson takes longer than its run, so a sample does without them.
+/// Finding a lesson's actions takes longer than its run. A sample does so only for the systems whose lines depend on them.
 fn plan_to_follow(id: &str) -> Plan {
-    if all_cases() { plan_with_steps(id) } else { plan_of(id) }
+    let needs_steps = ["commit/", "paxos/", "region/"].iter().any(|system| id.starts_with(system));
+    if all_cases() || needs_steps { plan_with_steps(id) } else { plan_of(id) }
 }
 
 fn built_in_systems() -> impl Iterator<Item = &'static str> {

@@ -811,4 +811,8 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("bus.cluster.effects", "{n} {n|effect|effects}"),
     ("bus.cluster.failed", "{n} failed"),
     ("bus.cluster.skipped", "{n} skipped"),
+    ("bus.legend.cluster.line", "These two nodes talk"),
+    ("bus.legend.cluster.bar", "Events wait at this node"),
+    ("bus.legend.cluster.dotted-bar", "No event waits"),
+    ("bus.legend.cluster.stack", "Several nodes of one group"),
 ];

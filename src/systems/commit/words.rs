@@ -221,4 +221,8 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("commit.cluster.undecided", "undecided"),
     ("commit.cluster.open", "{n} open {n|transaction|transactions}"),
     ("commit.cluster.log-lost", "log lost"),
+    ("commit.legend.cluster.line", "These two nodes talk"),
+    ("commit.legend.cluster.bar", "A saved decision, or a committed value"),
+    ("commit.legend.cluster.dashed-bar", "An undecided transaction, or a prepared write. Each transaction has a color"),
+    ("commit.legend.cluster.stack", "Several nodes of one group"),
 ];

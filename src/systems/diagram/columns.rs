@@ -14,6 +14,8 @@ use crate::drawing::scene::{Anchor, Role};
 
 /// The height of a heading.
 const HEADING: f64 = 20.0;
+/// A narrow stage keeps its columns if their cells are this many times as large as they must be.
+const ROOMY: f64 = 2.0;
 /// Lower rows have no headings.
 const HEADED_ROW_MIN: f64 = 76.0;
 /// The distance between two bands.
@@ -62,7 +64,7 @@ pub(crate) fn grid(input: &DiagramInput<'_>, columns: &[Column]) -> Grid {
     let all: Vec<NodeId> = columns.iter().flat_map(|column| column.nodes.iter().copied()).collect();
     let whole = [Band { side: None, nodes: all.clone() }];
     let mut best = Grid::new(input, columns, &whole, false);
-    if input.look.options.width < NARROW || best.fit(columns) < 1.0 {
+    if best.fit(columns) < if input.look.options.width < NARROW { ROOMY } else { 1.0 } {
         let rows = Grid::new(input, columns, &whole, true);
         if rows.fit(columns) > best.fit(columns) {
             best = rows;

@@ -130,7 +130,7 @@ impl<'a> Diagram<'a> {
         let Some(line) = self.line_number(from.node(), to.node()) else { return Route::default() };
         let options = self.input.look.options;
         let stage = Area { left: 0.0, top: 0.0, width: options.width, height: options.height };
-        *self.routes[line].get_or_init(|| routes::between(from, to, &self.layout.bodies, stage))
+        *self.routes[line].get_or_init(|| routes::between(from, to, &self.layout.bodies, stage, self.content.flow()))
     }
 }
 

@@ -4,6 +4,7 @@ use super::{Body, Content, Diagram, LineLook};
 use crate::base::NodeId;
 use crate::contract::inspect::LinkView;
 use crate::drawing::frame::ViewFrame;
+use crate::drawing::geometry::Area;
 use crate::drawing::labels::Labels;
 use crate::drawing::links::{self, LinkFrame};
 use crate::drawing::scene::{Dash, Role, Scene};
@@ -14,7 +15,7 @@ use crate::words;
 /// Of more lines than this, the hairlines are left out.
 const HAIRLINES_UP_TO: usize = 90;
 /// Of more lines than this, the hairlines are fainter.
-const FEW: usize = 12;
+const FEW: usize = 20;
 
 /// A line between two bodies, which stands for the link between two of their nodes.
 struct Line {
@@ -40,7 +41,9 @@ pub(super) fn draw(scene: &mut Scene, sheet: &mut Sheet, diagram: &Diagram<'_>, 
         } else if diagram.layout.panels.is_empty() && diagram.are_apart(line.a, line.b) {
             let route = diagram.route(line.a, line.b, 0.0);
             scene.push(route.shape().stroked(Role::Line, 1.0, Dash::Dashed).faded(0.6));
-            sheet.cross(route.at(0.5), 4.0);
+            if sheet.is_free(Area::around(route.at(0.5), 7.0, 7.0)) {
+                sheet.cross(route.at(0.5), 4.0);
+            }
         }
     }
 }

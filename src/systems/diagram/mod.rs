@@ -24,7 +24,7 @@ use super::ViewInput;
 use super::past::Past;
 use crate::base::NodeId;
 use crate::contract::inspect::{LinkView, MessageView, ViolationEvidence};
-use crate::drawing::geometry::Area;
+use crate::drawing::geometry::{Area, Point};
 use crate::drawing::labels::{Labels, remove_halos};
 use crate::drawing::layout::Naming;
 use crate::drawing::links::Route;
@@ -86,6 +86,11 @@ pub(crate) trait Content {
         None
     }
 
+    /// The direction in which tiers of boxes follow each other. Lines then start at their sides, and not at their middles.
+    fn flow(&self) -> Option<Point> {
+        None
+    }
+
     /// Draws bands and other shapes that lie beneath the bodies.
     fn draw_beneath(&self, _sheet: &mut Sheet, _diagram: &Diagram<'_>) {}
 
@@ -129,7 +134,7 @@ pub(crate) fn draw(input: &DiagramInput<'_>, layout: Layout, content: &dyn Conte
     lines::draw(&mut scene, &mut labels.sheet, diagram, content);
     content.draw_beneath(&mut labels.sheet, diagram);
     bodies::draw(&mut labels.sheet, diagram, content);
-    sides::draw_letters(&mut labels.sheet, diagram);
+    sides::draw_letters(&mut scene, &mut labels.sheet, diagram);
     diagram.layout.draw_headings(&mut labels.sheet);
     content.draw_above(&mut labels.sheet, diagram);
     labels.protect_texts();

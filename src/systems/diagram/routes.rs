@@ -6,28 +6,40 @@ use crate::drawing::links::Route;
 
 /// The distance that a line keeps from other bodies.
 const CLEARANCE: f64 = 2.0;
-/// The depths of the curves that are tried, in pixels.
-const BULGES: [f64; 16] =
-    [10.0, -10.0, 20.0, -20.0, 30.0, -30.0, 40.0, -40.0, 50.0, -50.0, 60.0, -60.0, 70.0, -70.0, 80.0, -80.0];
+/// Neighbors that are closer than this leave no room for a message between them.
+const GAP_MIN: f64 = 44.0;
+pub(super) const RIGHT: Point = Point::new(1.0, 0.0);
+pub(super) const DOWN: Point = Point::new(0.0, 1.0);
 
-/// The simplest route that touches no other body, or else the straight one.
-pub(super) fn between(from: &Body, to: &Body, bodies: &[Body], stage: Area) -> Route {
-    let direct = Route::straight(from.edge(to.area.middle()), to.edge(from.area.middle()));
+/// The simplest route that touches no other body. In tiers that follow each other in the direction `flow`, lines start at the sides.
+pub(super) fn between(from: &Body, to: &Body, bodies: &[Body], stage: Area, flow: Option<Point>) -> Route {
     let others: Vec<&Body> = bodies.iter().filter(|body| body.node() != from.node() && body.node() != to.node()).collect();
-    if is_clear(direct, &others) {
-        return direct;
+    let direct = Route::straight(from.edge(to.area.middle()), to.edge(from.area.middle()));
+    let best = match flow.map(|flow| facing(from, to, flow)) {
+        Some(Some(route)) => route,
+        Some(None) if direct.from.distance(direct.to) < GAP_MIN => arc(from, to, stage).unwrap_or(direct),
+        _ => direct,
+    };
+    if is_clear(best, &others) {
+        return best;
     }
-    let mut candidates = facing(from, to);
-    if candidates.is_empty() {
-        return direct;
-    }
-    let straight = candidates[0];
-    let right = straight.from.direction(straight.to).right();
-    let arc = arc(from, to);
-    candidates.extend(arc);
-    candidates.extend(BULGES.map(|depth| Route { bulge: Point::default().along(right, depth), ..straight }));
+    let straight = facing(from, to, flow.unwrap_or(RIGHT)).or_else(|| facing(from, to, DOWN)).unwrap_or(direct);
+    let mut candidates = vec![straight];
+    candidates.extend(arc(from, to, stage));
+    candidates.extend(detours(from, to, straight));
     candidates.retain(|route| stage.contains(Area::around(route.at(0.5), 1.0, 1.0)));
     candidates.into_iter().find(|route| is_clear(*route, &others)).unwrap_or(straight)
+}
+
+/// Ever deeper curves to both sides of a line. Their ends move along the bodies' edges.
+fn detours(from: &Body, to: &Body, straight: Route) -> Vec<Route> {
+    let right = straight.from.direction(straight.to).right();
+    let mut routes = Vec::new();
+    for depth in (1..=8).flat_map(|n| [n, -n]).map(|n| 7.0 * f64::from(n)) {
+        let toward = straight.at(0.5).along(right, 3.5 * depth);
+        routes.push(Route { from: from.edge(toward), to: to.edge(toward), bulge: Point::default().along(right, depth / 2.0) });
+    }
+    routes
 }
 
 /// The middle of one of a body's sides.
@@ -35,31 +47,32 @@ fn port(body: &Body, direction: Point) -> Point {
     body.edge(body.area.middle().along(direction, 1.0))
 }
 
-/// The lines between the sides that face each other.
-fn facing(from: &Body, to: &Body) -> Vec<Route> {
-    let (a, b) = (from.area, to.area);
-    let directions = [
-        (a.right() < b.left, Point::new(1.0, 0.0)),
-        (b.right() < a.left, Point::new(-1.0, 0.0)),
-        (a.bottom() < b.top, Point::new(0.0, 1.0)),
-        (b.bottom() < a.top, Point::new(0.0, -1.0)),
-    ];
-    let ways = directions.into_iter().filter(|(is_facing, _)| *is_facing).map(|(_, way)| way);
-    ways.map(|way| Route::straight(port(from, way), port(to, Point::new(-way.x, -way.y)))).collect()
+/// The line between the sides that face each other along an axis, if the bodies are apart on it.
+fn facing(from: &Body, to: &Body, axis: Point) -> Option<Route> {
+    let back = Point::new(-axis.x, -axis.y);
+    for (way, opposite) in [(axis, back), (back, axis)] {
+        let route = Route::straight(port(from, way), port(to, opposite));
+        if (route.to.x - route.from.x) * way.x + (route.to.y - route.from.y) * way.y > 0.0 {
+            return Some(route);
+        }
+    }
+    None
 }
 
 /// A curve to the right of the column, or below the row, in which both bodies stand.
-fn arc(from: &Body, to: &Body) -> Option<Route> {
+fn arc(from: &Body, to: &Body, stage: Area) -> Option<Route> {
     let (a, b) = (from.area.middle(), to.area.middle());
     let outward = if (a.x - b.x).abs() < 1.0 {
-        Point::new(1.0, 0.0)
+        RIGHT
     } else if (a.y - b.y).abs() < 1.0 {
-        Point::new(0.0, 1.0)
+        DOWN
     } else {
         return None;
     };
-    let depth = (a.distance(b) * if outward.x > 0.0 { 0.16 } else { 0.06 }).clamp(8.0, 40.0);
-    Some(Route { from: port(from, outward), to: port(to, outward), bulge: Point::default().along(outward, depth) })
+    let (from, to) = (port(from, outward), port(to, outward));
+    let (share, room) = if outward == RIGHT { (0.22, stage.right() - from.x) } else { (0.06, stage.bottom() - from.y) };
+    let depth = (a.distance(b) * share).clamp(10.0, 56.0).min(room - 3.0);
+    Some(Route { from, to, bulge: Point::default().along(outward, depth) })
 }
 
 fn is_clear(route: Route, others: &[&Body]) -> bool {

@@ -32,7 +32,7 @@ fn cut_between(first: Area, second: Area) -> Option<Shape> {
 }
 
 /// Without panels, each body carries the letters of its nodes' sides. Those outside the largest side stand out.
-pub(super) fn draw_letters(sheet: &mut Sheet, diagram: &Diagram<'_>) {
+pub(super) fn draw_letters(ground: &mut Scene, sheet: &mut Sheet, diagram: &Diagram<'_>) {
     if !diagram.layout.panels.is_empty() {
         return;
     }
@@ -48,7 +48,7 @@ pub(super) fn draw_letters(sheet: &mut Sheet, diagram: &Diagram<'_>) {
         };
         let is_cut_off = sides[..] != [largest];
         if is_cut_off {
-            sheet.push(body.shape(3.5).stroked(Role::Ink, 1.5, Dash::Dashed));
+            ground.push(body.shape(3.5).stroked(Role::Ink, 1.5, Dash::Dashed));
         }
         let chip = Chip::new(text, if is_cut_off { Fill::Solid(Role::Ink) } else { Fill::Hollow(Role::Line) }, 16.0);
         let places = [(-1.0, 1.0), (1.0, 1.0), (-1.0, -1.0), (1.0, -1.0)].map(|(right, down)| {

@@ -540,4 +540,8 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("region.cluster.witness", "witness"),
     ("region.cluster.backlog", "backlog: {n}"),
     ("region.cluster.healthy", "{n} of {all} healthy"),
+    ("region.legend.cluster.line", "These two nodes talk. A heavy line leads to a user's region"),
+    ("region.legend.cluster.bar", "A value that a region stores"),
+    ("region.legend.cluster.struck-bar", "A deleted value"),
+    ("region.legend.cluster.stack", "Several nodes of one group"),
 ];

@@ -850,4 +850,7 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("rpc.cluster.breaker-half-open", "breaker half-open"),
     ("rpc.cluster.open", "{n} open {n|call|calls}"),
     ("rpc.cluster.attempt", "attempt {n}"),
+    ("rpc.legend.cluster.line", "These two nodes talk. The line is heavy while a caller waits for a reply"),
+    ("rpc.legend.cluster.bar", "An account's balance"),
+    ("rpc.legend.cluster.stack", "Several nodes of one group"),
 ];

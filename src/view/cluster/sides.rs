@@ -25,7 +25,7 @@ pub(super) fn draw(scene: &mut Scene, labels: &mut Labels, frame: &Frame<'_>) {
     }
 }
 
-/// Draws a dotted line between two sides, with a cross if messages were just lost there. Returns whether it says "lost".
+/// Draws a dashed line between two sides, with a cross if messages were just lost there. Returns whether it says "lost".
 pub(super) fn draw_cut(sheet: &mut Sheet, labels: &mut Labels, frame: &Frame<'_>, past: Past<'_>) -> bool {
     let beside = frame.panels.iter().rposition(|panel| panel.side.is_some()).map_or(0, |last| last + 1);
     let [left @ Panel { side: Some(_), .. }, right @ Panel { side: Some(_), .. }] = &frame.panels[..beside] else { return false };
@@ -43,7 +43,7 @@ pub(super) fn draw_cut(sheet: &mut Sheet, labels: &mut Labels, frame: &Frame<'_>
         is_labeled = labels.put(&places, words::word(frame.options.lang, "message.lost"));
     }
     for (from, to) in labels.clear_parts(Point::new(x, left.area.top + 8.0), Point::new(x, left.area.bottom() - 8.0)) {
-        sheet.push(Shape::line(from, to).stroked(Role::Line, 2.0, Dash::Dotted));
+        sheet.push(Shape::line(from, to).stroked(Role::Ink, 2.0, Dash::Dashed));
     }
     is_labeled
 }

@@ -3,13 +3,14 @@
 use crate::legibility::write_sheet;
 use crate::support::lab::{lab_at, seek};
 use crate::support::legibility::text_faults;
-use crate::support::scenarios::{built_in, plan_of};
+use crate::support::scenarios::{built_in, plan_of, plan_with_steps};
 use crate::support::scenes::{assert_shows, label_of, texts};
 use netsplit::base::NodeId;
 use netsplit::base::time::{MS, SECOND};
 use netsplit::drawing::layout::ViewOptions;
 use netsplit::drawing::scene::Scene;
 use netsplit::lab::playback::Playback;
+use netsplit::scenario::verify::ends_us;
 use netsplit::sim::plan::{Action, Cut};
 use netsplit::words::Lang;
 
@@ -34,7 +35,11 @@ fn cards_are_legible_under_faults_in_every_window() {
     for id in RUNS {
         let scenario = built_in(id);
         let cluster = scenario.plan.cluster;
-        let mut lab = lab_at(scenario.plan, scenario.lesson.start_us + 100 * MS);
+        let mut lab = if id.ends_with("/play") {
+            lab_at(scenario.plan, 5 * SECOND)
+        } else {
+            lab_at(plan_with_steps(id), ends_us(&scenario).expect(id))
+        };
         let actions = [
             Action::Crash(NodeId(cluster.servers - 1)),
             Action::Cut(Cut::Islands(vec![vec![NodeId(cluster.servers / 3), cluster.client(0)]])),
@@ -86,9 +91,13 @@ fn a_split_raft_cluster_shows_both_terms_and_the_waiting_client() {
         let nodes = lab.session().run().node_sketches();
         let terms = [nodes[leader.id.index()].epoch, nodes.iter().filter_map(|node| node.epoch).max()];
         assert_ne!(terms[0], terms[1], "{servers} servers");
-        let shown = texts(&scenes[0]).join("; ");
-        for wanted in terms.iter().flatten().map(|term| format!("term {term}")).chain(["waiting".to_owned()]) {
-            assert!(shown.contains(&wanted), "{servers} servers: no {wanted} in {shown}");
+        let shown = texts(&scenes[0]);
+        for term in terms.iter().flatten() {
+            // Small servers abbreviate their term.
+            let wordings = [format!("term {term}"), format!("T{term}")];
+            assert!(wordings.iter().any(|text| shown.contains(&text.as_str())), "{servers} servers: {shown:?}");
         }
+        assert!(shown.iter().any(|text| text.starts_with("waiting for")), "{servers} servers: {shown:?}");
+        assert!(!shown.contains(&"missing"), "the minority of {servers} shows the awaited write: {shown:?}");
     }
 }

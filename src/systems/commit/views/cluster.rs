@@ -60,7 +60,7 @@ fn complete(look: &ViewInput<'_>, node: &NodeView, card: &mut NodeCard) {
             } else if latest.is_some() && (coordinator.is_open(number) || node.status == NodeStatus::Crashed) {
                 card.values.push(CardValue::new(label("commit.cluster.undecided"), hue, ValueState::Uncommitted));
             }
-            card.say_count(look, "commit.cluster.open", coordinator.open_count() as i64);
+            card.say(Role::Muted, words::format(lang, "commit.cluster.open", &[("n", &coordinator.open_count().to_string())]));
         }
         Core::Participant(participant) => {
             let (prepared, committed): (Vec<Item>, Vec<Item>) =
@@ -72,6 +72,7 @@ fn complete(look: &ViewInput<'_>, node: &NodeView, card: &mut NodeCard) {
                 card.accent = card.accent.or(Some(hue));
             }
             card.show_items(look, &committed, Role::Muted);
+            card.show_gap(look);
             if let Some(text) = decision {
                 card.say(Role::Muted, text);
             }

@@ -114,12 +114,22 @@ impl NodeCard {
         self.values.extend(items.iter().map(|item| CardValue::of_item(look, item, hue)));
     }
 
+    /// Marks the place of the values, if there are none.
+    pub(crate) fn show_gap(&mut self, look: &ViewInput<'_>) {
+        if self.values.is_empty() {
+            let text = words::word(look.options.lang, "card.no-value").to_owned();
+            self.values.push(CardValue::new(text, Role::Muted, ValueState::Missing));
+        }
+    }
+
     /// A client's open request, or else its last one with the result.
     fn add_request(&mut self, look: &ViewInput<'_>, client: NodeId) {
         let lang = look.options.lang;
         let operations = look.run.latest_operations(client);
         let open = operations.iter().find(|operation| operation.returned_us.is_none());
-        let Some(operation) = open.or(operations.last()) else { return };
+        let Some(operation) = open.or(operations.last()) else {
+            return self.say(Role::Muted, words::word(lang, "card.no-request").to_owned());
+        };
         self.say(Role::Ink, words::operations::request(lang, look.names.system, &operation.request));
         let outcome = words::stage::bare_outcome(lang, look.run, operation);
         let mut wordings = Vec::new();

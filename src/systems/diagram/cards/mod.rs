@@ -6,9 +6,11 @@ mod places;
 
 pub(crate) use facts::{CardValue, NodeCard, count};
 
-use super::{Body, Content, Diagram, DiagramInput, LineLook, MessageLook};
+use super::columns::Grid;
+use super::{Body, Content, Diagram, DiagramInput, LineLook, MessageLook, routes};
 use crate::base::NodeId;
 use crate::contract::inspect::{MessageView, NodeView};
+use crate::drawing::geometry::Point;
 use crate::drawing::layout::LayoutKind;
 use crate::drawing::scene::{Role, Scene};
 use crate::drawing::sheet::Sheet;
@@ -48,9 +50,9 @@ pub(crate) fn are_wanted(look: &ViewInput<'_>) -> bool {
 
 /// Draws the tiers from left to right.
 pub(crate) fn draw(input: &DiagramInput<'_>, tiers: &[Tier], complete: Complete) -> Scene {
-    let layout = places::layout(input, tiers);
+    let Grid { layout, has_rows, .. } = places::grid(input, tiers);
     let nodes = input.look.run.node_sketches();
-    let mut content = Cards { input: *input, tiers, complete, nodes, cards: Vec::new() };
+    let mut content = Cards { input: *input, tiers, has_rows, complete, nodes, cards: Vec::new() };
     content.cards = layout.bodies.iter().map(|body| (body.node(), content.gather(body))).collect();
     super::draw(input, layout, &content)
 }
@@ -58,6 +60,7 @@ pub(crate) fn draw(input: &DiagramInput<'_>, tiers: &[Tier], complete: Complete)
 struct Cards<'a> {
     input: DiagramInput<'a>,
     tiers: &'a [Tier],
+    has_rows: bool,
     complete: Complete,
     nodes: Vec<NodeView>,
     /// Each body's card, with its first node.
@@ -88,6 +91,10 @@ impl Cards<'_> {
 impl Content for Cards<'_> {
     fn line(&self, a: &Body, b: &Body) -> LineLook {
         if self.uses(a, b) || self.uses(b, a) { LineLook::Strong(Role::Muted, 2.5) } else { LineLook::Hairline }
+    }
+
+    fn flow(&self) -> Option<Point> {
+        Some(if self.has_rows { routes::DOWN } else { routes::RIGHT })
     }
 
     fn draw_body(&self, sheet: &mut Sheet, diagram: &Diagram<'_>, body: &Body) {

@@ -11,6 +11,8 @@ use crate::systems::diagram::Body;
 
 /// The room around a value.
 const GAP: f64 = 4.0;
+/// A lower card has its values beside its name, if they fit there.
+const STACKED_FROM: f64 = 66.0;
 const VALUE_HEIGHT_MIN: f64 = 16.0;
 
 pub(super) fn card(sheet: &mut Sheet, body: &Body, card: &NodeCard, is_down: bool) {
@@ -24,7 +26,7 @@ pub(super) fn card(sheet: &mut Sheet, body: &Body, card: &NodeCard, is_down: boo
     let margin = if body.area.width > 140.0 { 9.0 } else { 4.0 };
     let area = Area::around(body.area.middle(), body.area.width / 2.0 - margin, body.area.height / 2.0 - 1.0);
     let name = name(&card.name, area, if is_down { Role::Muted } else { Role::Ink });
-    let is_low = area.height < name.height() + VALUE_HEIGHT_MIN + GAP + 15.0;
+    let is_low = area.height < STACKED_FROM;
     let beside = area.split_left(name.width() + 2.0 * GAP).1;
     if is_low && fitting_values(&card.values, beside.width) > 0 {
         draw_beside(sheet, area, name, card, is_down);
@@ -34,8 +36,14 @@ pub(super) fn card(sheet: &mut Sheet, body: &Body, card: &NodeCard, is_down: boo
 }
 
 fn name(text: &str, area: Area, role: Role) -> Label {
-    let size = (area.height * 0.24).floor().clamp(Text::LEAST, 17.0);
-    let whole = [Label::new(text, size, role).bold().flowed(area.width), Label::new(text, Text::LEAST, role)];
+    let size = f64::min(area.height * 0.26, area.width / 8.0).floor().clamp(Text::LEAST, 16.0);
+    let bold = Label::new(text, size, role).bold();
+    // One line leaves more room for the state.
+    let one_line = Label::first_within([bold.clone(), Label::new(text, Text::LEAST, role)], area.width);
+    if one_line.width() > 0.0 {
+        return one_line;
+    }
+    let whole = [bold.flowed(area.width), Label::new(text, Text::LEAST, role).bold().flowed(area.width)];
     fitting(whole, area.width, area.height.max(15.0))
         .unwrap_or_else(|| Label::new(abridged_within(text, Text::LEAST, area.width), Text::LEAST, role))
 }
@@ -54,14 +62,16 @@ fn draw_beside(sheet: &mut Sheet, area: Area, name: Label, card: &NodeCard, is_d
 fn draw_below(sheet: &mut Sheet, area: Area, name: Label, card: &NodeCard, is_down: bool) {
     let free = area.height - name.height();
     let has_values = free >= VALUE_HEIGHT_MIN + 1.0 && fitting_values(&card.values, area.width) > 0;
-    let row_height = if has_values { (free * 0.48).clamp(VALUE_HEIGHT_MIN + GAP, 38.0).min(free) } else { 0.0 };
+    let row_height = if has_values { (free * 0.54).clamp(VALUE_HEIGHT_MIN + GAP, 38.0).min(free) } else { 0.0 };
     let lines = lines(card, area.split_top(name.height() + row_height).1);
     let spare = free - row_height - height_of(&lines);
-    let (head, rest) = area.split_top(spare / 2.0).1.split_top(name.height());
+    // The name stays in place while lines come and go.
+    let above = if free < VALUE_HEIGHT_MIN { spare / 2.0 } else { spare.min(free * 0.12) };
+    let (head, rest) = area.split_top(above).1.split_top(name.height());
     sheet.write(&name, head.middle(), Anchor::Middle);
     let (row, foot) = rest.split_top(row_height);
     if has_values {
-        let height = (row.height * 0.8).max(VALUE_HEIGHT_MIN);
+        let height = (row.height * 0.86).max(VALUE_HEIGHT_MIN);
         draw_values(sheet, Anchor::Middle.area(row.middle(), row.width, height), &card.values, is_down);
     }
     write_lines(sheet, foot, &lines);

@@ -7,11 +7,11 @@ use crate::drawing::scene::{Anchor, Text};
 use crate::drawing::text::phrases;
 use crate::systems::ViewInput;
 use crate::systems::diagram::columns::{self, Column, Grid};
-use crate::systems::diagram::{Body, DiagramInput, Layout};
+use crate::systems::diagram::{Body, DiagramInput};
 use crate::words;
 
-const WIDTH_MAX: f64 = 210.0;
-const HEIGHT_MAX: f64 = 108.0;
+const WIDTH_MAX: f64 = 200.0;
+const HEIGHT_MAX: f64 = 96.0;
 /// The height of a cell whose card has one line.
 const CELL_HEIGHT_MIN: f64 = 30.0;
 /// A group of more nodes is always a stack.
@@ -19,7 +19,8 @@ const CARDS_MAX: usize = 32;
 /// With more sides, a stack is not divided among them.
 const DIVIDED_UP_TO: usize = 3;
 
-pub(super) fn layout(input: &DiagramInput<'_>, tiers: &[Tier]) -> Layout {
+/// The grid, with a body for each card.
+pub(super) fn grid(input: &DiagramInput<'_>, tiers: &[Tier]) -> Grid {
     let sides = input.sides();
     let mut limits = vec![CARDS_MAX; tiers.len()];
     loop {
@@ -90,23 +91,23 @@ fn smallest_cell(grid: &Grid, column: usize) -> (f64, f64) {
     areas.fold((f64::MAX, f64::MAX), |(width, height), area| (width.min(area.width), height.min(area.height)))
 }
 
-fn with_bodies(mut grid: Grid, columns: &[Column], cards: &[Vec<Vec<NodeId>>]) -> Layout {
+fn with_bodies(mut grid: Grid, columns: &[Column], cards: &[Vec<Vec<NodeId>>]) -> Grid {
     let mut bodies = Vec::new();
     for cell in &grid.cells {
         let Some(nodes) = cards[cell.column].iter().find(|nodes| nodes[0] == cell.nodes[0]) else { continue };
         bodies.push(Body::card(nodes, card_area(&grid, &columns[cell.column], cell)));
     }
     grid.layout.bodies = bodies;
-    grid.layout
+    grid
 }
 
 /// The cards of a tier have one size, which leaves room for the messages between the tiers.
 fn card_area(grid: &Grid, column: &Column, cell: &columns::Cell) -> Area {
     let (width, height) = smallest_cell(grid, cell.column);
     let (width, height) = if grid.has_rows {
-        (width - 6.0, (height * 0.7).max(34.0).min(height - 4.0))
+        ((width * 0.8).max(110.0).min(width - 6.0), (height * 0.72).max(34.0).min(height - 4.0))
     } else {
-        ((width * 0.68).max(column.least.0).min(width - 6.0), (height * 0.84).min(height - 6.0))
+        ((width * 0.7).max(column.least.0).min(width - 6.0), (height * 0.84).min(height - 6.0))
     };
     Anchor::Middle.area(cell.area.middle(), width.clamp(1.0, WIDTH_MAX), height.clamp(1.0, HEIGHT_MAX))
 }

@@ -44,6 +44,9 @@ fn draw(input: &DiagramInput<'_>) -> Scene {
 fn complete(look: &ViewInput<'_>, node: &NodeView, card: &mut NodeCard) {
     let lang = look.options.lang;
     card.show_items(look, &look.run.stored(node.id).items, Role::Muted);
+    if !node.client {
+        card.show_gap(look);
+    }
     if look.run.abstains(node.id) {
         card.say(Role::Ink, words::word(lang, node.role.key).to_owned());
     }

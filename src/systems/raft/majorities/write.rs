@@ -128,7 +128,7 @@ impl Cluster<'_> {
     }
 
     /// An awaited write that the leader lacks; or else the followed write if the server has it; or else
-    /// a write of its own that the leader lacks; or else the gap.
+    /// its last write, if the leader lacks it or a client still waits for it; or else the gap.
     fn large(&self, server: &Server, followed: Option<&Followed>) -> Option<(u64, Cell)> {
         let cell = |entry: &Entry, look| Cell { epoch: entry.term, look, large: Some(text_of(entry)) };
         if let Some(awaited) = self.awaited_in(server)
@@ -144,7 +144,8 @@ impl Cluster<'_> {
         let leader = self.leader()?;
         let is_own =
             |(index, entry): &(u64, Entry)| *index > leader.log().snapshot_index() && leader.log().get(*index) != Some(entry);
-        let own = writes(server).next().filter(|write| is_own(write) || followed.is_none());
+        let is_awaited = |entry: &Entry| self.awaited(entry).is_some_and(|request| request.operation.returned_us.is_none());
+        let own = writes(server).next().filter(|write| is_own(write) || is_awaited(&write.1) || followed.is_none());
         let look = |index, entry| if self.is_committed(index, entry) { ValueState::Context } else { ValueState::Uncommitted };
         let own = own.as_ref().map(|(index, entry)| (*index, cell(entry, look(*index, entry))));
         own.or_else(|| Some((followed?.index, Cell { epoch: 0, look: ValueState::Missing, large: Some(String::new()) })))

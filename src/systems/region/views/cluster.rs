@@ -92,6 +92,7 @@ fn add_region(look: &ViewInput<'_>, config: &Config, node: &NodeView, card: &mut
     let lang = look.options.lang;
     let hue = Role::epoch(node.epoch.unwrap_or(1).max(1));
     card.show_items(look, &look.run.stored(node.id).items, hue);
+    card.show_gap(look);
     if let Some(epoch) = node.epoch {
         let is_witness = config.witness().is_some_and(|witness| config.node(witness) == node.id);
         let role = words::word(lang, if is_witness { "region.cluster.witness" } else { node.role.key });
