@@ -9,7 +9,7 @@ use serde::Serialize;
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[non_exhaustive]
 pub struct HelpText {
-    /// The symbols of all views except the cluster, whose legend depends on the run.
+    /// The symbols of all views except a ring of nodes, whose legend depends on the run.
     pub legend: Vec<LegendRow>,
     /// The system's terms, basic ones first.
     pub glossary: Vec<GlossaryRow>,

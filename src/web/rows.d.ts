@@ -893,7 +893,7 @@ export interface GroupRow {
 
 /** What Help explains about a system. */
 export interface HelpText {
-  /** The symbols of all views except the cluster, whose legend depends on the run. */
+  /** The symbols of all views except a ring of nodes, whose legend depends on the run. */
   legend: Array<LegendRow>;
   /** The system's terms, basic ones first. */
   glossary: Array<GlossaryRow>;

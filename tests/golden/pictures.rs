@@ -326,6 +326,12 @@ fn a_map_of_regions_and_users() {
 }
 
 #[test]
+fn the_routers_cluster_during_a_failover() {
+    golden("cluster-router", &region_down("cluster", &ViewOptions::sized(1066.0, 430.0)), Theme::Light);
+    golden("cluster-router-360", &region_down("cluster", &ViewOptions::sized(360.0, 280.0)), Theme::Dark);
+}
+
+#[test]
 fn a_calm_cluster() {
     golden("cluster-calm", &calm().picture(&ViewOptions::sized(1140.0, 600.0)), Theme::Light);
     golden("cluster-calm-dark", &calm().picture(&ViewOptions::sized(1140.0, 600.0)), Theme::Dark);

@@ -23,6 +23,7 @@ mod region_map;
 mod requests;
 mod requests_view;
 mod router;
+mod router_cluster;
 mod router_controls;
 mod router_faults;
 mod router_map;

@@ -1,6 +1,6 @@
 /**
  * The stage's legend. It lists only the open run's current roles and message types. The lab supplies the entries for all views
- * except the cluster.
+ * except a cluster view that is a ring.
  */
 
 import type { App } from "../app/app.ts";
@@ -25,9 +25,10 @@ export function legend({ lab, look, run, runs: { trace } }: App): HTMLElement[] 
   if (!lab || !system) return [];
   const rows = lab.help().legend;
   const partsOf = ({ id, name }: ViewText) => {
-    if (id === "cluster") return clusterParts(lab, system);
     const entries = rows.filter(({ view }) => view === id).map((row): Entry => [mark(...symbol(row.symbol)), row.text]);
-    return [part(name, entries)];
+    if (id !== "cluster") return [part(name, entries)];
+    const nodes = entries.length > 0 ? [part(name, entries)] : ringParts(lab, system);
+    return [...nodes, part(t("Messages"), messageMarks(system.messages)), part(t("Faults"), faultMarks())];
   };
   const views = system.view_texts;
   if (trace) return views.filter(({ id }) => id === "space-time").flatMap(partsOf);
@@ -41,7 +42,7 @@ export function legend({ lab, look, run, runs: { trace } }: App): HTMLElement[] 
   ];
 }
 
-function clusterParts(lab: Lab, system: SystemText) {
+function ringParts(lab: Lab, system: SystemText) {
   const nodes = lab.nodes();
   const servers = nodes.filter(({ client }) => !client);
   return [
@@ -52,8 +53,6 @@ function clusterParts(lab: Lab, system: SystemText) {
       [mark(...symbol("split-bar")), t("Side by side: conflicting")],
       [mark(...symbol("struck-bar")), t("Struck through: deleted")],
     ]),
-    part(t("Messages"), messageMarks(system.messages)),
-    part(t("Faults"), faultMarks()),
   ];
 }
 

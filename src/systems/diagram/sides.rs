@@ -10,6 +10,10 @@ use crate::drawing::sheet::Sheet;
 use crate::drawing::side_panel;
 use crate::words;
 
+/// Among more bodies than this, those of the largest side carry a letter only in a draft, and only from this height on.
+const LETTERED_UP_TO: usize = 8;
+const LETTERED_HEIGHT: f64 = 44.0;
+
 pub(super) fn draw_grounds(scene: &mut Scene, labels: &mut Labels, diagram: &Diagram<'_>, content: &dyn Content) {
     let panels = &diagram.layout.panels;
     for panel in panels {
@@ -49,6 +53,10 @@ pub(super) fn draw_letters(ground: &mut Scene, sheet: &mut Sheet, diagram: &Diag
         let is_cut_off = sides[..] != [largest];
         if is_cut_off {
             ground.push(body.shape(3.5).stroked(Role::Ink, 1.5, Dash::Dashed));
+        }
+        let has_room = diagram.actors().options.draft.is_some() && body.area.height >= LETTERED_HEIGHT;
+        if !is_cut_off && all.len() > LETTERED_UP_TO && !has_room {
+            continue;
         }
         let chip = Chip::new(text, if is_cut_off { Fill::Solid(Role::Ink) } else { Fill::Hollow(Role::Line) }, 16.0);
         let places = [(-1.0, 1.0), (1.0, 1.0), (-1.0, -1.0), (1.0, -1.0)].map(|(right, down)| {

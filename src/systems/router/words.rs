@@ -221,6 +221,7 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("router.cluster.south-america", "South America"),
     ("router.cluster.south-america.short", "S. Am."),
     ("router.cluster.rate", "{n} /s"),
+    ("router.cluster.partly-failing", "{n} of {all} /s fail"),
     ("router.cluster.failing", "{n} /s fail"),
     ("router.cluster.failing.short", "✗ {n} /s"),
     ("router.cluster.failing.shortest", "✗"),

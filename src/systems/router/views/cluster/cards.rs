@@ -5,7 +5,7 @@ use super::texts::Line;
 use crate::drawing::frame::ViewFrame;
 use crate::drawing::geometry::{Area, Point};
 use crate::drawing::label::Label;
-use crate::drawing::scene::{Anchor, Dash, Role};
+use crate::drawing::scene::{Anchor, Dash, Role, Text};
 use crate::drawing::sheet::{Sheet, rounded};
 use crate::systems::diagram::{Body, Diagram};
 use crate::systems::router::conditions;
@@ -14,6 +14,10 @@ use crate::systems::router::views::map::TRAFFIC;
 
 /// The least height of two lines of text.
 const TWO_LINES: f64 = 30.0;
+/// A narrower card of a region has only its name.
+const GAUGED_WIDTH: f64 = 92.0;
+/// On a narrower card of users, some names have no room in bold, so none is bold.
+const BOLD_WIDTH: f64 = 110.0;
 
 /// Outlines the regions as a group, and joins those that share a row.
 pub(super) fn draw_trays(sheet: &mut Sheet, picture: &Picture<'_>, diagram: &Diagram<'_>) {
@@ -32,7 +36,8 @@ pub(super) fn draw_users(sheet: &mut Sheet, picture: &Picture<'_>, body: &Body) 
     sheet.push(body.shape(0.0).outlined(Role::Ink, 1.5));
     let area = padded(body.area);
     let font = font_in(picture, area);
-    let name = picture.users_name(&body.nodes).bold(font, area.width);
+    let name = picture.users_name(&body.nodes);
+    let name = if area.width < BOLD_WIDTH { name.plain(font, area.width) } else { name.bold(font, area.width) };
     write_lines(sheet, area, &[name, picture.users_state(&body.nodes).plain(font - 2.0, area.width)]);
 }
 
@@ -69,20 +74,24 @@ pub(super) fn draw_region(sheet: &mut Sheet, picture: &Picture<'_>, body: &Body,
     let region = &picture.facts.traffic.regions[at];
     let is_offered = picture.facts.offered.has(at as u8);
     let hue = if is_offered && picture.facts.probe.runs(region.node) { TRAFFIC } else { Role::Muted };
-    sheet.push(if is_offered { body.shape(0.0).outlined(hue, 2.0) } else { body.shape(0.0).stroked(hue, 1.5, Dash::Dashed) });
+    let rim = if region.rate.errors > 0 { Role::Violated } else { hue };
+    sheet.push(if is_offered { body.shape(0.0).outlined(rim, 2.0) } else { body.shape(0.0).stroked(rim, 1.5, Dash::Dashed) });
+    if body.area.width < GAUGED_WIDTH {
+        let name = picture.place(region.place).plain(Text::LEAST, body.area.width - 2.0);
+        return sheet.write(&name, body.area.middle(), Anchor::Middle);
+    }
     let inner = padded(body.area);
-    let gauge_width = if inner.width < 140.0 { 6.0 } else { inner.height * 0.36 };
-    draw_gauge(sheet, Anchor::Start.area(Point::new(inner.left, inner.middle().y), gauge_width, inner.height * 0.68), region);
-    write_region(sheet, picture, inner.split_left(gauge_width * 1.6).1, region, hue);
+    let width = if inner.width < 140.0 { 6.0 } else { inner.height * 0.36 };
+    let gauge = Anchor::Start.area(Point::new(inner.left, inner.middle().y), width, inner.height * 0.68);
+    draw_gauge(sheet, gauge, picture.facts.load(at));
+    write_region(sheet, picture, inner.split_left(width * 1.6).1, region, hue);
 }
 
-/// A vessel that is as full as the region's load is of its capacity.
-fn draw_gauge(sheet: &mut Sheet, area: Area, region: &RegionTraffic) {
+/// A vessel that is full at a load of 1.
+fn draw_gauge(sheet: &mut Sheet, area: Area, load: f64) {
     sheet.push(rounded(area, 2.0).outlined(Role::Line, 1.0));
-    if region.runs && region.rate.requests > 0 {
-        let load = (region.load_percent() as f64 / 100.0).clamp(0.03, 1.0);
-        let hue = if region.rate.errors > 0 { Role::Violated } else { TRAFFIC };
-        sheet.push(rounded(area.split_top(area.height * (1.0 - load)).1, 2.0).filled(hue));
+    if load > 0.0 {
+        sheet.push(rounded(area.split_top(area.height * (1.0 - load.clamp(0.03, 1.0))).1, 2.0).filled(TRAFFIC));
     }
 }
 

@@ -114,6 +114,19 @@ impl<'a> Facts<'a> {
         demand
     }
 
+    /// The requests that arrive at a region, as a part of its capacity.
+    pub(super) fn load(&self, at: usize) -> f64 {
+        let region = &self.traffic.regions[at];
+        let mut arriving = 0.0;
+        for users in &self.traffic.users {
+            let Some((_, rate)) = users.flows.iter().find(|(to, _)| usize::from(*to) == at) else { continue };
+            if region.runs && self.cut_links.binary_search(&(users.node, region.node)).is_err() {
+                arriving += f64::from(rate.requests);
+            }
+        }
+        arriving / f64::from(region.capacity)
+    }
+
     /// The number of checkers that still vote for a region although its last check failed.
     pub(super) fn failing(&self, region: usize) -> usize {
         self.votes[region].iter().filter(|vote| matches!(vote, Vote::Failing(_))).count()

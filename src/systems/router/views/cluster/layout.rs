@@ -11,13 +11,13 @@ use crate::systems::diagram::{Body, Diagram, Layout};
 use crate::systems::router::traffic::{Continent, PLACES, Traffic};
 
 /// The least height of a row with one line of text, and with two.
-const ONE_LINE: f64 = 21.0;
+const ONE_LINE: f64 = 18.5;
 const TWO_LINES: f64 = 36.0;
 /// Up to this many nodes of users have a card each.
 const SINGLE_USERS_MAX: usize = 6;
 /// A narrower stage has no room for a dot per checker.
 const WIDE: f64 = 560.0;
-/// A lower stage has no room for captions on the lines.
+/// On a lower stage, DNS gets only the height that its three lines need.
 const HIGH: f64 = 340.0;
 
 pub(super) struct Grid {
@@ -49,8 +49,8 @@ impl Grid {
         let rows = region_rows(traffic, rest.height, width);
         let per_row = rows[0].len() as f64;
         let (votes_width, regions_width, beyond) = if per_row > 1.0 {
-            let regions_width = (stage.width * 0.6).min(per_row * font * 14.0);
-            (if regions_width / per_row < 150.0 { 10.0 } else { 42.0 }, regions_width, gutter + 12.0)
+            let regions_width = (stage.width * 0.62).min(per_row * font * 14.0);
+            (if regions_width / per_row < 150.0 { 10.0 } else { 42.0 }, regions_width, gutter + 11.0)
         } else {
             let votes_width = if width < WIDE { 42.0 } else { (stage.width * 0.22).min(font * 13.0) };
             (votes_width, (stage.width * 0.33).min(font * 12.5), votes_width + gutter * 1.5)
@@ -107,7 +107,7 @@ impl Grid {
     /// The area of the `n`th of `count` cards in a column.
     fn slot(&self, column: Area, n: usize, count: usize) -> Area {
         let pitch = column.height / count as f64;
-        let gap = if pitch < TWO_LINES + 4.0 { 4.0 } else { pitch * 0.18 };
+        let gap = if pitch < TWO_LINES + 4.0 { 3.0 } else { pitch * 0.18 };
         let height = (pitch - gap).clamp(1.0, self.font * 3.7);
         Area { top: column.top + pitch * (n as f64 + 0.5) - height / 2.0, height, ..column }
     }
@@ -153,7 +153,7 @@ pub(super) fn area_of(diagram: &Diagram<'_>, node: NodeId) -> Area {
 
 fn region_rows(traffic: &Traffic, height: f64, width: f64) -> Vec<Vec<NodeId>> {
     let regions = eastward(traffic.regions.iter().map(|region| (region.node, region.place)).collect());
-    let is_roomy_grid = regions.len() as f64 * ONE_LINE > height && width > 1.6 * WIDE;
+    let is_roomy_grid = regions.len() as f64 * 1.2 * ONE_LINE > height && width > 1.6 * WIDE;
     let rows_max = (height / if is_roomy_grid { TWO_LINES } else { ONE_LINE }).max(1.0) as usize;
     regions.chunks(regions.len().div_ceil(rows_max)).map(nodes_of).collect()
 }

@@ -14,7 +14,7 @@ mod texts;
 mod votes;
 mod wires;
 
-use super::map::MapInput;
+use super::map::{MapInput, TRAFFIC};
 use crate::base::NodeId;
 use crate::contract::inspect::MessageView;
 use crate::contract::system::CheckedWorld;
@@ -136,6 +136,9 @@ impl Content for Picture<'_> {
         match self.map.names.messages[usize::from(message.kind)].name {
             "Pay" | "Paid" | "Charge" | "Charged" | "Change" | "Changed" => MessageLook::Glyph(Role::Ink),
             _ if self.is_fast => MessageLook::Hidden,
+            // They would bury the thin bands of many regions.
+            "Requests" | "Responses" if self.grid.has_shared_rows() => MessageLook::Hidden,
+            "Requests" | "Responses" => MessageLook::Quiet(TRAFFIC),
             _ => MessageLook::Quiet(Role::Muted),
         }
     }

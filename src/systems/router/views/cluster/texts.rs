@@ -66,7 +66,12 @@ impl Picture<'_> {
         if rate.errors == 0 {
             return self.counted(role, "rate", rate.requests.into());
         }
-        self.counted(Role::Violated, "failing", rate.errors.into())
+        let mut line = self.counted(Role::Violated, "failing", rate.errors.into());
+        if rate.errors < rate.requests {
+            let [errors, all] = [rate.errors, rate.requests].map(|n| render::count(self.lang(), n.into()));
+            line.wordings.insert(0, self.say("partly-failing", &[("n", &errors), ("all", &all)]));
+        }
+        line
     }
 
     pub(super) fn users_name(&self, nodes: &[NodeId]) -> Line {
@@ -106,9 +111,10 @@ impl Picture<'_> {
     /// A region's faults, or else its weight if that counts.
     pub(super) fn region_tag(&self, region: &RegionTraffic) -> Line {
         let conditions = conditions::labels(self.lang(), region);
+        let weights_differ = self.facts.traffic.regions.iter().any(|other| other.weight != region.weight);
         match conditions.first() {
             Some(first) => Line::new(Role::Ink, vec![conditions.join(", "), first.clone()]),
-            None if region.expected_ppm.is_some() => self.counted(Role::Muted, "weight", region.weight.into()),
+            None if region.expected_ppm.is_some() && weights_differ => self.counted(Role::Muted, "weight", region.weight.into()),
             None => Line::new(Role::Muted, Vec::new()),
         }
     }

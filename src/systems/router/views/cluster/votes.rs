@@ -17,7 +17,7 @@ const COUNT_WIDTH: f64 = 42.0;
 pub(super) fn draw(sheet: &mut Sheet, picture: &Picture<'_>, area: Area, at: usize) {
     let region = &picture.facts.traffic.regions[at];
     let size = (picture.grid.font - 3.0).min(area.height * 0.28).floor().max(12.0);
-    let (marks, text) = divide(area, size * 1.3);
+    let (marks, text) = divide(area, size * 1.25);
     let votes = &picture.facts.votes[at];
     let pitch = (marks.width / votes.len() as f64).min(size).min(marks.height + 2.0);
     if pitch >= PITCH_MIN {
@@ -28,7 +28,7 @@ pub(super) fn draw(sheet: &mut Sheet, picture: &Picture<'_>, area: Area, at: usi
         draw_bar(sheet, Area::around(marks.middle(), marks.width / 2.0, (marks.height / 2.0).min(3.0)), votes);
     }
     sheet.reserve(marks);
-    let (first, second) = text.split_top(size * 1.3);
+    let (first, second) = text.split_top(size * 1.25);
     let count = picture.vote_count(region);
     let count = if region.votes() < region.voters { count.bold(size, text.width) } else { count.plain(size, text.width) };
     write_lines(sheet, first, &[count]);
@@ -43,7 +43,8 @@ fn divide(area: Area, line: f64) -> (Area, Area) {
     }
     let is_wide = area.width > 2.0 * COUNT_WIDTH;
     if is_wide && area.height < 1.7 * line {
-        return centered(line).split_left(area.width - COUNT_WIDTH - 4.0);
+        let (marks, text) = centered(line).split_left(area.width - COUNT_WIDTH - 2.0);
+        return (Area { width: marks.width - 5.0, ..marks }, text);
     }
     let text_height = if is_wide && area.height >= 2.5 * line { 2.0 * line } else { line };
     let marks_height = (area.height - text_height).clamp(3.0, line);

@@ -140,7 +140,9 @@ pub(super) fn draw(sheet: &mut Sheet, picture: &Picture<'_>, diagram: &Diagram<'
 pub(super) fn draw_labels(sheet: &mut Sheet, picture: &Picture<'_>, diagram: &Diagram<'_>) {
     for wire in all(picture, diagram) {
         let links = wire.links(picture);
-        if links.cut > 0 {
+        // One checker that is cut off would put a sign on each of many regions.
+        let is_minor = picture.grid.has_shared_rows() && 2 * links.cut < links.all;
+        if links.cut > 0 && !(is_minor && matches!(picture.card(wire.ends[1][0]), Card::Region(_))) {
             draw_cut(sheet, picture, wire.sign, links.cut == links.all);
         }
     }
