@@ -108,3 +108,17 @@ test("a tablet gives a step's text the width of its button", async (t) => {
   const { page } = await lab.visit(t, { path: "#raft/split-vote", size: { width: 800, height: 900 }, calm: true });
   assert.ok((await box(page, ".steps [aria-current] p")).width >= (await box(page, "[data-key=step]")).width);
 });
+
+test("the router's playground keeps two views under a menu, and an address still opens them", async (t) => {
+  const visit = await lab.visit(t, { path: "?view=health#router/play", size: sizes.laptop, calm: true });
+  const { page } = visit;
+  const tabs = page.locator("netsplit-views").getByRole("tab");
+  const main = ["Cluster", "Map", "Load", "Space-time"];
+  await page.getByRole("tab", { name: "Health check", selected: true }).waitFor();
+  await button(page, "More views").click();
+  await page.getByRole("menuitem", { name: "Regions" }).click();
+  await page.getByRole("tab", { name: "Regions", selected: true }).press("ArrowRight");
+  await page.getByRole("tab", { name: "Cluster", selected: true }).waitFor();
+  assert.deepEqual(await tabs.allTextContents(), main);
+  await visit.assertAccessible();
+});
