@@ -499,7 +499,7 @@ pub fn message_id((from, to): Link, n: u32) -> EventId {
     EventId::new(Place::of_link(PlaceKind::Link, from, to), n)
 }
 
-fn selects(rule: &ChannelRule, (from, to): Link, class: Class, kind: Option<u8>) -> bool {
+pub(crate) fn selects(rule: &ChannelRule, (from, to): Link, class: Class, kind: Option<u8>) -> bool {
     let select = &rule.select;
     (select.from.is_empty() || select.from.contains(&from))
         && (select.to.is_empty() || select.to.contains(&to))

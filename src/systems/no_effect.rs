@@ -34,8 +34,6 @@ pub(crate) enum Part {
     Delay,
     /// An extra delay without any reordering.
     ReorderDelay,
-    /// A network rule from a node to itself.
-    OwnLink(NodeId),
     /// A clock that the plan lists again.
     ReplacedClock(NodeId),
     /// A chance of torn writes, where no write is lost.
@@ -87,14 +85,8 @@ fn overruled(plan: &Plan, run: &dyn Run) -> Vec<NoEffect> {
     if sets_delay && run.round_trip_us(NodeId(0), NodeId(0)).is_some() {
         add(Part::Delay, "network.delay");
     }
-    let mut reorders = channel.reorder_ppm > 0;
+    let mut reorders = channel.reorder_ppm > 0 || plan.network.rules.iter().any(|rule| rule.set.reorder_ppm > Some(0));
     let mut loses_writes = plan.disk.lose_unsynced_ppm > 0;
-    for (i, ChannelRule { select, set }) in plan.network.rules.iter().enumerate() {
-        reorders |= set.reorder_ppm > Some(0);
-        if select.from.len() == 1 && select.from == select.to && run.program().is_none() {
-            add(Part::OwnLink(select.from[0]), &format!("network.rules[{i}]"));
-        }
-    }
     for action in plan.faults.iter().map(|fault| &fault.action).chain(plan.interventions.iter().map(|done| &done.action)) {
         reorders |= matches!(action, Action::Channel(rule) if rule.set.reorder_ppm > Some(0));
         loses_writes |= matches!(action, Action::Disk { act: DiskAct::LoseUnsynced(1..), .. });

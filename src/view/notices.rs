@@ -73,7 +73,6 @@ impl RowContext {
             Part::Disks => ("no-effect.disks", None, String::new(), String::new()),
             Part::Delay => ("no-effect.delay", None, String::new(), String::new()),
             Part::ReorderDelay => ("no-effect.reorder-by", None, String::new(), String::new()),
-            Part::OwnLink(at) => ("no-effect.own-link", None, String::new(), node(at)),
             Part::ReplacedClock(at) => ("no-effect.replaced-clock", None, String::new(), node(at)),
             Part::TornTail => ("no-effect.torn-tail", None, String::new(), String::new()),
             Part::ClosedLoop => ("no-effect.closed-loop", None, String::new(), String::new()),

@@ -6,6 +6,7 @@ mod json_schema;
 mod manual;
 mod mistakes;
 mod reference;
+mod skipped;
 
 use crate::support::command::netsplit_command;
 use netsplit::scenario::toml::grammar::{SCENARIO, Shape};

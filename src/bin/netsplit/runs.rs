@@ -19,7 +19,7 @@ use std::io::{self, Write};
 
 const OUTCOMES: [&str; 4] = ["ok", "fail", "unknown", "pending"];
 /// The labels of the counted lines, in their order. The most important come last.
-const LABELS: [&str; 4] = ["skipped", "measured", "unknown", "violated"];
+const LABELS: [&str; 5] = ["skipped", "requests", "measured", "unknown", "violated"];
 
 /// The runs to play.
 pub(super) struct Series {
@@ -122,8 +122,11 @@ impl Table {
     }
 
     fn add_figures(&mut self, run: &dyn Run, lang: Lang) {
+        // A command gets no reply, so the history does not say whether it arrived.
+        let has_commands = run.returned(0).is_some_and(|first| first.response.as_deref() == Some("sent"));
         for outcome in OUTCOMES {
-            self.add_figure(&format!("operations {outcome}"), run.operations_with(outcome) as f64);
+            let name = if has_commands && outcome == "ok" { "commands sent".to_owned() } else { format!("operations {outcome}") };
+            self.add_figure(&name, run.operations_with(outcome) as f64);
         }
         let clients = (run.cluster().servers..run.cluster().nodes() as u16).map(NodeId);
         let traffic = Vec::from_iter(clients.filter_map(|client| narration::traffic(run, client)));
@@ -144,6 +147,11 @@ impl Table {
     }
 
     fn add_verdicts(&mut self, run: &dyn Run, seed: u64, lang: Lang) {
+        for (outcome, text) in [("fail", "An operation failed."), ("unknown", "An operation has an unknown outcome.")] {
+            if run.operations_with(outcome) > 0 {
+                self.add_finding("requests", text, seed);
+            }
+        }
         for verdict in run.verdicts().iter().filter(|verdict| verdict.status != Status::Holds) {
             self.add_finding(verdict.status.name(), words::property_name(lang, verdict.property), seed);
         }
@@ -167,7 +175,8 @@ impl Table {
             // A figure that is missing from a run counts as zero.
             values.resize(count as usize, 0.0);
             let (mean, error) = mean(values);
-            writeln!(out, "{mean:>12.1} ± {error:<8.1} {name}")?;
+            let decimals = if mean.abs() < 0.1 { 4 } else { 1 };
+            writeln!(out, "{mean:>12.decimals$} ± {error:<8.decimals$} {name}")?;
         }
         let all = counted(count, "run");
         for label in LABELS {

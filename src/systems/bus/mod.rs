@@ -153,6 +153,7 @@ impl System for EventBus {
 
     const REQUIREMENTS: &[Requirement] = &[
         Subject::Disks(Cluster::is_client).need(&[]),
+        Subject::Settings(&["stock", "card_limit", "step_timeout_us"]).need(&[Condition::Own(&setup::HAS_SAGA)]),
         Subject::Settings(&["saga"]).need(&[Condition::NoDesign]),
         Subject::Rules(&["saves_inbox_with_effect", "inbox_key", "is_known"]).need(&[Condition::Is("inbox", 1)]),
         Subject::Rules(&["goes_on_after_failure"])

@@ -117,6 +117,13 @@ pub(super) const FIFO_BY_NAME: Fact = Fact {
     is_true: |plan| design(plan).is_ok_and(|design| (0..design.queues.len()).any(|queue| is_fifo_by_name(plan, &design, queue))),
 };
 
+/// The built-in or declared design has a saga.
+pub(super) const HAS_SAGA: Fact = Fact {
+    key: "bus.needs.saga",
+    hint: "set `saga = \"orchestrated\"` in `choices`",
+    is_true: |plan| design(plan).is_ok_and(|design| design.has_saga()),
+};
+
 fn check_nodes(plan: &Plan, design: &Design) -> Result<(), OpenError> {
     let servers = design.servers();
     if plan.cluster.servers != servers {

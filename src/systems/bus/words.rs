@@ -408,6 +408,7 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("undone-was-done.about", "A compensation undoes only a step that has happened."),
     ("books-balance.name", "Money and stock add up"),
     ("books-balance.about", "When no saga is open, the money charged and the stock taken are those of the shipped orders."),
+    ("bus.needs.saga", "a design with a saga"),
     ("bus.needs.fifo-name", "a queue whose name ends in “.fifo”"),
     ("bus.rule-misses", "Rule “{rule}” does not match the event of order {order}. {reason}"),
     ("bus.rule-notice", "Rule “{rule}”: {notice}"),

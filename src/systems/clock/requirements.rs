@@ -22,6 +22,7 @@ pub(super) const ALL: &[Requirement] = &[
     OWN_ACTIONS.need(&[Is("versions", 0)]),
     OWN_ACTIONS.need(&[Is("truetime", 0)]),
     OWN_ACTIONS.need(&[Is("sync", 0)]),
+    Settings(&["deadline_us"]).need(&[Is("versions", 1), Is("truetime", 1)]),
     Settings(&["prune_to"]).need(&[Broken("prune_oldest")]),
     Settings(&["members"]).need(&[Is("itc", 1)]),
     Rules(&["fork"]).need(&[Is("itc", 1)]),

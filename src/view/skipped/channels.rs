@@ -1,10 +1,43 @@
-//! Follows the `channel` actions of a run. A second action for the same messages changes the first one's rule in its place, so a
-//! rule from between the two still wins.
+//! Finds the network rules that no message matches, and the `channel` actions that another one overrides.
 
 use crate::base::NodeId;
-use crate::sim::plan::{ChannelPatch, ChannelRule, Selector};
+use crate::contract::run::Run;
+use crate::sim::links::{Link, merge, selects};
+use crate::sim::plan::{Action, ChannelPatch, ChannelRule, Plan, Selector};
+use crate::systems::no_effect;
 
-/// The actions since the last reset, with their times.
+/// The plan's rules for certain messages that none has matched yet, each with its path below `plan`.
+pub(super) struct UnusedRules<'a>(pub(super) Vec<(String, &'a ChannelRule)>);
+
+impl<'a> UnusedRules<'a> {
+    pub(super) fn new(plan: &'a Plan, run: &dyn Run) -> UnusedRules<'a> {
+        let mut rules = Vec::new();
+        for (i, rule) in plan.network.rules.iter().enumerate() {
+            rules.push((format!("network.rules[{i}]"), rule));
+        }
+        for (i, fault) in plan.faults.iter().enumerate() {
+            if let Action::Channel(rule) = &fault.action {
+                rules.push((format!("faults[{i}]"), rule));
+            }
+        }
+        let reported = no_effect::in_plan(plan, run);
+        rules.retain(|(path, rule)| {
+            // Two systems number their messages differently.
+            let is_comparable = rule.select.kind.is_none() || plan.other_system().is_none();
+            is_comparable && rule.select != Selector::default() && reported[0].iter().all(|known| known.path != *path)
+        });
+        UnusedRules(rules)
+    }
+
+    /// Drops the rules that match a message of this run.
+    pub(super) fn see(&mut self, run: &dyn Run, link: Link, kind: u8) {
+        let Some(known) = run.info().messages.get(usize::from(kind)) else { return };
+        self.0.retain(|(_, rule)| !selects(rule, link, known.class, Some(kind)));
+    }
+}
+
+/// The `channel` actions since the last reset, with their times. A second action for the same messages changes the first one's
+/// rule in its place, so a rule from between the two still wins.
 #[derive(Default)]
 pub(super) struct Changes(Vec<(u64, ChannelRule)>);
 
@@ -21,7 +54,7 @@ impl Changes {
             return None;
         };
         self.0[place].0 = at_us;
-        crate::sim::links::merge(&mut self.0[place].1.set, &rule.set);
+        merge(&mut self.0[place].1.set, &rule.set);
         let wins = |other: &ChannelRule| overlap(&other.select, &rule.select) && contradict(&other.set, &rule.set);
         self.0[place + 1..].iter().find(|(_, other)| wins(other)).map(|(at_us, _)| *at_us)
     }

@@ -51,8 +51,9 @@ impl Item {
 
     /// Fills a template with the item's `action`, its time `at`, and one more argument.
     fn notice(&self, key: &str, more: (&str, &str), hint: &str, lang: Lang, names: &Names) -> NoticeRow {
+        let at = if self.at_us == 0 { "0 s".to_owned() } else { words::exact_time(lang, self.at_us) };
         let title = action_title(lang, &self.action, names);
-        let text = words::format(lang, key, &[("action", &title), ("at", &words::exact_time(lang, self.at_us)), more]);
+        let text = words::format(lang, key, &[("action", &title), ("at", &at), more]);
         NoticeRow { path: format!("plan.{}[{}]", self.list, self.index), name: None, text, hint: hint.to_owned() }
     }
 }

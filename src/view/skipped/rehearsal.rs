@@ -1,6 +1,6 @@
 //! Plays a plan without its checks, until it is known what happens to each of its items.
 
-use super::channels::Changes;
+use super::channels::{Changes, UnusedRules};
 use super::{Extent, Item, NoticeRow};
 use crate::base::ids::PlaceKind;
 use crate::base::{EventId, Note, RunSide};
@@ -40,6 +40,7 @@ struct Rehearsal<'a> {
     latest: u64,
     /// By run.
     changes: [Changes; 2],
+    unused_rules: UnusedRules<'a>,
     /// The times of the planned heals.
     heals_us: Vec<u64>,
     awaits_generator: bool,
@@ -53,6 +54,7 @@ pub(super) fn notices(plan: &Plan, extent: Extent, lang: Lang) -> Vec<NoticeRow>
     let mut rehearsal = Rehearsal {
         plan,
         lang,
+        unused_rules: UnusedRules::new(plan, &*run),
         player: Player::new(run),
         fates: vec![Default::default(); items.len()],
         open: items.len(),
@@ -71,6 +73,7 @@ pub(super) fn notices(plan: &Plan, extent: Extent, lang: Lang) -> Vec<NoticeRow>
     }
     if is_over {
         rehearsal.add_unfinished(extent.until_us, &mut rows);
+        rehearsal.add_unused_rules(&mut rows);
     }
     rows
 }
@@ -90,6 +93,7 @@ impl Rehearsal<'_> {
     fn is_settled(&self) -> bool {
         self.open == 0
             && !self.awaits_generator
+            && self.unused_rules.0.is_empty()
             && self.player.position() > self.latest + EVENTS_AFTER_LAST
             && self.items.iter().all(|item| self.dormant(&item.action).is_none())
     }
@@ -117,6 +121,10 @@ impl Rehearsal<'_> {
                 event
             }
         };
+        if matches!(event.kind, EventKind::Delivered | EventKind::Lost) {
+            let place = event.item.place();
+            self.unused_rules.see(part(self.player.run(), event.id.which()), (place.node(), place.to()), event.sub);
+        }
         if let Some(note) = refusal.0 {
             self.blame(&event, &note);
         }
@@ -173,6 +181,8 @@ impl Rehearsal<'_> {
     fn idle(&mut self, index: usize, which: RunSide, before: Option<&dyn Run>) -> Option<NoticeRow> {
         let item = &self.items[index];
         let (reason, hint) = match &item.action {
+            // Listing all links of a large partition is slow.
+            Action::Heal(links) if links.is_empty() && !part(before?, which).cuts().is_empty() => return None,
             Action::Heal(_) if part(before?, which).links() == self.run(which).links() => {
                 ("skipped.heal", "`reset-channels` undoes a `channel` action, and `restart` a crash")
             }
@@ -239,6 +249,20 @@ impl Rehearsal<'_> {
             let text = words::format(self.lang, "skipped.generator", &[("end", &end)]);
             let hint = "it needs a running client, an earlier `from` or a shorter `every`".to_owned();
             rows.push(NoticeRow { path: "plan.generator".to_owned(), name: None, text, hint });
+        }
+    }
+
+    fn add_unused_rules(mut self, rows: &mut Vec<NoticeRow>) {
+        for which in self.plan.runs() {
+            let run = part(self.player.run(), *which);
+            for message in run.message_sketches() {
+                self.unused_rules.see(run, (message.from, message.to), message.kind);
+            }
+        }
+        for (path, _) in self.unused_rules.0 {
+            let text = words::word(self.lang, "skipped.unused-rule").to_owned();
+            let hint = "check its `from`, `to`, `kind` and `class`".to_owned();
+            rows.push(NoticeRow { path: format!("plan.{path}"), name: None, text, hint });
         }
     }
 
