@@ -123,7 +123,7 @@ pub(crate) fn number(name: &str, noun: &str) -> Result<u32, String> {
 }
 
 /// No character of a name has a meaning in markup, in a template or in a terminal.
-fn is_well_formed(name: &str) -> bool {
+pub(crate) fn is_well_formed(name: &str) -> bool {
     let is_allowed = |letter: char| letter.is_alphanumeric() || matches!(letter, '_' | '-' | '.' | ':' | '/');
     let has_plain_ends = name.starts_with(char::is_alphabetic) && name.ends_with(char::is_alphanumeric);
     has_plain_ends && name.chars().count() <= NAME_MAX && name.chars().all(is_allowed)

@@ -1,6 +1,7 @@
 //! Fits texts into a width, by breaking or shortening them.
 
 use super::scene::Text;
+use crate::contract::keys;
 
 /// The nouns that form a name with the number after them, in all languages.
 const NUMBERED: [&str; 9] = ["client", "node", "term", "ballot", "view", "slot", "block", "commit", "token"];
@@ -35,11 +36,27 @@ pub(crate) fn wrap(text: &str, size: f64, width: f64, most: usize) -> Vec<String
 }
 
 /// The text, or else its longest beginning that fits with an ellipsis. The result is empty if no letter fits.
+/// A command keeps its value if it can.
 pub(crate) fn shortened(text: &str, size: f64, width: f64) -> String {
+    if let Some(command) = with_short_key(text, size, width) {
+        return command;
+    }
     // No letter is narrower than a quarter of the size, so a long text costs no more than a short one.
     let ends = Vec::from_iter(text.char_indices().skip(1).take((4.0 * width / size) as usize));
     let shorter = ends.into_iter().rev().map(|(end, _)| format!("{}…", text[..end].trim_end()));
     std::iter::once(text.to_owned()).chain(shorter).find(|line| Text::width_of(line, size) <= width).unwrap_or_default()
+}
+
+/// A command such as `balance=70` that is too wide, with as much of its key as fits: `bal…=70`. `None` for any other text.
+pub(crate) fn with_short_key(text: &str, size: f64, width: f64) -> Option<String> {
+    let sign = text.find(['=', '+', '?']).or_else(|| text.split_once('>')?.0.rfind(':'))?;
+    let key = text[..sign].trim_end();
+    if !keys::is_well_formed(key) || Text::width_of(text, size) <= width {
+        return None;
+    }
+    let rest = &text[key.len()..];
+    let ends = (1..key.len()).rev().filter(|end| key.is_char_boundary(*end));
+    ends.map(|end| format!("{}…{rest}", &key[..end])).find(|line| Text::width_of(line, size) <= width)
 }
 
 /// At most `most` printable characters. Both ends stay, because appends differ at the end.

@@ -4,6 +4,7 @@ use super::geometry::Area;
 use super::label::Label;
 use super::scene::{Anchor, Dash, Role, Shape, Text};
 use super::sheet::{Sheet, rounded};
+use super::text::with_short_key;
 
 /// From this height on, a key is small and its value large.
 const TALL: f64 = 52.0;
@@ -83,7 +84,10 @@ impl<'a> Value<'a> {
         let is_split = area.height >= TALL && key.width() > 0.0 && key.width() + 6.0 + line(value, size * 0.7).width() <= width;
         let (key, indent) = if is_split { (key.clone(), key.width() + 6.0) } else { (Label::default(), 0.0) };
         let whole = if is_split { value } else { self.text };
-        let label = Label::first_within([line(whole, size), line(value, size)], width - indent);
+        let short = with_short_key(value, Text::LEAST * Text::BOLD, width - indent);
+        let bare = value.split_once('=').filter(|(key, _)| key.len() > 1 && !key.ends_with('+')).map(|(_, bare)| bare);
+        let wordings = [whole, value].into_iter().chain(short.as_deref()).chain(bare);
+        let label = Label::first_within(wordings.map(|text| line(text, size)), width - indent);
         let left = area.middle().by(-(indent + label.width()) / 2.0, 0.0);
         sheet.write(&key, left.by(0.0, label.height() * 0.14), Anchor::Start);
         sheet.write(&label, left.by(indent + label.width() / 2.0, 0.0), Anchor::Middle);

@@ -80,7 +80,8 @@ impl<Q: Clone, A: Clone> History<Q, A> {
         let clients = self.clients.len() as u32;
         let index = op.client.0.wrapping_sub(self.first_client) as usize;
         let Some(entry) = self.clients.get_mut(index) else { return false };
-        let Some(open) = entry.open.iter().position(|(n, _)| *n == op.n) else { return false };
+        // During an outage, a full queue fails the newest request.
+        let Some(open) = entry.open.iter().rposition(|(n, _)| *n == op.n) else { return false };
         let (_, place) = entry.open.swap_remove(open);
         entry.returned = Some(place);
         if matches!(outcome, Outcome::Unknown) {

@@ -41,6 +41,9 @@ pub(super) fn of(run: &dyn Run, lang: Lang) -> Option<Summary> {
             details.push(words::format(lang, "clock.summary.lost-command", &args));
         }
     }
+    if let n @ 1.. = live.checks().lost_messages {
+        details.push(words::format(lang, "clock.summary.lost-messages", &[("n", &n.to_string())]));
+    }
     let mut parts = Vec::new();
     for (key, n) in [("clock.summary.arrived", arrived), ("clock.summary.lost", lost), ("clock.summary.on-the-way", on_the_way)] {
         if n > 0 {

@@ -220,7 +220,8 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("clock.client-asks", "{me} sends its request to {server}."),
     ("clock.client-queues", "{me} queues a request; {waiting} {waiting|is|are} now waiting."),
     ("clock.client-queue-full", "{me} drops a request without sending it: its queue is full ({waiting} waiting)."),
-    ("clock.summary.arrived", "{n} arrived"),
+    ("clock.summary.arrived", "{n} reached the process that was to act"),
+    ("clock.summary.lost-messages", "{n} {n|message|messages} between processes {n|was|were} lost."),
     ("clock.summary.lost", "{n} lost"),
     ("clock.summary.on-the-way", "{n} still on the way"),
     (

@@ -52,7 +52,7 @@ pub(super) const HOOKS: Hooks = Hooks {
     cluster: views::cluster::of,
     board: controls::board::spec,
     service: |run, at_us| Probe::judge(run, at_us, service::judge),
-    failures: &["router.payment-fails", "router.payment-unknown", "router.change-unknown"],
+    is_always_told: |key| key.starts_with("router.payment-") || key == notes::CHANGE_UNKNOWN.key,
     summary: summary::of,
     ..Hooks::NONE
 };

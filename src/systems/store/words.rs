@@ -71,7 +71,7 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("store.cp.reads-nothing", "{me} finds no value for {key} after hearing from {count} of {of} {of|replica|replicas}."),
     (
         "store.cp.refused",
-        "The request of {me} for {key} is refused: it has {count} of the {needs} {needs|reply|replies} it needs.",
+        "The request of {me} for {key} is refused: it got {count} of the {needs} {needs|reply|replies} it needs before the timeout.",
     ),
     (
         "store.cp.unknown",

@@ -82,6 +82,8 @@ pub struct ClockChecks {
     event_log: EventLog,
     /// The events whose messages from a client have reached a server. No verdict rests on them.
     pub(super) arrived: Chunked<EventId>,
+    /// How many messages of servers were lost.
+    pub(super) lost_messages: u64,
 }
 
 impl ClockChecks {
@@ -102,6 +104,7 @@ impl ClockChecks {
             readings: Readings::new(mode),
             event_log: EventLog::new(servers),
             arrived: Chunked::new(),
+            lost_messages: 0,
         }
     }
 
@@ -204,6 +207,9 @@ impl<D: Deployment<Node = Node>> Checker<D> for ClockChecks {
             return;
         }
         self.readings.record(event, world);
+        if event.kind == EventKind::Lost && !world.plan().cluster.is_client(event.item.place().node()) {
+            self.lost_messages += 1;
+        }
         if event.kind == EventKind::Delivered && world.plan().cluster.is_client(event.peer) {
             self.arrived.push(event.cause);
         }

@@ -91,6 +91,9 @@ impl Versions {
     }
 
     fn write(&mut self, event: &Event, key: u32, value: u64, client: &Client) {
+        if self.writes.len() > WRITES_MAX {
+            return;
+        }
         let mut replaces = BTreeSet::new();
         for read in client.read(key).iter().flat_map(|read| &read.values) {
             replaces.insert(*read);

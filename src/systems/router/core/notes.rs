@@ -13,7 +13,7 @@ note_kinds! {
     /// They prefer the other addresses of their answers.
     AVOID = "router.avoid", Story, None, ["region": Node, "for": DurationUs];
     /// A payment has no address to go to.
-    PAYMENT_HAS_NO_ADDRESS = "router.payment-has-no-address", Protocol, None, ["n": Int];
+    PAYMENT_HAS_NO_ADDRESS = "router.payment-has-no-address", Story, None, ["n": Int];
     /// An operator's change is not confirmed in time.
     CHANGE_UNKNOWN = "router.change-unknown", Story, None, [];
     /// Requests have no address to go to.
