@@ -1,5 +1,6 @@
 //! The systems as a whole: what each promises, what its broken rules break, and what its figures are.
 
+mod answers;
 mod bus;
 mod byzantine;
 mod clocks;
@@ -7,6 +8,7 @@ mod commit;
 mod consistency;
 mod elections;
 mod jitter;
+mod key_names;
 mod large_clusters;
 mod leases;
 mod locks;
