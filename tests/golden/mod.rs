@@ -9,6 +9,7 @@ mod flow;
 mod history;
 mod intervals;
 mod leases;
+mod locks_and_clocks;
 mod pbft;
 mod pictures;
 mod plot;

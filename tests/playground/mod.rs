@@ -1,6 +1,9 @@
 //! The playground: its traffic, its card, its board and its pictures.
 
 mod board;
+mod clock_cluster;
+mod lock_cluster;
 mod pictures;
+mod random_play;
 mod service;
 mod traffic;

@@ -172,8 +172,8 @@ fn no_region_is_blamed_for_a_lossy_network() {
 
 #[test]
 fn a_picture_over_time_does_not_fill_up() {
-    for (id, paused, step_ms) in [("lock/play", None, 60_000), ("clock/play", Some(NodeId(1)), 4_000)] {
-        let mut player = Player::of(id);
+    for (id, view, paused, step_ms) in [("lock/play", "leases", None, 60_000), ("clock/play", "clocks", Some(NodeId(1)), 4_000)] {
+        let mut player = Player { view: view.to_owned(), ..Player::of(id) };
         paused.into_iter().for_each(|node| player.act(Action::Pause(node)));
         let [early, late] = [1, 10].map(|steps| {
             player.wait_ms(steps * step_ms);
@@ -205,7 +205,7 @@ fn a_fault_on_all_links_is_one_label_in_every_view() {
 
 #[test]
 fn the_locks_network_is_not_healed_while_it_is_slow() {
-    let mut player = Player::of("lock/play");
+    let mut player = Player { view: "leases".to_owned(), ..Player::of("lock/play") };
     player.act(Action::Cut(Cut::Isolate(NodeId(0))));
     player.wait_ms(1_000);
     player.act(Action::Heal(Vec::new()));

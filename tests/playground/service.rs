@@ -16,13 +16,13 @@ fn plan(id: &str) -> Plan {
     library::compiled(id).expect(id).expect("it compiles").plan
 }
 
-fn with(mut plan: Plan, name: &str, value: i64) -> Plan {
+pub(super) fn with(mut plan: Plan, name: &str, value: i64) -> Plan {
     plan.settings.retain(|setting| setting.name != name);
     plan.settings.push(Setting { name: name.to_owned(), value });
     plan
 }
 
-fn wait(lab: &mut Playback, for_us: u64) {
+pub(super) fn wait(lab: &mut Playback, for_us: u64) {
     seek(lab, lab.cursor().at_us + for_us);
 }
 
@@ -59,7 +59,7 @@ fn period_us(system: &str) -> u64 {
     }
 }
 
-fn random_action(lab: &Playback, draws: &mut Sequence) -> Action {
+pub(super) fn random_action(lab: &Playback, draws: &mut Sequence) -> Action {
     let run = lab.session().run();
     let nodes: Vec<NodeId> = (0..run.cluster().nodes() as u16).map(NodeId).collect();
     let node = *draws.pick(&nodes).expect("there are nodes");

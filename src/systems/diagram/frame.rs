@@ -86,8 +86,14 @@ impl<'a> Diagram<'a> {
         }
     }
 
-    /// Makes a later callout prefer a place that covers no line.
+    /// Makes a later callout prefer a place that covers no line and no edge of a side.
     pub(crate) fn avoid_lines(&self, sheet: &mut Sheet) {
+        for area in self.layout.panels.iter().map(|panel| panel.area) {
+            let far = area.corner().by(area.width, area.height);
+            for corner in [area.corner().by(area.width, 0.0), area.corner().by(0.0, area.height)] {
+                sheet.room.arrows.extend([(area.corner(), corner), (corner, far)]);
+            }
+        }
         for (n, first) in self.layout.bodies.iter().enumerate() {
             for second in &self.layout.bodies[..n] {
                 if self.topology.talks(first.node(), second.node()) && !self.is_cut(first.node(), second.node()) {

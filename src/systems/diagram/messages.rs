@@ -72,6 +72,7 @@ pub(super) fn draw(ground: &mut Scene, labels: &mut Labels, diagram: &Diagram<'_
         let label = || words::message_label(diagram.lang(), placed.message, &diagram.actors().names);
         diagram.actors().select_box(&mut labels.sheet, area, || Selectable::Message(placed.message.id).id(), label);
         labels.protect(area);
+        ground.push(pointer(placed, area).faded(strength));
     }
     for placed in &glyphs {
         draw_glyph(labels, diagram, placed, strength);
@@ -137,6 +138,14 @@ fn payload_area(sheet: &Sheet, diagram: &Diagram<'_>, placed: &Placed<'_>) -> Op
     let step = if placed.part < 0.5 || message.lost { 0.01 } else { -0.01 };
     let mut areas = (0..40).map(|n| Anchor::Middle.area(placed.route.at(placed.part + step * f64::from(n)), width, height));
     areas.find(|area| sheet.is_free(*area))
+}
+
+/// The arrowhead in front of a payload.
+fn pointer(placed: &Placed<'_>, payload: Area) -> Shape {
+    let way = placed.route.from.direction(placed.route.to);
+    let to_edge = 0.5 / f64::max(way.x.abs() / payload.width, way.y.abs() / payload.height);
+    let base = payload.middle().along(way, to_edge + 4.0);
+    Shape::polygon(vec![base.along(way.right(), -5.0), base.along(way, 9.0), base.along(way.right(), 5.0)]).filled(placed.hue())
 }
 
 fn draw_glyph(labels: &mut Labels, diagram: &Diagram<'_>, placed: &Placed<'_>, strength: f64) {

@@ -63,7 +63,9 @@ pub(super) fn draw_letters(ground: &mut Scene, sheet: &mut Sheet, diagram: &Diag
             let at = bodies::corner(body, right, down).by(right * 3.0, 0.0);
             sheet.room.pulled_in(chip.area(at, Anchor::Middle))
         });
-        if let Some(area) = places.into_iter().find(|area| !sheet.has_text_on(area.inset(2.0))) {
+        // A small body has its name in every corner.
+        let beside = sheet.room.pulled_in(chip.area(Point::new(body.area.left + 2.0, body.area.middle().y), Anchor::End));
+        if let Some(area) = places.into_iter().chain([beside]).find(|area| !sheet.has_text_on(area.inset(2.0))) {
             chip.draw(sheet, area.middle(), Anchor::Middle);
         }
     }

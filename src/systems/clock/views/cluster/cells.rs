@@ -12,7 +12,7 @@ use crate::drawing::value::{Value, ValueState};
 const LINE: f64 = 17.0;
 /// The heights of a plate from which it has a line for notes, and one for remarks.
 const WITH_NOTES: f64 = 38.0;
-const WITH_REMARKS: f64 = 60.0;
+const WITH_REMARKS: f64 = 56.0;
 /// The least distance between two cells.
 const GAP: f64 = 2.0;
 /// The width of a cell that has room for a note such as `misses 12`.
@@ -49,7 +49,7 @@ pub(super) fn draw_reading(sheet: &mut Sheet, reading: &Reading, seat: &Seat, pl
     if cells.is_empty() {
         sheet.write(&remark(reading, plate.width), Point::new(x, rest.middle().y), anchor);
     } else if remarks > 0.0 {
-        let y = if seat.clock_at == Direction::Below { rest.bottom() + notes + 9.0 } else { top - 11.0 };
+        let y = if seat.clock_at == Direction::Below { rest.bottom() + notes + 9.0 } else { top - 13.0 };
         sheet.write(&remark(reading, plate.width), Point::new(x, y), anchor);
     }
 }
@@ -105,11 +105,11 @@ fn widths(cells: &[Cell], height: f64, room: f64) -> Vec<f64> {
 
 /// A raised cell has a heavy outline, and an arrowhead on its upper edge.
 fn draw_cell(sheet: &mut Sheet, cell: &Cell, place: Area) {
-    let gap = if place.width >= least_width(cell) + 20.0 { 5.0 } else { GAP };
+    let gap = if place.width >= Value::least_width(&cell.text) + 22.0 { 5.0 } else { GAP };
     let area = Anchor::Middle.area(place.middle(), place.width - gap, place.height);
     Value::new(&cell.text, cell.hue, if cell.is_own { ValueState::Followed } else { ValueState::Context }).draw(sheet, area);
     if cell.is_raised {
-        let size = (area.height * 0.14).max(3.5);
+        let size = (area.height * 0.11).max(3.5);
         let base = Point::new(area.middle().x, area.top);
         sheet.push(rounded(area, 5.0).outlined(Role::Ink, (size * 0.6).min(3.5)));
         sheet.push(Shape::polygon(vec![base.by(-size, 0.0), base.by(0.0, -size), base.by(size, 0.0)]).filled(Role::Ink));

@@ -29,6 +29,8 @@ pub(super) struct Seat {
     center: Point,
     radius: f64,
     pub(super) clock_at: Direction,
+    /// A further distance to a clock beside it, which aligns the clocks of a bow.
+    indent: f64,
     width: f64,
     height: f64,
 }
@@ -44,7 +46,7 @@ pub(super) enum Direction {
 impl Seat {
     /// The room for the clock, beside a body that the user may have moved.
     pub(super) fn plate(&self, body: &Body) -> Area {
-        let across = reach(self.radius) + self.width / 2.0;
+        let across = reach(self.radius) + self.indent + self.width / 2.0;
         let down = reach(self.radius) + self.height / 2.0;
         let (x, y) = match self.clock_at {
             Direction::Above => (0.0, -down),
@@ -146,7 +148,7 @@ fn ring(servers: &[NodeId], area: Area, cells: f64) -> Vec<Seat> {
     if size(&oval) >= size(&best) {
         best = oval;
     }
-    let rows = two_rows(servers, area);
+    let rows = two_rows(servers, area, cells);
     if servers.len() <= IN_ROWS_MAX && size(&rows) >= size(&best) {
         best = rows;
     }
@@ -154,12 +156,13 @@ fn ring(servers: &[NodeId], area: Area, cells: f64) -> Vec<Seat> {
 }
 
 /// Clockwise from the top left, with the clocks above and below.
-fn two_rows(servers: &[NodeId], area: Area) -> Vec<Seat> {
+fn two_rows(servers: &[NodeId], area: Area, cells: f64) -> Vec<Seat> {
     let radius = (area.height * 0.07).clamp(9.5, 30.0);
     let height = (area.height * if servers.len() == 1 { 0.36 } else { 0.245 }).min(PLATE_MAX);
     let down = (area.height / 2.0 - height - reach(radius)).min(150.0);
-    let across = if servers.len() > 2 { area.width / 4.0 } else { (area.width / 2.0 - 190.0).max(0.0) }.min(230.0);
-    let width = if servers.len() > 2 { 2.0 * across - 10.0 } else { area.width - 2.0 * across };
+    let half_clock = (cells * 30.0).clamp(120.0, 190.0);
+    let across = if servers.len() > 2 { area.width / 4.0 } else { (area.width / 2.0 - half_clock).max(0.0) }.min(230.0);
+    let width = if servers.len() > 2 { 2.0 * across - 22.0 } else { area.width - 2.0 * across };
     let corners: &[(f64, f64)] = match servers.len() {
         1 => &[(0.0, 0.0)],
         2 => &[(-1.0, -1.0), (1.0, 1.0)],
@@ -169,7 +172,7 @@ fn two_rows(servers: &[NodeId], area: Area) -> Vec<Seat> {
     let mut seats = Vec::new();
     for (&node, &(x, y)) in servers.iter().zip(corners) {
         let clock_at = if y < 0.0 { Direction::Above } else { Direction::Below };
-        seats.push(Seat { node, center: area.middle().by(x * across, y * down), radius, clock_at, width, height });
+        seats.push(Seat { node, center: area.middle().by(x * across, y * down), radius, indent: 0.0, clock_at, width, height });
     }
     seats
 }
@@ -186,7 +189,7 @@ fn oval(servers: &[NodeId], area: Area, cells: f64) -> Vec<Seat> {
         for (n, &node) in half.iter().enumerate() {
             let at = on_half_circle(n, half.len());
             let center = area.middle().by(sign * at.x * across, sign * at.y * area.height / 2.0);
-            seats.push(Seat { node, center, radius, clock_at, width, height: row * 0.94 });
+            seats.push(Seat { node, center, radius, indent: 0.0, clock_at, width, height: row * 0.94 });
         }
     }
     seats
@@ -197,12 +200,13 @@ fn bow(servers: &[NodeId], area: Area, cells: f64) -> Vec<Seat> {
     let row = area.height / servers.len().max(1) as f64;
     let radius = radius_in(row, area.width);
     let free = area.width - 2.0 * reach(radius);
-    let depth = (free - cells * 36.0).min(free * 0.45).max(free * 0.16);
+    let depth = (free - cells * 32.0).min(free * 0.45).max(free * 0.16);
     let mut seats = Vec::new();
     for (n, &node) in servers.iter().enumerate() {
         let at = on_half_circle(n, servers.len());
         let center = Point::new(area.left + reach(radius) + at.x * at.x * depth, area.middle().y + at.y * area.height / 2.0);
-        seats.push(Seat { node, center, radius, clock_at: Direction::Right, width: free - depth, height: row * 0.94 });
+        let indent = at.y * at.y * depth;
+        seats.push(Seat { node, center, radius, indent, clock_at: Direction::Right, width: free - depth, height: row * 0.88 });
     }
     seats
 }
@@ -238,11 +242,11 @@ fn tiers(input: &DiagramInput<'_>) -> (Layout, Vec<Seat>) {
         } else if cell.column == last {
             let center = Point::new(area.left + area.width * 0.22, area.middle().y);
             let width = area.right() - center.x - reach(radius) - 4.0;
-            seats.push(Seat { node, center, radius, clock_at: Direction::Right, width, height: area.height * 0.94 });
+            seats.push(Seat { node, center, radius, indent: 0.0, clock_at: Direction::Right, width, height: area.height * 0.94 });
         } else {
             let height = (area.height - 2.0 * reach(radius)).min(PLATE_MAX);
             let center = Point::new(area.middle().x, area.middle().y.min(area.bottom() - height - reach(radius)));
-            seats.push(Seat { node, center, radius, clock_at: Direction::Below, width: area.width - 8.0, height });
+            seats.push(Seat { node, center, radius, indent: 0.0, clock_at: Direction::Below, width: area.width - 8.0, height });
         }
     }
     (layout, seats)

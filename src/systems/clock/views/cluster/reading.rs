@@ -162,5 +162,6 @@ impl<'a> Reader<'a> {
     pub(super) fn mark_raised(&self, cell: &mut Cell, before: &str) {
         cell.is_raised = true;
         cell.notes = ["raised", "raised.short"].map(|key| self.say(key, &[("before", before)])).into();
+        cell.notes.push("↑".to_owned());
     }
 }

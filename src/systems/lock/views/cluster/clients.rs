@@ -23,7 +23,7 @@ pub(super) fn draw(sheet: &mut Sheet, picture: &Picture<'_>, client: &Client, bo
     let (shape, ink) = match claim {
         _ if client.is_down => (shape.outlined(Role::Line, 1.5), Role::Muted),
         Some(claim) if claim.is_held() => (shape.filled(hue), Role::OnEpoch),
-        Some(Claim { stage: Stage::Expired, .. }) => (shape.stroked(hue, 2.0, Dash::Dashed), Role::Ink),
+        Some(Claim { stage: Stage::Expired | Stage::WorksOn, .. }) => (shape.stroked(hue, 2.0, Dash::Dashed), Role::Ink),
         _ => (shape.outlined(hue, 2.0), Role::Ink),
     };
     sheet.push(shape);
@@ -115,6 +115,7 @@ fn stage_key(picture: &Picture<'_>, claim: &Claim) -> &'static str {
         Stage::Holds => "holds",
         Stage::Shares => "shares",
         Stage::Expired => "expired",
+        Stage::WorksOn => "works-on",
         Stage::GetsToken => "gets-token",
         Stage::Asks => "asks",
         Stage::Waits => "waits",

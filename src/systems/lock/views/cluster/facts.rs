@@ -85,6 +85,8 @@ pub(super) enum Stage {
     Shares,
     /// The lease is over, and the client has yet to notice.
     Expired,
+    /// Under a broken rule, a job outlasts its lease.
+    WorksOn,
     GetsToken,
     Asks,
     Waits,

@@ -10,6 +10,9 @@ use crate::drawing::sheet::Sheet;
 use crate::systems::diagram::Diagram;
 use crate::systems::lock::core::message::Accepted;
 
+/// The room for the sign of a violation, left of a holder.
+const SIGN: f64 = 15.0;
+
 pub(super) fn draw(sheet: &mut Sheet, picture: &Picture<'_>, diagram: &Diagram<'_>) {
     let Some(callout) = callout(picture) else { return };
     let subjects = match &picture.facts.incident {
@@ -17,7 +20,11 @@ pub(super) fn draw(sheet: &mut Sheet, picture: &Picture<'_>, diagram: &Diagram<'
         Some(Incident::ExpiredInPause { client, .. }) => vec![*client],
         _ => vec![picture.facts.storage],
     };
-    let areas: Vec<Area> = subjects.into_iter().filter_map(|node| diagram.body(node)).map(|body| body.area).collect();
+    let mut areas = Vec::new();
+    for body in subjects.into_iter().filter_map(|node| diagram.body(node)) {
+        let sign = if picture.facts.is_in_conflict(body.node()) { SIGN } else { 0.0 };
+        areas.push(Area { left: body.area.left - sign, width: body.area.width + sign, ..body.area });
+    }
     diagram.avoid_lines(sheet);
     callout.draw(sheet, &areas);
 }

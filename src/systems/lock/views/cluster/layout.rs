@@ -1,6 +1,6 @@
 //! The places of the nodes. They depend on the cluster, its sides and the stage, and never on who holds a lock.
 
-use super::facts::Facts;
+use super::facts::{Duty, Facts};
 use crate::base::sorted;
 use crate::contract::keys;
 use crate::drawing::geometry::{Area, Point};
@@ -49,7 +49,7 @@ pub(super) fn of(input: &DiagramInput<'_>, facts: &Facts) -> (Layout, Sizes) {
     let options = input.look.options;
     let widths = Widths::of(options, facts);
     let keys = shown_keys(options, facts, widths.entries);
-    let grid = columns::upright_grid(input, &tiers(options, facts, &widths, &keys));
+    let grid = columns::upright_grid(input, &tiers(&input.look, facts, &widths, &keys));
     let client_row = lowest(&grid.cells, CLIENTS);
     let node_row = lowest(&grid.cells, NODES);
     let radius = (node_row * 0.36).max(9.5).min(widths.radius);
@@ -59,7 +59,8 @@ pub(super) fn of(input: &DiagramInput<'_>, facts: &Facts) -> (Layout, Sizes) {
             STORAGE => Body::card(&cell.nodes, storage_area(cell.area, options)),
             CLIENTS => Body::card(&cell.nodes, client_area(cell.area, client_row)),
             _ => {
-                let x = cell.area.left + widths.lead + widths.bow * bulge(&layout, facts, cell) + widths.radius;
+                let x =
+                    cell.area.left + widths.lead + widths.bow.min(2.4 * node_row) * bulge(&layout, facts, cell) + widths.radius;
                 Body::circle(cell.nodes[0], Point::new(x, cell.area.middle().y), radius)
             }
         };
@@ -73,6 +74,16 @@ pub(super) fn of(input: &DiagramInput<'_>, facts: &Facts) -> (Layout, Sizes) {
         has_tall_clients: client_row >= TALL_ROW,
     };
     (layout, sizes)
+}
+
+/// The end of a line at a body. A box has it on its side, so that the line crosses no text above or below.
+pub(super) fn port(body: &Body, other: &Body) -> Point {
+    let center = body.area.middle();
+    if body.is_round {
+        return body.edge(other.area.nearest(center));
+    }
+    let way = center.direction(other.area.middle());
+    center.by(way.x.signum() * body.area.width / 2.0, way.y * body.area.height * 0.36)
 }
 
 /// The division of the stage from left to right.
@@ -93,8 +104,8 @@ impl Widths {
     fn of(options: &ViewOptions, facts: &Facts) -> Widths {
         let (shares, lead, bow) = match (options.width < NARROW, facts.is_raft) {
             (false, false) => ([0.2, 0.36, 0.44], 0.08, 0.0),
-            (false, true) => ([0.18, 0.28, 0.54], 0.04, 0.14),
-            (true, false) => ([0.22, 0.34, 0.44], 0.07, 0.0),
+            (false, true) => ([0.18, 0.28, 0.54], 0.03, 0.16),
+            (true, false) => ([0.21, 0.38, 0.41], 0.05, 0.0),
             (true, true) => ([0.21, 0.31, 0.48], 0.02, 0.11),
         };
         let radius = (options.width * 0.035).clamp(14.0, 29.0);
@@ -123,7 +134,8 @@ fn shown_keys(options: &ViewOptions, facts: &Facts, width: f64) -> Vec<u32> {
     facts.keys.iter().copied().filter(|key| best.contains(key)).collect()
 }
 
-fn tiers(options: &ViewOptions, facts: &Facts, widths: &Widths, shown: &[u32]) -> [Column; 3] {
+fn tiers(look: &ViewInput<'_>, facts: &Facts, widths: &Widths, shown: &[u32]) -> [Column; 3] {
+    let options = look.options;
     let word = |key: &str| words::word(options.lang, key).to_owned();
     let is_spacious = options.height >= 380.0 && facts.clients.len() <= 2 && facts.nodes.len() <= 7;
     let storage = Column {
@@ -141,7 +153,7 @@ fn tiers(options: &ViewOptions, facts: &Facts, widths: &Widths, shown: &[u32]) -
         is_stacked: false,
     };
     let nodes = Column {
-        headings: node_headings(options, facts, shown),
+        headings: node_headings(look, facts, shown),
         nodes: facts.nodes.iter().map(|node| node.id).collect(),
         weight: widths.shares[NODES],
         least: (1.0, if is_spacious { 34.0 } else { 26.0 }),
@@ -150,17 +162,23 @@ fn tiers(options: &ViewOptions, facts: &Facts, widths: &Widths, shown: &[u32]) -
     [storage, clients, nodes]
 }
 
-fn node_headings(options: &ViewOptions, facts: &Facts, shown: &[u32]) -> Vec<String> {
+fn node_headings(look: &ViewInput<'_>, facts: &Facts, shown: &[u32]) -> Vec<String> {
+    let leader = facts.nodes.iter().filter(|node| node.duty == Duty::Leader).max_by_key(|node| node.term);
     let wordings: &[&str] = if shown.len() < facts.keys.len() {
         &["lock.cluster.some-locks", "lock.cluster.some-locks.short"]
-    } else if facts.is_raft {
+    } else if leader.is_some() {
         &["lock.cluster.raft", "lock.cluster.raft.short"]
+    } else if facts.is_raft {
+        &["lock.cluster.no-leader"]
     } else {
         &["lock.cluster.redlock", "lock.cluster.nodes"]
     };
     let names = Vec::from_iter(shown.iter().map(|key| keys::name(*key))).join(", ");
     let [n, all] = [shown.len(), facts.keys.len()].map(|count| count.to_string());
-    wordings.iter().map(|key| words::format(options.lang, key, &[("keys", &names), ("n", &n), ("all", &all)])).collect()
+    let lang = look.options.lang;
+    let leader = leader.map(|node| words::node_name(lang, node.id, look.names.nodes)).unwrap_or_default();
+    let args = [("keys", &*names), ("n", &*n), ("all", &*all), ("leader", &*leader)];
+    wordings.iter().map(|key| words::format(lang, key, &args)).collect()
 }
 
 /// The height of a column's lowest cell, which all its nodes adopt.
@@ -175,7 +193,7 @@ fn storage_area(cell: Area, options: &ViewOptions) -> Area {
 }
 
 fn client_area(cell: Area, row: f64) -> Area {
-    let width = (cell.width * 0.3 + 54.0).min(170.0).min(cell.width - 12.0);
+    let width = (cell.width * 0.38 + 40.0).min(170.0).min(cell.width - 12.0);
     if row >= TALL_ROW {
         return Anchor::Middle.area(cell.middle().by(0.0, 4.0), width, (row - 40.0).min(width * 0.25 + 36.0));
     }
@@ -190,7 +208,7 @@ fn bulge(layout: &Layout, facts: &Facts, cell: &Cell) -> f64 {
     let place = peers.clone().filter(|node| node.id < id).count() as f64;
     let count = peers.count();
     if count <= 2 {
-        return place;
+        return 0.5 * place;
     }
     let from_middle = 2.0 * place / (count - 1) as f64 - 1.0;
     1.0 - from_middle * from_middle

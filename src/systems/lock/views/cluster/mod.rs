@@ -21,7 +21,8 @@ use crate::contract::system::CheckedWorld;
 use crate::drawing::actors::Actors;
 use crate::drawing::frame::ViewFrame;
 use crate::drawing::geometry::Area;
-use crate::drawing::layout::NARROW;
+use crate::drawing::layout::{LayoutKind, NARROW};
+use crate::drawing::links::Route;
 use crate::drawing::scene::{Role, Scene, Text};
 use crate::drawing::sheet::Sheet;
 use crate::drawing::value::{Value, ValueState};
@@ -58,10 +59,10 @@ pub(crate) fn topology(run: &dyn Run) -> Option<Topology> {
     Some(topology)
 }
 
-/// This view, if the run has locks and its nodes have room.
+/// This view, if the run has locks and its nodes have room. The shared view draws a row and two sites.
 pub(crate) fn view(look: &ViewInput<'_>) -> Option<DrawCluster> {
     CheckedWorld::<Locks>::of(look.run)?;
-    layout::fits(look).then_some(scene as DrawCluster)
+    (look.options.layout == LayoutKind::Ring && layout::fits(look)).then_some(scene as DrawCluster)
 }
 
 fn scene(input: &DiagramInput<'_>) -> Scene {
@@ -69,7 +70,9 @@ fn scene(input: &DiagramInput<'_>) -> Scene {
     let Some(live) = CheckedWorld::<Locks>::of(look.run) else { return Scene::new(look.options.width, look.options.height, "") };
     let facts = gather::facts(&look, live);
     let (layout, sizes) = layout::of(input, &facts);
-    diagram::draw(input, layout, &Picture { look, facts, sizes })
+    // The keys explain a violation among clients, so its evidence must not dim them.
+    let evidence = input.evidence.filter(|evidence| evidence.nodes.iter().any(|node| facts.node(*node).is_some()));
+    diagram::draw(&DiagramInput { evidence, ..*input }, layout, &Picture { look, facts, sizes })
 }
 
 /// What all parts of the picture are drawn from.
@@ -132,6 +135,11 @@ impl Content for Picture<'_> {
         LineLook::Hairline
     }
 
+    fn route(&self, _: &Diagram<'_>, from: &Body, to: &Body) -> Option<Route> {
+        self.facts.client(from.node().max(to.node()))?;
+        Some(Route::straight(layout::port(from, to), layout::port(to, from)))
+    }
+
     fn draw_body(&self, sheet: &mut Sheet, diagram: &Diagram<'_>, body: &Body) {
         if let Some(node) = self.facts.node(body.node()) {
             nodes::draw(sheet, self, node, body);
@@ -147,6 +155,9 @@ impl Content for Picture<'_> {
     }
 
     fn message(&self, message: &MessageView) -> MessageLook {
+        if message.faint && self.is_narrow() {
+            return MessageLook::Hidden;
+        }
         let Some(client) = self.facts.client(message.from.max(message.to)) else { return MessageLook::Quiet(Role::Muted) };
         let hue = self.hue(client.id);
         if let Some(text) = self.write_text(message) {

@@ -166,10 +166,18 @@ fn time_left(picture: &Picture<'_>, entry: &Entry) -> Vec<String> {
     match entry.left_us {
         Some(0) if entry.is_granted => vec![picture.word("expired.short"), picture.duration(0)],
         Some(left_us) if entry.is_granted => {
-            let time = words::stage::running_time(picture.lang(), left_us);
+            let time = countdown(picture, left_us);
             vec![picture.say("left", &[("time", &time)]), time]
         }
         _ => Vec::new(),
+    }
+}
+
+/// A time whose width does not change at every whole second.
+fn countdown(picture: &Picture<'_>, us: u64) -> String {
+    match us / 100_000 {
+        tenths @ 10..1_000 => format!("{}{}{} s", tenths / 10, words::word(picture.lang(), "number.point"), tenths % 10),
+        _ => words::stage::running_time(picture.lang(), us),
     }
 }
 

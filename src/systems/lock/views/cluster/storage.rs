@@ -26,7 +26,10 @@ pub(super) fn draw(sheet: &mut Sheet, picture: &Picture<'_>, diagram: &Diagram<'
     if is_down {
         return;
     }
-    let values: Vec<&StoredValue> = picture.sizes.keys.iter().filter_map(|key| picture.facts.value(*key)).collect();
+    let mut values: Vec<&StoredValue> = picture.sizes.keys.iter().filter_map(|key| picture.facts.value(*key)).collect();
+    if values.is_empty() {
+        values.extend(picture.facts.values.first());
+    }
     if values.len() > 1 {
         draw_rows(sheet, picture, &values, rest);
         return;

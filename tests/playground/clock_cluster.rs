@@ -1,0 +1,113 @@
+//! The Cluster view of clocks, compared with the state of the processes.
+
+use super::random_play::{assert_always_legible, assert_nodes_stay, ending, field, picture, play, texts_within};
+use super::service::{wait, with};
+use crate::support::lab::lab_at;
+use crate::support::scenarios::{from_toml, plan_of};
+use crate::support::scenes::{assert_shows, label_of, texts};
+use netsplit::contract::inspect::{FieldValue, NodeStatus};
+use netsplit::drawing::layout::ViewOptions;
+use netsplit::sim::plan::{Cluster, Plan};
+
+const STEP_US: u64 = 250_000;
+
+fn processes(servers: u16, clock: &str) -> Plan {
+    let plan = Plan { cluster: Cluster { servers, clients: 0 }, ..plan_of("clock/play") };
+    with(with(plan, "vector", 0), clock, 1)
+}
+
+/// S1, whose wall clock is ahead, has an event and sends to S2. After the arrival at 360 ms, S2 has an event at 500 ms.
+fn one_message(clock: &str) -> Plan {
+    let text = "system = 'clock'\n[plan]\nend = '1 s'\ncluster = { servers = 3, clients = 0 }\nnetwork = { delay = '60 ms' }\n\
+        faults = [{ at = '100 ms', do.clock-jump = { node = 'S1', by = '400 ms' } },\
+        { at = '200 ms', do.system = { verb = 'event', node = 'S1', args = [] } },\
+        { at = '300 ms', do.system = { verb = 'send', node = 'S1', args = [2] } },\
+        { at = '500 ms', do.system = { verb = 'event', node = 'S2', args = [] } }]";
+    with(from_toml(text).plan, clock, 1)
+}
+
+#[test]
+fn a_message_carries_its_stamp_and_marks_what_it_raises() {
+    let cases = [
+        ("vector", "2 0 0", "S1: 2 (raised from 0), S2: 1 (own), S3: 0"),
+        ("lamport", "2", "counter: 3 (raised from 0)"),
+        ("hybrid", "0.700 s 0", "time: 0.700 s (raised from 0.000 s), counter: 1, 300 ms ahead of its clock"),
+        ("itc", "2 0 0", "1/4: 2 (raised from 0)"),
+    ];
+    for (clock, stamp, merged) in cases {
+        let mut lab = lab_at(one_message(clock), 330_000);
+        let scene = picture(&lab);
+        let message = scene.shapes.iter().find(|shape| shape.id.as_ref().is_some_and(|id| id.starts_with("message:")));
+        assert_eq!(texts_within(&scene, message.expect(clock).bounds()).join(" "), stamp);
+        wait(&mut lab, 70_000);
+        let scene = picture(&lab);
+        assert!(label_of(&scene, "node:1").contains(merged), "{}", label_of(&scene, "node:1"));
+        assert_shows(&scene, &["S2 has heard from S1."]);
+        wait(&mut lab, 101_000);
+        assert!(!label_of(&picture(&lab), "node:1").contains("raised"), "{clock}");
+    }
+}
+
+#[test]
+fn the_clocks_agree_with_the_run() {
+    for plan in [processes(3, "vector"), processes(9, "vector"), processes(4, "lamport")] {
+        let mut compared = 0;
+        play(&plan, STEP_US, &mut |lab| {
+            let scene = picture(lab);
+            let numbers = Vec::from_iter(texts(&scene).into_iter().filter(|text| text.parse::<u64>().is_ok()));
+            for node in lab.session().run().nodes().iter().filter(|node| node.status != NodeStatus::Crashed) {
+                let Some(FieldValue::Data(stamp)) = field(node, "clock.field.stamp") else { panic!("{node:?}") };
+                let spoken = label_of(&scene, &format!("node:{}", node.id.0));
+                // After a restart, the field names its entries.
+                if stamp.contains('\'') {
+                    assert!(spoken.contains('\''), "{stamp} in {spoken}");
+                    continue;
+                }
+                let entries = Vec::from_iter(stamp.trim_matches(['(', ')']).split(", "));
+                assert!(numbers.windows(entries.len()).any(|row| row == entries), "{stamp} in {numbers:?}");
+                assert!(entries.iter().all(|entry| spoken.contains(&format!(": {entry}"))), "{stamp} in {spoken}");
+                compared += 1;
+            }
+        });
+        assert!(compared > 10);
+    }
+}
+
+#[test]
+fn the_callout_names_the_processes_whose_vectors_are_concurrent() {
+    let options = ViewOptions { selected: Some("node:0".to_owned()), ..ViewOptions::sized(1066.0, 430.0) };
+    let mut callouts = 0;
+    play(&processes(4, "vector"), STEP_US, &mut |lab| {
+        let nodes = lab.session().run().nodes();
+        let Some(FieldValue::Nodes(concurrent)) = field(&nodes[0], "clock.field.concurrent") else { return };
+        let label = lab.scene("cluster", &options).expect("it exists").label;
+        let named = label.split_once("S1 is concurrent with").map_or("", |(_, rest)| rest);
+        for node in &nodes[1..] {
+            let are_up = nodes[0].status != NodeStatus::Crashed && node.status != NodeStatus::Crashed;
+            assert_eq!(named.contains(&format!("S{}", node.id.0 + 1)), are_up && concurrent.contains(&node.id), "{label}");
+        }
+        callouts += u32::from(!named.is_empty());
+    });
+    assert!(callouts > 0);
+}
+
+#[test]
+fn the_other_modes_show_their_state() {
+    assert_shows(&picture(&ending("clock/commit-wait")), &["earliest", "latest", "last commit: 0.115 s"]);
+    assert_shows(&picture(&ending("clock/asymmetric-link")), &["estimate off by 40 ms, error bound 50 ms"]);
+    assert_shows(&picture(&ending("clock/join-and-leave")), &["owns no share", "owns 1/2"]);
+    assert!(label_of(&picture(&ending("clock/siblings")), "node:0").contains("2 siblings"));
+}
+
+#[test]
+fn no_process_moves_with_its_clock() {
+    assert_nodes_stay(processes(5, "vector"), 1_000_000);
+}
+
+#[test]
+fn every_text_is_legible() {
+    let clocks = [(3, "vector"), (6, "vector"), (9, "vector"), (4, "hybrid"), (7, "lamport"), (5, "itc"), (5, "sync")];
+    let mut plans = Vec::from(clocks.map(|(servers, clock)| processes(servers, clock)));
+    plans.extend(["clock/siblings", "clock/causal-broadcast", "clock/commit-wait"].map(plan_of));
+    assert_always_legible(&plans, STEP_US, &["clock/no-commit-wait", "clock/overtaken", "clock/pruned-entries"]);
+}

@@ -1,0 +1,136 @@
+//! The Cluster view of locks, compared with the state of the nodes.
+
+use super::random_play::{assert_always_legible, assert_nodes_stay, edges, ending, field, picture, play, texts_within};
+use super::service::{wait, with};
+use crate::support::lab::lab_at;
+use crate::support::scenarios::{from_toml, plan_of};
+use crate::support::scenes::{assert_shows, label_of};
+use netsplit::base::NodeId;
+use netsplit::contract::inspect::{FieldValue, NodeStatus, NodeView};
+use netsplit::drawing::layout::ViewOptions;
+use netsplit::drawing::scene::Scene;
+use netsplit::sim::plan::{Action, Cluster, Plan};
+
+const STEP_US: u64 = 2_500_000;
+
+fn redlock(nodes: u16, clients: u16) -> Plan {
+    Plan { cluster: Cluster { servers: nodes + 1, clients }, ..plan_of("lock/play") }
+}
+
+fn on_raft(nodes: u16, clients: u16) -> Plan {
+    with(redlock(nodes, clients), "raft", 1)
+}
+
+fn with_three_locks(mut plan: Plan) -> Plan {
+    plan.workload.generator.as_mut().expect("the traffic is steady").keys = 3;
+    plan
+}
+
+fn with_long_names() -> Plan {
+    let text = "system = 'lock'\n[plan]\nend = '9 s'\ncluster = { servers = 6, clients = 2 }\noperations = [\
+        { at = '1 s', client = 'client 1', ask = 'use balance 4000 1200' },\
+        { at = '1 s', client = 'client 2', ask = 'use monthly_invoice_numbers 8000 7' }]";
+    from_toml(text).plan
+}
+
+/// The numbers of the clients in a node's key or queue, according to its fields.
+fn clients_in_state(node: &NodeView) -> Vec<&str> {
+    let mut clients = Vec::new();
+    for key in ["lock.field.stored", "lock.field.held", "lock.field.queue"] {
+        if let Some(FieldValue::Data(text)) = field(node, key) {
+            clients.extend(text.split("client ").skip(1).map(|rest| &rest[..1]));
+        }
+    }
+    clients
+}
+
+fn clients_beside(scene: &Scene, node: NodeId) -> Vec<&str> {
+    let (_, top, right, bottom) = edges(scene, node);
+    let texts = texts_within(scene, (right, top, scene.width, bottom));
+    texts.into_iter().filter_map(|text| text.strip_prefix("Client ").or(text.strip_prefix('c'))).collect()
+}
+
+/// Returns whether the client holds the lock.
+fn assert_client_agrees(scene: &Scene, client: &NodeView, running: &[NodeView]) -> bool {
+    let holds = field(client, "lock.field.believes") == Some(&FieldValue::Bool(true));
+    let (left, top, right, bottom) = edges(scene, client.id);
+    assert_eq!(texts_within(scene, (left, top, right, bottom)).contains(&"holds the lock"), holds, "{client:?}");
+    let Some(FieldValue::Int(token)) = field(client, "lock.field.own-fence").filter(|_| holds) else { return false };
+    let shown = texts_within(scene, (left, top - 20.0, right, bottom + 12.0)).join("|");
+    let spoken = label_of(scene, &format!("node:{}", client.id.0));
+    let mut facts = vec![format!("token {token}")];
+    if running.iter().any(|node| field(node, "lock.field.keys").is_some()) {
+        let keys = running.iter().filter(|node| field(node, "lock.field.stored") == field(client, "lock.field.holds"));
+        facts.push(format!("{} of ", keys.count()));
+    }
+    assert!(facts.iter().all(|fact| shown.contains(fact) && spoken.contains(fact)), "{facts:?} in {shown} and {spoken}");
+    true
+}
+
+#[test]
+fn keys_queues_holders_and_values_agree_with_the_run() {
+    for plan in [redlock(5, 2), redlock(9, 3), on_raft(5, 3)] {
+        let mut holders = 0;
+        play(&plan, STEP_US, &mut |lab| {
+            let scene = picture(lab);
+            let mut running = lab.session().run().nodes();
+            running.retain(|node| node.status != NodeStatus::Crashed);
+            for node in &running {
+                if node.client {
+                    holders += u32::from(assert_client_agrees(&scene, node, &running));
+                } else if node.id.0 + 1 < plan.cluster.servers {
+                    assert_eq!(clients_beside(&scene, node.id), clients_in_state(node), "{node:?}");
+                } else if let Some(FieldValue::Int(value)) = field(node, "lock.field.value") {
+                    assert!(texts_within(&scene, edges(&scene, node.id)).join(" ").contains(&format!("x = {value}")));
+                }
+            }
+        });
+        assert!(holders > 0, "{:?}", plan.cluster);
+    }
+}
+
+#[test]
+fn a_lease_runs_out_while_no_event_happens() {
+    let mut lab = lab_at(from_toml(include_str!("../../src/systems/lock/free-play.toml")).plan, 1_000_000);
+    lab.act_all(vec![Action::Pause(NodeId(6)), Action::Pause(NodeId(7))]).expect("both clients run");
+    wait(&mut lab, 2_000_000);
+    assert_shows(&picture(&lab), &["7.5 s left", "5 of 5 keys", "holds the lock"]);
+    wait(&mut lab, 8_000_000);
+    assert_shows(&picture(&lab), &["free", "0 of 5 keys", "The lease has expired."]);
+}
+
+#[test]
+fn the_callout_tells_of_two_holders_and_of_a_lost_value() {
+    assert_shows(&picture(&ending("lock/clock-jump")), &["x has 2 holders.", "2 of 5 keys", "3 of 5 keys"]);
+    assert!(picture(&ending("lock/pause-unfenced")).label.contains("The newer value 34 is lost."));
+    assert!(picture(&ending("lock/raft-semaphore")).find("callout").is_none());
+}
+
+#[test]
+fn selecting_a_client_brings_up_a_lock_that_had_no_room() {
+    let lab = lab_at(with_long_names(), 2_000_000);
+    for (selected, number) in [("node:6", "1"), ("node:7", "2")] {
+        let options = ViewOptions { selected: Some(selected.to_owned()), ..ViewOptions::sized(640.0, 288.0) };
+        assert_eq!(clients_beside(&lab.scene("cluster", &options).expect("it exists"), NodeId(0)), [number]);
+    }
+}
+
+#[test]
+fn no_node_moves_with_the_locks() {
+    assert_nodes_stay(with_three_locks(on_raft(3, 3)), 1_000_000);
+}
+
+#[test]
+fn every_text_is_legible() {
+    let plans = [
+        redlock(5, 2),
+        redlock(3, 6),
+        with_three_locks(redlock(9, 4)),
+        on_raft(7, 4),
+        with_three_locks(on_raft(3, 2)),
+        with_long_names(),
+    ];
+    let lessons =
+        ["lock/clock-jump", "lock/pause-unfenced", "lock/raft-readers", "lock/raft-one-permit-more", "lock/raft-lock-delay"];
+    assert_always_legible(&plans, STEP_US, &lessons);
+}
