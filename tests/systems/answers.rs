@@ -16,7 +16,7 @@ const C2: NodeId = NodeId(5);
 
 /// The key events and the closing lines of a run.
 fn story(plan: &Plan, seconds: u64) -> String {
-    let lab = lab_at(plan.clone(), seconds * SECOND);
+    let mut lab = lab_at(plan.clone(), seconds * SECOND);
     let mut lines = Vec::new();
     for row in lab.events(0..lab.cursor().event).iter().filter(|row| row.level == Level::Story) {
         lines.extend(row.lines(Level::Story).into_iter().map(str::to_owned));
@@ -151,7 +151,6 @@ fn a_broadcast_backlog_is_resent_and_delivered_in_the_released_order() {
 }
 
 #[test]
-#[allow(clippy::disallowed_methods, clippy::disallowed_types, reason = "it measures real time")]
 fn a_broadcast_costs_no_more_after_a_long_outage() {
     let mut plan = broadcast();
     plan.faults.truncate(1);
