@@ -14,6 +14,8 @@ use crate::systems::router::views::map::TRAFFIC;
 
 /// The least height of two lines of text.
 const TWO_LINES: f64 = 30.0;
+/// An area that was made for its lines may be lower than they are by a rounding error.
+const ROUNDING: f64 = 0.01;
 /// A narrower card of a region has only its name.
 const GAUGED_WIDTH: f64 = 92.0;
 /// On a narrower card of users, some names have no room in bold, so none is bold.
@@ -118,7 +120,7 @@ fn write_region(sheet: &mut Sheet, picture: &Picture<'_>, area: Area, region: &R
 /// Writes as many of the lines as fit, vertically centered.
 pub(super) fn write_lines(sheet: &mut Sheet, area: Area, mut lines: &[Label]) {
     let height = |lines: &[Label]| lines.iter().map(Label::height).sum::<f64>();
-    while !lines.is_empty() && height(lines) > area.height {
+    while !lines.is_empty() && height(lines) > area.height + ROUNDING {
         lines = &lines[..lines.len() - 1];
     }
     let mut top = area.middle().y - height(lines) / 2.0;
