@@ -194,7 +194,6 @@ impl Playback {
         // In a large cluster, a partition has too many links to process in one frame. That of a program has no other form.
         let cuts = run.cuts();
         let large = run.cluster().nodes() > LISTED_LINKS && run.program().is_none();
-        let sides = large.then(|| sides_of(run.cluster().nodes(), &run.cut_links(), &cuts));
         let links = match large {
             true => run.links_beside_cuts(),
             // The latency of a recording is no fault.
@@ -206,10 +205,11 @@ impl Playback {
         };
         let links = &if self.names_shared_fault() { shared_fault::remove(run, links) } else { links };
         if let Some(draw) = own_cluster(&self.view_input(options)) {
-            let past = Past::of(self);
-            let whole = |options: &ViewOptions| draw(&DiagramInput { look: self.view_input(options), past, evidence, links });
-            return self.beneath_chips(options, |options| zoomed(options, &whole));
+            let look = self.view_input(options);
+            let input = DiagramInput { look, past: Past::of(self), evidence, links, sides: &look.actors().sides(run) };
+            return self.beneath_chips(options, |beneath| draw_diagram(draw, &input, beneath.height));
         }
+        let sides = large.then(|| sides_of(run.cluster().nodes(), &run.cut_links(), &cuts));
         let layout = if run.is_chain() && options.layout == LayoutKind::Ring { LayoutKind::Row } else { options.layout };
         let options = &ViewOptions { layout, ..options.clone() };
         let input = ClusterInput {
@@ -264,11 +264,17 @@ impl Playback {
     }
 }
 
-/// A system's own cluster view zooms by drawing on a larger stage, of which the camera shows a part.
-fn zoomed(options: &ViewOptions, draw: &dyn Fn(&ViewOptions) -> Scene) -> Scene {
-    let ViewOptions { width, height, camera, .. } = *options;
+/// Draws a system's own cluster view in the lowest `height` pixels of the stage. It zooms by drawing on a larger stage, of which the
+/// camera shows a part.
+fn draw_diagram(draw: fn(&DiagramInput<'_>) -> Scene, input: &DiagramInput<'_>, height: f64) -> Scene {
+    let stage = input.look.options;
+    let ViewOptions { width, camera, .. } = *stage;
     let zoom = camera.zoom();
-    let whole = draw(&ViewOptions { width: width * zoom, height: height * zoom, camera: Camera::default(), ..options.clone() });
+    let mut options = ViewOptions { width: width * zoom, height: height * zoom, camera: Camera::default(), ..stage.clone() };
+    for (_, _, y) in &mut options.moved {
+        *y = 1.0 - (1.0 - *y) * stage.height / height.max(1.0);
+    }
+    let whole = draw(&DiagramInput { look: ViewInput { options: &options, ..input.look }, ..*input });
     let corner = camera.look(Point::default(), width, height);
     let shapes = whole.shapes.into_iter().map(|shape| shape.moved(corner.x, corner.y)).collect();
     Scene { width, height, shapes, label: whole.label }

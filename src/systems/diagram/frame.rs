@@ -13,6 +13,9 @@ use crate::systems::topology::{NodeSet, Topology};
 use crate::systems::topology_of;
 use std::cell::OnceCell;
 
+/// In a cluster of more nodes, messages come without their content.
+const LABELED_UP_TO: usize = 100;
+
 /// A diagram at one moment, with the bodies where the user has put them.
 pub(crate) struct Diagram<'a> {
     pub(crate) input: DiagramInput<'a>,
@@ -54,7 +57,7 @@ impl<'a> Diagram<'a> {
             layout,
             nodes: run.node_sketches(),
             sides: input.sides(),
-            messages: run.messages(),
+            messages: if body_of.len() <= LABELED_UP_TO { run.messages() } else { run.message_sketches() },
             topology: topology_of(run),
             content,
             body_of,

@@ -41,14 +41,14 @@ pub(crate) struct DiagramInput<'a> {
     pub(crate) evidence: Option<&'a ViolationEvidence>,
     /// The faulty links, without a fault that all links share.
     pub(crate) links: &'a [LinkView],
+    /// The sides of the partition, or of the one that the user is drawing. A bridge is on none of them.
+    pub(crate) sides: &'a [Vec<NodeId>],
 }
 
 impl DiagramInput<'_> {
-    /// The sides of the partition, or of the one that the user is drawing. A bridge is on none of them.
+    /// The sides that have nodes.
     pub(crate) fn sides(&self) -> Vec<Vec<NodeId>> {
-        let mut sides = self.look.actors().sides(self.look.run);
-        sides.retain(|side| !side.is_empty());
-        sides
+        self.sides.iter().filter(|side| !side.is_empty()).cloned().collect()
     }
 }
 

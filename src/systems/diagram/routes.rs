@@ -7,7 +7,7 @@ use crate::drawing::links::Route;
 /// The distance that a line keeps from other bodies.
 const CLEARANCE: f64 = 2.0;
 /// Neighbors that are closer than this leave no room for a message between them.
-const GAP_MIN: f64 = 44.0;
+const GAP_MIN: f64 = 34.0;
 pub(super) const RIGHT: Point = Point::new(1.0, 0.0);
 pub(super) const DOWN: Point = Point::new(0.0, 1.0);
 
@@ -23,21 +23,30 @@ pub(super) fn between(from: &Body, to: &Body, bodies: &[Body], stage: Area, flow
     if is_clear(best, &others) {
         return best;
     }
-    let straight = facing(from, to, flow.unwrap_or(RIGHT)).or_else(|| facing(from, to, DOWN)).unwrap_or(direct);
-    let mut candidates = vec![straight];
+    let mut candidates: Vec<Route> = [RIGHT, DOWN].into_iter().filter_map(|axis| facing(from, to, axis)).collect();
+    let straight = if flow.is_some() { best } else { candidates.first().copied().unwrap_or(direct) };
     candidates.extend(arc(from, to, stage));
-    candidates.extend(detours(from, to, straight));
+    if let Some(flow) = flow
+        && let Some(route) = facing(from, to, flow)
+    {
+        candidates.extend(detours(from, to, route, flow));
+    }
     candidates.retain(|route| stage.contains(Area::around(route.at(0.5), 1.0, 1.0)));
     candidates.into_iter().find(|route| is_clear(*route, &others)).unwrap_or(straight)
 }
 
-/// Ever deeper curves to both sides of a line. Their ends move along the bodies' edges.
-fn detours(from: &Body, to: &Body, straight: Route) -> Vec<Route> {
-    let right = straight.from.direction(straight.to).right();
+/// Lines and ever deeper curves between several points of the facing sides, one of which may pass between the boxes of a tier.
+fn detours(from: &Body, to: &Body, straight: Route, flow: Point) -> Vec<Route> {
+    const SLIDES: [f64; 5] = [0.0, 0.22, -0.22, 0.44, -0.44];
+    let across = flow.right();
+    let breadth = |body: &Body| if flow == RIGHT { body.area.height } else { body.area.width };
     let mut routes = Vec::new();
-    for depth in (1..=8).flat_map(|n| [n, -n]).map(|n| 7.0 * f64::from(n)) {
-        let toward = straight.at(0.5).along(right, 3.5 * depth);
-        routes.push(Route { from: from.edge(toward), to: to.edge(toward), bulge: Point::default().along(right, depth / 2.0) });
+    for depth in [0.0, 12.0, -12.0, 24.0, -24.0] {
+        for start in SLIDES.map(|slide| straight.from.along(across, slide * breadth(from))) {
+            for end in SLIDES.map(|slide| straight.to.along(across, slide * breadth(to))) {
+                routes.push(Route { from: start, to: end, bulge: Point::default().along(across, depth) });
+            }
+        }
     }
     routes
 }

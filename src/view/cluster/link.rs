@@ -16,7 +16,7 @@ use crate::systems::topology_of;
 use crate::words;
 
 /// Healthy links are drawn in clusters of up to this many servers.
-pub(super) const DRAWN_UP_TO: usize = 7;
+const DRAWN_UP_TO: usize = 9;
 /// No more faulty links than this are drawn; of more, words tell how many there are.
 const DRAWN_FAULTS: usize = 400;
 /// The same for a program, whose messages would vanish among the cuts of a large ring.

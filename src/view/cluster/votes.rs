@@ -15,6 +15,9 @@ use crate::systems::past::Past;
 use crate::systems::replicated::majorities::{Majorities, Stage};
 use crate::words::{self, render};
 
+/// Votes are arrows in clusters of up to this many servers.
+const DRAWN_UP_TO: usize = 7;
+
 /// The length of an arrow's head.
 const HEAD: f64 = 12.0;
 
@@ -36,7 +39,7 @@ impl Election {
 
 /// The elections to draw. Like links, they are left out in larger clusters.
 pub(super) fn elections(input: &ClusterInput<'_>, past: Past<'_>, majorities: Option<&Majorities>) -> Vec<Election> {
-    if usize::from(input.cluster().servers) > link::DRAWN_UP_TO {
+    if usize::from(input.cluster().servers) > DRAWN_UP_TO {
         return Vec::new();
     }
     // For each node, the voters of its latest election, if that is part of the evidence.

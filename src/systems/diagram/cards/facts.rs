@@ -8,7 +8,6 @@ use crate::drawing::scene::Role;
 use crate::drawing::text::joined;
 use crate::drawing::value::ValueState;
 use crate::systems::ViewInput;
-use crate::systems::diagram::DiagramInput;
 use crate::systems::topology::Group;
 use crate::words;
 
@@ -19,6 +18,10 @@ pub(crate) struct NodeCard {
     pub(crate) values: Vec<CardValue>,
     /// The node's status, speed and clock, unless they are as usual.
     pub(super) faults: Vec<Line>,
+    /// A client's request and its outcome.
+    pub(crate) request: Vec<Line>,
+    /// The same for a card with a single line.
+    pub(super) brief_request: Option<Line>,
     pub(super) lines: Vec<Line>,
     /// The color of a heavy outline, for a node that leads or is busy.
     pub(crate) accent: Option<Role>,
@@ -35,7 +38,7 @@ pub(crate) struct CardValue {
     spoken: String,
 }
 
-pub(super) struct Line {
+pub(crate) struct Line {
     /// Longest first.
     pub(super) wordings: Vec<String>,
     pub(super) role: Role,
@@ -44,6 +47,10 @@ pub(super) struct Line {
 impl CardValue {
     pub(crate) fn new(text: String, hue: Role, state: ValueState) -> CardValue {
         CardValue { spoken: text.clone(), text, hue, state }
+    }
+
+    pub(super) fn as_line(&self) -> Line {
+        Line { wordings: vec![self.spoken.clone()], role: self.hue }
     }
 
     fn of_item(look: &ViewInput<'_>, item: &Item, hue: Role) -> CardValue {
@@ -61,8 +68,7 @@ impl CardValue {
 }
 
 impl NodeCard {
-    pub(super) fn of_node(input: &DiagramInput<'_>, node: &NodeView, complete: Complete) -> NodeCard {
-        let look = &input.look;
+    pub(super) fn of_node(look: &ViewInput<'_>, node: &NodeView, complete: Complete) -> NodeCard {
         let mut card = NodeCard { name: words::node_name(look.options.lang, node.id, look.names.nodes), ..NodeCard::default() };
         let plain = NodeView { status: look.actors().status(node), fields: Vec::new(), votes: Vec::new(), ..node.clone() };
         for remark in words::node_remarks(look.options.lang, &plain, &look.names) {
@@ -72,9 +78,10 @@ impl NodeCard {
             card.add_request(look, node.id);
         }
         complete(look, node, &mut card);
-        // A crashed process does nothing, and only its data remains.
+        // A crashed process does nothing, and only a server's data remains.
         if node.status == NodeStatus::Crashed {
-            card = NodeCard { lines: Vec::new(), accent: None, uses: None, ..card };
+            let values = if node.client { Vec::new() } else { card.values };
+            return NodeCard { name: card.name, faults: card.faults, values, ..NodeCard::default() };
         }
         card
     }
@@ -130,7 +137,7 @@ impl NodeCard {
         let Some(operation) = open.or(operations.last()) else {
             return self.say(Role::Muted, words::word(lang, "card.no-request").to_owned());
         };
-        self.say(Role::Ink, words::operations::request(lang, look.names.system, &operation.request));
+        let request = words::operations::request(lang, look.names.system, &operation.request);
         let outcome = words::stage::bare_outcome(lang, look.run, operation);
         let mut wordings = Vec::new();
         let waited_us = (look.now_us as u64).saturating_sub(operation.invoked_us);
@@ -138,14 +145,15 @@ impl NodeCard {
             let time = words::stage::running_time(lang, waited_us);
             wordings.push(words::format(lang, "result.for", &[("result", &outcome), ("time", &time)]));
         }
+        self.brief_request = Some(Line { wordings: vec![format!("{request}: {outcome}"), outcome.clone()], role: Role::Ink });
         wordings.push(outcome);
-        self.lines.push(Line { wordings, role: Role::Muted });
+        self.request = vec![Line { wordings: vec![request], role: Role::Ink }, Line { wordings, role: Role::Muted }];
     }
 
     /// The values and lines for screen readers. The node's own label has its faults.
     pub(super) fn spoken(&self) -> String {
         let values = self.values.iter().map(|value| &value.spoken);
-        joined(values.chain(self.lines.iter().map(|line| &line.wordings[0])), ", ")
+        joined(values.chain(self.request.iter().chain(&self.lines).map(|line| &line.wordings[0])), ", ")
     }
 }
 

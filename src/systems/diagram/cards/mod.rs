@@ -75,7 +75,7 @@ impl Cards<'_> {
                 let members: Vec<&NodeView> = body.nodes.iter().map(|node| &self.nodes[node.index()]).collect();
                 NodeCard::of_stack(&self.input.look, group, &members)
             }
-            None => NodeCard::of_node(&self.input, &self.nodes[body.node().index()], self.complete),
+            None => NodeCard::of_node(&self.input.look, &self.nodes[body.node().index()], self.complete),
         }
     }
 
@@ -119,6 +119,6 @@ impl Content for Cards<'_> {
     }
 
     fn describe(&self, node: NodeId) -> String {
-        NodeCard::of_node(&self.input, &self.nodes[node.index()], self.complete).spoken()
+        NodeCard::of_node(&self.input.look, &self.nodes[node.index()], self.complete).spoken()
     }
 }

@@ -11,8 +11,8 @@ use crate::systems::diagram::Body;
 
 /// The room around a value.
 const GAP: f64 = 4.0;
-/// A lower card has its values beside its name, if they fit there.
-const STACKED_FROM: f64 = 66.0;
+/// A lower and wide card has its values beside its name, if they fit there.
+const STACKED_FROM: f64 = 76.0;
 const VALUE_HEIGHT_MIN: f64 = 16.0;
 
 pub(super) fn card(sheet: &mut Sheet, body: &Body, card: &NodeCard, is_down: bool) {
@@ -26,7 +26,7 @@ pub(super) fn card(sheet: &mut Sheet, body: &Body, card: &NodeCard, is_down: boo
     let margin = if body.area.width > 140.0 { 9.0 } else { 4.0 };
     let area = Area::around(body.area.middle(), body.area.width / 2.0 - margin, body.area.height / 2.0 - 1.0);
     let name = name(&card.name, area, if is_down { Role::Muted } else { Role::Ink });
-    let is_low = area.height < STACKED_FROM;
+    let is_low = area.height < STACKED_FROM && area.width > 1.8 * area.height;
     let beside = area.split_left(name.width() + 2.0 * GAP).1;
     if is_low && fitting_values(&card.values, beside.width) > 0 {
         draw_beside(sheet, area, name, card, is_down);
@@ -50,7 +50,7 @@ fn name(text: &str, area: Area, role: Role) -> Label {
 
 /// The name and the values share the first row.
 fn draw_beside(sheet: &mut Sheet, area: Area, name: Label, card: &NodeCard, is_down: bool) {
-    let lines = lines(card, area.split_top(name.height().max(VALUE_HEIGHT_MIN) + 1.5 * GAP).1);
+    let lines = lines(card, None, area.split_top(name.height().max(VALUE_HEIGHT_MIN) + 1.5 * GAP).1);
     let (row, foot) = area.split_top(area.height - height_of(&lines));
     sheet.write(&name, Point::new(row.left, row.middle().y), Anchor::Start);
     let beside = row.split_left(name.width() + 2.0 * GAP).1;
@@ -63,7 +63,8 @@ fn draw_below(sheet: &mut Sheet, area: Area, name: Label, card: &NodeCard, is_do
     let free = area.height - name.height();
     let has_values = free >= VALUE_HEIGHT_MIN + 1.0 && fitting_values(&card.values, area.width) > 0;
     let row_height = if has_values { (free * 0.54).clamp(VALUE_HEIGHT_MIN + GAP, 38.0).min(free) } else { 0.0 };
-    let lines = lines(card, area.split_top(name.height() + row_height).1);
+    let unboxed = card.values.first().filter(|_| !has_values).map(CardValue::as_line);
+    let lines = lines(card, unboxed.as_ref(), area.split_top(name.height() + row_height).1);
     let spare = free - row_height - height_of(&lines);
     // The name stays in place while lines come and go.
     let above = if free < VALUE_HEIGHT_MIN { spare / 2.0 } else { spare.min(free * 0.12) };
@@ -99,11 +100,12 @@ fn draw_values(sheet: &mut Sheet, row: Area, values: &[CardValue], is_down: bool
     }
 }
 
-/// The lines that have room in an area, faults first.
-fn lines(card: &NodeCard, area: Area) -> Vec<Label> {
+/// The lines that have room in an area, faults first. `value` stands for a box without room.
+fn lines(card: &NodeCard, value: Option<&Line>, area: Area) -> Vec<Label> {
     let size = if area.height >= 36.0 && area.width >= 120.0 { 13.0 } else { Text::LEAST };
     let mut labels = Vec::new();
-    for Line { wordings, role } in card.faults.iter().chain(&card.lines) {
+    let request = if area.height < 30.0 { card.brief_request.as_slice() } else { &card.request };
+    for Line { wordings, role } in card.faults.iter().chain(value).chain(request).chain(&card.lines) {
         let plain = wordings.iter().map(|text| Label::new(text, size, *role));
         let flowed = plain.clone().map(|label| label.flowed(area.width));
         let free = area.height - height_of(&labels);

@@ -105,7 +105,7 @@ fn with_bodies(mut grid: Grid, columns: &[Column], cards: &[Vec<Vec<NodeId>>]) -
 fn card_area(grid: &Grid, column: &Column, cell: &columns::Cell) -> Area {
     let (width, height) = smallest_cell(grid, cell.column);
     let (width, height) = if grid.has_rows {
-        ((width * 0.8).max(110.0).min(width - 6.0), (height * 0.72).max(34.0).min(height - 4.0))
+        ((width * 0.8).max(column.least.0).max(110.0).min(width - 6.0), (height * 0.72).max(34.0).min(height - 4.0))
     } else {
         ((width * 0.7).max(column.least.0).min(width - 6.0), (height * 0.84).min(height - 6.0))
     };

@@ -46,6 +46,9 @@ fn complete(look: &ViewInput<'_>, node: &NodeView, card: &mut NodeCard) {
     card.show_items(look, &look.run.stored(node.id).items, Role::Muted);
     if !node.client {
         card.show_gap(look);
+    } else if !card.values.is_empty() {
+        // The value tells the outcome.
+        card.request.truncate(1);
     }
     if look.run.abstains(node.id) {
         card.say(Role::Ink, words::word(lang, node.role.key).to_owned());
