@@ -1,7 +1,7 @@
 //! Keys, locks and accounts with names of their own.
 
 use crate::support::lab::lab_at;
-use crate::support::legibility::text_faults;
+use crate::support::legibility::{Fault, text_faults_except};
 use crate::support::scenarios::from_toml;
 use crate::support::scenes::texts;
 use netsplit::base::NodeId;
@@ -81,16 +81,18 @@ fn a_condition_tests_a_named_key() {
 }
 
 #[test]
-fn a_name_spoils_no_picture() {
+fn a_name_may_be_shortened_but_spoils_no_picture() {
     let mut faults = Vec::new();
     for case in CASES.into_iter().filter(|case| case.0 != "router") {
         let [plain, usual, longest] = ["x", "balance", LONGEST].map(|key| played(case, key));
         for view in plain.session().run().info().views {
             for options in [ViewOptions::sized(1_100.0, 600.0), ViewOptions::sized(380.0, 480.0)] {
-                let Some(known) = plain.scene(view, &options).map(|scene| text_faults(&scene)) else { continue };
+                let Some(known) = plain.scene(view, &options).map(|scene| text_faults_except(&[Fault::Shortened], &scene)) else {
+                    continue;
+                };
                 for lab in [&usual, &longest] {
                     let scene = lab.scene(view, &options).expect("the same views");
-                    let found = text_faults(&scene);
+                    let found = text_faults_except(&[Fault::Shortened], &scene);
                     if found.len() > known.len()
                         || texts(&scene).iter().any(|text| text.split([' ', '=']).any(|word| word == "x"))
                     {

@@ -38,7 +38,7 @@ impl Painter<'_> {
     pub(super) fn draw_card(&self, sheet: &mut Sheet, card: &Figure) {
         let (column, font, (role, sign)) = (self.layout.card, self.layout.font, look(card));
         let (pad, width) = (font - 3.0, column.width - 2.0 * (font - 3.0));
-        let title = Label::new(&card.title, font, Role::Ink).bold().flowed(width - sign + 2.0);
+        let title = Label::new(&card.title, font, Role::Ink).bold().flowed(width - sign + 2.0).within(width + pad);
         let value = Label::new(&card.value, font * 3.0, role).bold().flowed(width - 4.0);
         let struck = Label::first_within([Label::new(&card.struck, font * 1.7, Role::Muted)], width);
         let finding = Label::default().paragraph(&card.finding, font, role, true, width);
