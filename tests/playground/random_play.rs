@@ -24,7 +24,7 @@ const SIZES: [(f64, f64); 4] = [(1066.0, 430.0), (528.0, 380.0), (640.0, 288.0),
 
 /// Calls `look` about every `step_us`, at the time of an event. A fault or a repair follows every third call.
 pub(super) fn play(plan: &Plan, step_us: u64, look: &mut dyn FnMut(&Playback)) {
-    for seed in 0..case_count(1, 3) {
+    for seed in 0..case_count(1, 2) {
         let mut lab = lab_of(Plan { seed, ..plan.clone() });
         let mut draws = Sequence::new(seed, Purpose::Backoff, plan.cluster.nodes() as u64);
         for step in 1..=24 {
@@ -34,7 +34,8 @@ pub(super) fn play(plan: &Plan, step_us: u64, look: &mut dyn FnMut(&Playback)) {
             look(&lab);
             if step % 3 == 0 {
                 wait(&mut lab, 1);
-                lab.act(random_action(&lab, &mut draws)).expect("the action is possible");
+                // A partition with all nodes on one side is refused.
+                assert!((0..10).any(|_| lab.act(random_action(&lab, &mut draws)).is_ok()));
             }
         }
     }

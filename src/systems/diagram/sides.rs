@@ -64,8 +64,9 @@ pub(super) fn draw_letters(ground: &mut Scene, sheet: &mut Sheet, diagram: &Diag
             sheet.room.pulled_in(chip.area(at, Anchor::Middle))
         });
         // A small body has its name in every corner.
-        let beside = sheet.room.pulled_in(chip.area(Point::new(body.area.left + 2.0, body.area.middle().y), Anchor::End));
-        if let Some(area) = places.into_iter().chain([beside]).find(|area| !sheet.has_text_on(area.inset(2.0))) {
+        let beside = sheet.room.pulled_in(chip.area(Point::new(body.area.left, body.area.middle().y), Anchor::End));
+        let below = sheet.room.pulled_in(chip.area(Point::new(body.area.middle().x, body.area.bottom() + 7.0), Anchor::Middle));
+        if let Some(area) = places.into_iter().chain([beside, below]).find(|area| !sheet.has_text_on(*area)) {
             chip.draw(sheet, area.middle(), Anchor::Middle);
         }
     }

@@ -1,4 +1,4 @@
-//! The seats of the servers. Clocks stand outside the ring, so that no line crosses one. Nothing here depends on their values.
+//! The positions of the servers. Clocks stand outside the ring, so that no line crosses one. Nothing here depends on their values.
 
 use crate::base::{NodeId, sorted};
 use crate::drawing::geometry::{Area, Point};
@@ -24,7 +24,7 @@ const IN_ROWS_MAX: usize = 4;
 
 /// A server's place, and the room for its clock.
 #[derive(Clone, Copy)]
-pub(super) struct Seat {
+pub(super) struct Position {
     pub(super) node: NodeId,
     center: Point,
     radius: f64,
@@ -43,7 +43,7 @@ pub(super) enum Direction {
     Right,
 }
 
-impl Seat {
+impl Position {
     /// The room for the clock, beside a body that the user may have moved.
     pub(super) fn plate(&self, body: &Body) -> Area {
         let across = reach(self.radius) + self.indent + self.width / 2.0;
@@ -82,16 +82,16 @@ pub(super) fn is_ring(mode: Mode) -> bool {
     !matches!(mode, Mode::TrueTime | Mode::Sync)
 }
 
-pub(super) fn of(input: &DiagramInput<'_>, mode: Mode) -> (Layout, Vec<Seat>) {
-    let (mut layout, mut seats) = if is_ring(mode) { rings(input, cell_count(input, mode)) } else { tiers(input) };
-    let radius = seats.iter().map(|seat| seat.radius).fold(f64::MAX, f64::min);
-    let height = seats.iter().map(|seat| seat.height).fold(PLATE_MAX, f64::min);
-    for seat in &mut seats {
-        *seat = Seat { radius, height, ..*seat };
-        layout.bodies.push(Body::circle(seat.node, seat.center, radius));
+pub(super) fn of(input: &DiagramInput<'_>, mode: Mode) -> (Layout, Vec<Position>) {
+    let (mut layout, mut positions) = if is_ring(mode) { rings(input, cell_count(input, mode)) } else { tiers(input) };
+    let radius = positions.iter().map(|position| position.radius).fold(f64::MAX, f64::min);
+    let height = positions.iter().map(|position| position.height).fold(PLATE_MAX, f64::min);
+    for position in &mut positions {
+        *position = Position { radius, height, ..*position };
+        layout.bodies.push(Body::circle(position.node, position.center, radius));
     }
     sorted::sort_by_key(&mut layout.bodies, Body::node);
-    (layout, seats)
+    (layout, positions)
 }
 
 /// The usual width of a clock, in square cells.
@@ -106,17 +106,17 @@ fn cell_count(input: &DiagramInput<'_>, mode: Mode) -> f64 {
 }
 
 /// A ring on each side of a partition or, if their clocks would be too small, one ring for all.
-fn rings(input: &DiagramInput<'_>, cells: f64) -> (Layout, Vec<Seat>) {
+fn rings(input: &DiagramInput<'_>, cells: f64) -> (Layout, Vec<Position>) {
     let mut layout = Layout::side_by_side(input);
-    let mut seats = Vec::new();
+    let mut positions = Vec::new();
     for panel in &layout.panels {
         let area = panel.area.split_top(panel.header()).1.inset(4.0);
         let area = place_clients(&mut layout.bodies, &panel.clients, area);
-        seats.extend(ring(&panel.servers, area, cells));
+        positions.extend(ring(&panel.servers, area, cells));
     }
-    let has_room = seats.iter().all(|seat| seat.width >= CELL_MIN * cells && seat.height >= ROW_MIN);
+    let has_room = positions.iter().all(|position| position.width >= CELL_MIN * cells && position.height >= ROW_MIN);
     if has_room && layout.panels.iter().any(|panel| panel.side.is_some()) {
-        return (layout, seats);
+        return (layout, positions);
     }
     let cluster = input.look.run.cluster();
     let stage = Area { left: 0.0, top: 0.0, width: input.look.options.width, height: input.look.options.height };
@@ -140,9 +140,11 @@ fn place_clients(bodies: &mut Vec<Body>, clients: &[NodeId], area: Area) -> Area
 }
 
 /// The roundest form whose clocks are large enough, or else the one with the largest clocks.
-fn ring(servers: &[NodeId], area: Area, cells: f64) -> Vec<Seat> {
+fn ring(servers: &[NodeId], area: Area, cells: f64) -> Vec<Position> {
     const LARGE_ENOUGH: f64 = 28.0;
-    let size = |seats: &[Seat]| seats.iter().map(|seat| (seat.width / cells).min(seat.height * 0.7)).fold(LARGE_ENOUGH, f64::min);
+    let size = |positions: &[Position]| {
+        positions.iter().map(|position| (position.width / cells).min(position.height * 0.7)).fold(LARGE_ENOUGH, f64::min)
+    };
     let mut best = bow(servers, area, cells);
     let oval = oval(servers, area, cells);
     if size(&oval) >= size(&best) {
@@ -156,7 +158,7 @@ fn ring(servers: &[NodeId], area: Area, cells: f64) -> Vec<Seat> {
 }
 
 /// Clockwise from the top left, with the clocks above and below.
-fn two_rows(servers: &[NodeId], area: Area, cells: f64) -> Vec<Seat> {
+fn two_rows(servers: &[NodeId], area: Area, cells: f64) -> Vec<Position> {
     let radius = (area.height * 0.07).clamp(9.5, 30.0);
     let height = (area.height * if servers.len() == 1 { 0.36 } else { 0.245 }).min(PLATE_MAX);
     let down = (area.height / 2.0 - height - reach(radius)).min(150.0);
@@ -169,46 +171,62 @@ fn two_rows(servers: &[NodeId], area: Area, cells: f64) -> Vec<Seat> {
         3 => &[(0.0, -1.0), (1.0, 1.0), (-1.0, 1.0)],
         _ => &[(-1.0, -1.0), (1.0, -1.0), (1.0, 1.0), (-1.0, 1.0)],
     };
-    let mut seats = Vec::new();
+    let mut positions = Vec::new();
     for (&node, &(x, y)) in servers.iter().zip(corners) {
         let clock_at = if y < 0.0 { Direction::Above } else { Direction::Below };
-        seats.push(Seat { node, center: area.middle().by(x * across, y * down), radius, indent: 0.0, clock_at, width, height });
+        positions.push(Position {
+            node,
+            center: area.middle().by(x * across, y * down),
+            radius,
+            indent: 0.0,
+            clock_at,
+            width,
+            height,
+        });
     }
-    seats
+    positions
 }
 
 /// Down the right half and up the left one, with the clocks on the outside.
-fn oval(servers: &[NodeId], area: Area, cells: f64) -> Vec<Seat> {
+fn oval(servers: &[NodeId], area: Area, cells: f64) -> Vec<Position> {
     let (right, left) = servers.split_at(servers.len().div_ceil(2));
     let row = area.height / right.len().max(1) as f64;
     let radius = radius_in(row, area.width);
     let width = (area.width * 0.29).min(cells.max(3.0) * 62.0);
     let across = (area.width / 2.0 - width - reach(radius)).min(260.0);
-    let mut seats = Vec::new();
+    let mut positions = Vec::new();
     for (half, sign, clock_at) in [(right, 1.0, Direction::Right), (left, -1.0, Direction::Left)] {
         for (n, &node) in half.iter().enumerate() {
             let at = on_half_circle(n, half.len());
             let center = area.middle().by(sign * at.x * across, sign * at.y * area.height / 2.0);
-            seats.push(Seat { node, center, radius, indent: 0.0, clock_at, width, height: row * 0.94 });
+            positions.push(Position { node, center, radius, indent: 0.0, clock_at, width, height: row * 0.94 });
         }
     }
-    seats
+    positions
 }
 
 /// One below the other on a bow, with the clocks on the right.
-fn bow(servers: &[NodeId], area: Area, cells: f64) -> Vec<Seat> {
+fn bow(servers: &[NodeId], area: Area, cells: f64) -> Vec<Position> {
     let row = area.height / servers.len().max(1) as f64;
     let radius = radius_in(row, area.width);
     let free = area.width - 2.0 * reach(radius);
     let depth = (free - cells * 32.0).min(free * 0.45).max(free * 0.16);
-    let mut seats = Vec::new();
+    let mut positions = Vec::new();
     for (n, &node) in servers.iter().enumerate() {
         let at = on_half_circle(n, servers.len());
         let center = Point::new(area.left + reach(radius) + at.x * at.x * depth, area.middle().y + at.y * area.height / 2.0);
         let indent = at.y * at.y * depth;
-        seats.push(Seat { node, center, radius, indent, clock_at: Direction::Right, width: free - depth, height: row * 0.88 });
+        positions.push(Position {
+            node,
+            center,
+            radius,
+            indent,
+            clock_at: Direction::Right,
+            width: free - depth,
+            height: row * 0.88,
+        });
     }
-    seats
+    positions
 }
 
 /// The point of the unit circle's right half in the middle of one of `count` equally high rows.
@@ -218,7 +236,7 @@ fn on_half_circle(row: usize, count: usize) -> Point {
 }
 
 /// A column for each group. The last one has its clocks on the right, and a time server has its own below it.
-fn tiers(input: &DiagramInput<'_>) -> (Layout, Vec<Seat>) {
+fn tiers(input: &DiagramInput<'_>) -> (Layout, Vec<Position>) {
     let ViewInput { run, options, .. } = input.look;
     let groups = topology_of(run).groups;
     let last = groups.len() - 1;
@@ -230,7 +248,7 @@ fn tiers(input: &DiagramInput<'_>) -> (Layout, Vec<Seat>) {
     }
     let grid = columns::upright_grid(input, &tiers);
     let mut layout = grid.layout;
-    let mut seats = Vec::new();
+    let mut positions = Vec::new();
     for cell in grid.cells {
         let area = cell.area;
         let node = cell.nodes[0];
@@ -242,12 +260,28 @@ fn tiers(input: &DiagramInput<'_>) -> (Layout, Vec<Seat>) {
         } else if cell.column == last {
             let center = Point::new(area.left + area.width * 0.22, area.middle().y);
             let width = area.right() - center.x - reach(radius) - 4.0;
-            seats.push(Seat { node, center, radius, indent: 0.0, clock_at: Direction::Right, width, height: area.height * 0.94 });
+            positions.push(Position {
+                node,
+                center,
+                radius,
+                indent: 0.0,
+                clock_at: Direction::Right,
+                width,
+                height: area.height * 0.94,
+            });
         } else {
             let height = (area.height - 2.0 * reach(radius)).min(PLATE_MAX);
             let center = Point::new(area.middle().x, area.middle().y.min(area.bottom() - height - reach(radius)));
-            seats.push(Seat { node, center, radius, indent: 0.0, clock_at: Direction::Below, width: area.width - 8.0, height });
+            positions.push(Position {
+                node,
+                center,
+                radius,
+                indent: 0.0,
+                clock_at: Direction::Below,
+                width: area.width - 8.0,
+                height,
+            });
         }
     }
-    (layout, seats)
+    (layout, positions)
 }

@@ -16,14 +16,14 @@ const MARKED_US: u64 = 60 * MS;
 
 pub(super) fn process(reader: &Reader<'_>, id: NodeId, process: &Process) -> Reading {
     let stamp = process.stamp();
-    let news = News::of(reader, id, process);
+    let recent = RecentEvents::of(reader, id, process);
     let mut reading = Reading::of(cells(reader, id, stamp));
     if let Some(vector) = &stamp.vector {
-        annotate_vector(reader, &mut reading, vector, &news);
+        annotate_vector(reader, &mut reading, vector, &recent);
     } else if stamp.itc.is_some() {
-        annotate_tree(reader, &mut reading, stamp, &news);
+        annotate_tree(reader, &mut reading, stamp, &recent);
     } else if let Some(first) = reading.cells.first_mut() {
-        if let Some(before) = news.jumped_from(reader, stamp) {
+        if let Some(before) = recent.jumped_from(reader, stamp) {
             reader.mark_raised(first, &before);
         }
         reading.remarks.extend(lead(reader, id, stamp));
@@ -60,7 +60,7 @@ pub(super) fn cells(reader: &Reader<'_>, owner: NodeId, stamp: &Stamp) -> Vec<Ce
 
 /// The latest events of a process.
 #[derive(Default)]
-struct News<'a> {
+struct RecentEvents<'a> {
     /// Its stamp before them; `None` if they are its first.
     before: Option<&'a Stamp>,
     count: u64,
@@ -68,22 +68,22 @@ struct News<'a> {
     received: Vec<&'a Stamp>,
 }
 
-impl<'a> News<'a> {
-    fn of(reader: &Reader<'a>, id: NodeId, process: &Process) -> News<'a> {
+impl<'a> RecentEvents<'a> {
+    fn of(reader: &Reader<'a>, id: NodeId, process: &Process) -> RecentEvents<'a> {
         let log = reader.log;
-        let mut news = News::default();
+        let mut recent = RecentEvents::default();
         let last = log.latest(|entry| entry.node == id).and_then(|index| log.get(index));
-        let Some(mut entry) = last.filter(|_| process.events() > 0) else { return news };
+        let Some(mut entry) = last.filter(|_| process.events() > 0) else { return recent };
         let since_us = entry.at_us.min(reader.now_us.saturating_sub(MARKED_US));
         while entry.at_us >= since_us {
-            news.count += 1;
-            news.received.extend(entry.source.and_then(|index| log.get(index)).and_then(stamp_of));
-            let Some(index) = entry.previous else { return news };
+            recent.count += 1;
+            recent.received.extend(entry.source.and_then(|index| log.get(index)).and_then(stamp_of));
+            let Some(index) = entry.previous else { return recent };
             // The log no longer has the stamp to compare with.
-            let Some(previous) = log.get(index) else { return News::default() };
+            let Some(previous) = log.get(index) else { return RecentEvents::default() };
             entry = previous;
         }
-        News { before: stamp_of(entry), ..news }
+        RecentEvents { before: stamp_of(entry), ..recent }
     }
 
     /// The earlier value of a Lamport clock or a hybrid time, if a message made it jump.
@@ -117,13 +117,13 @@ fn entry_text(vector: &Vector<Actor>, node: NodeId) -> String {
     format!("{}{}", vector.get(&actor), "'".repeat(actor.incarnation.min(3) as usize))
 }
 
-fn annotate_vector(reader: &Reader<'_>, reading: &mut Reading, vector: &Vector<Actor>, news: &News<'_>) {
+fn annotate_vector(reader: &Reader<'_>, reading: &mut Reading, vector: &Vector<Actor>, recent: &RecentEvents<'_>) {
     let empty = Vector::new();
-    let before = news.before.and_then(|stamp| stamp.vector.as_deref()).unwrap_or(&empty);
+    let before = recent.before.and_then(|stamp| stamp.vector.as_deref()).unwrap_or(&empty);
     for (source, cell) in reader.servers().zip(&mut reading.cells).filter(|(_, cell)| !cell.is_own) {
         let Node::Process(peer) = reader.world.core(source) else { continue };
         let actor = newest_actor(vector, source);
-        if !news.received.is_empty() && vector.get(&actor) > before.get(&actor) {
+        if !recent.received.is_empty() && vector.get(&actor) > before.get(&actor) {
             reader.mark_raised(cell, &entry_text(before, source));
         } else if let Some(theirs) = &peer.stamp().vector {
             reader.note_missed(cell, theirs.get(&peer.actor()).saturating_sub(vector.get(&peer.actor())));
@@ -137,10 +137,10 @@ fn annotate_vector(reader: &Reader<'_>, reading: &mut Reading, vector: &Vector<A
 }
 
 /// Marks the parts of others in which the event tree has grown.
-fn annotate_tree(reader: &Reader<'_>, reading: &mut Reading, stamp: &Stamp, news: &News<'_>) {
-    let Some(tree) = stamp.itc.as_ref().filter(|_| !news.received.is_empty()) else { return };
+fn annotate_tree(reader: &Reader<'_>, reading: &mut Reading, stamp: &Stamp, recent: &RecentEvents<'_>) {
+    let Some(tree) = stamp.itc.as_ref().filter(|_| !recent.received.is_empty()) else { return };
     let mut trees = vec![&tree.event];
-    trees.extend(news.before.and_then(|stamp| stamp.itc.as_ref()).map(|before| &before.event));
+    trees.extend(recent.before.and_then(|stamp| stamp.itc.as_ref()).map(|before| &before.event));
     let pieces = parts(&trees, &tree.id);
     for (part, cell) in parts(&[&tree.event], &tree.id).iter().zip(&mut reading.cells) {
         let within =

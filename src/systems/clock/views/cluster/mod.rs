@@ -1,6 +1,6 @@
 //! The Cluster view of clocks: each server with its clock as a row of large cells, and each message with its stamp.
 //!
-//! `logical` and `other_modes` read a run into a `Reading` per server and message. `layout` gives each server a seat, `cells` draws
+//! `logical` and `other_modes` read a run into a `Reading` per server and message. `layout` gives each server a position, `cells` draws
 //! a reading, and `insight` is the callout. Each server has a hue.
 
 mod cells;
@@ -11,7 +11,7 @@ mod other_modes;
 mod reading;
 
 use self::insight::Insight;
-use self::layout::Seat;
+use self::layout::Position;
 use self::reading::{Cell, Reader, Reading, hue};
 use crate::base::{EventId, NodeId};
 use crate::contract::inspect::{LinkView, MessageView};
@@ -58,7 +58,7 @@ fn scene(input: &DiagramInput<'_>) -> Scene {
     let look = input.look;
     let Some(reader) = Reader::of(look) else { return Scene::new(look.options.width, look.options.height, "") };
     let mode = reader.config.mode;
-    let (layout, seats) = layout::of(input, mode);
+    let (layout, positions) = layout::of(input, mode);
     let picture = Picture {
         look,
         is_ring: layout::is_ring(mode),
@@ -66,7 +66,7 @@ fn scene(input: &DiagramInput<'_>) -> Scene {
         readings: topology::servers(look.run.cluster()).into_iter().map(|server| reader.server(server)).collect(),
         stamps: reader.stamps_in_flight(),
         insight: insight::of(&reader, &input.sides()),
-        seats,
+        positions,
     };
     diagram::draw(input, layout, &picture)
 }
@@ -80,7 +80,7 @@ struct Picture<'a> {
     readings: Vec<Reading>,
     stamps: Vec<(EventId, Vec<Cell>)>,
     insight: Option<Insight>,
-    seats: Vec<Seat>,
+    positions: Vec<Position>,
 }
 
 impl Picture<'_> {
@@ -119,8 +119,8 @@ impl Content for Picture<'_> {
 
     fn draw_body(&self, sheet: &mut Sheet, diagram: &Diagram<'_>, body: &Body) {
         let id = body.node();
-        let seat = self.seats.iter().find(|seat| seat.node == id);
-        let (outline, ink) = match seat {
+        let position = self.positions.iter().find(|position| position.node == id);
+        let (outline, ink) = match position {
             _ if diagram.is_down(body) => (Role::Line, Role::Muted),
             Some(_) => (hue(id), Role::Ink),
             None => (Role::Muted, Role::Ink),
@@ -132,8 +132,8 @@ impl Content for Picture<'_> {
         };
         let names = [diagram.name(id), short].map(|name| Label::new(name, (body.area.height * 0.33).floor(), ink).bold());
         sheet.write(&Label::first_within(names, body.area.width - 2.0), body.area.middle(), Anchor::Middle);
-        if let Some(seat) = seat {
-            cells::draw_reading(sheet, &self.readings[id.index()], seat, seat.plate(body));
+        if let Some(position) = position {
+            cells::draw_reading(sheet, &self.readings[id.index()], position, position.plate(body));
         }
     }
 

@@ -181,7 +181,8 @@ impl Moment<'_> {
             _ => None,
         });
         let table = replicas.max_by_key(|replica| replica.raft().last_applied())?.table()?;
-        table.queue(session.key).iter().position(|waiter| waiter.lease == lease_of(session))
+        // If a retry has made a second entry, the client waits with that one.
+        table.queue(session.key).iter().rposition(|waiter| waiter.lease == lease_of(session))
     }
 
     fn expiry_in_pause(&self, facts: &Facts) -> Option<Incident> {

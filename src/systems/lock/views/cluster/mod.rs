@@ -136,6 +136,9 @@ impl Content for Picture<'_> {
     }
 
     fn route(&self, _: &Diagram<'_>, from: &Body, to: &Body) -> Option<Route> {
+        if from.is_round && to.is_round {
+            return Some(Route::straight(from.edge(to.area.middle()), to.edge(from.area.middle())));
+        }
         self.facts.client(from.node().max(to.node()))?;
         Some(Route::straight(layout::port(from, to), layout::port(to, from)))
     }
