@@ -17,14 +17,15 @@ const iconOf = (status: Status) => guard([status], () => (status === "holds" ? i
 /** @param onOpened is called when a failure's run has opened */
 export function testRow(app: App, exercise: Exercise, onOpened: () => void) {
   const tests = testsOf(app);
-  const { report, job } = tests;
+  const { report, testing, shortening } = tests;
+  const isBusy = testing !== null || shortening !== null;
   const results = report?.tests ?? exercise.tests;
   const isOpen = (test: number) => tests.opened?.test === test && tests.opened.run === app.run.n;
   const open = (test: number, seed: number) => tests.openFailure(test, seed).then(() => isOpen(test) && onOpened());
   const chip = (result: TestResult, test: number) => {
     const { failure, name, done, passed } = result;
     if (!failure) return quietChip(result);
-    return html`<li class="failed"><button type="button" aria-current=${isOpen(test) || job?.test === test} title=${failure.reason}
+    return html`<li class="failed"><button type="button" aria-current=${isOpen(test) || shortening?.test === test} title=${failure.reason}
       @click=${() => open(test, failure.seed)}>${iconOf("violated")}<span>${name}<span class="test-count">:
       ${t("{n} of {all} {n|fails|fail}", { n: done - passed, all: result.seeds })}</span></span></button></li>`;
   };
@@ -32,12 +33,12 @@ export function testRow(app: App, exercise: Exercise, onOpened: () => void) {
     <button type="button" class="quiet test-summary" aria-expanded=${tests.isExpanded} @click=${() => tests.toggle()}>${summaryOf(results)}</button>
     <ul aria-label=${t("Tests")}>${results.map(chip)}</ul>`;
   return html`
-    <div class="code-tests ${tests.isStale ? "stale" : ""}" ?data-shortening=${job !== null && job.test !== null}>
-      ${button(job ? t("Stop") : t("Run the tests"), () => (job ? tests.stop() : tests.start()), { key: "test" })}
+    <div class="code-tests ${tests.isStale ? "stale" : ""}" ?data-shortening=${shortening !== null}>
+      ${button(isBusy ? t("Stop") : t("Run the tests"), () => (isBusy ? tests.stop() : tests.start()), { key: "test" })}
       <p role="status" class="hidden">${statusOf(tests)}</p>
       ${noteOn(tests)}
       ${tests.pass ? solved(app, report?.cost) : chips}
-      ${job ? progress(job.test === null ? report : null) : null}
+      ${isBusy ? progress(testing ? report : null) : null}
     </div>`;
 }
 
@@ -71,14 +72,15 @@ const progress = (report: TestReport | null) =>
   html`<progress aria-label=${t("Tests")} max=${report?.total ?? 1} value=${report?.done ?? nothing}></progress>`;
 
 /** The visible form of a status that the chips do not show. */
-function noteOn({ report, job, refusal, isStale }: Tests) {
+function noteOn({ report, testing, shortening, refusal, isStale }: Tests) {
   const isStopped = report !== null && report.done < report.total && t("Stopped");
-  const note = job ? job.test !== null && t("Shortening…") : refusal || (isStale ? t("Earlier code") : isStopped);
+  const note = testing || shortening ? shortening && t("Shortening…") : refusal || (isStale ? t("Earlier code") : isStopped);
   return note ? html`<small class=${refusal ? "test-refusal" : ""} aria-hidden="true">${note}</small>` : null;
 }
 
-function statusOf({ report, job, refusal, isStale }: Tests) {
-  if (job) return job.test === null ? t("The tests are running…") : t("Looking for the shortest run…");
+function statusOf({ report, testing, shortening, refusal, isStale }: Tests) {
+  if (shortening) return t("Looking for the shortest run…");
+  if (testing) return t("The tests are running…");
   if (refusal || !report) return refusal;
   if (isStale) return t("These results are for earlier code.");
   if (report.passed) return t("All tests pass.");

@@ -1,4 +1,4 @@
-/** The tests of the open exercise: the running job and the latest report. They outlive the runs of that exercise. */
+/** The tests of the open exercise: the running jobs and the latest report. They outlive the runs of that exercise. */
 
 import type { App } from "../app/app.ts";
 import { tracked } from "../app/settled.ts";
@@ -12,8 +12,10 @@ export class Tests {
   report: TestReport | null = null;
   /** The reason that the last job failed. */
   refusal = "";
-  /** The running job. `test` is the index of the test whose shortest run it looks for. */
-  job: { control: AbortController; test: number | null } | null = null;
+  /** Stops the running tests. */
+  testing: AbortController | null = null;
+  /** The search for the shortest run of the test with this index. The other tests go on meanwhile. */
+  shortening: { control: AbortController; test: number } | null = null;
   /** The test whose shortest run was opened last, and that run's serial number. */
   opened: { test: number; run: number } | null = null;
   /** Whether the reader has opened all chips of a row that is too short for them. */
@@ -38,27 +40,37 @@ export class Tests {
     return Boolean(this.report?.passed) && !this.isStale;
   }
 
-  /** Tests the editor's code. Another person's solution does not count as the reader's progress. */
+  /** Tests the editor's code. */
   async start() {
+    this.stop();
+    const control = new AbortController();
+    this.testing = control;
+    this.report = this.opened = null;
+    this.refusal = "";
+    this.#code = this.app.code.text;
+    await tracked(this.#test(control.signal)).finally(() => {
+      if (this.testing === control) this.testing = null;
+      this.app.changed("code");
+    });
+  }
+
+  /** Another person's solution does not count as the reader's progress. */
+  async #test(signal: AbortSignal) {
     const { code } = this.app;
     const { text, isForeign } = code;
     const id = idOfRun(this.app);
-    this.report = this.opened = null;
-    this.#code = text;
-    let untouched = "";
-    let failed: TestReport | null = null;
-    await this.#work(null, async (signal) => {
-      // The picture should show the code that is tested.
-      const isAllowed = await (code.waits || text !== code.program?.code ? code.run(text) : code.allow(text));
-      if (!isAllowed || signal.aborted) return;
-      untouched = placeOf(this.app);
-      const onProgress = (report: TestReport) => void (signal.aborted || this.#show(report));
-      const report = await this.#ask(signal, (lab) => lab.testCode(text, { signal, onProgress }));
-      if (report) this.#show(report);
-      if (report?.passed && id !== "" && !isForeign) finish(id);
-      else failed = report;
-    });
-    if (failed) await this.#replacePassingRun(failed, () => placeOf(this.app) === untouched);
+    // The picture should show the code that is tested.
+    const isAllowed = await (code.waits || text !== code.program?.code ? code.run(text) : code.allow(text));
+    if (!isAllowed || signal.aborted) return;
+    const untouched = placeOf(this.app);
+    const onProgress = (report: TestReport) => {
+      if (signal.aborted) return;
+      const hadFailed = this.report?.tests.some(({ failure }) => failure);
+      this.#show(report);
+      if (!hadFailed) void this.#replacePassingRun(report, () => placeOf(this.app) === untouched);
+    };
+    const report = await this.#ask(signal, (lab) => lab.testCode(text, { signal, onProgress }));
+    if (report?.passed && id !== "" && !isForeign) finish(id);
   }
 
   /** A picture that passes would seem to contradict a failed test. A reader who has moved on keeps the run, and gets a hint. */
@@ -75,16 +87,25 @@ export class Tests {
    * Opens the shortest run in which the tested code fails a test.
    * @param isWanted is asked when that run has been found
    */
-  openFailure(test: number, seed: number, isWanted = () => true) {
-    return this.#work(test, async (signal) => {
-      const failure = await this.#ask(signal, (lab) => lab.shortestFailure(this.#code, test, seed, { signal }));
-      if (!failure || !isWanted()) return;
-      // The shortest run may fail with other values or nodes, and the chip must agree with the picture.
-      const listed = this.report?.tests[test]?.failure;
-      if (listed) listed.reason = failure.reason;
-      await this.app.code.openFailure(failure);
-      if (!signal.aborted) this.opened = { test, run: this.app.run.n };
+  async openFailure(test: number, seed: number, isWanted = () => true) {
+    this.stopShortening();
+    const job = { control: new AbortController(), test };
+    this.shortening = job;
+    this.refusal = "";
+    await tracked(this.#openShortest(test, seed, job.control.signal, isWanted)).finally(() => {
+      if (this.shortening === job) this.shortening = null;
+      this.app.changed("code");
     });
+  }
+
+  async #openShortest(test: number, seed: number, signal: AbortSignal, isWanted: () => boolean) {
+    const failure = await this.#ask(signal, (lab) => lab.shortestFailure(this.#code, test, seed, { signal }));
+    if (!failure || !isWanted()) return;
+    // The shortest run may fail with other values or nodes, and the chip must agree with the picture.
+    const listed = this.report?.tests[test]?.failure;
+    if (listed) listed.reason = failure.reason;
+    await this.app.code.openFailure(failure);
+    if (!signal.aborted) this.opened = { test, run: this.app.run.n };
   }
 
   toggle() {
@@ -93,21 +114,15 @@ export class Tests {
   }
 
   stop() {
-    this.job?.control.abort();
-    this.job = null;
-    this.app.changed("code");
+    this.testing?.abort();
+    this.testing = null;
+    this.stopShortening();
   }
 
-  /** Replaces the running job. */
-  async #work(test: number | null, work: (signal: AbortSignal) => Promise<void>) {
-    this.stop();
-    const job = { control: new AbortController(), test };
-    this.job = job;
-    this.refusal = "";
-    await tracked(work(job.control.signal)).finally(() => {
-      if (this.job === job) this.job = null;
-      this.app.changed("code");
-    });
+  stopShortening() {
+    this.shortening?.control.abort();
+    this.shortening = null;
+    this.app.changed("code");
   }
 
   /** Returns null if the job was stopped or refused. */
@@ -118,7 +133,9 @@ export class Tests {
     return result.ok ? result.value : null;
   }
 
+  /** A known failure stays as it is, because it may have the reason of its shortest run. */
   #show(report: TestReport) {
+    for (const [n, test] of report.tests.entries()) test.failure = this.report?.tests[n]?.failure ?? test.failure;
     this.report = report;
     this.app.changed("code");
   }

@@ -205,7 +205,8 @@ class Workbench extends TabPart {
     const { app } = this;
     const tests = testsOf(app);
     // A failure that opens later would replace this run.
-    if (tests.isStale || tests.job?.test !== null) tests.stop();
+    if (tests.isStale) tests.stop();
+    else tests.stopShortening();
     if (await app.code.run(app.code.text, this.#workload)) showPicture(app);
   }
 
