@@ -154,9 +154,31 @@ fn a_test_with_more_servers_keeps_the_requests_at_the_client() {
 }
 
 #[test]
+fn only_an_exercise_that_asks_for_them_gets_the_tests_of_earlier_stages() {
+    let count = |keys: &str| Grader::new(&from_toml(&EXERCISE.replace("seeds = 4", keys)), "").unwrap().grade().tests.len();
+    let written = |id| library::find(id).unwrap().exercise.as_ref().unwrap().tests.len();
+    assert_eq!(count("continues = 'own/raft-log'"), 2);
+    assert_eq!(
+        count("continues = 'own/raft-log'\nearlier_tests = true"),
+        2 + written("own/raft-log") + written("own/raft-election")
+    );
+}
+
+#[test]
+fn each_server_gets_the_final_requests_with_a_value_of_its_own() {
+    kit::engine(|_| |_: &Value| json!({}));
+    let workload = shortest(&EXERCISE.replace("seeds = 4", "final_requests = ['broadcast x 7']"), 0).unwrap().plan.workload;
+    let requests = workload.operations.iter().map(|it| (it.at_us, it.operation.target.unwrap().0, it.operation.args[0]));
+    assert_eq!(Vec::from_iter(requests), [(8_500_000, 0, 7), (8_500_000, 1, 8), (8_500_000, 2, 9)]);
+    assert!(workload.generator.is_none());
+}
+
+#[test]
 fn mistakes_are_reported_at_their_lines() {
     for (right, wrong, line, message) in [
         ("one-partition", "one-partiton", 4, "no built-in scenario"),
+        ("seeds = 4", "earlier_tests = true", 5, "no earlier stage"),
+        ("seeds = 4", "final_requests = ['read']", 5, "is not an operation"),
         ("seeds = 4", "seeds = 0", 5, "from 1 to 100"),
         ("\"Faults\"", "\"\"", 11, "no name"),
         ("\"partition\"", "\"partiton\"", 12, "unknown kind of fault"),

@@ -3,6 +3,7 @@
 mod pictures;
 mod program;
 mod puppets;
+mod rules;
 
 use self::program::{Variant, raft};
 use crate::own::kit::{engine, plan};
@@ -85,7 +86,7 @@ fn each_bug_fails_its_check() {
         (Variant::ShowsNoLog, |seed| busy(seed, []), "No newly committed entry contains the value"),
         (Variant::ShowsOnlyTerms, |seed| busy(seed, []), "No newly committed entry contains the value"),
         (Variant::KeepsCommitSecret, |seed| busy(seed, []), "does not commit entry 1."),
-        (Variant::RefusesLateWrites, |seed| busy(seed, []), "does not acknowledge a write."),
+        (Variant::RefusesLateWrites, |seed| busy(seed, []), "does not append the write"),
     ];
     for (variant, plan, words) in bugs {
         engine(move |start| raft(variant, start));

@@ -222,6 +222,10 @@ crate::base::note_kinds! {
     RULES_OLD_LEADER = "own.raft-rules.old-leader", ["node": Node, "term": Int, "leader": Node, "old": Int];
     /// A follower deletes an entry without a conflict.
     RULES_NO_CONFLICT = "own.raft-rules.no-conflict", ["node": Node, "index": Int, "leader": Node];
+    /// A candidate ignores the heartbeats of its term.
+    RULES_STAYS_CANDIDATE = "own.raft-rules.stays-candidate", ["node": Node, "leader": Node, "term": Int];
+    /// A new leader changes its log.
+    RULES_LEADER_DELETES = "own.raft-rules.leader-deletes", ["node": Node, "index": Int];
     /// A leader counts the copies of an old entry.
     RULES_OLD_TERM = "own.raft-rules.old-term", ["node": Node, "index": Int, "old": Int, "term": Int];
     /// A candidate does not use its majority.

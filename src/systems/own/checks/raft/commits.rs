@@ -107,7 +107,8 @@ impl Commits {
         let committed = |key, n: u64| (Phrase::new(key).n(n), Some(commit.moment));
         let steps = if is_lost {
             let loss = if change.before.is_none() { Phrase::new("restarted.entry") } else { deletion(servers, change, index) };
-            vec![(Phrase::new("appended"), change.old_appended(index)), committed("committed", commit.term), (loss, Some(moment))]
+            let trusting = (Phrase::new("committed").n(commit.term), Some(commit.moment.time_only()));
+            vec![(Phrase::new("appended"), change.old_appended(index)), trusting, (loss, Some(moment))]
         } else if 2 * copies <= servers.len() {
             vec![committed("committed.copies", copies as u64)]
         } else {

@@ -4,7 +4,7 @@
 //! correct design could show the same states.
 
 use super::commits::Commits;
-use super::failure::{Failure, Phrase};
+use super::failure::{Failure, Moment, Phrase};
 use super::observed::{Change, Observed};
 use super::{Inspection, PropertyId, notes, rule};
 use crate::base::time::MS;
@@ -13,6 +13,8 @@ use crate::sim::trace::{Event, EventKind};
 
 /// The least time in which an election timer can run out: 150 ms, less one tick of code that counts ticks.
 const TIMEOUT_US_MIN: u64 = 100 * MS;
+/// The number of a leader's messages in a row among which one must be a heartbeat. Others may be late, or refuse a pre-vote.
+const IGNORED_MAX: u32 = 15;
 
 /// A step in which a server's state has changed.
 struct Conduct<'a> {
@@ -38,6 +40,27 @@ pub(super) fn check(inspection: &mut Inspection<'_, '_>, servers: &[Observed], c
     }
 }
 
+/// Follows every step, because a candidate that ignores its leader changes nothing.
+pub(super) fn check_candidacy(inspection: &mut Inspection<'_, '_>, servers: &mut [Observed], moment: Moment) {
+    let node = moment.node;
+    let sender = moment.sender().and_then(|sender| Some((sender, servers.get(sender.index())?.state?)));
+    let own = &mut servers[node.index()];
+    if !own.is_candidate || own.receipt.is_saving || own.terms.last().is_some_and(|start| start.moment.event == moment.event) {
+        own.ignored = 0;
+        return;
+    }
+    let Some((leader, theirs)) = sender else { return };
+    if !theirs.leads || own.state.is_none_or(|state| state.term != theirs.term) {
+        return;
+    }
+    own.ignored += 1;
+    if own.ignored == IGNORED_MAX {
+        let note = Note::new(&notes::RULES_STAYS_CANDIDATE, [node.0.into(), leader.0.into(), theirs.term]);
+        let failure = Failure::of(node).rule(rule::HEARTBEATS).step(Phrase::new("ignored").other(leader), moment);
+        inspection.fail(PropertyId::RaftRules, note, &[node], failure);
+    }
+}
+
 impl Conduct<'_> {
     fn breach(&self) -> Option<Breach> {
         if self.change.before.is_none() {
@@ -49,6 +72,7 @@ impl Conduct<'_> {
             .or_else(|| self.campaigns_after_vote())
             .or_else(|| self.follows_old_leader())
             .or_else(|| self.deletes_without_conflict())
+            .or_else(|| self.deletes_at_election())
             .or_else(|| self.commits_old_term())
     }
 
@@ -184,6 +208,19 @@ impl Conduct<'_> {
             .step(Phrase::new("appended"), self.change.old_appended(index))
             .step(Phrase::new("deleted.message").other(sender), self.change.moment);
         Some((Note::new(&notes::RULES_NO_CONFLICT, [self.node.0.into(), index, sender.0.into()]), failure))
+    }
+
+    /// Leader Append-Only covers only the later steps of a leader.
+    fn deletes_at_election(&self) -> Option<Breach> {
+        let index = self.change.kept + 1;
+        let entry = self.change.old_log.get(index)?;
+        if !self.change.is_elected() {
+            return None;
+        }
+        let elected = Phrase::new("elected").n(self.change.after.term);
+        let failure =
+            Failure::of(self.node).rule(rule::LEADER_APPENDS).about(index, Some(entry)).step(elected, self.change.moment);
+        Some((Note::new(&notes::RULES_LEADER_DELETES, [self.node.0.into(), index]), failure))
     }
 
     /// An old entry is safe once a majority has one of the leader's term, or all servers have it (paper 5.4.2).

@@ -135,7 +135,10 @@ fn logs_differ(&Case { servers, change, evidence, index, .. }: &Case<'_>) -> Fai
     let (first, node) = (evidence.nodes[0], change.moment.node);
     let (theirs, log) = (&servers[first.index()], &servers[node.index()].log);
     let Some(earlier) = theirs.appended(index).filter(|moment| first != node && moment.event == evidence.events[0]) else {
-        return Failure::of(node).about(index, log.get(index)).step(Phrase::new("appended.index").n(index), change.moment);
+        return Failure::of(node)
+            .rule(rule::CONFLICT)
+            .about(index, log.get(index))
+            .step(Phrase::new("appended.index").n(index), change.moment);
     };
     let differing = shared_prefix(&theirs.log, log) + 1;
     let key = if differing < index { "appended.after" } else { "appended.unlike" };
@@ -148,7 +151,7 @@ fn logs_differ(&Case { servers, change, evidence, index, .. }: &Case<'_>) -> Fai
         .step(Phrase::new(key).n(index), change.moment)
 }
 
-fn leader_lacks(&Case { servers, commits, note, evidence, index, .. }: &Case<'_>) -> Failure {
+fn leader_lacks(&Case { servers, commits, change, note, evidence, index, .. }: &Case<'_>) -> Failure {
     let (leader, term) = (evidence.nodes[1], note.args[2]);
     let Some(commit) = commits.get(index) else { return Failure::of(leader) };
     // The vote that completed the majority comes first.
@@ -157,9 +160,10 @@ fn leader_lacks(&Case { servers, commits, note, evidence, index, .. }: &Case<'_>
     let vote = holders.find_map(|server| server.votes.cast_for(leader, term));
     // A vote from before the entry arrived is not at fault.
     let vote = vote.filter(|vote| servers[vote.node.index()].appended(index).is_some_and(|it| it.at_us <= vote.at_us));
+    let rule = if commit.moment.event == change.moment.event { rule::MATCH.or(rule::LEADER_COMMITS) } else { rule::UP_TO_DATE };
     Failure::of(leader)
         .titled(Phrase::new("leader-lacks"))
-        .rule(if vote.is_some() { rule::UP_TO_DATE } else { rule::LEADER_COMMITS.or(rule::UP_TO_DATE) })
+        .rule(rule)
         .about(index, Some(&commit.entry))
         .step(Phrase::new("committed").n(commit.term), commit.moment)
         .step(Phrase::new("voted.holding").other(leader), vote)

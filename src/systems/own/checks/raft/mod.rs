@@ -122,6 +122,7 @@ impl RaftChecks {
                 self.servers[node.index()].votes.follow_sends(event, server);
                 let is_saving = world.hosts()[node.index()].disk.pending().len() > 0;
                 self.servers[node.index()].receipt.follow_step(event, server, is_saving);
+                conduct::check_candidacy(inspection, &mut self.servers, moment);
             }
             check_form(inspection, server, moment, commit_rule);
         }

@@ -24,6 +24,8 @@ pub(super) struct Observed {
     /// The last term that it has led, or 0.
     pub(super) led_term: u64,
     pub(super) is_candidate: bool,
+    /// The messages in a row from its term's leader after which it was still a candidate.
+    pub(super) ignored: u32,
     /// The start of each term that it has shown, and of each life.
     pub(super) terms: Chunked<TermStart, 16>,
     pub(super) votes: Votes,
@@ -31,7 +33,7 @@ pub(super) struct Observed {
 }
 
 encode_fields!(Observed {
-    log => log.prefix_hash(log.last_index()), commit_max, led_term, terms, votes, receipt; skip state, appended, elected, is_candidate
+    log => log.prefix_hash(log.last_index()), commit_max, led_term, ignored, terms, votes, receipt; skip state, appended, elected, is_candidate
 });
 
 /// The step in which a server first showed a term.

@@ -34,6 +34,7 @@ pub(super) const APPLY: Rule = Rule::new(4, 1);
 pub(super) const RESULT: Rule = Rule::new(4, 2);
 pub(super) const READ: Rule = Rule::new(4, 3);
 pub(super) const APPLY_ONCE: Rule = Rule::new(4, 4);
+pub(super) const OWN_ENTRY: Rule = Rule::new(4, 5);
 pub(super) const REFUSAL: Rule = Rule::new(4, 6);
 
 impl Rule {

@@ -58,7 +58,7 @@ impl Stall<'_> {
             return None;
         }
         let args = [last.node.0.into(), last.votes as u64, all as u64, last.term, self.since_us];
-        let split = last.failure().rule(rule::CAMPAIGN).because(Note::new(&notes::STALL_FEW_VOTES, args));
+        let split = last.failure().rule(rule::CAMPAIGN.or(rule::VOTE)).because(Note::new(&notes::STALL_FEW_VOTES, args));
         Some(self.withheld_vote(last).unwrap_or(split))
     }
 
@@ -106,7 +106,8 @@ impl Stall<'_> {
         if let Some(&node) = self.majority.iter().find(|node| !self.server(**node).log.has(index, entry)) {
             let first = shared_prefix(&own.log, &self.server(node).log) + 1;
             let note = Note::new(&notes::STALL_NOT_COPIED, [node.0.into(), index, leader.0.into(), first]);
-            return Some(about(node).rule(rule::CONFLICT.or(rule::MATCH)).because(note));
+            let rule = if first <= self.server(node).log.last_index() { rule::CONFLICT } else { rule::PREVIOUS_ENTRY };
+            return Some(about(node).rule(rule.or(rule::MATCH)).because(note));
         }
         let &node = self.majority.iter().find(|node| self.server(**node).commit_max < index)?;
         let note = Note::new(&notes::STALL_COMMIT_UNKNOWN, [node.0.into(), index, leader.0.into()]);

@@ -73,7 +73,7 @@ impl Store<'_> {
         let reply = self.reply(read)?;
         let current = possible.first()?;
         let [server, key] = [u64::from(reply.server.0), u64::from(key)];
-        let rule = if reply.commit < current.index { rule::READ } else { rule::APPLY.or(rule::RESULT) };
+        let rule = if reply.commit < current.index { rule::READ } else { rule::APPLY.or(rule::OWN_ENTRY) };
         let failure = story(reply, "answered", current.index, current.commit).rule(rule);
         let &Response::Number(value) = calls::response(read)? else {
             return Some(failure.because(Note::new(&notes::STORE_NO_VALUE, [server, key, current.value as u64])));

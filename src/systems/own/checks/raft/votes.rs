@@ -3,6 +3,7 @@
 //! Code may change its memory first and save just before it replies. So a restart must keep only a vote that was *sent*, and the
 //! term of a leader. The messages are the code's own, so a vote counts as sent only with a message that can hardly be another:
 //! the reply to the request, or a message to the candidate in the step of the vote or at the end of its save.
+//! It also counts as sent once a leader has needed it.
 
 use super::failure::{Failure, Moment, Phrase};
 use super::observed::{Change, Observed};
@@ -165,13 +166,21 @@ fn check_monotonic(inspection: &mut Inspection<'_, '_>, votes: &Votes, change: &
 }
 
 /// A leader has its own vote, unless it shows one for another server.
-fn check_majority(inspection: &mut Inspection<'_, '_>, servers: &[Observed], change: &Change) {
+fn check_majority(inspection: &mut Inspection<'_, '_>, servers: &mut [Observed], change: &Change) {
     let (leader, term) = (change.moment.node, change.after.term);
     let has_voted = |n: &usize| match *n == leader.index() {
         true => change.after.voted_for.is_none_or(|vote| vote == leader),
         false => servers[*n].votes.cast_for(leader, term).is_some(),
     };
     let [votes, all] = [(0..servers.len()).filter(has_voted).count(), servers.len()].map(|count| count as u64);
+    if votes == all / 2 + 1 {
+        let needed = HardState { term, voted_for: Some(leader) };
+        for voter in servers.iter_mut().filter(|voter| voter.state.map(hard) == Some(needed)) {
+            if voter.votes.unsent.take().is_some() {
+                voter.votes.promise = voter.votes.cast.last().copied();
+            }
+        }
+    }
     if 2 * votes > all {
         return;
     }
