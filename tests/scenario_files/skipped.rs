@@ -16,7 +16,8 @@ fn scenario(system: &str, rest: &str) -> Compiled {
         "pbft" => "servers = 4,",
         _ => "servers = 3,",
     };
-    let text = format!("system = '{system}'\n[plan]\ncluster = {{ {servers} clients = 2 }}\nend = '2 s'\n{rest}");
+    let mode = if system == "region" { "choices.mode = 'one_writer'" } else { "" };
+    let text = format!("system = '{system}'\n[plan]\ncluster = {{ {servers} clients = 2 }}\nend = '2 s'\n{mode}\n{rest}");
     file::read("own.toml", &text).unwrap_or_else(|errors| panic!("{text}: {errors:#?}")).1
 }
 

@@ -13,7 +13,7 @@ import { t } from "./language.ts";
 import { Part } from "./part.ts";
 import { list } from "./words.ts";
 
-/** Notices of a file that are shown in full. */
+/** Notices of a file that are shown at once. The reader can unfold the others. */
 const LISTED = 2;
 
 /** Applies the URL's selection, and reports the URL's problems. */
@@ -27,7 +27,7 @@ export function showNotice(app: App, look?: LookQuery) {
   document.querySelector("netsplit-caption")?.before(document.createElement("netsplit-notice"));
 }
 
-/** Reports the settings, broken rules and faults of the file just opened that have no effect. */
+/** Reports the settings, broken rules, faults and requests of the file just opened that have no effect. */
 export function showFileNotice(app: App) {
   const texts = [
     ...new Set(
@@ -37,9 +37,7 @@ export function showFileNotice(app: App) {
         .map(({ text }) => text),
     ),
   ];
-  const more = texts.length - LISTED;
-  const shown = more > 0 ? [...texts.slice(0, LISTED), t("{n} more {n|part has|parts have} no effect.", { n: more })] : texts;
-  app.address.problems = shown.map((value) => ({ name: "file", value }));
+  app.address.problems = texts.map((value) => ({ name: "file", value }));
   showNotice(app);
 }
 
@@ -86,8 +84,16 @@ export function sentenceOf(problems: Problem[]): string {
   return [...new Set([...(names ? [names] : []), ...sentences])].join(" ");
 }
 
+function foldedList(problems: Problem[]) {
+  if (problems.length === 0) return undefined;
+  return html`<details>
+    <summary>${t("{n} more {n|part has|parts have} no effect.", { n: problems.length })}</summary>
+    <ul tabindex="0">${problems.map(({ value }) => html`<li>${value}</li>`)}</ul>
+  </details>`;
+}
+
 class Notice extends Part {
-  #text = h("p", { role: "status" });
+  #text = h("div", { role: "status" });
   #run = 0;
   #problems: Problem[] = [];
   #done = "";
@@ -119,12 +125,13 @@ class Notice extends Part {
   draw() {
     const { problems } = this.app.address;
     const { catalogue } = this.app.wasm;
-    const sentence = sentenceOf(problems);
+    const folded = problems.filter(({ name }) => name === "file").slice(LISTED);
+    const sentence = sentenceOf(problems.filter((problem) => !folded.includes(problem)));
     const scenario = problems.find(({ name }) => name === "scenario")?.value;
     const card = catalogue.find(({ id }) => id === scenario);
     if (!sentence && !card) return this.#dismiss();
     const link = card && html`<a href=${linkTo(card.id)}>${t('Open "{scenario}"', { scenario: card.title })}</a>`;
-    render(html`${sentence} ${link}`, this.#text);
+    render(html`<p>${sentence} ${link}</p>${foldedList(folded)}`, this.#text);
   }
 
   #dismiss() {

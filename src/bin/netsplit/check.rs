@@ -1,8 +1,8 @@
 //! `netsplit check`: judges a history from a file.
 
-use super::check_replies::{self, Workload};
 use super::input::{self, Kind, is_dash};
 use super::output::{one_line, warn};
+use super::test::replies::{self, Workload};
 use super::{Done, Failure, Language, json_line};
 use netsplit::drawing::palette::Theme;
 use netsplit::drawing::svg::to_svg;
@@ -173,7 +173,7 @@ impl Arguments {
             let message = format!("a history of {} has one check, and no picture", workload.name());
             return Err(Diagnostic::at(file, message, "use only --json and --lang").into());
         }
-        check_replies::run(workload, &file, &String::from_utf8_lossy(bytes), self.json, self.lang.lang, out)
+        replies::run(workload, &file, &String::from_utf8_lossy(bytes), self.json, self.lang.lang, out)
     }
 
     fn judge(&self, loaded: Loaded, final_reads: &[u32]) -> (Judged, Summary) {

@@ -6,7 +6,6 @@
 mod challenge;
 mod check;
 mod check_raft;
-mod check_replies;
 mod completions;
 mod convert;
 mod diff;

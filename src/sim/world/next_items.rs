@@ -29,7 +29,6 @@ impl<D: Deployment> World<D> {
                 |(other, _): &(EventId, u64)| other.place().kind() == PlaceKind::Workload && other.place().node() == place.node();
             let earliest_us = match place.kind() {
                 PlaceKind::Timer => kernel.timer_earliest_us(place.node(), item.n() as u8),
-                PlaceKind::Plan if self.awaited_start(item).is_some() => None,
                 PlaceKind::Plan => Some(due_us),
                 PlaceKind::Workload if items.iter().any(is_asking) => None,
                 PlaceKind::Workload if due_us > now_us => {

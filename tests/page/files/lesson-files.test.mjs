@@ -105,3 +105,13 @@ test("the parts of a file that have no effect are named when it opens, and besid
     .getByText(/client 1 has no effect.*Timestamps from clients/)
     .waitFor();
 });
+
+test("every action that a file skips is named with its reason", async (t) => {
+  const { page } = await lab.visit(t, { calm: true });
+  const faults = ["S1", "S2", "S3"].map((node) => `{ at = "500 ms", do.restart = "${node}" }`);
+  await drop(page, { "skips.toml": `${PLAN}faults = [${faults}]\n` });
+  const notice = page.locator("netsplit-notice");
+  await notice.getByText(/Restart S1.*The node is running/).waitFor();
+  await notice.getByText("1 more part has no effect.").click();
+  await notice.getByText(/Restart S3.*The node is running/).waitFor();
+});

@@ -21,6 +21,7 @@ mod process;
 mod program;
 mod progress;
 pub(super) mod recording;
+pub(super) mod replies;
 mod report;
 mod save;
 #[cfg(test)]
