@@ -31,15 +31,12 @@ pub(crate) struct Column {
     pub(crate) weight: f64,
     /// The least width and height that a node's cell needs.
     pub(crate) least: (f64, f64),
-    /// Whether the nodes on one side share a cell.
-    pub(crate) is_stacked: bool,
 }
 
 /// The room for a body, for what stands beside it, and for the lines to the next tier. Cells touch each other.
 #[derive(Clone, Debug)]
 pub(crate) struct Cell {
-    /// One node, unless the column is stacked.
-    pub(crate) nodes: Vec<NodeId>,
+    pub(crate) node: NodeId,
     /// The place of its column among those that were given.
     pub(crate) column: usize,
     pub(crate) area: Area,
@@ -105,11 +102,8 @@ fn bands(mut rest: Vec<NodeId>, sides: Vec<Vec<NodeId>>) -> Vec<Band> {
 }
 
 impl Column {
-    /// The nodes of each of its cells in a band.
-    fn cells_in(&self, band: &Band) -> Vec<Vec<NodeId>> {
-        let nodes: Vec<NodeId> = self.nodes.iter().copied().filter(|node| band.nodes.contains(node)).collect();
-        let per_cell = if self.is_stacked { nodes.len().max(1) } else { 1 };
-        nodes.chunks(per_cell).map(<[NodeId]>::to_vec).collect()
+    fn nodes_in(&self, band: &Band) -> Vec<NodeId> {
+        self.nodes.iter().copied().filter(|node| band.nodes.contains(node)).collect()
     }
 }
 
@@ -153,7 +147,7 @@ impl Grid {
         let mut need = 1.0_f64;
         for column in columns {
             let extent = if self.has_rows { column.least.0 } else { column.least.1 };
-            need = need.max(extent * column.cells_in(band).len() as f64);
+            need = need.max(extent * column.nodes_in(band).len() as f64);
         }
         if self.has_rows { need } else { need + HEADING }
     }
@@ -175,9 +169,9 @@ impl Grid {
     fn add_cells(&mut self, columns: &[Column], band: &Band, area: Area) {
         let heading = if self.has_rows && !self.layout.headings.is_empty() { HEADING } else { 0.0 };
         for (column, tier) in self.tiers(columns, area).into_iter().enumerate() {
-            let cells = columns[column].cells_in(band);
-            let areas = divide(tier.split_top(heading).1, &vec![1.0; cells.len()], 0.0, self.has_rows);
-            self.cells.extend(cells.into_iter().zip(areas).map(|(nodes, area)| Cell { nodes, column, area }));
+            let nodes = columns[column].nodes_in(band);
+            let areas = divide(tier.split_top(heading).1, &vec![1.0; nodes.len()], 0.0, self.has_rows);
+            self.cells.extend(nodes.into_iter().zip(areas).map(|(node, area)| Cell { node, column, area }));
         }
     }
 }

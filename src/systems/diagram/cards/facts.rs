@@ -57,13 +57,15 @@ impl CardValue {
         let lang = look.options.lang;
         let key = words::field_value(lang, &item.key, &look.names);
         let values = joined(item.values.iter().map(|value| words::field_value(lang, value, &look.names)), " | ");
-        let text = joined([key, values], if matches!(item.key, FieldValue::Word(_)) { " " } else { " = " });
+        let is_phrase = matches!(item.key, FieldValue::Word(_));
+        let text = joined([key, values], if is_phrase { " " } else { " = " });
         let state = match item {
             Item { deleted: true, .. } => ValueState::Replaced,
             Item { pending: true, .. } => ValueState::Uncommitted,
             _ => ValueState::Followed,
         };
-        CardValue { text, hue, state, spoken: words::stage::item(lang, item, &look.names) }
+        let spoken = if is_phrase { text.clone() } else { words::stage::item(lang, item, &look.names) };
+        CardValue { text, hue, state, spoken }
     }
 }
 

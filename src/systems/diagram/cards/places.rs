@@ -82,7 +82,6 @@ fn column(look: &ViewInput<'_>, tier: &Tier, cards: &[Vec<NodeId>]) -> Column {
         nodes: cards.iter().map(|nodes| nodes[0]).collect(),
         weight: 1.0,
         least: (width.min(130.0) + 15.0, CELL_HEIGHT_MIN),
-        is_stacked: false,
     }
 }
 
@@ -94,7 +93,7 @@ fn smallest_cell(grid: &Grid, column: usize) -> (f64, f64) {
 fn with_bodies(mut grid: Grid, columns: &[Column], cards: &[Vec<Vec<NodeId>>]) -> Grid {
     let mut bodies = Vec::new();
     for cell in &grid.cells {
-        let Some(nodes) = cards[cell.column].iter().find(|nodes| nodes[0] == cell.nodes[0]) else { continue };
+        let Some(nodes) = cards[cell.column].iter().find(|nodes| nodes[0] == cell.node) else { continue };
         bodies.push(Body::card(nodes, card_area(&grid, &columns[cell.column], cell)));
     }
     grid.layout.bodies = bodies;

@@ -244,14 +244,14 @@ fn tiers(input: &DiagramInput<'_>) -> (Layout, Vec<Position>) {
     for (n, group) in groups.into_iter().enumerate() {
         let headings = vec![words::word(options.lang, group.key).to_owned()];
         let (weight, height) = if n == last { (2.0, 44.0) } else { (1.0, 80.0) };
-        tiers.push(Column { headings, nodes: group.nodes, weight, least: (1.0, height), is_stacked: false });
+        tiers.push(Column { headings, nodes: group.nodes, weight, least: (1.0, height) });
     }
     let grid = columns::upright_grid(input, &tiers);
     let mut layout = grid.layout;
     let mut positions = Vec::new();
     for cell in grid.cells {
         let area = cell.area;
-        let node = cell.nodes[0];
+        let node = cell.node;
         let radius = radius_in(area.height * 0.6, options.width);
         if run.cluster().is_client(node) {
             layout

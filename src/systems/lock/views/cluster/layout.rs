@@ -56,12 +56,12 @@ pub(super) fn of(input: &DiagramInput<'_>, facts: &Facts) -> (Layout, Sizes) {
     let mut layout = grid.layout;
     for cell in &grid.cells {
         let body = match cell.column {
-            STORAGE => Body::card(&cell.nodes, storage_area(cell.area, options)),
-            CLIENTS => Body::card(&cell.nodes, client_area(cell.area, client_row)),
+            STORAGE => Body::card(&[cell.node], storage_area(cell.area, options)),
+            CLIENTS => Body::card(&[cell.node], client_area(cell.area, client_row)),
             _ => {
                 let x =
                     cell.area.left + widths.lead + widths.bow.min(2.4 * node_row) * bulge(&layout, facts, cell) + widths.radius;
-                Body::circle(cell.nodes[0], Point::new(x, cell.area.middle().y), radius)
+                Body::circle(cell.node, Point::new(x, cell.area.middle().y), radius)
             }
         };
         layout.bodies.push(body);
@@ -143,21 +143,18 @@ fn tiers(look: &ViewInput<'_>, facts: &Facts, widths: &Widths, shown: &[u32]) ->
         nodes: vec![facts.storage],
         weight: widths.shares[STORAGE],
         least: (1.0, 66.0),
-        is_stacked: false,
     };
     let clients = Column {
         headings: vec![word(Topology::CLIENTS)],
         nodes: facts.clients.iter().map(|client| client.id).collect(),
         weight: widths.shares[CLIENTS],
         least: (1.0, if is_spacious { 72.0 } else { 54.0 }),
-        is_stacked: false,
     };
     let nodes = Column {
         headings: node_headings(look, facts, shown),
         nodes: facts.nodes.iter().map(|node| node.id).collect(),
         weight: widths.shares[NODES],
         least: (1.0, if is_spacious { 34.0 } else { 26.0 }),
-        is_stacked: false,
     };
     [storage, clients, nodes]
 }
@@ -202,7 +199,7 @@ fn client_area(cell: Area, row: f64) -> Area {
 
 /// How far a lock node stands out on its side's bow: 0 at both ends, and 1 in the middle.
 fn bulge(layout: &Layout, facts: &Facts, cell: &Cell) -> f64 {
-    let id = cell.nodes[0];
+    let id = cell.node;
     let panel = layout.panels.iter().find(|panel| panel.servers.contains(&id));
     let peers = facts.nodes.iter().filter(|node| panel.is_none_or(|panel| panel.servers.contains(&node.id)));
     let place = peers.clone().filter(|node| node.id < id).count() as f64;
