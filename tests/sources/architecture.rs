@@ -12,7 +12,7 @@ const LAYERS: [&str; 18] = [
     "scenario", "share", "view", "lab", "web", "released",
 ];
 
-/// Systems that use another one. What is in `replicated` and `service` is for all of them.
+/// Systems that use another one. What is in `diagram`, `replicated` and `service` is for all of them.
 const SERVICES: [(&str, &str); 11] = [
     ("byzantine", "raft"),
     ("hotstuff", "byzantine"),
@@ -141,7 +141,7 @@ fn between_systems(module: &str, used: &str) -> Option<String> {
     let mut names = module.split("::").skip_while(|name| *name != "systems").skip(1);
     let (system, part) = (names.next()?, names.next().unwrap_or(""));
     if let Some(other) = used.strip_prefix("systems::").and_then(|rest| rest.split("::").next()) {
-        let is_shared = ["replicated", "service"].contains(&other);
+        let is_shared = ["diagram", "replicated", "service"].contains(&other);
         let is_system = Path::new(env!("CARGO_MANIFEST_DIR")).join("src/systems").join(other).is_dir() && !is_shared;
         let listed = other == system || SERVICES.contains(&(system, other));
         if is_system && !listed {
