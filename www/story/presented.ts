@@ -125,7 +125,7 @@ class Step extends Part {
     if (!ending) return;
     const paragraphs = ending.as_written ? parts.paragraphs : ending.summary;
     const wayBack = ending.off_path ? experiment?.offers.find(({ key }) => key === "rewind") : undefined;
-    const text = experiment && ending.off_path ? unbroken(`${experiment.text} ${ending.measured}`) : takeawayOf(app, ending);
+    const text = experiment && ending.off_path ? unbroken(`${experiment.text} ${ending.measured}`) : takeawayOf(ending);
     redraw(this.#line, text, () => [text]);
     const { explains } = app.presenter;
     const toggle = () => app.presenter.explain(!explains);

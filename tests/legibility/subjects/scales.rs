@@ -107,6 +107,9 @@ fn the_events_of_logical_clocks_keep_their_places() {
 #[test]
 fn the_axis_reaches_a_timestamp_in_the_near_future() {
     let end_us = |id| at_start(&built_in(id)).lesson_span("lanes").expect("a span").1;
-    assert!((6_210_000..7_000_000).contains(&end_us("region/fast-clock")), "Bob writes at 1.2 s, with a clock 5 s ahead");
+    assert!(
+        (7_000_000..7_500_000).contains(&end_us("region/fast-clock")),
+        "Bob writes at 1.2 s, 5 s ahead, and a move may pass that"
+    );
     assert!(end_us("store/conflict-rule") < 2_000_000, "a lead of 60 s would leave no room for the run");
 }
