@@ -14,7 +14,7 @@ use netsplit::lab::playback::Playback;
 use netsplit::scenario::library;
 use netsplit::sim::plan::{Action, Cut, Operation, Plan, Setting};
 use netsplit::systems::controls::Change;
-use netsplit::systems::router::traffic::{Traffic, traffic_of};
+use netsplit::systems::router::traffic::{PLACES, Traffic, traffic_of};
 use netsplit::words::Lang;
 
 const DNS: NodeId = NodeId(0);
@@ -135,7 +135,7 @@ fn dns_lists_the_regions_that_get_requests_under_every_policy() {
         let lab = lab_at(plan, 70 * SECOND);
         let scene = picture(&lab);
         for region in traffic(&lab).regions {
-            let name = card(&scene, region.node)[0];
+            let name = PLACES[usize::from(region.place)].name;
             assert_eq!(card(&scene, DNS)[1].contains(name), region.rate.requests > 0, "policy {policy}, {name}");
         }
         assert!(!scene.label.contains("old answer"), "policy {policy}");
@@ -147,7 +147,11 @@ fn the_failures_are_those_of_the_playgrounds_card() {
     let mut harmful = 0;
     for seed in 0..case_count(3, 12) {
         let mut plan = Plan { seed, ..plan(4, seed as i64 % 6) };
-        plan.faults = trouble(&plan, 150 * SECOND);
+        plan.faults = trouble(&plan, 3 * SECOND);
+        // The swarm's faults are too brief for health checks to notice.
+        for fault in &mut plan.faults {
+            fault.at_us = fault.at_us.saturating_sub(SECOND) * 60;
+        }
         let mut lab = lab_at(plan, 0);
         for _ in 0..30 {
             wait(&mut lab, 5);
