@@ -36,7 +36,8 @@ async function undo(page) {
 /** Applies a partition with these nodes on side A. */
 async function partition(page, ...nodes) {
   await pressAction(page, "Partition…");
-  for (const [n, node] of (await page.locator("netsplit-cut-bar .switch").all()).entries()) {
+  for (const node of await page.locator("netsplit-cut-bar [data-key^=side]").all()) {
+    const n = Number((await node.getAttribute("data-key"))?.slice("side".length));
     if (((await node.getAttribute("data-side")) === "0") !== nodes.includes(n)) await node.click();
     await drawn(page);
   }

@@ -208,7 +208,7 @@ test("faults and cuts are of the nodes of the open run, and it is said if some w
     await page.locator("netsplit-cut-bar .switch").first().waitFor();
     const shown = await page.locator("netsplit-cut-bar .switch > span").allInnerTexts();
     await page.locator("netsplit-cut-bar").getByRole("button", { name: "Cancel" }).click();
-    return shown;
+    return shown.sort();
   };
   // Both have four nodes, but not as many clients.
   for (const scenario of ["lock/pause-unfenced", "clock/causal-broadcast", "clock/siblings"]) {
@@ -221,7 +221,7 @@ test("faults and cuts are of the nodes of the open run, and it is said if some w
       (await names()).length,
     );
     assert.deepEqual(await offered(), await names());
-    assert.deepEqual(await cut(), await names());
+    assert.deepEqual(await cut(), (await names()).sort());
   }
 });
 
