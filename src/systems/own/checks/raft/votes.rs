@@ -96,6 +96,7 @@ impl Votes {
 
 pub(super) fn check(inspection: &mut Inspection<'_, '_>, servers: &mut [Observed], change: &Change, server: &Server) {
     let (moment, after) = (change.moment, hard(change.after));
+    let is_after_election = is_from_leader(inspection.step.event, servers, change);
     let votes = &mut servers[moment.node.index()].votes;
     check_monotonic(inspection, votes, change);
     if change.before.map(hard) != Some(after) {
@@ -105,13 +106,21 @@ pub(super) fn check(inspection: &mut Inspection<'_, '_>, servers: &mut [Observed
             let saves = server.last_step().is_some_and(|step| !step.answer.saves.is_empty());
             let write = inspection.step.world.hosts()[moment.node.index()].disk.next_write().saturating_sub(saves.into());
             let request = request_id(server).filter(|_| moment.sender() == after.voted_for);
-            votes.unsent = (change.before.is_some() && after.voted_for != Some(moment.node)).then_some(Unsent { request, write });
+            let is_granted = change.before.is_some() && after.voted_for != Some(moment.node) && !is_after_election;
+            votes.unsent = is_granted.then_some(Unsent { request, write });
         }
     }
     if change.is_elected() {
         votes.promise = Some(Vote { hard: after, moment, shown_us: moment.at_us });
         check_majority(inspection, servers, change);
     }
+}
+
+/// Whether a step handled a message that the term's leader sent after its election. A vote that is noted then promises nothing.
+fn is_from_leader(event: &Event, servers: &[Observed], change: &Change) -> bool {
+    let Some(sender) = change.moment.sender().and_then(|sender| servers.get(sender.index())) else { return false };
+    let Some(elected) = sender.elected else { return false };
+    sender.led_term == change.after.term && event.cause.place() == elected.event.place() && event.cause.n() >= elected.event.n()
 }
 
 fn hard(state: Digest) -> HardState {
