@@ -33,6 +33,6 @@ function readPlan(file) {
     throw new Error(`cannot read ${file}: ${causeOf(error)}`);
   }
   const { plan, diagnostics } = need(readScenario(file, decoded(bytes)));
-  if (!plan) throw new Error(diagnostics.map(({ line, message }) => `${file}:${line}: ${message}`).join("\n"));
+  if (!plan) throw new Error(diagnostics.map(({ place, message }) => `${file}:${place.line}: ${message}`).join("\n"));
   return plan;
 }

@@ -143,7 +143,7 @@ test("a flat export lists a student with only a misnamed file, says a syntax err
     "Di.js": `${RIGHT}if (node.id === "n1") throw new Error();`,
     "README.txt": "",
   });
-  const second = '[[exercise.tests]]\nname = "Two servers"\ncluster = { servers = 2, clients = 1 }\n';
+  const second = '[[exercise.tests]]\nname = "Two servers"\nservers = 2\n';
   writeFileSync(join(project, "two.toml"), EXERCISE.replace("[plan]", `${second}[plan]`));
   const { stdout, stderr } = grade(project, "two.toml", "flat", "--csv", "flat.csv");
   assert.match(stdout, /0 passed, 2 failed, 2 not graded, 2 skipped/, stderr);
@@ -168,6 +168,7 @@ test("a built-in exercise passes its solution, and a command that cannot work sa
   const project = await projectWith("few", {
     "right/a.js": readFileSync(join(ROOT, "tests/solutions/echo.js")),
     "none/a.pdf": "",
+    "typo.toml": EXERCISE.replace("title", "titel"),
   });
   assert.equal(grade(project, "own/echo", "few/right", "--csv", "few.csv").status, 0);
   assert.match(grade(project, "--help").stdout, /--first-seed/);
@@ -179,6 +180,7 @@ test("a built-in exercise passes its solution, and a command that cannot work sa
     [["own/echo", "missing"], /cannot read the folder missing/],
     [["own/echo", "few/none"], /has no \.js/],
     [["own/ecko", "few"], /own\/ecko/],
+    [["few/typo.toml", "few"], /typo\.toml:2: /],
     [["raft/leader-crash", "few"], /not an exercise/],
     [["own/echo", "few", "--csv", "missing/a.csv"], /cannot write/],
   ]) {
