@@ -503,6 +503,14 @@ export const states = [
     },
   },
   {
+    name: "exercise task with the code",
+    enter: async (page) => {
+      await page.getByRole("button", { name: "Show with the code" }).click();
+      await settled(page);
+    },
+    leave: (page) => page.getByRole("button", { name: "Close the task" }).click(),
+  },
+  {
     name: "exercise",
     enter: async (page) => {
       await page.getByRole("button", { name: "Run the tests" }).click();
