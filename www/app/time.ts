@@ -101,6 +101,7 @@ export class Time {
     if (tick.paused_there)
       this.caption.say(t('A property is violated here in "{branch}".', { branch: lab.compared()?.name ?? "" }));
     else if (tick.paused_by === "violation") this.caption.tellViolation();
+    if (tick.paused_by === "violation" && lab.story()?.ending?.event === lab.cursor().event) this.caption.tellPicture();
     if (tick.paused_by === "quiet") this.#tellQuiet();
     if (tick.paused_by === "step" || tick.paused_by === "goal") this.#stepEnded();
     // The user asked to play to a step, so a violation on the way is only reported.

@@ -124,7 +124,9 @@ function runRows(own: Sample | null, points: Sample[]): Row[] {
     point.amount === null ? isFirst(point) : point === counted[0] || point === counted.at(-1),
   );
   const row = (point: Sample, when: string) => ({ name: point.name, tone: toneOf(point), when, at_us: point.at_us });
-  const others = main.map((point) => row(point, t("at {time}", { time: time(point.at_us) })));
+  const others = main
+    .filter(({ name }) => name !== own?.name)
+    .map((point) => row(point, t("at {time}", { time: time(point.at_us) })));
   return own ? [row(own, t("now, at {time}", { time: time(own.at_us) })), ...others] : others;
 }
 

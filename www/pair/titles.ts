@@ -82,7 +82,7 @@ class Titles extends Part {
     const { foldsResults } = this.app.look;
     const rows = this.app.lab?.summaries() ?? [];
     // The lanes of a single run have its figures on their card.
-    this.hidden = rows.length === 0 || (rows.length === 1 && foldsResults && this.app.look.view === "lanes");
+    this.hidden = rows.length === 0 || (rows.length === 1 && foldsResults && this.app.look.viewText()?.axis === "ahead");
     redraw(this, [n, focus, foldsResults, rows.map(({ name, about, violated }) => [name, about, violated])], () => [
       rows.map((row) => this.#title(row)),
       foldsResults && resultsButton(),
