@@ -3,8 +3,8 @@
 //! The properties of the paper's figure 3 are judged by the checkers of the lab's own Raft, with `commit` as the applied index.
 //! That index may fall, which figure 2 allows when messages are reordered.
 
+mod breaches;
 mod commits;
-mod conduct;
 pub(crate) mod failure;
 mod figure3;
 mod observed;
@@ -115,14 +115,14 @@ impl RaftChecks {
                     self.commits.follow(&self.servers, &change);
                     self.figure3.step(inspection, &self.servers, &self.commits, &change);
                     self.commits.check_electable(inspection, &self.servers, &change);
-                    conduct::check(inspection, &self.servers, &self.commits, &change);
+                    breaches::check(inspection, &self.servers, &self.commits, &change);
                     self.servers[node.index()].receipt.follow_log(&change);
                     commit_rule = Some(rule_of_commit(&change));
                 }
                 self.servers[node.index()].votes.follow_sends(event, server);
                 let is_saving = world.hosts()[node.index()].disk.pending().len() > 0;
                 self.servers[node.index()].receipt.follow_step(event, server, is_saving);
-                conduct::check_candidacy(inspection, &mut self.servers, moment);
+                breaches::check_candidacy(inspection, &mut self.servers, moment);
             }
             check_form(inspection, server, moment, commit_rule);
         }

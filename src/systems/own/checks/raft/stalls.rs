@@ -2,7 +2,7 @@
 //!
 //! A stall is a step that did not happen. So most steps of these stories have a time, but no line of the code.
 
-use super::super::{Operation, calls};
+use super::super::{Operation, Own, calls};
 use super::commits::copies;
 use super::failure::{Failure, Moment, Phrase};
 use super::observed::{Observed, shared_prefix};
@@ -10,7 +10,6 @@ use super::{notes, rule};
 use crate::base::time::MS;
 use crate::base::{NodeId, Note};
 use crate::sim::World;
-use crate::systems::own::Own;
 use crate::systems::own::core::workload::Op;
 
 /// The age from which an election or a request has had the time to succeed.

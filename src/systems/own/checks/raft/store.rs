@@ -1,14 +1,13 @@
 //! Compares the replies to clients with the committed entries. That decides `refusals-hold`, and explains most histories that are
 //! not linearizable. An entry whose request cannot be recognized gives neither a verdict nor a story.
 
-use super::super::{Operation, calls};
+use super::super::{Operation, Own, calls};
 use super::commits::{Commit, Commits};
 use super::failure::{Failure, Moment, Phrase};
 use super::{notes, rule};
 use crate::base::{Chunked, EventId, NodeId, Note};
 use crate::node::Outcome;
 use crate::sim::World;
-use crate::systems::own::Own;
 use crate::systems::own::core::workload::{Op, Response};
 
 /// The arrival of a server's reply at a client.

@@ -17,7 +17,7 @@ const TIMEOUT_US_MIN: u64 = 100 * MS;
 const IGNORED_MAX: u32 = 15;
 
 /// A step in which a server's state has changed.
-struct Conduct<'a> {
+struct Transition<'a> {
     event: &'a Event,
     servers: &'a [Observed],
     commits: &'a Commits,
@@ -33,9 +33,9 @@ type Breach = (Note, Failure);
 pub(super) fn check(inspection: &mut Inspection<'_, '_>, servers: &[Observed], commits: &Commits, change: &Change) {
     let node = change.moment.node;
     let has_fast_clock = inspection.step.world.kernel().node(node).is_some_and(|state| state.clock.rate_ppm() > 0);
-    let conduct =
-        Conduct { event: inspection.step.event, servers, commits, change, node, own: &servers[node.index()], has_fast_clock };
-    if let Some((note, failure)) = conduct.breach() {
+    let transition =
+        Transition { event: inspection.step.event, servers, commits, change, node, own: &servers[node.index()], has_fast_clock };
+    if let Some((note, failure)) = transition.breach() {
         inspection.fail(PropertyId::RaftRules, note, &[node], failure);
     }
 }
@@ -61,7 +61,7 @@ pub(super) fn check_candidacy(inspection: &mut Inspection<'_, '_>, servers: &mut
     }
 }
 
-impl Conduct<'_> {
+impl Transition<'_> {
     fn breach(&self) -> Option<Breach> {
         if self.change.before.is_none() {
             return self.starts_as_leader().or_else(|| self.loses_acknowledged_entry());
