@@ -89,6 +89,7 @@ fn every_flags_strip_agrees_with_fresh_runs_between_its_samples() {
 fn a_moved_run_is_told_at_its_own_ending() {
     let cases = [
         ("store/shopping-cart", 4, 750, "A change was lost"),
+        ("region/region-returns", 2, 69_000, "Stale read, caught up"),
         ("clock/lamport-concurrent", 2, 250, "A and B are concurrent"),
         ("paxos/proposer-crashes", 1, 50, "Oslo is chosen"),
         ("commit/coordinator-crashes", 1, 200, "Committed everywhere"),

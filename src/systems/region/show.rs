@@ -39,6 +39,7 @@ pub(super) const FIELDS: &[(&str, FieldKind)] = &[
     ("region.field.lost", FieldKind::Int),
     ("region.field.never-readable", FieldKind::Int),
     ("region.field.lost-to-older", FieldKind::Int),
+    ("region.field.stale-reads", FieldKind::Int),
     ("region.field.missed-own-writes", FieldKind::Int),
     ("region.field.write-latency", FieldKind::Duration),
     ("region.field.rpo", FieldKind::Duration),
@@ -141,6 +142,7 @@ pub(super) fn measured(world: &World<GlobalTable>, checks: &Checks, node: NodeId
         field("region.field.lost", int(ledger.lost.len() as u64)),
         field("region.field.never-readable", int(losses.discarded)),
         field("region.field.lost-to-older", int(losses.to_older)),
+        field("region.field.stale-reads", int(checks.users.stale_reads)),
         field("region.field.missed-own-writes", int(checks.users.missed_own_writes)),
     ];
     fields.extend(checks.latencies.median_us().map(|us| duration("region.field.write-latency", us)));

@@ -81,6 +81,7 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("region.field.lost", "lost writes"),
     ("region.field.never-readable", "lost, never readable"),
     ("region.field.lost-to-older", "lost to an older write"),
+    ("region.field.stale-reads", "stale reads"),
     ("region.field.missed-own-writes", "reads missing an own write"),
     ("region.field.write-latency", "median write latency"),
     ("region.field.rpo", "RPO"),

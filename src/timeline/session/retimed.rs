@@ -1,6 +1,6 @@
 //! The ending of a retimed lesson: one that has exactly its steps' actions, but at other times.
 //!
-//! A step's result may never come in such a run. So it ends as long after its last action as the scripted run does, and no
+//! A step's result may never come in such a run. So it ends about as long after its last action as the scripted run does, and no
 //! earlier than that run or the `end` of the invitation. Steps that are right at any moment get the whole length of the lesson.
 
 use super::{Session, Stop};
@@ -15,12 +15,14 @@ pub(crate) struct ScriptedRun {
 }
 
 impl ScriptedRun {
-    /// The time as long after a script's last action as this run ends after the same action, and not before this run's end.
+    /// The time about as long after a script's last action as this run ends after the same action, and not before this run's end.
     fn end_us_of(&self, script: &[Intervention]) -> Option<u64> {
         let last = script.last()?;
         let own = self.actions.iter().rfind(|own| own.action == last.action)?;
         let delay_us = last.at.at_us.saturating_sub(own.at.at_us);
-        Some(self.end_us.saturating_add(delay_us))
+        // A later action meets the timers in another phase, so its effect may take a little longer.
+        let grace_us = if delay_us > 0 { self.end_us.saturating_sub(own.at.at_us) / 3 } else { 0 };
+        Some(self.end_us.saturating_add(delay_us).saturating_add(grace_us))
     }
 
     /// Whether a script has exactly this run's actions, at any times.

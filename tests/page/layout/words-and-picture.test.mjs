@@ -82,8 +82,8 @@ test("a phone keeps the picture below the explanation, and has the switch before
   await page.getByRole("button", { name: "What happened" }).tap();
   await assertTogether(page, "netsplit-story", 280);
 
-  // This lesson also has a title above its picture.
-  await follow(page, null, () => go(page, "#region/same-seat"));
+  // This lesson also has titles above its picture.
+  await follow(page, null, () => go(page, "#store/one-partition"));
   await finish(page);
   await page.getByRole("button", { name: "What happened" }).tap();
   await assertTogether(page, "netsplit-story", 280);

@@ -146,6 +146,7 @@ test("the many holders of busy locks share a few paths on the track, and each ge
   const holders = await page.evaluate(async (world) => {
     const { app } = document.querySelector("netsplit-lab");
     await app.runs.openPlan(world, "50 clients");
+    app.look.setView("cluster");
     await app.time.seekTime(4_000_000);
     return app.lab.timeBar().roles.length;
   }, world);
