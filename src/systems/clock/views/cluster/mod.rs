@@ -148,6 +148,9 @@ impl Content for Picture<'_> {
 
     fn message(&self, message: &MessageView) -> MessageLook {
         let hue = if self.look.names.cluster.is_client(message.from) { Role::Muted } else { hue(message.from) };
+        if message.waiting {
+            return MessageLook::Quiet(hue);
+        }
         let Some(stamp) = self.stamp(message) else { return MessageLook::Glyph(hue) };
         let height = if self.look.options.width < NARROW || stamp.len() > 5 { 18.0 } else { 27.0 };
         MessageLook::Payload { hue, width: cells::stamp_width(stamp, height), height }
