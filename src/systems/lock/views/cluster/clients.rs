@@ -124,10 +124,11 @@ fn stage_key(picture: &Picture<'_>, claim: &Claim) -> &'static str {
     }
 }
 
-/// The long and the short wording of a claim's keys or place.
+/// The long and the short wording of a claim's keys or place. Both are empty once its turn in the queue has come.
 fn support(picture: &Picture<'_>, claim: &Claim) -> [String; 2] {
     let (wordings, n) = match claim.support {
         Support::Keys(n) => (["keys", "keys.short"], n),
+        Support::Place(_) if claim.is_held() || claim.stage == Stage::Releases => return Default::default(),
         Support::Place(n) => (["place", "place.short"], n),
         Support::NotQueued => (["not-queued", "not-queued.short"], 0),
     };

@@ -65,6 +65,8 @@ pub(super) struct Entry {
 pub(super) struct Client {
     pub(super) id: NodeId,
     pub(super) is_down: bool,
+    /// On Raft, the server that it believes is the leader.
+    pub(super) server: Option<NodeId>,
     /// The most important one comes first.
     pub(super) claims: Vec<Claim>,
 }

@@ -137,7 +137,11 @@ impl Moment<'_> {
             }
         }
         sorted::sort_by_key(&mut claims, |claim| claim.stage);
-        Client { id, is_down: self.core(id).is_none(), claims }
+        let server = match self.world.core(id) {
+            Role::Contender(client) => Some(client.leader()),
+            _ => None,
+        };
+        Client { id, is_down: self.core(id).is_none(), server, claims }
     }
 
     fn sessions(&self, client: NodeId) -> &[Session] {

@@ -14,7 +14,7 @@ mod storage;
 use self::facts::Facts;
 use self::layout::Sizes;
 use crate::base::NodeId;
-use crate::contract::inspect::MessageView;
+use crate::contract::inspect::{LinkView, MessageView};
 use crate::contract::keys;
 use crate::contract::run::Run;
 use crate::contract::system::CheckedWorld;
@@ -72,12 +72,13 @@ fn scene(input: &DiagramInput<'_>) -> Scene {
     let (layout, sizes) = layout::of(input, &facts);
     // The keys explain a violation among clients, so its evidence must not dim them.
     let evidence = input.evidence.filter(|evidence| evidence.nodes.iter().any(|node| facts.node(*node).is_some()));
-    diagram::draw(&DiagramInput { evidence, ..*input }, layout, &Picture { look, facts, sizes })
+    diagram::draw(&DiagramInput { evidence, ..*input }, layout, &Picture { look, faulty_links: input.links, facts, sizes })
 }
 
 /// What all parts of the picture are drawn from.
 struct Picture<'a> {
     look: ViewInput<'a>,
+    faulty_links: &'a [LinkView],
     facts: Facts,
     sizes: Sizes,
 }
@@ -113,6 +114,13 @@ impl Picture<'_> {
         self.look.options.width < NARROW
     }
 
+    /// Whether a healthy link leads to a Raft server that its client does not use. Such lines would hide the cluster.
+    fn is_unused(&self, client: NodeId, server: NodeId) -> bool {
+        let Some(used) = self.facts.client(client).and_then(|client| client.server) else { return false };
+        let ends = [client, server];
+        used != server && !self.faulty_links.iter().any(|link| ends.contains(&link.from) && ends.contains(&link.to))
+    }
+
     /// The text on a message that writes to the storage.
     fn write_text(&self, message: &MessageView) -> Option<String> {
         let (_, write) = self.facts.writes_in_flight.iter().find(|(id, _)| *id == message.id)?;
@@ -127,6 +135,9 @@ impl Content for Picture<'_> {
         let Some(node) = self.facts.node(a.node().min(b.node())) else { return LineLook::Hairline };
         if self.facts.node(other).is_some_and(|peer| node.leads(peer) || peer.leads(node)) {
             return LineLook::Strong(Role::Line, 1.5);
+        }
+        if self.is_unused(other, node.id) {
+            return LineLook::Own;
         }
         let mut grants = node.entries.iter().filter(|entry| entry.client == other && entry.is_relied_on);
         if node.decides() && grants.any(|entry| self.sizes.keys.contains(&entry.key)) {
