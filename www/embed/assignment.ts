@@ -36,6 +36,8 @@ export async function assign(app: App, work: string, report: (progress: Progress
     if (!app.lab || app.run.failure || app.run.busy || app.run.isPreview) return;
     const progress = assignment.progress();
     const text = JSON.stringify(progress);
+    // Work that did not open may fit the next correction, so it stays until the reader does something.
+    if (progress && !isResumed && reported === "") progress.work = work;
     if (text !== reported) report(progress);
     reported = text;
   };

@@ -2,7 +2,7 @@
 
 import type { Progress } from "../embed/assignment.ts";
 import { LocalCopy } from "./scorm-copy.ts";
-import { detailFields, gradeFields, plainField, RECORD, resultOf, SCORE, STATUS } from "./scorm-fields.ts";
+import { detailFields, gradeFields, isDetour, plainField, RECORD, resultOf, SCORE, STATUS } from "./scorm-fields.ts";
 import type { Platform } from "./scorm-platform.ts";
 import { bestOf, checksum, type Result, readRecord, respelled, type Work, writeRecord } from "./scorm-record.ts";
 
@@ -75,6 +75,7 @@ export class Attempt {
     this.work = newerOf(stored, local.works.at(-1) ?? null);
     this.hasLostWork = remote.isDamaged && this.work === stored;
     this.#received = this.hasFailed ? { result: null, work: null } : { result: graded, work: stored };
+    if (isDetour(platform.get(SCORE))) this.#received.result = null;
 
     // Without a status, a platform counts the visit itself as completion.
     if (["", "not attempted", "browsed"].includes(status))
@@ -163,7 +164,8 @@ export class Attempt {
     const { work } = this;
     if (!work || !this.#hasResumed) return void this.#offerText(this.platform.get(RECORD));
     // A cut may show only at the next visit, so long work follows the last work that is sure to fit.
-    const short = this.#stored.slice(0, 1).filter((each) => this.#isShort(each));
+    const [oldest] = this.#stored;
+    const short = oldest && this.#isShort(oldest) ? [oldest] : [];
     const wanted = this.#isShort(work) ? [work] : [...short, work];
     for (const works of [wanted, this.#stored, short, []]) {
       if (!this.#offerText(writeRecord(this.result, works))) continue;

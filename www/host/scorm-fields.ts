@@ -20,6 +20,9 @@ export function resultOf(status: string, raw: string): Result {
   return { score: hasPassed ? 100 : null, hasPassed, prediction: null };
 }
 
+/** Whether a platform's score is left from a repeat of which only the first half arrived. */
+export const isDetour = (raw: string) => !Number.isInteger(Number(raw));
+
 export function gradeFields({ score, hasPassed }: Result): Field[] {
   const fields = score === null ? [] : [scoreField(SCORE, score)];
   if (hasPassed) fields.push({ name: STATUS, value: "passed", detour: "completed" });

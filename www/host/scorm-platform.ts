@@ -92,6 +92,8 @@ export class Platform {
   }
 }
 
+let hasServerAnswered = false;
+
 /** Whether the package's server answers at all. A browser also counts as online in a network that leads nowhere. */
 export async function isReachable() {
   if (!navigator.onLine) return false;
@@ -102,9 +104,11 @@ export async function isReachable() {
       redirect: "manual",
       signal: AbortSignal.timeout(PROBE_MS_MAX),
     });
+    hasServerAnswered = true;
     return true;
   } catch {
-    return false;
+    // The first request follows the page's own download. If none has succeeded, the platform blocks them, and its word must do.
+    return !hasServerAnswered;
   }
 }
 

@@ -96,6 +96,22 @@ test("a pass that was missed arrives at the next start, also in a corrected pack
   }
 });
 
+test("half a repeat does not count as a received pass, and the next start completes it in any browser", async () => {
+  const server = newAttempt();
+  const attempt = await enter(server);
+  server.replies = [503, 200, 503];
+  await achieve(attempt, { score: 100 });
+  await attempt.report();
+  assert.deepEqual(gradeIn(server), ["completed", "99.99"]);
+
+  server.isOffline = true;
+  const next = await enter(server);
+  assert.equal(next.isGradeReceived, false);
+  server.isOffline = false;
+  await next.report();
+  assert.deepEqual([gradeIn(server), next.isGradeReceived], [PASSED, true]);
+});
+
 test("a pass in the record alone restores the grade in another browser", async () => {
   const server = newAttempt();
   await achieve(await enter(server), { score: 100 });

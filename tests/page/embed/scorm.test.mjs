@@ -77,6 +77,40 @@ test("a prediction is reported and resumes, but not for another learner", async 
   await answer.and(embed.locator(":checked")).waitFor();
 });
 
+test("a challenge outlasts the upload of a wrong package, and passes on a platform that blocks requests", async (t) => {
+  const files = await packageOf({ scenario: "store/challenge-quorums" });
+  const { page, launch, upload, values, sco, embed } = await openPlatform(lab, t, files);
+  const quorum = (name, size) => embed.getByRole("radiogroup", { name }).getByRole("radio", { name: size });
+  const leave = async () => {
+    await page.evaluate(() => document.querySelector("iframe").remove());
+    return values();
+  };
+  await launch({ [STUDENT]: "ann" });
+  await quorum("(W)", "2").click();
+  await embed.getByRole("button", { name: "Run and check" }).click();
+  await embed.getByRole("button", { name: "Try again" }).waitFor();
+  await sco.getByText("Not passed yet. Your work is saved.").waitFor();
+  const missed = await leave();
+  assert.deepEqual(gradeIn(missed), ["incomplete", undefined]);
+
+  await upload(await packageOf({ scenario: "raft/leader-crash" }));
+  await launch(missed);
+  await sco.getByText("Your saved run does not open").waitFor();
+  const visited = await leave();
+
+  await upload(files);
+  await page.addInitScript(() => {
+    if (location.pathname.endsWith("/index.html")) window.fetch = () => Promise.reject(new TypeError("Failed to fetch"));
+  });
+  await launch(visited);
+  await quorum("(W)", "2").and(embed.locator(":checked")).waitFor();
+  await embed.getByRole("button", { name: "Try again" }).waitFor();
+  await quorum("(R)", "4").click();
+  await sco.getByText("Passed.", { exact: true }).waitFor();
+  assert.deepEqual(gradeIn(await values()), ["passed", "100"]);
+  assert.equal(await embed.locator(OTHER_THAN_MANUAL).count(), 0);
+});
+
 test("a lesson file keeps its title as text, only that lesson scores, and its correction reaches a learner who has begun", async (t) => {
   const title = `</title><b a="1">&amp; $& ü`;
   const lesson = await readFile(join(ROOT, "examples/mkdocs/docs/raft/two-crashes.toml"), "utf8");

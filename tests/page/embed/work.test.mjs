@@ -37,6 +37,31 @@ test("the run with a lesson's fix resumes, but not in another lesson", () => {
   assert.equal(planOf(run, from({ scenario: "lock/play" }, startOf)), null);
 });
 
+test("a challenge's actions resume, and still solve it", async () => {
+  const scenario = "raft/challenge-lost-entry";
+  const start = from({ scenario }, startOf);
+  const { value: played } = Lab.open({ scenario });
+  const solution = [
+    [500_000, { crash: 2 }],
+    [1_400_000, { crash: 0 }],
+    [1_400_000, { crash: 1 }],
+    [1_500_000, { restart: { node: 1, empty: true } }],
+    [1_500_000, { restart: { node: 2, empty: false } }],
+  ];
+  for (const [at_us, action] of solution) {
+    await played.seekTime(at_us);
+    assert.equal(played.act(action).error, undefined);
+  }
+  await played.seekTime(3_000_000);
+  const run = runOf(played, start);
+
+  const { value: resumed } = Lab.open({ scenario, plan: planOf(run, start) });
+  await resumed.seekEvent(run.event);
+  assert.deepEqual([resumed.challenge().status, resumed.fingerprint()], ["solved", played.fingerprint()]);
+  played.free();
+  resumed.free();
+});
+
 test("a corrected text keeps the reader's changes, and a corrected plan only the actions", () => {
   const start = startOfFile(LESSON);
   const run = from({ plan: { ...start.plan, seed: 77 }, steps: true }, (lab) => runOf(lab, start));
