@@ -85,7 +85,9 @@ test("a challenge outlasts the upload of a wrong package, and passes on a platfo
     await page.evaluate(() => document.querySelector("iframe").remove());
     return values();
   };
-  await launch({ [STUDENT]: "ann" });
+  // In a narrower frame, the switches may become menus.
+  const wide = { width: 1300 };
+  await launch({ [STUDENT]: "ann" }, wide);
   await quorum("(W)", "2").click();
   await embed.getByRole("button", { name: "Run and check" }).click();
   await embed.getByRole("button", { name: "Try again" }).waitFor();
@@ -102,7 +104,7 @@ test("a challenge outlasts the upload of a wrong package, and passes on a platfo
   await page.addInitScript(() => {
     if (location.pathname.endsWith("/index.html")) window.fetch = () => Promise.reject(new TypeError("Failed to fetch"));
   });
-  await launch(visited);
+  await launch(visited, wide);
   await quorum("(W)", "2").and(embed.locator(":checked")).waitFor();
   await embed.getByRole("button", { name: "Try again" }).waitFor();
   await quorum("(R)", "4").click();
