@@ -149,7 +149,7 @@ fn the_failures_are_those_of_the_playgrounds_card() {
         let mut plan = Plan { seed, ..plan(4, seed as i64 % 6) };
         plan.faults = trouble(&plan, 3 * SECOND);
         // Stalling all links of 34 nodes would take most of the test's time.
-        plan.faults.retain(|fault| !matches!(fault.action, Action::Swizzle { .. }));
+        plan.faults.retain(|fault| !matches!(fault.action, Action::SwizzleClog { .. }));
         // The swarm's faults are too brief for health checks to notice.
         for fault in &mut plan.faults {
             fault.at_us = fault.at_us.saturating_sub(SECOND) * 60;
