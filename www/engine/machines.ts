@@ -2,8 +2,8 @@
 
 import { type Image, Machine } from "./machine.ts";
 
-/** One machine for each server of the largest run. */
-const MACHINES_MAX = 9;
+/** One machine for each server of the largest run, or of two runs of five: a test goes on while another is shortened. */
+const MACHINES_MAX = 10;
 
 /** A program's state. While the program has a machine, the image is out of date. */
 export type Guest = { image: Image };

@@ -1,24 +1,37 @@
-// The four stages of Raft, judged and drawn by the npm package.
+// The four stages of Raft, judged and drawn by the npm package. NETSPLIT_FIRST_SEED=100 tries other seeds.
 import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { headless } from "../support/headless.mjs";
 import { assertMutantsFail, judge } from "../support/mutants.mjs";
 import { BUGS } from "../support/raft-bugs.mjs";
 import { solution } from "../support/solutions.mjs";
 
-const { Lab, scenarios } = await headless();
+const { Lab, readScenario, scenarios } = await headless();
 
-const DESIGNS = ["calls", "ticks"];
+const DESIGNS = ["calls", "ticks", "queue"];
+const FIRST_SEED = Number(process.env.NETSPLIT_FIRST_SEED ?? 1);
 /** For each stage, the text in the picture of its own run, and the first failure of its starting code. */
 const STAGES = {
-  election: { drawn: /do not agree on one leader/, start: "No faults: leader-elected" },
+  election: { drawn: /No leader is elected/, start: "No faults: leader-elected" },
   log: { drawn: /acknowledges a write that is not committed/, start: "No faults: commit-before-reply" },
   persistence: { drawn: /forgot that it was in term 1/, start: "All restart: monotonic-term" },
-  store: { drawn: /Linearizability is violated/, start: "No faults: linearizable" },
+  store: { drawn: /n2 returned x.=.1, but/, start: "No faults: linearizable" },
 };
 
 function open(t, stage, plan) {
   const { value: lab, error } = Lab.open({ scenario: `own/raft-${stage}`, plan });
+  assert.ok(lab, error?.message);
+  t.after(() => lab.free());
+  return lab;
+}
+
+/** A stage without the tests of earlier ones, which saves time. With a name, it has only that test. */
+function openPart(t, stage, name) {
+  const file = readFileSync(new URL(`../../../src/systems/own/scenarios/raft-${stage}.toml`, import.meta.url), "utf8");
+  const tables = file.replace(/^(id|earlier_tests) = .*/gm, "").split(/^(?=\[\[exercise\.tests]]|\[plan])/m);
+  const kept = tables.filter((table) => !name || !table.startsWith("[[") || table.includes(`name = "${name}"`));
+  const { value: lab, error } = Lab.open({ plan: readScenario(stage, kept.join("")).value.plan });
   assert.ok(lab, error?.message);
   t.after(() => lab.free());
   return lab;
@@ -54,20 +67,56 @@ for (const [n, [stage, { drawn, start }]] of Object.entries(STAGES).entries()) {
     for (const id of links) assert.ok(ids.includes(id), id);
     assert.doesNotMatch(code, /.{73}/, "each line fits the editor");
     assert.equal(continues, previous ? `own/raft-${previous}` : null);
-    if (previous) assert.equal((await judge(open(t, previous), code)).text, "passed");
-  });
-
-  test(`${stage}: both designs pass`, async (t) => {
-    const lab = open(t, stage);
-    for (const design of DESIGNS) assert.equal((await judge(lab, solution(`raft/${design}`))).text, "passed", design);
+    if (previous) assert.equal((await judge(openPart(t, previous), code)).text, "passed");
   });
 
   for (const [name, bug] of Object.entries(BUGS[stage]))
     test(`${stage}: a Raft fails if ${name}`, async (t) => {
-      for (const design of DESIGNS.filter((design) => bug[design]))
-        assert.match((await judge(open(t, stage), solution(`raft/${design}`, ...bug[design]))).text, bug.fails, design);
+      const lab = openPart(t, stage, bug.test);
+      for (const design of DESIGNS.filter((design) => bug[design])) {
+        const code = solution(`raft/${design}`, ...bug[design]);
+        const { property, reason } = await judge(lab, code, FIRST_SEED);
+        // With other seeds, another check or another test may notice it.
+        if (FIRST_SEED === 1) assert.match(`${property}: ${reason}`, bug.fails, design);
+        else assert.ok(reason ?? (await judge(open(t, stage), code, FIRST_SEED)).reason, design);
+      }
     });
 }
+
+for (const design of DESIGNS)
+  test(`the design "${design}" passes the tests of all stages`, async (t) =>
+    assert.deepEqual(await judge(open(t, "store"), solution(`raft/${design}`), FIRST_SEED), { text: "passed" }));
+
+test("a follower may note its leader as its vote without saving that", async (t) => {
+  const code = solution("raft/calls", ['"append", async (body', "$&, src"], ["let index =", "vote ??= src; $&"]);
+  assert.deepEqual(await judge(openPart(t, "persistence", "Voters restart"), code), { text: "passed" });
+});
+
+test("the last stage has all earlier tests, and their failures open in it", async (t) => {
+  const names = (lab) => lab.exercise().tests.map(({ name }) => name);
+  const lab = open(t, "store");
+  const earlier = ["election", "log", "persistence"].flatMap((stage, n) =>
+    names(openPart(t, stage)).map((name) => `Stage ${n + 1}: ${name}`),
+  );
+  assert.deepEqual(names(lab), [...names(openPart(t, "store")), ...earlier]);
+
+  const bug = BUGS.election["a candidate waits for all replies"];
+  const index = names(lab).indexOf(`Stage 1: ${bug.test}`);
+  const { plan, at_us, line } = (await lab.shortestFailure(solution("raft/calls", ...bug.calls), index, 1)).value;
+  const run = Lab.open({ link: open(t, "store", plan).link().value }).value;
+  t.after(() => run.free());
+  await run.seekTime(at_us);
+  assert.equal(run.scenario().id, "own/raft-store");
+  assert.match(run.programFailure().title, /got 3 of 5 votes/);
+  assert.equal(line, null, "no line is known to be involved");
+});
+
+test("a wrong reply is marked at the handler's function", async (t) => {
+  const bug = BUGS.store["the leader reads locally"];
+  const code = solution("raft/calls", ...bug.calls);
+  const { line } = await judge(openPart(t, "store", bug.test), code);
+  assert.match(code.split("\n")[line - 1], /function serve/);
+});
 
 test("an empty or an invented state fails", async (t) => {
   const shown = (fields) => solution("raft/calls", ["role, term, vote, commit, log }", `role, term, vote, ${fields} }`]);
@@ -87,7 +136,7 @@ test("an empty or an invented state fails", async (t) => {
 });
 
 test("without any one await or save, the solution fails the stage with restarts", (t) =>
-  assertMutantsFail(open(t, "persistence"), solution("raft/calls")));
+  assertMutantsFail(openPart(t, "persistence"), solution("raft/calls")));
 
 test("an aimed failure shrinks to a run that the Log view tells, with lines, and that a solution survives", async (t) => {
   const [lab, code] = [open(t, "log"), solution("raft/calls", ...BUGS.log["it commits old terms"].calls)];

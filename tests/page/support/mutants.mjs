@@ -6,7 +6,7 @@ import { parse } from "acorn";
  * Tests code up to its first failure.
  * @returns the failure with its test's `index`. Its `text` is the test's name with the property, or "passed".
  */
-export async function judge(lab, code) {
+export async function judge(lab, code, firstSeed = 1) {
   const stop = new AbortController();
   let first;
   const onProgress = ({ tests }) => {
@@ -16,7 +16,7 @@ export async function judge(lab, code) {
     first = { ...failure, index, text: `${name}: ${failure.property}` };
     stop.abort();
   };
-  const { value, error } = await lab.testCode(code, { signal: stop.signal, onProgress });
+  const { value, error } = await lab.testCode(code, { firstSeed, signal: stop.signal, onProgress });
   assert.ok(first || value?.passed, error?.message);
   return first ?? { text: "passed" };
 }

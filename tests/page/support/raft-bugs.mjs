@@ -1,155 +1,510 @@
-/** The classic mistakes in Raft, as edits of the two solutions in tests/solutions/raft/. */
+/** Breaches of the rules of Raft's four stages, as edits of the solutions in tests/solutions/raft/. They are model-labelled. */
 
 /**
- * For each stage and mistake: the properties that may fail first, and the edits of each design that can have the mistake.
- * @type {Record<string, Record<string, { fails: RegExp, calls?: (string | RegExp)[][], ticks?: (string | RegExp)[][] }>>}
+ * @typedef {(string | RegExp)[][]} Edits
+ * @typedef {object} Bug
+ * @property {string} test the stage's test that exposes it
+ * @property {RegExp} fails matches the violated property, followed by the reason
+ * @property {Edits} [calls]
+ * @property {Edits} [ticks]
+ * @property {Edits} [queue]
  */
+
+/** @type {Record<string, Record<string, Bug>>} */
 export const BUGS = {
   election: {
     "it counts old votes": {
-      fails: /elected-by-majority/,
+      test: "Late votes",
+      fails: /elected-by-majority.* rule 5 of stage 1/,
       calls: [['role !== "candidate" || term !== request.term', 'role !== "candidate"']],
       ticks: [["if (body.term === state.currentTerm)", 'if (body.term === state.currentTerm || type === "granted")']],
     },
     "a heartbeat clears the vote": {
-      fails: /monotonic-term/,
+      test: "No faults",
+      fails: /monotonic-term.* rule 2 of stage 1/,
       calls: [['  role = "follower";', '  [role, vote] = ["follower", null];']],
       ticks: [['= ["follower", src];', '= ["follower", src]; change({ votedFor: null });']],
     },
     "a candidate clears its vote when it gives up": {
-      fails: /monotonic-term/,
+      test: "Rival candidates",
+      fails: /monotonic-term.* rule 2 of stage 1/,
       calls: [['  role = "follower";', '  if (role === "candidate") [role, vote] = ["follower", null];']],
       ticks: [['[role, leader] = ["follower", src];', 'if (role === "candidate") change({ votedFor: null }); $&']],
     },
-    "it counts a vote twice": { fails: /elected-by-majority/, ticks: [[" || votes.includes(src)", ""]] },
+    "it counts a vote twice": {
+      test: "Duplicates in a minority",
+      fails: /elected-by-majority.* rule 5 of stage 1/,
+      ticks: [[" || votes.includes(src)", ""]],
+    },
     "it votes twice": {
-      fails: /monotonic-term/,
+      test: "Rival candidates",
+      fails: /monotonic-term.* rule 4 of stage 1/,
       calls: [[" && (vote ?? src) === src", ""]],
       ticks: [[" || (state.votedFor !== null && state.votedFor !== src)", ""]],
     },
     "heartbeats do not restart the timer": {
-      fails: /leader-stays/,
+      test: "No faults",
+      fails: /leader-stays.* rule 6 of stage 1/,
       calls: [[/(role = "follower";\s+)resetTimer\(\);/, "$1"]],
       ticks: [[/(\["follower", src\];\s+)postpone\(\);/, "$1"]],
+    },
+    "it shows no vote": {
+      test: "No faults",
+      fails: /elected-by-majority.* rule 5 of stage 1/,
+      calls: [["role, term, vote, commit", "role, term, commit"]],
+    },
+    "a vote request has no term": {
+      test: "No faults",
+      fails: /leader-elected.* rule 3 of stage 1/,
+      calls: [['type: "vote", term,', 'type: "vote",']],
+    },
+    "a voter does not take a higher term": {
+      test: "No faults",
+      fails: /leader-elected.* rule 3 of stage 1/,
+      calls: [["observe(body.term);", ""]],
+    },
+    "a higher term does not clear the vote": {
+      test: "The leader is cut off",
+      fails: /raft-rules.* rules 2 and 4 of stage 1/,
+      calls: [["[seen, null,", "[seen, vote,"]],
+    },
+    "a higher term does not depose a leader": {
+      test: "The leader is cut off",
+      fails: /elected-by-majority.* rule 2 of stage 1/,
+      calls: [
+        ['null, "follower"]', "null, role]"],
+        ['  role = "follower";', '  if (role !== "leader") role = "follower";'],
+      ],
+    },
+    "it takes a lower term": {
+      test: "Heartbeats of an old leader",
+      fails: /monotonic-term.* rule 2 of stage 1/,
+      calls: [["seen > term", "seen !== term"]],
+    },
+    "it accepts the heartbeat of a lower term": {
+      test: "Heartbeats of an old leader",
+      fails: /raft-rules.* rule 2 of stage 1/,
+      calls: [[/if \(body.term < term\) .*/, ""]],
+    },
+    "it grants a request of a lower term": {
+      test: "A request from an earlier term",
+      fails: /raft-rules.* rules 2 and 4 of stage 1/,
+      calls: [["body.term === term && ", ""]],
+    },
+    "a candidate never tries again": {
+      test: "All first elections fail",
+      fails: /leader-elected.* starts no new election.* rule 3 of stage 1/,
+      calls: [['if (role === "leader") return;', 'if (role !== "follower") return;']],
+    },
+    "a leader times out": {
+      test: "No faults",
+      fails: /leader-stays.* rule 3 of stage 1/,
+      calls: [['if (role === "leader") return;', ""]],
+    },
+    "a candidate tries again in the same term": {
+      test: "All first elections fail",
+      fails: /leader-elected.* rule 3 of stage 1/,
+      calls: [["[term + 1,", '[role === "candidate" ? term : term + 1,']],
+    },
+    "a candidate does not vote for itself": {
+      test: "Rival candidates",
+      fails: /raft-rules.* rule 3 of stage 1/,
+      calls: [['node.id, "candidate"', 'null, "candidate"']],
+    },
+    "a candidate asks one server after another": {
+      test: "Three of five servers",
+      fails: /leader-elected.* rule 3 of stage 1/,
+      calls: [
+        ["let votes = 1;", "$& let turn = Promise.resolve();"],
+        ["await node.call(peer, request)", "await (turn = turn.then(() => node.call(peer, request)))"],
+      ],
+    },
+    "its timeout is fixed": {
+      test: "No faults",
+      fails: /leader-elected.* rule 3 of stage 1/,
+      calls: [["Math.random() * 300", "0"]],
+    },
+    "its timeout is too long": {
+      test: "No faults",
+      fails: /leader-elected.* rule 3 of stage 1/,
+      calls: [["campaign, 300", "campaign, 3000"]],
+    },
+    "a vote does not restart the timer": {
+      test: "Rival candidates",
+      fails: /raft-rules.* rule 4 of stage 1/,
+      calls: [[/(vote = src;\s+)resetTimer\(\);/, "$1"]],
+    },
+    "half of the votes suffice": {
+      test: "Two of four servers",
+      fails: /elected-by-majority.* rule 5 of stage 1/,
+      calls: [["++votes >= majority", "++votes >= node.ids.length / 2"]],
+    },
+    "a candidate does not count its own vote": {
+      test: "Three of five servers",
+      fails: /leader-elected.* rule 5 of stage 1/,
+      calls: [["votes = 1", "votes = 0"]],
+    },
+    "a candidate waits for all replies": {
+      test: "Three of five servers",
+      fails: /leader-elected.* got 3 of 5 votes.* rule 5 of stage 1/,
+      calls: [
+        ["let votes = 1;", "$& const calls = node.peers.map((peer) => node.call(peer, request)); await Promise.all(calls);"],
+        ["await node.call(peer, request)", "await calls.pop()"],
+      ],
+    },
+    "it counts refusals": {
+      test: "Rival candidates",
+      fails: /elected-by-majority.* rule 5 of stage 1/,
+      calls: [["reply.granted && ", ""]],
+    },
+    "heartbeats are too rare": {
+      test: "No faults",
+      fails: /leader-stays.* rule 6 of stage 1/,
+      calls: [["(replicate), 100", "(replicate), 450"]],
+    },
+    "one server gets no heartbeats": {
+      test: "No faults",
+      fails: /leader-stays.* rule 6 of stage 1/,
+      calls: [["() => node.peers.forEach", "() => node.peers.slice(1).forEach"]],
+    },
+    "a heartbeat does not end a candidacy": {
+      test: "Rival candidates",
+      fails: /raft-rules.* rule 6 of stage 1/,
+      calls: [['  role = "follower";', ""]],
     },
   },
   log: {
     "it has no up-to-date check": {
-      fails: /leader-completeness/,
+      test: "A voter has an uncommitted entry",
+      fails: /raft-rules.* rule 9 of stage 2/,
       calls: [[" || !isUpToDate(body)", ""]],
       ticks: [["lead < 0 || ", ""]],
     },
     "it compares only lengths": {
-      fails: /leader-completeness/,
+      test: "An old leader returns with a longer log",
+      fails: /raft-rules.* rule 9 of stage 2/,
       calls: [[/if \(theirs.lastTerm .*/, ""]],
       ticks: [["lastLogTerm - termOf(state.log.length) || ", ""]],
     },
     "it compares only terms": {
-      fails: /leader-completeness/,
+      test: "A voter has an uncommitted entry",
+      fails: /raft-rules.* rule 9 of stage 2/,
       calls: [["theirs.lastIndex >= ours.lastIndex", "true"]],
       ticks: [[" || lastLogIndex - state.log.length", ""]],
     },
     "it refuses a lower term or a shorter log": {
-      fails: /requests-resume/,
+      test: "An old leader returns with a longer log",
+      fails: /leader-elected.* did not vote for.* rule 9 of stage 2/,
       calls: [["theirs.lastTerm !== ours.lastTerm", "theirs.lastTerm < ours.lastTerm"]],
       ticks: [["lead < 0", "lead < 0 || lastLogIndex < state.log.length"]],
     },
     "it commits old terms": {
-      fails: /electable-complete/,
+      test: "An old entry reaches a majority",
+      fails: /electable-complete.* rule 7 of stage 2/,
       calls: [[" && termAt(index) === term", ""]],
       ticks: [[" && termOf(last) === state.currentTerm", ""]],
     },
     "heartbeats skip the log check": {
-      fails: /state-machine-safety|log-progress/,
+      test: "An old leader returns with a longer log",
+      fails: /state-machine-safety.* rules 3 and 5 of stage 2/,
       calls: [
         ["if (termAt(body.prevIndex)", "if (body.entries.length > 0 && termAt(body.prevIndex)"],
         ["body.commit, index", "body.commit, index, log.length"],
       ],
     },
     "it checks only that the previous index exists": {
-      fails: /log-matching|state-machine-safety/,
+      test: "An old leader returns with a longer log",
+      fails: /(state-machine-safety|log-matching).* (rules 3 and 5 of stage 2|rules 3 and 4 of stage 2)/,
       calls: [["termAt(body.prevIndex) !== body.prevTerm", "body.prevIndex > log.length"]],
       ticks: [["termOf(prev) !== prevTerm", "prev > state.log.length"]],
     },
     "it always truncates": {
-      fails: /committed-kept/,
+      test: "A late message",
+      fails: /committed-kept.* rule 4 of stage 2/,
       calls: [["let index = body.prevIndex;", "$& log = log.slice(0, index);"]],
       ticks: [[/const known = .*/, "const known = 0;"]],
     },
     // A call with the default timeout drops such replies, and a leader's no-op entry prevents the test's course of events.
     "it accepts replies from an earlier term": {
-      fails: /earlier term: (electable-complete|leader-completeness)/,
+      test: "A reply from an earlier term",
+      fails: /leader-completeness.* rules 7 and 9 of stage 2/,
       calls: [
         [/(commit };\s+const reply = await node.call\(peer, request)/, "$1, 5000"],
         ['role !== "leader" || term !== request.term', 'role !== "leader"'],
       ],
     },
     "it commits at the first follower's reply": {
-      fails: /five servers: electable-complete/,
+      test: "Two of five servers",
+      fails: /electable-complete.* rules 6 and 7 of stage 2/,
       calls: [["copies >= majority", "copies >= 2"]],
       ticks: [["isMajority(copies) && ", ""]],
     },
     "it counts replies instead of followers": {
-      fails: /five servers: electable-complete/,
+      test: "Two of five servers",
+      fails: /electable-complete.* rules 6 and 7 of stage 2/,
       calls: [[/const copies = .*/, "const copies = (match[index] = (match[index] ?? 0) + 1);"]],
     },
     "it takes its own length as the match": {
-      fails: /electable-complete/,
+      test: "Writes in quick succession",
+      fails: /electable-complete.* rules 6 and 7 of stage 2/,
       calls: [["stored(peer, prevIndex + entries.length)", "stored(peer, log.length)"]],
       ticks: [['on("accepted", ({ last }, src) => {', "$& last = state.log.length;"]],
+    },
+    "an entry differs between servers": {
+      test: "No faults",
+      fails: /log-matching.* rules 1 and 4 of stage 2/,
+      calls: [["index - 1), entry]", "index - 1), { ...entry, at: node.id }]"]],
+    },
+    "a new leader deletes uncommitted entries": {
+      test: "An old entry reaches a majority",
+      fails: /raft-rules.* rule 2 of stage 2/,
+      calls: [["function lead() {", "$& log = log.slice(0, commit);"]],
+    },
+    "a new leader gives old entries its term": {
+      test: "An old entry reaches a majority",
+      fails: /raft-rules.* rule 2 of stage 2/,
+      calls: [["function lead() {", "$& log = log.map((entry, n) => (n < commit ? entry : { ...entry, term }));"]],
+    },
+    "match survives an election": {
+      test: "A leader is elected again",
+      fails: /electable-complete.* rules 6 and 7 of stage 2/,
+      calls: [
+        ['"leader", {}, {}', '"leader", {}, match ?? {}'],
+        ["[log.length + 1, 0]", "[log.length + 1, match[id] ?? 0]"],
+      ],
+      ticks: [["[peer, 0]", "[peer, matchIndex?.[peer] ?? 0]"]],
+    },
+    "match starts at the end of the log": {
+      test: "A follower misses many entries",
+      fails: /log-progress.* rules 4 and 6 of stage 2/,
+      calls: [["[log.length + 1, 0]", "[log.length + 1, log.length]"]],
+    },
+    "heartbeats have no commit index": {
+      test: "No faults",
+      fails: /log-progress.* rules 3 and 5 of stage 2/,
+      calls: [["entries, commit }", "entries, commit: entries.length > 0 ? commit : 0 }"]],
+    },
+    "index 0 does not match": {
+      test: "No faults",
+      fails: /log-progress.* rules 4 and 6 of stage 2/,
+      calls: [["termAt(body.prevIndex) !==", "log[body.prevIndex - 1]?.term !=="]],
+    },
+    "a follower never deletes": {
+      test: "An old leader returns with a longer log",
+      fails: /state-machine-safety.* rules 3 and 5 of stage 2/,
+      calls: [["termAt(++index) !== entry.term", "++index > log.length"]],
+    },
+    "a follower keeps the entries after a conflict": {
+      test: "An old leader returns with a longer log",
+      fails: /log-matching.* undefined/,
+      calls: [["log = [...log.slice(0, index - 1), entry]", "log[index - 1] = entry"]],
+    },
+    "a follower appends entries that it has": {
+      test: "Writes in quick succession",
+      fails: /log-matching.* rules 1 and 4 of stage 2/,
+      calls: [[/if \(termAt\(\+\+index\).*/, "index = log.push(entry);"]],
+    },
+    "a follower commits its whole log": {
+      test: "Two of five servers",
+      fails: /electable-complete.* rules 3 and 5 of stage 2/,
+      calls: [["Math.min(body.commit, index)", "index"]],
+    },
+    "a follower commits before it checks its log": {
+      test: "An old leader returns with a longer log",
+      fails: /state-machine-safety.* rules 3 and 5 of stage 2/,
+      calls: [["if (termAt(body.prevIndex)", "commitTo(Math.min(body.commit, log.length)); $&"]],
+    },
+    "a follower commits beyond the message": {
+      test: "A third leader replaces an open write",
+      fails: /state-machine-safety.* rules 3 and 5 of stage 2/,
+      ticks: [["body.commitIndex, prev + entries.length", "body.commitIndex, state.log.length"]],
+    },
+    "a follower reports the length of its log": {
+      test: "A heartbeat meets old entries",
+      fails: /electable-complete.* rules 6 and 7 of stage 2/,
+      calls: [
+        ["ok: true }", "ok: true, length: log.length }"],
+        ["prevIndex + entries.length", "Math.min(reply.length, log.length)"],
+      ],
+    },
+    "it adds the number of entries to match": {
+      test: "Writes in quick succession",
+      fails: /electable-complete.* rules 6 and 7 of stage 2/,
+      calls: [["prevIndex + entries.length", "Math.min(match[peer] + entries.length, log.length)"]],
+    },
+    "a refusal does not lower next": {
+      test: "A follower misses many entries",
+      fails: /log-progress.* does not get entry.* rules 4 and 6 of stage 2/,
+      calls: [["if (prevIndex !== next[peer] - 1) return;", "return;"]],
+    },
+    "a leader does not count itself": {
+      test: "An old leader returns with a longer log",
+      fails: /log-progress.* on 2 of 3 servers.* rules 6 and 7 of stage 2/,
+      calls: [["node.ids.filter", "node.peers.filter"]],
+    },
+    "it sorts indexes as texts": {
+      test: "A follower misses many entries",
+      fails: /electable-complete.* rules 6 and 7 of stage 2/,
+      calls: [[/const copies = .*/, "const copies = majority; index = Object.values(match).sort()[node.ids.length - majority];"]],
+    },
+    "a leader acknowledges at once": {
+      test: "No faults",
+      fails: /commit-before-reply.* rule 8 of stage 2/,
+      calls: [["return result;", "return {};"]],
+    },
+    "a leader never acknowledges": {
+      test: "No faults",
+      fails: /log-progress.* has committed.* rule 8 of stage 2/,
+      calls: [["waiting.get(commit)", "waiting.get(commit + 9)"]],
+    },
+    "a leader acknowledges a replaced entry": {
+      test: "A third leader replaces an open write",
+      fails: /commit-before-reply.* rule 8 of stage 2/,
+      calls: [["if (request?.term === entry.term) request.resolve", "request?.resolve"]],
+    },
+    "a candidate sends its own term as the last": {
+      test: "A voter has an uncommitted entry",
+      fails: /raft-rules.* rule 9 of stage 2/,
+      calls: [["...logEnd() }", "...logEnd(), lastTerm: term }"]],
+    },
+    "a voter compares with its commit index": {
+      test: "A voter has an uncommitted entry",
+      fails: /raft-rules.* rule 9 of stage 2/,
+      calls: [[">= ours.lastIndex", ">= commit"]],
+      queue: [["body.lastIndex - state.log.length", "body.lastIndex - state.commit"]],
+    },
+    "a deposed leader has no timer": {
+      test: "Only the old leader can win",
+      fails: /leader-elected.* rule 3 of stage 1/,
+      calls: [[/(resetTimer\(\);)\s+(if \(role === "leader"\) return;)/, "$2 $1"]],
     },
   },
   persistence: {
     "the vote is not saved": {
-      fails: /monotonic-term/,
+      test: "All restart",
+      fails: /monotonic-term.* rules 2 and 4 of stage 3/,
       calls: [["node.save({ term, vote, log })", "node.save({ term, log })"]],
       ticks: [["node.save(state)", "node.save({ ...state, votedFor: null })"]],
     },
     "the log is not saved": {
-      fails: /electable-complete/,
+      test: "All restart",
+      fails: /(raft-rules|electable-complete).* rules 2 and 5 of stage 3/,
       calls: [["node.save({ term, vote, log })", "node.save({ term, vote })"]],
       ticks: [["node.save(state)", "node.save({ ...state, log: [] })"]],
     },
     "it acknowledges before saving": {
-      fails: /electable-complete/,
+      test: "A follower with a slow disk restarts",
+      fails: /electable-complete.* rules 2 and 5 of stage 3/,
       calls: [["> 0) await save()", "> 0) save()"]],
       ticks: [["await saving;", 'if (type !== "accepted") await saving;']],
     },
     "it acknowledges a repeated message before saving": {
-      fails: /electable-complete/,
+      test: "A follower with a slow disk restarts",
+      fails: /electable-complete.* rules 2 and 5 of stage 3/,
       calls: [
         ["let index = body.prevIndex;", "$& const before = log;"],
         ["body.entries.length > 0", "log !== before"],
       ],
       ticks: [["await saving;", "const own = saving; saving = null; await own;"]],
     },
+    "the term is not saved": {
+      test: "All restart",
+      fails: /monotonic-term.* rules 2 and 4 of stage 3/,
+      calls: [["save({ term, vote, log })", "save({ vote, log })"]],
+    },
+    "a leader restarts as leader": {
+      test: "All restart",
+      fails: /raft-rules.* rule 2 of stage 3/,
+      calls: [
+        ["vote, log })", "vote, log, role })"],
+        [/$/, 'if (node.saved?.role === "leader") lead();'],
+      ],
+    },
+    "a restart commits the whole log": {
+      test: "A restart with an uncommitted entry",
+      fails: /electable-complete.* rule 2 of stage 3/,
+      calls: [[/$/, "commitTo(log.length);"]],
+    },
+    "a voter notes its vote after the save": {
+      test: "Five servers with slow disks",
+      fails: /monotonic-term.* rule 4 of stage 1/,
+      calls: [[/vote = src;(\s+resetTimer\(\);)\s+await save\(\);/, "$1 await node.save({ term, vote: src, log }); vote = src;"]],
+    },
+    "a candidate asks before saving": {
+      test: "A candidate with a slow disk restarts",
+      fails: /monotonic-term.* rules 2 and 4 of stage 3/,
+      calls: [[/await (save\(\);\s+let votes)/, "$1"]],
+    },
+    "a voter replies before saving": {
+      test: "Voters restart",
+      fails: /monotonic-term.* rules 2 and 4 of stage 3/,
+      calls: [[/await (save\(\);\s+return { term, granted)/, "$1"]],
+    },
+    "a voter saves only a new term": {
+      test: "A vote in a known term",
+      fails: /monotonic-term.* rules 2 and 4 of stage 3/,
+      calls: [
+        ["observe(body.term);", "const isNew = body.term > term; $&"],
+        [/await save\(\);\s+return { term, granted/, "if (isNew) $&"],
+      ],
+    },
+    "a voter repeats its vote before saving": {
+      test: "A voter with a slow disk is asked twice",
+      fails: /monotonic-term.* rules 2 and 4 of stage 3/,
+      calls: [["vote = src;", "if (vote === src) return { term, granted: true }; $&"]],
+    },
+    "a follower saves only a new length": {
+      test: "A restart after a conflict",
+      fails: /raft-rules.* rules 2 and 5 of stage 3/,
+      calls: [
+        ["let timer;", "$& let length = log.length;"],
+        ["if (body.entries.length > 0) await save();", "const now = log.length; if (now !== length) await save(); length = now;"],
+      ],
+    },
+    "a follower saves only a longer log": {
+      test: "A restart after a shortened log",
+      fails: /raft-rules.* rules 2 and 5 of stage 3/,
+      calls: [
+        ["let timer;", "$& let length = log.length;"],
+        [
+          "if (body.entries.length > 0) await save();",
+          "const now = log.length; if (now >= length && body.entries.length > 0) await save();",
+        ],
+        ["const index = log.push(entry);", "$& length = index;"],
+      ],
+    },
+    "a leader counts its copy before saving": {
+      test: "A leader with a slow disk restarts",
+      fails: /electable-complete.* rules 2 and 6 of stage 3/,
+      calls: [[/await (save\(\);\s+if \(term === entry)/, "$1"]],
+    },
   },
   store: {
     "the leader reads locally": {
-      fails: /linearizable/,
+      test: "An old leader gets requests",
+      fails: /linearizable.* returned x = 101, but x = 111.* rule 3 of stage 4/,
       calls: [["const entry = { term, ...command", 'if (command.type === "read") return apply(command); $&']],
       ticks: [["const command = { ...request", 'if (role === "leader" && request.type === "read") return execute(request); $&']],
     },
     "it applies duplicates": {
-      fails: /linearizable/,
+      test: "Duplicated requests",
+      fails: /linearizable.* twice.* rule 4 of stage 4/,
       calls: [["if (!results.has(entry.id)) ", ""]],
       ticks: [[" || applied.has(command.id)", ""]],
     },
     "it remembers only a client's highest id": {
-      fails: /linearizable/,
+      test: "Duplicated requests",
+      fails: /linearizable.* rules 1 and 2 of stage 4/,
       calls: [
         [
           /if \(!results.has.*/,
-          `
-        const [client, n] = entry.id.split("-");
-        const isOld = entry.type === "write" && +n <= results.get(client);
-        results.set(entry.id, isOld ? {} : apply(entry));
-        if (!isOld) results.set(client, +n);`,
+          ' const [client, n] = entry.id.split("-"); const isOld = entry.type === "write" && +n <= results.get(client); results.set(entry.id, isOld ? {} : apply(entry)); if (!isOld) results.set(client, +n);',
         ],
       ],
     },
     "it replies by index alone": {
-      fails: /commit-before-reply|linearizable/,
+      test: "An old leader gets requests",
+      fails: /linearizable.* rules 1 and 2 of stage 4/,
       calls: [["if (request?.term === entry.term) request.resolve", "request?.resolve"]],
       ticks: [
         ["clients.set(command.id,", 'clients.set(role === "leader" ? state.log.length : command.id,'],
@@ -157,11 +512,98 @@ export const BUGS = {
       ],
     },
     "it refuses open requests when it steps down": {
-      fails: /linearizable/,
+      test: "A leader steps down with an open write",
+      fails: /refusals-hold.* refused x = 101, but it was committed.* rule 6 of stage 4/,
       calls: [
         ["function observe(seen) {", '$& if (seen > term) waiting.forEach((it) => it.resolve({ type: "error", code: 11 }));'],
       ],
       ticks: [['if (role === "leader") postpone();', '$& clients.forEach((resolve) => resolve({ type: "error", code: 11 }));']],
+    },
+    "only a leader applies entries": {
+      test: "Two of five servers get requests",
+      fails: /linearizable.* rules 1 and 2 of stage 4/,
+      calls: [["if (!results.has(entry.id))", 'if (role === "leader" && !results.has(entry.id))']],
+    },
+    "a restart skips the applied entries": {
+      test: "Duplicates after a restart",
+      fails: /linearizable.* rules 1 and 2 of stage 4/,
+      queue: [["applied = 0", "applied = state.commit"]],
+    },
+    "0 counts as no value": {
+      test: "The value 0",
+      fails: /(refusals-hold|linearizable).* (rule 6 of stage 4|rules 1 and 2 of stage 4)/,
+      calls: [["!values.has(key)", "!values.get(key)"]],
+      ticks: [["store[key] ?? null", "store[key] || null"]],
+    },
+    "a cas compares on arrival": {
+      test: "Concurrent requests",
+      fails: /linearizable.* rule 2 of stage 4/,
+      calls: [
+        ["const entry = { term, ...command", "command.fits = values.get(command.key) === command.from; $&"],
+        ["from, to }", "fits, to }"],
+        ["values.get(key) !== from", "!fits"],
+      ],
+    },
+    "a cas fails on arrival": {
+      test: "Two of five servers get requests",
+      fails: /linearizable.* rule 2 of stage 4/,
+      calls: [
+        [
+          "const entry = { term, ...command",
+          'if (command.type === "cas" && values.get(command.key) !== command.from) return apply(command); $&',
+        ],
+      ],
+    },
+    "a read of a missing key has no entry": {
+      test: "Two of five servers get requests",
+      fails: /linearizable.* rule 3 of stage 4/,
+      calls: [
+        [
+          "const entry = { term, ...command",
+          'if (command.type === "read" && !values.has(command.key)) return apply(command); $&',
+        ],
+      ],
+    },
+    "a follower reads locally": {
+      test: "Requests to followers",
+      fails: /linearizable.* rule 3 of stage 4/,
+      calls: [['if (role !== "leader") return {', 'if (role !== "leader" && command.type === "read") return apply(command); $&']],
+    },
+    "a new leader reads before its first commit": {
+      test: "A new leader gets a read",
+      fails: /linearizable.* rule 3 of stage 4/,
+      queue: [[/if \(termAt\(state.commit\).*/, ""]],
+    },
+    "a read asks one follower": {
+      test: "Two of five servers get requests",
+      fails: /linearizable.* rule 3 of stage 4/,
+      queue: [
+        ["++agreed >= majority", '++agreed >= (request.type === "append" ? 2 : majority)'],
+        ["return checkQuorum()", "return"],
+      ],
+    },
+    "an id lacks the client": {
+      test: "Concurrent requests",
+      fails: /linearizable.* rule 2 of stage 4/,
+      calls: [[/id: `.*`/, "id: msg_id"]],
+    },
+    "a duplicate gets another result": {
+      test: "A duplicated cas",
+      fails: /linearizable.* rule 2 of stage 4/,
+      calls: [["if (!results.has(entry.id))", 'if (!results.has(entry.id) || entry.type === "cas")']],
+    },
+    "only the leader's memory knows duplicates": {
+      test: "Duplicates after a restart",
+      fails: /linearizable.* rule 4 of stage 4/,
+      calls: [
+        ["if (!results.has(entry.id)) ", ""],
+        ["const index = log.push", "if (waiting.has(entry.id)) return new Promise(() => {}); waiting.set(entry.id); $&"],
+      ],
+    },
+    "a forwarded request that times out gets error 11": {
+      test: "Requests to followers",
+      fails: /refusals-hold.* rule 6 of stage 4/,
+      queue: [['"forward", command })', "$&.then((reply) => (reply.code === 0 ? error(11) : reply))"]],
     },
   },
 };
