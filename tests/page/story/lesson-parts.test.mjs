@@ -64,7 +64,7 @@ test("one press takes a step's actions and plays through its violation; the fix 
   await filled(page).click();
   await page.locator(".takeaway").waitFor();
   assert.equal(await actions(page), 2);
-  assert.match(await caption(page), /leader.*term 1/);
+  assert.match(await caption(page), /both lead term 1/, "the file has no outcome of its own");
   assert.equal(await page.locator("netsplit-caption [role=alert]").innerText(), await caption(page));
   assert.ok(await page.locator("netsplit-caption").getByRole("button", { name: "Show evidence" }).isVisible());
   assert.deepEqual(await page.locator(".predicted dd").allInnerTexts(), ["One", "Two"]);

@@ -1,6 +1,7 @@
 // The window of time that the time bar shares with every view along it.
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { flags, xOf } from "../support/drag.mjs";
 import { laboratory } from "../support/harness.mjs";
 import { cursor, cursorWhere, go, pause, pressUnderMore, settled, until } from "../support/reading.mjs";
 
@@ -244,7 +245,10 @@ test("a lesson keeps one axis from its opening to its ending, and the time bar h
     await settled(page);
     assert.deepEqual(await span(), [from, to]);
     const cursor = await bar(page);
-    assert.ok(Math.abs((cursor.x - x - 8) / (width - 16) - (cursor.at - from) / (to - from)) < 0.02, JSON.stringify(cursor));
+    // With its first flag, the track moves right below the picture's axis.
+    const own = x + 8 + ((cursor.at - from) / (to - from)) * (width - 16);
+    const expected = (await flags(page).count()) > 0 ? await xOf(page, cursor.at) : own;
+    assert.ok(Math.abs(cursor.x - expected) < 0.02 * width, JSON.stringify(cursor));
     return cursor.at;
   };
   assert.ok((await assertPlaced()) < to / 10);
