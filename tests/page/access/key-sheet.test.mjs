@@ -163,7 +163,7 @@ test("Help explains letters, ring, values and messages first, as the open run ha
   await go(page, "#lock/pause-unfenced");
   await opens(page, "lock/pause-unfenced");
   const locks = await legend();
-  assert.ok(locks.includes("R: resource") && !locks.includes("L: leader"), locks.join(", "));
+  assert.ok(locks.includes("The time that a lease has left at this node") && !locks.includes("L: leader"), locks.join(", "));
   assert.ok(!locks.some((text) => text.startsWith("A committed entry")), "no node has a log");
 });
 

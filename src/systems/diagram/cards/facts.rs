@@ -92,20 +92,27 @@ impl NodeCard {
     pub(super) fn of_stack(look: &ViewInput<'_>, group: &Group, members: &[&NodeView]) -> NodeCard {
         let lang = look.options.lang;
         let mut card = NodeCard { name: format!("{} ({})", words::word(lang, group.key), members.len()), ..NodeCard::default() };
-        let mut states = Vec::new();
+        let mut faults = Vec::new();
+        let mut roles = Vec::new();
         for node in members {
             match look.actors().status(node) {
                 NodeStatus::Running if matches!(node.role.fill, Fill::Outline | Fill::Diamond) => {}
-                NodeStatus::Running => states.push(words::word(lang, node.role.key)),
-                status => states.insert(0, words::status(lang, status)),
+                NodeStatus::Running => roles.push(words::word(lang, node.role.key)),
+                status => faults.push(words::status(lang, status)),
             }
         }
-        while let Some(&state) = states.first() {
+        card.say_tally(faults);
+        card.say_tally(roles);
+        card
+    }
+
+    /// Adds a line with the count of each state. Their order is alphabetical, so that they stay in place during playback.
+    fn say_tally(&mut self, mut states: Vec<&str>) {
+        while let Some(state) = states.iter().copied().min() {
             let before = states.len();
             states.retain(|other| *other != state);
-            card.say(Role::Ink, format!("{state}: {}", before - states.len()));
+            self.say(Role::Ink, format!("{state}: {}", before - states.len()));
         }
-        card
     }
 
     pub(crate) fn say(&mut self, role: Role, text: String) {
