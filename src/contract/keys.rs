@@ -5,9 +5,8 @@
 //! action that brings a new name changes no other event. Plans keep the text, and parsing it records the way back for [`name`].
 
 use crate::base::encode::digest;
+use crate::base::key_names::{self, HASHED};
 use crate::sim::plan::Plan;
-use std::ops::Range;
-use std::sync::{Mutex, PoisonError};
 
 /// The most characters of a name.
 const NAME_MAX: usize = 24;
@@ -15,12 +14,6 @@ const NAME_MAX: usize = 24;
 /// The end of the error for a malformed name.
 pub(crate) const NAME_RULE: &str =
     "use up to 24 letters and digits, starting with a letter; _ - . : and / may stand between them";
-
-/// The numbers of names.
-const NAMED: Range<u32> = 1 << 30..1 << 31;
-
-/// The names that this program has parsed, sorted by number.
-static NAMES: Mutex<Vec<(u32, String)>> = Mutex::new(Vec::new());
 
 const FIRST: [&str; 3] = ["x", "y", "z"];
 
@@ -45,25 +38,15 @@ pub fn name(key: impl Into<u64>) -> String {
     if let Some((name, _)) = PAYEES.into_iter().find(|(_, number)| u64::from(*number) == key) {
         return name.to_owned();
     }
-    if let Some(name) = u32::try_from(key).ok().and_then(given_name) {
+    if let Some(name) = u32::try_from(key).ok().and_then(key_names::name_of) {
         return name;
     }
     FIRST.get(usize::try_from(key).unwrap_or(usize::MAX)).map_or_else(|| format!("k{key}"), |name| (*name).to_owned())
 }
 
-/// The name that a plan or an action has given to a key.
-pub(crate) fn given_name(key: u32) -> Option<String> {
-    if !NAMED.contains(&key) {
-        return None;
-    }
-    let names = NAMES.lock().unwrap_or_else(PoisonError::into_inner);
-    let at = names.binary_search_by_key(&key, |(number, _)| *number).ok()?;
-    Some(names[at].1.clone())
-}
-
 /// The number of a name such as `balance`; `None` for x, k3 and other text.
 pub(crate) fn named(name: &str) -> Option<u32> {
-    number(name, "key").ok().filter(|key| NAMED.contains(key))
+    number(name, "key").ok().filter(|key| HASHED.contains(key))
 }
 
 /// The key that a picture shows before the first request: the first planned one if it has a name, otherwise x.
@@ -104,21 +87,14 @@ pub(crate) fn number(name: &str, noun: &str) -> Result<u32, String> {
         return Ok(known as u32);
     }
     let number = name.strip_prefix('k').and_then(|digits| digits.parse::<u32>().ok());
-    if let Some(number) = number.filter(|number| *number >= LETTERS).or_else(|| payee(name)) {
+    if let Some(number) = number.filter(|number| *number >= LETTERS) {
         return Ok(number);
     }
     if !is_well_formed(name) {
         return Err(format!("\"{}\" is not a valid {noun}; {NAME_RULE}", name.replace(char::is_control, "?")));
     }
-    let key = NAMED.start + digest(name.as_bytes()) % (NAMED.end - NAMED.start);
-    let mut names = NAMES.lock().unwrap_or_else(PoisonError::into_inner);
-    match names.binary_search_by_key(&key, |(number, _)| *number) {
-        Ok(at) if names[at].1 != name => {
-            return Err(format!("\"{name}\" has the same hash as \"{}\"; rename one of them", names[at].1));
-        }
-        Ok(_) => {}
-        Err(at) => names.insert(at, (key, name.to_owned())),
-    }
+    let key = payee(name).unwrap_or(HASHED.start + digest(name.as_bytes()) % (HASHED.end - HASHED.start));
+    key_names::record(key, name).map_err(|other| format!("\"{name}\" has the same hash as \"{other}\"; rename one of them"))?;
     Ok(key)
 }
 

@@ -13,8 +13,13 @@ pub fn sentence(lang: Lang, note: &Note, node: Option<NodeId>, names: &Names) ->
 
 /// Fills a template with a note's arguments. `{me}` is the node that made the note.
 pub(crate) fn fill_note(lang: Lang, template: &str, note: &Note, node: Option<NodeId>, names: &Names) -> String {
-    let mut args: Vec<(&str, Arg)> =
-        note.kind.args.iter().zip(note.args).map(|(&(name, ty), value)| (name, render::typed(lang, ty, value, names))).collect();
+    let mut args: Vec<(&str, Arg)> = note
+        .kind
+        .args
+        .iter()
+        .zip(note.args)
+        .map(|(&(name, ty), value)| (name, render::argument(lang, name, ty, value, names)))
+        .collect();
     if std::ptr::eq(note.kind, &LIES) {
         args[2].1 = lie_name(lang, names.system, note.args[2]).unwrap_or("?").into();
     } else if is_tells(note) {

@@ -2,7 +2,7 @@
 
 use super::names::{push_declined, translated};
 use super::{Lang, Names, text};
-use crate::base::{ArgType, NodeId, NodesArg};
+use crate::base::{ArgType, NodeId, NodesArg, key_names};
 use crate::sim::naming::NodeNames;
 use std::borrow::Cow;
 
@@ -79,6 +79,14 @@ pub(crate) fn capital(sentence: String) -> String {
 pub(crate) fn capital_unless_name(sentence: String, names: &Names) -> String {
     let is_name = sentence.split([' ', ',', ':', '\'']).next().is_some_and(|word| names.nodes.is_identifier(word));
     if is_name { sentence } else { capital(sentence) }
+}
+
+/// Like [`typed`], but a key that the judge states as a number gets its name, if it has one.
+pub(super) fn argument(lang: Lang, name: &str, ty: ArgType, value: u64, names: &Names) -> Arg {
+    match u32::try_from(value).ok().filter(|_| name == "key").and_then(key_names::name_of) {
+        Some(key) => key.into(),
+        None => typed(lang, ty, value, names),
+    }
 }
 
 /// Formats a note's argument according to its declared type.

@@ -2,10 +2,11 @@
 
 use crate::own::kit::{self, engine, play, reply};
 use crate::support::command::{netsplit_command, output_for};
+use netsplit::base::NodeId;
 use netsplit::base::time::{MS, SECOND};
 use netsplit::contract::run::Run;
 use netsplit::contract::verdict::Status::{self, Holds, Unknown, Violated};
-use netsplit::sim::plan::Plan;
+use netsplit::sim::plan::{Operation, Plan, PlannedOperation};
 use netsplit::systems::own::maelstrom::{Causes, Load, Summary, is_over, write_history};
 use serde_json::{Value, json};
 use std::cell::RefCell;
@@ -85,7 +86,7 @@ fn answer(workload: &str, lists: &mut Lists, body: &Value) -> Value {
 }
 
 fn step(workload: &str, lists: &mut Lists, step: &Value) -> Value {
-    let list = lists.entry(step[1].as_u64().unwrap().to_string()).or_default();
+    let list = lists.entry(step[1].to_string()).or_default();
     if step[0] != "r" {
         list.push(step[2].clone());
         return step.clone();
@@ -326,4 +327,33 @@ fn the_figures_of_a_broadcast_follow_from_its_delay_and_its_messages() {
     assert!((85 * MS..96 * MS).contains(&stable.median_us) && (97 * MS..98 * MS).contains(&stable.max_us), "{stable:?}");
     assert_eq!(summary.messages.per_operation, broadcasts as f64 / all as f64);
     assert_eq!(summary.messages.all as usize, 2 * all + broadcasts);
+}
+
+#[test]
+fn a_program_gets_a_named_key_as_text_and_the_final_polls_reach_it() {
+    for (workload, verb) in [("lin-kv", "write"), ("txn-list-append", "txn"), ("kafka", "send")] {
+        for key in ["user:42", "Ann"] {
+            let mut plan = plan(workload, 1, &Load { rate: 10.0, ..load() });
+            let operation = Operation { verb: verb.into(), key: key.into(), args: vec![7], target: None };
+            plan.workload.operations = vec![PlannedOperation { at_us: 900 * MS, client: NodeId(1), operation }];
+            let received = Rc::new(RefCell::new(Vec::new()));
+            let types = received.clone();
+            serve(workload, move |request, _| {
+                if request.to_string().contains(&format!("\"{key}\"")) {
+                    types.borrow_mut().push(request["type"].clone());
+                }
+            });
+            expect(&plan, Holds, "");
+            assert_eq!(received.borrow().first(), Some(&json!(verb)));
+            assert_eq!(received.borrow().contains(&json!("poll")), workload == "kafka");
+            if workload == "kafka" {
+                serve(workload, move |request, body| {
+                    if request["type"] == "poll" && request["offsets"].get(key).is_some() {
+                        body["msgs"][key] = json!([[0, 8]]);
+                    }
+                });
+                expect(&plan, Violated, key);
+            }
+        }
+    }
 }

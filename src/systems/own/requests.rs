@@ -207,14 +207,5 @@ pub(super) fn response_text(response: &Response) -> String {
 
 /// JSON of numbers and known words, with less punctuation: `[[r 1 null] [w 1 5]]`.
 pub(super) fn plain(json: &serde_json::Value) -> String {
-    let text = json.to_string().replace('"', "").replace(',', " ").replace(':', ": ");
-    // A program gets a named key as its number.
-    let numbers = text.split(|letter: char| !letter.is_ascii_digit());
-    let mut named = text.clone();
-    for number in numbers {
-        if let Some(name) = number.parse().ok().and_then(keys::given_name) {
-            named = named.replace(number, &name);
-        }
-    }
-    named
+    json.to_string().replace("\":", ": ").replace('"', "").replace(',', " ")
 }

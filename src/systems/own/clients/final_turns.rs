@@ -41,12 +41,26 @@ pub(super) fn op(world: &World<Own>, node: NodeId) -> Option<Op> {
         let n = first + client.keys_read_again() * u32::from(sharers);
         return operations.borrow().read_again(design, world.history().invoked_before(timing.final_reads_us), n);
     }
-    let last = clients(world, node).filter_map(|(_, client)| client.consumer.last_sent_key).max()?;
-    let keys = (first..=last).step_by(sharers.into());
+    let last = clients(world, node).filter_map(|(_, client)| client.consumer.last_sent_key).max();
+    let numbered = (first..last.map_or(0, |last| last.saturating_add(1))).step_by(sharers.into());
+    let keys = numbered.chain(named_keys(world, node));
     if !design.policy.repeats_final_polls {
         return client.consumer.final_poll(keys);
     }
     client.final_polls.next(keys, &Vec::from_iter(clients(world, node).map(|(_, client)| &client.final_polls)))
+}
+
+/// The named keys that any client has sent a message to, in rising order.
+fn named_keys(world: &World<Own>, node: NodeId) -> Vec<u32> {
+    let mut keys: Vec<u32> = Vec::new();
+    for (_, client) in clients(world, node) {
+        for key in &client.consumer.named_keys {
+            if let Err(at) = keys.binary_search(key) {
+                keys.insert(at, *key);
+            }
+        }
+    }
+    keys
 }
 
 fn client(world: &World<Own>, node: NodeId) -> Option<&Client> {

@@ -1,7 +1,8 @@
-//! A client's positions in the logs of the workload `kafka`, and that workload's maps. In messages, a key is a string of digits.
+//! A client's positions in the logs of the workload `kafka`, and that workload's maps. In messages, a key is a string.
 
 use super::workload::{Op, Response, integer, items};
-use crate::base::encode_fields;
+use crate::base::encode::when;
+use crate::base::{encode_fields, key_names};
 use serde_json::{Value, json};
 use std::sync::Arc;
 
@@ -21,11 +22,16 @@ pub struct Consumer {
     uncommitted: Vec<(u32, i64)>,
     /// The highest key of its final polls so far.
     last_final_key: Option<u32>,
-    /// The highest key that it has sent a message to.
+    /// The highest numbered key that it has sent a message to.
     pub last_sent_key: Option<u32>,
+    /// The named keys that it has sent a message to.
+    pub named_keys: Vec<u32>,
 }
 
-encode_fields!(Consumer { positions, uncommitted, last_final_key, last_sent_key });
+encode_fields!(Consumer {
+    positions, uncommitted, last_final_key, last_sent_key,
+    named_keys => when(!named_keys.is_empty(), named_keys)
+});
 
 impl Consumer {
     /// The request that it makes in place of a drawn one.
@@ -47,6 +53,8 @@ impl Consumer {
 
     pub fn on_request(&mut self, op: &Op) {
         match op {
+            Op::Send { key, .. } if self.named_keys.contains(key) => {}
+            Op::Send { key, .. } if key_names::name_of(*key).is_some() => self.named_keys.push(*key),
             Op::Send { key, .. } => self.last_sent_key = self.last_sent_key.max(Some(*key)),
             Op::Poll { from, is_final } => {
                 self.positions = from.to_vec();
@@ -82,20 +90,26 @@ pub fn find<T>(entries: &[(u32, T)], key: u32) -> Option<&T> {
     entries.iter().find(|(other, _)| *other == key).map(|(_, value)| value)
 }
 
+/// A key's name, or else its digits.
+pub fn key_text(key: u32) -> String {
+    key_names::name_of(key).unwrap_or_else(|| key.to_string())
+}
+
 pub fn json<T: serde::Serialize>(entries: &[(u32, T)]) -> Value {
-    entries.iter().map(|(key, value)| (key.to_string(), json!(value))).collect()
+    entries.iter().map(|(key, value)| (key_text(*key), json!(value))).collect()
 }
 
-pub fn offsets(map: &Value) -> Option<Offsets> {
-    entries(map, Value::as_i64)
+pub fn offsets(map: &Value, asked: &[u32]) -> Option<Offsets> {
+    entries(map, asked, Value::as_i64)
 }
 
-pub fn batches(map: &Value) -> Option<Batches> {
+pub fn batches(map: &Value, from: &[(u32, i64)]) -> Option<Batches> {
     let pair = |pair: &Value| match &pair.as_array()?[..] {
         [offset, message] => Some((self::offset(offset)?, integer(message)?)),
         _ => None,
     };
-    entries(map, |pairs| items(pairs, pair))
+    let asked = Vec::from_iter(from.iter().map(|(key, _)| *key));
+    entries(map, &asked, |pairs| items(pairs, pair))
 }
 
 /// An offset may be as large as a time in nanoseconds.
@@ -103,11 +117,20 @@ pub fn offset(value: &Value) -> Option<i64> {
     value.as_i64().filter(|offset| *offset >= 0)
 }
 
-/// The entries of a map. Go writes an empty map or list as `null`.
-fn entries<T>(map: &Value, read: impl Fn(&Value) -> Option<T>) -> Option<Arc<[(u32, T)]>> {
+/// The entries of a map. Go writes an empty map or list as `null`. A reply to a request with names may hold other names,
+/// which are left out.
+fn entries<T>(map: &Value, asked: &[u32], read: impl Fn(&Value) -> Option<T>) -> Option<Arc<[(u32, T)]>> {
     if map.is_null() {
         return Some(Arc::new([]));
     }
-    let present = map.as_object()?.iter().filter(|(_, value)| !value.is_null());
-    present.map(|(key, value)| Some((key.parse().ok()?, read(value)?))).collect()
+    let has_names = asked.iter().any(|key| key_names::name_of(*key).is_some());
+    let mut entries = Vec::new();
+    for (text, value) in map.as_object()?.iter().filter(|(_, value)| !value.is_null()) {
+        match text.parse::<u32>().ok().or_else(|| key_names::key_of(text).filter(|key| asked.contains(key))) {
+            Some(key) => entries.push((key, read(value)?)),
+            None if has_names => {}
+            None => return None,
+        }
+    }
+    Some(entries.into())
 }

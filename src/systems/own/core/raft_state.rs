@@ -3,7 +3,7 @@
 use super::answer::{Shown, VOTE_FIELDS};
 use super::raw::{Members, parts};
 use super::table::canonical;
-use crate::base::Chunked;
+use crate::base::{Chunked, key_names};
 use serde_json::Value;
 use std::rc::Rc;
 use xxhash_rust::xxh3::xxh3_64_with_seed;
@@ -129,7 +129,10 @@ impl ShownLog {
 
 /// Collects the updates in a value and in all values inside it.
 fn collect_updates(json: &Value, updates: &mut Vec<(u32, i64)>) {
-    let key = json["key"].as_u64().and_then(|key| u32::try_from(key).ok());
+    let key = match &json["key"] {
+        Value::String(name) => key_names::key_of(name),
+        number => number.as_u64().and_then(|key| u32::try_from(key).ok()),
+    };
     updates.extend(key.zip(json["to"].as_i64().or(json["value"].as_i64())));
     let members = json.as_object().into_iter().flat_map(|members| members.values());
     for inner in members.chain(json.as_array().into_iter().flatten()) {

@@ -1,6 +1,6 @@
 //! The steps of a transaction, in requests and replies.
 
-use super::workload::{integer, items};
+use super::workload::{integer, items, key_json};
 use crate::base::encode_fields;
 use serde_json::{Value, json};
 use std::sync::Arc;
@@ -33,10 +33,10 @@ impl TxnStep {
 
     fn json(&self) -> Value {
         match self {
-            TxnStep::Read(key, value) => json!(["r", key, value]),
-            TxnStep::ReadList(key, list) => json!(["r", key, list.as_deref()]),
-            TxnStep::Write(key, value) => json!(["w", key, value]),
-            TxnStep::Append(key, value) => json!(["append", key, value]),
+            TxnStep::Read(key, value) => json!(["r", key_json(*key), value]),
+            TxnStep::ReadList(key, list) => json!(["r", key_json(*key), list.as_deref()]),
+            TxnStep::Write(key, value) => json!(["w", key_json(*key), value]),
+            TxnStep::Append(key, value) => json!(["append", key_json(*key), value]),
         }
     }
 

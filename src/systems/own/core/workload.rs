@@ -6,7 +6,7 @@ use super::raw::Members;
 use super::table::canonical;
 use super::txn::{self, TxnStep};
 use crate::base::json::SAFE_INTEGER_MAX;
-use crate::base::{Encode, Encoder, NodeId, encode_fields, sorted};
+use crate::base::{Encode, Encoder, NodeId, encode_fields, key_names, sorted};
 use crate::node::Outcome;
 use serde_json::{Value, json};
 use std::rc::Rc;
@@ -152,12 +152,12 @@ impl Op {
             Op::Broadcast(value) => vec![("message", json!(value))],
             Op::Insert(value) => vec![("element", json!(value))],
             Op::Add(delta) => vec![("delta", json!(delta))],
-            Op::Read { key } => vec![("key", json!(key))],
-            Op::Write { key, value } => vec![("key", json!(key)), ("value", json!(value))],
-            Op::Cas { key, from, to } => vec![("key", json!(key)), ("from", json!(from)), ("to", json!(to))],
-            Op::Send { key, message } => vec![("key", key.to_string().into()), ("msg", json!(message))],
+            Op::Read { key } => vec![("key", key_json(*key))],
+            Op::Write { key, value } => vec![("key", key_json(*key)), ("value", json!(value))],
+            Op::Cas { key, from, to } => vec![("key", key_json(*key)), ("from", json!(from)), ("to", json!(to))],
+            Op::Send { key, message } => vec![("key", kafka::key_text(*key).into()), ("msg", json!(message))],
             Op::Poll { from: offsets, .. } | Op::Commit(offsets) => vec![("offsets", kafka::json(offsets))],
-            Op::ListCommitted(keys) => vec![("keys", keys.iter().map(u32::to_string).collect())],
+            Op::ListCommitted(keys) => vec![("keys", keys.iter().copied().map(kafka::key_text).collect())],
             Op::Txn(steps) => vec![("txn", txn::json(steps))],
             _ => Vec::new(),
         }
@@ -201,12 +201,17 @@ impl Op {
             Op::Read { .. } | Op::ReadCounter => integer(&reply["value"]).map(Response::Number),
             Op::Acquire => integer(&reply["token"]).map(Response::Number),
             Op::Send { .. } => kafka::offset(&reply["offset"]).map(Response::Number),
-            Op::Poll { .. } => kafka::batches(reply.get("msgs")?).map(Response::Batches),
-            Op::ListCommitted(_) => kafka::offsets(reply.get("offsets")?).map(Response::Offsets),
+            Op::Poll { from, .. } => kafka::batches(reply.get("msgs")?, from).map(Response::Batches),
+            Op::ListCommitted(keys) => kafka::offsets(reply.get("offsets")?, keys).map(Response::Offsets),
             Op::Txn(steps) => txn::completed(steps, &reply["txn"]).map(Response::Txn),
             _ => Some(Response::Done),
         }
     }
+}
+
+/// A key in a message: its name if it has one, otherwise its number.
+pub(crate) fn key_json(key: u32) -> Value {
+    key_names::name_of(key).map_or(Value::from(key), Value::String)
 }
 
 pub(super) fn integer(value: &Value) -> Option<i64> {

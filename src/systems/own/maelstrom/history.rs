@@ -5,7 +5,7 @@ use crate::contract::run::Run;
 use crate::contract::system::CheckedWorld;
 use crate::node::Outcome;
 use crate::systems::own::checks::{Operation, calls};
-use crate::systems::own::core::workload::{Op, Response};
+use crate::systems::own::core::workload::{Op, Response, key_json};
 use crate::systems::own::core::{kafka, txn};
 use serde_json::{Value, json};
 use std::io::{self, Write};
@@ -76,8 +76,8 @@ fn head(process: Value, kind: &str, at_us: u64) -> Value {
 /// Jepsen's polls have no offsets, so a change of a consumer's keys needs records of its own.
 fn write_assignment(operation: &Operation, out: &mut dyn Write) -> io::Result<()> {
     let (keys, is_final): (Value, _) = match &operation.request.op {
-        Op::ListCommitted(keys) => (keys.iter().map(u32::to_string).collect(), false),
-        Op::Poll { from, is_final: true } => (from.iter().map(|(key, _)| key.to_string()).collect(), true),
+        Op::ListCommitted(keys) => (keys.iter().copied().map(kafka::key_text).collect(), false),
+        Op::Poll { from, is_final: true } => (from.iter().map(|(key, _)| kafka::key_text(*key)).collect(), true),
         _ => return Ok(()),
     };
     ["invoke", "ok"].into_iter().try_for_each(|kind| {
@@ -91,7 +91,7 @@ fn write_assignment(operation: &Operation, out: &mut dyn Write) -> io::Result<()
 fn write_record(mut head: Value, op: &Op, response: Option<&Response>, out: &mut dyn Write) -> io::Result<()> {
     head["f"] = op.type_name().into();
     if let Op::Read { key } | Op::Write { key, .. } | Op::Cas { key, .. } = op {
-        head["key"] = (*key).into();
+        head["key"] = key_json(*key);
     }
     let value = if let Some(Response::Json(text)) = response { text.to_string() } else { value(op, response).to_string() };
     writeln!(out, r#"{},"value":{value}}}"#, head.to_string().trim_end_matches('}'))
@@ -99,8 +99,10 @@ fn write_record(mut head: Value, op: &Op, response: Option<&Response>, out: &mut
 
 fn value(op: &Op, response: Option<&Response>) -> Value {
     match (op, response) {
-        (Op::Send { key, message }, Some(Response::Number(offset))) => json!([["send", key.to_string(), [offset, message]]]),
-        (Op::Send { key, message }, _) => json!([["send", key.to_string(), message]]),
+        (Op::Send { key, message }, Some(Response::Number(offset))) => {
+            json!([["send", kafka::key_text(*key), [offset, message]]])
+        }
+        (Op::Send { key, message }, _) => json!([["send", kafka::key_text(*key), message]]),
         (_, Some(Response::Batches(batches))) => json!([["poll", kafka::json(batches)]]),
         (_, Some(Response::Offsets(offsets))) => kafka::json(offsets),
         (_, Some(Response::Txn(steps))) => txn::json(steps),
