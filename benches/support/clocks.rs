@@ -1,9 +1,10 @@
 //! Benchmarks of processes with logical clocks, and of timestamp operations alone.
 
 use super::Work;
+use netsplit::base::NodeId;
 use netsplit::contract::run::Run;
 use netsplit::contract::system::CheckedWorld;
-use netsplit::sim::plan::{Plan, Setting};
+use netsplit::sim::plan::{Action, Plan, PlannedAction, Setting};
 use netsplit::sim::trace::NoTrace;
 use netsplit::systems::clock::Clocks;
 use netsplit::systems::clock::core::dvv::DvvSet;
@@ -18,9 +19,21 @@ pub fn events(checking: bool) -> Work {
     let mut plan = Plan::new("clock", 5, 7);
     let settings = [("lamport", 1), ("vector", 1), ("hybrid", 1), ("every_us_min", 1_000), ("every_us_max", 4_000)];
     plan.settings = settings.map(|(name, value)| Setting { name: name.to_owned(), value }).into();
-    let mut run = CheckedWorld::<Clocks>::open(&plan).expect("the plan opens");
+    play(&plan, checking, 200_000)
+}
+
+/// Causal broadcast while one of four processes is down, so that the others keep every message. The rate should not fall with `amount`.
+pub fn backlog(amount: u64) -> Work {
+    let mut plan = Plan::new("clock", 4, 7);
+    let settings = [("broadcast", 1), ("every_us_min", 50_000), ("every_us_max", 100_000)];
+    plan.settings = settings.map(|(name, value)| Setting { name: name.to_owned(), value }).into();
+    plan.faults = vec![PlannedAction { at_us: 1_000_000, action: Action::Crash(NodeId(3)) }];
+    play(&plan, true, amount)
+}
+
+fn play(plan: &Plan, checking: bool, amount: u64) -> Work {
+    let mut run = CheckedWorld::<Clocks>::open(plan).expect("the plan opens");
     run.set_checking(checking);
-    let amount = 200_000;
     for _ in 0..amount {
         run.step_with(&mut NoTrace);
     }

@@ -107,6 +107,8 @@ pub const CASES: &[Case] = &[
     Case { name: "Raft, 3 servers, swarm of faults, all checkers", unit: "times real time", run: raft_under_faults },
     Case { name: "clocks, 5 processes, without checkers", unit: "events/s", run: || clocks::events(false) },
     Case { name: "clocks, 5 processes, every pair checked", unit: "events/s", run: || clocks::events(true) },
+    Case { name: "clocks, causal broadcast, short outage", unit: "events/s", run: || clocks::backlog(20_000) },
+    Case { name: "clocks, causal broadcast, ten times that outage", unit: "events/s", run: || clocks::backlog(200_000) },
     Case { name: "locks, 5 nodes, 4 clients, without checkers", unit: "events/s", run: || locks::events(false) },
     Case { name: "locks, 5 nodes, 4 clients, all checkers", unit: "events/s", run: || locks::events(true) },
     Case { name: "locks on Raft, 5 servers, 4 clients, without checkers", unit: "events/s", run: || locks::on_raft(false) },

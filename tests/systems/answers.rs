@@ -1,14 +1,13 @@
 //! A reader's own questions: the run gives the right answer, and its story tells it.
 
 use crate::support::lab::lab_at;
-use crate::support::runs::{Planned, at, field, quiet, restart, run, run_until, violated};
+use crate::support::runs::{Planned, at, field, quiet, restart, run, violated};
 use crate::support::scenarios::from_toml;
 use netsplit::base::time::{MS, SECOND};
 use netsplit::base::{Level, NodeId};
 use netsplit::contract::inspect::FieldValue;
 use netsplit::lab::narration;
 use netsplit::sim::plan::{Action, Cluster, Cut, Plan};
-use netsplit::sim::trace::NoTrace;
 use netsplit::words::Lang;
 
 const C1: NodeId = NodeId(4);
@@ -53,9 +52,10 @@ const LATE_WRITE: &[Planned<'_>] = &[(1_000, C1, "acquire", &[]), (5_000, C1, "w
 #[test]
 fn a_holder_that_never_checks_its_lock_writes_late_in_every_design() {
     for design in [&[][..], &[("raft", 1)], &[("raft", 1), ("zookeeper", 1)]] {
-        for requests in [LONG_JOB, LATE_WRITE] {
+        let both = ["exclusion-by-belief", "exclusion-by-effect"];
+        for (requests, failed) in [(LONG_JOB, &both[..]), (LATE_WRITE, &both[1..])] {
             let mut unfenced = late_writer(&[design, &[("fencing", 0)]].concat(), requests);
-            assert_eq!(violated(&*run(&unfenced, 6 * SECOND)), ["exclusion-by-effect"], "{design:?}");
+            assert_eq!(violated(&*run(&unfenced, 6 * SECOND)), failed, "{design:?}");
             assert_tells(&unfenced, 6, &["Storage has x = 1."]);
             assert_tells(&late_writer(design, requests), 6, &["Storage rejects x = 1", "Storage has x = 2."]);
             unfenced.mutants.clear();
@@ -63,6 +63,12 @@ fn a_holder_that_never_checks_its_lock_writes_late_in_every_design() {
         }
     }
     assert_tells(&late_writer(&[("raft", 1), ("fencing", 0), ("sequencers", 1)], LONG_JOB), 6, &["is no longer valid"]);
+}
+
+#[test]
+fn a_client_believes_in_its_expired_lock_until_its_job_is_done() {
+    let believes = |seconds: u64| field(&*run(&late_writer(&[], LONG_JOB), seconds * SECOND), C1, "believes");
+    assert_eq!([believes(4), believes(6)], [Some(FieldValue::Bool(true)), Some(FieldValue::Bool(false))]);
 }
 
 #[test]
@@ -148,21 +154,4 @@ fn broadcast() -> Plan {
 #[test]
 fn a_broadcast_backlog_is_resent_and_delivered_in_the_released_order() {
     assert_eq!(run(&broadcast(), 8 * SECOND).run_fingerprint().to_string(), "b6d4d263d6af1bfaa3b47ef19ef441dd");
-}
-
-#[test]
-fn a_broadcast_costs_no_more_after_a_long_outage() {
-    let mut plan = broadcast();
-    plan.faults.truncate(1);
-    let runs = [2, 200].map(|seconds| run(&plan, seconds * SECOND));
-    // The least of many short times is the one that no other thread has disturbed.
-    let mut least = [std::time::Duration::MAX; 2];
-    for at in [0, 1].repeat(20) {
-        let mut run = runs[at].clone();
-        let end_us = run.now_us() + SECOND;
-        let start = std::time::Instant::now();
-        run_until(&mut *run, end_us, &mut NoTrace);
-        least[at] = least[at].min(start.elapsed());
-    }
-    assert!(least[1] < 5 * least[0], "{least:?}");
 }

@@ -94,10 +94,10 @@ pub(super) fn describe_node(world: &World<Locks>, node: NodeId) -> NodeDisplay {
     match world.core(node) {
         Role::Node(lock) => describe_lock_node(lock, now, cluster),
         Role::Resource(resource) => describe_resource(resource, cluster),
-        Role::Client(_) | Role::Contender(_) => world
-            .core(node)
-            .holder()
-            .map_or_else(|| NodeDisplay::plain(IDLE, Vec::new(), None::<Timer>), |client| describe_client(client, now, cluster)),
+        Role::Client(_) | Role::Contender(_) => world.core(node).holder().map_or_else(
+            || NodeDisplay::plain(IDLE, Vec::new(), None::<Timer>),
+            |client| describe_client(client, world.core(node).expired(), now, cluster),
+        ),
         Role::Replica(replica) => describe_replica(replica, now, cluster),
     }
 }
@@ -197,11 +197,14 @@ fn describe_replica(replica: &Replica, now: LocalTime, cluster: NodeNames) -> No
     display
 }
 
-fn describe_client(client: Holder<'_>, now: LocalTime, cluster: NodeNames) -> NodeDisplay {
+fn describe_client(client: Holder<'_>, expired: &[Session], now: LocalTime, cluster: NodeNames) -> NodeDisplay {
     let believes = |session: &Session| session.believes(now.monotonic_us);
     let held: Vec<&Session> = client.sessions.iter().filter(|session| believes(session)).collect();
-    let mut fields =
-        vec![field("lock.field.believes", FieldValue::Bool(!held.is_empty())), field("lock.field.locks", int(held.len() as u64))];
+    let works_on = expired.iter().any(|session| session.work_until_us.is_some());
+    let mut fields = vec![
+        field("lock.field.believes", FieldValue::Bool(works_on || !held.is_empty())),
+        field("lock.field.locks", int(held.len() as u64)),
+    ];
     for session in client.sessions {
         let text = format!("{}: {}", keys::name(session.key), token_text(session.token, cluster));
         match &session.phase {
@@ -241,6 +244,7 @@ fn describe_client(client: Holder<'_>, now: LocalTime, cluster: NodeNames) -> No
     let backoff = client.sessions.iter().any(|session| session.phase == Phase::Backoff);
     let (role, timer) = match (held.is_empty(), client.sessions.is_empty()) {
         (false, _) => (HOLDER, Some(Timer::Validity)),
+        (true, _) if works_on => (HOLDER, Some(Timer::Work)),
         (true, false) => (ASKING, Some(if backoff { Timer::Retry } else { Timer::Reply })),
         (true, true) => (IDLE, None),
     };

@@ -1,5 +1,5 @@
 //! Mutual exclusion as clients see it: at most one client at a time considers its lock valid by its own clock. A client that
-//! writes to the resource counts as a holder, whatever its clock says.
+//! writes to the resource counts as a holder, whatever its clock says. So does one whose job goes on after the expiry.
 //!
 //! A client only starts to believe it holds a lock on a grant, a renewal or a write, so the check runs only then.
 
@@ -10,7 +10,7 @@ use crate::sim::trace::Event;
 use crate::systems::lock::core::config::Config;
 use crate::systems::lock::core::message::Token;
 use crate::systems::lock::core::role::Holder;
-use crate::systems::lock::core::session::SessionEvent;
+use crate::systems::lock::core::session::{Session, SessionEvent};
 use std::collections::BTreeMap;
 
 /// How many others may hold a lock at the same time.
@@ -25,13 +25,14 @@ pub(super) struct Beliefs {
 }
 
 impl Beliefs {
-    /// Checks a client's last step. `all` yields the clients that are up.
+    /// Checks a client's last step. `all` yields the clients that are up, and `expired` the expired locks of one.
     pub(super) fn client<'a, I: Iterator<Item = (NodeId, Holder<'a>, LocalTime)>>(
         &mut self,
         event: &Event,
         node: NodeId,
         client: Holder<'_>,
         all: impl Fn() -> I,
+        expired: impl Fn(NodeId) -> &'a [Session],
         violations: &mut Violations,
     ) {
         for observation in client.deeds {
@@ -52,8 +53,9 @@ impl Beliefs {
             let shared = client.sessions.iter().any(|session| session.token == token && session.is_shared());
             let mut others: Vec<(NodeId, Token, bool)> = all()
                 .flat_map(|(other, client, now)| {
-                    let sessions = client.sessions.iter();
-                    let believed = sessions.filter(move |s| s.key == key && s.token != token && s.believes(now.monotonic_us));
+                    let valid = client.sessions.iter().filter(move |s| s.believes(now.monotonic_us));
+                    let outlasted = expired(other).iter().filter(|s| s.work_until_us.is_some());
+                    let believed = valid.chain(outlasted).filter(move |s| s.key == key && s.token != token);
                     believed.map(move |session| (other, session.token, session.is_shared()))
                 })
                 .collect();

@@ -144,6 +144,12 @@ impl Leases {
                 belief.wrote_us = event.at_us.saturating_add(1);
                 belief.until_us = belief.until_us.max(belief.wrote_us);
             }
+            let expired = world.core(node).expired().iter().find(|session| up && session.token == belief.token);
+            if let Some(done_us) = expired.and_then(|session| session.work_until_us) {
+                // A job that outlasts its lock relies on it until it is done.
+                belief.until_us = true_until(done_us);
+                continue;
+            }
             let ends_us = event.at_us.max(belief.wrote_us);
             match session.filter(|_| up) {
                 // The lock had expired, and the client relies on it again.

@@ -184,7 +184,7 @@ impl<D: Deployment<Node = Role>> Checker<D> for LockChecks {
                     self.tokens.client(event, node, client, violations);
                     self.grants.client(event, node, client, clock(world, node), violations);
                     release::client(event, node, client, violations);
-                    self.belief.client(event, node, client, || clients(world), violations);
+                    self.belief.client(event, node, client, || clients(world), |other| world.core(other).expired(), violations);
                     self.effect.client(event, client);
                     let leased = |key| is_leased(world, &self.config, key);
                     self.liveness.client(event, node, client, leased, violations);

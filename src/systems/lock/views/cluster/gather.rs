@@ -130,7 +130,7 @@ impl Moment<'_> {
     fn client(&self, id: NodeId) -> Client {
         let mut claims: Vec<Claim> = self.sessions(id).iter().map(|session| self.claim(session)).collect();
         for session in self.core(id).into_iter().flat_map(Role::expired) {
-            if self.holds(session) {
+            if session.work_until_us.is_none() && self.holds(session) {
                 claims.push(self.claim(session));
             } else if session.job.is_some() {
                 claims.push(Claim { stage: Stage::WorksOn, ..self.claim(session) });
