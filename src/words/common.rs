@@ -527,6 +527,7 @@ pub(super) static TEXTS: &[(&str, &str)] = &[
     ("narration.states", "In the end, the servers have {n} different versions of the data."),
     ("narration.traffic", "{n} of the users' {all} requests failed."),
     ("narration.no-violation", "No check failed."),
+    ("narration.failed-check", "This check failed: {name}."),
     ("narration.violations", "{n} of {all} checks failed."),
     ("narration.not-shown", "{takeaway} (This refers to the whole lesson, with its steps and settings.)"),
     ("narration.folded", "{sentence} (And {n} more like this, until {time}.)"),

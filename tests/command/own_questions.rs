@@ -148,3 +148,13 @@ fn histories_of_echo_and_unique_ids_are_judged() {
         assert_eq!(netsplit("check -", &history).status, status, "{history}");
     }
 }
+
+#[test]
+fn a_job_that_outlasts_its_lock_verifies_and_the_ending_names_the_failed_check() {
+    let plan = "end = '6 s'\nmutants = ['write_without_recheck']\nsettings = { ttl_us = '2 s' }\noperations = [\n\
+                { at = '1 s', client = 'c1', ask = 'use cron 4000 1' }, { at = '4 s', client = 'c2', ask = 'use cron 100 2' }]";
+    let text = file("lock", 4, 2, plan);
+    assert_eq!(netsplit("verify -", &text).status, 0);
+    let out = netsplit("run -", &text).out;
+    assert!(out.contains("This check failed: Mutual exclusion as clients see it.\n  outcome"), "{out}");
+}

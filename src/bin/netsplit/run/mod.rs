@@ -30,7 +30,7 @@ use netsplit::view::history::{HistoryView, StandingRow};
 use netsplit::view::notices::{notices, old_version};
 use netsplit::view::rows::VerdictRow;
 use netsplit::view::skipped::{self, Extent};
-use netsplit::words::Lang;
+use netsplit::words::{self, Lang};
 use serde::Serialize;
 use std::io::Write;
 use std::path::PathBuf;
@@ -493,6 +493,9 @@ pub(super) fn write_results(
     let lines = if arguments.all { measured::all(run, lang) } else { measured::folded(run, lang) };
     lines.iter().try_for_each(|line| write_labeled("measured", line, out))?;
     narration::details(lang, run).iter().try_for_each(|line| write_labeled("result", line, out))?;
+    for row in verdicts.iter().filter(|row| row.status == "violated") {
+        write_labeled("result", &words::format(lang, "narration.failed-check", &[("name", &row.name)]), out)?;
+    }
     write_labeled("outcome", &narration::outcome(lang, run), out)
 }
 
