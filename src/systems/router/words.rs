@@ -220,6 +220,7 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("router.cluster.oceania.short", "Oc."),
     ("router.cluster.south-america", "South America"),
     ("router.cluster.south-america.short", "S. Am."),
+    ("router.cluster.users-in", "in {place}"),
     ("router.cluster.rate", "{n} /s"),
     ("router.cluster.partly-failing", "{n} of {all} /s fail"),
     ("router.cluster.failing", "{n} /s fail"),

@@ -51,7 +51,7 @@ pub(super) fn draw(sheet: &mut Sheet, picture: &Picture<'_>, diagram: &Diagram<'
     }
     for (flow, band) in flows.iter().zip(&bands).filter(|(flow, _)| flow.is_cut) {
         let failing = band.curve(flow.rate.requests.saturating_sub(flow.rate.errors), flow.rate.errors);
-        wires::draw_cut(sheet, picture, failing.at(0.6), true);
+        wires::draw_cut(sheet, picture, failing.at(0.6), flow.rate.errors >= flow.rate.requests);
     }
 }
 

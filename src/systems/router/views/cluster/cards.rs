@@ -38,7 +38,7 @@ pub(super) fn draw_users(sheet: &mut Sheet, picture: &Picture<'_>, body: &Body) 
     sheet.push(body.shape(0.0).outlined(Role::Ink, 1.5));
     let area = padded(body.area);
     let font = font_in(picture, area);
-    let name = picture.users_name(&body.nodes);
+    let name = picture.users_title(&body.nodes, area.width);
     let name = if area.width < BOLD_WIDTH { name.plain(font, area.width) } else { name.bold(font, area.width) };
     write_lines(sheet, area, &[name, picture.users_state(&body.nodes).plain(font - 2.0, area.width)]);
 }

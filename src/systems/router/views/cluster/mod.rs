@@ -59,7 +59,7 @@ enum Card {
 
 pub(in crate::systems::router) fn of(look: &ViewInput<'_>) -> Option<DrawCluster> {
     CheckedWorld::<Router>::of(look.run)?;
-    Some(draw)
+    diagram::cards::are_wanted(look).then_some(draw as DrawCluster)
 }
 
 fn draw(input: &DiagramInput<'_>) -> Scene {

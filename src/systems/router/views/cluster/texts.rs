@@ -6,7 +6,7 @@ use crate::base::NodeId;
 use crate::contract::inspect::NodeStatus;
 use crate::drawing::frame::ViewFrame;
 use crate::drawing::label::Label;
-use crate::drawing::scene::Role;
+use crate::drawing::scene::{Role, Text};
 use crate::drawing::text::joined;
 use crate::systems::router::conditions;
 use crate::systems::router::core::config::Config;
@@ -74,9 +74,20 @@ impl Picture<'_> {
         line
     }
 
-    pub(super) fn users_name(&self, nodes: &[NodeId]) -> Line {
+    /// The name on a card of this width. If one card has no room for its longest wording, none uses it.
+    pub(super) fn users_title(&self, nodes: &[NodeId], width: f64) -> Line {
+        let mut line = self.users_name(nodes);
+        if self.grid.users.iter().any(|group| Text::width_of(self.users_name(group).longest(), Text::LEAST) > width) {
+            line.wordings.remove(0);
+        }
+        line
+    }
+
+    fn users_name(&self, nodes: &[NodeId]) -> Line {
         if self.grid.users.iter().all(|group| group.len() == 1) {
             let mut line = self.place(self.facts.users(nodes[0]).place);
+            let short = self.say("users-in", &[("place", line.longest())]);
+            line.wordings.insert(0, short);
             line.wordings.insert(0, self.name(nodes[0]));
             return line;
         }
