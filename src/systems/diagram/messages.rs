@@ -151,16 +151,17 @@ fn pointer(placed: &Placed<'_>, payload: Area) -> Shape {
 fn draw_glyph(labels: &mut Labels, diagram: &Diagram<'_>, placed: &Placed<'_>, strength: f64) {
     let message = placed.message;
     let half = if message.faint { HALF - 2.0 } else { HALF };
+    let area = labels.sheet.room.pulled_in(Area::around(placed.at(), half, half));
     let strength = if placed.is_pointed_at {
         1.0
-    } else if labels.covers(Area::around(placed.at(), half, half)) {
+    } else if labels.covers(area) {
         strength * 0.15
     } else if message.faint {
         strength * 0.4
     } else {
         strength
     };
-    labels.sheet.faded(strength, &mut |sheet| diagram.actors().draw_message(sheet, message, placed.at(), half, placed.hue()));
+    labels.sheet.faded(strength, &mut |sheet| diagram.actors().draw_message(sheet, message, area.middle(), half, placed.hue()));
 }
 
 /// Messages that say the same share one label.

@@ -33,15 +33,16 @@ pub(super) fn draw(scene: &mut Scene, labels: &mut Labels, input: &Frame<'_>, si
     let is_shown = |node: &u16| placements[usize::from(*node)].radius > 0.0;
     let side_of = |node: NodeId| sides.iter().position(|side| side.contains(&node));
     if (0..input.cluster().servers).filter(is_shown).count() <= DRAWN_UP_TO {
+        let has_peers = input.cluster().servers < 2 || topology.talks(NodeId(0), NodeId(1));
         let drawn = if input.cluster().clients <= 4 { placements.len() as u16 } else { input.cluster().servers };
         for a in (0..drawn).filter(is_shown) {
             for b in (a + 1..drawn).filter(is_shown) {
                 let (a, b) = (NodeId(a), NodeId(b));
-                // Healthy client links are not drawn, because they would cross the ring.
+                // Among peers, healthy client links are not drawn, because they would cross the lines of the ring.
                 let client = input.cluster().is_client(a) || input.cluster().is_client(b);
                 let spoken = input.messages.iter().any(|m| (m.from, m.to) == (a, b) || (m.from, m.to) == (b, a));
                 let is_dead = logs::is_dead(input, a, b) || logs::is_dead(input, b, a);
-                if (cut(a, b) && cut(b, a)) || (!spoken && (client || !topology.talks(a, b))) || is_dead {
+                if (cut(a, b) && cut(b, a)) || (!spoken && ((client && has_peers) || !topology.talks(a, b))) || is_dead {
                     continue;
                 }
                 let (from, to) = ends(input, a, b, 0.0);

@@ -14,6 +14,8 @@ const WIDTH_MAX: f64 = 200.0;
 const HEIGHT_MAX: f64 = 96.0;
 /// The height of a cell whose card has one line.
 const CELL_HEIGHT_MIN: f64 = 30.0;
+/// A smaller group keeps its cards and their values, even if its names must be shortened.
+const STACKED_FROM: usize = 5;
 /// A group of more nodes is always a stack.
 const CARDS_MAX: usize = 32;
 /// With more sides, a stack is not divided among them.
@@ -29,7 +31,7 @@ pub(super) fn grid(input: &DiagramInput<'_>, tiers: &[Tier]) -> Grid {
         let grid = columns::grid(input, &columns);
         let crowded = (0..tiers.len()).filter(|n| is_crowded(&grid, &columns, *n));
         match crowded.map(|n| (largest_open_group(&tiers[n], limits[n]), n)).max() {
-            Some((size @ 3.., n)) => limits[n] = size - 1,
+            Some((size @ STACKED_FROM.., n)) => limits[n] = size - 1,
             _ => return with_bodies(grid, &columns, &cards),
         }
     }

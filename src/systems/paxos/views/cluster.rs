@@ -47,8 +47,8 @@ fn complete(look: &ViewInput<'_>, node: &NodeView, card: &mut NodeCard) {
     if !node.client {
         card.show_gap(look);
     } else if !card.values.is_empty() {
-        // The value tells the outcome.
-        card.request.truncate(1);
+        // The value says what it proposes or has learned.
+        card.request.clear();
     }
     if look.run.abstains(node.id) {
         card.say(Role::Ink, words::word(lang, node.role.key).to_owned());
