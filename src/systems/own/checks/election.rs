@@ -61,8 +61,12 @@ impl Election {
             self.is_elected |= servers(world).filter(|node| leads(world, *node)).count() == 1;
             return;
         }
-        // A leader from before the repair soon steps down. The loss of a later one is a matter for `leader-stays`.
+        // A leader from before the repair soon steps down. The loss of a later one is a matter for `leader-stays`,
+        // and only a Raft must then elect another.
         if self.is_elected && event.at_us - self.since_us > quiet_us / 2 {
+            if !world.deployment().design.is_raft {
+                return;
+            }
             self.deadline_us = event.at_us + quiet_us;
         }
         self.is_elected = single_leader(world, &self.majority).is_some_and(|(_, term)| !self.is_outdated(world, term));

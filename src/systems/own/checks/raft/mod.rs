@@ -30,6 +30,7 @@ use crate::base::{Chunked, Encoder, NodeId, Note};
 use crate::contract::verdict::Verdict;
 use crate::sim::World;
 use crate::sim::trace::EventKind;
+use crate::systems::own::core::answer::Role;
 use crate::systems::own::core::design::Workload;
 use crate::systems::own::core::raft_state::{Malformed, ShownEntry};
 use crate::systems::own::core::server::Server;
@@ -106,7 +107,8 @@ impl RaftChecks {
             if event.kind == EventKind::Started {
                 self.servers[node.index()].restart(event.detail == 2);
             }
-            let mut commit_rule = None;
+            let is_beyond = matches!(server.raft().malformed, Some(Malformed::CommitBeyondLog));
+            let mut commit_rule = (is_beyond && server.role() != Role::Leader).then_some(rule::FOLLOWER_COMMITS);
             // A commit index beyond the log is often the result of a deletion, which the other checks explain better.
             if server.shown().is_some() && matches!(server.raft().malformed, None | Some(Malformed::CommitBeyondLog)) {
                 if let Some(change) = self.servers[node.index()].follow(event, server, moment) {

@@ -138,7 +138,14 @@ impl Stall<'_> {
             return None;
         }
         let failure = Failure::of(node).step(Phrase::new("entered").n(start.term), start.moment.time_only());
-        Some(failure.rule(rule::CAMPAIGN).because(Note::new(&notes::STALL_NO_CAMPAIGN, [node.0.into(), self.since_us])))
+        // A server that has never led and keeps refusing its vote may restart its timer each time.
+        let is_refusing = start.moment.sender().is_some() && !self.server(node).votes.has_voted_in(start.term);
+        let rule = if is_refusing && self.server(node).led_term == 0 && self.server(node).log.last_index() > 0 {
+            rule::UP_TO_DATE
+        } else {
+            rule::CAMPAIGN
+        };
+        Some(failure.rule(rule).because(Note::new(&notes::STALL_NO_CAMPAIGN, [node.0.into(), self.since_us])))
     }
 
     /// A server that was free to vote for a candidate, and did not.

@@ -101,7 +101,8 @@ impl Store<'_> {
             _ => return None,
         };
         let note = Note::new(kind, [reply.server.0.into(), key.into(), from as u64, version.value as u64]);
-        Some(story(reply, "answered", version.index, version.commit).rule(rule::RESULT).because(note))
+        let rule = if self.indexes_of(cas).count() > 1 { rule::RESULT.or(rule::APPLY_ONCE) } else { rule::RESULT };
+        Some(story(reply, "answered", version.index, version.commit).rule(rule).because(note))
     }
 
     /// Applies the first entry of each update of a key. `None` if the order of the updates is not certain.
