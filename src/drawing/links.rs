@@ -118,16 +118,27 @@ pub(crate) fn draw_faults(
             let Route { from, to, .. } = frame.route(link.from, link.to, LANE);
             let places = label_places(from, to, Point::new(actors.options.width / 2.0, actors.options.height / 2.0));
             let text = words::link_words(lang, fault, link.from, link.to, &actors.names);
+            let is_cut_both_ways = link.cut && links.iter().any(|back| (back.to, back.from) == (link.from, link.to));
             if frame.is_pointed_at(Selectable::Link(link.from, link.to)) {
                 labels.insist(&places, &text);
-            } else {
+            } else if !is_cut_both_ways {
                 labels.put(&[&places[..], &corners].concat(), &text);
+            } else if link.from > link.to && !frame.is_pointed_at(Selectable::Link(link.to, link.from)) {
+                labels.put(&[&places[..], &corners].concat(), &two_way_words(actors, fault, link));
             }
         }
         if !few {
             labels.put(&corners, &words::links_summary(lang, fault, links.len()));
         }
     }
+}
+
+/// The one label of both directions: `Cut, S4 and client 1`.
+fn two_way_words(actors: Actors<'_>, fault: &str, link: &LinkView) -> String {
+    let lang = actors.options.lang;
+    let [from, to] = [link.to, link.from].map(|node| words::node_name(lang, node, actors.names.nodes));
+    let ends = words::format(lang, "links.both", &[("from", &from), ("to", &to)]);
+    words::render::capital(format!("{fault}, {ends}"))
 }
 
 /// Places in the corners of the stage, from the bottom right.
