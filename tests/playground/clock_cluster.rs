@@ -5,9 +5,10 @@ use super::service::{wait, with};
 use crate::support::lab::lab_at;
 use crate::support::scenarios::{from_toml, plan_of};
 use crate::support::scenes::{assert_shows, label_of, texts};
+use netsplit::base::NodeId;
 use netsplit::contract::inspect::{FieldValue, NodeStatus};
 use netsplit::drawing::layout::ViewOptions;
-use netsplit::sim::plan::{Cluster, Plan};
+use netsplit::sim::plan::{Action, Cluster, Plan};
 
 const STEP_US: u64 = 250_000;
 
@@ -17,12 +18,14 @@ fn processes(servers: u16, clock: &str) -> Plan {
 }
 
 /// S1, whose wall clock is ahead, has an event and sends to S2. After the arrival at 360 ms, S2 has an event at 500 ms.
+/// S1 sends again at 800 ms.
 fn one_message(clock: &str) -> Plan {
     let text = "system = 'clock'\n[plan]\nend = '1 s'\ncluster = { servers = 3, clients = 0 }\nnetwork = { delay = '60 ms' }\n\
         faults = [{ at = '100 ms', do.clock-jump = { node = 'S1', by = '400 ms' } },\
         { at = '200 ms', do.system = { verb = 'event', node = 'S1', args = [] } },\
         { at = '300 ms', do.system = { verb = 'send', node = 'S1', args = [2] } },\
-        { at = '500 ms', do.system = { verb = 'event', node = 'S2', args = [] } }]";
+        { at = '500 ms', do.system = { verb = 'event', node = 'S2', args = [] } },\
+        { at = '800 ms', do.system = { verb = 'send', node = 'S1', args = [2] } }]";
     with(from_toml(text).plan, clock, 1)
 }
 
@@ -89,6 +92,18 @@ fn the_callout_names_the_processes_whose_vectors_are_concurrent() {
         callouts += u32::from(!named.is_empty());
     });
     assert!(callouts > 0);
+}
+
+#[test]
+fn a_count_after_a_restart_rises_from_zero() {
+    let mut lab = lab_at(one_message("vector"), 510_000);
+    lab.act(Action::Crash(NodeId(0))).expect("it runs");
+    wait(&mut lab, 10_000);
+    lab.act(Action::Restart { node: NodeId(0), empty: false }).expect("it is down");
+    wait(&mut lab, 360_000);
+    let scene = picture(&lab);
+    let spoken = label_of(&scene, "node:1");
+    assert!(spoken.contains("S1: 1' (raised from 0')"), "{spoken}");
 }
 
 #[test]

@@ -2,13 +2,14 @@
 
 use super::random_play::{assert_always_legible, assert_nodes_stay, edges, ending, field, picture, play, texts_within};
 use super::service::{wait, with};
-use crate::support::lab::lab_at;
+use crate::support::lab::{lab_at, lab_of};
+use crate::support::legibility::text_faults;
 use crate::support::scenarios::{from_toml, plan_of};
-use crate::support::scenes::{assert_shows, label_of};
+use crate::support::scenes::{assert_shows, label_of, texts};
 use netsplit::base::NodeId;
 use netsplit::contract::inspect::{FieldValue, NodeStatus, NodeView};
 use netsplit::drawing::layout::ViewOptions;
-use netsplit::drawing::scene::Scene;
+use netsplit::drawing::scene::{Role, Scene};
 use netsplit::sim::plan::{Action, Cluster, Plan};
 
 const STEP_US: u64 = 2_500_000;
@@ -104,6 +105,75 @@ fn the_callout_tells_of_two_holders_and_of_a_lost_value() {
     assert_shows(&picture(&ending("lock/clock-jump")), &["x has 2 holders.", "2 of 5 keys", "3 of 5 keys"]);
     assert!(picture(&ending("lock/pause-unfenced")).label.contains("The newer value 34 is lost."));
     assert!(picture(&ending("lock/raft-semaphore")).find("callout").is_none());
+}
+
+#[test]
+fn the_holders_of_every_violated_lock_are_marked() {
+    let text = "system = 'lock'\n[plan]\nend = '9 s'\ncluster = { servers = 4, clients = 5 }\nmutants = ['wall_clock_expiry']\n\
+        operations = [{ at = '1 s', client = 'client 1', ask = 'acquire x' },\
+        { at = '1 s', client = 'client 2', ask = 'acquire y' },\
+        { at = '3 s', client = 'client 3', ask = 'acquire x' },\
+        { at = '3 s', client = 'client 4', ask = 'acquire y' },\
+        { at = '3 s', client = 'client 5', ask = 'acquire z' }]\n\
+        faults = [{ at = '2 s', do.clock-jump = { node = 'S1', by = '60 s' } },\
+        { at = '2 s', do.clock-jump = { node = 'S2', by = '60 s' } }]";
+    let scene = picture(&lab_at(from_toml(text).plan, 4_000_000));
+    let marks =
+        Vec::from_iter(scene.shapes.iter().filter(|shape| shape.stroke.as_ref().is_some_and(|it| it.role == Role::Violated)));
+    for client in 4..9 {
+        let (left, top, ..) = edges(&scene, NodeId(client));
+        let is_marked = marks.iter().any(|mark| (mark.bounds().0 - left).abs() < 8.0 && (mark.bounds().1 - top).abs() < 8.0);
+        assert_eq!(is_marked, client < 8, "node {client}");
+    }
+}
+
+#[test]
+fn the_highest_token_does_not_pass_for_that_of_the_value() {
+    let scene = ending("lock/pause-unfenced").scene("cluster", &ViewOptions::sized(340.0, 300.0)).expect("it exists");
+    assert!(texts_within(&scene, edges(&scene, NodeId(5))).contains(&"max. 2"));
+}
+
+#[test]
+fn a_link_that_is_cut_both_ways_has_one_label() {
+    let scene = picture(&ending("lock/clock-jump"));
+    let labels = Vec::from_iter(texts(&scene).into_iter().filter(|text| text.starts_with("Cut")));
+    assert_eq!(labels, ["Cut, S4 and client 1", "Cut, S5 and client 1"]);
+}
+
+#[test]
+fn every_message_travels_on_a_line() {
+    let mut seen = 0;
+    let mut lab = lab_at(on_raft(5, 3), 3_000_000);
+    // A paused server's messages wait while their senders try other servers.
+    lab.act_all((0..5).map(|node| Action::Pause(NodeId(node))).collect()).expect("they run");
+    for _ in 0..8 {
+        wait(&mut lab, STEP_US);
+        let scene = picture(&lab);
+        for message in lab.session().run().messages() {
+            let line = format!("link:{}:{}", message.from.min(message.to).0, message.from.max(message.to).0);
+            assert!(scene.find(&line).is_some(), "{message:?}");
+            seen += 1;
+        }
+    }
+    assert!(seen > 0);
+}
+
+#[test]
+fn a_partition_drafted_before_the_start_counts_its_nodes() {
+    let sides = vec![Vec::from([0, 1, 2, 5, 6].map(NodeId)), Vec::from([3, 4, 7].map(NodeId))];
+    let options = ViewOptions { draft: Some(sides), ..ViewOptions::sized(1066.0, 430.0) };
+    let scene = lab_of(redlock(5, 2)).scene("cluster", &options).expect("it exists");
+    let shown = texts(&scene).join("|");
+    assert!(shown.contains("3 of 5") && shown.contains("2 of 5"), "{shown}");
+}
+
+#[test]
+fn a_low_stage_keeps_the_columns() {
+    for (nodes, height) in [(9, 216.0), (5, 152.0)] {
+        let scene = lab_at(redlock(nodes, 2), 0).scene("cluster", &ViewOptions::sized(640.0, height)).expect("it exists");
+        assert_eq!(edges(&scene, NodeId(0)).0, edges(&scene, NodeId(nodes - 1)).0);
+        assert!(text_faults(&scene).is_empty(), "{nodes} nodes");
+    }
 }
 
 #[test]

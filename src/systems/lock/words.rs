@@ -724,6 +724,7 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("lock.cluster.not-queued.short", "no entry"),
     ("lock.cluster.token", "token {n}"),
     ("lock.cluster.highest-token", "highest token {n}"),
+    ("lock.cluster.highest-token.short", "max. {n}"),
     ("lock.cluster.empty", "empty"),
     ("lock.cluster.written", "{value}, written by {client}"),
     ("lock.cluster.holders", "{key} has {n} holders."),

@@ -41,7 +41,7 @@ pub(super) fn cells(reader: &Reader<'_>, owner: NodeId, stamp: &Stamp) -> Vec<Ce
     let mut cells = Vec::new();
     if let Some(vector) = &stamp.vector {
         for source in reader.servers() {
-            cells.push(reader.entry(owner, source, entry_text(vector, source)));
+            cells.push(reader.entry(owner, source, entry_text(vector, newest_actor(vector, source))));
         }
     } else if let Some(tree) = &stamp.itc {
         for part in parts(&[&tree.event], &tree.id) {
@@ -111,9 +111,8 @@ fn newest_actor(vector: &Vector<Actor>, node: NodeId) -> Actor {
     known.max().unwrap_or(Actor { node, incarnation: 0 })
 }
 
-/// A count with a prime for each restart, like the id that it belongs to.
-fn entry_text(vector: &Vector<Actor>, node: NodeId) -> String {
-    let actor = newest_actor(vector, node);
+/// A count with a prime for each of up to three restarts, like the id that it belongs to.
+fn entry_text(vector: &Vector<Actor>, actor: Actor) -> String {
     format!("{}{}", vector.get(&actor), "'".repeat(actor.incarnation.min(3) as usize))
 }
 
@@ -124,7 +123,7 @@ fn annotate_vector(reader: &Reader<'_>, reading: &mut Reading, vector: &Vector<A
         let Node::Process(peer) = reader.world.core(source) else { continue };
         let actor = newest_actor(vector, source);
         if !recent.received.is_empty() && vector.get(&actor) > before.get(&actor) {
-            reader.mark_raised(cell, &entry_text(before, source));
+            reader.mark_raised(cell, &entry_text(before, actor));
         } else if let Some(theirs) = &peer.stamp().vector {
             reader.note_missed(cell, theirs.get(&peer.actor()).saturating_sub(vector.get(&peer.actor())));
         }

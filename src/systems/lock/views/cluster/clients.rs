@@ -52,10 +52,10 @@ pub(super) fn describe(picture: &Picture<'_>, client: &Client) -> String {
     parts.join("; ")
 }
 
-/// The claim on the callout's lock, or else the most important one.
+/// A claim in conflict comes first, then that on the callout's lock, then the most important one.
 fn main_claim<'a>(picture: &Picture<'_>, client: &'a Client) -> Option<&'a Claim> {
     let subject = picture.facts.incident.as_ref().map(|incident| incident.key());
-    client.claims.iter().find(|claim| Some(claim.key) == subject).or(client.claims.first())
+    client.claims.iter().min_by_key(|claim| (!picture.facts.is_conflicting(claim), Some(claim.key) != subject))
 }
 
 /// The lines in a client's box, from the top.

@@ -18,6 +18,8 @@ pub(super) struct Facts {
     pub(super) storage: NodeId,
     pub(super) values: Vec<StoredValue>,
     pub(super) writes_in_flight: Vec<(EventId, Accepted)>,
+    /// The sender and the receiver of each message in flight.
+    pub(super) busy_links: Vec<(NodeId, NodeId)>,
     pub(super) incident: Option<Incident>,
 }
 
@@ -145,7 +147,23 @@ impl Facts {
 
     /// Whether a client holds a lock that has too many holders.
     pub(super) fn is_in_conflict(&self, client: NodeId) -> bool {
-        matches!(&self.incident, Some(Incident::TooManyHolders { holders, .. }) if holders.contains(&client))
+        self.client(client).is_some_and(|client| client.claims.iter().any(|claim| self.is_conflicting(claim)))
+    }
+
+    pub(super) fn is_conflicting(&self, claim: &Claim) -> bool {
+        claim.is_held() && self.too_many_holders(claim.key).is_some()
+    }
+
+    pub(super) fn too_many_holders(&self, key: u32) -> Option<Incident> {
+        let mut holders = Vec::new();
+        let mut is_exclusive = false;
+        for client in &self.clients {
+            if let Some(claim) = client.claims.iter().find(|claim| claim.key == key && claim.is_held()) {
+                holders.push(client.id);
+                is_exclusive |= claim.stage == Stage::Holds;
+            }
+        }
+        (is_exclusive && holders.len() > self.permits as usize).then_some(Incident::TooManyHolders { key, holders })
     }
 
     pub(super) fn voters_reached_from(&self, side: &[NodeId]) -> usize {

@@ -33,10 +33,12 @@ pub(super) fn facts(look: &ViewInput<'_>, live: &CheckedWorld<Locks>) -> Facts {
         storage: config.resource(),
         values: moment.values(),
         writes_in_flight: moment.writes_in_flight(),
+        busy_links: look.run.message_sketches().iter().map(|message| (message.from, message.to)).collect(),
         incident: None,
     };
     facts.keys = moment.keys(&facts);
-    facts.incident = too_many_holders(&facts).or_else(|| moment.late_write(&facts)).or_else(|| moment.expiry_in_pause(&facts));
+    let conflict = facts.keys.iter().find_map(|key| facts.too_many_holders(*key));
+    facts.incident = conflict.or_else(|| moment.late_write(&facts)).or_else(|| moment.expiry_in_pause(&facts));
     facts
 }
 
@@ -77,7 +79,7 @@ impl Moment<'_> {
 impl Moment<'_> {
     fn node(&self, id: NodeId, on_sides: &[NodeId]) -> Node {
         let is_bridge = !on_sides.is_empty() && !on_sides.contains(&id);
-        let votes = self.run.status(id) == Some(NodeStatus::Running) && !self.run.abstains(id);
+        let votes = self.core(id).is_some() && self.run.status(id) != Some(NodeStatus::Paused) && !self.run.abstains(id);
         let mut node = Node { id, duty: Duty::Down, term: 0, votes, is_bridge, entries: Vec::new(), delayed: Vec::new() };
         match self.core(id) {
             Some(Role::Node(lock)) => self.read_keys(&mut node, lock),
@@ -249,21 +251,4 @@ impl Moment<'_> {
 
 fn lease_of(session: &Session) -> Lease {
     Lease { client: session.token.client, op: session.token.op }
-}
-
-fn too_many_holders(facts: &Facts) -> Option<Incident> {
-    for &key in &facts.keys {
-        let mut holders = Vec::new();
-        let mut is_exclusive = false;
-        for client in &facts.clients {
-            for claim in client.claims.iter().filter(|claim| claim.key == key && claim.is_held()) {
-                holders.push(client.id);
-                is_exclusive |= claim.stage == Stage::Holds;
-            }
-        }
-        if is_exclusive && holders.len() > facts.permits as usize {
-            return Some(Incident::TooManyHolders { key, holders });
-        }
-    }
-    None
 }

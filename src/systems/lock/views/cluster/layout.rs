@@ -17,7 +17,7 @@ const STORAGE: usize = 0;
 const CLIENTS: usize = 1;
 const NODES: usize = 2;
 /// The least height of a node's row.
-const ROW_MIN: f64 = 20.0;
+const ROW_MIN: f64 = 16.0;
 /// The height that headings, margins and the chips of broken rules may take.
 const HEAD: f64 = 72.0;
 /// The height of a row from which a client has its majority above it and its token below it.
@@ -42,7 +42,7 @@ pub(super) struct Sizes {
 pub(super) fn fits(look: &ViewInput<'_>) -> bool {
     let cluster = look.run.cluster();
     let rows = cluster.clients.max(cluster.servers - 1);
-    look.options.width >= 280.0 && look.options.height >= HEAD + ROW_MIN * f64::from(rows.max(3))
+    look.options.width >= 280.0 && look.options.height >= HEAD + ROW_MIN * f64::from(rows.max(4))
 }
 
 pub(super) fn of(input: &DiagramInput<'_>, facts: &Facts) -> (Layout, Sizes) {
@@ -52,7 +52,7 @@ pub(super) fn of(input: &DiagramInput<'_>, facts: &Facts) -> (Layout, Sizes) {
     let grid = columns::upright_grid(input, &tiers(&input.look, facts, &widths, &keys));
     let client_row = lowest(&grid.cells, CLIENTS);
     let node_row = lowest(&grid.cells, NODES);
-    let radius = (node_row * 0.36).max(9.5).min(widths.radius);
+    let radius = (node_row * 0.36).max(9.5).min(node_row / 2.0).min(widths.radius);
     let mut layout = grid.layout;
     for cell in &grid.cells {
         let body = match cell.column {
@@ -70,7 +70,7 @@ pub(super) fn of(input: &DiagramInput<'_>, facts: &Facts) -> (Layout, Sizes) {
         keys,
         gap: widths.gap,
         entries_width: widths.entries,
-        entry_height: (radius * 1.45).max(17.0),
+        entry_height: (radius * 1.45).max(17.0).min(node_row),
         has_tall_clients: client_row >= TALL_ROW,
     };
     (layout, sizes)

@@ -118,7 +118,9 @@ impl Picture<'_> {
     fn is_unused(&self, client: NodeId, server: NodeId) -> bool {
         let Some(used) = self.facts.client(client).and_then(|client| client.server) else { return false };
         let ends = [client, server];
-        used != server && !self.faulty_links.iter().any(|link| ends.contains(&link.from) && ends.contains(&link.to))
+        let is_faulty = self.faulty_links.iter().any(|link| ends.contains(&link.from) && ends.contains(&link.to));
+        let is_busy = self.facts.busy_links.contains(&(client, server)) || self.facts.busy_links.contains(&(server, client));
+        used != server && !is_faulty && !is_busy
     }
 
     /// The text on a message that writes to the storage.
@@ -136,12 +138,12 @@ impl Content for Picture<'_> {
         if self.facts.node(other).is_some_and(|peer| node.leads(peer) || peer.leads(node)) {
             return LineLook::Strong(Role::Line, 1.5);
         }
-        if self.is_unused(other, node.id) {
-            return LineLook::Own;
-        }
         let mut grants = node.entries.iter().filter(|entry| entry.client == other && entry.is_relied_on);
         if node.decides() && grants.any(|entry| self.sizes.keys.contains(&entry.key)) {
             return LineLook::Strong(self.hue(other), if self.is_narrow() { 2.0 } else { 3.0 });
+        }
+        if self.is_unused(other, node.id) {
+            return LineLook::Own;
         }
         LineLook::Hairline
     }

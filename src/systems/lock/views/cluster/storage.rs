@@ -68,8 +68,8 @@ fn draw_rows(sheet: &mut Sheet, picture: &Picture<'_>, values: &[&StoredValue], 
 fn draw_value(sheet: &mut Sheet, picture: &Picture<'_>, value: &StoredValue, place: Area, token_place: Area) {
     Value::new(&text(value), picture.hue(value.write.token.client), ValueState::Followed).draw(sheet, place);
     if value.highest_token > 0 {
-        let wordings =
-            ["highest-token", "token"].map(|key| Label::new(picture.numbered(key, value.highest_token), 13.0, Role::Muted));
+        let wordings = ["highest-token", "highest-token.short"]
+            .map(|key| Label::new(picture.numbered(key, value.highest_token), 13.0, Role::Muted));
         sheet.write(&Label::first_within(wordings, token_place.width - 2.0), token_place.middle().by(0.0, 1.0), Anchor::Middle);
     }
 }
