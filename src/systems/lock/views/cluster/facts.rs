@@ -154,11 +154,12 @@ impl Facts {
         claim.is_held() && self.too_many_holders(claim.key).is_some()
     }
 
+    /// Each lease counts, as in the check, even if one client has two.
     pub(super) fn too_many_holders(&self, key: u32) -> Option<Incident> {
         let mut holders = Vec::new();
         let mut is_exclusive = false;
         for client in &self.clients {
-            if let Some(claim) = client.claims.iter().find(|claim| claim.key == key && claim.is_held()) {
+            for claim in client.claims.iter().filter(|claim| claim.key == key && claim.is_held()) {
                 holders.push(client.id);
                 is_exclusive |= claim.stage == Stage::Holds;
             }
