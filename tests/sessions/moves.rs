@@ -369,3 +369,26 @@ fn a_challenge_keeps_its_start_and_its_time_limit() {
     let row = sweep(&mut lab, last, 1, Some(2 * end_us));
     assert_eq!((row.stretches.last().map(|stretch| stretch.to_us), row.until_us), (Some(end_us), end_us));
 }
+
+#[test]
+fn a_pushed_repair_comes_back_with_its_fault() {
+    let plan = Plan { interventions: Vec::new(), ..built_in(LOCK).plan };
+    let mut lab = played(plan, &crash_and_restart(100 * MS, 200 * MS), 400 * MS);
+    for (crash_ms, restart_ms) in [(250, 275), (300, 325), (100, 200)] {
+        shift(&mut lab, &[0], crash_ms * MS, true);
+        assert_eq!(Vec::from_iter(lab.movable().iter().map(|flag| flag.at_us)), [crash_ms * MS, restart_ms * MS]);
+    }
+}
+
+#[test]
+fn a_run_that_was_moved_before_the_lessons_start_keeps_its_ending_after_another_action() {
+    let mut lab = completed(&built_in("raft/write-at-risk"));
+    let ids = lab.movable().remove(0).ids;
+    let mut pending = lab.move_until_begin(&ids, 1_500 * MS, true, Some(0)).expect("it can move");
+    lab.move_work(&mut pending, &mut |_| false).expect("no other move");
+    let end_us = lab.cursor().at_us;
+    seek(&mut lab, end_us + MS);
+    lab.act(Action::Crash(NodeId(2))).expect("the action applies");
+    seek(&mut lab, end_us);
+    assert_eq!(lab.story().and_then(|story| story.ending).map(|ending| ending.at_us), Some(end_us));
+}

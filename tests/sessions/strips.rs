@@ -68,6 +68,13 @@ fn check_flags(scenario: &Compiled) {
                 assert_eq!(stretch.name, sample.name, "{case}");
             }
         }
+        // A strip of single runs claims only those.
+        if row.varies {
+            let point = row.points.iter().rfind(|point| point.at_us != flag.at_us && point.at_us <= flag.to_us).expect("a run");
+            let (sample, ending) = drag(&mut lab, scenario, &flag, point.at_us);
+            assert_eq!(&sample, point, "{}", scenario.lesson.id);
+            assert!(!point.written || point.name == ending.verdict, "{}: {point:?}", scenario.lesson.id);
+        }
     }
 }
 
@@ -88,6 +95,7 @@ fn every_flags_strip_agrees_with_fresh_runs_between_its_samples() {
 #[test]
 fn a_moved_run_is_told_at_its_own_ending() {
     let cases = [
+        ("region/writer-fails", 0, 9_000, "1 write lost"),
         ("store/shopping-cart", 4, 750, "A change was lost"),
         ("region/region-returns", 2, 69_000, "Stale read, caught up"),
         ("clock/lamport-concurrent", 2, 250, "A and B are concurrent"),

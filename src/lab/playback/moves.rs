@@ -103,7 +103,8 @@ impl Playback {
     /// The trial in which a press of a branch happens at another time.
     pub(super) fn trial_of(&mut self, source: BranchId, press: &Press, at_us: u64) -> Option<Trial> {
         let name = BranchName::Acted { action: press.actions()[0].action.clone(), at_us };
-        let mut script = press.moved(at_us, self.plans.len());
+        let original = self.before_its_moves(source, press).filter(|_| at_us != press.at_us());
+        let mut script = original.as_ref().unwrap_or(press).moved(at_us, self.plans.len());
         // Back at the steps' times, the actions also return to their places among the events of those times.
         if let Some(scripted) = self.session.scripted_run()
             && scripted.has_actions_of(&script)
@@ -116,6 +117,18 @@ impl Playback {
             }
         }
         self.session.trial(source, script, name)
+    }
+
+    /// A press as it was before the series of its own moves that made a branch. A repair that it has pushed thus comes back.
+    fn before_its_moves(&self, mut branch: BranchId, press: &Press) -> Option<Press> {
+        let ids: Vec<u32> = press.actions().iter().map(|done| done.n).collect();
+        while let Some(record) = self.kept_move(branch).filter(|kept| kept.n == ids[0] && kept.actions == press.script.len()) {
+            branch = record.source;
+        }
+        let original = self.press(branch, &ids).ok()?;
+        let moved = original.moved(press.at_us(), self.plans.len());
+        let is_same_run = moved.len() == press.script.len() && moved.iter().all(|done| is_on_time(done, &press.script));
+        is_same_run.then_some(original)
     }
 
     /// Continues a move until the time budget is spent. Returns its row once the playback shows it. Fails with `replaced` after

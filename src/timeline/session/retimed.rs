@@ -70,9 +70,9 @@ impl Session {
         found.is_improvised() || !(0..steps.list.len()).all(|step| found.is_on_time(steps, step))
     }
 
-    /// The time by which the current branch ends, if it has exactly the steps' actions.
-    fn ending_due_us(&self) -> Option<u64> {
-        let (script, steps) = (self.script_on(self.here.branch), &self.tree.steps);
+    /// The time by which a script's run ends, if it has exactly the steps' actions.
+    fn ending_due_us(&self, script: &[Intervention]) -> Option<u64> {
+        let steps = &self.tree.steps;
         let scripted = self.scripted_run.as_ref().filter(|scripted| scripted.has_actions_of(script))?;
         let patience_us = if steps.is_strict { 0 } else { script.last()?.at.at_us.saturating_add(steps.length_us) };
         Some(scripted.end_us_of(script)?.max(steps.retimed_end_us).max(patience_us))
@@ -81,7 +81,7 @@ impl Session {
     /// Moves the cursor toward the lesson's ending by about this many events, and returns whether it has arrived. A branch that
     /// does not have exactly the steps' actions goes to `otherwise_us` instead.
     pub(crate) fn approach_ending(&mut self, otherwise_us: u64, events: u64) -> bool {
-        let Some(due_us) = self.ending_due_us() else {
+        let Some(due_us) = self.ending_due_us(self.script_on(self.here.branch)) else {
             if !self.busy() {
                 self.seek_time_begin(otherwise_us);
             }
@@ -112,7 +112,8 @@ impl Session {
         let at_us = if steps.is_strict {
             usual_us
         } else if steps.is_untimed && branch.script.first()?.at.at_us < steps.start_us {
-            self.ending_due_us()?
+            let (own, later) = self.script_on(self.here.branch).split_at_checked(self.scripted_run.as_ref()?.actions.len())?;
+            self.ending_due_us(own).filter(|due_us| later.first().is_none_or(|next| next.at.at_us >= *due_us))?
         } else {
             return None;
         };
