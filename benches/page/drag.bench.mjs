@@ -1,5 +1,5 @@
 /** Dragging a flag at a lesson's ending: the frames of the picture, and the time until the strip of outcomes is complete. */
-import { flags, playToEnding } from "../../tests/page/support/drag.mjs";
+import { flags, playToEnding, xOf } from "../../tests/page/support/drag.mjs";
 import { launch, serve, sizes } from "../../tests/page/support/harness.mjs";
 import { settled } from "../../tests/page/support/reading.mjs";
 import { figure, SECONDS } from "./measure.mjs";
@@ -29,7 +29,9 @@ try {
     );
     await page.mouse.down();
     figure(`page: drag, ${name} lesson, strip`, await page.evaluate(timeToStrip), "ms");
-    const { pictures, places } = await page.evaluate(drag, SECONDS);
+    const place = async (name) => xOf(page, Number(await flags(page).last().getAttribute(`aria-value${name}`)));
+    const [min, max, now] = await Promise.all(["min", "max", "now"].map(place));
+    const { pictures, places } = await page.evaluate(drag, { seconds: SECONDS, left: min - now, right: max - now });
     figure(`page: drag, ${name} lesson, frames`, pictures, "1/s");
     figure(`page: drag, ${name} lesson, frames of the flag`, places, "1/s");
     await page.mouse.up();
@@ -48,20 +50,17 @@ async function timeToStrip() {
 }
 
 /** Runs in the page. Moves the pointer to and fro, and counts the frames that show a new run, and a new place of the flag. */
-async function drag(seconds) {
+async function drag({ seconds, left, right }) {
   const { run } = document.querySelector("netsplit-lab").app;
   const { pointerId, clientX } = window.grasped;
   const flag = document.querySelector("netsplit-flags > .handle");
-  const [min, max, now] = ["min", "max", "now"].map((name) => Number(flag.getAttribute(`aria-value${name}`)));
-  const input = document.querySelector(".scrubber input");
-  const pixels = (us) => (us / (input.max - input.min)) * input.clientWidth;
   const pictures = new Set();
   const begin = Date.now();
-  let [last, moves] = [now, 0];
+  let [last, moves] = [flag.ariaValueNow, 0];
   while (Date.now() - begin < seconds * 1000) {
     const phase = ((Date.now() - begin) / 1000) % 2;
-    const at_us = min + (max - min) * Math.abs(1 - phase);
-    dispatchEvent(new PointerEvent("pointermove", { pointerId, clientX: clientX + pixels(at_us - now) }));
+    const by = left + (right - left) * Math.abs(1 - phase);
+    dispatchEvent(new PointerEvent("pointermove", { pointerId, clientX: clientX + by }));
     await new Promise(requestAnimationFrame);
     pictures.add(run.previews);
     if (flag.ariaValueNow !== last) moves += 1;

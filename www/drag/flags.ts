@@ -31,6 +31,9 @@ const finger = matchMedia("(pointer: coarse)");
 
 const keyOf = ({ ids }: Movable) => ids[0] ?? 0;
 
+/** The number of the last run that has opened from a link. It outlasts the element, which a change of language replaces. */
+let linkedRun: number | null = null;
+
 export class Flags extends Part {
   #movables: Movable[] = [];
   #hand: Hand | null = null;
@@ -51,7 +54,23 @@ export class Flags extends Part {
     this.on(["moment"], () => this.app.run.playing && this.#putDown());
     this.onWindow("resize", () => this.#hand && this.#list.place());
     this.onDisconnect(() => this.#release());
+    this.on(["open", "moment"], () => this.#takeLinked());
     this.#read();
+    this.#takeLinked();
+  }
+
+  /** A link to a moved run's ending opens with the moved flag in hand. */
+  #takeLinked() {
+    const { run, lab } = this.app;
+    if (!run.hasSharedActions || run.busy || run.n === linkedRun) return;
+    linkedRun = run.n;
+    const moved = lab?.story()?.ending?.moved;
+    if (!moved || run.playing || run.comparing || this.closest("[data-embed], [data-present]")) return;
+    // The ending names the first action of the moved press, unless it uses the invitation's words.
+    const movable = this.#movables.find(({ name }) => moved.includes(name.replace(/, .*/, ""))) ?? this.#invited;
+    if (!movable) return;
+    this.#take(movable, { keepsView: true });
+    this.#changed();
   }
 
   /** The action that the lesson's ending invites the reader to move. */
@@ -87,11 +106,11 @@ export class Flags extends Part {
     this.dispatchEvent(new Event("flags", { bubbles: true }));
   }
 
-  #take(movable: Movable): Hand {
+  #take(movable: Movable, { keepsView = false } = {}): Hand {
     if (this.#hand && keyOf(this.#hand.movable) === keyOf(movable)) return this.#hand;
     this.#putDown();
     this.app.time.pause();
-    if (movable.invitation !== null) this.#showTime();
+    if (movable.invitation !== null && !keepsView) this.#showTime();
     const bar = this.closest("netsplit-time");
     bar?.setAttribute("data-moving", bar.querySelector("netsplit-branches") ? "" : "first");
     // An action's range grows as the run plays on.

@@ -70,6 +70,14 @@ export class Hand {
     return this.#shown ?? this.sweep?.points.find(({ at_us }) => at_us === this.movable.at_us) ?? null;
   }
 
+  /** The time at which the runs are judged, or null if they go to a lesson's ending. */
+  get cutoff_us() {
+    const { lab, run } = this.app;
+    if (!run.scenario?.steps.length) return this.#until_us;
+    const isCutOff = this.#shown && lab?.cursor().at_us === this.#until_us && lab.story()?.ending?.at_us !== this.#until_us;
+    return isCutOff ? this.#until_us : null;
+  }
+
   /** Follows a change of branch. Returns false if the action is gone or others have changed. */
   follow(movables: Movable[]) {
     const movable = movables.find(({ ids }) => ids[0] === this.movable.ids[0]);

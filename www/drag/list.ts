@@ -7,6 +7,7 @@ import { t } from "../ui/language.ts";
 import { exactTime, time, unbroken } from "../ui/words.ts";
 import { middleOf, roundStep } from "./axis.ts";
 import type { Hand } from "./hand.ts";
+import { stretchOf } from "./sampler.ts";
 import { toneOf } from "./strip.ts";
 
 /** The windows in which the story is a column with room for the list. */
@@ -58,7 +59,7 @@ export class StretchList {
     setText(this.#title, unbroken(movable.invitation ?? t('If "{action}" happens…', { action: movable.name })));
     setText(this.#missed, unbroken(hand.missed.join(" ")));
     setText(this.#hint, hintFor(hand));
-    setText(this.#sample, hand.problem ?? sampleNote(hand));
+    setText(this.#sample, hand.problem ?? `${sampleNote(hand)} ${cutoffNote(hand)}`.trim());
     // Measuring the page in every frame would slow the drag.
     if (!this.#element.isConnected) this.place();
     this.#hand = hand;
@@ -74,6 +75,7 @@ export class StretchList {
   #rowsOf({ sweep, stretch, outcome }: Hand) {
     if (!sweep?.done || sweep.varies) return { rows: runRows(outcome, sweep?.points ?? []), current: outcome ? 0 : -1 };
     const rows = stretchRows(sweep.stretches, this.#element.hasAttribute("popover"));
+    if (outcome) return { rows, current: stretchOf(outcome, sweep.stretches) };
     return { rows, current: stretch ? sweep.stretches.indexOf(stretch) : -1 };
   }
 
@@ -151,4 +153,8 @@ function sampleNote({ sweep }: Hand) {
   if (!sweep?.done) return t("Sampling… {n} so far", { n: sweep?.samples ?? 0 });
   if (sweep.varies) return t("Each bar is one run. Between them, the outcome may differ.");
   return t("Sampled at {n} {n|moment|moments}.", { n: sweep.samples });
+}
+
+function cutoffNote({ cutoff_us }: Hand) {
+  return cutoff_us === null ? "" : t("Effects after {time} do not count.", { time: time(cutoff_us) });
 }

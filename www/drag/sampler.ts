@@ -3,7 +3,7 @@
 import type { App } from "../app/app.ts";
 import { tracked } from "../app/settled.ts";
 import type { Range } from "../diagram/window.ts";
-import type { Sample, Sweep } from "../netsplit.js";
+import type { Sample, Stretch, Sweep } from "../netsplit.js";
 import { t } from "../ui/language.ts";
 import { refusal } from "../ui/words.ts";
 
@@ -38,9 +38,9 @@ export class Sampler {
     this.#own.push(sample);
   }
 
-  /** Keeps a run that the reader only passes if it refutes a stretch. */
+  /** Keeps a run that the reader only passes if it refutes a stretch, or may yet do so. */
   check(sample: Sample) {
-    if (this.#swept && refutes(sample, this.#swept)) this.add(sample);
+    if (!this.#swept?.done || refutes(sample, this.#swept)) this.add(sample);
   }
 
   /** Starts again if the range is a new one. */
@@ -88,8 +88,16 @@ export class Sampler {
   }
 }
 
+const endsLike = (a: Sample | Stretch, b: Sample) => a.name === b.name && a.harm === b.harm && a.warning === b.warning;
+
+/** The index of a run's stretch, or -1. Just before a border, the run may already end like the next one. */
+export function stretchOf(sample: Sample, stretches: Stretch[]) {
+  return stretches.findIndex((stretch) => sample.at_us <= stretch.to_us && endsLike(stretch, sample));
+}
+
 /** Whether a run ends like neither of the samples around it. */
-function refutes({ at_us, name }: Sample, { points, done, varies }: Sweep) {
+function refutes(sample: Sample, { points, done, varies }: Sweep) {
+  const { at_us } = sample;
   const around = [points.findLast((point) => point.at_us <= at_us), points.find((point) => point.at_us >= at_us)];
-  return done && !varies && around.every((point) => point?.name !== name);
+  return done && !varies && !around.some((point) => point && endsLike(point, sample));
 }

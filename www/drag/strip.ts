@@ -4,6 +4,7 @@ import type { Sample, Stretch } from "../netsplit.js";
 import { widthOf } from "../time/track.ts";
 import { h, redraw } from "../ui/dom.ts";
 import { t } from "../ui/language.ts";
+import { time } from "../ui/words.ts";
 import type { Hand } from "./hand.ts";
 
 /** The pixels on both sides of a label together. */
@@ -13,7 +14,7 @@ const SIGN_MIN = 12;
 /** From this width in pixels, a label that is too long is cut off. */
 const CUT_MIN = 90;
 /** The size of a run's bar in pixels. */
-const BAR = { width: 4, lowest: 2, highest: 17 };
+const BAR = { width: 4, thin: 2, lowest: 2, highest: 17 };
 const SIGNS = { harm: "!", warning: "!", fine: "✓", plain: "" };
 
 type Piece = { left: number; width: number; height?: number; text: string; look: string };
@@ -33,13 +34,14 @@ export class Strip {
   draw(hand: Hand | null, cursor_us: number, x: Place) {
     this.element.hidden = hand === null;
     if (!hand) return;
-    const { sweep } = hand;
+    const { sweep, cutoff_us } = hand;
     const poles = [x(hand.at_us), x(cursor_us)];
     // Until all samples are in, nothing is known about the times between them.
     const hasStretches = sweep?.done && !sweep.varies;
     const pieces = hasStretches ? sweep.stretches.map((each) => band(each, poles, x)) : bars(sweep?.points ?? [], x);
     this.element.classList.toggle("sampling", !sweep?.done);
-    redraw(this.element, pieces, () => [h("small", null, t("How the run ends")), pieces.map(drawPiece)]);
+    const title = cutoff_us === null ? t("How the run ends") : t("Outcome at {time}", { time: time(cutoff_us) });
+    redraw(this.element, [title, pieces], () => [h("small", null, title), pieces.map(drawPiece)]);
   }
 }
 
@@ -55,13 +57,19 @@ function band(stretch: Stretch, poles: number[], x: Place): Piece {
   return { left, width: width + 1, text, look: `${toneOf(stretch)} ${text === sign ? "sign" : isAtEnd ? "end" : ""}` };
 }
 
-/** A bar for each run, as high as its quantity. Without one, harm has the full height. */
+/** A count stands in its outcome's name as it is, unlike a duration's microseconds. */
+const isCount = ({ name, amount }: Sample) => name.replace(/\D/g, "").includes(String(amount));
+
+/** A bar for each run, as high as its quantity. Counts and durations each have their scale. Other harm is a thin line. */
 function bars(points: Sample[], x: Place): Piece[] {
-  const most = Math.max(1, ...points.map(({ amount }) => amount ?? 0));
+  const mostOf = (some: Sample[]) => Math.max(1, ...some.map(({ amount }) => amount ?? 0));
+  const [greatest, longest] = [mostOf(points.filter(isCount)), mostOf(points)];
   return points.map((point) => {
+    const most = isCount(point) ? greatest : longest;
+    const width = point.amount === null && point.harm ? BAR.thin : BAR.width;
     const share = point.amount === null ? Number(point.harm) : point.amount / most;
     const height = BAR.lowest + share * (BAR.highest - BAR.lowest);
-    return { left: Math.round(x(point.at_us) - BAR.width / 2), width: BAR.width, height, text: "", look: `run ${toneOf(point)}` };
+    return { left: Math.round(x(point.at_us) - width / 2), width, height, text: "", look: `run ${toneOf(point)}` };
   });
 }
 

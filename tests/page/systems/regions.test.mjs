@@ -42,12 +42,12 @@ test("a region that is cut off from the toolbar sells a seat again, and healing 
   await book(page, "Ann");
   await seek(page, 6);
   await stageSays(page, /^Ireland since .*Bob/);
-  await page.locator("netsplit-time .curve").waitFor();
   await pressAction(page, "Repair everything");
   await seek(page, 10);
   await stageSays(page, /^Seat 14A: Ann.*Sold twice/);
   await page.getByRole("tab", { name: "Map" }).click();
   await stageSays(page, /^Ireland$/);
+  await page.locator("netsplit-time .curve").waitFor();
   await page.getByRole("listbox", { name: /^Map\. / }).waitFor();
   await page.locator("netsplit-views .chip", { hasText: "Data lost, but no check fails" }).waitFor();
   await page.getByRole("tab", { name: "Replicas" }).click();

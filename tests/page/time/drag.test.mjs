@@ -95,6 +95,8 @@ test("a dragged flag changes the ending while the axis holds still, and letting 
   assert.deepEqual(await times(other), moved);
   for (const each of [page, other]) assert.match(await each.locator(".chip").innerText(), /One holder at a time/);
   assert.equal(await caption(other), await caption(page));
+  await other.locator(".outcome-strip:not([hidden], .sampling)").waitFor();
+  assert.equal(await present(other), "One holder at a time");
   await page.getByRole("button", { name: "Undo", exact: true }).click();
   await settled(page);
   assert.deepEqual([await times(page), await timeOf(resume(page))], [planned, planned[1]]);
@@ -252,6 +254,7 @@ test("in free play a flag moves into the time that was played after it appeared"
   await flags(page).focus();
   await press(page, "End", "Enter");
   assert.ok((await times(page))[0] > end_us + 4e6);
+  assert.match(await page.locator(".outcome-strip > small").textContent(), /^Outcome at \d/);
 });
 
 test("a run is saved again after an interrupted move", async (t) => {
@@ -298,4 +301,11 @@ test("near an end of the track, a wide handle keeps its place in the order of th
     );
   const [[pause, resume], [restart, crash]] = [placed(700, 701), placed(60, 50)];
   assert.ok(pause.right <= resume.left && crash.right <= restart.left);
+});
+
+test("just before a border, the list marks the stretch that the run ends like", async () => {
+  const { stretchOf } = await importFromPage(["drag/sampler.ts"]);
+  const stretches = ["kept", "lost", "kept"].map((name, n) => ({ name, to_us: 100 * (n + 1) }));
+  const index = (at_us, name) => stretchOf({ at_us, name }, stretches);
+  assert.deepEqual([index(99, "kept"), index(99, "lost"), index(199, "kept")], [0, 1, 2]);
 });
