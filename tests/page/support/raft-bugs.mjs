@@ -55,12 +55,12 @@ export const BUGS = {
     },
     "a vote request has no term": {
       test: "No faults",
-      fails: /leader-elected.* rule 3 of stage 1/,
+      fails: /leader-elected.* rules 3 and 4 of stage 1/,
       calls: [['type: "vote", term,', 'type: "vote",']],
     },
     "a voter does not take a higher term": {
       test: "No faults",
-      fails: /leader-elected.* rule 3 of stage 1/,
+      fails: /leader-elected.* rules 3 and 4 of stage 1/,
       calls: [["observe(body.term);", ""]],
     },
     "a higher term does not clear the vote": {
@@ -113,7 +113,7 @@ export const BUGS = {
     },
     "a candidate asks one server after another": {
       test: "Three of five servers",
-      fails: /leader-elected.* rule 3 of stage 1/,
+      fails: /leader-elected.* rules 3 and 4 of stage 1/,
       calls: [
         ["let votes = 1;", "$& let turn = Promise.resolve();"],
         ["await node.call(peer, request)", "await (turn = turn.then(() => node.call(peer, request)))"],
@@ -121,7 +121,7 @@ export const BUGS = {
     },
     "its timeout is fixed": {
       test: "No faults",
-      fails: /leader-elected.* rule 3 of stage 1/,
+      fails: /leader-elected.* rules 3 and 4 of stage 1/,
       calls: [["Math.random() * 300", "0"]],
     },
     "its timeout is too long": {
@@ -227,7 +227,7 @@ export const BUGS = {
     // A call with the default timeout drops such replies, and a leader's no-op entry prevents the test's course of events.
     "it accepts replies from an earlier term": {
       test: "A reply from an earlier term",
-      fails: /leader-completeness.* rules 7 and 9 of stage 2/,
+      fails: /leader-completeness.* rules 6 and 7 of stage 2/,
       calls: [
         [/(commit };\s+const reply = await node.call\(peer, request)/, "$1, 5000"],
         ['role !== "leader" || term !== request.term', 'role !== "leader"'],
@@ -276,7 +276,7 @@ export const BUGS = {
     },
     "match starts at the end of the log": {
       test: "A follower misses many entries",
-      fails: /log-progress.* rules 4 and 6 of stage 2/,
+      fails: /log-progress.* rules 3 and 6 of stage 2/,
       calls: [["[log.length + 1, 0]", "[log.length + 1, log.length]"]],
     },
     "heartbeats have no commit index": {
@@ -286,7 +286,7 @@ export const BUGS = {
     },
     "index 0 does not match": {
       test: "No faults",
-      fails: /log-progress.* rules 4 and 6 of stage 2/,
+      fails: /log-progress.* rules 3 and 6 of stage 2/,
       calls: [["termAt(body.prevIndex) !==", "log[body.prevIndex - 1]?.term !=="]],
     },
     "a follower never deletes": {
@@ -296,7 +296,7 @@ export const BUGS = {
     },
     "a follower keeps the entries after a conflict": {
       test: "An old leader returns with a longer log",
-      fails: /log-matching.* undefined/,
+      fails: /log-matching.* rule 4 of stage 2/,
       calls: [["log = [...log.slice(0, index - 1), entry]", "log[index - 1] = entry"]],
     },
     "a follower appends entries that it has": {
@@ -334,7 +334,7 @@ export const BUGS = {
     },
     "a refusal does not lower next": {
       test: "A follower misses many entries",
-      fails: /log-progress.* does not get entry.* rules 4 and 6 of stage 2/,
+      fails: /log-progress.* does not get entry.* rules 3 and 6 of stage 2/,
       calls: [["if (prevIndex !== next[peer] - 1) return;", "return;"]],
     },
     "a leader does not count itself": {
@@ -494,7 +494,7 @@ export const BUGS = {
     },
     "it remembers only a client's highest id": {
       test: "Duplicated requests",
-      fails: /linearizable.* rules 1 and 2 of stage 4/,
+      fails: /linearizable.* rules 1 and 5 of stage 4/,
       calls: [
         [
           /if \(!results.has.*/,
@@ -504,7 +504,7 @@ export const BUGS = {
     },
     "it replies by index alone": {
       test: "An old leader gets requests",
-      fails: /linearizable.* rules 1 and 2 of stage 4/,
+      fails: /linearizable.* rules 1 and 5 of stage 4/,
       calls: [["if (request?.term === entry.term) request.resolve", "request?.resolve"]],
       ticks: [
         ["clients.set(command.id,", 'clients.set(role === "leader" ? state.log.length : command.id,'],
@@ -521,17 +521,17 @@ export const BUGS = {
     },
     "only a leader applies entries": {
       test: "Two of five servers get requests",
-      fails: /linearizable.* rules 1 and 2 of stage 4/,
+      fails: /linearizable.* rules 1 and 5 of stage 4/,
       calls: [["if (!results.has(entry.id))", 'if (role === "leader" && !results.has(entry.id))']],
     },
     "a restart skips the applied entries": {
       test: "Duplicates after a restart",
-      fails: /linearizable.* rules 1 and 2 of stage 4/,
+      fails: /linearizable.* rules 1 and 5 of stage 4/,
       queue: [["applied = 0", "applied = state.commit"]],
     },
     "0 counts as no value": {
       test: "The value 0",
-      fails: /(refusals-hold|linearizable).* (rule 6 of stage 4|rules 1 and 2 of stage 4)/,
+      fails: /(refusals-hold|linearizable).* (rule 6 of stage 4|rules 1 and 5 of stage 4)/,
       calls: [["!values.has(key)", "!values.get(key)"]],
       ticks: [["store[key] ?? null", "store[key] || null"]],
     },
@@ -574,13 +574,15 @@ export const BUGS = {
       fails: /linearizable.* rule 3 of stage 4/,
       queue: [[/if \(termAt\(state.commit\).*/, ""]],
     },
+    "a leader that checks its quorum reads locally": {
+      test: "Two of five servers get requests",
+      fails: /linearizable.* rule 3 of stage 4/,
+      queue: [[/const isLeader = .*/, "const isLeader = true;"]],
+    },
     "a read asks one follower": {
       test: "Two of five servers get requests",
       fails: /linearizable.* rule 3 of stage 4/,
-      queue: [
-        ["++agreed >= majority", '++agreed >= (request.type === "append" ? 2 : majority)'],
-        ["return checkQuorum()", "return"],
-      ],
+      queue: [["++agreed >= majority", '++agreed >= (request.type === "append" ? 2 : majority)']],
     },
     "an id lacks the client": {
       test: "Concurrent requests",
@@ -589,7 +591,7 @@ export const BUGS = {
     },
     "a duplicate gets another result": {
       test: "A duplicated cas",
-      fails: /linearizable.* rule 2 of stage 4/,
+      fails: /linearizable.* rules 2 and 4 of stage 4/,
       calls: [["if (!results.has(entry.id))", 'if (!results.has(entry.id) || entry.type === "cas")']],
     },
     "only the leader's memory knows duplicates": {
