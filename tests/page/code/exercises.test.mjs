@@ -89,7 +89,8 @@ for (const [name, { drawn, start, empty = /^No faults: code-runs/, wrong, others
     assert.match((await judge(lab, "")).text, empty);
     for (const [code, expected] of wrong) {
       const { text, line } = await judge(lab, code);
-      assert.deepEqual([text, line > 0], [expected, true], code);
+      // No line is known to be involved in a missing or needless election.
+      assert.deepEqual([text, line > 0], [expected, !/leader-(elected|stays)/.test(expected)], code);
     }
   });
 
