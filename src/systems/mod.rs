@@ -35,11 +35,12 @@ pub(crate) mod topology;
 pub(crate) mod toy;
 
 pub use registry::listed_choice;
+#[cfg(feature = "cli")]
+pub(crate) use registry::summary;
 pub(crate) use registry::{
-    board_spec, design_notices, entries, explanations, is_always_told, is_refusal, log_ends, majorities, own_cluster,
+    board_spec, design_notices, entries, explanations, is_always_told, is_failure, is_refusal, log_ends, majorities, own_cluster,
     playground_setup, program_facts, service_at, topology_of,
 };
-pub(crate) use registry::{is_failure, summary};
 pub use size::sized;
 pub(crate) use size::sized_by_name;
 

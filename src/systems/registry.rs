@@ -40,6 +40,7 @@ pub(super) struct Hooks {
     pub(super) is_always_told: fn(&str) -> bool,
     /// The keys of the notes that report a failure whose reason is in the earlier notes of the same event.
     pub(super) failures: &'static [&'static str],
+    #[cfg_attr(not(feature = "cli"), allow(dead_code, reason = "only the command line prints it"))]
     pub(super) summary: fn(&dyn Run, Lang) -> Option<Summary>,
     pub(super) is_refusal: fn(&str) -> bool,
     pub(super) design_notices: fn(&Plan, Lang) -> Vec<(String, String)>,
@@ -52,6 +53,7 @@ pub(super) struct Hooks {
 pub(crate) type DrawCluster = fn(&DiagramInput<'_>) -> Scene;
 
 /// The results of a run whose history does not tell them.
+#[cfg_attr(not(feature = "cli"), allow(dead_code, reason = "only the command line prints it"))]
 pub(crate) struct Summary {
     /// The sentence on all requests.
     pub(crate) requests: String,
@@ -170,6 +172,7 @@ pub(crate) fn is_failure(key: &str) -> bool {
 }
 
 /// The system's own account of a run's requests, if it has one.
+#[cfg(feature = "cli")]
 pub(crate) fn summary(run: &dyn Run, lang: Lang) -> Option<Summary> {
     hooks().find_map(|hooks| (hooks.summary)(run, lang))
 }

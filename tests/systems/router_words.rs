@@ -219,7 +219,10 @@ fn large_rates_have_separators() {
 fn the_cluster_view_uses_the_names_of_the_map() {
     let scene = playback(&world(&[]), 2, Lang::En).scene("cluster", &ViewOptions::sized(1140.0, 600.0)).expect("a view");
     let written = texts(&scene);
-    assert!(["DNS answers with", "Virginia", "Ireland", "Tokyo", "Oregon"].iter().all(|name| written.contains(name)), "{written:?}");
+    assert!(
+        ["DNS answers with", "Virginia", "Ireland", "Tokyo", "Oregon"].iter().all(|name| written.contains(name)),
+        "{written:?}"
+    );
     assert!((1..=22).all(|n| !written.contains(&&*format!("S{n}"))), "{written:?}");
 }
 
