@@ -365,6 +365,7 @@ impl Tree {
         let index = player.next_intervention().saturating_sub(1).min(branch.script.len());
         branch.script.insert(index, act);
         branch.findings = findings;
+        branch.end_us = player.moment().at_us;
         self.record(id, player, &Stepped::Acted(event), acts);
         Ok(event)
     }
