@@ -186,7 +186,7 @@ export class Captions {
     const { caption, ending } = lab.story() ?? {};
     const challenge = lab.goal() ? lab.challenge() : null;
     const isOver = challenge ? challenge.status === "solved" : ending?.event === lab.cursor().event;
-    const subject = isOver && lab.lessonParts()?.violates;
+    const subject = isOver && (lab.lessonParts()?.violates ?? this.current.verdict?.property);
     const violated = this.run.verdicts().find(({ property, status }) => property === subject && status === "violated");
     if (violated) this.tellViolation(violated.property, caption ?? undefined);
     else if (challenge) this.say(challenge.sentence);
