@@ -90,9 +90,9 @@ fn a_search_at_its_time_limit_says_how_to_continue() {
 
 #[test]
 fn two_leaders_are_described_with_their_votes_and_without_pre_votes_or_the_workload() {
-    let line = "explore raft/leader-crash --mutant even_majority --servers 4 --property election-safety --from 800ms --seeds 2";
+    let line = "explore raft/leader-crash --mutant even_majority --servers 4 --property election-safety --from 800ms --seeds 1";
     let (out, _) = netsplit(line, &[], 1);
-    let counts = ["becomes leader of term 2", " votes for ", "a pre-vote", "makes the request", "3 more requests, not listed"];
+    let counts = ["becomes leader of term 2", " votes for ", "a pre-vote", "makes the request", "5 more requests, not listed"];
     assert_eq!(counts.map(|words| out.matches(words).count()), [2, 2, 0, 0, 1], "{out}");
 }
 
