@@ -434,11 +434,11 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ),
     (
         "own.stall.no-vote",
-        "No leader is elected, and {node} did not give {candidate} its free vote in term {term}. A majority has been connected since {since}.",
+        "No leader is elected, and {node} did not give {candidate} its free vote in term {term}. They have been connected since {since}.",
     ),
     (
         "own.stall.no-vote-for-log",
-        "No leader is elected, and {node} did not vote for {candidate} in term {term}. The log of {candidate} is at least as up to date, and both have been connected since {since}.",
+        "No leader is elected. In term {term}, {node} did not vote for {candidate}, whose log is at least as up to date.",
     ),
     (
         "own.stall.no-campaign",
