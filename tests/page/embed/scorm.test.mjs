@@ -18,7 +18,8 @@ const OTHER_THAN_MANUAL = 'a[href]:not([href*="?manual="])';
 const gradeIn = (values) => [values[STATUS], values[SCORE]];
 
 test("an exercise starts at once without links, scores its share of tests, resumes, and reports an offline pass", async (t) => {
-  const { page, launch, values, sco, embed } = await openPlatform(lab, t, await packageOf({ scenario: "own/unique-ids" }));
+  const files = await packageOf({ scenario: "own/unique-ids" });
+  const { page, launch, goOffline, values, sco, embed } = await openPlatform(lab, t, files);
   const editor = embed.getByRole("textbox", { name: "The code of every server" });
   const tryOut = async (code) => {
     await showCode(embed);
@@ -45,7 +46,7 @@ test("an exercise starts at once without links, scores its share of tests, resum
 
   await launch(partial);
   await editor.getByText("firstTry").first().waitFor();
-  await page.context().setOffline(true);
+  await goOffline();
   await tryOut(solution("unique-ids"));
   await sco.getByText("Solved. The platform does not have this result yet.").waitFor();
   assert.deepEqual(gradeIn(await values()), gradeIn(partial));

@@ -112,7 +112,8 @@ export async function openPlatform(lab, t, files) {
   const site = await serve(folder, "/", "no-store", { compresses: false });
   t.after(() => site.stop().then(() => rm(folder, { recursive: true })));
   const sites = [new URL(site.url).origin];
-  const { page } = await lab.visit(t, { path: `${site.url}platform.html`, started: false, calm: true, sites });
+  const visit = await lab.visit(t, { path: `${site.url}platform.html`, started: false, calm: true, sites });
+  const { page } = visit;
   const sco = page.frameLocator("iframe");
   const embed = sco.frameLocator("iframe");
   return {
@@ -120,6 +121,11 @@ export async function openPlatform(lab, t, files) {
     sco,
     embed,
     upload,
+    /** The package may be probing its server just then. */
+    async goOffline() {
+      visit.expectComplaint(/(?=.*\/index\.html).*ERR_INTERNET_DISCONNECTED/);
+      await page.context().setOffline(true);
+    },
     values: () => page.evaluate(() => window.server.values),
     /** Starts a visit with these values. `storage` replaces that of the browser, unless it is null. */
     async launch(values, { storage = {}, width = 990 } = {}) {
