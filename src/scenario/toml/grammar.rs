@@ -183,7 +183,7 @@ pub const SCENARIO: Shape = Table(&[
     key("search", &SEARCH, "Lets a systematic search reach the goal, instead of steps."),
     key("prediction", &PREDICTION, "A question to answer before the run."),
     key("view", &Text("cluster"), "The view that opens. Default: the system's first."),
-    key("lanes", &List(&NODE), "The nodes that the event bus's lane view shows from the start. Default: the run decides."),
+    key("lanes", &List(&NODE), "The nodes that Lanes shows from the start, for `bus` and `region`. Default: the run decides."),
     key("pace", &PACE, "Speed of playback. Default: real time."),
     key("start_at", &TIME, "The moment at which the page opens. Default: 0 s."),
     key("plays_on", &List(&Text("election-safety")), "Properties that must be violated, and do not pause playback."),

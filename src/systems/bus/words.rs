@@ -52,6 +52,12 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("bus.name.Payment commands", "Payment commands"),
     ("bus.name.Shipping commands", "Shipping commands"),
     // Help
+    (
+        "glossary.bus.event",
+        "Event: A message that says what has happened, such as that an order was placed. It names no receiver.",
+    ),
+    ("glossary.bus.consumer", "Consumer: A service that takes messages from a queue, acts on them and then deletes them."),
+    ("glossary.bus.dual-write", "Dual write: Two writes to two systems, without a transaction that saves both or neither."),
     ("glossary.bus.outbox", "Outbox: A table in which a service saves each event together with the change that it reports."),
     ("glossary.bus.relay", "Relay: The process that publishes the unsent rows of an outbox and then marks them as sent."),
     (
@@ -66,12 +72,27 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
         "glossary.bus.inbox",
         "Inbox: A table in which a consumer lists the events that it has handled, so that it can skip copies.",
     ),
+    ("glossary.bus.batch", "Batch: Several messages that a consumer receives from its queue at once."),
+    (
+        "glossary.bus.fifo",
+        "FIFO queue: A first-in, first-out queue. It hands out the messages of a group in the order of their arrival, and drops repeated ids.",
+    ),
     ("glossary.bus.poison", "Poison message: A message on which its consumer fails every time."),
     (
         "glossary.bus.dead-letters",
         "Dead-letter queue: The place for messages that have failed too often. A redrive sends them back.",
     ),
+    ("glossary.bus.redrive", "Redrive: An operator sends the messages of a dead-letter queue back to their original queue."),
     ("glossary.bus.replay", "Replay: The bus sends the events of its archive through the rules again."),
+    (
+        "glossary.bus.compensation",
+        "Compensation (compensating transaction): A new transaction that reverses the effect of a committed one, such as a refund.",
+    ),
+    ("glossary.bus.orchestrator", "Orchestrator: The service that tracks a saga, and asks for each step and each compensation."),
+    (
+        "glossary.bus.choreography",
+        "Choreography: A saga without an orchestrator, in which each service reacts to the events of the others.",
+    ),
     ("glossary.bus.saga", "Saga: A sequence of local transactions. If one is refused, compensations undo those before it."),
     // Roles and fields
     ("bus.role.service", "order service"),
@@ -632,6 +653,7 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("bus.view.after-receives", "after {n} {n|receive|receives}"),
     ("bus.view.undeliverable", "the bus gave up"),
     ("bus.lanes.database", "Database"),
+    ("bus.lanes.web-server", "Web server"),
     ("bus.lanes.outbox", "Outbox"),
     ("bus.lanes.in-memory", "in memory"),
     ("bus.lanes.dead-letters", "Dead letters"),

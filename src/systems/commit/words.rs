@@ -20,6 +20,10 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     // Help
     ("glossary.commit.coordinator", "Coordinator: The server that collects the votes on a transaction and decides."),
     ("glossary.commit.participant", "Participant: A server that executes a part of a transaction and votes on it."),
+    (
+        "glossary.commit.atomicity",
+        "Atomicity (atomic commit): A transaction takes effect at all of its participants, or at none.",
+    ),
     ("glossary.commit.in-doubt", "In doubt: A participant has voted yes and does not know the decision. It keeps its lock."),
     ("glossary.commit.no-return", "Point of no return: The moment at which the decision to commit is on the coordinator's disk."),
     ("glossary.commit.presumed-abort", "Presumed abort: A transaction of which the coordinator has no record counts as aborted."),

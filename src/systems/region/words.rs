@@ -13,8 +13,25 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("region.asked", "The region that DNS names"),
     ("region.unanswered", "The user keeps trying this region until the request times out."),
     // Help
+    (
+        "glossary.region.multi-leader",
+        "Multi-leader replication (active-active): Several regions accept writes to the same data, and exchange them afterward.",
+    ),
+    (
+        "glossary.region.single-leader",
+        "Single-leader replication (primary-backup): One region executes all writes, and the others copy them.",
+    ),
+    ("glossary.region.asynchronous", "Asynchronous replication: A region acknowledges a write before any other region has it."),
     ("glossary.region.lag", "Replication lag: The age of the oldest write that one region has and another still lacks."),
     ("glossary.region.last-writer", "Last writer wins: Of two writes to a key, the one with the later timestamp stays."),
+    (
+        "glossary.region.conditional",
+        "Conditional write: A write that succeeds only if the key has an expected value, such as none for a free seat.",
+    ),
+    (
+        "glossary.region.backlog",
+        "Backlog: The writes that a region keeps in its replication log, because another region has not confirmed them yet.",
+    ),
     ("glossary.region.lost", "Lost write: An acknowledged write that a conflict or a failover has discarded."),
     (
         "glossary.region.rpo",

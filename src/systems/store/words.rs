@@ -485,10 +485,26 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
         "PACELC: In a partition, a store trades availability against consistency; else, latency against consistency.",
     ),
     ("glossary.store.quorum", "Quorum (N, R, W): Of the N replicas of a key, a read waits for R and a write for W."),
+    (
+        "glossary.store.write-back",
+        "Write-back: Before a read returns a value, it makes sure that a majority stores it. No later read can then find an older one.",
+    ),
+    (
+        "glossary.store.dynamo",
+        "Dynamo: Amazon's store of 2007, and the model for the AP store. Any replica accepts a write, and differences are repaired later.",
+    ),
+    (
+        "glossary.store.history",
+        "History: All operations of a run as the clients saw them, each with its start, its end and its result.",
+    ),
     ("glossary.store.tag", "Tag: The version of a value in the CP store, made of a counter and the writer."),
     (
         "glossary.store.sloppy",
         "Sloppy quorum: Other servers stand in for unreachable replicas, keep their writes as hints, and hand them over later.",
+    ),
+    (
+        "glossary.store.hint",
+        "Hint (hinted handoff): A copy that a stand-in keeps for an unreachable replica, and hands over when that replica is back.",
     ),
     ("glossary.store.last-writer", "Last writer wins: Of two values, the one with the later timestamp stays."),
     ("glossary.store.sibling", "Siblings: Values kept side by side because a client wrote without reading the other value."),

@@ -25,7 +25,10 @@ impl Reader<'_> {
             frame.input.options.width < 700.0 && name.to_ascii_lowercase().ends_with("queue") && self.route.consumer.is_some();
         let (name, remark) = match station {
             Station::Database if has_twin => (self.word("database"), self.word("on-disk")),
-            Station::Database => (self.word(if self.shows_outbox() { "outbox" } else { "database" }), name),
+            Station::Database if self.shows_outbox() => (self.word("outbox"), name),
+            // Outside the shop, the order service stands for whatever takes the users' requests.
+            Station::Database if self.job() == Job::Handle => (self.word("web-server"), name),
+            Station::Database => (self.word("database"), name),
             Station::Publisher if !frame.has_outbox() => (name, self.word("in-memory")),
             Station::Queue => (if is_implied { self.word("queue") } else { name }, if is_fifo { "FIFO" } else { "" }.to_owned()),
             Station::DeadLetters => (self.word("dead-letters"), String::new()),

@@ -85,7 +85,14 @@ impl Reader<'_> {
         if self.frame.mode() == Mode::HomeRegion && matches!(regions[..], [_, _, last] if !has_user(last)) {
             regions.swap(1, 2);
         }
+        sorted::sort_by_key(&mut regions, |region| self.chosen_position(*region));
         regions.into_iter().map(Some).collect()
+    }
+
+    /// A region's position among the lesson's lanes. The regions that the lesson does not name follow those.
+    fn chosen_position(&self, region: u8) -> usize {
+        let node = self.frame.config.node(region);
+        self.chosen.iter().position(|chosen| *chosen == node).unwrap_or(self.chosen.len())
     }
 
     /// Whether more regions have requests than there are lanes. Two of them then stand for all.
