@@ -32,6 +32,8 @@ impl Scenario {
         let story = schema::Story {
             happened_if: fix.happened_if,
             summary: fix.summary,
+            prediction_step: None,
+            prediction_shuffle: None,
             captions: Vec::new(),
             subjects: Vec::new(),
             results: Vec::new(),

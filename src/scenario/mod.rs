@@ -33,6 +33,7 @@ pub mod library;
 pub(crate) mod measure;
 mod names;
 pub mod predicate;
+mod prediction;
 mod recorded;
 mod refusal;
 pub mod schema;

@@ -283,6 +283,12 @@ pub struct Story {
     pub happened_if: String,
     /// The explanation in a sentence or two.
     pub summary: String,
+    /// The limits of the model, and the conditions under which the lesson's claim is true of real systems.
+    pub leaves_out: String,
+    /// The number of the step before which the prediction is asked; 1 by default. A file has it as `prediction.step`.
+    pub prediction_step: Option<u32>,
+    /// Whether the answers are shown in another order. A file has it as `prediction.shuffle`.
+    pub prediction_shuffle: Option<bool>,
     /// The measure of the decisive number.
     pub figure: String,
     /// The words that follow that number.

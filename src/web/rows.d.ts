@@ -1052,6 +1052,12 @@ export interface LessonParts {
   paragraphs: Array<Array<Phrase>>;
   /** The conclusion in one line; may be empty. */
   takeaway: string;
+  /** What the model leaves out; may be empty. */
+  leaves_out: string;
+  /** The number of steps that are over when the prediction is asked. */
+  asks_after: number;
+  /** The indexes of the prediction's answers, in the order in which they are shown. */
+  answer_order: Array<number>;
   /** The text of the button that starts the run with the fix; null if there is no fix, or this is that run. */
   fix: string | null;
   /** True if this is the run with the fix. */

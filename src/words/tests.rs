@@ -139,6 +139,7 @@ fn story_texts(scenario: &crate::scenario::schema::Scenario) -> Vec<(String, &St
         texts
             .extend([(format!("outcomes.{n}.verdict"), &outcome.verdict), (format!("outcomes.{n}.measured"), &outcome.measured)]);
     }
+    texts.push(("leaves_out".to_owned(), &story.leaves_out));
     texts.extend(story.what_if.iter().map(|what_if| ("what_if.lead".to_owned(), &what_if.lead)));
     for (n, outcome) in (1..).zip(story.what_if.iter().flat_map(|what_if| &what_if.outcomes)) {
         let key = format!("what_if.outcomes.{n}");

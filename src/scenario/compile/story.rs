@@ -14,6 +14,9 @@ impl Compiler<'_> {
         let Some(story) = &scenario.story else { return Story::default() };
         self.check_condition("story.happened_if", &story.happened_if);
         self.check_template("story.summary", &story.summary);
+        if let Some(step) = story.prediction_step {
+            self.step_index("prediction.step".to_owned(), step, steps.len().max(1));
+        }
         self.check_measure("story.figure", &story.figure);
         self.check_template("story.figure_label", &story.figure_label);
         for (i, bar) in story.bars.iter().enumerate() {

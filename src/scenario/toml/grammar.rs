@@ -181,7 +181,7 @@ pub const SCENARIO: Shape = Table(&[
     key("exercise", &EXERCISE, "A task and tests for code that the reader writes."),
     key("incident", &INCIDENT, "The published outage that the scenario replays."),
     key("search", &SEARCH, "Lets a systematic search reach the goal, instead of steps."),
-    key("prediction", &PREDICTION, "A question to answer before the run."),
+    key("prediction", &PREDICTION, "A question to answer before the outcome is seen."),
     key("view", &Text("cluster"), "The view that opens. Default: the system's first."),
     key("lanes", &List(&NODE), "The nodes that Lanes shows from the start, for `bus` and `region`. Default: the run decides."),
     key("pace", &PACE, "Speed of playback. Default: real time."),
@@ -207,6 +207,7 @@ const SUMMARY: Key = key("summary", &PROSE, "A short explanation, below which `h
 const STORY: Shape = Table(&[
     HAPPENED_IF,
     SUMMARY,
+    key("leaves_out", &PROSE, "What the model leaves out. The ending shows it below the explanation."),
     key("figure", &MEASURE, "The decisive number."),
     key("figure_label", &PROSE, "The words after that number."),
     key("bars", &List(&BAR), "The parts of that number."),
@@ -467,7 +468,12 @@ const PREDICTION: Shape = Table(&[
     required("question", &PROSE, "The question."),
     required("answers", &List(&PROSE), "At least two answers."),
     required("right", &COUNT, "The number of the right answer, from 1."),
+    key("step", &COUNT, "The number of the step before which it is asked. Playback waits there. Default: 1."),
+    key("shuffle", &Switch, "Whether the page mixes the answers. Their numbers stay. Default: only in built-in scenarios."),
 ]);
+
+/// The keys of `[prediction]` that the schema keeps in its story, each with its name there.
+pub(crate) const PREDICTION_IN_STORY: [(&str, &str); 2] = [("step", "prediction_step"), ("shuffle", "prediction_shuffle")];
 
 const EXPECTATION: Shape = Table(&[
     key("when", &Text("end"), "A time, a condition (the first moment at which it holds), or `end`, the default."),

@@ -127,6 +127,9 @@ impl Reader<'_> {
                 entries.push((key.name.to_owned(), self.placeholder(key.shape, &path)));
             }
         }
+        if path.is_empty() {
+            split_prediction(&mut entries);
+        }
         if path == "plan" {
             self.source.actions = entries.iter().position(|(name, _)| name == "actions").map(|at| entries.remove(at).1);
         }
@@ -192,6 +195,22 @@ fn split_captions(story: &mut Vec<(String, Value)>) {
         }
     }
     story.push(("subjects".to_owned(), Value::List(subjects)));
+}
+
+/// Moves the keys that say how a prediction is asked into the story, as the schema has them.
+fn split_prediction(scenario: &mut Vec<(String, Value)>) {
+    let Some((_, Value::Table(prediction))) = scenario.iter_mut().find(|(name, _)| name == "prediction") else { return };
+    let mut moved = Vec::new();
+    for (key, field) in grammar::PREDICTION_IN_STORY {
+        if let Some(at) = prediction.iter().position(|(name, _)| name == key) {
+            moved.push((field.to_owned(), prediction.remove(at).1));
+        }
+    }
+    if let Some((_, Value::Table(story))) = scenario.iter_mut().find(|(name, _)| name == "story") {
+        story.append(&mut moved);
+    } else if !moved.is_empty() {
+        scenario.push(("story".to_owned(), Value::Table(moved)));
+    }
 }
 
 fn any_value(shape: &Shape) -> Value {

@@ -4,11 +4,13 @@ use super::design;
 use crate::base::json::to_json;
 use crate::scenario::recorded::Recorded;
 use crate::scenario::schema::Scenario;
+use crate::scenario::toml::grammar::PREDICTION_IN_STORY;
 use serde::Serialize;
 use serde_json::{Map, Value, json};
 
 pub(super) fn document(scenario: &Scenario, actions: &[Recorded]) -> String {
     let mut root = tree(scenario);
+    join_prediction(&mut root);
     if let Some(Value::Object(story)) = root.get_mut("story") {
         join_captions(story);
     }
@@ -50,6 +52,17 @@ fn join_captions(story: &mut Map<String, Value>) {
     };
     for (caption, about) in captions.iter_mut().zip(subjects).filter(|(_, about)| about != "") {
         *caption = json!({ "text": caption.take(), "about": about });
+    }
+}
+
+/// Moves the keys that say how a prediction is asked into its table, as a file has them.
+fn join_prediction(scenario: &mut Value) {
+    for (key, field) in PREDICTION_IN_STORY {
+        let Some(Value::Object(story)) = scenario.get_mut("story") else { return };
+        let value = story.remove(field).unwrap_or_default();
+        if let Some(Value::Object(prediction)) = scenario.get_mut("prediction") {
+            prediction.insert(key.to_owned(), value);
+        }
     }
 }
 

@@ -19,6 +19,12 @@ pub struct LessonParts {
     paragraphs: Vec<Vec<Phrase>>,
     /// The conclusion in one line; may be empty.
     takeaway: String,
+    /// What the model leaves out; may be empty.
+    leaves_out: String,
+    /// The number of steps that are over when the prediction is asked.
+    asks_after: usize,
+    /// The indexes of the prediction's answers, in the order in which they are shown.
+    answer_order: Vec<usize>,
     /// The text of the button that starts the run with the fix; `None` if there is no fix, or this is that run.
     fix: Option<String>,
     /// True if this is the run with the fix.
@@ -91,6 +97,9 @@ impl LessonParts {
         LessonParts {
             paragraphs: paragraphs(&text("happened", &lesson.happened)),
             takeaway: text("takeaway", &lesson.takeaway),
+            leaves_out: text("leaves_out", &lesson.story.written.leaves_out),
+            asks_after: lesson.asks_after(),
+            answer_order: lesson.answer_order(),
             fix: lesson.fix.as_ref().map(|fix| text("fix.label", &fix.label)),
             is_fix: lesson.is_fix,
             has_result: lesson.story.position.is_some(),
