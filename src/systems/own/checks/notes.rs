@@ -218,6 +218,8 @@ crate::base::note_kinds! {
     RULES_VOTE_BEHIND = "own.raft-rules.vote-behind", ["node": Node, "candidate": Node];
     /// A vote has not restarted the election timer.
     RULES_TIMER = "own.raft-rules.timer", ["node": Node, "waited": DurationUs];
+    /// A timeout is not drawn anew.
+    RULES_SAME_TIMEOUT = "own.raft-rules.same-timeout", ["node": Node, "waited": DurationUs];
     /// A request of a lower term takes effect.
     RULES_OLD_LEADER = "own.raft-rules.old-leader", ["node": Node, "term": Int, "leader": Node, "old": Int];
     /// A follower deletes an entry without a conflict.
@@ -250,10 +252,28 @@ crate::base::note_kinds! {
     STALL_COMMIT_UNKNOWN = "own.stall.commit-unknown", ["node": Node, "index": Int, "leader": Node];
     /// A committed write gets no reply.
     STALL_NO_REPLY = "own.stall.no-reply", ["node": Node, "key": Key, "value": Signed];
+    /// A server that could win keeps refusing its vote.
+    STALL_ONLY_REFUSES = "own.stall.only-refuses", ["node": Node, "since": TimeUs];
+    /// A leader fails a read.
+    STALL_READ_ERROR = "own.stall.read-error", ["node": Node, "key": Key];
+    /// A leader ignores a read.
+    STALL_READ_NO_REPLY = "own.stall.read-no-reply", ["node": Node, "key": Key];
+    /// A read waits at a leader that cannot commit anything.
+    STALL_READ_NO_ENTRY = "own.stall.read-no-entry", ["node": Node, "key": Key];
+    /// A committed read has no reply.
+    STALL_READ_COMMITTED = "own.stall.read-committed", ["node": Node, "key": Key];
+    /// A leader fails a cas.
+    STALL_CAS_ERROR = "own.stall.cas-error", ["node": Node, "key": Key];
+    /// A leader ignores a cas.
+    STALL_CAS_NO_REPLY = "own.stall.cas-no-reply", ["node": Node, "key": Key];
+    /// A committed cas has no reply.
+    STALL_CAS_COMMITTED = "own.stall.cas-committed", ["node": Node, "key": Key];
     /// No refused write was found among the commits.
     REFUSALS_HOLD_HOLDS = "own.refusals-hold.holds", [];
     /// A refused write is committed.
     REFUSALS_HOLD_VIOLATED = "own.refusals-hold.violated", ["node": Node, "key": Key, "value": Signed];
+    /// A refused cas has taken effect.
+    REFUSALS_HOLD_CAS = "own.refusals-hold.cas", ["node": Node, "key": Key, "value": Signed];
     /// A read misses a key.
     STORE_NO_VALUE = "own.store.no-value", ["node": Node, "key": Key, "value": Signed];
     /// A read contradicts the log.

@@ -15,6 +15,9 @@ use crate::sim::trace::{Event, EventKind};
 const TIMEOUT_US_MIN: u64 = 100 * MS;
 /// The number of a leader's messages in a row among which one must be a heartbeat. Others may be late, or refuse a pre-vote.
 const IGNORED_MAX: u32 = 15;
+/// The number of repeated timeouts, without any that differs, that chance cannot explain. Code that counts ticks may have only
+/// three different ones.
+const REPEATS_MAX: usize = 20;
 
 /// A step in which a server's state has changed.
 struct Transition<'a> {
@@ -70,6 +73,7 @@ impl Transition<'_> {
             .or_else(|| self.votes_for_rival())
             .or_else(|| self.votes_for_older_log())
             .or_else(|| self.campaigns_after_vote())
+            .or_else(|| self.repeats_timeout())
             .or_else(|| self.follows_old_leader())
             .or_else(|| self.deletes_without_conflict())
             .or_else(|| self.deletes_at_election())
@@ -176,6 +180,28 @@ impl Transition<'_> {
             .step(Phrase::new("voted").other(candidate).n(before.term), vote.moment)
             .step(Phrase::new("campaigned").n(after.term), self.change.moment.time_only());
         Some((Note::new(&notes::RULES_TIMER, [self.node.0.into(), waited_us]), failure))
+    }
+
+    /// No server has ever changed its timeout. Two with similar ones would split their votes again and again.
+    fn repeats_timeout(&self) -> Option<Breach> {
+        let start = self.own.terms.last()?;
+        if start.moment.event != self.event.id || !start.is_timeout {
+            return None;
+        }
+        let mut repeats = 0;
+        for server in self.servers {
+            for pair in server.retry_intervals_us().windows(2) {
+                if pair[0] != pair[1] {
+                    return None;
+                }
+                repeats += 1;
+            }
+        }
+        if repeats < REPEATS_MAX {
+            return None;
+        }
+        let note = Note::new(&notes::RULES_SAME_TIMEOUT, [self.node.0.into(), *self.own.retry_intervals_us().get(1)?]);
+        Some((note, Failure::of(self.node).rule(rule::CAMPAIGN).step(Phrase::new("campaigned").n(start.term), start.moment)))
     }
 
     /// A message from the leader of an earlier term has changed a follower's log, or has deposed a leader.

@@ -22,11 +22,11 @@ use self::observed::Observed;
 use self::progress::Progress;
 use self::rule::Rule;
 use self::stalls::Stall;
-use self::store::{Reply, Store};
+use self::store::{Replies, Reply, Store};
 use super::PropertyId::{self, *};
 use super::quiet::Quiet;
 use super::{Own, Step, notes};
-use crate::base::{Chunked, Encoder, NodeId, Note};
+use crate::base::{Encoder, NodeId, Note};
 use crate::contract::verdict::Verdict;
 use crate::sim::World;
 use crate::sim::trace::EventKind;
@@ -62,7 +62,7 @@ pub(crate) struct RaftChecks {
     figure3: Figure3,
     commits: Commits,
     progress: Progress,
-    replies: Chunked<Reply, 16>,
+    replies: Replies,
     failure: Option<Rc<Failure>>,
 }
 
@@ -157,7 +157,7 @@ impl RaftChecks {
             let failure = match property {
                 LeaderElected => stall.of_election(),
                 LeaderStays => stall.of_lost_leader(evidence.nodes[0]),
-                _ => stall.of_write(),
+                _ => stall.of_request(note.kind.key == notes::REQUESTS_RESUME_READS.key, &self.replies),
             };
             let id = super::PROPERTIES[property as usize];
             self.failure = failure.map(|failure| Rc::new(failure.at(id, *note, step.event.at_us, step.event.id)));
@@ -169,7 +169,7 @@ impl RaftChecks {
         let evidence = verdict.witness.as_ref()?;
         let event = evidence.event?;
         let store = Store { world, commits: &self.commits, replies: &self.replies };
-        let failure = store.contradiction(event).or_else(|| store.false_refusal())?;
+        let failure = store.contradiction(event).or_else(|| store.false_refusal()).or_else(|| store.false_mismatch())?;
         Some(Rc::new(failure.at(verdict.property, verdict.note, evidence.at_us, event)))
     }
 

@@ -113,6 +113,17 @@ impl Observed {
         self.votes.cast_for(node, term).or(start.map(|start| start.moment))
     }
 
+    /// The times between two successive terms that its own timer has started.
+    pub(super) fn retry_intervals_us(&self) -> Vec<u64> {
+        let mut intervals_us = Vec::new();
+        for (earlier, later) in self.terms.iter().zip(self.terms.iter().skip(1)) {
+            if earlier.is_timeout && later.is_timeout {
+                intervals_us.push(later.moment.at_us - earlier.moment.at_us);
+            }
+        }
+        intervals_us
+    }
+
     /// The step that added the entry at an index.
     pub(super) fn appended(&self, index: u64) -> Option<Moment> {
         self.appended.get((index as usize).checked_sub(1)?).copied()

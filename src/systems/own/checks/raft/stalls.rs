@@ -6,14 +6,37 @@ use super::super::{Operation, Own, calls};
 use super::commits::copies;
 use super::failure::{Failure, Moment, Phrase};
 use super::observed::{Observed, shared_prefix};
+use super::rule::Rule;
+use super::store::{Replies, reply_to};
 use super::{notes, rule};
 use crate::base::time::MS;
-use crate::base::{NodeId, Note};
+use crate::base::{NodeId, Note, NoteKind};
 use crate::sim::World;
 use crate::systems::own::core::workload::Op;
 
 /// The age from which an election or a request has had the time to succeed.
 const ROUND_US: u64 = 200 * MS;
+
+/// The sentences about a kind of request that gets no result, and its rule.
+struct Wording {
+    error: &'static NoteKind,
+    no_reply: &'static NoteKind,
+    committed: &'static NoteKind,
+    rule: Rule,
+}
+
+static READ: Wording = Wording {
+    error: &notes::STALL_READ_ERROR,
+    no_reply: &notes::STALL_READ_NO_REPLY,
+    committed: &notes::STALL_READ_COMMITTED,
+    rule: rule::READ,
+};
+static CAS: Wording = Wording {
+    error: &notes::STALL_CAS_ERROR,
+    no_reply: &notes::STALL_CAS_NO_REPLY,
+    committed: &notes::STALL_CAS_COMMITTED,
+    rule: rule::RESULT,
+};
 
 /// A connected majority that makes no progress.
 pub(super) struct Stall<'a> {
@@ -70,12 +93,54 @@ impl Stall<'_> {
         Some(Failure::of(first.node).rule(rule).step(Phrase::new("campaigned").n(term), first.time_only()))
     }
 
-    /// How far the leader's last unacknowledged write has come.
-    pub(super) fn of_write(&self) -> Option<Failure> {
+    /// How far the leader's last read or update without a result has come.
+    pub(super) fn of_request(&self, is_read: bool, replies: &Replies) -> Option<Failure> {
         let leader = self.leaders().max_by_key(|node| self.term(*node))?;
+        let operations = self.world.history().operations().iter();
+        let stuck = operations.filter(|it| it.request.op.is_read() == is_read && self.is_stuck(it, leader)).last()?;
+        match stuck.request.op {
+            Op::Write { key, value } => self.of_write(leader, stuck, key, value),
+            Op::Read { key } => self.of_result(leader, stuck, key, &READ, replies),
+            Op::Cas { key, .. } => self.of_result(leader, stuck, key, &CAS, replies),
+            _ => None,
+        }
+    }
+
+    /// A read or a cas has no value by which its entry is known, and a read needs no entry at all.
+    fn of_result(&self, leader: NodeId, stuck: &Operation, key: u32, wording: &Wording, replies: &Replies) -> Option<Failure> {
         let own = self.server(leader);
-        let write = self.world.history().operations().iter().filter(|it| self.is_stuck_write(it, leader)).last()?;
-        let Op::Write { key, value } = write.request.op else { return None };
+        let args = [u64::from(leader.0), u64::from(key)];
+        let elected = own.elected.map(Moment::time_only);
+        let failure = Failure::of(leader).rule(wording.rule).step(Phrase::new("elected").n(own.led_term), elected);
+        if let Some(reply) = reply_to(stuck, replies) {
+            let failure = failure.step(Phrase::new("answered.error").other(stuck.op.client), reply.moment);
+            return Some(failure.because(Note::new(wording.error, args)));
+        }
+        if own.log.end().0 < own.led_term && stuck.request.op.is_read() {
+            return Some(failure.because(Note::new(&notes::STALL_READ_NO_ENTRY, args)));
+        }
+        let Some(index) = self.entry_of(stuck, own) else { return Some(failure.because(Note::new(wording.no_reply, args))) };
+        if index > own.commit_max {
+            return self.of_entry(index);
+        }
+        let failure = Failure::of(leader).about(index, own.log.get(index)).step(Phrase::new("appended"), own.appended(index));
+        Some(failure.rule(rule::RESULT).because(Note::new(wording.committed, args)))
+    }
+
+    /// The index of the first entry that names a request's type, and that a message of its client has added since.
+    fn entry_of(&self, operation: &Operation, leader: &Observed) -> Option<u64> {
+        for index in 1..=leader.log.last_index() {
+            let appended = leader.appended(index)?;
+            let is_from_client = appended.at_us >= operation.invoked.0 && appended.sender() == Some(operation.op.client);
+            if is_from_client && leader.log.get(index)?.json.contains(operation.request.op.type_name()) {
+                return Some(index);
+            }
+        }
+        None
+    }
+
+    fn of_write(&self, leader: NodeId, write: &Operation, key: u32, value: i64) -> Option<Failure> {
+        let own = self.server(leader);
         let args = [leader.0.into(), key.into(), value as u64];
         let is_new = |index: u64| own.appended(index).is_some_and(|moment| moment.at_us >= write.invoked.0);
         let has_value = |index: u64| own.log.get(index).is_some_and(|entry| entry.contains(value));
@@ -113,11 +178,10 @@ impl Stall<'_> {
         Some(about(node).rule(rule::PREVIOUS_ENTRY.or(rule::FOLLOWER_COMMITS)).because(note))
     }
 
-    fn is_stuck_write(&self, operation: &Operation, leader: NodeId) -> bool {
+    fn is_stuck(&self, operation: &Operation, leader: NodeId) -> bool {
         let is_over = operation.returned.is_some() || operation.invoked.0 + ROUND_US <= self.world.kernel().now_us();
         let elected_us = self.server(leader).elected.map_or(0, |moment| moment.at_us);
-        matches!(operation.request.op, Op::Write { .. })
-            && operation.request.target == Some(leader)
+        operation.request.target == Some(leader)
             && operation.invoked.0 >= self.since_us.max(elected_us)
             && calls::response(operation).is_none()
             && is_over
@@ -140,12 +204,9 @@ impl Stall<'_> {
         let failure = Failure::of(node).step(Phrase::new("entered").n(start.term), start.moment.time_only());
         // A server that has never led and keeps refusing its vote may restart its timer each time.
         let is_refusing = start.moment.sender().is_some() && !self.server(node).votes.has_voted_in(start.term);
-        let rule = if is_refusing && self.server(node).led_term == 0 && self.server(node).log.last_index() > 0 {
-            rule::UP_TO_DATE
-        } else {
-            rule::CAMPAIGN
-        };
-        Some(failure.rule(rule).because(Note::new(&notes::STALL_NO_CAMPAIGN, [node.0.into(), self.since_us])))
+        let is_postponed = is_refusing && self.server(node).led_term == 0 && self.server(node).log.last_index() > 0;
+        let kind = if is_postponed { &notes::STALL_ONLY_REFUSES } else { &notes::STALL_NO_CAMPAIGN };
+        Some(failure.rule(rule::CAMPAIGN).because(Note::new(kind, [node.0.into(), self.since_us])))
     }
 
     /// A server that was free to vote for a candidate, and did not.

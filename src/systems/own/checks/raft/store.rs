@@ -19,10 +19,18 @@ pub(super) struct Reply {
     pub(super) commit: u64,
 }
 
+pub(super) type Replies = Chunked<Reply, 16>;
+
+/// The reply that has ended an operation.
+pub(super) fn reply_to(operation: &Operation, replies: &Replies) -> Option<Reply> {
+    let (_, event, _) = operation.returned.as_ref()?;
+    replies.iter().find(|reply| reply.moment.event == *event).copied()
+}
+
 pub(super) struct Store<'a> {
     pub(super) world: &'a World<Own>,
     pub(super) commits: &'a Commits,
-    pub(super) replies: &'a Chunked<Reply, 16>,
+    pub(super) replies: &'a Replies,
 }
 
 /// A value that the committed entries give a key.
@@ -34,7 +42,7 @@ struct Version<'a> {
 }
 
 impl Store<'_> {
-    /// The first write that was refused and is committed.
+    /// The first update that was refused and has taken effect.
     pub(super) fn false_refusal(&self) -> Option<Failure> {
         self.operations().find_map(|operation| self.refused(operation))
     }
@@ -54,18 +62,40 @@ impl Store<'_> {
         }
     }
 
-    fn refused(&self, write: &Operation) -> Option<Failure> {
-        let Op::Write { key, value } = write.request.op else { return None };
-        if !matches!(write.returned, Some((.., Outcome::Fail))) {
+    /// The first cas that has taken effect, although its client was told of another value. Only a later request reveals that.
+    pub(super) fn false_mismatch(&self) -> Option<Failure> {
+        let mut mismatches = self.operations().filter(|it| calls::response(it) == Some(&Response::NotSwapped));
+        let cas = mismatches.find(|cas| self.effect_of(cas).is_some())?;
+        self.contradiction(self.reply(cas)?.moment.event)
+    }
+
+    fn refused(&self, update: &Operation) -> Option<Failure> {
+        if !matches!(update.returned, Some((.., Outcome::Fail))) {
             return None;
         }
-        let index = self.indexes_of(write).next()?;
-        if !self.is_unique(write) {
-            return None;
-        }
-        let reply = self.reply(write)?;
-        let note = Note::new(&notes::REFUSALS_HOLD_VIOLATED, [reply.server.0.into(), key.into(), value as u64]);
+        let (key, value) = written(update)?;
+        let index = self.effect_of(update)?;
+        let reply = self.reply(update)?;
+        let kind = match update.request.op {
+            Op::Cas { .. } => &notes::REFUSALS_HOLD_CAS,
+            _ => &notes::REFUSALS_HOLD_VIOLATED,
+        };
+        let note = Note::new(kind, [reply.server.0.into(), key.into(), value as u64]);
         Some(story(reply, "refused", index, self.commits.get(index)?).rule(rule::REFUSAL).because(note))
+    }
+
+    /// The index at which an update has certainly changed its key. A committed cas that finds another value changes nothing.
+    fn effect_of(&self, update: &Operation) -> Option<u64> {
+        let index = self.indexes_of(update).next()?;
+        if !self.is_unique(update) {
+            return None;
+        }
+        if let Op::Cas { key, .. } = update.request.op
+            && self.versions(key)?.iter().all(|version| version.index != index)
+        {
+            return None;
+        }
+        Some(index)
     }
 
     fn wrong_read(&self, read: &Operation, key: u32, earlier: &[Version<'_>], possible: &[Version<'_>]) -> Option<Failure> {
@@ -136,8 +166,7 @@ impl Store<'_> {
     }
 
     fn reply(&self, operation: &Operation) -> Option<Reply> {
-        let (_, event, _) = operation.returned.as_ref()?;
-        self.replies.iter().find(|reply| reply.moment.event == *event).copied()
+        reply_to(operation, self.replies)
     }
 
     fn operations(&self) -> impl Iterator<Item = &Operation> {
